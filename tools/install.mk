@@ -26,12 +26,12 @@ install-files:
 	install -m 755 $(OUT)/libderrno.so $(DESTDIR)$(LIBDIR)/libderrno.so.$(VERSION)
 	ln -sf libderrno.so.$(VERSION) $(DESTDIR)$(LIBDIR)/libderrno.so.0
 	ln -sf libderrno.so.0 $(DESTDIR)$(LIBDIR)/libderrno.so
-	$(FILLED) packaging/derrno.pc.in > $(DESTDIR)$(LIBDIR)/pkgconfig/derrno.pc
-	$(FILLED) packaging/derrno-config.cmake.in > $(DESTDIR)$(LIBDIR)/cmake/derrno/derrno-config.cmake
-	$(FILLED) packaging/derrno-config-version.cmake.in > $(DESTDIR)$(LIBDIR)/cmake/derrno/derrno-config-version.cmake
+	$(FILLED) ffi/pkg/derrno.pc.in > $(DESTDIR)$(LIBDIR)/pkgconfig/derrno.pc
+	$(FILLED) ffi/pkg/derrno-config.cmake.in > $(DESTDIR)$(LIBDIR)/cmake/derrno/derrno-config.cmake
+	$(FILLED) ffi/pkg/derrno-config-version.cmake.in > $(DESTDIR)$(LIBDIR)/cmake/derrno/derrno-config-version.cmake
 	install -m 755 $(TOOL) $(DESTDIR)$(BINDIR)
 	$(TOOL) man > $(DESTDIR)$(MANDIR)/man1/derrno.1
-	install -m 644 packaging/derrno.3 $(DESTDIR)$(MANDIR)/man3
+	install -m 644 ffi/pkg/derrno.3 $(DESTDIR)$(MANDIR)/man3
 	install -m 644 LICENSE README.md CHANGELOG.md $(DESTDIR)$(DOCDIR)
 
 uninstall: ## remove what install would write now, with the same PREFIX and DESTDIR
@@ -41,5 +41,5 @@ uninstall: ## remove what install would write now, with the same PREFIX and DEST
 
 deb: lib tool ## Debian packages, in target/deb
 	rm -rf $(BUILD)/deb && mkdir -p $(BUILD)/deb/derrno
-	cp -r packaging/debian $(BUILD)/deb/derrno/debian
+	cp -r ffi/pkg/debian $(BUILD)/deb/derrno/debian
 	cd $(BUILD)/deb/derrno && DERRNO=$(CURDIR) DERRNO_OUT=$(abspath $(OUT)) DERRNO_TOOL=$(abspath $(TOOL)) dpkg-buildpackage -b -uc -us -d

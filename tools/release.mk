@@ -4,7 +4,7 @@
 AMALGAMATION = $(BUILD)/amalgamation/derrno-$(VERSION)
 amalgamation: ## one folder of C99 for firmware, without a library; for CMake, Zephyr, ESP-IDF, PlatformIO
 	rm -rf $(AMALGAMATION) && mkdir -p $(AMALGAMATION)/include
-	cp -r packaging/embedded/. $(AMALGAMATION)
+	cp -r ffi/pkg/embedded/. $(AMALGAMATION)
 	cp LICENSE $(AMALGAMATION)
 	cp include/derrno.h include/derrno_inline.h include/derrno_retry.h include/derrno_log.h $(AMALGAMATION)/include
 	sed -i 's/@VERSION@/$(VERSION)/' $(AMALGAMATION)/idf_component.yml $(AMALGAMATION)/library.json
@@ -18,7 +18,7 @@ PACKED = tar --mtime=@$(EPOCH) --owner=0 --group=0 --numeric-owner --mode=u=rwX,
 dist: amalgamation $(PYTHON)/made $(BUILD)/zig/made ## source, crates, wheel, headers and checksums, in target/dist
 	@git rev-parse -q --verify HEAD >/dev/null || { echo "make dist: this is no git repository, which knows what belongs to a release"; exit 1; }
 	rm -rf $(DIST) && mkdir -p $(DIST)
-	PATH=$(abspath $(BUILD))/zig/ziglang:$(abspath $(PYTHON))/bin:$$PATH SOURCE_DATE_EPOCH=$(EPOCH) maturin build -q -m python/Cargo.toml \
+	PATH=$(abspath $(BUILD))/zig/ziglang:$(abspath $(PYTHON))/bin:$$PATH SOURCE_DATE_EPOCH=$(EPOCH) maturin build -q -m host/python/Cargo.toml \
 		--compatibility manylinux2014 --target-dir $(BUILD) -o $(DIST) -- -C linker=$(abspath $(BUILD))/zig/linker
 	git ls-files -z | $(PACKED) --null -T - --transform 's,^,derrno-$(VERSION)/,S' -c | gzip -n9 > $(DIST)/derrno-$(VERSION).tar.gz
 	$(PACKED) --sort=name -C $(AMALGAMATION)/.. -c derrno-$(VERSION) | gzip -n9 > $(DIST)/derrno-$(VERSION)-embedded.tar.gz

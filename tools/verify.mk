@@ -64,7 +64,7 @@ $(PYTHON)/made: tests/requirements.txt
 WHEEL = $(BUILD)/wheels/derrno-*.whl
 wheel: $(PYTHON)/made
 	rm -f $(BUILD)/wheels/derrno-*.whl
-	$(PYTHON)/bin/maturin build -q -m python/Cargo.toml --target-dir $(BUILD) -o $(BUILD)/wheels
+	$(PYTHON)/bin/maturin build -q -m host/python/Cargo.toml --target-dir $(BUILD) -o $(BUILD)/wheels
 
 # Zig, which links the wheel of a release for old machines too. Half a gigabyte. maturin's own --zig would compile all of
 # the wheel again; another linker alone leaves what `make wheel` has compiled.

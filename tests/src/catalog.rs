@@ -84,8 +84,10 @@ pub fn row(domain: Domain, line: &Line) -> Row {
         (context, _) => table.row_in(native, context.parse().expect("a number")),
     };
     found.unwrap_or_else(|| match table.row(native) {
-        Some(row) => panic!("{describe}: codes/src/systems/{domain}.rs calls row {native} {}", row.name()),
-        None => panic!("{describe}: codes/src/systems/{domain}.rs has no such row"),
+        Some(row) => {
+            panic!("{describe}: host/codes/src/systems/{domain}.rs calls row {native} {}", row.name())
+        }
+        None => panic!("{describe}: host/codes/src/systems/{domain}.rs has no such row"),
     })
 }
 

@@ -31,7 +31,7 @@ fn every_line_of_the_catalogue_has_its_row_and_every_row_its_line() {
         for row in table(*domain).rows() {
             assert!(
                 seen.contains(&row.place()),
-                "tests/catalog/{domain}.csv has no line for {}, which codes/src/systems/{domain}.rs has",
+                "tests/catalog/{domain}.csv has no line for {}, which host/codes/src/systems/{domain}.rs has",
                 row.code()
             );
         }
@@ -41,12 +41,12 @@ fn every_line_of_the_catalogue_has_its_row_and_every_row_its_line() {
 /// `make generate` finds the files; the name stands in them too.
 #[test]
 fn every_file_of_rows_is_a_domain() {
-    for entry in std::fs::read_dir(derrno_tests::place::root("codes/src/systems")).expect("a folder") {
+    for entry in std::fs::read_dir(derrno_tests::place::root("host/codes/src/systems")).expect("a folder") {
         let path = entry.expect("an entry").path();
         let name = path.file_stem().and_then(|name| name.to_str()).expect("a name");
         assert!(
             Domain::by_name(name).is_some(),
-            "codes/src/systems/{name}.rs: write `name: \"{name}\"` there, and run `make generate`"
+            "host/codes/src/systems/{name}.rs: write `name: \"{name}\"` there, and run `make generate`"
         );
     }
 }

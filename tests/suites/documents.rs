@@ -1,7 +1,7 @@
 //! The README and docs/: their links, the demo, and the loops of the retry page; and the manifest of these suites.
 //!
 //! Their tables are compared by `make generate CHECK=1`. The Rust example of the README is a doc test of this crate's
-//! library; the C examples are run by c.rs, those of the host tool by cli/tests/list.rs.
+//! library; the C examples are run by c.rs, those of the host tool by host/cli/tests/list.rs.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -27,7 +27,7 @@ fn pages() -> Vec<PathBuf> {
         "examples/firmware-c",
         "examples/firmware-rust",
         "examples/fleet",
-        "packaging/embedded",
+        "ffi/pkg/embedded",
     ] {
         let files = std::fs::read_dir(root(folder)).expect("the folder is there");
         pages.extend(files.map(|file| file.expect("the folder can be read").path()));

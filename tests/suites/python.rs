@@ -88,7 +88,7 @@ fn mypy_finds_what_is_wrong_and_nothing_else() {
         mypy.args(["-m", "mypy", "--strict", "--no-error-summary"]).arg(path).current_dir(&home);
         mypy.output().expect("the Python that was made")
     };
-    let package = mypy(&root("python/derrno"));
+    let package = mypy(&root("host/python/derrno"));
     assert!(package.status.success(), "{}", String::from_utf8_lossy(&package.stdout));
     // The stub of the extension module beside what it has. mypy takes the words for a stub, which they are not.
     std::fs::write(home.join("but"), "derrno\\._words\\..*\nderrno\\._native\\.__all__\n").expect("as above");

@@ -466,12 +466,12 @@ fn generated_translations_are_those_of_the_catalogues() {
             }
         }
     }
-    let path = root("text/src/translations.tsv");
+    let path = root("host/text/src/translations.tsv");
     if writes() {
         std::fs::write(&path, &table).expect("the table is written");
     }
-    let written = std::fs::read_to_string(&path).expect("text/src/translations.tsv");
-    assert!(written == table, "text/src/translations.tsv is stale: run `make generate`");
+    let written = std::fs::read_to_string(&path).expect("host/text/src/translations.tsv");
+    assert!(written == table, "host/text/src/translations.tsv is stale: run `make generate`");
 }
 
 /// What stands in the server's source stands in its catalogues, and the texts whose codes a real server gave have the same here.
@@ -481,7 +481,7 @@ fn the_texts_of_postgresql_are_those_of_its_catalogues() {
     // A text with a plural has both.
     let one = |text: String| text.split('\0').next().unwrap_or_default().to_owned();
     let known: BTreeSet<_> = of("postgres-15").chain(of("plpgsql-15")).map(one).collect();
-    let table = derrno_tests::place::read("text/src/postgres.tsv");
+    let table = derrno_tests::place::read("host/text/src/postgres.tsv");
     let table: BTreeMap<_, _> =
         table.lines().filter_map(|line| line.split_once('\t')).map(|(state, text)| (text, state)).collect();
     assert!(table.len() > 2000, "only {} texts", table.len());
@@ -494,7 +494,7 @@ fn the_texts_of_postgresql_are_those_of_its_catalogues() {
             let code = row.code().in_context(0).to_string();
             assert!(
                 code.contains(&format!(":{state} ")),
-                "{text}: {code}, and {state} in text/src/postgres.tsv"
+                "{text}: {code}, and {state} in host/text/src/postgres.tsv"
             );
             compared += 1;
         }

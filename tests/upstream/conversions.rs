@@ -9,7 +9,7 @@ use crate::clients::{FLUSS_RS, crate_source};
 #[test]
 fn errors_of_rust_clients_become_codes() {
     let mut cargo = Command::new(env!("CARGO"));
-    cargo.current_dir(root("clients")).args(["test", "-q", "--locked", "--all-features"]);
+    cargo.current_dir(root("core/clients")).args(["test", "-q", "--locked", "--all-features"]);
     // Debian's librdkafka instead of a build of its source, which takes longer than all of these crates: the tests only
     // name its errors.
     let target =

@@ -76,7 +76,7 @@ fn mysql_has_the_codes_of_the_table_and_no_more() {
         *number > 3060 && !is_left && !rows().any(bears_it)
     };
     let missing: Vec<_> = messages.iter().filter(is_missing).collect();
-    assert!(missing.is_empty(), "codes/src/systems/mysql.rs lacks {missing:?}");
+    assert!(missing.is_empty(), "host/codes/src/systems/mysql.rs lacks {missing:?}");
     let of_mysql = read_in(&["mysql/mysql-server:"]).into_iter();
     let gone: Vec<_> = of_mysql.filter(|n| !messages.iter().any(|(number, ..)| number == n)).collect();
     assert!(gone.is_empty(), "MySQL has no such number: {gone:?}");

@@ -102,7 +102,7 @@ fn the_manual_pages_are_well_formed_and_name_every_subcommand() {
     let out = scratch("adopt-man");
     let page = stdout(Command::new(tool()).arg("man"));
     write(&out, &[("derrno.1", &page)]);
-    for page in [out.join("derrno.1"), root("packaging/derrno.3")] {
+    for page in [out.join("derrno.1"), root("ffi/pkg/derrno.3")] {
         run(Command::new("mandoc").args(["-W", "error", "-T", "ascii"]).arg(page));
     }
     let help = stdout(Command::new(tool()).arg("--help"));
@@ -117,7 +117,7 @@ fn the_manual_pages_are_well_formed_and_name_every_subcommand() {
 #[test]
 fn a_debian_package_is_built_installed_and_used() {
     let out = scratch("adopt-deb");
-    run(Command::new("cp").arg("-r").arg(root("packaging/debian")).arg(&out));
+    run(Command::new("cp").arg("-r").arg(root("ffi/pkg/debian")).arg(&out));
     let mut build = Command::new("dpkg-buildpackage");
     build.args(["-b", "-uc", "-us", "-d"]).current_dir(out.join("debian").parent().expect("a folder"));
     build.env("DERRNO", root("").canonicalize().expect("it is there"));

@@ -26,7 +26,9 @@ fn the_crates_can_be_published() {
         .env("CARGO_PROFILE_DEV_DEBUG", "0")
         .env("CARGO_INCREMENTAL", "0");
     run(publish.args(crates.map(|name| format!("-p{name}"))));
-    for (name, folder) in crates.into_iter().zip(["core", "codes", "text", "report", "cli"]) {
+    for (name, folder) in
+        crates.into_iter().zip(["core", "host/codes", "host/text", "host/report", "host/cli"])
+    {
         let mut list = Command::new(env!("CARGO"));
         list.current_dir(root(folder)).args(["package", "-q", "--list", "--allow-dirty"]);
         let files = stdout(&mut list);

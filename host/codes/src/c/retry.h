@@ -1,0 +1,1 @@
+../../../../include/derrno_retry.h

@@ -1,0 +1,196 @@
+//! The page of a code.
+
+use std::collections::BTreeMap;
+
+use derrno::{Code, Row, Situation};
+use derrno_codes::{Answer, Client, advice, tables, words};
+use maud::{Markup, html};
+
+use crate::answer::{causes, sentences, steps, told};
+use crate::frame::{Page, link};
+
+/// The page of a code and its variants.
+pub(crate) fn page(row: Row, variants: &[Row]) -> String {
+    let (domain, answer) = (row.table().name(), Answer::of(row.code()));
+    let title = format!("{} of {domain}: {}", row.name(), answer.what.trim_end_matches('.'));
+    let up = "../../";
+    Page { title: &title, about: &answer.to_string(), up }.with(html! {
+        article.code data-effect=(row.verdict().effect()) {
+            p.trail {
+                a href=(link(up, domain)) { (domain) }
+                a href=(link(up, &format!("kind/{}", row.verdict().kind()))) { (row.verdict().kind().name().replace('_', " ")) }
+            }
+            h1 id=[anchor(&row)] { (row.name()) " " span.number { (number(row.code())) } }
+            @if let Some(when) = words::context(row.code(), Some(row)) { p.about { (told(&when)) } }
+            @if row.is_retired() { p.retired { "No current release sends it." } }
+            (sentences(&answer))
+            (steps(row.verdict()))
+            (causes(&row, ""))
+            (others(variants))
+            (printed(&row))
+            @if row.context() == 0 { (programs(&row)) }
+            (fields(&row))
+        }
+    })
+}
+
+fn anchor(row: &Row) -> Option<String> {
+    (row.context() != 0).then(|| format!("@{}", row.context()))
+}
+
+/// The number as upstream has it; "" where upstream has names alone.
+pub(crate) fn number(code: Code) -> String {
+    match code.domain() {
+        domain if domain.has_names() => String::new(),
+        // `sqlstate:57P01 admin_shutdown`: the text of a code has the five characters.
+        _ => code.to_string().split([':', ' ']).nth(1).unwrap_or_default().to_owned(),
+    }
+}
+
+/// The same code in other contexts.
+fn others(variants: &[Row]) -> Markup {
+    html! {
+        @if !variants.is_empty() {
+            section {
+                h2 { "It may also mean" }
+                @for row in variants {
+                    section.variant id=[anchor(row)] data-effect=(row.verdict().effect()) {
+                        h3 { (told(&words::context(row.code(), Some(*row)).unwrap_or_default())) }
+                        (sentences(&Answer::of(row.code())))
+                        (steps(row.verdict()))
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// What programs print for it.
+fn printed(row: &Row) -> Markup {
+    let mut prints: BTreeMap<Client, Vec<&str>> = BTreeMap::new();
+    if row.context() == 0 && !row.text().is_empty() {
+        prints.insert(Client::SERVER, vec![row.text()]);
+    }
+    for (client, text) in derrno_codes::prints(row) {
+        prints.entry(*client).or_default().push(text);
+    }
+    html! {
+        @if !prints.is_empty() {
+            section {
+                h2 { "As programs print it" }
+                table.prints {
+                    @for (client, texts) in prints {
+                        tr { th scope="row" { (client.name()) } td { @for text in texts { code { (text) } } } }
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// Lines to copy: whether the request may be sent again.
+fn programs(row: &Row) -> Markup {
+    html! {
+        section.programs {
+            h2 { "In a program" }
+            @for (language, text) in lines(row) {
+                h3 { (language) }
+                pre { code { (text) } }
+            }
+        }
+    }
+}
+
+/// The lines in each language.
+pub(crate) fn lines(row: &Row) -> [(&'static str, String); 3] {
+    let (name, domain) = (row.name(), row.table().domain());
+    let again = row.verdict().may_retry(Situation::IDEMPOTENT);
+    let module = domain.name();
+    let constant = derrno_codes::domain(module).map_or(String::new(), |one| tables::rust_constant(one, name));
+    let upper = module.to_ascii_uppercase();
+    let c = if domain.has_names() {
+        format!(
+            "struct derrno_code code;\nderrno_parse(\"{module}:{name}\", &code);\n\
+             derrno_verdict failed = derrno_code_verdict(code);"
+        )
+    } else {
+        let constant = tables::constant(module, name);
+        format!("derrno_verdict failed = derrno_classify(DERRNO_DOMAIN_{upper}, DERRNO_{upper}_{constant});")
+    };
+    let python = if again { "True" } else { "False" };
+    [
+        (
+            "Rust",
+            format!(
+                "let failed = derrno::{module}::classify(derrno::{module}::{constant});\n\
+                 let again = failed.may_retry(derrno::Situation::IDEMPOTENT); // {again}"
+            ),
+        ),
+        ("C", format!("{c}\nbool again = derrno_may_retry(failed, DERRNO_IDEMPOTENT); // {again}")),
+        (
+            "Python",
+            format!(
+                "failed = derrno.of({module:?}, {name:?})\nagain = failed.may_retry(idempotent=True)  # {python}"
+            ),
+        ),
+    ]
+}
+
+/// What programs decide by, and where it comes from.
+fn fields(row: &Row) -> Markup {
+    let verdict = row.verdict();
+    let kind = verdict.kind();
+    let field = |name: &str, text: &str| html! { @if !text.is_empty() { dt { (name) } dd { (text) } } };
+    html! {
+        section {
+            h2 { "All that derrno has on it" }
+            dl {
+                (field("Advice", &format!("{}: {}", verdict.advice(), advice(verdict.advice()))))
+                (field("Effect", &format!("{}: {}", verdict.effect(), words::effect(verdict))))
+                (field("Lost", &format!("{}: {}", verdict.lost(), words::lost(verdict.lost()))))
+                (field("Severity", verdict.severity().name()))
+                (field("Reported by", verdict.origin().name()))
+                (field("Like", &format!("gRPC {}, HTTP {}, errno {}", kind.grpc().name(), kind.http(), row.errno().name())))
+                (field("Other names", &row.aliases().collect::<Vec<_>>().join(", ")))
+                (field("Raised as", &row.raised_as().map_or(String::new(), words::chain)))
+                (field("Is a", &row.parent().map_or(String::new(), words::chain)))
+                (field("Status", &if row.status() == 0 { String::new() } else { row.status().to_string() }))
+                (field("Connection", if row.closes() { "the peer closes it" } else { "" }))
+                (field("Note", derrno_codes::note(row)))
+                (field("Source", row.table().source()))
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::HashSet;
+
+    use super::lines;
+
+    #[test]
+    fn the_lines_to_copy_name_constants_that_exist() {
+        let read =
+            |path: &str| std::fs::read_to_string(format!("../../{path}")).expect("a file of the workspace");
+        let header = read("include/derrno.h");
+        let macros: HashSet<_> =
+            header.lines().filter_map(|line| line.strip_prefix("#define ")?.split(' ').next()).collect();
+        for table in crate::tables() {
+            let module = read(&format!("core/src/systems/{}.rs", table.name()));
+            let constants: HashSet<_> = module
+                .lines()
+                .filter_map(|line| line.strip_prefix("pub const ")?.split(": i32").next())
+                .collect();
+            for (row, _) in crate::codes(table).filter(|(row, _)| row.context() == 0) {
+                let [(_, rust), (_, c), _] = lines(&row);
+                let name = rust.split(')').next().and_then(|call| call.rsplit("::").next());
+                assert!(name.is_some_and(|name| constants.contains(name)), "{}: {rust}", row.code());
+                let names = c.split(['(', ' ', ',', ')']).filter(|word| word.starts_with("DERRNO_"));
+                for name in names {
+                    assert!(macros.contains(name), "{}: {c}", row.code());
+                }
+            }
+        }
+    }
+}
