@@ -45,9 +45,9 @@ generate: ## write every generated file, then read the diff; with CHECK=1 say wh
 	$(if $(CHECK),,DERRNO_GENERATE=write) $(CARGO) test -q --workspace --no-fail-fast --test snapshots --test retry --test text --test list generated
 
 # The compiler's own arithmetic helpers leave the archive: a C compiler brings the same ones.
-lib: ## the C library: target/release/libderrno.a and libderrno.so
-	$(CARGO) build --release -p derrno-ffi
-	ar t $(OUT)/libderrno.a | sed '/^derrno\./d' | sort -u | xargs -r ar dD $(OUT)/libderrno.a
+lib: ## the C library: target/clib/libderrno.a and libderrno.so
+	$(CARGO) rustc -p derrno-ffi --profile clib --no-default-features --features all,log,panic-handler -- -C link-arg=-Wl,-soname,libderrno.so.0
+	ar t $(BUILD)/clib/libderrno.a | sed '/^derrno\./d' | sort -u | xargs -r ar dD $(BUILD)/clib/libderrno.a
 
 install: lib tool install-files ## headers, libraries, tool and manual below PREFIX=/usr/local
 	@test -n "$(DESTDIR)" || ldconfig 2>/dev/null || true

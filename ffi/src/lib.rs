@@ -27,18 +27,15 @@ pub mod verdict;
 ))]
 pub mod wire;
 
-#[cfg(not(panic = "abort"))]
-compile_error!(
-    "libderrno must be built with panic = \"abort\", as --release does: no panic may cross into C"
-);
-
-// A check of the whole workspace at once shares crates with the host tool, which brings std and with
-// it a panic handler. A library is never built that way (see default-members in Cargo.toml).
-#[cfg(clippy)]
+// With `std`, a panic that reaches an `extern "C"` function aborts the process instead of unwinding into C.
+#[cfg(feature = "std")]
 extern crate std;
 
-/// Never reached: the core has no panic path.
-#[cfg(all(feature = "panic-handler", not(clippy)))]
+#[cfg(not(any(feature = "std", panic = "abort")))]
+compile_error!("without the `std` feature, libderrno requires `panic = \"abort\"`: use `--profile clib`");
+
+/// Never called: the core has no code path that panics.
+#[cfg(all(feature = "panic-handler", not(feature = "std")))]
 #[panic_handler]
 fn never(_: &::core::panic::PanicInfo) -> ! {
     loop {

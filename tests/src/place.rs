@@ -53,7 +53,7 @@ pub fn library() -> &'static Path {
             make.current_dir(root("")).args(["-s", "lib"]).env("CARGO", env!("CARGO"));
             run(make.env("CARGO_TARGET_DIR", &target));
         }
-        target.join("release")
+        target.join("clib")
     })
 }
 
