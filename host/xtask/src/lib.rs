@@ -6,6 +6,7 @@
 
 pub mod cpp;
 mod documents;
+pub mod source;
 
 use std::fmt::Write;
 use std::path::{Path, PathBuf};

@@ -1,0 +1,86 @@
+//! Reading the data files, and reporting what is wrong with them.
+
+use std::fmt::{self, Display};
+use std::io::ErrorKind;
+use std::path::Path;
+
+use serde::de::DeserializeOwned;
+
+/// Everything that is wrong with the data. Generation stops before it writes anything if there is a problem.
+#[derive(Debug, Default)]
+pub struct Problems(Vec<(String, usize, String)>);
+
+impl Problems {
+    /// Records a problem at a 1-based line of a file. The message says what is wrong and how to fix it.
+    pub fn add(&mut self, path: &str, line: usize, message: impl Display) {
+        self.0.push((path.to_owned(), line, message.to_string()));
+    }
+
+    /// Returns `true` if no problem was recorded.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+}
+
+/// One `file:line: message` per line, sorted by file and line.
+impl Display for Problems {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let mut sorted: Vec<_> = self.0.iter().collect();
+        sorted.sort();
+        sorted.dedup();
+        sorted.iter().try_for_each(|(path, line, message)| writeln!(f, "{path}:{line}: {message}"))
+    }
+}
+
+/// A data file.
+pub struct Source {
+    /// The path, relative to the root of the repository.
+    pub path: String,
+    /// The contents.
+    pub text: String,
+}
+
+impl Source {
+    /// Reads a file below `root`. Returns `None` if it does not exist, or after recording why it cannot be read.
+    pub fn read(root: &Path, path: &str, problems: &mut Problems) -> Option<Source> {
+        match std::fs::read_to_string(root.join(path)) {
+            Ok(text) => Some(Source { path: path.to_owned(), text }),
+            Err(error) if error.kind() == ErrorKind::NotFound => None,
+            Err(error) => {
+                problems.add(path, 1, format!("cannot read the file: {error}"));
+                None
+            }
+        }
+    }
+
+    /// The 1-based line of a byte offset, such as the start of a [`toml::Spanned`] value.
+    #[must_use]
+    pub fn line(&self, offset: usize) -> usize {
+        1 + self.text.bytes().take(offset).filter(|byte| *byte == b'\n').count()
+    }
+
+    /// Records a problem at a byte offset of this file.
+    pub fn report(&self, offset: usize, message: impl Display, problems: &mut Problems) {
+        problems.add(&self.path, self.line(offset), message);
+    }
+
+    /// Parses the file as TOML. Returns `None` after recording the error.
+    pub fn toml<T: DeserializeOwned>(&self, problems: &mut Problems) -> Option<T> {
+        let report = |error: toml::de::Error| {
+            self.report(error.span().map_or(0, |span| span.start), error.message(), problems);
+        };
+        toml::from_str(&self.text).map_err(report).ok()
+    }
+}
+
+/// The names of the directories in `systems/`, sorted.
+#[must_use]
+pub fn systems(root: &Path) -> Vec<String> {
+    let entries = std::fs::read_dir(root.join("systems")).into_iter().flatten().flatten();
+    let directories = entries.filter(|entry| entry.path().is_dir());
+    let mut names: Vec<_> =
+        directories.map(|entry| entry.file_name().to_string_lossy().into_owned()).collect();
+    names.sort();
+    names
+}
