@@ -1,0 +1,41 @@
+//! RabbitMQ, by librabbitmq and raw frames.
+
+use std::process::Command;
+
+use derrno_tests::place::scratch;
+
+use crate::harness::{Server, agrees, free_port, listens, programs};
+
+#[test]
+fn what_rabbitmq_refuses_and_what_was_published_all_the_same() {
+    programs("amqp/client.c", "amqp", &["-lrabbitmq"])
+        .into_iter()
+        .for_each(|client| scene(Command::new(client)));
+}
+
+fn scene(mut client: Command) {
+    let home = scratch("live-amqp");
+    let [port, peers, names] = [(); 3].map(|()| free_port());
+    let at = |command: &str| {
+        let mut command = Command::new(command);
+        command
+            .env("HOME", &home)
+            .env("ERL_EPMD_ADDRESS", "127.0.0.1")
+            .env("ERL_EPMD_PORT", names.to_string());
+        command
+    };
+    // The server would start it by itself, and leave it there.
+    let _names = Server::start(&mut at("epmd"), &home.join("names"), || listens(names));
+    let mut server = at("/usr/lib/rabbitmq/bin/rabbitmq-server");
+    server.env("RUNNING_UNDER_SYSTEMD", "1"); // the script becomes the server, and so has its number
+    server.env("RABBITMQ_NODENAME", format!("derrno-{port}@localhost"));
+    server.env("RABBITMQ_NODE_IP_ADDRESS", "127.0.0.1").env("RABBITMQ_NODE_PORT", port.to_string());
+    server.env("RABBITMQ_DIST_PORT", peers.to_string()).env("RABBITMQ_LOGS", "-");
+    server.env("RABBITMQ_ENABLED_PLUGINS_FILE", home.join("plugins"));
+    server.env("RABBITMQ_MNESIA_BASE", &home).env("RABBITMQ_LOG_BASE", &home);
+    let limits =
+        "-rabbit max_message_size 1000 -rabbit consumer_timeout 1000 -rabbit channel_tick_interval 100";
+    server.env("RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS", limits);
+    let server = Server::start(&mut server, &home.join("log"), || listens(port));
+    agrees(client.args([port.to_string(), server.pid().to_string()]), "amqp/client.txt");
+}

@@ -1,0 +1,320 @@
+//! nats-server, one and three, by nats.c, nats-py and raw.
+
+use std::io::{BufRead, BufReader, Write};
+use std::net::TcpStream;
+use std::path::Path;
+use std::process::{Child, ChildStdin, ChildStdout, Command, Stdio};
+use std::time::Duration;
+
+use derrno_tests::place::{installed, root, run, scratch};
+
+use crate::harness::{Server, agrees, free_port, listens, program, programs, script, until};
+use crate::once::once;
+
+/// JetStream with small limits, an account without it, and a user who may do little.
+const FULL: &str = r#"
+max_payload: 8192
+max_control_line: 512
+jetstream {store_dir: "@home@"}
+accounts {
+  STORE {
+    users: [
+      {user: store, password: store}
+      {user: reader, password: reader}
+      {user: narrow, password: narrow, permissions: {publish: "open.>", subscribe: ["open.>", "_INBOX.>"]}}
+    ]
+    jetstream: {max_mem: 64M, max_file: 64M, max_streams: 8, max_consumers: 4}
+  }
+  PLAIN {users: [{user: plain, password: plain}]}
+}
+"#;
+
+/// One connection, three seconds to log in, and the ports that are not for clients.
+const STRICT: &str = r#"
+max_connections: 1
+authorization {timeout: 3}
+system_account: SYSTEM
+accounts {
+  SYSTEM {}
+  STORE {users: [{user: store, password: store}]}
+}
+cluster {name: strict, listen: "127.0.0.1:@route@"}
+leafnodes {listen: "127.0.0.1:@leaf@"}
+gateway {name: strict, listen: "127.0.0.1:@gateway@"}
+"#;
+
+/// A ping each second; a client that leaves two of them without an answer is given up at the third.
+const IMPATIENT: &str = r#"
+ping_interval: "1s"
+ping_max: 2
+"#;
+
+/// Two subscriptions.
+const FEW: &str = "max_subscriptions: 2\n";
+
+/// Starts nats-server with a configuration; gives it with its port and the path of the configuration.
+fn start(test: &str, name: &str, config: &str) -> (Server, u16, String) {
+    start_with(test, name, config, &[])
+}
+
+/// The same, where the configuration has other ports as well. It opens them one after the other.
+fn start_with(test: &str, name: &str, config: &str, others: &[u16]) -> (Server, u16, String) {
+    let home = scratch(&format!("nats-{test}-{name}"));
+    let path = home.join("server.conf");
+    std::fs::write(&path, config.replace("@home@", &home.display().to_string()))
+        .expect("the configuration can be written");
+    let port = free_port();
+    (serve(&path, port, others), port, path.display().to_string())
+}
+
+/// Starts nats-server, or starts it again, on the port that it had.
+fn serve(config: &Path, port: u16, others: &[u16]) -> Server {
+    let mut command = Command::new("nats-server");
+    command.arg("-c").arg(config).args(["-a", "127.0.0.1", "-p", &port.to_string()]);
+    let ready = || listens(port) && others.iter().all(|&other| listens(other));
+    Server::start(&mut command, &config.with_file_name("log"), ready)
+}
+
+#[test]
+fn nats_on_the_wire_says_what_the_table_knows() {
+    let others = [(); 3].map(|()| free_port());
+    let names = ["@route@", "@leaf@", "@gateway@"].into_iter().zip(others);
+    let strict =
+        names.fold(STRICT.to_owned(), |config, (name, port)| config.replace(name, &port.to_string()));
+    let (_full, full, _) = start("raw", "full", FULL);
+    let (_strict, strict, _) = start_with("raw", "strict", &strict, &others);
+    let (_few, few, _) = start("raw", "few", FEW);
+    let (_impatient, impatient, _) = start("raw", "impatient", IMPATIENT);
+    let ports = [full, strict, few, impatient].into_iter().chain(others).map(|port| port.to_string());
+    agrees(script("nats/raw.py").args(ports), "nats/raw.txt");
+}
+
+#[test]
+fn nats_py_raises_what_the_table_knows() {
+    let (_full, full, _) = start("client", "full", FULL);
+    let (_impatient, impatient, _) = start("client", "impatient", IMPATIENT);
+    agrees(script("nats/client.py").args([full, impatient].map(|port| port.to_string())), "nats/client.txt");
+}
+
+#[test]
+fn libnats_returns_what_the_table_knows() {
+    let (server, port, config) = start("libnats", "full", FULL);
+    let mut client = Command::new(program("nats/libnats.c", &["-lnats", "-lpthread"]));
+    client.args([port.to_string(), server.pid().to_string(), config]);
+    agrees(&mut client, "nats/libnats.txt");
+}
+
+#[test]
+fn the_header_for_nats_c_reads_number_and_text_after_the_call() {
+    for program in programs("nats/header.c", "nats", &["-lnats"]) {
+        let (_server, port, _) = start("header", "full", FULL);
+        agrees(Command::new(program).arg(port.to_string()), "nats/header.txt");
+    }
+}
+
+#[test]
+fn nats_effects_are_what_the_table_says() {
+    let (server, port, config) = start("effect", "full", FULL);
+    let (_impatient, impatient, _) = start("effect", "impatient", &format!("{FULL}{IMPATIENT}"));
+    let known = [port.to_string(), server.pid().to_string(), config, impatient.to_string()];
+    agrees(script("nats/effect.py").args(known), "nats/effect.txt");
+}
+
+#[test]
+fn what_is_lost_in_a_cluster() {
+    let ports = [(); 6].map(|()| free_port().to_string());
+    agrees(script("nats/cluster.py").arg(scratch("nats-cluster")).args(ports), "nats/cluster.txt");
+}
+
+#[test]
+fn what_a_full_disk_leaves_without_an_answer() {
+    let mut full = script("nats/full.py");
+    agrees(full.arg(scratch("nats-full")).arg(free_port().to_string()), "nats/full.txt");
+}
+
+/// Says something to the server over a plain socket, and reads until a sign; gives the socket and what it has read.
+fn say(port: u16, lines: &str, sign: &str) -> (BufReader<TcpStream>, String) {
+    let mut link = TcpStream::connect(("127.0.0.1", port)).expect("the server listens");
+    let login = r#"CONNECT {"user":"store","pass":"store","verbose":false}"#;
+    write!(link, "{login}\r\n{lines}PING\r\n").expect("the server reads");
+    let mut link = BufReader::new(link);
+    let mut said = String::new();
+    while !said.contains(sign) {
+        assert!(link.read_line(&mut said).expect("the server answers") > 0, "{said}");
+        assert!(!said.contains("-ERR") && !said.contains("\"error\""), "{said}");
+    }
+    (link, said)
+}
+
+/// A stream that takes one subject, and messages of at most 100 bytes.
+fn stream(port: u16, name: &str) {
+    let config = format!(r#"{{"name":"{name}","subjects":["{name}.*"],"max_msg_size":100}}"#);
+    let create = format!("SUB r 1\r\nPUB $JS.API.STREAM.CREATE.{name} r {}\r\n{config}\r\n", config.len());
+    say(port, &create, "\"config\":");
+}
+
+/// How many messages a stream has.
+fn stored(port: u16, name: &str) -> usize {
+    let ask = format!("SUB r 1\r\nPUB $JS.API.STREAM.INFO.{name} r 0\r\n\r\n");
+    let (_, said) = say(port, &ask, "\"messages\":");
+    let count = said.split("\"messages\":").nth(1).and_then(|rest| rest.split(',').next());
+    count.and_then(|count| count.parse().ok()).unwrap_or_else(|| panic!("{said}"))
+}
+
+/// The example, told and asked line by line.
+struct Publisher {
+    process: Child,
+    to: ChildStdin,
+    from: BufReader<ChildStdout>,
+}
+
+impl Publisher {
+    fn new(example: &Path, login: &str, port: u16) -> Publisher {
+        let mut command = Command::new(example);
+        command.arg(format!("nats://{login}@127.0.0.1:{port}")).stdin(Stdio::piped()).stdout(Stdio::piped());
+        let mut process = command.spawn().expect("the example runs");
+        let (to, from) =
+            (process.stdin.take().expect("its input"), process.stdout.take().expect("its output"));
+        Publisher { process, to, from: BufReader::new(from) }
+    }
+
+    fn tell(&mut self, line: &str) {
+        writeln!(self.to, "{line}").expect("it reads");
+    }
+
+    /// What it says next; nothing once it has ended.
+    fn line(&mut self) -> String {
+        let mut said = String::new();
+        self.from.read_line(&mut said).expect("text");
+        said
+    }
+
+    /// What it says last of a publish: how it ended.
+    fn end(&mut self) -> String {
+        loop {
+            let line = self.line();
+            if !line.contains(": goes on in ") {
+                return line;
+            }
+        }
+    }
+}
+
+impl Drop for Publisher {
+    fn drop(&mut self) {
+        let _ = self.process.kill();
+        let _ = self.process.wait();
+    }
+}
+
+#[test]
+fn the_nats_example_repeats_what_it_may_and_gives_up_on_the_rest() {
+    let out = scratch("nats-example-program");
+    let example = out.join("example");
+    run(Command::new("cc")
+        .args(["-Wall", "-Wextra", "-Wpedantic", "-Werror"])
+        .arg(root("examples/nats.c"))
+        .arg("-o")
+        .arg(&example)
+        .args(installed(&out))
+        .arg("-lnats"));
+    let many = FULL.replace("max_streams: 8", "max_streams: 1000");
+    let (_server, port, _) = start("example", "many", &many);
+    let said = Publisher::new(&example, "store:wrong", port).line();
+    assert!(said.contains(": the server refused the login"), "{said}");
+
+    // Each scene has a stream of its own, and is played until no answer was late, which is what the machine may do.
+    let mut publisher = Publisher::new(&example, "store:store", port);
+    let mut number = 0;
+    let mut scene = |what: &str, play: &mut dyn FnMut(&mut Publisher, &str) -> bool| {
+        until(what, || {
+            number += 1;
+            play(&mut publisher, &format!("s{number}"))
+        });
+    };
+    scene("a publish under an id is stored once", &mut |publisher, name| {
+        stream(port, name);
+        let once = (0..2).all(|_| {
+            publisher.tell(&format!("{name}.x one id"));
+            publisher.line() == format!("{name}.x: done; nats:0 NATS_OK, tried 1 times\n")
+        });
+        assert_eq!(stored(port, name), 1);
+        once
+    });
+    scene("no repetition makes a message smaller", &mut |publisher, name| {
+        stream(port, name);
+        publisher.tell(&format!("{name}.x {} id", "x".repeat(101)));
+        let said = publisher.end();
+        said.contains(": failed: no repeat helps; jetstream:10054 JSStreamMessageExceedsMaximumErr, tried 1 ")
+    });
+    // Nobody listens: surely not applied, so repeated also without an id, until the stream is there.
+    scene("a publish is repeated until the stream is there", &mut |publisher, name| {
+        publisher.tell(&format!("{name}.x one"));
+        let said = publisher.line();
+        stream(port, name);
+        publisher.end().contains(": done; ") && said.contains("; nats:34 NATS_NO_RESPONDERS, tried 1 times")
+    });
+    // Somebody listens and says nothing: maybe applied, so repeated only under an id.
+    scene("a publish is left without an answer", &mut |publisher, name| {
+        let silent = say(port, &format!("SUB {name}.* 1\r\n"), "PONG");
+        publisher.tell(&format!("{name}.x one"));
+        let said = publisher.line();
+        let doubt = ": in doubt, it may have been applied: a repeat could do it twice; nats:26 NATS_TIMEOUT, tried 1 ";
+        assert!(said.contains(doubt), "{said}");
+        publisher.tell(&format!("{name}.x one id"));
+        let said = publisher.line();
+        assert!(
+            said.contains(": goes on in ") && said.contains("; nats:26 NATS_TIMEOUT, tried 1 "),
+            "{said}"
+        );
+        stream(port, name);
+        drop(silent);
+        publisher.end().contains(": done; ")
+    });
+}
+
+/// Thirty messages with ids, one after the other. The server stands still for 2.5 s, and later it is away for 3 s.
+#[test]
+fn a_lone_publisher_has_each_message_acknowledged() {
+    let (mut server, port, config) = start("lone", "store", FULL);
+    stream(port, "lone");
+    let mut publisher = Publisher::new(&program("examples/nats.c", &["-lnats"]), "store:store", port);
+    for number in 0..30 {
+        let message = format!("lone.{number} text id-{number}");
+        match number {
+            10 => {
+                server.freeze();
+                publisher.tell(&message);
+                std::thread::sleep(Duration::from_millis(2_500));
+                server.thaw();
+            }
+            20 => {
+                drop(server);
+                publisher.tell(&message);
+                std::thread::sleep(Duration::from_secs(3));
+                server = serve(Path::new(&config), port, &[]);
+            }
+            _ => publisher.tell(&message),
+        }
+        let said = publisher.end();
+        assert!(said.starts_with(&format!("lone.{number}: done; ")), "{said}");
+    }
+    assert_eq!(stored(port, "lone"), 30);
+}
+
+/// Publishes through the retry engine while faults are injected into `servers` servers.
+fn publish_once(name: &str, servers: usize) {
+    let ports = (0..2 * servers).map(|_| free_port().to_string());
+    let example = program("examples/nats.c", &["-lnats"]);
+    once(script("nats/once.py").arg(scratch(name)).args(ports), &example, &["Rust", "C", "Python"]);
+}
+
+#[test]
+fn jetstream_on_one_server_stores_once() {
+    publish_once("live-once-nats", 1);
+}
+
+#[test]
+fn jetstream_on_three_servers_stores_once() {
+    publish_once("live-once-nats-cluster", 3);
+}

@@ -1,0 +1,33 @@
+//! redis-server, one, with a replica, and of a cluster, by hiredis.
+//!
+//! The replica takes over.
+
+use std::process::Command;
+
+use derrno_tests::place::scratch;
+
+use crate::harness::{Server, agrees, free_port, listens, programs};
+
+#[test]
+fn what_redis_refuses_and_what_was_written_all_the_same() {
+    programs("redis/client.c", "redis", &["-lhiredis"])
+        .into_iter()
+        .for_each(|client| scene(Command::new(client)));
+}
+
+fn scene(mut client: Command) {
+    let folder = scratch("live-redis");
+    let servers = ["one", "two", "cluster"].map(|name| {
+        let (home, port) = (folder.join(name), free_port());
+        std::fs::create_dir_all(&home).expect("a folder of its own");
+        let mut server = Command::new("redis-server");
+        server.args(["--bind", "127.0.0.1", "--port", &port.to_string(), "--save", "", "--dir"]).arg(&home);
+        server.args(["--repl-diskless-sync-delay", "0", "--cluster-enabled"]);
+        server.arg(if name == "cluster" { "yes" } else { "no" });
+        let server = Server::start(&mut server, &home.join("log"), || listens(port));
+        client.args([port.to_string(), server.pid().to_string()]);
+        server
+    });
+    agrees(&mut client, "redis/client.txt");
+    drop(servers);
+}
