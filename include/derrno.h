@@ -869,7 +869,7 @@ struct derrno_code derrno_zookeeper_code(int32_t rc,
 
 // The code that decides, of what librdkafka says of a message: its `err`, and rd_kafka_message_status() of it.
 //
-// Status 1 makes every code one in doubt, since an earlier try may be stored; 0 makes -192 and -195 surely not
+// Status 1 makes every code one in doubt, since an earlier try may be stored; 0 makes -195 not
 // applied; another one counts as 1. A code that does not end messages, with a doubt, comes in domain 0, where it is
 // unknown and may have been applied.
 struct derrno_code derrno_kafka_code(int32_t err,

@@ -149,8 +149,8 @@ static void codes_are_found(void) {
     CHECK(code.native == -2 && code.context == 0);
     code = derrno_kafka_code(-192, 0);
     CHECK(code.native == DERRNO_KAFKA_MSG_TIMED_OUT && code.context == DERRNO_KAFKA_NOT_PERSISTED);
-    CHECK(derrno_effect(derrno_code_verdict(code)) == DERRNO_EFFECT_NOT_APPLIED);
-    code = derrno_kafka_code(DERRNO_KAFKA_NOT_ENOUGH_REPLICAS, 1); // after a try in doubt
+    CHECK(derrno_effect(derrno_code_verdict(code)) == DERRNO_EFFECT_MAYBE_APPLIED);
+    code = derrno_kafka_code(DERRNO_KAFKA_MESSAGE_TOO_LARGE, 1); // after a try in doubt
     CHECK(derrno_effect(derrno_code_verdict(code)) == DERRNO_EFFECT_MAYBE_APPLIED);
     code = derrno_kafka_code(DERRNO_KAFKA_REBALANCE_IN_PROGRESS, 1); // ends no message
     CHECK(code.domain == 0 && derrno_is_unlisted(derrno_code_verdict(code)));

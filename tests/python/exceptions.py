@@ -177,7 +177,7 @@ for each in vars(kafka.errors).values():
     count += bool(code.domain)
 ours = {alias for number in range(-200, 200) for alias in of("kafka", number).aliases if not alias.isupper()}
 assert aliases == ours, aliases ^ ours
-known(kafka.errors.NotEnoughReplicasError("m"), "kafka:19 NOT_ENOUGH_REPLICAS", "not_applied")
+known(kafka.errors.NotEnoughReplicasError("m"), "kafka:19 NOT_ENOUGH_REPLICAS", "maybe_applied")
 known(kafka.errors.KafkaTimeoutError("m"), "kafka:-185 _TIMED_OUT", "maybe_applied")
 unknown(kafka.errors.RetriableError("m"), "derrno knows no exception of kafka.errors.RetriableError")
 # confluent-kafka: what the exception holds, and what a delivery report gives, which is no exception.

@@ -500,9 +500,9 @@ fn a_message_of_kafka_in_doubt_is_never_called_not_applied() {
             assert!(!code.verdict().may_retry(Situation::PLAIN), "{code} with status {status}");
             assert_eq!(code.native(), err);
         }
-        // Nobody but these two is made surer than it is.
+        // Status 0 changes the effect of -195 only.
         let (alone, told) = (kafka::classify(err), kafka::code(err, 0).verdict());
-        assert_eq!(alone.effect() == told.effect(), !matches!(err, -192 | -195), "{err}");
+        assert_eq!(alone.effect() == told.effect(), err != -195, "{err}");
     }
 }
 

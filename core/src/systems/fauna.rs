@@ -8,8 +8,8 @@
 //! knows is number 0 and answers by the class of its status. Stream events come inside a 200.
 //!
 //! The strings with spaces are those of FQL v4, which the same host answers, and of GraphQL
-//! (`extensions.code`): an alias where the new API has the same failure, otherwise a row of their own. Of all
-//! of them the query is rolled back.
+//! (`extensions.code`): an alias where the new API has the same failure, otherwise a row of their own. A row
+//! that only FQL v4 has means that the query was rolled back.
 //!
 //! Lost: a request is one whole transaction, which the effect tells of, so nothing of the caller's is gone
 //! but a cursor or an event stream.
@@ -26,7 +26,7 @@ pub const CONFLICT: i32 = 3;
 pub const CONSTRAINT_FAILURE: i32 = 4;
 /// `constraint_violation`: a constraint refused the write under its old name; correct the data. No current release sends it.
 pub const CONSTRAINT_VIOLATION: i32 = 5;
-/// `contended_transaction`: a concurrent transaction won more often than the server redoes; run the transaction again after a pause.
+/// `contended_transaction`: the transaction conflicted with others, and the server's last attempt may have committed; read back, then rerun it after a pause if it was not applied.
 pub const CONTENDED_TRANSACTION: i32 = 6;
 /// `disabled_feature`: the feature is switched off for this account; do without it or have it enabled.
 pub const DISABLED_FEATURE: i32 = 7;
@@ -154,7 +154,7 @@ pub const fn classify(native: i32) -> Verdict {
 }
 
 static DENSE: [u32; 64] = [
-    0x65811, 0x2621a, 0x3550f, 0x35606, 0x35606, 0x3550f, 0x39707, 0x39602, 0x3560c, 0x3560b, 0x3560c, 0x3560b,
+    0x65811, 0x2621a, 0x3550f, 0x35606, 0x35606, 0x3650f, 0x39707, 0x39602, 0x3560c, 0x3560b, 0x3560c, 0x3560b,
     0x39602, 0x39709, 0x2621d, 0x39603, 0x3a825, 0x39825, 0x39602, 0x39603, 0x39602, 0x139514, 0x39602, 0x39602,
     0x39602, 0x39602, 0x39602, 0x35210, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39608, 0x13d503,
     0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x3521f, 0x39602, 0x3560b, 0x39602, 0x39709, 0x13d708, 0x39604,
@@ -180,7 +180,7 @@ static META: [Meta; 69] = [
     Meta::new(3, 0x3550f, 0, 409, 9, 116, 2),
     Meta::new(4, 0x35606, 0, 400, 5, 33, 0),
     Meta::new(5, 0x35606, 0, 0, 9, 33, 2),
-    Meta::new(6, 0x3550f, 0, 409, 6, 116, 0),
+    Meta::new(6, 0x3650f, 0, 409, 6, 116, 0),
     Meta::new(7, 0x39707, 0, 400, 9, 95, 0),
     Meta::new(8, 0x39602, 0, 400, 9, 22, 0),
     Meta::new(9, 0x3560c, 0, 0, 9, 17, 2),
@@ -358,7 +358,7 @@ the edge router could not reach the back end; wait, and read back before repeati
 a concurrent change came first; read again, then redo\0\
 a check, unique or delete constraint refused the write; read constraint_failures and correct the data\0\
 a constraint refused the write under its old name; correct the data\0\
-a concurrent transaction won more often than the server redoes; run the transaction again after a pause\0\
+the transaction conflicted with others, and the server's last attempt may have committed; read back, then rerun it after a pause if it was not applied\0\
 the feature is switched off for this account; do without it or have it enabled\0\
 the query divided an integer by zero; check the divisor\0\
 a document of this id exists, reported under the old name; use it or choose another id\0\
@@ -424,10 +424,10 @@ the database cannot be moved there; read the description and correct source or t
 the data does not fit what a document of this kind takes; read failures in the body and correct the field\0\
 ";
 static MESSAGES_AT: [u32; 70] = [
-    0, 78, 169, 223, 325, 393, 497, 576, 632, 719, 776, 850, 925, 1000, 1110, 1184, 1259, 1353, 1426, 1501, 1600,
-    1682, 1747, 1831, 1886, 1974, 2048, 2095, 2178, 2247, 2339, 2397, 2478, 2543, 2631, 2725, 2777, 2889, 2948, 3004,
-    3094, 3158, 3244, 3309, 3378, 3482, 3574, 3625, 3667, 3726, 3810, 3906, 3968, 4016, 4113, 4205, 4271, 4368, 4475,
-    4538, 4600, 4672, 4744, 4805, 4888, 4973, 5034, 5110, 5196, 5302,
+    0, 78, 169, 223, 325, 393, 544, 623, 679, 766, 823, 897, 972, 1047, 1157, 1231, 1306, 1400, 1473, 1548, 1647,
+    1729, 1794, 1878, 1933, 2021, 2095, 2142, 2225, 2294, 2386, 2444, 2525, 2590, 2678, 2772, 2824, 2936, 2995, 3051,
+    3141, 3205, 3291, 3356, 3425, 3529, 3621, 3672, 3714, 3773, 3857, 3953, 4015, 4063, 4160, 4252, 4318, 4415, 4522,
+    4585, 4647, 4719, 4791, 4852, 4935, 5020, 5081, 5157, 5243, 5349,
 ];
 static TEXTS: &str = "";
 static TEXTS_AT: [u32; 0] = [];

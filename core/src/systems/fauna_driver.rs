@@ -20,7 +20,7 @@ pub const AUTHENTICATION_ERROR: i32 = 4;
 pub const AUTHORIZATION_ERROR: i32 = 5;
 /// `ConstraintFailureError`: a check, unique or delete constraint refused the write; read constraint\_failures and correct the data.
 pub const CONSTRAINT_FAILURE_ERROR: i32 = 6;
-/// `ContendedTransactionError`: a concurrent transaction won more often than the server redoes; run the transaction again after a pause.
+/// `ContendedTransactionError`: the transaction conflicted with others, and the server's last attempt may have committed; read back, then rerun it after a pause if it was not applied.
 pub const CONTENDED_TRANSACTION_ERROR: i32 = 7;
 /// `InvalidRequestError`: the body, a header, a timestamp or a size limit makes the request unacceptable; read the message and correct it.
 pub const INVALID_REQUEST_ERROR: i32 = 8;
@@ -70,7 +70,7 @@ pub const fn classify(native: i32) -> Verdict {
 }
 
 static DENSE: [u32; 26] = [
-    0x1a801, 0x3a801, 0x65811, 0x39708, 0x39709, 0x35606, 0x3550f, 0x39602, 0x39602, 0x3a802, 0x3621d, 0x3a825,
+    0x1a801, 0x3a801, 0x65811, 0x39708, 0x39709, 0x35606, 0x3650f, 0x39602, 0x39602, 0x3a802, 0x3621d, 0x3a825,
     0x3521f, 0x1a602, 0x51541c, 0x32641b, 0x1a824, 0x19602, 0x1a824, 0x1a602, 0x139801, 0x1560b, 0x3521a, 0x3621d,
     0x3621d, 0x8000a801,
 ];
@@ -92,7 +92,7 @@ static META: [Meta; 25] = [
     Meta::new(4, 0x39708, 0, 0, 65535, 13, 0),
     Meta::new(5, 0x39709, 0, 0, 65535, 1, 0),
     Meta::new(6, 0x35606, 0, 0, 65535, 33, 0),
-    Meta::new(7, 0x3550f, 0, 0, 65535, 116, 0),
+    Meta::new(7, 0x3650f, 0, 0, 65535, 116, 0),
     Meta::new(8, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(9, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(10, 0x3a802, 0, 0, 65535, 22, 0),
@@ -193,7 +193,7 @@ the query called abort() and was rolled back; read the abort value and decide\0\
 the secret is missing or wrong and nothing was run; pass a valid secret\0\
 the secret may not do this, or the account has it disabled; look at the status and change the role or account\0\
 a check, unique or delete constraint refused the write; read constraint_failures and correct the data\0\
-a concurrent transaction won more often than the server redoes; run the transaction again after a pause\0\
+the transaction conflicted with others, and the server's last attempt may have committed; read back, then rerun it after a pause if it was not applied\0\
 the body, a header, a timestamp or a size limit makes the request unacceptable; read the message and correct it\0\
 the query does not parse or type-check and was not run; read the summary and correct it\0\
 the query failed for a reason without a class of its own; look at the code before deciding\0\
@@ -214,8 +214,8 @@ the service answered 503, whatever the code; back off, and read back before repe
 the .NET driver's parent of query timeouts; set a longer deadline, and read back\0\
 ";
 static MESSAGES_AT: [u32; 26] = [
-    0, 79, 143, 221, 293, 403, 505, 609, 721, 809, 900, 966, 1041, 1133, 1223, 1284, 1365, 1449, 1510, 1586, 1673,
-    1752, 1813, 1881, 1975, 2056,
+    0, 79, 143, 221, 293, 403, 505, 656, 768, 856, 947, 1013, 1088, 1180, 1270, 1331, 1412, 1496, 1557, 1633, 1720,
+    1799, 1860, 1928, 2022, 2103,
 ];
 static TEXTS: &str = "";
 static TEXTS_AT: [u32; 0] = [];

@@ -84,7 +84,7 @@ pub const STORAGE_EXCEPTION: i32 = 26;
 pub const OPERATION_NOT_ATTEMPTED_EXCEPTION: i32 = 27;
 /// `NOT_ENOUGH_REPLICAS_AFTER_APPEND_EXCEPTION`: the leader appended the write but too few replicas hold it; treat it as written, resend only with idempotence.
 pub const NOT_ENOUGH_REPLICAS_AFTER_APPEND_EXCEPTION: i32 = 28;
-/// `NOT_ENOUGH_REPLICAS_EXCEPTION`: too few replicas are in sync for the acks asked, so nothing was appended; send again when they are back.
+/// `NOT_ENOUGH_REPLICAS_EXCEPTION`: too few replicas are in sync, and an earlier attempt by the client may have been stored; wait for the replicas, then read back before retrying.
 pub const NOT_ENOUGH_REPLICAS_EXCEPTION: i32 = 29;
 /// `SECURITY_TOKEN_EXCEPTION`: the server could not obtain a file-system token for the client; check its credentials for the remote storage.
 pub const SECURITY_TOKEN_EXCEPTION: i32 = 30;
@@ -188,7 +188,7 @@ pub const fn classify(native: i32) -> Verdict {
 static DENSE: [u32; 77] = [
     0x1a801, 0x3a825, 0x0, 0x32631b, 0x39707, 0x39223, 0x3560b, 0x3960d, 0x3660c, 0x3560b, 0x3560c, 0x3530b, 0x4a322,
     0x4a222, 0x56316, 0x39604, 0x39223, 0x39602, 0x39602, 0x39602, 0x39602, 0x35603, 0x39602, 0x3630b, 0x5550f,
-    0x59812, 0x59312, 0x3621d, 0x4a322, 0x55511, 0x5b219, 0x59219, 0x39708, 0x43a413, 0x33013, 0x43a414, 0x39602,
+    0x59812, 0x59312, 0x3621d, 0x4a322, 0x55511, 0x5b219, 0x5a219, 0x39708, 0x43a413, 0x33013, 0x43a414, 0x39602,
     0x39602, 0x3560b, 0x39602, 0x39603, 0x39602, 0x39707, 0x3560b, 0x3660c, 0x39602, 0x56317, 0x39720, 0x39708,
     0x39707, 0x39709, 0x39720, 0x59812, 0x35208, 0x39702, 0x3560b, 0x3560c, 0x5960d, 0x39602, 0x39707, 0x3560b,
     0x3560c, 0x3560b, 0x5a60d, 0x5960d, 0x39602, 0x39602, 0x55316, 0x139514, 0x139514, 0x39602, 0x3521f, 0x49221,
@@ -254,7 +254,7 @@ static META: [Meta; 91] = [
     Meta::new(26, 0x49322, 2, 0, 56, 5, 0),
     Meta::new(27, 0x55511, 0, 0, 57, 125, 0),
     Meta::new(28, 0x5b219, 0, 0, 58, 11, 0),
-    Meta::new(29, 0x59219, 0, 0, 59, 11, 0),
+    Meta::new(29, 0x5a219, 0, 0, 59, 11, 0),
     Meta::new(30, 0x39708, 0, 0, 60, 13, 0),
     Meta::new(31, 0x43a413, 0, 0, 61, 84, 0),
     Meta::new(32, 0x33013, 0, 0, 62, 84, 0),
@@ -450,7 +450,7 @@ the replica went offline while it waited for followers; refresh metadata, and re
 the replica or its disk is offline and refused the write; refresh metadata, then send again\0\
 this item of the batch was never attempted; look at the item that failed, then redo\0\
 the leader appended the write but too few replicas hold it; treat it as written, resend only with idempotence\0\
-too few replicas are in sync for the acks asked, so nothing was appended; send again when they are back\0\
+too few replicas are in sync, and an earlier attempt by the client may have been stored; wait for the replicas, then read back before retrying\0\
 the server could not obtain a file-system token for the client; check its credentials for the remote storage\0\
 the batch number is not the next one, perhaps since an earlier try was stored; take a new writer id and read back\0\
 the batch is already stored under this number; treat it as written\0\
@@ -499,9 +499,9 @@ too many lookups in old partitions are in flight; wait 100 ms or more, then ask 
 static MESSAGES_AT: [u32; 92] = [
     0, 93, 161, 264, 331, 378, 460, 525, 616, 704, 798, 888, 925, 1024, 1089, 1194, 1253, 1316, 1413, 1469, 1528,
     1615, 1700, 1800, 1898, 2002, 2104, 2158, 2259, 2339, 2391, 2490, 2551, 2623, 2703, 2820, 2938, 3074, 3179, 3256,
-    3353, 3450, 3530, 3635, 3727, 3811, 3921, 4025, 4134, 4248, 4315, 4424, 4517, 4609, 4715, 4805, 4878, 4949, 5021,
-    5100, 5174, 5243, 5354, 5433, 5534, 5606, 5664, 5746, 5832, 5898, 5979, 6038, 6176, 6268, 6344, 6417, 6468, 6530,
-    6593, 6732, 6802, 6871, 6951, 7016, 7092, 7196, 7270, 7353, 7465, 7547, 7636, 7722,
+    3353, 3450, 3530, 3635, 3727, 3811, 3921, 4064, 4173, 4287, 4354, 4463, 4556, 4648, 4754, 4844, 4917, 4988, 5060,
+    5139, 5213, 5282, 5393, 5472, 5573, 5645, 5703, 5785, 5871, 5937, 6018, 6077, 6215, 6307, 6383, 6456, 6507, 6569,
+    6632, 6771, 6841, 6910, 6990, 7055, 7131, 7235, 7309, 7392, 7504, 7586, 7675, 7761,
 ];
 static TEXTS: &str = "\
 \0\

@@ -126,7 +126,7 @@ pub const STORAGE_EXCEPTION: i32 = 57;
 pub const OPERATION_NOT_ATTEMPTED_EXCEPTION: i32 = 58;
 /// `NotEnoughReplicasAfterAppendException`: the leader appended the write but too few replicas hold it; treat it as written, resend only with idempotence.
 pub const NOT_ENOUGH_REPLICAS_AFTER_APPEND_EXCEPTION: i32 = 59;
-/// `NotEnoughReplicasException`: too few replicas are in sync for the acks asked, so nothing was appended; send again when they are back.
+/// `NotEnoughReplicasException`: too few replicas are in sync, and an earlier attempt by the client may have been stored; wait for the replicas, then read back before retrying.
 pub const NOT_ENOUGH_REPLICAS_EXCEPTION: i32 = 60;
 /// `SecurityTokenException`: the server could not obtain a file-system token for the client; check its credentials for the remote storage.
 pub const SECURITY_TOKEN_EXCEPTION: i32 = 61;
@@ -232,7 +232,7 @@ static DENSE: [u32; 105] = [
     0x49803, 0x39602, 0x36315, 0x39603, 0x39602, 0x35315, 0x49822, 0x4a822, 0x49803, 0x4560b, 0x4a822, 0x3621a,
     0x3960d, 0x39621, 0x15315, 0x5521a, 0x39805, 0x1181e, 0x3a825, 0x32631b, 0x39707, 0x39223, 0x3560b, 0x3960d,
     0x3660c, 0x3560b, 0x3560c, 0x3530b, 0x4a322, 0x4a222, 0x56316, 0x39604, 0x39223, 0x39602, 0x39602, 0x39602,
-    0x39602, 0x35603, 0x39602, 0x3630b, 0x5550f, 0x59812, 0x59312, 0x3621d, 0x4a322, 0x55511, 0x5b219, 0x59219,
+    0x39602, 0x35603, 0x39602, 0x3630b, 0x5550f, 0x59812, 0x59312, 0x3621d, 0x4a322, 0x55511, 0x5b219, 0x5a219,
     0x39708, 0x43a413, 0x33013, 0x43a414, 0x39602, 0x39602, 0x3560b, 0x39602, 0x39603, 0x39602, 0x39707, 0x3560b,
     0x3660c, 0x39602, 0x56317, 0x39720, 0x39708, 0x39707, 0x39709, 0x39720, 0x59812, 0x35208, 0x39702, 0x3560b,
     0x3560c, 0x5960d, 0x39602, 0x39707, 0x3560b, 0x3560c, 0x3560b, 0x5a60d, 0x5960d, 0x39602, 0x39602, 0x55316,
@@ -312,7 +312,7 @@ static META: [Meta; 104] = [
     Meta::new(57, 0x4a322, 0, 0, 65535, 5, 0),
     Meta::new(58, 0x55511, 0, 0, 65535, 125, 0),
     Meta::new(59, 0x5b219, 0, 0, 65535, 11, 0),
-    Meta::new(60, 0x59219, 0, 0, 65535, 11, 0),
+    Meta::new(60, 0x5a219, 0, 0, 65535, 11, 0),
     Meta::new(61, 0x39708, 0, 0, 65535, 13, 0),
     Meta::new(62, 0x43a413, 0, 0, 65535, 84, 0),
     Meta::new(63, 0x33013, 0, 0, 65535, 84, 0),
@@ -569,7 +569,7 @@ the deadline passed, perhaps after the leader appended; back off, and read back 
 the replica or its disk is offline; refresh metadata, and read back if acks=all\0\
 this item of the batch was never attempted; look at the item that failed, then redo\0\
 the leader appended the write but too few replicas hold it; treat it as written, resend only with idempotence\0\
-too few replicas are in sync for the acks asked, so nothing was appended; send again when they are back\0\
+too few replicas are in sync, and an earlier attempt by the client may have been stored; wait for the replicas, then read back before retrying\0\
 the server could not obtain a file-system token for the client; check its credentials for the remote storage\0\
 the batch number is not the next one, perhaps since an earlier try was stored; take a new writer id and read back\0\
 the batch is already stored under this number; treat it as written\0\
@@ -619,9 +619,9 @@ static MESSAGES_AT: [u32; 105] = [
     0, 96, 200, 283, 357, 416, 504, 587, 641, 698, 742, 801, 855, 940, 1010, 1100, 1163, 1225, 1307, 1380, 1443, 1508,
     1574, 1639, 1737, 1800, 1880, 1962, 2030, 2080, 2151, 2241, 2340, 2405, 2510, 2569, 2632, 2729, 2785, 2844, 2931,
     3016, 3116, 3214, 3268, 3369, 3449, 3501, 3600, 3661, 3733, 3813, 3930, 4035, 4112, 4209, 4306, 4386, 4470, 4580,
-    4684, 4793, 4907, 4974, 5083, 5176, 5268, 5374, 5464, 5537, 5608, 5680, 5759, 5833, 5902, 6013, 6092, 6193, 6265,
-    6323, 6405, 6491, 6557, 6638, 6697, 6835, 6927, 7003, 7076, 7127, 7189, 7252, 7391, 7461, 7530, 7610, 7675, 7751,
-    7855, 7929, 8012, 8124, 8206, 8295, 8381,
+    4723, 4832, 4946, 5013, 5122, 5215, 5307, 5413, 5503, 5576, 5647, 5719, 5798, 5872, 5941, 6052, 6131, 6232, 6304,
+    6362, 6444, 6530, 6596, 6677, 6736, 6874, 6966, 7042, 7115, 7166, 7228, 7291, 7430, 7500, 7569, 7649, 7714, 7790,
+    7894, 7968, 8051, 8163, 8245, 8334, 8420,
 ];
 static TEXTS: &str = "";
 static TEXTS_AT: [u32; 0] = [];

@@ -6,8 +6,8 @@
 //! The exceptions of kafka-python that have no number are aliases of the local code that means the same.
 //!
 //! Trap: what is told of a message is the code of its *last* try, and all clients try again by themselves.
-//! NOT_ENOUGH_REPLICAS stores nothing, but the try before it may have timed out in doubt. librdkafka alone tells, by
-//! the status of the message: [`code`] takes both. A status of an error ranks above what the code says by itself.
+//! NOT_ENOUGH_REPLICAS stores nothing itself, but an earlier attempt may have been stored, so it is in doubt. Only
+//! librdkafka reports a status with the message: [`code`] takes both. "Possibly persisted" puts any code in doubt.
 //!
 //! Trap: with acks=all the leader appends first and waits then. 3, 6 and 56 are refusals or the end of that wait;
 //! librdkafka takes them for refusals, sends again and says [`NOT_PERSISTED`]. So a status 0 does not make these
@@ -49,7 +49,7 @@ pub const TRANSPORT: i32 = -195;
 pub const CRIT_SYS_RESOURCE: i32 = -194;
 /// `_RESOLVE`: the name of a broker is not resolved, and the client goes on trying; check bootstrap.servers and the name server, or wait.
 pub const RESOLVE: i32 = -193;
-/// `_MSG_TIMED_OUT`: the message was not acknowledged in time, and may never have been sent or may be stored; ask rd\_kafka\_message\_status, or read back before repeating.
+/// `_MSG_TIMED_OUT`: the message was not acknowledged in time, and may have been stored; read back before retrying.
 pub const MSG_TIMED_OUT: i32 = -192;
 /// `_PARTITION_EOF`: the consumer has read the partition to its present end; poll on.
 pub const PARTITION_EOF: i32 = -191;
@@ -201,7 +201,7 @@ pub const NOT_COORDINATOR: i32 = 16;
 pub const INVALID_TOPIC_EXCEPTION: i32 = 17;
 /// `RECORD_LIST_TOO_LARGE`: the batch is larger than a segment of the log; send smaller batches.
 pub const RECORD_LIST_TOO_LARGE: i32 = 18;
-/// `NOT_ENOUGH_REPLICAS`: fewer replicas are in sync than min.insync.replicas, and nothing was stored; wait for replicas, then send again.
+/// `NOT_ENOUGH_REPLICAS`: fewer replicas are in sync than min.insync.replicas, and an earlier attempt by the client may have been stored; wait for the replicas, then read back before retrying.
 pub const NOT_ENOUGH_REPLICAS: i32 = 19;
 /// `NOT_ENOUGH_REPLICAS_AFTER_APPEND`: the leader stored the record, but too few replicas have it and it may still be lost; read back when they are in sync, before repeating.
 pub const NOT_ENOUGH_REPLICAS_AFTER_APPEND: i32 = 20;
@@ -470,7 +470,7 @@ static DENSE: [u32; 337] = [
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
     0x8000a801, 0x3a825, 0x0, 0x35603, 0x39223, 0x3630b, 0x39602, 0x55317, 0x56316, 0x3621d, 0x3531a, 0x3531a,
-    0x39604, 0x59812, 0x39604, 0x32631b, 0x3521a, 0x56317, 0x56316, 0x39602, 0x39604, 0x59219, 0x5a219, 0x39602,
+    0x39604, 0x59812, 0x39604, 0x32631b, 0x3521a, 0x56317, 0x56316, 0x39602, 0x39604, 0x5a219, 0x5a219, 0x39602,
     0x439514, 0x39702, 0x39602, 0x439514, 0x39702, 0x135510, 0x39604, 0x39709, 0x39709, 0x39709, 0x39602, 0x339707,
     0x339708, 0x39707, 0x3660c, 0x39602, 0x39602, 0x39602, 0x39602, 0x56316, 0x39602, 0x39707, 0x39602, 0x43a413,
     0x33013, 0x43a812, 0x23a80d, 0x439514, 0x39702, 0x36210, 0x5a812, 0x39709, 0x39707, 0x35511, 0x4a322, 0x3560b,
@@ -519,7 +519,7 @@ static META: [Meta; 249] = [
     Meta::new(-194, 0x79221, 0, 0, 65535, 28, 0),
     Meta::new(-193, 0x1521a, 0, 0, 65535, 111, 0),
     Meta::new(-192, 0x1621d, 0, 0, 65535, 110, 0),
-    Meta::new(-192, 0x1521d, 3, 0, 65535, 110, 0),
+    Meta::new(-192, 0x1621d, 3, 0, 65535, 110, 0),
     Meta::new(-191, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(-190, 0x1560b, 0, 0, 65535, 2, 0),
     Meta::new(-190, 0x1660b, 4, 0, 65535, 2, 0),
@@ -620,7 +620,7 @@ static META: [Meta; 249] = [
     Meta::new(17, 0x3a602, 4, 0, 65535, 22, 0),
     Meta::new(18, 0x39604, 0, 0, 65535, 90, 0),
     Meta::new(18, 0x3a604, 4, 0, 65535, 90, 0),
-    Meta::new(19, 0x59219, 0, 0, 65535, 11, 0),
+    Meta::new(19, 0x5a219, 0, 0, 65535, 11, 0),
     Meta::new(19, 0x5a219, 4, 0, 65535, 11, 0),
     Meta::new(20, 0x5a219, 0, 0, 65535, 11, 0),
     Meta::new(21, 0x39602, 0, 0, 65535, 22, 0),
@@ -1070,8 +1070,8 @@ the link to a broker failed or could not be made; keep the handle, which connect
 the link failed before the message was stored; produce it again over the same handle, which connects again\0\
 a thread, memory or a descriptor could not be had; free some, then make the client again\0\
 the name of a broker is not resolved, and the client goes on trying; check bootstrap.servers and the name server, or wait\0\
-the message was not acknowledged in time, and may never have been sent or may be stored; ask rd_kafka_message_status, or read back before repeating\0\
-the message was not stored in the time it had; produce it again\0\
+the message was not acknowledged in time, and may have been stored; read back before retrying\0\
+the message timed out, and an earlier attempt may have been stored although librdkafka reports it as not persisted; read back before retrying\0\
 the consumer has read the partition to its present end; poll on\0\
 the cluster has no such partition, and the message was not sent; correct the partition or add it\0\
 _UNKNOWN_PARTITION ended the message, and an earlier try of it may be stored; read back before producing it again\0\
@@ -1172,7 +1172,7 @@ the name of the topic is illegal, or the topic is an internal one; choose anothe
 INVALID_TOPIC_EXCEPTION ended the message, and an earlier try of it may be stored; read back before producing it again\0\
 the batch is larger than a segment of the log; send smaller batches\0\
 RECORD_LIST_TOO_LARGE ended the message, and an earlier try of it may be stored; read back before producing it again\0\
-fewer replicas are in sync than min.insync.replicas, and nothing was stored; wait for replicas, then send again\0\
+fewer replicas are in sync than min.insync.replicas, and an earlier attempt by the client may have been stored; wait for the replicas, then read back before retrying\0\
 NOT_ENOUGH_REPLICAS ended the message, and an earlier try of it may be stored; read back before producing it again\0\
 the leader stored the record, but too few replicas have it and it may still be lost; read back when they are in sync, before repeating\0\
 acks is none of -1, 0 and 1; correct it\0\
@@ -1313,21 +1313,21 @@ the broker could not store the description of the topology; read the text, and d
 no controller is registered under this id, perhaps unregistered by this very request; take it as gone, or correct the id\0\
 ";
 static MESSAGES_AT: [u32; 250] = [
-    0, 134, 245, 359, 444, 566, 673, 762, 884, 1032, 1096, 1160, 1257, 1371, 1476, 1574, 1684, 1800, 1910, 1958, 2066,
-    2186, 2281, 2375, 2420, 2541, 2637, 2700, 2756, 2843, 2943, 3020, 3074, 3160, 3230, 3345, 3447, 3531, 3602, 3687,
-    3798, 3863, 3956, 4035, 4147, 4236, 4352, 4415, 4470, 4558, 4650, 4744, 4840, 4905, 4965, 5018, 5109, 5161, 5263,
-    5365, 5494, 5602, 5715, 5858, 5965, 6070, 6181, 6245, 6324, 6465, 6551, 6678, 6709, 6787, 6906, 7009, 7130, 7204,
-    7315, 7456, 7493, 7579, 7712, 7823, 7954, 8075, 8204, 8256, 8338, 8454, 8558, 8690, 8796, 8905, 8964, 9080, 9171,
-    9288, 9377, 9490, 9572, 9631, 9722, 9803, 9927, 10055, 10199, 10281, 10400, 10468, 10585, 10697, 10812, 10947,
-    10987, 11104, 11224, 11298, 11344, 11471, 11538, 11643, 11739, 11794, 11916, 11971, 12028, 12152, 12243, 12356,
-    12449, 12564, 12639, 12754, 12849, 12924, 13017, 13066, 13106, 13249, 13339, 13450, 13529, 13655, 13734, 13846,
-    13985, 14053, 14204, 14324, 14467, 14590, 14656, 14764, 14888, 14945, 15078, 15153, 15266, 15372, 15496, 15615,
-    15674, 15748, 15864, 15947, 15998, 16087, 16163, 16255, 16307, 16353, 16406, 16451, 16553, 16632, 16703, 16809,
-    16875, 16964, 17079, 17188, 17304, 17396, 17520, 17604, 17681, 17744, 17823, 17904, 18012, 18074, 18121, 18218,
-    18302, 18414, 18524, 18600, 18682, 18803, 18944, 19003, 19052, 19111, 19178, 19267, 19374, 19495, 19537, 19595,
-    19702, 19814, 19872, 19929, 20015, 20132, 20196, 20246, 20332, 20414, 20508, 20568, 20685, 20773, 20843, 20955,
-    21039, 21095, 21160, 21242, 21306, 21396, 21493, 21610, 21722, 21828, 21954, 22032, 22106, 22178, 22276, 22352,
-    22427, 22488, 22564, 22616, 22710, 22805, 22920, 23041,
+    0, 134, 245, 359, 444, 566, 673, 762, 884, 978, 1120, 1184, 1281, 1395, 1500, 1598, 1708, 1824, 1934, 1982, 2090,
+    2210, 2305, 2399, 2444, 2565, 2661, 2724, 2780, 2867, 2967, 3044, 3098, 3184, 3254, 3369, 3471, 3555, 3626, 3711,
+    3822, 3887, 3980, 4059, 4171, 4260, 4376, 4439, 4494, 4582, 4674, 4768, 4864, 4929, 4989, 5042, 5133, 5185, 5287,
+    5389, 5518, 5626, 5739, 5882, 5989, 6094, 6205, 6269, 6348, 6489, 6575, 6702, 6733, 6811, 6930, 7033, 7154, 7228,
+    7339, 7480, 7517, 7603, 7736, 7847, 7978, 8099, 8228, 8280, 8362, 8478, 8582, 8714, 8820, 8929, 8988, 9104, 9195,
+    9312, 9401, 9514, 9596, 9655, 9746, 9827, 9951, 10079, 10223, 10305, 10424, 10492, 10609, 10775, 10890, 11025,
+    11065, 11182, 11302, 11376, 11422, 11549, 11616, 11721, 11817, 11872, 11994, 12049, 12106, 12230, 12321, 12434,
+    12527, 12642, 12717, 12832, 12927, 13002, 13095, 13144, 13184, 13327, 13417, 13528, 13607, 13733, 13812, 13924,
+    14063, 14131, 14282, 14402, 14545, 14668, 14734, 14842, 14966, 15023, 15156, 15231, 15344, 15450, 15574, 15693,
+    15752, 15826, 15942, 16025, 16076, 16165, 16241, 16333, 16385, 16431, 16484, 16529, 16631, 16710, 16781, 16887,
+    16953, 17042, 17157, 17266, 17382, 17474, 17598, 17682, 17759, 17822, 17901, 17982, 18090, 18152, 18199, 18296,
+    18380, 18492, 18602, 18678, 18760, 18881, 19022, 19081, 19130, 19189, 19256, 19345, 19452, 19573, 19615, 19673,
+    19780, 19892, 19950, 20007, 20093, 20210, 20274, 20324, 20410, 20492, 20586, 20646, 20763, 20851, 20921, 21033,
+    21117, 21173, 21238, 21320, 21384, 21474, 21571, 21688, 21800, 21906, 22032, 22110, 22184, 22256, 22354, 22430,
+    22505, 22566, 22642, 22694, 22788, 22883, 22998, 23119,
 ];
 static TEXTS: &str = "";
 static TEXTS_AT: [u32; 0] = [];

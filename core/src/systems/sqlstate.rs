@@ -12,6 +12,7 @@
 //! SAVEPOINT it is lost to the savepoint only. An error undoes its statement: *not applied*. What it did outside of the
 //! transaction stays all the same: sequences, session locks, a foreign server, and the INVALID index of a CREATE INDEX
 //! CONCURRENTLY. A simple query of several statements with a COMMIT among them keeps what stands before that.
+//! 57014 is an exception: a cancel or a statement timeout can be reported after the commit, so it is *maybe applied*.
 //!
 //! A code alone may have answered COMMIT, or a statement that commits by itself, and that is how the base row reads
 //! it. A context says more:
@@ -398,7 +399,7 @@ pub const UNSAFE_NEW_ENUM_VALUE_USAGE: i32 = 67240261;
 pub const DATABASE_DROPPED: i32 = 67240389;
 /// `invalid_argument_for_ntile_function`: the argument of ntile is not above zero; correct it.
 pub const INVALID_ARGUMENT_FOR_NTILE_FUNCTION: i32 = 67371138;
-/// `query_canceled`: the statement was cancelled by somebody or by a timeout, and is undone; ask who, before you send it again.
+/// `query_canceled`: the statement was cancelled by a user or a timeout, possibly after it committed; find out who cancelled it, and read back before retrying a write.
 pub const QUERY_CANCELED: i32 = 67371461;
 /// `fdw_too_many_handles`: the foreign data wrapper has too many handles; close some.
 pub const FDW_TOO_MANY_HANDLES: i32 = 67373464;
@@ -622,7 +623,7 @@ static SPARSE: [u64; 284] = [
     0x8400235606, 0x202745000239707, 0x2600008000000000, 0x200a10800239709, 0xe10010400239602, 0xc10010400239602,
     0x204000800235511, 0x804038a0043680b, 0xc18010400239602, 0x100c010800239602, 0x20c010800239602, 0xc010800239602,
     0x400010400239602, 0xe0c010800239602, 0x14010800239602, 0x400133000239602, 0x10400239602, 0xc0c010800239602,
-    0x20000080023550f, 0x808038a0023581e, 0x200020a00239604, 0xa00a18400235606, 0x10e0023550f, 0x402745000239707,
+    0x20000080023550f, 0x808038a0023681e, 0x200020a00239604, 0xa00a18400235606, 0x10e0023550f, 0x402745000239707,
     0xc04010400239602, 0x80402840043521d, 0x60004060023960d, 0x818a00239720, 0x208020a00239604, 0x2600010400239602,
     0x204008000000000, 0x10800239602, 0x204010400239602, 0x100000239602, 0xa0013300023560b, 0x60000080023a501,
     0x4e08010400239602, 0x404048600239805, 0x2a10010400239603, 0x604048600239805, 0x10000000000, 0x18a00239221,
@@ -899,8 +900,8 @@ static META: [Meta; 298] = [
     Meta::new(67240261, 0x23960d, 0, 0, 65535, 39, 0),
     Meta::new(67240389, 0x43680b, 0, 0, 65535, 2, 1),
     Meta::new(67371138, 0x239602, 0, 0, 65535, 22, 0),
-    Meta::new(67371461, 0x23581e, 0, 0, 65535, 125, 0),
-    Meta::new(67371461, 0x23521d, 8, 0, 65535, 110, 0),
+    Meta::new(67371461, 0x23681e, 0, 0, 65535, 125, 0),
+    Meta::new(67371461, 0x23621d, 8, 0, 65535, 110, 0),
     Meta::new(67373464, 0x239221, 0, 0, 65535, 28, 0),
     Meta::new(67391682, 0x235606, 0, 0, 65535, 33, 0),
     Meta::new(67502212, 0x239602, 0, 0, 65535, 22, 0),
@@ -2365,8 +2366,8 @@ the transaction took longer than transaction_timeout and is undone; connect, and
 a label was added to an enum in this transaction; commit that first\0\
 the database was dropped under the session; find out why, and read back\0\
 the argument of ntile is not above zero; correct it\0\
-the statement was cancelled by somebody or by a timeout, and is undone; ask who, before you send it again\0\
-the statement took longer than statement_timeout and is undone; wait, then run its transaction again\0\
+the statement was cancelled by a user or a timeout, possibly after it committed; find out who cancelled it, and read back before retrying a write\0\
+the statement exceeded statement_timeout, possibly after it committed; read back before retrying a write\0\
 the foreign data wrapper has too many handles; close some\0\
 a check of the table says no; correct the value\0\
 the statement cannot be prepared so; send one command at a time\0\
@@ -2483,14 +2484,14 @@ static MESSAGES_AT: [u32; 299] = [
     10348, 10460, 10563, 10654, 10774, 10872, 10967, 11043, 11091, 11125, 11197, 11257, 11310, 11364, 11396, 11488,
     11595, 11651, 11712, 11792, 11870, 11933, 12006, 12070, 12160, 12256, 12319, 12410, 12473, 12574, 12675, 12759,
     12802, 12885, 12944, 13003, 13065, 13114, 13180, 13265, 13352, 13409, 13490, 13536, 13625, 13723, 13793, 13864,
-    13925, 14000, 14088, 14128, 14207, 14258, 14357, 14425, 14497, 14549, 14655, 14756, 14814, 14862, 14926, 14965,
-    15052, 15120, 15191, 15242, 15293, 15362, 15485, 15561, 15668, 15739, 15807, 15864, 15927, 15976, 16038, 16098,
-    16204, 16253, 16356, 16467, 16556, 16649, 16718, 16767, 16835, 16896, 16972, 17042, 17105, 17181, 17236, 17301,
-    17402, 17464, 17534, 17616, 17672, 17729, 17791, 17854, 17909, 17981, 18046, 18101, 18147, 18221, 18279, 18347,
-    18406, 18482, 18558, 18605, 18652, 18729, 18802, 18867, 18929, 19003, 19073, 19133, 19201, 19245, 19296, 19342,
-    19425, 19497, 19572, 19622, 19688, 19733, 19795, 19859, 19907, 19967, 20034, 20107, 20185, 20248, 20318, 20372,
-    20452, 20537, 20601, 20666, 20733, 20800, 20864, 20911, 21016, 21073, 21148, 21206, 21262, 21330, 21395, 21494,
-    21570, 21639, 21676, 21719,
+    13925, 14000, 14088, 14128, 14207, 14258, 14357, 14425, 14497, 14549, 14695, 14800, 14858, 14906, 14970, 15009,
+    15096, 15164, 15235, 15286, 15337, 15406, 15529, 15605, 15712, 15783, 15851, 15908, 15971, 16020, 16082, 16142,
+    16248, 16297, 16400, 16511, 16600, 16693, 16762, 16811, 16879, 16940, 17016, 17086, 17149, 17225, 17280, 17345,
+    17446, 17508, 17578, 17660, 17716, 17773, 17835, 17898, 17953, 18025, 18090, 18145, 18191, 18265, 18323, 18391,
+    18450, 18526, 18602, 18649, 18696, 18773, 18846, 18911, 18973, 19047, 19117, 19177, 19245, 19289, 19340, 19386,
+    19469, 19541, 19616, 19666, 19732, 19777, 19839, 19903, 19951, 20011, 20078, 20151, 20229, 20292, 20362, 20416,
+    20496, 20581, 20645, 20710, 20777, 20844, 20908, 20955, 21060, 21117, 21192, 21250, 21306, 21374, 21439, 21538,
+    21614, 21683, 21720, 21763,
 ];
 static TEXTS: &str = "\
 \0\

@@ -1,5 +1,6 @@
 //! Answers that were wrong once and hurt somebody: one test for each, named after what went wrong.
 
+mod data_loss;
 mod dqlite;
 mod fauna;
 mod fluss;

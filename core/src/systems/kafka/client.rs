@@ -5,8 +5,8 @@ use crate::Effect;
 
 /// The code that decides, of what librdkafka says of a message: its `err`, and `rd_kafka_message_status`.
 ///
-/// Status 1, possibly persisted, makes every code one in doubt, since an earlier try may be stored. Status 0 makes two
-/// codes surely not applied: -192, which may or may not have left the queue, and -195. librdkafka gives status 2 to
+/// Status 1, possibly persisted, makes every code one in doubt, since an earlier try may be stored. Status 0 makes -195
+/// not applied. It does not do so for -192, which can follow an attempt that was stored. librdkafka gives status 2 to
 /// success alone; with an error it counts as 1. A code that does not end messages, with a doubt, is kept in no domain:
 /// unknown, maybe applied.
 ///
@@ -14,10 +14,9 @@ use crate::Effect;
 /// use derrno::Effect;
 /// use derrno::kafka::code;
 /// assert_eq!(code(-192, 0).to_string(), "kafka:-192@3 _MSG_TIMED_OUT");
-/// assert_eq!(code(-192, 0).verdict().effect(), Effect::NOT_APPLIED);
-/// assert_eq!(code(-192, 1).verdict().effect(), Effect::MAYBE_APPLIED);
-/// assert_eq!(code(19, 0).verdict().effect(), Effect::NOT_APPLIED);
-/// assert_eq!(code(19, 1).verdict().effect(), Effect::MAYBE_APPLIED); // an earlier try
+/// assert_eq!(code(-192, 0).verdict().effect(), Effect::MAYBE_APPLIED);
+/// assert_eq!(code(10, 0).verdict().effect(), Effect::NOT_APPLIED);
+/// assert_eq!(code(10, 1).verdict().effect(), Effect::MAYBE_APPLIED); // an earlier try
 /// assert_eq!(code(6, 0).verdict().effect(), Effect::MAYBE_APPLIED); // librdkafka issue 4953
 /// assert_eq!(code(0, 2).to_string(), "kafka:0 NONE");
 /// ```

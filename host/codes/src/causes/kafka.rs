@@ -177,7 +177,7 @@ pub(super) const CAUSES: &[Known] = &[
             "start the brokers, or correct bootstrap.servers and security.protocol; else the topic is missing", LISTENERS).seen_in(&["waiting to send the call", "fetching topic metadata", "failed to get metadata", "waiting for a node"]),
         cause("\"AdminClient thread has exited\"", "", "it was closed too early; after an OutOfMemoryError the port wants TLS: set security.protocol", SECURITY),
     ]),
-    known(&["_MSG_TIMED_OUT"], "records are lost after message.timeout.ms", &[
+    known(&["_MSG_TIMED_OUT"], "records are not acknowledged within message.timeout.ms", &[
         cause("the partition's leader is not reached", "kcat -L -b HOST:9092 lists the addresses",
             "correct bootstrap.servers and security.protocol, or advertised.listeners of the broker", LISTENERS).seen_in(&["timed out", "timed_out"]).perhaps(),
         cause("more is produced than the brokers take", "", "produce less, or raise message.timeout.ms and linger.ms", RDKAFKA),

@@ -7,8 +7,8 @@
 //! knows is number 0 and answers by the class of its status. Stream events come inside a 200.
 //!
 //! The strings with spaces are those of FQL v4, which the same host answers, and of GraphQL
-//! (`extensions.code`): an alias where the new API has the same failure, otherwise a row of their own. Of all
-//! of them the query is rolled back.
+//! (`extensions.code`): an alias where the new API has the same failure, otherwise a row of their own. A row
+//! that only FQL v4 has means that the query was rolled back.
 //!
 //! Lost: a request is one whole transaction, which the effect tells of, so nothing of the caller's is gone
 //! but a cursor or an event stream.
@@ -39,9 +39,12 @@ const ROWS: &[RowDecl] = &[
     row(5, "constraint_violation", Kind::CONSTRAINT,
         "a constraint refused the write under its old name; correct the data")
         .raised_as(RUNTIME).retired(),
+    // The server reports any timeout as contention if an earlier attempt was contended, including a timeout of the
+    // commit: fauna/faunadb ext/repo/src/main/scala/query/Query.scala:567 at 4f8f8be. Read in the source, not reproduced.
     row(6, "contended_transaction", Kind::CONFLICT,
-        "a concurrent transaction won more often than the server redoes; run the transaction again after a pause")
-        .status(409).raised_as("ContendedTransactionError")
+        "the transaction conflicted with others, and the server's last attempt may have committed; read back, then \
+         rerun it after a pause if it was not applied")
+        .effect(Effect::MAYBE_APPLIED).status(409).raised_as("ContendedTransactionError")
         .prints(&[(Client::FQL_V4, "contended transaction"),
             (Client::LOG, "Transaction was aborted due to detection of concurrent modification.")])
         .aliases(&["contended transaction"]),

@@ -209,9 +209,13 @@ const ROWS: &[RowDecl] = &[
          idempotence")
         .effect(Effect::APPLIED).origin(Origin::CLUSTER).raised_as("NotEnoughReplicasAfterAppendException")
         .prints(&[(Client::FLUSS_RS, "Records are written to the server already, but to fewer in-sync replicas than required.")]),
+    // The server checks this before the append, but writers retry internally and report only the last error. With both
+    // followers frozen, the first attempt was stored in every run (Fluss 0.9.1, pyfluss and the Java client).
+    // An idempotent writer does not help, because the caller's retry is a new record.
     row(29, "NOT_ENOUGH_REPLICAS_EXCEPTION", Kind::NO_QUORUM,
-        "too few replicas are in sync for the acks asked, so nothing was appended; send again when they are back")
-        .origin(Origin::CLUSTER).raised_as("NotEnoughReplicasException")
+        "too few replicas are in sync, and an earlier attempt by the client may have been stored; wait for the \
+         replicas, then read back before retrying")
+        .effect(Effect::MAYBE_APPLIED).origin(Origin::CLUSTER).raised_as("NotEnoughReplicasException")
         .prints(&[(Client::FLUSS_RS, "Messages are rejected since there are fewer in-sync replicas than required.")]),
     row(30, "SECURITY_TOKEN_EXCEPTION", Kind::UNAUTHENTICATED,
         "the server could not obtain a file-system token for the client; check its credentials for the remote storage")

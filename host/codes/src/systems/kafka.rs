@@ -5,8 +5,8 @@
 //! The exceptions of kafka-python that have no number are aliases of the local code that means the same.
 //!
 //! Trap: what is told of a message is the code of its *last* try, and all clients try again by themselves.
-//! NOT_ENOUGH_REPLICAS stores nothing, but the try before it may have timed out in doubt. librdkafka alone tells, by
-//! the status of the message: [`code`] takes both. A status of an error ranks above what the code says by itself.
+//! NOT_ENOUGH_REPLICAS stores nothing itself, but an earlier attempt may have been stored, so it is in doubt. Only
+//! librdkafka reports a status with the message: [`code`] takes both. "Possibly persisted" puts any code in doubt.
 //!
 //! Trap: with acks=all the leader appends first and waits then. 3, 6 and 56 are refusals or the end of that wait;
 //! librdkafka takes them for refusals, sends again and says [`NOT_PERSISTED`]. So a status 0 does not make these
@@ -94,13 +94,16 @@ const ROWS: &[RowDecl] = &[
         "the name of a broker is not resolved, and the client goes on trying; check bootstrap.servers and the name \
          server, or wait")
         .prints(&[(RD, "Local: Host resolution failure")]),
-    // One number for two facts: it never left the queue, or no answer came. Only the status tells.
+    // The message may never have left the queue, or the response may be missing. The status cannot rule out a write.
     local(-192, "_MSG_TIMED_OUT", Kind::TIMEOUT,
-        "the message was not acknowledged in time, and may never have been sent or may be stored; ask \
-         rd_kafka_message_status, or read back before repeating")
+        "the message was not acknowledged in time, and may have been stored; read back before retrying")
         .prints(&[(RD, "Local: Message timed out")]),
-    local(-192, "_MSG_TIMED_OUT", Kind::TIMEOUT, "the message was not stored in the time it had; produce it again")
-        .context(NOT_PERSISTED).effect(Effect::NOT_APPLIED),
+    // librdkafka retries error 6, which can follow the append, and keeps the status "not persisted" until the message
+    // times out. Reproduced with the mock broker; see KAFKA-13574.
+    local(-192, "_MSG_TIMED_OUT", Kind::TIMEOUT,
+        "the message timed out, and an earlier attempt may have been stored although librdkafka reports it as not \
+         persisted; read back before retrying")
+        .context(NOT_PERSISTED),
     row(-191, "_PARTITION_EOF", Kind::OK, "the consumer has read the partition to its present end; poll on")
         .prints(&[(RD, "Broker: No more messages")]),
     local(-190, "_UNKNOWN_PARTITION", Kind::NOT_FOUND,
@@ -551,11 +554,13 @@ const ROWS: &[RowDecl] = &[
             (PY, "RecordListTooLargeError"),
         ]),
     in_doubt!(18, "RECORD_LIST_TOO_LARGE", TOO_LARGE),
-    // Tested before the append.
+    // The broker checks this before the append, but producers retry internally and report only the last error. With both
+    // followers frozen, the first attempt was stored in every run (Kafka 4.4.0, librdkafka).
+    // An idempotent producer does not help, because the caller's retry is a new record.
     row(19, "NOT_ENOUGH_REPLICAS", Kind::NO_QUORUM,
-        "fewer replicas are in sync than min.insync.replicas, and nothing was stored; wait for replicas, then send \
-         again")
-        .origin(Origin::CLUSTER)
+        "fewer replicas are in sync than min.insync.replicas, and an earlier attempt by the client may have been \
+         stored; wait for the replicas, then read back before retrying")
+        .effect(Effect::MAYBE_APPLIED).origin(Origin::CLUSTER)
         .prints(&[
             (RD, "Broker: Not enough in-sync replicas"),
             (KAFKA, "Messages are rejected since there are fewer in-sync replicas than required."),

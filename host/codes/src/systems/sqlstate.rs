@@ -11,6 +11,7 @@
 //! SAVEPOINT it is lost to the savepoint only. An error undoes its statement: *not applied*. What it did outside of the
 //! transaction stays all the same: sequences, session locks, a foreign server, and the INVALID index of a CREATE INDEX
 //! CONCURRENTLY. A simple query of several statements with a COMMIT among them keeps what stands before that.
+//! 57014 is an exception: a cancel or a statement timeout can be reported after the commit, so it is *maybe applied*.
 //!
 //! A code alone may have answered COMMIT, or a statement that commits by itself, and that is how the base row reads
 //! it. A context says more:
@@ -930,14 +931,17 @@ const ROWS: &[RowDecl] = &sorted([
         OperatorIntervention ERRCODE_OPERATOR_INTERVENTION)
         .advice(Advice::STOP).effect(Effect::MAYBE_APPLIED),
     // One code for a user and for statement_timeout. A cancel during the wait for a standby is 01000, with success.
+    // It can be raised after the commit: with log_min_duration_statement on, a cancel during COMMIT returned this error
+    // with the row stored (15.18 and 18.6). A CALL also keeps what it has already committed.
     state!("57014", query_canceled, CANCELLED,
-        "the statement was cancelled by somebody or by a timeout, and is undone; ask who, before you send it again",
+        "the statement was cancelled by a user or a timeout, possibly after it committed; find out who cancelled it, and read back before retrying a write",
         QueryCanceled ERRCODE_QUERY_CANCELED)
-        .effect(Effect::NOT_APPLIED).severity(Severity::WARNING)
+        .effect(Effect::MAYBE_APPLIED).severity(Severity::WARNING)
         .prints(&[(POSTGRES, "canceling statement due to user request")]),
+    // The timeout can fire after the commit: 8 of 328 retries after this error stored their row twice.
     in_context!("57014", query_canceled, TIMED_OUT, TIMEOUT,
-        "the statement took longer than statement_timeout and is undone; wait, then run its transaction again")
-        .effect(Effect::NOT_APPLIED).text("canceling statement due to statement timeout"),
+        "the statement exceeded statement_timeout, possibly after it committed; read back before retrying a write")
+        .effect(Effect::MAYBE_APPLIED).text("canceling statement due to statement timeout"),
     // Not before the commit alone: the wait for a standby ends so too, and an immediate shutdown says it as a WARNING.
     state!("57P01", admin_shutdown, UNAVAILABLE,
         "the session was ended by a shutdown or an administrator, and a commit under way may be stored; connect again, then look",

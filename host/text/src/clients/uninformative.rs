@@ -68,8 +68,9 @@ static TEXTS: &[(&[&[Rule]], &[UninformativeText])] = &[
             "this replica has not caught up with its leader; wait; if it stays, its disk or processor is too slow"),
         harmless("Draining and resetting append entry queue",
             "a replica was behind and asks its leader again; nothing to do; if it comes all the time, disk or network are too slow"),
-        harmless("Stream state encountered internal inconsistency on recover",
-            "the server was killed, and makes the index of this stream anew from its messages; wait"),
+        // The server rebuilds the index from whatever messages remain, and does not report those that are missing.
+        notice("Stream state encountered internal inconsistency on recover",
+            "the stream's index is inconsistent after a crash or file corruption, and acknowledged messages may be lost; compare the last sequence in `nats stream info` with the replicas or the publisher"),
         notice("Readloop processing time:",
             "the server took seconds for what one client sent; look at its processor, and at the disk of JetStream"),
         notice("Internal subscription on \"{subject}\" took too long",

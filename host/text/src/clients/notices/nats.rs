@@ -38,8 +38,10 @@ pub(in crate::clients) const TEXTS: &[UninformativeText] = &[
         "the disk or the processor is too slow for what comes; another leads; give store_dir a faster disk"),
     notice("Quorum paused, falling behind",
         "this replica is too slow for what comes; look at disk and processor"),
-    harmless("Stream state outdated, {what}, will rebuild",
-        "the server was killed, and makes its index anew; wait"),
+    // With a truncated block file, 2.10.27 and 2.15.3 lost 400 of 1,000 acknowledged messages and logged only this and
+    // "Recovering stream state from index errored".
+    notice("Stream state outdated, {what}, will rebuild",
+        "the stream's index does not match its message files after a crash or file corruption, and acknowledged messages may be lost; compare the last sequence in `nats stream info` with the replicas or the publisher"),
     notice("JetStream being DISABLED, our server was removed from the cluster",
         "this server was taken out with peer-remove; to bring it back, restart it with a new server_name; copy store_dir first: its old streams are deleted"),
     notice("has high message lag",
@@ -64,8 +66,9 @@ pub(in crate::clients) const TEXTS: &[UninformativeText] = &[
         "a replica could not write its log; look whether its disk is full or fails; where it only does not fit its leader, it copies it anew"),
     harmless("Wrong index, ae is",
         "a replica does not fit its leader, and copies it anew; nothing to do once"),
-    harmless("Corrupt WAL, will truncate",
-        "a replica's log is damaged, as by a crash, and it copies its leader's; nothing to do once"),
+    // The discarded entries may have been acknowledged. They come back only if another replica still has them.
+    notice("Corrupt WAL, will truncate",
+        "this replica discards the corrupt end of its Raft log, and acknowledged messages are lost unless another replica has them; check the disk, and compare the replicas with `nats stream info`"),
     notice("AppendEntry failed to be placed on internal channel",
         "a replica is too slow for what comes; look at its disk and processor, and upgrade the server"),
     notice("Resource not found: open",
@@ -123,8 +126,9 @@ pub(in crate::clients) const TEXTS: &[UninformativeText] = &[
         "a replica copies its leader's messages, and broke off; it tries again by itself; if it stays, look at disk and network of both servers"),
     notice("Detected orphaned stream '",
         "the cluster does not know this stream, and this server deletes its messages; harmless after the stream was deleted; else copy store_dir of the other servers before one restarts, and upgrade"),
-    harmless("Detected bad stream state, resetting",
-        "a replica does not fit its leader, and copies it anew; nothing to do once; if it stays, upgrade nats-server, and look at its disk")
+    // The discarded state comes back only if another replica still has it.
+    notice("Detected bad stream state, resetting",
+        "this replica discards corrupt or inconsistent state, and messages are lost unless another replica has them; compare the replicas with `nats stream info`; if it persists, check the disk and upgrade nats-server")
         .or(&["Resetting stream cluster state for", "Snapshot corrupt, checksums did not match"]),
     notice("Error applying entries to '",
         "a replica could not store what its leader sent, and mostly copies it anew; if it stays, look at its disk, and upgrade nats-server"),
@@ -273,8 +277,9 @@ pub(in crate::clients) const TEXTS: &[UninformativeText] = &[
     notice("Could not find server id:",
         "the exporter of metrics does not reach port 8222; look at the log of nats-server: it has not started, or http_port is not set")
         .or(&["Could not find server_id:"]),
-    harmless("Stream state magic and version mismatch",
-        "the index of this stream does not fit, as after a kill or another release, and the server makes it anew from the messages; wait")
+    // The server rebuilds the index from whatever messages remain, and does not report those that are missing.
+    notice("Stream state magic and version mismatch",
+        "the stream's index is unusable after a crash, an upgrade or file corruption, and acknowledged messages may be lost; compare the last sequence in `nats stream info` with the replicas or the publisher")
         .or(&["Stream state too short", "Stream state checksum did not match", "Stream state corrupt subject detected",
             "Recovering stream state from index errored", "state is outdated; attempting to recover using"]),
     notice("Stream state block does not exist",
