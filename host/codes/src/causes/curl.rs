@@ -4,13 +4,6 @@ use super::{Cause, Known, cause, known};
 
 const EVERYTHING: &str = "https://everything.curl.dev/cmdline/exitcode.html";
 const CERTS: &str = "https://curl.se/docs/sslcerts.html";
-const NO_ROLE: Cause = cause(
-    "a cloud's login: \"169.254.169.254\", \"CurlHttpClient\"",
-    "aws sts get-caller-identity",
-    "outside of EC2: set AWS_EC2_METADATA_DISABLED=true, and a login by AWS_ACCESS_KEY_ID or a profile",
-    "https://docs.aws.amazon.com/sdkref/latest/guide/feature-imds-credentials.html",
-)
-.perhaps();
 const DROPPED: Cause = cause(
     "no connection is made: a firewall drops it",
     "nc -vz HOST PORT",
@@ -19,10 +12,6 @@ const DROPPED: Cause = cause(
 )
 .seen_in(&["connection timed out after", "ssl connection timeout", "with 0 out of 0 bytes received"])
 .perhaps();
-
-#[rustfmt::skip]
-const CLONE: Cause = cause("git: \"RPC failed\"", "",
-    "clone in parts: --depth 1, then git fetch --unshallow; push fewer commits; or take another network", "https://git-scm.com/docs/git-clone").perhaps();
 
 #[rustfmt::skip]
 pub(super) const CAUSES: &[Known] = &[
@@ -35,13 +24,11 @@ pub(super) const CAUSES: &[Known] = &[
         cause("within a container the name of the machine is unknown", "getent hosts NAME, in the container", "use the name of the service, and one network for both",
             "https://docs.docker.com/compose/how-tos/networking/"),
         cause("the name is misspelt, or DNS is away", "getent hosts NAME", "correct the name, or /etc/resolv.conf", EVERYTHING),
-        cause("\"mirrorlist.centos.org\"", "", "CentOS 7 and 8 have ended: write a baseurl of vault.centos.org into /etc/yum.repos.d", "https://www.centos.org/centos-linux-eol/"),
     ]),
     known(&["CURLE_COULDNT_CONNECT"], "", &[
         cause("nothing listens there", "ss -ltn, on the server", "start the server; within a container let it listen on 0.0.0.0", EVERYTHING).seen_in(&["couldn't connect to server", "connection refused"]).perhaps(),
         cause("localhost within a container is the container", "", "use the name of the other container, or host.docker.internal",
             "https://docs.docker.com/desktop/features/networking/"),
-        cause("\"github.com port 443\"", "env | grep -i proxy", "the network blocks it: give your proxy (https_proxy, http.proxy of git), or take another network", EVERYTHING).seen_in(&["githubusercontent.com port 443", "github.com port 443...connect to server", "githubusercontent.com port 443...connect to server"]).perhaps(),
         cause("a proxy: \"https://...connect to 127.0.0.1 port\"", "env | grep -i proxy; git config --get http.proxy", "a proxy is set that does not run: start it, or unset https_proxy and http.proxy of git", EVERYTHING).seen_in(&["127.0.0.1 port 7890...connect to server", "127.0.0.1 port 1080...connect to server"]).perhaps(),
     ]),
     known(&["CURLE_WRITE_ERROR"], "", &[
@@ -65,10 +52,6 @@ pub(super) const CAUSES: &[Known] = &[
         cause("the proxy refuses: \"from proxy after CONNECT\"", "the status in the text", "407: give --proxy-user; 403: ask who runs the proxy", EVERYTHING),
         cause("HTTP/3: \"ngtcp2\"", "curl --http2 -v URL", "the server ended the connection of HTTP/3: use HTTP/2; upgrade curl", "https://curl.se/docs/http3.html"),
         cause("the server or a firewall cut the connection", "its log, at the same second", "a size or time limit is the usual cause", EVERYTHING).seen_in(&["recv failure"]).perhaps(),
-        CLONE,
-    ]),
-    known(&["CURLE_HTTP2"], "", &[
-        cause("git: \"unable to access\"", "", "git config --global http.version HTTP/1.1; if it stays, a proxy or the network breaks it off", "https://git-scm.com/docs/git-config").seen_in(&["rpc failed"]),
     ]),
     known(&["CURLE_HTTP2_STREAM"], "", &[
         cause("a proxy or the server ends long or large transfers", "the same with --http1.1, if it only reads", "raise its limit: keepalive_requests, proxy_read_timeout of nginx", EVERYTHING),
@@ -76,24 +59,20 @@ pub(super) const CAUSES: &[Known] = &[
     known(&["CURLE_OPERATION_TIMEDOUT"], "", &[
         cause("the answer takes longer than curl waits", "curl -w '%{time_connect} %{time_total}'",
             "raise --max-time (CURLOPT_TIMEOUT, timeout of Guzzle), or let the server answer faster", EVERYTHING).seen_in(&["with 0 bytes received", "bytes received"]).perhaps(),
-        NO_ROLE,
         DROPPED,
         cause("\"Operation too slow\"", "", "the transfer stalls: take another mirror or network; --speed-time says how long curl waits", EVERYTHING),
     ]),
     known(&["CURLE_OPERATION_TIMEDOUT@1"], "", &[
         DROPPED,
-        NO_ROLE,
         cause("\"Resolving timed out\"", "getent hosts NAME", "the name server does not answer: correct /etc/resolv.conf, or the DNS of the container", EVERYTHING),
     ]),
     known(&["CURLE_PARTIAL_FILE"], "", &[
         cause("the connection broke in a long download", "the same with --http1.1, if it only reads",
             "go on with -C -; a proxy between may have a time limit", EVERYTHING),
-        CLONE,
     ]),
     known(&["CURLE_SEND_ERROR"], "", &[
         cause("HTTP/3: \"ngtcp2\"", "curl --http2 -v URL",
             "UDP is blocked, or the server has no HTTP/3: use --http2, or let UDP 443 pass", "https://curl.se/docs/http3.html"),
-        CLONE,
     ]),
     known(&["CURLE_UNSUPPORTED_PROTOCOL"], "", &[
         cause("quotes or a space stand before http", "echo what curl was given", "take them out of the address; a variable may hold them", EVERYTHING).seen_in(&["'http...not supported", "protocol \" http"]),

@@ -8,13 +8,6 @@ const CONNECT: &str = "https://man7.org/linux/man-pages/man2/connect.2.html";
 const OPEN: &str = "https://man7.org/linux/man-pages/man2/open.2.html";
 const BIND: &str = "https://man7.org/linux/man-pages/man2/bind.2.html";
 const EXEC: &str = "https://man7.org/linux/man-pages/man2/execve.2.html";
-const DOCKER: &str = "https://docs.docker.com/engine/daemon/troubleshoot/";
-const SYSTEMD: &str = "https://www.freedesktop.org/software/systemd/man/latest/systemd.exec.html";
-const SSHD: &str = "https://man.openbsd.org/sshd_config";
-const SSH: &str = "https://man.openbsd.org/ssh_config";
-const PROBES: &str =
-    "https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/";
-const METADATA: &str = "https://docs.aws.amazon.com/sdkref/latest/guide/standardized-credentials.html";
 const INOTIFY: &str = "https://man7.org/linux/man-pages/man7/inotify.7.html";
 const WINDOWS: &str = "https://learn.microsoft.com/en-us/windows/win32/debug/system-error-codes--0-499-";
 const RUN: &str = "https://docs.docker.com/engine/containers/run/";
@@ -36,10 +29,6 @@ const IDLE: Cause = cause(
     "https://github.com/confluentinc/librdkafka/pull/3289",
 );
 
-/// The service that gives a machine of a cloud its login.
-#[rustfmt::skip]
-const NO_ROLE: Cause = cause("a cloud's login: \"169.254.169.254\"", "aws sts get-caller-identity",
-    "none was found: set AWS_ACCESS_KEY_ID, AWS_PROFILE or GOOGLE_APPLICATION_CREDENTIALS; or a role", METADATA);
 #[rustfmt::skip]
 const NO_IPV6: Cause = cause("the address is of IPv6, which does not get through", "curl -6 and curl -4",
     "connect by IPv4, or mend IPv6; Node: --dns-result-order=ipv4first", CONNECT)
@@ -49,22 +38,11 @@ const PROXY: Cause = cause("a proxy: \"proxyconnect tcp\", \"connect to proxy\""
     "it is the proxy that is not reached: correct or unset HTTPS_PROXY; the proxy of pip, npm, Windows", "https://pkg.go.dev/net/http#ProxyFromEnvironment")
     .seen_in(&["tunneling socket could not be established"]);
 #[rustfmt::skip]
-const REGISTRY: Cause = cause("Docker: \"registry-1.docker.io\"", "systemctl show docker -p Environment",
-    "Docker's daemon has a proxy of its own: set it in daemon.json, or by systemctl edit docker", "https://docs.docker.com/engine/daemon/proxy/")
-    .seen_in(&["auth.docker.io", "production.cloudflare.docker.com"]).perhaps();
-#[rustfmt::skip]
 const HANDSHAKE: Cause = cause("it ends within the handshake of TLS", "curl -v https://HOST:PORT",
     "a proxy between, a port without TLS, or an old TLS: set the proxy, upgrade the older side",
     "https://curl.se/docs/sslcerts.html").seen_in(&["before secure TLS connection", "during handshake", "terminated the handshake",
         "EOF occurred in violation", "SSL_ERROR_SYSCALL in connection", "SSL_connect SYSCALL", "error occurred on a send", "handshake aborted", "error trying to connect", "handshake eof", "do_handshake", "shut down incorrectly", "- SSL_connect",
         "0 bytes from the transport stream"]).perhaps();
-#[rustfmt::skip]
-const KEEP_ALIVE: Cause = cause("SSH: \"client_loop\", \"packet_write_wait\"", "",
-    "it was idle, or the network changed: ServerAliveInterval 60 in ~/.ssh/config; tmux keeps work", SSH);
-#[rustfmt::skip]
-const CLUSTER_IP: Cause = cause("Kubernetes: \"10.96.0.1\"", "kubectl get pods -n kube-system -o wide",
-    "look at kube-proxy and the network plugin on this node; let the firewall pass the pods' network", "https://kubernetes.io/docs/reference/networking/virtual-ips/")
-    .seen_in(&["10.96.0.1:443", "10.43.0.1:443", "10.152.183.1", "10.43.0.1", "10.233.0.1", "kubernetes.default.svc"]);
 #[rustfmt::skip]
 const HELD_OPEN: Cause = cause("Windows: a program has the file open", "",
     "close the file first, or end what has it open: an editor, a second run, a virus scanner", WINDOWS).perhaps();
@@ -119,46 +97,16 @@ const MICROPYTHON: Cause = cause(
     "nothing listens there, or Wi-Fi is not up: correct address and port, and wait for isconnected()",
     "https://github.com/micropython/micropython-lib/issues/125",
 );
-const SSH_REFUSES: Cause = cause(
-    "SSH: before the login",
-    "journalctl -u ssh, on the server",
-    "sshd or a firewall refuses you: fail2ban, MaxStartups; or the network blocks port 22: use 443",
-    SSHD,
-)
-.seen_in(&["exchange_identification", "port 22", "host via ssh"]);
 
 #[rustfmt::skip]
 pub(super) const CAUSES: &[Known] = &[
     known(&["EINVAL"], "", &[
-        cause("Windows: \"ForkingPickler\"", "", "the data for a worker process are too large: PyTorch takes num_workers=0", "https://github.com/lshiwjx/2s-AGCN/issues/51").perhaps(),
         SYNC_OF_TERMINAL,
         cause("Windows: the name of a file", "", "take : * ? < > | out of it; in Python write r'C:\\dir', or \\n and \\t become other letters", WINDOWS)
             .seen_in(&["argument: '{}:\\", "argument: '{}:/", "argument: '{}\\", "winerror 123", "os error 123"]).perhaps(),
-        cause("Node on Windows: \"spawn EINVAL\"", "", "a .cmd or .bat needs shell: true since 2024: upgrade the package; pass no foreign text to it",
-            "https://nodejs.org/en/blog/vulnerability/april-2024-security-releases-2"),
-        cause("Consul, Nomad, Vault: \"raft.db: invalid argument\"", "findmnt -T DIR", "the file system lacks what raft.db needs, as NFS does: put it on a local disk",
-            "https://github.com/etcd-io/bbolt#caveats--limitations"),
     ]),
     known(&["ECONNREFUSED"], "nothing listens there", &[
-        cause("\"Docker daemon running?\"", "docker context ls; systemctl status docker", "start Docker, or take its context: docker context use default",
-            DOCKER).seen_in(&["to Docker daemon", "the docker daemon", "docker.sock", "docker_engine", "docker.raw.sock", "docker/transport/unixconn"]),
-        cause("kubectl: \"localhost:8080 was refused\"", "kubectl config view",
-            "kubectl has no configuration: set KUBECONFIG, or copy admin.conf to ~/.kube/config",
-            "https://kubernetes.io/docs/concepts/configuration/organize-cluster-access-kubeconfig/").seen_in(&["localhost:8080/api?timeout", "localhost:8080/openapi", "localhost:8080/version", "localhost:8080/api/v1/namespaces", "localhost:8080/api/v1/nodes", "localhost:8080/apis/"]),
-        cause("kubeadm: \":10248/healthz\"", "journalctl -u kubelet",
-            "the kubelet does not run: its log says why, often swap or the container runtime", "https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/troubleshooting-kubeadm/"),
-        cause("Kubernetes: \"probe failed\"", "kubectl logs POD",
-            "the program is not up yet, or has another port, or listens on 127.0.0.1: its log; startupProbe", PROBES),
-        cause("Kubernetes: \"failed calling webhook\"", "kubectl get validatingwebhookconfigurations",
-            "the pod of the webhook is down: start it; if it is gone for good, delete that configuration", "https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/"),
-        cause("mail: \"command: 'CONN'\", \"smtp\"", "nc -vz HOST 587",
-            "set host and port of the mail server: without them the program tries localhost", "https://nodemailer.com/smtp/").seen_in(&["127.0.0.1:25", "port 25", "127.0.0.1:587", "127.0.0.1:465"]).perhaps(),
-        cause("AWS: \"connect to the endpoint URL\"", "", "correct the region (us-east-1, without a letter behind) or endpoint_url; else the network",
-            "https://docs.aws.amazon.com/cli/latest/userguide/cli-chap-troubleshooting.html").perhaps(),
-        cause("SSH: \"port 22\"", "systemctl status ssh", "no sshd listens on that port: start it, or ssh -p PORT; GitHub also has ssh.github.com, port 443", SSHD),
-        NO_ROLE, PROXY, REGISTRY,
-        cause("git: \"unable to access...to 127.0.0.1 port\"", "git config --get http.proxy; env | grep -i proxy",
-            "a proxy is set and does not run: git config --global --unset http.proxy; unset https_proxy", "https://github.com/Homebrew/install/issues/708").seen_in(&["unable to access...to localhost port"]),
+        PROXY,
         cause("\"kine.sock\"", "journalctl -u snap.microk8s.daemon-k8s-dqlite", "the store of Kubernetes does not run, or waits for a majority: the log of k8s-dqlite says why", "https://github.com/canonical/microk8s/issues/4523"),
         cause("a socket that is a file: \"dial unix\"", "ss -lx", "its server has ended, and left the file: start it, and read its log", CONNECT).perhaps(),
         cause("\"lxd/unix.socket\"", "journalctl -u snap.lxd.daemon", "LXD does not run: its log says why, often its database",
@@ -176,34 +124,12 @@ pub(super) const CAUSES: &[Known] = &[
             "https://www.postgresql.org/docs/current/runtime-config-connection.html").perhaps(),
         cause("\":16443\"", "microk8s status; journalctl -u snap.microk8s.daemon-kubelite",
             "the API server of MicroK8s does not run: its log says why, often dqlite without a majority", "https://microk8s.io/docs/troubleshooting"),
-        cause("\":6443\"", "crictl ps -a; journalctl -u kubelet", "the API server of Kubernetes does not run: look at it and at etcd on that machine",
-            "https://kubernetes.io/docs/tasks/debug/debug-cluster/"),
-        cause("\":8500\"", "consul members", "Consul's agent is not running here, or has another address: start it, or set CONSUL_HTTP_ADDR",
-            "https://developer.hashicorp.com/consul/commands#environment-variables").perhaps(),
-        cause("\":8200\"", "vault status", "Vault is not running there: start it, or set VAULT_ADDR",
-            "https://developer.hashicorp.com/vault/docs/commands#environment-variables").perhaps(),
-        cause("\":4646\"", "nomad server members", "Nomad is not running there: start it, or set NOMAD_ADDR",
-            "https://developer.hashicorp.com/nomad/docs/commands"),
-        cause("\":9200\"", "curl http://HOST:9200", "start Elasticsearch, which takes a minute; from a container give its service's name, not localhost",
-            "https://www.elastic.co/guide/en/elasticsearch/reference/current/network.html").perhaps(),
-        cause("\":27017\"", "mongosh --host HOST", "start MongoDB, or correct the address; from a container give its service's name, not localhost",
-            "https://www.mongodb.com/docs/manual/reference/configuration-options/").perhaps(),
         cause("\":3306\"", "mysqladmin -h HOST ping", "start MySQL, or correct the address; from a container give its service's name, not localhost",
             "https://dev.mysql.com/doc/refman/8.4/en/can-not-connect-to-server.html").seen_in(&["port 3306"]).perhaps(),
         cause("\":11211\"", "nc -vz HOST 11211", "start memcached, or correct the address; from a container give its service's name, not localhost",
             "https://github.com/memcached/memcached/wiki/ConfiguringServer").perhaps(),
         cause("\":2379\"", "etcdctl endpoint status", "start etcd, or correct the address; http:// or https:// as it was started",
             "https://etcd.io/docs/latest/op-guide/configuration/").perhaps(),
-        cause("\":4317\", \":4318\"", "", "no collector of traces listens there: start it, or OTEL_SDK_DISABLED=true; the program works without",
-            "https://opentelemetry.io/docs/specs/otel/configuration/sdk-environment-variables/"),
-        cause("\":8126\"", "", "no Datadog agent listens there: start it, or DD_TRACE_ENABLED=false; the program works without",
-            "https://docs.datadoghq.com/tracing/troubleshooting/connection_errors/"),
-        cause("\":9411\", \":14268\"", "", "no Zipkin or Jaeger listens there: start it, or switch tracing off; the program works without",
-            "https://www.jaegertracing.io/docs/latest/getting-started/"),
-        cause("\":8761\"", "", "start the Eureka server first, or eureka.client.enabled=false",
-            "https://docs.spring.io/spring-cloud-netflix/reference/spring-cloud-netflix.html"),
-        cause("Spring: \"config server\"", "", "Spring's config server is not up: start it, or spring.cloud.config.enabled=false",
-            "https://docs.spring.io/spring-cloud-config/reference/client.html").seen_in(&["configserver", "configclient"]),
         cause("PHP-FPM: \"fastcgi://\"", "ss -ltnp", "start PHP-FPM, and give both the same address: listen there, fastcgi_pass in nginx",
             "https://www.php.net/manual/en/install.fpm.configuration.php"),
         cause("\":9092\"", "nc -vz HOST 9092", "start Kafka; if it runs, set its advertised.listeners to an address that this client reaches",
@@ -222,7 +148,6 @@ pub(super) const CAUSES: &[Known] = &[
             "https://redis.io/docs/latest/operate/oss_and_stack/management/config/").seen_in(&[":26379", "redis://", "error 111 connecting to"]).perhaps(),
         cause("Celery's broker is down, or its settings are not read", "", "start it, or set broker_url; Django must import the Celery app in its __init__.py",
             "https://docs.celeryq.dev/en/stable/django/first-steps-with-django.html").seen_in(&["kombu"]).perhaps(),
-        CLUSTER_IP,
         // Parts of 127.0.0.1 and localhost, no longer than a port with its colon: a known port says more.
         cause("the address is localhost", "ss -ltnp", "start the server; from a container give the service's name or host.docker.internal, not localhost",
             "https://docs.docker.com/desktop/features/networking/").seen_in(&["127.0", "lhost"]).perhaps(),
@@ -235,29 +160,24 @@ pub(super) const CAUSES: &[Known] = &[
         cause("the server, or a proxy between, cut it", "the server's log",
             "if seldom, let the client close idle connections earlier; if always, look for a crash, or for TLS", TCP).seen_in(&["reset", "forcibly", "\": eof"]).perhaps(),
         cause("in a server's log, from one address", "", "harmless: a probe or a client that went away", TCP),
-        HANDSHAKE, PROXY, REGISTRY,
-        SSH_REFUSES,
+        HANDSHAKE, PROXY,
         cause("RabbitMQ: the program worked, and missed heartbeats", "RabbitMQ's log says \"missed heartbeats\"",
             "call process_data_events() while you work, or raise heartbeat; then connect again", "https://www.rabbitmq.com/docs/heartbeats").seen_in(&["pika.exceptions", "pika.adapters", "/pika/", "rabbitmq", "_asyncbasetransport"]).perhaps(),
-        KEEP_ALIVE,
         cause("mosquitto's log: \"OpenSSL Error\"", "",
             "harmless: a client went without a goodbye; of a bridge look at the other broker's log", "https://github.com/eclipse-mosquitto/mosquitto/issues/2433"),
         cause("PHP with OpenSSL 3", "",
             "the server closes without a goodbye, which OpenSSL 3 reports: upgrade PHP, if the data are whole", "https://github.com/php/php-src/issues/8369")
             .seen_in(&["file_get_contents(): SSL", "fopen(): SSL", "fread(): SSL"]),
-        cause("git: \"outstanding read data\"", "",
-            "clone in parts: git clone --depth 1, then git fetch --unshallow; or another network", "https://git-scm.com/docs/git-clone").seen_in(&["rpc failed; curl", "unexpected disconnect while reading", "remote end hung up", "early eof"]),
         cause("Python: \"closed connection without response\"", "the server's log",
             "the server's worker died or was killed by its timeout; or it closes idle connections first", "https://github.com/benoitc/gunicorn/issues/2236").perhaps(),
     ]),
-    known(&["ECONNRESET@1"], "the other end ends every connection: its log says why", &[HANDSHAKE, PROXY, REGISTRY, SSH_REFUSES, super::lwip::REFUSED]),
+    known(&["ECONNRESET@1"], "the other end ends every connection: its log says why", &[HANDSHAKE, PROXY, super::lwip::REFUSED]),
     known(&["EPIPE"], "", &[
         cause("in a server: the client went away before the answer", "", "harmless", "https://man7.org/linux/man-pages/man7/pipe.7.html").seen_in(&["while writing response", "uwsgi_response"]),
         cause("Tomcat, Spring: \"ClientAbortException\"", "", "harmless for the server: the client left before the answer; if often, its timeout is too short",
             "https://tomcat.apache.org/tomcat-10.1-doc/api/org/apache/catalina/connector/ClientAbortException.html").seen_in(&["AsyncRequestNotUsableException"]),
         cause("this program had closed the connection itself", "", "usual at a stop or after a timeout; else look for the first error before it", "https://pkg.go.dev/net#ErrClosed")
             .seen_in(&["use of closed network", "socket closed", "socket is closed", "closedchannelexception"]).perhaps(),
-        KEEP_ALIVE,
         cause("gRPC: \"sendmsg: \"", "", "a balancer closed the idle connection: keepalive below its timeout; repeat only what may run twice", "https://github.com/grpc/grpc/blob/master/doc/keepalive.md").perhaps(),
         cause("a large request is refused in its midst", "the server's log",
             "the server answered and closed: read its answer; often a limit of size", TCP),
@@ -275,13 +195,12 @@ pub(super) const CAUSES: &[Known] = &[
         cause("Node: \"AggregateError [ETIMEDOUT]\"", "curl -6 and curl -4",
             "mend IPv6, or raise --network-family-autoselection-attempt-timeout", "https://github.com/nodejs/undici/issues/2990"),
         IDLE,
-        NO_ROLE, PROXY, REGISTRY,
+        PROXY,
         cause("QUIC: \"QUIC_STATUS\"", "", "the other end went away or UDP is blocked: a server need do nothing; a client takes HTTP/2", "https://learn.microsoft.com/en-us/dotnet/fundamentals/networking/quic/quic-troubleshooting"),
         cause("QUIC: \"no recent network activity\"", "", "UDP is blocked, or a firewall forgot the idle connection: set a keep-alive; else use HTTP/2",
             "https://pkg.go.dev/github.com/quic-go/quic-go#Config"),
         cause("CoAP: \"aiocoap\", \"pytradfri\"", "coap-client-notls -m get coap://HOST/.well-known/core",
             "the device does not answer: power it off and on; correct address, key, and UDP port 5683 or 5684", "https://github.com/home-assistant-libs/pytradfri/issues/25").seen_in(&["[coap]", "coap response message"]),
-        CLUSTER_IP,
     ]),
     known(&["EHOSTUNREACH"], "there is no way to that address", &[
         super::lwip::NO_ROUTE,
@@ -291,7 +210,7 @@ pub(super) const CAUSES: &[Known] = &[
             "https://firewalld.org/documentation/zone/options.html"),
         cause("macOS 15 and newer, to the local network", "", "allow the program in System Settings, Privacy & Security, Local Network",
             "https://github.com/docker/for-mac/issues/7504").seen_in(&["[errno 65]", "os error 65", "ehostunreach...errno: -65", "errno = 65"]).perhaps(),
-        NO_IPV6.seen_in(&["ehostunreach 2{}:{}:", "tcp [2{}]:...no route"]), NO_ROLE, CLUSTER_IP,
+        NO_IPV6.seen_in(&["ehostunreach 2{}:{}:", "tcp [2{}]:...no route"]),
     ]),
     known(&["ENETUNREACH"], "there is no way to that address", &[
         super::lwip::NO_ROUTE,
@@ -299,11 +218,8 @@ pub(super) const CAUSES: &[Known] = &[
             .seen_in(&["unreachable", "enetunreach"]).perhaps(),
         NO_IPV6.seen_in(&["tcp [2{}]:...unreachable", "(2{}:{}:{})...unreachable", "|2{}:{}|...unreachable", "to 2{}:{}:{} network is unreachable",
             "enetunreach 2{}:{}:", "unreachable...[ip: 2{}:{}:"]),
-        NO_ROLE, CLUSTER_IP,
     ]),
     known(&["EADDRINUSE"], "another process has the port", &[
-        cause("\"port is already allocated\"", "docker ps --filter publish=PORT",
-            "another container has it: stop that, or publish another port", "https://docs.docker.com/engine/network/"),
         cause("MicroPython: \"OSError: ... ] EADDRINUSE\"", "", "the socket of the last run is open: reset the board, and set SO_REUSEADDR before bind()", "https://docs.micropython.org/en/latest/library/socket.html"),
         cause("somebody listens there already", "ss -ltnp 'sport = :PORT'", "end that process, or take another port", BIND).seen_in(&["address already in use", "address in use", "eaddrinuse", "bind(", "bind:", "listen ", "10048"]).perhaps(),
         cause("port 53", "ss -ltnp 'sport = :PORT'", "systemd-resolved has it: listen on one address; or DNSStubListener=no, and mend /etc/resolv.conf",
@@ -314,8 +230,6 @@ pub(super) const CAUSES: &[Known] = &[
     known(&["EADDRINUSE@1"], "connections are opened faster than the system frees their ports", &[PORTS_USED_UP]),
     known(&["EADDRNOTAVAIL"], "", &[
         PORTS_USED_UP,
-        cause("systemd: \"Failed to create listening socket\"", "systemctl cat NAME.socket; ip addr has its address now",
-            "the address was not there yet at the start: FreeBind=yes in the socket's unit", "https://github.com/systemd/systemd/issues/19198"),
         cause("at bind: the address is not one of this machine", "ip addr",
             "listen on 0.0.0.0, or on an address that ip addr shows; public ones of clouds are not there", BIND).seen_in(&["bindexception", "bind(", "listen tcp", "could not bind", "listen eaddrnotavail", "bind failed", "bind eaddrnotavail", "to bind", "bind:", "valid in its context"]),
         NO_LOOPBACK,
@@ -335,49 +249,14 @@ pub(super) const CAUSES: &[Known] = &[
             .seen_in(&["sh: ./{}: permission", ".sh: permission", "error: spawn", "fork/exec", "cannot run program", "exec: \"{}\": permission"]).perhaps(),
         cause("Windows: the file is open, a folder, or the system's", "", "end the program that has it open; name a file; write below your own folder", WINDOWS)
             .seen_in(&["denied: '{}:\\", "denied: '{}:/", "denied: '{}.xlsx'", "denied: '{}.docx'", "winerror 5", "os error 5", "access is denied"]).perhaps(),
-        cause("\"entrypoint.sh: Permission denied\"", "ls -l FILE", "chmod +x the script, and build again",
-            "https://github.com/fossology/fossology/issues/917"),
         cause("Android: \"/storage/emulated\"", "", "write below getExternalFilesDir(); other files are reached by MediaStore or the file picker", "https://developer.android.com/training/data-storage"),
         cause("Android: \"missing INTERNET permission\"", "", "add android.permission.INTERNET to the manifest, and install the app anew", "https://developer.android.com/develop/connectivity/network-ops/connecting"),
-        cause("a container: \"chdir to cwd\"", "", "its user may not enter WORKDIR: set runAsUser to the image's user (distroless: 65532)", "https://github.com/open-telemetry/opentelemetry-operator/issues/1286")
-            .seen_in(&["chdir to cwd...permission denied"]),
-        cause("systemd in LXC: \"Failed at step NAMESPACE\"", "", "the host forbids the unit its own mounts: allow nesting for this container (LXD: security.nesting)", "https://github.com/systemd/systemd/issues/9700")
-            .seen_in(&["set up mount namespacing"]).perhaps(),
-        cause("a container: \"systemd-sysctl...ignoring\"", "", "it may not set this, and starts all the same: set it on the host if it is needed", "https://github.com/canonical/lxd/issues/2947").perhaps(),
         cause("at connect", "", "a firewall, VPN, virus scanner or SELinux forbids this program the network: allow it there", CONNECT)
             .seen_in(&["denied: connect", "connectex: an attempt", "connect error: an attempt", "new connection: [winerror 10013"]).perhaps(),
         cause("SELinux, or a folder of a Mac or NFS in a container", "dmesg | grep -i denied", "restorecon -v FILE; Docker: take a named volume, or :Z on a folder that only this container uses",
-            "https://docs.docker.com/engine/storage/bind-mounts/").seen_in(&["logrotate", "chown: changing ownership"]).perhaps(),
-        cause("systemd: \"Failed at step EXEC\"", "namei -l FILE; ls -Z FILE",
-            "chmod +x the program; User= must pass every directory above; with SELinux keep it out of /home", SYSTEMD)
-            .seen_in(&["Failed to execute command", "Failed to locate executable", "Failed to execute /"]),
-        cause("SSH: \"Permission denied (publickey\"", "ssh -v HOST shows which keys are offered",
-            "the server does not know your key: ssh-copy-id, or add it to your account; or ssh -i KEY USER@HOST", SSH).seen_in(&["permission denied (publickey"]),
-        cause("NFS: \"access denied by server\"", "showmount -e SERVER", "add this machine to the line in /etc/exports there, then exportfs -ra",
-            "https://man7.org/linux/man-pages/man5/exports.5.html"),
-        cause("SMB: \"mount error(13)\"", "smbclient -L SERVER -U USER", "user, password or domain= is wrong; an old server wants sec=ntlmssp",
-            "https://man7.org/linux/man-pages/man8/mount.cifs.8.html"),
-        cause("pip: \"Could not install packages\"", "", "python3 -m venv DIR, and install there; or pip install --user", "https://docs.python.org/3/library/venv.html"),
-        cause("a login: \"Permission denied, please try again\"", "", "the password or the user's name is wrong, or root may not log in so", SSHD),
-        cause("a container in LXC: \"open sysctl\"", "", "the AppArmor of the host refuses: update LXC there (Proxmox: lxc-pve)",
-            "https://github.com/Freika/dawarich/issues/1927"),
-        cause("a container: \"runc create failed\"", "ls -l FILE", "chmod +x the program that the image starts, and build it again",
-            "https://docs.docker.com/reference/dockerfile/#entrypoint").seen_in(&["exec:...permission denied: unknown"]),
-        cause("npm install -g: \"lib/node_modules\"", "npm config get prefix",
-            "npm config set prefix ~/.local, or install Node by nvm; not with sudo", "https://docs.npmjs.com/resolving-eacces-permissions-errors-when-installing-packages-globally"),
-        cause("npm: \"/.npm/\"", "", "sudo npm has left files of root there: sudo chown -R $(id -u) ~/.npm", "https://docs.npmjs.com/common-errors").seen_in(&[".npm/_cacache"]),
-        cause("a container's user has no home", "id", "set HOME to a directory that it may write, as /tmp", RUN).seen_in(&["denied: '/.", "mkdir '/.", "mkdir /.", "/nonexistent", "mkdir '/.npm"]).perhaps(),
-        cause("apt: \"/var/lib/dpkg\"", "", "run it with sudo", "https://manpages.debian.org/stable/apt/apt-get.8.en.html").seen_in(&["/var/lib/apt"]),
-        cause("Laravel, PHP: \"storage/logs\"", "ls -ln DIR", "chown it to the user of PHP: chown -R www-data storage bootstrap/cache",
-            "https://laravel.com/docs/deployment").seen_in(&["laravel.log", "bootstrap/cache", "storage/framework"]),
-        cause("git: \".git/objects\"", "ls -ln .git/objects", "somebody else, as root, has written there: chown -R it to you", "https://git-scm.com/docs/git-init").seen_in(&["adding an object to repository"]),
-        cause("the journal: \"/var/log/journal/\"", "groups", "add the user to the group systemd-journal, and log in again",
-            "https://www.freedesktop.org/software/systemd/man/latest/systemd-journald.service.html"),
+            "https://docs.docker.com/engine/storage/bind-mounts/").seen_in(&["chown: changing ownership"]).perhaps(),
+        cause("a container's user has no home", "id", "set HOME to a directory that it may write, as /tmp", RUN).seen_in(&["denied: '/.", "mkdir '/.", "mkdir /.", "/nonexistent"]).perhaps(),
         cause("\"/dev/ttyUSB\", \"/dev/ttyACM\"", "groups", "add the user to the group dialout, and log in again", "https://wiki.debian.org/SystemGroups"),
-        cause("systemd: \"connect to bus\", \"transient service unit\"", "namei -l /run/dbus/system_bus_socket",
-            "do it as root or by polkit; the directories above the bus need rwxr-xr-x, / too", "https://www.freedesktop.org/software/systemd/man/latest/systemctl.html").seen_in(&["to system bus"]),
-        cause("\"docker.sock\"", "groups", "add the user to the group docker, and log in again; that makes the user as good as root",
-            "https://docs.docker.com/engine/install/linux-postinstall/").seen_in(&["docker.sock: connect: permission denied", "fetching server API version", "to the docker daemon"]),
         cause("the socket of a daemon, such as LXD", "ls -l SOCKET; groups",
             "join the socket's group and log in again; do not open it to all: who connects may be as good as root",
             "https://github.com/canonical/lxd/issues/1635").seen_in(&["dial unix {} connect", "unix.socket"]),
@@ -386,7 +265,6 @@ pub(super) const CAUSES: &[Known] = &[
     known(&["EACCES@6"], "", &[
         LOW_PORT.seen_in(&[":80", ":443", ":53", ":25"]).perhaps(),
         RESERVED_PORT.seen_in(&["access a socket", ":3000", ":5000", ":5173", ":8000", ":8080", "10013"]).perhaps(),
-        cause("Apache: \"make_sock\"", "", "a port below 1024 needs root or NET_BIND_SERVICE: else Listen 8080; SELinux: see semanage port -l", "https://github.com/LinkStackOrg/linkstack-docker/issues/154"),
         cause("a socket that is a file: \"listen unix\", \".sock\"", "ls -ld DIR",
             "no port is meant: let the program's user write in the directory of the socket", BIND),
     ]),
@@ -408,17 +286,15 @@ pub(super) const CAUSES: &[Known] = &[
             .seen_in(&["/users/{}/desktop", "/users/{}/documents", "/users/{}/downloads", "/users/{}/library", "/volumes/"]).perhaps(),
         cause("this machine's firewall drops the packet", "", "allow it in OUTPUT of iptables or nft, or in the VPN; or nf_conntrack_max is reached", CONNECT)
             .seen_in(&["sendto: ", "sendmsg: ", "write udp", "connect: operation"]).perhaps(),
-        cause("systemd in LXC: \"reset devices.list\"", "", "harmless: the host decides which devices a container has", "https://github.com/canonical/lxd/issues/2684"),
         cause("macOS: \"/System/Library\"", "", "not even root may write there: install elsewhere; for Python take a venv", "https://support.apple.com/en-us/102149").perhaps(),
         cause("root may not write the file", "lsattr FILE", "it is marked immutable: chattr -i", "https://man7.org/linux/man-pages/man1/chattr.1.html"),
     ]),
     known(&["ENOENT"], "", &[
         cause("\"not found in $PATH\", \"spawn ... ENOENT\"", "command -v PROGRAM",
             "the program is not installed, or not in PATH: install it; Node says so of a missing cwd, too",
-            "https://github.com/kubernetes/kubernetes/issues/47437").seen_in(&["cannot run program", "_execute_child", "directory: 'ffmpeg'", "directory: 'ffprobe'", "enoent...syscall{}spawn", "enoent...syscall: 'spawn"]),
+            "https://github.com/kubernetes/kubernetes/issues/47437").seen_in(&["cannot run program", "_execute_child", "enoent...syscall{}spawn", "enoent...syscall: 'spawn"]),
         cause("\"getcwd\", \"uv_cwd\"", "", "the working directory was deleted or made anew: cd into one that is there", "https://man7.org/linux/man-pages/man3/getcwd.3.html"),
         cause("Windows: \"[WinError 2]\"", "", "a program to be run is not in PATH: install it, or give its whole path; else correct the file name", "https://docs.python.org/3/library/subprocess.html").perhaps(),
-        cause("SMB: \"mount error(2)\"", "smbclient -L SERVER -U USER", "the server has no such share: correct its name", "https://man7.org/linux/man-pages/man8/mount.cifs.8.html"),
         cause("the file is not where the program looks", "ls -l /proc/PID/cwd", "a relative path begins at the working directory; in a container COPY or mount the file", OPEN)
             .seen_in(&["directory: '", ", open '", "open stream", "rb_sysopen", "foundexception"]).perhaps(),
         cause("a script is there, and is not found all the same", "head -1 FILE | cat -A",
@@ -429,29 +305,10 @@ pub(super) const CAUSES: &[Known] = &[
             "https://patroni.readthedocs.io/en/latest/watchdog.html"),
         cause("the socket of a server: \"dial unix\", \".sock: connect\"", "ss -lx", "the server is not running: start it, or correct the path", CONNECT),
         cause("Windows: \"error 126\"", "", "a DLL that this one needs is missing: install the Visual C++ Redistributable", "https://learn.microsoft.com/en-us/cpp/windows/latest-supported-vc-redist").perhaps(),
-        cause("flannel: \"/run/flannel/subnet.env\"", "kubectl get pods -A | grep flannel",
-            "flannel does not run on this node: install it, or see the log of its pod", "https://github.com/flannel-io/flannel/blob/master/Documentation/troubleshooting.md"),
-        cause("Calico: \"/var/lib/calico/nodename\"", "kubectl get pods -A | grep calico-node",
-            "calico-node does not run on this node: the log of its pod says why", "https://docs.tigera.io/calico/latest/operations/troubleshoot/"),
         cause("a library: \"cannot open shared object file\"", "ldd PROGRAM",
             "install the package that has it, or a build of the program for this system", "https://man7.org/linux/man-pages/man8/ld.so.8.html").seen_in(&["loading shared libraries", "loading shared library"]),
-        cause("a container: \"runc create failed\"", "docker run --rm --entrypoint ls IMAGE -l DIR",
-            "the image lacks that program: COPY it, correct the path; a volume mounted there hides it", "https://docs.docker.com/reference/dockerfile/#entrypoint")
-            .seen_in(&["oci runtime create failed...no such file", "error during container init"]),
-        cause("systemd: \"Failed at step EXEC\"", "systemctl cat UNIT", "give ExecStart= the whole path of a program that is there; and a right first line", SYSTEMD)
-            .seen_in(&["Failed to execute command", "Failed to locate executable"]),
-        cause("systemd: \"Failed at step CHDIR\"", "", "make the directory of WorkingDirectory=, or correct it", SYSTEMD).seen_in(&["Changing to the requested working directory"]),
-        cause("systemd: \"Failed at step NAMESPACE\"", "", "make the directories that the unit names, as in ReadWritePaths=", SYSTEMD).seen_in(&["set up mount namespacing"]),
-        cause("\"connect to bus\"", "echo $XDG_RUNTIME_DIR",
-            "there is no session of systemd: XDG_RUNTIME_DIR=/run/user/$(id -u); in a container there is none", "https://www.freedesktop.org/software/systemd/man/latest/systemctl.html").seen_in(&["create bus connection"]),
-        cause("nginx: \"[emerg]...open()\", \"open error log file\"", "ls -ld DIR",
-            "make that directory: nginx does not; in a container a volume may hide it", "https://nginx.org/en/docs/ngx_core_module.html#error_log").seen_in(&["[alert] could not open"]),
-        cause("Kubernetes: \"/etc/kubernetes/admin.conf\"", "", "this machine has no control plane: kubeadm init, or copy the file from the one that has it", "https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/create-cluster-kubeadm/"),
-        cause("npm: \"package.json\"", "pwd", "run it in the folder that has package.json", "https://docs.npmjs.com/cli/commands/npm-install").perhaps(),
         cause("nginx: a client asks for a file that is not there", "", "correct root or alias; for an app's own paths try_files; of favicon.ico or a scanner it is usual",
             "https://nginx.org/en/docs/http/ngx_http_core_module.html#try_files").seen_in(&["[error]...open() \"{}\" failed (2"]).perhaps(),
-        cause("nginx: \"cannot load certificate\"", "ls -l FILE", "make the certificate first, or correct ssl_certificate", "https://nginx.org/en/docs/http/ngx_http_ssl_module.html"),
-        cause("Docker: \"docker_engine\"", "", "start Docker or Docker Desktop, or correct DOCKER_HOST", DOCKER).seen_in(&["fetching server API version", "dockerDesktopLinuxEngine", "'CreateFile', 'The system cannot find"]),
         cause("PHP-FPM, PostgreSQL, MySQL: a socket is missing", "ss -lx",
             "the server is not running, or has its socket elsewhere: start it, or correct the path", CONNECT).seen_in(&[".sock"]).perhaps(),
         gone("https://man7.org/linux/man-pages/man2/unlink.2.html", &[
@@ -481,23 +338,17 @@ pub(super) const CAUSES: &[Known] = &[
         WATCHES,
         cause("the disk is full", "df -h FILE", "delete or move something; if df shows room, see df -i; docker system df shows Docker's share", OPEN).seen_in(&["space"]).perhaps(),
         cause("shared memory: \"/dev/shm\"", "df /dev/shm", "a container has 64 MB of it: raise --shm-size; in Kubernetes an emptyDir with medium: Memory", RUN)
-            .seen_in(&["shared memory", "</torch_"]),
-        cause("pip: \"Could not install packages\"", "df -h /tmp", "pip unpacks in /tmp: set TMPDIR to a larger disk, and add --no-cache-dir", "https://docs.python.org/3/library/tempfile.html#tempfile.gettempdir").perhaps(),
+            .seen_in(&["shared memory"]),
         cause("df shows free space", "df -i FILE", "there are no inodes left: delete many small files", "https://man7.org/linux/man-pages/man1/df.1.html"),
         cause("the space does not come back after a delete", "lsof +L1", "a process has the deleted file open: restart it",
             "https://man7.org/linux/man-pages/man2/unlink.2.html"),
-        cause("\"/var/lib/docker\", \"/var/lib/containerd\"", "df -h /var/lib; docker system df",
-            "docker builder prune; docker system prune also deletes stopped containers with their files", "https://docs.docker.com/engine/manage-resources/pruning/").seen_in(&["register layer", "failed to solve"]).perhaps(),
     ]),
     known(&["ENOSPC@7"], "", &[WATCHES]),
     known(&["EDQUOT", "EDQUOT@2", "EDQUOT@3"], "", &[
         cause("the user's share of the disk is used up", "quota -s", "delete something, or ask for a larger quota",
             "https://man7.org/linux/man-pages/man2/quotactl.2.html"),
-        cause("a container: \"session key\"", "sysctl kernel.keys.maxkeys", "no disk is meant: raise kernel.keys.maxkeys on the host", "https://man7.org/linux/man-pages/man7/keyrings.7.html"),
     ]),
     known(&["EROFS"], "", &[
-        cause("a container: \"sysctl\", \"/proc/sys\"", "", "set it on the host; one of the network by docker run --sysctl", "https://docs.docker.com/reference/cli/docker/container/run/#sysctl").seen_in(&["sysctl...read-only"]),
-        cause("AWS Lambda, Vercel: \"/var/task\"", "", "only /tmp can be written there, and it is not kept", "https://docs.aws.amazon.com/lambda/latest/dg/configuration-ephemeral-storage.html").seen_in(&["/home/sbx_user"]),
         cause("the volume is mounted read-only", "findmnt -T FILE", "write elsewhere, or remove :ro, readOnly of the mount; if it was writable before, read dmesg first",
             "https://man7.org/linux/man-pages/man8/mount.8.html").seen_in(&["read-only"]).perhaps(),
         cause("it was writable before", "dmesg | grep -i 'remount'", "the kernel found errors: save the data, then fsck",
@@ -510,7 +361,6 @@ pub(super) const CAUSES: &[Known] = &[
     known(&["EIO", "EIO@2", "EIO@3"], "the disk or its connection fails", &[
         cause("MicroPython: \"[Errno 5] EIO\"", "gc.mem_free(); i2c.scan()", "in TLS memory is short or the server refuses: gc.collect() first; on I2C check wiring and address",
             "https://github.com/micropython/micropython/issues/5577"),
-        cause("Docker Desktop: \"userland proxy\"", "", "restart Docker Desktop: what opens its ports hangs", "https://github.com/docker/for-win/issues/573"),
         cause("the kernel says so, too", "dmesg | grep -i error", "copy the data away, then replace the disk or cable",
             "https://man7.org/linux/man-pages/man2/read.2.html"),
         cause("on a network file system", "findmnt -T FILE", "the server was away: mount again",
@@ -529,10 +379,6 @@ pub(super) const CAUSES: &[Known] = &[
             "raise -Xmx, below the limit of the container; if it only grows, a heap dump shows what leaks", "https://docs.oracle.com/en/java/javase/21/troubleshoot/troubleshooting-memory-leaks.html"),
         cause("Java: \"Metaspace\", \"Direct buffer memory\"", "jcmd PID VM.metaspace; jcmd PID VM.flags",
             "raise -XX:MaxMetaspaceSize or -XX:MaxDirectMemorySize, as the text says", "https://docs.oracle.com/en/java/javase/21/docs/specs/man/java.html"),
-        cause("Node: \"JavaScript heap out of memory\"", "", "NODE_OPTIONS=--max-old-space-size=4096; if it only grows, the program leaks",
-            "https://nodejs.org/api/cli.html#--max-old-space-sizesize-in-megabytes"),
-        cause("PHP: \"Allowed memory size\"", "php -i | grep memory_limit (FPM has its own php.ini)", "raise memory_limit in php.ini; composer: COMPOSER_MEMORY_LIMIT=-1", "https://www.php.net/manual/en/ini.core.php#ini.memory-limit"),
-        cause("a GPU: \"CUDA out of memory\"", "nvidia-smi", "take a smaller batch or model, and end what else uses the GPU", "https://docs.pytorch.org/docs/stable/notes/cuda.html"),
         cause("Windows: \"paging file\"", "", "take fewer worker processes, or let Windows manage the size of the paging file", "https://github.com/WongKinYiu/yolov7/issues/1036").seen_in(&["error 1455"]),
         cause("the machine or the container has no memory left", "free -h; cat /sys/fs/cgroup/memory.max",
             "use less (Java: a lower -Xmx), add memory or swap, or raise the container's limit", "https://docs.kernel.org/admin-guide/cgroup-v2.html")
@@ -541,11 +387,10 @@ pub(super) const CAUSES: &[Known] = &[
             "https://docs.kernel.org/admin-guide/sysctl/vm.html").seen_in(&["map failed"]).perhaps(),
     ]),
     known(&["EAGAIN"], "", &[
-        cause("apt: \"/var/lib/dpkg/lock\"", "ps aux | grep -i apt", "another apt or the automatic update runs: wait until it ends", "https://manpages.debian.org/stable/apt/apt-get.8.en.html"),
         cause("\"new OS thread\", \"thread failed\", \"new thread\", \"fork: \"", "cat /sys/fs/cgroup/pids.max; ulimit -u",
             "too many threads: find what starts them, or raise TasksMax= or --pids-limit; upgrade an old Docker", "https://man7.org/linux/man-pages/man2/fork.2.html").seen_in(&["native thread", "error: spawn", "pthread_create", "spawn thread", "fork/exec", "os.fork"]).perhaps(),
         cause("a new image on an old Docker", "docker version", "upgrade Docker and libseccomp on the host; else too many threads run: raise --pids-limit",
-            "https://github.com/docker-library/official-images/issues/16829").seen_in(&["getaddrinfo() thread failed", "pip/_vendor...start new thread"]).perhaps(),
+            "https://github.com/docker-library/official-images/issues/16829").seen_in(&["getaddrinfo() thread failed"]).perhaps(),
         cause("another process holds the lock of the file", "lsof FILE", "end the other instance, or give each its own directory; do not delete the lock file", "https://man7.org/linux/man-pages/man2/flock.2.html")
             .seen_in(&["lock file", "/lock:", ".lock", "flock", "to lock", "acquire lock"]).perhaps(),
         cause("at read or write", "", "harmless: nothing is there yet; wait with poll", "https://man7.org/linux/man-pages/man2/read.2.html"),
@@ -558,7 +403,6 @@ pub(super) const CAUSES: &[Known] = &[
         cause("a script without a first line", "head -1 FILE", "begin it with #!/bin/sh", EXEC),
     ]),
     known(&["ENOSYS"], "", &[
-        cause("Python: \"SemLock\"", "", "there is no /dev/shm, as on AWS Lambda: use threads, or Process and Pipe without Pool and Queue", "https://man7.org/linux/man-pages/man7/sem_overview.7.html"),
         cause("the kernel is older than the program", "uname -r", "take a newer kernel, or switch the feature off in the program: for QUIC take HTTP/2",
             "https://github.com/DarkAssassinUA/cloudflared/issues/1").seen_in(&["mmsg: function not implemented"]),
         cause("in a container, and the kernel is new", "docker version", "upgrade Docker and libseccomp on the host", "https://docs.docker.com/engine/security/seccomp/"),
@@ -571,13 +415,11 @@ pub(super) const CAUSES: &[Known] = &[
         cause("a program is written and run at the same time", "lsof FILE", "stop it first, or write a new file and rename it over the old; close it before you run it", OPEN).seen_in(&["busy"]).perhaps(),
     ]),
     known(&["ENOTEMPTY"], "", &[
-        cause("npm: \"node_modules\"", "", "delete node_modules, then npm install again", "https://docs.npmjs.com/common-errors"),
         cause("somebody writes into the directory while it is deleted", "lsof +D DIR", "stop that first, then delete again",
             "https://man7.org/linux/man-pages/man2/rmdir.2.html").seen_in(&["rmdir", "rmtree", "unlinkat"]).perhaps(),
     ]),
     known(&["EBUSY"], "", &[
         HELD_OPEN.seen_in(&["by another process", "winerror 32", "os error 32", "or locked, {} '{}:\\"]),
-        cause("NFS: \".nfs0\"", "lsof FILE", "a deleted file is still open: close it, or end that process, then delete again", "https://man7.org/linux/man-pages/man5/nfs.5.html"),
         cause("at umount or rmdir", "lsof +f -- DIR; findmnt -R DIR", "end what uses it; a mount point of a container cannot be removed inside",
             "https://man7.org/linux/man-pages/man2/umount.2.html").seen_in(&["umount", "rmdir", "cannot remove", "unlinkat", "unmount", "remove ioctl"]).perhaps(),
         cause("a device: \"/dev/tty\", \"/dev/video\"", "lsof FILE", "another program has it open, as a serial monitor or ModemManager: end that", OPEN),
@@ -597,20 +439,15 @@ pub(super) const CAUSES: &[Known] = &[
         cause("a firewall drops it, or the machine is off", "nc -vz HOST PORT",
             "start it, or open the port in the firewall or security group", CONNECT).seen_in(&["timeout", "timed", "socket status: -116"]).perhaps(),
         cause("the client's own pool: \"PoolTimeout\"", "", "all its connections are taken: close each response, or raise the pool's size", "https://www.python-httpx.org/advanced/resource-limits/"),
-        cause("mail: \"smtp\", \"command: 'CONN'\"", "nc -vz HOST 587", "the hoster blocks the ports of mail: take port 587 or its own relay, or ask it to open them",
-            "https://nodemailer.com/smtp/").seen_in(&["smtp...timed", "timed...smtp", ":25: connect", "port 25: conn"]).perhaps(),
         cause("the address is an old or a private one", "getent ahosts HOST",
             "correct it; from outside give the public one, or switch the VPN on", CONNECT),
         cause("Node: \"AggregateError [ETIMEDOUT]\"", "curl -6 and curl -4",
             "mend IPv6, or raise --network-family-autoselection-attempt-timeout", "https://github.com/nodejs/undici/issues/2990"),
-        CLUSTER_IP,
         cause("QUIC: \"handshake did not complete in time\"", "", "let UDP pass to that port, in both directions, or use HTTP/2", "https://pkg.go.dev/github.com/quic-go/quic-go#Config"),
         cause("CoAP: \"DTLS handshake\"", "openssl s_client -dtls -connect HOST:5684",
             "correct address, identity and key, and let UDP 5684 pass: a wrong key gets no answer", "https://www.rfc-editor.org/rfc/rfc7252#section-9").seen_in(&["handshake flight"]),
-        NO_ROLE, PROXY, REGISTRY,
+        PROXY,
         NO_IPV6,
-        cause("SSH: \"port 22\"", "nc -vz HOST 22",
-            "open port 22 in the security group or firewall, or correct the address; github.com also has port 443", SSHD).seen_in(&["banner exchange"]),
         cause("\"TLS handshake timeout\"", "curl -v https://HOST",
             "the other end or a proxy keeps silent: try again; set the proxy, or lower the MTU of VPN or Docker", "https://docs.docker.com/engine/daemon/proxy/")
             .seen_in(&["handshake operation timed out", "handshake timed out"]),
@@ -625,15 +462,9 @@ pub(super) const CAUSES: &[Known] = &[
         cause("this length is the word GET, POST or HEAD", "", "a browser, probe or scraper speaks HTTP to this port: give it the port for HTTP; raise no limit", HTTP)
             .seen_in(&["1195725856", "1347375956", "1212498244"]),
         cause("this length is the word HTTP", "", "a web server or proxy answers at this port: correct the port; raise no limit", HTTP).seen_in(&["1213486160"]),
-        cause("mail: port 587 begins without TLS", "", "use STARTTLS on port 587, and TLS from the start on 465", "https://github.com/dawidd6/action-send-mail/issues/215")
-            .seen_in(&["smtp...wrong version", "smtp...wrong_version", "wrong version...smtp"]).perhaps(),
-        cause("Dovecot: \"imap-login\", \"pop3-login\"", "", "a client speaks without TLS to a port with it: SSL belongs to 993 and 995, STARTTLS to 143 and 110", "https://doc.dovecot.org/latest/core/config/ssl.html").seen_in(&["-login...wrong version"]),
         cause("https:// for a port or a proxy without TLS", "env | grep -i proxy", "write http:// in the address, or in HTTPS_PROXY",
             "https://urllib3.readthedocs.io/en/stable/advanced-usage.html#your-proxy-appears-to-only-use-http-and-not-https").seen_in(&["HTTPSConnectionPool", "ProxyError", "ProxyError...wrong version"]).perhaps(),
-        cause("Docker: \"server gave HTTP response to HTTPS client\"", "",
-            "that registry has no TLS: add it to insecure-registries in /etc/docker/daemon.json", "https://docs.docker.com/reference/cli/dockerd/#insecure-registries"),
         cause("\"HTTP request to an HTTPS server\"", "", "write https:// in the address", "https://pkg.go.dev/net/http"),
-        cause("mail by nodemailer: \"'ESOCKET'\"", "", "port 587 wants secure: false, port 465 secure: true", "https://nodemailer.com/smtp/").seen_in(&["wrong version...'esocket'", "'esocket'...wrong version", "wrong version...\"esocket\"", " esocket"]),
         cause("Envoy, Istio: \"TLS error: 268435703\", \"TLS_error\"", "istioctl x describe pod POD",
             "one side speaks TLS, the other not: align PeerAuthentication and the DestinationRule", "https://istio.io/latest/docs/ops/common-problems/network-issues/").seen_in(&["tls_error...wrong_version"]),
         cause("gRPC: \"First received frame was not SETTINGS\"", "", "give both the same: usePlaintext() in the client only if the server has no TLS", "https://grpc.io/docs/guides/auth/"),
@@ -648,10 +479,6 @@ pub(super) const CAUSES: &[Known] = &[
         cause("a socket", "", "the other end had closed already: harmless at a close; else connect again", "https://man7.org/linux/man-pages/man2/shutdown.2.html")
             .seen_in(&["shutdown", "getpeername", "remote_endpoint"]).perhaps(),
     ]),
-    known(&["EHOSTDOWN"], "", &[
-        cause("SMB: \"mount error(112)\"", "smbclient -L SERVER -m SMB3", "the two know no common version: vers=3.0, 2.1; 1.0 is unsafe: upgrade such a server",
-            "https://man7.org/linux/man-pages/man8/mount.cifs.8.html"),
-    ]),
     known(&["ECANCELED"], "", &[
         cause("Kestrel: \"SocketConnection\"", "", "harmless: a client went away, or the server stops", "https://github.com/dotnet/aspnetcore/issues/22186").seen_in(&["kestrel"]),
     ]),
@@ -663,7 +490,7 @@ pub(super) const CAUSES: &[Known] = &[
     ]),
     known(&["ENOTTY"], "", &[
         cause("there is no terminal, as in a script or in CI", "", "give it one (docker run -t, ssh -t), or let it not ask; gpg: export GPG_TTY=$(tty)", "https://docs.docker.com/reference/cli/docker/container/run/")
-            .seen_in(&["stty", "gpg", "terminal", "termios"]).perhaps(),
+            .seen_in(&["stty", "terminal", "termios"]).perhaps(),
         SYNC_OF_TERMINAL,
     ]),
     known(&["EAFNOSUPPORT"], "", &[
@@ -679,8 +506,6 @@ pub(super) const CAUSES: &[Known] = &[
         cause("it was made before, as by an earlier run", "ls -ld PATH", "make it only where it is missing: mkdir -p, exist_ok=True; read it before you delete it", OPEN).seen_in(&["fileexistserror", "mkdir"]).perhaps(),
     ]),
     known(&["ENOTDIR"], "", &[
-        cause("Docker: \"mount a directory onto a file\"", "ls -ld PATH, on the host", "one side is a file, the other a folder: make the file first, then start again",
-            "https://docs.docker.com/engine/storage/bind-mounts/").seen_in(&["not a directory: unknown", "onto a directory"]),
         cause("a part of the path is a file", "namei -l PATH", "correct the path, or move that file away", OPEN),
     ]),
     known(&["ELOOP"], "", &[
@@ -700,7 +525,6 @@ pub(super) const CAUSES: &[Known] = &[
         cause("NFS without its lock service", "rpcinfo -p SERVER", "start rpc-statd on both sides, or mount with vers=4", "https://man7.org/linux/man-pages/man5/nfs.5.html"),
     ]),
     known(&["ENOTSUP"], "", &[
-        cause("Docker: \"pair interfaces\"", "uname -r", "the module veth is missing: reboot after an upgrade of the kernel, or install its extra modules", "https://man7.org/linux/man-pages/man4/veth.4.html"),
         cause("the file system or kernel cannot do it", "findmnt -T FILE", "another file system; overlay on NFS or ZFS lacks much: put Docker's data on ext4 or xfs", "https://docs.docker.com/engine/storage/drivers/overlayfs-driver/"),
     ]),
     known(&["ESRCH"], "", &[
@@ -714,7 +538,6 @@ pub(super) const CAUSES: &[Known] = &[
         cause("Apple: \"Code=-1009\"", "", "the device is offline, or Settings deny this app mobile data or the Local Network", "https://developer.apple.com/documentation/foundation/nsurlerrornotconnectedtointernet"),
     ]),
     known(&["ENOBUFS"], "", &[
-        cause("Node: \"spawnSync\"", "", "the command printed over 1 MB, and was ended in its midst: raise maxBuffer", "https://nodejs.org/api/child_process.html"),
         cause("the network has no buffers left", "ss -um; sysctl net.core.wmem_max", "send fewer at once; on Windows too many connections are open: reuse them", "https://man7.org/linux/man-pages/man2/send.2.html").seen_in(&["maximum connections", "10055", "sufficient buffer"]).perhaps(),
     ]),
     known(&["EINTR"], "", &[

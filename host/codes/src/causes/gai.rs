@@ -13,11 +13,11 @@ pub(super) const CAUSES: &[Known] = &[
     known(&["EAI_AGAIN"], "no name server answers this machine or container", &[
         cause("this machine finds no name at all", "getent ahosts example.com; cat /etc/resolv.conf",
             "mend the network, or the name server in resolv.conf; of Docker: dns in /etc/docker/daemon.json", "https://github.com/nodejs/node/issues/15780")
-            .seen_in(&[".com", ".org", "[::1]:53", "temporarily unavailable", "gaierror", "try again", "eai_again {}.", "getaddrinfo for {}.", "host name \"{}.{}\" to", "daemon: get"]).perhaps(),
+            .seen_in(&[".com", ".org", "[::1]:53", "temporarily unavailable", "gaierror", "try again", "eai_again {}.", "getaddrinfo for {}.", "host name \"{}.{}\" to"]).perhaps(),
         cause("a short name, that of a container", "docker network inspect NETWORK", "start that container, and put both into one network; in docker build no service is there",
             "https://docs.docker.com/engine/network/#dns-services").seen_in(&["eai_again", "translate host name", "getaddrinfo for", "127.0.0.11:53: server misbehaving"]).perhaps(),
         cause("the container has no name server that works", "docker exec CONTAINER getent hosts NAME",
-            "give Docker a name server: \"dns\" in /etc/docker/daemon.json", "https://docs.docker.com/engine/daemon/troubleshoot/").seen_in(&["npm err", "docker", "apt-get", "eai_again registry.", "pip install", "apk add"]).perhaps(),
+            "give Docker a name server: \"dns\" in /etc/docker/daemon.json", "https://docs.docker.com/engine/daemon/troubleshoot/").seen_in(&["docker"]).perhaps(),
         cause("only images of Alpine, in Kubernetes", "cat /etc/resolv.conf shows ndots:5",
             "set ndots to 1 in dnsConfig of the pod, or take an image with glibc", "https://github.com/gliderlabs/docker-alpine/issues/255"),
         cause("systemd-resolved: \"127.0.0.53:53\"", "resolvectl status", "it has no name server that answers: set DNS= in /etc/systemd/resolved.conf, or mend the network", "https://www.freedesktop.org/software/systemd/man/latest/resolved.conf.html"),
@@ -29,8 +29,6 @@ pub(super) const CAUSES: &[Known] = &[
         LISTEN,
         cause("only right after the start", "", "wait for the network: After=network-online.target in systemd",
             "https://systemd.io/NETWORK_ONLINE/"),
-        cause("CoreDNS: \"plugin/errors\"", "kubectl -n kube-system get cm coredns -o yaml",
-            "the name server behind CoreDNS does not answer: correct forward, or resolv.conf of the node", "https://coredns.io/plugins/forward/"),
     ]),
     known(&["EAI_NONAME", "EAI_NODATA"], "the name does not exist, as this machine sees it", &[
         cause("the name is written wrongly, or is a whole URL", "getent ahosts NAME", "give the host name alone, without http:// and port; see that its variable is set", MAN)
@@ -48,15 +46,12 @@ pub(super) const CAUSES: &[Known] = &[
             "https://docs.docker.com/reference/cli/docker/container/run/#add-host").seen_in(&["lookup host.docker.internal"]),
         cause("the machine's own name: \"getLocalHost\"", "", "add what hostname prints to the line of 127.0.0.1 in /etc/hosts", "https://man7.org/linux/man-pages/man5/hosts.5.html")
             .seen_in(&["InetAddress.getLocalHost", "gethostbyname(socket.gethostname"]),
-        cause("\"mirrorlist.centos.org\"", "", "that CentOS has ended: set baseurl=http://vault.centos.org in its repo files, then upgrade", "https://www.centos.org/centos-linux-eol/"),
         cause("Docker: \"127.0.0.11:53\"", "docker network inspect NETWORK",
             "no container of that name is in this network: start it, and put both into one network", "https://docs.docker.com/engine/network/#dns-services"),
         cause("a name of Fauna's own service", "", "that ended in May 2025: run FaunaDB yourself and set the client's endpoint, or move away", "https://fauna.com/blog/the-future-of-fauna").seen_in(&["getaddrinfo enotfound {}fauna.com", "lookup {}fauna.com"]).perhaps(),
         cause("Kubernetes: another namespace", "kubectl get svc -A", "write service.namespace", "https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/").seen_in(&["10.43.0.10", "10.96.0.10", "coredns"]).perhaps(),
         cause("Kubernetes: \"svc.cluster.local\"", "kubectl get svc -A", "that namespace has no such service: correct the name; or the cluster's DNS is down",
             "https://kubernetes.io/docs/tasks/administer-cluster/dns-debugging-resolution/").seen_in(&["resolve 'kubernetes", "hostexception: {}.svc", ".svc.cluster.local"]),
-        cause("kubectl logs, exec: \":10250/\", \"error dialing backend\"", "kubectl get nodes -o wide", "the API server lacks the node's name: --kubelet-preferred-address-types=InternalIP there",
-            "https://kubernetes.io/docs/reference/command-line-tools-reference/kube-apiserver/").seen_in(&[":10250/...no such host"]),
         LISTEN,
         cause("only within the company", "getent ahosts NAME", "switch the VPN on, or ask its name server", MAN),
         cause("\"host not found in upstream\"", "docker compose ps",

@@ -4,13 +4,11 @@ use super::{Cause, Known, cause, gone, known};
 
 const NGINX_PROXY: &str = "https://nginx.org/en/docs/http/ngx_http_proxy_module.html";
 const NGINX_CORE: &str = "https://nginx.org/en/docs/http/ngx_http_core_module.html";
-const METADATA: &str = "https://docs.aws.amazon.com/sdkref/latest/guide/standardized-credentials.html";
 const CLOUDFLARE: &str =
     "https://developers.cloudflare.com/support/troubleshooting/http-status-codes/cloudflare-5xx-errors/";
 const ENVOY: &str =
     "https://www.envoyproxy.io/docs/envoy/latest/configuration/observability/access_log/usage";
 const HAPROXY: &str = "https://docs.haproxy.org/";
-const IIS: &str = "https://learn.microsoft.com/en-us/aspnet/core/test/troubleshoot-azure-iis";
 const RFC: &str = "https://www.rfc-editor.org/rfc/rfc9110.html";
 
 const IDLE: Cause = cause(
@@ -24,15 +22,7 @@ const TUNNEL: Cause = cause("a proxy: \"Tunnel connection failed\"", "env | grep
     "your proxy refuses this host or does not reach it: have it allowed, or leave it out by no_proxy", RFC)
     .seen_in(&["connect tunnel failed", "tunneling socket could not be", "from proxy after CONNECT", "tunnel through proxy", "proxy tunneling failed", "ERR_TUNNEL_CONNECTION_FAILED"]);
 #[rustfmt::skip]
-const PUSH: Cause = cause("git: \"RPC failed\"", "git ls-remote shows whether the push has arrived",
-    "too much at once for a proxy: push fewer commits, raise http.postBuffer, or use SSH; clone --depth 1", "https://git-scm.com/docs/git-config").perhaps();
-#[rustfmt::skip]
-const CHECKSUM: Cause = cause("a store like S3: \"STREAMING-UNSIGNED-PAYLOAD-TRAILER\"", "",
-    "it lacks the checksums of newer AWS libraries: set AWS_REQUEST_CHECKSUM_CALCULATION=when_required", "https://docs.aws.amazon.com/sdkref/latest/guide/feature-dataintegrity.html")
-    .seen_in(&["x-amz-checksum-crc32", "XAmzContentSHA256Mismatch", "aws-chunked"]).perhaps();
-#[rustfmt::skip]
-const NOT_YOURS: Cause = cause("the service is somebody else's", "its status page", "wait, longer after each try; if it stays, tell its owner", RFC)
-    .seen_in(&["registry.npmjs.org", ".docker.io", "ghcr.io", "quay.io", "api.github.com", "://github.com/{}/releases", "pypi.org", "pythonhosted.org", "api.openai.com", "jitpack.io", "maven.org", "maven.apache.org", "model is overloaded"]).perhaps();
+const NOT_YOURS: Cause = cause("the service is somebody else's", "its status page", "wait, longer after each try; if it stays, tell its owner", RFC);
 
 #[rustfmt::skip]
 pub(super) const CAUSES: &[Known] = &[
@@ -45,7 +35,6 @@ pub(super) const CAUSES: &[Known] = &[
         cause("nginx: \"connect() to unix: ... failed (13\"", "namei -l SOCKET", "let nginx's user write to the socket and pass each directory above; PHP-FPM: listen.owner", "https://www.php.net/manual/en/install.fpm.configuration.php").seen_in(&["connect() to unix:...failed (13: Permission denied) while connecting"]),
         cause("large cookies: \"upstream sent too big header\"", "", "raise proxy_buffer_size of nginx, and proxy_buffers with it", NGINX_PROXY),
         cause("large cookies: \"too big header ... fastcgi://\"", "", "raise fastcgi_buffer_size of nginx, and fastcgi_buffers with it", "https://nginx.org/en/docs/http/ngx_http_fastcgi_module.html").seen_in(&["upstream sent too big header...fastcgi://"]),
-        PUSH,
         TUNNEL,
         cause("cloudflared: \"reach the origin service\"", "curl -v the address after originService, on that machine",
             "start that service, or correct its address: in Docker its name; https:// if it has TLS", "https://developers.cloudflare.com/cloudflare-one/connections/connect-networks/troubleshoot-tunnels/common-errors/"),
@@ -64,13 +53,11 @@ pub(super) const CAUSES: &[Known] = &[
             "the service sends a header that is none, as with a space in its name: correct it there", "https://github.com/kubernetes/ingress-nginx/issues/12747"),
         cause("Traefik, Caddy: \"caused by: EOF\"", "the service's log", "the service died, wants TLS, or closes idle connections first: a keep-alive timeout of over 120 s", "https://github.com/traefik/traefik/issues/3237").seen_in(&["\"msg\":\"EOF\"", "proxy error: EOF"]),
         cause("Traefik: \"client disconnected\"", "", "harmless: the client went away while it sent", "https://github.com/traefik/traefik/issues/11538"),
-        cause("Terraform: \"registry.terraform.io\"", "status.hashicorp.com", "the registry fails: wait, and run it again; keep a mirror for such days", "https://developer.hashicorp.com/terraform/cli/config/config-file#provider-installation"),
         cause("nginx: \"recv() failed (104\"", "the service's log",
             "the worker died, or the service closed an idle connection: its log says which", NGINX_PROXY),
         cause("nginx: \"upstream SSL certificate does not match\"", "",
             "set proxy_ssl_name to the name in that certificate, and proxy_ssl_server_name on", NGINX_PROXY),
         cause("nginx: \"unix: ... temporarily unavailable\"", "ss -lx", "all workers are busy, and the queue is full: more workers (pm.max_children), or a longer backlog", "https://www.php.net/manual/en/install.fpm.configuration.php").seen_in(&["connect() to unix:...failed (11: Resource temporarily unavailable"]),
-        cause("PHP-FPM: \"pm.max_children\"", "", "all workers are busy, and requests wait: raise pm.max_children within the memory; find what is slow", "https://www.php.net/manual/en/install.fpm.configuration.php"),
         cause("nginx: \"SSL handshaking to upstream\"", "openssl s_client -connect SERVICE:PORT -servername NAME", "set proxy_ssl_server_name on; if the service has no TLS, write http:// in proxy_pass", NGINX_PROXY).perhaps(),
         cause("nginx: \"too large http2 frame\", \"FastCGI protocol version\"", "", "the service speaks another protocol: correct the port, or take proxy_pass for plain HTTP", "https://nginx.org/en/docs/http/ngx_http_grpc_module.html"),
         cause("Apache: \"SSL Handshake with remote server\"", "openssl s_client -connect SERVICE:PORT", "the name in ProxyPass must be in the service's certificate, and its CA in SSLProxyCACertificateFile", "https://httpd.apache.org/docs/current/mod/mod_ssl.html").perhaps(),
@@ -79,9 +66,7 @@ pub(super) const CAUSES: &[Known] = &[
         cause("Google: \"failed_to_pick_backend\"", "gcloud compute backend-services get-health NAME", "no backend is healthy: correct the health check, and let the firewall pass Google's probes", "https://cloud.google.com/load-balancing/docs/https/troubleshooting-ext-https-lbs").seen_in(&["failed_to_connect_to_backend"]),
         cause("Google: \"backend_connection_closed\"", "", "the service closes idle connections first: make its keep-alive timeout longer than 600 s", "https://cloud.google.com/load-balancing/docs/https/troubleshooting-ext-https-lbs").perhaps(),
         cause("Azure: \"Application-Gateway\"", "Backend health of the gateway", "no backend passes the probe: correct its path, host name or certificate, or the firewall", "https://learn.microsoft.com/en-us/azure/application-gateway/application-gateway-troubleshooting-502").perhaps(),
-        cause("AWS: \"Malformed Lambda proxy response\"", "", "the function has run: let it return statusCode, and body as a string", "https://docs.aws.amazon.com/apigateway/latest/developerguide/set-up-lambda-proxy-integrations.html"),
         cause("AWS: \"CloudFront ... connect to the origin\"", "openssl s_client -connect ORIGIN:443 -servername NAME", "the origin's certificate must be valid, and for its name or the Host passed on; or it is down", "https://docs.aws.amazon.com/AmazonCloudFront/latest/DeveloperGuide/http-502-bad-gateway.html").perhaps(),
-        cause("IIS: \"Error 502.5\"", "the event log of Windows", "the program ends at its start: run it by dotnet NAME.dll to see why; install its hosting bundle", IIS),
         cause("HAProxy: \" SD-- \"", "the service's log", "the service closed the connection in the midst of its answer, which the client got in part", HAPROXY),
     ]),
     known(&["Service Unavailable"], "no server behind the proxy takes requests", &[
@@ -110,7 +95,6 @@ pub(super) const CAUSES: &[Known] = &[
             "no server of this backend is up: start one, or correct its health check", HAPROXY).seen_in(&["has no server available"]),
         cause("HAProxy: \"Health check for server\"", "nc -vz SERVER PORT",
             "that server takes no connections or answers wrongly: start it, or correct its port or the check", HAPROXY),
-        cause("AWS: \"SlowDown\"", "", "send fewer at once, and spread the names over prefixes", "https://docs.aws.amazon.com/AmazonS3/latest/userguide/optimizing-performance.html").seen_in(&["reduce your request rate"]),
         cause("Envoy: \"reset reason: overflow\"", "",
             "more requests at once than the circuit breaker allows: raise its limits, or add servers", "https://www.envoyproxy.io/docs/envoy/latest/intro/arch_overview/upstream/circuit_breaking").seen_in(&["upstream_overflow", "503 uo", "flags\":\"UO", "flags\": \"UO", "flags=UO"]),
         cause("Envoy: \"503 UF\"", "kubectl get endpoints NAME",
@@ -122,7 +106,6 @@ pub(super) const CAUSES: &[Known] = &[
         cause("Envoy: \"503 URX\"", "the service's log", "every try of the proxy failed, and the service may have run each: its log says why", ENVOY),
         cause("HAProxy: \" SC-- \"", "nc -vz SERVER PORT", "no server takes the connection: start it, or correct its port; SELinux: haproxy_connect_any", HAPROXY),
         cause("HAProxy: \" sQ-- \"", "", "it waited in the queue for too long: add servers, or raise maxconn of the server line", HAPROXY),
-        cause("IIS: \"HTTP Error 503. The service is\"", "the event log of Windows", "the application pool has stopped: start it; its user's password has changed, or it crashed too often", IIS).perhaps(),
         cause("Envoy: \"reason: protocol error\", \"reason: remote reset\"", "the service's log", "the service speaks another HTTP than Envoy expects, or breaks off: correct the name of its port", "https://istio.io/latest/docs/ops/configuration/traffic-management/protocol-selection/").perhaps(),
         cause("Envoy does not reach the service", "the flags in Envoy's access log", "start it, correct its port, and give both sides the same TLS", ENVOY).seen_in(&["before headers"]).perhaps(),
     ]),
@@ -142,7 +125,6 @@ pub(super) const CAUSES: &[Known] = &[
         cause("HAProxy: \" sH-- \"", "", "raise timeout server of that backend, or make the service faster", HAPROXY),
         cause("AWS: \"Endpoint request timed out\"", "", "API Gateway waits 29 s by default: answer sooner, and do long work in the background", "https://docs.aws.amazon.com/apigateway/latest/developerguide/limits.html"),
         NOT_YOURS,
-        PUSH,
         cause("Traefik: \"caused by: dial tcp\"", "docker network inspect NAME", "both need one network; if the container has several, name it by the label traefik.docker.network", "https://github.com/traefik/traefik/issues/5040").seen_in(&["error=\"dial tcp...i/o timeout"]).perhaps(),
     ]),
     known(&["Content Too Large"], "the same request fails for ever", &[
@@ -152,18 +134,15 @@ pub(super) const CAUSES: &[Known] = &[
         cause("nginx stands in front: \"intended to send too large body\"", "nginx -T | grep client_max_body_size",
             "raise client_max_body_size there, 1 MB by default", NGINX_CORE).seen_in(&["413", "nginx"]).perhaps(),
         cause("nginx allows it", "the service's log", "raise the limit of the service itself, or of the next proxy", RFC),
-        cause("git: \"RPC failed; HTTP 413\"", "",
-            "raise client_max_body_size of the proxy before the git server, or push over SSH", NGINX_CORE).seen_in(&["rpc failed; http 413"]),
         cause("\"cloudflare\"", "", "Cloudflare takes 100 MB on its small plans: send it in parts, or by a name that it does not proxy", "https://developers.cloudflare.com/support/troubleshooting/http-status-codes/4xx-client-error/").perhaps(),
-        cause("the service names its own limit", "", "send less in one request: split it, or raise that limit", RFC).seen_in(&["DATA_UPLOAD_MAX", "exceeds the capacity limit", "FST_ERR_CTP_BODY_TOO_LARGE", "Body exceeded", "tokens per minute", "request_too_large", "limit is", "size limit", "maximum allowed", "must be smaller than", "http: request body too large", "FUNCTION_PAYLOAD_TOO_LARGE"]),
+        cause("the service names its own limit", "", "send less in one request: split it, or raise that limit", RFC).seen_in(&["DATA_UPLOAD_MAX", "exceeds the capacity limit", "FST_ERR_CTP_BODY_TOO_LARGE", "Body exceeded", "limit is", "size limit", "maximum allowed", "must be smaller than", "http: request body too large"]),
         cause("Spring: \"Maximum upload size exceeded\"", "", "raise spring.servlet.multipart.max-file-size (1 MB by default) and max-request-size", "https://docs.spring.io/spring-boot/appendix/application-properties/index.html"),
-        cause("Elasticsearch: \"/_bulk\"", "", "send smaller bulks, or raise http.max_content_length (100 MB) and the limit of a proxy before it", "https://www.elastic.co/guide/en/elasticsearch/reference/current/modules-network.html").seen_in(&["elasticsearch", "opensearch"]).perhaps(),
     ]),
     known(&["Request Header Fields Too Large", "Request Header Too Large"], "", &[
         cause("a server of Java: \"Header is too large\"", "",
             "delete the cookies; or raise server.max-http-request-header-size, of Jetty requestHeaderSize", "https://docs.spring.io/spring-boot/appendix/application-properties/index.html").seen_in(&["HttpParser", "Request header is too large"]),
         cause("a server of Node", "", "delete the site's cookies; or NODE_OPTIONS=--max-http-header-size=65536",
-            "https://nodejs.org/api/cli.html#--max-http-header-sizesize").seen_in(&["vitejs", "localhost:5173", "localhost:3000"]),
+            "https://nodejs.org/api/cli.html#--max-http-header-sizesize").seen_in(&["localhost:5173", "localhost:3000"]),
         cause("cookies have piled up", "the size of Cookie in the request",
             "delete the cookies; or raise large_client_header_buffers of nginx", NGINX_CORE),
     ]),
@@ -173,121 +152,54 @@ pub(super) const CAUSES: &[Known] = &[
     known(&["Bad Request"], "", &[
         cause("the text beside the status, or the body, says what is wrong", "curl -v shows the body of the answer", "correct that; the same request fails again", RFC),
         cause("nginx: \"Header Or Cookie Too Large\"", "", "delete the cookies of the site; or raise large_client_header_buffers of nginx", NGINX_CORE),
-        cause("socket.io: \"/socket.io/\"", "", "another server got the request than began it: sticky sessions at the balancer; pass Upgrade on", "https://socket.io/docs/v4/troubleshooting-connection-issues/").perhaps(),
-        cause("Telegram: \"chat not found\"", "", "the bot was never spoken to there, or the id is wrong: /start it; groups begin with -100", "https://core.telegram.org/bots/api"),
-        cause("OAuth: \"invalid_grant\"", "date", "the code, token or password is wrong, used or run out: log in again; or the clock here is wrong", "https://www.rfc-editor.org/rfc/rfc6749#section-5.2"),
-        cause("OAuth: \"redirect_uri_mismatch\"", "", "register this very address with the provider, down to the last /", "https://www.rfc-editor.org/rfc/rfc6749#section-3.1.2").seen_in(&["invalid...: redirect_uri", "invalid redirect", "AADSTS50011"]),
-        cause("Azure: \"AADSTS\"", "", "its text says what is wrong: correct that in the program or in the app registration", "https://learn.microsoft.com/en-us/entra/identity-platform/reference-error-codes"),
-        cause("Azure: \"AADSTS7000215\", \"AADSTS7000222\"", "", "the secret is wrong or has run out: make a new one, and give its value, not its id", "https://learn.microsoft.com/en-us/entra/identity-platform/reference-error-codes"),
         cause("\"plain HTTP request was sent to HTTPS port\"", "", "write https:// in the address", "https://nginx.org/en/docs/http/ngx_http_ssl_module.html"),
-        cause("Django: \"Invalid HTTP_HOST header\"", "", "add the name to ALLOWED_HOSTS", "https://docs.djangoproject.com/en/stable/ref/settings/#allowed-hosts"),
         cause("\"WebSocket handshake\"", "", "let the proxy pass the headers Upgrade and Connection, by HTTP/1.1",
             "https://nginx.org/en/docs/http/websocket.html").perhaps(),
-        PUSH,
-        cause("AWS: \"ThrottlingException\", \"Rate exceeded\"", "", "the request is right, and too many came: wait longer after each try, or raise the quota", "https://docs.aws.amazon.com/sdkref/latest/guide/feature-retry-behavior.html").seen_in(&["ThroughputExceeded", "Throttling: ", "Code: Throttling"]),
-        cause("a registry: \"File already exists\"", "", "this version is published, and cannot be replaced: raise the version", "https://pypi.org/help/#file-name-reuse").seen_in(&["does not allow updating assets"]),
-        cause("a model: \"maximum context length\"", "", "the text is longer than the model takes: shorten it, or ask for fewer tokens in the answer", "https://platform.openai.com/docs/guides/error-codes").seen_in(&["context_length_exceeded", "prompt is too long"]),
-        cause("Prometheus: \"out of order sample\"", "", "the samples were dropped: give each sender its own labels, or set out_of_order_time_window", "https://prometheus.io/docs/prometheus/latest/configuration/configuration/#tsdb"),
         cause("nginx: \"No required SSL certificate\"", "", "the site wants a client certificate: send one, as by curl --cert and --key", "https://nginx.org/en/docs/http/ngx_http_ssl_module.html"),
         cause("Apache: \"header field exceeds server limit\"", "", "delete the cookies of the site; or raise LimitRequestFieldSize", "https://httpd.apache.org/docs/current/mod/core.html#limitrequestfieldsize"),
-        cause("AWS: \"does not allow ACLs\"", "", "leave the ACL out of the request; a bucket policy gives the rights", "https://docs.aws.amazon.com/AmazonS3/latest/userguide/about-object-ownership.html"),
         cause("HAProxy: \"<BADREQ>\"", "echo \"show errors\" | socat - /run/haproxy/admin.sock", "what came is no right HTTP: TLS on a plain port, or headers over tune.bufsize; harmless of scanners", HAPROXY),
-        cause("Flask: \"BadRequestKeyError\"", "", "the form or query lacks a key that the handler reads: send it, or read it by get()", "https://flask.palletsprojects.com/en/stable/quickstart/"),
-        CHECKSUM,
     ]),
     known(&["Unauthorized"], "the credentials are wrong: no repeat helps", &[
         cause("the key or token is missing, wrong, or of another account", "curl -v shows what is sent, and WWW-Authenticate", "send the right one in Authorization; look for an empty variable, and for spaces or quotes in it", RFC),
         cause("nginx: \"in slice response\"", "", "its slice module wants 206 for each part: pass Authorization on, or switch slice off",
             "https://nginx.org/en/docs/http/ngx_http_slice_module.html"),
         cause("Envoy: \"Jwks doesn't have key\"", "", "the token is of another issuer, or its keys were renewed: correct jwksUri; wait some minutes", "https://istio.io/latest/docs/reference/config/security/request_authentication/"),
-        cause("AWS: \"security token\"", "aws sts get-caller-identity", "the login has run out: aws sso login; take old AWS_SESSION_TOKEN out of the environment", METADATA),
-        cause("OAuth: \"invalid_client\"", "", "the client's id or secret is wrong or has run out: copy both anew; of Azure the secret's value", "https://www.rfc-editor.org/rfc/rfc6749#section-5.2").seen_in(&["AADSTS7000215", "AADSTS7000222"]),
-        cause("a registry: \"unauthorized: authentication required\"", "docker manifest inspect IMAGE", "log in: docker login, with a token and not the password; in Kubernetes imagePullSecrets", "https://docs.docker.com/reference/cli/docker/login/").seen_in(&["unauthorized: incorrect username", "unauthorized: access to the requested", "no basic auth", "failed to fetch anonymous token", "failed to fetch oauth token", "/v2/{}/manifests/", "/v2/{}/blobs/", "daemon: ...unauthorized"]),
-        cause("Hugging Face: \"gated repo\", \"//huggingface.co/\"", "", "correct the name; a gated or private one needs access on its page, and a token in HF_TOKEN", "https://huggingface.co/docs/hub/models-gated"),
         cause("nginx: \"password mismatch\"", "", "the password is not that of auth_basic_user_file: give the right one; htpasswd sets a new one", "https://nginx.org/en/docs/http/ngx_http_auth_basic_module.html"),
-        cause("npm: \"E401\"", "npm whoami", "npm login; correct the token in ~/.npmrc", "https://docs.npmjs.com/cli/commands/npm-login").seen_in(&["ERR_PNPM_FETCH_401", "npm.pkg.github.com", "YN0041", "err! code e401", "error code e401"]),
         cause("the token has run out", "curl -v shows WWW-Authenticate", "renew it; a clock that is wrong ends it early", RFC).seen_in(&["expired"]).perhaps(),
         cause("after a redirect to another host", "curl -vL",
             "clients drop Authorization there: use the last address at once", "https://curl.se/docs/manpage.html"),
     ]),
     known(&["Forbidden"], "", &[
         cause("the user or token lacks the right; the text may name it", "curl -v shows the body of the answer", "grant it in the service, or take a token that has it", RFC),
-        cause("Kubernetes: \"is forbidden: User\"", "kubectl auth can-i VERB KIND --as USER",
-            "give the account a Role with this verb and kind, by a RoleBinding", "https://kubernetes.io/docs/reference/access-authn-authz/rbac/"),
-        cause("AWS: \"is not authorized to perform: \"", "aws sts get-caller-identity", "add this action for this resource to the policy of user or role; a bucket may have one of its own", "https://docs.aws.amazon.com/IAM/latest/UserGuide/troubleshoot_access-denied.html").seen_in(&["(AccessDenied", "AccessDenied: ", "Code: AccessDenied", "<Code>AccessDenied", "UnauthorizedOperation", "Access Denied (Service: ", "HeadObject operation"]),
-        cause("Azure: \"AuthorizationPermissionMismatch\"", "az role assignment list --assignee ID --all", "give it a role for the data, as Storage Blob Data Contributor: Owner is not enough; wait minutes", "https://learn.microsoft.com/en-us/azure/storage/blobs/assign-azure-role-data-access").seen_in(&["operation using this permission"]),
         cause("AWS: \"Missing Authentication Token\"", "", "API Gateway has no such path or method in that stage: correct the address, or deploy the API", "https://docs.aws.amazon.com/apigateway/latest/developerguide/supported-gateway-response-types.html").perhaps(),
-        cause("AWS: \"with an explicit deny\"", "aws sts get-caller-identity", "a Deny forbids it, and no Allow helps: change the policy that the text names", "https://docs.aws.amazon.com/IAM/latest/UserGuide/troubleshoot_access-denied.html").seen_in(&["is not authorized to perform: ...explicit deny"]),
-        cause("AWS: \"SignatureDoesNotMatch\"", "aws configure list", "the key is wrong, or for another endpoint: correct it; or a proxy changes Host or path", METADATA).seen_in(&["InvalidAccessKeyId", "InvalidClientTokenId", "UnrecognizedClientException", "Code: SignatureDoesNotMatch", "Code: InvalidAccessKeyId", "signature we calculated does not match", "Access Key Id you provided does not exist"]),
-        cause("AWS: \"TimeTooSkewed\"", "date -u", "the clock here is wrong by minutes: set it, and switch NTP on", "https://docs.aws.amazon.com/AmazonS3/latest/API/ErrorResponses.html").seen_in(&["Signature expired", "Signature not yet current", "between the request time and the"]),
-        cause("AWS: \"ExpiredToken\"", "aws sts get-caller-identity", "the login has run out: aws sso login, or new keys; take old AWS_SESSION_TOKEN out", METADATA),
-        cause("Google: \"has not been used in project\"", "gcloud services list --enabled", "switch the API on, by the address in the text, and wait some minutes", "https://cloud.google.com/apis/docs/getting-started#enabling_apis"),
-        cause("Google: \"insufficient authentication scopes\"", "gcloud auth list", "log in again with the scope; a machine gets its scopes when it is made", "https://cloud.google.com/compute/docs/access/service-accounts"),
-        cause("PyPI: \"Invalid or non-existent authentication\"", "", "user is __token__, password the whole token with pypi-; each index has its own", "https://pypi.org/help/#invalid-auth"),
-        cause("Google: \"does not have ... access to\", \"IAM_PERMISSION\"", "gcloud auth list", "give the account a role with the permission that the text names", "https://cloud.google.com/iam/docs/granting-changing-revoking-access").seen_in(&["googleapi...permission"]).perhaps(),
-        cause("\"billing account\", \"requires billing\"", "", "the project has no active billing: link an account to it", "https://cloud.google.com/billing/docs/how-to/modify-project").seen_in(&["BILLING_DISABLED"]),
-        cause("\"quotaExceeded\", \"exceeded your quota\"", "", "no right is missing, a quota is used up: wait if it is one by time; else free some, or ask for more", "https://cloud.google.com/docs/quotas/troubleshoot").seen_in(&["quota exceeded", "RateLimitExceeded"]),
-        cause("Terraform: \"registry.terraform.io\"", "status.hashicorp.com",
-            "the registry fails, or is closed to your country: wait, or take a mirror by provider_installation", "https://github.com/hashicorp/terraform-provider-azuread/issues/405"),
-        cause("a registry: \"trying to pull repository\"", "", "log in: docker login; in Kubernetes imagePullSecrets; and the name must be right", "https://kubernetes.io/docs/tasks/configure-pod-container/pull-image-private-registry/"),
         cause("Apache: \"AH01630\", \"AH01797\"", "", "Require all granted in the <Directory> or <Location> of that path", "https://httpd.apache.org/docs/current/howto/access.html"),
         cause("Apache: \"AH00035\", \"AH00132\"", "namei -l FILE", "let Apache's user read the file and pass every directory above: chmod o+x", "https://cwiki.apache.org/confluence/display/httpd/13PermissionDenied"),
         cause("\"AH01276\", \"directory index of\"", "ls -l FOLDER", "the folder has no index file: add one, or correct root and index (Apache: DirectoryIndex)", "https://nginx.org/en/docs/http/ngx_http_index_module.html"),
-        cause("a development server: \"This host\"", "", "allow the name: server.allowedHosts (Vite), config.hosts (Rails), allowedHosts (webpack)", "https://vite.dev/config/server-options#server-allowedhosts").seen_in(&["Invalid Host header", "Blocked hosts"]),
         TUNNEL,
         cause("nginx: \"(13: Permission denied)\"", "namei -l FILE", "let nginx's user read the file and pass every directory above", "https://nginx.org/en/docs/http/ngx_http_index_module.html"),
-        cause("yt-dlp: \"yt_dlp\", \"youtube-dl\"", "", "the site has changed, or wants a login: yt-dlp -U; --cookies-from-browser firefox", "https://github.com/yt-dlp/yt-dlp/wiki/FAQ").seen_in(&["youtube_dl", "yt-dlp", "yt_dlp...http error", "youtube_dl...http error", "unable to download video data"]),
         cause("it works in a browser", "", "a filter takes the program for a robot: send a User-Agent of your own, or ask the site's owner", RFC).seen_in(&["cf-mitigated", "Request blocked", "Ray ID"]).perhaps(),
-        cause("\"rate limit\"", "curl -s https://api.github.com/rate_limit",
-            "send a token with each request, or wait for the next hour", "https://docs.github.com/en/rest/using-the-rest-api/rate-limits-for-the-rest-api").seen_in(&["rate limit exceeded"]),
-        cause("git: \"unable to access\"", "", "the stored login is another account's, or its token lacks this repository: log in with the right one", "https://docs.github.com/en/authentication/keeping-your-account-and-data-secure/managing-your-personal-access-tokens").seen_in(&["permission to {} denied"]),
         cause("\"CSRF token\", \"CSRF verification\"", "", "send the token of the form with the request, and its cookie", "https://docs.djangoproject.com/en/stable/ref/csrf/").seen_in(&["CSRF cookie", "CSRF Failed", "CSRF check"]),
-        cause("Django: \"Origin checking failed\"", "", "add the address with https:// to CSRF_TRUSTED_ORIGINS; behind a proxy pass X-Forwarded-Proto", "https://docs.djangoproject.com/en/stable/ref/csrf/"),
-        cause("Jenkins: \"No valid crumb\"", "", "log in with an API token in place of the password, or send the crumb with its cookie", "https://www.jenkins.io/doc/book/security/csrf-protection/"),
-        cause("a registry: \"/blobs/uploads/\"", "", "the login may not push there; of ghcr.io: packages: write, and access to the package in its settings", "https://docs.github.com/en/packages/working-with-a-github-packages-registry/working-with-the-container-registry").seen_in(&["failed to push...ghcr.io"]),
-        cause("npm: \"cannot publish over\"", "npm view NAME versions", "this version is published, and cannot be replaced: raise the version", "https://docs.npmjs.com/cli/commands/npm-publish"),
-        cause("GitHub: \"SAML enforcement\"", "", "authorize the token for that organization: Configure SSO, in the list of your tokens", "https://docs.github.com/en/rest/authentication/authenticating-to-the-rest-api"),
         cause("Istio: \"RBAC: access denied\"", "kubectl get authorizationpolicy -A", "no AuthorizationPolicy allows this caller, port and path: add a rule for it", "https://istio.io/latest/docs/ops/common-problems/security-issues/").seen_in(&["rbac_access_denied"]),
-        cause("Vault: \"Code: 403. Errors\"", "vault token lookup", "the token has run out, or its policy lacks the path: KV 2 has /data/ in it", "https://developer.hashicorp.com/vault/docs/concepts/policies"),
         cause("nginx: \"access forbidden by rule\"", "", "a deny rule of nginx refused it: harmless of strangers; else allow that address in the location", "https://nginx.org/en/docs/http/ngx_http_access_module.html"),
         cause("\"ModSecurity\"", "its audit log names the rules", "if the request is honest, exclude the rule that matched for this path; not 949110, which sums up all", "https://coreruleset.org/docs/"),
-        cause("\"unsupported_country\", \"not available in your\"", "", "the service is closed to the country of your address: no right or key changes that", "https://platform.openai.com/docs/guides/error-codes"),
-        cause("AWS: \"Request has expired\"", "", "the signed address has run out: make a new one", "https://docs.aws.amazon.com/AmazonS3/latest/userguide/using-presigned-url.html"),
-        cause("Azure: \"authorization to perform action\"", "az role assignment list --assignee ID --all", "give that client a role with this action at this scope, then log in again", "https://learn.microsoft.com/en-us/azure/role-based-access-control/troubleshooting"),
         cause("\"WebSocket handshake\"", "", "the server refuses the Origin or the login: allow that origin there; a proxy must pass Host on", "https://www.rfc-editor.org/rfc/rfc6455#section-10.2").seen_in(&["rejected WebSocket connection", "Expected HTTP 101", "101 Switching Protocols", "Handshake status"]).perhaps(),
-        cause("IIS: \"Error 403.14\"", "", "the folder has no start page, or no web.config: publish the program there, or set a default document", IIS),
         cause("Apache: \"have permission to access /\"", "Apache's error log", "let Apache's user read it, add an index file; only if all may see it: Require all granted there", "https://httpd.apache.org/docs/current/howto/access.html").perhaps(),
-        cause("a public package: \"E: Failed to fetch\", \"CondaHTTPError\"", "env | grep -i proxy", "the mirror, or a proxy of your network, refuses: take another mirror, or try it later", RFC).perhaps(),
         cause("a script of Python: \"urllib.error\"", "the same address in a browser", "the site refuses Python's User-Agent: name your program in that header, or take the site's API", "https://docs.python.org/3/howto/urllib2.html#headers").perhaps(),
     ]),
     known(&["Not Found"], "", &[
         cause("the name, the path or the version is wrong", "curl -v shows the body of the answer", "correct it; the text beside the status may say what is missing", RFC),
         cause("Envoy: \"404 NR\"", "istioctl proxy-config routes POD", "no route fits this host and path: correct hosts and match of the VirtualService", "https://istio.io/latest/docs/ops/common-problems/network-issues/").seen_in(&["route_not_found"]),
-        cause("AWS: \"NoSuchBucket\", \"NoSuchKey\"", "aws s3 ls s3://BUCKET/PREFIX", "correct the name, its region or the endpoint; without the right to list 403 stands for 404", "https://docs.aws.amazon.com/AmazonS3/latest/API/ErrorResponses.html").seen_in(&["specified key does not exist", "specified bucket does not exist", "HeadObject"]),
-        cause("Google: \"metadata.google.internal\"", "", "this machine lacks that entry: harmless, but of service-accounts/ it needs a service account", "https://cloud.google.com/compute/docs/metadata/overview"),
-        cause("npm: \"is not in this registry\"", "npm config get registry", "correct the name; a private package needs its registry and a login in .npmrc", "https://docs.npmjs.com/cli/using-npm/registry").seen_in(&["registry.yarnpkg.com", "ERR_PNPM_FETCH_404", "https://registry.npmjs.org", "is not in the npm registry", "code e404"]),
         cause("Go, Traefik: \"404 page not found\"", "curl -v with the right Host", "no route has this host and path: correct the router's rule, or the path", "https://doc.traefik.io/traefik/routing/routers/"),
-        cause("apt: \"Failed to fetch ... /pool/\"", "", "the package lists are old: apt-get update first; in a Dockerfile in the same RUN", "https://docs.docker.com/build/building/best-practices/#apt-get"),
-        cause("\"/dists/\", \"repomd.xml\"", "", "the mirror lacks this release: correct it; old ones are at archive.debian.org, vault.centos.org", "https://www.debian.org/distrib/archive").seen_in(&[" Release  404"]),
         cause("nginx: \"open() ... failed (2\"", "ls -l FILE", "correct root or alias; an app with its own routes needs try_files $uri /index.html", NGINX_CORE).seen_in(&["is not found (2: "]),
         cause("\"default backend - 404\", \"no Route matched\"", "kubectl describe ingress", "no rule of the gateway has this host and path: correct them, or the class of the ingress", "https://kubernetes.io/docs/concepts/services-networking/ingress/"),
-        cause("a model: \"model_not_found\", \"try pulling it first\"", "", "correct its name, or get access to it; of Ollama: ollama pull NAME", "https://platform.openai.com/docs/guides/error-codes"),
         cause("PHP-FPM: \"Primary script unknown\"", "SCRIPT_FILENAME in nginx's configuration",
             "the path is not there for PHP-FPM: correct root, or mount the files into its container too",
             "https://nginx.org/en/docs/http/ngx_http_fastcgi_module.html"),
         cause("behind a proxy: it cuts or keeps a part of the path", "the path in the service's log",
             "with a / at its end proxy_pass replaces the location, without one it does not", NGINX_PROXY),
-        cause("GitHub and others: the thing is private", "", "send a token with the right scope: 404 stands for 403",
-            "https://docs.github.com/en/rest/using-the-rest-api/troubleshooting-the-rest-api").seen_in(&["repository not found", "api.github.com", "docs.github.com/rest", "npm.pkg.github.com"]).perhaps(),
         gone(RFC, &[
             "DELETE /{} HTTP/{} 404", "DELETE /{} 404", "DELETE {}://{} 404", "DELETE {}://{} resulted in a `404",
         ]),
-        cause("npm: \"PUT https://registry.npmjs.org\"", "npm whoami", "404 stands for a login that may not publish this name: npm login, or correct token and scope", "https://docs.npmjs.com/cli/commands/npm-publish"),
-        cause("Go: \"sum.golang.org\", \"proxy.golang.org\"", "", "correct the version; a private module needs GOPRIVATE=HOST/OWNER/*, and a login for git", "https://go.dev/ref/mod#private-modules"),
-        cause("OpenTelemetry: \"Failed to export\"", "", "the collector has no pipeline for this signal, or the address lacks /v1/traces: add it", "https://github.com/aws-observability/aws-otel-collector/issues/1757").seen_in(&["traces export: "]).perhaps(),
-        cause("Express: \"Cannot GET /\", \"Cannot POST /\"", "", "the program has no route of this method and path: add it, or correct the address", "https://expressjs.com/en/starter/faq.html"),
-        cause("Spring: \"Whitelabel Error Page\", \"No static resource\"", "", "no controller has this path: correct it, and put the class below the package of the application", "https://docs.spring.io/spring-boot/reference/using/structuring-your-code.html").perhaps(),
-        cause("IIS: \"Error 404.3\"", "", "IIS does not know this file's ending: add its MIME type, or install ASP.NET or WCF activation", "https://learn.microsoft.com/en-us/troubleshoot/developer/webapps/iis/health-diagnostic-performance/http-status-code"),
     ]),
     known(&["Method Not Allowed"], "", &[
         cause("the address has no such method", "curl -v shows Allow", "send a method that it has, or add yours to the route", RFC).seen_in(&["Supported methods: ", "not allowed for the requested URL", "Request method"]),
@@ -297,9 +209,7 @@ pub(super) const CAUSES: &[Known] = &[
     ]),
     known(&["Too Many Requests"], "more is sent than is allowed", &[
         cause("more comes in a time than the service allows", "curl -v shows Retry-After", "wait that long, or longer after each try, and send fewer at once", "https://www.rfc-editor.org/rfc/rfc6585.html"),
-        cause("many programs share one address or token", "", "log in, or give each its own: limits are by user", "https://www.rfc-editor.org/rfc/rfc6585.html").seen_in(&["api rate limit exceeded", "toomanyrequests: "]).perhaps(),
-        cause("\"insufficient_quota\", \"exceeded your current quota\"", "the account's page of billing", "the plan's credit or quota is used up: add credit; wait only if the text names a time", "https://platform.openai.com/docs/guides/error-codes"),
-        cause("Loki, Mimir: \"ingestion rate limit\"", "", "send less, or raise the limit: ingestion_rate_mb of Loki, ingestion_rate of Mimir", "https://grafana.com/docs/loki/latest/operations/request-validation-rate-limits/"),
+        cause("many programs share one address or token", "", "log in, or give each its own: limits are by user", "https://www.rfc-editor.org/rfc/rfc6585.html").seen_in(&["api rate limit exceeded"]).perhaps(),
     ]),
     known(&["Proxy Authentication Required"], "", &[
         cause("the proxy wants a login", "env | grep -i proxy", "write it into the address: http://USER:PASSWORD@PROXY:PORT; npm config set proxy", RFC),
@@ -322,9 +232,6 @@ pub(super) const CAUSES: &[Known] = &[
         cause("nginx: \"redirection cycle\"", "", "try_files or error_page leads to itself: name a file that exists", NGINX_CORE),
         cause("every time, for one request", "the service's log", "the text beside the status or that log says what failed: mend that, or tell the service's owner", RFC),
         cause("for every request since a change", "the service's log", "go back one release, or correct the configuration", RFC),
-        PUSH,
-        cause("IIS: \"Error 500.19\"", "Config Error on that page", "web.config cannot be read: install the module that it names (URL Rewrite, the hosting bundle)", IIS).perhaps(),
-        cause("IIS: \"Error 500.30\", \"Error 500.31\"", "the event log of Windows", "the program ends at its start: run it by dotnet NAME.dll to see why; install its hosting bundle", IIS),
     ]),
     known(&["Web Server Is Down", "Connection Timed Out"], "Cloudflare cannot reach your server", &[
         cause("your server is down, or a firewall blocks Cloudflare", "curl -v your server's own address", "start it, on 443 for the mode Full; allow Cloudflare's addresses; correct the record in DNS", CLOUDFLARE),
@@ -336,39 +243,21 @@ pub(super) const CAUSES: &[Known] = &[
     known(&["Web Server Returned an Unknown Error"], "", &[
         cause("your server crashed, closed early, or sent too large headers", "its log, at the same second", "mend that; send fewer cookies, and allow Cloudflare's addresses", CLOUDFLARE),
     ]),
-    known(&["Moved Permanently"], "", &[
-        cause("AWS: \"PermanentRedirect\"", "aws s3api get-bucket-location --bucket NAME", "the bucket is in another region: give the client that region", "https://docs.aws.amazon.com/AmazonS3/latest/API/ErrorResponses.html").seen_in(&["(301) when calling", "using the specified endpoint"]),
-    ]),
     known(&["Found", "Temporary Redirect", "Permanent Redirect"], "", &[
         cause("httpx: \"Redirect response\"", "", "it follows no redirect by itself: ask for the address in Location, or give follow_redirects=True", "https://www.python-httpx.org/compatibility/#redirects"),
-    ]),
-    known(&["Not Implemented"], "", &[
-        cause("Maven Central: \"http://repo1.maven.org\"", "", "it takes only https://: correct the address of the repository, or upgrade Maven", "https://github.com/OpenLiberty/open-liberty/issues/10489").seen_in(&["http://repo.maven.apache.org", "HTTPS Required"]),
-        CHECKSUM,
     ]),
     known(&["Upgrade Required"], "", &[
         cause("a proxy speaks HTTP/1.0 to Envoy or to a WebSocket", "", "set proxy_http_version 1.1 in nginx; for a WebSocket pass Upgrade and Connection on", "https://istio.io/latest/docs/ops/common-problems/network-issues/").seen_in(&["low_version"]),
     ]),
-    known(&["Payment Required"], "", &[
-        cause("npm: \"sign up for private packages\"", "", "a package with a scope is private by default; npm publish --access public shows it to everybody", "https://docs.npmjs.com/creating-and-publishing-scoped-public-packages"),
-    ]),
     known(&["Conflict"], "", &[
-        cause("Docker: \"is already in use by container\"", "docker ps -a", "an older container has this name: start it, or take another name; docker rm deletes what it wrote", "https://docs.docker.com/reference/cli/docker/container/run/"),
-        cause("Kubernetes: \"object has been modified\"", "", "somebody changed it first: read it again, and repeat the change; harmless of a controller", "https://kubernetes.io/docs/reference/using-api/api-concepts/#resource-versions"),
         cause("the thing is there already, or was changed meanwhile", "curl -v shows the body of the answer", "read it anew, then decide", RFC),
-        cause("Telegram: \"other getUpdates request\"", "", "two programs run with the token of this bot: stop one", "https://core.telegram.org/bots/api"),
         cause("\"already exists\", \"feed already contains\"", "", "it was made before, perhaps by your own first try: use it, or take another name or version", RFC),
-    ]),
-    known(&["Gone"], "", &[
-        cause("Kubernetes: \"too old resource version\"", "", "harmless: the watch begins anew; a program of your own has to list again first", "https://kubernetes.io/docs/reference/using-api/api-concepts/#410-gone-responses"),
-        cause("Go: \"proxy.golang.org\"", "", "the module is private or gone: GOPRIVATE=HOST/OWNER/*, and a login for git", "https://go.dev/ref/mod#private-modules"),
     ]),
     known(&["Unsupported Media Type"], "", &[
         cause("the body is sent without its type", "curl -v: content-type", "send Content-Type: application/json with the body", RFC),
     ]),
     known(&["Unprocessable Content"], "", &[
         cause("the body can be read, and a value in it is not allowed", "curl -v shows the body of the answer", "it names the field: correct that one", RFC),
-        cause("Rails: \"InvalidAuthenticityToken\"", "", "send the token of the form with the request; behind a proxy pass X-Forwarded-Proto and Host on", "https://guides.rubyonrails.org/security.html").seen_in(&["CSRF token"]),
     ]),
     known(&["Expectation Failed"], "", &[
         cause("curl asks first whether it may send", "", "curl -H 'Expect:' leaves the question out", "https://everything.curl.dev/http/post/expect100.html"),

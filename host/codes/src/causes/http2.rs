@@ -34,8 +34,6 @@ pub(super) const CAUSES: &[Known] = &[
         cause("a header that HTTP/2 forbids: Connection, Upgrade", "curl -v --http2",
             "take them out, in the service or in the proxy", RFC),
         cause("one side has a fault in its HTTP/2", "curl --http1.1", "switch HTTP/2 off in the client, until the server or its proxy is mended", RFC).seen_in(&["curl: (92)", "curl error 92", "stream was reset"]).perhaps(),
-        cause("git: \"RPC failed\"", "",
-            "git config --global http.version HTTP/1.1; if it stays, a proxy or the git server breaks it off", "https://git-scm.com/docs/git-config").seen_in(&["rpc failed...stream"]),
     ]),
     known(&["REFUSED_STREAM"], "more requests run at once than the server allows", &[
         cause("the client opens too many streams", "", "send fewer at once; nginx's limit is http2_max_concurrent_streams",
@@ -46,13 +44,9 @@ pub(super) const CAUSES: &[Known] = &[
             "https://nginx.org/en/docs/http/ngx_http_proxy_module.html"),
         cause("the server or a proxy broke off in the midst", "the server's log",
             "try it with curl --http1.1; go on with a download by -C -", RFC).seen_in(&["curl: (92)", "curl error 92"]).perhaps(),
-        cause("git: \"RPC failed\"", "",
-            "git config --global http.version HTTP/1.1; if it stays, a proxy or the git server breaks it off", "https://git-scm.com/docs/git-config").seen_in(&["rpc failed"]),
         cause("the server or a proxy broke off in the midst of the answer", "the server's log", "mostly a write timeout or a crash there; in Go GODEBUG=http2client=0 tries it by HTTP/1.1", "https://pkg.go.dev/net/http").seen_in(&["received from peer"]).perhaps(),
     ]),
     known(&["CANCEL"], "", &[
-        cause("git: \"RPC failed\"", "",
-            "clone in parts: git clone --depth 1, then git fetch --unshallow; or another network", "https://git-scm.com/docs/git-clone").seen_in(&["rpc failed...not closed cleanly"]),
         cause("the other end no longer wants the answer", "",
             "harmless, if your own program gave up; else raise the time limit of the server or a proxy", RFC).seen_in(&["not closed cleanly", "stream was reset", "stream error received"]).perhaps(),
     ]),

@@ -86,11 +86,8 @@ pub(super) const CAUSES: &[Known] = &[
             "https://github.com/canonical/lxd/issues/6439").seen_in(&["lxd.daemon", "incusd", "global database", "cluster database"]).perhaps(),
         cause("Prisma writes over several connections at once", "", "add ?connection_limit=1 to its URL, or write one after the other; raise socket_timeout",
             "https://github.com/prisma/orm/issues/10306").seen_in(&["sqlite-connector", "Timed out during query execution"]).perhaps(),
-        cause("Nix: another build writes to the store", "", "it waits, and tries again by itself; if it stays, run fewer builds at once, or look at the disk",
-            "https://github.com/garnix-io/issues/issues/62").seen_in(&["/nix/var/nix/db", "/nix/eval-cache"]),
         cause("a migration at the start: a share, or a second instance", "df -T FILE", "keep the database on a local disk, not on SMB or NFS, and run one instance alone", CORRUPT)
             .seen_in(&["migration failed ... locked", "failed to start ... locked"]).perhaps(),
-        cause("Subversion: \"svn: E200033\"", "", "another svn or an IDE has the working copy open: end it, then run svn cleanup", CODES),
     ]),
     known(&["SQLITE_BUSY@1"], "a reader keeps its lock", &[
         cause("a long SELECT, a backup or an open cursor reads", "",
@@ -214,8 +211,6 @@ pub(super) const CAUSES: &[Known] = &[
             "https://developer.android.com/reference/android/database/CursorWindow"),
     ]),
     known(&["SQLITE_CONSTRAINT_UNIQUE", "SQLITE_CONSTRAINT_PRIMARYKEY", "SQLITE_CONSTRAINT_ROWID"], "", &[
-        cause("Apple's own cache: \"cfurl_cache\"", "",
-            "not yours: the system's cache of web pages; nothing to do", "https://github.com/groue/GRDB.swift/issues/1473"),
         cause("\"create unique index\": the table has a value twice", "", "copy the data; find them with GROUP BY ... HAVING count(*) > 1, and decide which row stays",
             "https://github.com/Ko-Insight/KoInsight/issues/34"),
         cause("the request came twice, or the first try had succeeded", "",
@@ -287,8 +282,6 @@ pub(super) const CAUSES: &[Known] = &[
         cause("\"parser stack overflow\"", "", "the SQL is nested too deeply: split it with WITH, or upgrade SQLite to 3.46", "https://sqlite.org/changes.html"),
         cause("\"error in view\": a view names a table that is gone", "", "drop the view before the table is renamed or made anew, then create it again", ALTER)
             .seen_in(&["error in view ... no such table", "error in view ... no such column"]),
-        cause("Pi-hole: its lists are just being replaced", "", "harmless while pihole -g runs; if it stays, run pihole -g, and upgrade", "https://github.com/pi-hole/pi-hole/issues/6241")
-            .seen_in(&["no such table: main.gravity", "no such table: main.antigravity"]).perhaps(),
         cause("an extension, or a library that it needs, is not found", "", "give its whole path; put its own DLLs on PATH; both must be for 64 bits, or both for 32", "https://sqlite.org/loadext.html")
             .seen_in(&["specified module could not be found"]),
         cause("\"terms in compound SELECT\"", "", "insert at most 500 rows with one statement", LIMITS),

@@ -125,7 +125,6 @@ pub(super) const CAUSES: &[Known] = &[
     ]),
     known(&["internal_error"], "", &[
         NAMELESS,
-        cause("MongoDB Atlas: \"mongodb\"", "", "this machine's address is not allowed: add it under Network Access", "https://github.com/vedfi/mondroid/issues/54").seen_in(&["mongoose", "mongonetwork", "mongoserver", "pymongo", "mongodb...tls: internal error"]).perhaps(),
         cause("the server has no certificate for this name", "the server's log",
             "connect by a name that it has, not by address; or make the certificate",
             "https://github.com/caddyserver/caddy/issues/7417").seen_in(&["tlsv1", "tls: internal error"]).perhaps(),

@@ -9,9 +9,6 @@ const CHAIN: &str = "https://nginx.org/en/docs/http/configuring_https_servers.ht
 #[rustfmt::skip]
 const DATABASE: Cause = cause("a hosted database has a CA of its own", "", "download the provider's CA, and give it to the driver: sslrootcert, ssl.ca", "https://node-postgres.com/features/ssl")
     .seen_in(&["node_modules/pg", "postgres", "sequelize", "mysql", "rds.amazonaws", "supabase", "typeorm", "prisma"]).perhaps();
-#[rustfmt::skip]
-const SQL_SERVER: Cause = cause("SQL Server: \"SSL Provider\"", "", "give it a trusted certificate; TrustServerCertificate=yes checks none: only for tests",
-    "https://learn.microsoft.com/en-us/troubleshoot/sql/database-engine/connect/certificate-chain-not-trusted").seen_in(&["tedious", "sqlserverexception"]);
 
 #[rustfmt::skip]
 pub(super) const CAUSES: &[Known] = &[
@@ -29,37 +26,20 @@ pub(super) const CAUSES: &[Known] = &[
         cause("PHP: \"cURL error 60\"", "php -i | grep cafile", "set curl.cainfo and openssl.cafile in php.ini to a current cacert.pem", "https://www.php.net/manual/en/curl.configuration.php").perhaps(),
         cause("Python: \"urlopen error\"", "", "on a Mac run Install Certificates.command; else install ca-certificates, or set SSL_CERT_FILE", "https://docs.python.org/3/using/mac.html").seen_in(&["(_ssl.c"]).perhaps(),
         cause("rustls: \"UnknownIssuer\"", "", "the program has its own list of CAs: let it take the system's (uv: --native-tls), or SSL_CERT_FILE", "https://docs.astral.sh/uv/reference/environment/").perhaps(),
-        cause("Kubernetes: \"failed calling webhook\"", "kubectl get validatingwebhookconfigurations", "caBundle there is not the CA of the webhook's certificate: renew it; cert-manager needs a minute",
-            "https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/"),
-        cause("Kubernetes: \"Failed to pull image\"", "", "trust the registry's CA on each node: update-ca-certificates, then restart containerd", "https://github.com/containerd/containerd/blob/main/docs/hosts.md"),
-        cause("AWS: \"SSL validation failed for\"", "", "a company's filter is between: AWS_CA_BUNDLE=CA.pem", "https://docs.aws.amazon.com/cli/latest/userguide/cli-configure-envvars.html").perhaps(),
         cause("nginx: \"handshaking to upstream\"", "", "name the upstream's CA in proxy_ssl_trusted_certificate, and raise proxy_ssl_verify_depth", "https://nginx.org/en/docs/http/ngx_http_proxy_module.html"),
         cause("nginx: \"client SSL certificate verify\"", "", "put the client's CA with its chain into ssl_client_certificate, and raise ssl_verify_depth", "https://nginx.org/en/docs/http/ngx_http_ssl_module.html")
             .seen_in(&["client SSL certificate verify error: ({}:unable to"]),
-        DATABASE, SQL_SERVER,
+        DATABASE,
         cause("Android: \"Trust anchor\"", "openssl s_client -connect HOST:443 -showcerts",
             "let the server send its whole chain; a CA of your own belongs into network_security_config.xml", "https://developer.android.com/privacy-and-security/security-ssl"),
         cause("Traefik: \"traefik\", \"httputil/proxy\"", "", "give it the service's CA: serversTransport.rootCAs; insecureSkipVerify leaves the check out",
             "https://doc.traefik.io/traefik/routing/services/#serverstransport").perhaps(),
-        cause("kubectl: \"Unable to connect to the server\"", "kubectl config view",
-            "this kubeconfig is of another or an older cluster: copy the new admin.conf", "https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/").seen_in(&["cluster unreachable", "server API group list"]),
-        cause("npm: \"npm ERR!\", \"registry.npmjs.org\"", "", "a company's filter is between: npm config set cafile CA.pem, or NODE_EXTRA_CA_CERTS", "https://docs.npmjs.com/cli/using-npm/config#cafile").seen_in(&["npm error"]).perhaps(),
-        cause("git: \"unable to access 'https\"", "", "git config --global http.sslCAInfo CA.pem; on Windows http.sslBackend schannel", "https://git-scm.com/docs/git-config#Documentation/git-config.txt-httpsslCAInfo").perhaps(),
         cause("Python's requests: \"HTTPSConnectionPool\"", "python3 -m certifi",
             "REQUESTS_CA_BUNDLE=CA.pem for a company's filter; pip install -U certifi for an old list", "https://requests.readthedocs.io/en/latest/user/advanced/#ssl-cert-verification").seen_in(&["requests.exceptions"]).perhaps(),
-        cause("Grafana: \"OAuthLogin\"", "", "tls_client_ca = CA.pem in the section of that login, as [auth.generic_oauth]", "https://grafana.com/docs/grafana/latest/setup-grafana/configure-security/configure-authentication/generic-oauth/"),
-        cause("GitLab Runner: \"gitlab-runner\"", "", "tls-ca-file = CA.pem in its config.toml", "https://docs.gitlab.com/runner/configuration/tls-self-signed.html").seen_in(&["/ci/api", "/api/v4/runners", "/api/v4/jobs"]),
-        cause("Prometheus: \"scrape\"", "", "ca_file in tls_config of that job", "https://prometheus.io/docs/prometheus/latest/configuration/configuration/#tls_config").seen_in(&["scrape failed"]).perhaps(),
         cause("the CA was made anew: \"possibly because of\"", "openssl verify -CAfile CA.pem CERT.pem",
             "this side still trusts the old CA of the same name: copy the new one, or the new kubeconfig", "https://github.com/golang/go/issues/16763"),
-        cause("Docker Hub, behind a company's filter", "openssl s_client -connect HOST:443 shows its issuer", "trust the filter's CA on the daemon's machine: update-ca-certificates, then restart Docker",
-            "https://github.com/moby/moby/issues/36820").seen_in(&["https://registry-1.docker.io/", "https://auth.docker.io/", "https://index.docker.io/", "error pulling image configuration"]).perhaps(),
-        cause("Docker, a registry of your own: \"response from daemon\"", "", "copy its CA to /etc/docker/certs.d/HOST:PORT/ca.crt, on the machine of the daemon",
-            "https://docs.docker.com/engine/security/certificates/").seen_in(&["/v2/\": tls: failed", "/v2/\": x509", "/v2/: x509", "/v1/_ping", "/v1/users/\"", "/v2/{}/manifests/"]),
     ]),
     known(&["X509_V_ERR_UNSPECIFIED"], "no repeat helps: one side's certificates have to change", &[
-        cause("pip: \"problem confirming the ssl certificate\"", "",
-            "a filter of the company puts its certificate in: pip config set global.cert CA.pem, or upgrade pip", "https://pip.pypa.io/en/stable/topics/https-certificates/"),
         cause("Android: \"Chain validation failed\"", "", "the clock of the device is wrong, or the certificate has run out", "https://developer.android.com/privacy-and-security/security-ssl").seen_in(&["Could not validate certificate"]),
         cause("PHP: \"file_get_contents\", \"fopen(\"", "php -i | grep cafile",
             "install ca-certificates, or set openssl.cafile in php.ini to a current cacert.pem", "https://www.php.net/manual/en/openssl.configuration.php").perhaps(),
@@ -82,12 +62,9 @@ pub(super) const CAUSES: &[Known] = &[
             "trust that CA: NODE_EXTRA_CA_CERTS, REQUESTS_CA_BUNDLE, git's http.sslCAInfo, SSL_CERT_FILE", VERIFY).seen_in(&["chain"]).perhaps(),
         cause("rustls: \"CaUsedAsEndEntity\"", "openssl x509 -noout -text -in CERT.pem", "to trust it is not enough: issue the server a certificate with CA:FALSE, signed by your CA",
             "https://github.com/chirpstack/chirpstack/issues/569"),
-        DATABASE, SQL_SERVER,
+        DATABASE,
     ]),
     known(&["X509_V_ERR_CERT_HAS_EXPIRED"], "the certificate has to be renewed", &[
-        cause("Kubernetes: \":6443\", \"Unable to connect to the server\"", "kubeadm certs check-expiration",
-            "kubeadm certs renew all, restart the control plane, copy admin.conf anew; k3s: restart it", "https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/").seen_in(&["authenticate the request", "kube-apiserver", "kubeconfig"]).perhaps(),
-        cause("\"npm.taobao.org\"", "", "that mirror has moved: set registry to https://registry.npmmirror.com, in the lock file too", "https://npmmirror.com/"),
         cause("its time has run out", "openssl s_client -connect HOST:443 shows NotAfter",
             "renew it, then reload the server: it keeps the old one in memory",
             "https://eff-certbot.readthedocs.io/en/stable/using.html"),
@@ -104,17 +81,11 @@ pub(super) const CAUSES: &[Known] = &[
     known(&["X509_V_ERR_HOSTNAME_MISMATCH", "X509_V_ERR_IP_ADDRESS_MISMATCH"], "", &[
         cause("you connect by address, or by a short name", "openssl x509 -noout -ext subjectAltName -in CERT.pem",
             "connect by a name under Subject Alternative Name, or issue it with subjectAltName = IP:ADDRESS", CLIENT).seen_in(&["ip sans", "matching ip address", "ip address mismatch", "altnames: ip:", "target ipv"]),
-        cause("the kubelet: \":10250/...IP SANs\"", "", "set serverTLSBootstrap: true, and approve its CSR; --kubelet-insecure-tls checks nothing",
-            "https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/"),
         cause("the certificate has its name in CN alone", "no line Subject Alternative Name in it",
             "issue it with subjectAltName = DNS:NAME (IP:ADDRESS for an address)", "https://github.com/golang/go/issues/39568").seen_in(&["no subject alternative names present", "legacy common name", "subjectaltname is missing", "not valid for any names"]),
         cause("Traefik: \"httputil/proxy\"", "", "set serverName in the serversTransport to a name in the certificate",
             "https://doc.traefik.io/traefik/routing/services/#serverstransport"),
-        cause("a public site: \"registry-1.docker.io\"", "getent ahosts HOST",
-            "somebody between answers in its place: look at DNS, the proxy, a filter, a login page", CLIENT).seen_in(&["not github.com", "not index.docker.io", "not auth.docker.io", "not registry.npmjs.org", "not pypi.org"]),
         cause("ingress-nginx: \"valid for ingress.local\"", "", "it has no certificate for this host: name the host and a Secret under tls in the Ingress", "https://kubernetes.github.io/ingress-nginx/user-guide/tls/"),
-        cause("Kubernetes: \"valid for 10.96.0.1\", \"valid for kubernetes\"", "", "add this address to the API server's certificate: certSANs of kubeadm, --tls-san of k3s",
-            "https://kubernetes.io/docs/reference/config-api/kubeadm-config.v1beta4/").seen_in(&["valid for...10.43.0.1", "valid for...10.96.0.1"]),
         cause("another site answers", "openssl s_client -connect HOST:443 -servername HOST",
             "let the client send the server name; add the site to the server", CLIENT),
     ]),
