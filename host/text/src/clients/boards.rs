@@ -1,5 +1,4 @@
-//! What boards and their tools print without a code: Arduino on ESP32 and ESP8266, esptool, PlatformIO, ESPHome, Wi-Fi on Linux,
-//! modems, CoAP.
+//! Messages without a code from ESP-IDF, Arduino, esptool, littlefs, lwIP, Wi-Fi, modems and CoAP.
 
 use super::uninformative::{doubt, harmless, notice};
 use crate::finding::UninformativeText;
@@ -7,8 +6,6 @@ use crate::form::{Sign::*, *};
 
 const WRONG_FIRMWARE_URL: &str = "what came is no firmware, or was cut off; open the address with curl -v: it must give the .bin itself, with its length";
 pub(super) const HOLD_BOOT: &str = "the chip is not in download mode; hold BOOT (GPIO0 to GND) while the upload begins; else another cable or port";
-const NO_PORT: &str = "there is no such serial port; see pio device list, and write that into upload_port, or leave upload_port out; check cable and driver";
-const PORT_IN_USE: &str = "the serial port is in use or not allowed; close the serial monitor; on Linux: usermod -a -G dialout USER, then log in again";
 const UNFORMATTED: &str = "the flash has no file system yet, or another one; call begin(true), which formats it and loses what was there, or upload the data folder";
 const ACCESS_POINT: &str = "the Wi-Fi device is in use, or cannot be an access point; end wpa_supplicant and NetworkManager on it, rfkill unblock wifi, and see iw list: AP";
 const SEARCHING: &str = "the modem finds no network yet; wait some minutes; if it stays: antenna, the APN before it registers, and the kind of network that the SIM may use";
@@ -17,7 +14,6 @@ const NOT_SEARCHING: &str =
     "the modem has no network and looks for none; check SIM and antenna, then AT+COPS=0 lets it search";
 const WRONG_KEY: &str =
     "the other end refuses the key; make a new identity and key with the security code under the gateway";
-const NO_CARD: &str = "the SD card does not answer; check its wiring, supply and chip select pin; it must be FAT32, and formatting loses what is on it";
 const NO_SERVER: &str = "no connection to the server was made; look whether Wi-Fi has an address, then at host and port; for https give the server's root CA, and set the clock";
 const SLOW_SERVER: &str = "the server did not answer in time; raise the timeout: http.setTimeout(15000)";
 const NO_ROOM: &str = "the firmware is larger than its place; make it smaller, or flash by cable a partition table with larger apps: the files on the flash may be lost";
@@ -27,26 +23,11 @@ const TWICE: &str = "the network interface is made a second time; call esp_netif
 const NOT_OPEN: &str = "a file of LittleFS is used though it is not open, or is opened twice; look at what lfs_file_open() returns, and close it once";
 const CUT_OFF: &str = "the connection broke within the request; call http.end(), and begin() anew; read back before you repeat a POST";
 const NO_WEBSOCKET: &str = "the server began no WebSocket; correct path and port, and ws:// or wss://: an answer 301 asks for wss://";
-const NO_RADIO: &str = "Wi-Fi is switched off on this machine; run rfkill unblock wifi; on a Raspberry Pi set its country: raspi-config";
 
 /// A program speaks of CoAP, a modem or Wi-Fi and of a failure in words of its own: guesses.
 pub(super) const COAP: &[Rule] = &[(&[Mentions(&["coap", "lwm2m", "tradfri"])], POSSIBLE)];
 pub(super) const MODEM: &[Rule] = &[(&[Mentions(&["modem", "gprs", "gsm", "lte"])], POSSIBLE)];
 pub(super) const WIFI: &[Rule] = &[(&[Mentions(&["wifi", "wi-fi", "ssid"])], POSSIBLE)];
-
-/// Mbed OS has numbers of its own: `Connect failed with error -3008`.
-pub(super) const MBED: &[Rule] =
-    &[(&[Mentions(&["mbed", "nsapi", "[cell]", "cellular", "connect", "wifi", "ethernet"])], LIKELY)];
-#[rustfmt::skip]
-pub(super) const MBED_NUMBERS: &[UninformativeText] = &[
-    notice("-3004", "the board is in no network yet; look at what connect() of the interface returned, then open sockets"),
-    notice("-3008", NO_WIFI), notice("-3011", NO_WIFI),
-    notice("-3009", "no address came for the name; correct it, or the name server"),
-    notice("-3010", "the network gave no address; look at its DHCP, and at the cable"),
-    notice("-3012", "the network's chip did not answer; check its pins, firmware and supply"),
-    doubt("-3016", "the connection broke; open it again"),
-    notice("-3017", "the server does not answer; correct address and port, and look whether it runs"),
-];
 
 const NO_ANSWER: &str = "the CoAP device or server is silent; look whether it runs, at its address, and let UDP 5683 or 5684 pass; with DTLS check identity and key";
 const NO_DATA: &str = "the modem has no data connection; check APN, signal (AT+CSQ), registration (AT+CREG?) and the SIM's contract";
@@ -79,8 +60,6 @@ pub(super) const TEXTS: &[UninformativeText] = &[
     notice("esp_littlefs: Failed to initialize LittleFS", "the file system was not mounted; the line before it says why: a blank flash, or no such partition"),
     notice("] open(): /{file} does not exist",
         "there is no such file on the flash; upload the data folder (pio run -t uploadfs), and begin the path with /"),
-    notice("sdSelectCard(): Select Failed", NO_CARD),
-    notice("sdCommand(): Card Failed!", NO_CARD),
     // Updates over the air
     notice("Failed to get image length from http response", WRONG_FIRMWARE_URL),
     notice("Verify Bin Header Failed", WRONG_FIRMWARE_URL),
@@ -111,7 +90,6 @@ pub(super) const TEXTS: &[UninformativeText] = &[
     // The chip
     notice("lfs_mlist_isopen(", NOT_OPEN), notice("file->flags & LFS_F_OPENED", NOT_OPEN),
     notice("Superblock {n} has become unwritable", "the flash does not keep what is written; check the driver's erase and block size, and whether the chip is write-protected"),
-    notice("rst cause:4, boot mode", "the watchdog has restarted the ESP8266; call yield() or delay(0) in long loops, and press reset once after an upload"),
     // Arduino's HTTPClient
     notice("Error on sending POST: -1", NO_SERVER),
     doubt("error(-11): read Timeout", SLOW_SERVER), doubt("Error on sending POST: -11", SLOW_SERVER),
@@ -119,13 +97,9 @@ pub(super) const TEXTS: &[UninformativeText] = &[
     notice("nvs_flash/src/nvs_", "what is stored in NVS is damaged; esptool.py erase_flash, then upload anew: all that the device stored is lost"),
     notice("flash read err, 1000", "the chip cannot read its flash; keep GPIO12 free or low at the start, check the supply, then upload bootloader, partition table and program anew"),
     harmless("No core dump partition found", "the flash has no place for crash reports; nothing to do"),
-    notice("ssl_handshake_status:", "TLS failed on the ESP8266: too little memory, or a server that wants newer TLS; free memory first, or take an ESP32"),
-    notice("TLS buffer overflow, record size", "the server's records are larger than the ESP8266's buffer for TLS; ask for smaller answers, or take an ESP32"),
-    notice("BSSL:Couldn't connect. Error = 'Unknown error code", "the link broke or was silent within the TLS handshake; check that the port speaks TLS, and the signal; run the ESP8266 at 160 MHz"),
     notice("Stack canary watchpoint triggered", "a task has used up its stack; give it more at xTaskCreate, and take large arrays off the stack"),
     notice("A stack overflow in task", "a task has used up its stack; give it more at xTaskCreate, and take large arrays off the stack"),
     notice("CORRUPT HEAP:", "the program writes beyond a buffer, or frees it twice; switch heap poisoning on: CONFIG_HEAP_POISONING_COMPREHENSIVE"),
-    notice("Soft WDT reset", "the program keeps the processor for seconds; call yield() or delay(0) in long loops"),
     notice("Interrupt wdt timeout on CPU", "interrupts were off for too long; keep interrupt routines short, without printing"),
     notice("invalid header: 0xffffffff", "the flash has no program; upload one; for ESP32 with its bootloader and partition table"),
     notice("No bootable app partitions in the partition table", "no program was found in the flash; upload it anew, with its partition table"),
@@ -144,20 +118,6 @@ pub(super) const TEXTS: &[UninformativeText] = &[
     notice("Invalid head of packet", "the serial line garbles data; take a short cable, and a lower upload_speed: 115200"),
     notice("Packet content transfer stopped", "the serial line garbles data; take a short cable, and a lower upload_speed: 115200"),
     notice("The chip stopped responding", "the board was reset in the middle; take another cable or supply, and a lower upload_speed"),
-    notice("could not open port", PORT_IN_USE),
-    notice("could not open port '{port}': FileNotFoundError", NO_PORT),
-    notice("could not open port {port}: [Errno 2]", NO_PORT),
-    notice("Syntax error: \"(\" unexpected", "the shell met a bracket: in the path of a project, which has to go; or a script of bash was run by sh: run it with bash"),
-    notice("multiple access on port", PORT_IN_USE),
-    notice("Please specify `upload_port`", "no board was found; plug it in with a cable for data, and install the driver of its chip: CP210x or CH340"),
-    notice("please specify upload_port", "no board was found; plug it in with a cable for data, and install the driver of its chip: CP210x or CH340"),
-    notice("The program size ({n} bytes) is greater than maximum allowed",
-        "the program does not fit; take a partition scheme with more room: board_build.partitions = huge_app.csv"),
-    notice("overflowed by {n} bytes", "the program does not fit; take code or tables out, or another partition scheme"),
-    notice("espcomm_upload_mem failed", HOLD_BOOT),
-    notice("error: argument <address> <filename>", "the path of the project has a space or bracket; move it to a path without"),
-    notice("No module named 'intelhex'", "esptool's Python lacks a package; delete ~/.platformio/packages/tool-esptoolpy, and build again, or pip install intelhex"),
-    notice("No module named 'serial'", "esptool's Python lacks a package; run pip install pyserial"),
     // Wi-Fi of ESP-IDF
     notice("sta is connecting, return error", "the station still connects; wait for its event before you call connect() again"),
     notice("wifi: alloc eb", "Wi-Fi gets no memory; free heap before it starts, or make its buffers fewer: CONFIG_ESP_WIFI_DYNAMIC_TX_BUFFER_NUM"),
@@ -173,16 +133,9 @@ pub(super) const TEXTS: &[UninformativeText] = &[
     harmless("authmode threshold changes from OPEN to WPA2", "with a password the station joins no weaker network than WPA2; nothing to do"),
     harmless("failed to validate PHY data partition", "at the first start the radio is calibrated anew; nothing to do"),
     harmless("failed to load RF calibration data", "at the first start the radio is calibrated anew; nothing to do"),
-    notice("OSError: Wifi Internal Error", "the station still connects, or was not switched off; call disconnect(), then connect() once, and wait for isconnected()"),
-    notice("OSError: Wifi Internal State Error", "the station still connects; call disconnect(), then connect() once, and wait for isconnected()"),
-    notice("OSError: Connection Unstable", "Wi-Fi does not stay for 5 seconds; check name and password, the distance, and the supply"),
     notice("(Invalid mbox)", "the program uses the network before it has begun; call WiFi.begin() or mode() before servers and clients"),
     notice("Required to lock TCPIP core functionality", "a library calls lwIP from a wrong task; update AsyncTCP and ESPAsyncWebServer to ESP32Async's releases"),
     notice("start_ssl_client(): Connect to Server failed", "the server is not reached, and TLS has not begun; correct address and port, and wait until Wi-Fi has an address"),
-    // ESPHome
-    notice("Timeout while connecting to WiFi", "the device does not get into the Wi-Fi; check name and password, 2.4 GHz, and the signal; switch WPA3 off to try"),
-    notice("Timeout while waiting for message response", "the device did not answer; look at its Wi-Fi signal, and whether it restarts"),
-    notice("Can't connect to ESPHome API", "the device is not reached; harmless while it sleeps; else look at its Wi-Fi, and give it a fixed address: use_address"),
     // Wi-Fi on Linux
     notice("CTRL-EVENT-ASSOC-REJECT {detail}status_code=16",
         "the access point broke the login off, mostly over WPA3 or the driver; set it to WPA2 alone, and update firmware-brcm80211"),
@@ -190,14 +143,9 @@ pub(super) const TEXTS: &[UninformativeText] = &[
     notice("auth_failures={n} duration={n} reason=CONN_FAILED", "the station waits after failed tries; the lines before say why"),
     notice("auth_failures={n} duration={n} reason=AUTH_FAILED", "the password of the Wi-Fi is wrong, or the user of a company's network; correct it"),
     harmless("CTRL-EVENT-SCAN-FAILED", "the driver was busy, and the station looks for networks again; nothing to do, unless it comes all the time"),
-    harmless("brcmf_set_channel: set chanspec", "the driver tries a channel that is not allowed here; nothing to do; set the country, if networks are missing"),
-    notice("firmware has halted or crashed", "the Wi-Fi chip has stopped; restart the machine, and look at its supply and firmware"),
-    notice("Wi-Fi is currently blocked by rfkill", NO_RADIO),
-    notice("WLAN soft blocked", NO_RADIO),
     notice("Could not configure driver mode", ACCESS_POINT),
     notice("nl80211 driver initialization failed", ACCESS_POINT),
     notice("Could not connect to kernel driver", ACCESS_POINT),
-    notice("Advanced IEEE 802.11 management: hostapd failed", "the access point did not start; see why with hostapd -d /etc/hostapd/hostapd.conf"),
     notice("ctrl_iface exists and seems to be in use", "another wpa_supplicant has this interface; end it: NetworkManager or dhcpcd starts one, too"),
     notice("Failed to connect to non-global ctrl_ifname", "no wpa_supplicant runs for this interface; start it: systemctl start wpa_supplicant@wlan0"),
     notice("Secrets were required, but not provided", "the password of the Wi-Fi is missing or wrong; run nmcli device wifi connect NAME password PASSWORD"),
@@ -205,10 +153,7 @@ pub(super) const TEXTS: &[UninformativeText] = &[
     notice("not found from the channel list of the current mode", "the channel is not allowed here; set country_code and another channel in hostapd.conf"),
     harmless("Registration to specific type not supported", "the driver lacks something that nobody needs; nothing to do"),
     harmless("ignore list count incremented", "this access point has failed, and others are tried first; nothing to do; the lines before say why"),
-    notice("ioctl[SIOCSI", "the program uses the old interface of drivers; start wpa_supplicant with -D nl80211"),
     // Modems
-    notice("Configure-Req retransmit limit", "the modem does not answer PPP; dial first (ATD*99#), with the right APN and baud rate"),
-    notice("LCP: timeout sending Config-Requests", "the modem does not answer PPP; dial first (ATD*99#), with the right APN, and take the modem's data port"),
     doubt("(UNKNOWN[27])", "the modem gave no reason, and the message may have gone out; check credit and service centre before you repeat it"),
     notice("operator-determined-barring", "the network does not let this SIM have data; ask the operator"),
     notice("unknown-apn", "the network does not know this APN; correct it"),
@@ -217,7 +162,6 @@ pub(super) const TEXTS: &[UninformativeText] = &[
     notice("QMI protocol error (14): 'CallFailed'", "the network refused the data connection; correct the APN: mmcli -m any --simple-connect=apn=NAME"),
     notice("QMI protocol error (3): 'Internal'", "the modem's firmware failed; restart it: mmcli -m any --reset, or unplug it"),
     notice("QMI protocol error ({n}): '", "the modem refuses the request, as the word in quotes says; restart it, and correct APN and SIM if it stays"),
-    notice("No suitable device found for this connection", "the settings name another interface; let any serve: nmcli connection modify NAME connection.interface-name ''"),
     harmless("Missing +CRSM prefix", "the SIM was not ready yet, and ModemManager asks again; nothing to do"),
     notice("QMI protocol error (26): 'NoEffect'", "the data connection is there already, or left over; disconnect first, then connect"),
     harmless("Network is already opened", "the modem has its data connection already; go on"),
@@ -250,7 +194,6 @@ pub(super) const TEXTS: &[UninformativeText] = &[
     notice("modem_chat_script_abort", "the modem does not answer Zephyr; check its supply, the pins of the serial line and the baud rate"),
     notice("+CPIN: SIM PIN", "the SIM wants its PIN; give its own with AT+CPIN, or switch the PIN off in a telephone; three wrong ones lock the SIM"),
     notice("+CPIN: NOT READY", "the SIM does not answer; turn it, clean its contacts, then restart the modem"),
-    notice("Under-voltage detected", "the supply of the Raspberry Pi is too weak; take one with 5 V and 3 A, and a short cable"),
     notice("UNDER-VOLTAGE {what}WN", "the modem's supply breaks down; give it 4 V with 2 A and a capacitor of 1000 uF"),
     notice("+HTTPACTION: {n},601", "the modem has no network; activate the data connection first: AT+SAPBR=1,1"),
     notice("+HTTPACTION: {n},603", "the modem finds no address for the name; correct the URL, or set a name server with AT+CDNSCFG"),
@@ -266,15 +209,12 @@ pub(super) const TEXTS: &[UninformativeText] = &[
     doubt("transaction {n} aborted, but message is not abortable", "the modem does not answer; restart it, and see whether its firmware is known to stop"),
     // CoAP: libcoap, aiocoap, Tradfri
     notice("received alert, peer has been invalidated", WRONG_KEY),
-    notice("coap-client: not found", "libcoap's program is not installed; run apt install libcoap3-bin, or libcoap2-bin"),
-    notice("Cannot get devices from gateway", "the Tradfri gateway did not answer, or refused the key; correct its address, and make a new identity and key"),
     notice("no PSK identity for given realm", "the program gave libcoap no identity and key; give both: coap-client -u IDENTITY -k KEY"),
     notice("Identity (PSK) not defined", "the program gave libcoap no identity; give it: coap-client -u IDENTITY -k KEY"),
     notice("Pre-shared key (PSK) not defined", "the program gave libcoap no key; give it: coap-client -u IDENTITY -k KEY"),
     notice("DTLS retransmit timeout", "the other end does not answer the handshake; correct address, port 5684, identity and key: a wrong key gets no answer"),
     harmless("Insufficient space for broadcast addresses", "the machine has more addresses than libcoap looks at; nothing to do"),
     harmless("can not be represented as errno, setting -1", "aiocoap gave a request up that had timed out; look at the lines before"),
-    doubt("Error in initGateway", "the Tradfri gateway does not answer; power it off and on, and give the plugin a new key"),
     notice("receiving CoAP response message: 28", "the device did not answer in time; look whether it runs, and at its address"),
     harmless("recent handshakes, left", "the server tidies up after a handshake that failed; nothing to do"),
     doubt(".RuntimeException: Evicted!", "the server had no room for this connection; raise DTLS.MAX_CONNECTIONS, or let old ones end earlier"),
@@ -321,7 +261,6 @@ pub(super) const CAUSES: &[UninformativeText] = &[
     notice("setSocketOption(): fail on", "an option was set before the socket was open; call setTimeout() and setNoDelay() after connect(); mostly it is harmless"),
     notice("connect(): Setsockopt '", "the socket did not take its timeout, and the connection goes on without; update Arduino's core"),
     notice("Sec-WebSocket-Accept not found", NO_WEBSOCKET), notice("Error read response for Upgrade header", NO_WEBSOCKET),
-    notice("Couldn't resolve IP address for '", "the board finds no address for this name; give a fixed address its dns1, or write the broker's address: names with .local often fail"),
     notice("HTTP Request failed; URL: {url}; Error: connection refused",
         "Arduino says so of each connection that fails, in DNS and TLS too; check host and port; https needs some 40 KB of free heap"),
     // CoAP, MQTT
@@ -375,24 +314,14 @@ pub(super) const EVERYDAY_RULES: &[Rule] = &[
 
 #[rustfmt::skip]
 pub(super) const EVERYDAY: &[UninformativeText] = &[
-    notice("Error: open failed",
-        "OpenOCD does not find its probe, or may not open it; plug it in, install its udev rules or on Windows WinUSB (Zadig), and name the right interface"),
     notice("error has occurred while mounting", UNFORMATTED),
     notice("File system is not mounted", "the program reads before begin() has succeeded; look what begin() returns, and call it first"),
-    notice("Card Mount Failed", NO_CARD),
     notice("Complete headers were not received", WRONG_FIRMWARE_URL),
     notice("Connection closed before complete data was received!", WRONG_FIRMWARE_URL),
     notice("Server Did Not Report Size", "the server sends no Content-Length; let it send the file itself, not in chunks"),
     notice("Complete data was not received", WRONG_FIRMWARE_URL),
-    notice("OSError: no SD card", NO_CARD), notice("timeout waiting for v2 card", NO_CARD),
-    notice("Too many messages queued", "a WebSocket client takes messages more slowly than they come, and they are dropped; send less often, ask availableForWriteAll(), or raise WS_MAX_QUEUED_MESSAGES"),
-    notice("RuntimeError: network connection failed", NO_WIFI),
+     
     notice("Partition Could Not be Found", "the partition table has no second place for firmware; choose a scheme with OTA"),
-    notice("[ERROR]: No response from device",
-        "the board has not answered the update; look whether it runs ArduinoOTA.handle(), and let UDP and TCP back through this machine's firewall")
-        .or(&["[ERROR]: No Answer"]),
-    notice("Error auth result", "the OTA password is not that of the firmware on the device; give the old one, or flash by cable"),
-    notice("Error binary size", "the firmware does not fit beside the running one; take components out, or flash by cable with another partition table"),
     notice("Firmware upgrade failed", "the update was not taken, and the old firmware runs on; the line before it says why"),
     notice("failed, error: connection refused", NO_SERVER),
     notice("failed, error: connection failed", NO_SERVER),
@@ -408,14 +337,10 @@ pub(super) const EVERYDAY: &[UninformativeText] = &[
     notice("DNS Fail", "the module finds no address for the name; correct it, or set a name server"),
     notice("link is not valid", "the module has no connection of this number; open it first: AT+CIPSTART"),
     notice("request URI/header too long", "the browser sends more than the server reads; raise CONFIG_HTTPD_MAX_REQ_HDR_LEN and CONFIG_HTTPD_MAX_URI_LEN"),
-    notice("Invalid encryption key", "the device has another key; copy api: encryption: key: from its YAML into Home Assistant"),
     notice("Authentication with {ap} timed out", "the access point did not answer the login; check the password, set it to WPA2 alone, or go nearer"),
     notice("NO CARRIER", "the modem's connection has ended or was not made; check APN, signal and contract"),
     notice("CONNECT FAIL", "the modem got no connection to the server; check address and port, the APN, and the signal with AT+CSQ"),
     notice("invalidate peer", WRONG_KEY),
     notice("retransmission #", "no answer came yet, and libcoap sends it again; if it stays: start the device, correct its address, and let UDP 5683 pass"),
-    notice("Observation failed for", "Home Assistant gets no news of this device, and asks again; if it stays, power the gateway off and on"),
     notice("Registration Failed! 504", "the LwM2M server did not answer; correct its address and port: 5683, with DTLS 5684"),
-    notice("Network initialization failed", "the board got no address in time; check cable, SIM or Wi-Fi, and raise CONFIG_NET_CONFIG_INIT_TIMEOUT"),
-    notice("Timeout while waiting network setup", "the board got no address in time; check cable, SIM or Wi-Fi, and raise CONFIG_NET_CONFIG_INIT_TIMEOUT"),
 ];

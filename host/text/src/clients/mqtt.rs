@@ -802,8 +802,6 @@ pub(super) const TEXTS: &[UninformativeText] = &[
     doubt(".MQTTException: 8", "umqtt has no connection to the broker; call connect() again"),
     notice("is reusable, but not reentrant", "the first try has left this client open; upgrade aiomqtt, or make a new Client for each try"),
     // Home Assistant
-    notice("Received message on illegal discovery topic",
-        "a device announces itself with characters that Home Assistant does not take; change the device's name: letters, digits, _ and - alone"),
     notice("publish failed, is the message too long", "the message is larger than the buffer, or there is no connection; call setBufferSize(1024), and publish after connected()"),
     notice("Timed out waiting for mid", "the broker did not confirm; look whether it runs, and restart it; in Home Assistant reload the MQTT integration"),
     // Zigbee2MQTT
@@ -811,12 +809,6 @@ pub(super) const TEXTS: &[UninformativeText] = &[
         "Zigbee2MQTT has no connection to the broker, and dropped the message; look whether the broker runs, and at server in configuration.yaml"),
     notice("MQTT failed to connect, exiting",
         "Zigbee2MQTT does not reach the broker, and ends; correct server, user and password in configuration.yaml; in Docker write the broker's name, not localhost"),
-    notice("Error while opening serialport",
-        "the Zigbee stick is not there or in use; see ls /dev/serial/by-id, correct serial.port, and end ZHA or deCONZ"),
-    notice("No network route (205)",
-        "the Zigbee device is not reached; look whether it has power, and put a router (a lamp or plug) between"),
-    notice("MAC channel access failure (225)",
-        "the radio is disturbed; put the stick on a USB 2 extension cable, away from Wi-Fi and USB 3"),
 ];
 
 /// What other programs could print, too: sure enough only where the line speaks of MQTT or Zigbee.
@@ -876,15 +868,6 @@ pub(super) const EVERYDAY: &[UninformativeText] = &[
     harmless("reason: tcp_closed", "a client has gone without saying goodbye; nothing to do"),
     harmless("reason: ssl_closed", "a client has gone without saying goodbye; nothing to do"),
     notice("client_id_not_allowed", "the broker does not take this client id; correct it, or the listener's rules"),
-    notice("Unable to parse JSON", "a message is no JSON, and was dropped; look at it with mosquitto_sub -v -t TOPIC"),
-    notice("Can't decode payload", "a message is no text, and was dropped; set encoding: '' for this entity"),
-    notice("Cannot lock port", "another program uses the Zigbee stick; end ZHA, deCONZ or a second Zigbee2MQTT, then restart this one"),
-    notice("Failed to connect to the adapter",
-        "the Zigbee stick does not answer; unplug it, correct serial.port and adapter, and end other programs that use it"),
-    notice("Adapter disconnected, stopping",
-        "the Zigbee stick has gone; look at its USB cable and supply, then start Zigbee2MQTT again"),
-    notice("network commissioning timed out",
-        "the stick cannot start this network; end the other Zigbee program with the same network, or set network_key: GENERATE, which needs a new pairing"),
     notice("TLS connection error: 0",
         "the broker closed before TLS was done; take its port with TLS (8883); SetOption103 0 switches TLS off, and the password goes in the clear"),
     notice("TLS connection error: 62",

@@ -174,8 +174,6 @@ static TEXTS: &[(&[&[Rule]], &[UninformativeText])] = &[
             "pg_restore is older than the pg_dump that made the file; take the newer one"),
         notice("input file appears to be a text format dump",
             "the file holds SQL; read it with psql -f"),
-        notice("migrate found failed migrations in the target database",
-            "an earlier migration of Prisma broke off, and blocks all others; see what it did, then prisma migrate resolve --applied or --rolled-back NAME"),
         doubt("likely due to a transient failure",
             ".NET hides the cause in the inner exception; read that one; EnableRetryOnFailure repeats by itself"),
         // SQLite and its drivers
@@ -185,10 +183,6 @@ static TEXTS: &[(&[&[Rule]], &[UninformativeText])] = &[
             "the program was built without C; build it with CGO_ENABLED=1 and a C compiler"),
         notice("Unable to load DLL 'e_sqlite3'",
             "SQLite's own library is missing beside the program; add the package SQLitePCLRaw.bundle_e_sqlite3"),
-        notice("was required but not found. Please provide the necessary Migration path",
-            "the schema's version rose, and Room knows no way there; add a Migration; fallbackToDestructiveMigration deletes all data"),
-        notice("Room cannot verify the data integrity",
-            "the schema changed and its version not; raise the version, and add a Migration"),
         notice("could not find driver",
             "PHP has no driver for this database; install it, as php-sqlite3, php-pgsql or docker-php-ext-install pdo_pgsql"),
         // dqlite, LXD, MicroK8s
@@ -201,23 +195,7 @@ static TEXTS: &[(&[&[Rule]], &[UninformativeText])] = &[
         harmless("dqlite proxy copy",
             "a connection between two members has ended; nothing to do, unless the members lose each other")
             .or(&["dqlite: proxy:"]),
-        notice("is more recent than expected",
-            "the database was upgraded by a newer release than this one; install the newer release on this member, too"),
-        notice("this LXD server is not available on the network",
-            "the server listens on no address; run lxc config set core.https_address"),
-        notice("microk8s is not running",
-            "a service of it does not start; run microk8s inspect, and journalctl -u snap.microk8s.daemon-kubelite and -k8s-dqlite"),
-        notice("has the same hostname as the master",
-            "two nodes of one name cannot be in one cluster; run hostnamectl set-hostname on the new one"),
         // HTTP, its proxies and workers
-        harmless("is buffered to a temporary file",
-            "nginx keeps a large body on disk; nothing to do; client_body_buffer_size and proxy_buffers set how much stays in memory"),
-        doubt("WORKER TIMEOUT (pid",
-            "gunicorn ended a worker that did not answer for 30 s, and its request broke off; make the request faster, or raise --timeout; other worker classes keep answering"),
-        doubt("was sent SIGKILL! Perhaps out of memory?",
-            "a worker of gunicorn was killed, and its request broke off; start fewer workers, or give more memory; dmesg tells whether it was that"),
-        doubt("has been blocked by CORS policy",
-            "the browser keeps the answer from the page, since the service does not allow the page's origin; let the service send Access-Control-Allow-Origin, also with errors"),
         harmless("http2Server.HandleStreams failed to receive the preface from client: EOF",
             "a probe opened the port and closed it; nothing to do; let it use the gRPC health check"),
         notice("failed to sufficiently increase receive buffer size",
@@ -283,16 +261,10 @@ static TEXTS: &[(&[&[Rule]], &[UninformativeText])] = &[
         // Poolers, nodes that start, other programs
         harmless(":client_termination",
             "the client went away before the pooler had its answer; nothing to do, unless your own client was cut off: then read back"),
-        notice("We slept {n}ms instead of",
-            "the whole program stood still, so sessions expire; give the machine memory, and look for swapping"),
-        notice("Service snap.microk8s.daemon-k8s-dqlite is not running",
-            "on a worker, and with etcd, that is right; else journalctl -u snap.microk8s.daemon-k8s-dqlite says why"),
         harmless("open servers store: stat",
             "the node has not joined the cluster yet; wait; if it stays, let it join again"),
         notice("is timeout, change it to PENDING",
             "the tiering of this table took too long, and begins again by itself; if it stays, look at the tiering job"),
-        harmless("sudo: unable to resolve host",
-            "the machine does not find its own name, and sudo works all the same; add the name to 127.0.1.1 in /etc/hosts"),
         // Redis: its log, its clients
         notice("Memory overcommit must be enabled",
             "Redis may fail to save when memory is short; run sysctl vm.overcommit_memory=1, and write it into /etc/sysctl.conf"),
@@ -324,8 +296,6 @@ static TEXTS: &[(&[&[Rule]], &[UninformativeText])] = &[
             "the replica has no password for its primary; set masterauth"),
         doubt("Reached the max retries per request limit",
             "ioredis lost Redis, and gave the command up; look whether Redis runs at this address; for BullMQ set maxRetriesPerRequest: null"),
-        notice("maxRetriesPerRequest must be null",
-            "BullMQ waits for jobs without end; give its connection maxRetriesPerRequest: null"),
         notice("It was not possible to connect to the redis server(s)",
             "nothing was sent; start Redis, or correct address, password and ssl=true; abortConnect=false tries on"),
         notice("Could not get a resource from the pool",
@@ -358,14 +328,10 @@ static TEXTS: &[(&[&[Rule]], &[UninformativeText])] = &[
         // gRPC, HTTP
         notice("No functional channel service provider found",
             "the program has no transport for gRPC; add grpc-netty-shaded; in a fat jar merge META-INF/services"),
-        notice("HTTP Basic: Access denied",
-            "the git server refuses user or token; make a new token, and take the old one out of the stored credentials"),
         // PostgreSQL
         notice("could not create unique index",
             "the table has the same value twice already; find them with GROUP BY ... HAVING count(*) > 1, and decide which row of each stays"),
         // Names, memory
-        harmless("Using degraded feature set",
-            "the name server does not know a newer feature, and is asked without it; nothing to do"),
         notice("Could not find a file system implementation for scheme",
             "the program has no plugin for this storage; put the jar, as fluss-fs-s3 or flink-s3-fs-hadoop, into the directory plugins"),
     ]),
@@ -373,7 +339,6 @@ static TEXTS: &[(&[&[Rule]], &[UninformativeText])] = &[
     (&[ANYWHERE], around::TEXTS),
     (&[LOGGED], notices::zookeeper::TEXTS),
     (&[LOGGED], notices::etcd::TEXTS),
-    (&[LOGGED], notices::raft::TEXTS),
     (&[LOGGED], notices::kafka::TEXTS),
     (&[LOGGED], notices::nats::TEXTS),
     (&[LOGGED], notices::fluss::TEXTS),
@@ -396,7 +361,6 @@ static TEXTS: &[(&[&[Rule]], &[UninformativeText])] = &[
     (&[boards::COAP], boards::COAP_GUESSES),
     (&[boards::MODEM], boards::MODEM_GUESSES),
     (&[boards::WIFI], boards::WIFI_GUESSES),
-    (&[boards::MBED], boards::MBED_NUMBERS),
     (&[ANYWHERE], amqp::TEXTS),
     (&[amqp::EVERYDAY_RULES], amqp::EVERYDAY),
     (&[amqp::ANY], amqp::GUESSES),
@@ -404,7 +368,7 @@ static TEXTS: &[(&[&[Rule]], &[UninformativeText])] = &[
     (&[mqtt::NOT_OF_TLS], mqtt::STRANGERS),
     (&[mqtt::EVERYDAY_RULES], mqtt::EVERYDAY),
     (&[mqtt::ANY], mqtt::GUESSES),
-    (&[SUMMARY], notices::platform::SUMMARIES),
+    (&[SUMMARY], notices::web::SUMMARIES),
 ];
 
 /// What the programs around a system say. A code in the same line comes first, and this tells its cause.
@@ -412,18 +376,12 @@ static TEXTS: &[(&[&[Rule]], &[UninformativeText])] = &[
 static AROUND: &[(&[&[Rule]], &[UninformativeText])] = &[
     // Others say the last words of these as well.
     (&[OWN_MESSAGE], &[
-        notice("msg=\"Scrape failed\" err=\"context deadline exceeded\"",
-            "the target did not answer Prometheus in time; let the firewall pass its port; if it is slow, raise scrape_timeout"),
         notice("websocket: bad handshake",
             "the server did not begin a WebSocket, but answered with a page or a redirect; look at its status with curl -v: mostly http:// for https://, a login before it, or a proxy that does not pass Upgrade on"),
     ]),
     (&[ANYWHERE], boards::CAUSES),
-    (&[ANYWHERE], notices::platform::TEXTS),
-    (&[ANYWHERE], notices::containers::TEXTS),
     (&[ANYWHERE], notices::network::TEXTS),
-    (&[ANYWHERE], notices::packages::TEXTS),
     (&[ANYWHERE], notices::web::TEXTS),
-    (&[ANYWHERE], notices::clouds::TEXTS),
 ];
 
 /// A text with the system that it counts for, and how sure its places make us.

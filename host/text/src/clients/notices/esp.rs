@@ -1,4 +1,4 @@
-//! ESP32 and ESP8266: how they start, crash and restart, what ESP-IDF, Arduino and ESPHome log.
+//! ESP-IDF: startup, crashes, resets and drivers.
 
 use crate::clients::uninformative::{doubt, harmless, notice};
 use crate::finding::UninformativeText;
@@ -8,8 +8,6 @@ const JUMPED: &str = "the program jumped to where no code is: a null callback, a
 const FLASH_OFF: &str = "an interrupt ran code from the flash while that was written; mark it and what it calls IRAM_ATTR, its data DRAM_ATTR, and print nothing there";
 const HEAP: &str = "the heap is damaged: the program wrote beyond a buffer, or freed it twice; switch CONFIG_HEAP_POISONING_COMPREHENSIVE on, and decode the line Backtrace";
 const HANGS: &str = "a watchdog restarted the board while it started: it cannot read its flash, or the supply breaks in; free GPIO12, choose flash mode DIO, and upload all parts anew";
-const POINTER_8266: &str = "the program used a bad pointer, mostly a null one, and the ESP8266 restarts; give the stack to the exception decoder: monitor_filters = esp8266_exception_decoder";
-const BLOCKED: &str = "the program kept the ESP8266 busy for seconds, and the watchdog restarted it; call yield() in long loops; of Tasmota update it, and look at sensors that hang";
 const UNREADABLE: &str = "the ESP32 cannot start what is in its flash; free GPIO12, choose flash mode DIO, and upload bootloader, partition table and program anew";
 const TABLE: &str = "the partition table is missing, damaged, or made for a larger flash; choose the flash size of the board, and upload with bootloader and table";
 const CHIP: &str = "the program was built for another revision of the chip; lower its least revision in menuconfig (ESP32_REV_MIN), or take another board";
@@ -20,29 +18,13 @@ const I2C_LOW: &str = "something holds an I2C line low; check wiring and supply,
 const CARD: &str = "the SD card does not answer; check wiring, supply and pull-ups of 10 kOhm, take short wires, and a slower clock";
 const CARD_FORMAT: &str =
     "the SD card has no FAT; copy what is on it on a computer, then format it as FAT32 there";
-const CAMERA: &str = "the camera's data came too late or damaged; lower xclk_freq_hz to 10000000, the frame size or the quality, and take a supply with 5 V and 2 A";
 const PHY: &str = "the Ethernet chip does not answer; check its address, MDC and MDIO, its reset or power pin, and the clock on GPIO0 or 17";
 const BLE: &str =
     "the Bluetooth device did not answer or went away; go nearer, connect again, and stop the scan before it";
-const SENSOR: &str = "the sensor does not answer; check wiring, supply and address (i2c: scan: true lists what is there), and pull-ups on SDA and SCL";
-const ONE_WIRE: &str = "what came from the sensor was damaged; put 4.7 kOhm from its data pin to 3.3 V, check supply and cable, and ask less often";
-const NO_AP: &str = "the Wi-Fi is not found; check its name, that it has 2.4 GHz, and the distance; a hidden one needs hidden: true";
-const PASSWORD: &str =
-    "the device does not get into the Wi-Fi; check the password, and try WPA2 in place of WPA3";
-const OTA_PASSWORD: &str =
-    "the OTA password is not that of the firmware on the device; give the old one, or flash by cable";
 const UPDATE_BROKE: &str =
     "the update broke off, and the old firmware runs on; go nearer to the access point, and try again";
-const NO_FIRMWARE: &str =
-    "the server gave no firmware; open the address with curl -v: it must answer 200 with the .bin itself";
-const WRONG_FLASH: &str = "the firmware was built for a larger flash than the device has; take the generic one, or choose the flash size that it has";
-const DER: &str = "MicroPython cannot read key or certificate; give their bytes, and not a file's name, as DER: openssl pkey -outform der, openssl x509 -outform der";
-const API_GONE: &str = "ESPHome's device and Home Assistant lost each other, and connect again; if it comes often, look at the Wi-Fi signal and the device's uptime, and set power_save_mode: none";
-const CYW43: &str = "the Wi-Fi chip of the Pico W does not answer; power the board off and on, check its supply, and update the firmware";
 const TWO_THREADS: &str = "lwIP was called from two threads or an interrupt at once, or a buffer was freed twice; call its raw API under LOCK_TCPIP_CORE(), and use a socket from one task";
 const NO_PEER: &str = "the ESP-NOW peer did not confirm; correct its MAC address, put both on one channel (the router's, if one is in a Wi-Fi), and keep it awake";
-const NO_CONTEXT: &str = "Zephyr has no connection left; close sockets that are done with, and raise CONFIG_NET_MAX_CONN and CONFIG_NET_MAX_CONTEXTS";
-const BOARD_PASSED: &str = "the start did not go through, or a button was pressed; nothing to do, unless it comes by itself: then the lines above say why";
 
 #[rustfmt::skip]
 pub(in crate::clients) const TEXTS: &[UninformativeText] = &[
@@ -115,28 +97,6 @@ pub(in crate::clients) const TEXTS: &[UninformativeText] = &[
     notice("Partition table MD5 mismatch", TABLE),
     notice("exceeds flash chip size", TABLE),
     notice("Factory app partition is not bootable", UNREADABLE),
-    notice("ets Jan  8 2013,rst cause:1", "the ESP8266 was switched on; nothing to do; if it comes by itself, check the supply"),
-    notice("ets Jan  8 2013,rst cause:2", BOARD_PASSED),
-    notice("boot mode:(1,", "the ESP8266 waits for an upload, since GPIO0 was low at its start; free that pin, and press reset"),
-    notice("Exception (28):", POINTER_8266),
-    notice("Exception (29):", POINTER_8266),
-    notice("Exception (3):", "the program read bytes straight from the flash; use pgm_read_byte() or F(), and give the stack to the exception decoder"),
-    notice("Exception (9):", "the program read a number at an odd address; copy it with memcpy() in place of a cast, and give the stack to the exception decoder"),
-    notice("Exception (2):", "the ESP8266 jumped to where no code is: a null callback or a full stack; give the stack to the exception decoder"),
-    notice("Exception (0):", "the ESP8266 met what is no code: an interrupt without IRAM_ATTR, or a full stack; give the stack to the exception decoder"),
-    notice("Fatal exception {n}(LoadProhibitedCause)", POINTER_8266),
-    notice("Fatal exception {n}(StoreProhibitedCause)", POINTER_8266),
-    notice("Fatal exception:28 flag:2", POINTER_8266),
-    notice("Fatal exception:29 flag:2", POINTER_8266),
-    notice("Fatal exception:{n} flag:2 (EXCEPTION)", "the program crashed, and the ESP8266 restarted; give epc1 to the exception decoder, and update the firmware"),
-    notice("flag:3 (SOFT_WDT)", BLOCKED),
-    notice("flag:1 (WDT)", BLOCKED),
-    notice("\"Reason\":\"Blocked Loop\"", BLOCKED),
-    notice("RestartReason\":\"{kind} Watchdog\"", BLOCKED),
-    notice("Reset Reason: {kind} Watchdog", BLOCKED),
-    notice("Panic core_esp8266_main.cpp", "yield() or delay() was called where it may not be: in an interrupt or a callback of the network; set a flag there, and work in loop()"),
-    notice("Panic {path}/core_esp8266_main.cpp", "yield() or delay() was called where it may not be: in an interrupt or a callback of the network; set a flag there, and work in loop()"),
-    notice("last failed alloc call:", "the memory ran out at the address in this line; free memory, and give it to the exception decoder"),
     // The chip and its memory
     notice("but app is built with multi-core support", "this chip has one core; set CONFIG_FREERTOS_UNICORE, or choose a board with -solo1"),
     notice("chip revision check failed", CHIP),
@@ -172,16 +132,6 @@ pub(in crate::clients) const TEXTS: &[UninformativeText] = &[
     notice("failed to mount card (", CARD),
     notice("f_mount failed: (3)", CARD),
     notice("f_mount failed: (1)", CARD),
-    notice("cam_hal: EV-VSYNC-OVF", CAMERA),
-    notice("cam_hal: EV-EOF-OVF", CAMERA),
-    notice("cam_hal: FB-OVF", CAMERA),
-    notice("cam_hal: FB-SIZE:", CAMERA),
-    notice("cam_hal: NO-SOI", CAMERA),
-    notice("cam_hal: NO-EOI", CAMERA),
-    notice("Failed to get the frame on time", CAMERA),
-    notice("Detected camera not supported", "the camera is another than the program was built for; press its flat cable in again, and choose the right sensor in menuconfig"),
-    notice("frame buffer malloc failed", "there is no memory for a picture; switch PSRAM on, or take a smaller frame size and fb_count = 1"),
-    notice("Failed to allocate frame buffer", "there is no memory for a picture; switch PSRAM on, or take a smaller frame size and fb_count = 1"),
     harmless("GPIO isr service already installed", "two libraries asked for the same thing; nothing to do"),
     notice("GPIO number error", "this pin does not exist, or cannot be an output: on the ESP32 34 to 39 read alone, and have no pull-ups; take another"),
     notice("requested frequency and duty resolution can not be achieved", "PWM so fast has no room for so many steps; take fewer bits or a lower frequency: 10 bits at 5 kHz"),
@@ -231,105 +181,21 @@ pub(in crate::clients) const TEXTS: &[UninformativeText] = &[
     harmless("disconnect; reason=531", "the other end has finished; nothing to do; connect again when you need it"),
     harmless("disconnect; reason=534", "this end has closed the Bluetooth connection; nothing to do"),
     notice("disconnect; reason=574", BLE),
-    notice("NimBLEClient: \"Connection failed", BLE),
-    notice("NimBLEClient: Connection failed", BLE),
-    // Building
-    notice("app partition is too small for binary",
-        "the program does not fit; choose a partition table with larger apps in menuconfig, or -Os; the flash may need a larger size, too")
-        .or(&["app partitions are too small for binary"]),
-    notice("bytes is too large for partition table offset", "the bootloader has grown; raise CONFIG_PARTITION_TABLE_OFFSET to 0x10000, and upload all anew"),
-    notice("The following Python requirements are not satisfied", "ESP-IDF's Python lacks packages; run install.sh (install.bat) of that ESP-IDF, then export.sh"),
-    notice("ESP-IDF Python virtual environment", "ESP-IDF's Python is missing; run install.sh (install.bat) of that ESP-IDF, then export.sh"),
-    notice("in sdkconfig does not match currently selected IDF_TARGET", "the project was set up for another chip; run idf.py set-target esp32, which begins sdkconfig anew: your settings are in sdkconfig.old"),
-    notice("No serial ports found. Connect a device", "no board was found; plug it in with a cable for data, and install the driver of its chip: CP210x or CH340"),
-    notice("Sketch too big", "the program does not fit; choose a partition scheme with more room: Huge APP, which has no OTA"),
-    notice("text section exceeds available space in board", "the program does not fit; take libraries out, or choose a partition scheme with more room: Huge APP"),
-    notice("Selected libraries are not compatible with your board", "the library is for another chip; take one for this board"),
     // ESPHome
-    notice("Component {name} was marked as failed", "this part of the device is off until the next restart; its own error line above says why: mostly wiring, address or supply"),
-    notice("[component:{n}]{name}is marked FAILED", "this part of the device is off until the next restart; its own error line above says why: mostly wiring, address or supply"),
-    notice("Component {name} set Error flag", "this part of the device does not work; the words behind say why; check its wiring and supply"),
-    harmless("took a long time for an operation", "one part of the device held the others up; nothing to do; if much is late, raise its update_interval"),
-    harmless("Components should block for at most", "one part of the device held the others up; nothing to do; if much is late, raise its update_interval"),
-    notice("Is the sensor connected?", SENSOR),
-    notice("Communication with {sensor} failed!", SENSOR),
-    notice("Found no i2c devices", SENSOR),
-    notice("has wrong chip ID! Is it a BME280?", "the sensor is another: many sold as BME280 are BMP280, without humidity; take platform: bmp280_i2c"),
-    notice("SCL is held low", I2C_LOW),
-    notice("SDA is held low", I2C_LOW),
-    notice("Unknown error at address", I2C_LOW),
-    notice("Requesting data from DHT failed", ONE_WIRE),
-    notice("Invalid readings! Please check your wiring", ONE_WIRE),
-    notice("Scratch pad checksum invalid", ONE_WIRE),
-    notice("scratch pad failed bus reset", ONE_WIRE),
-    notice("DHT reports invalid data", ONE_WIRE),
-    notice("No matching network found", NO_AP),
-    notice("WiFi network can not be found anymore", NO_AP),
-    notice("Connecting to WiFi network failed. Are the credentials wrong?", PASSWORD),
-    notice("Can't connect to WiFi, rebooting", PASSWORD),
-    notice("Can't connect to MQTT... Restarting", "the device does not reach the broker, and restarts; correct broker, username and password; reboot_timeout: 0s keeps it running"),
-    notice("No client connected to API. Rebooting", "nobody asked this device for 15 minutes, and it restarts; add it to Home Assistant, or set reboot_timeout: 0s below api:"),
-    notice("Boot loop detected. Proceeding to safe mode", "the device crashed at its last starts, and waits for an update; upload a corrected one; its log says why it crashed"),
-    notice("SAFE MODE IS ACTIVE", "the device crashed at its last starts, and waits for an update; upload a corrected one; its log says why it crashed"),
-    notice("respond to ping request in time", "Home Assistant was silent, and the device closed the connection; it connects again; if it stays, look at the Wi-Fi signal"),
-    notice("Ping response not received after", API_GONE), notice("Connection error occurred: {device}EOF received", API_GONE),
-    notice("failed: BAD_INDICATOR", "one side of ESPHome's API has an encryption key, and the other none; copy api: encryption: key: into Home Assistant; a scanner of ports does this, too"),
-    notice("Modbus CRC Check failed", "what came over RS-485 was damaged; check A and B, the ends' 120 Ohm, baud rate and parity, and wait between requests"),
-    notice("Got Modbus frame from unknown address", "another device answered; correct address, and ask one after the other"),
-    notice("Reading from UART timed out at byte", "the device at the serial port stopped in the middle; check baud rate, RX and TX, and common ground"),
-    notice("Auth failed! Passwords do not match", OTA_PASSWORD),
-    notice("Authentication invalid. Is the password correct?", OTA_PASSWORD),
-    notice("ESP requests password, but no password given", OTA_PASSWORD),
-    notice("Error receiving acknowledge", UPDATE_BROKE),
-    notice("Error receiving data for update", UPDATE_BROKE),
-    notice("Error resolving IP address of", "the device's name is not found; is it on, and in the Wi-Fi? give its address: --device 192.168.1.7, or use_address"),
-    notice("The connection dropped immediately after encrypted hello",
-        "one side has an encryption key, and the other none; copy api: encryption: key: into Home Assistant, or upload the YAML again"),
-    notice("Connection requires encryption", "the device has a key, and the client none; copy api: encryption: key: from its YAML into Home Assistant"),
-    notice("You're using the same serial port for logging and the UART", "the log and the device share one port; set logger: baud_rate: 0, or take other pins"),
+     
     // ESP8266's updates, HTTP and TLS
-    notice("Error (-104): Wrong HTTP Code", NO_FIRMWARE), notice("Wrong HTTP Code", NO_FIRMWARE),
-    notice("HTTP_UPDATE_FAILD Error", UPDATE_BROKE),
-    notice("HTTP_UPDATE_FAILED Error", UPDATE_BROKE),
-    notice("Flash config wrong", "the program was built for another flash size than the board has; choose the right one, and upload by cable"),
-    notice("Invalid bootstrapping state, reset ESP8266 before updating", "the ESP8266 was not reset since its upload by cable; press reset once, then update"),
+     
     notice("response code: -2", "the connection was closed before the request; call http.end(), and begin() anew"),
     notice("response code: -4", "no connection to the server was made; look whether Wi-Fi has an address, then at host and port"),
     doubt("response code: -5", "the server closed the connection without an answer; read back before you repeat a POST; call http.end() after each request"),
-    notice("I/O error or premature close on transport stream", "the server closed before TLS was done; take its port with TLS, and free memory: 20 KB and more"),
-    notice("Incoming record is too large to be processed", "the buffer for TLS is too small; client.setBufferSizes(16384, 512), or a server that takes small ones"),
     // MicroPython, CircuitPython
-    notice("Avialable Interfaces are down", "the board is not in the Wi-Fi yet; wait until wlan.isconnected(), then connect"),
     notice("MQTT socket: OSError(-1", "the board did not reach the broker; wait until wlan.isconnected(), then check address and port"),
     notice("Repeated connect failures", "the board did not reach the broker; check Wi-Fi, address and port; for 8883 give ssl_context"),
-    notice("Repeated socket failures", "the board did not reach the server; check Wi-Fi, name and port, and close sockets that are done with"),
     doubt("PINGRESP not returned from broker", "the broker is gone or too slow; connect again, and call loop() more often than keep_alive"),
-    notice("in wrap_socket{line}ValueError: invalid key", DER), notice("in wrap_socket{line}ValueError: invalid cert", DER),
-    notice("RuntimeError: Out of sockets", "the board has no socket left; close() each response, and make one SocketPool and one Session for all requests"),
-    doubt("ValueError: HTTP error: BadStatusLine", "the server closed without an answer, or speaks no HTTP; check port and https://; read back before you repeat a POST"),
-    notice("[CYW43] do_ioctl(", CYW43), notice("[CYW43] STALL(", CYW43),
-    notice("[CYW43] Failed to start CYW43", "the Wi-Fi chip does not answer; a Pico without W has none, and copies have another: take the firmware for this board"),
-    notice("Wifi Unknown Error", "the station was not ready; call active(True), wait a second, then connect() once"),
-    notice("memory allocation failed, allocating", "MicroPython has no block of this size; call gc.collect() before, take smaller pieces, and import large modules first"),
-    notice("SCCB_Write Failed", "the camera does not answer; press its flat cable in again, and check the pins and its supply"),
-    notice("SCCB_Read Failed", "the camera does not answer; press its flat cable in again, and check the pins and its supply"),
-    notice("Failed to get frame: timeout", CAMERA),
-    notice("JPEG format is not supported on this sensor", "this camera gives no JPEG; take PIXFORMAT_RGB565 and frame2jpg()"),
-    // NimBLE and ESPHome's clients
-    notice("Could not retrieve services", BLE),
-    notice("Connect timeout - cancelling", BLE),
-    notice("Advertising config error", "what is announced is longer than 31 bytes; shorten the name, or put services into the scan response"),
-    notice("Host not synced", "Bluetooth was not ready; call NimBLEDevice::init() first, and wait"),
-    notice("The device is using plaintext protocol", "the device has no encryption key, and the client one; take the key out there, or upload the YAML with api: encryption: key:"),
-    notice("Handshake failure: Invalid MAC", "the encryption key is another; copy api: encryption: key: from the device's YAML into Home Assistant"),
-    notice("Server sent a different name", "another device has this address now; give each a fixed one, or correct the name in Home Assistant"),
-    notice("Server sent a different mac", "another device has this address now; give each a fixed one, or set the device up anew in Home Assistant"),
+     
+     
     // lwIP, Zephyr's network
     notice("pbuf_free: p->ref > 0", TWO_THREADS), notice("recv for wrong pcb!", TWO_THREADS), notice("Function called without core lock", TWO_THREADS),
     notice("tcp_receive: valid queue length", TWO_THREADS), notice("pcb->snd_queuelen >= pbuf_clen", TWO_THREADS),
-    notice("net_pkt: Data buffer ({n}) allocation failed", "Zephyr has no network buffer left; raise CONFIG_NET_BUF_RX_COUNT and CONFIG_NET_BUF_TX_COUNT, and read each socket in time"),
-    notice("Not enough connection contexts", NO_CONTEXT), notice("Cannot allocate a new TCP connection", NO_CONTEXT),
-    // Tasmota
-    notice("Program flash size is larger than real flash size", WRONG_FLASH),
-    notice("Upload buffer miscompare", UPDATE_BROKE),
+     
 ];

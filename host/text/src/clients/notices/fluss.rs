@@ -81,12 +81,8 @@ pub(in crate::clients) const TEXTS: &[UninformativeText] = &[
         "the client reads old records from remote.data.dir itself, and cannot; make that a storage which it reaches, and give it the jar, as fluss-fs-s3"),
     notice("java.lang.AbstractMethodError: Receiver class org.apache.fluss.{class}",
         "this jar of Fluss is for another Flink; take fluss-flink-VERSION of your Flink's version, of the newest release, and only one"),
-    notice("java.lang.NoClassDefFoundError: org/apache/hadoop/{class}",
-        "Hadoop's jars are missing; export HADOOP_CLASSPATH=$(hadoop classpath), or put a bundle of them into Flink's lib; for Fluss into the plugin's directory"),
     notice("LogScanner is not subscribed any buckets",
         "poll() was called before subscribe(); subscribe to a bucket first; of a Flink job on a partitioned table upgrade Fluss"),
-    notice("java.lang.ClassNotFoundException: org.apache.flink.api.java.utils.{class}",
-        "this job was built for Flink 1, and Flink 2 lacks the class; take a release of the job that is made for Flink 2"),
     // The lake
     notice("Failed to generate hybrid lake fluss splits",
         "Flink cannot read the table's part in the lake; the last Caused by says why: mostly the lake's jars, or its storage"),
@@ -101,26 +97,7 @@ pub(in crate::clients) const TEXTS: &[UninformativeText] = &[
     notice("Commit remote log manifest failed",
         "the server cannot move old records to remote.data.dir, and tries on; look at that storage, its login and its room")
         .or(&["Error occurred while copying log segments of bucket"]),
-    notice("Cannot get latest schema for table",
-        "Paimon does not find the table's files; the warehouse must be one storage that all servers and all of Flink's containers reach, and no directory of one of them"),
     // Flink
-    notice("Could not acquire the minimum required resources",
-        "Flink has too few slots; start more task managers, raise taskmanager.numberOfTaskSlots, or lower the job's parallelism")
-        .or(&["Slot request bulk is not fulfillable"]),
-    notice("Exceeded checkpoint tolerable failure threshold",
-        "checkpoints fail again and again, and the job begins anew; the checkpoint's exception says why; raise execution.checkpointing.timeout, or look at backpressure")
-        .or(&["Checkpoint expired before completing"]),
-    notice("The heartbeat of TaskManager with id",
-        "a task manager is gone, mostly killed for its memory; look at its log and its pod's end; Flink begins anew at the last checkpoint")
-        .or(&["Connection unexpectedly closed by remote task manager"]),
-    notice("Recovery is suppressed by NoRestartBackoffTimeStrategy",
-        "the job has failed, and no restart is set; the last Caused by says why; set restart-strategy.type"),
-    notice("The direct out-of-memory error has occurred",
-        "the job needs more memory outside of the heap, as Fluss's client does; raise taskmanager.memory.task.off-heap.size"),
-    notice("The program's entry point class",
-        "Flink does not find the class to start; correct it with -c, or the Main-Class of the jar"),
-    notice("Cannot find compatible factory for specified execution.target",
-        "Flink's client does not know where to run; set execution.target=remote or kubernetes-application, and HADOOP_CLASSPATH for YARN"),
     notice("Failed to initialize authenticator",
         "the connection broke while the client logged in; restart the client; upgrade Fluss if it comes again"),
     notice("Could not start TabletServer", NOT_STARTED),

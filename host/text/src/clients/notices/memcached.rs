@@ -34,10 +34,6 @@ pub(in crate::clients) const TEXTS: &[UninformativeText] = &[
     notice("Class \"Memcached\" not found",
         "PHP has no extension for memcached; install php-memcached")
         .or(&["Class 'Memcached' not found"]),
-    notice("not available for local cache",
-        "PHP has no APCu here; install php-apcu; for occ and cron set apc.enable_cli=1 too"),
-    notice("not available for distributed cache",
-        "PHP has no extension for this cache; install php-redis or php-memcached, for the command line too"),
     notice("memcache: connect timeout to",
         "the server did not take the connection in time, and nothing was stored; look at its address and the firewall; raise Timeout, 500 ms by default"),
     notice("Failed to read session data: memcache{d}",
@@ -46,8 +42,6 @@ pub(in crate::clients) const TEXTS: &[UninformativeText] = &[
         "the value has another length than its command says; count bytes, not letters"),
     notice("Item max size cannot be higher than",
         "memcached does not start with so large an -I; raise -m to twice as much, or lower -I"),
-    notice("failed to store item to cache because the async buffer is full",
-        "memcached takes values more slowly than they come, and this one is not cached; look at its load; raise max_async_concurrency and max_async_buffer_size"),
     // Dalli
     notice(":11211 failed (count:",
         "Dalli has lost this memcached, and goes on without it; look whether it runs, and at its network; a web host ends idle connections too"),

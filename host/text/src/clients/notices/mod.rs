@@ -1,7 +1,5 @@
 //! What servers, and the programs around them, log without a code: a file for each system.
 
-pub(super) mod clouds;
-pub(super) mod containers;
 pub(super) mod dqlite;
 pub(super) mod drivers;
 pub(super) mod esp;
@@ -15,11 +13,8 @@ pub(super) mod mqtt;
 pub(super) mod mysql;
 pub(super) mod nats;
 pub(super) mod network;
-pub(super) mod packages;
-pub(super) mod platform;
 pub(super) mod postgres;
 pub(super) mod probes;
-pub(super) mod raft;
 pub(super) mod redis;
 pub(super) mod sqlite;
 pub(super) mod web;

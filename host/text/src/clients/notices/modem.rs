@@ -1,4 +1,4 @@
-//! Modems: their own sentences on the serial line, PPP, Gammu, ModemManager.
+//! Modems and their clients: Gammu and ModemManager.
 
 use crate::clients::uninformative::{doubt, harmless, notice};
 use crate::finding::UninformativeText;
@@ -13,12 +13,6 @@ const BUSY: &str = "the modem is still at its last command; wait for its answer 
 const SILENT: &str = "the server or the network did not answer in time; look at AT+CSQ, then try again";
 const CLOSED: &str = "the other end has closed the connection; open it again when you need it; if it comes at once, look at the server's log";
 const POST_SILENT: &str = "the server did not answer in time, and may have what was sent; read back before you send it again, and look at AT+CSQ";
-const PPP_SILENT: &str =
-    "the modem does not answer PPP; dial first (ATD*99#), with the right APN, and take the modem's data port";
-const PPP_LOGIN: &str = "the network refuses user or password of the APN; correct them in the peer's file or chap-secrets, or leave them out: many networks want none";
-const CHAT: &str = "the modem did not answer the chat script; try it by hand (ATZ, AT+CGDCONT, ATD*99#), and correct port and baud rate";
-const PPP_KERNEL: &str =
-    "the kernel has no PPP; run modprobe ppp_generic, and in a container give it /dev/ppp";
 const NO_PHONE: &str = "the modem does not answer at this port; take its other ttyUSB, connection = at115200, and end ModemManager";
 const RIGHTS: &str = "the port is in use or not allowed; stop ModemManager, and add the user to dialout";
 const SIM: &str =
@@ -97,26 +91,6 @@ pub(in crate::clients) const TEXTS: &[UninformativeText] = &[
     notice("+UUPSDD:", NO_DATA),
     notice("+UUSOCL:", CLOSED),
     notice("AT+CIPSTART{line}ERROR", "the modem refuses to connect; AT+CIPSHUT, the APN, AT+CIICR and AT+CIFSR come first, in this order"),
-    // PPP
-    harmless("abort on (NO CARRIER)", "chat lists the answers at which it would give up; nothing to do"),
-    notice("Connect script failed", CHAT),
-    notice("Failed (NO CARRIER)", "the network did not take the call; check the APN, the signal and the SIM's contract"),
-    notice("Failed (BUSY)", "the modem or the line is busy; hang up first (ATH), then dial again"),
-    notice("Modem hangup", "the modem has ended the data connection; look at its signal and supply; persist and holdoff let pppd dial again"),
-    notice("LCP terminated by peer", "the other end has closed PPP; the line before says why: mostly login or APN"),
-    notice("IPCP: timeout sending Config-Requests", "the network gave no address; correct the APN, and take noipdefault and ipcp-accept-local"),
-    notice("Receive serial link is not 8-bit clean", PPP_SILENT),
-    notice("PAP authentication failed", PPP_LOGIN),
-    notice("CHAP authentication failed", PPP_LOGIN),
-    notice("peer refused to authenticate", "pppd asks the network for a login, which it never gives; write noauth into the peer's file"),
-    notice("The remote system is required to authenticate itself", "pppd asks the network for a login, which it never gives; write noauth into the peer's file"),
-    notice("Serial link appears to be disconnected", "the other end answers no more; look at the signal; persist lets pppd dial again"),
-    notice("No response to {n} echo-requests", "the other end answers no more; look at the signal; persist lets pppd dial again"),
-    notice("Couldn't open the /dev/ppp device", PPP_KERNEL),
-    notice("This system lacks kernel support for PPP", PPP_KERNEL),
-    harmless("Cannot determine ethernet address for proxy ARP", "there is no Ethernet to answer for; nothing to do"),
-    notice("finished (pid {n}), status = 0x3", CHAT),
-    notice("finished (pid {n}), status = 0x4", "the modem refused a command of the chat script, as with NO CARRIER or ERROR; check the APN, the signal and the SIM"),
     // Gammu
     notice("Error opening device, it is locked", "another program has this port, or left its lock; end it, then remove /var/lock/LCK..ttyUSB0 if nothing runs"),
     notice("Error opening device, it is already opened by another app", RIGHTS),

@@ -272,11 +272,6 @@ pub(in crate::clients) const TEXTS: &[UninformativeText] = &[
         "the server does not start, since its file cannot be read; correct that line: a brace, a quote or a comma; nats-server -t -c FILE tries it"),
     notice("nats-server: {file}.conf:",
         "the server does not start; the text names file, line and column of what is wrong; correct it; nats-server -t -c FILE tries it"),
-    notice("/nats.pid: no such file or directory",
-        "the server has not started, and the container beside it waits for its pid file; look at the log of the container nats"),
-    notice("Could not find server id:",
-        "the exporter of metrics does not reach port 8222; look at the log of nats-server: it has not started, or http_port is not set")
-        .or(&["Could not find server_id:"]),
     // The server rebuilds the index from whatever messages remain, and does not report those that are missing.
     notice("Stream state magic and version mismatch",
         "the stream's index is unusable after a crash, an upgrade or file corruption, and acknowledged messages may be lost; compare the last sequence in `nats stream info` with the replicas or the publisher")
@@ -295,8 +290,6 @@ pub(in crate::clients) const TEXTS: &[UninformativeText] = &[
     // Streams in Kubernetes
     notice("failed to check if stream exists",
         "JetStream does not answer this account; give the controller the credentials of the account that owns the streams, not SYS"),
-    notice("unknown unit {unit} in duration",
-        "Go knows no days or weeks; write 24h or 168h"),
     harmless("error on store update from snapshot entry",
         "this server had newer data than the snapshot, and keeps them; nothing to do"),
     notice("exceptionOccurred, Connection:",

@@ -1,4 +1,4 @@
-//! Wi-Fi on Linux: wpa_supplicant, hostapd, NetworkManager, iwd, the kernel and its drivers.
+//! Wi-Fi on Linux: wpa_supplicant, hostapd, NetworkManager and the kernel.
 
 use crate::clients::uninformative::{harmless, notice};
 use crate::finding::UninformativeText;
@@ -6,9 +6,6 @@ use crate::finding::UninformativeText;
 const PASSWORD: &str = "the password of the Wi-Fi is wrong; correct it: nmcli device wifi connect NAME password PASSWORD; if it is right, set the access point to WPA2 alone";
 const NO_ANSWER: &str = "the access point did not answer; go nearer, restart it, or choose 2.4 GHz; a list of allowed devices or too many stations do this, too";
 const WEAK: &str = "this machine heard the access point no more; go nearer, switch power saving off: iw dev wlan0 set power_save off; it connects again by itself";
-const FIRMWARE: &str = "the Wi-Fi chip or its firmware failed; restart the machine; if it stays, update kernel and firmware, and look at the supply";
-const NO_ADDRESS: &str =
-    "the Wi-Fi is there, and no address came; look at the router's DHCP, restart it, or give a fixed address";
 const NO_DEVICE: &str = "there is no Wi-Fi device of this name, or it is off; see ip link and rfkill list, and correct the name: wlan0, wlp2s0";
 const CHANNEL: &str = "the driver does not take this channel here; set country_code in hostapd.conf, and channel 1, 6 or 11 with hw_mode=g";
 const ENTERPRISE: &str = "the network refuses this user, or its certificate is not trusted; correct identity, password and ca_cert, and set the clock";
@@ -46,9 +43,6 @@ pub(in crate::clients) const TEXTS: &[UninformativeText] = &[
     notice("did not acknowledge association response", "the station is too far away, or left; go nearer"),
     notice("Could not open configuration file '/etc/hostapd", "hostapd does not know its file; write DAEMON_CONF=\"/etc/hostapd/hostapd.conf\" into /etc/default/hostapd"),
     notice("interface state UNINITIALIZED->DISABLED", "the access point did not start; the lines above say why: mostly a device in use; end wpa_supplicant on it, and rfkill unblock wifi"),
-    notice("Job for hostapd.service failed", "the access point did not start; see why with hostapd -d /etc/hostapd/hostapd.conf: mostly rfkill, country_code, or wpa_supplicant on the same device"),
-    notice("Failed to start Advanced IEEE 802.11 AP", "the access point did not start; see why with hostapd -d /etc/hostapd/hostapd.conf: mostly rfkill, country_code, or wpa_supplicant on the same device"),
-    notice("hostapd.service is masked", "Debian leaves hostapd switched off; run systemctl unmask hostapd, then systemctl enable --now hostapd"),
     // The kernel
     harmless("link is not ready", "the interface has no partner yet; nothing to do; if it stays, the lines of hostapd or wpa_supplicant say why"),
     notice("Connection to AP {address} lost", WEAK),
@@ -57,15 +51,6 @@ pub(in crate::clients) const TEXTS: &[UninformativeText] = &[
     notice("denied association (code=", NO_ANSWER),
     notice("denied authentication (status", NO_ANSWER),
     notice("aborting authentication with {address} by local choice", "this machine broke off by itself; see who told it to: journalctl -u NetworkManager -u wpa_supplicant"),
-    notice("Microcode SW error detected", FIRMWARE),
-    notice("firmware crashed!", FIRMWARE),
-    notice("HT Avail timeout", FIRMWARE),
-    notice("brcmf_sdio_readframes: ", FIRMWARE),
-    notice("brcmf_cfg80211_scan: scan error", FIRMWARE),
-    notice("brcmf_cfg80211_stop_ap", FIRMWARE),
-    notice("Failed to start RT ucode", FIRMWARE),
-    notice("Direct firmware load for {file} failed with error -2", "this file of firmware is missing; harmless, if a next one is taken; else apt install firmware-iwlwifi, firmware-realtek or firmware-brcm80211"),
-    harmless("failed to load regulatory.db", "the rules of the countries are missing, and the driver has its own; nothing to do; apt install wireless-regdb brings them"),
     // NetworkManager
     notice("association took too long", PASSWORD),
     notice("asking for new secrets", PASSWORD),
@@ -74,15 +59,5 @@ pub(in crate::clients) const TEXTS: &[UninformativeText] = &[
     notice("(reason 'supplicant-timeout'", PASSWORD),
     notice("(reason 'supplicant-failed'", "wpa_supplicant does not take the network; see journalctl -u wpa_supplicant; for WPA3 it may be too old"),
     notice("(reason 'ssid-not-found'", "no network of this name is in reach; check the name, and nmcli device wifi rescan"),
-    notice("(reason 'ip-config-unavailable'", NO_ADDRESS),
-    notice("dhcp4 ({name}): request timed out", NO_ADDRESS),
-    notice("dhcp4 ({name}): no lease", NO_ADDRESS),
-    notice("IP configuration could not be reserved", NO_ADDRESS),
     notice("No network with SSID", "no network of this name is in reach; check the name, and nmcli device wifi rescan"),
-    notice("802-11-wireless-security.key-mgmt: property is missing", "the network wants a password; run nmcli connection modify NAME wifi-sec.key-mgmt wpa-psk wifi-sec.psk PASSWORD"),
-    notice("Not authorized to control networking", "this user may not change the network; take sudo, or the group netdev"),
-    notice("No suitable device found for this connection (device", "the settings name another interface, or Wi-Fi is off; run nmcli radio wifi on, and see nmcli device"),
-    notice("device is strictly unmanaged", "NetworkManager leaves this device alone; take it out of /etc/network/interfaces and of unmanaged-devices, then restart NetworkManager"),
-    // dhcpcd, dhclient
-    harmless("no IPv6 Routers available", "there is no IPv6 here; nothing to do, unless you need it"),
 ];
