@@ -1,6 +1,7 @@
 //! What a table consists of.
 
-use super::declare::RowDecl;
+use core::panic::Location;
+
 use super::index::{Index, NONE, RowIndex};
 use super::names::NameHash;
 use super::strings::{Column, Strings};
@@ -19,6 +20,16 @@ pub struct Table(pub(super) Data);
 pub struct Row {
     pub(super) table: &'static Table,
     pub(super) id: u16,
+}
+
+/// The declaration of a custom code. Create it with [`row`](crate::row); its setters override the defaults of its kind.
+#[derive(Clone, Copy)]
+pub struct RowDecl {
+    pub(super) meta: Meta,
+    /// By [`Column`].
+    pub(super) texts: [&'static str; Column::COUNT],
+    pub(super) aliases: &'static [&'static str],
+    pub(super) at: &'static Location<'static>,
 }
 
 /// The arrays of a table, as the generator writes them. A table of your own has its declared rows and no arrays.

@@ -2,7 +2,7 @@
 
 use core::panic::Location;
 
-use super::data::{CLOSES, Data, Meta, RETIRED, Table};
+use super::data::{CLOSES, Data, Meta, RETIRED, RowDecl, Table};
 use super::index::{Hash, Index, RowIndex, UNKNOWN};
 use super::names::NameHash;
 use super::strings::{Column, Strings};
@@ -11,17 +11,6 @@ use crate::kind::Kind;
 use crate::projection::Errno;
 use crate::verdict::Verdict;
 use crate::vocabulary::{Advice, Effect, Lost, Origin, Severity};
-
-/// The declaration of a code of your own, written with [`row`] and the setters below: a row departs from the defaults of
-/// its kind only through a setter.
-#[derive(Clone, Copy)]
-pub struct RowDecl {
-    pub(super) meta: Meta,
-    /// By [`Column`].
-    pub(super) texts: [&'static str; Column::COUNT],
-    pub(super) aliases: &'static [&'static str],
-    at: &'static Location<'static>,
-}
 
 /// A row: native number, name, kind, and one sentence.
 ///

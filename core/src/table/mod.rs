@@ -15,8 +15,8 @@ mod row;
 mod strings;
 mod tree;
 
-pub use data::{Row, Table};
-pub use declare::{RowDecl, row};
+pub use data::{Row, RowDecl, Table};
+pub use declare::row;
 
 use crate::domain::Domain;
 use crate::verdict::Verdict;
