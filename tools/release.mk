@@ -22,7 +22,6 @@ dist: amalgamation $(PYTHON)/made $(BUILD)/zig/made ## source, crates, wheel, he
 		--compatibility manylinux2014 --target-dir $(BUILD) -o $(DIST) -- -C linker=$(abspath $(BUILD))/zig/linker
 	git ls-files -z | $(PACKED) --null -T - --transform 's,^,derrno-$(VERSION)/,S' -c | gzip -n9 > $(DIST)/derrno-$(VERSION).tar.gz
 	$(PACKED) --sort=name -C $(AMALGAMATION)/.. -c derrno-$(VERSION) | gzip -n9 > $(DIST)/derrno-$(VERSION)-embedded.tar.gz
-	$(CARGO) build -q --workspace --example headers && $(BUILD)/debug/examples/headers $(DIST)
 	$(CARGO) package -q --allow-dirty --no-verify $(CRATES:%=-p %)
 	cp $(CRATES:%=$(BUILD)/package/%-$(VERSION).crate) $(DIST)
 	cd $(DIST) && sha256sum * > SHA256SUMS
