@@ -2,7 +2,7 @@
 //
 // With -DEVERY='ONE(9, zookeeper) ..', the list of all domains, and the number of one as argument: all its 2^32 numbers. The
 // library and derrno_inline_classify() are asked for each number near 0, where most rows are; beyond, for the first 4096,
-// because what is said there of a number without a row depends on its low 12 bits at most (tests/suites/exhaustive.rs looks
+// because what is said there of a number without a row depends on its low 12 bits at most (tests/verify/exhaustive.rs looks
 // at each answer, and at the library's).
 #include <derrno_inline.h> // first: a header needs no other before it
 #include <derrno.h>

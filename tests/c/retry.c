@@ -1,4 +1,4 @@
-// The engine in C against a recorded trace of that in Rust, which comes on standard input: see tests/suites/retry/c.rs.
+// The engine in C against a recorded trace of that in Rust, which comes on standard input: see tests/extended/retry_c.rs.
 #include "retry.h"
 
 int main(void) {

@@ -1,5 +1,5 @@
 // include/derrno/without_library.h beside a header of all systems that `derrno header` wrote. Reads a call in each line, of
-// fields between tabs, and prints the code that it gives: see tests/suites/c_header.rs.
+// fields between tabs, and prints the code that it gives: see tests/verify/c_header.rs.
 #include HEADER
 
 #include <derrno/without_library.h>

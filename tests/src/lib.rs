@@ -2,7 +2,11 @@
 //! generated tables, and ways to the parts of the workspace.
 
 pub mod block;
+pub mod board;
+pub mod c;
+pub mod cargo;
 pub mod catalog;
+pub mod elf;
 pub mod place;
 pub mod random;
 pub mod samples;

@@ -43,45 +43,21 @@ fn is_built() -> bool {
     std::env::var_os("DERRNO_BUILT").is_some()
 }
 
-/// Builds libderrno once per test program and gives the folder it is in.
+/// Runs `make lib` once and returns the directory of the C library that `make install` ships.
 pub fn library() -> &'static Path {
     static BUILT: OnceLock<PathBuf> = OnceLock::new();
     BUILT.get_or_init(|| {
-        let target = scratch_root().join("library");
-        if !is_built() {
-            let mut make = Command::new("make");
-            make.current_dir(root("")).args(["-s", "lib"]).env("CARGO", env!("CARGO"));
-            run(make.env("CARGO_TARGET_DIR", &target));
-        }
-        target.join("clib")
+        let mut make = Command::new("make");
+        make.current_dir(root("")).args(["-s", "lib"]).env("CARGO", env!("CARGO"));
+        run(make.env("CARGO_TARGET_DIR", kept("")));
+        kept("clib")
     })
 }
 
-/// The host tool, built once per test program: with the profile and the features that `cargo test --workspace` has, so
-/// that `make test` has it already.
+/// The `derrno` tool, as `cargo build` builds it.
 pub fn tool() -> &'static Path {
-    static BUILT: OnceLock<PathBuf> = OnceLock::new();
-    BUILT.get_or_init(|| {
-        let mut cargo = Command::new(env!("CARGO"));
-        cargo.current_dir(root("")).args([
-            "build",
-            "-q",
-            "--workspace",
-            "--profile",
-            "test",
-            "--bin",
-            "derrno",
-        ]);
-        if !is_built() {
-            run(&mut cargo);
-        }
-        scratch_root()
-            .parent()
-            .expect("the target folder")
-            .canonicalize()
-            .expect("built")
-            .join("debug/derrno")
-    })
+    static TOOL: OnceLock<PathBuf> = OnceLock::new();
+    TOOL.get_or_init(|| crate::cargo::build().join("derrno"))
 }
 
 /// Installs derrno below `destination`, with variables of the Makefile such as `PREFIX=/usr`.
@@ -94,7 +70,8 @@ pub fn install(destination: &Path, options: &[&str]) {
 pub fn make(target: &str, destination: &Path, options: &[&str]) {
     let mut make = Command::new("make");
     make.current_dir(root("")).args(["-s", target]).args(options);
-    make.arg(format!("DESTDIR={}", destination.display())).arg(format!("OUT={}", library().display()));
+    library();
+    make.arg(format!("DESTDIR={}", destination.display()));
     run(make.arg(format!("TOOL={}", tool().display())));
 }
 

@@ -1,20 +1,49 @@
-//! The README and docs/: their links, the demo, and the loops of the retry page; and the manifest of these suites.
-//!
-//! Their tables are compared by `make generate CHECK=1`. The Rust example of the README is a doc test of this crate's
-//! library; the C examples are run by c.rs, those of the host tool by host/cli/tests/list.rs.
+//! The README's C program, and the links of the documentation.
 
 use std::collections::BTreeSet;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::Command;
 
-use derrno_tests::place::{library, read, root, run, scratch, stdout};
+use derrno_tests::cargo;
+use derrno_tests::place::{read, root, run, scratch, stdout};
+
+/// Splits off the first fenced block of a language, and returns it with the text that follows it.
+fn first_block<'a>(page: &'a str, language: &str) -> (&'a str, &'a str) {
+    let block = page.split_once(&format!("```{language}\n")).and_then(|(_, rest)| rest.split_once("```\n"));
+    block.unwrap_or_else(|| panic!("README.md has no ```{language} block at the expected place"))
+}
 
 #[test]
-fn every_suite_is_in_the_manifest() {
-    let manifest = read("tests/Cargo.toml");
-    for suite in std::fs::read_dir(root("tests/suites")).expect("the folder is there") {
-        let name = suite.expect("the folder can be read").file_name().into_string().expect("a name");
-        assert!(manifest.contains(&format!("\"suites/{name}")), "tests/Cargo.toml, test: add suites/{name}");
+fn the_c_program_of_the_readme_prints_what_the_readme_shows() {
+    let readme = read("README.md");
+    let (program, rest) = first_block(&readme, "c");
+    let (output, _) = first_block(rest, "text");
+    let out = scratch("readme-c");
+    std::fs::write(out.join("main.c"), program).expect("the directory is writable");
+    let archive = cargo::build().join("libderrno.a").display().to_string();
+    // Before glibc 2.34, the standard library of Rust needs these system libraries.
+    let archive = [archive, "-lpthread".to_owned(), "-ldl".to_owned()];
+    for library in [archive, cargo::link_args()] {
+        let mut cc = Command::new("cc");
+        cc.args(["-std=c99", "-Wall", "-Wextra", "-Werror", "main.c", "-o", "main", "-I"])
+            .arg(root("include"));
+        run(cc.args(&library).current_dir(&out));
+        assert_eq!(stdout(&mut Command::new(out.join("main"))), output, "{library:?}");
+    }
+}
+
+/// The compiler ignores a file that no `mod` declares, and its tests would never run.
+#[test]
+fn every_test_file_is_part_of_a_tier() {
+    for directory in ["suites", "extended", "verify"] {
+        for entry in std::fs::read_dir(root("tests").join(directory)).expect("the directory exists") {
+            let path = entry.expect("the directory is readable").path();
+            let name = path.file_stem().expect("a file name").display().to_string();
+            let declared = name == "main"
+                || read(&format!("tests/{directory}/main.rs")).contains(&format!("mod {name};"))
+                || read("tests/verify/main.rs").contains(&format!("{directory}/{name}.rs"));
+            assert!(declared, "add `mod {name};` to tests/{directory}/main.rs");
+        }
     }
 }
 
@@ -61,94 +90,4 @@ fn every_link_of_the_pages_leads_somewhere() {
             }
         }
     }
-}
-
-/// Writes a block of docs/RETRY.md into the program of tests/readme that has what it calls.
-fn with_loop(out: &Path, name: &str, begins: &str) -> PathBuf {
-    let page = read("docs/RETRY.md");
-    let block = page.split("```").find(|block| block.starts_with(begins)).expect("the page has the block");
-    let (_, shown) = block.split_once('\n').expect("lines");
-    let path = out.join(name);
-    let program = read(&format!("tests/readme/{name}")).replace("LOOP\n", shown);
-    std::fs::write(&path, program).expect("the program can be written");
-    path
-}
-
-#[test]
-fn the_loops_of_the_retry_page_run() {
-    let out = scratch("readme-loop");
-    let mut core = Command::new("rustc");
-    core.args([
-        "--edition",
-        "2024",
-        "--crate-name",
-        "derrno",
-        "--crate-type",
-        "rlib",
-        "--cfg",
-        "feature=\"std\"",
-    ]);
-    run(core.args(["--cfg", "feature=\"zookeeper\"", "--out-dir"]).arg(&out).arg(root("core/src/lib.rs")));
-    let mut rust = Command::new("rustc");
-    rust.args(["--edition", "2024", "-D", "warnings", "--extern"]);
-    rust.arg(format!("derrno={}", out.join("libderrno.rlib").display())).arg("-o").arg(out.join("rust"));
-    run(rust.arg(with_loop(&out, "loop.rs", "rust\nlet deleted")));
-    assert_eq!(stdout(&mut Command::new(out.join("rust"))), "done after 2 tries\n");
-    let once = "done; zookeeper:0 OK, tried 2 times\n";
-    for (compiler, standard, name, begins, said) in [
-        ("gcc", "-std=c99", "loop.c", "c\nstruct", once),
-        ("g++", "-std=c++17", "loop.cpp", "cpp\nauto", once),
-        ("gcc", "-std=c99", "between.c", "c\n/* DERRNO_DONE", "failed, session lost\ndone\n"),
-    ] {
-        let mut cc = Command::new(compiler);
-        cc.args([standard, "-Wall", "-Wextra", "-Wpedantic", "-Werror", "-I"]).arg(root("include"));
-        cc.arg(with_loop(&out, name, begins)).arg("-o").arg(out.join("c")).arg(library().join("libderrno.a"));
-        run(&mut cc);
-        assert_eq!(stdout(&mut Command::new(out.join("c"))), said, "{name}");
-    }
-}
-
-/// Those of "On your board": what stands after an empty line of a block is in a function.
-#[test]
-fn the_c_of_the_firmware_page_compiles_for_a_microcontroller() {
-    let page = read("docs/FIRMWARE.md");
-    let blocks = page.split("```").filter_map(|block| block.strip_prefix("c\n"));
-    let [memory, sending, reconnecting] = blocks.collect::<Vec<_>>()[..] else {
-        panic!("another number of blocks")
-    };
-    let (clock, reconnecting) = reconnecting.split_once("\n\n").expect("an empty line");
-    let source = scratch("readme-board").join("board.c");
-    let program = format!(
-        "#include <derrno_log.h>\nuint32_t xTaskGetTickCount(void);\nvoid vTaskDelay(uint32_t);\nuint32_t esp_random(void);\n\
-         int sends(const struct derrno_record *);\nstruct derrno_code connects(void);\nint main(void);\n{memory}{clock}\n\
-         int main(void) {{\nstruct derrno_record record;\n{sending}{reconnecting}return 0;\n}}\n"
-    );
-    std::fs::write(&source, program).expect("the program can be written");
-    let mut gcc = Command::new("arm-none-eabi-gcc");
-    gcc.args([
-        "-std=c99",
-        "-mcpu=cortex-m0",
-        "-mthumb",
-        "-Wall",
-        "-Wextra",
-        "-Werror",
-        "-fsyntax-only",
-        "-I",
-    ]);
-    run(gcc.arg(root("include")).arg(source));
-}
-
-#[test]
-fn the_demo_explains_the_errors_of_a_real_dqlite() {
-    library(); // built before, since another test may be building it now, in the same folder
-    let mut make = Command::new("make");
-    let said = stdout(
-        make.current_dir(root(""))
-            .args(["-s", "demo"])
-            .env("CARGO", env!("CARGO"))
-            .env("CARGO_TARGET_DIR", library().parent().expect("its target folder")),
-    );
-    assert!(said.ends_with("errors of a real dqlite node, 0 with another number than expected\n"), "{said}");
-    assert!(said.contains("27 errors"), "{said}");
-    assert!(said.contains("dqlite:5@16 SQLITE_BUSY"), "{said}");
 }

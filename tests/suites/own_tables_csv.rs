@@ -7,7 +7,7 @@ use std::process::Command;
 
 use derrno::{Advice, Effect, Errno, Kind, Lost, Origin, Severity, Table};
 use derrno_codes::csv;
-use derrno_tests::place::{library, read, root, run, scratch, stdout};
+use derrno_tests::place::{read, root, run, scratch, stdout};
 use derrno_tests::random::Random;
 
 const HEAD: &str = "domain,domain_number,native,name,kind,message\n";
@@ -251,10 +251,10 @@ fn a_file_and_the_rust_and_c_written_of_it_answer_alike() {
         numbers.join(", ")
     );
     std::fs::write(out.join("every.c"), program).expect("written");
-    let mut gcc = Command::new("gcc");
+    let mut gcc = Command::new("cc");
     gcc.args(["-std=c99", "-trigraphs", "-Wall", "-Wextra", "-Wpedantic", "-Werror", "-I"])
         .arg(root("include"));
-    run(gcc.arg(out.join("every.c")).arg(library().join("libderrno.a")).arg("-o").arg(out.join("every")));
+    run(gcc.arg(out.join("every.c")).args(derrno_tests::cargo::link_args()).arg("-o").arg(out.join("every")));
     let mut expected = String::new();
     for row in table.rows() {
         let _ = writeln!(expected, "{} {} {}", row.native(), row.name(), row.message());

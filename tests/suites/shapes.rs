@@ -108,7 +108,7 @@ fn every_shape_answers_as_its_rows_from_rust_and_from_c() {
     let out = scratch("shapes");
     std::fs::write(out.join("shapes.c"), program).expect("written");
     std::fs::write(out.join("asked"), asked).expect("written");
-    let mut gcc = Command::new("gcc");
+    let mut gcc = Command::new("cc");
     gcc.args(["-std=c99", "-O2", "-Wall", "-Wextra", "-Werror", "-Wno-unused-function", "-I"])
         .arg(root("include"));
     run(gcc.arg(out.join("shapes.c")).arg("-o").arg(out.join("shapes")));

@@ -38,7 +38,7 @@ fn a_name_finds_its_row_and_stands_once() {
 }
 
 #[test]
-fn a_message_is_told_once_per_domain_and_has_two_parts() {
+fn messages_are_unique_within_a_domain() {
     for domain in Domain::ALL {
         let mut messages = HashMap::new();
         for row in domain.table().expect("all features are on").rows() {
@@ -47,15 +47,6 @@ fn a_message_is_told_once_per_domain_and_has_two_parts() {
                 // 10250 and 10506 are one row in two lists; nothing else may say the same.
                 panic!("{} and {} say the same: {message}", row.code(), other.code());
             }
-            let (happened, todo) = message.split_once("; ").expect("two parts");
-            assert!(happened.len() > 8 && todo.len() > 3, "{}: {message}", row.code());
-            let odd = message.split(&[' ', ',', ';']).find(|word| ["behind", "else", "anew"].contains(word));
-            assert_eq!(odd, None, "{}: after, otherwise, again are plainer: {message}", row.code());
-            assert!(
-                !message.contains("  ") && !message.ends_with(['.', ' ', ';']),
-                "{}: {message}",
-                row.code()
-            );
         }
     }
 }

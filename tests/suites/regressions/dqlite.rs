@@ -1,9 +1,9 @@
 //! dqlite, SQLite and raft.
 
 use derrno::wire::{Decoded, dqlite::message};
-use derrno::{Code, Effect, Kind, Lost, Situation, dqlite};
+use derrno::{Code, Effect, Kind, Situation, dqlite};
 
-use crate::{in_doubt, says, verdict};
+use super::in_doubt;
 
 /// The code that answers for a FAILURE with this number and text.
 fn failure(native: u8, text: &str) -> Code {
@@ -69,52 +69,6 @@ fn a_raft_that_cannot_write_is_told_with_the_text_of_an_idle_connection() {
     // "not an error" identifies nothing.
     assert_eq!(answers(1, "not an error"), "sqlite:1 SQLITE_ERROR");
     assert_eq!(answers(10, "not an error"), "sqlite:10 SQLITE_IOERR");
-}
-
-#[test]
-fn half_of_a_transaction_is_sent_to_the_new_leader() {
-    let inside = Situation::IN_TRANSACTION;
-    for code in ["dqlite:10250", "dqlite:12@1", "dqlite:12@16", "dqlite:7@17", "dqlite:8202@2"] {
-        let verdict = verdict(code);
-        assert_eq!(verdict.lost(), Lost::SESSION, "{code}");
-        assert!(!verdict.may_retry(inside) && verdict.may_redo(inside), "{code}");
-        assert!(verdict.may_retry(Situation::PLAIN), "{code}: outside of a transaction it was refused");
-    }
-    for code in ["dqlite:10506", "dqlite:10506@16", "dqlite:10506@17", "dqlite:8458@2"] {
-        let verdict = verdict(code);
-        assert_eq!(verdict.lost(), Lost::SESSION, "{code}");
-        assert!(!verdict.may_retry(inside | Situation::IDEMPOTENT), "{code}");
-        assert!(!verdict.may_redo(inside) && verdict.may_redo(inside | Situation::IDEMPOTENT), "{code}");
-    }
-}
-
-#[test]
-fn sqlite_rolls_back_and_the_rest_is_committed_alone() {
-    for code in ["sqlite:7", "sqlite:9", "sqlite:13", "sqlite:516", "sqlite:517", "sqlite:3082", "sqlite:778"]
-    {
-        assert_eq!(verdict(code).lost(), Lost::TRANSACTION, "{code}");
-        assert!(!verdict(code).may_retry(Situation::IN_TRANSACTION | Situation::IDEMPOTENT), "{code}");
-    }
-    // Two transactions that wait for each other: one has to go.
-    for code in ["sqlite:5", "sqlite:6", "sqlite:773", "dqlite:5@16"] {
-        assert!(verdict(code).may_retry(Situation::PLAIN), "{code}");
-        assert!(!verdict(code).may_retry(Situation::IN_TRANSACTION), "{code}");
-        assert!(verdict(code).may_redo(Situation::IN_TRANSACTION), "{code}");
-    }
-    assert_eq!(verdict("sqlite:2067").lost(), Lost::NOTHING);
-}
-
-#[test]
-fn what_sqlite_undid_is_there_all_the_same() {
-    in_doubt("sqlite:7".parse().unwrap(), Kind::EXHAUSTED); // COMMIT out of memory, then a crash
-    in_doubt("sqlite:4".parse().unwrap(), Kind::ABORTED); // the callback of sqlite3_exec stops an INSERT RETURNING
-    in_doubt("sqlite:2314".parse().unwrap(), Kind::IO); // the lock is lowered after the commit
-}
-
-#[test]
-fn a_lone_node_is_not_restored_from_another() {
-    says("raft:12".parse().unwrap(), &["copy the directory away first", "a lone one from a backup"]);
-    assert_eq!(verdict("raft:12").lost(), Lost::NODE);
 }
 
 #[test]

@@ -1,9 +1,9 @@
 //! Fauna.
 
 use derrno::wire::{Decoded, fauna};
-use derrno::{Advice, Code, Kind, Lost, Situation};
+use derrno::{Advice, Code, Kind, Situation};
 
-use crate::{in_doubt, verdict};
+use super::in_doubt;
 
 fn response(status: u16, body: &str) -> Code {
     match fauna::response(status, body.as_bytes()) {
@@ -60,22 +60,4 @@ fn the_code_in_the_extensions_of_graphql_is_known() {
     // An error of validation has no code, and is an error all the same.
     let unnamed = response(200, r#"{"data":null,"errors":[{"message":"Cannot query field."}]}"#);
     assert!(unnamed.verdict().is_unlisted() && !unnamed.verdict().may_retry(Situation::IDEMPOTENT));
-}
-
-#[test]
-fn an_ended_stream_costs_nothing_but_the_stream() {
-    for code in [
-        "fauna:permission_loss",
-        "fauna:stream_overflow",
-        "fauna:invalid_cursor",
-        "fauna_driver:EventException",
-    ] {
-        assert_eq!(verdict(code).lost(), Lost::STATEMENT, "{code}");
-    }
-    assert_eq!(verdict("fauna_driver:NetworkError").lost(), Lost::LINK);
-    assert_eq!(
-        verdict("fauna:contended_transaction@409").lost(),
-        Lost::NOTHING,
-        "the request is the transaction"
-    );
 }

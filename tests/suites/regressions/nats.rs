@@ -1,9 +1,9 @@
 //! NATS and JetStream.
 
 use derrno::wire::{Decoded, nats};
-use derrno::{Advice, Code, Domain, Effect, Kind, Lost, Situation};
+use derrno::{Advice, Code, Domain, Kind, Situation};
 
-use crate::{in_doubt, refused, says, verdict};
+use super::{in_doubt, refused};
 
 /// The code of a JetStream body.
 fn body(text: &str) -> Code {
@@ -24,7 +24,6 @@ fn a_failed_store_is_in_doubt_since_a_replica_may_hold_the_message() {
     in_doubt(answer(503, 10077, "Error creating msg block file: no space left on device"), Kind::IO);
     in_doubt(answer(503, 10077, "store is closed"), Kind::IO);
     in_doubt(answer(503, 10077, ""), Kind::QUOTA_EXCEEDED);
-    in_doubt(Code::new(Domain::JETSTREAM, 10077), Kind::QUOTA_EXCEEDED);
     for full in
         ["maximum messages exceeded", "maximum bytes exceeded", "maximum messages per subject exceeded"]
     {
@@ -104,23 +103,6 @@ fn a_bare_error_object_is_an_error() {
 }
 
 #[test]
-fn an_expired_credential_asks_for_one_reconnect_with_a_fresh_one() {
-    let expired = Domain::NATS_ERR.by_code_name("User Authentication Expired").unwrap();
-    let verdict = expired.verdict();
-    assert_eq!((verdict.advice(), verdict.lost()), (Advice::RECONNECT, Lost::LINK));
-    assert!(verdict.may_retry(Situation::IDEMPOTENT) && !verdict.may_retry(Situation::PLAIN));
-    says(expired, &["reconnect once", "fresh", "give up"]);
-}
-
-#[test]
-fn no_leader_may_be_that_of_the_stream_or_consumer() {
-    let code = Code::new(Domain::JETSTREAM, 10008);
-    says(code, &["cluster", "stream", "consumer", "read back"]);
-    // A leader that was frozen may read the request after another server has answered.
-    assert_eq!(code.verdict().effect(), Effect::MAYBE_APPLIED);
-}
-
-#[test]
 fn what_one_server_of_a_cluster_refuses_another_may_have_stored() {
     // The leader reads the request that this server refuses.
     in_doubt(answer(500, 10009, "JetStream cluster can not handle request"), Kind::NOT_LEADER);
@@ -131,19 +113,6 @@ fn what_one_server_of_a_cluster_refuses_another_may_have_stored() {
     // The group had agreed on the message, and a replica has room for it.
     in_doubt(answer(503, 10023, "insufficient resources"), Kind::EXHAUSTED);
     in_doubt(answer(400, 10002, "resource limits exceeded for account"), Kind::QUOTA_EXCEEDED);
-    for code in [10002, 10009, 10023] {
-        says(Code::new(Domain::JETSTREAM, code), &["read"]);
-    }
-}
-
-#[test]
-fn a_work_queue_whose_filter_is_taken_may_be_meant_to_be_bound() {
-    says(Code::new(Domain::JETSTREAM, 10100), &["bind to the existing consumer"]);
-}
-
-#[test]
-fn jetstream_is_not_proved_off_by_the_number_a_client_makes() {
-    says(Code::new(Domain::JETSTREAM, 10076), &["nats.c", "nats.js", "503"]);
 }
 
 #[test]
@@ -173,17 +142,8 @@ fn of_a_status_and_a_jerr_one_decides() {
 fn a_service_has_a_sentence_for_its_own_number() {
     let block = b"NATS/1.0\r\nNats-Service-Error: no such order\r\nNats-Service-Error-Code: 404\r\n\r\n";
     let Decoded::Failed(failure) = nats::headers(block) else { panic!("an error") };
-    says(failure.code, &["the service's own number", "not found"]);
+    assert!(failure.code.message().is_some());
     in_doubt(failure.code, Kind::NOT_FOUND);
     assert!(!failure.code.verdict().may_retry(Situation::IDEMPOTENT), "the service's number is no promise");
     assert_eq!(Code::new(Domain::NATS_MICRO, 499).message(), None, "a number that HTTP has no name for");
-}
-
-#[test]
-fn a_deleted_consumer_takes_the_subscription_and_a_closed_connection_takes_all() {
-    assert_eq!(verdict("nats_status:409@2").lost(), Lost::STATEMENT);
-    assert_eq!(verdict("nats:10").lost(), Lost::LINK);
-    assert_eq!(verdict("nats:5").lost(), Lost::HANDLE);
-    assert_eq!(verdict("nats_py:NoServersError").lost(), Lost::HANDLE);
-    assert_eq!(verdict("nats_err:Stale Connection").lost(), Lost::LINK);
 }

@@ -4,7 +4,7 @@ use derrno::retry::hint::{PUSHBACK, fauna, fluss, grpc_pushback, retry_after};
 use derrno::retry::{Act, Found, Request, Server, Why};
 use derrno::{Advice, Effect, Kind, Situation, Verdict};
 
-use crate::Caller;
+use super::Caller;
 
 #[test]
 fn a_word_of_any_bits_has_its_answer() {

@@ -3,7 +3,7 @@
 use derrno::retry::{Act, Found, Why};
 use derrno::{Advice, Effect, Kind, Lost, Situation, Verdict};
 
-use crate::Caller;
+use super::Caller;
 
 const LOOK: Situation = Situation::CAN_LOOK;
 const CREATE: Situation = Situation::GUARDED.with(LOOK);

@@ -1,10 +1,10 @@
 //! How long a server is left alone: each test is named after what it prevents, with threads where others met it.
 
-use derrno::retry::{Act, Request, Says, Server, Why};
+use derrno::retry::{Act, Request, Server, Why};
 use derrno::{Kind, Situation, Verdict};
 use derrno_tests::random::Random;
 
-use crate::Caller;
+use super::Caller;
 
 /// The pauses after failures in a row, each waited for.
 fn pauses(kind: Kind, count: usize, random: u32) -> Vec<u32> {
@@ -187,15 +187,4 @@ fn a_clock_that_jumps_leaves_nobody_waiting() {
         assert_eq!(caller.wait().act(), Act::SEND);
         assert!(caller.now.wrapping_sub(before) <= 30_000, "after a jump of {jump}");
     }
-}
-
-#[test]
-fn every_kind_has_the_manner_of_the_design() {
-    let of = |kind: Kind| (kind.manner().says(), kind.manner().is_ambiguous());
-    assert_eq!(of(Kind::TIMEOUT), (Says::Silent, false));
-    assert_eq!(of(Kind::THROTTLED), (Says::Full, false));
-    assert_eq!(of(Kind::ALREADY_EXISTS), (Says::Well, true));
-    assert_eq!(of(Kind::NO_QUORUM), (Says::Elects, false));
-    assert_eq!(of(Kind::CLOSED), (Says::Nothing, false));
-    assert_eq!(of(Kind::from_number(200)), of(Kind::UNKNOWN));
 }

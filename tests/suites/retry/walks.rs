@@ -4,7 +4,7 @@ use derrno_tests::random::Random;
 use proptest::collection::vec;
 use proptest::prelude::{ProptestConfig, any, proptest};
 
-use crate::walk::{What, World, walk};
+use super::walk::{What, World, walk};
 
 proptest! {
     #![proptest_config(ProptestConfig { cases: 60, failure_persistence: None, ..ProptestConfig::default() })]

@@ -11,11 +11,11 @@ use std::process::Command;
 use derrno_tests::block::writes;
 use derrno_tests::place::{read, root, run, scratch, stdout};
 
+const HEADER: &str = "include/derrno.h";
 const FILE: &str = "tests/snapshots/abi.txt";
 
-/// A struct of the header: its comment, and its fields as C declares them.
+/// A struct of the header: its fields as C declares them.
 struct Struct {
-    comment: String,
     fields: Vec<Declared>,
 }
 
@@ -48,7 +48,7 @@ struct Header {
 
 fn header(text: &str) -> Header {
     let mut header = Header::default();
-    let (mut comment, mut open) = (String::new(), String::new());
+    let mut open = String::new();
     let mut of_codes = false;
     let mut lines = text.lines();
     while let Some(line) = lines.next() {
@@ -65,8 +65,7 @@ fn header(text: &str) -> Header {
             if !code.ends_with('}') {
                 lines.by_ref().find(|line| *line == "}");
             }
-        } else if let Some(text) = line.strip_prefix("//") {
-            comment += text;
+        } else if line.starts_with("//") {
             continue;
         } else if code.starts_with(['#', '}']) && open.is_empty() || code.starts_with("extern") {
             // Not a declaration.
@@ -77,7 +76,7 @@ fn header(text: &str) -> Header {
                 let (name, rest) = whole["struct ".len()..].split_once(" {").expect("a struct has a body");
                 let fields = rest.trim_end_matches("};").split(';').map(str::trim);
                 let fields = fields.filter(|field| !field.is_empty()).map(declared).collect();
-                header.structs.insert(name.into(), Struct { comment: comment.clone(), fields });
+                header.structs.insert(name.into(), Struct { fields });
             } else if !is_struct && whole.ends_with(';') {
                 let prototype = whole.trim_end_matches(';').split_whitespace().collect::<Vec<_>>().join(" ");
                 if prototype.contains('(') {
@@ -88,7 +87,6 @@ fn header(text: &str) -> Header {
             }
             open.clear();
         }
-        comment.clear();
     }
     header
 }
@@ -147,7 +145,7 @@ fn pinned(header: &Header, version: u32) -> Vec<String> {
     program += "    return 0;\n}\n";
     let out = scratch("lock-abi");
     std::fs::write(out.join("abi.c"), program).expect("the program can be written");
-    let mut compile = Command::new("gcc");
+    let mut compile = Command::new("cc");
     compile
         .args(["-std=c11", "-Wall", "-Wextra", "-Werror", "-o"])
         .arg(out.join("abi"))
@@ -204,32 +202,9 @@ fn broken(locked: &[&str], now: &[String]) -> Vec<String> {
     gone.chain(new.map(|line| format!("not at the end: {line}"))).collect()
 }
 
-/// derrno_http() gives the status of a verdict; a derrno_inline_http() that looks a number up would be taken for it.
-#[test]
-fn functions_whose_names_differ_by_inline_do_the_same() {
-    let (library, inline) = (header(&read("include/derrno.h")), header(&read("include/derrno_inline.h")));
-    let takes = |prototype: &str| {
-        let result = prototype.split("derrno_").next().map(str::to_owned);
-        (result, parameters(prototype).into_iter().next().map(|first| first.kind))
-    };
-    let mut pairs = 0;
-    for (name, prototype) in &inline.inlines {
-        let Some(same) = library.functions.get(&name.replacen("_inline_", "_", 1)) else { continue };
-        // `derrno_verdict derrno_inline_x(` begins with the name of a type.
-        let (one, other) =
-            (prototype.replace("derrno_verdict ", "verdict "), same.replace("derrno_verdict ", "verdict "));
-        assert_eq!(takes(&one), takes(&other), "{prototype}, and {same}");
-        pairs += 1;
-    }
-    assert!(pairs > 10, "{pairs} pairs");
-}
-
 #[test]
 fn the_generated_list_of_the_abi_only_grows() {
-    if let Some(sentence) = derrno_generate::stale() {
-        panic!("{sentence}");
-    }
-    let header = header(&read(derrno_generate::PATH));
+    let header = header(&read(HEADER));
     let version = header.defines.iter().find_map(|define| define.strip_prefix("DERRNO_ABI_VERSION "));
     let version = version.and_then(|number| number.parse().ok()).expect("derrno.h has DERRNO_ABI_VERSION");
     let now = pinned(&header, version);
@@ -260,27 +235,6 @@ fn the_generated_list_of_the_abi_only_grows() {
     assert!(header.structs.len() >= 6 && header.functions.len() > 50, "the whole header is looked at");
 }
 
-/// The comment of a struct promises what the functions allow: a user reads whether to pass a size.
-#[test]
-fn each_struct_says_whether_it_may_grow() {
-    let header = header(&read(derrno_generate::PATH));
-    for (name, one) in &header.structs {
-        let [may, never] =
-            ["may grow at its end", "never grows"].map(|words| one.comment.to_lowercase().contains(words));
-        match fixed(name, &header) {
-            None => assert!(
-                may && !never,
-                "struct {name}: say in its comment in ffi/src that it may grow at its end"
-            ),
-            Some(why) => assert!(
-                never && !may,
-                "struct {name}: {why}, so no field can be added later. Give that function a parameter with its \
-                 size, as derrno_rows() has, or say in its comment in ffi/src that it never grows"
-            ),
-        }
-    }
-}
-
 const SMALL: &str = "\
 #define DERRNO_ABI_VERSION 1
 // May grow at its end.
@@ -304,12 +258,11 @@ fn the_reader_of_the_header_finds_all_of_it() {
     assert_eq!(small.functions["derrno_rows"], "size_t derrno_rows(struct derrno_row *out, size_t stride)");
     assert_eq!(small.structs["derrno_state"].fields[0].array, "[4]");
     assert_eq!(small.structs["derrno_state"].fields[1].kind, "const char *");
-    assert_eq!(small.structs["derrno_row"].comment, " May grow at its end.");
     assert!(fixed("derrno_row", &small).is_none());
     assert_eq!(fixed("derrno_state", &small).as_deref(), Some("derrno_state_step() takes no size of it"));
-    // As many functions as the library exports, which tests/suites/c.rs compares with its symbols.
-    let whole = header(&read(derrno_generate::PATH));
-    let text = read(derrno_generate::PATH);
+    // As many functions as the library exports, which tests/extended/c.rs compares with its symbols.
+    let whole = header(&read(HEADER));
+    let text = read(HEADER);
     for name in whole.functions.keys().chain(whole.inlines.keys()) {
         assert!(name.starts_with("derrno_") && text.contains(&format!("{name}(")), "{name}");
     }

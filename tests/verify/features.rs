@@ -14,8 +14,8 @@ fn features(manifest: &str) -> Vec<String> {
     names.map(|(name, _)| name.to_owned()).filter(|name| name != "default").collect()
 }
 
-/// In two halves at the same time, each in a folder of its own: cargo builds one thing at a time in a folder. In release,
-/// where a panic aborts, as the C library wants it.
+/// In two halves at the same time, each in a folder of its own: cargo builds one thing at a time in a folder. The profile
+/// is that of the shipped C library, which can be built without `std`.
 #[test]
 fn each_feature_of_the_core_and_of_the_c_library_builds_alone() {
     let mut builds = Vec::new();
@@ -37,10 +37,16 @@ fn each_feature_of_the_core_and_of_the_c_library_builds_alone() {
 fn build(builds: &[(String, &str)], folder: &str) {
     for (feature, package) in builds {
         let mut cargo = Command::new(env!("CARGO"));
-        cargo.current_dir(root("")).args(["check", "-q", "--release", "--offline", "--no-default-features"]);
+        cargo.current_dir(root("")).args([
+            "check",
+            "-q",
+            "--profile=clib",
+            "--offline",
+            "--no-default-features",
+        ]);
         cargo.args(["-p", package, "--features", feature]).env("RUSTFLAGS", "-D warnings");
         if *package == "derrno-ffi" {
-            cargo.args(["--features", "panic-handler"]); // what every build of it needs
+            cargo.args(["--features", "panic-handler"]); // required without `std`
         }
         run(cargo.env("CARGO_TARGET_DIR", kept(&format!("scratch/{folder}"))));
     }

@@ -1,51 +1,13 @@
 //! derrno on boards in QEMU, built by the cross compilers of Debian.
 //!
-//! Each program is a file of rust/src/bin or c, and beside it stands the text it must print.
+//! Each program is a file of tests/firmware/rust/src/bin or tests/firmware/c, and beside it stands the text it must print.
 
-mod board;
-mod elf;
 mod peer;
 mod sizes;
 
-use std::fs;
-use std::path::Path;
-
-use board::{BOARDS, Board};
-use derrno_tests::place::{read, root, stdout, tool};
-
-/// The programs of a folder that have their text beside them.
-fn programs(folder: &str) -> Vec<String> {
-    let mut names = Vec::new();
-    for file in fs::read_dir(root(folder)).expect("the folder is there") {
-        let path = file.expect("the folder can be read").path();
-        if path.extension().is_some_and(|extension| extension == "txt") {
-            names.push(path.file_stem().expect("a name").to_string_lossy().into_owned());
-        }
-    }
-    names.sort();
-    assert!(!names.is_empty(), "{folder}: no programs");
-    names
-}
-
-fn prints_its_text(board: &Board, folder: &str, name: &str, program: &Path) {
-    let text = format!("{folder}/{name}.txt");
-    assert_eq!(board.run(program).text(program), read(&text), "{text} on {}", board.machine);
-}
-
-/// What no program may hold; one that logs through defmt has its encoder, and no words in flash.
-fn holds_no_panic_no_heap_and_no_state(name: &str, program: &Path) {
-    let elf = elf::Elf::read(program);
-    // The panic handler is linked only where something calls it; `core::fmt` has a path of its own.
-    for part in ["panic", "4core3fmt", "alloc", "malloc", "sbrk"] {
-        let found = elf.symbols().find(|symbol| symbol.contains(part) && !symbol.contains("allow"));
-        assert_eq!(found, None, "{name} on {}: a symbol of {part}", program.display());
-    }
-    if elf.has_section(".defmt") {
-        assert!(!elf.flash_holds("not_found"), "{name}: words in flash, {}", program.display());
-    } else {
-        assert_eq!(elf.writable_bytes(), 0, "{name}: a writable static, {}", program.display());
-    }
-}
+use derrno_tests::board::{self, BOARDS, holds_no_panic_no_heap_and_no_state, prints_its_text, programs};
+use derrno_tests::elf;
+use derrno_tests::place::{read, root, run, scratch, stdout, tool};
 
 #[test]
 fn every_rust_program_prints_its_text_on_every_board() {
@@ -146,4 +108,21 @@ fn a_board_tells_over_mqtt_what_it_lost() {
         .collect();
     assert_eq!(story, read("tests/firmware/mqtt.txt"));
     sizes::of_the_program_that_speaks_mqtt();
+}
+
+/// The three C blocks of docs/FIRMWARE.md, linked into one program without libderrno, as the page promises.
+#[test]
+fn the_c_of_the_firmware_page_links_for_a_microcontroller() {
+    let page = read("docs/FIRMWARE.md");
+    let blocks: Vec<_> = page.split("```").filter_map(|block| block.strip_prefix("c\n")).collect();
+    let [memory, sending, reconnecting] = blocks[..] else { panic!("expected three C blocks") };
+    let (includes, reconnecting) = reconnecting.split_once("\n\n").expect("an empty line after the includes");
+    let program = read("tests/readme/board.c")
+        .replace("DECLARATIONS\n", &format!("{memory}{includes}\n"))
+        .replace("STATEMENTS\n", &format!("{sending}{reconnecting}"));
+    let out = scratch("firmware-page");
+    std::fs::write(out.join("board.c"), program).expect("the program can be written");
+    let mut gcc = std::process::Command::new("arm-none-eabi-gcc");
+    gcc.args(["-std=c99", "-mcpu=cortex-m0", "-mthumb", "-Os", "-Wall", "-Wextra", "-Werror"]);
+    run(gcc.args(["--specs=rdimon.specs", "board.c", "-I"]).arg(root("include")).current_dir(&out));
 }

@@ -2,12 +2,16 @@
 
 use std::process::Command;
 
+use derrno::Situation;
 use derrno::retry::Request;
-use derrno::{Kind, Situation};
 use derrno_tests::place::{library, read, root, run, scratch, stdout};
 use derrno_tests::random::Random;
 
-use crate::walk::{World, record};
+use walk::{World, record};
+
+#[allow(dead_code, unreachable_pub)] // the fuzzer uses the rest
+#[path = "../fuzz/src/retry.rs"]
+mod walk;
 
 /// Compiles a program of tests/c with each compiler and standard, and gives what it prints.
 fn each(name: &str, mut said: impl FnMut(&mut Command)) {
@@ -49,16 +53,6 @@ fn the_loop_in_c_ends_as_it_should() {
         let said = stdout(program);
         assert!(said.ends_with(" 0 failures\n"), "{program:?}: {said}");
     });
-}
-
-#[test]
-fn the_header_has_the_manner_of_each_kind() {
-    let text = read("include/derrno_retry.h");
-    let (_, table) = text.split_once("derrno_manners_[] = {").expect("the table is there");
-    let (table, _) = table.split_once('}').expect("and ends");
-    let numbers: Vec<u8> = table.split(',').filter_map(|number| number.trim().parse().ok()).collect();
-    let core: Vec<u8> = (0..Kind::COUNT).map(|kind| Kind::from_number(kind).manner().bits()).collect();
-    assert_eq!(numbers, core);
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Installed, moved, as a part of a build, as a Debian package.
+//! Installed, moved, as a Debian package.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -6,7 +6,7 @@ use std::process::Command;
 
 use derrno_tests::place::{install, library, make, root, run, scratch, stdout, tool};
 
-use super::{C, PLUGIN, SAID, build, exports_only_itself, project, write};
+use super::{C, SAID, build, project, write};
 
 #[test]
 fn cmake_finds_an_installed_derrno_after_it_was_moved() {
@@ -25,33 +25,6 @@ fn cmake_finds_an_installed_derrno_after_it_was_moved() {
         cmake.arg(format!("-DCMAKE_PREFIX_PATH={}", prefix.display())).output().expect("cmake runs");
     let said = String::from_utf8_lossy(&refused.stderr).into_owned();
     assert!(!refused.status.success() && said.contains("version"), "{said}");
-}
-
-#[test]
-fn cmake_builds_derrno_as_a_part_of_a_project() {
-    let out = scratch("adopt-fetch");
-    let fetch = "include(FetchContent)\nFetchContent_Declare(derrno SOURCE_DIR ${DERRNO})\n\
-                 FetchContent_MakeAvailable(derrno)";
-    project(&out, fetch);
-    build(&out, &[format!("-DDERRNO={}", root("").canonicalize().expect("it is there").display())]);
-}
-
-#[test]
-fn meson_builds_derrno_as_a_subproject() {
-    let out = scratch("adopt-meson");
-    let build = "project('user', 'c', default_options: ['warning_level=3', 'werror=true'])\n\
-                 derrno = dependency('derrno', fallback: 'derrno')\n\
-                 executable('archive', 'main.c', dependencies: derrno)\n\
-                 shared_library('plugin', 'plugin.c', dependencies: derrno, gnu_symbol_visibility: 'hidden')\n";
-    write(&out, &[("meson.build", build), ("main.c", C), ("plugin.c", PLUGIN)]);
-    fs::create_dir_all(out.join("subprojects")).expect("the folder can be made");
-    let tree = root("").canonicalize().expect("it is there");
-    std::os::unix::fs::symlink(tree, out.join("subprojects/derrno")).expect("a link");
-    let target = library().parent().expect("the target folder");
-    run(Command::new("meson").arg("setup").arg(out.join("build")).arg(&out));
-    run(Command::new("meson").args(["compile", "-C"]).arg(out.join("build")).env("CARGO_TARGET_DIR", target));
-    assert_eq!(stdout(&mut Command::new(out.join("build/archive"))), SAID);
-    exports_only_itself(&out.join("build/libplugin.so"));
 }
 
 #[test]

@@ -6,48 +6,52 @@ use std::path::Path;
 use object::read::elf::ElfSection32;
 use object::{Object as _, ObjectSection as _, ObjectSymbol as _, SectionFlags, elf};
 
-pub(crate) struct Elf(object::read::elf::ElfFile32<'static>);
+/// A 32-bit ELF file.
+pub struct Elf(object::read::elf::ElfFile32<'static>);
 
 impl Elf {
-    pub(crate) fn read(path: &Path) -> Elf {
+    /// Reads and parses a file.
+    pub fn read(path: &Path) -> Elf {
         let bytes = std::fs::read(path).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
         // The tests read a few dozen programs; none of them is worth a lifetime.
         let bytes: &'static [u8] = bytes.leak();
         Elf(object::read::elf::ElfFile32::parse(bytes).expect("an ELF file of 32 bits"))
     }
 
-    pub(crate) fn has_section(&self, name: &str) -> bool {
+    /// Whether it has a section of this name.
+    pub fn has_section(&self, name: &str) -> bool {
         self.0.section_by_name(name).is_some()
     }
 
-    pub(crate) fn symbols(&self) -> impl Iterator<Item = &str> {
+    /// The names of its symbols.
+    pub fn symbols(&self) -> impl Iterator<Item = &str> {
         self.0.symbols().filter_map(|symbol| symbol.name().ok())
     }
 
     /// A function that divides, which a Cortex-M0 cannot do by itself.
-    pub(crate) fn divides(&self) -> Option<&str> {
+    pub fn divides(&self) -> Option<&str> {
         self.symbols().find(|symbol| ["idiv", "divsi", "divdi"].iter().any(|part| symbol.contains(part)))
     }
 
     /// The bytes of the sections that lie in flash: code, constants, what RAM starts with.
-    pub(crate) fn flash_bytes(&self) -> u64 {
+    pub fn flash_bytes(&self) -> u64 {
         self.flash().map(|section| section.size()).sum()
     }
 
     /// The bytes of the functions whose symbol ends so.
-    pub(crate) fn bytes_of(&self, end: &str) -> u64 {
+    pub fn bytes_of(&self, end: &str) -> u64 {
         let named = self.0.symbols().filter(|symbol| symbol.name().is_ok_and(|name| name.ends_with(end)));
         named.map(|symbol| symbol.size()).sum()
     }
 
     /// Whether a text stands in flash.
-    pub(crate) fn flash_holds(&self, text: &str) -> bool {
+    pub fn flash_holds(&self, text: &str) -> bool {
         let holds = |bytes: &[u8]| bytes.windows(text.len()).any(|window| window == text.as_bytes());
         self.flash().any(|section| section.data().is_ok_and(holds))
     }
 
     /// The bytes of static variables, but those no start-up code touches (`.uninit`).
-    pub(crate) fn writable_bytes(&self) -> u64 {
+    pub fn writable_bytes(&self) -> u64 {
         ["data", "bss"]
             .iter()
             .filter_map(|name| self.0.section_by_name(&format!(".{name}")))
@@ -56,7 +60,7 @@ impl Elf {
     }
 
     /// How many instructions stand in the listing of a function, found by a part of its symbol.
-    pub(crate) fn instructions(&self, function: &str) -> u64 {
+    pub fn instructions(&self, function: &str) -> u64 {
         let symbol = self.0.symbols().find(|symbol| symbol.name().is_ok_and(|name| name.contains(function)));
         let symbol = symbol.unwrap_or_else(|| panic!("no function {function}"));
         // Thumb marks itself in the lowest bit of an address.

@@ -8,7 +8,7 @@ use derrno::Situation;
 use derrno::retry::{Act, Step};
 use derrno_tests::random::Random;
 
-use crate::board::BOARDS;
+use derrno_tests::board::BOARDS;
 
 /// How long a client waits for an answer, and how late a request can be.
 const TIMEOUT: u32 = 300;

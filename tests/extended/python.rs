@@ -1,5 +1,4 @@
-//! The Python package: the same answers as the C library, what it makes of the exceptions of each client,
-//! its retry, its types, its page, and the wheel in an environment of its own.
+//! The Python package: its answers, its type stubs, and the wheel in a fresh environment.
 
 use std::path::Path;
 use std::process::Command;
@@ -18,35 +17,6 @@ fn blocks(page: &str) -> Vec<&str> {
     page.split("```python\n").skip(1).filter_map(|rest| Some(rest.split_once("```")?.0)).collect()
 }
 
-/// What the examples of the page take for granted: a client with exceptions of kazoo's name, that loses the link
-/// with its first write, and has it all the same.
-const CLIENT: &str = r#"
-import derrno
-
-class ConnectionLoss(Exception):
-    __module__ = "kazoo.exceptions"
-
-class NodeExistsError(Exception):
-    __module__ = "kazoo.exceptions"
-
-class Client:
-    nodes, losses = {}, 1
-
-    def get(self, path):
-        return self.nodes.get(path)
-
-    def create(self, path, data):
-        if path in self.nodes:
-            raise NodeExistsError
-        self.nodes[path] = data
-        if self.losses:
-            self.losses -= 1
-            raise ConnectionLoss
-        return path
-
-client = zk = Client()
-"#;
-
 #[test]
 fn every_row_is_the_same_from_python_and_from_c() {
     let said = stdout(program("rows.py").arg(library().join("libderrno.so")));
@@ -60,17 +30,6 @@ fn the_codes_of_a_file_are_known() {
     let file = out.join("pump.csv");
     std::fs::write(&file, read("examples/firmware-rust/pump.csv")).expect("written");
     assert_eq!(stdout(program("own.py").arg(file)), "pump:2 NO_ANSWER is known\n");
-}
-
-#[test]
-fn an_exception_of_each_client_is_known() {
-    let said = stdout(&mut program("exceptions.py"));
-    assert!(said.ends_with(" classes are known\n"), "{said}");
-}
-
-#[test]
-fn retry_does_what_the_engine_says() {
-    run(&mut program("retries.py"));
 }
 
 #[test]
@@ -111,41 +70,6 @@ fn mypy_finds_what_is_wrong_and_nothing_else() {
     assert_eq!(found, wrong, "{said}");
 }
 
-/// The decorators of other libraries that the page shows, around a call that fails once each time.
-#[test]
-fn other_retry_libraries_ask_derrno() {
-    let page = read("docs/PYTHON.md");
-    let example =
-        page.split_once("```py\n").and_then(|(_, rest)| rest.split_once("```")).expect("the example").0;
-    let calls = "class Client:\n    calls = 0\n    def get(self, path):\n        self.calls += 1\n        if self.calls % 2:\n            \
-                 raise ConnectionLoss\n        return path\n\nclient = Client()\n";
-    let ends = "for function in with_tenacity, with_stamina, with_backoff:\n    assert function() == '/app'\nassert client.calls == 6\n\
-                def never():\n    raise KeyError\nassert not again(KeyError())\n";
-    let file = scratch("python-others").join("example.py");
-    std::fs::write(&file, format!("{CLIENT}\n{calls}{example}{ends}")).expect("written");
-    run(Command::new(python()).arg(&file));
-}
-
-/// What DuckDB and Polars do with a column of lines, as the page shows.
-#[test]
-fn engines_ask_derrno_by_the_column() {
-    let page = read("docs/PYTHON.md");
-    let example =
-        page.split("```py\n").filter_map(|rest| rest.split("```").next()).find(|py| py.contains("duckdb"));
-    let out = scratch("python-column");
-    let ends = "assert found['code'].to_list() == ['zookeeper:-4 CONNECTIONLOSS', None, 'sqlite:517 SQLITE_BUSY_SNAPSHOT']\n\
-                assert found['cause'][0] and found['severity'][2] == 'warning' and in_doubt.height == 1\n\
-                assert sorted(map(str, counts.fetchall())) == [\"('sqlite:517 SQLITE_BUSY_SNAPSHOT', 1)\", \"('zookeeper:-4 CONNECTIONLOSS', 1)\"]\n\
-                import pyarrow\n\
-                column = pyarrow.chunked_array([[None, 'x'], ['', 'database is locked (code 517)', None]]).slice(1)\n\
-                assert derrno.scan(column)['kind'].to_pylist() == [None, None, 'conflict', None] and not derrno.scan([]).num_rows\n";
-    let log = "KeeperErrorCode = ConnectionLoss for /app\nall is well\nexec: database is locked (code 517)\n";
-    std::fs::write(out.join("app.log"), log).expect("the folder was made");
-    std::fs::write(out.join("example.py"), format!("{}\n{ends}", example.expect("the example")))
-        .expect("as above");
-    run(Command::new(python()).arg("example.py").current_dir(&out));
-}
-
 /// As a user has it: a new environment outside of the tree, the wheel, no compiler and no network. What runs
 /// there are the examples of the page.
 #[test]
@@ -166,7 +90,7 @@ fn the_wheel_is_enough() {
     assert!(examples.len() > 1, "the page has examples");
     for (number, example) in examples.iter().enumerate() {
         let file = home.join(format!("example{number}.py"));
-        std::fs::write(&file, format!("{CLIENT}\n{example}")).expect("the folder was made");
+        std::fs::write(&file, read("tests/python/guide_client.py") + example).expect("the folder was made");
         run(alone().arg("-W").arg("error").arg(&file));
     }
     let whence = stdout(alone().args(["-c", "import derrno; print(derrno.__file__)"]));

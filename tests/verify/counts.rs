@@ -61,7 +61,14 @@ fn unlisted() -> Vec<(Code, String)> {
 fn programs() -> BTreeMap<&'static str, PathBuf> {
     let (out, release) = (scratch("counts"), library());
     let mut cargo = Command::new(env!("CARGO"));
-    cargo.current_dir(root("")).args(["build", "-q", "--release", "-p", "derrno-counts", "--target-dir"]);
+    cargo.current_dir(root("")).args([
+        "build",
+        "-q",
+        "--profile=clib",
+        "-p",
+        "derrno-counts",
+        "--target-dir",
+    ]);
     run(cargo.arg(release.parent().expect("the target folder")));
     std::fs::copy(release.join("libderrno.so"), out.join("libderrno.so.0")).expect("just built");
     let c = |how: &'static str, library: PathBuf| {

@@ -1,16 +1,14 @@
-//! derrno as programs outside of this tree use it: installed, moved, as a part of their build, as a Debian package,
-//! from C++, and on other machines.
+//! derrno as programs outside of this tree use it: installed, as a Debian package, and from a release.
 
 mod front;
-mod headers;
-mod install;
+mod installed;
 mod release;
 
-use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-use derrno_tests::place::{library, run, stdout};
+use derrno_tests::c::write;
+use derrno_tests::place::{run, stdout};
 
 /// What the programs of [`project`] print.
 const SAID: &str = "connection_lost, maybe_applied\n";
@@ -29,15 +27,6 @@ const CPP: &str = "#include <derrno.hpp>\n#include <cstdio>\nint main() {\n    a
 /// A library of somebody's that has derrno inside.
 const PLUGIN: &str = "#include <derrno.h>\n__attribute__((visibility(\"default\"))) int plugin(int rc);\nint plugin(int \
     rc) { return derrno_kind(derrno_classify(DERRNO_DOMAIN_ZOOKEEPER, rc)); }\n";
-
-/// Writes files into a folder.
-fn write(folder: &Path, files: &[(&str, &str)]) {
-    for (name, text) in files {
-        let file = folder.join(name);
-        fs::create_dir_all(file.parent().expect("a folder")).expect("the folder can be made");
-        fs::write(file, text).expect("the file can be written");
-    }
-}
 
 /// A CMake project whose programs use every target of derrno; `how` brings derrno in.
 fn project(folder: &Path, how: &str) {
@@ -62,11 +51,10 @@ fn project(folder: &Path, how: &str) {
 
 /// Configures, builds and runs a project of [`project`].
 fn build(folder: &Path, options: &[String]) {
-    let target = library().parent().expect("the target folder");
     let out = folder.join("build");
     let mut cmake = Command::new("cmake");
-    run(cmake.arg("-S").arg(folder).arg("-B").arg(&out).args(options).env("CARGO_TARGET_DIR", target));
-    run(Command::new("cmake").arg("--build").arg(&out).env("CARGO_TARGET_DIR", target));
+    run(cmake.arg("-S").arg(folder).arg("-B").arg(&out).args(options));
+    run(Command::new("cmake").arg("--build").arg(&out));
     for program in ["shared", "archive", "inline", "cpp"] {
         assert_eq!(stdout(&mut Command::new(out.join(program))), SAID, "{program}");
     }

@@ -6,19 +6,23 @@ use std::process::{Child, Command, Stdio};
 use std::sync::Mutex;
 use std::time::{Duration, Instant};
 
-use derrno_tests::place::{missing, root, run, scratch, stdout, tool};
+use crate::elf::Elf;
+use crate::place::{missing, read, root, run, scratch, stdout, tool};
 
 /// A machine of QEMU, and the target that its processor is to the compiler.
-pub(crate) struct Board {
-    pub(crate) machine: &'static str,
-    pub(crate) target: &'static str,
+pub struct Board {
+    /// The name of the machine in QEMU.
+    pub machine: &'static str,
+    /// The Rust target.
+    pub target: &'static str,
     qemu: &'static str,
     flags: &'static [&'static str],
 }
 
 const ARM: &str = "qemu-system-arm";
 
-pub(crate) static BOARDS: [Board; 4] = [
+/// The boards that the tests use.
+pub static BOARDS: [Board; 4] = [
     Board {
         machine: "microbit",
         target: "thumbv6m-none-eabi",
@@ -39,18 +43,18 @@ pub(crate) static BOARDS: [Board; 4] = [
 const PATIENCE: Duration = Duration::from_secs(120);
 
 /// What came out of a board.
-pub(crate) struct Said {
+pub struct Said {
     /// Over semihosting: text, or defmt's frames.
-    pub(crate) host: Vec<u8>,
+    pub host: Vec<u8>,
     /// Over the serial port.
-    pub(crate) serial: Vec<u8>,
+    pub serial: Vec<u8>,
 }
 
 impl Said {
     /// As text: what defmt logged is decoded with the program that logged it, and frames, which
     /// alone hold a 0x00, by the host tool.
-    pub(crate) fn text(&self, program: &Path) -> String {
-        let host = if crate::elf::Elf::read(program).has_section(".defmt") {
+    pub fn text(&self, program: &Path) -> String {
+        let host = if Elf::read(program).has_section(".defmt") {
             defmt(&self.host, program)
         } else {
             String::from_utf8(self.host.clone()).expect("programs print UTF-8")
@@ -63,7 +67,7 @@ impl Said {
 }
 
 /// What `derrno decode` prints of frames, and says of the whole.
-pub(crate) fn decode(frames: &[u8]) -> String {
+pub fn decode(frames: &[u8]) -> String {
     let mut tool = Command::new(tool());
     tool.arg("decode").stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut tool = tool.spawn().expect("just built");
@@ -86,13 +90,13 @@ fn defmt(log: &[u8], program: &Path) -> String {
 }
 
 /// The folder cargo builds in.
-pub(crate) fn target() -> PathBuf {
+pub fn target() -> PathBuf {
     std::env::var_os("CARGO_TARGET_DIR").map_or_else(|| root("target"), PathBuf::from)
 }
 
 impl Board {
     /// Builds all programs of tests/firmware/rust, once, and gives the folder they are in.
-    pub(crate) fn build(&self) -> PathBuf {
+    pub fn build(&self) -> PathBuf {
         static BUILT: Mutex<Vec<&str>> = Mutex::new(Vec::new());
         let mut built = BUILT.lock().unwrap_or_else(std::sync::PoisonError::into_inner);
         if !built.contains(&self.target) {
@@ -105,7 +109,7 @@ impl Board {
     }
 
     /// Builds a program in C, and gives its path.
-    pub(crate) fn build_c(&self, source: &str) -> PathBuf {
+    pub fn build_c(&self, source: &str) -> PathBuf {
         assert_eq!(self.target, "thumbv7m-none-eabi", "the board that the example has start-up code for");
         let mut make = Command::new("make");
         make.current_dir(root("")).args(["-s", "firmware-c"]).arg(format!("C={source}"));
@@ -114,7 +118,7 @@ impl Board {
     }
 
     /// Runs a program whose serial port is the pipes of QEMU, beside one who talks with it, to the end of both.
-    pub(crate) fn talk<T>(&self, program: &Path, with: impl FnOnce(&mut Child) -> T) -> T {
+    pub fn talk<T>(&self, program: &Path, with: impl FnOnce(&mut Child) -> T) -> T {
         let name = format!("{} on {}", program.file_name().expect("a name").display(), self.machine);
         let mut qemu = Command::new(self.qemu);
         qemu.args(["-M", self.machine, "-display", "none", "-monitor", "none"]).args(self.flags);
@@ -139,7 +143,7 @@ impl Board {
 
     /// Runs a program until it ends by itself; one nanosecond of the board's clock is one
     /// instruction.
-    pub(crate) fn run(&self, program: &Path) -> Said {
+    pub fn run(&self, program: &Path) -> Said {
         let name = program.file_name().expect("a name").to_string_lossy();
         let serial = scratch(&format!("firmware-{}-{name}", self.machine)).join("serial");
         let mut qemu = Command::new(self.qemu);
@@ -168,5 +172,40 @@ fn wait(mut child: Child, what: &str) {
             }
             None => std::thread::sleep(Duration::from_millis(10)),
         }
+    }
+}
+
+/// The programs of a folder that have their text beside them.
+pub fn programs(folder: &str) -> Vec<String> {
+    let mut names = Vec::new();
+    for file in std::fs::read_dir(root(folder)).expect("the folder is there") {
+        let path = file.expect("the folder can be read").path();
+        if path.extension().is_some_and(|extension| extension == "txt") {
+            names.push(path.file_stem().expect("a name").to_string_lossy().into_owned());
+        }
+    }
+    names.sort();
+    assert!(!names.is_empty(), "{folder}: no programs");
+    names
+}
+
+/// Runs a program and compares its output with the text file next to its source.
+pub fn prints_its_text(board: &Board, folder: &str, name: &str, program: &Path) {
+    let text = format!("{folder}/{name}.txt");
+    assert_eq!(board.run(program).text(program), read(&text), "{text} on {}", board.machine);
+}
+
+/// What no program may hold; one that logs through defmt has its encoder, and no words in flash.
+pub fn holds_no_panic_no_heap_and_no_state(name: &str, program: &Path) {
+    let elf = Elf::read(program);
+    // The panic handler is linked only where something calls it; `core::fmt` has a path of its own.
+    for part in ["panic", "4core3fmt", "alloc", "malloc", "sbrk"] {
+        let found = elf.symbols().find(|symbol| symbol.contains(part) && !symbol.contains("allow"));
+        assert_eq!(found, None, "{name} on {}: a symbol of {part}", program.display());
+    }
+    if elf.has_section(".defmt") {
+        assert!(!elf.flash_holds("not_found"), "{name}: words in flash, {}", program.display());
+    } else {
+        assert_eq!(elf.writable_bytes(), 0, "{name}: a writable static, {}", program.display());
     }
 }

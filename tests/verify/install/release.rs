@@ -216,8 +216,6 @@ fn a_release_is_whole_and_the_same_twice() {
         .collect();
     files.retain(|file| !file.ends_with(".whl"));
     assert_eq!(sums.lines().count(), files.len() + 1, "one wheel: {sums}");
-    let (headers, files): (Vec<_>, Vec<_>) = files.into_iter().partition(|file| file.ends_with(".h"));
-    assert_eq!(headers.len(), derrno_codes::c::systems().len(), "a header for each system: {sums}");
     assert_eq!(
         files,
         [

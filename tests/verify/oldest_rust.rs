@@ -13,26 +13,8 @@ fn promised(manifest: &str) -> String {
 
 /// That compiler, from Debian's packages, unpacked into a folder: the machine's own may be newer.
 fn rustc(version: &str) -> Command {
-    let folder = kept(&format!("rust-{version}"));
-    let usr = folder.join("usr");
-    if !usr.join("bin/rustc").exists() {
-        std::fs::create_dir_all(&folder).expect("a folder");
-        let newer = |package: &str| format!("{package}={version}*");
-        let std = format!("libstd-rust-web-{version}");
-        let mut apt = Command::new("apt-get");
-        apt.current_dir(&folder).args([
-            "download",
-            "-qq",
-            &newer("rustc-web"),
-            &newer("libstd-rust-web-dev"),
-        ]);
-        let status =
-            apt.args([&std, "libllvm19"]).status().expect("apt-get, or unpack these packages yourself");
-        assert!(status.success(), "Debian 12 has Rust {version}: unpack rustc-web into {}", folder.display());
-        for package in std::fs::read_dir(&folder).expect("a folder").flatten() {
-            run(Command::new("dpkg").arg("-x").arg(package.path()).arg(&folder));
-        }
-    }
+    let usr = kept(&format!("rust-{version}/usr"));
+    assert!(usr.join("bin/rustc").exists(), "Rust {version} is missing: run `make verify`, which unpacks it");
     let mut rustc = Command::new(usr.join("bin/rustc"));
     rustc.env("LD_LIBRARY_PATH", usr.join("lib/x86_64-linux-gnu")).arg("--sysroot").arg(&usr);
     rustc

@@ -6,8 +6,8 @@ use derrno_tests::block;
 use derrno_tests::catalog::codes;
 use derrno_tests::place::{root, run, scratch};
 
-use crate::board::{BOARDS, Board, target};
-use crate::elf::Elf;
+use derrno_tests::board::{BOARDS, Board, target};
+use derrno_tests::elf::Elf;
 
 /// What is measured: the program, what it does, the most it may add to one that does nothing.
 const USES: [(&str, &str, Option<u64>); 10] = [

@@ -1,0 +1,26 @@
+"""What the examples of docs/PYTHON.md assume: a kazoo-like client that applies its first write but loses the response."""
+
+import derrno
+
+class ConnectionLoss(Exception):
+    __module__ = "kazoo.exceptions"
+
+class NodeExistsError(Exception):
+    __module__ = "kazoo.exceptions"
+
+class Client:
+    nodes, losses = {}, 1
+
+    def get(self, path):
+        return self.nodes.get(path)
+
+    def create(self, path, data):
+        if path in self.nodes:
+            raise NodeExistsError
+        self.nodes[path] = data
+        if self.losses:
+            self.losses -= 1
+            raise ConnectionLoss
+        return path
+
+client = zk = Client()

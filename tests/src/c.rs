@@ -1,0 +1,65 @@
+//! Compiles C and C++ programs against the headers in `include/`.
+
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use crate::place::{library, root, run, stdout};
+
+/// The warnings that every program must be free of.
+pub const WARNINGS: [&str; 4] = ["-Wall", "-Wextra", "-Wpedantic", "-Werror"];
+/// The compilers and language standards that the headers support.
+pub const STANDARDS: [(&str, &str); 5] = [
+    ("gcc", "-std=c99"),
+    ("gcc", "-std=c11"),
+    ("gcc", "-std=c2x"),
+    ("clang", "-std=c2x"),
+    ("g++", "-std=c++17"),
+];
+
+/// Compiles a program into `out` and returns its path, which ends in `how`.
+pub fn compile(
+    out: &Path,
+    source: &Path,
+    how: &str,
+    compiler: &str,
+    flags: &[&str],
+    libraries: &[PathBuf],
+) -> PathBuf {
+    let name = source.file_stem().expect("a name").to_string_lossy();
+    let program = out.join(format!("{name}-{how}"));
+    let mut command = Command::new(compiler);
+    command.args(WARNINGS).args(flags).arg("-I").arg(root("include"));
+    if compiler.ends_with("++") {
+        command.args(["-x", "c++"]);
+    }
+    command.arg(source);
+    if compiler.ends_with("++") {
+        command.args(["-x", "none"]);
+    }
+    command.arg("-o").arg(&program).args(libraries);
+    run(&mut command);
+    program
+}
+
+/// The shipped static library, as the last argument of [`compile`].
+#[must_use]
+pub fn archive() -> Vec<PathBuf> {
+    vec![library().join("libderrno.a")]
+}
+
+/// Writes source files into a directory.
+pub fn write(directory: &Path, files: &[(&str, &str)]) {
+    for (name, text) in files {
+        let file = directory.join(name);
+        std::fs::create_dir_all(file.parent().expect("a directory")).expect("the directory can be created");
+        std::fs::write(file, text).expect("the file can be written");
+    }
+}
+
+/// Builds and runs tests/c/category.cpp, which compares derrno.hpp with the library.
+pub fn check_cpp(out: &Path, compiler: &str, flags: &[&str]) {
+    let flags = [flags, &["-Wshadow", "-Wconversion", "-Wold-style-cast"]].concat();
+    let program = compile(out, &root("tests/c/category.cpp"), compiler, compiler, &flags, &archive());
+    let output = stdout(&mut Command::new(program));
+    assert!(output.ends_with(" rows\n0 failures\n"), "{compiler} {flags:?}: {output}");
+}

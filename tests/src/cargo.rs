@@ -1,0 +1,26 @@
+//! The output of `cargo build`.
+
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::sync::OnceLock;
+
+use crate::place::{kept, root, run};
+
+/// Runs `cargo build` once and returns the directory that holds the tool, `libderrno.a` and `libderrno.so`.
+pub fn build() -> &'static Path {
+    static BUILT: OnceLock<PathBuf> = OnceLock::new();
+    BUILT.get_or_init(|| {
+        // `--examples` enables the features of dev-dependencies, so what `cargo test` has compiled is reused.
+        let mut cargo = Command::new(env!("CARGO"));
+        cargo.current_dir(root("")).args(["build", "-q", "--lib", "--bins", "--examples", "--target-dir"]);
+        run(cargo.arg(kept("")));
+        kept("debug").canonicalize().expect("cargo has created it")
+    })
+}
+
+/// The arguments with which a C compiler links the shared library of [`build`].
+#[must_use]
+pub fn link_args() -> [String; 3] {
+    let directory = build().display();
+    [format!("-L{directory}"), format!("-Wl,-rpath,{directory}"), "-lderrno".to_owned()]
+}

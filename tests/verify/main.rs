@@ -1,0 +1,18 @@
+//! The tests that `make verify` adds: every board and platform, packaging, and the exhaustive walks.
+
+mod browser;
+mod c;
+mod c_header;
+mod commands;
+mod counts;
+mod exhaustive;
+mod features;
+mod firmware;
+mod fleet;
+mod install;
+mod json;
+mod oldest_rust;
+mod platforms;
+mod python;
+#[path = "../suites/text_foreign.rs"]
+mod text_foreign;
