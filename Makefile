@@ -42,7 +42,7 @@ generate: ## write every generated file, then read the diff; with CHECK=1 say wh
 	$(CARGO_BIN) derrno-generate $(if $(CHECK),|| { $(TABLES) -- --check; exit 1; })
 	$(if $(CHECK),$(BUILD)/debug/examples/tables --check)
 	$(BUILD)/debug/derrno-generate $(if $(CHECK),--check)
-	$(if $(CHECK),,DERRNO_GENERATE=write) $(CARGO) test -q --workspace --no-fail-fast --test snapshots --test retry --test text --test list generated
+	$(if $(CHECK),,DERRNO_GENERATE=write) $(CARGO) test -q --workspace --no-fail-fast --test snapshots --test retry --test text --test cli generated
 
 # The compiler's own arithmetic helpers leave the archive: a C compiler brings the same ones.
 lib: ## the C library: target/clib/libderrno.a and libderrno.so

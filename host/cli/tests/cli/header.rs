@@ -1,10 +1,8 @@
 //! `derrno header`, by the real program. What is in the header is tested in tests/suites/c_header.rs.
 
-mod tool;
-
 use std::path::PathBuf;
 
-use tool::{fails, prints};
+use crate::tool::{fails, prints};
 
 #[test]
 fn a_header_says_how_it_was_written_and_goes_to_a_file() {

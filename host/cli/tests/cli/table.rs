@@ -1,14 +1,13 @@
 //! `--table`, and `derrno table`: codes of one's own in every subcommand.
 
-mod tool;
-
 use std::io::Write;
 use std::path::PathBuf;
 use std::process::Stdio;
 
 use derrno::log::{Record, frame};
 use derrno::{Code, Domain};
-use tool::{derrno, fails, prints};
+
+use crate::tool::{derrno, fails, prints};
 
 /// A file of the tests' own folder.
 fn file(name: &str, text: &[u8]) -> String {

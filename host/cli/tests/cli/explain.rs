@@ -1,8 +1,6 @@
 //! `derrno explain` by the real program.
 
-mod tool;
-
-use tool::{derrno, fails, prints};
+use crate::tool::{derrno, fails, prints};
 
 /// The codes that are explained, in their order.
 fn titles(code: &str) -> Vec<String> {

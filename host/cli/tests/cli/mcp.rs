@@ -1,11 +1,10 @@
 //! `derrno mcp`, asked by the client of the official SDK.
 
-mod tool;
-
 use rmcp::ServiceExt;
 use rmcp::model::CallToolRequestParams;
 use serde_json::{Value, json};
-use tool::{derrno, prints};
+
+use crate::tool::{derrno, prints};
 
 #[tokio::test(flavor = "current_thread")]
 async fn assistants_get_what_the_command_line_prints() {

@@ -1,5 +1,4 @@
 //! Runs the program under test.
-#![allow(dead_code, reason = "not every test needs every helper")]
 
 use std::process::{Command, Output};
 

@@ -1,13 +1,11 @@
 //! `derrno scan` by the real program.
 
-mod tool;
-
 use std::io::{BufRead, BufReader, Write};
 use std::path::PathBuf;
-use std::process::{Child, Command, Stdio};
+use std::process::{Child, Stdio};
 use std::time::{Duration, Instant};
 
-use tool::{derrno, fails, prints};
+use crate::tool::{derrno, fails, prints};
 
 const LOG: &str = "\
 2026-11-26T00:05:35Z INFO all is well
@@ -121,22 +119,12 @@ fn colours_hide_no_code_and_are_not_shown() {
 #[test]
 fn compressed_and_many_files_are_read() {
     let plain = file("many.log", LOG.as_bytes());
-    let (mut gz, mut zst) = (plain.clone(), plain.clone());
-    gz.set_extension("gz");
-    zst.set_extension("zst");
-    for (program, to) in [("gzip", &gz), ("zstd", &zst)] {
-        let mut command = Command::new(program);
-        command.arg("-c").arg(&plain).stdout(std::fs::File::create(to).expect("a file of the test's own"));
-        let status = command.stderr(Stdio::null()).status();
-        let status = status
-            .unwrap_or_else(|error| panic!("{program}: {error}; install the Debian package `{program}`"));
-        assert!(status.success(), "{program}: {status}");
-    }
-    // Two streams one after the other, as `cat a.gz b.gz` makes them.
-    for path in [&gz, &zst] {
-        let twice = std::fs::read(path).expect("just made").repeat(2);
-        std::fs::write(path, twice).expect("a file of the test's own");
-    }
+    let mut gzip = flate2::write::GzEncoder::new(Vec::new(), flate2::Compression::default());
+    gzip.write_all(LOG.as_bytes()).expect("compressed");
+    let zstd = ruzstd::encoding::compress_to_vec(LOG.as_bytes(), ruzstd::encoding::CompressionLevel::Fastest);
+    // Two streams in each file, as `cat a.gz b.gz` produces.
+    let gz = file("many.gz", &gzip.finish().expect("compressed").repeat(2));
+    let zst = file("many.zst", &zstd.repeat(2));
     let paths: Vec<_> = [&plain, &gz, &zst].iter().map(|path| path.to_str().expect("text")).collect();
     let (text, said) = scanned(&[&["scan", "--json"], paths.as_slice()].concat());
     let loss = objects(&text).into_iter().find(|one| one["native"] == -4).expect("the loss");

@@ -1,13 +1,12 @@
 //! `derrno list`, `domains`, `export` and `completions` by the real program; and docs/TOOL.md.
 
-mod tool;
-
 use std::collections::HashMap;
 use std::io::Read;
 use std::process::{Command, Stdio};
 
 use derrno::{Domain, Row};
-use tool::{derrno, fails, prints};
+
+use crate::tool::{derrno, fails, prints};
 
 fn rows() -> Vec<Row> {
     Domain::ALL.iter().flat_map(|domain| domain.table().expect("all features are on").rows()).collect()
@@ -86,7 +85,7 @@ fn the_forms_of_export_say_the_same_and_say_all() {
     );
 
     let parquet = derrno(&["export", "--format", "parquet"]).output().expect("derrno starts").stdout;
-    let parquet = tool::parquet(parquet);
+    let parquet = crate::tool::parquet(parquet);
     assert_eq!(parquet.len(), csv.len());
     for (cells, columns) in csv.iter().zip(&parquet) {
         let columns = columns.iter().map(|(name, cell)| (name.as_str(), cell.as_deref().unwrap_or("")));
@@ -146,7 +145,7 @@ fn an_export_of_no_rows_is_still_well_formed() {
     assert_eq!(export("json"), "[]\n");
     assert_eq!((export("csv").lines().count(), export("markdown").lines().count()), (1, 2));
     let parquet = derrno(&[&["export", "--format", "parquet"], &nothing[..]].concat()).output();
-    assert!(tool::parquet(parquet.expect("derrno starts").stdout).is_empty());
+    assert!(crate::tool::parquet(parquet.expect("derrno starts").stdout).is_empty());
 }
 
 #[test]

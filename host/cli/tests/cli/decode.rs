@@ -1,7 +1,5 @@
 //! `derrno decode` by the real program. Captures that are cut or damaged anywhere: src/decode/tests.rs.
 
-mod tool;
-
 use std::io::{BufRead, BufReader, Read, Write};
 use std::path::PathBuf;
 use std::process::{Child, Output, Stdio};
@@ -10,7 +8,8 @@ use derrno::log::{Record, frame};
 use derrno::{Code, Domain};
 use rustix::pty::{OpenptFlags, grantpt, openpt, ptsname, unlockpt};
 use rustix::termios::{LocalModes, tcgetattr};
-use tool::{derrno, fails};
+
+use crate::tool::{derrno, fails};
 
 fn push(record: &Record, capture: &mut Vec<u8>) {
     let mut bytes = [0; frame::MAX_FRAME];
@@ -213,7 +212,7 @@ fn a_fleet_becomes_one_table() {
         "{said}"
     );
     assert_eq!(output.status.code(), Some(0));
-    let mut rows = tool::parquet(std::fs::read(table).expect("written"));
+    let mut rows = crate::tool::parquet(std::fs::read(table).expect("written"));
     rows.sort();
     let row = |row: &[(String, Option<String>)]| -> Vec<String> {
         let cells = row.iter().filter(|(name, _)| name != "received");
@@ -232,7 +231,7 @@ fn a_fleet_becomes_one_table() {
     let said = String::from_utf8_lossy(&output.stderr);
     let wrong = |line| format!("derrno: /dev/stdin:{line}: no line of a time, a name, and bytes in hex\n");
     assert!(said.starts_with(&(wrong(3) + &wrong(4) + "derrno: 2 logs in ")), "{said}");
-    let rows = tool::parquet(output.stdout);
+    let rows = crate::tool::parquet(output.stdout);
     assert_eq!(rows.len(), 2);
     assert_eq!(rows[0][0].1.as_deref(), Some("site 1/pump"));
     assert_eq!(rows[0][1].1.as_deref(), Some("2026-11-18 11:06:40.500 +00:00"));
