@@ -28,6 +28,9 @@ pub(crate) struct Args {
 
 /// Runs `derrno header`.
 pub(crate) fn write(args: &Args, tables: &[PathBuf], out: &mut impl Write) -> Outcome {
+    if let Some(file) = &args.output {
+        crate::output::check(file, b"// derrno ", tables)?;
+    }
     let mut own = Vec::new();
     let mut command = "derrno header".to_owned();
     for file in tables {

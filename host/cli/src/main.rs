@@ -11,6 +11,7 @@ mod header;
 mod list;
 #[cfg(feature = "mcp")]
 mod mcp;
+mod output;
 mod parquet;
 mod record;
 mod scan;

@@ -12,6 +12,7 @@ use derrno::log::Record;
 use walkdir::WalkDir;
 
 use super::{Decode, Decoder, Sink};
+use crate::output;
 use crate::parquet::{Cell, Table};
 use crate::show::Outcome;
 
@@ -70,6 +71,9 @@ impl Sink for Rows {
 /// Reads all logs, and writes one table.
 pub(super) fn decode(args: &Decode, path: &Path) -> Outcome {
     let begun = Instant::now();
+    let stdin = [PathBuf::from("-")];
+    let inputs = if args.files.is_empty() { &stdin[..] } else { &args.files };
+    output::check(path, b"PAR1", inputs)?;
     let rows = Rows {
         table: Table::new(&COLUMNS, path)?,
         device: Cell::Null,
@@ -78,11 +82,13 @@ pub(super) fn decode(args: &Decode, path: &Path) -> Outcome {
     };
     let mut fleet =
         Fleet { rows, decoder: Decoder::default(), buffer: vec![0; 64 << 10], logs: 0, failed: 0 };
-    let input = [PathBuf::from("/dev/stdin")];
-    for path in if args.files.is_empty() { &input[..] } else { &args.files } {
-        for entry in WalkDir::new(if path == Path::new("-") { &input[0] } else { path }) {
+    // The output may be inside an input directory.
+    let written = std::fs::metadata(path).ok().filter(|file| file.is_file());
+    let is_output = |input: &Path| written.as_ref().is_some_and(|file| output::is_same_file(input, file));
+    for path in inputs {
+        for entry in WalkDir::new(if path == Path::new("-") { Path::new("/dev/stdin") } else { path }) {
             match entry {
-                Ok(entry) if entry.file_type().is_dir() => {}
+                Ok(entry) if entry.file_type().is_dir() || is_output(entry.path()) => {}
                 Ok(entry) if args.lines => fleet.lines(entry.path())?,
                 Ok(entry) => fleet.file(entry.path())?,
                 Err(error) => fleet.skip(path.display(), error)?,

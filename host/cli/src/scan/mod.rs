@@ -18,6 +18,9 @@ use indicatif::{ProgressBar, ProgressStyle};
 
 use crate::show::{Failure, Outcome, site};
 
+/// The first bytes of every HTML report.
+const REPORT_SIGNATURE: &[u8] = b"<!doctype html>\n<!-- derrno report -->";
+
 /// What `derrno scan` is told.
 #[derive(clap::Args)]
 pub(crate) struct Scan {
@@ -95,6 +98,9 @@ pub(crate) fn scan(args: &Scan, out: &mut impl Write) -> Outcome {
     let files = if args.files.is_empty() { vec![PathBuf::from("-")] } else { args.files.clone() };
     if args.follow {
         return follow::follow(args, &scanner, &files, out);
+    }
+    if let Some(path) = &args.html {
+        crate::output::check(path, REPORT_SIGNATURE, &files)?;
     }
     let log = all(args, &scanner, &files)?;
     match &args.html {

@@ -6,6 +6,7 @@ mod header;
 mod list;
 #[cfg(feature = "mcp")]
 mod mcp;
+mod output;
 mod scan;
 mod table;
 mod tool;

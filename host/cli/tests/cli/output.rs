@@ -1,0 +1,92 @@
+//! Options that write a file never destroy an input or an unrelated file.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Stdio;
+
+use crate::tool::derrno;
+
+const LOG: &str = "KeeperErrorCode = ConnectionLoss for /a\n";
+
+/// Creates an empty directory for one test.
+fn directory(name: &str) -> PathBuf {
+    let directory = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
+    let _ = fs::remove_dir_all(&directory);
+    fs::create_dir_all(&directory).unwrap();
+    directory
+}
+
+/// Runs a command line in `directory` and returns its exit status. A trailing `< FILE` redirects standard input.
+fn run(directory: &Path, line: &str) -> Option<i32> {
+    let (args, stdin) = match line.split_once(" < ") {
+        Some((args, file)) => (args, fs::File::open(directory.join(file)).unwrap().into()),
+        None => (line, Stdio::null()),
+    };
+    let args: Vec<_> = args.split(' ').collect();
+    derrno(&args).current_dir(directory).stdin(stdin).output().unwrap().status.code()
+}
+
+/// Asserts that a command fails and leaves `file` unchanged.
+fn assert_refused(directory: &Path, line: &str, file: &str) {
+    let before = fs::read(directory.join(file)).unwrap();
+    let status = run(directory, line);
+    assert!(fs::read(directory.join(file)).unwrap() == before, "`derrno {line}` overwrote {file}");
+    assert_eq!(status, Some(2), "derrno {line}");
+}
+
+/// Checks a command that is followed by the output file and then by the input files.
+fn assert_protects_files(name: &str, command: &str) {
+    let directory = directory(name);
+    fs::write(directory.join("a.log"), LOG).unwrap();
+    fs::write(directory.join("b.log"), LOG).unwrap();
+    // With `*.log`, the shell makes the first log the output.
+    assert_refused(&directory, &format!("{command} a.log b.log"), "a.log");
+    assert_refused(&directory, &format!("{command} a.log a.log"), "a.log");
+
+    // A new file, an earlier output, an empty file and a device may all be written.
+    fs::write(directory.join("empty"), "").unwrap();
+    for output in ["out", "out", "empty", "/dev/null"] {
+        assert_eq!(run(&directory, &format!("{command} {output} a.log")), Some(0), "{output}");
+    }
+
+    // An earlier output is protected too when it is an input, under any name.
+    std::os::unix::fs::symlink("out", directory.join("symlink")).unwrap();
+    fs::hard_link(directory.join("out"), directory.join("hardlink")).unwrap();
+    for args in ["out b.log ./out", "symlink out", "out symlink", "hardlink out", "out < out", "out - < out"]
+    {
+        assert_refused(&directory, &format!("{command} {args}"), "out");
+    }
+}
+
+#[test]
+fn html_does_not_overwrite_logs() {
+    assert_protects_files("output-html", "scan --html");
+}
+
+#[test]
+fn parquet_does_not_overwrite_logs() {
+    assert_protects_files("output-parquet", "decode --parquet");
+}
+
+#[test]
+fn parquet_output_in_the_input_directory_is_not_read_as_a_log() {
+    let directory = directory("output-parquet-directory");
+    fs::write(directory.join("a.log"), LOG).unwrap();
+    assert_refused(&directory, "decode --parquet a.log .", "a.log");
+    for _ in 0..2 {
+        let output = derrno(&["decode", "--parquet", "out", "."]).current_dir(&directory).output().unwrap();
+        let summary = String::from_utf8_lossy(&output.stderr);
+        assert!(output.status.success() && summary.contains(" 1 logs "), "{summary}");
+    }
+}
+
+#[test]
+fn header_does_not_overwrite_its_table() {
+    let directory = directory("output-header");
+    let table = "domain,domain_number,native,name,kind,message\npump,0x8001,1,DRY,busy,it is dry; fill it\n";
+    fs::write(directory.join("pump.csv"), table).unwrap();
+    assert_refused(&directory, "header --table pump.csv pump -o ./pump.csv", "pump.csv");
+    for _ in 0..2 {
+        assert_eq!(run(&directory, "header --table pump.csv pump -o pump.h"), Some(0));
+    }
+}
