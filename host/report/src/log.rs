@@ -137,9 +137,23 @@ impl<'a> Log<'a> {
         self.count(self.read + end);
         self.make_room();
         if self.filled == BLOCK {
-            self.count(self.filled); // one line, longer than any
-            self.make_room();
+            self.flush();
         }
+        if self.filled == BLOCK {
+            self.count_piece();
+        }
+    }
+
+    /// Counts a piece of a line that does not fit in the buffer. An error may lie across the end of the piece, so the
+    /// last bytes are scanned again with the next piece, unless that could count an error twice.
+    fn count_piece(&mut self) {
+        let (found, lines) = (self.found, self.lines);
+        self.count(self.filled);
+        self.lines = lines; // the line is counted with its last piece
+        let overlap = if self.found == found { AROUND } else { 0 };
+        self.read -= overlap;
+        self.bytes -= overlap as u64;
+        self.make_room();
     }
 
     /// Forgets what is counted, but for the lines above what comes next.
@@ -216,7 +230,8 @@ impl<'a> Log<'a> {
             let around = Around { buffer, event: event.start, line: line.clone(), context };
             let example = Example {
                 file: self.files.last().cloned().unwrap_or_default(),
-                line: above + 1 + lines(&buffer[event.start..line.start]),
+                // In a later piece of a long line, the line starts before the event.
+                line: above + 1 + lines(&buffer[event.start..line.start.max(event.start)]),
                 words: shown(&buffer[said.clone()]),
                 // Of a long line the part that tells the code.
                 text: match said.start.saturating_sub(100) {

@@ -249,3 +249,28 @@ fn a_log_of_a_gigabyte_is_read_in_constant_memory() {
     assert!(most < 100 << 10, "{most} KiB");
     assert!(started.elapsed() < Duration::from_secs(600), "a gigabyte took {:?}", started.elapsed());
 }
+
+/// Lines are read in pieces of 1 MiB. logrotate's `copytruncate` produces longer ones.
+#[test]
+fn an_error_in_a_very_long_line_is_found_once() {
+    const MIB: usize = 1 << 20;
+    let error = " KeeperErrorCode = ConnectionLoss for /a ";
+    // The error lies before, across and after the end of the first piece.
+    for (before, after) in [(100, 2 * MIB), (MIB - 2000, MIB), (MIB - 20, 0), (MIB, 0), (3 * MIB, MIB)] {
+        let text = format!("{}{error}{}\nzk: node already exists\n", "x".repeat(before), "x".repeat(after));
+        let log = file("long.log", text.as_bytes());
+        let (counts, summary) = scanned(&["scan", "--json", log.to_str().expect("text")]);
+        let found: Vec<_> = objects(&counts)
+            .iter()
+            .map(|code| format!("{} x{} line {}", code["native"], code["count"], code["examples"][0]["line"]))
+            .collect();
+        assert_eq!(found, ["-4 x1 line 1", "-110 x1 line 2"], "error at {before}");
+        assert!(summary.contains(&format!(" 2 lines, {} bytes", text.len())), "error at {before}: {summary}");
+
+        let stdin = std::fs::File::open(&log).expect("the log");
+        let output = derrno(&["scan", "--follow", "--json"]).stdin(stdin).output().expect("derrno starts");
+        assert!(output.status.success(), "--follow, error at {before}: {}", output.status);
+        let events = objects(&String::from_utf8(output.stdout).expect("text"));
+        assert_eq!(events.iter().filter(|event| event["line_text"].is_string()).count(), 2, "{before}");
+    }
+}
