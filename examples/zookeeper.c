@@ -39,7 +39,7 @@ static uint32_t read_back(const char *path, const char *value) {
 static void create(const char *path, const char *value) {
     struct derrno_try t = derrno_try(30000, DERRNO_GUARDED | DERRNO_CAN_LOOK | DERRNO_CAN_RENEW);
     t.server = &server;
-    while (derrno_next(&t)) {
+    while (derrno_next_or_look(&t)) {
         if (t.lost >= DERRNO_LOST_SESSION) { // less, and libzookeeper itself connects again
             zookeeper_close(zh);
             zh = zookeeper_init(servers, NULL, 6000, NULL, NULL, 0);

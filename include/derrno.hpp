@@ -357,6 +357,7 @@ constexpr std::uint32_t plain = 0, idempotent = DERRNO_IDEMPOTENT, guarded = DER
 //
 // `send` gives the code of the client's answer, success as well: a derrno_code or a std::error_code. What it throws goes
 // through. milliseconds::max() means without a deadline. The rest, and what `server` is for, stands in derrno_retry.h.
+// This loop cannot read back, so it ignores DERRNO_CAN_LOOK.
 template <class Send>
 struct ::derrno_try retry(std::chrono::milliseconds timeout, std::uint32_t situation, Send &&send,
                    ::derrno_server *server = nullptr) {

@@ -16,7 +16,7 @@
 //     DERRNO_IN_TRANSACTION  it is part of an open transaction: where that is gone, the loop ends
 //     DERRNO_CAN_REDO        the body of the loop is a whole transaction, or reads again what the request depends on
 //     DERRNO_CAN_RENEW       the body replaces a session or handle that is lost, as one does who takes each from a pool
-//     DERRNO_CAN_LOOK        the body can find out whether the request was applied: see derrno_found()
+//     DERRNO_CAN_LOOK        the body can find out whether the request was applied; requires derrno_next_or_look()
 //     DERRNO_CAN_WAIT        others will put it right: a full queue is emptied, a right is given
 //
 // What is a success, the body says: a node that is already gone is deleted, and a fetch that timed out found no message.
@@ -501,13 +501,24 @@ static inline uint32_t derrno_poll(struct derrno_try *t) {
     return derrno_told_(t, step, derrno_step_ms(step));
 }
 
-// Waits as long as it should, and says whether to go on: DERRNO_SEND, or 0 at the end. With DERRNO_CAN_LOOK also
-// DERRNO_LOOK, with DERRNO_IN_TRANSACTION | DERRNO_CAN_REDO also DERRNO_REDO.
-static inline uint32_t derrno_next(struct derrno_try *t) {
+// Like derrno_next(), for a loop that can read back. With DERRNO_CAN_LOOK it also returns DERRNO_LOOK: the body must then
+// call derrno_found() and must not send the request.
+static inline uint32_t derrno_next_or_look(struct derrno_try *t) {
     while (derrno_poll(t) == DERRNO_WAIT) {
         DERRNO_SLEEP(t->stop ? derrno_min_(t->ms, 100) : t->ms);
     }
     return t->outcome < DERRNO_WAIT ? 0 : t->outcome;
+}
+
+// Waits until the next attempt is due and returns DERRNO_SEND (DERRNO_REDO with DERRNO_CAN_REDO), or 0 at the end.
+// It is always safe to send after a nonzero result: DERRNO_CAN_LOOK is ignored, so a request that would have to be read
+// back ends in doubt.
+static inline uint32_t derrno_next(struct derrno_try *t) {
+    t->request.situation = DERRNO_CAST(uint8_t, t->request.situation & ~DERRNO_CAN_LOOK);
+    if (t->request.act == DERRNO_LOOK) { // a result was reported before the first call
+        derrno_end_(&t->request, DERRNO_WHY_TWICE);
+    }
+    return derrno_next_or_look(t);
 }
 
 // What follows, and about when.
@@ -537,7 +548,7 @@ static inline void derrno_unsent(struct derrno_try *t, struct derrno_code code) 
 
 // What a look found: DERRNO_THERE, DERRNO_ABSENT or DERRNO_UNKNOWN.
 //
-//     while (derrno_next(&t))
+//     while (derrno_next_or_look(&t))
 //         if (t.outcome == DERRNO_LOOK) derrno_found(&t, read_back(path));
 //         else derrno_got(&t, derrno_zookeeper(zh, create(path)));
 static inline void derrno_found(struct derrno_try *t, uint32_t found) {

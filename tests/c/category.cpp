@@ -114,6 +114,9 @@ void retry() {
     CHECK(t.outcome == DERRNO_DONE && sends == 3 && server.out == 0);
     t = derrno::retry(seconds(30), derrno::plain, [&] { return derrno::make_error_code(lost); });
     CHECK(t.outcome == DERRNO_IN_DOUBT && t.why == DERRNO_WHY_TWICE);
+    sends = 0; // retry() cannot read back, so this flag must not make it send again
+    t = derrno::retry(seconds(30), DERRNO_CAN_LOOK, [&] { return ++sends < 2 ? lost : ok; });
+    CHECK(t.outcome == DERRNO_IN_DOUBT && sends == 1);
     t = derrno::retry(milliseconds(-1), derrno::idempotent, [&] { return ok; });
     CHECK(t.outcome == DERRNO_FAILED && t.why == DERRNO_WHY_DEADLINE);
     try {

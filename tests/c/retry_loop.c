@@ -13,7 +13,7 @@ static struct derrno_code zookeeper(int32_t number) {
 static struct derrno_try loop(uint32_t ms, uint32_t situation, const int32_t *answers, struct derrno_server *server) {
     struct derrno_try t = derrno_try(ms, situation);
     t.server = server;
-    while (derrno_next(&t)) {
+    while (derrno_next_or_look(&t)) {
         if (t.outcome == DERRNO_LOOK) {
             derrno_found(&t, DERRNO_THERE);
         } else {
@@ -48,24 +48,42 @@ static void results(void) {
     CHECK(t.outcome == DERRNO_DONE && t.request.sent == 1);
 }
 
+// The two-line loop cannot read back, so DERRNO_CAN_LOOK must not make it send again.
+static void no_second_write(void) {
+    const struct derrno_code lost = zookeeper(DERRNO_ZOOKEEPER_CONNECTIONLOSS);
+    struct derrno_server server = {0, 0, 0, 0, 0, 0};
+    struct derrno_try t = derrno_try(30000, DERRNO_CAN_LOOK);
+    int writes = 0;
+    t.server = &server;
+    while (derrno_next(&t)) {
+        derrno_got(&t, writes++ ? zookeeper(0) : lost);
+    }
+    CHECK(writes == 1 && t.outcome == DERRNO_IN_DOUBT && t.why == DERRNO_WHY_TWICE && server.out == 0);
+
+    // The first attempt was made before the loop.
+    t = derrno_try(30000, DERRNO_CAN_LOOK);
+    derrno_got(&t, lost);
+    CHECK(derrno_next(&t) == 0 && t.outcome == DERRNO_IN_DOUBT);
+}
+
 // What is known after each try, and what it was not sent by.
 static void meanwhile(void) {
     struct derrno_try t = derrno_try(30000, DERRNO_CAN_LOOK);
     int stop = 0;
     char text[200];
     t.stop = &stop;
-    CHECK(derrno_next(&t) == DERRNO_SEND);
+    CHECK(derrno_next_or_look(&t) == DERRNO_SEND);
     derrno_unsent(&t, zookeeper(DERRNO_ZOOKEEPER_CONNECTIONLOSS));
     CHECK(t.outcome == DERRNO_SEND && t.ms <= 25 && !(t.request.flags & DERRNO_DOUBT_));
     derrno_print(text, sizeof text, &t);
     CHECK(strncmp(text, "goes on in ", 11) == 0 && strstr(text, " ms; zookeeper:-4 CONNECTIONLOSS, tried 1 times") != NULL);
     derrno_unsent(&t, zookeeper(0)); // no success, since nothing was sent
     CHECK(t.outcome == DERRNO_SEND);
-    CHECK(derrno_next(&t) == DERRNO_SEND);
+    CHECK(derrno_next_or_look(&t) == DERRNO_SEND);
     derrno_got(&t, zookeeper(DERRNO_ZOOKEEPER_CONNECTIONLOSS));
     CHECK(t.outcome == DERRNO_LOOK && t.lost == DERRNO_LOST_LINK);
     stop = 1;
-    CHECK(derrno_next(&t) == 0 && t.outcome == DERRNO_IN_DOUBT && t.why == DERRNO_WHY_STOPPED);
+    CHECK(derrno_next_or_look(&t) == 0 && t.outcome == DERRNO_IN_DOUBT && t.why == DERRNO_WHY_STOPPED);
 
     // Nobody may write, until somebody gives the right.
     t = derrno_try(30000, DERRNO_CAN_WAIT);
@@ -111,6 +129,7 @@ static void chance(void) {
 
 int main(void) {
     results();
+    no_second_write();
     meanwhile();
     parts();
     chance();

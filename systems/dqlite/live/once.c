@@ -97,7 +97,7 @@ static void insert(char **ports, const char *name) {
     const struct derrno_code none = {DERRNO_DOMAIN_DQLITE, 0, 0};
     struct derrno_try t = derrno_try(DEADLINE_MS, DERRNO_GUARDED | DERRNO_CAN_LOOK | DERRNO_CAN_RENEW);
     t.server = &server;
-    while (derrno_next(&t)) {
+    while (derrno_next_or_look(&t)) {
         if (t.outcome == DERRNO_LOOK) {
             derrno_found(&t, look(ports, name));
             continue;

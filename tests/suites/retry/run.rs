@@ -69,6 +69,16 @@ fn threads_that_share_a_server_write_each_line_once() {
 }
 
 #[test]
+fn the_read_back_flag_without_a_callback_does_not_send_again() {
+    let mut sends = 0;
+    let result = retry(Duration::from_millis(300), Situation::CAN_LOOK, || {
+        sends += 1;
+        Err::<(), _>(Code::new(zookeeper::DOMAIN, zookeeper::CONNECTIONLOSS))
+    });
+    assert_eq!((result.expect_err("in doubt").step.act(), sends), (Act::IN_DOUBT, 1));
+}
+
+#[test]
 fn a_future_that_is_dropped_in_a_send_frees_its_place() {
     let server = Mutex::new(Server::NEW);
     let how = Retry::new(Duration::MAX, Situation::IDEMPOTENT).server(&server);
