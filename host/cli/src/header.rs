@@ -47,7 +47,7 @@ pub(crate) fn write(args: &Args, tables: &[PathBuf], out: &mut impl Write) -> Ou
             let known = ALL.iter().flat_map(|domain| [domain.system, domain.name]);
             let near = nearest(word, known.chain(own.iter().map(|domain| domain.name)));
             return Err(Failure::Usage(format!(
-                "no system or domain is called `{word}`{near}\n`derrno domains` lists them"
+                "no system or domain is called `{word}`{near}\n`derrno list` lists them"
             )));
         }
         found.retain(|domain| !domains.iter().any(|other| other.number == domain.number));

@@ -1,4 +1,4 @@
-//! `derrno list` and `derrno domains`: one line each.
+//! `derrno list`: one line per domain or per code.
 
 use std::collections::BTreeSet;
 use std::io::Write;
@@ -16,7 +16,7 @@ impl Selection {
         let domain = self.domain.as_deref().map(|name| {
             let unknown = || {
                 let near = nearest(name, tables(None).map(Table::name));
-                Failure::Usage(format!("no domain is called `{name}`{near}\n`derrno domains` lists them"))
+                Failure::Usage(format!("no domain is called `{name}`{near}\n`derrno list` lists them"))
             };
             Domain::by_name(name).ok_or_else(unknown)
         });
@@ -31,8 +31,13 @@ impl Selection {
     }
 }
 
+/// Runs `derrno list`.
+pub(crate) fn list(selection: &Selection, out: &mut impl Write) -> Outcome {
+    if *selection == Selection::default() { domains(out) } else { codes(selection, out) }
+}
+
 /// One line per row.
-pub(crate) fn codes(selection: &Selection, out: &mut impl Write) -> Outcome {
+fn codes(selection: &Selection, out: &mut impl Write) -> Outcome {
     let rows: Vec<_> = selection.rows()?.map(|row| (row.code().to_string(), row)).collect();
     // A few names of 60 bytes and more would push everything else off the screen.
     let code = rows.iter().map(|(code, _)| code.len()).max().unwrap_or(0).min(48);
@@ -52,29 +57,12 @@ pub(crate) fn codes(selection: &Selection, out: &mut impl Write) -> Outcome {
     Ok(0)
 }
 
-/// One line per domain, or one object.
-pub(crate) fn domains(json: bool, out: &mut impl Write) -> Outcome {
+/// One line per domain.
+fn domains(out: &mut impl Write) -> Outcome {
     let counted = tables(None).map(|table| {
         let numbers: BTreeSet<_> = table.rows().map(|row| row.native()).collect();
         (table, numbers.len(), table.rows().len() - numbers.len())
     });
-    if json {
-        let domains: Vec<_> = counted
-            .map(|(table, codes, variants)| {
-                let domain = table.domain();
-                let caused = table.rows().filter(|row| !derrno_codes::causes(row).is_empty());
-                let caused: BTreeSet<_> = caused.map(|row| row.native()).collect();
-                serde_json::json!({
-                    "number": domain.number(), "name": table.name(), "system": domain.system(),
-                    "codes": codes, "variants": variants, "source": table.source(),
-                    "with_causes": caused.len(),
-                })
-            })
-            .collect();
-        serde_json::to_writer(&mut *out, &domains).map_err(std::io::Error::from)?;
-        writeln!(out)?;
-        return Ok(0);
-    }
     writeln!(out, "{:>2}  {:12}  {:>5}  {:>8}  source", "#", "domain", "codes", "variants")?;
     for (table, codes, variants) in counted {
         let number = table.domain().number();

@@ -57,20 +57,12 @@ enum Command {
     /// clients, what current releases send before retired codes, what holds in general before what
     /// holds in one context, and domains by their number.
     Explain(explain::Explain),
-    /// List codes, one a line: code, kind, advice, effect, severity, message
-    List {
-        #[command(flatten)]
-        selection: Selection,
-        /// Print an array of JSON objects with all columns, as `export --format json` does
-        #[arg(long)]
-        json: bool,
-    },
-    /// List the domains: number, name, codes, variants, source
-    Domains {
-        /// Print an array of JSON objects
-        #[arg(long)]
-        json: bool,
-    },
+    /// List the domains, or the codes that match a filter
+    ///
+    /// Without arguments, prints one line per domain: number, name, codes, variants, source. With a domain or a filter,
+    /// prints one line per code: code, kind, advice, effect, severity, message. `derrno export` prints every code in a
+    /// format for programs.
+    List(Selection),
     /// Print the rows with all their columns
     Export {
         /// The form of the output
@@ -117,7 +109,7 @@ enum Command {
 }
 
 /// Which codes.
-#[derive(Args)]
+#[derive(Args, Default, PartialEq)]
 struct Selection {
     /// Only this domain
     #[arg(value_parser = table::DomainName)]
@@ -143,9 +135,7 @@ fn names(names: impl Iterator<Item = &'static str>) -> impl TypedValueParser<Val
 fn run(command: Command, tables: &[PathBuf], out: &mut impl Write) -> Outcome {
     match command {
         Command::Explain(args) => explain::explain(args, out),
-        Command::List { selection, json: true } => export::export(export::Format::Json, &selection, out),
-        Command::List { selection, json: false } => list::codes(&selection, out),
-        Command::Domains { json } => list::domains(json, out),
+        Command::List(selection) => list::list(&selection, out),
         Command::Export { format, selection } => export::export(format, &selection, out),
         Command::Scan(args) => scan::scan(&args, out),
         Command::Decode(args) => decode::decode(&args),

@@ -79,9 +79,6 @@ impl Server {
                 None => {}
             }
         }
-        if args.len() == 1 {
-            args = vec!["domains".to_owned()];
-        }
         answer(args).await
     }
 }

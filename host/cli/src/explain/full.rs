@@ -59,7 +59,7 @@ pub(super) fn unknown(text: &str, domain: Option<&str>, query: &Query<'_>) -> St
     let names_a_domain = |name: &&str| !name.contains([' ', '"']) && !text[name.len()..].starts_with(": ");
     if let Some(name) = domain.filter(names_a_domain) {
         let near = nearest(name, tables(None).map(Table::name));
-        return format!("unknown domain `{name}`{near}\n`derrno domains` lists them");
+        return format!("unknown domain `{name}`{near}\n`derrno list` lists them");
     }
     let kind = (0..Kind::COUNT).map(Kind::from_number).find(|kind| kind.name() == text);
     match (kind, query.domain) {

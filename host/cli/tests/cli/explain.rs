@@ -148,10 +148,7 @@ fn an_unlisted_number_of_a_domain_gets_the_fallback() {
 fn a_mistyped_name_or_domain_is_an_error_with_a_suggestion() {
     for (code, said) in [
         ("nonod", "no domain has a code `nonod`; did you mean `NONODE`, `ZNONODE`, `NoNodeError`?"),
-        (
-            "zookeper:-101",
-            "unknown domain `zookeper`; did you mean `zookeeper`?\n`derrno domains` lists them",
-        ),
+        ("zookeper:-101", "unknown domain `zookeper`; did you mean `zookeeper`?\n`derrno list` lists them"),
         (
             "zookeeper:NONOD",
             "zookeeper has no code `NONOD`; did you mean `NONODE`, `ZNONODE`?\n`derrno list zookeeper` lists them",
@@ -344,9 +341,6 @@ fn json_has_stable_keys() {
     assert_eq!(object(&["explain", "-101", "--json"])["found"][0]["native"], -101);
     assert_eq!(object(&["explain", "--json", "not an error"])["found"][0]["effect"], "maybe_applied");
     assert_eq!(object(&["explain", "--json", "zookeeper:-50"])["found"][0]["kind"], "internal");
-    assert_eq!(object(&["list", "--json", "kazoo"])[0]["domain"], "kazoo");
-    let domains = object(&["domains", "--json"]);
-    assert_eq!([&domains[0]["name"], &domains[0]["system"]], ["fluss", "fluss"]);
 }
 
 #[test]

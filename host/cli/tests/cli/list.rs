@@ -1,4 +1,4 @@
-//! `derrno list`, `domains`, `export` and `completions` by the real program; and docs/TOOL.md.
+//! `derrno list`, `export` and `completions` by the real program; and docs/TOOL.md.
 
 use std::collections::HashMap;
 use std::io::Read;
@@ -14,7 +14,7 @@ fn rows() -> Vec<Row> {
 
 #[test]
 fn list_has_one_line_per_row_in_columns() {
-    let text = prints(&["list"]);
+    let text: String = Domain::ALL.iter().map(|domain| prints(&["list", domain.name()])).collect();
     assert_eq!(text.lines().count(), rows().len());
     for (line, row) in text.lines().zip(rows()) {
         let verdict = row.verdict();
@@ -60,7 +60,7 @@ fn list_selects() {
 
 #[test]
 fn domains_are_listed_with_their_number_and_source() {
-    let text = prints(&["domains"]);
+    let text = prints(&["list"]);
     for (line, domain) in text.lines().skip(1).zip(Domain::ALL) {
         let table = domain.table().expect("all features are on");
         assert!(line.trim_start().starts_with(&format!("{}  {domain}", domain.number())), "{line}");

@@ -29,7 +29,7 @@ async fn assistants_get_what_the_command_line_prints() {
         ("explain", json!({ "text": "--all" }), true, "no domain has a code `--all`".to_owned()),
         ("scan", json!({ "files": [log] }), false, scanned),
         ("scan", json!({ "files": ["-"] }), true, "scan what? give paths of files".to_owned()),
-        ("list", json!({}), false, prints(&["domains"])),
+        ("list", json!({}), false, prints(&["list"])),
         (
             "list",
             json!({ "domain": "kazoo", "kind": "timeout" }),

@@ -81,8 +81,7 @@ fn every_subcommand_knows_the_codes_of_a_table() {
     assert!(
         prints(&["list", "--table", &table, "pump", "--kind", "io"]).starts_with("pump:7@3 NO_ANSWER  io ")
     );
-    assert!(prints(&["domains", "--table", &table]).contains("\n32769  pump "));
-    assert!(prints(&["domains", "--json", "--table", &table]).contains("\"name\":\"pump\""));
+    assert!(prints(&["list", "--table", &table]).contains("\n32769  pump "));
     let log = b"a\n12:00 pump:7 NO_ANSWER\n12:01 NO_ANSWER\n12:02 gateway: valve 12 is silent\nNO_ANSWERS\n";
     let counted = piped(&["scan", "--table", &table], log);
     assert!(counted.starts_with("       3  pump:7 NO_ANSWER  warning\n"), "{counted}");
@@ -103,13 +102,13 @@ fn a_table_that_is_wrong_stops_every_subcommand_at_its_line() {
     );
     let zookeeper =
         file("zookeeper.csv", &String::from_utf8_lossy(PUMP).replace("pump,0", "zookeeper,0").into_bytes());
-    let said = fails(&["--table", &zookeeper, "domains"], 2);
+    let said = fails(&["--table", &zookeeper, "list"], 2);
     assert!(said.contains("zookeeper.csv:2: the name of a domain is lower-case letters"), "{said}");
     let (one, two) = (file("one.csv", PUMP), file("two.csv", &[PUMP, b",,,9,,NEW,io,new; look,\n"].concat()));
-    let said = fails(&["--table", &one, "--table", &two, "domains"], 2);
+    let said = fails(&["--table", &one, "--table", &two, "list"], 2);
     assert!(said.contains("two.csv:2: the number or the name is taken by the domain `pump`"), "{said}");
     assert!(prints(&["--table", &one, "--table", &one, "list", "pump"]).contains("pump:1 DRY_RUN"));
-    assert!(fails(&["--table", "/nowhere.csv", "domains"], 2).contains("/nowhere.csv: No such file"));
+    assert!(fails(&["--table", "/nowhere.csv", "list"], 2).contains("/nowhere.csv: No such file"));
     assert!(
         fails(&["list", "--table", &one, "pomp"], 2)
             .contains("no domain is called `pomp`; did you mean `pump`?")
