@@ -235,18 +235,24 @@ fn a_file_and_the_rust_and_c_written_of_it_answer_alike() {
     run(rustc().args(["-D", "warnings", "--extern", &derrno]).arg(out.join("main.rs")));
     assert_eq!(stdout(&mut Command::new(out.join("main"))), format!("{}{answers}", lines(table)), "Rust");
 
-    std::fs::write(out.join("every.h"), csv::to_c(domain).expect("no contexts")).expect("written");
+    // The same rows as an array for the `derrno_own_*` functions.
+    let mut header = format!("#include <derrno.h>\n#define EVERY_COUNT {}\n", natives.len());
+    header += "static const struct derrno_own_row every_rows[] = {\n";
+    for (i, row) in table.rows().enumerate() {
+        let _ =
+            writeln!(header, "{{{}ll, {}u, \"ROW_{i}\", \"message\"}},", row.native(), row.verdict().bits());
+    }
+    std::fs::write(out.join("every.h"), header + "};\n").expect("written");
     let numbers: Vec<String> = near.iter().map(|native| format!("{native}ll")).collect();
     let program = format!(
         "#include \"every.h\"\n#include <derrno_inline.h>\n#include <stdio.h>\nint main(void) {{\n    static const long long near[] = {{{}}};\n    size_t i;\n    \
          if (derrno_own_check(every_rows, EVERY_COUNT, sizeof *every_rows) != EVERY_COUNT) return 1;\n    \
-         for (i = 0; i < EVERY_COUNT; i++)\n        printf(\"%ld %s %s\\n\", (long)every_rows[i].native, \
-         every_rows[i].name, every_rows[i].message);\n    for (i = 0; i < sizeof near / sizeof *near; i++)\n        \
+         for (i = 0; i < sizeof near / sizeof *near; i++)\n        \
          printf(\"%ld 0x%lx\\n\", (long)near[i], (unsigned long)derrno_own_classify(every_rows, EVERY_COUNT, sizeof \
          *every_rows, (int32_t)near[i]));\n    for (i = 0; i < sizeof near / sizeof *near; i++)\n        \
          if (derrno_inline_own_classify(every_rows, EVERY_COUNT, (int32_t)near[i]) !=\n            \
          derrno_own_classify(every_rows, EVERY_COUNT, sizeof *every_rows, (int32_t)near[i])) return 2;\n    \
-         return EVERY_DOMAIN != 0xfffe || derrno_inline_own_check(every_rows, EVERY_COUNT) != EVERY_COUNT ||\n        \
+         return derrno_inline_own_check(every_rows, EVERY_COUNT) != EVERY_COUNT ||\n        \
          derrno_inline_own_check(every_rows + 1, 0) != 0 || derrno_inline_own_find(NULL, 1, 1) != NULL;\n}}\n",
         numbers.join(", ")
     );
@@ -255,33 +261,14 @@ fn a_file_and_the_rust_and_c_written_of_it_answer_alike() {
     gcc.args(["-std=c99", "-trigraphs", "-Wall", "-Wextra", "-Wpedantic", "-Werror", "-I"])
         .arg(root("include"));
     run(gcc.arg(out.join("every.c")).args(derrno_tests::cargo::link_args()).arg("-o").arg(out.join("every")));
-    let mut expected = String::new();
-    for row in table.rows() {
-        let _ = writeln!(expected, "{} {} {}", row.native(), row.name(), row.message());
-    }
-    assert_eq!(stdout(&mut Command::new(out.join("every"))), expected + &answers, "C");
+    assert_eq!(stdout(&mut Command::new(out.join("every"))), answers, "C");
 }
 
 #[test]
-fn what_an_array_of_c_cannot_say_is_refused() {
-    let columns = HEAD.trim().to_owned() + ",context\n";
-    let row = DRY.trim().to_owned();
-    for (file, said) in [
-        (
-            format!("{columns}{row},\n,,1,DRY_RUN,busy,the pump runs dry; open the inlet,7\n"),
-            "`DRY_RUN` has a context, which an array of C has no column for; declare the table in Rust",
-        ),
-        (
-            format!("{columns}{row},\n,,2,dry-run,busy,the motor is hot; let it cool down,\n"),
-            "`DRY_RUN` and `dry-run` would both be PUMP_DRY_RUN in C; rename one",
-        ),
-    ] {
-        let domains = csv::read("pump.csv", file.as_bytes()).unwrap_or_else(|error| panic!("{error}"));
-        assert_eq!(csv::to_c(&domains[0]), Err(said.to_owned()));
-        // Rust has contexts; two codes are no one constant there either.
-        let rust = csv::to_rust(&domains[0]);
-        assert!(rust.is_ok_and(|text| text.contains("DRY_RUN: i32 = 1")) || said.contains("dry-run"));
-    }
+fn two_names_that_would_be_one_constant_are_refused() {
+    let file = format!("{HEAD}{DRY},,2,dry-run,busy,the motor is hot; let it cool down\n");
+    let domains = csv::read("pump.csv", file.as_bytes()).unwrap_or_else(|error| panic!("{error}"));
+    assert!(csv::to_rust(&domains[0]).is_err_and(|error| error.contains("dry-run")));
 }
 
 /// What firmware includes is what the tool writes now.

@@ -90,7 +90,7 @@ enum Command {
     /// C99 and up, C++, and freestanding, for microcontrollers. With the functions of derrno.h and their answers, for every
     /// number: derrno_classify(), derrno_may_retry() and so on. `derrno header zookeeper nats --retry -o derrno.h`
     Header(header::Args),
-    /// Check a table of your own codes, or print it as source
+    /// Check a table of your own codes, or print it as Rust source
     ///
     /// The file is CSV. Needed columns: domain, domain_number (0x8000 and up), native, name, kind, message; an empty
     /// cell of the domain repeats the one above. The others are those of `derrno export`, and what is empty follows

@@ -14,13 +14,9 @@ use crate::show::{Failure, Outcome};
 pub(crate) struct Args {
     /// The file, CSV with the columns of `derrno export`
     file: PathBuf,
-    /// Print the table as a module of Rust: constants, and a lookup that is O(1)
-    #[arg(long, conflicts_with = "c")]
-    rust: bool,
-    /// Print the table as a header of C: an array of `struct derrno_own_row`. `derrno header --table FILE NAME` writes one
-    /// that needs no other, and no words
+    /// Print the table as a Rust module with constants and an O(1) lookup. For C, use `derrno header --table FILE NAME`
     #[arg(long)]
-    c: bool,
+    rust: bool,
 }
 
 /// Makes the tables of files known, so that every subcommand has them.
@@ -39,9 +35,7 @@ pub(crate) fn table(args: &Args, out: &mut impl Write) -> Outcome {
     let domains = csv::read(&file, &text).map_err(|refused| Failure::Usage(refused.to_string()))?;
     for domain in &domains {
         let (name, number) = (domain.name, domain.number);
-        if args.c {
-            write!(out, "{}", csv::to_c(domain).map_err(refused)?)?;
-        } else if !args.rust {
+        if !args.rust {
             writeln!(out, "{name}, {number:#06x}: {} rows, all well", domain.decl.rows.len())?;
         } else if domains.len() == 1 {
             write!(out, "{}", csv::to_rust(domain).map_err(refused)?)?;

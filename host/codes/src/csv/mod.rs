@@ -24,8 +24,8 @@ use std::path::Path;
 
 use derrno::{RegisterError, Table};
 
+pub use written::to_rust;
 pub(crate) use written::{quoted, spelled};
-pub use written::{to_c, to_rust};
 
 use crate::rows::DomainDecl;
 use crate::{Domain, RowDecl};
