@@ -90,7 +90,7 @@ def devices(count: int, folder: pathlib.Path, seed: int = 1) -> None:
 def make(records: int, pumps: int, data: pathlib.Path) -> None:
     tool = shutil.which(os.environ.get("DERRNO", "derrno"))
     if tool is None:
-        sys.exit("the tool derrno is not on the PATH: `cargo install --path host/cli` puts it into ~/.cargo/bin")
+        sys.exit("the tool derrno is not on the PATH: `cargo install --path host/cli --features parquet` puts it into ~/.cargo/bin")
     if data.exists():
         sys.exit(f"{data} is there already: remove it first")
     for name in "logs", "events":

@@ -6,7 +6,7 @@ use std::path::Path;
 use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant, SystemTime};
 
-use derrno_tests::place::{engines, read, root, run, scratch, stdout, tool};
+use derrno_tests::place::{engines, kept, read, root, run, scratch, stdout, tool};
 
 #[test]
 fn every_engine_gives_the_same_answers() {
@@ -16,12 +16,25 @@ fn every_engine_gives_the_same_answers() {
     {
         assert!(program.contains(line), "docs/PYTHON.md: the example says it in other words: {line}");
     }
+    // The example needs Parquet. A separate target directory leaves the tool of the other tests in place.
+    let mut cargo = Command::new(env!("CARGO"));
+    cargo.current_dir(root("")).args([
+        "build",
+        "-q",
+        "-p",
+        "derrno-cli",
+        "--features",
+        "parquet",
+        "--target-dir",
+    ]);
+    run(cargo.arg(kept("tool-parquet")));
+    let tool = kept("tool-parquet").join("debug/derrno");
     let data = scratch("fleet").join("data");
     let fleet = |args: &[&str]| {
         let mut python = Command::new(engines());
         python.arg(root("examples/fleet/fleet.py")).arg("--data").arg(&data).args(args);
         // Short programs: the JVM compiles less.
-        python.env("DERRNO", tool()).env("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+        python.env("DERRNO", &tool).env("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
         python
     };
     run(&mut fleet(&["make", "200000", "--devices", "1000"]));

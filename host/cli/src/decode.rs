@@ -1,5 +1,6 @@
 //! `derrno decode`: frames of records in, one line each out. Memory does not grow with the input.
 
+#[cfg(feature = "parquet")]
 mod fleet;
 #[cfg(test)]
 mod tests;
@@ -39,7 +40,7 @@ pub(crate) struct Decode {
     ///
     /// Each file is what one device logged, and has its name: `pump-7.log` is that of `pump-7`. The columns are device,
     /// received (when the file was written), time (ticks of the device), count, args, and code, kind, advice, effect, severity
-    /// and lost as in `derrno export`.
+    /// and lost as in `derrno export`. Requires a build with `--features parquet`.
     #[arg(long, value_name = "FILE", conflicts_with_all = ["follow", "json", "tick_hz", "baud"])]
     parquet: Option<PathBuf>,
     /// With --parquet: read lines of a time (seconds since 1970), a device's name, and bytes in hex, as `mosquitto_sub -F '%U %t %x'` prints them
@@ -269,8 +270,13 @@ fn progress(len: Option<u64>) -> ProgressBar {
 
 /// Runs `derrno decode`.
 pub(crate) fn decode(args: &Decode) -> Outcome {
+    #[cfg(feature = "parquet")]
     if let Some(path) = &args.parquet {
         return fleet::decode(args, path);
+    }
+    #[cfg(not(feature = "parquet"))]
+    if args.parquet.is_some() {
+        return Err(Failure::missing_feature("parquet"));
     }
     if args.files.len() > 1 {
         return Err(Failure::Usage(

@@ -1,15 +1,16 @@
 //! `derrno export`: the rows with all their columns, as JSON, CSV, Parquet or Markdown.
 
+#[cfg(feature = "parquet")]
+mod parquet;
+
 use std::io::{self, Write};
-use std::path::Path;
 
 use derrno::{Code, Row, Situation};
 use serde::ser::{Serialize, SerializeMap, Serializer};
 use serde_json::Value;
 
 use crate::Selection;
-use crate::parquet::{Cell, Table};
-use crate::show::{Failure, Outcome, tables};
+use crate::show::{Failure, Outcome};
 
 /// The form of the output.
 #[derive(Clone, Copy, clap::ValueEnum)]
@@ -18,7 +19,7 @@ pub(crate) enum Format {
     Json,
     /// Comma-separated, with a line of column names
     Csv,
-    /// For DuckDB, ClickHouse, Polars, Spark and the like
+    /// For DuckDB, ClickHouse, Polars, Spark and the like; requires a build with `--features parquet`
     Parquet,
     /// A table
     Markdown,
@@ -122,27 +123,6 @@ fn text(value: Value) -> String {
     }
 }
 
-/// A cell of a table with types.
-fn cell(value: Value) -> Cell {
-    match value {
-        Value::Null => Cell::Null,
-        Value::Array(names) if names.is_empty() => Cell::Null,
-        Value::Bool(flag) => Cell::Flag(flag),
-        Value::Number(number) => number.as_i64().map_or(Cell::Null, Cell::Number),
-        value => Cell::Text(text(value).as_str().into()),
-    }
-}
-
-/// A column in the words of Parquet. Its type is that of the first value in any row, also of those that are not printed.
-fn parquet((name, value): &Column) -> String {
-    let found = tables(None).flat_map(|table| table.rows()).map(|row| cell(value(&row)));
-    match found.into_iter().find(|cell| !matches!(cell, Cell::Null)) {
-        Some(Cell::Number(_)) => format!("int64 {name}"),
-        Some(Cell::Flag(_)) => format!("boolean {name}"),
-        _ => format!("binary {name} (UTF8)"),
-    }
-}
-
 /// Prints the rows.
 pub(crate) fn export(format: Format, selection: &Selection, out: &mut impl Write) -> Outcome {
     let names = COLUMNS.iter().map(|(name, _)| *name);
@@ -169,13 +149,10 @@ pub(crate) fn export(format: Format, selection: &Selection, out: &mut impl Write
             }
             csv.flush()?;
         }
-        Format::Parquet => {
-            let mut table = Table::new(&COLUMNS.iter().map(parquet).collect::<Vec<_>>(), Path::new("-"))?;
-            for row in selection.rows()? {
-                table.push(COLUMNS.iter().map(|(_, value)| cell(value(&row))))?;
-            }
-            table.finish()?;
-        }
+        #[cfg(feature = "parquet")]
+        Format::Parquet => parquet::export(selection)?,
+        #[cfg(not(feature = "parquet"))]
+        Format::Parquet => return Err(Failure::missing_feature("parquet")),
         Format::Markdown => {
             writeln!(out, "| {} |", names.collect::<Vec<_>>().join(" | "))?;
             writeln!(out, "|{}", " --- |".repeat(COLUMNS.len()))?;

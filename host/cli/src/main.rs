@@ -12,6 +12,7 @@ mod list;
 #[cfg(feature = "mcp")]
 mod mcp;
 mod output;
+#[cfg(feature = "parquet")]
 mod parquet;
 mod record;
 mod scan;
@@ -97,7 +98,8 @@ enum Command {
     /// from the kind. With `--table FILE` every other subcommand knows the codes.
     Table(table::Args),
     /// Answer assistants: serve explain, scan and list by the Model Context Protocol on standard input and output
-    #[cfg(feature = "mcp")]
+    ///
+    /// Requires a build with `--features mcp`.
     Mcp,
     /// Print a script that completes derrno's arguments in a shell
     Completions {
@@ -143,6 +145,8 @@ fn run(command: Command, tables: &[PathBuf], out: &mut impl Write) -> Outcome {
         Command::Table(args) => table::table(&args, out),
         #[cfg(feature = "mcp")]
         Command::Mcp => mcp::mcp(),
+        #[cfg(not(feature = "mcp"))]
+        Command::Mcp => Err(Failure::missing_feature("mcp")),
         Command::Completions { shell } => {
             let mut script = Vec::new(); // `generate` panics when it cannot write
             clap_complete::generate(shell, &mut Cli::command(), "derrno", &mut script);

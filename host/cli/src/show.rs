@@ -16,6 +16,15 @@ pub(crate) enum Failure {
 }
 
 impl Failure {
+    /// The command requires a Cargo feature that this build lacks.
+    #[cfg(not(all(feature = "mcp", feature = "parquet")))]
+    pub(crate) fn missing_feature(feature: &str) -> Failure {
+        Failure::Usage(format!(
+            "this build lacks the `{feature}` feature; in the derrno source tree, run \
+             `cargo install --path host/cli --features {feature}`"
+        ))
+    }
+
     /// The exit status, and what to say.
     pub(crate) fn told(self) -> (u8, String) {
         match self {

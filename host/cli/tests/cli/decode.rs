@@ -11,14 +11,14 @@ use rustix::termios::{LocalModes, tcgetattr};
 
 use crate::tool::{derrno, fails};
 
-fn push(record: &Record, capture: &mut Vec<u8>) {
+pub(crate) fn push(record: &Record, capture: &mut Vec<u8>) {
     let mut bytes = [0; frame::MAX_FRAME];
     let len = frame::encode(record, &mut bytes).expect("MAX_FRAME bytes are enough");
     capture.extend(&bytes[..len]);
 }
 
 /// Feeds bytes through standard input.
-fn decode(args: &[&str], bytes: &[u8]) -> Output {
+pub(crate) fn decode(args: &[&str], bytes: &[u8]) -> Output {
     let mut command = derrno(&[&["decode"], args].concat());
     let mut child = command
         .stdin(Stdio::piped())
@@ -162,7 +162,6 @@ fn input_that_cannot_be_read_is_an_error() {
     );
     assert_eq!(fails(&["decode", "/"], 2), "derrno: /: Is a directory (os error 21)\n");
     fails(&["decode", "a", "b"], 2);
-    fails(&["decode", "--parquet", "/no/such/folder/file"], 2);
     fails(&["decode", "--tick-hz", "0"], 2);
     assert_eq!(decode(&["-"], &[]).stderr, b"derrno: 0 records in 0 bytes, 0 idle bytes, nothing lost\n");
 }
@@ -186,55 +185,6 @@ fn text_between_frames_is_passed_on() {
     );
     let (lines, _) = checked(&["--json"], &capture);
     assert_eq!(lines[0], "{\"text\":\"boot ok\"}");
-}
-
-/// What devices logged, as one table: by file, and by line of a stream. What cannot be read does not stop the rest.
-#[test]
-fn a_fleet_becomes_one_table() {
-    let home = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join("fleet");
-    let _ = std::fs::remove_dir_all(&home);
-    std::fs::create_dir_all(home.join("logs/7")).expect("a scratch folder");
-    let mut capture = b"boot ok\n".to_vec();
-    push(&Record::new(Code::new(Domain::ZOOKEEPER, -112)).at(1234).times(3).with([7, 9]), &mut capture);
-    push(&Record::new(Code::new(Domain::ZOOKEEPER, -9999)), &mut capture);
-    for name in ["pump-1.log", "7/10.0.0.7", "7/empty"] {
-        std::fs::write(home.join("logs").join(name), if name == "7/empty" { &[] } else { &capture[..] })
-            .expect("a scratch file");
-    }
-    let table = home.join("devices.parquet");
-    let (logs, table) = (home.join("logs"), table.to_str().expect("UTF-8"));
-    let output = derrno(&["decode", "--parquet", table, logs.to_str().expect("UTF-8")]).output();
-    let output = output.expect("derrno starts");
-    let said = String::from_utf8_lossy(&output.stderr);
-    assert!(
-        said.starts_with("derrno: 3 logs in ")
-            && said.ends_with(": 4 records in 44 bytes, 18 bytes of text, 2 idle bytes, nothing lost\n"),
-        "{said}"
-    );
-    assert_eq!(output.status.code(), Some(0));
-    let mut rows = crate::tool::parquet(std::fs::read(table).expect("written"));
-    rows.sort();
-    let row = |row: &[(String, Option<String>)]| -> Vec<String> {
-        let cells = row.iter().filter(|(name, _)| name != "received");
-        cells.map(|(name, cell)| format!("{name}={}", cell.as_deref().unwrap_or("NULL"))).collect()
-    };
-    assert_eq!((rows.len(), row(&rows[1])[0].as_str()), (4, "device=10.0.0.7"));
-    let expected = "device=pump-1 time=1234 count=3 args=7 9 code=zookeeper:-112 SESSIONEXPIRED kind=session_expired \
-                    advice=reconnect effect=maybe_applied severity=error lost=session";
-    assert!(rows.iter().any(|cells| row(cells).join(" ") == expected), "{rows:?}");
-    assert!(rows.iter().any(|cells| row(cells)[4] == "code=zookeeper:-9999"), "{rows:?}");
-
-    let hex: String = capture.iter().map(|byte| format!("{byte:02x}")).collect();
-    let stream = format!("1795000000.5 site 1/pump {hex}\n1795000001 other \nnoise\n1795000001 other 0\n");
-    let output = decode(&["--lines", "--parquet", "-"], stream.as_bytes());
-    assert_eq!(output.status.code(), Some(2));
-    let said = String::from_utf8_lossy(&output.stderr);
-    let wrong = |line| format!("derrno: /dev/stdin:{line}: no line of a time, a name, and bytes in hex\n");
-    assert!(said.starts_with(&(wrong(3) + &wrong(4) + "derrno: 2 logs in ")), "{said}");
-    let rows = crate::tool::parquet(output.stdout);
-    assert_eq!(rows.len(), 2);
-    assert_eq!(rows[0][0].1.as_deref(), Some("site 1/pump"));
-    assert_eq!(rows[0][1].1.as_deref(), Some("2026-11-18 11:06:40.500 +00:00"));
 }
 
 /// Memory is bounded: 64 MB without an end of frame in 64 MB of address space.

@@ -84,17 +84,6 @@ fn the_forms_of_export_say_the_same_and_say_all() {
         (rows().len(), rows().len(), rows().len() + 2)
     );
 
-    let parquet = derrno(&["export", "--format", "parquet"]).output().expect("derrno starts").stdout;
-    let parquet = crate::tool::parquet(parquet);
-    assert_eq!(parquet.len(), csv.len());
-    for (cells, columns) in csv.iter().zip(&parquet) {
-        let columns = columns.iter().map(|(name, cell)| (name.as_str(), cell.as_deref().unwrap_or("")));
-        assert!(
-            columns.eq(names.iter().map(String::as_str).zip(cells.iter().map(String::as_str))),
-            "{cells:?}"
-        );
-    }
-
     for (((row, object), cells), line) in rows().iter().zip(&json).zip(&csv).zip(markdown.lines().skip(2)) {
         let cell: HashMap<&str, &str> =
             names.iter().map(String::as_str).zip(cells.iter().map(String::as_str)).collect();
@@ -144,8 +133,6 @@ fn an_export_of_no_rows_is_still_well_formed() {
     let export = |format| prints(&[&["export", "--format", format], &nothing[..]].concat());
     assert_eq!(export("json"), "[]\n");
     assert_eq!((export("csv").lines().count(), export("markdown").lines().count()), (1, 2));
-    let parquet = derrno(&[&["export", "--format", "parquet"], &nothing[..]].concat()).output();
-    assert!(crate::tool::parquet(parquet.expect("derrno starts").stdout).is_empty());
 }
 
 #[test]

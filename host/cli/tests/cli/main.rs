@@ -2,11 +2,15 @@
 
 mod decode;
 mod explain;
+#[cfg(not(all(feature = "mcp", feature = "parquet")))]
+mod features;
 mod header;
 mod list;
 #[cfg(feature = "mcp")]
 mod mcp;
 mod output;
+#[cfg(feature = "parquet")]
+mod parquet;
 mod scan;
 mod table;
 mod tool;

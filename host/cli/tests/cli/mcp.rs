@@ -1,24 +1,43 @@
-//! `derrno mcp`, asked by the client of the official SDK.
+//! `derrno mcp`, over JSON-RPC on standard input and output.
 
-use rmcp::ServiceExt;
-use rmcp::model::CallToolRequestParams;
+use std::io::{BufRead, BufReader, Write};
+use std::process::Stdio;
+
 use serde_json::{Value, json};
 
 use crate::tool::{derrno, prints};
 
-#[tokio::test(flavor = "current_thread")]
-async fn assistants_get_what_the_command_line_prints() {
-    let mut server = tokio::process::Command::from(derrno(&["mcp"]));
-    server.stdin(std::process::Stdio::piped()).stdout(std::process::Stdio::piped());
-    let mut server = server.spawn().expect("derrno starts");
-    let pipes = (server.stdout.take().expect("a pipe"), server.stdin.take().expect("a pipe"));
-    let client = ().serve(pipes).await.expect("the server greets");
-    let names: Vec<_> =
-        client.list_all_tools().await.expect("tools").into_iter().map(|tool| tool.name).collect();
+#[test]
+fn assistants_get_what_the_command_line_prints() {
+    let mut server =
+        derrno(&["mcp"]).stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().expect("derrno starts");
+    let mut stdin = server.stdin.take().expect("a pipe");
+    let mut responses = BufReader::new(server.stdout.take().expect("a pipe")).lines();
+    let mut id = 0;
+    let mut request = |method: &str, params: Value| {
+        id += 1;
+        writeln!(stdin, "{}", json!({ "jsonrpc": "2.0", "id": id, "method": method, "params": params }))
+            .expect("sent");
+        let line = responses.next().expect("a response").expect("text");
+        if method == "initialize" {
+            writeln!(stdin, "{}", json!({ "jsonrpc": "2.0", "method": "notifications/initialized" }))
+                .expect("sent");
+        }
+        serde_json::from_str::<Value>(&line).expect("JSON")["result"].take()
+    };
+    let client = json!({ "name": "test", "version": "1" });
+    request(
+        "initialize",
+        json!({ "protocolVersion": "2025-06-18", "capabilities": {}, "clientInfo": client }),
+    );
+    let tools = request("tools/list", json!({}));
+    let names: Vec<_> = tools["tools"].as_array().expect("tools").iter().map(|tool| &tool["name"]).collect();
     assert_eq!(names, ["explain", "list", "scan"]);
 
     let log = std::env::temp_dir().join(format!("derrno-mcp-{}", std::process::id()));
-    std::fs::write(&log, "KeeperErrorCode = ConnectionLoss for /x\nall is well\n").expect("a log is written");
+    // A line over 1 MiB once aborted the server.
+    let text = "x".repeat(1 << 20) + " KeeperErrorCode = ConnectionLoss for /x\nall is well\n";
+    std::fs::write(&log, text).expect("a log is written");
     let log = log.to_str().expect("a path");
     let scanned = derrno(&["scan", log]).output().expect("derrno starts").stdout;
     let scanned = String::from_utf8(scanned).expect("text");
@@ -43,16 +62,12 @@ async fn assistants_get_what_the_command_line_prints() {
             "error: invalid value 'none' for '--kind <KIND>'".to_owned(),
         ),
     ] {
-        let Value::Object(given) = arguments.clone() else { unreachable!("an object") };
-        let answer = client
-            .call_tool(CallToolRequestParams::new(tool).with_arguments(given))
-            .await
-            .expect("an answer");
-        let text = &answer.content[0].as_text().expect("text").text;
-        assert_eq!(answer.is_error.unwrap_or(false), fails, "{tool} {arguments}: {text}");
-        assert!(if fails { text.starts_with(&says) } else { *text == says }, "{tool} {arguments}: {text}");
+        let answer = request("tools/call", json!({ "name": tool, "arguments": arguments }));
+        let text = answer["content"][0]["text"].as_str().expect("text");
+        assert_eq!(answer["isError"] == true, fails, "{tool} {arguments}: {text}");
+        assert!(if fails { text.starts_with(&says) } else { text == says }, "{tool} {arguments}: {text}");
     }
     std::fs::remove_file(log).expect("the log goes");
-    client.cancel().await.expect("the client goes");
-    assert!(server.wait().await.expect("derrno ends").success());
+    drop(stdin);
+    assert!(server.wait().expect("derrno ends").success());
 }

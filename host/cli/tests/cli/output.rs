@@ -64,11 +64,13 @@ fn html_does_not_overwrite_logs() {
 }
 
 #[test]
+#[cfg(feature = "parquet")]
 fn parquet_does_not_overwrite_logs() {
     assert_protects_files("output-parquet", "decode --parquet");
 }
 
 #[test]
+#[cfg(feature = "parquet")]
 fn parquet_output_in_the_input_directory_is_not_read_as_a_log() {
     let directory = directory("output-parquet-directory");
     fs::write(directory.join("a.log"), LOG).unwrap();

@@ -27,20 +27,3 @@ pub(crate) fn fails(args: &[&str], status: i32) -> String {
     assert!(output.stdout.is_empty(), "derrno {args:?}");
     String::from_utf8(output.stderr).expect("derrno prints UTF-8")
 }
-
-/// The rows of a Parquet file, as texts by column; `None` where a cell is null.
-pub(crate) fn parquet(file: Vec<u8>) -> Vec<Vec<(String, Option<String>)>> {
-    use parquet::file::reader::{FileReader, SerializedFileReader};
-    use parquet::record::Field;
-    let reader = SerializedFileReader::new(bytes::Bytes::from(file)).expect("a file of Parquet");
-    let text = |field: &Field| match field {
-        Field::Null => None,
-        Field::Str(text) => Some(text.clone()),
-        other => Some(other.to_string()),
-    };
-    let rows = reader.get_row_iter(None).expect("rows");
-    let cells = |row: parquet::record::Row| {
-        row.get_column_iter().map(|(name, field)| (name.clone(), text(field))).collect()
-    };
-    rows.map(|row| cells(row.expect("a row"))).collect()
-}

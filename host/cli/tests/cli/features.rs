@@ -1,0 +1,17 @@
+//! A build without an optional feature says how to get it.
+
+use crate::tool::fails;
+
+#[test]
+#[cfg(not(feature = "parquet"))]
+fn parquet_names_its_feature() {
+    for args in [["decode", "--parquet", "-"], ["export", "--format", "parquet"]] {
+        assert!(fails(&args, 2).contains("cargo install --path host/cli --features parquet"), "{args:?}");
+    }
+}
+
+#[test]
+#[cfg(not(feature = "mcp"))]
+fn mcp_names_its_feature() {
+    assert!(fails(&["mcp"], 2).contains("cargo install --path host/cli --features mcp"));
+}

@@ -1,0 +1,107 @@
+//! `derrno decode --parquet` and `derrno export --format parquet`.
+
+use std::fs::File;
+use std::path::{Path, PathBuf};
+
+use derrno::log::Record;
+use derrno::{Code, Domain};
+use parquet::file::reader::{FileReader, SerializedFileReader};
+use parquet::record::Field;
+
+use crate::decode::{decode, push};
+use crate::tool::{derrno, fails, prints};
+
+type Rows = Vec<Vec<(String, Option<String>)>>;
+
+/// The rows of a Parquet file, as texts by column; `None` where a cell is null.
+fn read(file: &Path) -> Rows {
+    let reader = SerializedFileReader::new(File::open(file).expect("the file")).expect("a file of Parquet");
+    let text = |field: &Field| match field {
+        Field::Null => None,
+        Field::Str(text) => Some(text.clone()),
+        other => Some(other.to_string()),
+    };
+    let rows = reader.get_row_iter(None).expect("rows");
+    let cells = |row: parquet::record::Row| {
+        row.get_column_iter().map(|(name, field)| (name.clone(), text(field))).collect()
+    };
+    rows.map(|row| cells(row.expect("a row"))).collect()
+}
+
+fn read_bytes(name: &str, bytes: &[u8]) -> Rows {
+    let file = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
+    std::fs::write(&file, bytes).expect("written");
+    read(&file)
+}
+
+#[test]
+fn the_export_has_the_same_cells_as_csv() {
+    for filter in [&[][..], &["raft", "--kind", "no_leader"]] {
+        let args = |format| [&["export", "--format", format], filter].concat();
+        let text = prints(&args("csv"));
+        let mut csv = csv::Reader::from_reader(text.as_bytes());
+        let names = csv.headers().expect("names").clone();
+        let csv: Vec<_> = csv.records().map(|record| record.expect("a record")).collect();
+        let output = derrno(&args("parquet")).output().expect("derrno starts");
+        let rows = read_bytes("export.parquet", &output.stdout);
+        assert_eq!(rows.len(), csv.len());
+        for (record, row) in csv.iter().zip(&rows) {
+            let cells = row.iter().map(|(name, cell)| (name.as_str(), cell.as_deref().unwrap_or("")));
+            assert!(cells.eq(names.iter().zip(record)), "{record:?}");
+        }
+    }
+}
+
+#[test]
+fn an_output_that_cannot_be_created_is_an_error() {
+    assert!(fails(&["decode", "--parquet", "/no/such/file"], 2).contains("/no/such/file"));
+}
+
+/// What devices logged, as one table: by file, and by line of a stream. What cannot be read does not stop the rest.
+#[test]
+fn a_fleet_becomes_one_table() {
+    let home = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join("fleet");
+    let _ = std::fs::remove_dir_all(&home);
+    std::fs::create_dir_all(home.join("logs/7")).expect("a scratch folder");
+    let mut capture = b"boot ok\n".to_vec();
+    push(&Record::new(Code::new(Domain::ZOOKEEPER, -112)).at(1234).times(3).with([7, 9]), &mut capture);
+    push(&Record::new(Code::new(Domain::ZOOKEEPER, -9999)), &mut capture);
+    for name in ["pump-1.log", "7/10.0.0.7", "7/empty"] {
+        std::fs::write(home.join("logs").join(name), if name == "7/empty" { &[] } else { &capture[..] })
+            .expect("a scratch file");
+    }
+    let table = home.join("devices.parquet");
+    let (logs, table) = (home.join("logs"), table.to_str().expect("UTF-8"));
+    let output = derrno(&["decode", "--parquet", table, logs.to_str().expect("UTF-8")]).output();
+    let output = output.expect("derrno starts");
+    let said = String::from_utf8_lossy(&output.stderr);
+    assert!(
+        said.starts_with("derrno: 3 logs in ")
+            && said.ends_with(": 4 records in 44 bytes, 18 bytes of text, 2 idle bytes, nothing lost\n"),
+        "{said}"
+    );
+    assert_eq!(output.status.code(), Some(0));
+    let mut rows = read(Path::new(table));
+    rows.sort();
+    let row = |row: &[(String, Option<String>)]| -> Vec<String> {
+        let cells = row.iter().filter(|(name, _)| name != "received");
+        cells.map(|(name, cell)| format!("{name}={}", cell.as_deref().unwrap_or("NULL"))).collect()
+    };
+    assert_eq!((rows.len(), row(&rows[1])[0].as_str()), (4, "device=10.0.0.7"));
+    let expected = "device=pump-1 time=1234 count=3 args=7 9 code=zookeeper:-112 SESSIONEXPIRED kind=session_expired \
+                    advice=reconnect effect=maybe_applied severity=error lost=session";
+    assert!(rows.iter().any(|cells| row(cells).join(" ") == expected), "{rows:?}");
+    assert!(rows.iter().any(|cells| row(cells)[4] == "code=zookeeper:-9999"), "{rows:?}");
+
+    let hex: String = capture.iter().map(|byte| format!("{byte:02x}")).collect();
+    let stream = format!("1795000000.5 site 1/pump {hex}\n1795000001 other \nnoise\n1795000001 other 0\n");
+    let output = decode(&["--lines", "--parquet", "-"], stream.as_bytes());
+    assert_eq!(output.status.code(), Some(2));
+    let said = String::from_utf8_lossy(&output.stderr);
+    let wrong = |line| format!("derrno: /dev/stdin:{line}: no line of a time, a name, and bytes in hex\n");
+    assert!(said.starts_with(&(wrong(3) + &wrong(4) + "derrno: 2 logs in ")), "{said}");
+    let rows = read_bytes("stream.parquet", &output.stdout);
+    assert_eq!(rows.len(), 2);
+    assert_eq!(rows[0][0].1.as_deref(), Some("site 1/pump"));
+    assert_eq!(rows[0][1].1.as_deref(), Some("2026-11-18 11:06:40.500 +00:00"));
+}
