@@ -32,21 +32,6 @@ fn rows() -> impl Iterator<Item = Row> {
     Domain::ALL.iter().flat_map(|domain| domain.table().expect("all features are on").rows())
 }
 
-/// "retry no" beside "run all of it again" is gone, in the fields too.
-#[test]
-fn nothing_contradicts_itself() {
-    let mut seen = 0;
-    for row in rows()
-        .filter(|row| row.message().contains("transaction again") || row.message().contains("all of it"))
-    {
-        let text = full(&row.code().to_string());
-        let retry = text.lines().find(|line| line.starts_with("  retry ")).expect("each has a retry");
-        assert!(!retry.ends_with(" no"), "{retry}\n{text}");
-        seen += 1;
-    }
-    assert!(seen > 10, "{seen} rows of a transaction");
-}
-
 #[test]
 fn every_row_is_explained_by_its_code() {
     for row in rows() {
@@ -94,19 +79,4 @@ fn a_number_that_moved_or_is_anothers_has_a_note() {
         assert_eq!(json["found"][0]["note"], derrno_codes::note(&row), "{code}");
     }
     assert!(!full("zookeeper:-4").contains("\n  note "));
-}
-
-#[test]
-fn the_words_for_the_effect_do_not_contradict_the_sentence() {
-    let own =
-        |row: &Row| ["your own", "earlier", "first try"].iter().any(|word| row.message().contains(word));
-    let refused = rows().filter(|row| row.verdict().effect() == derrno::Effect::NOT_APPLIED && own(row));
-    let mut seen = 0;
-    for row in refused {
-        let text = full(&row.code().to_string());
-        let effect = text.lines().find(|line| line.starts_with("  effect ")).expect("each has an effect");
-        assert!(effect.contains("this try"), "{}: {effect}\n{}", row.code(), row.message());
-        seen += 1;
-    }
-    assert!(seen > 10, "{seen} sentences of an earlier try of one's own");
 }

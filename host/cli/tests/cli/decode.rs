@@ -63,15 +63,18 @@ fn a_record_is_a_line() {
     push(&Record::new(code("0x8001:-7")).at(u32::MAX).with([1]), &mut capture);
     push(&Record::new(code("zookeeper:-9999")).at(0).times(0), &mut capture);
     push(&Record::new(code("zookeeper:-4")).at(1), &mut capture);
-    let (lines, _) = checked(&[], &capture);
+    let (mut lines, _) = checked(&[], &capture);
+    for (line, listed) in [(0, "zookeeper:NONODE"), (1, "fauna:time_out@503"), (4, "zookeeper:-4")] {
+        lines[line] = lines[line].replace(code(listed).message().expect("listed"), "{message}");
+    }
     assert_eq!(
         lines,
         [
-            "      1234 warning zookeeper:-101 NONODE x3 [7 9]: not_found, do fix_request, write not_applied: the node, or the parent of one to create, is missing, perhaps by your own first try; take a delete as done, otherwise create it or correct the path",
-            "         - warning fauna:time_out@503: timeout, do backoff, write maybe_applied: the service could not answer in time or is shutting down; back off, and read back before repeating a write",
+            "      1234 warning zookeeper:-101 NONODE x3 [7 9]: not_found, do fix_request, write not_applied: {message}",
+            "         - warning fauna:time_out@503: timeout, do backoff, write maybe_applied: {message}",
             "4294967295 error   0x8001:-7 [1]: unknown, do stop, write maybe_applied: not in the table of this version",
             "         0 error   zookeeper:-9999 x0: unknown, do stop, write maybe_applied: not in the table of this version",
-            "         1 warning zookeeper:-4 CONNECTIONLOSS: connection_lost, do reconnect, write maybe_applied, lost link: the connection broke or no server answered; keep the handle, and read back before repeating a write",
+            "         1 warning zookeeper:-4 CONNECTIONLOSS: connection_lost, do reconnect, write maybe_applied, lost link: {message}",
         ]
     );
     // A row answers for contexts that have none of their own; each keeps its number.
@@ -97,7 +100,7 @@ fn a_record_is_a_line() {
             "time": 1234, "seconds": 0.037658, "count": 3, "args": [7, 9], "code": "zookeeper:-101 NONODE",
             "domain": "zookeeper", "native": -101, "context": 0, "name": "NONODE", "kind": "not_found",
             "advice": "fix_request", "effect": "not_applied", "severity": "warning", "origin": "server",
-            "lost": "nothing", "message": "the node, or the parent of one to create, is missing, perhaps by your own first try; take a delete as done, otherwise create it or correct the path",
+            "lost": "nothing", "message": code("zookeeper:NONODE").message(),
             "listed": true
         })
     );

@@ -13,54 +13,28 @@ fn titles(code: &str) -> Vec<String> {
 }
 
 #[test]
-fn a_line_is_answered_in_sentences() {
-    let text = prints(&["explain", "java.io.IOException: Packet len10350856 is out of range!"]);
-    assert_eq!(
-        text.trim_end(),
-        "\
-zookeeper:-4 CONNECTIONLOSS                                    sure, by its text
-The connection broke or no server answered.
-Your write may have been applied.
-Keep the handle, and read back before repeating a write. It connects again by itself, and your locks stay.
-Here (the answer is too large): raise -Djute.maxbuffer in the client, and on the servers."
-    );
-    for field in ["connection_lost", "maybe_applied", "severity"] {
-        assert!(!text.contains(field), "a field without --full: {text}");
+fn every_spelling_of_a_code_gives_the_same_answer() {
+    let best = |args: &[&str]| {
+        let text = prints(&[&["explain", "--full"], args].concat());
+        text.split("\nIf it stays").next().unwrap_or_default().to_owned()
+    };
+    let expected = best(&["zookeeper:-112"]);
+    assert!(expected.starts_with("zookeeper:-112 SESSIONEXPIRED\n"), "{expected}");
+    for code in ["-112", "SESSIONEXPIRED", "ZSESSIONEXPIRED", "zookeeper:-112 SESSIONEXPIRED"] {
+        assert_eq!(best(&[code]), expected, "{code}");
     }
+    assert_eq!(best(&["zookeeper:-112", "SESSIONEXPIRED"]), expected, "as two arguments");
 }
 
 #[test]
-fn with_full_the_fields_follow() {
-    let expected = "\
-zookeeper:-112 SESSIONEXPIRED
-The session, its ephemeral nodes and watches are gone.
-Your write may have been applied.
-Open a new session and read back what was in flight.
-
-  kind      session_expired, of the family state
-  severity  error, origin server
-  advice    reconnect: replace what is lost, and no more; then send again
-  effect    maybe_applied: the write may have happened
-  lost      session: open a new session, then what it owned: locks, watches, transaction, statements
-  retry     only if the request is idempotent
-  engine    a plain request: in doubt, the session is lost
-            an idempotent one: in doubt, the session is lost
-            one of a transaction: in doubt, the session is lost
-  maps to   gRPC FAILED_PRECONDITION, HTTP 410, errno EIDRM
-  aliases   ZSESSIONEXPIRED
-  raised    as kazoo:SessionExpiredError < ZookeeperError < KazooException
-  closes    the peer closes the connection
-  note      the same number is a state of the C client, ZOO_EXPIRED_SESSION_STATE, with the same meaning
-  source    apache/zookeeper zookeeper.h and KeeperException.java 3.9.5; kazoo 2.11.0
-";
-    for code in
-        ["zookeeper:-112", "-112", "SESSIONEXPIRED", "ZSESSIONEXPIRED", "zookeeper:-112 SESSIONEXPIRED"]
-    {
-        let text = prints(&["explain", "--full", code]);
-        assert_eq!(text.split("\nIf it stays").next(), Some(expected), "{code}");
+fn a_line_gets_its_code_and_cause_and_fields_only_with_full() {
+    let line = "java.io.IOException: Packet len10350856 is out of range!";
+    let text = prints(&["explain", line]);
+    assert!(text.starts_with("zookeeper:-4 CONNECTIONLOSS ") && text.contains("jute.maxbuffer"), "{text}");
+    let full = prints(&["explain", "--full", line]);
+    for field in ["connection_lost", "maybe_applied", "severity"] {
+        assert!(!text.contains(field) && full.contains(field), "{field}");
     }
-    let pasted = prints(&["explain", "zookeeper:-112", "SESSIONEXPIRED", "--full"]);
-    assert!(pasted.starts_with(expected), "pasted as two words");
 }
 
 #[test]

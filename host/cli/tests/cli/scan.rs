@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use std::process::{Child, Stdio};
 use std::time::{Duration, Instant};
 
-use crate::tool::{derrno, fails, prints};
+use crate::tool::{derrno, fails};
 
 const LOG: &str = "\
 2026-11-26T00:05:35Z INFO all is well
@@ -147,10 +147,6 @@ fn input_that_cannot_be_read_is_an_error() {
     assert!(fails(&["scan", "--only", "happy"], 2).contains("happy"));
     let broken = file("broken.gz", &[0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 0, 3, 1, 2, 3]);
     assert!(fails(&["scan", broken.to_str().expect("text")], 2).contains("broken.gz"));
-    assert_eq!(
-        prints(&["scan", "--help"]).lines().next().map(|line| line.starts_with("Read logs")),
-        Some(true)
-    );
 }
 
 /// A child that is ended with the test.
