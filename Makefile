@@ -1,85 +1,48 @@
-# The front door: `make help`. Everything else is in tools/*.mk.
-PREFIX ?= /usr/local
+# Run `make help` for the targets. For everything that is only Rust, use cargo directly.
 CARGO ?= cargo
 CFLAGS ?= -O2
 BUILD = $(or $(CARGO_TARGET_DIR),target)
-OUT = $(BUILD)/release
+CLIB = $(BUILD)/clib
 TOOLS = $(BUILD)/tools
 VERSION = $(shell sed -n 's/^version = "\(.*\)"/\1/p' Cargo.toml)
-.PHONY: help demo check test generate lib install bench
 
-help: ## this list
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "make %-13s %s\n", $$1, $$2 }' Makefile
-	@echo "\nOf the rest, in tools/*.mk:"
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "make %-13s %s\n", $$1, $$2 }' tools/*.mk
+# Provides groups of tests/setup/packages.txt. It asks before installing anything, unless it runs as root.
+SETUP = tests/setup/debian
+CROSS_CARGO = $(CURDIR)/tests/setup/cross-cargo
+# The package group that is needed if the default Rust toolchain lacks one of the targets $(1).
+build_std = $$($(CROSS_CARGO) --has $(1) || echo build-std)
 
-demo: need-demo lib ## provoke the errors of a real dqlite node, and explain each
-	gcc -std=gnu11 $(CFLAGS) -Wall -Wextra -Wpedantic -Werror -Iinclude -o $(OUT)/demo examples/dqlite.c $(OUT)/libderrno.a -ldqlite
-	$(OUT)/demo
+# Cargo builds in parallel by itself, and the set-up steps must run in order.
+.NOTPARALLEL:
+.DELETE_ON_ERROR:
+.PHONY: help demo lib bench-c bench-scan
 
-check: need-check ## the quick tests: format, generated files, lints, tables, headers
-	$(CARGO) fmt --all --check
-	@$(MAKE) -s generate CHECK=1
-	@$(MAKE) -s lint
-	$(CARGO) test -q -p derrno --all-features --no-fail-fast
-	$(CARGO) test -q --workspace --no-fail-fast --test catalog --test tables --test own_tables --test wire --test documents -- --skip demo
+help: ## list the targets
+	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "make %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
-test: need-test ## everything: also all 2^32 numbers, C, upstream, real servers, boards in QEMU
-	$(CARGO) fmt --all --check
-	@$(MAKE) -s generate CHECK=1
-	@$(MAKE) -s -j test-build python fleet embedded node mysql site
-	@DERRNO_BUILT=1 $(MAKE) -s -k -j test-live test-long test-others; passed=$$?; \
-		cat $(BUILD)/test-live.log $(BUILD)/test-long.log; exit $$passed # one run shows every failure
-
-# Tests always of the whole workspace: then all share one build of each crate, with the same features. With an example a
-# program shares it too.
-CARGO_BIN = $(CARGO) build -q --workspace --example tables --bin
-# The tables of core, which all else reads, by a program that does without them: it builds also when they are stale.
-TABLES = $(CARGO) run -q -p derrno-codes --no-default-features --example tables
-generate: ## write every generated file, then read the diff; with CHECK=1 say what is stale
-	tools/files $(if $(CHECK),--check)
-	$(if $(CHECK),,$(TABLES))
-	$(CARGO_BIN) derrno-generate $(if $(CHECK),|| { $(TABLES) -- --check; exit 1; })
-	$(if $(CHECK),$(BUILD)/debug/examples/tables --check)
-	$(BUILD)/debug/derrno-generate $(if $(CHECK),--check)
-	$(if $(CHECK),,DERRNO_GENERATE=write) $(CARGO) test -q --workspace --no-fail-fast --test snapshots --test retry --test text --test cli generated
+demo: ## provoke errors on a real dqlite node and explain each one
+	@$(SETUP) demo
+	@$(MAKE) -s lib
+	gcc -std=gnu11 $(CFLAGS) -Wall -Wextra -Wpedantic -Werror -Iinclude -o $(CLIB)/demo examples/dqlite.c $(CLIB)/libderrno.a -ldqlite
+	$(CLIB)/demo
 
 # The compiler's own arithmetic helpers leave the archive: a C compiler brings the same ones.
 lib: ## the C library: target/clib/libderrno.a and libderrno.so
 	$(CARGO) rustc -p derrno-ffi --profile clib --no-default-features --features all,log,panic-handler -- -C link-arg=-Wl,-soname,libderrno.so.0
 	ar t $(BUILD)/clib/libderrno.a | sed '/^derrno\./d' | sort -u | xargs -r ar dD $(BUILD)/clib/libderrno.a
 
-install: lib tool install-files ## headers, libraries, tool and manual below PREFIX=/usr/local
-	@test -n "$(DESTDIR)" || ldconfig 2>/dev/null || true
+include tests/tests.mk ffi/pkg/install.mk ffi/pkg/release.mk examples/firmware.mk host/site/site.mk
 
-bench: need-bench bench-programs ## what a lookup costs, beside its rivals: writes benches/RESULTS.md
-	$(CARGO) run --release -p derrno-benches -- --write
+bench-c: ## time lookups from C (`cargo bench` covers Rust)
+	@$(SETUP) bench
+	@$(MAKE) -s lib
+	$(CC) $(CFLAGS) -Iinclude benches/lookup.c $(CLIB)/libderrno.a -lzookeeper_mt -o $(BUILD)/bench-c
+	$(BUILD)/bench-c
 
-.PHONY: test-build
-test-build: lint
-	RUSTDOCFLAGS="-D warnings" $(CARGO) doc --workspace --no-deps --all-features
-	$(CARGO) test --workspace --no-run
-	$(CARGO) test -q --workspace --no-run --test '*' # also those that `cargo test` leaves out
-	@$(MAKE) -s lib CARGO_TARGET_DIR=$(BUILD)/scratch/library
-
-# Real servers are mostly waited for, so they run beside the other tests, and many at a time. Two long suites take whatever
-# core is idle.
-TEST = env -u MAKEFLAGS $(CARGO) test --workspace --no-fail-fast
-.PHONY: test-live test-long test-others
-test-live:
-	RUST_TEST_THREADS=6 $(TEST) --test live > $(BUILD)/$@.log 2>&1
-test-long:
-	nice $(TEST) --test exhaustive --test upstream > $(BUILD)/$@.log 2>&1
-test-others:
-	$(TEST)
-
-# The C library alone: the tests' serde would bring std into it. In release, where a panic aborts.
-.PHONY: lint
-lint:
-	$(CARGO) clippy -q --workspace --exclude derrno-ffi --all-targets --all-features -- -D warnings
-	$(CARGO) clippy -q --release -p derrno-ffi --all-features -- -D warnings
-
-# What is not here is installed, or named.
-need-%: ; @tools/need $*
-
-include tools/verify.mk tools/firmware.mk tools/site.mk tools/install.mk tools/measure.mk tools/release.mk
+SCAN_MB ?= 1000
+bench-scan: ## time `derrno scan` against grep and ripgrep; rewrites benches/SCAN.md
+	@$(SETUP) bench scan
+	$(CARGO) build -q --release -p derrno-cli
+	$(CARGO) build -q --release -p derrno-text --example words
+	benches/scan.sh $(BUILD)/release/derrno $(BUILD)/release/examples/words $(SCAN_MB) > $(BUILD)/scan.md
+	mv $(BUILD)/scan.md benches/SCAN.md

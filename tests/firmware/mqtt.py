@@ -52,7 +52,7 @@ def monitor(command):
 
 def tells():
     """What the board published last."""
-    command = ["mosquitto_sub", "-h", "localhost", "-p", PORT, "--cafile", HOME / "ca.pem", "-t", "errors/pump", "-C", "1", "-N"]
+    command = [*process.server("usr/bin/mosquitto_sub"), "-h", "localhost", "-p", PORT, "--cafile", HOME / "ca.pem", "-t", "errors/pump", "-C", "1", "-N"]
     frames = subprocess.run(command, check=True, capture_output=True, timeout=process.PATIENCE).stdout
     subprocess.run([*TOOL, "decode"], input=frames, check=True)
 
@@ -78,7 +78,7 @@ certificate("late", days="-1")
 certificate("foreign", "other")
 
 show("good")
-broker = process.Server(["mosquitto", "-c", HOME / "broker.conf"], HOME / "broker.log",
+broker = process.Server([*process.server("usr/sbin/mosquitto"), "-c", HOME / "broker.conf"], HOME / "broker.log",
                         lambda: socket.create_connection(("127.0.0.1", int(PORT))))
 broker.up()
 console, heard = HOME / "board.log", 0

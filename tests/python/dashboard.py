@@ -14,6 +14,8 @@ from grafana_foundation_sdk.cog.encoder import JSONEncoder
 from grafana_foundation_sdk.cog.plugins import register_default_plugins
 from grafana_foundation_sdk.models.dashboard import Dashboard
 
+import process
+
 board, derrno, folder = sys.argv[1], sys.argv[2], pathlib.Path(sys.argv[3])
 board = json.loads(pathlib.Path(board).read_text())
 
@@ -59,7 +61,7 @@ threading.Thread(target=exporter.serve_forever, daemon=True).start()
     f"scrape_configs: [{{job_name: derrno, scrape_interval: 1s, static_configs: [{{targets: ['127.0.0.1:{exporter.server_port}']}}]}}]"
 )
 prometheus = subprocess.Popen(
-    ["prometheus", f"--config.file={folder}/prometheus.yml", f"--storage.tsdb.path={folder}/data", "--web.listen-address=127.0.0.1:0"],
+    [*process.server("usr/bin/prometheus"), f"--config.file={folder}/prometheus.yml", f"--storage.tsdb.path={folder}/data", "--web.listen-address=127.0.0.1:0"],
     stderr=subprocess.PIPE,
     text=True,
 )

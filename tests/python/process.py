@@ -8,7 +8,7 @@ import collections
 import contextlib
 import ctypes
 import os
-import pwd
+import pathlib
 import signal
 import socket
 import subprocess
@@ -16,6 +16,13 @@ import sys
 import time
 
 PATIENCE = 60  # seconds until a sign that does not come is a failure
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+SERVERS = ROOT / os.environ.get("CARGO_TARGET_DIR", "target") / "servers"  # where `make` unpacks Debian packages
+
+
+def server(program):
+    """The start of a command that runs an unpacked program, such as "usr/sbin/nginx"."""
+    return [str(ROOT / "tests/setup/server"), program]
 
 
 class NotYet(Exception):
@@ -110,16 +117,6 @@ def child(command, **options):
     return subprocess.Popen(command, preexec_fn=end_with_parent, **options)
 
 
-def unprivileged(folder):
-    """What stands before a command that refuses to run as root: gives the folder to a user who is nobody. The owner of the
-    process changes, so setpriv renews that it ends with this one."""
-    if os.getuid() != 0:
-        return []
-    nobody = pwd.getpwnam("nobody")
-    os.chown(folder, nobody.pw_uid, nobody.pw_gid)
-    return ["setpriv", f"--reuid={nobody.pw_uid}", f"--regid={nobody.pw_gid}", "--clear-groups", "--pdeathsig=KILL"]
-
-
 class Server:
     """A server that its program kills and starts again; it ends with the program."""
 
@@ -134,7 +131,7 @@ class Server:
 
     def up(self):
         """Waits until it serves."""
-        return until(f"{self.command[0]} serves ({self.log})", self.ready)
+        return until(f"the server is ready ({self.log})", self.ready)
 
     def end(self, how=signal.SIGKILL):
         """Ends it, and waits until it is gone."""

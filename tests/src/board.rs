@@ -7,7 +7,7 @@ use std::sync::Mutex;
 use std::time::{Duration, Instant};
 
 use crate::elf::Elf;
-use crate::place::{missing, read, root, run, scratch, stdout, tool};
+use crate::place::{missing, prepared, read, root, run, scratch, stdout, tool};
 
 /// A machine of QEMU, and the target that its processor is to the compiler.
 pub struct Board {
@@ -82,9 +82,7 @@ pub fn decode(frames: &[u8]) -> String {
 fn defmt(log: &[u8], program: &Path) -> String {
     let file = scratch(&format!("defmt-{}", std::process::id())).join("log");
     std::fs::write(&file, log).expect("the log can be written");
-    let mut make = Command::new("make");
-    run(make.current_dir(root("")).args(["-s", "defmt-print"]).env("CARGO", env!("CARGO")));
-    let mut print = Command::new(target().join("tools/bin/defmt-print"));
+    let mut print = Command::new(prepared("tools/bin/defmt-print", "setup-verify"));
     print.arg("-e").arg(program).args(["--log-format", "{L} {s}"]);
     stdout(print.stdin(std::fs::File::open(&file).expect("just written")))
 }
@@ -94,15 +92,32 @@ pub fn target() -> PathBuf {
     std::env::var_os("CARGO_TARGET_DIR").map_or_else(|| root("target"), PathBuf::from)
 }
 
+/// Returns a cargo command for another target, with the settings of examples/firmware.mk.
+fn cross_cargo(triple: &str, subcommand: &str) -> Command {
+    let mut cargo = Command::new(root("tests/setup/cross-cargo"));
+    cargo.args([triple, subcommand, "--locked"]).env("CARGO_TARGET_DIR", target().join("firmware"));
+    cargo.env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "s").env("CARGO_PROFILE_CLIB_OPT_LEVEL", "s");
+    cargo.env("DEFMT_LOG", "info");
+    cargo
+}
+
+/// Builds libderrno.a for another target and returns its path.
+#[must_use]
+pub fn cross_library(triple: &str) -> PathBuf {
+    let mut cargo = cross_cargo(triple, "rustc");
+    cargo.current_dir(root("")).args(["-p", "derrno-ffi", "--crate-type", "staticlib", "--profile", "clib"]);
+    run(cargo.args(["--no-default-features", "--features", "all,log,panic-handler"]));
+    target().join("firmware").join(triple).join("clib/libderrno.a")
+}
+
 impl Board {
     /// Builds all programs of tests/firmware/rust, once, and gives the folder they are in.
     pub fn build(&self) -> PathBuf {
         static BUILT: Mutex<Vec<&str>> = Mutex::new(Vec::new());
         let mut built = BUILT.lock().unwrap_or_else(std::sync::PoisonError::into_inner);
         if !built.contains(&self.target) {
-            let mut make = Command::new("make");
-            make.current_dir(root("")).args(["-s", "firmware-rust"]).arg(format!("TARGET={}", self.target));
-            run(&mut make);
+            let mut cargo = cross_cargo(self.target, "build");
+            run(cargo.current_dir(root("tests/firmware/rust")).arg("--release"));
             built.push(self.target);
         }
         target().join("firmware").join(self.target).join("release")
@@ -111,10 +126,18 @@ impl Board {
     /// Builds a program in C, and gives its path.
     pub fn build_c(&self, source: &str) -> PathBuf {
         assert_eq!(self.target, "thumbv7m-none-eabi", "the board that the example has start-up code for");
-        let mut make = Command::new("make");
-        make.current_dir(root("")).args(["-s", "firmware-c"]).arg(format!("C={source}"));
-        run(make.arg("C_FLAGS=-DMPS2_AN385 -Wl,--defsym=FLASH_SIZE=0x400000"));
-        target().join("firmware/c").join(Path::new(source).file_stem().expect("a name"))
+        let directory = target().join("firmware/c");
+        std::fs::create_dir_all(&directory).expect("the directory can be created");
+        let program = directory.join(Path::new(source).file_stem().expect("a name"));
+        let flags = "-mcpu=cortex-m3 -mthumb -std=c11 -Os -Wall -Wextra -Werror -ffreestanding -nostdlib -DMPS2_AN385 \
+                     -Wl,--gc-sections,-z,noexecstack,--defsym=FLASH_SIZE=0x400000 -Iinclude -Iexamples/firmware-c \
+                     -Texamples/firmware-c/lm3s6965evb.ld";
+        let mut gcc = Command::new("arm-none-eabi-gcc");
+        gcc.current_dir(root(""))
+            .args(flags.split_whitespace())
+            .args([source, "examples/firmware-c/board.c"]);
+        run(gcc.arg(cross_library(self.target)).args(["-lgcc", "-o"]).arg(&program));
+        program
     }
 
     /// Runs a program whose serial port is the pipes of QEMU, beside one who talks with it, to the end of both.

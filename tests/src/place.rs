@@ -37,21 +37,18 @@ fn scratch_root() -> PathBuf {
     target.join("scratch")
 }
 
-/// Whether `make test` has built what several test programs use. They run beside each other there: one that builds it again
-/// would take it from under another.
-fn is_built() -> bool {
-    std::env::var_os("DERRNO_BUILT").is_some()
+/// Returns a path below `target/` that a make target prepares, and fails with the name of that target if it is absent.
+#[must_use]
+pub fn prepared(path: &str, make_target: &str) -> PathBuf {
+    let path = kept(path);
+    assert!(path.exists(), "{} is missing; run `make {make_target}`", path.display());
+    path
 }
 
-/// Runs `make lib` once and returns the directory of the C library that `make install` ships.
+/// The directory of the C library that `make install` ships.
 pub fn library() -> &'static Path {
-    static BUILT: OnceLock<PathBuf> = OnceLock::new();
-    BUILT.get_or_init(|| {
-        let mut make = Command::new("make");
-        make.current_dir(root("")).args(["-s", "lib"]).env("CARGO", env!("CARGO"));
-        run(make.env("CARGO_TARGET_DIR", kept("")));
-        kept("clib")
-    })
+    static FOUND: OnceLock<PathBuf> = OnceLock::new();
+    FOUND.get_or_init(|| prepared("clib", "lib"))
 }
 
 /// The `derrno` tool, as `cargo build` builds it.
@@ -86,10 +83,10 @@ pub fn installed(out: &Path) -> Vec<String> {
     flags.split_whitespace().map(String::from).chain([rpath]).collect()
 }
 
-/// A Python with derrno's package and the clients of tests/requirements.txt, made once per test program.
+/// A Python with derrno's package and the clients of tests/setup/requirements.txt and requirements-verify.txt.
 pub fn python() -> &'static Path {
-    static MADE: OnceLock<PathBuf> = OnceLock::new();
-    MADE.get_or_init(|| made("python").join("bin/python"))
+    static FOUND: OnceLock<PathBuf> = OnceLock::new();
+    FOUND.get_or_init(|| prepared("python/bin/python", "setup-test"))
 }
 
 /// The wheel of derrno's package, which [`python`] has installed.
@@ -97,93 +94,75 @@ pub fn python() -> &'static Path {
 pub fn wheel() -> PathBuf {
     let wheels = python().ancestors().nth(3).expect("the target folder").join("wheels");
     let name = format!("derrno-{}-", env!("CARGO_PKG_VERSION"));
-    let files = std::fs::read_dir(&wheels).expect("make python makes it").filter_map(Result::ok);
+    let files = std::fs::read_dir(&wheels).expect("`make setup-test` creates it").filter_map(Result::ok);
     let wheel = files
         .map(|file| file.path())
         .find(|path| path.file_name().is_some_and(|file| file.to_string_lossy().starts_with(&name)));
     wheel.unwrap_or_else(|| panic!("{}: no wheel", wheels.display()))
 }
 
-/// The `node_modules` with the clients of tests/package.json, made once per test program: what
-/// `node` wants in `NODE_PATH`.
+/// The `NODE_PATH` with the packages of tests/setup/package.json.
 pub fn node_modules() -> &'static Path {
-    static MADE: OnceLock<PathBuf> = OnceLock::new();
-    MADE.get_or_init(|| made("node").join("node_modules"))
+    static FOUND: OnceLock<PathBuf> = OnceLock::new();
+    FOUND.get_or_init(|| prepared("node/node_modules", "setup-verify"))
 }
 
-/// MySQL's server, and data for its first start, installed once per test program.
+/// The MySQL server and its initial data directory.
 pub fn mysql() -> &'static Path {
-    static MADE: OnceLock<PathBuf> = OnceLock::new();
-    MADE.get_or_init(|| made("mysql"))
+    static FOUND: OnceLock<PathBuf> = OnceLock::new();
+    FOUND.get_or_init(|| prepared("mysql", "setup-verify"))
 }
 
-/// The site, made once per test program.
+/// The static site.
 pub fn site() -> &'static Path {
-    static MADE: OnceLock<PathBuf> = OnceLock::new();
-    MADE.get_or_init(|| made("site"))
+    static FOUND: OnceLock<PathBuf> = OnceLock::new();
+    FOUND.get_or_init(|| prepared("site", "site"))
 }
 
-/// A Python with derrno's package and the engines of examples/fleet, made once per test program.
+/// A Python with derrno's package and the engines of examples/fleet.
 pub fn engines() -> &'static Path {
-    static MADE: OnceLock<PathBuf> = OnceLock::new();
-    MADE.get_or_init(|| made("fleet").join("bin/python"))
+    static FOUND: OnceLock<PathBuf> = OnceLock::new();
+    FOUND.get_or_init(|| prepared("fleet/bin/python", "setup-verify"))
 }
 
-/// The folder of programs that check files for embedded build systems, made once per test program.
+/// The directory of the tools that check the files for embedded build systems.
 pub fn embedded() -> &'static Path {
-    static MADE: OnceLock<PathBuf> = OnceLock::new();
-    MADE.get_or_init(|| made("embedded").join("bin"))
+    static FOUND: OnceLock<PathBuf> = OnceLock::new();
+    FOUND.get_or_init(|| prepared("embedded/bin", "setup-verify"))
 }
 
-/// The folder of `target/` that a rule of the Makefile fills.
-fn made(rule: &str) -> PathBuf {
-    if !is_built() {
-        run(Command::new("make").current_dir(root("")).args(["-s", rule]).env("CARGO_TARGET_DIR", kept("")));
-    }
-    kept(rule)
+/// A file of a Debian package that the set-up has unpacked, such as `usr/share/java/zookeeper.jar`.
+#[must_use]
+pub fn unpacked(path: &str) -> PathBuf {
+    prepared(&format!("servers/{path}"), "setup-verify")
 }
 
-/// Fails with the Debian package that brings the program which could not be started.
+/// Returns a command that runs an unpacked program, such as `usr/sbin/nginx`.
+#[must_use]
+pub fn server(program: &str) -> Command {
+    let mut command = Command::new(root("tests/setup/server"));
+    command.arg(program);
+    command
+}
+
+const SETUP_HINT: &str = "run `make setup-test` or, for the tests of `make verify`, `make setup-verify`";
+
+/// Fails because a program could not be started.
 pub fn missing(command: &Command, error: &std::io::Error) -> ! {
-    let program = command.get_program().to_string_lossy();
-    panic!("{program}: {error}; install the Debian package `{}`", package(&program))
+    panic!("{}: {error}; {SETUP_HINT}", command.get_program().display())
 }
 
-/// Runs a program, and fails with all it printed unless it succeeds. A program that is not on the
-/// machine fails with the Debian package to install.
+/// Runs a program, and fails with its output unless it succeeds.
 pub fn run(command: &mut Command) -> Output {
     let output = command.output().unwrap_or_else(|error| missing(command, &error));
-    assert!(
-        output.status.success(),
-        "{command:?}: {}\n{}{}",
-        output.status,
-        String::from_utf8_lossy(&output.stdout),
-        String::from_utf8_lossy(&output.stderr)
-    );
+    let [stdout, stderr] = [&output.stdout, &output.stderr].map(|bytes| String::from_utf8_lossy(bytes));
+    let lacks_module = stderr.contains("ModuleNotFoundError");
+    let hint = if lacks_module { SETUP_HINT } else { "" };
+    assert!(output.status.success(), "{command:?}: {}\n{stdout}{stderr}{hint}", output.status);
     output
 }
 
 /// What a successful program printed.
 pub fn stdout(command: &mut Command) -> String {
     String::from_utf8(run(command).stdout).expect("programs print UTF-8")
-}
-
-/// The Debian package of a program, by the list that the Makefile looks for.
-fn package(program: &str) -> &str {
-    let name = match program {
-        "cc" => "gcc",
-        "nm" | "readelf" | "ar" | "objdump" | "strings" => "objcopy",
-        "clang++" => "clang",
-        "arm-none-eabi-size" => "arm-none-eabi-gcc",
-        "qemu-i386" => "qemu-s390x",
-        "dpkg-architecture" => "dpkg-buildpackage",
-        "python3" => return "python3-venv",
-        other => other,
-    };
-    let needs = include_str!("../../tools/needs.txt").lines().map(str::split_whitespace);
-    needs
-        .map(|words| words.skip(1))
-        .find(|words| words.clone().next() == Some(name))
-        .and_then(|mut words| words.nth(1))
-        .unwrap_or(program)
 }

@@ -6,7 +6,7 @@ use std::path::Path;
 use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant, SystemTime};
 
-use derrno_tests::place::{engines, kept, read, root, run, scratch, stdout, tool};
+use derrno_tests::place::{self, engines, read, root, run, scratch, stdout, tool, unpacked};
 
 #[test]
 fn every_engine_gives_the_same_answers() {
@@ -16,25 +16,12 @@ fn every_engine_gives_the_same_answers() {
     {
         assert!(program.contains(line), "docs/PYTHON.md: the example says it in other words: {line}");
     }
-    // The example needs Parquet. A separate target directory leaves the tool of the other tests in place.
-    let mut cargo = Command::new(env!("CARGO"));
-    cargo.current_dir(root("")).args([
-        "build",
-        "-q",
-        "-p",
-        "derrno-cli",
-        "--features",
-        "parquet",
-        "--target-dir",
-    ]);
-    run(cargo.arg(kept("tool-parquet")));
-    let tool = kept("tool-parquet").join("debug/derrno");
     let data = scratch("fleet").join("data");
     let fleet = |args: &[&str]| {
         let mut python = Command::new(engines());
         python.arg(root("examples/fleet/fleet.py")).arg("--data").arg(&data).args(args);
         // Short programs: the JVM compiles less.
-        python.env("DERRNO", &tool).env("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+        python.env("DERRNO", tool()).env("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
         python
     };
     run(&mut fleet(&["make", "200000", "--devices", "1000"]));
@@ -67,7 +54,9 @@ fn opentelemetry_carries_the_attributes_of_the_page() {
 
 #[test]
 fn prometheus_raises_the_alerts() {
-    run(Command::new("promtool").args(["test", "rules"]).arg(root("examples/fleet/alerts_test.yml")));
+    run(place::server("usr/bin/promtool")
+        .args(["test", "rules"])
+        .arg(root("examples/fleet/alerts_test.yml")));
 }
 
 #[test]
@@ -105,7 +94,7 @@ const LOST: &str = "KeeperErrorCode = ConnectionLoss for /jobs/7";
 fn journald_hands_over_its_lines() {
     let journal = scratch("fleet-journald").join("app.journal");
     let add = |number: u32| {
-        let mut remote = Command::new("/lib/systemd/systemd-journal-remote");
+        let mut remote = place::server("usr/lib/systemd/systemd-journal-remote");
         remote.arg("-o").arg(&journal).arg("-").stdin(Stdio::piped()).stderr(Stdio::null());
         let mut remote = remote.spawn().expect("systemd-journal-remote runs");
         // Not in the future: journald puts a file with such entries aside.
@@ -119,7 +108,11 @@ fn journald_hands_over_its_lines() {
         assert!(remote.wait().expect("it ends").success());
     };
     add(1);
-    let follow = format!("exec journalctl --file {} -f", journal.display());
+    let follow = format!(
+        "exec {} usr/bin/journalctl --file {} -f",
+        root("tests/setup/server").display(),
+        journal.display()
+    );
     let tool = format!("exec {} scan", tool().display());
     let command = from_the_page("journald", &[("journalctl -f", &follow), ("derrno scan", &tool)]);
     let (reader, scan) = command.split_once(" | ").expect("a pipe");
@@ -150,7 +143,8 @@ fn rsyslog_hands_over_its_lines() {
         from_the_page("rsyslog", &paths)
     );
     std::fs::write(at("rsyslog.conf"), config).expect("the file can be written");
-    let mut server = Command::new("/usr/sbin/rsyslogd");
+    let mut server = place::server("usr/sbin/rsyslogd");
+    server.env("RSYSLOG_MODDIR", unpacked(&format!("usr/lib/{}-linux-gnu/rsyslog/", std::env::consts::ARCH)));
     server.args(["-n", "-f", &at("rsyslog.conf"), "-i", &at("pid")]).stderr(Stdio::piped());
     let mut server = Running(server.spawn().expect("rsyslogd runs"));
     until("rsyslogd listens", &mut server.0, || Path::new(&socket).exists());

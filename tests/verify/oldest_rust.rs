@@ -14,7 +14,10 @@ fn promised(manifest: &str) -> String {
 /// That compiler, from Debian's packages, unpacked into a folder: the machine's own may be newer.
 fn rustc(version: &str) -> Command {
     let usr = kept(&format!("rust-{version}/usr"));
-    assert!(usr.join("bin/rustc").exists(), "Rust {version} is missing: run `make verify`, which unpacks it");
+    assert!(
+        usr.join("bin/rustc").exists(),
+        "Rust {version} is missing: run `make setup-verify`, which unpacks it"
+    );
     let mut rustc = Command::new(usr.join("bin/rustc"));
     rustc.env("LD_LIBRARY_PATH", usr.join("lib/x86_64-linux-gnu")).arg("--sysroot").arg(&usr);
     rustc

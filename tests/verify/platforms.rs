@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use derrno_tests::c::write;
-use derrno_tests::place::{kept, root, run, scratch, stdout};
+use derrno_tests::place::{root, run, scratch, stdout};
 
 /// Other libraries, widths and byte orders: the same answers from the headers that need no library. Says what ran.
 #[test]
@@ -78,11 +78,7 @@ impl Drop for Windows {
 fn c_and_cpp_answer_on_windows_as_here() {
     let windows = Windows(scratch("adopt-windows"));
     let out = &windows.0;
-    let target = "x86_64-pc-windows-gnu";
-    let mut make = Command::new("make");
-    make.current_dir(root("")).args(["-s", "firmware-lib"]).env("CARGO_TARGET_DIR", kept(""));
-    run(make.arg(format!("TARGET={target}")));
-    let library = kept("firmware").join(target).join("clib/libderrno.a");
+    let library = derrno_tests::board::cross_library("x86_64-pc-windows-gnu");
     let said = |compiler: &str, standard: &str, source: &str, args: &[&str]| {
         let program = out.join(source).with_extension("exe");
         let mut compile = Command::new(format!("x86_64-w64-mingw32-{compiler}"));

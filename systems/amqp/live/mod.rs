@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use derrno_tests::place::scratch;
+use derrno_tests::place::{self, scratch, unpacked};
 
 use crate::harness::{Server, agrees, free_port, listens, programs};
 
@@ -17,7 +17,8 @@ fn scene(mut client: Command) {
     let home = scratch("live-amqp");
     let [port, peers, names] = [(); 3].map(|()| free_port());
     let at = |command: &str| {
-        let mut command = Command::new(command);
+        let mut command = place::server(command);
+        command.env("ERL_ROOTDIR", unpacked("usr/lib/erlang"));
         command
             .env("HOME", &home)
             .env("ERL_EPMD_ADDRESS", "127.0.0.1")
@@ -25,8 +26,8 @@ fn scene(mut client: Command) {
         command
     };
     // The server would start it by itself, and leave it there.
-    let _names = Server::start(&mut at("epmd"), &home.join("names"), || listens(names));
-    let mut server = at("/usr/lib/rabbitmq/bin/rabbitmq-server");
+    let _names = Server::start(&mut at("usr/bin/epmd"), &home.join("names"), || listens(names));
+    let mut server = at("usr/lib/rabbitmq/bin/rabbitmq-server");
     server.env("RUNNING_UNDER_SYSTEMD", "1"); // the script becomes the server, and so has its number
     server.env("RABBITMQ_NODENAME", format!("derrno-{port}@localhost"));
     server.env("RABBITMQ_NODE_IP_ADDRESS", "127.0.0.1").env("RABBITMQ_NODE_PORT", port.to_string());

@@ -37,7 +37,7 @@ def member(home, client, peer, cluster):
     own |= {f"{who}-peer-urls": f"http://127.0.0.1:{peer}" for who in ("listen", "initial-advertise")}
     # Each write is counted at once.
     own |= {"quota-backend-bytes": 4_000_000, "backend-batch-limit": 1}
-    command = ["etcd", *(f"--{name}={value}" for name, value in own.items())]
+    command = [*process.server("usr/bin/etcd"), *(f"--{name}={value}" for name, value in own.items())]
     return process.Server(command, home / f"log{peer}", lambda: asked(client, "kv/range", key="x")[0])
 
 

@@ -14,6 +14,7 @@ import threading
 import time
 
 import derrno
+import process
 import scene
 from derrno import wire
 
@@ -162,10 +163,7 @@ def start_nginx():
     user = "user root;" if os.geteuid() == 0 else ""
     config = CONFIG % {"home": HOME, "port": PORT, "first": FIRST, "second": SECOND, "user": user}
     (HOME / "nginx.conf").write_text(config)
-    try:
-        nginx = subprocess.Popen(["/usr/sbin/nginx", "-p", HOME, "-c", HOME / "nginx.conf", "-e", HOME / "error.log"])
-    except FileNotFoundError:
-        sys.exit("nginx is not there; install the Debian package `nginx-light`")
+    nginx = subprocess.Popen([*process.server("usr/sbin/nginx"), "-p", HOME, "-c", HOME / "nginx.conf", "-e", HOME / "error.log"])
 
     def listens():
         assert nginx.poll() is None, (HOME / "error.log").read_text()

@@ -18,7 +18,7 @@ import scene
 from derrno import wire
 from hpack import Encoder
 from hyperframe.frame import DataFrame, HeadersFrame, PingFrame, RstStreamFrame, SettingsFrame, WindowUpdateFrame
-from process import PATIENCE, child, until
+from process import PATIENCE, child, server, until
 
 HOME, PORT = pathlib.Path(sys.argv[1]), int(sys.argv[2])
 NOT_SENT, RESET, GOAWAY = 1, 2, 3  # contexts of the domain
@@ -109,11 +109,8 @@ class Nginx:
         config = CONFIG % {"home": HOME, "port": PORT, "origin": ORIGIN, "user": user, "requests": requests}
         (HOME / "nginx.conf").write_text(config)
         HOME.chmod(0o755)
-        command = ["/usr/sbin/nginx", "-p", HOME, "-c", HOME / "nginx.conf", "-e", HOME / "error.log"]
-        try:
-            self.process = child(command)
-        except FileNotFoundError:
-            sys.exit("nginx is not there; install the Debian package `nginx-light`")
+        command = [*server("usr/sbin/nginx"), "-p", HOME, "-c", HOME / "nginx.conf", "-e", HOME / "error.log"]
+        self.process = child(command)
 
         def listens():
             assert self.process.poll() is None, (HOME / "error.log").read_text()

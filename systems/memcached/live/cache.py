@@ -32,7 +32,7 @@ class Cache(process.Server):
         home.mkdir()
         ports = home / "ports"
         os.environ["MEMCACHED_PORT_FILENAME"] = str(ports)
-        command = [*process.unprivileged(home), "memcached", "-l", "127.0.0.1", "-p", "-1", "-U", "0", *options]
+        command = [*process.server("usr/bin/memcached"), "-u", "root", "-l", "127.0.0.1", "-p", "-1", "-U", "0", *options]
         super().__init__(command, home / "log", lambda: ports.exists() and ports.read_text().endswith("\n"))
         self.up()
         self.port = int(ports.read_text().split()[-1])

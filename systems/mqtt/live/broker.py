@@ -107,9 +107,9 @@ def there(message):
 def start():
     (HOME / "acl").write_text("user me\ntopic readwrite free/#\n")
     (HOME / "broker.conf").write_text(CONFIG)
-    subprocess.run(["mosquitto_passwd", "-b", "-c", HOME / "users", "me", "right"], check=True, capture_output=True)
+    subprocess.run([*process.server("usr/bin/mosquitto_passwd"), "-b", "-c", HOME / "users", "me", "right"], check=True, capture_output=True)
     log = (HOME / "broker.log").open("w")
-    broker = subprocess.Popen(["mosquitto", "-c", HOME / "broker.conf"], stdout=log, stderr=log)
+    broker = subprocess.Popen([*process.server("usr/sbin/mosquitto"), "-c", HOME / "broker.conf"], stdout=log, stderr=log)
     process.until("mosquitto listens", lambda: socket.create_connection(("127.0.0.1", PORT)))
     return broker
 

@@ -8,7 +8,7 @@ import sys
 
 import scene
 from servers import Link, MariaDB
-from process import Server, unprivileged, until
+from process import SERVERS, Server, server, until
 
 PORT, ONE, TWO = (int(port) for port in sys.argv[1:])
 TIMES = "evs.keepalive_period=PT0.1S;evs.inactive_check_period=PT0.1S;evs.suspect_timeout=PT1S;evs.inactive_timeout=PT2S"
@@ -16,7 +16,7 @@ node = MariaDB(
     PORT,
     binlog_format="ROW",
     wsrep_on="ON",
-    wsrep_provider="/usr/lib/galera/libgalera_smm.so",
+    wsrep_provider=SERVERS / "usr/lib/galera/libgalera_smm.so",
     wsrep_cluster_address="gcomm://",
     wsrep_cluster_name="derrno",
     wsrep_node_address="127.0.0.1",
@@ -30,7 +30,7 @@ def status(name):
 
 # The arbitrator of Galera has a vote, and no data.
 options = f"gmcast.listen_addr=tcp://127.0.0.1:{TWO};{TIMES}"
-arbitrator = [*unprivileged(node.home), "garbd", "--address", f"gcomm://127.0.0.1:{ONE}", "--group", "derrno", "--options", options]
+arbitrator = [*server("usr/bin/garbd"), "--address", f"gcomm://127.0.0.1:{ONE}", "--group", "derrno", "--options", options]
 arbitrator = Server(arbitrator, os.path.join(node.home, "arbitrator"), lambda: status("cluster_size") == "2")
 arbitrator.up()
 link = Link(PORT)

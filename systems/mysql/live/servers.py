@@ -11,7 +11,7 @@ import threading
 import derrno
 import pymysql
 import scene
-from process import PATIENCE, Server, unprivileged, until
+from process import PATIENCE, SERVERS, Server, server, until
 
 SLEEPS = "SELECT 1 FROM information_schema.PROCESSLIST WHERE id = {} AND state = 'User sleep'"
 # Not INNODB_TRX: whoever reads that more often than ten times a second gets the same copy for ever.
@@ -101,14 +101,13 @@ class MariaDB(Server):
 
     def installed(self, data):
         """The program, after its data were made."""
-        front = unprivileged(self.home)
-        install = ["mariadb-install-db", "--no-defaults", f"--datadir={data}", "--auth-root-authentication-method=normal", "--skip-test-db"]
-        try:
-            # A server removes others' temporary tables when it starts: each has a folder of its own for them.
-            subprocess.run(front + install, check=True, stdout=subprocess.DEVNULL, cwd="/", env=os.environ | {"TMPDIR": self.home})
-        except FileNotFoundError:
-            raise SystemExit("mariadb-install-db is missing; install the Debian package `mariadb-server-core`") from None
-        return [*front, "mariadbd", "--no-defaults", "--skip-name-resolve"]
+        # MariaDB refuses to run as root unless told to.
+        options = ["--no-defaults", f"--basedir={SERVERS / 'usr'}", *(["--user=root"] if os.getuid() == 0 else [])]
+        install = [*options, f"--datadir={data}", "--auth-root-authentication-method=normal", "--skip-test-db"]
+        # A starting server deletes all temporary tables in TMPDIR, so each server has its own.
+        environment = os.environ | {"TMPDIR": self.home}
+        subprocess.run(server("usr/bin/mariadb-install-db") + install, check=True, stdout=subprocess.DEVNULL, env=environment)
+        return [*server("usr/sbin/mariadbd"), *options, "--skip-name-resolve"]
 
     def answers(self):
         """A link to it, or None while it starts."""
@@ -145,7 +144,7 @@ class MariaDB(Server):
 
 
 class MySQL(MariaDB):
-    """MySQL itself, from the folder that `make mysql` fills, which has data to begin with."""
+    """MySQL itself, from the directory that `make setup-verify` fills, which includes an initial data directory."""
 
     def __init__(self, folder, port, **settings):
         self.folder = folder

@@ -12,6 +12,7 @@ import derrno
 import scene
 import nats
 from link import Link, api
+import process
 from process import PATIENCE, Server
 
 LIMIT, SIZE, FIT = 1_000_000, 100_000, 9  # bytes of a file and of a message, and how many messages have room
@@ -23,7 +24,7 @@ def start():
     with open(config, "w") as file:
         file.write(f'listen: "127.0.0.1:{PORT}"\njetstream {{store_dir: "{FOLDER}"}}\n')
     # A full disk, for a program that lets its files grow.
-    command = ["prlimit", f"--fsize={LIMIT}", "nats-server", "-c", config]
+    command = ["prlimit", f"--fsize={LIMIT}", *process.server("usr/sbin/nats-server"), "-c", config]
     return Server(command, os.path.join(FOLDER, "log"), lambda: api(Link(PORT, {}, patience=1), "INFO").answer == "not_an_error")
 
 

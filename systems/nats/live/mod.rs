@@ -6,7 +6,7 @@ use std::path::Path;
 use std::process::{Child, ChildStdin, ChildStdout, Command, Stdio};
 use std::time::Duration;
 
-use derrno_tests::place::{installed, root, run, scratch};
+use derrno_tests::place::{self, installed, root, run, scratch};
 
 use crate::harness::{Server, agrees, free_port, listens, program, programs, script, until};
 use crate::once::once;
@@ -69,7 +69,7 @@ fn start_with(test: &str, name: &str, config: &str, others: &[u16]) -> (Server, 
 
 /// Starts nats-server, or starts it again, on the port that it had.
 fn serve(config: &Path, port: u16, others: &[u16]) -> Server {
-    let mut command = Command::new("nats-server");
+    let mut command = place::server("usr/sbin/nats-server");
     command.arg("-c").arg(config).args(["-a", "127.0.0.1", "-p", &port.to_string()]);
     let ready = || listens(port) && others.iter().all(|&other| listens(other));
     Server::start(&mut command, &config.with_file_name("log"), ready)

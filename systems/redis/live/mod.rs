@@ -4,7 +4,7 @@
 
 use std::process::Command;
 
-use derrno_tests::place::scratch;
+use derrno_tests::place::{self, scratch};
 
 use crate::harness::{Server, agrees, free_port, listens, programs};
 
@@ -20,7 +20,7 @@ fn scene(mut client: Command) {
     let servers = ["one", "two", "cluster"].map(|name| {
         let (home, port) = (folder.join(name), free_port());
         std::fs::create_dir_all(&home).expect("a folder of its own");
-        let mut server = Command::new("redis-server");
+        let mut server = place::server("usr/bin/redis-server");
         server.args(["--bind", "127.0.0.1", "--port", &port.to_string(), "--save", "", "--dir"]).arg(&home);
         server.args(["--repl-diskless-sync-delay", "0", "--cluster-enabled"]);
         server.arg(if name == "cluster" { "yes" } else { "no" });

@@ -3,6 +3,7 @@
 import atexit
 import contextlib
 import os
+import pwd
 import select
 import shutil
 import signal
@@ -11,9 +12,9 @@ import subprocess
 import tempfile
 
 import scene
-from process import PATIENCE, Server, unprivileged, until
+from process import PATIENCE, SERVERS, Server, server, until
 
-BIN = "/usr/lib/postgresql/15/bin/"
+BIN = "usr/lib/postgresql/15/bin/"
 OWNER = "derrno"
 READY = "database system is ready to accept connections"
 
@@ -96,6 +97,24 @@ class Link:
         return (self.do(sql).rows or [None])[0]
 
 
+def programs(home):
+    """The commands for initdb and postgres. Both refuse to run as root, so root runs them as `nobody`, from a copy in `home`,
+    because that user may be unable to enter the source tree."""
+    if os.getuid() != 0:
+        return server(BIN + "initdb"), server(BIN + "postgres")
+    assert (SERVERS / BIN).exists(), "PostgreSQL is missing; run `make setup-verify`"
+    libraries = f"usr/lib/{os.uname().machine}-linux-gnu"
+    for part in "usr/lib/postgresql", "usr/share/postgresql", libraries:
+        unused = shutil.ignore_patterns("bitcode", "libLLVM*", "systemd", "perl*", "*.a")
+        shutil.copytree(SERVERS / part, os.path.join(home, part), symlinks=True, ignore=unused)
+    nobody = pwd.getpwnam("nobody")
+    subprocess.run(["chown", "-hR", f"{nobody.pw_uid}:{nobody.pw_gid}", home], check=True)
+    # Changing the user clears the parent-death signal, so setpriv sets it again.
+    front = ["setpriv", f"--reuid={nobody.pw_uid}", f"--regid={nobody.pw_gid}", "--clear-groups", "--pdeathsig=KILL"]
+    front += ["env", f"LD_LIBRARY_PATH={os.path.join(home, libraries)}"]
+    return [*front, os.path.join(home, BIN, "initdb")], [*front, os.path.join(home, BIN, "postgres")]
+
+
 class Postgres(Server):
     """A server with a database of its own, which is removed at the end."""
 
@@ -103,17 +122,14 @@ class Postgres(Server):
         self.port, self.starts = port, 1
         self.home = tempfile.mkdtemp(prefix="derrno-postgres-")
         atexit.register(shutil.rmtree, self.home, ignore_errors=True)
-        self.front = unprivileged(self.home)
+        initdb, postgres = programs(self.home)
         data = os.path.join(self.home, "data")
-        initdb = [BIN + "initdb", "-D", data, "-A", "trust", "-U", OWNER, "-E", "UTF8", "--no-locale", "-N"]
-        try:
-            subprocess.run(self.front + initdb, check=True, stdout=subprocess.DEVNULL, cwd="/")
-        except FileNotFoundError:
-            raise SystemExit(f"{BIN}initdb is missing; install the Debian package `postgresql-15`") from None
+        initdb += ["-D", data, "-A", "trust", "-U", OWNER, "-E", "UTF8", "--no-locale", "-N"]
+        subprocess.run(initdb, check=True, stdout=subprocess.DEVNULL, cwd="/")
         with open(os.path.join(data, "pg_hba.conf"), "w", encoding="utf-8") as rules:
             rules.write("host all stranger 127.0.0.1/32 reject\nhost all secret 127.0.0.1/32 password\nhost all all 127.0.0.1/32 trust\n")
-        command = [*self.front, BIN + "postgres", "-D", data, "-p", str(port)]
-        settings = {"listen_addresses": "127.0.0.1", "unix_socket_directories": "", "fsync": "off"} | settings
+        command = [*postgres, "-D", data, "-p", str(port)]
+        settings = {"listen_addresses": "127.0.0.1", "unix_socket_directories": "", "fsync": "off", "jit": "off"} | settings
         for name, value in settings.items():
             command += ["-c", f"{name}={value}"]
         super().__init__(command, os.path.join(self.home, "log"), self.serves)

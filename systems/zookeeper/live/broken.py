@@ -15,7 +15,7 @@ from kazoo.client import KazooClient
 
 import derrno
 import scene
-from ensemble import ask
+from ensemble import ZOOKEEPER, ask
 from process import Server, until
 
 
@@ -102,8 +102,7 @@ def full_disk():
     with open(config, "w") as file:
         file.write(f"dataDir={home}\nclientPort={OTHER}\nclientPortAddress=127.0.0.1\nadmin.enableServer=false\n"
                    "tickTime=500\nmaxSessionTimeout=60000\n4lw.commands.whitelist=srvr\n")
-    java = ["java", "-Xmx64m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Dzookeeper.preAllocSize=64"]
-    java += ["-cp", "/usr/share/java/zookeeper.jar", "org.apache.zookeeper.server.quorum.QuorumPeerMain", config]
+    java = [ZOOKEEPER, config, "-Dzookeeper.preAllocSize=64"]
     # A file may have this many bytes: a full disk for a program that lets its log grow.
     server = Server(["prlimit", "--fsize=400000", *java], os.path.join(home, "log"), lambda: "Mode:" in ask(OTHER, b"srvr"))
     server.up()

@@ -8,6 +8,8 @@ import socket
 
 from process import Server, until
 
+ZOOKEEPER = os.path.join(os.path.dirname(__file__), "server")
+
 SESSION_MS = 12000
 
 
@@ -44,8 +46,7 @@ class Ensemble:
             file.write(f"dataDir={home}\nclientPort={port}\nclientPortAddress=127.0.0.1\nadmin.enableServer=false\n"
                        "tickTime=500\ninitLimit=60\nsyncLimit=6\nmaxSessionTimeout=60000\n4lw.commands.whitelist=srvr\n"
                        + self.configuration + peers)
-        java = ["java", "-Xmx64m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", *self.properties, "-cp", "/usr/share/java/zookeeper.jar"]
-        java += ["org.apache.zookeeper.server.quorum.QuorumPeerMain", config]
+        java = [ZOOKEEPER, config, *self.properties]
         return Server(java, os.path.join(home, "log"), lambda: "Mode:" in ask(port, b"srvr"))
 
     def settled(self):

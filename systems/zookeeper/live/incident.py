@@ -15,12 +15,12 @@ import time
 from kazoo.client import KazooClient
 
 from ensemble import Ensemble
-from process import freeze, thaw
+from process import SERVERS, freeze, thaw
 
 OUT, *PORTS = sys.argv[1:]
 # With the classes and the settings of Debian's package, that the servers log.
-JARS = ":".join(f"/usr/share/java/{jar}.jar" for jar in ("slf4j-api", "slf4j-log4j12", "log4j-1.2"))
-LOGS = [f"-Xbootclasspath/a:{JARS}", "-Dlog4j.configuration=file:/etc/zookeeper/conf_example/log4j.properties",
+JARS = ":".join(f"{SERVERS}/usr/share/java/{jar}.jar" for jar in ("slf4j-api", "slf4j-log4j12", "log4j-1.2"))
+LOGS = [f"-Xbootclasspath/a:{JARS}", f"-Dlog4j.configuration=file:{SERVERS}/etc/zookeeper/conf_example/log4j.properties",
         "-Dzookeeper.root.logger=INFO,CONSOLE"]
 
 

@@ -22,10 +22,8 @@ fn server(name: &str, configuration: &str) -> (Server, String) {
     );
     let file = home.join("zoo.cfg");
     std::fs::write(&file, text).expect("the configuration can be written");
-    let mut java = Command::new("java");
-    java.args(["-Xmx64m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"]);
-    java.args(["-cp", "/usr/share/java/zookeeper.jar"]);
-    java.arg("org.apache.zookeeper.server.quorum.QuorumPeerMain").arg(file);
+    let mut java = Command::new(root("systems/zookeeper/live/server"));
+    java.arg(file);
     (Server::start(&mut java, &home.join("log"), || serves(port)), port.to_string())
 }
 

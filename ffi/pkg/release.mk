@@ -1,8 +1,8 @@
 # A release: CONTRIBUTING.md says in which order.
-.PHONY: amalgamation dist semver capi
+.PHONY: amalgamation dist semver
 
 AMALGAMATION = $(BUILD)/amalgamation/derrno-$(VERSION)
-amalgamation: ## one folder of C99 for firmware, without a library; for CMake, Zephyr, ESP-IDF, PlatformIO
+amalgamation: ## C99 source to vendor into firmware (CMake, Zephyr, ESP-IDF, PlatformIO)
 	rm -rf $(AMALGAMATION) && mkdir -p $(AMALGAMATION)/include
 	cp -r ffi/pkg/embedded/. $(AMALGAMATION)
 	cp LICENSE $(AMALGAMATION)
@@ -15,10 +15,10 @@ DIST ?= $(BUILD)/dist
 CRATES = derrno derrno-codes derrno-text derrno-report derrno-cli
 EPOCH = $(shell git log -1 --format=%ct)
 PACKED = tar --mtime=@$(EPOCH) --owner=0 --group=0 --numeric-owner --mode=u=rwX,go=rX
-dist: amalgamation $(PYTHON)/made $(BUILD)/zig/made ## source, crates, wheel, headers and checksums, in target/dist
+dist: amalgamation $(PYTHON)/done $(BUILD)/zig/done ## source, crates, wheel and checksums, in target/dist
 	@git rev-parse -q --verify HEAD >/dev/null || { echo "make dist: this is no git repository, which knows what belongs to a release"; exit 1; }
 	rm -rf $(DIST) && mkdir -p $(DIST)
-	PATH=$(abspath $(BUILD))/zig/ziglang:$(abspath $(PYTHON))/bin:$$PATH SOURCE_DATE_EPOCH=$(EPOCH) maturin build -q -m host/python/Cargo.toml \
+	PATH=$(abspath $(BUILD))/zig/ziglang:$(abspath $(PYTHON))/bin:$$PATH SOURCE_DATE_EPOCH=$(EPOCH) maturin build -q --release -m host/python/Cargo.toml \
 		--compatibility manylinux2014 --target-dir $(BUILD) -o $(DIST) -- -C linker=$(abspath $(BUILD))/zig/linker
 	git ls-files -z | $(PACKED) --null -T - --transform 's,^,derrno-$(VERSION)/,S' -c | gzip -n9 > $(DIST)/derrno-$(VERSION).tar.gz
 	$(PACKED) --sort=name -C $(AMALGAMATION)/.. -c derrno-$(VERSION) | gzip -n9 > $(DIST)/derrno-$(VERSION)-embedded.tar.gz
@@ -27,22 +27,17 @@ dist: amalgamation $(PYTHON)/made $(BUILD)/zig/made ## source, crates, wheel, he
 	cd $(DIST) && sha256sum * > SHA256SUMS
 
 # Whether the Rust crates break their users since BASE, the last release. Its tool takes minutes to build, so it is no part
-# of `make check`; of its versions the one that reads the documentation of rustc 1.95.
+# of `make test`; of its versions the one that reads the documentation of rustc 1.95.
 BASE ?= $(shell git describe --tags --abbrev=0 2>/dev/null)
-semver: $(TOOLS)/bin/cargo-semver-checks ## whether the Rust crates break their users since the last release, or BASE=a revision
+semver: $(TOOLS)/bin/cargo-semver-checks ## check the crates for breaking changes since the last release, or since BASE=revision
 	@test -n "$(BASE)" || { echo "make semver: there is no release yet; name a revision, as in make semver BASE=main"; exit 1; }
 	PATH="$(abspath $(TOOLS))/bin:$$PATH" $(CARGO) semver-checks --baseline-rev $(BASE) -p derrno -p derrno-codes -p derrno-text -p derrno-report
 $(TOOLS)/bin/cargo-semver-checks:
 	$(CARGO) install -q cargo-semver-checks --version 0.48.0 --locked --root $(TOOLS)
 
-# The C library as cargo-c installs it, by which distributions build it, and a program of it. A step of a release, too: its
-# tool takes minutes to build.
-CAPI = $(abspath $(BUILD))/capi
-capi: $(TOOLS)/bin/cargo-cinstall ## the C library as cargo-c installs it, and a program of it
-	rm -rf $(CAPI)
-	PATH="$(abspath $(TOOLS))/bin:$$PATH" $(CARGO) cinstall --release -p derrno-ffi --destdir $(CAPI) --prefix / --libdir lib --target-dir $(BUILD)/cargo-c
-	gcc -std=c99 $(CFLAGS) $$(PKG_CONFIG_SYSROOT_DIR=$(CAPI) PKG_CONFIG_PATH=$(CAPI)/lib/pkgconfig pkg-config --cflags --libs derrno) \
-		-o $(CAPI)/api tests/c/api.c -L$(CAPI)/lib -lderrno
-	LD_LIBRARY_PATH=$(CAPI)/lib $(CAPI)/api
-$(TOOLS)/bin/cargo-cinstall:
-	$(CARGO) install -q cargo-c --version 0.10.24+cargo-0.98.0 --debug --locked --root $(TOOLS)
+# Zig links the released wheel against glibc 2.17. maturin's own --zig would recompile everything.
+$(BUILD)/zig/done: | $(PYTHON)/done
+	$(PYTHON)/bin/python $(PIP_INSTALL) --target $(@D) ziglang==0.17.0
+	printf '#!/bin/sh\nexec maturin zig cc -- -target %s-linux-gnu.2.17 "$$@"\n' $$(uname -m) > $(@D)/linker
+	chmod +x $(@D)/linker
+	touch $@

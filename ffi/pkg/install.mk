@@ -1,18 +1,21 @@
-# What `make install` puts where, and a Debian package of it.
+# Installation and Debian packages.
+PREFIX ?= /usr/local
 DESTDIR ?=
 LIBDIR ?= $(PREFIX)/lib
 INCLUDEDIR ?= $(PREFIX)/include
 BINDIR ?= $(PREFIX)/bin
 MANDIR ?= $(PREFIX)/share/man
 DOCDIR ?= $(PREFIX)/share/doc/derrno
-TOOL ?= $(OUT)/derrno
-.PHONY: tool $(OUT)/derrno install-files uninstall deb
+TOOL ?= $(BUILD)/release/derrno
+.PHONY: install $(BUILD)/release/derrno install-files uninstall deb
 
-tool: $(TOOL) ## the host tool, target/release/derrno
-$(OUT)/derrno:
+install: lib $(TOOL) install-files ## install headers, libraries, the tool and manuals under PREFIX=/usr/local
+	@test -n "$(DESTDIR)" || ldconfig 2>/dev/null || true
+
+$(BUILD)/release/derrno:
 	$(CARGO) build --release -p derrno-cli
 
-# Copies what is built. Everything finds itself: the folder may be moved as a whole.
+# Copies what is already built. All references are relative, so the installed tree can be moved.
 from = $(shell realpath -m --relative-to=$(1) $(2))
 FILLED = sed -e 's,@VERSION@,$(VERSION),' -e 's,@PREFIX_FROM_PC@,$(call from,$(LIBDIR)/pkgconfig,$(PREFIX)),' \
 	-e 's,@INCLUDEDIR_FROM_PC@,$(call from,$(LIBDIR)/pkgconfig,$(INCLUDEDIR)),' \
@@ -22,8 +25,8 @@ install-files:
 		$(DESTDIR)$(MANDIR)/man1 $(DESTDIR)$(MANDIR)/man3 $(DESTDIR)$(DOCDIR)
 	install -m 644 include/*.h include/*.hpp $(DESTDIR)$(INCLUDEDIR)
 	install -m 644 include/derrno/*.h $(DESTDIR)$(INCLUDEDIR)/derrno
-	install -m 644 $(OUT)/libderrno.a $(DESTDIR)$(LIBDIR)
-	install -m 755 $(OUT)/libderrno.so $(DESTDIR)$(LIBDIR)/libderrno.so.$(VERSION)
+	install -m 644 $(CLIB)/libderrno.a $(DESTDIR)$(LIBDIR)
+	install -m 755 $(CLIB)/libderrno.so $(DESTDIR)$(LIBDIR)/libderrno.so.$(VERSION)
 	ln -sf libderrno.so.$(VERSION) $(DESTDIR)$(LIBDIR)/libderrno.so.0
 	ln -sf libderrno.so.0 $(DESTDIR)$(LIBDIR)/libderrno.so
 	$(FILLED) ffi/pkg/derrno.pc.in > $(DESTDIR)$(LIBDIR)/pkgconfig/derrno.pc
@@ -34,12 +37,12 @@ install-files:
 	install -m 644 ffi/pkg/derrno.3 $(DESTDIR)$(MANDIR)/man3
 	install -m 644 LICENSE README.md CHANGELOG.md $(DESTDIR)$(DOCDIR)
 
-uninstall: ## remove what install would write now, with the same PREFIX and DESTDIR
+uninstall: ## remove what `make install` installed; use the same PREFIX and DESTDIR
 	@there=$$(mktemp -d) && $(MAKE) -s install-files DESTDIR=$$there && \
 		(cd $$there && find . ! -type d) | sed 's,^\.,,' | while read -r file; do rm -f "$(DESTDIR)$$file"; done && \
 		rmdir --ignore-fail-on-non-empty $(DESTDIR)$(INCLUDEDIR)/derrno $(DESTDIR)$(LIBDIR)/cmake/derrno $(DESTDIR)$(DOCDIR) && rm -r $$there
 
-deb: lib tool ## Debian packages, in target/deb
+deb: lib $(TOOL) ## Debian packages, in target/deb
 	rm -rf $(BUILD)/deb && mkdir -p $(BUILD)/deb/derrno
 	cp -r ffi/pkg/debian $(BUILD)/deb/derrno/debian
-	cd $(BUILD)/deb/derrno && DERRNO=$(CURDIR) DERRNO_OUT=$(abspath $(OUT)) DERRNO_TOOL=$(abspath $(TOOL)) dpkg-buildpackage -b -uc -us -d
+	cd $(BUILD)/deb/derrno && DERRNO=$(CURDIR) DERRNO_OUT=$(abspath $(CLIB)) DERRNO_TOOL=$(abspath $(TOOL)) dpkg-buildpackage -b -uc -us -d

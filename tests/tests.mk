@@ -1,0 +1,128 @@
+# The test tiers and their set-up; see README.md in this directory.
+.PHONY: test verify setup-test setup-verify wheel kazoo fuzz picture
+
+# `make test` runs these test targets and the live scenarios of these systems. `make verify` runs all the others.
+TEST_SUITES = extended
+TEST_SYSTEMS = dqlite nats zookeeper
+VERIFY_SUITES = $(CARGO) metadata --no-deps --format-version 1 | python3 -c 'import json, sys; print(*( \
+	"--test=" + target["name"] for package in json.load(sys.stdin)["packages"] for target in package["targets"] \
+	if target["kind"] == ["test"] and not target["test"] and target["name"] not in sys.argv))' $(TEST_SUITES) live
+
+TEST = env -u MAKEFLAGS -u MAKELEVEL $(CARGO) test --no-fail-fast
+# Live tests mostly wait for servers, so more of them run at once than there are cores.
+LIVE_THREADS ?= 6
+LIVE = $(TEST) --test live -- --test-threads=$(LIVE_THREADS)
+
+test: setup-test ## `cargo test`, lints, C, C++, Python, one board, live dqlite, NATS and ZooKeeper
+	$(CARGO) fmt --all --check
+	$(CARGO) xtask generate --check
+	$(CARGO) clippy -q --workspace --all-targets --all-features -- -D warnings
+	RUSTDOCFLAGS="-D warnings" $(CARGO) doc -q --workspace --no-deps --all-features
+	$(TEST)
+	$(TEST) $(TEST_SUITES:%=--test=%)
+	$(LIVE) $(TEST_SYSTEMS:%=systems::%::)
+
+# Every step runs even if an earlier one fails, so that one long run shows all failures.
+verify: setup-verify ## all other tests: other servers, upstream checks, all boards, packaging
+	failed=; suites=$$($(VERIFY_SUITES)) && test -n "$$suites" || exit; \
+	$(TEST) $$suites || failed="$$failed suites"; \
+	$(LIVE) $(TEST_SYSTEMS:%=--skip systems::%::) || failed="$$failed live"; \
+	$(TEST) -p derrno --all-features || failed="$$failed core"; \
+	$(TEST) -p derrno-site || failed="$$failed site"; \
+	$(TEST) -p derrno-storm --release || failed="$$failed storm"; \
+	test -z "$$failed" || { echo "make verify: failed:$$failed" >&2; exit 1; }
+
+PYTHON = $(BUILD)/python
+PIP_INSTALL = -m pip install -q --disable-pip-version-check --no-compile --no-deps
+WHEEL = $(BUILD)/wheels/derrno-*.whl
+CROSS_TARGETS = thumbv6m-none-eabi thumbv7m-none-eabi thumbv7em-none-eabihf riscv32imac-unknown-none-elf x86_64-pc-windows-gnu $(WASM)
+
+setup-test: ## only the set-up of `make test`, for running single tests with cargo
+	@$(SETUP) test
+	@$(SETUP) $(call build_std,thumbv7m-none-eabi)
+	@$(MAKE) -s lib wheel
+	$(PYTHON)/bin/python $(PIP_INSTALL) --force-reinstall $(WHEEL)
+
+setup-verify: setup-test ## only the set-up of `make verify`
+	@$(SETUP) verify $(call build_std,$(CROSS_TARGETS))
+	@$(SETUP) --into $(BUILD)/rust-1.85 oldest-rust
+	@$(MAKE) -s $(PYTHON)/verify.done $(addprefix $(BUILD)/,$(addsuffix /done,fleet embedded node mysql zig)) \
+		$(TOOLS)/bin/defmt-print $(MQTT)/upstream.a site
+	$(BUILD)/fleet/bin/python $(PIP_INSTALL) --force-reinstall $(WHEEL)
+
+# An unoptimized wheel for the tests. `make dist` builds the one that is released.
+wheel: $(PYTHON)/done
+	rm -f $(WHEEL)
+	$(PYTHON)/bin/maturin build -q --profile dev -m host/python/Cargo.toml --target-dir $(BUILD) -o $(BUILD)/wheels
+
+$(PYTHON)/done: tests/setup/requirements.txt
+	@$(SETUP) python
+	python3 -m venv $(PYTHON)
+	$(PYTHON)/bin/python $(PIP_INSTALL) -r $<
+	touch $@
+
+$(PYTHON)/verify.done: tests/setup/requirements-verify.txt | $(PYTHON)/done
+	$(PYTHON)/bin/python $(PIP_INSTALL) --ignore-requires-python -r $<
+	touch $@
+
+$(BUILD)/fleet/done: examples/fleet/requirements.txt
+$(BUILD)/fleet/done $(BUILD)/embedded/done: $(BUILD)/%/done: tests/setup/requirements-%.txt
+	python3 -m venv $(@D)
+	$(@D)/bin/python $(PIP_INSTALL) -r tests/setup/requirements-$*.txt
+	touch $@
+
+$(BUILD)/node/done: tests/setup/package.json tests/setup/package-lock.json
+	mkdir -p $(@D)
+	cp $^ $(@D)
+	cd $(@D) && npm ci --loglevel=error --no-audit --no-fund --ignore-scripts
+	touch $@
+
+# Debian has no MySQL. Each server gets a copy of the data directory and creates its own identity (auto.cnf).
+$(BUILD)/mysql/done:
+	@command -v micromamba > /dev/null || \
+		{ echo "MySQL comes from conda-forge: install micromamba (see mamba.readthedocs.io) and put it on the PATH" >&2; exit 1; }
+	rm -rf $(@D)
+	micromamba create -y -q -p $(abspath $(@D)) -c conda-forge mysql-server==8.4.2
+	$(@D)/bin/mysqld --no-defaults --user=root --initialize-insecure --datadir=$(abspath $(@D))/data \
+		--log-error=$(abspath $(@D))/log --innodb-redo-log-capacity=8M --innodb-flush-method=nosync
+	rm $(@D)/data/auto.cnf
+	touch $@
+
+$(TOOLS)/bin/defmt-print:
+	CARGO_PROFILE_DEV_DEBUG=0 $(CARGO) install -q --debug --target-dir $(BUILD) --root $(TOOLS) defmt-print --version 1.2.0 --locked
+
+KAZOO_TESTS = retry barrier cache counter election lease lock partitioner party queue watchers client connection
+KAZOO_JARS = zookeeper zookeeper-jute slf4j-api metrics-core snappy-java commons-io netty-buffer netty-codec netty-common \
+	netty-handler netty-resolver netty-transport netty-transport-native-epoll netty-transport-native-unix-common
+kazoo: setup-test ## kazoo's test suite, with its own retry and with derrno's (15 minutes, not in CI)
+	python3 -m venv $(BUILD)/kazoo
+	$(BUILD)/kazoo/bin/pip install -q --disable-pip-version-check $$(grep ^kazoo== tests/setup/requirements.txt) pytest==9.2.0 pyjks==20.0.0 pyopenssl==23.2.0
+	$(BUILD)/kazoo/bin/python $(PIP_INSTALL) --force-reinstall $(WHEEL)
+	for retry in kazoo.retry kazoo_retry; do echo "with $$retry:"; \
+		PYTHONPATH=examples JAVA_TOOL_OPTIONS=-Dzookeeper.admin.enableServer=false ZOOKEEPER_VERSION=3.8.0 \
+		ZOOKEEPER_CLASSPATH=$$(printf '$(abspath $(BUILD))/servers/usr/share/java/%s.jar:' $(KAZOO_JARS)) \
+		$(BUILD)/kazoo/bin/python -m pytest -q -p no:cacheprovider -p $$retry --disable-warnings --tb=short \
+		--pyargs $(KAZOO_TESTS:%=kazoo.tests.test_%) || exit 1; done
+
+# Fuzzes each decoder for FUZZ_SECONDS, and the Rust and C retry engines together for FUZZ_STEPS (at least 1000 per run).
+FUZZ = $(BUILD)/fuzz
+FUZZ_SECONDS ?= 20
+FUZZ_STEPS ?= 100000000
+fuzz: $(TOOLS)/bin/cargo-fuzz ## fuzz the decoders and the retry engine (not in CI)
+	$(CARGO) run -q -p derrno-tests --bin seeds $(FUZZ)/corpus
+	mkdir -p $(FUZZ)/corpus/retry
+	for target in $$(cd tests/fuzz/fuzz_targets && ls | sed 's/\.rs//'); do \
+		limit=-max_total_time=$(FUZZ_SECONDS); \
+		[ $$target != retry ] || limit=-runs=$$(($(FUZZ_STEPS) / 1000)); \
+		PATH="$(abspath $(TOOLS))/bin:$$PATH" RUSTC_BOOTSTRAP=1 CARGO_TARGET_DIR=$(abspath $(FUZZ)) \
+		$(CARGO) fuzz run --fuzz-dir tests/fuzz $$target $(FUZZ)/corpus/$$target -- \
+		$$limit -print_final_stats=1 || exit 1; done
+$(TOOLS)/bin/cargo-fuzz:
+	$(CARGO) install -q cargo-fuzz --version 0.13.1 --locked --root $(TOOLS)
+
+# systems/zookeeper/live/incident.py wrote the logs.
+picture: ## redraw docs/report.png from the logs in examples/frozen-leader
+	@$(SETUP) picture
+	@$(MAKE) -s $(BUILD)/node/done
+	cd examples/frozen-leader && $(CARGO) run -q -p derrno-cli -- scan --html $(abspath $(BUILD))/report.html *.log
+	NODE_PATH=$(abspath $(BUILD))/node/node_modules node tests/browser/picture.mjs $(abspath $(BUILD))/report.html docs/report.png
