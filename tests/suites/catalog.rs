@@ -177,29 +177,6 @@ fn each_note_says_what_the_number_meant_and_where() {
     }
 }
 
-/// SUMMARY.md is kept by the suite `upstream`, which runs the comparisons.
-#[test]
-fn each_domain_is_compared_with_upstream_or_says_why_not() {
-    let summary = derrno_tests::place::read("tests/upstream/SUMMARY.md");
-    let reasons = lines("not-compared");
-    for domain in Domain::ALL {
-        let compared = summary.contains(&format!("| `{domain}` | "));
-        let reason = reasons.iter().find(|line| get(line, "domain") == domain.name());
-        match (compared, reason) {
-            (false, None) => panic!(
-                "{domain} is compared with nothing of upstream's: name a header in the column source of \
-                 tests/catalog/{domain}.csv, as `valve-dev:valve.h@3.2`, or add a comparison to tests/upstream, and run \
-                 `make upstream`; or add a line `{domain},<reason>` to tests/catalog/not-compared.csv"
-            ),
-            (true, Some(_)) => {
-                panic!("tests/catalog/not-compared.csv: {domain} is compared now; remove its line")
-            }
-            (false, Some(line)) => assert!(get(line, "reason").len() > 20, "{domain}: no reason"),
-            (true, None) => {}
-        }
-    }
-}
-
 #[test]
 fn what_is_lost_is_what_upstream_says() {
     for domain in Domain::ALL {

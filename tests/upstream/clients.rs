@@ -1,18 +1,16 @@
-//! The clients of PyPI, npm and crates.io, each asked by a program that runs it.
+//! Runs the programs that ask upstream libraries, and fetches the sources of crates.
 
 use std::collections::BTreeSet;
 use std::io::Write;
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
+use std::sync::{Mutex, PoisonError};
 
 use derrno::Domain;
 use derrno_tests::catalog::table;
-use derrno_tests::place::{missing, node_modules, python, root, run, scratch};
+use derrno_tests::place::{missing, node_modules, python, root, run, stdout};
 
 use crate::fact::{Compared, Fact};
-
-/// The release of fluss-rs to compare with, unless FLUSS_RS names another.
-pub(crate) const FLUSS_RS: &str = "1.0.0";
 
 /// The codes of a domain as the programs want them: lines of `domain,code`, the code with its status
 /// where the client decides by that.
@@ -52,73 +50,65 @@ pub(crate) fn heard(command: &mut Command, asked: &str) -> Vec<Fact> {
         .collect()
 }
 
-/// Every client, compared.
-pub(crate) fn compare() -> Vec<Compared> {
-    let mut compared = Vec::new();
-    for (package, upstream, asks, domains) in [
-        ("kazoo", "kazoo", Domain::ZOOKEEPER, &[Domain::ZOOKEEPER, Domain::KAZOO][..]),
-        ("nats-py", "nats-py", Domain::JETSTREAM, &[Domain::JETSTREAM, Domain::NATS_PY]),
-        ("dqlitepy", "dqlitepy", Domain::DQLITEPY, &[Domain::DQLITEPY]),
-        ("fauna", "fauna (PyPI)", Domain::FAUNA, &[Domain::FAUNA, Domain::FAUNA_DRIVER]),
-        ("pyfluss", "pyfluss", Domain::FLUSS, &[Domain::FLUSS]),
-        ("grpcio", "grpcio", Domain::GRPC, &[Domain::GRPC]),
-        ("kafka-python", "kafka-python", Domain::KAFKA, &[Domain::KAFKA]),
-        ("confluent-kafka", "confluent-kafka", Domain::KAFKA, &[Domain::KAFKA]),
-    ] {
-        let mut command = Command::new(python());
-        let facts = heard(command.arg(root("tests/upstream/clients.py")).arg(package), &asked(asks));
-        let version = python_version(package);
-        compared.extend(domains.iter().map(|domain| Compared::new(*domain, upstream, &version, &facts)));
-    }
-    let mut node = Command::new("node");
-    node.arg(root("tests/upstream/fauna.js")).env("NODE_PATH", node_modules());
-    let facts = heard(&mut node, &asked(Domain::FAUNA));
-    for domain in [Domain::FAUNA, Domain::FAUNA_DRIVER] {
-        compared.push(Compared::new(domain, "fauna (npm)", &node_version("fauna"), &facts));
-    }
-    let version = fluss_rs_version();
-    let facts = fluss_rs_facts();
-    compared.push(Compared::new(Domain::FLUSS, "fluss-rs", &version, &facts));
-    compared
+/// Returns a command that calls a function of `systems/<system>/upstream/ask.py`.
+pub(crate) fn ask(system: &str, function: &str) -> Command {
+    let mut command = Command::new(python());
+    command.arg(root(&format!("systems/{system}/upstream/ask.py"))).arg(function);
+    command.env(
+        "PYTHONPATH",
+        std::env::join_paths(["tests/upstream", "tests/python"].map(root)).expect("paths"),
+    );
+    command
 }
 
-fn fluss_rs_version() -> String {
-    std::env::var("FLUSS_RS").unwrap_or_else(|_| FLUSS_RS.into())
+/// Returns a command that runs a script of `systems/<system>/upstream/` in Node.js.
+pub(crate) fn node(system: &str, script: &str) -> Command {
+    let mut command = Command::new("node");
+    command.arg(root(&format!("systems/{system}/upstream/{script}"))).env("NODE_PATH", node_modules());
+    command
 }
 
-/// What fluss-rs knows of its codes; its program is compiled once.
-pub(crate) fn fluss_rs_facts() -> Vec<Fact> {
-    static PROGRAM: std::sync::OnceLock<PathBuf> = std::sync::OnceLock::new();
-    let program = PROGRAM.get_or_init(|| fluss_rs(&fluss_rs_version()));
-    heard(&mut Command::new(program), &asked(Domain::FLUSS))
+/// Asks a PyPI package about the codes of `asks`, through the function of its name, and compares `domains` with it.
+pub(crate) fn python_client<const N: usize>(
+    system: &str,
+    package: &str,
+    upstream: &'static str,
+    asks: Domain,
+    domains: [Domain; N],
+) -> [Compared; N] {
+    let facts = heard(&mut ask(system, &package.replace('-', "_")), &asked(asks));
+    let version = python_version(package);
+    domains.map(|domain| Compared::new(domain, upstream, &version, &facts))
 }
 
+/// Lines `number name` of a program of Python.
+pub(crate) fn printed(domain: Domain, program: &str) -> Vec<Fact> {
+    let lines = stdout(Command::new(python()).args(["-c", program]));
+    let facts = lines.lines().filter_map(|line| {
+        let (number, name) = line.split_once(' ')?;
+        Some(Fact::name(domain, number.parse().ok()?, name))
+    });
+    facts.collect()
+}
+
+/// An enumeration of Python.
+pub(crate) fn of_python(domain: Domain, upstream: &'static str, package: &str, path: &str) -> Compared {
+    let (module, class) = path.rsplit_once('.').expect("a path");
+    let program =
+        format!("from {module} import {class} as all\nfor code in all: print(int(code), code.name)");
+    Compared::new(domain, upstream, &python_version(package), &printed(domain, &program))
+}
+
+/// The installed version of a PyPI package.
 pub(crate) fn python_version(package: &str) -> String {
     let script = format!("import importlib.metadata; print(importlib.metadata.version('{package}'))");
-    derrno_tests::place::stdout(Command::new(python()).args(["-c", &script])).trim().into()
-}
-
-fn node_version(package: &str) -> String {
-    let path = node_modules().join(package).join("package.json");
-    let text = std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
-    let rest = text.split_once("\"version\": \"").expect("package.json has a version").1;
-    rest.split('"').next().unwrap_or("").into()
-}
-
-/// The program that asks fluss-rs, compiled with the one file of the crate that knows the codes.
-fn fluss_rs(version: &str) -> PathBuf {
-    let source = crate_source("fluss-rs", version);
-    let program = scratch("upstream-fluss").join("fluss");
-    run(Command::new("rustc")
-        .args(["--edition=2024", "-o"])
-        .arg(&program)
-        .arg(root("tests/upstream/fluss_rs.rs"))
-        .env("FLUSS_RS_SOURCE", source));
-    program
+    stdout(Command::new(python()).args(["-c", &script])).trim().into()
 }
 
 /// The source of a crate, which is fetched once.
 pub(crate) fn crate_source(name: &str, version: &str) -> PathBuf {
+    static FETCHING: Mutex<()> = Mutex::new(());
+    let _guard = FETCHING.lock().unwrap_or_else(PoisonError::into_inner);
     let package = format!("{name}-{version}");
     kept_source(&package).unwrap_or_else(|| {
         // Of all commands of cargo, this one fetches a crate without those that it depends on.

@@ -4,7 +4,10 @@ use std::process::Command;
 
 use derrno_tests::place::{kept, root, run};
 
-use crate::clients::{FLUSS_RS, crate_source};
+use crate::clients::crate_source;
+
+/// The release of fluss-rs that the checks use.
+pub(crate) const FLUSS_RS: &str = "1.0.0";
 
 #[test]
 fn errors_of_rust_clients_become_codes() {

@@ -10,8 +10,11 @@ use crate::{read, root};
 
 /// Each file that has such tables, and its text as it is to be.
 pub(crate) fn files() -> Vec<(&'static str, String)> {
-    let mut files: Vec<(&'static str, String)> =
-        vec![("tests/generated/EFFECTS.md", effects()), ("tests/generated/live.rs", modules("live"))];
+    let mut files: Vec<(&'static str, String)> = vec![
+        ("tests/generated/EFFECTS.md", effects()),
+        ("tests/generated/live.rs", modules("live")),
+        ("tests/generated/upstream.rs", modules("upstream")),
+    ];
     for (path, name, table) in [
         ("README.md", "systems", systems()),
         ("docs/C.md", "headers", headers()),

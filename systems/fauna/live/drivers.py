@@ -4,7 +4,7 @@ No server of Fauna can be had from the package registries: what one would do, wh
 shown here.
 
 `what` is the class that the JavaScript driver raises, which derrno names, and after it that of the
-Python driver where it is another one: the reason stands in tests/upstream/allowed.csv.
+Python driver where it is another one: the reason stands in ../upstream/allowed.csv.
 """
 
 import csv
@@ -114,7 +114,7 @@ def link(name, *arguments):
     scene.show(name, derrno.Code("fauna_driver", js))
 
 
-ALLOWED = {(row["name"], row["difference"]) for row in table("upstream/allowed.csv") if row["upstream"] == "fauna (PyPI)"}
+ALLOWED = {(row["name"], row["difference"]) for row in table(pathlib.Path(__file__).parents[1] / "upstream/allowed.csv") if row["upstream"] == "fauna (PyPI)"}
 node = subprocess.Popen(["node", pathlib.Path(__file__).with_name("driver.js")], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
 PORTS = [int(port) for port in node.stdout.readline().split()]
 rows = table("catalog/fauna.csv")

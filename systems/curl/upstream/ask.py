@@ -1,0 +1,10 @@
+"""Asks the upstream libraries for their codes and texts; see tests/upstream/upstream.py."""
+
+from upstream import main, strerror
+
+
+def curl_texts():
+    strerror("curl_easy_strerror", "libcurl.so.4")
+
+
+main(globals())

@@ -1,0 +1,24 @@
+//! libcurl: its header and its texts.
+
+use derrno::Domain;
+
+use crate::check::check;
+use crate::clients::ask;
+use crate::fact::{Compared, Fact};
+use crate::headers::{header, members, version};
+use crate::texts::texts_of;
+
+#[test]
+fn matches_upstream() {
+    let compared = [curl()];
+    let texts = texts_of(&mut ask("curl", "curl_texts"));
+    check("curl", &compared, &texts);
+}
+
+/// The enumeration of curl.h, without the names of old releases for the same numbers.
+fn curl() -> Compared {
+    let text = header(&format!("{}-linux-gnu/curl/curl.h", std::env::consts::ARCH), "libcurl4-openssl-dev");
+    let codes = members(&text, "CURLE_OK").into_iter().filter(|(name, _)| name.starts_with("CURLE_"));
+    let facts = codes.map(|(name, number)| Fact::name(Domain::CURL, number, &name));
+    Compared::new(Domain::CURL, "curl.h", &version("libcurl4-openssl-dev"), &facts.collect::<Vec<_>>())
+}

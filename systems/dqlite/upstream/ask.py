@@ -1,0 +1,38 @@
+"""Asks the upstream libraries for their codes and texts; see tests/upstream/upstream.py."""
+
+import pathlib
+import re
+
+from upstream import displayed, library_texts, main, path, say, texts, tree, writer
+
+
+def dqlitepy():
+    from dqlitepy.exceptions import DqliteError
+
+    for cls in sorted(tree("dqlitepy", "dqlitepy"), key=path):
+        if issubclass(cls, DqliteError):
+            say("dqlitepy", path(cls), "severity", cls.severity.value)
+            if not cls.recoverable:  # which says nothing of a repeat where it is true
+                say("dqlitepy", path(cls), "repeats", "no")
+
+
+def rusqlite_texts(folder, bindings):
+    """What the bindings say of each constant of SQLite, and what rusqlite says of itself."""
+    source = pathlib.Path(bindings, "src/error.rs").read_text()
+    for name, text in re.findall(r'^\s+(?:super::)?(SQLITE_\w+)\s*=>\s*(?:{\s*)?"([^"]+)"', source, re.M):
+        writer.writerow(["rusqlite", name, text])
+    for text in displayed(folder, "src/error.rs"):
+        writer.writerow(["rusqlite", "", text])
+
+
+def sqlite():
+    text = texts("libsqlite3.so", "sqlite3_errstr")
+    # An extended code without a text of its own gets that of its primary code.
+    library_texts("sqlite", text, [n for n in range(1 << 16) if n < 256 or text(n) != text(n & 255)])
+
+
+def raft():
+    library_texts("raft", texts("libraft.so", "raft_strerror"), range(257))
+
+
+main(globals())

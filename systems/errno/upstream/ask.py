@@ -1,0 +1,14 @@
+"""Asks the upstream libraries for their codes and texts; see tests/upstream/upstream.py."""
+
+from upstream import library_texts, main, texts
+
+
+def errno():
+    library_texts("errno", texts("libc.so.6", "strerror"), range(257))
+
+
+def gai():
+    library_texts("gai", texts("libc.so.6", "gai_strerror"), range(-256, 1))
+
+
+main(globals())

@@ -1,0 +1,32 @@
+//! ESP-IDF's error codes, as far as a crate of Espressif's has them.
+
+use derrno::Domain;
+
+use crate::check::check;
+use crate::clients::crate_source;
+use crate::fact::{Compared, Fact};
+
+#[test]
+fn matches_upstream() {
+    let compared = [esp(Domain::ESP, "esp-wifi-sys-esp32", "", &["ESP_OK", "ESP_FAIL", "ESP_ERR_"])];
+    check("esp", &compared, &[]);
+}
+
+/// The crate that has the constants of ESP-IDF for Wi-Fi, of release 5.x, and its release.
+const ESP: [&str; 2] = ["esp-wifi-sys-esp32", "0.3.0"];
+
+/// What a crate of Espressif's has of `esp_err.h`, `esp_wifi.h` and `esp_now.h`: not all of ESP-IDF, so that what derrno has
+/// besides is no difference.
+pub(crate) fn esp(domain: Domain, upstream: &'static str, prefix: &str, marks: &[&str]) -> Compared {
+    let path = crate_source(ESP[0], ESP[1]).join("src/include.rs");
+    let text = std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
+    let codes = text.lines().filter_map(|line| {
+        let (name, rest) = line.trim().strip_prefix("pub const ")?.strip_prefix(prefix)?.split_once(": ")?;
+        let number = rest.split_once("= ")?.1.trim_end_matches(';').parse().ok()?;
+        let counts = marks.iter().any(|mark| name.starts_with(mark)) && !name.ends_with("_BASE");
+        counts.then(|| Fact::name(domain, number, name))
+    });
+    let mut compared = Compared::new(domain, upstream, ESP[1], &codes.collect::<Vec<_>>());
+    compared.differences.retain(|[_, how]| how != "derrno only");
+    compared
+}

@@ -1,0 +1,52 @@
+//! librdkafka, kafka-python and confluent-kafka.
+
+use derrno::Domain;
+use derrno_codes::Client;
+
+use crate::check::check;
+use crate::clients::{ask, asked, heard, python_client};
+use crate::fact::Compared;
+use crate::headers::{Codes, header, members, named, version};
+use crate::texts::{texts_in, texts_of};
+
+#[test]
+fn matches_upstream() {
+    let library = heard(&mut ask("kafka", "librdkafka"), &asked(Domain::KAFKA));
+    let mut compared = Vec::from([
+        Compared::new(
+            Domain::KAFKA,
+            "rdkafka.h",
+            &version("librdkafka-dev"),
+            &named(Domain::KAFKA, kafka(&header("librdkafka/rdkafka.h", "librdkafka-dev"))),
+        ),
+        Compared::new(Domain::KAFKA, "rd_kafka_get_err_descs", &version("librdkafka-dev"), &library),
+    ]);
+    compared.extend(python_client("kafka", "kafka-python", "kafka-python", Domain::KAFKA, [Domain::KAFKA]));
+    compared.extend(python_client(
+        "kafka",
+        "confluent-kafka",
+        "confluent-kafka",
+        Domain::KAFKA,
+        [Domain::KAFKA],
+    ));
+    let texts = [texts_in(Client::RDKAFKA, &library), texts_of(&mut ask("kafka", "kafka_texts"))].concat();
+    check("kafka", &compared, &texts);
+}
+
+/// The codes of librdkafka, by their names without the prefix; an older name is a `#define` among them.
+fn kafka(header: &str) -> Codes {
+    let header = header.replace("\\\n", " ").replace("RD_KAFKA_RESP_ERR_", "");
+    let (older, plain): (Vec<_>, Vec<_>) =
+        header.lines().partition(|line| line.trim_start().starts_with("#define"));
+    let mut codes = members(&plain.join("\n"), "_BEGIN ");
+    codes.remove("END_ALL");
+    for line in older {
+        let words: Vec<_> = line.split_whitespace().collect();
+        if let [_, name, code] = words[..]
+            && let Some(number) = codes.get(code).copied()
+        {
+            codes.insert(name.into(), number);
+        }
+    }
+    codes
+}

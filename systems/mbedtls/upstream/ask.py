@@ -1,0 +1,30 @@
+"""Asks the upstream libraries for their codes and texts; see tests/upstream/upstream.py."""
+
+import ctypes
+import pathlib
+import re
+
+from upstream import library_texts, main, writer
+
+
+def mbedtls_texts(folder):
+    """The list that mbedtls_strerror reads, as version 3 has it; the library of Debian, which is asked too, has version 2."""
+    headers = "\n".join(path.read_text() for path in pathlib.Path(folder, "vendor/include").glob("*/*.h"))
+    numbers = dict(re.findall(r"#define\s+(MBEDTLS_ERR_\w+)\s+(-0x\w+)", headers))
+    source = pathlib.Path(folder, "vendor/library/error.c").read_text()
+    for name, text in re.findall(r'case -\((\w+)\):\s*return\s*\(?\s*"([^"]*)"', source):
+        writer.writerow(["mbedtls_strerror", int(numbers[name], 16), text.replace("\\\\", "\\")])
+
+
+def library():
+    describe = ctypes.CDLL("libmbedcrypto.so").mbedtls_strerror
+
+    def text(number):
+        buffer = ctypes.create_string_buffer(1000)
+        describe(number, buffer, ctypes.c_size_t(len(buffer)))
+        return buffer.value.decode()
+
+    library_texts("mbedtls", text, ())
+
+
+main(globals())

@@ -1,0 +1,34 @@
+//! ModemManager and Gammu.
+
+use derrno::Domain;
+
+use crate::check::check;
+use crate::clients::ask;
+use crate::fact::{Compared, Fact};
+use crate::headers::{header, members, version};
+use crate::texts::texts_of;
+
+#[test]
+fn matches_upstream() {
+    let compared = [modem()];
+    let texts = texts_of(&mut ask("modem", "modem_texts"));
+    check("modem", &compared, &texts);
+}
+
+/// The numbers after `+CME ERROR:`, and from 300 on those after `+CMS ERROR:`; the lower ones of these are in no header, and
+/// compared with Gammu's by number and text.
+fn modem() -> Compared {
+    let text = header("ModemManager/ModemManager-errors.h", "modemmanager-dev");
+    let codes = ["MM_MOBILE_EQUIPMENT_ERROR_", "MM_MESSAGE_ERROR_"].into_iter().zip(["CME_", "CMS_"]);
+    let facts = codes.flat_map(|(theirs, ours)| {
+        let first = if ours == "CME_" { "PHONE_FAILURE" } else { "ME_FAILURE" };
+        let codes = members(&text, &[theirs, first].concat()).into_iter();
+        codes.map(move |(name, number)| Fact::name(Domain::MODEM, number, &name.replace(theirs, ours)))
+    });
+    Compared::new(
+        Domain::MODEM,
+        "ModemManager-errors.h",
+        &version("modemmanager-dev"),
+        &facts.collect::<Vec<_>>(),
+    )
+}

@@ -1,0 +1,45 @@
+//! nats.c, nats-py, nats.rs and nats.js.
+
+use derrno::Domain;
+use derrno_codes::Client;
+
+use crate::check::check;
+use crate::clients::{ask, asked, crate_source, heard, node, python_client};
+use crate::fact::Compared;
+use crate::headers::{header, members, named, version};
+use crate::texts::{texts_in, texts_of};
+
+#[test]
+fn matches_upstream() {
+    let status = header("nats/status.h", "libnats-dev");
+    let statuses = members(&status, "NATS_OK ");
+    let last =
+        statuses.get("NATS_MAX_STATUS_VALUE").map(|end| end - 1).or_else(|| statuses.values().max().copied());
+    let library =
+        heard(ask("nats", "library").arg(last.expect("a status").to_string()), &asked(Domain::NATS));
+    let mut compared = Vec::from([
+        Compared::new(Domain::NATS, "nats/status.h", &version("libnats-dev"), &named(Domain::NATS, statuses)),
+        Compared::new(
+            Domain::JETSTREAM,
+            "nats/status.h",
+            &version("libnats-dev"),
+            &named(Domain::JETSTREAM, members(&status, "JSAccountResourcesExceededErr")),
+        ),
+        Compared::new(Domain::NATS, "natsStatus_GetText", &version("libnats-dev"), &library),
+    ]);
+    compared.extend(python_client(
+        "nats",
+        "nats-py",
+        "nats-py",
+        Domain::JETSTREAM,
+        [Domain::JETSTREAM, Domain::NATS_PY],
+    ));
+    let texts = [
+        texts_in(Client::NATS_C, &library),
+        texts_of(&mut ask("nats", "nats_py_texts")),
+        texts_of(ask("nats", "nats_rs_texts").arg(crate_source("async-nats", "0.51.0"))),
+        texts_of(&mut node("nats", "texts.js")),
+    ]
+    .concat();
+    check("nats", &compared, &texts);
+}

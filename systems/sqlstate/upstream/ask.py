@@ -1,0 +1,15 @@
+"""Asks the upstream libraries for their codes and texts; see tests/upstream/upstream.py."""
+
+from upstream import main, say
+
+
+def psycopg():
+    from psycopg import errors
+
+    for cls in vars(errors).values():
+        if isinstance(cls, type) and isinstance(getattr(cls, "sqlstate", None), str):
+            assert errors.lookup(cls.sqlstate) is cls
+            say("sqlstate", cls.sqlstate, "name", cls.__name__)
+
+
+main(globals())

@@ -1,0 +1,41 @@
+//! ZooKeeper's C and Java clients, kazoo and node-zookeeper-client.
+
+use derrno::Domain;
+use derrno_codes::Client;
+
+use crate::check::check;
+use crate::clients::{ask, asked, heard, node, python_client};
+use crate::fact::Compared;
+use crate::headers::{header, members, named, version};
+use crate::texts::{texts_in, texts_of};
+
+#[test]
+fn matches_upstream() {
+    let library = heard(&mut ask("zookeeper", "library"), &asked(Domain::ZOOKEEPER));
+    let mut compared = Vec::from([
+        Compared::new(
+            Domain::ZOOKEEPER,
+            "zookeeper.h",
+            &version("libzookeeper-mt-dev"),
+            &named(
+                Domain::ZOOKEEPER,
+                members(&header("zookeeper/zookeeper.h", "libzookeeper-mt-dev"), "ZOK "),
+            ),
+        ),
+        Compared::new(Domain::ZOOKEEPER, "zerror", &version("libzookeeper-mt-dev"), &library),
+    ]);
+    compared.extend(python_client(
+        "zookeeper",
+        "kazoo",
+        "kazoo",
+        Domain::ZOOKEEPER,
+        [Domain::ZOOKEEPER, Domain::KAZOO],
+    ));
+    let texts = [
+        texts_in(Client::ZERROR, &library),
+        texts_of(&mut ask("zookeeper", "keeper_exception_texts")),
+        texts_of(&mut node("zookeeper", "texts.js")),
+    ]
+    .concat();
+    check("zookeeper", &compared, &texts);
+}

@@ -1,0 +1,110 @@
+//! Checks that every difference from upstream has a recorded reason, and that every recorded reason is still needed.
+
+use std::collections::BTreeSet;
+
+use derrno::Domain;
+use derrno_tests::catalog::{Line, bears, get, lines};
+use derrno_tests::place::root;
+
+use crate::fact::{Compared, Repeat};
+use crate::texts::{self, Text};
+
+const UNCHECKED_DOMAINS: &str = "tests/upstream/unchecked-domains.csv";
+const UNCHECKED_CLIENTS: &str = "tests/upstream/unchecked-clients.csv";
+
+/// Reads the first `N` columns of a CSV file whose next column is a reason. A missing file has no lines.
+fn exceptions<const N: usize>(path: &str) -> BTreeSet<[String; N]> {
+    let mut keys = BTreeSet::new();
+    let Ok(mut reader) = csv::Reader::from_path(root(path)) else { return keys };
+    for line in reader.records() {
+        let line = line.unwrap_or_else(|error| panic!("{path}: {error}"));
+        assert!(!line[N].is_empty(), "{path}: {line:?} has no reason");
+        assert!(
+            keys.insert(std::array::from_fn(|column| line[column].to_owned())),
+            "{path}: {line:?} is a duplicate"
+        );
+    }
+    keys
+}
+
+/// Whether a line of retry.csv speaks of a repeat that is judged otherwise.
+fn speaks_of(line: &Line, compared: &Compared, repeat: &Repeat) -> bool {
+    let native = get(line, "native");
+    get(line, "domain") == compared.domain.name()
+        && (native.is_empty() || native == repeat.row.native().to_string())
+        && bears(&repeat.row, get(line, "name"))
+        && (get(line, "upstream"), get(line, "derrno")) == (repeat.theirs.as_str(), repeat.ours)
+        && (get(line, "by").is_empty() || get(line, "by").split(';').any(|by| by == compared.upstream))
+}
+
+/// Fails with every unexplained difference of a system and every reason that no longer applies.
+pub(crate) fn check(system: &str, compared: &[Compared], texts: &[Text]) {
+    let domains: Vec<Domain> =
+        Domain::ALL.iter().copied().filter(|domain| domain.system() == system).collect();
+    let mut problems = Vec::new();
+    compared.iter().for_each(|one| println!("{}", one.heading()));
+
+    let codes = compared.iter().flat_map(|one| {
+        one.differences
+            .iter()
+            .map(|[name, how]| [one.upstream, one.domain.name(), name, how].map(str::to_owned))
+    });
+    for (file, found) in [("allowed.csv", codes.collect()), ("allowed-texts.csv", texts::differences(texts))]
+    {
+        let path = format!("systems/{system}/upstream/{file}");
+        let allowed = exceptions::<4>(&path);
+        problems
+            .extend(found.difference(&allowed).map(|key| format!("{path}: add {},<reason>", key.join(","))));
+        problems.extend(allowed.difference(&found).map(|key| format!("{path}: remove {}", key.join(","))));
+    }
+
+    let retry = lines("retry");
+    for one in compared {
+        let unexplained =
+            one.repeats.iter().filter(|repeat| !retry.iter().any(|line| speaks_of(line, one, repeat)));
+        problems.extend(unexplained.map(|repeat| {
+            format!("retry.csv: add {},{},{},<reason>", one.domain, repeat.describe(), one.upstream)
+        }));
+    }
+    for line in retry.iter().filter(|line| domains.iter().any(|domain| domain.name() == get(line, "domain")))
+    {
+        for by in get(line, "by").split(';').filter(|by| !by.is_empty()) {
+            let mut upstream = compared.iter().filter(|one| one.upstream == by);
+            if !upstream.any(|one| one.repeats.iter().any(|repeat| speaks_of(line, one, repeat))) {
+                problems.push(format!("{}: remove {by}, which now agrees", get(line, "at")));
+            }
+        }
+    }
+
+    let mut covered = |path: &str, name: &str, is_checked: bool| match (
+        is_checked,
+        exceptions::<1>(path).contains(&[name.to_owned()]),
+    ) {
+        (true, true) => problems.push(format!("{path}: remove {name}, which is checked")),
+        (false, false) => {
+            problems.push(format!("{name} is not checked: check it, or give the reason in {path}"))
+        }
+        _ => {}
+    };
+    for domain in &domains {
+        covered(UNCHECKED_DOMAINS, domain.name(), compared.iter().any(|one| one.domain == *domain));
+    }
+    for client in texts::clients(&domains) {
+        covered(UNCHECKED_CLIENTS, client.name(), texts.iter().any(|[name, ..]| name == client.name()));
+    }
+    assert!(problems.is_empty(), "{}", problems.join("\n"));
+}
+
+#[test]
+fn every_system_has_a_check_or_a_reason() {
+    let (domains, clients) = (exceptions::<1>(UNCHECKED_DOMAINS), exceptions::<1>(UNCHECKED_CLIENTS));
+    for domain in Domain::ALL {
+        let path = format!("systems/{}/upstream/mod.rs", domain.system());
+        let is_excused = domains.contains(&[domain.name().to_owned()]);
+        assert!(root(&path).exists() || is_excused, "write {path}, or add {domain} to {UNCHECKED_DOMAINS}");
+    }
+    let known = texts::clients(Domain::ALL);
+    for [name] in clients {
+        assert!(known.iter().any(|client| client.name() == name), "{UNCHECKED_CLIENTS}: remove {name}");
+    }
+}

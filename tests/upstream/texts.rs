@@ -1,0 +1,101 @@
+//! Compares the texts that clients print with the texts in the rows, in both directions.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::process::Command;
+
+use derrno::Domain;
+use derrno_codes::Client;
+use derrno_tests::catalog::table;
+use derrno_tests::place::stdout;
+
+use crate::fact::Fact;
+
+/// A text that upstream prints: the client, the code (empty if upstream does not give it) and the text.
+pub(crate) type Text = [String; 3];
+
+/// A code and its text.
+type Print = (String, String);
+
+/// Runs a program that prints `client,code,text` lines.
+pub(crate) fn texts_of(command: &mut Command) -> Vec<Text> {
+    let output = stdout(command);
+    let mut reader = csv::ReaderBuilder::new().has_headers(false).from_reader(output.as_bytes());
+    let lines = reader.records().map(|line| line.expect("a CSV line"));
+    lines.map(|line| [0, 1, 2].map(|column| line[column].to_owned())).collect()
+}
+
+/// The texts among the facts that a client has stated.
+pub(crate) fn texts_in(client: Client, facts: &[Fact]) -> Vec<Text> {
+    let texts = facts.iter().filter(|fact| fact.fact == "text");
+    texts.map(|fact| [client.name().to_owned(), fact.code.clone(), fact.value.clone()]).collect()
+}
+
+/// The clients that have texts in the rows of some domains.
+pub(crate) fn clients(domains: &[Domain]) -> BTreeSet<Client> {
+    let rows = domains.iter().flat_map(|domain| table(*domain).rows());
+    rows.flat_map(|row| derrno_codes::prints(&row).iter().map(|(client, _)| *client)).collect()
+}
+
+/// Every difference between upstream's texts and those of the rows, as client, code, text and difference.
+pub(crate) fn differences(texts: &[Text]) -> BTreeSet<[String; 4]> {
+    let known = clients(Domain::ALL);
+    let mut theirs: BTreeMap<Client, BTreeSet<Print>> = BTreeMap::new();
+    for [name, code, text] in texts {
+        let client = known.iter().find(|client| client.name() == name);
+        let client = client.unwrap_or_else(|| panic!("no row has a text of {name}"));
+        theirs.entry(*client).or_default().insert((code.clone(), text.clone()));
+    }
+    let mut ours = ours(&theirs.keys().copied().collect());
+    let mut differences = BTreeSet::new();
+    for (client, mut theirs) in theirs {
+        let ours = ours.remove(&client).unwrap_or_default();
+        theirs.retain(|print| ours.contains(print) || !hands_on(client, &print.1));
+        for (side, prints) in
+            [("upstream only", theirs.difference(&ours)), ("derrno only", ours.difference(&theirs))]
+        {
+            differences
+                .extend(prints.map(|(code, text)| [client.name(), code, text, side].map(str::to_owned)));
+        }
+    }
+    differences
+}
+
+/// What the column says, of these clients.
+fn ours(clients: &BTreeSet<Client>) -> BTreeMap<Client, BTreeSet<Print>> {
+    let mut all: BTreeMap<Client, BTreeSet<Print>> = BTreeMap::new();
+    for row in Domain::ALL.iter().filter_map(|domain| domain.table()).flat_map(|table| table.rows()) {
+        for (client, text) in derrno_codes::prints(&row).iter().filter(|(client, _)| clients.contains(client))
+        {
+            let code = match *client {
+                Client::KEEPER | Client::KEEPER_CLASS | Client::NATS_JS | Client::NATS_RS => String::new(),
+                Client::GNUTLS | Client::MBEDTLS_VERIFY => String::new(),
+                Client::NATS_PY => row.name().to_owned(),
+                _ => row.native().to_string(),
+            };
+            all.entry(*client).or_default().insert((code, (*text).to_owned()));
+        }
+    }
+    // A rule of SQLite's: an extended code without a text of its own has that of its primary code.
+    if let Some(texts) = all.get_mut(&Client::SQLITE3_ERRSTR) {
+        let table = Domain::SQLITE.table().expect("all features are on");
+        for row in table.rows().filter(|row| row.native() > 0xff) {
+            let own = texts.iter().any(|(code, _)| *code == row.native().to_string());
+            let primary = (row.native() & 0xff).to_string();
+            let text = texts.iter().find(|(code, _)| *code == primary).map(|(_, text)| text.clone());
+            if let Some(text) = text.filter(|_| !own) {
+                texts.insert((row.native().to_string(), text));
+            }
+        }
+    }
+    // A rule of KeeperException: what it prints of codes that it does not name.
+    if let Some(texts) = all.get_mut(&Client::KEEPER) {
+        texts.retain(|(_, text)| !text.starts_with("Unknown error "));
+    }
+    all
+}
+
+/// Whether a client hands on what the server said: a description of JetStream, which is a column of its own.
+fn hands_on(client: Client, text: &str) -> bool {
+    let row = Domain::JETSTREAM.table().and_then(|table| table.by_text(None, text.as_bytes()));
+    client == Client::NATS_RS && row.is_some_and(|row| !row.text().contains('{'))
+}
