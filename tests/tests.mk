@@ -28,6 +28,7 @@ verify: setup-verify ## all other tests: other servers, upstream checks, all boa
 	$(TEST) $$suites || failed="$$failed suites"; \
 	$(LIVE) $(TEST_SYSTEMS:%=--skip systems::%::) || failed="$$failed live"; \
 	$(TEST) -p derrno --all-features || failed="$$failed core"; \
+	$(TEST) -p derrno-cli --all-features || failed="$$failed cli"; \
 	$(TEST) -p derrno-site || failed="$$failed site"; \
 	$(TEST) -p derrno-storm --release || failed="$$failed storm"; \
 	test -z "$$failed" || { echo "make verify: failed:$$failed" >&2; exit 1; }
@@ -49,6 +50,8 @@ setup-verify: setup-test ## only the set-up of `make verify`
 	@$(MAKE) -s $(PYTHON)/verify.done $(addprefix $(BUILD)/,$(addsuffix /done,fleet embedded node mysql zig)) \
 		$(TOOLS)/bin/defmt-print $(MQTT)/upstream.a site
 	$(BUILD)/fleet/bin/python $(PIP_INSTALL) --force-reinstall $(WHEEL)
+	$(CARGO) build -q -p derrno-cli --all-features
+	install $(BUILD)/debug/derrno $(TOOLS)/bin/derrno
 
 # An unoptimized wheel for the tests. `make dist` builds the one that is released.
 wheel: $(PYTHON)/done

@@ -13,7 +13,7 @@ install: lib $(TOOL) install-files ## install headers, libraries, the tool and m
 	@test -n "$(DESTDIR)" || ldconfig 2>/dev/null || true
 
 $(BUILD)/release/derrno:
-	$(CARGO) build --release -p derrno-cli
+	$(CARGO) build --release -p derrno-cli --all-features
 
 # Copies what is already built. All references are relative, so the installed tree can be moved.
 from = $(shell realpath -m --relative-to=$(1) $(2))

@@ -21,7 +21,8 @@ fn every_engine_gives_the_same_answers() {
         let mut python = Command::new(engines());
         python.arg(root("examples/fleet/fleet.py")).arg("--data").arg(&data).args(args);
         // Short programs: the JVM compiles less.
-        python.env("DERRNO", tool()).env("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+        python.env("DERRNO", place::prepared("tools/bin/derrno", "setup-verify")); // the build with Parquet
+        python.env("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
         python
     };
     run(&mut fleet(&["make", "200000", "--devices", "1000"]));
