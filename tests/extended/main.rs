@@ -7,3 +7,4 @@ mod documents;
 mod log_c;
 mod python;
 mod retry_c;
+mod setup;

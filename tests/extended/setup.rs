@@ -1,0 +1,10 @@
+//! The set-up scripts: when they install packages, and which toolchain they choose.
+
+use std::process::Command;
+
+use derrno_tests::place::{python, root, run};
+
+#[test]
+fn the_scripts_ask_before_installing_and_prefer_the_default_toolchain() {
+    run(Command::new(python()).arg(root("tests/setup/test.py")));
+}
