@@ -9,6 +9,7 @@
 pub struct Domain(u16);
 
 #[rustfmt::skip]
+#[path = "generated/domains.rs"]
 mod list;
 
 pub(crate) use list::domains;

@@ -17,7 +17,6 @@
 //!
 //! | you have | you ask |
 //! | --- | --- |
-//! | the error of a client's crate | the functions of `examples/rust-clients`, to copy |
 //! | a line of a log | the crate `derrno-text` |
 //! | a number of one system | [`zookeeper::classify`], [`sqlite::classify`], ... |
 //! | a code to name | [`zookeeper::NONODE`], [`sqlite::BUSY`], ...: a constant for each, with its sentence |
@@ -66,6 +65,8 @@ mod defmt;
 mod domain;
 #[doc(hidden)]
 pub mod five;
+#[rustfmt::skip]
+mod generated;
 mod kind;
 pub mod log;
 mod lookup;
@@ -73,8 +74,8 @@ mod manner;
 mod projection;
 pub mod retry;
 pub mod status;
-mod systems;
 pub mod table;
+mod tables;
 mod verdict;
 mod vocabulary;
 pub mod wire;
@@ -99,7 +100,7 @@ pub use vocabulary::{Advice, Effect, Lost, Origin, Severity, Situation};
 /// A module for each domain of the list in `domain.rs`, by name: one called as another module is refused.
 macro_rules! modules {
     ($($(#[$doc:meta])* $number:literal $ident:ident $module:ident $feature:literal $space:ident;)*) => {
-        $(#[cfg(feature = $feature)] pub use systems::$module;)*
+        $(#[cfg(feature = $feature)] pub use generated::$module;)*
     };
 }
 

@@ -21,8 +21,13 @@ fn the_c_examples_of_the_documents_run() {
         ("CONNECTIONLOSS, retry a create: no\n", vec![]), // by one header
         ("CONNECTIONLOSS: connection_lost, retry a create: no\n", vec![]), // without a library
     ];
-    let with = derrno_codes::c::With { names: true, retry: false };
-    let header = derrno_codes::c::header("zookeeper", &derrno_codes::c::named("zookeeper"), with, "");
+    let with = derrno_codegen::c::With { names: true, retry: false };
+    let header = derrno_codegen::c::header(
+        "zookeeper",
+        &derrno_codegen::c::named(derrno_codes::definitions(), "zookeeper"),
+        with,
+        "",
+    );
     std::fs::write(out.join("derrno.h"), header.expect("a header")).expect("the header can be written");
     assert_eq!(examples.len(), said.len(), "examples");
     for (i, (example, (said, libraries))) in examples.iter().zip(said).enumerate() {

@@ -30,7 +30,7 @@ import tenacity
 from derrno import of
 from redis._parsers.base import BaseParser
 
-CATALOG = pathlib.Path(__file__).parents[1] / "catalog"
+SYSTEMS = pathlib.Path(__file__).parents[2] / "systems"
 
 
 def classes(package):
@@ -49,8 +49,9 @@ def classes(package):
 
 def names(domain):
     """The names that upstream has, each by its first name."""
-    with open(CATALOG / f"{domain}.csv", newline="", encoding="utf-8") as text:
-        return {derrno.Code(domain, row["name"]).name for row in csv.DictReader(text)}
+    files = (path.read_text(encoding="utf-8").splitlines() for path in SYSTEMS.glob("*/codes.csv"))
+    rows = (row for lines in files for row in csv.DictReader(lines) if row["domain"] == domain)
+    return {derrno.Code(domain, row["name"]).name for row in rows}
 
 
 def unknown(x, why, native=0):
@@ -141,7 +142,7 @@ unknown(psycopg.InterfaceError("m"), "derrno knows no exception of psycopg.Inter
 assert derrno.Code("sqlstate", "23999").kind == "constraint"  # no row: it answers as its class does
 
 # redis-py: each line that Redis sends is the code of that line, also before release 8, which keeps the word it takes off.
-with open(CATALOG / "redis.csv", newline="", encoding="utf-8") as text:
+with open(SYSTEMS / "redis/upstream/redis.csv", newline="", encoding="utf-8") as text:
     lines = [row["text"] for row in csv.DictReader(text) if row["text"]]
 for line in lines:
     error, code = BaseParser.parse_error(line), derrno._native.by_text("redis", None, line.encode())

@@ -1,41 +1,64 @@
-//! The files of tests/catalog, and what the rows say in their words.
+//! The CSV files in `systems/`, and helpers to compare rows with them.
 
 use std::collections::HashMap;
+use std::path::Path;
 
 use derrno::{Domain, Row, Situation, Table, Verdict};
 
-use crate::place::root;
+use crate::place::{read, root};
 
-/// One line of a file: column to value; in the column `at` the file and the number of the line.
+/// One line of a CSV file, by column. The extra column `at` holds the file and the line number.
 pub type Line = HashMap<String, String>;
 
-/// The lines of `tests/catalog/<file>.csv`.
+/// The lines of a CSV file of the repository.
 ///
 /// # Panics
-/// When there is no such file, or it is no CSV.
+/// If the file is missing or malformed.
 #[must_use]
-pub fn lines(file: &str) -> Vec<Line> {
-    let path = root("tests/catalog").join(file).with_extension("csv");
-    let mut reader = csv::Reader::from_path(&path).unwrap_or_else(|error| {
-        panic!(
-            "tests/catalog/{file}.csv: {error}; write what upstream has there, one code a line, with the columns \
-             native,name,lost,why_lost,source at least"
-        )
-    });
-    let header = reader.headers().expect("a line of columns").clone();
+pub fn file(path: &str) -> Vec<Line> {
+    let mut reader = csv::Reader::from_path(root(path)).unwrap_or_else(|error| panic!("{path}: {error}"));
+    let header = reader.headers().expect("a header line").clone();
     let read = |record: Result<csv::StringRecord, csv::Error>| {
-        let record = record.unwrap_or_else(|error| panic!("tests/catalog/{file}.csv: {error}"));
-        let number = record.position().map_or(0, csv::Position::line);
-        let line: Line = header.iter().zip(&record).map(|(k, v)| (k.to_owned(), v.to_owned())).collect();
-        let at = format!("tests/catalog/{file}.csv:{number}");
-        for (column, allowed) in [("retry", "retriable;not"), ("retired", "yes"), ("closes", "yes")] {
-            let value = get(&line, column);
-            let known = value.is_empty() || file == "retry" || allowed.split(';').any(|word| word == value);
-            assert!(known, "{at}: {column} is `{value}`; write {allowed} or nothing");
-        }
-        line.into_iter().chain([("at".to_owned(), at)]).collect()
+        let record = record.unwrap_or_else(|error| panic!("{path}: {error}"));
+        let at = format!("{path}:{}", record.position().map_or(0, csv::Position::line));
+        header
+            .iter()
+            .zip(&record)
+            .chain([("at", at.as_str())])
+            .map(|(k, v)| (k.to_owned(), v.to_owned()))
+            .collect()
     };
     reader.records().map(read).collect()
+}
+
+/// The lines of `upstream/<name>.csv` of every system that has this file.
+#[must_use]
+pub fn upstream(name: &str) -> Vec<Line> {
+    let systems = std::fs::read_dir(root("systems")).expect("systems/").flatten();
+    let paths = systems
+        .map(|system| format!("systems/{}/upstream/{name}.csv", Path::new(&system.file_name()).display()));
+    let mut paths: Vec<_> = paths.filter(|path| root(path).exists()).collect();
+    paths.sort();
+    paths.iter().flat_map(|path| file(path)).collect()
+}
+
+/// The lines of a domain in its `codes.csv`. An empty `reference` is filled in from `system.toml`.
+#[must_use]
+pub fn declared(domain: Domain) -> Vec<Line> {
+    let directory = format!("systems/{}", domain.system());
+    let settings: toml::Table = read(&format!("{directory}/system.toml")).parse().expect("valid TOML");
+    let default = settings["domain"][domain.name()]["reference"].as_str().expect("a string");
+    let (mut lines, mut current) = (file(&format!("{directory}/codes.csv")), String::new());
+    lines.retain_mut(|line| {
+        if !get(line, "domain").is_empty() {
+            get(line, "domain").clone_into(&mut current);
+        }
+        if get(line, "reference").is_empty() {
+            line.insert("reference".to_owned(), default.to_owned());
+        }
+        current == domain.name()
+    });
+    lines
 }
 
 /// The value of a column, `""` where the file has no such column.
@@ -57,38 +80,6 @@ pub fn table(domain: Domain) -> &'static Table {
 #[must_use]
 pub fn codes() -> usize {
     Domain::ALL.iter().flat_map(|domain| table(*domain).rows()).filter(|row| row.context() == 0).count()
-}
-
-/// The row a line speaks of, by its columns native, name, context and text.
-///
-/// # Panics
-/// When there is none.
-#[must_use]
-pub fn row(domain: Domain, line: &Line) -> Row {
-    let (table, text) = (table(domain), get(line, "text"));
-    let describe =
-        format!("{}: {domain} {} {} {text}", get(line, "at"), get(line, "native"), get(line, "name"));
-    let native = match get(line, "native") {
-        "" => table
-            .by_name(get(line, "name"))
-            .unwrap_or_else(|| panic!("{describe}: no row of this name"))
-            .native(),
-        native => native.parse().unwrap_or_else(|_| panic!("{describe}: no number")),
-    };
-    let found = match (get(line, "context"), text) {
-        ("", "") => table
-            .rows()
-            .find(|row| row.native() == native && row.text().is_empty() && bears(row, get(line, "name")))
-            .or_else(|| table.row(native).filter(|row| bears(row, get(line, "name")))),
-        ("", text) => table.by_text(Some(native), text.as_bytes()),
-        (context, _) => table.row_in(native, context.parse().expect("a number")),
-    };
-    found.unwrap_or_else(|| match table.row(native) {
-        Some(row) => {
-            panic!("{describe}: host/codes/src/systems/{domain}.rs calls row {native} {}", row.name())
-        }
-        None => panic!("{describe}: host/codes/src/systems/{domain}.rs has no such row"),
-    })
 }
 
 /// Whether a row has this name or alias; every row bears the empty name.

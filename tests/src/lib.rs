@@ -1,4 +1,4 @@
-//! Shared by the tests: the catalogue, samples of received bytes,
+//! Shared by the tests: the data files, samples of received bytes,
 //! generated tables, and ways to the parts of the workspace.
 
 pub mod block;

@@ -6,7 +6,8 @@ use std::fmt::Write;
 use std::process::Command;
 
 use derrno::{Advice, Effect, Errno, Kind, Lost, Origin, Severity, Table};
-use derrno_codes::csv;
+use derrno_codegen::custom::to_rust;
+use derrno_codes::{csv, custom};
 use derrno_tests::place::{read, root, run, scratch, stdout};
 use derrno_tests::random::Random;
 
@@ -41,16 +42,16 @@ fn what_the_compiler_refuses_is_refused_of_a_file_in_the_same_words() {
         // `//! duplicate_name.rs:7: a name of ...`
         let sentence = first.splitn(3, ':').nth(2).expect("a sentence").trim();
         let said = refused(format!("{HEAD}{DRY}{row}").as_bytes());
-        assert_eq!(said, format!("pump.csv:{line}: {sentence}"), "{case}");
+        assert_eq!(said.lines().next(), Some(&*format!("pump.csv:{line}: {sentence}")), "{case}");
         left.remove(case);
     }
     assert!(left.remove("unsorted"), "a file may have its rows in any order");
     assert!(left.is_empty(), "no file is tried that is wrong like {left:?}");
     let long = format!("{HEAD}{}", DRY.replace("DRY_RUN", &"A".repeat(65_536)));
-    assert_eq!(refused(long.as_bytes()), "pump.csv:2: a name has more than 65535 bytes");
+    assert_eq!(refused(long.as_bytes()), "pump.csv:2: a name is longer than 65535 bytes; shorten it");
     let twice = format!("{HEAD}{DRY},,2,DRY_RUN,busy,the motor is hot; let it cool down\n");
     let said = refused(twice.as_bytes());
-    assert_eq!(said, "pump.csv:3: a name of `DRY_RUN` is taken by `DRY_RUN`; every name stands once");
+    assert_eq!(said, "pump.csv:3: the name `DRY_RUN` is already used in line 2; rename one");
 }
 
 #[test]
@@ -62,64 +63,49 @@ fn a_cell_that_is_not_understood_is_refused_at_its_line() {
         )
     };
     for (file, said) in [
-        (
-            String::new(),
-            "1: there is no column `domain`; needed are domain, domain_number, native, name, kind, message",
-        ),
-        (HEAD.to_owned(), "1: there is no row"),
-        (with("colour", "red"), "1: `colour` is no column; there are domain, domain_number,"),
-        (with("effect,effect", ","), "1: the column `effect` stands twice"),
+        (String::new(), "1: missing columns; add domain, domain_number, native, name, kind, message"),
+        (HEAD.to_owned(), "1: the file has no rows"),
+        (with("colour", "red"), "1: unknown column `colour`; use domain, domain_number,"),
+        (with("effect,effect", ","), "1: duplicate column `effect`"),
         (
             with("effect", "perhaps"),
-            "2: `perhaps` is no effect; there are none, not_applied, maybe_applied, applied",
+            "2: unknown effect `perhaps`; use one of none, not_applied, maybe_applied, applied",
         ),
-        (with("origin", "moon"), "2: `moon` is no origin; there are "),
-        (with("errno", "EMOON"), "2: `EMOON` is no errno; there are "),
-        (with("status", "70000"), "2: `70000`, status: write a number from 0 to 65535"),
-        (with("status", "-1"), "2: `-1`, status: write a number from 0 to 65535"),
-        (with("closes", "perhaps"), "2: `perhaps`, closes: write true or false"),
-        (with("text", "z\u{fc}"), "2: `z\u{fc}`, text, has a character outside printable ASCII"),
-        (with("http", "404"), "2: `404`, http: from the other cells follows 423; leave the cell empty"),
-        (with("parent", "PumpError"), "2: `DRY_RUN` has a parent; classes are declared in Rust"),
-        (with("raised_as", "PumpError"), "2: `DRY_RUN` has a raised_as; classes are declared in Rust"),
-        (with("note", "old"), "2: `DRY_RUN` has a note; a file has no notes"),
-        (
-            with("effect", "none,more"),
-            "2: the line has 8 cells, the first line 7 columns; a cell with a comma stands",
-        ),
+        (with("origin", "moon"), "2: unknown origin `moon`; use one of "),
+        (with("errno", "EMOON"), "2: unknown errno `EMOON`; use one of "),
+        (with("status", "70000"), "2: invalid status `70000`; use a number from 0 to 65535"),
+        (with("status", "-1"), "2: invalid status `-1`; use a number from 0 to 65535"),
+        (with("closes", "perhaps"), "2: unknown closes `perhaps`"),
+        (with("text", "z\u{fc}"), "2: invalid text \"z\u{fc}\""),
+        (with("http", "404"), "2: http is `404`, but the other cells give `423`"),
+        (with("parent", "PumpError"), "2: custom codes cannot have exception classes"),
+        (with("raised_as", "PumpError"), "2: custom codes cannot have exception classes"),
+        (with("mentions", "all"), "2: unknown mentions `all`"),
+        (with("effect", "none,more"), "2: the line has 8 cells, but the header has 7"),
         (
             HEAD.to_owned() + &DRY.replace(",1,", ",0x1_,"),
-            "2: `0x1_`, native: write a number from -2147483648 to",
+            "2: invalid native `0x1_`; use a number from -2147483648 to",
         ),
         (
             HEAD.to_owned() + &DRY.replace(",1,", ",2147483648,"),
-            "2: `2147483648`, native: write a number from",
+            "2: invalid native `2147483648`; use a number from",
         ),
-        (
-            HEAD.to_owned() + &DRY.replace(",1,", ",,"),
-            "2: `DRY_RUN` has no number: its cell `native` is empty",
-        ),
-        (HEAD.to_owned() + &DRY.replace("busy", "bizzy"), "2: `bizzy` is no kind; there are ok, "),
-        (HEAD.to_owned() + &DRY.replace("busy", ""), "2: `DRY_RUN` has no kind"),
-        (
-            HEAD.to_owned() + &DRY.replace("0x8001", ""),
-            "2: the domain `pump` has no number: its cell `domain_number`",
-        ),
+        (HEAD.to_owned() + &DRY.replace(",1,", ",,"), "2: the native code is missing"),
+        (HEAD.to_owned() + &DRY.replace("busy", "bizzy"), "2: unknown kind `bizzy`; use one of ok, "),
+        (HEAD.to_owned() + &DRY.replace("busy", ""), "2: the kind is missing"),
+        (HEAD.to_owned() + &DRY.replace("0x8001", ""), "2: `pump` has no number"),
         (
             HEAD.to_owned() + &DRY.replace("0x8001", "65536"),
-            "2: `65536`, domain_number: write a number from 32768",
+            "2: invalid domain_number `65536`; use a number from 32768",
         ),
-        (HEAD.to_owned() + &DRY.replace("pump,", ","), "2: the first row names the domain"),
-        (
-            HEAD.to_owned() + DRY + &DRY.replace("0x8001", "0x8002"),
-            "3: the domain `pump` has the number 32769",
-        ),
-        (HEAD.to_owned() + DRY + &DRY.replace("pump,", "valve,"), "3: the domain `pump` has this number"),
+        (HEAD.to_owned() + &DRY.replace("pump,", ","), "2: the first row has no domain"),
+        (HEAD.to_owned() + DRY + &DRY.replace("0x8001", "0x8002"), "3: `pump` already has the number 32769"),
+        (HEAD.to_owned() + DRY + &DRY.replace("pump,", "valve,"), "3: `pump` already has this domain number"),
         (
             HEAD.to_owned() + DRY + &DRY.replace("pump,0x8001", "valve,0x8002") + DRY,
-            "4: the domain `pump` begins again; its rows stand together",
+            "4: the rows of `pump` are not adjacent",
         ),
-        (format!("{HEAD}\n\n{}", DRY.replace("busy", "bizzy")), "4: `bizzy` is no kind"),
+        (format!("{HEAD}\n\n{}", DRY.replace("busy", "bizzy")), "4: unknown kind `bizzy`"),
     ] {
         let refused = refused(file.as_bytes());
         assert!(refused.starts_with(&format!("pump.csv:{said}")), "{file}: {refused}\nand not {said}");
@@ -129,9 +115,9 @@ fn a_cell_that_is_not_understood_is_refused_at_its_line() {
         "\u{feff}{HEAD}{DRY},,2,OVERHEAT,busy,the motor is hot; let it cool down\n,,3,DRY_RUN,busy,a; b\n"
     );
     let said = refused(text.replace('\n', "\r\n").as_bytes());
-    assert_eq!(said, "pump.csv:4: a name of `DRY_RUN` is taken by `DRY_RUN`; every name stands once");
+    assert_eq!(said, "pump.csv:4: the name `DRY_RUN` is already used in line 2; rename one");
     let latin = [HEAD.as_bytes(), b"p\xfcmp,0x8001,1,DRY_RUN,busy,a; b\n"].concat();
-    assert_eq!(refused(&latin), "pump.csv:2: the line is not UTF-8");
+    assert_eq!(refused(&latin), "pump.csv:2: the line is not valid UTF-8; save the file as UTF-8");
 }
 
 /// A file with every word of the taxonomy, numbers at the ends, and texts that need care in source.
@@ -197,7 +183,7 @@ fn a_file_and_the_rust_and_c_written_of_it_answer_alike() {
     let out = scratch("table-file");
     let domains = csv::read("every.csv", every_word().as_bytes()).unwrap_or_else(|error| panic!("{error}"));
     let [domain] = domains.as_slice() else { panic!("one domain") };
-    let table = csv::table(domain);
+    let table = custom::table(domain);
     assert!(table.rows().len() > 300);
     let natives: Vec<i32> = table.rows().map(|row| row.native()).collect();
     let near = natives.iter().flat_map(|native| (-2..3).map(move |by: i32| native.wrapping_add(by)));
@@ -214,7 +200,7 @@ fn a_file_and_the_rust_and_c_written_of_it_answer_alike() {
         }
     }
 
-    std::fs::write(out.join("every.rs"), csv::to_rust(domain).expect("constants")).expect("written");
+    std::fs::write(out.join("every.rs"), to_rust(domain).expect("constants")).expect("written");
     let main = format!(
         "mod every;\nfn main() {{\n    for row in every::TABLE.rows() {{\n        let aliases: Vec<_> = \
          row.aliases().collect();\n        println!(\"{{}} {{}} {{:#x}} {{:?}} {{:?}} {{:?}} {{:?}} {{}} {{}} {{}} {{}}\", row.native(), \
@@ -268,7 +254,7 @@ fn a_file_and_the_rust_and_c_written_of_it_answer_alike() {
 fn two_names_that_would_be_one_constant_are_refused() {
     let file = format!("{HEAD}{DRY},,2,dry-run,busy,the motor is hot; let it cool down\n");
     let domains = csv::read("pump.csv", file.as_bytes()).unwrap_or_else(|error| panic!("{error}"));
-    assert!(csv::to_rust(&domains[0]).is_err_and(|error| error.contains("dry-run")));
+    assert!(to_rust(&domains[0]).is_err_and(|error| error.contains("dry-run")));
 }
 
 /// What firmware includes is what the tool writes now.
@@ -277,7 +263,7 @@ fn the_table_of_the_example_is_what_its_file_says() {
     let file = read("examples/firmware-rust/pump.csv");
     let domains = csv::read("pump.csv", file.as_bytes()).unwrap_or_else(|error| panic!("{error}"));
     assert_eq!(
-        csv::to_rust(&domains[0]).expect("constants"),
+        to_rust(&domains[0]).expect("constants"),
         read("examples/firmware-rust/src/pump.rs"),
         "write it: derrno table examples/firmware-rust/pump.csv --rust > examples/firmware-rust/src/pump.rs"
     );

@@ -5,21 +5,20 @@ use std::process::{Command, Stdio};
 
 use derrno::table::generated::{Hash, Index, Perfect};
 use derrno::{Kind, Verdict};
-use derrno_codes::rows::row;
-use derrno_codes::tables::{self, UNKNOWN};
-use derrno_codes::{Domain, DomainDecl, RowDecl, c};
+use derrno_codegen::c;
+use derrno_codegen::tables::{self, UNKNOWN};
+use derrno_codes::{Definition, Domain, RowDecl};
 use derrno_tests::place::{root, run, scratch};
 
 /// A domain of these numbers; of each kind of code another verdict.
-fn domain(name: &'static str, natives: impl IntoIterator<Item = i32>, primary: i32) -> Domain {
+fn domain(name: &'static str, natives: impl IntoIterator<Item = i32>, primary: i32) -> Definition {
     let mut natives: Vec<i32> = natives.into_iter().collect();
     natives.sort_unstable();
     let decl = |(i, native): (usize, i32)| {
-        row(native, "A", Kind::from_number(2 + (i % 30) as u8), "something broke; look")
+        RowDecl::new(native, "A", Kind::from_number(2 + (i % 30) as u8), "something broke; look")
     };
     let rows: Vec<RowDecl> = natives.into_iter().enumerate().map(decl).collect();
-    let decl = DomainDecl { rows: rows.leak(), primary, ..DomainDecl::EMPTY };
-    Domain { number: 0x8000, name, system: "", space: "numbers", doc: "", decl }
+    Definition { domain: Domain { primary_mask: primary, ..Domain::new(0x8000, name) }, rows }
 }
 
 fn scatter(i: i32) -> i32 {
@@ -27,7 +26,7 @@ fn scatter(i: i32) -> i32 {
 }
 
 /// The shapes, each with the hash that it must have: none, a multiplication, a perfect hash.
-fn shapes() -> [(Domain, u8); 7] {
+fn shapes() -> [(Definition, u8); 7] {
     let classes = [1000, 3000].into_iter();
     [
         (domain("packed", -250..250, -1), 0),
@@ -48,7 +47,7 @@ fn shapes() -> [(Domain, u8); 7] {
 }
 
 /// The index as a program has it.
-fn index(domain: &Domain) -> Index {
+fn index(domain: &Definition) -> Index {
     let tables::Index { dense, low, block, mask, primary, sparse, hash, .. } = tables::index(domain);
     let hash = match hash {
         tables::Hash::None => Hash::None,
@@ -64,10 +63,10 @@ fn index(domain: &Domain) -> Index {
 }
 
 /// What a number answers by the rows alone.
-fn expected(domain: &Domain, native: i32) -> u32 {
-    let of = |native: i32| domain.decl.rows.iter().find(|row| row.native == native).map(|row| row.verdict);
+fn expected(domain: &Definition, native: i32) -> u32 {
+    let of = |native: i32| domain.rows.iter().find(|row| row.native == native).map(|row| row.verdict);
     let primary =
-        || of(native & domain.decl.primary).filter(|_| domain.decl.primary != -1).map(Verdict::unlisted);
+        || of(native & domain.primary_mask).filter(|_| domain.primary_mask != -1).map(Verdict::unlisted);
     of(native).or_else(primary).map_or(UNKNOWN, Verdict::bits)
 }
 
@@ -83,7 +82,7 @@ fn every_shape_answers_as_its_rows_from_rust_and_from_c() {
             Hash::Perfect(_) => 2,
         };
         assert_eq!(made, *hash, "{name}: another hash than this shape is to try");
-        let rows = domain.decl.rows.iter().map(|row| row.native);
+        let rows = domain.rows.iter().map(|row| row.native);
         let near = rows.clone().flat_map(|native| (-20..20).map(move |by: i32| native.wrapping_add(by)));
         let bits = rows.flat_map(|native| (0..32).map(move |bit| native ^ (1_u32 << bit) as i32));
         for native in near.chain(bits).chain([i32::MIN, -1, 0, 1, i32::MAX]).chain((5000..9000).map(scatter))

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use derrno::Domain;
-use derrno_tests::catalog::{Line, bears, get, lines};
+use derrno_tests::catalog::{Line, bears, get, upstream};
 use derrno_tests::place::root;
 
 use crate::fact::{Compared, Repeat};
@@ -58,7 +58,7 @@ pub(crate) fn check(system: &str, compared: &[Compared], texts: &[Text]) {
         problems.extend(allowed.difference(&found).map(|key| format!("{path}: remove {}", key.join(","))));
     }
 
-    let retry = lines("retry");
+    let retry = upstream("retry");
     for one in compared {
         let unexplained =
             one.repeats.iter().filter(|repeat| !retry.iter().any(|line| speaks_of(line, one, repeat)));

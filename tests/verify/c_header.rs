@@ -5,15 +5,15 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
 use derrno::{Code, Domain as Number};
-use derrno_codes::c::{self, With, header, named};
-use derrno_codes::{ALL, Domain, csv};
+use derrno_codegen::c::{self, With, header, named};
+use derrno_codes::{Definition, csv, definitions};
 use derrno_tests::place::{root, run, scratch};
 use derrno_tests::random::Random;
 
 const EVERYTHING: With = With { names: true, retry: true };
 
 /// Writes a header, and gives its path.
-fn written(out: &Path, name: &str, domains: &[&Domain], with: With) -> PathBuf {
+fn written(out: &Path, name: &str, domains: &[&Definition], with: With) -> PathBuf {
     let path = out.join(format!("{name}.h"));
     let text = header(name, domains, with, "derrno header").unwrap_or_else(|sentence| panic!("{sentence}"));
     std::fs::write(&path, text).expect("written");
@@ -29,16 +29,11 @@ fn compile(compiler: &str, header: &Path, flags: &[&str]) {
 }
 
 /// Codes to ask for: all rows with their neighbours, in each context of the domain and in some that it does not have.
-fn asked(domain: &Domain, random: &mut Random) -> Vec<Code> {
+fn asked(domain: &Definition, random: &mut Random) -> Vec<Code> {
     let number = Number::new(domain.number);
-    let rows = domain.decl.rows;
+    let rows = &domain.rows;
     let mut contexts: Vec<u16> = rows.iter().map(|row| row.context).collect();
-    contexts.extend(domain.decl.contexts.iter().map(|context| context.number).chain([
-        404,
-        503,
-        999,
-        u16::MAX,
-    ]));
+    contexts.extend(domain.contexts.iter().map(|context| context.number).chain([404, 503, 999, u16::MAX]));
     contexts.sort_unstable();
     contexts.dedup();
     // What a number means on the wire of dqlite is known to its decoder, which a header does not have.
@@ -66,7 +61,7 @@ fn line(code: Code) -> String {
 #[test]
 fn a_header_says_of_every_code_what_the_library_says() {
     let out = scratch("header-answers");
-    let all: Vec<&Domain> = ALL.iter().collect();
+    let all: Vec<&Definition> = definitions().iter().collect();
     let (header, program) = (written(&out, "all", &all, EVERYTHING), out.join("all"));
     compile("gcc", &header, &["-std=c99", "-O1", "-o", &program.display().to_string()]);
     let mut random = Random(7);
@@ -102,21 +97,21 @@ fn each_system_has_one_that_compiles_in_every_standard_and_for_a_microcontroller
         ("clang", "-std=c2x"),
         ("g++", "-std=c++11"),
     ];
-    for (i, system) in c::systems().into_iter().enumerate() {
-        let domains = named(system);
+    for (i, system) in c::systems(definitions()).into_iter().enumerate() {
+        let domains = named(definitions(), system);
         assert!(!domains.is_empty(), "{system}");
         let (compiler, standard) = compilers[i % compilers.len()];
         compile(compiler, &written(&out, system, &domains, EVERYTHING), &[standard, "-fsyntax-only"]);
         // What docs/C.md says of its size. That of errno also has the numbers of other compilers.
         let text =
             header(system, &domains, With::default(), &format!("derrno header {system}")).expect("a header");
-        let rows: usize = domains.iter().map(|domain| domain.decl.rows.len()).sum();
+        let rows: usize = domains.iter().map(|domain| domain.rows.len()).sum();
         assert!(text.len() <= 6 * 1024 + 25 * rows || system == "errno", "{system}: {} bytes", text.len());
         let small = written(&out, &format!("{system}-small"), &domains, With { names: false, retry: true });
         let board = ["-std=c99", "-ffreestanding", "-mthumb", "-mcpu=cortex-m0", "-fsyntax-only", "-DSILENT"];
         compile("arm-none-eabi-gcc", &small, &board);
     }
-    let all: Vec<&Domain> = ALL.iter().collect();
+    let all: Vec<&Definition> = definitions().iter().collect();
     let all = written(&out, "all", &all, EVERYTHING);
     compilers.iter().for_each(|(compiler, standard)| compile(compiler, &all, &[*standard, "-fsyntax-only"]));
 }
@@ -128,7 +123,7 @@ fn codes_of_ones_own_stand_beside_those_of_derrno_in_a_loop() {
     let own =
         csv::read("pump.csv", &std::fs::read(root("examples/firmware-rust/pump.csv")).expect("it is there"));
     let own = own.unwrap_or_else(|refused| panic!("{refused}"));
-    let domains: Vec<&Domain> = named("zookeeper").into_iter().chain(&own).collect();
+    let domains: Vec<&Definition> = named(definitions(), "zookeeper").into_iter().chain(&own).collect();
     written(&out, "derrno", &domains, EVERYTHING);
     let program = "#include \"derrno.h\"\n#include <stdio.h>\n\
         static struct derrno_code call(int i) {\n    \
@@ -150,8 +145,8 @@ fn codes_of_ones_own_stand_beside_those_of_derrno_in_a_loop() {
 #[test]
 fn two_headers_in_one_program_are_refused_with_what_to_write() {
     let out = scratch("header-two");
-    written(&out, "nats", &named("nats"), With::default());
-    written(&out, "zookeeper", &named("zookeeper"), With::default());
+    written(&out, "nats", &named(definitions(), "nats"), With::default());
+    written(&out, "zookeeper", &named(definitions(), "zookeeper"), With::default());
     std::fs::write(out.join("two.c"), "#include \"zookeeper.h\"\n#include \"nats.h\"\n").expect("written");
     let gcc = Command::new("gcc").args(["-fsyntax-only", "two.c"]).current_dir(&out).output().expect("gcc");
     let said = String::from_utf8_lossy(&gcc.stderr);
@@ -166,7 +161,7 @@ fn two_headers_in_one_program_are_refused_with_what_to_write() {
 #[test]
 fn the_headers_of_clients_find_beside_it_what_the_library_finds() {
     let out = scratch("header-clients");
-    let all: Vec<&Domain> = ALL.iter().collect();
+    let all: Vec<&Definition> = definitions().iter().collect();
     let header = written(&out, "all", &all, With::default());
     let mut calls: Vec<(String, Code)> = Vec::new();
     let mut call = |of: &str, a: i32, b: i32, [state, severity, text]: [&str; 3], code: Code| {
@@ -183,7 +178,9 @@ fn the_headers_of_clients_find_beside_it_what_the_library_finds() {
             call("nats", rc, why, none, derrno::nats::code(rc, why));
         }
     }
-    let rows = |name: &str| derrno_codes::domain(name).expect("it is one of them").decl.rows;
+    let rows = |name: &str| {
+        &definitions().iter().find(|domain| domain.name == name).expect("a built-in domain").rows
+    };
     for row in rows("kafka") {
         for status in 0..4 {
             call("kafka", row.native, status, none, derrno::kafka::code(row.native, status));
@@ -267,7 +264,7 @@ fn the_headers_of_clients_find_beside_it_what_the_library_finds() {
 #[test]
 fn the_text_of_an_err_line_has_the_number_that_rust_finds() {
     let out = scratch("header-err");
-    written(&out, "nats_err", &named("nats_err"), With::default());
+    written(&out, "nats_err", &named(definitions(), "nats_err"), With::default());
     let program = "#include \"nats_err.h\"\n#include <stdio.h>\n#include <string.h>\n\
         int main(void) {\n    char line[300];\n    while (fgets(line, sizeof line, stdin)) \
         printf(\"%d\\n\", (int)derrno_inline_nats_err(line, strlen(line)));\n    \

@@ -4,7 +4,7 @@
 //! the rule of the domain, written out here. The lookup of any domain is compared with these.
 
 use derrno::{Advice, Domain, Effect, Kind, Verdict};
-use derrno_codes::tables;
+use derrno_codegen::tables;
 
 const UNKNOWN: Verdict = Verdict::of(Kind::UNKNOWN).unlisted();
 
@@ -72,7 +72,7 @@ fn by_any(domain: Domain, classify: impl Fn(i32) -> Verdict) {
         assert_eq!(derrno::classify(domain, native), classify(native), "{domain}:{native} of any domain");
     };
     static ALL: std::sync::LazyLock<tables::All> =
-        std::sync::LazyLock::new(|| tables::all(derrno_codes::ALL));
+        std::sync::LazyLock::new(|| tables::all(derrno_codes::definitions()));
     (-(1 << 17)..1 << 17).for_each(check);
     for &(held, _) in &ALL.codes {
         [held.wrapping_sub(1), held, held.wrapping_add(1)].into_iter().for_each(check);

@@ -56,7 +56,7 @@ macro_rules! lookups {
         #[cfg(any(test, not(all(target_pointer_width = "64", feature = "all"))))]
         const fn by_domain(domain: Domain, native: i32) -> Verdict {
             match domain.number() {
-                $(#[cfg(feature = $feature)] $number => crate::systems::$module::classify(native),)*
+                $(#[cfg(feature = $feature)] $number => crate::generated::$module::classify(native),)*
                 _ => {
                     let _ = native;
                     crate::table::UNKNOWN
@@ -71,7 +71,7 @@ domains! { lookups }
 #[cfg(all(target_pointer_width = "64", feature = "all"))]
 mod hashed {
     use super::{Domain, Verdict};
-    use crate::systems::all::{CODES, DOMAINS, ROWS, ask};
+    use crate::generated::all::{CODES, DOMAINS, ROWS, ask};
     use crate::table::Row;
     use crate::table::generated::{ASK, NONE, Region};
 

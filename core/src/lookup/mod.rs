@@ -80,7 +80,7 @@ impl Code {
     pub fn resolve(self) -> Code {
         #[cfg(feature = "dqlite")]
         if self.domain() == Domain::DQLITE {
-            return crate::systems::dqlite::resolve(self.native(), self.context());
+            return crate::generated::dqlite::resolve(self.native(), self.context());
         }
         self
     }

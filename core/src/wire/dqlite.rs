@@ -13,7 +13,7 @@
 
 use super::bytes::Bytes;
 use super::{Decoded, Failure};
-use crate::systems::dqlite;
+use crate::generated::dqlite;
 
 /// Decodes one response message of a server.
 ///

@@ -3,7 +3,7 @@
 use super::{Decoded, Failure, json};
 use crate::code::Code;
 use crate::domain::Domain;
-use crate::systems::fauna;
+use crate::generated::fauna;
 
 /// Decodes a response: its HTTP status and its whole body.
 ///

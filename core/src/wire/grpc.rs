@@ -4,7 +4,7 @@ use super::bytes::Bytes;
 use super::{Decoded, Failure, header};
 use crate::code::Code;
 use crate::domain::Domain;
-use crate::systems::grpc;
+use crate::generated::grpc;
 
 /// Decodes the trailers of a call, or its headers when there is nothing but them: lines `name: value`, as an HTTP/2
 /// library gives the pairs.

@@ -4,7 +4,7 @@ use super::bytes::Bytes;
 use super::{Decoded, Failure};
 use crate::code::Code;
 use crate::domain::Domain;
-use crate::systems::http2::{GOAWAY, NOT_SENT, RESET};
+use crate::generated::http2::{GOAWAY, NOT_SENT, RESET};
 
 /// Decodes one frame for the request of a stream: RST_STREAM of this stream and GOAWAY are `Failed`, any other frame
 /// is `Fine`.

@@ -4,7 +4,7 @@ use super::bytes::{Bytes, inside};
 use super::{Decoded, Failure};
 use crate::code::Code;
 use crate::domain::Domain;
-use crate::systems::mqtt::{ACK, CONNACK};
+use crate::generated::mqtt::{ACK, CONNACK};
 
 /// Decodes one packet of a broker that speaks this version, 5 for MQTT 5 and 4 for 3.1.1: a refused CONNACK, PUBACK,
 /// PUBREC, PUBREL, PUBCOMP, SUBACK or UNSUBACK, and a DISCONNECT with a reason, are `Failed`.

@@ -3,7 +3,7 @@
 use super::{Decoded, Failure, header, json};
 use crate::code::Code;
 use crate::domain::Domain;
-use crate::systems::{jetstream, nats_err, nats_micro, nats_status};
+use crate::generated::{jetstream, nats_err, nats_micro, nats_status};
 
 /// Decodes one control line of the server: `-ERR 'text'` CR LF, or any other (`Fine`).
 ///

@@ -4,7 +4,7 @@ use super::bytes::Bytes;
 use super::{Decoded, Failure};
 use crate::code::Code;
 use crate::domain::Domain;
-use crate::systems::{http3, quic};
+use crate::generated::{http3, quic};
 
 /// Decodes one frame of QUIC, as a library or a trace has it when the packet is decrypted: CONNECTION_CLOSE of the
 /// transport (0x1c) is a code of `quic`, or of `tls_alert` where it carries an alert; CONNECTION_CLOSE of the

@@ -7,7 +7,7 @@ use super::bytes::{Bytes, inside};
 use super::{Decoded, Failure};
 use crate::code::Code;
 use crate::domain::Domain;
-use crate::systems::sqlstate::{AT_COMMIT, IN_FAILED_SQL_TRANSACTION, failure};
+use crate::generated::sqlstate::{AT_COMMIT, IN_FAILED_SQL_TRANSACTION, failure};
 
 /// Decodes one message of the server.
 ///

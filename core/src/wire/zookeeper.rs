@@ -9,7 +9,7 @@ use super::bytes::{Bytes, inside};
 use super::{Decoded, Failure};
 use crate::code::Code;
 use crate::domain::Domain;
-use crate::systems::zookeeper::IN_MULTI;
+use crate::generated::zookeeper::IN_MULTI;
 
 const AUTH_XID: i32 = -4;
 const NO_ZXID: i64 = -1;

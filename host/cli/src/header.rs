@@ -3,8 +3,8 @@
 use std::io::Write;
 use std::path::PathBuf;
 
-use derrno_codes::c::{With, header, named};
-use derrno_codes::{ALL, Domain, csv};
+use derrno_codegen::c::{With, header, named};
+use derrno_codes::{ALL, Definition, csv, definitions};
 
 use crate::explain::nearest;
 use crate::show::{Failure, Outcome};
@@ -39,9 +39,9 @@ pub(crate) fn write(args: &Args, tables: &[PathBuf], out: &mut impl Write) -> Ou
         own.extend(csv::read(&name, &text).map_err(|refused| Failure::Usage(refused.to_string()))?);
         command += &format!(" --table {name}");
     }
-    let mut domains: Vec<&Domain> = Vec::new();
+    let mut domains: Vec<&Definition> = Vec::new();
     for word in &args.systems {
-        let mut found = named(word);
+        let mut found = named(definitions(), word);
         found.extend(own.iter().filter(|domain| domain.name == word));
         if found.is_empty() {
             let known = ALL.iter().flat_map(|domain| [domain.system, domain.name]);

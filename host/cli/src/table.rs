@@ -5,7 +5,8 @@ use std::path::PathBuf;
 
 use clap::builder::{PossibleValue, TypedValueParser};
 use derrno::Domain;
-use derrno_codes::csv;
+use derrno_codegen::custom::to_rust;
+use derrno_codes::{csv, custom};
 
 use crate::show::{Failure, Outcome};
 
@@ -22,7 +23,7 @@ pub(crate) struct Args {
 /// Makes the tables of files known, so that every subcommand has them.
 pub(crate) fn load(files: &[PathBuf]) -> Result<(), Failure> {
     for file in files {
-        csv::load(file).map_err(|refused| Failure::Usage(refused.to_string()))?;
+        custom::load(file).map_err(|refused| Failure::Usage(refused.to_string()))?;
     }
     Ok(())
 }
@@ -36,11 +37,11 @@ pub(crate) fn table(args: &Args, out: &mut impl Write) -> Outcome {
     for domain in &domains {
         let (name, number) = (domain.name, domain.number);
         if !args.rust {
-            writeln!(out, "{name}, {number:#06x}: {} rows, all well", domain.decl.rows.len())?;
+            writeln!(out, "{name}, {number:#06x}: {} rows, all well", domain.rows.len())?;
         } else if domains.len() == 1 {
-            write!(out, "{}", csv::to_rust(domain).map_err(refused)?)?;
+            write!(out, "{}", to_rust(domain).map_err(refused)?)?;
         } else {
-            write!(out, "pub mod {name} {{\n{}}}\n", csv::to_rust(domain).map_err(refused)?)?;
+            write!(out, "pub mod {name} {{\n{}}}\n", to_rust(domain).map_err(refused)?)?;
         }
     }
     Ok(0)

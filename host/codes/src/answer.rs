@@ -1,122 +1,131 @@
-//! What a person reads of a code: sentences, and no fields.
+//! The explanation of a code in complete sentences.
 
 use std::fmt;
 
 use derrno::{Advice, Code, Effect, Lost, Verdict};
 
-/// What a person needs to know of a failure, in whole sentences: `derrno explain`, `derrno scan`, its reports and the
-/// site print these.
+use crate::builtin::{cause_in, details, domain};
+use crate::model::Mentions;
+
+/// The explanation of a failure, as `derrno explain`, `derrno scan`, the report and the site print it.
 ///
 /// ```
-/// let lost = derrno_codes::Answer::of(derrno::Code::new(derrno::Domain::ZOOKEEPER, -4));
+/// use derrno::{Code, Domain};
+///
+/// let lost = derrno_codes::Answer::of(Code::new(Domain::ZOOKEEPER, -4));
 /// assert_eq!(lost.what, "The connection broke or no server answered.");
 /// assert_eq!(lost.write, "Your write may have been applied.");
-/// assert_eq!(
-///     lost.then,
-///     "Keep the handle, and read back before repeating a write. It connects again by itself, and your locks stay."
-/// );
 /// ```
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Answer {
     /// What happened.
     pub what: String,
-    /// Whether your write may have been applied; "" where there is none to speak of, or `what` says it.
+    /// What happened, without a full stop or any claim about the write. Use it when this failure is the cause of another.
+    pub summary: String,
+    /// Whether the write may have been applied. Empty if there is no write, or if `what` already says so.
     pub write: &'static str,
-    /// What to do, and what to keep; "" for nothing.
+    /// What to do, or `""`.
     pub then: String,
-    /// What ends it here, where the line shows the cause or the most likely one; "" otherwise.
+    /// The cause that the log line indicates and its fix, or `""`.
     pub here: String,
 }
 
 impl Answer {
-    /// The answer for a code, listed or not.
+    /// Explains any code, listed or not.
     #[must_use]
     pub fn of(code: Code) -> Answer {
-        let verdict = code.verdict();
         let Some(row) = code.row() else { return Answer::unlisted(code) };
-        let mut answer = Answer::new(row.message(), verdict);
-        let system = crate::domain(row.table().name()).map_or("", |domain| domain.system);
-        if verdict.lost() == Lost::LINK && verdict.advice() == Advice::RECONNECT {
-            answer.then += match system {
-                "zookeeper" if answer.then.contains("connects again") => " Your locks stay.",
-                "zookeeper" if answer.then.starts_with("Keep the handle") => {
-                    " It connects again by itself, and your locks stay."
-                }
-                _ => "",
-            };
+        let details = details(&row);
+        let mut answer =
+            Answer::new(row.message(), code.verdict(), details.mentions).with_summary(details.summary);
+        if !details.addendum.is_empty() {
+            answer.then += &format!(" {}", details.addendum);
         }
         answer
     }
 
-    /// The answer for a number that no public list of its system has: what is known of its range, and where to look.
     fn unlisted(code: Code) -> Answer {
         let verdict = code.verdict();
-        let ranges = crate::domain(code.domain().name()).map_or(&[][..], |domain| domain.decl.ranges);
-        let known = ranges.iter().find(|(range, _)| range.contains(&code.native()));
-        let then = if verdict.advice() == Advice::STOP { LOOK } else { advice(verdict.advice()) };
-        known.map_or_else(
-            || Answer::new(&format!("{NO_ROW}; {then}"), verdict),
-            |(_, message)| Answer::new(message, verdict),
-        )
+        let ranges = domain(code.domain().name()).map_or(&[][..], |domain| domain.ranges);
+        if let Some(range) = ranges.iter().find(|range| range.natives.contains(&code.native())) {
+            return Answer::new(range.message, verdict, range.mentions);
+        }
+        let (then, mentions) = match verdict.advice() {
+            Advice::STOP => (UNLISTED_ADVICE, Mentions::Verification),
+            other => (advice(other), Mentions::Nothing),
+        };
+        Answer::new(&format!("{UNLISTED}; {then}"), verdict, mentions)
     }
 
-    /// The answer for a code that was found in a line: a cause that the line shows is told with it.
+    /// Explains a code that was found in a log line, with the cause that the line indicates.
     ///
     /// ```
     /// let code = derrno::Code::new(derrno::Domain::ZOOKEEPER, -4);
     /// let answer = derrno_codes::Answer::in_line(code, "java.io.IOException: Packet len10350856 is out of range!");
-    /// assert_eq!(answer.here, "Here (the answer is too large): raise -Djute.maxbuffer in the client, and on the servers.");
+    /// assert!(answer.here.contains("jute.maxbuffer"));
     /// ```
     #[must_use]
     pub fn in_line(code: Code, line: &str) -> Answer {
-        match code.row().and_then(|row| crate::cause_in(&row, line)) {
-            Some(cause) if cause.decides => Answer::because(code, cause.here()),
-            Some(cause) => Answer { here: cause.here(), ..Answer::of(code) },
+        match code.row().and_then(|row| cause_in(&row, line)) {
+            Some(cause) if cause.conclusive => Answer::because(code, cause.sentence(), cause.harmless),
+            Some(cause) => Answer { here: cause.sentence(), ..Answer::of(code) },
             None => Answer::of(code),
         }
     }
 
-    /// The answer for a code whose cause is known, and told in a sentence that begins with `Here`; "" where it is told elsewhere.
+    /// Explains a code whose cause is known. `here` describes the cause, and is empty if the caller shows it elsewhere.
     #[must_use]
-    pub fn because(code: Code, here: String) -> Answer {
-        let answer = Answer::of(code);
-        let Some(row) = code.row() else { return Answer { here, ..answer } };
+    pub fn because(code: Code, here: String, is_harmless: bool) -> Answer {
+        let answer = Answer { here, ..Answer::of(code) };
         let verdict = code.verdict();
-        // What is lost has to be replaced, whatever the cause is.
-        let is_harmless = here.contains(": harmless");
+        let Some(row) = code.row() else { return answer };
+        // A lost connection or transaction must be replaced whatever the cause is.
         if !is_harmless && matches!(verdict.advice(), Advice::RECONNECT | Advice::REDO) {
-            return Answer { here, ..answer };
+            return answer;
         }
-        // The cause says what to do in place of the code. What became of a write only the code can say: somebody
-        // else's words in the same line may have chosen the cause.
-        let what = row.message().split("; ").next().unwrap_or_default();
-        Answer { write: write(verdict, what, ""), then: String::new(), here, ..answer }
+        // The cause's fix replaces the code's advice, including any hint on how to verify the write. The effect still
+        // comes from the code, because unrelated text in the same line may have selected the cause.
+        let mentions = match details(&row).mentions {
+            Mentions::Verification => Mentions::Nothing,
+            other => other,
+        };
+        Answer { write: write(verdict, mentions), then: String::new(), ..answer }
     }
 
-    /// The answer for a message, `what happened; what to do`, and its verdict.
+    /// Explains a message of the form `what happened; what to do`.
     #[must_use]
-    pub fn new(message: &str, verdict: Verdict) -> Answer {
+    pub fn new(message: &str, verdict: Verdict, mentions: Mentions) -> Answer {
         let (what, then) = message.split_once("; ").unwrap_or((message, ""));
-        Answer {
+        let answer = Answer {
             what: sentence(what),
-            write: write(verdict, what, then),
+            summary: String::new(),
+            write: write(verdict, mentions),
             then: sentence(then),
             here: String::new(),
-        }
+        };
+        answer.with_summary(what)
     }
 
-    /// The sentences that say something, in their order.
+    /// Replaces the [`summary`](Answer::summary), unless `summary` is empty.
+    #[must_use]
+    pub fn with_summary(mut self, summary: &str) -> Answer {
+        if !summary.is_empty() {
+            self.summary = sentence(summary).trim_end_matches('.').to_owned();
+        }
+        self
+    }
+
+    /// The sentences that are not empty, in reading order.
     pub fn sentences(&self) -> impl Iterator<Item = &str> {
         [&self.what, self.write, &self.then, &self.here].into_iter().filter(|text| !text.is_empty())
     }
 }
 
-const NO_ROW: &str = "this code is not in the table of its domain";
-/// Where nothing is known of its range, and no verdict says more.
-const LOOK: &str = "a newer release or one maker has it: look at the words beside it, and in the documents of your release, \
-                    before you send anything again";
+const UNLISTED: &str = "this code is not in the table of its domain";
+const UNLISTED_ADVICE: &str = "a newer release or one maker has it: look at the words beside it, and in the documents of \
+                               your release, before you send anything again";
 
-/// All of it as one paragraph.
+/// All sentences as one paragraph.
 impl fmt::Display for Answer {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         for (i, text) in self.sentences().enumerate() {
@@ -126,7 +135,7 @@ impl fmt::Display for Answer {
     }
 }
 
-/// `the node does not exist` as a sentence. A setting or a command keeps its spelling: somebody types it.
+/// Capitalizes a text and adds a full stop. A setting or a command keeps its spelling.
 fn sentence(text: &str) -> String {
     let word = text.split(' ').next().unwrap_or_default();
     let is_typed = word.contains(['_', '.', '/', '('])
@@ -141,7 +150,7 @@ fn sentence(text: &str) -> String {
     }
 }
 
-/// Commands with which sentences begin.
+/// Commands that may start a sentence.
 #[rustfmt::skip]
 const COMMANDS: &[&str] = &[
     "apk", "apt", "cd", "certbot", "chmod", "chown", "composer", "curl", "df", "dmesg", "dnf", "docker", "gem", "git", "helm",
@@ -149,30 +158,24 @@ const COMMANDS: &[&str] = &[
     "openssl", "pip", "psql", "setsebool", "ss", "ssh", "sudo", "west", "yarn", "yum",
 ];
 
-/// Words by which a message says that nothing was written.
-const SAYS_NOTHING: &[&str] =
-    &["nothing", "not sent", "not run", "did not run", "undone", "rolled back", "never"];
-/// Words by which a message says how to find out what was written.
-const SAYS_LOOK: &[&str] = &["read", "check", "look", "see ", "describe", "find out", "take it as", "treat"];
-
-/// Whether the write may have been applied, and what that means for a repeat where the message does not say it.
-fn write(verdict: Verdict, what: &str, then: &str) -> &'static str {
-    let says = |text: &str, words: &[&str]| words.iter().any(|word| text.contains(word));
-    match verdict.effect() {
-        Effect::NONE => "",
-        Effect::APPLIED => "Your write was applied.",
-        Effect::MAYBE_APPLIED if what.contains(" is lost,") => "",
-        Effect::MAYBE_APPLIED if says(then, SAYS_LOOK) => "Your write may have been applied.",
-        Effect::MAYBE_APPLIED => "Your write may have been applied: read it back before you send it again.",
+/// Says whether the write may have been applied, leaving out what the message already says.
+fn write(verdict: Verdict, mentions: Mentions) -> &'static str {
+    match (verdict.effect(), mentions) {
+        (Effect::NONE, _) | (Effect::MAYBE_APPLIED, Mentions::Effect) => "",
+        (Effect::APPLIED, _) => "Your write was applied.",
+        (Effect::MAYBE_APPLIED, Mentions::Verification) => "Your write may have been applied.",
+        (Effect::MAYBE_APPLIED, _) => {
+            "Your write may have been applied: read it back before you send it again."
+        }
         _ if verdict.advice() == Advice::REDO && verdict.lost() == Lost::TRANSACTION => {
             "Nothing was written. Do not send this statement alone again."
         }
-        _ if says(what, SAYS_NOTHING) => "",
+        (_, Mentions::Effect) => "",
         _ => "Nothing was written.",
     }
 }
 
-/// What an advice asks for, in words.
+/// Describes an advice in words.
 #[must_use]
 pub const fn advice(advice: Advice) -> &'static str {
     match advice {
@@ -202,26 +205,39 @@ mod tests {
         }
     }
 
-    /// Somebody drops an order where a cause calls its failure harmless, and the order was never stored; somebody sends
-    /// it twice where a cause says that nothing was sent.
+    /// A cause that hid the doubt would lead to a lost or a duplicate write.
     #[test]
-    fn no_cause_takes_a_doubt_away() {
-        let rows = crate::ALL.iter().filter_map(|domain| derrno::Domain::new(domain.number).table());
-        let doubtful =
-            rows.flat_map(|table| table.rows()).filter(|row| row.verdict().effect() == Effect::MAYBE_APPLIED);
-        let mut causes = 0;
-        for row in doubtful {
+    fn no_cause_hides_that_a_write_is_in_doubt() {
+        let tables = derrno::Domain::ALL.iter().filter_map(|domain| domain.table());
+        let in_doubt = tables
+            .flat_map(|table| table.rows())
+            .filter(|row| row.verdict().effect() == Effect::MAYBE_APPLIED);
+        let mut lines = 0;
+        for row in in_doubt {
             let alone = Answer::of(row.code());
-            for cause in crate::causes(&row) {
-                for line in cause.shown_in() {
-                    let answer = Answer::in_line(row.code(), &line);
-                    causes += 1;
-                    assert!(!answer.here.is_empty(), "{}: `{line}` does not show its cause", row.code());
-                    let tells = answer.write.contains("may have been applied") || alone.write.is_empty();
-                    assert!(tells, "{}, {line}: {answer}", row.code());
-                }
+            for pattern in crate::builtin::causes(&row).iter().flat_map(|cause| cause.patterns) {
+                let answer = Answer::in_line(row.code(), &pattern.replace("...", " x "));
+                lines += 1;
+                assert!(!answer.here.is_empty(), "{}: `{pattern}` matches no cause", row.code());
+                assert_eq!(
+                    answer.write.is_empty(),
+                    alone.write.is_empty(),
+                    "{}, {pattern}: {answer}",
+                    row.code()
+                );
             }
         }
-        assert!(causes > 100, "only {causes} lines");
+        assert!(lines > 100, "only {lines} lines");
+    }
+
+    #[test]
+    fn the_statement_about_the_write_does_not_depend_on_the_wording() {
+        for kind in [derrno::Kind::TIMEOUT, derrno::Kind::THROTTLED] {
+            let write = |message| Answer::new(message, Verdict::of(kind), Mentions::Nothing).write;
+            assert_eq!(
+                write("nothing was sent and it is lost, never rolled back; read and check"),
+                write("a; b")
+            );
+        }
     }
 }

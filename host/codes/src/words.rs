@@ -3,6 +3,8 @@
 use derrno::retry::{Act, Request, Server, Why};
 use derrno::{Code, Effect, Lost, Row, Situation, Verdict};
 
+use crate::builtin::domain;
+
 /// What happened to a write, in words. The answer to a repeat may be about the first try, which made what is now
 /// "there already": so it speaks of this try alone.
 #[must_use]
@@ -86,9 +88,9 @@ pub fn context(code: Code, row: Option<Row>) -> Option<String> {
     if let Some(row) = row.filter(|row| row.context() == context && !row.text().is_empty()) {
         return Some(format!("with the text `{}`", row.text()));
     }
-    let decl = crate::domain(code.domain().name()).map(|domain| &domain.decl);
+    let decl = domain(code.domain().name());
     let named = decl.and_then(|decl| decl.contexts.iter().find(|named| named.number == context));
-    Some(match named.map(|named| named.words) {
+    Some(match named.map(|named| named.label) {
         Some(words) if !words.is_empty() => words.to_owned(),
         _ if decl.is_some_and(|decl| decl.status_is_context) => format!("with HTTP status {context}"),
         _ => format!("in context {context}"),
@@ -114,7 +116,7 @@ pub fn chain(class: Row) -> String {
 /// a table of your own. It never changes.
 #[must_use]
 pub fn page(row: &Row) -> Option<String> {
-    let domain = crate::domain(row.table().name())?;
+    let domain = domain(row.table().name())?;
     let plain = |c: char| if c.is_ascii_alphanumeric() || "_-.".contains(c) { c } else { '_' };
     let name: String = row.name().chars().map(plain).collect();
     Some(match row.context() {

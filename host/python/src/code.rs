@@ -37,7 +37,7 @@ impl From<derrno::Code> for Code {
 
 impl From<&derrno_codes::Cause> for Cause {
     fn from(cause: &derrno_codes::Cause) -> Cause {
-        Cause { sign: cause.sign, check: cause.check, fix: cause.fix }
+        Cause { sign: cause.summary, check: cause.check, fix: cause.fix }
     }
 }
 
@@ -373,7 +373,7 @@ pub(crate) fn domains() -> Vec<&'static str> {
 /// searched for its codes when it was loaded before the first line.
 #[pyfunction]
 pub(crate) fn load_table(path: std::path::PathBuf) -> PyResult<Vec<&'static str>> {
-    match derrno_codes::csv::load(&path) {
+    match derrno_codes::custom::load(&path) {
         Ok(tables) => Ok(tables.into_iter().map(Table::name).collect()),
         Err(refused) => refuse(refused.to_string()),
     }

@@ -75,14 +75,14 @@ fn code(meaning: Meaning, seen: &Seen) -> Value {
         Meaning::Uninformative(text) => (format!("\u{201c}{}\u{201d}", text.text), String::new(), None),
     };
     let causes = seen.causes.iter().map(|(cause, shown)| {
-        json!({ "sign": cause.sign, "check": cause.check, "fix": cause.fix, "shown": shown, "decides": cause.decides })
+        json!({ "sign": cause.summary, "check": cause.check, "fix": cause.fix, "shown": shown, "decides": cause.conclusive })
     });
     json!({
         "code": title, "system": system, "domain": row.map(|row| row.table().name()), "name": row.map(|row| row.name()),
         "page": row.as_ref().and_then(derrno_codes::words::page),
         "kind": verdict.kind().name(), "severity": verdict.severity().name(), "effect": verdict.effect().name(),
         "what": answer.what, "write": answer.write, "then": answer.then,
-        "stays": row.as_ref().map_or("", derrno_codes::stays), "causes": causes.collect::<Vec<_>>(),
+        "stays": row.as_ref().map_or("", derrno_codes::if_persistent), "causes": causes.collect::<Vec<_>>(),
         "count": seen.count, "sure": seen.sure,
         "or": seen.others.iter().map(ToString::to_string).collect::<Vec<_>>(),
     })

@@ -37,7 +37,7 @@ pub(crate) fn steps(verdict: Verdict) -> Markup {
 /// Why people meet the code, and what ends it: the causes that a line leaves open, "" for all.
 pub(crate) fn causes(row: &Row, line: &str) -> Markup {
     let causes: Vec<_> = derrno_codes::causes_beside(row, line).collect();
-    let stays = derrno_codes::stays(row);
+    let stays = derrno_codes::if_persistent(row);
     html! {
         @if !causes.is_empty() {
             section.causes {
@@ -50,7 +50,7 @@ pub(crate) fn causes(row: &Row, line: &str) -> Markup {
 
 fn cause(cause: &Cause) -> Markup {
     html! {
-        strong { (cause.sign) }
+        strong { (cause.summary) }
         @if !cause.check.is_empty() { p { span { "Look" } span { (cause.check) } } }
         p { span { "Do" } span { (cause.fix) } }
     }

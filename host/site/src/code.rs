@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 
 use derrno::{Code, Row, Situation};
-use derrno_codes::{Answer, Client, advice, tables, words};
+use derrno_codegen::tables;
+use derrno_codes::{Answer, Client, advice, words};
 use maud::{Markup, html};
 
 use crate::answer::{causes, sentences, steps, told};

@@ -40,7 +40,7 @@ fn of(title: &str, tables: &[&'static Table]) -> String {
     Page { title: &format!("Error codes of {title}"), about: &about, up: UP }.with(html! {
         h1 { (title) }
         @for table in tables {
-            @let doc = derrno_codes::domain(table.name()).map_or("", |domain| domain.doc.trim());
+            @let doc = derrno_codes::domain(table.name()).map_or("", |domain| domain.summary.trim());
             section {
                 @if tables.len() > 1 { h2 id=(table.name()) { (table.name()) } }
                 p.about { (told(doc)) " Read in " (table.source()) "." }

@@ -39,7 +39,7 @@ pub(crate) fn page() -> String {
             dl.groups {
                 @for system in lists::systems() {
                     dt { a href=(link("", system)) { (system) } }
-                    dd { @for domain in derrno_codes::ALL.iter().filter(|domain| domain.system == system) { (told(domain.doc)) } }
+                    dd { @for domain in derrno_codes::ALL.iter().filter(|domain| domain.system == system) { (told(domain.summary)) } }
                 }
             }
         }

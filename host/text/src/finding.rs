@@ -4,7 +4,7 @@ use std::fmt;
 use std::ops::Range;
 
 use derrno::{Advice, Code, Domain, Effect, Kind, Severity, Verdict};
-use derrno_codes::{Answer, Unescaped, cause_in};
+use derrno_codes::{Answer, Mentions, Unescaped, cause_in};
 
 use crate::codes::Client;
 use crate::line::has_any;
@@ -118,7 +118,7 @@ impl Meaning {
     pub fn answer(self, line: &str) -> Answer {
         match self {
             Meaning::Code(code) => Answer::in_line(code, line),
-            Meaning::Uninformative(text) => Answer::new(text.message, text.verdict),
+            Meaning::Uninformative(text) => Answer::new(text.message, text.verdict, mentions(text)),
         }
     }
 }
@@ -160,6 +160,19 @@ pub struct Finding {
 
 /// The domains of what a connection needs.
 const BELOW: &[Domain] = &[Domain::ERRNO, Domain::GAI, Domain::X509, Domain::TLS_ALERT];
+
+/// What the message of a notice says about the write.
+fn mentions(text: &UninformativeText) -> Mentions {
+    let (what, then) = text.message.split_once("; ").unwrap_or((text.message, ""));
+    let verifies = ["read", "check", "look", "see ", "describe", "find out", "take it as", "treat"];
+    let denies = ["nothing", "not sent", "not run", "did not run", "undone", "rolled back", "never"];
+    match text.verdict.effect() {
+        Effect::MAYBE_APPLIED if what.contains(" is lost,") => Mentions::Effect,
+        Effect::MAYBE_APPLIED if verifies.iter().any(|word| then.contains(word)) => Mentions::Verification,
+        Effect::NOT_APPLIED if denies.iter().any(|word| what.contains(word)) => Mentions::Effect,
+        _ => Mentions::Nothing,
+    }
+}
 
 /// Words of a line about a read, a start, a login or an attempt to connect. The doubt stays, but nobody is told of his write.
 #[rustfmt::skip]
@@ -226,11 +239,14 @@ impl Finding {
     fn with_cause(&self, others: Vec<&Finding>, line: &str) -> Answer {
         let answer = self.meaning.answer(line);
         let Some(code) = self.code() else { return answer };
-        if code.row().and_then(|row| cause_in(&row, line)).is_some_and(|cause| cause.decides) {
+        if code.row().and_then(|row| cause_in(&row, line)).is_some_and(|cause| cause.conclusive) {
             return answer;
         }
         if let Some(said) = others.iter().find_map(|other| other.cause_of(code)) {
-            return Answer { write: answer.write, ..Answer::because(code, said) };
+            return Answer {
+                write: answer.write,
+                ..Answer::because(code, said.clone(), said.contains(": harmless"))
+            };
         }
         // Whoever sees a certificate has a connection.
         if !answer.here.is_empty() || code.domain() == Domain::X509 {

@@ -190,10 +190,9 @@ impl<'a> Hit<'a> {
         };
         let has_row =
             |context: u16| code.in_context(context).row().is_some_and(|row| row.context() == context);
-        let contexts =
-            derrno_codes::domain(code.domain().name()).map_or(&[][..], |domain| domain.decl.contexts);
+        let contexts = derrno_codes::domain(code.domain().name()).map_or(&[][..], |domain| domain.contexts);
         let declared =
-            contexts.iter().filter(|context| has_row(context.number) && context.signs.iter().any(stands));
+            contexts.iter().filter(|context| has_row(context.number) && context.patterns.iter().any(stands));
         let mut told =
             of_clients.map(|variant| variant.context).chain(declared.map(|context| context.number));
         told.find(|context| has_row(*context)).map_or(code, |context| code.in_context(context))

@@ -2,16 +2,16 @@
 
 use std::fmt::Write;
 
-use derrno::{Advice, Domain, Effect, Kind, Lost, Origin, Severity};
+use derrno::{Advice, Effect, Kind, Lost, Origin, Severity};
+use derrno_codes::Definition;
 
 /// The header, from the root of the workspace.
-pub const PATH: &str = "include/derrno.hpp";
+pub(crate) const PATH: &str = "include/derrno.hpp";
 
 const TEMPLATE: &str = include_str!("derrno.hpp.in");
 
 /// The whole text of the header.
-#[must_use]
-pub fn generate() -> String {
+pub(crate) fn generate(domains: &[Definition]) -> String {
     let mut text = TEMPLATE.to_owned();
     macro_rules! list {
         ($place:literal, $all:expr) => {
@@ -25,7 +25,8 @@ pub fn generate() -> String {
     list!("@SEVERITIES@", Severity::ALL.iter());
     list!("@ORIGINS@", Origin::ALL.iter());
     list!("@LOSSES@", Lost::ALL.iter());
-    text.replace("@DOMAINS@", &lines((0..=Domain::LAST.number()).map(|number| format!("{{{number}, 0}}"))))
+    let last = domains.last().map_or(0, |domain| domain.number);
+    text.replace("@DOMAINS@", &lines((0..=last).map(|number| format!("{{{number}, 0}}"))))
 }
 
 /// The items of a list in braces, in lines of at most 120 columns.

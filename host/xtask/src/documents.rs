@@ -3,26 +3,27 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
-use derrno::{Domain, Effect, Kind, Verdict};
-use derrno_codes::c;
+use derrno::{Effect, Kind, Verdict};
+use derrno_codegen::c;
+use derrno_codes::{Definition, RowDecl, Space};
 
-use crate::{read, root};
+use crate::source::{read, root};
 
 /// Each file that has such tables, and its text as it is to be.
-pub(crate) fn files() -> Vec<(&'static str, String)> {
+pub(crate) fn files(all: &[Definition]) -> Vec<(&'static str, String)> {
     let mut files: Vec<(&'static str, String)> = vec![
         ("tests/generated/EFFECTS.md", effects()),
         ("tests/generated/live.rs", modules("live")),
         ("tests/generated/upstream.rs", modules("upstream")),
     ];
     for (path, name, table) in [
-        ("README.md", "systems", systems()),
-        ("docs/C.md", "headers", headers()),
-        ("docs/DOMAINS.md", "domains", domains()),
-        ("docs/DOMAINS.md", "notes", notes()),
+        ("README.md", "systems", systems(all)),
+        ("docs/C.md", "headers", headers(all)),
+        ("docs/DOMAINS.md", "domains", domains(all)),
+        ("docs/DOMAINS.md", "notes", notes(all)),
         ("docs/PYTHON.md", "kazoo", format!("```py\n{}```\n", read("examples/kazoo_retry.py"))),
         ("docs/TAXONOMY.md", "kinds", kinds()),
-        ("tests/README.md", "live", live()),
+        ("tests/README.md", "live", live(all)),
     ] {
         let text = match files.iter().position(|(known, _)| *known == path) {
             Some(at) => files.remove(at).1,
@@ -42,60 +43,70 @@ fn with_block(path: &str, text: &str, name: &str, table: &str) -> String {
 }
 
 /// Each system with the number of its codes, seven in a line.
-fn systems() -> String {
+fn systems(all: &[Definition]) -> String {
     let mut systems = BTreeMap::<&str, usize>::new();
-    for domain in Domain::ALL {
-        *systems.entry(domain.system()).or_default() += counts(*domain).0;
+    for domain in all {
+        *systems.entry(domain.system).or_default() += counts(domain).0;
     }
     let systems: Vec<String> = systems.iter().map(|(system, codes)| format!("`{system}` {codes}")).collect();
     systems.chunks(7).map(|line| line.join(" · ")).collect::<Vec<_>>().join(" ·\n") + "\n"
 }
 
 /// How large the header of each system is, and what names and the loop add.
-fn headers() -> String {
+fn headers(all: &[Definition]) -> String {
     let mut text = String::from("| KB | verdicts | with names and sentences |\n| --- | --- | --- |\n");
     let size = |system: &str, names| {
         let with = c::With { names, retry: false };
-        let header = c::header(system, &c::named(system), with, &format!("derrno header {system}"));
+        let header = c::header(system, &c::named(all, system), with, &format!("derrno header {system}"));
         header.expect("the tables are well").len().div_ceil(1024)
     };
-    for system in c::systems() {
+    for system in c::systems(all) {
         text += &format!("| {system} | {} | {} |\n", size(system, false), size(system, true));
     }
     text
 }
 
 /// How many codes a domain has, and how many variants of them.
-fn counts(domain: Domain) -> (usize, usize) {
-    let rows = domain.table().expect("all features are on").rows();
-    let codes = rows.clone().map(|row| row.native()).collect::<BTreeSet<_>>().len();
+fn counts(domain: &Definition) -> (usize, usize) {
+    let rows = &domain.rows;
+    let codes = rows.iter().map(|row| row.native).collect::<BTreeSet<_>>().len();
     (codes, rows.len() - codes)
 }
 
-fn domains() -> String {
+fn domains(all: &[Definition]) -> String {
     let mut text = String::from(
         "| # | domain | system | codes | variants | read in |\n| --- | --- | --- | --- | --- | --- |\n",
     );
-    for domain in Domain::ALL {
-        let (codes, variants) = counts(*domain);
+    for domain in all {
+        let (codes, variants) = counts(domain);
         text += &format!(
-            "| {} | `{domain}` | {} | {codes} | {variants} | {} |\n",
-            domain.number(),
-            domain.system(),
-            domain.table().expect("all features are on").source()
+            "| {} | `{}` | {} | {codes} | {variants} | {} |\n",
+            domain.number, domain.name, domain.system, domain.source
         );
     }
     text
 }
 
-fn notes() -> String {
+fn notes(all: &[Definition]) -> String {
     let mut text = String::from("| code | note |\n| --- | --- |\n");
-    for row in Domain::ALL.iter().flat_map(|domain| domain.table().expect("all features are on").rows()) {
-        if !derrno_codes::note(&row).is_empty() {
-            text += &format!("| {} | {} |\n", row.code(), derrno_codes::note(&row));
+    for domain in all {
+        for row in domain.rows.iter().filter(|row| !row.details.note.is_empty()) {
+            text += &format!("| {} | {} |\n", code(domain, row), row.details.note);
         }
     }
     text
+}
+
+/// A code as `derrno::Code` displays it, which needs the compiled tables.
+fn code(domain: &Definition, row: &RowDecl) -> String {
+    let context = if row.context == 0 { String::new() } else { format!("@{}", row.context) };
+    let characters = derrno::five::unpack(row.native).filter(|_| domain.space == Space::Characters);
+    let native =
+        characters.map_or(row.native.to_string(), |text| String::from_utf8_lossy(&text).into_owned());
+    match domain.space {
+        Space::Names => format!("{}:{}{context}", domain.name, row.name),
+        _ => format!("{}:{native}{context} {}", domain.name, row.name),
+    }
 }
 
 fn kinds() -> String {
@@ -213,19 +224,18 @@ fn lines(scene: &Path) -> Vec<[String; 4]> {
 }
 
 /// What the live scenarios provoke.
-fn live() -> String {
+fn live(all: &[Definition]) -> String {
     let mut text = String::from(
         "| system | codes | peer | errors provoked | distinct codes | not_applied, never seen applied | maybe_applied, seen both ways | seen one way only |\n| --- | --- | --- | --- | --- | --- | --- | --- |\n",
     );
     let scenes = scenes();
     for (name, scene) in &scenes {
-        let home = |domain: &Domain| {
-            let own = scenes.keys().find(|scene| *scene == domain.name());
-            own.map_or(domain.system(), String::as_str)
+        let home = |domain: &Definition| {
+            let own = scenes.keys().find(|scene| *scene == domain.name);
+            own.map_or(domain.system, String::as_str)
         };
-        let domains = Domain::ALL.iter().filter(|domain| home(domain) == name);
-        let rows = domains.flat_map(|domain| domain.table().expect("all features are on").rows());
-        let codes = rows.map(|row| (row.code().domain(), row.native())).collect::<BTreeSet<_>>().len();
+        let domains = all.iter().filter(|domain| home(domain) == name);
+        let codes: usize = domains.map(|domain| counts(domain).0).sum();
         let mut errors = 0;
         let mut distinct = BTreeSet::new();
         for [_, code, _, outcome] in lines(scene) {

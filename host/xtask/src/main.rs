@@ -1,25 +1,50 @@
-//! Writes the headers of `include/`, and the tables in documents; with `--check` says which of them are stale.
+//! `cargo xtask generate [--check]`: updates the generated files, or reports those that are stale.
 
-use std::process::ExitCode;
+use std::process::{Command, ExitCode};
+
+use xtask::source::root;
 
 fn main() -> ExitCode {
-    match std::env::args().nth(1).as_deref() {
-        None => {
-            for (path, text) in derrno_generate::files() {
-                std::fs::write(derrno_generate::root(path), text)
-                    .unwrap_or_else(|error| panic!("{path}: {error}"));
-            }
-        }
-        Some("--check") => {
-            if let Some(sentence) = derrno_generate::stale() {
-                eprintln!("{sentence}");
-                return ExitCode::FAILURE;
-            }
-        }
-        Some(other) => {
-            eprintln!("derrno-generate: `{other}` is not understood; give --check or nothing");
+    let args: Vec<String> = std::env::args().skip(1).collect();
+    let result = match args.iter().map(String::as_str).collect::<Vec<_>>()[..] {
+        ["generate"] => generate(),
+        ["generate", "--check"] => check(),
+        _ => {
+            eprintln!("usage: cargo xtask generate [--check]");
             return ExitCode::from(2);
         }
+    };
+    match result {
+        Ok(()) => ExitCode::SUCCESS,
+        Err(message) => {
+            eprintln!("{}", message.trim_end());
+            ExitCode::FAILURE
+        }
     }
-    ExitCode::SUCCESS
+}
+
+fn generate() -> Result<(), String> {
+    let files = xtask::generate(&root("")).map_err(|problems| format!("{problems}No file was changed."))?;
+    files.write(&root("")).map_err(|error| error.to_string())?;
+    // Snapshots and the program output in the guides must come from the compiled tables, so the tests that compare
+    // them also write them.
+    let status = Command::new(env!("CARGO"))
+        .args(["test", "--quiet", "--tests", "--no-fail-fast", "generated"])
+        .env("DERRNO_GENERATE", "write")
+        .current_dir(root(""))
+        .status();
+    match status {
+        Ok(status) if status.success() => Ok(()),
+        Ok(_) => Err("The tables were written, but the snapshots were not; see the errors above.".to_owned()),
+        Err(error) => Err(format!("cannot run cargo: {error}")),
+    }
+}
+
+fn check() -> Result<(), String> {
+    let stale = xtask::generate(&root("")).map_err(|problems| problems.to_string())?.stale(&root(""));
+    if stale.is_empty() {
+        return Ok(());
+    }
+    let lines: String = stale.iter().map(|path| format!("{path} is stale\n")).collect();
+    Err(lines + "Run `cargo xtask generate`.")
 }

@@ -2,7 +2,7 @@
 
 use std::fmt::{self, Display};
 use std::io::ErrorKind;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use serde::de::DeserializeOwned;
 
@@ -83,4 +83,15 @@ pub fn systems(root: &Path) -> Vec<String> {
         directories.map(|entry| entry.file_name().to_string_lossy().into_owned()).collect();
     names.sort();
     names
+}
+
+/// The contents of a file in this repository, or `""` if it does not exist.
+pub(crate) fn read(path: &str) -> String {
+    std::fs::read_to_string(root(path)).unwrap_or_default()
+}
+
+/// Returns the absolute path of a file in this repository.
+#[must_use]
+pub fn root(path: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(path)
 }

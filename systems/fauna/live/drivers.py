@@ -117,7 +117,7 @@ def link(name, *arguments):
 ALLOWED = {(row["name"], row["difference"]) for row in table(pathlib.Path(__file__).parents[1] / "upstream/allowed.csv") if row["upstream"] == "fauna (PyPI)"}
 node = subprocess.Popen(["node", pathlib.Path(__file__).with_name("driver.js")], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
 PORTS = [int(port) for port in node.stdout.readline().split()]
-rows = table("catalog/fauna.csv")
+rows = table("../systems/fauna/upstream/fauna.csv")
 in_context = {row["name"] for row in rows if row["context"]}
 for row in rows:
     if " " in row["name"]:

@@ -177,7 +177,7 @@ def standard_error():
 
 
 def table(name):
-    with open(pathlib.Path(__file__).parents[3] / f"tests/catalog/{name}.csv", newline="", encoding="utf-8") as text:
+    with open(pathlib.Path(__file__).parents[1] / name, newline="", encoding="utf-8") as text:
         return list(csv.DictReader(text))
 
 
@@ -187,9 +187,9 @@ DESCRIPTOR = json.dumps({
     "schema": {"columns": [{"name": "a", "data_type": {"type": "INTEGER"}}]},
     "partition_key": [], "bucket_count": 1, "properties": {}, "custom_properties": {},
 }).encode()
-RETRY = table("retry")
+RETRY = table("upstream/retry.csv")
 # All but "no error" and the one that is never sent, and two that no version knows.
-NATIVES = [int(row["native"]) for row in table("fluss") if not row["context"]]
+NATIVES = [int(row["native"]) for row in table("codes.csv") if row["domain"] == "fluss" and not row["context"]]
 NATIVES = [native for native in NATIVES if native not in (0, -2)] + [9999, -77]
 server = socketserver.ThreadingTCPServer(("127.0.0.1", 0), Responder)
 server.daemon_threads = True

@@ -5,7 +5,7 @@ use std::process::Command;
 
 use derrno::Domain;
 use derrno_codes::Client;
-use derrno_tests::catalog::{bears, get, lines, table};
+use derrno_tests::catalog::{bears, declared, get, table};
 use derrno_tests::place::{mysql, python, stdout, unpacked};
 
 use crate::check::check;
@@ -64,10 +64,14 @@ fn messages() -> Vec<(i64, String, String)> {
 /// Of MariaDB 11 and later, and of TiDB, no registry here has a program: their codes were read in the source.
 const IN_SOURCE: &[&str] = &["MariaDB/server:sql/", "pingcap/tidb:"];
 
-/// The numbers whose catalogue was read in such a source.
+/// The numbers that were read in such a source.
 fn read_in(sources: &[&str]) -> Vec<i64> {
-    let read = |line: &&_| sources.iter().any(|source| get(line, "source").starts_with(source));
-    lines("mysql").iter().filter(read).map(|line| get(line, "native").parse().expect("a number")).collect()
+    let read = |line: &&_| sources.iter().any(|source| get(line, "reference").starts_with(source));
+    declared(Domain::MYSQL)
+        .iter()
+        .filter(read)
+        .map(|line| get(line, "native").parse().expect("a number"))
+        .collect()
 }
 
 #[test]

@@ -18,7 +18,7 @@ const FEW: usize = 8;
 /// otherwise one below the other.
 pub(super) fn write(row: Row, line: &str, width: usize, out: &mut impl Write) -> io::Result<()> {
     let mut causes: Vec<_> = derrno_codes::causes_beside(&row, line).collect();
-    let stays = derrno_codes::stays(&row);
+    let stays = derrno_codes::if_persistent(&row);
     if causes.is_empty() {
         return Ok(());
     }
@@ -32,11 +32,11 @@ pub(super) fn write(row: Row, line: &str, width: usize, out: &mut impl Write) ->
         stays => writeln!(out, "\n{title}: {stays}")?,
     }
     let widest = |column: fn(&Cause) -> &str| causes.iter().map(|one| column(one).len()).max().unwrap_or(0);
-    let (sign, check) = (widest(|one| one.sign).min(width / 3), widest(|one| one.check));
+    let (sign, check) = (widest(|one| one.summary).min(width / 3), widest(|one| one.check));
     let before = 2 + sign + 2 + if check == 0 { 0 } else { check + 2 };
     if before + NARROWEST > width {
         for cause in &causes {
-            writeln!(out, "  {}", cause.sign)?;
+            writeln!(out, "  {}", cause.summary)?;
             for (label, text) in [("look", cause.check), ("do", cause.fix)] {
                 for (i, line) in wrapped(text, width.saturating_sub(10)).iter().enumerate() {
                     writeln!(
@@ -50,7 +50,7 @@ pub(super) fn write(row: Row, line: &str, width: usize, out: &mut impl Write) ->
         return Ok(());
     }
     for cause in causes {
-        let (signs, fixes) = (wrapped(cause.sign, sign), wrapped(cause.fix, width - before));
+        let (signs, fixes) = (wrapped(cause.summary, sign), wrapped(cause.fix, width - before));
         for i in 0..signs.len().max(fixes.len()) {
             let cell = |lines: &[String]| lines.get(i).cloned().unwrap_or_default();
             let mut line = format!("  {:sign$}  ", cell(&signs));
@@ -89,7 +89,7 @@ pub(crate) fn wrapped(text: &str, width: usize) -> Vec<String> {
 
 /// The causes as JSON has them.
 pub(super) fn values(row: Row) -> Vec<Value> {
-    let value = |cause: &Cause| json!({ "sign": cause.sign, "check": cause.check, "fix": cause.fix });
+    let value = |cause: &Cause| json!({ "sign": cause.summary, "check": cause.check, "fix": cause.fix });
     derrno_codes::causes(&row).iter().map(value).collect()
 }
 

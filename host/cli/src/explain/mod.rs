@@ -310,7 +310,7 @@ fn object(candidate: &Candidate) -> Value {
 fn with_causes(code: Code) -> Value {
     let mut object = export::object(code);
     if let (Some(row), Some(map)) = (code.row(), object.as_object_mut()) {
-        map.insert("stays".into(), derrno_codes::stays(&row).into());
+        map.insert("stays".into(), derrno_codes::if_persistent(&row).into());
         map.insert("causes".into(), causes::values(row).into());
     }
     object

@@ -46,7 +46,7 @@ fn every_row_is_explained_by_its_code() {
             assert!(text.contains(word), "derrno explain '{code}' does not say: {word}");
         }
         for cause in derrno_codes::causes(&row) {
-            for word in [cause.sign, cause.check, cause.fix, derrno_codes::stays(&row)] {
+            for word in [cause.summary, cause.check, cause.fix, derrno_codes::if_persistent(&row)] {
                 assert!(text.contains(word), "derrno explain '{code}' does not say: {word}");
             }
             assert!(!text.contains(cause.source) || cause.source == row.table().source());

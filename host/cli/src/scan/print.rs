@@ -69,10 +69,13 @@ fn text(meaning: Meaning, seen: &Seen, width: usize, out: &mut impl Write) -> io
     if shown.peek().is_none()
         && let Some((cause, _)) = seen.causes.first()
     {
-        labelled("often", &format!("{}: {}", cause.sign, cause.fix))?;
+        labelled("often", &format!("{}: {}", cause.summary, cause.fix))?;
     }
     for (cause, _) in shown {
-        labelled(if cause.decides { "cause" } else { "likely" }, &format!("{}: {}", cause.sign, cause.fix))?;
+        labelled(
+            if cause.conclusive { "cause" } else { "likely" },
+            &format!("{}: {}", cause.summary, cause.fix),
+        )?;
     }
     for Example { file, line, text, words, .. } in &seen.examples {
         let place = format!("{file}:{line}: ");
@@ -105,7 +108,7 @@ fn cut(line: &str, words: &str, room: usize) -> String {
 /// What it means when the code comes for minutes.
 fn stays(meaning: Meaning) -> &'static str {
     match meaning {
-        Meaning::Code(code) => code.row().map_or("", |row| derrno_codes::stays(&row)),
+        Meaning::Code(code) => code.row().map_or("", |row| derrno_codes::if_persistent(&row)),
         Meaning::Uninformative(_) => "",
     }
 }
@@ -132,7 +135,7 @@ fn counted(meaning: Meaning, seen: &Seen) -> Value {
     map.insert("or".into(), seen.others.iter().map(ToString::to_string).collect());
     map.insert("examples".into(), examples.into());
     let causes = seen.causes.iter().map(|(cause, shown)| {
-        json!({ "sign": cause.sign, "check": cause.check, "fix": cause.fix, "shown": shown, "decides": cause.decides })
+        json!({ "sign": cause.summary, "check": cause.check, "fix": cause.fix, "shown": shown, "decides": cause.conclusive })
     });
     map.insert("stays".into(), stays(meaning).into());
     map.insert("causes".into(), causes.collect());

@@ -1,144 +1,229 @@
-//! A table of your own error codes from a CSV file: what `derrno --table pump.csv` reads.
+//! The CSV format for rows. Custom tables and derrno's built-in tables use the same one.
 //!
-//! CSV and not TOML, because that is what people have: the list of errors in a vendor's manual is a sheet, and
-//! `derrno export --format csv` prints the same columns. Empty cells of `domain`, `domain_number` and `source` repeat
-//! the cell above.
+//! The first line names the columns, in any order. `domain`, `domain_number`, `native`, `name`, `kind` and `message` are
+//! required; `systems/README.md` in the repository describes all of them. An empty cell in `domain`, `domain_number` or
+//! `source` repeats the cell above. The rows of a domain must be adjacent, and may be in any order.
 //!
 //! ```
 //! let file = b"domain,domain_number,native,name,kind,message,effect\n\
-//!     pump,0x8001,1,DRY_RUN,failed_precondition,the pump runs dry; open the inlet and start it again,\n\
-//!     ,,7,NO_ANSWER,timeout,the controller was not asked; ask again,not_applied\n";
+//!     pump,0x8001,1,DRY_RUN,failed_precondition,the pump is running dry; open the inlet and restart it,\n\
+//!     ,,7,NO_RESPONSE,timeout,the controller was not reached; retry,not_applied\n";
 //! let domains = derrno_codes::csv::read("pump.csv", file).unwrap();
-//! assert_eq!((domains[0].name, domains[0].decl.rows[1].name), ("pump", "NO_ANSWER"));
-//! assert!(derrno_codes::csv::to_rust(&domains[0]).unwrap().contains("pub const NO_ANSWER: i32 = 7;"));
+//! assert_eq!((domains[0].name, domains[0].rows[1].name), ("pump", "NO_RESPONSE"));
 //!
-//! let wrong = derrno_codes::csv::read("pump.csv", b"domain,domain_number,native,name,kind,message\npump,0x8001,1,DRY_RUN,io,dry\n");
-//! assert!(wrong.err().unwrap().to_string().starts_with("pump.csv:2: the message of `DRY_RUN` is not of the form"));
+//! let file = b"domain,domain_number,native,name,kind,message\npump,0x8001,1,DRY_RUN,dry,it is dry; fill it\n";
+//! let error = derrno_codes::csv::read("pump.csv", file).err().unwrap();
+//! assert!(error.to_string().starts_with("pump.csv:2: unknown kind `dry`"));
 //! ```
 
-mod columns;
-mod written;
+mod cells;
 
+use std::collections::HashMap;
 use std::fmt;
-use std::path::Path;
 
-use derrno::{RegisterError, Table};
+use derrno::table::declare::{MOST, RESERVED, out_of_order};
 
-pub use written::to_rust;
-pub(crate) use written::{quoted, spelled};
+use cells::Cells;
+pub use cells::verdict;
 
-use crate::rows::DomainDecl;
-use crate::{Domain, RowDecl};
+use crate::model::{Definition, Domain, RowDecl};
 
-/// Why a file is no table: where, and a sentence.
+/// One error in a file.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Refused {
-    file: String,
-    line: Option<u64>,
-    sentence: String,
+pub struct Problem {
+    /// The line, counted from 1, or 0 if the error concerns the whole file.
+    pub line: usize,
+    /// What is wrong and how to fix it.
+    pub message: String,
 }
 
-impl fmt::Display for Refused {
+/// All errors in a file. It displays as one `file:line: message` per line.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Invalid {
+    /// The name of the file.
+    pub file: String,
+    /// The errors, sorted by line; at least one.
+    pub problems: Vec<Problem>,
+}
+
+impl fmt::Display for Invalid {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.line {
-            Some(line) => write!(f, "{}:{line}: {}", self.file, self.sentence),
-            None => write!(f, "{}: {}", self.file, self.sentence),
+        for (i, Problem { line, message }) in self.problems.iter().enumerate() {
+            let separator = if i == 0 { "" } else { "\n" };
+            match line {
+                0 => write!(f, "{separator}{}: {message}", self.file)?,
+                _ => write!(f, "{separator}{}:{line}: {message}", self.file)?,
+            }
         }
+        Ok(())
     }
 }
 
-impl std::error::Error for Refused {}
+impl std::error::Error for Invalid {}
 
-/// The domains of a file, in its order. Their rows may stand in any order.
+/// Parses a file of custom codes and returns its domains in file order. `file` is used in error messages and as the
+/// default `source`. The strings of the rows are never freed.
 ///
 /// # Errors
-/// For what the compiler refuses of rows in Rust, in the same words, and for cells that are not understood.
-pub fn read(file: &str, text: &[u8]) -> Result<Vec<Domain>, Refused> {
-    Ok(with_lines(file, text)?.into_iter().map(|(domain, _)| domain).collect())
+///
+/// Returns every invalid cell and every inconsistency between rows. A file without rows is invalid.
+pub fn read(file: &str, text: &[u8]) -> Result<Vec<Definition>, Invalid> {
+    let (mut domains, problems) = parse(text, false);
+    if !problems.is_empty() {
+        return Err(Invalid { file: file.to_owned(), problems });
+    }
+    for definition in domains.iter_mut().filter(|definition| definition.source.is_empty()) {
+        definition.domain.source = file.to_owned().leak();
+    }
+    Ok(domains)
 }
 
-/// The domains, and the line where each begins.
-fn with_lines(file: &str, text: &[u8]) -> Result<Vec<(Domain, u64)>, Refused> {
-    let refused = |columns::At { line, sentence }| Refused { file: file.to_owned(), line, sentence };
-    let of = |declared: columns::Declared| {
-        let rows: Vec<RowDecl> = declared.rows.into_iter().map(|(_, row)| row).collect();
-        let source = if declared.source.is_empty() { file.to_owned().leak() } else { declared.source };
-        let decl = DomainDecl { source, rows: rows.leak(), ..DomainDecl::EMPTY };
-        let (number, name) = (declared.number, declared.name);
-        (Domain { number, name, system: "", space: "numbers", doc: "", decl }, declared.line)
-    };
-    Ok(columns::domains(text).map_err(refused)?.into_iter().map(of).collect())
-}
-
-/// The table of a domain that was read. It lives as long as the program.
+/// Parses the `codes.csv` of a built-in system, and returns as much as could be read along with the errors.
+///
+/// Unlike custom domains, these have numbers below 0x8000 and may declare exception classes. A class row may leave its
+/// verdict and message empty, for the caller to fill in.
 #[must_use]
-pub fn table(domain: &Domain) -> &'static Table {
-    let declared = domain.decl.rows.iter().map(|row| {
-        let v = row.verdict;
-        let mut declared = derrno::row(row.native, row.name, v.kind(), row.message)
-            .advice(v.advice())
-            .effect(v.effect())
-            .severity(v.severity())
-            .origin(v.origin())
-            .lost(v.lost())
-            .errno(row.errno)
-            .context(row.context)
-            .text(row.text)
-            .status(row.status)
-            .aliases(row.aliases);
-        if row.closes {
-            declared = declared.closes();
-        }
-        if row.retired { declared.retired() } else { declared }
-    });
-    let rows: Vec<derrno::RowDecl> = declared.collect();
-    let (number, source) = (derrno::Domain::new(domain.number), format!("{}\0", domain.decl.source));
-    let made =
-        derrno::table::declare::table(number, domain.name, source.leak(), rows.leak(), domain.decl.fallback);
-    Box::leak(Box::new(made))
+pub fn read_builtin(text: &[u8]) -> (Vec<Definition>, Vec<Problem>) {
+    parse(text, true)
 }
 
-/// Reads a file and registers its tables, so that the whole program knows them: see [`Table::register`].
-///
-/// # Errors
-/// As [`read`], and when the file cannot be read, or a number or name is taken.
-pub fn load(path: &Path) -> Result<Vec<&'static Table>, Refused> {
-    let file = path.display().to_string();
-    let text = std::fs::read(path).map_err(|error| Refused {
-        file: file.clone(),
-        line: None,
-        sentence: error.to_string(),
-    })?;
-    let mut loaded = Vec::new();
-    for (domain, line) in with_lines(&file, &text)? {
-        let table = table(&domain);
-        let refused = |error: RegisterError| Refused {
-            file: file.clone(),
-            line: Some(line),
-            sentence: error.to_string(),
-        };
-        // The same file again: what is known of it stays.
-        match table.register() {
-            Err(RegisterError::Taken(_))
-                if Table::of(table.domain()).is_some_and(|known| same(known, table)) =>
-            {
-                loaded.extend(Table::of(table.domain()));
+fn parse(text: &[u8], builtin: bool) -> (Vec<Definition>, Vec<Problem>) {
+    let (mut domains, mut problems) = (Vec::new(), Vec::new());
+    let mut report = |line, message| problems.push(Problem { line, message });
+    let (columns, records) = records(text, &mut report);
+    let header_errors = cells::check_header(&columns);
+    if !header_errors.is_empty() {
+        header_errors.into_iter().for_each(|message| report(1, message));
+        return (domains, problems);
+    }
+    for (line, record) in &records {
+        let mut cells = Cells { columns: &columns, record, errors: Vec::new() };
+        let definition = select_domain(&mut cells, &mut domains, builtin);
+        let row = cells.row(definition.name, *line, builtin);
+        let classes = ["parent", "second_parent", "raised_as"];
+        for column in classes.into_iter().filter(|column| !builtin && !cells.get(column).is_empty()) {
+            report(*line, format!("custom codes cannot have exception classes; leave `{column}` empty"));
+        }
+        definition.rows.extend(row);
+        cells.errors.into_iter().for_each(|message| report(*line, message));
+    }
+    for definition in &mut domains {
+        definition.rows.sort_by_key(|row| (row.native, row.context));
+        check_rows(&definition.rows, &mut report);
+    }
+    if domains.is_empty() && problems.is_empty() {
+        problems.push(Problem { line: 1, message: "the file has no rows; add at least one".to_owned() });
+    }
+    problems.sort_by_key(|problem| problem.line);
+    (domains, problems)
+}
+
+/// Splits any CSV file into its header and its records, each with its line number. Malformed records are reported and
+/// skipped.
+pub fn records(
+    text: &[u8],
+    report: &mut impl FnMut(usize, String),
+) -> (csv::StringRecord, Vec<(usize, csv::StringRecord)>) {
+    // The csv crate's own line numbers are wrong after blank lines and with CR LF.
+    let newlines: Vec<usize> = (0..text.len()).filter(|at| text[*at] == b'\n').collect();
+    let line = |position: Option<&csv::Position>| {
+        let from = position.and_then(|position| usize::try_from(position.byte()).ok()).unwrap_or(0);
+        let start = from + text.iter().skip(from).take_while(|byte| matches!(byte, b'\r' | b'\n')).count();
+        1 + newlines.partition_point(|at| *at < start)
+    };
+    let mut failed = |error: csv::Error| {
+        let message = match error.kind() {
+            csv::ErrorKind::UnequalLengths { expected_len, len, .. } => {
+                format!(
+                    "the line has {len} cells, but the header has {expected_len}; quote cells that contain a comma"
+                )
             }
-            registered => {
-                registered.map_err(refused)?;
-                loaded.push(table);
+            csv::ErrorKind::Utf8 { .. } => "the line is not valid UTF-8; save the file as UTF-8".to_owned(),
+            _ => error.to_string(),
+        };
+        report(line(error.position()), message);
+    };
+    let mut reader = csv::ReaderBuilder::new().trim(csv::Trim::All).from_reader(text);
+    let columns = reader.headers().cloned().map_err(&mut failed).unwrap_or_default();
+    let records = reader.records().filter_map(|record| record.map_err(&mut failed).ok());
+    (columns, records.map(|record| (line(record.position()), record)).collect())
+}
+
+/// Returns the domain of a record, and starts a new one if the record names one.
+fn select_domain<'a>(
+    cells: &mut Cells<'_>,
+    domains: &'a mut Vec<Definition>,
+    builtin: bool,
+) -> &'a mut Definition {
+    let (name, source) = (cells.text("domain"), cells.text("source"));
+    let range = if builtin { "1 to 32767" } else { "32768 (0x8000) to 65535" };
+    let number: Option<u16> = cells.number("domain_number", range);
+    let last = domains.len().checked_sub(1);
+    let known = if name.is_empty() { last } else { domains.iter().position(|domain| domain.name == name) };
+    if let Some(at) = known {
+        let known = &domains[at];
+        if Some(at) != last {
+            cells.errors.push(format!("the rows of `{name}` are not adjacent; move this one up"));
+        }
+        if number.is_some_and(|number| number != known.number) {
+            cells.errors.push(format!(
+                "`{}` already has the number {}; leave the cell empty",
+                known.name, known.number
+            ));
+        }
+        if !source.is_empty() && source != known.source {
+            cells.errors.push(format!(
+                "`{}` already has the source `{}`; leave the cell empty",
+                known.name, known.source
+            ));
+        }
+        return &mut domains[at];
+    }
+    let is_custom = |number| number >= derrno::Domain::FIRST_OWN.number();
+    let taken_by = domains.iter().find(|other| Some(other.number) == number);
+    cells.errors.extend(match (number, taken_by) {
+        _ if name.is_empty() => Some("the first row has no domain; fill in the column `domain`".to_owned()),
+        (None, _) if cells.get("domain_number").is_empty() => {
+            Some(format!("`{name}` has no number; fill in the column `domain_number`"))
+        }
+        (Some(number), _) if !builtin && !is_custom(number) => {
+            Some(format!("{}{number}{}", RESERVED[0], RESERVED[1]))
+        }
+        (Some(number), _) if builtin && (number == 0 || is_custom(number)) => {
+            Some(format!("invalid domain_number `{number}`; use a number from {range}"))
+        }
+        (_, Some(other)) => Some(format!("`{}` already has this domain number; use another one", other.name)),
+        _ => None,
+    });
+    let domain = Domain { source, ..Domain::new(number.unwrap_or(0), name) };
+    domains.push(Definition { domain, rows: Vec::new() });
+    let last = domains.len() - 1;
+    &mut domains[last]
+}
+
+/// Reports duplicate numbers and names among the sorted rows of a domain.
+fn check_rows(rows: &[RowDecl], report: &mut impl FnMut(usize, String)) {
+    let mut owners = HashMap::new();
+    let mut names = 0;
+    for (i, row) in rows.iter().enumerate() {
+        let previous = i.checked_sub(1).map(|i| &rows[i]);
+        let key = |row: &RowDecl| (row.name, (row.native, row.context));
+        if let Some(parts) = previous.and_then(|previous| out_of_order(key(previous), key(row))) {
+            report(row.line, parts.concat());
+        }
+        let before = names;
+        names += 1 + row.aliases.len();
+        if before <= MOST && names > MOST {
+            report(row.line, format!("a domain can have at most {MOST} rows and aliases; split it"));
+        }
+        // A lookup by name finds only the first row of a number, so the others may repeat a name.
+        let is_first = previous.is_none_or(|previous| previous.native != row.native);
+        for name in is_first.then_some(row.name).into_iter().chain(row.aliases.iter().copied()) {
+            if name.len() > usize::from(u16::MAX) {
+                report(row.line, "a name is longer than 65535 bytes; shorten it".to_owned());
+            } else if let Some(other) = owners.insert(name, row.line) {
+                report(row.line, format!("the name `{name}` is already used in line {other}; rename one"));
             }
         }
     }
-    Ok(loaded)
-}
-
-/// Whether two tables say the same.
-fn same(a: &'static Table, b: &'static Table) -> bool {
-    let all = |table: &'static Table| {
-        table.rows().map(|row| {
-            (row.code(), row.verdict(), row.name(), row.message(), row.aliases().collect::<Vec<_>>())
-        })
-    };
-    a.name() == b.name() && all(a).eq(all(b))
 }

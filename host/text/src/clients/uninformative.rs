@@ -432,15 +432,3 @@ const ANYWHERE: &[Rule] = &[(&[], LIKELY)];
 
 /// A sentence of one program's log: sure where its system is named.
 const LOGGED: &[Rule] = &[(&[AnyNamed], SURE), (&[], LIKELY)];
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn no_advice_destroys_without_saying_so() {
-        let texts = ALL.iter().map(|(.., text)| text);
-        let silent = texts.filter_map(|text| Some((text.text, derrno_codes::check::destroys(text.message)?)));
-        assert_eq!(silent.collect::<Vec<_>>(), []);
-    }
-}

@@ -1,0 +1,16 @@
+//! C identifiers and string literals.
+
+/// The constant of a name: `PUMP_DRY_RUN`.
+pub(super) fn spelled(domain: &str, name: &str) -> String {
+    let plain = |c: char| if c.is_ascii_alphanumeric() { c.to_ascii_uppercase() } else { '_' };
+    let name: String = name.chars().map(plain).collect();
+    match name.strip_prefix(domain) {
+        Some(rest) if rest.starts_with('_') => name,
+        _ => format!("{domain}_{name}"),
+    }
+}
+
+/// A C string literal. A second question mark is escaped: `??/` is a backslash in C99.
+pub(super) fn quoted(text: &str) -> String {
+    format!("\"{}\"", text.replace('\\', "\\\\").replace('"', "\\\"").replace("??", "?\\?"))
+}

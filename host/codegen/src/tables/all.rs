@@ -1,0 +1,96 @@
+//! The one table of the codes of all domains. How it is read, with an example, stands in `core/src/lookup/any.rs`.
+
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+use derrno::table::generated::{ASK, NONE, Region};
+
+use super::index::Answer;
+
+/// What one domain adds. One that is not there has no codes.
+pub(super) struct Part {
+    /// Its number.
+    pub(super) domain: u16,
+    /// The verdict of all numbers that are not among the codes; `None` where they have several.
+    pub(super) unlisted: Option<u32>,
+    /// The numbers that answer something else.
+    pub(super) codes: Vec<(i32, Answer)>,
+}
+
+/// The table of all domains.
+pub struct All {
+    /// In each slot a number, and its verdict xor that of the numbers without a slot; 0 in an empty one.
+    pub codes: Vec<(i32, u32)>,
+    /// The row in each slot.
+    pub rows: Vec<u16>,
+    /// Where the codes of each domain are, by its number.
+    pub domains: Vec<Region>,
+}
+
+impl All {
+    /// Whether the lookup of this domain is asked for some of its numbers.
+    #[must_use]
+    pub fn asks(&self, domain: &derrno_codes::Domain) -> bool {
+        self.domains[usize::from(domain.number)].unlisted == ASK
+    }
+}
+
+/// Places one domain after the other, the largest first: the others fill the holes that it leaves.
+pub(super) fn all(mut parts: Vec<Part>) -> All {
+    parts.sort_by_key(|part| Reverse(part.codes.len()));
+    let (mut codes, mut rows, mut regions) = (Vec::new(), Vec::new(), BTreeMap::<u16, Region>::new());
+    for part in parts {
+        let mut region = region(&part.codes);
+        let mut slots = BTreeMap::new();
+        for code in &part.codes {
+            slots.entry(region.slot(code.0)).or_insert(code);
+        }
+        region.unlisted = part.unlisted.filter(|_| slots.len() == part.codes.len()).unwrap_or(ASK);
+        // No two codes have one slot, and no number finds the code of another domain.
+        let fits = |first: &u32| {
+            let region = Region { first: *first, ..region };
+            let is_free = |native: i32| {
+                let slot = region.slot(native);
+                codes.get(slot).is_none_or(|code| *code == (0, 0))
+                    && regions.values().all(|other| other.slot(native) != slot)
+            };
+            let is_found = |(slot, code): (usize, &(i32, u32))| code.1 != 0 && region.slot(code.0) == slot;
+            slots.values().all(|code| is_free(code.0)) && !codes.iter().enumerate().any(is_found)
+        };
+        region.first = (0..).find(fits).expect("the end is free");
+        // A number without a slot of its own comes to any of the region.
+        let len = codes.len().max((region.first + region.mask) as usize + 1);
+        codes.resize(len, (0, 0));
+        rows.resize(len, NONE);
+        for (native, answer) in slots.into_values() {
+            let slot = region.slot(*native);
+            codes[slot] = (*native, answer.verdict ^ region.unlisted);
+            rows[slot] = answer.row.unwrap_or(NONE);
+        }
+        regions.insert(part.domain, region);
+    }
+    All { codes, rows, domains: regions.into_values().collect() }
+}
+
+/// The least region in which each code has a slot of its own; where many are scattered, nearly each.
+fn region(codes: &[(i32, Answer)]) -> Region {
+    let mut best = (usize::MAX, Region { factor: 0, mask: 0, first: 0, unlisted: 0 });
+    let mut slots = codes.len().next_power_of_two();
+    while slots <= (3 * codes.len()).next_power_of_two() {
+        // Neighbours stay neighbours, and groups of them are moved against each other, by 2^32 and something.
+        for more in (0..20_000_u64).map(|i| i.wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 32 >> (i % 24)) {
+            let region = Region { factor: 1 << 32 | more, mask: slots as u32 - 1, ..best.1 };
+            let mut taken = vec![false; slots];
+            let has_none = |code: &&(i32, Answer)| std::mem::replace(&mut taken[region.slot(code.0)], true);
+            let without = codes.iter().filter(has_none).take(best.0).count();
+            if without == 0 {
+                return region;
+            }
+            if without < best.0 {
+                best = (without, region);
+            }
+        }
+        slots *= 2;
+    }
+    best.1
+}

@@ -1,0 +1,67 @@
+//! Makes tables of rows: plain arrays, which programs look codes up in, and the Rust source of them.
+
+mod all;
+mod index;
+mod names;
+mod perfect;
+mod source;
+
+use std::collections::BTreeMap;
+
+use derrno_codes::Definition;
+
+pub use all::All;
+pub use index::{Answer, Hash, Index};
+pub use perfect::Perfect;
+pub use source::{constant, list, module, of_all, rust_constant, signs};
+
+/// The verdict of a number without a row where the domain says nothing else.
+pub const UNKNOWN: u32 = derrno::table::declare::unknown(0, 0).bits();
+
+/// What the numbers of a domain answer: those of its span, then its rows. And what all other numbers answer.
+fn answers(domain: &Definition) -> (BTreeMap<i32, Answer>, u32) {
+    let unlisted = |native| domain.fallback(native, 0).bits();
+    // A number whose primary code has no row is unknown.
+    let outside = if domain.primary_mask == -1 { unlisted(i32::MIN) } else { UNKNOWN };
+    let span = domain.span.clone();
+    let mut answers: BTreeMap<i32, Answer> =
+        span.map(|native| (native, Answer { verdict: unlisted(native), row: None })).collect();
+    for (i, row) in domain.rows.iter().enumerate().rev() {
+        // A number that has variants and no base row answers as one without a row.
+        let without_base = answers.get(&row.native).map_or(outside, |answer| answer.verdict);
+        let verdict = if row.context == 0 { row.verdict.bits() } else { without_base };
+        answers.insert(row.native, Answer { verdict, row: Some(i as u16) });
+    }
+    (answers, outside)
+}
+
+/// How the numbers of a domain are looked up.
+#[must_use]
+pub fn index(domain: &Definition) -> Index {
+    let (answers, outside) = answers(domain);
+    index::index(&answers, outside, domain.primary_mask)
+}
+
+/// The one table of these domains.
+#[must_use]
+pub fn all(domains: &[Definition]) -> All {
+    let last = domains.iter().map(|domain| domain.number).max().unwrap_or(0);
+    let part_of = |number| match domains.iter().find(|domain| domain.number == number) {
+        Some(domain) => part(domain),
+        None => all::Part { domain: number, unlisted: Some(UNKNOWN), codes: Vec::new() },
+    };
+    all::all((0..=last).map(part_of).collect())
+}
+
+/// What a domain adds to the table of all.
+fn part(domain: &Definition) -> all::Part {
+    let (answers, outside) = answers(domain);
+    let unlisted = (domain.primary_mask == -1).then_some(outside);
+    let is_base = |row: &u16| domain.rows[usize::from(*row)].context == 0;
+    let codes = answers
+        .iter()
+        .map(|(native, answer)| (*native, Answer { row: answer.row.filter(is_base), ..*answer }))
+        .filter(|(_, answer)| answer.row.is_some() || unlisted.is_some_and(|other| other != answer.verdict))
+        .collect();
+    all::Part { domain: domain.number, unlisted, codes }
+}

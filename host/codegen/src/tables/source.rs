@@ -1,0 +1,368 @@
+//! The arrays as Rust source: a module for each domain, and what core has of all of them.
+
+use std::collections::HashMap;
+use std::fmt::{Display, Write};
+
+use derrno::table::generated::{CLOSES, NONE, RETIRED, Region};
+use derrno_codes::{Definition, Domain, RowDecl, Space};
+
+use super::index::{Hash, index};
+use super::names::{intervals, names};
+use super::perfect::Perfect;
+use super::{All, all, answers};
+
+/// The module of a domain: its contexts and codes as constants, its table and its lookup.
+///
+/// `classes` is the domain of its exception classes. `home` is the crate `derrno` as the module names it. `taken` are names that the module has besides.
+///
+/// # Errors
+/// When two codes would be one constant.
+pub fn module(
+    domain: &Definition,
+    classes: Option<&Definition>,
+    home: &str,
+    taken: &[&str],
+) -> Result<String, String> {
+    let name = domain.name;
+    let mut text = format!("use {home}::table::generated::*;\n\n");
+    for context in domain.contexts {
+        for line in context.description.lines() {
+            text += format!("/// {line}").trim_end();
+            text.push('\n');
+        }
+        text += &format!("pub const {}: u16 = {};\n", context.name, context.number);
+    }
+    text += &constants(domain, taken)?;
+
+    let number = match home {
+        "crate" => format!("Domain::{}", name.to_ascii_uppercase()),
+        _ => format!("Domain::new({:#06x})", domain.number),
+    };
+    text += &format!("\n/// The domain of these codes.\npub const DOMAIN: Domain = {number};\n");
+    text += "\n/// The verdict of a native number: O(1), total, the domain's fallback for an unlisted one.\n#[inline]\n\
+             #[must_use]\npub const fn classify(native: i32) -> Verdict {\n    INDEX.classify(native)\n}\n\n";
+    numbers(domain, &mut text);
+    text += &table(domain, classes, home);
+    Ok(text)
+}
+
+/// The index of numbers: `INDEX`, and the rows beside it.
+fn numbers(domain: &Definition, text: &mut String) {
+    let (answers, outside) = answers(domain);
+    let index = index(&answers, outside, domain.primary_mask);
+    *text += &array("static DENSE", "u32", index.dense.iter().map(hex));
+    *text += &array("static SPARSE", "u64", index.sparse.iter().map(hex));
+    let hash = match &index.hash {
+        Hash::None => "Hash::None".to_owned(),
+        Hash::Multiply(factor, shift) => format!("Hash::Multiply({factor:#x}, {shift})"),
+        Hash::Perfect(found) => {
+            *text += &array("static DISPLACEMENTS", "u16", &found.displacements);
+            format!("Hash::Perfect({})", perfect(found, "DISPLACEMENTS"))
+        }
+    };
+    *text += &format!(
+        "// Not a static: where that is of another crate, the compiler knows nothing of it.\nconst INDEX: Index = Index {{\n    dense: &DENSE, low: {}, block: {}, mask: {}, primary: {}, sparse: &SPARSE,\n    \
+         hash: {hash},\n}};\n",
+        index.low, index.block, index.mask, index.primary
+    );
+    *text += &array("static DENSE_ROWS", "u16", &index.dense_rows);
+    *text += &array("static SPARSE_ROWS", "u16", &index.sparse_rows);
+}
+
+/// The table, and its arrays.
+fn table(domain: &Definition, classes: Option<&Definition>, home: &str) -> String {
+    let rows = &domain.rows;
+    let place = |rows: &[RowDecl], name: &str| {
+        rows.iter().position(|row| !name.is_empty() && row.name == name).map_or(NONE, |place| place as u16)
+    };
+    let mut text = format!(
+        "// Number, verdict, context, status, class, errno, flags.\nstatic META: [Meta; {}] = [\n",
+        rows.len()
+    );
+    for row in rows {
+        let class = classes.map_or(NONE, |classes| place(&classes.rows, row.raised_as));
+        let flags = if row.closes { CLOSES } else { 0 } | if row.retired { RETIRED } else { 0 };
+        text += &format!(
+            "    Meta::new({}, {:#x}, {}, {}, {class}, {}, {flags}),\n",
+            row.native,
+            row.verdict.bits(),
+            row.context,
+            row.status,
+            row.errno.number()
+        );
+    }
+    text += "];\n";
+
+    let parents: Vec<Option<usize>> = rows
+        .iter()
+        .map(|row| Some(place(rows, row.parent)).filter(|at| *at != NONE).map(usize::from))
+        .collect();
+    // Its own, or that of the nearest ancestor that has one.
+    let second = |i: usize| {
+        let up = std::iter::successors(Some(i), |i| parents[*i]);
+        up.map(|i| place(rows, rows[i].second_parent)).find(|at| *at != NONE).unwrap_or(NONE)
+    };
+    let nodes = intervals(&parents).into_iter().enumerate().map(|(i, interval)| {
+        let (first, last) = interval.expect("the parents form no ring");
+        let parent = parents[i].map_or(NONE, |parent| parent as u16);
+        let second_parent = second(i);
+        format!("Node::new({parent}, {second_parent}, {first}, {last})")
+    });
+    let are_classes = rows.iter().any(|row| !row.parent.is_empty() || !row.second_parent.is_empty());
+    text += &array("static NODES", "Node", nodes.filter(|_| are_classes));
+
+    let aliases: Vec<(&str, usize)> = rows
+        .iter()
+        .enumerate()
+        .flat_map(|(i, row)| row.aliases.iter().map(move |alias| (*alias, i)))
+        .collect();
+    let all: Vec<(&str, usize)> =
+        rows.iter().enumerate().map(|(i, row)| (row.name, i)).chain(aliases.iter().copied()).collect();
+    text += &strings("NAMES", all.iter().map(|(name, _)| *name));
+    text += &strings("MESSAGES", rows.iter().map(|row| row.message));
+    let has_texts = rows.iter().any(|row| !row.text.is_empty());
+    text += &strings("TEXTS", rows.iter().filter(|_| has_texts).map(|row| row.text));
+
+    let mut end = 0;
+    let starts: Vec<usize> = all
+        .iter()
+        .map(|(name, _)| {
+            end += name.len() + 1;
+            end - name.len() - 1
+        })
+        .collect();
+    // A variant is found by the name of its base row.
+    let is_first = |i: &usize| *i == 0 || *i >= rows.len() || rows[*i].native != rows[*i - 1].native;
+    let found_by: Vec<usize> = (0..all.len()).filter(is_first).collect();
+    let hash = names(&found_by.iter().map(|i| all[*i].0).collect::<Vec<_>>());
+    let slots = hash.slots.iter().map(|slot| found_by[*slot]);
+    let slot = |i: usize| format!("Slot::new({}, {}, {})", starts[i], all[i].0.len(), all[i].1);
+    text += &array("static NAME_SLOTS", "Slot", slots.map(slot));
+    text += &array("static NAME_DISPLACEMENTS", "u16", &hash.perfect.displacements);
+    text += &array("static ALIAS_ROWS", "u16", aliases.iter().map(|(_, row)| row));
+
+    let classes =
+        classes.map_or("None".to_owned(), |classes| format!("Some(&super::{}::TABLE)", classes.name));
+    text + &format!(
+        "\n/// Names, messages and attributes of these codes.\npub static TABLE: Table = Table::new(Data {{\n    \
+             domain: DOMAIN,\n    name: {:?},\n    source: {:?},\n    fallback: {},\n    \
+             numbers: RowIndex {{ index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS }},\n    \
+             meta: &META,\n    nodes: &NODES,\n    \
+             strings: [Strings::new(NAMES, &NAMES_AT), Strings::new(MESSAGES, &MESSAGES_AT), Strings::new(TEXTS, &TEXTS_AT)],\n    \
+             names: NameHash {{\n        halvings: {}, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS,\n        \
+             perfect: {},\n    }},\n    classes: {classes},\n    declared: &[],\n}});\n",
+        domain.name,
+        domain.source,
+        fallback(domain, home),
+        hash.halvings,
+        perfect(&hash.perfect, "NAME_DISPLACEMENTS"),
+    )
+}
+
+/// The verdict of a number without a row, in a context, as a function.
+fn fallback(domain: &Definition, home: &str) -> String {
+    if domain.status_is_context {
+        return format!("{home}::status::of_unlisted");
+    }
+    let bits = |native, context| domain.fallback(native, context).bits();
+    let differs =
+        domain.contexts.iter().filter(|context| bits(i32::MIN, context.number) != bits(i32::MIN, 0));
+    let arms: String = differs
+        .map(|context| {
+            let verdict = bits(i32::MIN, context.number);
+            assert!(
+                [i32::MAX, -1, 0, 1, 1000].iter().all(|native| bits(*native, context.number) == verdict),
+                "{}: in the context {} the verdict of a number without a row depends on the number",
+                domain.name,
+                context.name
+            );
+            format!("{} => Verdict::from_bits({verdict:#x}), ", context.name)
+        })
+        .collect();
+    match arms.as_str() {
+        "" => "|native, _| classify(native)".to_owned(),
+        _ => format!("|native, context| match context {{ {arms}_ => classify(native) }}"),
+    }
+}
+
+/// A constant for each code, documented by its sentence.
+fn constants(domain: &Definition, taken: &[&str]) -> Result<String, String> {
+    let contexts = domain.contexts.iter().map(|context| context.name);
+    let mut names: HashMap<String, &str> =
+        taken.iter().copied().chain(contexts).map(|name| (name.to_owned(), "another item")).collect();
+    let arrays =
+        ["DENSE", "SPARSE", "DISPLACEMENTS", "INDEX", "DENSE_ROWS", "SPARSE_ROWS", "META", "NODES", "NAMES"];
+    let more =
+        ["NAMES_AT", "MESSAGES", "MESSAGES_AT", "TEXTS", "TEXTS_AT", "NAME_SLOTS", "NAME_DISPLACEMENTS"];
+    let items = ["ALIAS_ROWS", "DOMAIN", "TABLE"];
+    names.extend(arrays.into_iter().chain(more).chain(items).map(|name| (name.to_owned(), "an array")));
+    let mut text = String::new();
+    for row in domain.rows.iter().filter(|row| row.context == 0) {
+        let name = rust_constant(domain, row.name);
+        if let Some(other) = names.insert(name.clone(), row.name) {
+            return Err(format!(
+                "{}: `{}` and `{other}` would both be the constant {name}",
+                domain.name, row.name
+            ));
+        }
+        let retired = if row.retired { " No current release sends it." } else { "" };
+        let message = escaped(row.message);
+        text +=
+            &format!("/// `{}`: {message}.{retired}\npub const {name}: i32 = {};\n", row.name, row.native);
+    }
+    Ok(text)
+}
+
+/// The constant of a code in the module of its domain.
+#[must_use]
+pub fn rust_constant(domain: &Domain, name: &str) -> String {
+    // A class keeps the word of its domain, as upstream has it: `KazooTimeoutError` is not `TimeoutError`.
+    let word = if domain.space == Space::Names { "" } else { domain.name };
+    let name = constant(word, name);
+    if name.starts_with(|first: char| first.is_ascii_digit()) { format!("CODE_{name}") } else { name }
+}
+
+/// A sentence as rustdoc prints it: without links and tags.
+fn escaped(sentence: &str) -> String {
+    let mut text = String::new();
+    for c in sentence.chars() {
+        if matches!(c, '[' | ']' | '<' | '>' | '*' | '_') {
+            text.push('\\');
+        }
+        text.push(c);
+    }
+    text
+}
+
+/// The words of a code as those of a constant: `JSStreamNotFoundErr` of JetStream is `STREAM_NOT_FOUND_ERR`.
+#[must_use]
+pub fn constant(domain: &str, name: &str) -> String {
+    let camel = name.strip_prefix("JS").filter(|_| domain == "jetstream").unwrap_or(name);
+    // One word each, of PingCAP.
+    let camel = camel.replace("TiDB", "Tidb").replace("TiKV", "Tikv").replace("TiFlash", "Tiflash");
+    let letters: Vec<char> = camel.chars().collect();
+    let mut upper = String::new();
+    for (i, letter) in letters.iter().enumerate() {
+        let begins = i > 0
+            && letter.is_uppercase()
+            && (letters[i - 1].is_lowercase() || letters.get(i + 1).is_some_and(|next| next.is_lowercase()))
+            && letters[i - 1].is_alphanumeric();
+        if begins {
+            upper.push('_');
+        }
+        upper.push(if letter.is_alphanumeric() { letter.to_ascii_uppercase() } else { '_' });
+    }
+    let words = upper.split('_').filter(|word| !word.is_empty()).collect::<Vec<_>>().join("_");
+    let prefix = format!("{}_", domain.to_ascii_uppercase());
+    words.strip_prefix(&prefix).filter(|_| !domain.is_empty()).unwrap_or(&words).to_owned()
+}
+
+/// `core/src/generated/domains.rs`: the one list of domains.
+#[must_use]
+pub fn list(domains: &[Definition]) -> String {
+    let mut text =
+        "/// The one list of domains, handed to the macro `$then`: number, constant, module, cargo\n\
+                    /// feature, and whether its codes are numbers, names or five characters.\n\
+                    macro_rules! domains {\n    ($then:ident) => {\n        $then! {\n"
+            .to_owned();
+    for domain in domains {
+        let Domain { number, name, system, summary: doc, .. } = domain.domain;
+        let space = format!("{:?}", domain.space).to_ascii_lowercase();
+        let upper = name.to_ascii_uppercase();
+        let _ =
+            write!(text, "            /// {doc}\n            {number} {upper} {name} {system:?} {space};\n");
+    }
+    text + "        }\n    };\n}\npub(crate) use domains;\n"
+}
+
+/// `core/src/generated/signs.rs`: the signs of all contexts.
+#[must_use]
+pub fn signs(domains: &[Definition]) -> String {
+    let mut all = Vec::new();
+    for domain in domains {
+        for context in domain.contexts {
+            all.extend(
+                context
+                    .patterns
+                    .iter()
+                    .map(|sign| format!("({}, {}, {sign:?})", domain.number, context.number)),
+            );
+        }
+    }
+    array("pub(super) static SIGNS", "(u16, u16, &str)", all)
+}
+
+/// `core/src/generated/all.rs`: the one table of all domains.
+#[must_use]
+pub fn of_all(domains: &[Definition]) -> String {
+    let all = all(domains);
+    let region = |Region { factor, mask, first, unlisted }: &Region| {
+        format!("Region {{ factor: {factor:#x}, mask: {mask}, first: {first}, unlisted: {unlisted:#x} }}")
+    };
+    let code = |(native, word): &(i32, u32)| format!("({native}, {word:#x})");
+    "use crate::table::generated::Region;\n\n".to_owned()
+        + &array("pub(crate) static CODES", "(i32, u32)", all.codes.iter().map(code))
+        + &array("pub(crate) static ROWS", "u16", &all.rows)
+        + &array("pub(crate) static DOMAINS", "Region", all.domains.iter().map(region))
+        + &asked(domains, &all)
+}
+
+/// The lookup of the domains whose numbers do not all have their answer in the table.
+fn asked(domains: &[Definition], all: &All) -> String {
+    let asked = domains.iter().filter(|domain| all.asks(domain));
+    let arms: String = asked
+        .map(|domain| format!("        {} => super::{}::classify(native),\n", domain.number, domain.name))
+        .collect();
+    format!(
+        "\n/// Asks the lookup of a domain whose numbers are not all answered here.\n#[cold]\n\
+         pub(crate) const fn ask(domain: usize, native: i32) -> crate::Verdict {{\n    \
+         match domain {{\n{arms}        _ => crate::table::UNKNOWN,\n    }}\n}}\n"
+    )
+}
+
+fn perfect(found: &Perfect, displacements: &str) -> String {
+    let (factor, shift, homes) = (found.factor, found.shift(), found.homes());
+    format!(
+        "Perfect {{ factor: {factor:#x}, shift: {shift}, homes: {homes}, displacements: &{displacements} }}"
+    )
+}
+
+fn hex(word: &(impl std::fmt::LowerHex + ?Sized)) -> String {
+    format!("{word:#x}")
+}
+
+/// An array, as many items to a line as there is room for.
+fn array<T: Display>(head: &str, kind: &str, items: impl IntoIterator<Item = T>) -> String {
+    let (mut text, mut room, mut n) = (String::new(), 0, 0);
+    for item in items {
+        let item = format!(" {item},");
+        if item.len() > room {
+            text += "\n   ";
+            room = 115;
+        }
+        text += &item;
+        room = room.saturating_sub(item.len());
+        n += 1;
+    }
+    if n > 0 {
+        text += "\n";
+    }
+    format!("{head}: [{kind}; {n}] = [{text}];\n")
+}
+
+/// Strings with a NUL after each, one to a line, and where each starts.
+fn strings<'a>(name: &str, all: impl IntoIterator<Item = &'a str>) -> String {
+    let (mut text, mut at, mut starts) = (format!("static {name}: &str = \"\\\n"), 0, vec![0]);
+    for string in all {
+        // A space at the start of a line would be taken for an indent.
+        let line = string.replace('\\', "\\\\").replace('"', "\\\"");
+        text += &if let Some(rest) = line.strip_prefix(' ') { format!("\\x20{rest}") } else { line };
+        text += "\\0\\\n";
+        at += string.len() + 1;
+        starts.push(at);
+    }
+    if at == 0 {
+        return format!("static {name}: &str = \"\";\nstatic {name}_AT: [u32; 0] = [];\n");
+    }
+    text + "\";\n" + &array(&format!("static {name}_AT"), "u32", starts)
+}

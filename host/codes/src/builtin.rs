@@ -1,0 +1,132 @@
+//! Lookups in the generated data.
+
+use std::sync::LazyLock;
+
+use derrno::Row;
+
+use crate::cause::{Cause, CauseGroup};
+use crate::client::Client;
+use crate::custom;
+use crate::generated::{ALL, CAUSES, DETAILS};
+use crate::model::{Definition, Details, Domain, RowDecl};
+
+/// Returns the built-in domain with this name.
+#[must_use]
+pub fn domain(name: &str) -> Option<&'static Domain> {
+    ALL.iter().find(|domain| domain.name == name)
+}
+
+/// The index of a row's domain in `ALL`, `DETAILS` and `CAUSES`, or `None` for a custom domain.
+fn domain_index(row: &Row) -> Option<usize> {
+    ALL.binary_search_by_key(&row.table().domain().number(), |domain| domain.number).ok()
+}
+
+/// Returns the host-only columns of a row. A custom row has them only if [`custom::load`] read it.
+pub(crate) fn details(row: &Row) -> &'static Details {
+    let found = match domain_index(row) {
+        Some(index) => {
+            let rows = DETAILS[index];
+            rows.binary_search_by_key(&row.place(), |(place, _)| *place).ok().map(|at| &rows[at].1)
+        }
+        None => custom::details(row),
+    };
+    found.unwrap_or(&Details::NONE)
+}
+
+/// Returns what clients print for a row; see [`Details::prints`].
+#[must_use]
+pub fn prints(row: &Row) -> &'static [(Client, &'static str)] {
+    details(row).prints
+}
+
+/// Returns the note of a row; see [`Details::note`].
+#[must_use]
+pub fn note(row: &Row) -> &'static str {
+    details(row).note
+}
+
+/// Returns every built-in domain with its rows, sorted by number. The first call copies the rows out of the tables.
+#[must_use]
+pub fn definitions() -> &'static [Definition] {
+    static DEFINITIONS: LazyLock<Vec<Definition>> = LazyLock::new(|| {
+        ALL.iter()
+            .map(|domain| Definition { domain: domain.clone(), rows: rows(domain).map(decl).collect() })
+            .collect()
+    });
+    &DEFINITIONS
+}
+
+fn rows(domain: &Domain) -> impl Iterator<Item = Row> + use<> {
+    derrno::Domain::new(domain.number).table().into_iter().flat_map(|table| table.rows())
+}
+
+fn decl(row: Row) -> RowDecl {
+    let name = |class: Option<Row>| class.map_or("", |class| class.name());
+    RowDecl {
+        native: row.native(),
+        context: row.context(),
+        name: row.name(),
+        verdict: row.verdict(),
+        message: row.message(),
+        text: row.text(),
+        status: row.status(),
+        errno: row.errno(),
+        parent: name(row.parent()),
+        second_parent: name(row.second_parent()),
+        raised_as: name(row.raised_as()),
+        aliases: row.aliases().collect::<Vec<_>>().leak(),
+        closes: row.closes(),
+        retired: row.is_retired(),
+        details: *details(&row),
+        line: 0,
+    }
+}
+
+/// Returns the causes of a row, most frequent first. The slice is empty if none is known.
+///
+/// A row with a context and no causes of its own has those of its base row, unless it has its own text, which makes it a
+/// different error. A class that is raised for exactly one code has the causes of that code.
+#[must_use]
+pub fn causes(row: &Row) -> &'static [Cause] {
+    group(row).map_or(&[], |group| group.causes)
+}
+
+/// Returns the cause of a row that a log line indicates.
+///
+/// ```
+/// let lost: derrno::Code = "zookeeper:-4".parse().unwrap();
+/// let line = "java.io.IOException: Packet len10350856 is out of range!";
+/// assert!(derrno_codes::cause_in(&lost.row().unwrap(), line).unwrap().fix.contains("jute.maxbuffer"));
+/// ```
+#[must_use]
+pub fn cause_in(row: &Row, line: &str) -> Option<&'static Cause> {
+    Cause::best_match(causes(row), line)
+}
+
+/// Returns the causes that remain possible besides the one that [`cause_in`] finds: none if that one is conclusive, and
+/// all causes if the line is empty.
+pub fn causes_beside(row: &Row, line: &str) -> impl Iterator<Item = &'static Cause> + use<> {
+    let matched = cause_in(row, line);
+    let all = line.is_empty();
+    let possible = if matched.is_some_and(|cause| cause.conclusive) { &[] } else { causes(row) };
+    possible.iter().filter(move |cause| all || Some(*cause) != matched && !cause.requires_match)
+}
+
+/// Returns what it means if the code persists for minutes, or `""`.
+#[must_use]
+pub fn if_persistent(row: &Row) -> &'static str {
+    group(row).map_or("", |group| group.if_persistent)
+}
+
+fn group(row: &Row) -> Option<&'static CauseGroup> {
+    let groups = CAUSES[domain_index(row)?];
+    let find = |name, context| groups.iter().find(|group| group.codes.contains(&(name, context)));
+    let own = find(row.name(), row.context()).or_else(|| find("", row.context()));
+    let base = || find(row.name(), 0).filter(|_| row.text().is_empty());
+    own.or_else(base).or_else(|| {
+        let raisers = ALL.iter().filter(|domain| domain.classes == row.table().name());
+        let mut codes = raisers.flat_map(rows).filter(|code| code.raised_as() == Some(*row));
+        let code = codes.next()?;
+        codes.next().is_none().then(|| group(&code))?
+    })
+}

@@ -1,1 +1,0 @@
-../../../../include/derrno_retry.h

@@ -1,0 +1,202 @@
+//! Parsing one CSV record into a row.
+
+use derrno::table::declare::{malformed, printable};
+use derrno::{Advice, Effect, Errno, Kind, Lost, Origin, Severity, Situation, Verdict, five};
+
+use crate::model::{Details, Mentions, RowDecl};
+
+const REQUIRED: [&str; 6] = ["domain", "domain_number", "native", "name", "kind", "message"];
+#[rustfmt::skip]
+const OPTIONAL: [&str; 23] = [
+    "context", "advice", "effect", "severity", "origin", "lost", "text", "status", "aliases", "errno", "closes", "retired",
+    "source", "note", "mentions", "summary", "addendum", "parent", "second_parent", "raised_as", "upstream_retry",
+    "reference", "rationale",
+];
+
+type Derive = fn(&str, &RowDecl) -> String;
+
+/// The columns of `derrno export` that are derived from the others. A file may contain them if they are consistent.
+const DERIVED: [(&str, Derive); 7] = [
+    ("family", |_, row| row.verdict.kind().family().name().to_owned()),
+    ("verdict", |_, row| row.verdict.bits().to_string()),
+    ("may_retry", |_, row| row.verdict.may_retry(Situation::PLAIN).to_string()),
+    ("may_retry_idempotent", |_, row| row.verdict.may_retry(Situation::IDEMPOTENT).to_string()),
+    ("grpc", |_, row| row.verdict.kind().grpc().name().to_owned()),
+    ("http", |_, row| row.verdict.kind().http().to_string()),
+    ("code", |domain, row| match row.context {
+        0 => format!("{domain}:{} {}", row.native, row.name),
+        context => format!("{domain}:{}@{context} {}", row.native, row.name),
+    }),
+];
+
+/// What is wrong with the header line.
+pub(super) fn check_header(columns: &csv::StringRecord) -> Vec<String> {
+    let mut errors = Vec::new();
+    for (i, column) in columns.iter().enumerate() {
+        let known = REQUIRED.into_iter().chain(OPTIONAL);
+        if !known.clone().chain(DERIVED.map(|(name, _)| name)).any(|name| name == column) {
+            errors.push(format!("unknown column `{column}`; use {}", known.collect::<Vec<_>>().join(", ")));
+        } else if columns.iter().take(i).any(|other| other == column) {
+            errors.push(format!("duplicate column `{column}`; remove one"));
+        }
+    }
+    let missing: Vec<_> =
+        REQUIRED.into_iter().filter(|name| columns.iter().all(|one| one != *name)).collect();
+    if !missing.is_empty() {
+        errors.push(format!("missing columns; add {}", missing.join(", ")));
+    }
+    errors
+}
+
+/// Builds a verdict from the named fields that `get` returns. An empty field keeps the default of the kind, and an
+/// empty `kind` keeps `base`.
+///
+/// # Errors
+///
+/// Returns a message for each field that has an unknown value.
+pub fn verdict<'a>(base: Verdict, get: impl Fn(&str) -> &'a str) -> Result<Verdict, Vec<String>> {
+    let mut errors = Vec::new();
+    let kinds: Vec<Kind> = (0..Kind::COUNT).map(Kind::from_number).collect();
+    let mut verdict = word("kind", get("kind"), &kinds, Kind::name, &mut errors).map_or(base, Verdict::of);
+    macro_rules! apply {
+        ($($column:literal $type:ident $with:ident;)*) => {$(
+            if let Some(value) = word($column, get($column), $type::ALL, $type::name, &mut errors) {
+                verdict = verdict.$with(value);
+            }
+        )*};
+    }
+    apply! {
+        "advice" Advice with_advice;
+        "effect" Effect with_effect;
+        "severity" Severity with_severity;
+        "origin" Origin with_origin;
+        "lost" Lost with_lost;
+    }
+    if errors.is_empty() { Ok(verdict) } else { Err(errors) }
+}
+
+/// The value with this name, or `None` if the cell is empty or invalid.
+fn word<T: Copy>(
+    column: &str,
+    cell: &str,
+    all: &[T],
+    name: impl Fn(T) -> &'static str,
+    errors: &mut Vec<String>,
+) -> Option<T> {
+    let found = all.iter().copied().find(|value| !cell.is_empty() && name(*value) == cell);
+    if found.is_none() && !cell.is_empty() {
+        let names: Vec<_> = all.iter().map(|value| name(*value)).collect();
+        errors.push(format!("unknown {column} `{cell}`; use one of {}", names.join(", ")));
+    }
+    found
+}
+
+/// The cells of one record, and the errors found in them so far.
+pub(super) struct Cells<'a> {
+    pub(super) columns: &'a csv::StringRecord,
+    pub(super) record: &'a csv::StringRecord,
+    pub(super) errors: Vec<String>,
+}
+
+impl<'a> Cells<'a> {
+    /// A cell, or `""` if the file has no such column.
+    pub(super) fn get(&self, column: &str) -> &'a str {
+        let at = self.columns.iter().position(|name| name == column);
+        at.and_then(|at| self.record.get(at)).unwrap_or("")
+    }
+
+    /// A decimal or `0x` hexadecimal number, or `None` if the cell is empty or invalid.
+    pub(super) fn number<T: TryFrom<i64>>(&mut self, column: &str, range: &str) -> Option<T> {
+        let cell = Some(self.get(column)).filter(|cell| !cell.is_empty())?;
+        let hex = |digits| u32::from_str_radix(digits, 16).ok().map(i64::from);
+        let value = match (cell.strip_prefix("0x"), cell.strip_prefix("-0x")) {
+            (Some(digits), _) => hex(digits),
+            (_, Some(digits)) => hex(digits).map(|value| -value),
+            _ => cell.parse().ok(),
+        };
+        let value = value.and_then(|value| T::try_from(value).ok());
+        if value.is_none() {
+            self.errors.push(format!("invalid {column} `{cell}`; use a number from {range}"));
+        }
+        value
+    }
+
+    /// A number, or five characters in single quotes such as `'40001'`.
+    fn native(&mut self) -> Option<i32> {
+        let cell = self.get("native");
+        if cell.is_empty() {
+            self.errors.push("the native code is missing; fill in the column `native`".to_owned());
+        }
+        let characters = cell.strip_prefix('\'').and_then(|rest| rest.strip_suffix('\''));
+        let packed = characters.and_then(|text| five::pack(text.as_bytes()));
+        packed.or_else(|| self.number("native", "-2147483648 to 2147483647"))
+    }
+
+    fn flag(&mut self, column: &str) -> bool {
+        let name = |value| if value { "true" } else { "false" };
+        word(column, self.get(column), &[true, false], name, &mut self.errors).unwrap_or(false)
+    }
+
+    /// A text that lives as long as the program, as tables require.
+    pub(super) fn text(&mut self, column: &str) -> &'static str {
+        let cell = self.get(column);
+        if !printable(cell.as_bytes()) {
+            self.errors.push(format!("invalid {column} {cell:?}; use only printable ASCII"));
+        }
+        cell.to_owned().leak()
+    }
+
+    /// The row, or `None` if it has no number. With `may_inherit`, the verdict and the message may all be empty.
+    pub(super) fn row(&mut self, domain: &str, line: usize, may_inherit: bool) -> Option<RowDecl> {
+        let (name, message) = (self.get("name"), self.get("message"));
+        let inherited = ["kind", "advice", "effect", "severity", "origin", "lost", "errno", "message"];
+        if !may_inherit || inherited.iter().any(|column| !self.get(column).is_empty()) {
+            self.errors.extend(malformed(name, message).map(|parts| parts.concat()));
+            if self.get("kind").is_empty() {
+                self.errors.push("the kind is missing; fill in the column `kind`".to_owned());
+            }
+        }
+        let verdict = verdict(Verdict::of(Kind::UNKNOWN), |column| self.get(column));
+        let verdict =
+            verdict.map_err(|errors| self.errors.extend(errors)).unwrap_or(Verdict::of(Kind::UNKNOWN));
+        let errno = word("errno", self.get("errno"), Errno::ALL, Errno::name, &mut self.errors);
+        let mentions =
+            word("mentions", self.get("mentions"), Mentions::ALL, Mentions::name, &mut self.errors);
+        let aliases = self.text("aliases").split(',').map(str::trim).filter(|alias| !alias.is_empty());
+        self.flag("upstream_retry"); // validated here, and compared with the verdict by a test
+        let row = RowDecl {
+            context: self.number("context", "0 to 65535").unwrap_or(0),
+            name: name.to_owned().leak(),
+            verdict,
+            message: message.to_owned().leak(),
+            text: self.text("text"),
+            status: self.number("status", "0 to 65535").unwrap_or(0),
+            errno: errno.unwrap_or(verdict.kind().errno()),
+            parent: self.text("parent"),
+            second_parent: self.text("second_parent"),
+            raised_as: self.text("raised_as"),
+            aliases: aliases.collect::<Vec<_>>().leak(),
+            closes: self.flag("closes"),
+            retired: self.flag("retired"),
+            details: Details {
+                prints: &[],
+                note: self.text("note"),
+                mentions: mentions.unwrap_or(Mentions::Nothing),
+                summary: self.text("summary"),
+                addendum: self.text("addendum"),
+            },
+            line,
+            native: self.native()?,
+        };
+        for (column, derive) in DERIVED {
+            let cell = self.get(column);
+            if !cell.is_empty() && cell != derive(domain, &row) {
+                let derived = derive(domain, &row);
+                self.errors.push(format!(
+                    "{column} is `{cell}`, but the other cells give `{derived}`; leave it empty"
+                ));
+            }
+        }
+        Some(row)
+    }
+}

@@ -1,0 +1,244 @@
+//! The data model: domains, their contexts and their rows.
+
+use std::ops::{Deref, RangeInclusive};
+
+use derrno::{Errno, Kind, Verdict};
+
+use crate::client::Client;
+
+/// What holds for all codes of a domain.
+#[derive(Clone)]
+pub struct Domain {
+    /// The number that identifies the domain in log records. It never changes.
+    pub number: u16,
+    /// The name, such as `"zookeeper"`.
+    pub name: &'static str,
+    /// The system that the domain belongs to, which is also its cargo feature. Empty for a custom domain.
+    pub system: &'static str,
+    /// What a native code is.
+    pub space: Space,
+    /// A one-sentence description.
+    pub summary: &'static str,
+    /// The upstream files and versions that the codes were read from.
+    pub source: &'static str,
+    /// The domain of the exception classes that the system's client raises, or `""`.
+    pub classes: &'static str,
+    /// The named contexts.
+    pub contexts: &'static [Context],
+    /// Whether the context of a code is the HTTP-like status that came with it.
+    pub status_is_context: bool,
+    /// The verdicts of numbers without a row. The first rule that applies wins; the default is `unknown`.
+    pub unlisted: &'static [Unlisted],
+    /// The numbers outside of which [`unlisted`](Domain::unlisted) does not depend on the number.
+    pub span: RangeInclusive<i32>,
+    /// The bits of a number that form its primary code, or -1. A number without a row gets the verdict of its primary
+    /// code: with `0xff`, SQLite's extended codes fall back to their lowest eight bits.
+    pub primary_mask: i32,
+    /// Messages for numbers without a row. The first range that contains the number wins.
+    pub ranges: &'static [Range],
+}
+
+impl Domain {
+    /// A domain of plain numbers with no contexts and no rules for unlisted codes.
+    #[must_use]
+    pub const fn new(number: u16, name: &'static str) -> Domain {
+        Domain {
+            number,
+            name,
+            system: "",
+            space: Space::Numbers,
+            summary: "",
+            source: "",
+            classes: "",
+            contexts: &[],
+            status_is_context: false,
+            unlisted: &[],
+            span: RangeInclusive::new(1, 0),
+            primary_mask: -1,
+            ranges: &[],
+        }
+    }
+
+    /// The verdict of a number without a row, according to [`unlisted`](Domain::unlisted).
+    #[must_use]
+    pub fn fallback(&self, native: i32, context: u16) -> Verdict {
+        let applies = |rule: &&Unlisted| {
+            rule.natives.contains(&native) && rule.context.is_none_or(|only| only == context)
+        };
+        self.unlisted.iter().find(applies).map_or(Verdict::of(Kind::UNKNOWN), |rule| rule.verdict).unlisted()
+    }
+}
+
+/// What the native codes of a domain are.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Space {
+    /// Numbers that upstream assigns.
+    Numbers,
+    /// Names, which derrno numbers from 1.
+    Names,
+    /// Five characters packed into a number, as in SQLSTATE.
+    Characters,
+}
+
+/// A circumstance that changes what a number means, such as "inside a failed multi".
+pub struct Context {
+    /// The name of the constant, such as `IN_MULTI`.
+    pub name: &'static str,
+    /// The number; never 0.
+    pub number: u16,
+    /// A few words that say when it applies, or `""` if the text of the row says so.
+    pub label: &'static str,
+    /// The documentation of the constant.
+    pub description: &'static str,
+    /// Lower-case texts that identify the context in an error message. One that ends in `: ` names a call, as `perror`
+    /// and Go print it, and only counts directly before the text of the code.
+    pub patterns: &'static [&'static str],
+}
+
+/// The verdict of some numbers that have no row.
+#[derive(Clone)]
+pub struct Unlisted {
+    /// The numbers that the rule applies to.
+    pub natives: RangeInclusive<i32>,
+    /// The context that the rule applies to, or `None` for any.
+    pub context: Option<u16>,
+    /// The verdict.
+    pub verdict: Verdict,
+}
+
+/// What is known about a range of numbers that have no row.
+pub struct Range {
+    /// The numbers.
+    pub natives: RangeInclusive<i32>,
+    /// `what it is; what to do`.
+    pub message: &'static str,
+    /// What the message already says about the write.
+    pub mentions: Mentions,
+}
+
+/// A domain with its rows: the input of the code generator. It dereferences to the [`Domain`].
+#[derive(Clone)]
+pub struct Definition {
+    /// What holds for all rows.
+    pub domain: Domain,
+    /// The rows, sorted by number and then by context.
+    pub rows: Vec<RowDecl>,
+}
+
+impl Deref for Definition {
+    type Target = Domain;
+
+    fn deref(&self) -> &Domain {
+        &self.domain
+    }
+}
+
+/// One code in one context.
+#[derive(Clone, Copy)]
+pub struct RowDecl {
+    /// The native number.
+    pub native: i32,
+    /// The context that the row applies to, or 0 for the base row of the number.
+    pub context: u16,
+    /// The name, spelled as upstream spells it.
+    pub name: &'static str,
+    /// The verdict.
+    pub verdict: Verdict,
+    /// `what happened; what to do`.
+    pub message: &'static str,
+    /// The text that upstream sends with the code, with `{x}` for a variable part, or `""`.
+    pub text: &'static str,
+    /// The HTTP-like status that upstream sends with the code, or 0.
+    pub status: u16,
+    /// The nearest errno.
+    pub errno: Errno,
+    /// The name of the parent class, or `""`.
+    pub parent: &'static str,
+    /// The name of the second parent class, or `""`.
+    pub second_parent: &'static str,
+    /// The class that the system's client raises for the code, or `""`.
+    pub raised_as: &'static str,
+    /// Other names of the code.
+    pub aliases: &'static [&'static str],
+    /// Whether the peer closes the connection with this error.
+    pub closes: bool,
+    /// Whether no current release sends the code.
+    pub retired: bool,
+    /// What only host programs use.
+    pub details: Details,
+    /// The line of the CSV file, or 0.
+    pub line: usize,
+}
+
+impl RowDecl {
+    /// A base row with the default verdict of its kind.
+    #[must_use]
+    pub const fn new(native: i32, name: &'static str, kind: Kind, message: &'static str) -> RowDecl {
+        RowDecl {
+            native,
+            context: 0,
+            name,
+            verdict: Verdict::of(kind),
+            message,
+            text: "",
+            status: 0,
+            errno: kind.errno(),
+            parent: "",
+            second_parent: "",
+            raised_as: "",
+            aliases: &[],
+            closes: false,
+            retired: false,
+            details: Details::NONE,
+            line: 0,
+        }
+    }
+}
+
+/// The columns of a row that firmware and the C library do not contain.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub struct Details {
+    /// What clients print for the code, with `{x}` for a variable part.
+    pub prints: &'static [(Client, &'static str)],
+    /// What else the number means, for example in an older release, or `""`.
+    pub note: &'static str,
+    /// What the row's message already says about the write.
+    pub mentions: Mentions,
+    /// What happened, without the message's claim about the write, or `""` if the message makes none. It is shown when
+    /// this code is the cause of another one.
+    pub summary: &'static str,
+    /// A sentence to print after the message, or `""`.
+    pub addendum: &'static str,
+}
+
+impl Details {
+    /// No details.
+    pub const NONE: Details =
+        Details { prints: &[], note: "", mentions: Mentions::Nothing, summary: "", addendum: "" };
+}
+
+/// What a message already says about the write, so that an explanation does not repeat it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Mentions {
+    /// Nothing.
+    Nothing,
+    /// Whether the write was applied.
+    Effect,
+    /// How to verify a write that is in doubt.
+    Verification,
+}
+
+impl Mentions {
+    /// Every value.
+    pub const ALL: &[Mentions] = &[Mentions::Nothing, Mentions::Effect, Mentions::Verification];
+
+    /// The name in data files.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Mentions::Nothing => "nothing",
+            Mentions::Effect => "effect",
+            Mentions::Verification => "verification",
+        }
+    }
+}

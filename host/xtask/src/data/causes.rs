@@ -1,0 +1,191 @@
+//! `causes.toml`: why a code occurs, and how to fix it.
+
+use std::collections::{BTreeMap, HashMap, HashSet};
+
+use derrno::Effect;
+use derrno::table::declare::printable;
+use derrno_codes::{Cause, CauseGroup, Definition};
+use serde::Deserialize;
+use toml::Spanned;
+
+use super::rows::split_code;
+use crate::source::{Problems, Source};
+use crate::warnings::destroys;
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct File {
+    group: Vec<Spanned<Group>>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Group {
+    domain: String,
+    codes: Vec<String>,
+    #[serde(default)]
+    if_persistent: String,
+    #[serde(default)]
+    cause: Vec<Spanned<Entry>>,
+}
+
+#[derive(Default, Deserialize, PartialEq)]
+#[serde(default, deny_unknown_fields)]
+struct Entry {
+    same_as: Option<String>,
+    id: Option<String>,
+    summary: String,
+    label: Option<String>,
+    check: String,
+    fix: String,
+    source: String,
+    conclusive: bool,
+    requires_match: bool,
+    omit_check: bool,
+    harmless: bool,
+    #[serde(rename = "match")]
+    patterns: Vec<Spanned<Pattern>>,
+}
+
+#[derive(Deserialize, PartialEq)]
+#[serde(deny_unknown_fields)]
+struct Pattern {
+    pattern: String,
+    example: String,
+}
+
+/// Parses the `causes.toml` of a system and adds its groups to `all`, by domain.
+pub(super) fn read(
+    source: &Source,
+    domains: &[Definition],
+    all: &mut BTreeMap<&'static str, Vec<CauseGroup>>,
+    problems: &mut Problems,
+) {
+    let Some(file) = source.toml::<File>(problems) else { return };
+    let file: &'static File = Box::leak(Box::new(file));
+    let mut report = |offset, message| source.report(offset, message, problems);
+    let entries = || file.group.iter().flat_map(|group| &group.get_ref().cause);
+    let mut by_id = HashMap::new();
+    for entry in entries() {
+        if entry.get_ref().id.as_ref().is_some_and(|id| by_id.insert(id, entry.get_ref()).is_some()) {
+            report(entry.span().start, "another cause has this id; rename one".to_owned());
+        }
+        check_entry(entry.get_ref()).into_iter().for_each(|message| report(entry.span().start, message));
+    }
+    let mut seen = HashSet::new();
+    let mut lists: Vec<&[Cause]> = Vec::new();
+    for spanned in &file.group {
+        let (offset, group) = (spanned.span().start, spanned.get_ref());
+        let Some(domain) = domains.iter().find(|domain| domain.name == group.domain) else {
+            report(offset, format!("unknown domain `{}`; use one from codes.csv", group.domain));
+            continue;
+        };
+        let mut causes = Vec::new();
+        for entry in &group.cause {
+            match entry.get_ref().same_as.as_ref().map_or(Ok(&entry.get_ref()), |id| by_id.get(id).ok_or(id))
+            {
+                Ok(entry) => causes.push(cause(entry)),
+                Err(id) => {
+                    report(entry.span().start, format!("no cause in this file has the id `{id}`; correct it"))
+                }
+            }
+        }
+        for code in group.codes.iter().filter(|code| !seen.insert((domain.name, *code))) {
+            report(offset, format!("`{code}` is already in another group; merge the two"));
+        }
+        let codes = group.codes.iter().map(|code| split_code(code)).collect::<Vec<_>>().leak();
+        let group = CauseGroup { codes, if_persistent: &group.if_persistent, causes: causes.leak() };
+        check_group(&group, domain).into_iter().for_each(|message| report(offset, message));
+        lists.push(group.causes);
+        all.entry(domain.name).or_default().push(group);
+    }
+    for entry in entries() {
+        check_examples(entry.get_ref(), &lists, &mut report);
+    }
+}
+
+fn cause(entry: &'static Entry) -> Cause {
+    Cause {
+        summary: &entry.summary,
+        label: entry.label.as_ref().unwrap_or(&entry.summary),
+        check: &entry.check,
+        fix: &entry.fix,
+        source: &entry.source,
+        patterns: entry.patterns.iter().map(|one| one.get_ref().pattern.as_str()).collect::<Vec<_>>().leak(),
+        conclusive: entry.conclusive,
+        requires_match: entry.requires_match,
+        omit_check: entry.omit_check,
+        harmless: entry.harmless,
+    }
+}
+
+fn check_entry(entry: &Entry) -> Vec<String> {
+    if entry.same_as.is_some() {
+        let is_alone = *entry == Entry { same_as: entry.same_as.clone(), ..Entry::default() };
+        return Vec::from_iter((!is_alone).then(|| "`same_as` takes no other keys; remove them".to_owned()));
+    }
+    let mut errors = Vec::new();
+    if [&entry.summary, &entry.fix, &entry.source].iter().any(|text| text.is_empty()) {
+        errors.push("a cause needs `summary`, `fix` and `source`; add what is missing".to_owned());
+    }
+    // `derrno explain` prints these three side by side.
+    errors.extend(check_text("summary", &entry.summary, 60));
+    errors.extend(check_text("check", &entry.check, 60));
+    errors.extend(check_text("fix", &entry.fix, 100));
+    errors
+        .extend(destroys(&entry.fix).map(|words| format!("the fix advises `{words}`; say what that loses")));
+    errors
+}
+
+fn check_text(key: &str, text: &str, limit: usize) -> Option<String> {
+    let is_valid = text.len() <= limit && printable(text.as_bytes());
+    (!is_valid).then(|| format!("invalid `{key}`; use at most {limit} printable ASCII characters"))
+}
+
+fn check_group(group: &CauseGroup, domain: &Definition) -> Vec<String> {
+    let mut errors = Vec::from_iter(check_text("if_persistent", group.if_persistent, 100));
+    let claims_no_write =
+        |cause: &&Cause| ["nothing was", "nothing came"].iter().any(|text| cause.fix.contains(text));
+    for &(name, context) in group.codes {
+        match domain.rows.iter().find(|row| (row.name == name || name.is_empty()) && row.context == context) {
+            None => errors.push(format!(
+                "`{}` has no row `{name}` in context {context}; use a name from codes.csv",
+                domain.name
+            )),
+            Some(row) if row.verdict.effect() == Effect::MAYBE_APPLIED => {
+                errors.extend(group.causes.iter().filter(claims_no_write).map(|cause| {
+                    format!(
+                        "`{name}` is in doubt, but `{}` says that nothing was written; remove the claim",
+                        cause.fix
+                    )
+                }));
+            }
+            Some(_) => {}
+        }
+        // An empty group stops a variant from inheriting the causes of its base row.
+        if group.causes.is_empty() && context == 0 {
+            errors.push(format!("the group of `{name}` has no causes; add one or remove the group"));
+        }
+    }
+    errors
+}
+
+/// Checks that each example matches its own pattern, and selects its own cause in a group that contains the cause.
+fn check_examples(entry: &'static Entry, lists: &[&[Cause]], report: &mut impl FnMut(usize, String)) {
+    let own = cause(entry);
+    let rivals: Vec<_> = lists.iter().filter(|causes| causes.contains(&own)).collect();
+    for (i, pattern) in entry.patterns.iter().enumerate() {
+        let example = &pattern.get_ref().example;
+        let winners: Vec<_> = rivals.iter().filter_map(|causes| Cause::best_match(causes, example)).collect();
+        if Cause::best_match(&[Cause { patterns: &own.patterns[i..=i], ..own }], example).is_none() {
+            report(
+                pattern.span().start,
+                "the pattern does not match its example; correct one of them".to_owned(),
+            );
+        } else if let Some(winner) = winners.first().filter(|_| !winners.contains(&&own)) {
+            let message =
+                format!("the example selects the cause `{}`; make the pattern more specific", winner.summary);
+            report(pattern.span().start, message);
+        }
+    }
+}

@@ -1,0 +1,76 @@
+//! Loads and validates the rows, client texts and causes of all systems. `systems/README.md` describes the files.
+
+mod causes;
+mod rows;
+mod system;
+
+use std::collections::BTreeMap;
+use std::path::Path;
+
+use derrno_codes::{CauseGroup, Definition};
+
+use crate::source::{Problems, Source, systems};
+
+/// Everything that the tables are generated from.
+#[derive(Default)]
+pub(crate) struct Data {
+    /// The domains, sorted by number.
+    pub(crate) domains: Vec<Definition>,
+    /// The module documentation of each domain, by its name.
+    pub(crate) descriptions: BTreeMap<&'static str, String>,
+    /// The causes of each domain, by its name.
+    pub(crate) causes: BTreeMap<&'static str, Vec<CauseGroup>>,
+}
+
+/// Loads as much as is valid, and records what is not.
+pub(crate) fn load(root: &Path, problems: &mut Problems) -> Data {
+    let mut data = Data::default();
+    for name in systems(root) {
+        let files = ["codes.csv", "system.toml", "texts.csv", "causes.toml"];
+        let [codes, settings, texts, causes] =
+            files.map(|file| Source::read(root, &format!("systems/{name}/{file}"), problems));
+        let (Some(codes), Some(settings)) = (codes, settings) else {
+            let message = "a system needs both codes.csv and system.toml; see systems/README.md";
+            problems.add(&format!("systems/{name}/system.toml"), 1, message);
+            continue;
+        };
+        let mut domains = rows::read(&codes, name.leak(), problems);
+        system::apply(&settings, &mut domains, &mut data.descriptions, problems);
+        rows::complete(&codes, &mut domains, problems);
+        if let Some(texts) = texts {
+            rows::add_texts(&texts, &mut domains, problems);
+        }
+        if let Some(causes) = causes {
+            causes::read(&causes, &domains, &mut data.causes, problems);
+        }
+        data.domains.extend(domains);
+    }
+    check_identities(&data.domains, problems);
+    data.domains.sort_by_key(|domain| domain.number);
+    data
+}
+
+/// Reports domains that have the same number or name.
+fn check_identities(domains: &[Definition], problems: &mut Problems) {
+    let free = 1 + domains.iter().map(|domain| domain.number).max().unwrap_or(0);
+    for domain in domains {
+        let path = format!("systems/{}/codes.csv", domain.system);
+        let line = domain.rows.iter().map(|row| row.line).min().unwrap_or(1);
+        for other in domains.iter().filter(|other| other.system != domain.system) {
+            if other.number == domain.number {
+                problems.add(
+                    &path,
+                    line,
+                    format!("`{}` has the same domain number; {free} is free", other.name),
+                );
+            }
+            if other.name == domain.name {
+                problems.add(
+                    &path,
+                    line,
+                    format!("systems/{} has the same domain name; rename one", other.system),
+                );
+            }
+        }
+    }
+}

@@ -1,0 +1,237 @@
+//! `system.toml`: what holds for all codes of a domain.
+
+use std::collections::BTreeMap;
+
+use derrno::{Kind, Origin, Verdict, status};
+use derrno_codes::{Context, Definition, Domain, Mentions, Range, Space, Unlisted, csv};
+use serde::Deserialize;
+use toml::Spanned;
+
+use crate::source::{Problems, Source};
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct File {
+    domain: BTreeMap<Spanned<String>, Settings>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Settings {
+    summary: String,
+    description: String,
+    source: String,
+    #[expect(dead_code, reason = "required for readers and the upstream checks; no table contains it")]
+    reference: String,
+    space: Option<String>,
+    origin: Option<String>,
+    classes: Option<String>,
+    #[serde(default)]
+    status_is_context: bool,
+    primary_mask: Option<i32>,
+    span: Option<[i32; 2]>,
+    #[serde(default)]
+    context: Vec<Spanned<ContextEntry>>,
+    #[serde(default)]
+    unlisted: Vec<Spanned<Rule>>,
+    #[serde(default)]
+    range: Vec<Spanned<RangeEntry>>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct ContextEntry {
+    name: String,
+    number: u16,
+    #[serde(default)]
+    label: String,
+    description: String,
+    #[serde(default, rename = "match")]
+    patterns: Vec<String>,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+struct Rule {
+    native: Option<[i32; 2]>,
+    context: Option<String>,
+    like: Option<String>,
+    kind: String,
+    advice: String,
+    effect: String,
+    severity: String,
+    origin: String,
+    lost: String,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct RangeEntry {
+    native: [i32; 2],
+    message: String,
+    mentions: Option<String>,
+}
+
+/// Applies the settings of a system to the domains of its `codes.csv`.
+pub(super) fn apply(
+    source: &Source,
+    domains: &mut [Definition],
+    descriptions: &mut BTreeMap<&'static str, String>,
+    problems: &mut Problems,
+) {
+    let Some(file) = source.toml::<File>(problems) else { return };
+    let mut report = |offset, message| source.report(offset, message, problems);
+    let names: Vec<&str> = domains.iter().map(|domain| domain.name).collect();
+    for name in names.iter().filter(|name| !file.domain.contains_key(**name)) {
+        report(0, format!("codes.csv has the domain `{name}`; add a table [domain.{name}]"));
+    }
+    let mut rules = Vec::new();
+    for (name, mut settings) in file.domain {
+        let offset = name.span().start;
+        let Some(at) = names.iter().position(|known| known == name.get_ref()) else {
+            report(offset, format!("codes.csv has no domain `{name}`; add its rows or remove this table"));
+            continue;
+        };
+        if let Some(classes) = settings.classes.as_ref().filter(|classes| !names.contains(&classes.as_str()))
+        {
+            report(offset, format!("unknown classes `{classes}`; name a domain of this system"));
+        }
+        descriptions.insert(names[at], std::mem::take(&mut settings.description));
+        rules.push((at, std::mem::take(&mut settings.unlisted)));
+        configure(&mut domains[at], settings, offset, &mut report);
+    }
+    // A rule may copy the verdicts of another domain, so all rows must have their origins by now.
+    for (at, rules) in rules {
+        let mut unlisted = Vec::new();
+        for rule in rules {
+            match expand(rule.get_ref(), &domains[at], domains) {
+                Ok(expanded) => unlisted.extend(expanded),
+                Err(message) => report(rule.span().start, message),
+            }
+        }
+        domains[at].domain.unlisted = unlisted.leak();
+    }
+}
+
+fn configure(
+    definition: &mut Definition,
+    settings: Settings,
+    offset: usize,
+    report: &mut impl FnMut(usize, String),
+) {
+    if let Some(name) = settings.origin {
+        match Origin::ALL.iter().find(|origin| origin.name() == name) {
+            Some(origin) => {
+                definition.rows.iter_mut().for_each(|row| row.verdict = row.verdict.or_by(*origin))
+            }
+            None => report(offset, format!("unknown origin `{name}`; use one of {:?}", Origin::ALL)),
+        }
+    }
+    let space = match settings.space.as_deref().unwrap_or("numbers") {
+        "numbers" => Space::Numbers,
+        "names" => Space::Names,
+        "characters" => Space::Characters,
+        other => {
+            report(offset, format!("unknown space `{other}`; use numbers, names or characters"));
+            Space::Numbers
+        }
+    };
+    let mut contexts: Vec<Context> = Vec::new();
+    for entry in settings.context {
+        let (offset, entry) = (entry.span().start, entry.into_inner());
+        if entry.number == 0
+            || contexts.iter().any(|other| other.number == entry.number || other.name == entry.name)
+        {
+            report(
+                offset,
+                "a context needs its own name and its own number other than 0; change them".to_owned(),
+            );
+        }
+        contexts.push(Context {
+            name: entry.name.leak(),
+            number: entry.number,
+            label: entry.label.leak(),
+            description: entry.description.leak(),
+            patterns: entry.patterns.into_iter().map(|text| &*text.leak()).collect::<Vec<_>>().leak(),
+        });
+    }
+    let ranges = settings.range.into_iter().map(|entry| {
+        let (offset, RangeEntry { native: [low, high], message, mentions }) =
+            (entry.span().start, entry.into_inner());
+        if !message.contains("; ") {
+            report(offset, "the message has no advice; write `what it is; what to do`".to_owned());
+        }
+        let name = mentions.as_deref().unwrap_or("nothing");
+        let mentions =
+            Mentions::ALL.iter().copied().find(|known| known.name() == name).unwrap_or_else(|| {
+                report(offset, format!("unknown mentions `{name}`; use effect or verification"));
+                Mentions::Nothing
+            });
+        Range { natives: low..=high, message: message.leak(), mentions }
+    });
+    let old = &definition.domain;
+    definition.domain = Domain {
+        space,
+        summary: settings.summary.leak(),
+        source: settings.source.leak(),
+        classes: settings.classes.unwrap_or_default().leak(),
+        contexts: contexts.leak(),
+        status_is_context: settings.status_is_context,
+        span: settings.span.map_or(old.span.clone(), |[low, high]| low..=high),
+        primary_mask: settings.primary_mask.unwrap_or(-1),
+        ranges: ranges.collect::<Vec<_>>().leak(),
+        ..*old
+    };
+}
+
+/// Turns a rule into ranges of numbers that have one verdict each.
+fn expand(rule: &Rule, domain: &Domain, domains: &[Definition]) -> Result<Vec<Unlisted>, String> {
+    let context = rule.context.as_ref().map(|name| {
+        let found = domain.contexts.iter().find(|context| context.name == name);
+        found.map(|context| context.number).ok_or(format!("unknown context `{name}`; declare it first"))
+    });
+    let context = context.transpose()?;
+    let verdict = |base| {
+        let field = |name: &str| match name {
+            "kind" => &rule.kind,
+            "advice" => &rule.advice,
+            "effect" => &rule.effect,
+            "severity" => &rule.severity,
+            "origin" => &rule.origin,
+            _ => &rule.lost,
+        };
+        csv::verdict(base, |name| field(name)).map_err(|errors| errors.join(". "))
+    };
+    let unknown = Verdict::of(Kind::UNKNOWN);
+    let [low, high] = match rule.native {
+        None if rule.like.is_some() => {
+            return Err("`like` needs a range; add `native = [low, high]`".to_owned());
+        }
+        None => {
+            return Ok(vec![Unlisted { natives: i32::MIN..=i32::MAX, context, verdict: verdict(unknown)? }]);
+        }
+        Some(_) if context.is_some() => return Err("a rule has `native` or `context`; remove one".to_owned()),
+        Some(range) if range.iter().all(|native| domain.span.contains(native)) => range,
+        Some(_) => return Err("the range is outside the domain's `span`; widen the span".to_owned()),
+    };
+    let mut rules: Vec<Unlisted> = Vec::new();
+    for native in low..=high {
+        let base = match rule.like.as_deref() {
+            None => unknown,
+            Some("http_status") => status::class_of(u16::try_from(native).unwrap_or(0)),
+            Some(name) => {
+                let other = domains.iter().find(|other| other.name == name);
+                let other = other
+                    .ok_or(format!("unknown like `{name}`; use http_status or a domain of this system"))?;
+                let row = other.rows.iter().find(|row| (row.native, row.context) == (native, 0));
+                row.map_or(unknown, |row| row.verdict)
+            }
+        };
+        let verdict = verdict(base)?;
+        match rules.last_mut() {
+            Some(last) if last.verdict == verdict => last.natives = *last.natives.start()..=native,
+            _ => rules.push(Unlisted { natives: native..=native, context, verdict }),
+        }
+    }
+    Ok(rules)
+}

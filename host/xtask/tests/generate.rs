@@ -1,0 +1,101 @@
+//! The committed files are up to date, and bad data is reported completely.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use xtask::source::root;
+
+#[test]
+fn no_committed_file_is_stale() {
+    let files = xtask::generate(&root("")).unwrap_or_else(|problems| panic!("\n{problems}"));
+    let stale = files.stale(&root(""));
+    assert!(stale.is_empty(), "{stale:#?} are stale; run `cargo xtask generate`");
+}
+
+/// A copy of the data files in `systems/`.
+fn copy_of_data(name: &str) -> PathBuf {
+    fn copy(from: &Path, to: &Path) {
+        fs::create_dir_all(to).unwrap();
+        for entry in fs::read_dir(from).unwrap().map(Result::unwrap) {
+            if entry.path().is_dir() {
+                copy(&entry.path(), &to.join(entry.file_name()));
+            } else {
+                fs::copy(entry.path(), to.join(entry.file_name())).unwrap();
+            }
+        }
+    }
+    let directory = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
+    let _ = fs::remove_dir_all(&directory);
+    copy(&root("systems"), &directory.join("systems"));
+    // The patterns name functions in these sources.
+    copy(&root("host/text/src"), &directory.join("host/text/src"));
+    directory
+}
+
+fn add_valve(directory: &Path, files: &[(&str, &str)]) {
+    fs::create_dir_all(directory.join("systems/valve")).unwrap();
+    for (name, text) in files {
+        fs::write(directory.join("systems/valve").join(name), text).unwrap();
+    }
+}
+
+/// The first fenced block of this language in `systems/README.md`.
+fn documented(language: &str) -> String {
+    let page = fs::read_to_string(root("systems/README.md")).unwrap();
+    let (_, rest) = page.split_once(&format!("```{language}\n")).unwrap();
+    rest.split_once("```").unwrap().0.to_owned()
+}
+
+#[test]
+fn the_two_documented_files_add_a_system() {
+    let directory = copy_of_data("new-system");
+    add_valve(&directory, &[("codes.csv", &documented("csv")), ("system.toml", &documented("toml"))]);
+    let orphan = directory.join("core/src/generated/removed_domain.rs");
+    fs::create_dir_all(orphan.parent().unwrap()).unwrap();
+    fs::write(&orphan, "").unwrap();
+
+    let files = xtask::generate(&directory).unwrap_or_else(|problems| panic!("\n{problems}"));
+    assert!(files.stale(&directory).contains("core/src/generated/valve.rs"));
+    files.write(&directory).unwrap();
+    assert!(files.stale(&directory).is_empty() && !orphan.exists());
+    for (path, text) in [
+        ("core/src/generated/valve.rs", "pub const STUCK: i32 = 1;"),
+        ("core/Cargo.toml", "\nvalve = []\n"),
+        ("include/derrno.h", "#define DERRNO_VALVE_STUCK 1"),
+    ] {
+        assert!(fs::read_to_string(directory.join(path)).unwrap().contains(text), "{path} lacks {text}");
+    }
+}
+
+#[test]
+fn every_problem_is_reported_with_its_file_and_line() {
+    let directory = copy_of_data("bad-data");
+    let codes = "domain,domain_number,native,name,kind,message,parent\n\
+                 valve,1,0,OK,ok,it worked; nothing to do,\n\
+                 ,,1,STUCK,stuck,it is stuck; free it,\n\
+                 ,,1,JAMMED,io,it is jammed; free it,\n\
+                 ,,2,DIRTY,io,it is dirty; delete the data,\n\
+                 ,,3,ORPHAN,io,it failed; retry,NoSuchClass\n";
+    let system = documented("toml") + "[[domain.valve.unlisted]]\nnative = [5, 9]\nkind = \"io\"\n";
+    let causes = "[[group]]\ndomain = \"valve\"\ncodes = [\"STUCK\", \"MISSING\"]\n\
+                  [[group.cause]]\nsummary = \"rust\"\nfix = \"oil it\"\nsource = \"manual\"\n\
+                  match = [{ pattern = \"rusty\", example = \"the valve is frozen\" }]\n\
+                  [[group.cause]]\nsummary = \"age\"\nfix = \"replace it\"\nsource = \"manual\"\n\
+                  match = [{ pattern = \"old\", example = \"the valve is old and rusty\" }]\n";
+    let texts = "domain,code,client,text\nvalve,STUCK@4,libvalve,stuck\n";
+    let files =
+        [("codes.csv", codes), ("system.toml", &system), ("causes.toml", causes), ("texts.csv", texts)];
+    add_valve(&directory, &files);
+
+    let report = xtask::generate(&directory).err().expect("the data is invalid").to_string();
+    let places: Vec<_> =
+        report.lines().filter_map(|line| line.strip_prefix("systems/valve/")?.split(": ").next()).collect();
+    let rule = format!("system.toml:{}", documented("toml").lines().count() + 1);
+    #[rustfmt::skip]
+    let expected = [
+        "causes.toml:1", "causes.toml:8", "causes.toml:13",
+        "codes.csv:2", "codes.csv:3", "codes.csv:4", "codes.csv:5", "codes.csv:6",
+        &rule, "texts.csv:2",
+    ];
+    assert_eq!(places, expected, "{report}");
+}
