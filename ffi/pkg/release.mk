@@ -12,7 +12,7 @@ amalgamation: ## C99 source to vendor into firmware (CMake, Zephyr, ESP-IDF, Pla
 # All that a release is, in one folder. The same tree gives the same bytes: sorted, with the time of the
 # commit, nobody's. The wheel too, by the same compiler in the same folder.
 DIST ?= $(BUILD)/dist
-CRATES = derrno derrno-codes derrno-text derrno-report derrno-cli
+CRATES = derrno derrno-codes derrno-codegen derrno-text derrno-report derrno-cli
 EPOCH = $(shell git log -1 --format=%ct)
 PACKED = tar --mtime=@$(EPOCH) --owner=0 --group=0 --numeric-owner --mode=u=rwX,go=rX
 dist: amalgamation $(PYTHON)/done $(BUILD)/zig/done ## source, crates, wheel and checksums, in target/dist
@@ -31,7 +31,7 @@ dist: amalgamation $(PYTHON)/done $(BUILD)/zig/done ## source, crates, wheel and
 BASE ?= $(shell git describe --tags --abbrev=0 2>/dev/null)
 semver: $(TOOLS)/bin/cargo-semver-checks ## check the crates for breaking changes since the last release, or since BASE=revision
 	@test -n "$(BASE)" || { echo "make semver: there is no release yet; name a revision, as in make semver BASE=main"; exit 1; }
-	PATH="$(abspath $(TOOLS))/bin:$$PATH" $(CARGO) semver-checks --baseline-rev $(BASE) -p derrno -p derrno-codes -p derrno-text -p derrno-report
+	PATH="$(abspath $(TOOLS))/bin:$$PATH" $(CARGO) semver-checks --baseline-rev $(BASE) -p derrno -p derrno-codes -p derrno-codegen -p derrno-text -p derrno-report
 $(TOOLS)/bin/cargo-semver-checks:
 	$(CARGO) install -q cargo-semver-checks --version 0.48.0 --locked --root $(TOOLS)
 

@@ -12,7 +12,7 @@ use super::write;
 /// The crates for crates.io, in order, each built from its package: with licence and README, and without the tree.
 #[test]
 fn the_crates_can_be_published() {
-    let crates = ["derrno", "derrno-codes", "derrno-text", "derrno-report", "derrno-cli"];
+    let crates = ["derrno", "derrno-codes", "derrno-codegen", "derrno-text", "derrno-report", "derrno-cli"];
     let target = scratch("adopt-crates");
     unpack_again(&crates);
     let mut publish = Command::new(env!("CARGO"));
@@ -27,7 +27,7 @@ fn the_crates_can_be_published() {
         .env("CARGO_INCREMENTAL", "0");
     run(publish.args(crates.map(|name| format!("-p{name}"))));
     for (name, folder) in
-        crates.into_iter().zip(["core", "host/codes", "host/text", "host/report", "host/cli"])
+        crates.into_iter().zip(["core", "host/codes", "host/codegen", "host/text", "host/report", "host/cli"])
     {
         let mut list = Command::new(env!("CARGO"));
         list.current_dir(root(folder)).args(["package", "-q", "--list", "--allow-dirty"]);
@@ -223,6 +223,7 @@ fn a_release_is_whole_and_the_same_twice() {
             "derrno-V.crate",
             "derrno-V.tar.gz",
             "derrno-cli-V.crate",
+            "derrno-codegen-V.crate",
             "derrno-codes-V.crate",
             "derrno-report-V.crate",
             "derrno-text-V.crate"
