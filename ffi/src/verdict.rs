@@ -1,7 +1,7 @@
 //! The accessors of a verdict as functions, for those who load the library at run time.
 //!
 //! The header has each of them as a `static inline` function of the same name, which costs no call; a program
-//! that includes it never needs these. The text of the inline ones is in host/codes/src/c/accessors.h.
+//! that includes it never needs these. The text of the inline ones is in host/codegen/src/c/accessors.h.
 
 use derrno::{Situation, Verdict};
 

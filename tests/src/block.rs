@@ -1,5 +1,5 @@
 //! Generated tables in files that are read by people: a block between two marks, which a test
-//! compares with what it measured or derived, and `make generate` writes.
+//! compares with what it measured or derived, and `cargo xtask generate` writes.
 
 use std::sync::{Mutex, PoisonError};
 

@@ -183,7 +183,7 @@ macro_rules! every_number {
     };
 }
 
-#[path = "../../core/src/domain/list.rs"]
+#[path = "../../core/src/generated/domains.rs"]
 #[rustfmt::skip]
 mod list;
 list::domains! { every_number }

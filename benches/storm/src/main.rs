@@ -1,4 +1,4 @@
-//! `make storm`: plays everything, prints it, and writes the report, the pictures and the quotes of the README.
+//! `cargo run --release -p derrno-storm`: plays everything, prints it, and writes the report, the pictures and the quotes of the README.
 
 use std::fs;
 use std::path::Path;

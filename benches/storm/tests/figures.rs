@@ -28,7 +28,7 @@ fn player(name: &str) -> &'static dyn Player {
 fn shown(path: &str) -> String {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     std::fs::read_to_string(root.join(path))
-        .unwrap_or_else(|error| panic!("{path}: {error}; run `make storm`"))
+        .unwrap_or_else(|error| panic!("{path}: {error}; run `cargo run --release -p derrno-storm`"))
 }
 
 #[test]
@@ -46,7 +46,10 @@ fn the_report_shows_what_the_engine_does_today() {
         lines += &report::scene_line(*player, scenes);
     }
     for line in lines.lines() {
-        assert!(report.contains(&format!("{line}\n")), "{REPORT} does not have: {line}\nrun `make storm`");
+        assert!(
+            report.contains(&format!("{line}\n")),
+            "{REPORT} does not have: {line}\nrun `cargo run --release -p derrno-storm`"
+        );
     }
 }
 

@@ -1,7 +1,7 @@
 //! Tables, and how they are read.
 //!
-//! The tables of derrno's own domains are constant arrays, which the crate `derrno-codes` writes from its rows
-//! (`make generate`). [`domain!`](crate::domain!) makes a table of your own from rows in your program.
+//! The tables of derrno's own domains are constant arrays, generated from the repository's `systems`
+//! directory. [`domain!`](crate::domain!) makes a table of your own from rows in your program.
 
 mod data;
 #[doc(hidden)]

@@ -178,7 +178,7 @@ mod tests {
         let macros: HashSet<_> =
             header.lines().filter_map(|line| line.strip_prefix("#define ")?.split(' ').next()).collect();
         for table in crate::tables() {
-            let module = read(&format!("core/src/systems/{}.rs", table.name()));
+            let module = read(&format!("core/src/generated/{}.rs", table.name()));
             let constants: HashSet<_> = module
                 .lines()
                 .filter_map(|line| line.strip_prefix("pub const ")?.split(": i32").next())

@@ -22,13 +22,12 @@ from fauna.query import EventSource
 from process import PATIENCE, refusing
 
 LONG = timedelta(seconds=PATIENCE)
-TESTS = pathlib.Path(__file__).parents[3] / "tests"
 STATS = {"compute_ops": 1, "read_ops": 0, "write_ops": 0, "query_time_ms": 2, "contention_retries": 0,
          "storage_bytes_read": 0, "storage_bytes_write": 0, "rate_limits_hit": []}
 
 
 def table(path):
-    with open(TESTS / path, newline="", encoding="utf-8") as text:
+    with open(pathlib.Path(__file__).parents[1] / "upstream" / path, newline="", encoding="utf-8") as text:
         return list(csv.DictReader(text))
 
 
@@ -114,10 +113,10 @@ def link(name, *arguments):
     scene.show(name, derrno.Code("fauna_driver", js))
 
 
-ALLOWED = {(row["name"], row["difference"]) for row in table(pathlib.Path(__file__).parents[1] / "upstream/allowed.csv") if row["upstream"] == "fauna (PyPI)"}
+ALLOWED = {(row["name"], row["difference"]) for row in table("allowed.csv") if row["upstream"] == "fauna (PyPI)"}
 node = subprocess.Popen(["node", pathlib.Path(__file__).with_name("driver.js")], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
 PORTS = [int(port) for port in node.stdout.readline().split()]
-rows = table("../systems/fauna/upstream/fauna.csv")
+rows = table("fauna.csv")
 in_context = {row["name"] for row in rows if row["context"]}
 for row in rows:
     if " " in row["name"]:

@@ -1,5 +1,5 @@
 //! What the engine does with the verdict of every row, in every situation, fresh and in doubt: against
-//! tests/snapshots/decisions.txt. `make generate` writes it.
+//! tests/snapshots/decisions.txt. `cargo xtask generate` writes it.
 
 use std::collections::BTreeMap;
 
@@ -70,6 +70,10 @@ fn the_generated_decisions_about_the_verdict_of_every_row_are_current() {
     let moved: Vec<String> = (locked.difference(&current).map(|line| format!("- {line}")))
         .chain(current.difference(&locked).map(|line| format!("+ {line}")))
         .collect();
-    assert!(moved.is_empty(), "decisions move; if they should, run `make generate`:\n{}", moved.join("\n"));
+    assert!(
+        moved.is_empty(),
+        "decisions move; if they should, run `cargo xtask generate`:\n{}",
+        moved.join("\n")
+    );
     assert!(now.len() > 100, "the verdicts of all rows");
 }

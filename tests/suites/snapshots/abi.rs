@@ -2,7 +2,7 @@
 //! constant of derrno.h, against tests/snapshots/abi.txt; those of codes stand in codes.txt.
 //!
 //! The lines are read from the header; the numbers are printed by a C program that includes it, compiled for
-//! x86-64. `make generate` appends. Anything but an append is refused until `DERRNO_ABI_VERSION` in
+//! x86-64. `cargo xtask generate` appends. Anything but an append is refused until `DERRNO_ABI_VERSION` in
 //! ffi/src/names.rs rises.
 
 use std::collections::BTreeMap;
@@ -214,7 +214,7 @@ fn the_generated_list_of_the_abi_only_grows() {
     assert!(
         broken.is_empty(),
         "a program compiled before would break, and DERRNO_ABI_VERSION in ffi/src/names.rs is still {version}. \
-         Put back, or raise the version and run `make generate`:\n{}",
+         Put back, or raise the version and run `cargo xtask generate`:\n{}",
         broken.join("\n")
     );
     if writes() {
@@ -228,7 +228,7 @@ fn the_generated_list_of_the_abi_only_grows() {
     let new: Vec<&String> = now.iter().filter(|line| !locked.contains(&line.as_str())).collect();
     assert!(
         new.is_empty(),
-        "{} new lines in the ABI, such as `{}`: pin them with `make generate`",
+        "{} new lines in the ABI, such as `{}`: pin them with `cargo xtask generate`",
         new.len(),
         new[0]
     );

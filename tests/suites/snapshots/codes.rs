@@ -1,7 +1,7 @@
 //! Every code, one line each, against tests/snapshots/codes.txt: its number and name, its verdict, its other names.
 //!
 //! A number never gets another name, and no name is lost: not an alias, not the constant of derrno.h. A verdict may
-//! be corrected. Before the first release `make generate` writes the change, to be read in the diff. After it, a changed
+//! be corrected. Before the first release `cargo xtask generate` writes the change, to be read in the diff. After it, a changed
 //! verdict is refused until CHANGELOG.md names it, so that a user who upgrades can read what his retry loop will do
 //! differently:
 //!
@@ -23,7 +23,7 @@ const FILE: &str = "tests/snapshots/codes.txt";
 const FIELDS: [&str; 7] = ["kind", "advice", "effect", "severity", "origin", "lost", "flags"];
 
 const FRONT: &str = "\
-# Every code, written by `make generate`.
+# Every code, written by `cargo xtask generate`.
 # code | kind | advice | effect | severity | origin | lost | flags | other names, first the constant of derrno.h
 ";
 
@@ -170,7 +170,7 @@ fn the_generated_list_of_codes_loses_none_and_the_changelog_names_a_changed_verd
     assert!(
         missing.is_empty(),
         "released verdicts changed; write below `### Reclassified` of the unreleased version in CHANGELOG.md, \
-         with the evidence, then run `make generate`:\n{}",
+         with the evidence, then run `cargo xtask generate`:\n{}",
         missing.join("\n")
     );
     if writes() {
@@ -184,7 +184,7 @@ fn the_generated_list_of_codes_loses_none_and_the_changelog_names_a_changed_verd
         .collect();
     assert!(
         all.is_empty(),
-        "{FILE} is stale; run `make generate` and read its diff. Now:\n{}",
+        "{FILE} is stale; run `cargo xtask generate` and read its diff. Now:\n{}",
         all.join("\n")
     );
 }

@@ -1,4 +1,4 @@
-//! What is promised, against the files of tests/snapshots. `make generate` writes what may be written.
+//! What is promised, against the files of tests/snapshots. `cargo xtask generate` writes what may be written.
 
 mod abi;
 mod codes;

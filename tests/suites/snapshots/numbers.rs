@@ -1,6 +1,6 @@
 //! The numbers that never change, but those of codes, against tests/snapshots/numbers.txt.
 //!
-//! `make generate` appends what is new. A line that is in the file and no longer true is refused.
+//! `cargo xtask generate` appends what is new. A line that is in the file and no longer true is refused.
 
 use std::collections::HashSet;
 
@@ -69,7 +69,7 @@ fn the_generated_list_of_numbers_only_grows() {
     } else {
         assert!(
             new.is_empty(),
-            "{} new numbers, such as `{}`: freeze them with `make generate`",
+            "{} new numbers, such as `{}`: freeze them with `cargo xtask generate`",
             new.len(),
             new[0]
         );

@@ -191,7 +191,7 @@ fn the_generated_examples_of_the_pages_are_what_the_tool_prints() {
         if std::env::var("DERRNO_GENERATE").is_ok_and(|value| value == "write") {
             std::fs::write(path, format!("{before}<!-- cli -->\n```text\n{now}```{after}")).expect("written");
         } else {
-            assert!(shown == now, "{page}, cli: stale; run `make generate`. Now:\n{now}");
+            assert!(shown == now, "{page}, cli: stale; run `cargo xtask generate`. Now:\n{now}");
         }
     }
 }
