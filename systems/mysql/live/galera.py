@@ -29,7 +29,7 @@ def status(name):
 
 
 # The arbitrator of Galera has a vote, and no data.
-options = f"gmcast.listen_addr=tcp://127.0.0.1:{TWO};{TIMES}"
+options = f"base_dir={node.home};gmcast.listen_addr=tcp://127.0.0.1:{TWO};{TIMES}"
 arbitrator = [*server("usr/bin/garbd"), "--address", f"gcomm://127.0.0.1:{ONE}", "--group", "derrno", "--options", options]
 arbitrator = Server(arbitrator, os.path.join(node.home, "arbitrator"), lambda: status("cluster_size") == "2")
 arbitrator.up()
