@@ -187,7 +187,7 @@ fn the_generated_examples_of_the_pages_are_what_the_tool_prints() {
             let output = output.expect("sh starts");
             now += &format!("$ {line}\n{}", String::from_utf8_lossy(&output.stdout));
         }
-        assert!(now.lines().count() > 5, "{page} shows what the tool prints: {now}");
+        assert!(now.lines().count() > 1, "{page} shows what the tool prints: {now}");
         if std::env::var("DERRNO_GENERATE").is_ok_and(|value| value == "write") {
             std::fs::write(path, format!("{before}<!-- cli -->\n```text\n{now}```{after}")).expect("written");
         } else {

@@ -97,8 +97,7 @@ fn every_subcommand_knows_the_codes_of_a_table() {
 fn a_table_that_is_wrong_stops_every_subcommand_at_its_line() {
     let wrong = file("wrong.csv", &PUMP.to_ascii_uppercase());
     assert!(
-        fails(&["--table", &wrong, "list"], 2)
-            .contains("wrong.csv:1: `DOMAIN` is no column; there are domain,")
+        fails(&["--table", &wrong, "list"], 2).contains("wrong.csv:1: unknown column `DOMAIN`; use domain,")
     );
     let zookeeper =
         file("zookeeper.csv", &String::from_utf8_lossy(PUMP).replace("pump,0", "zookeeper,0").into_bytes());
