@@ -218,7 +218,7 @@ impl Details {
 }
 
 /// What a message already says about the write, so that an explanation does not repeat it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Mentions {
     /// Nothing.
     Nothing,

@@ -415,7 +415,7 @@ pub(crate) fn recognise(text: &[u8]) -> Vec<(Option<Code>, &'static str, &'stati
     let found = derrno_text::recognise(text).into_iter().map(|found| {
         let (code, why) = match found.meaning {
             Meaning::Code(code) => (Some(code.into()), ""),
-            Meaning::Uninformative(text) => (None, text.message),
+            Meaning::Notice(text) => (None, text.message),
         };
         (code, why, found.evidence.name(), found.confidence.name())
     });

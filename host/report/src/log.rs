@@ -322,7 +322,7 @@ impl<'a> Log<'a> {
             let verdict = meaning.verdict();
             let name = match meaning {
                 Meaning::Code(code) => code.to_string(),
-                Meaning::Uninformative(text) => text.text.to_owned(),
+                Meaning::Notice(text) => text.text.to_owned(),
             };
             let is_in_doubt = verdict.effect() == Effect::MAYBE_APPLIED;
             (u8::MAX - verdict.severity().number(), !is_in_doubt, u64::MAX - seen.count, name)

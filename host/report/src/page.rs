@@ -72,7 +72,7 @@ fn code(meaning: Meaning, seen: &Seen) -> Value {
     let verdict = meaning.verdict();
     let (title, system, row) = match meaning {
         Meaning::Code(code) => (code.to_string(), system(code), code.row()),
-        Meaning::Uninformative(text) => (format!("\u{201c}{}\u{201d}", text.text), String::new(), None),
+        Meaning::Notice(text) => (format!("\u{201c}{}\u{201d}", text.text), String::new(), None),
     };
     let causes = seen.causes.iter().map(|(cause, shown)| {
         json!({ "sign": cause.summary, "check": cause.check, "fix": cause.fix, "shown": shown, "decides": cause.conclusive })

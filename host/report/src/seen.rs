@@ -54,7 +54,7 @@ impl Seen {
     pub(crate) fn new(meaning: Meaning) -> Seen {
         let row = match meaning {
             Meaning::Code(code) => code.row(),
-            Meaning::Uninformative(_) => None,
+            Meaning::Notice(_) => None,
         };
         Seen {
             count: 0,

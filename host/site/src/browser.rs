@@ -41,7 +41,7 @@ fn title(meaning: Meaning) -> Markup {
                 }
                 span.number { (code.domain()) " " (number(code)) }
             }
-            Meaning::Uninformative(text) => { "\u{201c}" (text.text) "\u{201d}" }
+            Meaning::Notice(text) => { "\u{201c}" (text.text) "\u{201d}" }
         }
     }
 }
@@ -49,7 +49,7 @@ fn title(meaning: Meaning) -> Markup {
 fn full(meaning: Meaning, answer: &Answer, line: &str) -> Markup {
     let code = match meaning {
         Meaning::Code(code) => Some(code),
-        Meaning::Uninformative(_) => None,
+        Meaning::Notice(_) => None,
     };
     html! {
         article.code data-effect=(meaning.verdict().effect()) {

@@ -1,11 +1,10 @@
 //! The rows, and what clients print for them: the one place that asks for both.
 
-use std::collections::BTreeMap;
-use std::sync::OnceLock;
-
 pub(crate) use derrno::Row;
 use derrno::{Code, Domain, Table};
 pub(crate) use derrno_codes::Client;
+
+use crate::generated::translations::TRANSLATIONS;
 
 /// All rows of derrno's tables, and of those of your own that are registered.
 pub(crate) fn rows() -> impl Iterator<Item = Row> {
@@ -34,18 +33,8 @@ pub(crate) fn raised_as(class: Code) -> Vec<Code> {
         .collect()
 }
 
-/// What strerror and PostgreSQL say for a row in other languages. The table is made of Debian's catalogues, by the
-/// test that compares it with them.
-pub(crate) fn translations(row: &Row) -> &'static [&'static str] {
-    static TABLE: OnceLock<BTreeMap<&str, Vec<&str>>> = OnceLock::new();
-    let table = TABLE.get_or_init(|| {
-        let mut table = BTreeMap::<_, Vec<_>>::new();
-        for (code, text) in include_str!("translations.tsv").lines().filter_map(|line| line.split_once('\t'))
-        {
-            table.entry(code).or_default().push(text);
-        }
-        table
-    });
-    let code = row.code().to_string();
-    table.get(code.split(' ').next().unwrap_or_default()).map_or(&[], Vec::as_slice)
+/// The texts of a row in other languages.
+pub(crate) fn translations(row: &Row) -> impl Iterator<Item = &'static str> + use<> {
+    let code = row.code();
+    TRANSLATIONS.iter().filter(move |entry| entry.0 == code).flat_map(|entry| entry.1).copied()
 }

@@ -7,13 +7,15 @@ use daachorse::{DoubleArrayAhoCorasick, DoubleArrayAhoCorasickBuilder};
 use derrno::{Domain, Table};
 use derrno_codes::Unescaped;
 
-use crate::clients::{self, OTHERS, uninformative};
 use crate::codes::{self, Client, Row, rows};
 use crate::domains::Domains;
-use crate::finding::{Confidence, Evidence, Layer, Meaning};
-use crate::form::{NameForm, Names, Rule, Sign, System, TextForm, same};
+use crate::finding::{Confidence, Evidence, Layer, Meaning, Origin};
+use crate::form::{Condition, Group, NameForm, Names, Rule, Rules, TextForm};
+use crate::generated::patterns::{GROUPS, OTHER_SOFTWARE};
+use crate::groups;
 use crate::hit::Phrase;
 use crate::number_formats::NumberFormat;
+use crate::readers::same;
 use crate::stopwords::TextStats;
 
 /// How many characters of a text are looked for first, and then the rest: enough to be rare, and half of the memory.
@@ -59,7 +61,7 @@ pub(crate) struct Dictionary {
 impl Dictionary {
     pub(crate) fn new() -> Dictionary {
         let phrases = phrases();
-        let forms = clients::systems().flat_map(|system| system.codes);
+        let forms = GROUPS.iter().flat_map(|system| system.codes);
         let numbers: Vec<_> = forms.flat_map(NumberFormat::all).collect();
         let mut literals: BTreeMap<String, Vec<Pattern>> = BTreeMap::new();
         let mut leading = Vec::new();
@@ -72,7 +74,7 @@ impl Dictionary {
             }
             literals.entry(literal).or_default().push(pattern);
         };
-        for system in clients::systems() {
+        for system in GROUPS {
             let (named, inside) = (Domains::of(system.domains), Domains::of(system.inside));
             for word in system.words {
                 let literal = word.trim_end_matches('*');
@@ -82,7 +84,7 @@ impl Dictionary {
                 add(host, false, Pattern::Host(named.or(inside)));
             }
         }
-        for domain in Domain::ALL.iter().filter(|domain| !clients::has_table(**domain)) {
+        for domain in Domain::ALL.iter().filter(|domain| groups::find(**domain).is_none()) {
             let named = Domains::of(&[*domain]);
             add(
                 domain.system(),
@@ -90,16 +92,16 @@ impl Dictionary {
                 Pattern::System { named, inside: Domains::default(), is_whole: false },
             );
         }
-        for word in OTHERS {
+        for word in OTHER_SOFTWARE {
             add(word, false, Pattern::Other);
         }
         for (i, phrase) in phrases.iter().enumerate() {
             let anchor: String = String::from_utf8_lossy(phrase.anchor()).chars().take(LEADING).collect();
             let is_word = phrase.stats.words < 2 && !phrase.pattern.contains('_');
-            let leads = phrase.rules.iter().copied().flatten().any(|rule| {
-                let holds = |sign: &Sign| match sign {
+            let leads = phrase.rules.iter().any(|rule| {
+                let holds = |sign: &Condition| match sign {
                     // `unknown: -1`: too many lines have the word.
-                    Sign::Numbered | Sign::Extended | Sign::After(_) => !is_word,
+                    Condition::Numbered | Condition::Extended | Condition::After(_) => !is_word,
                     _ => phrase.always(*sign) != Some(false),
                 };
                 leads(rule) && rule.0.iter().all(holds)
@@ -107,7 +109,11 @@ impl Dictionary {
             add(&anchor, leads, Pattern::Phrase(i));
         }
         for (i, number) in numbers.iter().enumerate() {
-            add(number.lead, number.form.rules.iter().any(leads), Pattern::Number(i, number.wants_number()));
+            add(
+                number.lead,
+                number.form.rules.iter().copied().flatten().any(leads),
+                Pattern::Number(i, number.wants_number()),
+            );
         }
         let domains = Domain::ALL.iter().map(|domain| domain.name());
         for domain in domains.chain(Table::registered().map(Table::name)) {
@@ -127,8 +133,15 @@ impl Dictionary {
 
 /// Whether a rule can make a line likely that does not name the system; otherwise that name leads to the line.
 fn leads((signs, confidence): &Rule) -> bool {
-    let named = |sign: &Sign| {
-        matches!(sign, Sign::Named | Sign::Itself | Sign::NamedBefore | Sign::Mentions(_) | Sign::OwnPath)
+    let named = |sign: &Condition| {
+        matches!(
+            sign,
+            Condition::Named
+                | Condition::NamedDirectly
+                | Condition::NamedBefore
+                | Condition::Mentions(_)
+                | Condition::OwnPath
+        )
     };
     confidence.is_some_and(|confidence| confidence <= Confidence::Likely) && !signs.iter().any(named)
 }
@@ -137,27 +150,36 @@ fn leads((signs, confidence): &Rule) -> bool {
 fn phrases() -> Vec<Phrase> {
     let mut phrases = Vec::new();
     for row in rows() {
-        let system = clients::system(row.code().domain());
+        let system = groups::of(row.code().domain());
         texts(&row, system, &mut phrases);
         if row.context() == 0 && !row.verdict().is_ok() {
             names(&row, system, &mut phrases);
         }
     }
-    for system in clients::systems() {
+    for system in GROUPS {
         for message in system.messages {
-            let phrase =
-                |text: String| Phrase::text(&text, Meaning::Code(message.code), None, system, message.rules);
-            let texts = message.texts.iter().flat_map(|text| reasons(text));
-            phrases.extend(
-                texts.filter_map(phrase).map(|phrase| Phrase { client: Some(Client::LOG), ..phrase }),
-            );
+            for text in message.texts {
+                let found = spellings(text, Meaning::Code(message.code), system, message.rules);
+                phrases.extend(found.map(|phrase| Phrase { client: Some(Client::LOG), ..phrase }));
+            }
         }
     }
-    for (system, rules, text) in uninformative::ALL.iter() {
-        let phrase = |said: String| Phrase::text(&said, Meaning::Uninformative(text), None, system, rules);
-        phrases.extend(reasons(text.text).into_iter().filter_map(phrase));
+    for (group, rules, notice) in groups::notices() {
+        phrases.extend(spellings(notice.text, Meaning::Notice(notice), group, rules));
     }
     phrases
+}
+
+/// The phrases for one pattern of a message or notice.
+fn spellings(
+    pattern: &'static str,
+    meaning: Meaning,
+    group: &'static Group,
+    rules: Rules,
+) -> impl Iterator<Item = Phrase> {
+    let phrases =
+        reasons(pattern).into_iter().filter_map(move |text| Phrase::text(&text, meaning, None, group, rules));
+    phrases.map(move |phrase| Phrase { origin: Origin::Pattern(pattern), ..phrase })
 }
 
 /// `SSL routines::wrong version number` in the forms that it has: OpenSSL named a function there before 3.0, Python and
@@ -181,16 +203,19 @@ fn is_for(domains: &[Domain], row: &Row) -> bool {
     domains.is_empty() || domains.contains(&row.code().domain())
 }
 
-fn texts(row: &Row, system: &'static System, phrases: &mut Vec<Phrase>) {
+fn texts(row: &Row, system: &'static Group, phrases: &mut Vec<Phrase>) {
     let server = (Client::SERVER, row.text().to_owned());
     let printed = codes::prints(row).iter().map(|(client, text)| (*client, (*text).to_owned()));
     for (client, text) in printed.chain([server]).chain((system.derived)(row)) {
-        let is_for_it = |form: &&TextForm| {
+        let is_for_it = |form: &TextForm| {
             is_for(form.domains, row) && (form.clients.is_empty() || form.clients.contains(&client))
         };
-        let Some(form) = system.texts.iter().find(is_for_it).filter(|_| !text.is_empty()) else { continue };
+        let Some(index) = system.texts.iter().position(is_for_it).filter(|_| !text.is_empty()) else {
+            continue;
+        };
+        let form = &system.texts[index];
         if form.prints == "{text}" && is_class(&text) {
-            phrases.extend(named(row, system, &clients::CLASS, &text));
+            phrases.extend(named(row, system, &groups::CLASS, Origin::Text(index), &text));
             continue;
         }
         let text = form.prints.replace("{text}", &text);
@@ -201,6 +226,7 @@ fn texts(row: &Row, system: &'static System, phrases: &mut Vec<Phrase>) {
             let phrase = Phrase::text(text, Meaning::Code(row.code()), Some(row), system, form.rules);
             phrases.extend(phrase.map(|phrase| Phrase {
                 client: Some(client),
+                origin: Origin::Text(index),
                 number: form.number,
                 ..phrase
             }));
@@ -208,8 +234,8 @@ fn texts(row: &Row, system: &'static System, phrases: &mut Vec<Phrase>) {
     }
 }
 
-fn names(row: &Row, system: &'static System, phrases: &mut Vec<Phrase>) {
-    let forms = || system.names.iter().filter(|form| is_for(form.domains, row));
+fn names(row: &Row, system: &'static Group, phrases: &mut Vec<Phrase>) {
+    let forms = || system.names.iter().enumerate().filter(|(_, form)| is_for(form.domains, row));
     for name in codes::names(row) {
         let fits = |names: Names| match names {
             Names::All => true,
@@ -221,20 +247,20 @@ fn names(row: &Row, system: &'static System, phrases: &mut Vec<Phrase>) {
             Names::TwoWords => name.contains('_') && name.bytes().all(|b| !b.is_ascii_lowercase()),
             Names::Others => false,
         };
-        let is_taken = forms().any(|form| !matches!(form.names, Names::First) && fits(form.names));
-        for form in
-            forms().filter(|form| fits(form.names) || matches!(form.names, Names::Others) && !is_taken)
+        let is_taken = forms().any(|(_, form)| !matches!(form.names, Names::First) && fits(form.names));
+        for (index, form) in
+            forms().filter(|(_, form)| fits(form.names) || matches!(form.names, Names::Others) && !is_taken)
         {
             // Names with a space are texts, but for the phrases of HTTP, which follow their number.
             if form.prints != "{name}" || !name.contains(' ') && name.len() > 2 {
-                phrases.extend(named(row, system, form, name));
+                phrases.extend(named(row, system, form, Origin::Name(index), name));
             }
         }
     }
 }
 
 /// A name in a form.
-fn named(row: &Row, system: &'static System, form: &NameForm, name: &str) -> Option<Phrase> {
+fn named(row: &Row, system: &'static Group, form: &NameForm, origin: Origin, name: &str) -> Option<Phrase> {
     let printed = form
         .prints
         .replace("{number}", &row.native().to_string())
@@ -248,6 +274,7 @@ fn named(row: &Row, system: &'static System, form: &NameForm, name: &str) -> Opt
     Some(Phrase {
         evidence: form.evidence,
         is_name: true,
+        origin,
         stats: TextStats::of_name(name),
         number: form.number,
         has_status: form.has_status,
@@ -262,17 +289,12 @@ fn named(row: &Row, system: &'static System, form: &NameForm, name: &str) -> Opt
 
 impl Phrase {
     /// Without its words.
-    fn of(
-        meaning: Meaning,
-        row: Option<&Row>,
-        system: &'static System,
-        rules: &'static [&'static [Rule]],
-    ) -> Phrase {
+    fn of(meaning: Meaning, row: Option<&Row>, system: &'static Group, rules: Rules) -> Phrase {
         Phrase {
             meaning,
             domain: match meaning {
                 Meaning::Code(code) => Domains::of(&[code.domain()]),
-                Meaning::Uninformative(_) => Domains::default(),
+                Meaning::Notice(_) => Domains::default(),
             },
             system,
             client: None,
@@ -286,6 +308,7 @@ impl Phrase {
             number: same,
             has_status: false,
             rules,
+            origin: Origin::BuiltIn,
             is_success: row.is_some_and(|row| row.verdict().is_ok()),
             is_retired: row.is_some_and(Row::is_retired),
             has_own_name: false,
@@ -298,8 +321,8 @@ impl Phrase {
         pattern: &str,
         meaning: Meaning,
         row: Option<&Row>,
-        system: &'static System,
-        rules: &'static [&'static [Rule]],
+        system: &'static Group,
+        rules: Rules,
     ) -> Option<Phrase> {
         let lower = String::from_utf8_lossy(&Unescaped::new(pattern.as_bytes()).bytes).to_ascii_lowercase();
         let mut parts: Vec<Vec<u8>> = Vec::new();

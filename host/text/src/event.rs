@@ -132,9 +132,9 @@ pub(crate) fn root_first(text: &[u8], found: &mut [Finding]) {
         let only_warns = finding.code().is_none()
             && has_any(text.get(start..finding.span.start).unwrap_or(&[]), &["WARNING"]);
         (
-            finding.standing().0 == Confidence::Possible,
+            finding.rank().confidence == Confidence::Possible,
             only_warns,
-            finding.standing(),
+            finding.rank(),
             later,
             usize::MAX - count(finding, "Caused by:"),
         )

@@ -1,13 +1,13 @@
 //! What was found: a code, where, by what evidence, how sure.
 
-use std::fmt;
 use std::ops::Range;
 
-use derrno::{Advice, Code, Domain, Effect, Kind, Severity, Verdict};
-use derrno_codes::{Answer, Mentions, Unescaped, cause_in};
+use derrno::{Advice, Code, Domain, Effect, Kind, Verdict};
+use derrno_codes::{Answer, Unescaped, cause_in};
 
 use crate::codes::Client;
 use crate::line::has_any;
+use crate::notice::Notice;
 
 /// What speaks for a code; the more exact, the earlier.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -65,42 +65,13 @@ impl Confidence {
     }
 }
 
-/// A text that identifies no code: it is printed for many failures, for a setting, or for none.
-#[derive(Debug, PartialEq, Eq, Hash)]
-pub struct UninformativeText {
-    /// What is printed.
-    pub text: &'static str,
-    /// One sentence: what it means; what to do.
-    pub message: &'static str,
-    /// Whether a write is in doubt, and how bad it is: of severity info it is no error at all.
-    pub verdict: Verdict,
-    /// What else is printed for the same.
-    pub(crate) others: &'static [&'static str],
-}
-
-impl UninformativeText {
-    pub(crate) const fn or(self, others: &'static [&'static str]) -> UninformativeText {
-        UninformativeText { others, ..self }
-    }
-}
-
-/// In a few words, as a title.
-impl fmt::Display for UninformativeText {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.verdict.severity() {
-            Severity::INFO => write!(f, "`{}` is harmless", self.text),
-            _ => write!(f, "`{}` identifies no code", self.text),
-        }
-    }
-}
-
 /// What a finding means.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Meaning {
     /// This code.
     Code(Code),
     /// No code.
-    Uninformative(&'static UninformativeText),
+    Notice(&'static Notice),
 }
 
 impl Meaning {
@@ -109,7 +80,7 @@ impl Meaning {
     pub fn verdict(self) -> Verdict {
         match self {
             Meaning::Code(code) => code.verdict(),
-            Meaning::Uninformative(text) => text.verdict,
+            Meaning::Notice(text) => text.verdict,
         }
     }
 
@@ -118,7 +89,7 @@ impl Meaning {
     pub fn answer(self, line: &str) -> Answer {
         match self {
             Meaning::Code(code) => Answer::in_line(code, line),
-            Meaning::Uninformative(text) => Answer::new(text.message, text.verdict, mentions(text)),
+            Meaning::Notice(text) => Answer::new(text.message, text.verdict, text.mentions),
         }
     }
 }
@@ -156,23 +127,41 @@ pub struct Finding {
     /// Who prints it so, where a text of the rows was found.
     pub client: Option<Client>,
     pub(crate) tie: TieBreak,
+    pub(crate) origin: Origin,
+}
+
+/// The entry of `systems/` that produced a finding.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Origin {
+    /// A pattern of a notice, message or code form.
+    Pattern(&'static str),
+    /// A text form, by its index in the group.
+    Text(usize),
+    /// A name form, by its index in the group.
+    Name(usize),
+    /// None: the recogniser's own rules.
+    BuiltIn,
+}
+
+/// The primary sort key of a finding; smaller ranks first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Rank {
+    pub(crate) confidence: Confidence,
+    tier: Tier,
+}
+
+/// The order of findings with equal confidence.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Tier {
+    First,
+    System,
+    Protocol,
+    Below,
+    Last,
 }
 
 /// The domains of what a connection needs.
 const BELOW: &[Domain] = &[Domain::ERRNO, Domain::GAI, Domain::X509, Domain::TLS_ALERT];
-
-/// What the message of a notice says about the write.
-fn mentions(text: &UninformativeText) -> Mentions {
-    let (what, then) = text.message.split_once("; ").unwrap_or((text.message, ""));
-    let verifies = ["read", "check", "look", "see ", "describe", "find out", "take it as", "treat"];
-    let denies = ["nothing", "not sent", "not run", "did not run", "undone", "rolled back", "never"];
-    match text.verdict.effect() {
-        Effect::MAYBE_APPLIED if what.contains(" is lost,") => Mentions::Effect,
-        Effect::MAYBE_APPLIED if verifies.iter().any(|word| then.contains(word)) => Mentions::Verification,
-        Effect::NOT_APPLIED if denies.iter().any(|word| what.contains(word)) => Mentions::Effect,
-        _ => Mentions::Nothing,
-    }
-}
 
 /// Words of a line about a read, a start, a login or an attempt to connect. The doubt stays, but nobody is told of his write.
 #[rustfmt::skip]
@@ -203,7 +192,7 @@ impl Finding {
     pub fn code(&self) -> Option<Code> {
         match self.meaning {
             Meaning::Code(code) => Some(code),
-            Meaning::Uninformative(_) => None,
+            Meaning::Notice(_) => None,
         }
     }
 
@@ -242,11 +231,8 @@ impl Finding {
         if code.row().and_then(|row| cause_in(&row, line)).is_some_and(|cause| cause.conclusive) {
             return answer;
         }
-        if let Some(said) = others.iter().find_map(|other| other.cause_of(code)) {
-            return Answer {
-                write: answer.write,
-                ..Answer::because(code, said.clone(), said.contains(": harmless"))
-            };
+        if let Some((here, notice)) = others.iter().find_map(|other| other.cause_of(code)) {
+            return Answer { write: answer.write, ..Answer::because(code, here, notice.replaces_advice) };
         }
         // Whoever sees a certificate has a connection.
         if !answer.here.is_empty() || code.domain() == Domain::X509 {
@@ -254,9 +240,8 @@ impl Finding {
         }
         let below = |other: &&Finding| {
             let of_connection = other.code().is_some_and(|code| BELOW.contains(&code.domain()));
-            let is_beside = other.span.end <= self.span.start || self.span.end <= other.span.start;
             of_connection
-                && is_beside
+                && self.is_beside(other)
                 && other.confidence < Confidence::Possible
                 && self.tie.layer != other.tie.layer
         };
@@ -266,12 +251,8 @@ impl Finding {
                 || other.meaning.verdict().kind() == Kind::UNAVAILABLE;
             match cause.here.as_str() {
                 "" if fixed && !cause.then.is_empty() => {
-                    // That nothing was sent is true of this connection, and not of the request.
-                    let claim = [", so nothing", ", and nothing", " and nothing"]
-                        .iter()
-                        .find_map(|claim| cause.what.find(claim));
-                    let what = cause.what[..claim.unwrap_or(cause.what.len())].trim_end_matches('.');
-                    format!("Here: {what}. {}", cause.then)
+                    // The summary omits "nothing was sent", which is true of this connection but not of the request.
+                    format!("Here: {}. {}", cause.summary, cause.then)
                 }
                 _ => cause.here,
             }
@@ -280,46 +261,48 @@ impl Finding {
     }
 
     /// What a program's own sentence says of the cause of a code beside it. What became of a write only the code can say.
-    fn cause_of(&self, code: Code) -> Option<String> {
-        let Meaning::Uninformative(text) = self.meaning else { return None };
-        let (what, then) = text.message.split_once("; ")?;
-        let claims = ["nothing", "not "].iter().any(|claim| what.contains(claim));
+    fn cause_of(&self, code: Code) -> Option<(String, &'static Notice)> {
+        let Meaning::Notice(text) = self.meaning else { return None };
+        let (_, then) = text.message.split_once("; ")?;
         let may_be_written = matches!(code.verdict().effect(), Effect::MAYBE_APPLIED | Effect::APPLIED);
-        let said = if claims && may_be_written { then } else { text.message };
-        let is_cause = self.tie.layer == Layer::Around && self.confidence < Confidence::Possible;
-        is_cause.then(|| format!("Here: {said}."))
+        let said = if text.denies_write && may_be_written { then } else { text.message };
+        let is_cause = text.is_cause && self.confidence < Confidence::Possible;
+        is_cause.then(|| (format!("Here: {said}."), text))
     }
 
-    /// The first of what ranks a finding: how sure it is, and how near to the program.
-    pub(crate) fn standing(&self) -> (Confidence, i8) {
-        // `Fatal error during startup`: what says that the cause stands beside it comes after the cause.
-        if let Meaning::Uninformative(text) = self.meaning
-            && text.message.contains(" says why")
-            && !text.message.contains("log says why")
-        {
-            return (Confidence::Possible, 3);
+    /// Whether the two findings cover different parts of the line.
+    fn is_beside(&self, other: &Finding) -> bool {
+        other.span.end <= self.span.start || self.span.end <= other.span.start
+    }
+
+    /// How sure the finding counts as, and how near its system is to the application.
+    pub(crate) fn rank(&self) -> Rank {
+        // `Fatal error during startup` ranks below the cause that follows it.
+        if matches!(self.meaning, Meaning::Notice(notice) if notice.wraps_cause) {
+            return Rank { confidence: Confidence::Possible, tier: Tier::Last };
         }
-        // What carries another system's error is never the first answer where that error is sure. Words of the
-        // operating system that anybody prints are the first guess all the same.
-        let (below, surest) = match self.tie.layer {
-            Layer::Peer => (-1, Confidence::Sure),
-            Layer::System => (0, Confidence::Sure),
-            Layer::Protocol => (1, Confidence::Likely),
-            Layer::Transport => (2, Confidence::Likely),
-            Layer::Kernel if self.confidence == Confidence::Possible => (-1, Confidence::Sure),
-            Layer::Kernel => (2, Confidence::Sure),
-            Layer::Around => (3, Confidence::Sure),
-        };
-        (self.confidence.max(surest), below)
+        let confidence = self.confidence;
+        // A protocol carries the errors of other systems, so it must not outrank one of those that is sure.
+        let at_most_likely = if confidence == Confidence::Sure { Confidence::Likely } else { confidence };
+        match self.tie.layer {
+            Layer::Peer => Rank { confidence, tier: Tier::First },
+            Layer::System => Rank { confidence, tier: Tier::System },
+            Layer::Protocol => Rank { confidence: at_most_likely, tier: Tier::Protocol },
+            Layer::Transport => Rank { confidence: at_most_likely, tier: Tier::Below },
+            // Any program prints the operating system's texts, so they are the best guess.
+            Layer::Kernel if confidence == Confidence::Possible => Rank { confidence, tier: Tier::First },
+            Layer::Kernel => Rank { confidence, tier: Tier::Below },
+            Layer::Around => Rank { confidence, tier: Tier::Last },
+        }
     }
 
-    /// What ranks a finding, smaller before greater.
-    pub(crate) fn rank(&self) -> impl Ord + use<> {
+    /// The rank, then the tie-breakers; smaller sorts first.
+    pub(crate) fn sort_key(&self) -> impl Ord + use<> {
         let code = self.code();
         let is_class = code.is_some_and(|code| code.domain().has_names());
         let is_variant = code.is_some_and(|code| code.context() != 0);
         (
-            self.standing(),
+            self.rank(),
             self.evidence,
             self.tie.is_retired,
             !self.tie.is_named,

@@ -11,27 +11,27 @@ use crate::finding::{Confidence, Evidence, Finding, Layer, Meaning};
 #[derive(Default)]
 pub(crate) struct Findings {
     codes: BTreeMap<Code, Finding>,
-    uninformative: Vec<Finding>,
+    notices: Vec<Finding>,
 }
 
 impl Findings {
     pub(crate) fn add(&mut self, finding: Finding) {
         match finding.code() {
             Some(code) => match self.codes.get_mut(&code) {
-                Some(old) if old.rank() <= finding.rank() => {}
+                Some(old) if old.sort_key() <= finding.sort_key() => {}
                 Some(old) => *old = finding,
                 None => {
                     self.codes.insert(code, finding);
                 }
             },
-            None if self.uninformative.iter().any(|old| old.meaning == finding.meaning) => {}
-            None => self.uninformative.push(finding),
+            None if self.notices.iter().any(|old| old.meaning == finding.meaning) => {}
+            None => self.notices.push(finding),
         }
     }
 
     pub(crate) fn ranked(self) -> Vec<Finding> {
-        let mut found: Vec<Finding> = self.codes.into_values().chain(self.uninformative).collect();
-        found.sort_by_key(Finding::rank);
+        let mut found: Vec<Finding> = self.codes.into_values().chain(self.notices).collect();
+        found.sort_by_key(Finding::sort_key);
         take_variants(&mut found);
         drop_explained(&mut found);
         drop_siblings(&mut found);
@@ -90,22 +90,32 @@ fn drop_explained(found: &mut Vec<Finding>) {
             exact.iter().filter(|(other, ..)| !system.is_empty() && other.domain().system() == system);
         match finding.evidence {
             Evidence::ExtendedNumber => true,
-            // Not the primary number beside its extended one, which holds it in the low byte; nor `sqlstate:40001` of
-            // `sqlstate:40001@3`.
             Evidence::Number => !exact.iter().any(|(other, at, evidence)| {
-                let is_extended =
-                    *evidence == Evidence::ExtendedNumber && other.native() & 0xff == code.native();
-                let is_longer = at.start <= finding.span.start && at.end > finding.span.end;
-                // `errno=60(Operation timed out)`: the text says that the number is a Mac's.
-                let is_read_otherwise =
-                    finding.confidence > Confidence::Sure && at.contains(&(finding.span.end - 1));
+                let differs = other.native() != code.native();
                 other.domain() == code.domain()
-                    && ((is_extended || is_read_otherwise) && other.native() != code.native()
-                        || is_longer && *other != code)
+                    && (differs && extends(*other, *evidence, code)
+                        || differs && reinterprets(at, finding)
+                        || *other != code && continues(at, finding))
             }),
             Evidence::Class => same_system
                 .all(|(other, ..)| other.raised_as() == Some(code) || other.domain() == code.domain()),
             _ => same_system.all(|(other, ..)| *other == code),
         }
     });
+}
+
+/// Whether `other` is an extended code whose low byte is `code`: 517 and 5 in SQLite.
+fn extends(other: Code, evidence: Evidence, code: Code) -> bool {
+    evidence == Evidence::ExtendedNumber && other.native() & 0xff == code.native()
+}
+
+/// Whether the sure finding at `at` covers the number of a less sure one. In `errno=60(Operation timed out)`, the text
+/// shows that the number is from macOS.
+fn reinterprets(at: &Range<usize>, finding: &Finding) -> bool {
+    finding.confidence != Confidence::Sure && at.contains(&(finding.span.end - 1))
+}
+
+/// Whether the match at `at` contains the finding and goes on: `sqlstate:40001@3` and `sqlstate:40001`.
+fn continues(at: &Range<usize>, finding: &Finding) -> bool {
+    at.start <= finding.span.start && at.end > finding.span.end
 }

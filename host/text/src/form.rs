@@ -1,13 +1,14 @@
-//! What a table of a client is made of: what it prints, where the code stands in it, and how sure that makes us.
+//! The types of the generated tables. `systems/README.md` describes the files that they come from.
 
 use derrno::{Code, Domain};
 
 use crate::codes::Client;
 use crate::codes::Row;
 use crate::finding::{Confidence, Evidence, Layer};
+use crate::notice::Notice;
 
 /// A system, or a part of one that has a name of its own, with what its clients print.
-pub(crate) struct System {
+pub(crate) struct Group {
     /// The domains of its codes.
     pub(crate) domains: &'static [Domain],
     /// The domains of what it is built on: where dqlite is named, SQLite may be meant.
@@ -38,29 +39,14 @@ pub(crate) struct System {
 pub(crate) struct Messages {
     pub(crate) code: Code,
     pub(crate) texts: &'static [&'static str],
-    pub(crate) rules: &'static [&'static [Rule]],
-}
-
-impl Messages {
-    pub(crate) const fn new(
-        domain: Domain,
-        native: i32,
-        rules: &'static [&'static [Rule]],
-        texts: &'static [&'static str],
-    ) -> Messages {
-        Messages { code: Code::new(domain, native), texts, rules }
-    }
-
-    pub(crate) const fn in_context(self, context: u16) -> Messages {
-        Messages { code: self.code.in_context(context), ..self }
-    }
+    pub(crate) rules: Rules,
 }
 
 /// Of a code that has a row for this context, that row is meant where one of the signs is there.
 pub(crate) struct Variant {
     pub(crate) domain: Domain,
     pub(crate) context: u16,
-    pub(crate) signs: &'static [Sign],
+    pub(crate) conditions: &'static [Condition],
 }
 
 /// A form with a code that is read from the line, such as `rpc error: code={name}`.
@@ -87,35 +73,11 @@ pub(crate) struct CodeForm {
     pub(crate) code: Reads,
     /// Which variant of the code these words tell; 0 for none.
     pub(crate) context: u16,
-    pub(crate) rules: &'static [Rule],
-}
-
-impl CodeForm {
-    pub(crate) const fn new(
-        domain: Domain,
-        prints: &'static [&'static str],
-        rules: &'static [Rule],
-    ) -> CodeForm {
-        CodeForm { domain, prints, code: listed, context: 0, rules }
-    }
-
-    pub(crate) const fn read_by(self, code: Reads) -> CodeForm {
-        CodeForm { code, ..self }
-    }
-
-    pub(crate) const fn in_context(self, context: u16) -> CodeForm {
-        CodeForm { context, ..self }
-    }
+    pub(crate) rules: RuleList,
 }
 
 /// The code of a number of a domain, and what kind of evidence that is.
 pub(crate) type Reads = fn(Domain, i32) -> Option<(Code, Evidence)>;
-
-/// The number has a row, and is an error.
-pub(crate) fn listed(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
-    let row = domain.table()?.row(number)?;
-    (!row.verdict().is_ok()).then(|| (row.code(), Evidence::Number))
-}
 
 /// How the texts of the rows stand in lines.
 pub(crate) struct TextForm {
@@ -127,23 +89,7 @@ pub(crate) struct TextForm {
     pub(crate) prints: &'static str,
     /// What a number beside the text says.
     pub(crate) number: Agrees,
-    pub(crate) rules: &'static [&'static [Rule]],
-}
-
-impl TextForm {
-    /// The texts of these clients, or with `&[]` of all, where a number beside them is the code's own.
-    pub(crate) const fn new(
-        domains: &'static [Domain],
-        clients: &'static [Client],
-        prints: &'static str,
-        rules: &'static [&'static [Rule]],
-    ) -> TextForm {
-        TextForm { domains, clients, prints, number: same, rules }
-    }
-
-    pub(crate) const fn numbered_by(self, number: Agrees) -> TextForm {
-        TextForm { number, ..self }
-    }
+    pub(crate) rules: Rules,
 }
 
 /// Which names of a row a form is for.
@@ -174,69 +120,55 @@ pub(crate) struct NameForm {
     /// Whether the number may also be a status of HTTP anywhere in the line.
     pub(crate) has_status: bool,
     pub(crate) evidence: Evidence,
-    pub(crate) rules: &'static [&'static [Rule]],
-}
-
-impl NameForm {
-    /// Names as they stand in the rows, where a number beside them is the code's own.
-    pub(crate) const fn new(
-        domains: &'static [Domain],
-        names: Names,
-        evidence: Evidence,
-        rules: &'static [&'static [Rule]],
-    ) -> NameForm {
-        NameForm { domains, names, prints: "{name}", number: same, has_status: false, evidence, rules }
-    }
-
-    pub(crate) const fn with_status(self) -> NameForm {
-        NameForm { has_status: true, ..self }
-    }
-
-    pub(crate) const fn printed(self, prints: &'static str) -> NameForm {
-        NameForm { prints, ..self }
-    }
-
-    pub(crate) const fn numbered_by(self, number: Agrees) -> NameForm {
-        NameForm { number, ..self }
-    }
+    pub(crate) rules: Rules,
 }
 
 /// The code that a text or name and the number beside it tell together, and what kind of evidence the number is;
 /// `None` where they do not belong together.
 pub(crate) type Agrees = fn(Code, i32) -> Option<(Code, Evidence)>;
 
-/// The number is the code's own. Of a domain whose codes are names no client prints derrno's numbers.
-pub(crate) fn same(code: Code, number: i32) -> Option<(Code, Evidence)> {
-    (number == code.native() && !code.domain().has_names()).then_some((code, Evidence::Number))
+/// The texts that announce a notice.
+pub(crate) struct NoticeForm(pub(crate) &'static [&'static str], pub(crate) Rules, pub(crate) Notice);
+
+/// Rule sets that are read as one list: the first rule whose conditions all hold decides.
+pub(crate) type RuleList = &'static [&'static [Rule]];
+
+/// The rules of a pattern, and those that are tried if these yield no finding.
+#[derive(Clone, Copy)]
+pub(crate) struct Rules(pub(crate) RuleList, pub(crate) RuleList);
+
+impl Rules {
+    pub(crate) fn iter(self) -> impl Iterator<Item = &'static Rule> {
+        self.0.iter().chain(self.1).copied().flatten()
+    }
 }
 
-/// Where all signs are there, this is how sure we are. Of a table the first rule that fits decides; with `NO` it has
-/// no finding there, and the next table is asked.
-pub(crate) type Rule = (&'static [Sign], Option<Confidence>);
+/// Conditions, and the confidence if they all hold; `None` rejects the match.
+pub(crate) type Rule = (&'static [Condition], Option<Confidence>);
 
 pub(crate) const SURE: Option<Confidence> = Some(Confidence::Sure);
 pub(crate) const LIKELY: Option<Confidence> = Some(Confidence::Likely);
 pub(crate) const POSSIBLE: Option<Confidence> = Some(Confidence::Possible);
-pub(crate) const NO: Option<Confidence> = None;
+pub(crate) const REJECT: Option<Confidence> = None;
 
 /// Whether nobody else prints a form by this rule: its own words make us sure, or with them what stands right behind. Then
 /// it counts with a number that has no row, too.
 pub(crate) fn is_own((signs, confidence): &Rule) -> bool {
-    let of_form = |sign: &Sign| matches!(sign, Sign::Before(_) | Sign::Between(..));
-    let is_alone = |sign: &Sign| matches!(sign, Sign::Between(..));
+    let of_form = |sign: &Condition| matches!(sign, Condition::Before(_) | Condition::Between(..));
+    let is_alone = |sign: &Condition| matches!(sign, Condition::Between(..));
     *confidence == SURE && signs.iter().all(of_form) && (signs.is_empty() || !signs.iter().all(is_alone))
 }
 
 /// What can be seen of a form in a line.
 #[derive(Clone, Copy)]
-pub(crate) enum Sign {
-    Not(&'static Sign),
+pub(crate) enum Condition {
+    Not(&'static Condition),
 
     // The line.
     /// It names the system, or one that is built on it.
     Named,
     /// It names the very system.
-    Itself,
+    NamedDirectly,
     /// The name of the system leads up to the form: `zk: `, `a.b.KeeperException: `.
     NamedBefore,
     /// It names a program that has the system inside.
@@ -250,17 +182,17 @@ pub(crate) enum Sign {
 
     // What stands around the form.
     /// It stands for itself between colons, quotes, brackets or line ends.
-    Part,
+    Segment,
     /// It begins such a part.
-    PartBegins,
+    StartsSegment,
     /// It ends such a part.
-    PartEnds,
+    EndsSegment,
     /// It is all that the line has, quotes and a full stop aside, and says enough for that.
-    Whole,
+    WholeLine,
     /// It is all that the line has.
     Alone,
     /// It is the first of the line.
-    First,
+    StartsLine,
     /// One of these stands right before it; case does not matter. Before a text that begins with a variable part,
     /// it may stand further away.
     After(&'static [&'static str]),
@@ -281,23 +213,23 @@ pub(crate) enum Sign {
     /// `connect ` stands before it: a call, as node writes it.
     AfterCallName,
     /// More words follow on the same line.
-    GoesOn,
+    MoreWords,
     /// What follows explains it and does not continue the sentence: `: 10.0.0.1:80`, ` (x)`, ` key=value`.
-    Explained,
+    DetailFollows,
     /// One of the texts of its row, or a call, stands beside the name.
     WithText,
 
     // The text or name itself.
     /// It has a word that is no stopword.
-    Telling,
+    Distinctive,
     /// It has one word.
     OneWord,
     /// It is one of these.
     Is(&'static [&'static str]),
     /// Its rare words are those of every system that elects a leader.
-    OfAnyLeader,
+    OnlyLeaderWords,
     /// It has four words and more, and two of them are rare.
-    Rich,
+    VeryDistinctive,
     /// It begins with the name of the client.
     Prefixed,
     /// Its row is a variant of a code.
@@ -305,7 +237,7 @@ pub(crate) enum Sign {
     /// Its row is no error.
     Success,
     /// It is written as in the row, case included.
-    Exact,
+    ExactCase,
     /// It has a capital letter here.
     Capitals,
     /// It is a constant of two words, `NO_NODE`.

@@ -5,11 +5,11 @@ use std::ops::Range;
 
 use derrno::{Code, Domain, signs};
 
-use crate::clients;
 use crate::codes::{self, Client};
 use crate::domains::Domains;
-use crate::finding::{Confidence, Evidence, Finding, Meaning, TieBreak};
-use crate::form::{Agrees, Rule, Sign, System, Variant};
+use crate::finding::{Confidence, Evidence, Finding, Meaning, Origin, TieBreak};
+use crate::form::{Agrees, Condition, Group, Rule, RuleList, Rules, Variant};
+use crate::groups;
 use crate::line::{Edge, Line, has_any, is_word, numbers_beside};
 use crate::number_formats::Reading;
 use crate::stopwords::TextStats;
@@ -34,7 +34,7 @@ pub(crate) struct Phrase {
     pub(crate) meaning: Meaning,
     /// Its domain, alone.
     pub(crate) domain: Domains,
-    pub(crate) system: &'static System,
+    pub(crate) system: &'static Group,
     pub(crate) client: Option<Client>,
     pub(crate) evidence: Evidence,
     /// As the row has it, with `{x}` for variable parts.
@@ -49,7 +49,8 @@ pub(crate) struct Phrase {
     pub(crate) stats: TextStats,
     pub(crate) number: Agrees,
     pub(crate) has_status: bool,
-    pub(crate) rules: &'static [&'static [Rule]],
+    pub(crate) rules: Rules,
+    pub(crate) origin: Origin,
     pub(crate) is_success: bool,
     pub(crate) is_retired: bool,
     pub(crate) has_own_name: bool,
@@ -61,7 +62,7 @@ impl Phrase {
     pub(crate) fn code(&self) -> Option<Code> {
         match self.meaning {
             Meaning::Code(code) => Some(code),
-            Meaning::Uninformative(_) => None,
+            Meaning::Notice(_) => None,
         }
     }
 
@@ -76,27 +77,27 @@ impl Phrase {
     }
 
     /// What a sign says that no line changes; `None` where the line decides.
-    pub(crate) fn always(&self, sign: Sign) -> Option<bool> {
+    pub(crate) fn always(&self, sign: Condition) -> Option<bool> {
         let is_constant = || self.pattern.bytes().all(|b| !b.is_ascii_lowercase());
         Some(match sign {
-            Sign::Not(sign) => !self.always(*sign)?,
-            Sign::Telling => self.stats.is_telling(),
-            Sign::OneWord => self.stats.words < 2,
-            Sign::Is(texts) => texts.iter().any(|text| text.as_bytes() == self.parts[0]),
-            Sign::OfAnyLeader => self.stats.is_of_any_leader(),
-            Sign::Rich => self.stats.rare >= 2 && self.stats.words >= 4,
-            Sign::Prefixed => {
+            Condition::Not(sign) => !self.always(*sign)?,
+            Condition::Distinctive => self.stats.is_telling(),
+            Condition::OneWord => self.stats.words < 2,
+            Condition::Is(texts) => texts.iter().any(|text| text.as_bytes() == self.parts[0]),
+            Condition::OnlyLeaderWords => self.stats.is_of_any_leader(),
+            Condition::VeryDistinctive => self.stats.rare >= 2 && self.stats.words >= 4,
+            Condition::Prefixed => {
                 let begins = |prefix: &&str| self.parts[0].starts_with(prefix.as_bytes());
                 !self.open.0 && self.system.prefixes.iter().any(begins)
             }
-            Sign::OfVariant => self.code().is_some_and(|code| code.context() != 0),
-            Sign::Success => self.is_success,
-            Sign::TwoWordConstant => is_constant() && self.pattern.contains('_'),
-            Sign::LongConstant => is_constant() && self.pattern.len() > 5,
-            Sign::Between(least, most) => {
+            Condition::OfVariant => self.code().is_some_and(|code| code.context() != 0),
+            Condition::Success => self.is_success,
+            Condition::TwoWordConstant => is_constant() && self.pattern.contains('_'),
+            Condition::LongConstant => is_constant() && self.pattern.len() > 5,
+            Condition::Between(least, most) => {
                 self.code().is_some_and(|code| (least..=most).contains(&code.native()))
             }
-            Sign::HasSystem => self.code().is_some_and(|code| {
+            Condition::HasSystem => self.code().is_some_and(|code| {
                 let name = self.pattern.to_ascii_lowercase();
                 name.contains(code.domain().name()) || name.contains(code.domain().system())
             }),
@@ -135,17 +136,17 @@ impl<'a> Hit<'a> {
         Hit { line, named, what, span, numbered: OnceCell::new() }
     }
 
-    /// The first rule of a table that fits.
-    pub(crate) fn rule(&self, table: &'static [Rule]) -> Option<&'static Rule> {
-        table.iter().find(|(signs, _)| signs.iter().all(|sign| self.shows(*sign)))
+    /// The first rule whose conditions all hold.
+    pub(crate) fn rule(&self, rules: RuleList) -> Option<&'static Rule> {
+        rules.iter().copied().flatten().find(|(signs, _)| signs.iter().all(|sign| self.shows(*sign)))
     }
 
     /// What a phrase at this place means, and how sure that is.
     pub(crate) fn finding(&self) -> Option<Finding> {
         let What::Phrase(phrase) = self.what else { return None };
-        let mut rules = phrase.rules.iter().filter_map(|table| self.rule(table));
+        let mut rules = [phrase.rules.0, phrase.rules.1].into_iter().filter_map(|rules| self.rule(rules));
         let (signs, confidence) = rules.find_map(|(signs, confidence)| Some((signs, (*confidence)?)))?;
-        let counts = signs.iter().any(|sign| matches!(sign, Sign::Numbered | Sign::Extended));
+        let counts = signs.iter().any(|sign| matches!(sign, Condition::Numbered | Condition::Extended));
         let numbered = if counts { self.numbered(phrase) } else { None };
         let in_line =
             || phrase.code().filter(|_| phrase.has_status).and_then(|code| self.with_status(phrase, code));
@@ -164,11 +165,20 @@ impl<'a> Hit<'a> {
             layer: phrase.system.layer,
             is_retired: phrase.is_retired,
             // A sentence that is sure is its program's own.
-            is_named: self.shows(Sign::Itself) || phrase.code().is_none() && confidence == Confidence::Sure,
+            is_named: self.shows(Condition::NamedDirectly)
+                || phrase.code().is_none() && confidence == Confidence::Sure,
             weight: phrase.weight(),
             has_name: phrase.has_own_name,
         };
-        Some(Finding { meaning, span, evidence, confidence, client: phrase.client, tie })
+        Some(Finding {
+            meaning,
+            span,
+            evidence,
+            confidence,
+            client: phrase.client,
+            tie,
+            origin: phrase.origin,
+        })
     }
 
     /// The variant of a code that the signs tell; the code itself where they tell none that has a row.
@@ -177,9 +187,9 @@ impl<'a> Hit<'a> {
             return code;
         }
         let fits = |variant: &&Variant| {
-            variant.domain == code.domain() && variant.signs.iter().any(|sign| self.shows(*sign))
+            variant.domain == code.domain() && variant.conditions.iter().any(|sign| self.shows(*sign))
         };
-        let of_clients = clients::system(code.domain()).variants.iter().filter(fits);
+        let of_clients = groups::of(code.domain()).variants.iter().filter(fits);
         let stands = |sign: &&str| match sign.ends_with(": ") {
             true => signs::ends_with_call(self.line.slice(0..self.span.start), sign),
             // A trace has several calls of the system: one that broke with the request on it, then a connect that was refused.
@@ -249,7 +259,7 @@ impl<'a> Hit<'a> {
     }
 
     /// Whether a sign is there.
-    fn shows(&self, sign: Sign) -> bool {
+    fn shows(&self, sign: Condition) -> bool {
         let (line, named, span) = (self.line, self.named, &self.span);
         let phrase = match self.what {
             What::Phrase(phrase) => Some(phrase),
@@ -258,87 +268,89 @@ impl<'a> Hit<'a> {
         let always = || phrase.and_then(|phrase| phrase.always(sign)) == Some(true);
         let (before, behind) = (|| line.slice(0..span.start), || line.slice(span.end..line.bytes.len()));
         match sign {
-            Sign::Not(sign) => !self.shows(*sign),
-            Sign::Named => named.domains.or(named.inside).meets(self.domain()),
-            Sign::Itself => named.domains.meets(self.domain()),
-            Sign::NamedBefore => self.is_named_before(),
-            Sign::Hosted => named.hosted.meets(self.domain()),
-            Sign::AnyNamed => !named.domains.or(named.hosted).is_empty(),
-            Sign::OtherNamed => named.others,
-            Sign::Mentions(words) => has_any(&line.lower, words),
-            Sign::Part => self.edges() == (Edge::Part, Edge::Part),
-            Sign::PartBegins => self.edges().0 == Edge::Part,
-            Sign::PartEnds => self.edges().1 == Edge::Part,
-            Sign::Whole => {
+            Condition::Not(sign) => !self.shows(*sign),
+            Condition::Named => named.domains.or(named.inside).meets(self.domain()),
+            Condition::NamedDirectly => named.domains.meets(self.domain()),
+            Condition::NamedBefore => self.is_named_before(),
+            Condition::Hosted => named.hosted.meets(self.domain()),
+            Condition::AnyNamed => !named.domains.or(named.hosted).is_empty(),
+            Condition::OtherNamed => named.others,
+            Condition::Mentions(words) => has_any(&line.lower, words),
+            Condition::Segment => self.edges() == (Edge::Part, Edge::Part),
+            Condition::StartsSegment => self.edges().0 == Edge::Part,
+            Condition::EndsSegment => self.edges().1 == Edge::Part,
+            Condition::WholeLine => {
                 let open = self.open();
                 let start = if open.0 { line.whole.start } else { span.start };
                 let end = if open.1 { line.whole.end } else { span.end };
                 line.is_whole(&(start..end)) && phrase.is_some_and(says_enough)
             }
-            Sign::Alone => line.is_whole(span),
-            Sign::First => before().is_empty(),
-            Sign::After(words) => words.iter().any(|word| {
+            Condition::Alone => line.is_whole(span),
+            Condition::StartsLine => before().is_empty(),
+            Condition::After(words) => words.iter().any(|word| {
                 let reach = if self.open().0 { 0 } else { span.start.saturating_sub(word.len()) };
                 let before = line.slice(reach..span.start);
                 before.windows(word.len()).any(|at| at.eq_ignore_ascii_case(word.as_bytes()))
             }),
-            Sign::Before(words) => words.iter().any(|word| behind().starts_with(word.as_bytes())),
-            Sign::AfterKey(keys) => keys.iter().any(|key| is_after_key(before(), key)),
-            Sign::Earlier(word) => has_any(before(), &[word]),
-            Sign::Later(word) => has_any(behind(), &[word]),
-            Sign::Near(words) => line
+            Condition::Before(words) => words.iter().any(|word| behind().starts_with(word.as_bytes())),
+            Condition::AfterKey(keys) => keys.iter().any(|key| is_after_key(before(), key)),
+            Condition::Earlier(word) => has_any(before(), &[word]),
+            Condition::Later(word) => has_any(behind(), &[word]),
+            Condition::Near(words) => line
                 .lower
                 .get(span.start.saturating_sub(40)..span.start)
                 .is_some_and(|near| has_any(near, words)),
-            Sign::AfterCode => is_after_code(line, span.start),
-            Sign::AfterCall => self.is_after_call(),
-            Sign::AfterCallName => is_after_call_name(before()),
-            Sign::GoesOn => line.rest(span.end).iter().any(|b| is_word(*b)),
-            Sign::Explained => {
+            Condition::AfterCode => is_after_code(line, span.start),
+            Condition::AfterCall => self.is_after_call(),
+            Condition::AfterCallName => is_after_call_name(before()),
+            Condition::MoreWords => line.rest(span.end).iter().any(|b| is_word(*b)),
+            Condition::DetailFollows => {
                 // `Protocol error: ` begins what others say.
                 let rest = line.rest(span.end);
                 is_detail(rest) && !(self.text().ends_with(b"error") && rest.starts_with(b": "))
             }
-            Sign::WithText => phrase.and_then(Phrase::code).is_some_and(|code| self.has_text_beside(code)),
-            Sign::Exact => phrase.is_some_and(|phrase| self.text() == phrase.pattern.as_bytes()),
-            Sign::Capitals => self.text().iter().any(u8::is_ascii_uppercase),
-            Sign::OwnPath => {
+            Condition::WithText => {
+                phrase.and_then(Phrase::code).is_some_and(|code| self.has_text_beside(code))
+            }
+            Condition::ExactCase => phrase.is_some_and(|phrase| self.text() == phrase.pattern.as_bytes()),
+            Condition::Capitals => self.text().iter().any(u8::is_ascii_uppercase),
+            Condition::OwnPath => {
                 let path = line.path_start(span.start);
                 let mut places =
                     named.places.iter().filter(|(at, ..)| at.start >= path && at.end <= span.start);
                 self.has_path() && places.any(|(_, domains, _)| domains.meets(self.domain()))
             }
-            Sign::AnyPath => self.has_path(),
-            Sign::Numbered => phrase.is_some_and(|phrase| self.numbered(phrase).is_some()),
-            Sign::Extended => phrase
+            Condition::AnyPath => self.has_path(),
+            Condition::Numbered => phrase.is_some_and(|phrase| self.numbered(phrase).is_some()),
+            Condition::Extended => phrase
                 .and_then(|phrase| self.numbered(phrase))
                 .is_some_and(|numbered| numbered.evidence == Evidence::ExtendedNumber),
-            Sign::Between(least, most) => match self.what {
+            Condition::Between(least, most) => match self.what {
                 What::Reading(reading, _) => {
                     reading.number.is_some_and(|number| (least..=most).contains(&number))
                 }
                 What::Phrase(_) => always(),
             },
-            Sign::Quoted => match self.what {
+            Condition::Quoted => match self.what {
                 What::Reading(reading, _) => {
                     let quote = |b: u8| matches!(b, b'"' | b'\'');
                     quote(line.before(reading.value.start)) && quote(line.byte(reading.value.end))
                 }
                 What::Phrase(_) => false,
             },
-            Sign::KnownText => matches!(self.what, What::Reading(reading, _) if reading.has_known_text),
+            Condition::KnownText => matches!(self.what, What::Reading(reading, _) if reading.has_known_text),
             // Known of every phrase, and of no number.
-            Sign::Telling
-            | Sign::OneWord
-            | Sign::Is(_)
-            | Sign::OfAnyLeader
-            | Sign::Rich
-            | Sign::Prefixed
-            | Sign::OfVariant
-            | Sign::Success
-            | Sign::TwoWordConstant
-            | Sign::LongConstant
-            | Sign::HasSystem => always(),
+            Condition::Distinctive
+            | Condition::OneWord
+            | Condition::Is(_)
+            | Condition::OnlyLeaderWords
+            | Condition::VeryDistinctive
+            | Condition::Prefixed
+            | Condition::OfVariant
+            | Condition::Success
+            | Condition::TwoWordConstant
+            | Condition::LongConstant
+            | Condition::HasSystem => always(),
         }
     }
 

@@ -21,27 +21,40 @@
 //! Bytes that are no text, NULs, and lines of a gigabyte are taken as they are.
 #![forbid(unsafe_code)]
 
-mod clients;
 mod codes;
+mod derived;
 mod dictionary;
 mod domains;
 mod event;
+#[cfg(test)]
+mod examples;
 mod finding;
 mod findings;
 mod form;
+mod groups;
 mod hit;
 mod line;
 mod literals;
+mod notice;
 mod number_formats;
 mod plain;
+mod readers;
 mod recognise;
 mod scan;
 mod sentences;
 mod stopwords;
 mod time;
 
+#[rustfmt::skip]
+mod generated {
+    pub(crate) mod patterns;
+    pub(crate) mod sentences;
+    pub(crate) mod translations;
+}
+
 pub use event::last_event;
-pub use finding::{Confidence, Evidence, Finding, Meaning, UninformativeText};
+pub use finding::{Confidence, Evidence, Finding, Meaning};
+pub use notice::Notice;
 pub use plain::guess;
 pub use recognise::{Recogniser, recognise};
 pub use scan::Scanner;

@@ -33,6 +33,7 @@ enum Step {
 /// A pattern of a [`CodeForm`], ready to be read.
 pub(crate) struct NumberFormat {
     pub(crate) form: &'static CodeForm,
+    pub(crate) pattern: &'static str,
     /// The words that lead to the code, in lower case.
     pub(crate) lead: &'static str,
     /// How many digits at their end belong to the number.
@@ -95,7 +96,7 @@ impl NumberFormat {
         }
         let digits = lead.len() - lead.trim_end_matches(|c: char| c.is_ascii_digit()).len();
         let digits = if matches!(steps.first(), Some(Step::Number)) { digits } else { 0 };
-        NumberFormat { form, lead, digits, after_state: behind.is_some(), steps }
+        NumberFormat { form, pattern, lead, digits, after_state: behind.is_some(), steps }
     }
 
     /// Whether a number follows its lead, with separators at most between. So it is of most with the lead `error`.
@@ -140,7 +141,7 @@ impl NumberFormat {
                         Some((code, evidence)) => (code, if is_status { Evidence::Status } else { evidence }),
                         // The text that follows may tell more, and newer numbers have no row.
                         None if self.has_text() => (Code::new(domain, number), Evidence::Status),
-                        None if !self.form.rules.iter().any(is_own) => return None,
+                        None if !self.form.rules.iter().copied().flatten().any(is_own) => return None,
                         None => {
                             is_listed = false;
                             (unlisted(table, number)?, Evidence::Number)

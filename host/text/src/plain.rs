@@ -16,15 +16,15 @@ use std::collections::HashSet;
 use std::ops::Range;
 
 use derrno::{Code, Domain, Kind, Row, Severity, errno, gai, http, tls_alert, x509};
-use derrno_codes::Unescaped;
+use derrno_codes::{Mentions, Unescaped};
 
-use crate::clients::uninformative::{doubt, notice};
 use crate::codes;
 use crate::domains::Domains;
-use crate::finding::{Confidence, Evidence, Finding, Meaning, UninformativeText};
-use crate::form::Sign;
+use crate::finding::{Confidence, Evidence, Finding, Meaning};
+use crate::form::Condition;
 use crate::hit::Phrase;
 use crate::line::is_word;
+use crate::notice::{Notice, NoticeKind};
 use crate::recognise::{Recogniser, exact};
 use crate::sentences;
 
@@ -45,9 +45,8 @@ pub fn guess(line: &[u8]) -> Option<Finding> {
     let words = Words::new(line);
     let rule = |rules: &[Rule], near| rules.iter().find_map(|rule| Some((rule.0, words.say(rule.1, near)?)));
     let code = |(code, span)| (Meaning::Code(code), span);
-    let open = |(text, groups): &'static (_, &[&[&str]])| {
-        Some((Meaning::Uninformative(text), words.say(groups, NEAR)?))
-    };
+    let open =
+        |(text, groups): &'static (_, &[&[&str]])| Some((Meaning::Notice(text), words.say(groups, NEAR)?));
     let named = Recogniser::shared().named(line);
     let (long, short) = match similar(&words) {
         Some((5.., meaning, span)) => (Some((meaning, span)), None),
@@ -191,10 +190,19 @@ const RULES: &[Rule] = &[
     Rule(errno(errno::ETIMEDOUT).in_context(errno::CONNECT), &[NO_CONNECT, TIMED_OUT]),
 ];
 
+const fn notice(text: &'static str, message: &'static str) -> Notice {
+    Notice::new(NoticeKind::Warning, text, message)
+}
+
+/// The message must tell the reader to verify the write.
+const fn doubt(text: &'static str, message: &'static str) -> Notice {
+    Notice { mentions: Mentions::Verification, ..Notice::new(NoticeKind::InDoubt, text, message) }
+}
+
 /// What says that something failed, and leaves open why: where to look. What is in doubt comes last, so that no guess says
 /// that nothing was sent where something was.
 #[rustfmt::skip]
-static OPEN: &[(UninformativeText, &[&[&str]])] = &[
+static OPEN: &[(Notice, &[&[&str]])] = &[
     (notice("a failed handshake of TLS",
         "no TLS connection was made, and the line does not say why; openssl s_client -connect HOST:PORT tells it: a certificate, a version, or a port without TLS"),
         &[TLS, &["handshake*"], &["fail*", "error"]]),
@@ -390,12 +398,7 @@ fn similar(line: &Words) -> Option<(usize, Meaning, Range<usize>)> {
     };
     // "Unable to connect" is of CoAP in a line that mentions it, and in no other.
     let needs_more = |phrase: &&Phrase| {
-        phrase
-            .rules
-            .iter()
-            .copied()
-            .flatten()
-            .all(|(signs, _)| signs.iter().any(|sign| matches!(sign, Sign::Mentions(_))))
+        phrase.rules.iter().all(|(signs, _)| signs.iter().any(|sign| matches!(sign, Condition::Mentions(_))))
     };
     let phrases =
         Recogniser::shared().phrases().iter().filter(|phrase| is_failure(phrase) && !needs_more(phrase));
@@ -465,10 +468,7 @@ fn strerror(line: &[u8]) -> Option<(Code, Range<usize>)> {
         .flat_map(|table| table.rows())
         .filter(|row| row.context() == 0 && !row.verdict().is_ok() && row.code() != errno(errno::EFAULT))
     {
-        let prints = codes::prints(&row)
-            .iter()
-            .map(|(_, text)| *text)
-            .chain(codes::translations(&row).iter().copied());
+        let prints = codes::prints(&row).iter().map(|(_, text)| *text).chain(codes::translations(&row));
         for text in prints.filter(|text| text.split(' ').count() > 1 && text.len() > 9 && !text.contains('{'))
         {
             let text = text.to_lowercase();
@@ -491,7 +491,7 @@ mod tests {
     fn said(line: &str) -> String {
         match guess(line.as_bytes()).map(|finding| finding.meaning) {
             Some(Meaning::Code(code)) => code.to_string().split(' ').next().unwrap_or_default().to_owned(),
-            Some(Meaning::Uninformative(text)) => text.text.to_owned(),
+            Some(Meaning::Notice(text)) => text.text.to_owned(),
             None => "-".to_owned(),
         }
     }

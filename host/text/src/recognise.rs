@@ -13,14 +13,14 @@ use std::sync::OnceLock;
 use derrno::{Code, Domain};
 use derrno_codes::Unescaped;
 
-use crate::clients;
 use crate::codes::Client;
 use crate::dictionary::{Dictionary, Pattern};
 use crate::domains::Domains;
 use crate::event::root_first;
-use crate::finding::{Confidence, Evidence, Finding, Layer, Meaning, TieBreak};
+use crate::finding::{Confidence, Evidence, Finding, Layer, Meaning, Origin, TieBreak};
 use crate::findings::Findings;
 use crate::form::is_own;
+use crate::groups;
 use crate::hit::{Hit, Named, Phrase, What};
 use crate::line::{Edge, Line, is_word};
 use crate::number_formats::has_number;
@@ -213,7 +213,14 @@ impl Recogniser {
         }
         Some(rule.1.map(|confidence| {
             let is_named = named.domains.meets(Domains::of(&[reading.code.domain()]));
-            exact(hit.variant(reading.code), reading.span.clone(), reading.evidence, confidence, is_named)
+            let found = exact(
+                hit.variant(reading.code),
+                reading.span.clone(),
+                reading.evidence,
+                confidence,
+                is_named,
+            );
+            Finding { origin: Origin::Pattern(format.pattern), ..found }
         }))
     }
 }
@@ -237,10 +244,18 @@ pub(crate) fn exact(
     confidence: Confidence,
     is_named: bool,
 ) -> Finding {
-    let layer = clients::system(code.domain()).layer;
+    let layer = groups::of(code.domain()).layer;
     let is_retired = code.row().is_some_and(|row| row.is_retired());
     let tie = TieBreak { layer, is_retired, is_named, weight: 0, has_name: false };
-    Finding { meaning: Meaning::Code(code), span, evidence, confidence, client: None, tie }
+    Finding {
+        meaning: Meaning::Code(code),
+        span,
+        evidence,
+        confidence,
+        client: None,
+        tie,
+        origin: Origin::BuiltIn,
+    }
 }
 
 /// The place of a phrase, of which one part stands at `anchor`: from its first literal byte to its last.

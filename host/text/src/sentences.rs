@@ -1,11 +1,13 @@
 //! What PostgreSQL's server says, for lines with its words and no SQLSTATE: `ERROR:  "v" is not a table`.
 //!
-//! `postgres.tsv` has the texts of its source, each with the SQLSTATE that stands beside it there.
+//! `systems/sqlstate/sentences.tsv` has the texts of its source, each with the SQLSTATE that stands beside it there.
 
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
-use derrno::{Code, Domain};
+use derrno::Code;
+
+use crate::generated::sentences::SENTENCES;
 
 /// How far a variable part reaches.
 const REACH: usize = 200;
@@ -18,11 +20,11 @@ pub(crate) fn find(rest: &[u8]) -> Option<(Code, usize)> {
     static TABLE: OnceLock<BTreeMap<Option<u8>, Vec<Sentence>>> = OnceLock::new();
     let table = TABLE.get_or_init(|| {
         let mut table = BTreeMap::<_, Vec<_>>::new();
-        for (state, text) in include_str!("postgres.tsv").lines().filter_map(|line| line.split_once('\t')) {
-            let Some(native) = Domain::SQLSTATE.number_of(state) else { continue };
+        for (code, text) in SENTENCES.iter().flat_map(|(code, texts)| texts.iter().map(|text| (*code, text)))
+        {
             let parts: Vec<_> = text.split("{x}").collect();
             let first = parts.first().and_then(|part| part.bytes().next());
-            table.entry(first).or_default().push((parts, Code::new(Domain::SQLSTATE, native)));
+            table.entry(first).or_default().push((parts, code));
         }
         table
     });

@@ -6,6 +6,7 @@ mod cpp;
 mod data;
 mod documents;
 mod header;
+mod patterns;
 pub mod source;
 mod tables;
 mod warnings;
@@ -32,7 +33,7 @@ pub fn generate(root: &Path) -> Result<Files, Problems> {
     let mut problems = Problems::default();
     let data = data::load(root, &mut problems);
     let mut files = BTreeMap::new();
-    // PATTERNS
+    files.extend(patterns::generate(root, &data.domains, &mut problems));
     if problems.is_empty() {
         files.extend(tables::files(&data, &mut problems));
     }

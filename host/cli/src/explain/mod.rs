@@ -274,7 +274,7 @@ fn write(
 fn title(candidate: &Candidate) -> (String, Style) {
     match candidate.meaning {
         Meaning::Code(code) => (code.to_string(), severity_style(code.verdict().severity())),
-        Meaning::Uninformative(text) => (text.to_string(), Style::new()),
+        Meaning::Notice(text) => (text.to_string(), Style::new()),
     }
 }
 
@@ -292,7 +292,7 @@ fn short(candidate: &Candidate, width: usize, out: &mut impl Write) -> Outcome {
 fn object(candidate: &Candidate) -> Value {
     let mut object = match candidate.meaning {
         Meaning::Code(code) => with_causes(code),
-        Meaning::Uninformative(text) => json!({
+        Meaning::Notice(text) => json!({
             "code": null, "kind": text.verdict.kind().name(), "effect": text.verdict.effect().name(),
             "text": text.text, "message": text.message,
         }),

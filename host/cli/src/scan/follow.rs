@@ -68,7 +68,7 @@ impl Printer<'_> {
                     Meaning::Code(code) => {
                         format!("{code}  {}, write {}", code.verdict().kind(), code.verdict().effect())
                     }
-                    Meaning::Uninformative(text) => text.to_string(),
+                    Meaning::Notice(text) => text.to_string(),
                 };
                 writeln!(out, "{title}: {}:{}: {}", event.line.file, event.line.line, event.line.text)?;
             }

@@ -39,7 +39,7 @@ fn text(meaning: Meaning, seen: &Seen, width: usize, out: &mut impl Write) -> io
     let severity = meaning.verdict().severity();
     let title = match meaning {
         Meaning::Code(code) => code.to_string(),
-        Meaning::Uninformative(text) => text.to_string(),
+        Meaning::Notice(text) => text.to_string(),
     };
     let title = Styled(severity_style(severity).bold(), title);
     writeln!(out, "{:>8}  {title}  {severity}", seen.count)?;
@@ -109,7 +109,7 @@ fn cut(line: &str, words: &str, room: usize) -> String {
 fn stays(meaning: Meaning) -> &'static str {
     match meaning {
         Meaning::Code(code) => code.row().map_or("", |row| derrno_codes::if_persistent(&row)),
-        Meaning::Uninformative(_) => "",
+        Meaning::Notice(_) => "",
     }
 }
 
@@ -159,7 +159,7 @@ fn place(example: &Example) -> Value {
 fn object(meaning: Meaning) -> Value {
     match meaning {
         Meaning::Code(code) => export::object(code),
-        Meaning::Uninformative(text) => json!({
+        Meaning::Notice(text) => json!({
             "code": null, "kind": text.verdict.kind().name(), "effect": text.verdict.effect().name(),
             "text": text.text, "message": text.message,
         }),
@@ -190,7 +190,7 @@ fn metrics(log: &Log<'_>, out: &mut impl Write) -> Result<(), Failure> {
                     ("severity", verdict.severity().name().to_owned()),
                 ]
             }
-            Meaning::Uninformative(text) => vec![
+            Meaning::Notice(text) => vec![
                 ("domain", String::new()),
                 ("name", escaped(text.text)),
                 ("effect", text.verdict.effect().name().to_owned()),

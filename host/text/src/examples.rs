@@ -1,0 +1,99 @@
+//! Checks the example beside each pattern in `systems/`.
+
+use std::fs;
+use std::path::Path;
+
+use derrno::{Code, Domain};
+use toml::{Table, Value};
+
+use crate::finding::{Finding, Meaning, Origin};
+use crate::recognise::recognise;
+
+fn array<'a>(table: &'a Value, key: &str) -> &'a [Value] {
+    table.get(key).and_then(Value::as_array).map_or(&[], Vec::as_slice)
+}
+
+fn string<'a>(table: &'a Value, key: &str) -> Option<&'a str> {
+    table.get(key).and_then(Value::as_str)
+}
+
+fn read(path: &Path) -> Value {
+    let text = if path.exists() { fs::read_to_string(path).unwrap() } else { String::new() };
+    Value::Table(text.parse::<Table>().unwrap())
+}
+
+/// Whether a finding comes from a pattern, or from a member of its list. `files` are those that may define the list.
+fn comes_from(finding: &Finding, pattern: &Value, files: [&Value; 2]) -> bool {
+    let Origin::Pattern(text) = finding.origin else { return false };
+    let Some(name) = string(pattern, "list") else { return string(pattern, "match") == Some(text) };
+    match files.iter().find_map(|file| file.get("lists")?.get(name)) {
+        Some(Value::Array(members)) => members.iter().any(|member| member.as_str() == Some(text)),
+        // The members of a list that is defined in Rust are not known here.
+        _ => true,
+    }
+}
+
+#[test]
+fn each_example_is_matched_by_its_own_pattern_first() {
+    let systems = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../systems");
+    let shared = read(&systems.join("patterns.toml"));
+    let directories = fs::read_dir(&systems).unwrap().map(|entry| entry.unwrap().path());
+    let (mut count, mut failures) = (0, Vec::new());
+    for directory in directories.filter(|path| path.is_dir()).chain([systems.clone()]) {
+        let mut check = |file: &str, entry: &Value, is_cause: bool, is_own: &dyn Fn(&Finding) -> bool| {
+            // The generator requires one everywhere, except for a name form that no built-in row uses.
+            let Some(example) = string(entry, "example") else { return };
+            let found = recognise(example.as_bytes());
+            // A cause ranks below the code that it explains, so it competes with notices only.
+            let first = found.iter().find(|one| !is_cause || one.code().is_none());
+            count += 1;
+            let is_first = first.is_some_and(is_own);
+            let is_outranked = entry.get("outranked").and_then(Value::as_bool) == Some(true);
+            // A sure code can hide an outranked notice altogether; the notice still masks shorter texts inside it.
+            let is_in_line = string(entry, "match").is_some_and(|text| example.contains(text));
+            if is_first == is_outranked || !(found.iter().any(is_own) || is_in_line) {
+                let got = first.map(|first| (first.origin, first.code()));
+                failures
+                    .push(format!("{}: `{example}` is matched by {got:?}", directory.join(file).display()));
+            }
+        };
+        let file = read(&directory.join("patterns.toml"));
+        for group in file.as_table().unwrap().values() {
+            let domains: Vec<_> =
+                array(group, "domains").iter().flat_map(|name| Domain::by_name(name.as_str()?)).collect();
+            for (key, origin) in [("text", Origin::Text as fn(_) -> _), ("name", Origin::Name)] {
+                // `[rules]` may have sets of these names.
+                for (index, form) in
+                    array(group, key).iter().filter(|form| form.get("rules").is_some()).enumerate()
+                {
+                    check("patterns.toml", form, false, &|first| {
+                        let is_of_group = first.code().is_some_and(|code| domains.contains(&code.domain()));
+                        first.origin == origin(index) && (domains.is_empty() || is_of_group)
+                    });
+                }
+            }
+            for entry in array(group, "form").iter().chain(array(group, "message")) {
+                let code = string(entry, "code").and_then(|code| code.split('@').next());
+                let code = code.map(|code| code.parse::<Code>().unwrap().in_context(0));
+                for pattern in array(entry, "patterns") {
+                    check("patterns.toml", pattern, false, &|first| {
+                        let found = first.code().map(|code| code.in_context(0));
+                        comes_from(first, pattern, [&file, &shared]) && (code.is_none() || code == found)
+                    });
+                }
+            }
+        }
+        for entry in array(&read(&directory.join("notices.toml")), "notice") {
+            let is_cause = entry.get("is_cause").and_then(Value::as_bool) == Some(true);
+            for pattern in array(entry, "patterns") {
+                check("notices.toml", pattern, is_cause, &|first| {
+                    let Meaning::Notice(notice) = first.meaning else { return false };
+                    comes_from(first, pattern, [&file, &shared])
+                        && string(entry, "message") == Some(notice.message)
+                });
+            }
+        }
+    }
+    assert!(count > 0, "no examples in {}", systems.display());
+    assert!(failures.is_empty(), "{} of {count} examples:\n{}", failures.len(), failures.join("\n"));
+}

@@ -1,0 +1,44 @@
+//! Lookups in the generated tables.
+
+use std::sync::LazyLock;
+
+use derrno::Domain;
+
+use crate::finding::{Evidence, Layer};
+use crate::form::{Group, NameForm, Names, NoticeForm, Rules};
+use crate::generated::patterns::{CLASS_RULES, DEFAULT, GROUPS, NOTICES};
+use crate::notice::Notice;
+use crate::readers::same;
+
+/// The form of a row text that is just the name of a class.
+pub(crate) const CLASS: NameForm = NameForm {
+    domains: &[],
+    names: Names::All,
+    prints: "{name}",
+    number: same,
+    has_status: false,
+    evidence: Evidence::Class,
+    rules: CLASS_RULES,
+};
+
+/// The group that declares a domain.
+pub(crate) fn find(domain: Domain) -> Option<&'static Group> {
+    GROUPS.iter().find(|group| group.domains.contains(&domain))
+}
+
+/// The group of a domain, or the default one.
+pub(crate) fn of(domain: Domain) -> &'static Group {
+    find(domain).unwrap_or(&DEFAULT)
+}
+
+/// One notice for each pattern, so that a finding names the text that is in the line.
+pub(crate) fn notices() -> impl Iterator<Item = (&'static Group, Rules, &'static Notice)> {
+    static CAUSES: Group = Group { layer: Layer::Around, ..DEFAULT };
+    static ALL: LazyLock<Vec<(Rules, Notice)>> = LazyLock::new(|| {
+        let each = |NoticeForm(texts, rules, notice): &'static NoticeForm| {
+            texts.iter().map(|text| (*rules, Notice { text, ..*notice }))
+        };
+        NOTICES.iter().flat_map(each).collect()
+    });
+    ALL.iter().map(|(rules, notice)| (if notice.is_cause { &CAUSES } else { &DEFAULT }, *rules, notice))
+}

@@ -1,0 +1,233 @@
+//! The functions that `read` and `number` name in `patterns.toml`: they map a number in a line to a code.
+
+use derrno::errno::Platform;
+use derrno::{
+    Code, Domain, errno, gai, mbedtls, memcached, modem, mosquitto, mqtt, mysql, paho, quic, sqlstate,
+};
+
+use crate::finding::Evidence;
+
+/// The number has a row, and is an error.
+pub(crate) fn listed(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
+    let row = domain.table()?.row(number)?;
+    (!row.verdict().is_ok()).then(|| (row.code(), Evidence::Number))
+}
+
+/// The number is the code's own. Of a domain whose codes are names no client prints derrno's numbers.
+pub(crate) fn same(code: Code, number: i32) -> Option<(Code, Evidence)> {
+    (number == code.native() && !code.domain().has_names()).then_some((code, Evidence::Number))
+}
+
+pub(crate) fn coap_class_4(domain: Domain, detail: i32) -> Option<(Code, Evidence)> {
+    listed(domain, 400 + detail)
+}
+
+pub(crate) fn coap_class_5(domain: Domain, detail: i32) -> Option<(Code, Evidence)> {
+    listed(domain, 500 + detail)
+}
+
+/// The class stands in the highest three bits.
+pub(crate) fn coap_octet(domain: Domain, octet: i32) -> Option<(Code, Evidence)> {
+    listed(domain, (octet >> 5) * 100 + (octet & 31))
+}
+
+pub(crate) fn positive(code: Code, number: i32) -> Option<(Code, Evidence)> {
+    (number > 0 && number == code.native()).then_some((code, Evidence::Number))
+}
+
+pub(crate) fn newlib_errno(_: Domain, number: i32) -> Option<(Code, Evidence)> {
+    let code = Platform::NEWLIB.code(number.checked_abs()?).filter(|code| !code.verdict().is_ok())?;
+    Some((code, Evidence::Number))
+}
+
+pub(crate) fn macos_errno(_: Domain, number: i32) -> Option<(Code, Evidence)> {
+    let code = Platform::DARWIN.code(number).filter(|code| !code.verdict().is_ok())?;
+    Some((code, Evidence::Number))
+}
+
+/// What `GetLastError` returns, by the nearest code.
+pub(crate) fn windows_error(_: Domain, number: i32) -> Option<(Code, Evidence)> {
+    let native = match number {
+        2 | 3 | 126 => errno::ENOENT,
+        5 => errno::EACCES,
+        8 | 14 | 1455 => errno::ENOMEM,
+        17 => errno::EXDEV,
+        32 | 33 | 1224 => errno::EBUSY,
+        39 | 112 => errno::ENOSPC,
+        64 => errno::ECONNRESET,
+        80 | 183 => errno::EEXIST,
+        109 | 232 | 233 => errno::EPIPE,
+        121 => errno::ETIMEDOUT,
+        123 => errno::EINVAL,
+        145 => errno::ENOTEMPTY,
+        193 | 216 => errno::ENOEXEC,
+        206 => errno::ENAMETOOLONG,
+        267 => errno::ENOTDIR,
+        740 | 1314 => errno::EPERM,
+        1225 => errno::ECONNREFUSED,
+        11_001..=11_004 => return Some((gai::code(Platform::WINSOCK, number)?, Evidence::Number)),
+        _ => Platform::WINSOCK.code(number)?.native(),
+    };
+    Some((Code::new(Domain::ERRNO, native), Evidence::Number))
+}
+
+/// The number of the code on Linux or elsewhere.
+pub(crate) fn errno_on_any_platform(code: Code, number: i32) -> Option<(Code, Evidence)> {
+    let agrees = match code.domain() {
+        Domain::GAI => derrno::gai::code(Platform::LINUX, number) == Some(code),
+        _ => {
+            let number = number.checked_abs().unwrap_or(number);
+            Platform::ALL.iter().any(|platform| platform.code(number) == Some(code))
+        }
+    };
+    agrees.then_some((code, Evidence::Number))
+}
+
+/// The numbers of newlib, and those of Linux where it has none.
+pub(crate) fn micropython_errno(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
+    // A driver says -1 of anything.
+    if number == -1 {
+        return None;
+    }
+    // lwIP's own numbers, which getaddrinfo passes on.
+    if matches!(number, -2 | -6) {
+        return listed(Domain::GAI, gai::EAI_NONAME);
+    }
+    newlib_errno(domain, number).or_else(|| listed(domain, number.checked_abs()?))
+}
+
+/// The reason stands in the higher byte; 0 is the program's own wish.
+pub(crate) fn wifi_state(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
+    listed(domain, number >> 8 & 0xff)
+}
+
+/// The status beside a code tells which of its rows is meant.
+pub(crate) fn fauna_status(code: Code, number: i32) -> Option<(Code, Evidence)> {
+    let status = u16::try_from(number).ok()?;
+    let rows = || code.domain().table().into_iter().flat_map(|table| table.rows());
+    let rows = || rows().filter(|row| row.native() == code.native());
+    let row =
+        rows().find(|row| row.context() == status).or_else(|| rows().find(|row| row.status() == status));
+    row.map(|row| (row.code(), Evidence::Number))
+}
+
+/// The code of a number as logs have it, with its sign or without. A sum has the code of its high part.
+pub(crate) fn mbedtls_either_sign(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
+    let native = if number > 0 { -number } else { number };
+    listed(domain, native).or_else(|| listed(domain, mbedtls::parts(native)[0]))
+}
+
+/// The code whose last two digits in hexadecimal look like this number.
+pub(crate) fn mbedtls_hex_digits(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
+    listed(domain, number / 10 * 16 + number % 10)
+}
+
+/// The code of the last four digits of a number below 0.
+pub(crate) fn mbedtls_low_half(domain: Domain, digits: i32) -> Option<(Code, Evidence)> {
+    mbedtls_either_sign(domain, (digits | !0xffff).wrapping_neg())
+}
+
+/// The number has the code as one of its parts.
+pub(crate) fn mbedtls_part(code: Code, number: i32) -> Option<(Code, Evidence)> {
+    mbedtls::parts(number).contains(&code.native()).then_some((code, Evidence::Number))
+}
+
+/// A status of the binary protocol.
+pub(crate) fn memcached_status(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
+    let code = Code::new(domain, number).in_context(memcached::BINARY);
+    code.row().filter(|row| row.context() == memcached::BINARY).map(|_| (code, Evidence::Number))
+}
+
+/// Below 256 the number has another meaning than after `+CME ERROR:`.
+pub(crate) fn modem_sms(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
+    let row = domain.table()?.row_in(number, modem::SMS)?;
+    Some((row.code(), Evidence::Number))
+}
+
+/// The number of a disconnect callback: Paho's Python gives 1, which is no lack of memory, where the link broke, and 16 where
+/// the broker was silent.
+pub(crate) fn paho_disconnect(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
+    if number == mosquitto::MOSQ_ERR_PROXY {
+        return Some((Code::new(domain, number).in_context(mosquitto::PYTHON), Evidence::Number));
+    }
+    listed(domain, if number == mosquitto::MOSQ_ERR_NOMEM { mosquitto::MOSQ_ERR_CONN_LOST } else { number })
+}
+
+/// What the numbers of Paho's Java mean.
+pub(crate) fn paho_java(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
+    match number {
+        32000 => listed(domain, mqtt::CONNECTION_TIMEOUT),
+        32002 => listed(Domain::MOSQUITTO, mosquitto::MOSQ_ERR_KEEPALIVE),
+        32104 => listed(domain, mqtt::DISCONNECTED),
+        32202 => listed(Domain::PAHO, paho::MQTTCLIENT_MAX_MESSAGES_INFLIGHT),
+        _ => None,
+    }
+}
+
+/// A number that stands beside its SQLSTATE, and says more than that.
+pub(crate) fn mysql_with_sqlstate(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
+    listed(domain, number).map(|(code, _)| (code, Evidence::ExtendedNumber))
+}
+
+/// Connector/J has no number for a link that broke.
+pub(crate) fn mysql_connector_j(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
+    mysql_with_sqlstate(domain, if number == 0 { mysql::CR_SERVER_LOST } else { number })
+}
+
+/// A newer server has numbers that no row has, and rewords its descriptions: the number counts.
+pub(crate) fn jetstream_number(_: Code, number: i32) -> Option<(Code, Evidence)> {
+    listed(Domain::JETSTREAM, number).filter(|_| (10_000..11_000).contains(&number))
+}
+
+pub(crate) fn quic_tls_alert(_: Domain, number: i32) -> Option<(Code, Evidence)> {
+    quic::alert(number).map(|code| (code, Evidence::Number))
+}
+
+pub(crate) fn http3_close(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
+    quic::alert(number)?;
+    listed(domain, number).map(|(code, evidence)| (code.in_context(derrno::http3::CLOSE), evidence))
+}
+
+/// An extended number holds the primary one in its low byte.
+fn sqlite_evidence(number: i32) -> Evidence {
+    if number > 0xff { Evidence::ExtendedNumber } else { Evidence::Number }
+}
+
+pub(crate) fn sqlite_number(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
+    listed(domain, number).map(|(code, _)| (code, sqlite_evidence(number)))
+}
+
+/// The code's own number, or an extended one of it; dqlite has some above 1000.
+pub(crate) fn sqlite_extended(code: Code, number: i32) -> Option<(Code, Evidence)> {
+    if number > 0xff && number & 0xff == code.native() & 0xff {
+        let dqlites = listed(Domain::DQLITE, number).filter(|_| number > 1000);
+        return dqlites
+            .or_else(|| listed(Domain::SQLITE, number))
+            .map(|(code, _)| (code, sqlite_evidence(number)));
+    }
+    (number > 0 && number == code.native()).then_some((code, Evidence::Number))
+}
+
+/// The number behind a name: the name tells whose code it is.
+pub(crate) fn sqlite_after_name(code: Code, number: i32) -> Option<(Code, Evidence)> {
+    same(code, number).or_else(|| sqlite_extended(code, number))
+}
+
+/// An extended code with a text of its own may come with the number of its primary one.
+pub(crate) fn sqlite_primary(code: Code, number: i32) -> Option<(Code, Evidence)> {
+    let is_primary = number > 0 && number == code.native() & 0xff;
+    if is_primary { Some((code, Evidence::ExtendedNumber)) } else { sqlite_extended(code, number) }
+}
+
+/// A code that has a row, or whose class has one: PostgreSQL's, and no other database's.
+pub(crate) fn sqlstate_known_class(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
+    let code = Code::new(domain, number);
+    let verdict = code.verdict();
+    let is_known = !verdict.is_unlisted() || verdict != derrno::sqlstate::classify(-1);
+    (is_known && !verdict.is_ok()).then_some((code, Evidence::Number))
+}
+
+/// Any number stands for a connection that could not be established.
+pub(crate) fn sqlstate_not_connected(domain: Domain, _: i32) -> Option<(Code, Evidence)> {
+    Some((Code::new(domain, sqlstate::SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION), Evidence::Status))
+}
