@@ -91,11 +91,10 @@ fn drop_explained(found: &mut Vec<Finding>) {
         match finding.evidence {
             Evidence::ExtendedNumber => true,
             Evidence::Number => !exact.iter().any(|(other, at, evidence)| {
-                let differs = other.native() != code.native();
+                let is_more_exact = extends(*other, *evidence, code) || reinterprets(at, finding);
                 other.domain() == code.domain()
-                    && (differs && extends(*other, *evidence, code)
-                        || differs && reinterprets(at, finding)
-                        || *other != code && continues(at, finding))
+                    && (is_more_exact && other.native() != code.native()
+                        || continues(at, finding) && *other != code)
             }),
             Evidence::Class => same_system
                 .all(|(other, ..)| other.raised_as() == Some(code) || other.domain() == code.domain()),
