@@ -430,8 +430,9 @@ static inline struct derrno_code derrno_kafka_code(int32_t err, int32_t status) 
     struct derrno_code code = derrno_of(DERRNO_DOMAIN_KAFKA, err);
     const derrno_verdict any = derrno_code_verdict(code);
     code.context = status == 0 ? DERRNO_KAFKA_NOT_PERSISTED : DERRNO_KAFKA_POSSIBLY_PERSISTED;
-    // A variant is recognized by its different verdict. That of _MSG_TIMED_OUT (-192) differs only in its message.
-    if (derrno_code_verdict(code) == any && !(err == -192 && status == 0)) {
+    // A variant is recognized by its different verdict. Those of _MSG_TIMED_OUT (-192) and NOT_ENOUGH_REPLICAS (19)
+    // have the verdict of their base code.
+    if (derrno_code_verdict(code) == any && err != (status == 0 ? -192 : 19)) {
         code.context = 0;
         if (status != 0 && derrno_effect(any) == DERRNO_EFFECT_NOT_APPLIED) code.domain = 0; // an earlier try may be stored
     }
