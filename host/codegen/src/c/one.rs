@@ -199,17 +199,6 @@ fn switch(all: &[&Definition], case: impl Fn(&Definition) -> String) -> String {
     all.iter().map(|domain| format!("    case {}: {}\n", of_domain(domain), case(domain))).collect()
 }
 
-/// The rows whose value differs from that without a context, by context; then those without one.
-pub(super) fn in_order<T: PartialEq>(domain: &Definition, of: impl Fn(&RowDecl) -> T) -> Vec<(&RowDecl, T)> {
-    let rows = &domain.rows;
-    let base = |native| rows.iter().find(|row| row.native == native && row.context == 0);
-    let differs =
-        |row: &&RowDecl| row.context == 0 || base(row.native).is_none_or(|base| of(base) != of(row));
-    let mut all: Vec<_> = rows.iter().filter(differs).map(|row| (row, of(row))).collect();
-    all.sort_by_key(|(row, _)| (row.context == 0, row.context));
-    all
-}
-
 /// The verdicts that a domain can give.
 fn said(domain: &Definition) -> BTreeSet<u32> {
     let (otherwise, all) = runs::verdicts(domain);
@@ -258,7 +247,7 @@ fn words_of_codes(all: &[&Definition]) -> String {
                     super::text::quoted(of)
                 )
             };
-            let mut texts: Vec<String> = in_order(domain, of).into_iter().map(line).collect();
+            let mut texts: Vec<String> = runs::in_order(domain, of).into_iter().map(line).collect();
             texts.push("{0, 0, NULL}".to_owned());
             let _ = write!(
                 text,

@@ -4,9 +4,8 @@
 
 use std::collections::BTreeMap;
 
-use derrno_codes::{Definition, Space};
+use derrno_codes::{Definition, RowDecl, Space};
 
-use super::one::in_order;
 use super::vocabulary::number;
 use crate::tables::UNKNOWN;
 
@@ -109,4 +108,15 @@ fn place(domain: &Definition, native: i32) -> i64 {
         Space::Characters => (0..5).fold(0, |place, i| place << 6 | i64::from(native >> (6 * i) & 63)),
         _ => native.into(),
     }
+}
+
+/// The rows whose value differs from that without a context, by context; then those without one.
+pub(super) fn in_order<T: PartialEq>(domain: &Definition, of: impl Fn(&RowDecl) -> T) -> Vec<(&RowDecl, T)> {
+    let rows = &domain.rows;
+    let base = |native| rows.iter().find(|row| row.native == native && row.context == 0);
+    let differs =
+        |row: &&RowDecl| row.context == 0 || base(row.native).is_none_or(|base| of(base) != of(row));
+    let mut all: Vec<_> = rows.iter().filter(differs).map(|row| (row, of(row))).collect();
+    all.sort_by_key(|(row, _)| (row.context == 0, row.context));
+    all
 }
