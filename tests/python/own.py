@@ -20,7 +20,7 @@ assert derrno.of("pump", 8).unlisted and not derrno.of("pump", 8).may_retry(idem
 text = path.read_text()
 for wrong, said in [
     (text.replace("pump,0x8001", "pomp,0x8001"), ":2: the number or the name is taken by the domain `pump`"),
-    (text.replace("timeout", "tiemout"), ":3: `tiemout` is no kind"),
+    (text.replace("timeout", "tiemout"), ":3: unknown kind `tiemout`"),
 ]:
     other = path.with_name("other.csv")
     other.write_text(wrong)
