@@ -11,7 +11,8 @@ fn minimal_path() -> PathBuf {
     let rust = Path::new(env!("CARGO")).parent().expect("the directory of the toolchain").to_owned();
     let path = std::env::var_os("PATH").expect("PATH is set");
     let searched: Vec<_> = [rust].into_iter().chain(std::env::split_paths(&path)).collect();
-    for name in "cargo rustc rustdoc cargo-clippy clippy-driver cc as ld sh cat cut grep head tail".split(' ')
+    for name in
+        "cargo rustc rustdoc cargo-clippy clippy-driver cc as ld sh cat cut grep head sed tail tr".split(' ')
     {
         let program = searched.iter().map(|directory| directory.join(name)).find(|path| path.exists());
         let program = program.unwrap_or_else(|| panic!("`{name}` is not on the PATH"));
