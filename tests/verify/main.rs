@@ -14,5 +14,4 @@ mod json;
 mod oldest_rust;
 mod platforms;
 mod python;
-#[path = "../suites/text_foreign.rs"]
 mod text_foreign;

@@ -2185,82 +2185,158 @@ pub(crate) static TRANSLATIONS: &[(Code, &[&str])] = &[
   "отношение \"{x}\" уже существует",]),
 (Code::new(Domain::SQLSTATE, 259), &[
   "游标 \"{x}\" 不存在",]),
-(Code::new(Domain::SQLSTATE, 386), &[
-  "准备好的语句 \"{x}\" 不存在",]),
-(Code::new(Domain::SQLSTATE, 514), &[
-  "没有用于主机 \"{x}\", 用户 \"{x}\", 数据库 \"{x}\", {x} 的 pg_hba.conf 记录",
-  "不允许角色\"{x}\" 进行登录",]),
-(Code::new(Domain::SQLSTATE, 1088), &[
-  "已缓冲的计划不能改变结果类型",]),
 (Code::new(Domain::SQLSTATE, 1283), &[
   "数据库 \"{x}\" 不存在",]),
-(Code::new(Domain::SQLSTATE, 8389), &[
-  "共享内存用尽",]),
-(Code::new(Domain::SQLSTATE, 12485), &[
-  "对不起, 已经有太多的客户",
-  "由角色\"{x}\"发起的连接太多了",
-  "到数据库 \"{x}\"的连接太多了",
-  "已保留的连接位置为执行非复制请求的超级用户预留",]),
-(Code::new(Domain::SQLSTATE, 16777220), &[
-  "由于同步更新而无法串行访问",
-  "由于同步删除，无法序列化访问",
-  "由于多个事务间的读/写依赖而无法串行访问",
-  "由于与恢复操作冲突，正在取消语句命令",]),
-(Code::new(Domain::SQLSTATE, 16777346), &[
-  "对于可变字符类型来说，值太长了({x})",
-  "对于字符类型来说这个值太长了({x})",]),
-(Code::new(Domain::SQLSTATE, 16777538), &[
-  "{x} 无法在事物块中运行",]),
-(Code::new(Domain::SQLSTATE, 16778371), &[
-  "保存点\"{x}\"不存在",]),
 (Code::new(Domain::SQLSTATE, 16908292), &[
   "检测到死锁",]),
 (Code::new(Domain::SQLSTATE, 16908420), &[
   "关系 \"{x}\" 不存在",]),
+(Code::new(Domain::SQLSTATE, 33816706), &[
+  "除以零",]),
+(Code::new(Domain::SQLSTATE, 50463173), &[
+  "数据库系统在恢复模式中",]),
+(Code::new(Domain::SQLSTATE, 1088), &[
+  "缓存的计划不得更改结果类型",]),
+(Code::new(Domain::SQLSTATE, 16777346), &[
+  "值过长，无法存入 character varying({x}) 类型",
+  "值过长，无法存入 character({x}) 类型",]),
+(Code::new(Domain::SQLSTATE, 50331778), &[
+  "integer 超出范围",
+  "numeric 字段溢出",]),
+(Code::new(Domain::SQLSTATE, 33685634), &[
+  "类型 {x} 的输入语法无效: \"{x}\"",]),
+(Code::new(Domain::SQLSTATE, 33575106), &[
+  "关系 \"{x}\" 的列 \"{x}\" 中的 NULL 值违反非空约束",]),
+(Code::new(Domain::SQLSTATE, 50352322), &[
+  "对表 \"{x}\" 的插入或更新违反外键约束 \"{x}\"",
+  "对表 \"{x}\" 的更新或删除违反表 \"{x}\" 上的外键约束 \"{x}\"",]),
+(Code::new(Domain::SQLSTATE, 83906754), &[
+  "重复键值违反唯一约束 \"{x}\"",]),
+(Code::new(Domain::SQLSTATE, 67391682), &[
+  "关系 \"{x}\" 的新行违反检查约束 \"{x}\"",]),
+(Code::new(Domain::SQLSTATE, 16908482), &[
+  "互相冲突的键值违反排他约束 \"{x}\"",]),
+(Code::new(Domain::SQLSTATE, 16777538), &[
+  "{x} 不能在事务块中运行",]),
+(Code::new(Domain::SQLSTATE, 100663618), &[
+  "不能在只读事务中执行 {x}",]),
+(Code::new(Domain::SQLSTATE, 33685826), &[
+  "当前事务已中止，事务块结束之前的命令将被忽略",]),
+(Code::new(Domain::SQLSTATE, 50463042), &[
+  "由于事务内空闲超时，正在终止连接",]),
+(Code::new(Domain::SQLSTATE, 386), &[
+  "预备语句 \"{x}\" 不存在",]),
+(Code::new(Domain::SQLSTATE, 514), &[
+  "不允许角色 \"{x}\" 进行登录",
+  "没有适用于主机 \"{x}\", 用户 \"{x}\", 数据库 \"{x}\", {x} 的 pg_hba.conf 条目",]),
+(Code::new(Domain::SQLSTATE, 16908802), &[
+  "用户 \"{x}\" 的密码认证失败",]),
+(Code::new(Domain::SQLSTATE, 16909442), &[
+  "不能删除 {x}，因为其他对象依赖于它",]),
+(Code::new(Domain::SQLSTATE, 16778371), &[
+  "保存点 \"{x}\" 不存在",]),
+(Code::new(Domain::SQLSTATE, 16777220), &[
+  "由于与恢复操作冲突，正在取消语句",
+  "由于事务间的读写依赖，无法串行化访问",
+  "由于并发删除，无法串行化访问",
+  "由于并发更新，无法串行化访问",]),
+(Code::new(Domain::SQLSTATE, 50360452), &[
+  "关系 \"{x}\" 的列 \"{x}\" 不存在",]),
+(Code::new(Domain::SQLSTATE, 84017284), &[
+  "预备语句 \"{x}\" 已存在",]),
+(Code::new(Domain::SQLSTATE, 117571716), &[
+  "关系 \"{x}\" 已存在",]),
+(Code::new(Domain::SQLSTATE, 8389), &[
+  "共享内存不足",]),
+(Code::new(Domain::SQLSTATE, 12485), &[
+  "剩余连接槽位保留给超级用户的非复制连接",
+  "客户端连接过多",
+  "数据库 \"{x}\" 的连接过多",
+  "角色 \"{x}\" 的连接过多",]),
+(Code::new(Domain::SQLSTATE, 50463045), &[
+  "无法获取关系 \"{x}\" 上的锁",
+  "无法获取关系 \"{x}\" 中行的锁",
+  "由于锁超时，正在取消语句",]),
+(Code::new(Domain::SQLSTATE, 67371461), &[
+  "由于用户请求，正在取消语句",]),
+(Code::new(Domain::SQLSTATE, 16908741), &[
+  "由于立即关闭命令，正在终止连接",
+  "由于管理员命令，正在终止连接",]),
+(Code::new(Domain::SQLSTATE, 33685957), &[
+  "由于其他服务器进程崩溃，正在终止连接",]),
+(Code::new(Domain::SQLSTATE, 50463173), &[
+  "数据库系统不接受连接",
+  "数据库系统正在关闭",
+  "数据库系统正在启动",]),
+(Code::new(Domain::SQLSTATE, 84017605), &[
+  "由于空闲会话超时，正在终止连接",]),
+(Code::new(Domain::SQLSTATE, 1088), &[
+  "已缓冲的计划不能改变结果类型",]),
+(Code::new(Domain::SQLSTATE, 16777346), &[
+  "对于可变字符类型来说，值太长了({x})",
+  "对于字符类型来说这个值太长了({x})",]),
+(Code::new(Domain::SQLSTATE, 50331778), &[
+  "数字字段溢出",
+  "整数超出范围",]),
+(Code::new(Domain::SQLSTATE, 33685634), &[
+  "无效的类型 {x} 输入语法: \"{x}\"",]),
+(Code::new(Domain::SQLSTATE, 50352322), &[
+  "在 \"{x}\" 上的更新或删除操作违反了在 \"{x}\" 上的外键约束 \"{x}\"",
+  "插入或更新表 \"{x}\" 违反外键约束 \"{x}\"",]),
+(Code::new(Domain::SQLSTATE, 83906754), &[
+  "重复键违反唯一约束\"{x}\"",]),
+(Code::new(Domain::SQLSTATE, 67391682), &[
+  "关系 \"{x}\" 的新列违反了检查约束 \"{x}\"",]),
 (Code::new(Domain::SQLSTATE, 16908482), &[
   "互相冲突的键值违反排他约束\"{x}\"",]),
-(Code::new(Domain::SQLSTATE, 16908741), &[
-  "由于管理员命令中断联接",]),
+(Code::new(Domain::SQLSTATE, 16777538), &[
+  "{x} 无法在事物块中运行",]),
+(Code::new(Domain::SQLSTATE, 100663618), &[
+  "不能在一个只读模式的事务中执行{x}",]),
+(Code::new(Domain::SQLSTATE, 33685826), &[
+  "当前事务被终止, 事务块结束之前的查询被忽略",]),
+(Code::new(Domain::SQLSTATE, 50463042), &[
+  "由于空载事务超时而终止连接",]),
+(Code::new(Domain::SQLSTATE, 386), &[
+  "准备好的语句 \"{x}\" 不存在",]),
+(Code::new(Domain::SQLSTATE, 514), &[
+  "不允许角色\"{x}\" 进行登录",
+  "没有用于主机 \"{x}\", 用户 \"{x}\", 数据库 \"{x}\", {x} 的 pg_hba.conf 记录",]),
 (Code::new(Domain::SQLSTATE, 16908802), &[
   "用户 \"{x}\" Password 认证失败",]),
 (Code::new(Domain::SQLSTATE, 16909442), &[
   "无法删除 {x} 因为有其它对象倚赖它",]),
-(Code::new(Domain::SQLSTATE, 33685634), &[
-  "无效的类型 {x} 输入语法: \"{x}\"",]),
-(Code::new(Domain::SQLSTATE, 33685826), &[
-  "当前事务被终止, 事务块结束之前的查询被忽略",]),
-(Code::new(Domain::SQLSTATE, 33685957), &[
-  "中断联接, 因为其它服务器进程崩溃",]),
-(Code::new(Domain::SQLSTATE, 33816706), &[
-  "除以零",]),
-(Code::new(Domain::SQLSTATE, 50331778), &[
-  "整数超出范围",
-  "数字字段溢出",]),
-(Code::new(Domain::SQLSTATE, 50352322), &[
-  "插入或更新表 \"{x}\" 违反外键约束 \"{x}\"",
-  "在 \"{x}\" 上的更新或删除操作违反了在 \"{x}\" 上的外键约束 \"{x}\"",]),
+(Code::new(Domain::SQLSTATE, 16778371), &[
+  "保存点\"{x}\"不存在",]),
+(Code::new(Domain::SQLSTATE, 16777220), &[
+  "由于与恢复操作冲突，正在取消语句命令",
+  "由于同步删除，无法序列化访问",
+  "由于同步更新而无法串行访问",
+  "由于多个事务间的读/写依赖而无法串行访问",]),
 (Code::new(Domain::SQLSTATE, 50360452), &[
   "关系 \"{x}\" 的 \"{x}\" 字段不存在",]),
-(Code::new(Domain::SQLSTATE, 50463042), &[
-  "由于空载事务超时而终止连接",]),
-(Code::new(Domain::SQLSTATE, 50463045), &[
-  "无法在关系 \"{x}\"中的记录上获得锁",
-  "无法在关系 \"{x}\" 上获得锁",
-  "由于锁超时，取消语句操作",]),
-(Code::new(Domain::SQLSTATE, 50463173), &[
-  "数据库系统启动中",
-  "数据库系统停止中",
-  "数据库系统在恢复模式中",]),
-(Code::new(Domain::SQLSTATE, 67371461), &[
-  "由于用户请求而正在取消查询",]),
-(Code::new(Domain::SQLSTATE, 67391682), &[
-  "关系 \"{x}\" 的新列违反了检查约束 \"{x}\"",]),
-(Code::new(Domain::SQLSTATE, 83906754), &[
-  "重复键违反唯一约束\"{x}\"",]),
 (Code::new(Domain::SQLSTATE, 84017284), &[
   "准备好的语句 \"{x}\" 已经存在",]),
-(Code::new(Domain::SQLSTATE, 100663618), &[
-  "不能在一个只读模式的事务中执行{x}",]),
 (Code::new(Domain::SQLSTATE, 117571716), &[
   "关系 \"{x}\" 已经存在",]),
+(Code::new(Domain::SQLSTATE, 8389), &[
+  "共享内存用尽",]),
+(Code::new(Domain::SQLSTATE, 12485), &[
+  "到数据库 \"{x}\"的连接太多了",
+  "对不起, 已经有太多的客户",
+  "已保留的连接位置为执行非复制请求的超级用户预留",
+  "由角色\"{x}\"发起的连接太多了",]),
+(Code::new(Domain::SQLSTATE, 50463045), &[
+  "无法在关系 \"{x}\" 上获得锁",
+  "无法在关系 \"{x}\"中的记录上获得锁",
+  "由于锁超时，取消语句操作",]),
+(Code::new(Domain::SQLSTATE, 67371461), &[
+  "由于用户请求而正在取消查询",]),
+(Code::new(Domain::SQLSTATE, 16908741), &[
+  "由于管理员命令中断联接",]),
+(Code::new(Domain::SQLSTATE, 33685957), &[
+  "中断联接, 因为其它服务器进程崩溃",]),
+(Code::new(Domain::SQLSTATE, 50463173), &[
+  "数据库系统停止中",
+  "数据库系统启动中",]),
 ];

@@ -86,13 +86,15 @@ fn translations_are_those_of_the_catalogues() {
             }
         }
     }
-    let files = read("systems/errno/translations.tsv") + &read("systems/sqlstate/translations.tsv");
+    // A text that upstream has reworded stays in the file, below this comment, because older servers still print it.
+    let current = |path| read(path).split("# Earlier releases").next().unwrap_or_default().to_owned();
+    let files = current("systems/errno/translations.tsv") + &current("systems/sqlstate/translations.tsv");
     let listed: BTreeSet<_> =
         files.lines().filter(|line| !line.starts_with('#')).map(str::to_owned).collect();
     let only = |a: &BTreeSet<String>, b| a.difference(b).cloned().collect::<Vec<_>>().join("\n");
     assert!(
         listed == table,
-        "add to translations.tsv:\n{}\nremove:\n{}",
+        "add to translations.tsv:\n{}\nmove below `# Earlier releases`:\n{}",
         only(&table, &listed),
         only(&listed, &table)
     );
