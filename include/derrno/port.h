@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0 OR MIT
+//
+// The port: the clock, sleep, randomness and lock that <derrno/retry.h> and <derrno/log.h> use.
+//
+// POSIX and Windows programs need to do nothing. Firmware includes a header from <derrno/port/...> before any other derrno
+// header, or defines these macros itself:
+//
+//     DERRNO_NOW_MS()        A monotonic clock in milliseconds (not ticks), as a uint32_t that wraps at 2^32.
+//     DERRNO_SLEEP_MS(ms)    Sleeps for `ms` milliseconds, which is at least 1. Round up to a whole tick. Waking early is
+//                            harmless, because the caller checks the clock.
+//     DERRNO_RANDOM()        A random number for jitter; 15 bits are enough. It should be cheap and differ between devices.
+//     DERRNO_LOCK()          Enters a critical section, and returns a uint32_t for DERRNO_UNLOCK().
+//     DERRNO_UNLOCK(state)   Leaves the critical section. derrno does not sleep or call back while it holds the lock.
+//
+// On POSIX and Windows, each macro that you do not define gets its default. All source files that share a throttle or a
+// journal must use the same clock and the same lock.
+#ifndef DERRNO_PORT_H
+#define DERRNO_PORT_H
+
+#if __STDC_HOSTED__ && !(defined DERRNO_NOW_MS && defined DERRNO_SLEEP_MS && defined DERRNO_RANDOM && defined DERRNO_LOCK)
+#if defined _WIN32
+#include <derrno/port/windows.h>
+#elif defined __unix__ || defined __APPLE__
+#include <derrno/port/posix.h>
+#endif
+#endif
+
+#endif

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0 OR MIT
+//
+// The common part of posix.h and windows.h, which include it after they define the derrno_os_ functions.
+#ifndef DERRNO_PORT_HOSTED_H
+#define DERRNO_PORT_HOSTED_H
+
+// Hashes the clock with a stack address, so that jitter differs between threads, processes and machines. It makes no system
+// call and has no state that fork() could duplicate.
+static inline uint32_t derrno_hosted_random_(void) {
+    uint32_t x = derrno_os_entropy_();
+#ifdef __cplusplus
+    x += static_cast<uint32_t>(reinterpret_cast<uintptr_t>(&x) >> 4) * 0x9e3779b1u;
+#else
+    x += (uint32_t)((uintptr_t)&x >> 4) * 0x9e3779b1u;
+#endif
+    x = (x ^ x >> 16) * 0x85ebca6bu; // the finalizer of MurmurHash3
+    x = (x ^ x >> 13) * 0xc2b2ae35u;
+    return x ^ x >> 16;
+}
+
+// Tries to take a lock that is only ever held briefly: spins at first, then sleeps up to `sleeps` times for a millisecond.
+static inline bool derrno_hosted_try_lock_(uint32_t *lock, int sleeps) {
+    for (int turn = -200; turn < sleeps; turn++) {
+        if (derrno_os_load_(lock) == 0 && derrno_os_exchange_(lock, 1) == 0) {
+            return true;
+        }
+        if (turn >= 0) {
+            derrno_os_sleep_ms_(1);
+        }
+    }
+    return false;
+}
+
+#ifndef DERRNO_NOW_MS
+#define DERRNO_NOW_MS() derrno_os_now_ms_()
+#endif
+#ifndef DERRNO_SLEEP_MS
+#define DERRNO_SLEEP_MS(ms) derrno_os_sleep_ms_(ms)
+#endif
+#ifndef DERRNO_RANDOM
+#define DERRNO_RANDOM() derrno_hosted_random_()
+#endif
+
+#ifndef DERRNO_LOCK
+// One lock for the executable or shared library. It is not async-signal-safe. Throttles do not use it: each has its own.
+#ifdef __cplusplus
+extern "C" {
+#endif
+extern DERRNO_OS_SINGLETON_ uint32_t derrno_hosted_lock_word_;
+DERRNO_OS_SINGLETON_ uint32_t derrno_hosted_lock_word_ = 0;
+#ifdef __cplusplus
+}
+#endif
+
+static inline uint32_t derrno_hosted_lock_(void) {
+    while (!derrno_hosted_try_lock_(&derrno_hosted_lock_word_, 1000)) {
+    }
+    return 0;
+}
+
+#define DERRNO_LOCK() derrno_hosted_lock_()
+#define DERRNO_UNLOCK(state) derrno_os_store_(&derrno_hosted_lock_word_, state)
+#define DERRNO_HOSTED_LOCK_
+#endif
+
+#endif

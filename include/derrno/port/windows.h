@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0 OR MIT
+//
+// The port for Windows. <derrno/port.h> selects it by default.
+#ifndef DERRNO_PORT_WINDOWS_H
+#define DERRNO_PORT_WINDOWS_H
+
+#include <derrno.h>
+
+// Declared here because <windows.h> would add thousands of macros to the application, and must follow <winsock2.h>.
+#ifdef __cplusplus
+extern "C" {
+#endif
+__declspec(dllimport) unsigned long __stdcall GetTickCount(void);
+__declspec(dllimport) unsigned long __stdcall GetCurrentThreadId(void);
+__declspec(dllimport) void __stdcall Sleep(unsigned long);
+#ifndef __GNUC__
+long _InterlockedExchange(long volatile *, long);
+#endif
+#ifdef __cplusplus
+}
+#endif
+
+static inline uint32_t derrno_os_now_ms_(void) { return GetTickCount(); }
+static inline uint32_t derrno_os_entropy_(void) { return GetTickCount() ^ GetCurrentThreadId() << 16; }
+static inline void derrno_os_sleep_ms_(uint32_t ms) { Sleep(ms); }
+
+#ifdef __GNUC__
+static inline uint32_t derrno_os_load_(const uint32_t *word) { return __atomic_load_n(word, __ATOMIC_RELAXED); }
+static inline void derrno_os_store_(uint32_t *word, uint32_t value) { __atomic_store_n(word, value, __ATOMIC_RELEASE); }
+static inline uint32_t derrno_os_exchange_(uint32_t *word, uint32_t value) {
+    return __atomic_exchange_n(word, value, __ATOMIC_ACQUIRE);
+}
+#else
+static inline uint32_t derrno_os_load_(const volatile uint32_t *word) { return *word; }
+static inline uint32_t derrno_os_exchange_(uint32_t *word, uint32_t value) {
+    return (uint32_t)_InterlockedExchange((long volatile *)word, (long)value);
+}
+static inline void derrno_os_store_(uint32_t *word, uint32_t value) { derrno_os_exchange_(word, value); }
+#endif
+
+// A variable that every source file defines and the linker merges.
+#define DERRNO_OS_SINGLETON_ __declspec(selectany)
+
+#include <derrno/port/hosted.h>
+
+#endif
