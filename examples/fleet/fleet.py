@@ -77,7 +77,7 @@ def frame(domain: int, native: int, ticks: int) -> bytes:
 def devices(count: int, folder: pathlib.Path, seed: int = 1) -> None:
     """A small file for each device, a thousand in a folder."""
     words = random.Random(seed)
-    codes = [derrno.of("zookeeper", native) for native in (-4, -101, -112)] + [derrno.of("mqtt", 142), derrno.of("errno", 110)]
+    codes = [derrno.from_error("zookeeper", native) for native in (-4, -101, -112)] + [derrno.from_error("mqtt", 142), derrno.from_error("errno", 110)]
     numbers = {name: number for number, name in enumerate(derrno.domains(), 1)}
     frames = [frame(numbers[code.domain], code.native, words.randrange(10**6)) for code in codes for _ in range(100)]
     for device in range(count):

@@ -29,7 +29,7 @@ fn the_codes_of_a_file_are_known() {
     let out = scratch("python-own");
     let file = out.join("pump.csv");
     std::fs::write(&file, read("examples/firmware-rust/pump.csv")).expect("written");
-    assert_eq!(stdout(program("own.py").arg(file)), "pump:2 NO_ANSWER is known\n");
+    assert_eq!(stdout(program("custom.py").arg(file)), "pump:2 NO_ANSWER is known\n");
 }
 
 #[test]

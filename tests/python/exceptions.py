@@ -1,6 +1,6 @@
-"""What `derrno.of` makes of what a program holds in its hands. Prints how many classes of the clients it knows.
+"""What `derrno.from_error` makes of what a program holds in its hands. Prints how many classes of the clients it knows.
 
-The exceptions that real servers cause go through `of` in tests/live.
+The exceptions that real servers cause go through `from_error` in tests/live.
 """
 
 import ast
@@ -27,7 +27,7 @@ import psycopg
 import redis.exceptions
 import sqlalchemy.exc
 import tenacity
-from derrno import of
+from derrno import from_error
 from redis._parsers.base import BaseParser
 
 SYSTEMS = pathlib.Path(__file__).parents[2] / "systems"
@@ -55,14 +55,14 @@ def names(domain):
 
 
 def unknown(x, why, native=0):
-    code = of(x) if not isinstance(x, tuple) else of(*x)
+    code = from_error(x) if not isinstance(x, tuple) else from_error(*x)
     assert (code.domain, code.native, code.unlisted) == ("", native, True), (x, code)
     assert why in code.why, code.why
     assert not code.may_retry(idempotent=True) and code.effect == "maybe_applied" and str(code) == "unknown"
 
 
 def known(x, text, effect):
-    code = of(x)
+    code = from_error(x)
     assert (str(code), code.effect) == (text, effect), (x, code, code.effect, code.why)
 
 
@@ -75,14 +75,14 @@ for package, domain, absent in [
 ]:
     met = set()
     for each in classes(package):
-        code = of(each.__new__(each))
+        code = from_error(each.__new__(each))
         if code.domain:
             path = f"{each.__module__}.{each.__qualname__}"
             assert code.domain == domain and {path, each.__qualname__} & {code.name, *code.aliases}, (each, code)
             met.add(code.name)
             count += 1
     assert names(domain) - met == absent, (domain, names(domain) - met ^ absent)
-driver = {of(each.__new__(each)).name for each in classes(fauna) if each.__module__.startswith("fauna.errors")}
+driver = {from_error(each.__new__(each)).name for each in classes(fauna) if each.__module__.startswith("fauna.errors")}
 assert {"NetworkError", "ClientError", "ThrottlingError"} <= driver <= names("fauna_driver") | {""}, driver
 count += len(driver)
 
@@ -95,7 +95,7 @@ known(api, "jetstream:10071@400 JSStreamWrongLastSequenceErrF", "not_applied")
 full = nats.js.errors.ServiceUnavailableError(code=503, err_code=10077, description="maximum messages exceeded")
 known(full, "jetstream:10077@1 JSStreamStoreFailedF", "not_applied")  # the text tells more than the status
 known(nats.js.errors.APIError(code=408, description="Requests Pending"), "nats_status:408@2 Request Timeout", "not_applied")
-known(nats.js.errors.ServiceUnavailableError(), "nats_py:ServiceUnavailableError", of("nats_py", "ServiceUnavailableError").effect)
+known(nats.js.errors.ServiceUnavailableError(), "nats_py:ServiceUnavailableError", from_error("nats_py", "ServiceUnavailableError").effect)
 known(nats.errors.TimeoutError(), "nats_py:TimeoutError", "maybe_applied")  # it is a TimeoutError of Python's, too
 # grpcio: the status, and the variant that its text tells. An error that a program made itself has none.
 class Call(grpc.RpcError, grpc.Call):
@@ -114,7 +114,7 @@ known(Call(grpc.StatusCode.UNAVAILABLE, "Socket closed"), "grpc:14 UNAVAILABLE",
 known(Call(grpc.StatusCode.RESOURCE_EXHAUSTED, "CLIENT: Received message larger than max (5 vs. 4)"), "grpc:8@16 RESOURCE_EXHAUSTED", "maybe_applied")
 known(Call(grpc.StatusCode.RESOURCE_EXHAUSTED, "Received message larger than max (1213486160 vs. 4)"), "errno:71@8 EPROTO", "not_applied")
 known(Call(grpc.StatusCode.UNAVAILABLE, "failed to connect to all addresses"), "grpc:14 UNAVAILABLE", "maybe_applied")
-assert derrno.of(Call(None, None)).unlisted and derrno.of(grpc.RpcError()).unlisted
+assert derrno.from_error(Call(None, None)).unlisted and derrno.from_error(grpc.RpcError()).unlisted
 
 # psycopg: the five characters; libpq has none for a link that broke, but says so.
 known(psycopg.errors.SerializationFailure("m"), "sqlstate:40001 serialization_failure", "not_applied")
@@ -146,9 +146,9 @@ with open(SYSTEMS / "redis/upstream/redis.csv", newline="", encoding="utf-8") as
     lines = [row["text"] for row in csv.DictReader(text) if row["text"]]
 for line in lines:
     error, code = BaseParser.parse_error(line), derrno._native.by_text("redis", None, line.encode())
-    assert of(error) == code, (line, error, of(error))
+    assert from_error(error) == code, (line, error, from_error(error))
     error.status_code = None
-    assert of(error) == code, (line, error, of(error))
+    assert from_error(error) == code, (line, error, from_error(error))
 assert len(lines) > 50
 # In a pipeline others may have been applied.
 known(redis.exceptions.ResponseError("value is not an integer or out of range"), "redis:ERR@22", "not_applied")
@@ -169,14 +169,14 @@ aliases = set()
 for each in vars(kafka.errors).values():
     if not isinstance(each, type):
         continue
-    code, number = of(each.__new__(each)), getattr(each, "errno", None)
+    code, number = from_error(each.__new__(each)), getattr(each, "errno", None)
     if number is not None:
         assert (code.domain, code.native) == ("kafka", number), (each, code)
     elif code.domain:
         assert code.domain == "kafka" and each.__name__ in code.aliases, (each, code)
         aliases.add(each.__name__)
     count += bool(code.domain)
-ours = {alias for number in range(-200, 200) for alias in of("kafka", number).aliases if not alias.isupper()}
+ours = {alias for number in range(-200, 200) for alias in from_error("kafka", number).aliases if not alias.isupper()}
 assert aliases == ours, aliases ^ ours
 known(kafka.errors.NotEnoughReplicasError("m"), "kafka:19 NOT_ENOUGH_REPLICAS", "maybe_applied")
 known(kafka.errors.KafkaTimeoutError("m"), "kafka:-185 _TIMED_OUT", "maybe_applied")
@@ -192,7 +192,7 @@ except confluent_kafka.KafkaException as error:
     known(error, "kafka:-186 _INVALID_ARG", "not_applied")
 # pyfluss.
 known(fluss.FlussError("m", 46), "fluss:46 AUTHENTICATE_EXCEPTION", "not_applied")
-assert of(fluss.FlussError("Fluss writer closed: the writer is closed.", -2)).kind == "closed"
+assert from_error(fluss.FlussError("Fluss writer closed: the writer is closed.", -2)).kind == "closed"
 
 
 class Ours(kazoo.exceptions.NoNodeError):
@@ -230,14 +230,14 @@ try:
     socket.create_connection(refused.getsockname())
 except ConnectionRefusedError as error:
     if "errno" in derrno.domains():
-        assert of(error) == of("errno", "ECONNREFUSED") and of(ConnectionRefusedError()) == of(error), of(error)
-        assert of(TimeoutError()) == of("errno", "ETIMEDOUT")
-        assert not of(OSError("no number")).domain
+        assert from_error(error) == from_error("errno", "ECONNREFUSED") and from_error(ConnectionRefusedError()) == from_error(error), from_error(error)
+        assert from_error(TimeoutError()) == from_error("errno", "ETIMEDOUT")
+        assert not from_error(OSError("no number")).domain
     else:
         unknown(error, "no domain errno", error.errno)
 gai = socket.gaierror(socket.EAI_NONAME, "Name or service not known")
 if "gai" in derrno.domains():
-    assert of(gai) == of("gai", "EAI_NONAME"), of(gai)
+    assert from_error(gai) == from_error("gai", "EAI_NONAME"), from_error(gai)
 else:
     unknown(gai, "no domain gai", socket.EAI_NONAME)
 unknown(ssl.SSLError(1, "its number is no errno"), "derrno knows no exception of ssl.SSLError")
@@ -265,8 +265,8 @@ try:
     except kazoo.exceptions.ConnectionLoss as inner:
         raise ValueError("outer") from inner
 except ValueError as error:
-    unknown(error, "what it wraps, of(error, wrapped=True)")
-    lost = of(error, wrapped=True)
+    unknown(error, "what it wraps, from_error(error, wrapped=True)")
+    lost = from_error(error, wrapped=True)
     assert str(lost) == "kazoo:ConnectionLoss", lost
 
 
@@ -279,16 +279,16 @@ try:
     tenacity.Retrying(stop=tenacity.stop_after_attempt(1))(raises, kazoo.exceptions.ConnectionLoss())
 except tenacity.RetryError as error:
     unknown(error, "what it wraps")
-    assert of(error, wrapped=True) == lost
+    assert from_error(error, wrapped=True) == lost
 unique = sqlalchemy.exc.IntegrityError("INSERT", {}, psycopg.errors.UniqueViolation("m"))
 unknown(unique, "what it wraps")
-assert of(unique, wrapped=True).name == "unique_violation"
+assert from_error(unique, wrapped=True).name == "unique_violation"
 if hasattr(__builtins__, "ExceptionGroup"):  # from Python 3.11 on; the one decides that allows the least
     several = ExceptionGroup("two", [kazoo.exceptions.ConnectionLoss(), kazoo.exceptions.NoNodeError()])  # noqa: F821
     unknown(several, "what it wraps")
-    assert of(several, wrapped=True).name == "NoNodeError" and of(ExceptionGroup("one", [several]), wrapped=True).name == "NoNodeError"  # noqa: F821
+    assert from_error(several, wrapped=True).name == "NoNodeError" and from_error(ExceptionGroup("one", [several]), wrapped=True).name == "NoNodeError"  # noqa: F821
 unknown(KeyError("m"), "its text")
-assert of(KeyError("m"), wrapped=True).unlisted
+assert from_error(KeyError("m"), wrapped=True).unlisted
 
 # What help() shows is what editors show.
 def documented(ours, stub):
@@ -314,5 +314,5 @@ class Broken(nats.js.errors.APIError):
 
 
 unknown(Broken(), "Broken could not be read: ZeroDivisionError")
-assert of("zookeeper", -9999).native == -9999 and of("zookeeper", -9999).unlisted  # a number is never lost
+assert from_error("zookeeper", -9999).native == -9999 and from_error("zookeeper", -9999).unlisted  # a number is never lost
 print(count, "classes are known")

@@ -44,7 +44,7 @@ def engine(write, *, failure, run=lambda done: done, **said):
 
     def failed(error):
         client.failures += 1
-        return derrno.of(error)
+        return derrno.from_error(error)
 
     repeated = derrno.retry(30, of=failed, **said)(write)
 
@@ -54,7 +54,7 @@ def engine(write, *, failure, run=lambda done: done, **said):
         except derrno.GaveUp as error:
             return DOUBT if error.doubt else REFUSED
         except failure as error:
-            return derrno.of(error)
+            return derrno.from_error(error)
 
     client.failures = 0
     return client

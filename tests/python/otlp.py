@@ -29,7 +29,7 @@ threading.Thread(target=server.serve_forever, daemon=True).start()
 to = OTLPLogExporter(f"http://127.0.0.1:{server.server_port}/v1/logs")
 provider = LoggerProvider()
 provider.add_log_record_processor(SimpleLogRecordProcessor(to))
-scope = {"code": derrno.of("zookeeper", -4)}
+scope = {"code": derrno.from_error("zookeeper", -4)}
 exec(next(line for line in pathlib.Path(sys.argv[1]).read_text().splitlines() if line.startswith("attributes = ")), scope)
 provider.get_logger("orders").emit(body="write failed", attributes=scope["attributes"])
 provider.shutdown()

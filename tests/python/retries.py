@@ -22,7 +22,7 @@ class Failed(Exception):
 
 
 def of(error):
-    return derrno.of("zookeeper", error.name) if isinstance(error, Failed) else derrno.of(error)
+    return derrno.from_error("zookeeper", error.name) if isinstance(error, Failed) else derrno.from_error(error)
 
 
 # One of each: its effect, its advice and what it loses are asserted below, so that a changed row is noticed here.
@@ -75,12 +75,12 @@ class Clock(unittest.TestCase):
 
 class Decisions(Clock):
     def test_the_codes_are_what_the_tests_take_them_for(self):
-        said = [(code.effect, code.advice, code.lost) for code in (derrno.of("zookeeper", name) for name in (LOST, EXISTS, MISSING, BUSY))]
+        said = [(code.effect, code.advice, code.lost) for code in (derrno.from_error("zookeeper", name) for name in (LOST, EXISTS, MISSING, BUSY))]
         self.assertEqual(
             said,
             [("maybe_applied", "reconnect", "link"), ("not_applied", "fix_request", "nothing"), ("not_applied", "fix_request", "nothing"), ("not_applied", "backoff", "nothing")],
         )
-        self.assertEqual(derrno.of("zookeeper", EXPIRED).lost, "session")
+        self.assertEqual(derrno.from_error("zookeeper", EXPIRED).lost, "session")
 
     def test_what_was_refused_is_sent_again(self):
         self.assertEqual(self.call(Failed(BUSY), Failed(BUSY), "done"), "done")
@@ -279,7 +279,7 @@ class Prepares(Clock):
         self.assertEqual([(step.act, step.lost) for step in steps], [("send", "session")])
 
     def test_also_where_the_advice_is_no_more_than_to_wait(self):
-        code, steps = derrno.of("dqlitepy", "ClusterQuorumLostError"), []
+        code, steps = derrno.from_error("dqlitepy", "ClusterQuorumLostError"), []
         self.assertEqual((code.advice, code.lost), ("backoff", "session"))
         self.call(Failed(BUSY), "done", of=lambda error: code, idempotent=True, prepare=steps.append)
         self.assertEqual([(step.act, step.lost) for step in steps], [("send", "session")])

@@ -5,12 +5,12 @@ import sqlite3
 import derrno
 from derrno import ABSENT, Absent, Code, GaveUp, There, retry, wire
 
-code: Code = derrno.of(ValueError())
+code: Code = derrno.from_error(ValueError())
 if code.kind == "not_found" and code.advice == "backoff" or code.lost == "session":
     number: int = code.native
 if code.kind == "not_fuond":  # wrong
     pass
-derrno.of("zookeeper", -4, context=1).may_retry(idempotent=True, in_transaction=False)
+derrno.from_error("zookeeper", -4, context=1).may_retry(idempotent=True, in_transaction=False)
 code.may_retry(True)  # wrong
 code.native = 5  # wrong
 

@@ -1,11 +1,11 @@
 """errno for distributed systems: from an exception, a text or a number to what to do, and retry.
 
-`of` finds the code, `Code` says what derrno knows of it, `retry` repeats requests by it; `wire` decodes bytes.
+`from_error` finds the code, `Code` says what derrno knows of it, `retry` repeats requests by it; `wire` decodes bytes.
 """
 
 from . import wire
 from ._native import Code, Server, Step, __version__, domains, load_table, rows
-from ._of import of
+from ._from_error import from_error
 from ._retry import ABSENT, Absent, Attempt, GaveUp, There, retry
 from ._scan import scan
 from ._words import Act, Advice, Effect, Family, Kind, Lost, Origin, Severity, Why
@@ -30,8 +30,8 @@ __all__ = [
     "Why",
     "__version__",
     "domains",
+    "from_error",
     "load_table",
-    "of",
     "retry",
     "rows",
     "scan",

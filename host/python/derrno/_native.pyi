@@ -32,7 +32,7 @@ class Code:
         """A number or a name of a domain, which is its name or its number.
 
         ValueError for an unknown domain or name, TypeError or OverflowError for a number over 32 bits, or a context over
-        16. A number that is not in the table makes a code: an unlisted one. `of()` takes the same and never raises.
+        16. A number that is not in the table makes a code: an unlisted one. `from_error()` takes the same and never raises.
         """
 
     @classmethod
@@ -44,7 +44,7 @@ class Code:
 
     @property
     def domain(self) -> str:
-        """The name of the domain, "0x8001" for one of yours; "" where `of()` found no domain."""
+        """The name of the domain, "0x8001" for one of yours; "" where `from_error()` found no domain."""
     @property
     def native(self) -> int:
         """The number of the system itself; a domain of names numbers its names from 1, and 0 is an unknown one."""
@@ -53,7 +53,7 @@ class Code:
         """What else decides, such as the HTTP status of Fauna; 0 for none."""
     @property
     def why(self) -> str:
-        """How `of()` came to this code, where it had to guess, or what it could not know; otherwise ""."""
+        """How `from_error()` came to this code, where it had to guess, or what it could not know; otherwise ""."""
     @property
     def name(self) -> str:
         """Upstream's name; "" for an unlisted code."""
@@ -153,7 +153,7 @@ def domains() -> list[str]:
 def load_table(path: str | os.PathLike[str]) -> list[str]:
     """Makes the codes of a CSV file known, as `derrno --table` does; returns the names of its domains.
 
-    After that they are codes like any other: `of("pump", 7)`, `of("pump:NO_ANSWER")`. ValueError, with file and line,
+    After that they are codes like any other: `from_error("pump", 7)`, `from_error("pump:NO_ANSWER")`. ValueError, with file and line,
     for a file that is not as it must be. It cannot be undone; the same file may be loaded again. Lines of a log are
     searched for its codes when it was loaded before the first line.
     """
@@ -165,9 +165,9 @@ def rows(domain: str | int) -> list[Code]:
     """
 
 def by_text(domain: str | int, native: int | None, text: bytes) -> Code | None: ...
-def fluss_code(error_code: int, text: bytes) -> Code: ...
-def mysql_code(number: int, state: str, text: str) -> Code: ...
-def sqlstate_code(characters: str, severity: str, text: str) -> Code: ...
+def from_fluss(error_code: int, text: bytes) -> Code: ...
+def from_mysql(number: int, state: str, text: str) -> Code: ...
+def from_sqlstate(characters: str, severity: str, text: str) -> Code: ...
 def recognise(text: bytes) -> list[tuple[Code | None, str, str, str]]: ...
 def scan_column(ends: bytes, column: bytes) -> tuple[list[Code], bytes]: ...
 def vocabulary() -> list[tuple[str, list[str]]]: ...

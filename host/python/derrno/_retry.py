@@ -15,7 +15,7 @@ from typing import Any, Final, Generic, NoReturn, ParamSpec, TypeAlias, TypeVar,
 
 from ._native import Code, Request, Server, Step
 from ._native import now as _now
-from ._of import of as _of
+from ._from_error import from_error as _of
 
 P = ParamSpec("P")
 R = TypeVar("R")

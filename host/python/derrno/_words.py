@@ -15,7 +15,7 @@ Kind: TypeAlias = Literal[
 ]
 Advice: TypeAlias = Literal[
     "none", "retry_now", "backoff", "refresh", "reconnect", "redo", "fix_request", "fix_config",
-    "stop",
+    "stop", "continue",
 ]
 Effect: TypeAlias = Literal[
     "none", "not_applied", "maybe_applied", "applied",

@@ -138,7 +138,7 @@ impl Code {
         format!("<derrno.Code {}>", self.__str__())
     }
 
-    /// The name of the domain, "0x8001" for one of yours; "" where `of()` found no domain.
+    /// The name of the domain, "0x8001" for one of yours; "" where `from_error()` found no domain.
     #[getter]
     fn domain(&self) -> String {
         if self.code.domain().number() == 0 { String::new() } else { self.code.domain().to_string() }
@@ -156,7 +156,7 @@ impl Code {
         self.code.context()
     }
 
-    /// How `of()` came to this code, where it had to guess, or what it could not know; otherwise "".
+    /// How `from_error()` came to this code, where it had to guess, or what it could not know; otherwise "".
     #[getter]
     fn why(&self) -> &str {
         &self.why
@@ -368,7 +368,7 @@ pub(crate) fn domains() -> Vec<&'static str> {
 
 /// Makes the codes of a CSV file known, as `derrno --table` does; returns the names of its domains.
 ///
-/// After that they are codes like any other: `of("pump", 7)`, `of("pump:NO_ANSWER")`. ValueError, with file and line,
+/// After that they are codes like any other: `from_error("pump", 7)`, `from_error("pump:NO_ANSWER")`. ValueError, with file and line,
 /// for a file that is not as it must be. It cannot be undone; the same file may be loaded again. Lines of a log are
 /// searched for its codes when it was loaded before the first line.
 #[pyfunction]
@@ -395,17 +395,17 @@ pub(crate) fn by_text(domain: Which, native: Option<i32>, text: &[u8]) -> PyResu
 }
 
 #[pyfunction]
-pub(crate) fn sqlstate_code(characters: &str, severity: &str, text: &str) -> Code {
+pub(crate) fn from_sqlstate(characters: &str, severity: &str, text: &str) -> Code {
     derrno::sqlstate::failure(characters, severity, text).into()
 }
 
 #[pyfunction]
-pub(crate) fn mysql_code(number: i32, state: &str, text: &str) -> Code {
+pub(crate) fn from_mysql(number: i32, state: &str, text: &str) -> Code {
     derrno::mysql::failure(number, state, text).into()
 }
 
 #[pyfunction]
-pub(crate) fn fluss_code(error_code: i32, text: &[u8]) -> Code {
+pub(crate) fn from_fluss(error_code: i32, text: &[u8]) -> Code {
     derrno::fluss::code(error_code, text).into()
 }
 

@@ -14,7 +14,7 @@ use pyo3::prelude::*;
 mod _native {
     #[pymodule_export]
     use crate::code::{
-        Cause, Code, by_text, domains, fluss_code, load_table, mysql_code, recognise, rows, sqlstate_code,
+        Cause, Code, by_text, domains, from_fluss, from_mysql, from_sqlstate, load_table, recognise, rows,
         vocabulary,
     };
     #[pymodule_export]

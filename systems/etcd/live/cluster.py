@@ -44,7 +44,7 @@ def member(home, client, peer, cluster):
 def failed(what, path, **body):
     well, answer = asked(LEADER, path, **body)
     assert not well, f"{what}: {answer}"
-    code = derrno.of(answer["error"])
+    code = derrno.from_error(answer["error"])
     scene.show(what, code)
     return code
 
@@ -76,7 +76,7 @@ def refused():
         try:
             channel.unary_unary("/etcdserverpb.KV/Put")(b"", timeout=process.PATIENCE)
         except grpc.RpcError as error:
-            scene.show("a put without a key, by grpcio", derrno.of(error))
+            scene.show("a put without a key, by grpcio", derrno.from_error(error))
 
 
 def metric(leader, name):
@@ -105,7 +105,7 @@ def without_a_quorum():
         return had
 
     key = next(key for key in map("late{}".format, range(100)) if in_its_log(key))
-    code = derrno.of(answers[key]["error"])
+    code = derrno.from_error(answers[key]["error"])
     scene.show("a put while the other member is frozen", code)
     scene.effect_seen(code, process.until("the key is there", lambda: there(key)))
 
@@ -126,7 +126,7 @@ def over_the_quota():
         process.until("the member has all writes", lambda: metric(LEADER, came) == before + 4)
     for each in puts:
         each.join()
-    refused = {key: derrno.of(answer["error"]) for key, (well, answer) in answers.items() if not well}
+    refused = {key: derrno.from_error(answer["error"]) for key, (well, answer) in answers.items() if not well}
     codes = {code for key, code in refused.items() if code.name == "ErrNoSpace" and there(key)}
     if not codes:
         return False  # on busy cores their time may be over first

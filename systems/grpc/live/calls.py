@@ -180,7 +180,7 @@ def start(method, key, over=None, timeout=PATIENCE, size=0, **options):
 def end(what, call, context=0):
     """The code that a call ends with, shown."""
     error = call.exception(PATIENCE) if not call.cancelled() else None
-    code = derrno.of(error) if error else derrno.Code("grpc", call.code().value[0])
+    code = derrno.from_error(error) if error else derrno.Code("grpc", call.code().value[0])
     assert code.domain == "grpc" and code.native == call.code().value[0], f"{what}: {code}"
     if context:
         code = derrno.Code("grpc", code.native, context)
@@ -219,7 +219,7 @@ def plain():
         unwritten(b"j", timeout=PATIENCE)
         raise AssertionError("the request cannot be written")
     except grpc.RpcError as error:
-        code = derrno.Code("grpc", derrno.of(error).native, NOT_SENT)
+        code = derrno.Code("grpc", derrno.from_error(error).native, NOT_SENT)
         scene.show("request that the client cannot write", code)
         read_back(code, "j")
 

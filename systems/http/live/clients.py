@@ -50,7 +50,7 @@ def raised(what, call, *arguments, **options):
     try:
         call(*arguments, **options)
     except Exception as error:
-        return scene.show(f"{what}: {type(error).__module__}.{type(error).__name__}", derrno.of(error))
+        return scene.show(f"{what}: {type(error).__module__}.{type(error).__name__}", derrno.from_error(error))
     raise AssertionError(f"{what}: no exception")
 
 

@@ -345,7 +345,7 @@ def by_curl():
             said = subprocess.run(command, capture_output=True, timeout=PATIENCE, text=True, check=False)
         except FileNotFoundError:
             sys.exit("curl is not there; install the Debian package `curl`")
-        code = derrno.of(said.stderr.strip())
+        code = derrno.from_error(said.stderr.strip())
         assert (code.domain, code.native, code.context) == ("http2", 2, RESET), said
         scene.show(f"curl of an answer that breaks, {how}", code)
         scene.effect_seen(code, f"curl-{how}" in keys)

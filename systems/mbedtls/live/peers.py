@@ -83,7 +83,7 @@ def failed(what, server, call, number, name="x", ca="ca.pem"):
     scene.show(what, code)
     scene.effect_seen(code, bool(server.applied))
     line = f"mbedtls_ssl_{call} returned -0x{-number:04X}"
-    assert derrno.of(line).native == number, f"{line} is {derrno.of(line)}"
+    assert derrno.from_error(line).native == number, f"{line} is {derrno.from_error(line)}"
 
 
 openssl("req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=ca", "-days", "2", "-keyout", "ca.key", "-out", "ca.pem")

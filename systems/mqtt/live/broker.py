@@ -156,7 +156,7 @@ def without_a_connection():
     library.mosquitto_username_pw_set(client, b"me", b"right")
     for qos, message in (0, b"four"), (1, b"five"):
         said = library.mosquitto_publish(client, None, b"free/x", len(message), message, qos, False)
-        code = derrno.of("mosquitto", said)
+        code = derrno.from_error("mosquitto", said)
         scene.show(f"no connection, QoS {qos}", code)
     assert library.mosquitto_connect(client, b"127.0.0.1", PORT, 60) == 0 and library.mosquitto_loop_start(client) == 0
     process.until("the message of QoS 1 comes", lambda: there(b"five"))

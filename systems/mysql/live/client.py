@@ -24,7 +24,7 @@ def raised(what, call, *arguments, **how):
     try:
         call(*arguments)
     except Exception as error:
-        return scene.show(f"{what}: {type(error).__module__}.{type(error).__name__}", derrno.of(error, **how))
+        return scene.show(f"{what}: {type(error).__module__}.{type(error).__name__}", derrno.from_error(error, **how))
     raise AssertionError(f"{what}: no exception")
 
 

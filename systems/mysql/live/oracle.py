@@ -48,7 +48,7 @@ server.gone(idle.thread_id())
 try:
     idle.cursor().execute("SELECT 1")
 except MySQLdb.Error as error:
-    code = derrno.of(error)
+    code = derrno.from_error(error)
 server.settled("a transaction that idled for too long", n, code, False)
 Link(server.port).do("BEGIN", insert(n), "COMMIT")
 assert server.there(n)

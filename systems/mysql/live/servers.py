@@ -52,7 +52,7 @@ def failure(call, *arguments, **options):
     try:
         call(*arguments, **options)
     except pymysql.Error as error:
-        return derrno.of(error)
+        return derrno.from_error(error)
     raise AssertionError(f"{arguments}: no error")
 
 
@@ -73,7 +73,7 @@ class Later:
     def ended(self):
         self.thread.join(PATIENCE)
         assert not self.thread.is_alive(), "the statement does not end"
-        return self.error and derrno.of(self.error)
+        return self.error and derrno.from_error(self.error)
 
 
 class MariaDB(Server):

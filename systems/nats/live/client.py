@@ -34,8 +34,8 @@ def raised(what, error, code=None):
     scene.show(what, known)
     if getattr(error, "err_code", None):
         code = derrno.Code("jetstream", error.err_code, error.code)
-        assert derrno.of(error) == code, f"{what}: {derrno.of(error)}"
-    assert derrno.of(error) in (known, code), f"{what}: {derrno.of(error)}"
+        assert derrno.from_error(error) == code, f"{what}: {derrno.from_error(error)}"
+    assert derrno.from_error(error) in (known, code), f"{what}: {derrno.from_error(error)}"
     if code:
         assert code.raised_as == known and code.is_a(known), f"{what}: {code} was raised as {error!r}"
     return known

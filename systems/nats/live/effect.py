@@ -37,7 +37,7 @@ async def connect(login=STORE, port=PORT, **options):
 
 
 def class_code(error):
-    return derrno.of(error)
+    return derrno.from_error(error)
 
 
 async def caught(awaitable):

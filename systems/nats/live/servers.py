@@ -39,7 +39,7 @@ jetstream {{store_dir: "{home}", max_mem: 64M, max_file: 256M}}
 
 
 def nats_py(error):
-    return derrno.of(error)
+    return derrno.from_error(error)
 
 
 async def connect(**options):

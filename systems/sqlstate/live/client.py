@@ -24,10 +24,10 @@ def raised(what, call, *arguments):
     try:
         call(*arguments)
     except psycopg.Error as error:
-        code = derrno.of(error)
+        code = derrno.from_error(error)
         scene.show(f"{what}: {type(error).__name__}", code)
         if error.sqlstate:
-            assert derrno.of(type(error)()).native == code.native == derrno.Code("sqlstate", error.sqlstate).native
+            assert derrno.from_error(type(error)()).native == code.native == derrno.Code("sqlstate", error.sqlstate).native
             assert type(error).__name__ in code.aliases or type(error).__name__ in derrno.Code("sqlstate", error.sqlstate).aliases
         return code
     raise AssertionError(f"{what}: no exception")

@@ -20,7 +20,7 @@ ADDRESS = {"host": "127.0.0.1", "port": server.port, "user": OWNER}
 
 
 def shown(what, error, **how):
-    scene.show(f"{what}: {type(error).__module__}.{type(error).__name__}", derrno.of(error, **how))
+    scene.show(f"{what}: {type(error).__module__}.{type(error).__name__}", derrno.from_error(error, **how))
 
 
 def raised(what, call, *arguments, **how):

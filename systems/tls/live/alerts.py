@@ -103,7 +103,7 @@ def wait(what, event):
 
 def told(what, error, number, in_context=0):
     """The code that the text of the library speaks of."""
-    code = derrno.of(str(error))
+    code = derrno.from_error(str(error))
     assert code.domain == "tls_alert" and code.native == number, f"{what}: {error} is {code}: {code.why}"
     if in_context:
         code = derrno.Code("tls_alert", number, in_context)
@@ -265,15 +265,15 @@ def reasons():
                 made.wrap_socket(link, server_hostname=host).sendall(b"pay 4\n")
             raise AssertionError(f"{what}: Python takes the certificate")
         except ssl.SSLCertVerificationError as error:
-            assert derrno.of(error) == code and derrno.of(str(error)) == code, f"{what}: {error} is {derrno.of(str(error))}"
+            assert derrno.from_error(error) == code and derrno.from_error(str(error)) == code, f"{what}: {error} is {derrno.from_error(str(error))}"
         curl = subprocess.run(["curl", "-sS", "-m", str(PATIENCE), "--cacert", "ca.pem", "--resolve", f"{host}:{server.port}:127.0.0.1",
                                f"https://{host}:{server.port}/"], capture_output=True, text=True, cwd=HOME)
-        assert curl.returncode == 60 and derrno.of(curl.stderr) == code, f"{what}: {curl.stderr} is {derrno.of(curl.stderr)}"
+        assert curl.returncode == 60 and derrno.from_error(curl.stderr) == code, f"{what}: {curl.stderr} is {derrno.from_error(curl.stderr)}"
         if number != 62:  # it checks no name unless it is told to
             said = subprocess.run(["openssl", "s_client", "-connect", f"127.0.0.1:{server.port}", "-CAfile", "ca.pem",
                                    "-verify_return_error"], capture_output=True, text=True, stdin=subprocess.DEVNULL, cwd=HOME)
             line = next(line for line in said.stderr.splitlines() if line.startswith("verify error:"))
-            assert derrno.of(line) == code, f"{what}: {line} is {derrno.of(line)}"
+            assert derrno.from_error(line) == code, f"{what}: {line} is {derrno.from_error(line)}"
         scene.show(what, code)
         scene.effect_seen(code, bool(server.lines))
 

@@ -246,7 +246,7 @@ def lock_survives(rebuilt):
     try:
         raise AssertionError(result.get(timeout=60))
     except exceptions.ConnectionLoss as error:
-        code = derrno.of(error)
+        code = derrno.from_error(error)
     assert lost.wait(60), "kazoo says nothing of the lost link"
     other = eye.Lock(f"/recipe-{number}", "other")
     if rebuilt:
@@ -290,7 +290,7 @@ def client():
         try:
             zk.create(f"/history/{name}")
         except exceptions.KazooException as error:
-            return derrno.of(error)
+            return derrno.from_error(error)
 
     return write
 

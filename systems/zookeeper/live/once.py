@@ -40,7 +40,7 @@ def page(line):
         try:
             retry(create)
         except exceptions.KazooException as error:
-            return derrno.of(error)
+            return derrno.from_error(error)
 
     write.failures = 0
     return write

@@ -26,7 +26,7 @@ def agrees(what, error, context=0):
     """The class of an error is the one of its code; of a result in a failed multi, with the context."""
     code = derrno.Code("zookeeper", error.code, context)
     name = type(error).__name__
-    assert derrno.of(error) == code.raised_as, f"{what}: {derrno.of(error)}, not {code.raised_as}"
+    assert derrno.from_error(error) == code.raised_as, f"{what}: {derrno.from_error(error)}, not {code.raised_as}"
     scene.show(f"{what} | {name}", code)
     return code
 

@@ -6,16 +6,16 @@ import sys
 import derrno
 
 path = pathlib.Path(sys.argv[1])
-assert derrno.of("pump", 2).unlisted
+assert derrno.from_error("pump", 2).unlisted
 assert derrno.load_table(path) == ["pump"] == derrno.load_table(str(path))
 assert "pump" in derrno.domains()
-code = derrno.of("pump", 2)
+code = derrno.from_error("pump", 2)
 assert (code.name, code.kind, code.effect, code.unlisted) == ("NO_ANSWER", "timeout", "maybe_applied", False)
-assert derrno.of("pump", "NO_ANSWER") == code == derrno.of("pump:NO_ANSWER")
-assert derrno.of("12:00:01 pump 3 said NO_ANSWER") == code
+assert derrno.from_error("pump", "NO_ANSWER") == code == derrno.from_error("pump:NO_ANSWER")
+assert derrno.from_error("12:00:01 pump 3 said NO_ANSWER") == code
 assert derrno.Code(0x8001, 2) == code and derrno.Code.parse(str(code)) == code
 assert [row.native for row in derrno.rows("pump")] == [1, 2]
-assert derrno.of("pump", 8).unlisted and not derrno.of("pump", 8).may_retry(idempotent=True)
+assert derrno.from_error("pump", 8).unlisted and not derrno.from_error("pump", 8).may_retry(idempotent=True)
 
 text = path.read_text()
 for wrong, said in [

@@ -1,4 +1,4 @@
-"""From what a program holds in its hands to a code: `of`."""
+"""From what a program holds in its hands to a code: `from_error`."""
 
 from __future__ import annotations
 
@@ -13,12 +13,12 @@ from collections.abc import Callable
 from types import FrameType
 from typing import Any
 
-from ._native import Code, by_text, domains, fluss_code, mysql_code, recognise, sqlstate_code
+from ._native import Code, by_text, domains, from_fluss, from_mysql, recognise, from_sqlstate
 
 _SURE = {"sure", "likely"}
 
 
-def of(x: object, code: int | str | None = None, /, *, context: int = 0, wrapped: bool = False) -> Code:
+def from_error(x: object, code: int | str | None = None, /, *, context: int = 0, wrapped: bool = False) -> Code:
     """What derrno knows of an exception, a text, or a number or name of a domain.
 
     Never raises, so that it hides no first error: what it cannot know is a code without a domain, which is
@@ -27,24 +27,24 @@ def of(x: object, code: int | str | None = None, /, *, context: int = 0, wrapped
     With `wrapped=True` an exception that says nothing is looked into: its `__cause__`, SQLAlchemy's `orig`, the last
     attempt of tenacity, the members of a group, of which the one decides that allows the least.
 
-    >>> of("zookeeper", -4).effect
+    >>> from_error("zookeeper", -4).effect
     'maybe_applied'
-    >>> of("zookeeper", "NONODE").kind, of("fauna", "time_out", context=503).effect
+    >>> from_error("zookeeper", "NONODE").kind, from_error("fauna", "time_out", context=503).effect
     ('not_found', 'maybe_applied')
-    >>> of("exec: database is locked (code 517)")
+    >>> from_error("exec: database is locked (code 517)")
     <derrno.Code sqlite:517 SQLITE_BUSY_SNAPSHOT>
     >>> import sqlite3
     >>> try:
     ...     sqlite3.connect(":memory:").execute("SELECT * FROM none")
     ... except sqlite3.Error as error:
-    ...     of(error).kind
+    ...     from_error(error).kind
     'invalid_argument'
-    >>> of(KeyError("x")).why
-    'derrno knows no exception of builtins.KeyError; of its text, of(str(error)) may know more'
+    >>> from_error(KeyError("x")).why
+    'derrno knows no exception of builtins.KeyError; of its text, from_error(str(error)) may know more'
     >>> try:
     ...     raise RuntimeError("the order was not stored") from TimeoutError()
     ... except RuntimeError as error:
-    ...     of(error).domain, of(error, wrapped=True).domain
+    ...     from_error(error).domain, from_error(error, wrapped=True).domain
     ('', 'errno')
     """
     try:
@@ -58,7 +58,7 @@ def of(x: object, code: int | str | None = None, /, *, context: int = 0, wrapped
         if isinstance(x, (str, bytes, bytearray)):
             return _of_text(x)
         if isinstance(x, int):
-            return _unknown(f"{x!r} without a domain can mean anything; write of('zookeeper', {x!r})")
+            return _unknown(f"{x!r} without a domain can mean anything; write from_error('zookeeper', {x!r})")
         return _unknown(f"{type(x).__qualname__} is neither an exception, a text nor a domain with its code")
     except Exception as error:  # an attribute that raises, a __str__ that fails
         return _unknown(f"{type(x).__qualname__} could not be read: {type(error).__qualname__}")
@@ -123,7 +123,7 @@ def _of_exception(error: Any, wrapped: bool) -> Code:
         codes = [_of_exception(each, wrapped) for each in inner]
         return min(codes, key=lambda code: (code.may_retry(), code.may_retry(idempotent=True), code.may_redo()))
     kind = type(error)
-    hint = "what it wraps, of(error, wrapped=True)" if inner else "its text, of(str(error))"
+    hint = "what it wraps, from_error(error, wrapped=True)" if inner else "its text, from_error(str(error))"
     return _unknown(f"derrno knows no exception of {kind.__module__}.{kind.__qualname__}; of {hint} may know more")
 
 
@@ -199,7 +199,7 @@ def _fluss(error: Any, kind: type) -> Code | None:
     """Its number, and the text that tells the failures of the client apart. The class says it is a builtin."""
     number = getattr(error, "error_code", None)
     ours = kind is getattr(sys.modules.get("fluss"), "FlussError", None)
-    return fluss_code(number, str(error.message).encode()) if ours and isinstance(number, int) else None
+    return from_fluss(number, str(error.message).encode()) if ours and isinstance(number, int) else None
 
 
 def _fauna(error: Any, kind: type) -> Code | None:
@@ -240,7 +240,7 @@ def _psycopg(error: Any, kind: type) -> Code | None:
     state, diag = getattr(error, "sqlstate", None) or getattr(error, "pgcode", None), getattr(error, "diag", None)
     if isinstance(state, str):
         severity = getattr(diag, "severity_nonlocalized", None) or ""
-        return sqlstate_code(state, severity, getattr(diag, "message_primary", None) or "")
+        return from_sqlstate(state, severity, getattr(diag, "message_primary", None) or "")
     if _CLOSED.search(str(error)):
         return Code("sqlstate", "08003")
     line = f"psycopg.{kind.__qualname__}: {error}"  # as a traceback has it
@@ -262,7 +262,7 @@ def _asyncpg(error: Any, kind: type) -> Code | None:
     state, text = getattr(error, "sqlstate", None), str(error)
     if isinstance(state, str):
         broken = state == "08003" and "in the middle of operation" in text
-        return sqlstate_code("08006" if broken else state, getattr(error, "severity_en", None) or "", text)
+        return from_sqlstate("08006" if broken else state, getattr(error, "severity_en", None) or "", text)
     return Code("sqlstate", "08003") if _CLOSED.search(text) else None
 
 
@@ -276,7 +276,7 @@ def _mysql(error: Any, kind: type) -> Code | None:
         return Code("mysql", 2006, 1) if closed else None
     if kind.__name__ in ("ReadTimeoutError", "WriteTimeoutError"):
         number = 2013  # Connector/Python gives them 3024, which is the server's, of a SELECT
-    code = mysql_code(number, getattr(error, "sqlstate", None) or "", str(text))
+    code = from_mysql(number, getattr(error, "sqlstate", None) or "", str(text))
     frames = (frame for frame, _ in traceback.walk_tb(error.__traceback__))
     connecting = any(frame.f_code.co_name in ("connect", "_open_connection") and _driver(frame) for frame in frames)
     return Code("mysql", code.native, 2) if connecting and code.native in _LINK else code
