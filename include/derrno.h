@@ -83,6 +83,7 @@
 #define DERRNO_ADVICE_FIX_REQUEST 6
 #define DERRNO_ADVICE_FIX_CONFIG 7
 #define DERRNO_ADVICE_STOP 8
+#define DERRNO_ADVICE_CONTINUE 9
 
 // Effects: whether a mutating request was applied.
 #define DERRNO_EFFECT_NONE 0
@@ -213,7 +214,7 @@
 #define DERRNO_DOMAIN_MODEM 42
 #define DERRNO_DOMAIN_LITTLEFS 43
 #define DERRNO_DOMAIN_MEMCACHED 44
-#define DERRNO_DOMAIN_FIRST_OWN 0x8000
+#define DERRNO_DOMAIN_FIRST_CUSTOM 0x8000
 
 // Contexts: what else decides when one number means several things.
 #define DERRNO_FLUSS_ACKS_ALL 1
@@ -1062,11 +1063,12 @@ static inline bool derrno_is_ok(derrno_verdict v) { return (v & (DERRNO_UNLISTED
 // so when the advice is retry_now, backoff, refresh or reconnect, or fix_config for who is DERRNO_CAN_WAIT; and the
 // request surely did not take effect or is DERRNO_IDEMPOTENT, DERRNO_GUARDED or DERRNO_DEDUP, and not DERRNO_IN_TRANSACTION while the
 // transaction is gone (lost is transaction or more). An unlisted code: no. Bits of a situation that are not known
-// are ignored.
+// are ignored. Also true for the advice continue, which repeats nothing.
 static inline bool derrno_may_retry(derrno_verdict v, uint32_t situation) {
     bool gone = (situation & DERRNO_IN_TRANSACTION) && derrno_lost(v) >= DERRNO_LOST_TRANSACTION;
     bool waits = (situation & DERRNO_CAN_WAIT) && derrno_advice(v) == DERRNO_ADVICE_FIX_CONFIG;
     bool again = derrno_advice(v) >= DERRNO_ADVICE_RETRY_NOW && derrno_advice(v) <= DERRNO_ADVICE_RECONNECT;
+    if (derrno_advice(v) == DERRNO_ADVICE_CONTINUE) return !derrno_is_unlisted(v);
     return (again || waits) && !derrno_is_unlisted(v) && !gone &&
            ((situation & (DERRNO_IDEMPOTENT | DERRNO_GUARDED | DERRNO_DEDUP)) || derrno_effect(v) == DERRNO_EFFECT_NOT_APPLIED);
 }
@@ -1079,6 +1081,7 @@ static inline bool derrno_may_redo(derrno_verdict v, uint32_t situation) {
     bool gone = (situation & DERRNO_IN_TRANSACTION) && derrno_lost(v) >= DERRNO_LOST_TRANSACTION;
     bool redo = derrno_advice(v) == DERRNO_ADVICE_REDO;
     uint32_t later = (v & ~0xf00u) | DERRNO_ADVICE_BACKOFF << 8;
+    if (derrno_advice(v) == DERRNO_ADVICE_CONTINUE) return false;
     return (redo || gone) && derrno_may_retry(redo ? later : v, situation & ~DERRNO_IN_TRANSACTION);
 }
 

@@ -53,7 +53,7 @@ namespace derrno {
 // What the caller should do.
 enum class advice : std::uint8_t {
     none = 0, retry_now = 1, backoff = 2, refresh = 3, reconnect = 4, redo = 5, fix_request = 6, fix_config = 7,
-    stop = 8,
+    stop = 8, continue_ = 9,
 };
 
 // Whether a mutating request was applied.

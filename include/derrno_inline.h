@@ -10850,11 +10850,11 @@ static inline const char *derrno_inline_kind_name(uint8_t kind) {
 
 // As derrno_advice_name().
 static inline const char *derrno_inline_advice_name(uint8_t advice) {
-    static const char names[9][12] = {
+    static const char names[10][12] = {
         "none", "retry_now", "backoff", "refresh", "reconnect", "redo", "fix_request", "fix_config",
-        "stop",
+        "stop", "continue",
     };
-    return advice < 9 ? names[advice] : "unknown";
+    return advice < 10 ? names[advice] : "unknown";
 }
 
 // As derrno_effect_name().

@@ -119,7 +119,7 @@ const _: () = {
 
 impl Domain {
     /// The first number that is yours.
-    pub const FIRST_OWN: Domain = Domain(0x8000);
+    pub const FIRST_CUSTOM: Domain = Domain(0x8000);
 
     /// The domain with this number, known to this build or not.
     #[must_use]

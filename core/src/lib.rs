@@ -31,7 +31,7 @@
 //! | a name | [`Domain::by_code_name`], or parse a [`Code`] |
 //! | an error of async-nats, sqlx, reqwest or another client | `derrno_clients::code_of`, of the crate `derrno-clients` |
 //! | a row | [`Code::row`]: name, message, aliases, parent, the class a client raises |
-//! | codes of your own | [`domain!`], [`Code`] too once the table is registered (feature `own`) |
+//! | an error enum of your own | `#[derive(ToCode)]` (feature `derive`) |
 //!
 //! Every function takes every input: an unknown code keeps its number and gets its domain's
 //! fallback with the [unlisted](Verdict::is_unlisted) mark. Nothing allocates, locks or panics.
@@ -46,8 +46,8 @@
 //!
 //! For [retry](mod@retry), not on by default: `std` brings the loop, blocking and async.
 //!
-//! For a program on a host that reads the codes of its devices, not on by default: `own` makes a table of your own
-//! known to [`Code`].
+//! For custom codes, neither on by default: `derive` provides `#[derive(ToCode)]`, and `custom` lets a host program
+//! register a custom table, so that [`Code`] knows its names and verdicts.
 //!
 //! For the error types of other crates, none on by default: `std` (`io::Error`, `io::ErrorKind`), `embedded-io`,
 //! `status-code` (of the crate `http`), `serde` (codes as text or numbers).
@@ -55,7 +55,7 @@
 #![forbid(unsafe_code)]
 #![cfg_attr(docsrs, feature(doc_cfg))]
 
-#[cfg(any(test, feature = "std", feature = "own"))]
+#[cfg(any(test, feature = "std", feature = "custom"))]
 extern crate std;
 
 mod code;
@@ -64,7 +64,7 @@ mod convert;
 mod defmt;
 mod domain;
 #[doc(hidden)]
-pub mod five;
+pub mod packed_sqlstate;
 #[rustfmt::skip]
 mod generated;
 mod kind;
@@ -83,17 +83,92 @@ pub mod wire;
 pub use code::{Code, ParseCodeError};
 #[cfg(feature = "serde")]
 pub use convert::as_numbers;
+/// Turns an error enum into a custom domain, so that its codes are written only once.
+///
+/// ```
+/// use derrno::{Advice, Code, ToCode};
+///
+/// #[derive(ToCode)]
+/// #[derrno(domain = 0x8001, name = "pump")]
+/// enum PumpError {
+///     /// The pump is running dry; open the inlet.
+///     #[derrno(kind = FAILED_PRECONDITION)]
+///     DryRun = 1,
+///     /// The controller did not respond; read the valve position before retrying.
+///     #[derrno(kind = TIMEOUT, severity = ERROR)]
+///     NoResponse = 7,
+/// }
+///
+/// let error = PumpError::NoResponse;
+/// assert_eq!(error.code(), Code::new(PumpError::DOMAIN, 7));
+/// assert_eq!(error.verdict().advice(), Advice::BACKOFF);
+/// assert_eq!(error.name(), "NoResponse");
+/// ```
+///
+/// # Attributes
+///
+/// The enum needs a `domain` number from 0x8000 to 0xffff that no other enum in the program has, and a lower-case
+/// `name`. It may set a default `origin`.
+///
+/// Each variant needs an explicit discriminant, which is its native code, and a `kind`, which is a constant of
+/// [`Kind`]. The keys `advice`, `effect`, `severity`, `origin` and `lost` override the defaults of the kind with a
+/// constant of [`Advice`], [`Effect`], [`Severity`], [`Origin`] or [`Lost`]. The first paragraph of the doc comment is
+/// the message, in at most 200 ASCII characters; the default is the variant's name in words. Variants may have
+/// fields, for which Rust requires a `#[repr]` such as `#[repr(u8)]`. Fields are not part of the code.
+///
+/// # Generated items
+///
+/// The macro implements [`ToCode`](trait@ToCode) and `From<PumpError> for Code`. It adds the constants `DOMAIN` and
+/// `CSV`, the methods `name` and `message`, and the function `table`. A program contains the names and messages only
+/// if it uses `CSV` or calls one of these.
+///
+/// A [`Code`] is only a number, so [`Code::verdict`] reports a custom code as unlisted unless its table is registered
+/// (`Table::register`, feature `custom`). On a device, pass the enum itself to the logger and the retry loop.
+///
+/// # Names on the host
+///
+/// The table is stored in the ELF section `.derrno`, which takes no flash and needs no linker script.
+/// `derrno decode --elf firmware.elf` reads it, and so does `derrno --table firmware.elf` with any other command. To
+/// decode logs without the ELF file, keep the output of `derrno --table firmware.elf export --format csv pump`.
+///
+/// The section exists on Arm, RISC-V and x86. On other targets, such as Xtensa, write `PumpError::CSV` to a file.
+///
+/// # Errors
+///
+/// An invalid declaration does not compile. That includes an unknown constant:
+///
+/// ```compile_fail,E0599
+/// #[derive(derrno::ToCode)]
+/// #[derrno(domain = 0x8001, name = "pump")]
+/// enum PumpError {
+///     #[derrno(kind = TIMED_OUT)]
+///     NoResponse = 7,
+/// }
+/// ```
+///
+/// It also includes the name of a built-in domain:
+///
+/// ```compile_fail,E0080
+/// #[derive(derrno::ToCode)]
+/// #[derrno(domain = 0x8001, name = "mqtt")]
+/// enum MqttError {
+///     #[derrno(kind = TIMEOUT)]
+///     NoResponse = 7,
+/// }
+/// ```
+#[cfg(feature = "derive")]
+pub use derrno_derive::ToCode;
 pub use domain::Domain;
 pub use kind::{Family, Kind};
-#[cfg(feature = "own")]
+#[cfg(feature = "custom")]
 pub use lookup::RegisterError;
-pub use lookup::classify;
 #[doc(hidden)]
-pub use lookup::signs;
+pub use lookup::patterns;
+pub use lookup::{ToCode, classify};
 pub use projection::{Errno, Grpc};
 #[cfg(feature = "std")]
 pub use retry::retry;
-pub use table::{Row, RowDecl, Table, row};
+pub use table::{Row, Table};
 pub use verdict::Verdict;
 pub use vocabulary::{Advice, Effect, Lost, Origin, Severity, Situation};
 

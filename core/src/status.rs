@@ -33,10 +33,3 @@ pub const fn class_of(status: u16) -> Verdict {
 const fn guess(kind: Kind) -> Verdict {
     Verdict::of(kind).with_effect(Effect::MAYBE_APPLIED).with_advice(Advice::STOP).unlisted()
 }
-
-/// The verdict of a number without a row where the context is the HTTP-like status that came with it.
-#[must_use]
-#[doc(hidden)]
-pub const fn of_unlisted(_: i32, status: u16) -> Verdict {
-    if status == 0 { Verdict::of(Kind::UNKNOWN).unlisted() } else { class_of(status) }
-}

@@ -156,6 +156,8 @@ impl Verdict {
     ///   `transaction` or more). Then the first half of the transaction is gone, and the request alone would
     ///   commit the second half: run the whole transaction again, see [`may_redo`](Verdict::may_redo).
     ///
+    /// It is also true for the advice [`CONTINUE`](Advice::CONTINUE), in any situation.
+    ///
     /// An unlisted code answers no. The [retry engine](mod@crate::retry) repeats what this allows. A repeat that is `GUARDED`
     /// may meet what the first try did, and be told "already exists": then look whose it is.
     ///
@@ -168,7 +170,11 @@ impl Verdict {
     /// ```
     #[must_use]
     pub const fn may_retry(self, situation: Situation) -> bool {
-        self.is_retriable(situation) && self.is_repeatable(situation) && !self.ends_transaction(situation)
+        let continues = self.advice().number() == Advice::CONTINUE.number() && !self.is_unlisted();
+        continues
+            || self.is_retriable(situation)
+                && self.is_repeatable(situation)
+                && !self.ends_transaction(situation)
     }
 
     /// Whether the whole transaction may be run again from its start.

@@ -95,6 +95,9 @@ vocabulary! {
         7 FIX_CONFIG "fix_config"
         /// Surface it, do not retry.
         8 STOP "stop"
+        /// The operation is still running: call the same function with the same arguments to continue it. This repeats
+        /// nothing, so it is safe for any request. If the caller stops instead, the request is in doubt.
+        9 CONTINUE "continue"
     }
 
     /// Was a mutating request applied?

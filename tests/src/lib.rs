@@ -15,3 +15,12 @@ pub mod samples;
 #[cfg(doctest)]
 #[doc = include_str!("../../README.md")]
 pub mod readme {}
+
+/// An enum that no program uses. Its table must still reach the ELF file of a program that links this library.
+#[derive(derrno::ToCode)]
+#[derrno(domain = 0xfff0, name = "in_library")]
+pub enum InLibrary {
+    /// The only code.
+    #[derrno(kind = IO)]
+    Only = 1,
+}

@@ -1,12 +1,12 @@
 //! The tests that `cargo test` runs. They need only Rust and a C compiler.
 
 mod catalog;
-mod compile_fail;
+mod columns;
+mod custom_tables;
+mod custom_tables_csv;
 mod documents;
 mod journal;
 mod log;
-mod own_tables;
-mod own_tables_csv;
 mod regressions;
 mod retry;
 mod shapes;

@@ -105,7 +105,7 @@ fn may_retry_and_may_redo_follow_from_the_word_and_the_situation() {
                 let redo = advice == 5 && word >> 31 == 0;
                 assert_eq!(
                     verdict.may_retry(situation),
-                    sends && harmless && !gone,
+                    sends && harmless && !gone || advice == 9 && word >> 31 == 0,
                     "{word:#x} {situation:?}"
                 );
                 let redo = (redo || sends && gone) && harmless;
@@ -114,7 +114,7 @@ fn may_retry_and_may_redo_follow_from_the_word_and_the_situation() {
         }
     }
     assert_eq!(Verdict::OK.bits(), 0);
-    assert_eq!([Advice::ALL.len(), Origin::ALL.len(), Severity::ALL.len(), Effect::ALL.len()], [9, 8, 4, 4]);
+    assert_eq!([Advice::ALL.len(), Origin::ALL.len(), Severity::ALL.len(), Effect::ALL.len()], [10, 8, 4, 4]);
     assert_eq!((Lost::ALL.len(), Situation::ALL.len()), (7, 8));
 }
 

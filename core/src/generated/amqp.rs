@@ -175,6 +175,111 @@ static SPARSE_ROWS: [u16; 128] = [
     20, 65535, 65535, 65535, 47, 64, 57, 31, 9, 65535, 24, 65535, 60, 32, 1, 65535, 65535, 65535, 12, 65535, 65535,
     27, 65535, 65535, 65535, 4, 65535, 65535, 65535, 15, 65535, 65535,
 ];
+pub(crate) static ROW_INDEX: RowIndex = RowIndex {
+    index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
+};
+#[inline]
+pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
+    None
+}
+static VARIANT_SLOTS: [Variant; 18] = [
+    Variant::new(-9, 2, 0x42541a), Variant::new(530, 17, 0x43521f), Variant::new(503, 16, 0x439707),
+    Variant::new(404, 17, 0x23621d), Variant::new(406, 18, 0x23641d), Variant::new(406, 1, 0x23960d),
+    Variant::new(405, 1, 0x235210), Variant::new(403, 2, 0x439708), Variant::new(-13, 3, 0x3111d),
+    Variant::new(404, 1, 0x23560b), Variant::new(530, 16, 0x43521a), Variant::new(404, 16, 0x23521a),
+    Variant::new(403, 1, 0x239709), Variant::new(403, 16, 0x235210), Variant::new(406, 19, 0x23a604),
+    Variant::new(406, 17, 0x23a405), Variant::new(530, 2, 0x439709), Variant::new(406, 16, 0x23960c),
+];
+static VARIANT_DISPLACEMENTS: [u16; 16] = [
+    65533, 65531, 3, 65534, 9, 3, 0, 0, 0, 65535, 0, 0, 3, 15, 65529, 14,
+];
+static VARIANT_ROWS: [u16; 18] = [
+    21, 63, 56, 44, 51, 48, 46, 39, 16, 42, 62, 43, 38, 40, 52, 50, 61, 49,
+];
+pub(crate) static VARIANTS: Variants = Variants {
+    slots: &VARIANT_SLOTS,
+    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 60, homes: 15, displacements: &VARIANT_DISPLACEMENTS },
+};
+pub(crate) static TEXTS: Strings = Strings::new("\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+ACCESS_REFUSED - {queue} in exclusive use\0\
+\0\
+\0\
+NOT_FOUND - home node {node} of durable {queue} is down or inaccessible\0\
+NOT_FOUND - failed to perform operation on {queue} due to timeout\0\
+\0\
+\0\
+\0\
+\0\
+PRECONDITION_FAILED - inequivalent arg {detail}\0\
+PRECONDITION_FAILED - unknown delivery tag {tag}\0\
+PRECONDITION_FAILED - delivery acknowledgement on channel {n} timed out{detail}\0\
+PRECONDITION_FAILED - message size {detail}\0\
+\0\
+\0\
+\0\
+COMMAND_INVALID - unknown exchange type {type}\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+NOT_ALLOWED - {detail}: vhost {vhost} is down\0\
+NOT_ALLOWED - {detail}connection limit ({n}) is reached\0\
+\0\
+\0\
+", &TEXTS_AT);
+static TEXTS_AT: [u32; 67] = [
+    0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30,
+    31, 32, 33, 34, 35, 36, 37, 38, 39, 40, 82, 83, 84, 156, 222, 223, 224, 225, 226, 274, 323, 403, 447, 448, 449,
+    450, 497, 498, 499, 500, 501, 502, 548, 604, 605, 606,
+];
+static TEXT_ROWS: [TextRow; 10] = [
+    TextRow::new(403, 16, 40), TextRow::new(404, 16, 43), TextRow::new(404, 17, 44), TextRow::new(406, 16, 49),
+    TextRow::new(406, 17, 50), TextRow::new(406, 18, 51), TextRow::new(406, 19, 52), TextRow::new(503, 16, 56),
+    TextRow::new(530, 16, 62), TextRow::new(530, 17, 63),
+];
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &TEXTS };
+pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 66] = [
     Meta::new(-517, 0x19707, 0, 0, 65535, 95, 0),
@@ -244,8 +349,9 @@ static META: [Meta; 66] = [
     Meta::new(540, 0x43a707, 0, 0, 65535, 95, 1),
     Meta::new(541, 0x43a425, 0, 0, 65535, 131, 1),
 ];
+pub(crate) static ATTRIBUTES: [Attributes; 66] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
-static NAMES: &str = "\
+pub(crate) static NAMES: Strings = Strings::new("\
 AMQP_STATUS_SSL_UNIMPLEMENTED\0\
 AMQP_STATUS_SSL_SET_ENGINE_FAILED\0\
 AMQP_STATUS_SSL_CONNECTION_FAILED\0\
@@ -331,7 +437,7 @@ RESOURCE_ERROR\0\
 NOT_ALLOWED\0\
 NOT_IMPLEMENTED\0\
 INTERNAL_ERROR\0\
-";
+", &NAMES_AT);
 static NAMES_AT: [u32; 86] = [
     0, 30, 64, 98, 133, 172, 194, 231, 253, 277, 320, 345, 371, 400, 430, 456, 476, 496, 521, 547, 577, 602, 627, 647,
     677, 715, 754, 781, 807, 833, 855, 870, 889, 912, 926, 944, 967, 985, 1005, 1025, 1045, 1065, 1080, 1095, 1110,
@@ -339,7 +445,7 @@ static NAMES_AT: [u32; 86] = [
     1523, 1544, 1564, 1578, 1596, 1605, 1618, 1636, 1649, 1664, 1674, 1690, 1710, 1722, 1735, 1751, 1765, 1782, 1797,
     1809, 1825, 1840,
 ];
-static MESSAGES: &str = "\
+pub(crate) static MESSAGES: Strings = Strings::new("\
 this library was built without that part of TLS; build it with, or do without\0\
 OpenSSL does not take this engine; see whether it is installed\0\
 the TLS handshake failed; check that the port is that of TLS, 5671, and the certificates\0\
@@ -406,85 +512,12 @@ the virtual host is down on this node; connect to another one, or later\0\
 there are as many connections as are allowed; close some, raise the limit, or connect later\0\
 the server does not have this, as the flag immediate; do without\0\
 the server failed; connect again, publish again what has no ack, and read its log\0\
-";
+", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 67] = [
     0, 78, 141, 230, 324, 396, 475, 535, 631, 721, 806, 875, 991, 1098, 1193, 1252, 1357, 1419, 1536, 1617, 1662,
     1750, 1843, 1932, 2036, 2121, 2186, 2281, 2375, 2458, 2549, 2614, 2663, 2741, 2839, 2924, 3032, 3094, 3216, 3308,
     3409, 3504, 3617, 3703, 3817, 3891, 3987, 4097, 4209, 4304, 4421, 4533, 4653, 4722, 4828, 4923, 4994, 5082, 5182,
     5296, 5398, 5501, 5615, 5687, 5779, 5844, 5926,
-];
-static TEXTS: &str = "\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-ACCESS_REFUSED - {queue} in exclusive use\0\
-\0\
-\0\
-NOT_FOUND - home node {node} of durable {queue} is down or inaccessible\0\
-NOT_FOUND - failed to perform operation on {queue} due to timeout\0\
-\0\
-\0\
-\0\
-\0\
-PRECONDITION_FAILED - inequivalent arg {detail}\0\
-PRECONDITION_FAILED - unknown delivery tag {tag}\0\
-PRECONDITION_FAILED - delivery acknowledgement on channel {n} timed out{detail}\0\
-PRECONDITION_FAILED - message size {detail}\0\
-\0\
-\0\
-\0\
-COMMAND_INVALID - unknown exchange type {type}\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-NOT_ALLOWED - {detail}: vhost {vhost} is down\0\
-NOT_ALLOWED - {detail}connection limit ({n}) is reached\0\
-\0\
-\0\
-";
-static TEXTS_AT: [u32; 67] = [
-    0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30,
-    31, 32, 33, 34, 35, 36, 37, 38, 39, 40, 82, 83, 84, 156, 222, 223, 224, 225, 226, 274, 323, 403, 447, 448, 449,
-    450, 497, 498, 499, 500, 501, 502, 548, 604, 605, 606,
 ];
 static NAME_SLOTS: [Slot; 71] = [
     Slot::new(400, 29, 13), Slot::new(1825, 14, 65), Slot::new(345, 25, 11), Slot::new(1664, 9, 41),
@@ -514,21 +547,20 @@ static NAME_DISPLACEMENTS: [u16; 64] = [
 static ALIAS_ROWS: [u16; 19] = [
     31, 32, 33, 34, 35, 36, 37, 41, 45, 47, 53, 54, 55, 57, 58, 59, 60, 64, 65,
 ];
+pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 58, homes: 63, displacements: &NAME_DISPLACEMENTS },
+};
 
 /// Names, messages and attributes of these codes.
 pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "amqp",
     source: "amqp.h and amqp_framing.h of librabbitmq 0.11.0, RabbitMQ 3.10.8",
-    fallback: |native, _| classify(native),
-    numbers: RowIndex { index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS },
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
     meta: &META,
     nodes: &NODES,
-    strings: [Strings::new(NAMES, &NAMES_AT), Strings::new(MESSAGES, &MESSAGES_AT), Strings::new(TEXTS, &TEXTS_AT)],
-    names: NameHash {
-        halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS,
-        perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 58, homes: 63, displacements: &NAME_DISPLACEMENTS },
-    },
+    strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });

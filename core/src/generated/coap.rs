@@ -123,6 +123,40 @@ static SPARSE_ROWS: [u16; 64] = [
     65535, 19, 65535, 8, 21, 27, 65535, 65535, 65535, 6, 4, 25, 65535, 15, 65535, 22, 2, 23, 65535, 65535, 33, 65535,
     0, 65535, 65535, 12, 65535, 31, 65535, 65535, 65535, 65535, 9, 28, 65535, 65535, 17, 65535, 7, 65535, 26, 65535,
 ];
+pub(crate) static ROW_INDEX: RowIndex = RowIndex {
+    index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
+};
+#[inline]
+pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
+    None
+}
+static VARIANT_SLOTS: [Variant; 3] = [
+    Variant::new(412, 1, 0x3550f), Variant::new(409, 1, 0x3550f), Variant::new(404, 1, 0x3560b),
+];
+static VARIANT_DISPLACEMENTS: [u16; 4] = [
+    0, 0, 1, 0,
+];
+static VARIANT_ROWS: [u16; 3] = [
+    18, 16, 11,
+];
+pub(crate) static VARIANTS: Variants = Variants {
+    slots: &VARIANT_SLOTS,
+    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 62, homes: 3, displacements: &VARIANT_DISPLACEMENTS },
+};
+static TEXTS: Strings = Strings::new("", &[]);
+static TEXT_ROWS: [TextRow; 35] = [
+    TextRow::new(201, 0, 0), TextRow::new(202, 0, 1), TextRow::new(203, 0, 2), TextRow::new(204, 0, 3),
+    TextRow::new(205, 0, 4), TextRow::new(231, 0, 5), TextRow::new(400, 0, 6), TextRow::new(401, 0, 7),
+    TextRow::new(402, 0, 8), TextRow::new(403, 0, 9), TextRow::new(404, 0, 10), TextRow::new(404, 1, 11),
+    TextRow::new(405, 0, 12), TextRow::new(406, 0, 13), TextRow::new(408, 0, 14), TextRow::new(409, 0, 15),
+    TextRow::new(409, 1, 16), TextRow::new(412, 0, 17), TextRow::new(412, 1, 18), TextRow::new(413, 0, 19),
+    TextRow::new(415, 0, 20), TextRow::new(422, 0, 21), TextRow::new(429, 0, 22), TextRow::new(500, 0, 23),
+    TextRow::new(501, 0, 24), TextRow::new(502, 0, 25), TextRow::new(503, 0, 26), TextRow::new(504, 0, 27),
+    TextRow::new(505, 0, 28), TextRow::new(508, 0, 29), TextRow::new(701, 0, 30), TextRow::new(702, 0, 31),
+    TextRow::new(703, 0, 32), TextRow::new(704, 0, 33), TextRow::new(705, 0, 34),
+];
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 35] = [
     Meta::new(201, 0x0, 0, 0, 65535, 0, 0),
@@ -161,8 +195,9 @@ static META: [Meta; 35] = [
     Meta::new(704, 0x32241b, 0, 0, 65535, 104, 0),
     Meta::new(705, 0x32641b, 0, 0, 65535, 104, 1),
 ];
+pub(crate) static ATTRIBUTES: [Attributes; 35] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
-static NAMES: &str = "\
+pub(crate) static NAMES: Strings = Strings::new("\
 COAP_RESPONSE_CODE_CREATED\0\
 COAP_RESPONSE_CODE_DELETED\0\
 COAP_RESPONSE_CODE_VALID\0\
@@ -198,12 +233,12 @@ COAP_SIGNALING_CODE_PING\0\
 COAP_SIGNALING_CODE_PONG\0\
 COAP_SIGNALING_CODE_RELEASE\0\
 COAP_SIGNALING_CODE_ABORT\0\
-";
+", &NAMES_AT);
 static NAMES_AT: [u32; 36] = [
     0, 27, 54, 79, 106, 133, 161, 192, 224, 254, 283, 312, 341, 372, 406, 436, 464, 492, 531, 570, 607, 653, 686, 723,
     757, 792, 823, 862, 897, 939, 976, 1000, 1025, 1050, 1078, 1104,
 ];
-static MESSAGES: &str = "\
+pub(crate) static MESSAGES: Strings = Strings::new("\
 the resource was made; nothing to do\0\
 the resource is gone, or never was; nothing to do\0\
 what you have is still valid; use it\0\
@@ -239,13 +274,11 @@ over TCP the other side asks whether you are there; answer with 7.03\0\
 over TCP the other side is there; nothing to do\0\
 the other side will close the connection, after its answers; send new requests on another\0\
 the other side closes the connection at once, and requests without an answer are in doubt; connect again, and read back\0\
-";
+", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 36] = [
     0, 37, 87, 124, 164, 200, 235, 365, 449, 524, 585, 677, 744, 796, 862, 952, 1060, 1130, 1238, 1328, 1421, 1472,
     1533, 1620, 1689, 1746, 1828, 1911, 1986, 2038, 2124, 2180, 2249, 2297, 2387, 2507,
 ];
-static TEXTS: &str = "";
-static TEXTS_AT: [u32; 0] = [];
 static NAME_SLOTS: [Slot; 35] = [
     Slot::new(436, 27, 15), Slot::new(939, 36, 29), Slot::new(492, 38, 17), Slot::new(161, 30, 6),
     Slot::new(192, 31, 7), Slot::new(106, 26, 4), Slot::new(1000, 24, 31), Slot::new(341, 30, 12),
@@ -262,21 +295,20 @@ static NAME_DISPLACEMENTS: [u16; 32] = [
     21, 27, 0, 5, 0,
 ];
 static ALIAS_ROWS: [u16; 0] = [];
+pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 59, homes: 31, displacements: &NAME_DISPLACEMENTS },
+};
 
 /// Names, messages and attributes of these codes.
 pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "coap",
     source: "RFC 7252, 7959, 8132, 8323, 8768, 9177; coap3/pdu.h 4.3.1",
-    fallback: |native, _| classify(native),
-    numbers: RowIndex { index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS },
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
     meta: &META,
     nodes: &NODES,
-    strings: [Strings::new(NAMES, &NAMES_AT), Strings::new(MESSAGES, &MESSAGES_AT), Strings::new(TEXTS, &TEXTS_AT)],
-    names: NameHash {
-        halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS,
-        perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 59, homes: 31, displacements: &NAME_DISPLACEMENTS },
-    },
+    strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });

@@ -253,6 +253,61 @@ static DENSE_ROWS: [u16; 102] = [
     90, 91, 92, 93, 94, 95, 96, 97, 98, 99, 100, 101, 102, 103, 104,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
+pub(crate) static ROW_INDEX: RowIndex = RowIndex {
+    index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
+};
+#[inline]
+pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
+    None
+}
+static VARIANT_SLOTS: [Variant; 3] = [
+    Variant::new(56, 1, 0x2521a), Variant::new(16, 1, 0x19824), Variant::new(28, 1, 0x2521d),
+];
+static VARIANT_DISPLACEMENTS: [u16; 4] = [
+    0, 1, 0, 0,
+];
+static VARIANT_ROWS: [u16; 3] = [
+    59, 17, 30,
+];
+pub(crate) static VARIANTS: Variants = Variants {
+    slots: &VARIANT_SLOTS,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 62, homes: 3, displacements: &VARIANT_DISPLACEMENTS },
+};
+static TEXTS: Strings = Strings::new("", &[]);
+static TEXT_ROWS: [TextRow; 105] = [
+    TextRow::new(0, 0, 0), TextRow::new(1, 0, 1), TextRow::new(2, 0, 2), TextRow::new(3, 0, 3), TextRow::new(4, 0, 4),
+    TextRow::new(5, 0, 5), TextRow::new(6, 0, 6), TextRow::new(7, 0, 7), TextRow::new(8, 0, 8), TextRow::new(9, 0, 9),
+    TextRow::new(10, 0, 10), TextRow::new(11, 0, 11), TextRow::new(12, 0, 12), TextRow::new(13, 0, 13),
+    TextRow::new(14, 0, 14), TextRow::new(15, 0, 15), TextRow::new(16, 0, 16), TextRow::new(16, 1, 17),
+    TextRow::new(17, 0, 18), TextRow::new(18, 0, 19), TextRow::new(19, 0, 20), TextRow::new(20, 0, 21),
+    TextRow::new(21, 0, 22), TextRow::new(22, 0, 23), TextRow::new(23, 0, 24), TextRow::new(24, 0, 25),
+    TextRow::new(25, 0, 26), TextRow::new(26, 0, 27), TextRow::new(27, 0, 28), TextRow::new(28, 0, 29),
+    TextRow::new(28, 1, 30), TextRow::new(29, 0, 31), TextRow::new(30, 0, 32), TextRow::new(31, 0, 33),
+    TextRow::new(32, 0, 34), TextRow::new(33, 0, 35), TextRow::new(34, 0, 36), TextRow::new(35, 0, 37),
+    TextRow::new(36, 0, 38), TextRow::new(37, 0, 39), TextRow::new(38, 0, 40), TextRow::new(39, 0, 41),
+    TextRow::new(40, 0, 42), TextRow::new(41, 0, 43), TextRow::new(42, 0, 44), TextRow::new(43, 0, 45),
+    TextRow::new(44, 0, 46), TextRow::new(45, 0, 47), TextRow::new(46, 0, 48), TextRow::new(47, 0, 49),
+    TextRow::new(48, 0, 50), TextRow::new(49, 0, 51), TextRow::new(50, 0, 52), TextRow::new(51, 0, 53),
+    TextRow::new(52, 0, 54), TextRow::new(53, 0, 55), TextRow::new(54, 0, 56), TextRow::new(55, 0, 57),
+    TextRow::new(56, 0, 58), TextRow::new(56, 1, 59), TextRow::new(57, 0, 60), TextRow::new(58, 0, 61),
+    TextRow::new(59, 0, 62), TextRow::new(60, 0, 63), TextRow::new(61, 0, 64), TextRow::new(62, 0, 65),
+    TextRow::new(63, 0, 66), TextRow::new(64, 0, 67), TextRow::new(65, 0, 68), TextRow::new(66, 0, 69),
+    TextRow::new(67, 0, 70), TextRow::new(68, 0, 71), TextRow::new(69, 0, 72), TextRow::new(70, 0, 73),
+    TextRow::new(71, 0, 74), TextRow::new(72, 0, 75), TextRow::new(73, 0, 76), TextRow::new(74, 0, 77),
+    TextRow::new(75, 0, 78), TextRow::new(76, 0, 79), TextRow::new(77, 0, 80), TextRow::new(78, 0, 81),
+    TextRow::new(79, 0, 82), TextRow::new(80, 0, 83), TextRow::new(81, 0, 84), TextRow::new(82, 0, 85),
+    TextRow::new(83, 0, 86), TextRow::new(84, 0, 87), TextRow::new(85, 0, 88), TextRow::new(86, 0, 89),
+    TextRow::new(87, 0, 90), TextRow::new(88, 0, 91), TextRow::new(89, 0, 92), TextRow::new(90, 0, 93),
+    TextRow::new(91, 0, 94), TextRow::new(92, 0, 95), TextRow::new(93, 0, 96), TextRow::new(94, 0, 97),
+    TextRow::new(95, 0, 98), TextRow::new(96, 0, 99), TextRow::new(97, 0, 100), TextRow::new(98, 0, 101),
+    TextRow::new(99, 0, 102), TextRow::new(100, 0, 103), TextRow::new(101, 0, 104),
+];
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 7] = [
+    (1, "connection timed out after"), (1, "failed to connect to"), (1, "connection timeout after"),
+    (1, "resolving timed out"), (1, "from proxy after connect"), (1, "connect tunnel failed"),
+    (1, "ssl connection timeout"),
+];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 105] = [
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
@@ -361,8 +416,9 @@ static META: [Meta; 105] = [
     Meta::new(100, 0x19604, 0, 0, 65535, 90, 0),
     Meta::new(101, 0x2970a, 0, 0, 65535, 103, 0),
 ];
+pub(crate) static ATTRIBUTES: [Attributes; 105] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
-static NAMES: &str = "\
+pub(crate) static NAMES: Strings = Strings::new("\
 CURLE_OK\0\
 CURLE_UNSUPPORTED_PROTOCOL\0\
 CURLE_FAILED_INIT\0\
@@ -507,7 +563,7 @@ CURLE_TFTP_DISKFULL\0\
 CURLE_TFTP_EXISTS\0\
 CURLE_CONV_FAILED\0\
 CURLE_CONV_REQD\0\
-";
+", &NAMES_AT);
 static NAMES_AT: [u32; 145] = [
     0, 9, 36, 54, 74, 93, 121, 148, 170, 195, 222, 246, 273, 298, 325, 352, 376, 388, 400, 427, 446, 474, 491, 509,
     535, 553, 570, 590, 607, 627, 652, 677, 694, 716, 743, 760, 778, 800, 824, 850, 879, 902, 927, 944, 969, 995,
@@ -518,7 +574,7 @@ static NAMES_AT: [u32; 145] = [
     2680, 2708, 2735, 2758, 2775, 2805, 2829, 2846, 2870, 2893, 2920, 2948, 2975, 2990, 3009, 3026, 3053, 3076, 3097,
     3117, 3135, 3153, 3169,
 ];
-static MESSAGES: &str = "\
+pub(crate) static MESSAGES: Strings = Strings::new("\
 an answer came; its status says whether the request succeeded\0\
 libcurl does not speak what stands before the ://; correct the address, or build it in\0\
 the transfer could not begin, mostly for want of memory; free some, or check the library\0\
@@ -624,7 +680,7 @@ the server wants a certificate of yours; give --cert and --key\0\
 poll() of the system failed, and the request is in doubt; look at errno\0\
 a value or a text is larger than libcurl takes; shorten it\0\
 an encrypted hello (ECH) was demanded, and the server offers none; allow it without\0\
-";
+", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 106] = [
     0, 62, 149, 238, 300, 375, 455, 537, 631, 701, 768, 824, 898, 960, 1021, 1072, 1150, 1249, 1287, 1356, 1459, 1520,
     1584, 1675, 1761, 1885, 1938, 2002, 2085, 2174, 2265, 2353, 2406, 2452, 2520, 2573, 2630, 2705, 2820, 2895, 2958,
@@ -633,8 +689,6 @@ static MESSAGES_AT: [u32; 106] = [
     5810, 5863, 5952, 5996, 6078, 6142, 6215, 6282, 6401, 6451, 6504, 6559, 6629, 6716, 6788, 6880, 6980, 7085, 7146,
     7212, 7280, 7356, 7454, 7517, 7589, 7648, 7732,
 ];
-static TEXTS: &str = "";
-static TEXTS_AT: [u32; 0] = [];
 static NAME_SLOTS: [Slot; 147] = [
     Slot::new(2948, 26, 51), Slot::new(2254, 18, 104), Slot::new(2488, 28, 18), Slot::new(2143, 11, 98),
     Slot::new(2446, 16, 16), Slot::new(1187, 17, 54), Slot::new(1718, 16, 79), Slot::new(1950, 23, 90),
@@ -686,21 +740,20 @@ static ALIAS_ROWS: [u16; 39] = [
     4, 8, 9, 10, 10, 12, 12, 16, 16, 18, 19, 21, 22, 23, 25, 26, 29, 31, 34, 35, 36, 38, 42, 43, 46, 47, 48, 50, 51,
     52, 60, 63, 63, 65, 67, 73, 76, 78, 79,
 ];
+pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    perfect: Perfect { factor: 0xd94363fc538227b1, shift: 57, homes: 127, displacements: &NAME_DISPLACEMENTS },
+};
 
 /// Names, messages and attributes of these codes.
 pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "curl",
     source: "curl/curl.h 7.88.1, and of 8.22-rc",
-    fallback: |native, _| classify(native),
-    numbers: RowIndex { index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS },
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
     meta: &META,
     nodes: &NODES,
-    strings: [Strings::new(NAMES, &NAMES_AT), Strings::new(MESSAGES, &MESSAGES_AT), Strings::new(TEXTS, &TEXTS_AT)],
-    names: NameHash {
-        halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS,
-        perfect: Perfect { factor: 0xd94363fc538227b1, shift: 57, homes: 127, displacements: &NAME_DISPLACEMENTS },
-    },
+    strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });

@@ -89,12 +89,147 @@ const INDEX: Index = Index {
     hash: Hash::Multiply(0xd42ee4cd, 28),
 };
 static DENSE_ROWS: [u16; 24] = [
-    0, 3, 27, 28, 32, 33, 37, 38, 65535, 40, 41, 65535, 43, 65535, 65535, 45, 65535, 65535, 65535, 46, 47, 65535,
-    65535, 48,
+    0, 3, 27, 28, 65535, 65535, 37, 65535, 65535, 40, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
+    46, 47, 65535, 65535, 65535,
 ];
 static SPARSE_ROWS: [u16; 16] = [
-    65535, 65535, 61, 65535, 65535, 62, 65535, 55, 52, 63, 54, 49, 64, 53, 50, 56,
+    65535, 65535, 65535, 65535, 65535, 65535, 65535, 55, 65535, 63, 54, 65535, 64, 65535, 65535, 56,
 ];
+pub(crate) static ROW_INDEX: RowIndex = RowIndex {
+    index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
+};
+#[inline]
+pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
+    None
+}
+static VARIANT_SLOTS: [Variant; 55] = [
+    Variant::new(0, 1, 0x3a801), Variant::new(1, 18, 0x39602), Variant::new(7, 16, 0x39221),
+    Variant::new(7, 17, 0x455316), Variant::new(1005, 18, 0x39607), Variant::new(1005, 19, 0x39607),
+    Variant::new(100, 1, 0x23a602), Variant::new(8458, 2, 0x45a318), Variant::new(1, 25, 0x5521a),
+    Variant::new(1, 34, 0x3560b), Variant::new(3, 17, 0x79221), Variant::new(1, 22, 0x3560c),
+    Variant::new(3, 18, 0x79221), Variant::new(1, 32, 0x39602), Variant::new(1, 31, 0x3560b),
+    Variant::new(12, 1, 0x439414), Variant::new(1005, 16, 0x39602), Variant::new(5, 18, 0x39805),
+    Variant::new(1, 30, 0x23960d), Variant::new(15, 1, 0x39607), Variant::new(5, 19, 0x55210),
+    Variant::new(1, 20, 0x55211), Variant::new(1, 36, 0x3560c), Variant::new(5, 17, 0x35210),
+    Variant::new(778, 1, 0x44a721), Variant::new(1, 35, 0x3560b), Variant::new(23, 1, 0x39609),
+    Variant::new(100, 16, 0x23a602), Variant::new(8202, 2, 0x455316), Variant::new(10506, 18, 0x459318),
+    Variant::new(1, 19, 0x23a602), Variant::new(1005, 17, 0x39607), Variant::new(1, 24, 0x3560c),
+    Variant::new(1, 29, 0x3960d), Variant::new(25, 1, 0x39603), Variant::new(5, 16, 0x235210),
+    Variant::new(4, 1, 0x456311), Variant::new(10506, 17, 0x45a318), Variant::new(12, 16, 0x439414),
+    Variant::new(1, 23, 0x3560c), Variant::new(10, 17, 0x45a822), Variant::new(1, 28, 0x3a801),
+    Variant::new(1, 33, 0x45531a), Variant::new(1, 38, 0x45531a), Variant::new(3, 16, 0x79221),
+    Variant::new(10506, 16, 0x45a318), Variant::new(1, 17, 0x39607), Variant::new(10, 16, 0x43a822),
+    Variant::new(1, 27, 0x45631a), Variant::new(1, 37, 0x3560c), Variant::new(517, 1, 0x23550f),
+    Variant::new(1, 16, 0x39602), Variant::new(1, 21, 0x39602), Variant::new(1, 26, 0x3560b),
+    Variant::new(0, 16, 0x39602),
+];
+static VARIANT_DISPLACEMENTS: [u16; 64] = [
+    0, 65525, 2, 0, 12, 0, 19, 2, 0, 22, 0, 1, 19, 6, 0, 10, 5, 65525, 32, 0, 65529, 23, 21, 0, 65533, 38, 35, 11, 0,
+    15, 0, 19, 20, 0, 24, 0, 35, 0, 3, 35, 43, 0, 11, 18, 47, 0, 0, 0, 33, 0, 37, 65511, 41, 0, 5, 1, 16, 38, 0, 0, 0,
+    0, 0, 65535,
+];
+static VARIANT_ROWS: [u16; 55] = [
+    1, 6, 38, 39, 59, 60, 50, 62, 13, 22, 30, 10, 31, 20, 19, 43, 57, 35, 18, 45, 36, 8, 24, 34, 53, 23, 48, 51, 61,
+    67, 7, 58, 12, 17, 49, 33, 32, 66, 44, 11, 42, 16, 21, 26, 29, 65, 5, 41, 15, 25, 52, 4, 9, 14, 2,
+];
+pub(crate) static VARIANTS: Variants = Variants {
+    slots: &VARIANT_SLOTS,
+    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 58, homes: 31, displacements: &VARIANT_DISPLACEMENTS },
+};
+pub(crate) static TEXTS: Strings = Strings::new("\
+\0\
+\0\
+empty statement\0\
+\0\
+nonempty statement tail\0\
+unrecognized schema version\0\
+bind parameters\0\
+rows yielded when none expected for EXEC request\0\
+leadership transfer failed\0\
+server ID is not valid\0\
+server ID already in use\0\
+server address already in use\0\
+server role is not valid\0\
+no connection to remote server available\0\
+Resource not found\0\
+server is shutting down\0\
+unknown error\0\
+cannot start a transaction within a transaction\0\
+{x}no transaction is active{x}\0\
+no such table: {table}\0\
+{x}syntax error{x}\0\
+barrier error\0\
+no such {thing}: {name}\0\
+table {table} has no column named {column}\0\
+{thing} already exists\0\
+there is already a{thing} named {name}\0\
+no more rows available\0\
+\0\
+\0\
+failed to encode server\0\
+failed to dump main database file\0\
+failed to dump WAL file\0\
+abort\0\
+database is locked\0\
+checkpoint in progress\0\
+a database for this connection is already open\0\
+a configuration change is already in progress\0\
+\0\
+stmt registry add failed\0\
+no more rows available\0\
+\0\
+leader exec failed\0\
+no more rows available\0\
+no database opened\0\
+no statement with the given id\0\
+bad format version\0\
+\0\
+\0\
+not authorized\0\
+bind parameters\0\
+another row available\0\
+rows yielded when none expected for EXEC request\0\
+database is locked\0\
+disk I/O error\0\
+\0\
+database does not exists\0\
+\0\
+bind parameters\0\
+unrecognized request type\0\
+unrecognized schema version\0\
+unrecognized cluster format\0\
+not leader\0\
+\0\
+not leader\0\
+leadership lost\0\
+disk I/O error\0\
+server has lost leadership\0\
+barrier error\0\
+", &TEXTS_AT);
+static TEXTS_AT: [u32; 69] = [
+    0, 1, 2, 18, 19, 43, 71, 87, 136, 163, 186, 211, 241, 266, 307, 326, 350, 364, 412, 443, 466, 485, 499, 523, 566,
+    589, 628, 651, 652, 653, 677, 711, 735, 741, 760, 783, 830, 876, 877, 902, 925, 926, 945, 968, 987, 1018, 1037,
+    1038, 1039, 1054, 1070, 1092, 1141, 1160, 1175, 1176, 1201, 1202, 1218, 1244, 1272, 1300, 1311, 1312, 1323, 1339,
+    1354, 1381, 1395,
+];
+static TEXT_ROWS: [TextRow; 56] = [
+    TextRow::new(0, 16, 2), TextRow::new(1, 16, 4), TextRow::new(1, 17, 5), TextRow::new(1, 18, 6),
+    TextRow::new(1, 19, 7), TextRow::new(1, 20, 8), TextRow::new(1, 21, 9), TextRow::new(1, 22, 10),
+    TextRow::new(1, 23, 11), TextRow::new(1, 24, 12), TextRow::new(1, 25, 13), TextRow::new(1, 26, 14),
+    TextRow::new(1, 27, 15), TextRow::new(1, 28, 16), TextRow::new(1, 29, 17), TextRow::new(1, 30, 18),
+    TextRow::new(1, 31, 19), TextRow::new(1, 32, 20), TextRow::new(1, 33, 21), TextRow::new(1, 34, 22),
+    TextRow::new(1, 35, 23), TextRow::new(1, 36, 24), TextRow::new(1, 37, 25), TextRow::new(1, 38, 26),
+    TextRow::new(3, 16, 29), TextRow::new(3, 17, 30), TextRow::new(3, 18, 31), TextRow::new(4, 1, 32),
+    TextRow::new(5, 16, 33), TextRow::new(5, 17, 34), TextRow::new(5, 18, 35), TextRow::new(5, 19, 36),
+    TextRow::new(7, 16, 38), TextRow::new(7, 17, 39), TextRow::new(10, 16, 41), TextRow::new(10, 17, 42),
+    TextRow::new(12, 1, 43), TextRow::new(12, 16, 44), TextRow::new(15, 1, 45), TextRow::new(23, 1, 48),
+    TextRow::new(25, 1, 49), TextRow::new(100, 1, 50), TextRow::new(100, 16, 51), TextRow::new(517, 1, 52),
+    TextRow::new(778, 1, 53), TextRow::new(1002, 0, 55), TextRow::new(1005, 16, 57), TextRow::new(1005, 17, 58),
+    TextRow::new(1005, 18, 59), TextRow::new(1005, 19, 60), TextRow::new(8202, 2, 61), TextRow::new(10250, 0, 63),
+    TextRow::new(10506, 0, 64), TextRow::new(10506, 16, 65), TextRow::new(10506, 17, 66), TextRow::new(10506, 18, 67),
+];
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &TEXTS };
+pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 68] = [
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
@@ -166,8 +301,9 @@ static META: [Meta; 68] = [
     Meta::new(10506, 0x45a318, 17, 0, 65535, 130, 0),
     Meta::new(10506, 0x459318, 18, 0, 65535, 130, 2),
 ];
+pub(crate) static ATTRIBUTES: [Attributes; 68] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
-static NAMES: &str = "\
+pub(crate) static NAMES: Strings = Strings::new("\
 DQLITE_OK\0\
 SQLITE_OK\0\
 SQLITE_OK\0\
@@ -236,13 +372,13 @@ SQLITE_IOERR_LEADERSHIP_LOST\0\
 SQLITE_IOERR_LEADERSHIP_LOST\0\
 SQLITE_IOERR_LEADERSHIP_LOST\0\
 SQLITE_IOERR_LEADERSHIP_LOST\0\
-";
+", &NAMES_AT);
 static NAMES_AT: [u32; 69] = [
     0, 10, 20, 30, 43, 56, 69, 82, 95, 108, 121, 134, 147, 160, 173, 186, 199, 212, 225, 238, 251, 264, 277, 290, 303,
     316, 329, 342, 356, 369, 382, 395, 408, 421, 433, 445, 457, 469, 484, 497, 512, 518, 531, 544, 560, 576, 592, 606,
     619, 631, 644, 655, 666, 687, 706, 719, 735, 748, 761, 774, 787, 800, 824, 853, 877, 906, 935, 964, 993,
 ];
-static MESSAGES: &str = "\
+pub(crate) static MESSAGES: Strings = Strings::new("\
 the call succeeded; nothing to do\0\
 a failure came without a code, by a path that is not known; read its text, and treat the outcome as unknown\0\
 the statement was empty or only a comment and nothing ran; send a statement\0\
@@ -311,88 +447,12 @@ the dqlite leader stepped down with the write in hand, which may still commit; f
 the leader stepped down with the write in hand, said as a disk error; find the leader and read back\0\
 leadership was lost during a membership change; read the member list on the new leader\0\
 leadership was lost before the query ran; find the leader and send it there\0\
-";
+", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 69] = [
     0, 34, 142, 218, 388, 537, 618, 695, 821, 914, 1045, 1155, 1270, 1320, 1416, 1503, 1590, 1717, 1785, 1920, 1999,
     2060, 2155, 2260, 2336, 2460, 2528, 2628, 2733, 2802, 2878, 2951, 3019, 3118, 3227, 3289, 3353, 3437, 3581, 3672,
     3772, 3813, 3899, 3984, 4089, 4182, 4246, 4307, 4366, 4435, 4517, 4656, 4799, 4911, 5007, 5080, 5134, 5246, 5317,
     5383, 5464, 5529, 5630, 5712, 5805, 5914, 6014, 6101, 6177,
-];
-static TEXTS: &str = "\
-\0\
-\0\
-empty statement\0\
-\0\
-nonempty statement tail\0\
-unrecognized schema version\0\
-bind parameters\0\
-rows yielded when none expected for EXEC request\0\
-leadership transfer failed\0\
-server ID is not valid\0\
-server ID already in use\0\
-server address already in use\0\
-server role is not valid\0\
-no connection to remote server available\0\
-Resource not found\0\
-server is shutting down\0\
-unknown error\0\
-cannot start a transaction within a transaction\0\
-{x}no transaction is active{x}\0\
-no such table: {table}\0\
-{x}syntax error{x}\0\
-barrier error\0\
-no such {thing}: {name}\0\
-table {table} has no column named {column}\0\
-{thing} already exists\0\
-there is already a{thing} named {name}\0\
-no more rows available\0\
-\0\
-\0\
-failed to encode server\0\
-failed to dump main database file\0\
-failed to dump WAL file\0\
-abort\0\
-database is locked\0\
-checkpoint in progress\0\
-a database for this connection is already open\0\
-a configuration change is already in progress\0\
-\0\
-stmt registry add failed\0\
-no more rows available\0\
-\0\
-leader exec failed\0\
-no more rows available\0\
-no database opened\0\
-no statement with the given id\0\
-bad format version\0\
-\0\
-\0\
-not authorized\0\
-bind parameters\0\
-another row available\0\
-rows yielded when none expected for EXEC request\0\
-database is locked\0\
-disk I/O error\0\
-\0\
-database does not exists\0\
-\0\
-bind parameters\0\
-unrecognized request type\0\
-unrecognized schema version\0\
-unrecognized cluster format\0\
-not leader\0\
-\0\
-not leader\0\
-leadership lost\0\
-disk I/O error\0\
-server has lost leadership\0\
-barrier error\0\
-";
-static TEXTS_AT: [u32; 69] = [
-    0, 1, 2, 18, 19, 43, 71, 87, 136, 163, 186, 211, 241, 266, 307, 326, 350, 364, 412, 443, 466, 485, 499, 523, 566,
-    589, 628, 651, 652, 653, 677, 711, 735, 741, 760, 783, 830, 876, 877, 902, 925, 926, 945, 968, 987, 1018, 1037,
-    1038, 1039, 1054, 1070, 1092, 1141, 1160, 1175, 1176, 1201, 1202, 1218, 1244, 1272, 1300, 1311, 1312, 1323, 1339,
-    1354, 1381, 1395,
 ];
 static NAME_SLOTS: [Slot; 28] = [
     Slot::new(342, 13, 27), Slot::new(735, 12, 56), Slot::new(0, 9, 0), Slot::new(619, 11, 48),
@@ -407,21 +467,20 @@ static NAME_DISPLACEMENTS: [u16; 32] = [
     65535, 2, 0, 65532, 16, 20, 0, 0, 1, 0, 0, 0, 7, 8, 0, 0, 0, 0, 11, 0, 20, 65532, 0, 0, 19, 13, 0, 0, 13, 6, 0, 0,
 ];
 static ALIAS_ROWS: [u16; 0] = [];
+pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 59, homes: 15, displacements: &NAME_DISPLACEMENTS },
+};
 
 /// Names, messages and attributes of these codes.
 pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "dqlite",
     source: "canonical/dqlite dqlite.h, gateway.c, translate.c 1.18.6 and 1.11.1; go-dqlite d839b0a",
-    fallback: |native, _| classify(native),
-    numbers: RowIndex { index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS },
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
     meta: &META,
     nodes: &NODES,
-    strings: [Strings::new(NAMES, &NAMES_AT), Strings::new(MESSAGES, &MESSAGES_AT), Strings::new(TEXTS, &TEXTS_AT)],
-    names: NameHash {
-        halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS,
-        perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 59, homes: 15, displacements: &NAME_DISPLACEMENTS },
-    },
+    strings: [NAMES, MESSAGES, TEXTS],
     classes: Some(&super::dqlitepy::TABLE),
     declared: &[],
 });

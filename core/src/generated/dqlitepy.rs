@@ -74,6 +74,25 @@ static DENSE_ROWS: [u16; 21] = [
     0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
+pub(crate) static ROW_INDEX: RowIndex = RowIndex {
+    index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
+};
+#[inline]
+pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
+    None
+}
+pub(crate) const VARIANTS: Variants = Variants::EMPTY;
+static VARIANT_ROWS: [u16; 0] = [];
+static TEXTS: Strings = Strings::new("", &[]);
+static TEXT_ROWS: [TextRow; 21] = [
+    TextRow::new(1, 0, 0), TextRow::new(2, 0, 1), TextRow::new(3, 0, 2), TextRow::new(4, 0, 3), TextRow::new(5, 0, 4),
+    TextRow::new(6, 0, 5), TextRow::new(7, 0, 6), TextRow::new(8, 0, 7), TextRow::new(9, 0, 8),
+    TextRow::new(10, 0, 9), TextRow::new(11, 0, 10), TextRow::new(12, 0, 11), TextRow::new(13, 0, 12),
+    TextRow::new(14, 0, 13), TextRow::new(15, 0, 14), TextRow::new(16, 0, 15), TextRow::new(17, 0, 16),
+    TextRow::new(18, 0, 17), TextRow::new(19, 0, 18), TextRow::new(20, 0, 19), TextRow::new(21, 0, 20),
+];
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 21] = [
     Meta::new(1, 0x3a801, 0, 0, 65535, 5, 0),
@@ -98,6 +117,7 @@ static META: [Meta; 21] = [
     Meta::new(20, 0x7a221, 0, 0, 65535, 12, 0),
     Meta::new(21, 0x63e825, 0, 0, 65535, 131, 0),
 ];
+pub(crate) static ATTRIBUTES: [Attributes; 21] = Attributes::column(&META);
 static NODES: [Node; 21] = [
     Node::new(65535, 65535, 0, 20), Node::new(0, 65535, 1, 1), Node::new(0, 65535, 2, 8), Node::new(2, 65535, 3, 3),
     Node::new(2, 65535, 4, 4), Node::new(2, 65535, 5, 5), Node::new(2, 65535, 6, 6), Node::new(2, 65535, 7, 7),
@@ -106,7 +126,7 @@ static NODES: [Node; 21] = [
     Node::new(13, 65535, 15, 15), Node::new(13, 65535, 16, 16), Node::new(0, 65535, 17, 19),
     Node::new(17, 65535, 18, 18), Node::new(17, 65535, 19, 19), Node::new(0, 65535, 20, 20),
 ];
-static NAMES: &str = "\
+pub(crate) static NAMES: Strings = Strings::new("\
 DqliteError\0\
 DqliteLibraryNotFound\0\
 NodeError\0\
@@ -128,11 +148,11 @@ ResourceError\0\
 ResourceLeakWarning\0\
 MemoryError\0\
 SegmentationFault\0\
-";
+", &NAMES_AT);
 static NAMES_AT: [u32; 22] = [
     0, 12, 34, 44, 59, 73, 97, 117, 135, 154, 166, 188, 206, 220, 233, 250, 276, 299, 313, 333, 345, 363,
 ];
-static MESSAGES: &str = "\
+pub(crate) static MESSAGES: Strings = Strings::new("\
 dqlitepy failed, the class says no more; look at the native code and the message\0\
 the native shim was not found, and the wheel does not ship it; install it or set its path\0\
 a node call failed, or a statement run through it; look at the native code, and read back\0\
@@ -154,12 +174,10 @@ a resource of the process is at its end; look at the subclass\0\
 a resource was perhaps not freed; close nodes and clients\0\
 the package took native code 1 for a lack of memory; look at the message, and read back\0\
 the native library crashed; restart the process and read back\0\
-";
+", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 22] = [
     0, 81, 171, 261, 364, 439, 476, 538, 605, 682, 780, 871, 930, 987, 1053, 1116, 1167, 1242, 1304, 1362, 1450, 1512,
 ];
-static TEXTS: &str = "";
-static TEXTS_AT: [u32; 0] = [];
 static NAME_SLOTS: [Slot; 23] = [
     Slot::new(206, 13, 12), Slot::new(34, 9, 2), Slot::new(188, 17, 11), Slot::new(299, 13, 17), Slot::new(97, 19, 6),
     Slot::new(220, 12, 13), Slot::new(135, 18, 8), Slot::new(44, 14, 3), Slot::new(250, 25, 15),
@@ -171,21 +189,20 @@ static NAME_DISPLACEMENTS: [u16; 16] = [
     0, 65531, 1, 0, 12, 65531, 2, 0, 9, 4, 0, 0, 9, 4, 1, 6,
 ];
 static ALIAS_ROWS: [u16; 0] = [];
+pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    perfect: Perfect { factor: 0x604a5ce3addef82d, shift: 60, homes: 15, displacements: &NAME_DISPLACEMENTS },
+};
 
 /// Names, messages and attributes of these codes.
 pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "dqlitepy",
     source: "dqlitepy 0.1.0 exceptions.py",
-    fallback: |native, _| classify(native),
-    numbers: RowIndex { index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS },
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
     meta: &META,
     nodes: &NODES,
-    strings: [Strings::new(NAMES, &NAMES_AT), Strings::new(MESSAGES, &MESSAGES_AT), Strings::new(TEXTS, &TEXTS_AT)],
-    names: NameHash {
-        halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS,
-        perfect: Perfect { factor: 0x604a5ce3addef82d, shift: 60, homes: 15, displacements: &NAME_DISPLACEMENTS },
-    },
+    strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });

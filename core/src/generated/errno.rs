@@ -598,6 +598,156 @@ static SPARSE_ROWS: [u16; 256] = [
     230, 65535, 241, 281, 65535, 255, 295, 65535, 309, 65535, 215, 65535, 228, 65535, 65535, 188, 276, 207, 65535,
     65535, 65535, 246, 286, 65535, 260, 300, 65535, 65535, 65535, 219, 65535, 164,
 ];
+pub(crate) static ROW_INDEX: RowIndex = RowIndex {
+    index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
+};
+#[inline]
+pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
+    None
+}
+static VARIANT_SLOTS: [Variant; 79] = [
+    Variant::new(4, 1, 0x22810), Variant::new(113, 1, 0x2521a), Variant::new(16, 3, 0x7a822),
+    Variant::new(102, 2, 0x57a822), Variant::new(85, 2, 0x57a822), Variant::new(24, 7, 0x79721),
+    Variant::new(12, 3, 0x7a822), Variant::new(28, 7, 0x79721), Variant::new(122, 2, 0x57e720),
+    Variant::new(98, 2, 0x57a822), Variant::new(110, 3, 0x7a822), Variant::new(112, 3, 0x7a822),
+    Variant::new(13, 6, 0x79709), Variant::new(32, 3, 0x7a822), Variant::new(104, 1, 0x2521a),
+    Variant::new(32, 2, 0x57a822), Variant::new(110, 2, 0x57a822), Variant::new(16, 2, 0x57a822),
+    Variant::new(63, 2, 0x57a822), Variant::new(122, 3, 0x7e720), Variant::new(100, 3, 0x7a822),
+    Variant::new(101, 1, 0x2521a), Variant::new(5, 3, 0x7e822), Variant::new(4, 3, 0x7a822),
+    Variant::new(101, 3, 0x7a822), Variant::new(24, 3, 0x7a822), Variant::new(71, 8, 0x79705),
+    Variant::new(113, 3, 0x7a822), Variant::new(100, 2, 0x57a822), Variant::new(17, 4, 0x7560c),
+    Variant::new(104, 2, 0x57a822), Variant::new(24, 2, 0x57a822), Variant::new(100, 1, 0x2521a),
+    Variant::new(28, 2, 0x57e721), Variant::new(12, 2, 0x57a822), Variant::new(4, 2, 0x57a822),
+    Variant::new(104, 3, 0x7a822), Variant::new(99, 1, 0x29221), Variant::new(63, 3, 0x7a822),
+    Variant::new(113, 2, 0x57a822), Variant::new(112, 2, 0x57a822), Variant::new(11, 3, 0x7a822),
+    Variant::new(105, 2, 0x57a822), Variant::new(11, 2, 0x57a822), Variant::new(4, 5, 0x7111e),
+    Variant::new(111, 3, 0x7a822), Variant::new(103, 3, 0x7a822), Variant::new(106, 1, 0x7760c),
+    Variant::new(98, 1, 0x29221), Variant::new(110, 1, 0x2521d), Variant::new(98, 6, 0x75710),
+    Variant::new(37, 2, 0x57a822), Variant::new(116, 2, 0x57a822), Variant::new(102, 3, 0x7a822),
+    Variant::new(26, 2, 0x57a822), Variant::new(98, 3, 0x7a822), Variant::new(26, 3, 0x7a822),
+    Variant::new(111, 2, 0x57a822), Variant::new(103, 2, 0x57a822), Variant::new(107, 3, 0x7a822),
+    Variant::new(2, 4, 0x7560b), Variant::new(23, 3, 0x7a822), Variant::new(112, 1, 0x2521a),
+    Variant::new(116, 3, 0x7a822), Variant::new(108, 3, 0x7a822), Variant::new(122, 4, 0x79720),
+    Variant::new(28, 4, 0x79721), Variant::new(23, 2, 0x57a822), Variant::new(37, 3, 0x7a822),
+    Variant::new(101, 2, 0x57a822), Variant::new(4, 4, 0x7111e), Variant::new(102, 1, 0x2521a),
+    Variant::new(108, 2, 0x57a822), Variant::new(85, 3, 0x7a822), Variant::new(103, 1, 0x2521a),
+    Variant::new(28, 3, 0x7e721), Variant::new(107, 2, 0x57a822), Variant::new(5, 2, 0x57e822),
+    Variant::new(105, 3, 0x7a822),
+];
+static VARIANT_DISPLACEMENTS: [u16; 64] = [
+    0, 15, 33, 65514, 15, 5, 65510, 22, 0, 65527, 24, 65522, 0, 65531, 43, 3, 13, 37, 65532, 10, 9, 0, 65515, 65515,
+    44, 0, 48, 0, 8, 0, 50, 11, 65522, 4, 65514, 16, 65523, 15, 38, 7, 17, 16, 49, 18, 24, 23, 0, 4, 48, 65533, 0, 39,
+    18, 18, 0, 0, 65530, 65505, 0, 14, 0, 19, 45, 29,
+];
+static VARIANT_ROWS: [u16; 79] = [
+    6, 183, 31, 149, 118, 45, 24, 55, 197, 134, 174, 181, 26, 61, 156, 60, 173, 30, 93, 198, 142, 144, 13, 8, 146, 44,
+    103, 185, 141, 33, 157, 43, 140, 52, 23, 7, 158, 138, 94, 184, 180, 21, 160, 20, 10, 177, 154, 163, 133, 172, 136,
+    67, 189, 150, 48, 135, 49, 176, 153, 166, 3, 41, 179, 190, 169, 199, 54, 40, 68, 145, 9, 148, 168, 119, 152, 53,
+    165, 12, 161,
+];
+pub(crate) static VARIANTS: Variants = Variants {
+    slots: &VARIANT_SLOTS,
+    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 58, homes: 63, displacements: &VARIANT_DISPLACEMENTS },
+};
+static TEXTS: Strings = Strings::new("", &[]);
+static TEXT_ROWS: [TextRow; 311] = [
+    TextRow::new(0, 0, 0), TextRow::new(1, 0, 1), TextRow::new(2, 0, 2), TextRow::new(2, 4, 3), TextRow::new(3, 0, 4),
+    TextRow::new(4, 0, 5), TextRow::new(4, 1, 6), TextRow::new(4, 2, 7), TextRow::new(4, 3, 8), TextRow::new(4, 4, 9),
+    TextRow::new(4, 5, 10), TextRow::new(5, 0, 11), TextRow::new(5, 2, 12), TextRow::new(5, 3, 13),
+    TextRow::new(6, 0, 14), TextRow::new(7, 0, 15), TextRow::new(8, 0, 16), TextRow::new(9, 0, 17),
+    TextRow::new(10, 0, 18), TextRow::new(11, 0, 19), TextRow::new(11, 2, 20), TextRow::new(11, 3, 21),
+    TextRow::new(12, 0, 22), TextRow::new(12, 2, 23), TextRow::new(12, 3, 24), TextRow::new(13, 0, 25),
+    TextRow::new(13, 6, 26), TextRow::new(14, 0, 27), TextRow::new(15, 0, 28), TextRow::new(16, 0, 29),
+    TextRow::new(16, 2, 30), TextRow::new(16, 3, 31), TextRow::new(17, 0, 32), TextRow::new(17, 4, 33),
+    TextRow::new(18, 0, 34), TextRow::new(19, 0, 35), TextRow::new(20, 0, 36), TextRow::new(21, 0, 37),
+    TextRow::new(22, 0, 38), TextRow::new(23, 0, 39), TextRow::new(23, 2, 40), TextRow::new(23, 3, 41),
+    TextRow::new(24, 0, 42), TextRow::new(24, 2, 43), TextRow::new(24, 3, 44), TextRow::new(24, 7, 45),
+    TextRow::new(25, 0, 46), TextRow::new(26, 0, 47), TextRow::new(26, 2, 48), TextRow::new(26, 3, 49),
+    TextRow::new(27, 0, 50), TextRow::new(28, 0, 51), TextRow::new(28, 2, 52), TextRow::new(28, 3, 53),
+    TextRow::new(28, 4, 54), TextRow::new(28, 7, 55), TextRow::new(29, 0, 56), TextRow::new(30, 0, 57),
+    TextRow::new(31, 0, 58), TextRow::new(32, 0, 59), TextRow::new(32, 2, 60), TextRow::new(32, 3, 61),
+    TextRow::new(33, 0, 62), TextRow::new(34, 0, 63), TextRow::new(35, 0, 64), TextRow::new(36, 0, 65),
+    TextRow::new(37, 0, 66), TextRow::new(37, 2, 67), TextRow::new(37, 3, 68), TextRow::new(38, 0, 69),
+    TextRow::new(39, 0, 70), TextRow::new(40, 0, 71), TextRow::new(42, 0, 72), TextRow::new(43, 0, 73),
+    TextRow::new(44, 0, 74), TextRow::new(45, 0, 75), TextRow::new(46, 0, 76), TextRow::new(47, 0, 77),
+    TextRow::new(48, 0, 78), TextRow::new(49, 0, 79), TextRow::new(50, 0, 80), TextRow::new(51, 0, 81),
+    TextRow::new(52, 0, 82), TextRow::new(53, 0, 83), TextRow::new(54, 0, 84), TextRow::new(55, 0, 85),
+    TextRow::new(56, 0, 86), TextRow::new(57, 0, 87), TextRow::new(59, 0, 88), TextRow::new(60, 0, 89),
+    TextRow::new(61, 0, 90), TextRow::new(62, 0, 91), TextRow::new(63, 0, 92), TextRow::new(63, 2, 93),
+    TextRow::new(63, 3, 94), TextRow::new(64, 0, 95), TextRow::new(65, 0, 96), TextRow::new(66, 0, 97),
+    TextRow::new(67, 0, 98), TextRow::new(68, 0, 99), TextRow::new(69, 0, 100), TextRow::new(70, 0, 101),
+    TextRow::new(71, 0, 102), TextRow::new(71, 8, 103), TextRow::new(72, 0, 104), TextRow::new(73, 0, 105),
+    TextRow::new(74, 0, 106), TextRow::new(75, 0, 107), TextRow::new(76, 0, 108), TextRow::new(77, 0, 109),
+    TextRow::new(78, 0, 110), TextRow::new(79, 0, 111), TextRow::new(80, 0, 112), TextRow::new(81, 0, 113),
+    TextRow::new(82, 0, 114), TextRow::new(83, 0, 115), TextRow::new(84, 0, 116), TextRow::new(85, 0, 117),
+    TextRow::new(85, 2, 118), TextRow::new(85, 3, 119), TextRow::new(86, 0, 120), TextRow::new(87, 0, 121),
+    TextRow::new(88, 0, 122), TextRow::new(89, 0, 123), TextRow::new(90, 0, 124), TextRow::new(91, 0, 125),
+    TextRow::new(92, 0, 126), TextRow::new(93, 0, 127), TextRow::new(94, 0, 128), TextRow::new(95, 0, 129),
+    TextRow::new(96, 0, 130), TextRow::new(97, 0, 131), TextRow::new(98, 0, 132), TextRow::new(98, 1, 133),
+    TextRow::new(98, 2, 134), TextRow::new(98, 3, 135), TextRow::new(98, 6, 136), TextRow::new(99, 0, 137),
+    TextRow::new(99, 1, 138), TextRow::new(100, 0, 139), TextRow::new(100, 1, 140), TextRow::new(100, 2, 141),
+    TextRow::new(100, 3, 142), TextRow::new(101, 0, 143), TextRow::new(101, 1, 144), TextRow::new(101, 2, 145),
+    TextRow::new(101, 3, 146), TextRow::new(102, 0, 147), TextRow::new(102, 1, 148), TextRow::new(102, 2, 149),
+    TextRow::new(102, 3, 150), TextRow::new(103, 0, 151), TextRow::new(103, 1, 152), TextRow::new(103, 2, 153),
+    TextRow::new(103, 3, 154), TextRow::new(104, 0, 155), TextRow::new(104, 1, 156), TextRow::new(104, 2, 157),
+    TextRow::new(104, 3, 158), TextRow::new(105, 0, 159), TextRow::new(105, 2, 160), TextRow::new(105, 3, 161),
+    TextRow::new(106, 0, 162), TextRow::new(106, 1, 163), TextRow::new(107, 0, 164), TextRow::new(107, 2, 165),
+    TextRow::new(107, 3, 166), TextRow::new(108, 0, 167), TextRow::new(108, 2, 168), TextRow::new(108, 3, 169),
+    TextRow::new(109, 0, 170), TextRow::new(110, 0, 171), TextRow::new(110, 1, 172), TextRow::new(110, 2, 173),
+    TextRow::new(110, 3, 174), TextRow::new(111, 0, 175), TextRow::new(111, 2, 176), TextRow::new(111, 3, 177),
+    TextRow::new(112, 0, 178), TextRow::new(112, 1, 179), TextRow::new(112, 2, 180), TextRow::new(112, 3, 181),
+    TextRow::new(113, 0, 182), TextRow::new(113, 1, 183), TextRow::new(113, 2, 184), TextRow::new(113, 3, 185),
+    TextRow::new(114, 0, 186), TextRow::new(115, 0, 187), TextRow::new(116, 0, 188), TextRow::new(116, 2, 189),
+    TextRow::new(116, 3, 190), TextRow::new(117, 0, 191), TextRow::new(118, 0, 192), TextRow::new(119, 0, 193),
+    TextRow::new(120, 0, 194), TextRow::new(121, 0, 195), TextRow::new(122, 0, 196), TextRow::new(122, 2, 197),
+    TextRow::new(122, 3, 198), TextRow::new(122, 4, 199), TextRow::new(123, 0, 200), TextRow::new(124, 0, 201),
+    TextRow::new(125, 0, 202), TextRow::new(126, 0, 203), TextRow::new(127, 0, 204), TextRow::new(128, 0, 205),
+    TextRow::new(129, 0, 206), TextRow::new(130, 0, 207), TextRow::new(131, 0, 208), TextRow::new(132, 0, 209),
+    TextRow::new(133, 0, 210), TextRow::new(512, 0, 211), TextRow::new(513, 0, 212), TextRow::new(514, 0, 213),
+    TextRow::new(515, 0, 214), TextRow::new(516, 0, 215), TextRow::new(517, 0, 216), TextRow::new(518, 0, 217),
+    TextRow::new(519, 0, 218), TextRow::new(521, 0, 219), TextRow::new(522, 0, 220), TextRow::new(523, 0, 221),
+    TextRow::new(524, 0, 222), TextRow::new(525, 0, 223), TextRow::new(526, 0, 224), TextRow::new(527, 0, 225),
+    TextRow::new(528, 0, 226), TextRow::new(529, 0, 227), TextRow::new(530, 0, 228), TextRow::new(531, 0, 229),
+    TextRow::new(995, 0, 230), TextRow::new(996, 0, 231), TextRow::new(997, 0, 232), TextRow::new(1001, 0, 233),
+    TextRow::new(1002, 0, 234), TextRow::new(1003, 0, 235), TextRow::new(1004, 0, 236), TextRow::new(1005, 0, 237),
+    TextRow::new(1006, 0, 238), TextRow::new(1007, 0, 239), TextRow::new(1008, 0, 240), TextRow::new(1009, 0, 241),
+    TextRow::new(1010, 0, 242), TextRow::new(1011, 0, 243), TextRow::new(1012, 0, 244), TextRow::new(1013, 0, 245),
+    TextRow::new(1014, 0, 246), TextRow::new(1015, 0, 247), TextRow::new(1016, 0, 248), TextRow::new(1017, 0, 249),
+    TextRow::new(1018, 0, 250), TextRow::new(1019, 0, 251), TextRow::new(1020, 0, 252), TextRow::new(1021, 0, 253),
+    TextRow::new(1022, 0, 254), TextRow::new(1023, 0, 255), TextRow::new(1024, 0, 256), TextRow::new(1025, 0, 257),
+    TextRow::new(1026, 0, 258), TextRow::new(1027, 0, 259), TextRow::new(1028, 0, 260), TextRow::new(1029, 0, 261),
+    TextRow::new(1030, 0, 262), TextRow::new(1031, 0, 263), TextRow::new(1032, 0, 264), TextRow::new(10091, 0, 265),
+    TextRow::new(10092, 0, 266), TextRow::new(10093, 0, 267), TextRow::new(10101, 0, 268),
+    TextRow::new(10102, 0, 269), TextRow::new(10103, 0, 270), TextRow::new(10104, 0, 271),
+    TextRow::new(10105, 0, 272), TextRow::new(10106, 0, 273), TextRow::new(10107, 0, 274),
+    TextRow::new(10108, 0, 275), TextRow::new(10109, 0, 276), TextRow::new(10110, 0, 277),
+    TextRow::new(10111, 0, 278), TextRow::new(10112, 0, 279), TextRow::new(11001, 0, 280),
+    TextRow::new(11002, 0, 281), TextRow::new(11003, 0, 282), TextRow::new(11004, 0, 283),
+    TextRow::new(11005, 0, 284), TextRow::new(11006, 0, 285), TextRow::new(11007, 0, 286),
+    TextRow::new(11008, 0, 287), TextRow::new(11009, 0, 288), TextRow::new(11010, 0, 289),
+    TextRow::new(11011, 0, 290), TextRow::new(11012, 0, 291), TextRow::new(11013, 0, 292),
+    TextRow::new(11014, 0, 293), TextRow::new(11015, 0, 294), TextRow::new(11016, 0, 295),
+    TextRow::new(11017, 0, 296), TextRow::new(11018, 0, 297), TextRow::new(11019, 0, 298),
+    TextRow::new(11020, 0, 299), TextRow::new(11021, 0, 300), TextRow::new(11022, 0, 301),
+    TextRow::new(11023, 0, 302), TextRow::new(11024, 0, 303), TextRow::new(11025, 0, 304),
+    TextRow::new(11026, 0, 305), TextRow::new(11027, 0, 306), TextRow::new(11028, 0, 307),
+    TextRow::new(11029, 0, 308), TextRow::new(11030, 0, 309), TextRow::new(11031, 0, 310),
+];
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 44] = [
+    (1, "connect: "), (1, "connect error: "), (1, "connectex: "), (1, "java.net.connectexception: "),
+    (1, "connect():"), (1, "connect to host "), (1, "connect call failed"), (1, "failed to open tcp connection"),
+    (1, "to establish new connection"), (1, "failed to establish a new connection"), (1, "noroutetohostexception"),
+    (1, "error trying to connect"), (1, "error connecting to"), (1, "sockets.socket.connectasync"),
+    (1, "connecttotcphostasync"), (1, "tcp connect error"), (1, "connect(2)"), (1, "socket.doconnect("),
+    (1, "unable to connect to ssl://"), (1, "unable to connect to tcp://"), (1, "already in use: connect"),
+    (1, "tls handshake eof"), (1, "terminated during handshake"), (1, "before secure tls connection"),
+    (1, "terminated the handshake"), (1, "connection during handshake"), (1, "ssl handshake aborted"),
+    (1, "exchange_identification"), (2, "close: "), (3, "fsync: "), (6, "bind: "), (6, "listen: "),
+    (6, "java.net.bindexception: "), (6, "bind() "), (6, "could not bind to "), (6, "failed to bind to "),
+    (6, "attempting to bind on address"), (6, "sockets.socket.bind("), (7, "inotify"), (7, "file watchers"),
+    (7, "add_watch"), (7, ", watch '"), (7, "error: watch "), (7, "fswatcher"),
+];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 311] = [
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
@@ -912,8 +1062,9 @@ static META: [Meta; 311] = [
     Meta::new(11030, 0x79602, 0, 0, 65535, 22, 0),
     Meta::new(11031, 0x79602, 0, 0, 65535, 22, 0),
 ];
+pub(crate) static ATTRIBUTES: [Attributes; 311] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
-static NAMES: &str = "\
+pub(crate) static NAMES: Strings = Strings::new("\
 OK\0\
 EPERM\0\
 ENOENT\0\
@@ -1279,7 +1430,7 @@ ECANCELLED\0\
 WSAEPROCLIM\0\
 WSANO_ADDRESS\0\
 WSA_QOS_EUNKOWNPSOBJ\0\
-";
+", &NAMES_AT);
 static NAMES_AT: [u32; 366] = [
     0, 3, 9, 16, 23, 29, 35, 41, 47, 53, 59, 65, 69, 73, 77, 83, 89, 97, 103, 110, 117, 124, 131, 138, 145, 152, 159,
     166, 173, 181, 187, 193, 199, 206, 213, 219, 226, 234, 241, 248, 255, 262, 269, 276, 283, 290, 297, 304, 312, 320,
@@ -1300,7 +1451,7 @@ static NAMES_AT: [u32; 366] = [
     3480, 3496, 3508, 3522, 3537, 3556, 3575, 3586, 3600, 3616, 3632, 3646, 3663, 3675, 3690, 3703, 3719, 3733, 3744,
     3755, 3767, 3780, 3796, 3809, 3818, 3834, 3847, 3863, 3875, 3890, 3900, 3910, 3921, 3933, 3947, 3968,
 ];
-static MESSAGES: &str = "\
+pub(crate) static MESSAGES: Strings = Strings::new("\
 nothing failed; nothing to do\0\
 the privilege, the owner or an immutable flag forbids it; run it as somebody who may, or change the flag\0\
 the path or a part of it is missing; correct the path, or create it; a delete or rename that was repeated, as NFS does, may have worked the first time\0\
@@ -1612,7 +1763,7 @@ the filter for the provider is invalid; correct it\0\
 the object of the discard mode is invalid; correct it\0\
 the object of the shaping rate is invalid; correct it\0\
 the policy element has a reserved type; correct it\0\
-";
+", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 312] = [
     0, 30, 135, 286, 353, 443, 538, 630, 742, 863, 928, 992, 1077, 1196, 1317, 1417, 1472, 1536, 1617, 1700, 1791,
     1904, 2026, 2088, 2201, 2323, 2427, 2530, 2597, 2632, 2696, 2808, 2929, 3053, 3106, 3168, 3232, 3285, 3322, 3372,
@@ -1634,8 +1785,6 @@ static MESSAGES_AT: [u32; 312] = [
     23388, 23434, 23500, 23552, 23598, 23649, 23696, 23742, 23785, 23830, 23871, 23925, 23973, 24018, 24081, 24132,
     24186, 24240, 24291,
 ];
-static TEXTS: &str = "";
-static TEXTS_AT: [u32; 0] = [];
 static NAME_SLOTS: [Slot; 296] = [
     Slot::new(3468, 11, 122), Slot::new(3197, 21, 309), Slot::new(23, 5, 4), Slot::new(2242, 11, 253),
     Slot::new(328, 5, 50), Slot::new(556, 5, 82), Slot::new(1672, 9, 200), Slot::new(1627, 6, 194),
@@ -1730,21 +1879,20 @@ static ALIAS_ROWS: [u16; 54] = [
     129, 130, 131, 132, 137, 139, 143, 147, 151, 155, 159, 162, 164, 167, 170, 171, 175, 175, 178, 182, 186, 187, 188,
     196, 202, 254, 283, 303,
 ];
+pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    perfect: Perfect { factor: 0xa6a140ea15154dd9, shift: 56, homes: 255, displacements: &NAME_DISPLACEMENTS },
+};
 
 /// Names, messages and attributes of these codes.
 pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "errno",
     source: "Linux 6.1 asm-generic/errno.h and include/linux/errno.h; newlib 3.3.0, libc 0.2.191, mingw-w64 10.0.0",
-    fallback: |native, _| classify(native),
-    numbers: RowIndex { index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS },
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
     meta: &META,
     nodes: &NODES,
-    strings: [Strings::new(NAMES, &NAMES_AT), Strings::new(MESSAGES, &MESSAGES_AT), Strings::new(TEXTS, &TEXTS_AT)],
-    names: NameHash {
-        halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS,
-        perfect: Perfect { factor: 0xa6a140ea15154dd9, shift: 56, homes: 255, displacements: &NAME_DISPLACEMENTS },
-    },
+    strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });

@@ -549,6 +549,88 @@ static SPARSE_ROWS: [u16; 236] = [
     143, 79, 99, 10, 217, 46, 73, 170, 209, 84, 57, 24, 65, 152, 150, 140, 37, 118, 199, 96, 214, 131, 182, 70, 167,
     157, 81, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
 ];
+pub(crate) static ROW_INDEX: RowIndex = RowIndex {
+    index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
+};
+#[inline]
+pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
+    None
+}
+pub(crate) const VARIANTS: Variants = Variants::EMPTY;
+static VARIANT_ROWS: [u16; 0] = [];
+static TEXTS: Strings = Strings::new("", &[]);
+static TEXT_ROWS: [TextRow; 228] = [
+    TextRow::new(-1, 0, 0), TextRow::new(0, 0, 1), TextRow::new(257, 0, 2), TextRow::new(258, 0, 3),
+    TextRow::new(259, 0, 4), TextRow::new(260, 0, 5), TextRow::new(261, 0, 6), TextRow::new(262, 0, 7),
+    TextRow::new(263, 0, 8), TextRow::new(264, 0, 9), TextRow::new(265, 0, 10), TextRow::new(266, 0, 11),
+    TextRow::new(267, 0, 12), TextRow::new(268, 0, 13), TextRow::new(269, 0, 14), TextRow::new(4353, 0, 15),
+    TextRow::new(4354, 0, 16), TextRow::new(4355, 0, 17), TextRow::new(4356, 0, 18), TextRow::new(4357, 0, 19),
+    TextRow::new(4358, 0, 20), TextRow::new(4359, 0, 21), TextRow::new(4360, 0, 22), TextRow::new(4361, 0, 23),
+    TextRow::new(4362, 0, 24), TextRow::new(4363, 0, 25), TextRow::new(4364, 0, 26), TextRow::new(4365, 0, 27),
+    TextRow::new(4366, 0, 28), TextRow::new(4367, 0, 29), TextRow::new(4368, 0, 30), TextRow::new(4369, 0, 31),
+    TextRow::new(4370, 0, 32), TextRow::new(4371, 0, 33), TextRow::new(4372, 0, 34), TextRow::new(4373, 0, 35),
+    TextRow::new(4374, 0, 36), TextRow::new(4375, 0, 37), TextRow::new(4376, 0, 38), TextRow::new(4377, 0, 39),
+    TextRow::new(4609, 0, 40), TextRow::new(4610, 0, 41), TextRow::new(4611, 0, 42), TextRow::new(4612, 0, 43),
+    TextRow::new(4613, 0, 44), TextRow::new(5377, 0, 45), TextRow::new(5378, 0, 46), TextRow::new(5379, 0, 47),
+    TextRow::new(5380, 0, 48), TextRow::new(5381, 0, 49), TextRow::new(5382, 0, 50), TextRow::new(5383, 0, 51),
+    TextRow::new(5384, 0, 52), TextRow::new(5633, 0, 53), TextRow::new(5634, 0, 54), TextRow::new(5635, 0, 55),
+    TextRow::new(5636, 0, 56), TextRow::new(5637, 0, 57), TextRow::new(5638, 0, 58), TextRow::new(5639, 0, 59),
+    TextRow::new(8193, 0, 60), TextRow::new(8194, 0, 61), TextRow::new(12289, 0, 62), TextRow::new(12290, 0, 63),
+    TextRow::new(12291, 0, 64), TextRow::new(12292, 0, 65), TextRow::new(12293, 0, 66), TextRow::new(12294, 0, 67),
+    TextRow::new(12295, 0, 68), TextRow::new(12296, 0, 69), TextRow::new(12297, 0, 70), TextRow::new(12298, 0, 71),
+    TextRow::new(12299, 0, 72), TextRow::new(12300, 0, 73), TextRow::new(12301, 0, 74), TextRow::new(12302, 0, 75),
+    TextRow::new(12303, 0, 76), TextRow::new(12306, 0, 77), TextRow::new(12307, 0, 78), TextRow::new(12308, 0, 79),
+    TextRow::new(12309, 0, 80), TextRow::new(12310, 0, 81), TextRow::new(12311, 0, 82), TextRow::new(12312, 0, 83),
+    TextRow::new(12313, 0, 84), TextRow::new(12314, 0, 85), TextRow::new(12315, 0, 86), TextRow::new(12316, 0, 87),
+    TextRow::new(12339, 0, 88), TextRow::new(12340, 0, 89), TextRow::new(12341, 0, 90), TextRow::new(12389, 0, 91),
+    TextRow::new(12390, 0, 92), TextRow::new(12391, 0, 93), TextRow::new(12392, 0, 94), TextRow::new(12393, 0, 95),
+    TextRow::new(12394, 0, 96), TextRow::new(12395, 0, 97), TextRow::new(12396, 0, 98), TextRow::new(12397, 0, 99),
+    TextRow::new(12439, 0, 100), TextRow::new(12440, 0, 101), TextRow::new(12441, 0, 102),
+    TextRow::new(12442, 0, 103), TextRow::new(12443, 0, 104), TextRow::new(12444, 0, 105),
+    TextRow::new(16385, 0, 106), TextRow::new(16386, 0, 107), TextRow::new(16387, 0, 108),
+    TextRow::new(16388, 0, 109), TextRow::new(16389, 0, 110), TextRow::new(16390, 0, 111),
+    TextRow::new(16391, 0, 112), TextRow::new(16392, 0, 113), TextRow::new(16393, 0, 114),
+    TextRow::new(16394, 0, 115), TextRow::new(16395, 0, 116), TextRow::new(16396, 0, 117),
+    TextRow::new(16397, 0, 118), TextRow::new(16398, 0, 119), TextRow::new(16399, 0, 120),
+    TextRow::new(16400, 0, 121), TextRow::new(16401, 0, 122), TextRow::new(16402, 0, 123),
+    TextRow::new(16403, 0, 124), TextRow::new(16404, 0, 125), TextRow::new(16405, 0, 126),
+    TextRow::new(16406, 0, 127), TextRow::new(16407, 0, 128), TextRow::new(16408, 0, 129),
+    TextRow::new(16409, 0, 130), TextRow::new(16410, 0, 131), TextRow::new(20481, 0, 132),
+    TextRow::new(20482, 0, 133), TextRow::new(20483, 0, 134), TextRow::new(20484, 0, 135),
+    TextRow::new(20485, 0, 136), TextRow::new(20486, 0, 137), TextRow::new(20487, 0, 138),
+    TextRow::new(20488, 0, 139), TextRow::new(20489, 0, 140), TextRow::new(20490, 0, 141),
+    TextRow::new(20491, 0, 142), TextRow::new(20492, 0, 143), TextRow::new(20493, 0, 144),
+    TextRow::new(20494, 0, 145), TextRow::new(24577, 0, 146), TextRow::new(24578, 0, 147),
+    TextRow::new(24579, 0, 148), TextRow::new(24580, 0, 149), TextRow::new(24581, 0, 150),
+    TextRow::new(24582, 0, 151), TextRow::new(28673, 0, 152), TextRow::new(28674, 0, 153),
+    TextRow::new(28675, 0, 154), TextRow::new(28676, 0, 155), TextRow::new(28677, 0, 156),
+    TextRow::new(28678, 0, 157), TextRow::new(28679, 0, 158), TextRow::new(28680, 0, 159),
+    TextRow::new(28681, 0, 160), TextRow::new(28682, 0, 161), TextRow::new(28683, 0, 162),
+    TextRow::new(28684, 0, 163), TextRow::new(28685, 0, 164), TextRow::new(28686, 0, 165),
+    TextRow::new(32769, 0, 166), TextRow::new(32770, 0, 167), TextRow::new(32771, 0, 168),
+    TextRow::new(32772, 0, 169), TextRow::new(32773, 0, 170), TextRow::new(32774, 0, 171),
+    TextRow::new(32775, 0, 172), TextRow::new(32776, 0, 173), TextRow::new(32777, 0, 174),
+    TextRow::new(32784, 0, 175), TextRow::new(32785, 0, 176), TextRow::new(32786, 0, 177),
+    TextRow::new(32787, 0, 178), TextRow::new(32788, 0, 179), TextRow::new(32789, 0, 180),
+    TextRow::new(32790, 0, 181), TextRow::new(32791, 0, 182), TextRow::new(32792, 0, 183),
+    TextRow::new(32793, 0, 184), TextRow::new(32794, 0, 185), TextRow::new(32795, 0, 186),
+    TextRow::new(32796, 0, 187), TextRow::new(32797, 0, 188), TextRow::new(32817, 0, 189),
+    TextRow::new(32818, 0, 190), TextRow::new(32819, 0, 191), TextRow::new(32820, 0, 192),
+    TextRow::new(32821, 0, 193), TextRow::new(32822, 0, 194), TextRow::new(32823, 0, 195),
+    TextRow::new(32824, 0, 196), TextRow::new(36865, 0, 197), TextRow::new(40961, 0, 198),
+    TextRow::new(40962, 0, 199), TextRow::new(45057, 0, 200), TextRow::new(45058, 0, 201),
+    TextRow::new(45059, 0, 202), TextRow::new(45060, 0, 203), TextRow::new(45061, 0, 204),
+    TextRow::new(45062, 0, 205), TextRow::new(45063, 0, 206), TextRow::new(45064, 0, 207),
+    TextRow::new(49153, 0, 208), TextRow::new(49154, 0, 209), TextRow::new(49156, 0, 210),
+    TextRow::new(49157, 0, 211), TextRow::new(53249, 0, 212), TextRow::new(53250, 0, 213),
+    TextRow::new(53251, 0, 214), TextRow::new(53252, 0, 215), TextRow::new(53253, 0, 216),
+    TextRow::new(53254, 0, 217), TextRow::new(53255, 0, 218), TextRow::new(53256, 0, 219),
+    TextRow::new(57345, 0, 220), TextRow::new(57346, 0, 221), TextRow::new(57347, 0, 222),
+    TextRow::new(57348, 0, 223), TextRow::new(61441, 0, 224), TextRow::new(61442, 0, 225),
+    TextRow::new(61443, 0, 226), TextRow::new(61444, 0, 227),
+];
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 228] = [
     Meta::new(-1, 0x1a801, 0, 0, 65535, 5, 0),
@@ -780,8 +862,9 @@ static META: [Meta; 228] = [
     Meta::new(61443, 0x1a822, 0, 0, 65535, 5, 0),
     Meta::new(61444, 0x19825, 0, 0, 65535, 131, 0),
 ];
+pub(crate) static ATTRIBUTES: [Attributes; 228] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
-static NAMES: &str = "\
+pub(crate) static NAMES: Strings = Strings::new("\
 ESP_FAIL\0\
 ESP_OK\0\
 ESP_ERR_NO_MEM\0\
@@ -1010,7 +1093,7 @@ ESP_ERR_NVS_SEC_HMAC_KEY_NOT_FOUND\0\
 ESP_ERR_NVS_SEC_HMAC_KEY_BLK_ALREADY_USED\0\
 ESP_ERR_NVS_SEC_HMAC_KEY_GENERATION_FAILED\0\
 ESP_ERR_NVS_SEC_HMAC_XTS_KEYS_DERIV_FAILED\0\
-";
+", &NAMES_AT);
 static NAMES_AT: [u32; 229] = [
     0, 9, 16, 31, 51, 73, 94, 112, 134, 150, 175, 195, 219, 239, 260, 280, 308, 330, 356, 378, 407, 432, 459, 485,
     510, 532, 558, 585, 611, 638, 665, 695, 723, 751, 778, 808, 839, 872, 901, 929, 958, 983, 1013, 1041, 1069, 1101,
@@ -1025,7 +1108,7 @@ static NAMES_AT: [u32; 229] = [
     5378, 5406, 5426, 5454, 5483, 5509, 5536, 5559, 5583, 5607, 5626, 5657, 5690, 5726, 5763, 5799, 5834, 5874, 5911,
     5949, 5979, 6008, 6038, 6079, 6126, 6166, 6195, 6230, 6272, 6315, 6358,
 ];
-static MESSAGES: &str = "\
+pub(crate) static MESSAGES: Strings = Strings::new("\
 it failed without a reason; read the lines of the log before this one\0\
 nothing failed; nothing to do\0\
 the heap has no block of this size; free some, or ask for less\0\
@@ -1254,7 +1337,7 @@ no eFuse block has the HMAC key of the encrypted NVS; burn one, or let it be mad
 the eFuse block for the HMAC key of NVS has another key; name a free one\0\
 the HMAC key of NVS was not made or not burnt; read the eFuse block back\0\
 the keys of the encrypted NVS could not be made from the HMAC key; check its purpose\0\
-";
+", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 229] = [
     0, 70, 100, 163, 208, 307, 346, 404, 484, 552, 621, 687, 757, 815, 862, 932, 980, 1042, 1116, 1178, 1276, 1342,
     1395, 1475, 1524, 1583, 1686, 1749, 1870, 1939, 2011, 2115, 2182, 2264, 2321, 2389, 2448, 2517, 2584, 2648, 2747,
@@ -1270,8 +1353,6 @@ static MESSAGES_AT: [u32; 229] = [
     13985, 14074, 14148, 14238, 14309, 14375, 14457, 14530, 14601, 14688, 14771, 14830, 14895, 14969, 15029, 15090,
     15147, 15202, 15244, 15306, 15377, 15444, 15491, 15573, 15646, 15719, 15804,
 ];
-static TEXTS: &str = "";
-static TEXTS_AT: [u32; 0] = [];
 static NAME_SLOTS: [Slot; 237] = [
     Slot::new(1360, 25, 54), Slot::new(1982, 21, 82), Slot::new(2423, 22, 101), Slot::new(1604, 24, 64),
     Slot::new(1466, 23, 58), Slot::new(1957, 24, 81), Slot::new(4074, 25, 162), Slot::new(665, 29, 30),
@@ -1346,21 +1427,20 @@ static NAME_DISPLACEMENTS: [u16; 256] = [
     156, 123, 168, 182, 104,
 ];
 static ALIAS_ROWS: [u16; 0] = [];
+pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+    halvings: 1, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 56, homes: 127, displacements: &NAME_DISPLACEMENTS },
+};
 
 /// Names, messages and attributes of these codes.
 pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "esp",
     source: "headers of ESP-IDF 5.5.5 and master (6.2) of 2026-07-23",
-    fallback: |native, _| classify(native),
-    numbers: RowIndex { index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS },
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
     meta: &META,
     nodes: &NODES,
-    strings: [Strings::new(NAMES, &NAMES_AT), Strings::new(MESSAGES, &MESSAGES_AT), Strings::new(TEXTS, &TEXTS_AT)],
-    names: NameHash {
-        halvings: 1, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS,
-        perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 56, homes: 127, displacements: &NAME_DISPLACEMENTS },
-    },
+    strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });

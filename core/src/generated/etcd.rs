@@ -192,6 +192,117 @@ static DENSE_ROWS: [u16; 72] = [
     59, 60, 61, 62, 63, 64, 65, 66, 67, 68, 69, 70, 71,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
+pub(crate) static ROW_INDEX: RowIndex = RowIndex {
+    index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
+};
+#[inline]
+pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
+    None
+}
+pub(crate) const VARIANTS: Variants = Variants::EMPTY;
+static VARIANT_ROWS: [u16; 0] = [];
+pub(crate) static TEXTS: Strings = Strings::new("\
+etcdserver: key is not provided\0\
+etcdserver: key not found\0\
+etcdserver: value is provided\0\
+etcdserver: lease is provided\0\
+etcdserver: too many operations in txn request\0\
+etcdserver: duplicate key given in txn request\0\
+etcdserver: mvcc: required revision has been compacted\0\
+etcdserver: mvcc: required revision is a future revision\0\
+etcdserver: mvcc: database space exceeded\0\
+etcdserver: requested lease not found\0\
+etcdserver: lease already exists\0\
+etcdserver: too large lease TTL\0\
+etcdserver: watch canceled\0\
+etcdserver: member ID already exist\0\
+etcdserver: Peer URLs already exists\0\
+etcdserver: re-configuration failed due to not enough started members\0\
+etcdserver: given member URLs are invalid\0\
+etcdserver: member not found\0\
+etcdserver: can only promote a learner member\0\
+etcdserver: can only promote a learner member which is in sync with leader\0\
+etcdserver: too many learner members in cluster\0\
+etcdserver: request is too large\0\
+etcdserver: too many requests\0\
+etcdserver: root user does not exist\0\
+etcdserver: root user does not have root role\0\
+etcdserver: user name already exists\0\
+etcdserver: user name is empty\0\
+etcdserver: user name not found\0\
+etcdserver: role name already exists\0\
+etcdserver: role name not found\0\
+etcdserver: role name is empty\0\
+etcdserver: authentication failed, invalid user ID or password\0\
+etcdserver: permission denied\0\
+etcdserver: role is not granted to the user\0\
+etcdserver: permission is not granted to the role\0\
+etcdserver: authentication is not enabled\0\
+etcdserver: invalid auth token\0\
+etcdserver: invalid auth management\0\
+etcdserver: revision of auth store is old\0\
+etcdserver: no leader\0\
+etcdserver: not leader\0\
+etcdserver: leader changed\0\
+etcdserver: not capable\0\
+etcdserver: server stopped\0\
+etcdserver: request timed out\0\
+etcdserver: request timed out, possibly due to previous leader failure\0\
+etcdserver: request timed out, possibly due to connection lost\0\
+etcdserver: request timed out, waiting for the applied index took too long\0\
+etcdserver: unhealthy cluster\0\
+etcdserver: corrupt cluster\0\
+etcdserver: rpc not supported for learner\0\
+etcdserver: bad leader transferee\0\
+etcdserver: request canceled\0\
+etcdserver: context deadline exceeded\0\
+etcdserver: cluster ID mismatch\0\
+etcdserver: cluster version not found during downgrade\0\
+etcdserver: wrong downgrade target version format\0\
+etcdserver: invalid downgrade target version\0\
+etcdserver: cluster has a downgrade job in progress\0\
+etcdserver: no inflight downgrade job\0\
+etcdserver: invalid client api version\0\
+etcdserver: invalid sort option\0\
+etcdserver: permission not given\0\
+etcdclient: no available endpoints\0\
+etcdclient: old cluster version\0\
+etcdclient: leases keep alive halted{reason}\0\
+etcdclient: no cluster members have a revision higher than the previously received revision\0\
+mutex: Locked by another session\0\
+mutex: session is expired\0\
+mutex: lock has already been released\0\
+election: not leader\0\
+election: no leader\0\
+", &TEXTS_AT);
+static TEXTS_AT: [u32; 73] = [
+    0, 32, 58, 88, 118, 165, 212, 267, 324, 366, 404, 437, 469, 496, 532, 569, 639, 681, 710, 756, 831, 879, 912, 942,
+    979, 1025, 1062, 1093, 1125, 1162, 1194, 1225, 1288, 1318, 1362, 1412, 1454, 1485, 1521, 1563, 1585, 1608, 1635,
+    1659, 1686, 1716, 1787, 1850, 1925, 1955, 1983, 2025, 2059, 2088, 2126, 2158, 2213, 2263, 2308, 2360, 2398, 2437,
+    2469, 2502, 2537, 2569, 2614, 2706, 2739, 2765, 2803, 2824, 2844,
+];
+static TEXT_ROWS: [TextRow; 72] = [
+    TextRow::new(1, 0, 0), TextRow::new(2, 0, 1), TextRow::new(3, 0, 2), TextRow::new(4, 0, 3), TextRow::new(5, 0, 4),
+    TextRow::new(6, 0, 5), TextRow::new(7, 0, 6), TextRow::new(8, 0, 7), TextRow::new(9, 0, 8),
+    TextRow::new(10, 0, 9), TextRow::new(11, 0, 10), TextRow::new(12, 0, 11), TextRow::new(13, 0, 12),
+    TextRow::new(14, 0, 13), TextRow::new(15, 0, 14), TextRow::new(16, 0, 15), TextRow::new(17, 0, 16),
+    TextRow::new(18, 0, 17), TextRow::new(19, 0, 18), TextRow::new(20, 0, 19), TextRow::new(21, 0, 20),
+    TextRow::new(22, 0, 21), TextRow::new(23, 0, 22), TextRow::new(24, 0, 23), TextRow::new(25, 0, 24),
+    TextRow::new(26, 0, 25), TextRow::new(27, 0, 26), TextRow::new(28, 0, 27), TextRow::new(29, 0, 28),
+    TextRow::new(30, 0, 29), TextRow::new(31, 0, 30), TextRow::new(32, 0, 31), TextRow::new(33, 0, 32),
+    TextRow::new(34, 0, 33), TextRow::new(35, 0, 34), TextRow::new(36, 0, 35), TextRow::new(37, 0, 36),
+    TextRow::new(38, 0, 37), TextRow::new(39, 0, 38), TextRow::new(40, 0, 39), TextRow::new(41, 0, 40),
+    TextRow::new(42, 0, 41), TextRow::new(43, 0, 42), TextRow::new(44, 0, 43), TextRow::new(45, 0, 44),
+    TextRow::new(46, 0, 45), TextRow::new(47, 0, 46), TextRow::new(48, 0, 47), TextRow::new(49, 0, 48),
+    TextRow::new(50, 0, 49), TextRow::new(51, 0, 50), TextRow::new(52, 0, 51), TextRow::new(53, 0, 52),
+    TextRow::new(54, 0, 53), TextRow::new(55, 0, 54), TextRow::new(56, 0, 55), TextRow::new(57, 0, 56),
+    TextRow::new(58, 0, 57), TextRow::new(59, 0, 58), TextRow::new(60, 0, 59), TextRow::new(61, 0, 60),
+    TextRow::new(62, 0, 61), TextRow::new(63, 0, 62), TextRow::new(64, 0, 63), TextRow::new(65, 0, 64),
+    TextRow::new(66, 0, 65), TextRow::new(67, 0, 66), TextRow::new(68, 0, 67), TextRow::new(69, 0, 68),
+    TextRow::new(70, 0, 69), TextRow::new(71, 0, 70), TextRow::new(72, 0, 71),
+];
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &TEXTS };
+pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 72] = [
     Meta::new(1, 0x39602, 0, 400, 65535, 22, 0),
@@ -267,8 +378,9 @@ static META: [Meta; 72] = [
     Meta::new(71, 0x19812, 0, 0, 65535, 130, 0),
     Meta::new(72, 0x15317, 0, 0, 65535, 11, 0),
 ];
+pub(crate) static ATTRIBUTES: [Attributes; 72] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
-static NAMES: &str = "\
+pub(crate) static NAMES: Strings = Strings::new("\
 ErrEmptyKey\0\
 ErrKeyNotFound\0\
 ErrValueProvided\0\
@@ -341,14 +453,14 @@ ErrSessionExpired\0\
 ErrLockReleased\0\
 ErrElectionNotLeader\0\
 ErrElectionNoLeader\0\
-";
+", &NAMES_AT);
 static NAMES_AT: [u32; 73] = [
     0, 12, 27, 44, 61, 75, 91, 104, 117, 128, 145, 159, 179, 196, 211, 227, 253, 270, 288, 308, 333, 352, 371, 390,
     410, 430, 450, 463, 479, 499, 515, 528, 542, 562, 580, 604, 622, 642, 661, 680, 692, 705, 722, 736, 747, 758, 784,
     814, 841, 854, 865, 891, 914, 926, 946, 967, 996, 1027, 1060, 1082, 1105, 1132, 1153, 1175, 1199, 1213, 1232,
     1248, 1258, 1276, 1292, 1313, 1333,
 ];
-static MESSAGES: &str = "\
+pub(crate) static MESSAGES: Strings = Strings::new("\
 the request names no key; give it one\0\
 the key is not there, so its value or lease cannot be kept; put it with both\0\
 the old value is to stay, and a new one is given; leave one of them out\0\
@@ -421,92 +533,12 @@ the lease under the lock ran out, and others may hold it; look at what was writt
 the lock was given back before; unlock once\0\
 this program is not elected, or no longer; stop what only the elected one may do, then campaign again\0\
 nobody is elected yet; ask again later, or campaign\0\
-";
+", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 73] = [
     0, 38, 115, 187, 259, 342, 392, 474, 587, 710, 799, 893, 950, 1033, 1137, 1235, 1329, 1401, 1513, 1595, 1663,
     1737, 1827, 1923, 1970, 2038, 2146, 2177, 2228, 2336, 2387, 2418, 2458, 2529, 2608, 2693, 2784, 2871, 2948, 3026,
     3096, 3174, 3219, 3322, 3406, 3500, 3597, 3687, 3770, 3861, 3966, 4037, 4096, 4183, 4278, 4393, 4462, 4518, 4588,
     4645, 4714, 4785, 4840, 4908, 4961, 5037, 5147, 5235, 5309, 5426, 5470, 5572, 5624,
-];
-static TEXTS: &str = "\
-etcdserver: key is not provided\0\
-etcdserver: key not found\0\
-etcdserver: value is provided\0\
-etcdserver: lease is provided\0\
-etcdserver: too many operations in txn request\0\
-etcdserver: duplicate key given in txn request\0\
-etcdserver: mvcc: required revision has been compacted\0\
-etcdserver: mvcc: required revision is a future revision\0\
-etcdserver: mvcc: database space exceeded\0\
-etcdserver: requested lease not found\0\
-etcdserver: lease already exists\0\
-etcdserver: too large lease TTL\0\
-etcdserver: watch canceled\0\
-etcdserver: member ID already exist\0\
-etcdserver: Peer URLs already exists\0\
-etcdserver: re-configuration failed due to not enough started members\0\
-etcdserver: given member URLs are invalid\0\
-etcdserver: member not found\0\
-etcdserver: can only promote a learner member\0\
-etcdserver: can only promote a learner member which is in sync with leader\0\
-etcdserver: too many learner members in cluster\0\
-etcdserver: request is too large\0\
-etcdserver: too many requests\0\
-etcdserver: root user does not exist\0\
-etcdserver: root user does not have root role\0\
-etcdserver: user name already exists\0\
-etcdserver: user name is empty\0\
-etcdserver: user name not found\0\
-etcdserver: role name already exists\0\
-etcdserver: role name not found\0\
-etcdserver: role name is empty\0\
-etcdserver: authentication failed, invalid user ID or password\0\
-etcdserver: permission denied\0\
-etcdserver: role is not granted to the user\0\
-etcdserver: permission is not granted to the role\0\
-etcdserver: authentication is not enabled\0\
-etcdserver: invalid auth token\0\
-etcdserver: invalid auth management\0\
-etcdserver: revision of auth store is old\0\
-etcdserver: no leader\0\
-etcdserver: not leader\0\
-etcdserver: leader changed\0\
-etcdserver: not capable\0\
-etcdserver: server stopped\0\
-etcdserver: request timed out\0\
-etcdserver: request timed out, possibly due to previous leader failure\0\
-etcdserver: request timed out, possibly due to connection lost\0\
-etcdserver: request timed out, waiting for the applied index took too long\0\
-etcdserver: unhealthy cluster\0\
-etcdserver: corrupt cluster\0\
-etcdserver: rpc not supported for learner\0\
-etcdserver: bad leader transferee\0\
-etcdserver: request canceled\0\
-etcdserver: context deadline exceeded\0\
-etcdserver: cluster ID mismatch\0\
-etcdserver: cluster version not found during downgrade\0\
-etcdserver: wrong downgrade target version format\0\
-etcdserver: invalid downgrade target version\0\
-etcdserver: cluster has a downgrade job in progress\0\
-etcdserver: no inflight downgrade job\0\
-etcdserver: invalid client api version\0\
-etcdserver: invalid sort option\0\
-etcdserver: permission not given\0\
-etcdclient: no available endpoints\0\
-etcdclient: old cluster version\0\
-etcdclient: leases keep alive halted{reason}\0\
-etcdclient: no cluster members have a revision higher than the previously received revision\0\
-mutex: Locked by another session\0\
-mutex: session is expired\0\
-mutex: lock has already been released\0\
-election: not leader\0\
-election: no leader\0\
-";
-static TEXTS_AT: [u32; 73] = [
-    0, 32, 58, 88, 118, 165, 212, 267, 324, 366, 404, 437, 469, 496, 532, 569, 639, 681, 710, 756, 831, 879, 912, 942,
-    979, 1025, 1062, 1093, 1125, 1162, 1194, 1225, 1288, 1318, 1362, 1412, 1454, 1485, 1521, 1563, 1585, 1608, 1635,
-    1659, 1686, 1716, 1787, 1850, 1925, 1955, 1983, 2025, 2059, 2088, 2126, 2158, 2213, 2263, 2308, 2360, 2398, 2437,
-    2469, 2502, 2537, 2569, 2614, 2706, 2739, 2765, 2803, 2824, 2844,
 ];
 static NAME_SLOTS: [Slot; 76] = [
     Slot::new(499, 15, 29), Slot::new(814, 26, 47), Slot::new(117, 10, 8), Slot::new(270, 17, 17),
@@ -535,21 +567,20 @@ static NAME_DISPLACEMENTS: [u16; 64] = [
     43, 0, 0, 21, 18, 9, 0, 0, 67, 16, 18, 28, 0, 0, 0,
 ];
 static ALIAS_ROWS: [u16; 0] = [];
+pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 58, homes: 63, displacements: &NAME_DISPLACEMENTS },
+};
 
 /// Names, messages and attributes of these codes.
 pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "etcd",
     source: "etcd-server 3.4.23; etcd-io/etcd c34dc7ee0 (3.8-dev)",
-    fallback: |native, _| classify(native),
-    numbers: RowIndex { index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS },
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
     meta: &META,
     nodes: &NODES,
-    strings: [Strings::new(NAMES, &NAMES_AT), Strings::new(MESSAGES, &MESSAGES_AT), Strings::new(TEXTS, &TEXTS_AT)],
-    names: NameHash {
-        halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS,
-        perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 58, homes: 63, displacements: &NAME_DISPLACEMENTS },
-    },
+    strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });

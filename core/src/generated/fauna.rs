@@ -173,6 +173,50 @@ static DENSE_ROWS: [u16; 63] = [
     65, 66, 67, 68,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
+pub(crate) static ROW_INDEX: RowIndex = RowIndex {
+    index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
+};
+#[inline]
+pub(crate) const fn unlisted_in(context: u16) -> Option<Verdict> {
+    if context == 0 { None } else { Some(status::class_of(context)) }
+}
+static VARIANT_SLOTS: [Variant; 7] = [
+    Variant::new(52, 440, 0x3661d), Variant::new(14, 403, 0x39709), Variant::new(17, 540, 0x5a825),
+    Variant::new(52, 503, 0x3621d), Variant::new(14, 410, 0x39707), Variant::new(0, 0, 0),
+    Variant::new(17, 500, 0x3a825),
+];
+static VARIANT_DISPLACEMENTS: [u16; 8] = [
+    0, 0, 0, 0, 3, 3, 0, 65535,
+];
+static VARIANT_ROWS: [u16; 7] = [
+    56, 14, 20, 57, 15, 65535, 19,
+];
+pub(crate) static VARIANTS: Variants = Variants {
+    slots: &VARIANT_SLOTS,
+    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 61, homes: 7, displacements: &VARIANT_DISPLACEMENTS },
+};
+static TEXTS: Strings = Strings::new("", &[]);
+static TEXT_ROWS: [TextRow; 69] = [
+    TextRow::new(1, 0, 0), TextRow::new(2, 0, 1), TextRow::new(3, 0, 2), TextRow::new(4, 0, 3), TextRow::new(5, 0, 4),
+    TextRow::new(6, 0, 5), TextRow::new(7, 0, 6), TextRow::new(8, 0, 7), TextRow::new(9, 0, 8),
+    TextRow::new(10, 0, 9), TextRow::new(11, 0, 10), TextRow::new(12, 0, 11), TextRow::new(13, 0, 12),
+    TextRow::new(14, 0, 13), TextRow::new(14, 403, 14), TextRow::new(14, 410, 15), TextRow::new(15, 0, 16),
+    TextRow::new(16, 0, 17), TextRow::new(17, 0, 18), TextRow::new(17, 500, 19), TextRow::new(17, 540, 20),
+    TextRow::new(18, 0, 21), TextRow::new(19, 0, 22), TextRow::new(20, 0, 23), TextRow::new(21, 0, 24),
+    TextRow::new(22, 0, 25), TextRow::new(23, 0, 26), TextRow::new(24, 0, 27), TextRow::new(25, 0, 28),
+    TextRow::new(26, 0, 29), TextRow::new(27, 0, 30), TextRow::new(28, 0, 31), TextRow::new(29, 0, 32),
+    TextRow::new(30, 0, 33), TextRow::new(31, 0, 34), TextRow::new(32, 0, 35), TextRow::new(33, 0, 36),
+    TextRow::new(34, 0, 37), TextRow::new(35, 0, 38), TextRow::new(36, 0, 39), TextRow::new(37, 0, 40),
+    TextRow::new(38, 0, 41), TextRow::new(39, 0, 42), TextRow::new(40, 0, 43), TextRow::new(41, 0, 44),
+    TextRow::new(42, 0, 45), TextRow::new(43, 0, 46), TextRow::new(44, 0, 47), TextRow::new(45, 0, 48),
+    TextRow::new(46, 0, 49), TextRow::new(47, 0, 50), TextRow::new(48, 0, 51), TextRow::new(49, 0, 52),
+    TextRow::new(50, 0, 53), TextRow::new(51, 0, 54), TextRow::new(52, 0, 55), TextRow::new(52, 440, 56),
+    TextRow::new(52, 503, 57), TextRow::new(53, 0, 58), TextRow::new(54, 0, 59), TextRow::new(55, 0, 60),
+    TextRow::new(56, 0, 61), TextRow::new(57, 0, 62), TextRow::new(58, 0, 63), TextRow::new(59, 0, 64),
+    TextRow::new(60, 0, 65), TextRow::new(61, 0, 66), TextRow::new(62, 0, 67), TextRow::new(63, 0, 68),
+];
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 69] = [
     Meta::new(1, 0x65811, 0, 400, 2, 125, 0),
@@ -245,8 +289,9 @@ static META: [Meta; 69] = [
     Meta::new(62, 0x3960d, 0, 400, 65535, 39, 0),
     Meta::new(63, 0x39602, 0, 400, 65535, 22, 0),
 ];
+pub(crate) static ATTRIBUTES: [Attributes; 69] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
-static NAMES: &str = "\
+pub(crate) static NAMES: Strings = Strings::new("\
 abort\0\
 bad_gateway\0\
 conflict\0\
@@ -344,7 +389,7 @@ request too large\0\
 stack overflow\0\
 time out\0\
 processing time limit exceeded\0\
-";
+", &NAMES_AT);
 static NAMES_AT: [u32; 98] = [
     0, 6, 18, 27, 46, 67, 89, 106, 121, 145, 162, 181, 200, 211, 221, 231, 241, 257, 277, 292, 307, 322, 339, 356,
     371, 401, 416, 429, 449, 464, 492, 503, 528, 548, 562, 579, 593, 609, 624, 639, 665, 678, 709, 722, 735, 749, 764,
@@ -352,7 +397,7 @@ static NAMES_AT: [u32; 98] = [
     1118, 1136, 1156, 1176, 1201, 1223, 1245, 1269, 1288, 1300, 1317, 1328, 1350, 1365, 1382, 1401, 1413, 1435, 1460,
     1482, 1501, 1519, 1538, 1548, 1564, 1582, 1600, 1615, 1624, 1655,
 ];
-static MESSAGES: &str = "\
+pub(crate) static MESSAGES: Strings = Strings::new("\
 the query called abort() and was rolled back; read the abort value and decide\0\
 the edge router could not reach the back end; wait, and read back before repeating a write\0\
 a concurrent change came first; read again, then redo\0\
@@ -422,15 +467,13 @@ the scope of a JWT names no such database; correct the scope\0\
 the import of an object into its container is not valid; correct the object\0\
 the database cannot be moved there; read the description and correct source or target\0\
 the data does not fit what a document of this kind takes; read failures in the body and correct the field\0\
-";
+", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 70] = [
     0, 78, 169, 223, 325, 393, 544, 623, 679, 766, 823, 897, 972, 1047, 1157, 1231, 1306, 1400, 1473, 1548, 1647,
     1729, 1794, 1878, 1933, 2021, 2095, 2142, 2225, 2294, 2386, 2444, 2525, 2590, 2678, 2772, 2824, 2936, 2995, 3051,
     3141, 3205, 3291, 3356, 3425, 3529, 3621, 3672, 3714, 3773, 3857, 3953, 4015, 4063, 4160, 4252, 4318, 4415, 4522,
     4585, 4647, 4719, 4791, 4852, 4935, 5020, 5081, 5157, 5243, 5349,
 ];
-static TEXTS: &str = "";
-static TEXTS_AT: [u32; 0] = [];
 static NAME_SLOTS: [Slot; 95] = [
     Slot::new(665, 12, 40), Slot::new(464, 27, 29), Slot::new(211, 9, 13), Slot::new(1300, 16, 11),
     Slot::new(1070, 27, 66), Slot::new(804, 17, 49), Slot::new(609, 14, 37), Slot::new(1624, 30, 55),
@@ -465,21 +508,20 @@ static NAME_DISPLACEMENTS: [u16; 64] = [
 static ALIAS_ROWS: [u16; 28] = [
     0, 3, 3, 5, 6, 10, 11, 11, 11, 12, 18, 18, 22, 33, 36, 36, 37, 38, 44, 45, 46, 47, 48, 49, 51, 52, 55, 55,
 ];
+pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    perfect: Perfect { factor: 0x604a5ce3addef82d, shift: 58, homes: 63, displacements: &NAME_DISPLACEMENTS },
+};
 
 /// Names, messages and attributes of these codes.
 pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "fauna",
     source: "fauna/faunadb ProtocolErrorCode, QueryFailure and openapi.yml 4f8f8be",
-    fallback: crate::status::of_unlisted,
-    numbers: RowIndex { index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS },
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
     meta: &META,
     nodes: &NODES,
-    strings: [Strings::new(NAMES, &NAMES_AT), Strings::new(MESSAGES, &MESSAGES_AT), Strings::new(TEXTS, &TEXTS_AT)],
-    names: NameHash {
-        halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS,
-        perfect: Perfect { factor: 0x604a5ce3addef82d, shift: 58, homes: 63, displacements: &NAME_DISPLACEMENTS },
-    },
+    strings: [NAMES, MESSAGES, TEXTS],
     classes: Some(&super::fauna_driver::TABLE),
     declared: &[],
 });

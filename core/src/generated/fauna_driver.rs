@@ -84,6 +84,26 @@ static DENSE_ROWS: [u16; 25] = [
     0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
+pub(crate) static ROW_INDEX: RowIndex = RowIndex {
+    index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
+};
+#[inline]
+pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
+    None
+}
+pub(crate) const VARIANTS: Variants = Variants::EMPTY;
+static VARIANT_ROWS: [u16; 0] = [];
+static TEXTS: Strings = Strings::new("", &[]);
+static TEXT_ROWS: [TextRow; 25] = [
+    TextRow::new(1, 0, 0), TextRow::new(2, 0, 1), TextRow::new(3, 0, 2), TextRow::new(4, 0, 3), TextRow::new(5, 0, 4),
+    TextRow::new(6, 0, 5), TextRow::new(7, 0, 6), TextRow::new(8, 0, 7), TextRow::new(9, 0, 8),
+    TextRow::new(10, 0, 9), TextRow::new(11, 0, 10), TextRow::new(12, 0, 11), TextRow::new(13, 0, 12),
+    TextRow::new(14, 0, 13), TextRow::new(15, 0, 14), TextRow::new(16, 0, 15), TextRow::new(17, 0, 16),
+    TextRow::new(18, 0, 17), TextRow::new(19, 0, 18), TextRow::new(20, 0, 19), TextRow::new(21, 0, 20),
+    TextRow::new(22, 0, 21), TextRow::new(23, 0, 22), TextRow::new(24, 0, 23), TextRow::new(25, 0, 24),
+];
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 25] = [
     Meta::new(1, 0x1a801, 0, 0, 65535, 5, 0),
@@ -112,6 +132,7 @@ static META: [Meta; 25] = [
     Meta::new(24, 0x3621d, 0, 0, 65535, 110, 0),
     Meta::new(25, 0x3621d, 0, 0, 65535, 110, 0),
 ];
+pub(crate) static ATTRIBUTES: [Attributes; 25] = Attributes::column(&META);
 static NODES: [Node; 25] = [
     Node::new(65535, 65535, 0, 24), Node::new(0, 65535, 1, 15), Node::new(1, 65535, 2, 2), Node::new(1, 65535, 3, 3),
     Node::new(1, 65535, 4, 4), Node::new(1, 65535, 5, 5), Node::new(1, 65535, 6, 6), Node::new(1, 65535, 7, 7),
@@ -122,7 +143,7 @@ static NODES: [Node; 25] = [
     Node::new(0, 65535, 23, 23), Node::new(0, 65535, 24, 24), Node::new(1, 65535, 14, 14),
     Node::new(1, 65535, 15, 15),
 ];
-static NAMES: &str = "\
+pub(crate) static NAMES: Strings = Strings::new("\
 FaunaError\0\
 ServiceError\0\
 AbortError\0\
@@ -180,13 +201,13 @@ ErrEvent\0\
 RetryableException\0\
 IRetryableException\0\
 ErrServiceTimeout\0\
-";
+", &NAMES_AT);
 static NAMES_AT: [u32; 58] = [
     0, 11, 24, 35, 55, 74, 97, 123, 143, 159, 177, 195, 216, 232, 244, 262, 275, 289, 312, 336, 351, 366, 388, 412,
     432, 449, 464, 481, 490, 505, 514, 538, 556, 579, 596, 623, 653, 677, 701, 719, 739, 753, 775, 791, 813, 829, 848,
     868, 882, 898, 915, 926, 944, 967, 976, 995, 1015, 1033,
 ];
-static MESSAGES: &str = "\
+pub(crate) static MESSAGES: Strings = Strings::new("\
 the driver or the service failed, the class says no more; look at the subclass\0\
 the service answered with an error; look at its code and status\0\
 the query called abort() and was rolled back; read the abort value and decide\0\
@@ -212,13 +233,11 @@ a document that does not exist was used; test for null first\0\
 the driver marks the failure as worth a repeat; back off and repeat\0\
 the service answered 503, whatever the code; back off, and read back before repeating a write\0\
 the .NET driver's parent of query timeouts; set a longer deadline, and read back\0\
-";
+", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 26] = [
     0, 79, 143, 221, 293, 403, 505, 656, 768, 856, 947, 1013, 1088, 1180, 1270, 1331, 1412, 1496, 1557, 1633, 1720,
     1799, 1860, 1928, 2022, 2103,
 ];
-static TEXTS: &str = "";
-static TEXTS_AT: [u32; 0] = [];
 static NAME_SLOTS: [Slot; 60] = [
     Slot::new(813, 15, 10), Slot::new(490, 14, 2), Slot::new(97, 25, 6), Slot::new(753, 21, 9), Slot::new(556, 22, 4),
     Slot::new(159, 17, 9), Slot::new(275, 13, 16), Slot::new(775, 15, 9), Slot::new(336, 14, 19),
@@ -244,21 +263,20 @@ static NAME_DISPLACEMENTS: [u16; 64] = [
 static ALIAS_ROWS: [u16; 32] = [
     0, 1, 1, 2, 2, 3, 3, 4, 4, 5, 6, 6, 7, 7, 8, 8, 9, 9, 10, 10, 11, 12, 12, 13, 15, 15, 16, 19, 20, 22, 22, 23,
 ];
+pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 58, homes: 31, displacements: &NAME_DISPLACEMENTS },
+};
 
 /// Names, messages and attributes of these codes.
 pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "fauna_driver",
     source: "fauna-js 2.5.0 src/errors.ts; fauna-python 2.4.0, fauna-go 3.0.2, fauna-dotnet 1.0.1, fauna-jvm 1.0.1",
-    fallback: |native, _| classify(native),
-    numbers: RowIndex { index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS },
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
     meta: &META,
     nodes: &NODES,
-    strings: [Strings::new(NAMES, &NAMES_AT), Strings::new(MESSAGES, &MESSAGES_AT), Strings::new(TEXTS, &TEXTS_AT)],
-    names: NameHash {
-        halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS,
-        perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 58, homes: 31, displacements: &NAME_DISPLACEMENTS },
-    },
+    strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });

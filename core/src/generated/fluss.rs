@@ -207,6 +207,136 @@ static DENSE_ROWS: [u16; 76] = [
     72, 73, 74, 75, 76, 77, 78, 79, 80, 81, 82, 83, 84, 85, 86, 87, 88, 89, 90,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
+pub(crate) static ROW_INDEX: RowIndex = RowIndex {
+    index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
+};
+#[inline]
+pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
+    None
+}
+static VARIANT_SLOTS: [Variant; 15] = [
+    Variant::new(-2, 22, 0x19707), Variant::new(-2, 19, 0x19602), Variant::new(-2, 16, 0x51541c),
+    Variant::new(26, 2, 0x49322), Variant::new(12, 2, 0x55316), Variant::new(-2, 23, 0x15315),
+    Variant::new(-2, 20, 0x1181e), Variant::new(-2, 17, 0x19221), Variant::new(21, 1, 0x3630b),
+    Variant::new(26, 1, 0x4a322), Variant::new(-2, 24, 0x32631b), Variant::new(-2, 21, 0x19707),
+    Variant::new(-2, 18, 0x19602), Variant::new(12, 1, 0x5a318), Variant::new(21, 2, 0x3530b),
+];
+static VARIANT_DISPLACEMENTS: [u16; 16] = [
+    0, 3, 0, 0, 0, 0, 65529, 65532, 0, 65534, 0, 0, 0, 0, 7, 13,
+];
+static VARIANT_ROWS: [u16; 15] = [
+    7, 4, 1, 43, 25, 8, 5, 2, 35, 42, 9, 6, 3, 24, 36,
+];
+pub(crate) static VARIANTS: Variants = Variants {
+    slots: &VARIANT_SLOTS,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 60, homes: 15, displacements: &VARIANT_DISPLACEMENTS },
+};
+pub(crate) static TEXTS: Strings = Strings::new("\
+\0\
+Fluss writer closed: {message}.\0\
+Fluss buffer exhausted: {message}.\0\
+Fluss hitting illegal argument error {message}.\0\
+Fluss hitting row convert error {message}.\0\
+Fluss hitting wakeup error {message}.\0\
+Fluss hitting unsupported operation error {message}.\0\
+Unsupported API version: {message}.\0\
+Invalid server type: {message}.\0\
+Fluss hitting unexpected rpc error {message}\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+", &TEXTS_AT);
+static TEXTS_AT: [u32; 92] = [
+    0, 1, 33, 68, 116, 159, 197, 250, 286, 318, 363, 364, 365, 366, 367, 368, 369, 370, 371, 372, 373, 374, 375, 376,
+    377, 378, 379, 380, 381, 382, 383, 384, 385, 386, 387, 388, 389, 390, 391, 392, 393, 394, 395, 396, 397, 398, 399,
+    400, 401, 402, 403, 404, 405, 406, 407, 408, 409, 410, 411, 412, 413, 414, 415, 416, 417, 418, 419, 420, 421, 422,
+    423, 424, 425, 426, 427, 428, 429, 430, 431, 432, 433, 434, 435, 436, 437, 438, 439, 440, 441, 442, 443, 444,
+];
+static TEXT_ROWS: [TextRow; 9] = [
+    TextRow::new(-2, 16, 1), TextRow::new(-2, 17, 2), TextRow::new(-2, 18, 3), TextRow::new(-2, 19, 4),
+    TextRow::new(-2, 20, 5), TextRow::new(-2, 21, 6), TextRow::new(-2, 22, 7), TextRow::new(-2, 23, 8),
+    TextRow::new(-2, 24, 9),
+];
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &TEXTS };
+pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 91] = [
     Meta::new(-2, 0x1a801, 0, 0, 65535, 5, 0),
@@ -301,8 +431,9 @@ static META: [Meta; 91] = [
     Meta::new(72, 0x4121f, 0, 0, 102, 11, 0),
     Meta::new(73, 0x3521f, 0, 0, 103, 11, 0),
 ];
+pub(crate) static ATTRIBUTES: [Attributes; 91] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
-static NAMES: &str = "\
+pub(crate) static NAMES: Strings = Strings::new("\
 CLIENT_ERROR\0\
 CLIENT_ERROR\0\
 CLIENT_ERROR\0\
@@ -396,7 +527,7 @@ STORAGE_BACKPRESSURE_EXCEPTION\0\
 HISTORICAL_PARTITION_THROTTLED\0\
 SERVER_TAG_ALREADY_EXIST_EXCEPTION\0\
 SERVER_TAG_NOT_EXIST_EXCEPTION\0\
-";
+", &NAMES_AT);
 static NAMES_AT: [u32; 94] = [
     0, 13, 26, 39, 52, 65, 78, 91, 104, 117, 130, 151, 156, 174, 194, 210, 229, 248, 271, 287, 307, 324, 346, 367,
     390, 413, 436, 463, 488, 512, 539, 566, 588, 622, 654, 688, 722, 756, 789, 819, 849, 866, 884, 902, 920, 954, 997,
@@ -404,7 +535,7 @@ static NAMES_AT: [u32; 94] = [
     1547, 1572, 1603, 1636, 1671, 1695, 1720, 1749, 1779, 1807, 1834, 1868, 1898, 1926, 1961, 1991, 2008, 2041, 2057,
     2076, 2097, 2115, 2133, 2173, 2204, 2235, 2270, 2301,
 ];
-static MESSAGES: &str = "\
+pub(crate) static MESSAGES: Strings = Strings::new("\
 the client failed by itself, by a bad argument, a row conversion or local I/O; read the text\0\
 the writer is closed and did not take the record; make a new writer\0\
 the memory for waiting records stayed full and this one was not taken; send slower or raise the buffer\0\
@@ -496,112 +627,13 @@ the data disk of the tablet server is over its limit and writes are refused; fre
 the cluster cannot hold more key-value leaders; add tablet servers or drop tables\0\
 the store is near its stall limit and refused the write; wait up to 3 s, then send again\0\
 too many lookups in old partitions are in flight; wait 100 ms or more, then ask again\0\
-";
+", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 92] = [
     0, 93, 161, 264, 331, 378, 460, 525, 616, 704, 798, 888, 925, 1024, 1089, 1194, 1253, 1316, 1413, 1469, 1528,
     1615, 1700, 1800, 1898, 2002, 2104, 2158, 2259, 2339, 2391, 2490, 2551, 2623, 2703, 2820, 2938, 3074, 3179, 3256,
     3353, 3450, 3530, 3635, 3727, 3811, 3921, 4064, 4173, 4287, 4354, 4463, 4556, 4648, 4754, 4844, 4917, 4988, 5060,
     5139, 5213, 5282, 5393, 5472, 5573, 5645, 5703, 5785, 5871, 5937, 6018, 6077, 6215, 6307, 6383, 6456, 6507, 6569,
     6632, 6771, 6841, 6910, 6990, 7055, 7131, 7235, 7309, 7392, 7504, 7586, 7675, 7761,
-];
-static TEXTS: &str = "\
-\0\
-Fluss writer closed: {message}.\0\
-Fluss buffer exhausted: {message}.\0\
-Fluss hitting illegal argument error {message}.\0\
-Fluss hitting row convert error {message}.\0\
-Fluss hitting wakeup error {message}.\0\
-Fluss hitting unsupported operation error {message}.\0\
-Unsupported API version: {message}.\0\
-Invalid server type: {message}.\0\
-Fluss hitting unexpected rpc error {message}\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-";
-static TEXTS_AT: [u32; 92] = [
-    0, 1, 33, 68, 116, 159, 197, 250, 286, 318, 363, 364, 365, 366, 367, 368, 369, 370, 371, 372, 373, 374, 375, 376,
-    377, 378, 379, 380, 381, 382, 383, 384, 385, 386, 387, 388, 389, 390, 391, 392, 393, 394, 395, 396, 397, 398, 399,
-    400, 401, 402, 403, 404, 405, 406, 407, 408, 409, 410, 411, 412, 413, 414, 415, 416, 417, 418, 419, 420, 421, 422,
-    423, 424, 425, 426, 427, 428, 429, 430, 431, 432, 433, 434, 435, 436, 437, 438, 439, 440, 441, 442, 443, 444,
 ];
 static NAME_SLOTS: [Slot; 82] = [
     Slot::new(1270, 24, 56), Slot::new(174, 19, 13), Slot::new(1189, 20, 53), Slot::new(367, 22, 23),
@@ -634,21 +666,20 @@ static NAME_DISPLACEMENTS: [u16; 64] = [
 static ALIAS_ROWS: [u16; 2] = [
     76, 77,
 ];
+pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    perfect: Perfect { factor: 0x80e0dcf76db02719, shift: 58, homes: 63, displacements: &NAME_DISPLACEMENTS },
+};
 
 /// Names, messages and attributes of these codes.
 pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "fluss",
     source: "apache/fluss Errors.java 545c55390 (1.0-SNAPSHOT); pyfluss and fluss-rs 1.0.0",
-    fallback: |native, _| classify(native),
-    numbers: RowIndex { index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS },
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
     meta: &META,
     nodes: &NODES,
-    strings: [Strings::new(NAMES, &NAMES_AT), Strings::new(MESSAGES, &MESSAGES_AT), Strings::new(TEXTS, &TEXTS_AT)],
-    names: NameHash {
-        halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS,
-        perfect: Perfect { factor: 0x80e0dcf76db02719, shift: 58, homes: 63, displacements: &NAME_DISPLACEMENTS },
-    },
+    strings: [NAMES, MESSAGES, TEXTS],
     classes: Some(&super::fluss_java::TABLE),
     declared: &[],
 });

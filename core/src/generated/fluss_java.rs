@@ -251,6 +251,46 @@ static DENSE_ROWS: [u16; 104] = [
     87, 88, 89, 90, 91, 92, 93, 94, 95, 96, 97, 98, 99, 100, 101, 102, 103,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
+pub(crate) static ROW_INDEX: RowIndex = RowIndex {
+    index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
+};
+#[inline]
+pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
+    None
+}
+pub(crate) const VARIANTS: Variants = Variants::EMPTY;
+static VARIANT_ROWS: [u16; 0] = [];
+static TEXTS: Strings = Strings::new("", &[]);
+static TEXT_ROWS: [TextRow; 104] = [
+    TextRow::new(1, 0, 0), TextRow::new(2, 0, 1), TextRow::new(3, 0, 2), TextRow::new(4, 0, 3), TextRow::new(5, 0, 4),
+    TextRow::new(6, 0, 5), TextRow::new(7, 0, 6), TextRow::new(8, 0, 7), TextRow::new(9, 0, 8),
+    TextRow::new(10, 0, 9), TextRow::new(11, 0, 10), TextRow::new(12, 0, 11), TextRow::new(13, 0, 12),
+    TextRow::new(14, 0, 13), TextRow::new(15, 0, 14), TextRow::new(16, 0, 15), TextRow::new(17, 0, 16),
+    TextRow::new(18, 0, 17), TextRow::new(19, 0, 18), TextRow::new(20, 0, 19), TextRow::new(21, 0, 20),
+    TextRow::new(22, 0, 21), TextRow::new(23, 0, 22), TextRow::new(24, 0, 23), TextRow::new(25, 0, 24),
+    TextRow::new(26, 0, 25), TextRow::new(27, 0, 26), TextRow::new(28, 0, 27), TextRow::new(29, 0, 28),
+    TextRow::new(30, 0, 29), TextRow::new(31, 0, 30), TextRow::new(32, 0, 31), TextRow::new(33, 0, 32),
+    TextRow::new(34, 0, 33), TextRow::new(35, 0, 34), TextRow::new(36, 0, 35), TextRow::new(37, 0, 36),
+    TextRow::new(38, 0, 37), TextRow::new(39, 0, 38), TextRow::new(40, 0, 39), TextRow::new(41, 0, 40),
+    TextRow::new(42, 0, 41), TextRow::new(43, 0, 42), TextRow::new(44, 0, 43), TextRow::new(45, 0, 44),
+    TextRow::new(46, 0, 45), TextRow::new(47, 0, 46), TextRow::new(48, 0, 47), TextRow::new(49, 0, 48),
+    TextRow::new(50, 0, 49), TextRow::new(51, 0, 50), TextRow::new(52, 0, 51), TextRow::new(53, 0, 52),
+    TextRow::new(54, 0, 53), TextRow::new(55, 0, 54), TextRow::new(56, 0, 55), TextRow::new(57, 0, 56),
+    TextRow::new(58, 0, 57), TextRow::new(59, 0, 58), TextRow::new(60, 0, 59), TextRow::new(61, 0, 60),
+    TextRow::new(62, 0, 61), TextRow::new(63, 0, 62), TextRow::new(64, 0, 63), TextRow::new(65, 0, 64),
+    TextRow::new(66, 0, 65), TextRow::new(67, 0, 66), TextRow::new(68, 0, 67), TextRow::new(69, 0, 68),
+    TextRow::new(70, 0, 69), TextRow::new(71, 0, 70), TextRow::new(72, 0, 71), TextRow::new(73, 0, 72),
+    TextRow::new(74, 0, 73), TextRow::new(75, 0, 74), TextRow::new(76, 0, 75), TextRow::new(77, 0, 76),
+    TextRow::new(78, 0, 77), TextRow::new(79, 0, 78), TextRow::new(80, 0, 79), TextRow::new(81, 0, 80),
+    TextRow::new(82, 0, 81), TextRow::new(83, 0, 82), TextRow::new(84, 0, 83), TextRow::new(85, 0, 84),
+    TextRow::new(86, 0, 85), TextRow::new(87, 0, 86), TextRow::new(88, 0, 87), TextRow::new(89, 0, 88),
+    TextRow::new(90, 0, 89), TextRow::new(91, 0, 90), TextRow::new(92, 0, 91), TextRow::new(93, 0, 92),
+    TextRow::new(94, 0, 93), TextRow::new(95, 0, 94), TextRow::new(96, 0, 95), TextRow::new(97, 0, 96),
+    TextRow::new(98, 0, 97), TextRow::new(99, 0, 98), TextRow::new(100, 0, 99), TextRow::new(101, 0, 100),
+    TextRow::new(102, 0, 101), TextRow::new(103, 0, 102), TextRow::new(104, 0, 103),
+];
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 104] = [
     Meta::new(1, 0x3a801, 0, 0, 65535, 5, 0),
@@ -358,6 +398,7 @@ static META: [Meta; 104] = [
     Meta::new(103, 0x4121f, 0, 0, 65535, 11, 0),
     Meta::new(104, 0x3521f, 0, 0, 65535, 11, 0),
 ];
+pub(crate) static ATTRIBUTES: [Attributes; 104] = Attributes::column(&META);
 static NODES: [Node; 104] = [
     Node::new(10, 65535, 6, 91), Node::new(55, 65535, 23, 23), Node::new(65535, 65535, 0, 0),
     Node::new(65535, 65535, 1, 1), Node::new(10, 65535, 92, 92), Node::new(23, 65535, 11, 11),
@@ -395,7 +436,7 @@ static NODES: [Node; 104] = [
     Node::new(0, 65535, 90, 90), Node::new(23, 65535, 29, 29), Node::new(0, 65535, 91, 91),
     Node::new(23, 65535, 30, 30), Node::new(23, 65535, 31, 31),
 ];
-static NAMES: &str = "\
+pub(crate) static NAMES: Strings = Strings::new("\
 ApiException\0\
 BufferExhaustedException\0\
 CoordinatorEpochFencedException\0\
@@ -500,7 +541,7 @@ DiskWriteLockedException\0\
 InsufficientKvLeaderReplicaCapacityException\0\
 StorageBackpressureException\0\
 HistoricalPartitionThrottledException\0\
-";
+", &NAMES_AT);
 static NAMES_AT: [u32; 105] = [
     0, 13, 38, 70, 92, 117, 137, 167, 182, 197, 217, 239, 269, 298, 322, 347, 370, 393, 420, 440, 471, 505, 537, 560,
     579, 601, 627, 650, 684, 709, 725, 748, 765, 793, 817, 843, 869, 899, 922, 949, 973, 993, 1012, 1041, 1065, 1088,
@@ -509,7 +550,7 @@ static NAMES_AT: [u32; 105] = [
     2169, 2200, 2227, 2254, 2280, 2304, 2335, 2362, 2388, 2419, 2446, 2462, 2492, 2516, 2542, 2570, 2595, 2620, 2665,
     2694, 2732,
 ];
-static MESSAGES: &str = "\
+pub(crate) static MESSAGES: Strings = Strings::new("\
 a failure that the protocol can carry, the class says no more; look at the subclass or the code\0\
 the client memory for waiting records stayed full, so nothing was sent; send slower or raise the buffer\0\
 the coordinator met a newer epoch than its own; it must stop acting as coordinator\0\
@@ -614,7 +655,7 @@ the data disk of the tablet server is over its limit and writes are refused; fre
 the cluster cannot hold more key-value leaders; add tablet servers or drop tables\0\
 the store is near its stall limit and refused the write; wait up to 3 s, then send again\0\
 too many lookups in old partitions are in flight; wait 100 ms or more, then ask again\0\
-";
+", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 105] = [
     0, 96, 200, 283, 357, 416, 504, 587, 641, 698, 742, 801, 855, 940, 1010, 1100, 1163, 1225, 1307, 1380, 1443, 1508,
     1574, 1639, 1737, 1800, 1880, 1962, 2030, 2080, 2151, 2241, 2340, 2405, 2510, 2569, 2632, 2729, 2785, 2844, 2931,
@@ -623,8 +664,6 @@ static MESSAGES_AT: [u32; 105] = [
     6362, 6444, 6530, 6596, 6677, 6736, 6874, 6966, 7042, 7115, 7166, 7228, 7291, 7430, 7500, 7569, 7649, 7714, 7790,
     7894, 7968, 8051, 8163, 8245, 8334, 8420,
 ];
-static TEXTS: &str = "";
-static TEXTS_AT: [u32; 0] = [];
 static NAME_SLOTS: [Slot; 109] = [
     Slot::new(843, 25, 35), Slot::new(117, 19, 5), Slot::new(993, 18, 41), Slot::new(269, 28, 12),
     Slot::new(1523, 27, 61), Slot::new(2419, 26, 93), Slot::new(1747, 22, 69), Slot::new(0, 12, 0),
@@ -662,21 +701,20 @@ static NAME_DISPLACEMENTS: [u16; 128] = [
     0, 16, 56, 88, 0, 100, 65528, 0, 0, 100, 0, 57, 0, 81, 0,
 ];
 static ALIAS_ROWS: [u16; 0] = [];
+pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 57, homes: 63, displacements: &NAME_DISPLACEMENTS },
+};
 
 /// Names, messages and attributes of these codes.
 pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "fluss_java",
     source: "apache/fluss Errors.java and exception classes 545c55390 (1.0-SNAPSHOT)",
-    fallback: |native, _| classify(native),
-    numbers: RowIndex { index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS },
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
     meta: &META,
     nodes: &NODES,
-    strings: [Strings::new(NAMES, &NAMES_AT), Strings::new(MESSAGES, &MESSAGES_AT), Strings::new(TEXTS, &TEXTS_AT)],
-    names: NameHash {
-        halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS,
-        perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 57, homes: 63, displacements: &NAME_DISPLACEMENTS },
-    },
+    strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });

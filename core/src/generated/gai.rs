@@ -85,6 +85,26 @@ static DENSE_ROWS: [u16; 10] = [
 static SPARSE_ROWS: [u16; 16] = [
     18, 65535, 5, 65535, 2, 17, 20, 65535, 4, 65535, 1, 16, 19, 65535, 3, 0,
 ];
+pub(crate) static ROW_INDEX: RowIndex = RowIndex {
+    index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
+};
+#[inline]
+pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
+    None
+}
+pub(crate) const VARIANTS: Variants = Variants::EMPTY;
+static VARIANT_ROWS: [u16; 0] = [];
+static TEXTS: Strings = Strings::new("", &[]);
+static TEXT_ROWS: [TextRow; 21] = [
+    TextRow::new(-105, 0, 0), TextRow::new(-104, 0, 1), TextRow::new(-103, 0, 2), TextRow::new(-102, 0, 3),
+    TextRow::new(-101, 0, 4), TextRow::new(-100, 0, 5), TextRow::new(-12, 0, 6), TextRow::new(-11, 0, 7),
+    TextRow::new(-10, 0, 8), TextRow::new(-9, 0, 9), TextRow::new(-8, 0, 10), TextRow::new(-7, 0, 11),
+    TextRow::new(-6, 0, 12), TextRow::new(-5, 0, 13), TextRow::new(-4, 0, 14), TextRow::new(-3, 0, 15),
+    TextRow::new(-2, 0, 16), TextRow::new(-1, 0, 17), TextRow::new(0, 0, 18), TextRow::new(1001, 0, 19),
+    TextRow::new(1002, 0, 20),
+];
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 21] = [
     Meta::new(-105, 0x19602, 0, 0, 65535, 22, 0),
@@ -109,8 +129,9 @@ static META: [Meta; 21] = [
     Meta::new(1001, 0x19602, 0, 0, 65535, 22, 0),
     Meta::new(1002, 0x19707, 0, 0, 65535, 93, 0),
 ];
+pub(crate) static ATTRIBUTES: [Attributes; 21] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
-static NAMES: &str = "\
+pub(crate) static NAMES: Strings = Strings::new("\
 EAI_IDN_ENCODE\0\
 EAI_INTR\0\
 EAI_ALLDONE\0\
@@ -132,11 +153,11 @@ EAI_BADFLAGS\0\
 OK\0\
 EAI_BADHINTS\0\
 EAI_PROTOCOL\0\
-";
+", &NAMES_AT);
 static NAMES_AT: [u32; 22] = [
     0, 15, 24, 36, 52, 65, 80, 93, 104, 115, 130, 142, 155, 166, 177, 186, 196, 207, 220, 223, 236, 249,
 ];
-static MESSAGES: &str = "\
+pub(crate) static MESSAGES: Strings = Strings::new("\
 the name cannot be encoded as an international name; correct it\0\
 a signal interrupted the wait for lookups; wait again\0\
 all lookups are done and nothing is left to wait for; nothing to do\0\
@@ -158,12 +179,10 @@ the flags are invalid; correct them\0\
 the lookup succeeded; nothing to do\0\
 the hints are malformed; correct them\0\
 the protocol that was found is not known; ask for another\0\
-";
+", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 22] = [
     0, 64, 118, 186, 250, 307, 378, 432, 502, 548, 616, 692, 741, 795, 893, 969, 1129, 1279, 1315, 1351, 1389, 1447,
 ];
-static TEXTS: &str = "";
-static TEXTS_AT: [u32; 0] = [];
 static NAME_SLOTS: [Slot; 23] = [
     Slot::new(236, 12, 20), Slot::new(93, 10, 7), Slot::new(196, 10, 16), Slot::new(15, 8, 1), Slot::new(115, 14, 9),
     Slot::new(220, 2, 18), Slot::new(52, 12, 4), Slot::new(223, 12, 19), Slot::new(80, 12, 6), Slot::new(104, 10, 8),
@@ -175,21 +194,20 @@ static NAME_DISPLACEMENTS: [u16; 16] = [
     0, 0, 0, 4, 4, 13, 0, 65528, 0, 5, 13, 65534, 11, 6, 65531, 7,
 ];
 static ALIAS_ROWS: [u16; 0] = [];
+pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    perfect: Perfect { factor: 0xd94363fc538227b1, shift: 60, homes: 15, displacements: &NAME_DISPLACEMENTS },
+};
 
 /// Names, messages and attributes of these codes.
 pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "gai",
     source: "netdb.h of glibc 2.36 and musl 1.2.3; libc 0.2.191 for BSD; lwIP 2.1.3; ws2tcpip.h of mingw-w64 10.0.0",
-    fallback: |native, _| classify(native),
-    numbers: RowIndex { index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS },
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
     meta: &META,
     nodes: &NODES,
-    strings: [Strings::new(NAMES, &NAMES_AT), Strings::new(MESSAGES, &MESSAGES_AT), Strings::new(TEXTS, &TEXTS_AT)],
-    names: NameHash {
-        halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS,
-        perfect: Perfect { factor: 0xd94363fc538227b1, shift: 60, homes: 15, displacements: &NAME_DISPLACEMENTS },
-    },
+    strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });

@@ -100,6 +100,86 @@ static DENSE_ROWS: [u16; 17] = [
     0, 1, 3, 4, 5, 7, 9, 11, 12, 16, 18, 20, 23, 25, 27, 29, 30,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
+pub(crate) static ROW_INDEX: RowIndex = RowIndex {
+    index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
+};
+#[inline]
+pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
+    None
+}
+static VARIANT_SLOTS: [Variant; 14] = [
+    Variant::new(9, 2, 0x3960d), Variant::new(1, 1, 0x1181e), Variant::new(6, 2, 0x3560c),
+    Variant::new(11, 16, 0x3a604), Variant::new(14, 1, 0x32521a), Variant::new(8, 17, 0x3a604),
+    Variant::new(8, 16, 0x3a604), Variant::new(12, 2, 0x39707), Variant::new(13, 1, 0x19825),
+    Variant::new(11, 2, 0x39603), Variant::new(4, 1, 0x1521d), Variant::new(10, 2, 0x23550f),
+    Variant::new(8, 1, 0x19604), Variant::new(5, 2, 0x3560b),
+];
+static VARIANT_DISPLACEMENTS: [u16; 16] = [
+    4, 4, 65531, 9, 6, 65533, 0, 65525, 0, 0, 65526, 0, 65533, 0, 0, 13,
+];
+static VARIANT_ROWS: [u16; 14] = [
+    17, 2, 10, 22, 28, 15, 14, 24, 26, 21, 6, 19, 13, 8,
+];
+pub(crate) static VARIANTS: Variants = Variants {
+    slots: &VARIANT_SLOTS,
+    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 60, homes: 15, displacements: &VARIANT_DISPLACEMENTS },
+};
+pub(crate) static TEXTS: Strings = Strings::new("\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+{who} message larger than max ({size} vs. {limit}\0\
+gRPC message exceeds maximum size {limit}: {size}\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+Error, decoded message length too large: found {size} bytes, the limit is: {limit} bytes\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+", &TEXTS_AT);
+static TEXTS_AT: [u32; 32] = [
+    0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 64, 114, 115, 116, 117, 118, 119, 120, 209, 210, 211, 212, 213,
+    214, 215, 216, 217,
+];
+static TEXT_ROWS: [TextRow; 3] = [
+    TextRow::new(8, 16, 14), TextRow::new(8, 17, 15), TextRow::new(11, 16, 22),
+];
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &TEXTS };
+pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 30] = [
+    (1, "while waiting for new lb policy update"), (1, "while waiting for connections to become ready"),
+    (1, "no children to pick from"), (1, "name resolver error"), (1, "trying to send message larger than max"),
+    (1, "failed to connect to all addresses"), (1, "dns resolution failed"), (1, "sent message larger than max"),
+    (1, "unable to resolve host"), (1, "waiting_for_connection"), (1, "clientcall started after"),
+    (1, "annotatedconnectexception"), (1, "no connection established"), (1, "name resolution failed"),
+    (1, "name resolution failure"), (1, "waiting for lb pick"), (1, "waiting for name resolution"),
+    (1, "stream refused by server"), (1, "failed to connect before the deadline"),
+    (1, "error connecting to subchannel"), (1, "the ssl connection could not be established"),
+    (1, "an http/2 connection could not be established"), (1, "requesting http version 2.0 with version policy"),
+    (1, "no connection could be made"), (1, "httprequestexception: connection refused"),
+    (1, "grpc call: connection refused"), (1, "no such host is known"),
+    (1, "httprequestexception: name or service not known"), (1, "httprequestexception: a connection attempt failed"),
+    (1, "httprequestexception: resource temporarily unavailable"),
+];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 31] = [
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
@@ -134,8 +214,9 @@ static META: [Meta; 31] = [
     Meta::new(15, 0x3e823, 0, 0, 65535, 74, 0),
     Meta::new(16, 0x39708, 0, 0, 65535, 13, 0),
 ];
+pub(crate) static ATTRIBUTES: [Attributes; 31] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
-static NAMES: &str = "\
+pub(crate) static NAMES: Strings = Strings::new("\
 OK\0\
 CANCELLED\0\
 CANCELLED\0\
@@ -202,13 +283,13 @@ GRPC_STATUS_DATA_LOSS\0\
 DataLoss\0\
 GRPC_STATUS_UNAUTHENTICATED\0\
 Unauthenticated\0\
-";
+", &NAMES_AT);
 static NAMES_AT: [u32; 67] = [
     0, 3, 13, 23, 31, 48, 66, 84, 94, 104, 119, 134, 152, 171, 190, 209, 228, 248, 268, 276, 284, 297, 310, 323, 337,
     351, 360, 369, 381, 393, 403, 419, 434, 437, 459, 469, 478, 498, 506, 535, 551, 581, 598, 620, 629, 656, 670, 700,
     717, 748, 766, 798, 817, 837, 845, 870, 881, 907, 921, 942, 951, 975, 987, 1009, 1018, 1046, 1062,
 ];
-static MESSAGES: &str = "\
+pub(crate) static MESSAGES: Strings = Strings::new("\
 the call succeeded; nothing to do\0\
 somebody cancelled the call, and the handler may have run to its end; read back before repeating\0\
 the call was cancelled before it was sent; send it if it is still wanted\0\
@@ -240,47 +321,10 @@ no connection, or it broke when the handler may have run; wait, and read back be
 there was no connection to send the request over; wait, then send it\0\
 data is lost or damaged for good; restore it, and read back what was written\0\
 the credentials are missing, wrong or expired; pass valid ones\0\
-";
+", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 32] = [
     0, 34, 131, 204, 321, 373, 526, 591, 716, 777, 870, 940, 999, 1101, 1202, 1315, 1426, 1551, 1617, 1716, 1790,
     1888, 1946, 2052, 2159, 2226, 2366, 2428, 2523, 2592, 2669, 2732,
-];
-static TEXTS: &str = "\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-{who} message larger than max ({size} vs. {limit}\0\
-gRPC message exceeds maximum size {limit}: {size}\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-Error, decoded message length too large: found {size} bytes, the limit is: {limit} bytes\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-";
-static TEXTS_AT: [u32; 32] = [
-    0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 64, 114, 115, 116, 117, 118, 119, 120, 209, 210, 211, 212, 213,
-    214, 215, 216, 217,
 ];
 static NAME_SLOTS: [Slot; 55] = [
     Slot::new(434, 2, 0), Slot::new(845, 24, 20), Slot::new(717, 30, 12), Slot::new(403, 15, 30),
@@ -306,21 +350,20 @@ static ALIAS_ROWS: [u16; 35] = [
     0, 0, 1, 1, 1, 3, 3, 4, 4, 5, 5, 7, 7, 9, 9, 11, 11, 12, 12, 16, 16, 18, 18, 20, 20, 23, 23, 25, 25, 27, 27, 29,
     29, 30, 30,
 ];
+pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 58, homes: 31, displacements: &NAME_DISPLACEMENTS },
+};
 
 /// Names, messages and attributes of these codes.
 pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "grpc",
     source: "googleapis google/rpc/code.proto 16b971c46; grpc doc/statuscodes.md 02760600f; grpcio 1.85.3, tonic 0.14.9",
-    fallback: |native, _| classify(native),
-    numbers: RowIndex { index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS },
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
     meta: &META,
     nodes: &NODES,
-    strings: [Strings::new(NAMES, &NAMES_AT), Strings::new(MESSAGES, &MESSAGES_AT), Strings::new(TEXTS, &TEXTS_AT)],
-    names: NameHash {
-        halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS,
-        perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 58, homes: 31, displacements: &NAME_DISPLACEMENTS },
-    },
+    strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });

@@ -48,6 +48,34 @@ static DENSE_ROWS: [u16; 8] = [
     0, 1, 2, 4, 5, 6, 7, 8,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
+pub(crate) static ROW_INDEX: RowIndex = RowIndex {
+    index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
+};
+#[inline]
+pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
+    None
+}
+static VARIANT_SLOTS: [Variant; 2] = [
+    Variant::new(6, 1, 0x52541d), Variant::new(1, 1, 0x52541a),
+];
+static VARIANT_DISPLACEMENTS: [u16; 4] = [
+    65535, 0, 0, 0,
+];
+static VARIANT_ROWS: [u16; 2] = [
+    9, 3,
+];
+pub(crate) static VARIANTS: Variants = Variants {
+    slots: &VARIANT_SLOTS,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 62, homes: 3, displacements: &VARIANT_DISPLACEMENTS },
+};
+static TEXTS: Strings = Strings::new("", &[]);
+static TEXT_ROWS: [TextRow; 10] = [
+    TextRow::new(-1, 0, 0), TextRow::new(0, 0, 1), TextRow::new(1, 0, 2), TextRow::new(1, 1, 3),
+    TextRow::new(2, 0, 4), TextRow::new(3, 0, 5), TextRow::new(4, 0, 6), TextRow::new(5, 0, 7), TextRow::new(6, 0, 8),
+    TextRow::new(6, 1, 9),
+];
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 10] = [
     Meta::new(-1, 0x51a801, 0, 0, 65535, 5, 0),
@@ -61,8 +89,9 @@ static META: [Meta; 10] = [
     Meta::new(6, 0x52641d, 0, 0, 65535, 110, 0),
     Meta::new(6, 0x52541d, 1, 0, 65535, 110, 0),
 ];
+pub(crate) static ATTRIBUTES: [Attributes; 10] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
-static NAMES: &str = "\
+pub(crate) static NAMES: Strings = Strings::new("\
 REDIS_ERR\0\
 REDIS_OK\0\
 REDIS_ERR_IO\0\
@@ -73,11 +102,11 @@ REDIS_ERR_PROTOCOL\0\
 REDIS_ERR_OOM\0\
 REDIS_ERR_TIMEOUT\0\
 REDIS_ERR_TIMEOUT\0\
-";
+", &NAMES_AT);
 static NAMES_AT: [u32; 11] = [
     0, 10, 19, 32, 45, 61, 75, 94, 108, 126, 144,
 ];
-static MESSAGES: &str = "\
+pub(crate) static MESSAGES: Strings = Strings::new("\
 the call failed, and err of the context says why; read that\0\
 the call went well; whether the command did, the type of the reply says\0\
 the connection failed, and errno says how; free the context, connect again, and read back\0\
@@ -88,12 +117,10 @@ the answer cannot be read; check that the port is that of Redis, and free the co
 there is no memory for the answer; free some, then connect again and read back\0\
 no answer came in time; free the context, connect again, and read back\0\
 no connection was made in time, and nothing was sent; free the context, and connect again later\0\
-";
+", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 11] = [
     0, 60, 132, 222, 334, 412, 515, 601, 680, 751, 847,
 ];
-static TEXTS: &str = "";
-static TEXTS_AT: [u32; 0] = [];
 static NAME_SLOTS: [Slot; 10] = [
     Slot::new(10, 8, 1), Slot::new(45, 15, 4), Slot::new(61, 13, 5), Slot::new(94, 13, 7), Slot::new(19, 12, 2),
     Slot::new(75, 18, 6), Slot::new(108, 17, 8), Slot::new(0, 9, 0), Slot::new(0, 9, 0), Slot::new(0, 9, 0),
@@ -102,21 +129,20 @@ static NAME_DISPLACEMENTS: [u16; 8] = [
     65534, 65533, 65531, 4, 0, 0, 0, 0,
 ];
 static ALIAS_ROWS: [u16; 0] = [];
+pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 61, homes: 7, displacements: &NAME_DISPLACEMENTS },
+};
 
 /// Names, messages and attributes of these codes.
 pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "hiredis",
     source: "hiredis/read.h 0.14.1, and of 1.4",
-    fallback: |native, _| classify(native),
-    numbers: RowIndex { index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS },
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
     meta: &META,
     nodes: &NODES,
-    strings: [Strings::new(NAMES, &NAMES_AT), Strings::new(MESSAGES, &MESSAGES_AT), Strings::new(TEXTS, &TEXTS_AT)],
-    names: NameHash {
-        halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS,
-        perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 61, homes: 7, displacements: &NAME_DISPLACEMENTS },
-    },
+    strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });

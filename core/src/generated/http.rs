@@ -301,6 +301,54 @@ static DENSE_ROWS: [u16; 500] = [
     65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
+pub(crate) static ROW_INDEX: RowIndex = RowIndex {
+    index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
+};
+#[inline]
+pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
+    None
+}
+static VARIANT_SLOTS: [Variant; 5] = [
+    Variant::new(409, 2, 0x3560f), Variant::new(503, 2, 0x3521a), Variant::new(410, 2, 0x3560b),
+    Variant::new(412, 2, 0x3550f), Variant::new(404, 2, 0x3560b),
+];
+static VARIANT_DISPLACEMENTS: [u16; 8] = [
+    0, 0, 0, 65535, 1, 2, 65534, 0,
+];
+static VARIANT_ROWS: [u16; 5] = [
+    35, 69, 37, 40, 29,
+];
+pub(crate) static VARIANTS: Variants = Variants {
+    slots: &VARIANT_SLOTS,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 61, homes: 3, displacements: &VARIANT_DISPLACEMENTS },
+};
+static TEXTS: Strings = Strings::new("", &[]);
+static TEXT_ROWS: [TextRow; 86] = [
+    TextRow::new(100, 0, 0), TextRow::new(101, 0, 1), TextRow::new(102, 0, 2), TextRow::new(103, 0, 3),
+    TextRow::new(104, 0, 4), TextRow::new(200, 0, 5), TextRow::new(201, 0, 6), TextRow::new(202, 0, 7),
+    TextRow::new(203, 0, 8), TextRow::new(204, 0, 9), TextRow::new(205, 0, 10), TextRow::new(206, 0, 11),
+    TextRow::new(207, 0, 12), TextRow::new(208, 0, 13), TextRow::new(226, 0, 14), TextRow::new(300, 0, 15),
+    TextRow::new(301, 0, 16), TextRow::new(302, 0, 17), TextRow::new(303, 0, 18), TextRow::new(304, 0, 19),
+    TextRow::new(305, 0, 20), TextRow::new(306, 0, 21), TextRow::new(307, 0, 22), TextRow::new(308, 0, 23),
+    TextRow::new(400, 0, 24), TextRow::new(401, 0, 25), TextRow::new(402, 0, 26), TextRow::new(403, 0, 27),
+    TextRow::new(404, 0, 28), TextRow::new(404, 2, 29), TextRow::new(405, 0, 30), TextRow::new(406, 0, 31),
+    TextRow::new(407, 0, 32), TextRow::new(408, 0, 33), TextRow::new(409, 0, 34), TextRow::new(409, 2, 35),
+    TextRow::new(410, 0, 36), TextRow::new(410, 2, 37), TextRow::new(411, 0, 38), TextRow::new(412, 0, 39),
+    TextRow::new(412, 2, 40), TextRow::new(413, 0, 41), TextRow::new(414, 0, 42), TextRow::new(415, 0, 43),
+    TextRow::new(416, 0, 44), TextRow::new(417, 0, 45), TextRow::new(418, 0, 46), TextRow::new(421, 0, 47),
+    TextRow::new(422, 0, 48), TextRow::new(423, 0, 49), TextRow::new(424, 0, 50), TextRow::new(425, 0, 51),
+    TextRow::new(426, 0, 52), TextRow::new(428, 0, 53), TextRow::new(429, 0, 54), TextRow::new(431, 0, 55),
+    TextRow::new(440, 0, 56), TextRow::new(444, 0, 57), TextRow::new(451, 0, 58), TextRow::new(460, 0, 59),
+    TextRow::new(494, 0, 60), TextRow::new(495, 0, 61), TextRow::new(496, 0, 62), TextRow::new(497, 0, 63),
+    TextRow::new(499, 0, 64), TextRow::new(500, 0, 65), TextRow::new(501, 0, 66), TextRow::new(502, 0, 67),
+    TextRow::new(503, 0, 68), TextRow::new(503, 2, 69), TextRow::new(504, 0, 70), TextRow::new(505, 0, 71),
+    TextRow::new(506, 0, 72), TextRow::new(507, 0, 73), TextRow::new(508, 0, 74), TextRow::new(510, 0, 75),
+    TextRow::new(511, 0, 76), TextRow::new(520, 0, 77), TextRow::new(521, 0, 78), TextRow::new(522, 0, 79),
+    TextRow::new(523, 0, 80), TextRow::new(524, 0, 81), TextRow::new(525, 0, 82), TextRow::new(526, 0, 83),
+    TextRow::new(529, 0, 84), TextRow::new(530, 0, 85),
+];
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 86] = [
     Meta::new(100, 0x0, 0, 0, 65535, 0, 0),
@@ -390,8 +438,9 @@ static META: [Meta; 86] = [
     Meta::new(529, 0x3621f, 0, 0, 65535, 11, 0),
     Meta::new(530, 0x2a801, 0, 0, 65535, 5, 0),
 ];
+pub(crate) static ATTRIBUTES: [Attributes; 86] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
-static NAMES: &str = "\
+pub(crate) static NAMES: Strings = Strings::new("\
 Continue\0\
 Switching Protocols\0\
 Processing\0\
@@ -493,7 +542,7 @@ Connection Closed Without Response\0\
 Service Temporarily Unavailable\0\
 Gateway Time-out\0\
 The Service Is Overloaded\0\
-";
+", &NAMES_AT);
 static NAMES_AT: [u32; 102] = [
     0, 9, 29, 40, 52, 80, 83, 91, 100, 130, 141, 155, 171, 184, 201, 209, 226, 244, 250, 260, 273, 283, 290, 309, 328,
     340, 353, 370, 380, 390, 400, 419, 434, 464, 480, 489, 498, 503, 508, 524, 544, 564, 582, 595, 618, 640, 659, 672,
@@ -501,7 +550,7 @@ static NAMES_AT: [u32; 102] = [
     1116, 1136, 1152, 1179, 1203, 1224, 1238, 1251, 1283, 1320, 1339, 1360, 1382, 1401, 1422, 1446, 1465, 1478, 1508,
     1526, 1538, 1555, 1573, 1598, 1619, 1641, 1673, 1686, 1707, 1742, 1774, 1791, 1817,
 ];
-static MESSAGES: &str = "\
+pub(crate) static MESSAGES: Strings = Strings::new("\
 the server wants the body; send it\0\
 the connection goes on in the other protocol; speak that\0\
 the server is at work; wait for the final status\0\
@@ -588,7 +637,7 @@ Cloudflare and the server cannot agree on TLS; correct the server's\0\
 Cloudflare does not trust the server's certificate; renew it\0\
 the service has too much to do; wait, and read back before repeating\0\
 Cloudflare has an error of its own beside this one; read the text\0\
-";
+", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 87] = [
     0, 35, 92, 141, 187, 231, 268, 305, 375, 430, 484, 522, 573, 635, 693, 748, 792, 884, 978, 1043, 1079, 1139, 1198,
     1267, 1338, 1421, 1539, 1603, 1743, 1875, 1940, 2042, 2145, 2238, 2342, 2476, 2547, 2654, 2701, 2742, 2853, 2914,
@@ -596,8 +645,6 @@ static MESSAGES_AT: [u32; 87] = [
     4304, 4360, 4403, 4449, 4537, 4652, 4706, 4860, 4970, 5054, 5192, 5244, 5302, 5363, 5435, 5503, 5578, 5669, 5733,
     5824, 5890, 6015, 6083, 6144, 6213, 6279,
 ];
-static TEXTS: &str = "";
-static TEXTS_AT: [u32; 0] = [];
 static NAME_SLOTS: [Slot; 101] = [
     Slot::new(1707, 34, 57), Slot::new(130, 10, 9), Slot::new(1573, 24, 41), Slot::new(672, 19, 47),
     Slot::new(1686, 20, 48), Slot::new(721, 17, 50), Slot::new(273, 9, 20), Slot::new(328, 11, 24),
@@ -635,21 +682,20 @@ static NAME_DISPLACEMENTS: [u16; 128] = [
 static ALIAS_ROWS: [u16; 15] = [
     8, 17, 30, 33, 41, 41, 42, 42, 44, 46, 48, 57, 68, 70, 84,
 ];
+pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 57, homes: 63, displacements: &NAME_DISPLACEMENTS },
+};
 
 /// Names, messages and attributes of these codes.
 pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "http",
     source: "IANA http-status-codes 2025-09-15; RFC 9110; http 1.5.0, CPython 3.11, nginx 1.22.1; AWS, Cloudflare, IIS",
-    fallback: |native, _| classify(native),
-    numbers: RowIndex { index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS },
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
     meta: &META,
     nodes: &NODES,
-    strings: [Strings::new(NAMES, &NAMES_AT), Strings::new(MESSAGES, &MESSAGES_AT), Strings::new(TEXTS, &TEXTS_AT)],
-    names: NameHash {
-        halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS,
-        perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 57, homes: 63, displacements: &NAME_DISPLACEMENTS },
-    },
+    strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });

@@ -89,6 +89,50 @@ static DENSE_ROWS: [u16; 14] = [
     0, 3, 6, 9, 12, 14, 17, 20, 23, 26, 28, 31, 34, 36,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
+pub(crate) static ROW_INDEX: RowIndex = RowIndex {
+    index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
+};
+#[inline]
+pub(crate) const fn unlisted_in(context: u16) -> Option<Verdict> {
+    match context { NOT_SENT => Some(Verdict::from_bits(0x80329825)), RESET => Some(Verdict::from_bits(0x8002a825)), _ => None }
+}
+static VARIANT_SLOTS: [Variant; 25] = [
+    Variant::new(10, 3, 0x32641b), Variant::new(8, 3, 0x32281e), Variant::new(10, 1, 0x32541b),
+    Variant::new(0, 1, 0x32141b), Variant::new(6, 1, 0x329424), Variant::new(5, 1, 0x329424),
+    Variant::new(13, 1, 0x329707), Variant::new(11, 1, 0x32521f), Variant::new(11, 2, 0x2621f),
+    Variant::new(8, 1, 0x32141e), Variant::new(3, 2, 0x2a824), Variant::new(7, 3, 0x32641a),
+    Variant::new(12, 1, 0x32970a), Variant::new(4, 1, 0x32541d), Variant::new(2, 2, 0x2a825),
+    Variant::new(3, 1, 0x329424), Variant::new(1, 2, 0x2a824), Variant::new(2, 1, 0x329425),
+    Variant::new(0, 2, 0x2281e), Variant::new(9, 1, 0x329424), Variant::new(1, 1, 0x329424),
+    Variant::new(6, 2, 0x2a824), Variant::new(7, 1, 0x32541a), Variant::new(13, 2, 0x2a707),
+    Variant::new(5, 2, 0x2a824),
+];
+static VARIANT_DISPLACEMENTS: [u16; 32] = [
+    0, 65531, 0, 0, 65529, 65534, 8, 0, 2, 9, 0, 7, 0, 14, 0, 12, 65533, 3, 0, 16, 17, 9, 0, 0, 0, 65530, 0, 19, 0,
+    10, 17, 24,
+];
+static VARIANT_ROWS: [u16; 25] = [
+    30, 25, 29, 1, 18, 15, 37, 32, 33, 24, 11, 22, 35, 13, 8, 10, 5, 7, 2, 27, 4, 19, 21, 38, 16,
+];
+pub(crate) static VARIANTS: Variants = Variants {
+    slots: &VARIANT_SLOTS,
+    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 59, homes: 15, displacements: &VARIANT_DISPLACEMENTS },
+};
+static TEXTS: Strings = Strings::new("", &[]);
+static TEXT_ROWS: [TextRow; 39] = [
+    TextRow::new(0, 0, 0), TextRow::new(0, 1, 1), TextRow::new(0, 2, 2), TextRow::new(1, 0, 3), TextRow::new(1, 1, 4),
+    TextRow::new(1, 2, 5), TextRow::new(2, 0, 6), TextRow::new(2, 1, 7), TextRow::new(2, 2, 8), TextRow::new(3, 0, 9),
+    TextRow::new(3, 1, 10), TextRow::new(3, 2, 11), TextRow::new(4, 0, 12), TextRow::new(4, 1, 13),
+    TextRow::new(5, 0, 14), TextRow::new(5, 1, 15), TextRow::new(5, 2, 16), TextRow::new(6, 0, 17),
+    TextRow::new(6, 1, 18), TextRow::new(6, 2, 19), TextRow::new(7, 0, 20), TextRow::new(7, 1, 21),
+    TextRow::new(7, 3, 22), TextRow::new(8, 0, 23), TextRow::new(8, 1, 24), TextRow::new(8, 3, 25),
+    TextRow::new(9, 0, 26), TextRow::new(9, 1, 27), TextRow::new(10, 0, 28), TextRow::new(10, 1, 29),
+    TextRow::new(10, 3, 30), TextRow::new(11, 0, 31), TextRow::new(11, 1, 32), TextRow::new(11, 2, 33),
+    TextRow::new(12, 0, 34), TextRow::new(12, 1, 35), TextRow::new(13, 0, 36), TextRow::new(13, 1, 37),
+    TextRow::new(13, 2, 38),
+];
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 39] = [
     Meta::new(0, 0x32241b, 0, 0, 65535, 104, 1),
@@ -131,8 +175,9 @@ static META: [Meta; 39] = [
     Meta::new(13, 0x329707, 1, 0, 65535, 95, 1),
     Meta::new(13, 0x2a707, 2, 0, 65535, 95, 0),
 ];
+pub(crate) static ATTRIBUTES: [Attributes; 39] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
-static NAMES: &str = "\
+pub(crate) static NAMES: Strings = Strings::new("\
 NO_ERROR\0\
 NO_ERROR\0\
 NO_ERROR\0\
@@ -186,13 +231,13 @@ NGHTTP2_CONNECT_ERROR\0\
 NGHTTP2_ENHANCE_YOUR_CALM\0\
 NGHTTP2_INADEQUATE_SECURITY\0\
 NGHTTP2_HTTP_1_1_REQUIRED\0\
-";
+", &NAMES_AT);
 static NAMES_AT: [u32; 54] = [
     0, 9, 18, 27, 42, 57, 72, 87, 102, 117, 136, 155, 174, 191, 208, 222, 236, 250, 267, 284, 301, 316, 331, 346, 353,
     360, 367, 385, 403, 417, 431, 445, 463, 481, 499, 519, 539, 557, 575, 593, 610, 633, 656, 683, 708, 730, 755, 778,
     793, 819, 841, 867, 895, 921,
 ];
-static MESSAGES: &str = "\
+pub(crate) static MESSAGES: Strings = Strings::new("\
 the connection takes no more requests; wait for answers that still come, and read back when none does\0\
 the connection takes no more requests and did not take this one; send it over a new connection\0\
 the rest of the request is not wanted; take the answer that came before, and read back without one\0\
@@ -232,13 +277,11 @@ version or cipher of TLS is too weak, and nothing was handled; allow stronger on
 the server wants HTTP/1.1, perhaps in the midst of the work; speak that, and read back before repeating\0\
 the server wants HTTP/1.1 and did not handle the request; send it over HTTP/1.1\0\
 the server wants HTTP/1.1 for this request; send it that way, after reading back\0\
-";
+", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 40] = [
     0, 102, 197, 296, 374, 481, 554, 644, 735, 837, 924, 1025, 1109, 1197, 1300, 1379, 1473, 1570, 1671, 1772, 1876,
     1965, 2054, 2145, 2233, 2340, 2413, 2490, 2584, 2691, 2773, 2840, 2936, 3044, 3124, 3229, 3312, 3416, 3496, 3577,
 ];
-static TEXTS: &str = "";
-static TEXTS_AT: [u32; 0] = [];
 static NAME_SLOTS: [Slot; 30] = [
     Slot::new(633, 22, 6), Slot::new(27, 14, 3), Slot::new(841, 25, 31), Slot::new(250, 16, 17),
     Slot::new(895, 25, 36), Slot::new(539, 17, 36), Slot::new(656, 26, 9), Slot::new(208, 13, 14),
@@ -256,21 +299,20 @@ static NAME_DISPLACEMENTS: [u16; 32] = [
 static ALIAS_ROWS: [u16; 14] = [
     0, 3, 6, 9, 12, 14, 17, 20, 23, 26, 28, 31, 34, 36,
 ];
+pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 59, homes: 15, displacements: &NAME_DISPLACEMENTS },
+};
 
 /// Names, messages and attributes of these codes.
 pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "http2",
     source: "RFC 9113, 7; nghttp2.h 1.52.0; h2 (crates.io) 0.4.20, h2 (PyPI) 4.4.1",
-    fallback: |native, context| match context { NOT_SENT => Verdict::from_bits(0x80329825), RESET => Verdict::from_bits(0x8002a825), _ => classify(native) },
-    numbers: RowIndex { index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS },
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
     meta: &META,
     nodes: &NODES,
-    strings: [Strings::new(NAMES, &NAMES_AT), Strings::new(MESSAGES, &MESSAGES_AT), Strings::new(TEXTS, &TEXTS_AT)],
-    names: NameHash {
-        halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS,
-        perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 59, homes: 15, displacements: &NAME_DISPLACEMENTS },
-    },
+    strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });

@@ -99,6 +99,57 @@ static DENSE_ROWS: [u16; 17] = [
 static SPARSE_ROWS: [u16; 4] = [
     51, 49, 47, 0,
 ];
+pub(crate) static ROW_INDEX: RowIndex = RowIndex {
+    index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
+};
+#[inline]
+pub(crate) const fn unlisted_in(context: u16) -> Option<Verdict> {
+    match context { NOT_SENT => Some(Verdict::from_bits(0x8032141b)), RESET => Some(Verdict::from_bits(0x8002281e)), _ => None }
+}
+static VARIANT_SLOTS: [Variant; 32] = [
+    Variant::new(514, 1, 0x329424), Variant::new(270, 3, 0x32a824), Variant::new(267, 1, 0x32541a),
+    Variant::new(513, 1, 0x329424), Variant::new(272, 1, 0x329707), Variant::new(269, 3, 0x32a824),
+    Variant::new(271, 1, 0x32541b), Variant::new(51, 1, 0x329424), Variant::new(263, 1, 0x32521f),
+    Variant::new(259, 2, 0x2a824), Variant::new(268, 3, 0x32281e), Variant::new(268, 1, 0x32141e),
+    Variant::new(267, 3, 0x32641a), Variant::new(256, 2, 0x2281e), Variant::new(272, 3, 0x32a707),
+    Variant::new(265, 1, 0x329424), Variant::new(271, 3, 0x32641b), Variant::new(263, 2, 0x2621f),
+    Variant::new(257, 1, 0x329424), Variant::new(262, 1, 0x329424), Variant::new(260, 1, 0x329424),
+    Variant::new(258, 2, 0x2a825), Variant::new(259, 1, 0x329424), Variant::new(270, 1, 0x329424),
+    Variant::new(264, 1, 0x329424), Variant::new(256, 1, 0x32141b), Variant::new(261, 1, 0x329424),
+    Variant::new(269, 1, 0x329424), Variant::new(257, 2, 0x2a824), Variant::new(266, 1, 0x329424),
+    Variant::new(512, 1, 0x329424), Variant::new(258, 1, 0x329425),
+];
+static VARIANT_DISPLACEMENTS: [u16; 32] = [
+    65534, 2, 65524, 65530, 5, 65530, 4, 0, 65526, 0, 5, 65534, 0, 6, 65529, 0, 65526, 65526, 22, 65528, 0, 24, 5,
+    65532, 0, 7, 26, 0, 10, 11, 24, 65524,
+];
+static VARIANT_ROWS: [u16; 32] = [
+    52, 40, 30, 50, 45, 37, 42, 1, 21, 13, 34, 33, 31, 4, 46, 26, 43, 22, 6, 19, 15, 10, 12, 39, 24, 3, 17, 36, 7, 28,
+    48, 9,
+];
+pub(crate) static VARIANTS: Variants = Variants {
+    slots: &VARIANT_SLOTS,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 59, homes: 31, displacements: &VARIANT_DISPLACEMENTS },
+};
+static TEXTS: Strings = Strings::new("", &[]);
+static TEXT_ROWS: [TextRow; 53] = [
+    TextRow::new(51, 0, 0), TextRow::new(51, 1, 1), TextRow::new(256, 0, 2), TextRow::new(256, 1, 3),
+    TextRow::new(256, 2, 4), TextRow::new(257, 0, 5), TextRow::new(257, 1, 6), TextRow::new(257, 2, 7),
+    TextRow::new(258, 0, 8), TextRow::new(258, 1, 9), TextRow::new(258, 2, 10), TextRow::new(259, 0, 11),
+    TextRow::new(259, 1, 12), TextRow::new(259, 2, 13), TextRow::new(260, 0, 14), TextRow::new(260, 1, 15),
+    TextRow::new(261, 0, 16), TextRow::new(261, 1, 17), TextRow::new(262, 0, 18), TextRow::new(262, 1, 19),
+    TextRow::new(263, 0, 20), TextRow::new(263, 1, 21), TextRow::new(263, 2, 22), TextRow::new(264, 0, 23),
+    TextRow::new(264, 1, 24), TextRow::new(265, 0, 25), TextRow::new(265, 1, 26), TextRow::new(266, 0, 27),
+    TextRow::new(266, 1, 28), TextRow::new(267, 0, 29), TextRow::new(267, 1, 30), TextRow::new(267, 3, 31),
+    TextRow::new(268, 0, 32), TextRow::new(268, 1, 33), TextRow::new(268, 3, 34), TextRow::new(269, 0, 35),
+    TextRow::new(269, 1, 36), TextRow::new(269, 3, 37), TextRow::new(270, 0, 38), TextRow::new(270, 1, 39),
+    TextRow::new(270, 3, 40), TextRow::new(271, 0, 41), TextRow::new(271, 1, 42), TextRow::new(271, 3, 43),
+    TextRow::new(272, 0, 44), TextRow::new(272, 1, 45), TextRow::new(272, 3, 46), TextRow::new(512, 0, 47),
+    TextRow::new(512, 1, 48), TextRow::new(513, 0, 49), TextRow::new(513, 1, 50), TextRow::new(514, 0, 51),
+    TextRow::new(514, 1, 52),
+];
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 53] = [
     Meta::new(51, 0x32a824, 0, 0, 65535, 71, 1),
@@ -155,8 +206,9 @@ static META: [Meta; 53] = [
     Meta::new(514, 0x32a824, 0, 0, 65535, 71, 1),
     Meta::new(514, 0x329424, 1, 0, 65535, 71, 1),
 ];
+pub(crate) static ATTRIBUTES: [Attributes; 53] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
-static NAMES: &str = "\
+pub(crate) static NAMES: Strings = Strings::new("\
 H3_DATAGRAM_ERROR\0\
 H3_DATAGRAM_ERROR\0\
 H3_NO_ERROR\0\
@@ -211,13 +263,13 @@ QPACK_ENCODER_STREAM_ERROR\0\
 QPACK_DECODER_STREAM_ERROR\0\
 QPACK_DECODER_STREAM_ERROR\0\
 H3_INCOMPLETE_REQUEST\0\
-";
+", &NAMES_AT);
 static NAMES_AT: [u32; 55] = [
     0, 18, 36, 48, 60, 72, 98, 124, 150, 168, 186, 204, 229, 254, 279, 305, 331, 351, 371, 386, 401, 419, 437, 455,
     467, 479, 497, 515, 535, 555, 575, 595, 615, 636, 657, 678, 700, 722, 744, 761, 778, 795, 812, 829, 846, 866, 886,
     906, 933, 960, 987, 1014, 1041, 1068, 1090,
 ];
-static MESSAGES: &str = "\
+pub(crate) static MESSAGES: Strings = Strings::new("\
 a datagram is malformed; check both libraries for datagrams, and read back\0\
 a datagram ended the connection before this request was handled; send it over a new one\0\
 the connection ended in good order; connect again, and read back what got no answer\0\
@@ -271,14 +323,12 @@ the stream of the encoder of headers is broken; check both libraries for its tab
 the encoder of headers ended the connection before this request was handled; send it over a new one\0\
 the stream of the decoder of headers is broken; check both libraries for its counts, and read back\0\
 the decoder of headers ended the connection before this request was handled; send it over a new one\0\
-";
+", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 54] = [
     0, 75, 163, 247, 336, 429, 507, 614, 680, 770, 861, 963, 1068, 1175, 1268, 1371, 1473, 1555, 1653, 1730, 1825,
     1921, 2029, 2109, 2208, 2304, 2382, 2490, 2568, 2673, 2761, 2852, 2944, 3047, 3148, 3221, 3305, 3388, 3472, 3581,
     3689, 3771, 3878, 3960, 4027, 4114, 4194, 4254, 4331, 4425, 4523, 4623, 4722, 4822,
 ];
-static TEXTS: &str = "";
-static TEXTS_AT: [u32; 0] = [];
 static NAME_SLOTS: [Slot; 24] = [
     Slot::new(279, 25, 14), Slot::new(744, 16, 38), Slot::new(795, 16, 41), Slot::new(401, 17, 20),
     Slot::new(555, 19, 29), Slot::new(678, 21, 35), Slot::new(515, 19, 27), Slot::new(479, 17, 25),
@@ -293,21 +343,20 @@ static NAME_DISPLACEMENTS: [u16; 16] = [
 static ALIAS_ROWS: [u16; 1] = [
     35,
 ];
+pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    perfect: Perfect { factor: 0x6d4b2611beb6861, shift: 60, homes: 15, displacements: &NAME_DISPLACEMENTS },
+};
 
 /// Names, messages and attributes of these codes.
 pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "http3",
     source: "RFC 9114, 8.1; RFC 9204, 6; RFC 9297, 5.2; nghttp3.h 0.8.0, aioquic 1.7.2",
-    fallback: |native, context| match context { NOT_SENT => Verdict::from_bits(0x8032141b), RESET => Verdict::from_bits(0x8002281e), _ => classify(native) },
-    numbers: RowIndex { index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS },
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
     meta: &META,
     nodes: &NODES,
-    strings: [Strings::new(NAMES, &NAMES_AT), Strings::new(MESSAGES, &MESSAGES_AT), Strings::new(TEXTS, &TEXTS_AT)],
-    names: NameHash {
-        halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS,
-        perfect: Perfect { factor: 0x6d4b2611beb6861, shift: 60, homes: 15, displacements: &NAME_DISPLACEMENTS },
-    },
+    strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });

@@ -518,6 +518,383 @@ static DENSE_ROWS: [u16; 226] = [
     250, 251, 252, 253,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
+pub(crate) static ROW_INDEX: RowIndex = RowIndex {
+    index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
+};
+#[inline]
+pub(crate) const fn unlisted_in(context: u16) -> Option<Verdict> {
+    if context == 0 { None } else { Some(status::class_of(context)) }
+}
+static VARIANT_SLOTS: [Variant; 28] = [
+    Variant::new(10077, 5, 0x4a822), Variant::new(10041, 3, 0x5560b), Variant::new(10057, 3, 0x3560b),
+    Variant::new(10005, 1, 0x5521a), Variant::new(10077, 2, 0x49720), Variant::new(10005, 2, 0x5560c),
+    Variant::new(10077, 3, 0x49720), Variant::new(10041, 1, 0x56316), Variant::new(10057, 2, 0x3560b),
+    Variant::new(10057, 1, 0x39607), Variant::new(10041, 4, 0x5960d), Variant::new(10041, 5, 0x59602),
+    Variant::new(10077, 1, 0x49720), Variant::new(10005, 3, 0x5560b), Variant::new(10077, 4, 0x49604),
+    Variant::new(10005, 4, 0x5521a), Variant::new(10041, 2, 0x55210), Variant::new(10049, 1, 0x3560c),
+    Variant::new(10057, 4, 0x3560b), Variant::new(10012, 3, 0x49722), Variant::new(10012, 1, 0x39602),
+    Variant::new(10051, 1, 0x39602), Variant::new(10111, 1, 0x39707), Variant::new(10069, 1, 0x3960d),
+    Variant::new(10049, 2, 0x49722), Variant::new(10012, 2, 0x39602), Variant::new(10110, 1, 0x39607),
+    Variant::new(10051, 2, 0x3960e),
+];
+static VARIANT_DISPLACEMENTS: [u16; 32] = [
+    0, 65530, 65531, 15, 0, 1, 0, 6, 17, 0, 0, 16, 0, 0, 7, 23, 0, 5, 0, 17, 0, 5, 0, 0, 17, 0, 21, 17, 0, 3, 0, 0,
+];
+static VARIANT_ROWS: [u16; 28] = [
+    101, 49, 74, 4, 98, 5, 99, 47, 73, 72, 50, 51, 97, 6, 100, 7, 48, 60, 75, 17, 15, 64, 137, 88, 61, 16, 135, 65,
+];
+pub(crate) static VARIANTS: Variants = Variants {
+    slots: &VARIANT_SLOTS,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 59, homes: 15, displacements: &VARIANT_DISPLACEMENTS },
+};
+pub(crate) static TEXTS: Strings = Strings::new("\
+resource limits exceeded for account\0\
+bad request\0\
+incomplete results\0\
+\0\
+no replacement peer connected\0\
+preferred server {name} is already leader\0\
+preferred server {name} not known\0\
+no suitable peers for placement, peer offline{more}\0\
+JetStream not in clustered mode\0\
+JetStream cluster not assigned to this server\0\
+JetStream system temporarily unavailable\0\
+JetStream cluster can not handle request\0\
+JetStream clustering support required\0\
+tags placement not supported for operation\0\
+\0\
+{setting} can not be updated\0\
+can not update {a} consumer to {b} based\0\
+error creating store for consumer\0\
+consumer name already in use\0\
+consumer not found\0\
+deliver subject not valid\0\
+consumer expected to be durable but no durable name set in subject\0\
+consumer name in subject does not match durable name in request\0\
+consumer expected to be durable but a durable name was not set\0\
+consumer expected to be ephemeral but detected a durable name set in subject\0\
+consumer expected to be ephemeral but a durable name was set in request\0\
+stream external api prefix {prefix} must not overlap with {subject}\0\
+stream external delivery prefix {prefix} overlaps with stream subject {subject}\0\
+insufficient resources\0\
+stream external delivery prefix {prefix} must not contain wildcards\0\
+invalid JSON: {err}\0\
+maximum consumers limit reached\0\
+maximum number of streams reached\0\
+insufficient memory resources available\0\
+\0\
+stream mirror must have max message size >= source\0\
+stream mirrors can not also contain other sources\0\
+stream mirrors can not have both start seq and start time configured\0\
+stream mirrors can not contain filtered subjects\0\
+stream mirrors can not contain subjects\0\
+account not found\0\
+not currently supported in clustered mode\0\
+no message found\0\
+expected an empty request payload\0\
+JetStream not enabled for account\0\
+peer not a member\0\
+\0\
+raft: not leader\0\
+raft: membership change in progress\0\
+raft: peer not found\0\
+raft: cannot remove the last peer\0\
+raft: stepdown requires at most one preferred new leader\0\
+JetStream unable to subscribe to restore snapshot {subject}: {err}\0\
+sequence {seq} not found\0\
+server is not a member of the cluster\0\
+\0\
+stream source must have max message size >= target\0\
+insufficient storage resources available\0\
+\0\
+\0\
+subjects overlap with an existing stream\0\
+error creating store for stream\0\
+\0\
+\0\
+account name can not contain path separators\0\
+sealed stream\0\
+\0\
+\0\
+message size exceeds maximum allowed\0\
+stream mirror configuration can not be updated\0\
+stream name in subject does not match request\0\
+\0\
+message delete not permitted\0\
+stream store EOF\0\
+no message found\0\
+deleted message\0\
+stream name already in use with a different configuration\0\
+stream not found\0\
+expected stream does not match\0\
+Replicas configuration can not be updated\0\
+restore failed: {err}\0\
+expected stream sequence does not match\0\
+snapshot failed: {err}\0\
+subjects overlap with an existing stream\0\
+\0\
+\0\
+template not found\0\
+\0\
+change to limits violates consumers: {names}\0\
+wrong last msg ID: {id}\0\
+wrong last sequence: {seq}\0\
+JetStream unable to open temp storage for restore\0\
+template name in subject does not match request\0\
+replicas > 1 not supported in non-clustered mode\0\
+peer remap failed\0\
+JetStream not enabled\0\
+\0\
+maximum messages exceeded\0\
+maximum bytes exceeded\0\
+maximum messages per subject exceeded\0\
+message too large\0\
+{err}\0\
+consumer config required\0\
+consumer deliver subject has wildcards\0\
+consumer in push mode can not set max waiting\0\
+consumer deliver subject forms a cycle\0\
+consumer requires ack policy for max ack pending\0\
+consumer idle heartbeat needs to be >= 100ms\0\
+consumer in pull mode requires explicit ack policy on workqueue stream\0\
+consumer in pull mode requires a durable name\0\
+consumer in pull mode can not have rate limit set\0\
+consumer max waiting needs to be positive\0\
+consumer idle heartbeat requires a push based consumer\0\
+consumer flow control requires a push based consumer\0\
+consumer direct requires a push based consumer\0\
+consumer direct requires an ephemeral consumer\0\
+consumer direct on a mapped consumer\0\
+consumer filter subject is not a valid subset of the interest subjects\0\
+\0\
+failed to parse consumer sampling configuration: {err}\0\
+stream not valid\0\
+header size exceeds maximum allowed of 64k\0\
+workqueue stream requires explicit ack\0\
+multiple non-filtered consumers not allowed on workqueue stream\0\
+filtered consumer not unique on workqueue stream\0\
+consumer must be deliver all on workqueue stream\0\
+consumer name is too long, maximum allowed is {max}\0\
+durable name can not contain '.', '*', '>'\0\
+error creating store for consumer: {err}\0\
+consumer already exists and is still active\0\
+consumer replacement durable config not the same\0\
+consumer description is too long, maximum allowed is {max}\0\
+consumer with flow control also needs heartbeats\0\
+invalid operation on sealed stream\0\
+\0\
+stream purge not permitted\0\
+\0\
+rollup not permitted\0\
+invalid push consumer deliver subject\0\
+account requires a stream config to have max bytes set\0\
+consumer max request batch needs to be > 0\0\
+consumer max request expires needs to be >= 1ms\0\
+max deliver is required to be > length of backoff values\0\
+subject details would exceed maximum allowed\0\
+stream is offline\0\
+consumer is offline\0\
+no JetStream default or applicable tiered limit present\0\
+consumer max ack pending exceeds system limit of {limit}\0\
+stream max bytes exceeds account limit max stream bytes\0\
+can not move and scale a stream in a single update\0\
+stream move already in progress\0\
+consumer max request batch exceeds server limit of {limit}\0\
+consumer config replica count exceeds parent stream\0\
+Consumer name can not contain path separators\0\
+Stream name can not contain path separators\0\
+stream reconfiguration not in progress\0\
+stream name already in use, cannot restore\0\
+Consumer create request did not match filtered subject from create subject\0\
+Consumer Durable and Name have to be equal if both are provided\0\
+replicas count cannot be negative\0\
+consumer config replicas must match interest retention stream's replicas\0\
+consumer metadata exceeds maximum size of {limit}\0\
+consumer cannot have both FilterSubject and FilterSubjects specified\0\
+consumer with multiple subject filters cannot use subject based API\0\
+consumer subject filters cannot overlap\0\
+consumer filter in FilterSubjects cannot be empty\0\
+duplicate source configuration detected\0\
+sourced stream name is invalid\0\
+mirrored stream name is invalid\0\
+stream mirrors can not have first sequence configured\0\
+source with multiple subject transforms cannot also have a single subject filter\0\
+source transform source: {err}\0\
+source transform: {err}\0\
+source filters can not overlap\0\
+consumer already exists\0\
+consumer does not exist\0\
+mirror with multiple subject transforms cannot also have a single subject filter\0\
+mirror transform source: {err}\0\
+mirror subject filters can not overlap\0\
+consumer inactive threshold exceeds system limit of {limit}\0\
+mirror transform: {err}\0\
+stream transform source: {err}\0\
+stream transform: {err}\0\
+pedantic mode: {err}\0\
+duplicate message id is in process\0\
+Setting PriorityPolicy requires at least one PriorityGroup to be set\0\
+Provided priority group does not exist for this consumer\0\
+Group name cannot be an empty string\0\
+Valid priority group name must match A-Z, a-z, 0-9, -_/=)+ and may not exceed 16 characters\0\
+expected last sequence per subject temporarily unavailable\0\
+wrong last sequence\0\
+invalid per-message TTL\0\
+per-message TTL is disabled\0\
+too many requests\0\
+message counters is disabled\0\
+message counter increment is missing\0\
+message counter has payload\0\
+message counter increment is invalid\0\
+message counter is broken\0\
+stream mirrors can not also calculate counters\0\
+atomic publish is disabled\0\
+atomic publish sequence is missing\0\
+atomic publish batch is incomplete\0\
+atomic publish unsupported header used: {header}\0\
+priority groups can not be used with push consumers\0\
+atomic publish batch ID is invalid\0\
+min last sequence\0\
+consumer ack policy invalid\0\
+consumer replay policy invalid\0\
+consumer ack wait needs to be positive\0\
+consumer backoff needs to be positive\0\
+JetStream minimum api level required\0\
+stream mirrors can not also schedule messages\0\
+stream source can not also schedule messages\0\
+message schedules is disabled\0\
+message schedules pattern is invalid\0\
+message schedules target is invalid\0\
+message schedules invalid per-message TTL\0\
+message schedules invalid rollup\0\
+missing sequence for expected last sequence per subject\0\
+stream is offline: {err}\0\
+consumer is offline: {err}\0\
+consumer can not have priority groups when policy is none\0\
+PinnedTTL cannot be set when PriorityPolicy is none\0\
+stream mirrors can not also use atomic publishing\0\
+atomic publish batch is too large: {size}\0\
+atomic publish batch commit is invalid\0\
+atomic publish batch contains duplicate message id\0\
+cluster member change is in progress\0\
+message schedules source is invalid\0\
+invalid reset: {err}\0\
+batch publish is disabled\0\
+batch publish pattern is invalid\0\
+batch publish ID is invalid\0\
+batch publish ID unknown\0\
+stream mirrors can not also use batch publishing\0\
+atomic publish too many inflight\0\
+batch publish too many inflight\0\
+message schedules invalid scheduler\0\
+stream mirror consumer config is invalid\0\
+stream mirror consumer requires flow control ack policy\0\
+stream source consumer config is invalid\0\
+duplicate stream source consumer detected\0\
+stream source consumer requires flow control ack policy\0\
+flow control ack policy requires a push based consumer\0\
+flow control ack policy requires flow control\0\
+flow control ack policy requires max ack pending\0\
+flow control ack policy requires unset ack wait\0\
+flow control ack policy requires unset max deliver\0\
+message schedules time zone is invalid\0\
+JetStream system rescue not applied: {err}\0\
+consumer's stream identity does not match: {msg}\0\
+stream reconfiguration already in progress\0\
+message stream source header is not allowed\0\
+", &TEXTS_AT);
+static TEXTS_AT: [u32; 255] = [
+    0, 37, 49, 68, 69, 99, 141, 175, 227, 259, 305, 346, 387, 425, 468, 469, 498, 539, 573, 602, 621, 647, 714, 778,
+    841, 918, 990, 1058, 1138, 1161, 1229, 1249, 1281, 1315, 1355, 1356, 1407, 1457, 1526, 1575, 1615, 1633, 1675,
+    1692, 1726, 1760, 1778, 1779, 1796, 1832, 1853, 1887, 1944, 2011, 2036, 2074, 2075, 2126, 2167, 2168, 2169, 2210,
+    2242, 2243, 2244, 2289, 2303, 2304, 2305, 2342, 2389, 2435, 2436, 2465, 2482, 2499, 2515, 2573, 2590, 2621, 2663,
+    2685, 2725, 2748, 2789, 2790, 2791, 2810, 2811, 2856, 2880, 2907, 2957, 3005, 3054, 3072, 3094, 3095, 3121, 3144,
+    3182, 3200, 3206, 3231, 3270, 3316, 3355, 3404, 3449, 3520, 3566, 3616, 3658, 3713, 3766, 3813, 3860, 3897, 3968,
+    3969, 4024, 4041, 4084, 4123, 4187, 4236, 4285, 4337, 4380, 4421, 4465, 4514, 4573, 4622, 4657, 4658, 4685, 4686,
+    4707, 4745, 4800, 4843, 4891, 4948, 4993, 5011, 5031, 5087, 5144, 5200, 5251, 5283, 5342, 5394, 5440, 5484, 5523,
+    5566, 5641, 5705, 5739, 5812, 5862, 5931, 5999, 6039, 6089, 6129, 6160, 6192, 6246, 6327, 6358, 6382, 6413, 6437,
+    6461, 6542, 6573, 6612, 6672, 6696, 6727, 6751, 6772, 6807, 6876, 6933, 6970, 7062, 7121, 7141, 7165, 7193, 7211,
+    7240, 7277, 7305, 7342, 7368, 7415, 7442, 7477, 7512, 7561, 7613, 7648, 7666, 7694, 7725, 7764, 7802, 7839, 7885,
+    7930, 7960, 7997, 8033, 8075, 8108, 8164, 8189, 8216, 8274, 8326, 8376, 8418, 8457, 8508, 8545, 8581, 8602, 8628,
+    8661, 8689, 8714, 8763, 8796, 8828, 8864, 8905, 8961, 9002, 9044, 9100, 9155, 9201, 9250, 9298, 9349, 9388, 9431,
+    9480, 9523, 9567,
+];
+static TEXT_ROWS: [TextRow; 235] = [
+    TextRow::new(10002, 0, 0), TextRow::new(10003, 0, 1), TextRow::new(10004, 0, 2), TextRow::new(10005, 1, 4),
+    TextRow::new(10005, 2, 5), TextRow::new(10005, 3, 6), TextRow::new(10005, 4, 7), TextRow::new(10006, 0, 8),
+    TextRow::new(10007, 0, 9), TextRow::new(10008, 0, 10), TextRow::new(10009, 0, 11), TextRow::new(10010, 0, 12),
+    TextRow::new(10011, 0, 13), TextRow::new(10012, 1, 15), TextRow::new(10012, 2, 16), TextRow::new(10012, 3, 17),
+    TextRow::new(10013, 0, 18), TextRow::new(10014, 0, 19), TextRow::new(10015, 0, 20), TextRow::new(10016, 0, 21),
+    TextRow::new(10017, 0, 22), TextRow::new(10018, 0, 23), TextRow::new(10019, 0, 24), TextRow::new(10020, 0, 25),
+    TextRow::new(10021, 0, 26), TextRow::new(10022, 0, 27), TextRow::new(10023, 0, 28), TextRow::new(10024, 0, 29),
+    TextRow::new(10025, 0, 30), TextRow::new(10026, 0, 31), TextRow::new(10027, 0, 32), TextRow::new(10028, 0, 33),
+    TextRow::new(10030, 0, 35), TextRow::new(10031, 0, 36), TextRow::new(10032, 0, 37), TextRow::new(10033, 0, 38),
+    TextRow::new(10034, 0, 39), TextRow::new(10035, 0, 40), TextRow::new(10036, 0, 41), TextRow::new(10037, 0, 42),
+    TextRow::new(10038, 0, 43), TextRow::new(10039, 0, 44), TextRow::new(10040, 0, 45), TextRow::new(10041, 1, 47),
+    TextRow::new(10041, 2, 48), TextRow::new(10041, 3, 49), TextRow::new(10041, 4, 50), TextRow::new(10041, 5, 51),
+    TextRow::new(10042, 0, 52), TextRow::new(10043, 0, 53), TextRow::new(10044, 0, 54), TextRow::new(10046, 0, 56),
+    TextRow::new(10047, 0, 57), TextRow::new(10049, 1, 60), TextRow::new(10049, 2, 61), TextRow::new(10051, 1, 64),
+    TextRow::new(10051, 2, 65), TextRow::new(10054, 0, 68), TextRow::new(10055, 0, 69), TextRow::new(10056, 0, 70),
+    TextRow::new(10057, 1, 72), TextRow::new(10057, 2, 73), TextRow::new(10057, 3, 74), TextRow::new(10057, 4, 75),
+    TextRow::new(10058, 0, 76), TextRow::new(10059, 0, 77), TextRow::new(10060, 0, 78), TextRow::new(10061, 0, 79),
+    TextRow::new(10062, 0, 80), TextRow::new(10063, 0, 81), TextRow::new(10064, 0, 82), TextRow::new(10065, 0, 83),
+    TextRow::new(10068, 0, 86), TextRow::new(10069, 1, 88), TextRow::new(10070, 0, 89), TextRow::new(10071, 0, 90),
+    TextRow::new(10072, 0, 91), TextRow::new(10073, 0, 92), TextRow::new(10074, 0, 93), TextRow::new(10075, 0, 94),
+    TextRow::new(10076, 0, 95), TextRow::new(10077, 1, 97), TextRow::new(10077, 2, 98), TextRow::new(10077, 3, 99),
+    TextRow::new(10077, 4, 100), TextRow::new(10077, 5, 101), TextRow::new(10078, 0, 102),
+    TextRow::new(10079, 0, 103), TextRow::new(10080, 0, 104), TextRow::new(10081, 0, 105),
+    TextRow::new(10082, 0, 106), TextRow::new(10083, 0, 107), TextRow::new(10084, 0, 108),
+    TextRow::new(10085, 0, 109), TextRow::new(10086, 0, 110), TextRow::new(10087, 0, 111),
+    TextRow::new(10088, 0, 112), TextRow::new(10089, 0, 113), TextRow::new(10090, 0, 114),
+    TextRow::new(10091, 0, 115), TextRow::new(10092, 0, 116), TextRow::new(10093, 0, 117),
+    TextRow::new(10095, 0, 119), TextRow::new(10096, 0, 120), TextRow::new(10097, 0, 121),
+    TextRow::new(10098, 0, 122), TextRow::new(10099, 0, 123), TextRow::new(10100, 0, 124),
+    TextRow::new(10101, 0, 125), TextRow::new(10102, 0, 126), TextRow::new(10103, 0, 127),
+    TextRow::new(10104, 0, 128), TextRow::new(10105, 0, 129), TextRow::new(10106, 0, 130),
+    TextRow::new(10107, 0, 131), TextRow::new(10108, 0, 132), TextRow::new(10109, 0, 133),
+    TextRow::new(10110, 1, 135), TextRow::new(10111, 1, 137), TextRow::new(10112, 0, 138),
+    TextRow::new(10113, 0, 139), TextRow::new(10114, 0, 140), TextRow::new(10115, 0, 141),
+    TextRow::new(10116, 0, 142), TextRow::new(10117, 0, 143), TextRow::new(10118, 0, 144),
+    TextRow::new(10119, 0, 145), TextRow::new(10120, 0, 146), TextRow::new(10121, 0, 147),
+    TextRow::new(10122, 0, 148), TextRow::new(10123, 0, 149), TextRow::new(10124, 0, 150),
+    TextRow::new(10125, 0, 151), TextRow::new(10126, 0, 152), TextRow::new(10127, 0, 153),
+    TextRow::new(10128, 0, 154), TextRow::new(10129, 0, 155), TextRow::new(10130, 0, 156),
+    TextRow::new(10131, 0, 157), TextRow::new(10132, 0, 158), TextRow::new(10133, 0, 159),
+    TextRow::new(10134, 0, 160), TextRow::new(10135, 0, 161), TextRow::new(10136, 0, 162),
+    TextRow::new(10137, 0, 163), TextRow::new(10138, 0, 164), TextRow::new(10139, 0, 165),
+    TextRow::new(10140, 0, 166), TextRow::new(10141, 0, 167), TextRow::new(10142, 0, 168),
+    TextRow::new(10143, 0, 169), TextRow::new(10144, 0, 170), TextRow::new(10145, 0, 171),
+    TextRow::new(10146, 0, 172), TextRow::new(10147, 0, 173), TextRow::new(10148, 0, 174),
+    TextRow::new(10149, 0, 175), TextRow::new(10150, 0, 176), TextRow::new(10151, 0, 177),
+    TextRow::new(10152, 0, 178), TextRow::new(10153, 0, 179), TextRow::new(10154, 0, 180),
+    TextRow::new(10155, 0, 181), TextRow::new(10156, 0, 182), TextRow::new(10157, 0, 183),
+    TextRow::new(10158, 0, 184), TextRow::new(10159, 0, 185), TextRow::new(10160, 0, 186),
+    TextRow::new(10161, 0, 187), TextRow::new(10162, 0, 188), TextRow::new(10163, 0, 189),
+    TextRow::new(10164, 0, 190), TextRow::new(10165, 0, 191), TextRow::new(10166, 0, 192),
+    TextRow::new(10167, 0, 193), TextRow::new(10168, 0, 194), TextRow::new(10169, 0, 195),
+    TextRow::new(10170, 0, 196), TextRow::new(10171, 0, 197), TextRow::new(10172, 0, 198),
+    TextRow::new(10173, 0, 199), TextRow::new(10174, 0, 200), TextRow::new(10175, 0, 201),
+    TextRow::new(10176, 0, 202), TextRow::new(10177, 0, 203), TextRow::new(10178, 0, 204),
+    TextRow::new(10179, 0, 205), TextRow::new(10180, 0, 206), TextRow::new(10181, 0, 207),
+    TextRow::new(10182, 0, 208), TextRow::new(10183, 0, 209), TextRow::new(10184, 0, 210),
+    TextRow::new(10185, 0, 211), TextRow::new(10186, 0, 212), TextRow::new(10187, 0, 213),
+    TextRow::new(10188, 0, 214), TextRow::new(10189, 0, 215), TextRow::new(10190, 0, 216),
+    TextRow::new(10191, 0, 217), TextRow::new(10192, 0, 218), TextRow::new(10193, 0, 219),
+    TextRow::new(10194, 0, 220), TextRow::new(10195, 0, 221), TextRow::new(10196, 0, 222),
+    TextRow::new(10197, 0, 223), TextRow::new(10198, 0, 224), TextRow::new(10199, 0, 225),
+    TextRow::new(10200, 0, 226), TextRow::new(10201, 0, 227), TextRow::new(10202, 0, 228),
+    TextRow::new(10203, 0, 229), TextRow::new(10204, 0, 230), TextRow::new(10205, 0, 231),
+    TextRow::new(10206, 0, 232), TextRow::new(10207, 0, 233), TextRow::new(10208, 0, 234),
+    TextRow::new(10209, 0, 235), TextRow::new(10210, 0, 236), TextRow::new(10211, 0, 237),
+    TextRow::new(10212, 0, 238), TextRow::new(10213, 0, 239), TextRow::new(10214, 0, 240),
+    TextRow::new(10215, 0, 241), TextRow::new(10216, 0, 242), TextRow::new(10217, 0, 243),
+    TextRow::new(10218, 0, 244), TextRow::new(10219, 0, 245), TextRow::new(10220, 0, 246),
+    TextRow::new(10221, 0, 247), TextRow::new(10222, 0, 248), TextRow::new(10223, 0, 249),
+    TextRow::new(10224, 0, 250), TextRow::new(10225, 0, 251), TextRow::new(10226, 0, 252),
+    TextRow::new(10227, 0, 253),
+];
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &TEXTS };
+pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 254] = [
     Meta::new(10002, 0x3a720, 0, 400, 34, 122, 0),
@@ -775,8 +1152,9 @@ static META: [Meta; 254] = [
     Meta::new(10226, 0x55210, 0, 400, 34, 16, 0),
     Meta::new(10227, 0x39602, 0, 400, 34, 22, 0),
 ];
+pub(crate) static ATTRIBUTES: [Attributes; 254] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
-static NAMES: &str = "\
+pub(crate) static NAMES: Strings = Strings::new("\
 JSAccountResourcesExceededErr\0\
 JSBadRequestErr\0\
 JSClusterIncompleteErr\0\
@@ -1071,7 +1449,7 @@ JSConsumerMaxPendingAckExcessErr\0\
 JSStreamMaxStreamBytesExceededErr\0\
 JSConsumerMaxRequestBatchExceededErr\0\
 JSConsumerReplicasExceedsStreamErr\0\
-";
+", &NAMES_AT);
 static NAMES_AT: [u32; 295] = [
     0, 30, 46, 69, 90, 111, 132, 153, 174, 196, 220, 241, 263, 284, 301, 322, 343, 364, 385, 408, 430, 465, 502, 542,
     573, 616, 654, 685, 723, 750, 790, 807, 834, 859, 888, 920, 952, 975, 1006, 1036, 1060, 1075, 1104, 1124, 1145,
@@ -1090,7 +1468,7 @@ static NAMES_AT: [u32; 295] = [
     7642, 7668, 7694, 7712, 7738, 7767, 7790, 7817, 7846, 7871, 7896, 7928, 7972, 7995, 8019, 8054, 8082, 8120, 8153,
     8187, 8224, 8259,
 ];
-static MESSAGES: &str = "\
+pub(crate) static MESSAGES: Strings = Strings::new("\
 the account's limit on storage or streams is reached; free space or raise the limit, and read back what an old cluster refused\0\
 the request is malformed or lacks what the call needs; correct it\0\
 a listing came back without the answers of all servers; ask again\0\
@@ -1345,7 +1723,7 @@ the rescue of the cluster was not carried out; read the text and the state of th
 the consumer belongs to an earlier stream of this name; look both up and bind again\0\
 a reconfiguration of the stream is running; wait, then ask again\0\
 the message carries a header reserved for sources; drop it\0\
-";
+", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 255] = [
     0, 127, 193, 259, 341, 435, 489, 548, 628, 713, 811, 916, 1034, 1104, 1160, 1267, 1372, 1443, 1547, 1621, 1684,
     1752, 1820, 1885, 1955, 2035, 2120, 2186, 2271, 2390, 2451, 2504, 2570, 2634, 2700, 2787, 2854, 2911, 2983, 3024,
@@ -1362,278 +1740,6 @@ static MESSAGES_AT: [u32; 255] = [
     15097, 15146, 15206, 15269, 15330, 15390, 15490, 15594, 15642, 15698, 15757, 15828, 15942, 16040, 16114, 16166,
     16248, 16322, 16383, 16437, 16544, 16598, 16684, 16768, 16814, 16878, 16945, 17007, 17058, 17125, 17188, 17249,
     17307, 17362, 17420, 17475, 17565, 17649, 17714, 17773,
-];
-static TEXTS: &str = "\
-resource limits exceeded for account\0\
-bad request\0\
-incomplete results\0\
-\0\
-no replacement peer connected\0\
-preferred server {name} is already leader\0\
-preferred server {name} not known\0\
-no suitable peers for placement, peer offline{more}\0\
-JetStream not in clustered mode\0\
-JetStream cluster not assigned to this server\0\
-JetStream system temporarily unavailable\0\
-JetStream cluster can not handle request\0\
-JetStream clustering support required\0\
-tags placement not supported for operation\0\
-\0\
-{setting} can not be updated\0\
-can not update {a} consumer to {b} based\0\
-error creating store for consumer\0\
-consumer name already in use\0\
-consumer not found\0\
-deliver subject not valid\0\
-consumer expected to be durable but no durable name set in subject\0\
-consumer name in subject does not match durable name in request\0\
-consumer expected to be durable but a durable name was not set\0\
-consumer expected to be ephemeral but detected a durable name set in subject\0\
-consumer expected to be ephemeral but a durable name was set in request\0\
-stream external api prefix {prefix} must not overlap with {subject}\0\
-stream external delivery prefix {prefix} overlaps with stream subject {subject}\0\
-insufficient resources\0\
-stream external delivery prefix {prefix} must not contain wildcards\0\
-invalid JSON: {err}\0\
-maximum consumers limit reached\0\
-maximum number of streams reached\0\
-insufficient memory resources available\0\
-\0\
-stream mirror must have max message size >= source\0\
-stream mirrors can not also contain other sources\0\
-stream mirrors can not have both start seq and start time configured\0\
-stream mirrors can not contain filtered subjects\0\
-stream mirrors can not contain subjects\0\
-account not found\0\
-not currently supported in clustered mode\0\
-no message found\0\
-expected an empty request payload\0\
-JetStream not enabled for account\0\
-peer not a member\0\
-\0\
-raft: not leader\0\
-raft: membership change in progress\0\
-raft: peer not found\0\
-raft: cannot remove the last peer\0\
-raft: stepdown requires at most one preferred new leader\0\
-JetStream unable to subscribe to restore snapshot {subject}: {err}\0\
-sequence {seq} not found\0\
-server is not a member of the cluster\0\
-\0\
-stream source must have max message size >= target\0\
-insufficient storage resources available\0\
-\0\
-\0\
-subjects overlap with an existing stream\0\
-error creating store for stream\0\
-\0\
-\0\
-account name can not contain path separators\0\
-sealed stream\0\
-\0\
-\0\
-message size exceeds maximum allowed\0\
-stream mirror configuration can not be updated\0\
-stream name in subject does not match request\0\
-\0\
-message delete not permitted\0\
-stream store EOF\0\
-no message found\0\
-deleted message\0\
-stream name already in use with a different configuration\0\
-stream not found\0\
-expected stream does not match\0\
-Replicas configuration can not be updated\0\
-restore failed: {err}\0\
-expected stream sequence does not match\0\
-snapshot failed: {err}\0\
-subjects overlap with an existing stream\0\
-\0\
-\0\
-template not found\0\
-\0\
-change to limits violates consumers: {names}\0\
-wrong last msg ID: {id}\0\
-wrong last sequence: {seq}\0\
-JetStream unable to open temp storage for restore\0\
-template name in subject does not match request\0\
-replicas > 1 not supported in non-clustered mode\0\
-peer remap failed\0\
-JetStream not enabled\0\
-\0\
-maximum messages exceeded\0\
-maximum bytes exceeded\0\
-maximum messages per subject exceeded\0\
-message too large\0\
-{err}\0\
-consumer config required\0\
-consumer deliver subject has wildcards\0\
-consumer in push mode can not set max waiting\0\
-consumer deliver subject forms a cycle\0\
-consumer requires ack policy for max ack pending\0\
-consumer idle heartbeat needs to be >= 100ms\0\
-consumer in pull mode requires explicit ack policy on workqueue stream\0\
-consumer in pull mode requires a durable name\0\
-consumer in pull mode can not have rate limit set\0\
-consumer max waiting needs to be positive\0\
-consumer idle heartbeat requires a push based consumer\0\
-consumer flow control requires a push based consumer\0\
-consumer direct requires a push based consumer\0\
-consumer direct requires an ephemeral consumer\0\
-consumer direct on a mapped consumer\0\
-consumer filter subject is not a valid subset of the interest subjects\0\
-\0\
-failed to parse consumer sampling configuration: {err}\0\
-stream not valid\0\
-header size exceeds maximum allowed of 64k\0\
-workqueue stream requires explicit ack\0\
-multiple non-filtered consumers not allowed on workqueue stream\0\
-filtered consumer not unique on workqueue stream\0\
-consumer must be deliver all on workqueue stream\0\
-consumer name is too long, maximum allowed is {max}\0\
-durable name can not contain '.', '*', '>'\0\
-error creating store for consumer: {err}\0\
-consumer already exists and is still active\0\
-consumer replacement durable config not the same\0\
-consumer description is too long, maximum allowed is {max}\0\
-consumer with flow control also needs heartbeats\0\
-invalid operation on sealed stream\0\
-\0\
-stream purge not permitted\0\
-\0\
-rollup not permitted\0\
-invalid push consumer deliver subject\0\
-account requires a stream config to have max bytes set\0\
-consumer max request batch needs to be > 0\0\
-consumer max request expires needs to be >= 1ms\0\
-max deliver is required to be > length of backoff values\0\
-subject details would exceed maximum allowed\0\
-stream is offline\0\
-consumer is offline\0\
-no JetStream default or applicable tiered limit present\0\
-consumer max ack pending exceeds system limit of {limit}\0\
-stream max bytes exceeds account limit max stream bytes\0\
-can not move and scale a stream in a single update\0\
-stream move already in progress\0\
-consumer max request batch exceeds server limit of {limit}\0\
-consumer config replica count exceeds parent stream\0\
-Consumer name can not contain path separators\0\
-Stream name can not contain path separators\0\
-stream reconfiguration not in progress\0\
-stream name already in use, cannot restore\0\
-Consumer create request did not match filtered subject from create subject\0\
-Consumer Durable and Name have to be equal if both are provided\0\
-replicas count cannot be negative\0\
-consumer config replicas must match interest retention stream's replicas\0\
-consumer metadata exceeds maximum size of {limit}\0\
-consumer cannot have both FilterSubject and FilterSubjects specified\0\
-consumer with multiple subject filters cannot use subject based API\0\
-consumer subject filters cannot overlap\0\
-consumer filter in FilterSubjects cannot be empty\0\
-duplicate source configuration detected\0\
-sourced stream name is invalid\0\
-mirrored stream name is invalid\0\
-stream mirrors can not have first sequence configured\0\
-source with multiple subject transforms cannot also have a single subject filter\0\
-source transform source: {err}\0\
-source transform: {err}\0\
-source filters can not overlap\0\
-consumer already exists\0\
-consumer does not exist\0\
-mirror with multiple subject transforms cannot also have a single subject filter\0\
-mirror transform source: {err}\0\
-mirror subject filters can not overlap\0\
-consumer inactive threshold exceeds system limit of {limit}\0\
-mirror transform: {err}\0\
-stream transform source: {err}\0\
-stream transform: {err}\0\
-pedantic mode: {err}\0\
-duplicate message id is in process\0\
-Setting PriorityPolicy requires at least one PriorityGroup to be set\0\
-Provided priority group does not exist for this consumer\0\
-Group name cannot be an empty string\0\
-Valid priority group name must match A-Z, a-z, 0-9, -_/=)+ and may not exceed 16 characters\0\
-expected last sequence per subject temporarily unavailable\0\
-wrong last sequence\0\
-invalid per-message TTL\0\
-per-message TTL is disabled\0\
-too many requests\0\
-message counters is disabled\0\
-message counter increment is missing\0\
-message counter has payload\0\
-message counter increment is invalid\0\
-message counter is broken\0\
-stream mirrors can not also calculate counters\0\
-atomic publish is disabled\0\
-atomic publish sequence is missing\0\
-atomic publish batch is incomplete\0\
-atomic publish unsupported header used: {header}\0\
-priority groups can not be used with push consumers\0\
-atomic publish batch ID is invalid\0\
-min last sequence\0\
-consumer ack policy invalid\0\
-consumer replay policy invalid\0\
-consumer ack wait needs to be positive\0\
-consumer backoff needs to be positive\0\
-JetStream minimum api level required\0\
-stream mirrors can not also schedule messages\0\
-stream source can not also schedule messages\0\
-message schedules is disabled\0\
-message schedules pattern is invalid\0\
-message schedules target is invalid\0\
-message schedules invalid per-message TTL\0\
-message schedules invalid rollup\0\
-missing sequence for expected last sequence per subject\0\
-stream is offline: {err}\0\
-consumer is offline: {err}\0\
-consumer can not have priority groups when policy is none\0\
-PinnedTTL cannot be set when PriorityPolicy is none\0\
-stream mirrors can not also use atomic publishing\0\
-atomic publish batch is too large: {size}\0\
-atomic publish batch commit is invalid\0\
-atomic publish batch contains duplicate message id\0\
-cluster member change is in progress\0\
-message schedules source is invalid\0\
-invalid reset: {err}\0\
-batch publish is disabled\0\
-batch publish pattern is invalid\0\
-batch publish ID is invalid\0\
-batch publish ID unknown\0\
-stream mirrors can not also use batch publishing\0\
-atomic publish too many inflight\0\
-batch publish too many inflight\0\
-message schedules invalid scheduler\0\
-stream mirror consumer config is invalid\0\
-stream mirror consumer requires flow control ack policy\0\
-stream source consumer config is invalid\0\
-duplicate stream source consumer detected\0\
-stream source consumer requires flow control ack policy\0\
-flow control ack policy requires a push based consumer\0\
-flow control ack policy requires flow control\0\
-flow control ack policy requires max ack pending\0\
-flow control ack policy requires unset ack wait\0\
-flow control ack policy requires unset max deliver\0\
-message schedules time zone is invalid\0\
-JetStream system rescue not applied: {err}\0\
-consumer's stream identity does not match: {msg}\0\
-stream reconfiguration already in progress\0\
-message stream source header is not allowed\0\
-";
-static TEXTS_AT: [u32; 255] = [
-    0, 37, 49, 68, 69, 99, 141, 175, 227, 259, 305, 346, 387, 425, 468, 469, 498, 539, 573, 602, 621, 647, 714, 778,
-    841, 918, 990, 1058, 1138, 1161, 1229, 1249, 1281, 1315, 1355, 1356, 1407, 1457, 1526, 1575, 1615, 1633, 1675,
-    1692, 1726, 1760, 1778, 1779, 1796, 1832, 1853, 1887, 1944, 2011, 2036, 2074, 2075, 2126, 2167, 2168, 2169, 2210,
-    2242, 2243, 2244, 2289, 2303, 2304, 2305, 2342, 2389, 2435, 2436, 2465, 2482, 2499, 2515, 2573, 2590, 2621, 2663,
-    2685, 2725, 2748, 2789, 2790, 2791, 2810, 2811, 2856, 2880, 2907, 2957, 3005, 3054, 3072, 3094, 3095, 3121, 3144,
-    3182, 3200, 3206, 3231, 3270, 3316, 3355, 3404, 3449, 3520, 3566, 3616, 3658, 3713, 3766, 3813, 3860, 3897, 3968,
-    3969, 4024, 4041, 4084, 4123, 4187, 4236, 4285, 4337, 4380, 4421, 4465, 4514, 4573, 4622, 4657, 4658, 4685, 4686,
-    4707, 4745, 4800, 4843, 4891, 4948, 4993, 5011, 5031, 5087, 5144, 5200, 5251, 5283, 5342, 5394, 5440, 5484, 5523,
-    5566, 5641, 5705, 5739, 5812, 5862, 5931, 5999, 6039, 6089, 6129, 6160, 6192, 6246, 6327, 6358, 6382, 6413, 6437,
-    6461, 6542, 6573, 6612, 6672, 6696, 6727, 6751, 6772, 6807, 6876, 6933, 6970, 7062, 7121, 7141, 7165, 7193, 7211,
-    7240, 7277, 7305, 7342, 7368, 7415, 7442, 7477, 7512, 7561, 7613, 7648, 7666, 7694, 7725, 7764, 7802, 7839, 7885,
-    7930, 7960, 7997, 8033, 8075, 8108, 8164, 8189, 8216, 8274, 8326, 8376, 8418, 8457, 8508, 8545, 8581, 8602, 8628,
-    8661, 8689, 8714, 8763, 8796, 8828, 8864, 8905, 8961, 9002, 9044, 9100, 9155, 9201, 9250, 9298, 9349, 9388, 9431,
-    9480, 9523, 9567,
 ];
 static NAME_SLOTS: [Slot; 276] = [
     Slot::new(6855, 30, 244), Slot::new(1915, 19, 77), Slot::new(3473, 20, 134), Slot::new(3231, 25, 126),
@@ -1723,21 +1829,20 @@ static ALIAS_ROWS: [u16; 40] = [
     3, 14, 26, 27, 29, 34, 46, 52, 53, 55, 58, 59, 62, 63, 66, 67, 71, 80, 82, 84, 85, 87, 89, 90, 96, 118, 119, 126,
     128, 131, 132, 134, 136, 138, 139, 141, 147, 148, 151, 152,
 ];
+pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    perfect: Perfect { factor: 0x604a5ce3addef82d, shift: 56, homes: 255, displacements: &NAME_DISPLACEMENTS },
+};
 
 /// Names, messages and attributes of these codes.
 pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "jetstream",
     source: "nats-io/nats-server server/errors.json 1787eee03 (2.15.0-dev)",
-    fallback: crate::status::of_unlisted,
-    numbers: RowIndex { index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS },
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
     meta: &META,
     nodes: &NODES,
-    strings: [Strings::new(NAMES, &NAMES_AT), Strings::new(MESSAGES, &MESSAGES_AT), Strings::new(TEXTS, &TEXTS_AT)],
-    names: NameHash {
-        halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS,
-        perfect: Perfect { factor: 0x604a5ce3addef82d, shift: 56, homes: 255, displacements: &NAME_DISPLACEMENTS },
-    },
+    strings: [NAMES, MESSAGES, TEXTS],
     classes: Some(&super::nats_py::TABLE),
     declared: &[],
 });

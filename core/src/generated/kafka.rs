@@ -509,6 +509,112 @@ static DENSE_ROWS: [u16; 336] = [
     237, 238, 239, 240, 241, 242, 243, 244, 245, 246, 247, 248,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
+pub(crate) static ROW_INDEX: RowIndex = RowIndex {
+    index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
+};
+#[inline]
+pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
+    None
+}
+static VARIANT_SLOTS: [Variant; 48] = [
+    Variant::new(-181, 5, 0x31970a), Variant::new(120, 4, 0x236511), Variant::new(-172, 4, 0x1a60d),
+    Variant::new(-186, 4, 0x1a602), Variant::new(31, 4, 0x3a709), Variant::new(74, 4, 0x36315),
+    Variant::new(-152, 4, 0x1281e), Variant::new(18, 4, 0x3a604), Variant::new(103, 4, 0x36315),
+    Variant::new(-153, 4, 0x16210), Variant::new(14, 4, 0x3621a), Variant::new(19, 4, 0x5a219),
+    Variant::new(76, 4, 0x3a707), Variant::new(-169, 4, 0x31a708), Variant::new(-190, 4, 0x1660b),
+    Variant::new(5, 4, 0x56317), Variant::new(44, 4, 0x3a602), Variant::new(56, 1, 0x4a322),
+    Variant::new(21, 4, 0x3a602), Variant::new(10, 4, 0x3a604), Variant::new(-138, 4, 0x16211),
+    Variant::new(6, 1, 0x5a318), Variant::new(2, 4, 0x3a223), Variant::new(49, 4, 0x43a514),
+    Variant::new(-188, 4, 0x1660b), Variant::new(-192, 3, 0x1621d), Variant::new(75, 4, 0x36215),
+    Variant::new(3, 1, 0x3630b), Variant::new(54, 4, 0x3a707), Variant::new(8, 4, 0x3631a),
+    Variant::new(-187, 5, 0x2521a), Variant::new(-195, 3, 0x32541b), Variant::new(17, 4, 0x3a602),
+    Variant::new(-165, 4, 0x1a707), Variant::new(9, 4, 0x3631a), Variant::new(43, 4, 0x3a707),
+    Variant::new(35, 4, 0x3a707), Variant::new(6, 2, 0x55316), Variant::new(53, 4, 0x3a709),
+    Variant::new(87, 4, 0x3a602), Variant::new(32, 4, 0x3a602), Variant::new(100, 4, 0x3630b),
+    Variant::new(-137, 4, 0x1631a), Variant::new(3, 2, 0x3530b), Variant::new(-166, 4, 0x1621d),
+    Variant::new(29, 4, 0x3a709), Variant::new(42, 4, 0x3a602), Variant::new(89, 4, 0x3621f),
+];
+static VARIANT_DISPLACEMENTS: [u16; 64] = [
+    0, 0, 65530, 65522, 0, 65532, 9, 65513, 0, 65530, 1, 65531, 10, 8, 16, 0, 0, 2, 9, 0, 5, 14, 26, 8, 0, 0, 0, 0, 0,
+    0, 23, 27, 8, 0, 1, 9, 7, 0, 0, 20, 0, 65522, 0, 0, 35, 0, 65523, 11, 9, 37, 32, 0, 39, 0, 21, 0, 0, 44, 22,
+    65534, 44, 7, 0, 30,
+];
+static VARIANT_ROWS: [u16; 48] = [
+    25, 232, 35, 19, 126, 179, 60, 109, 214, 58, 103, 111, 183, 39, 12, 88, 144, 160, 114, 98, 75, 90, 82, 150, 15, 9,
+    181, 84, 157, 94, 17, 5, 107, 45, 96, 142, 132, 91, 155, 195, 128, 210, 77, 85, 43, 123, 140, 198,
+];
+pub(crate) static VARIANTS: Variants = Variants {
+    slots: &VARIANT_SLOTS,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 58, homes: 31, displacements: &VARIANT_DISPLACEMENTS },
+};
+static TEXTS: Strings = Strings::new("", &[]);
+static TEXT_ROWS: [TextRow; 249] = [
+    TextRow::new(-199, 0, 0), TextRow::new(-198, 0, 1), TextRow::new(-197, 0, 2), TextRow::new(-196, 0, 3),
+    TextRow::new(-195, 0, 4), TextRow::new(-195, 3, 5), TextRow::new(-194, 0, 6), TextRow::new(-193, 0, 7),
+    TextRow::new(-192, 0, 8), TextRow::new(-192, 3, 9), TextRow::new(-191, 0, 10), TextRow::new(-190, 0, 11),
+    TextRow::new(-190, 4, 12), TextRow::new(-189, 0, 13), TextRow::new(-188, 0, 14), TextRow::new(-188, 4, 15),
+    TextRow::new(-187, 0, 16), TextRow::new(-187, 5, 17), TextRow::new(-186, 0, 18), TextRow::new(-186, 4, 19),
+    TextRow::new(-185, 0, 20), TextRow::new(-184, 0, 21), TextRow::new(-183, 0, 22), TextRow::new(-182, 0, 23),
+    TextRow::new(-181, 0, 24), TextRow::new(-181, 5, 25), TextRow::new(-180, 0, 26), TextRow::new(-179, 0, 27),
+    TextRow::new(-178, 0, 28), TextRow::new(-177, 0, 29), TextRow::new(-176, 0, 30), TextRow::new(-175, 0, 31),
+    TextRow::new(-174, 0, 32), TextRow::new(-173, 0, 33), TextRow::new(-172, 0, 34), TextRow::new(-172, 4, 35),
+    TextRow::new(-171, 0, 36), TextRow::new(-170, 0, 37), TextRow::new(-169, 0, 38), TextRow::new(-169, 4, 39),
+    TextRow::new(-168, 0, 40), TextRow::new(-167, 0, 41), TextRow::new(-166, 0, 42), TextRow::new(-166, 4, 43),
+    TextRow::new(-165, 0, 44), TextRow::new(-165, 4, 45), TextRow::new(-164, 0, 46), TextRow::new(-163, 0, 47),
+    TextRow::new(-162, 0, 48), TextRow::new(-161, 0, 49), TextRow::new(-160, 0, 50), TextRow::new(-159, 0, 51),
+    TextRow::new(-158, 0, 52), TextRow::new(-157, 0, 53), TextRow::new(-156, 0, 54), TextRow::new(-155, 0, 55),
+    TextRow::new(-154, 0, 56), TextRow::new(-153, 0, 57), TextRow::new(-153, 4, 58), TextRow::new(-152, 0, 59),
+    TextRow::new(-152, 4, 60), TextRow::new(-151, 0, 61), TextRow::new(-150, 0, 62), TextRow::new(-149, 0, 63),
+    TextRow::new(-148, 0, 64), TextRow::new(-147, 0, 65), TextRow::new(-146, 0, 66), TextRow::new(-145, 0, 67),
+    TextRow::new(-144, 0, 68), TextRow::new(-143, 0, 69), TextRow::new(-142, 0, 70), TextRow::new(-141, 0, 71),
+    TextRow::new(-140, 0, 72), TextRow::new(-139, 0, 73), TextRow::new(-138, 0, 74), TextRow::new(-138, 4, 75),
+    TextRow::new(-137, 0, 76), TextRow::new(-137, 4, 77), TextRow::new(-1, 0, 78), TextRow::new(0, 0, 79),
+    TextRow::new(1, 0, 80), TextRow::new(2, 0, 81), TextRow::new(2, 4, 82), TextRow::new(3, 0, 83),
+    TextRow::new(3, 1, 84), TextRow::new(3, 2, 85), TextRow::new(4, 0, 86), TextRow::new(5, 0, 87),
+    TextRow::new(5, 4, 88), TextRow::new(6, 0, 89), TextRow::new(6, 1, 90), TextRow::new(6, 2, 91),
+    TextRow::new(7, 0, 92), TextRow::new(8, 0, 93), TextRow::new(8, 4, 94), TextRow::new(9, 0, 95),
+    TextRow::new(9, 4, 96), TextRow::new(10, 0, 97), TextRow::new(10, 4, 98), TextRow::new(11, 0, 99),
+    TextRow::new(12, 0, 100), TextRow::new(13, 0, 101), TextRow::new(14, 0, 102), TextRow::new(14, 4, 103),
+    TextRow::new(15, 0, 104), TextRow::new(16, 0, 105), TextRow::new(17, 0, 106), TextRow::new(17, 4, 107),
+    TextRow::new(18, 0, 108), TextRow::new(18, 4, 109), TextRow::new(19, 0, 110), TextRow::new(19, 4, 111),
+    TextRow::new(20, 0, 112), TextRow::new(21, 0, 113), TextRow::new(21, 4, 114), TextRow::new(22, 0, 115),
+    TextRow::new(23, 0, 116), TextRow::new(24, 0, 117), TextRow::new(25, 0, 118), TextRow::new(26, 0, 119),
+    TextRow::new(27, 0, 120), TextRow::new(28, 0, 121), TextRow::new(29, 0, 122), TextRow::new(29, 4, 123),
+    TextRow::new(30, 0, 124), TextRow::new(31, 0, 125), TextRow::new(31, 4, 126), TextRow::new(32, 0, 127),
+    TextRow::new(32, 4, 128), TextRow::new(33, 0, 129), TextRow::new(34, 0, 130), TextRow::new(35, 0, 131),
+    TextRow::new(35, 4, 132), TextRow::new(36, 0, 133), TextRow::new(37, 0, 134), TextRow::new(38, 0, 135),
+    TextRow::new(39, 0, 136), TextRow::new(40, 0, 137), TextRow::new(41, 0, 138), TextRow::new(42, 0, 139),
+    TextRow::new(42, 4, 140), TextRow::new(43, 0, 141), TextRow::new(43, 4, 142), TextRow::new(44, 0, 143),
+    TextRow::new(44, 4, 144), TextRow::new(45, 0, 145), TextRow::new(46, 0, 146), TextRow::new(47, 0, 147),
+    TextRow::new(48, 0, 148), TextRow::new(49, 0, 149), TextRow::new(49, 4, 150), TextRow::new(50, 0, 151),
+    TextRow::new(51, 0, 152), TextRow::new(52, 0, 153), TextRow::new(53, 0, 154), TextRow::new(53, 4, 155),
+    TextRow::new(54, 0, 156), TextRow::new(54, 4, 157), TextRow::new(55, 0, 158), TextRow::new(56, 0, 159),
+    TextRow::new(56, 1, 160), TextRow::new(57, 0, 161), TextRow::new(58, 0, 162), TextRow::new(59, 0, 163),
+    TextRow::new(60, 0, 164), TextRow::new(61, 0, 165), TextRow::new(62, 0, 166), TextRow::new(63, 0, 167),
+    TextRow::new(64, 0, 168), TextRow::new(65, 0, 169), TextRow::new(66, 0, 170), TextRow::new(67, 0, 171),
+    TextRow::new(68, 0, 172), TextRow::new(69, 0, 173), TextRow::new(70, 0, 174), TextRow::new(71, 0, 175),
+    TextRow::new(72, 0, 176), TextRow::new(73, 0, 177), TextRow::new(74, 0, 178), TextRow::new(74, 4, 179),
+    TextRow::new(75, 0, 180), TextRow::new(75, 4, 181), TextRow::new(76, 0, 182), TextRow::new(76, 4, 183),
+    TextRow::new(77, 0, 184), TextRow::new(78, 0, 185), TextRow::new(79, 0, 186), TextRow::new(80, 0, 187),
+    TextRow::new(81, 0, 188), TextRow::new(82, 0, 189), TextRow::new(83, 0, 190), TextRow::new(84, 0, 191),
+    TextRow::new(85, 0, 192), TextRow::new(86, 0, 193), TextRow::new(87, 0, 194), TextRow::new(87, 4, 195),
+    TextRow::new(88, 0, 196), TextRow::new(89, 0, 197), TextRow::new(89, 4, 198), TextRow::new(90, 0, 199),
+    TextRow::new(91, 0, 200), TextRow::new(92, 0, 201), TextRow::new(93, 0, 202), TextRow::new(94, 0, 203),
+    TextRow::new(95, 0, 204), TextRow::new(96, 0, 205), TextRow::new(97, 0, 206), TextRow::new(98, 0, 207),
+    TextRow::new(99, 0, 208), TextRow::new(100, 0, 209), TextRow::new(100, 4, 210), TextRow::new(101, 0, 211),
+    TextRow::new(102, 0, 212), TextRow::new(103, 0, 213), TextRow::new(103, 4, 214), TextRow::new(104, 0, 215),
+    TextRow::new(105, 0, 216), TextRow::new(106, 0, 217), TextRow::new(107, 0, 218), TextRow::new(108, 0, 219),
+    TextRow::new(109, 0, 220), TextRow::new(110, 0, 221), TextRow::new(111, 0, 222), TextRow::new(112, 0, 223),
+    TextRow::new(113, 0, 224), TextRow::new(114, 0, 225), TextRow::new(115, 0, 226), TextRow::new(116, 0, 227),
+    TextRow::new(117, 0, 228), TextRow::new(118, 0, 229), TextRow::new(119, 0, 230), TextRow::new(120, 0, 231),
+    TextRow::new(120, 4, 232), TextRow::new(121, 0, 233), TextRow::new(122, 0, 234), TextRow::new(123, 0, 235),
+    TextRow::new(124, 0, 236), TextRow::new(125, 0, 237), TextRow::new(126, 0, 238), TextRow::new(127, 0, 239),
+    TextRow::new(128, 0, 240), TextRow::new(129, 0, 241), TextRow::new(130, 0, 242), TextRow::new(131, 0, 243),
+    TextRow::new(132, 0, 244), TextRow::new(133, 0, 245), TextRow::new(134, 0, 246), TextRow::new(135, 0, 247),
+    TextRow::new(136, 0, 248),
+];
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 249] = [
     Meta::new(-199, 0x1a824, 0, 0, 65535, 71, 0),
@@ -761,8 +867,9 @@ static META: [Meta; 249] = [
     Meta::new(135, 0x3a825, 0, 0, 65535, 131, 0),
     Meta::new(136, 0x5660b, 0, 0, 65535, 2, 0),
 ];
+pub(crate) static ATTRIBUTES: [Attributes; 249] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
-static NAMES: &str = "\
+pub(crate) static NAMES: Strings = Strings::new("\
 _BAD_MSG\0\
 _BAD_COMPRESSION\0\
 _DESTROY\0\
@@ -1044,7 +1151,7 @@ GROUP_COORDINATOR_NOT_AVAILABLE\0\
 NOT_COORDINATOR_FOR_GROUP\0\
 TOPIC_EXCEPTION\0\
 QuotaViolationError\0\
-";
+", &NAMES_AT);
 static NAMES_AT: [u32; 282] = [
     0, 9, 26, 35, 41, 52, 63, 82, 91, 106, 121, 136, 155, 174, 178, 193, 208, 226, 244, 257, 270, 281, 293, 305, 318,
     323, 328, 340, 355, 368, 386, 409, 428, 447, 457, 464, 471, 489, 506, 522, 538, 549, 559, 576, 593, 614, 635, 647,
@@ -1062,7 +1169,7 @@ static NAMES_AT: [u32; 282] = [
     5309, 5335, 5349, 5373, 5394, 5412, 5438, 5457, 5465, 5474, 5486, 5508, 5525, 5550, 5569, 5586, 5609, 5641, 5667,
     5683, 5703,
 ];
-static MESSAGES: &str = "\
+pub(crate) static MESSAGES: Strings = Strings::new("\
 an answer of the broker cannot be read, and the request may have been carried out; check the versions, and read back before repeating\0\
 a fetched batch cannot be decompressed; check that its codec is built in, then look at the batch on the broker\0\
 the client was destroyed with this in its queue or in flight; make a new client, and read back what was in flight\0\
@@ -1312,7 +1419,7 @@ the broker has as many share sessions as it may have; wait until some end, or ra
 the group was not deleted, for the reason in the text; remove the reason, then delete it again\0\
 the broker could not store the description of the topology; read the text, and describe the group before repeating\0\
 no controller is registered under this id, perhaps unregistered by this very request; take it as gone, or correct the id\0\
-";
+", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 250] = [
     0, 134, 245, 359, 444, 566, 673, 762, 884, 978, 1120, 1184, 1281, 1395, 1500, 1598, 1708, 1824, 1934, 1982, 2090,
     2210, 2305, 2399, 2444, 2565, 2661, 2724, 2780, 2867, 2967, 3044, 3098, 3184, 3254, 3369, 3471, 3555, 3626, 3711,
@@ -1330,8 +1437,6 @@ static MESSAGES_AT: [u32; 250] = [
     21117, 21173, 21238, 21320, 21384, 21474, 21571, 21688, 21800, 21906, 22032, 22110, 22184, 22256, 22354, 22430,
     22505, 22566, 22642, 22694, 22788, 22883, 22998, 23119,
 ];
-static TEXTS: &str = "";
-static TEXTS_AT: [u32; 0] = [];
 static NAME_SLOTS: [Slot; 242] = [
     Slot::new(2724, 27, 151), Slot::new(4584, 19, 229), Slot::new(1904, 18, 115), Slot::new(3302, 18, 173),
     Slot::new(2983, 17, 161), Slot::new(4025, 21, 205), Slot::new(4335, 18, 218), Slot::new(9, 16, 1),
@@ -1410,21 +1515,20 @@ static ALIAS_ROWS: [u16; 32] = [
     0, 0, 0, 1, 4, 16, 18, 18, 20, 21, 26, 34, 44, 46, 59, 66, 70, 72, 73, 78, 79, 81, 83, 86, 89, 97, 99, 102, 104,
     105, 106, 197,
 ];
+pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    perfect: Perfect { factor: 0xd94363fc538227b1, shift: 56, homes: 127, displacements: &NAME_DISPLACEMENTS },
+};
 
 /// Names, messages and attributes of these codes.
 pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "kafka",
     source: "apache/kafka Errors.java 1eb7644349c (4.0), 129 to 136 in later ones; librdkafka 2.0.2 to 2.16.0, kafka-python 3.0.12",
-    fallback: |native, _| classify(native),
-    numbers: RowIndex { index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS },
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
     meta: &META,
     nodes: &NODES,
-    strings: [Strings::new(NAMES, &NAMES_AT), Strings::new(MESSAGES, &MESSAGES_AT), Strings::new(TEXTS, &TEXTS_AT)],
-    names: NameHash {
-        halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS,
-        perfect: Perfect { factor: 0xd94363fc538227b1, shift: 56, homes: 127, displacements: &NAME_DISPLACEMENTS },
-    },
+    strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });

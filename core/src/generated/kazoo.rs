@@ -133,6 +133,32 @@ static DENSE_ROWS: [u16; 49] = [
     31, 32, 33, 34, 35, 36, 37, 38, 39, 40, 41, 42, 43, 44, 45, 46, 47, 48,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
+pub(crate) static ROW_INDEX: RowIndex = RowIndex {
+    index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
+};
+#[inline]
+pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
+    None
+}
+pub(crate) const VARIANTS: Variants = Variants::EMPTY;
+static VARIANT_ROWS: [u16; 0] = [];
+static TEXTS: Strings = Strings::new("", &[]);
+static TEXT_ROWS: [TextRow; 49] = [
+    TextRow::new(1, 0, 0), TextRow::new(2, 0, 1), TextRow::new(3, 0, 2), TextRow::new(4, 0, 3), TextRow::new(5, 0, 4),
+    TextRow::new(6, 0, 5), TextRow::new(7, 0, 6), TextRow::new(8, 0, 7), TextRow::new(9, 0, 8),
+    TextRow::new(10, 0, 9), TextRow::new(11, 0, 10), TextRow::new(12, 0, 11), TextRow::new(13, 0, 12),
+    TextRow::new(14, 0, 13), TextRow::new(15, 0, 14), TextRow::new(16, 0, 15), TextRow::new(17, 0, 16),
+    TextRow::new(18, 0, 17), TextRow::new(19, 0, 18), TextRow::new(20, 0, 19), TextRow::new(21, 0, 20),
+    TextRow::new(22, 0, 21), TextRow::new(23, 0, 22), TextRow::new(24, 0, 23), TextRow::new(25, 0, 24),
+    TextRow::new(26, 0, 25), TextRow::new(27, 0, 26), TextRow::new(28, 0, 27), TextRow::new(29, 0, 28),
+    TextRow::new(30, 0, 29), TextRow::new(31, 0, 30), TextRow::new(32, 0, 31), TextRow::new(33, 0, 32),
+    TextRow::new(34, 0, 33), TextRow::new(35, 0, 34), TextRow::new(36, 0, 35), TextRow::new(37, 0, 36),
+    TextRow::new(38, 0, 37), TextRow::new(39, 0, 38), TextRow::new(40, 0, 39), TextRow::new(41, 0, 40),
+    TextRow::new(42, 0, 41), TextRow::new(43, 0, 42), TextRow::new(44, 0, 43), TextRow::new(45, 0, 44),
+    TextRow::new(46, 0, 45), TextRow::new(47, 0, 46), TextRow::new(48, 0, 47), TextRow::new(49, 0, 48),
+];
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 49] = [
     Meta::new(1, 0x1a801, 0, 0, 65535, 5, 0),
@@ -185,6 +211,7 @@ static META: [Meta; 49] = [
     Meta::new(48, 0x39720, 0, 0, 65535, 122, 0),
     Meta::new(49, 0x3521f, 0, 0, 65535, 11, 0),
 ];
+pub(crate) static ATTRIBUTES: [Attributes; 49] = Attributes::column(&META);
 static NODES: [Node; 49] = [
     Node::new(65535, 65535, 0, 43), Node::new(0, 65535, 1, 34), Node::new(0, 65535, 35, 35),
     Node::new(0, 65535, 36, 36), Node::new(0, 65535, 37, 37), Node::new(0, 65535, 38, 38),
@@ -203,7 +230,7 @@ static NODES: [Node; 49] = [
     Node::new(1, 65535, 30, 30), Node::new(1, 65535, 31, 31), Node::new(1, 65535, 32, 32),
     Node::new(1, 65535, 33, 33), Node::new(1, 65535, 34, 34),
 ];
-static NAMES: &str = "\
+pub(crate) static NAMES: Strings = Strings::new("\
 KazooException\0\
 ZookeeperError\0\
 CancelledError\0\
@@ -272,14 +299,14 @@ SessionExpiredException\0\
 InvalidCallbackException\0\
 InvalidACLException\0\
 AuthFailedException\0\
-";
+", &NAMES_AT);
 static NAMES_AT: [u32; 69] = [
     0, 15, 30, 45, 64, 86, 104, 116, 141, 155, 177, 193, 210, 227, 245, 258, 300, 318, 334, 355, 376, 394, 409, 426,
     445, 467, 485, 505, 528, 551, 560, 572, 584, 600, 629, 645, 659, 679, 700, 716, 732, 750, 771, 800, 815, 835, 857,
     887, 906, 923, 944, 974, 1001, 1025, 1051, 1074, 1100, 1122, 1140, 1156, 1172, 1192, 1225, 1245, 1263, 1287, 1312,
     1332, 1352,
 ];
-static MESSAGES: &str = "\
+pub(crate) static MESSAGES: Strings = Strings::new("\
 kazoo failed in some way, the class says no more; look at the subclass\0\
 an error that carries a ZooKeeper code; look at the subclass or the code\0\
 the wait for a lock or semaphore was cancelled and it is not held, but the contender node may stay; ask again with the same object, or delete the node\0\
@@ -329,14 +356,12 @@ dynamic reconfiguration is switched off; set reconfigEnabled on the servers\0\
 the server demands an authentication scheme and closes the session; log in with one it enforces\0\
 a hard quota on bytes or node count is reached; delete nodes or raise the quota\0\
 the overloaded server dropped the operation before running it; slow down and send it again\0\
-";
+", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 50] = [
     0, 71, 144, 295, 397, 467, 560, 688, 767, 862, 982, 1041, 1167, 1292, 1397, 1494, 1586, 1672, 1778, 1890, 2018,
     2119, 2219, 2316, 2402, 2520, 2596, 2659, 2753, 2825, 2891, 3039, 3114, 3239, 3317, 3488, 3553, 3660, 3733, 3824,
     3956, 4053, 4128, 4215, 4280, 4397, 4473, 4569, 4649, 4740,
 ];
-static TEXTS: &str = "";
-static TEXTS_AT: [u32; 0] = [];
 static NAME_SLOTS: [Slot; 72] = [
     Slot::new(645, 13, 35), Slot::new(104, 11, 6), Slot::new(1051, 22, 23), Slot::new(700, 15, 38),
     Slot::new(177, 15, 10), Slot::new(116, 24, 7), Slot::new(334, 20, 18), Slot::new(629, 15, 34),
@@ -365,21 +390,20 @@ static NAME_DISPLACEMENTS: [u16; 64] = [
 static ALIAS_ROWS: [u16; 19] = [
     18, 19, 20, 21, 22, 23, 24, 25, 29, 30, 31, 32, 33, 34, 35, 36, 37, 38, 39,
 ];
+pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 58, homes: 63, displacements: &NAME_DISPLACEMENTS },
+};
 
 /// Names, messages and attributes of these codes.
 pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "kazoo",
     source: "kazoo/exceptions.py, handlers and retry.py 2.11.0",
-    fallback: |native, _| classify(native),
-    numbers: RowIndex { index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS },
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
     meta: &META,
     nodes: &NODES,
-    strings: [Strings::new(NAMES, &NAMES_AT), Strings::new(MESSAGES, &MESSAGES_AT), Strings::new(TEXTS, &TEXTS_AT)],
-    names: NameHash {
-        halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS,
-        perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 58, homes: 63, displacements: &NAME_DISPLACEMENTS },
-    },
+    strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });

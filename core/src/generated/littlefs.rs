@@ -75,6 +75,24 @@ static DENSE_ROWS: [u16; 1] = [
 static SPARSE_ROWS: [u16; 16] = [
     14, 5, 7, 9, 65535, 11, 12, 3, 1, 4, 6, 8, 65535, 10, 2, 13,
 ];
+pub(crate) static ROW_INDEX: RowIndex = RowIndex {
+    index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
+};
+#[inline]
+pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
+    None
+}
+pub(crate) const VARIANTS: Variants = Variants::EMPTY;
+static VARIANT_ROWS: [u16; 0] = [];
+static TEXTS: Strings = Strings::new("", &[]);
+static TEXT_ROWS: [TextRow; 15] = [
+    TextRow::new(-84, 0, 0), TextRow::new(-61, 0, 1), TextRow::new(-39, 0, 2), TextRow::new(-36, 0, 3),
+    TextRow::new(-28, 0, 4), TextRow::new(-27, 0, 5), TextRow::new(-22, 0, 6), TextRow::new(-21, 0, 7),
+    TextRow::new(-20, 0, 8), TextRow::new(-17, 0, 9), TextRow::new(-12, 0, 10), TextRow::new(-9, 0, 11),
+    TextRow::new(-5, 0, 12), TextRow::new(-2, 0, 13), TextRow::new(0, 0, 14),
+];
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 15] = [
     Meta::new(-84, 0x4e823, 0, 0, 65535, 74, 0),
@@ -93,8 +111,9 @@ static META: [Meta; 15] = [
     Meta::new(-2, 0x4560b, 0, 0, 65535, 2, 0),
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
 ];
+pub(crate) static ATTRIBUTES: [Attributes; 15] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
-static NAMES: &str = "\
+pub(crate) static NAMES: Strings = Strings::new("\
 LFS_ERR_CORRUPT\0\
 LFS_ERR_NOATTR\0\
 LFS_ERR_NOTEMPTY\0\
@@ -110,11 +129,11 @@ LFS_ERR_BADF\0\
 LFS_ERR_IO\0\
 LFS_ERR_NOENT\0\
 LFS_ERR_OK\0\
-";
+", &NAMES_AT);
 static NAMES_AT: [u32; 16] = [
     0, 16, 31, 48, 68, 82, 95, 109, 123, 138, 152, 166, 179, 190, 204, 215,
 ];
-static MESSAGES: &str = "\
+pub(crate) static MESSAGES: Strings = Strings::new("\
 a directory cannot be read, or the flash has no file system yet; keep an image, and format if nothing on it counts\0\
 the file has no such attribute; treat it as absent\0\
 the directory has entries; remove them first\0\
@@ -130,12 +149,10 @@ the file is not open, or not in this way; correct the program\0\
 the driver of the flash failed, and the file has its old or its new content; close it, mount again, and read it\0\
 there is no such file or directory; create it, or correct the path\0\
 it is done; a file counts when it is closed or synced\0\
-";
+", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 16] = [
     0, 115, 166, 211, 254, 372, 466, 570, 603, 650, 722, 805, 867, 979, 1046, 1100,
 ];
-static TEXTS: &str = "";
-static TEXTS_AT: [u32; 0] = [];
 static NAME_SLOTS: [Slot; 17] = [
     Slot::new(31, 16, 2), Slot::new(138, 13, 9), Slot::new(95, 13, 6), Slot::new(179, 10, 12), Slot::new(0, 15, 0),
     Slot::new(123, 14, 8), Slot::new(204, 10, 14), Slot::new(68, 13, 4), Slot::new(82, 12, 5), Slot::new(166, 12, 11),
@@ -146,21 +163,20 @@ static NAME_DISPLACEMENTS: [u16; 16] = [
     0, 65534, 65529, 65530, 5, 0, 10, 0, 65532, 0, 65528, 3, 0, 11, 10, 2,
 ];
 static ALIAS_ROWS: [u16; 0] = [];
+pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 60, homes: 15, displacements: &NAME_DISPLACEMENTS },
+};
 
 /// Names, messages and attributes of these codes.
 pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "littlefs",
     source: "lfs.h 2.9",
-    fallback: |native, _| classify(native),
-    numbers: RowIndex { index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS },
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
     meta: &META,
     nodes: &NODES,
-    strings: [Strings::new(NAMES, &NAMES_AT), Strings::new(MESSAGES, &MESSAGES_AT), Strings::new(TEXTS, &TEXTS_AT)],
-    names: NameHash {
-        halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS,
-        perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 60, homes: 15, displacements: &NAME_DISPLACEMENTS },
-    },
+    strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });

@@ -77,6 +77,42 @@ static DENSE_ROWS: [u16; 17] = [
     0, 1, 3, 6, 9, 11, 13, 15, 17, 18, 19, 20, 21, 22, 23, 24, 25,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
+pub(crate) static ROW_INDEX: RowIndex = RowIndex {
+    index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
+};
+#[inline]
+pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
+    None
+}
+static VARIANT_SLOTS: [Variant; 9] = [
+    Variant::new(-13, 2, 0x2521d), Variant::new(-9, 1, 0x1560c), Variant::new(-14, 2, 0x2521a),
+    Variant::new(-10, 1, 0x32641b), Variant::new(-11, 1, 0x32641b), Variant::new(-14, 1, 0x19805),
+    Variant::new(-12, 1, 0x32641b), Variant::new(-15, 1, 0x7a222), Variant::new(-13, 1, 0x31541c),
+];
+static VARIANT_DISPLACEMENTS: [u16; 8] = [
+    0, 3, 0, 65533, 6, 4, 0, 2,
+];
+static VARIANT_ROWS: [u16; 9] = [
+    8, 16, 5, 14, 12, 4, 10, 2, 7,
+];
+pub(crate) static VARIANTS: Variants = Variants {
+    slots: &VARIANT_SLOTS,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 61, homes: 7, displacements: &VARIANT_DISPLACEMENTS },
+};
+static TEXTS: Strings = Strings::new("", &[]);
+static TEXT_ROWS: [TextRow; 26] = [
+    TextRow::new(-16, 0, 0), TextRow::new(-15, 0, 1), TextRow::new(-15, 1, 2), TextRow::new(-14, 0, 3),
+    TextRow::new(-14, 1, 4), TextRow::new(-14, 2, 5), TextRow::new(-13, 0, 6), TextRow::new(-13, 1, 7),
+    TextRow::new(-13, 2, 8), TextRow::new(-12, 0, 9), TextRow::new(-12, 1, 10), TextRow::new(-11, 0, 11),
+    TextRow::new(-11, 1, 12), TextRow::new(-10, 0, 13), TextRow::new(-10, 1, 14), TextRow::new(-9, 0, 15),
+    TextRow::new(-9, 1, 16), TextRow::new(-8, 0, 17), TextRow::new(-7, 0, 18), TextRow::new(-6, 0, 19),
+    TextRow::new(-5, 0, 20), TextRow::new(-4, 0, 21), TextRow::new(-3, 0, 22), TextRow::new(-2, 0, 23),
+    TextRow::new(-1, 0, 24), TextRow::new(0, 0, 25),
+];
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 4] = [
+    (2, "tcp_connect"), (2, "netconn_connect"), (2, "lwip_connect"), (2, "failed to connect"),
+];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 26] = [
     Meta::new(-16, 0x19805, 0, 0, 65535, 22, 0),
@@ -106,8 +142,9 @@ static META: [Meta; 26] = [
     Meta::new(-1, 0x1521f, 0, 0, 65535, 12, 0),
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
 ];
+pub(crate) static ATTRIBUTES: [Attributes; 26] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
-static NAMES: &str = "\
+pub(crate) static NAMES: Strings = Strings::new("\
 ERR_ARG\0\
 ERR_CLSD\0\
 ERR_IF\0\
@@ -134,12 +171,12 @@ ERR_TIMEOUT\0\
 ERR_BUF\0\
 ERR_MEM\0\
 ERR_OK\0\
-";
+", &NAMES_AT);
 static NAMES_AT: [u32; 27] = [
     0, 8, 17, 24, 32, 40, 48, 57, 66, 75, 82, 91, 100, 108, 119, 128, 140, 151, 159, 174, 182, 197, 205, 217, 225,
     233, 240,
 ];
-static MESSAGES: &str = "\
+pub(crate) static MESSAGES: Strings = Strings::new("\
 an argument is not allowed in this call or state; correct the program\0\
 the peer closed the connection; close your side, connect again, and read back\0\
 lwIP 1: the driver of the interface failed; look whether the link is up, and read back\0\
@@ -166,13 +203,11 @@ nothing came in time, and the connection stays; read again, and read back before
 no buffer or no free port is left, and nothing was sent; free some, or enlarge PBUF_POOL_SIZE\0\
 memory or the send buffer is full, and nothing of this call was taken; go on in the sent callback\0\
 it is accepted; of tcp_write() the sent callback tells what the peer has\0\
-";
+", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 27] = [
     0, 70, 148, 235, 338, 394, 481, 612, 677, 782, 869, 955, 1012, 1090, 1147, 1221, 1274, 1331, 1419, 1498, 1559,
     1641, 1744, 1843, 1937, 2035, 2108,
 ];
-static TEXTS: &str = "";
-static TEXTS_AT: [u32; 0] = [];
 static NAME_SLOTS: [Slot; 19] = [
     Slot::new(159, 14, 18), Slot::new(8, 8, 1), Slot::new(233, 6, 25), Slot::new(205, 11, 22), Slot::new(75, 6, 9),
     Slot::new(48, 8, 6), Slot::new(217, 7, 23), Slot::new(225, 7, 24), Slot::new(197, 7, 21), Slot::new(108, 10, 13),
@@ -183,21 +218,20 @@ static NAME_DISPLACEMENTS: [u16; 16] = [
     65534, 0, 0, 7, 0, 0, 2, 4, 0, 0, 6, 7, 65534, 65533, 0, 65535,
 ];
 static ALIAS_ROWS: [u16; 0] = [];
+pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    perfect: Perfect { factor: 0x4be7956e30a337e9, shift: 60, homes: 15, displacements: &NAME_DISPLACEMENTS },
+};
 
 /// Names, messages and attributes of these codes.
 pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "lwip",
     source: "lwip/err.h 2.1.3, 2.2.1, 1.4.1",
-    fallback: |native, _| classify(native),
-    numbers: RowIndex { index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS },
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
     meta: &META,
     nodes: &NODES,
-    strings: [Strings::new(NAMES, &NAMES_AT), Strings::new(MESSAGES, &MESSAGES_AT), Strings::new(TEXTS, &TEXTS_AT)],
-    names: NameHash {
-        halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS,
-        perfect: Perfect { factor: 0x4be7956e30a337e9, shift: 60, homes: 15, displacements: &NAME_DISPLACEMENTS },
-    },
+    strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });

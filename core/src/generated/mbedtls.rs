@@ -702,6 +702,141 @@ static SPARSE_ROWS: [u16; 128] = [
     256, 263, 271, 305, 272, 236, 252, 259, 266, 274, 206, 298, 222, 226, 231, 239, 247, 255, 261, 269, 277, 201, 280,
     302, 311, 319, 234, 288, 250, 257, 264, 65535, 65535, 65535, 65535, 65535,
 ];
+pub(crate) static ROW_INDEX: RowIndex = RowIndex {
+    index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
+};
+#[inline]
+pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
+    None
+}
+static VARIANT_SLOTS: [Variant; 30] = [
+    Variant::new(-30080, 2, 0x329708), Variant::new(-25, 2, 0x1a825), Variant::new(-32512, 1, 0x329221),
+    Variant::new(-26112, 2, 0x329707), Variant::new(-28288, 2, 0x329707), Variant::new(-32384, 2, 0x329824),
+    Variant::new(-76, 1, 0x32541b), Variant::new(-31616, 2, 0x329824), Variant::new(-22, 2, 0x19805),
+    Variant::new(-80, 1, 0x32541b), Variant::new(-30592, 1, 0x32970a), Variant::new(-19, 2, 0x1a825),
+    Variant::new(-29952, 2, 0x329604), Variant::new(-29312, 1, 0x32541b), Variant::new(-30464, 1, 0x329824),
+    Variant::new(-14464, 2, 0x1a825), Variant::new(-23, 2, 0x1a825), Variant::new(-29184, 1, 0x329824),
+    Variant::new(-30720, 2, 0x32970a), Variant::new(-26624, 1, 0x32521d), Variant::new(-31872, 2, 0x329824),
+    Variant::new(-31232, 2, 0x329824), Variant::new(-29056, 1, 0x329423), Variant::new(-29440, 2, 0x329824),
+    Variant::new(-31744, 2, 0x329824), Variant::new(-30848, 1, 0x32541b), Variant::new(-28160, 2, 0x329824),
+    Variant::new(-78, 1, 0x32541b), Variant::new(-31488, 2, 0x329824), Variant::new(-17, 2, 0x1a825),
+];
+static VARIANT_DISPLACEMENTS: [u16; 32] = [
+    65518, 0, 65517, 65516, 65531, 65522, 65520, 8, 65532, 65527, 0, 0, 65532, 0, 0, 65534, 65533, 65527, 7, 2, 14, 0,
+    0, 65521, 0, 22, 6, 0, 65530, 0, 0, 16,
+];
+static VARIANT_ROWS: [u16; 30] = [
+    32, 292, 2, 72, 52, 4, 246, 13, 297, 242, 26, 301, 34, 41, 28, 142, 295, 43, 24, 67, 9, 18, 45, 39, 11, 22, 54,
+    244, 15, 304,
+];
+pub(crate) static VARIANTS: Variants = Variants {
+    slots: &VARIANT_SLOTS,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 59, homes: 31, displacements: &VARIANT_DISPLACEMENTS },
+};
+static TEXTS: Strings = Strings::new("", &[]);
+static TEXT_ROWS: [TextRow; 322] = [
+    TextRow::new(-32640, 0, 0), TextRow::new(-32512, 0, 1), TextRow::new(-32512, 1, 2), TextRow::new(-32384, 0, 3),
+    TextRow::new(-32384, 2, 4), TextRow::new(-32256, 0, 5), TextRow::new(-32128, 0, 6), TextRow::new(-32000, 0, 7),
+    TextRow::new(-31872, 0, 8), TextRow::new(-31872, 2, 9), TextRow::new(-31744, 0, 10), TextRow::new(-31744, 2, 11),
+    TextRow::new(-31616, 0, 12), TextRow::new(-31616, 2, 13), TextRow::new(-31488, 0, 14),
+    TextRow::new(-31488, 2, 15), TextRow::new(-31360, 0, 16), TextRow::new(-31232, 0, 17),
+    TextRow::new(-31232, 2, 18), TextRow::new(-31104, 0, 19), TextRow::new(-30976, 0, 20),
+    TextRow::new(-30848, 0, 21), TextRow::new(-30848, 1, 22), TextRow::new(-30720, 0, 23),
+    TextRow::new(-30720, 2, 24), TextRow::new(-30592, 0, 25), TextRow::new(-30592, 1, 26),
+    TextRow::new(-30464, 0, 27), TextRow::new(-30464, 1, 28), TextRow::new(-30336, 0, 29),
+    TextRow::new(-30208, 0, 30), TextRow::new(-30080, 0, 31), TextRow::new(-30080, 2, 32),
+    TextRow::new(-29952, 0, 33), TextRow::new(-29952, 2, 34), TextRow::new(-29824, 0, 35),
+    TextRow::new(-29696, 0, 36), TextRow::new(-29568, 0, 37), TextRow::new(-29440, 0, 38),
+    TextRow::new(-29440, 2, 39), TextRow::new(-29312, 0, 40), TextRow::new(-29312, 1, 41),
+    TextRow::new(-29184, 0, 42), TextRow::new(-29184, 1, 43), TextRow::new(-29056, 0, 44),
+    TextRow::new(-29056, 1, 45), TextRow::new(-28928, 0, 46), TextRow::new(-28800, 0, 47),
+    TextRow::new(-28672, 0, 48), TextRow::new(-28544, 0, 49), TextRow::new(-28416, 0, 50),
+    TextRow::new(-28288, 0, 51), TextRow::new(-28288, 2, 52), TextRow::new(-28160, 0, 53),
+    TextRow::new(-28160, 2, 54), TextRow::new(-28032, 0, 55), TextRow::new(-27904, 0, 56),
+    TextRow::new(-27776, 0, 57), TextRow::new(-27648, 0, 58), TextRow::new(-27520, 0, 59),
+    TextRow::new(-27392, 0, 60), TextRow::new(-27264, 0, 61), TextRow::new(-27136, 0, 62),
+    TextRow::new(-27008, 0, 63), TextRow::new(-26880, 0, 64), TextRow::new(-26752, 0, 65),
+    TextRow::new(-26624, 0, 66), TextRow::new(-26624, 1, 67), TextRow::new(-26496, 0, 68),
+    TextRow::new(-26368, 0, 69), TextRow::new(-26240, 0, 70), TextRow::new(-26112, 0, 71),
+    TextRow::new(-26112, 2, 72), TextRow::new(-25984, 0, 73), TextRow::new(-25856, 0, 74),
+    TextRow::new(-25728, 0, 75), TextRow::new(-25600, 0, 76), TextRow::new(-25472, 0, 77),
+    TextRow::new(-25344, 0, 78), TextRow::new(-25216, 0, 79), TextRow::new(-25088, 0, 80),
+    TextRow::new(-24960, 0, 81), TextRow::new(-24832, 0, 82), TextRow::new(-24704, 0, 83),
+    TextRow::new(-24576, 0, 84), TextRow::new(-24448, 0, 85), TextRow::new(-24320, 0, 86),
+    TextRow::new(-24192, 0, 87), TextRow::new(-23936, 0, 88), TextRow::new(-22656, 0, 89),
+    TextRow::new(-22528, 0, 90), TextRow::new(-22400, 0, 91), TextRow::new(-22272, 0, 92),
+    TextRow::new(-22144, 0, 93), TextRow::new(-22016, 0, 94), TextRow::new(-21888, 0, 95),
+    TextRow::new(-21760, 0, 96), TextRow::new(-21632, 0, 97), TextRow::new(-21504, 0, 98),
+    TextRow::new(-21376, 0, 99), TextRow::new(-21248, 0, 100), TextRow::new(-21120, 0, 101),
+    TextRow::new(-20992, 0, 102), TextRow::new(-20864, 0, 103), TextRow::new(-20736, 0, 104),
+    TextRow::new(-20608, 0, 105), TextRow::new(-20352, 0, 106), TextRow::new(-20224, 0, 107),
+    TextRow::new(-20096, 0, 108), TextRow::new(-19968, 0, 109), TextRow::new(-19840, 0, 110),
+    TextRow::new(-19712, 0, 111), TextRow::new(-19584, 0, 112), TextRow::new(-19456, 0, 113),
+    TextRow::new(-19328, 0, 114), TextRow::new(-19200, 0, 115), TextRow::new(-17792, 0, 116),
+    TextRow::new(-17664, 0, 117), TextRow::new(-17536, 0, 118), TextRow::new(-17408, 0, 119),
+    TextRow::new(-17280, 0, 120), TextRow::new(-17152, 0, 121), TextRow::new(-17024, 0, 122),
+    TextRow::new(-16896, 0, 123), TextRow::new(-16768, 0, 124), TextRow::new(-16640, 0, 125),
+    TextRow::new(-16512, 0, 126), TextRow::new(-16256, 0, 127), TextRow::new(-16128, 0, 128),
+    TextRow::new(-16000, 0, 129), TextRow::new(-15872, 0, 130), TextRow::new(-15744, 0, 131),
+    TextRow::new(-15616, 0, 132), TextRow::new(-15488, 0, 133), TextRow::new(-15360, 0, 134),
+    TextRow::new(-15232, 0, 135), TextRow::new(-15104, 0, 136), TextRow::new(-14976, 0, 137),
+    TextRow::new(-14848, 0, 138), TextRow::new(-14720, 0, 139), TextRow::new(-14592, 0, 140),
+    TextRow::new(-14464, 0, 141), TextRow::new(-14464, 2, 142), TextRow::new(-13696, 0, 143),
+    TextRow::new(-13568, 0, 144), TextRow::new(-13440, 0, 145), TextRow::new(-13312, 0, 146),
+    TextRow::new(-13184, 0, 147), TextRow::new(-13056, 0, 148), TextRow::new(-12928, 0, 149),
+    TextRow::new(-12800, 0, 150), TextRow::new(-12672, 0, 151), TextRow::new(-12544, 0, 152),
+    TextRow::new(-12416, 0, 153), TextRow::new(-12288, 0, 154), TextRow::new(-12160, 0, 155),
+    TextRow::new(-12032, 0, 156), TextRow::new(-11904, 0, 157), TextRow::new(-11776, 0, 158),
+    TextRow::new(-10624, 0, 159), TextRow::new(-10496, 0, 160), TextRow::new(-10368, 0, 161),
+    TextRow::new(-10240, 0, 162), TextRow::new(-10112, 0, 163), TextRow::new(-9984, 0, 164),
+    TextRow::new(-9856, 0, 165), TextRow::new(-9728, 0, 166), TextRow::new(-9600, 0, 167),
+    TextRow::new(-9472, 0, 168), TextRow::new(-9344, 0, 169), TextRow::new(-9216, 0, 170),
+    TextRow::new(-9088, 0, 171), TextRow::new(-8960, 0, 172), TextRow::new(-8832, 0, 173),
+    TextRow::new(-8704, 0, 174), TextRow::new(-8576, 0, 175), TextRow::new(-8448, 0, 176),
+    TextRow::new(-8320, 0, 177), TextRow::new(-8064, 0, 178), TextRow::new(-7936, 0, 179),
+    TextRow::new(-7808, 0, 180), TextRow::new(-7680, 0, 181), TextRow::new(-5248, 0, 182),
+    TextRow::new(-5120, 0, 183), TextRow::new(-4992, 0, 184), TextRow::new(-4864, 0, 185),
+    TextRow::new(-4736, 0, 186), TextRow::new(-4608, 0, 187), TextRow::new(-4480, 0, 188),
+    TextRow::new(-4352, 0, 189), TextRow::new(-4224, 0, 190), TextRow::new(-153, 0, 191), TextRow::new(-152, 0, 192),
+    TextRow::new(-151, 0, 193), TextRow::new(-150, 0, 194), TextRow::new(-149, 0, 195), TextRow::new(-148, 0, 196),
+    TextRow::new(-147, 0, 197), TextRow::new(-146, 0, 198), TextRow::new(-145, 0, 199), TextRow::new(-144, 0, 200),
+    TextRow::new(-143, 0, 201), TextRow::new(-142, 0, 202), TextRow::new(-141, 0, 203), TextRow::new(-140, 0, 204),
+    TextRow::new(-139, 0, 205), TextRow::new(-138, 0, 206), TextRow::new(-137, 0, 207), TextRow::new(-136, 0, 208),
+    TextRow::new(-135, 0, 209), TextRow::new(-134, 0, 210), TextRow::new(-133, 0, 211), TextRow::new(-132, 0, 212),
+    TextRow::new(-122, 0, 213), TextRow::new(-118, 0, 214), TextRow::new(-117, 0, 215), TextRow::new(-116, 0, 216),
+    TextRow::new(-115, 0, 217), TextRow::new(-114, 0, 218), TextRow::new(-112, 0, 219), TextRow::new(-110, 0, 220),
+    TextRow::new(-108, 0, 221), TextRow::new(-106, 0, 222), TextRow::new(-104, 0, 223), TextRow::new(-102, 0, 224),
+    TextRow::new(-100, 0, 225), TextRow::new(-98, 0, 226), TextRow::new(-96, 0, 227), TextRow::new(-94, 0, 228),
+    TextRow::new(-92, 0, 229), TextRow::new(-91, 0, 230), TextRow::new(-90, 0, 231), TextRow::new(-89, 0, 232),
+    TextRow::new(-88, 0, 233), TextRow::new(-87, 0, 234), TextRow::new(-86, 0, 235), TextRow::new(-85, 0, 236),
+    TextRow::new(-84, 0, 237), TextRow::new(-83, 0, 238), TextRow::new(-82, 0, 239), TextRow::new(-81, 0, 240),
+    TextRow::new(-80, 0, 241), TextRow::new(-80, 1, 242), TextRow::new(-78, 0, 243), TextRow::new(-78, 1, 244),
+    TextRow::new(-76, 0, 245), TextRow::new(-76, 1, 246), TextRow::new(-74, 0, 247), TextRow::new(-73, 0, 248),
+    TextRow::new(-72, 0, 249), TextRow::new(-71, 0, 250), TextRow::new(-70, 0, 251), TextRow::new(-69, 0, 252),
+    TextRow::new(-68, 0, 253), TextRow::new(-67, 0, 254), TextRow::new(-66, 0, 255), TextRow::new(-64, 0, 256),
+    TextRow::new(-63, 0, 257), TextRow::new(-62, 0, 258), TextRow::new(-61, 0, 259), TextRow::new(-60, 0, 260),
+    TextRow::new(-58, 0, 261), TextRow::new(-57, 0, 262), TextRow::new(-56, 0, 263), TextRow::new(-55, 0, 264),
+    TextRow::new(-54, 0, 265), TextRow::new(-53, 0, 266), TextRow::new(-52, 0, 267), TextRow::new(-51, 0, 268),
+    TextRow::new(-50, 0, 269), TextRow::new(-49, 0, 270), TextRow::new(-48, 0, 271), TextRow::new(-47, 0, 272),
+    TextRow::new(-46, 0, 273), TextRow::new(-45, 0, 274), TextRow::new(-44, 0, 275), TextRow::new(-43, 0, 276),
+    TextRow::new(-42, 0, 277), TextRow::new(-41, 0, 278), TextRow::new(-40, 0, 279), TextRow::new(-39, 0, 280),
+    TextRow::new(-38, 0, 281), TextRow::new(-37, 0, 282), TextRow::new(-36, 0, 283), TextRow::new(-35, 0, 284),
+    TextRow::new(-34, 0, 285), TextRow::new(-33, 0, 286), TextRow::new(-32, 0, 287), TextRow::new(-30, 0, 288),
+    TextRow::new(-28, 0, 289), TextRow::new(-26, 0, 290), TextRow::new(-25, 0, 291), TextRow::new(-25, 2, 292),
+    TextRow::new(-24, 0, 293), TextRow::new(-23, 0, 294), TextRow::new(-23, 2, 295), TextRow::new(-22, 0, 296),
+    TextRow::new(-22, 2, 297), TextRow::new(-21, 0, 298), TextRow::new(-20, 0, 299), TextRow::new(-19, 0, 300),
+    TextRow::new(-19, 2, 301), TextRow::new(-18, 0, 302), TextRow::new(-17, 0, 303), TextRow::new(-17, 2, 304),
+    TextRow::new(-16, 0, 305), TextRow::new(-15, 0, 306), TextRow::new(-14, 0, 307), TextRow::new(-13, 0, 308),
+    TextRow::new(-12, 0, 309), TextRow::new(-11, 0, 310), TextRow::new(-10, 0, 311), TextRow::new(-9, 0, 312),
+    TextRow::new(-8, 0, 313), TextRow::new(-7, 0, 314), TextRow::new(-6, 0, 315), TextRow::new(-5, 0, 316),
+    TextRow::new(-4, 0, 317), TextRow::new(-3, 0, 318), TextRow::new(-2, 0, 319), TextRow::new(-1, 0, 320),
+    TextRow::new(0, 0, 321),
+];
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 5] = [
+    (1, "handshake"), (1, "start_ssl_client"), (1, "failed to open new connection"), (1, "mbedtls_ssl_setup"),
+    (1, "pk verify failed"),
+];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 322] = [
     Meta::new(-32640, 0x32a825, 0, 0, 65535, 131, 0),
@@ -1027,8 +1162,9 @@ static META: [Meta; 322] = [
     Meta::new(-1, 0x1a801, 0, 0, 65535, 5, 0),
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
 ];
+pub(crate) static ATTRIBUTES: [Attributes; 322] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
-static NAMES: &str = "\
+pub(crate) static NAMES: Strings = Strings::new("\
 MBEDTLS_ERR_SSL_HW_ACCEL_FAILED\0\
 MBEDTLS_ERR_SSL_ALLOC_FAILED\0\
 MBEDTLS_ERR_SSL_ALLOC_FAILED\0\
@@ -1378,7 +1514,7 @@ MBEDTLS_ERR_BLOWFISH_BAD_INPUT_DATA\0\
 MBEDTLS_ERR_BLOWFISH_INVALID_KEY_LENGTH\0\
 MBEDTLS_ERR_GCM_HW_ACCEL_FAILED\0\
 MBEDTLS_ERR_CCM_HW_ACCEL_FAILED\0\
-";
+", &NAMES_AT);
 static NAMES_AT: [u32; 350] = [
     0, 32, 61, 90, 128, 160, 202, 244, 290, 330, 376, 412, 455, 494, 535, 579, 622, 665, 697, 732, 768, 804, 838, 872,
     906, 941, 977, 1013, 1048, 1083, 1117, 1154, 1194, 1231, 1269, 1307, 1345, 1368, 1401, 1430, 1461, 1486, 1511,
@@ -1400,7 +1536,7 @@ static NAMES_AT: [u32; 350] = [
     10711, 10754, 10795, 10838, 10873, 10908, 10945, 10983, 11014, 11054, 11096, 11132, 11163, 11192, 11224, 11245,
     11269, 11293, 11329, 11369, 11402, 11439, 11475, 11515, 11547, 11579,
 ];
-static MESSAGES: &str = "\
+pub(crate) static MESSAGES: Strings = Strings::new("\
 the accelerator for TLS failed, perhaps with a record in hand; connect again, and read back\0\
 memory ran out in TLS, perhaps while an answer came in; free some, connect again, and read back\0\
 memory ran out for the handshake; free some, or make the record buffers smaller, then connect again\0\
@@ -1723,7 +1859,7 @@ more random bytes were asked for than the HMAC generator gives at once; ask in p
 a file with a big number could not be read or written; check path and rights\0\
 it failed for a reason that mbedTLS does not tell, or a callback returned -1; look at errno and the debug log, and read back\0\
 nothing failed; nothing to do\0\
-";
+", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 323] = [
     0, 92, 188, 288, 353, 455, 534, 627, 730, 802, 893, 1009, 1096, 1153, 1223, 1316, 1419, 1507, 1612, 1693, 1808,
     1893, 1995, 2076, 2178, 2268, 2378, 2491, 2582, 2680, 2754, 2827, 2898, 2975, 3047, 3153, 3254, 3329, 3417, 3525,
@@ -1745,8 +1881,6 @@ static MESSAGES_AT: [u32; 323] = [
     22579, 22646, 22706, 22766, 22837, 22879, 22940, 23002, 23058, 23119, 23185, 23242, 23298, 23364, 23424, 23481,
     23571, 23627, 23690, 23751, 23815, 23880, 23933, 24009, 24067, 24122, 24185, 24270, 24347, 24472, 24502,
 ];
-static TEXTS: &str = "";
-static TEXTS_AT: [u32; 0] = [];
 static NAME_SLOTS: [Slot; 330] = [
     Slot::new(10589, 31, 320), Slot::new(6634, 31, 199), Slot::new(8131, 29, 247), Slot::new(8161, 30, 248),
     Slot::new(5320, 35, 158), Slot::new(0, 31, 0), Slot::new(5390, 30, 160), Slot::new(6321, 28, 188),
@@ -1848,21 +1982,20 @@ static ALIAS_ROWS: [u16; 27] = [
     4, 9, 11, 13, 15, 18, 24, 32, 34, 39, 52, 54, 72, 142, 193, 201, 204, 205, 212, 229, 283, 292, 295, 297, 297, 301,
     304,
 ];
+pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+    halvings: 1, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    perfect: Perfect { factor: 0xa5c7d76f183e187d, shift: 56, homes: 255, displacements: &NAME_DISPLACEMENTS },
+};
 
 /// Names, messages and attributes of these codes.
 pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "mbedtls",
     source: "mbedTLS 3.6.6, 4.1.0 and 2.28.9: include/mbedtls/*.h, psa/crypto_values.h",
-    fallback: |native, _| classify(native),
-    numbers: RowIndex { index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS },
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
     meta: &META,
     nodes: &NODES,
-    strings: [Strings::new(NAMES, &NAMES_AT), Strings::new(MESSAGES, &MESSAGES_AT), Strings::new(TEXTS, &TEXTS_AT)],
-    names: NameHash {
-        halvings: 1, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS,
-        perfect: Perfect { factor: 0xa5c7d76f183e187d, shift: 56, homes: 255, displacements: &NAME_DISPLACEMENTS },
-    },
+    strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });

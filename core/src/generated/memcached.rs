@@ -145,7 +145,115 @@ static DENSE_ROWS: [u16; 49] = [
     42, 43, 44, 46, 48, 49, 50, 51, 52, 53, 54, 55, 56, 57, 58, 59, 60, 61, 62,
 ];
 static SPARSE_ROWS: [u16; 2] = [
-    63, 64,
+    65535, 65535,
+];
+pub(crate) static ROW_INDEX: RowIndex = RowIndex {
+    index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
+};
+#[inline]
+pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
+    None
+}
+static VARIANT_SLOTS: [Variant; 16] = [
+    Variant::new(6, 1, 0x39602), Variant::new(129, 1, 0x39707), Variant::new(9, 16, 0x39602),
+    Variant::new(3, 2, 0x2521a), Variant::new(130, 1, 0x3a221), Variant::new(9, 17, 0x39708),
+    Variant::new(1, 1, 0x3560b), Variant::new(32, 1, 0x39708), Variant::new(3, 1, 0x3a604), Variant::new(0, 1, 0x0),
+    Variant::new(5, 1, 0x3960d), Variant::new(2, 1, 0x3550f), Variant::new(9, 18, 0x39708),
+    Variant::new(11, 16, 0x33521f), Variant::new(33, 1, 0x0), Variant::new(4, 1, 0x339602),
+];
+static VARIANT_DISPLACEMENTS: [u16; 16] = [
+    65531, 65528, 0, 65523, 3, 7, 0, 4, 65533, 6, 0, 4, 5, 65533, 0, 5,
+];
+static VARIANT_ROWS: [u16; 16] = [
+    14, 63, 18, 8, 64, 19, 3, 45, 7, 1, 12, 5, 20, 23, 47, 10,
+];
+pub(crate) static VARIANTS: Variants = Variants {
+    slots: &VARIANT_SLOTS,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 60, homes: 15, displacements: &VARIANT_DISPLACEMENTS },
+};
+pub(crate) static TEXTS: Strings = Strings::new("\
+\0\
+\0\
+\0\
+Not found\0\
+\0\
+Data exists for key.\0\
+\0\
+Too large.\0\
+\0\
+\0\
+Invalid arguments\0\
+\0\
+Not stored.\0\
+\0\
+Non-numeric server-side value for incr or decr\0\
+\0\
+\0\
+CLIENT_ERROR {reason}\0\
+CLIENT_ERROR cannot increment or decrement non-numeric value\0\
+CLIENT_ERROR unauthenticated\0\
+CLIENT_ERROR authentication failure\0\
+SERVER_ERROR {reason}\0\
+ERROR\0\
+ERROR Too many open connections\0\
+EXISTS\0\
+\0\
+NOT_STORED\0\
+STORED\0\
+NOT_FOUND\0\
+\0\
+\0\
+\0\
+\0\
+END\0\
+DELETED\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+Auth failure.\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+SERVER_ERROR object too large for cache\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+SERVER_ERROR out of memory {doing}\0\
+Unknown command\0\
+Out of memory\0\
+", &TEXTS_AT);
+static TEXTS_AT: [u32; 66] = [
+    0, 1, 2, 3, 13, 14, 35, 36, 47, 48, 49, 67, 68, 80, 81, 128, 129, 130, 152, 213, 242, 278, 300, 306, 338, 345,
+    346, 357, 364, 374, 375, 376, 377, 378, 382, 390, 391, 392, 393, 394, 395, 396, 397, 398, 399, 400, 414, 415, 416,
+    417, 418, 419, 459, 460, 461, 462, 463, 464, 465, 466, 467, 468, 469, 504, 520, 534,
+];
+static TEXT_ROWS: [TextRow; 24] = [
+    TextRow::new(1, 1, 3), TextRow::new(2, 1, 5), TextRow::new(3, 1, 7), TextRow::new(4, 1, 10),
+    TextRow::new(5, 1, 12), TextRow::new(6, 1, 14), TextRow::new(9, 0, 17), TextRow::new(9, 16, 18),
+    TextRow::new(9, 17, 19), TextRow::new(9, 18, 20), TextRow::new(10, 0, 21), TextRow::new(11, 0, 22),
+    TextRow::new(11, 16, 23), TextRow::new(12, 0, 24), TextRow::new(14, 0, 26), TextRow::new(15, 0, 27),
+    TextRow::new(16, 0, 28), TextRow::new(21, 0, 33), TextRow::new(22, 0, 34), TextRow::new(32, 1, 45),
+    TextRow::new(37, 0, 51), TextRow::new(48, 0, 62), TextRow::new(129, 1, 63), TextRow::new(130, 1, 64),
+];
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &TEXTS };
+pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 2] = [
+    (2, "connection refused"), (2, "econnrefused"),
 ];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 65] = [
@@ -215,8 +323,9 @@ static META: [Meta; 65] = [
     Meta::new(129, 0x39707, 1, 0, 65535, 95, 0),
     Meta::new(130, 0x3a221, 1, 0, 65535, 12, 0),
 ];
+pub(crate) static ATTRIBUTES: [Attributes; 65] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
-static NAMES: &str = "\
+pub(crate) static NAMES: Strings = Strings::new("\
 MEMCACHED_SUCCESS\0\
 PROTOCOL_BINARY_RESPONSE_SUCCESS\0\
 MEMCACHED_FAILURE\0\
@@ -292,14 +401,14 @@ PROTOCOL_BINARY_RESPONSE_DELTA_BADVAL\0\
 MEMCACHED_CONNECTION_SOCKET_CREATE_FAILURE\0\
 PROTOCOL_BINARY_RESPONSE_AUTH_ERROR\0\
 PROTOCOL_BINARY_RESPONSE_AUTH_CONTINUE\0\
-";
+", &NAMES_AT);
 static NAMES_AT: [u32; 76] = [
     0, 18, 51, 69, 105, 135, 172, 201, 232, 261, 295, 327, 351, 387, 410, 448, 479, 504, 527, 550, 573, 596, 619, 635,
     651, 673, 703, 723, 740, 759, 795, 818, 840, 861, 875, 893, 909, 924, 939, 955, 982, 1006, 1032, 1060, 1078, 1097,
     1133, 1160, 1199, 1231, 1260, 1287, 1303, 1331, 1353, 1376, 1399, 1423, 1445, 1472, 1493, 1515, 1553, 1596, 1637,
     1669, 1702, 1738, 1775, 1806, 1838, 1874, 1912, 1955, 1991, 2030,
 ];
-static MESSAGES: &str = "\
+pub(crate) static MESSAGES: Strings = Strings::new("\
 the call went well; nothing to do\0\
 the server has done it; nothing to do\0\
 the call failed, and memcached_last_error_message() may say why; read that, and read back\0\
@@ -365,84 +474,12 @@ the server failed a moment ago, and the client does not try it for retry_timeout
 the server found no room for the value, and the old one is deleted; try later, or give the server more with -m\0\
 the server does not know the command, or has no SASL; see its version, and whether it runs with -S\0\
 the server has no memory for the value, and the old one is deleted; try later, or give it more with -m\0\
-";
+", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 66] = [
     0, 34, 72, 162, 220, 302, 386, 523, 637, 700, 774, 873, 956, 1015, 1093, 1183, 1290, 1383, 1555, 1642, 1754, 1820,
     1887, 2023, 2106, 2197, 2236, 2366, 2401, 2474, 2592, 2626, 2740, 2805, 2845, 2881, 2906, 2946, 2971, 3110, 3165,
     3257, 3284, 3366, 3468, 3556, 3623, 3709, 3747, 3807, 3901, 3943, 4074, 4119, 4200, 4322, 4363, 4428, 4508, 4585,
     4660, 4700, 4840, 4951, 5050, 5153,
-];
-static TEXTS: &str = "\
-\0\
-\0\
-\0\
-Not found\0\
-\0\
-Data exists for key.\0\
-\0\
-Too large.\0\
-\0\
-\0\
-Invalid arguments\0\
-\0\
-Not stored.\0\
-\0\
-Non-numeric server-side value for incr or decr\0\
-\0\
-\0\
-CLIENT_ERROR {reason}\0\
-CLIENT_ERROR cannot increment or decrement non-numeric value\0\
-CLIENT_ERROR unauthenticated\0\
-CLIENT_ERROR authentication failure\0\
-SERVER_ERROR {reason}\0\
-ERROR\0\
-ERROR Too many open connections\0\
-EXISTS\0\
-\0\
-NOT_STORED\0\
-STORED\0\
-NOT_FOUND\0\
-\0\
-\0\
-\0\
-\0\
-END\0\
-DELETED\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-Auth failure.\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-SERVER_ERROR object too large for cache\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-SERVER_ERROR out of memory {doing}\0\
-Unknown command\0\
-Out of memory\0\
-";
-static TEXTS_AT: [u32; 66] = [
-    0, 1, 2, 3, 13, 14, 35, 36, 47, 48, 49, 67, 68, 80, 81, 128, 129, 130, 152, 213, 242, 278, 300, 306, 338, 345,
-    346, 357, 364, 374, 375, 376, 377, 378, 382, 390, 391, 392, 393, 394, 395, 396, 397, 398, 399, 400, 414, 415, 416,
-    417, 418, 419, 459, 460, 461, 462, 463, 464, 465, 466, 467, 468, 469, 504, 520, 534,
 ];
 static NAME_SLOTS: [Slot; 64] = [
     Slot::new(0, 17, 0), Slot::new(1596, 40, 63), Slot::new(955, 26, 39), Slot::new(1078, 18, 44),
@@ -470,21 +507,20 @@ static NAME_DISPLACEMENTS: [u16; 64] = [
 static ALIAS_ROWS: [u16; 10] = [
     1, 3, 5, 7, 10, 12, 14, 22, 45, 47,
 ];
+pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 58, homes: 63, displacements: &NAME_DISPLACEMENTS },
+};
 
 /// Names, messages and attributes of these codes.
 pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "memcached",
     source: "libmemcached-1.0/types/return.h 1.1.4; memcached/protocol_binary.h, proto_text.c 1.6.18",
-    fallback: |native, _| classify(native),
-    numbers: RowIndex { index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS },
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
     meta: &META,
     nodes: &NODES,
-    strings: [Strings::new(NAMES, &NAMES_AT), Strings::new(MESSAGES, &MESSAGES_AT), Strings::new(TEXTS, &TEXTS_AT)],
-    names: NameHash {
-        halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS,
-        perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 58, homes: 63, displacements: &NAME_DISPLACEMENTS },
-    },
+    strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });

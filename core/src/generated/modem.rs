@@ -442,27 +442,128 @@ const INDEX: Index = Index {
     hash: Hash::Multiply(0xa35d2623, 31),
 };
 static DENSE_ROWS: [u16; 333] = [
-    0, 1, 3, 4, 5, 6, 7, 8, 9, 65535, 10, 12, 13, 14, 15, 16, 17, 18, 19, 65535, 20, 21, 23, 24, 25, 26, 27, 28, 30,
-    31, 32, 34, 35, 65535, 65535, 65535, 65535, 65535, 36, 65535, 37, 38, 40, 42, 43, 44, 45, 46, 48, 49, 50, 52, 53,
-    54, 55, 56, 57, 58, 59, 60, 61, 62, 63, 64, 65535, 65535, 65535, 65535, 65535, 65, 65535, 65535, 65535, 65535,
-    65535, 65535, 65535, 65535, 65535, 65535, 65535, 66, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
-    65535, 65535, 65535, 65535, 65535, 67, 68, 69, 70, 71, 72, 65535, 73, 74, 75, 76, 77, 78, 79, 80, 81, 82, 84, 85,
-    86, 87, 88, 89, 90, 91, 65535, 65535, 92, 65535, 93, 94, 95, 96, 98, 100, 102, 104, 105, 106, 107, 108, 109, 110,
-    111, 112, 113, 114, 115, 116, 118, 120, 122, 123, 124, 125, 126, 127, 65535, 65535, 65535, 65535, 65535, 65535,
-    65535, 128, 129, 130, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 131, 132, 133, 134, 135, 137,
-    139, 140, 141, 142, 143, 144, 145, 146, 147, 148, 149, 150, 151, 152, 153, 154, 156, 158, 160, 162, 164, 166, 168,
-    170, 171, 172, 173, 174, 175, 176, 177, 178, 180, 182, 184, 186, 188, 190, 191, 192, 193, 194, 195, 196, 197, 198,
-    199, 200, 201, 202, 203, 204, 205, 206, 207, 208, 209, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
-    65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 210, 65535, 65535,
+    0, 1, 3, 4, 5, 6, 7, 8, 65535, 65535, 10, 12, 13, 14, 15, 16, 17, 18, 19, 65535, 20, 21, 23, 24, 25, 26, 27, 28,
+    65535, 65535, 32, 34, 35, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 37, 38, 40, 42, 43, 44, 45, 46, 48, 49,
+    50, 52, 53, 54, 55, 56, 57, 58, 59, 60, 61, 62, 63, 64, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
+    65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
+    65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 72, 65535, 73, 74, 75, 76, 77,
+    78, 79, 80, 81, 82, 84, 85, 86, 87, 88, 89, 90, 91, 65535, 65535, 92, 65535, 93, 94, 95, 96, 98, 100, 102, 104,
+    105, 106, 107, 108, 109, 110, 111, 112, 113, 114, 115, 116, 118, 120, 122, 123, 124, 125, 126, 127, 65535, 65535,
+    65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
+    65535, 131, 132, 133, 134, 135, 137, 139, 140, 141, 142, 143, 144, 145, 146, 147, 148, 149, 150, 151, 152, 153,
+    154, 156, 158, 160, 162, 164, 166, 168, 170, 171, 172, 173, 174, 175, 176, 177, 178, 180, 182, 184, 186, 188, 190,
+    191, 192, 193, 194, 195, 196, 197, 198, 199, 200, 201, 202, 203, 204, 205, 206, 207, 208, 209, 65535, 65535,
     65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
     65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
-    65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 211, 212, 213, 214, 215, 216, 65535, 65535,
-    65535, 65535, 217, 218, 219, 220, 221, 222, 223, 224, 225, 65535, 226, 227, 228, 65535, 65535, 65535, 65535,
-    65535, 65535, 65535, 229, 230, 231,
+    65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
+    65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
+    211, 212, 213, 214, 215, 216, 65535, 65535, 65535, 65535, 217, 218, 219, 220, 221, 222, 223, 224, 225, 65535, 226,
+    227, 228, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 229, 230, 231,
 ];
 static SPARSE_ROWS: [u16; 2] = [
     233, 232,
 ];
+pub(crate) static ROW_INDEX: RowIndex = RowIndex {
+    index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
+};
+#[inline]
+pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
+    None
+}
+static VARIANT_SLOTS: [Variant; 48] = [
+    Variant::new(96, 1, 0x39602), Variant::new(195, 1, 0x39602), Variant::new(111, 1, 0x39624),
+    Variant::new(130, 1, 0x3960d), Variant::new(145, 1, 0x39707), Variant::new(194, 1, 0x3a225),
+    Variant::new(41, 1, 0x3621a), Variant::new(8, 1, 0x39709), Variant::new(199, 1, 0x39707),
+    Variant::new(99, 1, 0x39707), Variant::new(30, 1, 0x39708), Variant::new(10, 1, 0x39709),
+    Variant::new(1, 1, 0x3560b), Variant::new(50, 1, 0x39709), Variant::new(144, 1, 0x39707),
+    Variant::new(208, 1, 0x39221), Variant::new(98, 1, 0x39213), Variant::new(213, 1, 0x39601),
+    Variant::new(69, 1, 0x39707), Variant::new(192, 1, 0x3521f), Variant::new(27, 1, 0x3521a),
+    Variant::new(95, 1, 0x39602), Variant::new(129, 1, 0x39707), Variant::new(197, 1, 0x3700c),
+    Variant::new(176, 1, 0x39707), Variant::new(255, 1, 0x3a201), Variant::new(210, 1, 0x39201),
+    Variant::new(160, 1, 0x3960d), Variant::new(29, 1, 0x39707), Variant::new(42, 1, 0x3521f),
+    Variant::new(21, 1, 0x39709), Variant::new(161, 1, 0x39707), Variant::new(212, 1, 0x35210),
+    Variant::new(47, 1, 0x39221), Variant::new(81, 1, 0x39224), Variant::new(128, 1, 0x39707),
+    Variant::new(196, 1, 0x39709), Variant::new(97, 1, 0x39707), Variant::new(175, 1, 0x39602),
+    Variant::new(209, 1, 0x39707), Variant::new(159, 1, 0x39602), Variant::new(193, 1, 0x39709),
+    Variant::new(28, 1, 0x39708), Variant::new(198, 1, 0x39707), Variant::new(143, 1, 0x39602),
+    Variant::new(211, 1, 0x39221), Variant::new(38, 1, 0x3621a), Variant::new(127, 1, 0x3a201),
+];
+static VARIANT_DISPLACEMENTS: [u16; 64] = [
+    1, 0, 65529, 3, 65529, 0, 65535, 65534, 6, 65534, 65535, 15, 0, 10, 8, 4, 0, 65532, 65531, 0, 0, 0, 0, 0, 23,
+    65534, 4, 0, 7, 26, 18, 2, 0, 14, 30, 28, 0, 0, 15, 0, 10, 35, 34, 65528, 0, 0, 0, 0, 29, 28, 0, 12, 0, 65532, 0,
+    30, 25, 21, 0, 0, 0, 0, 17, 20,
+];
+static VARIANT_ROWS: [u16; 48] = [
+    68, 161, 83, 103, 121, 159, 39, 9, 169, 71, 33, 11, 2, 51, 119, 179, 70, 189, 65, 155, 29, 67, 101, 165, 138, 210,
+    183, 129, 31, 41, 22, 130, 187, 47, 66, 99, 163, 69, 136, 181, 128, 157, 30, 167, 117, 185, 36, 97,
+];
+pub(crate) static VARIANTS: Variants = Variants {
+    slots: &VARIANT_SLOTS,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 58, homes: 31, displacements: &VARIANT_DISPLACEMENTS },
+};
+static TEXTS: Strings = Strings::new("", &[]);
+static TEXT_ROWS: [TextRow; 234] = [
+    TextRow::new(0, 0, 0), TextRow::new(1, 0, 1), TextRow::new(1, 1, 2), TextRow::new(2, 0, 3), TextRow::new(3, 0, 4),
+    TextRow::new(4, 0, 5), TextRow::new(5, 0, 6), TextRow::new(6, 0, 7), TextRow::new(7, 0, 8), TextRow::new(8, 1, 9),
+    TextRow::new(10, 0, 10), TextRow::new(10, 1, 11), TextRow::new(11, 0, 12), TextRow::new(12, 0, 13),
+    TextRow::new(13, 0, 14), TextRow::new(14, 0, 15), TextRow::new(15, 0, 16), TextRow::new(16, 0, 17),
+    TextRow::new(17, 0, 18), TextRow::new(18, 0, 19), TextRow::new(20, 0, 20), TextRow::new(21, 0, 21),
+    TextRow::new(21, 1, 22), TextRow::new(22, 0, 23), TextRow::new(23, 0, 24), TextRow::new(24, 0, 25),
+    TextRow::new(25, 0, 26), TextRow::new(26, 0, 27), TextRow::new(27, 0, 28), TextRow::new(27, 1, 29),
+    TextRow::new(28, 1, 30), TextRow::new(29, 1, 31), TextRow::new(30, 0, 32), TextRow::new(30, 1, 33),
+    TextRow::new(31, 0, 34), TextRow::new(32, 0, 35), TextRow::new(38, 1, 36), TextRow::new(40, 0, 37),
+    TextRow::new(41, 0, 38), TextRow::new(41, 1, 39), TextRow::new(42, 0, 40), TextRow::new(42, 1, 41),
+    TextRow::new(43, 0, 42), TextRow::new(44, 0, 43), TextRow::new(45, 0, 44), TextRow::new(46, 0, 45),
+    TextRow::new(47, 0, 46), TextRow::new(47, 1, 47), TextRow::new(48, 0, 48), TextRow::new(49, 0, 49),
+    TextRow::new(50, 0, 50), TextRow::new(50, 1, 51), TextRow::new(51, 0, 52), TextRow::new(52, 0, 53),
+    TextRow::new(53, 0, 54), TextRow::new(54, 0, 55), TextRow::new(55, 0, 56), TextRow::new(56, 0, 57),
+    TextRow::new(57, 0, 58), TextRow::new(58, 0, 59), TextRow::new(59, 0, 60), TextRow::new(60, 0, 61),
+    TextRow::new(61, 0, 62), TextRow::new(62, 0, 63), TextRow::new(63, 0, 64), TextRow::new(69, 1, 65),
+    TextRow::new(81, 1, 66), TextRow::new(95, 1, 67), TextRow::new(96, 1, 68), TextRow::new(97, 1, 69),
+    TextRow::new(98, 1, 70), TextRow::new(99, 1, 71), TextRow::new(100, 0, 72), TextRow::new(102, 0, 73),
+    TextRow::new(103, 0, 74), TextRow::new(104, 0, 75), TextRow::new(105, 0, 76), TextRow::new(106, 0, 77),
+    TextRow::new(107, 0, 78), TextRow::new(108, 0, 79), TextRow::new(109, 0, 80), TextRow::new(110, 0, 81),
+    TextRow::new(111, 0, 82), TextRow::new(111, 1, 83), TextRow::new(112, 0, 84), TextRow::new(113, 0, 85),
+    TextRow::new(114, 0, 86), TextRow::new(115, 0, 87), TextRow::new(116, 0, 88), TextRow::new(117, 0, 89),
+    TextRow::new(118, 0, 90), TextRow::new(119, 0, 91), TextRow::new(122, 0, 92), TextRow::new(124, 0, 93),
+    TextRow::new(125, 0, 94), TextRow::new(126, 0, 95), TextRow::new(127, 0, 96), TextRow::new(127, 1, 97),
+    TextRow::new(128, 0, 98), TextRow::new(128, 1, 99), TextRow::new(129, 0, 100), TextRow::new(129, 1, 101),
+    TextRow::new(130, 0, 102), TextRow::new(130, 1, 103), TextRow::new(131, 0, 104), TextRow::new(132, 0, 105),
+    TextRow::new(133, 0, 106), TextRow::new(134, 0, 107), TextRow::new(135, 0, 108), TextRow::new(136, 0, 109),
+    TextRow::new(137, 0, 110), TextRow::new(138, 0, 111), TextRow::new(139, 0, 112), TextRow::new(140, 0, 113),
+    TextRow::new(141, 0, 114), TextRow::new(142, 0, 115), TextRow::new(143, 0, 116), TextRow::new(143, 1, 117),
+    TextRow::new(144, 0, 118), TextRow::new(144, 1, 119), TextRow::new(145, 0, 120), TextRow::new(145, 1, 121),
+    TextRow::new(146, 0, 122), TextRow::new(147, 0, 123), TextRow::new(148, 0, 124), TextRow::new(149, 0, 125),
+    TextRow::new(150, 0, 126), TextRow::new(151, 0, 127), TextRow::new(159, 1, 128), TextRow::new(160, 1, 129),
+    TextRow::new(161, 1, 130), TextRow::new(171, 0, 131), TextRow::new(172, 0, 132), TextRow::new(173, 0, 133),
+    TextRow::new(174, 0, 134), TextRow::new(175, 0, 135), TextRow::new(175, 1, 136), TextRow::new(176, 0, 137),
+    TextRow::new(176, 1, 138), TextRow::new(177, 0, 139), TextRow::new(178, 0, 140), TextRow::new(179, 0, 141),
+    TextRow::new(180, 0, 142), TextRow::new(181, 0, 143), TextRow::new(182, 0, 144), TextRow::new(183, 0, 145),
+    TextRow::new(184, 0, 146), TextRow::new(185, 0, 147), TextRow::new(186, 0, 148), TextRow::new(187, 0, 149),
+    TextRow::new(188, 0, 150), TextRow::new(189, 0, 151), TextRow::new(190, 0, 152), TextRow::new(191, 0, 153),
+    TextRow::new(192, 0, 154), TextRow::new(192, 1, 155), TextRow::new(193, 0, 156), TextRow::new(193, 1, 157),
+    TextRow::new(194, 0, 158), TextRow::new(194, 1, 159), TextRow::new(195, 0, 160), TextRow::new(195, 1, 161),
+    TextRow::new(196, 0, 162), TextRow::new(196, 1, 163), TextRow::new(197, 0, 164), TextRow::new(197, 1, 165),
+    TextRow::new(198, 0, 166), TextRow::new(198, 1, 167), TextRow::new(199, 0, 168), TextRow::new(199, 1, 169),
+    TextRow::new(200, 0, 170), TextRow::new(201, 0, 171), TextRow::new(202, 0, 172), TextRow::new(203, 0, 173),
+    TextRow::new(204, 0, 174), TextRow::new(205, 0, 175), TextRow::new(206, 0, 176), TextRow::new(207, 0, 177),
+    TextRow::new(208, 0, 178), TextRow::new(208, 1, 179), TextRow::new(209, 0, 180), TextRow::new(209, 1, 181),
+    TextRow::new(210, 0, 182), TextRow::new(210, 1, 183), TextRow::new(211, 0, 184), TextRow::new(211, 1, 185),
+    TextRow::new(212, 0, 186), TextRow::new(212, 1, 187), TextRow::new(213, 0, 188), TextRow::new(213, 1, 189),
+    TextRow::new(214, 0, 190), TextRow::new(215, 0, 191), TextRow::new(216, 0, 192), TextRow::new(217, 0, 193),
+    TextRow::new(218, 0, 194), TextRow::new(219, 0, 195), TextRow::new(220, 0, 196), TextRow::new(221, 0, 197),
+    TextRow::new(222, 0, 198), TextRow::new(223, 0, 199), TextRow::new(224, 0, 200), TextRow::new(225, 0, 201),
+    TextRow::new(226, 0, 202), TextRow::new(227, 0, 203), TextRow::new(228, 0, 204), TextRow::new(229, 0, 205),
+    TextRow::new(230, 0, 206), TextRow::new(231, 0, 207), TextRow::new(232, 0, 208), TextRow::new(233, 0, 209),
+    TextRow::new(255, 1, 210), TextRow::new(300, 0, 211), TextRow::new(301, 0, 212), TextRow::new(302, 0, 213),
+    TextRow::new(303, 0, 214), TextRow::new(304, 0, 215), TextRow::new(305, 0, 216), TextRow::new(310, 0, 217),
+    TextRow::new(311, 0, 218), TextRow::new(312, 0, 219), TextRow::new(313, 0, 220), TextRow::new(314, 0, 221),
+    TextRow::new(315, 0, 222), TextRow::new(316, 0, 223), TextRow::new(317, 0, 224), TextRow::new(318, 0, 225),
+    TextRow::new(320, 0, 226), TextRow::new(321, 0, 227), TextRow::new(322, 0, 228), TextRow::new(330, 0, 229),
+    TextRow::new(331, 0, 230), TextRow::new(332, 0, 231), TextRow::new(340, 0, 232), TextRow::new(500, 0, 233),
+];
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 234] = [
     Meta::new(0, 0x7a201, 0, 0, 65535, 5, 0),
@@ -700,8 +801,9 @@ static META: [Meta; 234] = [
     Meta::new(340, 0x71013, 0, 0, 65535, 84, 0),
     Meta::new(500, 0x7a201, 0, 0, 65535, 5, 0),
 ];
+pub(crate) static ATTRIBUTES: [Attributes; 234] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
-static NAMES: &str = "\
+pub(crate) static NAMES: Strings = Strings::new("\
 CME_PHONE_FAILURE\0\
 CME_NO_CONNECTION\0\
 CMS_UNASSIGNED_NUMBER\0\
@@ -936,7 +1038,7 @@ CMS_NO_NETWORK\0\
 CMS_NETWORK_TIMEOUT\0\
 CMS_NO_CNMA_ACK_EXPECTED\0\
 CMS_UNKNOWN\0\
-";
+", &NAMES_AT);
 static NAMES_AT: [u32; 235] = [
     0, 18, 36, 58, 76, 92, 110, 125, 141, 157, 189, 210, 226, 238, 250, 266, 279, 293, 316, 329, 342, 358, 376, 412,
     426, 445, 463, 481, 506, 530, 561, 589, 611, 626, 649, 669, 693, 718, 734, 750, 772, 795, 810, 833, 849, 865, 878,
@@ -951,7 +1053,7 @@ static NAMES_AT: [u32; 235] = [
     5397, 5436, 5475, 5508, 5540, 5578, 5616, 5642, 5667, 5699, 5736, 5752, 5767, 5792, 5808, 5826, 5852, 5879, 5900,
     5912, 5927, 5943, 5956, 5970, 5982, 5995, 6008, 6027, 6045, 6061, 6086, 6101, 6121, 6146, 6158,
 ];
-static MESSAGES: &str = "\
+pub(crate) static MESSAGES: Strings = Strings::new("\
 the modem failed and does not say how; try again, then restart it with AT+CFUN=1,1\0\
 the adapter does not reach the telephone; check what connects them, then send it again\0\
 nobody has this number; correct it\0\
@@ -1186,7 +1288,7 @@ the modem is in no network, and the message was not sent; wait until AT+CREG? sa
 the network did not answer in time, and the message may have gone out; wait before you repeat it\0\
 no message waits for AT+CNMA; go on without\0\
 the modem gives no reason, and the message may have gone out; check credit, network and AT+CSCA before you repeat it\0\
-";
+", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 235] = [
     0, 83, 170, 205, 275, 391, 486, 570, 640, 735, 833, 911, 981, 1048, 1139, 1234, 1299, 1363, 1452, 1529, 1601,
     1672, 1728, 1833, 1880, 1949, 1999, 2088, 2131, 2196, 2248, 2333, 2401, 2507, 2586, 2660, 2754, 2864, 2949, 3033,
@@ -1203,8 +1305,6 @@ static MESSAGES_AT: [u32; 235] = [
     15787, 15842, 15922, 16017, 16091, 16152, 16249, 16327, 16411, 16474, 16563, 16612, 16691, 16757, 16807, 16892,
     16975, 17065, 17162, 17206, 17323,
 ];
-static TEXTS: &str = "";
-static TEXTS_AT: [u32; 0] = [];
 static NAME_SLOTS: [Slot; 209] = [
     Slot::new(5078, 25, 191), Slot::new(226, 11, 12), Slot::new(1044, 19, 53), Slot::new(1406, 30, 66),
     Slot::new(5264, 28, 196), Slot::new(481, 24, 27), Slot::new(772, 22, 40), Slot::new(941, 28, 49),
@@ -1271,21 +1371,20 @@ static NAME_DISPLACEMENTS: [u16; 256] = [
     135, 69, 18, 0, 108, 32, 189, 180, 0, 144, 0, 0, 114, 0, 110, 0, 111, 74, 0, 94, 84, 0, 0, 0,
 ];
 static ALIAS_ROWS: [u16; 0] = [];
+pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+    halvings: 1, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 56, homes: 127, displacements: &NAME_DISPLACEMENTS },
+};
 
 /// Names, messages and attributes of these codes.
 pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "modem",
     source: "3GPP TS 27.007 9.2, 27.005 3.2.5, 24.011 E.2, 23.040 9.2.3.22, by ModemManager 1.20.4 and Gammu 1.42.0",
-    fallback: |native, _| classify(native),
-    numbers: RowIndex { index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS },
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
     meta: &META,
     nodes: &NODES,
-    strings: [Strings::new(NAMES, &NAMES_AT), Strings::new(MESSAGES, &MESSAGES_AT), Strings::new(TEXTS, &TEXTS_AT)],
-    names: NameHash {
-        halvings: 1, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS,
-        perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 56, homes: 127, displacements: &NAME_DISPLACEMENTS },
-    },
+    strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });

@@ -132,6 +132,42 @@ static SPARSE_ROWS: [u16; 64] = [
     65535, 65535, 65535, 65535, 37, 65535, 65535, 65535, 65535, 65535, 36, 65535, 65535, 65535, 65535, 35, 65535,
     65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
 ];
+pub(crate) static ROW_INDEX: RowIndex = RowIndex {
+    index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
+};
+#[inline]
+pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
+    None
+}
+static VARIANT_SLOTS: [Variant; 3] = [
+    Variant::new(16, 1, 0x32641b), Variant::new(-1, 1, 0x11210), Variant::new(15, 1, 0x19221),
+];
+static VARIANT_DISPLACEMENTS: [u16; 4] = [
+    0, 0, 65534, 65535,
+];
+static VARIANT_ROWS: [u16; 3] = [
+    25, 6, 23,
+];
+pub(crate) static VARIANTS: Variants = Variants {
+    slots: &VARIANT_SLOTS,
+    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 62, homes: 3, displacements: &VARIANT_DISPLACEMENTS },
+};
+static TEXTS: Strings = Strings::new("", &[]);
+static TEXT_ROWS: [TextRow; 43] = [
+    TextRow::new(-6, 0, 0), TextRow::new(-5, 0, 1), TextRow::new(-4, 0, 2), TextRow::new(-3, 0, 3),
+    TextRow::new(-2, 0, 4), TextRow::new(-1, 0, 5), TextRow::new(-1, 1, 6), TextRow::new(0, 0, 7),
+    TextRow::new(1, 0, 8), TextRow::new(2, 0, 9), TextRow::new(3, 0, 10), TextRow::new(4, 0, 11),
+    TextRow::new(5, 0, 12), TextRow::new(6, 0, 13), TextRow::new(7, 0, 14), TextRow::new(8, 0, 15),
+    TextRow::new(9, 0, 16), TextRow::new(10, 0, 17), TextRow::new(11, 0, 18), TextRow::new(12, 0, 19),
+    TextRow::new(13, 0, 20), TextRow::new(14, 0, 21), TextRow::new(15, 0, 22), TextRow::new(15, 1, 23),
+    TextRow::new(16, 0, 24), TextRow::new(16, 1, 25), TextRow::new(17, 0, 26), TextRow::new(18, 0, 27),
+    TextRow::new(19, 0, 28), TextRow::new(20, 0, 29), TextRow::new(21, 0, 30), TextRow::new(22, 0, 31),
+    TextRow::new(23, 0, 32), TextRow::new(24, 0, 33), TextRow::new(25, 0, 34), TextRow::new(26, 0, 35),
+    TextRow::new(27, 0, 36), TextRow::new(28, 0, 37), TextRow::new(29, 0, 38), TextRow::new(30, 0, 39),
+    TextRow::new(31, 0, 40), TextRow::new(32, 0, 41), TextRow::new(33, 0, 42),
+];
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 43] = [
     Meta::new(-6, 0x19720, 0, 0, 65535, 122, 0),
@@ -178,8 +214,9 @@ static META: [Meta; 43] = [
     Meta::new(32, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(33, 0x19709, 0, 0, 65535, 1, 0),
 ];
+pub(crate) static ATTRIBUTES: [Attributes; 43] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
-static NAMES: &str = "\
+pub(crate) static NAMES: Strings = Strings::new("\
 MOSQ_ERR_QUOTA_EXCEEDED\0\
 MOSQ_ERR_AUTH_DELAYED\0\
 MOSQ_ERR_AUTH_CONTINUE\0\
@@ -241,13 +278,13 @@ MQTT_ERR_UNKNOWN\0\
 MQTT_ERR_ERRNO\0\
 MQTT_ERR_QUEUE_SIZE\0\
 MQTT_ERR_KEEPALIVE\0\
-";
+", &NAMES_AT);
 static NAMES_AT: [u32; 62] = [
     0, 24, 46, 69, 93, 113, 135, 150, 167, 182, 200, 215, 232, 254, 273, 292, 305, 327, 350, 364, 384, 401, 416, 429,
     449, 464, 483, 505, 529, 548, 564, 590, 618, 641, 668, 693, 707, 724, 754, 783, 814, 838, 861, 886, 901, 918, 933,
     951, 966, 983, 1005, 1024, 1043, 1056, 1078, 1101, 1115, 1135, 1152, 1167, 1187, 1206,
 ];
-static MESSAGES: &str = "\
+pub(crate) static MESSAGES: Strings = Strings::new("\
 a limit of the broker is reached, says its plugin interface; raise it\0\
 the plugin decides on the login later, which is no failure; wait for that\0\
 the login takes another step; go on with it\0\
@@ -291,14 +328,12 @@ an operator has closed the connection; ask them before connecting again\0\
 it exists already, says the broker's plugin interface; take that one\0\
 the plugin takes no part; nothing to do here\0\
 the web page may not use this WebSocket; allow its origin in the listener\0\
-";
+", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 44] = [
     0, 70, 144, 188, 236, 285, 356, 440, 522, 579, 681, 771, 889, 977, 1049, 1190, 1282, 1340, 1442, 1491, 1559, 1656,
     1720, 1796, 1884, 1960, 2041, 2097, 2156, 2254, 2343, 2418, 2479, 2556, 2638, 2743, 2841, 2913, 2997, 3091, 3163,
     3232, 3277, 3351,
 ];
-static TEXTS: &str = "";
-static TEXTS_AT: [u32; 0] = [];
 static NAME_SLOTS: [Slot; 61] = [
     Slot::new(886, 14, 6), Slot::new(401, 14, 21), Slot::new(838, 22, 41), Slot::new(918, 14, 8),
     Slot::new(951, 14, 10), Slot::new(693, 13, 35), Slot::new(1005, 18, 13), Slot::new(350, 13, 18),
@@ -324,21 +359,20 @@ static NAME_DISPLACEMENTS: [u16; 64] = [
 static ALIAS_ROWS: [u16; 18] = [
     6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 23, 25,
 ];
+pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 58, homes: 31, displacements: &NAME_DISPLACEMENTS },
+};
 
 /// Names, messages and attributes of these codes.
 pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "mosquitto",
     source: "mosquitto.h 2.0.11, 2.1.2; paho-mqtt (PyPI) 2.1.0",
-    fallback: |native, _| classify(native),
-    numbers: RowIndex { index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS },
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
     meta: &META,
     nodes: &NODES,
-    strings: [Strings::new(NAMES, &NAMES_AT), Strings::new(MESSAGES, &MESSAGES_AT), Strings::new(TEXTS, &TEXTS_AT)],
-    names: NameHash {
-        halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS,
-        perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 58, homes: 31, displacements: &NAME_DISPLACEMENTS },
-    },
+    strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });

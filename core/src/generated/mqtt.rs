@@ -165,6 +165,64 @@ static SPARSE_ROWS: [u16; 32] = [
     4, 80, 65535, 65535, 10, 74, 3, 65535, 79, 15, 65535, 9, 72, 2, 65535, 65535, 13, 17, 7, 70, 1, 65535, 65535, 77,
     16, 5, 65535, 0, 65535, 12, 75, 65535,
 ];
+pub(crate) static ROW_INDEX: RowIndex = RowIndex {
+    index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
+};
+#[inline]
+pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
+    None
+}
+static VARIANT_SLOTS: [Variant; 31] = [
+    Variant::new(128, 2, 0x39801), Variant::new(129, 1, 0x339824), Variant::new(144, 1, 0x339602),
+    Variant::new(162, 2, 0x39707), Variant::new(1, 2, 0x0), Variant::new(130, 1, 0x339824), Variant::new(4, 3, 0x0),
+    Variant::new(135, 1, 0x339709), Variant::new(140, 1, 0x339708), Variant::new(161, 2, 0x39707),
+    Variant::new(153, 1, 0x339602), Variant::new(137, 1, 0x33521f), Variant::new(155, 1, 0x339707),
+    Variant::new(151, 2, 0x39720), Variant::new(143, 2, 0x39602), Variant::new(2, 2, 0x0),
+    Variant::new(16, 1, 0x339707), Variant::new(135, 2, 0x39709), Variant::new(131, 1, 0x339801),
+    Variant::new(157, 1, 0x33571a), Variant::new(153, 2, 0x39602), Variant::new(128, 1, 0x339801),
+    Variant::new(149, 1, 0x339604), Variant::new(158, 2, 0x39707), Variant::new(131, 2, 0x39801),
+    Variant::new(154, 1, 0x339707), Variant::new(159, 1, 0x33521f), Variant::new(144, 2, 0x39602),
+    Variant::new(0, 0, 0), Variant::new(151, 1, 0x339720), Variant::new(156, 1, 0x33531a),
+];
+static VARIANT_DISPLACEMENTS: [u16; 32] = [
+    2, 65528, 0, 65527, 0, 65521, 0, 65523, 0, 7, 65529, 6, 4, 65525, 17, 65526, 65531, 13, 10, 1, 17, 14, 0, 0, 15,
+    0, 65534, 0, 0, 0, 2, 26,
+];
+static VARIANT_ROWS: [u16; 31] = [
+    20, 22, 46, 78, 6, 24, 11, 32, 40, 76, 60, 36, 65, 57, 44, 8, 14, 33, 26, 69, 61, 19, 53, 71, 27, 63, 73, 47,
+    65535, 56, 67,
+];
+pub(crate) static VARIANTS: Variants = Variants {
+    slots: &VARIANT_SLOTS,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 59, homes: 31, displacements: &VARIANT_DISPLACEMENTS },
+};
+static TEXTS: Strings = Strings::new("", &[]);
+static TEXT_ROWS: [TextRow; 81] = [
+    TextRow::new(-4, 0, 0), TextRow::new(-3, 0, 1), TextRow::new(-2, 0, 2), TextRow::new(-1, 0, 3),
+    TextRow::new(0, 0, 4), TextRow::new(1, 0, 5), TextRow::new(1, 2, 6), TextRow::new(2, 0, 7), TextRow::new(2, 2, 8),
+    TextRow::new(3, 0, 9), TextRow::new(4, 0, 10), TextRow::new(4, 3, 11), TextRow::new(5, 0, 12),
+    TextRow::new(16, 0, 13), TextRow::new(16, 1, 14), TextRow::new(17, 0, 15), TextRow::new(24, 0, 16),
+    TextRow::new(25, 0, 17), TextRow::new(128, 0, 18), TextRow::new(128, 1, 19), TextRow::new(128, 2, 20),
+    TextRow::new(129, 0, 21), TextRow::new(129, 1, 22), TextRow::new(130, 0, 23), TextRow::new(130, 1, 24),
+    TextRow::new(131, 0, 25), TextRow::new(131, 1, 26), TextRow::new(131, 2, 27), TextRow::new(132, 0, 28),
+    TextRow::new(133, 0, 29), TextRow::new(134, 0, 30), TextRow::new(135, 0, 31), TextRow::new(135, 1, 32),
+    TextRow::new(135, 2, 33), TextRow::new(136, 0, 34), TextRow::new(137, 0, 35), TextRow::new(137, 1, 36),
+    TextRow::new(138, 0, 37), TextRow::new(139, 0, 38), TextRow::new(140, 0, 39), TextRow::new(140, 1, 40),
+    TextRow::new(141, 0, 41), TextRow::new(142, 0, 42), TextRow::new(143, 0, 43), TextRow::new(143, 2, 44),
+    TextRow::new(144, 0, 45), TextRow::new(144, 1, 46), TextRow::new(144, 2, 47), TextRow::new(145, 0, 48),
+    TextRow::new(146, 0, 49), TextRow::new(147, 0, 50), TextRow::new(148, 0, 51), TextRow::new(149, 0, 52),
+    TextRow::new(149, 1, 53), TextRow::new(150, 0, 54), TextRow::new(151, 0, 55), TextRow::new(151, 1, 56),
+    TextRow::new(151, 2, 57), TextRow::new(152, 0, 58), TextRow::new(153, 0, 59), TextRow::new(153, 1, 60),
+    TextRow::new(153, 2, 61), TextRow::new(154, 0, 62), TextRow::new(154, 1, 63), TextRow::new(155, 0, 64),
+    TextRow::new(155, 1, 65), TextRow::new(156, 0, 66), TextRow::new(156, 1, 67), TextRow::new(157, 0, 68),
+    TextRow::new(157, 1, 69), TextRow::new(158, 0, 70), TextRow::new(158, 2, 71), TextRow::new(159, 0, 72),
+    TextRow::new(159, 1, 73), TextRow::new(160, 0, 74), TextRow::new(161, 0, 75), TextRow::new(161, 2, 76),
+    TextRow::new(162, 0, 77), TextRow::new(162, 2, 78), TextRow::new(256, 0, 79), TextRow::new(257, 0, 80),
+];
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 3] = [
+    (1, "connack"), (1, "failed to connect"), (1, "connection failed"),
+];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 81] = [
     Meta::new(-4, 0x33641d, 0, 0, 65535, 110, 0),
@@ -249,8 +307,9 @@ static META: [Meta; 81] = [
     Meta::new(256, 0x33641b, 0, 0, 65535, 104, 0),
     Meta::new(257, 0x33641d, 0, 0, 65535, 110, 0),
 ];
+pub(crate) static ATTRIBUTES: [Attributes; 81] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
-static NAMES: &str = "\
+pub(crate) static NAMES: Strings = Strings::new("\
 MQTT_CONNECTION_TIMEOUT\0\
 MQTT_CONNECTION_LOST\0\
 MQTT_CONNECT_FAILED\0\
@@ -394,7 +453,7 @@ MQTTREASONCODE_CONNECTION_RATE_EXCEEDED\0\
 MQTTREASONCODE_MAXIMUM_CONNECT_TIME\0\
 MQTTREASONCODE_SUBSCRIPTION_IDENTIFIERS_NOT_SUPPORTED\0\
 MQTTREASONCODE_WILDCARD_SUBSCRIPTIONS_NOT_SUPPORTED\0\
-";
+", &NAMES_AT);
 static NAMES_AT: [u32; 144] = [
     0, 24, 45, 65, 83, 99, 132, 153, 189, 210, 245, 283, 316, 347, 379, 396, 428, 460, 483, 503, 523, 543, 568, 593,
     616, 639, 671, 703, 735, 772, 799, 832, 855, 878, 901, 928, 948, 968, 983, 1012, 1046, 1080, 1107, 1134, 1163,
@@ -405,7 +464,7 @@ static NAMES_AT: [u32; 144] = [
     3486, 3520, 3554, 3590, 3624, 3664, 3707, 3747, 3782, 3814, 3851, 3881, 3918, 3956, 3992, 4025, 4059, 4087, 4137,
     4177, 4213, 4267, 4319,
 ];
-static MESSAGES: &str = "\
+pub(crate) static MESSAGES: Strings = Strings::new("\
 the broker did not answer in time; connect again, and count what was published last as lost\0\
 the connection to the broker broke; connect again, and count what was published last as lost\0\
 no connection to the broker could be made; check its address and port and the network, then connect again\0\
@@ -487,7 +546,7 @@ the broker has no wildcards and leaves; subscribe to each topic\0\
 the broker has no wildcards; subscribe to each topic\0\
 lwIP's client has no connection to the broker any more, or got none; connect again, and publish what had no answer\0\
 lwIP's client heard nothing from the broker for too long; connect again, and publish what had no answer\0\
-";
+", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 82] = [
     0, 92, 185, 291, 334, 364, 437, 489, 594, 646, 710, 755, 823, 919, 990, 1047, 1100, 1149, 1196, 1279, 1344, 1454,
     1544, 1606, 1705, 1763, 1865, 1943, 2031, 2106, 2180, 2258, 2353, 2439, 2534, 2599, 2705, 2779, 2824, 2928, 3034,
@@ -495,8 +554,6 @@ static MESSAGES_AT: [u32; 82] = [
     4840, 4910, 5001, 5088, 5145, 5238, 5299, 5385, 5456, 5531, 5600, 5676, 5741, 5848, 5916, 5984, 6061, 6127, 6191,
     6244, 6359, 6463,
 ];
-static TEXTS: &str = "";
-static TEXTS_AT: [u32; 0] = [];
 static NAME_SLOTS: [Slot; 118] = [
     Slot::new(65, 17, 3), Slot::new(1437, 29, 54), Slot::new(2487, 28, 6), Slot::new(3486, 33, 41),
     Slot::new(1933, 32, 72), Slot::new(316, 30, 12), Slot::new(2466, 20, 6), Slot::new(2275, 16, 4),
@@ -541,21 +598,20 @@ static ALIAS_ROWS: [u16; 62] = [
     30, 31, 34, 35, 37, 38, 39, 41, 42, 43, 45, 48, 49, 50, 51, 52, 54, 55, 58, 59, 62, 64, 66, 68, 70, 72, 74, 75,
     77,
 ];
+pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 57, homes: 63, displacements: &NAME_DISPLACEMENTS },
+};
 
 /// Names, messages and attributes of these codes.
 pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "mqtt",
     source: "MQTT 5.0, 2.4; MQTT 3.1.1, 3.2.2.3; mosquitto 2.0.11, Paho C 1.3.12, PubSubClient 2.8, lwIP 2.1.3",
-    fallback: |native, _| classify(native),
-    numbers: RowIndex { index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS },
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
     meta: &META,
     nodes: &NODES,
-    strings: [Strings::new(NAMES, &NAMES_AT), Strings::new(MESSAGES, &MESSAGES_AT), Strings::new(TEXTS, &TEXTS_AT)],
-    names: NameHash {
-        halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS,
-        perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 57, homes: 63, displacements: &NAME_DISPLACEMENTS },
-    },
+    strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });

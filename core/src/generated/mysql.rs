@@ -5334,6 +5334,2699 @@ static SPARSE_ROWS: [u16; 128] = [
     2393, 2377, 65535, 65535, 65535, 2374, 65535, 2371, 65535, 2369, 65535, 65535, 65535, 65535, 65535, 65535, 2367,
     2388, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 2380,
 ];
+pub(crate) static ROW_INDEX: RowIndex = RowIndex {
+    index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
+};
+#[inline]
+pub(crate) const fn unlisted_in(context: u16) -> Option<Verdict> {
+    match context { REFUSED => Some(Verdict::from_bits(0x80009602)), ROLLED_BACK => Some(Verdict::from_bits(0x80205511)), BROKEN => Some(Verdict::from_bits(0x8040641b)), _ => None }
+}
+static VARIANT_SLOTS: [Variant; 192] = [
+    Variant::new(1226, 3, 0x3521f), Variant::new(1180, 12, 0x235511), Variant::new(4157, 11, 0x39707),
+    Variant::new(4033, 11, 0x39602), Variant::new(4073, 11, 0x3970a), Variant::new(4080, 11, 0x35210),
+    Variant::new(5012, 11, 0x39602), Variant::new(4148, 11, 0x39602), Variant::new(2013, 2, 0x42521a),
+    Variant::new(4017, 11, 0x0), Variant::new(2026, 2, 0x41970a), Variant::new(4030, 11, 0x0),
+    Variant::new(4153, 11, 0x39602), Variant::new(1044, 3, 0x39709), Variant::new(4048, 11, 0x39602),
+    Variant::new(5014, 11, 0x39602), Variant::new(5001, 11, 0x39707), Variant::new(4019, 11, 0x39602),
+    Variant::new(5019, 11, 0x39602), Variant::new(4127, 11, 0x39603), Variant::new(4140, 11, 0x39604),
+    Variant::new(4024, 11, 0x39707), Variant::new(5003, 11, 0x3a824), Variant::new(3169, 1, 0x43541b),
+    Variant::new(4029, 11, 0x39825), Variant::new(4021, 11, 0x39602), Variant::new(5021, 11, 0x39602),
+    Variant::new(2006, 1, 0x42541b), Variant::new(2027, 2, 0x419824), Variant::new(4031, 5, 0x3560b),
+    Variant::new(4026, 11, 0x39602), Variant::new(5005, 11, 0x39604), Variant::new(4078, 11, 0x39825),
+    Variant::new(5010, 11, 0x3a825), Variant::new(4022, 11, 0x35210), Variant::new(4015, 11, 0x3960d),
+    Variant::new(1105, 12, 0x235511), Variant::new(4020, 11, 0x3960d), Variant::new(4122, 11, 0x39602),
+    Variant::new(4141, 11, 0x39825), Variant::new(4067, 11, 0x3960d), Variant::new(1049, 3, 0x3560b),
+    Variant::new(4156, 11, 0x3970e), Variant::new(4013, 11, 0x3960d), Variant::new(4012, 11, 0x39825),
+    Variant::new(4101, 11, 0x39707), Variant::new(4046, 11, 0x0), Variant::new(4004, 11, 0x39822),
+    Variant::new(4135, 11, 0x39825), Variant::new(5020, 11, 0x39602), Variant::new(2055, 2, 0x42521a),
+    Variant::new(4114, 11, 0x39602), Variant::new(4059, 11, 0x0), Variant::new(4009, 11, 0x0),
+    Variant::new(4072, 11, 0x0), Variant::new(5004, 11, 0x39604), Variant::new(1290, 6, 0x235316),
+    Variant::new(5017, 11, 0x39602), Variant::new(4158, 11, 0x39707), Variant::new(4161, 11, 0x39602),
+    Variant::new(4106, 11, 0x39603), Variant::new(4051, 11, 0x0), Variant::new(4065, 11, 0x3960d),
+    Variant::new(5006, 11, 0x39602), Variant::new(4085, 11, 0x35210), Variant::new(4119, 11, 0x0),
+    Variant::new(4064, 11, 0x39707), Variant::new(5011, 11, 0x39825), Variant::new(4138, 11, 0x3521a),
+    Variant::new(4098, 11, 0x0), Variant::new(5016, 11, 0x39602), Variant::new(5008, 11, 0x39602),
+    Variant::new(4043, 11, 0x0), Variant::new(4162, 11, 0x0), Variant::new(4069, 11, 0x39602),
+    Variant::new(1205, 4, 0x35210), Variant::new(5013, 11, 0x39602), Variant::new(4132, 11, 0x3960d),
+    Variant::new(4077, 11, 0x0), Variant::new(4166, 11, 0x0), Variant::new(5009, 11, 0x3960d),
+    Variant::new(5002, 11, 0x39707), Variant::new(4111, 11, 0x3960d), Variant::new(5007, 11, 0x39604),
+    Variant::new(4056, 11, 0x3560c), Variant::new(4145, 11, 0x39604), Variant::new(4090, 11, 0x3960d),
+    Variant::new(4035, 11, 0x39825), Variant::new(4025, 11, 0x39603), Variant::new(5000, 11, 0x3a824),
+    Variant::new(4124, 11, 0x39603), Variant::new(4014, 11, 0x39602), Variant::new(4137, 11, 0x3521a),
+    Variant::new(1053, 1, 0x43541a), Variant::new(4116, 11, 0x3a825), Variant::new(4082, 5, 0x39602),
+    Variant::new(4061, 11, 0x39708), Variant::new(4027, 11, 0x39602), Variant::new(4150, 11, 0x39602),
+    Variant::new(4006, 11, 0x3960d), Variant::new(4032, 11, 0x39602), Variant::new(4095, 11, 0x0),
+    Variant::new(4040, 11, 0x3960d), Variant::new(4129, 11, 0x3960d), Variant::new(4016, 11, 0x0),
+    Variant::new(4074, 11, 0x0), Variant::new(4108, 11, 0x3560c), Variant::new(4053, 11, 0x39707),
+    Variant::new(4034, 11, 0x39602), Variant::new(4142, 11, 0x39602), Variant::new(4087, 11, 0x0),
+    Variant::new(4121, 11, 0x39602), Variant::new(4066, 11, 0x3960d), Variant::new(4155, 11, 0x39707),
+    Variant::new(4011, 11, 0x3621d), Variant::new(4023, 11, 0x39602), Variant::new(4100, 11, 0x3560c),
+    Variant::new(4045, 11, 0x3960d), Variant::new(4134, 11, 0x39825), Variant::new(4079, 11, 0x0),
+    Variant::new(1927, 1, 0x43541b), Variant::new(4058, 11, 0x3960d), Variant::new(4147, 11, 0x39602),
+    Variant::new(4003, 11, 0x0), Variant::new(4092, 11, 0x39707), Variant::new(4037, 11, 0x39604),
+    Variant::new(4126, 11, 0x39603), Variant::new(4071, 11, 0x3960d), Variant::new(4160, 11, 0x39602),
+    Variant::new(4105, 11, 0x39603), Variant::new(4050, 11, 0x35210), Variant::new(4139, 11, 0x39825),
+    Variant::new(4084, 11, 0x0), Variant::new(4118, 11, 0x3a825), Variant::new(4063, 11, 0x39602),
+    Variant::new(4152, 11, 0x39825), Variant::new(4008, 11, 0x39602), Variant::new(4097, 11, 0x3960d),
+    Variant::new(1047, 7, 0x39707), Variant::new(4042, 11, 0x0), Variant::new(4131, 11, 0x3960d),
+    Variant::new(4076, 11, 0x39825), Variant::new(4165, 11, 0x39602), Variant::new(4110, 11, 0x39707),
+    Variant::new(4055, 11, 0x39708), Variant::new(2013, 1, 0x42541b), Variant::new(4144, 11, 0x39604),
+    Variant::new(4089, 11, 0x39602), Variant::new(4123, 11, 0x39825), Variant::new(4068, 11, 0x39602),
+    Variant::new(4102, 11, 0x39707), Variant::new(4047, 11, 0x0), Variant::new(4115, 11, 0x39825),
+    Variant::new(4081, 5, 0x39602), Variant::new(4060, 11, 0x39709), Variant::new(4149, 11, 0x39602),
+    Variant::new(4005, 11, 0x0), Variant::new(4039, 11, 0x39602), Variant::new(4128, 11, 0x0),
+    Variant::new(4107, 11, 0x39602), Variant::new(4052, 11, 0x39602), Variant::new(4086, 11, 0x39604),
+    Variant::new(5018, 11, 0x39707), Variant::new(4120, 11, 0x39604), Variant::new(4154, 11, 0x0),
+    Variant::new(4010, 11, 0x0), Variant::new(4099, 11, 0x0), Variant::new(4044, 11, 0x39602),
+    Variant::new(4133, 11, 0x39602), Variant::new(4057, 11, 0x3560b), Variant::new(4146, 11, 0x39602),
+    Variant::new(4002, 11, 0x0), Variant::new(4091, 11, 0x39707), Variant::new(4036, 11, 0x3560b),
+    Variant::new(4125, 11, 0x39603), Variant::new(4070, 11, 0x3960d), Variant::new(4159, 11, 0x39825),
+    Variant::new(4049, 11, 0x35316), Variant::new(4083, 11, 0x39707), Variant::new(5015, 11, 0x39602),
+    Variant::new(4028, 11, 0x39602), Variant::new(4062, 11, 0x39602), Variant::new(4151, 11, 0x39602),
+    Variant::new(4007, 11, 0x39603), Variant::new(4096, 11, 0x0), Variant::new(4041, 11, 0x39825),
+    Variant::new(4130, 11, 0x3960d), Variant::new(4075, 11, 0x39707), Variant::new(4164, 11, 0x0),
+    Variant::new(4054, 11, 0x39707), Variant::new(4143, 11, 0x39602), Variant::new(4088, 11, 0x39602),
+];
+static VARIANT_DISPLACEMENTS: [u16; 256] = [
+    65486, 65524, 0, 65488, 65493, 65455, 65458, 0, 14, 0, 18, 0, 65474, 65532, 65519, 65485, 0, 40, 0, 65534, 0, 0,
+    0, 0, 65473, 0, 65471, 65479, 65516, 34, 0, 0, 65533, 65495, 0, 65501, 0, 3, 59, 0, 23, 0, 65508, 0, 65527, 0,
+    65492, 65500, 0, 55, 59, 65510, 0, 24, 0, 65525, 65528, 0, 84, 0, 47, 53, 0, 65535, 0, 65522, 65515, 0, 0, 65531,
+    75, 0, 0, 72, 5, 0, 5, 39, 65505, 65510, 63, 67, 0, 31, 34, 0, 0, 65535, 0, 1, 93, 0, 56, 61, 0, 24, 0, 65513, 0,
+    65526, 0, 82, 86, 46, 51, 0, 14, 0, 18, 0, 109, 0, 65510, 0, 22, 39, 42, 3, 7, 0, 0, 98, 102, 0, 65, 69, 5, 32, 0,
+    124, 0, 127, 0, 91, 0, 65481, 57, 0, 20, 24, 113, 0, 116, 80, 81, 84, 0, 48, 52, 22, 143, 0, 106, 95, 111, 0, 74,
+    0, 65534, 40, 0, 132, 0, 65524, 0, 98, 0, 61, 0, 0, 0, 0, 65532, 120, 26, 0, 85, 88, 49, 0, 0, 143, 147, 0, 65491,
+    0, 27, 0, 75, 0, 39, 65456, 0, 133, 0, 50, 0, 100, 0, 65497, 66, 155, 158, 0, 122, 125, 0, 65488, 0, 65533, 0, 0,
+    0, 144, 148, 109, 112, 0, 76, 0, 79, 0, 171, 175, 65529, 0, 0, 100, 65530, 0, 66, 0, 112, 159, 0, 0, 125, 128, 89,
+    93, 0, 184, 0, 60, 0, 151, 155, 65500, 0, 0, 81, 84, 0, 0, 176, 0,
+];
+static VARIANT_ROWS: [u16; 192] = [
+    227, 179, 2070, 1832, 1911, 1925, 2152, 2052, 967, 1801, 981, 1826, 2062, 42, 1861, 2156, 2130, 1804, 2166, 2011,
+    2036, 1814, 2134, 1200, 1824, 1808, 2170, 958, 983, 1828, 1818, 2138, 1921, 2148, 1810, 1797, 104, 1806, 2001,
+    2038, 1899, 49, 2068, 1793, 1791, 1965, 1857, 1775, 2027, 2168, 1012, 1986, 1883, 1785, 1909, 2136, 292, 2162,
+    2072, 2078, 1973, 1867, 1895, 2140, 1935, 1995, 1893, 2150, 2032, 1959, 2160, 2144, 1851, 2080, 1903, 205, 2154,
+    2021, 1919, 2087, 2146, 2132, 1982, 2142, 1877, 2046, 1945, 1836, 1816, 2128, 2005, 1795, 2030, 54, 1990, 1929,
+    1887, 1820, 2056, 1779, 1830, 1953, 1845, 2015, 1799, 1913, 1977, 1871, 1834, 2040, 1939, 1999, 1897, 2066, 1789,
+    1812, 1963, 1855, 2025, 1923, 898, 1881, 2050, 1773, 1949, 1840, 2009, 1907, 2076, 1971, 1865, 2034, 1933, 1993,
+    1891, 2060, 1783, 1957, 46, 1849, 2019, 1917, 2085, 1980, 1875, 966, 2044, 1943, 2003, 1901, 1967, 1859, 1988,
+    1927, 1885, 2054, 1777, 1843, 2013, 1975, 1869, 1937, 2164, 1997, 2064, 1787, 1961, 1853, 2023, 1879, 2048, 1771,
+    1947, 1838, 2007, 1905, 2074, 1863, 1931, 2158, 1822, 1889, 2058, 1781, 1955, 1847, 2017, 1915, 2083, 1873, 2042,
+    1941,
+];
+pub(crate) static VARIANTS: Variants = Variants {
+    slots: &VARIANT_SLOTS,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 56, homes: 127, displacements: &VARIANT_DISPLACEMENTS },
+};
+pub(crate) static TEXTS: Strings = Strings::new("\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+Unknown command\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+tikv aborts txn: {reason}\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+Got error 149 {reason} during COMMIT\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+The {server} server is running with the {option}read-only option so it cannot execute this statement\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+Lost connection to {server} at '{phase}', system error: {errno}\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+None of the log-sinks selected in @@global.log_error_services supports writing to the performance schema. The server will not be able to make the current runs' error events available in performance_schema.error_log. To change this, add a log-sink that supports the performance schema to @@global.log_error_services\0\
+\0\
+@@global.log_error_services lists more than one log-filter service. This is discouraged as it will make it hard to understand which rule in which filter affected a log-event\0\
+\0\
+Could not open file '{x}' for error logging{x}{x}\0\
+\0\
+User {x} is referenced as a definer account in {x}\0\
+\0\
+Operation {x} failed for {x} as it is referenced as a definer account in {x}\0\
+\0\
+Decimal number in regular expression is too large\0\
+\0\
+The variable \"{x}\" has a non-integer based type\0\
+\0\
+Reads with serializable isolation/SELECT FOR SHARE are not supported for ACL tables\0\
+\0\
+The statement is unsafe because it updates a table depending on ACL table read operation. As storage engine row locks are skipped for ACL table, it may not have same effect on source and replica\0\
+\0\
+STOP REPLICA command execution is incomplete: Replica Monitor thread got the stop signal, thread is busy, Monitor thread will stop once the current task is complete\0\
+\0\
+The Replica Monitor thread failed to start\0\
+\0\
+Replication cannot start{x} with ASSIGN_GTIDS_TO_ANONYMOUS_TRANSACTIONS = LOCAL|<UUID> as this server uses @@GLOBAL.GTID_MODE <> ON\0\
+\0\
+The options ASSIGN_GTIDS_TO_ANONYMOUS_TRANSACTIONS = LOCAL|<UUID> and SOURCE_AUTO_POSITION = 1 cannot be used together\0\
+\0\
+CHANGE REPLICATION SOURCE TO ASSIGN_GTIDS_TO_ANONYMOUS_TRANSACTIONS = LOCAL|<UUID> cannot be executed because @@GLOBAL.GTID_MODE <> ON\0\
+\0\
+The value of sql_replica_skip_counter will only take effect for channels running with ASSIGN_GTIDS_TO_ANONYMOUS_TRANSACTIONS <> OFF\0\
+\0\
+Using ASSIGN_GTIDS_TO_ANONYMOUS_TRANSACTIONS creates limitations on the replication topology - you cannot fail over between downstream and upstream servers. Only use this option if it is not possible to enable GTIDs on the source, for instance, because of lack of permissions. If possible, use the procedure for enabling GTID transactions online instead, as described in the documentation\0\
+\0\
+\0\
+The SQL_AFTER_GTIDS or SQL_BEFORE_GTIDS clauses for START REPLICA cannot be used when the replication channel is configured with ASSIGN_GTIDS_TO_ANONYMOUS_TRANSACTIONS = LOCAL|<UUID>\0\
+\0\
+Replication '{x}' is configured with ASSIGN_GTIDS_TO_ANONYMOUS_TRANSACTIONS = <UUID> where the UUID value is equal to the group_replication_group_name\0\
+\0\
+CHANGE REPLICATION SOURCE TO ASSIGN_GTIDS_TO_ANONYMOUS_TRANSACTIONS = <UUID> cannot be executed because the UUID value is equal to the group_replication_group_name\0\
+\0\
+The group_replication_recovery channel is still running, most likely it is waiting for a database/table lock, which is preventing the channel from stopping. Please check database/table locks, including the ones created by backup tools\0\
+\0\
+AUTOEXTEND_SIZE should be a multiple of {x}M\0\
+\0\
+InnoDB: \"{x}\" not allowed with general tablespaces\0\
+\0\
+AUTOEXTEND_SIZE value should be between {x}M and {x}M\0\
+\0\
+AUTOEXTEND_SIZE clause is not valid for {x} tablespace\0\
+\0\
+User account {x} is directly or indirectly granted to the role {x}. The GRANT would create a loop\0\
+\0\
+A table must have at least one visible column\0\
+\0\
+Compression failed with the following error : {x}\0\
+\0\
+The parameter network_namespace is reserved for future use. Please use the CHANGE REPLICATION SOURCE command to set channel network_namespace parameter\0\
+\0\
+Referenced trigger '{name}' for the given action time and event type does not exist\0\
+\0\
+Invalid cast from {x} to {x}\0\
+\0\
+Invalid cast from {x} to {x}. A polygon ring is in the wrong direction\0\
+\0\
+Arguments to function {x} contains geometries with different SRIDs: {x} and {x}. All geometries must have the same SRID\0\
+\0\
+Keyring reload failed. Please check error log for more details\0\
+\0\
+Tablespace '{x}' is invalid for SDI operations\0\
+\0\
+Value too long setting SOURCE_COMPRESSION_ALGORITHMS option to a {x} chars long string for channel '{x}'\0\
+\0\
+\0\
+CHANGE REPLICATION SOURCE TO ASSIGN_GTIDS_TO_ANONYMOUS_TRANSACTIONS = <UUID> cannot be executed because the UUID value is equal to the group_replication_view_change_uuid\0\
+\0\
+Replication '{x}' is configured with ASSIGN_GTIDS_TO_ANONYMOUS_TRANSACTIONS = <UUID> where the UUID value is equal to the group_replication_view_change_uuid\0\
+\0\
+Unable to retrieve group_replication_view_change_uuid variable during server checks on replication operations\0\
+\0\
+Both audit_log_max_size and audit_log_prune_seconds are set to non-zero. audit_log_max_size takes precedence and audit_log_prune_seconds is ignored\0\
+\0\
+audit_log_rotate_on_size is not granular enough for the value of audit_log_max_size supplied. Should be at least {x} times smaller\0\
+\0\
+Create/Alter user has failed, Configured user realm as authentication string is empty, Please make sure to configure authentication string as user realm\0\
+\0\
+Cannot install the {x} plugin when the {x} plugin is installed\0\
+\0\
+{x} error logging component(s) failed to flush. For file-based logs this can happen when the path or permissions of the log-file have changed. Failure to flush filed-based logs may affect log-rotation\0\
+\0\
+The until clause SQL_AFTER_MTS_GAPS is being used for channel '{x}' when GTID_MODE = ON and SOURCE_AUTO_POSITION=1 meaning the server did not compute internally what gaps may exist in the relay log transaction execution. To close any execution gaps use either the SQL_BEFORE_GTIDS or SQL_AFTER_GTIDS until clause\0\
+\0\
+Invalid target for assignment in INSERT or UPDATE statement '{x}'\0\
+\0\
+This operation cannot be performed on a Group Replication secondary member, it must be done on the group primary\0\
+\0\
+Unable to propagate the SOURCE_CONNECTION_AUTO_FAILOVER value for channel '{x}' to group replication members. Please retry the operation\0\
+\0\
+audit_log_format_unix_timestamp is applicable only when audit_log_format = JSON\0\
+\0\
+Invalid plugin \"{x}\" specified as {x} factor during \"{x}\"\0\
+\0\
+IDENTIFIED BY clause during \"{x}\" not supported for plugin \"{x}\"\0\
+\0\
+This operation is not supported for plugin \"{x}\"\0\
+\0\
+Authentication plugin requires registration. Please refer ALTER USER syntax or set --register-factor command line option to do registration\0\
+\0\
+{x} factor authentication method exists. Please do ALTER USER... DROP {x} factor before doing this operation OR do ALTER USER... MODIFY {x} factor... to modify existing {x} factor authentication method\0\
+\0\
+{x} factor authentication method doesn't exist. Please do ALTER USER... ADD {x} factor... before doing this operation\0\
+\0\
+{x} factor authentication method does not match against authentication policy. Please refer @@authentication_policy system variable\0\
+\0\
+The registration for {x} factor authentication method is already completed. You cannot perform registration multiple times\0\
+\0\
+The registration operation is not allowed for user '{x}'@'{x}'. The operation can only be performed in user's own session\0\
+\0\
+Authentication plugin's registration failed\0\
+\0\
+{x} factor authentication method should be added before {x} factor authentication method\0\
+\0\
+Authentication factor should be different\0\
+\0\
+The operation \"{x}\" cannot be performed for user '{x}'@'{x}' configured to connect without a password\0\
+\0\
+GTID_ONLY cannot be enabled for replication channel '{x}'. You need GTID_MODE = ON, SOURCE_AUTO_POSITION = 1 and REQUIRE_ROW_FORMAT = 1\0\
+\0\
+REQUIRE_ROW_FORMAT cannot be disabled for replication channel '{x}' when GTID_ONLY=1\0\
+\0\
+SOURCE_AUTO_POSITION cannot be disabled for replication channel '{x}' when GTID_ONLY=1\0\
+\0\
+When disabling GTID_ONLY and SOURCE_AUTO_POSITION FOR CHANNEL '{x}' you must provide SOURCE_LOG_FILE and SOURCE_LOG_POS as source positions are invalid\0\
+\0\
+When disabling SOURCE_AUTO_POSITION FOR CHANNEL '{x}' you must provide SOURCE_LOG_FILE and SOURCE_LOG_POS as source positions are invalid\0\
+\0\
+When configuring a group replication channel you must do it when GTID_MODE = ON\0\
+\0\
+Replication cannot start{x} with GTID_ONLY = 1 as this server uses @@GLOBAL.GTID_MODE <> ON\0\
+\0\
+The replication positions relative to the source may be out-of-date on channel '{x}', due to the use of GTID_ONLY=1. The out-of-date positions can still be used in some cases so, in order to update them, we suggest that you start the replication to receive and apply at least one transaction, which will set the positions to valid values\0\
+\0\
+SSL fips mode error: {x}\0\
+\0\
+{x}={x} is outside the valid range [{x},{x}]. {x} will be used\0\
+\0\
+MATCH does not support ROLLUP columns\0\
+\0\
+Missing locale resource in regular expression library\0\
+\0\
+Regular expression library used default (root) locale\0\
+\0\
+Missing data file in regular expression library\0\
+\0\
+'{x}' is a collation of the deprecated character set {x}. Please consider using {x} with an appropriate collation instead\0\
+\0\
+The {x} was called when there was already another concurrent call to this procedure. No action was taken. Wait for other calls to {x} to finish before retrying\0\
+\0\
+Unknown structured system variable or ROW routine variable '{x}'\0\
+\0\
+Row variable '{x}' does not have a field '{x}'\0\
+\0\
+Need to rebuild the table to change column type\0\
+\0\
+This function '{x}' has the same name as a loadable function (UDF). To invoke the stored function, it is necessary to qualify it with the schema name\0\
+\0\
+Could not purge binary logs since another session is executing LOCK INSTANCE FOR BACKUP. Wait for that session to release the lock\0\
+\0\
+Too many windows in SELECT: {x}. Maximum allowed is {x}. Use named windows to share windows between window functions\0\
+\0\
+\0\
+\0\
+Comment for {x} '{x}' contains an invalid {x} character string: '{x}'\0\
+\0\
+Definition of {x} '{x}.{x}' contains an invalid {x} character string: '{x}'\0\
+\0\
+Can't execute the given command when @@SESSION.GTID_NEXT == 'UUID:NUMBER'\0\
+\0\
+XA: Temporary tables cannot be accessed inside XA transactions when xa_detach_on_prepare=ON\0\
+\0\
+Maximum row versions reached for table {x}. No more columns can be added or dropped instantly. Please use COPY/INPLACE\0\
+\0\
+\0\
+\0\
+Delimiter '{x}' in position {x} in datetime value '{x}' at row {x} is deprecated. Prefer the standard '{x}'\0\
+\0\
+Delimiter '{x}' in position {x} in datetime value '{x}' at row {x} is superfluous and is deprecated. Please remove\0\
+\0\
+Cannot persist SENSITIVE system variable '{x}' because keyring component support is unavailable\0\
+\0\
+SENSITIVE system variable '{x}' was persisted without encryption. Consider restarting server with keyring component support to persist SENSITIVE variables securely\0\
+\0\
+Trigger '{x}' already exists on the table '{x}'.'{x}'\0\
+\0\
+Trigger '{x}'.'{x}' already exists on a different table. The 'IF NOT EXISTS' clause is only supported for triggers associated with the same table\0\
+\0\
+This function '{x}' has the same name as a native function. The 'IF NOT EXISTS' clause is not supported while creating a loadable function with the same name as a native function\0\
+\0\
+SET PASSWORD has no significance for user '{x}'@'{x}' as the authentication method used doesn't store authentication data in the MySQL server. Please consider using ALTER USER instead if you want to change authentication parameters\0\
+\0\
+\0\
+\0\
+Latitude of origin must be within [-90, 90] degrees, specified in the SRS angular unit\0\
+\0\
+Longitude of origin must be within (-180, 180] degrees, specified in the SRS angular unit\0\
+\0\
+The spatial reference system definition for SRID {x} contains unused projection parameter \"{x}\"\0\
+\0\
+Failed to generate invisible primary key. Column 'my_row_id' already exists\0\
+\0\
+\0\
+Altering generated invisible primary key column 'my_row_id' is not allowed\0\
+\0\
+Please drop primary key column to be able to drop generated invisible primary key\0\
+\0\
+\0\
+\0\
+Recursive table reference in EXCEPT or INTERSECT operand is not allowed\0\
+\0\
+Error when trying to fetch information from security context object, when trying to connect the server\0\
+\0\
+Error in command service backend interface, because of : \"{x}\"\0\
+\0\
+\0\
+The 'SET GLOBAL group_replication_force_members={x}' command encountered a failure. {x}\0\
+\0\
+Using {x} as unquoted identifier is deprecated, please use quotes or rename the identifier\0\
+\0\
+Max number of duplicate rows in INTERSECT ALL exceeded\0\
+\0\
+Query threads count({x}) exceeds transaction threads limit({x}) per group. Please use query threads count per group smaller or equal to max transaction threads limit per group\0\
+\0\
+Invalid timestamp format in {x} udf\0\
+\0\
+SHAPE_PREDICTION UDF {x} got error because of {x}\0\
+\0\
+Height parameter must be non negative\0\
+\0\
+Scaling parameter must be non negative\0\
+\0\
+Zone width parameter must be an integer between 1-60\0\
+\0\
+Latitude of origin must be +-90 degrees, specified in the SRS angular unit, in Polar Stereographic (variant A) projection method (EPSG:9810)\0\
+\0\
+The client is using a deprecated CLIENT_NO_SCHEMA client option. CLIENT_NO_SCHEMA will be removed in a future release\0\
+\0\
+Table '{x}' is not empty\0\
+\0\
+Table '{x}' has no primary key\0\
+\0\
+Table '{x}' is in a shared tablespace\0\
+\0\
+Table '{x}' has indexes other than primary key\0\
+\0\
+[IN PRIMARY KEY ORDER] specified but data not sorted: '{x}'\0\
+\0\
+Bulk executor error: {x}\0\
+\0\
+Bulk reader failed to initialize libcurl\0\
+\0\
+\0\
+Bulk reader got error response from server: {x}\0\
+\0\
+Bulk reader got error in communication with source server, check the error log for additional details\0\
+\0\
+Bulk loader failed in Innodb storage engine, check the error log for additional details\0\
+\0\
+CSV column too big for leftover buffer\0\
+\0\
+Bulk loader component error: {x}\0\
+\0\
+The first file being loaded contained less lines than the ignore clause\0\
+\0\
+Missing ENCLOSED BY character at row {x} in file '{x}'. Add OPTIONALLY to the ENCLOSED BY clause to allow this input\0\
+\0\
+The number of input columns that need to be buffered for parsing exceeded predefined buffer max size for file '{x}'\0\
+\0\
+The column data that needed to be copied due to escaped characters exceeded the size of the internal copy buffer for file '{x}'\0\
+\0\
+Unexpected end of input found at row {x} in file '{x}'. Data for some columns is missing\0\
+\0\
+Unexpected row terminator found at row {x} in file '{x}'. Data for some columns is missing\0\
+\0\
+Unexpected characters after ending ENCLOSED BY character found at row {x} in file '{x}'\0\
+\0\
+Unexpected characters after NULL escape (\\N) found at row {x} in file '{x}'\0\
+\0\
+Unexpected characters after column terminator found at row {x} in file '{x}'\0\
+\0\
+Unexpected end of input found at row {x} in file '{x}' resulting in incomplete escape sequence\0\
+\0\
+LOAD BULK DATA into table '{x}' failed: {x}\0\
+\0\
+Incorrect {x} value: '{x}' for column '{x}' at row {x} in file '{x}'\0\
+\0\
+NULL supplied to NOT NULL column '{x}' at row {x} in file '{x}'\0\
+\0\
+On a Group Replication channel, setting REQUIRE_TABLE_PRIMARY_KEY_CHECK to 'GENERATE' is not allowed\0\
+\0\
+Cannot change the '{x}' system variable in read-only mode\0\
+\0\
+Column can't be added or dropped with ALGORITHM=INSTANT as either max possible row size already crosses max permissible row size or may cross it after add. Try ALGORITHM=INPLACE/COPY\0\
+\0\
+Column can't be added to '{x}' with ALGORITHM=INSTANT anymore. Please try ALGORITHM=INPLACE/COPY\0\
+\0\
+Failed to set persisted options\0\
+\0\
+The value supplied for {x} in the SET list cannot be null\0\
+\0\
+The assignment of {x} in SET doesn't match any of the variables registered by the component(s)\0\
+\0\
+'{x}' is a user defined collation. User defined collations are deprecated and will be removed in a future release. Consider using a compiled collation instead\0\
+\0\
+\0\
+Immediately starting the version comment after the version number is deprecated and may change behavior in a future release. Please insert a white-space character after the version number\0\
+\0\
+The new password must have at least '{x}' characters that are different from the old password. It has only '{x}' character(s) different. For this comparison, uppercase letters and lowercase letters are considered to be equal\0\
+\0\
+'{x}' is deprecated and will be removed in a future release. {x}\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+Capability prepare failed for '{x}'\0\
+\0\
+Capability '{x}' doesn't exist\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+Wrong number of fields in row being inserted\0\
+\0\
+Invalid number of arguments, expected value for '{x}'\0\
+\0\
+Invalid data type for argument '{x}', expected '{x}' type\0\
+\0\
+Invalid value for argument '{x}'\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+", &TEXTS_AT);
+static TEXTS_AT: [u32; 2406] = [
+    0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30,
+    31, 32, 33, 34, 35, 36, 37, 38, 39, 40, 41, 42, 43, 44, 45, 46, 62, 63, 64, 65, 66, 67, 68, 69, 70, 71, 72, 73,
+    74, 75, 76, 77, 78, 79, 80, 81, 82, 83, 84, 85, 86, 87, 88, 89, 90, 91, 92, 93, 94, 95, 96, 97, 98, 99, 100, 101,
+    102, 103, 104, 105, 106, 107, 108, 109, 110, 111, 112, 113, 114, 115, 116, 117, 118, 119, 145, 146, 147, 148, 149,
+    150, 151, 152, 153, 154, 155, 156, 157, 158, 159, 160, 161, 162, 163, 164, 165, 166, 167, 168, 169, 170, 171, 172,
+    173, 174, 175, 176, 177, 178, 179, 180, 181, 182, 183, 184, 185, 186, 187, 188, 189, 190, 191, 192, 193, 194, 195,
+    196, 197, 198, 199, 200, 201, 202, 203, 204, 205, 206, 207, 208, 209, 210, 211, 212, 213, 214, 215, 216, 217, 218,
+    219, 256, 257, 258, 259, 260, 261, 262, 263, 264, 265, 266, 267, 268, 269, 270, 271, 272, 273, 274, 275, 276, 277,
+    278, 279, 280, 281, 282, 283, 284, 285, 286, 287, 288, 289, 290, 291, 292, 293, 294, 295, 296, 297, 298, 299, 300,
+    301, 302, 303, 304, 305, 306, 307, 308, 309, 310, 311, 312, 313, 314, 315, 316, 317, 318, 319, 320, 321, 322, 323,
+    324, 325, 326, 327, 328, 329, 330, 331, 332, 333, 334, 335, 336, 337, 338, 339, 340, 341, 342, 343, 344, 345, 346,
+    347, 348, 349, 350, 351, 352, 353, 354, 355, 356, 357, 358, 359, 360, 361, 362, 363, 364, 365, 366, 367, 368, 469,
+    470, 471, 472, 473, 474, 475, 476, 477, 478, 479, 480, 481, 482, 483, 484, 485, 486, 487, 488, 489, 490, 491, 492,
+    493, 494, 495, 496, 497, 498, 499, 500, 501, 502, 503, 504, 505, 506, 507, 508, 509, 510, 511, 512, 513, 514, 515,
+    516, 517, 518, 519, 520, 521, 522, 523, 524, 525, 526, 527, 528, 529, 530, 531, 532, 533, 534, 535, 536, 537, 538,
+    539, 540, 541, 542, 543, 544, 545, 546, 547, 548, 549, 550, 551, 552, 553, 554, 555, 556, 557, 558, 559, 560, 561,
+    562, 563, 564, 565, 566, 567, 568, 569, 570, 571, 572, 573, 574, 575, 576, 577, 578, 579, 580, 581, 582, 583, 584,
+    585, 586, 587, 588, 589, 590, 591, 592, 593, 594, 595, 596, 597, 598, 599, 600, 601, 602, 603, 604, 605, 606, 607,
+    608, 609, 610, 611, 612, 613, 614, 615, 616, 617, 618, 619, 620, 621, 622, 623, 624, 625, 626, 627, 628, 629, 630,
+    631, 632, 633, 634, 635, 636, 637, 638, 639, 640, 641, 642, 643, 644, 645, 646, 647, 648, 649, 650, 651, 652, 653,
+    654, 655, 656, 657, 658, 659, 660, 661, 662, 663, 664, 665, 666, 667, 668, 669, 670, 671, 672, 673, 674, 675, 676,
+    677, 678, 679, 680, 681, 682, 683, 684, 685, 686, 687, 688, 689, 690, 691, 692, 693, 694, 695, 696, 697, 698, 699,
+    700, 701, 702, 703, 704, 705, 706, 707, 708, 709, 710, 711, 712, 713, 714, 715, 716, 717, 718, 719, 720, 721, 722,
+    723, 724, 725, 726, 727, 728, 729, 730, 731, 732, 733, 734, 735, 736, 737, 738, 739, 740, 741, 742, 743, 744, 745,
+    746, 747, 748, 749, 750, 751, 752, 753, 754, 755, 756, 757, 758, 759, 760, 761, 762, 763, 764, 765, 766, 767, 768,
+    769, 770, 771, 772, 773, 774, 775, 776, 777, 778, 779, 780, 781, 782, 783, 784, 785, 786, 787, 788, 789, 790, 791,
+    792, 793, 794, 795, 796, 797, 798, 799, 800, 801, 802, 803, 804, 805, 806, 807, 808, 809, 810, 811, 812, 813, 814,
+    815, 816, 817, 818, 819, 820, 821, 822, 823, 824, 825, 826, 827, 828, 829, 830, 831, 832, 833, 834, 835, 836, 837,
+    838, 839, 840, 841, 842, 843, 844, 845, 846, 847, 848, 849, 850, 851, 852, 853, 854, 855, 856, 857, 858, 859, 860,
+    861, 862, 863, 864, 865, 866, 867, 868, 869, 870, 871, 872, 873, 874, 875, 876, 877, 878, 879, 880, 881, 882, 883,
+    884, 885, 886, 887, 888, 889, 890, 891, 892, 893, 894, 895, 896, 897, 898, 899, 900, 901, 902, 903, 904, 905, 906,
+    907, 908, 909, 910, 911, 912, 913, 914, 915, 916, 917, 918, 919, 920, 921, 922, 923, 924, 925, 926, 927, 928, 929,
+    930, 931, 932, 933, 934, 935, 936, 937, 938, 939, 940, 941, 942, 943, 944, 945, 946, 947, 948, 949, 950, 951, 952,
+    953, 954, 955, 956, 957, 958, 959, 960, 961, 962, 963, 964, 965, 966, 967, 968, 969, 970, 971, 972, 973, 974, 975,
+    976, 977, 978, 979, 980, 981, 982, 983, 984, 985, 986, 987, 988, 989, 990, 991, 992, 993, 994, 995, 996, 997, 998,
+    999, 1000, 1001, 1002, 1003, 1004, 1005, 1006, 1007, 1008, 1009, 1010, 1011, 1012, 1013, 1014, 1015, 1016, 1017,
+    1018, 1019, 1020, 1021, 1022, 1023, 1024, 1025, 1026, 1027, 1028, 1029, 1030, 1031, 1032, 1033, 1034, 1035, 1036,
+    1037, 1038, 1039, 1040, 1041, 1042, 1043, 1044, 1045, 1046, 1047, 1048, 1049, 1050, 1051, 1052, 1053, 1054, 1055,
+    1056, 1057, 1058, 1059, 1060, 1061, 1062, 1063, 1064, 1065, 1066, 1067, 1068, 1069, 1070, 1071, 1072, 1073, 1074,
+    1075, 1076, 1077, 1078, 1079, 1080, 1081, 1082, 1083, 1084, 1085, 1086, 1087, 1088, 1089, 1090, 1091, 1092, 1093,
+    1094, 1095, 1096, 1097, 1098, 1099, 1100, 1101, 1102, 1103, 1104, 1105, 1106, 1107, 1108, 1109, 1110, 1111, 1112,
+    1113, 1114, 1115, 1116, 1117, 1118, 1119, 1120, 1121, 1122, 1123, 1124, 1125, 1126, 1127, 1128, 1129, 1130, 1131,
+    1132, 1133, 1134, 1135, 1136, 1137, 1138, 1139, 1140, 1141, 1142, 1143, 1207, 1208, 1209, 1210, 1211, 1212, 1213,
+    1214, 1215, 1216, 1217, 1218, 1219, 1220, 1221, 1222, 1223, 1224, 1225, 1226, 1227, 1228, 1229, 1230, 1231, 1232,
+    1233, 1234, 1235, 1236, 1237, 1238, 1239, 1240, 1241, 1242, 1243, 1244, 1245, 1246, 1247, 1248, 1249, 1250, 1251,
+    1252, 1253, 1254, 1255, 1256, 1257, 1258, 1259, 1260, 1261, 1262, 1263, 1264, 1265, 1266, 1267, 1268, 1269, 1270,
+    1271, 1272, 1273, 1274, 1275, 1276, 1277, 1278, 1279, 1280, 1281, 1282, 1283, 1284, 1285, 1286, 1287, 1288, 1289,
+    1290, 1291, 1292, 1293, 1294, 1295, 1296, 1297, 1298, 1299, 1300, 1301, 1302, 1303, 1304, 1305, 1306, 1307, 1308,
+    1309, 1310, 1311, 1312, 1313, 1314, 1315, 1316, 1317, 1318, 1319, 1320, 1321, 1322, 1323, 1324, 1325, 1326, 1327,
+    1328, 1329, 1330, 1331, 1332, 1333, 1334, 1335, 1336, 1337, 1338, 1339, 1340, 1341, 1342, 1343, 1344, 1345, 1346,
+    1347, 1348, 1349, 1350, 1351, 1352, 1353, 1354, 1355, 1356, 1357, 1358, 1359, 1360, 1361, 1362, 1363, 1364, 1365,
+    1366, 1367, 1368, 1369, 1370, 1371, 1372, 1373, 1374, 1375, 1376, 1377, 1378, 1379, 1380, 1381, 1382, 1383, 1384,
+    1385, 1386, 1387, 1388, 1389, 1390, 1391, 1392, 1393, 1394, 1395, 1396, 1397, 1398, 1399, 1400, 1401, 1402, 1403,
+    1404, 1405, 1406, 1407, 1408, 1409, 1410, 1411, 1412, 1413, 1414, 1415, 1416, 1417, 1418, 1419, 1420, 1421, 1422,
+    1423, 1424, 1425, 1426, 1427, 1428, 1429, 1430, 1431, 1432, 1433, 1434, 1435, 1436, 1437, 1438, 1439, 1440, 1441,
+    1442, 1443, 1444, 1445, 1446, 1447, 1448, 1449, 1450, 1451, 1452, 1453, 1454, 1455, 1456, 1457, 1458, 1459, 1460,
+    1461, 1462, 1463, 1464, 1465, 1466, 1467, 1468, 1469, 1470, 1471, 1472, 1473, 1474, 1475, 1476, 1477, 1478, 1479,
+    1480, 1481, 1482, 1483, 1484, 1485, 1486, 1487, 1488, 1489, 1490, 1491, 1492, 1493, 1494, 1495, 1496, 1497, 1498,
+    1499, 1500, 1501, 1502, 1503, 1504, 1505, 1506, 1507, 1508, 1509, 1510, 1511, 1512, 1513, 1514, 1515, 1516, 1517,
+    1518, 1519, 1520, 1521, 1522, 1523, 1524, 1525, 1526, 1527, 1528, 1529, 1530, 1531, 1532, 1533, 1534, 1535, 1536,
+    1537, 1538, 1539, 1540, 1541, 1542, 1543, 1544, 1545, 1546, 1547, 1548, 1549, 1550, 1551, 1552, 1553, 1554, 1555,
+    1556, 1557, 1558, 1559, 1560, 1561, 1562, 1563, 1564, 1565, 1566, 1567, 1568, 1569, 1570, 1571, 1572, 1573, 1574,
+    1575, 1576, 1577, 1578, 1579, 1580, 1581, 1582, 1583, 1584, 1585, 1586, 1587, 1588, 1589, 1590, 1591, 1592, 1593,
+    1594, 1595, 1596, 1597, 1598, 1599, 1600, 1601, 1602, 1603, 1604, 1605, 1606, 1607, 1608, 1609, 1610, 1611, 1612,
+    1613, 1614, 1615, 1616, 1617, 1618, 1619, 1620, 1621, 1622, 1623, 1624, 1625, 1626, 1627, 1628, 1629, 1630, 1631,
+    1632, 1633, 1634, 1635, 1636, 1637, 1638, 1639, 1640, 1641, 1642, 1643, 1644, 1645, 1646, 1647, 1648, 1649, 1650,
+    1651, 1652, 1653, 1654, 1655, 1656, 1657, 1658, 1659, 1660, 1661, 1662, 1663, 1664, 1665, 1666, 1667, 1668, 1669,
+    1670, 1671, 1672, 1673, 1674, 1675, 1676, 1677, 1678, 1679, 1680, 1681, 1682, 1683, 1684, 1685, 1686, 1687, 1688,
+    1689, 1690, 1691, 1692, 1693, 1694, 1695, 1696, 1697, 1698, 1699, 1700, 1701, 1702, 1703, 1704, 1705, 1706, 1707,
+    1708, 1709, 1710, 1711, 1712, 1713, 1714, 1715, 1716, 1717, 1718, 1719, 1720, 1721, 1722, 1723, 1724, 1725, 1726,
+    1727, 1728, 1729, 1730, 1731, 1732, 1733, 1734, 1735, 1736, 1737, 1738, 1739, 1740, 1741, 1742, 1743, 1744, 1745,
+    1746, 1747, 1748, 1749, 1750, 1751, 1752, 1753, 1754, 1755, 1756, 1757, 1758, 1759, 1760, 1761, 1762, 1763, 1764,
+    1765, 1766, 1767, 1768, 1769, 1770, 1771, 1772, 1773, 1774, 1775, 1776, 1777, 1778, 1779, 1780, 1781, 1782, 1783,
+    1784, 1785, 1786, 1787, 1788, 1789, 1790, 1791, 1792, 1793, 1794, 1795, 1796, 1797, 1798, 1799, 1800, 1801, 1802,
+    1803, 1804, 1805, 1806, 1807, 1808, 1809, 1810, 1811, 1812, 1813, 1814, 1815, 1816, 1817, 1818, 1819, 1820, 1821,
+    1822, 1823, 1824, 1825, 1826, 1827, 1828, 1829, 1830, 1831, 1832, 1833, 1834, 1835, 1836, 1837, 1838, 1839, 1840,
+    1841, 1842, 1843, 1844, 1845, 1846, 1847, 1848, 1849, 1850, 1851, 1852, 1853, 1854, 1855, 1856, 1857, 1858, 1859,
+    1860, 1861, 1862, 1863, 1864, 1865, 1866, 1867, 1868, 1869, 1870, 1871, 1872, 1873, 1874, 1875, 1876, 1877, 1878,
+    1879, 1880, 1881, 1882, 1883, 1884, 1885, 1886, 1887, 1888, 1889, 1890, 1891, 1892, 1893, 1894, 1895, 1896, 1897,
+    1898, 1899, 1900, 1901, 1902, 1903, 1904, 1905, 1906, 1907, 1908, 1909, 1910, 1911, 1912, 1913, 1914, 1915, 1916,
+    1917, 1918, 1919, 1920, 1921, 1922, 1923, 1924, 1925, 1926, 1927, 1928, 1929, 1930, 1931, 1932, 1933, 1934, 1935,
+    1936, 1937, 1938, 1939, 1940, 1941, 1942, 1943, 1944, 1945, 1946, 1947, 1948, 1949, 1950, 1951, 1952, 1953, 1954,
+    1955, 1956, 1957, 1958, 1959, 1960, 1961, 1962, 1963, 1964, 1965, 1966, 1967, 1968, 1969, 1970, 1971, 1972, 1973,
+    1974, 1975, 1976, 1977, 1978, 1979, 1980, 1981, 1982, 1983, 1984, 1985, 1986, 1987, 1988, 1989, 1990, 1991, 1992,
+    1993, 1994, 1995, 1996, 1997, 1998, 1999, 2000, 2001, 2002, 2003, 2004, 2005, 2006, 2007, 2008, 2009, 2010, 2325,
+    2326, 2500, 2501, 2551, 2552, 2603, 2604, 2681, 2682, 2732, 2733, 2781, 2782, 2866, 2867, 3062, 3063, 3228, 3229,
+    3272, 3273, 3405, 3406, 3525, 3526, 3661, 3662, 3794, 3795, 4184, 4185, 4186, 4369, 4370, 4521, 4522, 4686, 4687,
+    4922, 4923, 4968, 4969, 5020, 5021, 5075, 5076, 5131, 5132, 5230, 5231, 5277, 5278, 5328, 5329, 5481, 5482, 5566,
+    5567, 5596, 5597, 5668, 5669, 5789, 5790, 5853, 5854, 5901, 5902, 6007, 6008, 6009, 6179, 6180, 6337, 6338, 6448,
+    6449, 6597, 6598, 6729, 6730, 6883, 6884, 6947, 6948, 7149, 7150, 7463, 7464, 7530, 7531, 7644, 7645, 7782, 7783,
+    7863, 7864, 7922, 7923, 7988, 7989, 8038, 8039, 8179, 8180, 8382, 8383, 8501, 8502, 8634, 8635, 8758, 8759, 8881,
+    8882, 8926, 8927, 9016, 9017, 9059, 9060, 9162, 9163, 9299, 9300, 9385, 9386, 9473, 9474, 9626, 9627, 9765, 9766,
+    9846, 9847, 9939, 9940, 10278, 10279, 10304, 10305, 10368, 10369, 10407, 10408, 10462, 10463, 10517, 10518, 10566,
+    10567, 10689, 10690, 10850, 10851, 10916, 10917, 10964, 10965, 11013, 11014, 11164, 11165, 11296, 11297, 11414,
+    11415, 11416, 11417, 11487, 11488, 11564, 11565, 11639, 11640, 11732, 11733, 11852, 11853, 11854, 11855, 11963,
+    11964, 12079, 12080, 12176, 12177, 12341, 12342, 12396, 12397, 12543, 12544, 12723, 12724, 12956, 12957, 12958,
+    12959, 13046, 13047, 13137, 13138, 13234, 13235, 13311, 13312, 13313, 13388, 13389, 13471, 13472, 13473, 13474,
+    13546, 13547, 13650, 13651, 13714, 13715, 13716, 13804, 13805, 13896, 13897, 13952, 13953, 14129, 14130, 14166,
+    14167, 14217, 14218, 14256, 14257, 14296, 14297, 14350, 14351, 14492, 14493, 14611, 14612, 14637, 14638, 14669,
+    14670, 14708, 14709, 14756, 14757, 14817, 14818, 14843, 14844, 14885, 14886, 14887, 14935, 14936, 15038, 15039,
+    15127, 15128, 15167, 15168, 15201, 15202, 15274, 15275, 15392, 15393, 15509, 15510, 15638, 15639, 15728, 15729,
+    15820, 15821, 15909, 15910, 15986, 15987, 16064, 16065, 16160, 16161, 16205, 16206, 16275, 16276, 16340, 16341,
+    16442, 16443, 16501, 16502, 16685, 16686, 16783, 16784, 16816, 16817, 16875, 16876, 16971, 16972, 17131, 17132,
+    17133, 17321, 17322, 17547, 17548, 17613, 17614, 17615, 17616, 17617, 17618, 17619, 17620, 17621, 17622, 17623,
+    17624, 17625, 17626, 17627, 17628, 17629, 17630, 17631, 17632, 17633, 17634, 17635, 17636, 17637, 17638, 17639,
+    17640, 17641, 17642, 17643, 17644, 17645, 17646, 17647, 17648, 17649, 17650, 17651, 17652, 17653, 17654, 17655,
+    17691, 17692, 17723, 17724, 17725, 17726, 17727, 17728, 17729, 17730, 17731, 17732, 17733, 17734, 17735, 17736,
+    17737, 17738, 17739, 17740, 17741, 17742, 17743, 17744, 17745, 17746, 17791, 17792, 17846, 17847, 17905, 17906,
+    17939, 17940, 17941, 17942, 17943, 17944, 17945, 17946, 17947, 17948, 17949, 17950, 17951, 17952, 17953, 17954,
+    17955, 17956, 17957, 17958, 17959, 17960, 17961, 17962, 17963, 17964, 17965, 17966, 17967, 17968, 17969, 17970,
+    17971, 17972, 17973, 17974, 17975, 17976, 17977, 17978, 17979, 17980, 17981, 17982, 17983, 17984, 17985, 17986,
+    17987, 17988, 17989, 17990, 17991, 17992, 17993, 17994, 17995, 17996, 17997, 17998, 17999, 18000, 18001, 18002,
+    18003, 18004, 18005, 18006, 18007, 18008, 18009, 18010, 18011, 18012, 18013, 18014, 18015, 18016, 18017, 18018,
+    18019, 18020, 18021, 18022, 18023, 18024, 18025, 18026, 18027, 18028, 18029, 18030, 18031, 18032, 18033, 18034,
+    18035, 18036, 18037, 18038, 18039, 18040, 18041, 18042, 18043, 18044, 18045, 18046, 18047, 18048, 18049, 18050,
+    18051, 18052, 18053, 18054, 18055, 18056, 18057, 18058, 18059, 18060, 18061, 18062, 18063, 18064, 18065, 18066,
+    18067, 18068, 18069, 18070, 18071, 18072, 18073, 18074, 18075, 18076, 18077, 18078, 18079, 18080, 18081, 18082,
+    18083, 18084, 18085, 18086, 18087, 18088, 18089, 18090, 18091, 18092, 18093, 18094, 18095, 18096, 18097, 18098,
+    18099, 18100, 18101, 18102, 18103, 18104, 18105, 18106, 18107, 18108, 18109, 18110, 18111, 18112, 18113, 18114,
+    18115, 18116, 18117, 18118, 18119, 18120, 18121, 18122, 18123, 18124, 18125, 18126, 18127, 18128, 18129, 18130,
+    18131, 18132, 18133, 18134, 18135, 18136, 18137, 18138, 18139, 18140, 18141, 18142, 18143, 18144, 18145, 18146,
+    18147, 18148, 18149, 18150, 18151, 18152, 18153, 18154, 18155, 18156, 18157, 18158, 18159, 18160, 18161, 18162,
+    18163, 18164, 18165, 18166, 18167, 18168, 18169, 18170, 18171, 18172, 18173, 18174, 18175, 18176, 18177, 18178,
+    18179, 18180, 18181,
+];
+static TEXT_ROWS: [TextRow; 163] = [
+    TextRow::new(1047, 7, 46), TextRow::new(1105, 12, 104), TextRow::new(1180, 12, 179), TextRow::new(1290, 6, 292),
+    TextRow::new(2013, 2, 967), TextRow::new(4002, 11, 1771), TextRow::new(4003, 11, 1773),
+    TextRow::new(4004, 11, 1775), TextRow::new(4005, 11, 1777), TextRow::new(4006, 11, 1779),
+    TextRow::new(4007, 11, 1781), TextRow::new(4008, 11, 1783), TextRow::new(4009, 11, 1785),
+    TextRow::new(4010, 11, 1787), TextRow::new(4011, 11, 1789), TextRow::new(4012, 11, 1791),
+    TextRow::new(4013, 11, 1793), TextRow::new(4014, 11, 1795), TextRow::new(4015, 11, 1797),
+    TextRow::new(4016, 11, 1799), TextRow::new(4017, 11, 1801), TextRow::new(4019, 11, 1804),
+    TextRow::new(4020, 11, 1806), TextRow::new(4021, 11, 1808), TextRow::new(4022, 11, 1810),
+    TextRow::new(4023, 11, 1812), TextRow::new(4024, 11, 1814), TextRow::new(4025, 11, 1816),
+    TextRow::new(4026, 11, 1818), TextRow::new(4027, 11, 1820), TextRow::new(4028, 11, 1822),
+    TextRow::new(4029, 11, 1824), TextRow::new(4030, 11, 1826), TextRow::new(4031, 5, 1828),
+    TextRow::new(4032, 11, 1830), TextRow::new(4033, 11, 1832), TextRow::new(4034, 11, 1834),
+    TextRow::new(4035, 11, 1836), TextRow::new(4036, 11, 1838), TextRow::new(4037, 11, 1840),
+    TextRow::new(4039, 11, 1843), TextRow::new(4040, 11, 1845), TextRow::new(4041, 11, 1847),
+    TextRow::new(4042, 11, 1849), TextRow::new(4043, 11, 1851), TextRow::new(4044, 11, 1853),
+    TextRow::new(4045, 11, 1855), TextRow::new(4046, 11, 1857), TextRow::new(4047, 11, 1859),
+    TextRow::new(4048, 11, 1861), TextRow::new(4049, 11, 1863), TextRow::new(4050, 11, 1865),
+    TextRow::new(4051, 11, 1867), TextRow::new(4052, 11, 1869), TextRow::new(4053, 11, 1871),
+    TextRow::new(4054, 11, 1873), TextRow::new(4055, 11, 1875), TextRow::new(4056, 11, 1877),
+    TextRow::new(4057, 11, 1879), TextRow::new(4058, 11, 1881), TextRow::new(4059, 11, 1883),
+    TextRow::new(4060, 11, 1885), TextRow::new(4061, 11, 1887), TextRow::new(4062, 11, 1889),
+    TextRow::new(4063, 11, 1891), TextRow::new(4064, 11, 1893), TextRow::new(4065, 11, 1895),
+    TextRow::new(4066, 11, 1897), TextRow::new(4067, 11, 1899), TextRow::new(4068, 11, 1901),
+    TextRow::new(4069, 11, 1903), TextRow::new(4070, 11, 1905), TextRow::new(4071, 11, 1907),
+    TextRow::new(4072, 11, 1909), TextRow::new(4073, 11, 1911), TextRow::new(4074, 11, 1913),
+    TextRow::new(4075, 11, 1915), TextRow::new(4076, 11, 1917), TextRow::new(4077, 11, 1919),
+    TextRow::new(4078, 11, 1921), TextRow::new(4079, 11, 1923), TextRow::new(4080, 11, 1925),
+    TextRow::new(4081, 5, 1927), TextRow::new(4082, 5, 1929), TextRow::new(4083, 11, 1931),
+    TextRow::new(4084, 11, 1933), TextRow::new(4085, 11, 1935), TextRow::new(4086, 11, 1937),
+    TextRow::new(4088, 11, 1941), TextRow::new(4089, 11, 1943), TextRow::new(4090, 11, 1945),
+    TextRow::new(4091, 11, 1947), TextRow::new(4092, 11, 1949), TextRow::new(4095, 11, 1953),
+    TextRow::new(4096, 11, 1955), TextRow::new(4097, 11, 1957), TextRow::new(4098, 11, 1959),
+    TextRow::new(4099, 11, 1961), TextRow::new(4100, 11, 1963), TextRow::new(4101, 11, 1965),
+    TextRow::new(4102, 11, 1967), TextRow::new(4105, 11, 1971), TextRow::new(4106, 11, 1973),
+    TextRow::new(4107, 11, 1975), TextRow::new(4108, 11, 1977), TextRow::new(4110, 11, 1980),
+    TextRow::new(4111, 11, 1982), TextRow::new(4114, 11, 1986), TextRow::new(4115, 11, 1988),
+    TextRow::new(4116, 11, 1990), TextRow::new(4118, 11, 1993), TextRow::new(4119, 11, 1995),
+    TextRow::new(4120, 11, 1997), TextRow::new(4121, 11, 1999), TextRow::new(4122, 11, 2001),
+    TextRow::new(4123, 11, 2003), TextRow::new(4124, 11, 2005), TextRow::new(4125, 11, 2007),
+    TextRow::new(4126, 11, 2009), TextRow::new(4127, 11, 2011), TextRow::new(4128, 11, 2013),
+    TextRow::new(4129, 11, 2015), TextRow::new(4130, 11, 2017), TextRow::new(4131, 11, 2019),
+    TextRow::new(4132, 11, 2021), TextRow::new(4133, 11, 2023), TextRow::new(4134, 11, 2025),
+    TextRow::new(4135, 11, 2027), TextRow::new(4137, 11, 2030), TextRow::new(4138, 11, 2032),
+    TextRow::new(4139, 11, 2034), TextRow::new(4140, 11, 2036), TextRow::new(4141, 11, 2038),
+    TextRow::new(4142, 11, 2040), TextRow::new(4143, 11, 2042), TextRow::new(4144, 11, 2044),
+    TextRow::new(4145, 11, 2046), TextRow::new(4146, 11, 2048), TextRow::new(4147, 11, 2050),
+    TextRow::new(4148, 11, 2052), TextRow::new(4149, 11, 2054), TextRow::new(4150, 11, 2056),
+    TextRow::new(4151, 11, 2058), TextRow::new(4152, 11, 2060), TextRow::new(4153, 11, 2062),
+    TextRow::new(4154, 11, 2064), TextRow::new(4155, 11, 2066), TextRow::new(4156, 11, 2068),
+    TextRow::new(4157, 11, 2070), TextRow::new(4158, 11, 2072), TextRow::new(4159, 11, 2074),
+    TextRow::new(4160, 11, 2076), TextRow::new(4161, 11, 2078), TextRow::new(4162, 11, 2080),
+    TextRow::new(4164, 11, 2083), TextRow::new(4165, 11, 2085), TextRow::new(4166, 11, 2087),
+    TextRow::new(5001, 11, 2130), TextRow::new(5002, 11, 2132), TextRow::new(5014, 11, 2156),
+    TextRow::new(5015, 11, 2158), TextRow::new(5016, 11, 2160), TextRow::new(5017, 11, 2162),
+];
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &TEXTS };
+pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 2405] = [
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
@@ -7742,8 +10435,9 @@ static META: [Meta; 2405] = [
     Meta::new(9012, 0x3521a, 0, 0, 65535, 111, 0),
     Meta::new(9013, 0x3521f, 0, 0, 65535, 11, 0),
 ];
+pub(crate) static ATTRIBUTES: [Attributes; 2405] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
-static NAMES: &str = "\
+pub(crate) static NAMES: Strings = Strings::new("\
 OK\0\
 ER_CANT_CREATE_FILE\0\
 ER_CANT_CREATE_TABLE\0\
@@ -10185,7 +12879,7 @@ ER_CHANGE_MASTER_WRONG_COMPRESSION_LEVEL_CLIENT\0\
 ER_CHANGE_MASTER_WRONG_COMPRESSION_ALGORITHM_LIST_CLIENT\0\
 ER_UNKNOWN_STRUCTURED_VARIABLE\0\
 ER_ROW_VARIABLE_DOES_NOT_HAVE_FIELD\0\
-";
+", &NAMES_AT);
 static NAMES_AT: [u32; 2442] = [
     0, 3, 23, 44, 62, 82, 100, 118, 135, 155, 179, 196, 211, 224, 242, 260, 277, 292, 305, 318, 329, 347, 364, 383,
     401, 414, 431, 449, 462, 476, 493, 510, 525, 540, 560, 575, 596, 614, 633, 653, 671, 690, 715, 740, 763, 778, 799,
@@ -10336,7 +13030,7 @@ static NAMES_AT: [u32; 2442] = [
     70855, 70886, 70911, 70944, 70990, 71022, 71064, 71102, 71133, 71164, 71191, 71220, 71249, 71282, 71320, 71354,
     71393, 71414, 71452, 71489, 71532, 71584, 71632, 71689, 71720, 71756,
 ];
-static MESSAGES: &str = "\
+pub(crate) static MESSAGES: Strings = Strings::new("\
 the call succeeded; nothing to do\0\
 the server cannot create a file, and the errno in the text says why; correct the folder's rights, or free its disk\0\
 the table cannot be created, and the errno in the text says why; 150 is a foreign key that does not fit\0\
@@ -12742,7 +15436,7 @@ in TiDB, TiKV gave up a request that had waited for too long, and stored nothing
 in TiDB, a part of the data has just changed its leader, and is not ready yet; send ROLLBACK, then run the whole transaction again\0\
 in TiDB, TiFlash does not answer a query; send it again later, or read from TiKV by tidb_isolation_read_engines\0\
 in TiDB, TiFlash has too much to do; send the query again later\0\
-";
+", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 2406] = [
     0, 34, 149, 253, 347, 392, 459, 555, 662, 748, 831, 908, 992, 1092, 1180, 1262, 1306, 1372, 1485, 1577, 1671,
     1760, 1826, 1914, 1999, 2062, 2136, 2190, 2302, 2385, 2470, 2583, 2635, 2683, 2773, 2826, 2905, 2978, 3086, 3162,
@@ -12902,2539 +15596,6 @@ static MESSAGES_AT: [u32; 2406] = [
     168864, 168956, 169071, 169172, 169253, 169344, 169438, 169506, 169631, 169726, 169809, 169911, 169998, 170092,
     170183, 170307, 170440, 170563, 170673, 170793, 170915, 171020, 171107, 171212, 171326, 171397, 171500, 171601,
     171716, 171833, 171950, 172064, 172213, 172304, 172407, 172546, 172691, 172822, 172934, 172998,
-];
-static TEXTS: &str = "\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-Unknown command\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-tikv aborts txn: {reason}\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-Got error 149 {reason} during COMMIT\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-The {server} server is running with the {option}read-only option so it cannot execute this statement\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-Lost connection to {server} at '{phase}', system error: {errno}\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-None of the log-sinks selected in @@global.log_error_services supports writing to the performance schema. The server will not be able to make the current runs' error events available in performance_schema.error_log. To change this, add a log-sink that supports the performance schema to @@global.log_error_services\0\
-\0\
-@@global.log_error_services lists more than one log-filter service. This is discouraged as it will make it hard to understand which rule in which filter affected a log-event\0\
-\0\
-Could not open file '{x}' for error logging{x}{x}\0\
-\0\
-User {x} is referenced as a definer account in {x}\0\
-\0\
-Operation {x} failed for {x} as it is referenced as a definer account in {x}\0\
-\0\
-Decimal number in regular expression is too large\0\
-\0\
-The variable \"{x}\" has a non-integer based type\0\
-\0\
-Reads with serializable isolation/SELECT FOR SHARE are not supported for ACL tables\0\
-\0\
-The statement is unsafe because it updates a table depending on ACL table read operation. As storage engine row locks are skipped for ACL table, it may not have same effect on source and replica\0\
-\0\
-STOP REPLICA command execution is incomplete: Replica Monitor thread got the stop signal, thread is busy, Monitor thread will stop once the current task is complete\0\
-\0\
-The Replica Monitor thread failed to start\0\
-\0\
-Replication cannot start{x} with ASSIGN_GTIDS_TO_ANONYMOUS_TRANSACTIONS = LOCAL|<UUID> as this server uses @@GLOBAL.GTID_MODE <> ON\0\
-\0\
-The options ASSIGN_GTIDS_TO_ANONYMOUS_TRANSACTIONS = LOCAL|<UUID> and SOURCE_AUTO_POSITION = 1 cannot be used together\0\
-\0\
-CHANGE REPLICATION SOURCE TO ASSIGN_GTIDS_TO_ANONYMOUS_TRANSACTIONS = LOCAL|<UUID> cannot be executed because @@GLOBAL.GTID_MODE <> ON\0\
-\0\
-The value of sql_replica_skip_counter will only take effect for channels running with ASSIGN_GTIDS_TO_ANONYMOUS_TRANSACTIONS <> OFF\0\
-\0\
-Using ASSIGN_GTIDS_TO_ANONYMOUS_TRANSACTIONS creates limitations on the replication topology - you cannot fail over between downstream and upstream servers. Only use this option if it is not possible to enable GTIDs on the source, for instance, because of lack of permissions. If possible, use the procedure for enabling GTID transactions online instead, as described in the documentation\0\
-\0\
-\0\
-The SQL_AFTER_GTIDS or SQL_BEFORE_GTIDS clauses for START REPLICA cannot be used when the replication channel is configured with ASSIGN_GTIDS_TO_ANONYMOUS_TRANSACTIONS = LOCAL|<UUID>\0\
-\0\
-Replication '{x}' is configured with ASSIGN_GTIDS_TO_ANONYMOUS_TRANSACTIONS = <UUID> where the UUID value is equal to the group_replication_group_name\0\
-\0\
-CHANGE REPLICATION SOURCE TO ASSIGN_GTIDS_TO_ANONYMOUS_TRANSACTIONS = <UUID> cannot be executed because the UUID value is equal to the group_replication_group_name\0\
-\0\
-The group_replication_recovery channel is still running, most likely it is waiting for a database/table lock, which is preventing the channel from stopping. Please check database/table locks, including the ones created by backup tools\0\
-\0\
-AUTOEXTEND_SIZE should be a multiple of {x}M\0\
-\0\
-InnoDB: \"{x}\" not allowed with general tablespaces\0\
-\0\
-AUTOEXTEND_SIZE value should be between {x}M and {x}M\0\
-\0\
-AUTOEXTEND_SIZE clause is not valid for {x} tablespace\0\
-\0\
-User account {x} is directly or indirectly granted to the role {x}. The GRANT would create a loop\0\
-\0\
-A table must have at least one visible column\0\
-\0\
-Compression failed with the following error : {x}\0\
-\0\
-The parameter network_namespace is reserved for future use. Please use the CHANGE REPLICATION SOURCE command to set channel network_namespace parameter\0\
-\0\
-Referenced trigger '{name}' for the given action time and event type does not exist\0\
-\0\
-Invalid cast from {x} to {x}\0\
-\0\
-Invalid cast from {x} to {x}. A polygon ring is in the wrong direction\0\
-\0\
-Arguments to function {x} contains geometries with different SRIDs: {x} and {x}. All geometries must have the same SRID\0\
-\0\
-Keyring reload failed. Please check error log for more details\0\
-\0\
-Tablespace '{x}' is invalid for SDI operations\0\
-\0\
-Value too long setting SOURCE_COMPRESSION_ALGORITHMS option to a {x} chars long string for channel '{x}'\0\
-\0\
-\0\
-CHANGE REPLICATION SOURCE TO ASSIGN_GTIDS_TO_ANONYMOUS_TRANSACTIONS = <UUID> cannot be executed because the UUID value is equal to the group_replication_view_change_uuid\0\
-\0\
-Replication '{x}' is configured with ASSIGN_GTIDS_TO_ANONYMOUS_TRANSACTIONS = <UUID> where the UUID value is equal to the group_replication_view_change_uuid\0\
-\0\
-Unable to retrieve group_replication_view_change_uuid variable during server checks on replication operations\0\
-\0\
-Both audit_log_max_size and audit_log_prune_seconds are set to non-zero. audit_log_max_size takes precedence and audit_log_prune_seconds is ignored\0\
-\0\
-audit_log_rotate_on_size is not granular enough for the value of audit_log_max_size supplied. Should be at least {x} times smaller\0\
-\0\
-Create/Alter user has failed, Configured user realm as authentication string is empty, Please make sure to configure authentication string as user realm\0\
-\0\
-Cannot install the {x} plugin when the {x} plugin is installed\0\
-\0\
-{x} error logging component(s) failed to flush. For file-based logs this can happen when the path or permissions of the log-file have changed. Failure to flush filed-based logs may affect log-rotation\0\
-\0\
-The until clause SQL_AFTER_MTS_GAPS is being used for channel '{x}' when GTID_MODE = ON and SOURCE_AUTO_POSITION=1 meaning the server did not compute internally what gaps may exist in the relay log transaction execution. To close any execution gaps use either the SQL_BEFORE_GTIDS or SQL_AFTER_GTIDS until clause\0\
-\0\
-Invalid target for assignment in INSERT or UPDATE statement '{x}'\0\
-\0\
-This operation cannot be performed on a Group Replication secondary member, it must be done on the group primary\0\
-\0\
-Unable to propagate the SOURCE_CONNECTION_AUTO_FAILOVER value for channel '{x}' to group replication members. Please retry the operation\0\
-\0\
-audit_log_format_unix_timestamp is applicable only when audit_log_format = JSON\0\
-\0\
-Invalid plugin \"{x}\" specified as {x} factor during \"{x}\"\0\
-\0\
-IDENTIFIED BY clause during \"{x}\" not supported for plugin \"{x}\"\0\
-\0\
-This operation is not supported for plugin \"{x}\"\0\
-\0\
-Authentication plugin requires registration. Please refer ALTER USER syntax or set --register-factor command line option to do registration\0\
-\0\
-{x} factor authentication method exists. Please do ALTER USER... DROP {x} factor before doing this operation OR do ALTER USER... MODIFY {x} factor... to modify existing {x} factor authentication method\0\
-\0\
-{x} factor authentication method doesn't exist. Please do ALTER USER... ADD {x} factor... before doing this operation\0\
-\0\
-{x} factor authentication method does not match against authentication policy. Please refer @@authentication_policy system variable\0\
-\0\
-The registration for {x} factor authentication method is already completed. You cannot perform registration multiple times\0\
-\0\
-The registration operation is not allowed for user '{x}'@'{x}'. The operation can only be performed in user's own session\0\
-\0\
-Authentication plugin's registration failed\0\
-\0\
-{x} factor authentication method should be added before {x} factor authentication method\0\
-\0\
-Authentication factor should be different\0\
-\0\
-The operation \"{x}\" cannot be performed for user '{x}'@'{x}' configured to connect without a password\0\
-\0\
-GTID_ONLY cannot be enabled for replication channel '{x}'. You need GTID_MODE = ON, SOURCE_AUTO_POSITION = 1 and REQUIRE_ROW_FORMAT = 1\0\
-\0\
-REQUIRE_ROW_FORMAT cannot be disabled for replication channel '{x}' when GTID_ONLY=1\0\
-\0\
-SOURCE_AUTO_POSITION cannot be disabled for replication channel '{x}' when GTID_ONLY=1\0\
-\0\
-When disabling GTID_ONLY and SOURCE_AUTO_POSITION FOR CHANNEL '{x}' you must provide SOURCE_LOG_FILE and SOURCE_LOG_POS as source positions are invalid\0\
-\0\
-When disabling SOURCE_AUTO_POSITION FOR CHANNEL '{x}' you must provide SOURCE_LOG_FILE and SOURCE_LOG_POS as source positions are invalid\0\
-\0\
-When configuring a group replication channel you must do it when GTID_MODE = ON\0\
-\0\
-Replication cannot start{x} with GTID_ONLY = 1 as this server uses @@GLOBAL.GTID_MODE <> ON\0\
-\0\
-The replication positions relative to the source may be out-of-date on channel '{x}', due to the use of GTID_ONLY=1. The out-of-date positions can still be used in some cases so, in order to update them, we suggest that you start the replication to receive and apply at least one transaction, which will set the positions to valid values\0\
-\0\
-SSL fips mode error: {x}\0\
-\0\
-{x}={x} is outside the valid range [{x},{x}]. {x} will be used\0\
-\0\
-MATCH does not support ROLLUP columns\0\
-\0\
-Missing locale resource in regular expression library\0\
-\0\
-Regular expression library used default (root) locale\0\
-\0\
-Missing data file in regular expression library\0\
-\0\
-'{x}' is a collation of the deprecated character set {x}. Please consider using {x} with an appropriate collation instead\0\
-\0\
-The {x} was called when there was already another concurrent call to this procedure. No action was taken. Wait for other calls to {x} to finish before retrying\0\
-\0\
-Unknown structured system variable or ROW routine variable '{x}'\0\
-\0\
-Row variable '{x}' does not have a field '{x}'\0\
-\0\
-Need to rebuild the table to change column type\0\
-\0\
-This function '{x}' has the same name as a loadable function (UDF). To invoke the stored function, it is necessary to qualify it with the schema name\0\
-\0\
-Could not purge binary logs since another session is executing LOCK INSTANCE FOR BACKUP. Wait for that session to release the lock\0\
-\0\
-Too many windows in SELECT: {x}. Maximum allowed is {x}. Use named windows to share windows between window functions\0\
-\0\
-\0\
-\0\
-Comment for {x} '{x}' contains an invalid {x} character string: '{x}'\0\
-\0\
-Definition of {x} '{x}.{x}' contains an invalid {x} character string: '{x}'\0\
-\0\
-Can't execute the given command when @@SESSION.GTID_NEXT == 'UUID:NUMBER'\0\
-\0\
-XA: Temporary tables cannot be accessed inside XA transactions when xa_detach_on_prepare=ON\0\
-\0\
-Maximum row versions reached for table {x}. No more columns can be added or dropped instantly. Please use COPY/INPLACE\0\
-\0\
-\0\
-\0\
-Delimiter '{x}' in position {x} in datetime value '{x}' at row {x} is deprecated. Prefer the standard '{x}'\0\
-\0\
-Delimiter '{x}' in position {x} in datetime value '{x}' at row {x} is superfluous and is deprecated. Please remove\0\
-\0\
-Cannot persist SENSITIVE system variable '{x}' because keyring component support is unavailable\0\
-\0\
-SENSITIVE system variable '{x}' was persisted without encryption. Consider restarting server with keyring component support to persist SENSITIVE variables securely\0\
-\0\
-Trigger '{x}' already exists on the table '{x}'.'{x}'\0\
-\0\
-Trigger '{x}'.'{x}' already exists on a different table. The 'IF NOT EXISTS' clause is only supported for triggers associated with the same table\0\
-\0\
-This function '{x}' has the same name as a native function. The 'IF NOT EXISTS' clause is not supported while creating a loadable function with the same name as a native function\0\
-\0\
-SET PASSWORD has no significance for user '{x}'@'{x}' as the authentication method used doesn't store authentication data in the MySQL server. Please consider using ALTER USER instead if you want to change authentication parameters\0\
-\0\
-\0\
-\0\
-Latitude of origin must be within [-90, 90] degrees, specified in the SRS angular unit\0\
-\0\
-Longitude of origin must be within (-180, 180] degrees, specified in the SRS angular unit\0\
-\0\
-The spatial reference system definition for SRID {x} contains unused projection parameter \"{x}\"\0\
-\0\
-Failed to generate invisible primary key. Column 'my_row_id' already exists\0\
-\0\
-\0\
-Altering generated invisible primary key column 'my_row_id' is not allowed\0\
-\0\
-Please drop primary key column to be able to drop generated invisible primary key\0\
-\0\
-\0\
-\0\
-Recursive table reference in EXCEPT or INTERSECT operand is not allowed\0\
-\0\
-Error when trying to fetch information from security context object, when trying to connect the server\0\
-\0\
-Error in command service backend interface, because of : \"{x}\"\0\
-\0\
-\0\
-The 'SET GLOBAL group_replication_force_members={x}' command encountered a failure. {x}\0\
-\0\
-Using {x} as unquoted identifier is deprecated, please use quotes or rename the identifier\0\
-\0\
-Max number of duplicate rows in INTERSECT ALL exceeded\0\
-\0\
-Query threads count({x}) exceeds transaction threads limit({x}) per group. Please use query threads count per group smaller or equal to max transaction threads limit per group\0\
-\0\
-Invalid timestamp format in {x} udf\0\
-\0\
-SHAPE_PREDICTION UDF {x} got error because of {x}\0\
-\0\
-Height parameter must be non negative\0\
-\0\
-Scaling parameter must be non negative\0\
-\0\
-Zone width parameter must be an integer between 1-60\0\
-\0\
-Latitude of origin must be +-90 degrees, specified in the SRS angular unit, in Polar Stereographic (variant A) projection method (EPSG:9810)\0\
-\0\
-The client is using a deprecated CLIENT_NO_SCHEMA client option. CLIENT_NO_SCHEMA will be removed in a future release\0\
-\0\
-Table '{x}' is not empty\0\
-\0\
-Table '{x}' has no primary key\0\
-\0\
-Table '{x}' is in a shared tablespace\0\
-\0\
-Table '{x}' has indexes other than primary key\0\
-\0\
-[IN PRIMARY KEY ORDER] specified but data not sorted: '{x}'\0\
-\0\
-Bulk executor error: {x}\0\
-\0\
-Bulk reader failed to initialize libcurl\0\
-\0\
-\0\
-Bulk reader got error response from server: {x}\0\
-\0\
-Bulk reader got error in communication with source server, check the error log for additional details\0\
-\0\
-Bulk loader failed in Innodb storage engine, check the error log for additional details\0\
-\0\
-CSV column too big for leftover buffer\0\
-\0\
-Bulk loader component error: {x}\0\
-\0\
-The first file being loaded contained less lines than the ignore clause\0\
-\0\
-Missing ENCLOSED BY character at row {x} in file '{x}'. Add OPTIONALLY to the ENCLOSED BY clause to allow this input\0\
-\0\
-The number of input columns that need to be buffered for parsing exceeded predefined buffer max size for file '{x}'\0\
-\0\
-The column data that needed to be copied due to escaped characters exceeded the size of the internal copy buffer for file '{x}'\0\
-\0\
-Unexpected end of input found at row {x} in file '{x}'. Data for some columns is missing\0\
-\0\
-Unexpected row terminator found at row {x} in file '{x}'. Data for some columns is missing\0\
-\0\
-Unexpected characters after ending ENCLOSED BY character found at row {x} in file '{x}'\0\
-\0\
-Unexpected characters after NULL escape (\\N) found at row {x} in file '{x}'\0\
-\0\
-Unexpected characters after column terminator found at row {x} in file '{x}'\0\
-\0\
-Unexpected end of input found at row {x} in file '{x}' resulting in incomplete escape sequence\0\
-\0\
-LOAD BULK DATA into table '{x}' failed: {x}\0\
-\0\
-Incorrect {x} value: '{x}' for column '{x}' at row {x} in file '{x}'\0\
-\0\
-NULL supplied to NOT NULL column '{x}' at row {x} in file '{x}'\0\
-\0\
-On a Group Replication channel, setting REQUIRE_TABLE_PRIMARY_KEY_CHECK to 'GENERATE' is not allowed\0\
-\0\
-Cannot change the '{x}' system variable in read-only mode\0\
-\0\
-Column can't be added or dropped with ALGORITHM=INSTANT as either max possible row size already crosses max permissible row size or may cross it after add. Try ALGORITHM=INPLACE/COPY\0\
-\0\
-Column can't be added to '{x}' with ALGORITHM=INSTANT anymore. Please try ALGORITHM=INPLACE/COPY\0\
-\0\
-Failed to set persisted options\0\
-\0\
-The value supplied for {x} in the SET list cannot be null\0\
-\0\
-The assignment of {x} in SET doesn't match any of the variables registered by the component(s)\0\
-\0\
-'{x}' is a user defined collation. User defined collations are deprecated and will be removed in a future release. Consider using a compiled collation instead\0\
-\0\
-\0\
-Immediately starting the version comment after the version number is deprecated and may change behavior in a future release. Please insert a white-space character after the version number\0\
-\0\
-The new password must have at least '{x}' characters that are different from the old password. It has only '{x}' character(s) different. For this comparison, uppercase letters and lowercase letters are considered to be equal\0\
-\0\
-'{x}' is deprecated and will be removed in a future release. {x}\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-Capability prepare failed for '{x}'\0\
-\0\
-Capability '{x}' doesn't exist\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-Wrong number of fields in row being inserted\0\
-\0\
-Invalid number of arguments, expected value for '{x}'\0\
-\0\
-Invalid data type for argument '{x}', expected '{x}' type\0\
-\0\
-Invalid value for argument '{x}'\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-";
-static TEXTS_AT: [u32; 2406] = [
-    0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30,
-    31, 32, 33, 34, 35, 36, 37, 38, 39, 40, 41, 42, 43, 44, 45, 46, 62, 63, 64, 65, 66, 67, 68, 69, 70, 71, 72, 73,
-    74, 75, 76, 77, 78, 79, 80, 81, 82, 83, 84, 85, 86, 87, 88, 89, 90, 91, 92, 93, 94, 95, 96, 97, 98, 99, 100, 101,
-    102, 103, 104, 105, 106, 107, 108, 109, 110, 111, 112, 113, 114, 115, 116, 117, 118, 119, 145, 146, 147, 148, 149,
-    150, 151, 152, 153, 154, 155, 156, 157, 158, 159, 160, 161, 162, 163, 164, 165, 166, 167, 168, 169, 170, 171, 172,
-    173, 174, 175, 176, 177, 178, 179, 180, 181, 182, 183, 184, 185, 186, 187, 188, 189, 190, 191, 192, 193, 194, 195,
-    196, 197, 198, 199, 200, 201, 202, 203, 204, 205, 206, 207, 208, 209, 210, 211, 212, 213, 214, 215, 216, 217, 218,
-    219, 256, 257, 258, 259, 260, 261, 262, 263, 264, 265, 266, 267, 268, 269, 270, 271, 272, 273, 274, 275, 276, 277,
-    278, 279, 280, 281, 282, 283, 284, 285, 286, 287, 288, 289, 290, 291, 292, 293, 294, 295, 296, 297, 298, 299, 300,
-    301, 302, 303, 304, 305, 306, 307, 308, 309, 310, 311, 312, 313, 314, 315, 316, 317, 318, 319, 320, 321, 322, 323,
-    324, 325, 326, 327, 328, 329, 330, 331, 332, 333, 334, 335, 336, 337, 338, 339, 340, 341, 342, 343, 344, 345, 346,
-    347, 348, 349, 350, 351, 352, 353, 354, 355, 356, 357, 358, 359, 360, 361, 362, 363, 364, 365, 366, 367, 368, 469,
-    470, 471, 472, 473, 474, 475, 476, 477, 478, 479, 480, 481, 482, 483, 484, 485, 486, 487, 488, 489, 490, 491, 492,
-    493, 494, 495, 496, 497, 498, 499, 500, 501, 502, 503, 504, 505, 506, 507, 508, 509, 510, 511, 512, 513, 514, 515,
-    516, 517, 518, 519, 520, 521, 522, 523, 524, 525, 526, 527, 528, 529, 530, 531, 532, 533, 534, 535, 536, 537, 538,
-    539, 540, 541, 542, 543, 544, 545, 546, 547, 548, 549, 550, 551, 552, 553, 554, 555, 556, 557, 558, 559, 560, 561,
-    562, 563, 564, 565, 566, 567, 568, 569, 570, 571, 572, 573, 574, 575, 576, 577, 578, 579, 580, 581, 582, 583, 584,
-    585, 586, 587, 588, 589, 590, 591, 592, 593, 594, 595, 596, 597, 598, 599, 600, 601, 602, 603, 604, 605, 606, 607,
-    608, 609, 610, 611, 612, 613, 614, 615, 616, 617, 618, 619, 620, 621, 622, 623, 624, 625, 626, 627, 628, 629, 630,
-    631, 632, 633, 634, 635, 636, 637, 638, 639, 640, 641, 642, 643, 644, 645, 646, 647, 648, 649, 650, 651, 652, 653,
-    654, 655, 656, 657, 658, 659, 660, 661, 662, 663, 664, 665, 666, 667, 668, 669, 670, 671, 672, 673, 674, 675, 676,
-    677, 678, 679, 680, 681, 682, 683, 684, 685, 686, 687, 688, 689, 690, 691, 692, 693, 694, 695, 696, 697, 698, 699,
-    700, 701, 702, 703, 704, 705, 706, 707, 708, 709, 710, 711, 712, 713, 714, 715, 716, 717, 718, 719, 720, 721, 722,
-    723, 724, 725, 726, 727, 728, 729, 730, 731, 732, 733, 734, 735, 736, 737, 738, 739, 740, 741, 742, 743, 744, 745,
-    746, 747, 748, 749, 750, 751, 752, 753, 754, 755, 756, 757, 758, 759, 760, 761, 762, 763, 764, 765, 766, 767, 768,
-    769, 770, 771, 772, 773, 774, 775, 776, 777, 778, 779, 780, 781, 782, 783, 784, 785, 786, 787, 788, 789, 790, 791,
-    792, 793, 794, 795, 796, 797, 798, 799, 800, 801, 802, 803, 804, 805, 806, 807, 808, 809, 810, 811, 812, 813, 814,
-    815, 816, 817, 818, 819, 820, 821, 822, 823, 824, 825, 826, 827, 828, 829, 830, 831, 832, 833, 834, 835, 836, 837,
-    838, 839, 840, 841, 842, 843, 844, 845, 846, 847, 848, 849, 850, 851, 852, 853, 854, 855, 856, 857, 858, 859, 860,
-    861, 862, 863, 864, 865, 866, 867, 868, 869, 870, 871, 872, 873, 874, 875, 876, 877, 878, 879, 880, 881, 882, 883,
-    884, 885, 886, 887, 888, 889, 890, 891, 892, 893, 894, 895, 896, 897, 898, 899, 900, 901, 902, 903, 904, 905, 906,
-    907, 908, 909, 910, 911, 912, 913, 914, 915, 916, 917, 918, 919, 920, 921, 922, 923, 924, 925, 926, 927, 928, 929,
-    930, 931, 932, 933, 934, 935, 936, 937, 938, 939, 940, 941, 942, 943, 944, 945, 946, 947, 948, 949, 950, 951, 952,
-    953, 954, 955, 956, 957, 958, 959, 960, 961, 962, 963, 964, 965, 966, 967, 968, 969, 970, 971, 972, 973, 974, 975,
-    976, 977, 978, 979, 980, 981, 982, 983, 984, 985, 986, 987, 988, 989, 990, 991, 992, 993, 994, 995, 996, 997, 998,
-    999, 1000, 1001, 1002, 1003, 1004, 1005, 1006, 1007, 1008, 1009, 1010, 1011, 1012, 1013, 1014, 1015, 1016, 1017,
-    1018, 1019, 1020, 1021, 1022, 1023, 1024, 1025, 1026, 1027, 1028, 1029, 1030, 1031, 1032, 1033, 1034, 1035, 1036,
-    1037, 1038, 1039, 1040, 1041, 1042, 1043, 1044, 1045, 1046, 1047, 1048, 1049, 1050, 1051, 1052, 1053, 1054, 1055,
-    1056, 1057, 1058, 1059, 1060, 1061, 1062, 1063, 1064, 1065, 1066, 1067, 1068, 1069, 1070, 1071, 1072, 1073, 1074,
-    1075, 1076, 1077, 1078, 1079, 1080, 1081, 1082, 1083, 1084, 1085, 1086, 1087, 1088, 1089, 1090, 1091, 1092, 1093,
-    1094, 1095, 1096, 1097, 1098, 1099, 1100, 1101, 1102, 1103, 1104, 1105, 1106, 1107, 1108, 1109, 1110, 1111, 1112,
-    1113, 1114, 1115, 1116, 1117, 1118, 1119, 1120, 1121, 1122, 1123, 1124, 1125, 1126, 1127, 1128, 1129, 1130, 1131,
-    1132, 1133, 1134, 1135, 1136, 1137, 1138, 1139, 1140, 1141, 1142, 1143, 1207, 1208, 1209, 1210, 1211, 1212, 1213,
-    1214, 1215, 1216, 1217, 1218, 1219, 1220, 1221, 1222, 1223, 1224, 1225, 1226, 1227, 1228, 1229, 1230, 1231, 1232,
-    1233, 1234, 1235, 1236, 1237, 1238, 1239, 1240, 1241, 1242, 1243, 1244, 1245, 1246, 1247, 1248, 1249, 1250, 1251,
-    1252, 1253, 1254, 1255, 1256, 1257, 1258, 1259, 1260, 1261, 1262, 1263, 1264, 1265, 1266, 1267, 1268, 1269, 1270,
-    1271, 1272, 1273, 1274, 1275, 1276, 1277, 1278, 1279, 1280, 1281, 1282, 1283, 1284, 1285, 1286, 1287, 1288, 1289,
-    1290, 1291, 1292, 1293, 1294, 1295, 1296, 1297, 1298, 1299, 1300, 1301, 1302, 1303, 1304, 1305, 1306, 1307, 1308,
-    1309, 1310, 1311, 1312, 1313, 1314, 1315, 1316, 1317, 1318, 1319, 1320, 1321, 1322, 1323, 1324, 1325, 1326, 1327,
-    1328, 1329, 1330, 1331, 1332, 1333, 1334, 1335, 1336, 1337, 1338, 1339, 1340, 1341, 1342, 1343, 1344, 1345, 1346,
-    1347, 1348, 1349, 1350, 1351, 1352, 1353, 1354, 1355, 1356, 1357, 1358, 1359, 1360, 1361, 1362, 1363, 1364, 1365,
-    1366, 1367, 1368, 1369, 1370, 1371, 1372, 1373, 1374, 1375, 1376, 1377, 1378, 1379, 1380, 1381, 1382, 1383, 1384,
-    1385, 1386, 1387, 1388, 1389, 1390, 1391, 1392, 1393, 1394, 1395, 1396, 1397, 1398, 1399, 1400, 1401, 1402, 1403,
-    1404, 1405, 1406, 1407, 1408, 1409, 1410, 1411, 1412, 1413, 1414, 1415, 1416, 1417, 1418, 1419, 1420, 1421, 1422,
-    1423, 1424, 1425, 1426, 1427, 1428, 1429, 1430, 1431, 1432, 1433, 1434, 1435, 1436, 1437, 1438, 1439, 1440, 1441,
-    1442, 1443, 1444, 1445, 1446, 1447, 1448, 1449, 1450, 1451, 1452, 1453, 1454, 1455, 1456, 1457, 1458, 1459, 1460,
-    1461, 1462, 1463, 1464, 1465, 1466, 1467, 1468, 1469, 1470, 1471, 1472, 1473, 1474, 1475, 1476, 1477, 1478, 1479,
-    1480, 1481, 1482, 1483, 1484, 1485, 1486, 1487, 1488, 1489, 1490, 1491, 1492, 1493, 1494, 1495, 1496, 1497, 1498,
-    1499, 1500, 1501, 1502, 1503, 1504, 1505, 1506, 1507, 1508, 1509, 1510, 1511, 1512, 1513, 1514, 1515, 1516, 1517,
-    1518, 1519, 1520, 1521, 1522, 1523, 1524, 1525, 1526, 1527, 1528, 1529, 1530, 1531, 1532, 1533, 1534, 1535, 1536,
-    1537, 1538, 1539, 1540, 1541, 1542, 1543, 1544, 1545, 1546, 1547, 1548, 1549, 1550, 1551, 1552, 1553, 1554, 1555,
-    1556, 1557, 1558, 1559, 1560, 1561, 1562, 1563, 1564, 1565, 1566, 1567, 1568, 1569, 1570, 1571, 1572, 1573, 1574,
-    1575, 1576, 1577, 1578, 1579, 1580, 1581, 1582, 1583, 1584, 1585, 1586, 1587, 1588, 1589, 1590, 1591, 1592, 1593,
-    1594, 1595, 1596, 1597, 1598, 1599, 1600, 1601, 1602, 1603, 1604, 1605, 1606, 1607, 1608, 1609, 1610, 1611, 1612,
-    1613, 1614, 1615, 1616, 1617, 1618, 1619, 1620, 1621, 1622, 1623, 1624, 1625, 1626, 1627, 1628, 1629, 1630, 1631,
-    1632, 1633, 1634, 1635, 1636, 1637, 1638, 1639, 1640, 1641, 1642, 1643, 1644, 1645, 1646, 1647, 1648, 1649, 1650,
-    1651, 1652, 1653, 1654, 1655, 1656, 1657, 1658, 1659, 1660, 1661, 1662, 1663, 1664, 1665, 1666, 1667, 1668, 1669,
-    1670, 1671, 1672, 1673, 1674, 1675, 1676, 1677, 1678, 1679, 1680, 1681, 1682, 1683, 1684, 1685, 1686, 1687, 1688,
-    1689, 1690, 1691, 1692, 1693, 1694, 1695, 1696, 1697, 1698, 1699, 1700, 1701, 1702, 1703, 1704, 1705, 1706, 1707,
-    1708, 1709, 1710, 1711, 1712, 1713, 1714, 1715, 1716, 1717, 1718, 1719, 1720, 1721, 1722, 1723, 1724, 1725, 1726,
-    1727, 1728, 1729, 1730, 1731, 1732, 1733, 1734, 1735, 1736, 1737, 1738, 1739, 1740, 1741, 1742, 1743, 1744, 1745,
-    1746, 1747, 1748, 1749, 1750, 1751, 1752, 1753, 1754, 1755, 1756, 1757, 1758, 1759, 1760, 1761, 1762, 1763, 1764,
-    1765, 1766, 1767, 1768, 1769, 1770, 1771, 1772, 1773, 1774, 1775, 1776, 1777, 1778, 1779, 1780, 1781, 1782, 1783,
-    1784, 1785, 1786, 1787, 1788, 1789, 1790, 1791, 1792, 1793, 1794, 1795, 1796, 1797, 1798, 1799, 1800, 1801, 1802,
-    1803, 1804, 1805, 1806, 1807, 1808, 1809, 1810, 1811, 1812, 1813, 1814, 1815, 1816, 1817, 1818, 1819, 1820, 1821,
-    1822, 1823, 1824, 1825, 1826, 1827, 1828, 1829, 1830, 1831, 1832, 1833, 1834, 1835, 1836, 1837, 1838, 1839, 1840,
-    1841, 1842, 1843, 1844, 1845, 1846, 1847, 1848, 1849, 1850, 1851, 1852, 1853, 1854, 1855, 1856, 1857, 1858, 1859,
-    1860, 1861, 1862, 1863, 1864, 1865, 1866, 1867, 1868, 1869, 1870, 1871, 1872, 1873, 1874, 1875, 1876, 1877, 1878,
-    1879, 1880, 1881, 1882, 1883, 1884, 1885, 1886, 1887, 1888, 1889, 1890, 1891, 1892, 1893, 1894, 1895, 1896, 1897,
-    1898, 1899, 1900, 1901, 1902, 1903, 1904, 1905, 1906, 1907, 1908, 1909, 1910, 1911, 1912, 1913, 1914, 1915, 1916,
-    1917, 1918, 1919, 1920, 1921, 1922, 1923, 1924, 1925, 1926, 1927, 1928, 1929, 1930, 1931, 1932, 1933, 1934, 1935,
-    1936, 1937, 1938, 1939, 1940, 1941, 1942, 1943, 1944, 1945, 1946, 1947, 1948, 1949, 1950, 1951, 1952, 1953, 1954,
-    1955, 1956, 1957, 1958, 1959, 1960, 1961, 1962, 1963, 1964, 1965, 1966, 1967, 1968, 1969, 1970, 1971, 1972, 1973,
-    1974, 1975, 1976, 1977, 1978, 1979, 1980, 1981, 1982, 1983, 1984, 1985, 1986, 1987, 1988, 1989, 1990, 1991, 1992,
-    1993, 1994, 1995, 1996, 1997, 1998, 1999, 2000, 2001, 2002, 2003, 2004, 2005, 2006, 2007, 2008, 2009, 2010, 2325,
-    2326, 2500, 2501, 2551, 2552, 2603, 2604, 2681, 2682, 2732, 2733, 2781, 2782, 2866, 2867, 3062, 3063, 3228, 3229,
-    3272, 3273, 3405, 3406, 3525, 3526, 3661, 3662, 3794, 3795, 4184, 4185, 4186, 4369, 4370, 4521, 4522, 4686, 4687,
-    4922, 4923, 4968, 4969, 5020, 5021, 5075, 5076, 5131, 5132, 5230, 5231, 5277, 5278, 5328, 5329, 5481, 5482, 5566,
-    5567, 5596, 5597, 5668, 5669, 5789, 5790, 5853, 5854, 5901, 5902, 6007, 6008, 6009, 6179, 6180, 6337, 6338, 6448,
-    6449, 6597, 6598, 6729, 6730, 6883, 6884, 6947, 6948, 7149, 7150, 7463, 7464, 7530, 7531, 7644, 7645, 7782, 7783,
-    7863, 7864, 7922, 7923, 7988, 7989, 8038, 8039, 8179, 8180, 8382, 8383, 8501, 8502, 8634, 8635, 8758, 8759, 8881,
-    8882, 8926, 8927, 9016, 9017, 9059, 9060, 9162, 9163, 9299, 9300, 9385, 9386, 9473, 9474, 9626, 9627, 9765, 9766,
-    9846, 9847, 9939, 9940, 10278, 10279, 10304, 10305, 10368, 10369, 10407, 10408, 10462, 10463, 10517, 10518, 10566,
-    10567, 10689, 10690, 10850, 10851, 10916, 10917, 10964, 10965, 11013, 11014, 11164, 11165, 11296, 11297, 11414,
-    11415, 11416, 11417, 11487, 11488, 11564, 11565, 11639, 11640, 11732, 11733, 11852, 11853, 11854, 11855, 11963,
-    11964, 12079, 12080, 12176, 12177, 12341, 12342, 12396, 12397, 12543, 12544, 12723, 12724, 12956, 12957, 12958,
-    12959, 13046, 13047, 13137, 13138, 13234, 13235, 13311, 13312, 13313, 13388, 13389, 13471, 13472, 13473, 13474,
-    13546, 13547, 13650, 13651, 13714, 13715, 13716, 13804, 13805, 13896, 13897, 13952, 13953, 14129, 14130, 14166,
-    14167, 14217, 14218, 14256, 14257, 14296, 14297, 14350, 14351, 14492, 14493, 14611, 14612, 14637, 14638, 14669,
-    14670, 14708, 14709, 14756, 14757, 14817, 14818, 14843, 14844, 14885, 14886, 14887, 14935, 14936, 15038, 15039,
-    15127, 15128, 15167, 15168, 15201, 15202, 15274, 15275, 15392, 15393, 15509, 15510, 15638, 15639, 15728, 15729,
-    15820, 15821, 15909, 15910, 15986, 15987, 16064, 16065, 16160, 16161, 16205, 16206, 16275, 16276, 16340, 16341,
-    16442, 16443, 16501, 16502, 16685, 16686, 16783, 16784, 16816, 16817, 16875, 16876, 16971, 16972, 17131, 17132,
-    17133, 17321, 17322, 17547, 17548, 17613, 17614, 17615, 17616, 17617, 17618, 17619, 17620, 17621, 17622, 17623,
-    17624, 17625, 17626, 17627, 17628, 17629, 17630, 17631, 17632, 17633, 17634, 17635, 17636, 17637, 17638, 17639,
-    17640, 17641, 17642, 17643, 17644, 17645, 17646, 17647, 17648, 17649, 17650, 17651, 17652, 17653, 17654, 17655,
-    17691, 17692, 17723, 17724, 17725, 17726, 17727, 17728, 17729, 17730, 17731, 17732, 17733, 17734, 17735, 17736,
-    17737, 17738, 17739, 17740, 17741, 17742, 17743, 17744, 17745, 17746, 17791, 17792, 17846, 17847, 17905, 17906,
-    17939, 17940, 17941, 17942, 17943, 17944, 17945, 17946, 17947, 17948, 17949, 17950, 17951, 17952, 17953, 17954,
-    17955, 17956, 17957, 17958, 17959, 17960, 17961, 17962, 17963, 17964, 17965, 17966, 17967, 17968, 17969, 17970,
-    17971, 17972, 17973, 17974, 17975, 17976, 17977, 17978, 17979, 17980, 17981, 17982, 17983, 17984, 17985, 17986,
-    17987, 17988, 17989, 17990, 17991, 17992, 17993, 17994, 17995, 17996, 17997, 17998, 17999, 18000, 18001, 18002,
-    18003, 18004, 18005, 18006, 18007, 18008, 18009, 18010, 18011, 18012, 18013, 18014, 18015, 18016, 18017, 18018,
-    18019, 18020, 18021, 18022, 18023, 18024, 18025, 18026, 18027, 18028, 18029, 18030, 18031, 18032, 18033, 18034,
-    18035, 18036, 18037, 18038, 18039, 18040, 18041, 18042, 18043, 18044, 18045, 18046, 18047, 18048, 18049, 18050,
-    18051, 18052, 18053, 18054, 18055, 18056, 18057, 18058, 18059, 18060, 18061, 18062, 18063, 18064, 18065, 18066,
-    18067, 18068, 18069, 18070, 18071, 18072, 18073, 18074, 18075, 18076, 18077, 18078, 18079, 18080, 18081, 18082,
-    18083, 18084, 18085, 18086, 18087, 18088, 18089, 18090, 18091, 18092, 18093, 18094, 18095, 18096, 18097, 18098,
-    18099, 18100, 18101, 18102, 18103, 18104, 18105, 18106, 18107, 18108, 18109, 18110, 18111, 18112, 18113, 18114,
-    18115, 18116, 18117, 18118, 18119, 18120, 18121, 18122, 18123, 18124, 18125, 18126, 18127, 18128, 18129, 18130,
-    18131, 18132, 18133, 18134, 18135, 18136, 18137, 18138, 18139, 18140, 18141, 18142, 18143, 18144, 18145, 18146,
-    18147, 18148, 18149, 18150, 18151, 18152, 18153, 18154, 18155, 18156, 18157, 18158, 18159, 18160, 18161, 18162,
-    18163, 18164, 18165, 18166, 18167, 18168, 18169, 18170, 18171, 18172, 18173, 18174, 18175, 18176, 18177, 18178,
-    18179, 18180, 18181,
 ];
 static NAME_SLOTS: [Slot; 2321] = [
     Slot::new(49455, 17, 1722), Slot::new(64754, 16, 2211), Slot::new(4499, 16, 213), Slot::new(22007, 50, 845),
@@ -16175,21 +16336,20 @@ static ALIAS_ROWS: [u16; 36] = [
     73, 174, 505, 506, 591, 731, 738, 766, 768, 815, 826, 994, 1003, 1041, 1061, 1104, 1106, 1107, 1109, 1110, 1111,
     1112, 1113, 1114, 1115, 1116, 1169, 1221, 1337, 1493, 1625, 1688, 1689, 1692, 1927, 1929,
 ];
+pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+    halvings: 1, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    perfect: Perfect { factor: 0x604a5ce3addef82d, shift: 52, homes: 2047, displacements: &NAME_DISPLACEMENTS },
+};
 
 /// Names, messages and attributes of these codes.
 pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "mysql",
     source: "mysqld_error.h and errmsg.h of MariaDB 10.11.19; mysqld_error.h of MySQL 8.4.2; mysql-connector-python (PyPI) 26.10.0; errmsg-utf8.txt of MariaDB 12 and errcode.go of TiDB, in part",
-    fallback: |native, context| match context { REFUSED => Verdict::from_bits(0x80009602), ROLLED_BACK => Verdict::from_bits(0x80205511), BROKEN => Verdict::from_bits(0x8040641b), _ => classify(native) },
-    numbers: RowIndex { index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS },
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
     meta: &META,
     nodes: &NODES,
-    strings: [Strings::new(NAMES, &NAMES_AT), Strings::new(MESSAGES, &MESSAGES_AT), Strings::new(TEXTS, &TEXTS_AT)],
-    names: NameHash {
-        halvings: 1, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS,
-        perfect: Perfect { factor: 0x604a5ce3addef82d, shift: 52, homes: 2047, displacements: &NAME_DISPLACEMENTS },
-    },
+    strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });

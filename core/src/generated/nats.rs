@@ -125,6 +125,30 @@ static DENSE_ROWS: [u16; 41] = [
     31, 32, 33, 34, 35, 36, 37, 38, 39, 40,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
+pub(crate) static ROW_INDEX: RowIndex = RowIndex {
+    index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
+};
+#[inline]
+pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
+    None
+}
+pub(crate) const VARIANTS: Variants = Variants::EMPTY;
+static VARIANT_ROWS: [u16; 0] = [];
+static TEXTS: Strings = Strings::new("", &[]);
+static TEXT_ROWS: [TextRow; 41] = [
+    TextRow::new(0, 0, 0), TextRow::new(1, 0, 1), TextRow::new(2, 0, 2), TextRow::new(3, 0, 3), TextRow::new(4, 0, 4),
+    TextRow::new(5, 0, 5), TextRow::new(6, 0, 6), TextRow::new(7, 0, 7), TextRow::new(8, 0, 8), TextRow::new(9, 0, 9),
+    TextRow::new(10, 0, 10), TextRow::new(11, 0, 11), TextRow::new(12, 0, 12), TextRow::new(13, 0, 13),
+    TextRow::new(14, 0, 14), TextRow::new(15, 0, 15), TextRow::new(16, 0, 16), TextRow::new(17, 0, 17),
+    TextRow::new(18, 0, 18), TextRow::new(19, 0, 19), TextRow::new(20, 0, 20), TextRow::new(21, 0, 21),
+    TextRow::new(22, 0, 22), TextRow::new(23, 0, 23), TextRow::new(24, 0, 24), TextRow::new(25, 0, 25),
+    TextRow::new(26, 0, 26), TextRow::new(27, 0, 27), TextRow::new(28, 0, 28), TextRow::new(29, 0, 29),
+    TextRow::new(30, 0, 30), TextRow::new(31, 0, 31), TextRow::new(32, 0, 32), TextRow::new(33, 0, 33),
+    TextRow::new(34, 0, 34), TextRow::new(35, 0, 35), TextRow::new(36, 0, 36), TextRow::new(37, 0, 37),
+    TextRow::new(38, 0, 38), TextRow::new(39, 0, 39), TextRow::new(40, 0, 40),
+];
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 41] = [
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
@@ -169,8 +193,9 @@ static META: [Meta; 41] = [
     Meta::new(39, 0x19602, 0, 0, 65535, 22, 0),
     Meta::new(40, 0x1a801, 0, 0, 65535, 5, 0),
 ];
+pub(crate) static ATTRIBUTES: [Attributes; 41] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
-static NAMES: &str = "\
+pub(crate) static NAMES: Strings = Strings::new("\
 NATS_OK\0\
 NATS_ERR\0\
 NATS_PROTOCOL_ERROR\0\
@@ -212,12 +237,12 @@ NATS_LIMIT_REACHED\0\
 NATS_PIN_ID_MISMATCH\0\
 NATS_INVALID_CONFIG\0\
 NATS_MAX_STATUS_VALUE\0\
-";
+", &NAMES_AT);
 static NAMES_AT: [u32; 42] = [
     0, 8, 17, 37, 51, 70, 93, 108, 130, 160, 192, 221, 249, 268, 283, 304, 325, 342, 368, 389, 408, 427, 444, 468,
     493, 508, 523, 536, 562, 583, 598, 621, 644, 658, 682, 701, 715, 737, 756, 777, 797, 819,
 ];
-static MESSAGES: &str = "\
+pub(crate) static MESSAGES: Strings = Strings::new("\
 the call succeeded; nothing to do\0\
 the call failed, for JetStream with the reason in the jsErrCode; look there, and read back\0\
 bytes of the server or in a header could not be parsed; reconnect and check what was in flight\0\
@@ -259,14 +284,12 @@ a pull was answered with a 409 of any meaning; read the text to tell a limit fro
 another client holds the pin of the group; drop the pin id and pull again\0\
 the config does not fit the call; correct it\0\
 the end mark of the list, whose number grows with each release; never compare with it\0\
-";
+", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 42] = [
     0, 34, 125, 220, 311, 403, 517, 625, 702, 811, 862, 957, 1068, 1149, 1243, 1280, 1347, 1428, 1493, 1542, 1609,
     1699, 1768, 1844, 1944, 2034, 2125, 2215, 2302, 2367, 2430, 2509, 2576, 2653, 2702, 2808, 2902, 2977, 3078, 3152,
     3197, 3283,
 ];
-static TEXTS: &str = "";
-static TEXTS_AT: [u32; 0] = [];
 static NAME_SLOTS: [Slot; 44] = [
     Slot::new(389, 18, 19), Slot::new(444, 23, 22), Slot::new(283, 20, 14), Slot::new(221, 27, 11),
     Slot::new(737, 18, 37), Slot::new(368, 20, 18), Slot::new(70, 22, 5), Slot::new(304, 20, 15),
@@ -285,21 +308,20 @@ static NAME_DISPLACEMENTS: [u16; 32] = [
     6, 0, 0, 65532, 34, 0, 31, 25, 35,
 ];
 static ALIAS_ROWS: [u16; 0] = [];
+pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 59, homes: 31, displacements: &NAME_DISPLACEMENTS },
+};
 
 /// Names, messages and attributes of these codes.
 pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "nats",
     source: "nats.c status.h 3.13.0",
-    fallback: |native, _| classify(native),
-    numbers: RowIndex { index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS },
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
     meta: &META,
     nodes: &NODES,
-    strings: [Strings::new(NAMES, &NAMES_AT), Strings::new(MESSAGES, &MESSAGES_AT), Strings::new(TEXTS, &TEXTS_AT)],
-    names: NameHash {
-        halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS,
-        perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 59, homes: 31, displacements: &NAME_DISPLACEMENTS },
-    },
+    strings: [NAMES, MESSAGES, TEXTS],
     classes: Some(&super::nats_py::TABLE),
     declared: &[],
 });

@@ -147,6 +147,33 @@ static DENSE_ROWS: [u16; 51] = [
     31, 32, 33, 34, 35, 36, 37, 38, 39, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
+pub(crate) static ROW_INDEX: RowIndex = RowIndex {
+    index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
+};
+#[inline]
+pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
+    None
+}
+pub(crate) const VARIANTS: Variants = Variants::EMPTY;
+static VARIANT_ROWS: [u16; 0] = [];
+static TEXTS: Strings = Strings::new("", &[]);
+static TEXT_ROWS: [TextRow; 51] = [
+    TextRow::new(1, 0, 0), TextRow::new(2, 0, 1), TextRow::new(3, 0, 2), TextRow::new(4, 0, 3), TextRow::new(5, 0, 4),
+    TextRow::new(6, 0, 5), TextRow::new(7, 0, 6), TextRow::new(8, 0, 7), TextRow::new(9, 0, 8),
+    TextRow::new(10, 0, 9), TextRow::new(11, 0, 10), TextRow::new(12, 0, 11), TextRow::new(13, 0, 12),
+    TextRow::new(14, 0, 13), TextRow::new(15, 0, 14), TextRow::new(16, 0, 15), TextRow::new(17, 0, 16),
+    TextRow::new(18, 0, 17), TextRow::new(19, 0, 18), TextRow::new(20, 0, 19), TextRow::new(21, 0, 20),
+    TextRow::new(22, 0, 21), TextRow::new(23, 0, 22), TextRow::new(24, 0, 23), TextRow::new(25, 0, 24),
+    TextRow::new(26, 0, 25), TextRow::new(27, 0, 26), TextRow::new(28, 0, 27), TextRow::new(29, 0, 28),
+    TextRow::new(30, 0, 29), TextRow::new(31, 0, 30), TextRow::new(32, 0, 31), TextRow::new(33, 0, 32),
+    TextRow::new(34, 0, 33), TextRow::new(35, 0, 34), TextRow::new(36, 0, 35), TextRow::new(37, 0, 36),
+    TextRow::new(38, 0, 37), TextRow::new(39, 0, 38), TextRow::new(40, 0, 39), TextRow::new(41, 0, 40),
+    TextRow::new(42, 0, 41), TextRow::new(43, 0, 42), TextRow::new(44, 0, 43), TextRow::new(45, 0, 44),
+    TextRow::new(46, 0, 45), TextRow::new(47, 0, 46), TextRow::new(48, 0, 47), TextRow::new(49, 0, 48),
+    TextRow::new(50, 0, 49), TextRow::new(51, 0, 50),
+];
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 51] = [
     Meta::new(1, 0x33a708, 0, 0, 16, 13, 1),
@@ -201,8 +228,9 @@ static META: [Meta; 51] = [
     Meta::new(50, 0x339408, 0, 0, 65535, 13, 3),
     Meta::new(51, 0x33a421, 0, 0, 65535, 28, 3),
 ];
+pub(crate) static ATTRIBUTES: [Attributes; 51] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
-static NAMES: &str = "\
+pub(crate) static NAMES: Strings = Strings::new("\
 Authorization Violation\0\
 Authentication Timeout\0\
 User Authentication Expired\0\
@@ -275,14 +303,14 @@ ErrClusterNameHasSpaces\0\
 ErrLeafNodeHasSameClusterName\0\
 DuplicateRemoteLeafnodeConnection\0\
 ErrLeafNodeMinVersionRejected\0\
-";
+", &NAMES_AT);
 static NAMES_AT: [u32; 73] = [
     0, 24, 47, 75, 106, 134, 163, 207, 264, 292, 325, 342, 373, 399, 429, 456, 480, 519, 535, 559, 608, 666, 720, 796,
     867, 935, 1025, 1060, 1099, 1136, 1157, 1192, 1230, 1267, 1333, 1426, 1490, 1551, 1619, 1663, 1696, 1753, 1809,
     1853, 1893, 1949, 2032, 2092, 2129, 2142, 2164, 2178, 2196, 2211, 2238, 2273, 2300, 2322, 2351, 2368, 2383, 2401,
     2431, 2452, 2483, 2504, 2534, 2567, 2606, 2630, 2660, 2694, 2724,
 ];
-static MESSAGES: &str = "\
+pub(crate) static MESSAGES: Strings = Strings::new("\
 the server refused the login, or takes it back; correct the credentials, and check what was in flight\0\
 the client did not log in in time; connect again and log in at once\0\
 the user's credential ran out while connected; reconnect once with a fresh one, give up if it expires again, check what was in flight\0\
@@ -334,14 +362,12 @@ the handshake of a leaf stalled; the remote tries again by itself\0\
 an old server could not parse the line, which was not taken; correct the client\0\
 the client did not log in in time, said by an old server; connect again and log in at once\0\
 the client read too slowly and lost messages; read faster, current servers just close\0\
-";
+", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 52] = [
     0, 102, 170, 304, 410, 505, 583, 660, 711, 799, 878, 961, 1044, 1118, 1184, 1261, 1337, 1403, 1456, 1534, 1618,
     1710, 1783, 1855, 1937, 2025, 2119, 2181, 2245, 2311, 2384, 2443, 2504, 2637, 2687, 2758, 2816, 2875, 2935, 3024,
     3087, 3172, 3254, 3316, 3366, 3436, 3506, 3558, 3624, 3704, 3795, 3881,
 ];
-static TEXTS: &str = "";
-static TEXTS_AT: [u32; 0] = [];
 static NAME_SLOTS: [Slot; 76] = [
     Slot::new(2351, 16, 10), Slot::new(1619, 43, 38), Slot::new(2129, 12, 48), Slot::new(1192, 37, 31),
     Slot::new(666, 53, 21), Slot::new(2164, 13, 50), Slot::new(2431, 20, 15), Slot::new(2401, 29, 13),
@@ -371,21 +397,20 @@ static NAME_DISPLACEMENTS: [u16; 64] = [
 static ALIAS_ROWS: [u16; 21] = [
     0, 1, 2, 3, 4, 5, 6, 10, 11, 13, 13, 15, 16, 18, 26, 27, 28, 30, 31, 32, 33,
 ];
+pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    perfect: Perfect { factor: 0x2e2b795f2d10fd85, shift: 58, homes: 63, displacements: &NAME_DISPLACEMENTS },
+};
 
 /// Names, messages and attributes of these codes.
 pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "nats_err",
     source: "nats-io/nats-server 1787eee03 (2.15.0-dev) server/errors.go, client.go, leafnode.go, route.go, gateway.go",
-    fallback: |native, _| classify(native),
-    numbers: RowIndex { index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS },
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
     meta: &META,
     nodes: &NODES,
-    strings: [Strings::new(NAMES, &NAMES_AT), Strings::new(MESSAGES, &MESSAGES_AT), Strings::new(TEXTS, &TEXTS_AT)],
-    names: NameHash {
-        halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS,
-        perfect: Perfect { factor: 0x2e2b795f2d10fd85, shift: 58, homes: 63, displacements: &NAME_DISPLACEMENTS },
-    },
+    strings: [NAMES, MESSAGES, TEXTS],
     classes: Some(&super::nats_py::TABLE),
     declared: &[],
 });

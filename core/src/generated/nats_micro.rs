@@ -124,6 +124,29 @@ static SPARSE_ROWS: [u16; 64] = [
     2, 65535, 17, 65535, 9, 29, 22, 65535, 0, 65535, 15, 65535, 7, 65535, 21, 65535, 65535, 65535, 14, 65535, 5,
     65535, 19, 65535, 12, 32, 65535, 24, 3, 65535, 18, 25, 10, 30, 23, 27, 1, 65535, 16, 65535, 8, 28, 65535, 65535,
 ];
+pub(crate) static ROW_INDEX: RowIndex = RowIndex {
+    index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
+};
+#[inline]
+pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
+    None
+}
+pub(crate) const VARIANTS: Variants = Variants::EMPTY;
+static VARIANT_ROWS: [u16; 0] = [];
+static TEXTS: Strings = Strings::new("", &[]);
+static TEXT_ROWS: [TextRow; 34] = [
+    TextRow::new(1, 0, 0), TextRow::new(2, 0, 1), TextRow::new(3, 0, 2), TextRow::new(4, 0, 3), TextRow::new(5, 0, 4),
+    TextRow::new(6, 0, 5), TextRow::new(7, 0, 6), TextRow::new(8, 0, 7), TextRow::new(9, 0, 8),
+    TextRow::new(10, 0, 9), TextRow::new(11, 0, 10), TextRow::new(12, 0, 11), TextRow::new(13, 0, 12),
+    TextRow::new(400, 0, 13), TextRow::new(401, 0, 14), TextRow::new(403, 0, 15), TextRow::new(404, 0, 16),
+    TextRow::new(405, 0, 17), TextRow::new(406, 0, 18), TextRow::new(408, 0, 19), TextRow::new(409, 0, 20),
+    TextRow::new(410, 0, 21), TextRow::new(412, 0, 22), TextRow::new(413, 0, 23), TextRow::new(415, 0, 24),
+    TextRow::new(422, 0, 25), TextRow::new(423, 0, 26), TextRow::new(429, 0, 27), TextRow::new(500, 0, 28),
+    TextRow::new(501, 0, 29), TextRow::new(502, 0, 30), TextRow::new(503, 0, 31), TextRow::new(504, 0, 32),
+    TextRow::new(507, 0, 33),
+];
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 34] = [
     Meta::new(1, 0x69602, 0, 0, 58, 22, 0),
@@ -161,8 +184,9 @@ static META: [Meta; 34] = [
     Meta::new(504, 0x6681d, 0, 0, 58, 110, 0),
     Meta::new(507, 0x6a821, 0, 0, 58, 28, 0),
 ];
+pub(crate) static ATTRIBUTES: [Attributes; 34] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
-static NAMES: &str = "\
+pub(crate) static NAMES: Strings = Strings::new("\
 VALIDATION_ERROR\0\
 UNAUTHORIZED\0\
 RATE_LIMITED\0\
@@ -197,12 +221,12 @@ micro_ErrorInvalidArg\0\
 503\0\
 504\0\
 507\0\
-";
+", &NAMES_AT);
 static NAMES_AT: [u32; 35] = [
     0, 17, 30, 43, 58, 79, 90, 109, 124, 144, 164, 187, 210, 232, 236, 240, 244, 248, 252, 256, 260, 264, 268, 272,
     276, 280, 284, 288, 292, 296, 300, 304, 308, 312, 316,
 ];
-static MESSAGES: &str = "\
+pub(crate) static MESSAGES: Strings = Strings::new("\
 the service refused the input; correct it\0\
 the service wants a login; pass credentials\0\
 the service takes no more for now; slow down, and read back\0\
@@ -237,13 +261,11 @@ the service's own number, bad gateway in HTTP; wait, and read back before repeat
 the service's own number, unavailable in HTTP; wait, and read back before repeating\0\
 the service's own number, gateway timeout in HTTP; wait, and read back before repeating\0\
 the service's own number, insufficient storage in HTTP; read its text, and read back before repeating\0\
-";
+", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 35] = [
     0, 42, 86, 146, 219, 286, 378, 465, 558, 651, 704, 756, 823, 891, 974, 1058, 1139, 1220, 1310, 1396, 1493, 1577,
     1653, 1748, 1837, 1931, 2024, 2112, 2207, 2292, 2379, 2463, 2547, 2635, 2737,
 ];
-static TEXTS: &str = "";
-static TEXTS_AT: [u32; 0] = [];
 static NAME_SLOTS: [Slot; 37] = [
     Slot::new(296, 3, 29), Slot::new(0, 16, 0), Slot::new(288, 3, 27), Slot::new(260, 3, 20), Slot::new(79, 10, 5),
     Slot::new(43, 14, 3), Slot::new(187, 22, 11), Slot::new(252, 3, 18), Slot::new(58, 20, 4), Slot::new(248, 3, 17),
@@ -259,21 +281,20 @@ static NAME_DISPLACEMENTS: [u16; 32] = [
     0, 32,
 ];
 static ALIAS_ROWS: [u16; 0] = [];
+pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 59, homes: 31, displacements: &NAME_DISPLACEMENTS },
+};
 
 /// Names, messages and attributes of these codes.
 pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "nats_micro",
     source: "ADR-32; nats-py 2.16.0 micro, nats.go 1.53.1 micro, nats.c 3.13.0 microservice.h",
-    fallback: |native, _| classify(native),
-    numbers: RowIndex { index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS },
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
     meta: &META,
     nodes: &NODES,
-    strings: [Strings::new(NAMES, &NAMES_AT), Strings::new(MESSAGES, &MESSAGES_AT), Strings::new(TEXTS, &TEXTS_AT)],
-    names: NameHash {
-        halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS,
-        perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 59, homes: 31, displacements: &NAME_DISPLACEMENTS },
-    },
+    strings: [NAMES, MESSAGES, TEXTS],
     classes: Some(&super::nats_py::TABLE),
     declared: &[],
 });

@@ -203,6 +203,40 @@ static DENSE_ROWS: [u16; 80] = [
     59, 60, 61, 62, 63, 64, 65, 66, 67, 68, 69, 70, 71, 72, 73, 74, 75, 76, 77, 78, 79,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
+pub(crate) static ROW_INDEX: RowIndex = RowIndex {
+    index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
+};
+#[inline]
+pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
+    None
+}
+pub(crate) const VARIANTS: Variants = Variants::EMPTY;
+static VARIANT_ROWS: [u16; 0] = [];
+static TEXTS: Strings = Strings::new("", &[]);
+static TEXT_ROWS: [TextRow; 80] = [
+    TextRow::new(1, 0, 0), TextRow::new(2, 0, 1), TextRow::new(3, 0, 2), TextRow::new(4, 0, 3), TextRow::new(5, 0, 4),
+    TextRow::new(6, 0, 5), TextRow::new(7, 0, 6), TextRow::new(8, 0, 7), TextRow::new(9, 0, 8),
+    TextRow::new(10, 0, 9), TextRow::new(11, 0, 10), TextRow::new(12, 0, 11), TextRow::new(13, 0, 12),
+    TextRow::new(14, 0, 13), TextRow::new(15, 0, 14), TextRow::new(16, 0, 15), TextRow::new(17, 0, 16),
+    TextRow::new(18, 0, 17), TextRow::new(19, 0, 18), TextRow::new(20, 0, 19), TextRow::new(21, 0, 20),
+    TextRow::new(22, 0, 21), TextRow::new(23, 0, 22), TextRow::new(24, 0, 23), TextRow::new(25, 0, 24),
+    TextRow::new(26, 0, 25), TextRow::new(27, 0, 26), TextRow::new(28, 0, 27), TextRow::new(29, 0, 28),
+    TextRow::new(30, 0, 29), TextRow::new(31, 0, 30), TextRow::new(32, 0, 31), TextRow::new(33, 0, 32),
+    TextRow::new(34, 0, 33), TextRow::new(35, 0, 34), TextRow::new(36, 0, 35), TextRow::new(37, 0, 36),
+    TextRow::new(38, 0, 37), TextRow::new(39, 0, 38), TextRow::new(40, 0, 39), TextRow::new(41, 0, 40),
+    TextRow::new(42, 0, 41), TextRow::new(43, 0, 42), TextRow::new(44, 0, 43), TextRow::new(45, 0, 44),
+    TextRow::new(46, 0, 45), TextRow::new(47, 0, 46), TextRow::new(48, 0, 47), TextRow::new(49, 0, 48),
+    TextRow::new(50, 0, 49), TextRow::new(51, 0, 50), TextRow::new(52, 0, 51), TextRow::new(53, 0, 52),
+    TextRow::new(54, 0, 53), TextRow::new(55, 0, 54), TextRow::new(56, 0, 55), TextRow::new(57, 0, 56),
+    TextRow::new(58, 0, 57), TextRow::new(59, 0, 58), TextRow::new(60, 0, 59), TextRow::new(61, 0, 60),
+    TextRow::new(62, 0, 61), TextRow::new(63, 0, 62), TextRow::new(64, 0, 63), TextRow::new(65, 0, 64),
+    TextRow::new(66, 0, 65), TextRow::new(67, 0, 66), TextRow::new(68, 0, 67), TextRow::new(69, 0, 68),
+    TextRow::new(70, 0, 69), TextRow::new(71, 0, 70), TextRow::new(72, 0, 71), TextRow::new(73, 0, 72),
+    TextRow::new(74, 0, 73), TextRow::new(75, 0, 74), TextRow::new(76, 0, 75), TextRow::new(77, 0, 76),
+    TextRow::new(78, 0, 77), TextRow::new(79, 0, 78), TextRow::new(80, 0, 79),
+];
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 80] = [
     Meta::new(1, 0x1a801, 0, 0, 65535, 5, 0),
@@ -286,6 +320,7 @@ static META: [Meta; 80] = [
     Meta::new(79, 0x51521a, 0, 0, 65535, 111, 2),
     Meta::new(80, 0x31a424, 0, 0, 65535, 71, 2),
 ];
+pub(crate) static ATTRIBUTES: [Attributes; 80] = Attributes::column(&META);
 static NODES: [Node; 80] = [
     Node::new(65535, 65535, 0, 78), Node::new(0, 65535, 1, 6), Node::new(0, 65535, 7, 7), Node::new(0, 65535, 8, 10),
     Node::new(0, 65535, 11, 11), Node::new(3, 65535, 9, 9), Node::new(1, 65535, 2, 2), Node::new(0, 65535, 12, 13),
@@ -314,7 +349,7 @@ static NODES: [Node; 80] = [
     Node::new(15, 65535, 28, 28), Node::new(16, 65535, 30, 30), Node::new(17, 65535, 32, 32),
     Node::new(25, 65535, 46, 46),
 ];
-static NAMES: &str = "\
+pub(crate) static NAMES: Strings = Strings::new("\
 Error\0\
 TimeoutError\0\
 NoRespondersError\0\
@@ -454,7 +489,7 @@ nats.js.errors.ObjectDeletedError\0\
 nats.js.errors.ObjectAlreadyExists\0\
 nats.js.errors.KeyValueLimitMarkerTTLNotSupportedError\0\
 nats.micro.request.ServiceError\0\
-";
+", &NAMES_AT);
 static NAMES_AT: [u32; 140] = [
     0, 6, 19, 37, 58, 83, 97, 115, 137, 161, 183, 205, 226, 242, 257, 275, 291, 310, 325, 340, 356, 374, 398, 426,
     454, 479, 493, 514, 532, 552, 573, 582, 606, 618, 632, 648, 674, 696, 720, 738, 768, 788, 803, 817, 833, 850, 876,
@@ -464,7 +499,7 @@ static NAMES_AT: [u32; 140] = [
     2290, 2316, 2349, 2379, 2411, 2419, 2443, 2482, 2509, 2538, 2569, 2610, 2647, 2686, 2719, 2764, 2799, 2829, 2858,
     2889, 2921, 2962, 2989, 3028, 3059, 3097, 3135, 3169, 3203, 3238, 3273, 3307, 3342, 3397, 3429,
 ];
-static MESSAGES: &str = "\
+pub(crate) static MESSAGES: Strings = Strings::new("\
 the client or the server failed, the class says no more; look at the text\0\
 no answer came in time, but the peer may have handled the request; check before repeating\0\
 nobody listens on the subject, so nobody handled the request; wait for the service or correct the subject\0\
@@ -545,7 +580,7 @@ the timeout is not positive; catch BadTimeoutError and pass a positive one\0\
 the login was refused; catch AuthorizationError and correct the credentials\0\
 no server could be reached; catch NoServersError and check the addresses\0\
 bytes of the server could not be parsed; catch ProtocolError and check what was in flight\0\
-";
+", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 81] = [
     0, 74, 164, 270, 358, 459, 557, 667, 741, 784, 851, 897, 954, 1021, 1090, 1187, 1236, 1338, 1446, 1525, 1604,
     1691, 1763, 1836, 1901, 1962, 2054, 2158, 2257, 2311, 2388, 2453, 2549, 2642, 2745, 2836, 2907, 2999, 3087, 3148,
@@ -553,8 +588,6 @@ static MESSAGES_AT: [u32; 81] = [
     4453, 4493, 4578, 4660, 4744, 4840, 4923, 5008, 5074, 5155, 5221, 5298, 5371, 5449, 5524, 5587, 5667, 5737, 5812,
     5888, 5961, 6051,
 ];
-static TEXTS: &str = "";
-static TEXTS_AT: [u32; 0] = [];
 static NAME_SLOTS: [Slot; 145] = [
     Slot::new(3238, 34, 54), Slot::new(479, 13, 25), Slot::new(1848, 32, 11), Slot::new(1444, 10, 75),
     Slot::new(2686, 32, 38), Slot::new(2482, 26, 32), Slot::new(817, 15, 43), Slot::new(606, 11, 32),
@@ -604,21 +637,20 @@ static ALIAS_ROWS: [u16; 59] = [
     0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30,
     31, 32, 33, 34, 35, 36, 37, 38, 39, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52, 53, 54, 55, 56, 57, 58,
 ];
+pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+    halvings: 1, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    perfect: Perfect { factor: 0xf10cd6a9be88bf5, shift: 57, homes: 127, displacements: &NAME_DISPLACEMENTS },
+};
 
 /// Names, messages and attributes of these codes.
 pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "nats_py",
     source: "nats-py 2.16.0 nats/errors.py, js/errors.py, aio/errors.py, protocol/parser.py, micro/request.py",
-    fallback: |native, _| classify(native),
-    numbers: RowIndex { index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS },
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
     meta: &META,
     nodes: &NODES,
-    strings: [Strings::new(NAMES, &NAMES_AT), Strings::new(MESSAGES, &MESSAGES_AT), Strings::new(TEXTS, &TEXTS_AT)],
-    names: NameHash {
-        halvings: 1, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS,
-        perfect: Perfect { factor: 0xf10cd6a9be88bf5, shift: 57, homes: 127, displacements: &NAME_DISPLACEMENTS },
-    },
+    strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });

@@ -73,6 +73,116 @@ static SPARSE_ROWS: [u16; 32] = [
     65535, 3, 16, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 40, 65535, 27, 65535, 51, 65535, 49, 65535, 47, 5,
     42, 65535, 65535, 44, 65535, 65535, 65535, 12, 0, 65535, 65535, 65535,
 ];
+pub(crate) static ROW_INDEX: RowIndex = RowIndex {
+    index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
+};
+#[inline]
+pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
+    None
+}
+static VARIANT_SLOTS: [Variant; 41] = [
+    Variant::new(404, 3, 0x3560b), Variant::new(404, 1, 0x3120b), Variant::new(409, 1, 0x3960d),
+    Variant::new(408, 2, 0x35210), Variant::new(409, 2, 0x13560b), Variant::new(204, 1, 0x0),
+    Variant::new(412, 1, 0x39707), Variant::new(404, 2, 0x3560b), Variant::new(413, 1, 0x39604),
+    Variant::new(409, 3, 0x35604), Variant::new(408, 1, 0x3111d), Variant::new(409, 10, 0x3521a),
+    Variant::new(408, 6, 0x39602), Variant::new(409, 11, 0x55215), Variant::new(409, 9, 0x55216),
+    Variant::new(400, 5, 0x39602), Variant::new(100, 2, 0x0), Variant::new(400, 6, 0x39602),
+    Variant::new(409, 12, 0x3521f), Variant::new(408, 10, 0x39604), Variant::new(409, 5, 0x35604),
+    Variant::new(500, 1, 0x39825), Variant::new(408, 3, 0x3111e), Variant::new(503, 1, 0x3521f),
+    Variant::new(408, 4, 0x39602), Variant::new(409, 8, 0x0), Variant::new(400, 3, 0x39602),
+    Variant::new(409, 4, 0x35604), Variant::new(400, 4, 0x39602), Variant::new(400, 2, 0x39602),
+    Variant::new(429, 1, 0x3521f), Variant::new(408, 8, 0x13551d), Variant::new(423, 2, 0x31612),
+    Variant::new(423, 1, 0x39612), Variant::new(100, 1, 0x0), Variant::new(408, 5, 0x39602),
+    Variant::new(409, 6, 0x3521f), Variant::new(408, 7, 0x13151e), Variant::new(409, 7, 0x31604),
+    Variant::new(408, 9, 0x3111e), Variant::new(400, 1, 0x39602),
+];
+static VARIANT_DISPLACEMENTS: [u16; 32] = [
+    65532, 0, 0, 65533, 65533, 0, 15, 1, 0, 0, 16, 18, 11, 26, 10, 0, 9, 2, 25, 0, 26, 26, 0, 0, 19, 12, 0, 26, 0, 0,
+    0, 5,
+];
+static VARIANT_ROWS: [u16; 41] = [
+    15, 13, 28, 18, 29, 4, 41, 14, 43, 30, 17, 37, 22, 38, 36, 10, 2, 11, 39, 26, 32, 50, 19, 52, 20, 35, 8, 31, 9, 7,
+    48, 24, 46, 45, 1, 21, 33, 23, 34, 25, 6,
+];
+pub(crate) static VARIANTS: Variants = Variants {
+    slots: &VARIANT_SLOTS,
+    perfect: Perfect { factor: 0x6d4b2611beb6861, shift: 59, homes: 31, displacements: &VARIANT_DISPLACEMENTS },
+};
+pub(crate) static TEXTS: Strings = Strings::new("\
+\0\
+Idle Heartbeat\0\
+FlowControl Request\0\
+\0\
+EOB\0\
+\0\
+Bad Request - {err}\0\
+Bad Request - Invalid Priority Group\0\
+Bad Request - Not a Overflow Priority consumer\0\
+Bad Request - Not a Pinned Client Priority consumer\0\
+Bad Request - Priority Group missing\0\
+Bad Request - Priority must be between 0 and 9\0\
+\0\
+No Messages\0\
+Message Not Found\0\
+No Results\0\
+\0\
+Request Timeout\0\
+Requests Pending\0\
+Interest Expired\0\
+Bad Request\0\
+Empty Request\0\
+Malformed Request\0\
+No Interest\0\
+No Flow Response\0\
+Request Canceled\0\
+Message Size Exceeds MaxBytes\0\
+\0\
+Consumer is push based\0\
+Consumer Deleted\0\
+Exceeded MaxRequestBatch of {n}\0\
+Exceeded MaxRequestExpires of {duration}\0\
+Exceeded MaxRequestMaxBytes of {n}\0\
+Exceeded MaxWaiting\0\
+Message Size Exceeds MaxBytes\0\
+Batch Completed\0\
+Leadership Change\0\
+Server Shutdown\0\
+Consumer Migration\0\
+Exceeded MaxAckPending\0\
+\0\
+Required Api Level\0\
+\0\
+Too Many Results\0\
+\0\
+Nats-Pin-Id mismatch\0\
+Nats-Wrong-Pin-Id\0\
+\0\
+Too Many Requests\0\
+\0\
+{err}\0\
+\0\
+JetStream API limit exceeded\0\
+", &TEXTS_AT);
+static TEXTS_AT: [u32; 54] = [
+    0, 1, 16, 36, 37, 41, 42, 62, 99, 146, 198, 235, 282, 283, 295, 313, 324, 325, 341, 358, 375, 387, 401, 419, 431,
+    448, 465, 495, 496, 519, 536, 568, 609, 644, 664, 694, 710, 728, 744, 763, 786, 787, 806, 807, 824, 825, 846, 864,
+    865, 883, 884, 890, 891, 920,
+];
+static TEXT_ROWS: [TextRow; 41] = [
+    TextRow::new(100, 1, 1), TextRow::new(100, 2, 2), TextRow::new(204, 1, 4), TextRow::new(400, 1, 6),
+    TextRow::new(400, 2, 7), TextRow::new(400, 3, 8), TextRow::new(400, 4, 9), TextRow::new(400, 5, 10),
+    TextRow::new(400, 6, 11), TextRow::new(404, 1, 13), TextRow::new(404, 2, 14), TextRow::new(404, 3, 15),
+    TextRow::new(408, 1, 17), TextRow::new(408, 2, 18), TextRow::new(408, 3, 19), TextRow::new(408, 4, 20),
+    TextRow::new(408, 5, 21), TextRow::new(408, 6, 22), TextRow::new(408, 7, 23), TextRow::new(408, 8, 24),
+    TextRow::new(408, 9, 25), TextRow::new(408, 10, 26), TextRow::new(409, 1, 28), TextRow::new(409, 2, 29),
+    TextRow::new(409, 3, 30), TextRow::new(409, 4, 31), TextRow::new(409, 5, 32), TextRow::new(409, 6, 33),
+    TextRow::new(409, 7, 34), TextRow::new(409, 8, 35), TextRow::new(409, 9, 36), TextRow::new(409, 10, 37),
+    TextRow::new(409, 11, 38), TextRow::new(409, 12, 39), TextRow::new(412, 1, 41), TextRow::new(413, 1, 43),
+    TextRow::new(423, 1, 45), TextRow::new(423, 2, 46), TextRow::new(429, 1, 48), TextRow::new(500, 1, 50),
+    TextRow::new(503, 1, 52),
+];
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &TEXTS };
+pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 53] = [
     Meta::new(100, 0x0, 0, 0, 65535, 0, 0),
@@ -129,8 +239,9 @@ static META: [Meta; 53] = [
     Meta::new(503, 0x3521a, 0, 0, 2, 111, 0),
     Meta::new(503, 0x3521f, 1, 0, 30, 11, 2),
 ];
+pub(crate) static ATTRIBUTES: [Attributes; 53] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
-static NAMES: &str = "\
+pub(crate) static NAMES: Strings = Strings::new("\
 Control Message\0\
 Control Message\0\
 Control Message\0\
@@ -184,13 +295,13 @@ Internal Server Error\0\
 Internal Server Error\0\
 No Responders\0\
 No Responders\0\
-";
+", &NAMES_AT);
 static NAMES_AT: [u32; 54] = [
     0, 16, 32, 48, 59, 70, 82, 94, 106, 118, 130, 142, 154, 164, 174, 184, 194, 210, 226, 242, 258, 274, 290, 306,
     322, 338, 354, 370, 379, 388, 397, 406, 415, 424, 433, 442, 451, 460, 469, 478, 487, 507, 527, 545, 563, 570, 577,
     584, 602, 620, 642, 664, 678, 692,
 ];
-static MESSAGES: &str = "\
+pub(crate) static MESSAGES: Strings = Strings::new("\
 a control message, not an error; the consumer is alive\0\
 an idle heartbeat; compare the sequence headers for gaps\0\
 a request of flow control; answer on the reply subject\0\
@@ -244,71 +355,11 @@ the server failed while serving a read, the cause is in the text; ask again or a
 a direct get or snapshot failed, the cause is the text; ask again or another server\0\
 nobody listens on the subject, so nobody handled the request; wait for the service or stream, or correct the subject\0\
 the JetStream API is overloaded and did nothing; try later\0\
-";
+", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 54] = [
     0, 55, 112, 167, 204, 267, 324, 389, 459, 528, 591, 657, 710, 758, 818, 905, 963, 1040, 1077, 1142, 1212, 1275,
     1312, 1366, 1431, 1517, 1557, 1628, 1712, 1772, 1836, 1918, 1985, 2054, 2136, 2222, 2270, 2342, 2417, 2466, 2532,
     2610, 2687, 2727, 2795, 2868, 2932, 3008, 3067, 3162, 3256, 3340, 3457, 3516,
-];
-static TEXTS: &str = "\
-\0\
-Idle Heartbeat\0\
-FlowControl Request\0\
-\0\
-EOB\0\
-\0\
-Bad Request - {err}\0\
-Bad Request - Invalid Priority Group\0\
-Bad Request - Not a Overflow Priority consumer\0\
-Bad Request - Not a Pinned Client Priority consumer\0\
-Bad Request - Priority Group missing\0\
-Bad Request - Priority must be between 0 and 9\0\
-\0\
-No Messages\0\
-Message Not Found\0\
-No Results\0\
-\0\
-Request Timeout\0\
-Requests Pending\0\
-Interest Expired\0\
-Bad Request\0\
-Empty Request\0\
-Malformed Request\0\
-No Interest\0\
-No Flow Response\0\
-Request Canceled\0\
-Message Size Exceeds MaxBytes\0\
-\0\
-Consumer is push based\0\
-Consumer Deleted\0\
-Exceeded MaxRequestBatch of {n}\0\
-Exceeded MaxRequestExpires of {duration}\0\
-Exceeded MaxRequestMaxBytes of {n}\0\
-Exceeded MaxWaiting\0\
-Message Size Exceeds MaxBytes\0\
-Batch Completed\0\
-Leadership Change\0\
-Server Shutdown\0\
-Consumer Migration\0\
-Exceeded MaxAckPending\0\
-\0\
-Required Api Level\0\
-\0\
-Too Many Results\0\
-\0\
-Nats-Pin-Id mismatch\0\
-Nats-Wrong-Pin-Id\0\
-\0\
-Too Many Requests\0\
-\0\
-{err}\0\
-\0\
-JetStream API limit exceeded\0\
-";
-static TEXTS_AT: [u32; 54] = [
-    0, 1, 16, 36, 37, 41, 42, 62, 99, 146, 198, 235, 282, 283, 295, 313, 324, 325, 341, 358, 375, 387, 401, 419, 431,
-    448, 465, 495, 496, 519, 536, 568, 609, 644, 664, 694, 710, 728, 744, 763, 786, 787, 806, 807, 824, 825, 846, 864,
-    865, 883, 884, 890, 891, 920,
 ];
 static NAME_SLOTS: [Slot; 14] = [
     Slot::new(0, 15, 0), Slot::new(194, 15, 16), Slot::new(48, 10, 3), Slot::new(584, 17, 47), Slot::new(664, 13, 51),
@@ -319,21 +370,20 @@ static NAME_DISPLACEMENTS: [u16; 16] = [
     65533, 0, 0, 0, 3, 0, 0, 6, 8, 7, 6, 0, 0, 2, 8, 0,
 ];
 static ALIAS_ROWS: [u16; 0] = [];
+pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 60, homes: 7, displacements: &NAME_DISPLACEMENTS },
+};
 
 /// Names, messages and attributes of these codes.
 pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "nats_status",
     source: "nats-io/nats-server 1787eee03 (2.15.0-dev), 2.9.10; nats.go 1.53.1; ADR-37",
-    fallback: |native, _| classify(native),
-    numbers: RowIndex { index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS },
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
     meta: &META,
     nodes: &NODES,
-    strings: [Strings::new(NAMES, &NAMES_AT), Strings::new(MESSAGES, &MESSAGES_AT), Strings::new(TEXTS, &TEXTS_AT)],
-    names: NameHash {
-        halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS,
-        perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 60, homes: 7, displacements: &NAME_DISPLACEMENTS },
-    },
+    strings: [NAMES, MESSAGES, TEXTS],
     classes: Some(&super::nats_py::TABLE),
     declared: &[],
 });

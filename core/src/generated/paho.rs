@@ -72,6 +72,37 @@ static DENSE_ROWS: [u16; 20] = [
     0, 1, 2, 3, 4, 5, 6, 7, 8, 10, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
+pub(crate) static ROW_INDEX: RowIndex = RowIndex {
+    index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
+};
+#[inline]
+pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
+    None
+}
+static VARIANT_SLOTS: [Variant; 2] = [
+    Variant::new(-11, 1, 0x2281e), Variant::new(-10, 1, 0x1521f),
+];
+static VARIANT_DISPLACEMENTS: [u16; 4] = [
+    65535, 0, 0, 65534,
+];
+static VARIANT_ROWS: [u16; 2] = [
+    9, 11,
+];
+pub(crate) static VARIANTS: Variants = Variants {
+    slots: &VARIANT_SLOTS,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 62, homes: 3, displacements: &VARIANT_DISPLACEMENTS },
+};
+static TEXTS: Strings = Strings::new("", &[]);
+static TEXT_ROWS: [TextRow; 22] = [
+    TextRow::new(-19, 0, 0), TextRow::new(-18, 0, 1), TextRow::new(-17, 0, 2), TextRow::new(-16, 0, 3),
+    TextRow::new(-15, 0, 4), TextRow::new(-14, 0, 5), TextRow::new(-13, 0, 6), TextRow::new(-12, 0, 7),
+    TextRow::new(-11, 0, 8), TextRow::new(-11, 1, 9), TextRow::new(-10, 0, 10), TextRow::new(-10, 1, 11),
+    TextRow::new(-9, 0, 12), TextRow::new(-8, 0, 13), TextRow::new(-7, 0, 14), TextRow::new(-6, 0, 15),
+    TextRow::new(-5, 0, 16), TextRow::new(-4, 0, 17), TextRow::new(-3, 0, 18), TextRow::new(-2, 0, 19),
+    TextRow::new(-1, 0, 20), TextRow::new(0, 0, 21),
+];
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 22] = [
     Meta::new(-19, 0x19805, 0, 0, 65535, 1, 0),
@@ -97,8 +128,9 @@ static META: [Meta; 22] = [
     Meta::new(-1, 0x32a801, 0, 0, 65535, 5, 0),
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
 ];
+pub(crate) static ATTRIBUTES: [Attributes; 22] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
-static NAMES: &str = "\
+pub(crate) static NAMES: Strings = Strings::new("\
 MQTTASYNC_MAX_BUFFERED\0\
 MQTTASYNC_COMMAND_IGNORED\0\
 MQTTCLIENT_0_LEN_WILL_TOPIC\0\
@@ -137,12 +169,12 @@ MQTTASYNC_DISCONNECTED\0\
 MQTTCLIENT_PERSISTENCE_ERROR\0\
 MQTTASYNC_FAILURE\0\
 MQTTASYNC_SUCCESS\0\
-";
+", &NAMES_AT);
 static NAMES_AT: [u32; 39] = [
     0, 23, 49, 77, 107, 134, 158, 186, 218, 246, 277, 306, 331, 350, 375, 406, 432, 459, 492, 516, 544, 563, 582, 609,
     638, 664, 687, 718, 743, 761, 785, 815, 840, 866, 898, 921, 950, 968, 986,
 ];
-static MESSAGES: &str = "\
+pub(crate) static MESSAGES: Strings = Strings::new("\
 the number of buffered messages is negative; correct the connect options\0\
 a connect or disconnect is under way already; wait for its callback\0\
 the will has no topic; set one\0\
@@ -165,13 +197,11 @@ the client is not connected, and sends what it had accepted after the next conne
 the store of open messages failed; check its folder, and read back\0\
 it failed without a reason, often since the broker cannot be reached or TLS failed; set MQTT_C_CLIENT_TRACE=ON, and read back\0\
 the call is accepted; of a message its delivery token tells the outcome\0\
-";
+", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 23] = [
     0, 73, 141, 172, 267, 331, 417, 471, 558, 619, 719, 774, 843, 885, 955, 1028, 1087, 1147, 1241, 1357, 1424, 1550,
     1622,
 ];
-static TEXTS: &str = "";
-static TEXTS_AT: [u32; 0] = [];
 static NAME_SLOTS: [Slot; 39] = [
     Slot::new(186, 31, 7), Slot::new(544, 18, 20), Slot::new(277, 28, 10), Slot::new(107, 26, 4),
     Slot::new(331, 18, 12), Slot::new(815, 24, 15), Slot::new(375, 30, 14), Slot::new(968, 17, 21),
@@ -191,21 +221,20 @@ static NAME_DISPLACEMENTS: [u16; 32] = [
 static ALIAS_ROWS: [u16; 16] = [
     2, 3, 4, 5, 9, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21,
 ];
+pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 59, homes: 31, displacements: &NAME_DISPLACEMENTS },
+};
 
 /// Names, messages and attributes of these codes.
 pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "paho",
     source: "MQTTClient.h and MQTTAsync.h 1.3.12",
-    fallback: |native, _| classify(native),
-    numbers: RowIndex { index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS },
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
     meta: &META,
     nodes: &NODES,
-    strings: [Strings::new(NAMES, &NAMES_AT), Strings::new(MESSAGES, &MESSAGES_AT), Strings::new(TEXTS, &TEXTS_AT)],
-    names: NameHash {
-        halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS,
-        perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 59, homes: 31, displacements: &NAME_DISPLACEMENTS },
-    },
+    strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });

@@ -93,6 +93,45 @@ static DENSE_ROWS: [u16; 18] = [
 static SPARSE_ROWS: [u16; 2] = [
     34, 65535,
 ];
+pub(crate) static ROW_INDEX: RowIndex = RowIndex {
+    index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
+};
+#[inline]
+pub(crate) const fn unlisted_in(context: u16) -> Option<Verdict> {
+    match context { NOT_SENT => Some(Verdict::from_bits(0x80329801)), _ => None }
+}
+static VARIANT_SLOTS: [Variant; 17] = [
+    Variant::new(17, 1, 0x329707), Variant::new(8, 1, 0x329824), Variant::new(1, 1, 0x329825),
+    Variant::new(14, 1, 0x329824), Variant::new(9, 1, 0x329824), Variant::new(6, 1, 0x329824),
+    Variant::new(0, 1, 0x32141b), Variant::new(3, 1, 0x329824), Variant::new(16, 1, 0x32541b),
+    Variant::new(13, 1, 0x329704), Variant::new(5, 1, 0x329824), Variant::new(10, 1, 0x329824),
+    Variant::new(256, 1, 0x32970a), Variant::new(15, 1, 0x32541b), Variant::new(7, 1, 0x329824),
+    Variant::new(12, 1, 0x32581b), Variant::new(4, 1, 0x329824),
+];
+static VARIANT_DISPLACEMENTS: [u16; 16] = [
+    65530, 65524, 65530, 65528, 0, 6, 65532, 1, 9, 6, 8, 8, 10, 7, 9, 6,
+];
+static VARIANT_ROWS: [u16; 17] = [
+    33, 16, 3, 27, 18, 12, 1, 6, 31, 25, 10, 20, 35, 29, 14, 23, 8,
+];
+pub(crate) static VARIANTS: Variants = Variants {
+    slots: &VARIANT_SLOTS,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 60, homes: 15, displacements: &VARIANT_DISPLACEMENTS },
+};
+static TEXTS: Strings = Strings::new("", &[]);
+static TEXT_ROWS: [TextRow; 36] = [
+    TextRow::new(0, 0, 0), TextRow::new(0, 1, 1), TextRow::new(1, 0, 2), TextRow::new(1, 1, 3), TextRow::new(2, 0, 4),
+    TextRow::new(3, 0, 5), TextRow::new(3, 1, 6), TextRow::new(4, 0, 7), TextRow::new(4, 1, 8), TextRow::new(5, 0, 9),
+    TextRow::new(5, 1, 10), TextRow::new(6, 0, 11), TextRow::new(6, 1, 12), TextRow::new(7, 0, 13),
+    TextRow::new(7, 1, 14), TextRow::new(8, 0, 15), TextRow::new(8, 1, 16), TextRow::new(9, 0, 17),
+    TextRow::new(9, 1, 18), TextRow::new(10, 0, 19), TextRow::new(10, 1, 20), TextRow::new(11, 0, 21),
+    TextRow::new(12, 0, 22), TextRow::new(12, 1, 23), TextRow::new(13, 0, 24), TextRow::new(13, 1, 25),
+    TextRow::new(14, 0, 26), TextRow::new(14, 1, 27), TextRow::new(15, 0, 28), TextRow::new(15, 1, 29),
+    TextRow::new(16, 0, 30), TextRow::new(16, 1, 31), TextRow::new(17, 0, 32), TextRow::new(17, 1, 33),
+    TextRow::new(256, 0, 34), TextRow::new(256, 1, 35),
+];
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 36] = [
     Meta::new(0, 0x32241b, 0, 0, 65535, 104, 1),
@@ -132,8 +171,9 @@ static META: [Meta; 36] = [
     Meta::new(256, 0x32a70a, 0, 0, 65535, 103, 1),
     Meta::new(256, 0x32970a, 1, 0, 65535, 103, 1),
 ];
+pub(crate) static ATTRIBUTES: [Attributes; 36] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
-static NAMES: &str = "\
+pub(crate) static NAMES: Strings = Strings::new("\
 NO_ERROR\0\
 NO_ERROR\0\
 INTERNAL_ERROR\0\
@@ -188,13 +228,13 @@ NGTCP2_KEY_UPDATE_ERROR\0\
 NGTCP2_AEAD_LIMIT_REACHED\0\
 NGTCP2_NO_VIABLE_PATH\0\
 NGTCP2_CRYPTO_ERROR\0\
-";
+", &NAMES_AT);
 static NAMES_AT: [u32; 55] = [
     0, 9, 18, 33, 48, 67, 86, 105, 124, 143, 162, 181, 198, 215, 236, 257, 283, 309, 335, 361, 380, 399, 413, 431,
     449, 472, 495, 512, 529, 548, 567, 582, 597, 623, 649, 662, 675, 691, 713, 739, 765, 791, 817, 841, 869, 902, 935,
     961, 982, 1007, 1037, 1061, 1087, 1109, 1129,
 ];
-static MESSAGES: &str = "\
+pub(crate) static MESSAGES: Strings = Strings::new("\
 the connection ended without a fault; connect again, and read back what got no answer\0\
 the connection ended without a fault before any request; connect again\0\
 the other end failed inside; look into its log, and read back what was sent\0\
@@ -231,13 +271,11 @@ the choice of the version went wrong, perhaps after early data; allow a version 
 the choice of the version went wrong, before any request; allow a version that both speak\0\
 TLS gave up the connection, the number less 0x100 is its alert; look that up, and read back\0\
 TLS gave up the handshake, the number less 0x100 is its alert; look that up\0\
-";
+", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 37] = [
     0, 86, 157, 233, 299, 364, 450, 524, 608, 678, 760, 847, 933, 1009, 1067, 1127, 1228, 1308, 1392, 1472, 1562,
     1642, 1711, 1818, 1886, 2000, 2093, 2172, 2246, 2334, 2407, 2515, 2580, 2691, 2781, 2873, 2949,
 ];
-static TEXTS: &str = "";
-static TEXTS_AT: [u32; 0] = [];
 static NAME_SLOTS: [Slot; 40] = [
     Slot::new(361, 18, 19), Slot::new(567, 14, 30), Slot::new(143, 18, 9), Slot::new(0, 8, 0), Slot::new(257, 25, 15),
     Slot::new(18, 14, 2), Slot::new(791, 25, 9), Slot::new(739, 25, 5), Slot::new(181, 16, 11), Slot::new(765, 25, 7),
@@ -257,21 +295,20 @@ static NAME_DISPLACEMENTS: [u16; 32] = [
 static ALIAS_ROWS: [u16; 18] = [
     0, 2, 4, 5, 7, 9, 11, 13, 15, 17, 19, 21, 22, 24, 26, 28, 30, 34,
 ];
+pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 59, homes: 31, displacements: &NAME_DISPLACEMENTS },
+};
 
 /// Names, messages and attributes of these codes.
 pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "quic",
     source: "RFC 9000, 20.1; RFC 9368, 10.2; ngtcp2.h 0.12.1, quinn-proto 0.11.19, aioquic 1.7.2",
-    fallback: |native, context| match context { NOT_SENT => Verdict::from_bits(0x80329801), _ => classify(native) },
-    numbers: RowIndex { index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS },
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
     meta: &META,
     nodes: &NODES,
-    strings: [Strings::new(NAMES, &NAMES_AT), Strings::new(MESSAGES, &MESSAGES_AT), Strings::new(TEXTS, &TEXTS_AT)],
-    names: NameHash {
-        halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS,
-        perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 59, homes: 31, displacements: &NAME_DISPLACEMENTS },
-    },
+    strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });

@@ -89,6 +89,56 @@ static DENSE_ROWS: [u16; 25] = [
     0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
+pub(crate) static ROW_INDEX: RowIndex = RowIndex {
+    index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
+};
+#[inline]
+pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
+    None
+}
+pub(crate) const VARIANTS: Variants = Variants::EMPTY;
+static VARIANT_ROWS: [u16; 0] = [];
+pub(crate) static TEXTS: Strings = Strings::new("\
+\0\
+out of memory\0\
+server ID is not valid\0\
+server ID already in use\0\
+server address already in use\0\
+server role is not valid\0\
+encoded data is malformed\0\
+server is not the leader\0\
+server has lost leadership\0\
+server is shutting down\0\
+bootstrap only works on new clusters\0\
+a configuration change is already in progress\0\
+persisted data is corrupted\0\
+operation canceled\0\
+resource name too long\0\
+data is too big\0\
+no connection to remote server available\0\
+operation can't be performed at this time\0\
+I/O error\0\
+Resource not found\0\
+Invalid parameter\0\
+No access to resource\0\
+Not enough disk space\0\
+System or raft limit met or exceeded\0\
+\0\
+", &TEXTS_AT);
+static TEXTS_AT: [u32; 26] = [
+    0, 1, 15, 38, 63, 93, 118, 144, 169, 196, 220, 257, 303, 331, 350, 373, 389, 430, 472, 482, 501, 519, 541, 563,
+    600, 601,
+];
+static TEXT_ROWS: [TextRow; 23] = [
+    TextRow::new(1, 0, 1), TextRow::new(2, 0, 2), TextRow::new(3, 0, 3), TextRow::new(4, 0, 4), TextRow::new(5, 0, 5),
+    TextRow::new(6, 0, 6), TextRow::new(7, 0, 7), TextRow::new(8, 0, 8), TextRow::new(9, 0, 9),
+    TextRow::new(10, 0, 10), TextRow::new(11, 0, 11), TextRow::new(12, 0, 12), TextRow::new(13, 0, 13),
+    TextRow::new(14, 0, 14), TextRow::new(15, 0, 15), TextRow::new(16, 0, 16), TextRow::new(17, 0, 17),
+    TextRow::new(18, 0, 18), TextRow::new(19, 0, 19), TextRow::new(20, 0, 20), TextRow::new(21, 0, 21),
+    TextRow::new(22, 0, 22), TextRow::new(23, 0, 23),
+];
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &TEXTS };
+pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 25] = [
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
@@ -117,8 +167,9 @@ static META: [Meta; 25] = [
     Meta::new(23, 0x7a720, 0, 0, 65535, 24, 0),
     Meta::new(24, 0x5a801, 0, 0, 65535, 5, 0),
 ];
+pub(crate) static ATTRIBUTES: [Attributes; 25] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
-static NAMES: &str = "\
+pub(crate) static NAMES: Strings = Strings::new("\
 RAFT_OK\0\
 RAFT_NOMEM\0\
 RAFT_BADID\0\
@@ -144,12 +195,12 @@ RAFT_UNAUTHORIZED\0\
 RAFT_NOSPACE\0\
 RAFT_TOOMANY\0\
 RAFT_ERROR\0\
-";
+", &NAMES_AT);
 static NAMES_AT: [u32; 26] = [
     0, 8, 19, 30, 47, 69, 82, 97, 112, 132, 146, 165, 181, 194, 208, 225, 237, 255, 265, 276, 290, 303, 321, 334, 347,
     358,
 ];
-static MESSAGES: &str = "\
+pub(crate) static MESSAGES: Strings = Strings::new("\
 the call succeeded; nothing to do\0\
 raft ran out of memory, perhaps with an entry on its way to its peers; free some, then read back\0\
 the server id is zero, unknown, or not a voter where one is needed; correct the id\0\
@@ -175,41 +226,10 @@ the data directory may not be accessed; correct its owner or mode\0\
 the disk is full and an entry in flight may still commit; free space, then read back\0\
 a limit such as the number of AIO contexts is reached, perhaps with an entry on its way; raise it, and read back\0\
 dqlite or its raft failed without a code of its own; read the log, and the error of the SQLite connection\0\
-";
+", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 26] = [
     0, 34, 131, 214, 324, 440, 513, 599, 683, 776, 867, 940, 1010, 1152, 1249, 1311, 1382, 1471, 1558, 1645, 1724,
     1802, 1868, 1953, 2066, 2172,
-];
-static TEXTS: &str = "\
-\0\
-out of memory\0\
-server ID is not valid\0\
-server ID already in use\0\
-server address already in use\0\
-server role is not valid\0\
-encoded data is malformed\0\
-server is not the leader\0\
-server has lost leadership\0\
-server is shutting down\0\
-bootstrap only works on new clusters\0\
-a configuration change is already in progress\0\
-persisted data is corrupted\0\
-operation canceled\0\
-resource name too long\0\
-data is too big\0\
-no connection to remote server available\0\
-operation can't be performed at this time\0\
-I/O error\0\
-Resource not found\0\
-Invalid parameter\0\
-No access to resource\0\
-Not enough disk space\0\
-System or raft limit met or exceeded\0\
-\0\
-";
-static TEXTS_AT: [u32; 26] = [
-    0, 1, 15, 38, 63, 93, 118, 144, 169, 196, 220, 257, 303, 331, 350, 373, 389, 430, 472, 482, 501, 519, 541, 563,
-    600, 601,
 ];
 static NAME_SLOTS: [Slot; 27] = [
     Slot::new(19, 10, 2), Slot::new(237, 17, 16), Slot::new(0, 7, 0), Slot::new(255, 9, 17), Slot::new(276, 13, 19),
@@ -223,21 +243,20 @@ static NAME_DISPLACEMENTS: [u16; 32] = [
     0, 65532, 65531, 0, 0, 4, 0, 2, 0, 0, 0, 0, 0, 0, 6, 0, 5, 0, 0, 10, 65535, 4, 0, 2, 0, 0, 15, 3, 0, 11, 0, 6,
 ];
 static ALIAS_ROWS: [u16; 0] = [];
+pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 59, homes: 15, displacements: &NAME_DISPLACEMENTS },
+};
 
 /// Names, messages and attributes of these codes.
 pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "raft",
     source: "canonical/dqlite src/raft.h 1.18.6; canonical/raft raft.h 0.15.0",
-    fallback: |native, _| classify(native),
-    numbers: RowIndex { index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS },
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
     meta: &META,
     nodes: &NODES,
-    strings: [Strings::new(NAMES, &NAMES_AT), Strings::new(MESSAGES, &MESSAGES_AT), Strings::new(TEXTS, &TEXTS_AT)],
-    names: NameHash {
-        halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS,
-        perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 59, homes: 15, displacements: &NAME_DISPLACEMENTS },
-    },
+    strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });

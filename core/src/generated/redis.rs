@@ -113,6 +113,135 @@ static DENSE_ROWS: [u16; 35] = [
     63, 64, 65, 66, 67, 68,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
+pub(crate) static ROW_INDEX: RowIndex = RowIndex {
+    index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
+};
+#[inline]
+pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
+    None
+}
+static VARIANT_SLOTS: [Variant; 34] = [
+    Variant::new(1, 31, 0x23950d), Variant::new(1, 40, 0x35611), Variant::new(1, 25, 0x3560b),
+    Variant::new(1, 34, 0x35210), Variant::new(1, 1, 0x39602), Variant::new(1, 28, 0x39604),
+    Variant::new(1, 37, 0x3181e), Variant::new(1, 22, 0x39602), Variant::new(1, 19, 0x39707),
+    Variant::new(1, 16, 0x33521f), Variant::new(14, 1, 0x39721), Variant::new(1, 42, 0x3970d),
+    Variant::new(1, 27, 0x39603), Variant::new(1, 36, 0x36611), Variant::new(1, 21, 0x39602),
+    Variant::new(1, 30, 0x39805), Variant::new(1, 39, 0x35210), Variant::new(1, 24, 0x39603),
+    Variant::new(1, 33, 0x39805), Variant::new(1, 18, 0x39707), Variant::new(5, 1, 0x39709),
+    Variant::new(1, 44, 0x39707), Variant::new(1, 29, 0x39602), Variant::new(1, 38, 0x39823),
+    Variant::new(1, 23, 0x39602), Variant::new(1, 32, 0x3100d), Variant::new(1, 41, 0x3970d),
+    Variant::new(1, 26, 0x39603), Variant::new(1, 35, 0x35210), Variant::new(1, 20, 0x39602),
+    Variant::new(1, 17, 0x33a824), Variant::new(2, 1, 0x39602), Variant::new(12, 1, 0x4970e),
+    Variant::new(1, 43, 0x39708),
+];
+static VARIANT_DISPLACEMENTS: [u16; 32] = [
+    4, 65532, 0, 65526, 65521, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 24, 0, 0, 0, 0, 0, 26, 0, 33,
+];
+static VARIANT_ROWS: [u16; 34] = [
+    17, 26, 11, 20, 1, 14, 23, 8, 5, 2, 47, 28, 13, 22, 7, 16, 25, 10, 19, 4, 36, 30, 15, 24, 9, 18, 27, 12, 21, 6, 3,
+    32, 44, 29,
+];
+pub(crate) static VARIANTS: Variants = Variants {
+    slots: &VARIANT_SLOTS,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 59, homes: 31, displacements: &VARIANT_DISPLACEMENTS },
+};
+pub(crate) static TEXTS: Strings = Strings::new("\
+ERR {detail}\0\
+\0\
+ERR max number of clients reached\0\
+ERR Protocol error: {detail}\0\
+ERR unknown command {name}, with args beginning with: {args}\0\
+ERR unknown subcommand {name}\0\
+ERR wrong number of arguments for {name} command\0\
+ERR syntax error\0\
+ERR value is not an integer or out of range\0\
+ERR value is not a valid float\0\
+ERR increment or decrement would overflow\0\
+ERR no such key\0\
+ERR index out of range\0\
+ERR DB index is out of range\0\
+ERR string exceeds maximum allowed size {detail}\0\
+ERR invalid expire time in {name} command\0\
+ERR MULTI calls can not be nested\0\
+ERR EXEC without MULTI\0\
+ERR DISCARD without MULTI\0\
+ERR WATCH inside MULTI is not allowed\0\
+ERR Background save already in progress\0\
+ERR Background append only file rewriting already in progress\0\
+ERR Error running script{detail}\0\
+ERR Script killed by user with SCRIPT KILL{detail}\0\
+ERR DUMP payload version or checksum are wrong\0\
+ERR FAILOVER already in progress.\0\
+ERR Target instance replied with error: {detail}\0\
+ERR AUTH <password> called without any password configured for the default user. Are you sure your configuration is correct?\0\
+ERR Client sent AUTH, but no password is set\0\
+ERR invalid password\0\
+ERR This instance has cluster support disabled\0\
+WRONGTYPE {detail}\0\
+\0\
+NOAUTH {detail}\0\
+WRONGPASS {detail}\0\
+NOPERM {detail}\0\
+\0\
+NOSCRIPT {detail}\0\
+LOADING {detail}\0\
+BUSY {detail}\0\
+UNKILLABLE {detail}\0\
+NOTBUSY {detail}\0\
+MASTERDOWN {detail}\0\
+MISCONF {detail}\0\
+\0\
+READONLY {detail}\0\
+OOM {detail}\0\
+\0\
+EXECABORT {detail}\0\
+NOREPLICAS {detail}\0\
+BUSYKEY {detail}\0\
+BUSYGROUP {detail}\0\
+NOGROUP {detail}\0\
+UNBLOCKED {detail}\0\
+NOPROTO {detail}\0\
+DENIED {detail}\0\
+IOERR {detail}\0\
+NOMASTERLINK {detail}\0\
+CLUSTERDOWN {detail}\0\
+MOVED {slot} {address}\0\
+ASK {slot} {address}\0\
+TRYAGAIN {detail}\0\
+CROSSSLOT {detail}\0\
+INVALIDOBJ {detail}\0\
+INPROG {detail}\0\
+NOGOODSLAVE {detail}\0\
+NOQUORUM {detail}\0\
+REDIRECT {address}\0\
+NOSUB {detail}\0\
+", &TEXTS_AT);
+static TEXTS_AT: [u32; 70] = [
+    0, 13, 14, 48, 77, 138, 168, 217, 234, 278, 309, 351, 367, 390, 419, 468, 510, 544, 567, 593, 631, 671, 733, 766,
+    817, 864, 898, 947, 1072, 1117, 1138, 1185, 1204, 1205, 1221, 1240, 1256, 1257, 1275, 1292, 1306, 1326, 1343,
+    1363, 1380, 1381, 1399, 1412, 1413, 1432, 1452, 1469, 1488, 1505, 1524, 1541, 1557, 1572, 1594, 1615, 1638, 1659,
+    1677, 1696, 1716, 1732, 1753, 1771, 1790, 1805,
+];
+static TEXT_ROWS: [TextRow; 64] = [
+    TextRow::new(1, 0, 0), TextRow::new(1, 16, 2), TextRow::new(1, 17, 3), TextRow::new(1, 18, 4),
+    TextRow::new(1, 19, 5), TextRow::new(1, 20, 6), TextRow::new(1, 21, 7), TextRow::new(1, 22, 8),
+    TextRow::new(1, 23, 9), TextRow::new(1, 24, 10), TextRow::new(1, 25, 11), TextRow::new(1, 26, 12),
+    TextRow::new(1, 27, 13), TextRow::new(1, 28, 14), TextRow::new(1, 29, 15), TextRow::new(1, 30, 16),
+    TextRow::new(1, 31, 17), TextRow::new(1, 32, 18), TextRow::new(1, 33, 19), TextRow::new(1, 34, 20),
+    TextRow::new(1, 35, 21), TextRow::new(1, 36, 22), TextRow::new(1, 37, 23), TextRow::new(1, 38, 24),
+    TextRow::new(1, 39, 25), TextRow::new(1, 40, 26), TextRow::new(1, 41, 27), TextRow::new(1, 42, 28),
+    TextRow::new(1, 43, 29), TextRow::new(1, 44, 30), TextRow::new(2, 0, 31), TextRow::new(3, 0, 33),
+    TextRow::new(4, 0, 34), TextRow::new(5, 0, 35), TextRow::new(6, 0, 37), TextRow::new(7, 0, 38),
+    TextRow::new(8, 0, 39), TextRow::new(9, 0, 40), TextRow::new(10, 0, 41), TextRow::new(11, 0, 42),
+    TextRow::new(12, 0, 43), TextRow::new(13, 0, 45), TextRow::new(14, 0, 46), TextRow::new(15, 0, 48),
+    TextRow::new(16, 0, 49), TextRow::new(17, 0, 50), TextRow::new(18, 0, 51), TextRow::new(19, 0, 52),
+    TextRow::new(20, 0, 53), TextRow::new(21, 0, 54), TextRow::new(22, 0, 55), TextRow::new(23, 0, 56),
+    TextRow::new(24, 0, 57), TextRow::new(25, 0, 58), TextRow::new(26, 0, 59), TextRow::new(27, 0, 60),
+    TextRow::new(28, 0, 61), TextRow::new(29, 0, 62), TextRow::new(30, 0, 63), TextRow::new(31, 0, 64),
+    TextRow::new(32, 0, 65), TextRow::new(33, 0, 66), TextRow::new(34, 0, 67), TextRow::new(35, 0, 68),
+];
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &TEXTS };
+pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 69] = [
     Meta::new(1, 0x3a602, 0, 0, 65535, 22, 0),
@@ -185,8 +314,9 @@ static META: [Meta; 69] = [
     Meta::new(34, 0x35316, 0, 0, 65535, 11, 0),
     Meta::new(35, 0x3960d, 0, 0, 65535, 39, 0),
 ];
+pub(crate) static ATTRIBUTES: [Attributes; 69] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
-static NAMES: &str = "\
+pub(crate) static NAMES: Strings = Strings::new("\
 ERR\0\
 ERR\0\
 ERR\0\
@@ -269,14 +399,14 @@ MovedError\0\
 AskError\0\
 TryAgainError\0\
 ClusterCrossSlotError\0\
-";
+", &NAMES_AT);
 static NAMES_AT: [u32; 83] = [
     0, 4, 8, 12, 16, 20, 24, 28, 32, 36, 40, 44, 48, 52, 56, 60, 64, 68, 72, 76, 80, 84, 88, 92, 96, 100, 104, 108,
     112, 116, 120, 124, 134, 144, 151, 161, 168, 175, 184, 192, 197, 208, 216, 227, 235, 243, 252, 256, 260, 270, 281,
     289, 299, 307, 317, 325, 332, 338, 351, 363, 369, 373, 382, 392, 403, 410, 422, 431, 440, 446, 466, 484, 498, 515,
     531, 545, 562, 577, 594, 605, 614, 628, 650,
 ];
-static MESSAGES: &str = "\
+pub(crate) static MESSAGES: Strings = Strings::new("\
 the server refuses it, and the text after ERR says why; of a script, earlier writes stay\0\
 the server refuses the command, and the text after ERR says why; correct it\0\
 the server has as many clients as it takes; connect later, close what you do not need, or raise maxclients\0\
@@ -346,89 +476,12 @@ Sentinel finds no replica that could take over; bring one back\0\
 too few Sentinels are there to decide on a failover; bring them back\0\
 Valkey names the primary, which takes the command; send it there\0\
 the connection has no subscription, which this command of Valkey needs; subscribe first\0\
-";
+", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 70] = [
     0, 89, 165, 272, 367, 462, 531, 589, 651, 716, 789, 844, 920, 967, 1041, 1109, 1168, 1215, 1301, 1353, 1395, 1433,
     1485, 1570, 1652, 1727, 1769, 1839, 1919, 2009, 2067, 2142, 2259, 2364, 2425, 2494, 2607, 2687, 2779, 2847, 2931,
     3050, 3106, 3189, 3304, 3403, 3523, 3634, 3740, 3858, 3963, 4069, 4120, 4217, 4331, 4406, 4509, 4617, 4688, 4784,
     4872, 4977, 5064, 5170, 5236, 5288, 5351, 5420, 5485, 5573,
-];
-static TEXTS: &str = "\
-ERR {detail}\0\
-\0\
-ERR max number of clients reached\0\
-ERR Protocol error: {detail}\0\
-ERR unknown command {name}, with args beginning with: {args}\0\
-ERR unknown subcommand {name}\0\
-ERR wrong number of arguments for {name} command\0\
-ERR syntax error\0\
-ERR value is not an integer or out of range\0\
-ERR value is not a valid float\0\
-ERR increment or decrement would overflow\0\
-ERR no such key\0\
-ERR index out of range\0\
-ERR DB index is out of range\0\
-ERR string exceeds maximum allowed size {detail}\0\
-ERR invalid expire time in {name} command\0\
-ERR MULTI calls can not be nested\0\
-ERR EXEC without MULTI\0\
-ERR DISCARD without MULTI\0\
-ERR WATCH inside MULTI is not allowed\0\
-ERR Background save already in progress\0\
-ERR Background append only file rewriting already in progress\0\
-ERR Error running script{detail}\0\
-ERR Script killed by user with SCRIPT KILL{detail}\0\
-ERR DUMP payload version or checksum are wrong\0\
-ERR FAILOVER already in progress.\0\
-ERR Target instance replied with error: {detail}\0\
-ERR AUTH <password> called without any password configured for the default user. Are you sure your configuration is correct?\0\
-ERR Client sent AUTH, but no password is set\0\
-ERR invalid password\0\
-ERR This instance has cluster support disabled\0\
-WRONGTYPE {detail}\0\
-\0\
-NOAUTH {detail}\0\
-WRONGPASS {detail}\0\
-NOPERM {detail}\0\
-\0\
-NOSCRIPT {detail}\0\
-LOADING {detail}\0\
-BUSY {detail}\0\
-UNKILLABLE {detail}\0\
-NOTBUSY {detail}\0\
-MASTERDOWN {detail}\0\
-MISCONF {detail}\0\
-\0\
-READONLY {detail}\0\
-OOM {detail}\0\
-\0\
-EXECABORT {detail}\0\
-NOREPLICAS {detail}\0\
-BUSYKEY {detail}\0\
-BUSYGROUP {detail}\0\
-NOGROUP {detail}\0\
-UNBLOCKED {detail}\0\
-NOPROTO {detail}\0\
-DENIED {detail}\0\
-IOERR {detail}\0\
-NOMASTERLINK {detail}\0\
-CLUSTERDOWN {detail}\0\
-MOVED {slot} {address}\0\
-ASK {slot} {address}\0\
-TRYAGAIN {detail}\0\
-CROSSSLOT {detail}\0\
-INVALIDOBJ {detail}\0\
-INPROG {detail}\0\
-NOGOODSLAVE {detail}\0\
-NOQUORUM {detail}\0\
-REDIRECT {address}\0\
-NOSUB {detail}\0\
-";
-static TEXTS_AT: [u32; 70] = [
-    0, 13, 14, 48, 77, 138, 168, 217, 234, 278, 309, 351, 367, 390, 419, 468, 510, 544, 567, 593, 631, 671, 733, 766,
-    817, 864, 898, 947, 1072, 1117, 1138, 1185, 1204, 1205, 1221, 1240, 1256, 1257, 1275, 1292, 1306, 1326, 1343,
-    1363, 1380, 1381, 1399, 1412, 1413, 1432, 1452, 1469, 1488, 1505, 1524, 1541, 1557, 1572, 1594, 1615, 1638, 1659,
-    1677, 1696, 1716, 1732, 1753, 1771, 1790, 1805,
 ];
 static NAME_SLOTS: [Slot; 51] = [
     Slot::new(325, 6, 55), Slot::new(175, 8, 37), Slot::new(440, 5, 68), Slot::new(382, 9, 62),
@@ -453,21 +506,20 @@ static NAME_DISPLACEMENTS: [u16; 64] = [
 static ALIAS_ROWS: [u16; 13] = [
     34, 35, 37, 38, 42, 45, 46, 48, 58, 59, 60, 61, 62,
 ];
+pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 58, homes: 31, displacements: &NAME_DISPLACEMENTS },
+};
 
 /// Names, messages and attributes of these codes.
 pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "redis",
     source: "redis-server 7.0.15; redis/redis 4f8cdc2a1 (8.0), valkey-io/valkey 55bbbe09a (8.0)",
-    fallback: |native, _| classify(native),
-    numbers: RowIndex { index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS },
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
     meta: &META,
     nodes: &NODES,
-    strings: [Strings::new(NAMES, &NAMES_AT), Strings::new(MESSAGES, &MESSAGES_AT), Strings::new(TEXTS, &TEXTS_AT)],
-    names: NameHash {
-        halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS,
-        perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 58, homes: 31, displacements: &NAME_DISPLACEMENTS },
-    },
+    strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });

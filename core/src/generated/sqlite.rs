@@ -319,6 +319,60 @@ static SPARSE_ROWS: [u16; 128] = [
     65535, 65535, 65535, 44, 77, 46, 48, 49, 50, 52, 82, 93, 65535, 100, 68, 107, 65535, 65535, 65535, 65535, 65535,
     32, 72, 89, 35, 36, 37, 39, 80, 65535, 92, 99, 63, 106, 43, 113, 65535, 65535, 65535, 65535,
 ];
+pub(crate) static ROW_INDEX: RowIndex = RowIndex {
+    index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
+};
+#[inline]
+pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
+    None
+}
+static VARIANT_SLOTS: [Variant; 1] = [
+    Variant::new(5, 1, 0x35210),
+];
+static VARIANT_DISPLACEMENTS: [u16; 2] = [
+    0, 0,
+];
+static VARIANT_ROWS: [u16; 1] = [
+    6,
+];
+pub(crate) static VARIANTS: Variants = Variants {
+    slots: &VARIANT_SLOTS,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 63, homes: 1, displacements: &VARIANT_DISPLACEMENTS },
+};
+static TEXTS: Strings = Strings::new("", &[]);
+static TEXT_ROWS: [TextRow; 116] = [
+    TextRow::new(0, 0, 0), TextRow::new(1, 0, 1), TextRow::new(2, 0, 2), TextRow::new(3, 0, 3), TextRow::new(4, 0, 4),
+    TextRow::new(5, 0, 5), TextRow::new(5, 1, 6), TextRow::new(6, 0, 7), TextRow::new(7, 0, 8), TextRow::new(8, 0, 9),
+    TextRow::new(9, 0, 10), TextRow::new(10, 0, 11), TextRow::new(11, 0, 12), TextRow::new(12, 0, 13),
+    TextRow::new(13, 0, 14), TextRow::new(14, 0, 15), TextRow::new(15, 0, 16), TextRow::new(16, 0, 17),
+    TextRow::new(17, 0, 18), TextRow::new(18, 0, 19), TextRow::new(19, 0, 20), TextRow::new(20, 0, 21),
+    TextRow::new(21, 0, 22), TextRow::new(22, 0, 23), TextRow::new(23, 0, 24), TextRow::new(24, 0, 25),
+    TextRow::new(25, 0, 26), TextRow::new(26, 0, 27), TextRow::new(27, 0, 28), TextRow::new(28, 0, 29),
+    TextRow::new(100, 0, 30), TextRow::new(101, 0, 31), TextRow::new(256, 0, 32), TextRow::new(257, 0, 33),
+    TextRow::new(261, 0, 34), TextRow::new(262, 0, 35), TextRow::new(264, 0, 36), TextRow::new(266, 0, 37),
+    TextRow::new(267, 0, 38), TextRow::new(270, 0, 39), TextRow::new(275, 0, 40), TextRow::new(279, 0, 41),
+    TextRow::new(283, 0, 42), TextRow::new(284, 0, 43), TextRow::new(512, 0, 44), TextRow::new(513, 0, 45),
+    TextRow::new(516, 0, 46), TextRow::new(517, 0, 47), TextRow::new(518, 0, 48), TextRow::new(520, 0, 49),
+    TextRow::new(522, 0, 50), TextRow::new(523, 0, 51), TextRow::new(526, 0, 52), TextRow::new(531, 0, 53),
+    TextRow::new(539, 0, 54), TextRow::new(769, 0, 55), TextRow::new(773, 0, 56), TextRow::new(776, 0, 57),
+    TextRow::new(778, 0, 58), TextRow::new(779, 0, 59), TextRow::new(782, 0, 60), TextRow::new(787, 0, 61),
+    TextRow::new(795, 0, 62), TextRow::new(1025, 0, 63), TextRow::new(1032, 0, 64), TextRow::new(1034, 0, 65),
+    TextRow::new(1038, 0, 66), TextRow::new(1043, 0, 67), TextRow::new(1281, 0, 68), TextRow::new(1288, 0, 69),
+    TextRow::new(1290, 0, 70), TextRow::new(1294, 0, 71), TextRow::new(1299, 0, 72), TextRow::new(1537, 0, 73),
+    TextRow::new(1544, 0, 74), TextRow::new(1546, 0, 75), TextRow::new(1550, 0, 76), TextRow::new(1555, 0, 77),
+    TextRow::new(1802, 0, 78), TextRow::new(1811, 0, 79), TextRow::new(2058, 0, 80), TextRow::new(2067, 0, 81),
+    TextRow::new(2314, 0, 82), TextRow::new(2323, 0, 83), TextRow::new(2570, 0, 84), TextRow::new(2579, 0, 85),
+    TextRow::new(2826, 0, 86), TextRow::new(2835, 0, 87), TextRow::new(3082, 0, 88), TextRow::new(3091, 0, 89),
+    TextRow::new(3338, 0, 90), TextRow::new(3594, 0, 91), TextRow::new(3850, 0, 92), TextRow::new(4106, 0, 93),
+    TextRow::new(4362, 0, 94), TextRow::new(4618, 0, 95), TextRow::new(4874, 0, 96), TextRow::new(5130, 0, 97),
+    TextRow::new(5386, 0, 98), TextRow::new(5642, 0, 99), TextRow::new(5898, 0, 100), TextRow::new(6154, 0, 101),
+    TextRow::new(6410, 0, 102), TextRow::new(6666, 0, 103), TextRow::new(6922, 0, 104), TextRow::new(7178, 0, 105),
+    TextRow::new(7434, 0, 106), TextRow::new(7690, 0, 107), TextRow::new(7946, 0, 108), TextRow::new(8202, 0, 109),
+    TextRow::new(8458, 0, 110), TextRow::new(8714, 0, 111), TextRow::new(8970, 0, 112), TextRow::new(9226, 0, 113),
+    TextRow::new(10250, 0, 114), TextRow::new(10506, 0, 115),
+];
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 116] = [
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
@@ -438,8 +492,9 @@ static META: [Meta; 116] = [
     Meta::new(10250, 0x455316, 0, 0, 65535, 11, 0),
     Meta::new(10506, 0x45a318, 0, 0, 65535, 130, 0),
 ];
+pub(crate) static ATTRIBUTES: [Attributes; 116] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
-static NAMES: &str = "\
+pub(crate) static NAMES: Strings = Strings::new("\
 SQLITE_OK\0\
 SQLITE_ERROR\0\
 SQLITE_INTERNAL\0\
@@ -556,7 +611,7 @@ SQLITE_IOERR_BADKEY\0\
 SQLITE_IOERR_CODEC\0\
 SQLITE_IOERR_NOT_LEADER\0\
 SQLITE_IOERR_LEADERSHIP_LOST\0\
-";
+", &NAMES_AT);
 static NAMES_AT: [u32; 117] = [
     0, 10, 23, 39, 51, 64, 76, 88, 102, 115, 131, 148, 161, 176, 192, 204, 220, 236, 249, 263, 277, 295, 311, 325,
     338, 350, 364, 377, 391, 405, 420, 431, 443, 470, 499, 520, 546, 571, 589, 609, 635, 659, 676, 702, 727, 745, 764,
@@ -565,7 +620,7 @@ static NAMES_AT: [u32; 117] = [
     1694, 1715, 1740, 1759, 1786, 1806, 1837, 1855, 1874, 1897, 1918, 1939, 1960, 1980, 1998, 2024, 2042, 2067, 2089,
     2108, 2126, 2152, 2179, 2208, 2226, 2249, 2270, 2290, 2309, 2333, 2362,
 ];
-static MESSAGES: &str = "\
+pub(crate) static MESSAGES: Strings = Strings::new("\
 the call succeeded; nothing to do\0\
 the SQL was refused, for its syntax, an unknown name or a misplaced BEGIN or COMMIT; read the text and correct it\0\
 a bug in SQLite or in a VFS ended the statement, perhaps in its commit; report it, and read back\0\
@@ -682,7 +737,7 @@ a newer disk error, named for a bad key; read the text, and read back\0\
 a newer disk error, named for a codec; read the text, and read back\0\
 the dqlite node that was asked is not the leader; find the leader, connect there, send again\0\
 the dqlite leader stepped down with the write in hand, which may still commit; find the leader and read back\0\
-";
+", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 117] = [
     0, 34, 148, 245, 336, 491, 598, 697, 823, 944, 1078, 1186, 1252, 1326, 1388, 1488, 1561, 1620, 1665, 1737, 1798,
     1883, 1974, 2034, 2106, 2210, 2271, 2336, 2407, 2443, 2486, 2510, 2561, 2614, 2694, 2749, 2870, 2949, 3019, 3088,
@@ -692,8 +747,6 @@ static MESSAGES_AT: [u32; 117] = [
     7654, 7723, 7802, 7861, 7957, 8015, 8097, 8172, 8246, 8342, 8452, 8520, 8589, 8674, 8740, 8826, 8896, 8964, 9057,
     9166,
 ];
-static TEXTS: &str = "";
-static TEXTS_AT: [u32; 0] = [];
 static NAME_SLOTS: [Slot; 120] = [
     Slot::new(148, 12, 11), Slot::new(1694, 20, 86), Slot::new(1562, 19, 80), Slot::new(377, 13, 27),
     Slot::new(1536, 25, 79), Slot::new(204, 15, 15), Slot::new(1185, 23, 64), Slot::new(571, 17, 37),
@@ -734,21 +787,20 @@ static NAME_DISPLACEMENTS: [u16; 128] = [
     65535, 0, 5, 96, 64, 0, 102, 44, 101, 0, 48, 27,
 ];
 static ALIAS_ROWS: [u16; 0] = [];
+pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 57, homes: 63, displacements: &NAME_DISPLACEMENTS },
+};
 
 /// Names, messages and attributes of these codes.
 pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "sqlite",
     source: "sqlite3.h 3.40.1, apsw 3.54.1.0 for later codes; dqlite.h 1.18.6",
-    fallback: |native, _| classify(native),
-    numbers: RowIndex { index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS },
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
     meta: &META,
     nodes: &NODES,
-    strings: [Strings::new(NAMES, &NAMES_AT), Strings::new(MESSAGES, &MESSAGES_AT), Strings::new(TEXTS, &TEXTS_AT)],
-    names: NameHash {
-        halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS,
-        perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 57, homes: 63, displacements: &NAME_DISPLACEMENTS },
-    },
+    strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });

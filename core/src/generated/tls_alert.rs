@@ -136,6 +136,46 @@ static SPARSE_ROWS: [u16; 32] = [
     0, 65535, 43, 30, 65535, 40, 26, 65535, 37, 45, 27, 29, 2, 65535, 42, 33, 65535, 39, 24, 36, 44, 65535, 28, 65535,
     65535, 65535, 41, 35, 38, 32, 65535, 65535,
 ];
+pub(crate) static ROW_INDEX: RowIndex = RowIndex {
+    index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
+};
+#[inline]
+pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
+    None
+}
+static VARIANT_SLOTS: [Variant; 10] = [
+    Variant::new(51, 1, 0x32970a), Variant::new(0, 1, 0x32141b), Variant::new(90, 1, 0x32181e),
+    Variant::new(50, 1, 0x329824), Variant::new(22, 1, 0x329824), Variant::new(20, 1, 0x329423),
+    Variant::new(47, 1, 0x329824), Variant::new(10, 1, 0x329824), Variant::new(80, 1, 0x329825),
+    Variant::new(49, 1, 0x329709),
+];
+static VARIANT_DISPLACEMENTS: [u16; 8] = [
+    65535, 0, 0, 65532, 3, 4, 3, 4,
+];
+static VARIANT_ROWS: [u16; 10] = [
+    25, 1, 34, 23, 8, 5, 18, 3, 31, 21,
+];
+pub(crate) static VARIANTS: Variants = Variants {
+    slots: &VARIANT_SLOTS,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 61, homes: 7, displacements: &VARIANT_DISPLACEMENTS },
+};
+static TEXTS: Strings = Strings::new("", &[]);
+static TEXT_ROWS: [TextRow; 46] = [
+    TextRow::new(0, 0, 0), TextRow::new(0, 1, 1), TextRow::new(10, 0, 2), TextRow::new(10, 1, 3),
+    TextRow::new(20, 0, 4), TextRow::new(20, 1, 5), TextRow::new(21, 0, 6), TextRow::new(22, 0, 7),
+    TextRow::new(22, 1, 8), TextRow::new(30, 0, 9), TextRow::new(40, 0, 10), TextRow::new(41, 0, 11),
+    TextRow::new(42, 0, 12), TextRow::new(43, 0, 13), TextRow::new(44, 0, 14), TextRow::new(45, 0, 15),
+    TextRow::new(46, 0, 16), TextRow::new(47, 0, 17), TextRow::new(47, 1, 18), TextRow::new(48, 0, 19),
+    TextRow::new(49, 0, 20), TextRow::new(49, 1, 21), TextRow::new(50, 0, 22), TextRow::new(50, 1, 23),
+    TextRow::new(51, 0, 24), TextRow::new(51, 1, 25), TextRow::new(52, 0, 26), TextRow::new(60, 0, 27),
+    TextRow::new(70, 0, 28), TextRow::new(71, 0, 29), TextRow::new(80, 0, 30), TextRow::new(80, 1, 31),
+    TextRow::new(86, 0, 32), TextRow::new(90, 0, 33), TextRow::new(90, 1, 34), TextRow::new(100, 0, 35),
+    TextRow::new(109, 0, 36), TextRow::new(110, 0, 37), TextRow::new(111, 0, 38), TextRow::new(112, 0, 39),
+    TextRow::new(113, 0, 40), TextRow::new(114, 0, 41), TextRow::new(115, 0, 42), TextRow::new(116, 0, 43),
+    TextRow::new(120, 0, 44), TextRow::new(121, 0, 45),
+];
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 46] = [
     Meta::new(0, 0x32241b, 0, 0, 65535, 104, 1),
@@ -185,8 +225,9 @@ static META: [Meta; 46] = [
     Meta::new(120, 0x329707, 0, 0, 65535, 95, 1),
     Meta::new(121, 0x32970a, 0, 0, 65535, 103, 1),
 ];
+pub(crate) static ATTRIBUTES: [Attributes; 46] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
-static NAMES: &str = "\
+pub(crate) static NAMES: Strings = Strings::new("\
 close_notify\0\
 close_notify\0\
 unexpected_message\0\
@@ -302,7 +343,7 @@ CertificateRequired\0\
 TLS1_AD_NO_APPLICATION_PROTOCOL\0\
 NoApplicationProtocol\0\
 EncryptedClientHelloRequired\0\
-";
+", &NAMES_AT);
 static NAMES_AT: [u32; 116] = [
     0, 13, 26, 45, 64, 79, 94, 112, 128, 144, 166, 184, 199, 215, 239, 259, 279, 299, 317, 335, 346, 360, 374, 387,
     400, 414, 428, 452, 471, 488, 510, 525, 540, 563, 577, 591, 608, 626, 648, 673, 691, 723, 750, 771, 792, 816, 829,
@@ -311,7 +352,7 @@ static NAMES_AT: [u32; 116] = [
     1652, 1682, 1703, 1726, 1740, 1771, 1793, 1816, 1829, 1854, 1870, 1897, 1914, 1944, 1965, 1998, 2022, 2048, 2065,
     2105, 2134, 2169, 2193, 2222, 2241, 2271, 2291, 2323, 2345, 2374,
 ];
-static MESSAGES: &str = "\
+pub(crate) static MESSAGES: Strings = Strings::new("\
 the other end closes; connect again, and ask what became of a request without an answer\0\
 the other end closes before any request; connect again\0\
 a message came out of turn; check both libraries, and read back\0\
@@ -358,14 +399,12 @@ the name of your shared key is not known; correct it\0\
 the server wants a client certificate; pass one\0\
 both sides share no protocol of ALPN; offer another\0\
 the encrypted hello was not accepted; take the server's current key for it, then connect again\0\
-";
+", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 47] = [
     0, 88, 143, 207, 306, 402, 486, 569, 645, 719, 810, 906, 948, 1049, 1128, 1170, 1268, 1338, 1412, 1475, 1588,
     1687, 1746, 1808, 1897, 2001, 2068, 2131, 2200, 2251, 2323, 2399, 2498, 2586, 2682, 2749, 2843, 2913, 2985, 3078,
     3144, 3216, 3285, 3338, 3386, 3438, 3533,
 ];
-static TEXTS: &str = "";
-static TEXTS_AT: [u32; 0] = [];
 static NAME_SLOTS: [Slot; 110] = [
     Slot::new(510, 14, 30), Slot::new(1142, 13, 11), Slot::new(26, 18, 2), Slot::new(239, 19, 14),
     Slot::new(1055, 20, 9), Slot::new(166, 17, 10), Slot::new(648, 24, 38), Slot::new(1102, 16, 10),
@@ -408,21 +447,20 @@ static ALIAS_ROWS: [u16; 69] = [
     20, 22, 22, 24, 24, 27, 27, 28, 28, 29, 29, 30, 30, 32, 32, 33, 33, 35, 35, 36, 36, 37, 37, 38, 38, 39, 39, 40,
     40, 41, 41, 42, 42, 43, 43, 44, 44, 45,
 ];
+pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 57, homes: 63, displacements: &NAME_DISPLACEMENTS },
+};
 
 /// Names, messages and attributes of these codes.
 pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "tls_alert",
     source: "IANA TLS Alerts; OpenSSL 3.0 ssl3.h tls1.h; rustls 0.23.46; Go crypto/tls/alert.go 09678f415",
-    fallback: |native, _| classify(native),
-    numbers: RowIndex { index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS },
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
     meta: &META,
     nodes: &NODES,
-    strings: [Strings::new(NAMES, &NAMES_AT), Strings::new(MESSAGES, &MESSAGES_AT), Strings::new(TEXTS, &TEXTS_AT)],
-    names: NameHash {
-        halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS,
-        perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 57, homes: 63, displacements: &NAME_DISPLACEMENTS },
-    },
+    strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });

@@ -204,6 +204,39 @@ static SPARSE_ROWS: [u16; 32] = [
     57, 73, 68, 65535, 63, 65535, 58, 74, 65535, 69, 64, 65535, 59, 75, 65535, 70, 65, 65535, 60, 65535, 55, 71, 66,
     65535, 61, 65535, 56, 72, 67, 65535, 62, 65535,
 ];
+pub(crate) static ROW_INDEX: RowIndex = RowIndex {
+    index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
+};
+#[inline]
+pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
+    None
+}
+pub(crate) const VARIANTS: Variants = Variants::EMPTY;
+static VARIANT_ROWS: [u16; 0] = [];
+static TEXTS: Strings = Strings::new("", &[]);
+static TEXT_ROWS: [TextRow; 76] = [
+    TextRow::new(1, 0, 0), TextRow::new(2, 0, 1), TextRow::new(3, 0, 2), TextRow::new(4, 0, 3), TextRow::new(5, 0, 4),
+    TextRow::new(6, 0, 5), TextRow::new(7, 0, 6), TextRow::new(8, 0, 7), TextRow::new(9, 0, 8),
+    TextRow::new(10, 0, 9), TextRow::new(11, 0, 10), TextRow::new(12, 0, 11), TextRow::new(13, 0, 12),
+    TextRow::new(14, 0, 13), TextRow::new(15, 0, 14), TextRow::new(16, 0, 15), TextRow::new(17, 0, 16),
+    TextRow::new(18, 0, 17), TextRow::new(19, 0, 18), TextRow::new(20, 0, 19), TextRow::new(21, 0, 20),
+    TextRow::new(22, 0, 21), TextRow::new(23, 0, 22), TextRow::new(24, 0, 23), TextRow::new(25, 0, 24),
+    TextRow::new(26, 0, 25), TextRow::new(27, 0, 26), TextRow::new(28, 0, 27), TextRow::new(29, 0, 28),
+    TextRow::new(30, 0, 29), TextRow::new(31, 0, 30), TextRow::new(32, 0, 31), TextRow::new(33, 0, 32),
+    TextRow::new(34, 0, 33), TextRow::new(35, 0, 34), TextRow::new(36, 0, 35), TextRow::new(37, 0, 36),
+    TextRow::new(38, 0, 37), TextRow::new(39, 0, 38), TextRow::new(45, 0, 39), TextRow::new(46, 0, 40),
+    TextRow::new(47, 0, 41), TextRow::new(48, 0, 42), TextRow::new(49, 0, 43), TextRow::new(50, 0, 44),
+    TextRow::new(51, 0, 45), TextRow::new(52, 0, 46), TextRow::new(53, 0, 47), TextRow::new(54, 0, 48),
+    TextRow::new(55, 0, 49), TextRow::new(56, 0, 50), TextRow::new(57, 0, 51), TextRow::new(58, 0, 52),
+    TextRow::new(59, 0, 53), TextRow::new(60, 0, 54), TextRow::new(61, 0, 55), TextRow::new(62, 0, 56),
+    TextRow::new(63, 0, 57), TextRow::new(64, 0, 58), TextRow::new(65, 0, 59), TextRow::new(66, 0, 60),
+    TextRow::new(67, 0, 61), TextRow::new(68, 0, 62), TextRow::new(200, 0, 63), TextRow::new(201, 0, 64),
+    TextRow::new(202, 0, 65), TextRow::new(203, 0, 66), TextRow::new(204, 0, 67), TextRow::new(205, 0, 68),
+    TextRow::new(206, 0, 69), TextRow::new(207, 0, 70), TextRow::new(208, 0, 71), TextRow::new(209, 0, 72),
+    TextRow::new(210, 0, 73), TextRow::new(211, 0, 74), TextRow::new(212, 0, 75),
+];
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 76] = [
     Meta::new(1, 0x32641b, 0, 0, 65535, 104, 0),
@@ -283,8 +316,9 @@ static META: [Meta; 76] = [
     Meta::new(211, 0x2970d, 0, 0, 65535, 39, 0),
     Meta::new(212, 0x2521a, 0, 0, 65535, 111, 0),
 ];
+pub(crate) static ATTRIBUTES: [Attributes; 76] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
-static NAMES: &str = "\
+pub(crate) static NAMES: Strings = Strings::new("\
 WIFI_REASON_UNSPECIFIED\0\
 WIFI_REASON_AUTH_EXPIRE\0\
 WIFI_REASON_AUTH_LEAVE\0\
@@ -397,7 +431,7 @@ WLAN_REASON_QSTA_LEAVE_QBSS\0\
 WLAN_REASON_QSTA_NOT_USE\0\
 WLAN_REASON_QSTA_REQUIRE_SETUP\0\
 WLAN_REASON_QSTA_TIMEOUT\0\
-";
+", &NAMES_AT);
 static NAMES_AT: [u32; 113] = [
     0, 24, 48, 71, 110, 136, 178, 221, 245, 274, 306, 339, 375, 398, 422, 457, 494, 525, 558, 594, 619, 653, 684, 715,
     749, 783, 812, 847, 884, 914, 955, 995, 1023, 1056, 1081, 1107, 1131, 1150, 1173, 1193, 1226, 1253, 1278, 1320,
@@ -406,7 +440,7 @@ static NAMES_AT: [u32; 113] = [
     2511, 2534, 2576, 2600, 2643, 2677, 2716, 2747, 2782, 2805, 2829, 2864, 2904, 2929, 2962, 2998, 3023, 3054, 3085,
     3114, 3148, 3186, 3224, 3261, 3299, 3328, 3365, 3393, 3418, 3449, 3474,
 ];
-static MESSAGES: &str = "\
+pub(crate) static MESSAGES: Strings = Strings::new("\
 the access point gives no reason; connect again, and read its log if it stays\0\
 the login at the access point is no longer valid, or it did not answer; connect again\0\
 one side has left, as when an access point restarts or the program disconnects; connect again\0\
@@ -483,15 +517,13 @@ the access point did not answer whether the session is still valid; connect agai
 the network is there with other security than the device can; set it to WPA2, or give a password\0\
 the network is less secure than the device demands; lower threshold.authmode, or raise the network's\0\
 the network is heard too weakly; go nearer, or lower threshold.rssi\0\
-";
+", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 77] = [
     0, 78, 164, 258, 350, 433, 514, 586, 693, 770, 862, 957, 1047, 1138, 1242, 1334, 1437, 1533, 1597, 1661, 1732,
     1794, 1894, 1994, 2061, 2141, 2230, 2290, 2361, 2431, 2499, 2570, 2646, 2741, 2833, 2911, 2967, 3039, 3113, 3165,
     3217, 3325, 3406, 3488, 3571, 3669, 3744, 3800, 3861, 3928, 3988, 4046, 4115, 4183, 4242, 4297, 4360, 4427, 4492,
     4550, 4629, 4702, 4767, 4816, 4900, 5001, 5102, 5217, 5296, 5383, 5429, 5505, 5571, 5653, 5750, 5851, 5919,
 ];
-static TEXTS: &str = "";
-static TEXTS_AT: [u32; 0] = [];
 static NAME_SLOTS: [Slot; 117] = [
     Slot::new(2391, 26, 2), Slot::new(619, 33, 20), Slot::new(1056, 24, 33), Slot::new(1023, 32, 32),
     Slot::new(783, 28, 25), Slot::new(715, 33, 23), Slot::new(2747, 34, 10), Slot::new(1790, 32, 59),
@@ -534,21 +566,20 @@ static ALIAS_ROWS: [u16; 36] = [
     0, 1, 2, 3, 3, 4, 5, 5, 6, 6, 7, 8, 9, 10, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 31, 32, 33, 34,
     35, 36, 37, 38,
 ];
+pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 57, homes: 63, displacements: &NAME_DISPLACEMENTS },
+};
 
 /// Names, messages and attributes of these codes.
 pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "wifi",
     source: "IEEE 802.11-2020 table 9-49; include/linux/ieee80211.h 6.1; esp_wifi_types_generic.h of ESP-IDF master (6.2)",
-    fallback: |native, _| classify(native),
-    numbers: RowIndex { index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS },
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
     meta: &META,
     nodes: &NODES,
-    strings: [Strings::new(NAMES, &NAMES_AT), Strings::new(MESSAGES, &MESSAGES_AT), Strings::new(TEXTS, &TEXTS_AT)],
-    names: NameHash {
-        halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS,
-        perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 57, homes: 63, displacements: &NAME_DISPLACEMENTS },
-    },
+    strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });

@@ -258,6 +258,46 @@ static DENSE_ROWS: [u16; 105] = [
     87, 88, 89, 90, 91, 92, 93, 94, 95, 96, 97, 98, 99, 100, 101, 102, 103, 104,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
+pub(crate) static ROW_INDEX: RowIndex = RowIndex {
+    index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
+};
+#[inline]
+pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
+    None
+}
+pub(crate) const VARIANTS: Variants = Variants::EMPTY;
+static VARIANT_ROWS: [u16; 0] = [];
+static TEXTS: Strings = Strings::new("", &[]);
+static TEXT_ROWS: [TextRow; 105] = [
+    TextRow::new(0, 0, 0), TextRow::new(1, 0, 1), TextRow::new(2, 0, 2), TextRow::new(3, 0, 3), TextRow::new(4, 0, 4),
+    TextRow::new(5, 0, 5), TextRow::new(6, 0, 6), TextRow::new(7, 0, 7), TextRow::new(8, 0, 8), TextRow::new(9, 0, 9),
+    TextRow::new(10, 0, 10), TextRow::new(11, 0, 11), TextRow::new(12, 0, 12), TextRow::new(13, 0, 13),
+    TextRow::new(14, 0, 14), TextRow::new(15, 0, 15), TextRow::new(16, 0, 16), TextRow::new(17, 0, 17),
+    TextRow::new(18, 0, 18), TextRow::new(19, 0, 19), TextRow::new(20, 0, 20), TextRow::new(21, 0, 21),
+    TextRow::new(22, 0, 22), TextRow::new(23, 0, 23), TextRow::new(24, 0, 24), TextRow::new(25, 0, 25),
+    TextRow::new(26, 0, 26), TextRow::new(27, 0, 27), TextRow::new(28, 0, 28), TextRow::new(29, 0, 29),
+    TextRow::new(30, 0, 30), TextRow::new(31, 0, 31), TextRow::new(32, 0, 32), TextRow::new(33, 0, 33),
+    TextRow::new(34, 0, 34), TextRow::new(35, 0, 35), TextRow::new(36, 0, 36), TextRow::new(37, 0, 37),
+    TextRow::new(38, 0, 38), TextRow::new(39, 0, 39), TextRow::new(40, 0, 40), TextRow::new(41, 0, 41),
+    TextRow::new(42, 0, 42), TextRow::new(43, 0, 43), TextRow::new(44, 0, 44), TextRow::new(45, 0, 45),
+    TextRow::new(46, 0, 46), TextRow::new(47, 0, 47), TextRow::new(48, 0, 48), TextRow::new(49, 0, 49),
+    TextRow::new(50, 0, 50), TextRow::new(51, 0, 51), TextRow::new(52, 0, 52), TextRow::new(53, 0, 53),
+    TextRow::new(54, 0, 54), TextRow::new(55, 0, 55), TextRow::new(56, 0, 56), TextRow::new(57, 0, 57),
+    TextRow::new(58, 0, 58), TextRow::new(59, 0, 59), TextRow::new(60, 0, 60), TextRow::new(61, 0, 61),
+    TextRow::new(62, 0, 62), TextRow::new(63, 0, 63), TextRow::new(64, 0, 64), TextRow::new(65, 0, 65),
+    TextRow::new(66, 0, 66), TextRow::new(67, 0, 67), TextRow::new(68, 0, 68), TextRow::new(69, 0, 69),
+    TextRow::new(70, 0, 70), TextRow::new(71, 0, 71), TextRow::new(72, 0, 72), TextRow::new(73, 0, 73),
+    TextRow::new(74, 0, 74), TextRow::new(75, 0, 75), TextRow::new(76, 0, 76), TextRow::new(77, 0, 77),
+    TextRow::new(78, 0, 78), TextRow::new(79, 0, 79), TextRow::new(80, 0, 80), TextRow::new(81, 0, 81),
+    TextRow::new(82, 0, 82), TextRow::new(83, 0, 83), TextRow::new(84, 0, 84), TextRow::new(85, 0, 85),
+    TextRow::new(86, 0, 86), TextRow::new(87, 0, 87), TextRow::new(88, 0, 88), TextRow::new(89, 0, 89),
+    TextRow::new(90, 0, 90), TextRow::new(91, 0, 91), TextRow::new(92, 0, 92), TextRow::new(93, 0, 93),
+    TextRow::new(94, 0, 94), TextRow::new(95, 0, 95), TextRow::new(96, 0, 96), TextRow::new(97, 0, 97),
+    TextRow::new(98, 0, 98), TextRow::new(99, 0, 99), TextRow::new(100, 0, 100), TextRow::new(101, 0, 101),
+    TextRow::new(102, 0, 102), TextRow::new(103, 0, 103), TextRow::new(104, 0, 104),
+];
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 105] = [
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
@@ -366,8 +406,9 @@ static META: [Meta; 105] = [
     Meta::new(103, 0x32970a, 0, 0, 65535, 103, 0),
     Meta::new(104, 0x32970a, 0, 0, 65535, 103, 0),
 ];
+pub(crate) static ATTRIBUTES: [Attributes; 105] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
-static NAMES: &str = "\
+pub(crate) static NAMES: Strings = Strings::new("\
 X509_V_OK\0\
 X509_V_ERR_UNSPECIFIED\0\
 X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT\0\
@@ -501,7 +542,7 @@ CERT_UNTRUSTED\0\
 CERT_REJECTED\0\
 HOSTNAME_MISMATCH\0\
 INVALID_CA\0\
-";
+", &NAMES_AT);
 static NAMES_AT: [u32; 134] = [
     0, 10, 33, 70, 99, 143, 186, 232, 266, 299, 329, 357, 386, 413, 455, 496, 538, 580, 602, 641, 678, 723, 766, 797,
     821, 853, 885, 912, 938, 963, 998, 1028, 1067, 1099, 1135, 1175, 1207, 1251, 1277, 1315, 1356, 1398, 1427, 1463,
@@ -511,7 +552,7 @@ static NAMES_AT: [u32; 134] = [
     3426, 3455, 3497, 3538, 3569, 3595, 3613, 3646, 3678, 3713, 3736, 3758, 3777, 3794, 3812, 3828, 3859, 3889, 3920,
     3951, 3962, 3990, 4016, 4050, 4082, 4102, 4115, 4136, 4152, 4167, 4181, 4199, 4210,
 ];
-static MESSAGES: &str = "\
+pub(crate) static MESSAGES: Strings = Strings::new("\
 nothing failed; nothing to do\0\
 the certificate was refused, and the check does not say why; run openssl verify on it\0\
 an issuer further up the chain is missing; add its certificate to the trusted ones, or send the whole chain\0\
@@ -617,7 +658,7 @@ the revocation list did not pass its own check; get a current one from the CA\0\
 the authority key identifier is there and empty; issue the certificate with a key in it\0\
 the authority key identifier has a name without a number, or the reverse; issue it with both\0\
 an extension stands twice in the certificate; have it issued with one\0\
-";
+", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 106] = [
     0, 30, 116, 224, 313, 388, 465, 529, 649, 731, 845, 951, 1003, 1058, 1128, 1214, 1275, 1347, 1427, 1534, 1649,
     1769, 1862, 1927, 2000, 2058, 2162, 2281, 2348, 2427, 2513, 2611, 2703, 2792, 2858, 2973, 3065, 3149, 3222, 3309,
@@ -626,8 +667,6 @@ static MESSAGES_AT: [u32; 106] = [
     6533, 6600, 6706, 6782, 6861, 6944, 7009, 7063, 7155, 7224, 7302, 7393, 7470, 7578, 7668, 7780, 7859, 7934, 8025,
     8089, 8159, 8226, 8288, 8371, 8449, 8537, 8630, 8700,
 ];
-static TEXTS: &str = "";
-static TEXTS_AT: [u32; 0] = [];
 static NAME_SLOTS: [Slot; 139] = [
     Slot::new(2563, 39, 77), Slot::new(3736, 21, 8), Slot::new(33, 36, 2), Slot::new(912, 25, 27),
     Slot::new(3920, 30, 16), Slot::new(3426, 28, 101), Slot::new(1756, 40, 52), Slot::new(3951, 10, 17),
@@ -676,21 +715,20 @@ static NAME_DISPLACEMENTS: [u16; 128] = [
 static ALIAS_ROWS: [u16; 28] = [
     2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 25, 26, 27, 28, 62, 79,
 ];
+pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+    halvings: 1, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    perfect: Perfect { factor: 0x4be7956e30a337e9, shift: 57, homes: 127, displacements: &NAME_DISPLACEMENTS },
+};
 
 /// Names, messages and attributes of these codes.
 pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "x509",
     source: "OpenSSL 4.1.0 x509_vfy.h; Go crypto/x509 0184fe5ec; rustls 0.23.46; GnuTLS 3.7.9; mbedTLS 3.5.1",
-    fallback: |native, _| classify(native),
-    numbers: RowIndex { index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS },
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
     meta: &META,
     nodes: &NODES,
-    strings: [Strings::new(NAMES, &NAMES_AT), Strings::new(MESSAGES, &MESSAGES_AT), Strings::new(TEXTS, &TEXTS_AT)],
-    names: NameHash {
-        halvings: 1, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS,
-        perfect: Perfect { factor: 0x4be7956e30a337e9, shift: 57, homes: 127, displacements: &NAME_DISPLACEMENTS },
-    },
+    strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });

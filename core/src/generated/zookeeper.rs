@@ -135,6 +135,41 @@ static DENSE_ROWS: [u16; 128] = [
     65535, 65535, 65535, 65535, 65535, 22, 23, 24, 25, 65535, 65535, 26, 27, 28, 29, 30, 31, 32, 33, 35, 36,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
+pub(crate) static ROW_INDEX: RowIndex = RowIndex {
+    index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
+};
+#[inline]
+pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
+    None
+}
+static VARIANT_SLOTS: [Variant; 2] = [
+    Variant::new(0, 1, 0x35511), Variant::new(-2, 1, 0x35511),
+];
+static VARIANT_DISPLACEMENTS: [u16; 4] = [
+    0, 65535, 0, 65534,
+];
+static VARIANT_ROWS: [u16; 2] = [
+    37, 34,
+];
+pub(crate) static VARIANTS: Variants = Variants {
+    slots: &VARIANT_SLOTS,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 62, homes: 3, displacements: &VARIANT_DISPLACEMENTS },
+};
+static TEXTS: Strings = Strings::new("", &[]);
+static TEXT_ROWS: [TextRow; 38] = [
+    TextRow::new(-127, 0, 0), TextRow::new(-125, 0, 1), TextRow::new(-124, 0, 2), TextRow::new(-123, 0, 3),
+    TextRow::new(-122, 0, 4), TextRow::new(-121, 0, 5), TextRow::new(-120, 0, 6), TextRow::new(-119, 0, 7),
+    TextRow::new(-118, 0, 8), TextRow::new(-117, 0, 9), TextRow::new(-116, 0, 10), TextRow::new(-115, 0, 11),
+    TextRow::new(-114, 0, 12), TextRow::new(-113, 0, 13), TextRow::new(-112, 0, 14), TextRow::new(-111, 0, 15),
+    TextRow::new(-110, 0, 16), TextRow::new(-108, 0, 17), TextRow::new(-103, 0, 18), TextRow::new(-102, 0, 19),
+    TextRow::new(-101, 0, 20), TextRow::new(-100, 0, 21), TextRow::new(-15, 0, 22), TextRow::new(-14, 0, 23),
+    TextRow::new(-13, 0, 24), TextRow::new(-12, 0, 25), TextRow::new(-9, 0, 26), TextRow::new(-8, 0, 27),
+    TextRow::new(-7, 0, 28), TextRow::new(-6, 0, 29), TextRow::new(-5, 0, 30), TextRow::new(-4, 0, 31),
+    TextRow::new(-3, 0, 32), TextRow::new(-2, 0, 33), TextRow::new(-2, 1, 34), TextRow::new(-1, 0, 35),
+    TextRow::new(0, 0, 36), TextRow::new(0, 1, 37),
+];
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 38] = [
     Meta::new(-127, 0x3521f, 0, 0, 48, 11, 0),
@@ -176,8 +211,9 @@ static META: [Meta; 38] = [
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(0, 0x35511, 1, 0, 17, 125, 0),
 ];
+pub(crate) static ATTRIBUTES: [Attributes; 38] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
-static NAMES: &str = "\
+pub(crate) static NAMES: Strings = Strings::new("\
 THROTTLEDOP\0\
 QUOTAEXCEEDED\0\
 SESSIONCLOSEDREQUIRESASLAUTH\0\
@@ -250,14 +286,14 @@ ZDATAINCONSISTENCY\0\
 ZRUNTIMEINCONSISTENCY\0\
 ZSYSTEMERROR\0\
 ZOK\0\
-";
+", &NAMES_AT);
 static NAMES_AT: [u32; 73] = [
     0, 12, 26, 55, 72, 87, 97, 121, 133, 146, 154, 162, 173, 184, 200, 215, 224, 235, 259, 270, 277, 284, 293, 312,
     331, 349, 364, 377, 390, 407, 421, 438, 453, 471, 492, 513, 525, 528, 531, 544, 574, 608, 626, 637, 662, 675, 689,
     698, 707, 719, 731, 748, 764, 774, 786, 811, 823, 831, 839, 849, 869, 889, 908, 922, 936, 954, 969, 987, 1003,
     1022, 1044, 1057, 1061,
 ];
-static MESSAGES: &str = "\
+pub(crate) static MESSAGES: Strings = Strings::new("\
 the overloaded server dropped the operation before running it; slow down and send it again\0\
 a hard quota on bytes or node count is reached; delete nodes or raise the quota\0\
 the server demands an authentication scheme and closes the session; log in with one it enforces\0\
@@ -296,13 +332,11 @@ this operation was not run because an earlier one of the multi failed; see that 
 the client failed, for lack of memory or in a system call; check errno and the host, read back what was pending\0\
 the operation succeeded; in the header of a multi, read the results as well\0\
 this operation was rolled back because a later one of the multi failed; see that one, then redo the multi\0\
-";
+", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 39] = [
     0, 91, 171, 267, 343, 460, 525, 612, 687, 784, 826, 922, 1054, 1145, 1218, 1325, 1390, 1561, 1639, 1764, 1839,
     1987, 2053, 2174, 2246, 2340, 2403, 2485, 2561, 2679, 2765, 2862, 2962, 3063, 3191, 3296, 3408, 3484, 3590,
 ];
-static TEXTS: &str = "";
-static TEXTS_AT: [u32; 0] = [];
 static NAME_SLOTS: [Slot; 74] = [
     Slot::new(1044, 12, 35), Slot::new(1022, 21, 33), Slot::new(831, 7, 20), Slot::new(675, 13, 8),
     Slot::new(922, 13, 27), Slot::new(55, 16, 3), Slot::new(954, 14, 29), Slot::new(284, 8, 21),
@@ -332,21 +366,20 @@ static ALIAS_ROWS: [u16; 34] = [
     0, 2, 2, 3, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 26, 27, 28, 29, 30, 31, 32,
     33, 35, 36,
 ];
+pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 58, homes: 63, displacements: &NAME_DISPLACEMENTS },
+};
 
 /// Names, messages and attributes of these codes.
 pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "zookeeper",
     source: "apache/zookeeper zookeeper.h and KeeperException.java 3.9.5; kazoo 2.11.0",
-    fallback: |native, _| classify(native),
-    numbers: RowIndex { index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS },
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
     meta: &META,
     nodes: &NODES,
-    strings: [Strings::new(NAMES, &NAMES_AT), Strings::new(MESSAGES, &MESSAGES_AT), Strings::new(TEXTS, &TEXTS_AT)],
-    names: NameHash {
-        halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS,
-        perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 58, homes: 63, displacements: &NAME_DISPLACEMENTS },
-    },
+    strings: [NAMES, MESSAGES, TEXTS],
     classes: Some(&super::kazoo::TABLE),
     declared: &[],
 });

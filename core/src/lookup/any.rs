@@ -72,7 +72,6 @@ domains! { lookups }
 mod hashed {
     use super::{Domain, Verdict};
     use crate::generated::all::{CODES, DOMAINS, ROWS, ask};
-    use crate::table::Row;
     use crate::table::generated::{ASK, NONE, Region};
 
     /// The codes, and empty slots up to a power of two: a mask is less than a look whether a slot is there.
@@ -100,17 +99,14 @@ mod hashed {
         if verdict == ASK { ask(number, native) } else { Verdict::from_bits(verdict) }
     }
 
-    /// The base row of a code.
+    /// The index of a code's base row in the table of its domain.
     #[inline(always)]
-    pub(in crate::lookup) fn row(domain: Domain, native: i32) -> Option<Row> {
-        let table = domain.table()?;
+    pub(in crate::lookup) fn row(domain: Domain, native: i32) -> Option<u16> {
         let region: &Region = DOMAINS.get(domain.number() as usize)?;
         let slot = region.slot(native);
         match ROWS.get(slot) {
-            Some(row) if *row != NONE && SLOTS[slot & (SLOTS.len() - 1)].0 == native => {
-                Some(table.row_at(*row))
-            }
-            _ if region.unlisted == ASK => table.row(native),
+            Some(row) if *row != NONE && SLOTS[slot & (SLOTS.len() - 1)].0 == native => Some(*row),
+            _ if region.unlisted == ASK => crate::lookup::columns::rows(domain)?.base(native),
             _ => None,
         }
     }
@@ -134,7 +130,7 @@ mod tests {
                 #[cfg(all(target_pointer_width = "64", feature = "all"))]
                 assert_eq!(
                     row(domain, native),
-                    domain.table().and_then(|table| table.row(native)),
+                    domain.table().and_then(|table| table.row(native)).map(|row| row.place()),
                     "{domain}:{native}"
                 );
             }

@@ -1,45 +1,85 @@
-//! From a code to what is known of it: the verdict of any domain, and what [`Code`] and [`Domain`] find
-//! in the tables.
+//! The methods of [`Code`] and [`Domain`] that read the tables.
 
 mod any;
-#[cfg(feature = "own")]
-mod own;
-pub mod signs;
+mod columns;
+#[cfg(feature = "custom")]
+mod custom;
+pub mod patterns;
 mod text;
 
 pub use any::classify;
-#[cfg(feature = "own")]
-pub use own::RegisterError;
+#[cfg(feature = "custom")]
+pub use custom::RegisterError;
 
 use crate::code::Code;
 use crate::domain::Domain;
 use crate::projection::Errno;
+use crate::table::generated::{Attributes, Strings};
 use crate::table::{Row, Table};
 use crate::verdict::Verdict;
 
+/// An error that has a [`Code`]. The logger and the retry loop accept any such error.
+///
+/// With the feature `derive`, this trait can be derived for an error enum.
+pub trait ToCode {
+    /// Returns the code of the error.
+    fn code(&self) -> Code;
+
+    /// Returns the verdict of the error.
+    ///
+    /// Prefer this to `code().verdict()`. An implementation can override it to link only its own domain, and to
+    /// classify custom codes without registering their table.
+    fn verdict(&self) -> Verdict {
+        Code::verdict(self.code())
+    }
+}
+
+impl ToCode for Code {
+    fn code(&self) -> Code {
+        *self
+    }
+}
+
+impl<T: ToCode + ?Sized> ToCode for &T {
+    fn code(&self) -> Code {
+        T::code(self)
+    }
+
+    fn verdict(&self) -> Verdict {
+        T::verdict(self)
+    }
+}
+
+/// Returns the registered table of a custom domain. Without the feature `custom` there is none.
+#[inline(always)]
+fn registered(domain: Domain) -> Option<&'static Table> {
+    #[cfg(feature = "custom")]
+    if domain >= Domain::FIRST_CUSTOM {
+        return custom::find(domain);
+    }
+    let _ = domain;
+    None
+}
+
 impl Domain {
-    /// The domain with this name, also one of yours that is registered; `None` for an unknown one.
+    /// Returns the built-in or registered domain with this name.
     #[must_use]
     pub fn by_name(name: &str) -> Option<Domain> {
-        #[cfg(feature = "own")]
+        #[cfg(feature = "custom")]
         if let Some(table) = Table::registered().find(|table| table.name() == name) {
             return Some(table.domain());
         }
         Domain::listed(name)
     }
 
-    /// The name, also that of a registered domain of one's own; `""` for a number that is not known.
+    /// The name of a built-in or registered domain, or `""`.
     #[inline]
     fn any_name(self) -> &'static str {
-        #[cfg(feature = "own")]
-        if self >= Domain::FIRST_OWN {
-            return Table::of(self).map_or("", |table| table.name());
-        }
-        self.name()
+        registered(self).map_or(self.name(), Table::name)
     }
 
-    /// The code with this name or alias, compared exactly; `None` for an unknown name or domain. Takes
-    /// text, or bytes that need not be text.
+    /// Returns the code with exactly this name or alias, or `None` if the name or the domain is unknown. The name need
+    /// not be UTF-8.
     ///
     /// ```
     /// use derrno::Domain;
@@ -50,32 +90,30 @@ impl Domain {
     #[inline]
     #[must_use]
     pub fn by_code_name(self, name: impl AsRef<[u8]>) -> Option<Code> {
-        Some(Table::of(self)?.by_name(name)?.code())
+        let name = name.as_ref();
+        let Some(index) = columns::name_index(self) else {
+            return Some(registered(self)?.by_name(name)?.code());
+        };
+        let (native, context) = index.code(name)?;
+        Some(Code::new(self, native).in_context(context))
     }
 }
 
 impl Table {
-    /// The table of a domain, also of one of yours that is registered; `None` for a domain that is not known, or
-    /// whose cargo feature is off.
+    /// Returns the table of a built-in or registered domain, or `None` if the domain is unknown or its cargo feature is
+    /// off. This links every column of every enabled domain.
     #[must_use]
     pub fn of(domain: Domain) -> Option<&'static Table> {
-        #[cfg(feature = "own")]
-        if domain >= Domain::FIRST_OWN {
-            return Table::registered().find(|table| table.domain() == domain);
-        }
-        domain.table()
+        registered(domain).or(domain.table())
     }
 }
 
-/// Whether the domain is one of the program's own, whose registered table is asked.
-#[inline(always)]
-const fn is_own(domain: Domain) -> bool {
-    cfg!(feature = "own") && domain.number() >= Domain::FIRST_OWN.number()
-}
-
+/// Each method links only the columns that it reads: [`verdict`](Code::verdict) links no names, and
+/// [`name`](Code::name) links no messages. [`row`](Code::row) and the methods for exception classes link everything.
 impl Code {
-    /// The code whose domain answers for this one: itself, but for a dqlite wire failure that
-    /// carries a number of SQLite's.
+    /// Returns the code whose row describes this one. That is the code itself, except for a dqlite failure that carries
+    /// a SQLite or raft code.
+    #[inline]
     #[must_use]
     pub fn resolve(self) -> Code {
         #[cfg(feature = "dqlite")]
@@ -85,63 +123,134 @@ impl Code {
         self
     }
 
-    /// The row of the code: its variant in the context, otherwise its base row; `None` for an unlisted
-    /// code, an unknown domain, or one of your own that is not registered (ask its `TABLE`).
+    /// The domain and the index of the code's row in the built-in tables.
+    #[inline(always)]
+    pub(crate) fn locate(self) -> Option<(Domain, u16)> {
+        #[cfg(all(target_pointer_width = "64", feature = "all"))]
+        if self.context() == 0 {
+            return Some((self.domain(), any::row(self.domain(), self.native())?));
+        }
+        let code = self.resolve();
+        Some((code.domain(), columns::rows(code.domain())?.find(code.native(), code.context())?))
+    }
+
+    /// The row of the code in a registered table.
+    #[inline(always)]
+    fn custom_row(self) -> Option<Row> {
+        registered(self.domain())?.row_in(self.native(), self.context())
+    }
+
+    /// The code's string in a column of the built-in tables, with its NUL terminator.
+    #[inline(always)]
+    fn c_string(self, column: impl Fn(Domain) -> Option<&'static Strings>) -> Option<&'static str> {
+        let (domain, row) = self.locate()?;
+        Some(column(domain)?.with_nul(row.into()))
+    }
+
+    #[inline(always)]
+    fn attributes(self) -> Option<Attributes> {
+        match self.locate() {
+            Some((domain, row)) => columns::attributes(domain)?.get(usize::from(row)).copied(),
+            None => self.custom_row().map(|row| Attributes { errno: row.errno(), closes: row.closes() }),
+        }
+    }
+
+    /// Returns the code's row: the variant for its context if there is one, and otherwise the base row. Returns `None`
+    /// for an unlisted code, an unknown domain, or a custom domain that is not registered.
     #[must_use]
     pub fn row(self) -> Option<Row> {
-        #[cfg(all(target_pointer_width = "64", feature = "all"))]
-        if self.context() == 0 && !is_own(self.domain()) {
-            return any::row(self.domain(), self.native());
+        match self.locate() {
+            Some((domain, row)) => Some(domain.table()?.row_at(row)),
+            None => self.custom_row(),
         }
-        let code = self.resolve();
-        Table::of(code.domain())?.row_in(code.native(), code.context())
     }
 
-    /// The verdict, in the context; the fallback of domain and context for an unlisted code.
+    /// Returns the verdict of the code in its context, in constant time. An unlisted code gets the fallback of its
+    /// domain and context.
+    #[inline]
     #[must_use]
     pub fn verdict(self) -> Verdict {
-        if self.context() == 0 && !is_own(self.domain()) {
-            return classify(self.domain(), self.native());
-        }
-        let code = self.resolve();
-        match Table::of(code.domain()) {
-            Some(table) => table.verdict_in(code.native(), code.context()),
-            None => classify(code.domain(), code.native()),
+        match (registered(self.domain()), self.context()) {
+            (Some(table), context) => table.verdict_in(self.native(), context),
+            (None, 0) => classify(self.domain(), self.native()),
+            (None, _) => self.verdict_in_context(),
         }
     }
 
-    /// Upstream's name; `None` for an unlisted code.
+    fn verdict_in_context(self) -> Verdict {
+        let code = self.resolve();
+        let (domain, native, context) = (code.domain(), code.native(), code.context());
+        if let Some((_, verdict)) = columns::variants(domain).and_then(|all| all.find(native, context)) {
+            return verdict;
+        }
+        let base = classify(domain, native);
+        if base.is_unlisted() { columns::unlisted_in(domain, context).unwrap_or(base) } else { base }
+    }
+
+    /// Returns upstream's name for the code, or `None` if it is unlisted.
+    #[inline]
     #[must_use]
     pub fn name(self) -> Option<&'static str> {
-        self.row().map(|row| row.name())
+        match self.locate() {
+            Some((domain, row)) => columns::names(domain)?.get(row.into()),
+            None => self.custom_row().map(|row| row.name()),
+        }
     }
 
-    /// One sentence: what happened; what to do. `None` for an unlisted code.
+    /// Returns one sentence that says what happened and what to do, or `None` if the code is unlisted.
+    #[inline]
     #[must_use]
     pub fn message(self) -> Option<&'static str> {
-        self.row().map(|row| row.message())
+        match self.locate() {
+            Some((domain, row)) => columns::messages(domain)?.get(row.into()),
+            None => self.custom_row().map(|row| row.message()),
+        }
     }
 
-    /// The nearest errno: the row's, or that of the fallback's kind for an unlisted code.
+    /// Returns the name of a built-in code with a NUL terminator, for C.
+    #[doc(hidden)]
+    #[inline]
+    #[must_use]
+    pub fn name_with_nul(self) -> Option<&'static str> {
+        self.c_string(columns::names)
+    }
+
+    /// Returns the message of a built-in code with a NUL terminator, for C.
+    #[doc(hidden)]
+    #[inline]
+    #[must_use]
+    pub fn message_with_nul(self) -> Option<&'static str> {
+        self.c_string(columns::messages)
+    }
+
+    /// Returns the nearest errno. For an unlisted code, that is the errno of its verdict's kind.
+    #[inline]
     #[must_use]
     pub fn errno(self) -> Errno {
-        self.row().map_or_else(|| self.verdict().kind().errno(), |row| row.errno())
+        self.attributes().map_or_else(|| self.verdict().kind().errno(), |attributes| attributes.errno)
     }
 
-    /// The parent class, for a code of a class domain.
+    /// Whether the peer closes the connection with this error. Returns `false` for an unlisted code.
+    #[inline]
+    #[must_use]
+    pub fn closes(self) -> bool {
+        self.attributes().is_some_and(|attributes| attributes.closes)
+    }
+
+    /// Returns the parent of an exception class.
     #[must_use]
     pub fn parent(self) -> Option<Code> {
         Some(self.row()?.parent()?.code())
     }
 
-    /// The class that the published client raises for this code.
+    /// Returns the exception class that the system's client raises for this code.
     #[must_use]
     pub fn raised_as(self) -> Option<Code> {
         Some(self.row()?.raised_as()?.code())
     }
 
-    /// Whether this code is the class `ancestor` or below it, or is raised as such a class. Unlisted
-    /// codes answer no.
+    /// Whether this code is the class `ancestor` or a subclass of it, or is raised as such a class. Returns `false` if
+    /// either code is unlisted.
     ///
     /// ```
     /// use derrno::{Code, Domain};

@@ -20,14 +20,14 @@ use super::*;
 #[must_use]
 pub fn resolve(native: i32, context: u16) -> Code {
     let own = Code::new(DOMAIN, native).in_context(context);
-    let has = |context| TABLE.row_in(native, context).is_some_and(|row| row.context() == context);
+    let has = |context| VARIANTS.find(native, context).is_some();
     if context == 0 || has(context) {
         own
     } else if context > RAFT {
         Code::new(Domain::RAFT, (context - RAFT).into())
     } else if has(WIRE) && (context != OTHER_TEXT || crate::sqlite::classify(native).is_ok()) {
         own.in_context(WIRE)
-    } else if native > 1000 && has(0) {
+    } else if native > 1000 && !classify(native).is_unlisted() {
         own.in_context(0)
     } else if crate::sqlite::classify(native).is_ok() {
         own // a number of success in a FAILURE is no success
@@ -52,7 +52,7 @@ pub fn resolve(native: i32, context: u16) -> Code {
 #[must_use]
 pub fn code(rc: i32) -> Code {
     let own = Code::new(DOMAIN, rc);
-    if TABLE.row(rc).is_none() && (4..=24).contains(&rc) { Code::new(Domain::RAFT, rc) } else { own }
+    if classify(rc).is_unlisted() && (4..=24).contains(&rc) { Code::new(Domain::RAFT, rc) } else { own }
 }
 
 /// The code of a FAILURE: its number and its text, which decide together.
@@ -73,14 +73,14 @@ pub fn code(rc: i32) -> Code {
 #[must_use]
 pub fn failure(native: i32, text: &[u8], context: u16) -> Code {
     let own = Code::new(DOMAIN, native);
-    if let Some(row) = TABLE.by_pattern(Some(native), text) {
-        return row.code();
+    if let Some(row) = TEXT_RULES.find(Some(native), text) {
+        return own.in_context(row.context);
     }
-    let raft = if native == 1 { crate::raft::TABLE.by_pattern(None, text) } else { None };
+    let raft = if native == 1 { crate::raft::TEXT_RULES.find(None, text) } else { None };
     if let Some(row) = raft {
-        return own.in_context(RAFT.saturating_add(row.native() as u16));
+        return own.in_context(RAFT.saturating_add(row.native as u16));
     }
-    let is_other = |row: crate::Row| row.context() == WIRE && !row.text().is_empty();
-    let swallows = !text.is_empty() && TABLE.row_in(native, WIRE).is_some_and(is_other);
-    own.in_context(if swallows { OTHER_TEXT } else { context })
+    // The number's row on the wire expects one particular text, and this is another.
+    let is_other = !text.is_empty() && TEXT_ROWS.iter().any(|row| (row.native, row.context) == (native, WIRE));
+    own.in_context(if is_other { OTHER_TEXT } else { context })
 }

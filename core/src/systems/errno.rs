@@ -17,16 +17,16 @@ pub struct Platform {
     number: u8,
     name: &'static str,
     /// A number below this that is not in the list is that of the row.
-    own_below: i32,
+    unchanged_below: i32,
     /// The platform's number and that of the row, by the platform's number.
     numbers: &'static [(u16, u16)],
 }
 
 macro_rules! platforms {
-    ($($(#[$doc:meta])* $number:literal $ident:ident $name:literal $own_below:literal [$($native:literal $symbol:ident)*];)*) => {
+    ($($(#[$doc:meta])* $number:literal $ident:ident $name:literal $unchanged_below:literal [$($native:literal $symbol:ident)*];)*) => {
         impl Platform {
             $($(#[$doc])* pub const $ident: Platform = Platform {
-                number: $number, name: $name, own_below: $own_below,
+                number: $number, name: $name, unchanged_below: $unchanged_below,
                 numbers: &[$(($native, super::$symbol as u16)),*],
             };)*
 
@@ -266,7 +266,7 @@ platforms! {
 
 impl Platform {
     /// No platform whose numbers derrno knows: nothing has a code.
-    const UNKNOWN: Platform = Platform { number: 0, name: "", own_below: 0, numbers: &[] };
+    const UNKNOWN: Platform = Platform { number: 0, name: "", unchanged_below: 0, numbers: &[] };
 
     /// The platform this is compiled for, by its operating system and processor. A board without a system has the
     /// numbers of newlib and picolibc; a system that is not in the list has none.
@@ -330,7 +330,7 @@ impl Platform {
         let listed = listed.and_then(|number| self.numbers.iter().find(|(theirs, _)| *theirs == number));
         match listed {
             Some((_, ours)) => of_row(i32::from(*ours)),
-            None if number < self.own_below && !super::classify(number).is_unlisted() => of_row(number),
+            None if number < self.unchanged_below && !super::classify(number).is_unlisted() => of_row(number),
             None => None,
         }
     }
@@ -352,7 +352,7 @@ impl Platform {
         if code.native() == 0 {
             return Some(0);
         }
-        if code.native() < self.own_below {
+        if code.native() < self.unchanged_below {
             return Some(code.native());
         }
         let listed = self.numbers.iter().find(|(_, ours)| i32::from(*ours) == code.native());

@@ -16,6 +16,5 @@ use super::*;
 /// ```
 #[must_use]
 pub fn code(error_code: i32, text: &[u8]) -> Code {
-    let variant = TABLE.by_pattern(Some(error_code), text);
-    variant.map_or(Code::new(DOMAIN, error_code), |row| row.code())
+    DOMAIN.by_pattern(Some(error_code), text).unwrap_or(Code::new(DOMAIN, error_code))
 }

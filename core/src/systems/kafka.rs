@@ -28,8 +28,8 @@ pub fn code(err: i32, status: i32) -> Code {
         0 => (NOT_PERSISTED, false),
         _ => (POSSIBLY_PERSISTED, effect == Effect::NOT_APPLIED),
     };
-    match TABLE.row_in(err, context) {
-        Some(row) if row.context() == context => row.code(),
+    match VARIANTS.find(err, context) {
+        Some(_) => code.in_context(context),
         _ if needed => Code::new(Domain::new(0), err),
         _ => code,
     }

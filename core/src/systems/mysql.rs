@@ -17,10 +17,10 @@ use super::*;
 #[must_use]
 pub fn failure(number: i32, state: impl AsRef<[u8]>, text: impl AsRef<[u8]>) -> Code {
     let code = Code::new(Domain::MYSQL, number);
-    if let Some(row) = TABLE.by_pattern(Some(number), text.as_ref()) {
-        return row.code();
+    if let Some(code) = DOMAIN.by_pattern(Some(number), text.as_ref()) {
+        return code;
     }
-    if !code.verdict().is_unlisted() {
+    if !classify(number).is_unlisted() {
         return code;
     }
     match state.as_ref() {

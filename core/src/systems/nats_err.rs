@@ -1,12 +1,8 @@
 //! From an `-ERR` line to the number of its text.
 
 use super::*;
-use crate::table::pattern;
 
 /// The number of an `-ERR` line of the server, or of the text alone; 0 for a text that nobody knows.
-///
-/// For firmware: it brings the texts and nothing else, where [`wire::nats::line`](crate::wire::nats::line) brings the whole
-/// table.
 ///
 /// ```
 /// use derrno::{Advice, nats_err};
@@ -18,17 +14,7 @@ use crate::table::pattern;
 #[must_use]
 pub fn number(line: &[u8]) -> i32 {
     let text = text(line).unwrap_or(line.trim_ascii());
-    let names = Strings::new(NAMES, &NAMES_AT);
-    let (mut best, mut longest) = (0, 0);
-    // The rows are numbered from 1; after their names come aliases.
-    for i in 0..META.len() {
-        let name = names.get(i).unwrap_or("");
-        let literal = pattern::literal_bytes(name);
-        if literal > longest && pattern::fits(name, text) {
-            (best, longest) = (i as i32 + 1, literal);
-        }
-    }
-    best
+    DOMAIN.by_pattern(None, text).map_or(0, Code::native)
 }
 
 /// What an `-ERR` line says, without its quotes; `None` for any other line. Cut at the last quote, since a subject in it may

@@ -1,7 +1,7 @@
 //! From what a client gives to the code.
 
 use super::*;
-use crate::five;
+use crate::packed_sqlstate;
 
 /// The code of five characters, listed or not; `None` for what is not five digits or capital letters.
 ///
@@ -14,7 +14,7 @@ use crate::five;
 /// ```
 #[must_use]
 pub fn code(characters: impl AsRef<[u8]>) -> Option<Code> {
-    five::pack(characters.as_ref()).map(|native| Code::new(Domain::SQLSTATE, native))
+    packed_sqlstate::pack(characters.as_ref()).map(|native| Code::new(Domain::SQLSTATE, native))
 }
 
 /// The one code that decides, of what the server says: the five characters, the severity in English (field `V`, empty
@@ -33,8 +33,8 @@ pub fn code(characters: impl AsRef<[u8]>) -> Option<Code> {
 #[must_use]
 pub fn failure(characters: impl AsRef<[u8]>, severity: impl AsRef<[u8]>, text: impl AsRef<[u8]>) -> Code {
     let code = code(characters).unwrap_or(Code::new(Domain::SQLSTATE, -1));
-    if let Some(row) = TABLE.by_pattern(Some(code.native()), text.as_ref()) {
-        return row.code();
+    if let Some(code) = DOMAIN.by_pattern(Some(code.native()), text.as_ref()) {
+        return code;
     }
     let context = match severity.as_ref() {
         b"ERROR" => AS_ERROR,
@@ -42,8 +42,8 @@ pub fn failure(characters: impl AsRef<[u8]>, severity: impl AsRef<[u8]>, text: i
         b"WARNING" | b"NOTICE" | b"INFO" | b"LOG" | b"DEBUG" => AS_WARNING,
         _ => 0,
     };
-    if matches!(context, AS_ERROR | AS_FATAL) && code.verdict().is_ok() {
+    if matches!(context, AS_ERROR | AS_FATAL) && classify(code.native()).is_ok() {
         return Code::new(Domain::SQLSTATE, RAISE_EXCEPTION);
     }
-    code.in_context(context).row().map_or(code, |row| row.code())
+    VARIANTS.find(code.native(), context).map_or(code, |_| code.in_context(context))
 }

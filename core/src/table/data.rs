@@ -1,18 +1,18 @@
 //! What a table consists of.
 
-use core::panic::Location;
-
-use super::index::{Index, NONE, RowIndex};
-use super::names::NameHash;
+use super::index::{NONE, RowIndex};
+use super::names::NameIndex;
 use super::strings::{Column, Strings};
+use super::texts::Texts;
 use super::tree::Node;
 use crate::domain::Domain;
 use crate::projection::Errno;
 use crate::verdict::Verdict;
 
-/// All there is to know of one domain: its rows, by number and by name.
+/// Everything that is known about one domain.
 ///
-/// Naming it links the domain's names and messages; a program that only classifies should call the module's `classify`.
+/// Referring to a table links all its columns, including names and messages. The methods of [`Code`](crate::Code) and
+/// [`Domain`] link only the columns that they read.
 pub struct Table(pub(super) Data);
 
 /// One row of a table: what is known of one code.
@@ -22,17 +22,30 @@ pub struct Row {
     pub(super) id: u16,
 }
 
-/// The declaration of a custom code. Create it with [`row`](crate::row); its setters override the defaults of its kind.
+/// A row of a custom table; see [`declare::row`](super::declare::row).
 #[derive(Clone, Copy)]
 pub struct RowDecl {
     pub(super) meta: Meta,
     /// By [`Column`].
     pub(super) texts: [&'static str; Column::COUNT],
     pub(super) aliases: &'static [&'static str],
-    pub(super) at: &'static Location<'static>,
 }
 
-/// The arrays of a table, as the generator writes them. A table of your own has its declared rows and no arrays.
+/// The lookup structures of a built-in table.
+pub struct Indexes {
+    /// Finds a row by number and context.
+    pub rows: &'static RowIndex,
+    /// Finds a row by name.
+    pub names: &'static NameIndex,
+    /// Finds a row by text.
+    pub texts: &'static Texts,
+    /// The verdict of a number without a context.
+    pub classify: fn(i32) -> Verdict,
+    /// The verdict that a context gives to all unlisted numbers, if it has one.
+    pub unlisted_in: fn(u16) -> Option<Verdict>,
+}
+
+/// The contents of a table. A built-in table has generated arrays, and a custom table has only `declared` rows.
 pub struct Data {
     /// The domain.
     pub domain: Domain,
@@ -40,21 +53,17 @@ pub struct Data {
     pub name: &'static str,
     /// Where the rows come from, with a NUL at the end.
     pub source: &'static str,
-    /// The verdict of a number without a row, in a context.
-    pub fallback: fn(i32, u16) -> Verdict,
-    /// From a number to its row.
-    pub numbers: RowIndex,
+    /// The lookup structures, or `None` for a custom table.
+    pub indexes: Option<Indexes>,
     /// What is known of each row beside its strings.
     pub meta: &'static [Meta],
     /// The hierarchy of the rows that are classes.
     pub nodes: &'static [Node],
     /// The strings of the rows, by column.
     pub strings: [Strings; Column::COUNT],
-    /// From a name to its row.
-    pub names: NameHash,
     /// The table of the classes that the client raises.
     pub classes: Option<&'static Table>,
-    /// The rows of a table that [`domain!`](crate::domain!) made, in place of the arrays.
+    /// The rows of a custom table.
     pub declared: &'static [RowDecl],
 }
 
@@ -66,15 +75,12 @@ impl Table {
         Table(data)
     }
 
-    /// How a number is looked up.
-    #[doc(hidden)]
-    #[must_use]
-    pub const fn index(&self) -> &'static Index {
-        self.0.numbers.index
+    /// The text rules of a built-in table.
+    pub(crate) fn texts(&self) -> Option<&'static Texts> {
+        self.0.indexes.as_ref().map(|indexes| indexes.texts)
     }
 
-    /// A row of the table.
-    #[cfg(all(target_pointer_width = "64", feature = "all"))]
+    /// The row with this index.
     #[inline(always)]
     pub(crate) const fn row_at(&'static self, id: u16) -> Row {
         Row { table: self, id }
@@ -135,5 +141,26 @@ impl Meta {
     ) -> Meta {
         let (verdict, errno) = (Verdict::from_bits(verdict), Errno::from_number(errno));
         Meta { native, verdict, context, status, raised_as, errno, flags }
+    }
+}
+
+/// The columns that [`Code::errno`](crate::Code::errno) and [`Code::closes`](crate::Code::closes) read.
+#[derive(Clone, Copy)]
+pub struct Attributes {
+    pub(crate) errno: Errno,
+    pub(crate) closes: bool,
+}
+
+impl Attributes {
+    /// Copies the attributes out of the rows, so that a program can link them alone.
+    #[must_use]
+    pub const fn column<const N: usize>(rows: &[Meta; N]) -> [Attributes; N] {
+        let mut column = [Attributes { errno: Meta::EMPTY.errno, closes: false }; N];
+        let mut i = 0;
+        while i < N {
+            column[i] = Attributes { errno: rows[i].errno, closes: rows[i].flags & CLOSES != 0 };
+            i += 1;
+        }
+        column
     }
 }

@@ -25,6 +25,7 @@
 //! unlisted numbers are looked up twice.
 
 use super::hash::Perfect;
+use super::variants::Variants;
 use crate::kind::Kind;
 use crate::verdict::Verdict;
 
@@ -138,26 +139,41 @@ const fn choose(entry: u64, native: i32, dense: u32) -> u32 {
     (if left < dense { left } else { dense }) as u32
 }
 
-/// From a number to its row, beside an [`Index`].
-#[derive(Clone, Copy)]
+/// Maps a number and a context to the index of a row. Its arrays are parallel to those of an [`Index`] and of
+/// [`Variants`], and hold [`NONE`] where there is no row.
 pub struct RowIndex {
-    /// The index.
+    /// The index of the verdicts.
     pub index: &'static Index,
-    /// The first row of each number in the dense range; empty where its verdicts stand for blocks.
+    /// The base row of each number in the dense range. Empty if the dense verdicts stand for blocks.
     pub dense: &'static [u16],
-    /// The first row of each sparse entry.
+    /// The base row of each sparse entry.
     pub sparse: &'static [u16],
+    /// The variants.
+    pub variants: &'static Variants,
+    /// The row of each variant.
+    pub variant_rows: &'static [u16],
 }
 
 impl RowIndex {
-    /// The first row of a number, or the row of another number, or [`NONE`].
-    #[inline]
-    pub(super) fn find(&self, native: i32) -> u16 {
-        let Index { sparse, .. } = self.index;
-        let is_there = |slot: &usize| sparse.get(*slot).is_some_and(|entry| left(*entry, native) >> 32 == 0);
-        match self.index.slot(native).filter(is_there) {
-            Some(slot) => self.sparse.get(slot).copied().unwrap_or(NONE),
-            None => self.dense.get(self.index.place(native)).copied().unwrap_or(NONE),
+    /// Returns the base row of a number.
+    pub(crate) fn base(&self, native: i32) -> Option<u16> {
+        let index = self.index;
+        let is_there =
+            |slot: &usize| index.sparse.get(*slot).is_some_and(|entry| left(*entry, native) >> 32 == 0);
+        let row = match index.slot(native).filter(is_there) {
+            Some(slot) => self.sparse.get(slot),
+            None if native & index.mask == native => self.dense.get(index.place(native)),
+            None => None,
+        };
+        row.copied().filter(|row| *row != NONE)
+    }
+
+    /// Returns the variant of a number for a context if there is one, and otherwise its base row.
+    pub(crate) fn find(&self, native: i32, context: u16) -> Option<u16> {
+        let variant = if context == 0 { None } else { self.variants.find(native, context) };
+        match variant {
+            Some((slot, _)) => self.variant_rows.get(slot).copied(),
+            None => self.base(native),
         }
     }
 }

@@ -1,7 +1,7 @@
-//! Tables, and how they are read.
+//! The tables of codes and their rows.
 //!
-//! The tables of derrno's own domains are constant arrays, generated from the repository's `systems`
-//! directory. [`domain!`](crate::domain!) makes a table of your own from rows in your program.
+//! The built-in tables are constant arrays, generated from the repository's `systems` directory. A custom table comes
+//! from `#[derive(ToCode)]` or from a CSV file.
 
 mod data;
 #[doc(hidden)]
@@ -13,26 +13,29 @@ pub(crate) mod pattern;
 mod region;
 mod row;
 mod strings;
+mod texts;
 mod tree;
+mod variants;
 
-pub use data::{Row, RowDecl, Table};
-pub use declare::row;
+pub use data::{Row, Table};
 
 use crate::domain::Domain;
 use crate::verdict::Verdict;
+use data::RowDecl;
 pub(crate) use index::UNKNOWN;
-use strings::Column;
 
 /// What the files name that the generator writes.
 #[doc(hidden)]
 pub mod generated {
-    pub use super::data::{CLOSES, Data, Meta, RETIRED, Table};
+    pub use super::data::{Attributes, CLOSES, Data, Indexes, Meta, RETIRED, Table};
     pub use super::hash::{Perfect, home};
     pub use super::index::{Hash, Index, NONE, RowIndex};
-    pub use super::names::{NameHash, Slot, sum};
+    pub use super::names::{NameIndex, Slot, sum};
     pub use super::region::{ASK, Region};
     pub use super::strings::Strings;
+    pub use super::texts::{TextRow, Texts};
     pub use super::tree::Node;
+    pub use super::variants::{Variant, Variants};
     pub use crate::{Code, Domain, Verdict, status};
 }
 
@@ -73,99 +76,53 @@ impl Table {
         self.0.classes
     }
 
-    /// The row of a native number; `None` for an unlisted one.
+    /// Returns the base row of a native number, or `None` if it is unlisted.
     #[inline]
     #[must_use]
     pub fn row(&'static self, native: i32) -> Option<Row> {
-        let id = self.first(native);
-        let base = self.meta(id)?;
-        (base.native == native && base.context == 0).then_some(Row { table: self, id })
+        self.row_in(native, 0)
     }
 
-    /// The row of a native number in a context: the variant for that context, otherwise the base row.
+    /// Returns the variant of a native number for a context if there is one, and otherwise its base row.
     #[must_use]
     pub fn row_in(&'static self, native: i32, context: u16) -> Option<Row> {
-        if context == 0 {
-            return self.row(native);
-        }
-        let first = self.first(native);
-        let of_number = |id: &u16| self.meta(*id).is_some_and(|row| row.native == native);
-        let in_context = |id: &u16| self.meta(*id).is_some_and(|row| row.context == context);
-        let variant = (first..self.rows_len()).take_while(of_number).find(in_context);
-        variant.map(|id| Row { table: self, id }).or_else(|| self.row(native))
+        let id = match &self.0.indexes {
+            Some(indexes) => indexes.rows.find(native, context)?,
+            None => {
+                let find = |context| self.0.declared.binary_search_by_key(&(native, context), RowDecl::key);
+                find(context).or_else(|_| find(0)).ok()? as u16
+            }
+        };
+        Some(self.row_at(id))
     }
 
-    /// The verdict of a native number in a context; the domain's fallback for an unlisted one.
+    /// Returns the verdict of a native number in a context. An unlisted number gets the domain's fallback.
     #[must_use]
     pub fn verdict_in(&'static self, native: i32, context: u16) -> Verdict {
-        match self.row_in(native, context) {
-            Some(row) => row.verdict(),
-            None => (self.0.fallback)(native, context),
+        match (self.row_in(native, context), &self.0.indexes) {
+            (Some(row), _) => row.verdict(),
+            (None, Some(indexes)) => {
+                (indexes.unlisted_in)(context).unwrap_or_else(|| (indexes.classify)(native))
+            }
+            (None, None) => UNKNOWN,
         }
     }
 
-    /// The base row with this name or alias, compared exactly; `None` for an unknown name. Takes text, or
-    /// bytes that need not be text.
+    /// Returns the base row with exactly this name or alias. The name need not be UTF-8.
     #[inline]
     #[must_use]
     pub fn by_name(&'static self, name: impl AsRef<[u8]>) -> Option<Row> {
         let name = name.as_ref();
-        let Some(slot) = self.0.names.slot(name) else { return self.declared_by_name(name) };
-        self.strings(Column::Name)
-            .holds(slot.start, slot.len, name)
-            .then_some(Row { table: self, id: slot.row })
-    }
-
-    #[cold]
-    fn declared_by_name(&'static self, name: &[u8]) -> Option<Row> {
-        let id = self.0.declared.iter().position(|row| row.is_named(name))? as u16;
-        Some(Row { table: self, id })
-    }
-
-    /// The row whose text fits what upstream sent along with `native`, or with any number when
-    /// `native` is `None`; of several, the one with the longest literal part. In a domain of names
-    /// without texts the names are the texts (`-ERR` lines).
-    ///
-    /// A row whose text is all variable (`{err}`) fits any text, but only of its own number.
-    ///
-    /// Walks the rows of the number (or all rows), so it is not O(1). Case does not matter, nor the place that
-    /// `nats_GetLastError` puts before its text: `(js.c:535): `.
-    #[must_use]
-    pub fn by_pattern(&'static self, native: Option<i32>, text: &[u8]) -> Option<Row> {
-        let text = pattern::without_place(text);
-        let mut best = None;
-        let mut best_len = 0;
-        for row in self.rows() {
-            let wanted = if self.has_no_texts() { row.name() } else { row.text() };
-            let counts = native.is_none_or(|native| native == row.native()) && !wanted.is_empty();
-            if counts && pattern::fits(wanted, text) {
-                let len = pattern::literal_bytes(wanted) + usize::from(native.is_some());
-                if len > best_len {
-                    best = Some(row);
-                    best_len = len;
-                }
-            }
-        }
-        best
+        let id = match &self.0.indexes {
+            Some(indexes) => indexes.names.row(name)?,
+            None => self.0.declared.iter().position(|row| row.is_named(name))? as u16,
+        };
+        Some(self.row_at(id))
     }
 
     /// All rows: base rows and variants, by number, then context.
     pub fn rows(&'static self) -> impl ExactSizeIterator<Item = Row> + Clone {
         (0..self.rows_len()).map(move |id| Row { table: self, id })
-    }
-
-    /// The first row of a number, or any other row, or none.
-    #[inline]
-    fn first(&self, native: i32) -> u16 {
-        match self.0.numbers.find(native) {
-            index::NONE => self.0.declared.partition_point(|row| row.meta.native < native) as u16,
-            row => row,
-        }
-    }
-
-    /// Whether the names stand for the texts.
-    fn has_no_texts(&self) -> bool {
-        self.strings(Column::Text).is_empty() && self.0.declared.is_empty()
     }
 
     fn rows_len(&self) -> u16 {

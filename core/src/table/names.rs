@@ -1,17 +1,23 @@
 //! From a name to its row: what of a name is hashed, and the slot it must lie in.
 
+use super::data::Meta;
 use super::hash::Perfect;
+use super::strings::Strings;
 
-/// The perfect hash over the names and aliases of a domain.
-pub struct NameHash {
-    /// How finely names are sampled, see `sum`.
+/// A perfect hash table of the names and aliases of a domain.
+pub struct NameIndex {
+    /// How finely names are sampled; see [`sum`].
     pub halvings: u32,
-    /// From the sum of a name to its slot.
+    /// Maps the sum of a name to its slot.
     pub perfect: Perfect,
-    /// A name in each slot; an empty slot holds a name that belongs to another slot.
+    /// The name in each slot. An unused slot repeats the name of another one.
     pub slots: &'static [Slot],
     /// The row of each alias, in the order of the aliases' strings.
     pub alias_rows: &'static [u16],
+    /// The names, followed by the aliases.
+    pub strings: Strings,
+    /// The rows.
+    pub meta: &'static [Meta],
 }
 
 /// A name: where it lies among the strings of the names, and its row.
@@ -33,22 +39,20 @@ impl Slot {
     }
 }
 
-impl NameHash {
-    /// Of no names.
-    pub(super) const EMPTY: NameHash = NameHash {
-        halvings: 0,
-        perfect: Perfect { factor: 0, shift: 0, homes: 0, displacements: &[] },
-        slots: &[],
-        alias_rows: &[],
-    };
-
-    /// The slot of a name: the only one that can hold it.
+impl NameIndex {
+    /// Returns the row with this name or alias.
     #[inline(always)]
-    #[must_use]
-    pub(crate) fn slot(&self, name: &[u8]) -> Option<&'static Slot> {
+    pub(crate) fn row(&self, name: &[u8]) -> Option<u16> {
         let slot = self.perfect.slot(sum(name, self.halvings));
-        // A name that is not there may come to a slot outside: no branch, which would be mispredicted.
-        self.slots.get(slot.min(self.slots.len().wrapping_sub(1)))
+        // An unknown name may hash past the end. Clamping avoids a branch that would be mispredicted.
+        let slot = self.slots.get(slot.min(self.slots.len().wrapping_sub(1)))?;
+        self.strings.holds(slot.start, slot.len, name).then_some(slot.row)
+    }
+
+    /// Returns the number and the context of the row with this name or alias.
+    #[inline(always)]
+    pub(crate) fn code(&self, name: &[u8]) -> Option<(i32, u16)> {
+        self.meta.get(usize::from(self.row(name)?)).map(|row| (row.native, row.context))
     }
 }
 

@@ -23,7 +23,7 @@ impl Row {
         }
     }
 
-    /// The same with a NUL after it, for C; `"\0"` in a table of `domain!`, which has no such strings.
+    /// The same with a NUL after it, for C; `"\0"` in a custom table, which has no such strings.
     #[inline(always)]
     fn string_with_nul(&self, column: Column) -> &'static str {
         self.table.strings(column).with_nul(self.id as usize)
@@ -118,7 +118,7 @@ impl Row {
     #[doc(hidden)]
     pub fn aliases_with_nul(&self) -> impl Iterator<Item = &'static str> + Clone {
         let Row { table, id } = *self;
-        let rows = table.0.names.alias_rows; // of each alias, in order
+        let rows = table.0.indexes.as_ref().map_or(&[][..], |indexes| indexes.names.alias_rows);
         let first = rows.partition_point(|row| *row < id);
         (table.0.meta.len() + first..)
             .zip(rows.get(first..).unwrap_or_default())

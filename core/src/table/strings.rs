@@ -37,12 +37,6 @@ impl Strings {
         Strings { text, starts }
     }
 
-    /// Whether there is no string at all.
-    #[must_use]
-    pub(crate) const fn is_empty(&self) -> bool {
-        self.text.is_empty()
-    }
-
     /// Whether `string` is the one of `len` bytes that starts at `start`.
     #[inline]
     #[must_use]

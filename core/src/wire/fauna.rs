@@ -93,7 +93,7 @@ fn failure(error: &[u8], status: u16, length: usize) -> Failure<'_> {
     let extended =
         || json::member(error, "extensions").and_then(|more| json::string(json::member(more, "code")?));
     let name = text("code").or_else(extended).unwrap_or(&[]);
-    let native = fauna::TABLE.by_name(name).map_or(0, |row| row.native());
+    let native = fauna::DOMAIN.by_code_name(name).map_or(0, Code::native);
     let message = text("message").or_else(|| text("description")).unwrap_or(&[]);
     let code = Code::new(Domain::FAUNA, native).in_context(status);
     let mut failure = Failure::new(code, message, length);

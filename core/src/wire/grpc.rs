@@ -35,8 +35,8 @@ pub fn trailers(lines: &[u8]) -> Decoded<'_> {
         return Decoded::NotAnError(length);
     }
     let message = header(lines, b"grpc-message").unwrap_or(&[]);
-    let known = if message.is_empty() { None } else { grpc::TABLE.by_pattern(Some(native), message) };
-    let code = known.map_or(Code::new(Domain::GRPC, native), |row| row.code());
+    let known = if message.is_empty() { None } else { grpc::DOMAIN.by_pattern(Some(native), message) };
+    let code = known.unwrap_or(Code::new(Domain::GRPC, native));
     let mut failure = Failure::new(code, message, length);
     failure.detail = lines;
     Decoded::Failed(failure)

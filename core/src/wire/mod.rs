@@ -76,10 +76,10 @@ pub struct Failure<'a> {
 
 impl<'a> Failure<'a> {
     /// A failure with `code` and `message`; whether the link closes is taken from the code's row.
+    #[inline]
     #[must_use]
     pub fn new(code: Code, message: &'a [u8], length: usize) -> Failure<'a> {
-        let closes = code.row().is_some_and(|row| row.closes());
-        Failure { code, message, detail: &[], closes, length }
+        Failure { code, message, detail: &[], closes: code.closes(), length }
     }
 }
 

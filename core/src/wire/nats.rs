@@ -28,10 +28,9 @@ pub fn line(bytes: &[u8]) -> Decoded<'_> {
     let Some(text) = nats_err::text(bytes.get(..end).unwrap_or(&[])) else {
         return Decoded::NotAnError(length);
     };
-    let row = if text.is_empty() { None } else { nats_err::TABLE.by_pattern(None, text) };
-    let code = row.map_or(Code::new(Domain::NATS_ERR, 0), |row| row.code());
-    let mut failure = Failure::new(code, text, length);
-    failure.closes |= row.is_none();
+    let known = if text.is_empty() { None } else { Domain::NATS_ERR.by_pattern(None, text) };
+    let mut failure = Failure::new(known.unwrap_or(Code::new(Domain::NATS_ERR, 0)), text, length);
+    failure.closes |= known.is_none();
     Decoded::Failed(failure)
 }
 
@@ -69,10 +68,8 @@ pub fn headers(bytes: &[u8]) -> Decoded<'_> {
     let (Some(&[a, b, c]), b' ') = (status, next) else { return Decoded::Malformed(VERSION.len()) };
     let number = [a, b, c].iter().fold(0, |n, digit| 10 * n + i32::from(digit - b'0'));
     let description = first.get(3..).unwrap_or(&[]).trim_ascii();
-    let code = match nats_status::TABLE.by_pattern(Some(number), description) {
-        Some(row) => row.code(),
-        None => Code::new(Domain::NATS_STATUS, number),
-    };
+    let known = nats_status::DOMAIN.by_pattern(Some(number), description);
+    let code = known.unwrap_or(Code::new(Domain::NATS_STATUS, number));
     if code.verdict().kind() == crate::Kind::OK {
         return service(lines, length);
     }
@@ -89,8 +86,8 @@ fn service(lines: &[u8], length: usize) -> Decoded<'_> {
         return Decoded::NotAnError(length);
     }
     let name = code_text.and_then(|code| core::str::from_utf8(code).ok()).unwrap_or("");
-    let code = match (nats_micro::TABLE.by_name(name), name.parse()) {
-        (Some(row), _) => row.code(),
+    let code = match (nats_micro::DOMAIN.by_code_name(name), name.parse()) {
+        (Some(code), _) => code,
         (None, Ok(number @ 400..=599)) => Code::new(Domain::NATS_MICRO, number),
         _ => Code::new(Domain::NATS_MICRO, 0),
     };
@@ -140,9 +137,9 @@ pub fn jetstream(body: &[u8]) -> Decoded<'_> {
     let known = if text.is_empty() {
         None
     } else {
-        jetstream::TABLE.by_pattern(Some(native).filter(|n| *n != 0), text)
+        jetstream::DOMAIN.by_pattern(Some(native).filter(|n| *n != 0), text)
     };
-    let code = match known.map(|row| row.code()) {
+    let code = match known {
         Some(variant) if variant.context() != 0 => variant,
         Some(code) => code.in_context(http),
         None => Code::new(Domain::JETSTREAM, native).in_context(http),

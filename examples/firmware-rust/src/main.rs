@@ -4,12 +4,19 @@
 #![no_std]
 #![no_main]
 
-/// Codes of the device's own: `derrno table pump.csv --rust > src/pump.rs`.
-mod pump;
-
 use cortex_m_rt::entry;
 use derrno::log::{Record, frame};
 use derrno::{Advice, Code, Domain, Situation, nats, zookeeper};
+
+/// The device's own codes. Their names stay in the ELF file and take no flash.
+#[derive(derrno::ToCode)]
+#[derrno(domain = 0x8001, name = "pump", origin = SERVER)]
+#[allow(non_camel_case_types)]
+enum PumpError {
+    /// the controller did not answer; read the valve before repeating
+    #[derrno(kind = TIMEOUT)]
+    NO_ANSWER = 2,
+}
 
 #[entry]
 fn main() -> ! {
@@ -24,7 +31,7 @@ fn main() -> ! {
     if nats::classify(26).may_retry(Situation::IDEMPOTENT) {
         log(&Record::new(Code::new(Domain::NATS, 26)).at(110).times(5)); // repeated five times
     }
-    log(&Record::new(Code::new(pump::DOMAIN, 2)).at(120));
+    log(&Record::new(PumpError::NO_ANSWER.into()).at(120));
     semihosting::process::exit(0)
 }
 

@@ -37,7 +37,7 @@ use show::{Failure, Outcome};
     after_help = "Exit status: 0 done, 1 unknown code or losses in a log, 2 wrong usage or failed input."
 )]
 struct Cli {
-    /// A table of your own codes, CSV with the columns of `derrno export`; may stand several times
+    /// Custom codes: a CSV file with the columns of `derrno export`, or an ELF file that uses `#[derive(ToCode)]` (repeatable)
     #[arg(long, value_name = "FILE", global = true)]
     table: Vec<PathBuf>,
     #[command(subcommand)]
@@ -91,7 +91,7 @@ enum Command {
     /// C99 and up, C++, and freestanding, for microcontrollers. With the functions of derrno.h and their answers, for every
     /// number: derrno_classify(), derrno_may_retry() and so on. `derrno header zookeeper nats --retry -o derrno.h`
     Header(header::Args),
-    /// Check a table of your own codes, or print it as Rust source
+    /// Validate a table of custom codes
     ///
     /// The file is CSV. Needed columns: domain, domain_number (0x8000 and up), native, name, kind, message; an empty
     /// cell of the domain repeats the one above. The others are those of `derrno export`, and what is empty follows

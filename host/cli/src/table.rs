@@ -1,23 +1,19 @@
-//! `--table` and `derrno table`: codes of one's own from a file.
+//! `--table` and `derrno table`: custom codes from a file.
 
 use std::io::Write;
 use std::path::PathBuf;
 
 use clap::builder::{PossibleValue, TypedValueParser};
 use derrno::Domain;
-use derrno_codegen::custom::to_rust;
-use derrno_codes::{csv, custom};
+use derrno_codes::custom;
 
 use crate::show::{Failure, Outcome};
 
 /// What `derrno table` is told.
 #[derive(clap::Args)]
 pub(crate) struct Args {
-    /// The file, CSV with the columns of `derrno export`
+    /// A CSV file with the columns of `derrno export`, or an ELF file that uses `#[derive(ToCode)]`
     file: PathBuf,
-    /// Print the table as a Rust module with constants and an O(1) lookup. For C, use `derrno header --table FILE NAME`
-    #[arg(long)]
-    rust: bool,
 }
 
 /// Makes the tables of files known, so that every subcommand has them.
@@ -33,16 +29,10 @@ pub(crate) fn table(args: &Args, out: &mut impl Write) -> Outcome {
     let file = args.file.display().to_string();
     let refused = |sentence: String| Failure::Usage(format!("{file}: {sentence}"));
     let text = std::fs::read(&args.file).map_err(|error| refused(error.to_string()))?;
-    let domains = csv::read(&file, &text).map_err(|refused| Failure::Usage(refused.to_string()))?;
+    let domains = custom::read(&file, &text).map_err(|refused| Failure::Usage(refused.to_string()))?;
     for domain in &domains {
         let (name, number) = (domain.name, domain.number);
-        if !args.rust {
-            writeln!(out, "{name}, {number:#06x}: {} rows, all well", domain.rows.len())?;
-        } else if domains.len() == 1 {
-            write!(out, "{}", to_rust(domain).map_err(refused)?)?;
-        } else {
-            write!(out, "pub mod {name} {{\n{}}}\n", to_rust(domain).map_err(refused)?)?;
-        }
+        writeln!(out, "{name}, {number:#06x}: {} rows, all well", domain.rows.len())?;
     }
     Ok(0)
 }

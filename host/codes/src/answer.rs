@@ -188,6 +188,7 @@ pub const fn advice(advice: Advice) -> &'static str {
         Advice::FIX_REQUEST => "change the request or the state it names",
         Advice::FIX_CONFIG => "an operator must change settings, credentials or capacity",
         Advice::STOP => "show it to somebody, and do not send it again",
+        Advice::CONTINUE => "call the same function with the same arguments to continue the operation",
         _ => "unknown to this version",
     }
 }

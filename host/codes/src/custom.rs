@@ -1,9 +1,11 @@
-//! Registering tables of custom codes from a CSV file, as `derrno --table pump.csv` does.
+//! Reads and registers tables of custom codes from a CSV file or an ELF file, as `derrno --table FILE` does.
 
 use std::path::Path;
 use std::sync::{PoisonError, RwLock};
 
+use derrno::table::declare;
 use derrno::{RegisterError, Row, Table};
+use object::{Object, ObjectSection};
 
 use crate::csv::{self, Invalid, Problem};
 use crate::model::{Definition, Details};
@@ -11,20 +13,70 @@ use crate::model::{Definition, Details};
 /// The definitions of the tables that [`load`] has registered.
 static LOADED: RwLock<Vec<&'static Definition>> = RwLock::new(Vec::new());
 
-/// Reads a CSV file and registers its tables for the whole program; see [`Table::register`].
+fn invalid(file: &str, line: usize, message: String) -> Invalid {
+    Invalid { file: file.to_owned(), problems: vec![Problem { line, message }] }
+}
+
+/// Returns the domains in the contents of a [CSV file](csv) or an ELF file, without registering them. `file` is used in
+/// error messages.
+///
+/// # Errors
+///
+/// Fails if the contents are invalid or have no custom codes.
+pub fn read(file: &str, contents: &[u8]) -> Result<Vec<Definition>, Invalid> {
+    if !contents.starts_with(&object::elf::ELFMAG) {
+        return csv::read(file, contents);
+    }
+    let domains = read_elf(file, contents)?;
+    if domains.is_empty() {
+        let message = "the ELF file has no custom codes; declare them with `#[derive(derrno::ToCode)]`, and do not \
+                       strip the section `.derrno`";
+        return Err(invalid(file, 0, message.to_owned()));
+    }
+    Ok(domains)
+}
+
+/// `#[derive(ToCode)]` appends one NUL-terminated CSV file for each enum to the section `.derrno`.
+fn read_elf(file: &str, elf: &[u8]) -> Result<Vec<Definition>, Invalid> {
+    let corrupt = |error: object::Error| invalid(file, 0, format!("cannot read the ELF file: {error}"));
+    let elf = object::File::parse(elf).map_err(corrupt)?;
+    let mut domains = Vec::new();
+    for section in elf.sections().filter(|section| section.name() == Ok(".derrno")) {
+        for text in section.data().map_err(corrupt)?.split(|byte| *byte == 0).filter(|text| !text.is_empty())
+        {
+            domains.extend(csv::read(file, text)?);
+        }
+    }
+    // Line numbers mean nothing in an ELF file.
+    domains.iter_mut().flat_map(|domain| &mut domain.rows).for_each(|row| row.line = 0);
+    Ok(domains)
+}
+
+/// Reads a CSV file or an ELF file and registers its tables for the whole program; see [`Table::register`].
 ///
 /// Loading the same tables again has no effect.
 ///
 /// # Errors
 ///
-/// Fails if the file cannot be read or is [invalid](csv::read), or if a different table already has the number or the
-/// name of one of its domains.
+/// Fails if the file cannot be [read], or if a different table already has the number or the name of one of its domains.
 pub fn load(path: &Path) -> Result<Vec<&'static Table>, Invalid> {
     let file = path.display().to_string();
-    let invalid = |line, message| Invalid { file: file.clone(), problems: vec![Problem { line, message }] };
-    let text = std::fs::read(path).map_err(|error| invalid(0, error.to_string()))?;
+    let contents = std::fs::read(path).map_err(|error| invalid(&file, 0, error.to_string()))?;
+    register(&file, read(&file, &contents)?)
+}
+
+/// Registers the tables in the contents of an ELF file, which need not have any. `file` is used in error messages.
+///
+/// # Errors
+///
+/// Fails if the contents are corrupt, or if a different table already has the number or the name of one of the domains.
+pub fn load_elf(file: &str, elf: &[u8]) -> Result<Vec<&'static Table>, Invalid> {
+    register(file, read_elf(file, elf)?)
+}
+
+fn register(file: &str, definitions: Vec<Definition>) -> Result<Vec<&'static Table>, Invalid> {
     let mut tables = Vec::new();
-    for definition in csv::read(&file, &text)? {
+    for definition in definitions {
         let table = table(&definition);
         match (table.register(), Table::of(table.domain())) {
             (Ok(()), _) => {
@@ -34,7 +86,7 @@ pub fn load(path: &Path) -> Result<Vec<&'static Table>, Invalid> {
             (Err(RegisterError::Taken(_)), Some(known)) if is_same(known, table) => tables.push(known),
             (Err(error), _) => {
                 let first_line = definition.rows.iter().map(|row| row.line).min().unwrap_or(0);
-                return Err(invalid(first_line, error.to_string()));
+                return Err(invalid(file, first_line, error.to_string()));
             }
         }
     }
@@ -45,13 +97,7 @@ pub fn load(path: &Path) -> Result<Vec<&'static Table>, Invalid> {
 #[must_use]
 pub fn table(definition: &Definition) -> &'static Table {
     let rows = definition.rows.iter().map(|row| {
-        let verdict = row.verdict;
-        let mut decl = derrno::row(row.native, row.name, verdict.kind(), row.message)
-            .advice(verdict.advice())
-            .effect(verdict.effect())
-            .severity(verdict.severity())
-            .origin(verdict.origin())
-            .lost(verdict.lost())
+        let mut decl = declare::row(row.native, row.name, row.verdict, row.message)
             .errno(row.errno)
             .context(row.context)
             .text(row.text)
@@ -62,12 +108,11 @@ pub fn table(definition: &Definition) -> &'static Table {
         }
         if row.retired { decl.retired() } else { decl }
     });
-    Box::leak(Box::new(derrno::table::declare::table(
+    Box::leak(Box::new(declare::table(
         derrno::Domain::new(definition.number),
         definition.name,
         format!("{}\0", definition.source).leak(),
         rows.collect::<Vec<_>>().leak(),
-        derrno::table::declare::unknown,
     )))
 }
 

@@ -131,7 +131,7 @@ pub(crate) fn lines(row: &Row) -> [(&'static str, String); 3] {
         (
             "Python",
             format!(
-                "failed = derrno.of({module:?}, {name:?})\nagain = failed.may_retry(idempotent=True)  # {python}"
+                "failed = derrno.from_error({module:?}, {name:?})\nagain = failed.may_retry(idempotent=True)  # {python}"
             ),
         ),
     ]

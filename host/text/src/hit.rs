@@ -3,7 +3,7 @@
 use std::cell::OnceCell;
 use std::ops::Range;
 
-use derrno::{Code, Domain, signs};
+use derrno::{Code, Domain, patterns};
 
 use crate::codes::{self, Client};
 use crate::domains::Domains;
@@ -191,7 +191,7 @@ impl<'a> Hit<'a> {
         };
         let of_clients = groups::of(code.domain()).variants.iter().filter(fits);
         let stands = |sign: &&str| match sign.ends_with(": ") {
-            true => signs::ends_with_call(self.line.slice(0..self.span.start), sign),
+            true => patterns::ends_with_call(self.line.slice(0..self.span.start), sign),
             // A trace has several calls of the system: one that broke with the request on it, then a connect that was refused.
             false if code.domain() == Domain::ERRNO => {
                 has_any(self.line.with_frames(self.span.start), &[sign])

@@ -312,7 +312,7 @@ fn derrnos(line: &Line<'_>, lead: Range<usize>) -> Option<Finding> {
     let ends = ends.filter(|end| rest.is_char_boundary(*end) && !is_word(line.byte(lead.start + end)));
     let (code, end) = ends.filter_map(|end| Some((rest.get(..end)?.parse::<Code>().ok()?, end))).next()?;
     let is_known = code.row().is_some();
-    if code.verdict().is_ok() || !is_known && code.domain() < Domain::FIRST_OWN {
+    if code.verdict().is_ok() || !is_known && code.domain() < Domain::FIRST_CUSTOM {
         return None;
     }
     // `nats:34` may be a host and a port; a name makes it sure, or a sign.

@@ -15,7 +15,8 @@ pub(crate) fn generate(domains: &[Definition]) -> String {
     let mut text = TEMPLATE.to_owned();
     macro_rules! list {
         ($place:literal, $all:expr) => {
-            let items = $all.map(|item| format!("{} = {}", item.name(), item.number()));
+            let escape = |name| if name == "continue" { "continue_" } else { name }; // a C++ keyword
+            let items = $all.map(|item| format!("{} = {}", escape(item.name()), item.number()));
             text = text.replace($place, &lines(items));
         };
     }

@@ -100,7 +100,8 @@ fn notes(all: &[Definition]) -> String {
 /// A code as `derrno::Code` displays it, which needs the compiled tables.
 fn code(domain: &Definition, row: &RowDecl) -> String {
     let context = if row.context == 0 { String::new() } else { format!("@{}", row.context) };
-    let characters = derrno::five::unpack(row.native).filter(|_| domain.space == Space::Characters);
+    let characters =
+        derrno::packed_sqlstate::unpack(row.native).filter(|_| domain.space == Space::Characters);
     let native =
         characters.map_or(row.native.to_string(), |text| String::from_utf8_lossy(&text).into_owned());
     match domain.space {

@@ -29,7 +29,6 @@ pub(crate) fn files(data: &Data, problems: &mut Problems) -> Vec<(String, String
         ),
         core("all", format!("//! The combined table of all domains.\n\n{}", tables::of_all(domains))),
         core("domains", format!("//! The list of domains.\n\n{}", tables::list(domains))),
-        core("signs", format!("//! The texts that identify a context.\n\n{}", tables::signs(domains))),
         host("mod", host_domains(domains)),
         host("details", host_details(domains)),
         host("causes", host_causes(data)),
@@ -73,7 +72,7 @@ fn module(data: &Data, domain: &Definition) -> Result<String, String> {
         _ => format!("#[path = \"../systems/{}.rs\"]\nmod client;\npub use client::*;\n\n", domain.name),
     };
     let classes = data.domains.iter().find(|other| other.name == domain.classes);
-    Ok(format!("{docs}\n{include}{}", tables::module(domain, classes, "crate", &taken)?))
+    Ok(format!("{docs}\n{include}{}", tables::module(domain, classes, &taken)?))
 }
 
 /// A manifest with one feature for each system between its marks. `prefix` names the crate to forward them to.

@@ -92,7 +92,8 @@ fn each_command_of_the_front_door_works_in_an_empty_folder() {
                 outside.shell("", "python3 -m venv venv");
                 let _alone = SHARED.lock();
                 outside.shell("", &format!("PIP_QUIET=1 PIP_DISABLE_PIP_VERSION_CHECK=1 {command}"));
-                let program = "import derrno; c = derrno.of('zookeeper', -4); print(f'{c.kind}, {c.effect}')";
+                let program =
+                    "import derrno; c = derrno.from_error('zookeeper', -4); print(f'{c.kind}, {c.effect}')";
                 outside.shell("", &format!("python -c \"{program}\""))
             }
             "firmware in C" => {

@@ -12,7 +12,15 @@ use super::write;
 /// The crates for crates.io, in order, each built from its package: with licence and README, and without the tree.
 #[test]
 fn the_crates_can_be_published() {
-    let crates = ["derrno", "derrno-codes", "derrno-codegen", "derrno-text", "derrno-report", "derrno-cli"];
+    let crates = [
+        "derrno-derive",
+        "derrno",
+        "derrno-codes",
+        "derrno-codegen",
+        "derrno-text",
+        "derrno-report",
+        "derrno-cli",
+    ];
     let target = scratch("adopt-crates");
     unpack_again(&crates);
     let mut publish = Command::new(env!("CARGO"));
@@ -26,9 +34,15 @@ fn the_crates_can_be_published() {
         .env("CARGO_PROFILE_DEV_DEBUG", "0")
         .env("CARGO_INCREMENTAL", "0");
     run(publish.args(crates.map(|name| format!("-p{name}"))));
-    for (name, folder) in
-        crates.into_iter().zip(["core", "host/codes", "host/codegen", "host/text", "host/report", "host/cli"])
-    {
+    for (name, folder) in crates.into_iter().zip([
+        "core/derive",
+        "core",
+        "host/codes",
+        "host/codegen",
+        "host/text",
+        "host/report",
+        "host/cli",
+    ]) {
         let mut list = Command::new(env!("CARGO"));
         list.current_dir(root(folder)).args(["package", "-q", "--list", "--allow-dirty"]);
         let files = stdout(&mut list);
@@ -225,6 +239,7 @@ fn a_release_is_whole_and_the_same_twice() {
             "derrno-cli-V.crate",
             "derrno-codegen-V.crate",
             "derrno-codes-V.crate",
+            "derrno-derive-V.crate",
             "derrno-report-V.crate",
             "derrno-text-V.crate"
         ]
@@ -262,7 +277,7 @@ fn a_release_is_whole_and_the_same_twice() {
         .args(["install", "-q", "--no-index", "--disable-pip-version-check"])
         .arg(dist.join(wheel.expect("a wheel"))));
     let mut python = Command::new(out.join("venv/bin/python"));
-    python.args(["-c", "import derrno; print(derrno.of('zookeeper', -4).effect)"]).current_dir(&out);
+    python.args(["-c", "import derrno; print(derrno.from_error('zookeeper', -4).effect)"]).current_dir(&out);
     assert_eq!(stdout(&mut python), "maybe_applied\n");
 
     // It runs on machines of 2014 too: nothing in it asks for a newer glibc.

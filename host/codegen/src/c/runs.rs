@@ -91,7 +91,7 @@ pub(super) fn verdicts(domain: &Definition) -> (u32, ByContext) {
         }
     }
     let in_context = |context| match domain.status_is_context {
-        true => derrno::status::of_unlisted(0, context).bits(),
+        true => derrno::status::class_of(context).bits(),
         false => domain.fallback(i32::MIN, context).bits(),
     };
     let contexts = (1..=u16::MAX).map(|context| (context.into(), in_context(context)));

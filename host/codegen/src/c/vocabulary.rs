@@ -57,7 +57,7 @@ pub(crate) fn of_domain(domain: &Definition) -> String {
 }
 
 pub(crate) fn is_own(domain: &Definition) -> bool {
-    domain.number >= derrno::Domain::FIRST_OWN.number()
+    domain.number >= derrno::Domain::FIRST_CUSTOM.number()
 }
 
 /// The numbers of domains, and their contexts.
@@ -67,7 +67,8 @@ pub fn domains<'a>(domains: impl Iterator<Item = &'a Definition> + Clone) -> Str
     for domain in domains.clone() {
         let _ = writeln!(text, "#define {} {}", of_domain(domain), domain.number);
     }
-    let _ = writeln!(text, "#define DERRNO_DOMAIN_FIRST_OWN 0x{:04x}", derrno::Domain::FIRST_OWN.number());
+    let _ =
+        writeln!(text, "#define DERRNO_DOMAIN_FIRST_CUSTOM 0x{:04x}", derrno::Domain::FIRST_CUSTOM.number());
     let mut contexts = String::new();
     for domain in domains {
         for context in domain.contexts {

@@ -13,10 +13,10 @@ use derrno_codes::Definition;
 pub use all::All;
 pub use index::{Answer, Hash, Index};
 pub use perfect::Perfect;
-pub use source::{constant, list, module, of_all, rust_constant, signs};
+pub use source::{constant, list, module, of_all, rust_constant};
 
 /// The verdict of a number without a row where the domain says nothing else.
-pub const UNKNOWN: u32 = derrno::table::declare::unknown(0, 0).bits();
+pub const UNKNOWN: u32 = derrno::Verdict::of(derrno::Kind::UNKNOWN).unlisted().bits();
 
 /// What the numbers of a domain answer: those of its span, then its rows. And what all other numbers answer.
 fn answers(domain: &Definition) -> (BTreeMap<i32, Answer>, u32) {

@@ -3,28 +3,23 @@
 use std::collections::HashMap;
 use std::fmt::{Display, Write};
 
-use derrno::table::generated::{CLOSES, NONE, RETIRED, Region};
+use derrno::table::generated::{CLOSES, NONE, RETIRED, Region, Variant};
 use derrno_codes::{Definition, Domain, RowDecl, Space};
 
 use super::index::{Hash, index};
 use super::names::{intervals, names};
-use super::perfect::Perfect;
+use super::perfect::{Perfect, tight};
 use super::{All, all, answers};
 
 /// The module of a domain: its contexts and codes as constants, its table and its lookup.
 ///
-/// `classes` is the domain of its exception classes. `home` is the crate `derrno` as the module names it. `taken` are names that the module has besides.
+/// `classes` is the domain of its exception classes. `taken` lists the constants of the hand-written part of the module.
 ///
 /// # Errors
 /// When two codes would be one constant.
-pub fn module(
-    domain: &Definition,
-    classes: Option<&Definition>,
-    home: &str,
-    taken: &[&str],
-) -> Result<String, String> {
+pub fn module(domain: &Definition, classes: Option<&Definition>, taken: &[&str]) -> Result<String, String> {
     let name = domain.name;
-    let mut text = format!("use {home}::table::generated::*;\n\n");
+    let mut text = "use crate::table::generated::*;\n\n".to_owned();
     for context in domain.contexts {
         for line in context.description.lines() {
             text += format!("/// {line}").trim_end();
@@ -34,15 +29,15 @@ pub fn module(
     }
     text += &constants(domain, taken)?;
 
-    let number = match home {
-        "crate" => format!("Domain::{}", name.to_ascii_uppercase()),
-        _ => format!("Domain::new({:#06x})", domain.number),
-    };
+    let number = format!("Domain::{}", name.to_ascii_uppercase());
     text += &format!("\n/// The domain of these codes.\npub const DOMAIN: Domain = {number};\n");
     text += "\n/// The verdict of a native number: O(1), total, the domain's fallback for an unlisted one.\n#[inline]\n\
              #[must_use]\npub const fn classify(native: i32) -> Verdict {\n    INDEX.classify(native)\n}\n\n";
     numbers(domain, &mut text);
-    text += &table(domain, classes, home);
+    text += &unlisted_in(domain);
+    text += &variants(domain);
+    text += &texts(domain);
+    text += &table(domain, classes);
     Ok(text)
 }
 
@@ -65,12 +60,58 @@ fn numbers(domain: &Definition, text: &mut String) {
          hash: {hash},\n}};\n",
         index.low, index.block, index.mask, index.primary
     );
-    *text += &array("static DENSE_ROWS", "u16", &index.dense_rows);
-    *text += &array("static SPARSE_ROWS", "u16", &index.sparse_rows);
+    let base = |row: &u16| match domain.rows.get(usize::from(*row)) {
+        Some(first) if first.context == 0 => *row,
+        _ => NONE,
+    };
+    *text += &array("static DENSE_ROWS", "u16", index.dense_rows.iter().map(base));
+    *text += &array("static SPARSE_ROWS", "u16", index.sparse_rows.iter().map(base));
+    *text += "pub(crate) static ROW_INDEX: RowIndex = RowIndex {\n    \
+              index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,\n};\n";
 }
 
-/// The table, and its arrays.
-fn table(domain: &Definition, classes: Option<&Definition>, home: &str) -> String {
+/// The hash table of the rows that have a context: `VARIANTS`, and the row of each slot.
+fn variants(domain: &Definition) -> String {
+    let rows: Vec<_> = domain.rows.iter().enumerate().filter(|(_, row)| row.context != 0).collect();
+    if rows.is_empty() {
+        return "pub(crate) const VARIANTS: Variants = Variants::EMPTY;\nstatic VARIANT_ROWS: [u16; 0] = [];\n".to_owned();
+    }
+    let keys: Vec<u64> = rows.iter().map(|(_, row)| Variant::key(row.native, row.context)).collect();
+    let hash = tight(&keys, |_| true).expect("distinct keys have a perfect hash");
+    let used = hash.slots.iter().rposition(Option::is_some).map_or(0, |last| last + 1);
+    let slots = || hash.slots[..used].iter().map(|slot| slot.map(|i| rows[i]));
+    let variant = |slot: Option<(usize, &RowDecl)>| match slot {
+        Some((_, row)) => format!("Variant::new({}, {}, {:#x})", row.native, row.context, row.verdict.bits()),
+        None => "Variant::new(0, 0, 0)".to_owned(),
+    };
+    array("static VARIANT_SLOTS", "Variant", slots().map(variant))
+        + &array("static VARIANT_DISPLACEMENTS", "u16", &hash.displacements)
+        + &array("static VARIANT_ROWS", "u16", slots().map(|slot| slot.map_or(NONE, |(i, _)| i as u16)))
+        + &format!(
+            "pub(crate) static VARIANTS: Variants = Variants {{\n    slots: &VARIANT_SLOTS,\n    perfect: {},\n}};\n",
+            perfect(&hash, "VARIANT_DISPLACEMENTS")
+        )
+}
+
+/// The text rules: the texts of the rows, and the patterns that identify a context.
+fn texts(domain: &Definition) -> String {
+    let has_texts = domain.rows.iter().any(|row| !row.text.is_empty());
+    let rows = domain.rows.iter().enumerate().filter(|(_, row)| !has_texts || !row.text.is_empty());
+    let rows = rows.map(|(i, row)| format!("TextRow::new({}, {}, {i})", row.native, row.context));
+    let patterns = domain.contexts.iter().flat_map(|context| {
+        context.patterns.iter().map(|pattern| format!("({}, {pattern:?})", context.number))
+    });
+    strings("TEXTS", domain.rows.iter().filter(|_| has_texts).map(|row| row.text))
+        + &array("static TEXT_ROWS", "TextRow", rows)
+        + &format!(
+            "pub(crate) static TEXT_RULES: Texts = Texts {{ rows: &TEXT_ROWS, strings: &{} }};\n",
+            if has_texts { "TEXTS" } else { "NAMES" }
+        )
+        + &array("pub(crate) static CONTEXT_PATTERNS", "(u16, &str)", patterns)
+}
+
+/// The table and the remaining columns.
+fn table(domain: &Definition, classes: Option<&Definition>) -> String {
     let rows = &domain.rows;
     let place = |rows: &[RowDecl], name: &str| {
         rows.iter().position(|row| !name.is_empty() && row.name == name).map_or(NONE, |place| place as u16)
@@ -92,6 +133,8 @@ fn table(domain: &Definition, classes: Option<&Definition>, home: &str) -> Strin
         );
     }
     text += "];\n";
+    text +=
+        &format!("pub(crate) static ATTRIBUTES: [Attributes; {}] = Attributes::column(&META);\n", rows.len());
 
     let parents: Vec<Option<usize>> = rows
         .iter()
@@ -120,8 +163,6 @@ fn table(domain: &Definition, classes: Option<&Definition>, home: &str) -> Strin
         rows.iter().enumerate().map(|(i, row)| (row.name, i)).chain(aliases.iter().copied()).collect();
     text += &strings("NAMES", all.iter().map(|(name, _)| *name));
     text += &strings("MESSAGES", rows.iter().map(|row| row.message));
-    let has_texts = rows.iter().any(|row| !row.text.is_empty());
-    text += &strings("TEXTS", rows.iter().filter(|_| has_texts).map(|row| row.text));
 
     let mut end = 0;
     let starts: Vec<usize> = all
@@ -144,25 +185,30 @@ fn table(domain: &Definition, classes: Option<&Definition>, home: &str) -> Strin
     let classes =
         classes.map_or("None".to_owned(), |classes| format!("Some(&super::{}::TABLE)", classes.name));
     text + &format!(
-        "\n/// Names, messages and attributes of these codes.\npub static TABLE: Table = Table::new(Data {{\n    \
-             domain: DOMAIN,\n    name: {:?},\n    source: {:?},\n    fallback: {},\n    \
-             numbers: RowIndex {{ index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS }},\n    \
-             meta: &META,\n    nodes: &NODES,\n    \
-             strings: [Strings::new(NAMES, &NAMES_AT), Strings::new(MESSAGES, &MESSAGES_AT), Strings::new(TEXTS, &TEXTS_AT)],\n    \
-             names: NameHash {{\n        halvings: {}, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS,\n        \
-             perfect: {},\n    }},\n    classes: {classes},\n    declared: &[],\n}});\n",
-        domain.name,
-        domain.source,
-        fallback(domain, home),
+        "pub(crate) static NAME_INDEX: NameIndex = NameIndex {{\n    \
+             halvings: {}, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,\n    \
+             perfect: {},\n}};\n\
+         \n/// Names, messages and attributes of these codes.\npub static TABLE: Table = Table::new(Data {{\n    \
+             domain: DOMAIN,\n    name: {:?},\n    source: {:?},\n    \
+             indexes: Some(Indexes {{ rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }}),\n    \
+             meta: &META,\n    nodes: &NODES,\n    strings: [NAMES, MESSAGES, TEXTS],\n    \
+             classes: {classes},\n    declared: &[],\n}});\n",
         hash.halvings,
         perfect(&hash.perfect, "NAME_DISPLACEMENTS"),
+        domain.name,
+        domain.source,
     )
 }
 
-/// The verdict of a number without a row, in a context, as a function.
-fn fallback(domain: &Definition, home: &str) -> String {
+/// The function `unlisted_in`: the verdict that a context gives to all unlisted numbers, if it has one.
+fn unlisted_in(domain: &Definition) -> String {
+    let function = |parameter: &str, body: &str| {
+        format!(
+            "#[inline]\npub(crate) const fn unlisted_in({parameter}: u16) -> Option<Verdict> {{\n    {body}\n}}\n"
+        )
+    };
     if domain.status_is_context {
-        return format!("{home}::status::of_unlisted");
+        return function("context", "if context == 0 { None } else { Some(status::class_of(context)) }");
     }
     let bits = |native, context| domain.fallback(native, context).bits();
     let differs =
@@ -176,26 +222,26 @@ fn fallback(domain: &Definition, home: &str) -> String {
                 domain.name,
                 context.name
             );
-            format!("{} => Verdict::from_bits({verdict:#x}), ", context.name)
+            format!("{} => Some(Verdict::from_bits({verdict:#x})), ", context.name)
         })
         .collect();
     match arms.as_str() {
-        "" => "|native, _| classify(native)".to_owned(),
-        _ => format!("|native, context| match context {{ {arms}_ => classify(native) }}"),
+        "" => function("_", "None"),
+        _ => function("context", &format!("match context {{ {arms}_ => None }}")),
     }
 }
+
+/// The upper-case items that every module has.
+const ITEMS: &str = "ALIAS_ROWS ATTRIBUTES CONTEXT_PATTERNS DENSE DENSE_ROWS DISPLACEMENTS DOMAIN INDEX MESSAGES MESSAGES_AT
+    META NAMES NAMES_AT NAME_DISPLACEMENTS NAME_INDEX NAME_SLOTS NODES ROW_INDEX SPARSE SPARSE_ROWS TABLE TEXTS TEXTS_AT
+    TEXT_ROWS TEXT_RULES VARIANTS VARIANT_DISPLACEMENTS VARIANT_ROWS VARIANT_SLOTS";
 
 /// A constant for each code, documented by its sentence.
 fn constants(domain: &Definition, taken: &[&str]) -> Result<String, String> {
     let contexts = domain.contexts.iter().map(|context| context.name);
     let mut names: HashMap<String, &str> =
         taken.iter().copied().chain(contexts).map(|name| (name.to_owned(), "another item")).collect();
-    let arrays =
-        ["DENSE", "SPARSE", "DISPLACEMENTS", "INDEX", "DENSE_ROWS", "SPARSE_ROWS", "META", "NODES", "NAMES"];
-    let more =
-        ["NAMES_AT", "MESSAGES", "MESSAGES_AT", "TEXTS", "TEXTS_AT", "NAME_SLOTS", "NAME_DISPLACEMENTS"];
-    let items = ["ALIAS_ROWS", "DOMAIN", "TABLE"];
-    names.extend(arrays.into_iter().chain(more).chain(items).map(|name| (name.to_owned(), "an array")));
+    names.extend(ITEMS.split_whitespace().map(|name| (name.to_owned(), "a generated item")));
     let mut text = String::new();
     for row in domain.rows.iter().filter(|row| row.context == 0) {
         let name = rust_constant(domain, row.name);
@@ -275,23 +321,6 @@ pub fn list(domains: &[Definition]) -> String {
     text + "        }\n    };\n}\npub(crate) use domains;\n"
 }
 
-/// `core/src/generated/signs.rs`: the signs of all contexts.
-#[must_use]
-pub fn signs(domains: &[Definition]) -> String {
-    let mut all = Vec::new();
-    for domain in domains {
-        for context in domain.contexts {
-            all.extend(
-                context
-                    .patterns
-                    .iter()
-                    .map(|sign| format!("({}, {}, {sign:?})", domain.number, context.number)),
-            );
-        }
-    }
-    array("pub(super) static SIGNS", "(u16, u16, &str)", all)
-}
-
 /// `core/src/generated/all.rs`: the one table of all domains.
 #[must_use]
 pub fn of_all(domains: &[Definition]) -> String {
@@ -352,7 +381,8 @@ fn array<T: Display>(head: &str, kind: &str, items: impl IntoIterator<Item = T>)
 
 /// Strings with a NUL after each, one to a line, and where each starts.
 fn strings<'a>(name: &str, all: impl IntoIterator<Item = &'a str>) -> String {
-    let (mut text, mut at, mut starts) = (format!("static {name}: &str = \"\\\n"), 0, vec![0]);
+    let (mut text, mut at, mut starts) =
+        (format!("pub(crate) static {name}: Strings = Strings::new(\"\\\n"), 0, vec![0]);
     for string in all {
         // A space at the start of a line would be taken for an indent.
         let line = string.replace('\\', "\\\\").replace('"', "\\\"");
@@ -362,7 +392,7 @@ fn strings<'a>(name: &str, all: impl IntoIterator<Item = &'a str>) -> String {
         starts.push(at);
     }
     if at == 0 {
-        return format!("static {name}: &str = \"\";\nstatic {name}_AT: [u32; 0] = [];\n");
+        return format!("static {name}: Strings = Strings::new(\"\", &[]);\n");
     }
-    text + "\";\n" + &array(&format!("static {name}_AT"), "u32", starts)
+    text + &format!("\", &{name}_AT);\n") + &array(&format!("static {name}_AT"), "u32", starts)
 }

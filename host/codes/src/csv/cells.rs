@@ -1,7 +1,6 @@
 //! Parsing one CSV record into a row.
 
-use derrno::table::declare::{malformed, printable};
-use derrno::{Advice, Effect, Errno, Kind, Lost, Origin, Severity, Situation, Verdict, five};
+use derrno::{Advice, Effect, Errno, Kind, Lost, Origin, Severity, Situation, Verdict, packed_sqlstate};
 
 use crate::model::{Details, Mentions, RowDecl};
 
@@ -46,6 +45,30 @@ pub(super) fn check_header(columns: &csv::StringRecord) -> Vec<String> {
         errors.push(format!("missing columns; add {}", missing.join(", ")));
     }
     errors
+}
+
+/// Whether a text is printable ASCII, as all strings of a table must be.
+#[must_use]
+pub fn printable(text: &[u8]) -> bool {
+    text.iter().all(|byte| matches!(byte, b' '..=b'~'))
+}
+
+/// What is wrong with the name or the message of a row. Only built-in rows must follow the house style.
+fn check_texts(name: &str, message: &str, builtin: bool) -> Option<String> {
+    let problem = if name.is_empty() {
+        return Some("the name is missing; fill in the column `name`".to_owned());
+    } else if message.is_empty() {
+        "has no message; say what happened and what to do"
+    } else if !printable(name.as_bytes()) || !printable(message.as_bytes()) {
+        "has a character outside printable ASCII in its name or message"
+    } else if message.len() > 200 {
+        "has a message of more than 200 bytes; shorten it"
+    } else if builtin && (message.ends_with('.') || message.find("; ").is_none_or(|at| at == 0)) {
+        "needs a message of the form `what happened; what to do`, without a full stop"
+    } else {
+        return None;
+    };
+    Some(format!("`{name}` {problem}"))
 }
 
 /// Builds a verdict from the named fields that `get` returns. An empty field keeps the default of the kind, and an
@@ -128,7 +151,7 @@ impl<'a> Cells<'a> {
             self.errors.push("the native code is missing; fill in the column `native`".to_owned());
         }
         let characters = cell.strip_prefix('\'').and_then(|rest| rest.strip_suffix('\''));
-        let packed = characters.and_then(|text| five::pack(text.as_bytes()));
+        let packed = characters.and_then(|text| packed_sqlstate::pack(text.as_bytes()));
         packed.or_else(|| self.number("native", "-2147483648 to 2147483647"))
     }
 
@@ -146,12 +169,12 @@ impl<'a> Cells<'a> {
         cell.to_owned().leak()
     }
 
-    /// The row, or `None` if it has no number. With `may_inherit`, the verdict and the message may all be empty.
-    pub(super) fn row(&mut self, domain: &str, line: usize, may_inherit: bool) -> Option<RowDecl> {
+    /// The row, or `None` if it has no number. A built-in row may leave both its verdict and its message empty.
+    pub(super) fn row(&mut self, domain: &str, line: usize, builtin: bool) -> Option<RowDecl> {
         let (name, message) = (self.get("name"), self.get("message"));
         let inherited = ["kind", "advice", "effect", "severity", "origin", "lost", "errno", "message"];
-        if !may_inherit || inherited.iter().any(|column| !self.get(column).is_empty()) {
-            self.errors.extend(malformed(name, message).map(|parts| parts.concat()));
+        if !builtin || inherited.iter().any(|column| !self.get(column).is_empty()) {
+            self.errors.extend(check_texts(name, message, builtin));
             if self.get("kind").is_empty() {
                 self.errors.push("the kind is missing; fill in the column `kind`".to_owned());
             }

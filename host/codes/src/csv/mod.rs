@@ -21,12 +21,13 @@ mod cells;
 use std::collections::HashMap;
 use std::fmt;
 
-use derrno::table::declare::{MOST, RESERVED, out_of_order};
-
 use cells::Cells;
-pub use cells::verdict;
+pub use cells::{printable, verdict};
 
 use crate::model::{Definition, Domain, RowDecl};
+
+/// The most rows and aliases that a domain can have, so that a 16-bit hash can find each.
+const MAX_NAMES: usize = 63_000;
 
 /// One error in a file.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -179,7 +180,7 @@ fn select_domain<'a>(
         }
         return &mut domains[at];
     }
-    let is_custom = |number| number >= derrno::Domain::FIRST_OWN.number();
+    let is_custom = |number| number >= derrno::Domain::FIRST_CUSTOM.number();
     let taken_by = domains.iter().find(|other| Some(other.number) == number);
     cells.errors.extend(match (number, taken_by) {
         _ if name.is_empty() => Some("the first row has no domain; fill in the column `domain`".to_owned()),
@@ -187,7 +188,7 @@ fn select_domain<'a>(
             Some(format!("`{name}` has no number; fill in the column `domain_number`"))
         }
         (Some(number), _) if !builtin && !is_custom(number) => {
-            Some(format!("{}{number}{}", RESERVED[0], RESERVED[1]))
+            Some(format!("domain number {number} is reserved for derrno; use one from {range}"))
         }
         (Some(number), _) if builtin && (number == 0 || is_custom(number)) => {
             Some(format!("invalid domain_number `{number}`; use a number from {range}"))
@@ -207,14 +208,19 @@ fn check_rows(rows: &[RowDecl], report: &mut impl FnMut(usize, String)) {
     let mut names = 0;
     for (i, row) in rows.iter().enumerate() {
         let previous = i.checked_sub(1).map(|i| &rows[i]);
-        let key = |row: &RowDecl| (row.name, (row.native, row.context));
-        if let Some(parts) = previous.and_then(|previous| out_of_order(key(previous), key(row))) {
-            report(row.line, parts.concat());
+        if let Some(other) =
+            previous.filter(|other| (other.native, other.context) == (row.native, row.context))
+        {
+            let (name, other) = (row.name, other.name);
+            report(
+                row.line,
+                format!("`{name}` has the same number as `{other}`; change the number or add a context"),
+            );
         }
         let before = names;
         names += 1 + row.aliases.len();
-        if before <= MOST && names > MOST {
-            report(row.line, format!("a domain can have at most {MOST} rows and aliases; split it"));
+        if before <= MAX_NAMES && names > MAX_NAMES {
+            report(row.line, format!("a domain can have at most {MAX_NAMES} rows and aliases; split it"));
         }
         // A lookup by name finds only the first row of a number, so the others may repeat a name.
         let is_first = previous.is_none_or(|previous| previous.native != row.native);

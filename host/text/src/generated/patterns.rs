@@ -58,8 +58,8 @@ const DQLITE_RULES_GENERAL: &[Rule] = &[(&[ExactCase, Is(&["sqlite_constraint"])
 const DQLITE_RULES_ALONE: &[Rule] = &[(&[Mentions(&["mysql", "postgres", "clickhouse"])], REJECT), (&[StartsSegment, Not(&OtherNamed)], LIKELY)];
 const DQLITE_RULES_OTHER_TEXT: &[Rule] = &[(&[Mentions(&["interrupted", "i/o error", "locked", "locking", "abort", "unable to open", "readonly", "is full"])], REJECT), (&[Before(&[": ", ") "])], LIKELY)];
 const ERRNO_LISTS_NUMBERS: &[&str] = &["errno={number}", "os error={number}"];
-const ERRNO_LISTS_FOREIGN_LENGTHS: &[&str] = derrno::signs::FOREIGN_LENGTHS;
-const ERRNO_LISTS_OF_LENGTH: &[&str] = derrno::signs::OF_LENGTH;
+const ERRNO_LISTS_FOREIGN_LENGTHS: &[&str] = derrno::patterns::FOREIGN_LENGTHS;
+const ERRNO_LISTS_OF_LENGTH: &[&str] = derrno::patterns::OF_LENGTH;
 const ERRNO_LISTS_ONE_MEANING: &[&str] = &["no space left on device", "too many open files", "read-only file system", "exec format error", "connection reset by peer", "no route to host", "address already in use", "cannot assign requested address", "device or resource busy", "invalid cross-device link"];
 const ERRNO_RULES_OF_ZEPHYR: &[Rule] = &[(&[Not(&Between(0, 0)), Mentions(&["<err> ", "<wrn> "])], LIKELY)];
 const ERRNO_RULES_NUMBERED: &[Rule] = &[(&[Numbered, Segment, Not(&OneWord)], SURE), (&[Numbered, Segment, Prefixed], SURE)];

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, HashMap, HashSet};
 
 use derrno::Effect;
-use derrno::table::declare::printable;
+use derrno_codes::csv::printable;
 use derrno_codes::{Cause, CauseGroup, Definition};
 use serde::Deserialize;
 use toml::Spanned;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use derrno::table::declare::printable;
+use derrno_codes::csv::printable;
 use derrno_codes::{Client, Definition, Details, RowDecl, csv};
 
 use crate::source::{Problems, Source};

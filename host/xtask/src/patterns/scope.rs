@@ -217,7 +217,7 @@ impl<'a> Scope<'a> {
         let native = self.domains.iter().find(|domain| domain.name == name).and_then(|domain| {
             let named = domain.rows.iter().find(|known| known.name == row).map(|known| known.native);
             let number = || match domain.space {
-                Space::Characters => derrno::five::pack(row.as_bytes()),
+                Space::Characters => derrno::packed_sqlstate::pack(row.as_bytes()),
                 _ => row.parse().ok(),
             };
             named.or_else(number)

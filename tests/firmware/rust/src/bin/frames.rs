@@ -8,19 +8,6 @@ use derrno::log::{Record, frame};
 use derrno::{Code, Domain};
 use derrno_firmware::{board::send, done, entry};
 
-mod pump {
-    use derrno::{Kind, Origin, RowDecl, row};
-
-    const ROWS: &[RowDecl] = &[row(
-        1,
-        "DRY_RUN",
-        Kind::FAILED_PRECONDITION,
-        "the pump runs dry; open the inlet, then start it again",
-    )];
-
-    derrno::domain! { number: 0x8001, name: "pump", source: "pump.h 3.2", origin: Origin::SERVER, rows: ROWS }
-}
-
 const SEEN: [Record; 8] = [
     Record::new(Code::new(Domain::ZOOKEEPER, -101)).at(10),
     Record::new(Code::new(Domain::NATS, 26)).at(20).with([3]),
@@ -29,7 +16,7 @@ const SEEN: [Record; 8] = [
     Record::new(Code::new(Domain::JETSTREAM, 10071)).at(u32::MAX).with([1, 0, u32::MAX, 70_000]),
     Record::new(Code::new(Domain::FLUSS, 43)).at(70_001).times(u32::MAX),
     Record::new(Code::new(Domain::ZOOKEEPER, -9999)).at(70_002),
-    Record::new(Code::new(pump::DOMAIN, 1)).at(70_003),
+    Record::new(Code::new(Domain::new(0x8001), 1)).at(70_003),
 ];
 
 #[entry]

@@ -1,14 +1,12 @@
-//! A table of one's own from a file: the same answers as from the Rust and the C that are written of it, and the same
-//! refusals as the compiler's.
+//! Tables of custom codes in CSV files.
 
 use std::collections::BTreeSet;
 use std::fmt::Write;
 use std::process::Command;
 
-use derrno::{Advice, Effect, Errno, Kind, Lost, Origin, Severity, Table};
-use derrno_codegen::custom::to_rust;
+use derrno::{Advice, Effect, Errno, Kind, Lost, Origin, Severity};
 use derrno_codes::{csv, custom};
-use derrno_tests::place::{read, root, run, scratch, stdout};
+use derrno_tests::place::{root, run, scratch, stdout};
 use derrno_tests::random::Random;
 
 const HEAD: &str = "domain,domain_number,native,name,kind,message\n";
@@ -22,31 +20,19 @@ fn refused(text: &[u8]) -> String {
     }
 }
 
-/// Each program of tests/compile_fail, as a file, or why a file cannot be wrong like this.
 #[test]
-fn what_the_compiler_refuses_is_refused_of_a_file_in_the_same_words() {
-    let cases: [(&str, u64, &str); 5] = [
-        ("duplicate_number", 3, ",,1,OVERHEAT,busy,the motor is hot; let it cool down\n"),
-        ("empty_message", 3, ",,2,DRY_RUN,busy,\n"),
-        ("empty_name", 3, ",,2,,busy,the motor is hot; let it cool down\n"),
-        ("malformed_message", 3, ",,2,DRY_RUN,busy,the pump runs dry.\n"),
-        ("reserved_domain", 3, "pomp,17,1,DRY_RUN,busy,the pump runs dry; open the inlet\n"),
-    ];
-    let mut left: BTreeSet<String> = std::fs::read_dir(root("tests/compile_fail"))
-        .expect("tests/compile_fail")
-        .map(|case| case.expect("a file").path().file_stem().expect("a name").to_string_lossy().into_owned())
-        .collect();
-    for (case, line, row) in cases {
-        let program = read(&format!("tests/compile_fail/{case}.rs"));
-        let first = program.lines().next().expect("a sentence");
-        // `//! duplicate_name.rs:7: a name of ...`
-        let sentence = first.splitn(3, ':').nth(2).expect("a sentence").trim();
+fn an_invalid_row_is_rejected_at_its_line() {
+    for (row, expected) in [
+        (",,1,OVERHEAT,busy,the motor is hot\n", "`OVERHEAT` has the same number as `DRY_RUN`"),
+        (",,2,OVERHEAT,busy,\n", "`OVERHEAT` has no message"),
+        (",,2,,busy,the motor is hot\n", "the name is missing"),
+        (",,2,OVERHEAT,busy,above 80 \u{b0}C\n", "`OVERHEAT` has a character outside printable ASCII"),
+        (&format!(",,2,OVERHEAT,busy,{}\n", "x".repeat(201)), "`OVERHEAT` has a message of more than 200"),
+        ("pomp,17,1,DRY_RUN,busy,the pump runs dry\n", "domain number 17 is reserved"),
+    ] {
         let said = refused(format!("{HEAD}{DRY}{row}").as_bytes());
-        assert_eq!(said.lines().next(), Some(&*format!("pump.csv:{line}: {sentence}")), "{case}");
-        left.remove(case);
+        assert!(said.starts_with(&format!("pump.csv:3: {expected}")), "{row}: {said}");
     }
-    assert!(left.remove("unsorted"), "a file may have its rows in any order");
-    assert!(left.is_empty(), "no file is tried that is wrong like {left:?}");
     let long = format!("{HEAD}{}", DRY.replace("DRY_RUN", &"A".repeat(65_536)));
     assert_eq!(refused(long.as_bytes()), "pump.csv:2: a name is longer than 65535 bytes; shorten it");
     let twice = format!("{HEAD}{DRY},,2,DRY_RUN,busy,the motor is hot; let it cool down\n");
@@ -154,32 +140,8 @@ fn every_word() -> String {
     file
 }
 
-/// A line for each row, and for each number near one.
-fn lines(table: &'static Table) -> String {
-    let mut lines = String::new();
-    for row in table.rows() {
-        let aliases: Vec<_> = row.aliases().collect();
-        let _ = writeln!(
-            lines,
-            "{} {} {:#x} {:?} {:?} {:?} {:?} {} {} {} {}",
-            row.native(),
-            row.context(),
-            row.verdict().bits(),
-            row.name(),
-            row.message(),
-            row.text(),
-            aliases,
-            row.status(),
-            row.errno().name(),
-            row.closes(),
-            row.is_retired()
-        );
-    }
-    lines
-}
-
 #[test]
-fn a_file_and_the_rust_and_c_written_of_it_answer_alike() {
+fn a_file_and_the_c_written_of_it_answer_alike() {
     let out = scratch("table-file");
     let domains = csv::read("every.csv", every_word().as_bytes()).unwrap_or_else(|error| panic!("{error}"));
     let [domain] = domains.as_slice() else { panic!("one domain") };
@@ -199,27 +161,6 @@ fn a_file_and_the_rust_and_c_written_of_it_answer_alike() {
             assert_eq!(table.by_name(format!("{name}_")), None);
         }
     }
-
-    std::fs::write(out.join("every.rs"), to_rust(domain).expect("constants")).expect("written");
-    let main = format!(
-        "mod every;\nfn main() {{\n    for row in every::TABLE.rows() {{\n        let aliases: Vec<_> = \
-         row.aliases().collect();\n        println!(\"{{}} {{}} {{:#x}} {{:?}} {{:?}} {{:?}} {{:?}} {{}} {{}} {{}} {{}}\", row.native(), \
-         row.context(), row.verdict().bits(), row.name(), row.message(), row.text(), aliases, row.status(), \
-         row.errno().name(), row.closes(), row.is_retired());\n    }}\n    for native in {near:?} {{\n        \
-         println!(\"{{native}} {{:#x}}\", every::classify(native).bits());\n    }}\n}}\n"
-    )
-    .replace("in {", "in [")
-    .replace("} {\n        println!(\"{native} ", "] {\n        println!(\"{native} ");
-    std::fs::write(out.join("main.rs"), main).expect("written");
-    let rustc = || {
-        let mut rustc = Command::new("rustc");
-        rustc.args(["--edition", "2024", "-C", "panic=abort", "--out-dir"]).arg(&out);
-        rustc
-    };
-    run(rustc().args(["--crate-name", "derrno", "--crate-type", "rlib"]).arg(root("core/src/lib.rs")));
-    let derrno = format!("derrno={}", out.join("libderrno.rlib").display());
-    run(rustc().args(["-D", "warnings", "--extern", &derrno]).arg(out.join("main.rs")));
-    assert_eq!(stdout(&mut Command::new(out.join("main"))), format!("{}{answers}", lines(table)), "Rust");
 
     // The same rows as an array for the `derrno_own_*` functions.
     let mut header = format!("#include <derrno.h>\n#define EVERY_COUNT {}\n", natives.len());
@@ -248,23 +189,4 @@ fn a_file_and_the_rust_and_c_written_of_it_answer_alike() {
         .arg(root("include"));
     run(gcc.arg(out.join("every.c")).args(derrno_tests::cargo::link_args()).arg("-o").arg(out.join("every")));
     assert_eq!(stdout(&mut Command::new(out.join("every"))), answers, "C");
-}
-
-#[test]
-fn two_names_that_would_be_one_constant_are_refused() {
-    let file = format!("{HEAD}{DRY},,2,dry-run,busy,the motor is hot; let it cool down\n");
-    let domains = csv::read("pump.csv", file.as_bytes()).unwrap_or_else(|error| panic!("{error}"));
-    assert!(to_rust(&domains[0]).is_err_and(|error| error.contains("dry-run")));
-}
-
-/// What firmware includes is what the tool writes now.
-#[test]
-fn the_table_of_the_example_is_what_its_file_says() {
-    let file = read("examples/firmware-rust/pump.csv");
-    let domains = csv::read("pump.csv", file.as_bytes()).unwrap_or_else(|error| panic!("{error}"));
-    assert_eq!(
-        to_rust(&domains[0]).expect("constants"),
-        read("examples/firmware-rust/src/pump.rs"),
-        "write it: derrno table examples/firmware-rust/pump.csv --rust > examples/firmware-rust/src/pump.rs"
-    );
 }

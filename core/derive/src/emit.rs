@@ -1,0 +1,155 @@
+//! Generates the items of a domain.
+
+use proc_macro2::TokenStream;
+use quote::{format_ident, quote, quote_spanned};
+use syn::DeriveInput;
+
+use crate::parse::{Domain, OVERRIDES, Row};
+
+pub(crate) fn items(input: &DeriveInput, domain: &Domain) -> TokenStream {
+    let Domain { number, name, rows } = domain;
+    let ident = &input.ident;
+    let (generics, arguments, bounds) = input.generics.split_for_impl();
+
+    let variants: Vec<_> = rows.iter().map(|row| &row.variant).collect();
+    let natives: Vec<_> = rows.iter().map(|row| row.native).collect();
+    let names: Vec<_> = rows.iter().map(|row| &row.name).collect();
+    let messages: Vec<_> = rows.iter().map(|row| &row.message).collect();
+    let constants: Vec<_> = (0..rows.len()).map(|i| format_ident!("__DERRNO_VERDICT_{i}")).collect();
+    let verdicts = rows.iter().map(verdict);
+
+    let source = format!("enum {ident}");
+    let c_source = format!("{source}\0");
+    let csv = csv(domain);
+    let section = section(&csv);
+    let taken = format!("`{}` is the name of a built-in domain; choose another name", name.value());
+    let check_name = quote_spanned! {name.span()=>
+        const _: () = ::core::assert!(!::derrno::table::declare::is_builtin(#name), #taken);
+    };
+
+    quote! {
+        #[allow(deprecated)]
+        const _: () = {
+            #check_name
+            #(const #constants: ::derrno::Verdict = #verdicts;)*
+
+            #[allow(dead_code)]
+            impl #generics #ident #arguments #bounds {
+                /// The domain of these codes.
+                pub const DOMAIN: ::derrno::Domain = ::derrno::Domain::new(#number);
+
+                /// The table of these codes in the CSV format that `derrno --table` reads.
+                pub const CSV: &'static str = #csv;
+
+                /// Returns the name of the variant. Calling this links all the names.
+                pub const fn name(&self) -> &'static str {
+                    match *self { #(Self::#variants { .. } => #names,)* }
+                }
+
+                /// Returns the message of the variant. Calling this links all the messages.
+                pub const fn message(&self) -> &'static str {
+                    match *self { #(Self::#variants { .. } => #messages,)* }
+                }
+
+                /// Returns the table of these codes. Calling this links all names and messages.
+                pub fn table() -> &'static ::derrno::Table {
+                    static TABLE: ::derrno::Table = ::derrno::table::declare::table(
+                        ::derrno::Domain::new(#number),
+                        #name,
+                        #c_source,
+                        &[#(::derrno::table::declare::row(#natives, #names, #constants, #messages)),*],
+                    );
+                    &TABLE
+                }
+            }
+
+            #[automatically_derived]
+            impl #generics ::derrno::ToCode for #ident #arguments #bounds {
+                #[inline]
+                fn code(&self) -> ::derrno::Code {
+                    let native = match *self { #(Self::#variants { .. } => #natives,)* };
+                    ::derrno::Code::new(::derrno::Domain::new(#number), native)
+                }
+
+                #[inline]
+                fn verdict(&self) -> ::derrno::Verdict {
+                    match *self { #(Self::#variants { .. } => #constants,)* }
+                }
+            }
+
+            #[automatically_derived]
+            impl #generics ::core::convert::From<#ident #arguments> for ::derrno::Code #bounds {
+                #[inline]
+                fn from(error: #ident #arguments) -> ::derrno::Code {
+                    ::derrno::ToCode::code(&error)
+                }
+            }
+
+            #section
+        };
+    }
+}
+
+/// The constants keep their spans, so the compiler reports an unknown one at the attribute and suggests similar names.
+fn verdict(row: &Row) -> TokenStream {
+    let kind = &row.kind;
+    let overrides = OVERRIDES.iter().zip(&row.overrides).filter_map(|(key, value)| {
+        let value = value.as_ref()?;
+        let method = format_ident!("with_{key}");
+        let type_name = format_ident!("{}{}", key[..1].to_ascii_uppercase(), &key[1..]);
+        Some(quote!(.#method(::derrno::#type_name::#value)))
+    });
+    quote!(::derrno::Verdict::of(::derrno::Kind::#kind) #(#overrides)*)
+}
+
+fn csv(domain: &Domain) -> String {
+    let mut text = format!("domain,domain_number,native,name,kind,{},message\n", OVERRIDES.join(","));
+    for row in &domain.rows {
+        let word =
+            |constant: Option<&syn::Ident>| constant.map_or(String::new(), |c| c.to_string().to_lowercase());
+        text += &format!(
+            "{},{:#06x},{},{},{},{},\"{}\"\n",
+            domain.name.value(),
+            domain.number,
+            row.native,
+            row.name,
+            word(Some(&row.kind)),
+            row.overrides.each_ref().map(|value| word(value.as_ref())).join(","),
+            row.message.replace('"', "\"\""),
+        );
+    }
+    text
+}
+
+/// Appends the table and a NUL to the ELF section `.derrno`.
+///
+/// `#[link_section]` always creates a section that is loaded, unless a linker script says otherwise. A section that the
+/// assembler declares without flags is never loaded, and linkers keep it without being asked.
+fn section(csv: &str) -> TokenStream {
+    let escape = |byte: u8| match byte {
+        b' ' | b',' | b'_' | b'0'..=b'9' | b'A'..=b'Z' | b'a'..=b'z' => char::from(byte).to_string(),
+        _ => format!("\\{byte:03o}"),
+    };
+    let escaped: String = csv.bytes().map(escape).collect();
+    let assembly = format!(".pushsection .derrno,\"\"\n.asciz \"{escaped}\"\n.popsection");
+    quote! {
+        // The ELF targets on which `global_asm!` is stable.
+        #[cfg(all(
+            any(
+                target_os = "none", target_os = "espidf", target_os = "nuttx", target_os = "rtems",
+                target_os = "linux", target_os = "android", target_os = "freebsd",
+            ),
+            any(
+                target_arch = "arm", target_arch = "aarch64", target_arch = "riscv32", target_arch = "riscv64",
+                target_arch = "x86", target_arch = "x86_64",
+            ),
+        ))]
+        mod __derrno_section {
+            ::core::arch::global_asm!(#assembly);
+
+            // Makes the linker take this module's object file from a library even if nothing else refers to it.
+            #[used]
+            static KEEP: [u8; 0] = [];
+        }
+    }
+}

@@ -1,0 +1,236 @@
+//! Reads and validates the declaration of a domain.
+
+use syn::ext::IdentExt;
+use syn::meta::ParseNestedMeta;
+use syn::parse::Parse;
+use syn::{
+    Attribute, Data, DeriveInput, Error, Expr, ExprLit, Ident, Lit, LitInt, LitStr, Result, UnOp, Variant,
+};
+
+/// The keys that override the defaults of a kind. They are also columns of the CSV format.
+pub(crate) const OVERRIDES: [&str; 5] = ["advice", "effect", "severity", "origin", "lost"];
+
+/// The longest message that the CSV format accepts, in bytes.
+const MAX_MESSAGE: usize = 200;
+
+pub(crate) struct Domain {
+    pub(crate) number: u16,
+    pub(crate) name: LitStr,
+    /// Sorted by number.
+    pub(crate) rows: Vec<Row>,
+}
+
+pub(crate) struct Row {
+    pub(crate) variant: Ident,
+    pub(crate) native: i32,
+    pub(crate) name: String,
+    pub(crate) message: String,
+    pub(crate) kind: Ident,
+    /// In the order of [`OVERRIDES`].
+    pub(crate) overrides: [Option<Ident>; OVERRIDES.len()],
+}
+
+pub(crate) fn domain(input: &DeriveInput) -> Result<Domain> {
+    let variants = match &input.data {
+        Data::Enum(data) if !data.variants.is_empty() => &data.variants,
+        _ => {
+            return Err(Error::new_spanned(
+                &input.ident,
+                "`ToCode` can only be derived for an enum with variants",
+            ));
+        }
+    };
+    let (mut number, mut name, mut origin) = (None::<LitInt>, None::<LitStr>, None::<Ident>);
+    each_key(&input.attrs, |key, meta| match key {
+        "domain" => set(&mut number, meta),
+        "name" => set(&mut name, meta),
+        "origin" => set(&mut origin, meta),
+        _ => Err(meta.error("unknown key; use `domain`, `name` or `origin`")),
+    })?;
+    let (Some(number), Some(name)) = (number, name) else {
+        let message = "the enum needs a domain number and a name, such as `#[derrno(domain = 0x8001, name = \"pump\")]`";
+        return Err(Error::new_spanned(&input.ident, message));
+    };
+    let Ok(number @ 0x8000..) = number.base10_parse::<u16>() else {
+        return Err(Error::new_spanned(
+            number,
+            "the number of a custom domain must be from 0x8000 to 0xffff",
+        ));
+    };
+    let text = name.value();
+    let is_allowed = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '_';
+    if !text.starts_with(|c: char| c.is_ascii_lowercase()) || !text.chars().all(is_allowed) {
+        let message = "a domain name starts with a letter and has only lower-case letters, digits and `_`";
+        return Err(Error::new_spanned(name, message));
+    }
+
+    let (mut rows, mut errors) = (Vec::new(), None::<Error>);
+    for variant in variants {
+        match (row(variant, origin.as_ref()), &mut errors) {
+            (Ok(row), _) => rows.push(row),
+            (Err(error), Some(errors)) => errors.combine(error),
+            (Err(error), None) => errors = Some(error),
+        }
+    }
+    // The compiler rejects duplicate discriminants itself.
+    rows.sort_by_key(|row| row.native);
+    errors.map_or(Ok(Domain { number, name, rows }), Err)
+}
+
+fn row(variant: &Variant, default_origin: Option<&Ident>) -> Result<Row> {
+    let name = variant.ident.unraw().to_string();
+    let error = |message: &str| Error::new_spanned(&variant.ident, format!("`{name}` {message}"));
+
+    let (mut kind, mut overrides) = (None::<Ident>, [const { None }; OVERRIDES.len()]);
+    each_key(&variant.attrs, |key, meta| match OVERRIDES.iter().position(|known| *known == key) {
+        Some(i) => set(&mut overrides[i], meta),
+        None if key == "kind" => set(&mut kind, meta),
+        None => {
+            Err(meta.error("unknown key; use `kind`, `advice`, `effect`, `severity`, `origin` or `lost`"))
+        }
+    })?;
+    let kind =
+        kind.ok_or_else(|| error("needs a kind, such as `#[derrno(kind = TIMEOUT)]`; see `derrno::Kind`"))?;
+    let [_, _, _, origin, _] = &mut overrides;
+    if origin.is_none() && kind != "OK" {
+        *origin = default_origin.cloned();
+    }
+
+    let Some((_, discriminant)) = &variant.discriminant else {
+        return Err(error("needs an explicit number, such as `= 1`, so that stored logs keep their meaning"));
+    };
+    let native = integer(discriminant).ok_or_else(|| {
+        Error::new_spanned(discriminant, "a code must be an integer literal that fits in an `i32`")
+    })?;
+
+    let message = summary(&variant.attrs).unwrap_or_else(|| words(&name));
+    if !name.chars().chain(message.chars()).all(|c| matches!(c, ' '..='~')) {
+        return Err(error(
+            "must have only printable ASCII in its name and in the first paragraph of its documentation",
+        ));
+    }
+    if message.len() > MAX_MESSAGE {
+        return Err(error(
+            "has a message of more than 200 bytes; shorten the first paragraph of its documentation",
+        ));
+    }
+    Ok(Row { variant: variant.ident.clone(), native, name, message, kind, overrides })
+}
+
+/// Calls `visit` for each key of the `#[derrno(...)]` attributes.
+fn each_key(
+    attributes: &[Attribute],
+    mut visit: impl FnMut(&str, &ParseNestedMeta<'_>) -> Result<()>,
+) -> Result<()> {
+    for attribute in attributes.iter().filter(|attribute| attribute.path().is_ident("derrno")) {
+        attribute.parse_nested_meta(|meta| visit(&meta.path.require_ident()?.to_string(), &meta))?;
+    }
+    Ok(())
+}
+
+fn set<T: Parse>(slot: &mut Option<T>, meta: &ParseNestedMeta<'_>) -> Result<()> {
+    if slot.is_some() {
+        return Err(meta.error("duplicate key"));
+    }
+    *slot = Some(meta.value()?.parse()?);
+    if meta.input.peek(syn::Token![::]) {
+        return Err(meta.error("write only the name of the constant, such as `kind = TIMEOUT`"));
+    }
+    Ok(())
+}
+
+fn integer(expression: &Expr) -> Option<i32> {
+    fn wide(expression: &Expr) -> Option<i64> {
+        match expression {
+            Expr::Lit(ExprLit { lit: Lit::Int(literal), .. }) => literal.base10_parse().ok(),
+            Expr::Unary(unary) if matches!(unary.op, UnOp::Neg(_)) => wide(&unary.expr)?.checked_neg(),
+            Expr::Group(group) => wide(&group.expr), // passed through a `macro_rules!`
+            _ => None,
+        }
+    }
+    wide(expression)?.try_into().ok()
+}
+
+/// The first paragraph of a doc comment, on one line and without its final full stop.
+fn summary(attributes: &[Attribute]) -> Option<String> {
+    let mut text = String::new();
+    for attribute in attributes.iter().filter(|attribute| attribute.path().is_ident("doc")) {
+        let value = attribute.meta.require_name_value().map(|doc| &doc.value);
+        if let Ok(Expr::Lit(ExprLit { lit: Lit::Str(line), .. })) = value {
+            text = text + &line.value() + "\n";
+        }
+    }
+    let lines = text.lines().map(str::trim).skip_while(|line| line.is_empty());
+    let paragraph = lines.take_while(|line| !line.is_empty()).collect::<Vec<_>>().join(" ");
+    let message = paragraph.trim_end_matches(['.', ' ']);
+    (!message.is_empty()).then(|| message.to_owned())
+}
+
+/// The message of an undocumented variant: `DryRun` becomes `dry run`.
+fn words(name: &str) -> String {
+    let mut text = String::new();
+    let mut previous = ' ';
+    for c in name.chars() {
+        if c.is_ascii_uppercase() && previous.is_ascii_lowercase() {
+            text.push(' ');
+        }
+        text.push(c.to_ascii_lowercase());
+        previous = c;
+    }
+    text
+}
+
+#[cfg(test)]
+mod tests {
+    /// The error messages for a declaration.
+    fn errors(source: &str) -> Vec<String> {
+        let input = syn::parse_str(source).expect("valid Rust");
+        super::domain(&input).err().into_iter().flatten().map(|error| error.to_string()).collect()
+    }
+
+    #[test]
+    fn an_invalid_domain_is_rejected_with_a_remedy() {
+        for (attribute, expected) in [
+            ("", "needs a domain number and a name"),
+            ("#[derrno(domain = 0x8001)]", "needs a domain number and a name"),
+            ("#[derrno(domain = 17, name = \"pump\")]", "from 0x8000 to 0xffff"),
+            ("#[derrno(domain = 0x10000, name = \"pump\")]", "from 0x8000 to 0xffff"),
+            ("#[derrno(domain = 0x8001, name = \"Pump\")]", "lower-case letters"),
+            ("#[derrno(domain = 0x8001, name = \"\")]", "lower-case letters"),
+            ("#[derrno(domain = 0x8001, name = \"pump\", domain = 0x8002)]", "duplicate key"),
+            ("#[derrno(number = 0x8001)]", "use `domain`, `name` or `origin`"),
+        ] {
+            let errors = errors(&format!("{attribute} enum E {{ #[derrno(kind = IO)] A = 1 }}"));
+            assert!(matches!(&errors[..], [error] if error.contains(expected)), "{attribute}: {errors:?}");
+        }
+        for item in ["struct E;", "enum E {}"] {
+            assert!(errors(item)[0].contains("an enum with variants"), "{item}");
+        }
+    }
+
+    #[test]
+    fn every_invalid_variant_is_reported() {
+        let long = format!("#[doc = \"{}\"] #[derrno(kind = IO)] A = 1", "x".repeat(201));
+        let (variants, expected): (Vec<&str>, Vec<&str>) = [
+            ("A = 1", "`A` needs a kind"),
+            ("#[derrno(kind = IO)] A", "`A` needs an explicit number"),
+            ("#[derrno(kind = IO)] A = 1 + 1", "integer literal"),
+            ("#[derrno(kind = IO)] A = 0x8000_0000", "fits in an `i32`"),
+            ("#[derrno(kind = IO, colour = RED)] A = 1", "use `kind`, `advice`"),
+            ("#[derrno(kind = IO, kind = BUSY)] A = 1", "duplicate key"),
+            ("#[derrno(kind = Kind::IO)] A = 1", "only the name of the constant"),
+            ("#[doc = \"above 80 \u{b0}C\"] #[derrno(kind = IO)] A = 1", "printable ASCII"),
+            (&long, "more than 200 bytes"),
+        ]
+        .into_iter()
+        .unzip();
+        let errors = errors(&format!(
+            "#[derrno(domain = 0x8001, name = \"pump\")] enum E {{ {} }}",
+            variants.join(",")
+        ));
+        assert_eq!(errors.len(), expected.len(), "{errors:?}");
+        for (error, expected) in errors.iter().zip(expected) {
+            assert!(error.contains(expected), "{error}");
+        }
+    }
+}

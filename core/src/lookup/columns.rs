@@ -1,0 +1,49 @@
+//! Finds one column of a domain's table by the domain's number.
+//!
+//! The linker keeps whatever a reachable static points to, and a [`Table`](crate::Table) points to every column. Each
+//! function here refers to a single column, so a program links only the columns that it reads. The functions are always
+//! inlined, so a caller that names its domain links only that domain's column.
+//!
+//! Each returns `None` for a domain that is unknown, custom, or disabled by its cargo feature.
+
+use crate::domain::{Domain, domains};
+use crate::table::generated::{Attributes, NameIndex, RowIndex, Strings, Texts, Variants};
+use crate::verdict::Verdict;
+
+macro_rules! columns {
+    ($($(#[$doc:meta])* $number:literal $ident:ident $module:ident $feature:literal $space:ident;)*) => {
+        columns!(@each [$($number $module $feature)*]
+            variants VARIANTS Variants,
+            rows ROW_INDEX RowIndex,
+            names NAMES Strings,
+            messages MESSAGES Strings,
+            attributes ATTRIBUTES [Attributes],
+            name_index NAME_INDEX NameIndex,
+            texts TEXT_RULES Texts,
+            context_patterns CONTEXT_PATTERNS [(u16, &'static str)],
+        );
+
+        /// The verdict that a context gives to all unlisted numbers of a domain, if it has one.
+        #[inline(always)]
+        pub(super) fn unlisted_in(domain: Domain, context: u16) -> Option<Verdict> {
+            match (domain.number(), context) {
+                $(#[cfg(feature = $feature)] ($number, _) => crate::generated::$module::unlisted_in(context),)*
+                _ => None,
+            }
+        }
+    };
+    (@each $domains:tt $($function:ident $item:ident $type:ty,)*) => {
+        $(columns!(@one $function $item $type, $domains);)*
+    };
+    (@one $function:ident $item:ident $type:ty, [$($number:literal $module:ident $feature:literal)*]) => {
+        #[inline(always)]
+        pub(super) fn $function(domain: Domain) -> Option<&'static $type> {
+            match domain.number() {
+                $(#[cfg(feature = $feature)] $number => Some(&crate::generated::$module::$item),)*
+                _ => None,
+            }
+        }
+    };
+}
+
+domains! { columns }

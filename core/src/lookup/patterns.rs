@@ -1,0 +1,173 @@
+//! Selects a code by the text that came with it. The log recognizer in `derrno-text` uses the same patterns.
+
+use super::{columns, registered};
+use crate::code::Code;
+use crate::domain::Domain;
+use crate::table::{Row, Table, pattern};
+
+/// The first four bytes of other protocols, read as a length. Such a length means a wrong port, not a limit that is too low.
+pub const FOREIGN_LENGTHS: &[&str] = &[
+    "1213486160", // HTTP
+    "1195725856", // GET and a space
+    "1347375956", // POST
+    "1347769376", // PUT and a space
+    "1212498244", // HEAD
+    "1145392197", // DELE
+    "1330664521", // OPTI
+    "1347569952", // PRI and a space, of HTTP/2
+    "1129270862", // CONN
+    "1397966893", // SSH-
+    "369295616",  // a TLS hello: 16 03 01 00
+    "369295617",
+    "369295618",
+    "369295619",
+    "369296128", // 16 03 03 00
+    "369296129",
+    "369296130",
+    "352518912", // a TLS alert: 15 03 03 00
+    "352518400", // 15 03 01 00
+];
+
+/// A number only counts as a length if one of these words is in the 40 bytes before it. It could otherwise be a timestamp.
+pub const OF_LENGTH: &[&str] =
+    &["len", "size", "larger", "exceed", "max", "limit", "frame", "packet", "bytes"];
+
+impl Domain {
+    /// Returns the code whose text matches what upstream sent with `native`, or with any number if `native` is `None`.
+    ///
+    /// If several texts match, the one with the longest literal part wins. A text that is all variable (`{err}`) matches
+    /// only with its own number. A domain without texts matches its names instead. Case is ignored, and so is the
+    /// location that `nats_GetLastError` puts before its text, such as `(js.c:535): `.
+    ///
+    /// This takes time proportional to the number of texts. It links only the texts, and only those of one domain if
+    /// `self` is a constant.
+    #[inline(always)]
+    #[must_use]
+    pub fn by_pattern(self, native: Option<i32>, text: &[u8]) -> Option<Code> {
+        let Some(texts) = columns::texts(self) else {
+            return Some(registered(self)?.by_pattern(native, text)?.code());
+        };
+        let row = texts.find(native, text)?;
+        Some(Code::new(self, row.native).in_context(row.context))
+    }
+
+    /// Returns the code that an error text identifies, given the number `native` that came with it, if any. The first
+    /// rule that applies wins:
+    ///
+    /// 1. A length in the text spells `HTTP`, `GET `, or the first bytes of TLS. The port is then wrong, whatever the number
+    ///    says, and the result is `errno:71@8`, or `None` without the feature `errno`.
+    /// 2. The text of a row matches; see [`Domain::by_pattern`].
+    /// 3. The text identifies a context in which the number has a variant. It may name the call that failed, for example,
+    ///    or say that nothing was sent.
+    ///
+    /// Rule 3 describes a single attempt. If your client retries by itself, or a server passes on the error of its own
+    /// call, an earlier write may still have been applied. Use [`Domain::by_pattern`] in that case.
+    ///
+    /// ```
+    /// # #[cfg(feature = "all")] {
+    /// use derrno::Domain;
+    /// let code = |domain: Domain, native, text: &str| {
+    ///     domain.by_text(Some(native), text.as_bytes()).map(|code| code.to_string())
+    /// };
+    /// let large = |length| code(Domain::GRPC, 8, &format!("grpc: received message larger than max ({length} vs. 4194304)"));
+    /// assert_eq!(large(5_000_000).unwrap(), "grpc:8@16 RESOURCE_EXHAUSTED");
+    /// assert_eq!(large(u32::from_be_bytes(*b"HTTP")).unwrap(), "errno:71@8 EPROTO");
+    /// assert_eq!(code(Domain::GRPC, 14, "failed to connect to all addresses").unwrap(), "grpc:14@1 UNAVAILABLE");
+    /// assert_eq!(code(Domain::ERRNO, 110, "connect: Connection timed out").unwrap(), "errno:110@1 ETIMEDOUT");
+    /// assert_eq!(code(Domain::ERRNO, 110, "after connect: read: Connection timed out"), None);
+    /// assert_eq!(code(Domain::ERRNO, 110, "disconnect: Connection timed out"), None);
+    /// # }
+    /// ```
+    #[inline(always)]
+    #[must_use]
+    pub fn by_text(self, native: Option<i32>, text: &[u8]) -> Option<Code> {
+        let (Some(patterns), Some(variants)) = (columns::context_patterns(self), columns::variants(self))
+        else {
+            return Some(registered(self)?.by_text(native, text)?.code());
+        };
+        if has_foreign_length(text) {
+            return WRONG_PORT;
+        }
+        if let Some(code) = self.by_pattern(native, text) {
+            return Some(code);
+        }
+        let native = native?;
+        let context = contexts(patterns, text).find(|context| variants.find(native, *context).is_some())?;
+        Some(Code::new(self, native).in_context(context))
+    }
+}
+
+impl Table {
+    /// Returns the row of the code that [`Domain::by_pattern`] finds. The table need not be registered.
+    #[must_use]
+    pub fn by_pattern(&'static self, native: Option<i32>, text: &[u8]) -> Option<Row> {
+        match self.texts() {
+            Some(texts) => texts.find(native, text).and_then(|row| self.row_in(row.native, row.context)),
+            None => {
+                let rows = self.rows().filter(|row| native.is_none_or(|native| native == row.native()));
+                pattern::best(rows.map(|row| (row.text(), row)), native.is_some(), text)
+            }
+        }
+    }
+
+    /// Returns the row of the code that [`Domain::by_text`] finds, which may be in another table. This table need not
+    /// be registered.
+    #[must_use]
+    pub fn by_text(&'static self, native: Option<i32>, text: &[u8]) -> Option<Row> {
+        if has_foreign_length(text) {
+            return wrong_port_row();
+        }
+        self.by_pattern(native, text).or_else(|| {
+            let variant = |context| self.row_in(native?, context).filter(|row| row.context() == context);
+            contexts(columns::context_patterns(self.domain())?, text).find_map(variant)
+        })
+    }
+}
+
+fn has_foreign_length(text: &[u8]) -> bool {
+    let mut at = 0;
+    text.split(|byte| !byte.is_ascii_digit()).any(|digits| {
+        let before = text.get(usize::saturating_sub(at, 40)..at).unwrap_or(&[]);
+        at += digits.len() + 1;
+        FOREIGN_LENGTHS.iter().any(|length| length.as_bytes() == digits)
+            && OF_LENGTH.iter().any(|word| has(before, word))
+    })
+}
+
+#[cfg(feature = "errno")]
+const WRONG_PORT: Option<Code> =
+    Some(Code::new(Domain::ERRNO, crate::errno::EPROTO).in_context(crate::errno::WRONG_PORT));
+#[cfg(not(feature = "errno"))]
+const WRONG_PORT: Option<Code> = None;
+
+fn wrong_port_row() -> Option<Row> {
+    #[cfg(feature = "errno")]
+    return crate::errno::TABLE.row_in(crate::errno::EPROTO, crate::errno::WRONG_PORT);
+    #[cfg(not(feature = "errno"))]
+    None
+}
+
+/// The contexts whose patterns appear in a text. The name of a call only counts directly before the last part of the
+/// text, as in `dial tcp: connect: timed out`.
+fn contexts(patterns: &[(u16, &str)], text: &[u8]) -> impl Iterator<Item = u16> {
+    let last = text.windows(2).rposition(|pair| pair == b": ").map_or(0, |at| at + 2);
+    let appears = move |pattern: &str| match pattern.ends_with(": ") {
+        true => ends_with_call(text.get(..last).unwrap_or(&[]), pattern),
+        false => has(text, pattern),
+    };
+    patterns.iter().filter(move |(_, pattern)| appears(pattern)).map(|(context, _)| *context)
+}
+
+/// Whether a text ends with this call, in any case. `disconnect: ` is not `connect: `.
+#[must_use]
+pub fn ends_with_call(text: &[u8], call: &str) -> bool {
+    let parts = text.len().checked_sub(call.len()).and_then(|at| text.split_at_checked(at));
+    parts.is_some_and(|(before, end)| {
+        end.eq_ignore_ascii_case(call.as_bytes()) && !before.last().is_some_and(u8::is_ascii_alphabetic)
+    })
+}
+
+/// Whether a text contains these words, ignoring case.
+fn has(text: &[u8], words: &str) -> bool {
+    (0..text.len()).filter_map(|at| text.get(at..)).any(|rest| pattern::starts_with(rest, words.as_bytes()))
+}

@@ -1,0 +1,48 @@
+//! The variants of a domain: rows that apply to a number in one context only.
+
+use super::hash::Perfect;
+use crate::verdict::Verdict;
+
+/// A slot of [`Variants`]. An empty slot has the context 0. Packing saves a sixth of the flash.
+#[derive(Clone, Copy)]
+#[repr(C, packed(2))]
+pub struct Variant {
+    native: i32,
+    verdict: u32,
+    context: u16,
+}
+
+impl Variant {
+    /// Creates a slot. The generated source calls this.
+    #[must_use]
+    pub const fn new(native: i32, context: u16, verdict: u32) -> Variant {
+        Variant { native, verdict, context }
+    }
+
+    /// The key under which a number and a context are hashed.
+    #[must_use]
+    pub const fn key(native: i32, context: u16) -> u64 {
+        native as u32 as u64 | (context as u64) << 32
+    }
+}
+
+/// A perfect hash table from a number and a context to a verdict.
+pub struct Variants {
+    /// Maps a [key](Variant::key) to its slot.
+    pub perfect: Perfect,
+    /// The slots.
+    pub slots: &'static [Variant],
+}
+
+impl Variants {
+    /// The table of a domain that has no variants.
+    pub const EMPTY: Variants = Variants { perfect: Perfect::EMPTY, slots: &[] };
+
+    /// Returns the slot and the verdict of the variant with exactly this number and context.
+    pub(crate) fn find(&self, native: i32, context: u16) -> Option<(usize, Verdict)> {
+        let slot = self.perfect.slot(Variant::key(native, context));
+        let variant = *self.slots.get(slot)?;
+        (context != 0 && variant.context == context && variant.native == native)
+            .then_some((slot, Verdict::from_bits(variant.verdict)))
+    }
+}

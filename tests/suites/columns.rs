@@ -1,0 +1,68 @@
+//! The methods of `Code` and `Domain` read single columns through their own indexes. They must agree with a linear
+//! search of the rows.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use derrno::{Code, Domain, Row, classify, status};
+
+fn rows() -> impl Iterator<Item = Row> {
+    Domain::ALL.iter().flat_map(|domain| domain.table().expect("every system is enabled").rows())
+}
+
+#[test]
+fn every_column_agrees_with_the_rows_in_every_context() {
+    let rows: BTreeMap<Code, Row> = rows().map(|row| (row.code(), row)).collect();
+    for definition in derrno_codes::definitions() {
+        let domain = Domain::new(definition.number);
+        let listed = definition.rows.iter().map(|row| row.native);
+        let natives: BTreeSet<i32> = listed.flat_map(|n| [n, n - 1, n + 256, n ^ i32::MIN]).collect();
+        let contexts = definition.rows.iter().map(|row| row.context);
+        let named = definition.contexts.iter().map(|context| context.number);
+        let contexts: BTreeSet<u16> = contexts.chain(named).chain([0, 404, u16::MAX]).collect();
+        for (native, context) in natives.iter().flat_map(|n| contexts.iter().map(move |c| (*n, *c))) {
+            let code = Code::new(domain, native).in_context(context);
+            let resolved = code.resolve();
+            let row = rows.get(&resolved).or_else(|| rows.get(&resolved.in_context(0))).copied();
+            let verdict = match row {
+                Some(row) => row.verdict(),
+                None if definition.status_is_context && context != 0 => status::class_of(context),
+                None if definition.fallback(native, context) != definition.fallback(native, 0) => {
+                    definition.fallback(native, context)
+                }
+                None => classify(resolved.domain(), resolved.native()),
+            };
+            assert_eq!((code.row(), code.verdict()), (row, verdict), "{code}");
+            assert_eq!(
+                (code.name(), code.message()),
+                row.map(|row| (row.name(), row.message())).unzip(),
+                "{code}"
+            );
+            assert_eq!(code.name_with_nul().and_then(|name| name.strip_suffix('\0')), code.name(), "{code}");
+            assert_eq!(
+                code.message_with_nul().and_then(|text| text.strip_suffix('\0')),
+                code.message(),
+                "{code}"
+            );
+            assert_eq!(code.errno(), row.map_or(verdict.kind().errno(), |row| row.errno()), "{code}");
+            assert_eq!(code.closes(), row.is_some_and(|row| row.closes()), "{code}");
+        }
+    }
+}
+
+#[test]
+fn a_domain_finds_the_same_code_by_name_and_by_text_as_its_table() {
+    for row in rows() {
+        let (table, domain) = (row.table(), row.code().domain());
+        assert_eq!(domain.by_code_name(row.name()), table.by_name(row.name()).map(|row| row.code()));
+        let contexts = derrno_codes::domain(table.name()).expect("a built-in domain").contexts;
+        let patterns = contexts.iter().filter_map(|context| context.patterns.first());
+        for text in patterns.copied().chain([row.text(), row.name(), "length 1213486160"]) {
+            let (native, text) = (Some(row.native()), text.as_bytes());
+            assert_eq!(
+                domain.by_text(native, text),
+                table.by_text(native, text).map(|row| row.code()),
+                "{row:?}"
+            );
+        }
+    }
+}

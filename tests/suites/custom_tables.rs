@@ -1,0 +1,83 @@
+//! Custom domains that are declared with `#[derive(ToCode)]`. The macro's error messages are tested in its own crate.
+#![forbid(unsafe_code)]
+
+use derrno::{Advice, Code, Domain, Effect, Kind, Lost, Origin, Severity, Table, ToCode, Verdict};
+use derrno_codes::{csv, custom};
+
+#[derive(ToCode)]
+#[derrno(domain = 0xffff, name = "valve", origin = HOST)]
+#[repr(i32)]
+#[allow(dead_code)]
+enum ValveError<E> {
+    /// The "outer" valve {1} is stuck, or \ leaks;
+    /// free it.
+    ///
+    /// This paragraph is not part of the message, so it may mention 80 °C.
+    #[derrno(kind = IO, advice = RECONNECT, effect = NOT_APPLIED, severity = FATAL, origin = CLIENT, lost = HANDLE)]
+    Stuck { position: u8 } = 2147483647,
+    #[derrno(kind = TIMEOUT)]
+    BusTimeout(E) = -2147483648,
+    #[derrno(kind = OK)]
+    Idle = 0,
+}
+
+type Error = ValveError<()>;
+
+fn rows(table: &'static Table) -> Vec<(Code, Verdict, &'static str, &'static str)> {
+    table.rows().map(|row| (row.code(), row.verdict(), row.name(), row.message())).collect()
+}
+
+#[test]
+fn a_variant_has_the_code_and_the_verdict_that_were_declared() {
+    let stuck = Error::Stuck { position: 3 };
+    let verdict = Verdict::of(Kind::IO)
+        .with_advice(Advice::RECONNECT)
+        .with_effect(Effect::NOT_APPLIED)
+        .with_severity(Severity::FATAL)
+        .with_origin(Origin::CLIENT)
+        .with_lost(Lost::HANDLE);
+    assert_eq!((stuck.verdict(), stuck.name()), (verdict, "Stuck"));
+    assert_eq!(stuck.message(), r#"The "outer" valve {1} is stuck, or \ leaks; free it"#);
+    assert_eq!(Code::from(stuck), Code::new(Domain::new(0xffff), i32::MAX));
+
+    let timeout = Error::BusTimeout(());
+    assert_eq!((timeout.code().native(), timeout.message()), (i32::MIN, "bus timeout"));
+    assert_eq!(timeout.verdict(), Verdict::of(Kind::TIMEOUT).with_origin(Origin::HOST));
+    assert_eq!(Error::Idle.verdict(), Verdict::OK);
+
+    for error in [Error::Stuck { position: 0 }, timeout, Error::Idle] {
+        let row = Error::table().row(error.code().native()).expect("every variant has a row");
+        assert_eq!(
+            (row.verdict(), row.name(), row.message()),
+            (error.verdict(), error.name(), error.message())
+        );
+    }
+    assert!(Error::table().verdict_in(1, 0).is_unlisted());
+}
+
+#[test]
+fn the_export_describes_the_same_table() {
+    let domains = csv::read("valve.csv", Error::CSV.as_bytes()).unwrap_or_else(|error| panic!("{error}"));
+    assert_eq!(rows(custom::table(&domains[0])), rows(Error::table()));
+}
+
+#[cfg(target_os = "linux")]
+#[test]
+fn the_host_reads_the_tables_from_a_section_that_is_not_loaded() {
+    use object::{Object, ObjectSection, SectionFlags};
+
+    let elf = std::fs::read("/proc/self/exe").expect("this program");
+    let file = object::File::parse(&*elf).expect("an ELF file");
+    let section = file.section_by_name(".derrno").expect("the section");
+    assert_eq!(section.flags(), SectionFlags::Elf { sh_flags: 0 });
+
+    // Reading does not register, which would affect the other tests in this process.
+    let domains = custom::read("program", &elf).unwrap_or_else(|error| panic!("{error}"));
+    let find = |name| domains.iter().find(|domain| domain.name == name);
+    assert_eq!(rows(custom::table(find("valve").expect("this file's enum"))), rows(Error::table()));
+    assert!(find("in_library").is_some(), "the enum of a library is missing; see tests/src/lib.rs");
+
+    for len in [4, 20, 64, 4096] {
+        assert!(custom::read("truncated", &elf[..len]).is_err(), "{len} bytes");
+    }
+}
