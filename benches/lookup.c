@@ -1,5 +1,5 @@
 // Measures lookups of ZooKeeper codes from C, against bsearch() and libzookeeper's zerror(): `make bench-c`.
-#include <derrno_inline.h>
+#include <derrno/zookeeper.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <time.h>
@@ -28,10 +28,10 @@ static int by_value(const void *a, const void *b) {
         } \
         return sum; \
     }
-PASS(inline_verdict, derrno_inline_classify_zookeeper(key))
-PASS(library_verdict, derrno_classify(DERRNO_DOMAIN_ZOOKEEPER, key))
+PASS(inline_verdict, derrno_zookeeper_classify(key))
+PASS(library_verdict, derrno_classify(derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, key)))
 PASS(searched_verdict, ((const struct entry *)bsearch(&key, entries, count, sizeof *entries, by_native))->verdict)
-PASS(library_message, *derrno_message(DERRNO_DOMAIN_ZOOKEEPER, key, 0))
+PASS(library_message, *derrno_message(derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, key)))
 PASS(zookeeper_message, *zerror(key))
 
 static struct {
@@ -39,7 +39,7 @@ static struct {
     uint32_t (*pass)(void);
     double ns[ROUNDS];
 } cases[] = {
-    {"verdict: derrno_inline.h", inline_verdict, {0}},
+    {"verdict: inline lookup", inline_verdict, {0}},
     {"verdict: libderrno.a", library_verdict, {0}},
     {"verdict: bsearch()", searched_verdict, {0}},
     {"message: libderrno.a", library_message, {0}},
@@ -54,7 +54,7 @@ static double now(void) {
 
 int main(void) {
     for (int32_t native = LOWEST; native <= 0; native++) {
-        const derrno_verdict verdict = derrno_classify(DERRNO_DOMAIN_ZOOKEEPER, native);
+        const derrno_verdict verdict = derrno_classify(derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, native));
         if (!derrno_is_unlisted(verdict)) entries[count++] = (struct entry){native, verdict};
     }
     for (size_t i = 0; i < KEYS; i++) keys[i] = entries[(size_t)rand() % count].native;

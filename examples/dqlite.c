@@ -11,6 +11,7 @@
 //
 //     cc dqlite.c $(pkg-config --cflags --libs derrno) -ldqlite
 #include <arpa/inet.h>
+#include <derrno/dqlite.h>
 #include <derrno_retry.h>
 #include <dqlite.h>
 #include <errno.h>
@@ -52,7 +53,7 @@ static void die(const char *what) {
 static void show(const char *what, struct derrno_code code, derrno_verdict v, const char *said, size_t said_len,
                  bool as_expected) {
     char text[80];
-    derrno_format(text, sizeof text, code.domain, code.native, code.context);
+    derrno_format(text, sizeof text, code);
     printf("%2d. %s\n", ++shown, what);
     if (said_len > 0) {
         printf("    said   \"%.*s\"\n", (int)said_len, said);
@@ -62,7 +63,7 @@ static void show(const char *what, struct derrno_code code, derrno_verdict v, co
            derrno_severity_name(derrno_severity(v)), derrno_origin_name(derrno_origin(v)),
            derrno_effect_name(derrno_effect(v)), derrno_advice_name(derrno_advice(v)),
            derrno_may_retry(v, 0) ? "yes" : derrno_may_retry(v, DERRNO_IDEMPOTENT) ? "if idempotent" : "no");
-    printf("    derrno %s\n", derrno_message(code.domain, code.native, code.context));
+    printf("    derrno %s\n", derrno_message(code));
     unexpected += !as_expected;
 }
 
@@ -70,8 +71,8 @@ static void show(const char *what, struct derrno_code code, derrno_verdict v, co
 
 // A result of dqlite_node_*; before and since are what it is before and since version 1.12.
 static void api(const char *what, int result, int before, int since, const char *errmsg) {
-    struct derrno_code code = {DERRNO_DOMAIN_DQLITE, 0, result};
-    show(what, code, derrno_classify(code.domain, code.native), errmsg, strlen(errmsg), result == before || result == since);
+    struct derrno_code code = derrno_from_native(DERRNO_DOMAIN_DQLITE, result);
+    show(what, code, derrno_classify(derrno_from_native(code.domain, code.native)), errmsg, strlen(errmsg), result == before || result == since);
 }
 
 static void create_in(const char *what, const char *dir, int before, int since) {
@@ -171,7 +172,7 @@ static int ask(struct link *link, uint8_t type, uint8_t statement, const char *t
     }
     link->length = 0;
     for (;;) { // the decoder says how many bytes are missing
-        int answer = derrno_decode_dqlite(DERRNO_DQLITE_WIRE, link->reply, link->length, out, sizeof *out);
+        int answer = derrno_decode_dqlite(DERRNO_DQLITE_CONTEXT_WIRE, link->reply, link->length, out, sizeof *out);
         if (answer == DERRNO_DECODED_NOT_AN_ERROR || answer == DERRNO_DECODED_FAILED) {
             return answer;
         }
@@ -212,7 +213,7 @@ static void write_once(struct link *link, struct link *holder, const char *text)
     struct derrno_decoded reply;
     struct derrno_try t = derrno_try(5000, 0);
     while (derrno_next(&t)) {
-        const struct derrno_code ok = {DERRNO_DOMAIN_DQLITE, 0, 0};
+        const struct derrno_code ok = derrno_from_native(DERRNO_DOMAIN_DQLITE, 0);
         bool done = sql(link, EXEC_SQL, text, &reply) == DERRNO_DECODED_NOT_AN_ERROR;
         derrno_got(&t, done ? ok : reply.code);
         if (!done) {

@@ -5,7 +5,7 @@
 //
 //     cc nats.c $(pkg-config --cflags --libs derrno) -lnats
 //     echo "orders.new message id" | ./a.out nats://127.0.0.1:4222
-#include <derrno/nats.h>
+#include <derrno/client/nats.h>
 #include <derrno_retry.h>
 #include <stdio.h>
 
@@ -23,10 +23,10 @@ static natsConnection *connect_to(const char *url) {
     struct derrno_try t = derrno_try(30000, DERRNO_IDEMPOTENT);
     t.server = &server;
     while (derrno_next(&t)) {
-        derrno_got(&t, derrno_of_nats(natsConnection_ConnectTo(&nc, url), NULL));
+        derrno_got(&t, derrno_from_nats(natsConnection_ConnectTo(&nc, url), NULL));
     }
     if (t.outcome != DERRNO_DONE) {
-        printf("%s: %s\n", url, derrno_code_message(t.code));
+        printf("%s: %s\n", url, derrno_message(t.code));
     }
     return nc;
 }
@@ -37,7 +37,7 @@ static void publish(jsCtx *js, const char *subject, const char *text, const char
     struct derrno_try t = derrno_try(30000, id == NULL ? 0 : DERRNO_DEDUP);
     t.server = &server;
     while (derrno_next(&t)) {
-        derrno_got(&t, derrno_of_nats(js_Publish(NULL, js, subject, text, (int)strlen(text), &options, &why), &why));
+        derrno_got(&t, derrno_from_nats(js_Publish(NULL, js, subject, text, (int)strlen(text), &options, &why), &why));
         if (t.outcome >= DERRNO_WAIT) { // it goes on
             say(subject, &t);
         }

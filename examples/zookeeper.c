@@ -4,7 +4,7 @@
 //
 //     cc -DTHREADED zookeeper.c $(pkg-config --cflags --libs derrno) -lzookeeper_mt
 //     echo /path value | ./a.out 127.0.0.1:2181
-#include <derrno/zookeeper.h>
+#include <derrno/client/zookeeper.h>
 #include <derrno_retry.h>
 #include <stdio.h>
 #include <string.h>
@@ -47,7 +47,7 @@ static void create(const char *path, const char *value) {
         if (t.outcome == DERRNO_LOOK) {
             derrno_found(&t, read_back(path, value));
         } else {
-            derrno_got(&t, derrno_zookeeper(zh, zoo_create(zh, path, value, (int)strlen(value), &ZOO_OPEN_ACL_UNSAFE, 0, NULL, 0)));
+            derrno_got(&t, DERRNO_ZOOKEEPER_CALL(zh, zoo_create(zh, path, value, (int)strlen(value), &ZOO_OPEN_ACL_UNSAFE, 0, NULL, 0)));
         }
         if (t.outcome >= DERRNO_WAIT) { // it goes on
             say(path, &t);

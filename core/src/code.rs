@@ -61,6 +61,21 @@ impl Code {
     }
 }
 
+/// Returns the code for "the request was sent, but no response arrived": a timeout, an end of file or a broken
+/// connection, when the client has no code of its own for it. It is never a success.
+///
+/// ```
+/// use derrno::{Effect, Situation, no_response};
+/// let verdict = no_response().verdict();
+/// assert_eq!(verdict.effect(), Effect::MAYBE_APPLIED);
+/// assert!(verdict.may_retry(Situation::IDEMPOTENT) && !verdict.is_ok());
+/// ```
+#[cfg(feature = "errno")]
+#[must_use]
+pub const fn no_response() -> Code {
+    Code::new(Domain::ERRNO, crate::errno::NO_RESPONSE)
+}
+
 /// Why a text is not a code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]

@@ -80,6 +80,8 @@ mod verdict;
 mod vocabulary;
 pub mod wire;
 
+#[cfg(feature = "errno")]
+pub use code::no_response;
 pub use code::{Code, ParseCodeError};
 #[cfg(feature = "serde")]
 pub use convert::as_numbers;

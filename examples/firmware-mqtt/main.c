@@ -38,7 +38,7 @@ int __wrap_mbedtls_ssl_handshake(mbedtls_ssl_context *tls) {
               : flags & MBEDTLS_X509_BADCERT_NOT_TRUSTED ? DERRNO_X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY
                                                          : DERRNO_X509_V_ERR_UNSPECIFIED);
     } else if (error != 0 && error != MBEDTLS_ERR_SSL_WANT_READ && error != MBEDTLS_ERR_SSL_WANT_WRITE) {
-        blame(DERRNO_DOMAIN_MBEDTLS, DERRNO_MBEDTLS_NOT_SENT, error);
+        blame(DERRNO_DOMAIN_MBEDTLS, DERRNO_MBEDTLS_CONTEXT_NOT_SENT, error);
     }
     return error;
 }
@@ -46,7 +46,7 @@ int __wrap_mbedtls_ssl_handshake(mbedtls_ssl_context *tls) {
 // lwIP's client of MQTT drops what TCP says: this is called before it.
 static altcp_err_fn mqtt_fails;
 static void tcp_fails(void *arg, err_t error) {
-    blame(DERRNO_DOMAIN_LWIP, state == CONNECTING ? DERRNO_LWIP_CONNECT : 0, error);
+    blame(DERRNO_DOMAIN_LWIP, state == CONNECTING ? DERRNO_LWIP_CONTEXT_CONNECT : 0, error);
     mqtt_fails(arg, error);
 }
 
@@ -58,10 +58,10 @@ static void changed(mqtt_client_t *unused, void *arg, mqtt_connection_status_t s
 
 static derrno_verdict verdict(struct derrno_code code) {
     switch (code.domain) {
-    case DERRNO_DOMAIN_LWIP: return derrno_inline_classify_lwip(code.native);
-    case DERRNO_DOMAIN_MBEDTLS: return derrno_inline_classify_mbedtls(code.native);
-    case DERRNO_DOMAIN_X509: return derrno_inline_classify_x509(code.native);
-    default: return derrno_inline_classify_mqtt(code.native);
+    case DERRNO_DOMAIN_LWIP: return derrno_lwip_classify(code.native);
+    case DERRNO_DOMAIN_MBEDTLS: return derrno_mbedtls_classify(code.native);
+    case DERRNO_DOMAIN_X509: return derrno_x509_classify(code.native);
+    default: return derrno_mqtt_classify(code.native);
     }
 }
 
@@ -77,7 +77,7 @@ static void keep(void) {
 
 static void connects(uint16_t port, const struct mqtt_connect_client_info_t *info) {
     static const ip_addr_t broker = IPADDR4_INIT_BYTES(10, 0, 2, 2); // QEMU's name for the host
-    cause = (struct derrno_code){0, 0, 0};
+    cause = (struct derrno_code){0, {0}, 0};
     state = CONNECTING;
     const err_t error = mqtt_client_connect(&client, &broker, port, changed, NULL, info);
     if (error != ERR_OK) {

@@ -24,7 +24,7 @@ install-files:
 	install -d $(DESTDIR)$(INCLUDEDIR)/derrno $(DESTDIR)$(LIBDIR)/pkgconfig $(DESTDIR)$(LIBDIR)/cmake/derrno $(DESTDIR)$(BINDIR) \
 		$(DESTDIR)$(MANDIR)/man1 $(DESTDIR)$(MANDIR)/man3 $(DESTDIR)$(DOCDIR)
 	install -m 644 include/*.h include/*.hpp $(DESTDIR)$(INCLUDEDIR)
-	install -m 644 include/derrno/*.h $(DESTDIR)$(INCLUDEDIR)/derrno
+	cd include && for file in $$(find derrno -type f); do install -D -m 644 $$file $(abspath $(DESTDIR)$(INCLUDEDIR))/$$file; done
 	install -m 644 $(CLIB)/libderrno.a $(DESTDIR)$(LIBDIR)
 	install -m 755 $(CLIB)/libderrno.so $(DESTDIR)$(LIBDIR)/libderrno.so.$(VERSION)
 	ln -sf libderrno.so.$(VERSION) $(DESTDIR)$(LIBDIR)/libderrno.so.0

@@ -1,30 +1,20 @@
-//! The C ABI of derrno. The header `include/derrno.h` is generated from this crate; the rules that
-//! hold for every function stand at its top.
+//! The C ABI of derrno.
 //!
-//! The only crate of the workspace with `unsafe`: C pointers are turned into slices and strings
-//! here, and nowhere else.
+//! cbindgen generates `include/derrno.h` from the top-level modules, and the declarations in `include/derrno/<system>.h`
+//! from [`systems`]. The doc comments become the headers' comments, so they are written for C programmers.
 
 #![no_std]
 #![allow(non_camel_case_types)] // types are named as C sees them
 
+pub mod catalog;
 pub mod code;
-pub mod coded;
-#[cfg(feature = "log")]
-pub mod log;
-pub mod names;
-pub mod own;
 #[cfg(feature = "errno")]
-pub mod platform;
+pub mod generic;
+pub mod names;
+#[allow(dead_code)] // which helpers are used depends on the chosen systems
 mod pointer;
-pub mod retry;
+pub mod systems;
 pub mod verdict;
-#[cfg(any(
-    feature = "fluss",
-    feature = "dqlite",
-    feature = "nats",
-    feature = "zookeeper",
-    feature = "fauna"
-))]
 pub mod wire;
 
 // With `std`, a panic that reaches an `extern "C"` function aborts the process instead of unwinding into C.

@@ -1,4 +1,4 @@
-//! From C pointers to Rust references, each with its one place of `unsafe`.
+//! Converts C pointers to Rust references.
 
 use core::ffi::{CStr, c_char};
 
@@ -10,7 +10,7 @@ pub(crate) unsafe fn string<'a>(string: *const c_char) -> Option<&'a CStr> {
     if string.is_null() {
         return None;
     }
-    // SAFETY: `CStr::from_ptr` wants a non-NULL pointer to a NUL-terminated string that lives and
+    // SAFETY: `CStr::from_ptr` requires a non-NULL pointer to a NUL-terminated string that lives and
     // stays unchanged as long as the result is used:
     // - it is not NULL, checked above;
     // - the rest is the caller's promise, for the time of the call, and no result outlives a call.
@@ -22,8 +22,17 @@ pub(crate) unsafe fn string<'a>(string: *const c_char) -> Option<&'a CStr> {
 /// # Safety
 /// As [`string`].
 pub(crate) unsafe fn text<'a>(text: *const c_char) -> Option<&'a str> {
-    // SAFETY: what `string` wants is this function's own condition.
+    // SAFETY: the caller guarantees what `string` requires.
     unsafe { string(text) }?.to_str().ok()
+}
+
+/// The bytes of a C string without its NUL; empty for NULL.
+///
+/// # Safety
+/// As [`string`].
+pub(crate) unsafe fn string_bytes<'a>(text: *const c_char) -> &'a [u8] {
+    // SAFETY: the caller guarantees what `string` requires.
+    unsafe { string(text) }.map_or(&[], CStr::to_bytes)
 }
 
 /// `len` bytes for reading; empty for NULL or a length of 0.
@@ -34,7 +43,7 @@ pub(crate) unsafe fn bytes<'a>(bytes: *const u8, len: usize) -> &'a [u8] {
     if bytes.is_null() || len > isize::MAX as usize {
         return &[];
     }
-    // SAFETY: `from_raw_parts` wants a non-NULL, aligned pointer to `len` initialised bytes of one
+    // SAFETY: `from_raw_parts` requires a non-NULL, aligned pointer to `len` initialised bytes of one
     // object that stay unchanged, and a length of at most `isize::MAX`:
     // - NULL and the length are checked above, and bytes have no alignment;
     // - the rest is the caller's promise for the time of the call.
@@ -49,7 +58,7 @@ pub(crate) unsafe fn buffer<'a>(buffer: *mut c_char, len: usize) -> &'a mut [u8]
     if buffer.is_null() || len > isize::MAX as usize {
         return &mut [];
     }
-    // SAFETY: `from_raw_parts_mut` wants the same as `from_raw_parts`, and exclusive access:
+    // SAFETY: `from_raw_parts_mut` requires the same as `from_raw_parts`, and exclusive access:
     // - NULL and the length are checked above, and bytes have no alignment;
     // - `len` writable bytes that nobody else uses are the caller's promise; C bytes may be
     //   uninitialised, but this library only writes to them, and every bit pattern is a valid `u8`.
@@ -62,7 +71,7 @@ pub(crate) unsafe fn buffer<'a>(buffer: *mut c_char, len: usize) -> &'a mut [u8]
 /// `out` is NULL or points to an aligned, writable `T`.
 pub(crate) unsafe fn write<T: Copy>(out: *mut T, value: T) {
     if !out.is_null() {
-        // SAFETY: `write` wants a pointer that is valid for writes and aligned: not NULL is checked,
+        // SAFETY: `write` requires a pointer that is valid for writes and aligned: not NULL is checked,
         // the rest is the caller's promise. `T` is `Copy`, so nothing is dropped.
         unsafe { out.write(value) }
     }
@@ -89,27 +98,6 @@ pub(crate) unsafe fn write_sized<T: Copy>(out: *mut T, value: T, size: usize) {
     unsafe {
         core::ptr::copy_nonoverlapping((&raw const value).cast::<u8>(), out.cast::<u8>(), known);
         out.cast::<u8>().add(known).write_bytes(0, size - known);
-    }
-}
-
-/// The value of which a caller has `size` bytes, with zeros for the fields that he does not know; `None` for
-/// NULL or a size of 0.
-///
-/// # Safety
-/// `from` is NULL or points to `size` bytes, and every bit pattern is a valid `T`.
-#[cfg(feature = "log")]
-pub(crate) unsafe fn read_sized<T: Copy>(from: *const T, size: usize) -> Option<T> {
-    if from.is_null() || size == 0 {
-        return None;
-    }
-    let mut value = core::mem::MaybeUninit::<T>::zeroed();
-    // SAFETY: the caller promises `size` readable bytes, of which at most the size of the local value is copied;
-    // bytes have no alignment, and a local does not overlap. All bytes are initialised, by zeros or by the copy,
-    // and the caller promises that any are a valid `T`.
-    unsafe {
-        let known = size_of::<T>().min(size);
-        core::ptr::copy_nonoverlapping(from.cast::<u8>(), value.as_mut_ptr().cast::<u8>(), known);
-        Some(value.assume_init())
     }
 }
 

@@ -1,7 +1,6 @@
-//! The accessors of a verdict as functions, for those who load the library at run time.
+//! The accessors of a verdict as exported functions, for programs that load the library at run time.
 //!
-//! The header has each of them as a `static inline` function of the same name, which costs no call; a program
-//! that includes it never needs these. The text of the inline ones is in host/codegen/src/c/accessors.h.
+//! derrno.h defines each of them as a `static inline` function of the same name (host/xtask/src/header/inline.h).
 
 use derrno::{Situation, Verdict};
 
@@ -25,31 +24,31 @@ accessors! { derrno_verdict as Verdict:
     derrno_advice -> u8 { |verdict| verdict.advice().number() }
     /// Whether a mutating request was applied.
     derrno_effect -> u8 { |verdict| verdict.effect().number() }
-    /// How bad it is.
+    /// How severe the error is.
     derrno_severity -> u8 { |verdict| verdict.severity().number() }
-    /// Who says so.
+    /// Which component reported the error.
     derrno_origin -> u8 { |verdict| verdict.origin().number() }
-    /// What is gone with the error.
+    /// What the error invalidated.
     derrno_lost -> u8 { |verdict| verdict.lost().number() }
     /// Whether the code is not in the table.
     derrno_is_unlisted -> bool { Verdict::is_unlisted }
-    /// Whether nothing failed.
+    /// Whether the code is a success.
     derrno_is_ok -> bool { Verdict::is_ok }
 }
 
-/// The situation of C's flags: those above the eighth bit are not known yet, and ignored.
+/// Converts C's flags, ignoring unknown bits.
 fn situation(flags: u32) -> Situation {
     Situation::from_bits(flags as u8)
 }
 
-/// Whether the same request may be sent again, in a situation.
+/// Whether the same request may be retried.
 #[unsafe(no_mangle)]
-pub extern "C" fn derrno_may_retry(verdict: derrno_verdict, situation: u32) -> bool {
-    Verdict::from_bits(verdict).may_retry(self::situation(situation))
+pub extern "C" fn derrno_may_retry(verdict: derrno_verdict, flags: u32) -> bool {
+    Verdict::from_bits(verdict).may_retry(situation(flags))
 }
 
-/// Whether the whole transaction may be run again from its start, in a situation.
+/// Whether the whole transaction may be run again from its start.
 #[unsafe(no_mangle)]
-pub extern "C" fn derrno_may_redo(verdict: derrno_verdict, situation: u32) -> bool {
-    Verdict::from_bits(verdict).may_redo(self::situation(situation))
+pub extern "C" fn derrno_may_redo(verdict: derrno_verdict, flags: u32) -> bool {
+    Verdict::from_bits(verdict).may_redo(situation(flags))
 }

@@ -1,52 +1,132 @@
-// derrno for libzookeeper: what a call gave, as a code.
+// SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-//     struct derrno_code code = derrno_zookeeper(zh, zoo_delete(zh, path, -1));
-//
-// Include your zookeeper.h first where it is not <zookeeper/zookeeper.h>.
-#ifndef DERRNO_ZOOKEEPER_H
-#define DERRNO_ZOOKEEPER_H
+// The error codes of zookeeper. Generated from its table; do not edit.
+#ifndef DERRNO_SYSTEM_ZOOKEEPER_H
+#define DERRNO_SYSTEM_ZOOKEEPER_H
 
-#ifndef DERRNO_H
-#include "../derrno.h"
-#endif
-#include "without_library.h"
-#ifndef DERRNO_DOMAIN_ERRNO
-#error "derrno/zookeeper.h also gives codes of errno: derrno header zookeeper errno"
-#endif
+#include <derrno.h>
+#include <derrno/errno.h>
 
-#include <errno.h>
-#ifndef ZOOKEEPER_H_
-#include <zookeeper/zookeeper.h>
-#endif
+#define DERRNO_DOMAIN_ZOOKEEPER 9
+#define DERRNO_DOMAIN_KAZOO 13
 
-// ZOK when a request can be sent now. Otherwise why not, for derrno_of_zookeeper(): nothing was sent.
-//
-// ENOTCONN: libzookeeper is connecting; ask again. ZINVALIDSTATE: the session is over; open a new handle. That is also
-// the answer to NULL, with which the calls of libzookeeper crash.
-static inline int derrno_zookeeper_ready(zhandle_t *zh) {
-    const int state = zh == NULL ? ZOO_EXPIRED_SESSION_STATE : zoo_state(zh);
-    if (state == ZOO_EXPIRED_SESSION_STATE || state == ZOO_AUTH_FAILED_STATE) {
-        return ZINVALIDSTATE;
-    }
-    return derrno_is_ok(derrno_code_verdict(derrno_zookeeper_state(state))) ? ZOK : ENOTCONN;
+// Contexts of zookeeper, for derrno_with_context().
+#define DERRNO_ZOOKEEPER_CONTEXT_IN_MULTI DERRNO_CONTEXT(1) // result of one operation in a failed multi
+
+// Codes of zookeeper: apache/zookeeper zookeeper.h and KeeperException.java 3.9.5; kazoo 2.11.0.
+#define DERRNO_ZOOKEEPER_THROTTLEDOP (-127)
+#define DERRNO_ZOOKEEPER_QUOTAEXCEEDED (-125)
+#define DERRNO_ZOOKEEPER_SESSIONCLOSEDREQUIRESASLAUTH (-124)
+#define DERRNO_ZOOKEEPER_RECONFIGDISABLED (-123)
+#define DERRNO_ZOOKEEPER_REQUESTTIMEOUT (-122)
+#define DERRNO_ZOOKEEPER_NOWATCHER (-121)
+#define DERRNO_ZOOKEEPER_EPHEMERALONLOCALSESSION (-120)
+#define DERRNO_ZOOKEEPER_NOTREADONLY (-119)
+#define DERRNO_ZOOKEEPER_SESSIONMOVED (-118)
+#define DERRNO_ZOOKEEPER_NOTHING (-117)
+#define DERRNO_ZOOKEEPER_CLOSING (-116)
+#define DERRNO_ZOOKEEPER_AUTHFAILED (-115)
+#define DERRNO_ZOOKEEPER_INVALIDACL (-114)
+#define DERRNO_ZOOKEEPER_INVALIDCALLBACK (-113)
+#define DERRNO_ZOOKEEPER_SESSIONEXPIRED (-112)
+#define DERRNO_ZOOKEEPER_NOTEMPTY (-111)
+#define DERRNO_ZOOKEEPER_NODEEXISTS (-110)
+#define DERRNO_ZOOKEEPER_NOCHILDRENFOREPHEMERALS (-108)
+#define DERRNO_ZOOKEEPER_BADVERSION (-103)
+#define DERRNO_ZOOKEEPER_NOAUTH (-102)
+#define DERRNO_ZOOKEEPER_NONODE (-101)
+#define DERRNO_ZOOKEEPER_APIERROR (-100)
+#define DERRNO_ZOOKEEPER_SSLCONNECTIONERROR (-15)
+#define DERRNO_ZOOKEEPER_RECONFIGINPROGRESS (-14)
+#define DERRNO_ZOOKEEPER_NEWCONFIGNOQUORUM (-13)
+#define DERRNO_ZOOKEEPER_UNKNOWNSESSION (-12)
+#define DERRNO_ZOOKEEPER_INVALIDSTATE (-9)
+#define DERRNO_ZOOKEEPER_BADARGUMENTS (-8)
+#define DERRNO_ZOOKEEPER_OPERATIONTIMEOUT (-7)
+#define DERRNO_ZOOKEEPER_UNIMPLEMENTED (-6)
+#define DERRNO_ZOOKEEPER_MARSHALLINGERROR (-5)
+#define DERRNO_ZOOKEEPER_CONNECTIONLOSS (-4)
+#define DERRNO_ZOOKEEPER_DATAINCONSISTENCY (-3)
+#define DERRNO_ZOOKEEPER_RUNTIMEINCONSISTENCY (-2)
+#define DERRNO_ZOOKEEPER_SYSTEMERROR (-1)
+#define DERRNO_ZOOKEEPER_OK 0
+
+// BEGIN lookup
+#include <derrno/lookup.h>
+
+// Returns the verdict of a native number in the zookeeper domain, without a context and without a call.
+static inline derrno_verdict derrno_zookeeper_classify(int32_t native) {
+    static const derrno_verdict dense[129] = {
+        0x0003521fu, 0x8000a801u, 0x00039720u, 0x00439708u, 0x00039707u, 0x0031641du, 0x0003560bu, 0x0003960du,
+        0x0003930eu, 0x00335415u, 0x00000000u, 0x0051641cu, 0x0053a708u, 0x00039602u, 0x00019805u, 0x0043a414u,
+        0x0003960du, 0x0003560cu, 0x8000a801u, 0x0003960du, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
+        0x0003550fu, 0x00039709u, 0x0003560bu, 0x0003a801u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u,
+        0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u,
+        0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u,
+        0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u,
+        0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u,
+        0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u,
+        0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u,
+        0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u,
+        0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u,
+        0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u,
+        0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u,
+        0x0032a70au, 0x00055210u, 0x00059219u, 0x00439414u, 0x8000a825u, 0x8000a825u, 0x0051541cu, 0x00039602u,
+        0x0031641du, 0x00339707u, 0x0003a824u, 0x0032641bu, 0x0003e823u, 0x0031a413u, 0x0007a825u, 0x00000000u,
+        0x8000a801u,
+    };
+    static const struct derrno_index_ table = {dense, DERRNO_NULL_, -127, -1, 0x00000000u, 128, 0, 0};
+    return derrno_dense_(&table, native);
 }
 
-// The code of what a call or a completion gave: ZOK, a code of ZooKeeper, or an errno. The state of the handle decides
-// too: when the session has expired since, it is the session that is lost. NULL is a handle of unknown state.
-static inline struct derrno_code derrno_of_zookeeper(zhandle_t *zh, int rc) {
-    struct derrno_code code;
-    if (rc == ENOTCONN && derrno_zookeeper_ready(zh) == ZINVALIDSTATE) {
-        rc = ZINVALIDSTATE;
-    }
-    code = derrno_zookeeper_code(rc, zh == NULL ? 0 : zoo_state(zh));
-    if (rc > 0) {
-        derrno_errno_code(DERRNO_PLATFORM_HERE, rc, &code);
-    }
-    return code;
+// Returns the verdict of a native number in the kazoo domain, without a context and without a call.
+static inline derrno_verdict derrno_kazoo_classify(int32_t native) {
+    static const derrno_verdict dense[50] = {
+        0x0001a801u, 0x0001a801u, 0x0006281eu, 0x00019602u, 0x0041541cu, 0x0032641bu, 0x0001621du, 0x00015210u,
+        0x00019708u, 0x0041641cu, 0x00015110u, 0x0041681du, 0x0041281eu, 0x0001621du, 0x0001621du, 0x0001621du,
+        0x00000000u, 0x00035511u, 0x0007a825u, 0x0031a413u, 0x0003e823u, 0x0032641bu, 0x0003a824u, 0x00339707u,
+        0x0031641du, 0x00039602u, 0x00439414u, 0x00059219u, 0x00055210u, 0x0003a801u, 0x0003560bu, 0x00039709u,
+        0x0003550fu, 0x0003960du, 0x0003560cu, 0x0003960du, 0x0043a414u, 0x00019805u, 0x00039602u, 0x0053a708u,
+        0x00335415u, 0x0003930eu, 0x0003960du, 0x0003560bu, 0x0031641du, 0x00039707u, 0x00439708u, 0x00039720u,
+        0x0003521fu, 0x8000a801u,
+    };
+    static const struct derrno_index_ table = {dense, DERRNO_NULL_, 1, -1, 0x00000000u, 49, 0, 0};
+    return derrno_dense_(&table, native);
 }
+// END lookup
 
-// The code of a call, which is made only if the handle has a connection: a request on one without can keep libzookeeper
-// from connecting for many seconds. Otherwise the code says why, and nothing was sent.
-#define derrno_zookeeper(zh, call) derrno_of_zookeeper(zh, derrno_zookeeper_ready(zh) == ZOK ? (call) : ENOTCONN)
+// For derrno_decode_zookeeper(): the reply to an ordinary request.
+#define DERRNO_ZOOKEEPER_PART_REPLY 0
+
+// For derrno_decode_zookeeper(): the reply to a connect request.
+#define DERRNO_ZOOKEEPER_PART_CONNECT 1
+
+// For derrno_decode_zookeeper(): the reply to a multi.
+#define DERRNO_ZOOKEEPER_PART_MULTI 2
+
+// For derrno_decode_zookeeper(): the reply to a multi of reads.
+#define DERRNO_ZOOKEEPER_PART_MULTI_READ 3
+
+#ifdef __cplusplus
+extern "C" {
+#endif // __cplusplus
+
+// Returns the code for a state of libzookeeper, from zoo_state() or a session event. An unknown state is unlisted.
+struct derrno_code derrno_from_zookeeper_state(int32_t state);
+
+// Internal: use derrno_from_zookeeper().
+struct derrno_code derrno_zookeeper_code_(int32_t rc, int32_t state);
+
+// Decodes a reply of a ZooKeeper server.
+// `part` is a DERRNO_ZOOKEEPER_PART_* value; with any other, the bytes are malformed. Library only.
+int derrno_decode_zookeeper(int part, const uint8_t *data, size_t len, struct derrno_decoded *out, size_t out_size);
+
+// Iterates over the results of a multi. Pass the `part` that you gave derrno_decode_zookeeper() and the `detail` that
+// it found, and start with `*at` = 0. Returns false after the last result, and for invalid bytes or NULL. Library only.
+bool derrno_zookeeper_result(int part, const uint8_t *detail, size_t len, size_t *at, struct derrno_code *out);
+
+#ifdef __cplusplus
+}  // extern "C"
+#endif  // __cplusplus
 
 #endif

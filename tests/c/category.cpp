@@ -66,16 +66,16 @@ void conditions() {
     CHECK(none.message() == "unknown");
 
     // A context that is known where the program is written.
-    const std::error_category &wire = derrno::category<DERRNO_DOMAIN_DQLITE, DERRNO_DQLITE_WIRE>();
-    CHECK(&wire == (&derrno::category<DERRNO_DOMAIN_DQLITE, DERRNO_DQLITE_WIRE>()));
+    const std::error_category &wire = derrno::category<DERRNO_DOMAIN_DQLITE, DERRNO_DQLITE_CONTEXT_WIRE>();
+    CHECK(&wire == (&derrno::category<DERRNO_DOMAIN_DQLITE, DERRNO_DQLITE_CONTEXT_WIRE>()));
 #ifdef __GXX_RTTI
     CHECK(derrno::verdict_of(std::error_code(1, wire)).word() ==
-          derrno_classify_in(DERRNO_DOMAIN_DQLITE, 1, DERRNO_DQLITE_WIRE));
+          derrno_classify(derrno_with_context(derrno_from_native(DERRNO_DOMAIN_DQLITE, 1), DERRNO_DQLITE_CONTEXT_WIRE)));
 #endif
 }
 
 void exceptions() {
-    derrno_code code = {DERRNO_DOMAIN_ZOOKEEPER, DERRNO_ZOOKEEPER_IN_MULTI, DERRNO_ZOOKEEPER_CONNECTIONLOSS};
+    derrno_code code = {DERRNO_DOMAIN_ZOOKEEPER, DERRNO_ZOOKEEPER_CONTEXT_IN_MULTI, DERRNO_ZOOKEEPER_CONNECTIONLOSS};
     try {
         throw derrno::error(code);
     } catch (const std::system_error &thrown) {
@@ -107,7 +107,7 @@ void own_codes() {
 
 void retry() {
     using namespace std::chrono;
-    const derrno_code lost = {DERRNO_DOMAIN_ZOOKEEPER, 0, DERRNO_ZOOKEEPER_CONNECTIONLOSS}, ok = {DERRNO_DOMAIN_ZOOKEEPER, 0, 0};
+    const derrno_code lost = derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, DERRNO_ZOOKEEPER_CONNECTIONLOSS), ok = derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, 0);
     derrno_server server = {};
     int sends = 0;
     auto t = derrno::retry(seconds(30), derrno::idempotent, [&] { return ++sends < 3 ? lost : ok; }, &server);
@@ -130,9 +130,9 @@ void retry() {
 #ifdef DERRNO_BOOST
 void with_boost() {
     boost::system::error_code ec = derrno::boost::make_error_code(DERRNO_DOMAIN_NATS, 1);
-    CHECK(derrno::boost::verdict_of(ec).word() == derrno_classify(DERRNO_DOMAIN_NATS, 1));
+    CHECK(derrno::boost::verdict_of(ec).word() == derrno_classify(derrno_from_native(DERRNO_DOMAIN_NATS, 1)));
     CHECK(ec == derrno::boost::verdict_of(ec).kind());
-    CHECK(ec != derrno::kind::ok && ec.message() == derrno_message(DERRNO_DOMAIN_NATS, 1, 0));
+    CHECK(ec != derrno::kind::ok && ec.message() == derrno_message(derrno_from_native(DERRNO_DOMAIN_NATS, 1)));
     CHECK(derrno::boost::verdict_of(boost::system::error_code()).is_ok());
 }
 #endif

@@ -18,17 +18,7 @@ fn the_c_examples_of_the_documents_run() {
     let said = [
         ("done\n", vec![library().join("libderrno.a"), PathBuf::from("-lsqlite3")]),
         ("connection_lost, do reconnect, write maybe_applied, retry a create: no\n", archive()),
-        ("CONNECTIONLOSS, retry a create: no\n", vec![]), // by one header
-        ("CONNECTIONLOSS: connection_lost, retry a create: no\n", vec![]), // without a library
     ];
-    let with = derrno_codegen::c::With { names: true, retry: false };
-    let header = derrno_codegen::c::header(
-        "zookeeper",
-        &derrno_codegen::c::named(derrno_codes::definitions(), "zookeeper"),
-        with,
-        "",
-    );
-    std::fs::write(out.join("derrno.h"), header.expect("a header")).expect("the header can be written");
     assert_eq!(examples.len(), said.len(), "examples");
     for (i, (example, (said, libraries))) in examples.iter().zip(said).enumerate() {
         let source = out.join(format!("readme{i}.c"));

@@ -4,7 +4,5 @@ mod board;
 mod c;
 mod cpp;
 mod documents;
-mod log_c;
 mod python;
-mod retry_c;
 mod setup;

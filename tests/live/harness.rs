@@ -7,7 +7,6 @@ use std::process::{Child, Command, Stdio};
 use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
-use derrno_codegen::c;
 use derrno_tests::place::{library, missing, python, read, root, run, stdout};
 
 /// Waits for a sign, and fails with a sentence when it does not come.
@@ -122,14 +121,9 @@ pub(crate) fn program(path: &str, flags: &[&str]) -> PathBuf {
     compiled(path, "", flags, &[library().join("libderrno.a").as_os_str()])
 }
 
-/// The same program twice: with the library, and with nothing but the header that `derrno header SYSTEMS --names` writes.
-pub(crate) fn programs(path: &str, systems: &str, flags: &[&str]) -> [PathBuf; 2] {
-    let header = library().join(format!("live-{}.h", systems.replace(' ', "-")));
-    let domains: Vec<_> =
-        systems.split(' ').flat_map(|system| c::named(derrno_codes::definitions(), system)).collect();
-    let text = c::header(systems, &domains, c::With { names: true, retry: false }, "derrno header");
-    std::fs::write(&header, text.unwrap_or_else(|sentence| panic!("{sentence}"))).expect("it can be written");
-    [program(path, flags), compiled(path, "-alone", flags, &[OsStr::new("-include"), header.as_os_str()])]
+/// The same program for each provider.
+pub(crate) fn programs(path: &str, _systems: &str, flags: &[&str]) -> [PathBuf; 1] {
+    [program(path, flags)]
 }
 
 fn compiled(path: &str, how: &str, flags: &[&str], with: &[&OsStr]) -> PathBuf {

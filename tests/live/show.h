@@ -4,8 +4,8 @@
 
 static inline void show(const char *what, struct derrno_code code) {
     char text[200];
-    derrno_verdict v = derrno_classify_in(code.domain, code.native, code.context);
-    derrno_format(text, sizeof text, code.domain, code.native, code.context);
+    derrno_verdict v = derrno_classify(code);
+    derrno_format(text, sizeof text, code);
     printf("%s | %s | %s | %s\n", what, text, derrno_kind_name(derrno_kind(v)), derrno_effect_name(derrno_effect(v)));
     fflush(stdout);
 }
@@ -13,8 +13,8 @@ static inline void show(const char *what, struct derrno_code code) {
 // The same with what follows in a situation.
 static inline void advise_in(const char *what, struct derrno_code code, uint32_t situation) {
     char text[200];
-    derrno_verdict v = derrno_code_verdict(code);
-    derrno_code_format(text, sizeof text, code);
+    derrno_verdict v = derrno_classify(code);
+    derrno_format(text, sizeof text, code);
     printf("%s | %s | %s | %s\n", what, text, derrno_effect_name(derrno_effect(v)),
            derrno_is_ok(v)                                      ? "done"
            : derrno_may_retry(v, situation)                     ? "repeat"

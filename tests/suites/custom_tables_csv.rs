@@ -162,31 +162,22 @@ fn a_file_and_the_c_written_of_it_answer_alike() {
         }
     }
 
-    // The same rows as an array for the `derrno_own_*` functions.
-    let mut header = format!("#include <derrno.h>\n#define EVERY_COUNT {}\n", natives.len());
-    header += "static const struct derrno_own_row every_rows[] = {\n";
-    for (i, row) in table.rows().enumerate() {
-        let _ =
-            writeln!(header, "{{{}ll, {}u, \"ROW_{i}\", \"message\"}},", row.native(), row.verdict().bits());
-    }
-    std::fs::write(out.join("every.h"), header + "};\n").expect("written");
+    let lookup = format!("#include <derrno/lookup.h>\n{}", derrno_codegen::c::lookup(domain));
+    let header =
+        derrno_codegen::c::system_header(domain.name, &[domain], "", &lookup).expect("distinct names");
+    std::fs::write(out.join("every.h"), header).expect("written");
     let numbers: Vec<String> = near.iter().map(|native| format!("{native}ll")).collect();
     let program = format!(
-        "#include \"every.h\"\n#include <derrno_inline.h>\n#include <stdio.h>\nint main(void) {{\n    static const long long near[] = {{{}}};\n    size_t i;\n    \
-         if (derrno_own_check(every_rows, EVERY_COUNT, sizeof *every_rows) != EVERY_COUNT) return 1;\n    \
-         for (i = 0; i < sizeof near / sizeof *near; i++)\n        \
-         printf(\"%ld 0x%lx\\n\", (long)near[i], (unsigned long)derrno_own_classify(every_rows, EVERY_COUNT, sizeof \
-         *every_rows, (int32_t)near[i]));\n    for (i = 0; i < sizeof near / sizeof *near; i++)\n        \
-         if (derrno_inline_own_classify(every_rows, EVERY_COUNT, (int32_t)near[i]) !=\n            \
-         derrno_own_classify(every_rows, EVERY_COUNT, sizeof *every_rows, (int32_t)near[i])) return 2;\n    \
-         return derrno_inline_own_check(every_rows, EVERY_COUNT) != EVERY_COUNT ||\n        \
-         derrno_inline_own_check(every_rows + 1, 0) != 0 || derrno_inline_own_find(NULL, 1, 1) != NULL;\n}}\n",
-        numbers.join(", ")
+        "#include \"every.h\"\n#include <stdio.h>\nint main(void) {{\n    static const long long near[] = {{{}}};\n    \
+         for (size_t i = 0; i < sizeof near / sizeof *near; i++)\n        \
+         printf(\"%ld 0x%lx\\n\", (long)near[i], (unsigned long){}((int32_t)near[i]));\n}}\n",
+        numbers.join(", "),
+        derrno_codegen::c::lookup_name(domain)
     );
     std::fs::write(out.join("every.c"), program).expect("written");
     let mut gcc = Command::new("cc");
     gcc.args(["-std=c99", "-trigraphs", "-Wall", "-Wextra", "-Wpedantic", "-Werror", "-I"])
         .arg(root("include"));
-    run(gcc.arg(out.join("every.c")).args(derrno_tests::cargo::link_args()).arg("-o").arg(out.join("every")));
+    run(gcc.arg(out.join("every.c")).arg("-o").arg(out.join("every")));
     assert_eq!(stdout(&mut Command::new(out.join("every"))), answers, "C");
 }

@@ -72,7 +72,7 @@ fn expected(domain: &Definition, native: i32) -> u32 {
 
 #[test]
 fn every_shape_answers_as_its_rows_from_rust_and_from_c() {
-    let mut program = "#include <derrno_inline.h>\n#include <stdio.h>\n".to_owned();
+    let mut program = "#include <derrno/lookup.h>\n#include <stdio.h>\n".to_owned();
     let (mut cases, mut asked, mut answers) = (String::new(), String::new(), String::new());
     for (i, (domain, hash)) in shapes().iter().enumerate() {
         let (name, index) = (domain.name, index(domain));
@@ -93,10 +93,8 @@ fn every_shape_answers_as_its_rows_from_rust_and_from_c() {
             let _ = writeln!(answers, "{verdict}");
         }
         program += &c::lookup(domain);
-        let _ = writeln!(
-            cases,
-            "        case {i}: verdict = derrno_inline_classify_{name}((int32_t)native); break;"
-        );
+        let _ =
+            writeln!(cases, "        case {i}: verdict = derrno_{name}_classify((int32_t)native); break;");
     }
     let _ = write!(
         program,

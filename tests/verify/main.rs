@@ -2,7 +2,6 @@
 
 mod browser;
 mod c;
-mod c_header;
 mod commands;
 mod counts;
 mod exhaustive;

@@ -2,7 +2,7 @@
 //! libcurl: what a transfer returns, a `CURLcode`, and with what number the tool `curl` ends.
 //!
 //! `CURLE_OK` says that an answer came, of whatever status: a 500 is `CURLE_OK`, unless `--fail` makes 22 of it.
-//! `derrno_of_curl()` of `derrno/curl.h` takes both together.
+//! `derrno_from_curl()` of `derrno/curl.h` takes both together.
 //!
 //! The number alone does not tell whether the request was sent. `CURLINFO_PRETRANSFER_TIME` does: as long as it is 0 nothing was
 //! ([`NOT_SENT`]).

@@ -84,3 +84,33 @@ pub fn failure(native: i32, text: &[u8], context: u16) -> Code {
     let is_other = !text.is_empty() && TEXT_ROWS.iter().any(|row| (row.native, row.context) == (native, WIRE));
     own.in_context(if is_other { OTHER_TEXT } else { context })
 }
+
+/// Returns the code for the result of dqlite's C client (`src/client/protocol.h`).
+///
+/// `rv` is 0 for a success, and 1 if the server sent a FAILURE with `failure_code` and `message`. Any other `rv` gives
+/// [`no_response`](crate::no_response), whatever an earlier FAILURE left in the other two.
+///
+/// The client also returns 1 when the connection breaks in the middle of a response. So 1 without a message or with a
+/// code of 0 is no response either, except for the server's "empty statement". Clear the client's `errcode` before each
+/// request, or the previous FAILURE will be taken for the response.
+///
+/// ```
+/// use derrno::{dqlite::from_client, no_response};
+/// assert!(from_client(0, 5, Some(b"database is locked")).verdict().is_ok());
+/// assert_eq!(from_client(1, 5, Some(b"database is locked")).name(), Some("SQLITE_BUSY"));
+/// assert_eq!(from_client(2, 5, Some(b"database is locked")), no_response());
+/// assert_eq!(from_client(1, 0, None), no_response());
+/// ```
+#[cfg(feature = "errno")]
+#[must_use]
+pub fn from_client(rv: i32, failure_code: u64, message: Option<&[u8]>) -> Code {
+    match (rv, i32::try_from(failure_code), message) {
+        (0, ..) => Code::new(DOMAIN, 0),
+        (1, Ok(native), Some(text)) => {
+            let code = failure(native, text, WIRE);
+            let is_cleared = native == 0 && matches!(code.context(), WIRE | OTHER_TEXT);
+            if is_cleared { crate::no_response() } else { code }
+        }
+        _ => crate::no_response(),
+    }
+}

@@ -7,7 +7,6 @@
 mod decode;
 mod explain;
 mod export;
-mod header;
 mod list;
 #[cfg(feature = "mcp")]
 mod mcp;
@@ -86,11 +85,6 @@ enum Command {
     /// doubt, then by count. `often` is the most frequent cause of a code, `cause` the one that the log shows. Exit
     /// status: 0 all was read, 2 the input failed.
     Scan(scan::Scan),
-    /// Write one header of C for some systems: all that a program needs that has no library
-    ///
-    /// C99 and up, C++, and freestanding, for microcontrollers. With the functions of derrno.h and their answers, for every
-    /// number: derrno_classify(), derrno_may_retry() and so on. `derrno header zookeeper nats --retry -o derrno.h`
-    Header(header::Args),
     /// Validate a table of custom codes
     ///
     /// The file is CSV. Needed columns: domain, domain_number (0x8000 and up), native, name, kind, message; an empty
@@ -134,14 +128,13 @@ fn names(names: impl Iterator<Item = &'static str>) -> impl TypedValueParser<Val
     PossibleValuesParser::new(names)
 }
 
-fn run(command: Command, tables: &[PathBuf], out: &mut impl Write) -> Outcome {
+fn run(command: Command, out: &mut impl Write) -> Outcome {
     match command {
         Command::Explain(args) => explain::explain(args, out),
         Command::List(selection) => list::list(&selection, out),
         Command::Export { format, selection } => export::export(format, &selection, out),
         Command::Scan(args) => scan::scan(&args, out),
         Command::Decode(args) => decode::decode(&args),
-        Command::Header(args) => header::write(&args, tables, out),
         Command::Table(args) => table::table(&args, out),
         #[cfg(feature = "mcp")]
         Command::Mcp => mcp::mcp(),
@@ -180,7 +173,7 @@ fn man(out: &mut impl Write) -> io::Result<()> {
 fn main() -> ExitCode {
     let mut out = BufWriter::new(anstream::stdout());
     let Cli { table, command } = Cli::parse();
-    let outcome = table::load(&table).and_then(|()| run(command, &table, &mut out)).and_then(|status| {
+    let outcome = table::load(&table).and_then(|()| run(command, &mut out)).and_then(|status| {
         out.flush()?;
         Ok(status)
     });

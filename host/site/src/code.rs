@@ -112,11 +112,14 @@ pub(crate) fn lines(row: &Row) -> [(&'static str, String); 3] {
     let c = if domain.has_names() {
         format!(
             "struct derrno_code code;\nderrno_parse(\"{module}:{name}\", &code);\n\
-             derrno_verdict failed = derrno_code_verdict(code);"
+             derrno_verdict failed = derrno_classify(code);"
         )
     } else {
         let constant = tables::constant(module, name);
-        format!("derrno_verdict failed = derrno_classify(DERRNO_DOMAIN_{upper}, DERRNO_{upper}_{constant});")
+        format!(
+            "struct derrno_code code = derrno_from_native(DERRNO_DOMAIN_{upper}, DERRNO_{upper}_{constant});\n\
+             derrno_verdict failed = derrno_classify(code);"
+        )
     };
     let python = if again { "True" } else { "False" };
     [
@@ -174,7 +177,9 @@ mod tests {
     fn the_lines_to_copy_name_constants_that_exist() {
         let read =
             |path: &str| std::fs::read_to_string(format!("../../{path}")).expect("a file of the workspace");
-        let header = read("include/derrno.h");
+        let systems = derrno_codegen::c::systems(derrno_codes::definitions());
+        let headers = systems.iter().map(|system| read(&format!("include/derrno/{system}.h")));
+        let header: String = headers.chain([read("include/derrno.h")]).collect();
         let macros: HashSet<_> =
             header.lines().filter_map(|line| line.strip_prefix("#define ")?.split(' ').next()).collect();
         for table in crate::tables() {

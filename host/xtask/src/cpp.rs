@@ -3,7 +3,6 @@
 use std::fmt::Write;
 
 use derrno::{Advice, Effect, Kind, Lost, Origin, Severity};
-use derrno_codes::Definition;
 
 /// The header, from the root of the workspace.
 pub(crate) const PATH: &str = "include/derrno.hpp";
@@ -11,7 +10,7 @@ pub(crate) const PATH: &str = "include/derrno.hpp";
 const TEMPLATE: &str = include_str!("derrno.hpp.in");
 
 /// The whole text of the header.
-pub(crate) fn generate(domains: &[Definition]) -> String {
+pub(crate) fn generate() -> String {
     let mut text = TEMPLATE.to_owned();
     macro_rules! list {
         ($place:literal, $all:expr) => {
@@ -26,8 +25,7 @@ pub(crate) fn generate(domains: &[Definition]) -> String {
     list!("@SEVERITIES@", Severity::ALL.iter());
     list!("@ORIGINS@", Origin::ALL.iter());
     list!("@LOSSES@", Lost::ALL.iter());
-    let last = domains.last().map_or(0, |domain| domain.number);
-    text.replace("@DOMAINS@", &lines((0..=last).map(|number| format!("{{{number}, 0}}"))))
+    text
 }
 
 /// The items of a list in braces, in lines of at most 120 columns.

@@ -4,7 +4,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use derrno::{Effect, Kind, Verdict};
-use derrno_codegen::c;
 use derrno_codes::{Definition, RowDecl, Space};
 
 use crate::source::{read, root};
@@ -18,7 +17,6 @@ pub(crate) fn files(all: &[Definition]) -> Vec<(&'static str, String)> {
     ];
     for (path, name, table) in [
         ("README.md", "systems", systems(all)),
-        ("docs/C.md", "headers", headers(all)),
         ("docs/DOMAINS.md", "domains", domains(all)),
         ("docs/DOMAINS.md", "notes", notes(all)),
         ("docs/PYTHON.md", "kazoo", format!("```py\n{}```\n", read("examples/kazoo_retry.py"))),
@@ -50,20 +48,6 @@ fn systems(all: &[Definition]) -> String {
     }
     let systems: Vec<String> = systems.iter().map(|(system, codes)| format!("`{system}` {codes}")).collect();
     systems.chunks(7).map(|line| line.join(" · ")).collect::<Vec<_>>().join(" ·\n") + "\n"
-}
-
-/// How large the header of each system is, and what names and the loop add.
-fn headers(all: &[Definition]) -> String {
-    let mut text = String::from("| KB | verdicts | with names and sentences |\n| --- | --- | --- |\n");
-    let size = |system: &str, names| {
-        let with = c::With { names, retry: false };
-        let header = c::header(system, &c::named(all, system), with, &format!("derrno header {system}"));
-        header.expect("the tables are well").len().div_ceil(1024)
-    };
-    for system in c::systems(all) {
-        text += &format!("| {system} | {} | {} |\n", size(system, false), size(system, true));
-    }
-    text
 }
 
 /// How many codes a domain has, and how many variants of them.

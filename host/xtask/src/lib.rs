@@ -41,7 +41,7 @@ pub fn generate(root: &Path) -> Result<Files, Problems> {
         return Err(problems);
     }
     files.extend(header::files(&data.domains));
-    files.insert(cpp::PATH.to_owned(), cpp::generate(&data.domains));
+    files.insert(cpp::PATH.to_owned(), cpp::generate());
     files.extend(documents::files(&data.domains).into_iter().map(|(path, text)| (path.to_owned(), text)));
     Ok(Files(files))
 }

@@ -87,11 +87,11 @@ fn features(manifest: &str, prefix: &str, domains: &[Definition]) -> Option<Stri
     let all: Vec<_> =
         forward("all").into_iter().chain(systems.keys().map(|name| format!("{name:?}"))).collect();
     let each = list(&systems, |(system, domains)| {
-        format!(
-            "## The codes of {}.\n{system} = [{}]\n",
-            domains.join(", "),
-            forward(system).unwrap_or_default()
-        )
+        // A C header includes those of the systems that it requires, so the library must have them too.
+        let required = if prefix.is_empty() { &[] } else { c::required_systems(system) };
+        let enables: Vec<_> =
+            forward(system).into_iter().chain(required.iter().map(|name| format!("{name:?}"))).collect();
+        format!("## The codes of {}.\n{system} = [{}]\n", domains.join(", "), enables.join(", "))
     });
     Some(format!(
         "{before}# <systems> written by `cargo xtask generate`\n## Every system.\nall = [{}]\n{each}# </systems>{after}",

@@ -1,7 +1,7 @@
 // derrno/rabbitmq.h against RabbitMQ: each error, and whether the message or queue was there afterwards.
 // Arguments: the port and the process of the server.
 #include <amqp_tcp_socket.h>
-#include <derrno/rabbitmq.h>
+#include <derrno/client/rabbitmq.h>
 
 #include "process.h"
 #include "show.h"
@@ -16,9 +16,9 @@ static amqp_connection_state_t login(const char *host, const char *password, str
     amqp_connection_state_t rabbit = amqp_new_connection();
     amqp_socket_t *tcp = amqp_tcp_socket_new(rabbit);
     int status = amqp_socket_open(tcp, "127.0.0.1", port);
-    *code = derrno_of(DERRNO_DOMAIN_AMQP, status);
+    *code = derrno_from_native(DERRNO_DOMAIN_AMQP, status);
     if (status == AMQP_STATUS_OK) {
-        *code = derrno_of_rabbitmq(amqp_login(rabbit, host, 0, 131072, 0, AMQP_SASL_METHOD_PLAIN, "guest", password));
+        *code = derrno_from_rabbitmq(amqp_login(rabbit, host, 0, 131072, 0, AMQP_SASL_METHOD_PLAIN, "guest", password));
     }
     return rabbit;
 }
@@ -42,7 +42,7 @@ static amqp_connection_state_t connected(void) {
     return rabbit;
 }
 
-static struct derrno_code reply(amqp_connection_state_t rabbit) { return derrno_of_rabbitmq(amqp_get_rpc_reply(rabbit)); }
+static struct derrno_code reply(amqp_connection_state_t rabbit) { return derrno_from_rabbitmq(amqp_get_rpc_reply(rabbit)); }
 
 static void declare(amqp_connection_state_t rabbit, const char *queue, int passive, int exclusive) {
     amqp_queue_declare(rabbit, 1, text(queue), passive, 0, exclusive, 0, amqp_empty_table);
@@ -64,9 +64,9 @@ static int messages(const char *queue) {
 
 static void effect(struct derrno_code code, int applied) {
     char line[200];
-    derrno_verdict v = derrno_code_verdict(code);
+    derrno_verdict v = derrno_classify(code);
     int maybe = derrno_effect(v) == DERRNO_EFFECT_MAYBE_APPLIED;
-    derrno_code_format(line, sizeof line, code);
+    derrno_format(line, sizeof line, code);
     printf("effect | %s | %s | %s\n", line, derrno_effect_name(derrno_effect(v)),
            applied ? "seen applied" : maybe ? "seen not applied" : "never seen applied");
     if (applied && !maybe) {
@@ -81,7 +81,7 @@ static void connections(void) {
     port = 1;
     amqp_destroy_connection(login("/", "guest", &code));
     port = open;
-    code.context = DERRNO_AMQP_LOGIN; // of amqp_socket_open()
+    code.context = DERRNO_AMQP_CONTEXT_LOGIN; // of amqp_socket_open()
     show("nobody listens", code);
     amqp_destroy_connection(login("/", "wrong", &code));
     show("a wrong password", code);
@@ -118,8 +118,8 @@ static void commands(void) {
 
     amqp_envelope_t envelope;
     struct timeval soon = {0, 1000};
-    code = derrno_of_rabbitmq(amqp_consume_message(other, &envelope, &soon, 0));
-    code.context = DERRNO_AMQP_CONSUME;
+    code = derrno_from_rabbitmq(amqp_consume_message(other, &envelope, &soon, 0));
+    code.context = DERRNO_AMQP_CONTEXT_CONSUME;
     show("no message yet", code);
     amqp_destroy_connection(other);
 }
@@ -166,14 +166,14 @@ static void publishes(void) {
     int status = amqp_simple_wait_frame(rabbit, &frame); // the header of the message
     while (status == AMQP_STATUS_OK && frame.frame_type != AMQP_FRAME_METHOD) status = amqp_simple_wait_frame(rabbit, &frame);
     amqp_rpc_reply_t closed = {AMQP_RESPONSE_SERVER_EXCEPTION, frame.payload.method, 0};
-    show("an ack that takes too long", derrno_of_rabbitmq(closed));
+    show("an ack that takes too long", derrno_from_rabbitmq(closed));
     amqp_destroy_connection(rabbit);
     UNTIL("the message is back in its queue", messages("before") == 2);
 
     rabbit = connected();
     amqp_basic_publish(rabbit, 1, text(""), text("nowhere"), 1, 0, NULL, text("5"));
     amqp_simple_wait_frame(rabbit, &frame);
-    code = derrno_of(DERRNO_DOMAIN_AMQP, ((amqp_basic_return_t *)frame.payload.method.decoded)->reply_code);
+    code = derrno_from_native(DERRNO_DOMAIN_AMQP, ((amqp_basic_return_t *)frame.payload.method.decoded)->reply_code);
     show("a mandatory message without a queue", code);
     effect(code, messages("nowhere") == 1);
     amqp_destroy_connection(rabbit);
@@ -234,7 +234,7 @@ static void a_server_that_stops(void) {
     kill(server, SIGTERM);
     amqp_simple_wait_frame(rabbit, &frame);
     amqp_rpc_reply_t closed = {AMQP_RESPONSE_SERVER_EXCEPTION, frame.payload.method, 0};
-    show("the server shuts down", derrno_of_rabbitmq(closed));
+    show("the server shuts down", derrno_from_rabbitmq(closed));
     amqp_destroy_connection(rabbit);
 }
 

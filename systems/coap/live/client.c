@@ -1,4 +1,5 @@
 // coap-server of libcoap refuses requests: raw messages over UDP. Argument: its port on 127.0.0.2.
+#include <derrno/coap.h>
 #include <arpa/inet.h>
 #include <sys/socket.h>
 
@@ -45,7 +46,7 @@ static void body(const char *text) {
 // The code of the answer, as derrno has it: 4.04 is 404.
 static struct derrno_code answer(void) {
     unsigned char said[1500] = {0};
-    struct derrno_code code = {DERRNO_DOMAIN_COAP, 0, 0};
+    struct derrno_code code = derrno_from_native(DERRNO_DOMAIN_COAP, 0);
     if (send(link_to_server, message, length, 0) != (ssize_t)length || recv(link_to_server, said, sizeof said, 0) < 4) {
         fprintf(stderr, "no answer of coap-server\n");
         exit(1);
@@ -69,9 +70,9 @@ static int is_there(const char *path) {
 
 static void effect(struct derrno_code code, int applied) {
     char text[200];
-    derrno_verdict v = derrno_code_verdict(code);
+    derrno_verdict v = derrno_classify(code);
     int maybe = derrno_effect(v) == DERRNO_EFFECT_MAYBE_APPLIED;
-    derrno_code_format(text, sizeof text, code);
+    derrno_format(text, sizeof text, code);
     printf("effect | %s | %s | %s\n", text, derrno_effect_name(derrno_effect(v)),
            applied ? "seen applied" : maybe ? "seen not applied" : "never seen applied");
     if (applied && !maybe) {

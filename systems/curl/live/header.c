@@ -1,5 +1,5 @@
 // derrno/curl.h against the server of header.py, and nginx. Arguments: their addresses.
-#include <derrno/curl.h>
+#include <derrno/client/curl.h>
 #include <stdlib.h>
 
 #include "show.h"
@@ -16,7 +16,7 @@ static void get(const char *what, const char *server, const char *path, CURLopti
     curl_easy_setopt(curl, CURLOPT_URL, url);
     curl_easy_setopt(curl, CURLOPT_WRITEFUNCTION, ignore);
     curl_easy_setopt(curl, option, value);
-    advise(what, derrno_of_curl(curl, curl_easy_perform(curl)));
+    advise(what, derrno_from_curl(curl, curl_easy_perform(curl)));
     curl_easy_cleanup(curl);
 }
 

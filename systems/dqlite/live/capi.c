@@ -3,6 +3,7 @@
 // Left out is what ends the process of 1.11.1: stop before start, stop twice, start without an address.
 #include <assert.h>
 #include <derrno/dqlite.h>
+#include <dqlite.h>
 #include <string.h>
 #include <sys/stat.h>
 
@@ -24,7 +25,7 @@ static void put(const char *path, const void *data, size_t length) {
 }
 
 static void failed(const char *what, int result) {
-    show(what, derrno_of_dqlite(result));
+    show(what, derrno_from_dqlite_node(result));
 }
 
 static void create(const char *what, const char *directory) {

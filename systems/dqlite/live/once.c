@@ -2,6 +2,7 @@
 //
 // libdqlite has no client for SQL, so the wire is spoken here.
 #include <arpa/inet.h>
+#include <derrno/dqlite.h>
 #include <derrno_retry.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -35,7 +36,7 @@ static derrno_verdict ask(uint8_t type, const char *text) {
     }
     for (size_t length = 0;;) {
         struct derrno_decoded out;
-        int answer = derrno_decode_dqlite(DERRNO_DQLITE_WIRE, reply, length, &out, sizeof out);
+        int answer = derrno_decode_dqlite(DERRNO_DQLITE_CONTEXT_WIRE, reply, length, &out, sizeof out);
         if (answer == DERRNO_DECODED_NOT_AN_ERROR || answer == DERRNO_DECODED_FAILED) {
             return answer == DERRNO_DECODED_NOT_AN_ERROR ? DERRNO_VERDICT_OK : out.verdict;
         }
@@ -94,7 +95,7 @@ static uint32_t look(char **ports, const char *name) {
 }
 
 static void insert(char **ports, const char *name) {
-    const struct derrno_code none = {DERRNO_DOMAIN_DQLITE, 0, 0};
+    const struct derrno_code none = derrno_from_native(DERRNO_DOMAIN_DQLITE, 0);
     struct derrno_try t = derrno_try(DEADLINE_MS, DERRNO_GUARDED | DERRNO_CAN_LOOK | DERRNO_CAN_RENEW);
     t.server = &server;
     while (derrno_next_or_look(&t)) {

@@ -1,5 +1,7 @@
 // Calls that fail, each in its own way: calls FOLDER. Then it is looked at what is stored or has arrived.
 #define _GNU_SOURCE
+#include <derrno/errno.h>
+#include <derrno/redis.h>
 #include <arpa/inet.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -41,24 +43,21 @@ static void must(const char *what, bool good) {
 }
 
 // What came, as derrno has it; the context says which call it was.
-static void came(const char *what, int context, int number, int expected) {
+static void came(const char *what, struct derrno_context context, int number, int expected) {
     if (number != expected) {
         fprintf(stderr, "%s: %d came, and not %d, %s\n", what, number, expected, strerror(expected));
         exit(1);
     }
-    struct derrno_code code;
-    must(what, derrno_errno_code(DERRNO_PLATFORM_HERE, number, &code) == 1);
-    code.context = (uint16_t)context;
-    show(what, code);
+    show(what, derrno_with_context(derrno_from_errno(number), context));
 }
 
 // The same, and whether the write that failed was there after all.
-static void read_back(const char *what, int context, int number, int expected, bool applied) {
+static void read_back(const char *what, struct derrno_context context, int number, int expected, bool applied) {
     came(what, context, number, expected);
-    derrno_verdict v = derrno_classify_in(DERRNO_DOMAIN_ERRNO, number, (uint16_t)context);
+    derrno_verdict v = derrno_classify(derrno_with_context(derrno_from_errno(number), context));
     bool maybe = derrno_effect(v) == DERRNO_EFFECT_MAYBE_APPLIED;
     char text[100];
-    derrno_format(text, sizeof text, DERRNO_DOMAIN_ERRNO, number, (uint16_t)context);
+    derrno_format(text, sizeof text, derrno_with_context(derrno_from_errno(number), context));
     printf("effect | %s | %s | %s\n", text, derrno_effect_name(derrno_effect(v)),
            applied ? "seen applied" : maybe ? "seen not applied" : "never seen applied");
     if (derrno_effect(v) == (applied ? DERRNO_EFFECT_NOT_APPLIED : DERRNO_EFFECT_APPLIED)) {
@@ -87,8 +86,8 @@ static void read_back(const char *what, int context, int number, int expected, b
         read_back(what, context, number, expected, applied);        \
     } while (0)
 
-#define FILE_ DERRNO_ERRNO_LOCAL_FILE
-#define IO_ DERRNO_ERRNO_READ_WRITE
+#define FILE_ DERRNO_ERRNO_CONTEXT_LOCAL_FILE
+#define IO_ DERRNO_ERRNO_CONTEXT_READ_WRITE
 
 static long size_of(const char *path) {
     struct stat about;
@@ -150,7 +149,7 @@ static void limits(void) {
     must("a limit", setrlimit(RLIMIT_AS, &(struct rlimit){1 << 30, 1 << 30}) == 0);
     void *memory = mmap(NULL, 2UL << 30, PROT_READ, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
     must("no memory", memory == MAP_FAILED);
-    came("map more memory than allowed", 0, errno, ENOMEM);
+    came("map more memory than allowed", DERRNO_CONTEXT(0), errno, ENOMEM);
 }
 
 static void on_signal(int number) {
@@ -210,17 +209,17 @@ static void others(void) {
     pthread_mutex_t mutex;
     pthread_mutex_init(&mutex, &kind);
     pthread_mutex_lock(&mutex);
-    came("lock a mutex twice", 0, pthread_mutex_lock(&mutex), EDEADLK);
+    came("lock a mutex twice", DERRNO_CONTEXT(0), pthread_mutex_lock(&mutex), EDEADLK);
     pthread_mutex_t held = PTHREAD_MUTEX_INITIALIZER;
     pthread_mutex_lock(&held);
-    came("try to lock a mutex that is held", 0, pthread_mutex_trylock(&held), EBUSY);
+    came("try to lock a mutex that is held", DERRNO_CONTEXT(0), pthread_mutex_trylock(&held), EBUSY);
     pthread_mutex_unlock(&mutex);
-    came("unlock a mutex of nobody", 0, pthread_mutex_unlock(&mutex), EPERM);
+    came("unlock a mutex of nobody", DERRNO_CONTEXT(0), pthread_mutex_unlock(&mutex), EPERM);
     pthread_t other;
     must("a thread", pthread_create(&other, NULL, hold, &mutex) == 0 && pthread_join(other, NULL) == 0);
-    came("lock a mutex whose owner died", 0, pthread_mutex_lock(&mutex), EOWNERDEAD);
+    came("lock a mutex whose owner died", DERRNO_CONTEXT(0), pthread_mutex_lock(&mutex), EOWNERDEAD);
     pthread_mutex_unlock(&mutex);
-    came("lock it when nobody has repaired it", 0, pthread_mutex_lock(&mutex), ENOTRECOVERABLE);
+    came("lock it when nobody has repaired it", DERRNO_CONTEXT(0), pthread_mutex_lock(&mutex), ENOTRECOVERABLE);
     FAILS("wait without a child", 0, ECHILD, waitpid(-1, NULL, 0));
     pid_t child = fork();
     if (child == 0) {
@@ -233,10 +232,10 @@ static void others(void) {
     FAILS("a system call that does not exist", 0, ENOSYS, syscall(4711));
     errno = 0;
     must("no sum", isnan(acos(strtod("2", NULL))));
-    came("the arc cosine of 2", 0, errno, EDOM);
+    came("the arc cosine of 2", DERRNO_CONTEXT(0), errno, EDOM);
     errno = 0;
     must("no number", strtol("99999999999999999999", NULL, 10) > 0);
-    came("a number of twenty digits", 0, errno, ERANGE);
+    came("a number of twenty digits", DERRNO_CONTEXT(0), errno, ERANGE);
     must("a locale", setlocale(LC_ALL, "C.UTF-8") != NULL);
     mbstate_t state = {0};
     wchar_t wide;
@@ -300,7 +299,7 @@ static void sockets(void) {
     struct sockaddr_un path = {.sun_family = AF_UNIX, .sun_path = "socket"};
     int local = socket(AF_UNIX, SOCK_DGRAM, 0), other = socket(AF_UNIX, SOCK_STREAM, 0);
     must("a local socket", bind(local, (void *)&path, sizeof path) == 0);
-    FAILS("connect a stream to datagrams", DERRNO_ERRNO_CONNECT, EPROTOTYPE, connect(other, (void *)&path, sizeof path));
+    FAILS("connect a stream to datagrams", DERRNO_ERRNO_CONTEXT_CONNECT, EPROTOTYPE, connect(other, (void *)&path, sizeof path));
 
     int port, server = listening(&port, 0);
     struct sockaddr_in taken = loopback(port), foreign = {.sin_family = AF_INET};
@@ -326,27 +325,27 @@ static void sockets(void) {
     must("connect", to(waiting, port) == 0);
     struct pollfd queued = {server, POLLIN, 0};
     must("it is in the backlog", poll(&queued, 1, 60000) == 1);
-    FAILS("connect without waiting", DERRNO_ERRNO_CONNECT, EINPROGRESS, to(late, port));
-    FAILS("connect again", DERRNO_ERRNO_CONNECT, EALREADY, to(late, port));
+    FAILS("connect without waiting", DERRNO_ERRNO_CONTEXT_CONNECT, EINPROGRESS, to(late, port));
+    FAILS("connect again", DERRNO_ERRNO_CONTEXT_CONNECT, EALREADY, to(late, port));
     int slow = socket(AF_INET, SOCK_STREAM, 0), once = 1;
     must("one try", setsockopt(slow, IPPROTO_TCP, TCP_SYNCNT, &once, sizeof once) == 0);
-    FAILS("connect where nobody answers", DERRNO_ERRNO_CONNECT, ETIMEDOUT, to(slow, port));
+    FAILS("connect where nobody answers", DERRNO_ERRNO_CONTEXT_CONNECT, ETIMEDOUT, to(slow, port));
     must("accept", accept(server, NULL, NULL) >= 0);
     struct pollfd connected = {late, POLLOUT, 0};
     must("the connection is made", poll(&connected, 1, 60000) == 1);
     int outcome = -1;
     must("its outcome", getsockopt(late, SOL_SOCKET, SO_ERROR, &outcome, &(socklen_t){sizeof outcome}) == 0 && outcome == 0);
     must("connect says so, once", to(late, port) == 0);
-    LOOKED_AT("connect when the connection is made", DERRNO_ERRNO_CONNECT, EISCONN, to(late, port), true);
+    LOOKED_AT("connect when the connection is made", DERRNO_ERRNO_CONTEXT_CONNECT, EISCONN, to(late, port), true);
     close(server);
-    FAILS("connect where nobody listens", DERRNO_ERRNO_CONNECT, ECONNREFUSED, to(socket(AF_INET, SOCK_STREAM, 0), port));
+    FAILS("connect where nobody listens", DERRNO_ERRNO_CONTEXT_CONNECT, ECONNREFUSED, to(socket(AF_INET, SOCK_STREAM, 0), port));
     reset(true);
     reset(false);
 }
 
 static void lookup(const char *what, int number, int expected) {
-    struct derrno_code code;
-    if (number != expected || derrno_gai_code(DERRNO_PLATFORM_HERE, number, &code) == 0) {
+    const struct derrno_code code = derrno_from_gai(number);
+    if (number != expected) {
         fprintf(stderr, "%s: %d came, %s, and not %d\n", what, number, gai_strerror(number), expected);
         exit(1);
     }

@@ -2,7 +2,7 @@
 // consumer looks for the messages. The mock is no broker of Kafka: what it stores under a code that it was told to
 // give says nothing of Kafka, so the lines `effect` are only of codes that librdkafka makes itself, and of refusals
 // after a try that was stored.
-#include <derrno/rdkafka.h>
+#include <derrno/client/rdkafka.h>
 #include <librdkafka/rdkafka_mock.h>
 #include <stdarg.h>
 #include <stdbool.h>
@@ -47,13 +47,13 @@ static void delivered(rd_kafka_t *rk, const rd_kafka_message_t *message, void *o
     report->status = rd_kafka_message_status(message);
     report->done = true;
     // The header reads the same of the message.
-    struct derrno_code read = derrno_of_rdkafka_message(message), told = derrno_kafka_code(report->err, report->status);
-    must("the header", read.domain == told.domain && read.native == told.native && read.context == told.context);
+    struct derrno_code read = derrno_from_rdkafka(message), told = derrno_kafka_code_(report->err, report->status);
+    must("the header", read.domain == told.domain && read.native == told.native && read.context.number == told.context.number);
 #ifndef DERRNO_ONE_H // it has no search by name
     // What librdkafka calls it, derrno calls it too, where this release of it knows the code.
     const char *name = rd_kafka_err2name(message->err);
     struct derrno_code code;
-    must(name, strchr(name, '?') || (derrno_by_name(DERRNO_DOMAIN_KAFKA, name, &code) == 1 &&
+    must(name, strchr(name, '?') || (derrno_find(DERRNO_DOMAIN_KAFKA, name, &code) == 1 &&
                                      code.native == message->err));
 #endif
 }
@@ -160,7 +160,7 @@ static void came(const char *what, int err, int status, int expected, int expect
                 status, expected, expected_status);
         exit(1);
     }
-    show(what, derrno_kafka_code(err, status));
+    show(what, derrno_kafka_code_(err, status));
 }
 
 // The same of what ends no message.
@@ -169,15 +169,15 @@ static void said(const char *what, int err, int expected) {
         fprintf(stderr, "%s: %d (%s) came, and not %d\n", what, err, rd_kafka_err2name(err), expected);
         exit(1);
     }
-    show(what, derrno_of_rdkafka((rd_kafka_resp_err_t)err));
+    show(what, derrno_from_native(DERRNO_DOMAIN_KAFKA, (rd_kafka_resp_err_t)err));
 }
 
 // Whether the message was there after all.
 static void effect(int err, int status, bool applied) {
-    struct derrno_code code = derrno_kafka_code(err, status);
-    derrno_verdict v = derrno_code_verdict(code);
+    struct derrno_code code = derrno_kafka_code_(err, status);
+    derrno_verdict v = derrno_classify(code);
     char text[100];
-    derrno_format(text, sizeof text, code.domain, code.native, code.context);
+    derrno_format(text, sizeof text, code);
     bool maybe = derrno_effect(v) == DERRNO_EFFECT_MAYBE_APPLIED;
     printf("effect | %s | %s | %s\n", text, derrno_effect_name(derrno_effect(v)),
            applied ? "seen applied" : maybe ? "seen not applied" : "never seen applied");

@@ -1,5 +1,5 @@
 // derrno/mysql.h against MariaDB. Argument: the port of the server of header.py.
-#include <derrno/mysql.h>
+#include <derrno/client/mysql.h>
 #include <stdlib.h>
 
 #include "show.h"
@@ -13,7 +13,7 @@ static MYSQL *connect_as(const char *user, const char *password, const char *dat
 }
 
 static void refused(const char *what, MYSQL *mysql) {
-    advise(what, derrno_of_mysql(mysql));
+    advise(what, derrno_from_mysql(mysql, 1));
     mysql_close(mysql);
 }
 
@@ -25,8 +25,7 @@ static void run(MYSQL *mysql, const char *sql) {
 }
 
 static void fails(const char *what, MYSQL *mysql, const char *sql) {
-    mysql_query(mysql, sql);
-    advise(what, derrno_of_mysql(mysql));
+    advise(what, derrno_from_mysql(mysql, mysql_query(mysql, sql)));
 }
 
 // Ends a session, and waits until the server has closed it.
@@ -47,7 +46,7 @@ static void end(MYSQL *admin, MYSQL *mysql) {
 int main(int count, char **arguments) {
     port = count > 1 ? (unsigned)atoi(arguments[1]) : 0;
     MYSQL *admin = connect_as("root", NULL, "test");
-    advise("a connection", derrno_of_mysql(admin));
+    advise("a connection", derrno_from_mysql(admin, 0));
     refused("a wrong password", connect_as("root", "wrong", NULL));
     refused("a database that is not there", connect_as("root", NULL, "nothing"));
 
@@ -55,8 +54,7 @@ int main(int count, char **arguments) {
     fails("no SQL", admin, "SELEC 1");
     fails("a row", admin, "INSERT INTO log VALUES (1)");
     MYSQL_STMT *stmt = mysql_stmt_init(admin);
-    mysql_stmt_prepare(stmt, "SELEC 1", 7);
-    advise("no SQL to prepare", derrno_of_mysql_stmt(stmt));
+    advise("no SQL to prepare", derrno_from_mysql_stmt(stmt, mysql_stmt_prepare(stmt, "SELEC 1", 7)));
     mysql_stmt_close(stmt);
     MYSQL *mysql = connect_as("root", NULL, "test");
     run(mysql, "SELECT 1");
@@ -66,11 +64,11 @@ int main(int count, char **arguments) {
     mysql = connect_as("root", NULL, "test");
     run(mysql, "BEGIN");
     run(mysql, "INSERT INTO log VALUES (2)");
-    mysql_query(mysql, "INSERT INTO log VALUES (0)");
-    advise("a key that is taken, before COMMIT", derrno_of_mysql_before_commit(mysql));
+    const int rc = mysql_query(mysql, "INSERT INTO log VALUES (0)");
+    advise("a key that is taken, before COMMIT", derrno_from_mysql_before_commit(mysql, rc));
     end(admin, mysql);
     fails("a session that was ended", mysql, "INSERT INTO log VALUES (3)");
-    advise("and is known to be before COMMIT", derrno_of_mysql_before_commit(mysql));
+    advise("and is known to be before COMMIT", derrno_from_mysql_before_commit(mysql, 1));
     mysql_close(mysql);
 
     port = 1;

@@ -1,5 +1,5 @@
 // derrno/nats.h against nats-server. Argument: its port.
-#include <derrno/nats.h>
+#include <derrno/client/nats.h>
 #include <stdlib.h>
 
 #include "process.h"
@@ -18,12 +18,12 @@ static void must(natsStatus status) {
 
 static void publish(const char *what, const char *subject, jsPubOptions *options) {
     jsErrCode why = 0;
-    advise(what, derrno_of_nats(js_Publish(NULL, js, subject, "", 0, options, &why), &why));
+    advise(what, derrno_from_nats(js_Publish(NULL, js, subject, "", 0, options, &why), &why));
 }
 
 static void not_stored(jsCtx *context, jsPubAckErr *error, void *closure) {
     (void)context, (void)closure;
-    advise("an asynchronous publish to a full stream", derrno_of_nats_async(error));
+    advise("an asynchronous publish to a full stream", derrno_from_nats_async(error));
     stored_late = 1;
 }
 
@@ -44,8 +44,8 @@ int main(int count, char **arguments) {
     natsMsg *message = NULL;
     jsOptions options;
     snprintf(address, sizeof address, "nats://store:store@127.0.0.1:%s", count > 1 ? arguments[1] : "");
-    advise("nobody listens", derrno_of_nats(natsConnection_ConnectTo(&nc, "nats://127.0.0.1:1"), NULL));
-    advise("a connection", derrno_of_nats(natsConnection_ConnectTo(&nc, address), NULL));
+    advise("nobody listens", derrno_from_nats(natsConnection_ConnectTo(&nc, "nats://127.0.0.1:1"), NULL));
+    advise("a connection", derrno_from_nats(natsConnection_ConnectTo(&nc, address), NULL));
     must(jsOptions_Init(&options));
     options.PublishAsync.ErrHandler = not_stored;
     must(natsConnection_JetStream(&js, nc, &options));
@@ -62,7 +62,7 @@ int main(int count, char **arguments) {
     publish("another last sequence than expected", "guarded", &(jsPubOptions){.ExpectLastSeq = 9});
     // Its own text is not set, and that of the call before is left.
     publish("a publish to no stream", "nowhere", NULL);
-    advise("nobody listens on the subject", derrno_of_nats(natsConnection_RequestString(&message, nc, "nobody", "", 60000), NULL));
+    advise("nobody listens on the subject", derrno_from_nats(natsConnection_RequestString(&message, nc, "nobody", "", 60000), NULL));
     jsCtx_Destroy(js);
     natsConnection_Destroy(nc);
     nats_Close();

@@ -1,6 +1,7 @@
 // The errors of libnats against nats-server, and whether a publish that failed was stored.
 //
 // Arguments: port, process number and configuration of the server full of nats.rs.
+#include <derrno/nats.h>
 #include <arpa/inet.h>
 #include <nats/nats.h>
 #include <pthread.h>
@@ -27,7 +28,7 @@ static void must(natsStatus status) {
 }
 
 static void status(const char *what, natsStatus status) {
-    show(what, (struct derrno_code){DERRNO_DOMAIN_NATS, 0, status});
+    show(what, derrno_from_native(DERRNO_DOMAIN_NATS, status));
 }
 
 // A call of JetStream: the status, and the number that libnats keeps beside it.
@@ -35,7 +36,7 @@ static void jetstream(const char *what, natsStatus s, const jsErrCode *code) {
     char text[100];
     status(what, s);
     snprintf(text, sizeof text, "%s, jsErrCode", what);
-    show(text, (struct derrno_code){DERRNO_DOMAIN_JETSTREAM, 0, *code});
+    show(text, derrno_from_native(DERRNO_DOMAIN_JETSTREAM, *code));
 }
 
 static void on_error(natsConnection *nc, natsSubscription *sub, natsStatus err, void *closure) {
@@ -366,7 +367,7 @@ static natsStatus provoked(jsCtx *reader, natsStatus (*provoke)(struct attempt *
     snprintf(attempt.subject, sizeof attempt.subject, "e.%d", number++);
     natsStatus s = provoke(&attempt);
     // What is applied may be so a moment later.
-    int looks = derrno_effect(derrno_classify(DERRNO_DOMAIN_NATS, (int)s)) == DERRNO_EFFECT_NOT_APPLIED ? 5 : 100;
+    int looks = derrno_effect(derrno_classify(derrno_from_native(DERRNO_DOMAIN_NATS, (int)s))) == DERRNO_EFFECT_NOT_APPLIED ? 5 : 100;
     while (looks-- > 0 && js_GetLastMsg(&msg, reader, "E", attempt.subject, NULL, NULL) != NATS_OK) {
         nats_Sleep(20);
     }
@@ -379,7 +380,7 @@ static natsStatus provoked(jsCtx *reader, natsStatus (*provoke)(struct attempt *
 static void effect(jsCtx *reader, natsStatus (*provoke)(struct attempt *)) {
     int applied = 0, times = 0, seen;
     natsStatus first = provoked(reader, provoke, &applied), s = first;
-    derrno_verdict v = derrno_classify(DERRNO_DOMAIN_NATS, (int)first);
+    derrno_verdict v = derrno_classify(derrno_from_native(DERRNO_DOMAIN_NATS, (int)first));
     int maybe = derrno_effect(v) == DERRNO_EFFECT_MAYBE_APPLIED;
     UNTIL("an error comes as often as it has to, and is seen applied if it may be",
           (s = provoked(reader, provoke, &seen), applied += seen, times++, s != first || (times + 1 >= TIMES && (applied || !maybe))));
@@ -392,7 +393,7 @@ static void effect(jsCtx *reader, natsStatus (*provoke)(struct attempt *)) {
         exit(1);
     }
     char text[100];
-    derrno_format(text, sizeof text, DERRNO_DOMAIN_NATS, (int)first, 0);
+    derrno_format(text, sizeof text, derrno_from_native(DERRNO_DOMAIN_NATS, (int)first));
     printf("effect | %s | %s | %s\n", text, derrno_effect_name(derrno_effect(v)), applied ? "seen applied" : "never seen applied");
 }
 

@@ -1,6 +1,6 @@
 // derrno/hiredis.h against redis-server: each error, and whether the write was there afterwards.
 // Arguments: the port and process of a server, of one that is to be its replica, and of a node of a cluster.
-#include <derrno/hiredis.h>
+#include <derrno/client/hiredis.h>
 #include <stdarg.h>
 
 #include "process.h"
@@ -23,10 +23,10 @@ static struct derrno_code ask(redisContext *redis, int single, const char *forma
     va_start(arguments, format);
     redisReply *reply = redisvCommand(redis, format, arguments);
     va_end(arguments);
-    struct derrno_code code = derrno_of_hiredis(redis, reply);
-    if (single && code.domain == DERRNO_DOMAIN_REDIS && code.context == 0) {
-        const char *name = derrno_name(code.domain, code.native, 0);
-        code.context = strcmp(name, "WRONGTYPE") && strcmp(name, "NOPERM") && strcmp(name, "OOM") ? 0 : DERRNO_REDIS_COMMAND;
+    struct derrno_code code = derrno_from_hiredis(redis, reply);
+    if (single && code.domain == DERRNO_DOMAIN_REDIS && code.context.number == 0) {
+        const char *name = derrno_name(code);
+        code.context = strcmp(name, "WRONGTYPE") && strcmp(name, "NOPERM") && strcmp(name, "OOM") ? code.context : DERRNO_REDIS_CONTEXT_COMMAND;
     }
     if (reply != NULL) freeReplyObject(reply);
     return code;
@@ -59,9 +59,9 @@ static int says(redisContext *redis, const char *section, const char *line) {
 
 static void effect(struct derrno_code code, int applied) {
     char text[200];
-    derrno_verdict v = derrno_code_verdict(code);
+    derrno_verdict v = derrno_classify(code);
     int maybe = derrno_effect(v) == DERRNO_EFFECT_MAYBE_APPLIED;
-    derrno_code_format(text, sizeof text, code);
+    derrno_format(text, sizeof text, code);
     printf("effect | %s | %s | %s\n", text, derrno_effect_name(derrno_effect(v)),
            applied ? "seen applied" : maybe ? "seen not applied" : "never seen applied");
     if (applied && !maybe) {
@@ -148,13 +148,13 @@ static void a_long_script(redisContext *redis) {
     redisAppendCommand(busy, "EVAL %s 0", "while true do end");
     int sent = 0;
     UNTIL("the script is sent", redisBufferWrite(busy, &sent) == REDIS_OK && sent);
-    struct derrno_code code = {0, 0, 0};
+    struct derrno_code code = {0, {0}, 0};
     UNTIL("the script blocks the server", (code = ask(redis, 1, "SET seven 1")).domain == DERRNO_DOMAIN_REDIS);
     show("a script runs for too long", code);
     must(redis, "SCRIPT KILL");
     void *reply = NULL;
     redisGetReply(busy, &reply);
-    show("the script was stopped", derrno_of_hiredis(busy, reply));
+    show("the script was stopped", derrno_from_hiredis(busy, reply));
     freeReplyObject(reply);
     redisFree(busy);
     show("no script to stop", ask(redis, 1, "SCRIPT KILL"));
@@ -163,7 +163,7 @@ static void a_long_script(redisContext *redis) {
 // A program that has not looked at the context of redisConnect, or looks at it so.
 static void nobody_listens(void) {
     redisContext *redis = redisConnect("127.0.0.1", 1);
-    show("nobody listens", derrno_of_hiredis(redis, NULL));
+    show("nobody listens", derrno_from_hiredis(redis, NULL));
     show("a command to nobody", ask(redis, 1, "SET fifteen 1"));
     redisFree(redis);
 }

@@ -1,5 +1,5 @@
 // derrno/libpq.h against PostgreSQL. Argument: the port of the server of header.py.
-#include <derrno/libpq.h>
+#include <derrno/client/libpq.h>
 #include <stdlib.h>
 
 #include "show.h"
@@ -14,13 +14,13 @@ static PGconn *connect_as(const char *user, const char *database, const char *pa
 }
 
 static void refused(const char *what, PGconn *conn) {
-    advise(what, derrno_of_libpq(conn, NULL));
+    advise(what, derrno_from_libpq(conn, NULL));
     PQfinish(conn);
 }
 
 static PGresult *run(PGconn *conn, const char *sql) {
     PGresult *result = PQexec(conn, sql);
-    if (!derrno_is_ok(derrno_code_verdict(derrno_of_libpq(conn, result)))) {
+    if (!derrno_is_ok(derrno_classify(derrno_from_libpq(conn, result)))) {
         fprintf(stderr, "%s: %s", sql, PQerrorMessage(conn));
         exit(1);
     }
@@ -29,7 +29,7 @@ static PGresult *run(PGconn *conn, const char *sql) {
 
 static void fails(const char *what, PGconn *conn, const char *sql) {
     PGresult *result = PQexec(conn, sql);
-    advise(what, derrno_of_libpq(conn, result));
+    advise(what, derrno_from_libpq(conn, result));
     PQclear(result);
 }
 
@@ -51,8 +51,8 @@ static PGconn *ended(const char *first) {
 int main(int count, char **arguments) {
     snprintf(port, sizeof port, "%s", count > 1 ? arguments[1] : "");
     admin = connect_as("derrno", "postgres", NULL);
-    advise("a connection", derrno_of_libpq(admin, NULL));
-    advise("no connection at all", derrno_of_libpq(NULL, NULL));
+    advise("a connection", derrno_from_libpq(admin, NULL));
+    advise("no connection at all", derrno_from_libpq(NULL, NULL));
     refused("nobody listens", PQconnectdb("host=127.0.0.1 port=1"));
     refused("a wrong password", connect_as("secret", "postgres", "wrong"));
     refused("no password", connect_as("secret", "postgres", NULL));
@@ -67,7 +67,7 @@ int main(int count, char **arguments) {
     PGconn *conn = ended("SELECT 1");
     PGresult *result = PQexec(conn, "SELECT 1");
     printf("SQLSTATE of it: %s\n", PQresultErrorField(result, PG_DIAG_SQLSTATE) == NULL ? "NULL" : "given");
-    advise("a session that was ended while it was idle", derrno_of_libpq(conn, result));
+    advise("a session that was ended while it was idle", derrno_from_libpq(conn, result));
     PQclear(result);
     fails("the next statement", conn, "SELECT 1");
     PQfinish(conn);
@@ -77,25 +77,25 @@ int main(int count, char **arguments) {
 
     conn = ended("BEGIN; INSERT INTO log VALUES (2)");
     result = PQexec(conn, "INSERT INTO log VALUES (3)");
-    advise("a session that was ended in a transaction", derrno_of_libpq(conn, result));
-    advise("and is known to be before COMMIT", derrno_of_libpq_before_commit(conn, result));
+    advise("a session that was ended in a transaction", derrno_from_libpq(conn, result));
+    advise("and is known to be before COMMIT", derrno_from_libpq_before_commit(conn, result));
     PQclear(result);
     result = PQexec(conn, "INSERT INTO log VALUES (3)");
-    advise("the next statement, before COMMIT", derrno_of_libpq_before_commit(conn, result));
+    advise("the next statement, before COMMIT", derrno_from_libpq_before_commit(conn, result));
     PQclear(result);
     PQfinish(conn);
 
     PQclear(run(admin, "BEGIN"));
     result = PQexec(admin, "INSERT INTO log VALUES (1)");
-    advise("a key that is taken, before COMMIT", derrno_of_libpq_before_commit(admin, result));
+    advise("a key that is taken, before COMMIT", derrno_from_libpq_before_commit(admin, result));
     PQclear(result);
     result = PQexec(admin, "COMMIT");
-    advise("COMMIT of a failed transaction, as a statement", derrno_of_libpq(admin, result));
-    advise("COMMIT of a failed transaction", derrno_of_libpq_commit(admin, result));
+    advise("COMMIT of a failed transaction, as a statement", derrno_from_libpq(admin, result));
+    advise("COMMIT of a failed transaction", derrno_from_libpq_commit(admin, result));
     PQclear(result);
     PQclear(run(admin, "BEGIN"));
     result = PQexec(admin, "COMMIT");
-    advise("COMMIT", derrno_of_libpq_commit(admin, result));
+    advise("COMMIT", derrno_from_libpq_commit(admin, result));
     PQclear(result);
 
     for (int i = 0; i < 2; i++) {
@@ -121,7 +121,7 @@ int main(int count, char **arguments) {
     for (int i = 0; i < 3; i++) {
         static const char *const what[] = {"no SQL in a pipeline", "what comes after it", "the end of the pipeline"};
         while ((result = PQgetResult(admin)) != NULL) {
-            advise(what[i], derrno_of_libpq(admin, result));
+            advise(what[i], derrno_from_libpq(admin, result));
             PQclear(result);
             if (i == 2) {
                 break;

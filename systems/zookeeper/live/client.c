@@ -1,5 +1,6 @@
 // What libzookeeper_mt reports when the server is frozen under a create, and whether the create was
 // applied once the server goes on.
+#include <derrno/zookeeper.h>
 #include <zookeeper/zookeeper.h>
 
 #include "process.h"
@@ -20,7 +21,7 @@ static zhandle_t *handle(int timeout) {
 }
 
 static struct derrno_code code(int result) {
-    return (struct derrno_code){DERRNO_DOMAIN_ZOOKEEPER, 0, result};
+    return derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, result);
 }
 
 static volatile int completed;
@@ -73,8 +74,8 @@ static int applied_after(const char *name, int closing, int expected) {
 static void maybe_applied(const char *what, const char *name, int closing, int expected) {
     UNTIL(what, applied_after(name, closing, expected));
     show(what, code(expected));
-    derrno_verdict v = derrno_classify(DERRNO_DOMAIN_ZOOKEEPER, expected);
-    printf("effect | zookeeper:%d %s | %s | seen applied\n", expected, derrno_name(DERRNO_DOMAIN_ZOOKEEPER, expected, 0),
+    derrno_verdict v = derrno_classify(derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, expected));
+    printf("effect | zookeeper:%d %s | %s | seen applied\n", expected, derrno_name(derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, expected)),
            derrno_effect_name(derrno_effect(v)));
 }
 

@@ -1,5 +1,5 @@
 // derrno/zookeeper.h against ZooKeeper. Argument: its address.
-#include <derrno/zookeeper.h>
+#include <derrno/client/zookeeper.h>
 
 #include "process.h"
 #include "show.h"
@@ -17,7 +17,7 @@ static zhandle_t *open_handle(const char *servers, const clientid_t *session) {
     return zh;
 }
 
-static struct derrno_code delete(zhandle_t *zh) { return derrno_zookeeper(zh, zoo_delete(zh, "/none", -1)); }
+static struct derrno_code delete(zhandle_t *zh) { return DERRNO_ZOOKEEPER_CALL(zh, zoo_delete(zh, "/none", -1)); }
 
 int main(int count, char **arguments) {
     const char *servers = count > 1 ? arguments[1] : "";
@@ -27,21 +27,21 @@ int main(int count, char **arguments) {
     UNTIL("the handle connects", derrno_zookeeper_ready(zh) == ZOK);
     advise("a node that is not there", delete(zh));
     clientid_t session = *zoo_client_id(zh);
-    advise("the end of a session", derrno_of_zookeeper(NULL, zookeeper_close(zh)));
+    advise("the end of a session", derrno_from_zookeeper(NULL, zookeeper_close(zh)));
 
     zh = open_handle(servers, &session);
     UNTIL("the handle is told that its session is over", derrno_zookeeper_ready(zh) == ZINVALIDSTATE);
     advise("a session that is over", delete(zh));
-    advise("what libzookeeper itself gives there", derrno_of_zookeeper(zh, zoo_delete(zh, "/none", -1)));
-    advise("a link that was lost before", derrno_of_zookeeper(zh, ZCONNECTIONLOSS));
+    advise("what libzookeeper itself gives there", derrno_from_zookeeper(zh, zoo_delete(zh, "/none", -1)));
+    advise("a link that was lost before", derrno_from_zookeeper(zh, ZCONNECTIONLOSS));
     zookeeper_close(zh);
 
     // A request would wait in the handle, and nobody knows what becomes of it.
     zh = open_handle("127.0.0.1:1", NULL);
     advise("a handle without a connection", delete(zh));
-    advise("a request on it all the same", derrno_of_zookeeper(zh, zoo_delete(zh, "/none", -1)));
+    advise("a request on it all the same", derrno_from_zookeeper(zh, zoo_delete(zh, "/none", -1)));
     zookeeper_close(zh);
     advise("no handle", delete(NULL));
-    advise("a server without a name", derrno_of_zookeeper(NULL, zookeeper_init("", ignore, 1000, NULL, NULL, 0) ? 0 : errno));
+    advise("a server without a name", derrno_from_zookeeper(NULL, zookeeper_init("", ignore, 1000, NULL, NULL, 0) ? 0 : errno));
     return 0;
 }

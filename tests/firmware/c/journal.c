@@ -8,9 +8,9 @@ enum { SLOTS = 4 };
 __attribute__((section(".noinit"))) static uint32_t journal[DERRNO_JOURNAL_WORDS(SLOTS)];
 
 static const struct derrno_code seen[] = {
-    {DERRNO_DOMAIN_ZOOKEEPER, 0, DERRNO_ZOOKEEPER_CONNECTIONLOSS}, {DERRNO_DOMAIN_NATS, 0, 26},
-    {DERRNO_DOMAIN_SQLITE, 0, 5}, {DERRNO_DOMAIN_SQLITE, 0, 5}, {DERRNO_DOMAIN_DQLITE, DERRNO_DQLITE_WIRE, 5},
-    {DERRNO_DOMAIN_ZOOKEEPER, 0, -9999}, {0x8001, 0, 7},
+    derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, DERRNO_ZOOKEEPER_CONNECTIONLOSS), derrno_from_native(DERRNO_DOMAIN_NATS, 26),
+    derrno_from_native(DERRNO_DOMAIN_SQLITE, 5), derrno_from_native(DERRNO_DOMAIN_SQLITE, 5), {DERRNO_DOMAIN_DQLITE, DERRNO_DQLITE_CONTEXT_WIRE, 5},
+    derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, -9999), {0x8001, 0, 7},
 };
 
 static void send(const struct derrno_record *record) {
@@ -26,7 +26,7 @@ int main(void) {
             record.code = seen[i];
             record.time = i + 1;
             record.has_time = 1;
-            derrno_verdict v = derrno_classify_in(seen[i].domain, seen[i].native, seen[i].context);
+            derrno_verdict v = derrno_classify(seen[i]);
             derrno_journal_push(journal, SLOTS, &record, sizeof record, derrno_kind(v));
         }
         board_reset();

@@ -4,7 +4,6 @@ mod decode;
 mod explain;
 #[cfg(not(all(feature = "mcp", feature = "parquet")))]
 mod features;
-mod header;
 mod list;
 #[cfg(feature = "mcp")]
 mod mcp;

@@ -81,14 +81,3 @@ fn parquet_output_in_the_input_directory_is_not_read_as_a_log() {
         assert!(output.status.success() && summary.contains(" 1 logs "), "{summary}");
     }
 }
-
-#[test]
-fn header_does_not_overwrite_its_table() {
-    let directory = directory("output-header");
-    let table = "domain,domain_number,native,name,kind,message\npump,0x8001,1,DRY,busy,it is dry; fill it\n";
-    fs::write(directory.join("pump.csv"), table).unwrap();
-    assert_refused(&directory, "header --table pump.csv pump -o ./pump.csv", "pump.csv");
-    for _ in 0..2 {
-        assert_eq!(run(&directory, "header --table pump.csv pump -o pump.h"), Some(0));
-    }
-}

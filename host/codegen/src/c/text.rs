@@ -1,4 +1,4 @@
-//! C identifiers and string literals.
+//! C identifiers.
 
 /// The constant of a name: `PUMP_DRY_RUN`.
 pub(super) fn spelled(domain: &str, name: &str) -> String {
@@ -8,9 +8,4 @@ pub(super) fn spelled(domain: &str, name: &str) -> String {
         Some(rest) if rest.starts_with('_') => name,
         _ => format!("{domain}_{name}"),
     }
-}
-
-/// A C string literal. A second question mark is escaped: `??/` is a backslash in C99.
-pub(super) fn quoted(text: &str) -> String {
-    format!("\"{}\"", text.replace('\\', "\\\\").replace('"', "\\\"").replace("??", "?\\?"))
 }

@@ -751,7 +751,8 @@ pub(crate) static DETAILS: &[&[(u16, D)]] = &[
     (256, D { mentions: Nothing, prints: &[(C::new("strerror of BSD"), "Program version wrong"),], ..D::NONE }),
     (257, D { mentions: Nothing, prints: &[(C::new("strerror of BSD"), "RPC prog. not avail"),], ..D::NONE }),
     (262, D { mentions: Nothing, prints: &[(C::new("strerror of BSD"), "RPC version wrong"),], ..D::NONE }),
-    (274, D { mentions: Verification, prints: &[], ..D::NONE }),
+    (265, D { mentions: Verification, prints: &[], ..D::NONE }),
+    (275, D { mentions: Verification, prints: &[], ..D::NONE }),
 ],
 &[ // gai
     (0, D { mentions: Nothing, prints: &[(C::new("gai_strerror"), "Parameter string not correctly encoded"),], ..D::NONE }),

@@ -2,6 +2,7 @@
 //
 // Each scene runs in a process of its own, which then goes on, or dies as it is: what the files hold is read
 // afterwards by another.
+#include <derrno/dqlite.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/wait.h>
@@ -223,7 +224,7 @@ static struct seen *of_code(int code) {
 static void play(const struct scene *scene) {
     char name[100];
     int met = 0;
-    derrno_format(name, sizeof name, DERRNO_DOMAIN_SQLITE, scene->code, 0);
+    derrno_format(name, sizeof name, derrno_from_native(DERRNO_DOMAIN_SQLITE, scene->code));
     for (int variant = 0; variant < 4; variant++) {
         int transaction = variant / 2, dies = variant % 2;
         if (transaction && scene->setup == NULL) {
@@ -255,14 +256,14 @@ static void play(const struct scene *scene) {
         fprintf(stderr, "%s: %s does not come\n", scene->what, name);
         wrong = 1;
     }
-    show(scene->what, (struct derrno_code){DERRNO_DOMAIN_SQLITE, 0, scene->code});
+    show(scene->what, derrno_from_native(DERRNO_DOMAIN_SQLITE, scene->code));
 }
 
 static void judge(const struct seen *of) {
     char name[100];
-    derrno_verdict v = derrno_classify(DERRNO_DOMAIN_SQLITE, of->code);
+    derrno_verdict v = derrno_classify(derrno_from_native(DERRNO_DOMAIN_SQLITE, of->code));
     int maybe = derrno_effect(v) == DERRNO_EFFECT_MAYBE_APPLIED;
-    derrno_format(name, sizeof name, DERRNO_DOMAIN_SQLITE, of->code, 0);
+    derrno_format(name, sizeof name, derrno_from_native(DERRNO_DOMAIN_SQLITE, of->code));
     if (of->applied) {
         printf("effect | %s | %s | seen applied\n", name, derrno_effect_name(derrno_effect(v)));
     }

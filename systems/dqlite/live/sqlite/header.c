@@ -1,5 +1,5 @@
 // derrno/sqlite.h against libsqlite3. Argument: the path of a database.
-#include <derrno/sqlite.h>
+#include <derrno/client/sqlite.h>
 #include <stdlib.h>
 
 #include "show.h"
@@ -14,7 +14,7 @@ static sqlite3 *open_file(const char *path) {
 }
 
 static void run(const char *what, sqlite3 *db, const char *sql) {
-    struct derrno_code code = derrno_of_sqlite(db, sqlite3_exec(db, sql, NULL, NULL, NULL));
+    struct derrno_code code = derrno_from_sqlite(db, sqlite3_exec(db, sql, NULL, NULL, NULL));
     advise_in(what, code, sqlite3_get_autocommit(db) ? 0 : DERRNO_IN_TRANSACTION);
 }
 
@@ -27,11 +27,11 @@ int main(int count, char **arguments) {
     run("no SQL", db, "SELEC 1");
 
     sqlite3_prepare_v2(other, "SELECT a FROM t", -1, &reader, NULL);
-    advise("a row", derrno_of_sqlite(other, sqlite3_step(reader)));
+    advise("a row", derrno_from_sqlite(other, sqlite3_step(reader)));
     run("a transaction beside a reader", db, "BEGIN; INSERT INTO t VALUES (2)");
     run("its COMMIT", db, "COMMIT");
     run("and again", db, "COMMIT");
-    advise("the last row", derrno_of_sqlite(other, sqlite3_step(reader)));
+    advise("the last row", derrno_from_sqlite(other, sqlite3_step(reader)));
     sqlite3_finalize(reader);
     run("COMMIT alone, when the reader is gone", db, "COMMIT");
 

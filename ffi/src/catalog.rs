@@ -1,0 +1,131 @@
+//! Searching and listing the tables, and converting to other error schemes. Vendored source does not have these.
+
+use core::ffi::{c_char, c_int};
+
+use derrno::{Code, Domain, Row, Verdict};
+
+use crate::code::{derrno_code, derrno_verdict};
+use crate::pointer::{c_str, string_bytes, text, write, write_sized};
+
+/// In derrno_row.flags: the peer closes the connection after this error.
+pub const DERRNO_ROW_CLOSES: u32 = 1;
+/// In derrno_row.flags: no current release sends this code.
+pub const DERRNO_ROW_RETIRED: u32 = 2;
+
+/// One row of a domain's table; see derrno_row_at().
+#[repr(C)]
+#[derive(Clone, Copy)]
+pub struct derrno_row {
+    /// Pass it to derrno_classify(), derrno_name() and derrno_message() for the other columns.
+    pub code: derrno_code,
+    /// DERRNO_ROW_* flags.
+    pub flags: u32,
+    /// The HTTP-like status that upstream sends with the code, or 0.
+    pub status: u32,
+    /// For an exception class, the native numbers of its parents, or 0.
+    pub parents: [i32; 2],
+    /// The text that upstream sends with the code, or "". `{x}` stands for a variable part.
+    pub text: *const c_char,
+}
+
+/// Stores a code if there is one, and returns whether there was.
+///
+/// # Safety
+/// `out` is NULL or points to a writable code.
+unsafe fn store(code: Option<Code>, out: *mut derrno_code) -> bool {
+    if let Some(code) = code {
+        // SAFETY: the caller guarantees what `write` requires.
+        unsafe { write(out, code.into()) }
+    }
+    code.is_some()
+}
+
+/// Parses the output of derrno_format(), "zookeeper:-101" or "zookeeper:NONODE". Returns false for NULL and for any
+/// other text. Library only.
+///
+/// # Safety
+/// `text` is NULL or a NUL-terminated string; `out` is NULL or points to a writable code.
+#[unsafe(no_mangle)]
+pub unsafe extern "C" fn derrno_parse(text: *const c_char, out: *mut derrno_code) -> bool {
+    // SAFETY: the caller guarantees what `text` and `store` require.
+    unsafe { store(self::text(text).and_then(|text| text.parse().ok()), out) }
+}
+
+/// Finds the code with exactly this name or alias in constant time. Returns false if there is none. Library only.
+///
+/// # Safety
+/// `name` is NULL or a NUL-terminated string; `out` is NULL or points to a writable code.
+#[unsafe(no_mangle)]
+pub unsafe extern "C" fn derrno_find(domain: u16, name: *const c_char, out: *mut derrno_code) -> bool {
+    // SAFETY: the caller guarantees what `string_bytes` and `store` require.
+    unsafe { store(Domain::new(domain).by_code_name(string_bytes(name)), out) }
+}
+
+/// Returns another name of a code, counting from 0, or "" after the last one. Library only.
+#[unsafe(no_mangle)]
+pub extern "C" fn derrno_alias(code: derrno_code, index: usize) -> *const c_char {
+    c_str(Code::from(code).row().and_then(|row| row.aliases_with_nul().nth(index)).unwrap_or("\0"))
+}
+
+/// Finds the exception class that the system's client raises for a code. Returns false if there is none. Library only.
+///
+/// # Safety
+/// `out` is NULL or points to a writable code.
+#[unsafe(no_mangle)]
+pub unsafe extern "C" fn derrno_raised_as(code: derrno_code, out: *mut derrno_code) -> bool {
+    // SAFETY: the caller guarantees what `store` requires.
+    unsafe { store(Code::from(code).raised_as(), out) }
+}
+
+/// Returns whether a code is, or is raised as, the exception class `ancestor` or a subclass of it. Library only.
+#[unsafe(no_mangle)]
+pub extern "C" fn derrno_is_a(code: derrno_code, ancestor: derrno_code) -> bool {
+    Code::from(code).is_a(ancestor.into())
+}
+
+/// Copies a row of a domain. Rows count from 0 and are sorted by number and context. Returns false after the last row
+/// and for an unknown domain. Library only.
+///
+/// # Safety
+/// `out` is NULL or points to `out_size` writable bytes.
+#[unsafe(no_mangle)]
+pub unsafe extern "C" fn derrno_row_at(
+    domain: u16,
+    index: usize,
+    out: *mut derrno_row,
+    out_size: usize,
+) -> bool {
+    let Some(row) = Domain::new(domain).table().and_then(|table| table.rows().nth(index)) else {
+        return false;
+    };
+    let flag = |is_set, flag| if is_set { flag } else { 0 };
+    let row = derrno_row {
+        code: row.code().into(),
+        flags: flag(row.closes(), DERRNO_ROW_CLOSES) | flag(row.is_retired(), DERRNO_ROW_RETIRED),
+        status: row.status().into(),
+        parents: [row.parent(), row.second_parent()]
+            .map(|row: Option<Row>| row.map_or(0, |row| row.native())),
+        text: c_str(row.text_with_nul()),
+    };
+    // SAFETY: the caller guarantees what `write_sized` requires.
+    unsafe { write_sized(out, row, out_size) };
+    true
+}
+
+/// Returns the closest errno value, numbered as on Linux: 0 for a success, EIO if nothing is known. Library only.
+#[unsafe(no_mangle)]
+pub extern "C" fn derrno_to_errno(code: derrno_code) -> c_int {
+    Code::from(code).errno().number().into()
+}
+
+/// Returns the closest gRPC status, from 0 to 16. Library only.
+#[unsafe(no_mangle)]
+pub extern "C" fn derrno_to_grpc(verdict: derrno_verdict) -> c_int {
+    Verdict::from_bits(verdict).kind().grpc().number().into()
+}
+
+/// Returns the closest HTTP status, such as 404. Library only.
+#[unsafe(no_mangle)]
+pub extern "C" fn derrno_to_http(verdict: derrno_verdict) -> c_int {
+    Verdict::from_bits(verdict).kind().http().into()
+}

@@ -1,0 +1,62 @@
+//! dqlite's adapters and decoder.
+
+use core::ffi::{c_char, c_int};
+
+use derrno::{dqlite, wire};
+
+use crate::code::{derrno_code, derrno_context};
+use crate::pointer::string;
+use crate::wire::{decode, derrno_decoded};
+
+/// Returns the code for the result of dqlite's C client (src/client/protocol.h):
+///
+///   client.errcode = 0;
+///   int rv = clientSendExecSQL(&client, sql, NULL, 0, &context);
+///   if (rv == 0) rv = clientRecvResult(&client, &id, &changes, &context);
+///   struct derrno_code code = derrno_from_dqlite_client(rv, client.errcode, client.errmsg);
+///
+/// `rv` is 0 for a success, and 1 if the server sent a FAILURE with `failure_code` and `message`. These two are ignored
+/// for any other `rv`, which gives derrno_no_response(). So does 1 with a NULL message or with a code of 0 (except for
+/// the server's "empty statement").
+///
+/// Clear `errcode` before each request, as above. The client also returns 1 when the connection breaks in the middle of a
+/// response, and then leaves the previous FAILURE in place.
+///
+/// # Safety
+/// If `rv` is 1, `message` is NULL or a NUL-terminated string.
+#[unsafe(no_mangle)]
+pub unsafe extern "C" fn derrno_from_dqlite_client(
+    rv: c_int,
+    failure_code: u64,
+    message: *const c_char,
+) -> derrno_code {
+    // After any other result the message may be uninitialized or freed, so it must not be read.
+    let message = if rv == 1 { message } else { core::ptr::null() };
+    // SAFETY: the caller guarantees what `string` requires.
+    let message = unsafe { string(message) }.map(|message| message.to_bytes());
+    dqlite::from_client(rv, failure_code, message).into()
+}
+
+/// Returns the code for the result of a dqlite_node_*() function. Old releases also return raft's codes there.
+/// Do not pass the result of the client, whose numbers mean something else.
+#[unsafe(no_mangle)]
+pub extern "C" fn derrno_from_dqlite_node(rc: c_int) -> derrno_code {
+    dqlite::code(rc).into()
+}
+
+/// Decodes a response of a dqlite server. `context` is DERRNO_DQLITE_CONTEXT_WIRE, or DERRNO_DQLITE_CONTEXT_LEGACY
+/// for a server older than 1.6. Library only.
+///
+/// # Safety
+/// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.
+#[unsafe(no_mangle)]
+pub unsafe extern "C" fn derrno_decode_dqlite(
+    context: derrno_context,
+    data: *const u8,
+    len: usize,
+    out: *mut derrno_decoded,
+    out_size: usize,
+) -> c_int {
+    // SAFETY: the caller guarantees what `decode` requires.
+    unsafe { decode(data, len, out, out_size, |data| wire::dqlite::message(data, context.number)) }
+}

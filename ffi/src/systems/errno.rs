@@ -1,0 +1,14 @@
+//! The adapter for `getaddrinfo`. `derrno_from_errno` is inline, because it needs the C compiler's `<errno.h>`.
+
+use core::ffi::c_int;
+
+use derrno::errno::Platform;
+use derrno::{Code, Domain, gai};
+
+use crate::code::derrno_code;
+
+/// Returns the code for the result of getaddrinfo() or getnameinfo(). An unknown number is kept, in domain 0.
+#[unsafe(no_mangle)]
+pub extern "C" fn derrno_from_gai(rc: c_int) -> derrno_code {
+    gai::code(Platform::HERE, rc).unwrap_or(Code::new(Domain::new(0), rc)).into()
+}

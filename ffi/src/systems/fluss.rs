@@ -1,0 +1,55 @@
+//! Fluss's adapter and decoder.
+
+use core::ffi::{c_char, c_int};
+
+use derrno::wire::Decoded;
+use derrno::wire::fluss::{Numbering, frame, item};
+
+use crate::code::derrno_code;
+use crate::pointer::bytes;
+use crate::wire::{decode, derrno_decoded};
+
+/// Returns the code for a libfluss `Result`. The text distinguishes the client's own failures, which all have the
+/// number -2; it may be NULL.
+///
+/// # Safety
+/// `text` is NULL or points to `len` bytes.
+#[unsafe(no_mangle)]
+pub unsafe extern "C" fn derrno_from_fluss(error_code: i32, text: *const c_char, len: usize) -> derrno_code {
+    // SAFETY: the caller guarantees what `bytes` requires.
+    derrno::fluss::code(error_code, unsafe { bytes(text.cast(), len) }).into()
+}
+
+/// For derrno_decode_fluss(): a complete frame, including its length.
+pub const DERRNO_FLUSS_PART_FRAME: c_int = 0;
+/// For derrno_decode_fluss(): the protobuf message of an item whose code is field 1.
+pub const DERRNO_FLUSS_PART_ITEM_1: c_int = 1;
+/// For derrno_decode_fluss(): the protobuf message of an item whose code is field 2.
+pub const DERRNO_FLUSS_PART_ITEM_2: c_int = 2;
+/// For derrno_decode_fluss(): the protobuf message of an item whose code is field 3.
+pub const DERRNO_FLUSS_PART_ITEM_3: c_int = 3;
+
+/// Decodes a response of a Fluss server.
+/// `part` is a DERRNO_FLUSS_PART_* value; with any other, the bytes are malformed. Library only.
+///
+/// # Safety
+/// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.
+#[unsafe(no_mangle)]
+pub unsafe extern "C" fn derrno_decode_fluss(
+    part: c_int,
+    data: *const u8,
+    len: usize,
+    out: *mut derrno_decoded,
+    out_size: usize,
+) -> c_int {
+    // SAFETY: the caller guarantees what `decode` requires.
+    unsafe {
+        decode(data, len, out, out_size, |data| match part {
+            DERRNO_FLUSS_PART_FRAME => frame(data),
+            DERRNO_FLUSS_PART_ITEM_1 => item(data, Numbering::First),
+            DERRNO_FLUSS_PART_ITEM_2 => item(data, Numbering::Second),
+            DERRNO_FLUSS_PART_ITEM_3 => item(data, Numbering::Third),
+            _ => Decoded::Malformed(0),
+        })
+    }
+}

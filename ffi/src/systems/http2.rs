@@ -1,0 +1,23 @@
+//! The HTTP/2 decoder.
+
+use core::ffi::c_int;
+
+use crate::wire::{decode, derrno_decoded};
+
+/// Decodes an HTTP/2 frame for the request on `stream`, or for the connection if `stream` is 0. RST_STREAM on this
+/// stream and GOAWAY are errors, except for a graceful GOAWAY that still covers the stream. A stream above the GOAWAY's
+/// last one gets DERRNO_HTTP2_CONTEXT_NOT_SENT. Library only.
+///
+/// # Safety
+/// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.
+#[unsafe(no_mangle)]
+pub unsafe extern "C" fn derrno_decode_http2(
+    stream: u32,
+    data: *const u8,
+    len: usize,
+    out: *mut derrno_decoded,
+    out_size: usize,
+) -> c_int {
+    // SAFETY: the caller guarantees what `decode` requires.
+    unsafe { decode(data, len, out, out_size, |data| derrno::wire::http2::frame(data, stream)) }
+}

@@ -1,0 +1,32 @@
+//! The functions that are declared in `include/derrno/<system>.h`, one module for each header.
+
+#[cfg(feature = "dqlite")]
+pub mod dqlite;
+#[cfg(feature = "errno")]
+pub mod errno;
+#[cfg(feature = "fauna")]
+pub mod fauna;
+#[cfg(feature = "fluss")]
+pub mod fluss;
+#[cfg(feature = "grpc")]
+pub mod grpc;
+#[cfg(feature = "http")]
+pub mod http;
+#[cfg(feature = "http2")]
+pub mod http2;
+#[cfg(feature = "kafka")]
+pub mod kafka;
+#[cfg(feature = "mqtt")]
+pub mod mqtt;
+#[cfg(feature = "mysql")]
+pub mod mysql;
+#[cfg(feature = "nats")]
+pub mod nats;
+#[cfg(feature = "quic")]
+pub mod quic;
+#[cfg(feature = "sqlstate")]
+pub mod sqlstate;
+#[cfg(feature = "tls")]
+pub mod tls;
+#[cfg(feature = "zookeeper")]
+pub mod zookeeper;

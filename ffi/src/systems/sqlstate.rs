@@ -1,0 +1,55 @@
+//! The SQLSTATE adapter and PostgreSQL's decoder.
+
+use core::ffi::{c_char, c_int};
+
+use derrno::wire::Decoded;
+use derrno::wire::sqlstate::{commit, message};
+
+use crate::code::derrno_code;
+use crate::pointer::string_bytes;
+use crate::wire::{decode, derrno_decoded};
+
+/// Returns the code for a five-character SQLSTATE. The severity (in English, such as "ERROR") and the text refine it,
+/// and may be NULL. A NULL or invalid `state` gives the unlisted code -1. With libpq, use derrno_from_libpq().
+///
+/// # Safety
+/// All three are NULL or NUL-terminated strings.
+#[unsafe(no_mangle)]
+pub unsafe extern "C" fn derrno_from_sqlstate(
+    state: *const c_char,
+    severity: *const c_char,
+    text: *const c_char,
+) -> derrno_code {
+    // SAFETY: the caller guarantees what `string_bytes` requires.
+    let (state, severity, text) =
+        unsafe { (string_bytes(state), string_bytes(severity), string_bytes(text)) };
+    derrno::sqlstate::failure(state, severity, text).into()
+}
+
+/// For derrno_decode_sqlstate(): any message.
+pub const DERRNO_SQLSTATE_PART_MESSAGE: c_int = 0;
+/// For derrno_decode_sqlstate(): the response to COMMIT, where the tag ROLLBACK is an error too.
+pub const DERRNO_SQLSTATE_PART_COMMIT: c_int = 1;
+
+/// Decodes a message of a PostgreSQL server (protocol version 3).
+/// `part` is a DERRNO_SQLSTATE_PART_* value; with any other, the bytes are malformed. Library only.
+///
+/// # Safety
+/// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.
+#[unsafe(no_mangle)]
+pub unsafe extern "C" fn derrno_decode_sqlstate(
+    part: c_int,
+    data: *const u8,
+    len: usize,
+    out: *mut derrno_decoded,
+    out_size: usize,
+) -> c_int {
+    // SAFETY: the caller guarantees what `decode` requires.
+    unsafe {
+        decode(data, len, out, out_size, |data| match part {
+            DERRNO_SQLSTATE_PART_MESSAGE => message(data),
+            DERRNO_SQLSTATE_PART_COMMIT => commit(data),
+            _ => Decoded::Malformed(0),
+        })
+    }
+}

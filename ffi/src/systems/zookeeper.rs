@@ -1,0 +1,87 @@
+//! ZooKeeper's adapters and decoder.
+
+use core::ffi::c_int;
+
+use derrno::wire::Decoded;
+use derrno::wire::zookeeper::{connect, multi, multi_read, reply, results};
+
+use crate::code::derrno_code;
+use crate::pointer::{bytes, write};
+use crate::wire::{decode, derrno_decoded};
+
+/// Returns the code for a state of libzookeeper, from zoo_state() or a session event. An unknown state is unlisted.
+#[unsafe(no_mangle)]
+pub extern "C" fn derrno_from_zookeeper_state(state: i32) -> derrno_code {
+    derrno::zookeeper::state(state).into()
+}
+
+/// Internal: use derrno_from_zookeeper().
+#[unsafe(no_mangle)]
+pub extern "C" fn derrno_zookeeper_code_(rc: i32, state: i32) -> derrno_code {
+    derrno::zookeeper::code(rc, state).into()
+}
+
+/// For derrno_decode_zookeeper(): the reply to an ordinary request.
+pub const DERRNO_ZOOKEEPER_PART_REPLY: c_int = 0;
+/// For derrno_decode_zookeeper(): the reply to a connect request.
+pub const DERRNO_ZOOKEEPER_PART_CONNECT: c_int = 1;
+/// For derrno_decode_zookeeper(): the reply to a multi.
+pub const DERRNO_ZOOKEEPER_PART_MULTI: c_int = 2;
+/// For derrno_decode_zookeeper(): the reply to a multi of reads.
+pub const DERRNO_ZOOKEEPER_PART_MULTI_READ: c_int = 3;
+
+/// Decodes a reply of a ZooKeeper server.
+/// `part` is a DERRNO_ZOOKEEPER_PART_* value; with any other, the bytes are malformed. Library only.
+///
+/// # Safety
+/// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.
+#[unsafe(no_mangle)]
+pub unsafe extern "C" fn derrno_decode_zookeeper(
+    part: c_int,
+    data: *const u8,
+    len: usize,
+    out: *mut derrno_decoded,
+    out_size: usize,
+) -> c_int {
+    // SAFETY: the caller guarantees what `decode` requires.
+    unsafe {
+        decode(data, len, out, out_size, |data| match part {
+            DERRNO_ZOOKEEPER_PART_REPLY => reply(data),
+            DERRNO_ZOOKEEPER_PART_CONNECT => connect(data),
+            DERRNO_ZOOKEEPER_PART_MULTI => multi(data),
+            DERRNO_ZOOKEEPER_PART_MULTI_READ => multi_read(data),
+            _ => Decoded::Malformed(0),
+        })
+    }
+}
+
+/// Iterates over the results of a multi. Pass the `part` that you gave derrno_decode_zookeeper() and the `detail` that
+/// it found, and start with `*at` = 0. Returns false after the last result, and for invalid bytes or NULL. Library only.
+///
+/// # Safety
+/// `detail` is NULL or points to `len` bytes; `at` and `out` are NULL or point to a writable value.
+#[unsafe(no_mangle)]
+pub unsafe extern "C" fn derrno_zookeeper_result(
+    part: c_int,
+    detail: *const u8,
+    len: usize,
+    at: *mut usize,
+    out: *mut derrno_code,
+) -> bool {
+    if at.is_null()
+        || out.is_null()
+        || !matches!(part, DERRNO_ZOOKEEPER_PART_MULTI | DERRNO_ZOOKEEPER_PART_MULTI_READ)
+    {
+        return false;
+    }
+    // SAFETY: `at` is not NULL, so the caller guarantees that it is readable, as well as what `bytes` requires.
+    let (start, detail) = unsafe { (at.read(), bytes(detail, len)) };
+    let mut walk = results(detail.get(start..).unwrap_or(&[]), part == DERRNO_ZOOKEEPER_PART_MULTI);
+    let Some(result) = walk.next() else { return false };
+    // SAFETY: the caller guarantees what `write` requires.
+    unsafe {
+        write(at, detail.len() - walk.rest().len());
+        write(out, result.code.into());
+    }
+    true
+}

@@ -1,0 +1,91 @@
+//! A domain's inline lookup. It has the same arrays as the Rust lookup, and `include/derrno/lookup.h` reads them.
+
+use std::fmt::{LowerHex, Write};
+
+use derrno_codes::Definition;
+
+use crate::tables::{Hash, index};
+
+/// Returns the name of the function that maps a domain's native numbers to verdicts.
+///
+/// `derrno_errno_classify` takes the C library's numbers, so it is a wrapper around errno's function.
+#[must_use]
+pub fn lookup_name(domain: &Definition) -> String {
+    match domain.name {
+        "errno" => "derrno_errno_lookup_".to_owned(),
+        name => format!("derrno_{name}_classify"),
+    }
+}
+
+/// Returns the definition of the function [`lookup_name`]. The arrays are local, so an unused lookup costs nothing.
+#[must_use]
+pub fn lookup(domain: &Definition) -> String {
+    let index = index(domain);
+    let mut body = array("derrno_verdict dense", &index.dense, hex);
+    let sparse = if index.sparse.is_empty() {
+        "DERRNO_NULL_"
+    } else {
+        body += &array("uint64_t sparse", &index.sparse, hex);
+        "sparse"
+    };
+    let (factor, shift, call) = match &index.hash {
+        Hash::None => (0, 0, "derrno_dense_(&table"),
+        Hash::Multiply(factor, shift) => (*factor, *shift, "derrno_sparse_(&table"),
+        Hash::Perfect(hash) => {
+            body += &array("uint16_t displacements", &hash.displacements, u16::to_string);
+            let _ = writeln!(
+                body,
+                "    static const struct derrno_hash_ hash = {{displacements, {}, {}, {}, {}}};",
+                hex(&hash.factor),
+                index.sparse.len(),
+                hash.homes(),
+                hash.shift()
+            );
+            (0, 0, "derrno_hashed_(&hash, &table")
+        }
+    };
+    let _ = writeln!(
+        body,
+        "    static const struct derrno_index_ table = {{dense, {sparse}, {}, {}, {}, {}, {shift}, {}}};",
+        index.low,
+        index.mask,
+        hex(&factor),
+        index.dense.len() - 1,
+        index.block
+    );
+    let result = if index.primary == index.mask {
+        format!("return {call}, native);")
+    } else {
+        format!(
+            "const derrno_verdict verdict = {call}, native);\n    \
+             return derrno_is_unlisted(verdict) ? {call}, native & {}) | DERRNO_UNLISTED : verdict;",
+            index.primary
+        )
+    };
+    format!(
+        "\n// Returns the verdict of a native number in the {} domain, without a context and without a call.\n\
+         static inline derrno_verdict {}(int32_t native) {{\n{body}    {result}\n}}\n",
+        domain.name,
+        lookup_name(domain)
+    )
+}
+
+/// Returns a static array in a function, with several items on each line.
+fn array<T>(declaration: &str, items: &[T], show: impl Fn(&T) -> String) -> String {
+    let mut text = format!("    static const {declaration}[{}] = {{", items.len());
+    let mut room = 0;
+    for item in items {
+        let item = format!(" {},", show(item));
+        if room < item.len() {
+            text += "\n       ";
+            room = 110;
+        }
+        room = room.saturating_sub(item.len());
+        text += &item;
+    }
+    text + "\n    };\n"
+}
+
+fn hex<T: LowerHex>(number: &T) -> String {
+    format!("{number:#0width$x}u", width = 2 + 2 * size_of::<T>())
+}

@@ -1,0 +1,117 @@
+//! `include/derrno/<system>.h`: a system's domains, contexts and codes.
+
+use std::collections::{BTreeSet, HashMap};
+use std::fmt::Write;
+
+use derrno_codes::{Definition, Space};
+
+use super::text::spelled;
+use crate::tables::constant;
+
+/// Returns the names of the systems that these domains belong to.
+#[must_use]
+pub fn systems(domains: &[Definition]) -> BTreeSet<&'static str> {
+    domains.iter().map(|domain| domain.system).collect()
+}
+
+/// Returns the other systems whose codes a system's C functions can return. Its header includes theirs.
+#[must_use]
+pub fn required_systems(system: &str) -> &'static [&'static str] {
+    match system {
+        "dqlite" | "redis" | "zookeeper" => &["errno"],
+        "curl" => &["errno", "http"],
+        "quic" => &["tls"],
+        _ => &[],
+    }
+}
+
+/// Returns a system's header. `lookups` defines or declares each domain's [`lookup_name`](super::lookup_name), and
+/// `declarations` has the system's other functions.
+///
+/// # Errors
+///
+/// Fails if two codes would have the same constant.
+pub fn system_header(
+    system: &str,
+    domains: &[&Definition],
+    declarations: &str,
+    lookups: &str,
+) -> Result<String, String> {
+    let guard = format!("DERRNO_SYSTEM_{}_H", system.to_ascii_uppercase());
+    let mut text = format!(
+        "// SPDX-License-Identifier: {}\n//\n// The error codes of {system}. Generated from its table; do not edit.\n\
+         #ifndef {guard}\n#define {guard}\n\n#include <derrno.h>\n",
+        env!("CARGO_PKG_LICENSE")
+    );
+    for other in required_systems(system) {
+        let _ = writeln!(text, "#include <derrno/{other}.h>");
+    }
+    text += "\n";
+    for domain in domains {
+        let _ = writeln!(text, "#define {} {}", domain_constant(domain), domain.number);
+    }
+    text.extend(domains.iter().map(|domain| contexts(domain)));
+    text += &codes(domains.iter().copied())?;
+    // The declarations come last because inline functions among them use the constants and the lookups.
+    let _ = write!(text, "\n// BEGIN lookup\n{lookups}// END lookup\n{declarations}\n#endif\n");
+    Ok(text)
+}
+
+fn is_custom(domain: &Definition) -> bool {
+    domain.number >= derrno::Domain::FIRST_CUSTOM.number()
+}
+
+/// Returns `DERRNO_DOMAIN_ZOOKEEPER` for a built-in domain, and `PUMP_DOMAIN` for a custom one.
+fn domain_constant(domain: &Definition) -> String {
+    let upper = domain.name.to_ascii_uppercase();
+    if is_custom(domain) { format!("{upper}_DOMAIN") } else { format!("DERRNO_DOMAIN_{upper}") }
+}
+
+fn contexts(domain: &Definition) -> String {
+    if domain.contexts.is_empty() {
+        return String::new();
+    }
+    let mut text = format!("\n// Contexts of {}, for derrno_with_context().\n", domain.name);
+    for context in domain.contexts {
+        let (upper, name) = (domain.name.to_ascii_uppercase(), context.name);
+        let _ = write!(text, "#define DERRNO_{upper}_CONTEXT_{name} DERRNO_CONTEXT({})", context.number);
+        let _ =
+            if context.label.is_empty() { writeln!(text) } else { writeln!(text, " // {}", context.label) };
+    }
+    text
+}
+
+/// Returns a constant for each code of the domains whose codes are numbers.
+///
+/// # Errors
+///
+/// Fails if two codes would have the same constant.
+pub fn codes<'a>(domains: impl Iterator<Item = &'a Definition>) -> Result<String, String> {
+    let (mut text, mut taken) = (String::new(), HashMap::new());
+    for domain in domains.filter(|domain| domain.space != Space::Names) {
+        let _ = write!(text, "\n// Codes of {}: {}.\n", domain.name, domain.source);
+        let upper = domain.name.to_ascii_uppercase();
+        taken.insert(domain_constant(domain), domain.name);
+        for row in domain.rows.iter().filter(|row| row.context == 0) {
+            let name = if is_custom(domain) {
+                spelled(&upper, row.name)
+            } else {
+                format!("DERRNO_{upper}_{}", constant(domain.name, row.name))
+            };
+            let _ = writeln!(text, "#define {name} {}", number(row.native));
+            if let Some(other) = taken.insert(name.clone(), row.name) {
+                return Err(format!("`{other}` and `{}` would both be {name} in C; rename one", row.name));
+            }
+        }
+    }
+    Ok(text)
+}
+
+/// Returns a number as a C constant expression of type `int`.
+fn number(native: i32) -> String {
+    match native {
+        i32::MIN => "(-2147483647 - 1)".to_owned(),
+        native @ ..0 => format!("({native})"),
+        native => native.to_string(),
+    }
+}

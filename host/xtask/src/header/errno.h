@@ -1,0 +1,38 @@
+
+// Internal: maps a positive number of this compiler's <errno.h> to the table's number, which is that of Linux.
+static inline int32_t derrno_errno_native_(int32_t error) {
+#if !defined(ENOTCONN) || (ENOTCONN == 107 && ETIMEDOUT == 110 && EAGAIN == 11 && !defined(__NuttX__))
+#if defined(EDEADLOCK) && EDEADLOCK == 58 // PowerPC
+    if (error == EDEADLOCK) return DERRNO_ERRNO_EDEADLK;
+#endif
+    return error < 600 ? error : -error;
+#else
+    static const uint16_t numbers[][2] = {
+@SYMBOLS@
+#ifdef _WIN32 // WSAGetLastError()
+@WINSOCK@
+#endif
+    };
+    size_t i;
+    for (i = 0; i < sizeof numbers / sizeof *numbers; i++) {
+        if (numbers[i][0] == error) return numbers[i][1];
+    }
+    return -error;
+#endif
+}
+
+// Returns the code for a call that failed with this errno value, or with its negative. On Windows it also accepts
+// WSAGetLastError(). A number that <errno.h> does not define is kept as an unlisted, negative code.
+//
+//     struct derrno_code code = fsync(fd) == 0 ? derrno_ok() : derrno_from_errno(errno);
+//
+// The result is never a success: 0 gives derrno_no_response(). -1 is unlisted rather than EPERM, because it is usually the
+// call's return value. The code describes only the call that failed, so once a request has been sent, report a failure to
+// receive its response as derrno_no_response(): EAGAIN from recv() does not mean that the server did nothing.
+static inline struct derrno_code derrno_from_errno(int error) {
+    const bool keep = error == 0 || error == -1 || error == INT32_MIN;
+    return derrno_from_native(DERRNO_DOMAIN_ERRNO, keep ? error : derrno_errno_native_(error < 0 ? -error : error));
+}
+
+// Returns the verdict of derrno_from_errno(error) without a call.
+static inline derrno_verdict derrno_errno_classify(int error) { return derrno_errno_lookup_(derrno_from_errno(error).native); }

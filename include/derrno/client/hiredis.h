@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0 OR MIT
+//
+// The adapter for hiredis.
+//
+//     redisReply *reply = redisCommand(redis, "INCR %s", key);
+//     struct derrno_code code = derrno_from_hiredis(redis, reply);
+#ifndef DERRNO_CLIENT_HIREDIS_H
+#define DERRNO_CLIENT_HIREDIS_H
+
+#include <derrno/redis.h>
+
+#ifndef __HIREDIS_H
+#include <hiredis/hiredis.h>
+#endif
+
+// Returns the code for a reply. In an array, such as the reply to EXEC, the first error counts. A NULL reply is never a
+// success; free the context afterwards, or a late reply will be taken for that of the next command. A nil reply is a
+// success, so check for it yourself after EXEC with WATCH, where it means that the transaction was aborted.
+//
+// A script or transaction keeps the writes that it made before an error, so some errors are "maybe applied". If you sent a
+// single command, use derrno_with_context(code, DERRNO_REDIS_CONTEXT_COMMAND).
+static inline struct derrno_code derrno_from_hiredis(const redisContext *redis, const redisReply *reply) {
+    struct derrno_code code = derrno_from_native(DERRNO_DOMAIN_HIREDIS, 0);
+    size_t i;
+    if (reply == DERRNO_NULL_) {
+        if (redis == DERRNO_NULL_ || redis->err == 0) return derrno_no_response();
+        code.native = redis->err;
+        return redis->flags & REDIS_CONNECTED ? code : derrno_with_context(code, DERRNO_HIREDIS_CONTEXT_CONNECT);
+    }
+    if (reply->type == REDIS_REPLY_ERROR) {
+        code.domain = DERRNO_DOMAIN_REDIS; // where 0 is an unknown error
+        return derrno_failure_(derrno_with_text(code, reply->str, DERRNO_CAST(size_t, reply->len)));
+    }
+    for (i = 0; reply->type == REDIS_REPLY_ARRAY && i < reply->elements; i++) {
+        const struct derrno_code error = derrno_with_context(derrno_from_hiredis(redis, reply->element[i]), DERRNO_CONTEXT(0));
+        const derrno_verdict verdict = derrno_classify(error);
+        if (derrno_is_ok(verdict)) continue;
+        // Redis has no rollback, so the other commands have run, whatever this error says about its own.
+        if (reply->elements > 1 && derrno_effect(verdict) == DERRNO_EFFECT_NOT_APPLIED) {
+            return derrno_from_native(DERRNO_DOMAIN_REDIS, 0);
+        }
+        return error;
+    }
+    return code;
+}
+
+#endif

@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: Apache-2.0 OR MIT
+//
+// The adapter for libpq.
+//
+//     PGresult *result = derrno_libpq_ready(conn) ? PQexec(conn, "UPDATE ...") : NULL;
+//     struct derrno_code code = derrno_from_libpq(conn, result);
+//     PQclear(result);
+//
+// A transaction can be one request, which may have the flag DERRNO_CAN_REDO:
+//
+//     PGresult *result = derrno_libpq_ready(conn) ? PQexec(conn, "BEGIN; UPDATE ...; UPDATE ...") : NULL;
+//     struct derrno_code code = derrno_libpq_end(conn, result);
+//     PQclear(result);
+//
+// If you send COMMIT yourself, use derrno_from_libpq_commit() for it and derrno_from_libpq_before_commit() for the
+// statements before it.
+#ifndef DERRNO_CLIENT_LIBPQ_H
+#define DERRNO_CLIENT_LIBPQ_H
+
+#include <derrno/sqlstate.h>
+#include <string.h>
+
+#ifndef LIBPQ_FE_H
+#include <libpq-fe.h>
+#endif
+
+static inline struct derrno_code derrno_libpq_code_(int32_t native) { return derrno_from_native(DERRNO_DOMAIN_SQLSTATE, native); }
+
+// Returns why a connection attempt failed. libpq has no SQLSTATE for that, so this reads the server's English text; any
+// other text gives 08001.
+static inline struct derrno_code derrno_libpq_refused_(const PGconn *conn) {
+    const char *text = PQerrorMessage(conn);
+    if (strstr(text, "authentication failed") || PQconnectionNeedsPassword(conn)) {
+        return derrno_libpq_code_(DERRNO_SQLSTATE_INVALID_PASSWORD);
+    }
+    if (strstr(text, "pg_hba.conf")) return derrno_libpq_code_(DERRNO_SQLSTATE_INVALID_AUTHORIZATION_SPECIFICATION);
+    if (strstr(text, "FATAL:  database ") && strstr(text, "does not exist")) {
+        return derrno_with_context(derrno_libpq_code_(DERRNO_SQLSTATE_INVALID_CATALOG_NAME), DERRNO_SQLSTATE_CONTEXT_AS_FATAL);
+    }
+    return derrno_libpq_code_(DERRNO_SQLSTATE_SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION);
+}
+
+// Returns the state of a connection after a call that gave no result.
+static inline struct derrno_code derrno_libpq_connection_(const PGconn *conn) {
+    if (conn == DERRNO_NULL_) return derrno_libpq_code_(-1);
+    if (PQstatus(conn) == CONNECTION_OK) {
+        const bool idle = PQtransactionStatus(conn) != PQTRANS_ACTIVE && *PQerrorMessage(conn) == '\0';
+        return derrno_libpq_code_(idle ? DERRNO_SQLSTATE_SUCCESSFUL_COMPLETION : -1);
+    }
+    // The server reports its version when it accepts a connection.
+    if (PQparameterStatus(conn, "server_version") == DERRNO_NULL_) return derrno_libpq_refused_(conn);
+    return derrno_libpq_code_(strstr(PQerrorMessage(conn), "no connection to the server")
+                                  ? DERRNO_SQLSTATE_CONNECTION_DOES_NOT_EXIST
+                                  : DERRNO_SQLSTATE_CONNECTION_FAILURE);
+}
+
+// Returns the code for a result. A connection that broke during the statement gives 08006, which is in doubt.
+//
+// If `result` is NULL, it returns the state of the connection, so call it before the next call on `conn`. That is a success
+// only if the connection is open, has no error and has no query in progress.
+static inline struct derrno_code derrno_from_libpq(const PGconn *conn, const PGresult *result) {
+    const char *state = PQresultErrorField(result, PG_DIAG_SQLSTATE);
+    const ExecStatusType status = PQresultStatus(result);
+    if (result == DERRNO_NULL_) return derrno_libpq_connection_(conn);
+    if (state != DERRNO_NULL_) {
+        const struct derrno_code code = derrno_from_sqlstate(state, PQresultErrorField(result, PG_DIAG_SEVERITY_NONLOCALIZED),
+                                                             PQresultErrorField(result, PG_DIAG_MESSAGE_PRIMARY));
+        return status == PGRES_FATAL_ERROR ? derrno_failure_(code) : code;
+    }
+    if (status == PGRES_FATAL_ERROR || status == PGRES_BAD_RESPONSE) {
+        return derrno_libpq_code_(PQstatus(conn) == CONNECTION_OK ? -1 : DERRNO_SQLSTATE_CONNECTION_FAILURE);
+    }
+    // An aborted command in a pipeline did not run, because an earlier one failed.
+    return derrno_libpq_code_(status == PGRES_PIPELINE_ABORTED ? DERRNO_SQLSTATE_IN_FAILED_SQL_TRANSACTION
+                                                               : DERRNO_SQLSTATE_SUCCESSFUL_COMPLETION);
+}
+
+// Returns the code for the result of COMMIT. PostgreSQL responds to COMMIT of a failed transaction with a success whose tag
+// is ROLLBACK; this function makes that the error 25P02. A NULL result is never a success.
+static inline struct derrno_code derrno_from_libpq_commit(const PGconn *conn, PGresult *result) {
+    const struct derrno_code code = derrno_from_libpq(conn, result);
+    if (PQresultStatus(result) == PGRES_COMMAND_OK && strcmp(PQcmdStatus(result), "ROLLBACK") == 0) {
+        return derrno_with_context(derrno_libpq_code_(DERRNO_SQLSTATE_IN_FAILED_SQL_TRANSACTION),
+                                   DERRNO_SQLSTATE_CONTEXT_AT_COMMIT);
+    }
+    return result == DERRNO_NULL_ ? derrno_failure_(code) : code;
+}
+
+// Returns the code for a statement after BEGIN, when neither COMMIT nor PREPARE TRANSACTION has been sent. If the
+// connection broke, nothing was stored and the whole transaction can run again.
+static inline struct derrno_code derrno_from_libpq_before_commit(const PGconn *conn, const PGresult *result) {
+    const struct derrno_code code = derrno_from_libpq(conn, result);
+    const struct derrno_code in_block = derrno_with_context(code, DERRNO_SQLSTATE_CONTEXT_IN_BLOCK);
+    const bool resolved = derrno_effect(derrno_classify(code)) == DERRNO_EFFECT_MAYBE_APPLIED &&
+                          derrno_effect(derrno_classify(in_block)) == DERRNO_EFFECT_NOT_APPLIED;
+    if (result == DERRNO_NULL_ && PQstatus(conn) == CONNECTION_OK) return derrno_failure_(code);
+    return PQstatus(conn) == CONNECTION_BAD && resolved ? in_block : code;
+}
+
+// Reconnects if necessary, and returns whether the connection is open. A new session has none of the old one's settings,
+// LISTENs and prepared statements. After false, derrno_from_libpq(conn, NULL) gives the reason.
+static inline bool derrno_libpq_ready(PGconn *conn) {
+    if (PQstatus(conn) != CONNECTION_OK) PQreset(conn);
+    return PQstatus(conn) == CONNECTION_OK;
+}
+
+// Ends a transaction: with COMMIT if `result`, the result of its last statement, is a success, and otherwise with ROLLBACK.
+// Returns the code of the failed statement or of the COMMIT.
+static inline struct derrno_code derrno_libpq_end(PGconn *conn, const PGresult *result) {
+    struct derrno_code code = derrno_from_libpq_before_commit(conn, result);
+    const bool commits = derrno_is_ok(derrno_classify(code));
+    PGresult *end = PQstatus(conn) == CONNECTION_OK ? PQexec(conn, commits ? "COMMIT" : "ROLLBACK") : DERRNO_NULL_;
+    if (commits) code = derrno_from_libpq_commit(conn, end);
+    PQclear(end);
+    return code;
+}
+
+#endif

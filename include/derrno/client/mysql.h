@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0 OR MIT
+//
+// The adapter for the C libraries of MariaDB and MySQL.
+//
+//     struct derrno_code code = derrno_from_mysql(mysql, mysql_query(mysql, "UPDATE ..."));
+//
+// Most errors roll back only their own statement, and BEGIN commits an open transaction. Send ROLLBACK before you run a
+// transaction again.
+#ifndef DERRNO_CLIENT_MYSQL_H
+#define DERRNO_CLIENT_MYSQL_H
+
+#include <derrno/mysql.h>
+
+#ifndef _mysql_h
+#include <mysql.h>
+#endif
+
+// If the return value and the handle disagree, the handle's error belongs to another call and nothing is known.
+static inline struct derrno_code derrno_mysql_result_(int rc, unsigned number, const char *state, const char *text) {
+    if ((rc == 0) != (number == 0)) return derrno_from_native(0, rc != 0 ? rc : DERRNO_CAST(int32_t, number));
+    return derrno_mysql_code_(DERRNO_CAST(int32_t, number), state, text);
+}
+
+// Returns the code for the last call on a connection. `rc` is nonzero if the call failed; for a call that returns a pointer,
+// pass `pointer == NULL`. The code is unknown if `mysql` is NULL, or if its error state contradicts `rc`.
+static inline struct derrno_code derrno_from_mysql(MYSQL *mysql, int rc) {
+    if (mysql == DERRNO_NULL_) return derrno_from_native(0, rc);
+    return derrno_mysql_result_(rc, mysql_errno(mysql), mysql_sqlstate(mysql), mysql_error(mysql));
+}
+
+// Like derrno_from_mysql(), for the last call on a prepared statement.
+static inline struct derrno_code derrno_from_mysql_stmt(MYSQL_STMT *stmt, int rc) {
+    if (stmt == DERRNO_NULL_) return derrno_from_native(0, rc);
+    return derrno_mysql_result_(rc, mysql_stmt_errno(stmt), mysql_stmt_sqlstate(stmt), mysql_stmt_error(stmt));
+}
+
+// Like derrno_from_mysql(), for a statement after BEGIN when COMMIT has not been sent. If the connection broke, nothing was
+// stored and the whole transaction can run again.
+static inline struct derrno_code derrno_from_mysql_before_commit(MYSQL *mysql, int rc) {
+    const struct derrno_code code = derrno_from_mysql(mysql, rc);
+    const struct derrno_code in_block = derrno_with_context(code, DERRNO_MYSQL_CONTEXT_IN_BLOCK);
+    const bool resolved = derrno_effect(derrno_classify(code)) == DERRNO_EFFECT_MAYBE_APPLIED &&
+                          derrno_effect(derrno_classify(in_block)) == DERRNO_EFFECT_NOT_APPLIED;
+    return resolved ? in_block : code;
+}
+
+#endif

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0 OR MIT
+//
+// The adapter for librdkafka. If your rdkafka.h is not <librdkafka/rdkafka.h>, include it first.
+//
+//     struct derrno_code code = derrno_from_rdkafka(message); // in the delivery report callback
+//
+// For a call's own rd_kafka_resp_err_t, use derrno_from_native(DERRNO_DOMAIN_KAFKA, err).
+#ifndef DERRNO_CLIENT_RDKAFKA_H
+#define DERRNO_CLIENT_RDKAFKA_H
+
+#include <derrno/kafka.h>
+
+#ifndef _RDKAFKA_H_
+#include <librdkafka/rdkafka.h>
+#endif
+
+// Returns the code for a delivery report. It reads the message's status as well as its `err`, because one of librdkafka's
+// earlier attempts may have been stored. The code is unknown for NULL.
+static inline struct derrno_code derrno_from_rdkafka(const rd_kafka_message_t *message) {
+    if (message == DERRNO_NULL_) return derrno_from_native(0, 0);
+    return derrno_kafka_code_(DERRNO_CAST(int32_t, message->err), DERRNO_CAST(int32_t, rd_kafka_message_status(message)));
+}
+
+#endif

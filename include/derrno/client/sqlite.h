@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0 OR MIT
+//
+// The adapter for SQLite. Its codes belong to the dqlite system.
+//
+//     struct derrno_code code = derrno_from_sqlite(db, sqlite3_step(statement));
+#ifndef DERRNO_CLIENT_SQLITE_H
+#define DERRNO_CLIENT_SQLITE_H
+
+#include <derrno/dqlite.h>
+
+#ifndef SQLITE3_H
+#include <sqlite3.h>
+#endif
+
+// Returns the extended code for the result of a call. SQLITE_ROW and SQLITE_DONE are successes. Call it before the next call
+// on `db`. If `db` is NULL, or its last error is not `rc`, only `rc` is used.
+//
+// The code describes one statement. If sqlite3_exec() runs several, the earlier ones remain applied; use DERRNO_NON_ATOMIC.
+//
+// With SQLite 3.39 or later and no attached database, SQLITE_BUSY from COMMIT has DERRNO_SQLITE_CONTEXT_AT_COMMIT: the
+// transaction is still open, and only the COMMIT needs a retry.
+static inline struct derrno_code derrno_from_sqlite(sqlite3 *db, int rc) {
+    const int last = db == DERRNO_NULL_ ? rc : sqlite3_extended_errcode(db);
+    const struct derrno_code code = derrno_from_native(DERRNO_DOMAIN_SQLITE, rc == (last & 0xff) ? last : rc);
+#if SQLITE_VERSION_NUMBER >= 3039000
+    // A connection that holds the write lock can only be blocked by readers, and only during COMMIT.
+    if (code.native == SQLITE_BUSY && db != DERRNO_NULL_ && sqlite3_txn_state(db, DERRNO_NULL_) == SQLITE_TXN_WRITE &&
+        sqlite3_db_name(db, 2) == DERRNO_NULL_) {
+        return derrno_with_context(code, DERRNO_SQLITE_CONTEXT_AT_COMMIT);
+    }
+#endif
+    return code;
+}
+
+#endif

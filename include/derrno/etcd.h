@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0 OR MIT
+//
+// The error codes of etcd. Generated from its table; do not edit.
+#ifndef DERRNO_SYSTEM_ETCD_H
+#define DERRNO_SYSTEM_ETCD_H
+
+#include <derrno.h>
+
+#define DERRNO_DOMAIN_ETCD 39
+
+// BEGIN lookup
+#include <derrno/lookup.h>
+
+// Returns the verdict of a native number in the etcd domain, without a context and without a call.
+static inline derrno_verdict derrno_etcd_classify(int32_t native) {
+    static const derrno_verdict dense[73] = {
+        0x00039602u, 0x0003560bu, 0x00039602u, 0x00039602u, 0x00039604u, 0x00039602u, 0x00139603u, 0x00039603u,
+        0x0003a720u, 0x0043540bu, 0x0003560cu, 0x00039602u, 0x0013141eu, 0x0003560cu, 0x0003560cu, 0x00039719u,
+        0x00039602u, 0x0003560bu, 0x0003960du, 0x00035210u, 0x00039720u, 0x00039604u, 0x0003521fu, 0x0003970du,
+        0x0003970du, 0x0003560cu, 0x00039602u, 0x0003560bu, 0x0003560cu, 0x0003560bu, 0x00039602u, 0x00039708u,
+        0x00039709u, 0x0003560bu, 0x0003560bu, 0x00039707u, 0x00339408u, 0x0003960du, 0x00335415u, 0x00035317u,
+        0x00035316u, 0x00039318u, 0x00039707u, 0x0003631au, 0x0005621du, 0x0005621du, 0x0005621du, 0x0005521du,
+        0x00039219u, 0x0003d823u, 0x00039307u, 0x00039602u, 0x0003281eu, 0x0003621du, 0x0003970du, 0x0003920du,
+        0x00039602u, 0x00039602u, 0x00035210u, 0x0003560bu, 0x00039602u, 0x00039602u, 0x00039602u, 0x00019702u,
+        0x00019707u, 0x0051541cu, 0x0001521au, 0x00015210u, 0x0041a414u, 0x00019805u, 0x00019812u, 0x00015317u,
+        0x8000a801u,
+    };
+    static const struct derrno_index_ table = {dense, DERRNO_NULL_, 1, -1, 0x00000000u, 72, 0, 0};
+    return derrno_dense_(&table, native);
+}
+// END lookup
+
+#endif

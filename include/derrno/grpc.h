@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0 OR MIT
+//
+// The error codes of grpc. Generated from its table; do not edit.
+#ifndef DERRNO_SYSTEM_GRPC_H
+#define DERRNO_SYSTEM_GRPC_H
+
+#include <derrno.h>
+
+#define DERRNO_DOMAIN_GRPC 19
+
+// Contexts of grpc, for derrno_with_context().
+#define DERRNO_GRPC_CONTEXT_NOT_SENT DERRNO_CONTEXT(1) // of a call that was not sent
+#define DERRNO_GRPC_CONTEXT_FROM_ORIGIN DERRNO_CONTEXT(2) // from the handler, of a call sent once
+
+// Codes of grpc: googleapis google/rpc/code.proto 16b971c46; grpc doc/statuscodes.md 02760600f; grpcio 1.85.3, tonic 0.14.9.
+#define DERRNO_GRPC_OK 0
+#define DERRNO_GRPC_CANCELLED 1
+#define DERRNO_GRPC_UNKNOWN 2
+#define DERRNO_GRPC_INVALID_ARGUMENT 3
+#define DERRNO_GRPC_DEADLINE_EXCEEDED 4
+#define DERRNO_GRPC_NOT_FOUND 5
+#define DERRNO_GRPC_ALREADY_EXISTS 6
+#define DERRNO_GRPC_PERMISSION_DENIED 7
+#define DERRNO_GRPC_RESOURCE_EXHAUSTED 8
+#define DERRNO_GRPC_FAILED_PRECONDITION 9
+#define DERRNO_GRPC_ABORTED 10
+#define DERRNO_GRPC_OUT_OF_RANGE 11
+#define DERRNO_GRPC_UNIMPLEMENTED 12
+#define DERRNO_GRPC_INTERNAL 13
+#define DERRNO_GRPC_UNAVAILABLE 14
+#define DERRNO_GRPC_DATA_LOSS 15
+#define DERRNO_GRPC_UNAUTHENTICATED 16
+
+// BEGIN lookup
+#include <derrno/lookup.h>
+
+// Returns the verdict of a native number in the grpc domain, without a context and without a call.
+static inline derrno_verdict derrno_grpc_classify(int32_t native) {
+    static const derrno_verdict dense[18] = {
+        0x00000000u, 0x0003281eu, 0x0003a801u, 0x00039602u, 0x0003621du, 0x0003660bu, 0x0003660cu, 0x00039709u,
+        0x0003a221u, 0x0003a60du, 0x0023650fu, 0x0003a603u, 0x0003a707u, 0x0003a825u, 0x0032621au, 0x0003e823u,
+        0x00039708u, 0x8000a801u,
+    };
+    static const struct derrno_index_ table = {dense, DERRNO_NULL_, 0, -1, 0x00000000u, 17, 0, 0};
+    return derrno_dense_(&table, native);
+}
+// END lookup
+
+// For derrno_decode_grpc(): the trailers, or a trailers-only response, as "name: value" lines.
+#define DERRNO_GRPC_PART_TRAILERS 0
+
+// For derrno_decode_grpc(): a gRPC-Web frame.
+#define DERRNO_GRPC_PART_WEB 1
+
+#ifdef __cplusplus
+extern "C" {
+#endif // __cplusplus
+
+// Decodes the end of a gRPC call. The message remains percent-encoded.
+// `part` is a DERRNO_GRPC_PART_* value; with any other, the bytes are malformed. Library only.
+int derrno_decode_grpc(int part, const uint8_t *data, size_t len, struct derrno_decoded *out, size_t out_size);
+
+#ifdef __cplusplus
+}  // extern "C"
+#endif  // __cplusplus
+
+#endif
