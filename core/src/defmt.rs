@@ -8,7 +8,6 @@ use defmt::{Format, Formatter, write};
 use crate::code::Code;
 use crate::domain::Domain;
 use crate::kind::Kind;
-use crate::log::Record;
 use crate::retry::{Act, Found, Step, Why};
 use crate::verdict::Verdict;
 use crate::vocabulary::{Advice, Effect, Lost, Origin, Severity};
@@ -77,47 +76,6 @@ impl Format for Code {
         match self.context() {
             0 => write!(f, "{}:{=i32}", self.domain(), self.native()),
             context => write!(f, "{}:{=i32}@{=u16}", self.domain(), self.native(), context),
-        }
-    }
-}
-
-/// `zookeeper:-4 [3], 2 times, at 1234`.
-impl Format for Record {
-    fn format(&self, f: Formatter<'_>) {
-        let (args, times, at) = (Args(self.args()), Times(self.count()), At(self.time()));
-        write!(f, "{}{}{}{}", self.code(), args, times, at);
-    }
-}
-
-struct Args<'a>(&'a [u32]);
-
-impl Format for Args<'_> {
-    fn format(&self, f: Formatter<'_>) {
-        match self.0 {
-            [] => write!(f, ""),
-            args => write!(f, " {=[?]}", args),
-        }
-    }
-}
-
-struct Times(u32);
-
-impl Format for Times {
-    fn format(&self, f: Formatter<'_>) {
-        match self.0 {
-            1 => write!(f, ""),
-            count => write!(f, ", {=u32} times", count),
-        }
-    }
-}
-
-struct At(Option<u32>);
-
-impl Format for At {
-    fn format(&self, f: Formatter<'_>) {
-        match self.0 {
-            None => write!(f, ""),
-            Some(time) => write!(f, ", at {=u32}", time),
         }
     }
 }

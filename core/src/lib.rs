@@ -41,8 +41,8 @@
 //! One per system, such as `zookeeper`, all on by default: [`Domain::system`] names them. A program links the tables it
 //! names and nothing else. On 64 bits [`classify`] of any domain is fastest with `all`.
 //!
-//! For logging, none on by default: `postcard` writes and reads [log] records and frames, `heapless`
-//! gives them in vectors without a heap, `defmt` formats everything for the logger of that name.
+//! For [logging on a device](mod@log), all off by default: `logger` provides the journal and its macros, `sequential-storage` keeps
+//! records in flash, `heapless` returns frames as vectors, and `defmt` formats codes and verdicts for defmt.
 //!
 //! For [retry](mod@retry), not on by default: `std` brings the loop, blocking and async.
 //!

@@ -1,6 +1,6 @@
 //! Random numbers and records, the same in every run.
 
-use derrno::log::Record;
+use derrno::log::{Args, Record};
 use derrno::{Code, Domain};
 
 /// xorshift64: random enough.
@@ -36,21 +36,22 @@ impl Random {
     pub fn record(&mut self) -> Record {
         let context = self.number() as u16 * self.below(2) as u16;
         let code = Code::new(Domain::new(self.number() as u16), self.number() as i32);
-        let mut record = Record::new(code.in_context(context));
+        let mut record = Record::new(code.in_context(context), self.number(), []);
         if self.below(2) == 0 {
-            record = record.times(self.number());
+            record.site = self.number();
         }
         if self.below(2) == 0 {
-            record = record.at(self.number());
+            (record.sequence, record.boot) = (self.number(), self.number() as u16);
+            record.last_boot = record.boot;
         }
-        let args = self.below(5);
-        let mut word = || self.number();
-        match args {
-            0 => record,
-            1 => record.with([word()]),
-            2 => record.with([word(), word()]),
-            3 => record.with([word(), word(), word()]),
-            _ => record.with([word(), word(), word(), word()]),
+        if self.below(2) == 0 {
+            record.count = self.number() & !1;
+            (record.last_time, record.last_boot) = (self.number(), self.number() as u16);
         }
+        if self.below(2) == 0 {
+            record.dropped = self.number();
+        }
+        let args: Vec<_> = (0..self.below(5)).map(|_| self.number()).collect();
+        Record { args: Args::from_slice(&args).expect("at most four"), ..record }
     }
 }

@@ -5,8 +5,6 @@ mod columns;
 mod custom_tables;
 mod custom_tables_csv;
 mod documents;
-mod journal;
-mod log;
 mod regressions;
 mod retry;
 mod shapes;

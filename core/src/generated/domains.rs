@@ -94,6 +94,8 @@ macro_rules! domains {
             43 LITTLEFS littlefs "littlefs" numbers;
             /// What libmemcached returns, and (in a context) the status of memcached's binary protocol.
             44 MEMCACHED memcached "memcached" numbers;
+            /// Resets, panics, faults and watchdog timeouts of a device.
+            45 BOOT boot "boot" numbers;
         }
     };
 }

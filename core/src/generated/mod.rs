@@ -91,3 +91,5 @@ pub mod modem;
 pub mod littlefs;
 #[cfg(feature = "memcached")]
 pub mod memcached;
+#[cfg(feature = "boot")]
+pub mod boot;

@@ -1,216 +1,170 @@
-//! Records on a byte pipe: COBS frames with a checksum.
+//! Frames: records with a checksum, delimited for a byte stream.
 //!
-//! A frame is COBS of the record and its CRC-16/PROFIBUS between two 0x00. No other byte of a frame is 0x00, so a reader
-//! that lost its place finds the next frame there, and text that is printed on the same line does no harm.
+//! The encoder does varints, CRC and COBS in one pass. Chaining the `postcard`, `crc` and `cobs` crates takes several times as many
+//! instructions; the tests check that the bytes are the same.
 
-use cobs::CobsEncoder;
-use crc::{CRC_16_PROFIBUS, Crc, NoTable};
+use core::fmt;
 
-use super::record::Record;
-use super::wire::{DecodeError, MAX_RECORD};
+use super::record::{MAX_SHAPE, Record};
 
-/// The length of the checksum.
-const CHECK: usize = 2;
+/// The maximum length of a frame in bytes, including its delimiters.
+pub const MAX_FRAME: usize = 75;
 
-/// The longest record with its checksum.
-const MAX_PAYLOAD: usize = MAX_RECORD + CHECK;
-
-/// The longest frame: COBS adds one byte to less than 254, and a 0x00 stands at each end.
-pub const MAX_FRAME: usize = MAX_PAYLOAD + 1 + 2;
-
-/// Writes the record as a frame to the start of `buffer` and returns its length; `None`, and nothing
-/// is written, when it does not fit. [`MAX_FRAME`] bytes are always enough.
-///
-/// ```
-/// use derrno::{Code, Domain, log::{Record, frame}};
-/// let record = Record::new(Code::new(Domain::ZOOKEEPER, -101));
-/// let mut buffer = [0; frame::MAX_FRAME];
-/// assert_eq!(frame::encode(&record, &mut buffer), Some(9));
-/// ```
-#[must_use]
-pub fn encode(record: &Record, buffer: &mut [u8]) -> Option<usize> {
-    // A table is faster, but costs 512 bytes of flash; a record is a few bytes.
-    const CRC: Crc<u16, NoTable> = Crc::<u16, NoTable>::new(&CRC_16_PROFIBUS);
-    let mut bytes = [0; MAX_RECORD];
-    let len = record.encode(&mut bytes)?;
-    let bytes = bytes.get(..len)?;
-    let (first, rest) = buffer.get_mut(..bytes.len() + CHECK + 3)?.split_first_mut()?;
-    let mut cobs = CobsEncoder::new(rest);
-    cobs.push(bytes).ok()?;
-    cobs.push(&CRC.checksum(bytes).to_le_bytes()).ok()?;
-    let len = cobs.finalize();
-    *rest.get_mut(len)? = 0;
-    *first = 0;
-    Some(len + 2)
-}
-
-/// The record as a frame.
-///
-/// ```
-/// use derrno::{Code, Domain, log::{Record, frame}};
-/// let frame = frame::to_vec(&Record::new(Code::new(Domain::ZOOKEEPER, -101)));
-/// assert_eq!(frame, [0, 1, 6, 9, 0xc9, 1, 0xb1, 0xad, 0]);
-/// ```
+/// A frame, ready to send.
 #[cfg(feature = "heapless")]
-#[cfg_attr(docsrs, doc(cfg(feature = "heapless")))]
-#[must_use]
-pub fn to_vec(record: &Record) -> heapless::Vec<u8, MAX_FRAME> {
-    let mut frame = heapless::Vec::from_array([0; MAX_FRAME]);
-    let len = encode(record, &mut frame).unwrap_or(0);
-    frame.truncate(len);
-    frame
-}
+pub type Frame = heapless::Vec<u8, MAX_FRAME>;
 
-/// Reads one frame, given without the 0x00 after it; that before it may be there.
-///
-/// # Errors
-/// When the bytes are not a frame with a record; never [`Why::Truncated`].
-pub fn decode(frame: &[u8]) -> Result<Record, Why> {
-    between_zeros(frame.strip_prefix(&[0]).unwrap_or(frame))
-}
+/// The last byte before the closing delimiter.
+const TRAILER: u8 = 0xff;
 
-fn between_zeros(frame: &[u8]) -> Result<Record, Why> {
-    static CRC: Crc<u16> = Crc::<u16>::new(&CRC_16_PROFIBUS);
-    if frame.len() > MAX_FRAME - 2 {
-        return Err(Why::TooLong);
-    }
-    let mut payload = [0; MAX_PAYLOAD];
-    let len = cobs::decode(frame, &mut payload).map_err(|_| Why::Garbage)?;
-    if len + 1 != frame.len() {
-        return Err(Why::Garbage); // there was a 0x00 in it
-    }
-    let (bytes, check) = payload.get(..len).and_then(<[u8]>::split_last_chunk).ok_or(Why::Garbage)?;
-    if CRC.checksum(bytes) != u16::from_le_bytes(*check) {
-        return Err(Why::Checksum);
-    }
-    match Record::decode(bytes) {
-        Ok((record, len)) if len == bytes.len() => Ok(record),
-        Err(DecodeError::NewerVersion) => Err(Why::NewerVersion),
-        _ => Err(Why::Garbage),
-    }
-}
+/// The longest frame, without its delimiters, that any format may use. A longer piece that ends in `TRAILER` may be defmt's.
+const MAX_PIECE: usize = 134;
 
-/// Reads frames out of a stream of bytes that may begin anywhere and hold anything. No allocation;
-/// what it has of an unfinished frame it keeps.
-///
-/// Every byte is in exactly one event: the `bytes` of all events, and what [`Frames::finish`] returns,
-/// add up to the bytes given.
-///
-/// ```
-/// use derrno::{Code, Domain, log::{Record, frame::{self, Event, Frames, Why}}};
-/// let record = Record::new(Code::new(Domain::ZOOKEEPER, -101));
-/// let mut stream = *b"noise.........again";
-/// frame::encode(&record, &mut stream[5..]);
-///
-/// let (mut frames, mut input) = (Frames::new(), &stream[..]);
-/// assert_eq!(frames.next(&mut input), Some(Event::Skipped { why: Why::Garbage, bytes: 6 }));
-/// assert_eq!(frames.next(&mut input), Some(Event::Record { record, bytes: 8 }));
-/// assert_eq!(frames.next(&mut input), None); // `input` is used up: give the next bytes
-/// assert_eq!(frames.finish(), Some(Event::Skipped { why: Why::Truncated, bytes: 5 }));
-/// ```
-#[derive(Debug)]
-#[repr(C)] // plain numbers, so that any memory is a reader: that of the C library lies in the caller's
-pub struct Frames {
-    /// The bytes since the last event.
-    bytes: usize,
-    /// The first of them.
-    begun: [u8; MAX_FRAME - 1],
-}
+/// The CRC register before the first byte, and after a record and its correct checksum.
+const CRC_INITIAL: u32 = 0xffff;
+const CRC_RESIDUE: u32 = 0xf0b8;
 
-/// What a stretch of the stream is.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Event {
-    /// A frame with a record.
-    Record {
-        /// The record.
-        record: Record,
-        /// The length of the frame, with its 0x00.
-        bytes: usize,
-    },
-    /// Bytes that hold no record this build can read. Something is lost.
-    Skipped {
-        /// Why.
-        why: Why,
-        /// How many, with the 0x00 after them.
-        bytes: usize,
-    },
-    /// 0x00 bytes between frames. Nothing is lost.
-    Idle {
-        /// How many.
-        bytes: usize,
-    },
-}
-
-/// Why bytes were skipped.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
-pub enum Why {
-    /// Not a frame: not COBS, shorter than any record, or something else with a right checksum.
-    Garbage,
-    /// A frame whose checksum is wrong: bytes were changed, lost or added.
-    Checksum,
-    /// Longer than any frame of this version before a 0x00 came.
-    TooLong,
-    /// A good frame with a record of a newer version of the format; update the reader.
-    NewerVersion,
-    /// The stream ended within a frame.
-    Truncated,
-}
-
-impl Frames {
-    /// A reader at the start of a stream.
-    #[must_use]
-    pub const fn new() -> Frames {
-        Frames { bytes: 0, begun: [0; MAX_FRAME - 1] }
-    }
-
-    /// The next event; `input` is moved past the bytes read. `None` when it is used up.
-    pub fn next(&mut self, input: &mut &[u8]) -> Option<Event> {
-        let whole = *input;
-        if self.bytes == 0 && whole.first() == Some(&0) {
-            let bytes = whole.iter().position(|byte| *byte != 0).unwrap_or(whole.len());
-            *input = whole.get(bytes..)?;
-            return Some(Event::Idle { bytes });
+static CRC_TABLE: [u16; 256] = {
+    let (mut table, mut i) = ([0; 256], 0);
+    while i < table.len() {
+        let (mut crc, mut bit) = (i as u16, 0);
+        while bit < 8 {
+            crc = crc >> 1 ^ if crc & 1 != 0 { 0x8408 } else { 0 };
+            bit += 1;
         }
-        let Some(end) = whole.iter().position(|byte| *byte == 0) else {
-            self.keep(whole);
-            *input = &[];
-            return None;
-        };
-        *input = whole.get(end + 1..)?;
-        let frame = whole.get(..end)?;
-        let (decoded, bytes) = if self.bytes == 0 {
-            (between_zeros(frame), end + 1)
-        } else {
-            self.keep(frame);
-            // A frame longer than can be is there in part, but is too long all the same.
-            let kept = self.begun.get(..self.bytes).unwrap_or(&self.begun);
-            (between_zeros(kept), core::mem::take(&mut self.bytes).saturating_add(1))
-        };
-        Some(match decoded {
-            Ok(record) => Event::Record { record, bytes },
-            Err(why) => Event::Skipped { why, bytes },
+        table[i] = crc;
+        i += 1;
+    }
+    table
+};
+
+#[inline(always)]
+fn crc_step(crc: u32, byte: u8) -> u32 {
+    crc >> 8 ^ u32::from(CRC_TABLE[usize::from(crc as u8 ^ byte)])
+}
+
+/// The reason why bytes could not be decoded as a frame.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum FrameError {
+    /// The bytes do not end like a derrno frame. They may be text, a defmt frame or the beginning of a frame that was cut off.
+    Foreign,
+    /// The bytes end like a derrno frame, but the checksum or the contents are wrong.
+    Corrupt,
+    /// The frame is intact, but its record has a newer format than this version of derrno reads.
+    NewerVersion,
+}
+
+impl fmt::Display for FrameError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            FrameError::Foreign => "not a derrno frame",
+            FrameError::Corrupt => "the frame is corrupt",
+            FrameError::NewerVersion => "the record has a newer format; update derrno",
         })
     }
+}
 
-    /// The end of the stream: what is left of an unfinished frame. The reader is then as new.
-    pub fn finish(&mut self) -> Option<Event> {
-        match core::mem::take(&mut self.bytes) {
-            0 => None,
-            bytes => Some(Event::Skipped { why: Why::Truncated, bytes }),
+impl core::error::Error for FrameError {}
+
+impl Record {
+    /// Encodes the record as a frame at the start of `buffer`, and returns the frame.
+    ///
+    /// ```
+    /// use derrno::{Code, Domain, log::{MAX_FRAME, Record}};
+    /// let record = Record::new(Code::new(Domain::ZOOKEEPER, -101), 1234, []);
+    /// let mut buffer = [0; MAX_FRAME];
+    /// assert_eq!(Record::from_frame(record.encode_frame(&mut buffer)), Ok(record));
+    /// ```
+    pub fn encode_frame<'a>(&self, buffer: &'a mut [u8; MAX_FRAME]) -> &'a [u8] {
+        let mut fields = [0; 16];
+        let (mut crc, mut at, mut run) = (CRC_INITIAL, 2, 1);
+        // `run` is the position of the COBS byte that will hold the distance to the next zero.
+        let mut put = |byte: u8| {
+            let (index, value) = if byte == 0 { (run, (at - run) as u8) } else { (at, byte) };
+            if byte == 0 {
+                run = at;
+            }
+            if let Some(place) = buffer.get_mut(index) {
+                *place = value;
+            }
+            at += 1;
+        };
+        for field in self.fields(&mut fields) {
+            let mut rest = *field;
+            while rest >= 0x80 {
+                crc = crc_step(crc, rest as u8 | 0x80);
+                put(rest as u8 | 0x80);
+                rest >>= 7;
+            }
+            crc = crc_step(crc, rest as u8);
+            put(rest as u8);
         }
+        put(!crc as u8);
+        put((!crc >> 8) as u8);
+        put(0);
+        buffer[0] = 0;
+        let frame = buffer.get_mut(..at + 1).unwrap_or_default();
+        if let [.., trailer, delimiter] = frame {
+            (*trailer, *delimiter) = (TRAILER, 0);
+        }
+        frame
     }
 
-    fn keep(&mut self, bytes: &[u8]) {
-        for (to, from) in self.begun.iter_mut().skip(self.bytes).zip(bytes) {
-            *to = *from;
+    /// Returns the record as a frame.
+    #[cfg(feature = "heapless")]
+    #[must_use]
+    #[inline]
+    pub fn to_frame(&self) -> Frame {
+        let mut buffer = [0; MAX_FRAME];
+        let len = self.encode_frame(&mut buffer).len();
+        let mut frame = Frame::from_array(buffer);
+        frame.truncate(len);
+        frame
+    }
+
+    /// Decodes one frame, with or without its delimiters. To read a stream, split it at each zero byte.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if the bytes are anything other than one intact frame. An empty slice is [`FrameError::Foreign`].
+    pub fn from_frame(frame: &[u8]) -> Result<Record, FrameError> {
+        let piece = frame.strip_prefix(&[0]).unwrap_or(frame);
+        let piece = piece.strip_suffix(&[0]).unwrap_or(piece);
+        let ([encoded @ .., TRAILER], ..=MAX_PIECE) = (piece, piece.len()) else {
+            return Err(FrameError::Foreign);
+        };
+        let mut buffer = [0; MAX_PIECE];
+        let mut bytes = checked_payload(encoded, &mut buffer).ok_or(FrameError::Corrupt)?.iter();
+        let shape = varint(&mut bytes).ok_or(FrameError::Corrupt)?;
+        if shape > MAX_SHAPE {
+            return Err(FrameError::NewerVersion);
         }
-        self.bytes = self.bytes.saturating_add(bytes.len());
+        Record::from_fields(shape, || varint(&mut bytes))
+            .filter(|_| bytes.len() == 0)
+            .ok_or(FrameError::Corrupt)
     }
 }
 
-impl Default for Frames {
-    fn default() -> Frames {
-        Frames::new()
+/// Undoes COBS and verifies the checksum. Returns the bytes of the record.
+fn checked_payload<'a>(encoded: &[u8], buffer: &'a mut [u8; MAX_PIECE]) -> Option<&'a [u8]> {
+    let (first, rest) = encoded.split_first()?;
+    let (mut until_zero, mut crc) = (first.checked_sub(1)?, CRC_INITIAL);
+    for (place, byte) in buffer.iter_mut().zip(rest) {
+        let distance = byte.checked_sub(1)?;
+        (*place, until_zero) = if until_zero == 0 { (0, distance) } else { (*byte, until_zero - 1) };
+        crc = crc_step(crc, *place);
     }
+    buffer.get(..rest.len().checked_sub(2)?).filter(|_| until_zero == 0 && crc == CRC_RESIDUE)
+}
+
+fn varint(bytes: &mut core::slice::Iter<'_, u8>) -> Option<u32> {
+    let mut value = 0;
+    for shift in [0, 7, 14, 21, 28] {
+        let byte = *bytes.next()?;
+        value |= u32::from(byte & 0x7f) << shift;
+        if byte < 0x80 {
+            return (shift < 28 || byte < 0x10).then_some(value);
+        }
+    }
+    None
 }

@@ -1,444 +1,293 @@
-//! The last errors in memory, over a reset.
+//! The operations on a journal. WIRE.md specifies each of them, including the order of its stores.
 
-use core::cell::Cell;
-use core::sync::atomic::{Ordering, compiler_fence};
-
-use super::record::{MAX_ARGS, Record};
-use crate::code::Code;
-use crate::domain::Domain;
-use crate::kind::Kind;
-
-/// A ring of the last `N` records, with a counter for each kind.
-///
-/// - A push never waits and never fails: when the ring is full, the oldest record makes room and is
-///   counted as [dropped](Ring::dropped).
-/// - The same code in the same context again raises the count of the newest record, which takes over
-///   the time and arguments of the last occurrence.
-/// - [`total`](Ring::total) is what was pushed: what is kept, what was [taken](Ring::pop) and what was
-///   dropped. Counters stop at [`MOST`](Ring::MOST), which means "that many or more".
-/// - It survives a reset in memory that start-up code leaves alone: every bit pattern is a valid
-///   `Journal`, and [`resume`](Ring::resume) decides whether to go on or to start empty. A reset
-///   within a push loses at most the record being pushed; what was kept is changed by no single store.
-///
-/// It is not `Sync`. Interrupts and threads share it in a [critical section], which every
-/// microcontroller has, also one without compare-and-swap (Cortex-M0), and which holds for the few
-/// instructions of a push. A queue for one producer would allow only one priority of interrupt, could
-/// not drop its oldest record, and would not survive a reset: the rings of heapless trust the lengths
-/// they find in memory.
-///
-/// ```
-/// use core::cell::Cell;
-/// use critical_section::Mutex;
-/// use derrno::{Code, Domain, log::{Journal, Record}, zookeeper};
-///
-/// static JOURNAL: Mutex<Journal<16>> = Mutex::new(Journal::new());
-///
-/// // in an interrupt, or anywhere
-/// let record = Record::new(Code::new(Domain::ZOOKEEPER, -4)).at(1234);
-/// let kind = zookeeper::classify(-4).kind();
-/// critical_section::with(|cs| JOURNAL.borrow(cs).push(&record, kind));
-///
-/// // in the main loop
-/// assert_eq!(critical_section::with(|cs| JOURNAL.borrow(cs).pop()), Some(record));
-/// ```
-///
-/// [critical section]: https://docs.rs/critical-section
-pub type Journal<const N: usize> = Ring<[Slot; N]>;
-
-/// What a [`Journal`] is, of any number of slots: `Ring<[Slot]>` is one whose size is known at run
-/// time only.
-#[derive(Debug)]
-#[repr(C)]
-pub struct Ring<S: ?Sized> {
-    magic: Cell<u32>,
-    layout: Cell<u32>,
-    /// Where the oldest record is and how many there are, in one store.
-    ends: Word,
-    taken: Word,
-    dropped: Word,
-    kinds: [Word; KINDS],
-    /// The slot after the last of `slots`: one is always free, so that no record is overwritten
-    /// before the one that takes its place is whole.
-    extra: Slot,
-    slots: S,
-}
-
-/// A place for one record: plain words, which check themselves.
-#[derive(Debug)]
-#[repr(transparent)]
-pub struct Slot([Cell<u32>; 5 + MAX_ARGS]);
-
-/// What [`Ring::resume`] found.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Resumed {
-    /// A journal, with this many records.
-    Kept(usize),
-    /// No journal, or one of another size or version, or counters that are damaged: it is empty now.
-    Empty,
-}
-
-/// The counters of the known kinds, and one for all others.
-const KINDS: usize = Kind::COUNT as usize + 1;
-
-const MAGIC: u32 = 0x6572_726e; // "errn"
-
-/// Changes with the meaning of any word.
-const VERSION: u32 = 1;
-
-/// The mark of a journal and the version of its layout, for the generator of `derrno_log.h`.
-#[doc(hidden)]
-pub const MARK: (u32, u32) = (MAGIC, VERSION);
-
-/// The most slots, so that `ends` fits in a word.
-const MOST_SLOTS: usize = (1 << INDEX) - 1;
-const INDEX: u32 = 11;
-
-/// In `ends`: the newest record stands in the free slot, and is to be copied to its own.
-const FOLDING: u32 = 1 << (2 * INDEX);
-
-/// 24 bits that check themselves. A reset can fall between two stores, not within one.
-#[derive(Debug)]
-#[repr(transparent)]
-struct Word(Cell<u32>);
-
-impl Word {
-    const MOST: u32 = 0x00ff_ffff;
-
-    const fn sealed(value: u32) -> u32 {
-        let check = (value ^ value >> 8 ^ value >> 16 ^ 0x5a) & 0xff;
-        check << 24 | value
-    }
-
-    const fn zero() -> Word {
-        Word(Cell::new(Word::sealed(0)))
-    }
-
-    fn get(&self) -> u32 {
-        self.0.get() & Word::MOST
-    }
-
-    fn set(&self, value: u32) {
-        store(&self.0, Word::sealed(value));
-    }
-
-    fn add(&self, n: u32) {
-        self.set(self.get().saturating_add(n).min(Word::MOST));
-    }
-
-    fn is_whole(&self) -> bool {
-        self.0.get() == Word::sealed(self.get())
-    }
-}
-
-/// Every store of a journal that is in use.
-fn store(cell: &Cell<u32>, value: u32) {
-    #[cfg(test)]
-    tests::power();
-    cell.set(value);
-}
-
-/// The stores before this are done before the stores after it.
-fn then() {
-    compiler_fence(Ordering::SeqCst);
-}
-
-impl Slot {
-    const fn new() -> Slot {
-        Slot([const { Cell::new(0) }; 5 + MAX_ARGS])
-    }
-
-    /// The check of the words of a record: changes with every change of one word. In the low four
-    /// bits it carries the shape: the number of arguments and whether there is a time.
-    fn sealed(words: &[u32; 4 + MAX_ARGS], shape: u32) -> u32 {
-        let mut hash = 0x9e37_79b9 ^ shape;
-        for word in words {
-            hash = (hash.rotate_left(5) ^ word).wrapping_mul(0x85eb_ca6b);
-        }
-        hash & !15 | shape
-    }
-
-    fn write(&self, record: &Record) {
-        let (code, args) = (record.code(), record.args());
-        let mut words = [0; 4 + MAX_ARGS];
-        let head = [
-            u32::from(code.domain().number()) | u32::from(code.context()) << 16,
-            code.native() as u32,
-            record.count(),
-            record.time().unwrap_or(0),
-        ];
-        for (to, from) in words.iter_mut().zip(head.iter().chain(args)) {
-            *to = *from;
-        }
-        let shape = args.len() as u32 | u32::from(record.time().is_some()) << 3;
-        let seal = Slot::sealed(&words, shape);
-        for (cell, word) in self.0.iter().zip(words.into_iter().chain([seal])) {
-            store(cell, word);
-        }
-    }
-
-    /// The record, unless its words were damaged.
-    fn read(&self) -> Option<Record> {
-        let [head @ .., a, b, c, d, seal] = &self.0;
-        let [place, native, count, time] = head.each_ref().map(Cell::get);
-        let (args, shape) = ([a, b, c, d].map(Cell::get), seal.get() & 15);
-        let [a, b, c, d] = args;
-        if seal.get() != Slot::sealed(&[place, native, count, time, a, b, c, d], shape) {
-            return None;
-        }
-        let code = Code::new(Domain::new(place as u16), native as i32).in_context((place >> 16) as u16);
-        let record = Record::new(code).times(count).with_first(shape as u8 & 7, args);
-        Some(if shape & 8 != 0 { record.at(time) } else { record })
-    }
-}
-
-impl<const N: usize> Ring<[Slot; N]> {
-    /// An empty journal.
-    #[must_use]
-    pub const fn new() -> Journal<N> {
-        const { assert!(N > 0 && N <= MOST_SLOTS, "a journal has 1 to 2047 slots") };
-        Ring {
-            magic: Cell::new(MAGIC),
-            layout: Cell::new(layout(N)),
-            ends: Word::zero(),
-            taken: Word::zero(),
-            dropped: Word::zero(),
-            kinds: [const { Word::zero() }; KINDS],
-            extra: Slot::new(),
-            slots: [const { Slot::new() }; N],
-        }
-    }
-}
-
-impl<const N: usize> Default for Ring<[Slot; N]> {
-    fn default() -> Journal<N> {
-        Journal::new()
-    }
-}
-
-const fn layout(slots: usize) -> u32 {
-    VERSION << 24 | (KINDS as u32) << 16 | slots as u32
-}
-
-impl<S: AsRef<[Slot]> + ?Sized> Ring<S> {
-    /// Where the counters stop: a counter of `MOST` means that many or more.
-    pub const MOST: u32 = Word::MOST;
-
-    /// Logs a record. The kind is that of its verdict, which the caller has looked up; a program that
-    /// classifies the codes of one system links no other.
-    pub fn push(&self, record: &Record, kind: Kind) {
-        if let Some(counter) = self.kinds.get(index(kind)) {
-            counter.add(record.count());
-        }
-        let (oldest, len) = self.ends();
-        let free = self.slot(oldest + len);
-        let newest = if len == 0 { None } else { self.slot(oldest + len - 1).read() };
-        let again = newest.filter(|newest| newest.code() == record.code());
-        if let Some(count) = again.and_then(|newest| newest.count().checked_add(record.count())) {
-            let record = record.times(count);
-            free.write(&record);
-            then();
-            self.ends.set(self.ends.get() | FOLDING);
-            then();
-            self.fold();
-        } else if len < self.capacity() {
-            free.write(record);
-            then();
-            self.set_ends(oldest, len + 1);
-        } else {
-            free.write(record);
-            let displaced = self.slot(oldest).read();
-            then();
-            self.set_ends(oldest + 1, len);
-            then();
-            self.dropped.add(displaced.map_or(0, |record| record.count()));
-        }
-    }
-
-    /// Takes the oldest record; `None` when there is none.
-    pub fn pop(&self) -> Option<Record> {
-        loop {
-            let (oldest, len) = self.ends();
-            if len == 0 {
-                return None;
-            }
-            let record = self.slot(oldest).read();
-            self.set_ends(oldest + 1, len - 1);
-            then();
-            if let Some(record) = record {
-                self.taken.add(record.count());
-                return Some(record);
-            }
-        }
-    }
-
-    /// Takes a record that was read by [`records`](Ring::records) and is sent by now; to be called for each, oldest first.
-    ///
-    /// What was pushed between stays: where the code happened again, the record keeps what came since, and where a full
-    /// journal dropped the record meanwhile, nothing is taken and the answer is `false`. With [`pop`](Ring::pop) a record is
-    /// gone before it is sent, and a `pop` after the send takes another one if the first was dropped.
-    ///
-    /// ```
-    /// use derrno::{Code, Domain, Kind, log::{Journal, Record}};
-    /// let journal = Journal::<4>::new();
-    /// let timeout = Record::new(Code::new(Domain::ERRNO, 110));
-    /// journal.push(&timeout, Kind::TIMEOUT);
-    /// let next = journal.records().next().unwrap(); // send it; meanwhile:
-    /// journal.push(&timeout, Kind::TIMEOUT);
-    /// assert!(journal.sent(&next));
-    /// assert!(journal.records().eq([timeout])); // the second one is still to be sent
-    /// ```
-    pub fn sent(&self, record: &Record) -> bool {
-        loop {
-            let (oldest, len) = self.ends();
-            if len == 0 {
-                return false;
-            }
-            let Some(kept) = self.slot(oldest).read() else {
-                self.set_ends(oldest + 1, len - 1);
-                continue;
-            };
-            if kept == *record {
-                self.set_ends(oldest + 1, len - 1);
-            } else if kept.code() == record.code() && kept.count() > record.count() {
-                // What is left becomes the newest in the same store that takes the oldest.
-                self.slot(oldest + len).write(&kept.times(kept.count() - record.count()));
-                then();
-                self.set_ends(oldest + 1, len);
-            } else {
-                return false;
-            }
-            then();
-            self.taken.add(record.count());
-            return true;
-        }
-    }
-
-    /// Takes the oldest records, at most `M`: in one critical section, to be sent outside of it.
-    #[cfg(feature = "heapless")]
-    #[cfg_attr(docsrs, doc(cfg(feature = "heapless")))]
-    pub fn drain<const M: usize>(&self) -> heapless::Vec<Record, M> {
-        let mut records = heapless::Vec::new();
-        while !records.is_full() {
-            let Some(record) = self.pop() else { break };
-            let _ = records.push(record); // there is room
-        }
-        records
-    }
-
-    /// The records kept, oldest first. They stay.
-    pub fn records(&self) -> impl Iterator<Item = Record> + '_ {
-        let (oldest, len) = self.ends();
-        (oldest..oldest + len).filter_map(|at| self.slot(at).read())
-    }
-
-    /// How many records are kept.
-    #[must_use]
-    pub fn len(&self) -> usize {
-        self.records().count()
-    }
-
-    /// Whether no record is kept.
-    #[must_use]
-    pub fn is_empty(&self) -> bool {
-        self.records().next().is_none()
-    }
-
-    /// How many records it keeps at most.
-    #[must_use]
-    pub fn capacity(&self) -> usize {
-        self.slots.as_ref().len()
-    }
-
-    /// How often this kind was pushed. All kinds this build does not know share one counter.
-    #[must_use]
-    pub fn count(&self, kind: Kind) -> u32 {
-        self.kinds.get(index(kind)).map_or(0, Word::get)
-    }
-
-    /// How many occurrences were pushed: kept, taken and dropped.
-    #[must_use]
-    pub fn total(&self) -> u32 {
-        self.taken.get().saturating_add(self.dropped.get()).saturating_add(self.kept()).min(Self::MOST)
-    }
-
-    /// How many occurrences made room for newer ones before anyone took them, or were lost in a reset.
-    #[must_use]
-    pub fn dropped(&self) -> u32 {
-        self.dropped.get()
-    }
-
-    /// To be called once at start, before anything else: goes on with the journal that is in memory,
-    /// or makes it an empty one. What a reset interrupted is finished or counted as dropped; a record
-    /// whose words are damaged is left out and counted as dropped.
-    pub fn resume(&self) -> Resumed {
-        let words = [&self.ends, &self.taken, &self.dropped];
-        let (oldest, len) = self.ends();
-        if self.magic.get() != MAGIC
-            || self.layout.get() != layout(self.capacity())
-            || !words.into_iter().chain(&self.kinds).all(Word::is_whole)
-            || oldest > self.capacity()
-            || len > self.capacity()
-        {
-            self.clear();
-            return Resumed::Empty;
-        }
-        if self.ends.get() & FOLDING != 0 {
-            self.fold();
-        }
-        let pushed = self.kinds.iter().fold(0, |sum: u32, kind| sum.saturating_add(kind.get()));
-        self.dropped.add(pushed.min(Self::MOST).saturating_sub(self.total()));
-        Resumed::Kept(self.len())
-    }
-
-    /// Makes it an empty journal, whatever the memory holds.
-    pub fn clear(&self) {
-        store(&self.magic, 0);
-        then();
-        store(&self.layout, layout(self.capacity()));
-        for word in [&self.ends, &self.taken, &self.dropped].into_iter().chain(&self.kinds) {
-            word.set(0);
-        }
-        then();
-        store(&self.magic, MAGIC);
-    }
-
-    /// Copies the newest record from the free slot to its own. May be begun again.
-    fn fold(&self) {
-        let (oldest, len) = self.ends();
-        if let (Some(record), Some(newest)) = (self.slot(oldest + len).read(), len.checked_sub(1)) {
-            self.slot(oldest + newest).write(&record);
-        }
-        then();
-        self.set_ends(oldest, len);
-    }
-
-    fn kept(&self) -> u32 {
-        self.records().fold(0, |sum, record| sum.saturating_add(record.count()))
-    }
-
-    fn ends(&self) -> (usize, usize) {
-        let ends = self.ends.get();
-        let part = |shift: u32| (ends >> shift) as usize & MOST_SLOTS;
-        (part(0), part(INDEX))
-    }
-
-    /// `oldest` may be one lap ahead; ends a folding.
-    fn set_ends(&self, oldest: usize, len: usize) {
-        let places = self.capacity() + 1;
-        let oldest = if oldest < places { oldest } else { oldest - places };
-        self.ends.set(oldest as u32 | (len as u32) << INDEX);
-    }
-
-    /// The slot at a place, which may be one lap ahead.
-    fn slot(&self, at: usize) -> &Slot {
-        let (slots, places) = (self.slots.as_ref(), self.capacity() + 1);
-        slots.get(if at < places { at } else { at - places }).unwrap_or(&self.extra)
-    }
-}
-
-fn index(kind: Kind) -> usize {
-    usize::from(kind.number()).min(KINDS - 1)
-}
-
+pub(super) mod memory;
 #[cfg(test)]
 mod tests;
+
+pub use memory::{Header, MAX_SLOTS, Memory, Slot};
+use memory::{LEVEL_BITS, LEVEL_MASK, MAGIC, ORDER_SHIFT, key_of, place_of};
+
+use super::boot;
+use super::record::{MAX_ARGS, Record};
+use crate::code::Code;
+use crate::vocabulary::Severity;
+
+/// A journal without a lock or a clock, for bindings to other languages. Rust firmware uses `Journal` instead.
+///
+/// Call [`recover`](Self::recover) once per boot before anything else, and never run two operations at the same time. Breaking
+/// either rule can lose records, but it is memory-safe and does not panic.
+#[derive(Clone, Copy, Debug)]
+pub struct RawJournal<'a> {
+    header: &'a Header,
+    slots: &'a [Slot],
+}
+
+impl<const N: usize> Memory<N> {
+    /// Returns the journal in this memory.
+    #[must_use]
+    pub const fn raw(&self) -> RawJournal<'_> {
+        RawJournal::new(&self.header, &self.slots)
+    }
+}
+
+/// Returns the level that a slot stores for a severity. Level 0 is a free slot.
+#[inline(always)]
+fn level(severity: Severity) -> u32 {
+    u32::from(severity.number()) + 1
+}
+
+impl<'a> RawJournal<'a> {
+    /// Creates a view of a journal. It can be found in a RAM dump if 1 to [`MAX_SLOTS`] slots directly follow the header.
+    #[must_use]
+    pub const fn new(header: &'a Header, slots: &'a [Slot]) -> RawJournal<'a> {
+        RawJournal { header, slots }
+    }
+
+    /// Repairs what a reset or a corrupt word left behind, and counts a boot. Returns `false` if the memory contained no journal;
+    /// it then contains an empty one.
+    pub fn recover(&self) -> bool {
+        let header = self.header;
+        let [first, second] = &header.magic;
+        let found = first.get() == MAGIC[0] || second.get() == MAGIC[1];
+        if !found {
+            header.fill(&mut || 0);
+            self.slots.iter().for_each(|slot| slot.fill(&mut || 0));
+        }
+        header.capacity.set(self.slots.len() as u32);
+        for counter in header.counters() {
+            counter.set(counter.get());
+        }
+        first.set(MAGIC[0]);
+        second.set(MAGIC[1]);
+        self.repair();
+        header.boot.set(header.boot.get().wrapping_add(1));
+        found
+    }
+
+    /// Restores or frees each slot that is not intact. Returns the number of slots that could not be restored.
+    pub(super) fn repair(&self) -> usize {
+        let (header, outbox) = (self.header, &self.header.outbox);
+        let sending = self.outbox_span();
+        let (mut kept, mut corrupt) = (sending.unwrap_or(0), 0);
+        for slot in self.slots.iter().filter(|slot| !slot.is_free()) {
+            if !slot.is_intact() {
+                slot.tail.copy_from(&header.undo);
+            }
+            if !slot.is_intact() {
+                corrupt += 1;
+                slot.free();
+            } else if sending.is_some()
+                && slot.meta.get() == outbox.meta.get()
+                && slot.tail.check().get() == outbox.tail.check().get()
+            {
+                slot.free();
+            } else {
+                kept = kept.saturating_add(slot.tail.count().get());
+            }
+        }
+        let sent = header.sent.get();
+        if kept > header.logged.get().wrapping_sub(sent) {
+            header.logged.set(sent.wrapping_add(kept));
+        }
+        corrupt
+    }
+
+    /// Logs an event. `site` is a code address or 0, and `time` is in milliseconds. Arguments after the first [`MAX_ARGS`] are
+    /// ignored.
+    ///
+    /// The event is merged into a record with the same code and site if there is one. Otherwise it takes a free slot, or replaces
+    /// the oldest of the least severe records. It is dropped if every record is more severe.
+    #[inline]
+    pub fn log(&self, code: Code, severity: Severity, site: u32, time: u32, args: &[u32]) {
+        let header = self.header;
+        let logged = header.logged.get().wrapping_add(1);
+        header.logged.set(logged);
+
+        let place = place_of(code);
+        let key = key_of(place, code.native() as u32, site);
+        let arg = |index: usize| args.get(index).copied().unwrap_or(0);
+        let mut rest = self.slots.iter();
+        while let Some(slot) = next_with_key(&mut rest, key) {
+            // Resets of different firmware versions, and panics on different lines, differ only in their arguments.
+            let same_args = || slot.args[0].get() == arg(0) && slot.args[1].get() == arg(1);
+            if slot.place.get() == place
+                && slot.site.get() == site
+                && (place != place_of(boot::DROPPED) || same_args())
+                && slot.is_intact()
+            {
+                let tail = &slot.tail;
+                header.undo.copy_from(tail);
+                tail.boots().set(tail.boots().get() & 0xffff | header.boot.get() << 16);
+                tail.count().set(tail.count().get().saturating_add(1));
+                tail.last_time().set(time);
+                tail.check().set(slot.computed_check(slot.meta.get()));
+                return;
+            }
+        }
+
+        let Some(slot) = least_valuable(self.slots, logged << ORDER_SHIFT) else { return };
+        if slot.meta.get() & LEVEL_MASK > level(severity) {
+            return;
+        }
+        let meta = logged << ORDER_SHIFT | (args.len().min(MAX_ARGS) as u32) << LEVEL_BITS | level(severity);
+        slot.meta.set(0);
+        slot.key.set(key);
+        slot.place.set(place);
+        slot.site.set(site);
+        slot.time.set(time);
+        slot.args[0].set(arg(0));
+        slot.args[1].set(arg(1));
+        slot.args[2].set(arg(2));
+        slot.args[3].set(arg(3));
+        slot.tail.boots().set(self.boots());
+        slot.tail.count().set(1);
+        slot.tail.last_time().set(time);
+        slot.tail.check().set(slot.computed_check(meta));
+        slot.meta.set(meta);
+    }
+
+    /// Returns the record to send next, which is the oldest one whose severity is at least `minimum`.
+    ///
+    /// Until it is [confirmed](Self::confirm), that record does not change, cannot be dropped, and is returned by every call.
+    pub fn peek(&self, minimum: Severity) -> Option<Record> {
+        let header = self.header;
+        if self.outbox_span().is_none() {
+            self.fill_outbox(minimum)?;
+        }
+        Some(header.outbox.to_record(header.boot_base.get(), self.sequence(), header.dropped.get()))
+    }
+
+    fn fill_outbox(&self, minimum: Severity) -> Option<()> {
+        let (header, outbox) = (self.header, &self.header.outbox);
+        let (logged, sent) = (header.logged.get(), header.sent.get());
+        let (oldest, kept) = loop {
+            match oldest(self.slots, logged, minimum) {
+                (Some(slot), _) if !slot.is_intact() => slot.free(),
+                found => break found,
+            }
+        };
+        let dropped = logged.wrapping_sub(sent).saturating_sub(kept);
+        match oldest {
+            Some(slot) => outbox.copy_from(slot),
+            None if minimum == Severity::INFO && dropped != 0 => {
+                let place = place_of(boot::DROPPED);
+                outbox.fill(&mut || 0);
+                outbox.meta.set(level(Severity::WARNING));
+                outbox.key.set(key_of(place, boot::DROPPED.native() as u32, 0));
+                outbox.place.set(place);
+                outbox.tail.boots().set(self.boots());
+                outbox.tail.check().set(outbox.computed_check(level(Severity::WARNING)));
+            }
+            None => return None,
+        }
+        header.dropped.set(dropped);
+        header.sequence.set(sent);
+        header.seal.set(header.computed_seal());
+        if let Some(slot) = oldest {
+            slot.free();
+        }
+        Some(())
+    }
+
+    /// Removes the record that [`peek`](Self::peek) returned, given its sequence number. Returns `false` and does nothing for any
+    /// other number, so confirming a record twice is harmless.
+    pub fn confirm(&self, sequence: u32) -> bool {
+        let Some(span) = self.outbox_span().filter(|_| sequence == self.sequence()) else { return false };
+        self.header.sent.set(self.header.sent.get().wrapping_add(span));
+        true
+    }
+
+    /// Continues the numbering of a journal that was lost with the power. `boot` is that journal's last boot, and `sequence` is the
+    /// number of its next record. The call has no effect once [`peek`](Self::peek) has returned a record from this journal.
+    pub fn continue_from(&self, boot: u16, sequence: u32) {
+        if self.header.sent.get() == 0 && self.outbox_span().is_none() {
+            self.header.boot_base.set(boot.into());
+            self.header.sequence_base.set(sequence);
+        }
+    }
+
+    /// Returns the number of the current boot, counted from 1 and wrapping after 65,535.
+    #[must_use]
+    pub fn boot(&self) -> u16 {
+        self.header.boot.get().wrapping_add(self.header.boot_base.get()) as u16
+    }
+
+    /// Stores the image ID of the running firmware, for readers of a RAM dump.
+    pub fn set_image(&self, image: u32) {
+        self.header.image.set(image);
+    }
+
+    #[cfg(feature = "std")]
+    pub(super) fn image(&self) -> u32 {
+        self.header.image.get()
+    }
+
+    /// Returns the number of slots.
+    #[must_use]
+    pub const fn capacity(&self) -> usize {
+        self.slots.len()
+    }
+
+    /// Returns the sequence number of the next record to send.
+    fn sequence(&self) -> u32 {
+        self.header.sent.get().wrapping_add(self.header.sequence_base.get())
+    }
+
+    /// Returns the current boot as both the first and the last boot of a slot.
+    #[inline(always)]
+    fn boots(&self) -> u32 {
+        let boot = self.header.boot.get();
+        boot << 16 | boot & 0xffff
+    }
+
+    /// Returns the number of events that the record in the outbox accounts for, or `None` if the outbox is not occupied.
+    fn outbox_span(&self) -> Option<u32> {
+        let header = self.header;
+        let occupied = header.sequence.get() == header.sent.get()
+            && header.seal.get() == header.computed_seal()
+            && header.outbox.is_intact();
+        occupied.then(|| header.dropped.get().wrapping_add(header.outbox.tail.count().get()))
+    }
+}
+
+// Each scan is a function of its own, so that its variables fit in the registers of a Cortex-M0.
+
+#[inline(never)]
+fn next_with_key<'a>(slots: &mut core::slice::Iter<'a, Slot>, key: u32) -> Option<&'a Slot> {
+    let mut rest = slots.clone();
+    let found = rest.find(|slot| slot.key.get() == key && !slot.is_free());
+    *slots = rest;
+    found
+}
+
+/// Returns a free slot, or else the oldest of the least severe. `now` is the order of the newest event, shifted as in `meta`.
+#[inline(never)]
+fn least_valuable(slots: &[Slot], now: u32) -> Option<&Slot> {
+    let (mut found, mut lowest) = (slots.first()?, u32::MAX);
+    for slot in slots {
+        let value = slot.meta.get().wrapping_sub(now).rotate_right(LEVEL_BITS);
+        if value < lowest {
+            (found, lowest) = (slot, value);
+        }
+    }
+    Some(found)
+}
+
+/// Returns the oldest slot of at least the given severity, and the number of events in all slots.
+#[inline(never)]
+fn oldest(slots: &[Slot], logged: u32, minimum: Severity) -> (Option<&Slot>, u32) {
+    let now = logged << ORDER_SHIFT | ((1 << ORDER_SHIFT) - 1);
+    let (mut found, mut highest, mut kept) = (None, 0, 0u32);
+    for slot in slots {
+        let meta = slot.meta.get();
+        if meta != 0 {
+            kept = kept.saturating_add(slot.tail.count().get());
+            let age = now.wrapping_sub(meta);
+            // A corrupt level of 0 wraps around, so that the slot is found and freed.
+            if age > highest && (meta - 1) & LEVEL_MASK >= u32::from(minimum.number()) {
+                (found, highest) = (Some(slot), age);
+            }
+        }
+    }
+    (found, kept)
+}

@@ -1,24 +1,63 @@
-//! Logging errors as numbers: a device writes a few bytes, the host has the words.
+//! An error log for firmware. The device stores and sends numbers, and `derrno decode` turns them into text.
 //!
-//! | you want | you use | cargo feature |
+//! ```
+//! # #[cfg(feature = "logger")] {
+//! use derrno::log::ResetReason;
+//! # fn now_ms() -> u32 { 7 }
+//! # fn send(_: &[u8]) -> Result<(), ()> { Ok(()) }
+//!
+//! derrno::journal!(JOURNAL, slots = 16, clock = now_ms);
+//!
+//! JOURNAL.log_boot(ResetReason::PowerOn, 0x0102);
+//! derrno::log!(derrno::errno::code(5), 0x48); // in any task or interrupt handler
+//!
+//! while let Some(record) = JOURNAL.peek() {
+//!     if send(&record.to_frame()).is_err() {
+//!         break; // the record stays in the journal
+//!     }
+//!     JOURNAL.confirm(&record);
+//! }
+//! # }
+//! ```
+//!
+//! | task | items | cargo feature |
 //! | --- | --- | --- |
-//! | an error with its time, count and arguments | [`Record`] | |
-//! | it in a few bytes, and back | `Record::encode`, `Record::decode`, or any postcard library | `postcard` |
-//! | it on a byte pipe: UART, RTT, a file | `frame::encode`, `frame::Frames` | `postcard` |
-//! | the last errors in memory, over a reset | [`Journal`] | |
-//! | it through defmt | its `Format`, and `by_severity!` for the level | `defmt` |
+//! | log errors, panics and faults to RAM that survives a reset | `journal!`, `log!`, `LogErr`, `crash_handlers!`, `Journal` | `logger` |
+//! | keep them across a power loss | `Store` | `sequential-storage` |
+//! | send them on a byte stream | [`Record::encode_frame`], `Record::to_frame` | `heapless` for the second |
+//! | send them inside your own postcard messages | `Serialize` and `Deserialize` for [`Record`] | `serde` |
+//! | receive them | [`Record::from_frame`], [`Tracker`] | |
+//! | read them from a RAM dump | `dump::find` | `std` |
+//!
 #![doc = include_str!("WIRE.md")]
 
-#[cfg(feature = "postcard")]
-pub mod frame;
+mod boot;
+#[cfg(feature = "std")]
+pub mod dump;
+mod frame;
 mod journal;
+#[cfg(feature = "logger")]
+mod logger;
+#[cfg(feature = "logger")]
+mod macros;
 mod record;
-#[cfg(feature = "postcard")]
-mod wire;
+#[cfg(feature = "serde")]
+mod serde;
+#[cfg(feature = "sequential-storage")]
+mod store;
+mod tracker;
 
+pub use boot::ResetReason;
+#[cfg(feature = "heapless")]
+pub use frame::Frame;
+pub use frame::{FrameError, MAX_FRAME};
+pub use journal::{Header, MAX_SLOTS, Memory, RawJournal, Slot};
+#[cfg(feature = "logger")]
 #[doc(hidden)]
-pub use journal::MARK;
-pub use journal::{Journal, Resumed, Ring, Slot};
-pub use record::{MAX_ARGS, Record};
-#[cfg(feature = "postcard")]
-pub use wire::{DecodeError, MAX_RECORD};
+pub use logger::private as __private;
+#[cfg(feature = "logger")]
+pub use logger::{Journal, LogErr, log_fault, log_panic, log_watchdog};
+pub use record::{Args, MAX_ARGS, Record};
+#[cfg(feature = "sequential-storage")]
+pub use store::{Store, StoreError};
+pub use tracker::{Arrival, Tracker};

@@ -1,94 +1,222 @@
-//! What is logged of one error.
+//! Records, and the sequence of numbers that represents one.
+
+use core::fmt;
+use core::ops::Deref;
 
 use crate::code::Code;
+use crate::domain::Domain;
 
-/// How many argument words a record holds.
+/// The maximum number of arguments in a record.
 pub const MAX_ARGS: usize = 4;
 
-/// An error to log: its code, when, how often, and up to four words of yours. Plain numbers; made
-/// without allocation, in a constant or an interrupt.
+/// The maximum number of fields in an encoded record.
+#[cfg(feature = "serde")]
+pub(super) const MAX_FIELDS: usize = 12 + MAX_ARGS;
+
+// The bits of the shape, which is the first field.
+const ARGS: u32 = 7;
+const CONTEXT: u32 = 1 << 3;
+const SITE: u32 = 1 << 4;
+const NUMBERED: u32 = 1 << 5;
+const REPEATED: u32 = 1 << 6;
+const DROPPED: u32 = 1 << 7;
+pub(super) const MAX_SHAPE: u32 = 0xff;
+
+/// One or more occurrences of an error at one call site.
 ///
-/// ```
-/// use derrno::{Code, Domain, log::Record};
-/// const LOST: Record = Record::new(Code::new(Domain::ZOOKEEPER, -4)).with([3]); // node 3
-/// let record = LOST.at(1234);
-/// assert_eq!((record.time(), record.count(), record.args()), (Some(1234), 1, &[3][..]));
-/// ```
+/// Records usually come from a journal, which fills in every field. To send an error without a journal, use [`Record::new`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Record {
-    code: Code,
-    time: Option<u32>,
-    count: u32,
-    /// How many of `args` there are; the others are 0.
-    len: u8,
-    args: [u32; MAX_ARGS],
+    /// The error.
+    pub code: Code,
+    /// The arguments of the first event.
+    pub args: Args,
+    /// The address of an instruction at the call site, or 0 if it is not known.
+    pub site: u32,
+    /// The time of the first event, in milliseconds since its boot.
+    pub time: u32,
+    /// The boot in which the first event occurred, counted from 1.
+    pub boot: u16,
+    /// The number of events. It is 0 in a record that only reports `dropped`.
+    pub count: u32,
+    /// The time of the last event. If `count` is 1, it is not encoded and decodes as `time`.
+    pub last_time: u32,
+    /// The boot in which the last event occurred. If `count` is 1, it is not encoded and decodes as `boot`.
+    pub last_boot: u16,
+    /// The number of events that earlier records account for. See [`Tracker`](super::Tracker).
+    pub sequence: u32,
+    /// The number of events that the device discarded since the previous record.
+    pub dropped: u32,
 }
 
 impl Record {
-    /// A record of one occurrence, without time and arguments.
-    #[must_use]
-    pub const fn new(code: Code) -> Record {
-        Record { code, time: None, count: 1, len: 0, args: [0; MAX_ARGS] }
-    }
-
-    /// The same record at a time: ticks of your clock, or a sequence number. 0 is a time like any
-    /// other, and not the same as no time.
-    #[must_use]
-    pub const fn at(self, time: u32) -> Record {
-        Record { time: Some(time), ..self }
-    }
-
-    /// The same record, having happened `count` times.
-    #[must_use]
-    pub const fn times(self, count: u32) -> Record {
-        Record { count, ..self }
-    }
-
-    /// The same record with these argument words and no others. More than [`MAX_ARGS`] of them do
-    /// not compile.
+    /// Creates a record of one event, without a call site or a sequence number.
     ///
-    /// ```compile_fail
+    /// ```
     /// use derrno::{Code, Domain, log::Record};
-    /// let record = Record::new(Code::new(Domain::RAFT, 1)).with([1, 2, 3, 4, 5]);
+    /// let record = Record::new(Code::new(Domain::ZOOKEEPER, -4), 1234, [3]);
+    /// assert_eq!((record.time, record.count, &*record.args), (1234, 1, &[3][..]));
     /// ```
     #[must_use]
-    pub const fn with<const N: usize>(self, words: [u32; N]) -> Record {
-        const { assert!(N <= MAX_ARGS, "a record holds at most 4 argument words") };
-        let mut args = [0; MAX_ARGS];
-        let mut i = 0;
+    #[inline]
+    pub const fn new<const N: usize>(code: Code, time: u32, args: [u32; N]) -> Record {
+        let args = Args::new(args);
+        Record {
+            code,
+            args,
+            site: 0,
+            time,
+            boot: 0,
+            count: 1,
+            last_time: time,
+            last_boot: 0,
+            sequence: 0,
+            dropped: 0,
+        }
+    }
+
+    /// Returns whether the record came from a journal, so that `sequence` and `boot` are meaningful.
+    #[must_use]
+    pub const fn is_numbered(&self) -> bool {
+        self.sequence | self.boot as u32 != 0
+    }
+
+    /// Returns the sequence number of the record that follows this one.
+    #[must_use]
+    pub const fn next_sequence(&self) -> u32 {
+        self.sequence.wrapping_add(self.dropped).wrapping_add(self.count)
+    }
+
+    #[inline(always)]
+    fn shape(&self) -> u32 {
+        let bit = |present: bool, bit: u32| if present { bit } else { 0 };
+        u32::from(self.args.len)
+            | bit(self.code.context() != 0, CONTEXT)
+            | bit(self.site != 0, SITE)
+            | bit(self.is_numbered(), NUMBERED)
+            | bit(self.count != 1, REPEATED)
+            | bit(self.dropped != 0, DROPPED)
+    }
+
+    /// Stores the fields to encode in `fields`, and returns the part that is used.
+    #[inline(always)]
+    pub(super) fn fields<'a>(&self, fields: &'a mut [u32; 16]) -> &'a [u32] {
+        let (native, mut len) = (self.code.native(), 0);
+        let mut put = |field: u32| {
+            fields[len % 16] = field;
+            len += 1;
+        };
+        let shape = self.shape();
+        put(shape);
+        put(self.code.domain().number().into());
+        put((native << 1 ^ native >> 31) as u32);
+        put(self.time);
+        if shape & CONTEXT != 0 {
+            put(self.code.context().into());
+        }
+        if shape & SITE != 0 {
+            put(self.site);
+        }
+        if shape & NUMBERED != 0 {
+            put(self.sequence);
+            put(self.boot.into());
+        }
+        if shape & REPEATED != 0 {
+            put(self.count);
+            put(self.last_time);
+            put(self.last_boot.into());
+        }
+        if shape & DROPPED != 0 {
+            put(self.dropped);
+        }
+        for arg in self.args.iter() {
+            put(*arg);
+        }
+        fields.get(..len).unwrap_or(&[])
+    }
+
+    /// Reads the fields that follow `shape`. Returns `None` if one is missing or out of range, or if the encoder would have
+    /// chosen another shape.
+    pub(super) fn from_fields(shape: u32, mut next: impl FnMut() -> Option<u32>) -> Option<Record> {
+        let narrow = |field: u32| u16::try_from(field).ok();
+        let (domain, zigzag) = (Domain::new(narrow(next()?)?), next()?);
+        let native = (zigzag >> 1 ^ (zigzag & 1).wrapping_neg()) as i32;
+        let mut record = Record::new(Code::new(domain, native), next()?, []);
+        if shape & CONTEXT != 0 {
+            record.code = record.code.in_context(narrow(next()?)?);
+        }
+        if shape & SITE != 0 {
+            record.site = next()?;
+        }
+        if shape & NUMBERED != 0 {
+            (record.sequence, record.boot) = (next()?, narrow(next()?)?);
+            record.last_boot = record.boot;
+        }
+        if shape & REPEATED != 0 {
+            (record.count, record.last_time, record.last_boot) = (next()?, next()?, narrow(next()?)?);
+        }
+        if shape & DROPPED != 0 {
+            record.dropped = next()?;
+        }
+        record.args.len = (shape & ARGS) as u8;
+        for arg in record.args.words.get_mut(..usize::from(record.args.len))? {
+            *arg = next()?;
+        }
+        (record.shape() == shape).then_some(record)
+    }
+}
+
+/// Up to [`MAX_ARGS`] numbers that describe an event, such as a bus address or a length. It dereferences to a slice.
+#[derive(Clone, Copy, Default, PartialEq, Eq, Hash)]
+pub struct Args {
+    /// The words after the first `len` are 0.
+    words: [u32; MAX_ARGS],
+    len: u8,
+}
+
+impl Args {
+    /// Creates arguments from an array. More than [`MAX_ARGS`] do not compile.
+    ///
+    /// ```compile_fail
+    /// let args = derrno::log::Args::new([1, 2, 3, 4, 5]);
+    /// ```
+    #[must_use]
+    #[inline]
+    pub const fn new<const N: usize>(args: [u32; N]) -> Args {
+        const { assert!(N <= MAX_ARGS, "a record has at most 4 arguments") };
+        let (mut words, mut i) = ([0; MAX_ARGS], 0);
         while i < N {
-            args[i] = words[i];
+            words[i] = args[i];
             i += 1;
         }
-        Record { len: N as u8, args, ..self }
+        Args { words, len: N as u8 }
     }
 
-    /// The same record with the first `len` words; the others are 0.
-    pub(crate) fn with_first(self, len: u8, args: [u32; MAX_ARGS]) -> Record {
-        Record { len: len.min(MAX_ARGS as u8), args, ..self }
-    }
-
-    /// The code, with its context.
+    /// Creates arguments from a slice, or returns `None` if it is longer than [`MAX_ARGS`].
     #[must_use]
-    pub const fn code(&self) -> Code {
-        self.code
+    pub fn from_slice(args: &[u32]) -> Option<Args> {
+        let mut words = [0; MAX_ARGS];
+        words.iter_mut().zip(args).for_each(|(word, arg)| *word = *arg);
+        (args.len() <= MAX_ARGS).then_some(Args { words, len: args.len() as u8 })
     }
 
-    /// When it happened, last of `count` times; `None` for no time.
-    #[must_use]
-    pub const fn time(&self) -> Option<u32> {
-        self.time
+    /// Creates arguments from words that are 0 after the first `len`.
+    pub(super) fn from_padded(words: [u32; MAX_ARGS], len: u32) -> Args {
+        Args { words, len: len.min(MAX_ARGS as u32) as u8 }
     }
+}
 
-    /// How often it happened.
-    #[must_use]
-    pub const fn count(&self) -> u32 {
-        self.count
+impl Deref for Args {
+    type Target = [u32];
+
+    #[inline]
+    fn deref(&self) -> &[u32] {
+        self.words.get(..usize::from(self.len)).unwrap_or(&[])
     }
+}
 
-    /// The argument words.
-    #[must_use]
-    pub fn args(&self) -> &[u32] {
-        self.args.get(..usize::from(self.len)).unwrap_or(&[])
+impl fmt::Debug for Args {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        (**self).fmt(f)
     }
 }

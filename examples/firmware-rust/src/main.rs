@@ -5,7 +5,7 @@
 #![no_main]
 
 use cortex_m_rt::entry;
-use derrno::log::{Record, frame};
+use derrno::log::{MAX_FRAME, Record};
 use derrno::{Advice, Code, Domain, Situation, nats, zookeeper};
 
 /// The device's own codes. Their names stay in the ELF file and take no flash.
@@ -22,25 +22,22 @@ enum PumpError {
 fn main() -> ! {
     // What the clients of a gateway would return.
     for (time, rc) in (100..).zip([-101, -4, -4711]) {
-        let mut record = Record::new(Code::new(Domain::ZOOKEEPER, rc)).at(time);
+        let mut record = Record::new(Code::new(Domain::ZOOKEEPER, rc), time, []);
         if zookeeper::classify(rc).advice() == Advice::RECONNECT {
-            record = record.with([3]); // the node it was connected to
+            record = Record::new(record.code, time, [3]); // the node it was connected to
         }
         log(&record);
     }
     if nats::classify(26).may_retry(Situation::IDEMPOTENT) {
-        log(&Record::new(Code::new(Domain::NATS, 26)).at(110).times(5)); // repeated five times
+        log(&Record { count: 5, ..Record::new(Code::new(Domain::NATS, 26), 110, []) }); // repeated five times
     }
-    log(&Record::new(PumpError::NO_ANSWER.into()).at(120));
+    log(&Record::new(PumpError::NO_ANSWER.into(), 120, []));
     semihosting::process::exit(0)
 }
 
 /// Sends a record as a frame.
 fn log(record: &Record) {
-    let mut bytes = [0; frame::MAX_FRAME];
-    if let Some(len) = frame::encode(record, &mut bytes) {
-        send(bytes.get(..len).unwrap_or_default());
-    }
+    send(record.encode_frame(&mut [0; MAX_FRAME]));
 }
 
 /// Sends bytes over the board's serial port, a PL011.

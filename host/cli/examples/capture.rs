@@ -4,7 +4,7 @@
 use std::io::{self, BufWriter, Write};
 
 use derrno::Domain;
-use derrno::log::{Record, frame};
+use derrno::log::{MAX_FRAME, Record};
 
 fn main() -> io::Result<()> {
     let wanted: usize = std::env::args().nth(1).and_then(|n| n.parse().ok()).unwrap_or(1_000_000);
@@ -12,12 +12,12 @@ fn main() -> io::Result<()> {
     let (mut written, mut time) = (0, 0);
     let codes: Vec<_> = Domain::ALL.iter().filter_map(|d| d.table()).flat_map(|t| t.rows()).collect();
     for row in codes.iter().cycle() {
-        let mut record = Record::new(row.code()).at(time);
+        let mut record = Record::new(row.code(), time, []);
         if time % 8 == 0 {
-            record = record.times(time % 100 + 2).with([time, 7]);
+            record = Record { count: time % 100 + 2, ..Record::new(record.code, time, [time, 7]) };
         }
-        let mut bytes = [0; frame::MAX_FRAME];
-        let len = frame::encode(&record, &mut bytes).expect("MAX_FRAME bytes are enough");
+        let mut bytes = [0; MAX_FRAME];
+        let len = record.encode_frame(&mut bytes).len();
         out.write_all(&bytes[..len])?;
         time = time.wrapping_add(1);
         written += len;

@@ -2,6 +2,7 @@
 
 #[cfg(feature = "parquet")]
 mod fleet;
+mod frames;
 #[cfg(test)]
 mod tests;
 
@@ -11,11 +12,11 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use anstream::{AutoStream, ColorChoice};
-use derrno::log::Record;
-use derrno::log::frame::{Event, Frames, MAX_FRAME, Why};
+use derrno::log::{MAX_FRAME, Record};
 use indicatif::{ProgressBar, ProgressStyle};
 use rustix::termios::{OptionalActions, tcgetattr, tcsetattr};
 
+use self::frames::{Event, Frames, Why};
 use crate::record::Printer;
 use crate::show::{Failure, Outcome};
 

@@ -36,7 +36,7 @@ impl Printer {
     /// Adds the line of a record.
     pub(crate) fn line(&mut self, record: &Record) {
         let Printer { json, hz, colours, words, lines } = self;
-        let code = record.code();
+        let code = record.code;
         let entry = code.row();
         // Only what a row says is kept; numbers and contexts without a row are too many.
         let place = entry
@@ -49,33 +49,33 @@ impl Printer {
         });
         if *json {
             lines.extend(b"{\"time\":");
-            match record.time() {
+            match Some(record.time) {
                 Some(time) => number(lines, time),
                 None => lines.extend(b"null"),
             }
-            if let (Some(time), Some(hz)) = (record.time(), *hz) {
+            if let (Some(time), Some(hz)) = (Some(record.time), *hz) {
                 lines.extend(b",\"seconds\":");
                 seconds(lines, time, hz);
             }
             lines.extend(b",\"count\":");
-            number(lines, record.count());
+            number(lines, record.count);
             lines.extend(b",\"args\":[");
-            list(lines, record.args(), b',');
+            list(lines, &record.args, b',');
             lines.push(b']');
         } else {
-            match (record.time(), *hz) {
+            match (Some(record.time), *hz) {
                 (Some(time), Some(hz)) => aligned(lines, 17, |lines| seconds(lines, time, hz)),
                 (Some(time), None) => aligned(lines, 10, |lines| number(lines, time)),
                 (None, hz) => aligned(lines, if hz.is_some() { 17 } else { 10 }, |lines| lines.push(b'-')),
             }
             lines.extend(words.head.as_bytes());
-            if record.count() != 1 {
+            if record.count != 1 {
                 lines.extend(b" x");
-                number(lines, record.count());
+                number(lines, record.count);
             }
-            if !record.args().is_empty() {
+            if !record.args.is_empty() {
                 lines.extend(b" [");
-                list(lines, record.args(), b' ');
+                list(lines, &record.args, b' ');
                 lines.push(b']');
             }
         }

@@ -16,6 +16,7 @@ fn main() {
     println!("cargo::rustc-link-search={}", out.display());
     println!("cargo::rustc-link-arg-bins=-Tlink.x");
     println!("cargo::rustc-link-arg-bin=severity=-Tdefmt.x");
+    println!("cargo::rustc-link-arg-bin=log_cost=-Tdefmt.x");
     println!("cargo::rustc-cfg=board=\"{board}\"");
     println!(
         "cargo::rustc-check-cfg=cfg(board, values(\"microbit\", \"mps2-an385\", \"mps2-an386\", \"virt\"))"

@@ -173,7 +173,10 @@ fn journal(bytes: &[u8]) {
                 // SAFETY: the words and the record are alive during the call.
                 let there = unsafe { derrno_fuzz_pop(of_c.as_mut_ptr(), SLOTS, &mut popped) };
                 let expected = rust.pop();
-                assert_eq!((there, popped), (i32::from(expected.is_some()), expected.map_or(CRecord::default(), |r| CRecord::of(&r))));
+                assert_eq!(
+                    (there, popped),
+                    (i32::from(expected.is_some()), expected.map_or(CRecord::default(), |r| CRecord::of(&r)))
+                );
             }
             _ => {
                 // SAFETY: the words and the record are alive during the call.

@@ -1,7 +1,6 @@
 //! What must hold of any answer to any bytes: for the fuzzer's programs and for the property test.
 
-use derrno::log::Record;
-use derrno::log::frame::{Event, Frames, MAX_FRAME, encode};
+use derrno::log::{MAX_FRAME, Record, dump};
 use derrno::wire::{
     Decoded, dqlite, fauna, fluss, grpc, http, http2, json, mqtt, nats, quic, sqlstate, tls, zookeeper,
 };
@@ -103,39 +102,15 @@ pub fn text(bytes: &[u8]) {
     assert_eq!(&buffer[..length], printed.as_bytes());
 }
 
-/// Records and frames: every byte is in one event however the stream is cut, and a record that was
-/// read is written as itself.
+/// Frames and RAM dumps: nothing panics, and a record that was read survives being encoded and decoded.
 pub fn log(bytes: &[u8]) {
-    let events = |piece: usize| {
-        let (mut frames, mut events) = (Frames::new(), Vec::new());
-        for mut input in bytes.chunks(piece) {
-            events.extend(std::iter::from_fn(|| frames.next(&mut input)));
-        }
-        events.extend(frames.finish());
-        events
-    };
-    let whole = events(bytes.len().max(1));
-    assert_eq!(records(&whole), records(&events(3)), "{bytes:?}");
-    let length: usize = whole
-        .iter()
-        .map(|event| match *event {
-            Event::Record { bytes, .. } | Event::Skipped { bytes, .. } | Event::Idle { bytes } => bytes,
-        })
-        .sum();
-    assert_eq!(length, bytes.len(), "{bytes:?}: every byte is in one event");
-    for record in records(&whole).into_iter().chain(Record::decode(bytes).ok().map(|(record, _)| record)) {
-        let mut frame = [0; MAX_FRAME];
-        let length = encode(&record, &mut frame).expect("MAX_FRAME bytes are enough");
-        let mut frames = Frames::new();
-        let event = frames.next(&mut &frame[1..length]); // after the 0x00 that begins it
-        assert!(matches!(event, Some(Event::Record { record: again, .. }) if again == record), "{record:?}");
+    let round_trip = |record: &Record| Record::from_frame(record.encode_frame(&mut [0; MAX_FRAME]));
+    for record in bytes.split(|byte| *byte == 0).flat_map(Record::from_frame) {
+        assert_eq!(round_trip(&record), Ok(record));
     }
-}
-
-fn records(events: &[Event]) -> Vec<Record> {
-    let record = |event: &Event| match event {
-        Event::Record { record, .. } => Some(*record),
-        _ => None,
-    };
-    events.iter().filter_map(record).collect()
+    // The fuzzer would take long to find the magic numbers, so they are supplied.
+    let start = [0x6e72_7264u32, 0x9a4c_31e7, 3, 3, 3].map(u32::to_le_bytes).concat();
+    for dump in dump::find(&[&start, bytes].concat()) {
+        assert!(dump.records.iter().all(|record| round_trip(record).is_ok()), "{dump:?}");
+    }
 }

@@ -4,7 +4,7 @@
 use std::path::Path;
 
 use derrno::Domain;
-use derrno::log::{Record, frame};
+use derrno::log::{MAX_FRAME, Record};
 
 fn main() -> std::io::Result<()> {
     let folder = std::env::args().nth(1).expect("usage: seeds FOLDER");
@@ -22,8 +22,8 @@ fn main() -> std::io::Result<()> {
         let code = row.code();
         let name = format!("{}-{}-{}", code.domain(), code.native(), code.context());
         write("text", &name, code.to_string().as_bytes())?;
-        let mut bytes = [0; frame::MAX_FRAME];
-        let length = frame::encode(&Record::new(code), &mut bytes).expect("MAX_FRAME bytes are enough");
+        let mut bytes = [0; MAX_FRAME];
+        let length = Record::new(code, 0, []).encode_frame(&mut bytes).len();
         write("log", &name, &bytes[..length])?;
     }
     Ok(())

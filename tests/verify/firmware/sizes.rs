@@ -18,7 +18,7 @@ const USES: [(&str, &str, Option<u64>); 10] = [
     ("names", "the same, with names", None),
     ("messages", "the same, with names and sentences", None),
     ("frame", "write a record as a frame", None),
-    ("journal", "resume a journal, push a record, take one", None),
+    ("logger", "a complete logger, with crash handlers and the verdicts of errno", Some(4096)),
     ("retry", "the retry engine, all of it, with a caller", Some(2700)),
     (ENGINE, ENGINE_IS, Some(2400)),
 ];
@@ -77,8 +77,6 @@ const LOOKUPS: [&str; 10] =
 
 /// What the program `cost` tells of a board, in instructions and bytes.
 struct Cost {
-    frame: u64,
-    push: u64,
     stack: u64,
     /// Executed on average, and in the listing.
     lookups: Vec<(u64, u64)>,
@@ -94,8 +92,7 @@ fn cost(board: &Board) -> Cost {
     let mut words =
         said.chunks(4).map(|word| u32::from_le_bytes(word.try_into().expect("whole words")).into());
     let mut word = || words.next().expect("as many words as the program sends");
-    let [length, calls, known, nothing_at_all, frame, push, stack, no_lookup]: [u64; 8] =
-        std::array::from_fn(|_| word());
+    let [length, calls, known, stack, no_lookup]: [u64; 5] = std::array::from_fn(|_| word());
     let by = |calls: u64| {
         move |ticks: u64, nothing: u64| ((ticks - nothing) * length + known * calls / 2) / (known * calls)
     };
@@ -108,13 +105,7 @@ fn cost(board: &Board) -> Cost {
     let kinds: Vec<u64> = (0..kinds).map(|_| by(calls)(word(), nothing)).collect();
     let average = kinds.iter().sum::<u64>() / kinds.len() as u64;
     let dearest = kinds.into_iter().max().expect("there are kinds");
-    Cost {
-        frame: each(frame, nothing_at_all),
-        push: each(push, nothing_at_all),
-        stack,
-        lookups: lookups.into(),
-        decision: [average, dearest, decision_stack],
-    }
+    Cost { stack, lookups: lookups.into(), decision: [average, dearest, decision_stack] }
 }
 
 #[test]
@@ -128,8 +119,6 @@ fn a_call_costs_the_instructions_that_are_written_down() {
         &[
             heading("instructions, on average") + "\n",
             line("classify a code of ZooKeeper", |cost| cost.lookups[1].0),
-            line("write a record with a time as a frame", |cost| cost.frame),
-            line("push a record to a journal", |cost| cost.push),
             line("decide what follows a failure, with the state of a server", |cost| cost.decision[0]),
             line("the same for the dearest kind", |cost| cost.decision[1]),
             line("bytes of stack of classify", |cost| cost.stack),

@@ -46,7 +46,7 @@ impl Sink for Rows {
         if self.words.len() > 1 << 16 {
             self.words.clear(); // numbers without a row may be many
         }
-        let code = record.code();
+        let code = record.code;
         let words = self.words.entry(code).or_insert_with(|| {
             let verdict = code.verdict();
             let (kind, advice, effect) =
@@ -54,12 +54,12 @@ impl Sink for Rows {
             [&code.to_string(), kind, advice, effect, verdict.severity().name(), verdict.lost().name()]
                 .map(text)
         });
-        let args: Vec<_> = record.args().iter().map(u32::to_string).collect();
+        let args: Vec<_> = record.args.iter().map(u32::to_string).collect();
         let own = [
             self.device.clone(),
             self.received.clone(),
-            record.time().map_or(Cell::Null, |time| Cell::Number(time.into())),
-            Cell::Number(record.count().into()),
+            Cell::Number(record.time.into()),
+            Cell::Number(record.count.into()),
             if args.is_empty() { Cell::Null } else { text(&args.join(" ")) },
         ];
         self.table.push(own.into_iter().chain(words.iter().cloned()))

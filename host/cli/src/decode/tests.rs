@@ -1,7 +1,7 @@
 //! Captures that are cut or damaged anywhere, without a process for each.
 
 use derrno::Domain;
-use derrno::log::{Record, frame};
+use derrno::log::{MAX_FRAME, Record};
 
 use super::Decoder;
 use crate::record::Printer;
@@ -9,11 +9,11 @@ use crate::record::Printer;
 /// One record for the first of each so many rows of the tables, and the capture of them.
 fn every(step: usize) -> (Vec<Record>, Vec<u8>) {
     let rows = Domain::ALL.iter().flat_map(|domain| domain.table().expect("all features are on").rows());
-    let records = (0..).zip(rows.step_by(step)).map(|(time, row)| Record::new(row.code()).at(time));
+    let records = (0..).zip(rows.step_by(step)).map(|(time, row)| Record::new(row.code(), time, []));
     let records: Vec<_> = records.collect();
-    let mut bytes = [0; frame::MAX_FRAME];
+    let mut bytes = [0; MAX_FRAME];
     let frames = records.iter().map(|record| {
-        let len = frame::encode(record, &mut bytes).expect("MAX_FRAME bytes are enough");
+        let len = record.encode_frame(&mut bytes).len();
         bytes[..len].to_vec()
     });
     let capture = frames.collect::<Vec<_>>().concat();

@@ -4,7 +4,7 @@ use std::io::{BufRead, BufReader, Read, Write};
 use std::path::PathBuf;
 use std::process::{Child, Output, Stdio};
 
-use derrno::log::{Record, frame};
+use derrno::log::{MAX_FRAME, Record};
 use derrno::{Code, Domain};
 use rustix::pty::{OpenptFlags, grantpt, openpt, ptsname, unlockpt};
 use rustix::termios::{LocalModes, tcgetattr};
@@ -12,8 +12,8 @@ use rustix::termios::{LocalModes, tcgetattr};
 use crate::tool::{derrno, fails};
 
 pub(crate) fn push(record: &Record, capture: &mut Vec<u8>) {
-    let mut bytes = [0; frame::MAX_FRAME];
-    let len = frame::encode(record, &mut bytes).expect("MAX_FRAME bytes are enough");
+    let mut bytes = [0; MAX_FRAME];
+    let len = record.encode_frame(&mut bytes).len();
     capture.extend(&bytes[..len]);
 }
 
@@ -58,11 +58,11 @@ fn checked(args: &[&str], bytes: &[u8]) -> (Vec<String>, u64) {
 fn a_record_is_a_line() {
     let code = |text: &str| text.parse::<Code>().expect("a code");
     let mut capture = Vec::new();
-    push(&Record::new(code("zookeeper:NONODE")).at(1234).times(3).with([7, 9]), &mut capture);
-    push(&Record::new(code("fauna:time_out@503")), &mut capture);
-    push(&Record::new(code("0x8001:-7")).at(u32::MAX).with([1]), &mut capture);
-    push(&Record::new(code("zookeeper:-9999")).at(0).times(0), &mut capture);
-    push(&Record::new(code("zookeeper:-4")).at(1), &mut capture);
+    push(&Record { count: 3, ..Record::new(code("zookeeper:NONODE"), 1234, [7, 9]) }, &mut capture);
+    push(&Record::new(code("fauna:time_out@503"), 0, []), &mut capture);
+    push(&Record::new(code("0x8001:-7"), u32::MAX, [1]), &mut capture);
+    push(&Record { count: 0, ..Record::new(code("zookeeper:-9999"), 0, []) }, &mut capture);
+    push(&Record::new(code("zookeeper:-4"), 1, []), &mut capture);
     let (mut lines, _) = checked(&[], &capture);
     for (line, listed) in [(0, "zookeeper:NONODE"), (1, "fauna:time_out@503"), (4, "zookeeper:-4")] {
         lines[line] = lines[line].replace(code(listed).message().expect("listed"), "{message}");
@@ -80,7 +80,7 @@ fn a_record_is_a_line() {
     // A row answers for contexts that have none of their own; each keeps its number.
     let mut contexts = Vec::new();
     for context in [0, 7, 9] {
-        push(&Record::new(code("zookeeper:-101").in_context(context)), &mut contexts);
+        push(&Record::new(code("zookeeper:-101").in_context(context), 0, []), &mut contexts);
     }
     let (lines, _) = checked(&[], &contexts);
     for (line, code) in
@@ -113,21 +113,21 @@ fn a_record_is_a_line() {
 #[test]
 fn every_code_is_decoded_and_nothing_is_lost() {
     let rows = Domain::ALL.iter().flat_map(|domain| domain.table().expect("all features are on").rows());
-    let records: Vec<_> = (0..).zip(rows).map(|(time, row)| Record::new(row.code()).at(time)).collect();
+    let records: Vec<_> = (0..).zip(rows).map(|(time, row)| Record::new(row.code(), time, [])).collect();
     let mut capture = Vec::new();
     records.iter().for_each(|record| push(record, &mut capture));
     let (lines, lost) = checked(&[], &capture);
     assert_eq!((lines.len(), lost), (records.len(), 0));
     for (line, record) in lines.iter().zip(&records) {
-        let code = record.code();
+        let code = record.code;
         assert!(line.contains(&format!(" {code}: {}, ", code.verdict().kind())), "{line}");
         assert!(line.ends_with(code.message().expect("a listed code")), "{line}");
     }
     let (lines, _) = checked(&["--json"], &capture);
     for (line, record) in lines.iter().zip(&records) {
         let object: serde_json::Value = serde_json::from_str(line).expect("JSON");
-        assert_eq!(object["code"], record.code().to_string());
-        assert_eq!(object["message"], record.code().message().expect("a listed code"));
+        assert_eq!(object["code"], record.code.to_string());
+        assert_eq!(object["message"], record.code.message().expect("a listed code"));
     }
 }
 
@@ -135,7 +135,7 @@ fn every_code_is_decoded_and_nothing_is_lost() {
 fn the_summary_names_each_loss() {
     let code = Code::new(Domain::RAFT, 1);
     let mut capture = b"b\x07ot\0\0".to_vec();
-    push(&Record::new(code), &mut capture);
+    push(&Record::new(code, 0, []), &mut capture);
     let good = capture[7..].to_vec();
     let mut bad = good.clone();
     bad[3] ^= 0x10;
@@ -172,7 +172,7 @@ fn input_that_cannot_be_read_is_an_error() {
 /// What a program prints beside its frames is read by people, and nothing is lost.
 #[test]
 fn text_between_frames_is_passed_on() {
-    let record = Record::new(Code::new(Domain::RAFT, 1));
+    let record = Record::new(Code::new(Domain::RAFT, 1), 0, []);
     let mut capture = b"boot ok\r\nversion 3".to_vec();
     push(&record, &mut capture);
     capture.extend(b"21.5 \xc2\xb0C\n");
@@ -221,7 +221,7 @@ fn a_growing_file_is_followed() {
     let (mut child, mut lines) = follow(path.to_str().expect("UTF-8"));
     for time in 0..3 {
         let mut bytes = Vec::new();
-        push(&Record::new(Code::new(Domain::RAFT, 1)).at(time), &mut bytes);
+        push(&Record::new(Code::new(Domain::RAFT, 1), time, []), &mut bytes);
         let (first, second) = bytes.split_at(3);
         file.write_all(first).expect("writes");
         file.write_all(second).expect("writes");
@@ -250,7 +250,7 @@ fn a_serial_device_hands_over_every_byte() {
     let mut device = std::fs::File::from(device);
     // Arguments that a terminal would take for return, end, interrupt, stop.
     let mut bytes = Vec::new();
-    push(&Record::new(Code::new(Domain::RAFT, 1)).at(13).with([10, 4, 3, 19]), &mut bytes);
+    push(&Record::new(Code::new(Domain::RAFT, 1), 13, [10, 4, 3, 19]), &mut bytes);
     device.write_all(&bytes).expect("writes");
     assert!(line(&mut lines).contains(" [10 4 3 19]: "));
     drop(device);

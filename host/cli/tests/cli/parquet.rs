@@ -64,8 +64,8 @@ fn a_fleet_becomes_one_table() {
     let _ = std::fs::remove_dir_all(&home);
     std::fs::create_dir_all(home.join("logs/7")).expect("a scratch folder");
     let mut capture = b"boot ok\n".to_vec();
-    push(&Record::new(Code::new(Domain::ZOOKEEPER, -112)).at(1234).times(3).with([7, 9]), &mut capture);
-    push(&Record::new(Code::new(Domain::ZOOKEEPER, -9999)), &mut capture);
+    push(&Record { count: 3, ..Record::new(Code::new(Domain::ZOOKEEPER, -112), 1234, [7, 9]) }, &mut capture);
+    push(&Record::new(Code::new(Domain::ZOOKEEPER, -9999), 0, []), &mut capture);
     for name in ["pump-1.log", "7/10.0.0.7", "7/empty"] {
         std::fs::write(home.join("logs").join(name), if name == "7/empty" { &[] } else { &capture[..] })
             .expect("a scratch file");

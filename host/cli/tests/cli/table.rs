@@ -4,7 +4,7 @@ use std::io::Write;
 use std::path::PathBuf;
 use std::process::Stdio;
 
-use derrno::log::{Record, frame};
+use derrno::log::{MAX_FRAME, Record};
 use derrno::{Code, Domain};
 
 use crate::tool::{derrno, fails, prints};
@@ -47,8 +47,8 @@ fn a_log_of_ones_own_domain_is_decoded_by_name() {
         Code::new(Domain::new(0x8001), 9),
         Code::new(Domain::new(0x8002), 7),
     ] {
-        let mut bytes = [0; frame::MAX_FRAME];
-        let len = frame::encode(&Record::new(code).at(5), &mut bytes).expect("it fits");
+        let mut bytes = [0; MAX_FRAME];
+        let len = Record::new(code, 5, []).encode_frame(&mut bytes).len();
         log.extend(&bytes[..len]);
     }
     assert_eq!(

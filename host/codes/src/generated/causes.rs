@@ -3715,4 +3715,6 @@ pub(crate) static CAUSES: &[&[CauseGroup]] = &[
         Cause { summary: "each worker has connections of its own", label: "each worker has connections of its own", check: "stats conns", fix: "share them in a pool, or raise -c of the server, 1024 by default", source: "https://github.com/crowbar/crowbar-openstack/pull/1372", patterns: &[], conclusive: false, requires_match: false, omit_check: false, harmless: false },
     ] },
 ],
+&[ // boot
+],
 ];

@@ -4019,4 +4019,6 @@ pub(crate) static DETAILS: &[&[(u16, D)]] = &[
     (61, D { mentions: Nothing, prints: &[(C::new("memcached_strerror"), "SERVER HAS FAILED AND IS DISABLED UNTIL TIMED RETRY"),], ..D::NONE }),
     (62, D { mentions: Nothing, prints: &[(C::new("memcached_strerror"), "SERVER FAILED TO ALLOCATE OBJECT"),], ..D::NONE }),
 ],
+&[ // boot
+],
 ];

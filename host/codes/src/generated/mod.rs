@@ -266,4 +266,5 @@ pub static ALL: &[Domain] = &[
     Domain { number: 44, name: "memcached", system: "memcached", space: Space::Numbers, summary: "What libmemcached returns, and (in a context) the status of memcached's binary protocol.", source: "libmemcached-1.0/types/return.h 1.1.4; memcached/protocol_binary.h, proto_text.c 1.6.18", classes: "", status_is_context: false, span: 1..=0, primary_mask: -1, contexts: &[
         Context { name: "BINARY", number: 1, label: "as a status of the binary protocol", description: "Context: a status of the binary protocol.", patterns: &[] },
         Context { name: "CONNECT", number: 2, label: "while it connects", description: "Context: no connection was made, and nothing was sent.", patterns: &["connection refused", "econnrefused"] },], unlisted: &[], ranges: &[] },
+    Domain { number: 45, name: "boot", system: "boot", space: Space::Numbers, summary: "Resets, panics, faults and watchdog timeouts of a device.", source: "derrno's firmware logger", classes: "", status_is_context: false, span: 1..=0, primary_mask: -1, contexts: &[], unlisted: &[], ranges: &[] },
 ];

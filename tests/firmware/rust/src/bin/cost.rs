@@ -1,7 +1,6 @@
 //! What derrno costs in instructions and in stack: raw ticks for the host to make a table of.
 //!
-//! Sends numbers of 32 bits: [`LOOP`] and [`CALLS`]; ticks of a loop of that many instructions; ticks of
-//! that many calls of a function that does nothing, of encoding a frame, of pushing to a journal; bytes of
+//! Sends numbers of 32 bits: [`LOOP`] and [`CALLS`]; ticks of a loop of that many instructions; bytes of
 //! stack below the caller of `classify`; ticks of that many lookups that end at once, that are a load, of each
 //! domain, and of any; then of the retry engine: ticks of that many decisions about each kind after a doubt, of
 //! deciding nothing, and bytes of stack of a decision.
@@ -10,10 +9,8 @@
 #![no_main]
 
 use core::hint::black_box;
-use core::mem::MaybeUninit;
 use core::sync::atomic::{AtomicU32, Ordering::Relaxed};
 
-use derrno::log::{Journal, Record, frame};
 use derrno::retry::{Request, Server};
 use derrno::{Code, Domain, Kind, Situation, Verdict};
 use derrno_firmware::board::{start_clock, ticks};
@@ -39,12 +36,6 @@ fn time(work: impl FnOnce()) -> u32 {
     work();
     ticks().wrapping_sub(start)
 }
-
-fn calls(work: fn(i32)) -> u32 {
-    time(|| (0..CALLS).for_each(|i| black_box(work)(black_box(i))))
-}
-
-fn nothing(_: i32) {}
 
 /// What is looked up: codes of a domain in turn, each second one so changed that it is unlisted.
 fn codes(domain: Domain) -> impl Iterator<Item = Code> {
@@ -92,17 +83,6 @@ fn any(domain: Domain, native: i32) -> Verdict {
     derrno::classify(domain, native)
 }
 
-/// A record with a time, each time of another code.
-fn record(i: i32) -> Record {
-    Record::new(Code::new(Domain::ZOOKEEPER, -101 - i)).at(100_000)
-}
-
-fn encode(i: i32) {
-    let mut buffer = [0; frame::MAX_FRAME];
-    black_box(frame::encode(&record(i), &mut buffer).is_some());
-    black_box(&buffer);
-}
-
 /// How far down the stack a function writes.
 #[inline(never)]
 fn stack(work: fn(Domain, i32) -> Verdict, native: i32) -> u32 {
@@ -122,15 +102,6 @@ fn stack(work: fn(Domain, i32) -> Verdict, native: i32) -> u32 {
     black_box(black_box(work)(Domain::ZOOKEEPER, black_box(native)));
     // SAFETY: the words painted above.
     (1..=256).rev().find(|i| unsafe { word(*i).read_volatile() } != PAINT).unwrap_or(0) as u32 * 4
-}
-
-#[unsafe(link_section = ".uninit.journal")]
-static mut JOURNAL: MaybeUninit<Journal<8>> = MaybeUninit::uninit();
-
-fn push(i: i32) {
-    // SAFETY: every bit pattern is a valid journal, and nothing else reaches this one.
-    let journal = unsafe { (*(&raw const JOURNAL)).assume_init_ref() };
-    journal.push(&record(i), Kind::NOT_FOUND);
 }
 
 /// What a decision needs, where its caller's stack is not.
@@ -162,15 +133,10 @@ fn decisions(kind: u8, decide: fn(Domain, i32) -> Verdict) -> u32 {
 fn main() -> ! {
     start_clock();
     black_box(&WORDS);
-    // SAFETY: as in `push`.
-    unsafe { (*(&raw const JOURNAL)).assume_init_ref() }.clear();
     let numbers = [
         LOOP,
         CALLS as u32,
         time(known),
-        calls(nothing),
-        calls(encode),
-        calls(push),
         stack(zookeeper, -101),
         lookups(codes(Domain::SQLITE), no_lookup),
         lookups(codes(Domain::SQLITE), floor),

@@ -6,7 +6,6 @@
 
 use core::cell::UnsafeCell;
 
-use derrno::log::Record;
 use derrno::{Code, Domain, classify};
 use derrno_firmware::{done, entry, host};
 
@@ -35,19 +34,19 @@ unsafe impl defmt::Logger for Logger {
     }
 }
 
-const SEEN: [Record; 5] = [
-    Record::new(Code::new(Domain::ZOOKEEPER, -101)).at(10),
-    Record::new(Code::new(Domain::DQLITE, 1001).in_context(1)).at(0x1_0000).times(300),
-    Record::new(Code::new(Domain::SQLITE, 11)).with([3, 70_000]),
-    Record::new(Code::new(Domain::ZOOKEEPER, -9999)),
-    Record::new(Code::new(Domain::new(0x8001), 7)),
+const SEEN: [Code; 5] = [
+    Code::new(Domain::ZOOKEEPER, -101),
+    Code::new(Domain::DQLITE, 1001).in_context(1),
+    Code::new(Domain::SQLITE, 11),
+    Code::new(Domain::ZOOKEEPER, -9999),
+    Code::new(Domain::new(0x8001), 7),
 ];
 
 #[entry]
 fn main() -> ! {
-    for record in &SEEN {
-        let verdict = classify(record.code().domain(), record.code().native());
-        derrno::by_severity!(verdict, "{}: {}", record, verdict);
+    for code in &SEEN {
+        let verdict = classify(code.domain(), code.native());
+        derrno::by_severity!(verdict, "{}: {}", code, verdict);
     }
     defmt::info!("an answer without error: {}", derrno::zookeeper::classify(0));
     done()

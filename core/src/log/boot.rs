@@ -1,0 +1,52 @@
+//! The codes of the `boot` domain. The logger has their severities built in, so it does not link the domain's table.
+
+use crate::code::Code;
+use crate::domain::Domain;
+use crate::vocabulary::Severity;
+
+#[cfg(feature = "logger")]
+pub(super) const PANIC: Code = Code::new(Domain::BOOT, 16);
+#[cfg(feature = "logger")]
+pub(super) const FAULT: Code = Code::new(Domain::BOOT, 17);
+#[cfg(feature = "logger")]
+pub(super) const WATCHDOG: Code = Code::new(Domain::BOOT, 18);
+pub(super) const DROPPED: Code = Code::new(Domain::BOOT, 19);
+
+/// Why the device started. Read it from the reset status register of your microcontroller.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[non_exhaustive]
+pub enum ResetReason {
+    /// The reason is not known.
+    Unknown = 1,
+    /// Power was applied.
+    PowerOn = 2,
+    /// The reset pin was asserted.
+    Pin = 3,
+    /// The firmware or a debugger requested the reset.
+    Software = 4,
+    /// The device woke from deep sleep.
+    Wake = 5,
+    /// The supply voltage dropped too low.
+    Brownout = 6,
+    /// The watchdog timer expired.
+    Watchdog = 7,
+    /// The processor faulted inside a fault handler.
+    Lockup = 8,
+}
+
+impl ResetReason {
+    /// Returns the code in the `boot` domain.
+    #[must_use]
+    pub const fn code(self) -> Code {
+        Code::new(Domain::BOOT, self as i32)
+    }
+
+    /// Returns the severity of that code.
+    #[must_use]
+    pub const fn severity(self) -> Severity {
+        match self {
+            ResetReason::Brownout | ResetReason::Watchdog | ResetReason::Lockup => Severity::ERROR,
+            _ => Severity::INFO,
+        }
+    }
+}

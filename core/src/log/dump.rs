@@ -1,0 +1,85 @@
+//! Finds journals in a dump of a device's RAM.
+
+use std::vec::Vec;
+
+use super::journal::memory::MAGIC;
+use super::journal::{Header, MAX_SLOTS, RawJournal, Slot};
+use super::record::Record;
+use crate::vocabulary::Severity;
+
+/// A journal that was found in a dump.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Dump {
+    /// The position of the journal in the dump, in bytes.
+    pub offset: usize,
+    /// The number of slots.
+    pub slots: usize,
+    /// Whether the dump ends inside the journal. The events in the missing slots are reported as dropped.
+    pub truncated: bool,
+    /// The number of corrupt slots. Their events are reported as dropped.
+    pub corrupt: usize,
+    /// The number of the boot during which the dump was taken.
+    pub boot: u16,
+    /// The image ID of the firmware, or 0 if it is not known.
+    pub image: u32,
+    /// The records that the device would have sent next, oldest first.
+    pub records: Vec<Record>,
+}
+
+/// Returns the journals in a dump of a little-endian device. The dump may start at any address and contain anything.
+#[must_use]
+pub fn find(bytes: &[u8]) -> Vec<Dump> {
+    let (mut dumps, mut offset) = (Vec::new(), 0);
+    while let Some(rest) = bytes.get(offset..).filter(|rest| !rest.is_empty()) {
+        match slot_count(rest) {
+            Some(slots) => {
+                dumps.push(read(rest, offset, slots));
+                offset += length(slots);
+            }
+            None => offset += 1,
+        }
+    }
+    dumps
+}
+
+fn length(slots: usize) -> usize {
+    size_of::<Header>() + slots * size_of::<Slot>()
+}
+
+/// Returns a function that reads the next word, or 0 after the end.
+fn words(mut bytes: &[u8]) -> impl FnMut() -> u32 {
+    move || {
+        let Some((word, rest)) = bytes.split_first_chunk() else { return 0 };
+        bytes = rest;
+        u32::from_le_bytes(*word)
+    }
+}
+
+/// Returns the number of slots if the bytes start like a journal, apart from at most one word.
+fn slot_count(bytes: &[u8]) -> Option<usize> {
+    let mut next = words(bytes);
+    let wrong_magic = usize::from(next() != MAGIC[0]) + usize::from(next() != MAGIC[1]);
+    if wrong_magic > 1 {
+        return None;
+    }
+    let copies @ [a, b, c] = [next(), next(), next()];
+    let slots = if a == b { a } else { c };
+    let wrong = wrong_magic + copies.iter().filter(|copy| **copy != slots).count();
+    Some(slots as usize).filter(|slots| wrong <= 1 && (1..=MAX_SLOTS).contains(slots))
+}
+
+fn read(bytes: &[u8], offset: usize, count: usize) -> Dump {
+    let (header, slots) = (Header::new(), (0..count).map(|_| Slot::new()).collect::<Vec<_>>());
+    let mut next = words(bytes);
+    header.fill(&mut next);
+    slots.iter().for_each(|slot| slot.fill(&mut next));
+
+    let journal = RawJournal::new(&header, &slots);
+    let corrupt = journal.repair();
+    let drain = || journal.peek(Severity::INFO).filter(|record| journal.confirm(record.sequence));
+    // Besides the slots there are the outbox and a final report of dropped events. The limit stops a forged journal.
+    let records = core::iter::from_fn(drain).take(count + 2).collect();
+    let truncated = bytes.len() < length(count);
+    Dump { offset, slots: count, truncated, corrupt, boot: journal.boot(), image: journal.image(), records }
+}

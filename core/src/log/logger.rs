@@ -1,0 +1,182 @@
+//! The journal that tasks and interrupt handlers share.
+
+use core::panic::PanicInfo;
+use core::sync::atomic::AtomicBool;
+use core::sync::atomic::Ordering::Relaxed;
+
+use super::boot::{self, ResetReason};
+use super::journal::memory::place_of;
+use super::journal::{Memory, RawJournal};
+use super::record::Record;
+use crate::ToCode;
+use crate::code::Code;
+use crate::vocabulary::Severity;
+
+/// Set by the first panic or fault.
+static CRASHED: AtomicBool = AtomicBool::new(false);
+
+/// Set by the second one, which the clock may have caused while the first was being logged.
+static SKIP_CLOCK: AtomicBool = AtomicBool::new(false);
+
+/// A log of recent errors in RAM. Declare it with [`journal!`](crate::journal).
+///
+/// - A repeat of an error at the same call site is merged into the existing record, which keeps the arguments of the first event
+///   and the times of the first and the last.
+/// - When every slot is in use, the oldest of the least severe records is dropped. The next record that is sent reports how many
+///   events were dropped. The count is exact while fewer than 2<sup>32</sup> events are waiting.
+/// - The records survive a reset, even one in the middle of a write. A corrupt word loses at most one record.
+///
+/// Every method may be called from any task or interrupt handler. Each one holds a [critical section] for a time that is proportional
+/// to the number of slots. The first call after a reset takes longer, because it verifies the records.
+///
+/// [critical section]: https://docs.rs/critical-section
+#[derive(Debug)]
+pub struct Journal<'a> {
+    raw: RawJournal<'a>,
+    clock: fn() -> u32,
+    recovered: AtomicBool,
+}
+
+impl<'a> Journal<'a> {
+    /// Creates a journal that continues with the records in `memory`. `clock` returns the milliseconds since boot.
+    ///
+    /// [`log!`](crate::log!) only reaches the journal that [`journal!`](crate::journal) declares. Use this function in tests.
+    #[must_use]
+    pub const fn new<const N: usize>(memory: &'a Memory<N>, clock: fn() -> u32) -> Journal<'a> {
+        Journal { raw: memory.raw(), clock, recovered: AtomicBool::new(false) }
+    }
+
+    /// Logs the reason for the reset and the version of the firmware. Call it once at startup, as soon as the clock works.
+    ///
+    /// The record also contains a hash of the program's code, with which `derrno decode` recognizes the right ELF file. Computing it
+    /// reads all the code once, with interrupts enabled.
+    pub fn log_boot(&self, reason: ResetReason, version: u32) {
+        let hash = |hash: u32, word: &u32| (hash.rotate_left(5) ^ word).wrapping_mul(0x9e37_79b1);
+        let image = derrno_rt::text().iter().fold(0, hash);
+        self.log(reason.code(), reason.severity(), 0, &[version, image]);
+        self.lock(|raw| raw.set_image(image));
+    }
+
+    /// Logs an event with an explicit severity and call site (0 for none). Arguments after the fourth are ignored.
+    ///
+    /// [`log!`](crate::log!) supplies the severity and the site for you.
+    #[inline(never)]
+    pub fn log(&self, code: Code, severity: Severity, site: u32, args: &[u32]) {
+        let time = if SKIP_CLOCK.load(Relaxed) { 0 } else { (self.clock)() };
+        self.lock(|raw| raw.log(code, severity, site, time, args));
+    }
+
+    /// Returns the oldest record without removing it, or `None` if there is nothing to send.
+    ///
+    /// Every call returns the same record until you [`confirm`](Self::confirm) it, so a send that fails, is cancelled or is
+    /// interrupted by a reset loses nothing. Later events go into a new record.
+    #[must_use]
+    pub fn peek(&self) -> Option<Record> {
+        self.lock(|raw| raw.peek(Severity::INFO))
+    }
+
+    /// Removes a record that [`peek`](Self::peek) returned, after it has been sent. Does nothing if it was already removed.
+    pub fn confirm(&self, record: &Record) {
+        self.lock(|raw| raw.confirm(record.sequence));
+    }
+
+    /// Returns the number of the current boot, counted from 1. It starts again after a power loss, unless a `Store` continues it.
+    #[must_use]
+    pub fn boot_count(&self) -> u16 {
+        self.lock(RawJournal::boot)
+    }
+
+    #[inline(always)]
+    pub(super) fn lock<T>(&self, operation: impl FnOnce(&RawJournal<'a>) -> T) -> T {
+        critical_section::with(|_| {
+            if !self.recovered.load(Relaxed) {
+                self.recover();
+            }
+            operation(&self.raw)
+        })
+    }
+
+    #[cold]
+    #[inline(never)]
+    fn recover(&self) {
+        self.raw.recover();
+        self.recovered.store(true, Relaxed);
+    }
+}
+
+/// Adds [`log_err`](LogErr::log_err) to `Result`.
+pub trait LogErr: Sized {
+    /// Logs the error, if there is one, with this call site. Returns the result unchanged.
+    ///
+    /// ```
+    /// use derrno::log::LogErr;
+    /// # derrno::journal!(JOURNAL, slots = 4, clock = || 0);
+    /// # fn read_sensor() -> Result<u16, derrno::Code> { Err(derrno::errno::code(5)) }
+    /// let level = read_sensor().log_err().unwrap_or(0);
+    /// assert!(JOURNAL.peek().is_some());
+    /// ```
+    #[must_use = "logging an error does not handle it; use `.ok()` to ignore it"]
+    fn log_err(self) -> Self;
+}
+
+impl<T, E: ToCode> LogErr for Result<T, E> {
+    #[inline(always)]
+    fn log_err(self) -> Self {
+        if let Err(error) = &self {
+            private::log(error, derrno_rt::site::<0>(), []);
+        }
+        self
+    }
+}
+
+/// Logs a panic with its location. The message is not logged. [`crash_handlers!`](crate::crash_handlers) calls this for you.
+pub fn log_panic(info: &PanicInfo<'_>) {
+    let args = info.location().map_or([0; 4], |location| {
+        let file = location.file();
+        [location.line(), location.column(), file.as_ptr().addr() as u32, file.len() as u32]
+    });
+    log_crash(boot::PANIC, 0, &args);
+}
+
+/// Logs a processor fault. [`crash_handlers!`](crate::crash_handlers) calls this for you.
+///
+/// `pc` is the faulting instruction, `lr` the return address, `status` the CFSR on Cortex-M or `mcause` on RISC-V, and `address` the
+/// address that was accessed. Pass 0 for anything that is not known.
+pub fn log_fault(pc: u32, lr: u32, status: u32, address: u32) {
+    log_crash(boot::FAULT, pc, &[lr, status, address]);
+}
+
+/// Logs that the watchdog is about to reset the device. Call it from the watchdog's early-warning interrupt, or from a supervisor
+/// task. `task` is any number that identifies what stalled.
+pub fn log_watchdog(task: u32) {
+    derrno_rt::log(place_of(boot::WATCHDOG), boot::WATCHDOG.native(), 0, Severity::FATAL.number(), &[task]);
+}
+
+fn log_crash(code: Code, site: u32, args: &[u32]) {
+    SKIP_CLOCK.store(CRASHED.load(Relaxed), Relaxed);
+    CRASHED.store(true, Relaxed);
+    derrno_rt::log(place_of(code), code.native(), site, Severity::FATAL.number(), args);
+}
+
+/// What the macros expand to. This is not part of the API.
+pub mod private {
+    pub use derrno_rt as rt;
+
+    use super::{Journal, Severity, ToCode, place_of};
+    use crate::log::journal::memory::code_of;
+    use crate::log::record::MAX_ARGS;
+
+    /// The body of `log!`.
+    #[inline(always)]
+    pub fn log<const N: usize>(error: &(impl ToCode + ?Sized), site: u32, args: [u32; N]) {
+        const { assert!(N <= MAX_ARGS, "`log!` takes at most 4 arguments after the error") };
+        let code = error.code();
+        rt::log(place_of(code), code.native(), site, error.verdict().severity().number(), &args);
+    }
+
+    /// The body of the function that `journal!` exports.
+    #[inline(always)]
+    pub fn dispatch(journal: &Journal<'_>, place: u32, native: i32, site: u32, severity: u8, args: &[u32]) {
+        journal.log(code_of(place, native as u32), Severity::from_number(severity), site, args);
+    }
+}

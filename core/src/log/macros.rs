@@ -1,0 +1,112 @@
+//! The logger's macros. The `unsafe` attributes in their expansions do not trigger `#![forbid(unsafe_code)]` in the caller.
+
+/// Declares the program's [`Journal`](crate::log::Journal), which [`log!`](crate::log!) writes to.
+///
+/// ```
+/// # fn now_ms() -> u32 { 0 }
+/// derrno::journal!(JOURNAL, slots = 16, clock = now_ms);
+/// ```
+///
+/// - `slots` is the number of records to keep, from 1 to 255. The journal takes `164 + 52 * slots` bytes of RAM.
+/// - `clock` is a `fn() -> u32` that returns the milliseconds since boot. It is called wherever you log, including interrupt handlers.
+/// - An optional `section = ".name"` names a linker section that the startup code does not initialize. The default on bare-metal
+///   targets is `.uninit.derrno`, which `cortex-m-rt` and `riscv-rt` provide. That section moves when the size of the program's
+///   variables changes. To keep records across a firmware update, use a section at a fixed address.
+///
+/// The program must provide a `critical-section` implementation, and must use this macro exactly once. Otherwise linking fails with
+/// an undefined or duplicate symbol `derrno_journal_is_not_declared`. A debugger finds the memory at the symbol `DERRNO_JOURNAL`.
+#[macro_export]
+macro_rules! journal {
+    ($visibility:vis $name:ident, slots = $slots:expr, clock = $clock:expr $(,)?) => {
+        $crate::journal!(@declare $visibility $name, $slots, $clock, cfg_attr(target_os = "none", unsafe(link_section = ".uninit.derrno")));
+    };
+    ($visibility:vis $name:ident, slots = $slots:expr, clock = $clock:expr, section = $section:literal $(,)?) => {
+        $crate::journal!(@declare $visibility $name, $slots, $clock, unsafe(link_section = $section));
+    };
+    (@declare $visibility:vis $name:ident, $slots:expr, $clock:expr, $($placement:tt)+) => {
+        /// The program's error log.
+        $visibility static $name: $crate::log::Journal<'static> = {
+            // SAFETY: the memory consists of atomic integers, so whatever it holds after a reset is valid. `used` keeps the compiler
+            // from assuming that it holds its initializer.
+            #[$($placement)+]
+            #[unsafe(no_mangle)]
+            #[used]
+            static DERRNO_JOURNAL: $crate::log::Memory<{ $slots }> = $crate::log::Memory::new();
+
+            // SAFETY: the signature is the one that `derrno-rt` declares.
+            #[unsafe(no_mangle)]
+            fn derrno_journal_is_not_declared(place: u32, native: i32, site: u32, severity: u8, args: &[u32]) {
+                $crate::log::__private::dispatch(&$name, place, native, site, severity, args);
+            }
+
+            $crate::log::Journal::new(&DERRNO_JOURNAL, $clock)
+        };
+    };
+}
+
+/// Logs an error with the current time, the call site and up to four arguments. It works in any task or interrupt handler, and
+/// never waits for I/O.
+///
+/// The error is anything that implements [`ToCode`](crate::ToCode), and is borrowed. Each argument is converted with `as u32`. The
+/// call site is recorded on 32-bit Arm and RISC-V; elsewhere it is 0, and repeats are merged by their code alone.
+///
+/// ```
+/// # derrno::journal!(JOURNAL, slots = 4, clock = || 0);
+/// let (error, address, length) = (derrno::errno::code(5), 0x48u8, 2usize);
+/// derrno::log!(error, address, length);
+/// assert_eq!(*JOURNAL.peek().unwrap().args, [0x48, 2]);
+/// ```
+///
+/// ```compile_fail
+/// # derrno::journal!(JOURNAL, slots = 4, clock = || 0);
+/// derrno::log!(derrno::errno::code(5), 1, 2, 3, 4, 5);
+/// ```
+#[macro_export]
+macro_rules! log {
+    ($error:expr $(, $arg:expr)* $(,)?) => {
+        $crate::log::__private::log(
+            &$error,
+            $crate::log::__private::rt::site::<{ ::core::line!() }>(),
+            [$($arg as u32),*],
+        )
+    };
+}
+
+/// Defines a panic handler and a fault handler that log the crash and then call the given `fn() -> !`, which usually resets the device.
+///
+/// ```ignore
+/// derrno::crash_handlers!(cortex_m::peripheral::SCB::sys_reset);
+/// ```
+///
+/// The fault handler is `HardFault` on Cortex-M, which requires `cortex-m-rt`, and `ExceptionHandler` on RISC-V, which requires
+/// `riscv-rt`. With another runtime, or to do more before the reset, write your own handlers and call
+/// [`log_panic`](crate::log::log_panic) and [`log_fault`](crate::log::log_fault).
+#[macro_export]
+macro_rules! crash_handlers {
+    ($reset:expr $(,)?) => {
+        const _: () = {
+            #[panic_handler]
+            fn derrno_panic(info: &::core::panic::PanicInfo<'_>) -> ! {
+                $crate::log::log_panic(info);
+                ($reset)()
+            }
+
+            #[cfg(target_arch = "arm")]
+            #[::cortex_m_rt::exception]
+            unsafe fn HardFault(frame: &::cortex_m_rt::ExceptionFrame) -> ! {
+                let (status, address) = $crate::log::__private::rt::fault();
+                $crate::log::log_fault(frame.pc(), frame.lr(), status, address);
+                ($reset)()
+            }
+
+            // SAFETY: `riscv-rt` calls this symbol with this signature for exceptions that have no handler of their own.
+            #[cfg(target_arch = "riscv32")]
+            #[unsafe(export_name = "ExceptionHandler")]
+            extern "C" fn derrno_exception(frame: &::riscv_rt::TrapFrame) -> ! {
+                let (pc, cause, address) = $crate::log::__private::rt::fault();
+                $crate::log::log_fault(pc, frame.ra as u32, cause, address);
+                ($reset)()
+            }
+        };
+    };
+}

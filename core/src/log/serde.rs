@@ -1,0 +1,47 @@
+//! A record as a serde tuple, which postcard encodes to the bytes that a frame contains.
+
+use core::fmt;
+
+use serde::de::{Deserialize, Deserializer, Error, SeqAccess, Visitor};
+use serde::ser::{Serialize, SerializeTuple, Serializer};
+
+use super::record::{MAX_FIELDS, MAX_SHAPE, Record};
+
+impl Serialize for Record {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let mut fields = [0; MAX_FIELDS];
+        let fields = self.fields(&mut fields);
+        let mut tuple = serializer.serialize_tuple(fields.len())?;
+        for field in fields {
+            tuple.serialize_element(field)?;
+        }
+        tuple.end()
+    }
+}
+
+impl<'de> Deserialize<'de> for Record {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Record, D::Error> {
+        deserializer.deserialize_tuple(MAX_FIELDS, RecordVisitor)
+    }
+}
+
+struct RecordVisitor;
+
+impl<'de> Visitor<'de> for RecordVisitor {
+    type Value = Record;
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("a derrno record")
+    }
+
+    fn visit_seq<A: SeqAccess<'de>>(self, mut fields: A) -> Result<Record, A::Error> {
+        let shape: u32 = fields.next_element()?.ok_or_else(|| A::Error::invalid_length(0, &self))?;
+        if shape > MAX_SHAPE {
+            return Err(A::Error::custom("the record has a newer format"));
+        }
+        let mut failure = None;
+        let next = || fields.next_element().map_err(|error| failure = Some(error)).ok()?;
+        Record::from_fields(shape, next)
+            .ok_or_else(|| failure.unwrap_or_else(|| A::Error::custom("malformed record")))
+    }
+}

@@ -1,0 +1,59 @@
+//! Detects gaps, duplicates and restarts on the receiving side.
+
+use super::record::Record;
+
+/// Follows the sequence numbers of the records from one device.
+///
+/// ```
+/// use derrno::{Code, Domain, log::{Arrival, Record, Tracker}};
+/// let record = |sequence| Record { sequence, boot: 1, ..Record::new(Code::new(Domain::ERRNO, 5), 0, []) };
+/// let mut tracker = Tracker::new();
+/// assert_eq!(tracker.track(&record(7)), Arrival::InOrder);
+/// assert_eq!(tracker.track(&record(7)), Arrival::Duplicate);
+/// assert_eq!(tracker.track(&record(10)), Arrival::Gap { missing: 2 });
+/// ```
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Tracker {
+    previous: Option<Record>,
+}
+
+/// How a record relates to the one before it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Arrival {
+    /// Nothing is known to be missing. This is also the result for the first record and for records without a number.
+    InOrder,
+    /// The device sent the previous record again. Do not count it twice.
+    Duplicate,
+    /// Records were lost in transit.
+    Gap {
+        /// The number of events that they accounted for.
+        missing: u32,
+    },
+    /// The numbering started again, usually because the journal lost power. Whatever it held at that time is lost.
+    Restart {
+        /// The number of events lost in transit since the restart.
+        missing: u32,
+    },
+}
+
+impl Tracker {
+    /// Creates a tracker that has seen no record.
+    #[must_use]
+    pub const fn new() -> Tracker {
+        Tracker { previous: None }
+    }
+
+    /// Compares a record with the previous one. Call it for every record, in the order of arrival.
+    pub fn track(&mut self, record: &Record) -> Arrival {
+        if !record.is_numbered() {
+            return Arrival::InOrder;
+        }
+        let Some(previous) = self.previous.replace(*record) else { return Arrival::InOrder };
+        match record.sequence.wrapping_sub(previous.next_sequence()) {
+            0 => Arrival::InOrder,
+            _ if previous == *record => Arrival::Duplicate,
+            missing @ ..0x8000_0000 if record.sequence != 0 => Arrival::Gap { missing },
+            _ => Arrival::Restart { missing: record.sequence },
+        }
+    }
+}

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0 OR MIT
+//
+// The error codes of boot. Generated from its table; do not edit.
+#ifndef DERRNO_SYSTEM_BOOT_H
+#define DERRNO_SYSTEM_BOOT_H
+
+#include <derrno.h>
+
+#define DERRNO_DOMAIN_BOOT 45
+
+// Codes of boot: derrno's firmware logger.
+#define DERRNO_BOOT_RESET_UNKNOWN 1
+#define DERRNO_BOOT_RESET_POWER_ON 2
+#define DERRNO_BOOT_RESET_PIN 3
+#define DERRNO_BOOT_RESET_SOFTWARE 4
+#define DERRNO_BOOT_RESET_WAKE 5
+#define DERRNO_BOOT_RESET_BROWNOUT 6
+#define DERRNO_BOOT_RESET_WATCHDOG 7
+#define DERRNO_BOOT_RESET_LOCKUP 8
+#define DERRNO_BOOT_PANIC 16
+#define DERRNO_BOOT_FAULT 17
+#define DERRNO_BOOT_WATCHDOG 18
+#define DERRNO_BOOT_DROPPED 19
+
+// BEGIN lookup
+#include <derrno/lookup.h>
+
+// Returns the verdict of a native number in the boot domain, without a context and without a call.
+static inline derrno_verdict derrno_boot_classify(int32_t native) {
+    static const derrno_verdict dense[20] = {
+        0x00000000u, 0x00000000u, 0x00000000u, 0x00000000u, 0x00000000u, 0x0007a822u, 0x0007a825u, 0x0007a825u,
+        0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x0007e825u,
+        0x0007e825u, 0x0007e825u, 0x00075221u, 0x8000a801u,
+    };
+    static const struct derrno_index_ table = {dense, DERRNO_NULL_, 1, -1, 0x00000000u, 19, 0, 0};
+    return derrno_dense_(&table, native);
+}
+// END lookup
+
+#endif
