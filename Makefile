@@ -5,6 +5,7 @@ BUILD = $(or $(CARGO_TARGET_DIR),target)
 CLIB = $(BUILD)/clib
 TOOLS = $(BUILD)/tools
 VERSION = $(shell sed -n 's/^version = "\(.*\)"/\1/p' Cargo.toml)
+VENDOR = $(CARGO) run -q -p derrno-cli -- vendor
 
 # Provides groups of tests/setup/packages.txt. It asks before installing anything, unless it runs as root.
 SETUP = tests/setup/debian

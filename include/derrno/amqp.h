@@ -5,6 +5,10 @@
 #define DERRNO_SYSTEM_AMQP_H
 
 #include <derrno.h>
+#if defined(DERRNO_VENDORED) && !defined(DERRNO_VENDORED_AMQP)
+#error "amqp is not vendored; add it to `derrno vendor`"
+#endif
+#include <derrno/errno.h>
 
 #define DERRNO_DOMAIN_AMQP 40
 

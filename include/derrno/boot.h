@@ -5,6 +5,9 @@
 #define DERRNO_SYSTEM_BOOT_H
 
 #include <derrno.h>
+#if defined(DERRNO_VENDORED) && !defined(DERRNO_VENDORED_BOOT)
+#error "boot is not vendored; add it to `derrno vendor`"
+#endif
 
 #define DERRNO_DOMAIN_BOOT 45
 

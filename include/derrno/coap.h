@@ -5,6 +5,9 @@
 #define DERRNO_SYSTEM_COAP_H
 
 #include <derrno.h>
+#if defined(DERRNO_VENDORED) && !defined(DERRNO_VENDORED_COAP)
+#error "coap is not vendored; add it to `derrno vendor`"
+#endif
 
 #define DERRNO_DOMAIN_COAP 36
 

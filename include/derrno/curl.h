@@ -5,6 +5,9 @@
 #define DERRNO_SYSTEM_CURL_H
 
 #include <derrno.h>
+#if defined(DERRNO_VENDORED) && !defined(DERRNO_VENDORED_CURL)
+#error "curl is not vendored; add it to `derrno vendor`"
+#endif
 #include <derrno/errno.h>
 #include <derrno/http.h>
 

@@ -5,6 +5,9 @@
 #define DERRNO_SYSTEM_DQLITE_H
 
 #include <derrno.h>
+#if defined(DERRNO_VENDORED) && !defined(DERRNO_VENDORED_DQLITE)
+#error "dqlite is not vendored; add it to `derrno vendor`"
+#endif
 #include <derrno/errno.h>
 
 #define DERRNO_DOMAIN_DQLITE 2

@@ -5,6 +5,9 @@
 #define DERRNO_SYSTEM_ERRNO_H
 
 #include <derrno.h>
+#if defined(DERRNO_VENDORED) && !defined(DERRNO_VENDORED_ERRNO)
+#error "errno is not vendored; add it to `derrno vendor`"
+#endif
 
 #define DERRNO_DOMAIN_ERRNO 17
 #define DERRNO_DOMAIN_GAI 18

@@ -5,6 +5,9 @@
 #define DERRNO_SYSTEM_ESP_H
 
 #include <derrno.h>
+#if defined(DERRNO_VENDORED) && !defined(DERRNO_VENDORED_ESP)
+#error "esp is not vendored; add it to `derrno vendor`"
+#endif
 
 #define DERRNO_DOMAIN_ESP 33
 

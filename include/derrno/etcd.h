@@ -5,6 +5,9 @@
 #define DERRNO_SYSTEM_ETCD_H
 
 #include <derrno.h>
+#if defined(DERRNO_VENDORED) && !defined(DERRNO_VENDORED_ETCD)
+#error "etcd is not vendored; add it to `derrno vendor`"
+#endif
 
 #define DERRNO_DOMAIN_ETCD 39
 

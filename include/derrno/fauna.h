@@ -5,6 +5,9 @@
 #define DERRNO_SYSTEM_FAUNA_H
 
 #include <derrno.h>
+#if defined(DERRNO_VENDORED) && !defined(DERRNO_VENDORED_FAUNA)
+#error "fauna is not vendored; add it to `derrno vendor`"
+#endif
 
 #define DERRNO_DOMAIN_FAUNA 10
 #define DERRNO_DOMAIN_FAUNA_DRIVER 15

@@ -5,6 +5,9 @@
 #define DERRNO_SYSTEM_FLUSS_H
 
 #include <derrno.h>
+#if defined(DERRNO_VENDORED) && !defined(DERRNO_VENDORED_FLUSS)
+#error "fluss is not vendored; add it to `derrno vendor`"
+#endif
 
 #define DERRNO_DOMAIN_FLUSS 1
 #define DERRNO_DOMAIN_FLUSS_JAVA 16

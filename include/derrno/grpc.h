@@ -5,6 +5,9 @@
 #define DERRNO_SYSTEM_GRPC_H
 
 #include <derrno.h>
+#if defined(DERRNO_VENDORED) && !defined(DERRNO_VENDORED_GRPC)
+#error "grpc is not vendored; add it to `derrno vendor`"
+#endif
 
 #define DERRNO_DOMAIN_GRPC 19
 

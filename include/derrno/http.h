@@ -5,6 +5,9 @@
 #define DERRNO_SYSTEM_HTTP_H
 
 #include <derrno.h>
+#if defined(DERRNO_VENDORED) && !defined(DERRNO_VENDORED_HTTP)
+#error "http is not vendored; add it to `derrno vendor`"
+#endif
 
 #define DERRNO_DOMAIN_HTTP 20
 

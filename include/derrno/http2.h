@@ -5,6 +5,9 @@
 #define DERRNO_SYSTEM_HTTP2_H
 
 #include <derrno.h>
+#if defined(DERRNO_VENDORED) && !defined(DERRNO_VENDORED_HTTP2)
+#error "http2 is not vendored; add it to `derrno vendor`"
+#endif
 
 #define DERRNO_DOMAIN_HTTP2 24
 

@@ -5,6 +5,9 @@
 #define DERRNO_SYSTEM_KAFKA_H
 
 #include <derrno.h>
+#if defined(DERRNO_VENDORED) && !defined(DERRNO_VENDORED_KAFKA)
+#error "kafka is not vendored; add it to `derrno vendor`"
+#endif
 
 #define DERRNO_DOMAIN_KAFKA 22
 

@@ -5,6 +5,9 @@
 #define DERRNO_SYSTEM_LITTLEFS_H
 
 #include <derrno.h>
+#if defined(DERRNO_VENDORED) && !defined(DERRNO_VENDORED_LITTLEFS)
+#error "littlefs is not vendored; add it to `derrno vendor`"
+#endif
 
 #define DERRNO_DOMAIN_LITTLEFS 43
 

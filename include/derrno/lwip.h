@@ -5,6 +5,9 @@
 #define DERRNO_SYSTEM_LWIP_H
 
 #include <derrno.h>
+#if defined(DERRNO_VENDORED) && !defined(DERRNO_VENDORED_LWIP)
+#error "lwip is not vendored; add it to `derrno vendor`"
+#endif
 
 #define DERRNO_DOMAIN_LWIP 32
 

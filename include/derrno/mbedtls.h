@@ -5,6 +5,9 @@
 #define DERRNO_SYSTEM_MBEDTLS_H
 
 #include <derrno.h>
+#if defined(DERRNO_VENDORED) && !defined(DERRNO_VENDORED_MBEDTLS)
+#error "mbedtls is not vendored; add it to `derrno vendor`"
+#endif
 
 #define DERRNO_DOMAIN_MBEDTLS 27
 

@@ -5,6 +5,9 @@
 #define DERRNO_SYSTEM_MEMCACHED_H
 
 #include <derrno.h>
+#if defined(DERRNO_VENDORED) && !defined(DERRNO_VENDORED_MEMCACHED)
+#error "memcached is not vendored; add it to `derrno vendor`"
+#endif
 
 #define DERRNO_DOMAIN_MEMCACHED 44
 

@@ -5,6 +5,9 @@
 #define DERRNO_SYSTEM_MODEM_H
 
 #include <derrno.h>
+#if defined(DERRNO_VENDORED) && !defined(DERRNO_VENDORED_MODEM)
+#error "modem is not vendored; add it to `derrno vendor`"
+#endif
 
 #define DERRNO_DOMAIN_MODEM 42
 

@@ -5,6 +5,9 @@
 #define DERRNO_SYSTEM_MQTT_H
 
 #include <derrno.h>
+#if defined(DERRNO_VENDORED) && !defined(DERRNO_VENDORED_MQTT)
+#error "mqtt is not vendored; add it to `derrno vendor`"
+#endif
 
 #define DERRNO_DOMAIN_MQTT 29
 #define DERRNO_DOMAIN_MOSQUITTO 30

@@ -5,6 +5,9 @@
 #define DERRNO_SYSTEM_MYSQL_H
 
 #include <derrno.h>
+#if defined(DERRNO_VENDORED) && !defined(DERRNO_VENDORED_MYSQL)
+#error "mysql is not vendored; add it to `derrno vendor`"
+#endif
 
 #define DERRNO_DOMAIN_MYSQL 41
 

@@ -5,6 +5,9 @@
 #define DERRNO_SYSTEM_NATS_H
 
 #include <derrno.h>
+#if defined(DERRNO_VENDORED) && !defined(DERRNO_VENDORED_NATS)
+#error "nats is not vendored; add it to `derrno vendor`"
+#endif
 
 #define DERRNO_DOMAIN_NATS 5
 #define DERRNO_DOMAIN_JETSTREAM 6

@@ -5,6 +5,9 @@
 #define DERRNO_SYSTEM_QUIC_H
 
 #include <derrno.h>
+#if defined(DERRNO_VENDORED) && !defined(DERRNO_VENDORED_QUIC)
+#error "quic is not vendored; add it to `derrno vendor`"
+#endif
 #include <derrno/tls.h>
 
 #define DERRNO_DOMAIN_HTTP3 25

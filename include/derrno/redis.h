@@ -5,6 +5,9 @@
 #define DERRNO_SYSTEM_REDIS_H
 
 #include <derrno.h>
+#if defined(DERRNO_VENDORED) && !defined(DERRNO_VENDORED_REDIS)
+#error "redis is not vendored; add it to `derrno vendor`"
+#endif
 #include <derrno/errno.h>
 
 #define DERRNO_DOMAIN_REDIS 37

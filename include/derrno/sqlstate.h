@@ -5,6 +5,9 @@
 #define DERRNO_SYSTEM_SQLSTATE_H
 
 #include <derrno.h>
+#if defined(DERRNO_VENDORED) && !defined(DERRNO_VENDORED_SQLSTATE)
+#error "sqlstate is not vendored; add it to `derrno vendor`"
+#endif
 
 #define DERRNO_DOMAIN_SQLSTATE 23
 

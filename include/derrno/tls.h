@@ -5,6 +5,9 @@
 #define DERRNO_SYSTEM_TLS_H
 
 #include <derrno.h>
+#if defined(DERRNO_VENDORED) && !defined(DERRNO_VENDORED_TLS)
+#error "tls is not vendored; add it to `derrno vendor`"
+#endif
 
 #define DERRNO_DOMAIN_TLS_ALERT 21
 #define DERRNO_DOMAIN_X509 28

@@ -5,6 +5,9 @@
 #define DERRNO_SYSTEM_WIFI_H
 
 #include <derrno.h>
+#if defined(DERRNO_VENDORED) && !defined(DERRNO_VENDORED_WIFI)
+#error "wifi is not vendored; add it to `derrno vendor`"
+#endif
 
 #define DERRNO_DOMAIN_WIFI 34
 

@@ -1,12 +1,12 @@
 //! Starting and stopping a server, and running the programs that provoke its errors.
 
-use std::ffi::OsStr;
 use std::net::{TcpListener, TcpStream, UdpSocket};
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
+use derrno_tests::c::{linked, vendor, vendored};
 use derrno_tests::place::{library, missing, python, read, root, run, stdout};
 
 /// Waits for a sign, and fails with a sentence when it does not come.
@@ -118,26 +118,33 @@ pub(crate) fn script(path: &str) -> Command {
 
 /// Compiles a C scenario against libderrno.a, only once, because another test may be running it.
 pub(crate) fn program(path: &str, flags: &[&str]) -> PathBuf {
-    compiled(path, "", flags, &[library().join("libderrno.a").as_os_str()])
+    compiled(path, None, flags)
 }
 
-/// The same program for each provider.
-pub(crate) fn programs(path: &str, _systems: &str, flags: &[&str]) -> [PathBuf; 1] {
-    [program(path, flags)]
+/// Compiles a C scenario against each provider: the library, and a vendored copy of `systems`.
+pub(crate) fn programs(path: &str, systems: &str, flags: &[&str]) -> [PathBuf; 2] {
+    [program(path, flags), compiled(path, Some(systems), flags)]
 }
 
-fn compiled(path: &str, how: &str, flags: &[&str], with: &[&OsStr]) -> PathBuf {
+fn compiled(path: &str, vendored_systems: Option<&str>, flags: &[&str]) -> PathBuf {
     static MADE: Mutex<Vec<PathBuf>> = Mutex::new(Vec::new());
     let source = root(&locate(path));
+    let how = if vendored_systems.is_some() { "-vendored" } else { "" };
     let out = library().join(format!("live-{}{how}", path.replace(['/', '.'], "-")));
     let mut made = MADE.lock().unwrap_or_else(PoisonError::into_inner);
     if made.contains(&out) {
         return out;
     }
+    let provider = match vendored_systems {
+        Some(systems) => {
+            vendored(&vendor(&out.with_extension("d"), &format!("{systems} --names --messages")))
+        }
+        None => linked(&library().join("libderrno.a")),
+    };
     let mut gcc = Command::new("gcc");
-    gcc.args(["-std=gnu11", "-g", "-Wall", "-Wextra", "-Wpedantic", "-Werror", "-I"]).arg(root("include"));
+    gcc.args(["-std=gnu11", "-g", "-Wall", "-Wextra", "-Wpedantic", "-Werror"]);
     gcc.arg("-I").arg(root("tests/live")).arg(source).arg("-o").arg(&out);
-    run(gcc.args(with).args(flags));
+    run(gcc.args(provider).args(flags));
     made.push(out.clone());
     out
 }

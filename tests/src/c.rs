@@ -3,6 +3,9 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use derrno_codegen::vendor::{self, Options, Sources};
+use derrno_codes::{custom, definitions};
+
 use crate::place::{library, root, run, stdout};
 
 /// The warnings that every program must be free of.
@@ -45,6 +48,42 @@ pub fn compile(
 #[must_use]
 pub fn archive() -> Vec<PathBuf> {
     vec![library().join("libderrno.a")]
+}
+
+/// Does what `derrno vendor ARGUMENTS --out OUT/vendored` does, with the C files as they are now, and returns that
+/// directory. `--table=FILE` takes a path in the repository, or an absolute one.
+pub fn vendor(out: &Path, arguments: &str) -> PathBuf {
+    let mut options = Options::default();
+    for word in arguments.split_whitespace() {
+        match (word, word.strip_prefix("--table=")) {
+            ("--names", _) => options.names = true,
+            ("--messages", _) => options.messages = true,
+            ("--retry", _) => options.retry = true,
+            ("--log", _) => options.log = true,
+            (_, Some(file)) => {
+                custom::load(&root(file)).unwrap_or_else(|error| panic!("{error}"));
+                options.tables.push(file.to_owned());
+            }
+            _ => options.systems.push(word.to_owned()),
+        }
+    }
+    let sources = Sources::read(&root("")).expect("include/ and ffi/vendor/ can be read");
+    let files = vendor::generate(&options, &sources, definitions(), &custom::definitions());
+    let directory = out.join("vendored");
+    files.unwrap_or_else(|error| panic!("{error}")).write(&directory).expect("the copy can be written");
+    directory
+}
+
+/// The compiler arguments that select the copy in a directory of [`vendor`] as the provider.
+#[must_use]
+pub fn vendored(directory: &Path) -> Vec<String> {
+    vec![format!("-I{}", directory.display()), directory.join("derrno.c").display().to_string()]
+}
+
+/// The compiler arguments that select a static library as the provider.
+#[must_use]
+pub fn linked(archive: &Path) -> Vec<String> {
+    vec![format!("-I{}", root("include").display()), archive.display().to_string()]
 }
 
 /// Writes source files into a directory.

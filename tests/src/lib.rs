@@ -6,6 +6,7 @@ pub mod board;
 pub mod c;
 pub mod cargo;
 pub mod catalog;
+pub mod conformance;
 pub mod elf;
 pub mod place;
 pub mod random;

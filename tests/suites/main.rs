@@ -11,4 +11,5 @@ mod shapes;
 mod snapshots;
 mod tables;
 mod text;
+mod vendor;
 mod wire;

@@ -14,3 +14,4 @@ mod oldest_rust;
 mod platforms;
 mod python;
 mod text_foreign;
+mod vendor;

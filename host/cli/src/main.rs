@@ -17,6 +17,7 @@ mod record;
 mod scan;
 mod show;
 mod table;
+mod vendor;
 
 use std::io::{self, BufWriter, ErrorKind, Write};
 use std::path::PathBuf;
@@ -91,6 +92,14 @@ enum Command {
     /// cell of the domain repeats the one above. The others are those of `derrno export`, and what is empty follows
     /// from the kind. With `--table FILE` every other subcommand knows the codes.
     Table(table::Args),
+    /// Write the C API as source code, for a program that does not link the library
+    ///
+    /// Writes derrno.h, derrno.c and the headers in derrno/ for the given systems and those they depend on. The source is
+    /// freestanding C99 and gives the same results as the library. Using something that was left out is a compile or link
+    /// error. Files that this command did not write are never overwritten.
+    ///
+    /// Example: derrno vendor dqlite errno --retry --out third_party/derrno
+    Vendor(vendor::Args),
     /// Answer assistants: serve explain, scan and list by the Model Context Protocol on standard input and output
     ///
     /// Requires a build with `--features mcp`.
@@ -128,7 +137,7 @@ fn names(names: impl Iterator<Item = &'static str>) -> impl TypedValueParser<Val
     PossibleValuesParser::new(names)
 }
 
-fn run(command: Command, out: &mut impl Write) -> Outcome {
+fn run(command: Command, tables: &[PathBuf], out: &mut impl Write) -> Outcome {
     match command {
         Command::Explain(args) => explain::explain(args, out),
         Command::List(selection) => list::list(&selection, out),
@@ -136,6 +145,7 @@ fn run(command: Command, out: &mut impl Write) -> Outcome {
         Command::Scan(args) => scan::scan(&args, out),
         Command::Decode(args) => decode::decode(&args),
         Command::Table(args) => table::table(&args, out),
+        Command::Vendor(args) => vendor::vendor(args, tables),
         #[cfg(feature = "mcp")]
         Command::Mcp => mcp::mcp(),
         #[cfg(not(feature = "mcp"))]
@@ -173,7 +183,7 @@ fn man(out: &mut impl Write) -> io::Result<()> {
 fn main() -> ExitCode {
     let mut out = BufWriter::new(anstream::stdout());
     let Cli { table, command } = Cli::parse();
-    let outcome = table::load(&table).and_then(|()| run(command, &mut out)).and_then(|status| {
+    let outcome = table::load(&table).and_then(|()| run(command, &table, &mut out)).and_then(|status| {
         out.flush()?;
         Ok(status)
     });

@@ -5,4 +5,6 @@
 #![forbid(unsafe_code)]
 
 pub mod c;
+mod syntax;
 pub mod tables;
+pub mod vendor;

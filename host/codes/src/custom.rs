@@ -93,6 +93,12 @@ fn register(file: &str, definitions: Vec<Definition>) -> Result<Vec<&'static Tab
     Ok(tables)
 }
 
+/// Returns the definitions of the tables that have been loaded, in that order.
+#[must_use]
+pub fn definitions() -> Vec<Definition> {
+    LOADED.read().unwrap_or_else(PoisonError::into_inner).iter().copied().cloned().collect()
+}
+
 /// Builds the table of a custom domain. The table is never freed.
 #[must_use]
 pub fn table(definition: &Definition) -> &'static Table {

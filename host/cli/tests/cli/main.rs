@@ -13,3 +13,4 @@ mod parquet;
 mod scan;
 mod table;
 mod tool;
+mod vendor;

@@ -6,6 +6,7 @@ use std::fmt::Write;
 use derrno_codes::{Definition, Space};
 
 use super::text::spelled;
+use crate::syntax::comment;
 use crate::tables::constant;
 
 /// Returns the names of the systems that these domains belong to.
@@ -18,7 +19,7 @@ pub fn systems(domains: &[Definition]) -> BTreeSet<&'static str> {
 #[must_use]
 pub fn required_systems(system: &str) -> &'static [&'static str] {
     match system {
-        "dqlite" | "redis" | "zookeeper" => &["errno"],
+        "amqp" | "dqlite" | "redis" | "zookeeper" => &["errno"],
         "curl" => &["errno", "http"],
         "quic" => &["tls"],
         _ => &[],
@@ -42,6 +43,14 @@ pub fn system_header(
         "// SPDX-License-Identifier: {}\n//\n// The error codes of {system}. Generated from its table; do not edit.\n\
          #ifndef {guard}\n#define {guard}\n\n#include <derrno.h>\n",
         env!("CARGO_PKG_LICENSE")
+    );
+    // With the tables of another provider, these constants would compile and then get unknown verdicts.
+    let vendored = format!("DERRNO_VENDORED_{}", system.to_ascii_uppercase());
+    let condition =
+        if domains.iter().any(|domain| is_custom(domain)) { "" } else { "defined(DERRNO_VENDORED) && " };
+    let _ = writeln!(
+        text,
+        "#if {condition}!defined({vendored})\n#error \"{system} is not vendored; add it to `derrno vendor`\"\n#endif"
     );
     for other in required_systems(system) {
         let _ = writeln!(text, "#include <derrno/{other}.h>");
@@ -89,7 +98,7 @@ fn contexts(domain: &Definition) -> String {
 pub fn codes<'a>(domains: impl Iterator<Item = &'a Definition>) -> Result<String, String> {
     let (mut text, mut taken) = (String::new(), HashMap::new());
     for domain in domains.filter(|domain| domain.space != Space::Names) {
-        let _ = write!(text, "\n// Codes of {}: {}.\n", domain.name, domain.source);
+        let _ = writeln!(text, "\n{}", comment(&format!("Codes of {}: {}.", domain.name, domain.source)));
         let upper = domain.name.to_ascii_uppercase();
         taken.insert(domain_constant(domain), domain.name);
         for row in domain.rows.iter().filter(|row| row.context == 0) {

@@ -13,6 +13,7 @@ use derrno_codes::Definition;
 pub use all::All;
 pub use index::{Answer, Hash, Index};
 pub use perfect::Perfect;
+pub(crate) use perfect::perfect;
 pub use source::{constant, list, module, of_all, rust_constant};
 
 /// The verdict of a number without a row where the domain says nothing else.

@@ -39,7 +39,7 @@ impl Perfect {
 /// Gives each bucket a displacement such that each key has a slot of its own, the fullest buckets first. `hash` makes the
 /// bucket and the home of a key, of a factor. A hash that is not `good` is passed over. `None` when there is none, as for
 /// keys that are the same.
-pub(super) fn perfect(
+pub(crate) fn perfect(
     keys: usize,
     buckets: usize,
     slots: usize,

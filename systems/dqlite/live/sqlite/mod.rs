@@ -16,7 +16,7 @@ fn what_an_error_does_to_a_transaction() {
 
 #[test]
 fn the_header_for_sqlite_knows_a_commit_that_waits() {
-    for program in programs("dqlite/sqlite/header.c", "sqlite", &["-lsqlite3"]) {
+    for program in programs("dqlite/sqlite/header.c", "dqlite", &["-lsqlite3"]) {
         let database = scratch("live-sqlite-header").join("db");
         agrees(Command::new(program).arg(database), "dqlite/sqlite/header.txt");
     }

@@ -1,0 +1,33 @@
+//! Embeds the C files that `derrno vendor` copies. `c/` links to them, so that they are part of the published crate.
+
+use std::fmt::Write;
+use std::path::{Path, PathBuf};
+use std::{env, fs, io};
+
+fn main() -> io::Result<()> {
+    println!("cargo::rerun-if-changed=c");
+    let (mut files, mut pending) = (Vec::new(), vec![PathBuf::from("c")]);
+    while let Some(path) = pending.pop() {
+        if path.is_dir() {
+            for entry in fs::read_dir(path)? {
+                pending.push(entry?.path());
+            }
+        } else if path
+            .extension()
+            .is_some_and(|extension| ["c", "h", "hpp"].iter().any(|known| extension == *known))
+        {
+            files.push(path);
+        }
+    }
+    files.sort();
+    let mut list = String::new();
+    for path in files {
+        let name = path.strip_prefix("c").unwrap_or(&path);
+        let _ = writeln!(
+            list,
+            "({name:?}, include_str!(concat!(env!(\"CARGO_MANIFEST_DIR\"), \"/\", {path:?}))),"
+        );
+    }
+    let out = env::var_os("OUT_DIR").expect("cargo sets OUT_DIR");
+    fs::write(Path::new(&out).join("c_sources.rs"), format!("&[\n{list}]\n"))
+}

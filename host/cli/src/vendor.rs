@@ -1,0 +1,52 @@
+//! `derrno vendor`: the C API as source code.
+
+use std::path::PathBuf;
+
+use derrno_codegen::vendor::{self, Options};
+use derrno_codes::{ALL, custom, definitions};
+
+use crate::explain::nearest;
+use crate::show::{Failure, Outcome};
+
+/// The path in the repository and the contents of each C file; see `build.rs`.
+const SOURCES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/c_sources.rs"));
+
+/// The arguments of `derrno vendor`.
+#[derive(clap::Args)]
+pub(crate) struct Args {
+    /// Systems such as dqlite or errno, domains of `--table`, or `all` for every built-in system
+    #[arg(required = true, value_name = "SYSTEM")]
+    systems: Vec<String>,
+    /// The directory to write to; it is created if necessary
+    #[arg(long, value_name = "DIR")]
+    out: PathBuf,
+    /// Include derrno_name(), derrno_format(), derrno_kind_name() and the other names
+    #[arg(long)]
+    names: bool,
+    /// Include derrno_message()
+    #[arg(long)]
+    messages: bool,
+    /// Include the retry loop, derrno/retry.h
+    #[arg(long)]
+    retry: bool,
+    /// Include the logger, derrno/log.h
+    #[arg(long)]
+    log: bool,
+}
+
+/// Runs `derrno vendor`. `tables` have already been loaded.
+pub(crate) fn vendor(args: Args, tables: &[PathBuf]) -> Outcome {
+    let Args { systems, out, names, messages, retry, log } = args;
+    let custom = custom::definitions();
+    let builtin = || ALL.iter().flat_map(|domain| [domain.system, domain.name]);
+    let known = || builtin().chain(custom.iter().map(|domain| domain.name)).chain(["all"]);
+    if let Some(name) = systems.iter().find(|name| known().all(|known| known != *name)) {
+        let near = nearest(name, known());
+        return Err(Failure::Usage(format!("there is no system or custom domain `{name}`{near}")));
+    }
+    let tables = tables.iter().map(|file| file.display().to_string()).collect();
+    let options = Options { systems, tables, names, messages, retry, log };
+    let files = vendor::generate(&options, &SOURCES.iter().copied().collect(), definitions(), &custom);
+    files.map_err(Failure::Usage)?.write(&out).map_err(|error| Failure::Usage(error.to_string()))?;
+    Ok(0)
+}

@@ -1,0 +1,24 @@
+// A retry loop around dqlite's client, as an application writes it. The size tests link it with each provider.
+#include <derrno/dqlite.h>
+#include <derrno/retry.h>
+#include <stdio.h>
+
+static struct derrno_throttle throttle;
+
+// What the client returns: the database is locked, the connection breaks, and then the statement succeeds.
+static const struct {
+    int rv;
+    uint64_t code;
+    const char *message;
+} results[] = {{1, 5, "database is locked"}, {2, 0, NULL}, {0, 0, NULL}};
+
+int main(void) {
+    struct derrno_retry retry;
+    unsigned sent = 0;
+    derrno_retry_init(&retry, (struct derrno_retry_options){.timeout_ms = 30000, .flags = DERRNO_IDEMPOTENT, .throttle = &throttle});
+    for (; sent < 3 && derrno_retry_next(&retry); sent++) {
+        derrno_retry_report(&retry, derrno_from_dqlite_client(results[sent].rv, results[sent].code, results[sent].message));
+    }
+    printf("%s after %u attempts\n", derrno_retry_outcome(&retry) == DERRNO_DONE ? "done" : "not done", sent);
+    return 0;
+}

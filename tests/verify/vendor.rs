@@ -1,0 +1,184 @@
+//! Vendored C source under every compiler and the sanitizers, and what both providers cost in size.
+
+use std::collections::BTreeSet;
+use std::path::Path;
+use std::process::Command;
+
+use derrno_codes::{Definition, definitions};
+use derrno_tests::c::{STANDARDS, WARNINGS, archive, linked, vendor, vendored, write};
+use derrno_tests::conformance::Suite;
+use derrno_tests::place::{root, run, scratch, stdout};
+
+const EVERYTHING: &str = "--names --messages --retry --log";
+const STRICT: [&str; 4] = ["-Wconversion", "-Wsign-conversion", "-Wshadow", "-Wundef"];
+const CORTEX_M0: [&str; 5] = ["-std=c99", "-ffreestanding", "-mthumb", "-mcpu=cortex-m0", "-Os"];
+const DISCARD_UNUSED: [&str; 3] = ["-ffunction-sections", "-fdata-sections", "-Wl,--gc-sections"];
+
+fn compiler(name: &str, copy: &Path) -> Command {
+    let mut command = Command::new(name);
+    command.current_dir(copy).arg("-I.").args(WARNINGS);
+    command
+}
+
+fn undefined(nm: &str, object: &Path) -> Vec<String> {
+    let symbols = stdout(Command::new(nm).args(["-u", "--format=just-symbols"]).arg(object));
+    symbols.lines().map(str::to_owned).collect()
+}
+
+fn domains_of(system: &str) -> impl Iterator<Item = &'static Definition> {
+    definitions().iter().filter(move |domain| domain.system == system)
+}
+
+#[test]
+fn the_shipped_library_and_a_sanitized_copy_conform() {
+    let out = scratch("vendor-sanitizers");
+    let suite = Suite::new(&out, &definitions().iter().collect::<Vec<_>>());
+    let library = linked(&archive()[0]);
+    let mut copy = vendored(&vendor(&out, "all --names --messages"));
+    copy.extend(
+        ["-O1", "-funsigned-char", "-fsanitize=address,undefined", "-fno-sanitize-recover=all"]
+            .map(String::from),
+    );
+    suite.compare(&suite.run("library", &library), &suite.run("copy", &copy));
+}
+
+/// A copy of one system has the systems that its codes and adapters lead to, so its answers are those of the whole.
+#[test]
+fn each_system_conforms_alone_and_its_client_adapters_link() {
+    let systems: BTreeSet<_> = definitions().iter().map(|domain| domain.system).collect();
+    let mut adapters = BTreeSet::new();
+    for system in systems {
+        let out = scratch("vendor-alone");
+        let copy = vendor(&out, system);
+        run(compiler("gcc", &copy).args(STRICT).args(["-std=c99", "-c", "derrno.c"]));
+
+        vendor(&out, &format!("{system} --names --messages"));
+        let has = |system: &str| copy.join(format!("derrno/{system}.h")).exists();
+        let domains: Vec<_> = definitions().iter().filter(|domain| has(domain.system)).collect();
+        let _ = Suite::new(&out, &domains).run("copy", &vendored(&copy));
+
+        for adapter in std::fs::read_dir(copy.join("derrno/client")).into_iter().flatten() {
+            let name = adapter.expect("a file").file_name();
+            write(&copy, &[("user.c", &format!("#include <derrno/client/{}>\n", name.display()))]);
+            // Linked functions are hidden, so one that is missing is an error even in a shared library.
+            let mut gcc = compiler("gcc", &copy);
+            gcc.args(["-I/usr/include/postgresql", "-I/usr/include/mariadb", "-fkeep-inline-functions"]);
+            run(gcc.args(["-shared", "-fPIC", "user.c", "derrno.c"]));
+            adapters.insert(name);
+        }
+    }
+    let all = std::fs::read_dir(root("include/derrno/client")).expect("the adapters");
+    assert_eq!(adapters, all.map(|file| file.expect("a file").file_name()).collect());
+}
+
+#[test]
+fn a_copy_compiles_without_warnings_in_every_standard() {
+    let copy = vendor(&scratch("vendor-standards"), &format!("all {EVERYTHING}"));
+    let systems: BTreeSet<_> =
+        definitions().iter().map(|domain| domain.system).chain(["retry", "log"]).collect();
+    let includes: String = systems.iter().map(|system| format!("#include <derrno/{system}.h>\n")).collect();
+    let cpp = "#ifdef __cplusplus\n#include <derrno.hpp>\nstruct user { derrno_code code; derrno_retry retry; };\n#endif\n";
+    write(&copy, &[("user.c", &(includes + cpp))]);
+    for (name, standard) in STANDARDS.into_iter().chain([("clang", "-std=c99"), ("clang++", "-std=c++17")]) {
+        let files: &[&str] =
+            if name.ends_with("++") { &["-xc++", "user.c"] } else { &["user.c", "derrno.c"] };
+        run(compiler(name, &copy).args(STRICT).args([standard, "-fsyntax-only"]).args(files));
+    }
+}
+
+#[test]
+fn a_copy_needs_no_c_library_and_no_ram() {
+    let copy = vendor(&scratch("vendor-freestanding"), &format!("all {EVERYTHING}"));
+    let headers = stdout(Command::new("arm-none-eabi-gcc").arg("-print-file-name=include"));
+    let mut gcc = compiler("arm-none-eabi-gcc", &copy);
+    run(gcc.args(CORTEX_M0).args(STRICT).args(["-nostdinc", "-isystem", headers.trim(), "-c", "derrno.c"]));
+    let is_compilers = |name: &String| {
+        name.starts_with("__aeabi_")
+            || name.starts_with("__gnu_")
+            || ["memcpy", "memmove", "memset"].contains(&&**name)
+    };
+    let needed = undefined("arm-none-eabi-nm", &copy.join("derrno.o"));
+    assert!(needed.iter().all(is_compilers), "{needed:?}");
+    assert_eq!(sizes("arm-none-eabi-size", &copy.join("derrno.o"))[1..], [0, 0]);
+}
+
+/// The bytes of code and constants, initialized data, and zeroed data.
+fn sizes(size: &str, file: &Path) -> [usize; 3] {
+    let output = stdout(Command::new(size).arg(file));
+    let mut numbers = output.lines().nth(1).expect("a line of numbers").split_whitespace();
+    [(); 3].map(|()| numbers.next().and_then(|number| number.parse().ok()).expect("a number"))
+}
+
+/// The flash that a Cortex-M0 program needs for one function of a copy.
+fn flash(copy: &Path, function: &str) -> usize {
+    let mut gcc = compiler("arm-none-eabi-gcc", copy);
+    gcc.args(CORTEX_M0).args(DISCARD_UNUSED).args([
+        "-nostartfiles",
+        "--specs=nano.specs",
+        "derrno.c",
+        "-e",
+        function,
+    ]);
+    run(&mut gcc);
+    sizes("arm-none-eabi-size", &copy.join("a.out"))[0]
+}
+
+#[test]
+fn firmware_pays_only_for_the_columns_that_it_uses() {
+    for systems in ["lwip", "errno", "zookeeper", "lwip mbedtls mqtt esp"] {
+        let copy = vendor(&scratch("vendor-flash"), &format!("{systems} --names --messages --retry"));
+        let has = |domain: &&Definition| copy.join(format!("derrno/{}.h", domain.system)).exists();
+        let rows: Vec<_> = definitions().iter().filter(has).flat_map(|domain| &domain.rows).collect();
+        let bytes = |strings: BTreeSet<&str>| strings.iter().map(|text| text.len() + 1).sum::<usize>();
+        let own_names = bytes(rows.iter().map(|row| row.name).collect());
+        let own_messages = bytes(rows.iter().map(|row| row.message).collect());
+        let [verdicts, names, messages] =
+            ["classify", "name", "message"].map(|name| flash(&copy, &format!("derrno_{name}")));
+        println!(
+            "{systems}: {} rows; verdicts {verdicts}, names {names} (text {own_names}), messages {messages} (text {own_messages})",
+            rows.len()
+        );
+        assert!(verdicts <= 400 + 11 * rows.len() && verdicts <= 9 * 1024, "{systems}: verdicts");
+        // A string costs its bytes and an offset, on top of the rows.
+        assert!((own_names..=verdicts + own_names + 3 * rows.len()).contains(&names), "{systems}: names");
+        assert!(
+            (own_messages..=verdicts + own_messages + 5 * rows.len() + 100).contains(&messages),
+            "{systems}: messages"
+        );
+    }
+    let copy = vendor(&scratch("vendor-flash"), &format!("all {EVERYTHING}"));
+    let (one, rows) =
+        (flash(&copy, "derrno_zookeeper_classify"), domains_of("zookeeper").next().expect("it").rows.len());
+    println!("derrno_zookeeper_classify() in a copy of everything: {one}");
+    assert!(one <= 200 + 11 * rows, "the lookup of one domain links no other table");
+}
+
+/// The bytes that tests/c/retry_size.c is larger than an empty program, on this machine.
+fn retry_loop(out: &Path, provider: &[String]) -> usize {
+    write(out, &[("empty.c", "#include <stdio.h>\nint main(void) { return printf(\"%d\", 1); }\n")]);
+    let size = |source: &Path, provider: &[String]| {
+        run(Command::new("gcc").current_dir(out).arg("-O2").args(DISCARD_UNUSED).arg(source).args(provider));
+        sizes("size", &out.join("a.out"))[..2].iter().sum::<usize>()
+    };
+    let empty = size(&out.join("empty.c"), &[]);
+    let bytes = size(&root("tests/c/retry_size.c"), provider) - empty;
+    assert_eq!(stdout(&mut Command::new(out.join("a.out"))), "done after 3 attempts\n");
+    bytes
+}
+
+#[test]
+fn the_retry_loop_is_small_with_either_provider() {
+    let out = scratch("vendor-retry-size");
+    let full = retry_loop(&out, &linked(&archive()[0]));
+    let copy = retry_loop(&out, &vendored(&vendor(&out, "dqlite errno --retry")));
+    let target = derrno_tests::place::kept("clib-dqlite");
+    run(Command::new("make")
+        .current_dir(root(""))
+        .args(["-s", "lib", "SYSTEMS=dqlite errno"])
+        .env("CARGO_TARGET_DIR", &target));
+    let chosen = retry_loop(&out, &linked(&target.join("clib/libderrno.a")));
+    println!(
+        "the retry loop: {full} bytes with the full library, {chosen} with dqlite and errno, {copy} vendored"
+    );
+    assert!(full <= 250_000 && chosen <= 16_000 && copy <= 16_000);
+}
