@@ -1,6 +1,24 @@
-//! errno by the numbers of other platforms.
+//! Translates errno values from the numbering of a platform to that of the table, which is Linux's.
 
 use crate::{Code, Domain};
+
+/// Returns the code for a call on this platform that failed with the errno `number`, or with its negative.
+///
+/// The number is translated with [`Platform::HERE`], so a host decodes the code correctly even if the device's C library
+/// numbers errors differently. `Code::new(Domain::ERRNO, number)` would skip that translation.
+///
+/// The result is never a success. A number that the platform does not define is kept as a negative, unlisted code. So is
+/// -1, which is usually the call's return value rather than `-EPERM`. 0 gives [`no_response`](crate::no_response).
+///
+/// ```
+/// use derrno::errno;
+/// assert_eq!(errno::code(-5), errno::code(5));
+/// assert_eq!(errno::code(4711).to_string(), "errno:-4711");
+/// ```
+#[must_use]
+pub fn code(number: i32) -> Code {
+    Platform::HERE.failure(number)
+}
 
 /// How a platform numbers the symbols of errno.
 ///
@@ -9,7 +27,6 @@ use crate::{Code, Domain};
 /// let from_a_board = Platform::NEWLIB.code(116).unwrap();
 /// assert_eq!(from_a_board.to_string(), "errno:110 ETIMEDOUT"); // on Linux, 116 is ESTALE
 /// assert_eq!(Platform::DARWIN.number(from_a_board), Some(60));
-/// assert_eq!(Platform::NEWLIB.returned(-116), Some(from_a_board)); // as Zephyr returns it
 /// assert_eq!(Platform::WASI.code(4711), None); // keep the number: no row may be guessed from it
 /// ```
 #[derive(Clone, Copy, Debug)]
@@ -335,11 +352,14 @@ impl Platform {
         }
     }
 
-    /// The code of a call that returns its error below 0, as the kernel, io_uring and Zephyr do; a number from 0 up
-    /// is no error, `errno:0`. `None` as for [`code`](Platform::code).
-    #[must_use]
-    pub fn returned(&self, number: i32) -> Option<Code> {
-        if number >= 0 { self.code(0) } else { self.code(number.checked_neg()?) }
+    /// [`code`] for this platform. Inlining lets the linker keep only this platform's numbers.
+    #[inline]
+    fn failure(&self, number: i32) -> Code {
+        match number {
+            0 => crate::no_response(),
+            -1 | i32::MIN => Code::new(Domain::ERRNO, number),
+            _ => self.code(number.abs()).unwrap_or(Code::new(Domain::ERRNO, -number.abs())),
+        }
     }
 
     /// The platform's number of a code, the lowest of several; `None` for a code of another domain or without a
@@ -357,5 +377,32 @@ impl Platform {
         }
         let listed = self.numbers.iter().find(|(_, ours)| i32::from(*ours) == code.native());
         listed.map(|(theirs, _)| i32::from(*theirs))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_errno_of_a_board_has_the_same_meaning_on_the_host() {
+        for (number, name) in [(116, "ETIMEDOUT"), (128, "ENOTCONN"), (5, "EIO")] {
+            assert_eq!(Platform::NEWLIB.failure(number).name(), Some(name));
+            assert_eq!(Platform::NEWLIB.failure(-number).name(), Some(name));
+        }
+    }
+
+    #[test]
+    fn a_failure_is_never_a_success_and_never_loses_its_number() {
+        for platform in Platform::ALL.iter().chain([&Platform::UNKNOWN]) {
+            for number in (-1200..1200).chain([i32::MIN, i32::MAX]) {
+                let code = platform.failure(number);
+                assert!(!code.verdict().is_ok(), "{} {number}", platform.name());
+                if number != 0 && number.checked_abs().and_then(|number| platform.code(number)).is_none() {
+                    assert!(code.verdict().is_unlisted(), "{} {number}", platform.name());
+                    assert_eq!(code.native().unsigned_abs(), number.unsigned_abs());
+                }
+            }
+        }
     }
 }
