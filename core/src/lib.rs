@@ -22,7 +22,7 @@
 //! | a code to name | [`zookeeper::NONODE`], [`sqlite::BUSY`], ...: a constant for each, with its sentence |
 //! | a domain and a number | [`classify`] |
 //! | a number in a context (HTTP status, acks level, inside a multi) | [`Code::in_context`], then [`Code::verdict`] |
-//! | a number of errno, from this or another platform | [`errno::Platform::code`] |
+//! | an errno value | [`errno::code`], or [`errno::Platform::code`] if it comes from another platform |
 //! | the five characters of PostgreSQL, and what it says beside them | [`sqlstate::failure`] |
 //! | a status of gRPC, and you know that nothing was sent | [`grpc::NOT_SENT`], a context |
 //! | a status of HTTP, and you know that no proxy wrote it or repeated | [`http::FROM_ORIGIN`], a context |
@@ -49,8 +49,9 @@
 //! For custom codes, neither on by default: `derive` provides `#[derive(ToCode)]`, and `custom` lets a host program
 //! register a custom table, so that [`Code`] knows its names and verdicts.
 //!
-//! For the error types of other crates, none on by default: `std` (`io::Error`, `io::ErrorKind`), `embedded-io`,
-//! `status-code` (of the crate `http`), `serde` (codes as text or numbers).
+//! For the error types of other crates, none on by default: `std` (`io::Error`, `io::ErrorKind`), `status-code` (of the
+//! crate `http`), `serde` (codes as text or numbers), and the features that the module [`embedded`] lists for
+//! embedded-hal, embedded-io, embedded-storage, embedded-nal and embassy-net.
 #![no_std]
 #![forbid(unsafe_code)]
 #![cfg_attr(docsrs, feature(doc_cfg))]

@@ -306,7 +306,7 @@ static inline derrno_verdict derrno_errno_lookup_(int32_t native) {
         0xffffffffffffffffu, 0x000007da0002a824u, 0xffffffffffffffffu, 0x000007f60007560bu, 0xffffffffffffffffu,
         0x0000560800079602u, 0xffffffffffffffffu, 0x0000562400079602u, 0xffffffffffffffffu, 0x000004000007181eu,
         0xffffffffffffffffu, 0x0000041c0007a825u, 0x00004ed60007521au, 0xffffffffffffffffu, 0x000000e00032621au,
-        0x00004ef200079725u, 0x000000fc00079708u, 0xffffffffffffffffu, 0x000007c800072810u, 0xffffffffffffffffu,
+        0x00004ef200079725u, 0x000000fc00079708u, 0xffffffffffffffffu, 0x000007c800072910u, 0xffffffffffffffffu,
         0x000007e400079602u, 0x000055f600079725u, 0xffffffffffffffffu, 0x0000080000079707u, 0x0000561200079602u,
         0xffffffffffffffffu, 0x0000562e00079602u, 0xffffffffffffffffu, 0x0000040a00071010u, 0xffffffffffffffffu,
         0x000004260007960du, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x000000ea0007d823u, 0x00004efc0007160bu,
@@ -366,7 +366,7 @@ static inline derrno_verdict derrno_gai_classify(int32_t native) {
         0x0003571au, 0x0003521au, 0x8000a801u,
     };
     static const uint64_t sparse[16] = {
-        0x0000000000000000u, 0xffffffffffffffffu, 0xffffff3800011210u, 0xffffffffffffffffu, 0xffffff3200000000u,
+        0x0000000000000000u, 0xffffffffffffffffu, 0xffffff3800012910u, 0xffffffffffffffffu, 0xffffff3200000000u,
         0xfffffffe00019602u, 0x000007d400019707u, 0xffffffffffffffffu, 0xffffff360001181eu, 0xffffffffffffffffu,
         0xffffff300001111eu, 0xfffffffc0003560bu, 0x000007d200019602u, 0xffffffffffffffffu, 0xffffff3400015810u,
         0xffffff2e00019602u,

@@ -40,7 +40,7 @@
 // Returns the verdict of a native number in the lwip domain, without a context and without a call.
 static inline derrno_verdict derrno_lwip_classify(int32_t native) {
     static const derrno_verdict dense[18] = {
-        0x00019805u, 0x0032641bu, 0x0032641bu, 0x0032641bu, 0x0007a222u, 0x0031541cu, 0x0001560cu, 0x00011810u,
+        0x00019805u, 0x0032641bu, 0x0032641bu, 0x0032641bu, 0x0007a222u, 0x0031541cu, 0x0001560cu, 0x00012810u,
         0x00015210u, 0x0001521fu, 0x00019602u, 0x00012810u, 0x0002521au, 0x0001621du, 0x00019221u, 0x0001521fu,
         0x00000000u, 0x8000a801u,
     };

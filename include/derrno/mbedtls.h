@@ -185,6 +185,7 @@
 #define DERRNO_MBEDTLS_ERR_PEM_ALLOC_FAILED (-4480)
 #define DERRNO_MBEDTLS_ERR_PEM_INVALID_DATA (-4352)
 #define DERRNO_MBEDTLS_ERR_PEM_NO_HEADER_FOOTER_PRESENT (-4224)
+#define DERRNO_MBEDTLS_PSA_OPERATION_INCOMPLETE (-248)
 #define DERRNO_MBEDTLS_PSA_ERROR_DATA_INVALID (-153)
 #define DERRNO_MBEDTLS_PSA_ERROR_DATA_CORRUPT (-152)
 #define DERRNO_MBEDTLS_PSA_ERROR_CORRUPTION_DETECTED (-151)
@@ -315,20 +316,20 @@
 // Returns the verdict of a native number in the mbedtls domain, without a context and without a call.
 static inline derrno_verdict derrno_mbedtls_classify(int32_t native) {
     static const derrno_verdict dense[224] = {
-        0x0032a825u, 0x0032a421u, 0x0001100bu, 0x00329824u, 0x0032970au, 0x00329824u, 0x0001960du, 0x0002221fu,
-        0x0001960du, 0x0002221fu, 0x00329824u, 0x00329724u, 0x00329824u, 0x00329824u, 0x0032241bu, 0x0032560bu,
+        0x0032a825u, 0x0032a421u, 0x0001100bu, 0x00329824u, 0x0032970au, 0x00329824u, 0x0001960du, 0x0002291fu,
+        0x0001960du, 0x0002291fu, 0x00329824u, 0x00329724u, 0x00329824u, 0x00329824u, 0x0032241bu, 0x0032560bu,
         0x0032a70au, 0x0032a424u, 0x0001960au, 0x00019708u, 0x00329707u, 0x00329824u, 0x00329708u, 0x00019805u,
-        0x0032970au, 0x00329824u, 0x0032641bu, 0x0032a424u, 0x0032a423u, 0x00019805u, 0x00019707u, 0x0002221fu,
+        0x0032970au, 0x00329824u, 0x0032641bu, 0x0032a424u, 0x0032a423u, 0x00019805u, 0x00019707u, 0x0002291fu,
         0x00000000u, 0x0032a824u, 0x00329707u, 0x0032970au, 0x00021014u, 0x0032970au, 0x00329708u, 0x0032a825u,
-        0x0032641bu, 0x00022810u, 0x00321410u, 0x00329704u, 0x0032970au, 0x0002221fu, 0x0002121fu, 0x0032641du,
-        0x0032641bu, 0x00022824u, 0x00000000u, 0x00329824u, 0x0002221fu, 0x0002221fu, 0x00022813u, 0x0001a825u,
+        0x0032641bu, 0x00022810u, 0x00321410u, 0x00329704u, 0x0032970au, 0x0002291fu, 0x0002291fu, 0x0032641du,
+        0x0032641bu, 0x00022824u, 0x00000000u, 0x00329824u, 0x0002291fu, 0x0002291fu, 0x00022813u, 0x0001a825u,
         0x00019805u, 0x00019823u, 0x00019602u, 0x00019823u, 0x0001a221u, 0x00019805u, 0x00019707u, 0x0032a824u,
         0x00019805u, 0x0001960du, 0x00019805u, 0x8000a801u, 0x00329805u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
         0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x00019602u, 0x00019823u,
         0x00019221u, 0x00019805u, 0x00019602u, 0x00019602u, 0x00019602u, 0x00019602u, 0x00019602u, 0x00019602u,
         0x00019707u, 0x00019602u, 0x0001a825u, 0x00019622u, 0x0001a221u, 0x00019805u, 0x00019707u, 0x8000a801u,
         0x00019805u, 0x00019805u, 0x00019707u, 0x00019823u, 0x0001a221u, 0x00019825u, 0x00019602u, 0x00019602u,
-        0x0001a825u, 0x0002221fu, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
+        0x0001a825u, 0x0002291fu, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
         0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x0001a825u, 0x00019707u, 0x00019825u, 0x00019805u,
         0x00019823u, 0x0001a825u, 0x0001a825u, 0x00019602u, 0x00019825u, 0x00019823u, 0x00019805u, 0x8000a801u,
         0x00019221u, 0x00019805u, 0x00019805u, 0x00019722u, 0x00019707u, 0x00019702u, 0x00019707u, 0x00019708u,
@@ -344,43 +345,43 @@ static inline derrno_verdict derrno_mbedtls_classify(int32_t native) {
         0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x00019805u, 0x00019707u,
         0x00019708u, 0x00019708u, 0x00019707u, 0x00019602u, 0x00019221u, 0x00019702u, 0x00019702u, 0x8000a801u,
     };
-    static const uint64_t sparse[128] = {
-        0x0000000000000000u, 0xfffffed800019221u, 0xffffffd200019221u, 0xffffffa800019602u, 0xffffffb800019805u,
-        0xffffffbe00019805u, 0xfffffeea0001560cu, 0xffffffce00019805u, 0xffffffee00019825u, 0xfffffffe0001a801u,
-        0xffffffb400019805u, 0xfffffff400019602u, 0xffffffaa0001a825u, 0xfffffffa00019604u, 0xffffffb000019805u,
-        0xffffffc000019805u, 0xffffffd000019805u, 0xfffffef80001a801u, 0xfffffece0001d823u, 0xfffffede0001681bu,
-        0xfffffee400019221u, 0xfffffef400019707u, 0xfffffff000019805u, 0xffffff1400019805u, 0xffffff240001e825u,
-        0xfffffeda0001a825u, 0xffffff1a00019805u, 0xfffffed00001d823u, 0xffffff200001a825u, 0xfffffed600019823u,
-        0xfffffee60001a221u, 0xfffffef600019609u, 0xffffffb60001a825u, 0xffffffe600019805u, 0xfffffff600019604u,
-        0xfffffee80001560bu, 0xfffffed20001e825u, 0xffffff1600019805u, 0xffffffcc00019707u, 0xffffffe200019823u,
+    static const uint64_t sparse[129] = {
+        0xfffffeea0001560cu, 0x0000000000000000u, 0xfffffed800019221u, 0xffffffd200019221u, 0xffffffa800019602u,
+        0xffffffb800019805u, 0xffffffbe00019805u, 0xfffffee80001560bu, 0xffffffce00019805u, 0xffffffee00019825u,
+        0xfffffffe0001a801u, 0xffffffb400019805u, 0xfffffff400019602u, 0xffffffaa0001a825u, 0xfffffffa00019604u,
+        0xfffffe100001291fu, 0xffffffb000019805u, 0xffffffc000019805u, 0xfffffef80001a801u, 0xfffffece0001d823u,
+        0xfffffede0001681bu, 0xfffffee400019221u, 0xfffffef400019707u, 0xffffffd000019805u, 0xffffff1400019805u,
+        0xffffff240001e825u, 0xfffffeda0001a825u, 0xffffff1a00019805u, 0xfffffed00001d823u, 0xffffff200001a825u,
+        0xfffffff000019805u, 0xfffffed600019823u, 0xfffffee60001a221u, 0xffffffb60001a825u, 0xffffffe600019805u,
+        0xfffffff600019604u, 0xffffffe200019823u, 0xfffffed20001e825u, 0xfffffef600019609u, 0xffffffcc00019707u,
         0xfffffff200019722u, 0xffffff1800019805u, 0xffffff2800019805u, 0xffffff3800019702u, 0xffffff4800019805u,
-        0xffffff5800019805u, 0xffffff680032641bu, 0xfffffedc0001a822u, 0xffffff0c0001a825u, 0xffffff1c00019707u,
-        0xffffffbc00019805u, 0xffffff780032521au, 0xffffff8800019825u, 0xfffffef200019805u, 0xffffff9800019825u,
-        0xffffffc800019805u, 0xfffffeee00019805u, 0xffffffd800019805u, 0xffffffe800019805u, 0xfffffff800019805u,
-        0xffffff4e00019707u, 0xffffff5e00019805u, 0xffffff6e00019805u, 0xffffff8e0001a825u, 0xffffff9e0001a825u,
-        0xffffffae0001a825u, 0xfffffed400019823u, 0xffffffde00019805u, 0xffffff3400019702u, 0xffffff4400019805u,
-        0xffffff5400019823u, 0xffffff640032641bu, 0xffffff7400015710u, 0xffffff8400019720u, 0xffffff9400019604u,
-        0xffffffa400019707u, 0xffffffd400019805u, 0xffffffe400019602u, 0xffffff4a0001a825u, 0xffffff5a00019707u,
-        0xffffff7a00019805u, 0xffffff9a0001a825u, 0xffffffba00019707u, 0xfffffee00001a825u, 0xfffffef000019805u,
-        0xffffffda00019721u, 0xffffffea00019805u, 0xffffff3000019702u, 0xffffff4000019702u, 0xffffff500001a825u,
-        0xffffff600032641bu, 0xffffff7000019721u, 0xffffff8000019805u, 0xffffff9000019604u, 0xffffffa000019805u,
-        0xffffffe00001a221u, 0xffffffa20001a825u, 0xffffff560001a825u, 0xffffff760051541cu, 0xffffff860001970du,
-        0xffffff960001a825u, 0xffffffa60001a825u, 0xfffffeec00019805u, 0xffffffd600019823u, 0xffffff2c00019221u,
-        0xffffff3c00019702u, 0xffffff4c00019707u, 0xffffff5c0002520bu, 0xffffff6c00029221u, 0xffffff7c00019221u,
-        0xffffff8c00019722u, 0xffffff9c00019805u, 0xffffffac00019805u, 0xfffffee200019603u, 0xffffffb20001a825u,
-        0xffffffdc00019823u, 0xffffffec00019805u, 0xfffffffc00019622u, 0xffffff5200019805u, 0xffffffc40001a825u,
-        0xffffff720001a801u, 0xffffff8200019722u, 0xffffff920001a825u, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0xffffff1600019805u, 0xffffff5800019805u, 0xffffff680032641bu, 0xfffffedc0001a822u, 0xffffff0c0001a825u,
+        0xffffff1c00019707u, 0xffffffbc00019805u, 0xffffff780032521au, 0xffffff8800019825u, 0xfffffef200019805u,
+        0xffffff9800019825u, 0xffffffc800019805u, 0xfffffeee00019805u, 0xffffffd800019805u, 0xffffffe800019805u,
+        0xfffffff800019805u, 0xffffff4e00019707u, 0xffffff5e00019805u, 0xffffff6e00019805u, 0xffffff8e0001a825u,
+        0xffffff9e0001a825u, 0xffffffae0001a825u, 0xfffffed400019823u, 0xffffffde00019805u, 0xffffff3400019702u,
+        0xffffff4400019805u, 0xffffff5400019823u, 0xffffff640032641bu, 0xffffff7400015710u, 0xffffff8400019720u,
+        0xffffff9400019604u, 0xffffffa400019707u, 0xffffffd400019805u, 0xffffffe400019602u, 0xffffff4a0001a825u,
+        0xffffff5a00019707u, 0xffffff7a00019805u, 0xffffff9a0001a825u, 0xffffffba00019707u, 0xfffffee00001a825u,
+        0xfffffef000019805u, 0xffffffda00019721u, 0xffffffea00019805u, 0xffffff3000019702u, 0xffffff4000019702u,
+        0xffffff500001a825u, 0xffffff600032641bu, 0xffffff7000019721u, 0xffffff8000019805u, 0xffffff9000019604u,
+        0xffffffa000019805u, 0xffffffe00001a221u, 0xffffffa20001a825u, 0xffffff560001a825u, 0xffffff760051541cu,
+        0xffffff860001970du, 0xffffff960001a825u, 0xffffffa60001a825u, 0xfffffeec00019805u, 0xffffffd600019823u,
+        0xffffff2c00019221u, 0xffffff3c00019702u, 0xffffff4c00019707u, 0xffffff5c0002520bu, 0xffffff6c00029221u,
+        0xffffff7c00019221u, 0xffffff8c00019722u, 0xffffff9c00019805u, 0xffffffc40001a825u, 0xffffffac00019805u,
+        0xffffffb20001a825u, 0xfffffee200019603u, 0xffffffdc00019823u, 0xffffffec00019805u, 0xfffffffc00019622u,
+        0xffffff5200019805u, 0xffffff720001a801u, 0xffffff8200019722u, 0xffffff920001a825u, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
     };
     static const uint16_t displacements[128] = {
-        0, 65525, 65530, 65482, 65490, 65461, 39, 11, 65518, 65490, 65462, 25, 0, 1, 65508, 65481, 65528, 65500,
-        65522, 65508, 65494, 58, 29, 0, 0, 0, 55, 27, 65534, 0, 65476, 40, 11, 65533, 65458, 65430, 53, 65501, 65472,
-        0, 65487, 50, 22, 65529, 65501, 65, 0, 36, 8, 65449, 65529, 48, 20, 0, 65461, 0, 0, 16, 65524, 0, 0, 58, 0,
-        0, 65438, 70, 56, 28, 14, 65522, 12, 41, 13, 0, 65520, 84, 55, 27, 65535, 65506, 0, 65525, 65496, 65468,
-        65517, 7, 0, 0, 0, 0, 77, 0, 19, 0, 65527, 90, 62, 65500, 65525, 65512, 0, 4, 65512, 1, 101, 73, 0, 44, 16,
-        65523, 87, 58, 30, 65475, 65523, 25, 73, 44, 16, 0, 0, 0, 42, 0, 113, 84, 56, 0,
+        1, 65526, 65502, 65483, 65487, 65461, 39, 11, 65518, 65490, 65463, 26, 0, 2, 65509, 65482, 65529, 65501,
+        65523, 65509, 65495, 59, 30, 0, 0, 0, 56, 28, 65535, 0, 65477, 41, 12, 65534, 65459, 65431, 54, 65502, 65473,
+        0, 65488, 51, 23, 65530, 65502, 66, 0, 37, 9, 65450, 65523, 49, 21, 0, 65462, 0, 0, 17, 65525, 0, 0, 59, 0,
+        1, 65439, 71, 57, 29, 15, 65523, 13, 42, 14, 0, 65521, 85, 56, 28, 0, 65507, 0, 65527, 65498, 65475, 65518,
+        15, 0, 0, 0, 0, 78, 0, 20, 0, 65528, 91, 63, 65501, 65526, 65513, 0, 5, 65513, 2, 102, 74, 0, 45, 17, 65524,
+        88, 59, 32, 65476, 65526, 26, 75, 46, 18, 0, 0, 0, 44, 0, 114, 85, 57, 0,
     };
-    static const struct derrno_hash_ hash = {displacements, 0x604a5ce3addef82du, 128, 127, 57};
+    static const struct derrno_hash_ hash = {displacements, 0x604a5ce3addef82du, 129, 127, 57};
     static const struct derrno_index_ table = {dense, sparse, -32767, -128, 0x00000000u, 223, 0, 7};
     return derrno_hashed_(&hash, &table, native);
 }

@@ -93,7 +93,7 @@ pub fn target() -> PathBuf {
 }
 
 /// Returns a cargo command for another target, with the settings of examples/firmware.mk.
-fn cross_cargo(triple: &str, subcommand: &str) -> Command {
+pub fn cross_cargo(triple: &str, subcommand: &str) -> Command {
     let mut cargo = Command::new(root("tests/setup/cross-cargo"));
     cargo.args([triple, subcommand, "--locked"]).env("CARGO_TARGET_DIR", target().join("firmware"));
     cargo.env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "s").env("CARGO_PROFILE_CLIB_OPT_LEVEL", "s");

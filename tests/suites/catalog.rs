@@ -44,7 +44,9 @@ fn transcribed_lists_and_tables_agree_in_both_directions() {
                 }
             }
         }
-        for row in table(domain).rows() {
+        // A list that has only numbers and names says nothing about variants.
+        let has_variants = ["context", "text"].iter().any(|column| lines[0].get(*column).is_some());
+        for row in table(domain).rows().filter(|row| has_variants || row.context() == 0) {
             assert!(seen.contains(&row.place()), "upstream/{domain}.csv has no line for {}", row.code());
         }
     }

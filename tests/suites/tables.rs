@@ -59,7 +59,11 @@ fn a_doubtful_write_is_not_sent_again_and_an_applied_one_never() {
         assert!(!verdict.is_unlisted(), "{code}");
         match verdict.effect() {
             Effect::MAYBE_APPLIED | Effect::APPLIED => {
-                assert!(!verdict.may_retry(Situation::PLAIN), "{code}")
+                assert_eq!(
+                    verdict.may_retry(Situation::PLAIN),
+                    verdict.advice() == Advice::CONTINUE,
+                    "{code}"
+                )
             }
             Effect::NONE => assert_eq!(verdict, Verdict::OK, "{code}: only ok has no effect"),
             _ => {}
@@ -464,14 +468,11 @@ fn a_number_of_a_platform_leads_to_its_symbol_and_back() {
                 "{} {native} {back}",
                 platform.name()
             );
-            assert_eq!(platform.returned(-native), Some(code), "{} {native}", platform.name());
         }
         assert!(numbers > 70, "{}: {numbers} numbers", platform.name());
         for native in [i32::MIN, -1, 0x1_0000 + 1, i32::MAX] {
             assert_eq!(platform.code(native), None);
         }
-        assert_eq!(platform.returned(i32::MIN), None);
-        assert_eq!(platform.returned(7), Some(Code::new(Domain::ERRNO, 0)));
         assert_eq!(platform.number(Code::new(Domain::ZOOKEEPER, 2)), None);
         assert_eq!(platform.number(Code::new(Domain::ERRNO, 4711)), None);
     }

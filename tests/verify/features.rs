@@ -45,6 +45,9 @@ fn build(builds: &[(String, &str)], folder: &str) {
             "--no-default-features",
         ]);
         cargo.args(["-p", package, "--features", feature]).env("RUSTFLAGS", "-D warnings");
+        if feature.starts_with("embassy-net") {
+            cargo.args(["--features", "_embassy-net-ipv4"]); // an application would choose these
+        }
         if *package == "derrno-ffi" {
             cargo.args(["--features", "panic-handler"]); // required without `std`
         }

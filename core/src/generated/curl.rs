@@ -524,6 +524,16 @@ CURLE_SSL_CLIENTCERT\0\
 CURLE_UNRECOVERABLE_POLL\0\
 CURLE_TOO_LARGE\0\
 CURLE_ECH_REQUIRED\0\
+", &NAMES_AT);
+static NAMES_AT: [u32; 106] = [
+    0, 9, 36, 54, 74, 93, 121, 148, 170, 195, 222, 246, 273, 298, 325, 352, 376, 388, 400, 427, 446, 474, 491, 509,
+    535, 553, 570, 590, 607, 627, 652, 677, 694, 716, 743, 760, 778, 800, 824, 850, 879, 902, 927, 944, 969, 995,
+    1023, 1040, 1063, 1080, 1105, 1126, 1153, 1170, 1187, 1205, 1231, 1258, 1275, 1292, 1309, 1326, 1348, 1365, 1396,
+    1423, 1440, 1464, 1485, 1508, 1536, 1555, 1575, 1591, 1614, 1633, 1654, 1679, 1701, 1718, 1735, 1760, 1788, 1798,
+    1824, 1836, 1858, 1881, 1903, 1925, 1950, 1974, 1993, 2023, 2054, 2082, 2101, 2126, 2143, 2155, 2180, 2192, 2213,
+    2238, 2254, 2273,
+];
+pub(crate) static ALIASES: Strings = Strings::new("\
 CURLE_URL_MALFORMAT_USER\0\
 CURLE_FTP_WEIRD_SERVER_REPLY\0\
 CURLE_FTP_ACCESS_DENIED\0\
@@ -563,16 +573,10 @@ CURLE_TFTP_DISKFULL\0\
 CURLE_TFTP_EXISTS\0\
 CURLE_CONV_FAILED\0\
 CURLE_CONV_REQD\0\
-", &NAMES_AT);
-static NAMES_AT: [u32; 145] = [
-    0, 9, 36, 54, 74, 93, 121, 148, 170, 195, 222, 246, 273, 298, 325, 352, 376, 388, 400, 427, 446, 474, 491, 509,
-    535, 553, 570, 590, 607, 627, 652, 677, 694, 716, 743, 760, 778, 800, 824, 850, 879, 902, 927, 944, 969, 995,
-    1023, 1040, 1063, 1080, 1105, 1126, 1153, 1170, 1187, 1205, 1231, 1258, 1275, 1292, 1309, 1326, 1348, 1365, 1396,
-    1423, 1440, 1464, 1485, 1508, 1536, 1555, 1575, 1591, 1614, 1633, 1654, 1679, 1701, 1718, 1735, 1760, 1788, 1798,
-    1824, 1836, 1858, 1881, 1903, 1925, 1950, 1974, 1993, 2023, 2054, 2082, 2101, 2126, 2143, 2155, 2180, 2192, 2213,
-    2238, 2254, 2273, 2298, 2327, 2351, 2368, 2402, 2419, 2446, 2463, 2488, 2517, 2540, 2562, 2584, 2605, 2626, 2654,
-    2680, 2708, 2735, 2758, 2775, 2805, 2829, 2846, 2870, 2893, 2920, 2948, 2975, 2990, 3009, 3026, 3053, 3076, 3097,
-    3117, 3135, 3153, 3169,
+", &ALIASES_AT);
+static ALIASES_AT: [u32; 40] = [
+    0, 25, 54, 78, 95, 129, 146, 173, 190, 215, 244, 267, 289, 311, 332, 353, 381, 407, 435, 462, 485, 502, 532, 556,
+    573, 597, 620, 647, 675, 702, 717, 736, 753, 780, 803, 824, 844, 862, 880, 896,
 ];
 pub(crate) static MESSAGES: Strings = Strings::new("\
 an answer came; its status says whether the request succeeded\0\
@@ -690,43 +694,43 @@ static MESSAGES_AT: [u32; 106] = [
     7212, 7280, 7356, 7454, 7517, 7589, 7648, 7732,
 ];
 static NAME_SLOTS: [Slot; 147] = [
-    Slot::new(2948, 26, 51), Slot::new(2254, 18, 104), Slot::new(2488, 28, 18), Slot::new(2143, 11, 98),
-    Slot::new(2446, 16, 16), Slot::new(1187, 17, 54), Slot::new(1718, 16, 79), Slot::new(1950, 23, 90),
-    Slot::new(1701, 16, 78), Slot::new(1309, 16, 60), Slot::new(121, 26, 6), Slot::new(195, 26, 9),
-    Slot::new(1205, 25, 55), Slot::new(927, 16, 42), Slot::new(3097, 19, 73), Slot::new(1365, 30, 63),
-    Slot::new(2192, 20, 101), Slot::new(2238, 15, 103), Slot::new(2517, 22, 19), Slot::new(148, 21, 7),
-    Slot::new(902, 24, 41), Slot::new(427, 18, 19), Slot::new(1903, 21, 88), Slot::new(1881, 21, 87),
-    Slot::new(2990, 18, 60), Slot::new(677, 16, 31), Slot::new(474, 16, 21), Slot::new(170, 24, 8),
-    Slot::new(222, 23, 10), Slot::new(1348, 16, 62), Slot::new(995, 27, 45), Slot::new(1326, 21, 61),
-    Slot::new(1485, 22, 68), Slot::new(93, 27, 5), Slot::new(716, 26, 33), Slot::new(1423, 16, 65),
-    Slot::new(3053, 22, 65), Slot::new(1788, 9, 82), Slot::new(1858, 22, 86), Slot::new(2463, 24, 16),
-    Slot::new(1614, 18, 74), Slot::new(570, 19, 26), Slot::new(1080, 24, 49), Slot::new(400, 26, 18),
-    Slot::new(446, 27, 20), Slot::new(273, 24, 12), Slot::new(2846, 23, 46), Slot::new(491, 17, 22),
-    Slot::new(3009, 16, 63), Slot::new(2082, 18, 95), Slot::new(2368, 33, 10), Slot::new(2540, 21, 21),
-    Slot::new(1040, 22, 47), Slot::new(36, 17, 2), Slot::new(879, 22, 40), Slot::new(1105, 20, 50),
-    Slot::new(800, 23, 37), Slot::new(246, 26, 11), Slot::new(1023, 16, 46), Slot::new(2654, 25, 29),
-    Slot::new(2327, 23, 9), Slot::new(1993, 29, 92), Slot::new(2708, 26, 34), Slot::new(2870, 22, 47),
-    Slot::new(2805, 23, 42), Slot::new(2101, 24, 96), Slot::new(2155, 24, 99), Slot::new(1555, 19, 71),
-    Slot::new(969, 25, 44), Slot::new(694, 21, 32), Slot::new(1760, 27, 81), Slot::new(2273, 24, 4),
-    Slot::new(1735, 24, 80), Slot::new(2023, 30, 93), Slot::new(1396, 26, 64), Slot::new(1654, 24, 76),
-    Slot::new(1508, 27, 69), Slot::new(2680, 27, 31), Slot::new(1679, 21, 77), Slot::new(1464, 20, 67),
-    Slot::new(298, 26, 13), Slot::new(325, 26, 14), Slot::new(2054, 27, 94), Slot::new(2562, 21, 22),
-    Slot::new(1575, 15, 72), Slot::new(1153, 16, 52), Slot::new(2402, 16, 12), Slot::new(743, 16, 34),
-    Slot::new(1063, 16, 48), Slot::new(2975, 14, 52), Slot::new(1440, 23, 66), Slot::new(2735, 22, 35),
-    Slot::new(2180, 11, 100), Slot::new(3135, 17, 78), Slot::new(2626, 27, 26), Slot::new(627, 24, 29),
-    Slot::new(850, 28, 39), Slot::new(944, 24, 43), Slot::new(2584, 20, 23), Slot::new(1126, 26, 51),
-    Slot::new(376, 11, 16), Slot::new(2775, 29, 38), Slot::new(54, 19, 3), Slot::new(2351, 16, 10),
-    Slot::new(1824, 11, 84), Slot::new(1798, 25, 83), Slot::new(2298, 28, 8), Slot::new(778, 21, 36),
-    Slot::new(1258, 16, 57), Slot::new(0, 8, 0), Slot::new(2605, 20, 25), Slot::new(590, 16, 27),
-    Slot::new(2419, 26, 12), Slot::new(352, 23, 15), Slot::new(1231, 26, 56), Slot::new(1536, 18, 70),
-    Slot::new(74, 18, 4), Slot::new(1925, 24, 89), Slot::new(2893, 26, 48), Slot::new(1170, 16, 53),
-    Slot::new(1591, 22, 73), Slot::new(509, 25, 23), Slot::new(535, 17, 24), Slot::new(2126, 16, 97),
-    Slot::new(2758, 16, 36), Slot::new(1836, 21, 85), Slot::new(3076, 20, 67), Slot::new(3153, 15, 79),
-    Slot::new(2829, 16, 43), Slot::new(760, 17, 35), Slot::new(607, 19, 28), Slot::new(9, 26, 1),
-    Slot::new(553, 16, 25), Slot::new(1633, 20, 75), Slot::new(1275, 16, 58), Slot::new(3117, 17, 76),
-    Slot::new(2213, 24, 102), Slot::new(3026, 26, 63), Slot::new(1974, 18, 91), Slot::new(2920, 27, 50),
-    Slot::new(824, 25, 38), Slot::new(0, 8, 0), Slot::new(0, 8, 0), Slot::new(0, 8, 0), Slot::new(0, 8, 0),
-    Slot::new(0, 8, 0), Slot::new(0, 8, 0),
+    Slot::alias(675, 26, 51), Slot::name(2254, 18, 104), Slot::alias(215, 28, 18), Slot::name(2143, 11, 98),
+    Slot::alias(173, 16, 16), Slot::name(1187, 17, 54), Slot::name(1718, 16, 79), Slot::name(1950, 23, 90),
+    Slot::name(1701, 16, 78), Slot::name(1309, 16, 60), Slot::name(121, 26, 6), Slot::name(195, 26, 9),
+    Slot::name(1205, 25, 55), Slot::name(927, 16, 42), Slot::alias(824, 19, 73), Slot::name(1365, 30, 63),
+    Slot::name(2192, 20, 101), Slot::name(2238, 15, 103), Slot::alias(244, 22, 19), Slot::name(148, 21, 7),
+    Slot::name(902, 24, 41), Slot::name(427, 18, 19), Slot::name(1903, 21, 88), Slot::name(1881, 21, 87),
+    Slot::alias(717, 18, 60), Slot::name(677, 16, 31), Slot::name(474, 16, 21), Slot::name(170, 24, 8),
+    Slot::name(222, 23, 10), Slot::name(1348, 16, 62), Slot::name(995, 27, 45), Slot::name(1326, 21, 61),
+    Slot::name(1485, 22, 68), Slot::name(93, 27, 5), Slot::name(716, 26, 33), Slot::name(1423, 16, 65),
+    Slot::alias(780, 22, 65), Slot::name(1788, 9, 82), Slot::name(1858, 22, 86), Slot::alias(190, 24, 16),
+    Slot::name(1614, 18, 74), Slot::name(570, 19, 26), Slot::name(1080, 24, 49), Slot::name(400, 26, 18),
+    Slot::name(446, 27, 20), Slot::name(273, 24, 12), Slot::alias(573, 23, 46), Slot::name(491, 17, 22),
+    Slot::alias(736, 16, 63), Slot::name(2082, 18, 95), Slot::alias(95, 33, 10), Slot::alias(267, 21, 21),
+    Slot::name(1040, 22, 47), Slot::name(36, 17, 2), Slot::name(879, 22, 40), Slot::name(1105, 20, 50),
+    Slot::name(800, 23, 37), Slot::name(246, 26, 11), Slot::name(1023, 16, 46), Slot::alias(381, 25, 29),
+    Slot::alias(54, 23, 9), Slot::name(1993, 29, 92), Slot::alias(435, 26, 34), Slot::alias(597, 22, 47),
+    Slot::alias(532, 23, 42), Slot::name(2101, 24, 96), Slot::name(2155, 24, 99), Slot::name(1555, 19, 71),
+    Slot::name(969, 25, 44), Slot::name(694, 21, 32), Slot::name(1760, 27, 81), Slot::alias(0, 24, 4),
+    Slot::name(1735, 24, 80), Slot::name(2023, 30, 93), Slot::name(1396, 26, 64), Slot::name(1654, 24, 76),
+    Slot::name(1508, 27, 69), Slot::alias(407, 27, 31), Slot::name(1679, 21, 77), Slot::name(1464, 20, 67),
+    Slot::name(298, 26, 13), Slot::name(325, 26, 14), Slot::name(2054, 27, 94), Slot::alias(289, 21, 22),
+    Slot::name(1575, 15, 72), Slot::name(1153, 16, 52), Slot::alias(129, 16, 12), Slot::name(743, 16, 34),
+    Slot::name(1063, 16, 48), Slot::alias(702, 14, 52), Slot::name(1440, 23, 66), Slot::alias(462, 22, 35),
+    Slot::name(2180, 11, 100), Slot::alias(862, 17, 78), Slot::alias(353, 27, 26), Slot::name(627, 24, 29),
+    Slot::name(850, 28, 39), Slot::name(944, 24, 43), Slot::alias(311, 20, 23), Slot::name(1126, 26, 51),
+    Slot::name(376, 11, 16), Slot::alias(502, 29, 38), Slot::name(54, 19, 3), Slot::alias(78, 16, 10),
+    Slot::name(1824, 11, 84), Slot::name(1798, 25, 83), Slot::alias(25, 28, 8), Slot::name(778, 21, 36),
+    Slot::name(1258, 16, 57), Slot::name(0, 8, 0), Slot::alias(332, 20, 25), Slot::name(590, 16, 27),
+    Slot::alias(146, 26, 12), Slot::name(352, 23, 15), Slot::name(1231, 26, 56), Slot::name(1536, 18, 70),
+    Slot::name(74, 18, 4), Slot::name(1925, 24, 89), Slot::alias(620, 26, 48), Slot::name(1170, 16, 53),
+    Slot::name(1591, 22, 73), Slot::name(509, 25, 23), Slot::name(535, 17, 24), Slot::name(2126, 16, 97),
+    Slot::alias(485, 16, 36), Slot::name(1836, 21, 85), Slot::alias(803, 20, 67), Slot::alias(880, 15, 79),
+    Slot::alias(556, 16, 43), Slot::name(760, 17, 35), Slot::name(607, 19, 28), Slot::name(9, 26, 1),
+    Slot::name(553, 16, 25), Slot::name(1633, 20, 75), Slot::name(1275, 16, 58), Slot::alias(844, 17, 76),
+    Slot::name(2213, 24, 102), Slot::alias(753, 26, 63), Slot::name(1974, 18, 91), Slot::alias(647, 27, 50),
+    Slot::name(824, 25, 38), Slot::name(0, 8, 0), Slot::name(0, 8, 0), Slot::name(0, 8, 0), Slot::name(0, 8, 0),
+    Slot::name(0, 8, 0), Slot::name(0, 8, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 128] = [
     65494, 65513, 0, 65466, 65483, 38, 0, 65479, 0, 65522, 65511, 0, 49, 0, 30, 14, 65532, 64, 0, 65472, 0, 0, 0, 0,
@@ -741,7 +745,7 @@ static ALIAS_ROWS: [u16; 39] = [
     52, 60, 63, 63, 65, 67, 73, 76, 78, 79,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
-    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: [NAMES, ALIASES], meta: &META,
     perfect: Perfect { factor: 0xd94363fc538227b1, shift: 57, homes: 127, displacements: &NAME_DISPLACEMENTS },
 };
 

@@ -96,6 +96,8 @@ macro_rules! domains {
             44 MEMCACHED memcached "memcached" numbers;
             /// Resets, panics, faults and watchdog timeouts of a device.
             45 BOOT boot "boot" numbers;
+            /// The error kinds of embedded-hal, embedded-io, embedded-storage, embedded-nal and embassy-net.
+            46 EMBEDDED embedded "embedded" names;
         }
     };
 }

@@ -10,6 +10,9 @@
 
 use crate::table::generated::*;
 
+/// Context: the next `esp_http_client_perform()` uses the same client handle, as it must with `is_async`. It then continues the
+/// request instead of sending it again.
+pub const SAME_CLIENT: u16 = 1;
 /// `ESP_FAIL`: it failed without a reason; read the lines of the log before this one.
 pub const FAIL: i32 = -1;
 /// `ESP_OK`: nothing failed; nothing to do.
@@ -324,9 +327,9 @@ pub const ERR_HTTP_WRITE_DATA: i32 = 28675;
 pub const ERR_HTTP_FETCH_HEADER: i32 = 28676;
 /// `ESP_ERR_HTTP_INVALID_TRANSPORT`: the address begins neither with http:// nor with https://; correct it, or switch TLS on.
 pub const ERR_HTTP_INVALID_TRANSPORT: i32 = 28677;
-/// `ESP_ERR_HTTP_CONNECTING`: the HTTP client still connects; call esp\_http\_client\_perform() again.
+/// `ESP_ERR_HTTP_CONNECTING`: the HTTP client is still connecting; call esp\_http\_client\_perform() again on the same client.
 pub const ERR_HTTP_CONNECTING: i32 = 28678;
-/// `ESP_ERR_HTTP_EAGAIN`: no answer has come yet; call esp\_http\_client\_perform() again, or read back.
+/// `ESP_ERR_HTTP_EAGAIN`: the response has not arrived yet; call esp\_http\_client\_perform() again on the same client, or read back before sending it on a new one.
 pub const ERR_HTTP_EAGAIN: i32 = 28679;
 /// `ESP_ERR_HTTP_CONNECTION_CLOSED`: the server closed the connection before its answer was whole; connect again, and read back.
 pub const ERR_HTTP_CONNECTION_CLOSED: i32 = 28680;
@@ -404,7 +407,7 @@ pub const ERR_WOLFSSL_CTX_SETUP_FAILED: i32 = 32822;
 pub const ERR_WOLFSSL_SSL_SETUP_FAILED: i32 = 32823;
 /// `ESP_ERR_WOLFSSL_SSL_WRITE_FAILED`: the data was not sent whole over wolfSSL; connect again, and read back. No current release sends it.
 pub const ERR_WOLFSSL_SSL_WRITE_FAILED: i32 = 32824;
-/// `ESP_ERR_HTTPS_OTA_IN_PROGRESS`: the update goes on; call esp\_https\_ota\_perform() again.
+/// `ESP_ERR_HTTPS_OTA_IN_PROGRESS`: the update is still downloading; call esp\_https\_ota\_perform() again.
 pub const ERR_HTTPS_OTA_IN_PROGRESS: i32 = 36865;
 /// `ESP_ERR_PING_INVALID_PARAMS`: a parameter of ping is not allowed; correct it. No current release sends it.
 pub const ERR_PING_INVALID_PARAMS: i32 = 40961;
@@ -501,7 +504,7 @@ static SPARSE: [u64; 236] = [
     0x60260001960d, 0x60d80001960d, 0x22080001960e, 0x100240001970a, 0x800e00019221, 0x613600019602, 0x601600019602,
     0x1c0040032641b, 0x100080002521a, 0x61340001521d, 0xe0100032641b, 0x1800200079825, 0x60300001621d,
     0x1600800019604, 0x2c0800019602, 0x221200019604, 0x21a00019709, 0x2a0c0001960d, 0x61380001521d, 0xc00800019707,
-    0x1200200000000, 0x80180001a825, 0x1400200019602, 0x800a00019707, 0x80240001521f, 0x60d20001560b, 0x100120002521d,
+    0x1200200012910, 0x80180001a825, 0x1400200019602, 0x800a00019707, 0x80240001521f, 0x60d20001560b, 0x100120002521d,
     0x220200019805, 0x1a00400019602, 0x80320001960d, 0x1002c0001970a, 0x221c00019604, 0x100020002521a,
     0x1600c0032601b, 0xe00a00019602, 0xa01a00019801, 0x240800019602, 0x602a0031541c, 0x2c0200000000, 0x100680001970a,
     0x220c00019602, 0x1a00e00019602, 0x221e0001570b, 0x2a0600019723, 0xc0020004a822, 0x100360001970a, 0x801200019604,
@@ -513,7 +516,7 @@ static SPARSE: [u64; 236] = [
     0xe0080032641b, 0xa01800019801, 0x60280001960d, 0x60da0001960d, 0x21200019823, 0x1a00c00019602, 0x2a040001d723,
     0x60180001621d, 0x1000a00019801, 0x180040001970d, 0x603200029222, 0x2c0a00019720, 0x22140001a825, 0x600800019602,
     0xe0020003a720, 0xc00a00019707, 0xa01200019801, 0x222e0001d823, 0x801a0001521f, 0x1400400019221, 0x60d40001a825,
-    0x1a00600019603, 0x80340001181e, 0x1002e00019221, 0x601200019602, 0x1000400019221, 0xe00c00015210, 0x602c0001920d,
+    0x1a00600019603, 0x80340001181e, 0x1002e00019221, 0x601200019602, 0x1000400019221, 0xe00c00012910, 0x602c0001920d,
     0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
     0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
 ];
@@ -538,15 +541,15 @@ static DENSE_ROWS: [u16; 1] = [
     0,
 ];
 static SPARSE_ROWS: [u16; 236] = [
-    62, 39, 184, 141, 183, 31, 30, 42, 224, 188, 135, 1, 35, 223, 147, 189, 137, 207, 179, 67, 26, 45, 220, 204, 216,
-    64, 225, 139, 164, 69, 6, 122, 222, 101, 33, 194, 200, 206, 71, 161, 191, 40, 3, 193, 227, 196, 89, 142, 124, 100,
-    63, 134, 8, 133, 175, 68, 22, 180, 138, 19, 27, 12, 113, 128, 48, 90, 190, 91, 126, 125, 195, 61, 176, 160, 226,
-    2, 51, 132, 88, 187, 136, 11, 121, 127, 38, 102, 41, 9, 109, 185, 178, 32, 52, 165, 44, 202, 7, 34, 16, 21, 219,
-    115, 75, 93, 108, 172, 162, 4, 36, 210, 54, 86, 59, 201, 107, 154, 120, 78, 98, 18, 177, 112, 104, 72, 221, 169,
-    103, 159, 208, 83, 203, 56, 23, 14, 50, 105, 149, 197, 117, 198, 110, 123, 95, 174, 15, 213, 130, 181, 28, 166,
-    205, 156, 144, 43, 80, 53, 192, 20, 218, 29, 47, 146, 186, 114, 74, 92, 171, 85, 58, 25, 106, 66, 153, 151, 119,
-    77, 97, 17, 215, 60, 111, 168, 158, 82, 145, 55, 13, 49, 148, 116, 76, 94, 173, 163, 5, 212, 211, 129, 87, 155,
-    143, 79, 99, 10, 217, 46, 73, 170, 209, 84, 57, 24, 65, 152, 150, 140, 37, 118, 199, 96, 214, 131, 182, 70, 167,
+    62, 39, 185, 141, 184, 31, 30, 42, 225, 189, 135, 1, 35, 224, 147, 190, 137, 208, 180, 67, 26, 45, 221, 205, 217,
+    64, 226, 139, 165, 69, 6, 122, 223, 101, 33, 195, 201, 207, 71, 162, 192, 40, 3, 194, 228, 197, 89, 142, 124, 100,
+    63, 134, 8, 133, 176, 68, 22, 181, 138, 19, 27, 12, 113, 128, 48, 90, 191, 91, 126, 125, 196, 61, 177, 161, 227,
+    2, 51, 132, 88, 188, 136, 11, 121, 127, 38, 102, 41, 9, 109, 186, 179, 32, 52, 166, 44, 203, 7, 34, 16, 21, 220,
+    115, 75, 93, 108, 173, 163, 4, 36, 211, 54, 86, 59, 202, 107, 154, 120, 78, 98, 18, 178, 112, 104, 72, 222, 170,
+    103, 160, 209, 83, 204, 56, 23, 14, 50, 105, 149, 198, 117, 199, 110, 123, 95, 175, 15, 214, 130, 182, 28, 167,
+    206, 156, 144, 43, 80, 53, 193, 20, 219, 29, 47, 146, 187, 114, 74, 92, 172, 85, 58, 25, 106, 66, 153, 151, 119,
+    77, 97, 17, 216, 60, 111, 169, 158, 82, 145, 55, 13, 49, 148, 116, 76, 94, 174, 164, 5, 213, 212, 129, 87, 155,
+    143, 79, 99, 10, 218, 46, 73, 171, 210, 84, 57, 24, 65, 152, 150, 140, 37, 118, 200, 96, 215, 131, 183, 70, 168,
     157, 81, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
 ];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
@@ -556,10 +559,21 @@ pub(crate) static ROW_INDEX: RowIndex = RowIndex {
 pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
     None
 }
-pub(crate) const VARIANTS: Variants = Variants::EMPTY;
-static VARIANT_ROWS: [u16; 0] = [];
+static VARIANT_SLOTS: [Variant; 1] = [
+    Variant::new(28679, 1, 0x2291d),
+];
+static VARIANT_DISPLACEMENTS: [u16; 2] = [
+    0, 0,
+];
+static VARIANT_ROWS: [u16; 1] = [
+    159,
+];
+pub(crate) static VARIANTS: Variants = Variants {
+    slots: &VARIANT_SLOTS,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 63, homes: 1, displacements: &VARIANT_DISPLACEMENTS },
+};
 static TEXTS: Strings = Strings::new("", &[]);
-static TEXT_ROWS: [TextRow; 228] = [
+static TEXT_ROWS: [TextRow; 229] = [
     TextRow::new(-1, 0, 0), TextRow::new(0, 0, 1), TextRow::new(257, 0, 2), TextRow::new(258, 0, 3),
     TextRow::new(259, 0, 4), TextRow::new(260, 0, 5), TextRow::new(261, 0, 6), TextRow::new(262, 0, 7),
     TextRow::new(263, 0, 8), TextRow::new(264, 0, 9), TextRow::new(265, 0, 10), TextRow::new(266, 0, 11),
@@ -604,35 +618,35 @@ static TEXT_ROWS: [TextRow; 228] = [
     TextRow::new(24579, 0, 148), TextRow::new(24580, 0, 149), TextRow::new(24581, 0, 150),
     TextRow::new(24582, 0, 151), TextRow::new(28673, 0, 152), TextRow::new(28674, 0, 153),
     TextRow::new(28675, 0, 154), TextRow::new(28676, 0, 155), TextRow::new(28677, 0, 156),
-    TextRow::new(28678, 0, 157), TextRow::new(28679, 0, 158), TextRow::new(28680, 0, 159),
-    TextRow::new(28681, 0, 160), TextRow::new(28682, 0, 161), TextRow::new(28683, 0, 162),
-    TextRow::new(28684, 0, 163), TextRow::new(28685, 0, 164), TextRow::new(28686, 0, 165),
-    TextRow::new(32769, 0, 166), TextRow::new(32770, 0, 167), TextRow::new(32771, 0, 168),
-    TextRow::new(32772, 0, 169), TextRow::new(32773, 0, 170), TextRow::new(32774, 0, 171),
-    TextRow::new(32775, 0, 172), TextRow::new(32776, 0, 173), TextRow::new(32777, 0, 174),
-    TextRow::new(32784, 0, 175), TextRow::new(32785, 0, 176), TextRow::new(32786, 0, 177),
-    TextRow::new(32787, 0, 178), TextRow::new(32788, 0, 179), TextRow::new(32789, 0, 180),
-    TextRow::new(32790, 0, 181), TextRow::new(32791, 0, 182), TextRow::new(32792, 0, 183),
-    TextRow::new(32793, 0, 184), TextRow::new(32794, 0, 185), TextRow::new(32795, 0, 186),
-    TextRow::new(32796, 0, 187), TextRow::new(32797, 0, 188), TextRow::new(32817, 0, 189),
-    TextRow::new(32818, 0, 190), TextRow::new(32819, 0, 191), TextRow::new(32820, 0, 192),
-    TextRow::new(32821, 0, 193), TextRow::new(32822, 0, 194), TextRow::new(32823, 0, 195),
-    TextRow::new(32824, 0, 196), TextRow::new(36865, 0, 197), TextRow::new(40961, 0, 198),
-    TextRow::new(40962, 0, 199), TextRow::new(45057, 0, 200), TextRow::new(45058, 0, 201),
-    TextRow::new(45059, 0, 202), TextRow::new(45060, 0, 203), TextRow::new(45061, 0, 204),
-    TextRow::new(45062, 0, 205), TextRow::new(45063, 0, 206), TextRow::new(45064, 0, 207),
-    TextRow::new(49153, 0, 208), TextRow::new(49154, 0, 209), TextRow::new(49156, 0, 210),
-    TextRow::new(49157, 0, 211), TextRow::new(53249, 0, 212), TextRow::new(53250, 0, 213),
-    TextRow::new(53251, 0, 214), TextRow::new(53252, 0, 215), TextRow::new(53253, 0, 216),
-    TextRow::new(53254, 0, 217), TextRow::new(53255, 0, 218), TextRow::new(53256, 0, 219),
-    TextRow::new(57345, 0, 220), TextRow::new(57346, 0, 221), TextRow::new(57347, 0, 222),
-    TextRow::new(57348, 0, 223), TextRow::new(61441, 0, 224), TextRow::new(61442, 0, 225),
-    TextRow::new(61443, 0, 226), TextRow::new(61444, 0, 227),
+    TextRow::new(28678, 0, 157), TextRow::new(28679, 0, 158), TextRow::new(28679, 1, 159),
+    TextRow::new(28680, 0, 160), TextRow::new(28681, 0, 161), TextRow::new(28682, 0, 162),
+    TextRow::new(28683, 0, 163), TextRow::new(28684, 0, 164), TextRow::new(28685, 0, 165),
+    TextRow::new(28686, 0, 166), TextRow::new(32769, 0, 167), TextRow::new(32770, 0, 168),
+    TextRow::new(32771, 0, 169), TextRow::new(32772, 0, 170), TextRow::new(32773, 0, 171),
+    TextRow::new(32774, 0, 172), TextRow::new(32775, 0, 173), TextRow::new(32776, 0, 174),
+    TextRow::new(32777, 0, 175), TextRow::new(32784, 0, 176), TextRow::new(32785, 0, 177),
+    TextRow::new(32786, 0, 178), TextRow::new(32787, 0, 179), TextRow::new(32788, 0, 180),
+    TextRow::new(32789, 0, 181), TextRow::new(32790, 0, 182), TextRow::new(32791, 0, 183),
+    TextRow::new(32792, 0, 184), TextRow::new(32793, 0, 185), TextRow::new(32794, 0, 186),
+    TextRow::new(32795, 0, 187), TextRow::new(32796, 0, 188), TextRow::new(32797, 0, 189),
+    TextRow::new(32817, 0, 190), TextRow::new(32818, 0, 191), TextRow::new(32819, 0, 192),
+    TextRow::new(32820, 0, 193), TextRow::new(32821, 0, 194), TextRow::new(32822, 0, 195),
+    TextRow::new(32823, 0, 196), TextRow::new(32824, 0, 197), TextRow::new(36865, 0, 198),
+    TextRow::new(40961, 0, 199), TextRow::new(40962, 0, 200), TextRow::new(45057, 0, 201),
+    TextRow::new(45058, 0, 202), TextRow::new(45059, 0, 203), TextRow::new(45060, 0, 204),
+    TextRow::new(45061, 0, 205), TextRow::new(45062, 0, 206), TextRow::new(45063, 0, 207),
+    TextRow::new(45064, 0, 208), TextRow::new(49153, 0, 209), TextRow::new(49154, 0, 210),
+    TextRow::new(49156, 0, 211), TextRow::new(49157, 0, 212), TextRow::new(53249, 0, 213),
+    TextRow::new(53250, 0, 214), TextRow::new(53251, 0, 215), TextRow::new(53252, 0, 216),
+    TextRow::new(53253, 0, 217), TextRow::new(53254, 0, 218), TextRow::new(53255, 0, 219),
+    TextRow::new(53256, 0, 220), TextRow::new(57345, 0, 221), TextRow::new(57346, 0, 222),
+    TextRow::new(57347, 0, 223), TextRow::new(57348, 0, 224), TextRow::new(61441, 0, 225),
+    TextRow::new(61442, 0, 226), TextRow::new(61443, 0, 227), TextRow::new(61444, 0, 228),
 ];
 pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 228] = [
+static META: [Meta; 229] = [
     Meta::new(-1, 0x1a801, 0, 0, 65535, 5, 0),
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(257, 0x19221, 0, 0, 65535, 12, 0),
@@ -790,8 +804,9 @@ static META: [Meta; 228] = [
     Meta::new(28675, 0x32641b, 0, 0, 65535, 104, 0),
     Meta::new(28676, 0x32641b, 0, 0, 65535, 104, 0),
     Meta::new(28677, 0x19602, 0, 0, 65535, 22, 0),
-    Meta::new(28678, 0x15210, 0, 0, 65535, 16, 0),
+    Meta::new(28678, 0x12910, 0, 0, 65535, 16, 0),
     Meta::new(28679, 0x2621d, 0, 0, 65535, 110, 0),
+    Meta::new(28679, 0x2291d, 1, 0, 65535, 110, 0),
     Meta::new(28680, 0x32641b, 0, 0, 65535, 104, 0),
     Meta::new(28681, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(28682, 0x39603, 0, 0, 65535, 34, 0),
@@ -830,7 +845,7 @@ static META: [Meta; 228] = [
     Meta::new(32822, 0x1970a, 0, 0, 65535, 103, 2),
     Meta::new(32823, 0x1970a, 0, 0, 65535, 103, 2),
     Meta::new(32824, 0x32641b, 0, 0, 65535, 104, 2),
-    Meta::new(36865, 0x0, 0, 0, 65535, 0, 0),
+    Meta::new(36865, 0x12910, 0, 0, 65535, 115, 0),
     Meta::new(40961, 0x19602, 0, 0, 65535, 22, 2),
     Meta::new(40962, 0x19221, 0, 0, 65535, 12, 2),
     Meta::new(45057, 0x19720, 0, 0, 65535, 122, 0),
@@ -862,7 +877,7 @@ static META: [Meta; 228] = [
     Meta::new(61443, 0x1a822, 0, 0, 65535, 5, 0),
     Meta::new(61444, 0x19825, 0, 0, 65535, 131, 0),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 228] = Attributes::column(&META);
+pub(crate) static ATTRIBUTES: [Attributes; 229] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
 pub(crate) static NAMES: Strings = Strings::new("\
 ESP_FAIL\0\
@@ -1024,6 +1039,7 @@ ESP_ERR_HTTP_FETCH_HEADER\0\
 ESP_ERR_HTTP_INVALID_TRANSPORT\0\
 ESP_ERR_HTTP_CONNECTING\0\
 ESP_ERR_HTTP_EAGAIN\0\
+ESP_ERR_HTTP_EAGAIN\0\
 ESP_ERR_HTTP_CONNECTION_CLOSED\0\
 ESP_ERR_HTTP_NOT_MODIFIED\0\
 ESP_ERR_HTTP_RANGE_NOT_SATISFIABLE\0\
@@ -1094,7 +1110,7 @@ ESP_ERR_NVS_SEC_HMAC_KEY_BLK_ALREADY_USED\0\
 ESP_ERR_NVS_SEC_HMAC_KEY_GENERATION_FAILED\0\
 ESP_ERR_NVS_SEC_HMAC_XTS_KEYS_DERIV_FAILED\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 229] = [
+static NAMES_AT: [u32; 230] = [
     0, 9, 16, 31, 51, 73, 94, 112, 134, 150, 175, 195, 219, 239, 260, 280, 308, 330, 356, 378, 407, 432, 459, 485,
     510, 532, 558, 585, 611, 638, 665, 695, 723, 751, 778, 808, 839, 872, 901, 929, 958, 983, 1013, 1041, 1069, 1101,
     1132, 1164, 1192, 1218, 1246, 1281, 1313, 1343, 1360, 1386, 1414, 1429, 1466, 1490, 1510, 1535, 1557, 1579, 1604,
@@ -1103,11 +1119,12 @@ static NAMES_AT: [u32; 229] = [
     2471, 2496, 2521, 2546, 2574, 2596, 2620, 2643, 2668, 2693, 2716, 2738, 2762, 2783, 2809, 2833, 2857, 2886, 2914,
     2939, 2967, 2994, 3017, 3048, 3069, 3089, 3107, 3131, 3147, 3173, 3206, 3237, 3274, 3313, 3352, 3377, 3412, 3451,
     3481, 3518, 3548, 3582, 3619, 3647, 3669, 3694, 3724, 3755, 3786, 3810, 3836, 3857, 3881, 3907, 3938, 3962, 3982,
-    4013, 4039, 4074, 4100, 4129, 4161, 4190, 4230, 4267, 4311, 4350, 4387, 4422, 4448, 4479, 4520, 4551, 4588, 4628,
-    4671, 4718, 4756, 4797, 4830, 4863, 4899, 4936, 4972, 5012, 5044, 5084, 5131, 5172, 5212, 5249, 5282, 5315, 5348,
-    5378, 5406, 5426, 5454, 5483, 5509, 5536, 5559, 5583, 5607, 5626, 5657, 5690, 5726, 5763, 5799, 5834, 5874, 5911,
-    5949, 5979, 6008, 6038, 6079, 6126, 6166, 6195, 6230, 6272, 6315, 6358,
+    4002, 4033, 4059, 4094, 4120, 4149, 4181, 4210, 4250, 4287, 4331, 4370, 4407, 4442, 4468, 4499, 4540, 4571, 4608,
+    4648, 4691, 4738, 4776, 4817, 4850, 4883, 4919, 4956, 4992, 5032, 5064, 5104, 5151, 5192, 5232, 5269, 5302, 5335,
+    5368, 5398, 5426, 5446, 5474, 5503, 5529, 5556, 5579, 5603, 5627, 5646, 5677, 5710, 5746, 5783, 5819, 5854, 5894,
+    5931, 5969, 5999, 6028, 6058, 6099, 6146, 6186, 6215, 6250, 6292, 6335, 6378,
 ];
+static ALIASES: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
 it failed without a reason; read the lines of the log before this one\0\
 nothing failed; nothing to do\0\
@@ -1266,8 +1283,9 @@ no connection to the server was made; the lines of esp-tls before say why: addre
 the request was not sent whole; connect again, and read back before repeating\0\
 the request was sent, and no header of an answer came; raise timeout_ms, and read back before repeating\0\
 the address begins neither with http:// nor with https://; correct it, or switch TLS on\0\
-the HTTP client still connects; call esp_http_client_perform() again\0\
-no answer has come yet; call esp_http_client_perform() again, or read back\0\
+the HTTP client is still connecting; call esp_http_client_perform() again on the same client\0\
+the response has not arrived yet; call esp_http_client_perform() again on the same client, or read back before sending it on a new one\0\
+the response has not arrived yet; call esp_http_client_perform() again on the same client\0\
 the server closed the connection before its answer was whole; connect again, and read back\0\
 the server has nothing newer (304); keep what you have\0\
 the file has no such range (416); begin at 0\0\
@@ -1306,7 +1324,7 @@ the TLS handshake of wolfSSL failed; check certificate, server name and clock\0\
 wolfSSL could not be set up; free memory\0\
 wolfSSL has no memory for a connection; free some\0\
 the data was not sent whole over wolfSSL; connect again, and read back\0\
-the update goes on; call esp_https_ota_perform() again\0\
+the update is still downloading; call esp_https_ota_perform() again\0\
 a parameter of ping is not allowed; correct it\0\
 ping found no memory; free some\0\
 the web server has no room for another handler; raise max_uri_handlers\0\
@@ -1338,7 +1356,7 @@ the eFuse block for the HMAC key of NVS has another key; name a free one\0\
 the HMAC key of NVS was not made or not burnt; read the eFuse block back\0\
 the keys of the encrypted NVS could not be made from the HMAC key; check its purpose\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 229] = [
+static MESSAGES_AT: [u32; 230] = [
     0, 70, 100, 163, 208, 307, 346, 404, 484, 552, 621, 687, 757, 815, 862, 932, 980, 1042, 1116, 1178, 1276, 1342,
     1395, 1475, 1524, 1583, 1686, 1749, 1870, 1939, 2011, 2115, 2182, 2264, 2321, 2389, 2448, 2517, 2584, 2648, 2747,
     2813, 2882, 2940, 2999, 3044, 3140, 3210, 3313, 3407, 3482, 3577, 3635, 3718, 3793, 3851, 3913, 4004, 4063, 4115,
@@ -1347,72 +1365,72 @@ static MESSAGES_AT: [u32; 229] = [
     6738, 6820, 6912, 6987, 7066, 7142, 7217, 7293, 7362, 7401, 7452, 7516, 7569, 7609, 7689, 7760, 7814, 7860, 7933,
     8016, 8088, 8166, 8257, 8318, 8370, 8426, 8477, 8561, 8613, 8656, 8712, 8793, 8858, 8941, 9010, 9062, 9114, 9182,
     9217, 9258, 9312, 9383, 9456, 9520, 9594, 9662, 9730, 9808, 9871, 9942, 10023, 10081, 10143, 10217, 10308, 10398,
-    10510, 10588, 10692, 10780, 10849, 10924, 11015, 11070, 11115, 11192, 11267, 11345, 11411, 11511, 11575, 11630,
-    11719, 11805, 11909, 11971, 12052, 12126, 12205, 12274, 12346, 12396, 12453, 12555, 12636, 12787, 12854, 12925,
-    13031, 13102, 13171, 13239, 13293, 13340, 13408, 13471, 13549, 13590, 13640, 13711, 13766, 13813, 13845, 13916,
-    13985, 14074, 14148, 14238, 14309, 14375, 14457, 14530, 14601, 14688, 14771, 14830, 14895, 14969, 15029, 15090,
-    15147, 15202, 15244, 15306, 15377, 15444, 15491, 15573, 15646, 15719, 15804,
+    10510, 10588, 10692, 10780, 10873, 11008, 11098, 11189, 11244, 11289, 11366, 11441, 11519, 11585, 11685, 11749,
+    11804, 11893, 11979, 12083, 12145, 12226, 12300, 12379, 12448, 12520, 12570, 12627, 12729, 12810, 12961, 13028,
+    13099, 13205, 13276, 13345, 13413, 13467, 13514, 13582, 13645, 13723, 13764, 13814, 13885, 13953, 14000, 14032,
+    14103, 14172, 14261, 14335, 14425, 14496, 14562, 14644, 14717, 14788, 14875, 14958, 15017, 15082, 15156, 15216,
+    15277, 15334, 15389, 15431, 15493, 15564, 15631, 15678, 15760, 15833, 15906, 15991,
 ];
 static NAME_SLOTS: [Slot; 237] = [
-    Slot::new(1360, 25, 54), Slot::new(1982, 21, 82), Slot::new(2423, 22, 101), Slot::new(1604, 24, 64),
-    Slot::new(1466, 23, 58), Slot::new(1957, 24, 81), Slot::new(4074, 25, 162), Slot::new(665, 29, 30),
-    Slot::new(2809, 23, 117), Slot::new(2914, 24, 121), Slot::new(5406, 19, 199), Slot::new(3107, 23, 129),
-    Slot::new(3582, 36, 144), Slot::new(2403, 19, 100), Slot::new(2762, 20, 115), Slot::new(2738, 23, 114),
-    Slot::new(4448, 30, 173), Slot::new(378, 28, 19), Slot::new(695, 27, 31), Slot::new(6195, 34, 224),
-    Slot::new(3518, 29, 142), Slot::new(3377, 34, 138), Slot::new(9, 6, 1), Slot::new(5536, 22, 204),
-    Slot::new(1868, 17, 77), Slot::new(0, 8, 0), Slot::new(3962, 19, 158), Slot::new(4161, 28, 165),
-    Slot::new(3069, 19, 127), Slot::new(1132, 31, 46), Slot::new(2668, 24, 111), Slot::new(2365, 17, 98),
-    Slot::new(5249, 32, 194), Slot::new(407, 24, 20), Slot::new(16, 14, 2), Slot::new(751, 26, 33),
-    Slot::new(585, 25, 27), Slot::new(5559, 23, 205), Slot::new(3619, 27, 145), Slot::new(3048, 20, 126),
-    Slot::new(4520, 30, 175), Slot::new(94, 17, 6), Slot::new(6126, 39, 222), Slot::new(2035, 29, 84),
-    Slot::new(2383, 19, 99), Slot::new(5979, 28, 218), Slot::new(1164, 27, 47), Slot::new(4972, 39, 187),
-    Slot::new(3548, 33, 143), Slot::new(3173, 32, 132), Slot::new(1579, 24, 63), Slot::new(5949, 29, 217),
-    Slot::new(958, 24, 40), Slot::new(532, 25, 25), Slot::new(2116, 28, 87), Slot::new(51, 21, 4),
-    Slot::new(4190, 39, 166), Slot::new(1343, 16, 53), Slot::new(5626, 30, 208), Slot::new(1752, 21, 72),
-    Slot::new(1843, 24, 76), Slot::new(5315, 32, 196), Slot::new(2693, 22, 112), Slot::new(3017, 30, 125),
-    Slot::new(2994, 22, 124), Slot::new(2471, 24, 103), Slot::new(5690, 35, 210), Slot::new(2344, 20, 97),
-    Slot::new(1101, 30, 45), Slot::new(5426, 27, 200), Slot::new(4230, 36, 167), Slot::new(2620, 22, 109),
-    Slot::new(5282, 32, 195), Slot::new(356, 21, 18), Slot::new(1557, 21, 62), Slot::new(280, 27, 15),
-    Slot::new(4267, 43, 168), Slot::new(2295, 24, 95), Slot::new(6166, 28, 223), Slot::new(3352, 24, 137),
-    Slot::new(1734, 17, 71), Slot::new(778, 29, 34), Slot::new(3724, 30, 149), Slot::new(2446, 24, 102),
-    Slot::new(2546, 27, 106), Slot::new(3131, 15, 130), Slot::new(1490, 19, 59), Slot::new(611, 26, 28),
-    Slot::new(5172, 39, 192), Slot::new(2253, 21, 93), Slot::new(1774, 20, 73), Slot::new(558, 26, 26),
-    Slot::new(1682, 17, 68), Slot::new(73, 20, 5), Slot::new(1645, 17, 66), Slot::new(2574, 21, 107),
-    Slot::new(3089, 17, 128), Slot::new(4387, 34, 171), Slot::new(2833, 23, 118), Slot::new(432, 26, 21),
-    Slot::new(510, 21, 24), Slot::new(2857, 28, 119), Slot::new(1629, 15, 65), Slot::new(112, 21, 7),
-    Slot::new(5212, 36, 193), Slot::new(260, 19, 14), Slot::new(4797, 32, 182), Slot::new(3313, 38, 136),
-    Slot::new(4350, 36, 170), Slot::new(4756, 40, 181), Slot::new(5378, 27, 198), Slot::new(3836, 20, 153),
-    Slot::new(5084, 46, 190), Slot::new(6079, 46, 221), Slot::new(1281, 31, 51), Slot::new(330, 25, 17),
-    Slot::new(4830, 32, 183), Slot::new(2716, 21, 113), Slot::new(3206, 30, 133), Slot::new(1313, 29, 52),
-    Slot::new(5509, 26, 203), Slot::new(2275, 19, 94), Slot::new(195, 23, 11), Slot::new(4013, 25, 160),
-    Slot::new(1663, 18, 67), Slot::new(175, 19, 10), Slot::new(3938, 23, 157), Slot::new(2886, 27, 120),
-    Slot::new(1886, 23, 78), Slot::new(5483, 25, 202), Slot::new(4718, 37, 180), Slot::new(1069, 31, 44),
-    Slot::new(2234, 18, 92), Slot::new(3694, 29, 148), Slot::new(1535, 21, 61), Slot::new(1192, 25, 48),
-    Slot::new(5607, 18, 207), Slot::new(2004, 30, 83), Slot::new(5583, 23, 206), Slot::new(3786, 23, 151),
-    Slot::new(2095, 20, 86), Slot::new(5012, 31, 188), Slot::new(3810, 25, 152), Slot::new(1795, 22, 74),
-    Slot::new(1934, 22, 80), Slot::new(219, 19, 12), Slot::new(3881, 25, 155), Slot::new(723, 27, 32),
-    Slot::new(2596, 23, 108), Slot::new(5131, 40, 191), Slot::new(5911, 37, 216), Slot::new(1041, 27, 43),
-    Slot::new(4863, 35, 184), Slot::new(485, 24, 23), Slot::new(872, 28, 37), Slot::new(3669, 24, 147),
-    Slot::new(308, 21, 16), Slot::new(1386, 27, 55), Slot::new(4422, 25, 172), Slot::new(4628, 42, 178),
-    Slot::new(1218, 27, 49), Slot::new(4936, 35, 186), Slot::new(6272, 42, 226), Slot::new(5348, 29, 197),
-    Slot::new(1013, 27, 42), Slot::new(3274, 38, 135), Slot::new(1510, 24, 60), Slot::new(1414, 14, 56),
-    Slot::new(4671, 46, 179), Slot::new(2210, 23, 91), Slot::new(638, 26, 29), Slot::new(3857, 23, 154),
-    Slot::new(6008, 29, 219), Slot::new(2783, 25, 116), Slot::new(4899, 36, 185), Slot::new(2168, 21, 89),
-    Slot::new(839, 32, 36), Slot::new(5799, 34, 213), Slot::new(4311, 38, 169), Slot::new(6038, 40, 220),
-    Slot::new(2320, 23, 96), Slot::new(4588, 39, 177), Slot::new(901, 27, 38), Slot::new(929, 28, 39),
-    Slot::new(5874, 36, 215), Slot::new(4129, 31, 164), Slot::new(3755, 30, 150), Slot::new(5726, 36, 211),
-    Slot::new(2496, 24, 104), Slot::new(3907, 30, 156), Slot::new(5454, 28, 201), Slot::new(1429, 36, 57),
-    Slot::new(150, 24, 9), Slot::new(3237, 36, 134), Slot::new(3982, 30, 159), Slot::new(2521, 24, 105),
-    Slot::new(134, 15, 8), Slot::new(5044, 39, 189), Slot::new(3451, 29, 140), Slot::new(3412, 38, 139),
-    Slot::new(1717, 16, 70), Slot::new(2643, 24, 110), Slot::new(1910, 23, 79), Slot::new(2939, 27, 122),
-    Slot::new(31, 19, 3), Slot::new(239, 20, 13), Slot::new(2065, 29, 85), Slot::new(3481, 36, 141),
-    Slot::new(6230, 41, 225), Slot::new(2190, 19, 90), Slot::new(2967, 26, 123), Slot::new(1818, 24, 75),
-    Slot::new(983, 29, 41), Slot::new(4479, 40, 174), Slot::new(459, 25, 22), Slot::new(1700, 16, 69),
-    Slot::new(4039, 34, 161), Slot::new(2145, 22, 88), Slot::new(808, 30, 35), Slot::new(5834, 39, 214),
-    Slot::new(3647, 21, 146), Slot::new(4100, 28, 163), Slot::new(6315, 42, 227), Slot::new(3147, 25, 131),
-    Slot::new(4551, 36, 176), Slot::new(5657, 32, 209), Slot::new(5763, 35, 212), Slot::new(1246, 34, 50),
-    Slot::new(0, 8, 0), Slot::new(0, 8, 0), Slot::new(0, 8, 0), Slot::new(0, 8, 0), Slot::new(0, 8, 0),
-    Slot::new(0, 8, 0), Slot::new(0, 8, 0), Slot::new(0, 8, 0), Slot::new(0, 8, 0),
+    Slot::name(1360, 25, 54), Slot::name(1982, 21, 82), Slot::name(2423, 22, 101), Slot::name(1604, 24, 64),
+    Slot::name(1466, 23, 58), Slot::name(1957, 24, 81), Slot::name(4094, 25, 163), Slot::name(665, 29, 30),
+    Slot::name(2809, 23, 117), Slot::name(2914, 24, 121), Slot::name(5426, 19, 200), Slot::name(3107, 23, 129),
+    Slot::name(3582, 36, 144), Slot::name(2403, 19, 100), Slot::name(2762, 20, 115), Slot::name(2738, 23, 114),
+    Slot::name(4468, 30, 174), Slot::name(378, 28, 19), Slot::name(695, 27, 31), Slot::name(6215, 34, 225),
+    Slot::name(3518, 29, 142), Slot::name(3377, 34, 138), Slot::name(9, 6, 1), Slot::name(5556, 22, 205),
+    Slot::name(1868, 17, 77), Slot::name(0, 8, 0), Slot::name(3962, 19, 158), Slot::name(4181, 28, 166),
+    Slot::name(3069, 19, 127), Slot::name(1132, 31, 46), Slot::name(2668, 24, 111), Slot::name(2365, 17, 98),
+    Slot::name(5269, 32, 195), Slot::name(407, 24, 20), Slot::name(16, 14, 2), Slot::name(751, 26, 33),
+    Slot::name(585, 25, 27), Slot::name(5579, 23, 206), Slot::name(3619, 27, 145), Slot::name(3048, 20, 126),
+    Slot::name(4540, 30, 176), Slot::name(94, 17, 6), Slot::name(6146, 39, 223), Slot::name(2035, 29, 84),
+    Slot::name(2383, 19, 99), Slot::name(5999, 28, 219), Slot::name(1164, 27, 47), Slot::name(4992, 39, 188),
+    Slot::name(3548, 33, 143), Slot::name(3173, 32, 132), Slot::name(1579, 24, 63), Slot::name(5969, 29, 218),
+    Slot::name(958, 24, 40), Slot::name(532, 25, 25), Slot::name(2116, 28, 87), Slot::name(51, 21, 4),
+    Slot::name(4210, 39, 167), Slot::name(1343, 16, 53), Slot::name(5646, 30, 209), Slot::name(1752, 21, 72),
+    Slot::name(1843, 24, 76), Slot::name(5335, 32, 197), Slot::name(2693, 22, 112), Slot::name(3017, 30, 125),
+    Slot::name(2994, 22, 124), Slot::name(2471, 24, 103), Slot::name(5710, 35, 211), Slot::name(2344, 20, 97),
+    Slot::name(1101, 30, 45), Slot::name(5446, 27, 201), Slot::name(4250, 36, 168), Slot::name(2620, 22, 109),
+    Slot::name(5302, 32, 196), Slot::name(356, 21, 18), Slot::name(1557, 21, 62), Slot::name(280, 27, 15),
+    Slot::name(4287, 43, 169), Slot::name(2295, 24, 95), Slot::name(6186, 28, 224), Slot::name(3352, 24, 137),
+    Slot::name(1734, 17, 71), Slot::name(778, 29, 34), Slot::name(3724, 30, 149), Slot::name(2446, 24, 102),
+    Slot::name(2546, 27, 106), Slot::name(3131, 15, 130), Slot::name(1490, 19, 59), Slot::name(611, 26, 28),
+    Slot::name(5192, 39, 193), Slot::name(2253, 21, 93), Slot::name(1774, 20, 73), Slot::name(558, 26, 26),
+    Slot::name(1682, 17, 68), Slot::name(73, 20, 5), Slot::name(1645, 17, 66), Slot::name(2574, 21, 107),
+    Slot::name(3089, 17, 128), Slot::name(4407, 34, 172), Slot::name(2833, 23, 118), Slot::name(432, 26, 21),
+    Slot::name(510, 21, 24), Slot::name(2857, 28, 119), Slot::name(1629, 15, 65), Slot::name(112, 21, 7),
+    Slot::name(5232, 36, 194), Slot::name(260, 19, 14), Slot::name(4817, 32, 183), Slot::name(3313, 38, 136),
+    Slot::name(4370, 36, 171), Slot::name(4776, 40, 182), Slot::name(5398, 27, 199), Slot::name(3836, 20, 153),
+    Slot::name(5104, 46, 191), Slot::name(6099, 46, 222), Slot::name(1281, 31, 51), Slot::name(330, 25, 17),
+    Slot::name(4850, 32, 184), Slot::name(2716, 21, 113), Slot::name(3206, 30, 133), Slot::name(1313, 29, 52),
+    Slot::name(5529, 26, 204), Slot::name(2275, 19, 94), Slot::name(195, 23, 11), Slot::name(4033, 25, 161),
+    Slot::name(1663, 18, 67), Slot::name(175, 19, 10), Slot::name(3938, 23, 157), Slot::name(2886, 27, 120),
+    Slot::name(1886, 23, 78), Slot::name(5503, 25, 203), Slot::name(4738, 37, 181), Slot::name(1069, 31, 44),
+    Slot::name(2234, 18, 92), Slot::name(3694, 29, 148), Slot::name(1535, 21, 61), Slot::name(1192, 25, 48),
+    Slot::name(5627, 18, 208), Slot::name(2004, 30, 83), Slot::name(5603, 23, 207), Slot::name(3786, 23, 151),
+    Slot::name(2095, 20, 86), Slot::name(5032, 31, 189), Slot::name(3810, 25, 152), Slot::name(1795, 22, 74),
+    Slot::name(1934, 22, 80), Slot::name(219, 19, 12), Slot::name(3881, 25, 155), Slot::name(723, 27, 32),
+    Slot::name(2596, 23, 108), Slot::name(5151, 40, 192), Slot::name(5931, 37, 217), Slot::name(1041, 27, 43),
+    Slot::name(4883, 35, 185), Slot::name(485, 24, 23), Slot::name(872, 28, 37), Slot::name(3669, 24, 147),
+    Slot::name(308, 21, 16), Slot::name(1386, 27, 55), Slot::name(4442, 25, 173), Slot::name(4648, 42, 179),
+    Slot::name(1218, 27, 49), Slot::name(4956, 35, 187), Slot::name(6292, 42, 227), Slot::name(5368, 29, 198),
+    Slot::name(1013, 27, 42), Slot::name(3274, 38, 135), Slot::name(1510, 24, 60), Slot::name(1414, 14, 56),
+    Slot::name(4691, 46, 180), Slot::name(2210, 23, 91), Slot::name(638, 26, 29), Slot::name(3857, 23, 154),
+    Slot::name(6028, 29, 220), Slot::name(2783, 25, 116), Slot::name(4919, 36, 186), Slot::name(2168, 21, 89),
+    Slot::name(839, 32, 36), Slot::name(5819, 34, 214), Slot::name(4331, 38, 170), Slot::name(6058, 40, 221),
+    Slot::name(2320, 23, 96), Slot::name(4608, 39, 178), Slot::name(901, 27, 38), Slot::name(929, 28, 39),
+    Slot::name(5894, 36, 216), Slot::name(4149, 31, 165), Slot::name(3755, 30, 150), Slot::name(5746, 36, 212),
+    Slot::name(2496, 24, 104), Slot::name(3907, 30, 156), Slot::name(5474, 28, 202), Slot::name(1429, 36, 57),
+    Slot::name(150, 24, 9), Slot::name(3237, 36, 134), Slot::name(4002, 30, 160), Slot::name(2521, 24, 105),
+    Slot::name(134, 15, 8), Slot::name(5064, 39, 190), Slot::name(3451, 29, 140), Slot::name(3412, 38, 139),
+    Slot::name(1717, 16, 70), Slot::name(2643, 24, 110), Slot::name(1910, 23, 79), Slot::name(2939, 27, 122),
+    Slot::name(31, 19, 3), Slot::name(239, 20, 13), Slot::name(2065, 29, 85), Slot::name(3481, 36, 141),
+    Slot::name(6250, 41, 226), Slot::name(2190, 19, 90), Slot::name(2967, 26, 123), Slot::name(1818, 24, 75),
+    Slot::name(983, 29, 41), Slot::name(4499, 40, 175), Slot::name(459, 25, 22), Slot::name(1700, 16, 69),
+    Slot::name(4059, 34, 162), Slot::name(2145, 22, 88), Slot::name(808, 30, 35), Slot::name(5854, 39, 215),
+    Slot::name(3647, 21, 146), Slot::name(4120, 28, 164), Slot::name(6335, 42, 228), Slot::name(3147, 25, 131),
+    Slot::name(4571, 36, 177), Slot::name(5677, 32, 210), Slot::name(5783, 35, 213), Slot::name(1246, 34, 50),
+    Slot::name(0, 8, 0), Slot::name(0, 8, 0), Slot::name(0, 8, 0), Slot::name(0, 8, 0), Slot::name(0, 8, 0),
+    Slot::name(0, 8, 0), Slot::name(0, 8, 0), Slot::name(0, 8, 0), Slot::name(0, 8, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 256] = [
     65534, 0, 0, 65530, 0, 9, 0, 0, 65528, 107, 36, 65534, 0, 0, 0, 0, 65472, 65508, 0, 22, 30, 39, 28, 20, 42, 108,
@@ -1428,7 +1446,7 @@ static NAME_DISPLACEMENTS: [u16; 256] = [
 ];
 static ALIAS_ROWS: [u16; 0] = [];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
-    halvings: 1, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    halvings: 1, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: [NAMES, ALIASES], meta: &META,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 56, homes: 127, displacements: &NAME_DISPLACEMENTS },
 };
 

@@ -361,6 +361,14 @@ invalid scope\0\
 invalid object in container\0\
 move database error\0\
 validation failed\0\
+", &NAMES_AT);
+static NAMES_AT: [u32; 70] = [
+    0, 6, 18, 27, 46, 67, 89, 106, 121, 145, 162, 181, 200, 211, 221, 231, 241, 257, 277, 292, 307, 322, 339, 356,
+    371, 401, 416, 429, 449, 464, 492, 503, 528, 548, 562, 579, 593, 609, 624, 639, 665, 678, 709, 722, 735, 749, 764,
+    783, 793, 804, 822, 838, 860, 875, 891, 921, 930, 939, 948, 965, 979, 992, 1009, 1025, 1042, 1056, 1070, 1098,
+    1118, 1136,
+];
+pub(crate) static ALIASES: Strings = Strings::new("\
 transaction aborted\0\
 instance not unique\0\
 check constraint failure\0\
@@ -389,13 +397,10 @@ request too large\0\
 stack overflow\0\
 time out\0\
 processing time limit exceeded\0\
-", &NAMES_AT);
-static NAMES_AT: [u32; 98] = [
-    0, 6, 18, 27, 46, 67, 89, 106, 121, 145, 162, 181, 200, 211, 221, 231, 241, 257, 277, 292, 307, 322, 339, 356,
-    371, 401, 416, 429, 449, 464, 492, 503, 528, 548, 562, 579, 593, 609, 624, 639, 665, 678, 709, 722, 735, 749, 764,
-    783, 793, 804, 822, 838, 860, 875, 891, 921, 930, 939, 948, 965, 979, 992, 1009, 1025, 1042, 1056, 1070, 1098,
-    1118, 1136, 1156, 1176, 1201, 1223, 1245, 1269, 1288, 1300, 1317, 1328, 1350, 1365, 1382, 1401, 1413, 1435, 1460,
-    1482, 1501, 1519, 1538, 1548, 1564, 1582, 1600, 1615, 1624, 1655,
+", &ALIASES_AT);
+static ALIASES_AT: [u32; 29] = [
+    0, 20, 40, 65, 87, 109, 133, 152, 164, 181, 192, 214, 229, 246, 265, 277, 299, 324, 346, 365, 383, 402, 412, 428,
+    446, 464, 479, 488, 519,
 ];
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the query called abort() and was rolled back; read the abort value and decide\0\
@@ -475,30 +480,30 @@ static MESSAGES_AT: [u32; 70] = [
     4585, 4647, 4719, 4791, 4852, 4935, 5020, 5081, 5157, 5243, 5349,
 ];
 static NAME_SLOTS: [Slot; 95] = [
-    Slot::new(665, 12, 40), Slot::new(464, 27, 29), Slot::new(211, 9, 13), Slot::new(1300, 16, 11),
-    Slot::new(1070, 27, 66), Slot::new(804, 17, 49), Slot::new(609, 14, 37), Slot::new(1624, 30, 55),
-    Slot::new(1482, 18, 44), Slot::new(548, 13, 33), Slot::new(1582, 17, 51), Slot::new(1201, 21, 5),
-    Slot::new(371, 29, 24), Slot::new(356, 14, 23), Slot::new(749, 14, 45), Slot::new(200, 10, 12),
-    Slot::new(1365, 16, 22), Slot::new(429, 19, 27), Slot::new(339, 16, 22), Slot::new(639, 25, 39),
-    Slot::new(18, 8, 2), Slot::new(1288, 11, 11), Slot::new(1548, 15, 48), Slot::new(764, 18, 46),
-    Slot::new(838, 21, 51), Slot::new(1056, 13, 65), Slot::new(1136, 19, 0), Slot::new(1245, 23, 10),
-    Slot::new(89, 16, 6), Slot::new(1435, 24, 37), Slot::new(1156, 19, 3), Slot::new(992, 16, 61),
-    Slot::new(1317, 10, 12), Slot::new(1042, 13, 64), Slot::new(1564, 17, 49), Slot::new(1025, 16, 63),
-    Slot::new(579, 13, 35), Slot::new(1098, 19, 67), Slot::new(593, 15, 36), Slot::new(492, 10, 30),
-    Slot::new(722, 12, 43), Slot::new(1600, 14, 52), Slot::new(449, 14, 28), Slot::new(416, 12, 26),
-    Slot::new(1501, 17, 45), Slot::new(979, 12, 60), Slot::new(277, 14, 18), Slot::new(562, 16, 34),
-    Slot::new(257, 19, 17), Slot::new(0, 5, 0), Slot::new(709, 12, 42), Slot::new(1118, 17, 68),
-    Slot::new(1615, 8, 55), Slot::new(181, 18, 11), Slot::new(1519, 18, 46), Slot::new(241, 15, 16),
-    Slot::new(1382, 18, 33), Slot::new(822, 15, 50), Slot::new(1009, 15, 62), Slot::new(6, 11, 1),
-    Slot::new(401, 14, 25), Slot::new(1413, 21, 36), Slot::new(322, 16, 21), Slot::new(1460, 21, 38),
-    Slot::new(678, 30, 41), Slot::new(162, 18, 10), Slot::new(891, 29, 54), Slot::new(1328, 21, 18),
-    Slot::new(921, 8, 55), Slot::new(1350, 14, 18), Slot::new(965, 13, 59), Slot::new(46, 20, 4),
-    Slot::new(783, 9, 47), Slot::new(1269, 18, 11), Slot::new(948, 16, 58), Slot::new(624, 14, 38),
-    Slot::new(875, 15, 53), Slot::new(121, 23, 8), Slot::new(27, 18, 3), Slot::new(793, 10, 48),
-    Slot::new(1176, 24, 3), Slot::new(503, 24, 31), Slot::new(1538, 9, 47), Slot::new(735, 13, 44),
-    Slot::new(106, 14, 7), Slot::new(528, 19, 32), Slot::new(1223, 21, 6), Slot::new(860, 14, 52),
-    Slot::new(1401, 11, 36), Slot::new(67, 21, 5), Slot::new(0, 5, 0), Slot::new(0, 5, 0), Slot::new(0, 5, 0),
-    Slot::new(0, 5, 0), Slot::new(145, 16, 9),
+    Slot::name(665, 12, 40), Slot::name(464, 27, 29), Slot::name(211, 9, 13), Slot::alias(164, 16, 11),
+    Slot::name(1070, 27, 66), Slot::name(804, 17, 49), Slot::name(609, 14, 37), Slot::alias(488, 30, 55),
+    Slot::alias(346, 18, 44), Slot::name(548, 13, 33), Slot::alias(446, 17, 51), Slot::alias(65, 21, 5),
+    Slot::name(371, 29, 24), Slot::name(356, 14, 23), Slot::name(749, 14, 45), Slot::name(200, 10, 12),
+    Slot::alias(229, 16, 22), Slot::name(429, 19, 27), Slot::name(339, 16, 22), Slot::name(639, 25, 39),
+    Slot::name(18, 8, 2), Slot::alias(152, 11, 11), Slot::alias(412, 15, 48), Slot::name(764, 18, 46),
+    Slot::name(838, 21, 51), Slot::name(1056, 13, 65), Slot::alias(0, 19, 0), Slot::alias(109, 23, 10),
+    Slot::name(89, 16, 6), Slot::alias(299, 24, 37), Slot::alias(20, 19, 3), Slot::name(992, 16, 61),
+    Slot::alias(181, 10, 12), Slot::name(1042, 13, 64), Slot::alias(428, 17, 49), Slot::name(1025, 16, 63),
+    Slot::name(579, 13, 35), Slot::name(1098, 19, 67), Slot::name(593, 15, 36), Slot::name(492, 10, 30),
+    Slot::name(722, 12, 43), Slot::alias(464, 14, 52), Slot::name(449, 14, 28), Slot::name(416, 12, 26),
+    Slot::alias(365, 17, 45), Slot::name(979, 12, 60), Slot::name(277, 14, 18), Slot::name(562, 16, 34),
+    Slot::name(257, 19, 17), Slot::name(0, 5, 0), Slot::name(709, 12, 42), Slot::name(1118, 17, 68),
+    Slot::alias(479, 8, 55), Slot::name(181, 18, 11), Slot::alias(383, 18, 46), Slot::name(241, 15, 16),
+    Slot::alias(246, 18, 33), Slot::name(822, 15, 50), Slot::name(1009, 15, 62), Slot::name(6, 11, 1),
+    Slot::name(401, 14, 25), Slot::alias(277, 21, 36), Slot::name(322, 16, 21), Slot::alias(324, 21, 38),
+    Slot::name(678, 30, 41), Slot::name(162, 18, 10), Slot::name(891, 29, 54), Slot::alias(192, 21, 18),
+    Slot::name(921, 8, 55), Slot::alias(214, 14, 18), Slot::name(965, 13, 59), Slot::name(46, 20, 4),
+    Slot::name(783, 9, 47), Slot::alias(133, 18, 11), Slot::name(948, 16, 58), Slot::name(624, 14, 38),
+    Slot::name(875, 15, 53), Slot::name(121, 23, 8), Slot::name(27, 18, 3), Slot::name(793, 10, 48),
+    Slot::alias(40, 24, 3), Slot::name(503, 24, 31), Slot::alias(402, 9, 47), Slot::name(735, 13, 44),
+    Slot::name(106, 14, 7), Slot::name(528, 19, 32), Slot::alias(87, 21, 6), Slot::name(860, 14, 52),
+    Slot::alias(265, 11, 36), Slot::name(67, 21, 5), Slot::name(0, 5, 0), Slot::name(0, 5, 0), Slot::name(0, 5, 0),
+    Slot::name(0, 5, 0), Slot::name(145, 16, 9),
 ];
 static NAME_DISPLACEMENTS: [u16; 64] = [
     0, 65523, 11, 28, 0, 39, 30, 41, 49, 0, 31, 0, 59, 0, 65526, 65525, 23, 0, 0, 65517, 0, 0, 18, 0, 65535, 29, 34,
@@ -509,7 +514,7 @@ static ALIAS_ROWS: [u16; 28] = [
     0, 3, 3, 5, 6, 10, 11, 11, 11, 12, 18, 18, 22, 33, 36, 36, 37, 38, 44, 45, 46, 47, 48, 49, 51, 52, 55, 55,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
-    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: [NAMES, ALIASES], meta: &META,
     perfect: Perfect { factor: 0x604a5ce3addef82d, shift: 58, homes: 63, displacements: &NAME_DISPLACEMENTS },
 };
 

@@ -525,15 +525,20 @@ DISK_WRITE_LOCKED\0\
 INSUFFICIENT_KV_LEADER_REPLICA_CAPACITY\0\
 STORAGE_BACKPRESSURE_EXCEPTION\0\
 HISTORICAL_PARTITION_THROTTLED\0\
-SERVER_TAG_ALREADY_EXIST_EXCEPTION\0\
-SERVER_TAG_NOT_EXIST_EXCEPTION\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 94] = [
+static NAMES_AT: [u32; 92] = [
     0, 13, 26, 39, 52, 65, 78, 91, 104, 117, 130, 151, 156, 174, 194, 210, 229, 248, 271, 287, 307, 324, 346, 367,
     390, 413, 436, 463, 488, 512, 539, 566, 588, 622, 654, 688, 722, 756, 789, 819, 849, 866, 884, 902, 920, 954, 997,
     1027, 1052, 1084, 1113, 1141, 1167, 1189, 1210, 1242, 1270, 1295, 1333, 1355, 1380, 1413, 1444, 1472, 1495, 1523,
     1547, 1572, 1603, 1636, 1671, 1695, 1720, 1749, 1779, 1807, 1834, 1868, 1898, 1926, 1961, 1991, 2008, 2041, 2057,
-    2076, 2097, 2115, 2133, 2173, 2204, 2235, 2270, 2301,
+    2076, 2097, 2115, 2133, 2173, 2204, 2235,
+];
+pub(crate) static ALIASES: Strings = Strings::new("\
+SERVER_TAG_ALREADY_EXIST_EXCEPTION\0\
+SERVER_TAG_NOT_EXIST_EXCEPTION\0\
+", &ALIASES_AT);
+static ALIASES_AT: [u32; 3] = [
+    0, 35, 66,
 ];
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the client failed by itself, by a bad argument, a row conversion or local I/O; read the text\0\
@@ -636,27 +641,27 @@ static MESSAGES_AT: [u32; 92] = [
     6632, 6771, 6841, 6910, 6990, 7055, 7131, 7235, 7309, 7392, 7504, 7586, 7675, 7761,
 ];
 static NAME_SLOTS: [Slot; 82] = [
-    Slot::new(1270, 24, 56), Slot::new(174, 19, 13), Slot::new(1189, 20, 53), Slot::new(367, 22, 23),
-    Slot::new(1898, 27, 78), Slot::new(1141, 25, 51), Slot::new(287, 19, 19), Slot::new(1547, 24, 66),
-    Slot::new(194, 15, 14), Slot::new(210, 18, 15), Slot::new(997, 29, 46), Slot::new(1472, 22, 63),
-    Slot::new(1210, 31, 54), Slot::new(1961, 29, 80), Slot::new(151, 4, 11), Slot::new(622, 31, 33),
-    Slot::new(229, 18, 16), Slot::new(1027, 24, 47), Slot::new(2008, 32, 82), Slot::new(819, 29, 39),
-    Slot::new(2057, 18, 84), Slot::new(588, 33, 32), Slot::new(248, 22, 17), Slot::new(1052, 31, 48),
-    Slot::new(1242, 27, 55), Slot::new(0, 12, 0), Slot::new(346, 20, 22), Slot::new(512, 26, 29),
-    Slot::new(1413, 30, 61), Slot::new(789, 29, 38), Slot::new(1113, 27, 50), Slot::new(1807, 26, 75),
-    Slot::new(1834, 33, 76), Slot::new(2097, 17, 86), Slot::new(849, 16, 40), Slot::new(436, 26, 26),
-    Slot::new(324, 21, 21), Slot::new(2115, 17, 87), Slot::new(1695, 24, 71), Slot::new(1523, 23, 65),
-    Slot::new(866, 17, 41), Slot::new(1295, 37, 57), Slot::new(307, 16, 20), Slot::new(1380, 32, 60),
-    Slot::new(566, 21, 31), Slot::new(2173, 30, 89), Slot::new(1084, 28, 49), Slot::new(2270, 30, 77),
-    Slot::new(1991, 16, 81), Slot::new(1603, 32, 68), Slot::new(2041, 15, 83), Slot::new(1636, 34, 69),
-    Slot::new(1720, 28, 72), Slot::new(2204, 30, 90), Slot::new(156, 17, 12), Slot::new(1779, 27, 74),
-    Slot::new(1444, 27, 62), Slot::new(488, 23, 28), Slot::new(271, 15, 18), Slot::new(1333, 21, 58),
-    Slot::new(463, 24, 27), Slot::new(1167, 21, 52), Slot::new(2076, 20, 85), Slot::new(920, 33, 44),
-    Slot::new(1495, 27, 64), Slot::new(1868, 29, 77), Slot::new(654, 33, 34), Slot::new(2133, 39, 88),
-    Slot::new(539, 26, 30), Slot::new(1671, 23, 70), Slot::new(756, 32, 37), Slot::new(1749, 29, 73),
-    Slot::new(130, 20, 10), Slot::new(1926, 34, 79), Slot::new(954, 42, 45), Slot::new(1355, 24, 59),
-    Slot::new(1572, 30, 67), Slot::new(2235, 34, 76), Slot::new(0, 12, 0), Slot::new(0, 12, 0), Slot::new(0, 12, 0),
-    Slot::new(0, 12, 0),
+    Slot::name(1270, 24, 56), Slot::name(174, 19, 13), Slot::name(1189, 20, 53), Slot::name(367, 22, 23),
+    Slot::name(1898, 27, 78), Slot::name(1141, 25, 51), Slot::name(287, 19, 19), Slot::name(1547, 24, 66),
+    Slot::name(194, 15, 14), Slot::name(210, 18, 15), Slot::name(997, 29, 46), Slot::name(1472, 22, 63),
+    Slot::name(1210, 31, 54), Slot::name(1961, 29, 80), Slot::name(151, 4, 11), Slot::name(622, 31, 33),
+    Slot::name(229, 18, 16), Slot::name(1027, 24, 47), Slot::name(2008, 32, 82), Slot::name(819, 29, 39),
+    Slot::name(2057, 18, 84), Slot::name(588, 33, 32), Slot::name(248, 22, 17), Slot::name(1052, 31, 48),
+    Slot::name(1242, 27, 55), Slot::name(0, 12, 0), Slot::name(346, 20, 22), Slot::name(512, 26, 29),
+    Slot::name(1413, 30, 61), Slot::name(789, 29, 38), Slot::name(1113, 27, 50), Slot::name(1807, 26, 75),
+    Slot::name(1834, 33, 76), Slot::name(2097, 17, 86), Slot::name(849, 16, 40), Slot::name(436, 26, 26),
+    Slot::name(324, 21, 21), Slot::name(2115, 17, 87), Slot::name(1695, 24, 71), Slot::name(1523, 23, 65),
+    Slot::name(866, 17, 41), Slot::name(1295, 37, 57), Slot::name(307, 16, 20), Slot::name(1380, 32, 60),
+    Slot::name(566, 21, 31), Slot::name(2173, 30, 89), Slot::name(1084, 28, 49), Slot::alias(35, 30, 77),
+    Slot::name(1991, 16, 81), Slot::name(1603, 32, 68), Slot::name(2041, 15, 83), Slot::name(1636, 34, 69),
+    Slot::name(1720, 28, 72), Slot::name(2204, 30, 90), Slot::name(156, 17, 12), Slot::name(1779, 27, 74),
+    Slot::name(1444, 27, 62), Slot::name(488, 23, 28), Slot::name(271, 15, 18), Slot::name(1333, 21, 58),
+    Slot::name(463, 24, 27), Slot::name(1167, 21, 52), Slot::name(2076, 20, 85), Slot::name(920, 33, 44),
+    Slot::name(1495, 27, 64), Slot::name(1868, 29, 77), Slot::name(654, 33, 34), Slot::name(2133, 39, 88),
+    Slot::name(539, 26, 30), Slot::name(1671, 23, 70), Slot::name(756, 32, 37), Slot::name(1749, 29, 73),
+    Slot::name(130, 20, 10), Slot::name(1926, 34, 79), Slot::name(954, 42, 45), Slot::name(1355, 24, 59),
+    Slot::name(1572, 30, 67), Slot::alias(0, 34, 76), Slot::name(0, 12, 0), Slot::name(0, 12, 0),
+    Slot::name(0, 12, 0), Slot::name(0, 12, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 64] = [
     0, 8, 65523, 13, 27, 65520, 18, 65504, 0, 46, 65516, 65522, 36, 65534, 65528, 17, 65528, 65521, 65515, 4, 65535,
@@ -667,7 +672,7 @@ static ALIAS_ROWS: [u16; 2] = [
     76, 77,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
-    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: [NAMES, ALIASES], meta: &META,
     perfect: Perfect { factor: 0x80e0dcf76db02719, shift: 58, homes: 63, displacements: &NAME_DISPLACEMENTS },
 };
 

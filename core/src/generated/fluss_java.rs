@@ -550,6 +550,7 @@ static NAMES_AT: [u32; 105] = [
     2169, 2200, 2227, 2254, 2280, 2304, 2335, 2362, 2388, 2419, 2446, 2462, 2492, 2516, 2542, 2570, 2595, 2620, 2665,
     2694, 2732,
 ];
+static ALIASES: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
 a failure that the protocol can carry, the class says no more; look at the subclass or the code\0\
 the client memory for waiting records stayed full, so nothing was sent; send slower or raise the buffer\0\
@@ -665,33 +666,33 @@ static MESSAGES_AT: [u32; 105] = [
     7894, 7968, 8051, 8163, 8245, 8334, 8420,
 ];
 static NAME_SLOTS: [Slot; 109] = [
-    Slot::new(843, 25, 35), Slot::new(117, 19, 5), Slot::new(993, 18, 41), Slot::new(269, 28, 12),
-    Slot::new(1523, 27, 61), Slot::new(2419, 26, 93), Slot::new(1747, 22, 69), Slot::new(0, 12, 0),
-    Slot::new(2542, 27, 98), Slot::new(137, 29, 6), Slot::new(2042, 27, 80), Slot::new(1255, 29, 51),
-    Slot::new(2254, 25, 87), Slot::new(2200, 26, 85), Slot::new(2694, 37, 103), Slot::new(13, 24, 1),
-    Slot::new(1890, 27, 74), Slot::new(1578, 24, 63), Slot::new(322, 24, 14), Slot::new(709, 15, 29),
-    Slot::new(471, 33, 20), Slot::new(2280, 23, 88), Slot::new(1945, 23, 76), Slot::new(1500, 22, 60),
-    Slot::new(627, 22, 26), Slot::new(1370, 16, 55), Slot::new(973, 19, 40), Slot::new(2620, 44, 101),
-    Slot::new(1995, 22, 78), Slot::new(650, 33, 27), Slot::new(2570, 24, 99), Slot::new(2335, 26, 90),
-    Slot::new(1343, 26, 54), Slot::new(1435, 37, 58), Slot::new(1969, 25, 77), Slot::new(2018, 23, 79),
-    Slot::new(2492, 23, 96), Slot::new(2304, 30, 89), Slot::new(70, 21, 3), Slot::new(1665, 26, 66),
-    Slot::new(217, 21, 10), Slot::new(1041, 23, 43), Slot::new(1285, 29, 52), Slot::new(949, 23, 39),
-    Slot::new(38, 31, 2), Slot::new(869, 29, 36), Slot::new(2070, 32, 81), Slot::new(1770, 33, 70),
-    Slot::new(1110, 24, 46), Slot::new(2595, 24, 100), Slot::new(2462, 29, 95), Slot::new(899, 22, 37),
-    Slot::new(1804, 27, 71), Slot::new(1387, 16, 56), Slot::new(1088, 21, 45), Slot::new(1864, 25, 73),
-    Slot::new(1404, 30, 57), Slot::new(684, 24, 28), Slot::new(765, 27, 32), Slot::new(1135, 33, 47),
-    Slot::new(370, 22, 16), Slot::new(1473, 26, 59), Slot::new(197, 19, 9), Slot::new(239, 29, 11),
-    Slot::new(2665, 28, 102), Slot::new(92, 24, 4), Slot::new(922, 26, 38), Slot::new(2134, 34, 83),
-    Slot::new(1065, 22, 44), Slot::new(1012, 28, 42), Slot::new(1169, 28, 48), Slot::new(440, 30, 19),
-    Slot::new(182, 14, 8), Slot::new(420, 19, 18), Slot::new(1721, 25, 68), Slot::new(298, 23, 13),
-    Slot::new(2227, 26, 86), Slot::new(1636, 28, 65), Slot::new(2516, 25, 97), Slot::new(537, 22, 22),
-    Slot::new(1832, 31, 72), Slot::new(1227, 27, 50), Slot::new(1918, 26, 75), Slot::new(2362, 25, 91),
-    Slot::new(2446, 15, 94), Slot::new(725, 22, 30), Slot::new(2169, 30, 84), Slot::new(793, 23, 33),
-    Slot::new(560, 18, 23), Slot::new(579, 21, 24), Slot::new(748, 16, 31), Slot::new(1692, 28, 67),
-    Slot::new(1198, 28, 49), Slot::new(167, 14, 7), Slot::new(393, 26, 17), Slot::new(601, 25, 25),
-    Slot::new(1551, 26, 62), Slot::new(2388, 30, 92), Slot::new(1315, 27, 53), Slot::new(817, 25, 34),
-    Slot::new(2103, 30, 82), Slot::new(1603, 32, 64), Slot::new(505, 31, 21), Slot::new(347, 22, 15),
-    Slot::new(0, 12, 0), Slot::new(0, 12, 0), Slot::new(0, 12, 0), Slot::new(0, 12, 0), Slot::new(0, 12, 0),
+    Slot::name(843, 25, 35), Slot::name(117, 19, 5), Slot::name(993, 18, 41), Slot::name(269, 28, 12),
+    Slot::name(1523, 27, 61), Slot::name(2419, 26, 93), Slot::name(1747, 22, 69), Slot::name(0, 12, 0),
+    Slot::name(2542, 27, 98), Slot::name(137, 29, 6), Slot::name(2042, 27, 80), Slot::name(1255, 29, 51),
+    Slot::name(2254, 25, 87), Slot::name(2200, 26, 85), Slot::name(2694, 37, 103), Slot::name(13, 24, 1),
+    Slot::name(1890, 27, 74), Slot::name(1578, 24, 63), Slot::name(322, 24, 14), Slot::name(709, 15, 29),
+    Slot::name(471, 33, 20), Slot::name(2280, 23, 88), Slot::name(1945, 23, 76), Slot::name(1500, 22, 60),
+    Slot::name(627, 22, 26), Slot::name(1370, 16, 55), Slot::name(973, 19, 40), Slot::name(2620, 44, 101),
+    Slot::name(1995, 22, 78), Slot::name(650, 33, 27), Slot::name(2570, 24, 99), Slot::name(2335, 26, 90),
+    Slot::name(1343, 26, 54), Slot::name(1435, 37, 58), Slot::name(1969, 25, 77), Slot::name(2018, 23, 79),
+    Slot::name(2492, 23, 96), Slot::name(2304, 30, 89), Slot::name(70, 21, 3), Slot::name(1665, 26, 66),
+    Slot::name(217, 21, 10), Slot::name(1041, 23, 43), Slot::name(1285, 29, 52), Slot::name(949, 23, 39),
+    Slot::name(38, 31, 2), Slot::name(869, 29, 36), Slot::name(2070, 32, 81), Slot::name(1770, 33, 70),
+    Slot::name(1110, 24, 46), Slot::name(2595, 24, 100), Slot::name(2462, 29, 95), Slot::name(899, 22, 37),
+    Slot::name(1804, 27, 71), Slot::name(1387, 16, 56), Slot::name(1088, 21, 45), Slot::name(1864, 25, 73),
+    Slot::name(1404, 30, 57), Slot::name(684, 24, 28), Slot::name(765, 27, 32), Slot::name(1135, 33, 47),
+    Slot::name(370, 22, 16), Slot::name(1473, 26, 59), Slot::name(197, 19, 9), Slot::name(239, 29, 11),
+    Slot::name(2665, 28, 102), Slot::name(92, 24, 4), Slot::name(922, 26, 38), Slot::name(2134, 34, 83),
+    Slot::name(1065, 22, 44), Slot::name(1012, 28, 42), Slot::name(1169, 28, 48), Slot::name(440, 30, 19),
+    Slot::name(182, 14, 8), Slot::name(420, 19, 18), Slot::name(1721, 25, 68), Slot::name(298, 23, 13),
+    Slot::name(2227, 26, 86), Slot::name(1636, 28, 65), Slot::name(2516, 25, 97), Slot::name(537, 22, 22),
+    Slot::name(1832, 31, 72), Slot::name(1227, 27, 50), Slot::name(1918, 26, 75), Slot::name(2362, 25, 91),
+    Slot::name(2446, 15, 94), Slot::name(725, 22, 30), Slot::name(2169, 30, 84), Slot::name(793, 23, 33),
+    Slot::name(560, 18, 23), Slot::name(579, 21, 24), Slot::name(748, 16, 31), Slot::name(1692, 28, 67),
+    Slot::name(1198, 28, 49), Slot::name(167, 14, 7), Slot::name(393, 26, 17), Slot::name(601, 25, 25),
+    Slot::name(1551, 26, 62), Slot::name(2388, 30, 92), Slot::name(1315, 27, 53), Slot::name(817, 25, 34),
+    Slot::name(2103, 30, 82), Slot::name(1603, 32, 64), Slot::name(505, 31, 21), Slot::name(347, 22, 15),
+    Slot::name(0, 12, 0), Slot::name(0, 12, 0), Slot::name(0, 12, 0), Slot::name(0, 12, 0), Slot::name(0, 12, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 128] = [
     0, 65512, 0, 0, 5, 0, 28, 22, 0, 22, 3, 0, 0, 65535, 13, 0, 0, 56, 0, 65528, 0, 0, 44, 61, 65515, 0, 0, 10, 0, 0,
@@ -702,7 +703,7 @@ static NAME_DISPLACEMENTS: [u16; 128] = [
 ];
 static ALIAS_ROWS: [u16; 0] = [];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
-    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: [NAMES, ALIASES], meta: &META,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 57, homes: 63, displacements: &NAME_DISPLACEMENTS },
 };
 

@@ -23,7 +23,7 @@ pub const EAI_ALLDONE: i32 = -103;
 pub const EAI_NOTCANCELED: i32 = -102;
 /// `EAI_CANCELED`: the lookup was cancelled; start it again if it is needed.
 pub const EAI_CANCELED: i32 = -101;
-/// `EAI_INPROGRESS`: the lookup is not done, which is no failure; ask for its outcome later.
+/// `EAI_INPROGRESS`: the lookup has not finished yet; call gai\_error() again.
 pub const EAI_INPROGRESS: i32 = -100;
 /// `EAI_OVERFLOW`: the buffer for a name is too small; give a larger one.
 pub const EAI_OVERFLOW: i32 = -12;
@@ -70,7 +70,7 @@ static DENSE: [u32; 11] = [
     0x19604, 0x79801, 0x79221, 0x3560b, 0x1560b, 0x19707, 0x19707, 0x3560b, 0x3571a, 0x3521a, 0x8000a801,
 ];
 static SPARSE: [u64; 16] = [
-    0x0, 0xffffffffffffffff, 0xffffff3800011210, 0xffffffffffffffff, 0xffffff3200000000, 0xfffffffe00019602,
+    0x0, 0xffffffffffffffff, 0xffffff3800012910, 0xffffffffffffffff, 0xffffff3200000000, 0xfffffffe00019602,
     0x7d400019707, 0xffffffffffffffff, 0xffffff360001181e, 0xffffffffffffffff, 0xffffff300001111e, 0xfffffffc0003560b,
     0x7d200019602, 0xffffffffffffffff, 0xffffff3400015810, 0xffffff2e00019602,
 ];
@@ -112,7 +112,7 @@ static META: [Meta; 21] = [
     Meta::new(-103, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(-102, 0x15810, 0, 0, 65535, 16, 0),
     Meta::new(-101, 0x1181e, 0, 0, 65535, 125, 0),
-    Meta::new(-100, 0x11210, 0, 0, 65535, 115, 0),
+    Meta::new(-100, 0x12910, 0, 0, 65535, 115, 0),
     Meta::new(-12, 0x19604, 0, 0, 65535, 34, 0),
     Meta::new(-11, 0x79801, 0, 0, 65535, 5, 0),
     Meta::new(-10, 0x79221, 0, 0, 65535, 12, 0),
@@ -157,13 +157,14 @@ EAI_PROTOCOL\0\
 static NAMES_AT: [u32; 22] = [
     0, 15, 24, 36, 52, 65, 80, 93, 104, 115, 130, 142, 155, 166, 177, 186, 196, 207, 220, 223, 236, 249,
 ];
+static ALIASES: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the name cannot be encoded as an international name; correct it\0\
 a signal interrupted the wait for lookups; wait again\0\
 all lookups are done and nothing is left to wait for; nothing to do\0\
 the lookup could not be cancelled and goes on; wait for its end\0\
 the lookup was cancelled; start it again if it is needed\0\
-the lookup is not done, which is no failure; ask for its outcome later\0\
+the lookup has not finished yet; call gai_error() again\0\
 the buffer for a name is too small; give a larger one\0\
 a call of the system failed, and errno says which way; classify errno\0\
 memory ran out; free some, then look up again\0\
@@ -181,21 +182,22 @@ the hints are malformed; correct them\0\
 the protocol that was found is not known; ask for another\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 22] = [
-    0, 64, 118, 186, 250, 307, 378, 432, 502, 548, 616, 692, 741, 795, 893, 969, 1129, 1279, 1315, 1351, 1389, 1447,
+    0, 64, 118, 186, 250, 307, 363, 417, 487, 533, 601, 677, 726, 780, 878, 954, 1114, 1264, 1300, 1336, 1374, 1432,
 ];
 static NAME_SLOTS: [Slot; 23] = [
-    Slot::new(236, 12, 20), Slot::new(93, 10, 7), Slot::new(196, 10, 16), Slot::new(15, 8, 1), Slot::new(115, 14, 9),
-    Slot::new(220, 2, 18), Slot::new(52, 12, 4), Slot::new(223, 12, 19), Slot::new(80, 12, 6), Slot::new(104, 10, 8),
-    Slot::new(207, 12, 17), Slot::new(130, 11, 10), Slot::new(0, 14, 0), Slot::new(155, 10, 12),
-    Slot::new(186, 9, 15), Slot::new(24, 11, 2), Slot::new(142, 12, 11), Slot::new(65, 14, 5), Slot::new(166, 10, 13),
-    Slot::new(177, 8, 14), Slot::new(36, 15, 3), Slot::new(0, 14, 0), Slot::new(0, 14, 0),
+    Slot::name(236, 12, 20), Slot::name(93, 10, 7), Slot::name(196, 10, 16), Slot::name(15, 8, 1),
+    Slot::name(115, 14, 9), Slot::name(220, 2, 18), Slot::name(52, 12, 4), Slot::name(223, 12, 19),
+    Slot::name(80, 12, 6), Slot::name(104, 10, 8), Slot::name(207, 12, 17), Slot::name(130, 11, 10),
+    Slot::name(0, 14, 0), Slot::name(155, 10, 12), Slot::name(186, 9, 15), Slot::name(24, 11, 2),
+    Slot::name(142, 12, 11), Slot::name(65, 14, 5), Slot::name(166, 10, 13), Slot::name(177, 8, 14),
+    Slot::name(36, 15, 3), Slot::name(0, 14, 0), Slot::name(0, 14, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 16] = [
     0, 0, 0, 4, 4, 13, 0, 65528, 0, 5, 13, 65534, 11, 6, 65531, 7,
 ];
 static ALIAS_ROWS: [u16; 0] = [];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
-    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: [NAMES, ALIASES], meta: &META,
     perfect: Perfect { factor: 0xd94363fc538227b1, shift: 60, homes: 15, displacements: &NAME_DISPLACEMENTS },
 };
 

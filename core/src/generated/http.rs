@@ -527,6 +527,14 @@ SSL Handshake Failed\0\
 Invalid SSL Certificate\0\
 Site Is Overloaded\0\
 Origin Error\0\
+", &NAMES_AT);
+static NAMES_AT: [u32; 87] = [
+    0, 9, 29, 40, 52, 80, 83, 91, 100, 130, 141, 155, 171, 184, 201, 209, 226, 244, 250, 260, 273, 283, 290, 309, 328,
+    340, 353, 370, 380, 390, 400, 419, 434, 464, 480, 489, 498, 503, 508, 524, 544, 564, 582, 595, 618, 640, 659, 672,
+    692, 714, 721, 739, 749, 766, 788, 806, 838, 853, 865, 895, 920, 945, 967, 992, 1024, 1046, 1068, 1084, 1096,
+    1116, 1136, 1152, 1179, 1203, 1224, 1238, 1251, 1283, 1320, 1339, 1360, 1382, 1401, 1422, 1446, 1465, 1478,
+];
+pub(crate) static ALIASES: Strings = Strings::new("\
 Non Authoritative Information\0\
 Moved Temporarily\0\
 Not Allowed\0\
@@ -542,13 +550,9 @@ Connection Closed Without Response\0\
 Service Temporarily Unavailable\0\
 Gateway Time-out\0\
 The Service Is Overloaded\0\
-", &NAMES_AT);
-static NAMES_AT: [u32; 102] = [
-    0, 9, 29, 40, 52, 80, 83, 91, 100, 130, 141, 155, 171, 184, 201, 209, 226, 244, 250, 260, 273, 283, 290, 309, 328,
-    340, 353, 370, 380, 390, 400, 419, 434, 464, 480, 489, 498, 503, 508, 524, 544, 564, 582, 595, 618, 640, 659, 672,
-    692, 714, 721, 739, 749, 766, 788, 806, 838, 853, 865, 895, 920, 945, 967, 992, 1024, 1046, 1068, 1084, 1096,
-    1116, 1136, 1152, 1179, 1203, 1224, 1238, 1251, 1283, 1320, 1339, 1360, 1382, 1401, 1422, 1446, 1465, 1478, 1508,
-    1526, 1538, 1555, 1573, 1598, 1619, 1641, 1673, 1686, 1707, 1742, 1774, 1791, 1817,
+", &ALIASES_AT);
+static ALIASES_AT: [u32; 16] = [
+    0, 30, 48, 60, 77, 95, 120, 141, 163, 195, 208, 229, 264, 296, 313, 339,
 ];
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the server wants the body; send it\0\
@@ -646,31 +650,31 @@ static MESSAGES_AT: [u32; 87] = [
     5824, 5890, 6015, 6083, 6144, 6213, 6279,
 ];
 static NAME_SLOTS: [Slot; 101] = [
-    Slot::new(1707, 34, 57), Slot::new(130, 10, 9), Slot::new(1573, 24, 41), Slot::new(672, 19, 47),
-    Slot::new(1686, 20, 48), Slot::new(721, 17, 50), Slot::new(273, 9, 20), Slot::new(328, 11, 24),
-    Slot::new(9, 19, 1), Slot::new(1465, 12, 85), Slot::new(464, 15, 33), Slot::new(1068, 15, 66),
-    Slot::new(100, 29, 8), Slot::new(370, 9, 27), Slot::new(1046, 21, 65), Slot::new(806, 31, 55),
-    Slot::new(1619, 21, 42), Slot::new(1422, 23, 83), Slot::new(1251, 31, 76), Slot::new(1742, 31, 68),
-    Slot::new(1401, 20, 82), Slot::new(1774, 16, 70), Slot::new(1791, 25, 84), Slot::new(895, 24, 59),
-    Slot::new(91, 8, 7), Slot::new(595, 22, 43), Slot::new(1446, 18, 84), Slot::new(967, 24, 62),
-    Slot::new(340, 12, 25), Slot::new(1382, 18, 81), Slot::new(838, 14, 56), Slot::new(739, 9, 51),
-    Slot::new(1179, 23, 72), Slot::new(260, 12, 19), Slot::new(1673, 12, 46), Slot::new(1084, 11, 67),
-    Slot::new(434, 29, 32), Slot::new(29, 10, 2), Slot::new(945, 21, 61), Slot::new(788, 17, 54),
-    Slot::new(1555, 17, 41), Slot::new(618, 21, 44), Slot::new(1283, 36, 77), Slot::new(498, 4, 36),
-    Slot::new(400, 18, 30), Slot::new(992, 31, 63), Slot::new(1478, 29, 8), Slot::new(40, 11, 3),
-    Slot::new(1238, 12, 75), Slot::new(171, 12, 12), Slot::new(1360, 21, 80), Slot::new(749, 16, 52),
-    Slot::new(1641, 31, 44), Slot::new(1136, 15, 70), Slot::new(184, 16, 13), Slot::new(582, 12, 42),
-    Slot::new(141, 13, 10), Slot::new(692, 21, 48), Slot::new(524, 19, 39), Slot::new(1526, 11, 30),
-    Slot::new(480, 8, 34), Slot::new(1024, 21, 64), Slot::new(1598, 20, 42), Slot::new(80, 2, 5),
-    Slot::new(508, 15, 38), Slot::new(1538, 16, 33), Slot::new(419, 14, 31), Slot::new(1339, 20, 79),
-    Slot::new(353, 16, 26), Slot::new(155, 15, 11), Slot::new(1224, 13, 74), Slot::new(226, 17, 16),
-    Slot::new(52, 27, 4), Slot::new(209, 16, 15), Slot::new(244, 5, 17), Slot::new(0, 8, 0), Slot::new(766, 21, 53),
-    Slot::new(1320, 18, 78), Slot::new(564, 17, 41), Slot::new(1203, 20, 73), Slot::new(309, 18, 23),
-    Slot::new(1152, 26, 71), Slot::new(250, 9, 18), Slot::new(1508, 17, 17), Slot::new(290, 18, 22),
-    Slot::new(201, 7, 14), Slot::new(1096, 19, 68), Slot::new(283, 6, 21), Slot::new(714, 6, 49),
-    Slot::new(380, 9, 28), Slot::new(83, 7, 6), Slot::new(640, 18, 45), Slot::new(920, 24, 60),
-    Slot::new(659, 12, 46), Slot::new(865, 29, 58), Slot::new(853, 11, 57), Slot::new(0, 8, 0), Slot::new(0, 8, 0),
-    Slot::new(0, 8, 0), Slot::new(0, 8, 0), Slot::new(0, 8, 0),
+    Slot::alias(229, 34, 57), Slot::name(130, 10, 9), Slot::alias(95, 24, 41), Slot::name(672, 19, 47),
+    Slot::alias(208, 20, 48), Slot::name(721, 17, 50), Slot::name(273, 9, 20), Slot::name(328, 11, 24),
+    Slot::name(9, 19, 1), Slot::name(1465, 12, 85), Slot::name(464, 15, 33), Slot::name(1068, 15, 66),
+    Slot::name(100, 29, 8), Slot::name(370, 9, 27), Slot::name(1046, 21, 65), Slot::name(806, 31, 55),
+    Slot::alias(141, 21, 42), Slot::name(1422, 23, 83), Slot::name(1251, 31, 76), Slot::alias(264, 31, 68),
+    Slot::name(1401, 20, 82), Slot::alias(296, 16, 70), Slot::alias(313, 25, 84), Slot::name(895, 24, 59),
+    Slot::name(91, 8, 7), Slot::name(595, 22, 43), Slot::name(1446, 18, 84), Slot::name(967, 24, 62),
+    Slot::name(340, 12, 25), Slot::name(1382, 18, 81), Slot::name(838, 14, 56), Slot::name(739, 9, 51),
+    Slot::name(1179, 23, 72), Slot::name(260, 12, 19), Slot::alias(195, 12, 46), Slot::name(1084, 11, 67),
+    Slot::name(434, 29, 32), Slot::name(29, 10, 2), Slot::name(945, 21, 61), Slot::name(788, 17, 54),
+    Slot::alias(77, 17, 41), Slot::name(618, 21, 44), Slot::name(1283, 36, 77), Slot::name(498, 4, 36),
+    Slot::name(400, 18, 30), Slot::name(992, 31, 63), Slot::alias(0, 29, 8), Slot::name(40, 11, 3),
+    Slot::name(1238, 12, 75), Slot::name(171, 12, 12), Slot::name(1360, 21, 80), Slot::name(749, 16, 52),
+    Slot::alias(163, 31, 44), Slot::name(1136, 15, 70), Slot::name(184, 16, 13), Slot::name(582, 12, 42),
+    Slot::name(141, 13, 10), Slot::name(692, 21, 48), Slot::name(524, 19, 39), Slot::alias(48, 11, 30),
+    Slot::name(480, 8, 34), Slot::name(1024, 21, 64), Slot::alias(120, 20, 42), Slot::name(80, 2, 5),
+    Slot::name(508, 15, 38), Slot::alias(60, 16, 33), Slot::name(419, 14, 31), Slot::name(1339, 20, 79),
+    Slot::name(353, 16, 26), Slot::name(155, 15, 11), Slot::name(1224, 13, 74), Slot::name(226, 17, 16),
+    Slot::name(52, 27, 4), Slot::name(209, 16, 15), Slot::name(244, 5, 17), Slot::name(0, 8, 0),
+    Slot::name(766, 21, 53), Slot::name(1320, 18, 78), Slot::name(564, 17, 41), Slot::name(1203, 20, 73),
+    Slot::name(309, 18, 23), Slot::name(1152, 26, 71), Slot::name(250, 9, 18), Slot::alias(30, 17, 17),
+    Slot::name(290, 18, 22), Slot::name(201, 7, 14), Slot::name(1096, 19, 68), Slot::name(283, 6, 21),
+    Slot::name(714, 6, 49), Slot::name(380, 9, 28), Slot::name(83, 7, 6), Slot::name(640, 18, 45),
+    Slot::name(920, 24, 60), Slot::name(659, 12, 46), Slot::name(865, 29, 58), Slot::name(853, 11, 57),
+    Slot::name(0, 8, 0), Slot::name(0, 8, 0), Slot::name(0, 8, 0), Slot::name(0, 8, 0), Slot::name(0, 8, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 128] = [
     0, 0, 0, 1, 3, 0, 0, 0, 0, 1, 0, 0, 25, 65525, 0, 0, 0, 65519, 37, 0, 65529, 65530, 0, 0, 0, 0, 11, 0, 0, 0,
@@ -683,7 +687,7 @@ static ALIAS_ROWS: [u16; 15] = [
     8, 17, 30, 33, 41, 41, 42, 42, 44, 46, 48, 57, 68, 70, 84,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
-    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: [NAMES, ALIASES], meta: &META,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 57, homes: 63, displacements: &NAME_DISPLACEMENTS },
 };
 

@@ -37,11 +37,11 @@ pub const ERR_SSL_BAD_HS_CERTIFICATE_VERIFY: i32 = -32128;
 pub const ERR_SSL_BAD_HS_CLIENT_KEY_EXCHANGE_CS: i32 = -32000;
 /// `MBEDTLS_ERR_SSL_CANNOT_WRITE_EARLY_DATA`: early data cannot be sent now; end the handshake, then send it as usual.
 pub const ERR_SSL_CANNOT_WRITE_EARLY_DATA: i32 = -31872;
-/// `MBEDTLS_ERR_SSL_RECEIVED_EARLY_DATA`: early data has come within the handshake, which is no failure; read it with mbedtls\_ssl\_read\_early\_data, then go on.
+/// `MBEDTLS_ERR_SSL_RECEIVED_EARLY_DATA`: early data has arrived during the handshake; read it with mbedtls\_ssl\_read\_early\_data, then call the same function again.
 pub const ERR_SSL_RECEIVED_EARLY_DATA: i32 = -31744;
 /// `MBEDTLS_ERR_SSL_CANNOT_READ_EARLY_DATA`: there is no early data to read; go on with the handshake.
 pub const ERR_SSL_CANNOT_READ_EARLY_DATA: i32 = -31616;
-/// `MBEDTLS_ERR_SSL_RECEIVED_NEW_SESSION_TICKET`: a ticket for the next connection has come, which is no failure; call again, and do not close.
+/// `MBEDTLS_ERR_SSL_RECEIVED_NEW_SESSION_TICKET`: a session ticket has arrived, which is not a failure; call the same function again, and keep the connection.
 pub const ERR_SSL_RECEIVED_NEW_SESSION_TICKET: i32 = -31488;
 /// `MBEDTLS_ERR_SSL_BAD_HS_CERTIFICATE_REQUEST`: the server's request for a certificate was malformed; check the server's library for it. No current release sends it.
 pub const ERR_SSL_BAD_HS_CERTIFICATE_REQUEST: i32 = -31360;
@@ -85,7 +85,7 @@ pub const ERR_SSL_INVALID_MAC: i32 = -29056;
 pub const ERR_SSL_BAD_INPUT_DATA: i32 = -28928;
 /// `MBEDTLS_ERR_SSL_FEATURE_UNAVAILABLE`: the TLS library was built without this feature; switch it on in mbedtls\_config.h.
 pub const ERR_SSL_FEATURE_UNAVAILABLE: i32 = -28800;
-/// `MBEDTLS_ERR_SSL_CRYPTO_IN_PROGRESS`: a long calculation goes on, which is no failure; call the same function again.
+/// `MBEDTLS_ERR_SSL_CRYPTO_IN_PROGRESS`: a restartable cryptographic operation is still running; call the same function again.
 pub const ERR_SSL_CRYPTO_IN_PROGRESS: i32 = -28672;
 /// `MBEDTLS_ERR_SSL_HW_ACCEL_FALLTHROUGH`: the accelerator left the record to the software; nothing to do.
 pub const ERR_SSL_HW_ACCEL_FALLTHROUGH: i32 = -28544;
@@ -113,9 +113,9 @@ pub const ERR_SSL_HELLO_VERIFY_REQUIRED: i32 = -27264;
 pub const ERR_SSL_BUFFER_TOO_SMALL: i32 = -27136;
 /// `MBEDTLS_ERR_SSL_NO_USABLE_CIPHERSUITE`: none of the shared cipher suites can be used, perhaps for want of a fitting certificate; read the debug log. No current release sends it.
 pub const ERR_SSL_NO_USABLE_CIPHERSUITE: i32 = -27008;
-/// `MBEDTLS_ERR_SSL_WANT_READ`: no data is there yet, which is no failure; call the same function again when the socket can be read.
+/// `MBEDTLS_ERR_SSL_WANT_READ`: no data has arrived yet, which is not a failure; call the same function again when the socket is readable.
 pub const ERR_SSL_WANT_READ: i32 = -26880;
-/// `MBEDTLS_ERR_SSL_WANT_WRITE`: the socket takes no more data now, which is no failure; call again with the same arguments when it can be written.
+/// `MBEDTLS_ERR_SSL_WANT_WRITE`: the socket accepts no more data now, which is not a failure; call again with the same arguments when it is writable.
 pub const ERR_SSL_WANT_WRITE: i32 = -26752;
 /// `MBEDTLS_ERR_SSL_TIMEOUT`: no record came in time; read again where none was due, and where one was connect again, and read back.
 pub const ERR_SSL_TIMEOUT: i32 = -26624;
@@ -127,9 +127,9 @@ pub const ERR_SSL_UNEXPECTED_RECORD: i32 = -26368;
 pub const ERR_SSL_NON_FATAL: i32 = -26240;
 /// `MBEDTLS_ERR_SSL_ILLEGAL_PARAMETER`: a field of the handshake contradicts the others; check the other end's library.
 pub const ERR_SSL_ILLEGAL_PARAMETER: i32 = -26112;
-/// `MBEDTLS_ERR_SSL_CONTINUE_PROCESSING`: more of the same record waits, which the library handles; call again.
+/// `MBEDTLS_ERR_SSL_CONTINUE_PROCESSING`: the library has more messages to process; call the same function again.
 pub const ERR_SSL_CONTINUE_PROCESSING: i32 = -25984;
-/// `MBEDTLS_ERR_SSL_ASYNC_IN_PROGRESS`: the private key is being used elsewhere, which is no failure; call the same function again when that is done.
+/// `MBEDTLS_ERR_SSL_ASYNC_IN_PROGRESS`: an asynchronous private key operation is still running; call the same function again when it is done.
 pub const ERR_SSL_ASYNC_IN_PROGRESS: i32 = -25856;
 /// `MBEDTLS_ERR_SSL_EARLY_MESSAGE`: a message of DTLS came before its turn, which the library keeps; report where it came out.
 pub const ERR_SSL_EARLY_MESSAGE: i32 = -25728;
@@ -211,7 +211,7 @@ pub const ERR_ECP_INVALID_KEY: i32 = -19584;
 pub const ERR_ECP_SIG_LEN_MISMATCH: i32 = -19456;
 /// `MBEDTLS_ERR_ECP_HW_ACCEL_FAILED`: the accelerator for curves failed; read back, and reset the hardware. No current release sends it.
 pub const ERR_ECP_HW_ACCEL_FAILED: i32 = -19328;
-/// `MBEDTLS_ERR_ECP_IN_PROGRESS`: a calculation on a curve goes on, which is no failure; call again with the same arguments.
+/// `MBEDTLS_ERR_ECP_IN_PROGRESS`: a restartable elliptic curve operation is still running; call again with the same arguments.
 pub const ERR_ECP_IN_PROGRESS: i32 = -19200;
 /// `MBEDTLS_ERR_RSA_HW_ACCEL_FAILED`: the accelerator for RSA failed; read back, and reset the hardware. No current release sends it.
 pub const ERR_RSA_HW_ACCEL_FAILED: i32 = -17792;
@@ -361,6 +361,8 @@ pub const ERR_PEM_ALLOC_FAILED: i32 = -4480;
 pub const ERR_PEM_INVALID_DATA: i32 = -4352;
 /// `MBEDTLS_ERR_PEM_NO_HEADER_FOOTER_PRESENT`: there is no BEGIN or END line; pass the whole PEM, line ends and the NUL at its end included.
 pub const ERR_PEM_NO_HEADER_FOOTER_PRESENT: i32 = -4224;
+/// `PSA_OPERATION_INCOMPLETE`: an interruptible PSA operation has not finished yet; call the same function again.
+pub const PSA_OPERATION_INCOMPLETE: i32 = -248;
 /// `PSA_ERROR_DATA_INVALID`: stored data is not what it should be; restore it, or make the key again.
 pub const PSA_ERROR_DATA_INVALID: i32 = -153;
 /// `PSA_ERROR_DATA_CORRUPT`: stored data was changed; restore it, or make the key again.
@@ -619,16 +621,16 @@ pub const fn classify(native: i32) -> Verdict {
 }
 
 static DENSE: [u32; 224] = [
-    0x32a825, 0x32a421, 0x1100b, 0x329824, 0x32970a, 0x329824, 0x1960d, 0x2221f, 0x1960d, 0x2221f, 0x329824, 0x329724,
+    0x32a825, 0x32a421, 0x1100b, 0x329824, 0x32970a, 0x329824, 0x1960d, 0x2291f, 0x1960d, 0x2291f, 0x329824, 0x329724,
     0x329824, 0x329824, 0x32241b, 0x32560b, 0x32a70a, 0x32a424, 0x1960a, 0x19708, 0x329707, 0x329824, 0x329708,
-    0x19805, 0x32970a, 0x329824, 0x32641b, 0x32a424, 0x32a423, 0x19805, 0x19707, 0x2221f, 0x0, 0x32a824, 0x329707,
-    0x32970a, 0x21014, 0x32970a, 0x329708, 0x32a825, 0x32641b, 0x22810, 0x321410, 0x329704, 0x32970a, 0x2221f,
-    0x2121f, 0x32641d, 0x32641b, 0x22824, 0x0, 0x329824, 0x2221f, 0x2221f, 0x22813, 0x1a825, 0x19805, 0x19823,
+    0x19805, 0x32970a, 0x329824, 0x32641b, 0x32a424, 0x32a423, 0x19805, 0x19707, 0x2291f, 0x0, 0x32a824, 0x329707,
+    0x32970a, 0x21014, 0x32970a, 0x329708, 0x32a825, 0x32641b, 0x22810, 0x321410, 0x329704, 0x32970a, 0x2291f,
+    0x2291f, 0x32641d, 0x32641b, 0x22824, 0x0, 0x329824, 0x2291f, 0x2291f, 0x22813, 0x1a825, 0x19805, 0x19823,
     0x19602, 0x19823, 0x1a221, 0x19805, 0x19707, 0x32a824, 0x19805, 0x1960d, 0x19805, 0x8000a801, 0x329805,
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
     0x19602, 0x19823, 0x19221, 0x19805, 0x19602, 0x19602, 0x19602, 0x19602, 0x19602, 0x19602, 0x19707, 0x19602,
     0x1a825, 0x19622, 0x1a221, 0x19805, 0x19707, 0x8000a801, 0x19805, 0x19805, 0x19707, 0x19823, 0x1a221, 0x19825,
-    0x19602, 0x19602, 0x1a825, 0x2221f, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
+    0x19602, 0x19602, 0x1a825, 0x2291f, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x1a825, 0x19707, 0x19825, 0x19805, 0x19823, 0x1a825, 0x1a825,
     0x19602, 0x19825, 0x19823, 0x19805, 0x8000a801, 0x19221, 0x19805, 0x19805, 0x19722, 0x19707, 0x19702, 0x19707,
     0x19708, 0x19708, 0x19602, 0x19602, 0x19707, 0x19707, 0x19602, 0x19805, 0x8000a801, 0x8000a801, 0x8000a801,
@@ -641,41 +643,41 @@ static DENSE: [u32; 224] = [
     0x8000a801, 0x8000a801, 0x8000a801, 0x19805, 0x19707, 0x19708, 0x19708, 0x19707, 0x19602, 0x19221, 0x19702,
     0x19702, 0x8000a801,
 ];
-static SPARSE: [u64; 128] = [
-    0x0, 0xfffffed800019221, 0xffffffd200019221, 0xffffffa800019602, 0xffffffb800019805, 0xffffffbe00019805,
-    0xfffffeea0001560c, 0xffffffce00019805, 0xffffffee00019825, 0xfffffffe0001a801, 0xffffffb400019805,
-    0xfffffff400019602, 0xffffffaa0001a825, 0xfffffffa00019604, 0xffffffb000019805, 0xffffffc000019805,
-    0xffffffd000019805, 0xfffffef80001a801, 0xfffffece0001d823, 0xfffffede0001681b, 0xfffffee400019221,
-    0xfffffef400019707, 0xfffffff000019805, 0xffffff1400019805, 0xffffff240001e825, 0xfffffeda0001a825,
-    0xffffff1a00019805, 0xfffffed00001d823, 0xffffff200001a825, 0xfffffed600019823, 0xfffffee60001a221,
-    0xfffffef600019609, 0xffffffb60001a825, 0xffffffe600019805, 0xfffffff600019604, 0xfffffee80001560b,
-    0xfffffed20001e825, 0xffffff1600019805, 0xffffffcc00019707, 0xffffffe200019823, 0xfffffff200019722,
-    0xffffff1800019805, 0xffffff2800019805, 0xffffff3800019702, 0xffffff4800019805, 0xffffff5800019805,
-    0xffffff680032641b, 0xfffffedc0001a822, 0xffffff0c0001a825, 0xffffff1c00019707, 0xffffffbc00019805,
-    0xffffff780032521a, 0xffffff8800019825, 0xfffffef200019805, 0xffffff9800019825, 0xffffffc800019805,
-    0xfffffeee00019805, 0xffffffd800019805, 0xffffffe800019805, 0xfffffff800019805, 0xffffff4e00019707,
-    0xffffff5e00019805, 0xffffff6e00019805, 0xffffff8e0001a825, 0xffffff9e0001a825, 0xffffffae0001a825,
-    0xfffffed400019823, 0xffffffde00019805, 0xffffff3400019702, 0xffffff4400019805, 0xffffff5400019823,
-    0xffffff640032641b, 0xffffff7400015710, 0xffffff8400019720, 0xffffff9400019604, 0xffffffa400019707,
-    0xffffffd400019805, 0xffffffe400019602, 0xffffff4a0001a825, 0xffffff5a00019707, 0xffffff7a00019805,
-    0xffffff9a0001a825, 0xffffffba00019707, 0xfffffee00001a825, 0xfffffef000019805, 0xffffffda00019721,
-    0xffffffea00019805, 0xffffff3000019702, 0xffffff4000019702, 0xffffff500001a825, 0xffffff600032641b,
-    0xffffff7000019721, 0xffffff8000019805, 0xffffff9000019604, 0xffffffa000019805, 0xffffffe00001a221,
-    0xffffffa20001a825, 0xffffff560001a825, 0xffffff760051541c, 0xffffff860001970d, 0xffffff960001a825,
-    0xffffffa60001a825, 0xfffffeec00019805, 0xffffffd600019823, 0xffffff2c00019221, 0xffffff3c00019702,
-    0xffffff4c00019707, 0xffffff5c0002520b, 0xffffff6c00029221, 0xffffff7c00019221, 0xffffff8c00019722,
-    0xffffff9c00019805, 0xffffffac00019805, 0xfffffee200019603, 0xffffffb20001a825, 0xffffffdc00019823,
-    0xffffffec00019805, 0xfffffffc00019622, 0xffffff5200019805, 0xffffffc40001a825, 0xffffff720001a801,
-    0xffffff8200019722, 0xffffff920001a825, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
-    0xffffffffffffffff, 0xffffffffffffffff,
+static SPARSE: [u64; 129] = [
+    0xfffffeea0001560c, 0x0, 0xfffffed800019221, 0xffffffd200019221, 0xffffffa800019602, 0xffffffb800019805,
+    0xffffffbe00019805, 0xfffffee80001560b, 0xffffffce00019805, 0xffffffee00019825, 0xfffffffe0001a801,
+    0xffffffb400019805, 0xfffffff400019602, 0xffffffaa0001a825, 0xfffffffa00019604, 0xfffffe100001291f,
+    0xffffffb000019805, 0xffffffc000019805, 0xfffffef80001a801, 0xfffffece0001d823, 0xfffffede0001681b,
+    0xfffffee400019221, 0xfffffef400019707, 0xffffffd000019805, 0xffffff1400019805, 0xffffff240001e825,
+    0xfffffeda0001a825, 0xffffff1a00019805, 0xfffffed00001d823, 0xffffff200001a825, 0xfffffff000019805,
+    0xfffffed600019823, 0xfffffee60001a221, 0xffffffb60001a825, 0xffffffe600019805, 0xfffffff600019604,
+    0xffffffe200019823, 0xfffffed20001e825, 0xfffffef600019609, 0xffffffcc00019707, 0xfffffff200019722,
+    0xffffff1800019805, 0xffffff2800019805, 0xffffff3800019702, 0xffffff4800019805, 0xffffff1600019805,
+    0xffffff5800019805, 0xffffff680032641b, 0xfffffedc0001a822, 0xffffff0c0001a825, 0xffffff1c00019707,
+    0xffffffbc00019805, 0xffffff780032521a, 0xffffff8800019825, 0xfffffef200019805, 0xffffff9800019825,
+    0xffffffc800019805, 0xfffffeee00019805, 0xffffffd800019805, 0xffffffe800019805, 0xfffffff800019805,
+    0xffffff4e00019707, 0xffffff5e00019805, 0xffffff6e00019805, 0xffffff8e0001a825, 0xffffff9e0001a825,
+    0xffffffae0001a825, 0xfffffed400019823, 0xffffffde00019805, 0xffffff3400019702, 0xffffff4400019805,
+    0xffffff5400019823, 0xffffff640032641b, 0xffffff7400015710, 0xffffff8400019720, 0xffffff9400019604,
+    0xffffffa400019707, 0xffffffd400019805, 0xffffffe400019602, 0xffffff4a0001a825, 0xffffff5a00019707,
+    0xffffff7a00019805, 0xffffff9a0001a825, 0xffffffba00019707, 0xfffffee00001a825, 0xfffffef000019805,
+    0xffffffda00019721, 0xffffffea00019805, 0xffffff3000019702, 0xffffff4000019702, 0xffffff500001a825,
+    0xffffff600032641b, 0xffffff7000019721, 0xffffff8000019805, 0xffffff9000019604, 0xffffffa000019805,
+    0xffffffe00001a221, 0xffffffa20001a825, 0xffffff560001a825, 0xffffff760051541c, 0xffffff860001970d,
+    0xffffff960001a825, 0xffffffa60001a825, 0xfffffeec00019805, 0xffffffd600019823, 0xffffff2c00019221,
+    0xffffff3c00019702, 0xffffff4c00019707, 0xffffff5c0002520b, 0xffffff6c00029221, 0xffffff7c00019221,
+    0xffffff8c00019722, 0xffffff9c00019805, 0xffffffc40001a825, 0xffffffac00019805, 0xffffffb20001a825,
+    0xfffffee200019603, 0xffffffdc00019823, 0xffffffec00019805, 0xfffffffc00019622, 0xffffff5200019805,
+    0xffffff720001a801, 0xffffff8200019722, 0xffffff920001a825, 0xffffffffffffffff, 0xffffffffffffffff,
+    0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
 ];
 static DISPLACEMENTS: [u16; 128] = [
-    0, 65525, 65530, 65482, 65490, 65461, 39, 11, 65518, 65490, 65462, 25, 0, 1, 65508, 65481, 65528, 65500, 65522,
-    65508, 65494, 58, 29, 0, 0, 0, 55, 27, 65534, 0, 65476, 40, 11, 65533, 65458, 65430, 53, 65501, 65472, 0, 65487,
-    50, 22, 65529, 65501, 65, 0, 36, 8, 65449, 65529, 48, 20, 0, 65461, 0, 0, 16, 65524, 0, 0, 58, 0, 0, 65438, 70,
-    56, 28, 14, 65522, 12, 41, 13, 0, 65520, 84, 55, 27, 65535, 65506, 0, 65525, 65496, 65468, 65517, 7, 0, 0, 0, 0,
-    77, 0, 19, 0, 65527, 90, 62, 65500, 65525, 65512, 0, 4, 65512, 1, 101, 73, 0, 44, 16, 65523, 87, 58, 30, 65475,
-    65523, 25, 73, 44, 16, 0, 0, 0, 42, 0, 113, 84, 56, 0,
+    1, 65526, 65502, 65483, 65487, 65461, 39, 11, 65518, 65490, 65463, 26, 0, 2, 65509, 65482, 65529, 65501, 65523,
+    65509, 65495, 59, 30, 0, 0, 0, 56, 28, 65535, 0, 65477, 41, 12, 65534, 65459, 65431, 54, 65502, 65473, 0, 65488,
+    51, 23, 65530, 65502, 66, 0, 37, 9, 65450, 65523, 49, 21, 0, 65462, 0, 0, 17, 65525, 0, 0, 59, 0, 1, 65439, 71,
+    57, 29, 15, 65523, 13, 42, 14, 0, 65521, 85, 56, 28, 0, 65507, 0, 65527, 65498, 65475, 65518, 15, 0, 0, 0, 0, 78,
+    0, 20, 0, 65528, 91, 63, 65501, 65526, 65513, 0, 5, 65513, 2, 102, 74, 0, 45, 17, 65524, 88, 59, 32, 65476, 65526,
+    26, 75, 46, 18, 0, 0, 0, 44, 0, 114, 85, 57, 0,
 ];
 // Not a static: where that is of another crate, the compiler knows nothing of it.
 const INDEX: Index = Index {
@@ -694,13 +696,13 @@ static DENSE_ROWS: [u16; 223] = [
     172, 173, 174, 175, 176, 177, 65535, 178, 179, 180, 181, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
     65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 182, 183, 184, 185, 186, 187, 188, 189, 190,
 ];
-static SPARSE_ROWS: [u16; 128] = [
-    321, 196, 294, 275, 283, 286, 205, 291, 312, 320, 281, 315, 276, 318, 279, 287, 293, 212, 191, 199, 202, 210, 313,
-    214, 220, 197, 217, 192, 219, 195, 203, 211, 282, 308, 316, 204, 193, 215, 290, 306, 314, 216, 221, 225, 229, 237,
-    245, 198, 213, 218, 285, 253, 260, 209, 267, 289, 207, 299, 309, 317, 232, 240, 248, 262, 270, 278, 194, 303, 224,
-    228, 235, 243, 251, 258, 265, 273, 296, 307, 230, 238, 254, 268, 284, 200, 208, 300, 310, 223, 227, 233, 241, 249,
-    256, 263, 271, 305, 272, 236, 252, 259, 266, 274, 206, 298, 222, 226, 231, 239, 247, 255, 261, 269, 277, 201, 280,
-    302, 311, 319, 234, 288, 250, 257, 264, 65535, 65535, 65535, 65535, 65535,
+static SPARSE_ROWS: [u16; 129] = [
+    206, 322, 197, 295, 276, 284, 287, 205, 292, 313, 321, 282, 316, 277, 319, 191, 280, 288, 213, 192, 200, 203, 211,
+    294, 215, 221, 198, 218, 193, 220, 314, 196, 204, 283, 309, 317, 307, 194, 212, 291, 315, 217, 222, 226, 230, 216,
+    238, 246, 199, 214, 219, 286, 254, 261, 210, 268, 290, 208, 300, 310, 318, 233, 241, 249, 263, 271, 279, 195, 304,
+    225, 229, 236, 244, 252, 259, 266, 274, 297, 308, 231, 239, 255, 269, 285, 201, 209, 301, 311, 224, 228, 234, 242,
+    250, 257, 264, 272, 306, 273, 237, 253, 260, 267, 275, 207, 299, 223, 227, 232, 240, 248, 256, 262, 270, 289, 278,
+    281, 202, 303, 312, 320, 235, 251, 258, 265, 65535, 65535, 65535, 65535, 65535,
 ];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
     index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
@@ -726,15 +728,15 @@ static VARIANT_DISPLACEMENTS: [u16; 32] = [
     0, 65521, 0, 22, 6, 0, 65530, 0, 0, 16,
 ];
 static VARIANT_ROWS: [u16; 30] = [
-    32, 292, 2, 72, 52, 4, 246, 13, 297, 242, 26, 301, 34, 41, 28, 142, 295, 43, 24, 67, 9, 18, 45, 39, 11, 22, 54,
-    244, 15, 304,
+    32, 293, 2, 72, 52, 4, 247, 13, 298, 243, 26, 302, 34, 41, 28, 142, 296, 43, 24, 67, 9, 18, 45, 39, 11, 22, 54,
+    245, 15, 305,
 ];
 pub(crate) static VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 59, homes: 31, displacements: &VARIANT_DISPLACEMENTS },
 };
 static TEXTS: Strings = Strings::new("", &[]);
-static TEXT_ROWS: [TextRow; 322] = [
+static TEXT_ROWS: [TextRow; 323] = [
     TextRow::new(-32640, 0, 0), TextRow::new(-32512, 0, 1), TextRow::new(-32512, 1, 2), TextRow::new(-32384, 0, 3),
     TextRow::new(-32384, 2, 4), TextRow::new(-32256, 0, 5), TextRow::new(-32128, 0, 6), TextRow::new(-32000, 0, 7),
     TextRow::new(-31872, 0, 8), TextRow::new(-31872, 2, 9), TextRow::new(-31744, 0, 10), TextRow::new(-31744, 2, 11),
@@ -797,40 +799,40 @@ static TEXT_ROWS: [TextRow; 322] = [
     TextRow::new(-7808, 0, 180), TextRow::new(-7680, 0, 181), TextRow::new(-5248, 0, 182),
     TextRow::new(-5120, 0, 183), TextRow::new(-4992, 0, 184), TextRow::new(-4864, 0, 185),
     TextRow::new(-4736, 0, 186), TextRow::new(-4608, 0, 187), TextRow::new(-4480, 0, 188),
-    TextRow::new(-4352, 0, 189), TextRow::new(-4224, 0, 190), TextRow::new(-153, 0, 191), TextRow::new(-152, 0, 192),
-    TextRow::new(-151, 0, 193), TextRow::new(-150, 0, 194), TextRow::new(-149, 0, 195), TextRow::new(-148, 0, 196),
-    TextRow::new(-147, 0, 197), TextRow::new(-146, 0, 198), TextRow::new(-145, 0, 199), TextRow::new(-144, 0, 200),
-    TextRow::new(-143, 0, 201), TextRow::new(-142, 0, 202), TextRow::new(-141, 0, 203), TextRow::new(-140, 0, 204),
-    TextRow::new(-139, 0, 205), TextRow::new(-138, 0, 206), TextRow::new(-137, 0, 207), TextRow::new(-136, 0, 208),
-    TextRow::new(-135, 0, 209), TextRow::new(-134, 0, 210), TextRow::new(-133, 0, 211), TextRow::new(-132, 0, 212),
-    TextRow::new(-122, 0, 213), TextRow::new(-118, 0, 214), TextRow::new(-117, 0, 215), TextRow::new(-116, 0, 216),
-    TextRow::new(-115, 0, 217), TextRow::new(-114, 0, 218), TextRow::new(-112, 0, 219), TextRow::new(-110, 0, 220),
-    TextRow::new(-108, 0, 221), TextRow::new(-106, 0, 222), TextRow::new(-104, 0, 223), TextRow::new(-102, 0, 224),
-    TextRow::new(-100, 0, 225), TextRow::new(-98, 0, 226), TextRow::new(-96, 0, 227), TextRow::new(-94, 0, 228),
-    TextRow::new(-92, 0, 229), TextRow::new(-91, 0, 230), TextRow::new(-90, 0, 231), TextRow::new(-89, 0, 232),
-    TextRow::new(-88, 0, 233), TextRow::new(-87, 0, 234), TextRow::new(-86, 0, 235), TextRow::new(-85, 0, 236),
-    TextRow::new(-84, 0, 237), TextRow::new(-83, 0, 238), TextRow::new(-82, 0, 239), TextRow::new(-81, 0, 240),
-    TextRow::new(-80, 0, 241), TextRow::new(-80, 1, 242), TextRow::new(-78, 0, 243), TextRow::new(-78, 1, 244),
-    TextRow::new(-76, 0, 245), TextRow::new(-76, 1, 246), TextRow::new(-74, 0, 247), TextRow::new(-73, 0, 248),
-    TextRow::new(-72, 0, 249), TextRow::new(-71, 0, 250), TextRow::new(-70, 0, 251), TextRow::new(-69, 0, 252),
-    TextRow::new(-68, 0, 253), TextRow::new(-67, 0, 254), TextRow::new(-66, 0, 255), TextRow::new(-64, 0, 256),
-    TextRow::new(-63, 0, 257), TextRow::new(-62, 0, 258), TextRow::new(-61, 0, 259), TextRow::new(-60, 0, 260),
-    TextRow::new(-58, 0, 261), TextRow::new(-57, 0, 262), TextRow::new(-56, 0, 263), TextRow::new(-55, 0, 264),
-    TextRow::new(-54, 0, 265), TextRow::new(-53, 0, 266), TextRow::new(-52, 0, 267), TextRow::new(-51, 0, 268),
-    TextRow::new(-50, 0, 269), TextRow::new(-49, 0, 270), TextRow::new(-48, 0, 271), TextRow::new(-47, 0, 272),
-    TextRow::new(-46, 0, 273), TextRow::new(-45, 0, 274), TextRow::new(-44, 0, 275), TextRow::new(-43, 0, 276),
-    TextRow::new(-42, 0, 277), TextRow::new(-41, 0, 278), TextRow::new(-40, 0, 279), TextRow::new(-39, 0, 280),
-    TextRow::new(-38, 0, 281), TextRow::new(-37, 0, 282), TextRow::new(-36, 0, 283), TextRow::new(-35, 0, 284),
-    TextRow::new(-34, 0, 285), TextRow::new(-33, 0, 286), TextRow::new(-32, 0, 287), TextRow::new(-30, 0, 288),
-    TextRow::new(-28, 0, 289), TextRow::new(-26, 0, 290), TextRow::new(-25, 0, 291), TextRow::new(-25, 2, 292),
-    TextRow::new(-24, 0, 293), TextRow::new(-23, 0, 294), TextRow::new(-23, 2, 295), TextRow::new(-22, 0, 296),
-    TextRow::new(-22, 2, 297), TextRow::new(-21, 0, 298), TextRow::new(-20, 0, 299), TextRow::new(-19, 0, 300),
-    TextRow::new(-19, 2, 301), TextRow::new(-18, 0, 302), TextRow::new(-17, 0, 303), TextRow::new(-17, 2, 304),
-    TextRow::new(-16, 0, 305), TextRow::new(-15, 0, 306), TextRow::new(-14, 0, 307), TextRow::new(-13, 0, 308),
-    TextRow::new(-12, 0, 309), TextRow::new(-11, 0, 310), TextRow::new(-10, 0, 311), TextRow::new(-9, 0, 312),
-    TextRow::new(-8, 0, 313), TextRow::new(-7, 0, 314), TextRow::new(-6, 0, 315), TextRow::new(-5, 0, 316),
-    TextRow::new(-4, 0, 317), TextRow::new(-3, 0, 318), TextRow::new(-2, 0, 319), TextRow::new(-1, 0, 320),
-    TextRow::new(0, 0, 321),
+    TextRow::new(-4352, 0, 189), TextRow::new(-4224, 0, 190), TextRow::new(-248, 0, 191), TextRow::new(-153, 0, 192),
+    TextRow::new(-152, 0, 193), TextRow::new(-151, 0, 194), TextRow::new(-150, 0, 195), TextRow::new(-149, 0, 196),
+    TextRow::new(-148, 0, 197), TextRow::new(-147, 0, 198), TextRow::new(-146, 0, 199), TextRow::new(-145, 0, 200),
+    TextRow::new(-144, 0, 201), TextRow::new(-143, 0, 202), TextRow::new(-142, 0, 203), TextRow::new(-141, 0, 204),
+    TextRow::new(-140, 0, 205), TextRow::new(-139, 0, 206), TextRow::new(-138, 0, 207), TextRow::new(-137, 0, 208),
+    TextRow::new(-136, 0, 209), TextRow::new(-135, 0, 210), TextRow::new(-134, 0, 211), TextRow::new(-133, 0, 212),
+    TextRow::new(-132, 0, 213), TextRow::new(-122, 0, 214), TextRow::new(-118, 0, 215), TextRow::new(-117, 0, 216),
+    TextRow::new(-116, 0, 217), TextRow::new(-115, 0, 218), TextRow::new(-114, 0, 219), TextRow::new(-112, 0, 220),
+    TextRow::new(-110, 0, 221), TextRow::new(-108, 0, 222), TextRow::new(-106, 0, 223), TextRow::new(-104, 0, 224),
+    TextRow::new(-102, 0, 225), TextRow::new(-100, 0, 226), TextRow::new(-98, 0, 227), TextRow::new(-96, 0, 228),
+    TextRow::new(-94, 0, 229), TextRow::new(-92, 0, 230), TextRow::new(-91, 0, 231), TextRow::new(-90, 0, 232),
+    TextRow::new(-89, 0, 233), TextRow::new(-88, 0, 234), TextRow::new(-87, 0, 235), TextRow::new(-86, 0, 236),
+    TextRow::new(-85, 0, 237), TextRow::new(-84, 0, 238), TextRow::new(-83, 0, 239), TextRow::new(-82, 0, 240),
+    TextRow::new(-81, 0, 241), TextRow::new(-80, 0, 242), TextRow::new(-80, 1, 243), TextRow::new(-78, 0, 244),
+    TextRow::new(-78, 1, 245), TextRow::new(-76, 0, 246), TextRow::new(-76, 1, 247), TextRow::new(-74, 0, 248),
+    TextRow::new(-73, 0, 249), TextRow::new(-72, 0, 250), TextRow::new(-71, 0, 251), TextRow::new(-70, 0, 252),
+    TextRow::new(-69, 0, 253), TextRow::new(-68, 0, 254), TextRow::new(-67, 0, 255), TextRow::new(-66, 0, 256),
+    TextRow::new(-64, 0, 257), TextRow::new(-63, 0, 258), TextRow::new(-62, 0, 259), TextRow::new(-61, 0, 260),
+    TextRow::new(-60, 0, 261), TextRow::new(-58, 0, 262), TextRow::new(-57, 0, 263), TextRow::new(-56, 0, 264),
+    TextRow::new(-55, 0, 265), TextRow::new(-54, 0, 266), TextRow::new(-53, 0, 267), TextRow::new(-52, 0, 268),
+    TextRow::new(-51, 0, 269), TextRow::new(-50, 0, 270), TextRow::new(-49, 0, 271), TextRow::new(-48, 0, 272),
+    TextRow::new(-47, 0, 273), TextRow::new(-46, 0, 274), TextRow::new(-45, 0, 275), TextRow::new(-44, 0, 276),
+    TextRow::new(-43, 0, 277), TextRow::new(-42, 0, 278), TextRow::new(-41, 0, 279), TextRow::new(-40, 0, 280),
+    TextRow::new(-39, 0, 281), TextRow::new(-38, 0, 282), TextRow::new(-37, 0, 283), TextRow::new(-36, 0, 284),
+    TextRow::new(-35, 0, 285), TextRow::new(-34, 0, 286), TextRow::new(-33, 0, 287), TextRow::new(-32, 0, 288),
+    TextRow::new(-30, 0, 289), TextRow::new(-28, 0, 290), TextRow::new(-26, 0, 291), TextRow::new(-25, 0, 292),
+    TextRow::new(-25, 2, 293), TextRow::new(-24, 0, 294), TextRow::new(-23, 0, 295), TextRow::new(-23, 2, 296),
+    TextRow::new(-22, 0, 297), TextRow::new(-22, 2, 298), TextRow::new(-21, 0, 299), TextRow::new(-20, 0, 300),
+    TextRow::new(-19, 0, 301), TextRow::new(-19, 2, 302), TextRow::new(-18, 0, 303), TextRow::new(-17, 0, 304),
+    TextRow::new(-17, 2, 305), TextRow::new(-16, 0, 306), TextRow::new(-15, 0, 307), TextRow::new(-14, 0, 308),
+    TextRow::new(-13, 0, 309), TextRow::new(-12, 0, 310), TextRow::new(-11, 0, 311), TextRow::new(-10, 0, 312),
+    TextRow::new(-9, 0, 313), TextRow::new(-8, 0, 314), TextRow::new(-7, 0, 315), TextRow::new(-6, 0, 316),
+    TextRow::new(-5, 0, 317), TextRow::new(-4, 0, 318), TextRow::new(-3, 0, 319), TextRow::new(-2, 0, 320),
+    TextRow::new(-1, 0, 321), TextRow::new(0, 0, 322),
 ];
 pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 5] = [
@@ -838,7 +840,7 @@ pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 5] = [
     (1, "pk verify failed"),
 ];
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 322] = [
+static META: [Meta; 323] = [
     Meta::new(-32640, 0x32a825, 0, 0, 65535, 131, 0),
     Meta::new(-32512, 0x32a421, 0, 0, 65535, 12, 0),
     Meta::new(-32512, 0x329221, 1, 0, 65535, 12, 0),
@@ -849,11 +851,11 @@ static META: [Meta; 322] = [
     Meta::new(-32000, 0x329824, 0, 0, 65535, 71, 2),
     Meta::new(-31872, 0x1960d, 0, 0, 65535, 39, 0),
     Meta::new(-31872, 0x329824, 2, 0, 65535, 71, 0),
-    Meta::new(-31744, 0x2221f, 0, 0, 65535, 11, 0),
+    Meta::new(-31744, 0x2291f, 0, 0, 65535, 11, 0),
     Meta::new(-31744, 0x329824, 2, 0, 65535, 71, 0),
     Meta::new(-31616, 0x1960d, 0, 0, 65535, 39, 0),
     Meta::new(-31616, 0x329824, 2, 0, 65535, 71, 0),
-    Meta::new(-31488, 0x2221f, 0, 0, 65535, 11, 0),
+    Meta::new(-31488, 0x2291f, 0, 0, 65535, 11, 0),
     Meta::new(-31488, 0x329824, 2, 0, 65535, 71, 0),
     Meta::new(-31360, 0x329824, 0, 0, 65535, 71, 2),
     Meta::new(-31232, 0x329724, 0, 0, 65535, 71, 0),
@@ -887,7 +889,7 @@ static META: [Meta; 322] = [
     Meta::new(-29056, 0x329423, 1, 0, 65535, 74, 0),
     Meta::new(-28928, 0x19805, 0, 0, 65535, 1, 0),
     Meta::new(-28800, 0x19707, 0, 0, 65535, 95, 0),
-    Meta::new(-28672, 0x2221f, 0, 0, 65535, 11, 0),
+    Meta::new(-28672, 0x2291f, 0, 0, 65535, 11, 0),
     Meta::new(-28544, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(-28416, 0x32a824, 0, 0, 65535, 71, 2),
     Meta::new(-28288, 0x329707, 0, 0, 65535, 95, 0),
@@ -903,8 +905,8 @@ static META: [Meta; 322] = [
     Meta::new(-27264, 0x321410, 0, 0, 65535, 16, 0),
     Meta::new(-27136, 0x329704, 0, 0, 65535, 90, 0),
     Meta::new(-27008, 0x32970a, 0, 0, 65535, 103, 2),
-    Meta::new(-26880, 0x2221f, 0, 0, 65535, 11, 0),
-    Meta::new(-26752, 0x2121f, 0, 0, 65535, 11, 0),
+    Meta::new(-26880, 0x2291f, 0, 0, 65535, 11, 0),
+    Meta::new(-26752, 0x2291f, 0, 0, 65535, 11, 0),
     Meta::new(-26624, 0x32641d, 0, 0, 65535, 110, 0),
     Meta::new(-26624, 0x32521d, 1, 0, 65535, 110, 0),
     Meta::new(-26496, 0x32641b, 0, 0, 65535, 104, 0),
@@ -912,8 +914,8 @@ static META: [Meta; 322] = [
     Meta::new(-26240, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(-26112, 0x329824, 0, 0, 65535, 71, 0),
     Meta::new(-26112, 0x329707, 2, 0, 65535, 95, 0),
-    Meta::new(-25984, 0x2221f, 0, 0, 65535, 11, 0),
-    Meta::new(-25856, 0x2221f, 0, 0, 65535, 11, 0),
+    Meta::new(-25984, 0x2291f, 0, 0, 65535, 11, 0),
+    Meta::new(-25856, 0x2291f, 0, 0, 65535, 11, 0),
     Meta::new(-25728, 0x22813, 0, 0, 65535, 84, 0),
     Meta::new(-25600, 0x1a825, 0, 0, 65535, 131, 2),
     Meta::new(-25472, 0x19805, 0, 0, 65535, 1, 0),
@@ -954,7 +956,7 @@ static META: [Meta; 322] = [
     Meta::new(-19584, 0x19602, 0, 0, 65535, 22, 0),
     Meta::new(-19456, 0x19602, 0, 0, 65535, 22, 0),
     Meta::new(-19328, 0x1a825, 0, 0, 65535, 131, 2),
-    Meta::new(-19200, 0x2221f, 0, 0, 65535, 11, 0),
+    Meta::new(-19200, 0x2291f, 0, 0, 65535, 11, 0),
     Meta::new(-17792, 0x1a825, 0, 0, 65535, 131, 2),
     Meta::new(-17664, 0x19707, 0, 0, 65535, 95, 2),
     Meta::new(-17536, 0x19825, 0, 0, 65535, 131, 0),
@@ -1030,6 +1032,7 @@ static META: [Meta; 322] = [
     Meta::new(-4480, 0x19221, 0, 0, 65535, 12, 0),
     Meta::new(-4352, 0x19702, 0, 0, 65535, 22, 0),
     Meta::new(-4224, 0x19702, 0, 0, 65535, 22, 0),
+    Meta::new(-248, 0x1291f, 0, 0, 65535, 11, 0),
     Meta::new(-153, 0x1d823, 0, 0, 65535, 74, 0),
     Meta::new(-152, 0x1d823, 0, 0, 65535, 74, 0),
     Meta::new(-151, 0x1e825, 0, 0, 65535, 131, 0),
@@ -1162,7 +1165,7 @@ static META: [Meta; 322] = [
     Meta::new(-1, 0x1a801, 0, 0, 65535, 5, 0),
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 322] = Attributes::column(&META);
+pub(crate) static ATTRIBUTES: [Attributes; 323] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
 pub(crate) static NAMES: Strings = Strings::new("\
 MBEDTLS_ERR_SSL_HW_ACCEL_FAILED\0\
@@ -1356,6 +1359,7 @@ MBEDTLS_ERR_PEM_INVALID_ENC_IV\0\
 MBEDTLS_ERR_PEM_ALLOC_FAILED\0\
 MBEDTLS_ERR_PEM_INVALID_DATA\0\
 MBEDTLS_ERR_PEM_NO_HEADER_FOOTER_PRESENT\0\
+PSA_OPERATION_INCOMPLETE\0\
 PSA_ERROR_DATA_INVALID\0\
 PSA_ERROR_DATA_CORRUPT\0\
 PSA_ERROR_CORRUPTION_DETECTED\0\
@@ -1487,6 +1491,27 @@ MBEDTLS_ERR_HMAC_DRBG_REQUEST_TOO_BIG\0\
 MBEDTLS_ERR_MPI_FILE_IO_ERROR\0\
 MBEDTLS_ERR_ERROR_GENERIC_ERROR\0\
 PSA_SUCCESS\0\
+", &NAMES_AT);
+static NAMES_AT: [u32; 324] = [
+    0, 32, 61, 90, 128, 160, 202, 244, 290, 330, 376, 412, 455, 494, 535, 579, 622, 665, 697, 732, 768, 804, 838, 872,
+    906, 941, 977, 1013, 1048, 1083, 1117, 1154, 1194, 1231, 1269, 1307, 1345, 1368, 1401, 1430, 1461, 1486, 1511,
+    1542, 1573, 1601, 1629, 1660, 1696, 1731, 1768, 1803, 1840, 1880, 1914, 1956, 1995, 2028, 2061, 2092, 2125, 2169,
+    2207, 2240, 2278, 2304, 2331, 2355, 2379, 2412, 2446, 2472, 2506, 2542, 2578, 2612, 2642, 2677, 2712, 2743, 2782,
+    2817, 2849, 2883, 2922, 2953, 2985, 3018, 3045, 3103, 3139, 3169, 3200, 3233, 3271, 3307, 3338, 3368, 3407, 3441,
+    3479, 3512, 3543, 3572, 3600, 3630, 3665, 3696, 3729, 3765, 3795, 3824, 3854, 3882, 3915, 3947, 3975, 4007, 4045,
+    4072, 4105, 4135, 4166, 4196, 4229, 4260, 4292, 4323, 4351, 4380, 4410, 4439, 4474, 4508, 4538, 4571, 4604, 4634,
+    4661, 4696, 4731, 4763, 4795, 4826, 4859, 4891, 4921, 4950, 4981, 5016, 5051, 5086, 5121, 5156, 5187, 5216, 5249,
+    5282, 5320, 5356, 5390, 5421, 5451, 5483, 5520, 5556, 5586, 5619, 5652, 5688, 5723, 5753, 5783, 5812, 5844, 5877,
+    5909, 5938, 5975, 6009, 6048, 6086, 6123, 6154, 6190, 6224, 6258, 6290, 6321, 6350, 6379, 6420, 6445, 6468, 6491,
+    6521, 6547, 6575, 6606, 6633, 6659, 6691, 6717, 6745, 6776, 6806, 6831, 6856, 6883, 6903, 6928, 6955, 6979, 7003,
+    7027, 7060, 7092, 7126, 7160, 7192, 7233, 7270, 7308, 7339, 7369, 7399, 7432, 7464, 7496, 7525, 7563, 7595, 7632,
+    7669, 7710, 7743, 7779, 7814, 7851, 7884, 7925, 7954, 7990, 8017, 8044, 8072, 8100, 8128, 8156, 8186, 8217, 8247,
+    8275, 8303, 8335, 8366, 8399, 8429, 8468, 8502, 8534, 8571, 8605, 8640, 8675, 8710, 8745, 8782, 8815, 8858, 8890,
+    8927, 8965, 9001, 9033, 9059, 9091, 9128, 9160, 9196, 9229, 9267, 9304, 9346, 9378, 9414, 9450, 9487, 9518, 9553,
+    9587, 9624, 9666, 9699, 9732, 9774, 9803, 9840, 9873, 9909, 9939, 9965, 10001, 10033, 10061, 10092, 10124, 10153,
+    10181, 10212, 10238, 10271, 10301, 10332, 10376, 10409, 10445, 10479, 10515, 10546, 10584, 10614, 10646, 10658,
+];
+pub(crate) static ALIASES: Strings = Strings::new("\
 MBEDTLS_ERR_SSL_BAD_HS_FINISHED\0\
 MBEDTLS_ERR_SSL_BAD_HS_CLIENT_KEY_EXCHANGE_RP\0\
 MBEDTLS_ERR_SSL_BAD_HS_CLIENT_KEY_EXCHANGE\0\
@@ -1514,27 +1539,10 @@ MBEDTLS_ERR_BLOWFISH_BAD_INPUT_DATA\0\
 MBEDTLS_ERR_BLOWFISH_INVALID_KEY_LENGTH\0\
 MBEDTLS_ERR_GCM_HW_ACCEL_FAILED\0\
 MBEDTLS_ERR_CCM_HW_ACCEL_FAILED\0\
-", &NAMES_AT);
-static NAMES_AT: [u32; 350] = [
-    0, 32, 61, 90, 128, 160, 202, 244, 290, 330, 376, 412, 455, 494, 535, 579, 622, 665, 697, 732, 768, 804, 838, 872,
-    906, 941, 977, 1013, 1048, 1083, 1117, 1154, 1194, 1231, 1269, 1307, 1345, 1368, 1401, 1430, 1461, 1486, 1511,
-    1542, 1573, 1601, 1629, 1660, 1696, 1731, 1768, 1803, 1840, 1880, 1914, 1956, 1995, 2028, 2061, 2092, 2125, 2169,
-    2207, 2240, 2278, 2304, 2331, 2355, 2379, 2412, 2446, 2472, 2506, 2542, 2578, 2612, 2642, 2677, 2712, 2743, 2782,
-    2817, 2849, 2883, 2922, 2953, 2985, 3018, 3045, 3103, 3139, 3169, 3200, 3233, 3271, 3307, 3338, 3368, 3407, 3441,
-    3479, 3512, 3543, 3572, 3600, 3630, 3665, 3696, 3729, 3765, 3795, 3824, 3854, 3882, 3915, 3947, 3975, 4007, 4045,
-    4072, 4105, 4135, 4166, 4196, 4229, 4260, 4292, 4323, 4351, 4380, 4410, 4439, 4474, 4508, 4538, 4571, 4604, 4634,
-    4661, 4696, 4731, 4763, 4795, 4826, 4859, 4891, 4921, 4950, 4981, 5016, 5051, 5086, 5121, 5156, 5187, 5216, 5249,
-    5282, 5320, 5356, 5390, 5421, 5451, 5483, 5520, 5556, 5586, 5619, 5652, 5688, 5723, 5753, 5783, 5812, 5844, 5877,
-    5909, 5938, 5975, 6009, 6048, 6086, 6123, 6154, 6190, 6224, 6258, 6290, 6321, 6350, 6379, 6420, 6443, 6466, 6496,
-    6522, 6550, 6581, 6608, 6634, 6666, 6692, 6720, 6751, 6781, 6806, 6831, 6858, 6878, 6903, 6930, 6954, 6978, 7002,
-    7035, 7067, 7101, 7135, 7167, 7208, 7245, 7283, 7314, 7344, 7374, 7407, 7439, 7471, 7500, 7538, 7570, 7607, 7644,
-    7685, 7718, 7754, 7789, 7826, 7859, 7900, 7929, 7965, 7992, 8019, 8047, 8075, 8103, 8131, 8161, 8192, 8222, 8250,
-    8278, 8310, 8341, 8374, 8404, 8443, 8477, 8509, 8546, 8580, 8615, 8650, 8685, 8720, 8757, 8790, 8833, 8865, 8902,
-    8940, 8976, 9008, 9034, 9066, 9103, 9135, 9171, 9204, 9242, 9279, 9321, 9353, 9389, 9425, 9462, 9493, 9528, 9562,
-    9599, 9641, 9674, 9707, 9749, 9778, 9815, 9848, 9884, 9914, 9940, 9976, 10008, 10036, 10067, 10099, 10128, 10156,
-    10187, 10213, 10246, 10276, 10307, 10351, 10384, 10420, 10454, 10490, 10521, 10559, 10589, 10621, 10633, 10665,
-    10711, 10754, 10795, 10838, 10873, 10908, 10945, 10983, 11014, 11054, 11096, 11132, 11163, 11192, 11224, 11245,
-    11269, 11293, 11329, 11369, 11402, 11439, 11475, 11515, 11547, 11579,
+", &ALIASES_AT);
+static ALIASES_AT: [u32; 28] = [
+    0, 32, 78, 121, 162, 205, 240, 275, 312, 350, 381, 421, 463, 499, 530, 559, 591, 612, 636, 660, 696, 736, 769,
+    806, 842, 882, 914, 946,
 ];
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the accelerator for TLS failed, perhaps with a record in hand; connect again, and read back\0\
@@ -1547,11 +1555,11 @@ the client did not prove that it has the key of its certificate; compare key and
 no shared secret came out of the client's key; check the library of the other end for its key exchange\0\
 early data cannot be sent now; end the handshake, then send it as usual\0\
 the public value of the client's key could not be read; check the library of the other end\0\
-early data has come within the handshake, which is no failure; read it with mbedtls_ssl_read_early_data, then go on\0\
+early data has arrived during the handshake; read it with mbedtls_ssl_read_early_data, then call the same function again\0\
 the ClientKeyExchange message was malformed; check the library of the other end for it\0\
 there is no early data to read; go on with the handshake\0\
 the ServerHelloDone message was malformed; check the server's library\0\
-a ticket for the next connection has come, which is no failure; call again, and do not close\0\
+a session ticket has arrived, which is not a failure; call the same function again, and keep the connection\0\
 the ServerKeyExchange message was malformed or its signature wrong; check the server's key and library\0\
 the server's request for a certificate was malformed; check the server's library for it\0\
 the certificate that came cannot be read; look at it with openssl s_client, and renew it in a usual form\0\
@@ -1585,7 +1593,7 @@ a record was changed on its way, or the keys differ; connect again, and read bac
 a record of the handshake does not fit the keys; compare the shared key if there is one, then connect again\0\
 a call of TLS got a wrong parameter, or came too early; correct the program\0\
 the TLS library was built without this feature; switch it on in mbedtls_config.h\0\
-a long calculation goes on, which is no failure; call the same function again\0\
+a restartable cryptographic operation is still running; call the same function again\0\
 the accelerator left the record to the software; nothing to do\0\
 a record could not be packed or unpacked; switch compression off, and read back\0\
 the versions of TLS do not meet; allow one that both sides have\0\
@@ -1601,8 +1609,8 @@ a record came while a new handshake was due, which the library handles; report w
 the client must show first that its address is its own, as DTLS wants; reset the context and wait for its next hello\0\
 a message does not fit into a buffer of TLS; enlarge the content lengths, or send fewer certificates\0\
 none of the shared cipher suites can be used, perhaps for want of a fitting certificate; read the debug log\0\
-no data is there yet, which is no failure; call the same function again when the socket can be read\0\
-the socket takes no more data now, which is no failure; call again with the same arguments when it can be written\0\
+no data has arrived yet, which is not a failure; call the same function again when the socket is readable\0\
+the socket accepts no more data now, which is not a failure; call again with the same arguments when it is writable\0\
 no record came in time; read again where none was due, and where one was connect again, and read back\0\
 the handshake was not done in time; check address and port, then connect again later\0\
 the client begins a new connection from the same port, in DTLS; treat it as a new one, and check who it is again\0\
@@ -1610,8 +1618,8 @@ a record came that does not belong here, and the library leaves it out; report w
 an alert came that ends nothing; go on\0\
 a field of the handshake contradicts the others; check the other end's library\0\
 the hash that the client's proof needs is not there; build it in\0\
-more of the same record waits, which the library handles; call again\0\
-the private key is being used elsewhere, which is no failure; call the same function again when that is done\0\
+the library has more messages to process; call the same function again\0\
+an asynchronous private key operation is still running; call the same function again when it is done\0\
 a message of DTLS came before its turn, which the library keeps; report where it came out\0\
 the accelerator for ciphers failed; read back, and reset the hardware\0\
 the cipher's context is not set up, or was freed; set it up first\0\
@@ -1652,7 +1660,7 @@ no random key could be made; check the random generator and its seed\0\
 the key is not one of this curve; check which curve it is of\0\
 a valid signature by a curve has more bytes after it; pass its length alone\0\
 the accelerator for curves failed; read back, and reset the hardware\0\
-a calculation on a curve goes on, which is no failure; call again with the same arguments\0\
+a restartable elliptic curve operation is still running; call again with the same arguments\0\
 the accelerator for RSA failed; read back, and reset the hardware\0\
 RSA was not built to do this; use another operation or key\0\
 RSA got no random bytes; check the random generator and its seed\0\
@@ -1728,6 +1736,7 @@ the head of the encrypted PEM is not in hexadecimal; export the key again\0\
 memory ran out for a PEM; free some, or pass DER, which is smaller\0\
 the text between the lines of the PEM is no Base64; copy it again, line ends included\0\
 there is no BEGIN or END line; pass the whole PEM, line ends and the NUL at its end included\0\
+an interruptible PSA operation has not finished yet; call the same function again\0\
 stored data is not what it should be; restore it, or make the key again\0\
 stored data was changed; restore it, or make the key again\0\
 memory or the hardware was tampered with, or the library has a fault; reset the device, and look into it\0\
@@ -1860,130 +1869,131 @@ a file with a big number could not be read or written; check path and rights\0\
 it failed for a reason that mbedTLS does not tell, or a callback returned -1; look at errno and the debug log, and read back\0\
 nothing failed; nothing to do\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 323] = [
-    0, 92, 188, 288, 353, 455, 534, 627, 730, 802, 893, 1009, 1096, 1153, 1223, 1316, 1419, 1507, 1612, 1693, 1808,
-    1893, 1995, 2076, 2178, 2268, 2378, 2491, 2582, 2680, 2754, 2827, 2898, 2975, 3047, 3153, 3254, 3329, 3417, 3525,
-    3615, 3703, 3822, 3930, 4042, 4138, 4246, 4322, 4403, 4481, 4544, 4624, 4688, 4793, 4880, 4950, 5025, 5128, 5199,
-    5310, 5410, 5507, 5624, 5725, 5833, 5933, 6047, 6149, 6234, 6347, 6444, 6483, 6562, 6627, 6696, 6805, 6895, 6965,
-    7031, 7103, 7168, 7235, 7291, 7352, 7431, 7523, 7591, 7689, 7777, 7889, 7980, 8074, 8142, 8203, 8287, 8351, 8428,
-    8503, 8578, 8652, 8767, 8822, 8891, 8947, 9001, 9060, 9137, 9198, 9255, 9329, 9395, 9467, 9536, 9597, 9673, 9742,
-    9832, 9898, 9957, 10022, 10103, 10165, 10266, 10366, 10441, 10505, 10582, 10656, 10712, 10791, 10841, 10902,
-    10982, 11076, 11181, 11237, 11292, 11353, 11419, 11511, 11595, 11660, 11719, 11786, 11864, 11946, 12029, 12094,
-    12152, 12239, 12328, 12402, 12484, 12576, 12635, 12762, 12827, 12904, 13002, 13060, 13122, 13191, 13259, 13317,
-    13411, 13565, 13640, 13742, 13819, 13927, 14003, 14086, 14154, 14235, 14317, 14385, 14501, 14584, 14658, 14711,
-    14802, 14861, 14920, 14969, 15056, 15103, 15154, 15235, 15309, 15376, 15462, 15555, 15627, 15686, 15791, 15854,
-    15939, 16013, 16072, 16157, 16252, 16312, 16373, 16431, 16498, 16557, 16656, 16707, 16786, 16843, 16912, 17001,
-    17073, 17167, 17234, 17292, 17352, 17412, 17470, 17531, 17604, 17681, 17737, 17791, 17856, 17936, 17990, 18108,
-    18165, 18221, 18278, 18349, 18419, 18476, 18543, 18604, 18675, 18746, 18804, 18861, 18933, 18994, 19078, 19182,
-    19273, 19335, 19421, 19548, 19642, 19695, 19766, 19826, 19935, 19989, 20071, 20122, 20175, 20244, 20319, 20417,
-    20488, 20578, 20653, 20723, 20777, 20847, 20931, 20999, 21063, 21129, 21184, 21257, 21322, 21388, 21469, 21535,
-    21594, 21660, 21707, 21774, 21830, 21901, 21961, 22027, 22088, 22157, 22212, 22268, 22330, 22411, 22486, 22537,
-    22579, 22646, 22706, 22766, 22837, 22879, 22940, 23002, 23058, 23119, 23185, 23242, 23298, 23364, 23424, 23481,
-    23571, 23627, 23690, 23751, 23815, 23880, 23933, 24009, 24067, 24122, 24185, 24270, 24347, 24472, 24502,
+static MESSAGES_AT: [u32; 324] = [
+    0, 92, 188, 288, 353, 455, 534, 627, 730, 802, 893, 1014, 1101, 1158, 1228, 1336, 1439, 1527, 1632, 1713, 1828,
+    1913, 2015, 2096, 2198, 2288, 2398, 2511, 2602, 2700, 2774, 2847, 2918, 2995, 3067, 3173, 3274, 3349, 3437, 3545,
+    3635, 3723, 3842, 3950, 4062, 4158, 4266, 4342, 4423, 4508, 4571, 4651, 4715, 4820, 4907, 4977, 5052, 5155, 5226,
+    5337, 5437, 5534, 5651, 5752, 5860, 5966, 6082, 6184, 6269, 6382, 6479, 6518, 6597, 6662, 6733, 6834, 6924, 6994,
+    7060, 7132, 7197, 7264, 7320, 7381, 7460, 7552, 7620, 7718, 7806, 7918, 8009, 8103, 8171, 8232, 8316, 8380, 8457,
+    8532, 8607, 8681, 8796, 8851, 8920, 8976, 9030, 9089, 9166, 9227, 9284, 9358, 9424, 9496, 9565, 9626, 9702, 9771,
+    9863, 9929, 9988, 10053, 10134, 10196, 10297, 10397, 10472, 10536, 10613, 10687, 10743, 10822, 10872, 10933,
+    11013, 11107, 11212, 11268, 11323, 11384, 11450, 11542, 11626, 11691, 11750, 11817, 11895, 11977, 12060, 12125,
+    12183, 12270, 12359, 12433, 12515, 12607, 12666, 12793, 12858, 12935, 13033, 13091, 13153, 13222, 13290, 13348,
+    13442, 13596, 13671, 13773, 13850, 13958, 14034, 14117, 14185, 14266, 14348, 14416, 14532, 14615, 14689, 14742,
+    14833, 14892, 14951, 15000, 15087, 15134, 15185, 15266, 15340, 15407, 15493, 15586, 15668, 15740, 15799, 15904,
+    15967, 16052, 16126, 16185, 16270, 16365, 16425, 16486, 16544, 16611, 16670, 16769, 16820, 16899, 16956, 17025,
+    17114, 17186, 17280, 17347, 17405, 17465, 17525, 17583, 17644, 17717, 17794, 17850, 17904, 17969, 18049, 18103,
+    18221, 18278, 18334, 18391, 18462, 18532, 18589, 18656, 18717, 18788, 18859, 18917, 18974, 19046, 19107, 19191,
+    19295, 19386, 19448, 19534, 19661, 19755, 19808, 19879, 19939, 20048, 20102, 20184, 20235, 20288, 20357, 20432,
+    20530, 20601, 20691, 20766, 20836, 20890, 20960, 21044, 21112, 21176, 21242, 21297, 21370, 21435, 21501, 21582,
+    21648, 21707, 21773, 21820, 21887, 21943, 22014, 22074, 22140, 22201, 22270, 22325, 22381, 22443, 22524, 22599,
+    22650, 22692, 22759, 22819, 22879, 22950, 22992, 23053, 23115, 23171, 23232, 23298, 23355, 23411, 23477, 23537,
+    23594, 23684, 23740, 23803, 23864, 23928, 23993, 24046, 24122, 24180, 24235, 24298, 24383, 24460, 24585, 24615,
 ];
-static NAME_SLOTS: [Slot; 330] = [
-    Slot::new(10589, 31, 320), Slot::new(6634, 31, 199), Slot::new(8131, 29, 247), Slot::new(8161, 30, 248),
-    Slot::new(5320, 35, 158), Slot::new(0, 31, 0), Slot::new(5390, 30, 160), Slot::new(6321, 28, 188),
-    Slot::new(10420, 33, 315), Slot::new(6550, 30, 196), Slot::new(11329, 39, 283), Slot::new(6751, 29, 203),
-    Slot::new(8509, 36, 259), Slot::new(3696, 32, 107), Slot::new(7685, 32, 233), Slot::new(4571, 32, 135),
-    Slot::new(5016, 34, 149), Slot::new(4538, 32, 134), Slot::new(10633, 31, 4), Slot::new(8685, 34, 264),
-    Slot::new(7500, 37, 228), Slot::new(10754, 40, 13), Slot::new(1154, 39, 31), Slot::new(11439, 35, 297),
-    Slot::new(6692, 27, 201), Slot::new(10008, 27, 302), Slot::new(9425, 36, 285), Slot::new(1307, 37, 35),
-    Slot::new(1629, 30, 46), Slot::new(2953, 31, 85), Slot::new(535, 43, 14), Slot::new(4891, 29, 145),
-    Slot::new(6720, 30, 202), Slot::new(8650, 34, 263), Slot::new(3572, 27, 103), Slot::new(1768, 34, 50),
-    Slot::new(7101, 33, 216), Slot::new(6258, 31, 186), Slot::new(9493, 34, 287), Slot::new(2446, 25, 70),
-    Slot::new(8940, 35, 271), Slot::new(10665, 45, 9), Slot::new(8374, 29, 255), Slot::new(4661, 34, 138),
-    Slot::new(1803, 36, 51), Slot::new(5421, 29, 161), Slot::new(2578, 33, 74), Slot::new(2883, 38, 83),
-    Slot::new(9321, 31, 282), Slot::new(4260, 31, 125), Slot::new(4950, 30, 147), Slot::new(6154, 35, 183),
-    Slot::new(10276, 30, 311), Slot::new(7374, 32, 224), Slot::new(3824, 29, 111), Slot::new(7718, 35, 234),
-    Slot::new(3600, 29, 104), Slot::new(4166, 29, 122), Slot::new(9066, 36, 275), Slot::new(244, 45, 7),
-    Slot::new(6878, 24, 208), Slot::new(5121, 34, 152), Slot::new(6978, 23, 212), Slot::new(3795, 28, 110),
-    Slot::new(10873, 34, 24), Slot::new(11224, 20, 204), Slot::new(3018, 26, 87), Slot::new(4508, 29, 133),
-    Slot::new(6420, 22, 191), Slot::new(5652, 35, 168), Slot::new(5753, 29, 171), Slot::new(10983, 30, 39),
-    Slot::new(6123, 30, 182), Slot::new(9641, 32, 291), Slot::new(11054, 41, 54), Slot::new(10711, 42, 11),
-    Slot::new(10384, 35, 314), Slot::new(6290, 30, 187), Slot::new(9242, 36, 280), Slot::new(5187, 28, 154),
-    Slot::new(3975, 31, 116), Slot::new(6930, 23, 210), Slot::new(9749, 28, 294), Slot::new(4380, 29, 129),
-    Slot::new(2028, 32, 57), Slot::new(9008, 25, 273), Slot::new(6781, 24, 204), Slot::new(7135, 31, 217),
-    Slot::new(1117, 36, 30), Slot::new(8833, 31, 268), Slot::new(10838, 34, 18), Slot::new(4696, 34, 139),
-    Slot::new(8250, 27, 251), Slot::new(9528, 33, 288), Slot::new(6666, 25, 200), Slot::new(6806, 24, 205),
-    Slot::new(7789, 36, 236), Slot::new(732, 35, 19), Slot::new(8790, 42, 267), Slot::new(3103, 35, 89),
-    Slot::new(3368, 38, 97), Slot::new(11192, 31, 201), Slot::new(4859, 31, 144), Slot::new(4323, 27, 127),
-    Slot::new(11515, 31, 301), Slot::new(6009, 38, 179), Slot::new(2542, 35, 73), Slot::new(2743, 38, 79),
-    Slot::new(4410, 28, 130), Slot::new(5520, 35, 164), Slot::new(3200, 32, 92), Slot::new(4634, 26, 137),
-    Slot::new(11014, 39, 52), Slot::new(3665, 30, 106), Slot::new(11163, 28, 193), Slot::new(7167, 40, 218),
-    Slot::new(8477, 31, 258), Slot::new(10454, 35, 316), Slot::new(9599, 41, 290), Slot::new(7471, 28, 227),
-    Slot::new(202, 41, 6), Slot::new(2207, 32, 62), Slot::new(2922, 30, 84), Slot::new(11369, 32, 292),
-    Slot::new(9707, 41, 293), Slot::new(2061, 30, 58), Slot::new(7245, 37, 220), Slot::new(10246, 29, 310),
-    Slot::new(5156, 30, 153), Slot::new(5086, 34, 151), Slot::new(5877, 31, 175), Slot::new(4135, 30, 121),
-    Slot::new(2712, 30, 78), Slot::new(2642, 34, 76), Slot::new(6466, 29, 193), Slot::new(3139, 29, 90),
-    Slot::new(11269, 23, 212), Slot::new(290, 39, 8), Slot::new(7826, 32, 237), Slot::new(5844, 32, 174),
-    Slot::new(7754, 34, 235), Slot::new(5812, 31, 173), Slot::new(4292, 30, 126), Slot::new(1231, 37, 33),
-    Slot::new(2817, 31, 81), Slot::new(6190, 33, 184), Slot::new(8404, 38, 256), Slot::new(9279, 41, 281),
-    Slot::new(2240, 37, 63), Slot::new(3512, 30, 101), Slot::new(5451, 31, 162), Slot::new(6954, 23, 211),
-    Slot::new(10908, 36, 32), Slot::new(7344, 29, 223), Slot::new(4604, 29, 136), Slot::new(7644, 40, 232),
-    Slot::new(941, 35, 25), Slot::new(7439, 31, 226), Slot::new(2849, 33, 82), Slot::new(6831, 26, 206),
-    Slot::new(665, 31, 17), Slot::new(3765, 29, 109), Slot::new(11245, 23, 205), Slot::new(10351, 32, 313),
-    Slot::new(8019, 27, 243), Slot::new(10945, 37, 34), Slot::new(3729, 35, 108), Slot::new(376, 35, 10),
-    Slot::new(8902, 37, 270), Slot::new(2304, 26, 65), Slot::new(8310, 30, 253), Slot::new(7929, 35, 240),
-    Slot::new(6903, 26, 209), Slot::new(7607, 36, 231), Slot::new(1696, 34, 48), Slot::new(8720, 36, 265),
-    Slot::new(11547, 31, 304), Slot::new(11402, 36, 295), Slot::new(622, 42, 16), Slot::new(6443, 22, 192),
-    Slot::new(10559, 29, 319), Slot::new(160, 41, 5), Slot::new(3630, 34, 105), Slot::new(1083, 33, 29),
-    Slot::new(1401, 28, 38), Slot::new(10099, 28, 305), Slot::new(11132, 30, 142), Slot::new(3947, 27, 115),
-    Slot::new(1461, 24, 40), Slot::new(2472, 33, 71), Slot::new(4474, 33, 132), Slot::new(8865, 36, 269),
-    Slot::new(9940, 35, 300), Slot::new(1573, 27, 44), Slot::new(872, 33, 23), Slot::new(10307, 43, 312),
-    Slot::new(5586, 32, 166), Slot::new(5216, 32, 155), Slot::new(8278, 31, 252), Slot::new(9135, 35, 277),
-    Slot::new(7538, 31, 229), Slot::new(6581, 26, 197), Slot::new(8192, 29, 249), Slot::new(2379, 32, 68),
-    Slot::new(7407, 31, 225), Slot::new(2169, 37, 61), Slot::new(8615, 34, 262), Slot::new(10128, 27, 306),
-    Slot::new(9103, 31, 276), Slot::new(9353, 35, 283), Slot::new(2412, 33, 69), Slot::new(4981, 34, 148),
-    Slot::new(5356, 33, 159), Slot::new(2331, 23, 66), Slot::new(6522, 27, 195), Slot::new(3307, 30, 95),
-    Slot::new(3233, 37, 93), Slot::new(6048, 37, 180), Slot::new(3045, 57, 88), Slot::new(10521, 37, 318),
-    Slot::new(1368, 32, 37), Slot::new(11096, 35, 72), Slot::new(1995, 32, 56), Slot::new(90, 37, 3),
-    Slot::new(7283, 30, 221), Slot::new(4351, 28, 128), Slot::new(10213, 32, 309), Slot::new(5282, 37, 157),
-    Slot::new(7965, 26, 241), Slot::new(8222, 27, 250), Slot::new(10490, 30, 317), Slot::new(8580, 34, 261),
-    Slot::new(5619, 32, 167), Slot::new(2612, 29, 75), Slot::new(10156, 30, 307), Slot::new(1345, 22, 36),
-    Slot::new(11293, 35, 229), Slot::new(5783, 28, 172), Slot::new(8443, 33, 257), Slot::new(8757, 32, 266),
-    Slot::new(2092, 32, 59), Slot::new(32, 28, 1), Slot::new(2782, 34, 80), Slot::new(7570, 36, 230),
-    Slot::new(804, 33, 21), Slot::new(1660, 35, 47), Slot::new(2125, 43, 60), Slot::new(7067, 33, 215),
-    Slot::new(5938, 36, 177), Slot::new(6608, 25, 198), Slot::new(9914, 25, 299), Slot::new(4826, 32, 143),
-    Slot::new(9815, 32, 296), Slot::new(5051, 34, 150), Slot::new(5723, 29, 170), Slot::new(6858, 19, 207),
-    Slot::new(10036, 30, 303), Slot::new(8546, 33, 260), Slot::new(4007, 37, 117), Slot::new(5249, 32, 156),
-    Slot::new(9562, 36, 289), Slot::new(3169, 30, 91), Slot::new(5483, 36, 163), Slot::new(5975, 33, 178),
-    Slot::new(7208, 36, 219), Slot::new(9171, 32, 278), Slot::new(8341, 32, 254), Slot::new(4072, 32, 119),
-    Slot::new(3882, 32, 113), Slot::new(3479, 32, 100), Slot::new(1880, 33, 53), Slot::new(10187, 25, 308),
-    Slot::new(4196, 32, 123), Slot::new(6224, 33, 185), Slot::new(4439, 34, 131), Slot::new(3441, 37, 99),
-    Slot::new(4045, 26, 118), Slot::new(9462, 30, 286), Slot::new(6086, 36, 181), Slot::new(10621, 11, 321),
-    Slot::new(3338, 29, 96), Slot::new(1956, 38, 55), Slot::new(6379, 40, 190), Slot::new(7035, 31, 214),
-    Slot::new(7002, 32, 213), Slot::new(6350, 28, 189), Slot::new(3271, 35, 94), Slot::new(7859, 40, 238),
-    Slot::new(1511, 30, 42), Slot::new(10795, 42, 15), Slot::new(5688, 34, 169), Slot::new(8075, 27, 245),
-    Slot::new(3407, 33, 98), Slot::new(8976, 31, 272), Slot::new(455, 38, 12), Slot::new(6496, 25, 194),
-    Slot::new(4731, 31, 140), Slot::new(1013, 34, 27), Slot::new(5556, 29, 165), Slot::new(768, 35, 20),
-    Slot::new(3915, 31, 114), Slot::new(4763, 31, 141), Slot::new(11475, 39, 297), Slot::new(9884, 29, 298),
-    Slot::new(3543, 28, 102), Slot::new(4229, 30, 124), Slot::new(1731, 36, 49), Slot::new(4105, 29, 120),
-    Slot::new(2985, 32, 86), Slot::new(7900, 28, 239), Slot::new(5909, 28, 176), Slot::new(3854, 27, 112),
-    Slot::new(4921, 28, 146), Slot::new(7314, 29, 222), Slot::new(9389, 35, 284), Slot::new(2278, 25, 64),
-    Slot::new(9034, 31, 274), Slot::new(9204, 37, 279), Slot::new(2677, 34, 77), Slot::new(0, 31, 0),
-    Slot::new(0, 31, 0), Slot::new(0, 31, 0), Slot::new(0, 31, 0), Slot::new(0, 31, 0), Slot::new(0, 31, 0),
-    Slot::new(0, 31, 0), Slot::new(0, 31, 0), Slot::new(0, 31, 0), Slot::new(0, 31, 0), Slot::new(0, 31, 0),
+static NAME_SLOTS: [Slot; 332] = [
+    Slot::name(10614, 31, 321), Slot::name(6659, 31, 200), Slot::name(8156, 29, 248), Slot::name(8186, 30, 249),
+    Slot::name(5320, 35, 158), Slot::name(0, 31, 0), Slot::name(5390, 30, 160), Slot::name(6321, 28, 188),
+    Slot::name(10445, 33, 316), Slot::name(6575, 30, 197), Slot::alias(696, 39, 284), Slot::name(6776, 29, 204),
+    Slot::name(8534, 36, 260), Slot::name(3696, 32, 107), Slot::name(7710, 32, 234), Slot::name(4571, 32, 135),
+    Slot::name(5016, 34, 149), Slot::name(4538, 32, 134), Slot::alias(0, 31, 4), Slot::name(8710, 34, 265),
+    Slot::name(7525, 37, 229), Slot::alias(121, 40, 13), Slot::name(1154, 39, 31), Slot::alias(806, 35, 298),
+    Slot::name(6717, 27, 202), Slot::name(10033, 27, 303), Slot::name(9450, 36, 286), Slot::name(1307, 37, 35),
+    Slot::name(1629, 30, 46), Slot::name(2953, 31, 85), Slot::name(535, 43, 14), Slot::name(4891, 29, 145),
+    Slot::name(6745, 30, 203), Slot::name(8675, 34, 264), Slot::name(3572, 27, 103), Slot::name(1768, 34, 50),
+    Slot::name(7126, 33, 217), Slot::name(6258, 31, 186), Slot::name(9518, 34, 288), Slot::name(2446, 25, 70),
+    Slot::name(8965, 35, 272), Slot::alias(32, 45, 9), Slot::name(8399, 29, 256), Slot::name(4661, 34, 138),
+    Slot::name(1803, 36, 51), Slot::name(5421, 29, 161), Slot::name(2578, 33, 74), Slot::name(2883, 38, 83),
+    Slot::name(9346, 31, 283), Slot::name(4260, 31, 125), Slot::name(4950, 30, 147), Slot::name(6154, 35, 183),
+    Slot::name(10301, 30, 312), Slot::name(7399, 32, 225), Slot::name(6420, 24, 191), Slot::name(7743, 35, 235),
+    Slot::name(3600, 29, 104), Slot::name(4166, 29, 122), Slot::name(3824, 29, 111), Slot::name(244, 45, 7),
+    Slot::name(6903, 24, 209), Slot::name(5121, 34, 152), Slot::name(7003, 23, 213), Slot::name(3795, 28, 110),
+    Slot::alias(240, 34, 24), Slot::alias(591, 20, 205), Slot::name(3018, 26, 87), Slot::name(9091, 36, 276),
+    Slot::name(6445, 22, 192), Slot::name(5652, 35, 168), Slot::name(5753, 29, 171), Slot::alias(350, 30, 39),
+    Slot::name(6123, 30, 182), Slot::name(9666, 32, 292), Slot::name(4508, 29, 133), Slot::alias(78, 42, 11),
+    Slot::name(10409, 35, 315), Slot::name(6290, 30, 187), Slot::name(9267, 36, 281), Slot::name(5187, 28, 154),
+    Slot::name(3975, 31, 116), Slot::alias(421, 41, 54), Slot::name(9774, 28, 295), Slot::name(4380, 29, 129),
+    Slot::name(2028, 32, 57), Slot::name(7160, 31, 218), Slot::name(6806, 24, 205), Slot::name(6955, 23, 211),
+    Slot::name(1117, 36, 30), Slot::name(8858, 31, 269), Slot::alias(205, 34, 18), Slot::name(9553, 33, 289),
+    Slot::name(8275, 27, 252), Slot::name(9033, 25, 274), Slot::name(6691, 25, 201), Slot::name(6831, 24, 206),
+    Slot::name(7814, 36, 237), Slot::name(4696, 34, 139), Slot::name(8815, 42, 268), Slot::name(3103, 35, 89),
+    Slot::name(732, 35, 19), Slot::name(3368, 38, 97), Slot::name(4859, 31, 144), Slot::alias(559, 31, 202),
+    Slot::name(4323, 27, 127), Slot::alias(882, 31, 302), Slot::alias(736, 32, 293), Slot::name(2542, 35, 73),
+    Slot::name(4410, 28, 130), Slot::name(6009, 38, 179), Slot::name(3200, 32, 92), Slot::name(4634, 26, 137),
+    Slot::alias(381, 39, 52), Slot::name(5520, 35, 164), Slot::alias(530, 28, 194), Slot::name(8502, 31, 259),
+    Slot::name(2743, 38, 79), Slot::name(10271, 29, 311), Slot::name(9624, 41, 291), Slot::name(7496, 28, 228),
+    Slot::name(5156, 30, 153), Slot::name(5086, 34, 151), Slot::name(2922, 30, 84), Slot::name(3729, 35, 108),
+    Slot::name(7192, 40, 219), Slot::name(2061, 30, 58), Slot::name(10479, 35, 317), Slot::name(2207, 32, 62),
+    Slot::name(7270, 37, 221), Slot::name(202, 41, 6), Slot::name(9732, 41, 294), Slot::name(5877, 31, 175),
+    Slot::name(2712, 30, 78), Slot::name(3139, 29, 90), Slot::name(6491, 29, 194), Slot::name(2642, 34, 76),
+    Slot::alias(636, 23, 213), Slot::name(290, 39, 8), Slot::name(7851, 32, 238), Slot::name(5844, 32, 174),
+    Slot::name(7779, 34, 236), Slot::name(5812, 31, 173), Slot::name(4292, 30, 126), Slot::name(1231, 37, 33),
+    Slot::name(3665, 30, 106), Slot::name(941, 35, 25), Slot::name(2240, 37, 63), Slot::name(9304, 41, 282),
+    Slot::name(5451, 31, 162), Slot::name(3512, 30, 101), Slot::name(376, 35, 10), Slot::name(6979, 23, 212),
+    Slot::alias(275, 36, 32), Slot::name(8429, 38, 257), Slot::name(4604, 29, 136), Slot::name(7669, 40, 233),
+    Slot::name(8927, 37, 271), Slot::name(7464, 31, 227), Slot::name(2849, 33, 82), Slot::name(7369, 29, 224),
+    Slot::name(665, 31, 17), Slot::name(3765, 29, 109), Slot::alias(612, 23, 206), Slot::name(10376, 32, 314),
+    Slot::name(8044, 27, 244), Slot::alias(312, 37, 34), Slot::name(6856, 26, 207), Slot::name(4135, 30, 121),
+    Slot::name(2817, 31, 81), Slot::name(2304, 26, 65), Slot::name(8335, 30, 254), Slot::name(7954, 35, 241),
+    Slot::name(6928, 26, 210), Slot::name(7632, 36, 232), Slot::name(10124, 28, 306), Slot::name(8745, 36, 266),
+    Slot::name(6190, 33, 184), Slot::name(6468, 22, 193), Slot::name(1696, 34, 48), Slot::name(8890, 36, 270),
+    Slot::name(10584, 29, 320), Slot::name(160, 41, 5), Slot::alias(914, 31, 305), Slot::name(1401, 28, 38),
+    Slot::name(3630, 34, 105), Slot::alias(769, 36, 296), Slot::name(5586, 32, 166), Slot::name(3947, 27, 115),
+    Slot::name(1461, 24, 40), Slot::name(2472, 33, 71), Slot::name(4474, 33, 132), Slot::name(622, 42, 16),
+    Slot::alias(499, 30, 142), Slot::name(1083, 33, 29), Slot::name(872, 33, 23), Slot::name(8303, 31, 253),
+    Slot::name(9965, 35, 301), Slot::name(5216, 32, 155), Slot::name(9160, 35, 278), Slot::name(10332, 43, 313),
+    Slot::name(7563, 31, 230), Slot::name(1573, 27, 44), Slot::name(8217, 29, 250), Slot::name(6606, 26, 198),
+    Slot::name(2379, 32, 68), Slot::name(7432, 31, 226), Slot::name(8640, 34, 263), Slot::name(2169, 37, 61),
+    Slot::name(10153, 27, 307), Slot::name(9128, 31, 277), Slot::name(9378, 35, 284), Slot::name(4981, 34, 148),
+    Slot::name(2412, 33, 69), Slot::name(2331, 23, 66), Slot::name(6547, 27, 196), Slot::name(5356, 33, 159),
+    Slot::name(3233, 37, 93), Slot::name(6048, 37, 180), Slot::name(3045, 57, 88), Slot::name(3307, 30, 95),
+    Slot::name(1368, 32, 37), Slot::name(10546, 37, 319), Slot::alias(463, 35, 72), Slot::name(1995, 32, 56),
+    Slot::name(90, 37, 3), Slot::name(7308, 30, 222), Slot::name(4351, 28, 128), Slot::name(7990, 26, 242),
+    Slot::name(5282, 37, 157), Slot::name(8247, 27, 251), Slot::name(10515, 30, 318), Slot::name(8605, 34, 262),
+    Slot::name(5619, 32, 167), Slot::name(2612, 29, 75), Slot::name(10181, 30, 308), Slot::name(10238, 32, 310),
+    Slot::alias(660, 35, 230), Slot::name(1345, 22, 36), Slot::name(8468, 33, 258), Slot::name(8782, 32, 267),
+    Slot::name(5783, 28, 172), Slot::name(2092, 32, 59), Slot::name(32, 28, 1), Slot::name(2782, 34, 80),
+    Slot::name(7595, 36, 231), Slot::name(1660, 35, 47), Slot::name(804, 33, 21), Slot::name(2125, 43, 60),
+    Slot::name(7092, 33, 216), Slot::name(5938, 36, 177), Slot::name(6633, 25, 199), Slot::name(4826, 32, 143),
+    Slot::name(9939, 25, 300), Slot::name(9840, 32, 297), Slot::name(5051, 34, 150), Slot::name(5723, 29, 170),
+    Slot::name(6883, 19, 208), Slot::name(10061, 30, 304), Slot::name(8571, 33, 261), Slot::name(4007, 37, 117),
+    Slot::name(9587, 36, 290), Slot::name(5249, 32, 156), Slot::name(3169, 30, 91), Slot::name(5483, 36, 163),
+    Slot::name(5975, 33, 178), Slot::name(7233, 36, 220), Slot::name(9196, 32, 279), Slot::name(3441, 37, 99),
+    Slot::name(8366, 32, 255), Slot::name(4072, 32, 119), Slot::name(1880, 33, 53), Slot::name(3882, 32, 113),
+    Slot::name(3479, 32, 100), Slot::name(6224, 33, 185), Slot::name(4439, 34, 131), Slot::name(10212, 25, 309),
+    Slot::name(4196, 32, 123), Slot::name(4045, 26, 118), Slot::name(9487, 30, 287), Slot::name(6086, 36, 181),
+    Slot::name(10646, 11, 322), Slot::name(3338, 29, 96), Slot::name(1956, 38, 55), Slot::name(6379, 40, 190),
+    Slot::name(7060, 31, 215), Slot::name(7027, 32, 214), Slot::name(6350, 28, 189), Slot::name(3271, 35, 94),
+    Slot::name(7884, 40, 239), Slot::alias(162, 42, 15), Slot::name(1511, 30, 42), Slot::name(5688, 34, 169),
+    Slot::name(8100, 27, 246), Slot::name(3407, 33, 98), Slot::name(9001, 31, 273), Slot::name(455, 38, 12),
+    Slot::name(6521, 25, 195), Slot::name(4731, 31, 140), Slot::name(1013, 34, 27), Slot::name(5556, 29, 165),
+    Slot::name(768, 35, 20), Slot::name(3915, 31, 114), Slot::name(4763, 31, 141), Slot::alias(842, 39, 298),
+    Slot::name(9909, 29, 299), Slot::name(3543, 28, 102), Slot::name(4229, 30, 124), Slot::name(1731, 36, 49),
+    Slot::name(4105, 29, 120), Slot::name(2985, 32, 86), Slot::name(7925, 28, 240), Slot::name(5909, 28, 176),
+    Slot::name(3854, 27, 112), Slot::name(4921, 28, 146), Slot::name(7339, 29, 223), Slot::name(9414, 35, 285),
+    Slot::name(2278, 25, 64), Slot::name(9059, 31, 275), Slot::name(9229, 37, 280), Slot::name(2677, 34, 77),
+    Slot::name(0, 31, 0), Slot::name(0, 31, 0), Slot::name(0, 31, 0), Slot::name(0, 31, 0), Slot::name(0, 31, 0),
+    Slot::name(0, 31, 0), Slot::name(0, 31, 0), Slot::name(0, 31, 0), Slot::name(0, 31, 0), Slot::name(0, 31, 0),
+    Slot::name(0, 31, 0), Slot::name(0, 31, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 256] = [
-    0, 65442, 0, 62, 0, 65367, 65511, 0, 0, 0, 65431, 65523, 97, 65433, 0, 151, 0, 134, 0, 17, 0, 65525, 39, 6, 162,
-    65527, 0, 0, 0, 50, 65466, 0, 65523, 0, 0, 0, 65424, 53, 65516, 157, 11, 47, 0, 8, 62, 65505, 112, 0, 0, 49, 0, 0,
-    196, 71, 65469, 30, 160, 65523, 65408, 37, 0, 65484, 58, 70, 0, 85, 0, 0, 0, 56, 65501, 0, 65493, 0, 148, 92, 164,
-    0, 103, 65, 65477, 65535, 65454, 27, 173, 65529, 0, 65481, 0, 0, 65513, 95, 44, 0, 0, 65522, 65523, 86, 219,
-    65497, 29, 56, 74, 65452, 0, 43, 11, 0, 65448, 15, 0, 0, 0, 0, 211, 107, 182, 119, 70, 63, 0, 37, 65444, 159, 0,
-    0, 224, 65479, 37, 65498, 41, 65451, 19, 191, 117, 212, 184, 12, 65460, 65521, 65515, 65515, 0, 0, 173, 65523,
-    65437, 213, 0, 136, 65508, 0, 151, 169, 93, 83, 0, 30, 0, 69, 0, 84, 81, 65523, 35, 55, 256, 110, 58, 259, 0, 64,
-    271, 111, 162, 7, 91, 35, 111, 138, 52, 102, 183, 65472, 65495, 287, 0, 48, 0, 193, 4, 65534, 100, 51, 20, 140, 0,
-    65513, 65502, 129, 174, 43, 42, 65393, 82, 65433, 115, 0, 0, 226, 148, 27, 55, 142, 0, 0, 91, 0, 163, 43, 0, 241,
-    100, 0, 0, 215, 92, 71, 0, 241, 219, 0, 0, 214, 291, 0, 49, 0, 0, 61, 65513, 197, 0, 101, 65493, 192, 65458, 128,
-    0, 0, 301, 65476, 125, 189, 139, 157,
+    0, 65434, 0, 98, 0, 65367, 65511, 0, 0, 0, 65455, 65480, 97, 65433, 0, 155, 0, 140, 0, 21, 0, 65525, 39, 14, 175,
+    0, 0, 0, 0, 50, 65476, 0, 65530, 0, 0, 0, 65424, 50, 65515, 158, 11, 48, 0, 15, 64, 65506, 113, 0, 0, 49, 0, 0,
+    197, 73, 65469, 33, 160, 65523, 65408, 39, 0, 65484, 59, 71, 0, 86, 0, 0, 0, 57, 65507, 0, 65491, 0, 147, 92, 164,
+    0, 103, 65, 65485, 65535, 65452, 27, 173, 65529, 0, 65481, 0, 0, 65513, 95, 44, 0, 0, 65523, 65523, 86, 220,
+    65497, 29, 62, 75, 65452, 0, 44, 14, 0, 65448, 15, 0, 0, 0, 0, 213, 108, 183, 120, 71, 65, 0, 38, 65444, 160, 0,
+    0, 225, 65479, 38, 65498, 42, 65451, 19, 192, 118, 213, 186, 12, 65462, 65521, 65515, 65515, 0, 0, 174, 65523,
+    65437, 214, 0, 137, 65512, 0, 152, 170, 95, 85, 0, 13, 0, 70, 0, 87, 82, 65527, 36, 58, 260, 141, 62, 260, 0, 65,
+    272, 112, 163, 7, 92, 35, 112, 139, 53, 103, 184, 65472, 65495, 288, 0, 50, 0, 194, 3, 65534, 101, 60, 10, 141, 0,
+    65513, 65502, 130, 175, 52, 42, 65393, 83, 65439, 107, 0, 0, 227, 149, 29, 56, 143, 0, 0, 89, 0, 164, 43, 0, 242,
+    101, 0, 0, 216, 93, 72, 0, 242, 220, 0, 0, 215, 292, 0, 49, 0, 0, 50, 65501, 198, 0, 102, 65493, 193, 65458, 129,
+    0, 0, 302, 65476, 127, 190, 140, 158,
 ];
 static ALIAS_ROWS: [u16; 27] = [
-    4, 9, 11, 13, 15, 18, 24, 32, 34, 39, 52, 54, 72, 142, 193, 201, 204, 205, 212, 229, 283, 292, 295, 297, 297, 301,
-    304,
+    4, 9, 11, 13, 15, 18, 24, 32, 34, 39, 52, 54, 72, 142, 194, 202, 205, 206, 213, 230, 284, 293, 296, 298, 298, 302,
+    305,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
-    halvings: 1, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    halvings: 1, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: [NAMES, ALIASES], meta: &META,
     perfect: Perfect { factor: 0xa5c7d76f183e187d, shift: 56, homes: 255, displacements: &NAME_DISPLACEMENTS },
 };
 

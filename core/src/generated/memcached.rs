@@ -391,6 +391,14 @@ MEMCACHED_SERVER_TEMPORARILY_DISABLED\0\
 MEMCACHED_SERVER_MEMORY_ALLOCATION_FAILURE\0\
 PROTOCOL_BINARY_RESPONSE_UNKNOWN_COMMAND\0\
 PROTOCOL_BINARY_RESPONSE_ENOMEM\0\
+", &NAMES_AT);
+static NAMES_AT: [u32; 66] = [
+    0, 18, 51, 69, 105, 135, 172, 201, 232, 261, 295, 327, 351, 387, 410, 448, 479, 504, 527, 550, 573, 596, 619, 635,
+    651, 673, 703, 723, 740, 759, 795, 818, 840, 861, 875, 893, 909, 924, 939, 955, 982, 1006, 1032, 1060, 1078, 1097,
+    1133, 1160, 1199, 1231, 1260, 1287, 1303, 1331, 1353, 1376, 1399, 1423, 1445, 1472, 1493, 1515, 1553, 1596, 1637,
+    1669,
+];
+pub(crate) static ALIASES: Strings = Strings::new("\
 PROTOCOL_BINARY_RESPONSE_SUCCESS\0\
 PROTOCOL_BINARY_RESPONSE_KEY_ENOENT\0\
 PROTOCOL_BINARY_RESPONSE_KEY_EEXISTS\0\
@@ -401,12 +409,9 @@ PROTOCOL_BINARY_RESPONSE_DELTA_BADVAL\0\
 MEMCACHED_CONNECTION_SOCKET_CREATE_FAILURE\0\
 PROTOCOL_BINARY_RESPONSE_AUTH_ERROR\0\
 PROTOCOL_BINARY_RESPONSE_AUTH_CONTINUE\0\
-", &NAMES_AT);
-static NAMES_AT: [u32; 76] = [
-    0, 18, 51, 69, 105, 135, 172, 201, 232, 261, 295, 327, 351, 387, 410, 448, 479, 504, 527, 550, 573, 596, 619, 635,
-    651, 673, 703, 723, 740, 759, 795, 818, 840, 861, 875, 893, 909, 924, 939, 955, 982, 1006, 1032, 1060, 1078, 1097,
-    1133, 1160, 1199, 1231, 1260, 1287, 1303, 1331, 1353, 1376, 1399, 1423, 1445, 1472, 1493, 1515, 1553, 1596, 1637,
-    1669, 1702, 1738, 1775, 1806, 1838, 1874, 1912, 1955, 1991, 2030,
+", &ALIASES_AT);
+static ALIASES_AT: [u32; 11] = [
+    0, 33, 69, 106, 137, 169, 205, 243, 286, 322, 361,
 ];
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the call went well; nothing to do\0\
@@ -482,22 +487,22 @@ static MESSAGES_AT: [u32; 66] = [
     4660, 4700, 4840, 4951, 5050, 5153,
 ];
 static NAME_SLOTS: [Slot; 64] = [
-    Slot::new(0, 17, 0), Slot::new(1596, 40, 63), Slot::new(955, 26, 39), Slot::new(1078, 18, 44),
-    Slot::new(1515, 37, 61), Slot::new(1133, 26, 46), Slot::new(1060, 17, 43), Slot::new(105, 29, 4),
-    Slot::new(1376, 22, 55), Slot::new(1353, 22, 54), Slot::new(1199, 31, 48), Slot::new(504, 22, 17),
-    Slot::new(1423, 21, 57), Slot::new(1303, 27, 52), Slot::new(1331, 21, 53), Slot::new(875, 17, 34),
-    Slot::new(1955, 35, 45), Slot::new(1669, 32, 1), Slot::new(172, 28, 6), Slot::new(651, 21, 24),
-    Slot::new(673, 29, 25), Slot::new(818, 21, 31), Slot::new(759, 35, 29), Slot::new(982, 23, 40),
-    Slot::new(619, 15, 22), Slot::new(1472, 20, 59), Slot::new(1006, 25, 41), Slot::new(795, 22, 30),
-    Slot::new(1702, 35, 3), Slot::new(261, 33, 9), Slot::new(893, 15, 35), Slot::new(1991, 38, 47),
-    Slot::new(1806, 31, 10), Slot::new(1738, 36, 5), Slot::new(1553, 42, 62), Slot::new(1775, 30, 7),
-    Slot::new(387, 22, 13), Slot::new(840, 20, 32), Slot::new(1231, 28, 49), Slot::new(1493, 21, 60),
-    Slot::new(1445, 26, 58), Slot::new(1874, 37, 14), Slot::new(596, 22, 21), Slot::new(1637, 31, 64),
-    Slot::new(740, 18, 28), Slot::new(723, 16, 27), Slot::new(939, 15, 38), Slot::new(924, 14, 37),
-    Slot::new(1912, 42, 22), Slot::new(51, 17, 2), Slot::new(1032, 27, 42), Slot::new(703, 19, 26),
-    Slot::new(1260, 26, 50), Slot::new(1287, 15, 51), Slot::new(861, 13, 33), Slot::new(909, 14, 36),
-    Slot::new(448, 30, 15), Slot::new(479, 24, 16), Slot::new(327, 23, 11), Slot::new(1838, 35, 12),
-    Slot::new(0, 17, 0), Slot::new(0, 17, 0), Slot::new(0, 17, 0), Slot::new(1399, 23, 56),
+    Slot::name(0, 17, 0), Slot::name(1596, 40, 63), Slot::name(955, 26, 39), Slot::name(1078, 18, 44),
+    Slot::name(1515, 37, 61), Slot::name(1133, 26, 46), Slot::name(1060, 17, 43), Slot::name(105, 29, 4),
+    Slot::name(1376, 22, 55), Slot::name(1353, 22, 54), Slot::name(1199, 31, 48), Slot::name(504, 22, 17),
+    Slot::name(1423, 21, 57), Slot::name(1303, 27, 52), Slot::name(1331, 21, 53), Slot::name(875, 17, 34),
+    Slot::alias(286, 35, 45), Slot::alias(0, 32, 1), Slot::name(172, 28, 6), Slot::name(651, 21, 24),
+    Slot::name(673, 29, 25), Slot::name(818, 21, 31), Slot::name(759, 35, 29), Slot::name(982, 23, 40),
+    Slot::name(619, 15, 22), Slot::name(1472, 20, 59), Slot::name(1006, 25, 41), Slot::name(795, 22, 30),
+    Slot::alias(33, 35, 3), Slot::name(261, 33, 9), Slot::name(893, 15, 35), Slot::alias(322, 38, 47),
+    Slot::alias(137, 31, 10), Slot::alias(69, 36, 5), Slot::name(1553, 42, 62), Slot::alias(106, 30, 7),
+    Slot::name(387, 22, 13), Slot::name(840, 20, 32), Slot::name(1231, 28, 49), Slot::name(1493, 21, 60),
+    Slot::name(1445, 26, 58), Slot::alias(205, 37, 14), Slot::name(596, 22, 21), Slot::name(1637, 31, 64),
+    Slot::name(740, 18, 28), Slot::name(723, 16, 27), Slot::name(939, 15, 38), Slot::name(924, 14, 37),
+    Slot::alias(243, 42, 22), Slot::name(51, 17, 2), Slot::name(1032, 27, 42), Slot::name(703, 19, 26),
+    Slot::name(1260, 26, 50), Slot::name(1287, 15, 51), Slot::name(861, 13, 33), Slot::name(909, 14, 36),
+    Slot::name(448, 30, 15), Slot::name(479, 24, 16), Slot::name(327, 23, 11), Slot::alias(169, 35, 12),
+    Slot::name(0, 17, 0), Slot::name(0, 17, 0), Slot::name(0, 17, 0), Slot::name(1399, 23, 56),
 ];
 static NAME_DISPLACEMENTS: [u16; 64] = [
     9, 1, 65504, 65520, 0, 0, 0, 20, 22, 0, 0, 65520, 0, 65529, 65522, 65509, 12, 65528, 0, 8, 2, 6, 1, 40, 65514,
@@ -508,7 +513,7 @@ static ALIAS_ROWS: [u16; 10] = [
     1, 3, 5, 7, 10, 12, 14, 22, 45, 47,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
-    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: [NAMES, ALIASES], meta: &META,
     perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 58, homes: 63, displacements: &NAME_DISPLACEMENTS },
 };
 

@@ -93,3 +93,5 @@ pub mod littlefs;
 pub mod memcached;
 #[cfg(feature = "boot")]
 pub mod boot;
+#[cfg(feature = "embedded")]
+pub mod embedded;

@@ -19,7 +19,7 @@ pub const MOSQ_ERR_AUTH_CONTINUE: i32 = -4;
 pub const MOSQ_ERR_NO_SUBSCRIBERS: i32 = -3;
 /// `MOSQ_ERR_SUB_EXISTS`: the subscription is there already; nothing to do.
 pub const MOSQ_ERR_SUB_EXISTS: i32 = -2;
-/// `MOSQ_ERR_CONN_PENDING`: the connection is being made, which is no failure; call the loop again.
+/// `MOSQ_ERR_CONN_PENDING`: the connection is still being established; call the loop function again.
 pub const MOSQ_ERR_CONN_PENDING: i32 = -1;
 /// `MOSQ_ERR_SUCCESS`: the call is accepted; of a message with QoS 1 or 2 the callback tells the outcome.
 pub const MOSQ_ERR_SUCCESS: i32 = 0;
@@ -101,7 +101,7 @@ pub const fn classify(native: i32) -> Verdict {
 }
 
 static DENSE: [u32; 33] = [
-    0x19720, 0x11010, 0x0, 0x0, 0x0, 0x11210, 0x0, 0x19221, 0x32a824, 0x19605, 0x31641c, 0x31521a, 0x1500b, 0x32641b,
+    0x19720, 0x11010, 0x0, 0x0, 0x0, 0x12910, 0x0, 0x19221, 0x32a824, 0x19605, 0x31641c, 0x31521a, 0x1500b, 0x32641b,
     0x32a70a, 0x19604, 0x19707, 0x19708, 0x19709, 0x1a801, 0x1a822, 0x31521a, 0x31521a, 0x0, 0x19602, 0x32641b,
     0x31521a, 0x32a824, 0x19602, 0x31970a, 0x19707, 0x19604, 0x8000a801,
 ];
@@ -140,7 +140,7 @@ pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
     None
 }
 static VARIANT_SLOTS: [Variant; 3] = [
-    Variant::new(16, 1, 0x32641b), Variant::new(-1, 1, 0x11210), Variant::new(15, 1, 0x19221),
+    Variant::new(16, 1, 0x32641b), Variant::new(-1, 1, 0x12910), Variant::new(15, 1, 0x19221),
 ];
 static VARIANT_DISPLACEMENTS: [u16; 4] = [
     0, 0, 65534, 65535,
@@ -175,8 +175,8 @@ static META: [Meta; 43] = [
     Meta::new(-4, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(-3, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(-2, 0x0, 0, 0, 65535, 0, 0),
-    Meta::new(-1, 0x11210, 0, 0, 65535, 16, 0),
-    Meta::new(-1, 0x11210, 1, 0, 65535, 16, 0),
+    Meta::new(-1, 0x12910, 0, 0, 65535, 16, 0),
+    Meta::new(-1, 0x12910, 1, 0, 65535, 16, 0),
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(1, 0x19221, 0, 0, 65535, 12, 0),
     Meta::new(2, 0x32a824, 0, 0, 65535, 71, 0),
@@ -260,6 +260,12 @@ MOSQ_ERR_ADMINISTRATIVE_ACTION\0\
 MOSQ_ERR_ALREADY_EXISTS\0\
 MOSQ_ERR_PLUGIN_IGNORE\0\
 MOSQ_ERR_HTTP_BAD_ORIGIN\0\
+", &NAMES_AT);
+static NAMES_AT: [u32; 44] = [
+    0, 24, 46, 69, 93, 113, 135, 150, 167, 182, 200, 215, 232, 254, 273, 292, 305, 327, 350, 364, 384, 401, 416, 429,
+    449, 464, 483, 505, 529, 548, 564, 590, 618, 641, 668, 693, 707, 724, 754, 783, 814, 838, 861, 886,
+];
+pub(crate) static ALIASES: Strings = Strings::new("\
 MQTT_ERR_AGAIN\0\
 MQTT_ERR_SUCCESS\0\
 MQTT_ERR_NOMEM\0\
@@ -278,11 +284,9 @@ MQTT_ERR_UNKNOWN\0\
 MQTT_ERR_ERRNO\0\
 MQTT_ERR_QUEUE_SIZE\0\
 MQTT_ERR_KEEPALIVE\0\
-", &NAMES_AT);
-static NAMES_AT: [u32; 62] = [
-    0, 24, 46, 69, 93, 113, 135, 150, 167, 182, 200, 215, 232, 254, 273, 292, 305, 327, 350, 364, 384, 401, 416, 429,
-    449, 464, 483, 505, 529, 548, 564, 590, 618, 641, 668, 693, 707, 724, 754, 783, 814, 838, 861, 886, 901, 918, 933,
-    951, 966, 983, 1005, 1024, 1043, 1056, 1078, 1101, 1115, 1135, 1152, 1167, 1187, 1206,
+", &ALIASES_AT);
+static ALIASES_AT: [u32; 19] = [
+    0, 15, 32, 47, 65, 80, 97, 119, 138, 157, 170, 192, 215, 229, 249, 266, 281, 301, 320,
 ];
 pub(crate) static MESSAGES: Strings = Strings::new("\
 a limit of the broker is reached, says its plugin interface; raise it\0\
@@ -290,8 +294,8 @@ the plugin decides on the login later, which is no failure; wait for that\0\
 the login takes another step; go on with it\0\
 nobody subscribes to the message; nothing to do\0\
 the subscription is there already; nothing to do\0\
-the connection is being made, which is no failure; call the loop again\0\
-the packet is not written yet, which the client does by itself; call the loop again\0\
+the connection is still being established; call the loop function again\0\
+the packet has not been written yet; call the loop function again\0\
 the call is accepted; of a message with QoS 1 or 2 the callback tells the outcome\0\
 memory ran out in the client; free some, then call again\0\
 the broker sent what is no MQTT, or the call does not fit here; check port and version, and read back\0\
@@ -330,26 +334,27 @@ the plugin takes no part; nothing to do here\0\
 the web page may not use this WebSocket; allow its origin in the listener\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 44] = [
-    0, 70, 144, 188, 236, 285, 356, 440, 522, 579, 681, 771, 889, 977, 1049, 1190, 1282, 1340, 1442, 1491, 1559, 1656,
-    1720, 1796, 1884, 1960, 2041, 2097, 2156, 2254, 2343, 2418, 2479, 2556, 2638, 2743, 2841, 2913, 2997, 3091, 3163,
-    3232, 3277, 3351,
+    0, 70, 144, 188, 236, 285, 357, 423, 505, 562, 664, 754, 872, 960, 1032, 1173, 1265, 1323, 1425, 1474, 1542, 1639,
+    1703, 1779, 1867, 1943, 2024, 2080, 2139, 2237, 2326, 2401, 2462, 2539, 2621, 2726, 2824, 2896, 2980, 3074, 3146,
+    3215, 3260, 3334,
 ];
 static NAME_SLOTS: [Slot; 61] = [
-    Slot::new(886, 14, 6), Slot::new(401, 14, 21), Slot::new(838, 22, 41), Slot::new(918, 14, 8),
-    Slot::new(951, 14, 10), Slot::new(693, 13, 35), Slot::new(1005, 18, 13), Slot::new(350, 13, 18),
-    Slot::new(200, 14, 10), Slot::new(783, 30, 39), Slot::new(416, 12, 22), Slot::new(167, 14, 8),
-    Slot::new(69, 23, 3), Slot::new(966, 16, 11), Slot::new(861, 24, 42), Slot::new(707, 16, 36),
-    Slot::new(232, 21, 12), Slot::new(933, 17, 9), Slot::new(483, 21, 26), Slot::new(548, 15, 29),
-    Slot::new(529, 18, 28), Slot::new(505, 23, 27), Slot::new(93, 19, 4), Slot::new(292, 12, 15),
-    Slot::new(182, 17, 9), Slot::new(618, 22, 32), Slot::new(1078, 22, 17), Slot::new(24, 21, 1),
-    Slot::new(46, 22, 2), Slot::new(724, 29, 37), Slot::new(1101, 13, 18), Slot::new(254, 18, 13),
-    Slot::new(364, 19, 19), Slot::new(983, 21, 12), Slot::new(1115, 19, 19), Slot::new(641, 26, 33),
-    Slot::new(1024, 18, 14), Slot::new(1135, 16, 20), Slot::new(449, 14, 24), Slot::new(150, 16, 7),
-    Slot::new(564, 25, 30), Slot::new(0, 23, 0), Slot::new(215, 16, 11), Slot::new(305, 21, 16),
-    Slot::new(901, 16, 7), Slot::new(814, 23, 40), Slot::new(1043, 12, 15), Slot::new(113, 21, 5),
-    Slot::new(1152, 14, 21), Slot::new(1187, 18, 25), Slot::new(590, 27, 31), Slot::new(1167, 19, 23),
-    Slot::new(327, 22, 17), Slot::new(273, 18, 14), Slot::new(754, 28, 38), Slot::new(1056, 21, 16),
-    Slot::new(384, 16, 20), Slot::new(668, 24, 34), Slot::new(0, 23, 0), Slot::new(0, 23, 0), Slot::new(0, 23, 0),
+    Slot::alias(0, 14, 6), Slot::name(401, 14, 21), Slot::name(838, 22, 41), Slot::alias(32, 14, 8),
+    Slot::alias(65, 14, 10), Slot::name(693, 13, 35), Slot::alias(119, 18, 13), Slot::name(350, 13, 18),
+    Slot::name(200, 14, 10), Slot::name(783, 30, 39), Slot::name(416, 12, 22), Slot::name(167, 14, 8),
+    Slot::name(69, 23, 3), Slot::alias(80, 16, 11), Slot::name(861, 24, 42), Slot::name(707, 16, 36),
+    Slot::name(232, 21, 12), Slot::alias(47, 17, 9), Slot::name(483, 21, 26), Slot::name(548, 15, 29),
+    Slot::name(529, 18, 28), Slot::name(505, 23, 27), Slot::name(93, 19, 4), Slot::name(292, 12, 15),
+    Slot::name(182, 17, 9), Slot::name(618, 22, 32), Slot::alias(192, 22, 17), Slot::name(24, 21, 1),
+    Slot::name(46, 22, 2), Slot::name(724, 29, 37), Slot::alias(215, 13, 18), Slot::name(254, 18, 13),
+    Slot::name(364, 19, 19), Slot::alias(97, 21, 12), Slot::alias(229, 19, 19), Slot::name(641, 26, 33),
+    Slot::alias(138, 18, 14), Slot::alias(249, 16, 20), Slot::name(449, 14, 24), Slot::name(150, 16, 7),
+    Slot::name(564, 25, 30), Slot::name(0, 23, 0), Slot::name(215, 16, 11), Slot::name(305, 21, 16),
+    Slot::alias(15, 16, 7), Slot::name(814, 23, 40), Slot::alias(157, 12, 15), Slot::name(113, 21, 5),
+    Slot::alias(266, 14, 21), Slot::alias(301, 18, 25), Slot::name(590, 27, 31), Slot::alias(281, 19, 23),
+    Slot::name(327, 22, 17), Slot::name(273, 18, 14), Slot::name(754, 28, 38), Slot::alias(170, 21, 16),
+    Slot::name(384, 16, 20), Slot::name(668, 24, 34), Slot::name(0, 23, 0), Slot::name(0, 23, 0),
+    Slot::name(0, 23, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 64] = [
     0, 16, 0, 65528, 0, 0, 0, 19, 0, 0, 2, 0, 65520, 0, 15, 0, 65520, 0, 0, 65529, 7, 10, 0, 65535, 13, 0, 15, 0, 20,
@@ -360,7 +365,7 @@ static ALIAS_ROWS: [u16; 18] = [
     6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 23, 25,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
-    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: [NAMES, ALIASES], meta: &META,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 58, homes: 31, displacements: &NAME_DISPLACEMENTS },
 };
 

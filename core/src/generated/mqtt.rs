@@ -391,6 +391,14 @@ MQTT_RC_WILDCARD_SUBS_NOT_SUPPORTED\0\
 MQTT_RC_WILDCARD_SUBS_NOT_SUPPORTED\0\
 MQTT_CONNECT_DISCONNECTED\0\
 MQTT_CONNECT_TIMEOUT\0\
+", &NAMES_AT);
+static NAMES_AT: [u32; 82] = [
+    0, 24, 45, 65, 83, 99, 132, 153, 189, 210, 245, 283, 316, 347, 379, 396, 428, 460, 483, 503, 523, 543, 568, 593,
+    616, 639, 671, 703, 735, 772, 799, 832, 855, 878, 901, 928, 948, 968, 983, 1012, 1046, 1080, 1107, 1134, 1163,
+    1192, 1219, 1246, 1273, 1298, 1326, 1359, 1387, 1412, 1437, 1467, 1490, 1513, 1536, 1566, 1597, 1628, 1659, 1688,
+    1717, 1743, 1769, 1796, 1823, 1844, 1865, 1899, 1933, 1966, 1999, 2028, 2067, 2106, 2142, 2178, 2204, 2225,
+];
+pub(crate) static ALIASES: Strings = Strings::new("\
 MQTT_RC_NORMAL_DISCONNECTION\0\
 MQTT_RC_GRANTED_QOS0\0\
 CONNACK_ACCEPTED\0\
@@ -453,16 +461,11 @@ MQTTREASONCODE_CONNECTION_RATE_EXCEEDED\0\
 MQTTREASONCODE_MAXIMUM_CONNECT_TIME\0\
 MQTTREASONCODE_SUBSCRIPTION_IDENTIFIERS_NOT_SUPPORTED\0\
 MQTTREASONCODE_WILDCARD_SUBSCRIPTIONS_NOT_SUPPORTED\0\
-", &NAMES_AT);
-static NAMES_AT: [u32; 144] = [
-    0, 24, 45, 65, 83, 99, 132, 153, 189, 210, 245, 283, 316, 347, 379, 396, 428, 460, 483, 503, 523, 543, 568, 593,
-    616, 639, 671, 703, 735, 772, 799, 832, 855, 878, 901, 928, 948, 968, 983, 1012, 1046, 1080, 1107, 1134, 1163,
-    1192, 1219, 1246, 1273, 1298, 1326, 1359, 1387, 1412, 1437, 1467, 1490, 1513, 1536, 1566, 1597, 1628, 1659, 1688,
-    1717, 1743, 1769, 1796, 1823, 1844, 1865, 1899, 1933, 1966, 1999, 2028, 2067, 2106, 2142, 2178, 2204, 2225, 2254,
-    2275, 2292, 2315, 2351, 2380, 2402, 2428, 2466, 2487, 2516, 2543, 2575, 2596, 2625, 2650, 2678, 2707, 2742, 2775,
-    2819, 2845, 2882, 2921, 2958, 2997, 3028, 3061, 3093, 3123, 3168, 3212, 3255, 3296, 3326, 3360, 3387, 3409, 3445,
-    3486, 3520, 3554, 3590, 3624, 3664, 3707, 3747, 3782, 3814, 3851, 3881, 3918, 3956, 3992, 4025, 4059, 4087, 4137,
-    4177, 4213, 4267, 4319,
+", &ALIASES_AT);
+static ALIASES_AT: [u32; 63] = [
+    0, 29, 50, 67, 90, 126, 155, 177, 203, 241, 262, 291, 318, 350, 371, 400, 425, 453, 482, 517, 550, 594, 620, 657,
+    696, 733, 772, 803, 836, 868, 898, 943, 987, 1030, 1071, 1101, 1135, 1162, 1184, 1220, 1261, 1295, 1329, 1365,
+    1399, 1439, 1482, 1522, 1557, 1589, 1626, 1656, 1693, 1731, 1767, 1800, 1834, 1862, 1912, 1952, 1988, 2042, 2094,
 ];
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the broker did not answer in time; connect again, and count what was published last as lost\0\
@@ -555,36 +558,36 @@ static MESSAGES_AT: [u32; 82] = [
     6244, 6359, 6463,
 ];
 static NAME_SLOTS: [Slot; 118] = [
-    Slot::new(65, 17, 3), Slot::new(1437, 29, 54), Slot::new(2487, 28, 6), Slot::new(3486, 33, 41),
-    Slot::new(1933, 32, 72), Slot::new(316, 30, 12), Slot::new(2466, 20, 6), Slot::new(2275, 16, 4),
-    Slot::new(2028, 38, 75), Slot::new(983, 28, 38), Slot::new(1865, 33, 70), Slot::new(2543, 31, 7),
-    Slot::new(3747, 34, 51), Slot::new(2707, 34, 10), Slot::new(2596, 28, 8), Slot::new(3520, 33, 42),
-    Slot::new(2882, 38, 13), Slot::new(0, 23, 0), Slot::new(1769, 26, 66), Slot::new(2292, 22, 4),
-    Slot::new(2106, 35, 77), Slot::new(735, 36, 28), Slot::new(1134, 28, 43), Slot::new(2575, 20, 8),
-    Slot::new(2254, 20, 4), Slot::new(3409, 35, 38), Slot::new(543, 24, 21), Slot::new(1467, 22, 55),
-    Slot::new(396, 31, 15), Slot::new(3881, 36, 58), Slot::new(4213, 53, 75), Slot::new(2625, 24, 9),
-    Slot::new(3212, 42, 29), Slot::new(832, 22, 31), Slot::new(460, 22, 17), Slot::new(3326, 33, 34),
-    Slot::new(2402, 25, 5), Slot::new(593, 22, 23), Slot::new(3918, 37, 59), Slot::new(4267, 51, 77),
-    Slot::new(347, 31, 13), Slot::new(928, 19, 35), Slot::new(1107, 26, 42), Slot::new(1536, 29, 58),
-    Slot::new(3093, 29, 23), Slot::new(3992, 32, 64), Slot::new(799, 32, 30), Slot::new(3624, 39, 48),
-    Slot::new(1387, 24, 52), Slot::new(3387, 21, 37), Slot::new(2315, 35, 4), Slot::new(1359, 27, 51),
-    Slot::new(1012, 33, 39), Slot::new(4059, 27, 68), Slot::new(2380, 21, 4), Slot::new(153, 35, 7),
-    Slot::new(2204, 20, 80), Slot::new(2997, 30, 17), Slot::new(3123, 44, 25), Slot::new(4025, 33, 66),
-    Slot::new(3590, 33, 45), Slot::new(3851, 29, 55), Slot::new(99, 32, 5), Slot::new(1326, 32, 50),
-    Slot::new(245, 37, 10), Slot::new(3782, 31, 52), Slot::new(2775, 43, 11), Slot::new(3554, 35, 43),
-    Slot::new(2742, 32, 11), Slot::new(4177, 35, 74), Slot::new(1999, 28, 74), Slot::new(3814, 36, 54),
-    Slot::new(2351, 28, 4), Slot::new(3664, 42, 49), Slot::new(45, 19, 2), Slot::new(1080, 26, 41),
-    Slot::new(968, 14, 37), Slot::new(2845, 36, 12), Slot::new(3360, 26, 35), Slot::new(4087, 49, 70),
-    Slot::new(1192, 26, 45), Slot::new(3061, 31, 21), Slot::new(772, 26, 29), Slot::new(2178, 25, 79),
-    Slot::new(428, 31, 16), Slot::new(2958, 38, 16), Slot::new(2678, 28, 10), Slot::new(1823, 20, 68),
-    Slot::new(3956, 35, 62), Slot::new(1717, 25, 64), Slot::new(2428, 37, 5), Slot::new(3296, 29, 31),
-    Slot::new(24, 20, 1), Slot::new(2225, 28, 4), Slot::new(483, 19, 18), Slot::new(2819, 25, 12),
-    Slot::new(639, 31, 25), Slot::new(83, 15, 4), Slot::new(1273, 24, 48), Slot::new(3168, 43, 28),
-    Slot::new(1298, 27, 49), Slot::new(3255, 40, 30), Slot::new(2921, 36, 15), Slot::new(3707, 39, 50),
-    Slot::new(210, 34, 9), Slot::new(2516, 26, 7), Slot::new(1566, 30, 59), Slot::new(1659, 28, 62),
-    Slot::new(4137, 39, 72), Slot::new(3028, 32, 18), Slot::new(901, 26, 34), Slot::new(2650, 27, 9),
-    Slot::new(3445, 40, 39), Slot::new(0, 23, 0), Slot::new(0, 23, 0), Slot::new(0, 23, 0), Slot::new(0, 23, 0),
-    Slot::new(0, 23, 0),
+    Slot::name(65, 17, 3), Slot::name(1437, 29, 54), Slot::alias(262, 28, 6), Slot::alias(1261, 33, 41),
+    Slot::name(1933, 32, 72), Slot::name(316, 30, 12), Slot::alias(241, 20, 6), Slot::alias(50, 16, 4),
+    Slot::name(2028, 38, 75), Slot::name(983, 28, 38), Slot::name(1865, 33, 70), Slot::alias(318, 31, 7),
+    Slot::alias(1522, 34, 51), Slot::alias(482, 34, 10), Slot::alias(371, 28, 8), Slot::alias(1295, 33, 42),
+    Slot::alias(657, 38, 13), Slot::name(0, 23, 0), Slot::name(1769, 26, 66), Slot::alias(67, 22, 4),
+    Slot::name(2106, 35, 77), Slot::name(735, 36, 28), Slot::name(1134, 28, 43), Slot::alias(350, 20, 8),
+    Slot::alias(29, 20, 4), Slot::alias(1184, 35, 38), Slot::name(543, 24, 21), Slot::name(1467, 22, 55),
+    Slot::name(396, 31, 15), Slot::alias(1656, 36, 58), Slot::alias(1988, 53, 75), Slot::alias(400, 24, 9),
+    Slot::alias(987, 42, 29), Slot::name(832, 22, 31), Slot::name(460, 22, 17), Slot::alias(1101, 33, 34),
+    Slot::alias(177, 25, 5), Slot::name(593, 22, 23), Slot::alias(1693, 37, 59), Slot::alias(2042, 51, 77),
+    Slot::name(347, 31, 13), Slot::name(928, 19, 35), Slot::name(1107, 26, 42), Slot::name(1536, 29, 58),
+    Slot::alias(868, 29, 23), Slot::alias(1767, 32, 64), Slot::name(799, 32, 30), Slot::alias(1399, 39, 48),
+    Slot::name(1387, 24, 52), Slot::alias(1162, 21, 37), Slot::alias(90, 35, 4), Slot::name(1359, 27, 51),
+    Slot::name(1012, 33, 39), Slot::alias(1834, 27, 68), Slot::alias(155, 21, 4), Slot::name(153, 35, 7),
+    Slot::name(2204, 20, 80), Slot::alias(772, 30, 17), Slot::alias(898, 44, 25), Slot::alias(1800, 33, 66),
+    Slot::alias(1365, 33, 45), Slot::alias(1626, 29, 55), Slot::name(99, 32, 5), Slot::name(1326, 32, 50),
+    Slot::name(245, 37, 10), Slot::alias(1557, 31, 52), Slot::alias(550, 43, 11), Slot::alias(1329, 35, 43),
+    Slot::alias(517, 32, 11), Slot::alias(1952, 35, 74), Slot::name(1999, 28, 74), Slot::alias(1589, 36, 54),
+    Slot::alias(126, 28, 4), Slot::alias(1439, 42, 49), Slot::name(45, 19, 2), Slot::name(1080, 26, 41),
+    Slot::name(968, 14, 37), Slot::alias(620, 36, 12), Slot::alias(1135, 26, 35), Slot::alias(1862, 49, 70),
+    Slot::name(1192, 26, 45), Slot::alias(836, 31, 21), Slot::name(772, 26, 29), Slot::name(2178, 25, 79),
+    Slot::name(428, 31, 16), Slot::alias(733, 38, 16), Slot::alias(453, 28, 10), Slot::name(1823, 20, 68),
+    Slot::alias(1731, 35, 62), Slot::name(1717, 25, 64), Slot::alias(203, 37, 5), Slot::alias(1071, 29, 31),
+    Slot::name(24, 20, 1), Slot::alias(0, 28, 4), Slot::name(483, 19, 18), Slot::alias(594, 25, 12),
+    Slot::name(639, 31, 25), Slot::name(83, 15, 4), Slot::name(1273, 24, 48), Slot::alias(943, 43, 28),
+    Slot::name(1298, 27, 49), Slot::alias(1030, 40, 30), Slot::alias(696, 36, 15), Slot::alias(1482, 39, 50),
+    Slot::name(210, 34, 9), Slot::alias(291, 26, 7), Slot::name(1566, 30, 59), Slot::name(1659, 28, 62),
+    Slot::alias(1912, 39, 72), Slot::alias(803, 32, 18), Slot::name(901, 26, 34), Slot::alias(425, 27, 9),
+    Slot::alias(1220, 40, 39), Slot::name(0, 23, 0), Slot::name(0, 23, 0), Slot::name(0, 23, 0), Slot::name(0, 23, 0),
+    Slot::name(0, 23, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 128] = [
     65493, 0, 0, 0, 0, 0, 2, 0, 0, 65535, 65530, 20, 0, 0, 54, 0, 15, 5, 0, 0, 56, 0, 65529, 0, 0, 5, 56, 65, 15, 0,
@@ -599,7 +602,7 @@ static ALIAS_ROWS: [u16; 62] = [
     77,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
-    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: [NAMES, ALIASES], meta: &META,
     perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 57, homes: 63, displacements: &NAME_DISPLACEMENTS },
 };
 

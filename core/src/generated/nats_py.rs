@@ -430,6 +430,14 @@ ErrBadTimeout\0\
 ErrAuthorization\0\
 ErrNoServers\0\
 ErrProtocol\0\
+", &NAMES_AT);
+static NAMES_AT: [u32; 81] = [
+    0, 6, 19, 37, 58, 83, 97, 115, 137, 161, 183, 205, 226, 242, 257, 275, 291, 310, 325, 340, 356, 374, 398, 426,
+    454, 479, 493, 514, 532, 552, 573, 582, 606, 618, 632, 648, 674, 696, 720, 738, 768, 788, 803, 817, 833, 850, 876,
+    888, 912, 928, 951, 974, 993, 1012, 1032, 1052, 1071, 1091, 1131, 1144, 1154, 1174, 1190, 1216, 1239, 1265, 1287,
+    1301, 1320, 1333, 1355, 1375, 1395, 1414, 1428, 1444, 1455, 1469, 1486, 1499, 1511,
+];
+pub(crate) static ALIASES: Strings = Strings::new("\
 nats.errors.Error\0\
 nats.errors.TimeoutError\0\
 nats.errors.NoRespondersError\0\
@@ -489,15 +497,11 @@ nats.js.errors.ObjectDeletedError\0\
 nats.js.errors.ObjectAlreadyExists\0\
 nats.js.errors.KeyValueLimitMarkerTTLNotSupportedError\0\
 nats.micro.request.ServiceError\0\
-", &NAMES_AT);
-static NAMES_AT: [u32; 140] = [
-    0, 6, 19, 37, 58, 83, 97, 115, 137, 161, 183, 205, 226, 242, 257, 275, 291, 310, 325, 340, 356, 374, 398, 426,
-    454, 479, 493, 514, 532, 552, 573, 582, 606, 618, 632, 648, 674, 696, 720, 738, 768, 788, 803, 817, 833, 850, 876,
-    888, 912, 928, 951, 974, 993, 1012, 1032, 1052, 1071, 1091, 1131, 1144, 1154, 1174, 1190, 1216, 1239, 1265, 1287,
-    1301, 1320, 1333, 1355, 1375, 1395, 1414, 1428, 1444, 1455, 1469, 1486, 1499, 1511, 1529, 1554, 1584, 1617, 1654,
-    1680, 1710, 1744, 1780, 1814, 1848, 1881, 1909, 1936, 1966, 1994, 2025, 2052, 2079, 2107, 2137, 2173, 2213, 2253,
-    2290, 2316, 2349, 2379, 2411, 2419, 2443, 2482, 2509, 2538, 2569, 2610, 2647, 2686, 2719, 2764, 2799, 2829, 2858,
-    2889, 2921, 2962, 2989, 3028, 3059, 3097, 3135, 3169, 3203, 3238, 3273, 3307, 3342, 3397, 3429,
+", &ALIASES_AT);
+static ALIASES_AT: [u32; 60] = [
+    0, 18, 43, 73, 106, 143, 169, 199, 233, 269, 303, 337, 370, 398, 425, 455, 483, 514, 541, 568, 596, 626, 662, 702,
+    742, 779, 805, 838, 868, 900, 908, 932, 971, 998, 1027, 1058, 1099, 1136, 1175, 1208, 1253, 1288, 1318, 1347,
+    1378, 1410, 1451, 1478, 1517, 1548, 1586, 1624, 1658, 1692, 1727, 1762, 1796, 1831, 1886, 1918,
 ];
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the client or the server failed, the class says no more; look at the text\0\
@@ -589,42 +593,42 @@ static MESSAGES_AT: [u32; 81] = [
     5888, 5961, 6051,
 ];
 static NAME_SLOTS: [Slot; 145] = [
-    Slot::new(3238, 34, 54), Slot::new(479, 13, 25), Slot::new(1848, 32, 11), Slot::new(1444, 10, 75),
-    Slot::new(2686, 32, 38), Slot::new(2482, 26, 32), Slot::new(817, 15, 43), Slot::new(606, 11, 32),
-    Slot::new(242, 14, 13), Slot::new(454, 24, 24), Slot::new(1428, 15, 74), Slot::new(788, 14, 41),
-    Slot::new(1994, 30, 16), Slot::new(3097, 37, 50), Slot::new(2962, 26, 46), Slot::new(1216, 22, 63),
-    Slot::new(6, 12, 1), Slot::new(532, 19, 28), Slot::new(1499, 11, 79), Slot::new(0, 5, 0), Slot::new(876, 11, 46),
-    Slot::new(2509, 28, 33), Slot::new(833, 16, 44), Slot::new(1710, 33, 7), Slot::new(226, 15, 12),
-    Slot::new(2989, 38, 47), Slot::new(1174, 15, 61), Slot::new(850, 25, 45), Slot::new(1469, 16, 77),
-    Slot::new(2411, 7, 29), Slot::new(161, 21, 9), Slot::new(1780, 33, 9), Slot::new(1320, 12, 68),
-    Slot::new(2538, 30, 34), Slot::new(2569, 40, 35), Slot::new(83, 13, 5), Slot::new(3397, 31, 58),
-    Slot::new(3342, 54, 57), Slot::new(205, 20, 11), Slot::new(928, 22, 49), Slot::new(2137, 35, 21),
-    Slot::new(275, 15, 15), Slot::new(1881, 27, 12), Slot::new(768, 19, 40), Slot::new(696, 23, 37),
-    Slot::new(1395, 18, 72), Slot::new(1287, 13, 66), Slot::new(137, 23, 8), Slot::new(573, 8, 30),
-    Slot::new(58, 24, 4), Slot::new(1301, 18, 67), Slot::new(1966, 27, 15), Slot::new(3059, 37, 49),
-    Slot::new(2173, 39, 22), Slot::new(993, 18, 52), Slot::new(1744, 35, 8), Slot::new(1909, 26, 13),
-    Slot::new(2921, 40, 45), Slot::new(2316, 32, 26), Slot::new(2764, 34, 40), Slot::new(674, 21, 36),
-    Slot::new(1486, 12, 78), Slot::new(1052, 18, 55), Slot::new(951, 22, 50), Slot::new(325, 14, 18),
-    Slot::new(720, 17, 38), Slot::new(3169, 33, 52), Slot::new(1511, 17, 0), Slot::new(1154, 19, 60),
-    Slot::new(738, 29, 39), Slot::new(1414, 13, 73), Slot::new(1131, 12, 58), Slot::new(3273, 33, 55),
-    Slot::new(552, 20, 29), Slot::new(2719, 44, 39), Slot::new(374, 23, 21), Slot::new(632, 15, 34),
-    Slot::new(1814, 33, 10), Slot::new(398, 27, 22), Slot::new(1355, 19, 70), Slot::new(974, 18, 51),
-    Slot::new(2290, 25, 25), Slot::new(2829, 28, 42), Slot::new(426, 27, 23), Slot::new(888, 23, 47),
-    Slot::new(2213, 39, 23), Slot::new(183, 21, 10), Slot::new(3203, 34, 53), Slot::new(912, 15, 48),
-    Slot::new(2349, 29, 27), Slot::new(1032, 19, 54), Slot::new(1375, 19, 71), Slot::new(493, 20, 26),
-    Slot::new(1617, 36, 4), Slot::new(1455, 13, 76), Slot::new(1529, 24, 1), Slot::new(2079, 27, 19),
-    Slot::new(1936, 29, 14), Slot::new(340, 15, 19), Slot::new(1091, 39, 57), Slot::new(97, 17, 6),
-    Slot::new(2419, 23, 30), Slot::new(1654, 25, 5), Slot::new(310, 14, 17), Slot::new(3028, 30, 48),
-    Slot::new(514, 17, 27), Slot::new(803, 13, 42), Slot::new(291, 18, 16), Slot::new(356, 17, 20),
-    Slot::new(1265, 21, 65), Slot::new(1333, 21, 69), Slot::new(1584, 32, 3), Slot::new(2107, 29, 20),
-    Slot::new(648, 25, 35), Slot::new(3135, 33, 51), Slot::new(2889, 31, 44), Slot::new(1680, 29, 6),
-    Slot::new(1071, 19, 56), Slot::new(2858, 30, 43), Slot::new(1190, 25, 62), Slot::new(1012, 19, 53),
-    Slot::new(3307, 34, 56), Slot::new(1144, 9, 59), Slot::new(2610, 36, 36), Slot::new(2025, 26, 17),
-    Slot::new(618, 13, 33), Slot::new(582, 23, 31), Slot::new(257, 17, 14), Slot::new(2647, 38, 37),
-    Slot::new(115, 21, 7), Slot::new(2443, 38, 31), Slot::new(2052, 26, 18), Slot::new(19, 17, 2),
-    Slot::new(2253, 36, 24), Slot::new(1239, 25, 64), Slot::new(2799, 29, 41), Slot::new(2379, 31, 28),
-    Slot::new(1554, 29, 2), Slot::new(37, 20, 3), Slot::new(0, 5, 0), Slot::new(0, 5, 0), Slot::new(0, 5, 0),
-    Slot::new(0, 5, 0), Slot::new(0, 5, 0), Slot::new(0, 5, 0),
+    Slot::alias(1727, 34, 54), Slot::name(479, 13, 25), Slot::alias(337, 32, 11), Slot::name(1444, 10, 75),
+    Slot::alias(1175, 32, 38), Slot::alias(971, 26, 32), Slot::name(817, 15, 43), Slot::name(606, 11, 32),
+    Slot::name(242, 14, 13), Slot::name(454, 24, 24), Slot::name(1428, 15, 74), Slot::name(788, 14, 41),
+    Slot::alias(483, 30, 16), Slot::alias(1586, 37, 50), Slot::alias(1451, 26, 46), Slot::name(1216, 22, 63),
+    Slot::name(6, 12, 1), Slot::name(532, 19, 28), Slot::name(1499, 11, 79), Slot::name(0, 5, 0),
+    Slot::name(876, 11, 46), Slot::alias(998, 28, 33), Slot::name(833, 16, 44), Slot::alias(199, 33, 7),
+    Slot::name(226, 15, 12), Slot::alias(1478, 38, 47), Slot::name(1174, 15, 61), Slot::name(850, 25, 45),
+    Slot::name(1469, 16, 77), Slot::alias(900, 7, 29), Slot::name(161, 21, 9), Slot::alias(269, 33, 9),
+    Slot::name(1320, 12, 68), Slot::alias(1027, 30, 34), Slot::alias(1058, 40, 35), Slot::name(83, 13, 5),
+    Slot::alias(1886, 31, 58), Slot::alias(1831, 54, 57), Slot::name(205, 20, 11), Slot::name(928, 22, 49),
+    Slot::alias(626, 35, 21), Slot::name(275, 15, 15), Slot::alias(370, 27, 12), Slot::name(768, 19, 40),
+    Slot::name(696, 23, 37), Slot::name(1395, 18, 72), Slot::name(1287, 13, 66), Slot::name(137, 23, 8),
+    Slot::name(573, 8, 30), Slot::name(58, 24, 4), Slot::name(1301, 18, 67), Slot::alias(455, 27, 15),
+    Slot::alias(1548, 37, 49), Slot::alias(662, 39, 22), Slot::name(993, 18, 52), Slot::alias(233, 35, 8),
+    Slot::alias(398, 26, 13), Slot::alias(1410, 40, 45), Slot::alias(805, 32, 26), Slot::alias(1253, 34, 40),
+    Slot::name(674, 21, 36), Slot::name(1486, 12, 78), Slot::name(1052, 18, 55), Slot::name(951, 22, 50),
+    Slot::name(325, 14, 18), Slot::name(720, 17, 38), Slot::alias(1658, 33, 52), Slot::alias(0, 17, 0),
+    Slot::name(1154, 19, 60), Slot::name(738, 29, 39), Slot::name(1414, 13, 73), Slot::name(1131, 12, 58),
+    Slot::alias(1762, 33, 55), Slot::name(552, 20, 29), Slot::alias(1208, 44, 39), Slot::name(374, 23, 21),
+    Slot::name(632, 15, 34), Slot::alias(303, 33, 10), Slot::name(398, 27, 22), Slot::name(1355, 19, 70),
+    Slot::name(974, 18, 51), Slot::alias(779, 25, 25), Slot::alias(1318, 28, 42), Slot::name(426, 27, 23),
+    Slot::name(888, 23, 47), Slot::alias(702, 39, 23), Slot::name(183, 21, 10), Slot::alias(1692, 34, 53),
+    Slot::name(912, 15, 48), Slot::alias(838, 29, 27), Slot::name(1032, 19, 54), Slot::name(1375, 19, 71),
+    Slot::name(493, 20, 26), Slot::alias(106, 36, 4), Slot::name(1455, 13, 76), Slot::alias(18, 24, 1),
+    Slot::alias(568, 27, 19), Slot::alias(425, 29, 14), Slot::name(340, 15, 19), Slot::name(1091, 39, 57),
+    Slot::name(97, 17, 6), Slot::alias(908, 23, 30), Slot::alias(143, 25, 5), Slot::name(310, 14, 17),
+    Slot::alias(1517, 30, 48), Slot::name(514, 17, 27), Slot::name(803, 13, 42), Slot::name(291, 18, 16),
+    Slot::name(356, 17, 20), Slot::name(1265, 21, 65), Slot::name(1333, 21, 69), Slot::alias(73, 32, 3),
+    Slot::alias(596, 29, 20), Slot::name(648, 25, 35), Slot::alias(1624, 33, 51), Slot::alias(1378, 31, 44),
+    Slot::alias(169, 29, 6), Slot::name(1071, 19, 56), Slot::alias(1347, 30, 43), Slot::name(1190, 25, 62),
+    Slot::name(1012, 19, 53), Slot::alias(1796, 34, 56), Slot::name(1144, 9, 59), Slot::alias(1099, 36, 36),
+    Slot::alias(514, 26, 17), Slot::name(618, 13, 33), Slot::name(582, 23, 31), Slot::name(257, 17, 14),
+    Slot::alias(1136, 38, 37), Slot::name(115, 21, 7), Slot::alias(932, 38, 31), Slot::alias(541, 26, 18),
+    Slot::name(19, 17, 2), Slot::alias(742, 36, 24), Slot::name(1239, 25, 64), Slot::alias(1288, 29, 41),
+    Slot::alias(868, 31, 28), Slot::alias(43, 29, 2), Slot::name(37, 20, 3), Slot::name(0, 5, 0), Slot::name(0, 5, 0),
+    Slot::name(0, 5, 0), Slot::name(0, 5, 0), Slot::name(0, 5, 0), Slot::name(0, 5, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 128] = [
     65481, 0, 0, 65530, 7, 65534, 9, 65498, 27, 0, 65523, 0, 65470, 65490, 0, 65510, 68, 0, 65475, 0, 0, 65508, 65496,
@@ -638,7 +642,7 @@ static ALIAS_ROWS: [u16; 59] = [
     31, 32, 33, 34, 35, 36, 37, 38, 39, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52, 53, 54, 55, 56, 57, 58,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
-    halvings: 1, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    halvings: 1, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: [NAMES, ALIASES], meta: &META,
     perfect: Perfect { factor: 0xf10cd6a9be88bf5, shift: 57, homes: 127, displacements: &NAME_DISPLACEMENTS },
 };
 

@@ -620,6 +620,7 @@ static NAMES_AT: [u32; 117] = [
     1694, 1715, 1740, 1759, 1786, 1806, 1837, 1855, 1874, 1897, 1918, 1939, 1960, 1980, 1998, 2024, 2042, 2067, 2089,
     2108, 2126, 2152, 2179, 2208, 2226, 2249, 2270, 2290, 2309, 2333, 2362,
 ];
+static ALIASES: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the call succeeded; nothing to do\0\
 the SQL was refused, for its syntax, an unknown name or a misplaced BEGIN or COMMIT; read the text and correct it\0\
@@ -748,36 +749,36 @@ static MESSAGES_AT: [u32; 117] = [
     9166,
 ];
 static NAME_SLOTS: [Slot; 120] = [
-    Slot::new(148, 12, 11), Slot::new(1694, 20, 86), Slot::new(1562, 19, 80), Slot::new(377, 13, 27),
-    Slot::new(1536, 25, 79), Slot::new(204, 15, 15), Slot::new(1185, 23, 64), Slot::new(571, 17, 37),
-    Slot::new(1113, 28, 61), Slot::new(727, 17, 44), Slot::new(807, 18, 48), Slot::new(1253, 26, 67),
-    Slot::new(1396, 19, 73), Slot::new(420, 10, 30), Slot::new(1464, 23, 76), Slot::new(23, 15, 2),
-    Slot::new(2152, 26, 107), Slot::new(1980, 17, 99), Slot::new(325, 12, 23), Slot::new(1142, 17, 62),
-    Slot::new(1488, 28, 77), Slot::new(1228, 24, 66), Slot::new(875, 23, 51), Slot::new(1582, 24, 81),
-    Slot::new(1023, 24, 57), Slot::new(2067, 21, 103), Slot::new(131, 16, 10), Slot::new(2042, 24, 102),
-    Slot::new(1715, 24, 87), Slot::new(1650, 19, 84), Slot::new(745, 18, 45), Slot::new(350, 13, 25),
-    Slot::new(161, 14, 12), Slot::new(192, 11, 14), Slot::new(1209, 18, 65), Slot::new(39, 11, 3),
-    Slot::new(1627, 22, 83), Slot::new(295, 15, 21), Slot::new(1003, 19, 56), Slot::new(499, 20, 34),
-    Slot::new(1370, 25, 72), Slot::new(921, 28, 53), Slot::new(1345, 24, 71), Slot::new(1786, 19, 90),
-    Slot::new(115, 15, 9), Slot::new(899, 21, 52), Slot::new(2089, 18, 104), Slot::new(1998, 25, 100),
-    Slot::new(51, 12, 4), Slot::new(220, 15, 16), Slot::new(2309, 23, 114), Slot::new(1918, 20, 96),
-    Slot::new(176, 15, 13), Slot::new(2249, 20, 111), Slot::new(1897, 20, 95), Slot::new(1280, 16, 68),
-    Slot::new(950, 30, 54), Slot::new(2226, 22, 110), Slot::new(1740, 18, 88), Slot::new(2024, 17, 101),
-    Slot::new(702, 24, 43), Slot::new(470, 28, 33), Slot::new(981, 21, 55), Slot::new(391, 13, 28),
-    Slot::new(338, 11, 24), Slot::new(311, 13, 22), Slot::new(64, 11, 5), Slot::new(1806, 30, 91),
-    Slot::new(1517, 18, 78), Slot::new(102, 12, 8), Slot::new(277, 17, 20), Slot::new(88, 13, 7),
-    Slot::new(2208, 17, 109), Slot::new(609, 25, 39), Slot::new(405, 14, 29), Slot::new(1067, 20, 59),
-    Slot::new(1855, 18, 93), Slot::new(676, 25, 42), Slot::new(0, 9, 0), Slot::new(431, 11, 31),
-    Slot::new(520, 25, 35), Slot::new(826, 24, 49), Slot::new(589, 19, 38), Slot::new(659, 16, 41),
-    Slot::new(1670, 23, 85), Slot::new(1416, 25, 74), Slot::new(851, 23, 50), Slot::new(1939, 20, 97),
-    Slot::new(2333, 28, 115), Slot::new(2126, 25, 106), Slot::new(2290, 18, 113), Slot::new(786, 20, 47),
-    Slot::new(1048, 18, 58), Slot::new(1837, 17, 92), Slot::new(236, 12, 17), Slot::new(1759, 26, 89),
-    Slot::new(263, 13, 19), Slot::new(249, 13, 18), Slot::new(1960, 19, 98), Slot::new(1160, 24, 63),
-    Slot::new(2270, 19, 112), Slot::new(635, 23, 40), Slot::new(1088, 24, 60), Slot::new(364, 12, 26),
-    Slot::new(10, 12, 1), Slot::new(546, 24, 36), Slot::new(1607, 19, 82), Slot::new(764, 21, 46),
-    Slot::new(1442, 21, 75), Slot::new(1874, 22, 94), Slot::new(443, 26, 32), Slot::new(2179, 28, 108),
-    Slot::new(2108, 17, 105), Slot::new(1322, 22, 70), Slot::new(1297, 24, 69), Slot::new(0, 9, 0),
-    Slot::new(0, 9, 0), Slot::new(0, 9, 0), Slot::new(0, 9, 0), Slot::new(0, 9, 0),
+    Slot::name(148, 12, 11), Slot::name(1694, 20, 86), Slot::name(1562, 19, 80), Slot::name(377, 13, 27),
+    Slot::name(1536, 25, 79), Slot::name(204, 15, 15), Slot::name(1185, 23, 64), Slot::name(571, 17, 37),
+    Slot::name(1113, 28, 61), Slot::name(727, 17, 44), Slot::name(807, 18, 48), Slot::name(1253, 26, 67),
+    Slot::name(1396, 19, 73), Slot::name(420, 10, 30), Slot::name(1464, 23, 76), Slot::name(23, 15, 2),
+    Slot::name(2152, 26, 107), Slot::name(1980, 17, 99), Slot::name(325, 12, 23), Slot::name(1142, 17, 62),
+    Slot::name(1488, 28, 77), Slot::name(1228, 24, 66), Slot::name(875, 23, 51), Slot::name(1582, 24, 81),
+    Slot::name(1023, 24, 57), Slot::name(2067, 21, 103), Slot::name(131, 16, 10), Slot::name(2042, 24, 102),
+    Slot::name(1715, 24, 87), Slot::name(1650, 19, 84), Slot::name(745, 18, 45), Slot::name(350, 13, 25),
+    Slot::name(161, 14, 12), Slot::name(192, 11, 14), Slot::name(1209, 18, 65), Slot::name(39, 11, 3),
+    Slot::name(1627, 22, 83), Slot::name(295, 15, 21), Slot::name(1003, 19, 56), Slot::name(499, 20, 34),
+    Slot::name(1370, 25, 72), Slot::name(921, 28, 53), Slot::name(1345, 24, 71), Slot::name(1786, 19, 90),
+    Slot::name(115, 15, 9), Slot::name(899, 21, 52), Slot::name(2089, 18, 104), Slot::name(1998, 25, 100),
+    Slot::name(51, 12, 4), Slot::name(220, 15, 16), Slot::name(2309, 23, 114), Slot::name(1918, 20, 96),
+    Slot::name(176, 15, 13), Slot::name(2249, 20, 111), Slot::name(1897, 20, 95), Slot::name(1280, 16, 68),
+    Slot::name(950, 30, 54), Slot::name(2226, 22, 110), Slot::name(1740, 18, 88), Slot::name(2024, 17, 101),
+    Slot::name(702, 24, 43), Slot::name(470, 28, 33), Slot::name(981, 21, 55), Slot::name(391, 13, 28),
+    Slot::name(338, 11, 24), Slot::name(311, 13, 22), Slot::name(64, 11, 5), Slot::name(1806, 30, 91),
+    Slot::name(1517, 18, 78), Slot::name(102, 12, 8), Slot::name(277, 17, 20), Slot::name(88, 13, 7),
+    Slot::name(2208, 17, 109), Slot::name(609, 25, 39), Slot::name(405, 14, 29), Slot::name(1067, 20, 59),
+    Slot::name(1855, 18, 93), Slot::name(676, 25, 42), Slot::name(0, 9, 0), Slot::name(431, 11, 31),
+    Slot::name(520, 25, 35), Slot::name(826, 24, 49), Slot::name(589, 19, 38), Slot::name(659, 16, 41),
+    Slot::name(1670, 23, 85), Slot::name(1416, 25, 74), Slot::name(851, 23, 50), Slot::name(1939, 20, 97),
+    Slot::name(2333, 28, 115), Slot::name(2126, 25, 106), Slot::name(2290, 18, 113), Slot::name(786, 20, 47),
+    Slot::name(1048, 18, 58), Slot::name(1837, 17, 92), Slot::name(236, 12, 17), Slot::name(1759, 26, 89),
+    Slot::name(263, 13, 19), Slot::name(249, 13, 18), Slot::name(1960, 19, 98), Slot::name(1160, 24, 63),
+    Slot::name(2270, 19, 112), Slot::name(635, 23, 40), Slot::name(1088, 24, 60), Slot::name(364, 12, 26),
+    Slot::name(10, 12, 1), Slot::name(546, 24, 36), Slot::name(1607, 19, 82), Slot::name(764, 21, 46),
+    Slot::name(1442, 21, 75), Slot::name(1874, 22, 94), Slot::name(443, 26, 32), Slot::name(2179, 28, 108),
+    Slot::name(2108, 17, 105), Slot::name(1322, 22, 70), Slot::name(1297, 24, 69), Slot::name(0, 9, 0),
+    Slot::name(0, 9, 0), Slot::name(0, 9, 0), Slot::name(0, 9, 0), Slot::name(0, 9, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 128] = [
     0, 4, 30, 0, 59, 5, 29, 50, 8, 0, 0, 65516, 28, 1, 0, 65518, 65534, 65521, 0, 28, 62, 0, 0, 7, 0, 65510, 44, 15,
@@ -788,7 +789,7 @@ static NAME_DISPLACEMENTS: [u16; 128] = [
 ];
 static ALIAS_ROWS: [u16; 0] = [];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
-    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: [NAMES, ALIASES], meta: &META,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 57, homes: 63, displacements: &NAME_DISPLACEMENTS },
 };
 

@@ -274,6 +274,12 @@ unknown_psk_identity\0\
 certificate_required\0\
 no_application_protocol\0\
 ech_required\0\
+", &NAMES_AT);
+static NAMES_AT: [u32; 47] = [
+    0, 13, 26, 45, 64, 79, 94, 112, 128, 144, 166, 184, 199, 215, 239, 259, 279, 299, 317, 335, 346, 360, 374, 387,
+    400, 414, 428, 452, 471, 488, 510, 525, 540, 563, 577, 591, 608, 626, 648, 673, 691, 723, 750, 771, 792, 816, 829,
+];
+pub(crate) static ALIASES: Strings = Strings::new("\
 SSL3_AD_CLOSE_NOTIFY\0\
 CloseNotify\0\
 SSL3_AD_UNEXPECTED_MESSAGE\0\
@@ -343,14 +349,12 @@ CertificateRequired\0\
 TLS1_AD_NO_APPLICATION_PROTOCOL\0\
 NoApplicationProtocol\0\
 EncryptedClientHelloRequired\0\
-", &NAMES_AT);
-static NAMES_AT: [u32; 116] = [
-    0, 13, 26, 45, 64, 79, 94, 112, 128, 144, 166, 184, 199, 215, 239, 259, 279, 299, 317, 335, 346, 360, 374, 387,
-    400, 414, 428, 452, 471, 488, 510, 525, 540, 563, 577, 591, 608, 626, 648, 673, 691, 723, 750, 771, 792, 816, 829,
-    850, 862, 889, 907, 930, 943, 969, 986, 1010, 1025, 1055, 1076, 1102, 1119, 1142, 1156, 1180, 1195, 1227, 1250,
-    1278, 1297, 1325, 1344, 1372, 1391, 1417, 1434, 1453, 1463, 1485, 1498, 1519, 1531, 1553, 1566, 1593, 1611, 1636,
-    1652, 1682, 1703, 1726, 1740, 1771, 1793, 1816, 1829, 1854, 1870, 1897, 1914, 1944, 1965, 1998, 2022, 2048, 2065,
-    2105, 2134, 2169, 2193, 2222, 2241, 2271, 2291, 2323, 2345, 2374,
+", &ALIASES_AT);
+static ALIASES_AT: [u32; 70] = [
+    0, 21, 33, 60, 78, 101, 114, 140, 157, 181, 196, 226, 247, 273, 290, 313, 327, 351, 366, 398, 421, 449, 468, 496,
+    515, 543, 562, 588, 605, 624, 634, 656, 669, 690, 702, 724, 737, 764, 782, 807, 823, 853, 874, 897, 911, 942, 964,
+    987, 1000, 1025, 1041, 1068, 1085, 1115, 1136, 1169, 1193, 1219, 1236, 1276, 1305, 1340, 1364, 1393, 1412, 1442,
+    1462, 1494, 1516, 1545,
 ];
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the other end closes; connect again, and ask what became of a request without an answer\0\
@@ -406,34 +410,34 @@ static MESSAGES_AT: [u32; 47] = [
     3144, 3216, 3285, 3338, 3386, 3438, 3533,
 ];
 static NAME_SLOTS: [Slot; 110] = [
-    Slot::new(510, 14, 30), Slot::new(1142, 13, 11), Slot::new(26, 18, 2), Slot::new(239, 19, 14),
-    Slot::new(1055, 20, 9), Slot::new(166, 17, 10), Slot::new(648, 24, 38), Slot::new(1102, 16, 10),
-    Slot::new(986, 23, 7), Slot::new(1870, 26, 36), Slot::new(1297, 27, 15), Slot::new(1344, 27, 16),
-    Slot::new(1726, 13, 30), Slot::new(850, 11, 0), Slot::new(1682, 20, 29), Slot::new(199, 15, 12),
-    Slot::new(1417, 16, 17), Slot::new(1944, 20, 37), Slot::new(1793, 22, 33), Slot::new(471, 16, 28),
-    Slot::new(1965, 32, 38), Slot::new(930, 12, 4), Slot::new(862, 26, 2), Slot::new(2291, 31, 44),
-    Slot::new(673, 17, 39), Slot::new(1434, 18, 19), Slot::new(2193, 28, 42), Slot::new(2222, 18, 42),
-    Slot::new(1391, 25, 17), Slot::new(1854, 15, 35), Slot::new(2065, 39, 40), Slot::new(889, 17, 2),
-    Slot::new(184, 14, 11), Slot::new(1325, 18, 15), Slot::new(1593, 17, 27), Slot::new(1010, 14, 7),
-    Slot::new(94, 17, 6), Slot::new(2134, 34, 41), Slot::new(1652, 29, 29), Slot::new(1278, 18, 14),
-    Slot::new(1453, 9, 19), Slot::new(1463, 21, 20), Slot::new(64, 14, 4), Slot::new(626, 21, 37),
-    Slot::new(2048, 16, 39), Slot::new(335, 10, 19), Slot::new(1498, 20, 22), Slot::new(1914, 29, 37),
-    Slot::new(1553, 12, 24), Slot::new(279, 19, 16), Slot::new(723, 26, 41), Slot::new(1703, 22, 30),
-    Slot::new(1897, 16, 36), Slot::new(259, 19, 15), Slot::new(1076, 25, 10), Slot::new(0, 12, 0),
-    Slot::new(2105, 28, 40), Slot::new(1771, 21, 32), Slot::new(112, 15, 7), Slot::new(2271, 19, 43),
-    Slot::new(488, 21, 29), Slot::new(2323, 21, 44), Slot::new(771, 20, 43), Slot::new(299, 17, 17),
-    Slot::new(691, 31, 40), Slot::new(1372, 18, 16), Slot::new(1740, 30, 32), Slot::new(540, 22, 32),
-    Slot::new(563, 13, 33), Slot::new(346, 13, 20), Slot::new(215, 23, 13), Slot::new(374, 12, 22),
-    Slot::new(1195, 31, 13), Slot::new(1816, 12, 33), Slot::new(1566, 26, 27), Slot::new(608, 17, 36),
-    Slot::new(1119, 22, 11), Slot::new(816, 12, 45), Slot::new(452, 18, 27), Slot::new(1531, 21, 24),
-    Slot::new(943, 25, 6), Slot::new(750, 20, 42), Slot::new(2241, 29, 43), Slot::new(829, 20, 0),
-    Slot::new(907, 22, 4), Slot::new(1611, 24, 28), Slot::new(1250, 27, 14), Slot::new(969, 16, 6),
-    Slot::new(1025, 29, 9), Slot::new(1156, 23, 12), Slot::new(1998, 23, 38), Slot::new(1485, 12, 20),
-    Slot::new(591, 16, 35), Slot::new(1180, 14, 12), Slot::new(792, 23, 44), Slot::new(1227, 22, 13),
-    Slot::new(1636, 15, 28), Slot::new(1829, 24, 35), Slot::new(2022, 25, 39), Slot::new(2169, 23, 41),
-    Slot::new(144, 21, 9), Slot::new(400, 13, 24), Slot::new(2345, 28, 45), Slot::new(1519, 11, 22),
-    Slot::new(428, 23, 26), Slot::new(0, 12, 0), Slot::new(0, 12, 0), Slot::new(0, 12, 0), Slot::new(0, 12, 0),
-    Slot::new(0, 12, 0),
+    Slot::name(510, 14, 30), Slot::alias(313, 13, 11), Slot::name(26, 18, 2), Slot::name(239, 19, 14),
+    Slot::alias(226, 20, 9), Slot::name(166, 17, 10), Slot::name(648, 24, 38), Slot::alias(273, 16, 10),
+    Slot::alias(157, 23, 7), Slot::alias(1041, 26, 36), Slot::alias(468, 27, 15), Slot::alias(515, 27, 16),
+    Slot::alias(897, 13, 30), Slot::alias(21, 11, 0), Slot::alias(853, 20, 29), Slot::name(199, 15, 12),
+    Slot::alias(588, 16, 17), Slot::alias(1115, 20, 37), Slot::alias(964, 22, 33), Slot::name(471, 16, 28),
+    Slot::alias(1136, 32, 38), Slot::alias(101, 12, 4), Slot::alias(33, 26, 2), Slot::alias(1462, 31, 44),
+    Slot::name(673, 17, 39), Slot::alias(605, 18, 19), Slot::alias(1364, 28, 42), Slot::alias(1393, 18, 42),
+    Slot::alias(562, 25, 17), Slot::alias(1025, 15, 35), Slot::alias(1236, 39, 40), Slot::alias(60, 17, 2),
+    Slot::name(184, 14, 11), Slot::alias(496, 18, 15), Slot::alias(764, 17, 27), Slot::alias(181, 14, 7),
+    Slot::name(94, 17, 6), Slot::alias(1305, 34, 41), Slot::alias(823, 29, 29), Slot::alias(449, 18, 14),
+    Slot::alias(624, 9, 19), Slot::alias(634, 21, 20), Slot::name(64, 14, 4), Slot::name(626, 21, 37),
+    Slot::alias(1219, 16, 39), Slot::name(335, 10, 19), Slot::alias(669, 20, 22), Slot::alias(1085, 29, 37),
+    Slot::alias(724, 12, 24), Slot::name(279, 19, 16), Slot::name(723, 26, 41), Slot::alias(874, 22, 30),
+    Slot::alias(1068, 16, 36), Slot::name(259, 19, 15), Slot::alias(247, 25, 10), Slot::name(0, 12, 0),
+    Slot::alias(1276, 28, 40), Slot::alias(942, 21, 32), Slot::name(112, 15, 7), Slot::alias(1442, 19, 43),
+    Slot::name(488, 21, 29), Slot::alias(1494, 21, 44), Slot::name(771, 20, 43), Slot::name(299, 17, 17),
+    Slot::name(691, 31, 40), Slot::alias(543, 18, 16), Slot::alias(911, 30, 32), Slot::name(540, 22, 32),
+    Slot::name(563, 13, 33), Slot::name(346, 13, 20), Slot::name(215, 23, 13), Slot::name(374, 12, 22),
+    Slot::alias(366, 31, 13), Slot::alias(987, 12, 33), Slot::alias(737, 26, 27), Slot::name(608, 17, 36),
+    Slot::alias(290, 22, 11), Slot::name(816, 12, 45), Slot::name(452, 18, 27), Slot::alias(702, 21, 24),
+    Slot::alias(114, 25, 6), Slot::name(750, 20, 42), Slot::alias(1412, 29, 43), Slot::alias(0, 20, 0),
+    Slot::alias(78, 22, 4), Slot::alias(782, 24, 28), Slot::alias(421, 27, 14), Slot::alias(140, 16, 6),
+    Slot::alias(196, 29, 9), Slot::alias(327, 23, 12), Slot::alias(1169, 23, 38), Slot::alias(656, 12, 20),
+    Slot::name(591, 16, 35), Slot::alias(351, 14, 12), Slot::name(792, 23, 44), Slot::alias(398, 22, 13),
+    Slot::alias(807, 15, 28), Slot::alias(1000, 24, 35), Slot::alias(1193, 25, 39), Slot::alias(1340, 23, 41),
+    Slot::name(144, 21, 9), Slot::name(400, 13, 24), Slot::alias(1516, 28, 45), Slot::alias(690, 11, 22),
+    Slot::name(428, 23, 26), Slot::name(0, 12, 0), Slot::name(0, 12, 0), Slot::name(0, 12, 0), Slot::name(0, 12, 0),
+    Slot::name(0, 12, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 128] = [
     0, 65535, 0, 0, 65512, 65535, 0, 0, 13, 65506, 65528, 65525, 0, 0, 65520, 28, 17, 0, 0, 18, 0, 27, 65535, 41, 0,
@@ -448,7 +452,7 @@ static ALIAS_ROWS: [u16; 69] = [
     40, 41, 41, 42, 42, 43, 43, 44, 44, 45,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
-    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: [NAMES, ALIASES], meta: &META,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 57, homes: 63, displacements: &NAME_DISPLACEMENTS },
 };
 

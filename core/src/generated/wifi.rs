@@ -395,6 +395,14 @@ WIFI_REASON_SA_QUERY_TIMEOUT\0\
 WIFI_REASON_NO_AP_FOUND_W_COMPATIBLE_SECURITY\0\
 WIFI_REASON_NO_AP_FOUND_IN_AUTHMODE_THRESHOLD\0\
 WIFI_REASON_NO_AP_FOUND_IN_RSSI_THRESHOLD\0\
+", &NAMES_AT);
+static NAMES_AT: [u32; 77] = [
+    0, 24, 48, 71, 110, 136, 178, 221, 245, 274, 306, 339, 375, 398, 422, 457, 494, 525, 558, 594, 619, 653, 684, 715,
+    749, 783, 812, 847, 884, 914, 955, 995, 1023, 1056, 1081, 1107, 1131, 1150, 1173, 1193, 1226, 1253, 1278, 1320,
+    1346, 1370, 1394, 1425, 1452, 1476, 1499, 1528, 1561, 1590, 1626, 1660, 1688, 1720, 1759, 1790, 1823, 1845, 1892,
+    1932, 1959, 1983, 2005, 2028, 2058, 2086, 2111, 2131, 2172, 2201, 2247, 2293, 2335,
+];
+pub(crate) static ALIASES: Strings = Strings::new("\
 WLAN_REASON_UNSPECIFIED\0\
 WLAN_REASON_PREV_AUTH_NOT_VALID\0\
 WLAN_REASON_DEAUTH_LEAVING\0\
@@ -431,14 +439,10 @@ WLAN_REASON_QSTA_LEAVE_QBSS\0\
 WLAN_REASON_QSTA_NOT_USE\0\
 WLAN_REASON_QSTA_REQUIRE_SETUP\0\
 WLAN_REASON_QSTA_TIMEOUT\0\
-", &NAMES_AT);
-static NAMES_AT: [u32; 113] = [
-    0, 24, 48, 71, 110, 136, 178, 221, 245, 274, 306, 339, 375, 398, 422, 457, 494, 525, 558, 594, 619, 653, 684, 715,
-    749, 783, 812, 847, 884, 914, 955, 995, 1023, 1056, 1081, 1107, 1131, 1150, 1173, 1193, 1226, 1253, 1278, 1320,
-    1346, 1370, 1394, 1425, 1452, 1476, 1499, 1528, 1561, 1590, 1626, 1660, 1688, 1720, 1759, 1790, 1823, 1845, 1892,
-    1932, 1959, 1983, 2005, 2028, 2058, 2086, 2111, 2131, 2172, 2201, 2247, 2293, 2335, 2359, 2391, 2418, 2443, 2482,
-    2511, 2534, 2576, 2600, 2643, 2677, 2716, 2747, 2782, 2805, 2829, 2864, 2904, 2929, 2962, 2998, 3023, 3054, 3085,
-    3114, 3148, 3186, 3224, 3261, 3299, 3328, 3365, 3393, 3418, 3449, 3474,
+", &ALIASES_AT);
+static ALIASES_AT: [u32; 37] = [
+    0, 24, 56, 83, 108, 147, 176, 199, 241, 265, 308, 342, 381, 412, 447, 470, 494, 529, 569, 594, 627, 663, 688, 719,
+    750, 779, 813, 851, 889, 926, 964, 993, 1030, 1058, 1083, 1114, 1139,
 ];
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the access point gives no reason; connect again, and read its log if it stays\0\
@@ -525,35 +529,35 @@ static MESSAGES_AT: [u32; 77] = [
     4550, 4629, 4702, 4767, 4816, 4900, 5001, 5102, 5217, 5296, 5383, 5429, 5505, 5571, 5653, 5750, 5851, 5919,
 ];
 static NAME_SLOTS: [Slot; 117] = [
-    Slot::new(2391, 26, 2), Slot::new(619, 33, 20), Slot::new(1056, 24, 33), Slot::new(1023, 32, 32),
-    Slot::new(783, 28, 25), Slot::new(715, 33, 23), Slot::new(2747, 34, 10), Slot::new(1790, 32, 59),
-    Slot::new(48, 22, 2), Slot::new(1932, 26, 63), Slot::new(178, 42, 6), Slot::new(3114, 33, 23),
-    Slot::new(2534, 41, 5), Slot::new(1253, 24, 41), Slot::new(1892, 39, 62), Slot::new(1626, 33, 54),
-    Slot::new(525, 32, 17), Slot::new(3054, 30, 21), Slot::new(3148, 37, 24), Slot::new(594, 24, 19),
-    Slot::new(2201, 45, 73), Slot::new(457, 36, 15), Slot::new(2511, 22, 5), Slot::new(2111, 19, 70),
-    Slot::new(274, 31, 9), Slot::new(1845, 46, 61), Slot::new(1320, 25, 43), Slot::new(955, 39, 30),
-    Slot::new(2359, 31, 1), Slot::new(2600, 42, 6), Slot::new(245, 28, 8), Slot::new(3328, 36, 34),
-    Slot::new(3085, 28, 22), Slot::new(2028, 29, 67), Slot::new(1150, 22, 37), Slot::new(2335, 23, 0),
-    Slot::new(422, 34, 14), Slot::new(914, 40, 29), Slot::new(1193, 32, 39), Slot::new(1452, 23, 48),
-    Slot::new(2998, 24, 19), Slot::new(1476, 22, 49), Slot::new(2805, 23, 13), Slot::new(3393, 24, 36),
-    Slot::new(3449, 24, 38), Slot::new(1561, 28, 52), Slot::new(2443, 38, 3), Slot::new(1131, 18, 36),
-    Slot::new(2716, 30, 9), Slot::new(2293, 41, 75), Slot::new(339, 35, 11), Slot::new(1394, 30, 46),
-    Slot::new(375, 22, 12), Slot::new(653, 30, 21), Slot::new(1370, 23, 45), Slot::new(24, 23, 1),
-    Slot::new(1759, 30, 58), Slot::new(2782, 22, 12), Slot::new(1688, 31, 56), Slot::new(2247, 45, 74),
-    Slot::new(995, 27, 31), Slot::new(3418, 30, 37), Slot::new(398, 23, 13), Slot::new(1173, 19, 38),
-    Slot::new(1346, 23, 44), Slot::new(1983, 21, 65), Slot::new(2904, 24, 16), Slot::new(1528, 32, 51),
-    Slot::new(3224, 36, 31), Slot::new(0, 23, 0), Slot::new(2829, 34, 14), Slot::new(3365, 27, 35),
-    Slot::new(1425, 26, 47), Slot::new(2643, 33, 7), Slot::new(684, 30, 22), Slot::new(1278, 41, 42),
-    Slot::new(1720, 38, 57), Slot::new(558, 35, 18), Slot::new(1959, 23, 64), Slot::new(884, 29, 28),
-    Slot::new(136, 41, 5), Slot::new(2086, 24, 69), Slot::new(3299, 28, 33), Slot::new(2058, 27, 68),
-    Slot::new(1590, 35, 53), Slot::new(1107, 23, 35), Slot::new(2418, 24, 3), Slot::new(2131, 40, 71),
-    Slot::new(2576, 23, 6), Slot::new(3023, 30, 20), Slot::new(2005, 22, 66), Slot::new(2172, 28, 72),
-    Slot::new(2929, 32, 17), Slot::new(1081, 25, 34), Slot::new(494, 30, 16), Slot::new(3261, 37, 32),
-    Slot::new(110, 25, 4), Slot::new(1660, 27, 55), Slot::new(1823, 21, 60), Slot::new(3186, 37, 25),
-    Slot::new(2864, 39, 15), Slot::new(1499, 28, 50), Slot::new(2482, 28, 4), Slot::new(221, 23, 7),
-    Slot::new(812, 34, 26), Slot::new(2962, 35, 18), Slot::new(71, 38, 3), Slot::new(749, 33, 24),
-    Slot::new(1226, 26, 40), Slot::new(2677, 38, 8), Slot::new(847, 36, 27), Slot::new(306, 32, 10),
-    Slot::new(0, 23, 0), Slot::new(0, 23, 0), Slot::new(0, 23, 0), Slot::new(0, 23, 0), Slot::new(0, 23, 0),
+    Slot::alias(56, 26, 2), Slot::name(619, 33, 20), Slot::name(1056, 24, 33), Slot::name(1023, 32, 32),
+    Slot::name(783, 28, 25), Slot::name(715, 33, 23), Slot::alias(412, 34, 10), Slot::name(1790, 32, 59),
+    Slot::name(48, 22, 2), Slot::name(1932, 26, 63), Slot::name(178, 42, 6), Slot::alias(779, 33, 23),
+    Slot::alias(199, 41, 5), Slot::name(1253, 24, 41), Slot::name(1892, 39, 62), Slot::name(1626, 33, 54),
+    Slot::name(525, 32, 17), Slot::alias(719, 30, 21), Slot::alias(813, 37, 24), Slot::name(594, 24, 19),
+    Slot::name(2201, 45, 73), Slot::name(457, 36, 15), Slot::alias(176, 22, 5), Slot::name(2111, 19, 70),
+    Slot::name(274, 31, 9), Slot::name(1845, 46, 61), Slot::name(1320, 25, 43), Slot::name(955, 39, 30),
+    Slot::alias(24, 31, 1), Slot::alias(265, 42, 6), Slot::name(245, 28, 8), Slot::alias(993, 36, 34),
+    Slot::alias(750, 28, 22), Slot::name(2028, 29, 67), Slot::name(1150, 22, 37), Slot::alias(0, 23, 0),
+    Slot::name(422, 34, 14), Slot::name(914, 40, 29), Slot::name(1193, 32, 39), Slot::name(1452, 23, 48),
+    Slot::alias(663, 24, 19), Slot::name(1476, 22, 49), Slot::alias(470, 23, 13), Slot::alias(1058, 24, 36),
+    Slot::alias(1114, 24, 38), Slot::name(1561, 28, 52), Slot::alias(108, 38, 3), Slot::name(1131, 18, 36),
+    Slot::alias(381, 30, 9), Slot::name(2293, 41, 75), Slot::name(339, 35, 11), Slot::name(1394, 30, 46),
+    Slot::name(375, 22, 12), Slot::name(653, 30, 21), Slot::name(1370, 23, 45), Slot::name(24, 23, 1),
+    Slot::name(1759, 30, 58), Slot::alias(447, 22, 12), Slot::name(1688, 31, 56), Slot::name(2247, 45, 74),
+    Slot::name(995, 27, 31), Slot::alias(1083, 30, 37), Slot::name(398, 23, 13), Slot::name(1173, 19, 38),
+    Slot::name(1346, 23, 44), Slot::name(1983, 21, 65), Slot::alias(569, 24, 16), Slot::name(1528, 32, 51),
+    Slot::alias(889, 36, 31), Slot::name(0, 23, 0), Slot::alias(494, 34, 14), Slot::alias(1030, 27, 35),
+    Slot::name(1425, 26, 47), Slot::alias(308, 33, 7), Slot::name(684, 30, 22), Slot::name(1278, 41, 42),
+    Slot::name(1720, 38, 57), Slot::name(558, 35, 18), Slot::name(1959, 23, 64), Slot::name(884, 29, 28),
+    Slot::name(136, 41, 5), Slot::name(2086, 24, 69), Slot::alias(964, 28, 33), Slot::name(2058, 27, 68),
+    Slot::name(1590, 35, 53), Slot::name(1107, 23, 35), Slot::alias(83, 24, 3), Slot::name(2131, 40, 71),
+    Slot::alias(241, 23, 6), Slot::alias(688, 30, 20), Slot::name(2005, 22, 66), Slot::name(2172, 28, 72),
+    Slot::alias(594, 32, 17), Slot::name(1081, 25, 34), Slot::name(494, 30, 16), Slot::alias(926, 37, 32),
+    Slot::name(110, 25, 4), Slot::name(1660, 27, 55), Slot::name(1823, 21, 60), Slot::alias(851, 37, 25),
+    Slot::alias(529, 39, 15), Slot::name(1499, 28, 50), Slot::alias(147, 28, 4), Slot::name(221, 23, 7),
+    Slot::name(812, 34, 26), Slot::alias(627, 35, 18), Slot::name(71, 38, 3), Slot::name(749, 33, 24),
+    Slot::name(1226, 26, 40), Slot::alias(342, 38, 8), Slot::name(847, 36, 27), Slot::name(306, 32, 10),
+    Slot::name(0, 23, 0), Slot::name(0, 23, 0), Slot::name(0, 23, 0), Slot::name(0, 23, 0), Slot::name(0, 23, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 128] = [
     65534, 5, 56, 50, 28, 40, 0, 45, 0, 15, 0, 0, 0, 0, 63, 0, 31, 11, 0, 49, 0, 0, 65527, 65528, 0, 0, 65535, 29, 46,
@@ -567,7 +571,7 @@ static ALIAS_ROWS: [u16; 36] = [
     35, 36, 37, 38,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
-    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: [NAMES, ALIASES], meta: &META,
     perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 57, homes: 63, displacements: &NAME_DISPLACEMENTS },
 };
 

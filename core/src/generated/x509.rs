@@ -514,6 +514,16 @@ X509_V_ERR_CRL_VERIFY_FAILED\0\
 X509_V_ERR_EMPTY_AUTHORITY_KEY_IDENTIFIER\0\
 X509_V_ERR_AKID_ISSUER_SERIAL_NOT_PAIRED\0\
 X509_V_ERR_DUPLICATE_EXTENSION\0\
+", &NAMES_AT);
+static NAMES_AT: [u32; 106] = [
+    0, 10, 33, 70, 99, 143, 186, 232, 266, 299, 329, 357, 386, 413, 455, 496, 538, 580, 602, 641, 678, 723, 766, 797,
+    821, 853, 885, 912, 938, 963, 998, 1028, 1067, 1099, 1135, 1175, 1207, 1251, 1277, 1315, 1356, 1398, 1427, 1463,
+    1493, 1524, 1565, 1594, 1625, 1655, 1681, 1717, 1756, 1797, 1832, 1869, 1890, 1925, 1962, 1995, 2042, 2077, 2125,
+    2154, 2180, 2211, 2236, 2264, 2292, 2318, 2342, 2366, 2391, 2431, 2461, 2491, 2520, 2563, 2603, 2648, 2670, 2708,
+    2752, 2799, 2828, 2858, 2902, 2944, 2978, 3020, 3053, 3098, 3141, 3178, 3218, 3252, 3277, 3306, 3340, 3370, 3398,
+    3426, 3455, 3497, 3538, 3569,
+];
+pub(crate) static ALIASES: Strings = Strings::new("\
 UNABLE_TO_GET_ISSUER_CERT\0\
 UNABLE_TO_GET_CRL\0\
 UNABLE_TO_DECRYPT_CERT_SIGNATURE\0\
@@ -542,15 +552,10 @@ CERT_UNTRUSTED\0\
 CERT_REJECTED\0\
 HOSTNAME_MISMATCH\0\
 INVALID_CA\0\
-", &NAMES_AT);
-static NAMES_AT: [u32; 134] = [
-    0, 10, 33, 70, 99, 143, 186, 232, 266, 299, 329, 357, 386, 413, 455, 496, 538, 580, 602, 641, 678, 723, 766, 797,
-    821, 853, 885, 912, 938, 963, 998, 1028, 1067, 1099, 1135, 1175, 1207, 1251, 1277, 1315, 1356, 1398, 1427, 1463,
-    1493, 1524, 1565, 1594, 1625, 1655, 1681, 1717, 1756, 1797, 1832, 1869, 1890, 1925, 1962, 1995, 2042, 2077, 2125,
-    2154, 2180, 2211, 2236, 2264, 2292, 2318, 2342, 2366, 2391, 2431, 2461, 2491, 2520, 2563, 2603, 2648, 2670, 2708,
-    2752, 2799, 2828, 2858, 2902, 2944, 2978, 3020, 3053, 3098, 3141, 3178, 3218, 3252, 3277, 3306, 3340, 3370, 3398,
-    3426, 3455, 3497, 3538, 3569, 3595, 3613, 3646, 3678, 3713, 3736, 3758, 3777, 3794, 3812, 3828, 3859, 3889, 3920,
-    3951, 3962, 3990, 4016, 4050, 4082, 4102, 4115, 4136, 4152, 4167, 4181, 4199, 4210,
+", &ALIASES_AT);
+static ALIASES_AT: [u32; 29] = [
+    0, 26, 44, 77, 109, 144, 167, 189, 208, 225, 243, 259, 290, 320, 351, 382, 393, 421, 447, 481, 513, 533, 546, 567,
+    583, 598, 612, 630, 641,
 ];
 pub(crate) static MESSAGES: Strings = Strings::new("\
 nothing failed; nothing to do\0\
@@ -668,41 +673,41 @@ static MESSAGES_AT: [u32; 106] = [
     8089, 8159, 8226, 8288, 8371, 8449, 8537, 8630, 8700,
 ];
 static NAME_SLOTS: [Slot; 139] = [
-    Slot::new(2563, 39, 77), Slot::new(3736, 21, 8), Slot::new(33, 36, 2), Slot::new(912, 25, 27),
-    Slot::new(3920, 30, 16), Slot::new(3426, 28, 101), Slot::new(1756, 40, 52), Slot::new(3951, 10, 17),
-    Slot::new(2154, 25, 63), Slot::new(3812, 15, 12), Slot::new(1962, 32, 58), Slot::new(1890, 34, 56),
-    Slot::new(2799, 28, 83), Slot::new(2125, 28, 62), Slot::new(1832, 36, 54), Slot::new(4115, 20, 25),
-    Slot::new(4136, 15, 26), Slot::new(2520, 42, 76), Slot::new(3777, 16, 10), Slot::new(3569, 25, 2),
-    Slot::new(455, 40, 14), Slot::new(2318, 23, 69), Slot::new(1869, 20, 55), Slot::new(766, 30, 22),
-    Slot::new(2491, 28, 75), Slot::new(3859, 29, 14), Slot::new(70, 28, 3), Slot::new(2978, 41, 88),
-    Slot::new(1524, 40, 45), Slot::new(723, 42, 21), Slot::new(2264, 27, 67), Slot::new(602, 38, 18),
-    Slot::new(0, 9, 0), Slot::new(4050, 31, 21), Slot::new(3455, 41, 102), Slot::new(4199, 10, 79),
-    Slot::new(4167, 13, 28), Slot::new(299, 29, 9), Slot::new(3277, 28, 96), Slot::new(821, 31, 24),
-    Slot::new(963, 34, 29), Slot::new(2670, 37, 80), Slot::new(2211, 24, 65), Slot::new(3370, 27, 99),
-    Slot::new(2902, 41, 86), Slot::new(1099, 35, 33), Slot::new(1315, 40, 39), Slot::new(1565, 28, 46),
-    Slot::new(3678, 34, 6), Slot::new(2648, 21, 79), Slot::new(853, 31, 25), Slot::new(3020, 32, 89),
-    Slot::new(538, 41, 16), Slot::new(1717, 38, 51), Slot::new(3794, 17, 11), Slot::new(1493, 30, 44),
-    Slot::new(2461, 29, 74), Slot::new(2042, 34, 60), Slot::new(2077, 47, 61), Slot::new(3889, 30, 15),
-    Slot::new(3646, 31, 5), Slot::new(1175, 31, 35), Slot::new(1135, 39, 34), Slot::new(1681, 35, 50),
-    Slot::new(186, 45, 6), Slot::new(938, 24, 28), Slot::new(580, 21, 17), Slot::new(3828, 30, 13),
-    Slot::new(143, 42, 5), Slot::new(3595, 17, 3), Slot::new(2236, 27, 66), Slot::new(1251, 25, 37),
-    Slot::new(3053, 44, 90), Slot::new(797, 23, 23), Slot::new(1995, 46, 59), Slot::new(3613, 32, 4),
-    Slot::new(1797, 34, 53), Slot::new(1277, 37, 38), Slot::new(1625, 29, 48), Slot::new(4102, 12, 23),
-    Slot::new(1463, 29, 43), Slot::new(1067, 31, 32), Slot::new(1594, 30, 47), Slot::new(413, 41, 13),
-    Slot::new(3962, 27, 18), Slot::new(2391, 39, 72), Slot::new(3252, 24, 95), Slot::new(266, 32, 8),
-    Slot::new(2944, 33, 87), Slot::new(998, 29, 30), Slot::new(3398, 27, 100), Slot::new(2752, 46, 82),
-    Slot::new(3178, 39, 93), Slot::new(3990, 25, 19), Slot::new(496, 41, 15), Slot::new(4016, 33, 20),
-    Slot::new(1398, 28, 41), Slot::new(2828, 29, 84), Slot::new(2366, 24, 71), Slot::new(2708, 43, 81),
-    Slot::new(885, 26, 26), Slot::new(4152, 14, 27), Slot::new(2292, 25, 68), Slot::new(1925, 36, 57),
-    Slot::new(1655, 25, 49), Slot::new(3141, 36, 92), Slot::new(2431, 29, 73), Slot::new(3098, 42, 91),
-    Slot::new(4082, 19, 22), Slot::new(3218, 33, 94), Slot::new(641, 36, 19), Slot::new(357, 28, 11),
-    Slot::new(1028, 38, 31), Slot::new(2858, 43, 85), Slot::new(1207, 43, 36), Slot::new(2342, 23, 70),
-    Slot::new(1427, 35, 42), Slot::new(3538, 30, 104), Slot::new(329, 27, 10), Slot::new(2180, 30, 64),
-    Slot::new(3713, 22, 7), Slot::new(10, 22, 1), Slot::new(1356, 41, 40), Slot::new(3758, 18, 9),
-    Slot::new(3340, 29, 98), Slot::new(99, 43, 4), Slot::new(3497, 40, 103), Slot::new(678, 44, 20),
-    Slot::new(2603, 44, 78), Slot::new(232, 33, 7), Slot::new(4181, 17, 62), Slot::new(386, 26, 12),
-    Slot::new(3306, 33, 97), Slot::new(0, 9, 0), Slot::new(0, 9, 0), Slot::new(0, 9, 0), Slot::new(0, 9, 0),
-    Slot::new(0, 9, 0), Slot::new(0, 9, 0),
+    Slot::name(2563, 39, 77), Slot::alias(167, 21, 8), Slot::name(33, 36, 2), Slot::name(912, 25, 27),
+    Slot::alias(351, 30, 16), Slot::name(3426, 28, 101), Slot::name(1756, 40, 52), Slot::alias(382, 10, 17),
+    Slot::name(2154, 25, 63), Slot::alias(243, 15, 12), Slot::name(1962, 32, 58), Slot::name(1890, 34, 56),
+    Slot::name(2799, 28, 83), Slot::name(2125, 28, 62), Slot::name(1832, 36, 54), Slot::alias(546, 20, 25),
+    Slot::alias(567, 15, 26), Slot::name(2520, 42, 76), Slot::alias(208, 16, 10), Slot::alias(0, 25, 2),
+    Slot::name(455, 40, 14), Slot::name(2318, 23, 69), Slot::name(1869, 20, 55), Slot::name(766, 30, 22),
+    Slot::name(2491, 28, 75), Slot::alias(290, 29, 14), Slot::name(70, 28, 3), Slot::name(2978, 41, 88),
+    Slot::name(1524, 40, 45), Slot::name(723, 42, 21), Slot::name(2264, 27, 67), Slot::name(602, 38, 18),
+    Slot::name(0, 9, 0), Slot::alias(481, 31, 21), Slot::name(3455, 41, 102), Slot::alias(630, 10, 79),
+    Slot::alias(598, 13, 28), Slot::name(299, 29, 9), Slot::name(3277, 28, 96), Slot::name(821, 31, 24),
+    Slot::name(963, 34, 29), Slot::name(2670, 37, 80), Slot::name(2211, 24, 65), Slot::name(3370, 27, 99),
+    Slot::name(2902, 41, 86), Slot::name(1099, 35, 33), Slot::name(1315, 40, 39), Slot::name(1565, 28, 46),
+    Slot::alias(109, 34, 6), Slot::name(2648, 21, 79), Slot::name(853, 31, 25), Slot::name(3020, 32, 89),
+    Slot::name(538, 41, 16), Slot::name(1717, 38, 51), Slot::alias(225, 17, 11), Slot::name(1493, 30, 44),
+    Slot::name(2461, 29, 74), Slot::name(2042, 34, 60), Slot::name(2077, 47, 61), Slot::alias(320, 30, 15),
+    Slot::alias(77, 31, 5), Slot::name(1175, 31, 35), Slot::name(1135, 39, 34), Slot::name(1681, 35, 50),
+    Slot::name(186, 45, 6), Slot::name(938, 24, 28), Slot::name(580, 21, 17), Slot::alias(259, 30, 13),
+    Slot::name(143, 42, 5), Slot::alias(26, 17, 3), Slot::name(2236, 27, 66), Slot::name(1251, 25, 37),
+    Slot::name(3053, 44, 90), Slot::name(797, 23, 23), Slot::name(1995, 46, 59), Slot::alias(44, 32, 4),
+    Slot::name(1797, 34, 53), Slot::name(1277, 37, 38), Slot::name(1625, 29, 48), Slot::alias(533, 12, 23),
+    Slot::name(1463, 29, 43), Slot::name(1067, 31, 32), Slot::name(1594, 30, 47), Slot::name(413, 41, 13),
+    Slot::alias(393, 27, 18), Slot::name(2391, 39, 72), Slot::name(3252, 24, 95), Slot::name(266, 32, 8),
+    Slot::name(2944, 33, 87), Slot::name(998, 29, 30), Slot::name(3398, 27, 100), Slot::name(2752, 46, 82),
+    Slot::name(3178, 39, 93), Slot::alias(421, 25, 19), Slot::name(496, 41, 15), Slot::alias(447, 33, 20),
+    Slot::name(1398, 28, 41), Slot::name(2828, 29, 84), Slot::name(2366, 24, 71), Slot::name(2708, 43, 81),
+    Slot::name(885, 26, 26), Slot::alias(583, 14, 27), Slot::name(2292, 25, 68), Slot::name(1925, 36, 57),
+    Slot::name(1655, 25, 49), Slot::name(3141, 36, 92), Slot::name(2431, 29, 73), Slot::name(3098, 42, 91),
+    Slot::alias(513, 19, 22), Slot::name(3218, 33, 94), Slot::name(641, 36, 19), Slot::name(357, 28, 11),
+    Slot::name(1028, 38, 31), Slot::name(2858, 43, 85), Slot::name(1207, 43, 36), Slot::name(2342, 23, 70),
+    Slot::name(1427, 35, 42), Slot::name(3538, 30, 104), Slot::name(329, 27, 10), Slot::name(2180, 30, 64),
+    Slot::alias(144, 22, 7), Slot::name(10, 22, 1), Slot::name(1356, 41, 40), Slot::alias(189, 18, 9),
+    Slot::name(3340, 29, 98), Slot::name(99, 43, 4), Slot::name(3497, 40, 103), Slot::name(678, 44, 20),
+    Slot::name(2603, 44, 78), Slot::name(232, 33, 7), Slot::alias(612, 17, 62), Slot::name(386, 26, 12),
+    Slot::name(3306, 33, 97), Slot::name(0, 9, 0), Slot::name(0, 9, 0), Slot::name(0, 9, 0), Slot::name(0, 9, 0),
+    Slot::name(0, 9, 0), Slot::name(0, 9, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 128] = [
     24, 65458, 0, 65495, 0, 65527, 12, 6, 35, 65497, 65491, 4, 0, 48, 65475, 65527, 0, 65519, 65508, 0, 65528, 65497,
@@ -716,7 +721,7 @@ static ALIAS_ROWS: [u16; 28] = [
     2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 25, 26, 27, 28, 62, 79,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
-    halvings: 1, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: NAMES, meta: &META,
+    halvings: 1, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: [NAMES, ALIASES], meta: &META,
     perfect: Perfect { factor: 0x4be7956e30a337e9, shift: 57, homes: 127, displacements: &NAME_DISPLACEMENTS },
 };
 

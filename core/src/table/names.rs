@@ -1,4 +1,4 @@
-//! From a name to its row: what of a name is hashed, and the slot it must lie in.
+//! Finds a row by its name or alias.
 
 use super::data::Meta;
 use super::hash::Perfect;
@@ -14,28 +14,32 @@ pub struct NameIndex {
     pub slots: &'static [Slot],
     /// The row of each alias, in the order of the aliases' strings.
     pub alias_rows: &'static [u16],
-    /// The names, followed by the aliases.
-    pub strings: Strings,
+    /// The names of the rows, and the aliases. They are separate so that printing a name links no aliases.
+    pub strings: [Strings; 2],
     /// The rows.
     pub meta: &'static [Meta],
 }
 
-/// A name: where it lies among the strings of the names, and its row.
+/// The location of a name or an alias, and its row.
 #[derive(Clone, Copy)]
 pub struct Slot {
-    /// Where its first byte is.
-    pub start: u32,
-    /// Its length.
-    pub len: u16,
-    /// Its row.
-    pub row: u16,
+    /// Twice the offset of the first byte, plus 1 for an alias.
+    start: u32,
+    len: u16,
+    row: u16,
 }
 
 impl Slot {
-    /// A slot as the generator writes it.
+    /// Creates the slot of a name. The generated source calls this.
     #[must_use]
-    pub const fn new(start: u32, len: u16, row: u16) -> Slot {
-        Slot { start, len, row }
+    pub const fn name(start: u32, len: u16, row: u16) -> Slot {
+        Slot { start: start << 1, len, row }
+    }
+
+    /// Creates the slot of an alias. The generated source calls this.
+    #[must_use]
+    pub const fn alias(start: u32, len: u16, row: u16) -> Slot {
+        Slot { start: start << 1 | 1, len, row }
     }
 }
 
@@ -46,7 +50,8 @@ impl NameIndex {
         let slot = self.perfect.slot(sum(name, self.halvings));
         // An unknown name may hash past the end. Clamping avoids a branch that would be mispredicted.
         let slot = self.slots.get(slot.min(self.slots.len().wrapping_sub(1)))?;
-        self.strings.holds(slot.start, slot.len, name).then_some(slot.row)
+        let (strings, start) = (&self.strings[slot.start as usize & 1], slot.start >> 1);
+        strings.holds(start, slot.len, name).then_some(slot.row)
     }
 
     /// Returns the number and the context of the row with this name or alias.

@@ -118,12 +118,11 @@ impl Row {
     #[doc(hidden)]
     pub fn aliases_with_nul(&self) -> impl Iterator<Item = &'static str> + Clone {
         let Row { table, id } = *self;
-        let rows = table.0.indexes.as_ref().map_or(&[][..], |indexes| indexes.names.alias_rows);
-        let first = rows.partition_point(|row| *row < id);
-        (table.0.meta.len() + first..)
-            .zip(rows.get(first..).unwrap_or_default())
-            .take_while(move |(_, row)| **row == id)
-            .map(|(string, _)| table.strings(Column::Name).with_nul(string))
+        table.0.indexes.iter().flat_map(move |indexes| {
+            let ([_, aliases], rows) = (&indexes.names.strings, indexes.names.alias_rows);
+            let range = rows.partition_point(|row| *row < id)..rows.partition_point(|row| *row <= id);
+            range.map(|alias| aliases.with_nul(alias))
+        })
     }
 
     /// The HTTP-like status upstream sends along, 0 where there is none.

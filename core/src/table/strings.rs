@@ -7,7 +7,7 @@
 ///
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Column {
-    /// The name, then the aliases of all rows.
+    /// The name.
     Name,
     /// The message.
     Message,

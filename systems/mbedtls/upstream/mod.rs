@@ -42,7 +42,8 @@ fn mbedtls() -> Compared {
     let both = [Path::new("/usr/include").to_owned(), crate_source(name, release).join("vendor/include")];
     let facts = both.iter().flat_map(|include| {
         let text = ["mbedtls", "psa"].map(|folder| headers(&include.join(folder), "libmbedtls-dev")).concat();
-        let codes = symbols(&text, &["MBEDTLS_ERR_", "PSA_ERROR_", "PSA_SUCCESS"]);
+        let codes =
+            symbols(&text, &["MBEDTLS_ERR_", "PSA_ERROR_", "PSA_OPERATION_INCOMPLETE", "PSA_SUCCESS"]);
         codes.into_iter().map(|(name, number)| Fact::name(Domain::MBEDTLS, number, &name))
     });
     let versions = format!("{} and 3.5.1", version("libmbedtls-dev"));

@@ -6,7 +6,7 @@ use derrno_tests::block;
 use derrno_tests::catalog::codes;
 use derrno_tests::place::{root, run, scratch};
 
-use derrno_tests::board::{BOARDS, Board, target};
+use derrno_tests::board::{BOARDS, Board, cross_cargo, target};
 use derrno_tests::elf::Elf;
 
 /// What is measured: the program, what it does, the most it may add to one that does nothing.
@@ -154,6 +154,51 @@ fn each_use_costs_what_the_readme_says_and_no_more_than_its_limit() {
         for (board, bytes) in BOARDS.iter().zip(row) {
             assert!(limit.is_none_or(|limit| *bytes <= limit), "{what}, {}: {bytes} bytes", board.target);
         }
+    }
+}
+
+/// Each program must link only the columns and the domains that it reads.
+#[test]
+fn a_lookup_links_only_what_it_reads_on_a_cortex_m0() {
+    let board = &BOARDS[0];
+    assert_eq!(board.target, "thumbv6m-none-eabi");
+    let directory = board.build();
+    let mut cargo = cross_cargo(board.target, "build");
+    cargo.current_dir(root("tests/firmware/rust"));
+    cargo.args(["--release", "--no-default-features", "--features", "four-systems"]);
+    run(cargo.args(["--bin", "size-four-verdict", "--bin", "size-four-names"]));
+
+    let program = |name: &str| Elf::read(&directory.join(format!("size-{name}")));
+    let message =
+        derrno::Code::new(derrno::Domain::LWIP, derrno::lwip::ERR_ARG).message().expect("a message");
+    for (name, limit, has_names) in [
+        ("verdict", 64_000, false),
+        ("four-verdict", 9_000, false),
+        ("four-names", 36_000, true),
+        ("names", 330_000, true),
+        ("unwrap", 5_000, false),
+        ("dqlite", 8_000, false),
+        ("custom", 100, false),
+    ] {
+        let elf = program(name);
+        let bytes = elf.flash_bytes() - program("nothing").flash_bytes();
+        println!("{name}: {bytes} bytes");
+        assert!(bytes <= limit, "{name}: {bytes} bytes");
+        assert_eq!(elf.flash_holds("ERR_WOULDBLOCK"), has_names, "{name}");
+        assert!(!elf.flash_holds(message), "{name} links messages");
+    }
+    assert!(program("messages").flash_holds(message));
+}
+
+#[test]
+fn the_names_of_a_custom_enum_are_in_the_elf_file_and_not_in_flash() {
+    for board in &BOARDS {
+        let path = board.build().join("size-custom");
+        let contents = std::fs::read(&path).expect("the program");
+        let domains =
+            derrno_codes::custom::read("size-custom", &contents).unwrap_or_else(|error| panic!("{error}"));
+        assert_eq!((domains[0].name, domains[0].rows[1].name), ("pump", "NoResponse"), "{}", board.target);
+        assert!(!Elf::read(&path).flash_holds("NoResponse"), "{}", board.target);
     }
 }
 

@@ -3717,4 +3717,6 @@ pub(crate) static CAUSES: &[&[CauseGroup]] = &[
 ],
 &[ // boot
 ],
+&[ // embedded
+],
 ];

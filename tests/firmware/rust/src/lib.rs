@@ -35,6 +35,11 @@ fn panic(_: &core::panic::PanicInfo) -> ! {
     semihosting::process::abort()
 }
 
+/// A code whose domain, number and context the compiler cannot know.
+pub fn any_code(bits: i32) -> derrno::Code {
+    core::hint::black_box(derrno::Code::new(derrno::Domain::new(0), bits))
+}
+
 /// A program that does nothing but hand numbers the compiler cannot know to `$work`.
 #[macro_export]
 macro_rules! measured {

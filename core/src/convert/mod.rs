@@ -1,8 +1,17 @@
-//! A code as an error of other crates, each with a feature of its own.
+//! Conversions between codes and the error types of other crates. Each crate has a cargo feature.
 //!
 //! Without a feature: a [`Code`] is a `core::error::Error`, so `?` makes a `Box<dyn Error>` or an `anyhow::Error` of
 //! it; `tonic::Code::from(i32::from(kind.grpc().number()))` is the status for gRPC; and `tracing` takes a code as
 //! `error = %code`.
+
+#[cfg(any(
+    feature = "embedded-hal",
+    feature = "embedded-io",
+    feature = "embedded-storage",
+    feature = "embedded-nal",
+    feature = "embassy-net"
+))]
+mod embedded;
 
 use crate::Code;
 #[cfg(any(feature = "std", feature = "embedded-io", feature = "status-code"))]

@@ -1,0 +1,195 @@
+//! Codes for the errors of the embedded Rust crates. Their verdicts are in `systems/embedded/codes.csv`.
+
+use crate::{Code, ToCode, Verdict, embedded};
+
+/// Implements `ToCode` and `From` by a match whose arms are the constants of the module `embedded`.
+///
+/// A `#[non_exhaustive]` enum needs a last arm `_ => 0`, which is the unlisted code.
+macro_rules! codes {
+    ($($type:ty { $($pattern:pat => $native:expr,)* })*) => {$(
+        impl ToCode for $type {
+            #[inline]
+            fn code(&self) -> Code {
+                use crate::embedded::*;
+                Code::new(DOMAIN, match self { $($pattern => $native,)* })
+            }
+
+            #[inline]
+            fn verdict(&self) -> Verdict {
+                embedded::classify(self.code().native())
+            }
+        }
+
+        impl From<$type> for Code {
+            #[inline]
+            fn from(error: $type) -> Code {
+                error.code()
+            }
+        }
+    )*};
+}
+
+/// The same for an enum that has one variant of its own and wraps another error in `Other`.
+#[cfg(any(feature = "embedded-io", feature = "embedded-nal"))]
+macro_rules! wrapper {
+    ($type:ty where E: $bound:path { $variant:ident => $native:ident, Other($error:ident) => $inner:expr }) => {
+        impl<E: $bound> ToCode for $type {
+            fn code(&self) -> Code {
+                match self {
+                    Self::$variant => Code::new(embedded::DOMAIN, embedded::$native),
+                    Self::Other($error) => $inner.code(),
+                }
+            }
+
+            fn verdict(&self) -> Verdict {
+                match self {
+                    Self::$variant => embedded::classify(embedded::$native),
+                    Self::Other($error) => $inner.verdict(),
+                }
+            }
+        }
+
+        impl<E: $bound> From<$type> for Code {
+            fn from(error: $type) -> Code {
+                error.code()
+            }
+        }
+    };
+}
+
+#[cfg(feature = "embedded-hal")]
+codes! {
+    embedded_hal::i2c::ErrorKind {
+        Self::Bus => I2C_BUS,
+        Self::ArbitrationLoss => I2C_ARBITRATION_LOSS,
+        Self::NoAcknowledge(embedded_hal::i2c::NoAcknowledgeSource::Address) => I2C_NO_ACKNOWLEDGE_ADDRESS,
+        Self::NoAcknowledge(embedded_hal::i2c::NoAcknowledgeSource::Data) => I2C_NO_ACKNOWLEDGE_DATA,
+        Self::NoAcknowledge(embedded_hal::i2c::NoAcknowledgeSource::Unknown) => I2C_NO_ACKNOWLEDGE_UNKNOWN,
+        Self::Overrun => I2C_OVERRUN,
+        Self::Other => I2C_OTHER,
+        _ => 0,
+    }
+    embedded_hal::spi::ErrorKind {
+        Self::Overrun => SPI_OVERRUN,
+        Self::ModeFault => SPI_MODE_FAULT,
+        Self::FrameFormat => SPI_FRAME_FORMAT,
+        Self::ChipSelectFault => SPI_CHIP_SELECT_FAULT,
+        Self::Other => SPI_OTHER,
+        _ => 0,
+    }
+    embedded_hal::digital::ErrorKind {
+        Self::Other => DIGITAL_OTHER,
+        _ => 0,
+    }
+    embedded_hal::pwm::ErrorKind {
+        Self::Other => PWM_OTHER,
+        _ => 0,
+    }
+}
+
+#[cfg(feature = "embedded-io")]
+codes! {
+    embedded_io::ErrorKind {
+        Self::Other => IO_OTHER,
+        Self::NotFound => IO_NOT_FOUND,
+        Self::PermissionDenied => IO_PERMISSION_DENIED,
+        Self::ConnectionRefused => IO_CONNECTION_REFUSED,
+        Self::ConnectionReset => IO_CONNECTION_RESET,
+        Self::ConnectionAborted => IO_CONNECTION_ABORTED,
+        Self::NotConnected => IO_NOT_CONNECTED,
+        Self::AddrInUse => IO_ADDR_IN_USE,
+        Self::AddrNotAvailable => IO_ADDR_NOT_AVAILABLE,
+        Self::BrokenPipe => IO_BROKEN_PIPE,
+        Self::AlreadyExists => IO_ALREADY_EXISTS,
+        Self::InvalidInput => IO_INVALID_INPUT,
+        Self::InvalidData => IO_INVALID_DATA,
+        Self::TimedOut => IO_TIMED_OUT,
+        Self::Interrupted => IO_INTERRUPTED,
+        Self::Unsupported => IO_UNSUPPORTED,
+        Self::OutOfMemory => IO_OUT_OF_MEMORY,
+        Self::WriteZero => IO_WRITE_ZERO,
+        _ => 0,
+    }
+}
+
+#[cfg(feature = "embedded-io")]
+wrapper! {
+    embedded_io::ReadExactError<E> where E: embedded_io::Error {
+        UnexpectedEof => IO_UNEXPECTED_EOF,
+        Other(error) => error.kind()
+    }
+}
+
+#[cfg(feature = "embedded-io")]
+wrapper! {
+    embedded_io::WriteFmtError<E> where E: embedded_io::Error {
+        FmtError => IO_FMT_ERROR,
+        Other(error) => error.kind()
+    }
+}
+
+#[cfg(feature = "embedded-storage")]
+codes! {
+    embedded_storage::nor_flash::NorFlashErrorKind {
+        Self::NotAligned => NOR_FLASH_NOT_ALIGNED,
+        Self::OutOfBounds => NOR_FLASH_OUT_OF_BOUNDS,
+        Self::Other => NOR_FLASH_OTHER,
+        _ => 0,
+    }
+}
+
+#[cfg(feature = "embedded-nal")]
+codes! {
+    embedded_nal::TcpErrorKind {
+        Self::PipeClosed => NAL_PIPE_CLOSED,
+        Self::Other => NAL_OTHER,
+        _ => 0,
+    }
+}
+
+#[cfg(feature = "embedded-nal")]
+wrapper! {
+    embedded_nal::nb::Error<E> where E: ToCode {
+        WouldBlock => NAL_WOULD_BLOCK,
+        Other(error) => error
+    }
+}
+
+#[cfg(feature = "embassy-net")]
+codes! {
+    embassy_net::tcp::Error {
+        Self::ConnectionReset => TCP_CONNECTION_RESET,
+    }
+    embassy_net::tcp::ConnectError {
+        Self::InvalidState => TCP_CONNECT_INVALID_STATE,
+        Self::ConnectionReset => TCP_CONNECT_CONNECTION_RESET,
+        Self::TimedOut => TCP_CONNECT_TIMED_OUT,
+        Self::NoRoute => TCP_CONNECT_NO_ROUTE,
+    }
+    embassy_net::tcp::AcceptError {
+        Self::InvalidState => TCP_ACCEPT_INVALID_STATE,
+        Self::InvalidPort => TCP_ACCEPT_INVALID_PORT,
+        Self::ConnectionReset => TCP_ACCEPT_CONNECTION_RESET,
+    }
+    embassy_net::udp::BindError {
+        Self::InvalidState => UDP_BIND_INVALID_STATE,
+        Self::NoRoute => UDP_BIND_NO_ROUTE,
+    }
+    embassy_net::udp::SendError {
+        Self::NoRoute => UDP_SEND_NO_ROUTE,
+        Self::SocketNotBound => UDP_SEND_SOCKET_NOT_BOUND,
+        Self::PacketTooLarge => UDP_SEND_PACKET_TOO_LARGE,
+    }
+    embassy_net::udp::RecvError {
+        Self::Truncated => UDP_RECV_TRUNCATED,
+    }
+}
+
+#[cfg(feature = "embassy-net-dns")]
+codes! {
+    embassy_net::dns::Error {
+        Self::InvalidName => DNS_INVALID_NAME,
+        Self::NameTooLong => DNS_NAME_TOO_LONG,
+        Self::Failed => DNS_FAILED,
+    }
+}

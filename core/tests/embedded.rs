@@ -1,0 +1,92 @@
+//! Converts every error of the embedded Rust crates. `make test` runs this with all features.
+#![cfg(all(
+    feature = "embedded-hal",
+    feature = "embedded-io",
+    feature = "embedded-storage",
+    feature = "embedded-nal",
+    feature = "embassy-net-dns"
+))]
+
+use std::collections::BTreeSet;
+use std::fmt::Debug;
+
+use derrno::{Code, Effect, Situation, ToCode, embedded};
+use embassy_net::{dns, tcp, udp};
+use embedded_hal::i2c::NoAcknowledgeSource;
+use embedded_hal::{digital, i2c, pwm, spi};
+use embedded_io::{ErrorKind, ReadExactError, WriteFmtError};
+use embedded_nal::{TcpErrorKind, nb};
+use embedded_storage::nor_flash::NorFlashErrorKind;
+
+/// Checks that the name of each error's code is `prefix` followed by the name of its variant.
+fn codes<E: ToCode + Into<Code> + Debug>(prefix: &str, errors: impl IntoIterator<Item = E>) -> Vec<Code> {
+    let check = |error: E| {
+        let name = format!("{prefix}{error:?}").replace(['(', ')'], "");
+        assert_eq!(error.code().name(), Some(name.as_str()));
+        assert_eq!(error.verdict(), error.code().verdict(), "{name}");
+        error.into()
+    };
+    errors.into_iter().map(check).collect()
+}
+
+macro_rules! variants {
+    ($type:ty: $($variant:ident)*) => { [$(<$type>::$variant),*] };
+}
+
+#[test]
+fn every_variant_has_its_own_code_and_every_code_has_a_variant() {
+    let io = variants!(ErrorKind: Other NotFound PermissionDenied ConnectionRefused ConnectionReset ConnectionAborted
+        NotConnected AddrInUse AddrNotAvailable BrokenPipe AlreadyExists InvalidInput InvalidData TimedOut Interrupted
+        Unsupported OutOfMemory WriteZero);
+    let converted = [
+        codes("I2c", variants!(i2c::ErrorKind: Bus ArbitrationLoss Overrun Other)),
+        codes("I2c", variants!(NoAcknowledgeSource: Address Data Unknown).map(i2c::ErrorKind::NoAcknowledge)),
+        codes("Spi", variants!(spi::ErrorKind: Overrun ModeFault FrameFormat ChipSelectFault Other)),
+        codes("Digital", [digital::ErrorKind::Other]),
+        codes("Pwm", [pwm::ErrorKind::Other]),
+        codes("Io", io),
+        codes("Io", [ReadExactError::<ErrorKind>::UnexpectedEof]),
+        codes("Io", [WriteFmtError::<ErrorKind>::FmtError]),
+        codes("NorFlash", variants!(NorFlashErrorKind: NotAligned OutOfBounds Other)),
+        codes("Nal", variants!(TcpErrorKind: PipeClosed Other)),
+        codes("Nal", [nb::Error::<TcpErrorKind>::WouldBlock]),
+        codes("Tcp", [tcp::Error::ConnectionReset]),
+        codes("TcpConnect", variants!(tcp::ConnectError: InvalidState ConnectionReset TimedOut NoRoute)),
+        codes("TcpAccept", variants!(tcp::AcceptError: InvalidState InvalidPort ConnectionReset)),
+        codes("UdpBind", variants!(udp::BindError: InvalidState NoRoute)),
+        codes("UdpSend", variants!(udp::SendError: NoRoute SocketNotBound PacketTooLarge)),
+        codes("UdpRecv", [udp::RecvError::Truncated]),
+        codes("Dns", variants!(dns::Error: InvalidName NameTooLong Failed)),
+    ];
+    let rows: BTreeSet<Code> = embedded::TABLE.rows().map(|row| row.code().in_context(0)).collect();
+    assert_eq!(BTreeSet::from_iter(converted.concat()), rows);
+}
+
+#[test]
+fn a_wrapper_reports_the_error_inside() {
+    let timeout = ErrorKind::TimedOut;
+    for error in [
+        &ReadExactError::Other(timeout) as &dyn ToCode,
+        &WriteFmtError::Other(timeout),
+        &nb::Error::Other(timeout),
+    ] {
+        assert_eq!((error.code(), error.verdict()), (timeout.code(), timeout.verdict()));
+    }
+}
+
+#[test]
+fn a_failed_bus_transfer_may_have_been_applied() {
+    for row in
+        embedded::TABLE.rows().filter(|row| row.name().starts_with("I2c") || row.name().starts_with("Spi"))
+    {
+        let expected = if row.context() == embedded::SINGLE_OPERATION {
+            Effect::NOT_APPLIED
+        } else {
+            Effect::MAYBE_APPLIED
+        };
+        assert_eq!(row.verdict().effect(), expected, "{row:?}");
+        assert!(row.name().starts_with("Spi") || row.verdict().may_retry(Situation::IDEMPOTENT), "{row:?}");
+    }
+    assert!(!ErrorKind::TimedOut.verdict().may_retry(Situation::PLAIN));
+    assert!(tcp::ConnectError::TimedOut.verdict().may_retry(Situation::PLAIN));
+}

@@ -1,0 +1,17 @@
+//! Formats any code with `Debug`, as `unwrap` does for a panic handler that prints.
+#![no_std]
+#![no_main]
+use core::fmt::Write;
+
+use derrno_firmware::any_code;
+
+struct Sink;
+
+impl Write for Sink {
+    fn write_str(&mut self, text: &str) -> core::fmt::Result {
+        core::hint::black_box(text);
+        Ok(())
+    }
+}
+
+derrno_firmware::measured!(|bits| write!(Sink, "{:?}", any_code(bits)).is_ok().into());
