@@ -524,24 +524,24 @@ static MESSAGES_AT: [u32; 67] = [
     5296, 5398, 5501, 5615, 5687, 5779, 5844, 5926,
 ];
 static NAME_SLOTS: [Slot; 71] = [
-    Slot::name(400, 29, 13), Slot::alias(261, 14, 65), Slot::name(345, 25, 11), Slot::alias(100, 9, 41),
-    Slot::name(1435, 19, 59), Slot::alias(85, 14, 37), Slot::name(944, 22, 35), Slot::name(912, 13, 33),
-    Slot::name(320, 24, 10), Slot::alias(0, 13, 31), Slot::alias(72, 12, 36), Slot::name(754, 26, 26),
-    Slot::alias(201, 16, 58), Slot::alias(245, 15, 64), Slot::name(677, 37, 24), Slot::name(870, 18, 31),
-    Slot::alias(14, 17, 32), Slot::name(647, 29, 23), Slot::alias(158, 12, 54), Slot::name(1413, 21, 58),
-    Slot::name(1352, 20, 55), Slot::name(521, 25, 18), Slot::name(781, 25, 27), Slot::name(1317, 16, 53),
-    Slot::name(627, 19, 22), Slot::name(231, 21, 7), Slot::name(98, 34, 3), Slot::name(430, 25, 14),
-    Slot::name(1065, 14, 41), Slot::name(0, 29, 0), Slot::name(371, 28, 12), Slot::alias(146, 11, 53),
-    Slot::name(1455, 16, 60), Slot::name(889, 22, 32), Slot::name(577, 24, 20), Slot::name(715, 38, 25),
-    Slot::name(1167, 24, 47), Slot::alias(32, 8, 33), Slot::alias(41, 12, 34), Slot::name(855, 14, 30),
-    Slot::name(64, 33, 2), Slot::name(547, 29, 19), Slot::alias(233, 11, 60), Slot::alias(218, 14, 59),
-    Slot::name(133, 38, 4), Slot::alias(110, 15, 45), Slot::name(967, 17, 36), Slot::name(277, 42, 9),
-    Slot::name(194, 36, 6), Slot::name(456, 19, 15), Slot::name(172, 21, 5), Slot::name(807, 25, 28),
-    Slot::name(926, 17, 34), Slot::name(30, 33, 1), Slot::name(833, 21, 29), Slot::name(1544, 19, 65),
-    Slot::alias(187, 13, 57), Slot::alias(54, 17, 35), Slot::name(1125, 20, 45), Slot::alias(171, 15, 55),
-    Slot::alias(126, 19, 47), Slot::name(1523, 20, 64), Slot::name(1334, 17, 54), Slot::name(1394, 18, 57),
-    Slot::name(253, 23, 8), Slot::name(496, 24, 17), Slot::name(985, 19, 37), Slot::name(0, 29, 0),
-    Slot::name(0, 29, 0), Slot::name(0, 29, 0), Slot::name(0, 29, 0),
+    Slot::new(400, 29, 13), Slot::new(1825, 14, 65), Slot::new(345, 25, 11), Slot::new(1664, 9, 41),
+    Slot::new(1435, 19, 59), Slot::new(1649, 14, 37), Slot::new(944, 22, 35), Slot::new(912, 13, 33),
+    Slot::new(320, 24, 10), Slot::new(1564, 13, 31), Slot::new(1636, 12, 36), Slot::new(754, 26, 26),
+    Slot::new(1765, 16, 58), Slot::new(1809, 15, 64), Slot::new(677, 37, 24), Slot::new(870, 18, 31),
+    Slot::new(1578, 17, 32), Slot::new(647, 29, 23), Slot::new(1722, 12, 54), Slot::new(1413, 21, 58),
+    Slot::new(1352, 20, 55), Slot::new(521, 25, 18), Slot::new(781, 25, 27), Slot::new(1317, 16, 53),
+    Slot::new(627, 19, 22), Slot::new(231, 21, 7), Slot::new(98, 34, 3), Slot::new(430, 25, 14),
+    Slot::new(1065, 14, 41), Slot::new(0, 29, 0), Slot::new(371, 28, 12), Slot::new(1710, 11, 53),
+    Slot::new(1455, 16, 60), Slot::new(889, 22, 32), Slot::new(577, 24, 20), Slot::new(715, 38, 25),
+    Slot::new(1167, 24, 47), Slot::new(1596, 8, 33), Slot::new(1605, 12, 34), Slot::new(855, 14, 30),
+    Slot::new(64, 33, 2), Slot::new(547, 29, 19), Slot::new(1797, 11, 60), Slot::new(1782, 14, 59),
+    Slot::new(133, 38, 4), Slot::new(1674, 15, 45), Slot::new(967, 17, 36), Slot::new(277, 42, 9),
+    Slot::new(194, 36, 6), Slot::new(456, 19, 15), Slot::new(172, 21, 5), Slot::new(807, 25, 28),
+    Slot::new(926, 17, 34), Slot::new(30, 33, 1), Slot::new(833, 21, 29), Slot::new(1544, 19, 65),
+    Slot::new(1751, 13, 57), Slot::new(1618, 17, 35), Slot::new(1125, 20, 45), Slot::new(1735, 15, 55),
+    Slot::new(1690, 19, 47), Slot::new(1523, 20, 64), Slot::new(1334, 17, 54), Slot::new(1394, 18, 57),
+    Slot::new(253, 23, 8), Slot::new(496, 24, 17), Slot::new(985, 19, 37), Slot::new(0, 29, 0), Slot::new(0, 29, 0),
+    Slot::new(0, 29, 0), Slot::new(0, 29, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 64] = [
     0, 65528, 0, 3, 0, 0, 65520, 65516, 0, 65533, 21, 65509, 11, 5, 65533, 0, 0, 65533, 65526, 35, 65532, 0, 8, 65525,
@@ -552,7 +552,7 @@ static ALIAS_ROWS: [u16; 19] = [
     31, 32, 33, 34, 35, 36, 37, 41, 45, 47, 53, 54, 55, 57, 58, 59, 60, 64, 65,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
-    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: [NAMES, ALIASES], meta: &META,
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 58, homes: 63, displacements: &NAME_DISPLACEMENTS },
 };
 

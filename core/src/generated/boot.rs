@@ -125,17 +125,16 @@ static MESSAGES_AT: [u32; 13] = [
     0, 56, 97, 155, 259, 306, 399, 468, 555, 638, 709, 791, 858,
 ];
 static NAME_SLOTS: [Slot; 14] = [
-    Slot::name(39, 14, 3), Slot::name(14, 14, 1), Slot::name(80, 14, 6), Slot::name(54, 10, 4),
-    Slot::name(120, 8, 10), Slot::name(65, 14, 5), Slot::name(114, 5, 9), Slot::name(129, 7, 11),
-    Slot::name(0, 13, 0), Slot::name(108, 5, 8), Slot::name(29, 9, 2), Slot::name(95, 12, 7), Slot::name(0, 13, 0),
-    Slot::name(0, 13, 0),
+    Slot::new(39, 14, 3), Slot::new(14, 14, 1), Slot::new(80, 14, 6), Slot::new(54, 10, 4), Slot::new(120, 8, 10),
+    Slot::new(65, 14, 5), Slot::new(114, 5, 9), Slot::new(129, 7, 11), Slot::new(0, 13, 0), Slot::new(108, 5, 8),
+    Slot::new(29, 9, 2), Slot::new(95, 12, 7), Slot::new(0, 13, 0), Slot::new(0, 13, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 16] = [
     0, 65533, 7, 65535, 65535, 0, 0, 8, 0, 0, 5, 6, 0, 0, 0, 10,
 ];
 static ALIAS_ROWS: [u16; 0] = [];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
-    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: [NAMES, ALIASES], meta: &META,
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 60, homes: 7, displacements: &NAME_DISPLACEMENTS },
 };
 

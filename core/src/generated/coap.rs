@@ -281,15 +281,15 @@ static MESSAGES_AT: [u32; 36] = [
     1533, 1620, 1689, 1746, 1828, 1911, 1986, 2038, 2124, 2180, 2249, 2297, 2387, 2507,
 ];
 static NAME_SLOTS: [Slot; 35] = [
-    Slot::name(436, 27, 15), Slot::name(939, 36, 29), Slot::name(492, 38, 17), Slot::name(161, 30, 6),
-    Slot::name(192, 31, 7), Slot::name(106, 26, 4), Slot::name(1000, 24, 31), Slot::name(341, 30, 12),
-    Slot::name(792, 30, 25), Slot::name(570, 36, 19), Slot::name(406, 29, 14), Slot::name(653, 32, 21),
-    Slot::name(54, 24, 2), Slot::name(1050, 27, 33), Slot::name(1078, 25, 34), Slot::name(372, 33, 13),
-    Slot::name(254, 28, 9), Slot::name(686, 36, 22), Slot::name(607, 45, 20), Slot::name(224, 29, 8),
-    Slot::name(723, 33, 23), Slot::name(0, 26, 0), Slot::name(283, 28, 10), Slot::name(976, 23, 30),
-    Slot::name(133, 27, 5), Slot::name(27, 26, 1), Slot::name(757, 34, 24), Slot::name(823, 38, 26),
-    Slot::name(1025, 24, 32), Slot::name(862, 34, 27), Slot::name(79, 26, 3), Slot::name(897, 41, 28),
-    Slot::name(0, 26, 0), Slot::name(0, 26, 0), Slot::name(0, 26, 0),
+    Slot::new(436, 27, 15), Slot::new(939, 36, 29), Slot::new(492, 38, 17), Slot::new(161, 30, 6),
+    Slot::new(192, 31, 7), Slot::new(106, 26, 4), Slot::new(1000, 24, 31), Slot::new(341, 30, 12),
+    Slot::new(792, 30, 25), Slot::new(570, 36, 19), Slot::new(406, 29, 14), Slot::new(653, 32, 21),
+    Slot::new(54, 24, 2), Slot::new(1050, 27, 33), Slot::new(1078, 25, 34), Slot::new(372, 33, 13),
+    Slot::new(254, 28, 9), Slot::new(686, 36, 22), Slot::new(607, 45, 20), Slot::new(224, 29, 8),
+    Slot::new(723, 33, 23), Slot::new(0, 26, 0), Slot::new(283, 28, 10), Slot::new(976, 23, 30),
+    Slot::new(133, 27, 5), Slot::new(27, 26, 1), Slot::new(757, 34, 24), Slot::new(823, 38, 26),
+    Slot::new(1025, 24, 32), Slot::new(862, 34, 27), Slot::new(79, 26, 3), Slot::new(897, 41, 28),
+    Slot::new(0, 26, 0), Slot::new(0, 26, 0), Slot::new(0, 26, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 32] = [
     65526, 5, 5, 65531, 65531, 0, 65531, 0, 0, 0, 0, 1, 0, 0, 2, 0, 65535, 65531, 0, 0, 8, 0, 0, 65531, 24, 65520, 3,
@@ -297,7 +297,7 @@ static NAME_DISPLACEMENTS: [u16; 32] = [
 ];
 static ALIAS_ROWS: [u16; 0] = [];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
-    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: [NAMES, ALIASES], meta: &META,
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 59, homes: 31, displacements: &NAME_DISPLACEMENTS },
 };
 

@@ -456,20 +456,20 @@ static MESSAGES_AT: [u32; 69] = [
     5383, 5464, 5529, 5630, 5712, 5805, 5914, 6014, 6101, 6177,
 ];
 static NAME_SLOTS: [Slot; 28] = [
-    Slot::name(342, 13, 27), Slot::name(735, 12, 56), Slot::name(0, 9, 0), Slot::name(619, 11, 48),
-    Slot::name(518, 12, 41), Slot::name(666, 20, 52), Slot::name(853, 23, 63), Slot::name(877, 28, 64),
-    Slot::name(800, 23, 61), Slot::name(592, 13, 46), Slot::name(631, 12, 49), Slot::name(544, 15, 43),
-    Slot::name(706, 12, 54), Slot::name(606, 12, 47), Slot::name(30, 12, 3), Slot::name(356, 12, 28),
-    Slot::name(576, 15, 45), Slot::name(512, 5, 40), Slot::name(408, 12, 32), Slot::name(421, 11, 33),
-    Slot::name(719, 15, 55), Slot::name(469, 14, 37), Slot::name(644, 10, 50), Slot::name(687, 18, 53),
-    Slot::name(824, 28, 62), Slot::name(484, 12, 38), Slot::name(0, 9, 0), Slot::name(0, 9, 0),
+    Slot::new(342, 13, 27), Slot::new(735, 12, 56), Slot::new(0, 9, 0), Slot::new(619, 11, 48),
+    Slot::new(518, 12, 41), Slot::new(666, 20, 52), Slot::new(853, 23, 63), Slot::new(877, 28, 64),
+    Slot::new(800, 23, 61), Slot::new(592, 13, 46), Slot::new(631, 12, 49), Slot::new(544, 15, 43),
+    Slot::new(706, 12, 54), Slot::new(606, 12, 47), Slot::new(30, 12, 3), Slot::new(356, 12, 28),
+    Slot::new(576, 15, 45), Slot::new(512, 5, 40), Slot::new(408, 12, 32), Slot::new(421, 11, 33),
+    Slot::new(719, 15, 55), Slot::new(469, 14, 37), Slot::new(644, 10, 50), Slot::new(687, 18, 53),
+    Slot::new(824, 28, 62), Slot::new(484, 12, 38), Slot::new(0, 9, 0), Slot::new(0, 9, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 32] = [
     65535, 2, 0, 65532, 16, 20, 0, 0, 1, 0, 0, 0, 7, 8, 0, 0, 0, 0, 11, 0, 20, 65532, 0, 0, 19, 13, 0, 0, 13, 6, 0, 0,
 ];
 static ALIAS_ROWS: [u16; 0] = [];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
-    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: [NAMES, ALIASES], meta: &META,
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 59, homes: 15, displacements: &NAME_DISPLACEMENTS },
 };
 

@@ -180,19 +180,18 @@ static MESSAGES_AT: [u32; 22] = [
     0, 81, 171, 261, 364, 439, 476, 538, 605, 682, 780, 871, 930, 987, 1053, 1116, 1167, 1242, 1304, 1362, 1450, 1512,
 ];
 static NAME_SLOTS: [Slot; 23] = [
-    Slot::name(206, 13, 12), Slot::name(34, 9, 2), Slot::name(188, 17, 11), Slot::name(299, 13, 17),
-    Slot::name(97, 19, 6), Slot::name(220, 12, 13), Slot::name(135, 18, 8), Slot::name(44, 14, 3),
-    Slot::name(250, 25, 15), Slot::name(166, 21, 10), Slot::name(59, 13, 4), Slot::name(233, 16, 14),
-    Slot::name(313, 19, 18), Slot::name(117, 17, 7), Slot::name(333, 11, 19), Slot::name(0, 11, 0),
-    Slot::name(12, 21, 1), Slot::name(345, 17, 20), Slot::name(276, 22, 16), Slot::name(154, 11, 9),
-    Slot::name(73, 23, 5), Slot::name(0, 11, 0), Slot::name(0, 11, 0),
+    Slot::new(206, 13, 12), Slot::new(34, 9, 2), Slot::new(188, 17, 11), Slot::new(299, 13, 17), Slot::new(97, 19, 6),
+    Slot::new(220, 12, 13), Slot::new(135, 18, 8), Slot::new(44, 14, 3), Slot::new(250, 25, 15),
+    Slot::new(166, 21, 10), Slot::new(59, 13, 4), Slot::new(233, 16, 14), Slot::new(313, 19, 18),
+    Slot::new(117, 17, 7), Slot::new(333, 11, 19), Slot::new(0, 11, 0), Slot::new(12, 21, 1), Slot::new(345, 17, 20),
+    Slot::new(276, 22, 16), Slot::new(154, 11, 9), Slot::new(73, 23, 5), Slot::new(0, 11, 0), Slot::new(0, 11, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 16] = [
     0, 65531, 1, 0, 12, 65531, 2, 0, 9, 4, 0, 0, 9, 4, 1, 6,
 ];
 static ALIAS_ROWS: [u16; 0] = [];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
-    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: [NAMES, ALIASES], meta: &META,
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0x604a5ce3addef82d, shift: 60, homes: 15, displacements: &NAME_DISPLACEMENTS },
 };
 

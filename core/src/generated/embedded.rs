@@ -401,21 +401,21 @@ static MESSAGES_AT: [u32; 59] = [
     3321, 3399, 3452, 3531, 3619, 3728, 3839, 3917, 3975, 4042, 4107, 4187, 4296, 4348, 4429, 4512, 4576, 4622, 4713,
 ];
 static NAME_SLOTS: [Slot; 60] = [
-    Slot::name(0, 6, 0), Slot::name(351, 18, 23), Slot::name(428, 10, 28), Slot::name(737, 20, 47),
-    Slot::name(758, 24, 48), Slot::name(228, 7, 15), Slot::name(855, 21, 53), Slot::name(219, 8, 14),
-    Slot::name(909, 14, 56), Slot::name(247, 18, 17), Slot::name(286, 17, 19), Slot::name(493, 15, 33),
-    Slot::name(509, 10, 34), Slot::name(629, 22, 42), Slot::name(236, 10, 16), Slot::name(697, 17, 45),
-    Slot::name(678, 18, 44), Slot::name(119, 10, 6), Slot::name(399, 14, 26), Slot::name(139, 10, 8),
-    Slot::name(587, 8, 39), Slot::name(573, 13, 38), Slot::name(74, 20, 4), Slot::name(833, 21, 52),
-    Slot::name(197, 8, 12), Slot::name(150, 12, 9), Slot::name(95, 23, 5), Slot::name(467, 13, 31),
-    Slot::name(178, 18, 11), Slot::name(818, 14, 51), Slot::name(520, 18, 35), Slot::name(206, 12, 13),
-    Slot::name(803, 14, 50), Slot::name(559, 13, 37), Slot::name(610, 18, 41), Slot::name(894, 14, 55),
-    Slot::name(304, 19, 20), Slot::name(439, 13, 29), Slot::name(924, 9, 57), Slot::name(414, 13, 27),
-    Slot::name(130, 8, 7), Slot::name(481, 11, 32), Slot::name(26, 23, 2), Slot::name(715, 21, 46),
-    Slot::name(383, 15, 25), Slot::name(7, 18, 1), Slot::name(539, 19, 36), Slot::name(453, 13, 30),
-    Slot::name(596, 13, 40), Slot::name(652, 25, 43), Slot::name(339, 11, 22), Slot::name(783, 19, 49),
-    Slot::name(370, 12, 24), Slot::name(324, 14, 21), Slot::name(163, 14, 10), Slot::name(266, 19, 18),
-    Slot::name(877, 16, 54), Slot::name(0, 6, 0), Slot::name(0, 6, 0), Slot::name(0, 6, 0),
+    Slot::new(0, 6, 0), Slot::new(351, 18, 23), Slot::new(428, 10, 28), Slot::new(737, 20, 47),
+    Slot::new(758, 24, 48), Slot::new(228, 7, 15), Slot::new(855, 21, 53), Slot::new(219, 8, 14),
+    Slot::new(909, 14, 56), Slot::new(247, 18, 17), Slot::new(286, 17, 19), Slot::new(493, 15, 33),
+    Slot::new(509, 10, 34), Slot::new(629, 22, 42), Slot::new(236, 10, 16), Slot::new(697, 17, 45),
+    Slot::new(678, 18, 44), Slot::new(119, 10, 6), Slot::new(399, 14, 26), Slot::new(139, 10, 8),
+    Slot::new(587, 8, 39), Slot::new(573, 13, 38), Slot::new(74, 20, 4), Slot::new(833, 21, 52),
+    Slot::new(197, 8, 12), Slot::new(150, 12, 9), Slot::new(95, 23, 5), Slot::new(467, 13, 31),
+    Slot::new(178, 18, 11), Slot::new(818, 14, 51), Slot::new(520, 18, 35), Slot::new(206, 12, 13),
+    Slot::new(803, 14, 50), Slot::new(559, 13, 37), Slot::new(610, 18, 41), Slot::new(894, 14, 55),
+    Slot::new(304, 19, 20), Slot::new(439, 13, 29), Slot::new(924, 9, 57), Slot::new(414, 13, 27),
+    Slot::new(130, 8, 7), Slot::new(481, 11, 32), Slot::new(26, 23, 2), Slot::new(715, 21, 46),
+    Slot::new(383, 15, 25), Slot::new(7, 18, 1), Slot::new(539, 19, 36), Slot::new(453, 13, 30),
+    Slot::new(596, 13, 40), Slot::new(652, 25, 43), Slot::new(339, 11, 22), Slot::new(783, 19, 49),
+    Slot::new(370, 12, 24), Slot::new(324, 14, 21), Slot::new(163, 14, 10), Slot::new(266, 19, 18),
+    Slot::new(877, 16, 54), Slot::new(0, 6, 0), Slot::new(0, 6, 0), Slot::new(0, 6, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 64] = [
     0, 0, 0, 0, 0, 24, 16, 25, 65531, 0, 11, 65529, 12, 0, 65526, 0, 10, 0, 0, 24, 65524, 21, 3, 12, 0, 65527, 36, 4,
@@ -424,7 +424,7 @@ static NAME_DISPLACEMENTS: [u16; 64] = [
 ];
 static ALIAS_ROWS: [u16; 0] = [];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
-    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: [NAMES, ALIASES], meta: &META,
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 58, homes: 31, displacements: &NAME_DISPLACEMENTS },
 };
 

@@ -542,25 +542,25 @@ static MESSAGES_AT: [u32; 73] = [
     4645, 4714, 4785, 4840, 4908, 4961, 5037, 5147, 5235, 5309, 5426, 5470, 5572, 5624,
 ];
 static NAME_SLOTS: [Slot; 76] = [
-    Slot::name(499, 15, 29), Slot::name(814, 26, 47), Slot::name(117, 10, 8), Slot::name(270, 17, 17),
-    Slot::name(479, 19, 28), Slot::name(352, 18, 21), Slot::name(542, 19, 32), Slot::name(967, 28, 55),
-    Slot::name(680, 11, 39), Slot::name(1232, 15, 66), Slot::name(996, 30, 56), Slot::name(1292, 20, 70),
-    Slot::name(604, 17, 35), Slot::name(12, 14, 1), Slot::name(1258, 17, 68), Slot::name(926, 19, 53),
-    Slot::name(145, 13, 10), Slot::name(128, 16, 9), Slot::name(308, 24, 19), Slot::name(841, 12, 48),
-    Slot::name(692, 12, 40), Slot::name(854, 10, 49), Slot::name(61, 13, 4), Slot::name(1248, 9, 67),
-    Slot::name(27, 16, 2), Slot::name(722, 13, 42), Slot::name(1060, 21, 58), Slot::name(1313, 19, 71),
-    Slot::name(946, 20, 54), Slot::name(562, 17, 33), Slot::name(705, 16, 41), Slot::name(288, 19, 18),
-    Slot::name(1175, 23, 63), Slot::name(515, 12, 30), Slot::name(44, 16, 3), Slot::name(736, 10, 43),
-    Slot::name(747, 10, 44), Slot::name(159, 19, 11), Slot::name(661, 18, 38), Slot::name(410, 19, 24),
-    Slot::name(371, 18, 22), Slot::name(390, 19, 23), Slot::name(891, 22, 51), Slot::name(430, 19, 25),
-    Slot::name(784, 29, 46), Slot::name(1199, 13, 64), Slot::name(1276, 15, 69), Slot::name(1153, 21, 62),
-    Slot::name(1082, 22, 59), Slot::name(1213, 18, 65), Slot::name(642, 18, 37), Slot::name(1132, 20, 61),
-    Slot::name(1105, 26, 60), Slot::name(463, 15, 27), Slot::name(528, 13, 31), Slot::name(104, 12, 7),
-    Slot::name(196, 14, 13), Slot::name(1027, 32, 57), Slot::name(865, 25, 50), Slot::name(333, 18, 20),
-    Slot::name(758, 25, 45), Slot::name(580, 23, 34), Slot::name(75, 15, 5), Slot::name(91, 12, 6),
-    Slot::name(914, 11, 52), Slot::name(450, 12, 26), Slot::name(0, 11, 0), Slot::name(253, 16, 16),
-    Slot::name(179, 16, 12), Slot::name(622, 19, 36), Slot::name(211, 15, 14), Slot::name(227, 25, 15),
-    Slot::name(0, 11, 0), Slot::name(0, 11, 0), Slot::name(0, 11, 0), Slot::name(0, 11, 0),
+    Slot::new(499, 15, 29), Slot::new(814, 26, 47), Slot::new(117, 10, 8), Slot::new(270, 17, 17),
+    Slot::new(479, 19, 28), Slot::new(352, 18, 21), Slot::new(542, 19, 32), Slot::new(967, 28, 55),
+    Slot::new(680, 11, 39), Slot::new(1232, 15, 66), Slot::new(996, 30, 56), Slot::new(1292, 20, 70),
+    Slot::new(604, 17, 35), Slot::new(12, 14, 1), Slot::new(1258, 17, 68), Slot::new(926, 19, 53),
+    Slot::new(145, 13, 10), Slot::new(128, 16, 9), Slot::new(308, 24, 19), Slot::new(841, 12, 48),
+    Slot::new(692, 12, 40), Slot::new(854, 10, 49), Slot::new(61, 13, 4), Slot::new(1248, 9, 67),
+    Slot::new(27, 16, 2), Slot::new(722, 13, 42), Slot::new(1060, 21, 58), Slot::new(1313, 19, 71),
+    Slot::new(946, 20, 54), Slot::new(562, 17, 33), Slot::new(705, 16, 41), Slot::new(288, 19, 18),
+    Slot::new(1175, 23, 63), Slot::new(515, 12, 30), Slot::new(44, 16, 3), Slot::new(736, 10, 43),
+    Slot::new(747, 10, 44), Slot::new(159, 19, 11), Slot::new(661, 18, 38), Slot::new(410, 19, 24),
+    Slot::new(371, 18, 22), Slot::new(390, 19, 23), Slot::new(891, 22, 51), Slot::new(430, 19, 25),
+    Slot::new(784, 29, 46), Slot::new(1199, 13, 64), Slot::new(1276, 15, 69), Slot::new(1153, 21, 62),
+    Slot::new(1082, 22, 59), Slot::new(1213, 18, 65), Slot::new(642, 18, 37), Slot::new(1132, 20, 61),
+    Slot::new(1105, 26, 60), Slot::new(463, 15, 27), Slot::new(528, 13, 31), Slot::new(104, 12, 7),
+    Slot::new(196, 14, 13), Slot::new(1027, 32, 57), Slot::new(865, 25, 50), Slot::new(333, 18, 20),
+    Slot::new(758, 25, 45), Slot::new(580, 23, 34), Slot::new(75, 15, 5), Slot::new(91, 12, 6),
+    Slot::new(914, 11, 52), Slot::new(450, 12, 26), Slot::new(0, 11, 0), Slot::new(253, 16, 16),
+    Slot::new(179, 16, 12), Slot::new(622, 19, 36), Slot::new(211, 15, 14), Slot::new(227, 25, 15),
+    Slot::new(0, 11, 0), Slot::new(0, 11, 0), Slot::new(0, 11, 0), Slot::new(0, 11, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 64] = [
     65495, 25, 65496, 65535, 65511, 65529, 65513, 0, 8, 0, 9, 0, 21, 0, 65515, 65517, 26, 65533, 65516, 0, 0, 65527,
@@ -569,7 +569,7 @@ static NAME_DISPLACEMENTS: [u16; 64] = [
 ];
 static ALIAS_ROWS: [u16; 0] = [];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
-    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: [NAMES, ALIASES], meta: &META,
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 58, homes: 63, displacements: &NAME_DISPLACEMENTS },
 };
 

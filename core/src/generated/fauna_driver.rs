@@ -244,21 +244,21 @@ static MESSAGES_AT: [u32; 26] = [
     1799, 1860, 1928, 2022, 2103,
 ];
 static NAME_SLOTS: [Slot; 60] = [
-    Slot::alias(364, 15, 10), Slot::alias(41, 14, 2), Slot::name(97, 25, 6), Slot::alias(304, 21, 9),
-    Slot::alias(107, 22, 4), Slot::name(159, 17, 9), Slot::name(275, 13, 16), Slot::alias(326, 15, 9),
-    Slot::name(336, 14, 19), Slot::alias(399, 19, 12), Slot::alias(0, 14, 0), Slot::name(123, 19, 7),
-    Slot::name(232, 11, 13), Slot::name(366, 21, 21), Slot::name(177, 17, 10), Slot::alias(204, 23, 6),
-    Slot::name(24, 10, 2), Slot::alias(290, 13, 8), Slot::alias(433, 15, 13), Slot::name(55, 18, 4),
-    Slot::alias(15, 16, 1), Slot::alias(380, 18, 11), Slot::alias(546, 19, 22), Slot::alias(449, 16, 15),
-    Slot::alias(89, 17, 3), Slot::name(195, 20, 11), Slot::alias(174, 29, 6), Slot::alias(65, 23, 3),
-    Slot::alias(495, 22, 19), Slot::alias(252, 17, 7), Slot::alias(466, 10, 15), Slot::name(388, 23, 22),
-    Slot::name(412, 19, 23), Slot::name(0, 10, 0), Slot::name(143, 15, 8), Slot::name(289, 22, 17),
-    Slot::name(74, 22, 5), Slot::alias(32, 8, 1), Slot::alias(56, 8, 2), Slot::name(244, 17, 14),
-    Slot::alias(228, 23, 7), Slot::alias(147, 26, 5), Slot::alias(342, 21, 10), Slot::name(262, 12, 15),
-    Slot::name(216, 15, 12), Slot::alias(419, 13, 12), Slot::name(351, 14, 20), Slot::name(11, 12, 1),
-    Slot::alias(566, 17, 23), Slot::alias(527, 18, 22), Slot::name(312, 23, 18), Slot::alias(477, 17, 16),
-    Slot::alias(518, 8, 20), Slot::alias(270, 19, 8), Slot::name(35, 19, 3), Slot::name(432, 16, 24),
-    Slot::alias(130, 16, 4), Slot::name(0, 10, 0), Slot::name(0, 10, 0), Slot::name(0, 10, 0),
+    Slot::new(813, 15, 10), Slot::new(490, 14, 2), Slot::new(97, 25, 6), Slot::new(753, 21, 9), Slot::new(556, 22, 4),
+    Slot::new(159, 17, 9), Slot::new(275, 13, 16), Slot::new(775, 15, 9), Slot::new(336, 14, 19),
+    Slot::new(848, 19, 12), Slot::new(449, 14, 0), Slot::new(123, 19, 7), Slot::new(232, 11, 13),
+    Slot::new(366, 21, 21), Slot::new(177, 17, 10), Slot::new(653, 23, 6), Slot::new(24, 10, 2),
+    Slot::new(739, 13, 8), Slot::new(882, 15, 13), Slot::new(55, 18, 4), Slot::new(464, 16, 1),
+    Slot::new(829, 18, 11), Slot::new(995, 19, 22), Slot::new(898, 16, 15), Slot::new(538, 17, 3),
+    Slot::new(195, 20, 11), Slot::new(623, 29, 6), Slot::new(514, 23, 3), Slot::new(944, 22, 19),
+    Slot::new(701, 17, 7), Slot::new(915, 10, 15), Slot::new(388, 23, 22), Slot::new(412, 19, 23),
+    Slot::new(0, 10, 0), Slot::new(143, 15, 8), Slot::new(289, 22, 17), Slot::new(74, 22, 5), Slot::new(481, 8, 1),
+    Slot::new(505, 8, 2), Slot::new(244, 17, 14), Slot::new(677, 23, 7), Slot::new(596, 26, 5),
+    Slot::new(791, 21, 10), Slot::new(262, 12, 15), Slot::new(216, 15, 12), Slot::new(868, 13, 12),
+    Slot::new(351, 14, 20), Slot::new(11, 12, 1), Slot::new(1015, 17, 23), Slot::new(976, 18, 22),
+    Slot::new(312, 23, 18), Slot::new(926, 17, 16), Slot::new(967, 8, 20), Slot::new(719, 19, 8),
+    Slot::new(35, 19, 3), Slot::new(432, 16, 24), Slot::new(579, 16, 4), Slot::new(0, 10, 0), Slot::new(0, 10, 0),
+    Slot::new(0, 10, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 64] = [
     65511, 16, 19, 0, 65534, 33, 32, 31, 15, 0, 14, 65533, 28, 20, 37, 25, 44, 32, 65535, 19, 2, 2, 0, 0, 0, 0, 0,
@@ -269,7 +269,7 @@ static ALIAS_ROWS: [u16; 32] = [
     0, 1, 1, 2, 2, 3, 3, 4, 4, 5, 6, 6, 7, 7, 8, 8, 9, 9, 10, 10, 11, 12, 12, 13, 15, 15, 16, 19, 20, 22, 22, 23,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
-    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: [NAMES, ALIASES], meta: &META,
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 58, homes: 31, displacements: &NAME_DISPLACEMENTS },
 };
 

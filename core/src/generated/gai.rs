@@ -185,19 +185,18 @@ static MESSAGES_AT: [u32; 22] = [
     0, 64, 118, 186, 250, 307, 363, 417, 487, 533, 601, 677, 726, 780, 878, 954, 1114, 1264, 1300, 1336, 1374, 1432,
 ];
 static NAME_SLOTS: [Slot; 23] = [
-    Slot::name(236, 12, 20), Slot::name(93, 10, 7), Slot::name(196, 10, 16), Slot::name(15, 8, 1),
-    Slot::name(115, 14, 9), Slot::name(220, 2, 18), Slot::name(52, 12, 4), Slot::name(223, 12, 19),
-    Slot::name(80, 12, 6), Slot::name(104, 10, 8), Slot::name(207, 12, 17), Slot::name(130, 11, 10),
-    Slot::name(0, 14, 0), Slot::name(155, 10, 12), Slot::name(186, 9, 15), Slot::name(24, 11, 2),
-    Slot::name(142, 12, 11), Slot::name(65, 14, 5), Slot::name(166, 10, 13), Slot::name(177, 8, 14),
-    Slot::name(36, 15, 3), Slot::name(0, 14, 0), Slot::name(0, 14, 0),
+    Slot::new(236, 12, 20), Slot::new(93, 10, 7), Slot::new(196, 10, 16), Slot::new(15, 8, 1), Slot::new(115, 14, 9),
+    Slot::new(220, 2, 18), Slot::new(52, 12, 4), Slot::new(223, 12, 19), Slot::new(80, 12, 6), Slot::new(104, 10, 8),
+    Slot::new(207, 12, 17), Slot::new(130, 11, 10), Slot::new(0, 14, 0), Slot::new(155, 10, 12),
+    Slot::new(186, 9, 15), Slot::new(24, 11, 2), Slot::new(142, 12, 11), Slot::new(65, 14, 5), Slot::new(166, 10, 13),
+    Slot::new(177, 8, 14), Slot::new(36, 15, 3), Slot::new(0, 14, 0), Slot::new(0, 14, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 16] = [
     0, 0, 0, 4, 4, 13, 0, 65528, 0, 5, 13, 65534, 11, 6, 65531, 7,
 ];
 static ALIAS_ROWS: [u16; 0] = [];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
-    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: [NAMES, ALIASES], meta: &META,
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0xd94363fc538227b1, shift: 60, homes: 15, displacements: &NAME_DISPLACEMENTS },
 };
 

@@ -332,20 +332,19 @@ static MESSAGES_AT: [u32; 32] = [
     1888, 1946, 2052, 2159, 2226, 2366, 2428, 2523, 2592, 2669, 2732,
 ];
 static NAME_SLOTS: [Slot; 55] = [
-    Slot::alias(15, 2, 0), Slot::alias(426, 24, 20), Slot::alias(298, 30, 12), Slot::name(403, 15, 30),
-    Slot::alias(281, 16, 11), Slot::alias(179, 21, 7), Slot::alias(418, 7, 18), Slot::alias(59, 19, 3),
-    Slot::name(3, 9, 1), Slot::name(152, 18, 12), Slot::alias(162, 16, 5), Slot::alias(502, 20, 25),
-    Slot::alias(599, 27, 30), Slot::alias(116, 15, 4), Slot::name(268, 7, 18), Slot::alias(568, 21, 29),
-    Slot::alias(379, 18, 16), Slot::alias(40, 9, 1), Slot::alias(532, 23, 27), Slot::alias(462, 25, 23),
-    Slot::name(0, 2, 0), Slot::name(369, 11, 27), Slot::name(134, 17, 11), Slot::alias(237, 13, 9),
-    Slot::alias(201, 8, 7), Slot::name(48, 17, 5), Slot::alias(523, 8, 25), Slot::name(23, 7, 3),
-    Slot::name(323, 13, 23), Slot::alias(329, 17, 12), Slot::name(393, 9, 29), Slot::alias(590, 8, 29),
-    Slot::alias(210, 26, 9), Slot::name(228, 19, 16), Slot::alias(0, 14, 0), Slot::alias(132, 29, 5),
-    Slot::alias(347, 31, 16), Slot::name(84, 9, 7), Slot::name(284, 12, 20), Slot::alias(451, 10, 20),
-    Slot::alias(50, 8, 1), Slot::name(104, 14, 9), Slot::alias(18, 21, 1), Slot::alias(627, 15, 30),
-    Slot::alias(87, 28, 4), Slot::alias(251, 29, 11), Slot::alias(556, 11, 27), Slot::alias(398, 19, 18),
-    Slot::alias(488, 13, 23), Slot::name(351, 8, 25), Slot::alias(79, 7, 3), Slot::name(31, 16, 4),
-    Slot::name(0, 2, 0), Slot::name(0, 2, 0), Slot::name(0, 2, 0),
+    Slot::new(434, 2, 0), Slot::new(845, 24, 20), Slot::new(717, 30, 12), Slot::new(403, 15, 30),
+    Slot::new(700, 16, 11), Slot::new(598, 21, 7), Slot::new(837, 7, 18), Slot::new(478, 19, 3), Slot::new(3, 9, 1),
+    Slot::new(152, 18, 12), Slot::new(581, 16, 5), Slot::new(921, 20, 25), Slot::new(1018, 27, 30),
+    Slot::new(535, 15, 4), Slot::new(268, 7, 18), Slot::new(987, 21, 29), Slot::new(798, 18, 16),
+    Slot::new(459, 9, 1), Slot::new(951, 23, 27), Slot::new(881, 25, 23), Slot::new(0, 2, 0), Slot::new(369, 11, 27),
+    Slot::new(134, 17, 11), Slot::new(656, 13, 9), Slot::new(620, 8, 7), Slot::new(48, 17, 5), Slot::new(942, 8, 25),
+    Slot::new(23, 7, 3), Slot::new(323, 13, 23), Slot::new(748, 17, 12), Slot::new(393, 9, 29),
+    Slot::new(1009, 8, 29), Slot::new(629, 26, 9), Slot::new(228, 19, 16), Slot::new(419, 14, 0),
+    Slot::new(551, 29, 5), Slot::new(766, 31, 16), Slot::new(84, 9, 7), Slot::new(284, 12, 20),
+    Slot::new(870, 10, 20), Slot::new(469, 8, 1), Slot::new(104, 14, 9), Slot::new(437, 21, 1),
+    Slot::new(1046, 15, 30), Slot::new(506, 28, 4), Slot::new(670, 29, 11), Slot::new(975, 11, 27),
+    Slot::new(817, 19, 18), Slot::new(907, 13, 23), Slot::new(351, 8, 25), Slot::new(498, 7, 3), Slot::new(31, 16, 4),
+    Slot::new(0, 2, 0), Slot::new(0, 2, 0), Slot::new(0, 2, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 64] = [
     0, 65532, 65522, 0, 0, 65531, 0, 10, 0, 65533, 0, 23, 0, 15, 18, 65531, 0, 2, 15, 0, 65528, 17, 3, 0, 1, 0, 12, 7,
@@ -357,7 +356,7 @@ static ALIAS_ROWS: [u16; 35] = [
     29, 30, 30,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
-    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: [NAMES, ALIASES], meta: &META,
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 58, homes: 31, displacements: &NAME_DISPLACEMENTS },
 };
 

@@ -123,15 +123,15 @@ static MESSAGES_AT: [u32; 11] = [
     0, 60, 132, 222, 334, 412, 515, 601, 680, 751, 847,
 ];
 static NAME_SLOTS: [Slot; 10] = [
-    Slot::name(10, 8, 1), Slot::name(45, 15, 4), Slot::name(61, 13, 5), Slot::name(94, 13, 7), Slot::name(19, 12, 2),
-    Slot::name(75, 18, 6), Slot::name(108, 17, 8), Slot::name(0, 9, 0), Slot::name(0, 9, 0), Slot::name(0, 9, 0),
+    Slot::new(10, 8, 1), Slot::new(45, 15, 4), Slot::new(61, 13, 5), Slot::new(94, 13, 7), Slot::new(19, 12, 2),
+    Slot::new(75, 18, 6), Slot::new(108, 17, 8), Slot::new(0, 9, 0), Slot::new(0, 9, 0), Slot::new(0, 9, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 8] = [
     65534, 65533, 65531, 4, 0, 0, 0, 0,
 ];
 static ALIAS_ROWS: [u16; 0] = [];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
-    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: [NAMES, ALIASES], meta: &META,
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 61, homes: 7, displacements: &NAME_DISPLACEMENTS },
 };
 

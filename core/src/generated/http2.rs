@@ -287,14 +287,14 @@ static MESSAGES_AT: [u32; 40] = [
     1965, 2054, 2145, 2233, 2340, 2413, 2490, 2584, 2691, 2773, 2840, 2936, 3044, 3124, 3229, 3312, 3416, 3496, 3577,
 ];
 static NAME_SLOTS: [Slot; 30] = [
-    Slot::alias(40, 22, 6), Slot::name(27, 14, 3), Slot::alias(248, 25, 31), Slot::name(250, 16, 17),
-    Slot::alias(302, 25, 36), Slot::name(539, 17, 36), Slot::alias(63, 26, 9), Slot::name(208, 13, 14),
-    Slot::name(445, 17, 31), Slot::alias(274, 27, 34), Slot::alias(185, 14, 23), Slot::name(174, 16, 12),
-    Slot::alias(200, 25, 26), Slot::alias(137, 24, 17), Slot::name(0, 8, 0), Slot::alias(162, 22, 20),
-    Slot::alias(115, 21, 14), Slot::name(301, 14, 20), Slot::name(499, 19, 34), Slot::alias(90, 24, 12),
-    Slot::name(72, 14, 6), Slot::alias(17, 22, 3), Slot::name(367, 17, 26), Slot::alias(226, 21, 28),
-    Slot::name(403, 13, 28), Slot::name(346, 6, 23), Slot::alias(0, 16, 0), Slot::name(117, 18, 9),
-    Slot::name(0, 8, 0), Slot::name(0, 8, 0),
+    Slot::new(633, 22, 6), Slot::new(27, 14, 3), Slot::new(841, 25, 31), Slot::new(250, 16, 17),
+    Slot::new(895, 25, 36), Slot::new(539, 17, 36), Slot::new(656, 26, 9), Slot::new(208, 13, 14),
+    Slot::new(445, 17, 31), Slot::new(867, 27, 34), Slot::new(778, 14, 23), Slot::new(174, 16, 12),
+    Slot::new(793, 25, 26), Slot::new(730, 24, 17), Slot::new(0, 8, 0), Slot::new(755, 22, 20),
+    Slot::new(708, 21, 14), Slot::new(301, 14, 20), Slot::new(499, 19, 34), Slot::new(683, 24, 12),
+    Slot::new(72, 14, 6), Slot::new(610, 22, 3), Slot::new(367, 17, 26), Slot::new(819, 21, 28),
+    Slot::new(403, 13, 28), Slot::new(346, 6, 23), Slot::new(593, 16, 0), Slot::new(117, 18, 9), Slot::new(0, 8, 0),
+    Slot::new(0, 8, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 32] = [
     65529, 0, 8, 4, 5, 65533, 4, 7, 3, 0, 0, 0, 0, 17, 16, 16, 14, 0, 1, 0, 11, 16, 65528, 24, 0, 0, 0, 25, 0, 14, 0,
@@ -304,7 +304,7 @@ static ALIAS_ROWS: [u16; 14] = [
     0, 3, 6, 9, 12, 14, 17, 20, 23, 26, 28, 31, 34, 36,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
-    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: [NAMES, ALIASES], meta: &META,
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 59, homes: 15, displacements: &NAME_DISPLACEMENTS },
 };
 

@@ -335,12 +335,12 @@ static MESSAGES_AT: [u32; 54] = [
     3689, 3771, 3878, 3960, 4027, 4114, 4194, 4254, 4331, 4425, 4523, 4623, 4722, 4822,
 ];
 static NAME_SLOTS: [Slot; 24] = [
-    Slot::name(279, 25, 14), Slot::name(744, 16, 38), Slot::name(795, 16, 41), Slot::name(401, 17, 20),
-    Slot::name(555, 19, 29), Slot::name(678, 21, 35), Slot::name(515, 19, 27), Slot::name(479, 17, 25),
-    Slot::alias(0, 21, 35), Slot::name(615, 20, 32), Slot::name(72, 25, 5), Slot::name(0, 17, 0),
-    Slot::name(331, 19, 16), Slot::name(455, 11, 23), Slot::name(150, 17, 8), Slot::name(960, 26, 49),
-    Slot::name(846, 19, 44), Slot::name(36, 11, 2), Slot::name(371, 14, 18), Slot::name(204, 24, 11),
-    Slot::name(1014, 26, 51), Slot::name(0, 17, 0), Slot::name(906, 26, 47), Slot::name(0, 17, 0),
+    Slot::new(279, 25, 14), Slot::new(744, 16, 38), Slot::new(795, 16, 41), Slot::new(401, 17, 20),
+    Slot::new(555, 19, 29), Slot::new(678, 21, 35), Slot::new(515, 19, 27), Slot::new(479, 17, 25),
+    Slot::new(1068, 21, 35), Slot::new(615, 20, 32), Slot::new(72, 25, 5), Slot::new(0, 17, 0),
+    Slot::new(331, 19, 16), Slot::new(455, 11, 23), Slot::new(150, 17, 8), Slot::new(960, 26, 49),
+    Slot::new(846, 19, 44), Slot::new(36, 11, 2), Slot::new(371, 14, 18), Slot::new(204, 24, 11),
+    Slot::new(1014, 26, 51), Slot::new(0, 17, 0), Slot::new(906, 26, 47), Slot::new(0, 17, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 16] = [
     4, 0, 65531, 65528, 0, 1, 4, 0, 12, 9, 17, 7, 10, 0, 3, 0,
@@ -349,7 +349,7 @@ static ALIAS_ROWS: [u16; 1] = [
     35,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
-    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: [NAMES, ALIASES], meta: &META,
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0x6d4b2611beb6861, shift: 60, homes: 15, displacements: &NAME_DISPLACEMENTS },
 };
 

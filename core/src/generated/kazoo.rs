@@ -367,24 +367,24 @@ static MESSAGES_AT: [u32; 50] = [
     3956, 4053, 4128, 4215, 4280, 4397, 4473, 4569, 4649, 4740,
 ];
 static NAME_SLOTS: [Slot; 72] = [
-    Slot::name(645, 13, 35), Slot::name(104, 11, 6), Slot::alias(128, 22, 23), Slot::name(700, 15, 38),
-    Slot::name(177, 15, 10), Slot::name(116, 24, 7), Slot::name(334, 20, 18), Slot::name(629, 15, 34),
-    Slot::name(584, 15, 32), Slot::name(572, 11, 31), Slot::name(467, 17, 25), Slot::name(600, 28, 33),
-    Slot::alias(269, 32, 33), Slot::name(800, 14, 43), Slot::alias(364, 24, 37), Slot::name(659, 19, 36),
-    Slot::name(193, 16, 11), Slot::name(376, 17, 20), Slot::name(505, 22, 27), Slot::name(64, 21, 4),
-    Slot::name(560, 11, 30), Slot::name(485, 19, 26), Slot::alias(21, 29, 19), Slot::alias(177, 21, 25),
-    Slot::name(716, 15, 39), Slot::name(227, 17, 13), Slot::alias(102, 25, 22), Slot::name(835, 21, 45),
-    Slot::name(15, 14, 1), Slot::name(528, 22, 28), Slot::name(0, 14, 0), Slot::alias(249, 19, 32),
-    Slot::alias(151, 25, 24), Slot::name(355, 20, 19), Slot::name(857, 29, 46), Slot::name(258, 41, 15),
-    Slot::alias(322, 17, 35), Slot::name(394, 14, 21), Slot::alias(389, 19, 38), Slot::name(86, 17, 5),
-    Slot::name(45, 18, 3), Slot::name(30, 14, 2), Slot::name(815, 19, 44), Slot::name(409, 16, 22),
-    Slot::name(551, 8, 29), Slot::alias(51, 26, 20), Slot::name(750, 20, 41), Slot::name(679, 20, 37),
-    Slot::alias(199, 17, 29), Slot::alias(409, 19, 39), Slot::alias(340, 23, 36), Slot::name(155, 21, 9),
-    Slot::name(210, 16, 12), Slot::name(318, 15, 17), Slot::name(906, 16, 48), Slot::alias(0, 20, 18),
-    Slot::alias(78, 23, 21), Slot::name(300, 17, 16), Slot::name(887, 18, 47), Slot::alias(302, 19, 34),
-    Slot::name(732, 17, 40), Slot::name(771, 28, 42), Slot::name(445, 21, 24), Slot::name(141, 13, 8),
-    Slot::alias(217, 15, 30), Slot::alias(233, 15, 31), Slot::name(245, 12, 14), Slot::name(426, 18, 23),
-    Slot::name(0, 14, 0), Slot::name(0, 14, 0), Slot::name(0, 14, 0), Slot::name(0, 14, 0),
+    Slot::new(645, 13, 35), Slot::new(104, 11, 6), Slot::new(1051, 22, 23), Slot::new(700, 15, 38),
+    Slot::new(177, 15, 10), Slot::new(116, 24, 7), Slot::new(334, 20, 18), Slot::new(629, 15, 34),
+    Slot::new(584, 15, 32), Slot::new(572, 11, 31), Slot::new(467, 17, 25), Slot::new(600, 28, 33),
+    Slot::new(1192, 32, 33), Slot::new(800, 14, 43), Slot::new(1287, 24, 37), Slot::new(659, 19, 36),
+    Slot::new(193, 16, 11), Slot::new(376, 17, 20), Slot::new(505, 22, 27), Slot::new(64, 21, 4),
+    Slot::new(560, 11, 30), Slot::new(485, 19, 26), Slot::new(944, 29, 19), Slot::new(1100, 21, 25),
+    Slot::new(716, 15, 39), Slot::new(227, 17, 13), Slot::new(1025, 25, 22), Slot::new(835, 21, 45),
+    Slot::new(15, 14, 1), Slot::new(528, 22, 28), Slot::new(0, 14, 0), Slot::new(1172, 19, 32),
+    Slot::new(1074, 25, 24), Slot::new(355, 20, 19), Slot::new(857, 29, 46), Slot::new(258, 41, 15),
+    Slot::new(1245, 17, 35), Slot::new(394, 14, 21), Slot::new(1312, 19, 38), Slot::new(86, 17, 5),
+    Slot::new(45, 18, 3), Slot::new(30, 14, 2), Slot::new(815, 19, 44), Slot::new(409, 16, 22), Slot::new(551, 8, 29),
+    Slot::new(974, 26, 20), Slot::new(750, 20, 41), Slot::new(679, 20, 37), Slot::new(1122, 17, 29),
+    Slot::new(1332, 19, 39), Slot::new(1263, 23, 36), Slot::new(155, 21, 9), Slot::new(210, 16, 12),
+    Slot::new(318, 15, 17), Slot::new(906, 16, 48), Slot::new(923, 20, 18), Slot::new(1001, 23, 21),
+    Slot::new(300, 17, 16), Slot::new(887, 18, 47), Slot::new(1225, 19, 34), Slot::new(732, 17, 40),
+    Slot::new(771, 28, 42), Slot::new(445, 21, 24), Slot::new(141, 13, 8), Slot::new(1140, 15, 30),
+    Slot::new(1156, 15, 31), Slot::new(245, 12, 14), Slot::new(426, 18, 23), Slot::new(0, 14, 0), Slot::new(0, 14, 0),
+    Slot::new(0, 14, 0), Slot::new(0, 14, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 64] = [
     65519, 0, 65534, 65529, 0, 0, 0, 0, 65514, 24, 0, 10, 2, 0, 0, 0, 65532, 0, 0, 65513, 9, 0, 0, 2, 65529, 65519,
@@ -395,7 +395,7 @@ static ALIAS_ROWS: [u16; 19] = [
     18, 19, 20, 21, 22, 23, 24, 25, 29, 30, 31, 32, 33, 34, 35, 36, 37, 38, 39,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
-    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: [NAMES, ALIASES], meta: &META,
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 58, homes: 63, displacements: &NAME_DISPLACEMENTS },
 };
 

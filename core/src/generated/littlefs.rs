@@ -155,18 +155,17 @@ static MESSAGES_AT: [u32; 16] = [
     0, 115, 166, 211, 254, 372, 466, 570, 603, 650, 722, 805, 867, 979, 1046, 1100,
 ];
 static NAME_SLOTS: [Slot; 17] = [
-    Slot::name(31, 16, 2), Slot::name(138, 13, 9), Slot::name(95, 13, 6), Slot::name(179, 10, 12),
-    Slot::name(0, 15, 0), Slot::name(123, 14, 8), Slot::name(204, 10, 14), Slot::name(68, 13, 4),
-    Slot::name(82, 12, 5), Slot::name(166, 12, 11), Slot::name(190, 13, 13), Slot::name(48, 19, 3),
-    Slot::name(152, 13, 10), Slot::name(16, 14, 1), Slot::name(0, 15, 0), Slot::name(109, 13, 7),
-    Slot::name(0, 15, 0),
+    Slot::new(31, 16, 2), Slot::new(138, 13, 9), Slot::new(95, 13, 6), Slot::new(179, 10, 12), Slot::new(0, 15, 0),
+    Slot::new(123, 14, 8), Slot::new(204, 10, 14), Slot::new(68, 13, 4), Slot::new(82, 12, 5), Slot::new(166, 12, 11),
+    Slot::new(190, 13, 13), Slot::new(48, 19, 3), Slot::new(152, 13, 10), Slot::new(16, 14, 1), Slot::new(0, 15, 0),
+    Slot::new(109, 13, 7), Slot::new(0, 15, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 16] = [
     0, 65534, 65529, 65530, 5, 0, 10, 0, 65532, 0, 65528, 3, 0, 11, 10, 2,
 ];
 static ALIAS_ROWS: [u16; 0] = [];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
-    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: [NAMES, ALIASES], meta: &META,
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 60, homes: 15, displacements: &NAME_DISPLACEMENTS },
 };
 

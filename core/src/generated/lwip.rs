@@ -210,18 +210,17 @@ static MESSAGES_AT: [u32; 27] = [
     1641, 1744, 1843, 1937, 2035, 2108,
 ];
 static NAME_SLOTS: [Slot; 19] = [
-    Slot::name(159, 14, 18), Slot::name(8, 8, 1), Slot::name(233, 6, 25), Slot::name(205, 11, 22),
-    Slot::name(75, 6, 9), Slot::name(48, 8, 6), Slot::name(217, 7, 23), Slot::name(225, 7, 24),
-    Slot::name(197, 7, 21), Slot::name(108, 10, 13), Slot::name(182, 14, 20), Slot::name(24, 7, 3),
-    Slot::name(91, 8, 11), Slot::name(0, 7, 0), Slot::name(128, 11, 15), Slot::name(151, 7, 17),
-    Slot::name(174, 7, 19), Slot::name(0, 7, 0), Slot::name(0, 7, 0),
+    Slot::new(159, 14, 18), Slot::new(8, 8, 1), Slot::new(233, 6, 25), Slot::new(205, 11, 22), Slot::new(75, 6, 9),
+    Slot::new(48, 8, 6), Slot::new(217, 7, 23), Slot::new(225, 7, 24), Slot::new(197, 7, 21), Slot::new(108, 10, 13),
+    Slot::new(182, 14, 20), Slot::new(24, 7, 3), Slot::new(91, 8, 11), Slot::new(0, 7, 0), Slot::new(128, 11, 15),
+    Slot::new(151, 7, 17), Slot::new(174, 7, 19), Slot::new(0, 7, 0), Slot::new(0, 7, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 16] = [
     65534, 0, 0, 7, 0, 0, 2, 4, 0, 0, 6, 7, 65534, 65533, 0, 65535,
 ];
 static ALIAS_ROWS: [u16; 0] = [];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
-    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: [NAMES, ALIASES], meta: &META,
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0x4be7956e30a337e9, shift: 60, homes: 15, displacements: &NAME_DISPLACEMENTS },
 };
 

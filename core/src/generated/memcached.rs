@@ -487,22 +487,22 @@ static MESSAGES_AT: [u32; 66] = [
     4660, 4700, 4840, 4951, 5050, 5153,
 ];
 static NAME_SLOTS: [Slot; 64] = [
-    Slot::name(0, 17, 0), Slot::name(1596, 40, 63), Slot::name(955, 26, 39), Slot::name(1078, 18, 44),
-    Slot::name(1515, 37, 61), Slot::name(1133, 26, 46), Slot::name(1060, 17, 43), Slot::name(105, 29, 4),
-    Slot::name(1376, 22, 55), Slot::name(1353, 22, 54), Slot::name(1199, 31, 48), Slot::name(504, 22, 17),
-    Slot::name(1423, 21, 57), Slot::name(1303, 27, 52), Slot::name(1331, 21, 53), Slot::name(875, 17, 34),
-    Slot::alias(286, 35, 45), Slot::alias(0, 32, 1), Slot::name(172, 28, 6), Slot::name(651, 21, 24),
-    Slot::name(673, 29, 25), Slot::name(818, 21, 31), Slot::name(759, 35, 29), Slot::name(982, 23, 40),
-    Slot::name(619, 15, 22), Slot::name(1472, 20, 59), Slot::name(1006, 25, 41), Slot::name(795, 22, 30),
-    Slot::alias(33, 35, 3), Slot::name(261, 33, 9), Slot::name(893, 15, 35), Slot::alias(322, 38, 47),
-    Slot::alias(137, 31, 10), Slot::alias(69, 36, 5), Slot::name(1553, 42, 62), Slot::alias(106, 30, 7),
-    Slot::name(387, 22, 13), Slot::name(840, 20, 32), Slot::name(1231, 28, 49), Slot::name(1493, 21, 60),
-    Slot::name(1445, 26, 58), Slot::alias(205, 37, 14), Slot::name(596, 22, 21), Slot::name(1637, 31, 64),
-    Slot::name(740, 18, 28), Slot::name(723, 16, 27), Slot::name(939, 15, 38), Slot::name(924, 14, 37),
-    Slot::alias(243, 42, 22), Slot::name(51, 17, 2), Slot::name(1032, 27, 42), Slot::name(703, 19, 26),
-    Slot::name(1260, 26, 50), Slot::name(1287, 15, 51), Slot::name(861, 13, 33), Slot::name(909, 14, 36),
-    Slot::name(448, 30, 15), Slot::name(479, 24, 16), Slot::name(327, 23, 11), Slot::alias(169, 35, 12),
-    Slot::name(0, 17, 0), Slot::name(0, 17, 0), Slot::name(0, 17, 0), Slot::name(1399, 23, 56),
+    Slot::new(0, 17, 0), Slot::new(1596, 40, 63), Slot::new(955, 26, 39), Slot::new(1078, 18, 44),
+    Slot::new(1515, 37, 61), Slot::new(1133, 26, 46), Slot::new(1060, 17, 43), Slot::new(105, 29, 4),
+    Slot::new(1376, 22, 55), Slot::new(1353, 22, 54), Slot::new(1199, 31, 48), Slot::new(504, 22, 17),
+    Slot::new(1423, 21, 57), Slot::new(1303, 27, 52), Slot::new(1331, 21, 53), Slot::new(875, 17, 34),
+    Slot::new(1955, 35, 45), Slot::new(1669, 32, 1), Slot::new(172, 28, 6), Slot::new(651, 21, 24),
+    Slot::new(673, 29, 25), Slot::new(818, 21, 31), Slot::new(759, 35, 29), Slot::new(982, 23, 40),
+    Slot::new(619, 15, 22), Slot::new(1472, 20, 59), Slot::new(1006, 25, 41), Slot::new(795, 22, 30),
+    Slot::new(1702, 35, 3), Slot::new(261, 33, 9), Slot::new(893, 15, 35), Slot::new(1991, 38, 47),
+    Slot::new(1806, 31, 10), Slot::new(1738, 36, 5), Slot::new(1553, 42, 62), Slot::new(1775, 30, 7),
+    Slot::new(387, 22, 13), Slot::new(840, 20, 32), Slot::new(1231, 28, 49), Slot::new(1493, 21, 60),
+    Slot::new(1445, 26, 58), Slot::new(1874, 37, 14), Slot::new(596, 22, 21), Slot::new(1637, 31, 64),
+    Slot::new(740, 18, 28), Slot::new(723, 16, 27), Slot::new(939, 15, 38), Slot::new(924, 14, 37),
+    Slot::new(1912, 42, 22), Slot::new(51, 17, 2), Slot::new(1032, 27, 42), Slot::new(703, 19, 26),
+    Slot::new(1260, 26, 50), Slot::new(1287, 15, 51), Slot::new(861, 13, 33), Slot::new(909, 14, 36),
+    Slot::new(448, 30, 15), Slot::new(479, 24, 16), Slot::new(327, 23, 11), Slot::new(1838, 35, 12),
+    Slot::new(0, 17, 0), Slot::new(0, 17, 0), Slot::new(0, 17, 0), Slot::new(1399, 23, 56),
 ];
 static NAME_DISPLACEMENTS: [u16; 64] = [
     9, 1, 65504, 65520, 0, 0, 0, 20, 22, 0, 0, 65520, 0, 65529, 65522, 65509, 12, 65528, 0, 8, 2, 6, 1, 40, 65514,
@@ -513,7 +513,7 @@ static ALIAS_ROWS: [u16; 10] = [
     1, 3, 5, 7, 10, 12, 14, 22, 45, 47,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
-    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: [NAMES, ALIASES], meta: &META,
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 58, homes: 63, displacements: &NAME_DISPLACEMENTS },
 };
 

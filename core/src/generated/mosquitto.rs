@@ -339,22 +339,21 @@ static MESSAGES_AT: [u32; 44] = [
     3215, 3260, 3334,
 ];
 static NAME_SLOTS: [Slot; 61] = [
-    Slot::alias(0, 14, 6), Slot::name(401, 14, 21), Slot::name(838, 22, 41), Slot::alias(32, 14, 8),
-    Slot::alias(65, 14, 10), Slot::name(693, 13, 35), Slot::alias(119, 18, 13), Slot::name(350, 13, 18),
-    Slot::name(200, 14, 10), Slot::name(783, 30, 39), Slot::name(416, 12, 22), Slot::name(167, 14, 8),
-    Slot::name(69, 23, 3), Slot::alias(80, 16, 11), Slot::name(861, 24, 42), Slot::name(707, 16, 36),
-    Slot::name(232, 21, 12), Slot::alias(47, 17, 9), Slot::name(483, 21, 26), Slot::name(548, 15, 29),
-    Slot::name(529, 18, 28), Slot::name(505, 23, 27), Slot::name(93, 19, 4), Slot::name(292, 12, 15),
-    Slot::name(182, 17, 9), Slot::name(618, 22, 32), Slot::alias(192, 22, 17), Slot::name(24, 21, 1),
-    Slot::name(46, 22, 2), Slot::name(724, 29, 37), Slot::alias(215, 13, 18), Slot::name(254, 18, 13),
-    Slot::name(364, 19, 19), Slot::alias(97, 21, 12), Slot::alias(229, 19, 19), Slot::name(641, 26, 33),
-    Slot::alias(138, 18, 14), Slot::alias(249, 16, 20), Slot::name(449, 14, 24), Slot::name(150, 16, 7),
-    Slot::name(564, 25, 30), Slot::name(0, 23, 0), Slot::name(215, 16, 11), Slot::name(305, 21, 16),
-    Slot::alias(15, 16, 7), Slot::name(814, 23, 40), Slot::alias(157, 12, 15), Slot::name(113, 21, 5),
-    Slot::alias(266, 14, 21), Slot::alias(301, 18, 25), Slot::name(590, 27, 31), Slot::alias(281, 19, 23),
-    Slot::name(327, 22, 17), Slot::name(273, 18, 14), Slot::name(754, 28, 38), Slot::alias(170, 21, 16),
-    Slot::name(384, 16, 20), Slot::name(668, 24, 34), Slot::name(0, 23, 0), Slot::name(0, 23, 0),
-    Slot::name(0, 23, 0),
+    Slot::new(886, 14, 6), Slot::new(401, 14, 21), Slot::new(838, 22, 41), Slot::new(918, 14, 8),
+    Slot::new(951, 14, 10), Slot::new(693, 13, 35), Slot::new(1005, 18, 13), Slot::new(350, 13, 18),
+    Slot::new(200, 14, 10), Slot::new(783, 30, 39), Slot::new(416, 12, 22), Slot::new(167, 14, 8),
+    Slot::new(69, 23, 3), Slot::new(966, 16, 11), Slot::new(861, 24, 42), Slot::new(707, 16, 36),
+    Slot::new(232, 21, 12), Slot::new(933, 17, 9), Slot::new(483, 21, 26), Slot::new(548, 15, 29),
+    Slot::new(529, 18, 28), Slot::new(505, 23, 27), Slot::new(93, 19, 4), Slot::new(292, 12, 15),
+    Slot::new(182, 17, 9), Slot::new(618, 22, 32), Slot::new(1078, 22, 17), Slot::new(24, 21, 1),
+    Slot::new(46, 22, 2), Slot::new(724, 29, 37), Slot::new(1101, 13, 18), Slot::new(254, 18, 13),
+    Slot::new(364, 19, 19), Slot::new(983, 21, 12), Slot::new(1115, 19, 19), Slot::new(641, 26, 33),
+    Slot::new(1024, 18, 14), Slot::new(1135, 16, 20), Slot::new(449, 14, 24), Slot::new(150, 16, 7),
+    Slot::new(564, 25, 30), Slot::new(0, 23, 0), Slot::new(215, 16, 11), Slot::new(305, 21, 16),
+    Slot::new(901, 16, 7), Slot::new(814, 23, 40), Slot::new(1043, 12, 15), Slot::new(113, 21, 5),
+    Slot::new(1152, 14, 21), Slot::new(1187, 18, 25), Slot::new(590, 27, 31), Slot::new(1167, 19, 23),
+    Slot::new(327, 22, 17), Slot::new(273, 18, 14), Slot::new(754, 28, 38), Slot::new(1056, 21, 16),
+    Slot::new(384, 16, 20), Slot::new(668, 24, 34), Slot::new(0, 23, 0), Slot::new(0, 23, 0), Slot::new(0, 23, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 64] = [
     0, 16, 0, 65528, 0, 0, 0, 19, 0, 0, 2, 0, 65520, 0, 15, 0, 65520, 0, 0, 65529, 7, 10, 0, 65535, 13, 0, 15, 0, 20,
@@ -365,7 +364,7 @@ static ALIAS_ROWS: [u16; 18] = [
     6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 23, 25,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
-    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: [NAMES, ALIASES], meta: &META,
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 58, homes: 31, displacements: &NAME_DISPLACEMENTS },
 };
 

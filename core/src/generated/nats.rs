@@ -292,17 +292,17 @@ static MESSAGES_AT: [u32; 42] = [
     3197, 3283,
 ];
 static NAME_SLOTS: [Slot; 44] = [
-    Slot::name(389, 18, 19), Slot::name(444, 23, 22), Slot::name(283, 20, 14), Slot::name(221, 27, 11),
-    Slot::name(737, 18, 37), Slot::name(368, 20, 18), Slot::name(70, 22, 5), Slot::name(304, 20, 15),
-    Slot::name(715, 21, 36), Slot::name(598, 22, 30), Slot::name(644, 13, 32), Slot::name(0, 7, 0),
-    Slot::name(508, 14, 25), Slot::name(427, 16, 21), Slot::name(17, 19, 2), Slot::name(192, 28, 10),
-    Slot::name(468, 24, 23), Slot::name(408, 18, 20), Slot::name(108, 21, 7), Slot::name(562, 20, 28),
-    Slot::name(342, 25, 17), Slot::name(130, 29, 8), Slot::name(536, 25, 27), Slot::name(756, 20, 38),
-    Slot::name(658, 23, 33), Slot::name(325, 16, 16), Slot::name(777, 19, 39), Slot::name(621, 22, 31),
-    Slot::name(523, 12, 26), Slot::name(268, 14, 13), Slot::name(51, 18, 4), Slot::name(160, 31, 9),
-    Slot::name(701, 13, 35), Slot::name(37, 13, 3), Slot::name(493, 14, 24), Slot::name(583, 14, 29),
-    Slot::name(249, 18, 12), Slot::name(93, 14, 6), Slot::name(8, 8, 1), Slot::name(797, 21, 40),
-    Slot::name(682, 18, 34), Slot::name(0, 7, 0), Slot::name(0, 7, 0), Slot::name(0, 7, 0),
+    Slot::new(389, 18, 19), Slot::new(444, 23, 22), Slot::new(283, 20, 14), Slot::new(221, 27, 11),
+    Slot::new(737, 18, 37), Slot::new(368, 20, 18), Slot::new(70, 22, 5), Slot::new(304, 20, 15),
+    Slot::new(715, 21, 36), Slot::new(598, 22, 30), Slot::new(644, 13, 32), Slot::new(0, 7, 0),
+    Slot::new(508, 14, 25), Slot::new(427, 16, 21), Slot::new(17, 19, 2), Slot::new(192, 28, 10),
+    Slot::new(468, 24, 23), Slot::new(408, 18, 20), Slot::new(108, 21, 7), Slot::new(562, 20, 28),
+    Slot::new(342, 25, 17), Slot::new(130, 29, 8), Slot::new(536, 25, 27), Slot::new(756, 20, 38),
+    Slot::new(658, 23, 33), Slot::new(325, 16, 16), Slot::new(777, 19, 39), Slot::new(621, 22, 31),
+    Slot::new(523, 12, 26), Slot::new(268, 14, 13), Slot::new(51, 18, 4), Slot::new(160, 31, 9),
+    Slot::new(701, 13, 35), Slot::new(37, 13, 3), Slot::new(493, 14, 24), Slot::new(583, 14, 29),
+    Slot::new(249, 18, 12), Slot::new(93, 14, 6), Slot::new(8, 8, 1), Slot::new(797, 21, 40), Slot::new(682, 18, 34),
+    Slot::new(0, 7, 0), Slot::new(0, 7, 0), Slot::new(0, 7, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 32] = [
     65523, 65535, 65533, 65530, 65517, 0, 5, 0, 65533, 65529, 8, 21, 8, 20, 65535, 0, 16, 65533, 23, 65532, 2, 0, 0,
@@ -310,7 +310,7 @@ static NAME_DISPLACEMENTS: [u16; 32] = [
 ];
 static ALIAS_ROWS: [u16; 0] = [];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
-    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: [NAMES, ALIASES], meta: &META,
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 59, homes: 31, displacements: &NAME_DISPLACEMENTS },
 };
 

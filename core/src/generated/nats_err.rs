@@ -373,25 +373,25 @@ static MESSAGES_AT: [u32; 52] = [
     3087, 3172, 3254, 3316, 3366, 3436, 3506, 3558, 3624, 3704, 3795, 3881,
 ];
 static NAME_SLOTS: [Slot; 76] = [
-    Slot::alias(173, 16, 10), Slot::name(1619, 43, 38), Slot::name(2129, 12, 48), Slot::name(1192, 37, 31),
-    Slot::name(666, 53, 21), Slot::name(2164, 13, 50), Slot::alias(253, 20, 15), Slot::alias(223, 29, 13),
-    Slot::name(1136, 20, 29), Slot::name(163, 43, 6), Slot::alias(18, 14, 1), Slot::name(867, 67, 24),
-    Slot::name(1333, 92, 34), Slot::name(1753, 55, 41), Slot::name(2092, 36, 47), Slot::alias(305, 20, 18),
-    Slot::alias(205, 17, 13), Slot::name(608, 57, 20), Slot::name(720, 75, 22), Slot::alias(326, 29, 26),
-    Slot::name(207, 56, 7), Slot::name(134, 28, 5), Slot::name(24, 22, 1), Slot::name(399, 29, 13),
-    Slot::alias(389, 38, 28), Slot::name(559, 48, 19), Slot::alias(122, 21, 5), Slot::name(2142, 21, 49),
-    Slot::alias(190, 14, 11), Slot::name(373, 25, 12), Slot::alias(452, 29, 31), Slot::name(796, 70, 23),
-    Slot::name(1157, 34, 30), Slot::alias(60, 34, 3), Slot::name(1060, 38, 27), Slot::alias(482, 33, 32),
-    Slot::name(292, 32, 9), Slot::name(2032, 59, 46), Slot::name(1267, 65, 33), Slot::name(535, 23, 18),
-    Slot::name(519, 15, 17), Slot::name(1099, 36, 28), Slot::name(1551, 67, 37), Slot::name(325, 16, 10),
-    Slot::name(264, 27, 8), Slot::alias(144, 28, 6), Slot::name(1893, 55, 44), Slot::name(1853, 39, 43),
-    Slot::name(1696, 56, 40), Slot::name(935, 89, 25), Slot::alias(33, 26, 2), Slot::name(75, 30, 3),
-    Slot::alias(95, 26, 4), Slot::name(1490, 60, 36), Slot::name(480, 38, 16), Slot::alias(516, 29, 33),
-    Slot::alias(356, 32, 27), Slot::name(1230, 36, 32), Slot::name(0, 23, 0), Slot::name(1949, 82, 45),
-    Slot::name(1663, 32, 39), Slot::name(456, 23, 15), Slot::name(1809, 43, 42), Slot::name(429, 26, 14),
-    Slot::name(47, 27, 2), Slot::name(1426, 63, 35), Slot::alias(274, 30, 16), Slot::name(106, 27, 4),
-    Slot::alias(0, 17, 0), Slot::alias(428, 23, 30), Slot::name(1025, 34, 26), Slot::name(0, 23, 0),
-    Slot::name(0, 23, 0), Slot::name(0, 23, 0), Slot::name(342, 30, 11), Slot::name(0, 23, 0),
+    Slot::new(2351, 16, 10), Slot::new(1619, 43, 38), Slot::new(2129, 12, 48), Slot::new(1192, 37, 31),
+    Slot::new(666, 53, 21), Slot::new(2164, 13, 50), Slot::new(2431, 20, 15), Slot::new(2401, 29, 13),
+    Slot::new(1136, 20, 29), Slot::new(163, 43, 6), Slot::new(2196, 14, 1), Slot::new(867, 67, 24),
+    Slot::new(1333, 92, 34), Slot::new(1753, 55, 41), Slot::new(2092, 36, 47), Slot::new(2483, 20, 18),
+    Slot::new(2383, 17, 13), Slot::new(608, 57, 20), Slot::new(720, 75, 22), Slot::new(2504, 29, 26),
+    Slot::new(207, 56, 7), Slot::new(134, 28, 5), Slot::new(24, 22, 1), Slot::new(399, 29, 13),
+    Slot::new(2567, 38, 28), Slot::new(559, 48, 19), Slot::new(2300, 21, 5), Slot::new(2142, 21, 49),
+    Slot::new(2368, 14, 11), Slot::new(373, 25, 12), Slot::new(2630, 29, 31), Slot::new(796, 70, 23),
+    Slot::new(1157, 34, 30), Slot::new(2238, 34, 3), Slot::new(1060, 38, 27), Slot::new(2660, 33, 32),
+    Slot::new(292, 32, 9), Slot::new(2032, 59, 46), Slot::new(1267, 65, 33), Slot::new(535, 23, 18),
+    Slot::new(519, 15, 17), Slot::new(1099, 36, 28), Slot::new(1551, 67, 37), Slot::new(325, 16, 10),
+    Slot::new(264, 27, 8), Slot::new(2322, 28, 6), Slot::new(1893, 55, 44), Slot::new(1853, 39, 43),
+    Slot::new(1696, 56, 40), Slot::new(935, 89, 25), Slot::new(2211, 26, 2), Slot::new(75, 30, 3),
+    Slot::new(2273, 26, 4), Slot::new(1490, 60, 36), Slot::new(480, 38, 16), Slot::new(2694, 29, 33),
+    Slot::new(2534, 32, 27), Slot::new(1230, 36, 32), Slot::new(0, 23, 0), Slot::new(1949, 82, 45),
+    Slot::new(1663, 32, 39), Slot::new(456, 23, 15), Slot::new(1809, 43, 42), Slot::new(429, 26, 14),
+    Slot::new(47, 27, 2), Slot::new(1426, 63, 35), Slot::new(2452, 30, 16), Slot::new(106, 27, 4),
+    Slot::new(2178, 17, 0), Slot::new(2606, 23, 30), Slot::new(1025, 34, 26), Slot::new(0, 23, 0),
+    Slot::new(0, 23, 0), Slot::new(0, 23, 0), Slot::new(342, 30, 11), Slot::new(0, 23, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 64] = [
     65525, 6, 65504, 29, 65519, 65515, 65530, 0, 4, 0, 27, 65524, 16, 20, 65531, 4, 0, 0, 23, 0, 9, 65521, 36, 29, 54,
@@ -402,7 +402,7 @@ static ALIAS_ROWS: [u16; 21] = [
     0, 1, 2, 3, 4, 5, 6, 10, 11, 13, 13, 15, 16, 18, 26, 27, 28, 30, 31, 32, 33,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
-    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: [NAMES, ALIASES], meta: &META,
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0x2e2b795f2d10fd85, shift: 58, homes: 63, displacements: &NAME_DISPLACEMENTS },
 };
 

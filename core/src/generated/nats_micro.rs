@@ -268,15 +268,14 @@ static MESSAGES_AT: [u32; 35] = [
     1653, 1748, 1837, 1931, 2024, 2112, 2207, 2292, 2379, 2463, 2547, 2635, 2737,
 ];
 static NAME_SLOTS: [Slot; 37] = [
-    Slot::name(296, 3, 29), Slot::name(0, 16, 0), Slot::name(288, 3, 27), Slot::name(260, 3, 20),
-    Slot::name(79, 10, 5), Slot::name(43, 14, 3), Slot::name(187, 22, 11), Slot::name(252, 3, 18),
-    Slot::name(58, 20, 4), Slot::name(248, 3, 17), Slot::name(90, 18, 6), Slot::name(284, 3, 26),
-    Slot::name(280, 3, 25), Slot::name(300, 3, 30), Slot::name(30, 12, 2), Slot::name(109, 14, 7),
-    Slot::name(276, 3, 24), Slot::name(304, 3, 31), Slot::name(292, 3, 28), Slot::name(268, 3, 22),
-    Slot::name(210, 21, 12), Slot::name(144, 19, 9), Slot::name(17, 12, 1), Slot::name(312, 3, 33),
-    Slot::name(256, 3, 19), Slot::name(272, 3, 23), Slot::name(124, 19, 8), Slot::name(232, 3, 13),
-    Slot::name(308, 3, 32), Slot::name(236, 3, 14), Slot::name(264, 3, 21), Slot::name(240, 3, 15),
-    Slot::name(164, 22, 10), Slot::name(0, 16, 0), Slot::name(0, 16, 0), Slot::name(0, 16, 0), Slot::name(244, 3, 16),
+    Slot::new(296, 3, 29), Slot::new(0, 16, 0), Slot::new(288, 3, 27), Slot::new(260, 3, 20), Slot::new(79, 10, 5),
+    Slot::new(43, 14, 3), Slot::new(187, 22, 11), Slot::new(252, 3, 18), Slot::new(58, 20, 4), Slot::new(248, 3, 17),
+    Slot::new(90, 18, 6), Slot::new(284, 3, 26), Slot::new(280, 3, 25), Slot::new(300, 3, 30), Slot::new(30, 12, 2),
+    Slot::new(109, 14, 7), Slot::new(276, 3, 24), Slot::new(304, 3, 31), Slot::new(292, 3, 28), Slot::new(268, 3, 22),
+    Slot::new(210, 21, 12), Slot::new(144, 19, 9), Slot::new(17, 12, 1), Slot::new(312, 3, 33), Slot::new(256, 3, 19),
+    Slot::new(272, 3, 23), Slot::new(124, 19, 8), Slot::new(232, 3, 13), Slot::new(308, 3, 32), Slot::new(236, 3, 14),
+    Slot::new(264, 3, 21), Slot::new(240, 3, 15), Slot::new(164, 22, 10), Slot::new(0, 16, 0), Slot::new(0, 16, 0),
+    Slot::new(0, 16, 0), Slot::new(244, 3, 16),
 ];
 static NAME_DISPLACEMENTS: [u16; 32] = [
     25, 65532, 65527, 7, 0, 0, 3, 0, 65533, 0, 2, 0, 28, 0, 1, 24, 0, 6, 0, 65533, 0, 0, 0, 14, 0, 0, 65532, 0, 0, 10,
@@ -284,7 +283,7 @@ static NAME_DISPLACEMENTS: [u16; 32] = [
 ];
 static ALIAS_ROWS: [u16; 0] = [];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
-    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: [NAMES, ALIASES], meta: &META,
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 59, homes: 31, displacements: &NAME_DISPLACEMENTS },
 };
 

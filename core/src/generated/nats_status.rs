@@ -363,17 +363,16 @@ static MESSAGES_AT: [u32; 54] = [
     2610, 2687, 2727, 2795, 2868, 2932, 3008, 3067, 3162, 3256, 3340, 3457, 3516,
 ];
 static NAME_SLOTS: [Slot; 14] = [
-    Slot::name(0, 15, 0), Slot::name(194, 15, 16), Slot::name(48, 10, 3), Slot::name(584, 17, 47),
-    Slot::name(664, 13, 51), Slot::name(370, 8, 27), Slot::name(487, 19, 40), Slot::name(563, 6, 44),
-    Slot::name(620, 21, 49), Slot::name(70, 11, 5), Slot::name(527, 17, 42), Slot::name(154, 9, 12),
-    Slot::name(0, 15, 0), Slot::name(0, 15, 0),
+    Slot::new(0, 15, 0), Slot::new(194, 15, 16), Slot::new(48, 10, 3), Slot::new(584, 17, 47), Slot::new(664, 13, 51),
+    Slot::new(370, 8, 27), Slot::new(487, 19, 40), Slot::new(563, 6, 44), Slot::new(620, 21, 49),
+    Slot::new(70, 11, 5), Slot::new(527, 17, 42), Slot::new(154, 9, 12), Slot::new(0, 15, 0), Slot::new(0, 15, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 16] = [
     65533, 0, 0, 0, 3, 0, 0, 6, 8, 7, 6, 0, 0, 2, 8, 0,
 ];
 static ALIAS_ROWS: [u16; 0] = [];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
-    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: [NAMES, ALIASES], meta: &META,
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 60, homes: 7, displacements: &NAME_DISPLACEMENTS },
 };
 

@@ -207,16 +207,16 @@ static MESSAGES_AT: [u32; 23] = [
     1622,
 ];
 static NAME_SLOTS: [Slot; 39] = [
-    Slot::name(186, 31, 7), Slot::name(544, 18, 20), Slot::name(277, 28, 10), Slot::name(107, 26, 4),
-    Slot::name(331, 18, 12), Slot::alias(233, 24, 15), Slot::name(375, 30, 14), Slot::alias(386, 17, 21),
-    Slot::name(23, 25, 1), Slot::name(516, 27, 19), Slot::alias(136, 24, 11), Slot::name(459, 32, 17),
-    Slot::alias(27, 28, 3), Slot::alias(82, 22, 5), Slot::alias(284, 31, 17), Slot::name(563, 18, 21),
-    Slot::alias(56, 25, 4), Slot::alias(258, 25, 16), Slot::alias(0, 26, 2), Slot::alias(316, 22, 18),
-    Slot::name(0, 22, 0), Slot::name(134, 23, 5), Slot::name(406, 25, 15), Slot::alias(339, 28, 19),
-    Slot::name(350, 24, 13), Slot::name(49, 27, 2), Slot::alias(179, 23, 13), Slot::alias(161, 17, 12),
-    Slot::alias(105, 30, 9), Slot::name(432, 26, 16), Slot::alias(368, 17, 20), Slot::name(158, 27, 6),
-    Slot::name(492, 23, 18), Slot::alias(203, 29, 14), Slot::name(77, 29, 3), Slot::name(218, 27, 8),
-    Slot::name(0, 22, 0), Slot::name(0, 22, 0), Slot::name(0, 22, 0),
+    Slot::new(186, 31, 7), Slot::new(544, 18, 20), Slot::new(277, 28, 10), Slot::new(107, 26, 4),
+    Slot::new(331, 18, 12), Slot::new(815, 24, 15), Slot::new(375, 30, 14), Slot::new(968, 17, 21),
+    Slot::new(23, 25, 1), Slot::new(516, 27, 19), Slot::new(718, 24, 11), Slot::new(459, 32, 17),
+    Slot::new(609, 28, 3), Slot::new(664, 22, 5), Slot::new(866, 31, 17), Slot::new(563, 18, 21),
+    Slot::new(638, 25, 4), Slot::new(840, 25, 16), Slot::new(582, 26, 2), Slot::new(898, 22, 18), Slot::new(0, 22, 0),
+    Slot::new(134, 23, 5), Slot::new(406, 25, 15), Slot::new(921, 28, 19), Slot::new(350, 24, 13),
+    Slot::new(49, 27, 2), Slot::new(761, 23, 13), Slot::new(743, 17, 12), Slot::new(687, 30, 9),
+    Slot::new(432, 26, 16), Slot::new(950, 17, 20), Slot::new(158, 27, 6), Slot::new(492, 23, 18),
+    Slot::new(785, 29, 14), Slot::new(77, 29, 3), Slot::new(218, 27, 8), Slot::new(0, 22, 0), Slot::new(0, 22, 0),
+    Slot::new(0, 22, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 32] = [
     7, 6, 0, 65526, 65527, 9, 3, 0, 0, 65528, 19, 65532, 0, 0, 2, 1, 0, 0, 0, 0, 65527, 18, 0, 9, 0, 19, 0, 3, 22, 35,
@@ -226,7 +226,7 @@ static ALIAS_ROWS: [u16; 16] = [
     2, 3, 4, 5, 9, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
-    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: [NAMES, ALIASES], meta: &META,
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 59, homes: 31, displacements: &NAME_DISPLACEMENTS },
 };
 

@@ -281,16 +281,16 @@ static MESSAGES_AT: [u32; 37] = [
     1642, 1711, 1818, 1886, 2000, 2093, 2172, 2246, 2334, 2407, 2515, 2580, 2691, 2781, 2873, 2949,
 ];
 static NAME_SLOTS: [Slot; 40] = [
-    Slot::name(361, 18, 19), Slot::name(567, 14, 30), Slot::name(143, 18, 9), Slot::name(0, 8, 0),
-    Slot::name(257, 25, 15), Slot::name(18, 14, 2), Slot::alias(116, 25, 9), Slot::alias(64, 25, 5),
-    Slot::name(181, 16, 11), Slot::alias(90, 25, 7), Slot::alias(386, 25, 28), Slot::alias(286, 20, 21),
-    Slot::name(649, 12, 34), Slot::name(215, 20, 13), Slot::name(105, 18, 7), Slot::name(413, 17, 22),
-    Slot::name(309, 25, 17), Slot::alias(16, 21, 2), Slot::alias(362, 23, 26), Slot::alias(166, 27, 13),
-    Slot::name(597, 25, 32), Slot::alias(412, 21, 30), Slot::name(495, 16, 26), Slot::name(449, 22, 24),
-    Slot::name(399, 13, 21), Slot::alias(434, 19, 34), Slot::name(529, 18, 28), Slot::name(48, 18, 4),
-    Slot::alias(307, 24, 22), Slot::alias(0, 15, 0), Slot::alias(227, 32, 17), Slot::alias(194, 32, 15),
-    Slot::alias(332, 29, 24), Slot::alias(260, 25, 19), Slot::alias(142, 23, 11), Slot::alias(38, 25, 4),
-    Slot::name(67, 18, 5), Slot::name(0, 8, 0), Slot::name(0, 8, 0), Slot::name(0, 8, 0),
+    Slot::new(361, 18, 19), Slot::new(567, 14, 30), Slot::new(143, 18, 9), Slot::new(0, 8, 0), Slot::new(257, 25, 15),
+    Slot::new(18, 14, 2), Slot::new(791, 25, 9), Slot::new(739, 25, 5), Slot::new(181, 16, 11), Slot::new(765, 25, 7),
+    Slot::new(1061, 25, 28), Slot::new(961, 20, 21), Slot::new(649, 12, 34), Slot::new(215, 20, 13),
+    Slot::new(105, 18, 7), Slot::new(413, 17, 22), Slot::new(309, 25, 17), Slot::new(691, 21, 2),
+    Slot::new(1037, 23, 26), Slot::new(841, 27, 13), Slot::new(597, 25, 32), Slot::new(1087, 21, 30),
+    Slot::new(495, 16, 26), Slot::new(449, 22, 24), Slot::new(399, 13, 21), Slot::new(1109, 19, 34),
+    Slot::new(529, 18, 28), Slot::new(48, 18, 4), Slot::new(982, 24, 22), Slot::new(675, 15, 0),
+    Slot::new(902, 32, 17), Slot::new(869, 32, 15), Slot::new(1007, 29, 24), Slot::new(935, 25, 19),
+    Slot::new(817, 23, 11), Slot::new(713, 25, 4), Slot::new(67, 18, 5), Slot::new(0, 8, 0), Slot::new(0, 8, 0),
+    Slot::new(0, 8, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 32] = [
     0, 1, 0, 65529, 65526, 0, 65531, 2, 65526, 0, 8, 7, 9, 65535, 1, 6, 0, 0, 13, 22, 19, 0, 24, 8, 23, 16, 8, 0, 0,
@@ -300,7 +300,7 @@ static ALIAS_ROWS: [u16; 18] = [
     0, 2, 4, 5, 7, 9, 11, 13, 15, 17, 19, 21, 22, 24, 26, 28, 30, 34,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
-    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: [NAMES, ALIASES], meta: &META,
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 59, homes: 31, displacements: &NAME_DISPLACEMENTS },
 };
 

@@ -233,20 +233,19 @@ static MESSAGES_AT: [u32; 26] = [
     1802, 1868, 1953, 2066, 2172,
 ];
 static NAME_SLOTS: [Slot; 27] = [
-    Slot::name(19, 10, 2), Slot::name(237, 17, 16), Slot::name(0, 7, 0), Slot::name(255, 9, 17),
-    Slot::name(276, 13, 19), Slot::name(30, 16, 3), Slot::name(290, 12, 20), Slot::name(112, 19, 8),
-    Slot::name(321, 12, 22), Slot::name(47, 21, 4), Slot::name(194, 13, 13), Slot::name(69, 12, 5),
-    Slot::name(165, 15, 11), Slot::name(225, 11, 15), Slot::name(265, 10, 18), Slot::name(208, 16, 14),
-    Slot::name(8, 10, 1), Slot::name(334, 12, 23), Slot::name(97, 14, 7), Slot::name(181, 12, 12),
-    Slot::name(82, 14, 6), Slot::name(146, 18, 10), Slot::name(303, 17, 21), Slot::name(347, 10, 24),
-    Slot::name(132, 13, 9), Slot::name(0, 7, 0), Slot::name(0, 7, 0),
+    Slot::new(19, 10, 2), Slot::new(237, 17, 16), Slot::new(0, 7, 0), Slot::new(255, 9, 17), Slot::new(276, 13, 19),
+    Slot::new(30, 16, 3), Slot::new(290, 12, 20), Slot::new(112, 19, 8), Slot::new(321, 12, 22), Slot::new(47, 21, 4),
+    Slot::new(194, 13, 13), Slot::new(69, 12, 5), Slot::new(165, 15, 11), Slot::new(225, 11, 15),
+    Slot::new(265, 10, 18), Slot::new(208, 16, 14), Slot::new(8, 10, 1), Slot::new(334, 12, 23), Slot::new(97, 14, 7),
+    Slot::new(181, 12, 12), Slot::new(82, 14, 6), Slot::new(146, 18, 10), Slot::new(303, 17, 21),
+    Slot::new(347, 10, 24), Slot::new(132, 13, 9), Slot::new(0, 7, 0), Slot::new(0, 7, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 32] = [
     0, 65532, 65531, 0, 0, 4, 0, 2, 0, 0, 0, 0, 0, 0, 6, 0, 5, 0, 0, 10, 65535, 4, 0, 2, 0, 0, 15, 3, 0, 11, 0, 6,
 ];
 static ALIAS_ROWS: [u16; 0] = [];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
-    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: [NAMES, ALIASES], meta: &META,
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 59, homes: 15, displacements: &NAME_DISPLACEMENTS },
 };
 

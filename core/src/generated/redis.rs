@@ -488,19 +488,19 @@ static MESSAGES_AT: [u32; 70] = [
     4872, 4977, 5064, 5170, 5236, 5288, 5351, 5420, 5485, 5573,
 ];
 static NAME_SLOTS: [Slot; 51] = [
-    Slot::name(325, 6, 55), Slot::name(175, 8, 37), Slot::name(440, 5, 68), Slot::name(382, 9, 62),
-    Slot::name(270, 10, 49), Slot::name(243, 8, 45), Slot::alias(20, 17, 35), Slot::alias(168, 13, 61),
-    Slot::name(332, 5, 56), Slot::name(192, 4, 39), Slot::name(208, 7, 41), Slot::name(392, 10, 63),
-    Slot::name(373, 8, 61), Slot::alias(182, 21, 62), Slot::alias(159, 8, 60), Slot::alias(38, 13, 37),
-    Slot::name(363, 5, 59), Slot::name(197, 10, 40), Slot::name(422, 8, 66), Slot::name(289, 9, 51),
-    Slot::name(184, 7, 38), Slot::name(317, 7, 54), Slot::name(431, 8, 67), Slot::alias(85, 13, 45),
-    Slot::name(216, 10, 42), Slot::alias(148, 10, 59), Slot::name(144, 6, 33), Slot::name(403, 6, 64),
-    Slot::name(369, 3, 60), Slot::name(338, 12, 57), Slot::name(0, 3, 0), Slot::alias(131, 16, 58),
-    Slot::name(281, 7, 50), Slot::name(299, 7, 52), Slot::alias(69, 15, 42), Slot::name(151, 9, 34),
-    Slot::alias(52, 16, 38), Slot::name(252, 3, 46), Slot::name(410, 11, 65), Slot::alias(116, 14, 48),
-    Slot::name(351, 11, 58), Slot::name(307, 9, 53), Slot::name(227, 7, 43), Slot::name(124, 9, 31),
-    Slot::alias(99, 16, 46), Slot::alias(0, 19, 34), Slot::name(260, 9, 48), Slot::name(161, 6, 35),
-    Slot::name(0, 3, 0), Slot::name(0, 3, 0), Slot::name(0, 3, 0),
+    Slot::new(325, 6, 55), Slot::new(175, 8, 37), Slot::new(440, 5, 68), Slot::new(382, 9, 62),
+    Slot::new(270, 10, 49), Slot::new(243, 8, 45), Slot::new(466, 17, 35), Slot::new(614, 13, 61),
+    Slot::new(332, 5, 56), Slot::new(192, 4, 39), Slot::new(208, 7, 41), Slot::new(392, 10, 63),
+    Slot::new(373, 8, 61), Slot::new(628, 21, 62), Slot::new(605, 8, 60), Slot::new(484, 13, 37),
+    Slot::new(363, 5, 59), Slot::new(197, 10, 40), Slot::new(422, 8, 66), Slot::new(289, 9, 51),
+    Slot::new(184, 7, 38), Slot::new(317, 7, 54), Slot::new(431, 8, 67), Slot::new(531, 13, 45),
+    Slot::new(216, 10, 42), Slot::new(594, 10, 59), Slot::new(144, 6, 33), Slot::new(403, 6, 64),
+    Slot::new(369, 3, 60), Slot::new(338, 12, 57), Slot::new(0, 3, 0), Slot::new(577, 16, 58), Slot::new(281, 7, 50),
+    Slot::new(299, 7, 52), Slot::new(515, 15, 42), Slot::new(151, 9, 34), Slot::new(498, 16, 38),
+    Slot::new(252, 3, 46), Slot::new(410, 11, 65), Slot::new(562, 14, 48), Slot::new(351, 11, 58),
+    Slot::new(307, 9, 53), Slot::new(227, 7, 43), Slot::new(124, 9, 31), Slot::new(545, 16, 46),
+    Slot::new(446, 19, 34), Slot::new(260, 9, 48), Slot::new(161, 6, 35), Slot::new(0, 3, 0), Slot::new(0, 3, 0),
+    Slot::new(0, 3, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 64] = [
     11, 18, 14, 65527, 0, 7, 21, 0, 65530, 0, 0, 65530, 0, 3, 0, 0, 17, 65525, 27, 1, 0, 0, 33, 0, 65519, 0, 11,
@@ -511,7 +511,7 @@ static ALIAS_ROWS: [u16; 13] = [
     34, 35, 37, 38, 42, 45, 46, 48, 58, 59, 60, 61, 62,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
-    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: [NAMES, ALIASES], meta: &META,
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 58, homes: 31, displacements: &NAME_DISPLACEMENTS },
 };
 

@@ -342,25 +342,24 @@ static MESSAGES_AT: [u32; 39] = [
     1987, 2053, 2174, 2246, 2340, 2403, 2485, 2561, 2679, 2765, 2862, 2962, 3063, 3191, 3296, 3408, 3484, 3590,
 ];
 static NAME_SLOTS: [Slot; 74] = [
-    Slot::alias(513, 12, 35), Slot::alias(491, 21, 33), Slot::alias(300, 7, 20), Slot::alias(144, 13, 8),
-    Slot::alias(391, 13, 27), Slot::name(55, 16, 3), Slot::alias(423, 14, 29), Slot::name(284, 8, 21),
-    Slot::name(173, 10, 12), Slot::alias(318, 19, 22), Slot::name(525, 2, 36), Slot::alias(158, 8, 9),
-    Slot::alias(456, 15, 31), Slot::name(72, 14, 4), Slot::name(154, 7, 10), Slot::alias(243, 11, 16),
-    Slot::alias(255, 24, 17), Slot::alias(167, 8, 10), Slot::alias(292, 7, 19), Slot::alias(131, 12, 7),
-    Slot::alias(280, 11, 18), Slot::name(12, 13, 1), Slot::name(390, 16, 28), Slot::alias(43, 33, 2),
-    Slot::name(421, 16, 30), Slot::alias(438, 17, 30), Slot::name(224, 10, 16), Slot::alias(77, 17, 3),
-    Slot::alias(217, 15, 14), Slot::alias(106, 24, 6), Slot::alias(358, 18, 24), Slot::name(235, 23, 17),
-    Slot::name(471, 20, 33), Slot::name(26, 28, 2), Slot::name(133, 12, 8), Slot::name(377, 12, 27),
-    Slot::name(270, 6, 19), Slot::name(407, 13, 29), Slot::alias(405, 17, 28), Slot::alias(526, 3, 36),
-    Slot::name(293, 18, 22), Slot::name(438, 14, 31), Slot::alias(95, 10, 5), Slot::name(146, 7, 9),
-    Slot::name(184, 15, 13), Slot::name(0, 11, 0), Slot::name(312, 18, 23), Slot::name(121, 11, 7),
-    Slot::name(277, 6, 20), Slot::name(259, 10, 18), Slot::name(215, 8, 15), Slot::alias(472, 18, 32),
-    Slot::name(97, 23, 6), Slot::name(364, 12, 26), Slot::name(162, 10, 11), Slot::alias(0, 12, 0),
-    Slot::alias(13, 29, 2), Slot::name(87, 9, 5), Slot::alias(200, 16, 13), Slot::name(331, 17, 24),
-    Slot::name(349, 14, 25), Slot::name(453, 17, 32), Slot::alias(377, 13, 26), Slot::alias(188, 11, 12),
-    Slot::alias(308, 9, 21), Slot::alias(176, 11, 11), Slot::name(513, 11, 35), Slot::name(200, 14, 14),
-    Slot::alias(233, 9, 15), Slot::alias(338, 19, 23), Slot::name(0, 11, 0), Slot::name(0, 11, 0),
-    Slot::name(0, 11, 0), Slot::name(0, 11, 0),
+    Slot::new(1044, 12, 35), Slot::new(1022, 21, 33), Slot::new(831, 7, 20), Slot::new(675, 13, 8),
+    Slot::new(922, 13, 27), Slot::new(55, 16, 3), Slot::new(954, 14, 29), Slot::new(284, 8, 21),
+    Slot::new(173, 10, 12), Slot::new(849, 19, 22), Slot::new(525, 2, 36), Slot::new(689, 8, 9),
+    Slot::new(987, 15, 31), Slot::new(72, 14, 4), Slot::new(154, 7, 10), Slot::new(774, 11, 16),
+    Slot::new(786, 24, 17), Slot::new(698, 8, 10), Slot::new(823, 7, 19), Slot::new(662, 12, 7),
+    Slot::new(811, 11, 18), Slot::new(12, 13, 1), Slot::new(390, 16, 28), Slot::new(574, 33, 2),
+    Slot::new(421, 16, 30), Slot::new(969, 17, 30), Slot::new(224, 10, 16), Slot::new(608, 17, 3),
+    Slot::new(748, 15, 14), Slot::new(637, 24, 6), Slot::new(889, 18, 24), Slot::new(235, 23, 17),
+    Slot::new(471, 20, 33), Slot::new(26, 28, 2), Slot::new(133, 12, 8), Slot::new(377, 12, 27),
+    Slot::new(270, 6, 19), Slot::new(407, 13, 29), Slot::new(936, 17, 28), Slot::new(1057, 3, 36),
+    Slot::new(293, 18, 22), Slot::new(438, 14, 31), Slot::new(626, 10, 5), Slot::new(146, 7, 9),
+    Slot::new(184, 15, 13), Slot::new(0, 11, 0), Slot::new(312, 18, 23), Slot::new(121, 11, 7), Slot::new(277, 6, 20),
+    Slot::new(259, 10, 18), Slot::new(215, 8, 15), Slot::new(1003, 18, 32), Slot::new(97, 23, 6),
+    Slot::new(364, 12, 26), Slot::new(162, 10, 11), Slot::new(531, 12, 0), Slot::new(544, 29, 2), Slot::new(87, 9, 5),
+    Slot::new(731, 16, 13), Slot::new(331, 17, 24), Slot::new(349, 14, 25), Slot::new(453, 17, 32),
+    Slot::new(908, 13, 26), Slot::new(719, 11, 12), Slot::new(839, 9, 21), Slot::new(707, 11, 11),
+    Slot::new(513, 11, 35), Slot::new(200, 14, 14), Slot::new(764, 9, 15), Slot::new(869, 19, 23),
+    Slot::new(0, 11, 0), Slot::new(0, 11, 0), Slot::new(0, 11, 0), Slot::new(0, 11, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 64] = [
     65524, 65502, 65502, 65502, 65523, 2, 5, 65522, 65535, 65500, 65525, 65518, 0, 0, 22, 65518, 31, 0, 65533, 0, 7,
@@ -372,7 +371,7 @@ static ALIAS_ROWS: [u16; 34] = [
     33, 35, 36,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
-    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: [NAMES, ALIASES], meta: &META,
+    halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 58, homes: 63, displacements: &NAME_DISPLACEMENTS },
 };
 

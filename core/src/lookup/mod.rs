@@ -94,8 +94,8 @@ impl Domain {
         let Some(index) = columns::name_index(self) else {
             return Some(registered(self)?.by_name(name)?.code());
         };
-        let (native, context) = index.code(name)?;
-        Some(Code::new(self, native).in_context(context))
+        let (_, row) = index.find(name)?;
+        Some(Code::new(self, row.native).in_context(row.context))
     }
 }
 

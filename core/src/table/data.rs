@@ -110,9 +110,9 @@ impl Table {
 /// What is kept of a row beside its strings.
 #[derive(Clone, Copy)]
 pub struct Meta {
-    pub(super) native: i32,
+    pub(crate) native: i32,
     pub(super) verdict: Verdict,
-    pub(super) context: u16,
+    pub(crate) context: u16,
     pub(super) status: u16,
     pub(super) raised_as: u16,
     pub(super) errno: Errno,

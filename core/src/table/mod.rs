@@ -114,7 +114,7 @@ impl Table {
     pub fn by_name(&'static self, name: impl AsRef<[u8]>) -> Option<Row> {
         let name = name.as_ref();
         let id = match &self.0.indexes {
-            Some(indexes) => indexes.names.row(name)?,
+            Some(indexes) => indexes.names.find(name)?.0,
             None => self.0.declared.iter().position(|row| row.is_named(name))? as u16,
         };
         Some(self.row_at(id))

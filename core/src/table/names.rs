@@ -14,8 +14,10 @@ pub struct NameIndex {
     pub slots: &'static [Slot],
     /// The row of each alias, in the order of the aliases' strings.
     pub alias_rows: &'static [u16],
-    /// The names of the rows, and the aliases. They are separate so that printing a name links no aliases.
-    pub strings: [Strings; 2],
+    /// The names of the rows.
+    pub names: Strings,
+    /// The aliases. They are separate so that printing a name does not link them.
+    pub aliases: Strings,
     /// The rows.
     pub meta: &'static [Meta],
 }
@@ -23,41 +25,43 @@ pub struct NameIndex {
 /// The location of a name or an alias, and its row.
 #[derive(Clone, Copy)]
 pub struct Slot {
-    /// Twice the offset of the first byte, plus 1 for an alias.
+    /// The offset of the first byte, as if the aliases followed the names.
     start: u32,
     len: u16,
     row: u16,
 }
 
 impl Slot {
-    /// Creates the slot of a name. The generated source calls this.
+    /// Creates a slot. The generated source calls this.
     #[must_use]
-    pub const fn name(start: u32, len: u16, row: u16) -> Slot {
-        Slot { start: start << 1, len, row }
-    }
-
-    /// Creates the slot of an alias. The generated source calls this.
-    #[must_use]
-    pub const fn alias(start: u32, len: u16, row: u16) -> Slot {
-        Slot { start: start << 1 | 1, len, row }
+    pub const fn new(start: u32, len: u16, row: u16) -> Slot {
+        Slot { start, len, row }
     }
 }
 
 impl NameIndex {
-    /// Returns the row with this name or alias.
+    /// Returns the index and the data of the row with this name or alias.
     #[inline(always)]
-    pub(crate) fn row(&self, name: &[u8]) -> Option<u16> {
+    pub(crate) fn find(&self, name: &[u8]) -> Option<(u16, &'static Meta)> {
         let slot = self.perfect.slot(sum(name, self.halvings));
         // An unknown name may hash past the end. Clamping avoids a branch that would be mispredicted.
-        let slot = self.slots.get(slot.min(self.slots.len().wrapping_sub(1)))?;
-        let (strings, start) = (&self.strings[slot.start as usize & 1], slot.start >> 1);
-        strings.holds(start, slot.len, name).then_some(slot.row)
+        let slot = self.slots.get(slot.min(self.slots.len().checked_sub(1)?))?;
+        if usize::from(slot.len) != name.len() {
+            return None;
+        }
+        let meta = self.meta.get(usize::from(slot.row))?;
+        let start = slot.start as usize;
+        let found = match self.names.bytes().get(start..start.wrapping_add(name.len())) {
+            Some(candidate) => candidate == name,
+            None => self.is_alias(start, name),
+        };
+        found.then_some((slot.row, meta))
     }
 
-    /// Returns the number and the context of the row with this name or alias.
-    #[inline(always)]
-    pub(crate) fn code(&self, name: &[u8]) -> Option<(i32, u16)> {
-        self.meta.get(usize::from(self.row(name)?)).map(|row| (row.native, row.context))
+    #[cold]
+    fn is_alias(&self, start: usize, name: &[u8]) -> bool {
+        let rest = self.aliases.bytes().get(start.wrapping_sub(self.names.bytes().len())..);
+        rest.is_some_and(|rest| rest.starts_with(name))
     }
 }
 

@@ -119,7 +119,7 @@ impl Row {
     pub fn aliases_with_nul(&self) -> impl Iterator<Item = &'static str> + Clone {
         let Row { table, id } = *self;
         table.0.indexes.iter().flat_map(move |indexes| {
-            let ([_, aliases], rows) = (&indexes.names.strings, indexes.names.alias_rows);
+            let (aliases, rows) = (&indexes.names.aliases, indexes.names.alias_rows);
             let range = rows.partition_point(|row| *row < id)..rows.partition_point(|row| *row <= id);
             range.map(|alias| aliases.with_nul(alias))
         })

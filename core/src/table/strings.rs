@@ -37,15 +37,10 @@ impl Strings {
         Strings { text, starts }
     }
 
-    /// Whether `string` is the one of `len` bytes that starts at `start`.
+    /// All the strings, each followed by a NUL.
     #[inline]
-    #[must_use]
-    pub(crate) fn holds(&self, start: u32, len: u16, string: &[u8]) -> bool {
-        if string.len() != len as usize {
-            return false;
-        }
-        let start = start as usize;
-        self.text.as_bytes().get(start..start.wrapping_add(len as usize)) == Some(string)
+    pub(crate) const fn bytes(&self) -> &'static [u8] {
+        self.text.as_bytes()
     }
 
     /// The string with its NUL; `"\0"` where there is none.

@@ -175,7 +175,7 @@ fn a_lookup_links_only_what_it_reads_on_a_cortex_m0() {
         ("verdict", 64_000, false),
         ("four-verdict", 9_000, false),
         ("four-names", 36_000, true),
-        ("names", 330_000, true),
+        ("names", 290_000, true),
         ("unwrap", 5_000, false),
         ("dqlite", 8_000, false),
         ("custom", 100, false),

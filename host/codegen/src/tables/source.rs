@@ -165,19 +165,14 @@ fn table(domain: &Definition, classes: Option<&Definition>) -> String {
     text += &strings("ALIASES", aliases.iter().map(|(alias, _)| *alias));
     text += &strings("MESSAGES", rows.iter().map(|row| row.message));
 
-    let offsets = |names: &[(&str, usize)]| -> Vec<usize> {
-        names.iter().scan(0, |end, (name, _)| Some(std::mem::replace(end, *end + name.len() + 1))).collect()
-    };
-    let starts = [offsets(&all[..rows.len()]), offsets(&aliases)].concat();
+    let starts: Vec<usize> =
+        all.iter().scan(0, |end, (name, _)| Some(std::mem::replace(end, *end + name.len() + 1))).collect();
     // A variant is found by the name of its base row.
     let is_first = |i: &usize| *i == 0 || *i >= rows.len() || rows[*i].native != rows[*i - 1].native;
     let found_by: Vec<usize> = (0..all.len()).filter(is_first).collect();
     let hash = names(&found_by.iter().map(|i| all[*i].0).collect::<Vec<_>>());
     let slots = hash.slots.iter().map(|slot| found_by[*slot]);
-    let slot = |i: usize| {
-        let constructor = if i < rows.len() { "name" } else { "alias" };
-        format!("Slot::{constructor}({}, {}, {})", starts[i], all[i].0.len(), all[i].1)
-    };
+    let slot = |i: usize| format!("Slot::new({}, {}, {})", starts[i], all[i].0.len(), all[i].1);
     text += &array("static NAME_SLOTS", "Slot", slots.map(slot));
     text += &array("static NAME_DISPLACEMENTS", "u16", &hash.perfect.displacements);
     text += &array("static ALIAS_ROWS", "u16", aliases.iter().map(|(_, row)| row));
@@ -186,7 +181,7 @@ fn table(domain: &Definition, classes: Option<&Definition>) -> String {
         classes.map_or("None".to_owned(), |classes| format!("Some(&super::{}::TABLE)", classes.name));
     text + &format!(
         "pub(crate) static NAME_INDEX: NameIndex = NameIndex {{\n    \
-             halvings: {}, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, strings: [NAMES, ALIASES], meta: &META,\n    \
+             halvings: {}, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,\n    \
              perfect: {},\n}};\n\
          \n/// Names, messages and attributes of these codes.\npub static TABLE: Table = Table::new(Data {{\n    \
              domain: DOMAIN,\n    name: {:?},\n    source: {:?},\n    \
