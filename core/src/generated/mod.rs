@@ -3,6 +3,8 @@
 
 #[cfg(all(target_pointer_width = "64", feature = "all"))]
 pub(crate) mod all;
+#[cfg(feature = "defmt")]
+pub(crate) mod defmt;
 #[cfg(feature = "fluss")]
 pub mod fluss;
 #[cfg(feature = "dqlite")]

@@ -23,11 +23,19 @@ pub(crate) fn files(data: &Data, problems: &mut Problems) -> Vec<(String, String
         core(
             "mod",
             "//! One module for each domain: its codes as constants, its table and its lookup.\n\n\
-             #[cfg(all(target_pointer_width = \"64\", feature = \"all\"))]\npub(crate) mod all;\n"
+             #[cfg(all(target_pointer_width = \"64\", feature = \"all\"))]\npub(crate) mod all;\n\
+             #[cfg(feature = \"defmt\")]\npub(crate) mod defmt;\n"
                 .to_owned()
                 + &list(domains, declare),
         ),
         core("all", format!("//! The combined table of all domains.\n\n{}", tables::of_all(domains))),
+        core(
+            "defmt",
+            format!(
+                "//! The enum as which a code is sent through defmt.\n\n{}",
+                tables::defmt_variants(domains)
+            ),
+        ),
         core("domains", format!("//! The list of domains.\n\n{}", tables::list(domains))),
         host("mod", host_domains(domains)),
         host("details", host_details(domains)),

@@ -15,7 +15,7 @@ fn main() {
     fs::copy(format!("boards/{board}.x"), out.join("memory.x")).expect("the board has a memory map");
     println!("cargo::rustc-link-search={}", out.display());
     println!("cargo::rustc-link-arg-bins=-Tlink.x");
-    println!("cargo::rustc-link-arg-bin=severity=-Tdefmt.x");
+    println!("cargo::rustc-link-arg-bin=shared_uart=-Tdefmt.x");
     println!("cargo::rustc-link-arg-bin=log_cost=-Tdefmt.x");
     println!("cargo::rustc-cfg=board=\"{board}\"");
     println!(

@@ -1,6 +1,7 @@
 //! Makes tables of rows: plain arrays, which programs look codes up in, and the Rust source of them.
 
 mod all;
+mod defmt;
 mod index;
 mod names;
 mod perfect;
@@ -11,6 +12,7 @@ use std::collections::BTreeMap;
 use derrno_codes::Definition;
 
 pub use all::All;
+pub use defmt::defmt_variants;
 pub use index::{Answer, Hash, Index};
 pub use perfect::Perfect;
 pub(crate) use perfect::perfect;

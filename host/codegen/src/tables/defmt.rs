@@ -1,0 +1,68 @@
+//! The string from which defmt's decoder prints a code.
+//!
+//! The decoder treats a string of the form `a|b|c` as an enum: the device sends the index of a variant, and the host
+//! prints that variant. One string for all domains makes a code as short on the wire as an `i32`.
+
+use derrno::packed_sqlstate;
+use derrno_codes::{Definition, RowDecl, Space};
+
+/// The number of custom domains, counted from 0x8000, that have a variant of their own.
+const CUSTOM_DOMAINS: u16 = 256;
+
+/// Returns the source of `core/src/generated/defmt.rs`.
+///
+/// # Panics
+///
+/// Panics if a name contains `|`, or if the number of variants is outside the range that defmt sends as a `u16`.
+#[must_use]
+pub fn defmt_variants(domains: &[Definition]) -> String {
+    let count = domains.iter().map(|domain| domain.number + 1).max().unwrap_or(0);
+    let by_number = |number| domains.iter().find(|domain| domain.number == number);
+    let numbers = (0..count).chain(0x8000..0x8000 + CUSTOM_DOMAINS);
+    let mut variants: Vec<String> = numbers
+        .map(|number| match by_number(number) {
+            // Five decimal digits would read as a SQLSTATE.
+            Some(domain) if domain.space == Space::Characters => format!("{}:{{=i32:#x}}", domain.name),
+            Some(domain) => format!("{}:{{=i32}}", domain.name),
+            None => format!("{number:#06x}:{{=i32}}"),
+        })
+        .collect();
+    let other = variants.len();
+    variants.extend(["{=u16:#06x}:{=i32}", "{=?}@{=u16}", "{=?}@{=u16} ({=?})"].map(str::to_owned));
+    let mut first_rows = Vec::new();
+    for domain in (0..count).map(by_number) {
+        first_rows.push(variants.len());
+        variants.extend(domain.iter().flat_map(|domain| domain.rows.iter().map(|row| text(domain, row))));
+    }
+    assert!((257..=0xffff).contains(&variants.len()), "defmt would not send the variant as a u16");
+    let lines: Vec<_> = variants.iter().map(|variant| variant.escape_default().to_string()).collect();
+    format!(
+        "/// The first variants are the built-in domains, by number. Each takes a native code.\n\
+         pub(crate) const DOMAINS: u16 = {count};\n\
+         /// This many custom domains follow.\n\
+         pub(crate) const CUSTOM_DOMAINS: u16 = {CUSTOM_DOMAINS};\n\
+         /// The variant that takes a domain number and a native code.\n\
+         pub(crate) const OTHER_DOMAIN: u16 = {other};\n\
+         /// The variant that takes a code and a context.\n\
+         pub(crate) const CONTEXT: u16 = {};\n\
+         /// The variant that takes a code, a context and the code of a row.\n\
+         pub(crate) const CONTEXT_AND_ROW: u16 = {};\n\
+         /// The variant of each domain's first row.\n\
+         pub(crate) static FIRST_ROWS: [u16; {count}] = {first_rows:?};\n\n\
+         #[inline]\npub(crate) fn variants() -> defmt::Str {{\n    defmt::intern!(\"\\\n{}\")\n}}\n",
+        other + 1,
+        other + 2,
+        lines.join("|\\\n"),
+    )
+}
+
+/// Returns a row's code as `Display` prints it, without a context.
+fn text(domain: &Definition, row: &RowDecl) -> String {
+    assert!(!row.name.contains('|'), "{}: defmt cannot print `{}`", domain.name, row.name);
+    let name = row.name.replace('{', "{{").replace('}', "}}");
+    match (domain.space, packed_sqlstate::unpack(row.native)) {
+        (Space::Names, _) => format!("{}:{name}", domain.name),
+        (Space::Characters, Some(state)) => format!("{}:{} {name}", domain.name, state.escape_ascii()),
+        _ => format!("{}:{} {name}", domain.name, row.native),
+    }
+}

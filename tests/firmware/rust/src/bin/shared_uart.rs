@@ -1,0 +1,73 @@
+//! Sends defmt's frames and derrno's over one serial port. tests/verify/firmware/defmt.rs reads both.
+
+#![no_std]
+#![no_main]
+
+use core::hint::black_box;
+
+use derrno::log::{MAX_FRAME, Record};
+use derrno::{Code, Domain};
+use derrno_firmware::board::send;
+use derrno_firmware::{done, entry};
+
+static mut ENCODER: defmt::Encoder = defmt::Encoder::new();
+
+#[defmt::global_logger]
+struct Logger;
+
+// SAFETY: the program has one thread and no interrupt handler, and never nests log calls.
+#[allow(static_mut_refs)]
+unsafe impl defmt::Logger for Logger {
+    fn acquire() {
+        unsafe { ENCODER.start_frame(send) }
+    }
+    unsafe fn flush() {}
+    unsafe fn release() {
+        unsafe { ENCODER.end_frame(send) }
+    }
+    unsafe fn write(bytes: &[u8]) {
+        unsafe { ENCODER.write(bytes, send) }
+    }
+}
+
+defmt::timestamp!("{=u32}", 100_000);
+
+/// Logs a sample of each domain's listed codes, through defmt and as a frame.
+fn listed_codes() -> u32 {
+    let mut sequence = 0;
+    for domain in Domain::ALL.iter().filter(|domain| **domain != Domain::BOOT) {
+        let natives = (-300..=2100).chain(10_000..10_200).chain(0x100_0000..0x100_0100);
+        let codes = natives.map(|native| Code::new(*domain, native));
+        for code in codes.filter(|code| !code.verdict().is_unlisted()).step_by(9) {
+            defmt::error!("{} {=u32}", code, 1000);
+            let record = Record { sequence, boot: 1, last_boot: 1, ..Record::new(code, sequence * 37, []) };
+            send(record.encode_frame(&mut [0; MAX_FRAME]));
+            sequence += 1;
+        }
+    }
+    sequence
+}
+
+#[entry]
+fn main() -> ! {
+    let sequence = listed_codes();
+    for code in [
+        Code::new(Domain::ZOOKEEPER, -101),
+        Code::new(Domain::DQLITE, 11).in_context(1),
+        Code::new(Domain::ZOOKEEPER, -9999),
+        Code::new(Domain::SQLSTATE, 12345),
+        Code::new(Domain::new(0x8001), 7).in_context(2),
+        Code::new(Domain::new(0x9000), -1),
+    ] {
+        let verdict = black_box(code).verdict();
+        derrno::by_severity!(verdict, "{}: {}", code, verdict);
+    }
+    let plain = Record::new(Code::new(Domain::ERRNO, 110), 1234, []);
+    let full = Record::new(plain.code, 1234, [3, 4]);
+    let full = Record { sequence, boot: 1, count: 5, last_time: 9000, last_boot: 2, site: 0x4321, ..full };
+    defmt::info!("{}", plain);
+    defmt::info!("{}", Record { dropped: 6, ..full });
+    // This is how a frame travels when defmt owns the channel.
+    defmt::info!("frame {=[u8]}", full.encode_frame(&mut [0; MAX_FRAME]));
+    done()
+}
