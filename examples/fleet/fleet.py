@@ -58,20 +58,20 @@ def logs(records: int, seed: int = 1):
         yield pa.table(columns | {"line": lines.take(pa.array(sorts * 1000 + rng.integers(0, 1000, len(at))))})
 
 
-def frame(domain: int, native: int, ticks: int) -> bytes:
-    """A record as devices write it: core/src/log/WIRE.md."""
+def frame(domain: int, native: int, millis: int) -> bytes:
+    """Encodes a record without a sequence number; see core/src/log/WIRE.md."""
 
     def varint(number: int) -> bytes:
         return bytes([number]) if number < 128 else bytes([number & 127 | 128]) + varint(number >> 7)
 
-    record = b"\x20" + varint(domain) + varint(native * 2 if native >= 0 else -native * 2 - 1) + varint(ticks)
+    record = b"\0" + varint(domain) + varint(native * 2 if native >= 0 else -native * 2 - 1) + varint(millis)
     check = 0xFFFF
     for byte in record:
-        check ^= byte << 8
+        check ^= byte
         for _ in range(8):
-            check = (check << 1 ^ (0x1DCF if check & 0x8000 else 0)) & 0xFFFF
+            check = check >> 1 ^ (0x8408 if check & 1 else 0)
     blocks = (record + (check ^ 0xFFFF).to_bytes(2, "little")).split(b"\0")
-    return b"\0" + b"".join(bytes([len(block) + 1]) + block for block in blocks) + b"\0"
+    return b"\0" + b"".join(bytes([len(block) + 1]) + block for block in blocks) + b"\xff\0"
 
 
 def devices(count: int, folder: pathlib.Path, seed: int = 1) -> None:

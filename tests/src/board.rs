@@ -66,21 +66,23 @@ impl Said {
     }
 }
 
-/// What `derrno decode` prints of frames, and says of the whole.
+/// Returns what `derrno decode` prints, followed by its summary.
 pub fn decode(frames: &[u8]) -> String {
     let mut tool = Command::new(tool());
     tool.arg("decode").stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut tool = tool.spawn().expect("just built");
-    // A capture fits in a pipe, so this does not wait for the tool, which reads to the end first.
-    tool.stdin.take().expect("piped").write_all(frames).expect("the tool reads all");
-    // The exit status says that something was lost, and so do the lines.
-    let output = tool.wait_with_output().expect("the tool ends");
+    let mut input = tool.stdin.take().expect("piped");
+    // The exit status is ignored, because the summary reports the same losses.
+    let output = std::thread::scope(|scope| {
+        scope.spawn(move || input.write_all(frames).expect("the tool reads all"));
+        tool.wait_with_output().expect("the tool ends")
+    });
     [output.stdout, output.stderr].map(|text| String::from_utf8(text).expect("UTF-8")).concat()
 }
 
-/// What defmt-print makes of a log.
-fn defmt(log: &[u8], program: &Path) -> String {
-    let file = scratch(&format!("defmt-{}", std::process::id())).join("log");
+/// Returns what defmt-print prints for a log.
+pub fn defmt(log: &[u8], program: &Path) -> String {
+    let file = scratch(&format!("defmt-{:?}", std::thread::current().id())).join("log");
     std::fs::write(&file, log).expect("the log can be written");
     let mut print = Command::new(prepared("tools/bin/defmt-print", "setup-verify"));
     print.arg("-e").arg(program).args(["--log-format", "{L} {s}"]);

@@ -1,231 +1,244 @@
-//! `derrno decode`: frames of records in, one line each out. Memory does not grow with the input.
+//! `derrno decode`: prints the records that a device logged, and reports what was lost.
 
+mod elf;
 #[cfg(feature = "parquet")]
 mod fleet;
-mod frames;
+mod history;
+mod print;
+mod stream;
 #[cfg(test)]
 mod tests;
 
 use std::fs::File;
-use std::io::{self, ErrorKind, IsTerminal, Read, Write, stderr, stdin, stdout};
+use std::io::{self, BufWriter, ErrorKind, IsTerminal, Read, Write, stderr, stdin, stdout};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use anstream::{AutoStream, ColorChoice};
-use derrno::log::{MAX_FRAME, Record};
+use derrno::log::{Record, dump};
 use indicatif::{ProgressBar, ProgressStyle};
 use rustix::termios::{OptionalActions, tcgetattr, tcsetattr};
 
-use self::frames::{Event, Frames, Why};
-use crate::record::Printer;
 use crate::show::{Failure, Outcome};
+use elf::Firmware;
+use history::{History, Totals};
+use print::{Printer, Style, printable};
+use stream::{Counts, Item, Splitter};
 
-/// What `derrno decode` is told.
+/// The largest RAM dump, flash image or ELF file. These are read into memory; streams are not.
+const MAX_IMAGE: u64 = 1 << 30;
+
+/// The arguments of `derrno decode`.
 #[derive(clap::Args)]
 pub(crate) struct Decode {
-    /// A file or a serial device; standard input when it is missing or `-`. With --parquet many files, and folders of them
+    /// A file or a serial device; standard input if it is omitted or `-`. With --parquet, any number of files and directories
     files: Vec<PathBuf>,
-    /// Wait for more at the end of a file, and report each loss when it is found
+    /// The firmware's ELF file, for the source lines of call sites and the names of custom codes
+    ///
+    /// Lines are only shown for boots whose image ID matches the file. If a boot reported no ID, they end in `?`.
+    #[arg(long, value_name = "FILE")]
+    elf: Option<PathBuf>,
+    /// The input is a dump of the device's RAM; print the records that its journal has not sent
+    #[arg(long, conflicts_with_all = ["flash", "follow", "baud"])]
+    ram: bool,
+    /// The input is an image of the device's flash; print the records in it, oldest first
+    #[arg(long, conflicts_with_all = ["follow", "baud"])]
+    flash: bool,
+    /// Wait for more input at the end of a file, and report unreadable bytes as they arrive
     #[arg(long)]
     follow: bool,
-    /// Print an object of JSON per line
+    /// Print one JSON object per line
     #[arg(long)]
     json: bool,
-    /// Ticks a second of the device's clock: print seconds instead of ticks
-    #[arg(long, value_name = "HZ", value_parser = clap::value_parser!(u32).range(1..))]
-    tick_hz: Option<u32>,
-    /// Set the speed of a serial device; without it the speed stays as it is
+    /// Set the speed of a serial device; by default it is left unchanged
     #[arg(long)]
     baud: Option<u32>,
-    /// Write the records of many devices to a file, as a table for DuckDB, ClickHouse, Polars or Spark; - for standard output
+    /// Write the records of many devices to a Parquet file, or to standard output with `-`
     ///
-    /// Each file is what one device logged, and has its name: `pump-7.log` is that of `pump-7`. The columns are device,
-    /// received (when the file was written), time (ticks of the device), count, args, and code, kind, advice, effect, severity
-    /// and lost as in `derrno export`. Requires a build with `--features parquet`.
-    #[arg(long, value_name = "FILE", conflicts_with_all = ["follow", "json", "tick_hz", "baud"])]
+    /// Each input file is the log of one device and is named after it: `pump-7.log` belongs to `pump-7`. The columns are
+    /// device, received (when the file was written), time, count and args; code, kind, advice, effect, severity and lost
+    /// as in `derrno export`; and boot, last_time, last_boot, sequence, dropped, missing and site as with --json. Requires
+    /// a build with `--features parquet`.
+    #[arg(long, value_name = "FILE", conflicts_with_all = ["follow", "json", "baud", "ram", "flash"])]
     parquet: Option<PathBuf>,
-    /// With --parquet: read lines of a time (seconds since 1970), a device's name, and bytes in hex, as `mosquitto_sub -F '%U %t %x'` prints them
+    /// With --parquet: each input line has a Unix time, a device name and bytes in hex, as `mosquitto_sub -F '%U %t %x'` prints them
     #[arg(long, requires = "parquet")]
     lines: bool,
 }
 
-/// The reasons why bytes are skipped; the last is for those that a later core adds.
-const WHYS: [(Option<Why>, &str); 6] = [
-    (Some(Why::Garbage), "garbage"),
-    (Some(Why::Checksum), "failed checksum"),
-    (Some(Why::TooLong), "too long"),
-    (Some(Why::NewerVersion), "newer version"),
-    (Some(Why::Truncated), "truncated"),
-    (None, "other"),
-];
-
-/// What became of the bytes: each is counted once.
-#[derive(Default)]
-struct Tally {
-    records: u64,
-    bytes: u64,
-    idle: u64,
-    text: u64,
-    /// How many stretches, and bytes, by the place in `WHYS`.
-    lost: [(u64, u64); WHYS.len()],
+/// Prints the records of one device.
+struct Decoder<W> {
+    printer: Printer<W>,
+    history: History,
+    totals: Totals,
+    /// Whether unreadable bytes are reported at once, in addition to the summary.
+    is_live: bool,
 }
 
-impl Tally {
-    fn position(&self) -> u64 {
-        self.bytes + self.idle + self.text + self.lost.iter().map(|(_, bytes)| bytes).sum::<u64>()
+impl<W: Write> Decoder<W> {
+    fn new(printer: Printer<W>) -> Decoder<W> {
+        Decoder { printer, history: History::default(), totals: Totals::default(), is_live: false }
     }
 
-    fn skip(&mut self, why: Why, bytes: u64) -> &'static str {
-        let place = WHYS.iter().position(|(one, _)| *one == Some(why)).unwrap_or(WHYS.len() - 1);
-        self.lost[place].0 += 1;
-        self.lost[place].1 += bytes;
-        WHYS[place].1
-    }
-
-    /// The last line on standard error, and whether anything was lost.
-    fn summary(&self) -> (String, bool) {
-        let mut text = format!("{} records in {} bytes, ", self.records, self.bytes);
-        if self.text > 0 {
-            text += &format!("{} bytes of text, ", self.text);
-        }
-        text += &format!("{} idle bytes, ", self.idle);
-        let lost: Vec<_> = self
-            .lost
-            .iter()
-            .zip(WHYS)
-            .filter(|((times, _), _)| *times != 0)
-            .map(|((times, bytes), (_, why))| format!("{times} {why} ({bytes} bytes)"))
-            .collect();
-        text +=
-            &if lost.is_empty() { "nothing lost".to_owned() } else { format!("lost: {}", lost.join(", ")) };
-        (text, !lost.is_empty())
-    }
-}
-
-/// Where records go, and the text between them.
-trait Sink {
-    fn record(&mut self, record: &Record) -> io::Result<()>;
-    fn text(&mut self, text: &[u8]);
-}
-
-impl Sink for Printer {
     fn record(&mut self, record: &Record) -> io::Result<()> {
-        self.line(record);
-        Ok(())
+        self.history.add(record, &mut self.totals).map_or(Ok(()), |entry| self.printer.entry(&entry))
     }
 
-    fn text(&mut self, text: &[u8]) {
-        Printer::text(self, text);
-    }
-}
-
-/// The bytes since the last event. Text that a program prints between its frames is passed on.
-#[derive(Default)]
-struct Between {
-    kept: Vec<u8>,
-    /// How many bytes were passed on already, and whether the others are no text.
-    passed: u64,
-    noise: bool,
-}
-
-impl Between {
-    /// How long a line is waited for.
-    const LONGEST: usize = 4096;
-
-    /// Keeps bytes, and passes on what is no part of a frame for sure: whole lines that are longer than one.
-    fn add(&mut self, bytes: &[u8], sink: &mut impl Sink) {
-        if self.noise {
-            return;
+    fn item(&mut self, item: Item<'_>) -> io::Result<()> {
+        match item {
+            Item::Record(record) => self.record(record),
+            Item::Text(text) => self.printer.text(text),
+            Item::Unreadable { what, offset, len } if self.is_live => {
+                self.printer.out.flush()?;
+                writeln!(stderr(), "derrno: {what} at offset {offset}, length {len}")
+            }
+            Item::Unreadable { .. } => Ok(()),
         }
-        self.kept.extend(bytes);
-        let end = match self.kept.iter().rposition(|byte| *byte == b'\n') {
-            Some(at) => at + 1,
-            None if self.kept.len() > Self::LONGEST => self.kept.len(),
-            None => return,
+    }
+
+    /// Prints the records of a flash image. Storage reuses its pages in a ring, so they have to be sorted.
+    fn flash(&mut self, image: &[u8]) -> io::Result<Counts> {
+        let (mut splitter, mut records) = (Splitter::for_flash(), Vec::new());
+        let mut collect = |item: Item<'_>| {
+            if let Item::Record(record) = item {
+                records.push(*record);
+            }
+            Ok(())
         };
-        if self.kept.len() < MAX_FRAME {
-            return;
-        }
-        let rest = self.kept.split_off(end);
-        self.noise = !is_text(&self.kept);
-        if !self.noise {
-            sink.text(&self.kept);
-            self.passed += end as u64;
-            self.kept = rest;
-        }
+        splitter.push(image, &mut collect)?;
+        splitter.finish(&mut collect)?;
+        let origin = records.first().map_or(0, |record| record.sequence);
+        records.sort_by_key(|record| record.sequence.wrapping_sub(origin).cast_signed());
+        records.iter().try_for_each(|record| self.record(record))?;
+        Ok(splitter.counts)
     }
 
-    /// The end of a stretch that holds no record: how many bytes of it were text.
-    fn end(&mut self, bytes: &[u8], sink: &mut impl Sink) -> u64 {
-        let Between { mut kept, mut passed, noise } = std::mem::take(self);
-        kept.extend(bytes);
-        let text = kept.strip_suffix(&[0]).unwrap_or(&kept);
-        // What is left of a frame may be a few bytes that are characters as well.
-        let letters = text.iter().filter(|byte| byte.is_ascii_alphanumeric()).count();
-        if !noise && is_text(text) && (passed > 0 || letters > 3) {
-            if !text.is_empty() {
-                sink.text(text);
+    /// Prints the journals in a RAM dump, and returns how many there are.
+    fn ram(&mut self, image: &[u8]) -> io::Result<usize> {
+        let journals = dump::find(image);
+        for journal in &journals {
+            self.history = History::default();
+            if let Some(firmware) = &mut self.printer.firmware {
+                firmware.forget_boots();
+                firmware.set_image(journal.boot, journal.image);
             }
-            passed += kept.len() as u64;
+            self.totals.corrupt_slots += journal.corrupt as u64;
+            self.totals.truncated_journals += u64::from(journal.truncated);
+            journal.records.iter().try_for_each(|record| self.record(record))?;
         }
-        passed
+        Ok(journals.len())
     }
 }
 
-/// Whether bytes are characters that programs print.
-fn is_text(bytes: &[u8]) -> bool {
-    let prints = |c: char| !c.is_control() || matches!(c, '\t' | '\r' | '\n' | '\u{1b}');
-    std::str::from_utf8(bytes).is_ok_and(|text| text.chars().all(prints))
+/// Runs `derrno decode`.
+pub(crate) fn decode(args: &Decode) -> Outcome {
+    let firmware = args.elf.as_deref().map(load_firmware).transpose()?;
+    #[cfg(feature = "parquet")]
+    if let Some(path) = &args.parquet {
+        return fleet::decode(args, path);
+    }
+    #[cfg(not(feature = "parquet"))]
+    if args.parquet.is_some() {
+        return Err(Failure::missing_feature("parquet"));
+    }
+    if args.files.len() > 1 {
+        return Err(Failure::Usage("decode one log at a time, or use --parquet FILE for many".to_owned()));
+    }
+    let name = args.files.first().map_or("-".into(), |path| path.display().to_string());
+    let failed = |error| Failure::Io(name.clone(), error);
+    let (input, len) = open(args).map_err(failed)?;
+    let style = match AutoStream::choice(&stdout()) {
+        _ if args.json => Style::Json,
+        ColorChoice::Never => Style::Plain,
+        _ => Style::Colored,
+    };
+    let out = BufWriter::with_capacity(64 << 10, stdout().lock());
+    let mut decoder = Decoder { is_live: args.follow, ..Decoder::new(Printer::new(out, style, firmware)) };
+    let counts = if args.ram {
+        if decoder.ram(&read_image(input).map_err(failed)?)? == 0 {
+            return Err(Failure::Unknown(format!("{name}: the dump contains no journal")));
+        }
+        Counts::default()
+    } else if args.flash {
+        decoder.flash(&read_image(input).map_err(failed)?)?
+    } else {
+        read_stream(input, len, &mut decoder, failed)?
+    };
+    decoder.printer.out.flush()?;
+    let status = report(&decoder.totals, &counts)?;
+    for warning in decoder.printer.firmware.iter().flat_map(Firmware::warnings) {
+        writeln!(stderr(), "derrno: {warning}")?;
+    }
+    if decoder.totals.records == 0 && counts.unreadable_bytes > 0 && !args.flash {
+        writeln!(stderr(), "derrno: if this is a memory dump, use --ram or --flash")?;
+    }
+    Ok(status)
 }
 
-/// Reads what one device logged.
-#[derive(Default)]
-struct Decoder {
-    /// Whether to report each loss when it is found.
-    reports: bool,
-    frames: Frames,
-    between: Between,
-    tally: Tally,
+/// Prints the summary and returns the exit status.
+fn report(totals: &Totals, counts: &Counts) -> io::Result<u8> {
+    for line in totals.summary(counts) {
+        writeln!(stderr(), "derrno: {line}")?;
+    }
+    Ok(u8::from(!totals.losses(counts).is_empty()))
 }
 
-impl Decoder {
-    /// Takes the next bytes; none at the end.
-    fn read(&mut self, bytes: &[u8], sink: &mut impl Sink) -> io::Result<()> {
-        let Decoder { reports, frames, between, tally } = self;
-        let (mut rest, is_end) = (bytes, bytes.is_empty());
-        loop {
-            let before = rest;
-            let event = if is_end { frames.finish() } else { frames.next(&mut rest) };
-            let used = &before[..before.len() - rest.len()];
-            let offset = tally.position();
-            match event {
-                Some(Event::Record { record, bytes }) => {
-                    *between = Between::default();
-                    tally.records += 1;
-                    tally.bytes += bytes as u64;
-                    sink.record(&record)?;
-                }
-                Some(Event::Skipped { why, bytes }) => {
-                    let text = between.end(used, sink);
-                    tally.text += text;
-                    if bytes as u64 > text {
-                        let why = tally.skip(why, bytes as u64 - text);
-                        if *reports {
-                            writeln!(stderr(), "derrno: {why}: {bytes} bytes at {offset}")?;
-                        }
-                    }
-                }
-                Some(Event::Idle { bytes }) => tally.idle += bytes as u64,
-                None => {
-                    between.add(used, sink);
-                    return Ok(());
-                }
+/// Reads an ELF file and registers its custom domains.
+fn load_firmware(path: &Path) -> Result<Firmware, Failure> {
+    let name = path.display().to_string();
+    let bytes = File::open(path).and_then(read_image).map_err(|error| Failure::Io(name.clone(), error))?;
+    let bytes = &*bytes.leak();
+    let firmware = Firmware::parse(bytes)
+        .map_err(|error| Failure::Usage(format!("{name}: not a valid ELF file: {error}")))?;
+    derrno_codes::custom::load_elf(&name, bytes).map_err(|invalid| {
+        Failure::Usage(invalid.to_string().lines().map(printable).collect::<Vec<_>>().join("\n"))
+    })?;
+    Ok(firmware)
+}
+
+fn read_image(input: impl Read) -> io::Result<Vec<u8>> {
+    let mut bytes = Vec::new();
+    if input.take(MAX_IMAGE + 1).read_to_end(&mut bytes)? as u64 > MAX_IMAGE {
+        return Err(io::Error::other("the file is larger than 1 GiB"));
+    }
+    Ok(bytes)
+}
+
+/// Decodes the input as it arrives. `len` is known for regular files only.
+fn read_stream(
+    mut input: impl Read,
+    len: Option<u64>,
+    decoder: &mut Decoder<impl Write>,
+    failed: impl Fn(io::Error) -> Failure,
+) -> Result<Counts, Failure> {
+    let bar = progress(len);
+    let mut splitter = Splitter::default();
+    let mut buffer = vec![0; 64 << 10];
+    loop {
+        match input.read(&mut buffer) {
+            Ok(0) if decoder.is_live && len.is_some() => std::thread::sleep(Duration::from_millis(100)),
+            Ok(0) => break,
+            Ok(read) => {
+                splitter.push(&buffer[..read], &mut |item| decoder.item(item))?;
+                decoder.printer.out.flush()?;
+                bar.inc(read as u64);
             }
+            Err(error) if error.kind() == ErrorKind::Interrupted => {}
+            // The other end of a serial line has hung up.
+            Err(error)
+                if len.is_none() && error.raw_os_error() == Some(rustix::io::Errno::IO.raw_os_error()) =>
+            {
+                break;
+            }
+            Err(error) => return Err(failed(error)),
         }
     }
+    splitter.finish(&mut |item| decoder.item(item))?;
+    bar.finish_and_clear();
+    Ok(splitter.counts)
 }
 
-/// Opens the input, and sets a serial device to hand over the bytes as they come.
+/// Opens the input and returns its length, if it is a regular file. A serial device is switched to raw mode.
 fn open(args: &Decode) -> io::Result<(Box<dyn Read>, Option<u64>)> {
     let file: Box<dyn Read> = match args.files.first() {
         Some(path) if path != Path::new("-") => {
@@ -258,7 +271,7 @@ fn raw(device: &impl rustix::fd::AsFd, baud: Option<u32>) -> io::Result<()> {
     Ok(tcsetattr(device, OptionalActions::Now, &settings)?)
 }
 
-/// A bar for a file that takes a while, where it does not get between the lines.
+/// Returns a progress bar for a large file, unless the records go to the same terminal.
 fn progress(len: Option<u64>) -> ProgressBar {
     match len {
         Some(len) if len > 16 << 20 && !stdout().is_terminal() => {
@@ -267,62 +280,4 @@ fn progress(len: Option<u64>) -> ProgressBar {
         }
         _ => ProgressBar::hidden(),
     }
-}
-
-/// Runs `derrno decode`.
-pub(crate) fn decode(args: &Decode) -> Outcome {
-    #[cfg(feature = "parquet")]
-    if let Some(path) = &args.parquet {
-        return fleet::decode(args, path);
-    }
-    #[cfg(not(feature = "parquet"))]
-    if args.parquet.is_some() {
-        return Err(Failure::missing_feature("parquet"));
-    }
-    if args.files.len() > 1 {
-        return Err(Failure::Usage(
-            "one log at a time, or those of many devices with --parquet FILE".to_owned(),
-        ));
-    }
-    let name = args.files.first().map_or("-".into(), |path| path.display().to_string());
-    let failed = |error| Failure::Io(name.clone(), error);
-    let (mut input, len) = open(args).map_err(failed)?;
-    let bar = progress(len);
-    let mut out = stdout().lock();
-    let colours = AutoStream::choice(&out) != ColorChoice::Never;
-    let mut printer = Printer::new(args.json, args.tick_hz, colours);
-    let mut decoder = Decoder { reports: args.follow, ..Decoder::default() };
-    let mut buffer = vec![0; 64 << 10];
-    loop {
-        let read = match input.read(&mut buffer) {
-            Ok(0) if args.follow && len.is_some() => {
-                std::thread::sleep(Duration::from_millis(100));
-                continue;
-            }
-            Ok(read) => read,
-            Err(error) if error.kind() == ErrorKind::Interrupted => continue,
-            // The other end of a serial line has hung up.
-            Err(error)
-                if len.is_none() && error.raw_os_error() == Some(rustix::io::Errno::IO.raw_os_error()) =>
-            {
-                0
-            }
-            Err(error) => return Err(failed(error)),
-        };
-        decoder.read(&buffer[..read], &mut printer)?;
-        // What was read is shown before more is waited for.
-        out.write_all(&printer.lines)?;
-        printer.lines.clear();
-        bar.inc(read as u64);
-        if read == 0 {
-            break;
-        }
-        if read < buffer.len() {
-            out.flush()?;
-        }
-    }
-    bar.finish_and_clear();
-    let (summary, lost) = decoder.tally.summary();
-    writeln!(stderr(), "derrno: {summary}")?;
-    Ok(u8::from(lost))
 }

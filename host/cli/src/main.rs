@@ -13,7 +13,6 @@ mod mcp;
 mod output;
 #[cfg(feature = "parquet")]
 mod parquet;
-mod record;
 mod scan;
 mod show;
 mod table;
@@ -72,12 +71,12 @@ enum Command {
         #[command(flatten)]
         selection: Selection,
     },
-    /// Print what a device logged: frames of records in, one line each out
+    /// Print what a device logged, from a stream, a flash image or a RAM dump
     ///
-    /// Reads frames as derrno's firmware logger writes them, resumes after bytes that are
-    /// none, and says on standard error what it had to skip. A line is: time (ticks of the device,
-    /// `-` for none), severity, code, xCOUNT unless 1, [ARGUMENTS] if any: kind, advice, effect, what is
-    /// lost, if anything: message. Exit status: 0 all was read, 1 something was lost, 2 the input failed.
+    /// Each record is one line: seconds since boot, severity, code, `xCOUNT until TIME` if it repeated, [ARGUMENTS], the
+    /// call site, and then the verdict and the message. Lines that start with `--` report boots, drops and gaps. Text between
+    /// the frames is printed, and defmt's frames are skipped. A summary goes to standard error. Exit status: 0 if no loss
+    /// was found, 1 if events were lost or bytes were unreadable, 2 if the input failed.
     Decode(decode::Decode),
     /// Read logs, and tell which codes they speak of, how often, and what to do, worst first
     ///

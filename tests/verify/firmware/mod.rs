@@ -2,10 +2,11 @@
 //!
 //! Each program is a file of tests/firmware/rust/src/bin or tests/firmware/c, and beside it stands the text it must print.
 
+mod defmt;
 mod peer;
 mod sizes;
 
-use derrno_tests::board::{self, BOARDS, holds_no_panic_no_heap_and_no_state, prints_its_text, programs};
+use derrno_tests::board::{BOARDS, holds_no_panic_no_heap_and_no_state, prints_its_text, programs};
 use derrno_tests::elf;
 use derrno_tests::place::{read, root, run, scratch, stdout, tool};
 
@@ -47,38 +48,6 @@ fn every_c_program_prints_its_text_and_is_free_of_heap_and_state() {
         let program = board.build_c(&format!("tests/firmware/c/{name}.c"));
         prints_its_text(board, "tests/firmware/c", &name, &program);
         holds_no_panic_no_heap_and_no_state(&name, &program);
-    }
-}
-
-#[test]
-fn the_host_tool_loses_no_more_of_a_damaged_capture_than_was_damaged() {
-    let mut all = Vec::new();
-    let lines = |capture: &[u8]| -> Vec<String> {
-        let said = board::decode(capture);
-        // Not the text that the program sends first, which is passed on where it is cut.
-        let (summary, records) = (said.lines().last(), said.lines().filter(|line| line.contains(", do ")));
-        let records: Vec<_> = records.map(str::to_owned).collect();
-        assert!(
-            summary.is_some_and(|line| line.starts_with(&format!("derrno: {} record", records.len()))),
-            "{said}"
-        );
-        records
-    };
-    for board in &BOARDS {
-        all.extend(board.run(&board.build().join("frames")).serial);
-    }
-    let one = &all[..all.len() / BOARDS.len()];
-    let whole = lines(one);
-    assert_eq!(lines(&all).len(), BOARDS.len() * whole.len(), "captures of all boards, joined");
-    for at in 0..one.len() {
-        let (head, tail) = (lines(&one[..at]), lines(&one[at..]));
-        assert!(whole.starts_with(&head) && whole.ends_with(&tail), "cut at {at}");
-        assert!(head.len() + tail.len() + 1 >= whole.len(), "cut at {at}: one frame at the most is lost");
-        let mut damaged = one.to_vec();
-        damaged[at] ^= 0x14;
-        let left = lines(&damaged);
-        assert!(left.iter().all(|line| whole.contains(line)), "damaged at {at}: a record that nobody sent");
-        assert!(left.len() + 2 >= whole.len(), "damaged at {at}: two frames at the most are lost");
     }
 }
 

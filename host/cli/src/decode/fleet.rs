@@ -1,4 +1,4 @@
-//! `--parquet`: what many devices logged, as one table.
+//! `--parquet`: writes the records of many devices as one table.
 
 use std::collections::HashMap;
 use std::fmt::Display;
@@ -8,16 +8,18 @@ use std::path::{Path, PathBuf};
 use std::time::{Instant, UNIX_EPOCH};
 
 use derrno::Code;
-use derrno::log::Record;
 use walkdir::WalkDir;
 
-use super::{Decode, Decoder, Sink};
+use super::history::{Count, History, Totals};
+use super::print::MAX_CACHED;
+use super::stream::{Item, Splitter};
+use super::{Decode, report};
 use crate::output;
 use crate::parquet::{Cell, Table};
 use crate::show::Outcome;
 
-/// The columns; names and order are stable, new ones come at the end.
-const COLUMNS: [&str; 11] = [
+/// The columns. Their names and order are stable, and new ones are appended.
+const COLUMNS: [&str; 18] = [
     "binary device (UTF8)",
     "int64 received (TIMESTAMP(MILLIS,true))",
     "int64 time",
@@ -29,25 +31,35 @@ const COLUMNS: [&str; 11] = [
     "binary effect (UTF8)",
     "binary severity (UTF8)",
     "binary lost (UTF8)",
+    "int64 boot",
+    "int64 last_time",
+    "int64 last_boot",
+    "int64 sequence",
+    "int64 dropped",
+    "int64 missing",
+    "int64 site",
 ];
 
-/// The table, and what its next rows share.
+/// The table, and the cells that its next rows share.
 struct Rows {
     table: Table,
     device: Cell,
     received: Cell,
-    /// What each code says, put together once.
-    words: HashMap<Code, [Cell; 6]>,
+    verdicts: HashMap<Code, [Cell; 6]>,
+    totals: Totals,
 }
 
-impl Sink for Rows {
-    fn record(&mut self, record: &Record) -> io::Result<()> {
+impl Rows {
+    fn push(&mut self, item: Item<'_>, history: &mut History) -> io::Result<()> {
+        let Item::Record(record) = item else { return Ok(()) };
+        let Some(entry) = history.add(record, &mut self.totals) else { return Ok(()) };
         let text = |text: &str| Cell::Text(text.into());
-        if self.words.len() > 1 << 16 {
-            self.words.clear(); // numbers without a row may be many
+        let number = |number: u32| Cell::Number(number.into());
+        if self.verdicts.len() > MAX_CACHED {
+            self.verdicts.clear();
         }
         let code = record.code;
-        let words = self.words.entry(code).or_insert_with(|| {
+        let verdict = self.verdicts.entry(code).or_insert_with(|| {
             let verdict = code.verdict();
             let (kind, advice, effect) =
                 (verdict.kind().name(), verdict.advice().name(), verdict.effect().name());
@@ -55,22 +67,29 @@ impl Sink for Rows {
                 .map(text)
         });
         let args: Vec<_> = record.args.iter().map(u32::to_string).collect();
-        let own = [
+        let event = [
             self.device.clone(),
             self.received.clone(),
-            Cell::Number(record.time.into()),
-            Cell::Number(record.count.into()),
+            number(record.time),
+            number(record.count),
             if args.is_empty() { Cell::Null } else { text(&args.join(" ")) },
         ];
-        self.table.push(own.into_iter().chain(words.iter().cloned()))
+        let numbering = [
+            record.boot.into(),
+            record.last_time,
+            record.last_boot.into(),
+            record.sequence,
+            record.dropped,
+            entry.missing,
+            record.site,
+        ];
+        self.table.push(event.into_iter().chain(verdict.iter().cloned()).chain(numbering.map(number)))
     }
-
-    fn text(&mut self, _: &[u8]) {}
 }
 
-/// Reads all logs, and writes one table.
+/// Reads all logs and writes one table.
 pub(super) fn decode(args: &Decode, path: &Path) -> Outcome {
-    let begun = Instant::now();
+    let start = Instant::now();
     let stdin = [PathBuf::from("-")];
     let inputs = if args.files.is_empty() { &stdin[..] } else { &args.files };
     output::check(path, b"PAR1", inputs)?;
@@ -78,10 +97,17 @@ pub(super) fn decode(args: &Decode, path: &Path) -> Outcome {
         table: Table::new(&COLUMNS, path)?,
         device: Cell::Null,
         received: Cell::Null,
-        words: HashMap::new(),
+        verdicts: HashMap::new(),
+        totals: Totals::default(),
     };
-    let mut fleet =
-        Fleet { rows, decoder: Decoder::default(), buffer: vec![0; 64 << 10], logs: 0, failed: 0 };
+    let mut fleet = Fleet {
+        rows,
+        splitter: Splitter::default(),
+        histories: HashMap::new(),
+        buffer: vec![0; 64 << 10],
+        logs: 0,
+        failed: 0,
+    };
     // The output may be inside an input directory.
     let written = std::fs::metadata(path).ok().filter(|file| file.is_file());
     let is_output = |input: &Path| written.as_ref().is_some_and(|file| output::is_same_file(input, file));
@@ -95,30 +121,32 @@ pub(super) fn decode(args: &Decode, path: &Path) -> Outcome {
             }
         }
     }
-    let Fleet { rows, decoder, logs, failed, .. } = fleet;
+    let Fleet { rows, splitter, logs, failed, .. } = fleet;
     rows.table.finish()?;
-    let (summary, lost) = decoder.tally.summary();
-    writeln!(stderr(), "derrno: {logs} logs in {:.1} s: {summary}", begun.elapsed().as_secs_f64())?;
-    Ok(if failed > 0 { 2 } else { u8::from(lost) })
+    writeln!(stderr(), "derrno: {} in {:.1} s", Count(logs, "log"), start.elapsed().as_secs_f64())?;
+    let status = report(&rows.totals, &splitter.counts)?;
+    Ok(if failed > 0 { 2 } else { status })
 }
 
-/// The logs that were read, into a table. An error of its functions is one of the output.
+/// Reads logs into the table. Its methods only fail if the output does.
 struct Fleet {
     rows: Rows,
-    decoder: Decoder,
+    splitter: Splitter,
+    /// With `--lines`, the messages of many devices are interleaved.
+    histories: HashMap<String, History>,
     buffer: Vec<u8>,
     logs: u64,
     failed: u64,
 }
 
 impl Fleet {
-    /// Says what could not be read. The others are read all the same.
+    /// Reports an input that cannot be read. The other inputs are still read.
     fn skip(&mut self, what: impl Display, why: impl Display) -> io::Result<()> {
         self.failed += 1;
         writeln!(stderr(), "derrno: {what}: {why}")
     }
 
-    /// Reads the log of the device whose name the file has.
+    /// Reads the log of the device that the file is named after.
     fn file(&mut self, path: &Path) -> io::Result<()> {
         let open = || {
             let file = File::open(path)?;
@@ -130,49 +158,41 @@ impl Fleet {
             Err::<_, io::Error>(error) => return self.skip(path.display(), error),
         };
         self.begin(&name(path), written as i64);
-        loop {
+        let mut history = History::default();
+        let mut push = |item: Item<'_>| self.rows.push(item, &mut history);
+        let error = loop {
             match file.read(&mut self.buffer) {
-                Ok(read) => {
-                    self.decoder.read(&self.buffer[..read], &mut self.rows)?;
-                    if read == 0 {
-                        return Ok(());
-                    }
-                }
+                Ok(0) => break None,
+                Ok(read) => self.splitter.push(&self.buffer[..read], &mut push)?,
                 Err(error) if error.kind() == io::ErrorKind::Interrupted => {}
-                Err(error) => {
-                    self.decoder.read(&[], &mut self.rows)?;
-                    return self.skip(path.display(), error);
-                }
+                Err(error) => break Some(error),
             }
-        }
+        };
+        self.splitter.finish(&mut push)?;
+        error.map_or(Ok(()), |error| self.skip(path.display(), error))
     }
 
-    /// Reads lines with the time, the name and the bytes of a device.
+    /// Reads lines that each have a time, the name of a device, and its bytes.
     fn lines(&mut self, path: &Path) -> io::Result<()> {
-        let mut file = match File::open(path) {
+        let file = match File::open(path) {
             Ok(file) => BufReader::new(file),
             Err(error) => return self.skip(path.display(), error),
         };
-        let mut line = String::new();
-        for number in 1_u64.. {
-            line.clear();
-            match file.read_line(&mut line) {
-                Ok(0) => break,
-                Ok(_) => {}
+        for (number, line) in (1_u64..).zip(file.split(b'\n')) {
+            let line = match line {
+                Ok(line) => line,
                 Err(error) => return self.skip(path.display(), error),
-            }
-            let Some((received, name, bytes)) = parts(&line) else {
-                self.skip(
-                    format_args!("{}:{number}", path.display()),
-                    "no line of a time, a name, and bytes in hex",
-                )?;
+            };
+            let Some((received, name, bytes)) = std::str::from_utf8(&line).ok().and_then(parts) else {
+                let place = format!("{}:{number}", path.display());
+                self.skip(place, "expected a time, a device name and bytes in hex")?;
                 continue;
             };
             self.begin(name, received);
-            self.decoder.read(&bytes, &mut self.rows)?;
-            if !bytes.is_empty() {
-                self.decoder.read(&[], &mut self.rows)?;
-            }
+            let history = self.histories.entry(name.to_owned()).or_default();
+            let mut push = |item: Item<'_>| self.rows.push(item, history);
+            self.splitter.push(&bytes, &mut push)?;
+            self.splitter.finish(&mut push)?;
         }
         Ok(())
     }
@@ -184,7 +204,7 @@ impl Fleet {
     }
 }
 
-/// The name of a file, without an ending such as `.log`. That of `10.0.0.7` is whole.
+/// Returns a file's name without an extension such as `.log`. A name such as `10.0.0.7` is kept whole.
 fn name(path: &Path) -> String {
     let name = path.file_name().unwrap_or_default().to_string_lossy();
     match name.rsplit_once('.') {
@@ -195,7 +215,7 @@ fn name(path: &Path) -> String {
     }
 }
 
-/// A time in milliseconds, the name of a device, and its bytes.
+/// Parses a line into a time in milliseconds, the name of a device, and its bytes.
 fn parts(line: &str) -> Option<(i64, &str, Vec<u8>)> {
     let (time, rest) = line.trim_end_matches(['\r', '\n']).split_once(' ')?;
     let (name, hex) = rest.rsplit_once(' ')?;

@@ -1,99 +1,254 @@
-//! Captures that are cut or damaged anywhere, without a process for each.
+//! Decoding without starting a process. The command line is tested in tests/cli/decode.rs.
 
-use derrno::Domain;
-use derrno::log::{MAX_FRAME, Record};
+use derrno::log::{MAX_FRAME, Memory, Record};
+use derrno::{Code, Domain, Severity, boot};
+use proptest::prelude::*;
 
-use super::Decoder;
-use crate::record::Printer;
+use super::print::{Printer, Style};
+use super::stream::{Counts, Splitter};
+use super::{Decoder, Firmware};
 
-/// One record for the first of each so many rows of the tables, and the capture of them.
-fn every(step: usize) -> (Vec<Record>, Vec<u8>) {
-    let rows = Domain::ALL.iter().flat_map(|domain| domain.table().expect("all features are on").rows());
-    let records = (0..).zip(rows.step_by(step)).map(|(time, row)| Record::new(row.code(), time, []));
-    let records: Vec<_> = records.collect();
-    let mut bytes = [0; MAX_FRAME];
-    let frames = records.iter().map(|record| {
-        let len = record.encode_frame(&mut bytes).len();
-        bytes[..len].to_vec()
-    });
-    let capture = frames.collect::<Vec<_>>().concat();
-    (records, capture)
+const TIMEOUT: Code = Code::new(Domain::ERRNO, 110);
+
+/// A frame that defmt encoded: the index 3 and the `u32` 1000.
+const DEFMT: &[u8] = b"\x03\xe8\x03\x72\0";
+
+pub(super) fn frame(record: &Record) -> Vec<u8> {
+    record.encode_frame(&mut [0; MAX_FRAME]).to_vec()
 }
 
-/// The lines, and how many bytes were lost. Every byte is accounted for.
-fn decoded(json: bool, bytes: &[u8]) -> (Vec<String>, u64) {
-    let (mut decoder, mut printer) = (Decoder::default(), Printer::new(json, None, false));
-    for read in [bytes, &[]] {
-        decoder.read(read, &mut printer).expect("nothing is written");
-    }
-    let (tally, (summary, has_lost)) = (&decoder.tally, decoder.tally.summary());
-    assert_eq!(tally.position(), bytes.len() as u64, "{summary}: {bytes:02x?}");
-    let lines: Vec<_> = String::from_utf8(printer.lines).expect("text").lines().map(str::to_owned).collect();
-    assert!(tally.text > 0 || tally.records == lines.len() as u64, "{summary}: {lines:?}");
-    let lost = tally.lost.iter().map(|(_, bytes)| bytes).sum();
-    assert_eq!(has_lost, lost != 0, "{summary}");
-    (lines, lost)
+fn event(boot: u16, sequence: u32) -> Record {
+    Record { boot, last_boot: boot, sequence, ..Record::new(TIMEOUT, 1000 * sequence, []) }
 }
 
-#[test]
-fn a_cut_or_joined_capture_loses_only_the_frame_that_was_cut() {
-    let (records, capture) = every(150);
-    // Every other 0x00 ends a frame.
-    let zeros = capture.iter().enumerate().filter(|(_, byte)| **byte == 0).map(|(i, _)| i + 1);
-    let ends: Vec<_> = zeros.skip(1).step_by(2).collect();
-    for cut in 1..capture.len() {
-        let whole = ends.iter().filter(|end| **end <= cut).count();
-        let at_end = cut == 1 || ends.contains(&cut) || ends.contains(&(cut - 1)); // before or after a 0x00 that begins
-        let (lines, lost) = decoded(false, &capture[..cut]);
-        assert_eq!((lines.len(), lost == 0), (whole, at_end), "the first {cut} bytes");
-        // The rest alone, and another capture after the stump.
-        let (lines, lost) = decoded(false, &capture[cut..]);
-        assert_eq!(lines.len(), records.len() - whole - usize::from(!at_end), "from byte {cut}");
-        // A rest that begins with the 0x00 of the cut frame holds nothing of it.
-        assert_eq!(lost == 0, at_end || capture[cut] == 0, "from byte {cut}");
-        let joined = [&capture[..cut], &capture].concat();
-        let (lines, _) = decoded(false, &joined);
-        // The 0x00 that begins the next frame also ends one that lacks its last byte.
-        let mended = usize::from(!at_end && capture[cut] == 0);
-        assert_eq!(lines.len(), whole + mended + records.len(), "{cut} bytes and all again");
-    }
+fn stream(records: &[Record]) -> Vec<u8> {
+    records.iter().flat_map(frame).collect()
 }
 
-/// xorshift: the same captures every time.
-struct Random(u64);
-
-impl Random {
-    fn below(&mut self, n: usize) -> usize {
-        self.0 ^= self.0 << 13;
-        self.0 ^= self.0 >> 7;
-        self.0 ^= self.0 << 17;
-        (self.0 % n as u64) as usize
-    }
+pub(super) struct Decoded {
+    pub(super) decoder: Decoder<Vec<u8>>,
+    counts: Counts,
 }
 
-#[test]
-fn damaged_and_random_bytes_are_accounted_for() {
-    let (records, capture) = every(1);
-    let mut random = Random(0x9e37_79b9_7f4a_7c15);
-    for round in 0..150 {
-        let start = random.below(capture.len() - 600);
-        let mut bytes = match round % 3 {
-            0 => (0..random.below(3000)).map(|_| random.below(256) as u8).collect(),
-            _ => capture[start..start + 600].to_vec(),
-        };
-        for _ in 0..random.below(8) {
-            match (random.below(3), random.below(bytes.len().max(1))) {
-                (_, at) if at >= bytes.len() => bytes.push(0),
-                (0, at) => bytes[at] ^= 1 << random.below(8),
-                (1, at) => drop(bytes.remove(at)),
-                (_, at) => bytes.insert(at, random.below(256) as u8),
-            }
+impl Decoded {
+    pub(super) fn new(
+        style: Style,
+        firmware: Option<Firmware>,
+        read: impl FnOnce(&mut Decoder<Vec<u8>>) -> Counts,
+    ) -> Decoded {
+        let mut decoder = Decoder::new(Printer::new(Vec::new(), style, firmware));
+        let counts = read(&mut decoder);
+        let decoded = Decoded { decoder, counts };
+        let output = decoded.output();
+        assert!(!output.contains(|c: char| c.is_control() && !"\n\t".contains(c)), "{output:?}");
+        if style == Style::Json {
+            output
+                .lines()
+                .for_each(|line| drop(serde_json::from_str::<serde_json::Value>(line).expect(line)));
         }
-        decoded(round % 2 == 0, &bytes);
+        decoded
     }
-    // One damaged bit costs one frame, or two when it hits what ends them.
-    let mut bytes = capture.clone();
-    bytes[capture.len() / 2] ^= 1;
-    let (lines, lost) = decoded(false, &bytes);
-    assert!(lost != 0 && (records.len() - 2..records.len()).contains(&lines.len()), "{}", lines.len());
+
+    pub(super) fn output(&self) -> &str {
+        std::str::from_utf8(&self.decoder.printer.out).expect("the output is UTF-8")
+    }
+
+    fn notices(&self) -> Vec<&str> {
+        self.output().lines().filter_map(|line| line.strip_prefix("-- ")).collect()
+    }
+
+    fn summary(&self) -> Vec<String> {
+        self.decoder.totals.summary(&self.counts)
+    }
+
+    fn has_losses(&self) -> bool {
+        !self.decoder.totals.losses(&self.counts).is_empty()
+    }
+}
+
+/// Decodes a stream that arrives in chunks, and checks that every byte is counted.
+fn in_chunks(style: Style, bytes: &[u8], size: usize) -> Decoded {
+    let decoded = Decoded::new(style, None, |decoder| {
+        let (mut splitter, mut emit) = (Splitter::default(), |item: super::Item<'_>| decoder.item(item));
+        bytes.chunks(size).for_each(|chunk| splitter.push(chunk, &mut emit).unwrap());
+        splitter.finish(&mut emit).unwrap();
+        splitter.counts
+    });
+    assert_eq!(decoded.counts.total(), bytes.len() as u64);
+    decoded
+}
+
+fn decode(bytes: &[u8]) -> Decoded {
+    in_chunks(Style::Plain, bytes, usize::MAX)
+}
+
+const COMPLETE: &str = "no event is missing between the first record and the last";
+
+#[test]
+fn drops_gaps_duplicates_and_reboots_are_reported() {
+    let dropped = Record { dropped: 5, ..event(1, 1) };
+    let merged = Record { count: 3, last_time: 42, last_boot: 4, ..event(2, 9) };
+    let decoded = decode(&stream(&[event(1, 0), dropped, dropped, merged, event(3, 12)]));
+    assert_eq!(
+        decoded.notices(),
+        ["boot 1", "5 events dropped on the device", "2 events lost in transit", "boot 2", "boot 3"]
+    );
+    assert!(decoded.output().contains("9.000 warning errno:110 ETIMEDOUT x3 until 0.042 in boot 4:"));
+    assert_eq!(
+        decoded.summary(),
+        [
+            "6 events in 4 records, 3 reboots, 1 duplicate ignored",
+            "5 events dropped on the device, 2 events lost in transit"
+        ]
+    );
+}
+
+#[test]
+fn the_log_is_only_called_complete_if_sequence_numbers_prove_it() {
+    let is_complete =
+        |records: &[Record]| decode(&stream(records)).summary().iter().any(|line| line == COMPLETE);
+    let power_on = Record { code: Code::new(Domain::BOOT, boot::RESET_POWER_ON), ..event(2, 2) };
+    assert!(is_complete(&[event(1, 0), event(1, 1), event(2, 2)]));
+    assert!(is_complete(&[power_on, event(2, 3)]));
+    assert!(!is_complete(&[]));
+    assert!(!is_complete(&[Record::new(TIMEOUT, 0, [])]));
+    assert!(!is_complete(&[event(1, 0), event(1, 2)]));
+    assert!(!is_complete(&[event(1, 0), event(1, 1), event(1, 0)]), "the journal lost power");
+    assert!(!is_complete(&[event(1, 0), event(1, 1), power_on]), "unsaved events leave no gap");
+    assert!(decode(&frame(&event(1, 7))).summary().iter().any(|line| line.contains("7 earlier events")));
+}
+
+#[test]
+fn logged_events_equal_those_received_dropped_and_missing() {
+    let memory = Memory::<4>::new();
+    let journal = memory.raw();
+    journal.recover();
+    let mut bytes = Vec::new();
+    for n in 0..1000 {
+        journal.log(Code::new(Domain::ERRNO, n % 7 + n / 100), Severity::ERROR, 0, 0, &[]);
+        while let Some(record) = journal.peek(Severity::INFO).filter(|_| n % 10 == 9) {
+            if n % 70 != 29 {
+                bytes.extend(frame(&record));
+            }
+            journal.confirm(record.sequence);
+        }
+    }
+    let totals = decode(&bytes).decoder.totals;
+    assert!(totals.dropped > 0 && totals.missing > 0, "{totals:?}");
+    assert_eq!(totals.events + totals.dropped + totals.missing, 1000);
+}
+
+#[test]
+fn text_and_defmt_between_frames_are_not_losses() {
+    let (first, second) = (frame(&event(1, 0)), frame(&event(1, 1)));
+    let long = "\u{b0}".repeat(9000);
+    let bytes = [b"\x1b[32mok\x1b[0m\r\nversion 3", &first[..], DEFMT, &second, long.as_bytes()].concat();
+    for size in [1, 7, usize::MAX] {
+        let decoded = in_chunks(Style::Plain, &bytes, size);
+        assert!(decoded.output().starts_with("ok\nversion 3\n-- boot 1\n"), "{}", decoded.output());
+        assert_eq!(decoded.output().matches('\u{b0}').count(), 9000);
+        assert_eq!((decoded.counts.defmt_bytes, decoded.decoder.totals.records), (4, 2));
+        assert!(!decoded.has_losses(), "{:?}", decoded.summary());
+    }
+}
+
+#[test]
+fn a_device_cannot_control_the_terminal() {
+    let text =
+        "title \x1b]0;owned\x07\n\0clear \x1b[2J\x1bc screen\n\0over\rwrite \u{202e}text\n\0c1 \u{9b}2J\n";
+    for style in [Style::Plain, Style::Json] {
+        let decoded = in_chunks(style, text.as_bytes(), usize::MAX);
+        assert!(decoded.output().contains("write") && !decoded.output().contains('\u{202e}'));
+    }
+}
+
+#[test]
+fn any_damage_to_one_byte_of_a_frame_is_reported() {
+    let records = [event(1, 0), event(1, 1), event(1, 2)];
+    let bytes = stream(&records);
+    for at in 0..bytes.len() {
+        for value in (0..=255).filter(|value| *value != bytes[at]) {
+            let mut damaged = bytes.clone();
+            damaged[at] = value;
+            let decoded = decode(&damaged);
+            let received = decoded.decoder.totals.records;
+            assert!(
+                received == 3 || received == 2 && decoded.has_losses(),
+                "{value} at {at}: {:?}",
+                decoded.counts
+            );
+        }
+    }
+}
+
+#[test]
+fn a_cut_capture_loses_only_the_frame_that_was_cut() {
+    let bytes = stream(&[event(1, 0), event(1, 1), event(1, 2)]);
+    for at in 0..bytes.len() {
+        let (head, tail) = (decode(&bytes[..at]), decode(&bytes[at..]));
+        let received = head.decoder.totals.records + tail.decoder.totals.records;
+        assert!(received == 3 || received == 2 && head.has_losses() && tail.has_losses(), "cut at {at}");
+    }
+}
+
+#[test]
+fn a_flash_image_is_sorted_and_its_bookkeeping_is_not_a_loss() {
+    let page = |sequences: std::ops::Range<u32>| {
+        // An item of sequential-storage has a CRC, a length, its CRC, and then a bookmark.
+        let item = |n: u32| {
+            [b"\x91\x82\x73\xff\x15\0\x33\xff\x01\0", &n.to_le_bytes()[..], &frame(&event(1, n))].concat()
+        };
+        let mut page: Vec<u8> = sequences.flat_map(item).collect();
+        page.resize(8192, 0xff);
+        page
+    };
+    let mut image = [page(256..260), page(250..256)].concat();
+    let flash = |image: &[u8]| Decoded::new(Style::Plain, None, |decoder| decoder.flash(image).unwrap());
+    assert_eq!((flash(&image).decoder.totals.records, &flash(&image).summary()[1][..]), (10, COMPLETE));
+    image[20] ^= 1;
+    assert_eq!((flash(&image).counts.corrupt_frames, flash(&image).decoder.totals.missing), (1, 1));
+}
+
+/// Arbitrary records, with a bias towards the `boot` domain, whose arguments the printer interprets.
+pub(super) fn records() -> impl Strategy<Value = Record> {
+    let code = prop_oneof![(Just(Domain::BOOT.number()), 0..20), any::<(u16, i32)>()];
+    let word = || prop_oneof![0..3_u32, 0..0x2000_u32, Just(u32::MAX), any::<u32>()];
+    let args = prop::collection::vec(word(), 0..=4);
+    (code, args, prop::array::uniform8(word())).prop_map(|((domain, native), args, words)| {
+        let [site, time, boot, count, last_time, last_boot, sequence, dropped] = words;
+        let (code, args) =
+            (Code::new(Domain::new(domain), native), derrno::log::Args::from_slice(&args).unwrap());
+        let (boot, last_boot) = (boot as u16, last_boot as u16);
+        Record { code, args, site, time, boot, count, last_time, last_boot, sequence, dropped }
+    })
+}
+
+/// A mix of frames, the start of a journal, text, defmt, long runs and noise.
+fn hostile_input() -> impl Strategy<Value = Vec<u8>> {
+    let journal = |slots: u32| [0x6e72_7264, 0x9a4c_31e7, slots, slots, slots].map(u32::to_le_bytes).concat();
+    let part = prop_oneof![
+        4 => records().prop_map(|record| frame(&record)),
+        2 => prop::collection::vec(any::<u8>(), 0..200),
+        2 => prop::collection::vec(any::<char>(), 0..30).prop_map(|text| String::from_iter(text).into_bytes()),
+        1 => (any::<u8>(), 0..9000_usize).prop_map(|(byte, len)| vec![byte; len]),
+        1 => (0..300_u32).prop_map(journal),
+        1 => Just(b"a line of text\n".to_vec()),
+        1 => Just(DEFMT.to_vec()),
+    ];
+    prop::collection::vec(part, 0..12).prop_map(|parts| parts.concat())
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
+
+    #[test]
+    fn hostile_input_is_counted_and_crashes_nothing(bytes in hostile_input(), size in 1..5000_usize, json: bool) {
+        let style = if json { Style::Json } else { Style::Plain };
+        let (whole, chunked) = (in_chunks(style, &bytes, usize::MAX), in_chunks(style, &bytes, size));
+        prop_assert_eq!(whole.decoder.totals.records, chunked.decoder.totals.records);
+        let flash = Decoded::new(style, None, |decoder| decoder.flash(&bytes).unwrap());
+        prop_assert_eq!(flash.counts.total(), bytes.len() as u64);
+        let ram = Decoded::new(style, None, |decoder| decoder.ram(&bytes).map(|_| Counts::default()).unwrap());
+        prop_assert!(![whole, chunked, flash, ram].iter().any(|decoded| decoded.summary().is_empty()));
+    }
 }

@@ -77,7 +77,7 @@ fn a_fleet_becomes_one_table() {
     let said = String::from_utf8_lossy(&output.stderr);
     assert!(
         said.starts_with("derrno: 3 logs in ")
-            && said.ends_with(": 4 records in 44 bytes, 18 bytes of text, 2 idle bytes, nothing lost\n"),
+            && said.contains(": 8 events in 4 records, 16 bytes of text\n"),
         "{said}"
     );
     assert_eq!(output.status.code(), Some(0));
@@ -89,7 +89,8 @@ fn a_fleet_becomes_one_table() {
     };
     assert_eq!((rows.len(), row(&rows[1])[0].as_str()), (4, "device=10.0.0.7"));
     let expected = "device=pump-1 time=1234 count=3 args=7 9 code=zookeeper:-112 SESSIONEXPIRED kind=session_expired \
-                    advice=reconnect effect=maybe_applied severity=error lost=session";
+                    advice=reconnect effect=maybe_applied severity=error lost=session boot=0 last_time=1234 last_boot=0 \
+                    sequence=0 dropped=0 missing=0 site=0";
     assert!(rows.iter().any(|cells| row(cells).join(" ") == expected), "{rows:?}");
     assert!(rows.iter().any(|cells| row(cells)[4] == "code=zookeeper:-9999"), "{rows:?}");
 
@@ -98,10 +99,26 @@ fn a_fleet_becomes_one_table() {
     let output = decode(&["--lines", "--parquet", "-"], stream.as_bytes());
     assert_eq!(output.status.code(), Some(2));
     let said = String::from_utf8_lossy(&output.stderr);
-    let wrong = |line| format!("derrno: /dev/stdin:{line}: no line of a time, a name, and bytes in hex\n");
+    let wrong =
+        |line| format!("derrno: /dev/stdin:{line}: expected a time, a device name and bytes in hex\n");
     assert!(said.starts_with(&(wrong(3) + &wrong(4) + "derrno: 2 logs in ")), "{said}");
     let rows = read_bytes("stream.parquet", &output.stdout);
     assert_eq!(rows.len(), 2);
     assert_eq!(rows[0][0].1.as_deref(), Some("site 1/pump"));
     assert_eq!(rows[0][1].1.as_deref(), Some("2026-11-18 11:06:40.500 +00:00"));
+}
+
+#[test]
+fn interleaved_devices_are_tracked_separately() {
+    let line = |(device, sequence): (&str, u32)| {
+        let mut frame = Vec::new();
+        push(&Record { boot: 1, sequence, ..Record::new(Code::new(Domain::RAFT, 1), 0, []) }, &mut frame);
+        format!("1 {device} {}\n", frame.iter().map(|byte| format!("{byte:02x}")).collect::<String>())
+    };
+    let stream = [("a", 0), ("b", 50), ("a", 1), ("b", 50), ("b", 54)].map(line).concat();
+    let output = decode(&["--lines", "--parquet", "-"], stream.as_bytes());
+    let rows = read_bytes("interleaved.parquet", &output.stdout);
+    let missing = rows.iter().flatten().filter(|(name, _)| name == "missing");
+    assert_eq!(missing.filter_map(|(_, cell)| cell.as_deref()).collect::<Vec<_>>(), ["0", "0", "0", "3"]);
+    assert_eq!(output.status.code(), Some(1));
 }

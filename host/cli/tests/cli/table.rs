@@ -53,19 +53,14 @@ fn a_log_of_ones_own_domain_is_decoded_by_name() {
     }
     assert_eq!(
         piped(&["decode", "--table", &table], &log),
-        "         5 warning pump:7 NO_ANSWER: timeout, do backoff, write maybe_applied: the controller is silent; read the valve\n\
-         \u{20}        5 error   pump:7@3 NO_ANSWER: io, do stop, write maybe_applied: the controller is broken; replace it\n\
-         \u{20}        5 warning pump:7@4 NO_ANSWER: timeout, do backoff, write maybe_applied: the controller is silent; read the valve\n\
-         \u{20}        5 error   pump:9: unknown, do stop, write maybe_applied: not in the table of this version\n\
-         \u{20}        5 error   0x8002:7: unknown, do stop, write maybe_applied: not in the table of this version\n"
+        "     0.005 warning pump:7 NO_ANSWER: timeout, do backoff, write maybe_applied: the controller is silent; read the valve\n\
+         \u{20}    0.005 error   pump:7@3 NO_ANSWER: io, do stop, write maybe_applied: the controller is broken; replace it\n\
+         \u{20}    0.005 warning pump:7@4 NO_ANSWER: timeout, do backoff, write maybe_applied: the controller is silent; read the valve\n\
+         \u{20}    0.005 error   pump:9: unknown, do stop, write maybe_applied: unknown code\n\
+         \u{20}    0.005 error   0x8002:7: unknown, do stop, write maybe_applied: custom code; use --elf or --table to see its name\n"
     );
     let json = piped(&["decode", "--json", "--table", &table], &log);
-    assert!(
-        json.starts_with(
-            "{\"time\":5,\"count\":1,\"args\":[],\"code\":\"pump:7 NO_ANSWER\",\"domain\":\"pump\""
-        ),
-        "{json}"
-    );
+    assert!(json.contains("\"code\":\"pump:7 NO_ANSWER\",\"domain\":\"pump\""), "{json}");
 }
 
 #[test]

@@ -1,0 +1,151 @@
+//! Follows the records of a device to find drops, gaps and reboots, and sums them up.
+
+use std::fmt::{self, Display};
+
+use derrno::log::{Arrival, Record, Tracker};
+use derrno::{Code, Domain, boot};
+
+use super::stream::Counts;
+
+/// A record, and what its numbering says about the events before it.
+pub(super) struct Entry<'a> {
+    pub(super) record: &'a Record,
+    /// The number of events that the device sent before this record and that did not arrive.
+    pub(super) missing: u32,
+    /// Whether the device lost its journal and started numbering again.
+    pub(super) is_restart: bool,
+    /// Whether the record is from another boot than the previous record.
+    pub(super) is_new_boot: bool,
+}
+
+/// What has been seen of one device.
+#[derive(Default)]
+pub(super) struct History {
+    tracker: Tracker,
+    /// The boot of the previous numbered record, and the latest boot that any record mentioned.
+    boots: Option<(u16, u16)>,
+}
+
+impl History {
+    /// Adds a record to the totals. Returns `None` for a duplicate.
+    pub(super) fn add<'a>(&mut self, record: &'a Record, totals: &mut Totals) -> Option<Entry<'a>> {
+        let (missing, is_restart) = match self.tracker.track(record) {
+            Arrival::Duplicate => {
+                totals.duplicates += 1;
+                return None;
+            }
+            Arrival::InOrder => (0, false),
+            Arrival::Gap { missing } => (missing, false),
+            Arrival::Restart { missing } => (missing, true),
+        };
+        totals.records += 1;
+        totals.events += u64::from(record.count);
+        totals.dropped += u64::from(record.dropped);
+        totals.missing += u64::from(missing);
+        let mut entry = Entry { record, missing, is_restart, is_new_boot: false };
+        if !record.is_numbered() {
+            totals.unnumbered += 1;
+            return Some(entry);
+        }
+        let (previous, latest) = match self.boots {
+            Some((previous, latest)) if !is_restart => (Some(previous), latest),
+            Some(_) => {
+                totals.reboots += u64::from(record.boot.max(1));
+                (None, record.boot)
+            }
+            None => {
+                totals.earlier += u64::from(record.sequence);
+                (None, record.boot)
+            }
+        };
+        // Boot numbers wrap, and a merged record can end in a later boot than the next record starts in.
+        let later = record.last_boot.wrapping_sub(latest).cast_signed().max(0).cast_unsigned();
+        totals.reboots += u64::from(later);
+        let lost_power = [boot::RESET_POWER_ON, boot::RESET_BROWNOUT].contains(&record.code.native());
+        totals.lost_power |= is_restart || previous.is_some() && is_reset(record.code) && lost_power;
+        entry.is_new_boot = previous != Some(record.boot);
+        self.boots = Some((record.boot, latest.wrapping_add(later)));
+        Some(entry)
+    }
+}
+
+/// Whether a code reports a reset. Its arguments are the firmware version and the image ID.
+pub(super) fn is_reset(code: Code) -> bool {
+    code.domain() == Domain::BOOT && (boot::RESET_UNKNOWN..=boot::RESET_LOCKUP).contains(&code.native())
+}
+
+/// Sums over all input.
+#[derive(Debug, Default)]
+pub(super) struct Totals {
+    pub(super) records: u64,
+    pub(super) events: u64,
+    pub(super) dropped: u64,
+    pub(super) missing: u64,
+    /// Unreadable slots and incomplete journals in a RAM dump.
+    pub(super) corrupt_slots: u64,
+    pub(super) truncated_journals: u64,
+    duplicates: u64,
+    reboots: u64,
+    unnumbered: u64,
+    /// The events that precede the first record.
+    earlier: u64,
+    lost_power: bool,
+}
+
+impl Totals {
+    /// Describes each kind of loss that occurred.
+    pub(super) fn losses(&self, counts: &Counts) -> Vec<String> {
+        nonzero([
+            (self.dropped, "event", " dropped on the device"),
+            (self.missing, "event", " lost in transit"),
+            (counts.corrupt_frames, "corrupt frame", ""),
+            (counts.newer_frames, "frame", " in a newer format (update derrno)"),
+            (counts.unreadable_bytes, "unreadable byte", ""),
+            (self.corrupt_slots, "corrupt journal slot", ""),
+            (self.truncated_journals, "journal", " cut off by the end of the dump"),
+        ])
+    }
+
+    /// Returns the lines of the summary. It only claims what the sequence numbers prove.
+    pub(super) fn summary(&self, counts: &Counts) -> Vec<String> {
+        let mut read = vec![format!("{} in {}", Count(self.events, "event"), Count(self.records, "record"))];
+        read.extend(nonzero([(self.reboots, "reboot", ""), (self.duplicates, "duplicate", " ignored")]));
+        read.extend(nonzero([
+            (counts.text_bytes, "byte", " of text"),
+            (counts.defmt_bytes, "byte", " of defmt"),
+            (counts.storage_bytes, "byte", " of flash outside frames"),
+        ]));
+        let mut lines = vec![read.join(", ")];
+        let losses = self.losses(counts);
+        if !losses.is_empty() {
+            lines.push(losses.join(", "));
+        } else if self.records > 0 && self.unnumbered == 0 && !self.lost_power {
+            lines.push("no event is missing between the first record and the last".to_owned());
+        }
+        if self.earlier > 0 {
+            lines.push(format!("the input starts after {}", Count(self.earlier, "earlier event")));
+        }
+        if self.lost_power {
+            lines.push("the device lost power; events that were only in RAM cannot be counted".to_owned());
+        }
+        if self.unnumbered > 0 {
+            let records = Count(self.unnumbered, "record");
+            lines.push(format!("gaps cannot be detected around {records} without a sequence number"));
+        }
+        lines
+    }
+}
+
+fn nonzero<const N: usize>(counts: [(u64, &str, &str); N]) -> Vec<String> {
+    let counts = counts.into_iter().filter(|(count, ..)| *count > 0);
+    counts.map(|(count, noun, rest)| format!("{}{rest}", Count(count, noun))).collect()
+}
+
+/// A number followed by a noun in the singular or plural.
+pub(super) struct Count<'a>(pub(super) u64, pub(super) &'a str);
+
+impl Display for Count<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} {}{}", self.0, self.1, if self.0 == 1 { "" } else { "s" })
+    }
+}

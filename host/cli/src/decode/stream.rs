@@ -1,0 +1,249 @@
+//! Splits a byte stream into derrno frames, text and defmt frames. Every byte is counted exactly once.
+
+use std::io;
+
+use derrno::log::{FrameError, MAX_FRAME, Record};
+
+/// The most bytes that are buffered while waiting for a delimiter.
+const MAX_PENDING: usize = 4096;
+
+/// The length of the shortest frame, without its delimiters.
+const MIN_FRAME: usize = 8;
+
+/// The last byte of a frame, which is also the value of erased flash.
+const TRAILER: u8 = 0xff;
+
+/// A part of the stream.
+pub(super) enum Item<'a> {
+    Record(&'a Record),
+    /// One or more lines. They may contain escape sequences.
+    Text(&'a str),
+    /// Bytes that may have held a record, with a description of what is wrong with them.
+    Unreadable {
+        what: &'static str,
+        offset: u64,
+        len: usize,
+    },
+}
+
+/// What the bytes of the input turned out to be.
+#[derive(Debug, Default, PartialEq)]
+pub(super) struct Counts {
+    /// Bytes of intact derrno frames, including a defmt frame that carried one, and all delimiters.
+    pub(super) frame_bytes: u64,
+    pub(super) text_bytes: u64,
+    /// Bytes that are valid in defmt's encoding. It has no checksum, so noise sometimes passes for it.
+    pub(super) defmt_bytes: u64,
+    /// Erased bytes and the file system's own data in a flash image.
+    pub(super) storage_bytes: u64,
+    pub(super) unreadable_bytes: u64,
+    pub(super) corrupt_frames: u64,
+    pub(super) newer_frames: u64,
+}
+
+impl Counts {
+    pub(super) fn total(&self) -> u64 {
+        self.frame_bytes + self.text_bytes + self.defmt_bytes + self.storage_bytes + self.unreadable_bytes
+    }
+}
+
+/// Reads a stream in chunks of any size, using bounded memory.
+#[derive(Default)]
+pub(super) struct Splitter {
+    pub(super) counts: Counts,
+    /// Whether the input is a flash image, in which bytes outside frames are expected.
+    is_flash: bool,
+    /// The bytes since the last delimiter that have not been counted.
+    pending: Vec<u8>,
+    /// How many of `pending` have already been shown as text.
+    shown: usize,
+}
+
+impl Splitter {
+    pub(super) fn for_flash() -> Splitter {
+        Splitter { is_flash: true, ..Splitter::default() }
+    }
+
+    /// Reads the next chunk.
+    pub(super) fn push(
+        &mut self,
+        chunk: &[u8],
+        emit: &mut impl FnMut(Item<'_>) -> io::Result<()>,
+    ) -> io::Result<()> {
+        for part in chunk.split_inclusive(|byte| *byte == 0) {
+            let data = part.strip_suffix(&[0]).unwrap_or(part);
+            for block in data.chunks(MAX_PENDING) {
+                self.pending.extend(block);
+                if self.pending.len() > MAX_PENDING {
+                    self.shed(emit)?;
+                }
+            }
+            if data.len() < part.len() {
+                self.end_piece(true, emit)?;
+                self.counts.frame_bytes += 1;
+            }
+        }
+        // A line that a device has just printed is shown now. It stays buffered in case it is the start of a frame.
+        if let Some(text) = as_text(&self.pending)
+            && text.ends_with('\n')
+            && has_words(text)
+            && !self.is_flash
+        {
+            self.show(self.pending.len(), emit)?;
+        }
+        Ok(())
+    }
+
+    /// Ends the stream. The splitter can then read another one.
+    pub(super) fn finish(&mut self, emit: &mut impl FnMut(Item<'_>) -> io::Result<()>) -> io::Result<()> {
+        self.end_piece(false, emit)
+    }
+
+    /// Emits the pending text up to `end`, except what has been shown already.
+    fn show(&mut self, end: usize, emit: &mut impl FnMut(Item<'_>) -> io::Result<()>) -> io::Result<()> {
+        if end > self.shown {
+            emit(Item::Text(&String::from_utf8_lossy(&self.pending[self.shown..end])))?;
+            self.shown = end;
+        }
+        Ok(())
+    }
+
+    /// Counts and discards the front of a piece that is too long to be a frame.
+    fn shed(&mut self, emit: &mut impl FnMut(Item<'_>) -> io::Result<()>) -> io::Result<()> {
+        // What remains is still too long to be mistaken for a frame.
+        let front = &self.pending[..self.pending.len() - 2 * MAX_FRAME];
+        let line_end = front.iter().rposition(|byte| *byte == b'\n').map(|at| at + 1);
+        let starts_character = |at: &usize| self.pending[*at] & 0xc0 != 0x80;
+        let end = line_end
+            .filter(|end| *end > front.len() / 2)
+            .or_else(|| (front.len() - 3..=front.len()).rfind(starts_character))
+            .unwrap_or(front.len());
+        if self.is_flash {
+            self.counts.storage_bytes += end as u64;
+        } else if as_text(&self.pending[..end]).is_some() {
+            self.show(end, emit)?;
+            self.counts.text_bytes += end as u64;
+        } else {
+            self.unreadable("unrecognized data", end, emit)?;
+        }
+        self.pending.drain(..end);
+        self.shown = self.shown.saturating_sub(end);
+        Ok(())
+    }
+
+    fn end_piece(
+        &mut self,
+        is_delimited: bool,
+        emit: &mut impl FnMut(Item<'_>) -> io::Result<()>,
+    ) -> io::Result<()> {
+        let result = if self.pending.is_empty() { Ok(()) } else { self.classify(is_delimited, emit) };
+        self.pending.clear();
+        self.shown = 0;
+        result
+    }
+
+    fn classify(
+        &mut self,
+        is_delimited: bool,
+        emit: &mut impl FnMut(Item<'_>) -> io::Result<()>,
+    ) -> io::Result<()> {
+        let (piece, len) = (&self.pending[..], self.pending.len());
+        let is_corrupt = match Record::from_frame(piece) {
+            Ok(record) => {
+                self.counts.frame_bytes += len as u64;
+                return emit(Item::Record(&record));
+            }
+            Err(FrameError::NewerVersion) => {
+                self.counts.newer_frames += 1;
+                return self.unreadable("frame in a newer format", len, emit);
+            }
+            // In flash, item headers and erased bytes can end like a frame.
+            Err(FrameError::Corrupt) => !self.is_flash || len >= MIN_FRAME && piece[len - 2] != TRAILER,
+            Err(_) => has_corrupt_end(piece),
+        };
+        if is_corrupt {
+            self.counts.corrupt_frames += 1;
+            return self.unreadable("corrupt frame", len, emit);
+        }
+        if self.is_flash {
+            self.counts.storage_bytes += len as u64;
+            return Ok(());
+        }
+        if as_text(piece).is_some_and(|text| text.ends_with('\n') || has_words(text)) {
+            self.counts.text_bytes += len as u64;
+            return self.show(len, emit);
+        }
+        let Some(payload) = decode_rzcobs(piece).filter(|_| is_delimited) else {
+            return self.unreadable("unrecognized data", len, emit);
+        };
+        // A frame that was logged as a byte slice is in the payload unchanged.
+        let mut has_record = false;
+        for inner in payload.split(|byte| *byte == 0) {
+            match Record::from_frame(inner) {
+                Ok(record) => {
+                    has_record = true;
+                    emit(Item::Record(&record))?;
+                }
+                Err(FrameError::NewerVersion) => self.counts.newer_frames += 1,
+                Err(_) => {}
+            }
+        }
+        *if has_record { &mut self.counts.frame_bytes } else { &mut self.counts.defmt_bytes } += len as u64;
+        Ok(())
+    }
+
+    fn unreadable(
+        &mut self,
+        what: &'static str,
+        len: usize,
+        emit: &mut impl FnMut(Item<'_>) -> io::Result<()>,
+    ) -> io::Result<()> {
+        let offset = self.counts.total();
+        self.counts.unreadable_bytes += len as u64;
+        emit(Item::Unreadable { what, offset, len })
+    }
+}
+
+/// Whether a piece is an intact frame except for its trailer or the delimiter after it.
+fn has_corrupt_end(piece: &[u8]) -> bool {
+    let is_frame = |body: &[u8]| Record::from_frame(&[body, &[TRAILER]].concat()).is_ok();
+    (MIN_FRAME - 1..MAX_FRAME).contains(&piece.len())
+        && (0..=2).any(|extra| is_frame(&piece[..piece.len() - extra]))
+}
+
+/// Returns the bytes as a string if they are characters that programs print.
+fn as_text(bytes: &[u8]) -> Option<&str> {
+    let is_printed = |c: char| !c.is_control() || matches!(c, '\t' | '\r' | '\n' | '\x1b');
+    std::str::from_utf8(bytes).ok().filter(|text| text.chars().all(is_printed))
+}
+
+/// Tells text from a few binary bytes that happen to be printable.
+fn has_words(text: &str) -> bool {
+    text.len() > MAX_FRAME || text.chars().filter(|c| c.is_alphanumeric()).count() > 3
+}
+
+/// Undoes rzCOBS, defmt's default encoding, which is read from the end. Returns `None` if the bytes are not valid.
+fn decode_rzcobs(piece: &[u8]) -> Option<Vec<u8>> {
+    let mut input = piece.iter().rev().copied();
+    let mut output = Vec::new();
+    while let Some(marker) = input.next() {
+        let literals = match marker {
+            ..0x80 => {
+                for bit in (0..7).rev() {
+                    output.push(if marker >> bit & 1 == 0 { input.next()? } else { 0 });
+                }
+                0
+            }
+            0xff => 134,
+            _ => {
+                output.push(0);
+                marker - 0x80 + 7
+            }
+        };
+        for _ in 0..literals {
+            output.push(input.next()?);
+        }
+    }
+    output.reverse();
+    Some(output)
+}

@@ -1,0 +1,59 @@
+//! Codes through defmt, and defmt and derrno on one serial port, read by the real `defmt-print`.
+
+use derrno::{Code, Domain};
+use derrno_tests::board::{self, BOARDS, holds_no_panic_no_heap_and_no_state};
+use derrno_tests::elf::Elf;
+
+/// What tests/firmware/rust/src/bin/shared_uart.rs logs after the listed codes.
+const LAST_LINES: [&str; 8] = [
+    "WARN  zookeeper:-101 NONODE: not_found, fix_request, not_applied, warning, server, nothing",
+    "ERROR dqlite:11@1 (sqlite:11 SQLITE_CORRUPT): corrupt, stop, not_applied, fatal, storage, nothing",
+    "ERROR zookeeper:-9999: unknown, stop, maybe_applied, error, unknown, nothing, unlisted",
+    "ERROR sqlstate:0x3039: unknown, stop, maybe_applied, error, unknown, nothing, unlisted",
+    "ERROR 0x8001:7@2: unknown, stop, maybe_applied, error, unknown, nothing, unlisted",
+    "ERROR 0x9000:-1: unknown, stop, maybe_applied, error, unknown, nothing, unlisted",
+    "INFO  errno:110 ETIMEDOUT at 1.234",
+    "INFO  errno:110 ETIMEDOUT [3, 4] at 1.234 in boot 1, 5 times until 9.000 in boot 2, from 0x00004321, after 6 dropped events",
+];
+
+fn listed_codes() -> Vec<Code> {
+    let natives = (-300..=2100).chain(10_000..10_200).chain(0x100_0000..0x100_0100);
+    let sample = |domain: &'static Domain| {
+        let codes = natives.clone().map(|native| Code::new(*domain, native));
+        codes.filter(|code| !code.verdict().is_unlisted()).step_by(9)
+    };
+    Domain::ALL.iter().filter(|domain| **domain != Domain::BOOT).flat_map(sample).collect()
+}
+
+#[test]
+fn defmt_prints_names_that_are_not_in_flash_and_shares_a_uart_with_frames() {
+    let board = &BOARDS[0];
+    let program = board.build().join("shared_uart");
+    holds_no_panic_no_heap_and_no_state("shared_uart", &program);
+    assert!(!["NONODE", "ETIMEDOUT", "zookeeper"].iter().any(|name| Elf::read(&program).flash_holds(name)));
+    let (serial, codes) = (board.run(&program).serial, listed_codes());
+
+    // No frame of derrno's may appear as a line, and none may destroy one.
+    let printed = board::defmt(&serial, &program);
+    let lines: Vec<_> = printed.lines().collect();
+    for (line, code) in lines.iter().zip(&codes) {
+        assert_eq!(*line, format!("ERROR {code} 1000"));
+    }
+    let (carrier, last_lines) = lines[codes.len()..].split_last().expect("more lines follow");
+    assert_eq!(last_lines, LAST_LINES);
+    assert!(carrier.starts_with("INFO  frame ["), "{carrier}");
+
+    let decoded = board::decode(&serial);
+    let (events, records) = (codes.len() + 5, codes.len() + 1);
+    let summary: Vec<_> = decoded.lines().filter(|line| line.starts_with("derrno: ")).collect();
+    assert!(summary[0].contains(&format!(" {events} events in {records} records")), "{summary:?}");
+    assert!(summary[0].ends_with("bytes of defmt") && !summary[0].contains("text"), "{summary:?}");
+    assert!(summary.len() == 2 && summary[1].contains("no event is missing"), "{summary:?}");
+
+    // The line of a code has a time, one argument and a delimiter.
+    let pieces =
+        serial.split(|byte| *byte == 0).filter(|piece| piece.last().is_some_and(|last| *last != 0xff));
+    let longest = pieces.take(codes.len()).map(|piece| piece.len() + 1).max().expect("there are lines");
+    println!("{} codes through defmt, at most {longest} bytes each", codes.len());
+    assert!(longest <= 16, "{longest} bytes");
+}
