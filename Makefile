@@ -27,10 +27,11 @@ demo: ## provoke errors on a real dqlite node and explain each one
 	gcc -std=gnu11 $(CFLAGS) -Wall -Wextra -Wpedantic -Werror -Iinclude -o $(CLIB)/demo examples/dqlite.c $(CLIB)/libderrno.a -ldqlite
 	$(CLIB)/demo
 
-# The compiler's own arithmetic helpers leave the archive: a C compiler brings the same ones.
-lib: ## the C library: target/clib/libderrno.a and libderrno.so
-	$(CARGO) rustc -p derrno-ffi --profile clib --no-default-features --features all,log,panic-handler -- -C link-arg=-Wl,-soname,libderrno.so.0
-	ar t $(BUILD)/clib/libderrno.a | sed '/^derrno\./d' | sort -u | xargs -r ar dD $(BUILD)/clib/libderrno.a
+SYSTEMS ?= all
+lib: ## the C library, target/clib/libderrno.a and .so; SYSTEMS="dqlite errno" builds it for those systems only
+	$(CARGO) rustc -p derrno-ffi --profile clib --no-default-features --features "$(SYSTEMS) log panic-handler" -- -C link-arg=-Wl,-soname,libderrno.so.0
+	ffi/pkg/split-archive $(CLIB)/libderrno.a
+	ffi/pkg/list-headers $(SYSTEMS) > $(CLIB)/headers
 
 include tests/tests.mk ffi/pkg/install.mk ffi/pkg/release.mk examples/firmware.mk host/site/site.mk
 

@@ -9,7 +9,7 @@ DOCDIR ?= $(PREFIX)/share/doc/derrno
 TOOL ?= $(BUILD)/release/derrno
 .PHONY: install $(BUILD)/release/derrno install-files uninstall deb
 
-install: lib $(TOOL) install-files ## install headers, libraries, the tool and manuals under PREFIX=/usr/local
+install: lib $(TOOL) install-files ## install headers, libraries, the tool and manuals under PREFIX=/usr/local; takes SYSTEMS too
 	@test -n "$(DESTDIR)" || ldconfig 2>/dev/null || true
 
 $(BUILD)/release/derrno:
@@ -21,10 +21,9 @@ FILLED = sed -e 's,@VERSION@,$(VERSION),' -e 's,@PREFIX_FROM_PC@,$(call from,$(L
 	-e 's,@INCLUDEDIR_FROM_PC@,$(call from,$(LIBDIR)/pkgconfig,$(INCLUDEDIR)),' \
 	-e 's,@INCLUDEDIR_FROM_LIB@,$(call from,$(LIBDIR),$(INCLUDEDIR)),'
 install-files:
-	install -d $(DESTDIR)$(INCLUDEDIR)/derrno $(DESTDIR)$(LIBDIR)/pkgconfig $(DESTDIR)$(LIBDIR)/cmake/derrno $(DESTDIR)$(BINDIR) \
+	install -d $(DESTDIR)$(LIBDIR)/pkgconfig $(DESTDIR)$(LIBDIR)/cmake/derrno $(DESTDIR)$(BINDIR) \
 		$(DESTDIR)$(MANDIR)/man1 $(DESTDIR)$(MANDIR)/man3 $(DESTDIR)$(DOCDIR)
-	install -m 644 include/*.h include/*.hpp $(DESTDIR)$(INCLUDEDIR)
-	cd include && for file in $$(find derrno -type f); do install -D -m 644 $$file $(abspath $(DESTDIR)$(INCLUDEDIR))/$$file; done
+	while read -r header; do install -D -m 644 include/$$header $(DESTDIR)$(INCLUDEDIR)/$$header || exit; done < $(CLIB)/headers
 	install -m 644 $(CLIB)/libderrno.a $(DESTDIR)$(LIBDIR)
 	install -m 755 $(CLIB)/libderrno.so $(DESTDIR)$(LIBDIR)/libderrno.so.$(VERSION)
 	ln -sf libderrno.so.$(VERSION) $(DESTDIR)$(LIBDIR)/libderrno.so.0
@@ -40,7 +39,7 @@ install-files:
 uninstall: ## remove what `make install` installed; use the same PREFIX and DESTDIR
 	@there=$$(mktemp -d) && $(MAKE) -s install-files DESTDIR=$$there && \
 		(cd $$there && find . ! -type d) | sed 's,^\.,,' | while read -r file; do rm -f "$(DESTDIR)$$file"; done && \
-		rmdir --ignore-fail-on-non-empty $(DESTDIR)$(INCLUDEDIR)/derrno $(DESTDIR)$(LIBDIR)/cmake/derrno $(DESTDIR)$(DOCDIR) && rm -r $$there
+		find $(DESTDIR)$(INCLUDEDIR)/derrno $(DESTDIR)$(LIBDIR)/cmake/derrno $(DESTDIR)$(DOCDIR) -type d -empty -delete && rm -r $$there
 
 deb: lib $(TOOL) ## Debian packages, in target/deb
 	rm -rf $(BUILD)/deb && mkdir -p $(BUILD)/deb/derrno

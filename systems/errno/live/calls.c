@@ -98,7 +98,7 @@ static void files(void) {
     must("a file", close(open("file", O_CREAT | O_RDWR, 0600)) == 0);
     must("a folder", mkdir("folder", 0700) == 0 && mkdir("folder/inner", 0700) == 0);
     FAILS("open a file that is not there", FILE_, ENOENT, open("none", O_RDONLY));
-    FAILS("open it, by a call that says nothing", 0, ENOENT, open("none", O_RDONLY));
+    FAILS("open it, by a call that says nothing", DERRNO_CONTEXT(0), ENOENT, open("none", O_RDONLY));
     FAILS("make a folder that is there", FILE_, EEXIST, mkdir("folder", 0700));
     FAILS("create a file that is there", FILE_, EEXIST, open("file", O_CREAT | O_EXCL | O_RDWR, 0600));
     LOOKED_AT("remove a folder that is not empty", FILE_, ENOTEMPTY, rmdir("folder"), size_of("folder") < 0);
@@ -179,7 +179,7 @@ static void pipes(void) {
     }
     long full = in_pipe(ends[0]);
     LOOKED_AT("write to a pipe that is full", IO_, EAGAIN, write(ends[1], block, sizeof block), in_pipe(ends[0]) != full);
-    FAILS("seek in a pipe", 0, ESPIPE, lseek(ends[0], 0, SEEK_SET));
+    FAILS("seek in a pipe", DERRNO_CONTEXT(0), ESPIPE, lseek(ends[0], 0, SEEK_SET));
     // Waits, and a signal comes.
     must("waits", fcntl(ends[1], F_SETFL, 0) == 0 && fcntl(ends[0], F_SETFL, 0) == 0);
     sigaction(SIGUSR1, &(struct sigaction){.sa_handler = on_signal}, NULL);
@@ -220,7 +220,7 @@ static void others(void) {
     came("lock a mutex whose owner died", DERRNO_CONTEXT(0), pthread_mutex_lock(&mutex), EOWNERDEAD);
     pthread_mutex_unlock(&mutex);
     came("lock it when nobody has repaired it", DERRNO_CONTEXT(0), pthread_mutex_lock(&mutex), ENOTRECOVERABLE);
-    FAILS("wait without a child", 0, ECHILD, waitpid(-1, NULL, 0));
+    FAILS("wait without a child", DERRNO_CONTEXT(0), ECHILD, waitpid(-1, NULL, 0));
     pid_t child = fork();
     if (child == 0) {
         _exit(0);
@@ -228,8 +228,8 @@ static void others(void) {
     int handle = (int)syscall(SYS_pidfd_open, child, 0); // its number may be given to another
     must("a handle of the child", handle >= 0);
     must("a child ends", waitpid(child, NULL, 0) == child);
-    FAILS("signal a process that has ended", 0, ESRCH, syscall(SYS_pidfd_send_signal, handle, 0, NULL, 0));
-    FAILS("a system call that does not exist", 0, ENOSYS, syscall(4711));
+    FAILS("signal a process that has ended", DERRNO_CONTEXT(0), ESRCH, syscall(SYS_pidfd_send_signal, handle, 0, NULL, 0));
+    FAILS("a system call that does not exist", DERRNO_CONTEXT(0), ENOSYS, syscall(4711));
     errno = 0;
     must("no sum", isnan(acos(strtod("2", NULL))));
     came("the arc cosine of 2", DERRNO_CONTEXT(0), errno, EDOM);
@@ -239,13 +239,13 @@ static void others(void) {
     must("a locale", setlocale(LC_ALL, "C.UTF-8") != NULL);
     mbstate_t state = {0};
     wchar_t wide;
-    FAILS("a byte that is no character", 0, EILSEQ, (long)mbrtowc(&wide, "\xff", 1, &state));
+    FAILS("a byte that is no character", DERRNO_CONTEXT(0), EILSEQ, (long)mbrtowc(&wide, "\xff", 1, &state));
     int queue = msgget(IPC_PRIVATE, 0600);
     must("a queue", queue >= 0);
     char message[64];
-    FAILS("receive from an empty queue", 0, ENOMSG, msgrcv(queue, message, 8, 1, IPC_NOWAIT));
+    FAILS("receive from an empty queue", DERRNO_CONTEXT(0), ENOMSG, msgrcv(queue, message, 8, 1, IPC_NOWAIT));
     must("the queue goes", msgctl(queue, IPC_RMID, NULL) == 0);
-    FAILS("receive from a queue that is gone", 0, EINVAL, msgrcv(queue, message, 8, 1, IPC_NOWAIT));
+    FAILS("receive from a queue that is gone", DERRNO_CONTEXT(0), EINVAL, msgrcv(queue, message, 8, 1, IPC_NOWAIT));
 }
 
 static struct sockaddr_in loopback(int port) {
@@ -281,20 +281,20 @@ static void reset(bool taken) {
     close(peer);
     LOOKED_AT(taken ? "the server takes the request, then resets" : "the server resets before it reads the request", IO_, ECONNRESET, recv(client, request, 1, 0), taken);
     LOOKED_AT("send after that", IO_, EPIPE, send(client, "debit", 5, MSG_NOSIGNAL), false);
-    FAILS("ask who the peer was", 0, ENOTCONN, getpeername(client, (void *)&(struct sockaddr_in){0}, &(socklen_t){sizeof(struct sockaddr_in)}));
+    FAILS("ask who the peer was", DERRNO_CONTEXT(0), ENOTCONN, getpeername(client, (void *)&(struct sockaddr_in){0}, &(socklen_t){sizeof(struct sockaddr_in)}));
     close(client);
     close(server);
 }
 
 static void sockets(void) {
-    FAILS("a socket of no family", 0, EAFNOSUPPORT, socket(4711, SOCK_STREAM, 0));
-    FAILS("a socket of no protocol", 0, EPROTONOSUPPORT, socket(AF_INET, SOCK_STREAM, 200));
-    FAILS("a socket of no type", 0, ESOCKTNOSUPPORT, socket(AF_INET, SOCK_SEQPACKET, 0));
+    FAILS("a socket of no family", DERRNO_CONTEXT(0), EAFNOSUPPORT, socket(4711, SOCK_STREAM, 0));
+    FAILS("a socket of no protocol", DERRNO_CONTEXT(0), EPROTONOSUPPORT, socket(AF_INET, SOCK_STREAM, 200));
+    FAILS("a socket of no type", DERRNO_CONTEXT(0), ESOCKTNOSUPPORT, socket(AF_INET, SOCK_SEQPACKET, 0));
     int datagrams = socket(AF_INET, SOCK_DGRAM, 0), stream = socket(AF_INET, SOCK_STREAM, 0), file = open("file", O_RDONLY);
-    FAILS("send to a file", 0, ENOTSOCK, send(file, "x", 1, 0));
-    FAILS("listen for datagrams", 0, EOPNOTSUPP, listen(datagrams, 1));
+    FAILS("send to a file", DERRNO_CONTEXT(0), ENOTSOCK, send(file, "x", 1, 0));
+    FAILS("listen for datagrams", DERRNO_CONTEXT(0), EOPNOTSUPP, listen(datagrams, 1));
     FAILS("a datagram to nobody", IO_, EDESTADDRREQ, send(datagrams, "x", 1, 0));
-    FAILS("an option that does not exist", 0, ENOPROTOOPT, setsockopt(stream, SOL_SOCKET, 4711, &file, sizeof file));
+    FAILS("an option that does not exist", DERRNO_CONTEXT(0), ENOPROTOOPT, setsockopt(stream, SOL_SOCKET, 4711, &file, sizeof file));
     FAILS("receive without a connection", IO_, ENOTCONN, recv(stream, &file, 1, 0));
     struct sockaddr_un path = {.sun_family = AF_UNIX, .sun_path = "socket"};
     int local = socket(AF_UNIX, SOCK_DGRAM, 0), other = socket(AF_UNIX, SOCK_STREAM, 0);
@@ -303,9 +303,9 @@ static void sockets(void) {
 
     int port, server = listening(&port, 0);
     struct sockaddr_in taken = loopback(port), foreign = {.sin_family = AF_INET};
-    FAILS("bind to a port that is taken", 0, EADDRINUSE, bind(stream, (void *)&taken, sizeof taken));
+    FAILS("bind to a port that is taken", DERRNO_CONTEXT(0), EADDRINUSE, bind(stream, (void *)&taken, sizeof taken));
     inet_pton(AF_INET, "192.0.2.1", &foreign.sin_addr);
-    FAILS("bind to an address that is not here", 0, EADDRNOTAVAIL, bind(stream, (void *)&foreign, sizeof foreign));
+    FAILS("bind to an address that is not here", DERRNO_CONTEXT(0), EADDRNOTAVAIL, bind(stream, (void *)&foreign, sizeof foreign));
     static char large[70000];
     // A socket that has a peer takes datagrams of that alone, and as it has the port no other gets it.
     int deaf = socket(AF_INET, SOCK_DGRAM, 0);
