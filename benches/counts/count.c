@@ -1,6 +1,8 @@
-// As count.rs, of the library and of derrno_inline.h: each question is a function of its own.
-#define DERRNO_INLINE_WORDS
-#include <derrno_inline.h>
+// Like count.rs, for the library and the inline lookups. Each operation is in a function of its own.
+#include <derrno/dqlite.h>
+#include <derrno/fluss.h>
+#include <derrno/nats.h>
+#include <derrno/zookeeper.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -8,7 +10,7 @@
 #define QUESTION __attribute__((noipa)) static // called, and nothing is known of its arguments
 
 #define CLASSIFY(domain) \
-    QUESTION derrno_verdict inline_##domain(int32_t native) { return derrno_inline_classify_##domain(native); }
+    QUESTION derrno_verdict inline_##domain(int32_t native) { return derrno_##domain##_classify(native); }
 #define CASE(domain) case DOMAIN_##domain: return inline_##domain;
 #define FOR_EACH(what) \
     what(fluss) what(dqlite) what(sqlite) what(raft) what(nats) what(jetstream) what(nats_status) what(zookeeper)
@@ -35,44 +37,30 @@ QUESTION uint32_t inline_floor(int32_t native) {
     return floor_words[(uint32_t)native < 255 ? (uint32_t)native : 255];
 }
 
-QUESTION derrno_verdict inline_classify(uint16_t domain, int32_t native) {
-    return derrno_inline_classify(domain, native);
-}
-QUESTION const char *inline_name(uint16_t domain, int32_t native) { return derrno_inline_name(domain, native); }
-QUESTION const char *inline_message(uint16_t domain, int32_t native) {
-    return derrno_inline_message(domain, native);
-}
-QUESTION derrno_verdict call_classify(uint16_t domain, int32_t native) { return derrno_classify(domain, native); }
-QUESTION const char *call_name(uint16_t domain, int32_t native) { return derrno_name(domain, native, 0); }
-QUESTION const char *call_message(uint16_t domain, int32_t native) { return derrno_message(domain, native, 0); }
-QUESTION int call_by_name(uint16_t domain, const char *name, struct derrno_code *out) {
-    return derrno_by_name(domain, name, out);
-}
-QUESTION size_t call_format(char *buffer, size_t len, uint16_t domain, int32_t native) {
-    return derrno_format(buffer, len, domain, native, 0);
-}
+QUESTION derrno_verdict call_classify(struct derrno_code code) { return derrno_classify(code); }
+QUESTION const char *call_name(struct derrno_code code) { return derrno_name(code); }
+QUESTION const char *call_message(struct derrno_code code) { return derrno_message(code); }
+QUESTION bool call_by_name(uint16_t domain, const char *name, struct derrno_code *out) { return derrno_find(domain, name, out); }
+QUESTION size_t call_format(char *buffer, size_t size, struct derrno_code code) { return derrno_format(buffer, size, code); }
 
-// The bytes of the words of a code; an unlisted one has a sentence in C, and none in Rust.
+// The length of a code's name and message. An unlisted code has a message in C, but none in Rust.
 static uint32_t bytes(const char *name, const char *message) {
     return *name ? (uint32_t)(strlen(name) + strlen(message)) : 0;
 }
 
 int main(void) {
-    uint32_t called = 0, inlined = 0;
+    uint32_t sum = 0;
     uint16_t domain;
     int32_t native;
     char name[128], buffer[256];
     while (scanf("%" SCNu16 " %" SCNd32 " %127[^\n]", &domain, &native, name) == 3) {
         derrno_verdict (*const classify)(int32_t) = of_its_domain(domain);
-        struct derrno_code code = {0};
-        call_by_name(domain, name, &code);
-        uint32_t both = (uint32_t)call_format(buffer, sizeof buffer, domain, native) + (uint32_t)code.native;
-        both += classify ? classify(native) : 0;
-        called += both + call_classify(domain, native) + inline_floor(native);
-        called += bytes(call_name(domain, native), call_message(domain, native));
-        inlined += both + inline_classify(domain, native);
-        inlined += bytes(inline_name(domain, native), inline_message(domain, native));
+        const struct derrno_code code = {.domain = domain, .native = native};
+        struct derrno_code found = {0};
+        call_by_name(domain, name, &found);
+        sum += (uint32_t)call_format(buffer, sizeof buffer, code) + (uint32_t)found.native + (classify ? classify(native) : 0);
+        sum += call_classify(code) + inline_floor(native) + bytes(call_name(code), call_message(code));
     }
-    printf("%" PRIu32 "\n", called);
-    return called != inlined;
+    printf("%" PRIu32 "\n", sum);
+    return 0;
 }

@@ -1,4 +1,4 @@
-// What every C test uses: a check that counts, and names what failed.
+// Assertions for the C tests. A failed one is printed and counted, and the test continues.
 #ifndef CHECK_H
 #define CHECK_H
 
@@ -24,6 +24,21 @@ static int checks, failures;
             failures++;                                                     \
             fprintf(stderr, "%s:%d: %s is \"%s\", not \"%s\"\n", __FILE__, __LINE__, #text, said ? said : "NULL", expected); \
         }                                                                   \
+    } while (0)
+
+// Compares a code with the text that derrno_format() must give.
+#define CHECK_CODE(code, expected)                                          \
+    do {                                                                    \
+        char formatted[128];                                                \
+        derrno_format(formatted, sizeof formatted, code);                   \
+        CHECK_STR(formatted, expected);                                     \
+    } while (0)
+
+// A code that is neither a success nor a certain failure.
+#define CHECK_IN_DOUBT(code)                                                \
+    do {                                                                    \
+        const derrno_verdict doubt = derrno_classify(code);                 \
+        CHECK(derrno_effect(doubt) == DERRNO_EFFECT_MAYBE_APPLIED);         \
     } while (0)
 
 #endif

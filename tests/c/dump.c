@@ -1,26 +1,19 @@
-// Prints every row of every domain; the same lines are printed from Rust and compared.
+// Prints every row of every domain. The test prints the same lines from Rust and compares them.
 #include <derrno.h>
 #include <stdio.h>
 
 int main(void) {
-    for (uint16_t domain = 1; domain < 0x100; domain++) { // one may be missing
-        const size_t count = derrno_row_count(domain);
-        for (size_t i = 0; i < count; i++) {
-            struct derrno_row row;
-            struct derrno_code class_of = {0, 0, 0};
+    struct derrno_row row;
+    for (uint16_t domain = 1; domain < 0x100; domain++) {
+        for (size_t i = 0; derrno_row_at(domain, i, &row, sizeof row); i++) {
+            const struct derrno_code code = row.code;
+            struct derrno_code raised = {0};
             char text[300];
-            if (derrno_rows(domain, i, &row, 1, sizeof row) != 1) {
-                return 1;
-            }
-            derrno_format(text, sizeof text, row.code.domain, row.code.native, row.code.context);
-            derrno_raised_as(domain, row.code.native, row.code.context, &class_of);
-            printf("%s|%u:%d@%u|%08x|%u|%u|%u|%d|%d|%d|%s|%s|%s|%s\n", text, row.code.domain, (int)row.code.native,
-                   row.code.context, (unsigned)row.verdict, row.status, row.posix_errno, (unsigned)row.flags,
-                   (int)row.parent, (int)row.second_parent, (int)class_of.native, row.name, row.message, row.text,
-                   derrno_alias(domain, row.code.native, row.code.context, 0));
-            if (derrno_classify_in(domain, row.code.native, row.code.context) != row.verdict) {
-                return 2;
-            }
+            derrno_format(text, sizeof text, code);
+            derrno_raised_as(code, &raised);
+            printf("%s|%08x|%u|%d|%u|%d|%d|%d|%s|%s|%s|%s\n", text, derrno_classify(code), row.status, derrno_to_errno(code),
+                   row.flags, row.parents[0], row.parents[1], raised.native, derrno_name(code), derrno_message(code), row.text,
+                   derrno_alias(code, 0));
         }
     }
     return 0;

@@ -1,5 +1,5 @@
-// The accessors as a program finds them that loads the library at run time, against the inline ones of the
-// header: for the verdict of each row, for words of no row, in each situation.
+// Compares the accessors that a program finds with dlsym() with the inline ones in the header, for every row's verdict
+// and for arbitrary words, with every combination of flags.
 #include <derrno.h>
 #include <dlfcn.h>
 
@@ -51,25 +51,27 @@ int main(int argc, char **argv) {
         fprintf(stderr, "%s\n", argc == 2 ? dlerror() : "usage: loaded LIBRARY");
         return 1;
     }
-    // Each set of the seven flags, and flags that no version knows yet.
-    uint32_t situations[130];
-    for (uint32_t i = 0; i < 128; i++) situations[i] = i;
-    situations[128] = 0xffffffffu;
-    situations[129] = 0xffffff00u;
-    size_t (*rows)(uint16_t, size_t, struct derrno_row *, size_t, size_t);
-    find("derrno_rows", &rows);
+    // Every combination of the eight flags, and unknown flags.
+    uint32_t situations[258];
+    for (uint32_t i = 0; i < 256; i++) situations[i] = i;
+    situations[256] = 0xffffffffu;
+    situations[257] = 0xffffff00u;
+    bool (*row_at)(uint16_t, size_t, struct derrno_row *, size_t);
+    derrno_verdict (*classify)(struct derrno_code);
+    find("derrno_row_at", &row_at);
+    find("derrno_classify", &classify);
     size_t words = 0;
     struct derrno_row row;
     for (uint16_t domain = 1; domain < 256 && !failures; domain++) {
-        for (size_t i = 0; rows(domain, i, &row, 1, sizeof row) == 1; i++, words++) {
-            answers_are_those_of_the_header(row.verdict, situations, 130);
-            answers_are_those_of_the_header(row.verdict | DERRNO_UNLISTED, situations, 130);
+        for (size_t i = 0; row_at(domain, i, &row, sizeof row); i++, words++) {
+            answers_are_those_of_the_header(classify(row.code), situations, 258);
+            answers_are_those_of_the_header(classify(row.code) | DERRNO_UNLISTED, situations, 258);
         }
     }
     CHECK(words > 1000);
-    // Words of no row, reserved bits set too: a product with an odd constant reaches all bits.
+    // Arbitrary words, including reserved bits.
     for (uint32_t i = 0; i < 100000 && !failures; i++) {
-        answers_are_those_of_the_header(i * 2654435761u, situations + 96, 34);
+        answers_are_those_of_the_header(i * 2654435761u, situations + i % 225, 34);
     }
     printf("%d checks, %d failures\n", checks, failures);
     return failures != 0;

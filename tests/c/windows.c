@@ -1,22 +1,16 @@
-// What a Windows says when a call fails, as the library reads it: the C runtime by errno, sockets by WSAGetLastError().
+// derrno_from_errno() on Windows, with errno from the C runtime and WSAGetLastError() from sockets.
 #include <winsock2.h>
 
-#include <derrno.h>
+#include <derrno/errno.h>
 #include <errno.h>
 
 #include "check.h"
 
-// The name of the code of a platform's number.
-static const char *name(uint8_t platform, int number) {
-    struct derrno_code code;
-    return derrno_errno_code(platform, number, &code) ? derrno_code_name(code) : "none";
-}
-
 int main(void) {
     CHECK(fopen("C:\\not\\there", "r") == NULL);
-    CHECK_STR(name(DERRNO_PLATFORM_HERE, errno), "ENOENT");
+    CHECK_STR(derrno_name(derrno_from_errno(errno)), "ENOENT");
     CHECK(ECONNREFUSED == 107); // which is ENOTCONN on Linux
-    CHECK_STR(name(DERRNO_PLATFORM_HERE, ECONNREFUSED), "ECONNREFUSED");
+    CHECK_STR(derrno_name(derrno_from_errno(ECONNREFUSED)), "ECONNREFUSED");
 
     WSADATA data;
     CHECK(WSAStartup(MAKEWORD(2, 2), &data) == 0);
@@ -27,7 +21,7 @@ int main(void) {
     CHECK(bind(bound, (struct sockaddr *)&address, len) == 0);
     CHECK(getsockname(bound, (struct sockaddr *)&address, &len) == 0);
     CHECK(connect(client, (struct sockaddr *)&address, len) != 0);
-    CHECK_STR(name(DERRNO_PLATFORM_WINSOCK, WSAGetLastError()), "ECONNREFUSED");
+    CHECK_STR(derrno_name(derrno_from_errno(WSAGetLastError())), "ECONNREFUSED");
 
     printf("%d checks, %d failures\n", checks, failures);
     return failures != 0;

@@ -6,8 +6,9 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use derrno::Domain;
-use derrno_tests::c::{STANDARDS, archive, compile};
-use derrno_tests::place::{installed, library, read, root, run, scratch, stdout};
+use derrno_tests::c::{STANDARDS, archive, compile, inline_lookups, write};
+use derrno_tests::headers::functions;
+use derrno_tests::place::{installed, library, root, run, scratch, stdout};
 
 #[test]
 fn every_function_answers_every_input_in_every_standard_from_both_libraries() {
@@ -15,37 +16,86 @@ fn every_function_answers_every_input_in_every_standard_from_both_libraries() {
     let shared = soname_link(&out, &library().join("libderrno.so"));
     let rpath = format!("-Wl,-rpath,{}", out.display());
     for (i, (compiler, standard)) in STANDARDS.iter().enumerate() {
-        for source in ["api", "log"] {
-            let how = format!("{i}.o");
-            let object = compile(
-                &out,
-                &root(&format!("tests/c/{source}.c")),
-                &how,
-                compiler,
-                &[*standard, "-O1", "-c"],
-                &[],
-            );
-            for library in [&library().join("libderrno.a"), &shared] {
-                let program = out.join("program");
-                run(Command::new(compiler).arg(&object).arg(library).arg(&rpath).arg("-o").arg(&program));
-                let said = stdout(&mut Command::new(&program));
-                assert!(said.ends_with(" 0 failures\n"), "{standard} {}: {said}", library.display());
-            }
+        let object =
+            compile(&out, &root("tests/c/api.c"), &format!("{i}.o"), compiler, &[*standard, "-c"], &[]);
+        for library in [&library().join("libderrno.a"), &shared] {
+            let program = out.join("program");
+            run(Command::new(compiler).arg(&object).arg(library).arg(&rpath).arg("-o").arg(&program));
+            let said = stdout(&mut Command::new(&program));
+            assert!(said.ends_with(" 0 failures\n"), "{standard} {}: {said}", library.display());
         }
     }
 }
 
 #[test]
-fn the_inline_lookup_and_its_words_are_those_of_the_library_in_every_standard() {
+fn the_inline_lookups_agree_with_the_library() {
     let out = scratch("c-inline");
-    for (i, (compiler, standard)) in STANDARDS.iter().enumerate() {
-        for with in ["-O1", "-DDERRNO_INLINE_WORDS", "-DDERRNO_INLINE_SMALL"] {
-            let (source, how) = (root("tests/c/inline.c"), format!("{i}{with}"));
-            let program = compile(&out, &source, &how, compiler, &[*standard, "-O1", with], &archive());
-            let said = stdout(&mut Command::new(program));
-            assert!(said.ends_with(" 0 failures\n"), "{compiler} {standard} {with}: {said}");
-        }
+    let flags = ["-std=c99", "-O1", "-fsanitize=address,undefined", "-fno-sanitize-recover=all"];
+    run(&mut Command::new(inline_lookups(&out, "gcc", &flags, &archive())));
+}
+
+/// The clients that `make test` installs. tests/verify/c.rs has the others.
+#[test]
+fn no_argument_of_an_adapter_turns_a_failure_into_a_success() {
+    let out = scratch("c-adapters");
+    let libraries = [archive(), ["-lsqlite3", "-lnats", "-lzookeeper_mt"].map(PathBuf::from).into()].concat();
+    for compiler in ["gcc", "clang"] {
+        let flags = ["-std=gnu11", "-DTHREADED"];
+        run(&mut Command::new(compile(
+            &out,
+            &root("tests/c/adapters.c"),
+            compiler,
+            compiler,
+            &flags,
+            &libraries,
+        )));
     }
+}
+
+/// Returns the program that `cc program.c libderrno.a` makes of this body.
+fn linked(out: &Path, body: &str) -> Vec<u8> {
+    let source =
+        format!("#include <derrno/dqlite.h>\nint main(int n, char **args) {{ (void)args; {body} }}\n");
+    write(out, &[("program.c", &source)]);
+    let program = std::fs::read(compile(out, &out.join("program.c"), "a", "gcc", &["-s"], &archive()));
+    program.expect("the program was linked")
+}
+
+#[test]
+fn verdicts_do_not_link_names_and_names_do_not_link_messages() {
+    let out = scratch("c-columns");
+    let row = derrno::Code::new(Domain::SQLITE, 2067);
+    let texts = [row.name(), row.message()].map(|text| text.expect("a listed code"));
+    let empty = linked(&out, "return n;").len();
+    for (call, expected) in [
+        ("derrno_may_retry(derrno_classify(code), 0)", [false, false]),
+        ("*derrno_name(code) + (int)derrno_format(NULL, 0, code)", [true, false]),
+        ("*derrno_message(code)", [false, true]),
+    ] {
+        let body =
+            format!("struct derrno_code code = derrno_from_dqlite_client(n, 5, *args); return {call};");
+        let program = linked(&out, &body);
+        println!("{call}: {} bytes", program.len() - empty);
+        assert_eq!(
+            texts.map(|text| memchr::memmem::find(&program, text.as_bytes()).is_some()),
+            expected,
+            "{call}"
+        );
+    }
+}
+
+#[test]
+fn a_shared_library_that_embeds_the_archive_exports_none_of_its_symbols() {
+    let out = scratch("c-embedded");
+    let calls: String = declared().iter().map(|name| format!("-Wl,-u,{name} ")).collect();
+    write(
+        &out,
+        &[("plugin.c", "#include <derrno.h>\nconst char *plugin(void) { return derrno_version(); }\n")],
+    );
+    let flags: Vec<&str> =
+        ["-shared", "-fPIC", "-Wl,--fatal-warnings"].into_iter().chain(calls.split_whitespace()).collect();
+    let plugin = compile(&out, &out.join("plugin.c"), "so", "gcc", &flags, &archive());
+    assert_eq!(defined_symbols("-D", &plugin), BTreeSet::from(["plugin".to_owned()]));
 }
 
 /// The shared library under its soname, as an installer would place it.
@@ -61,10 +111,7 @@ fn rust_dump() -> String {
         let code = row.code();
         let native = |row: Option<derrno::Row>| row.map_or(0, |row| row.native());
         text += &format!(
-            "{code}|{}:{}@{}|{:08x}|{}|{}|{}|{}|{}|{}|{}|{}|{}|{}\n",
-            code.domain().number(),
-            code.native(),
-            code.context(),
+            "{code}|{:08x}|{}|{}|{}|{}|{}|{}|{}|{}|{}|{}\n",
             row.verdict().bits(),
             row.status(),
             row.errno().number(),
@@ -96,66 +143,45 @@ fn every_row_is_the_same_from_c_and_from_rust() {
 #[test]
 fn valgrind_finds_nothing() {
     let out = scratch("c-valgrind");
-    for source in ["api", "log"] {
-        let source = root(&format!("tests/c/{source}.c"));
-        let program = compile(&out, &source, "a", "gcc", &["-std=c11", "-g"], &archive());
-        run(Command::new("valgrind").args(["-q", "--error-exitcode=1", "--leak-check=full"]).arg(program));
-    }
+    let program = compile(&out, &root("tests/c/api.c"), "a", "gcc", &["-std=c11", "-g"], &archive());
+    run(Command::new("valgrind").args(["-q", "--error-exitcode=1", "--leak-check=full"]).arg(program));
 }
 
 #[test]
 fn the_sanitizers_find_nothing() {
     let out = scratch("c-sanitizers");
-    for source in ["api", "log", "dump", "inline"] {
+    for source in ["api", "dump"] {
         let flags = ["-std=c11", "-g", "-fsanitize=address,undefined", "-fno-sanitize-recover=all"];
         let source = root(&format!("tests/c/{source}.c"));
         run(&mut Command::new(compile(&out, &source, "a", "gcc", &flags, &archive())));
     }
 }
 
-/// The functions that the header declares or has inline, but for the constructors: a program
-/// makes its structs by itself, and one of them may grow.
+/// Returns the functions that the library must define: those that the headers only declare, and the accessors.
 fn declared() -> BTreeSet<String> {
-    let header = read("include/derrno.h");
-    let mut names = BTreeSet::new();
-    for line in header.lines().filter(|line| !line.starts_with([' ', '/', '#', '}'])) {
-        if let Some((before, _)) = line.split_once('(') {
-            names.extend(before.rsplit([' ', '*']).next().map(str::to_owned));
-        }
-    }
-    assert!(names.remove("derrno_record_of") && names.remove("derrno_of"));
-    names
+    let linked = functions().into_iter().filter(|(_, is_inline)| !is_inline).map(|(name, _)| name);
+    let accessors = "kind advice effect severity origin lost is_ok is_unlisted may_retry may_redo";
+    linked.chain(accessors.split(' ').map(|name| format!("derrno_{name}"))).collect()
+}
+
+fn defined_symbols(flag: &str, file: &Path) -> BTreeSet<String> {
+    let symbols = stdout(Command::new("nm").args([flag, "--defined-only"]).arg(file));
+    symbols.lines().filter_map(|line| line.split(' ').nth(2)).map(str::to_owned).collect()
 }
 
 #[test]
-fn the_library_exports_what_the_header_declares_and_nothing_else() {
-    let symbols =
-        stdout(Command::new("nm").args(["-D", "--defined-only"]).arg(library().join("libderrno.so")));
-    let exported: BTreeSet<String> =
-        symbols.lines().filter_map(|line| line.rsplit(' ').next()).map(str::to_owned).collect();
-    assert_eq!(exported, declared());
-    assert!(exported.len() > 30 && exported.iter().all(|name| name.starts_with("derrno_")), "{exported:?}");
+fn both_libraries_define_what_the_headers_declare_and_nothing_else() {
+    assert_eq!(defined_symbols("-D", &library().join("libderrno.so")), declared());
+    assert_eq!(defined_symbols("-g", &library().join("libderrno.a")), declared());
 }
 
-/// As a program does that has no header: Python's ctypes, a plugin.
+/// Programs without the header, such as Python's ctypes, need the inline accessors as symbols.
 #[test]
 fn a_program_that_loads_the_library_at_run_time_finds_each_accessor() {
     let out = scratch("c-loaded");
     let program = compile(&out, &root("tests/c/loaded.c"), "so", "gcc", &["-std=c11", "-O1"], &[]);
     let said = stdout(Command::new(program).arg(library().join("libderrno.so")));
     assert!(said.ends_with(" 0 failures\n"), "{said}");
-}
-
-#[test]
-fn the_archive_defines_no_other_global_name() {
-    let symbols =
-        stdout(Command::new("nm").args(["-g", "--defined-only"]).arg(library().join("libderrno.a")));
-    let names = symbols
-        .lines()
-        .filter(|line| line.split(' ').count() == 3)
-        .filter_map(|line| line.rsplit(' ').next());
-    let defined: BTreeSet<String> = names.map(str::to_owned).collect();
-    assert_eq!(defined, declared());
 }
 
 #[test]
@@ -180,14 +206,11 @@ fn an_installed_library_builds_a_program_by_pkg_config() {
     let out = scratch("c-install");
     let flags = installed(&out);
     let prefix = out.join("opt/derrno");
-    for source in ["api", "inline"] {
-        let program = out.join(source);
-        let source = root(&format!("tests/c/{source}.c"));
-        run(Command::new("gcc").arg(source).arg("-o").arg(&program).args(&flags));
-        let said = stdout(Command::new("readelf").args(["-d", "-W"]).arg(&program));
-        assert!(said.contains("Shared library: [libderrno.so.0]"), "{said}");
-        assert!(stdout(&mut Command::new(&program)).ends_with(" 0 failures\n"));
-    }
+    let program = out.join("api");
+    run(Command::new("gcc").arg(root("tests/c/api.c")).arg("-o").arg(&program).args(&flags));
+    let said = stdout(Command::new("readelf").args(["-d", "-W"]).arg(&program));
+    assert!(said.contains("Shared library: [libderrno.so.0]"), "{said}");
+    assert!(stdout(&mut Command::new(&program)).ends_with(" 0 failures\n"));
     assert_eq!(
         stdout(
             Command::new("pkg-config")

@@ -14,39 +14,39 @@ class Code(c.Structure):
 
 
 lib = c.CDLL(sys.argv[1])
-for name in "name", "message", "kind_name", "advice_name", "effect_name", "severity_name", "origin_name", "lost_name", "domain_name", "alias", "grpc_name":
+for name in "name", "message", "kind_name", "advice_name", "effect_name", "severity_name", "origin_name", "lost_name", "domain_name", "alias":
     getattr(lib, f"derrno_{name}").restype = c.c_char_p
-for name in "may_retry", "may_redo", "is_unlisted":
+for name in "may_retry", "may_redo", "is_unlisted", "raised_as", "row_at":
     getattr(lib, f"derrno_{name}").restype = c.c_bool
 for name in "kind", "advice", "effect", "severity", "origin", "lost":
     getattr(lib, f"derrno_{name}").restype = c.c_uint8
-lib.derrno_classify_in.restype = c.c_uint32
+lib.derrno_classify.restype = c.c_uint32
 UNLISTED = [-(2**31), -9999, -2, -1, 0, 1, 7, 99, 404, 599, 9999, 2**31 - 1]
 FLAGS = {"idempotent": 1, "in_transaction": 2, "guarded": 4, "dedup": 8}
 
 
 def text(code):
     buffer = c.create_string_buffer(300)
-    lib.derrno_format(buffer, c.c_size_t(len(buffer)), *code)
+    lib.derrno_format(buffer, c.c_size_t(len(buffer)), code)
     return buffer.value.decode()
 
 
 def raised(code):
     out = Code()
-    if lib.derrno_raised_as(*code, c.byref(out)):
+    if lib.derrno_raised_as(code, c.byref(out)):
         return (out.domain, out.native, out.context)
 
 
 def same(domain, number, native, context):
-    ours, theirs = derrno.Code(domain, native, context), (number, native, context)
-    word = lib.derrno_classify_in(*theirs)
+    ours, theirs = derrno.Code(domain, native, context), Code(number, context, native)
+    word = lib.derrno_classify(theirs)
     pairs = [(ours.verdict, word), (str(ours), text(theirs)), (ours.unlisted, lib.derrno_is_unlisted(word))]
     for words in "kind", "advice", "effect", "severity", "origin", "lost":
         pairs.append((getattr(ours, words), getattr(lib, f"derrno_{words}_name")(getattr(lib, f"derrno_{words}")(word)).decode()))
     for words in "name", "message":
-        pairs.append((getattr(ours, words), getattr(lib, f"derrno_{words}")(*theirs).decode()))
-    pairs.append((ours.grpc, lib.derrno_grpc_name(lib.derrno_grpc(word)).decode()))
-    pairs.append(((ours.aliases + [""])[0], lib.derrno_alias(*theirs, c.c_size_t(0)).decode()))
+        pairs.append((getattr(ours, words), getattr(lib, f"derrno_{words}")(theirs).decode()))
+    pairs.append((ours.grpc, lib.derrno_name(Code(NUMBERS["grpc"], 0, lib.derrno_to_grpc(word))).decode()))
+    pairs.append(((ours.aliases + [""])[0], lib.derrno_alias(theirs, c.c_size_t(0)).decode()))
     pairs.append((ours.raised_as and (NUMBERS[ours.raised_as.domain], ours.raised_as.native, ours.raised_as.context), raised(theirs)))
     for flags in range(16):
         said = {name: bool(flags & flag) for name, flag in FLAGS.items()}
@@ -63,7 +63,7 @@ asked = 0
 for domain, number in NUMBERS.items():
     assert lib.derrno_domain_name(number).decode() == domain
     rows = derrno.rows(domain)
-    assert len(rows) == lib.derrno_row_count(number) > 0, domain
+    assert [lib.derrno_row_at(number, c.c_size_t(len(rows) + i), None, c.c_size_t(0)) for i in (-1, 0)] == [True, False], domain
     contexts = {row.context for row in rows} | {0, 503, 65535}
     for native in {row.native for row in rows} | set(UNLISTED):
         for context in contexts:

@@ -102,3 +102,19 @@ pub fn check_cpp(out: &Path, compiler: &str, flags: &[&str]) {
     let output = stdout(&mut Command::new(program));
     assert!(output.ends_with(" rows\n0 failures\n"), "{compiler} {flags:?}: {output}");
 }
+
+/// Compiles tests/c/inline.c, which calls every domain's inline lookup.
+pub fn inline_lookups(out: &Path, compiler: &str, flags: &[&str], libraries: &[PathBuf]) -> PathBuf {
+    let domains = derrno_codes::definitions();
+    let systems = derrno_codegen::c::systems(domains);
+    let mut header: String = systems.iter().map(|system| format!("#include <derrno/{system}.h>\n")).collect();
+    header += "#define FOR_EACH_DOMAIN(X)";
+    header.extend(
+        domains
+            .iter()
+            .map(|domain| format!(" X({}, {})", domain.number, derrno_codegen::c::lookup_name(domain))),
+    );
+    write(out, &[("domains.h", &(header + "\n"))]);
+    let include = format!("-I{}", out.display());
+    compile(out, &root("tests/c/inline.c"), compiler, compiler, &[flags, &[&include]].concat(), libraries)
+}

@@ -8,6 +8,7 @@ pub mod cargo;
 pub mod catalog;
 pub mod conformance;
 pub mod elf;
+pub mod headers;
 pub mod place;
 pub mod random;
 pub mod samples;

@@ -176,8 +176,17 @@ fn a_file_and_the_c_written_of_it_answer_alike() {
     );
     std::fs::write(out.join("every.c"), program).expect("written");
     let mut gcc = Command::new("cc");
-    gcc.args(["-std=c99", "-trigraphs", "-Wall", "-Wextra", "-Wpedantic", "-Werror", "-I"])
-        .arg(root("include"));
+    gcc.args([
+        "-std=c99",
+        "-trigraphs",
+        "-DDERRNO_VENDORED_EVERY",
+        "-Wall",
+        "-Wextra",
+        "-Wpedantic",
+        "-Werror",
+        "-I",
+    ])
+    .arg(root("include"));
     run(gcc.arg(out.join("every.c")).arg("-o").arg(out.join("every")));
     assert_eq!(stdout(&mut Command::new(out.join("every"))), answers, "C");
 }

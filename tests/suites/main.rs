@@ -1,5 +1,6 @@
 //! The tests that `cargo test` runs. They need only Rust and a C compiler.
 
+mod c_api;
 mod catalog;
 mod columns;
 mod custom_tables;

@@ -1,11 +1,11 @@
 //! The C tests that need other libraries' headers, a cross compiler, or minutes.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::Mutex;
 
 use derrno::Domain;
-use derrno_tests::c::{STANDARDS, WARNINGS, archive, check_cpp, compile};
+use derrno_tests::c::{STANDARDS, WARNINGS, archive, check_cpp, compile, inline_lookups};
 use derrno_tests::catalog::codes;
 use derrno_tests::place::{root, run, scratch, stdout};
 
@@ -16,17 +16,26 @@ fn the_error_categories_work_with_boost() {
     check_cpp(&out, "clang++", &["-std=c++17", "-DDERRNO_BOOST"]);
 }
 
-/// The headers over clients' own, also with what warns of each conversion.
+#[test]
+fn no_argument_of_an_adapter_turns_a_failure_into_a_success() {
+    let out = scratch("c-more-adapters");
+    let clients = ["-lcurl", "-lhiredis", "-lpq", "-lmariadb", "-lrabbitmq", "-lrdkafka", "-pthread"];
+    let libraries = [archive(), clients.map(PathBuf::from).into()].concat();
+    let flags = ["-std=gnu11", "-I/usr/include/postgresql", "-I/usr/include/mariadb"];
+    run(&mut Command::new(compile(&out, &root("tests/c/more_adapters.c"), "a", "gcc", &flags, &libraries)));
+}
+
 #[test]
 fn the_headers_of_clients_compile_alone_in_every_standard() {
     let out = scratch("c-clients");
-    let headers = std::fs::read_dir(root("include/derrno"))
-        .expect("include/derrno")
+    let headers = std::fs::read_dir(root("include/derrno/client"))
+        .expect("the directory exists")
         .map(|file| file.expect("a file").file_name().into_string().expect("UTF-8"));
     for name in headers {
         let source = out.join(&name).with_extension("c");
-        let text =
-            format!("#include <derrno/{name}>\n#include <derrno/{name}>\nint main(void) {{ return 0; }}\n");
+        let text = format!(
+            "#include <derrno/client/{name}>\n#include <derrno/client/{name}>\nint main(void) {{ return 0; }}\n"
+        );
         std::fs::write(&source, text).expect("the program can be written");
         for (compiler, standard) in STANDARDS {
             let mut command = Command::new(compiler);
@@ -40,9 +49,9 @@ fn the_headers_of_clients_compile_alone_in_every_standard() {
     }
 }
 
-/// Here, and as newlib numbers them for a board.
+/// With the numbers of Linux and with those of newlib.
 #[test]
-fn the_inline_lookup_takes_errno_as_the_compiler_has_it() {
+fn errno_is_translated_from_the_numbers_of_the_c_library() {
     let out = scratch("c-errno");
     for (compiler, flag, runs) in
         [("gcc", "-O1", vec![]), ("arm-none-eabi-gcc", "--specs=rdimon.specs", vec!["qemu-arm"])]
@@ -57,9 +66,7 @@ fn the_inline_lookup_takes_errno_as_the_compiler_has_it() {
 #[test]
 fn the_inline_lookup_answers_every_number_as_the_library() {
     let out = scratch("c-inline-every");
-    let every = Domain::ALL.iter().map(|domain| format!("ONE({}, {domain})", domain.number()));
-    let flags = ["-std=c11", "-O2", &format!("-DEVERY={}", every.collect::<String>())];
-    let program = compile(&out, &root("tests/c/inline.c"), "every", "clang", &flags, &archive());
+    let program = inline_lookups(&out, "clang", &["-std=c11", "-O2", "-DEXHAUSTIVE"], &archive());
     let domains = Mutex::new(Domain::ALL.iter());
     let walk = || {
         loop {
@@ -78,8 +85,7 @@ fn the_inline_lookup_answers_every_number_as_the_library() {
 /// The bytes of code and constants of one function, compiled for a Cortex-M0 without a library.
 fn flash(out: &Path, name: &str, function: &str) -> u32 {
     let (source, object) = (out.join(format!("{name}.c")), out.join(format!("{name}.o")));
-    std::fs::write(&source, format!("#include <derrno_inline.h>\n{function}\n"))
-        .expect("the program can be written");
+    std::fs::write(&source, format!("{function}\n")).expect("the program can be written");
     run(Command::new("arm-none-eabi-gcc")
         .args(WARNINGS)
         .args(["-std=c99", "-ffreestanding", "-mthumb", "-mcpu=cortex-m0", "-Os", "-c", "-o"])
@@ -97,24 +103,16 @@ fn flash(out: &Path, name: &str, function: &str) -> u32 {
 #[test]
 fn the_inline_lookup_is_small_on_a_cortex_m0() {
     let out = scratch("c-inline-flash");
-    let one = "derrno_verdict f(int32_t n) { return derrno_inline_classify_zookeeper(n); }";
-    let all = "derrno_verdict f(uint16_t d, int32_t n) { return derrno_inline_classify(d, n); }";
-    let words = "const char *f(int32_t n) { return derrno_inline_zookeeper_row(n)->message; }";
+    let one =
+        "#include <derrno/zookeeper.h>\nderrno_verdict f(int32_t n) { return derrno_zookeeper_classify(n); }";
     assert!((130 * 4..=1024).contains(&flash(&out, "zookeeper", one)));
-    let line = "int32_t f(const char *line, size_t len) { return derrno_inline_nats_err(line, len); }";
-    assert!((2048..=3072).contains(&flash(&out, "nats_err", line)), "the texts of -ERR lines, and no more");
-    let numbers: Vec<String> = Domain::ALL
-        .iter()
-        .filter(|domain| !domain.has_names())
-        .map(|domain| {
-            format!("derrno_verdict of_{domain}(int32_t n) {{ return derrno_inline_classify_{domain}(n); }}")
-        })
-        .collect();
-    let (least, most) = (4096, 10 * codes() as u32);
-    for (name, functions) in [("numbers", numbers.join("\n")), ("all", all.to_owned())] {
-        let bytes = flash(&out, name, &functions);
-        assert!((least..=most).contains(&bytes), "{name}: {bytes} bytes, and {most} are 10 for each code");
+    let mut all = String::new();
+    for domain in derrno_codes::definitions() {
+        let (system, name) = (domain.system, domain.name);
+        all += &format!(
+            "#include <derrno/{system}.h>\nderrno_verdict f_{name}(int32_t n) {{ return derrno_{name}_classify(n); }}\n"
+        );
     }
-    let words = format!("#define DERRNO_INLINE_WORDS\n#include <derrno_inline.h>\n{words}");
-    assert!((2048..=8192).contains(&flash(&out, "words", &words)), "names and messages of one domain");
+    let (bytes, limit) = (flash(&out, "all", &all), 10 * codes() as u32);
+    assert!((4096..=limit).contains(&bytes), "{bytes} bytes; the limit is 10 for each code, or {limit}");
 }

@@ -3,12 +3,12 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use derrno_tests::c::write;
-use derrno_tests::place::{root, run, scratch, stdout};
+use derrno_tests::c::{inline_lookups, write};
+use derrno_tests::headers::includes;
+use derrno_tests::place::{read, root, run, scratch, stdout};
 
-/// Other libraries, widths and byte orders: the same answers from the headers that need no library. Says what ran.
 #[test]
-fn the_headers_answer_alike_on_other_machines() {
+fn the_inline_lookups_answer_alike_on_other_machines() {
     let out = scratch("adopt-machines");
     let mut here = None;
     for (compiler, flags, runner) in [
@@ -17,15 +17,13 @@ fn the_headers_answer_alike_on_other_machines() {
         ("i686-linux-gnu-gcc", &["-static"], Some("qemu-i386")),
         ("s390x-linux-gnu-gcc", &["-static"], Some("qemu-s390x")),
     ] {
-        let program = out.join(compiler);
-        let mut compile = Command::new(compiler);
-        compile.args(["-std=c99", "-O1", "-Wall", "-Wextra", "-Wpedantic", "-Werror"]).args(flags);
-        run(compile.arg("-I").arg(root("include")).arg(root("tests/c/portable.c")).arg("-o").arg(&program));
+        let program =
+            inline_lookups(&out, compiler, &[&["-std=c99", "-O1", "-DCHECKSUMS"], flags].concat(), &[]);
         let said = match runner {
             Some(runner) => stdout(Command::new(runner).arg(&program)),
             None => stdout(&mut Command::new(&program)),
         };
-        assert!(said.contains("\nretry: "), "{said}");
+        assert_eq!(said.lines().count(), derrno::Domain::ALL.len(), "{said}");
         assert_eq!(*here.get_or_insert_with(|| said.clone()), said, "{compiler}");
         println!("{compiler}: {} lines alike", said.lines().count());
     }
@@ -41,26 +39,26 @@ fn the_headers_answer_alike_on_other_machines() {
     ]);
     write(
         &out,
-        &[("all.c", "#include <derrno_inline.h>\n#include <derrno_log.h>\n#include <derrno_retry.h>\n")],
+        &[("all.c", &includes(|header| read(&format!("include/{header}")).contains("DERRNO_SYSTEM_")))],
     );
     run(clang.arg("-I").arg(root("include")).arg(out.join("all.c")));
     println!("clang, x86_64-pc-windows-msvc: compiled");
 }
 
-/// A Windows of Wine's, which goes with the test: it has half a gigabyte.
+/// A Wine prefix. It takes half a gigabyte, so the test deletes it.
 struct Windows(PathBuf);
 
 impl Windows {
-    /// A program that Wine's own files start.
+    /// Returns a command for one of Wine's programs.
     fn wine(&self, program: &str) -> Command {
         let mut wine = Command::new(format!("/usr/lib/wine/{program}"));
         wine.env("WINEPREFIX", self.0.join("wine")).env("WINEDEBUG", "-all");
         wine
     }
 
-    /// What a program prints, with the line ends of this machine.
-    fn said(&self, program: &Path, args: &[&str]) -> String {
-        stdout(self.wine("wine64").arg(program).args(args)).replace("\r\n", "\n")
+    /// Returns a program's output with Unix line endings.
+    fn said(&self, program: &Path) -> String {
+        stdout(self.wine("wine64").arg(program)).replace("\r\n", "\n")
     }
 }
 
@@ -72,36 +70,27 @@ impl Drop for Windows {
     }
 }
 
-/// The library and all headers as programs of Windows, by mingw-w64 under Wine. The library is built by Debian's
-/// compiler, as it is for boards.
+/// Builds with mingw-w64 and runs under Wine.
 #[test]
 fn c_and_cpp_answer_on_windows_as_here() {
     let windows = Windows(scratch("adopt-windows"));
     let out = &windows.0;
     let library = derrno_tests::board::cross_library("x86_64-pc-windows-gnu");
-    let said = |compiler: &str, standard: &str, source: &str, args: &[&str]| {
+    let said = |compiler: &str, standard: &str, source: &str| {
         let program = out.join(source).with_extension("exe");
         let mut compile = Command::new(format!("x86_64-w64-mingw32-{compiler}"));
         compile.args([standard, "-O1", "-Wall", "-Wextra", "-Wpedantic", "-Werror", "-static", "-I"]);
         compile.arg(root("include")).arg(root("tests/c").join(source)).arg(&library);
         run(compile.args(["-lws2_32", "-o"]).arg(&program));
-        windows.said(&program, args)
+        windows.said(&program)
     };
 
-    let here = out.join("here");
-    let mut compile = Command::new("gcc");
-    compile.args(["-std=c99", "-O1", "-I"]).arg(root("include")).arg(root("tests/c/portable.c"));
-    run(compile.arg("-o").arg(&here));
-    let portable = said("gcc", "-std=c99", "portable.c", &[]);
-    assert_eq!(portable, stdout(&mut Command::new(here)), "lookup and retry without a library");
-    let log = said("gcc", "-std=c99", "log_inline.c", &["100000"]);
-    assert!(log.starts_with("100000 steps, ") && log.ends_with(" resets, 0 failures\n"), "{log}");
     for (compiler, standard, source) in [
         ("gcc", "-std=c99", "api.c"),
         ("gcc", "-std=c99", "windows.c"),
         ("g++", "-std=c++11", "category.cpp"),
     ] {
-        let said = said(compiler, standard, source, &[]);
+        let said = said(compiler, standard, source);
         assert!(said.ends_with(" 0 failures\n") || said.ends_with("\n0 failures\n"), "{source}: {said}");
     }
 }

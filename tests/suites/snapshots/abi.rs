@@ -1,9 +1,8 @@
-//! What a compiled program relies on: the layout of every struct, the prototype of every function and every
-//! constant of derrno.h, against tests/snapshots/abi.txt; those of codes stand in codes.txt.
+//! Compares what a compiled program relies on with tests/snapshots/abi.txt: the layout of every struct, and the prototypes
+//! and constants of derrno.h and the systems' headers. The constants of codes are in codes.txt.
 //!
-//! The lines are read from the header; the numbers are printed by a C program that includes it, compiled for
-//! x86-64. `cargo xtask generate` appends. Anything but an append is refused until `DERRNO_ABI_VERSION` in
-//! ffi/src/names.rs rises.
+//! A C program for x86-64 prints the layouts. `cargo xtask generate` appends new lines; any other change is rejected
+//! unless `DERRNO_ABI_VERSION` in ffi/src/names.rs increases.
 
 use std::collections::BTreeMap;
 use std::process::Command;
@@ -11,8 +10,19 @@ use std::process::Command;
 use derrno_tests::block::writes;
 use derrno_tests::place::{read, root, run, scratch, stdout};
 
-const HEADER: &str = "include/derrno.h";
 const FILE: &str = "tests/snapshots/abi.txt";
+
+/// Returns derrno.h and the systems' headers, without the inline lookups and multi-line macros.
+fn headers() -> String {
+    let mut text = read("include/derrno.h");
+    for system in derrno_codegen::c::systems(derrno_codes::definitions()) {
+        let header = read(&format!("include/derrno/{system}.h")).replace("\\\n", "");
+        let (constants, rest) = header.split_once("// BEGIN lookup").expect("the header has lookups");
+        text += constants;
+        text += rest.split_once("// END lookup").expect("the lookups end").1;
+    }
+    text
+}
 
 /// A struct of the header: its fields as C declares them.
 struct Struct {
@@ -56,8 +66,11 @@ fn header(text: &str) -> Header {
         of_codes = line.starts_with("// Codes of ") || of_codes && !line.is_empty();
         if let Some(define) = line.strip_prefix("#define DERRNO_") {
             // The version rises with each release; the verdicts of kinds are advice, as those of codes.
-            if !of_codes && !["H", "VERSION ", "VERDICT_"].iter().any(|not| define.starts_with(not)) {
-                header.defines.push(format!("DERRNO_{define}"));
+            if !of_codes
+                && define != "H"
+                && !["SYSTEM_", "VERSION ", "VERDICT_"].iter().any(|not| define.starts_with(not))
+            {
+                header.defines.push(code["#define ".len()..].to_owned());
             }
         } else if let Some(inline) = code.strip_prefix("static inline ") {
             let prototype = inline.split(" {").next().expect("a body");
@@ -204,7 +217,7 @@ fn broken(locked: &[&str], now: &[String]) -> Vec<String> {
 
 #[test]
 fn the_generated_list_of_the_abi_only_grows() {
-    let header = header(&read(HEADER));
+    let header = header(&headers());
     let version = header.defines.iter().find_map(|define| define.strip_prefix("DERRNO_ABI_VERSION "));
     let version = version.and_then(|number| number.parse().ok()).expect("derrno.h has DERRNO_ABI_VERSION");
     let now = pinned(&header, version);
@@ -232,7 +245,7 @@ fn the_generated_list_of_the_abi_only_grows() {
         new.len(),
         new[0]
     );
-    assert!(header.structs.len() >= 6 && header.functions.len() > 50, "the whole header is looked at");
+    assert!(header.structs.len() >= 4 && header.functions.len() > 40, "all headers are read");
 }
 
 const SMALL: &str = "\
@@ -261,8 +274,8 @@ fn the_reader_of_the_header_finds_all_of_it() {
     assert!(fixed("derrno_row", &small).is_none());
     assert_eq!(fixed("derrno_state", &small).as_deref(), Some("derrno_state_step() takes no size of it"));
     // As many functions as the library exports, which tests/extended/c.rs compares with its symbols.
-    let whole = header(&read(HEADER));
-    let text = read(HEADER);
+    let whole = header(&headers());
+    let text = headers();
     for name in whole.functions.keys().chain(whole.inlines.keys()) {
         assert!(name.starts_with("derrno_") && text.contains(&format!("{name}(")), "{name}");
     }

@@ -30,7 +30,9 @@ const FRONT: &str = "\
 /// The constants of the codes in derrno.h, by domain and number.
 fn constants() -> HashMap<(String, i32), String> {
     let mut constants = HashMap::new();
-    for section in read("include/derrno.h").split("\n// Codes of ").skip(1) {
+    let systems = derrno_codegen::c::systems(derrno_codes::definitions());
+    let headers: String = systems.iter().map(|system| read(&format!("include/derrno/{system}.h"))).collect();
+    for section in headers.split("\n// Codes of ").skip(1) {
         let (domain, rest) = section.split_once(": ").expect("a domain");
         for define in rest.lines().skip(1).map_while(|line| line.strip_prefix("#define ")) {
             let (name, number) = define.split_once(' ').expect("a number");

@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use derrno_tests::place::{install, library, make, root, run, scratch, stdout, tool};
+use derrno_tests::place::{install, kept, library, make, root, run, scratch, stdout, tool};
 
 use super::{C, SAID, build, project, write};
 
@@ -47,6 +47,31 @@ fn pkg_config_finds_a_derrno_in_any_layout() {
     compile.arg(out.join("main.c")).arg("-o").arg(&program).arg("-static");
     run(compile.args(flags.split_whitespace()));
     assert_eq!(stdout(&mut Command::new(&program)), SAID);
+}
+
+#[test]
+fn a_library_for_chosen_systems_declares_and_defines_nothing_of_the_others() {
+    let out = scratch("adopt-systems");
+    let mut make = Command::new("make");
+    make.current_dir(root("")).args(["-s", "lib", "install-files", "SYSTEMS=dqlite", "PREFIX=/"]);
+    make.arg(format!("DESTDIR={}", out.display())).arg(format!("TOOL={}", tool().display()));
+    run(make.env("CARGO_TARGET_DIR", kept("clib-dqlite")));
+    for (header, is_installed) in [
+        ("dqlite.h", true),
+        ("errno.h", true),
+        ("client/sqlite.h", true),
+        ("nats.h", false),
+        ("client/nats.h", false),
+    ] {
+        assert_eq!(out.join("include/derrno").join(header).exists(), is_installed, "{header}");
+    }
+    let symbols = stdout(Command::new("nm").args(["-D", "--defined-only"]).arg(out.join("lib/libderrno.so")));
+    assert!(symbols.contains("derrno_from_dqlite_client") && !symbols.contains("nats"), "{symbols}");
+    let program = "#include <derrno/dqlite.h>\nint main(void) {\n    \
+                   return derrno_is_unlisted(derrno_classify(derrno_from_dqlite_client(2, 0, NULL)));\n}\n";
+    write(&out, &[("main.c", program)]);
+    run(Command::new("cc").args(["-Iinclude", "main.c", "lib/libderrno.a"]).current_dir(&out));
+    run(&mut Command::new(out.join("a.out")));
 }
 
 #[test]

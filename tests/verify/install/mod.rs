@@ -14,38 +14,24 @@ use derrno_tests::place::{run, stdout};
 const SAID: &str = "connection_lost, maybe_applied\n";
 
 const C: &str = "#include <derrno/zookeeper.h>\n#include <stdio.h>\nint main(void) {\n    derrno_verdict v = \
-    derrno_classify(DERRNO_DOMAIN_ZOOKEEPER, DERRNO_ZOOKEEPER_CONNECTIONLOSS);\n    printf(\"%s, %s\\n\", \
-    derrno_kind_name(derrno_kind(v)), derrno_effect_name(derrno_effect(v)));\n}\n";
-const INLINE: &str = "#include <derrno_inline.h>\n#include <stdio.h>\nint main(void) {\n    derrno_verdict v = \
-    derrno_inline_classify_zookeeper(DERRNO_ZOOKEEPER_CONNECTIONLOSS);\n    puts(derrno_kind(v) == \
-    DERRNO_KIND_CONNECTION_LOST && derrno_effect(v) == DERRNO_EFFECT_MAYBE_APPLIED ? \"connection_lost, \
-    maybe_applied\" : \"wrong\");\n}\n";
-const CPP: &str = "#include <derrno.hpp>\n#include <cstdio>\nint main() {\n    auto ec = \
-    derrno::make_error_code(DERRNO_DOMAIN_ZOOKEEPER, DERRNO_ZOOKEEPER_CONNECTIONLOSS);\n    auto v = \
-    derrno::verdict_of(ec);\n    std::printf(\"%s, %s\\n\", derrno::name(v.kind()), \
-    derrno::name(v.effect()));\n}\n";
-/// A library of somebody's that has derrno inside.
-const PLUGIN: &str = "#include <derrno.h>\n__attribute__((visibility(\"default\"))) int plugin(int rc);\nint plugin(int \
-    rc) { return derrno_kind(derrno_classify(DERRNO_DOMAIN_ZOOKEEPER, rc)); }\n";
+    derrno_classify(derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, DERRNO_ZOOKEEPER_CONNECTIONLOSS));\n    \
+    printf(\"%s, %s\\n\", derrno_kind_name(derrno_kind(v)), derrno_effect_name(derrno_effect(v)));\n}\n";
+const CPP: &str = "#include <derrno.hpp>\n#include <cstdio>\nint main() {\n    auto v = \
+    derrno::classify(derrno::make_error_code(derrno_no_response()));\n    \
+    std::printf(\"%s, %s\\n\", derrno::name(v.kind()), derrno::name(v.effect()));\n}\n";
+/// A shared library that embeds derrno.
+const PLUGIN: &str = "#include <derrno/errno.h>\nint plugin(int rc) { return derrno_kind(derrno_classify(derrno_from_errno(rc))); }\n";
 
 /// A CMake project whose programs use every target of derrno; `how` brings derrno in.
 fn project(folder: &Path, how: &str) {
     let lists = format!(
         "cmake_minimum_required(VERSION 3.14)\nproject(user C CXX)\n{how}\n\
-         set(CMAKE_C_VISIBILITY_PRESET hidden)\n\
          add_executable(shared main.c)\ntarget_link_libraries(shared PRIVATE derrno::derrno)\n\
          add_executable(archive main.c)\ntarget_link_libraries(archive PRIVATE derrno::static)\n\
-         add_executable(inline inline.c)\ntarget_link_libraries(inline PRIVATE derrno::inline)\n\
          add_executable(cpp main.cpp)\ntarget_link_libraries(cpp PRIVATE derrno::derrno)\n\
          add_library(plugin MODULE plugin.c)\ntarget_link_libraries(plugin PRIVATE derrno::static)\n"
     );
-    let files = [
-        ("CMakeLists.txt", lists.as_str()),
-        ("main.c", C),
-        ("inline.c", INLINE),
-        ("main.cpp", CPP),
-        ("plugin.c", PLUGIN),
-    ];
+    let files = [("CMakeLists.txt", lists.as_str()), ("main.c", C), ("main.cpp", CPP), ("plugin.c", PLUGIN)];
     write(folder, &files);
 }
 
@@ -55,7 +41,7 @@ fn build(folder: &Path, options: &[String]) {
     let mut cmake = Command::new("cmake");
     run(cmake.arg("-S").arg(folder).arg("-B").arg(&out).args(options));
     run(Command::new("cmake").arg("--build").arg(&out));
-    for program in ["shared", "archive", "inline", "cpp"] {
+    for program in ["shared", "archive", "cpp"] {
         assert_eq!(stdout(&mut Command::new(out.join(program))), SAID, "{program}");
     }
     let linked = stdout(Command::new("readelf").args(["-d", "-W"]).arg(out.join("shared")));

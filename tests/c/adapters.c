@@ -1,0 +1,114 @@
+// Plausible arguments that must not turn a failure into a success, or doubt into certainty: NULL, 0, stale state, and a
+// return value that contradicts the handle. more_adapters.c has the clients that only `make verify` installs.
+#include <derrno/client/nats.h>
+#include <derrno/client/sqlite.h>
+#include <derrno/client/zookeeper.h>
+#include <derrno/dqlite.h>
+#include <limits.h>
+
+#include "check.h"
+
+static bool ok(struct derrno_code code) { return derrno_is_ok(derrno_classify(code)); }
+static uint8_t effect(struct derrno_code code) { return derrno_effect(derrno_classify(code)); }
+
+static void any_client(void) {
+    const struct derrno_code zeroed = {0};
+    CHECK_IN_DOUBT(zeroed);
+    CHECK(ok(derrno_ok()) && derrno_may_retry(derrno_classify(derrno_no_response()), DERRNO_IDEMPOTENT));
+    for (unsigned context = 0; context <= 0xffff; context++) {
+        CHECK_IN_DOUBT(derrno_with_context(derrno_no_response(), DERRNO_CONTEXT((uint16_t)context)));
+    }
+}
+
+static void errno_values(void) {
+    CHECK_CODE(derrno_from_errno(0), "errno:1100 NO_RESPONSE"); // a timeout sets no errno
+    CHECK_CODE(derrno_from_native(DERRNO_DOMAIN_ERRNO, 0), "errno:1100 NO_RESPONSE");
+    CHECK(!derrno_is_ok(derrno_errno_classify(0)));
+    CHECK_IN_DOUBT(derrno_from_errno(-1)); // the return value instead of errno
+    CHECK_IN_DOUBT(derrno_from_errno(INT_MIN));
+    CHECK_IN_DOUBT(derrno_from_errno(1030)); // a byte count, which is also one of derrno's own numbers
+    CHECK_CODE(derrno_from_errno(-ECONNRESET), "errno:104 ECONNRESET");
+    for (int error = -70000; error <= 70000; error++) CHECK(!ok(derrno_from_errno(error)));
+}
+
+static struct {
+    uint64_t errcode;
+    const char *errmsg;
+} client;
+
+// Stores a FAILURE as dqlite's clientRecvResult() does.
+static int receive(uint64_t code, const char *message) {
+    client.errcode = code;
+    client.errmsg = message;
+    return 1;
+}
+
+static void dqlite_client(void) {
+    CHECK(ok(derrno_from_dqlite_client(0, 10250, "not leader"))); // an earlier FAILURE is still in the struct
+    CHECK(effect(derrno_from_dqlite_client(1, 10250, "not leader")) == DERRNO_EFFECT_NOT_APPLIED);
+    CHECK_IN_DOUBT(derrno_from_dqlite_client(1, 10506, "leadership lost"));
+    const int broken[] = {2, 3, 4, -1, INT_MIN};
+    for (size_t i = 0; i < sizeof broken / sizeof *broken; i++) {
+        CHECK_CODE(derrno_from_dqlite_client(broken[i], 10250, "not leader"), "errno:1100 NO_RESPONSE");
+        CHECK_IN_DOUBT(derrno_from_dqlite_client(broken[i], 0, (const char *)1)); // a failed clientOpen() sets no errmsg
+    }
+    // The client returns 1 without a FAILURE if it cannot read the body of a response.
+    CHECK_CODE(derrno_from_dqlite_client(1, 0, NULL), "errno:1100 NO_RESPONSE");
+    CHECK_CODE(derrno_from_dqlite_client(1, 5, NULL), "errno:1100 NO_RESPONSE");
+    CHECK_CODE(derrno_from_dqlite_client(1, 0, "database is locked"), "errno:1100 NO_RESPONSE");
+    CHECK_CODE(derrno_from_dqlite_client(1, 0, "empty statement"), "dqlite:0@16 SQLITE_OK");
+    CHECK_IN_DOUBT(derrno_from_dqlite_client(1, UINT64_C(1) << 32 | 5, "database is locked"));
+    for (uint64_t code = 0; code < 70000; code++) CHECK(!ok(derrno_from_dqlite_client(1, code, "")));
+
+    // GCC evaluates the arguments of a function from right to left.
+    receive(10250, "not leader");
+    CHECK_IN_DOUBT(derrno_from_dqlite_client(receive(10506, "leadership lost"), client.errcode, client.errmsg));
+}
+
+static void sqlite(void) {
+    sqlite3 *db;
+    CHECK(sqlite3_open(":memory:", &db) == SQLITE_OK);
+    CHECK_CODE(derrno_from_sqlite(db, SQLITE_IOERR), "sqlite:10 SQLITE_IOERR"); // the handle says "no error"
+    const int rc = sqlite3_exec(db, "CREATE TABLE t (v UNIQUE); INSERT INTO t VALUES (1), (1)", NULL, NULL, NULL);
+    CHECK_CODE(derrno_from_sqlite(db, rc), "sqlite:2067 SQLITE_CONSTRAINT_UNIQUE");
+    CHECK_CODE(derrno_from_sqlite(NULL, rc), "sqlite:19 SQLITE_CONSTRAINT");
+    CHECK_IN_DOUBT(derrno_from_sqlite(db, SQLITE_IOERR)); // the handle has an older error
+    CHECK(ok(derrno_from_sqlite(db, SQLITE_OK)) && !ok(derrno_from_sqlite(db, -1)) && !ok(derrno_from_sqlite(db, -256)));
+    sqlite3_close(db);
+}
+
+static void nats(void) {
+    const jsErrCode stale = JSStreamWrongLastSequenceErr;
+    CHECK_IN_DOUBT(derrno_from_nats(NATS_TIMEOUT, &stale));
+    CHECK_IN_DOUBT(derrno_from_nats(NATS_ERR, NULL));
+    CHECK(ok(derrno_from_nats(NATS_OK, &stale)));
+    const jsPubAckErr empty = {0};
+    CHECK_IN_DOUBT(derrno_from_nats_async(&empty));
+    CHECK_IN_DOUBT(derrno_from_nats_async(NULL));
+}
+
+static void zookeeper(void) {
+    CHECK_IN_DOUBT(derrno_from_zookeeper(NULL, ZCONNECTIONLOSS));
+    CHECK(derrno_zookeeper_ready(NULL) == ZINVALIDSTATE && !ok(DERRNO_ZOOKEEPER_CALL(NULL, ZOK)));
+    // The state of the handle must neither make a failure a success, nor settle a request that is in doubt.
+    const int states[] = {0, 1, 2, 3, 5, 999, -112, -113};
+    for (size_t i = 0; i < sizeof states / sizeof *states; i++) {
+        for (int rc = -200; rc < 0; rc++) {
+            const struct derrno_code alone = derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, rc);
+            const struct derrno_code code = derrno_zookeeper_code_(rc, states[i]);
+            CHECK(ok(alone) || !ok(code));
+            if (effect(alone) == DERRNO_EFFECT_MAYBE_APPLIED) CHECK_IN_DOUBT(code);
+        }
+    }
+}
+
+int main(void) {
+    any_client();
+    errno_values();
+    dqlite_client();
+    sqlite();
+    nats();
+    zookeeper();
+    printf("%d checks, %d failures\n", checks, failures);
+    return failures != 0;
+}

@@ -1,0 +1,148 @@
+// Like adapters.c, for the clients that only `make verify` installs. The cases that need a real server are in systems/*/live.
+#include <arpa/inet.h>
+#include <derrno/client/curl.h>
+#include <derrno/client/hiredis.h>
+#include <derrno/client/libpq.h>
+#include <derrno/client/mysql.h>
+#include <derrno/client/rabbitmq.h>
+#include <derrno/client/rdkafka.h>
+#include <pthread.h>
+#include <unistd.h>
+
+#include "check.h"
+
+static bool ok(struct derrno_code code) { return derrno_is_ok(derrno_classify(code)); }
+static uint8_t effect(struct derrno_code code) { return derrno_effect(derrno_classify(code)); }
+
+// A scripted HTTP server that accepts one connection and reads one request for each response. "" closes the connection.
+struct server {
+    int listener;
+    const char *responses[3];
+};
+
+static void *serve(void *arg) {
+    const struct server *server = arg;
+    char request[1000];
+    const int fd = accept(server->listener, NULL, NULL);
+    close(server->listener);
+    for (const char *const *response = server->responses; *response; response++) {
+        if (read(fd, request, sizeof request) <= 0 || write(fd, *response, strlen(*response)) < 0) break;
+    }
+    close(fd);
+    return NULL;
+}
+
+// Returns the code of the last of the requests that the server is scripted for.
+static struct derrno_code post(struct server server) {
+    struct sockaddr_in address = {.sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
+    socklen_t size = sizeof address;
+    server.listener = socket(AF_INET, SOCK_STREAM, 0);
+    CHECK(bind(server.listener, (struct sockaddr *)&address, size) == 0 && listen(server.listener, 1) == 0);
+    CHECK(getsockname(server.listener, (struct sockaddr *)&address, &size) == 0);
+    pthread_t thread;
+    pthread_create(&thread, NULL, serve, &server);
+    char url[40];
+    snprintf(url, sizeof url, "http://127.0.0.1:%d/", ntohs(address.sin_port));
+    CURL *curl = curl_easy_init();
+    curl_easy_setopt(curl, CURLOPT_URL, url);
+    curl_easy_setopt(curl, CURLOPT_PROXY, "");
+    curl_easy_setopt(curl, CURLOPT_POSTFIELDS, "write");
+    curl_easy_setopt(curl, CURLOPT_FOLLOWLOCATION, 1L);
+    struct derrno_code code = {0};
+    for (size_t i = 0; server.responses[i]; i++) code = derrno_from_curl(curl, curl_easy_perform(curl));
+    pthread_join(thread, NULL);
+    CHECK(effect(derrno_from_curl(curl, curl_easy_perform(curl))) == DERRNO_EFFECT_NOT_APPLIED); // the server is gone
+    curl_easy_cleanup(curl);
+    return code;
+}
+
+static void curl(void) {
+    CHECK_IN_DOUBT(derrno_from_curl(NULL, CURLE_OPERATION_TIMEDOUT));
+    CHECK_IN_DOUBT(derrno_from_curl(NULL, CURLE_OK));
+    const char *done = "HTTP/1.1 204 No Content\r\n\r\n";
+    CHECK(ok(post((struct server){.responses = {done}})));
+    // The server dies after reading a request on a reused connection. libcurl silently retries, and cannot connect.
+    CHECK_IN_DOUBT(post((struct server){.responses = {done, ""}}));
+    // The server applies the request and redirects to a result that cannot be reached.
+    CHECK_IN_DOUBT(post((struct server){.responses = {"HTTP/1.1 303 See Other\r\nLocation: /result\r\nConnection: close\r\nContent-Length: 0\r\n\r\n"}}));
+}
+
+static redisReply *parse(const char *bytes) {
+    redisReader *reader = redisReaderCreate();
+    void *reply = NULL;
+    CHECK(redisReaderFeed(reader, bytes, strlen(bytes)) == REDIS_OK && redisReaderGetReply(reader, &reply) == REDIS_OK && reply);
+    redisReaderFree(reader);
+    return reply;
+}
+
+static void hiredis(void) {
+    const redisContext healthy = {.flags = REDIS_CONNECTED}; // as in an asynchronous callback after a disconnect
+    CHECK_IN_DOUBT(derrno_from_hiredis(&healthy, NULL));
+    CHECK_IN_DOUBT(derrno_from_hiredis(NULL, NULL));
+    CHECK_IN_DOUBT(derrno_from_hiredis(&healthy, parse("-\r\n")));
+    CHECK_IN_DOUBT(derrno_from_hiredis(&healthy, parse("-OK\r\n")));
+    CHECK(ok(derrno_from_hiredis(NULL, parse("*2\r\n:1\r\n+OK\r\n"))));
+    CHECK(effect(derrno_from_hiredis(&healthy, parse("-LOADING Redis is loading\r\n"))) == DERRNO_EFFECT_NOT_APPLIED);
+    CHECK_IN_DOUBT(derrno_from_hiredis(&healthy, parse("*2\r\n:1\r\n-LOADING Redis is loading\r\n")));
+}
+
+static void libpq(void) {
+    CHECK_IN_DOUBT(derrno_from_libpq(NULL, NULL));
+    CHECK_IN_DOUBT(derrno_from_libpq_commit(NULL, NULL));
+    // The results of earlier statements, looked at after an attempt to reconnect has failed.
+    PGconn *refused = PQconnectdb("host=127.0.0.1 port=1");
+    PGresult *broken = PQmakeEmptyPGresult(NULL, PGRES_FATAL_ERROR), *done = PQmakeEmptyPGresult(NULL, PGRES_COMMAND_OK);
+    CHECK(effect(derrno_from_libpq(refused, NULL)) == DERRNO_EFFECT_NOT_APPLIED);
+    CHECK_IN_DOUBT(derrno_from_libpq(refused, broken));
+    CHECK_IN_DOUBT(derrno_from_libpq(NULL, broken));
+    CHECK(ok(derrno_from_libpq(refused, done)) && ok(derrno_from_libpq(NULL, done)));
+    CHECK(!ok(derrno_libpq_end(refused, done)));
+}
+
+static void mysql(void) {
+    MYSQL *mysql = mysql_init(NULL);
+    CHECK(ok(derrno_from_mysql(mysql, 0)));
+    CHECK_IN_DOUBT(derrno_from_mysql(mysql, 1)); // the error is on a statement, or a later call has cleared it
+    CHECK_IN_DOUBT(derrno_from_mysql_before_commit(mysql, 1));
+    CHECK(mysql_real_connect(mysql, "127.0.0.1", "root", NULL, NULL, 1, NULL, 0) == NULL);
+    CHECK(effect(derrno_from_mysql(mysql, 1)) == DERRNO_EFFECT_NOT_APPLIED);
+    CHECK_IN_DOUBT(derrno_from_mysql(mysql, 0)); // the error is from another call
+    CHECK_IN_DOUBT(derrno_from_mysql(NULL, 0));
+    CHECK_IN_DOUBT(derrno_from_mysql_stmt(NULL, 0));
+    mysql_close(mysql);
+}
+
+static void rabbitmq(void) {
+    amqp_connection_close_t close = {.reply_code = AMQP_REPLY_SUCCESS};
+    const amqp_rpc_reply_t replies[] = {
+        {.reply_type = AMQP_RESPONSE_NONE},
+        {.reply_type = AMQP_RESPONSE_LIBRARY_EXCEPTION},
+        {.reply_type = AMQP_RESPONSE_SERVER_EXCEPTION},
+        {.reply_type = AMQP_RESPONSE_SERVER_EXCEPTION, .reply = {AMQP_CONNECTION_CLOSE_METHOD, &close}},
+        {.reply_type = AMQP_RESPONSE_SERVER_EXCEPTION, .reply = {AMQP_BASIC_ACK_METHOD, &close}},
+        {.reply_type = (amqp_response_type_enum)77},
+    };
+    for (size_t i = 0; i < sizeof replies / sizeof *replies; i++) CHECK_IN_DOUBT(derrno_from_rabbitmq(replies[i]));
+    CHECK(ok(derrno_from_rabbitmq((amqp_rpc_reply_t){.reply_type = AMQP_RESPONSE_NORMAL})));
+}
+
+static void rdkafka(void) {
+    CHECK_IN_DOUBT(derrno_from_rdkafka(NULL));
+    for (int32_t err = -200; err < 200; err++) {
+        if (!ok(derrno_from_native(DERRNO_DOMAIN_KAFKA, err))) {
+            CHECK(effect(derrno_kafka_code_(err, RD_KAFKA_MSG_STATUS_POSSIBLY_PERSISTED)) >= DERRNO_EFFECT_MAYBE_APPLIED);
+            CHECK(!ok(derrno_kafka_code_(err, RD_KAFKA_MSG_STATUS_NOT_PERSISTED)));
+        }
+    }
+}
+
+int main(void) {
+    curl();
+    hiredis();
+    libpq();
+    mysql();
+    rabbitmq();
+    rdkafka();
+    printf("%d checks, %d failures\n", checks, failures);
+    return failures != 0;
+}
