@@ -287,7 +287,7 @@
 static inline derrno_verdict derrno_errno_lookup_(int32_t native) {
     static const derrno_verdict dense[109] = {
         0x00000000u, 0x00079709u, 0x0007660bu, 0x0007560bu, 0x0007211eu, 0x0007a822u, 0x0007560bu, 0x00079604u,
-        0x00079602u, 0x00079805u, 0x0007560bu, 0x0007521fu, 0x00079221u, 0x00079709u, 0x00079805u, 0x00079602u,
+        0x00079602u, 0x00079805u, 0x0007560bu, 0x0007621fu, 0x00079221u, 0x00079709u, 0x00079805u, 0x00079602u,
         0x00075210u, 0x0007660cu, 0x00079607u, 0x0007560bu, 0x00079602u, 0x00079602u, 0x00079602u, 0x00079221u,
         0x00079221u, 0x00079607u, 0x00075210u, 0x00079604u, 0x0007a721u, 0x00079607u, 0x0007970eu, 0x00079620u,
         0x0032641bu, 0x00079602u, 0x00079603u, 0x0007550fu, 0x00079604u, 0x00079221u, 0x00079707u, 0x0007960du,
@@ -1000,7 +1000,7 @@ static inline int32_t derrno_errno_native_(int32_t error) {
 //
 // The result is never a success: 0 gives derrno_no_response(). -1 is unlisted rather than EPERM, because it is usually the
 // call's return value. The code describes only the call that failed, so once a request has been sent, report a failure to
-// receive its response as derrno_no_response(): EAGAIN from recv() does not mean that the server did nothing.
+// receive its response as derrno_no_response().
 static inline struct derrno_code derrno_from_errno(int error) {
     const bool keep = error == 0 || error == -1 || error == INT32_MIN;
     return derrno_from_native(DERRNO_DOMAIN_ERRNO, keep ? error : derrno_errno_native_(error < 0 ? -error : error));

@@ -25,6 +25,7 @@ static void errno_values(void) {
     CHECK_CODE(derrno_from_native(DERRNO_DOMAIN_ERRNO, 0), "errno:1100 NO_RESPONSE");
     CHECK(!derrno_is_ok(derrno_errno_classify(0)));
     CHECK_IN_DOUBT(derrno_from_errno(-1)); // the return value instead of errno
+    CHECK_IN_DOUBT(derrno_from_errno(EAGAIN)); // recv() after SO_RCVTIMEO
     CHECK_IN_DOUBT(derrno_from_errno(INT_MIN));
     CHECK_IN_DOUBT(derrno_from_errno(1030)); // a byte count, which is also one of derrno's own numbers
     CHECK_CODE(derrno_from_errno(-ECONNRESET), "errno:104 ECONNRESET");

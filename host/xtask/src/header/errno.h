@@ -28,7 +28,7 @@ static inline int32_t derrno_errno_native_(int32_t error) {
 //
 // The result is never a success: 0 gives derrno_no_response(). -1 is unlisted rather than EPERM, because it is usually the
 // call's return value. The code describes only the call that failed, so once a request has been sent, report a failure to
-// receive its response as derrno_no_response(): EAGAIN from recv() does not mean that the server did nothing.
+// receive its response as derrno_no_response().
 static inline struct derrno_code derrno_from_errno(int error) {
     const bool keep = error == 0 || error == -1 || error == INT32_MIN;
     return derrno_from_native(DERRNO_DOMAIN_ERRNO, keep ? error : derrno_errno_native_(error < 0 ? -error : error));
