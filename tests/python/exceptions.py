@@ -12,6 +12,9 @@ import pkgutil
 import socket
 import sqlite3
 import ssl
+import subprocess
+import tempfile
+import threading
 
 import confluent_kafka
 import derrno
@@ -25,6 +28,7 @@ import nats.errors
 import nats.js.errors
 import psycopg
 import redis.exceptions
+import requests
 import sqlalchemy.exc
 import tenacity
 from derrno import from_error
@@ -154,7 +158,7 @@ assert len(lines) > 50
 known(redis.exceptions.ResponseError("value is not an integer or out of range"), "redis:ERR@22", "not_applied")
 piped = "Command # 2 (INCRBY s 1) of pipeline caused error: value is not an integer or out of range"
 known(redis.exceptions.ResponseError(piped), "redis:ERR", "maybe_applied")
-known(redis.exceptions.MaxConnectionsError("Too many connections"), "errno:11 EAGAIN", "not_applied")
+known(redis.exceptions.MaxConnectionsError("Too many connections"), "errno:11@1 EAGAIN", "not_applied")
 known(redis.exceptions.DataError("Invalid input"), "errno:22 EINVAL", "not_applied")
 known(redis.exceptions.InvalidResponse("Protocol Error"), "errno:71 EPROTO", "maybe_applied")
 
@@ -315,4 +319,41 @@ class Broken(nats.js.errors.APIError):
 
 unknown(Broken(), "Broken could not be read: ZeroDivisionError")
 assert from_error("zookeeper", -9999).native == -9999 and from_error("zookeeper", -9999).unlisted  # a number is never lost
+
+# No argument turns a failure into a success, or doubt into certainty.
+assert from_error("errno", 0) == derrno.no_response() and from_error(BlockingIOError(11, "timed out")).effect == "maybe_applied"
+done = sqlite3.OperationalError("no more rows available")
+done.sqlite_errorcode = 101
+unparsable = requests.Response()
+unparsable.status_code = 200
+for error in done, requests.RequestException(response=unparsable), confluent_kafka.KafkaException(confluent_kafka.KafkaError(0)):
+    assert from_error(error).effect == "maybe_applied" and from_error(error).unlisted, repr(error)
+assert from_error(done).native == 101
+
+
+def tls_failure(after_request):
+    """Returns what requests raises when a server sends plain text, during the handshake or after reading the request."""
+    with tempfile.TemporaryDirectory() as directory, socket.create_server(("127.0.0.1", 0)) as listener:
+        pem = f"{directory}/server.pem"
+        subprocess.run(["openssl", "req", "-x509", "-newkey", "ed25519", "-nodes", "-subj", "/CN=test", "-addext",
+                        "subjectAltName=IP:127.0.0.1", "-keyout", pem, "-out", pem], check=True, capture_output=True)
+        context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        context.load_cert_chain(pem)
+
+        def serve():
+            with listener.accept()[0] as plain:
+                with context.wrap_socket(plain.dup(), server_side=True) if after_request else plain.dup() as peer:
+                    peer.recv(4096)
+                    plain.sendall(b"this is not a TLS record")
+
+        threading.Thread(target=serve).start()
+        try:
+            requests.post(f"https://127.0.0.1:{listener.getsockname()[1]}", verify=pem, proxies={"https": ""}, timeout=60)
+        except requests.exceptions.SSLError as error:
+            return error
+
+
+assert from_error(tls_failure(after_request=False)).effect == "not_applied"
+error = tls_failure(after_request=True)
+assert error and from_error(error).effect == "maybe_applied"
 print(count, "classes are known")

@@ -34,7 +34,7 @@ use std::error::Error;
 use std::io;
 
 use derrno::errno::{self, CONNECT, Platform};
-use derrno::{Code, Domain, Situation};
+use derrno::{Code, Domain, Kind, Situation};
 
 /// Whether the same request may be sent again: what [`Verdict::may_retry`](derrno::Verdict::may_retry) says of the
 /// [code](code_of) of this error. An error that nobody knows answers no.
@@ -44,11 +44,18 @@ pub fn may_retry<E: AsError + ?Sized>(error: &E, situation: Situation) -> bool {
 
 /// The code of an error, or of the first error below it, by [`source`](Error::source), that a client here knows.
 ///
-/// Where none is known it is a code without a domain: unlisted, perhaps applied, never "retry". An error may be a
-/// reference to any type, or what a box holds: `code_of(&*boxed)`.
+/// An unknown error, or one that carries the code of a success, gives a code in domain 0: it is unlisted, may have been
+/// applied, and is never retried. For a boxed error, write `code_of(&*boxed)`.
 #[must_use]
 pub fn code_of<E: AsError + ?Sized>(error: &E) -> Code {
-    find(error.as_error()).unwrap_or(Code::new(Domain::new(0), 0))
+    let code = find(error.as_error()).unwrap_or(Code::new(Domain::new(0), 0));
+    // librdkafka returns events such as _PARTITION_EOF as errors, and they are not failures.
+    let is_event = code.domain() == Domain::KAFKA && code.native() != 0;
+    if code.verdict().kind() == Kind::OK && !is_event {
+        Code::new(Domain::new(0), code.native())
+    } else {
+        code
+    }
 }
 
 /// What [`code_of`] takes: every error type, and `dyn Error` of each kind.

@@ -245,3 +245,20 @@ fn an_error_of_fluss_rs_keeps_its_code() {
     let code = derrno::fluss::code(error.code, error.message.as_bytes());
     assert_eq!(code.to_string(), "fluss:46 AUTHENTICATE_EXCEPTION");
 }
+
+#[test]
+fn no_error_is_a_success_and_a_read_timeout_is_in_doubt() {
+    let socket = std::net::UdpSocket::bind("127.0.0.1:0").expect("a port");
+    socket.set_read_timeout(Some(Duration::from_millis(1))).expect("a valid timeout");
+    let done = rusqlite::Error::SqliteFailure(rusqlite::ffi::Error::new(rusqlite::ffi::SQLITE_DONE), None);
+    for code in [
+        code_of(&socket.recv(&mut [0]).unwrap_err()),
+        code_of(&std::io::Error::from_raw_os_error(0)),
+        code_of(&tonic::Status::ok("")),
+        code_of(&zookeeper_client::Error::UnexpectedErrorCode(0)),
+        code_of(&done),
+    ] {
+        assert_eq!(code.verdict().effect(), Effect::MAYBE_APPLIED, "{code}");
+    }
+    assert_eq!(code_of(&done).native(), 101);
+}

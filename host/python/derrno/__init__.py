@@ -5,7 +5,7 @@
 
 from . import wire
 from ._native import Code, Server, Step, __version__, domains, load_table, rows
-from ._from_error import from_error
+from ._from_error import from_error, no_response
 from ._retry import ABSENT, Absent, Attempt, GaveUp, There, retry
 from ._scan import scan
 from ._words import Act, Advice, Effect, Family, Kind, Lost, Origin, Severity, Why
@@ -32,6 +32,7 @@ __all__ = [
     "domains",
     "from_error",
     "load_table",
+    "no_response",
     "retry",
     "rows",
     "scan",

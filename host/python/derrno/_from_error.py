@@ -64,6 +64,15 @@ def from_error(x: object, code: int | str | None = None, /, *, context: int = 0,
         return _unknown(f"{type(x).__qualname__} could not be read: {type(error).__qualname__}")
 
 
+def no_response() -> Code:
+    """Returns the code for "the request was sent, but no response arrived". It is never a success.
+
+    >>> no_response().effect
+    'maybe_applied'
+    """
+    return Code("errno", "NO_RESPONSE")
+
+
 def _unknown(why: str, native: int = 0) -> Code:
     return Code(0, native, why=why)
 
@@ -71,7 +80,9 @@ def _unknown(why: str, native: int = 0) -> Code:
 def _of_number(domain: object, code: int | str, context: int) -> Code:
     try:
         if isinstance(domain, (str, int)) and isinstance(code, (int, str)):
-            return Code(domain, code, context)
+            found = Code(domain, code, context)
+            # errno is often 0 after a timeout.
+            return no_response() if found.domain == "errno" and code == 0 else found
         why = "a domain is its name, a code its number or name"
     except (OverflowError, TypeError):
         why = f"{code} does not fit in 32 bits, or the context not in 16"
@@ -117,6 +128,9 @@ def _of_exception(error: Any, wrapped: bool) -> Code:
                 if code.effect == "not_applied" and _repeated(error):
                     why = f"the last try gave {code}, but the client had sent it before by itself, and that may have been applied"
                     return Code("errno", "ECONNRESET", why=why)
+                # Kafka's clients raise events such as _PARTITION_EOF, which are not failures.
+                if code.kind == "ok" and not (code.domain == "kafka" and code.native):
+                    return _unknown(f"{type(error).__qualname__} is a failure, but carries the code of a success, {code}", code.native)
                 return code
     inner = _inside(error)
     if wrapped and inner:
@@ -301,6 +315,8 @@ def _http(error: Any, kind: type) -> Code | None:
         return Code("http", status)
     if "CERTIFICATE_VERIFY_FAILED" in str(error):
         return next(code for code, *_ in recognise(str(error).encode()) if code is not None and code.domain == "x509")
+    if any(type(each).__name__ == "SSLError" for each in (error, getattr(error, "reason", None))):
+        return Code("errno", "ECONNRESET", _CONNECT if _in_handshake(error) else 0)
     for inner in error.args[:1]:  # requests wraps urllib3
         inner = getattr(inner, "reason", inner)
         if isinstance(inner, BaseException) and type(inner).__name__ in _UNSENT:
@@ -309,6 +325,15 @@ def _http(error: Any, kind: type) -> Code | None:
     if name in _UNSENT:
         return Code("errno", _UNSENT[name], _CONNECT)
     return Code("errno", _BROKEN[name]) if name in _BROKEN else None
+
+
+def _in_handshake(error: BaseException | None) -> bool:
+    """Returns whether a TLS error occurred before anything was sent. The same exception is raised while reading a response."""
+    while error is not None:
+        if isinstance(error, ssl.SSLError):
+            return any(frame.f_code.co_name == "do_handshake" for frame, _ in traceback.walk_tb(error.__traceback__))
+        error = error.__context__
+    return False
 
 
 _CONNECT = 1  # a context of errno: nothing was sent
@@ -324,7 +349,6 @@ _UNSENT = {
     "NewConnectionError": "ECONNREFUSED",
     "PoolTimeout": "ETIMEDOUT",
     "ProxyConnectionError": "ECONNREFUSED",
-    "SSLError": "ECONNRESET",
 }
 _BROKEN = {
     "ChunkedEncodingError": "ECONNRESET",
@@ -351,7 +375,7 @@ def _redis(error: Any, kind: type) -> Code | None:
     if said is not None:  # what stands beside it in a pipeline may have been applied: the row without a context says so
         return said if text == str(error) else Code("redis", said.native)
     if text in _NO_LINK_FREE:
-        return Code("errno", "EAGAIN")
+        return Code("errno", "EAGAIN", _CONNECT)
     unsent = " connecting to " in text
     names = {
         "ConnectionError": "ECONNREFUSED" if unsent else "ECONNRESET",
