@@ -1,18 +1,17 @@
-// The errors of a real dqlite node, mapped by derrno.
+// A tour of the errors of a real dqlite node.
 //
-// Starts a node in a process of its own on loopback, provokes errors on both faces of dqlite, and
-// prints what derrno makes of each:
+// It starts a node in a child process on loopback, provokes errors, and prints what derrno says about each. dqlite reports
+// errors in two ways:
 //
-// - the C API: a call returns a number of the domain "dqlite";
-// - the wire: a FAILURE carries a code and a text. derrno_decode_dqlite() finds both, also where the
-//   server left column names and rows before them, and tells apart the meanings one number has.
+// - A dqlite_node_*() function returns a number, which derrno_from_dqlite_node() maps.
+// - The server sends a FAILURE with a code and a text. derrno_decode_dqlite() finds both, even behind the column names and
+//   rows that the server sometimes sends first, and uses the text to distinguish the meanings of one number.
 //
-// The retry engine sends a write that met a lock. Exit status 0 when every error came with the right number.
+// The exit status is 0 if every error had the expected number.
 //
 //     cc dqlite.c $(pkg-config --cflags --libs derrno) -ldqlite
 #include <arpa/inet.h>
 #include <derrno/dqlite.h>
-#include <derrno_retry.h>
 #include <dqlite.h>
 #include <errno.h>
 #include <signal.h>
@@ -28,7 +27,7 @@
 #include <unistd.h>
 
 static int shown, unexpected;
-static char home[256]; // the node's data directory is below it
+static char home[256]; // contains the node's data directory
 static pid_t node_process;
 
 static void stop(void) {
@@ -49,30 +48,28 @@ static void die(const char *what) {
     exit(2);
 }
 
-// What a program would do with an error: the decision is one word, the rest is for the log.
-static void show(const char *what, struct derrno_code code, derrno_verdict v, const char *said, size_t said_len,
-                 bool as_expected) {
+static void show(const char *what, struct derrno_code code, const char *said, size_t said_len, bool as_expected) {
+    const derrno_verdict v = derrno_classify(code);
     char text[80];
     derrno_format(text, sizeof text, code);
     printf("%2d. %s\n", ++shown, what);
     if (said_len > 0) {
-        printf("    said   \"%.*s\"\n", (int)said_len, said);
+        printf("    text     \"%.*s\"\n", (int)said_len, said);
     }
-    printf("    code   %-6d %s%s\n", (int)code.native, text, as_expected ? "" : "   <- NOT THE NUMBER EXPECTED");
-    printf("    means  %s, %s by %s; write %s; do %s; may repeat: %s\n", derrno_kind_name(derrno_kind(v)),
+    printf("    code     %-6d %s%s\n", (int)code.native, text, as_expected ? "" : "   <- UNEXPECTED");
+    printf("    verdict  %s, %s from the %s; write %s; advice %s; retry: %s\n", derrno_kind_name(derrno_kind(v)),
            derrno_severity_name(derrno_severity(v)), derrno_origin_name(derrno_origin(v)),
            derrno_effect_name(derrno_effect(v)), derrno_advice_name(derrno_advice(v)),
            derrno_may_retry(v, 0) ? "yes" : derrno_may_retry(v, DERRNO_IDEMPOTENT) ? "if idempotent" : "no");
-    printf("    derrno %s\n", derrno_message(code));
+    printf("    message  %s\n", derrno_message(code));
     unexpected += !as_expected;
 }
 
 // --- The C API -------------------------------------------------------------------------------
 
-// A result of dqlite_node_*; before and since are what it is before and since version 1.12.
+// Shows the result of a dqlite_node_*() call. `before` and `since` are the expected results before and since version 1.12.
 static void api(const char *what, int result, int before, int since, const char *errmsg) {
-    struct derrno_code code = derrno_from_native(DERRNO_DOMAIN_DQLITE, result);
-    show(what, code, derrno_classify(derrno_from_native(code.domain, code.native)), errmsg, strlen(errmsg), result == before || result == since);
+    show(what, derrno_from_dqlite_node(result), errmsg, strlen(errmsg), result == before || result == since);
 }
 
 static void create_in(const char *what, const char *dir, int before, int since) {
@@ -86,7 +83,7 @@ static void create_in(const char *what, const char *dir, int before, int since) 
 
 static void the_c_api(const char *address) {
     char path[300];
-    printf("The C API of libdqlite %d: what a call returns\n\n", dqlite_version_number());
+    printf("The C API of libdqlite %d: return values\n\n", dqlite_version_number());
     snprintf(path, sizeof path, "%s/missing", home);
     create_in("dqlite_node_create: the data directory does not exist", path, DERRNO_DQLITE_RAFT_NOTFOUND, 1);
     snprintf(path, sizeof path, "%s/file", home);
@@ -101,15 +98,15 @@ static void the_c_api(const char *address) {
     }
     api("dqlite_node_set_bind_address: not an IPv4 address", dqlite_node_set_bind_address(node, "no-such-host:1"), 2, 1, "");
     api("dqlite_node_set_bind_address: an address of another host", dqlite_node_set_bind_address(node, "192.0.2.1:9"), 1, 1, "");
-    api("dqlite_node_set_bind_address: taken by a running node", dqlite_node_set_bind_address(node, address), 1, 1, "");
+    api("dqlite_node_set_bind_address: in use by a running node", dqlite_node_set_bind_address(node, address), 1, 1, "");
     api("dqlite_node_set_network_latency_ms: 0 ms", dqlite_node_set_network_latency_ms(node, 0), 2, 2, "");
     api("dqlite_node_set_snapshot_params: trailing below threshold", dqlite_node_set_snapshot_params(node, 100, 4), 2, 2, "");
     struct dqlite_node_info_ext info = {.size = 8};
-    api("dqlite_node_recover_ext: info of a wrong size", dqlite_node_recover_ext(node, &info, 1), 2, 2, "");
+    api("dqlite_node_recover_ext: a struct of the wrong size", dqlite_node_recover_ext(node, &info, 1), 2, 2, "");
     dqlite_node_destroy(node);
 }
 
-// Runs a node until it is told to stop. Writes what a setter answers on the running node to `ready`.
+// Runs a node until SIGTERM. Calls a setter on the running node, and writes its result to `ready`.
 static void run_node(const char *address, const char *dir, int ready) {
     dqlite_node *node;
     mkdir(dir, 0700);
@@ -135,111 +132,94 @@ static void run_node(const char *address, const char *dir, int ready) {
 
 enum { OPEN = 3, EXEC = 5, EXEC_SQL = 8, QUERY_SQL = 9 };
 
-struct link {
+struct connection {
     int fd;
     uint8_t reply[65536];
     size_t length; // of the reply
 };
 
-static void connect_to(struct link *link, const char *address) {
+static void connect_to(struct connection *conn, const char *address) {
     struct sockaddr_in to = {.sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
     to.sin_port = htons((uint16_t)atoi(strchr(address, ':') + 1));
-    struct timeval patience = {5, 0};
+    struct timeval timeout = {5, 0};
     const uint8_t version[8] = {1};
-    link->fd = socket(AF_INET, SOCK_STREAM, 0);
-    setsockopt(link->fd, SOL_SOCKET, SO_RCVTIMEO, &patience, sizeof patience);
-    if (connect(link->fd, (struct sockaddr *)&to, sizeof to) != 0 || write(link->fd, version, 8) != 8) {
+    conn->fd = socket(AF_INET, SOCK_STREAM, 0);
+    setsockopt(conn->fd, SOL_SOCKET, SO_RCVTIMEO, &timeout, sizeof timeout);
+    if (connect(conn->fd, (struct sockaddr *)&to, sizeof to) != 0 || write(conn->fd, version, 8) != 8) {
         die("connect");
     }
 }
 
-// Sends a request whose body is a word of a database and a statement, then the text, and decodes the reply.
-static int ask(struct link *link, uint8_t type, uint8_t statement, const char *text, struct derrno_decoded *out) {
+// Sends a request (a word with the database and statement IDs, then the text) and decodes the response.
+static int request(struct connection *conn, uint8_t type, uint8_t statement, const char *text, struct derrno_decoded *out) {
     uint8_t message[2048] = {0};
     size_t length = type == OPEN ? 8 : 16;
     message[12] = statement;
     if (text) {
         memcpy(message + length, text, strlen(text));
-        length += (strlen(text) / 8 + 1) * 8; // a NUL, and zeros up to whole words
+        length += (strlen(text) / 8 + 1) * 8; // a NUL, and padding to a whole word
     }
     if (type == OPEN) {
-        length += 16; // flags, and an empty name of the VFS
+        length += 16; // flags and an empty VFS name
     }
     message[0] = (uint8_t)((length - 8) / 8);
     message[4] = type;
-    if (write(link->fd, message, length) != (ssize_t)length) {
+    if (write(conn->fd, message, length) != (ssize_t)length) {
         die("write");
     }
-    link->length = 0;
+    conn->length = 0;
     for (;;) { // the decoder says how many bytes are missing
-        int answer = derrno_decode_dqlite(DERRNO_DQLITE_CONTEXT_WIRE, link->reply, link->length, out, sizeof *out);
-        if (answer == DERRNO_DECODED_NOT_AN_ERROR || answer == DERRNO_DECODED_FAILED) {
-            return answer;
+        int result = derrno_decode_dqlite(DERRNO_DQLITE_CONTEXT_WIRE, conn->reply, conn->length, out, sizeof *out);
+        if (result == DERRNO_DECODED_NOT_AN_ERROR || result == DERRNO_DECODED_FAILED) {
+            return result;
         }
-        bool more = answer == DERRNO_DECODED_INCOMPLETE && link->length + out->length <= sizeof link->reply;
-        ssize_t got = more ? read(link->fd, link->reply + link->length, out->length) : 0;
+        bool more = result == DERRNO_DECODED_INCOMPLETE && conn->length + out->length <= sizeof conn->reply;
+        ssize_t got = more ? read(conn->fd, conn->reply + conn->length, out->length) : 0;
         if (got <= 0) {
-            die("the node gives no whole answer");
+            die("incomplete response");
         }
-        link->length += (size_t)got;
+        conn->length += (size_t)got;
     }
 }
 
-static int sql(struct link *link, uint8_t type, const char *text, struct derrno_decoded *out) {
-    return ask(link, type, 0, text, out);
+static int sql(struct connection *conn, uint8_t type, const char *text, struct derrno_decoded *out) {
+    return request(conn, type, 0, text, out);
 }
 
-// Statements that must succeed, and prepare what comes.
-static void do_sql(struct link *link, uint8_t type, const char *text) {
+// Runs a set-up statement, which must succeed.
+static void do_sql(struct connection *conn, uint8_t type, const char *text) {
     struct derrno_decoded reply;
-    if (sql(link, type, text, &reply) != DERRNO_DECODED_NOT_AN_ERROR) {
+    if (sql(conn, type, text, &reply) != DERRNO_DECODED_NOT_AN_ERROR) {
         die(text);
     }
 }
 
-static void expect(const char *what, int answer, const struct derrno_decoded *reply, int native) {
-    // A number of SQLite's is named by the domain "sqlite", where no variant of dqlite's knows better.
-    bool as_expected = answer == DERRNO_DECODED_FAILED && reply->code.native == native;
-    show(what, reply->code, reply->verdict, (const char *)reply->message, reply->message_len, as_expected);
+static void expect(const char *what, int result, const struct derrno_decoded *reply, int native) {
+    bool as_expected = result == DERRNO_DECODED_FAILED && reply->code.native == native;
+    show(what, reply->code, (const char *)reply->message, reply->message_len, as_expected);
 }
 
-static void fails(struct link *link, uint8_t type, const char *what, const char *text, int native) {
+static void fails(struct connection *conn, uint8_t type, const char *what, const char *text, int native) {
     struct derrno_decoded reply;
-    expect(what, sql(link, type, text, &reply), &reply, native);
+    expect(what, sql(conn, type, text, &reply), &reply, native);
 }
 
-// Sends a write until it is there: `holder` gives its lock back when that was in the way once.
-static void write_once(struct link *link, struct link *holder, const char *text) {
+static void open_database(struct connection *conn) {
     struct derrno_decoded reply;
-    struct derrno_try t = derrno_try(5000, 0);
-    while (derrno_next(&t)) {
-        const struct derrno_code ok = derrno_from_native(DERRNO_DOMAIN_DQLITE, 0);
-        bool done = sql(link, EXEC_SQL, text, &reply) == DERRNO_DECODED_NOT_AN_ERROR;
-        derrno_got(&t, done ? ok : reply.code);
-        if (!done) {
-            do_sql(holder, EXEC_SQL, "ROLLBACK");
-        }
-        printf("    engine %s\n", done ? "done" : "sends again");
-    }
-    unexpected += t.outcome != DERRNO_DONE;
-}
-
-static void open_database(struct link *link) {
-    struct derrno_decoded reply;
-    if (ask(link, OPEN, 0, "demo", &reply) != DERRNO_DECODED_NOT_AN_ERROR) {
+    if (request(conn, OPEN, 0, "demo", &reply) != DERRNO_DECODED_NOT_AN_ERROR) {
         die("OPEN");
     }
 }
 
 static void the_wire(const char *address) {
-    static struct link one, two;
+    static struct connection one, two;
     struct derrno_decoded reply;
-    printf("\nThe wire: what a FAILURE carries\n\n");
+    printf("\nThe wire protocol: FAILURE responses\n\n");
     connect_to(&one, address);
     fails(&one, EXEC_SQL, "SQL before OPEN", "SELECT 1", DERRNO_SQLITE_NOTFOUND);
     open_database(&one);
-    int answer = ask(&one, OPEN, 0, "demo", &reply);
-    expect("a second OPEN: the number says busy, the text another thing", answer, &reply, DERRNO_SQLITE_BUSY);
+    int result = request(&one, OPEN, 0, "demo", &reply);
+    expect("a second OPEN: the number means busy, but the text shows a misuse", result, &reply, DERRNO_SQLITE_BUSY);
     connect_to(&two, address);
     open_database(&two);
 
@@ -253,35 +233,35 @@ static void the_wire(const char *address) {
     fails(&one, EXEC_SQL, "an unknown table", "INSERT INTO nope VALUES (1)", DERRNO_SQLITE_ERROR);
     fails(&one, EXEC_SQL, "COMMIT without BEGIN", "COMMIT", DERRNO_SQLITE_ERROR);
     fails(&one, EXEC_SQL, "a UNIQUE violation", "INSERT INTO place VALUES (2, 'here')", DERRNO_SQLITE_CONSTRAINT_UNIQUE);
-    fails(&one, EXEC_SQL, "a taken primary key", "INSERT INTO place VALUES (1, 'there')", DERRNO_SQLITE_CONSTRAINT_PRIMARYKEY);
+    fails(&one, EXEC_SQL, "a duplicate primary key", "INSERT INTO place VALUES (1, 'there')", DERRNO_SQLITE_CONSTRAINT_PRIMARYKEY);
     fails(&one, EXEC_SQL, "a NULL in a NOT NULL column", "INSERT INTO place VALUES (2, NULL)", DERRNO_SQLITE_CONSTRAINT_NOTNULL);
-    fails(&one, EXEC_SQL, "a foreign key without its row", "INSERT INTO visit VALUES (9, 1, 0, 0, 'x')", DERRNO_SQLITE_CONSTRAINT_FOREIGNKEY);
-    fails(&one, EXEC_SQL, "a CHECK that is false", "INSERT INTO visit VALUES (1, 0, 0, 0, 'x')", DERRNO_SQLITE_CONSTRAINT_CHECK);
-    fails(&one, EXEC_SQL, "a text in a STRICT table", "INSERT INTO exact VALUES ('text')", DERRNO_SQLITE_CONSTRAINT_DATATYPE);
-    fails(&one, EXEC_SQL, "a text as a rowid", "INSERT INTO place VALUES ('text', 'there')", DERRNO_SQLITE_MISMATCH);
+    fails(&one, EXEC_SQL, "a foreign key violation", "INSERT INTO visit VALUES (9, 1, 0, 0, 'x')", DERRNO_SQLITE_CONSTRAINT_FOREIGNKEY);
+    fails(&one, EXEC_SQL, "a CHECK violation", "INSERT INTO visit VALUES (1, 0, 0, 0, 'x')", DERRNO_SQLITE_CONSTRAINT_CHECK);
+    fails(&one, EXEC_SQL, "text in an INTEGER column of a STRICT table", "INSERT INTO exact VALUES ('text')", DERRNO_SQLITE_CONSTRAINT_DATATYPE);
+    fails(&one, EXEC_SQL, "text as a rowid", "INSERT INTO place VALUES ('text', 'there')", DERRNO_SQLITE_MISMATCH);
     fails(&one, QUERY_SQL, "an empty statement: the number 0 is an error here", "", DERRNO_SQLITE_OK);
-    answer = ask(&one, EXEC, 77, NULL, &reply);
-    expect("a statement id nobody prepared", answer, &reply, DERRNO_SQLITE_NOTFOUND);
+    result = request(&one, EXEC, 77, NULL, &reply);
+    expect("an unknown statement ID", result, &reply, DERRNO_SQLITE_NOTFOUND);
 
     do_sql(&two, EXEC_SQL, "BEGIN IMMEDIATE");
     fails(&one, EXEC_SQL, "a write while another connection holds the lock", "INSERT INTO place VALUES (3, 'c')", DERRNO_SQLITE_BUSY);
-    write_once(&one, &two, "INSERT INTO place VALUES (3, 'c')");
+    do_sql(&two, EXEC_SQL, "ROLLBACK");
     do_sql(&one, EXEC_SQL, "BEGIN");
     do_sql(&one, QUERY_SQL, "SELECT name FROM place");
     do_sql(&two, EXEC_SQL, "INSERT INTO place VALUES (4, 'd')");
-    fails(&one, EXEC_SQL, "a write in a read transaction that is out of date", "INSERT INTO place VALUES (5, 'e')", DERRNO_SQLITE_BUSY_SNAPSHOT);
+    fails(&one, EXEC_SQL, "a write in a read transaction whose snapshot is stale", "INSERT INTO place VALUES (5, 'e')", DERRNO_SQLITE_BUSY_SNAPSHOT);
     do_sql(&one, EXEC_SQL, "ROLLBACK");
 
-    answer = sql(&one, QUERY_SQL, "INSERT INTO visit VALUES (1, 1, 0, 0, 'first') RETURNING a, b, c, d, e", &reply);
-    expect("a UNIQUE violation with RETURNING: mis-framed", answer, &reply, DERRNO_SQLITE_CONSTRAINT_UNIQUE);
-    printf("    trap   a decoder that reads the first words sees code %d, \"%s\"\n", one.reply[8], (const char *)one.reply + 16);
+    result = sql(&one, QUERY_SQL, "INSERT INTO visit VALUES (1, 1, 0, 0, 'first') RETURNING a, b, c, d, e", &reply);
+    expect("a UNIQUE violation with RETURNING: the column names precede the FAILURE", result, &reply, DERRNO_SQLITE_CONSTRAINT_UNIQUE);
+    printf("    pitfall  a decoder that reads only the first words sees code %d, \"%s\"\n", one.reply[8], (const char *)one.reply + 16);
     do_sql(&one, EXEC_SQL, "PRAGMA query_only = 1");
-    fails(&one, EXEC_SQL, "a write on a connection that only reads", "INSERT INTO place VALUES (6, 'f')", DERRNO_SQLITE_READONLY);
+    fails(&one, EXEC_SQL, "a write on a read-only connection", "INSERT INTO place VALUES (6, 'f')", DERRNO_SQLITE_READONLY);
     close(one.fd);
     close(two.fd);
 }
 
-// A port nobody listens on.
+// Returns an unused port.
 static int free_port(void) {
     struct sockaddr_in any = {.sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
     socklen_t size = sizeof any;
@@ -323,6 +303,6 @@ int main(void) {
     the_wire(address);
 
     stop();
-    printf("\n%d errors of a real dqlite node, %d with another number than expected\n", shown, unexpected);
+    printf("\n%d errors of a real dqlite node, %d unexpected\n", shown, unexpected);
     return unexpected != 0;
 }

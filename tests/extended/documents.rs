@@ -6,37 +6,23 @@ use std::process::Command;
 use derrno_tests::c::{archive, compile, write};
 use derrno_tests::place::{library, read, root, run, scratch, stdout};
 
+/// Runs each C or C++ block that is followed by a `text` block, which is its output.
 #[test]
-fn the_c_examples_of_the_documents_run() {
-    let out = scratch("c-readme");
-    let documents = read("docs/C.md");
-    let examples: Vec<&str> = documents
-        .split("```c\n")
-        .skip(1)
-        .map(|rest| rest.split_once("```").expect("the example ends").0)
-        .collect();
-    let said = [
-        ("done\n", vec![library().join("libderrno.a"), PathBuf::from("-lsqlite3")]),
-        ("connection_lost, do reconnect, write maybe_applied, retry a create: no\n", archive()),
-    ];
-    assert_eq!(examples.len(), said.len(), "examples");
-    for (i, (example, (said, libraries))) in examples.iter().zip(said).enumerate() {
-        let source = out.join(format!("readme{i}.c"));
-        std::fs::write(&source, example).expect("the example can be written");
-        let program = compile(&out, &source, "a", "gcc", &["-std=c11"], &libraries);
-        let printed = stdout(&mut Command::new(program));
-        assert!(printed.starts_with(said), "{printed}");
-    }
-}
-
-#[test]
-fn the_cpp_example_of_the_c_guide_runs() {
-    let out = scratch("cpp-guide");
+fn the_programs_of_the_c_guide_print_what_it_shows() {
+    let out = scratch("c-guide");
     let page = read("docs/C.md");
-    let example = page.split("```").find_map(|block| block.strip_prefix("cpp\n")).expect("an example");
-    write(&out, &[("guide.cpp", example)]);
-    let program = compile(&out, &out.join("guide.cpp"), "a", "g++", &["-std=c++11"], &archive());
-    assert_eq!(stdout(&mut Command::new(program)), "zookeeper, write maybe_applied, retry a create: no\n");
+    let blocks: Vec<(&str, &str)> =
+        page.split("```").skip(1).step_by(2).filter_map(|block| block.split_once('\n')).collect();
+    let mut count = 0;
+    for pair in blocks.windows(2) {
+        let [(language @ ("c" | "cpp"), source), ("text", output)] = *pair else { continue };
+        let (compiler, standard) = if language == "c" { ("gcc", "-std=c99") } else { ("g++", "-std=c++11") };
+        write(&out, &[("guide.c", source)]);
+        let program = compile(&out, &out.join("guide.c"), "a", compiler, &[standard], &archive());
+        assert_eq!(stdout(&mut Command::new(program)), output, "{source}");
+        count += 1;
+    }
+    assert!(count >= 4, "only {count} programs were found");
 }
 
 /// Writes a block of docs/RETRY.md into the program of tests/readme that has what it calls.
@@ -89,7 +75,7 @@ fn the_demo_explains_the_errors_of_a_real_dqlite() {
     library(); // so that `make demo` does not build it while another test does
     let said =
         stdout(Command::new("make").current_dir(root("")).args(["-s", "demo"]).env("CARGO", env!("CARGO")));
-    assert!(said.ends_with("errors of a real dqlite node, 0 with another number than expected\n"), "{said}");
+    assert!(said.ends_with("errors of a real dqlite node, 0 unexpected\n"), "{said}");
     assert!(said.contains("27 errors"), "{said}");
     assert!(said.contains("dqlite:5@16 SQLITE_BUSY"), "{said}");
 }
