@@ -12,7 +12,7 @@ pub(crate) const CONTEXT: u16 = 304;
 /// The variant that takes a code, a context and the code of a row.
 pub(crate) const CONTEXT_AND_ROW: u16 = 305;
 /// The variant of each domain's first row.
-pub(crate) static FIRST_ROWS: [u16; 47] = [306, 306, 397, 465, 581, 606, 647, 901, 954, 1005, 1043, 1112, 1133, 1213, 1262, 1296, 1321, 1425, 1737, 1758, 1789, 1875, 1921, 2170, 2468, 2507, 2560, 2596, 2919, 3024, 3105, 3148, 3170, 3196, 3425, 3501, 3606, 3641, 3710, 3720, 3792, 3858, 6263, 6497, 6512, 6577, 6589];
+pub(crate) static FIRST_ROWS: [u16; 47] = [306, 306, 397, 465, 581, 606, 647, 901, 954, 1005, 1043, 1112, 1133, 1213, 1262, 1296, 1321, 1425, 1738, 1759, 1790, 1876, 1922, 2171, 2469, 2508, 2561, 2597, 2920, 3025, 3106, 3149, 3171, 3197, 3426, 3502, 3607, 3642, 3711, 3721, 3793, 3859, 6264, 6498, 6513, 6578, 6590];
 
 #[inline]
 pub(crate) fn variants() -> defmt::Str {
@@ -1461,6 +1461,7 @@ errno:7 E2BIG|\
 errno:8 ENOEXEC|\
 errno:9 EBADF|\
 errno:10 ECHILD|\
+errno:11 EAGAIN|\
 errno:11 EAGAIN|\
 errno:11 EAGAIN|\
 errno:11 EAGAIN|\
