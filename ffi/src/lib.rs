@@ -10,6 +10,8 @@ pub mod catalog;
 pub mod code;
 #[cfg(feature = "errno")]
 pub mod generic;
+#[cfg(feature = "log")]
+mod log;
 pub mod names;
 #[allow(dead_code)] // which helpers are used depends on the chosen systems
 mod pointer;

@@ -159,7 +159,9 @@ fn the_sanitizers_find_nothing() {
 
 /// Returns the functions that the library must define: those that the headers only declare, and the accessors.
 fn declared() -> BTreeSet<String> {
+    let by_log_define = ["derrno_log_lock_", "derrno_log_unlock_", "derrno_log_at_", "derrno_log_here_"];
     let linked = functions().into_iter().filter(|(_, is_inline)| !is_inline).map(|(name, _)| name);
+    let linked = linked.filter(|name| !by_log_define.contains(&name.as_str()));
     let accessors = "kind advice effect severity origin lost is_ok is_unlisted may_retry may_redo";
     linked.chain(accessors.split(' ').map(|name| format!("derrno_{name}"))).collect()
 }

@@ -4,5 +4,6 @@ mod board;
 mod c;
 mod cpp;
 mod documents;
+mod log_c;
 mod python;
 mod setup;

@@ -6,6 +6,8 @@ use std::process::{Child, Command, Stdio};
 use std::sync::Mutex;
 use std::time::{Duration, Instant};
 
+use derrno::log::Record;
+
 use crate::elf::Elf;
 use crate::place::{missing, prepared, read, root, run, scratch, stdout, tool};
 
@@ -80,6 +82,27 @@ pub fn decode(frames: &[u8]) -> String {
     [output.stdout, output.stderr].map(|text| String::from_utf8(text).expect("UTF-8")).concat()
 }
 
+/// Returns the records in a capture that contains nothing but intact frames.
+pub fn records(frames: &[u8]) -> Vec<Record> {
+    let pieces = frames.split(|byte| *byte == 0).filter(|piece| !piece.is_empty());
+    pieces
+        .map(|piece| Record::from_frame(piece).unwrap_or_else(|error| panic!("{piece:02x?}: {error}")))
+        .collect()
+}
+
+/// The directory with the start-up code and the linker script for C programs.
+pub const C_BOARD: &str = "examples/firmware-freertos";
+
+/// Returns a command that links a C program for mps2-an385. A Cortex-M0 build also runs on the microbit.
+pub fn c_compiler(cpu: &str) -> Command {
+    let flags = "-mthumb -std=c11 -Os -g -Wall -Wextra -Werror -ffunction-sections -fdata-sections --specs=nano.specs \
+                 -nostartfiles -Wl,--gc-sections,--build-id,-z,noexecstack";
+    let (mut gcc, board) = (Command::new("arm-none-eabi-gcc"), root(C_BOARD));
+    gcc.arg(format!("-mcpu={cpu}")).args(flags.split_whitespace());
+    gcc.arg("-I").arg(&board).arg("-T").arg(board.join("mps2-an385.ld")).arg(board.join("board.c"));
+    gcc
+}
+
 /// Returns what defmt-print prints for a log.
 pub fn defmt(log: &[u8], program: &Path) -> String {
     let file = scratch(&format!("defmt-{:?}", std::thread::current().id())).join("log");
@@ -131,14 +154,9 @@ impl Board {
         let directory = target().join("firmware/c");
         std::fs::create_dir_all(&directory).expect("the directory can be created");
         let program = directory.join(Path::new(source).file_stem().expect("a name"));
-        let flags = "-mcpu=cortex-m3 -mthumb -std=c11 -Os -Wall -Wextra -Werror -ffreestanding -nostdlib -DMPS2_AN385 \
-                     -Wl,--gc-sections,-z,noexecstack,--defsym=FLASH_SIZE=0x400000 -Iinclude -Iexamples/firmware-c \
-                     -Texamples/firmware-c/lm3s6965evb.ld";
-        let mut gcc = Command::new("arm-none-eabi-gcc");
-        gcc.current_dir(root(""))
-            .args(flags.split_whitespace())
-            .args([source, "examples/firmware-c/board.c"]);
-        run(gcc.arg(cross_library(self.target)).args(["-lgcc", "-o"]).arg(&program));
+        let mut gcc = c_compiler("cortex-m3");
+        gcc.arg("-I").arg(root("include")).arg(root(source));
+        run(gcc.arg(cross_library(self.target)).arg("-o").arg(&program));
         program
     }
 

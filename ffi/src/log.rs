@@ -1,0 +1,157 @@
+//! The linked functions behind `derrno/log.h`, which declares them and takes the lock. `ffi/vendor/log.c` has the same functions
+//! in C.
+//!
+//! # Safety
+//! Only the header calls these functions. It passes a journal of `41 + 13 * slots` words, holds the lock that guards it, and
+//! passes valid pointers to the structures below.
+
+use core::mem::MaybeUninit;
+use core::slice;
+
+use derrno::log::{Args, Header, MAX_ARGS, MAX_FRAME, RawJournal, Record};
+use derrno::{Code, Domain, Severity};
+
+/// `struct derrno_code`, repeated here so that the fuzz target can compile this file alone.
+#[derive(Clone, Copy)]
+#[repr(C)]
+struct PlainCode {
+    domain: u16,
+    context: u16,
+    native: i32,
+}
+
+impl PlainCode {
+    fn code(self) -> Code {
+        Code::new(Domain::new(self.domain), self.native).in_context(self.context)
+    }
+}
+
+/// `struct derrno_event_`.
+#[repr(C)]
+struct Event {
+    code: PlainCode,
+    severity: u32,
+    site: u32,
+    time: u32,
+    /// The number of arguments, and then their values.
+    args: *const u32,
+}
+
+/// `struct derrno_record_`.
+#[repr(C)]
+struct PlainRecord {
+    code: PlainCode,
+    time: u32,
+    site: u32,
+    sequence: u32,
+    boot: u32,
+    count: u32,
+    last_time: u32,
+    last_boot: u32,
+    dropped: u32,
+    args_len: u32,
+    args: [u32; MAX_ARGS],
+    current_boot: u32,
+}
+
+/// `struct derrno_frame`.
+#[repr(C)]
+struct Frame {
+    size: usize,
+    sequence: u32,
+    bookmark: [u8; 6],
+    bytes: [u8; MAX_FRAME],
+}
+
+/// Returns the journal in these words.
+///
+/// # Safety
+/// As for the module.
+unsafe fn open<'a>(words: *mut u32, slots: usize) -> RawJournal<'a> {
+    let header = words.cast::<Header>();
+    // SAFETY: a header and `slots` slots are exactly the words that the caller provides. Both consist of `AtomicU32`s, so they have
+    // the alignment of a word, any contents are valid, and they may be changed through shared references.
+    unsafe { RawJournal::new(&*header, slice::from_raw_parts(header.add(1).cast(), slots)) }
+}
+
+#[unsafe(no_mangle)]
+unsafe extern "C" fn derrno_journal_recover_(words: *mut u32, slots: usize) {
+    // SAFETY: the module's contract.
+    unsafe { open(words, slots) }.recover();
+}
+
+#[unsafe(no_mangle)]
+unsafe extern "C" fn derrno_journal_log_(words: *mut u32, slots: usize, event: &Event) {
+    // SAFETY: the module's contract; `args` points to a length that is followed by that many words.
+    let (journal, args) =
+        unsafe { (open(words, slots), slice::from_raw_parts(event.args.add(1), *event.args as usize)) };
+    journal.log(event.code.code(), Severity::from_number(event.severity as u8), event.site, event.time, args);
+}
+
+#[unsafe(no_mangle)]
+unsafe extern "C" fn derrno_journal_peek_(
+    words: *mut u32,
+    slots: usize,
+    min_severity: u32,
+    out: &mut MaybeUninit<PlainRecord>,
+) -> bool {
+    // SAFETY: the module's contract.
+    let journal = unsafe { open(words, slots) };
+    let Some(record) = journal.peek(Severity::from_number(min_severity as u8)) else { return false };
+    let code = record.code;
+    out.write(PlainRecord {
+        code: PlainCode { domain: code.domain().number(), context: code.context(), native: code.native() },
+        time: record.time,
+        site: record.site,
+        sequence: record.sequence,
+        boot: record.boot.into(),
+        count: record.count,
+        last_time: record.last_time,
+        last_boot: record.last_boot.into(),
+        dropped: record.dropped,
+        args_len: record.args.len() as u32,
+        args: core::array::from_fn(|i| record.args.get(i).copied().unwrap_or(0)),
+        current_boot: journal.boot().into(),
+    });
+    true
+}
+
+#[unsafe(no_mangle)]
+unsafe extern "C" fn derrno_journal_confirm_(words: *mut u32, slots: usize, sequence: u32) {
+    // SAFETY: the module's contract.
+    unsafe { open(words, slots) }.confirm(sequence);
+}
+
+#[unsafe(no_mangle)]
+unsafe extern "C" fn derrno_journal_continue_(words: *mut u32, slots: usize, bookmark: &[u8; 6]) {
+    let [low, high, sequence @ ..] = *bookmark;
+    // SAFETY: the module's contract.
+    unsafe { open(words, slots) }
+        .continue_from(u16::from_le_bytes([low, high]), u32::from_le_bytes(sequence));
+}
+
+#[unsafe(no_mangle)]
+extern "C" fn derrno_log_encode_(out: &mut MaybeUninit<Frame>, plain: &PlainRecord) {
+    let args = plain.args.get(..plain.args_len as usize).unwrap_or(&plain.args);
+    let record = Record {
+        code: plain.code.code(),
+        args: Args::from_slice(args).unwrap_or_default(),
+        site: plain.site,
+        time: plain.time,
+        boot: plain.boot as u16,
+        count: plain.count,
+        last_time: plain.last_time,
+        last_boot: plain.last_boot as u16,
+        sequence: plain.sequence,
+        dropped: plain.dropped,
+    };
+    let ([low, high, ..], [a, b, c, d]) =
+        (plain.current_boot.to_le_bytes(), record.next_sequence().to_le_bytes());
+    let frame = out.write(Frame {
+        size: 0,
+        sequence: record.sequence,
+        bookmark: [low, high, a, b, c, d],
+        bytes: [0; MAX_FRAME],
+    });
+    frame.size = record.encode_frame(&mut frame.bytes).len();
+}

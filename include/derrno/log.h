@@ -1,0 +1,252 @@
+// SPDX-License-Identifier: Apache-2.0 OR MIT
+//
+// An error log for firmware. Events go into a journal in RAM that survives a reset, and leave it as frames for `derrno decode`.
+//
+//     #include <derrno/port/freertos.h>                          // the lock and the clock; see <derrno/port.h>
+//     #include <derrno/log.h>
+//     DERRNO_LOG_DEFINE(16);                                     // once in the program
+//
+//     DERRNO_LOG(derrno_from_errno(rc), address);                // in any task or interrupt
+//
+//     struct derrno_frame frame;                                 // in the task that sends or stores the log
+//     while (derrno_log_peek(&frame) && send(frame.bytes, frame.size)) derrno_log_confirm(&frame);
+//
+// Every function takes the port's lock itself, and none blocks, allocates or fails. docs/FIRMWARE.md is the guide.
+#ifndef DERRNO_LOG_H
+#define DERRNO_LOG_H
+
+#include <derrno.h>
+#include <derrno/boot.h>
+#ifndef DERRNO_NO_PORT_
+#include <derrno/port.h>
+#endif
+
+#ifdef __cplusplus
+extern "C" {
+#endif
+
+// The size of the longest frame, in bytes.
+#define DERRNO_MAX_FRAME 75
+
+// The boot count and the sequence number, which persistent storage keeps so that both continue after a power loss.
+struct derrno_bookmark {
+    uint8_t bytes[6];
+};
+
+// One record, encoded for a serial line, a message or a file. Frames delimit themselves, so they can be concatenated, and can
+// share a line with text as long as nothing else is written in the middle of one.
+struct derrno_frame {
+    size_t size;
+    uint32_t sequence_;
+    struct derrno_bookmark bookmark; // the position after this frame; only persistent storage needs it
+    uint8_t bytes[DERRNO_MAX_FRAME];
+};
+
+// DERRNO_LOG(code, ...) logs a struct derrno_code with the time, the call site and up to four integers, each converted to
+// uint32_t. Every argument is evaluated once.
+//
+// A repeat of the same code at the same call site is merged into the record that is still in the journal, which keeps the first
+// event's arguments, a count, and the first and last time. A full journal discards the oldest of its least severe records, or
+// the new event if that is less severe still. The next frame reports how many events were discarded.
+//
+// Call sites are recorded on 32-bit targets with GCC and Clang. Elsewhere, all events with the same code are merged.
+#define DERRNO_LOG(...) DERRNO_LOG_SELECT_(__VA_ARGS__)
+
+// Logs boot:PANIC with the line and the call site. Use it where an assertion fails, and then reset the processor.
+#define DERRNO_LOG_PANIC() DERRNO_LOG(derrno_from_native(DERRNO_DOMAIN_BOOT, DERRNO_BOOT_PANIC), __LINE__)
+
+// Logs the start of the firmware. `reason` is one of the DERRNO_BOOT_RESET_* constants; any other number is logged as
+// DERRNO_BOOT_RESET_UNKNOWN. `version` is the application's own. `build_id` points to the GNU build ID, of which four bytes
+// are read so that `derrno decode --elf` can reject the wrong ELF file; it may be NULL.
+static inline void derrno_log_boot(int32_t reason, uint32_t version, const uint8_t *build_id);
+
+// Logs boot:FAULT: the faulting instruction, the return address, a status register and the address that was accessed. Pass 0
+// for what is unknown. The ports have handlers that call this function.
+static inline void derrno_log_fault(uint32_t pc, uint32_t lr, uint32_t status, uint32_t address);
+
+// Logs boot:WATCHDOG: the instruction at which the firmware hung, and a number that identifies the task. Either may be 0.
+static inline void derrno_log_watchdog(uint32_t pc, uint32_t task);
+
+// Encodes the oldest record. Returns false, and sets `frame->size` to 0, if there is nothing to report. Until the frame is
+// confirmed, its record can be neither changed nor discarded, and every call returns it again, even after a reset.
+static inline bool derrno_log_peek(struct derrno_frame *frame);
+
+// Like derrno_log_peek(), but takes only fatal records, for storage that is nearly full. The others stay in the journal. A frame
+// that has not been confirmed yet still comes first, whatever its severity.
+static inline bool derrno_log_peek_fatal(struct derrno_frame *frame);
+
+// Removes the record of a frame that has been sent or stored. Does nothing if the frame is empty or was already confirmed.
+static inline void derrno_log_confirm(const struct derrno_frame *frame);
+
+// Continues the boot count and the sequence numbers from the bookmark of the last frame that was stored. Call it at every boot,
+// before the first derrno_log_peek(). It does nothing if the journal has kept its own numbering through a reset.
+static inline void derrno_log_continue(const struct derrno_bookmark *bookmark);
+
+// Places the journal in memory that the start-up code does not clear. Zephyr and ESP-IDF provide the section; other linker
+// scripts need `.noinit (NOLOAD) : { *(.noinit*) } > RAM`. Define this macro to use another section or compiler.
+#ifndef DERRNO_NOINIT
+#if defined __ELF__ && defined __GNUC__
+#define DERRNO_NOINIT __attribute__((section(".noinit")))
+#elif defined _WIN32 || defined __APPLE__
+#define DERRNO_NOINIT
+#endif
+#endif
+
+// Defines the journal, `derrno_journal`, with room for 1 to 255 records. It takes 164 bytes of RAM, plus 52 for each record.
+// Use this once, at file scope, after including a port. Other files that log need no port.
+#define DERRNO_LOG_DEFINE(slots)                                                                      \
+    DERRNO_NOINIT uint32_t derrno_journal[DERRNO_JOURNAL_WORDS_(slots)];                              \
+    const size_t derrno_log_slots_ = (slots);                                                         \
+    uint32_t derrno_log_lock_(void) {                                                                 \
+        static bool recovered;                                                                        \
+        const uint32_t state = DERRNO_LOCK();                                                         \
+        if (!recovered) {                                                                             \
+            derrno_journal_recover_(derrno_journal, (slots));                                         \
+            recovered = true;                                                                         \
+        }                                                                                             \
+        return state;                                                                                 \
+    }                                                                                                 \
+    void derrno_log_unlock_(uint32_t state) {                                                         \
+        (void)state;                                                                                  \
+        DERRNO_UNLOCK(state);                                                                         \
+    }                                                                                                 \
+    void derrno_log_at_(struct derrno_code code, const uint32_t *args, uint32_t site) {               \
+        const uint32_t severity = derrno_severity(derrno_classify(code));                             \
+        const struct derrno_event_ event = {code, severity, site, DERRNO_NOW_MS(), args};             \
+        const uint32_t state = derrno_log_lock_();                                                    \
+        derrno_journal_log_(derrno_journal, (slots), &event);                                         \
+        (void)state;                                                                                  \
+        DERRNO_UNLOCK(state);                                                                         \
+    }                                                                                                 \
+    DERRNO_NOINLINE_ void derrno_log_here_(struct derrno_code code, const uint32_t *args) {           \
+        derrno_log_at_(code, args, DERRNO_CALL_SITE_());                                              \
+    }                                                                                                 \
+    typedef char derrno_a_journal_has_1_to_255_slots_[(slots) >= 1 && (slots) <= 255 ? 1 : -1]
+
+// The rest of this file is internal. core/src/log/WIRE.md specifies the journal and the frame.
+
+// Without a port, DERRNO_LOG_DEFINE calls these constants instead of the macros, and fails to compile. This header cannot use
+// #error, because FreeRTOSConfig.h may include it before the port.
+enum { DERRNO_LOCK, DERRNO_UNLOCK, DERRNO_NOW_MS }; // include a header from <derrno/port/...>
+
+#define DERRNO_JOURNAL_WORDS_(slots) (41 + 13 * (slots))
+#define DERRNO_JOURNAL_IMAGE_ 40
+
+struct derrno_event_ {
+    struct derrno_code code;
+    uint32_t severity, site, time;
+    const uint32_t *args; // the number of arguments, and then their values
+};
+
+struct derrno_record_ {
+    struct derrno_code code;
+    uint32_t time, site, sequence, boot, count, last_time, last_boot, dropped;
+    uint32_t args[5];      // as in an event
+    uint32_t current_boot; // for the bookmark
+};
+
+// Provided by libderrno or derrno.c. These use neither the lock nor the clock, and accept any contents of `journal`.
+void derrno_journal_recover_(uint32_t *journal, size_t slots);
+void derrno_journal_log_(uint32_t *journal, size_t slots, const struct derrno_event_ *event);
+bool derrno_journal_peek_(uint32_t *journal, size_t slots, uint32_t min_severity, struct derrno_record_ *record);
+void derrno_journal_confirm_(uint32_t *journal, size_t slots, uint32_t sequence);
+void derrno_journal_continue_(uint32_t *journal, size_t slots, const struct derrno_bookmark *bookmark);
+void derrno_log_encode_(struct derrno_frame *frame, const struct derrno_record_ *record);
+
+// Provided by DERRNO_LOG_DEFINE.
+extern uint32_t derrno_journal[];
+extern const size_t derrno_log_slots_;
+uint32_t derrno_log_lock_(void);
+void derrno_log_unlock_(uint32_t state);
+void derrno_log_at_(struct derrno_code code, const uint32_t *args, uint32_t site);
+void derrno_log_here_(struct derrno_code code, const uint32_t *args);
+
+#if defined __GNUC__ && UINTPTR_MAX == UINT32_MAX
+#define DERRNO_NOINLINE_ __attribute__((noinline))
+#ifdef __cplusplus
+#define DERRNO_RETURN_ADDRESS_() reinterpret_cast<uintptr_t>(__builtin_return_address(0))
+#else
+#define DERRNO_RETURN_ADDRESS_() ((uintptr_t)__builtin_return_address(0))
+#endif
+// An even address inside the call instruction.
+#define DERRNO_CALL_SITE_() ((DERRNO_RETURN_ADDRESS_() - 2u) & ~1u)
+// Follows each call, so that the compiler can neither turn it into a jump nor merge it with a call on another line.
+#define DERRNO_KEEP_CALL_SITE_() __asm__ volatile("" : : "i"(__LINE__))
+#else
+#define DERRNO_NOINLINE_
+#define DERRNO_CALL_SITE_() 0u
+#define DERRNO_KEEP_CALL_SITE_() (void)0
+#endif
+
+#define DERRNO_LOG_CALL_(code, ...)                      \
+    do {                                                 \
+        const uint32_t derrno_args_[] = {__VA_ARGS__};   \
+        derrno_log_here_(code, derrno_args_);            \
+        DERRNO_KEEP_CALL_SITE_();                        \
+    } while (0)
+#define DERRNO_ARG_(value) DERRNO_CAST(uint32_t, value)
+#define DERRNO_LOG0_(code) DERRNO_LOG_CALL_(code, 0)
+#define DERRNO_LOG1_(code, a) DERRNO_LOG_CALL_(code, 1, DERRNO_ARG_(a))
+#define DERRNO_LOG2_(code, a, b) DERRNO_LOG_CALL_(code, 2, DERRNO_ARG_(a), DERRNO_ARG_(b))
+#define DERRNO_LOG3_(code, a, b, c) DERRNO_LOG_CALL_(code, 3, DERRNO_ARG_(a), DERRNO_ARG_(b), DERRNO_ARG_(c))
+#define DERRNO_LOG4_(code, a, b, c, d) DERRNO_LOG_CALL_(code, 4, DERRNO_ARG_(a), DERRNO_ARG_(b), DERRNO_ARG_(c), DERRNO_ARG_(d))
+#define DERRNO_LOG5_(...) derrno_log_takes_at_most_four_arguments_
+#define DERRNO_LOG_SEVENTH_(code, a, b, c, d, e, name, ...) name
+#define DERRNO_LOG_SELECT_(...) \
+    DERRNO_LOG_SEVENTH_(__VA_ARGS__, DERRNO_LOG5_, DERRNO_LOG4_, DERRNO_LOG3_, DERRNO_LOG2_, DERRNO_LOG1_, DERRNO_LOG0_, ~)(__VA_ARGS__)
+
+static inline void derrno_log_boot(int32_t reason, uint32_t version, const uint8_t *build_id) {
+    const bool known = reason >= DERRNO_BOOT_RESET_UNKNOWN && reason <= DERRNO_BOOT_RESET_LOCKUP;
+    uint32_t args[3], state, image = 0;
+    unsigned i;
+    for (i = 0; build_id && i < 4; i++) image |= DERRNO_CAST(uint32_t, build_id[i]) << 8 * i;
+    state = derrno_log_lock_();
+    derrno_journal[DERRNO_JOURNAL_IMAGE_] = image;
+    derrno_log_unlock_(state);
+    args[0] = 2;
+    args[1] = version;
+    args[2] = image;
+    derrno_log_at_(derrno_from_native(DERRNO_DOMAIN_BOOT, known ? reason : DERRNO_BOOT_RESET_UNKNOWN), args, 0);
+}
+
+static inline void derrno_log_fault(uint32_t pc, uint32_t lr, uint32_t status, uint32_t address) {
+    const uint32_t args[] = {3, lr, status, address};
+    derrno_log_at_(derrno_from_native(DERRNO_DOMAIN_BOOT, DERRNO_BOOT_FAULT), args, pc);
+}
+
+static inline void derrno_log_watchdog(uint32_t pc, uint32_t task) {
+    const uint32_t args[] = {1, task};
+    derrno_log_at_(derrno_from_native(DERRNO_DOMAIN_BOOT, DERRNO_BOOT_WATCHDOG), args, pc);
+}
+
+static inline bool derrno_log_peek_(struct derrno_frame *frame, uint32_t min_severity) {
+    struct derrno_record_ record;
+    const uint32_t state = derrno_log_lock_();
+    const bool found = derrno_journal_peek_(derrno_journal, derrno_log_slots_, min_severity, &record);
+    derrno_log_unlock_(state);
+    frame->size = 0;
+    if (found) derrno_log_encode_(frame, &record);
+    return found;
+}
+
+static inline bool derrno_log_peek(struct derrno_frame *frame) { return derrno_log_peek_(frame, DERRNO_SEVERITY_INFO); }
+
+static inline bool derrno_log_peek_fatal(struct derrno_frame *frame) { return derrno_log_peek_(frame, DERRNO_SEVERITY_FATAL); }
+
+static inline void derrno_log_confirm(const struct derrno_frame *frame) {
+    const uint32_t state = derrno_log_lock_();
+    if (frame->size != 0) derrno_journal_confirm_(derrno_journal, derrno_log_slots_, frame->sequence_);
+    derrno_log_unlock_(state);
+}
+
+static inline void derrno_log_continue(const struct derrno_bookmark *bookmark) {
+    const uint32_t state = derrno_log_lock_();
+    derrno_journal_continue_(derrno_journal, derrno_log_slots_, bookmark);
+    derrno_log_unlock_(state);
+}
+
+#ifdef __cplusplus
+}
+#endif
+
+#endif

@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0 OR MIT
+//
+// The port for FreeRTOS 10 and later. Include it before any other derrno header. On ESP-IDF, use <derrno/port/esp_idf.h>.
+//
+// The clock and the lock work in tasks, in interrupts, and before the scheduler starts. The clock is exact at any tick rate and
+// tick width, and across the overflow of the tick count. With an MPU port, only privileged tasks may use them.
+//
+// On a single-core Cortex-M, this header adds the lock and the fault handlers of <derrno/port/cortex_m.h>, so even interrupts
+// above configMAX_SYSCALL_INTERRUPT_PRIORITY may log. Anywhere else, or to leave those interrupts unmasked, define
+// DERRNO_IN_ISR(), for example as xPortIsInsideInterrupt(). The lock is then the kernel's critical section, and only interrupts
+// that may call the kernel may log.
+#ifndef DERRNO_PORT_FREERTOS_H
+#define DERRNO_PORT_FREERTOS_H
+
+#include <FreeRTOS.h>
+#include <derrno.h>
+#include <task.h>
+
+#if defined __ARM_ARCH_PROFILE && __ARM_ARCH_PROFILE == 'M' && (!defined configNUMBER_OF_CORES || configNUMBER_OF_CORES == 1)
+#define DERRNO_FREERTOS_CORTEX_M_
+#endif
+
+#if defined DERRNO_IN_ISR && !defined DERRNO_LOCK
+static inline uint32_t derrno_freertos_lock_(void) {
+    if (DERRNO_IN_ISR()) return DERRNO_CAST(uint32_t, taskENTER_CRITICAL_FROM_ISR());
+    taskENTER_CRITICAL();
+    return 0;
+}
+
+static inline void derrno_freertos_unlock_(uint32_t state) {
+    if (DERRNO_IN_ISR()) {
+        taskEXIT_CRITICAL_FROM_ISR(state);
+    } else {
+        taskEXIT_CRITICAL();
+    }
+    (void)state;
+}
+
+#define DERRNO_LOCK() derrno_freertos_lock_()
+#define DERRNO_UNLOCK(state) derrno_freertos_unlock_(state)
+#elif !defined DERRNO_LOCK && !defined DERRNO_FREERTOS_CORTEX_M_
+#error "define DERRNO_IN_ISR() as an expression that is true in an interrupt handler"
+#endif
+
+static inline uint32_t derrno_freertos_now_ms_(void);
+#ifndef DERRNO_NOW_MS
+#define DERRNO_NOW_MS() derrno_freertos_now_ms_()
+#endif
+
+// Unlike pdMS_TO_TICKS(), this rounds up and cannot overflow.
+static inline void derrno_freertos_sleep_ms_(uint32_t ms) {
+    const uint64_t ticks = (DERRNO_CAST(uint64_t, ms) * configTICK_RATE_HZ + 999u) / 1000u;
+    vTaskDelay(DERRNO_CAST(TickType_t, ticks < portMAX_DELAY ? ticks : portMAX_DELAY - 1u));
+}
+
+#ifndef DERRNO_SLEEP_MS
+#define DERRNO_SLEEP_MS(ms) derrno_freertos_sleep_ms_(ms)
+#endif
+
+#ifdef DERRNO_FREERTOS_CORTEX_M_
+#include <derrno/port/cortex_m.h>
+#endif
+
+// The default hashes the uptime. Devices that boot together and fail in the same tick get the same jitter, so define
+// DERRNO_RANDOM() if the chip has a random number generator.
+#ifndef DERRNO_RANDOM
+#define DERRNO_RANDOM() (DERRNO_NOW_MS() * 0x9e3779b1u >> 16)
+#endif
+
+static inline uint32_t derrno_freertos_now_ms_(void) {
+    TimeOut_t now;
+    uint64_t ticks;
+    const uint32_t state = DERRNO_LOCK();
+    vTaskInternalSetTimeOutState(&now); // the only function that reports overflows and may be called from an interrupt
+    DERRNO_UNLOCK(state);
+    ticks = DERRNO_CAST(uint32_t, now.xOverflowCount) * (DERRNO_CAST(uint64_t, portMAX_DELAY) + 1u) + now.xTimeOnEntering;
+    // The usual rates need no 64-bit division.
+    if (1000u % configTICK_RATE_HZ == 0) return DERRNO_CAST(uint32_t, ticks) * DERRNO_CAST(uint32_t, 1000u / configTICK_RATE_HZ);
+    return DERRNO_CAST(uint32_t, ticks * 1000u / configTICK_RATE_HZ);
+}
+
+#endif

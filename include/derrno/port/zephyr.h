@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0 OR MIT
+//
+// The port for Zephyr 3.1 and later. Include it before any other derrno header.
+//
+// The lock is irq_lock(), which also excludes the other CPUs of an SMP system. Supervisor threads and interrupts may log; user
+// threads and zero-latency interrupts may not.
+#ifndef DERRNO_PORT_ZEPHYR_H
+#define DERRNO_PORT_ZEPHYR_H
+
+#include <derrno.h>
+#include <zephyr/kernel.h>
+
+#ifndef DERRNO_LOCK
+#define DERRNO_LOCK() irq_lock()
+#define DERRNO_UNLOCK(state) irq_unlock(state)
+#endif
+
+#ifndef DERRNO_NOW_MS
+#define DERRNO_NOW_MS() k_uptime_get_32()
+#endif
+
+#ifndef DERRNO_SLEEP_MS
+// k_msleep() rounds up to a tick. The limit of an hour keeps the tick count within 32 bits.
+#define DERRNO_SLEEP_MS(ms) k_msleep(DERRNO_CAST(int32_t, MIN(ms, 3600000u)))
+#endif
+
+// The default hashes the cycle counter. Devices that boot together and fail in the same cycle get the same jitter, so define
+// DERRNO_RANDOM() as sys_rand32_get() if the board has an entropy source.
+#ifndef DERRNO_RANDOM
+#define DERRNO_RANDOM() (k_cycle_get_32() * 0x9e3779b1u >> 16)
+#endif
+
+#if __has_include(<derrno/log.h>)
+#include <derrno/log.h>
+#include <zephyr/drivers/hwinfo.h>
+#include <zephyr/sys/reboot.h>
+
+// Returns the reason for the last reset, for derrno_log_boot(), and clears the hardware's flags. The reason is
+// DERRNO_BOOT_RESET_UNKNOWN without CONFIG_HWINFO or if the driver does not report one.
+static inline int32_t derrno_reset_reason(void) {
+    uint32_t cause = 0;
+#ifdef CONFIG_HWINFO
+    if (hwinfo_get_reset_cause(&cause) != 0) cause = 0;
+    (void)hwinfo_clear_reset_cause();
+#endif
+    // Many chips also set the brownout flag at power-on, and the pin flag for every reset.
+    if (cause & RESET_POR) return DERRNO_BOOT_RESET_POWER_ON;
+    if (cause & RESET_BROWNOUT) return DERRNO_BOOT_RESET_BROWNOUT;
+    if (cause & RESET_WATCHDOG) return DERRNO_BOOT_RESET_WATCHDOG;
+    if (cause & RESET_CPU_LOCKUP) return DERRNO_BOOT_RESET_LOCKUP;
+    if (cause & RESET_SOFTWARE) return DERRNO_BOOT_RESET_SOFTWARE;
+    if (cause & RESET_LOW_POWER_WAKE) return DERRNO_BOOT_RESET_WAKE;
+    return cause & RESET_PIN ? DERRNO_BOOT_RESET_PIN : DERRNO_BOOT_RESET_UNKNOWN;
+}
+
+// Defines the handler for faults, failed assertions, k_panic() and k_oops(); `name` is k_sys_fatal_error_handler. It logs a
+// fault whose status is Zephyr's K_ERR_* reason, with the instruction and the return address on 32-bit Arm and RISC-V. It then
+// reboots, or halts without CONFIG_REBOOT.
+#define DERRNO_FAULT_HANDLER(name)                                             \
+    void name(unsigned int reason, const DERRNO_ZEPHYR_ESF_ *esf) {            \
+        derrno_zephyr_fatal_(reason, esf);                                     \
+    }                                                                          \
+    struct derrno_semicolon_
+
+// Zephyr 3.7 renamed the type and moved this header.
+#if __has_include(<zephyr/version.h>)
+#define DERRNO_ZEPHYR_ESF_ struct arch_esf
+#else
+#define DERRNO_ZEPHYR_ESF_ z_arch_esf_t
+#endif
+
+static inline void derrno_zephyr_fatal_(unsigned int reason, const DERRNO_ZEPHYR_ESF_ *esf) {
+#if defined CONFIG_ARM
+    derrno_log_fault(esf ? esf->basic.pc : 0, esf ? esf->basic.lr : 0, reason, 0);
+#elif defined CONFIG_RISCV && !defined CONFIG_64BIT
+    derrno_log_fault(esf ? esf->mepc : 0, esf ? esf->ra : 0, reason, 0);
+#else
+    (void)esf;
+    derrno_log_fault(0, 0, reason, 0);
+#endif
+#ifdef CONFIG_REBOOT
+    sys_reboot(SYS_REBOOT_WARM);
+#else
+    k_fatal_halt(reason);
+#endif
+}
+#endif
+
+#endif

@@ -1,0 +1,193 @@
+// Runs the same operations on two journals, one with ffi/vendor/log.c and one with the Rust functions of ffi/src/log.rs, and
+// aborts unless their memory and their frames stay identical.
+//
+// Some operations of the C journal are cut short by a reset at one of their stores. Until a word is corrupted on purpose, every
+// event must then still be either received or reported as dropped.
+//
+// The fuzz target `log_c` compiles this file with FUZZING defined, and calls compare_loggers() itself.
+#include <setjmp.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define DERRNO_NO_PORT_
+#include <derrno/log.h>
+
+static jmp_buf reset;
+static unsigned stores_until_reset; // 0: never
+
+static void before_store(void) {
+    if (stores_until_reset != 0 && --stores_until_reset == 0) longjmp(reset, 1);
+}
+
+#define LOG_STORE(word, value) (before_store(), (word) = (value))
+#define derrno_journal_recover_ c_recover
+#define derrno_journal_log_ c_log
+#define derrno_journal_peek_ c_peek
+#define derrno_journal_confirm_ c_confirm
+#define derrno_journal_continue_ c_continue
+#define derrno_log_encode_ c_encode
+#include "../../ffi/vendor/log.c"
+#undef derrno_journal_recover_
+#undef derrno_journal_log_
+#undef derrno_journal_peek_
+#undef derrno_journal_confirm_
+#undef derrno_journal_continue_
+#undef derrno_log_encode_
+
+#define CHECK(condition) ((condition) ? (void)0 : (fprintf(stderr, "line %d: %s\n", __LINE__, #condition), abort()))
+
+static const uint8_t *input, *input_end;
+static uint32_t *in_c, *in_rust;
+static size_t slots, bytes;
+static struct events {
+    uint32_t completed, begun; // calls to log
+    uint32_t confirmed;        // events that confirmed frames account for
+    bool corrupted;
+} events;
+static unsigned long operations, resets, frames;
+
+static uint8_t next_byte(void) { return input < input_end ? *input++ : 0; }
+
+// Mostly small numbers, so that events repeat, and otherwise numbers of every length.
+static uint32_t next_number(void) {
+    const uint8_t choice = next_byte();
+    uint32_t number = 0;
+    if (choice < 208) return choice % 2;
+    if (choice < 216) return UINT32_MAX - choice % 2;
+    for (int i = 0; i < 4; i++) number = number << 8 | next_byte();
+    return number >> choice % 32;
+}
+
+static void log_event(void) {
+    const uint32_t args[] = {next_byte() % 5, next_number(), next_number(), next_number(), next_number()};
+    struct derrno_event_ event = {.args = args};
+    event.code.domain = (uint16_t)(DERRNO_DOMAIN_BOOT + next_number());
+    event.code.context.number = (uint16_t)next_number();
+    event.code.native = (int32_t)next_number();
+    event.severity = next_byte() % 4;
+    event.site = next_number();
+    event.time = next_number();
+    events.begun++;
+    c_log(in_c, slots, &event);
+    events.completed++;
+    derrno_journal_log_(in_rust, slots, &event);
+}
+
+// Returns whether there was a frame.
+static bool send(uint32_t min_severity, bool confirm) {
+    struct derrno_record_ records[2];
+    struct derrno_frame c, rust;
+    const bool found = c_peek(in_c, slots, min_severity, &records[0]);
+    CHECK(derrno_journal_peek_(in_rust, slots, min_severity, &records[1]) == found);
+    if (!found) return false;
+    c_encode(&c, &records[0]);
+    derrno_log_encode_(&rust, &records[1]);
+    CHECK(c.size == rust.size && c.size <= DERRNO_MAX_FRAME && memcmp(c.bytes, rust.bytes, c.size) == 0);
+    CHECK(c.sequence_ == rust.sequence_ && memcmp(&c.bookmark, &rust.bookmark, sizeof c.bookmark) == 0);
+    frames++;
+
+    // A receiver counts a frame when it arrives, and recognizes it if it arrives again.
+    const uint32_t sequence = records[0].sequence - log_get(in_c + LOG_SEQUENCE_BASE), span = records[0].dropped + records[0].count;
+    CHECK(events.corrupted || sequence == events.confirmed || sequence + span == events.confirmed);
+    events.confirmed = sequence + span;
+
+    c_confirm(in_c, slots, c.sequence_ + !confirm);
+    derrno_journal_confirm_(in_rust, slots, c.sequence_ + !confirm);
+    return true;
+}
+
+static void recover(void) {
+    c_recover(in_c, slots);
+    derrno_journal_recover_(in_rust, slots);
+}
+
+static void operate(uint8_t choice) {
+    if (choice < 170) {
+        log_event();
+    } else if (choice < 240) {
+        send(choice % 8 == 0 ? DERRNO_SEVERITY_FATAL : DERRNO_SEVERITY_INFO, choice % 3 != 0);
+    } else if (choice < 248) {
+        recover();
+    } else if (choice < 255) {
+        struct derrno_bookmark bookmark;
+        for (size_t i = 0; i < sizeof bookmark; i++) bookmark.bytes[i] = next_byte();
+        c_continue(in_c, slots, &bookmark);
+        derrno_journal_continue_(in_rust, slots, &bookmark);
+    } else {
+        const size_t word = next_byte() % (bytes / 4);
+        in_rust[word] = in_c[word] = next_number();
+        events.corrupted = true;
+    }
+}
+
+// The number of events in the slots and the outbox.
+static uint32_t kept(void) {
+    const uint32_t in_slots = UINT32_MAX - log_not_kept(in_c + LOG_SLOTS, in_c + bytes / 4, UINT32_MAX);
+    return in_slots + (log_outbox_is_occupied(in_c) ? in_c[LOG_OUTBOX + LOG_COUNT] : 0);
+}
+
+static void operate_until_reset(uint8_t choice) {
+    static uint32_t kept_before, kept_if_completed;
+    const uint8_t *const start = input;
+    uint32_t *const saved = memcpy(malloc(bytes), in_c, bytes);
+
+    // A trial run shows what the operation does if it completes.
+    const struct events events_before = events;
+    kept_before = kept();
+    operate(choice);
+    kept_if_completed = kept();
+    events = events_before;
+    memcpy(in_c, saved, bytes);
+    memcpy(in_rust, saved, bytes);
+    free(saved);
+    input = start;
+
+    stores_until_reset = 1 + operations % 23;
+    if (setjmp(reset) == 0) {
+        operate(choice);
+        stores_until_reset = 0;
+        return;
+    }
+    resets++;
+    memcpy(in_rust, in_c, bytes);
+    recover();
+    // A new record evicts an old one before it is complete itself, so one event may be missing.
+    CHECK(events.corrupted || kept() == kept_before || kept() == kept_if_completed || kept() + 1 == kept_if_completed);
+}
+
+void compare_loggers(const uint8_t *data, size_t size);
+void compare_loggers(const uint8_t *data, size_t size) {
+    input = data;
+    input_end = data + size;
+    slots = 1 + next_byte() % 16;
+    bytes = 4 * DERRNO_JOURNAL_WORDS_(slots);
+    in_c = memset(malloc(bytes), next_byte(), bytes);
+    in_rust = memcpy(malloc(bytes), in_c, bytes);
+    memset(&events, 0, sizeof events);
+    recover();
+    while (input < input_end) {
+        const uint8_t choice = next_byte();
+        operations++;
+        (next_byte() < 32 && choice != 255 ? operate_until_reset : operate)(choice);
+        CHECK(memcmp(in_c, in_rust, bytes) == 0);
+    }
+    for (size_t i = 0; send(DERRNO_SEVERITY_INFO, true); i++) CHECK(i < slots + 2);
+    CHECK(events.corrupted || (events.confirmed >= events.completed && events.confirmed <= events.begun));
+    free(in_c);
+    free(in_rust);
+}
+
+#ifndef FUZZING
+int main(void) {
+    uint64_t state = 1;
+    while (operations < 1000000) {
+        uint8_t data[4000];
+        for (size_t i = 0; i < sizeof data; i++) data[i] = (uint8_t)((state = state * 6364136223846793005u + 1) >> 56);
+        compare_loggers(data, sizeof data);
+    }
+    CHECK(resets > 10000 && frames > 100000);
+    printf("%lu operations, %lu resets, %lu frames\n", operations, resets, frames);
+    return 0;
+}
+#endif
