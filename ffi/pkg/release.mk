@@ -1,13 +1,13 @@
 # A release: CONTRIBUTING.md says in which order.
-.PHONY: amalgamation dist semver
+.PHONY: dist dist-embedded semver
 
-AMALGAMATION = $(BUILD)/amalgamation/derrno-$(VERSION)
-amalgamation: ## C99 source to vendor into firmware (CMake, Zephyr, ESP-IDF, PlatformIO)
-	rm -rf $(AMALGAMATION) && mkdir -p $(AMALGAMATION)/include
-	cp -r ffi/pkg/embedded/. $(AMALGAMATION)
-	cp LICENSE $(AMALGAMATION)
-	cp include/derrno.h include/derrno_inline.h include/derrno_retry.h include/derrno_log.h $(AMALGAMATION)/include
-	sed -i 's/@VERSION@/$(VERSION)/' $(AMALGAMATION)/idf_component.yml $(AMALGAMATION)/library.json
+# The files for embedded build systems, with source for the usual firmware libraries. ffi/pkg/embedded/README.md names them.
+EMBEDDED = $(BUILD)/dist-embedded/derrno-$(VERSION)
+dist-embedded:
+	rm -rf $(EMBEDDED) && mkdir -p $(EMBEDDED)
+	cp -r ffi/pkg/embedded/. LICENSE $(EMBEDDED)
+	sed -i 's/@VERSION@/$(VERSION)/' $(EMBEDDED)/idf_component.yml $(EMBEDDED)/library.json
+	$(VENDOR) errno lwip mbedtls mqtt --log --retry --out $(EMBEDDED)/src
 
 # All that a release is, in one folder. The same tree gives the same bytes: sorted, with the time of the
 # commit, nobody's. The wheel too, by the same compiler in the same folder.
@@ -15,13 +15,13 @@ DIST ?= $(BUILD)/dist
 CRATES = derrno-derive derrno derrno-codes derrno-codegen derrno-text derrno-report derrno-cli
 EPOCH = $(shell git log -1 --format=%ct)
 PACKED = tar --mtime=@$(EPOCH) --owner=0 --group=0 --numeric-owner --mode=u=rwX,go=rX
-dist: amalgamation $(PYTHON)/done $(BUILD)/zig/done ## source, crates, wheel and checksums, in target/dist
+dist: dist-embedded $(PYTHON)/done $(BUILD)/zig/done ## source, crates, wheel and checksums, in target/dist
 	@git rev-parse -q --verify HEAD >/dev/null || { echo "make dist: this is no git repository, which knows what belongs to a release"; exit 1; }
 	rm -rf $(DIST) && mkdir -p $(DIST)
 	PATH=$(abspath $(BUILD))/zig/ziglang:$(abspath $(PYTHON))/bin:$$PATH SOURCE_DATE_EPOCH=$(EPOCH) maturin build -q --release -m host/python/Cargo.toml \
 		--compatibility manylinux2014 --target-dir $(BUILD) -o $(DIST) -- -C linker=$(abspath $(BUILD))/zig/linker
 	git ls-files -z | $(PACKED) --null -T - --transform 's,^,derrno-$(VERSION)/,S' -c | gzip -n9 > $(DIST)/derrno-$(VERSION).tar.gz
-	$(PACKED) --sort=name -C $(AMALGAMATION)/.. -c derrno-$(VERSION) | gzip -n9 > $(DIST)/derrno-$(VERSION)-embedded.tar.gz
+	$(PACKED) --sort=name -C $(EMBEDDED)/.. -c derrno-$(VERSION) | gzip -n9 > $(DIST)/derrno-$(VERSION)-embedded.tar.gz
 	$(CARGO) package -q --allow-dirty --no-verify $(CRATES:%=-p %)
 	cp $(CRATES:%=$(BUILD)/package/%-$(VERSION).crate) $(DIST)
 	cd $(DIST) && sha256sum * > SHA256SUMS

@@ -1,5 +1,5 @@
 version: "@VERSION@"
-description: "errno for distributed systems: every error code as one answer, retry, and a journal of errors"
+description: "errno for distributed systems: classifies error codes, retries requests and logs errors"
 license: "Apache-2.0 OR MIT"
 dependencies:
   idf: ">=5.0"

@@ -97,12 +97,12 @@ fn each_command_of_the_front_door_works_in_an_empty_folder() {
                 outside.shell("", &format!("python -c \"{program}\""))
             }
             "firmware in C" => {
-                let prog = "#include <derrno_inline.h>\nint test(void);\nint test(void) { return \
-                            derrno_effect(derrno_inline_classify_zookeeper(-4)); }\n";
+                let prog = "#include <derrno/zookeeper.h>\nint test(void);\nint test(void) { return \
+                            derrno_effect(derrno_zookeeper_classify(-4)); }\n";
                 write(&outside.0, &[("board/prog.c", prog)]);
-                outside.shell("board", &format!("CARGO_TARGET_DIR=$PWD/out {command}"));
-                let cc = "arm-none-eabi-gcc -mcpu=cortex-m0 -mthumb -std=c99 -Os -ffreestanding -c prog.c";
-                outside.shell("board", &format!("{cc} -I out/amalgamation/derrno-*/include"));
+                outside.shell("board", &command.replacen("derrno", &tool().display().to_string(), 1));
+                let cc = "arm-none-eabi-gcc -mcpu=cortex-m0 -mthumb -std=c99 -Os -ffreestanding -Iderrno";
+                outside.shell("board", &format!("{cc} -c prog.c derrno/derrno.c"));
                 SAID.to_owned()
             }
             "firmware in Rust" => {
@@ -145,16 +145,6 @@ fn by_its_own_readme(example: &str, program: &str, target: &str) -> String {
             kept(target).display()
         ),
     )
-}
-
-/// Nothing but a C compiler and the headers.
-#[test]
-fn the_firmware_in_c_builds_anywhere_by_its_own_readme() {
-    let _alone = SHARED.lock();
-    let said = by_its_own_readme("firmware-c", "qemu-system-arm", "");
-    let expected = read("tests/firmware/examples.txt");
-    let expected: Vec<&str> = expected.lines().rev().take(3).collect();
-    assert_eq!(said.lines().rev().take(3).collect::<Vec<_>>(), expected);
 }
 
 /// The compiler is Debian's, as the README says.

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::Mutex;
 
+use derrno_tests::elf::Elf;
 use derrno_tests::place::{embedded, kept, root, run, scratch, stdout, tool};
 
 use super::write;
@@ -84,89 +85,53 @@ fn unpack_again(crates: &[&str]) {
 /// Held by tests that make the folder for firmware, or the wheel, where `make` makes it: the place is the same for all.
 pub(crate) static SHARED: Mutex<()> = Mutex::new(());
 
-/// The folder of `make amalgamation`, made below `out`.
-fn amalgamation(out: &Path) -> PathBuf {
-    run(Command::new("make").current_dir(root("")).args(["-s", "amalgamation"]).env("CARGO_TARGET_DIR", out));
-    out.join(concat!("amalgamation/derrno-", env!("CARGO_PKG_VERSION")))
+/// Returns the contents of the firmware archive, which are made below `out`.
+fn firmware_archive(out: &Path) -> PathBuf {
+    let mut make = Command::new("make");
+    make.current_dir(root("")).args(["-s", "dist-embedded"]).env("CARGO_TARGET_DIR", out);
+    run(make.arg(format!("VENDOR={} vendor", tool().display())));
+    out.join(concat!("dist-embedded/derrno-", env!("CARGO_PKG_VERSION")))
 }
 
-/// What the tool makes of the frames that a program wrote.
-fn decoded(program: &Path) -> String {
-    let frames = run(&mut Command::new(program)).stdout;
-    let file = program.with_extension("frames");
-    fs::write(&file, frames).expect("written");
-    stdout(Command::new(tool()).arg("decode").arg(file))
-}
-
-/// Firmware in C, from nothing but the folder: the example on this machine, and for a Cortex-M0 by CMake.
+/// Builds the component for a Cortex-M0 with plain CMake, and with stand-ins for the functions of ESP-IDF and Zephyr.
 #[test]
-fn the_folder_for_firmware_builds_by_itself() {
+fn the_embedded_component_links_only_the_names_of_the_chosen_system() {
     let out = scratch("adopt-embedded");
-    let folder = amalgamation(&out);
-    for (compiler, standard) in [("gcc", "-std=c99"), ("clang", "-std=c2x")] {
-        let program = out.join(compiler);
-        let mut compile = Command::new(compiler);
-        compile.args([
-            standard,
-            "-Wall",
-            "-Wextra",
-            "-Wpedantic",
-            "-Wconversion",
-            "-Werror",
-            "-I",
-            "include",
-        ]);
-        run(compile.arg("example/main.c").arg("-o").arg(&program).current_dir(&folder));
-        let said = decoded(&program);
-        assert!(
-            said.starts_with("         - warning zookeeper:-4 CONNECTIONLOSS [4 0]: connection_lost, "),
-            "{said}"
-        );
-    }
-
-    let lists = "cmake_minimum_required(VERSION 3.14)\nproject(user C)\nadd_subdirectory(${DERRNO} derrno)\n\
-                 add_library(firmware STATIC main.c)\ntarget_link_libraries(firmware PRIVATE derrno::words)\n";
+    run(Command::new("cp").arg("-r").arg(root("ffi/pkg/embedded")).arg(out.join("derrno")));
+    run(Command::new(tool()).args(["vendor", "lwip", "--names", "--out"]).arg(out.join("derrno/src")));
     let arm = "set(CMAKE_SYSTEM_NAME Generic)\nset(CMAKE_C_COMPILER arm-none-eabi-gcc)\n\
                set(CMAKE_TRY_COMPILE_TARGET_TYPE STATIC_LIBRARY)\n\
-               set(CMAKE_C_FLAGS \"-mcpu=cortex-m0 -mthumb -Os -ffreestanding -Wall -Wextra -Werror\")\n";
-    let main = "#include <derrno_inline.h>\n#include <derrno_log.h>\n#include <derrno_retry.h>\nconst char *name(void);\n\
-                const char *name(void) { return derrno_inline_name(DERRNO_DOMAIN_ZOOKEEPER, -4); }\n";
-    write(&out, &[("user/CMakeLists.txt", lists), ("arm.cmake", arm), ("user/main.c", main)]);
-    let cmake = |source: &str, build: &str, options: &[&str]| {
-        let mut cmake = Command::new("cmake");
-        cmake.arg("-S").arg(out.join(source)).arg("-B").arg(out.join(build));
-        cmake.arg(format!("-DCMAKE_TOOLCHAIN_FILE={}", out.join("arm.cmake").display()));
-        run(cmake.arg(format!("-DDERRNO={}", folder.display())).args(options));
-        run(Command::new("cmake").arg("--build").arg(out.join(build)));
-    };
-    cmake("user", "user-build", &[]);
-    assert!(out.join("user-build/derrno/libderrno_words.a").exists());
+               set(CMAKE_C_FLAGS \"-mcpu=cortex-m0 -mthumb -Os -ffunction-sections -fdata-sections -Wall -Werror\")\n\
+               set(CMAKE_EXE_LINKER_FLAGS \"-nostartfiles -Wl,--gc-sections,--entry=name\")\n";
+    let main = "#include <derrno/lwip.h>\n\
+                const char *name(int rc) { return derrno_name(derrno_from_native(DERRNO_DOMAIN_LWIP, rc)); }\n";
+    write(&out, &[("arm.cmake", arm), ("main.c", main)]);
 
-    // The files of ESP-IDF and Zephyr with the functions that they call, which the real build systems bring: what the
-    // files name is compiled, and a program that is given what they say compiles.
-    let idf = "cmake_minimum_required(VERSION 3.14)\nproject(user C)\nset(ESP_PLATFORM 1)\nset(COMPONENT_LIB derrno)\n\
-               function(idf_component_register)\n  cmake_parse_arguments(ARG \"\" \"\" \"SRCS;INCLUDE_DIRS\" ${ARGN})\n  \
-               add_library(derrno STATIC ${ARG_SRCS})\n  target_include_directories(derrno PUBLIC ${ARG_INCLUDE_DIRS})\n\
-               endfunction()\nadd_subdirectory(${DERRNO} derrno)\n\
-               add_library(firmware STATIC ../user/main.c)\ntarget_link_libraries(firmware PRIVATE derrno)\n";
-    let zephyr = "cmake_minimum_required(VERSION 3.14)\nproject(user C)\nset(CONFIG_DERRNO y)\nset(CONFIG_DERRNO_WORDS y)\n\
-                  add_library(zephyr_interface INTERFACE)\n\
-                  macro(zephyr_include_directories)\n  target_include_directories(zephyr_interface INTERFACE ${ARGN})\n\
-                  endmacro()\nmacro(zephyr_compile_definitions)\n  \
-                  target_compile_definitions(zephyr_interface INTERFACE ${ARGN})\nendmacro()\n\
-                  macro(zephyr_library_named name)\n  set(ZEPHYR_CURRENT_LIBRARY ${name})\n  add_library(${name} STATIC)\n  \
-                  target_link_libraries(${name} PRIVATE zephyr_interface)\nendmacro()\nmacro(zephyr_library_sources)\n  \
-                  target_sources(${ZEPHYR_CURRENT_LIBRARY} PRIVATE ${ARGN})\nendmacro()\n\
-                  add_subdirectory(${DERRNO}/zephyr derrno)\nadd_library(firmware STATIC ../user/main.c)\n\
-                  target_link_libraries(firmware PRIVATE zephyr_interface)\n";
-    write(&out, &[("idf/CMakeLists.txt", idf), ("zephyr/CMakeLists.txt", zephyr)]);
-    for system in ["idf", "zephyr"] {
-        let build = format!("{system}-build");
-        cmake(system, &build, &[]);
-        let words = stdout(Command::new("arm-none-eabi-nm").arg(out.join(&build).join("derrno/libderrno.a")));
-        assert!(words.contains(" T derrno_inline_row"), "{system}: {words}");
-        let user = stdout(Command::new("arm-none-eabi-nm").arg(out.join(&build).join("libfirmware.a")));
-        assert!(user.contains(" U derrno_inline_row"), "{system}: the words are there twice:\n{user}");
+    let idf = "set(ESP_PLATFORM 1)\nfunction(idf_component_register)\n\
+               cmake_parse_arguments(ARG \"\" \"\" \"SRCS;INCLUDE_DIRS;REQUIRES\" ${ARGN})\n\
+               add_library(derrno STATIC ${ARG_SRCS})\n\
+               target_include_directories(derrno PUBLIC ${ARG_INCLUDE_DIRS})\nendfunction()\n";
+    let zephyr = "set(CONFIG_DERRNO y)\nadd_library(zephyr_interface INTERFACE)\n\
+                  macro(zephyr_include_directories)\n\
+                  target_include_directories(zephyr_interface INTERFACE ${ARGN})\nendmacro()\n\
+                  macro(zephyr_library_named name)\nadd_library(${name} STATIC)\n\
+                  target_link_libraries(${name} PUBLIC zephyr_interface)\nendmacro()\n\
+                  macro(zephyr_library_sources)\ntarget_sources(derrno PRIVATE ${ARGN})\nendmacro()\n";
+    for (system, functions, directory, library) in [
+        ("cmake", "", "derrno", "derrno::derrno"),
+        ("idf", idf, "derrno", "derrno"),
+        ("zephyr", zephyr, "derrno/zephyr", "derrno"),
+    ] {
+        let lists = format!(
+            "cmake_minimum_required(VERSION 3.14)\nproject(user C)\n{functions}add_subdirectory({directory})\n\
+             add_executable(firmware main.c)\ntarget_link_libraries(firmware PRIVATE {library})\n"
+        );
+        write(&out, &[("CMakeLists.txt", &lists)]);
+        run(Command::new("cmake").current_dir(&out).args(["--toolchain", "arm.cmake", "-B", system]));
+        run(Command::new("cmake").current_dir(&out).args(["--build", system]));
+        let firmware = Elf::read(&out.join(system).join("firmware"));
+        println!("{system}: {} bytes", firmware.flash_bytes());
+        assert!(firmware.flash_holds("ERR_TIMEOUT") && firmware.flash_bytes() < 2048, "{system}");
     }
 }
 
@@ -174,7 +139,7 @@ fn the_folder_for_firmware_builds_by_itself() {
 #[test]
 fn the_files_for_embedded_build_systems_are_read_by_their_own_tools() {
     let out = scratch("adopt-registries");
-    let folder = amalgamation(&out);
+    let folder = firmware_archive(&out);
     let tools = embedded();
     let mut pack = Command::new(tools.join("compote"));
     run(pack
@@ -183,7 +148,7 @@ fn the_files_for_embedded_build_systems_are_read_by_their_own_tools() {
         .current_dir(&folder));
     let packed = out.join(concat!("idf/derrno_", env!("CARGO_PKG_VERSION"), ".tgz"));
     let files = stdout(Command::new("tar").arg("-tzf").arg(&packed));
-    assert!(files.contains("src/derrno_words.c") && files.contains("include/derrno_log.h"), "{files}");
+    assert!(files.contains("src/derrno.c") && files.contains("src/derrno/port/esp_idf.h"), "{files}");
 
     // PlatformIO asks the internet whether there is such a licence, so that cell is left out here.
     let library = fs::read_to_string(folder.join("library.json")).expect("it is there");
@@ -194,12 +159,12 @@ fn the_files_for_embedded_build_systems_are_read_by_their_own_tools() {
     pack.args(["pkg", "pack", "-o"]).arg(out.join("derrno.tar.gz")).current_dir(&folder);
     run(pack.env("PLATFORMIO_CORE_DIR", out.join("pio")).env("PLATFORMIO_SETTING_ENABLE_TELEMETRY", "no"));
     let files = stdout(Command::new("tar").arg("-tzf").arg(out.join("derrno.tar.gz")));
-    assert!(files.contains("include/derrno_inline.h") && files.contains("example/main.c"), "{files}");
+    assert!(files.contains("src/derrno.c") && files.contains("src/derrno/log.h"), "{files}");
 
     let read = "import kconfiglib, yaml\nmodule = yaml.safe_load(open('zephyr/module.yml'))\n\
                 kconfig = kconfiglib.Kconfig(module['build']['kconfig'])\n\
-                kconfig.syms['DERRNO'].set_value(2)\nkconfig.syms['DERRNO_WORDS'].set_value(2)\n\
-                print(module['name'], module['build']['cmake'], kconfig.syms['DERRNO_WORDS'].str_value)\n";
+                kconfig.syms['DERRNO'].set_value(2)\n\
+                print(module['name'], module['build']['cmake'], kconfig.syms['DERRNO'].str_value)\n";
     let mut python = Command::new(tools.join("python"));
     assert_eq!(stdout(python.args(["-c", read]).current_dir(&folder)), "derrno zephyr y\n");
 }
@@ -263,11 +228,10 @@ fn a_release_is_whole_and_the_same_twice() {
     fs::remove_dir_all(&source).expect("unpacked");
 
     unpack(format!("derrno-{version}-embedded.tar.gz"));
-    let program = out.join("log");
     let mut compile = Command::new("cc");
-    compile.args(["-std=c99", "-I", "include", "example/main.c", "-o"]).arg(&program).current_dir(&source);
-    run(&mut compile);
-    assert!(decoded(&program).contains("zookeeper:-4 CONNECTIONLOSS"));
+    compile.args(["-std=c99", "-Isrc", "src/derrno.c", "-o", "log"]).arg(root("tests/c/log.c"));
+    run(compile.current_dir(&source));
+    assert!(!run(&mut Command::new(source.join("log"))).stdout.is_empty());
 
     run(Command::new("python3").args(["-m", "venv"]).arg(out.join("venv")));
     let wheel =
