@@ -10,27 +10,27 @@ firmware: ## run the firmware examples on a board in QEMU
 	@$(SETUP) firmware
 	@$(SETUP) $(call build_std,$(BOARD))
 	@cd examples/firmware-rust && $(CROSS) build -q --release --locked
-	@$(CROSS) rustc -q -p derrno-ffi --crate-type staticlib --profile clib --locked --no-default-features --features all,log,panic-handler
-	@mkdir -p $(FIRMWARE)/c
-	@arm-none-eabi-gcc -mcpu=cortex-m3 -mthumb -std=c11 -Os -Wall -Wextra -Werror -ffreestanding -nostdlib \
-		-Wl,--gc-sections,-z,noexecstack -T examples/firmware-c/lm3s6965evb.ld -I include examples/firmware-c/*.c \
-		$(FIRMWARE)/$(BOARD)/clib/libderrno.a -lgcc -o $(FIRMWARE)/c/main
-	@for program in $(BOARD)/release/firmware c/main; do \
-		$(QEMU) $(FIRMWARE)/$$program > $(FIRMWARE)/serial && \
-		$(DERRNO) decode --table examples/firmware-rust/pump.csv $(FIRMWARE)/serial || exit 1; done
+	@$(QEMU) $(FIRMWARE)/$(BOARD)/release/firmware > $(FIRMWARE)/serial
+	@$(DERRNO) decode --table examples/firmware-rust/pump.csv $(FIRMWARE)/serial
+
+FREERTOS = $(MAKE) -s -C examples/firmware-freertos OUT=$(abspath $(FIRMWARE))/freertos CARGO=$(CARGO)
+.PHONY: firmware-freertos
+firmware-freertos: ## run a FreeRTOS board in C that panics, faults, hangs and loses power, and print its log
+	@$(SETUP) firmware
+	@$(FREERTOS) "DERRNO=$(DERRNO)"
 
 # MQTT over lwIP and mbedTLS, which are built from Debian's source packages.
 EXAMPLE_MQTT = examples/firmware-mqtt
 MQTT = $(abspath $(FIRMWARE))/mqtt
 GCC_MQTT = arm-none-eabi-gcc -mcpu=cortex-m3 -mthumb -std=gnu11 -Os -ffunction-sections -fdata-sections \
-	'-DMBEDTLS_CONFIG_FILE=<lwipopts.h>' $(addprefix -I$(CURDIR)/,$(EXAMPLE_MQTT) include) \
-	$(addprefix -I$(MQTT)/,lwip/src/include lwip/port/include mbedtls/include mbedtls/configs)
+	'-DMBEDTLS_CONFIG_FILE=<lwipopts.h>' -I$(CURDIR)/$(EXAMPLE_MQTT) \
+	$(addprefix -I$(MQTT)/,derrno lwip/src/include lwip/port/include mbedtls/include mbedtls/configs)
 .PHONY: firmware-mqtt
 firmware-mqtt: $(MQTT)/upstream.a ## run a board that reports link, broker and certificate failures over MQTT
-	$(GCC_MQTT) -Wall -Wextra -Werror -c $(EXAMPLE_MQTT)/main.c -o $(MQTT)/main.o
+	$(DERRNO) vendor lwip mbedtls mqtt tls --log --retry --out $(MQTT)/derrno
 	$(GCC_MQTT) -Wall -Wextra -Werror --specs=nano.specs --specs=rdimon.specs \
 		-Wl,--gc-sections,--undefined=vectors,--section-start=.vectors=0,--wrap=mbedtls_ssl_handshake \
-		$(MQTT)/main.o $(EXAMPLE_MQTT)/board.c $(MQTT)/upstream.a -o $(MQTT)/pump
+		$(EXAMPLE_MQTT)/*.c $(MQTT)/derrno/derrno.c $(MQTT)/upstream.a -o $(MQTT)/pump
 	@PYTHONPATH=tests/python python3 tests/firmware/mqtt.py $(MQTT)/pump $(MQTT)/run $(DERRNO)
 $(MQTT)/upstream.a: $(EXAMPLE_MQTT)/lwipopts.h
 	@$(SETUP) mqtt

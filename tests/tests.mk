@@ -49,6 +49,7 @@ setup-verify: setup-test ## only the set-up of `make verify`
 	@$(SETUP) --into $(BUILD)/rust-1.85 oldest-rust
 	@$(MAKE) -s $(PYTHON)/verify.done $(addprefix $(BUILD)/,$(addsuffix /done,fleet embedded node mysql zig)) \
 		$(TOOLS)/bin/defmt-print $(MQTT)/upstream.a site
+	@$(FREERTOS) sources
 	$(BUILD)/fleet/bin/python $(PIP_INSTALL) --force-reinstall $(WHEEL)
 	$(CARGO) build -q -p derrno-cli --all-features
 	install $(BUILD)/debug/derrno $(TOOLS)/bin/derrno

@@ -1,9 +1,7 @@
-// A client of MQTT over TLS, as lwIP and mbedTLS have it, that loses its link, its broker and the broker's certificate, and
-// comes back each time. What failed is kept in a few bytes, and published when there is a broker again.
+// An MQTT client over TLS, with lwIP and mbedTLS. It loses its link, its broker and the broker's certificate, and reconnects
+// each time. It logs why each connection ended, and publishes the log once it is connected again.
 #include "board.h"
 
-#include <derrno_inline.h>
-#include <derrno_log.h>
 #include <lwip/altcp_tls.h>
 #include <lwip/apps/mqtt_priv.h>
 #include <lwip/sys.h>
@@ -11,127 +9,118 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#define DERRNO_NOW() sys_now()
-#define DERRNO_SLEEP(ms) board_run(ms)
+#define DERRNO_NOW_MS() sys_now()
+#define DERRNO_SLEEP_MS(ms) board_run(ms) // keeps the network running
 #define DERRNO_RANDOM() (uint32_t)rand()
-#include <derrno_retry.h>
+#include <derrno/port/cortex_m.h>
 
-enum { SLOTS = 16 };
-static uint32_t journal[DERRNO_JOURNAL_WORDS(SLOTS)];
+#include <derrno/log.h>
+#include <derrno/lwip.h>
+#include <derrno/mbedtls.h>
+#include <derrno/mqtt.h>
+#include <derrno/retry.h>
+#include <derrno/tls.h>
+
+DERRNO_LOG_DEFINE(16);
 
 static mqtt_client_t client;
 static enum { CONNECTING, CONNECTED, ENDED } state;
-static struct derrno_code cause; // why the connection ended: what the lowest layer said, which speaks first
+static struct derrno_code cause; // why the connection ended
 
-static void blame(uint16_t domain, uint16_t context, int32_t native) {
-    if (cause.domain == 0) cause = (struct derrno_code){domain, context, native};
+// Keeps the first error. It comes from the lowest layer, and so is the most specific.
+static void set_cause(struct derrno_code code) {
+    if (cause.domain == 0) cause = code;
 }
 
-// lwIP drops what mbedTLS says, so the linker puts this between the two: -Wl,--wrap=mbedtls_ssl_handshake.
+// lwIP discards mbedTLS's error, so the linker puts this function between them: -Wl,--wrap=mbedtls_ssl_handshake.
 int __real_mbedtls_ssl_handshake(mbedtls_ssl_context *tls);
 int __wrap_mbedtls_ssl_handshake(mbedtls_ssl_context *tls) {
     const int error = __real_mbedtls_ssl_handshake(tls);
     if (error == MBEDTLS_ERR_X509_CERT_VERIFY_FAILED) {
         const uint32_t flags = mbedtls_ssl_get_verify_result(tls);
-        blame(DERRNO_DOMAIN_X509, 0,
-              flags & MBEDTLS_X509_BADCERT_EXPIRED       ? DERRNO_X509_V_ERR_CERT_HAS_EXPIRED
-              : flags & MBEDTLS_X509_BADCERT_NOT_TRUSTED ? DERRNO_X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY
-                                                         : DERRNO_X509_V_ERR_UNSPECIFIED);
+        const int32_t reason = flags & MBEDTLS_X509_BADCERT_EXPIRED       ? DERRNO_X509_V_ERR_CERT_HAS_EXPIRED
+                               : flags & MBEDTLS_X509_BADCERT_NOT_TRUSTED ? DERRNO_X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY
+                                                                          : DERRNO_X509_V_ERR_UNSPECIFIED;
+        set_cause(derrno_from_native(DERRNO_DOMAIN_X509, reason));
     } else if (error != 0 && error != MBEDTLS_ERR_SSL_WANT_READ && error != MBEDTLS_ERR_SSL_WANT_WRITE) {
-        blame(DERRNO_DOMAIN_MBEDTLS, DERRNO_MBEDTLS_CONTEXT_NOT_SENT, error);
+        set_cause(derrno_with_context(derrno_from_native(DERRNO_DOMAIN_MBEDTLS, error), DERRNO_MBEDTLS_CONTEXT_NOT_SENT));
     }
     return error;
 }
 
-// lwIP's client of MQTT drops what TCP says: this is called before it.
-static altcp_err_fn mqtt_fails;
-static void tcp_fails(void *arg, err_t error) {
-    blame(DERRNO_DOMAIN_LWIP, state == CONNECTING ? DERRNO_LWIP_CONTEXT_CONNECT : 0, error);
-    mqtt_fails(arg, error);
+// lwIP's MQTT client discards TCP's error, so this callback runs before the client's own.
+static altcp_err_fn mqtt_on_tcp_error;
+static void on_tcp_error(void *arg, err_t error) {
+    const struct derrno_code code = derrno_from_native(DERRNO_DOMAIN_LWIP, error);
+    set_cause(state == CONNECTING ? derrno_with_context(code, DERRNO_LWIP_CONTEXT_CONNECT) : code);
+    mqtt_on_tcp_error(arg, error);
 }
 
-static void changed(mqtt_client_t *unused, void *arg, mqtt_connection_status_t status) {
+static void on_status(mqtt_client_t *unused, void *arg, mqtt_connection_status_t status) {
     (void)unused, (void)arg;
-    if (status != MQTT_CONNECT_ACCEPTED) blame(DERRNO_DOMAIN_MQTT, 0, status);
+    if (status != MQTT_CONNECT_ACCEPTED) set_cause(derrno_from_native(DERRNO_DOMAIN_MQTT, status));
     state = status == MQTT_CONNECT_ACCEPTED ? CONNECTED : ENDED;
 }
 
-static derrno_verdict verdict(struct derrno_code code) {
-    switch (code.domain) {
-    case DERRNO_DOMAIN_LWIP: return derrno_lwip_classify(code.native);
-    case DERRNO_DOMAIN_MBEDTLS: return derrno_mbedtls_classify(code.native);
-    case DERRNO_DOMAIN_X509: return derrno_x509_classify(code.native);
-    default: return derrno_mqtt_classify(code.native);
-    }
-}
-
-// Keeps why the connection ended.
-static void keep(void) {
-    struct derrno_record record = derrno_record_of(cause.domain, cause.native);
-    record.code = cause;
-    record.time = sys_now() / 1000;
-    record.has_time = 1;
-    derrno_inline_journal_push(journal, SLOTS, &record, sizeof record, derrno_kind(verdict(cause)));
+static void log_cause(void) {
+    DERRNO_LOG(cause);
     printf("lost %u:%ld\n", cause.domain, (long)cause.native);
 }
 
-static void connects(uint16_t port, const struct mqtt_connect_client_info_t *info) {
-    static const ip_addr_t broker = IPADDR4_INIT_BYTES(10, 0, 2, 2); // QEMU's name for the host
-    cause = (struct derrno_code){0, {0}, 0};
+static struct derrno_code connect_to_broker(uint16_t port, const struct mqtt_connect_client_info_t *info) {
+    static const ip_addr_t broker = IPADDR4_INIT_BYTES(10, 0, 2, 2); // the host, as seen from QEMU
+    cause.domain = 0;
     state = CONNECTING;
-    const err_t error = mqtt_client_connect(&client, &broker, port, changed, NULL, info);
-    if (error != ERR_OK) {
-        blame(DERRNO_DOMAIN_LWIP, 0, error);
-        state = ENDED;
-        return;
+    const err_t error = mqtt_client_connect(&client, &broker, port, on_status, NULL, info);
+    if (error == ERR_OK) {
+        mqtt_on_tcp_error = client.conn->err;
+        altcp_err(client.conn, on_tcp_error);
+        mbedtls_ssl_set_hostname(altcp_tls_context(client.conn), "broker");
+        while (state == CONNECTING) board_run(1);
+    } else {
+        set_cause(derrno_from_native(DERRNO_DOMAIN_LWIP, error));
     }
-    mqtt_fails = client.conn->err;
-    altcp_err(client.conn, tcp_fails);
-    mbedtls_ssl_set_hostname(altcp_tls_context(client.conn), "broker");
-    while (state == CONNECTING) board_run(1);
+    if (state == CONNECTED) return derrno_from_native(DERRNO_DOMAIN_MQTT, MQTT_CONNECT_ACCEPTED);
+    log_cause();
+    return cause;
 }
 
-static void answered(void *answer, err_t error) { *(int *)answer = error == ERR_OK ? 1 : -1; }
+static void on_published(void *result, err_t error) { *(err_t *)result = error; }
 
-// Publishes what is in the journal as one message that the broker keeps, and empties it when the broker has that.
-static void publish(void) {
-    static uint8_t frames[SLOTS * DERRNO_MAX_FRAME];
-    struct derrno_record record;
-    size_t length = 0, records = 0;
-    int answer = 0;
-    while (derrno_inline_journal_peek(journal, SLOTS, records, &record, sizeof record)) {
-        length += derrno_inline_frame_encode(&record, sizeof record, frames + length, sizeof frames - length);
-        records++;
-    }
-    if (records == 0 || mqtt_publish(&client, "errors/pump", frames, length, 1, 1, answered, &answer) != ERR_OK) return;
-    while (answer == 0 && state == CONNECTED) board_run(1);
-    while (answer == 1 && records-- > 0) derrno_inline_journal_pop(journal, SLOTS, &record, sizeof record);
+// Returns true once the broker has acknowledged the frame.
+static bool publish(const struct derrno_frame *frame) {
+    static err_t result;
+    result = ERR_INPROGRESS;
+    if (mqtt_publish(&client, "errors/pump", frame->bytes, frame->size, 1, 0, on_published, &result) != ERR_OK) return false;
+    while (result == ERR_INPROGRESS && state == CONNECTED) board_run(1);
+    if (result == ERR_OK) puts("published");
+    return result == ERR_OK;
 }
 
-// The port of the broker, and the file with the certificate of its CA.
+// The arguments are the broker's port and the file with its CA's certificate.
 int main(int argc, char **argv) {
     static unsigned char ca[2000];
     FILE *file = argc == 3 ? fopen(argv[2], "r") : NULL;
     if (file == NULL) return 1;
     struct altcp_tls_config *tls = altcp_tls_create_config_client(ca, fread(ca, 1, sizeof ca - 1, file) + 1);
     if (tls == NULL) return 1;
-    mbedtls_ssl_conf_authmode((mbedtls_ssl_config *)tls, MBEDTLS_SSL_VERIFY_REQUIRED); // lwIP 2.1 takes any certificate
+    mbedtls_ssl_conf_authmode((mbedtls_ssl_config *)tls, MBEDTLS_SSL_VERIFY_REQUIRED); // lwIP 2.1 accepts any certificate
     const struct mqtt_connect_client_info_t info = {.client_id = "pump", .keep_alive = 60, .tls_config = tls};
 
-    derrno_inline_journal_resume(journal, SLOTS);
     board_start();
+    derrno_log_boot(DERRNO_BOOT_RESET_UNKNOWN, 1, NULL);
     for (;;) {
-        struct derrno_try t = derrno_try(UINT32_MAX, DERRNO_IDEMPOTENT | DERRNO_CAN_RENEW | DERRNO_CAN_WAIT);
-        while (derrno_next(&t)) {
-            connects(atoi(argv[1]), &info);
-            if (state == ENDED) keep();
-            derrno_got_as(&t, cause, verdict(cause), 0); // without a cause it is 0 of MQTT, a success
-        }
-        if (t.outcome != DERRNO_DONE) return 1; // nobody can mend that from outside
-        publish();
+        struct derrno_retry retry;
+        derrno_retry_init(&retry, (struct derrno_retry_options){.timeout_ms = DERRNO_NO_TIMEOUT,
+                                                                .flags = DERRNO_IDEMPOTENT | DERRNO_CAN_RENEW | DERRNO_CAN_WAIT});
+        while (derrno_retry_next(&retry)) derrno_retry_report(&retry, connect_to_broker(atoi(argv[1]), &info));
+        if (derrno_retry_outcome(&retry) != DERRNO_DONE) return 1; // only new firmware can fix this
+
+        struct derrno_frame frame;
+        while (derrno_log_peek(&frame) && publish(&frame)) derrno_log_confirm(&frame);
         puts("connected");
         while (state == CONNECTED) board_run(1);
-        keep();
-        board_run(rand() % 1000); // a broker that ends loses all its devices at once
+        log_cause();
+        board_run(rand() % 1000); // a broker that stops loses all its devices at once
     }
 }

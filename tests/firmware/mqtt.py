@@ -1,6 +1,6 @@
-"""The board of examples/firmware-mqtt loses its link, its broker and the broker's certificate, and tells of it afterwards.
+"""Takes the link, the broker and the broker's certificate away from the board of examples/firmware-mqtt, one after another.
 
-Prints what it published, as `derrno decode` reads it. Arguments: the program, a folder for keys and logs, the tool.
+Prints the log that the board has published. Arguments: the firmware, a directory for keys and logs, and the `derrno` command.
 """
 
 import pathlib
@@ -50,14 +50,15 @@ def monitor(command):
     board.stdin.flush()
 
 
-def tells():
-    """What the board published last."""
-    command = [*process.server("usr/bin/mosquitto_sub"), "-h", "localhost", "-p", PORT, "--cafile", HOME / "ca.pem", "-t", "errors/pump", "-C", "1", "-N"]
-    frames = subprocess.run(command, check=True, capture_output=True, timeout=process.PATIENCE).stdout
-    subprocess.run([*TOOL, "decode"], input=frames, check=True)
+def subscribe(*options):
+    """Runs a subscriber whose session the broker keeps, and returns the messages that it received."""
+    command = [*process.server("usr/bin/mosquitto_sub"), "-h", "localhost", "-p", PORT, "--cafile", HOME / "ca.pem",
+               "-t", "errors/pump", "-q", "1", "-c", "-i", "host", "-N", *options]
+    return subprocess.run(command, check=True, capture_output=True, timeout=process.PATIENCE).stdout
 
 
 HOME.mkdir(parents=True, exist_ok=True)
+(HOME / "mosquitto.db").unlink(missing_ok=True)
 held = socket.socket()  # keeps the port while the broker is away
 held.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
 held.bind(("127.0.0.1", 0))
@@ -68,6 +69,8 @@ certfile {HOME}/shown.pem
 keyfile {HOME}/broker.key
 user root
 allow_anonymous true
+persistence true
+persistence_location {HOME}/
 """)
 openssl("req", "-new", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes", "-subj", "/CN=broker",
         "-keyout", "broker.key", "-out", "broker.csr")
@@ -81,6 +84,7 @@ show("good")
 broker = process.Server([*process.server("usr/sbin/mosquitto"), "-c", HOME / "broker.conf"], HOME / "broker.log",
                         lambda: socket.create_connection(("127.0.0.1", int(PORT))))
 broker.up()
+subscribe("-E")
 console, heard = HOME / "board.log", 0
 with console.open("w") as output:
     board = process.child(["qemu-system-arm", "-M", "mps2-an385", "-display", "none", "-monitor", "stdio", "-nic", "user,id=link",
@@ -92,7 +96,6 @@ monitor("set_link link off")
 says("lost 32:-4")
 monitor("set_link link on")
 says("connected")
-tells()
 
 broker.end(signal.SIGTERM)
 says("lost 32:-14")
@@ -105,4 +108,5 @@ says("lost 28:20")
 show("good")
 broker.process.send_signal(signal.SIGHUP)
 says("connected")
-tells()
+frames = subscribe("-C", str(console.read_text().count("published\n")))
+subprocess.run([*TOOL, "decode"], input=frames, check=True)

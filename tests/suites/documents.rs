@@ -53,7 +53,7 @@ fn pages() -> Vec<PathBuf> {
     for folder in [
         "docs",
         "benches",
-        "examples/firmware-c",
+        "examples/firmware-freertos",
         "examples/firmware-rust",
         "examples/fleet",
         "ffi/pkg/embedded",

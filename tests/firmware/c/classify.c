@@ -4,6 +4,9 @@
 #include <derrno/fluss.h>
 #include <derrno/nats.h>
 #include <derrno/zookeeper.h>
+#include <string.h>
+
+static void print(const char *text) { board_send(text, strlen(text)); }
 
 int main(void) {
     const struct derrno_code seen[] = {
@@ -24,10 +27,10 @@ int main(void) {
         const char *words[] = {text, derrno_kind_name(derrno_kind(v)), derrno_advice_name(derrno_advice(v)),
                                derrno_effect_name(derrno_effect(v))};
         for (size_t w = 0; w < 4; w++) {
-            board_print(w == 0 ? "" : " ");
-            board_print(words[w]);
+            print(w == 0 ? "" : " ");
+            print(words[w]);
         }
-        board_print("\n");
+        print("\n");
     }
     return 0;
 }

@@ -1,17 +1,19 @@
-/* Stellaris LM3S6965, Cortex-M3. */
+/* Arm's MPS2 board with a Cortex-M3. */
 MEMORY
 {
-  FLASH (rx) : ORIGIN = 0x00000000, LENGTH = DEFINED(FLASH_SIZE) ? FLASH_SIZE : 256K
-  RAM (rwx) : ORIGIN = 0x20000000, LENGTH = 64K
+  FLASH (rx) : ORIGIN = 0x00000000, LENGTH = 4M
+  RAM (rw) : ORIGIN = 0x20000000, LENGTH = 16K
 }
-ENTRY(reset)
+ENTRY(Reset_Handler)
 SECTIONS
 {
   .text : { KEEP(*(.vectors)) *(.text .text.*) *(.rodata .rodata.*) } > FLASH
+  .note.gnu.build-id : { board_build_id = . + 16; KEEP(*(.note.gnu.build-id)) } > FLASH
   /DISCARD/ : { *(.ARM.exidx .ARM.exidx.* .ARM.extab .ARM.extab.*) }
-  .data : { *(.data .data.*) . = ALIGN(4); } > RAM AT > FLASH
+  .data : ALIGN(4) { *(.data .data.*) . = ALIGN(4); } > RAM AT > FLASH
   .bss : { *(.bss .bss.* COMMON) . = ALIGN(4); } > RAM
-  .noinit (NOLOAD) : { *(.noinit .noinit.*) } > RAM
+  .noinit (NOLOAD) : { *(.noinit*) } > RAM /* the journal; the start-up code does not clear it */
+  end = .;
   data_start = ADDR(.data);
   data_end = ADDR(.data) + SIZEOF(.data);
   data_load = LOADADDR(.data);

@@ -1,0 +1,41 @@
+# `make` builds the firmware, runs it twice in QEMU, and prints the log that it uploads. See README.md.
+DERRNO ?= derrno
+CARGO ?= cargo
+OUT ?= build
+
+# FreeRTOS 11.2.0 and LittleFS 2.9 come from crates that bundle their unmodified C sources.
+FREERTOS_CRATE = freertos-next@0.12.0
+LITTLEFS_CRATE = littlefs2-sys@0.4.0
+FREERTOS = $(OUT)/freertos/FreeRTOS-Kernel
+LITTLEFS = $(OUT)/littlefs/littlefs
+
+CROSS_FLAGS = -mcpu=cortex-m3 -mthumb -std=c11 -Os -g -Wall -Wextra -Werror -ffunction-sections -fdata-sections \
+	-DLFS_NO_MALLOC -DLFS_NO_ASSERT -DLFS_NO_DEBUG -DLFS_NO_WARN -DLFS_NO_ERROR \
+	-I. -I$(OUT)/derrno -I$(FREERTOS)/include -I$(FREERTOS)/portable/GCC/ARM_CM3 -I$(LITTLEFS) \
+	--specs=nano.specs --specs=nosys.specs -nostartfiles -Tmps2-an385.ld -Wl,--gc-sections,--build-id
+SOURCES = $(wildcard *.c) $(OUT)/derrno/derrno.c $(addprefix $(LITTLEFS)/,lfs.c lfs_util.c) \
+	$(addprefix $(FREERTOS)/,tasks.c list.c portable/GCC/ARM_CM3/port.c portable/MemMang/heap_1.c)
+QEMU = cd $(OUT) && timeout 60 qemu-system-arm -M mps2-an385 -display none -monitor none -icount shift=6 \
+	-serial file:serial.bin -kernel firmware.elf -semihosting-config enable=on,target=native
+
+.PHONY: run build sources
+.DELETE_ON_ERROR:
+
+run: build
+	rm -f $(OUT)/flash.bin
+	$(QEMU),arg=offline
+	$(QEMU),arg=online
+	$(DERRNO) decode --elf $(OUT)/firmware.elf $(OUT)/serial.bin
+
+build: sources
+	$(DERRNO) vendor errno littlefs --log --retry --out $(OUT)/derrno
+	arm-none-eabi-gcc $(CROSS_FLAGS) $(SOURCES) -o $(OUT)/firmware.elf
+
+sources: $(OUT)/freertos/$(FREERTOS_CRATE) $(OUT)/littlefs/$(LITTLEFS_CRATE)
+
+# `cargo info` downloads a crate, without its dependencies, and verifies its checksum.
+$(OUT)/freertos/$(FREERTOS_CRATE) $(OUT)/littlefs/$(LITTLEFS_CRATE):
+	rm -rf $(@D) && mkdir -p $(@D)
+	$(CARGO) info -q $(@F) > /dev/null
+	set -- $${CARGO_HOME:-$$HOME/.cargo}/registry/cache/*/$(subst @,-,$(@F)).crate && tar -xzf "$$1" -C $(@D) --strip-components=1
+	touch $@

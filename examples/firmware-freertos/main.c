@@ -1,0 +1,92 @@
+// A FreeRTOS device on a bad day. Two tasks and an interrupt log errors, and a third task saves them to LittleFS. The device
+// fails an assertion, faults, hangs, and finally loses power. When power returns, it uploads what happened.
+#include <derrno/port/freertos.h>
+
+#include <derrno/errno.h>
+#include <derrno/littlefs.h>
+#include <derrno/log.h>
+#include <derrno/retry.h>
+#include <errno.h>
+
+#include "board.h"
+#include "flash.h"
+#include "store.h"
+
+enum { VERSION = 7, SENSOR_ADDRESS = 0x48 };
+
+DERRNO_LOG_DEFINE(16);
+DERRNO_FAULT_HANDLER(HardFault_Handler);
+DERRNO_WATCHDOG_HANDLER(NMI_Handler);
+
+// These stand in for drivers that return a negative errno. The command line "online" plugs in the network cable.
+static int read_sensor(int address) { return address == SENSOR_ADDRESS ? -ETIMEDOUT : 0; }
+
+static int connect_to_server(void) {
+    char line[8];
+    uint32_t buffer[] = {(uint32_t)line, sizeof line};
+    return board_semihost(0x15, buffer) == 0 && strcmp(line, "online") == 0 ? 0 : -ENETUNREACH; // SYS_GET_CMDLINE
+}
+
+static volatile bool connected;
+
+void TIMER0_Handler(void) {
+    board_clear_timer();
+    DERRNO_LOG(derrno_from_errno(ENOBUFS));
+}
+
+static void sensor_task(void *unused) {
+    (void)unused;
+    for (int sample = 0; sample < 6 || connected; sample++) {
+        board_feed_watchdog(1000);
+        const int rc = read_sensor(SENSOR_ADDRESS);
+        if (rc < 0) DERRNO_LOG(derrno_from_errno(rc), SENSOR_ADDRESS);
+        vTaskDelay(pdMS_TO_TICKS(100));
+    }
+
+    // Each boot ends differently.
+    configASSERT(board_resets() != 0);
+    if (board_resets() == 1) *(volatile uint32_t *)0xf0000000 = 1;
+    while (board_resets() == 2) {
+    }
+    board_power_off(0);
+}
+
+static void network_task(void *unused) {
+    (void)unused;
+    struct derrno_retry retry;
+    derrno_retry_init(&retry, (struct derrno_retry_options){.timeout_ms = DERRNO_NO_TIMEOUT, .flags = DERRNO_IDEMPOTENT | DERRNO_CAN_WAIT});
+    while (derrno_retry_next(&retry)) {
+        const int rc = connect_to_server();
+        const struct derrno_code code = rc < 0 ? derrno_from_errno(rc) : derrno_ok();
+        if (rc < 0) DERRNO_LOG(code);
+        derrno_retry_report(&retry, code);
+    }
+    connected = derrno_retry_outcome(&retry) == DERRNO_DONE;
+    for (;;) vTaskDelay(portMAX_DELAY);
+}
+
+static void storage_task(void *unused) {
+    (void)unused;
+    static lfs_t lfs;
+    int rc = flash_mount(&lfs);
+    if (rc == 0) rc = store_open(&lfs);
+    configASSERT(rc == 0);
+    for (;;) {
+        // Repeats merge while they wait in the journal, so saving less often wears the flash less.
+        vTaskDelay(pdMS_TO_TICKS(550));
+        rc = store_save();
+        if (rc == 0 && connected) rc = store_upload(board_send);
+        if (rc < 0) DERRNO_LOG(derrno_from_native(DERRNO_DOMAIN_LITTLEFS, rc));
+        if (connected) board_power_off(rc); // the end of the story
+    }
+}
+
+int main(void) {
+    derrno_log_boot(board_resets() == 0 ? DERRNO_BOOT_RESET_POWER_ON : DERRNO_BOOT_RESET_SOFTWARE, VERSION, board_build_id);
+    board_start_timer(40, 0);
+    xTaskCreate(sensor_task, "sensor", 256, NULL, 3, NULL);
+    xTaskCreate(network_task, "network", 256, NULL, 2, NULL);
+    xTaskCreate(storage_task, "storage", 1024, NULL, 1, NULL);
+    vTaskStartScheduler();
+    return 1;
+}
