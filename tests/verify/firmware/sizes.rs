@@ -6,7 +6,7 @@ use derrno_tests::block;
 use derrno_tests::catalog::codes;
 use derrno_tests::place::{root, run, scratch};
 
-use derrno_tests::board::{BOARDS, Board, cross_cargo, target};
+use derrno_tests::board::{BOARDS, Board, cross_cargo};
 use derrno_tests::elf::Elf;
 
 /// What is measured: the program, what it does, the most it may add to one that does nothing.
@@ -200,19 +200,6 @@ fn the_names_of_a_custom_enum_are_in_the_elf_file_and_not_in_flash() {
         assert_eq!((domains[0].name, domains[0].rows[1].name), ("pump", "NoResponse"), "{}", board.target);
         assert!(!Elf::read(&path).flash_holds("NoResponse"), "{}", board.target);
     }
-}
-
-/// What `make firmware-mqtt` has built.
-pub(crate) fn of_the_program_that_speaks_mqtt() {
-    let [program, main] =
-        ["pump", "main.o"].map(|name| Elf::read(&target().join("firmware/mqtt").join(name)).flash_bytes());
-    keep(
-        "mqtt",
-        &format!(
-            "| bytes of flash, of examples/firmware-mqtt | |\n| --- | --- |\n| all of it, with lwIP and mbedTLS | {program} |\n\
-             | of these main.c, with what it has of derrno | {main} |\n"
-        ),
-    );
 }
 
 /// The bytes of stack of a function and of what it calls, by the call graph that gcc writes: lines with the fields

@@ -1,0 +1,25 @@
+// Uses every part of the logger, with a system's HEADER and one CODE of it.
+#include <derrno/port/cortex_m.h>
+
+#include <derrno/log.h>
+#include HEADER
+
+#include "board.h"
+
+DERRNO_LOG_DEFINE(16);
+DERRNO_TICK_HANDLER(SysTick_Handler, 1000);
+DERRNO_FAULT_HANDLER(HardFault_Handler);
+DERRNO_WATCHDOG_HANDLER(NMI_Handler);
+
+static volatile int32_t input;
+struct derrno_bookmark bookmark;
+
+int main(void) {
+    struct derrno_frame frame;
+    derrno_log_boot(input, 1, board_build_id);
+    derrno_log_continue(&bookmark);
+    DERRNO_LOG(CODE, input);
+    if (input == 0) DERRNO_LOG_PANIC();
+    while (derrno_log_peek(&frame) && board_send(frame.bytes, frame.size)) derrno_log_confirm(&frame);
+    return 0;
+}
