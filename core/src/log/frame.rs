@@ -76,49 +76,23 @@ impl Record {
     /// assert_eq!(Record::from_frame(record.encode_frame(&mut buffer)), Ok(record));
     /// ```
     pub fn encode_frame<'a>(&self, buffer: &'a mut [u8; MAX_FRAME]) -> &'a [u8] {
-        let mut fields = [0; 16];
-        let (mut crc, mut at, mut run) = (CRC_INITIAL, 2, 1);
-        // `run` is the position of the COBS byte that will hold the distance to the next zero.
-        let mut put = |byte: u8| {
-            let (index, value) = if byte == 0 { (run, (at - run) as u8) } else { (at, byte) };
-            if byte == 0 {
-                run = at;
-            }
-            if let Some(place) = buffer.get_mut(index) {
-                *place = value;
-            }
-            at += 1;
-        };
-        for field in self.fields(&mut fields) {
-            let mut rest = *field;
-            while rest >= 0x80 {
-                crc = crc_step(crc, rest as u8 | 0x80);
-                put(rest as u8 | 0x80);
-                rest >>= 7;
-            }
-            crc = crc_step(crc, rest as u8);
-            put(rest as u8);
-        }
-        put(!crc as u8);
-        put((!crc >> 8) as u8);
-        put(0);
-        buffer[0] = 0;
-        let frame = buffer.get_mut(..at + 1).unwrap_or_default();
-        if let [.., trailer, delimiter] = frame {
-            (*trailer, *delimiter) = (TRAILER, 0);
-        }
-        frame
+        let mut frame = Cursor { buffer, len: 0 };
+        encode(self, &mut frame);
+        frame.buffer.get(..frame.len).unwrap_or_default()
     }
 
     /// Returns the record as a frame.
     #[cfg(feature = "heapless")]
     #[must_use]
-    #[inline]
     pub fn to_frame(&self) -> Frame {
-        let mut buffer = [0; MAX_FRAME];
-        let len = self.encode_frame(&mut buffer).len();
-        let mut frame = Frame::from_array(buffer);
-        frame.truncate(len);
+        // Filling the vector in a separate function lets the compiler build it in the caller's memory instead of copying it there.
+        #[inline(never)]
+        fn fill(record: &Record, frame: &mut Frame) {
+            *frame = Frame::new();
+            encode(record, frame);
+        }
+        let mut frame = Frame::new();
+        fill(self, &mut frame);
         frame
     }
 
@@ -142,6 +116,105 @@ impl Record {
         Record::from_fields(shape, || varint(&mut bytes))
             .filter(|_| bytes.len() == 0)
             .ok_or(FrameError::Corrupt)
+    }
+}
+
+/// A frame under construction, with room for [`MAX_FRAME`] bytes.
+trait Output {
+    fn put(&mut self, byte: u8);
+    fn position(&self) -> usize;
+    fn bytes(&mut self) -> &mut [u8];
+}
+
+struct Cursor<'a> {
+    buffer: &'a mut [u8; MAX_FRAME],
+    len: usize,
+}
+
+impl Output for Cursor<'_> {
+    #[inline(always)]
+    fn put(&mut self, byte: u8) {
+        if let Some(place) = self.buffer.get_mut(self.len) {
+            *place = byte;
+            self.len += 1;
+        }
+    }
+
+    #[inline(always)]
+    fn position(&self) -> usize {
+        self.len
+    }
+
+    #[inline(always)]
+    fn bytes(&mut self) -> &mut [u8] {
+        self.buffer
+    }
+}
+
+#[cfg(feature = "heapless")]
+impl Output for Frame {
+    #[inline(always)]
+    fn put(&mut self, byte: u8) {
+        let _ = self.push(byte);
+    }
+
+    #[inline(always)]
+    fn position(&self) -> usize {
+        self.len()
+    }
+
+    #[inline(always)]
+    fn bytes(&mut self) -> &mut [u8] {
+        self
+    }
+}
+
+/// Encodes a frame. Until the end, its first byte holds the position of the COBS byte that is waiting for the next zero.
+#[inline(always)]
+fn encode(record: &Record, out: &mut impl Output) {
+    out.put(1);
+    out.put(0);
+    let mut crc = CRC_INITIAL;
+    record.for_each_field(|field| crc = put_field(out, crc, field));
+    put_byte(out, !crc as u8);
+    put_byte(out, (!crc >> 8) as u8);
+    end_run(out);
+    out.put(TRAILER);
+    out.put(0);
+    if let Some(first) = out.bytes().first_mut() {
+        *first = 0;
+    }
+}
+
+/// Appends a varint and returns the new CRC.
+#[inline(never)]
+fn put_field(out: &mut impl Output, mut crc: u32, mut field: u32) -> u32 {
+    while field >= 0x80 {
+        let byte = field as u8 | 0x80;
+        out.put(byte);
+        crc = crc_step(crc, byte);
+        field >>= 7;
+    }
+    put_byte(out, field as u8);
+    crc_step(crc, field as u8)
+}
+
+#[inline(always)]
+fn put_byte(out: &mut impl Output, byte: u8) {
+    if byte == 0 {
+        end_run(out);
+    }
+    out.put(byte);
+}
+
+/// Stores the distance to the next position in the waiting COBS byte, and makes that position the waiting one.
+#[inline(always)]
+fn end_run(out: &mut impl Output) {
+    let (end, written) = (out.position() as u8, out.bytes());
+    let Some(first) = written.first_mut() else { return };
+    let start = core::mem::replace(first, end);
+    if let Some(distance) = written.get_mut(usize::from(start)) {
+        *distance = end.wrapping_sub(start);
     }
 }
 

@@ -7,8 +7,8 @@ mod tests;
 pub use memory::{Header, MAX_SLOTS, Memory, Slot};
 use memory::{LEVEL_BITS, LEVEL_MASK, MAGIC, ORDER_SHIFT, key_of, place_of};
 
-use super::boot;
 use super::record::{MAX_ARGS, Record};
+use super::{boot, keep_branch};
 use crate::code::Code;
 use crate::vocabulary::Severity;
 
@@ -70,10 +70,11 @@ impl<'a> RawJournal<'a> {
         let sending = self.outbox_span();
         let (mut kept, mut corrupt) = (sending.unwrap_or(0), 0);
         for slot in self.slots.iter().filter(|slot| !slot.is_free()) {
-            if !slot.is_intact() {
+            let intact = slot.is_intact() || {
                 slot.tail.copy_from(&header.undo);
-            }
-            if !slot.is_intact() {
+                slot.is_intact()
+            };
+            if !intact {
                 corrupt += 1;
                 slot.free();
             } else if sending.is_some()
@@ -267,6 +268,7 @@ fn least_valuable(slots: &[Slot], now: u32) -> Option<&Slot> {
     for slot in slots {
         let value = slot.meta.get().wrapping_sub(now).rotate_right(LEVEL_BITS);
         if value < lowest {
+            keep_branch();
             (found, lowest) = (slot, value);
         }
     }
@@ -285,6 +287,7 @@ fn oldest(slots: &[Slot], logged: u32, minimum: Severity) -> (Option<&Slot>, u32
             let age = now.wrapping_sub(meta);
             // A corrupt level of 0 wraps around, so that the slot is found and freed.
             if age > highest && (meta - 1) & LEVEL_MASK >= u32::from(minimum.number()) {
+                keep_branch();
                 (found, highest) = (Some(slot), age);
             }
         }

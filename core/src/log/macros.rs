@@ -84,7 +84,10 @@ macro_rules! log {
 #[macro_export]
 macro_rules! crash_handlers {
     ($reset:expr $(,)?) => {
-        const _: () = {
+        mod derrno_crash_handlers {
+            #[allow(unused_imports)]
+            use super::*;
+
             #[panic_handler]
             fn derrno_panic(info: &::core::panic::PanicInfo<'_>) -> ! {
                 $crate::log::log_panic(info);
@@ -107,6 +110,6 @@ macro_rules! crash_handlers {
                 $crate::log::log_fault(pc, frame.ra as u32, cause, address);
                 ($reset)()
             }
-        };
+        }
     };
 }

@@ -61,3 +61,9 @@ pub use record::{Args, MAX_ARGS, Record};
 #[cfg(feature = "sequential-storage")]
 pub use store::{Store, StoreError};
 pub use tracker::{Arrival, Tracker};
+
+/// Stops the compiler from turning an `if` into conditional moves, which a Cortex-M0 has to emulate at twice the cost.
+#[inline(always)]
+fn keep_branch() {
+    core::sync::atomic::compiler_fence(core::sync::atomic::Ordering::SeqCst);
+}

@@ -3,15 +3,12 @@
 use core::fmt;
 use core::ops::Deref;
 
+use super::keep_branch;
 use crate::code::Code;
 use crate::domain::Domain;
 
 /// The maximum number of arguments in a record.
 pub const MAX_ARGS: usize = 4;
-
-/// The maximum number of fields in an encoded record.
-#[cfg(feature = "serde")]
-pub(super) const MAX_FIELDS: usize = 12 + MAX_ARGS;
 
 // The bits of the shape, which is the first field.
 const ARGS: u32 = 7;
@@ -89,24 +86,25 @@ impl Record {
 
     #[inline(always)]
     fn shape(&self) -> u32 {
-        let bit = |present: bool, bit: u32| if present { bit } else { 0 };
-        u32::from(self.args.len)
-            | bit(self.code.context() != 0, CONTEXT)
-            | bit(self.site != 0, SITE)
-            | bit(self.is_numbered(), NUMBERED)
-            | bit(self.count != 1, REPEATED)
-            | bit(self.dropped != 0, DROPPED)
+        let mut shape = u32::from(self.args.len);
+        let mut set = |present: bool, bit: u32| {
+            if present {
+                keep_branch();
+                shape |= bit;
+            }
+        };
+        set(self.code.context() != 0, CONTEXT);
+        set(self.site != 0, SITE);
+        set(self.is_numbered(), NUMBERED);
+        set(self.count != 1, REPEATED);
+        set(self.dropped != 0, DROPPED);
+        shape
     }
 
-    /// Stores the fields to encode in `fields`, and returns the part that is used.
+    /// Passes each field to `put`, in the order of encoding.
     #[inline(always)]
-    pub(super) fn fields<'a>(&self, fields: &'a mut [u32; 16]) -> &'a [u32] {
-        let (native, mut len) = (self.code.native(), 0);
-        let mut put = |field: u32| {
-            fields[len % 16] = field;
-            len += 1;
-        };
-        let shape = self.shape();
+    pub(super) fn for_each_field(&self, mut put: impl FnMut(u32)) {
+        let (shape, native) = (self.shape(), self.code.native());
         put(shape);
         put(self.code.domain().number().into());
         put((native << 1 ^ native >> 31) as u32);
@@ -129,10 +127,9 @@ impl Record {
         if shape & DROPPED != 0 {
             put(self.dropped);
         }
-        for arg in self.args.iter() {
+        for arg in self.args.words.iter().take((shape & ARGS) as usize) {
             put(*arg);
         }
-        fields.get(..len).unwrap_or(&[])
     }
 
     /// Reads the fields that follow `shape`. Returns `None` if one is missing or out of range, or if the encoder would have

@@ -5,17 +5,21 @@ use core::fmt;
 use serde::de::{Deserialize, Deserializer, Error, SeqAccess, Visitor};
 use serde::ser::{Serialize, SerializeTuple, Serializer};
 
-use super::record::{MAX_FIELDS, MAX_SHAPE, Record};
+use super::record::{MAX_ARGS, MAX_SHAPE, Record};
+
+const MAX_FIELDS: usize = 12 + MAX_ARGS;
 
 impl Serialize for Record {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let mut fields = [0; MAX_FIELDS];
-        let fields = self.fields(&mut fields);
-        let mut tuple = serializer.serialize_tuple(fields.len())?;
-        for field in fields {
-            tuple.serialize_element(field)?;
-        }
-        tuple.end()
+        let mut len = 0;
+        self.for_each_field(|_| len += 1);
+        let (mut tuple, mut result) = (serializer.serialize_tuple(len)?, Ok(()));
+        self.for_each_field(|field| {
+            if result.is_ok() {
+                result = tuple.serialize_element(&field);
+            }
+        });
+        result.and_then(|()| tuple.end())
     }
 }
 
