@@ -2,6 +2,7 @@
 
 use derrno_tests::board::{BOARDS, holds_no_panic_no_heap_and_no_state, prints_its_text, programs};
 use derrno_tests::elf::Elf;
+use derrno_tests::logger;
 
 #[test]
 fn the_rust_programs_run_on_a_cortex_m3_without_panics_heap_or_state() {
@@ -15,4 +16,14 @@ fn the_rust_programs_run_on_a_cortex_m3_without_panics_heap_or_state() {
             prints_its_text(board, sources, &name, &program);
         }
     }
+}
+
+#[test]
+fn the_logger_accounts_for_every_event_on_a_cortex_m3() {
+    logger::accounts_for_every_event(&BOARDS[1]);
+}
+
+#[test]
+fn the_logger_reports_every_crash_on_a_cortex_m3() {
+    logger::reports_every_crash(&BOARDS[1]);
 }

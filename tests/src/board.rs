@@ -187,10 +187,15 @@ impl Board {
     /// Runs a program until it ends by itself; one nanosecond of the board's clock is one
     /// instruction.
     pub fn run(&self, program: &Path) -> Said {
+        self.run_with(program, &["-icount", "shift=0"])
+    }
+
+    /// Runs a program until it ends by itself, with additional options for QEMU.
+    pub fn run_with(&self, program: &Path, options: &[&str]) -> Said {
         let name = program.file_name().expect("a name").to_string_lossy();
         let serial = scratch(&format!("firmware-{}-{name}", self.machine)).join("serial");
         let mut qemu = Command::new(self.qemu);
-        qemu.args(["-M", self.machine, "-nographic", "-monitor", "none", "-icount", "shift=0"]);
+        qemu.args(["-M", self.machine, "-nographic", "-monitor", "none"]).args(options);
         qemu.args(["-semihosting-config", "enable=on,target=native"]).args(self.flags);
         qemu.arg("-serial").arg(format!("file:{}", serial.display())).arg("-kernel").arg(program);
         let log = serial.with_file_name("host");

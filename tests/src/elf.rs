@@ -23,6 +23,29 @@ impl Elf {
         self.0.section_by_name(name).is_some()
     }
 
+    /// Returns the contents of a section.
+    pub fn section(&self, name: &str) -> &[u8] {
+        self.0
+            .section_by_name(name)
+            .and_then(|section| section.data().ok())
+            .unwrap_or_else(|| panic!("no {name}"))
+    }
+
+    /// Returns the bytes at an address in flash.
+    pub fn bytes_at(&self, address: u32, len: u32) -> Option<&[u8]> {
+        self.flash().find_map(|section| section.data_range(address.into(), len.into()).ok()?)
+    }
+
+    /// Returns the symbol of the function that contains an address.
+    pub fn function_at(&self, address: u32) -> Option<&str> {
+        let mut functions = self.0.symbols().filter(|symbol| symbol.kind() == object::SymbolKind::Text);
+        // The lowest bit of a Thumb function's symbol is set.
+        functions
+            .find(|symbol| u64::from(address).wrapping_sub(symbol.address() & !1) < symbol.size())?
+            .name()
+            .ok()
+    }
+
     /// The names of its symbols.
     pub fn symbols(&self) -> impl Iterator<Item = &str> {
         self.0.symbols().filter_map(|symbol| symbol.name().ok())

@@ -9,9 +9,11 @@ pub mod catalog;
 pub mod conformance;
 pub mod elf;
 pub mod headers;
+pub mod logger;
 pub mod place;
 pub mod random;
 pub mod samples;
+pub mod trace;
 
 /// The Rust example of the README, run as a doc test.
 #[cfg(doctest)]

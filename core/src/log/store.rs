@@ -51,6 +51,9 @@ impl Buffer {
 ///
 /// Repeats are merged only while they are in RAM, so the interval between calls to [`save`](Self::save) determines both the flash
 /// wear and how much a power loss can take with it. A reset loses nothing either way.
+///
+/// The flash must allow a word to be written twice between erases. Most serial NOR flash and the nRF52's internal flash do; flash with
+/// error-correcting codes does not.
 pub struct Store<'a, F: MultiwriteNorFlash> {
     queue: QueueStorage<F, Cache<Uncached, Uncached, Uncached>>,
     journal: &'a Journal<'a>,
@@ -65,7 +68,7 @@ pub enum StoreError<E> {
     Flash(E),
     /// The range is not at least two whole erase pages inside the flash, or `sequential-storage` does not support the flash's geometry.
     InvalidRange,
-    /// The range contains other data, or is damaged beyond repair. Erase it and open the store again.
+    /// The range contains other data, or is damaged beyond repair. [`Store::erase`] makes it usable again.
     Corrupt,
 }
 
@@ -97,7 +100,7 @@ impl<'a, F: MultiwriteNorFlash> Store<'a, F> {
     ///
     /// # Errors
     ///
-    /// See [`StoreError`]. Pass `&mut flash` if you want to keep the driver after an error.
+    /// See [`StoreError`]. A corrupt range is reported by the other methods, so that you have a store to [`erase`](Self::erase).
     pub async fn open(
         flash: F,
         range: Range<u32>,
@@ -107,17 +110,33 @@ impl<'a, F: MultiwriteNorFlash> Store<'a, F> {
             return Err(StoreError::InvalidRange);
         }
         let config = QueueConfig::try_new(range).map_err(|_| StoreError::InvalidRange)?;
-        let mut queue = QueueStorage::new(flash, config, Cache::new_uncached());
+        let mut store = Store { queue: QueueStorage::new(flash, config, Cache::new_uncached()), journal };
+        match store.continue_numbering().await {
+            Ok(()) | Err(StoreError::Corrupt) => Ok(store),
+            Err(error) => Err(error),
+        }
+    }
+
+    async fn continue_numbering(&mut self) -> Result<(), StoreError<F::Error>> {
         let (mut buffer, mut newest) = (Buffer::new(), None);
-        let mut items = queue.iter().await?;
+        let mut items = self.queue.iter().await?;
         while let Some(item) = items.next(&mut buffer.0).await? {
             newest = item.first_chunk::<BOOKMARK>().copied().or(newest);
         }
         if let Some([low, high, sequence @ ..]) = newest {
-            journal
-                .lock(|raw| raw.continue_from(u16::from_le_bytes([low, high]), u32::from_le_bytes(sequence)));
+            let (boot, sequence) = (u16::from_le_bytes([low, high]), u32::from_le_bytes(sequence));
+            self.journal.lock(|raw| raw.continue_from(boot, sequence));
         }
-        Ok(Store { queue, journal })
+        Ok(())
+    }
+
+    /// Deletes every stored record by erasing the range. This recovers from [`StoreError::Corrupt`].
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if the flash driver fails.
+    pub async fn erase(&mut self) -> Result<(), StoreError<F::Error>> {
+        Ok(self.queue.erase_all().await?)
     }
 
     /// Moves the journal's records to flash and returns how many it moved.

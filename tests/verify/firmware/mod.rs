@@ -4,6 +4,7 @@
 
 mod c_logger;
 mod defmt;
+mod log;
 mod peer;
 mod sizes;
 

@@ -1,1 +1,148 @@
-pub(super) fn before_store() {}
+//! Resets the device before each store of each operation.
+
+use std::cell::Cell;
+use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
+use std::vec::Vec;
+
+use super::{Memory, RawJournal};
+use crate::{Code, Domain, Severity};
+
+std::thread_local! {
+    static STORES_LEFT: Cell<u32> = const { Cell::new(u32::MAX) };
+}
+
+pub(super) fn before_store() {
+    match STORES_LEFT.get() {
+        0 => resume_unwind(std::boxed::Box::new("reset")),
+        left => STORES_LEFT.set(left - 1),
+    }
+}
+
+/// Runs an operation until it has made `stores` stores. Returns whether it finished.
+fn reset_after(stores: u32, operation: impl FnOnce()) -> bool {
+    STORES_LEFT.set(stores);
+    let finished = catch_unwind(AssertUnwindSafe(operation)).is_ok();
+    STORES_LEFT.set(u32::MAX);
+    finished
+}
+
+#[derive(Clone, Copy, Debug)]
+enum Step {
+    Recover,
+    Log(i32, Severity),
+    Peek,
+    Confirm,
+}
+
+use Step::{Confirm, Log, Peek, Recover};
+
+/// Covers a cold start, free slots, merging, replacing, dropping, and sending with and without dropped events.
+const SCRIPT: [Step; 19] = [
+    Recover,
+    Log(1, Severity::FATAL),
+    Log(1, Severity::FATAL),
+    Log(2, Severity::WARNING),
+    Log(3, Severity::WARNING),
+    Log(1, Severity::FATAL),
+    Log(4, Severity::ERROR),
+    Log(5, Severity::INFO),
+    Log(3, Severity::WARNING),
+    Peek,
+    Log(1, Severity::FATAL),
+    Recover,
+    Confirm,
+    Peek,
+    Confirm,
+    Log(4, Severity::ERROR),
+    Log(6, Severity::INFO),
+    Peek,
+    Confirm,
+];
+
+fn run(journal: RawJournal<'_>, index: usize) {
+    match SCRIPT[index] {
+        Recover => _ = journal.recover(),
+        Log(native, severity) => {
+            journal.log(Code::new(Domain::ERRNO, native), severity, 0x100, index as u32, &[7])
+        }
+        Peek => _ = journal.peek(Severity::INFO),
+        Confirm => assert!(journal.confirm(journal.sequence())),
+    }
+}
+
+/// Returns the memory after the first `steps` steps, starting from garbage.
+fn after(steps: usize) -> Memory<3> {
+    let (memory, mut garbage) = (Memory::new(), 0x1234_5678u32);
+    let mut next = || {
+        garbage = garbage.wrapping_mul(69069).wrapping_add(1);
+        garbage
+    };
+    memory.header.fill(&mut next);
+    memory.slots.iter().for_each(|slot| slot.fill(&mut next));
+    (0..steps).for_each(|index| run(memory.raw(), index));
+    memory
+}
+
+/// Boots and drains. Returns the code, count and times of each record, and the number of events accounted for since the beginning.
+fn contents(memory: &Memory<3>) -> (Vec<(i32, u32, u32, u32)>, u32) {
+    let (journal, mut records) = (memory.raw(), Vec::new());
+    journal.recover();
+    while let Some(record) = journal.peek(Severity::INFO) {
+        assert!(journal.confirm(record.sequence));
+        if record.count != 0 {
+            records.push((record.code.native(), record.count, record.time, record.last_time));
+        }
+    }
+    (records, journal.sequence())
+}
+
+#[test]
+fn a_reset_during_any_write_loses_at_most_the_event_being_logged() {
+    let mut resets = 0;
+    for (index, step) in SCRIPT.iter().enumerate() {
+        let ((old, old_total), (new, new_total)) = (contents(&after(index)), contents(&after(index + 1)));
+        // A record that the step replaces may already be gone, although its replacement is not there yet.
+        let mut between = old.clone();
+        between.retain(|record| new.iter().any(|other| other.0 == record.0));
+        for stores in 0.. {
+            if reset_after(stores, {
+                let memory = after(index);
+                move || run(memory.raw(), index)
+            }) {
+                break;
+            }
+            // The device may be reset again while it recovers.
+            for recovery_stores in 0..40 {
+                let memory = after(index);
+                reset_after(stores, || run(memory.raw(), index));
+                reset_after(recovery_stores, || _ = memory.raw().recover());
+                let (records, total) = contents(&memory);
+                let case = (index, step, stores, recovery_stores);
+                assert!(
+                    [&old, &new, &between].contains(&&records),
+                    "{case:?}: {records:?}, not {old:?} or {new:?}"
+                );
+                assert!(
+                    total == new_total || total == old_total && records == old,
+                    "{case:?}: {total} events"
+                );
+            }
+            resets += 1;
+        }
+    }
+    assert!(resets > 300, "only {resets} stores were interrupted");
+}
+
+/// A fault or a non-maskable interrupt can arrive inside the critical section. Its handler logs and never returns.
+#[test]
+fn a_crash_during_any_write_is_logged() {
+    for (index, _) in SCRIPT.iter().enumerate().skip(1) {
+        for stores in 0..30 {
+            let memory = after(index);
+            reset_after(stores, || run(memory.raw(), index));
+            memory.raw().log(Code::new(Domain::ERRNO, 99), Severity::FATAL, 0, 0, &[]);
+            let (records, _) = contents(&memory);
+            assert!(records.contains(&(99, 1, 0, 0)), "step {index} after {stores} stores: {records:?}");
+        }
+    }
+}

@@ -14,6 +14,7 @@ fn main() -> ! {
     application::run()
 }
 
+#[inline(never)]
 fn undefined_instruction() -> ! {
     // SAFETY: the instruction traps, and the handler does not return.
     unsafe {

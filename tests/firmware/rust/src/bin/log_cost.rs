@@ -112,10 +112,9 @@ fn encoders() {
         _ = black_box(postcard::to_slice_cobs(black_box(&fields), &mut buffer).is_ok())
     });
     let plain = Record::new(Code::new(Domain::ZOOKEEPER, NATIVE), TIME, [ARGUMENT]);
-    measure("frame", &mut || _ = black_box(black_box(&plain).encode_frame(&mut buffer)));
-    measure("frame as a vector", &mut || _ = black_box(&black_box(&plain).to_frame()));
+    measure("frame", &mut || _ = black_box(&black_box(&plain).to_frame()));
     let full = Record { site: 0x4321, sequence: 1000, boot: 3, last_boot: 3, ..plain };
-    measure("frame from a journal", &mut || _ = black_box(black_box(&full).encode_frame(&mut buffer)));
+    measure("frame from a journal", &mut || _ = black_box(&black_box(&full).to_frame()));
 }
 
 fn journal() {

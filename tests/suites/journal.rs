@@ -1,0 +1,307 @@
+//! The journal: what it keeps, what it reports, and what it survives. Resets in the middle of a write are tested inside the crate.
+
+use std::sync::atomic::{AtomicBool, AtomicU32, Ordering::Relaxed};
+
+use derrno::log::{Arrival, Journal, LogErr, Memory, RawJournal, Record, ResetReason, Tracker, dump};
+use derrno::{Code, Domain, Severity, boot};
+use derrno_tests::place::read;
+use derrno_tests::random::Random;
+
+const fn code(native: i32) -> Code {
+    Code::new(Domain::ERRNO, native)
+}
+
+fn words<const N: usize>(memory: &Memory<N>) -> &[AtomicU32] {
+    // SAFETY: `Memory` is `repr(C)` and consists of atomic 32-bit words.
+    unsafe { std::slice::from_raw_parts(std::ptr::from_ref(memory).cast(), size_of::<Memory<N>>() / 4) }
+}
+
+fn image<const N: usize>(memory: &Memory<N>) -> Vec<u32> {
+    words(memory).iter().map(|word| word.load(Relaxed)).collect()
+}
+
+fn load<const N: usize>(image: &[u32]) -> Memory<N> {
+    let memory = Memory::new();
+    words(&memory).iter().zip(image).for_each(|(word, value)| word.store(*value, Relaxed));
+    memory
+}
+
+fn bytes(image: &[u32]) -> Vec<u8> {
+    image.iter().flat_map(|word| word.to_le_bytes()).collect()
+}
+
+fn booted<const N: usize>(memory: &Memory<N>) -> RawJournal<'_> {
+    memory.raw().recover();
+    memory.raw()
+}
+
+fn drain(journal: RawJournal<'_>) -> Vec<Record> {
+    let next = || journal.peek(Severity::INFO).inspect(|record| assert!(journal.confirm(record.sequence)));
+    std::iter::from_fn(next).collect()
+}
+
+/// Returns the native code, the count and the dropped events of each record.
+fn summary(records: &[Record]) -> Vec<(i32, u32, u32)> {
+    records.iter().map(|record| (record.code.native(), record.count, record.dropped)).collect()
+}
+
+#[test]
+fn a_repeat_merges_with_any_record_of_the_same_code_and_site() {
+    let memory = Memory::<8>::new();
+    let journal = booted(&memory);
+    journal.log(code(1), Severity::ERROR, 0x100, 10, &[1]);
+    journal.log(code(1), Severity::ERROR, 0x200, 11, &[]);
+    journal.log(code(1).in_context(1), Severity::ERROR, 0x0, 12, &[]);
+    journal.log(code(1), Severity::ERROR, 0x1_0000, 13, &[]); // the same key as the previous one
+    journal.log(code(1), Severity::ERROR, 0x100, 20, &[2, 2]);
+    journal.recover();
+    journal.log(code(1), Severity::ERROR, 0x100, 5, &[3]);
+    let records = drain(journal);
+    let first = Record::new(code(1), 10, [1]);
+    assert_eq!(records[0], Record { site: 0x100, count: 3, boot: 1, last_time: 5, last_boot: 2, ..first });
+    assert_eq!(summary(&records[1..]), [(1, 1, 0); 3]);
+}
+
+#[test]
+fn a_fatal_record_survives_a_million_reconnect_errors() {
+    let memory = Memory::<4>::new();
+    let journal = booted(&memory);
+    journal.log(code(-1), Severity::FATAL, 0, 0, &[]);
+    // Five different errors take turns in the three other slots.
+    (0..1_000_000).for_each(|n| journal.log(code(n % 5), Severity::ERROR, 0, n as u32, &[]));
+    assert_eq!(summary(&drain(journal)), [(-1, 1, 999_997), (2, 1, 0), (3, 1, 0), (4, 1, 0)]);
+}
+
+#[test]
+fn a_full_journal_drops_the_oldest_of_the_least_severe_records() {
+    let memory = Memory::<3>::new();
+    let journal = booted(&memory);
+    let (info, warning, error) = (Severity::INFO, Severity::WARNING, Severity::ERROR);
+    for (native, severity) in [(1, error), (2, warning), (2, warning), (3, warning), (4, warning), (5, info)]
+    {
+        journal.log(code(native), severity, 0, 0, &[]);
+    }
+    assert_eq!(summary(&drain(journal)), [(1, 1, 3), (3, 1, 0), (4, 1, 0)]);
+}
+
+#[test]
+fn a_crash_loop_keeps_its_cause_and_an_update_gets_its_own_record() {
+    let memory = Memory::<4>::new();
+    for version in [1; 100].into_iter().chain([2]) {
+        let journal = Journal::new(&memory, || 0);
+        journal.log_boot(ResetReason::Software, version);
+        journal.log(code(5), Severity::WARNING, 0x100, &[]);
+        journal.log(Code::new(Domain::BOOT, boot::PANIC), Severity::FATAL, 0, &[12, 3]);
+    }
+    let records = drain(memory.raw());
+    let boots: Vec<_> =
+        records.iter().map(|record| (record.code.native(), record.boot, record.last_boot)).collect();
+    let reset = boot::RESET_SOFTWARE;
+    assert_eq!(boots, [(reset, 1, 100), (5, 1, 101), (boot::PANIC, 1, 101), (reset, 101, 101)]);
+}
+
+#[test]
+fn a_record_does_not_change_until_it_is_confirmed() {
+    let memory = Memory::<1>::new();
+    let journal = booted(&memory);
+    assert!(!journal.confirm(0), "nothing is being sent");
+    journal.log(code(1), Severity::INFO, 0, 0, &[]);
+    let sending = journal.peek(Severity::INFO).unwrap();
+    journal.log(code(1), Severity::INFO, 0, 1, &[]);
+    journal.log(code(2), Severity::FATAL, 0, 2, &[]);
+    journal.recover();
+    journal.continue_from(9, 9);
+    assert_eq!(journal.peek(Severity::FATAL), Some(sending));
+    assert!(journal.confirm(sending.sequence));
+    let next = journal.peek(Severity::INFO).unwrap();
+    assert!(!journal.confirm(sending.sequence), "a late confirmation must not remove the next record");
+    assert_eq!(drain(journal), [next]);
+    assert_eq!((next.code, next.sequence, next.dropped), (code(2), 1, 1));
+}
+
+#[test]
+fn every_event_from_several_threads_is_received_or_reported_as_dropped() {
+    const THREADS: u32 = 4;
+    const EVENTS: u32 = 25_000;
+    let (memory, finished) = (Memory::<16>::new(), AtomicBool::new(false));
+    let journal = Journal::new(&memory, || 0);
+    let log = |thread: u32| {
+        let mut random = Random(u64::from(thread) + 1);
+        for n in 0..EVENTS {
+            journal.log(code(random.below(40) as i32), Severity::from_number(thread as u8), thread, &[n, !n]);
+        }
+    };
+    let receive = || {
+        let (mut tracker, mut random, mut events) = (Tracker::new(), Random(9), 0);
+        loop {
+            let last_round = finished.load(Relaxed);
+            while let Some(record) = journal.peek() {
+                match tracker.track(&record) {
+                    Arrival::InOrder => events += record.count + record.dropped,
+                    arrival => assert_eq!(arrival, Arrival::Duplicate),
+                }
+                assert_eq!(record.args[0], !record.args[1]);
+                if random.below(4) != 0 {
+                    journal.confirm(&record);
+                }
+            }
+            if last_round {
+                return events;
+            }
+            std::thread::yield_now();
+        }
+    };
+    std::thread::scope(|scope| {
+        let receiver = scope.spawn(receive);
+        std::thread::scope(|scope| (0..THREADS).for_each(|thread| _ = scope.spawn(move || log(thread))));
+        finished.store(true, Relaxed);
+        assert_eq!(receiver.join().unwrap(), THREADS * EVENTS);
+    });
+}
+
+/// Returns a journal in which every part of the layout is in use: the bases, the outbox, merged, single and freed slots.
+fn busy() -> Memory<6> {
+    let memory = Memory::new();
+    let journal = booted(&memory);
+    journal.continue_from(40, 5000);
+    journal.set_image(0xfeed_c0de);
+    for native in 1..=8 {
+        let severity = Severity::from_number(native as u8 % 4);
+        let args = [10, 20, 30, u32::MAX];
+        journal.log(
+            code(-native).in_context(native as u16 % 2),
+            severity,
+            0x800_0100,
+            100,
+            &args[..native as usize % 5],
+        );
+    }
+    journal.confirm(journal.peek(Severity::INFO).unwrap().sequence);
+    journal.recover();
+    journal.log(code(-6), Severity::ERROR, 0x800_0100, 7, &[]);
+    journal.log(code(9), Severity::INFO, 0, 8, &[]);
+    journal.peek(Severity::INFO);
+    memory
+}
+
+#[test]
+fn one_corrupt_word_loses_at_most_one_record_and_its_events_are_reported() {
+    let original = image(&busy());
+    let expected = drain(load::<6>(&original).raw());
+    let same = |a: &Record, b: &Record| Record { sequence: b.sequence, dropped: b.dropped, ..*a } == *b;
+    for (at, word) in original.iter().enumerate() {
+        for value in (0..32).map(|bit| word ^ 1 << bit).chain([0, u32::MAX, !word, word.wrapping_add(1)]) {
+            let mut corrupt = original.clone();
+            corrupt[at] = value;
+            let dumps = dump::find(&bytes(&corrupt));
+            let (running, rebooted) = (drain(load::<6>(&corrupt).raw()), drain(booted(&load::<6>(&corrupt))));
+            for records in [&running, &rebooted, &dumps[0].records] {
+                let case = format!("word {at} = {value:#x}: {records:#?}");
+                let missing = expected.iter().filter(|a| !records.iter().any(|b| same(a, b))).count();
+                assert!(missing <= 1, "{case}");
+                // A merged record may be restored to what it was before its last event.
+                let invented = |a: &Record| {
+                    !expected.iter().any(|b| same(a, b) || a.code == b.code && a.count + 1 == b.count)
+                };
+                assert!(!records.iter().any(|record| record.count != 0 && invented(record)), "{case}");
+                let events: u32 = records.iter().map(|record| record.count + record.dropped).sum();
+                assert_eq!(
+                    events,
+                    expected.iter().map(|record| record.count + record.dropped).sum(),
+                    "{case}"
+                );
+                assert_eq!(records[0].sequence, expected[0].sequence, "{case}");
+            }
+        }
+    }
+}
+
+#[test]
+fn dropped_events_are_reported_when_no_record_is_left() {
+    let memory = Memory::<1>::new();
+    let journal = booted(&memory);
+    (0..3).for_each(|_| journal.log(code(1), Severity::ERROR, 0, 0, &[]));
+    words(&memory)[45].fetch_xor(1, Relaxed);
+    assert_eq!(journal.peek(Severity::FATAL), None);
+    let report = Record::new(Code::new(Domain::BOOT, boot::DROPPED), 0, []);
+    assert_eq!(drain(journal), [Record { count: 0, dropped: 3, boot: 1, last_boot: 1, ..report }]);
+}
+
+/// The snapshot stands for journals on devices in the field. If this test fails, fix the code, not the snapshot.
+#[test]
+fn a_journal_written_by_the_first_release_is_still_read() {
+    let text = read("tests/snapshots/journal.txt");
+    let golden: Vec<_> = text.split_whitespace().map(|word| u32::from_str_radix(word, 16).unwrap()).collect();
+    assert_eq!(image(&busy()), golden);
+    let records = drain(booted(&load::<6>(&golden)));
+    assert_eq!(summary(&records), [(-2, 1, 0), (-3, 1, 0), (-5, 1, 0), (-6, 2, 0), (-7, 1, 0), (9, 1, 0)]);
+    let first = Record { site: 0x800_0100, boot: 41, sequence: 5006, ..Record::new(code(-6), 100, [10]) };
+    assert_eq!(records[3], Record { count: 2, last_time: 7, last_boot: 42, ..first });
+
+    // An update may also change the number of slots.
+    let mut random = Random(1);
+    let grown: Vec<_> = golden.iter().copied().chain((0..26).map(|_| random.next())).collect();
+    assert_eq!(drain(booted(&load::<8>(&grown))), records);
+    let shrunk = drain(booted(&load::<2>(&golden)));
+    assert_eq!(shrunk.last().unwrap().next_sequence(), records[5].next_sequence());
+}
+
+#[test]
+fn garbage_becomes_an_empty_journal_and_is_harmless_before_that() {
+    let mut random = Random(2);
+    for _ in 0..1000 {
+        let memory = load::<4>(&(0..93).map(|_| random.number()).collect::<Vec<_>>());
+        memory.raw().log(code(1), Severity::ERROR, 0, 0, &[1, 2, 3, 4, 5]);
+        memory.raw().peek(Severity::INFO);
+        assert!(!memory.raw().recover());
+        assert_eq!((memory.raw().peek(Severity::INFO), memory.raw().boot()), (None, 1));
+    }
+}
+
+#[test]
+fn journals_are_found_anywhere_in_a_dump() {
+    let (journal, expected) = (bytes(&image(&busy())), drain(busy().raw()));
+    // The magic numbers also occur in the firmware's code.
+    let literals = bytes(&[0x6e72_7264, 0x9a4c_31e7, 0x2000_0000, 16, 0x9e37_79b1]);
+    let dumps = dump::find(&[&[0xff; 3], &literals[..], &journal, &[0; 64], &journal].concat());
+    assert_eq!(dumps.iter().map(|dump| dump.offset).collect::<Vec<_>>(), [23, 23 + journal.len() + 64]);
+    for dump in dumps {
+        assert_eq!(
+            (dump.slots, dump.boot, dump.image, dump.corrupt, dump.truncated),
+            (6, 42, 0xfeed_c0de, 0, false)
+        );
+        assert_eq!(dump.records, expected);
+    }
+    for len in 0..journal.len() {
+        let dumps = dump::find(&journal[..len]);
+        assert!(dumps.iter().all(|dump| dump.truncated) && (len < 20 || dumps.len() == 1), "{len} bytes");
+    }
+    let mut corrupt = image(&busy());
+    corrupt[41 + 4] ^= 1;
+    assert_eq!(dump::find(&bytes(&corrupt))[0].corrupt, 1);
+}
+
+#[forbid(unsafe_code)]
+#[test]
+fn the_macros_log_to_the_declared_journal() {
+    derrno::journal!(JOURNAL, slots = 4, clock = || 42);
+
+    #[derive(derrno::ToCode, Debug, PartialEq)]
+    #[derrno(domain = 0x8001, name = "pump")]
+    enum PumpError {
+        #[derrno(kind = CORRUPT)]
+        LostCalibration = 1,
+    }
+
+    assert_eq!(Ok::<_, Code>(1).log_err(), Ok(1));
+    assert_eq!(Err::<(), _>(PumpError::LostCalibration).log_err(), Err(PumpError::LostCalibration));
+    (101..=104).for_each(|native| derrno::log!(code(native), true, -1i8));
+    let records: Vec<_> =
+        std::iter::from_fn(|| JOURNAL.peek().inspect(|record| JOURNAL.confirm(record))).collect();
+    assert_eq!(
+        (records[0].code, records[0].dropped),
+        (PumpError::LostCalibration.into(), 1),
+        "a custom code is fatal"
+    );
+    assert_eq!((records[3].code, records[3].time, &*records[3].args), (code(104), 42, &[1, u32::MAX][..]));
+}

@@ -1,0 +1,155 @@
+//! Records and frames, compared with the crates `postcard`, `cobs` and `crc`.
+
+use derrno::log::{Arrival, FrameError, MAX_FRAME, Record, ResetReason, Tracker};
+use derrno::{Code, Domain, Severity, boot};
+use derrno_tests::random::Random;
+
+fn records() -> impl Iterator<Item = Record> {
+    let mut random = Random(37);
+    (0..20_000).map(move |_| random.record()).chain([largest()])
+}
+
+fn largest() -> Record {
+    let (code, max) = (Code::new(Domain::new(u16::MAX), i32::MIN).in_context(u16::MAX), u32::MAX);
+    let record = Record::new(code, max, [max; 4]);
+    Record {
+        site: max,
+        boot: u16::MAX,
+        count: max,
+        last_boot: u16::MAX,
+        sequence: max,
+        dropped: max,
+        ..record
+    }
+}
+
+/// Encodes a record with postcard, using the types that WIRE.md gives.
+fn specified(record: &Record) -> Vec<u8> {
+    let (code, mut shape, mut optional) = (record.code, record.args.len() as u16, Vec::new());
+    macro_rules! field {
+        ($bit:literal, $present:expr, $value:expr) => {
+            if $present {
+                shape |= 1 << $bit;
+                optional = postcard::to_extend(&$value, optional).unwrap();
+            }
+        };
+    }
+    field!(3, code.context() != 0, code.context());
+    field!(4, record.site != 0, record.site);
+    field!(5, (record.sequence, record.boot) != (0, 0), (record.sequence, record.boot));
+    field!(6, record.count != 1, (record.count, record.last_time, record.last_boot));
+    field!(7, record.dropped != 0, record.dropped);
+    let head = postcard::to_extend(&(shape, code.domain().number(), code.native(), record.time), Vec::new());
+    let bytes = [head.unwrap(), optional].concat();
+    record.args.iter().fold(bytes, |bytes, arg| postcard::to_extend(arg, bytes).unwrap())
+}
+
+fn framed(payload: &[u8]) -> Vec<u8> {
+    let crc = const { crc::Crc::<u16>::new(&crc::CRC_16_IBM_SDLC) }.checksum(payload);
+    let mut encoded = [0; 300];
+    let len = cobs::encode(&[payload, &crc.to_le_bytes()].concat(), &mut encoded);
+    [&[0], &encoded[..len], &[0xff, 0]].concat()
+}
+
+#[test]
+fn a_record_is_postcard_and_a_frame_is_cobs_with_a_crc() {
+    let mut buffer = [0xaa; MAX_FRAME];
+    for record in records() {
+        let bytes = specified(&record);
+        assert_eq!(postcard::to_extend(&record, Vec::new()).unwrap(), bytes);
+        assert_eq!(postcard::from_bytes(&bytes), Ok(record));
+        let frame = framed(&bytes);
+        assert_eq!(record.encode_frame(&mut buffer), frame);
+        assert_eq!(record.to_frame().as_slice(), frame);
+        assert_eq!(Record::from_frame(&frame), Ok(record));
+        assert_eq!(Record::from_frame(&frame[1..frame.len() - 1]), Ok(record));
+    }
+    assert_eq!(largest().to_frame().len(), MAX_FRAME);
+}
+
+#[test]
+fn a_flipped_bit_or_a_cut_never_yields_another_record() {
+    for record in records().step_by(200) {
+        let frame = record.to_frame();
+        for at in 1..frame.len() - 2 {
+            for bit in 0..8 {
+                let mut damaged = frame.clone();
+                damaged[at] ^= 1 << bit;
+                assert_eq!(Record::from_frame(&damaged), Err(FrameError::Corrupt), "{record:?} at {at}");
+            }
+            assert!(
+                Record::from_frame(&frame[..at]).is_err() && Record::from_frame(&frame[at + 1..]).is_err()
+            );
+        }
+    }
+}
+
+#[test]
+fn a_malformed_record_is_rejected_even_with_a_correct_checksum() {
+    let cases: [(&[u8], FrameError); 9] = [
+        (&[], FrameError::Corrupt),
+        (&[0, 9, 1], FrameError::Corrupt),                   // no time
+        (&[5, 9, 1, 1, 1, 2, 3, 4, 5], FrameError::Corrupt), // five arguments
+        (&[0, 0x80, 0x80, 4, 1, 1], FrameError::Corrupt),    // a domain of 17 bits
+        (&[0, 9, 1, 0xff, 0xff, 0xff, 0xff, 0x10], FrameError::Corrupt), // a time of 33 bits
+        (&[0, 9, 1, 0x80, 0x80, 0x80, 0x80, 0x80, 0], FrameError::Corrupt),
+        (&[0x40, 9, 1, 1, 1, 2, 3], FrameError::Corrupt), // a repeat with a count of 1
+        (&[0x80, 2, 9, 1, 1], FrameError::NewerVersion),
+        (&[0xff; 100], FrameError::Corrupt),
+    ];
+    for (payload, error) in cases {
+        assert_eq!(Record::from_frame(&framed(payload)), Err(error), "{payload:?}");
+        assert!(postcard::from_bytes::<Record>(payload).is_err(), "{payload:?}");
+    }
+    assert_eq!(Record::from_frame(&framed(&[0, 9, 1, 1, 1])), Err(FrameError::Corrupt), "a trailing byte");
+    let long_and_newer = [&[0x80, 2][..], &[1; 128]].concat();
+    assert_eq!(Record::from_frame(&framed(&long_and_newer)), Err(FrameError::NewerVersion));
+}
+
+#[test]
+fn text_and_defmt_frames_are_foreign() {
+    // The last two are rzCOBS: a short frame, and the shortest one that ends in 0xff.
+    for piece in [&b""[..], b"\0", "température\r\n".as_bytes(), &[1, 2, 0x7c], &[0xff; 135]] {
+        assert_eq!(Record::from_frame(piece), Err(FrameError::Foreign), "{piece:?}");
+    }
+}
+
+#[test]
+fn the_tracker_reports_gaps_duplicates_and_restarts() {
+    let plain = Record::new(Code::new(Domain::ERRNO, 5), 0, []);
+    let record = |sequence, dropped, count| Record { sequence, dropped, count, boot: 1, ..plain };
+    let mut tracker = Tracker::new();
+    for (record, arrival) in [
+        (record(u32::MAX - 4, 0, 1), Arrival::InOrder),
+        (record(u32::MAX - 3, 3, 1), Arrival::InOrder),
+        (record(0, 0, 10), Arrival::InOrder), // the numbers wrap
+        (plain, Arrival::InOrder),
+        (record(0, 0, 10), Arrival::Duplicate),
+        (record(15, 0, 1), Arrival::Gap { missing: 5 }),
+        (record(0, 0, 1), Arrival::Restart { missing: 0 }),
+        (record(1, 0, 99), Arrival::InOrder),
+        (record(2, 0, 1), Arrival::Restart { missing: 2 }),
+    ] {
+        assert_eq!(tracker.track(&record), arrival, "{record:?}");
+    }
+}
+
+#[test]
+fn the_logger_agrees_with_the_table_of_the_boot_domain() {
+    for (reason, native) in [
+        (ResetReason::Unknown, boot::RESET_UNKNOWN),
+        (ResetReason::PowerOn, boot::RESET_POWER_ON),
+        (ResetReason::Pin, boot::RESET_PIN),
+        (ResetReason::Software, boot::RESET_SOFTWARE),
+        (ResetReason::Wake, boot::RESET_WAKE),
+        (ResetReason::Brownout, boot::RESET_BROWNOUT),
+        (ResetReason::Watchdog, boot::RESET_WATCHDOG),
+        (ResetReason::Lockup, boot::RESET_LOCKUP),
+    ] {
+        assert_eq!(reason.code(), Code::new(Domain::BOOT, native));
+        assert_eq!(reason.severity(), boot::classify(native).severity());
+    }
+    for native in [boot::PANIC, boot::FAULT, boot::WATCHDOG] {
+        assert_eq!(boot::classify(native).severity(), Severity::FATAL);
+    }
+}
