@@ -63,8 +63,8 @@ def count(zk, path):
         try:
             counter += 1
             done += 1
-        except derrno.GaveUp as error:
-            doubt += error.doubt
+        except derrno.RetryError as error:
+            doubt += error.in_doubt
             assert connected.acquire(timeout=60), "kazoo does not connect again"
     value = counter.value
     zk.stop()
@@ -79,6 +79,6 @@ print("| 40 times `counter += 1` | done | in doubt | the server has |\n| --- | -
 print("| kazoo's own retry | {} | {} | **{}** |".format(*count(zk, "/with-kazoo")))
 
 zk = KazooClient(hosts)
-repeat = derrno.retry(30)
-zk.retry = lambda call, *args, **said: repeat(call)(*args, **said)
+retry = derrno.retry(30)
+zk.retry = lambda call, *args, **kwargs: retry(call)(*args, **kwargs)
 print("| with these two lines | {} | {} | **{}** |".format(*count(zk, "/with-derrno")))

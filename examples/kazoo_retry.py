@@ -1,22 +1,22 @@
-"""Import this, and all of kazoo repeats by derrno: `client.retry`, the recipes, and the connection itself."""
+"""Import this module to make kazoo retry through derrno: `client.retry`, the recipes, and the connection itself."""
 
 import derrno
 from kazoo.retry import InterruptedError, KazooRetry, RetryFailedError
 
-# Reads, and recipes that look for what they did before: they may run any number of times.
-SAFE = "get get_children exists sync ensure_path _connect_loop _inner_acquire _inner_release _inner_join _inner_leave _inner_enter"
+# Reads, and recipes that check for their own earlier writes, are idempotent.
+IDEMPOTENT = "get get_children exists sync ensure_path _connect_loop _inner_acquire _inner_release _inner_join _inner_leave _inner_enter"
 
 
 def call(self, function, *args, **kwargs):
-    def asked(error):  # the delay that KazooRetry was given, and its doubling
+    def retry_after(error):  # follows the delay and backoff that KazooRetry was given
+        self._attempts += 1
+        if derrno.from_error(error).kind == "closed":  # the application has stopped the client
+            raise error
         delay, self._cur_delay = self._cur_delay, min(self._cur_delay * self.backoff, self.max_delay)
         return delay
 
-    def failed(attempt):
-        self._attempts += 1
-        if attempt.code.kind == "closed":  # the program has stopped the client
-            raise
-        if self._attempts == self.max_tries and attempt.step.why in ("none", "twice"):
+    def check_attempts(attempt=None):
+        if self._attempts == self.max_tries:
             raise RetryFailedError("Too many retry attempts")
 
     def sleep(seconds):
@@ -27,12 +27,15 @@ def call(self, function, *args, **kwargs):
                 raise InterruptedError
 
     self.reset()
-    renew = (lambda step: None) if self.EXPIRED_EXCEPTIONS[0] in self.retry_exceptions else None  # kazoo does it by itself
-    how = {"idempotent": getattr(function, "__name__", "") in SAFE.split(), "prepare": renew, "hint": asked, "each": failed, "sleep": sleep}
+    idempotent = getattr(function, "__name__", "") in IDEMPOTENT.split()
+    reconnect = (lambda lost: None) if self.EXPIRED_EXCEPTIONS[0] in self.retry_exceptions else None  # kazoo reconnects by itself
+    retry = derrno.retry(self.deadline, idempotent=idempotent, reconnect=reconnect, retry_after=retry_after, on_retry=check_attempts, sleep=sleep)
     try:
-        return derrno.retry(self.deadline, **how)(function)(*args, **kwargs)
-    except derrno.GaveUp as error:
-        late = error.step.why == "deadline" and isinstance(error.__cause__, self.retry_exceptions)
+        return retry(function)(*args, **kwargs)
+    except derrno.RetryError as error:
+        if error.reason == "not_idempotent":
+            check_attempts()
+        late = error.reason == "deadline" and isinstance(error.__cause__, self.retry_exceptions)
         raise (RetryFailedError("Exceeded retry deadline") if late else error.__cause__) from None
 
 

@@ -9,7 +9,6 @@ use crate::generated::defmt::{
 };
 use crate::kind::Kind;
 use crate::log::Record;
-use crate::retry::{Act, Found, Step, Why};
 use crate::verdict::Verdict;
 use crate::vocabulary::{Advice, Effect, Lost, Origin, Severity};
 
@@ -42,7 +41,7 @@ macro_rules! interned {
     };
 }
 
-interned! { Kind Advice Effect Severity Origin Lost Act Why Found }
+interned! { Kind Advice Effect Severity Origin Lost }
 
 impl Format for Verdict {
     fn format(&self, f: Formatter<'_>) {
@@ -59,12 +58,6 @@ impl Format for Verdict {
         if self.is_unlisted() {
             write!(f, ", unlisted");
         }
-    }
-}
-
-impl Format for Step {
-    fn format(&self, f: Formatter<'_>) {
-        write!(f, "{} {=u32} ms, why {}, lost {}", self.act(), self.ms(), self.why(), self.lost());
     }
 }
 

@@ -44,7 +44,8 @@
 //! For [logging on a device](mod@log), all off by default: `logger` provides the journal and its macros, `sequential-storage` keeps
 //! records in flash, `heapless` returns frames as vectors, and `defmt` formats codes and verdicts for defmt.
 //!
-//! For [retry](mod@retry), not on by default: `std` brings the loop, blocking and async.
+//! For [retry](mod@retry), not on by default: `std` adds the blocking and async loops, and
+//! `embedded-hal-async` adds the async loop without `std`.
 //!
 //! For custom codes, neither on by default: `derive` provides `#[derive(ToCode)]`, and `custom` lets a host program
 //! register a custom table, so that [`Code`] knows its names and verdicts.
@@ -68,10 +69,10 @@ mod domain;
 pub mod packed_sqlstate;
 #[rustfmt::skip]
 mod generated;
+mod health;
 mod kind;
 pub mod log;
 mod lookup;
-mod manner;
 mod projection;
 pub mod retry;
 pub mod status;

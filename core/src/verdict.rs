@@ -158,8 +158,9 @@ impl Verdict {
     ///
     /// It is also true for the advice [`CONTINUE`](Advice::CONTINUE), in any situation.
     ///
-    /// An unlisted code answers no. The [retry engine](mod@crate::retry) repeats what this allows. A repeat that is `GUARDED`
-    /// may meet what the first try did, and be told "already exists": then look whose it is.
+    /// With [`NON_ATOMIC`](Situation::NON_ATOMIC), every error counts as possibly applied. An unlisted code gives `false`.
+    /// The [retry engine](mod@crate::retry) retries what this allows. A `GUARDED` retry can fail with "already exists"
+    /// because the first attempt succeeded; verify whose write it is.
     ///
     /// ```
     /// use derrno::Situation;
@@ -171,7 +172,7 @@ impl Verdict {
     #[must_use]
     pub const fn may_retry(self, situation: Situation) -> bool {
         let continues = self.advice().number() == Advice::CONTINUE.number() && !self.is_unlisted();
-        continues
+        continues && (!situation.contains(Situation::NON_ATOMIC) || self.is_repeatable(situation))
             || self.is_retriable(situation)
                 && self.is_repeatable(situation)
                 && !self.ends_transaction(situation)
@@ -212,7 +213,8 @@ impl Verdict {
     /// Whether a second run does no harm.
     const fn is_repeatable(self, situation: Situation) -> bool {
         let harmless = Situation::IDEMPOTENT.with(Situation::GUARDED).with(Situation::DEDUP);
-        self.effect().number() == Effect::NOT_APPLIED.number() || situation.bits() & harmless.bits() != 0
+        let rejected = self.effect().number() == Effect::NOT_APPLIED.number();
+        rejected && !situation.contains(Situation::NON_ATOMIC) || situation.bits() & harmless.bits() != 0
     }
 
     /// Whether the request was part of a transaction that is gone.

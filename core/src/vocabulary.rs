@@ -72,8 +72,6 @@ macro_rules! vocabulary {
     )* };
 }
 
-pub(crate) use vocabulary;
-
 vocabulary! {
     /// What the caller should do.
     Advice 4 {
@@ -205,22 +203,22 @@ macro_rules! situations {
 }
 
 situations! {
-    /// Any number of runs equals one. Reads too.
+    /// Applying the request several times has the same effect as applying it once. Reads are idempotent.
     1 IDEMPOTENT
-    /// The request is part of an open transaction.
+    /// The request is one statement of an open transaction.
     2 IN_TRANSACTION
-    /// A second run cannot take effect twice: a create, an expected version or sequence, a unique key.
+    /// The server would reject a second application: a create, an expected version or sequence number, a unique key.
     4 GUARDED
-    /// The request carries an id that the server remembers for some time.
+    /// The request carries an ID by which the server discards duplicates for at least two minutes.
     8 DEDUP
-    /// The caller can find out whether it took effect.
-    16 CAN_LOOK
-    /// The caller runs a whole transaction, or reads again what the request depends on, each time.
+    /// The request has several statements or steps that are not one transaction. Any failure after sending is in doubt,
+    /// because the earlier steps may have been applied.
+    16 NON_ATOMIC
+    /// Each attempt runs a whole transaction, or reads again what the request depends on.
     32 CAN_REDO
-    /// The caller replaces a session or a handle that is lost before it sends again, as one does who takes each connection
-    /// from a pool.
+    /// The caller replaces a lost session or handle before the next attempt, for example from a pool.
     64 CAN_RENEW
-    /// The caller can wait until others have put it right: a full queue is emptied, a right is given.
+    /// The caller can wait for someone else to fix the problem, such as a full queue or a missing permission.
     128 CAN_WAIT
 }
 

@@ -46,13 +46,13 @@ def engine(write, *, failure, run=lambda done: done, **said):
         client.failures += 1
         return derrno.from_error(error)
 
-    repeated = derrno.retry(30, of=failed, **said)(write)
+    repeated = derrno.retry(30, classify_with=failed, **said)(write)
 
     def client(name):
         try:
             run(repeated(name))
-        except derrno.GaveUp as error:
-            return DOUBT if error.doubt else REFUSED
+        except derrno.RetryError as error:
+            return DOUBT if error.in_doubt else REFUSED
         except failure as error:
             return derrno.from_error(error)
 

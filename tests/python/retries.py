@@ -1,4 +1,4 @@
-"""derrno.retry on a clock of its own: no test waits."""
+"""Tests derrno.retry on a virtual clock, so no test sleeps."""
 
 import asyncio
 import math
@@ -10,7 +10,7 @@ import unittest
 from unittest import mock
 
 import derrno
-from derrno import ABSENT, GaveUp, There, _retry, retry
+from derrno import NOT_APPLIED, Applied, RetryError, _retry, retry
 
 
 class Failed(Exception):
@@ -21,7 +21,7 @@ class Failed(Exception):
         self.name = name
 
 
-def of(error):
+def classify(error):
     return derrno.from_error("zookeeper", error.name) if isinstance(error, Failed) else derrno.from_error(error)
 
 
@@ -43,7 +43,7 @@ class Clock(unittest.TestCase):
 
         for name, fake in {
             "_now": lambda: self.ms & 0xFFFFFFFF,
-            "_chance": lambda: 1,
+            "_random": lambda: 1,
             "time": types.SimpleNamespace(sleep=sleep),
             "asyncio": types.SimpleNamespace(sleep=asleep),
         }.items():
@@ -63,18 +63,18 @@ class Clock(unittest.TestCase):
 
         return send
 
-    def call(self, *ends, takes=0, **said):
+    def call(self, *ends, takes=0, **options):
         self.sent = 0
-        return retry(**{"of": of} | said)(self.function(*ends, takes=takes))()
+        return retry(**{"classify_with": classify} | options)(self.function(*ends, takes=takes))()
 
-    def gives_up(self, *ends, **said):
-        with self.assertRaises(GaveUp) as caught:
-            self.call(*ends, **said)
+    def retry_error(self, *ends, **options):
+        with self.assertRaises(RetryError) as caught:
+            self.call(*ends, **options)
         return caught.exception
 
 
 class Decisions(Clock):
-    def test_the_codes_are_what_the_tests_take_them_for(self):
+    def test_the_example_codes_have_the_expected_verdicts(self):
         said = [(code.effect, code.advice, code.lost) for code in (derrno.from_error("zookeeper", name) for name in (LOST, EXISTS, MISSING, BUSY))]
         self.assertEqual(
             said,
@@ -82,26 +82,26 @@ class Decisions(Clock):
         )
         self.assertEqual(derrno.from_error("zookeeper", EXPIRED).lost, "session")
 
-    def test_what_was_refused_is_sent_again(self):
+    def test_a_rejected_request_is_retried(self):
         self.assertEqual(self.call(Failed(BUSY), Failed(BUSY), "done"), "done")
         self.assertEqual(self.sent, 3)
 
-    def test_who_can_wait_waits_until_somebody_has_put_it_right(self):
+    def test_can_wait_retries_a_configuration_error(self):
         with self.assertRaises(Failed):
             self.call(Failed(DENIED), "done")
         self.assertEqual(self.call(Failed(DENIED), "done", can_wait=True), "done")
 
-    def test_what_may_have_been_applied_is_not(self):
-        error = self.gives_up(Failed(LOST), "done")
-        self.assertEqual((error.doubt, error.step.why, error.sends, self.sent), (True, "twice", 1, 1))
+    def test_a_request_in_doubt_is_not_retried(self):
+        error = self.retry_error(Failed(LOST), "done")
+        self.assertEqual((error.in_doubt, error.reason, error.attempts, self.sent), (True, "not_idempotent", 1, 1))
         self.assertEqual((str(error.code), error.__cause__.name), ("zookeeper:-4 CONNECTIONLOSS", LOST))
 
-    def test_but_a_read_is(self):
+    def test_an_idempotent_request_is_retried(self):
         self.assertEqual(self.call(Failed(LOST), "done", idempotent=True), "done")
 
     def test_doubt_outlives_the_last_error(self):
-        error = self.gives_up(Failed(LOST), Failed(EXISTS), guarded=True)
-        self.assertEqual((error.code.effect, error.doubt), ("not_applied", True))
+        error = self.retry_error(Failed(LOST), Failed(EXISTS), guarded=True)
+        self.assertEqual((error.code.effect, error.in_doubt), ("not_applied", True))
 
     def test_a_clear_refusal_is_raised_as_it_is(self):
         for name in MISSING, EXISTS:
@@ -112,21 +112,21 @@ class Decisions(Clock):
     def test_an_unknown_exception_is_raised_as_it_is_unless_something_is_in_doubt(self):
         with self.assertRaises(KeyError):
             self.call(KeyError("x"))
-        error = self.gives_up(Failed(LOST), KeyError("x"), guarded=True)
-        self.assertEqual((error.doubt, error.step.why, type(error.__cause__)), (True, "unlisted", KeyError))
+        error = self.retry_error(Failed(LOST), KeyError("x"), guarded=True)
+        self.assertEqual((error.in_doubt, error.reason, type(error.__cause__)), (True, "unlisted", KeyError))
 
     def test_it_ends_before_the_deadline_and_not_after_the_sleep(self):
         start = self.ms
-        error = self.gives_up(Failed(BUSY), deadline=2.0)
-        self.assertEqual((error.step.why, error.doubt), ("deadline", False))
+        error = self.retry_error(Failed(BUSY), timeout=2.0)
+        self.assertEqual((error.reason, error.in_doubt), ("deadline", False))
         self.assertLessEqual(self.ms, start + 2000)
         self.assertEqual(sum(map(math.ceil, (wait * 1000 for wait in self.waits))), self.ms - start)
 
-    def test_hints(self):
-        self.call(Failed(BUSY), "done", hint=lambda error: 7.0)
+    def test_retry_after(self):
+        self.call(Failed(BUSY), "done", retry_after=lambda error: 7.0)
         self.assertGreaterEqual(sum(self.waits), 7.0)
-        self.assertEqual(self.gives_up(Failed(BUSY), hint=lambda error: math.inf).step.why, "pushback")
-        self.assertEqual(self.gives_up(Failed(BUSY), deadline=60.0, hint=lambda error: 61.0).step.why, "deadline")
+        self.assertEqual(self.retry_error(Failed(BUSY), retry_after=lambda error: math.inf).reason, "pushback")
+        self.assertEqual(self.retry_error(Failed(BUSY), timeout=60.0, retry_after=lambda error: 61.0).reason, "deadline")
 
     def test_it_is_patient_by_default(self):
         """A server that is silent for 20 s, and each try takes a second."""
@@ -141,27 +141,27 @@ class Decisions(Clock):
         self.assertEqual(retry(60, idempotent=True)(read)(), "done")
         self.assertLess(self.sent, 8)
 
-    def test_a_server_is_shared_between_functions(self):
-        server = derrno.Server()
-        with self.assertRaises(GaveUp):
-            retry(2, server=server, of=of, idempotent=True)(self.function(Failed(BUSY)))()
+    def test_functions_can_share_a_throttle(self):
+        throttle = derrno.Throttle()
+        with self.assertRaises(RetryError):
+            retry(2, throttle=throttle, classify_with=classify, idempotent=True)(self.function(Failed(BUSY)))()
         self.sent = 0
-        self.assertEqual(retry(server=server)(self.function("done"))(), "done")
+        self.assertEqual(retry(throttle=throttle)(self.function("done"))(), "done")
 
-    def test_the_hook_and_the_log_say_each_failure(self):
+    def test_the_hook_and_the_log_report_each_retry(self):
         seen = []
-        hook = lambda attempt: seen.append((str(attempt.code), attempt.sends, attempt.step.act))
+        hook = lambda attempt: seen.append((str(attempt.code), attempt.number))
         with self.assertLogs("derrno", "INFO") as logged:
-            self.call(Failed(LOST), "done", idempotent=True, each=hook)
-        self.assertEqual(seen, [("zookeeper:-4 CONNECTIONLOSS", 1, "send")])
-        self.assertIn("try 1: zookeeper:-4 CONNECTIONLOSS; next: send", logged.output[0])
+            self.call(Failed(LOST), "done", idempotent=True, on_retry=hook)
+        self.assertEqual(seen, [("zookeeper:-4 CONNECTIONLOSS", 1)])
+        self.assertIn("attempt 1: zookeeper:-4 CONNECTIONLOSS; next: send", logged.output[0])
 
-    def test_the_last_exception_of_the_client_is_raised_where_one_wants_it(self):
+    def test_reraise(self):
         with self.assertRaises(Failed) as caught:
             self.call(Failed(LOST), reraise=True)
-        self.assertTrue(caught.exception.doubt)
+        self.assertTrue(caught.exception.in_doubt)
 
-    def test_the_sleep_may_be_given_and_may_end_it(self):
+    def test_a_custom_sleep_can_stop_the_loop(self):
         def interrupted(seconds):
             raise InterruptedError
 
@@ -171,50 +171,50 @@ class Decisions(Clock):
 
     def test_a_wait_is_over_when_the_sleep_comes_back(self):
         waits = []
-        self.assertEqual(self.gives_up(Failed(BUSY), deadline=5.0, sleep=waits.append).step.why, "deadline")
+        self.assertEqual(self.retry_error(Failed(BUSY), timeout=5.0, sleep=waits.append).reason, "deadline")
         self.assertTrue(2 < round(sum(waits), 3) <= 5 and len(waits) < 50, waits)
 
 
-class Looks(Clock):
-    def test_it_is_sent_again_only_when_it_is_not_there(self):
-        def look(*args, **kwargs):
+class Verification(Clock):
+    def test_a_request_is_retried_only_if_it_was_not_applied(self):
+        def verify(*args, **kwargs):
             seen.append((args, kwargs, self.ms - start))
             return found.pop(0)
 
-        start, seen, found = self.ms, [], [ABSENT, ABSENT, There("found")]
+        start, seen, found = self.ms, [], [NOT_APPLIED, NOT_APPLIED, Applied("found")]
         function = self.function(Failed(LOST))
-        decorated = retry(look=look, of=of)(function)
+        decorated = retry(verify=verify, classify_with=classify)(function)
         self.assertEqual(decorated("a", b=1), "found")
         self.assertEqual((self.sent, [each[:2] for each in seen]), (2, [(("a",), {"b": 1})] * 3))
         self.assertLess(seen[0][2], 3000)  # a late request may still arrive
         self.assertGreaterEqual(seen[1][2], 3000)
 
-    def test_an_answer_about_our_own_first_try_is_looked_at(self):
-        self.assertEqual(self.call(Failed(LOST), Failed(EXISTS), guarded=True, look=lambda: There("ours")), "ours")
+    def test_a_guarded_write_that_meets_its_own_first_attempt_is_verified(self):
+        self.assertEqual(self.call(Failed(LOST), Failed(EXISTS), guarded=True, verify=lambda: Applied("ours")), "ours")
         with self.assertRaises(Failed):  # somebody else's, and surely so
-            self.call(Failed(LOST), Failed(EXISTS), guarded=True, look=lambda: ABSENT)
+            self.call(Failed(LOST), Failed(EXISTS), guarded=True, verify=lambda: NOT_APPLIED)
         self.assertEqual(self.sent, 3)
 
-    def test_a_look_that_fails_says_nothing(self):
-        looks = [OSError("down"), There("found")]
+    def test_a_verification_that_raises_is_repeated(self):
+        looks = [OSError("down"), Applied("found")]
 
-        def look():
+        def verify():
             found = looks.pop(0)
             if isinstance(found, Exception):
                 raise found
             return found
 
-        self.assertEqual(self.call(Failed(LOST), look=look), "found")
+        self.assertEqual(self.call(Failed(LOST), verify=verify), "found")
         self.assertEqual(self.sent, 1)
 
-    def test_a_look_that_gives_neither_says_nothing(self):
-        error = self.gives_up(Failed(LOST), look=lambda: True)
-        self.assertEqual((error.doubt, self.sent), (True, 1))
-        self.assertIn("the last look gave True", str(error))
+    def test_a_boolean_from_verify_means_unknown(self):
+        error = self.retry_error(Failed(LOST), verify=lambda: True)
+        self.assertEqual((error.in_doubt, self.sent), (True, 1))
+        self.assertIn("the last verification returned True", str(error))
 
 
 class Ends(Clock):
-    def test_what_is_no_exception_passes_at_once(self):
+    def test_a_base_exception_propagates_immediately(self):
         for end in KeyboardInterrupt(), asyncio.CancelledError(), SystemExit():
             with self.assertRaises(type(end)):
                 self.call(Failed(LOST), end, idempotent=True)
@@ -225,7 +225,7 @@ class Ends(Clock):
             for attempt in retry():
                 self.sent += 1
         self.assertEqual(self.sent, 1)
-        with self.assertRaisesRegex(RuntimeError, "one try"):
+        with self.assertRaisesRegex(RuntimeError, "only once"):
             for attempt in retry():
                 with attempt:
                     pass
@@ -235,17 +235,17 @@ class Ends(Clock):
     def test_a_loop(self):
         ends = iter([Failed(BUSY), Failed(BUSY), None])
         left = []
-        for attempt in retry(9.0, of=of):
+        for attempt in retry(9.0, classify_with=classify):
             with attempt:
-                left.append((attempt.left, attempt.sends))
+                left.append((attempt.remaining, attempt.number))
                 if end := next(ends):
                     raise end
                 result = "done"
         self.assertEqual((result, len(left), left[0], left[2][1]), ("done", 3, (9.0, 1), 3))
         self.assertLess(left[2][0], 9.0)
-        for attempt in retry(deadline=None):
+        for attempt in retry(timeout=None):
             with attempt:
-                self.assertIsNone(attempt.left)
+                self.assertIsNone(attempt.remaining)
                 break
 
     def test_a_generator_and_a_hidden_coroutine_are_refused(self):
@@ -261,31 +261,31 @@ class Ends(Clock):
             retry()(lambda: later())()
 
     def test_an_outer_loop_does_not_repeat_what_an_inner_one_gave_up(self):
-        inner = retry(2, of=of)(self.function(Failed(BUSY)))
-        with self.assertRaises(GaveUp) as caught:
+        inner = retry(2, classify_with=classify)(self.function(Failed(BUSY)))
+        with self.assertRaises(RetryError) as caught:
             retry(idempotent=True)(inner)()
-        self.assertEqual((caught.exception.step.why, caught.exception.sends), ("deadline", self.sent))
+        self.assertEqual((caught.exception.reason, caught.exception.attempts), ("deadline", self.sent))
 
     def test_it_is_pickled(self):
-        error = self.gives_up(Failed(LOST))
+        error = self.retry_error(Failed(LOST))
         again = pickle.loads(pickle.dumps(error))
-        self.assertEqual((str(again), again.step, again.code), (str(error), error.step, error.code))
+        self.assertEqual((str(again), again.reason, again.code), (str(error), error.reason, error.code))
 
 
-class Prepares(Clock):
-    def test_what_is_lost_is_replaced_before_the_next_try(self):
-        steps = []
-        self.assertEqual(self.call(Failed(EXPIRED), "done", idempotent=True, prepare=steps.append), "done")
-        self.assertEqual([(step.act, step.lost) for step in steps], [("send", "session")])
+class Reconnecting(Clock):
+    def test_reconnect_runs_before_the_next_attempt(self):
+        replaced = []
+        self.assertEqual(self.call(Failed(EXPIRED), "done", idempotent=True, reconnect=replaced.append), "done")
+        self.assertEqual(replaced, ["session"])
 
-    def test_also_where_the_advice_is_no_more_than_to_wait(self):
-        code, steps = derrno.from_error("dqlitepy", "ClusterQuorumLostError"), []
+    def test_reconnect_also_runs_after_backoff_advice(self):
+        code, replaced = derrno.from_error("dqlitepy", "ClusterQuorumLostError"), []
         self.assertEqual((code.advice, code.lost), ("backoff", "session"))
-        self.call(Failed(BUSY), "done", of=lambda error: code, idempotent=True, prepare=steps.append)
-        self.assertEqual([(step.act, step.lost) for step in steps], [("send", "session")])
+        self.call(Failed(BUSY), "done", classify_with=lambda error: code, idempotent=True, reconnect=replaced.append)
+        self.assertEqual(replaced, ["session"])
 
     def test_without_it_the_request_ends_and_the_error_is_not_hidden(self):
-        with self.assertRaises((Failed, GaveUp)) as caught:
+        with self.assertRaises((Failed, RetryError)) as caught:
             self.call(Failed(EXPIRED), "done", idempotent=True)
         error = caught.exception
         self.assertEqual(getattr(error, "name", "") or error.__cause__.name, EXPIRED)
@@ -294,25 +294,25 @@ class Prepares(Clock):
     def test_it_may_fail_for_some_time(self):
         ends = [Failed(BUSY), Failed(BUSY), None]
 
-        def prepare(step):
+        def reconnect(lost):
             if end := ends.pop(0):
                 raise end
 
-        self.assertEqual(self.call(Failed(EXPIRED), "done", idempotent=True, prepare=prepare), "done")
+        self.assertEqual(self.call(Failed(EXPIRED), "done", idempotent=True, reconnect=reconnect), "done")
         self.assertEqual((ends, self.sent), ([], 2))
 
-    def test_but_not_for_ever_and_not_with_what_no_repeat_helps(self):
-        def prepare(step):
+    def test_a_failing_reconnect_stops_at_the_deadline_or_at_a_bug(self):
+        def reconnect(lost):
             raise error
 
         error, start = Failed(BUSY), self.ms
-        ended = self.gives_up(Failed(EXPIRED), "done", idempotent=True, prepare=prepare, deadline=5.0)
-        self.assertEqual((ended.step.why, self.sent), ("deadline", 1))
+        ended = self.retry_error(Failed(EXPIRED), "done", idempotent=True, reconnect=reconnect, timeout=5.0)
+        self.assertEqual((ended.reason, self.sent), ("deadline", 1))
         self.assertLessEqual(self.ms, start + 5000)
         error = TypeError("a defect")
-        ended = self.gives_up(Failed(EXPIRED), "done", idempotent=True, prepare=prepare)
+        ended = self.retry_error(Failed(EXPIRED), "done", idempotent=True, reconnect=reconnect)
         self.assertIs(ended.__cause__, error)
-        self.assertEqual(ended.step.act, "in_doubt")
+        self.assertEqual(ended.outcome, "in_doubt")
 
 
 class Coroutines(Clock):
@@ -322,37 +322,37 @@ class Coroutines(Clock):
     def test_a_coroutine_function(self):
         send = self.function(Failed(LOST), Failed(BUSY), "done")
 
-        @retry(of=of, guarded=True)
+        @retry(classify_with=classify, guarded=True)
         async def write(name):
             return send(name)
 
         self.assertEqual(self.run_async(write("x")), "done")
         self.assertEqual(self.sent, 3)
 
-    def test_look_and_prepare_may_be_coroutines(self):
-        steps = []
+    def test_verify_and_reconnect_may_be_coroutines(self):
+        replaced = []
 
-        async def look(name):
-            if not steps:
+        async def verify(name):
+            if not replaced:
                 raise OSError("down")
-            return There(name)
+            return Applied(name)
 
-        async def prepare(step):
-            steps.append(step.act)
+        async def reconnect(lost):
+            replaced.append(lost)
 
-        @retry(of=of, look=look, prepare=prepare)
+        @retry(classify_with=classify, verify=verify, reconnect=reconnect)
         async def write(name):
             self.sent += 1
             raise Failed(LOST)
 
         self.assertEqual(self.run_async(write("x")), "x")
-        self.assertEqual((self.sent, steps[0]), (1, "look"))
+        self.assertEqual((self.sent, replaced[0]), (1, "link"))
 
     def test_a_loop(self):
         send = self.function(Failed(BUSY), "done")
 
         async def main():
-            async for attempt in retry(of=of):
+            async for attempt in retry(classify_with=classify):
                 with attempt:
                     return send()
 
@@ -377,21 +377,107 @@ class Coroutines(Clock):
         self.assertEqual(self.sent, 1)
 
 
-class Chance(unittest.TestCase):
+class Misuse(Clock):
+    """However a loop is nested or left, the throttle must not block a healthy server."""
+
+    def after_one_reset(self):
+        """Returns a decorator whose throttle has room for one attempt."""
+        decorator = retry(30, idempotent=True)
+        decorator(self.function(ConnectionResetError(104, "reset"), "done"))()
+        return decorator
+
+    def assert_sent_within_a_second(self, decorator):
+        start = self.ms
+        self.assertLessEqual(decorator(lambda: self.ms)() - start, 1000)
+
+    def test_recursive_calls(self):
+        decorator = self.after_one_reset()
+
+        @decorator
+        def descend(depth, called_at):
+            self.assertLessEqual(self.ms - called_at, 1000)
+            return depth and descend(depth - 1, self.ms)
+
+        descend(20, self.ms)
+        start = self.ms
+        descend(20, self.ms)
+        self.assertEqual(self.ms, start, "the throttle has recovered")
+
+    def test_a_nested_call_that_fails_once(self):
+        decorator, start = retry(30, idempotent=True), self.ms
+        inner = decorator(self.function(ConnectionResetError(104, "reset"), "done"))
+        self.assertEqual(decorator(inner)(), "done")
+        self.assertLessEqual(self.ms - start, 1000)
+
+    def test_leaving_a_loop_frees_its_slot(self):
+        def by_break():
+            for attempt in decorator:
+                break
+
+        def by_exception():
+            with self.assertRaises(KeyError):
+                for attempt in decorator:
+                    raise KeyError
+
+        def by_interrupt():
+            with self.assertRaises(KeyboardInterrupt):
+                decorator(self.function(KeyboardInterrupt()))()
+
+        for leave in by_break, by_exception, by_interrupt:
+            decorator = self.after_one_reset()
+            leave()
+            start = self.ms
+            self.assertEqual(decorator(lambda: self.ms)(), start, leave.__name__)
+
+    def test_iterators_that_are_never_finished(self):
+        decorator = self.after_one_reset()
+        leaked = [iter(decorator) for _ in range(50)]
+        for iterator in leaked:
+            next(iterator)
+            self.assert_sent_within_a_second(decorator)
+
+    def test_an_outer_loop_keeps_the_doubt_of_an_inner_one(self):
+        inner = retry(guarded=True, reraise=True, classify_with=classify)(self.function(Failed(LOST), Failed(DENIED)))
+        with self.assertRaises(RetryError) as caught:
+            retry(can_wait=True, classify_with=classify)(inner)()
+        self.assertEqual((caught.exception.outcome, self.sent), ("in_doubt", 2))
+
+    def test_any_failure_of_a_non_atomic_request_is_in_doubt(self):
+        for name in BUSY, MISSING:
+            self.assertEqual((self.retry_error(Failed(name), "done", non_atomic=True).outcome, self.sent), ("in_doubt", 1))
+        self.assertFalse(classify(Failed(BUSY)).may_retry(non_atomic=True))
+
+    def test_odd_timeouts(self):
+        for timeout in 0, -1, math.inf:
+            self.assertEqual(self.call("done", timeout=timeout), "done")
+        with self.assertRaises(ValueError):
+            self.call("done", timeout=math.nan)
+
+    def test_cancel_on(self):
+        event = threading.Event()
+        error = self.retry_error(Failed(LOST), idempotent=True, cancel_on=event, on_retry=lambda attempt: event.set())
+        self.assertEqual((error.outcome, error.reason, self.sent), ("in_doubt", "cancelled", 1))
+
+    def test_a_success_draws_no_random_number(self):
+        with mock.patch.object(_retry, "_random", side_effect=AssertionError):
+            self.assertEqual(self.call("done"), "done")
+
+
+class Randomness(unittest.TestCase):
     def test_a_program_that_seeds_its_random_numbers_does_not_seed_these(self):
         def chances():
             random.seed(0)
-            return [_retry._chance() for _ in range(4)]
+            return [_retry._random() for _ in range(4)]
 
         self.assertNotEqual(chances(), chances())
 
 
 class Threads(unittest.TestCase):
-    def test_many_threads_share_one_server(self):
+    def test_many_threads_share_one_throttle(self):
         """Nobody is locked out, and no place is lost."""
-        server, done = derrno.Server(), []
+        throttle, done = derrno.Throttle(), []
 
-        @retry(server=server)
+        @retry(throttle=throttle)
         def work():
             done.append(1)
 
@@ -404,7 +490,7 @@ class Threads(unittest.TestCase):
             thread.start()
         for thread in threads:
             thread.join()
-        self.assertEqual((len(done), server.pause), (4000, 0))
+        self.assertEqual((len(done), throttle.pause), (4000, 0))
 
 
 unittest.main(verbosity=0)

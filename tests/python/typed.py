@@ -3,7 +3,7 @@
 import sqlite3
 
 import derrno
-from derrno import ABSENT, Absent, Code, GaveUp, There, retry, wire
+from derrno import NOT_APPLIED, Applied, Code, NotApplied, RetryError, retry, wire
 
 code: Code = derrno.from_error(ValueError())
 if code.kind == "not_found" and code.advice == "backoff" or code.lost == "session":
@@ -15,20 +15,20 @@ code.may_retry(True)  # wrong
 code.native = 5  # wrong
 
 
-def found(path: str) -> There[int] | Absent:
-    return There(5) if path else ABSENT
+def found(path: str) -> Applied[int] | NotApplied:
+    return Applied(5) if path else NOT_APPLIED
 
 
 def hit(path: str) -> bool:
     return bool(path)
 
 
-@retry(deadline=5, look=found, server=derrno.Server(), each=lambda attempt: attempt.sends)
+@retry(timeout=5, verify=found, throttle=derrno.Throttle(), on_retry=lambda attempt: attempt.number)
 def create(path: str) -> int:
     return len(path)
 
 
-@retry(look=hit)  # wrong
+@retry(verify=hit)  # wrong
 def make(path: str) -> int:
     return len(path)
 
@@ -39,12 +39,12 @@ async def read(path: str) -> bytes:
 
 
 async def use() -> bytes:
-    async for attempt in retry(deadline=None, hint=lambda error: 1.0):
+    async for attempt in retry(timeout=None, retry_after=lambda error: 1.0):
         with attempt:
-            left: float | None = attempt.left
-    for attempt in retry(prepare=lambda step: step.lost):
+            left: float | None = attempt.remaining
+    for attempt in retry(reconnect=lambda lost: lost.upper()):
         with attempt as same:
-            sends: int = same.sends
+            count: int = same.number
     create(5)  # wrong
     text: str = create("x")  # wrong
     read("x").upper()  # wrong
@@ -53,9 +53,9 @@ async def use() -> bytes:
 
 try:
     create("x")
-except GaveUp as error:
-    doubt: bool = error.doubt
-    why: str = error.step.why
+except RetryError as error:
+    doubt: bool = error.in_doubt
+    why: str = error.reason
 except sqlite3.Error as error:
     pass
 for decoded in wire.zookeeper("reply", b""), wire.fauna(503, b"{}"):

@@ -4,6 +4,7 @@
 //! [`rivals`] the rivals, and [`once`] a small world of its own for single writes. All luck has a seed, and no
 //! function of the machine's mathematics library is used, so that a run gives the same on every machine.
 
+pub mod failover;
 pub mod few;
 pub mod heldout;
 pub mod herd;

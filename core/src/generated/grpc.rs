@@ -30,7 +30,7 @@
 //! transaction of a service that has some. A stream ends with any status.
 //!
 //! Waits: the trailer `grpc-retry-pushback-ms` is a hint for the retry engine, by
-//! [`retry::hint::grpc_pushback`](crate::retry::hint::grpc_pushback).
+//! [`retry::retry_after::grpc`](crate::retry::retry_after::grpc).
 
 use crate::table::generated::*;
 

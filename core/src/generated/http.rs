@@ -28,7 +28,7 @@
 //! reads `Connection: close`. Cookies and logins are the program's own.
 //!
 //! Waits: the header `Retry-After`, of 429, 503, 529 and at times 413, is a hint for the retry engine, by
-//! [`retry::hint::retry_after`](crate::retry::hint::retry_after). It does not say that nothing was applied.
+//! [`retry::retry_after::http`](crate::retry::retry_after::http). It does not say that nothing was applied.
 
 use crate::table::generated::*;
 

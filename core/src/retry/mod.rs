@@ -1,8 +1,8 @@
-//! From a failure to the next try, until a deadline: the result is *done*, *failed*, or *in doubt*.
+//! Retries a request until a deadline, and reports whether it is *done*, *failed* or *in doubt*.
 //!
 //! ```
 //! # #[cfg(feature = "std")] {
-//! # use derrno::{Code, zookeeper};
+//! # use derrno::Code;
 //! # fn delete(_: &str) -> Result<(), Code> { Ok(()) }
 //! use std::time::Duration;
 //!
@@ -13,249 +13,235 @@
 //! # }
 //! ```
 //!
-//! Two things go in: how long it may take, and what only the caller knows of the request, its [`Situation`]. All else
-//! follows from the code of the error. *In doubt* means that the request may have been applied: say so to your user, and
-//! do not send it again before you have looked.
+//! You supply a timeout and a [`Situation`](crate::Situation), which says whether the request is safe to repeat.
+//! Everything else follows from the error code. *In doubt* means that the request may have been applied: tell your user,
+//! and do not send it again without checking.
 //!
-//! # Worked example
+//! Doubt belongs to the request, not to the last error. If the first attempt times out and the second is rejected, the
+//! first may still have been applied, and the outcome is in doubt.
 //!
-//! A program adds 1 to a counter. The answer to the first try is lost: ZooKeeper says `CONNECTIONLOSS`. Nobody can know
-//! from that whether the counter has grown.
+//! The loop is `Retry`. It needs the feature `std`, or `embedded-hal-async` on a device. Requests to one server should
+//! share a `Throttle`; see [`ThrottleState`] for how long they wait. `docs/RETRY.md` in the repository is the guide.
 //!
-//! | the program says | what happens |
-//! | --- | --- |
-//! | nothing, [`PLAIN`](Situation::PLAIN) | it ends at once, *in doubt*: a second try could add 1 twice |
-//! | [`IDEMPOTENT`](Situation::IDEMPOTENT) (of "set to 7", not of "add 1") | it is sent again until it succeeds |
-//! | [`GUARDED`](Situation::GUARDED): "set to 7 if the version is 3" | it is sent again: it cannot take effect twice |
-//! | [`DEDUP`](Situation::DEDUP): the message has an id | it is sent again while the server surely remembers the id, 117 s |
-//! | [`CAN_LOOK`](Situation::CAN_LOOK) | the program reads the counter. Only if it has not grown after 3 s, when nothing can arrive late, it sends again |
+//! # Without the loop
 //!
-//! **The doubt belongs to the request, not to the last error.** If the second try is told *busy*, the first one may have
-//! been applied all the same, and the result stays *in doubt*.
-//!
-//! # One state for each server
-//!
-//! How long to wait follows from what the requests to a server have met: see [`Server`]. There is nothing to choose. A
-//! program with many requests to one server keeps one [`Server`] for them; without it, each request learns for itself, and
-//! thousands of such clients can keep a server from coming back.
-//!
-//! # Step by step
-//!
-//! `derrno::retry` needs the feature `std`. Beneath it are two small states, for firmware, event loops, and all
-//! who want to hold every state in their own hands: a [`Request`] for each operation and a [`Server`]. There is no clock,
-//! no random source, no heap and no lock: the caller hands in `now`, monotonic milliseconds that may wrap, and `random`,
-//! the result of any `rand()`.
+//! The loop drives two small states, which an event loop or firmware can also use directly: a [`Request`] for each
+//! operation and a [`ThrottleState`] for each server. They use no clock, heap or lock.
 //!
 //! ```
 //! # fn now() -> u32 { 0 }
 //! # fn random() -> u32 { 0 }
 //! # fn sleep(_: u32) {}
 //! # fn create() -> i32 { 0 }
-//! # fn read_back() -> Found { Found::THERE }
-//! use derrno::retry::{Act, Found, Request, Server, Step};
+//! # fn read_back() -> Verification { Verification::Applied(()) }
+//! use derrno::retry::{Outcome, Request, Step, ThrottleState, Verification};
 //! use derrno::{Situation, zookeeper};
 //!
-//! fn create_once(server: &mut Server) -> Step {
-//!     let mut r = Request::new(now(), 30_000, Situation::GUARDED | Situation::CAN_LOOK);
+//! fn create_once(throttle: &mut ThrottleState) -> Outcome {
+//!     let mut request = Request::new(now(), 30_000, Situation::GUARDED).with_verify();
 //!     loop {
-//!         let step = r.next(server, now(), random());
-//!         match step.act() {
-//!             Act::SEND => r.got(server, zookeeper::classify(create()), 0, now(), random()),
-//!             Act::LOOK => r.looked(server, read_back(), now(), random()),
-//!             Act::WAIT => sleep(step.ms()),
-//!             _ => return step, // done, failed, in doubt
+//!         match request.poll(throttle, now()) {
+//!             Step::Send | Step::Redo => {
+//!                 let verdict = zookeeper::classify(create());
+//!                 request.report(throttle, verdict, 0, now(), random());
+//!             }
+//!             Step::Verify => request.report_verification(read_back(), now(), random()),
+//!             Step::Wait(ms) => sleep(ms),
+//!             Step::Finished(outcome) => return outcome,
 //!         }
 //!     }
 //! }
-//! # assert_eq!(create_once(&mut Server::NEW).act(), Act::DONE);
+//! # assert_eq!(create_once(&mut ThrottleState::new()), Outcome::Done);
 //! ```
 //!
-//! # The decision, in its order
+//! # How a result is handled
 //!
-//! 1. The server's state is told what the answer says of the server.
-//! 2. Applied, or no failure: done. (After refusals only, a "duplicate" of a request with an id is looked for.)
-//! 3. An effect that is not surely "not applied" puts the request in doubt, until a look finds nothing.
-//! 4. An unlisted code ends it.
-//! 5. The advice is followed. Where it says that no repeat helps, it ends, unless the answer can be about our own earlier
-//!    try in doubt and the caller can look. (*fix_config* is repeated for who [can wait](Situation::CAN_WAIT).) A
-//!    transaction that is gone is never gone on with: it is run again from its start, or it ends.
-//! 6. A session or a handle is lost and the caller cannot replace it: it ends.
-//! 7. In doubt, and a second run could do harm: it looks, or it ends.
-//! 8. What would come at or after the deadline ends now.
+//! 1. A code that means "call again to continue" is not a result. The same call is made again after 1 to 32 ms.
+//! 2. The throttle records what the response says about the server.
+//! 3. A success, or an error that says the request was already applied, ends it as done.
+//! 4. Any effect other than "not applied" puts the request in doubt, until it is verified or succeeds.
+//! 5. An unlisted code stops the request.
+//! 6. So does advice that rules out a retry, unless an earlier attempt may have caused the error and the caller can
+//!    verify that. A lost transaction is redone from its start or not at all.
+//! 7. A lost session stops the request, unless the caller can renew it.
+//! 8. If the request is in doubt and a retry could apply it twice, it is verified first, or it stops.
+//! 9. If the next step would come at or after the deadline, the request stops now.
 
-pub mod hint;
+#[cfg(any(feature = "std", feature = "embedded-hal-async"))]
+mod clock;
+#[cfg(any(feature = "std", feature = "embedded-hal-async"))]
+mod error;
 mod request;
-#[cfg(feature = "std")]
+pub mod retry_after;
+#[cfg(any(feature = "std", feature = "embedded-hal-async"))]
 mod run;
-mod server;
+#[cfg(any(feature = "std", feature = "embedded-hal-async"))]
+mod shared;
+mod throttle;
 
-pub use crate::manner::{Manner, Says};
-#[allow(unused_imports)] // for the documentation
-use crate::vocabulary::Situation;
-use crate::vocabulary::{Lost, vocabulary};
+use core::fmt;
+
+#[cfg(feature = "embedded-hal-async")]
+pub use clock::DelayClock;
 pub use request::Request;
 #[cfg(feature = "std")]
-pub use run::{GaveUp, Got, Retry, Try, retry};
-pub use server::Server;
+pub use run::retry;
+pub use throttle::ThrottleState;
+#[cfg(any(feature = "std", feature = "embedded-hal-async"))]
+pub use {
+    clock::Clock,
+    error::{Classify, Failure, RetryError},
+    run::{Attempt, Retry},
+    shared::Throttle,
+};
 
-vocabulary! {
-    /// What to do now, or how it ended.
-    Act 3 {
-        /// The end: it is applied.
-        0 DONE "done"
-        /// The end: it surely was not applied.
-        1 FAILED "failed"
-        /// The end: it failed, and it may have been applied all the same.
-        2 IN_DOUBT "in_doubt"
-        /// Wait for [`Step::ms`], then ask again.
-        3 WAIT "wait"
-        /// Send the request.
-        4 SEND "send"
-        /// Run the whole transaction from its start.
-        5 REDO "redo"
-        /// Find out whether it is applied.
-        6 LOOK "look"
-    }
+pub use crate::health::Health;
 
-    /// Why it ended without success.
-    Why 3 {
-        /// It did not.
-        0 NONE "none"
-        /// The answer says that no repeat helps.
-        1 ANSWER "answer"
-        /// Nothing is known of the code.
-        2 UNLISTED "unlisted"
-        /// A second run could do it twice.
-        3 TWICE "twice"
-        /// Time is up, or would be before the next try.
-        4 DEADLINE "deadline"
-        /// The server asked not to be tried again.
-        5 PUSHBACK "pushback"
-        /// A session or handle is lost ([`Step::lost`]), and the caller did not say that it replaces it
-        /// ([`CAN_RENEW`](Situation::CAN_RENEW)).
-        6 LOST "lost"
-        /// The caller has [stopped](Request::stop) it.
-        7 STOPPED "stopped"
-    }
+/// The timeout of a [`Request`] that has no deadline.
+pub const NO_TIMEOUT: u32 = u32::MAX;
 
-    /// What a look found.
-    Found 2 {
-        /// It is not there.
-        0 ABSENT "absent"
-        /// It is there, and it is ours.
-        1 THERE "there"
-        /// The look failed.
-        2 UNKNOWN "unknown"
+/// What the caller should do next; see [`Request::poll`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[cfg_attr(feature = "defmt", derive(defmt::Format))]
+pub enum Step {
+    /// Send the request, and report the result.
+    Send,
+    /// Run the whole transaction from its start, and report the result. This needs
+    /// [`CAN_REDO`](crate::Situation::CAN_REDO).
+    Redo,
+    /// Check whether the request was applied, and report that. This needs [`Request::with_verify`].
+    Verify,
+    /// Poll again after this many milliseconds, which is at least 1. Polling earlier is harmless.
+    Wait(u32),
+    /// The request has finished.
+    Finished(Outcome),
+}
+
+/// How a request ended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[cfg_attr(feature = "defmt", derive(defmt::Format))]
+#[repr(u8)]
+pub enum Outcome {
+    /// The request was applied.
+    Done = 1,
+    /// The request was certainly not applied.
+    Failed = 2,
+    /// The request may have been applied.
+    InDoubt = 3,
+}
+
+impl Outcome {
+    /// Returns `"done"`, `"failed"` or `"in_doubt"`.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Outcome::Done => "done",
+            Outcome::Failed => "failed",
+            Outcome::InDoubt => "in_doubt",
+        }
     }
 }
 
-/// The longest pause, in milliseconds: with the way to the server it is half a minute.
-const LONGEST: u32 = 29_900;
+impl fmt::Display for Outcome {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.pad(if *self == Outcome::InDoubt { "in doubt" } else { self.name() })
+    }
+}
 
-/// What to do now, in one word.
+/// Why a request stopped without being done.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[cfg_attr(feature = "defmt", derive(defmt::Format))]
+#[non_exhaustive]
+#[repr(u8)]
+pub enum StopReason {
+    /// Retrying would not fix the error.
+    NotRetryable = 1,
+    /// The error code is not in the table.
+    Unlisted = 2,
+    /// A retry could apply the request twice.
+    NotIdempotent = 3,
+    /// The deadline has passed, or would pass before the next attempt.
+    Deadline = 4,
+    /// The server asked the client not to retry.
+    Pushback = 5,
+    /// A session or handle was lost, and the caller did not set [`CAN_RENEW`](crate::Situation::CAN_RENEW).
+    SessionLost = 6,
+    /// The caller cancelled the request.
+    Cancelled = 7,
+    /// A result was reported when no attempt was in flight.
+    Misuse = 8,
+}
+
+impl StopReason {
+    /// Returns the reason whose discriminant is `number`, if there is one.
+    #[must_use]
+    pub const fn from_number(number: u8) -> Option<StopReason> {
+        Some(match number {
+            1 => StopReason::NotRetryable,
+            2 => StopReason::Unlisted,
+            3 => StopReason::NotIdempotent,
+            4 => StopReason::Deadline,
+            5 => StopReason::Pushback,
+            6 => StopReason::SessionLost,
+            7 => StopReason::Cancelled,
+            8 => StopReason::Misuse,
+            _ => return None,
+        })
+    }
+
+    /// Returns the name in snake case, such as `"not_idempotent"`.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            StopReason::NotRetryable => "not_retryable",
+            StopReason::Unlisted => "unlisted",
+            StopReason::NotIdempotent => "not_idempotent",
+            StopReason::Deadline => "deadline",
+            StopReason::Pushback => "pushback",
+            StopReason::SessionLost => "session_lost",
+            StopReason::Cancelled => "cancelled",
+            StopReason::Misuse => "misuse",
+        }
+    }
+}
+
+impl fmt::Display for StopReason {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.pad(match self {
+            StopReason::NotRetryable => "the error is not retryable",
+            StopReason::Unlisted => "the error code is unknown",
+            StopReason::NotIdempotent => "a retry could apply it twice",
+            StopReason::Deadline => "the deadline was reached",
+            StopReason::Pushback => "the server asked not to retry",
+            StopReason::SessionLost => "the session or handle was lost",
+            StopReason::Cancelled => "it was cancelled",
+            StopReason::Misuse => "a result was reported without an attempt",
+        })
+    }
+}
+
+/// The result of checking whether a request that is in doubt was applied.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[cfg_attr(feature = "defmt", derive(defmt::Format))]
+pub enum Verification<T = ()> {
+    /// The check failed or was inconclusive. It is repeated after a backoff.
+    Unknown,
+    /// This request, not another client's, was applied. The loop returns the value.
+    Applied(T),
+    /// No part of the request was applied. The read must be authoritative: a stale replica can cause a duplicate write.
+    NotApplied,
+}
+
+/// Maps `random` to a number below `n`, or to 0 if `n` is 0. It is enough for the low 15 bits to be random.
 ///
-/// | bits | field |
-/// | --- | --- |
-/// | 0..22 | [`ms`](Step::ms) |
-/// | 23..25 | [`Act`] |
-/// | 26..28 | [`Why`] |
-/// | 29..31 | [`Lost`] |
-#[derive(Clone, Copy, PartialEq, Eq, Hash)]
-#[repr(transparent)]
-pub struct Step(u32);
-
-impl Step {
-    const MOST_MS: u32 = (1 << 23) - 1;
-
-    const fn new(act: Act, why: Why, lost: Lost) -> Step {
-        Step((act.number() as u32) << 23 | (why.number() as u32) << 26 | (lost.number() as u32) << 29)
-    }
-
-    const fn wait(ms: u32) -> Step {
-        Step((Act::WAIT.number() as u32) << 23 | if ms > Step::MOST_MS { Step::MOST_MS } else { ms })
-    }
-
-    /// The word.
-    #[must_use]
-    pub const fn bits(self) -> u32 {
-        self.0
-    }
-
-    /// The step of a word. Every word is valid.
-    #[must_use]
-    pub const fn from_bits(bits: u32) -> Step {
-        Step(bits)
-    }
-
-    /// What to do.
-    #[must_use]
-    pub const fn act(self) -> Act {
-        Act::from_number((self.0 >> 23) as u8)
-    }
-
-    /// Whether it is over: done, failed or in doubt.
-    #[must_use]
-    pub const fn is_end(self) -> bool {
-        self.act().number() < Act::WAIT.number()
-    }
-
-    /// Why it ended without success.
-    #[must_use]
-    pub const fn why(self) -> Why {
-        Why::from_number((self.0 >> 26) as u8)
-    }
-
-    /// How long to wait, in milliseconds; 0 for any other act, so that a loop may always sleep. A wait of more than
-    /// 2 hours 19 minutes comes in parts.
-    #[must_use]
-    pub const fn ms(self) -> u32 {
-        self.0 & Step::MOST_MS
-    }
-
-    /// What the last failure has cost, and is to be replaced before the request is sent again.
-    #[must_use]
-    pub const fn lost(self) -> Lost {
-        Lost::from_number((self.0 >> 29) as u8)
-    }
-}
-
-impl core::fmt::Display for Step {
-    fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
-        match self.act() {
-            Act::WAIT => write!(f, "wait {} ms", self.ms())?,
-            Act::IN_DOUBT => f.write_str("in doubt: it may have been applied")?,
-            act => write!(f, "{act}")?,
-        }
-        match self.why() {
-            Why::NONE => {}
-            Why::LOST => return write!(f, "; {} lost", self.lost()),
-            Why::TWICE => f.write_str("; a repeat could do it twice")?,
-            why => write!(f, "; {why}")?,
-        }
-        if self.lost().number() == Lost::NOTHING.number() {
-            Ok(())
-        } else {
-            write!(f, ", {} lost", self.lost())
-        }
-    }
-}
-
-impl core::fmt::Debug for Step {
-    fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
-        write!(f, "Step({:#010x} {self})", self.0)
-    }
-}
-
-/// A number below `n`, or 0 for 0, by any number that a `rand()` gives, even if only its low 15 bits are random.
-///
-/// Two products of 16 bits, because a Cortex-M0 has no product of 64.
+/// This uses two 16-bit products because a Cortex-M0 has no 64-bit multiplication.
 #[cfg_attr(not(target_pointer_width = "64"), inline(never))]
-fn part(random: u32, n: u32) -> u32 {
-    let chance = random.wrapping_mul(0x9e37_79b1) >> 16;
-    (n >> 16) * chance + (((n & 0xffff) * chance) >> 16)
+fn jitter(random: u32, n: u32) -> u32 {
+    let fraction = random.wrapping_mul(0x9e37_79b1) >> 16;
+    (n >> 16) * fraction + (((n & 0xffff) * fraction) >> 16)
 }
 
-/// The time from now to then; 0 if that is over.
+/// Returns the time from `now` to `then`, or 0 if `then` has passed.
 const fn until(then: u32, now: u32) -> u32 {
     let left = then.wrapping_sub(now);
     if left > i32::MAX as u32 { 0 } else { left }

@@ -1,366 +1,576 @@
-//! One logical operation, from its first send to its end.
+//! The state machine of one request, from its first attempt to its outcome.
 
-use super::server::Server;
-use super::{Act, Found, LONGEST, Step, Why, part, until};
+use super::retry_after::NEVER;
+use super::throttle::{Applicant, FAILOVER_MS, Incident, MAX_HOLD_MS, ThrottleState};
+use super::{NO_TIMEOUT, Outcome, Step, StopReason, Verification, jitter, until};
+use crate::health::Health;
 use crate::kind::Kind;
-use crate::manner::{Manner, Says};
 use crate::verdict::Verdict;
 use crate::vocabulary::{Advice, Effect, Lost, Situation};
 
-/// A send may have been applied.
-const DOUBT: u8 = 1;
-/// There is a deadline.
-const DEADLINE: u8 = 2;
-/// A send or a look is out.
-const OUT: u8 = 4;
-/// The one repeat without a wait has been given.
-const AT_ONCE: u8 = 8;
-/// Nobody else tells the server's state anything.
-const ALONE: u8 = 16;
+/// The longest timeout and the longest wait: half the range of the clock, less a minute in case it steps back.
+const MAX_TIMEOUT_MS: u32 = i32::MAX as u32 - 0xffff;
+/// How long after an attempt has failed it may still reach the server and be applied.
+const LATE_ARRIVAL_MS: u32 = 3_000;
+/// How long a [`Situation::DEDUP`] request may be resent: servers remember an ID for two minutes.
+const DEDUP_MS: u32 = 120_000 - LATE_ARRIVAL_MS;
+/// A timeout below this is short: waits are limited to an eighth of it.
+const SHORT_TIMEOUT_MS: u32 = 4_000;
+/// The longest pause while a cluster that responds "not the leader" may be holding an election.
+const ELECTION_PROBE_MS: u32 = 400;
+/// The wait that `poll` returns while a result is outstanding.
+const IN_FLIGHT_WAIT_MS: u32 = 1_000;
 
-const IDEMPOTENT: u8 = Situation::IDEMPOTENT.bits();
-const IN_TRANSACTION: u8 = Situation::IN_TRANSACTION.bits();
-const GUARDED: u8 = Situation::GUARDED.bits();
-const DEDUP: u8 = Situation::DEDUP.bits();
-const CAN_LOOK: u8 = Situation::CAN_LOOK.bits();
-const CAN_REDO: u8 = Situation::CAN_REDO.bits();
-const CAN_RENEW: u8 = Situation::CAN_RENEW.bits();
-const CAN_WAIT: u8 = Situation::CAN_WAIT.bits();
+// What the request does next. These are integers, not an enum, because C owns the memory; any other value is finished.
+const FINISHED: u8 = 0;
+const SEND: u8 = 1;
+const REDO: u8 = 2;
+const VERIFY: u8 = 3;
+const CONTINUE: u8 = 4;
 
-/// The longest timeout: a little less than half of all ticks, so that a clock may go back a minute.
-const LONGEST_TIMEOUT: u32 = i32::MAX as u32 - 0xffff;
-/// How late a request may still arrive: that it is not there counts from this time after the last send on.
-const SETTLE: u32 = 3_000;
-/// How long a server remembers an id, without the time that a late request may take.
-const REMEMBERED: u32 = 120_000 - SETTLE;
+// Flags.
+/// The request is known to be applied.
+const APPLIED: u8 = 1;
+/// A completed attempt may have been applied.
+const IN_DOUBT: u8 = 2;
+/// An attempt or a verification has started and has not been reported.
+const IN_FLIGHT: u8 = 4;
+/// The one retry without a wait has been used.
+const RETRIED_AT_ONCE: u8 = 8;
+/// No other request uses the throttle.
+const UNSHARED: u8 = 16;
+/// The caller can verify whether the request was applied.
+const CAN_VERIFY: u8 = 32;
 
-/// What became of one logical operation so far: 24 bytes, one for each.
+/// The state machine of one request. It has no clock, lock or source of randomness of its own.
 ///
-/// [`next`](Request::next) says what to do, the other functions are told what happened.
+/// Call [`poll`](Self::poll) to learn what to do, and report each result exactly once. `now` is a monotonic time in
+/// milliseconds that may wrap. `random` is any random number with at least 15 random low bits; it is not used after a
+/// success. Pass the same [`ThrottleState`] to every call. See the [module documentation](super) for an example.
+///
+/// Every bit pattern is valid, and all-zero bytes are a request that has failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(C)]
 pub struct Request {
-    deadline: u32,
-    /// The next turn is not before.
-    until: u32,
-    /// At or before the first send of those that are in doubt.
-    first: u32,
-    /// When it was last sent.
-    last: u32,
-    /// The next turn, or the end.
-    act: Act,
-    why: Why,
-    /// What the last failure has cost.
-    lost: Lost,
-    sent: u8,
-    situation: u8,
+    created_at: u32,
+    timeout_ms: u32,
+    /// The earliest time for the next step.
+    ready_at: u32,
+    /// When the latest attempt or verification started.
+    started_at: u32,
+    /// When the first attempt that is still in doubt started.
+    first_doubt_at: u32,
+    /// When the latest attempt that is in doubt was reported.
+    last_doubt_at: u32,
+    attempts: u32,
+    phase: u8,
     flags: u8,
-    /// The server's, when it was last sent.
+    situation: Situation,
+    /// A [`StopReason`], or 0.
+    stop_reason: u8,
+    lost: Lost,
+    /// The throttle's epoch when the latest attempt started.
     epoch: u8,
-    spare: u8,
+    /// How many verifications have been inconclusive.
+    verifications: u8,
+    /// How often the current attempt has been continued.
+    continuations: u8,
 }
 
 impl Request {
-    /// A request that is to be done within `timeout` milliseconds; `u32::MAX` means without a deadline.
+    /// Creates a request that may be retried for `timeout_ms` milliseconds, or indefinitely with [`NO_TIMEOUT`].
     ///
-    /// A timeout over 24.8 days is cut to that.
+    /// A timeout of 0 allows one attempt. A timeout above 24.8 days is reduced to that.
     #[must_use]
-    pub const fn new(now: u32, timeout: u32, situation: Situation) -> Request {
-        let flags = if timeout == u32::MAX { 0 } else { DEADLINE };
-        let timeout = if timeout > LONGEST_TIMEOUT { LONGEST_TIMEOUT } else { timeout };
-        let (deadline, situation) = (now.wrapping_add(timeout), situation.bits());
+    pub const fn new(now: u32, timeout_ms: u32, situation: Situation) -> Request {
+        let too_long = timeout_ms > MAX_TIMEOUT_MS && timeout_ms != NO_TIMEOUT;
         Request {
-            deadline,
-            until: now,
-            first: now,
-            last: now,
-            act: Act::SEND,
-            why: Why::NONE,
-            lost: Lost::NOTHING,
-            sent: 0,
+            created_at: now,
+            timeout_ms: if too_long { MAX_TIMEOUT_MS } else { timeout_ms },
+            ready_at: now,
+            started_at: now,
+            first_doubt_at: now,
+            last_doubt_at: now,
+            attempts: 0,
+            phase: SEND,
+            flags: 0,
             situation,
-            flags,
+            stop_reason: 0,
+            lost: Lost::NOTHING,
             epoch: 0,
-            spare: 0,
+            verifications: 0,
+            continuations: 0,
         }
     }
 
-    /// The same, for which the server's state is its own: it is given up as soon as the pause lasts to the deadline,
-    /// since nobody else can end it.
+    /// Declares that the caller can check whether the request was applied, which enables [`Step::Verify`].
     #[must_use]
-    pub const fn alone(mut self) -> Request {
-        self.flags |= ALONE;
+    pub const fn with_verify(mut self) -> Request {
+        self.flags |= CAN_VERIFY;
         self
     }
 
-    /// What the caller said of it.
-    #[must_use]
-    pub const fn situation(&self) -> Situation {
-        Situation::from_bits(self.situation)
-    }
-
-    /// How often it was sent.
-    #[must_use]
-    pub const fn sends(&self) -> u8 {
-        self.sent
-    }
-
-    /// Whether a send may have been applied, whatever the last error said.
-    #[must_use]
-    pub const fn doubt(&self) -> bool {
-        self.flags & DOUBT != 0
-    }
-
-    /// What follows next, without a wait: for a log. [`next`](Request::next) may say otherwise once time has gone on.
-    #[must_use]
-    pub const fn step(&self) -> Step {
-        Step::new(self.act, self.why, self.lost)
-    }
-
-    /// The milliseconds to the deadline; `u32::MAX` without one.
-    #[must_use]
-    #[cfg_attr(not(target_pointer_width = "64"), inline(never))] // flash of small machines: it is called from many places
-    pub const fn left(&self, now: u32) -> u32 {
-        if self.flags & DEADLINE == 0 { u32::MAX } else { until(self.deadline, now) }
-    }
-
-    /// About how long it is to the next turn: less, if other requests find the server well again; more, if they go first.
-    #[must_use]
-    pub fn wait(&self, server: &Server, now: u32) -> u32 {
-        until(self.until, now).max(server.pause(now))
-    }
-
-    /// What a device gives as `random` that has a serial number: a fleet whose server was away for a minute or more then comes
-    /// back evenly, with a third fewer at once than by chance. Numbers that are no neighbours are as good as chance.
+    /// Declares that no other request uses the [`ThrottleState`].
     ///
-    /// The request is to be one without a deadline, begun when the connection was lost. After the pause of up to 30 s the
-    /// device stands in its own place of each half minute since then: serial number times golden ratio, of which
-    /// [`next`](Request::next) takes the fraction.
+    /// Nothing can then shorten a pause, so the request stops as soon as a pause would outlast its deadline.
+    #[must_use]
+    pub const fn unshared(mut self) -> Request {
+        self.flags |= UNSHARED;
+        self
+    }
+
+    /// Returns the outcome if the request were to stop now. An attempt that has not been reported is in doubt.
+    #[must_use]
+    pub const fn outcome(&self) -> Outcome {
+        if self.has(IN_DOUBT | IN_FLIGHT) || self.phase == CONTINUE {
+            Outcome::InDoubt
+        } else if self.has(APPLIED) {
+            Outcome::Done
+        } else {
+            Outcome::Failed
+        }
+    }
+
+    /// Returns why the request stopped, or `None` if it is still running or is done.
+    #[must_use]
+    pub const fn stop_reason(&self) -> Option<StopReason> {
+        StopReason::from_number(self.stop_reason)
+    }
+
+    /// Returns the number of attempts that have been started. Continuing an attempt does not count as another one.
+    #[must_use]
+    pub const fn attempts(&self) -> u32 {
+        self.attempts
+    }
+
+    /// Returns what the latest failure destroyed. The caller must replace it before the next attempt or verification.
+    #[must_use]
+    pub const fn lost(&self) -> Lost {
+        self.lost
+    }
+
+    /// Returns the milliseconds until the deadline, or [`NO_TIMEOUT`].
+    #[must_use]
+    pub const fn remaining_ms(&self, now: u32) -> u32 {
+        if self.timeout_ms == NO_TIMEOUT {
+            NO_TIMEOUT
+        } else {
+            until(self.created_at.wrapping_add(self.timeout_ms), now)
+        }
+    }
+
+    /// Returns the step that is planned after any wait, without starting it. It is never [`Step::Wait`].
+    #[must_use]
+    pub const fn planned(&self) -> Step {
+        match self.phase {
+            SEND | CONTINUE => Step::Send,
+            REDO => Step::Redo,
+            VERIFY => Step::Verify,
+            _ => Step::Finished(self.outcome()),
+        }
+    }
+
+    /// Estimates the milliseconds until the planned step. Other requests that share the throttle can change it.
+    #[must_use]
+    pub fn delay_ms(&self, throttle: &ThrottleState, now: u32) -> u32 {
+        match self.phase {
+            SEND | REDO => until(self.ready_at, now).max(throttle.pause_ms(now)),
+            VERIFY | CONTINUE => until(self.ready_at, now),
+            _ => 0,
+        }
+    }
+
+    /// Returns a value to pass as `random` that spreads a fleet of devices with consecutive serial numbers evenly.
+    ///
+    /// After an outage of a minute or more, each device then reconnects at its own offset within every 30 s, and the peak
+    /// is a third lower than with random jitter. Create the request when the connection is lost, with [`NO_TIMEOUT`].
+    /// Serial numbers that are not consecutive work as well as random numbers.
     #[must_use]
     pub const fn spread(&self, serial: u32, now: u32) -> u32 {
-        // Times 0x9e3779b1 this is -2^32 / 29,900: what has gone by of the half minute is taken from the wait.
-        const GONE: u32 = 0x6616_5224;
-        serial.wrapping_add(GONE.wrapping_mul(now.wrapping_sub(self.deadline)))
+        // `jitter` multiplies by 0x9e3779b1, which turns this factor into -2^32 / 29,900. That subtracts the time that has
+        // already passed in the current 29.9 s cycle from the pause.
+        const PER_MS: u32 = 0x6616_5224;
+        serial.wrapping_add(PER_MS.wrapping_mul(now.wrapping_sub(self.created_at)))
     }
 
-    /// What to do now. `random` is any bits, fresh for each call: those of `rand()` are enough, or [`spread`](Request::spread).
+    /// Returns what to do now.
     ///
-    /// After [`Act::SEND`], [`Act::REDO`] and [`Act::LOOK`] it wants to be told what came of it, by
-    /// [`got`](Request::got) or [`looked`](Request::looked). Without a word it takes it that nobody knows.
-    pub fn next(&mut self, server: &mut Server, now: u32, random: u32) -> Step {
-        if !self.is_over() {
-            self.dropped(server);
-            let pause = if self.flags & ALONE == 0 { 0 } else { server.pause(now) };
-            let mut wait = until(self.until, now).max(pause);
-            self.settle(wait, now);
-            if !self.is_over() {
-                if wait == 0 {
-                    wait = server.enter(self.sent == 0, now, random);
-                }
-                if wait > 0 {
-                    return Step::wait(wait.min(self.left(now)));
-                }
-                self.flags |= OUT;
-                self.epoch = server.epoch();
-                if self.act.number() != Act::LOOK.number() {
-                    self.count_send(now);
-                }
-            }
+    /// After [`Step::Send`], [`Step::Redo`] or [`Step::Verify`], it returns [`Step::Wait`] until the result is reported,
+    /// even past the deadline.
+    pub fn poll(&mut self, throttle: &mut ThrottleState, now: u32) -> Step {
+        if self.is_finished() {
+            return self.planned();
         }
-        self.step()
+        if self.has(IN_FLIGHT) {
+            return Step::Wait(IN_FLIGHT_WAIT_MS);
+        }
+        let mut wait =
+            if self.has(UNSHARED) { self.delay_ms(throttle, now) } else { until(self.ready_at, now) };
+        if self.attempts > 0 {
+            self.check_next_attempt(wait, now);
+        }
+        if wait == 0 && self.is_sending() {
+            wait = self.start_attempt(throttle, now);
+        }
+        if wait > 0 && self.remaining_ms(now) == 0 && !self.is_finished() {
+            self.stop(StopReason::Deadline);
+        }
+        if self.is_finished() {
+            return self.planned();
+        }
+        if wait > 0 {
+            return Step::Wait(wait.min(self.remaining_ms(now)));
+        }
+        self.flags |= IN_FLIGHT;
+        self.started_at = now;
+        self.planned()
     }
 
-    /// What came of the send. `verdict` is [`Verdict::OK`] for a success. `hint` is how long the server asked to wait, in
-    /// milliseconds: 0 when it did not, [`PUSHBACK`](super::hint::PUSHBACK) when it asked not to be tried again.
-    pub fn got(&mut self, server: &mut Server, verdict: Verdict, hint: u32, now: u32, random: u32) {
-        if !self.is_back(server) {
-            self.epoch = server.epoch();
-            self.count_send(now);
-        }
-        let manner = verdict.kind().manner();
-        server.told(manner, self.epoch, now, random);
-        let (before, effect) = (self.doubt(), verdict.effect().number());
-        if verdict.kind().number() == Kind::OK.number()
-            || effect == Effect::APPLIED.number() && !self.may_be_refused()
-        {
-            return self.sure(Act::DONE);
-        }
-        if self.is_over() {
+    /// Records the result of an attempt. Call it for successes too, with [`Verdict::OK`].
+    ///
+    /// `retry_after_ms` is how long the server asked the client to wait: 0 if it did not, or [`NEVER`]. A report when no
+    /// attempt is in flight ends the request in doubt, with [`StopReason::Misuse`].
+    pub fn report(
+        &mut self,
+        throttle: &mut ThrottleState,
+        verdict: Verdict,
+        retry_after_ms: u32,
+        now: u32,
+        random: u32,
+    ) {
+        // One step's error says nothing about the steps before it.
+        let partial = self.situation.contains(Situation::NON_ATOMIC) && verdict.kind() != Kind::OK;
+        let verdict = if partial { verdict.with_effect(Effect::MAYBE_APPLIED) } else { verdict };
+        self.record(throttle, verdict, retry_after_ms, now, random);
+    }
+
+    /// Records an attempt that failed before anything was sent, for example while connecting. It was not applied.
+    ///
+    /// A verdict that means success cannot explain such a failure, and is treated as [`Kind::UNAVAILABLE`].
+    pub fn report_unsent(
+        &mut self,
+        throttle: &mut ThrottleState,
+        verdict: Verdict,
+        retry_after_ms: u32,
+        now: u32,
+        random: u32,
+    ) {
+        let verdict = if verdict.kind() == Kind::OK { Verdict::of(Kind::UNAVAILABLE) } else { verdict };
+        self.record(throttle, verdict.with_effect(Effect::NOT_APPLIED), retry_after_ms, now, random);
+    }
+
+    /// Records the result of [`Step::Verify`]. It is ignored if no verification is in flight.
+    ///
+    /// An attempt can reach the server late, so [`Verification::NotApplied`] only counts if the verification started at
+    /// least 3 s after the attempt was reported. Otherwise another verification follows at that time.
+    pub fn report_verification(&mut self, verification: Verification, now: u32, random: u32) {
+        if self.phase != VERIFY || !self.has(IN_FLIGHT) {
             return;
         }
-        if effect != Effect::NOT_APPLIED.number() {
-            self.flags |= DOUBT;
-        }
-        self.lost = verdict.lost();
-        let act = act(self.situation, verdict, before && manner.is_ambiguous());
-        let renew = verdict.advice().number() == Advice::RECONNECT.number();
-        if verdict.is_unlisted() {
-            self.end(Why::UNLISTED);
-        } else if act.number() == Act::FAILED.number() {
-            self.end(Why::ANSWER);
-        } else if renew && self.lost.number() >= Lost::SESSION.number() && self.situation & CAN_RENEW == 0 {
-            self.end(Why::LOST);
-        } else if hint == u32::MAX {
-            self.end(Why::PUSHBACK);
-        } else {
-            let mut wait = hint.min(LONGEST_TIMEOUT);
-            if hint > 0 {
-                wait = (wait + part(random, hint / 8)).min(LONGEST_TIMEOUT);
-            } else if verdict.advice().number() == Advice::RETRY_NOW.number() && self.flags & AT_ONCE == 0 {
-                self.flags |= AT_ONCE;
-            } else if manner.says() as u8 <= Says::Nothing as u8 {
-                // Somebody else is in the way, and ends soon: 10 ms, doubled up to 1.28 s, or 20.48 s for who can wait.
-                let most = if self.situation & CAN_WAIT == 0 { 8 } else { 12 };
-                wait = 1 + part(random, 5 << self.sent.min(most));
+        self.flags &= !IN_FLIGHT;
+        let settled_at = self.last_doubt_at.wrapping_add(LATE_ARRIVAL_MS);
+        match verification {
+            Verification::Applied(()) => self.succeed(),
+            Verification::Unknown => {
+                self.verifications = self.verifications.saturating_add(1);
+                self.ready_at = now.wrapping_add(self.backoff_ms(self.verifications.into(), random));
             }
-            self.until = now.wrapping_add(wait);
-            self.act = act;
-            self.settle(wait, now);
+            Verification::NotApplied if until(settled_at, self.started_at) > 0 => self.ready_at = settled_at,
+            Verification::NotApplied => {
+                self.flags &= !IN_DOUBT;
+                if self.situation.contains(Situation::CAN_REDO) {
+                    self.phase = REDO;
+                } else if self.transaction_is_lost() {
+                    return self.stop(StopReason::NotRetryable);
+                } else {
+                    self.phase = SEND;
+                }
+                (self.lost, self.ready_at) = (Lost::NOTHING, now);
+            }
         }
     }
 
-    /// Nobody waits for the send any more. It may still be applied, so the request is in doubt from now on.
-    pub fn dropped(&mut self, server: &mut Server) {
-        if self.is_back(server) {
-            self.flags |= DOUBT;
+    /// Gives up on the attempt or verification in flight, if there is one, without stopping the request.
+    ///
+    /// The attempt counts as unanswered: it may have been applied, and a retry, if it is safe, follows after a backoff. The
+    /// throttle does not count it against the server. A blocking loop calls this when its body has not reported a result.
+    pub fn abandon(&mut self, throttle: &mut ThrottleState, now: u32, random: u32) {
+        if self.phase == VERIFY {
+            self.report_verification(Verification::Unknown, now, random);
+        } else if self.has(IN_FLIGHT) {
+            self.record(throttle, Verdict::of(Kind::UNKNOWN).with_advice(Advice::BACKOFF), 0, now, random);
         }
     }
 
-    /// Ends it, since the caller wants to: as failed, or in doubt.
-    pub fn stop(&mut self, server: &mut Server) {
-        if !self.is_over() {
-            self.dropped(server);
-            self.end(Why::STOPPED);
+    /// Stops the request with [`StopReason::Cancelled`], unless it has finished. An attempt in flight is in doubt.
+    pub fn cancel(&mut self, throttle: &mut ThrottleState) {
+        if !self.is_finished() {
+            if self.take_in_flight(throttle) {
+                self.flags |= IN_DOUBT;
+            }
+            self.stop(StopReason::Cancelled);
         }
     }
 
-    /// What the caller saw when it looked. Ignored when no look was asked for. Within 3 s after the last send it may still
-    /// arrive: where it is not there yet, another look follows after that time.
-    pub fn looked(&mut self, server: &mut Server, found: Found, now: u32, random: u32) {
-        if self.act.number() != Act::LOOK.number() || !self.is_back(server) {
-            return;
-        }
-        let unknown = found.number() > Found::THERE.number();
-        server.told(
-            Manner::new(if unknown { Says::Elects } else { Says::Well }, false),
-            self.epoch,
-            now,
-            random,
-        );
-        let settled = self.last.wrapping_add(SETTLE);
-        if found.number() == Found::THERE.number() {
-            self.sure(Act::DONE);
-        } else if !unknown && until(settled, now) > 0 {
-            self.until = settled; // and another look
-        } else if !unknown {
-            self.sure(if self.situation & CAN_REDO == 0 { Act::SEND } else { Act::REDO });
-        }
-    }
-
-    /// The bytes that C has of it.
+    /// Returns the state as it is laid out in memory, for comparison with the C implementation.
     #[doc(hidden)]
     #[must_use]
-    pub fn to_bytes(&self) -> [u8; 24] {
-        let mut bytes = [0; 24];
-        let words = [self.deadline, self.until, self.first, self.last];
-        let words = words.iter().flat_map(|word| word.to_ne_bytes());
-        let step = [self.act.number(), self.why.number(), self.lost.number()];
-        let all = words.chain(step).chain([self.sent, self.situation, self.flags, self.epoch]);
-        bytes.iter_mut().zip(all).for_each(|(to, from)| *to = from);
-        bytes
+    pub fn to_bytes(&self) -> [u8; 36] {
+        let times = [self.created_at, self.timeout_ms, self.ready_at, self.started_at];
+        let words = times.into_iter().chain([self.first_doubt_at, self.last_doubt_at, self.attempts]);
+        let mut bytes = words
+            .flat_map(u32::to_ne_bytes)
+            .chain([self.phase, self.flags, self.situation.bits(), self.stop_reason])
+            .chain([self.lost.number(), self.epoch, self.verifications, self.continuations]);
+        core::array::from_fn(|_| bytes.next().unwrap_or(0))
     }
 
-    const fn is_over(&self) -> bool {
-        self.act.number() < Act::WAIT.number()
+    /// Returns whether any of `flags` is set.
+    const fn has(&self, flags: u8) -> bool {
+        self.flags & flags != 0
     }
 
-    /// Now it is sure what became of it; and what follows.
-    fn sure(&mut self, act: Act) {
-        self.flags &= !DOUBT;
-        (self.act, self.why, self.lost) = (act, Why::NONE, Lost::NOTHING);
+    const fn is_finished(&self) -> bool {
+        !matches!(self.phase, SEND | REDO | VERIFY | CONTINUE)
     }
 
-    fn end(&mut self, why: Why) {
-        self.act = if self.doubt() { Act::IN_DOUBT } else { Act::FAILED };
-        self.why = why;
+    /// Returns whether the planned or current step is a new attempt, which needs a slot in the throttle.
+    const fn is_sending(&self) -> bool {
+        matches!(self.phase, SEND | REDO)
     }
 
-    /// Whether a send or a look was out; it is no longer.
-    fn is_back(&mut self, server: &mut Server) -> bool {
-        let out = self.flags & OUT != 0;
-        if out {
-            self.flags &= !OUT;
-            server.back();
+    fn transaction_is_lost(&self) -> bool {
+        self.situation.contains(Situation::IN_TRANSACTION) && self.lost >= Lost::TRANSACTION
+    }
+
+    fn succeed(&mut self) {
+        self.flags = self.flags & !IN_DOUBT | APPLIED;
+        (self.phase, self.lost) = (FINISHED, Lost::NOTHING);
+    }
+
+    fn stop(&mut self, reason: StopReason) {
+        if self.phase == CONTINUE {
+            self.flags |= IN_DOUBT;
         }
-        out
+        self.flags &= !IN_FLIGHT;
+        (self.phase, self.stop_reason) = (FINISHED, reason as u8);
     }
 
-    fn count_send(&mut self, now: u32) {
-        self.sent = self.sent.saturating_add(1);
-        self.last = now;
-        if !self.doubt() {
-            self.first = now; // the first that the server can have kept
-        }
-    }
-
-    /// After nothing but refusals the id of a "duplicate" may be remembered of a message that was refused: it is looked for.
-    fn may_be_refused(&self) -> bool {
-        !self.doubt() && self.sent > 1 && self.situation & (CAN_LOOK | DEDUP) == CAN_LOOK | DEDUP
-    }
-
-    /// The next turn, after so long a wait, is a look where another one could do it twice. Where it cannot be, it ends.
-    fn settle(&mut self, wait: u32, now: u32) {
-        if self.act.number() != Act::LOOK.number() && !self.is_harmless(now) {
-            self.act = Act::LOOK;
-            if self.situation & CAN_LOOK == 0 {
-                return self.end(Why::TWICE);
+    /// Starts an attempt and returns 0, or returns how long the throttle holds it back.
+    fn start_attempt(&mut self, throttle: &mut ThrottleState, now: u32) -> u32 {
+        let applicant = Applicant {
+            first: self.attempts == 0,
+            waited_ms: until(now, self.ready_at),
+            max_hold_ms: MAX_HOLD_MS.min(self.timeout_ms / 4),
+        };
+        let wait = throttle.acquire(&applicant, now);
+        if wait == 0 {
+            self.attempts = self.attempts.saturating_add(1);
+            (self.epoch, self.continuations) = (throttle.epoch(), 0);
+            if !self.has(IN_DOUBT) {
+                self.first_doubt_at = now;
             }
         }
-        if wait >= self.left(now) {
-            self.end(Why::DEADLINE);
+        wait
+    }
+
+    /// Ends the attempt in flight and frees its slot. Returns `false` if there is none.
+    fn take_in_flight(&mut self, throttle: &mut ThrottleState) -> bool {
+        if !self.has(IN_FLIGHT) || self.phase == VERIFY {
+            return false;
+        }
+        self.flags &= !IN_FLIGHT;
+        if self.is_sending() {
+            throttle.release(self.started_at);
+        }
+        true
+    }
+
+    fn record(
+        &mut self,
+        throttle: &mut ThrottleState,
+        verdict: Verdict,
+        retry_after_ms: u32,
+        now: u32,
+        random: u32,
+    ) {
+        if !self.take_in_flight(throttle) {
+            // The caller sent something that the engine did not ask for. A late report after `cancel` changes nothing.
+            if !(self.is_finished() && self.has(IN_DOUBT)) {
+                self.flags |= IN_DOUBT;
+                self.stop(StopReason::Misuse);
+            }
+            return;
+        }
+        if verdict.advice() == Advice::CONTINUE && !verdict.is_unlisted() {
+            return self.continue_attempt(verdict, now);
+        }
+        self.phase = SEND; // the attempt is over, even if it was being continued
+
+        let health = self.update_throttle(throttle, verdict, now, random);
+        if verdict.kind() == Kind::OK || verdict.effect() == Effect::APPLIED && !self.duplicate_is_suspect() {
+            return self.succeed();
+        }
+        let may_be_own_write = self.has(IN_DOUBT) && verdict.kind().may_be_own_write();
+        if verdict.effect() != Effect::NOT_APPLIED {
+            self.flags |= IN_DOUBT;
+            self.last_doubt_at = now;
+        }
+        self.lost = verdict.lost();
+        match self.next_phase(verdict, may_be_own_write) {
+            Err(reason) => return self.stop(reason),
+            Ok(_) if retry_after_ms == NEVER => return self.stop(StopReason::Pushback),
+            Ok(phase) => self.phase = phase,
+        }
+
+        let mut wait = 0;
+        if retry_after_ms > 0 {
+            let asked = retry_after_ms.min(MAX_TIMEOUT_MS);
+            wait = (asked + jitter(random, asked / 8)).min(MAX_TIMEOUT_MS);
+        } else if verdict.advice() == Advice::RETRY_NOW && !self.has(RETRIED_AT_ONCE) {
+            self.flags |= RETRIED_AT_ONCE;
+        } else if matches!(health, Health::Healthy | Health::NoSignal) {
+            wait = self.backoff_ms(self.attempts, random); // the throttle does not pause for these
+        }
+        self.schedule(wait, now);
+        if self.phase == VERIFY {
+            // A verification takes no slot. It respects the pause, but not so long that it could never run.
+            let pause = throttle.pause_ms(now).min(self.remaining_ms(now) / 2);
+            self.ready_at = now.wrapping_add(wait.max(pause));
         }
     }
 
-    /// Whether the next turn may be done now without a look.
-    fn is_harmless(&self, now: u32) -> bool {
-        // Another run of a transaction is another request to the guard, and has another id.
-        let asked =
-            if self.act.number() == Act::REDO.number() { IDEMPOTENT } else { IDEMPOTENT | GUARDED | DEDUP };
-        let situation = self.situation & asked;
-        !self.doubt()
-            || situation & (IDEMPOTENT | GUARDED) != 0
-            || situation != 0 && until(now, self.first) < REMEMBERED
+    /// Plans the next call of an operation that is still running.
+    fn continue_attempt(&mut self, verdict: Verdict, now: u32) {
+        self.phase = CONTINUE;
+        // Running a body of several steps again would repeat the steps before the one that asked to be continued.
+        let repeats_steps =
+            self.situation.contains(Situation::NON_ATOMIC) && verdict.effect() != Effect::NOT_APPLIED;
+        let harmless = Situation::IDEMPOTENT | Situation::GUARDED | Situation::DEDUP;
+        if repeats_steps && self.situation.bits() & harmless.bits() == 0 {
+            return self.stop(StopReason::NotIdempotent);
+        }
+        let wait = 1 << self.continuations.min(5);
+        self.continuations = self.continuations.saturating_add(1);
+        self.schedule(wait, now);
+    }
+
+    /// Tells the throttle what the response says about the server, and returns that.
+    fn update_throttle(
+        &self,
+        throttle: &mut ThrottleState,
+        verdict: Verdict,
+        now: u32,
+        random: u32,
+    ) -> Health {
+        let mut health = verdict.kind().health();
+        // One "not the leader" is a redirect. On a retry, it means that an election is under way.
+        if verdict.kind() == Kind::NOT_LEADER && self.attempts > 1 {
+            health = Health::Unreachable;
+        }
+        match health {
+            Health::NoSignal => {}
+            Health::Healthy => {
+                throttle.on_healthy(now);
+                if verdict.kind() == Kind::OK {
+                    throttle.on_success(now);
+                }
+            }
+            Health::Unreachable | Health::Overloaded | Health::NoLeader | Health::TimedOut => {
+                let mut max_pause_ms = self.max_wait_ms();
+                if verdict.kind() == Kind::NOT_LEADER && until(now, self.created_at) < FAILOVER_MS {
+                    max_pause_ms = max_pause_ms.min(ELECTION_PROBE_MS);
+                }
+                let duration_ms = until(now, self.started_at);
+                throttle.on_failure(
+                    &Incident { health, epoch: self.epoch, duration_ms, max_pause_ms },
+                    now,
+                    random,
+                );
+            }
+        }
+        health
+    }
+
+    /// Returns whether a "duplicate" response needs verifying. If every earlier attempt was rejected, the server may have
+    /// remembered the ID of a message that it did not store.
+    fn duplicate_is_suspect(&self) -> bool {
+        self.attempts > 1
+            && !self.has(IN_DOUBT)
+            && self.has(CAN_VERIFY)
+            && self.situation.contains(Situation::DEDUP)
+    }
+
+    /// Decides what follows a failure. `may_be_own_write` means that an earlier attempt may have caused it.
+    fn next_phase(&self, verdict: Verdict, may_be_own_write: bool) -> Result<u8, StopReason> {
+        if verdict.is_unlisted() {
+            return Err(StopReason::Unlisted);
+        }
+        let is = |flag| self.situation.contains(flag);
+        let advice = verdict.advice();
+        let can_resend = match advice {
+            Advice::RETRY_NOW | Advice::BACKOFF | Advice::REFRESH | Advice::RECONNECT => true,
+            Advice::FIX_CONFIG => is(Situation::CAN_WAIT),
+            _ => false,
+        };
+        let can_redo = is(Situation::CAN_REDO) && (can_resend || advice == Advice::REDO);
+        let transaction_is_open = is(Situation::IN_TRANSACTION) && !self.transaction_is_lost();
+        let needs_verifying =
+            may_be_own_write && self.has(CAN_VERIFY) && !(can_resend && is(Situation::IDEMPOTENT));
+
+        let phase = if needs_verifying || verdict.effect() == Effect::APPLIED {
+            VERIFY
+        } else if can_resend && transaction_is_open {
+            SEND
+        } else if can_redo {
+            REDO
+        } else if can_resend && !self.transaction_is_lost() {
+            SEND
+        } else {
+            return Err(StopReason::NotRetryable);
+        };
+        if advice == Advice::RECONNECT && self.lost >= Lost::SESSION && !is(Situation::CAN_RENEW) {
+            return Err(StopReason::SessionLost);
+        }
+        Ok(phase)
+    }
+
+    /// Returns the limit on a wait that a short timeout imposes, or `u32::MAX`.
+    fn max_wait_ms(&self) -> u32 {
+        if self.timeout_ms < SHORT_TIMEOUT_MS { (self.timeout_ms / 8).max(1) } else { u32::MAX }
+    }
+
+    /// Returns a wait of up to 10 ms after the first failure, doubling to 1.28 s, or to 20.48 s for a caller that can wait.
+    fn backoff_ms(&self, failures: u32, random: u32) -> u32 {
+        let max_doublings = if self.situation.contains(Situation::CAN_WAIT) { 12 } else { 8 };
+        1 + jitter(random, self.max_wait_ms().min(5 << failures.min(max_doublings)))
+    }
+
+    fn schedule(&mut self, wait: u32, now: u32) {
+        self.ready_at = now.wrapping_add(wait);
+        self.check_next_attempt(wait, now);
+    }
+
+    /// If a resend could apply the write twice, verifies first or stops. Also stops if `wait` reaches the deadline.
+    fn check_next_attempt(&mut self, wait: u32, now: u32) {
+        if self.is_sending() && self.has(IN_DOUBT) && !self.is_safe_to_resend(now) {
+            if !self.has(CAN_VERIFY) {
+                return self.stop(StopReason::NotIdempotent);
+            }
+            self.phase = VERIFY;
+        }
+        if wait >= self.remaining_ms(now) {
+            self.stop(StopReason::Deadline);
+        }
+    }
+
+    /// Returns whether another attempt is harmless even if an earlier one was applied.
+    fn is_safe_to_resend(&self, now: u32) -> bool {
+        let is = |flag| self.situation.contains(flag);
+        let deduplicated = is(Situation::DEDUP) && until(now, self.first_doubt_at) < DEDUP_MS;
+        // A transaction that is redone reads new versions and gets new IDs, so neither protects it.
+        is(Situation::IDEMPOTENT) || self.phase == SEND && (is(Situation::GUARDED) || deduplicated)
     }
 }
 
-/// The advices that another turn follows, as bits. Those that depend on the situation have the bit of its flag.
-const AGAIN: u8 = 1 << Advice::RETRY_NOW.number()
-    | 1 << Advice::BACKOFF.number()
-    | 1 << Advice::REFRESH.number()
-    | 1 << Advice::RECONNECT.number();
-const _: () = assert!(CAN_REDO == 1 << Advice::REDO.number() && CAN_WAIT == 1 << Advice::FIX_CONFIG.number());
-
-/// What the verdict advises to do; [`Act::FAILED`] where nothing helps. `ours`: the answer can be about our own earlier try.
-fn act(situation: u8, verdict: Verdict, ours: bool) -> Act {
-    let advice = verdict.advice().number();
-    let again = u32::from(AGAIN | situation & (CAN_REDO | CAN_WAIT)) >> advice & 1 != 0;
-    let looks = ours
-        && situation & CAN_LOOK != 0
-        && !(again && advice != Advice::REDO.number() && situation & IDEMPOTENT != 0);
-    if looks || verdict.effect().number() == Effect::APPLIED.number() {
-        return Act::LOOK;
-    }
-    let (inside, gone) =
-        (situation & IN_TRANSACTION != 0, verdict.lost().number() >= Lost::TRANSACTION.number());
-    if !again {
-        Act::FAILED
-    } else if situation & CAN_REDO != 0 && !(inside && !gone && advice != Advice::REDO.number()) {
-        Act::REDO
-    } else if inside && gone {
-        Act::FAILED
-    } else {
-        Act::SEND
-    }
-}
-
-const _: () = assert!(size_of::<Request>() == 24 && align_of::<Request>() == 4 && LONGEST < LONGEST_TIMEOUT);
+const _: () = assert!(size_of::<Request>() == 36 && align_of::<Request>() == 4);

@@ -1,427 +1,386 @@
-//! The loop, blocking or async, with the clock, the sleep and the chance of the standard library.
+//! The retry loop. There is one implementation, which is async; the blocking functions poll it.
 
-use std::fmt;
-use std::future::Future;
-use std::hash::{BuildHasher as _, Hasher as _, RandomState};
-use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Mutex, MutexGuard, OnceLock, PoisonError};
-use std::time::{Duration, Instant};
+use core::future::ready;
+use core::sync::atomic::{AtomicBool, Ordering};
+use core::time::Duration;
 
-use super::{Act, Found, Request, Server, Step};
-use crate::code::Code;
-use crate::verdict::Verdict;
-use crate::vocabulary::{Effect, Situation};
+use super::{
+    Classify, Clock, Failure, NO_TIMEOUT, Request, RetryError, Step, Throttle, ThrottleState, Verification,
+};
+use crate::{Advice, Code, Lost, Situation, Verdict};
 
-/// Sends a request until it is done, until no repeat helps or is safe, or until the time is up.
+/// How often a sleeping loop checks the flag of [`Retry::cancel_on`].
+const CANCEL_CHECK_MS: u32 = 100;
+
+/// Calls `send` until it succeeds, a retry is pointless or unsafe, or the timeout expires.
 ///
 /// ```
 /// use std::time::Duration;
 /// use derrno::{Code, Situation, retry, zookeeper};
 ///
-/// let mut answers = [Err(zookeeper::CONNECTIONLOSS), Ok("data")].into_iter(); // those of a server
+/// let mut responses = [Err(zookeeper::CONNECTIONLOSS), Ok("data")].into_iter();
 /// let data = retry(Duration::from_secs(30), Situation::IDEMPOTENT, || {
-///     answers.next().unwrap().map_err(|number| Code::new(zookeeper::DOMAIN, number))
+///     responses.next().unwrap().map_err(|number| Code::new(zookeeper::DOMAIN, number))
 /// });
 /// assert_eq!(data.unwrap(), "data");
 /// ```
 ///
-/// `timeout` bounds all tries and waits together; it does not cut a try short: give the request a timeout of its own.
-/// The closure's error is a [`Code`], a `std::io::Error`, or a type of yours with `impl From<&Yours> for Got`. For other
-/// errors, and for what else can be said, see [`Retry`].
+/// This is short for `Retry::new(timeout, situation).run(send)`; see [`Retry`] for the options.
 ///
 /// # Errors
-/// [`GaveUp`], which says whether the request may have been applied.
-pub fn retry<T, E>(
+/// Returns a [`RetryError`], which says whether the request may have been applied.
+#[cfg(feature = "std")]
+pub fn retry<T, E: Classify>(
     timeout: Duration,
     situation: Situation,
     send: impl FnMut() -> Result<T, E>,
-) -> Result<T, GaveUp<E>>
-where
-    for<'e> Got: From<&'e E>,
-{
+) -> Result<T, RetryError<E>> {
     Retry::new(timeout, situation).run(send)
 }
 
-/// What an error means.
-///
-/// Who knows better than the code hands in another verdict, here that a full queue empties by itself:
+/// The options of a retry loop. One value can run any number of requests.
 ///
 /// ```
-/// use derrno::{Advice, Code, nats, retry::Got};
-/// fn of(error: &Code) -> Got {
-///     let mut got = Got::from(*error);
-///     if error.native() == nats::INSUFFICIENT_BUFFER {
-///         got.verdict = got.verdict.with_advice(Advice::BACKOFF);
-///     }
-///     got
-/// }
-/// # of(&Code::new(nats::DOMAIN, 1));
-/// ```
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Got {
-    /// The code, for people.
-    pub code: Code,
-    /// What follows from it.
-    pub verdict: Verdict,
-    /// How long the server asked to wait, as [`Request::got`] wants it; 0: it did not.
-    pub hint: u32,
-}
-
-impl Got {
-    /// What failed before the request was sent, a connect for example: this try was not applied.
-    #[must_use]
-    pub fn unsent(self) -> Got {
-        Got { verdict: self.verdict.with_effect(Effect::NOT_APPLIED), ..self }
-    }
-}
-
-impl From<Code> for Got {
-    fn from(code: Code) -> Got {
-        Got { code, verdict: code.verdict(), hint: 0 }
-    }
-}
-
-impl From<&Code> for Got {
-    fn from(code: &Code) -> Got {
-        (*code).into()
-    }
-}
-
-/// By the number of the system, or the code inside; without either it is [unlisted](Verdict::is_unlisted).
-#[cfg(feature = "errno")]
-impl From<&std::io::Error> for Got {
-    fn from(error: &std::io::Error) -> Got {
-        let inner = error.get_ref().and_then(|inner| inner.downcast_ref::<Code>()).copied();
-        let number = || error.raw_os_error().and_then(|number| crate::errno::Platform::HERE.code(number));
-        inner.or_else(number).unwrap_or(Code::new(crate::errno::DOMAIN, -1)).into()
-    }
-}
-
-/// How a request is sent until it is done: [`retry`] with what else can be said.
-///
-/// ```
-/// use std::sync::Mutex;
+/// # #[cfg(feature = "std")] {
 /// use std::time::Duration;
-/// use derrno::retry::{Retry, Server};
+/// use derrno::retry::{Attempt, Retry, Throttle};
 /// use derrno::{Code, Situation, zookeeper};
 ///
-/// static SERVER: Mutex<Server> = Mutex::new(Server::NEW); // for all requests to this server
+/// static THROTTLE: Throttle = Throttle::new(); // for all requests to this server
 ///
-/// fn code_of(number: &i32) -> Code {
-///     Code::new(zookeeper::DOMAIN, *number)
-/// }
-///
-/// let log = |t: &derrno::retry::Try| println!("try {}: {}, next: {} in {} ms", t.sends, t.code, t.step, t.ms);
-/// let how = Retry::new(Duration::from_secs(30), Situation::IDEMPOTENT).of(code_of).server(&SERVER).each(&log);
-/// assert_eq!(how.run(|| Ok(7)).unwrap(), 7);
+/// let log = |attempt: &Attempt| println!("{}; retrying in {:?}", attempt.code, attempt.delay);
+/// let retry = Retry::new(Duration::from_secs(30), Situation::IDEMPOTENT)
+///     .classify_with(|number: &i32| Code::new(zookeeper::DOMAIN, *number))
+///     .throttle(&THROTTLE)
+///     .on_retry(&log);
+/// assert_eq!(retry.run(|| Ok(7)).unwrap(), 7);
+/// # }
 /// ```
+///
+/// The loop does not reconnect. If the client library does not either, `send` and `verify` must open a new connection
+/// when the last one was lost.
 #[derive(Clone, Copy)]
-pub struct Retry<'a, O = Itself> {
-    timeout: u32,
+pub struct Retry<'a, C = DefaultClassifier> {
+    timeout_ms: u32,
     situation: Situation,
-    of: O,
-    server: Option<&'a Mutex<Server>>,
-    each: Option<&'a (dyn Fn(&Try) + Sync)>,
-    stop: Option<&'a AtomicBool>,
+    classifier: C,
+    throttle: Option<&'a Throttle>,
+    on_retry: Option<&'a (dyn Fn(&Attempt) + Sync)>,
+    cancel_on: Option<&'a AtomicBool>,
 }
 
-/// A try that has failed.
+/// A failed attempt, as passed to [`Retry::on_retry`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Try {
-    /// Its code.
+#[non_exhaustive]
+pub struct Attempt {
+    /// The number of the attempt, starting at 1.
+    pub number: u32,
+    /// The code of its error.
     pub code: Code,
-    /// How often the request was sent so far.
-    pub sends: u8,
-    /// What follows.
-    pub step: Step,
-    /// After about so many milliseconds.
-    pub ms: u32,
+    /// What the error destroyed, and the caller must replace.
+    pub lost: Lost,
+    /// What follows: [`Step::Send`], [`Step::Redo`] or [`Step::Verify`].
+    pub next: Step,
+    /// The expected wait before that.
+    pub delay: Duration,
 }
 
-/// An error that says itself what it means.
-#[doc(hidden)]
+/// Uses the error's own [`Classify`] implementation.
 #[derive(Clone, Copy, Debug)]
-pub struct Itself;
+pub struct DefaultClassifier;
 
-/// A function that says what an error means.
-#[doc(hidden)]
-#[derive(Clone, Copy, Debug)]
-pub struct By<F>(F);
-
-/// Whoever says what an error means.
-#[doc(hidden)]
-pub trait Of<E> {
-    fn of(&self, error: &E) -> Got;
+/// Either [`DefaultClassifier`] or the function given to [`Retry::classify_with`].
+pub trait Classifier<E> {
+    fn failure(&self, error: &E) -> Failure;
 }
 
-impl<E> Of<E> for Itself
-where
-    for<'e> Got: From<&'e E>,
-{
-    fn of(&self, error: &E) -> Got {
-        error.into()
+impl<E: Classify> Classifier<E> for DefaultClassifier {
+    fn failure(&self, error: &E) -> Failure {
+        error.classify()
     }
 }
 
-impl<E, G: Into<Got>, F: Fn(&E) -> G> Of<E> for By<F> {
-    fn of(&self, error: &E) -> Got {
-        (self.0)(error).into()
+impl<E, R: Classify, F: Fn(&E) -> R> Classifier<E> for F {
+    fn failure(&self, error: &E) -> Failure {
+        self(error).classify()
     }
 }
 
-impl<'a> Retry<'a> {
-    /// Within this time; see [`retry`]. `Duration::MAX` means without a deadline, and more than 24.8 days are cut to that.
+impl Retry<'_> {
+    /// Creates a loop that starts no retry after `timeout`.
+    ///
+    /// The timeout does not interrupt an attempt, so give each attempt a timeout of its own. Zero allows one attempt, and
+    /// `Duration::MAX` means no deadline. Any other value above 24.8 days is reduced to that.
     #[must_use]
-    pub fn new(timeout: Duration, situation: Situation) -> Retry<'a> {
-        let ms = u32::try_from(timeout.as_millis()).unwrap_or(u32::MAX - 1);
-        let timeout = if timeout == Duration::MAX { u32::MAX } else { ms.min(u32::MAX - 1) };
-        Retry { timeout, situation, of: Itself, server: None, each: None, stop: None }
-    }
-}
-
-/// The loop, once for both: `$wait` is nothing, or `.await`.
-macro_rules! drive {
-    ($how:expr, $send:expr, $look:expr, $sleep:expr $(, $dot:tt $await:tt)?) => {{
-        let mut run = Run::new($how);
-        let (mut error, mut code) = (None, None);
-        loop {
-            if $how.stop.is_some_and(|stop| stop.load(Ordering::Relaxed)) {
-                run.stop();
-            }
-            let step = run.next();
-            let ms = if $how.stop.is_some() { step.ms().min(100) } else { step.ms() };
-            match step.act() {
-                Act::WAIT => $sleep(Duration::from_millis(ms.into()))$($dot $await)?,
-                Act::LOOK => match $look()$($dot $await)? {
-                    Ok(Some(answer)) => {
-                        run.looked(Found::THERE);
-                        return Ok(answer);
-                    }
-                    Ok(None) => run.looked(Found::ABSENT),
-                    Err(_) => run.looked(Found::UNKNOWN),
-                },
-                Act::SEND | Act::REDO => match $send()$($dot $await)? {
-                    Ok(answer) => {
-                        run.got(Verdict::OK, 0);
-                        return Ok(answer);
-                    }
-                    Err(failure) => {
-                        let got = $how.of.of(&failure);
-                        run.got(got.verdict, got.hint);
-                        run.each($how, got.code);
-                        (error, code) = (Some(failure), Some(got.code));
-                    }
-                },
-                _ => return Err(GaveUp { step, sends: run.request.sends(), code, error }),
-            }
+    pub fn new(timeout: Duration, situation: Situation) -> Self {
+        let ms = u32::try_from(timeout.as_millis()).unwrap_or(u32::MAX).min(NO_TIMEOUT - 1);
+        let timeout_ms = if timeout == Duration::MAX { NO_TIMEOUT } else { ms };
+        Retry {
+            timeout_ms,
+            situation,
+            classifier: DefaultClassifier,
+            throttle: None,
+            on_retry: None,
+            cancel_on: None,
         }
-    }};
+    }
 }
 
-impl<'a, O> Retry<'a, O> {
-    /// With a function from an error to its [`Code`] or to a [`Got`], for errors of other crates.
+impl<'a, C> Retry<'a, C> {
+    /// Sets a function that maps an error to a [`Code`], a [`Failure`] or any other [`Classify`] type.
     #[must_use]
-    pub fn of<F>(self, of: F) -> Retry<'a, By<F>> {
-        let Retry { timeout, situation, server, each, stop, .. } = self;
-        Retry { timeout, situation, of: By(of), server, each, stop }
+    pub fn classify_with<E, R: Classify, F: Fn(&E) -> R>(self, classifier: F) -> Retry<'a, F> {
+        let Retry { timeout_ms, situation, throttle, on_retry, cancel_on, .. } = self;
+        Retry { timeout_ms, situation, classifier, throttle, on_retry, cancel_on }
     }
 
-    /// With a state that all requests to this server share.
+    /// Sets the throttle that all requests to this server share.
     #[must_use]
-    pub fn server(self, server: &'a Mutex<Server>) -> Self {
-        Retry { server: Some(server), ..self }
+    pub fn throttle(self, throttle: &'a Throttle) -> Self {
+        Retry { throttle: Some(throttle), ..self }
     }
 
-    /// With a function that is called after each failure, for a log or a count.
+    /// Sets a function to call after each failed attempt for which a retry or a verification is planned.
     #[must_use]
-    pub fn each(self, each: &'a (dyn Fn(&Try) + Sync)) -> Self {
-        Retry { each: Some(each), ..self }
+    pub fn on_retry(self, on_retry: &'a (dyn Fn(&Attempt) + Sync)) -> Self {
+        Retry { on_retry: Some(on_retry), ..self }
     }
 
-    /// With a flag that ends it soon after it is set, for a program that is told to end: [`Why::STOPPED`](super::Why::STOPPED).
+    /// Sets a flag that stops the loop with [`Cancelled`](super::StopReason::Cancelled).
+    ///
+    /// The flag is checked before each step and every 100 ms while waiting. It does not interrupt an attempt.
     #[must_use]
-    pub fn stop(self, stop: &'a AtomicBool) -> Self {
-        Retry { stop: Some(stop), ..self }
+    pub fn cancel_on(self, flag: &'a AtomicBool) -> Self {
+        Retry { cancel_on: Some(flag), ..self }
     }
 
-    /// Sends, and blocks in between.
+    /// Runs one request, and blocks the thread between attempts.
     ///
     /// # Errors
-    /// As [`retry`].
-    pub fn run<T, E>(&self, send: impl FnMut() -> Result<T, E>) -> Result<T, GaveUp<E>>
+    /// Returns a [`RetryError`], which says whether the request may have been applied.
+    #[cfg(feature = "std")]
+    pub fn run<T, E>(&self, mut send: impl FnMut() -> Result<T, E>) -> Result<T, RetryError<E>>
     where
-        O: Of<E>,
+        C: Classifier<E>,
     {
-        self.run_or_look(send, || Err::<_, ()>(()))
+        block_on(self.run_async(sleep, || ready(send())))
     }
 
-    /// The same for a request that can be read back. Where it may have been applied, `look` is called:
-    /// `Ok(Some(answer))` if it is there, `Ok(None)` if it is not, an error if that cannot be told now. Only what is not
-    /// there 3 s after the last send either is sent again. The situation needs [`CAN_LOOK`](Situation::CAN_LOOK).
+    /// Like [`run`](Self::run), but calls `verify` to find out whether an attempt that is in doubt was applied.
+    ///
+    /// An attempt can reach the server late, so [`Verification::NotApplied`] leads to a retry only once 3 s have passed
+    /// since the attempt failed. `verify` is not called if the error rules out a retry in any case.
     ///
     /// # Errors
-    /// As [`retry`].
-    pub fn run_or_look<T, E, L>(
+    /// Returns a [`RetryError`], which says whether the request may have been applied.
+    #[cfg(feature = "std")]
+    pub fn run_with_verify<T, E>(
         &self,
         mut send: impl FnMut() -> Result<T, E>,
-        mut look: impl FnMut() -> Result<Option<T>, L>,
-    ) -> Result<T, GaveUp<E>>
+        mut verify: impl FnMut() -> Verification<T>,
+    ) -> Result<T, RetryError<E>>
     where
-        O: Of<E>,
+        C: Classifier<E>,
     {
-        drive!(self, send, look, std::thread::sleep)
+        block_on(self.run_async_with_verify(sleep, || ready(send()), || ready(verify())))
     }
 
-    /// Sends, and awaits in between. `sleep` is the runtime's, such as `tokio::time::sleep`.
+    /// Runs one request asynchronously. `clock` is a sleep function such as `tokio::time::sleep`, or any other [`Clock`].
     ///
     /// ```
+    /// # #[cfg(feature = "std")] {
     /// # use std::time::Duration;
     /// # use derrno::{Code, Situation, retry::Retry};
     /// # async fn sleep(_: Duration) {}
     /// # async fn get() -> Result<u32, Code> { Ok(7) }
     /// # let read = async {
-    /// let how = Retry::new(Duration::from_secs(30), Situation::IDEMPOTENT);
-    /// let answer = how.run_async(sleep, || get()).await;
-    /// # assert_eq!(answer.unwrap(), 7);
+    /// let retry = Retry::new(Duration::from_secs(30), Situation::IDEMPOTENT);
+    /// let value = retry.run_async(sleep, || get()).await;
+    /// # assert_eq!(value.unwrap(), 7);
     /// # };
     /// # let mut context = std::task::Context::from_waker(std::task::Waker::noop());
-    /// # assert!(std::future::Future::poll(std::pin::pin!(read).as_mut(), &mut context).is_ready());
+    /// # assert!(std::pin::pin!(read).poll(&mut context).is_ready());
+    /// # }
     /// ```
     ///
-    /// # Errors
-    /// As [`retry`].
-    pub async fn run_async<T, E, S, F>(
-        &self,
-        sleep: impl Fn(Duration) -> S,
-        send: impl FnMut() -> F,
-    ) -> Result<T, GaveUp<E>>
-    where
-        O: Of<E>,
-        S: Future<Output = ()>,
-        F: Future<Output = Result<T, E>>,
-    {
-        self.run_async_or_look(sleep, send, || std::future::ready(Err::<_, ()>(()))).await
-    }
-
-    /// As [`run_or_look`](Retry::run_or_look), awaited.
+    /// # Cancel safety
+    /// Dropping the future frees its slot in the throttle. The outcome is lost with it, so treat the request as in doubt,
+    /// or use [`cancel_on`](Self::cancel_on) instead.
     ///
     /// # Errors
-    /// As [`retry`].
-    pub async fn run_async_or_look<T, E, L, S, F, G>(
+    /// Returns a [`RetryError`], which says whether the request may have been applied.
+    pub async fn run_async<T, E, F>(
         &self,
-        sleep: impl Fn(Duration) -> S,
+        clock: impl Clock,
         mut send: impl FnMut() -> F,
-        mut look: impl FnMut() -> G,
-    ) -> Result<T, GaveUp<E>>
+    ) -> Result<T, RetryError<E>>
     where
-        O: Of<E>,
-        S: Future<Output = ()>,
+        C: Classifier<E>,
         F: Future<Output = Result<T, E>>,
-        G: Future<Output = Result<Option<T>, L>>,
     {
-        drive!(self, send, look, sleep, .await)
+        self.drive(clock, (), |()| with_unit(send()), false, || ready(Verification::Unknown)).await
+    }
+
+    /// Like [`run_async`](Self::run_async), for an async closure that borrows something mutably, such as a bus.
+    ///
+    /// The compiler usually cannot prove that this future is `Send`. That does not matter to embassy, but for
+    /// `tokio::spawn` use `run_async`.
+    ///
+    /// # Errors
+    /// Returns a [`RetryError`], which says whether the request may have been applied.
+    pub async fn run_async_mut<T, E, S>(&self, clock: impl Clock, send: S) -> Result<T, RetryError<E>>
+    where
+        C: Classifier<E>,
+        S: AsyncFnMut() -> Result<T, E>,
+    {
+        let attempt = |mut send: S| async move { (send().await, send) };
+        self.drive(clock, send, attempt, false, || ready(Verification::Unknown)).await
+    }
+
+    /// Like [`run_async`](Self::run_async), but calls `verify` to find out whether an attempt that is in doubt was applied.
+    ///
+    /// # Errors
+    /// Returns a [`RetryError`], which says whether the request may have been applied.
+    pub async fn run_async_with_verify<T, E, F, V>(
+        &self,
+        clock: impl Clock,
+        mut send: impl FnMut() -> F,
+        verify: impl FnMut() -> V,
+    ) -> Result<T, RetryError<E>>
+    where
+        C: Classifier<E>,
+        F: Future<Output = Result<T, E>>,
+        V: Future<Output = Verification<T>>,
+    {
+        self.drive(clock, (), |()| with_unit(send()), true, verify).await
+    }
+
+    /// The loop. Each attempt takes `state` and gives it back, so that its future can borrow from it without an
+    /// `AsyncFnMut` bound here, which would keep every caller's future from being `Send`.
+    async fn drive<T, E, S, F, V>(
+        &self,
+        mut clock: impl Clock,
+        mut state: S,
+        mut send: impl FnMut(S) -> F,
+        can_verify: bool,
+        mut verify: impl FnMut() -> V,
+    ) -> Result<T, RetryError<E>>
+    where
+        C: Classifier<E>,
+        F: Future<Output = (Result<T, E>, S)>,
+        V: Future<Output = Verification<T>>,
+    {
+        let request = Request::new(clock.now_ms(), self.timeout_ms, self.situation);
+        let mut running =
+            Running::new(if can_verify { request.with_verify() } else { request }, self.throttle);
+        let (mut last_error, mut last_code) = (None, None);
+        loop {
+            if self.cancel_on.is_some_and(|flag| flag.load(Ordering::Relaxed)) {
+                running.step(Request::cancel);
+            }
+            let now = clock.now_ms();
+            match running.step(|request, throttle| request.poll(throttle, now)) {
+                Step::Wait(ms) => {
+                    clock.sleep_ms(if self.cancel_on.is_some() { ms.min(CANCEL_CHECK_MS) } else { ms }).await;
+                }
+                Step::Send | Step::Redo => match send(state).await {
+                    (Ok(value), _) => {
+                        let now = clock.now_ms();
+                        running.step(|request, throttle| request.report(throttle, Verdict::OK, 0, now, 0));
+                        return Ok(value);
+                    }
+                    (Err(error), returned) => {
+                        state = returned;
+                        let failure = self.classifier.failure(&error);
+                        self.report(&mut running, failure, clock.now_ms(), clock.random());
+                        (last_error, last_code) = (Some(error), Some(failure.code));
+                    }
+                },
+                Step::Verify => {
+                    let verification = match verify().await {
+                        Verification::Applied(value) => return Ok(value),
+                        Verification::NotApplied => Verification::NotApplied,
+                        Verification::Unknown => Verification::Unknown,
+                    };
+                    running.request.report_verification(verification, clock.now_ms(), clock.random());
+                }
+                Step::Finished(outcome) => {
+                    let (reason, attempts) = (running.request.stop_reason(), running.request.attempts());
+                    return Err(RetryError { outcome, reason, attempts, code: last_code, error: last_error });
+                }
+            }
+        }
+    }
+
+    /// Reports a failed attempt, and then calls `on_retry` without the lock.
+    fn report(&self, running: &mut Running<'_>, failure: Failure, now: u32, random: u32) {
+        let delay_ms = running.step(|request, throttle| {
+            let report = if failure.unsent { Request::report_unsent } else { Request::report };
+            report(request, throttle, failure.verdict, failure.retry_after_ms, now, random);
+            request.delay_ms(throttle, now)
+        });
+        let (request, next) = (&running.request, running.request.planned());
+        let is_retry = !matches!(next, Step::Finished(_)) && failure.verdict.advice() != Advice::CONTINUE;
+        if let Some(on_retry) = self.on_retry.filter(|_| is_retry) {
+            let delay = Duration::from_millis(delay_ms.into());
+            on_retry(&Attempt {
+                number: request.attempts(),
+                code: failure.code,
+                lost: request.lost(),
+                next,
+                delay,
+            });
+        }
     }
 }
 
-/// It did not succeed, or there is no answer to give.
-#[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub struct GaveUp<E> {
-    /// How it ended: [`Act::FAILED`], [`Act::IN_DOUBT`], and why. [`Act::DONE`] when the server said by an error that it
-    /// had the request already: it is applied, and the answer is not known.
-    pub step: Step,
-    /// How often the request was sent.
-    pub sends: u8,
-    /// The code of the last failure; `None` when nothing was sent.
-    pub code: Option<Code>,
-    /// The last failure.
-    pub error: Option<E>,
-}
-
-impl<E> GaveUp<E> {
-    /// Whether the request may have been applied, whatever the last error said. What to tell the user.
-    #[must_use]
-    pub fn in_doubt(&self) -> bool {
-        self.step.act() == Act::IN_DOUBT
-    }
-}
-
-impl<E> fmt::Display for GaveUp<E> {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} (tried {} times)", self.step, self.sends)?;
-        self.code.map_or(Ok(()), |code| write!(f, ": {code}"))
-    }
-}
-
-impl<E: std::error::Error + 'static> std::error::Error for GaveUp<E> {
-    fn source(&self) -> Option<&(dyn std::error::Error + 'static)> {
-        self.error.as_ref().map(|error| error as _)
-    }
-}
-
-/// A request under way. Who drops it, panics or cancels it in the middle of a send has told the server's state so.
-struct Run<'a> {
+/// A request and its throttle. Dropping it, in a panic or with its future, cancels the request and frees its slot.
+struct Running<'a> {
     request: Request,
-    own: Mutex<Server>,
-    shared: Option<&'a Mutex<Server>>,
+    shared: Option<&'a Throttle>,
+    unshared: ThrottleState,
 }
 
-impl<'a> Run<'a> {
-    fn new<O>(how: &Retry<'a, O>) -> Run<'a> {
-        let request = Request::new(now(), how.timeout, how.situation);
-        let request = if how.server.is_none() { request.alone() } else { request };
-        Run { request, own: Mutex::new(Server::NEW), shared: how.server }
+impl<'a> Running<'a> {
+    fn new(request: Request, shared: Option<&'a Throttle>) -> Self {
+        let request = if shared.is_some() { request } else { request.unshared() };
+        Running { request, shared, unshared: ThrottleState::new() }
     }
 
-    /// A state is whole between any two calls: who panicked with it has not harmed it.
-    fn lock(own: &'a Mutex<Server>) -> MutexGuard<'a, Server> {
-        own.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-}
-
-macro_rules! told {
-    ($($(#[$doc:meta])* fn $name:ident($($argument:ident: $type:ty),*) $(-> $result:ty)?;)*) => {
-        impl Run<'_> {
-            $($(#[$doc])* fn $name(&mut self, $($argument: $type),*) $(-> $result)? {
-                let server = &mut *Run::lock(self.shared.unwrap_or(&self.own));
-                self.request.$name(server, $($argument,)* now(), random())
-            })*
-        }
-    };
-}
-
-told! {
-    fn next() -> Step;
-    fn got(verdict: Verdict, hint: u32);
-    fn looked(found: Found);
-}
-
-impl Run<'_> {
-    fn stop(&mut self) {
-        self.request.stop(&mut Run::lock(self.shared.unwrap_or(&self.own)));
-    }
-
-    fn each<O>(&self, how: &Retry<'_, O>, code: Code) {
-        if let Some(each) = how.each {
-            let ms = self.request.wait(&Run::lock(self.shared.unwrap_or(&self.own)), now());
-            each(&Try { code, sends: self.request.sends(), step: self.request.step(), ms });
+    fn step<R>(&mut self, step: impl FnOnce(&mut Request, &mut ThrottleState) -> R) -> R {
+        match self.shared {
+            Some(throttle) => throttle.with(|state| step(&mut self.request, state)),
+            None => step(&mut self.request, &mut self.unshared),
         }
     }
 }
 
-impl Drop for Run<'_> {
+impl Drop for Running<'_> {
     fn drop(&mut self) {
-        self.request.dropped(&mut Run::lock(self.shared.unwrap_or(&self.own)));
+        if !matches!(self.request.planned(), Step::Finished(_)) {
+            self.step(Request::cancel);
+        }
     }
 }
 
-/// Monotonic milliseconds since it was first asked.
-fn now() -> u32 {
-    static START: OnceLock<Instant> = OnceLock::new();
-    START.get_or_init(Instant::now).elapsed().as_millis() as u32
+async fn with_unit<T>(future: impl Future<Output = T>) -> (T, ()) {
+    (future.await, ())
 }
 
-/// Chance from the standard library: a hash of nothing, by a fresh key.
-fn random() -> u32 {
-    RandomState::new().build_hasher().finish() as u32
+#[cfg(feature = "std")]
+fn sleep(duration: Duration) -> core::future::Ready<()> {
+    std::thread::sleep(duration);
+    ready(())
+}
+
+/// Runs a future that blocks instead of yielding, and so completes on the first poll.
+#[cfg(feature = "std")]
+fn block_on<T>(future: impl Future<Output = T>) -> T {
+    use core::task::{Context, Poll, Waker};
+    let mut future = core::pin::pin!(future);
+    loop {
+        if let Poll::Ready(value) = future.as_mut().poll(&mut Context::from_waker(Waker::noop())) {
+            return value;
+        }
+    }
 }

@@ -11,18 +11,18 @@ use crate::generated::grpc;
 ///
 /// The code carries the variant of its text. `message` is the value of `grpc-message` as it was sent: [`text`] takes
 /// away its percent signs. `detail` is all lines: [`header`] finds `grpc-retry-pushback-ms` in them, which
-/// [`hint::grpc_pushback`](crate::retry::hint::grpc_pushback) reads. A status that is no number is 2 (UNKNOWN), as gRPC
+/// [`retry_after::grpc`](crate::retry::retry_after::grpc) reads. A status that is no number is 2 (UNKNOWN), as gRPC
 /// has it. Without a status the bytes are malformed: then the HTTP status or the reset of the stream decides, see
 /// [`derrno::grpc`](crate::grpc).
 ///
 /// ```
-/// use derrno::retry::hint;
+/// use derrno::retry::retry_after;
 /// use derrno::wire::{Decoded, grpc, header};
 /// let lines = b"grpc-status: 14\r\ngrpc-message: no 100%25\r\ngrpc-retry-pushback-ms: 250\r\n";
 /// let Decoded::Failed(failure) = grpc::trailers(lines) else { panic!() };
 /// assert_eq!(failure.code.native(), derrno::grpc::UNAVAILABLE);
 /// assert_eq!(grpc::text(failure.message).collect::<Vec<u8>>(), b"no 100%");
-/// let wait = header(failure.detail, b"grpc-retry-pushback-ms").map_or(0, hint::grpc_pushback);
+/// let wait = header(failure.detail, b"grpc-retry-pushback-ms").map_or(0, retry_after::grpc);
 /// assert_eq!(wait, 250);
 /// ```
 #[must_use]

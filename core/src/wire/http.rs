@@ -9,18 +9,18 @@ use crate::domain::Domain;
 ///
 /// A status that is ok, an interim one (1xx) too, is `Fine`. `message` is the reason phrase, and `detail` are the
 /// header lines: [`header`] finds `Retry-After` in them, which
-/// [`hint::retry_after`](crate::retry::hint::retry_after) reads. [`closes`](Failure::closes) says what `Connection`
+/// [`retry_after::http`](crate::retry::retry_after::http) reads. [`closes`](Failure::closes) says what `Connection`
 /// says, or HTTP/1.0 without it. A line may end with LF alone, as RFC 9112 allows. `HTTP/2 503`, which curl prints,
 /// is read too.
 ///
 /// ```
-/// use derrno::retry::hint;
+/// use derrno::retry::retry_after;
 /// use derrno::wire::{Decoded, header, http};
 /// let head = b"HTTP/1.1 503 Service Unavailable\r\nRetry-After: 3\r\nConnection: close\r\n\r\n";
 /// let Decoded::Failed(failure) = http::response(head) else { panic!() };
 /// assert_eq!((failure.code.native(), failure.message), (503, &b"Service Unavailable"[..]));
 /// assert!(failure.closes);
-/// assert_eq!(header(failure.detail, b"retry-after").map_or(0, hint::retry_after), 3_000);
+/// assert_eq!(header(failure.detail, b"retry-after").map_or(0, retry_after::http), 3_000);
 /// assert_eq!(http::response(b"HTTP/1.1 200 OK\r\n\r\n"), Decoded::NotAnError(19));
 /// ```
 #[must_use]

@@ -1,6 +1,6 @@
 //! The fields of a code in words: what `derrno explain --full` and the site say of each.
 
-use derrno::retry::{Act, Request, Server, Why};
+use derrno::retry::{Request, Step, StopReason, ThrottleState};
 use derrno::{Code, Effect, Lost, Row, Situation, Verdict};
 
 use crate::builtin::domain;
@@ -11,7 +11,7 @@ use crate::builtin::domain;
 pub fn effect(verdict: Verdict) -> &'static str {
     match verdict.effect() {
         Effect::NONE => "there is no write to speak of",
-        Effect::NOT_APPLIED if verdict.kind().manner().is_ambiguous() => {
+        Effect::NOT_APPLIED if verdict.kind().may_be_own_write() => {
             "this try did not happen; an earlier try in doubt may have"
         }
         Effect::NOT_APPLIED => "this try surely did not happen",
@@ -49,32 +49,24 @@ pub fn first_steps(verdict: Verdict) -> impl Iterator<Item = (&'static str, Stri
 /// The random bits that make the retry engine wait longest.
 const LATEST: u32 = 0xf174_d0af;
 
-/// What the retry engine does after a first send that failed so, within a deadline of a minute: the step, and the
-/// longest wait before it.
+/// Describes what the retry engine does when the first attempt fails after one second, and its longest wait before that.
 fn first_step(verdict: Verdict, situation: Situation) -> String {
-    let first = |random| {
-        let (mut request, mut server) = (Request::new(0, 60_000, situation), Server::NEW);
-        request.next(&mut server, 0, random);
-        request.got(&mut server, verdict, 0, 0, random);
-        (request.step(), request.wait(&server, 0))
+    let (mut request, mut throttle) = (Request::new(0, 60_000, situation), ThrottleState::new());
+    request.poll(&mut throttle, 0);
+    request.report(&mut throttle, verdict, 0, 1_000, LATEST);
+    let action = match (request.planned(), request.stop_reason()) {
+        (Step::Finished(outcome), None) => return outcome.to_string(),
+        (Step::Finished(outcome), Some(StopReason::SessionLost)) => {
+            return format!("{outcome}, the {} is lost", request.lost());
+        }
+        (Step::Finished(outcome), Some(reason)) => return format!("{outcome}, {reason}"),
+        (Step::Redo, _) => "run the transaction again",
+        _ if verdict.advice() == derrno::Advice::CONTINUE => "call again",
+        _ => "retry",
     };
-    let (step, _) = first(0);
-    let words = match step.act() {
-        Act::SEND => "send it again".to_owned(),
-        Act::REDO => "run the transaction again".to_owned(),
-        Act::LOOK => "look whether it is there".to_owned(),
-        act => act.name().replace('_', " "),
-    };
-    match step.why() {
-        Why::NONE if step.is_end() => words,
-        Why::NONE => match first(LATEST).1 {
-            0 => format!("{words} at once"),
-            latest => format!("{words} within {latest} ms"),
-        },
-        Why::ANSWER => format!("{words}, no repeat helps"),
-        Why::TWICE => format!("{words}, a repeat could do it twice"),
-        Why::LOST => format!("{words}, the {} is lost", step.lost()),
-        why => format!("{words}, {}", why.name().replace('_', " ")),
+    match request.delay_ms(&throttle, 1_000) {
+        0 => format!("{action} at once"),
+        ms => format!("{action} within {ms} ms"),
     }
 }
 

@@ -4,30 +4,29 @@
 """
 
 from . import wire
-from ._native import Code, Server, Step, __version__, domains, load_table, rows
+from ._native import Code, Throttle, __version__, domains, load_table, rows
 from ._from_error import from_error, no_response
-from ._retry import ABSENT, Absent, Attempt, GaveUp, There, retry
+from ._retry import NOT_APPLIED, Applied, Attempt, NotApplied, RetryError, retry
 from ._scan import scan
-from ._words import Act, Advice, Effect, Family, Kind, Lost, Origin, Severity, Why
+from ._words import Advice, Effect, Family, Kind, Lost, Origin, Outcome, Severity, StopReason
 
 __all__ = [
-    "ABSENT",
-    "Absent",
-    "Act",
+    "NOT_APPLIED",
     "Advice",
+    "Applied",
     "Attempt",
     "Code",
     "Effect",
     "Family",
-    "GaveUp",
     "Kind",
     "Lost",
+    "NotApplied",
     "Origin",
-    "Server",
+    "Outcome",
+    "RetryError",
     "Severity",
-    "Step",
-    "There",
-    "Why",
+    "StopReason",
+    "Throttle",
     "__version__",
     "domains",
     "from_error",

@@ -3,7 +3,7 @@
 import os
 from typing import Final, final
 
-from ._words import Act, Advice, Effect, Family, Kind, Lost, Origin, Severity, Why
+from ._words import Advice, Effect, Family, Kind, Lost, Origin, Outcome, Severity, StopReason
 
 __version__: Final[str]
 
@@ -128,16 +128,23 @@ class Code:
     def is_a(self, ancestor: Code) -> bool:
         """Whether it is this class or below it, or is raised as such a class; False for an unlisted code."""
     def may_retry(
-        self, *, idempotent: bool = False, guarded: bool = False, dedup: bool = False, in_transaction: bool = False
+        self,
+        *,
+        idempotent: bool = False,
+        guarded: bool = False,
+        dedup: bool = False,
+        in_transaction: bool = False,
+        non_atomic: bool = False,
     ) -> bool:
-        """Whether the same request may be sent again, and would do no harm. False for an unlisted code.
-
-        `idempotent`: any number of runs equals one. `guarded`: a second run cannot take effect twice, such as a create.
-        `dedup`: it carries an id that the server remembers. `in_transaction`: it is part of an open transaction, so that
-        it may not be sent alone when the transaction is gone.
-        """
+        """Whether it is useful and safe to retry. False for an unlisted code. The flags are those of `retry`."""
     def may_redo(
-        self, *, idempotent: bool = False, guarded: bool = False, dedup: bool = False, in_transaction: bool = False
+        self,
+        *,
+        idempotent: bool = False,
+        guarded: bool = False,
+        dedup: bool = False,
+        in_transaction: bool = False,
+        non_atomic: bool = False,
     ) -> bool:
         """Whether the whole transaction may be run again from its start. False for an unlisted code."""
     def __lt__(self, other: Code, /) -> bool: ...
@@ -173,35 +180,13 @@ def scan_column(ends: bytes, column: bytes) -> tuple[list[Code], bytes]: ...
 def vocabulary() -> list[tuple[str, list[str]]]: ...
 def now() -> int: ...
 @final
-class Server:
-    """What the requests to one server have met, and so how long it is left alone. Threads may share it."""
+class Throttle:
+    """Coordinates the requests to one server, so that they back off together. It is thread-safe."""
 
-    def __new__(cls) -> Server: ...
+    def __new__(cls) -> Throttle: ...
     @property
     def pause(self) -> float:
-        """For how many seconds it is left alone; 0 when it is not."""
-
-@final
-class Step:
-    """What the engine says to do next, or how a request ended."""
-
-    def __new__(cls, bits: int) -> Step: ...
-    @property
-    def act(self) -> Act:
-        """What to do: "send", "redo", "look", "wait"; or the end: "done", "failed", "in_doubt"."""
-    @property
-    def why(self) -> Why:
-        """Why it ended without success; "none" otherwise."""
-    @property
-    def wait(self) -> float:
-        """The seconds to wait."""
-    @property
-    def doubt(self) -> bool:
-        """Whether it ended, and may have been applied all the same."""
-    @property
-    def lost(self) -> Lost:
-        """What the last failure has cost, and must be replaced before the next try."""
-    def __eq__(self, other: object, /) -> bool: ...
+        """The rest of the current pause in seconds, or 0 if there is none."""
 
 @final
 class Request:
@@ -209,29 +194,35 @@ class Request:
         cls,
         now: int,
         timeout: float | None,
-        server: Server,
+        throttle: Throttle,
         *,
         idempotent: bool,
         in_transaction: bool,
         guarded: bool,
         dedup: bool,
-        can_look: bool,
+        non_atomic: bool,
         can_redo: bool,
         can_renew: bool,
         can_wait: bool,
+        can_verify: bool,
     ) -> Request: ...
     @property
-    def sends(self) -> int: ...
+    def attempts(self) -> int: ...
     @property
-    def doubt(self) -> bool: ...
+    def outcome(self) -> Outcome: ...
     @property
-    def step(self) -> Step: ...
-    def left(self, now: int) -> float | None: ...
-    def wait(self, now: int) -> float: ...
-    def next(self, now: int, random: int) -> Step: ...
-    def got(self, code: Code | None, hint: float, unsent: bool, now: int, random: int) -> None: ...
-    def dropped(self) -> None: ...
-    def looked(self, there: bool | None, now: int, random: int) -> None: ...
+    def stop_reason(self) -> tuple[StopReason, str] | None: ...
+    @property
+    def lost(self) -> Lost: ...
+    @property
+    def planned(self) -> str: ...
+    def remaining(self, now: int) -> float | None: ...
+    def delay(self, now: int) -> float: ...
+    def poll(self, now: int) -> tuple[str, float]: ...
+    def report_success(self, now: int) -> None: ...
+    def report_failure(self, code: Code, retry_after: float, now: int, random: int, *, unsent: bool, in_doubt: bool) -> None: ...
+    def report_verification(self, applied: bool | None, now: int, random: int) -> None: ...
+    def cancel(self) -> None: ...
 
 @final
 class Decoded:

@@ -1,4 +1,4 @@
-"""The retry engine as a decorator, a loop, and both for asyncio."""
+"""The retry loop, as a decorator and as an iterator, for blocking code and for asyncio."""
 
 from __future__ import annotations
 
@@ -8,24 +8,27 @@ import functools
 import inspect
 import logging
 import os
+import threading
 import time
 from collections.abc import AsyncIterator, Awaitable, Callable, Generator, Iterator
 from types import TracebackType
 from typing import Any, Final, Generic, NoReturn, ParamSpec, TypeAlias, TypeVar, cast
 
-from ._native import Code, Request, Server, Step
+from ._from_error import from_error
+from ._native import Code, Request, Throttle
 from ._native import now as _now
-from ._from_error import from_error as _of
+from ._words import Lost, Outcome, StopReason
 
 P = ParamSpec("P")
 R = TypeVar("R")
 T_co = TypeVar("T_co", covariant=True)
 
 _log = logging.getLogger("derrno")
+_CANCEL_CHECK = 0.1  # how often a sleeping loop checks `cancel_on`, in seconds
 
 
-class There(Generic[T_co]):
-    """What a look found: it is applied. `result` is what the call would have returned."""
+class Applied(Generic[T_co]):
+    """Returned by `verify` if the request was applied. The retried call returns `result`."""
 
     __slots__ = ("result",)
 
@@ -33,167 +36,167 @@ class There(Generic[T_co]):
         self.result = result
 
     def __repr__(self) -> str:
-        return f"There({self.result!r})"
+        return f"Applied({self.result!r})"
 
 
-class Absent:
-    """What a look found: it is not there. Use `ABSENT`."""
+class NotApplied:
+    """The type of `NOT_APPLIED`, which `verify` returns if no part of the request was applied."""
 
     __slots__ = ()
 
     def __repr__(self) -> str:
-        return "ABSENT"
+        return "NOT_APPLIED"
 
 
-ABSENT: Final = Absent()
+NOT_APPLIED: Final = NotApplied()
 
-Found: TypeAlias = There[Any] | Absent
+Verification: TypeAlias = Applied[Any] | NotApplied | None
 
 
-class GaveUp(Exception):
-    """The request was given up. The error of the last try, if there was one, is the `__cause__`.
+class RetryError(Exception):
+    """The request stopped without being done. The last attempt's exception, if there is one, is the `__cause__`.
 
-    `doubt` is what to tell the user: whether it may have been applied, whatever the last error said.
+    `outcome` is "failed" or "in_doubt", `reason` says why the loop stopped, `attempts` counts the attempts, and `code` is
+    the code of the last error.
     """
 
-    def __init__(self, step: Step, code: Code | None, sends: int, note: str = "") -> None:
-        super().__init__(step, code, sends, note)
-        self.step, self.code, self.sends, self.note = step, code, sends, note
+    def __init__(self, message: str, outcome: Outcome, reason: StopReason, attempts: int, code: Code | None) -> None:
+        super().__init__(message, outcome, reason, attempts, code)
+        self.outcome, self.reason, self.attempts, self.code = outcome, reason, attempts, code
 
     @property
-    def doubt(self) -> bool:
-        return self.step.doubt
+    def in_doubt(self) -> bool:
+        """Whether the request may have been applied, whatever the last error says."""
+        return self.outcome == "in_doubt"
 
     def __str__(self) -> str:
-        said = [f"{self.step} (sent {self.sends} times)"]
-        if self.code is not None:
-            said.append(f"{self.code}: {self.code.message}")
-        return "; ".join(said + [self.note] * bool(self.note))
+        return str(self.args[0])
 
 
 class Attempt:
-    """One try of a loop: `with attempt:` around the request. An error of the request ends the block.
+    """One attempt. Put the request in a `with attempt:` block, which catches its exception.
 
-    After a failure, and for the hook `each`: `code` is that of the error, `step` what follows, and `wait` in about how many
-    seconds.
+    `number` starts at 1. After a failure, `code` is the code of the error and `delay` is the expected wait in seconds.
     """
 
     code: Code | None = None
-    step: Step | None = None
-    wait: float = 0.0
+    delay: float = 0.0
 
     def __init__(self, run: _Run) -> None:
         self._run = run
-        self._state = "fresh"
+        self._entered = self._reported = False
+        self.number: int = run.request.attempts
 
     @property
-    def left(self) -> float | None:
-        """The seconds to the deadline, for the timeout of the request; None without a deadline."""
-        return self._run.request.left(self._run.now())
-
-    @property
-    def sends(self) -> int:
-        """How often the request was sent, this time included."""
-        return self._run.request.sends
+    def remaining(self) -> float | None:
+        """The seconds until the deadline, or None if there is none. Use it as the request's own timeout."""
+        return self._run.request.remaining(self._run.now())
 
     def __enter__(self) -> Attempt:
-        if self._state != "fresh":
-            raise RuntimeError("an attempt is one try: take the next one of the loop")
-        self._state = "out"
+        if self._entered:
+            raise RuntimeError("an attempt can be used only once; take the next one from the loop")
+        self._entered = True
         return self
 
     def __exit__(self, kind: type[BaseException] | None, error: BaseException | None, _: TracebackType | None) -> bool:
-        self._state = "told"
         if error is None:
-            self._run.succeeded()
+            self._run.request.report_success(self._run.now())
         elif isinstance(error, Exception):
-            self._run.failed(error, self)
-        else:  # cancelled, interrupted: nobody knows what became of it
+            self._run.report_failure(error, self)
+        else:  # a cancelled task or KeyboardInterrupt
+            self._run.request.cancel()
             return False
+        self._reported = True
         return True
 
 
 class retry:
-    """How requests are repeated: a decorator of functions and coroutine functions, and a loop.
+    """Retries a request while that is useful and safe. Use it as a decorator or as a loop.
 
     ```
     @derrno.retry(30, idempotent=True)
     def read(path): return client.get(path)
 
-    for attempt in derrno.retry(30, guarded=True, look=is_there):
+    for attempt in derrno.retry(30, guarded=True, verify=read_back):
         with attempt:
             client.create(path, data)
     ```
 
-    In a coroutine: `@derrno.retry(...)` above `async def`, or `async for attempt in derrno.retry(...)`.
+    With asyncio, decorate an `async def` or use `async for`. `verify`, `reconnect` and `sleep` may then be coroutine
+    functions.
 
-    `deadline`: seconds for all tries and waits together; None: no limit. It does not cut a try short: give the request a
-    timeout, such as `attempt.left`.
+    No retry starts after `timeout` seconds. Zero or less allows one attempt, and None means no deadline. The timeout does
+    not interrupt an attempt, so give each attempt a timeout of its own.
 
-    What you say of the request; without any of it, it is sent again only when it surely was not applied:
+    By default, a request is retried only if it was certainly not applied. These flags describe it further:
 
-    - `idempotent`: any number of runs equals one. Reads too.
-    - `guarded`: a second run cannot take effect twice: a create, an expected version, a unique key.
-    - `dedup`: it carries an id that the server remembers for 2 minutes at least.
-    - `look`: finds out whether it is applied: gives `There(result)` or `ABSENT`; an exception means that this
-      cannot be told now. Takes the arguments of the call; none in a loop. A coroutine function is awaited.
-    - `in_transaction`: it is part of an open transaction.
-    - `can_wait`: others will put it right: a full queue is emptied, a right is given.
-    - `can_redo`: the function, or the body of the loop, is a whole transaction, or reads again what the request depends on.
+    - `idempotent`: applying it several times has the same effect as applying it once. Reads are idempotent.
+    - `guarded`: the server would reject a second application: a create, an expected version, a unique key.
+    - `dedup`: it carries an ID by which the server discards duplicates for at least two minutes.
+    - `non_atomic`: it has several steps that are not one transaction, so any failure is in doubt.
+    - `in_transaction`: it is one statement of an open transaction.
+    - `can_redo`: each attempt runs a whole transaction, or reads again what the request depends on.
+    - `can_wait`: someone else will fix the problem, such as a full queue or a missing permission.
 
-    And, where you want it:
+    The other options are:
 
-    - `server`: a `Server` that requests of several functions share. Without it, this object has its own, shared between
-      its calls and threads.
-    - `prepare`: called with the step before the next try or look, when something was lost: replace what `step.lost` names.
-      Without it, a lost session or handle ends the request. What it raises is a failed try, of which nothing was sent.
-    - `each`: called after each failure with the attempt: `attempt.code`, `attempt.sends`, `attempt.step`, `attempt.wait`.
-      The logger "derrno" says the same at the level INFO.
-    - `reraise`: raise the client's own last exception instead of `GaveUp`; its attribute `doubt` says whether the request
-      may have been applied.
-    - `hint`: gives the seconds that the server asked to wait, of an exception; 0: none, math.inf: do not come again.
-    - `of`: from an exception to its code; for exceptions of your own, or another code.
-    - `sleep`: instead of `time.sleep` or `asyncio.sleep`. It may raise to end the request. A wait is over when it comes
-      back, so that a test need not wait: `sleep=lambda seconds: None`.
+    - `verify`: checks whether a request that is in doubt was applied. It returns `Applied(result)` or `NOT_APPLIED`; None or
+      an exception means unknown. It receives the arguments of the decorated call, and none in a loop.
+    - `reconnect`: is called with what was lost, such as "link" or "session", before the next attempt or verification. Without
+      it, a lost session or handle stops the request. If it raises, that counts as an attempt that was not sent.
+    - `throttle`: a `Throttle` to share with other requests to the same server. By default, the calls through this object
+      share one.
+    - `on_retry`: is called with the `Attempt` after each failure for which a retry or a verification is planned. The logger
+      "derrno" reports the same at level INFO.
+    - `cancel_on`: an event that stops the loop. It is checked before each step and every 0.1 s while waiting.
+    - `reraise`: raises the client's last exception instead of `RetryError`, with an added attribute `in_doubt`.
+    - `retry_after`: returns the seconds that the server asked to wait, given the exception; 0 for none, `math.inf` for never.
+    - `classify_with`: maps an exception to its code. The default is `from_error`.
+    - `sleep`: replaces `time.sleep` or `asyncio.sleep`, and may raise to stop the request. The wait counts as elapsed when
+      it returns, so a test can pass `sleep=lambda seconds: None`.
 
-    An exception that derrno does not know, and an error that surely was not applied and cannot be repeated, are
-    raised as they are, unless an earlier try is in doubt. All other ends raise `GaveUp` from the last error. A request
-    that turns out to be applied is a success: the call returns what `look` found, or None where only the error said so.
+    An unknown exception, and an error that was certainly not applied and is not retryable, propagate unchanged unless an
+    earlier attempt is in doubt. Any other failure raises `RetryError`. If the request turns out to have been applied, the
+    call returns the result from `verify`, or None if only the error said so.
 
-    An exception that is no `Exception` (a cancelled task, KeyboardInterrupt) is passed on at once.
+    `KeyboardInterrupt` and task cancellation propagate immediately; treat the request as in doubt.
     """
 
     def __init__(
         self,
-        deadline: float | None = 30.0,
+        timeout: float | None = 30.0,
         *,
         idempotent: bool = False,
         guarded: bool = False,
         dedup: bool = False,
+        non_atomic: bool = False,
         in_transaction: bool = False,
         can_redo: bool = False,
         can_wait: bool = False,
-        look: Callable[..., Found | Awaitable[Found]] | None = None,
-        prepare: Callable[[Step], Any] | None = None,
-        server: Server | None = None,
-        each: Callable[[Attempt], Any] | None = None,
+        verify: Callable[..., Verification | Awaitable[Verification]] | None = None,
+        reconnect: Callable[[Lost], Any] | None = None,
+        throttle: Throttle | None = None,
+        on_retry: Callable[[Attempt], Any] | None = None,
+        cancel_on: threading.Event | asyncio.Event | None = None,
         reraise: bool = False,
-        hint: Callable[[Exception], float] | None = None,
-        of: Callable[[Exception], Code] = _of,
+        retry_after: Callable[[Exception], float] | None = None,
+        classify_with: Callable[[Exception], Code] = from_error,
         sleep: Callable[[float], Any] | None = None,
     ) -> None:
-        self._deadline, self._reraise, self._sleep = deadline, reraise, sleep
-        self._server = Server() if server is None else server
-        self._look, self._prepare, self._each, self._hint, self._of = look, prepare, each, hint, of
-        self._said = {
+        self._timeout, self._reraise, self._sleep = timeout, reraise, sleep
+        self._throttle = Throttle() if throttle is None else throttle
+        self._verify, self._reconnect, self._on_retry, self._cancel_on = verify, reconnect, on_retry, cancel_on
+        self._retry_after, self._classify = retry_after, classify_with
+        self._flags = {
             "idempotent": idempotent,
             "in_transaction": in_transaction,
             "guarded": guarded,
             "dedup": dedup,
-            "can_look": look is not None,
+            "non_atomic": non_atomic,
             "can_redo": can_redo,
             "can_wait": can_wait,
-            "can_renew": prepare is not None,
+            "can_renew": reconnect is not None,
+            "can_verify": verify is not None,
         }
 
     def __call__(self, function: Callable[P, R]) -> Callable[P, R]:
@@ -202,185 +205,191 @@ class retry:
         if inspect.iscoroutinefunction(function):
 
             @functools.wraps(function)
-            async def repeat(*args: P.args, **kwargs: P.kwargs) -> Any:
+            async def call_async(*args: P.args, **kwargs: P.kwargs) -> Any:
                 run = _Run(self, args, kwargs)
-                async for attempt in run.alternate():
+                async for attempt in run.attempts_async():
                     with attempt:
                         run.result = await function(*args, **kwargs)
                 return run.result
 
-            return cast(Callable[P, R], repeat)
+            return cast(Callable[P, R], call_async)
 
         @functools.wraps(function)
         def call(*args: P.args, **kwargs: P.kwargs) -> R:
             run = _Run(self, args, kwargs)
-            for attempt in run.iterate():
+            for attempt in run.attempts():
                 with attempt:
                     run.result = function(*args, **kwargs)
                     if inspect.isawaitable(run.result):
                         if inspect.iscoroutine(run.result):
                             run.result.close()
-                        raise TypeError("what the function gives is to be awaited; decorate a coroutine function")
+                        raise TypeError("the function returned an awaitable; decorate a coroutine function instead")
             return cast(R, run.result)
 
         return call
 
     def __iter__(self) -> Iterator[Attempt]:
-        return _Run(self).iterate()
+        return _Run(self).attempts()
 
     def __aiter__(self) -> AsyncIterator[Attempt]:
-        return _Run(self).alternate()
+        return _Run(self).attempts_async()
 
 
-# What to do: try, wait that many seconds, or call and send in what it gave.
-_Steps: TypeAlias = Generator[Attempt | float | Callable[[], Any], Any, None]
+# A step is an attempt to make, a number of seconds to sleep, or a callback whose result is sent back to the generator.
+_Step: TypeAlias = Attempt | float | Callable[[], Any]
 
 
-class _Run:
-    """One request from its first try to its end."""
-
-    def __init__(self, how: retry, args: tuple[Any, ...] = (), kwargs: dict[str, Any] = {}) -> None:
-        self.how, self.args, self.kwargs = how, args, kwargs
-        self.skipped = 0
-        self.request = Request(self.now(), how._deadline, how._server, **how._said)
-        self.told = False
-        self.owed: Step | None = None  # what was lost and is not replaced yet
-        self.error: Exception | None = None
-        self.code: Code | None = None
-        self.sure = True  # no try before the last one is in doubt
-        self.note = ""
-        self.result: Any = None
-
-    def now(self) -> int:
-        """The clock, and the time that a `sleep` of the caller's did not wait."""
-        return _now() + self.skipped & 0xFFFFFFFF
-
-    def succeeded(self) -> None:
-        self.told = True
-        self.request.got(None, 0.0, False, self.now(), _chance())
-
-    def failed(self, error: Exception, attempt: Attempt, unsent: bool = False) -> None:
-        self.told, self.sure, self.error = True, not self.request.doubt, error
-        self.code = attempt.code = self.how._of(error)
-        hint = self.how._hint(error) if self.how._hint else 0.0
-        self.request.got(self.code, hint, unsent, self.now(), _chance())
-        attempt.step, attempt.wait = self.request.step, self.request.wait(self.now())
-        _log.info("try %d: %s; next: %s in %.1f s", attempt.sends, self.code, attempt.step, attempt.wait)
-        if self.how._each:
-            self.how._each(attempt)
-
-    def steps(self) -> _Steps:
-        while True:
-            step = self.request.next(self.now(), _chance())
-            if step.act == "done":
-                return
-            if step.act == "failed" or step.act == "in_doubt":
-                self.give_up(step)
-            if step.act == "wait":
-                began = self.now()
-                yield step.wait
-                self.skipped += max(0, round(step.wait * 1000) - (self.now() - began & 0xFFFFFFFF))
-                continue
-            attempt, prepare = Attempt(self), self.how._prepare
-            try:
-                self.told = False
-                self.owed = step if step.lost != "nothing" else self.owed
-                if prepare and self.owed:
-                    owed = self.owed
-                    failed = yield lambda: prepare(owed)
-                    if not isinstance(failed, _Failed):
-                        self.owed = None
-                    else:
-                        self.note = f"the last `prepare` failed: {failed.error!r}"
-                        if step.act == "look":
-                            self.looked(failed)
-                        else:
-                            self.failed(failed.error, attempt, unsent=True)
-                        continue
-                if step.act == "look":
-                    self.looked((yield self.look))
-                    continue
-                yield attempt
-                if not self.told:
-                    raise RuntimeError("the request of a loop belongs in `with attempt:`; it may have been sent")
-            finally:
-                if not self.told:
-                    self.request.dropped()
-
-    def look(self) -> Any:
-        assert self.how._look is not None  # otherwise the engine asks for no look
-        return self.how._look(*self.args, **self.kwargs)
-
-    def looked(self, found: object) -> None:
-        there = None
-        if isinstance(found, There):
-            self.result, there = found.result, True
-        elif isinstance(found, Absent):
-            there = False
-        else:
-            error = f"failed: {found.error!r}" if isinstance(found, _Failed) else f"gave {found!r}"
-            self.note = f"the last look {error}"
-        self.told = True
-        self.request.looked(there, self.now(), _chance())
-
-    def give_up(self, step: Step) -> NoReturn:
-        as_it_is = step.why == "unlisted" or step.why == "answer" and not step.doubt
-        if self.error is not None and (self.how._reraise or self.sure and as_it_is):
-            with contextlib.suppress(AttributeError):  # an exception with slots
-                self.error.doubt = step.doubt  # type: ignore[attr-defined]
-            raise self.error
-        raise GaveUp(step, self.code, self.request.sends, self.note) from self.error
-
-    def iterate(self) -> Iterator[Attempt]:
-        with contextlib.closing(self.steps()) as steps:
-            answer = None
-            for step in iter(lambda: _next(steps, answer), None):
-                answer = None
-                if isinstance(step, Attempt):
-                    yield step
-                elif isinstance(step, float):
-                    (self.how._sleep or time.sleep)(step)
-                else:
-                    try:
-                        answer = step()
-                    except Exception as error:
-                        answer = _Failed(error)
-
-    async def alternate(self) -> AsyncIterator[Attempt]:
-        with contextlib.closing(self.steps()) as steps:
-            answer = None
-            for step in iter(lambda: _next(steps, answer), None):
-                answer = None
-                if isinstance(step, Attempt):
-                    yield step
-                elif isinstance(step, float):
-                    slept = (self.how._sleep or asyncio.sleep)(step)
-                    if inspect.isawaitable(slept):
-                        await slept
-                else:
-                    try:
-                        answer = step()
-                        if inspect.isawaitable(answer):
-                            answer = await answer
-                    except Exception as error:
-                        answer = _Failed(error)
-
-
-class _Failed:
-    """What a function of the caller's raised."""
+class _Raised:
+    """The result of a callback that raised an exception."""
 
     def __init__(self, error: Exception) -> None:
         self.error = error
 
 
-def _next(steps: _Steps, answer: Any) -> Attempt | float | Callable[[], Any] | None:
+class _Run:
+    """One request, from its first attempt to its outcome."""
+
+    def __init__(self, options: retry, args: tuple[Any, ...] = (), kwargs: dict[str, Any] | None = None) -> None:
+        self.options, self.args, self.kwargs = options, args, kwargs or {}
+        self.skipped_ms = 0  # the time that a custom `sleep` did not really wait
+        self.request = Request(self.now(), options._timeout, options._throttle, **options._flags)
+        self.error: Exception | None = None
+        self.code: Code | None = None
+        self.earlier_doubt = False  # whether the request was in doubt before the latest attempt
+        self.note = ""
+        self.result: Any = None
+
+    def now(self) -> int:
+        return (_now() + self.skipped_ms) & 0xFFFFFFFF
+
+    def report_failure(self, error: Exception, attempt: Attempt, unsent: bool = False) -> None:
+        options, request = self.options, self.request
+        self.error = error
+        self.code = attempt.code = code = options._classify(error)
+        retry_after = options._retry_after(error) if options._retry_after else 0.0
+        in_doubt = getattr(error, "in_doubt", None) is True  # from a nested loop, whose last error may look harmless
+        request.report_failure(code, retry_after, self.now(), _random(), unsent=unsent, in_doubt=in_doubt)
+        if request.planned != "finished" and code.advice != "continue":
+            attempt.delay = request.delay(self.now())
+            _log.info("attempt %d: %s; next: %s in %.1f s", attempt.number, code, request.planned, attempt.delay)
+            if options._on_retry:
+                options._on_retry(attempt)
+
+    def report_verification(self, result: object) -> None:
+        applied = None
+        if isinstance(result, Applied):
+            self.result, applied = result.result, True
+        elif isinstance(result, NotApplied):
+            applied = False
+        elif isinstance(result, _Raised):
+            self.note = f"the last verification raised {result.error!r}"
+        else:
+            self.note = f"the last verification returned {result!r}"
+        self.request.report_verification(applied, self.now(), _random())
+
+    def steps(self) -> Generator[_Step, Any, None]:
+        """The loop itself, without any I/O. However it is left, the request gives up its slot in the throttle."""
+        options, request = self.options, self.request
+        to_replace: Lost = "nothing"
+        try:
+            while True:
+                if options._cancel_on is not None and options._cancel_on.is_set():
+                    request.cancel()
+                in_doubt = request.outcome == "in_doubt"
+                step, seconds = request.poll(self.now())
+                if step == "finished":
+                    return self.finish()
+                if step == "wait":
+                    seconds, began = seconds if options._cancel_on is None else min(seconds, _CANCEL_CHECK), self.now()
+                    yield seconds
+                    self.skipped_ms += max(0, round(seconds * 1000) - ((self.now() - began) & 0xFFFFFFFF))
+                    continue
+                if step != "verify":
+                    self.earlier_doubt = in_doubt
+                if request.lost != "nothing":
+                    to_replace = request.lost
+                if options._reconnect and to_replace != "nothing":
+                    result = yield functools.partial(options._reconnect, to_replace)
+                    if isinstance(result, _Raised):
+                        if step == "verify":
+                            self.report_verification(None)
+                        else:
+                            self.report_failure(result.error, Attempt(self), unsent=True)
+                        self.note = f"the last reconnect raised {result.error!r}"
+                        continue
+                    to_replace = "nothing"
+                if step == "verify" and options._verify:
+                    self.report_verification((yield functools.partial(options._verify, *self.args, **self.kwargs)))
+                    continue
+                attempt = Attempt(self)
+                yield attempt
+                if not attempt._reported:
+                    raise RuntimeError("put the request in a `with attempt:` block; it may have been applied")
+        finally:
+            request.cancel()
+
+    def finish(self) -> None:
+        """Raises the error of a request that is not done."""
+        stop_reason = self.request.stop_reason
+        if stop_reason is not None:
+            self.fail(*stop_reason)
+
+    def fail(self, reason: StopReason, description: str) -> NoReturn:
+        outcome, attempts = self.request.outcome, self.request.attempts
+        self_explanatory = reason == "unlisted" or (reason, outcome) == ("not_retryable", "failed")
+        if self.error is not None and (self.options._reraise or self_explanatory and not self.earlier_doubt):
+            with contextlib.suppress(AttributeError):  # the exception has slots, or is a RetryError
+                self.error.in_doubt = outcome == "in_doubt"  # type: ignore[attr-defined]
+            raise self.error
+        message = f"{outcome.replace('_', ' ')} after {attempts} attempt{'s' * (attempts != 1)} ({description})"
+        if self.code is not None:
+            message += f": {self.code}: {self.code.message}"
+        if self.note:
+            message += f"; {self.note}"
+        raise RetryError(message, outcome, reason, attempts, self.code) from self.error
+
+    def attempts(self) -> Iterator[Attempt]:
+        with contextlib.closing(self.steps()) as steps:
+            result = None
+            while (step := _resume(steps, result)) is not None:
+                result = None
+                if isinstance(step, Attempt):
+                    yield step
+                elif isinstance(step, float):
+                    (self.options._sleep or time.sleep)(step)
+                else:
+                    try:
+                        result = step()
+                    except Exception as error:
+                        result = _Raised(error)
+
+    async def attempts_async(self) -> AsyncIterator[Attempt]:
+        with contextlib.closing(self.steps()) as steps:
+            result = None
+            while (step := _resume(steps, result)) is not None:
+                result = None
+                if isinstance(step, Attempt):
+                    yield step
+                elif isinstance(step, float):
+                    sleeping = (self.options._sleep or asyncio.sleep)(step)
+                    if inspect.isawaitable(sleeping):
+                        await sleeping
+                else:
+                    try:
+                        result = step()
+                        if inspect.isawaitable(result):
+                            result = await result
+                    except Exception as error:
+                        result = _Raised(error)
+
+
+def _resume(steps: Generator[_Step, Any, None], result: Any) -> _Step | None:
     try:
-        return steps.send(answer)
+        return steps.send(result)
     except StopIteration:
         return None
 
 
-def _chance() -> int:
-    """Not of `random`: a program that seeds it, or forks, would have all its processes come back at once."""
+def _random() -> int:
+    """Avoids the module `random`: processes that seed it identically would all retry at the same moment."""
     return int.from_bytes(os.urandom(4), "little")
-

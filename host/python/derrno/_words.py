@@ -29,5 +29,7 @@ Origin: TypeAlias = Literal[
 Lost: TypeAlias = Literal[
     "nothing", "statement", "transaction", "link", "session", "handle", "node",
 ]
-Act: TypeAlias = Literal["done", "failed", "in_doubt", "wait", "send", "redo", "look"]
-Why: TypeAlias = Literal["none", "answer", "unlisted", "twice", "deadline", "pushback", "lost", "stopped"]
+Outcome: TypeAlias = Literal["done", "failed", "in_doubt"]
+StopReason: TypeAlias = Literal[
+    "not_retryable", "unlisted", "not_idempotent", "deadline", "pushback", "session_lost", "cancelled", "misuse"
+]

@@ -316,20 +316,30 @@ impl Code {
         self.code.is_a(ancestor.code)
     }
 
-    /// Whether the same request may be sent again, and would do no harm. False for an unlisted code.
-    ///
-    /// `idempotent`: any number of runs equals one. `guarded`: a second run cannot take effect twice, such as a create.
-    /// `dedup`: it carries an id that the server remembers. `in_transaction`: it is part of an open transaction, so that
-    /// it may not be sent alone when the transaction is gone.
-    #[pyo3(signature = (*, idempotent = false, guarded = false, dedup = false, in_transaction = false))]
-    fn may_retry(&self, idempotent: bool, guarded: bool, dedup: bool, in_transaction: bool) -> bool {
-        self.verdict().may_retry(of_code(idempotent, guarded, dedup, in_transaction))
+    /// Whether it is useful and safe to retry. False for an unlisted code. The flags are those of `retry`.
+    #[pyo3(signature = (*, idempotent = false, guarded = false, dedup = false, in_transaction = false, non_atomic = false))]
+    fn may_retry(
+        &self,
+        idempotent: bool,
+        guarded: bool,
+        dedup: bool,
+        in_transaction: bool,
+        non_atomic: bool,
+    ) -> bool {
+        self.verdict().may_retry(of_code(idempotent, guarded, dedup, in_transaction, non_atomic))
     }
 
     /// Whether the whole transaction may be run again from its start. False for an unlisted code.
-    #[pyo3(signature = (*, idempotent = false, guarded = false, dedup = false, in_transaction = false))]
-    fn may_redo(&self, idempotent: bool, guarded: bool, dedup: bool, in_transaction: bool) -> bool {
-        self.verdict().may_redo(of_code(idempotent, guarded, dedup, in_transaction))
+    #[pyo3(signature = (*, idempotent = false, guarded = false, dedup = false, in_transaction = false, non_atomic = false))]
+    fn may_redo(
+        &self,
+        idempotent: bool,
+        guarded: bool,
+        dedup: bool,
+        in_transaction: bool,
+        non_atomic: bool,
+    ) -> bool {
+        self.verdict().may_redo(of_code(idempotent, guarded, dedup, in_transaction, non_atomic))
     }
 }
 
@@ -351,12 +361,19 @@ impl Cause {
     }
 }
 
-fn of_code(idempotent: bool, guarded: bool, dedup: bool, in_transaction: bool) -> Situation {
+fn of_code(
+    idempotent: bool,
+    guarded: bool,
+    dedup: bool,
+    in_transaction: bool,
+    non_atomic: bool,
+) -> Situation {
     situation(&[
         (idempotent, Situation::IDEMPOTENT),
         (guarded, Situation::GUARDED),
         (dedup, Situation::DEDUP),
         (in_transaction, Situation::IN_TRANSACTION),
+        (non_atomic, Situation::NON_ATOMIC),
     ])
 }
 
@@ -424,7 +441,7 @@ pub(crate) fn recognise(text: &[u8]) -> Vec<(Option<Code>, &'static str, &'stati
 
 #[pyfunction]
 pub(crate) fn vocabulary() -> Vec<(&'static str, Vec<&'static str>)> {
-    use derrno::retry::{Act, Why};
+    use derrno::retry::{Outcome, StopReason};
     let mut families: Vec<_> =
         (0..Kind::COUNT).map(|number| Kind::from_number(number).family().name()).collect();
     families.sort_unstable();
@@ -437,7 +454,7 @@ pub(crate) fn vocabulary() -> Vec<(&'static str, Vec<&'static str>)> {
         ("Severity", words!(Severity)),
         ("Origin", words!(Origin)),
         ("Lost", words!(Lost)),
-        ("Act", words!(Act)),
-        ("Why", words!(Why)),
+        ("Outcome", [Outcome::Done, Outcome::Failed, Outcome::InDoubt].map(Outcome::name).to_vec()),
+        ("StopReason", (0..=u8::MAX).filter_map(StopReason::from_number).map(StopReason::name).collect()),
     ]
 }

@@ -20,7 +20,7 @@ mod _native {
     #[pymodule_export]
     use crate::column::scan_column;
     #[pymodule_export]
-    use crate::retry::{Request, Server, Step, now};
+    use crate::retry::{Request, Throttle, now};
     #[pymodule_export]
     use crate::wire::{
         Decoded, dqlite, fauna, fluss, grpc, http, http2, mqtt, nats, quic, sqlstate, tls, zookeeper,

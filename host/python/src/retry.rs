@@ -1,22 +1,21 @@
-//! The retry engine: its states as objects that threads may share.
+//! The states of the retry engine as Python objects. The loop is in `_retry.py`.
 
-use std::sync::{LazyLock, Mutex, MutexGuard};
+use std::sync::{LazyLock, Mutex, MutexGuard, PoisonError};
 use std::time::Instant;
 
-use derrno::retry::{Act, Found};
+use derrno::retry::{self, NO_TIMEOUT, Step, StopReason, ThrottleState, Verification};
 use derrno::{Effect, Situation, Verdict};
 use pyo3::prelude::*;
 
 use crate::code::Code;
-use crate::situation;
+use crate::{refuse, situation};
 
-/// The state, locked. No state is ever left half changed, so a thread that panicked harms nobody.
+/// Locks a state. Every state is valid, so poisoning does not matter. No Python code runs while a lock is held.
 fn lock<T>(state: &Mutex<T>) -> MutexGuard<'_, T> {
-    state.lock().unwrap_or_else(|poisoned| poisoned.into_inner())
+    state.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-/// Seconds as milliseconds, rounded up: a wait of a little must not become none. Cut to what fits; no number
-/// is 0.
+/// Converts seconds to milliseconds, rounding up and saturating. A negative value or NaN gives 0.
 fn ms(seconds: f64) -> u32 {
     (seconds * 1000.0).ceil() as u32
 }
@@ -25,170 +24,166 @@ fn seconds(ms: u32) -> f64 {
     f64::from(ms) / 1000.0
 }
 
-/// The clock of all requests and servers of this process: milliseconds that wrap.
+/// Returns the clock of all requests in this process, in milliseconds that wrap.
 #[pyfunction]
 pub(crate) fn now() -> u32 {
     static START: LazyLock<Instant> = LazyLock::new(Instant::now);
     START.elapsed().as_millis() as u32
 }
 
-/// What the requests to one server have met, and so how long it is left alone. Threads may share it.
+/// Coordinates the requests to one server, so that they back off together. It is thread-safe.
 #[pyclass(frozen, module = "derrno")]
-pub(crate) struct Server(Mutex<derrno::retry::Server>);
+pub(crate) struct Throttle(Mutex<ThrottleState>);
 
 #[pymethods]
-impl Server {
+impl Throttle {
     #[new]
-    fn new() -> Server {
-        Server(Mutex::new(derrno::retry::Server::NEW))
+    fn new() -> Throttle {
+        Throttle(Mutex::new(ThrottleState::new()))
     }
 
-    /// For how many seconds it is left alone; 0 when it is not.
+    /// The rest of the current pause in seconds, or 0 if there is none.
     #[getter]
     fn pause(&self) -> f64 {
-        seconds(lock(&self.0).pause(now()))
+        seconds(lock(&self.0).pause_ms(now()))
     }
 }
 
-/// What the engine says to do next, or how a request ended.
-#[pyclass(frozen, eq, module = "derrno")]
-#[derive(Clone, Copy, PartialEq)]
-pub(crate) struct Step(derrno::retry::Step);
-
-#[pymethods]
-impl Step {
-    #[new]
-    fn new(bits: u32) -> Step {
-        Step(derrno::retry::Step::from_bits(bits))
-    }
-
-    fn __reduce__<'py>(slf: &Bound<'py, Step>) -> (Bound<'py, pyo3::types::PyType>, (u32,)) {
-        (slf.get_type(), (slf.get().0.bits(),))
-    }
-
-    /// What to do: "send", "redo", "look", "wait"; or the end: "done", "failed", "in_doubt".
-    #[getter]
-    fn act(&self) -> &'static str {
-        self.0.act().name()
-    }
-
-    /// Why it ended without success; "none" otherwise.
-    #[getter]
-    fn why(&self) -> &'static str {
-        self.0.why().name()
-    }
-
-    /// The seconds to wait.
-    #[getter]
-    fn wait(&self) -> f64 {
-        seconds(self.0.ms())
-    }
-
-    /// Whether it ended, and may have been applied all the same.
-    #[getter]
-    fn doubt(&self) -> bool {
-        self.0.act() == Act::IN_DOUBT
-    }
-
-    /// What the last failure has cost, and must be replaced before the next try.
-    #[getter]
-    fn lost(&self) -> &'static str {
-        self.0.lost().name()
-    }
-
-    fn __str__(&self) -> String {
-        self.0.to_string()
-    }
-
-    fn __repr__(&self) -> String {
-        format!("<derrno.Step {}>", self.0)
-    }
-}
-
-/// The state of one operation. Its caller hands in the time in milliseconds and a random number.
+/// The state machine of one request; see `derrno::retry::Request`.
 #[pyclass(frozen, module = "derrno._native")]
 pub(crate) struct Request {
-    request: Mutex<derrno::retry::Request>,
-    server: Py<Server>,
+    state: Mutex<retry::Request>,
+    throttle: Py<Throttle>,
+}
+
+impl Request {
+    fn step<R>(&self, step: impl FnOnce(&mut retry::Request, &mut ThrottleState) -> R) -> R {
+        step(&mut lock(&self.state), &mut lock(&self.throttle.get().0))
+    }
+}
+
+const fn name(step: Step) -> &'static str {
+    match step {
+        Step::Send => "send",
+        Step::Redo => "redo",
+        Step::Verify => "verify",
+        Step::Wait(_) => "wait",
+        Step::Finished(_) => "finished",
+    }
 }
 
 #[pymethods]
 impl Request {
     #[new]
-    #[pyo3(signature = (now, timeout, server, *, idempotent, in_transaction, guarded, dedup, can_look, can_redo, can_renew, can_wait))]
-    #[allow(clippy::too_many_arguments, clippy::fn_params_excessive_bools)] // each flag is a keyword of its own
+    #[pyo3(signature = (
+        now, timeout, throttle, *,
+        idempotent, in_transaction, guarded, dedup, non_atomic, can_redo, can_renew, can_wait, can_verify
+    ))]
+    #[allow(clippy::too_many_arguments, clippy::fn_params_excessive_bools)] // each flag is a keyword argument
     fn new(
         now: u32,
         timeout: Option<f64>,
-        server: Py<Server>,
+        throttle: Py<Throttle>,
         idempotent: bool,
         in_transaction: bool,
         guarded: bool,
         dedup: bool,
-        can_look: bool,
+        non_atomic: bool,
         can_redo: bool,
         can_renew: bool,
         can_wait: bool,
-    ) -> Request {
+        can_verify: bool,
+    ) -> PyResult<Request> {
+        if timeout.is_some_and(f64::is_nan) {
+            return refuse("the timeout is NaN".to_owned());
+        }
         let situation = situation(&[
             (idempotent, Situation::IDEMPOTENT),
             (in_transaction, Situation::IN_TRANSACTION),
             (guarded, Situation::GUARDED),
             (dedup, Situation::DEDUP),
-            (can_look, Situation::CAN_LOOK),
+            (non_atomic, Situation::NON_ATOMIC),
             (can_redo, Situation::CAN_REDO),
             (can_renew, Situation::CAN_RENEW),
             (can_wait, Situation::CAN_WAIT),
         ]);
-        let timeout = timeout.map_or(u32::MAX, |seconds| ms(seconds).min(u32::MAX - 1));
-        Request { request: Mutex::new(derrno::retry::Request::new(now, timeout, situation)), server }
+        let timeout = timeout.map_or(NO_TIMEOUT, |seconds| ms(seconds).min(NO_TIMEOUT - 1));
+        let request = retry::Request::new(now, timeout, situation);
+        Ok(Request { state: Mutex::new(if can_verify { request.with_verify() } else { request }), throttle })
     }
 
     #[getter]
-    fn sends(&self) -> u8 {
-        lock(&self.request).sends()
+    fn attempts(&self) -> u32 {
+        lock(&self.state).attempts()
     }
 
     #[getter]
-    fn doubt(&self) -> bool {
-        lock(&self.request).doubt()
+    fn outcome(&self) -> &'static str {
+        lock(&self.state).outcome().name()
+    }
+
+    /// The stop reason's name and description.
+    #[getter]
+    fn stop_reason(&self) -> Option<(&'static str, String)> {
+        lock(&self.state).stop_reason().map(|reason| (StopReason::name(reason), reason.to_string()))
     }
 
     #[getter]
-    fn step(&self) -> Step {
-        Step(lock(&self.request).step())
+    fn lost(&self) -> &'static str {
+        lock(&self.state).lost().name()
     }
 
-    fn left(&self, now: u32) -> Option<f64> {
-        let left = lock(&self.request).left(now);
-        (left != u32::MAX).then(|| seconds(left))
+    #[getter]
+    fn planned(&self) -> &'static str {
+        name(lock(&self.state).planned())
     }
 
-    fn wait(&self, now: u32) -> f64 {
-        seconds(lock(&self.request).wait(&lock(&self.server.get().0), now))
+    fn remaining(&self, now: u32) -> Option<f64> {
+        let remaining = lock(&self.state).remaining_ms(now);
+        (remaining != NO_TIMEOUT).then(|| seconds(remaining))
     }
 
-    fn next(&self, now: u32, random: u32) -> Step {
-        Step(lock(&self.request).next(&mut lock(&self.server.get().0), now, random))
+    fn delay(&self, now: u32) -> f64 {
+        seconds(self.step(|request, throttle| request.delay_ms(throttle, now)))
     }
 
-    /// What came of the send; `None` is a success. `unsent`: it never left.
-    fn got(&self, code: Option<&Code>, hint: f64, unsent: bool, now: u32, random: u32) {
-        let verdict = code.map_or(Verdict::OK, |code| code.code.verdict());
-        let verdict = if unsent { verdict.with_effect(Effect::NOT_APPLIED) } else { verdict };
-        lock(&self.request).got(&mut lock(&self.server.get().0), verdict, ms(hint), now, random);
+    /// Returns the name of the next step, and the seconds to wait if it is "wait".
+    fn poll(&self, now: u32) -> (&'static str, f64) {
+        let step = self.step(|request, throttle| request.poll(throttle, now));
+        (name(step), if let Step::Wait(ms) = step { seconds(ms) } else { 0.0 })
     }
 
-    fn dropped(&self) {
-        lock(&self.request).dropped(&mut lock(&self.server.get().0));
+    fn report_success(&self, now: u32) {
+        self.step(|request, throttle| request.report(throttle, Verdict::OK, 0, now, 0));
     }
 
-    fn looked(&self, there: Option<bool>, now: u32, random: u32) {
-        let found = match there {
-            Some(true) => Found::THERE,
-            Some(false) => Found::ABSENT,
-            None => Found::UNKNOWN,
+    /// `in_doubt` overrides the effect of the code.
+    #[pyo3(signature = (code, retry_after, now, random, *, unsent, in_doubt))]
+    fn report_failure(
+        &self,
+        code: &Code,
+        retry_after: f64,
+        now: u32,
+        random: u32,
+        unsent: bool,
+        in_doubt: bool,
+    ) {
+        let verdict = code.code.verdict();
+        let verdict = if in_doubt { verdict.with_effect(Effect::MAYBE_APPLIED) } else { verdict };
+        let report = if unsent { retry::Request::report_unsent } else { retry::Request::report };
+        self.step(|request, throttle| report(request, throttle, verdict, ms(retry_after), now, random));
+    }
+
+    fn report_verification(&self, applied: Option<bool>, now: u32, random: u32) {
+        let verification = match applied {
+            Some(true) => Verification::Applied(()),
+            Some(false) => Verification::NotApplied,
+            None => Verification::Unknown,
         };
-        lock(&self.request).looked(&mut lock(&self.server.get().0), found, now, random);
+        lock(&self.state).report_verification(verification, now, random);
+    }
+
+    fn cancel(&self) {
+        self.step(retry::Request::cancel);
     }
 }

@@ -54,14 +54,14 @@ def repeated(with_id):
         headers = {"Nats-Msg-Id": name} if with_id else {"Nats-Expected-Last-Subject-Sequence": "0"}
         await stream.publish(f"once.{name}", name.encode(), timeout=1.0, headers=headers)
 
-    async def look(name):
+    async def verify(name):
         try:
             await stream.get_last_msg("once", f"once.{name}")
         except nats.js.errors.NotFoundError:
-            return derrno.ABSENT
-        return derrno.There()
+            return derrno.NOT_APPLIED
+        return derrno.Applied()
 
-    return engine(publish, look=look, dedup=with_id, guarded=not with_id, run=loop.run_until_complete, failure=nats.errors.Error)
+    return engine(publish, verify=verify, dedup=with_id, guarded=not with_id, run=loop.run_until_complete, failure=nats.errors.Error)
 
 
 def killed(server, first=lambda pid: None):

@@ -59,16 +59,16 @@ def repeated(line, sequence=False):
         path, value = line(name).split()
         zk.create(path, value.encode(), sequence=sequence)
 
-    def look(name):
+    def verify(name):
         path, _ = line(name).split()
         zk.sync("/once")
         if sequence:
             there = any(f"/once/{each}".startswith(path) for each in zk.get_children("/once"))
         else:
             there = zk.exists(path)
-        return derrno.There() if there else derrno.ABSENT
+        return derrno.Applied() if there else derrno.NOT_APPLIED
 
-    said = {"guarded": not sequence, "look": look, "prepare": lambda step: None}
+    said = {"guarded": not sequence, "verify": verify, "reconnect": lambda lost: None}
     client = engine(create, failure=exceptions.KazooException, **said)
     return client
 

@@ -1,61 +1,41 @@
-//! A walk of the retry engine: any calls in any order, by any clock, and what must hold of each. For the fuzzer, the
-//! property tests, and the traces that the engine in C goes again.
+//! Drives the retry engine with arbitrary calls and an arbitrary clock, and checks its invariants after each call.
+//!
+//! The fuzz target and the property tests share this file.
 
-use derrno::retry::{Act, Found, Request, Server, Step, Why};
+use derrno::retry::{
+    NO_TIMEOUT, Outcome, Request, Step, StopReason, ThrottleState, Verification, retry_after,
+};
 use derrno::{Advice, Effect, Kind, Lost, Situation, Verdict};
 
-pub const REQUESTS: usize = 4;
-pub const SERVERS: usize = 2;
+const REQUESTS: usize = 4;
+const THROTTLES: usize = 2;
 
-/// A call, and what came of it.
-#[derive(Clone, Copy, Debug)]
-pub struct Call {
-    pub what: What,
-    pub request: usize,
-    pub server: usize,
-    /// The word of the verdict, the situation, or what a look found.
-    pub word: u32,
-    /// The hint or the timeout.
-    pub ms: u32,
-    pub now: u32,
-    pub random: u32,
-    pub step: Step,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[repr(u8)]
-pub enum What {
-    Init,
-    Next,
-    Got,
-    Dropped,
-    Looked,
-}
-
-/// What is asked of the engine, and what the caller knows by itself.
+/// Several requests and throttles.
 pub struct World {
-    pub requests: [Request; REQUESTS],
-    pub servers: [Server; SERVERS],
+    callers: [Caller; REQUESTS],
+    throttles: [ThrottleState; THROTTLES],
     now: u32,
-    known: [Known; REQUESTS],
 }
 
-/// What a caller remembers of a request.
-#[derive(Clone, Copy, Default)]
-struct Known {
-    doubt: bool,
-    out: bool,
-    look: bool,
-    ended: bool,
-    /// At or before the first send that may have been stored, where `doubt` is.
-    first: u32,
-    /// When it was last sent.
-    last: u32,
+/// A request, and an independent record of what has happened to it.
+#[derive(Clone, Copy, Debug)]
+struct Caller {
+    request: Request,
+    situation: Situation,
+    can_verify: bool,
+    /// The step that has started and has not been reported.
+    in_flight: Option<Step>,
+    continuing: bool,
+    in_doubt: bool,
+    applied: bool,
+    started_at: u32,
+    first_doubt_at: u32,
+    last_doubt_at: u32,
 }
 
+/// Returns a number that is usually small.
 fn number(next: &mut impl FnMut() -> u32) -> u32 {
     let word = next();
-    // Often small, now and then anything.
     match word & 7 {
         0 => 0,
         1 => next(),
@@ -78,219 +58,209 @@ fn verdict(next: &mut impl FnMut() -> u32) -> Verdict {
     }
 }
 
+/// Returns the time from `from` to `to`, which is negative if the clock has stepped back.
+fn elapsed(from: u32, to: u32) -> i32 {
+    to.wrapping_sub(from) as i32
+}
+
 impl World {
-    /// A world in which it is this time.
-    pub fn new(now: u32) -> World {
-        World {
-            requests: [Request::new(now, u32::MAX, Situation::PLAIN); REQUESTS],
-            servers: [Server::NEW; SERVERS],
-            now: 0,
-            known: [Known { last: now, ..Known::default() }; REQUESTS],
-        }
+    pub fn new() -> World {
+        let caller = Caller::new(0, NO_TIMEOUT, 0);
+        World { callers: [caller; REQUESTS], throttles: [ThrottleState::new(); THROTTLES], now: 0 }
     }
 
-    /// One call that `next` chooses, with all times shifted by `shift`. Checks what must hold.
-    pub fn call(&mut self, next: &mut impl FnMut() -> u32, shift: u32) -> Call {
+    /// Makes one call, chosen by `next`. Returns the step if the call was a poll.
+    pub fn call(&mut self, next: &mut impl FnMut() -> u32) -> Option<Step> {
         let choice = next();
         self.now = match choice >> 24 {
-            0 => next(),                                         // any time at all
-            1..4 => self.now.wrapping_sub(choice >> 8 & 0xffff), // back
+            0 => next(),
+            1..4 => self.now.wrapping_sub(choice >> 8 & 0xffff),
             4..16 => self.now.wrapping_add(next() >> 8),
             _ => self.now.wrapping_add(number(next) & 0x3ff),
         };
-        let now = self.now.wrapping_add(shift);
-        let i = choice as usize >> 4 & (REQUESTS - 1);
-        let Known { out, look, ended, .. } = self.known[i];
-        let what = match choice & 15 {
-            0 => What::Init,
-            1 if ended => What::Init,
-            1..8 => What::Next,
-            8..13 if out || choice >> 8 & 15 == 0 => What::Got,
-            13 if choice >> 8 & 3 == 0 => What::Dropped,
-            _ if look => What::Looked,
-            _ if choice >> 8 & 15 == 0 => What::Looked,
-            _ => What::Next,
+        let (now, random, rarely) = (self.now, next(), choice >> 8 & 15 == 0);
+        let caller = &mut self.callers[(choice >> 4) as usize % REQUESTS];
+        let throttle = &mut self.throttles[(choice >> 6) as usize % THROTTLES];
+        let mut polled = None;
+        match choice & 15 {
+            0 => *caller = Caller::new(now, number(next), next()),
+            1..4 if caller.is_finished() => *caller = Caller::new(now, number(next), next()),
+            8..13 if caller.is_sending() || rarely => {
+                let retry_after = if choice >> 16 & 3 == 0 { number(next) } else { 0 };
+                caller.report(throttle, verdict(next), choice >> 18 & 7 == 0, retry_after, now, random);
+            }
+            13 if rarely => {
+                caller.request.cancel(throttle);
+                caller.in_doubt |= caller.is_sending();
+                caller.in_flight = None;
+                assert!(caller.is_finished(), "{caller:?}");
+            }
+            14 if choice >> 8 & 3 == 0 => {
+                caller.request.abandon(throttle, now, random);
+                if caller.is_sending() {
+                    (caller.in_doubt, caller.continuing, caller.last_doubt_at) = (true, false, now);
+                }
+                caller.in_flight = None;
+            }
+            8.. if caller.in_flight == Some(Step::Verify) || rarely => caller.verify(next(), now, random),
+            _ => polled = Some(caller.poll(throttle, now)),
+        }
+        caller.check_outcome();
+        assert!(throttle.pause_ms(now) <= 30_000, "{throttle:?}");
+        polled
+    }
+}
+
+impl Caller {
+    fn new(now: u32, timeout: u32, options: u32) -> Caller {
+        let (situation, can_verify) = (Situation::from_bits(options as u8), options & 0x100 != 0);
+        let request = Request::new(now, timeout, situation);
+        let request = if can_verify { request.with_verify() } else { request };
+        Caller {
+            request: if options & 0x200 != 0 { request.unshared() } else { request },
+            situation,
+            can_verify,
+            in_flight: None,
+            continuing: false,
+            in_doubt: false,
+            applied: false,
+            started_at: now,
+            first_doubt_at: now,
+            last_doubt_at: now,
+        }
+    }
+
+    fn is_finished(&self) -> bool {
+        matches!(self.request.planned(), Step::Finished(_))
+    }
+
+    fn is_sending(&self) -> bool {
+        matches!(self.in_flight, Some(Step::Send | Step::Redo))
+    }
+
+    /// At any time, the outcome is the truth or a doubt.
+    fn check_outcome(&self) {
+        let expected = match (self.in_doubt || self.continuing || self.in_flight.is_some(), self.applied) {
+            (true, _) => Outcome::InDoubt,
+            (false, true) => Outcome::Done,
+            (false, false) => Outcome::Failed,
         };
-        let server = choice as usize >> 6 & (SERVERS - 1);
-        let (word, ms, random) = (0, 0, next());
-        let mut call = Call { what, request: i, server, word, ms, now, random, step: Step::from_bits(0) };
-        let (request, state) = (&mut self.requests[i], &mut self.servers[server]);
-        match what {
-            What::Init => {
-                call.ms = number(next);
-                call.word = next() & 0xff;
-                *request = Request::new(now, call.ms, Situation::from_bits(call.word as u8));
-                self.known[i] = Known { first: now, last: now, ..Known::default() };
-            }
-            What::Next => {
-                call.step = request.next(state, now, call.random);
-                self.asked(&call);
-            }
-            What::Got => {
-                let verdict = verdict(next);
-                call.word = verdict.bits();
-                call.ms = if choice >> 16 & 3 == 0 { number(next) } else { 0 };
-                request.got(state, verdict, call.ms, now, call.random);
-                call.step = request.step();
-                self.told(&call, verdict);
-            }
-            What::Dropped => {
-                request.dropped(state);
-                self.known[i].doubt |= out || look;
-                (self.known[i].out, self.known[i].look) = (false, false);
-            }
-            What::Looked => {
-                call.word = next() & 3;
-                let found = Found::from_number(call.word as u8);
-                request.looked(state, found, now, call.random);
-                // P8: that it is not there counts 3 s after the last send, when nothing can arrive late.
-                let late = self.known[i].last.wrapping_add(3_000).wrapping_sub(now);
-                let settled = late == 0 || late > i32::MAX as u32;
-                if look && (found == Found::THERE || found == Found::ABSENT && settled) {
-                    self.known[i].doubt = false;
-                    self.known[i].ended = found == Found::THERE;
-                }
-                self.known[i].look = false;
-            }
-        }
-        // P5: a doubt never goes but by a look, or a success.
-        assert_eq!(self.requests[i].doubt(), self.known[i].doubt, "{call:?}");
-        // P7: no server is left alone for longer than half a minute.
-        assert!(self.servers.iter().all(|server| server.pause(now) <= 30_000), "{call:?}");
-        call
+        assert_eq!(self.request.outcome(), expected, "{self:?}");
+        assert_eq!(
+            self.request.stop_reason().is_some(),
+            self.is_finished() && expected != Outcome::Done,
+            "{self:?}"
+        );
     }
 
-    /// Whether a request in doubt may be sent now.
-    fn may_repeat(&self, call: &Call, act: Act) -> bool {
-        let situation = self.requests[call.request].situation();
-        let age = call.now.wrapping_sub(self.known[call.request].first);
-        let age = if age > i32::MAX as u32 { 0 } else { age };
-        let same = act == Act::SEND; // another run of a transaction is another request to the guard
-        situation.contains(Situation::IDEMPOTENT)
-            || same && situation.contains(Situation::GUARDED)
-            || same && situation.contains(Situation::DEDUP) && age < 117_000
-    }
-
-    fn asked(&mut self, call: &Call) {
-        let (step, i) = (call.step, call.request);
-        let request = &self.requests[i];
-        let mut known = self.known[i];
-        if !known.ended {
-            known.doubt |= known.out || known.look;
-            (known.out, known.look) = (false, false);
-        }
-        match step.act() {
-            Act::SEND | Act::REDO => {
-                // P1: no doubt that a repeat could make worse.
-                assert!(!known.doubt || self.may_repeat(call, step.act()), "{call:?}");
-                assert!(!known.ended && request.left(call.now) > 0, "{call:?}");
+    fn poll(&mut self, throttle: &mut ThrottleState, now: u32) -> Step {
+        let was_finished = self.is_finished();
+        let step = self.request.poll(throttle, now);
+        let is = |flag| self.situation.contains(flag);
+        assert!(!was_finished || matches!(step, Step::Finished(_)), "{self:?}");
+        assert!(self.in_flight.is_none() || matches!(step, Step::Wait(_)), "{self:?}");
+        match step {
+            Step::Wait(ms) => {
                 assert!(
-                    step.act() == Act::SEND || request.situation().contains(Situation::CAN_REDO),
-                    "{call:?}"
+                    ms > 0 && (ms <= self.request.remaining_ms(now) || self.in_flight.is_some()),
+                    "{self:?}"
                 );
-                if !known.doubt {
-                    known.first = call.now;
+                return step;
+            }
+            Step::Finished(_) => return step,
+            Step::Verify => assert!(self.can_verify && self.in_doubt, "{self:?}"),
+            Step::Send if self.continuing => {}
+            Step::Send | Step::Redo => {
+                let deduplicated = is(Situation::DEDUP) && elapsed(self.first_doubt_at, now) < 117_000;
+                let harmless = is(Situation::IDEMPOTENT)
+                    || step == Step::Send && (is(Situation::GUARDED) || deduplicated);
+                assert!(!self.in_doubt || harmless, "{self:?}");
+                assert!(self.request.attempts() == 1 || self.request.remaining_ms(now) > 0, "{self:?}");
+                assert!(step == Step::Send || is(Situation::CAN_REDO), "{self:?}");
+                if !self.in_doubt {
+                    self.first_doubt_at = now;
                 }
-                (known.out, known.last) = (true, call.now);
-            }
-            Act::WAIT => {
-                // P2: nobody waits past the deadline, or not at all.
-                assert!(step.ms() > 0 && step.ms() <= request.left(call.now), "{call:?}");
-            }
-            Act::LOOK => {
-                assert!(request.situation().contains(Situation::CAN_LOOK), "{call:?}");
-                known.look = true;
-            }
-            Act::DONE => assert!(known.ended, "{call:?}"),
-            _ => {
-                assert!(step.why() != Why::NONE && (step.act() == Act::IN_DOUBT) == known.doubt, "{call:?}");
-                known.ended = true;
             }
         }
-        self.known[i] = known;
+        (self.in_flight, self.started_at) = (Some(step), now);
+        step
     }
 
-    fn told(&mut self, call: &Call, verdict: Verdict) {
-        let (step, i) = (call.step, call.request);
-        let situation = self.requests[i].situation();
-        let mut known = self.known[i];
-        if !known.out && !known.doubt {
-            known.first = call.now; // it was sent without a word
+    fn report(
+        &mut self,
+        throttle: &mut ThrottleState,
+        verdict: Verdict,
+        unsent: bool,
+        wait: u32,
+        now: u32,
+        random: u32,
+    ) {
+        let report = if unsent { Request::report_unsent } else { Request::report };
+        report(&mut self.request, throttle, verdict, wait, now, random);
+        let (expected, next) = (self.is_sending(), self.request.planned());
+        self.in_flight = None;
+        if !expected {
+            self.in_doubt = true;
+            return assert!(self.is_finished(), "{self:?}");
         }
-        if !known.out && !known.look {
-            known.last = call.now;
-        }
-        let ended = known.ended;
-        known = Known { out: false, look: false, ended: step.is_end(), ..known };
-        if step.act() == Act::DONE {
-            let done = verdict.kind() == Kind::OK || verdict.effect() == Effect::APPLIED;
-            assert!(done || ended, "{call:?}");
-            self.known[i] = Known { doubt: false, ..known };
+        let verdict =
+            if unsent && verdict.kind() == Kind::OK { Verdict::of(Kind::UNAVAILABLE) } else { verdict };
+        self.continuing = verdict.advice() == Advice::CONTINUE && !verdict.is_unlisted();
+        if self.continuing {
             return;
         }
-        if !ended {
-            known.doubt |= verdict.effect() != Effect::NOT_APPLIED;
-            let (act, advice) = (step.act(), verdict.advice().number());
-            let again = act == Act::SEND;
-            // A transaction that is gone is not gone on with.
-            let gone = situation.contains(Situation::IN_TRANSACTION) && verdict.lost() >= Lost::TRANSACTION;
-            assert!(!gone || !again, "{call:?}");
-            // P6: unlisted codes and other advice send nothing again.
-            assert!(!verdict.is_unlisted() || step.is_end(), "{call:?}");
-            let waits = verdict.advice() == Advice::FIX_CONFIG && situation.contains(Situation::CAN_WAIT);
-            assert!(waits || (1..=4).contains(&advice) || !again, "{call:?}");
-            assert!(waits || (1..=5).contains(&advice) || step.is_end() || act == Act::LOOK, "{call:?}");
-            assert!(call.ms != u32::MAX || step.is_end(), "{call:?}");
-            assert_eq!(step.lost(), verdict.lost(), "{call:?}");
+        let is = |flag| self.situation.contains(flag);
+        if next == Step::Finished(Outcome::Done) {
+            let says_applied = verdict.effect() == Effect::APPLIED && !is(Situation::NON_ATOMIC);
+            assert!(!unsent && (verdict.kind() == Kind::OK || says_applied), "{verdict:?} {self:?}");
+            (self.applied, self.in_doubt) = (true, false);
+            return;
         }
-        self.known[i] = known;
-    }
-}
-
-/// A call and what it left, as tests/c/retry.h reads it.
-pub fn record(world: &World, call: &Call) -> [u8; 64] {
-    let mut record = [0; 64];
-    record[..3].copy_from_slice(&[call.what as u8, call.request as u8, call.server as u8]);
-    let words = [call.word, call.ms, call.now, call.random, call.step.bits()];
-    let bytes: Vec<u8> = words.iter().flat_map(|word| word.to_ne_bytes()).collect();
-    record[4..24].copy_from_slice(&bytes);
-    record[24..48].copy_from_slice(&world.requests[call.request].to_bytes());
-    record[48..60].copy_from_slice(&world.servers[call.server].to_bytes());
-    record
-}
-
-/// A walk by the fuzzer's bytes, twice: once with all times shifted. After the bytes, chance goes on until
-/// there are `least` steps. Returns how many it took.
-pub fn walk(bytes: &[u8], least: u64, mut see: impl FnMut(&World, &Call)) -> u64 {
-    let (shift, bytes) = bytes.split_first_chunk().unwrap_or((&[0; 4], bytes));
-    let shift = u32::from_le_bytes(*shift);
-    let mut words = bytes.chunks(4).map(|chunk| {
-        let mut word = [0; 4];
-        word[..chunk.len()].copy_from_slice(chunk);
-        u32::from_le_bytes(word)
-    });
-    let mut chance = u64::from(shift) << 32 | 1;
-    let (mut here, mut there) = (World::new(0), World::new(shift));
-    let mut used = Vec::new();
-    let mut steps = 0;
-    while words.len() > 0 || steps < least {
-        used.clear();
-        let call = here.call(
-            &mut || {
-                used.push(words.next().unwrap_or_else(|| {
-                    chance = chance.wrapping_mul(0x5851_f42d_4c95_7f2d).wrapping_add(0x1405_7b7e_f767_814f);
-                    (chance >> 33) as u32 ^ (chance >> 16) as u32
-                }));
-                used[used.len() - 1]
-            },
-            0,
+        let transaction_is_lost = is(Situation::IN_TRANSACTION) && verdict.lost() >= Lost::TRANSACTION;
+        let retryable = match verdict.advice() {
+            Advice::RETRY_NOW | Advice::BACKOFF | Advice::REFRESH | Advice::RECONNECT => true,
+            Advice::FIX_CONFIG => is(Situation::CAN_WAIT),
+            _ => false,
+        };
+        match next {
+            Step::Send => assert!(retryable && !transaction_is_lost, "{verdict:?} {self:?}"),
+            Step::Redo => assert!(retryable || verdict.advice() == Advice::REDO, "{verdict:?} {self:?}"),
+            _ => {}
+        }
+        assert!(
+            !verdict.is_unlisted() || self.request.stop_reason() == Some(StopReason::Unlisted),
+            "{self:?}"
         );
-        see(&here, &call);
-        let mut again = used.iter().copied();
-        // P11: no step depends on the absolute time.
-        let shifted = there.call(&mut || again.next().unwrap_or(0), shift);
-        assert_eq!(call.step, shifted.step, "shifted by {shift}: {call:?}");
-        steps += 1;
+        assert!(wait != retry_after::NEVER || self.is_finished(), "{self:?}");
+        if !unsent && (verdict.effect() != Effect::NOT_APPLIED || is(Situation::NON_ATOMIC)) {
+            (self.in_doubt, self.last_doubt_at) = (true, now);
+        }
     }
-    steps
+
+    fn verify(&mut self, choice: u32, now: u32, random: u32) {
+        let verification =
+            [Verification::Unknown, Verification::Applied(()), Verification::NotApplied][choice as usize % 3];
+        self.request.report_verification(verification, now, random);
+        if self.in_flight.take_if(|step| *step == Step::Verify).is_some() {
+            let settled = elapsed(self.started_at, self.last_doubt_at.wrapping_add(3_000)) <= 0;
+            self.applied = verification == Verification::Applied(());
+            self.in_doubt = !(self.applied || verification == Verification::NotApplied && settled);
+        }
+    }
+}
+
+/// Makes calls chosen by `bytes`, and then pseudorandom ones until there have been `least`.
+pub fn walk(bytes: &[u8], least: u64) {
+    let mut words =
+        bytes.chunks(4).map(|chunk| chunk.iter().fold(0, |word, byte| word << 8 | u32::from(*byte)));
+    let (mut world, mut state, mut calls) = (World::new(), bytes.len() as u64, 0);
+    while words.len() > 0 || calls < least {
+        world.call(&mut || {
+            let word = words.next();
+            state =
+                (state ^ u64::from(word.unwrap_or(0))).wrapping_mul(0x5851_f42d_4c95_7f2d).wrapping_add(1);
+            word.unwrap_or((state >> 32) as u32)
+        });
+        calls += 1;
+    }
 }

@@ -1,7 +1,7 @@
 //! Writes what it is told to, a line each, with the retry engine and over plain sockets: `once SYSTEM PORT...`.
 //!
 //! The tests of tests/live run it while servers fail. It says of each try that failed what it met and what the
-//! engine does, and then `NAME: done`, `NAME: not done` or `NAME: perhaps done`.
+//! engine does, and then `NAME: done`, `NAME: failed` or `NAME: in doubt`.
 
 use std::hash::{BuildHasher, RandomState};
 use std::io::{ErrorKind, Read, Write};
@@ -9,7 +9,7 @@ use std::net::TcpStream;
 use std::sync::OnceLock;
 use std::time::{Duration, Instant};
 
-use derrno::retry::{Act, Found, Request, Server};
+use derrno::retry::{Outcome, Request, Step, ThrottleState, Verification};
 use derrno::wire::{self, Decoded};
 use derrno::{Effect, Kind, Lost, Situation, Verdict};
 
@@ -24,40 +24,38 @@ trait Client {
     /// Sends it, and waits for the answer.
     fn write(&mut self, line: &[&str]) -> Result<(), Verdict>;
     /// Whether it is there, and ours.
-    fn look(&mut self, line: &[&str]) -> Result<bool, Verdict>;
+    fn verify(&mut self, line: &[&str]) -> Result<bool, Verdict>;
     /// Drops what is lost; the next request replaces it.
     fn replace(&mut self, lost: Lost);
 }
 
-/// The loop: sends until it is done or given up.
-fn once(client: &mut dyn Client, server: &mut Server, line: &[&str]) -> &'static str {
-    let mut request = Request::new(now(), DEADLINE, client.situation(line) | Situation::CAN_RENEW);
+/// Runs one request to its outcome.
+fn once(client: &mut dyn Client, throttle: &mut ThrottleState, line: &[&str]) -> Outcome {
+    let mut request =
+        Request::new(now(), DEADLINE, client.situation(line) | Situation::CAN_RENEW).with_verify();
     loop {
-        let step = request.next(server, now(), random());
-        match step.act() {
-            Act::SEND => {
-                client.replace(step.lost());
+        match request.poll(throttle, now()) {
+            Step::Send | Step::Redo => {
+                client.replace(request.lost());
                 let verdict = client.write(line).err().unwrap_or(Verdict::OK);
-                request.got(server, verdict, 0, now(), random());
+                request.report(throttle, verdict, 0, now(), random());
                 if !verdict.is_ok() {
-                    println!("{}, {}: {}", verdict.kind(), verdict.effect(), request.step());
+                    println!("{}, {}: {:?}", verdict.kind(), verdict.effect(), request.planned());
                 }
             }
-            Act::LOOK => {
-                client.replace(step.lost());
-                let found = client.look(line);
-                println!("look: {found:?}");
-                let found = match found {
-                    Ok(true) => Found::THERE,
-                    Ok(false) => Found::ABSENT,
-                    Err(_) => Found::UNKNOWN,
+            Step::Verify => {
+                client.replace(request.lost());
+                let applied = client.verify(line);
+                println!("verify: {applied:?}");
+                let verification = match applied {
+                    Ok(true) => Verification::Applied(()),
+                    Ok(false) => Verification::NotApplied,
+                    Err(_) => Verification::Unknown,
                 };
-                request.looked(server, found, now(), random());
+                request.report_verification(verification, now(), random());
             }
-            Act::WAIT => std::thread::sleep(Duration::from_millis(step.ms().into())),
-            Act::DONE => return "done",
-            Act::IN_DOUBT => return "perhaps done",
-            _ => return "not done",
+            Step::Wait(ms) => std::thread::sleep(Duration::from_millis(ms.into())),
+            Step::Finished(outcome) => return outcome,
         }
     }
 }
@@ -225,7 +223,7 @@ impl Nats {
 
 impl Client for Nats {
     fn situation(&self, line: &[&str]) -> Situation {
-        Situation::CAN_LOOK | if line.len() > 2 { Situation::DEDUP } else { Situation::GUARDED }
+        if line.len() > 2 { Situation::DEDUP } else { Situation::GUARDED }
     }
 
     fn write(&mut self, line: &[&str]) -> Result<(), Verdict> {
@@ -236,7 +234,7 @@ impl Client for Nats {
         self.ask(line[0], &header, line[1])
     }
 
-    fn look(&mut self, line: &[&str]) -> Result<bool, Verdict> {
+    fn verify(&mut self, line: &[&str]) -> Result<bool, Verdict> {
         let last = format!("{{\"last_by_subj\":\"{}\"}}", line[0]);
         found(self.ask("$JS.API.STREAM.MSG.GET.once", "", &last))
     }
@@ -311,7 +309,7 @@ fn text(bytes: &[u8]) -> Vec<u8> {
 
 impl Client for ZooKeeper {
     fn situation(&self, line: &[&str]) -> Situation {
-        Situation::CAN_LOOK | if line[0].ends_with('-') { Situation::PLAIN } else { Situation::GUARDED }
+        if line[0].ends_with('-') { Situation::PLAIN } else { Situation::GUARDED }
     }
 
     fn write(&mut self, line: &[&str]) -> Result<(), Verdict> {
@@ -325,7 +323,7 @@ impl Client for ZooKeeper {
 
     /// The link was opened after the send in doubt, and the session lets no other link write: after a sync nothing
     /// comes late.
-    fn look(&mut self, line: &[&str]) -> Result<bool, Verdict> {
+    fn verify(&mut self, line: &[&str]) -> Result<bool, Verdict> {
         let (path, value) = (line[0].as_bytes(), line[1].as_bytes());
         let (parent, name) = line[0].rsplit_once('/').expect("a path");
         self.ask(ZooKeeper::SYNC, &text(path))?;
@@ -402,14 +400,14 @@ fn padded(text: &str) -> Vec<u8> {
 
 impl Client for Dqlite {
     fn situation(&self, _: &[&str]) -> Situation {
-        Situation::GUARDED | Situation::CAN_LOOK
+        Situation::GUARDED
     }
 
     fn write(&mut self, line: &[&str]) -> Result<(), Verdict> {
         self.sql(Dqlite::EXEC_SQL, &format!("INSERT INTO once VALUES ('{}')", line[0])).map(|_| ())
     }
 
-    fn look(&mut self, line: &[&str]) -> Result<bool, Verdict> {
+    fn verify(&mut self, line: &[&str]) -> Result<bool, Verdict> {
         let query = format!("SELECT count(*) FROM once WHERE name = '{}'", line[0]);
         let rows = self.sql(Dqlite::QUERY_SQL, &query).inspect_err(|_| self.link.close())?;
         // The columns, the name of the one there is in two words, its type, its value.
@@ -434,7 +432,7 @@ fn main() {
         "dqlite" => Box::new(Dqlite { link }),
         other => panic!("{other} is no system"),
     };
-    let mut server = Server::NEW;
+    let mut server = ThrottleState::new();
     for line in std::io::stdin().lines().map_while(Result::ok) {
         let line: Vec<&str> = line.split_whitespace().collect();
         let end = once(client.as_mut(), &mut server, &line);

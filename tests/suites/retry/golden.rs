@@ -1,47 +1,59 @@
-//! What the engine does with the verdict of every row, in every situation, fresh and in doubt: against
-//! tests/snapshots/decisions.txt. `cargo xtask generate` writes it.
+//! Compares the engine's decision for every row's verdict, in every situation, with tests/snapshots/decisions.txt.
+//! `cargo xtask generate` writes that file.
 
 use std::collections::BTreeMap;
 
-use derrno::retry::{Act, Request, Server, Why};
+use derrno::retry::{Step, StopReason};
 use derrno::{Domain, Situation, Verdict};
 use derrno_tests::block::writes;
 use derrno_tests::place::{read, root};
 
-const FILE: &str = "tests/snapshots/decisions.txt";
-const HEAD: &str = "# Kind, advice, effect and lost of a verdict: what the retry engine does after such a failure.\n\
-# Letters: done D, failed or in doubt G, the same because a session is lost L, send s, redo t, look l. First fresh, then\n\
-# in doubt. Situations: plain, IDEMPOTENT, GUARDED, DEDUP, CAN_LOOK, GUARDED|CAN_LOOK, IN_TRANSACTION,\n\
-# IN_TRANSACTION|CAN_REDO, IN_TRANSACTION|CAN_REDO|CAN_LOOK. Then a digest over all 128 situations.\n";
-const SHOWN: [u8; 9] = [0, 1, 4, 8, 16, 20, 2, 34, 50];
+use super::{Caller, DONE};
 
-/// What the first failure gives, or the first after a doubt.
-fn act(verdict: Verdict, situation: u8, doubt: bool) -> char {
-    let (mut request, mut server) = (Request::new(0, u32::MAX, Situation::from_bits(situation)), Server::NEW);
+const FILE: &str = "tests/snapshots/decisions.txt";
+const HEAD: &str = "# What the retry engine does after a failure, by kind, advice, effect and lost.\n\
+# D done, G failed or in doubt, L the same because a session was lost, s send, t redo, v verify. The first group is for a\n\
+# first failure, the second for one after an attempt in doubt. The situations are: plain, IDEMPOTENT, GUARDED, DEDUP,\n\
+# verify, GUARDED + verify, IN_TRANSACTION, IN_TRANSACTION + CAN_REDO, the same + verify, NON_ATOMIC. The digest covers all.\n\
+# A dash means that no second attempt follows.\n";
+/// A bit above those of a `Situation`, which enables verification.
+const VERIFY: u16 = 0x100;
+const SHOWN: [u16; 10] = [0, 1, 4, 8, VERIFY, VERIFY | 4, 2, 34, VERIFY | 34, 16];
+
+/// Returns the letter of the decision. If the first attempt is in doubt and no second one follows, it is `-`.
+fn act(verdict: Verdict, options: u16, doubt: bool) -> char {
+    let situation = Situation::from_bits(options as u8);
+    let mut caller =
+        if options & VERIFY == 0 { Caller::new(situation) } else { Caller::verifying(situation) };
     if doubt {
-        request.next(&mut server, 0, 0);
-        request.dropped(&mut server);
+        caller.poll();
+        caller.request.abandon(&mut caller.throttle, caller.now, 0);
+        if !matches!(caller.request.planned(), Step::Send | Step::Redo) {
+            return '-';
+        }
     }
-    request.got(&mut server, verdict, 0, 0, 0);
-    match request.step().act() {
-        Act::DONE => 'D',
-        Act::SEND => 's',
-        Act::REDO => 't',
-        Act::LOOK => 'l',
-        _ if request.step().why() == Why::LOST => 'L',
+    match caller.attempt(verdict) {
+        DONE => 'D',
+        Step::Send => 's',
+        Step::Redo => 't',
+        Step::Verify => 'v',
+        _ if caller.request.stop_reason() == Some(StopReason::SessionLost) => 'L',
         _ => 'G',
     }
 }
 
-/// A line for each verdict that a row has, as far as it decides: severity, origin and the mark *unlisted* do not.
+/// Returns one line for each distinct verdict. Severity and origin must not affect a decision.
 fn lines() -> Vec<String> {
-    let mut lines = BTreeMap::new();
+    let (mut lines, mut seen) = (BTreeMap::new(), std::collections::HashSet::new());
     for row in Domain::ALL.iter().flat_map(|domain| domain.table().expect("all features are on").rows()) {
         let verdict = row.verdict();
+        if !seen.insert(verdict) {
+            continue;
+        }
         let (kind, advice, effect, lost) =
             (verdict.kind(), verdict.advice(), verdict.effect(), verdict.lost());
         let mut digest = 0xcbf2_9ce4_8422_2325_u64;
-        for situation in 0..128 {
+        for situation in 0..2 * VERIFY {
             for doubt in [false, true] {
                 digest = (digest ^ act(verdict, situation, doubt) as u64).wrapping_mul(0x100_0000_01b3);
             }

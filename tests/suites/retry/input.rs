@@ -1,96 +1,121 @@
-//! Bad input gets a documented answer.
+//! Bad input and misuse have documented results.
 
-use derrno::retry::hint::{PUSHBACK, fauna, fluss, grpc_pushback, retry_after};
-use derrno::retry::{Act, Found, Request, Server, Why};
+use derrno::retry::retry_after::{NEVER, fauna, fluss, grpc, http};
+use derrno::retry::{NO_TIMEOUT, Request, Step, StopReason, Verification};
 use derrno::{Advice, Effect, Kind, Situation, Verdict};
 
-use super::Caller;
+use super::{Caller, DONE, FAILED, IN_DOUBT};
 
 #[test]
-fn a_word_of_any_bits_has_its_answer() {
-    let answer = |verdict| Caller::new(Situation::IDEMPOTENT).got(verdict);
+fn any_bits_are_a_verdict() {
+    let after = |verdict| {
+        let mut caller = Caller::new(Situation::IDEMPOTENT);
+        (caller.attempt(verdict), caller.request.stop_reason())
+    };
     let busy = Verdict::of(Kind::BUSY);
-    assert_eq!(answer(busy.unlisted()).why(), Why::UNLISTED);
-    for number in 9..=15 {
-        let step = answer(busy.with_advice(Advice::from_number(number)));
-        assert_eq!((step.act(), step.why()), (Act::FAILED, Why::ANSWER), "advice {number}");
+    assert_eq!(after(busy.unlisted()), (FAILED, Some(StopReason::Unlisted)));
+    for advice in (Advice::ALL.len() as u8..=15).map(Advice::from_number) {
+        assert_eq!(after(busy.with_advice(advice)), (FAILED, Some(StopReason::NotRetryable)), "{advice:?}");
     }
     for reserved in 23..31 {
-        assert_eq!(answer(Verdict::from_bits(busy.bits() | 1 << reserved)), answer(busy), "bit {reserved}");
+        assert_eq!(after(Verdict::from_bits(busy.bits() | 1 << reserved)), after(busy), "bit {reserved}");
     }
     for kind in Kind::COUNT..=255 {
         let of = |kind: u8| Verdict::from_bits(busy.bits() & !0xff | u32::from(kind));
-        assert_eq!(answer(of(kind)), answer(of(Kind::UNKNOWN.number())), "kind {kind}");
+        assert_eq!(after(of(kind)), after(of(Kind::UNKNOWN.number())), "kind {kind}");
     }
+    assert_eq!(Caller::new(Situation::PLAIN).attempt(busy.with_effect(Effect::NONE)), IN_DOUBT);
+}
+
+#[test]
+fn a_long_timeout_is_reduced() {
+    let remaining = |timeout| Request::new(7, timeout, Situation::PLAIN).remaining_ms(7);
+    assert_eq!(
+        [0, 5_000, 1 << 31, u32::MAX - 1, NO_TIMEOUT].map(remaining),
+        [0, 5_000, 0x7fff_0000, 0x7fff_0000, NO_TIMEOUT]
+    );
+}
+
+#[test]
+fn a_zero_timeout_makes_one_attempt_even_if_the_window_is_full() {
     let mut caller = Caller::new(Situation::IDEMPOTENT);
-    caller.got(busy.with_effect(Effect::NONE));
-    assert!(caller.request.doubt(), "an effect that does not apply is not 'not applied'");
+    let request = Request::new(caller.now, 0, Situation::IDEMPOTENT);
+    caller.fail(Kind::TIMEOUT);
+    caller.wait();
+    caller.request = request;
+    assert_eq!(caller.poll(), Step::Send);
+    assert_eq!(caller.clone().report(Verdict::OK, 0), DONE);
+    caller.report(Verdict::of(Kind::BUSY), 0);
+    assert_eq!(caller.stopped(), (FAILED, StopReason::Deadline));
 }
 
 #[test]
-fn a_timeout_of_any_length_is_cut_or_none() {
-    let left = |timeout| Request::new(7, timeout, Situation::PLAIN).left(7);
-    assert_eq!(left(0), 0);
-    assert_eq!(left(5_000), 5_000);
-    assert_eq!(left(1 << 31), 0x7fff_0000);
-    assert_eq!(left(u32::MAX - 1), 0x7fff_0000);
-    assert_eq!(left(u32::MAX), u32::MAX);
-    let mut server = Server::NEW;
-    let step = Request::new(7, 0, Situation::PLAIN).next(&mut server, 7, 0);
-    assert_eq!((step.act(), step.why()), (Act::FAILED, Why::DEADLINE));
-}
-
-#[test]
-fn what_was_not_asked_for_counts_or_is_ignored() {
-    let mut caller = Caller::new(Situation::GUARDED | Situation::CAN_LOOK);
-    caller.hinted(Verdict::of(Kind::TIMEOUT), 0);
-    assert_eq!(caller.request.sends(), 1, "a failure without a send is one");
-    let before = caller.request;
-    for found in [Found::THERE, Found::ABSENT, Found::UNKNOWN, Found::from_number(3)] {
-        caller.request.looked(&mut caller.server, found, caller.now, 0);
-        assert_eq!(caller.request, before, "nobody asked for a look");
+fn polling_during_an_attempt_does_not_start_another() {
+    let mut caller = Caller::with_timeout(5_000, Situation::IDEMPOTENT);
+    assert_eq!(caller.poll(), Step::Send);
+    for _ in 0..100 {
+        assert!(matches!(caller.poll(), Step::Wait(1..)));
+        caller.now += 100;
     }
-    for _ in 0..3 {
-        assert_eq!(caller.hinted(Verdict::OK, 0).act(), Act::DONE);
-        assert_eq!(caller.hinted(Verdict::of(Kind::TIMEOUT), 0).act(), Act::DONE, "it has ended");
-    }
+    assert_eq!((caller.report(Verdict::OK, 0), caller.request.attempts()), (DONE, 1));
 }
 
 #[test]
-fn a_loop_without_a_deadline_is_never_hot() {
-    let now = Verdict::of(Kind::BUSY).with_advice(Advice::RETRY_NOW);
-    for random in 0..100 {
-        let mut caller = Caller { random, ..Caller::new(Situation::PLAIN) };
-        let began = caller.now;
-        (0..500).for_each(|_| _ = caller.got(now));
-        assert!(caller.now - began >= 498, "a millisecond each, but for the first: {}", caller.now - began);
-    }
-}
-
-// aws-sdk-go-v2 and others that ignore what a server asks for
-#[test]
-fn a_hint_is_kept_and_a_longer_one_than_the_time_ends_it() {
-    let hinted = |hint| {
-        let mut caller = Caller::new(Situation::PLAIN);
-        caller.request = Request::new(caller.now, 60_000, Situation::PLAIN);
-        caller.next();
-        let (step, began) = (caller.hinted(Verdict::of(Kind::BUSY), hint), caller.now);
-        if !step.is_end() {
-            caller.wait();
+fn a_report_without_an_attempt_ends_in_doubt() {
+    for earlier in [None, Some(Kind::OK), Some(Kind::BUSY), Some(Kind::NOT_FOUND)] {
+        for kind in [Kind::OK, Kind::BUSY] {
+            let mut caller = Caller::new(Situation::IDEMPOTENT);
+            earlier.map(|kind| caller.fail(kind));
+            caller.report(Verdict::of(kind), 0);
+            assert_eq!(caller.stopped(), (IN_DOUBT, StopReason::Misuse), "{earlier:?}, then {kind}");
         }
-        (step.why(), caller.now - began)
-    };
-    assert!((10_000..=11_250).contains(&hinted(10_000).1));
-    assert_eq!(hinted(60_001), (Why::DEADLINE, 0));
-    assert_eq!(hinted(PUSHBACK), (Why::PUSHBACK, 0));
-    let mut endless = Caller::new(Situation::PLAIN);
-    endless.next();
-    endless.hinted(Verdict::of(Kind::BUSY), 3 * 3_600_000);
-    assert_eq!(endless.next().ms(), (1 << 23) - 1, "a long wait comes in parts");
+    }
 }
 
 #[test]
-fn hints_are_read_from_any_bytes() {
+fn a_verification_that_was_not_requested_is_ignored() {
+    let mut caller = Caller::verifying(Situation::PLAIN);
+    caller.fail(Kind::TIMEOUT);
+    let before = caller.request;
+    for verification in [Verification::Applied(()), Verification::NotApplied, Verification::Unknown] {
+        caller.request.report_verification(verification, caller.now, 0);
+        assert_eq!(caller.request, before);
+    }
+}
+
+#[test]
+fn a_loop_without_a_deadline_never_spins() {
+    let retry_now = Verdict::of(Kind::BUSY).with_advice(Advice::RETRY_NOW);
+    for random in 0..100 {
+        let mut reporting = Caller { random, ..Caller::new(Situation::IDEMPOTENT) };
+        let (mut skipping, start) = (reporting.clone(), reporting.now);
+        for _ in 0..500 {
+            reporting.attempt(retry_now);
+            skipping.wait();
+            skipping.request.abandon(&mut skipping.throttle, skipping.now, random);
+        }
+        assert!(reporting.now.min(skipping.now) - start >= 498, "every retry but one waits");
+    }
+}
+
+// aws-sdk-go-v2 and others ignore the wait that a server asks for
+#[test]
+fn retry_after_is_honored_and_stops_the_request_if_it_exceeds_the_deadline() {
+    let after = |retry_after| {
+        let mut caller = Caller::with_timeout(60_000, Situation::PLAIN);
+        let start = caller.now;
+        caller.poll();
+        caller.report(Verdict::of(Kind::BUSY), retry_after);
+        caller.wait();
+        (caller.request.stop_reason(), caller.now - start)
+    };
+    assert!((10_000..=11_250).contains(&after(10_000).1));
+    assert_eq!(after(60_001), (Some(StopReason::Deadline), 0));
+    assert_eq!(after(NEVER), (Some(StopReason::Pushback), 0));
+}
+
+#[test]
+fn retry_after_is_parsed_from_any_bytes() {
     for (value, ms) in [
         (&b"0"[..], 0),
         (b"120", 120_000),
@@ -104,13 +129,12 @@ fn hints_are_read_from_any_bytes() {
         (b"18446744073709551617", u32::MAX - 1),
         (b"\xff\x00", 0),
     ] {
-        assert_eq!(retry_after(value), ms, "{value:?}");
+        assert_eq!(http(value), ms, "{value:?}");
     }
-    for (value, ms) in [(&b"0"[..], 0), (b"15", 15), (b"-5", PUSHBACK), (b"", PUSHBACK), (b"soon", PUSHBACK)]
-    {
-        assert_eq!(grpc_pushback(value), ms, "{value:?}");
+    for (value, ms) in [(&b"0"[..], 0), (b"15", 15), (b"-5", NEVER), (b"", NEVER), (b"soon", NEVER)] {
+        assert_eq!(grpc(value), ms, "{value:?}");
     }
-    assert_eq!(grpc_pushback(b"4294967295"), u32::MAX - 1);
+    assert_eq!(grpc(b"4294967295"), u32::MAX - 1);
     for (body, ms) in [
         (&br#"{"stats":{"rate_limits_hit":["compute","read"]}}"#[..], 1_000),
         (br#"{"stats":{"rate_limits_hit":[]}}"#, 0),

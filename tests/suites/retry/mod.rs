@@ -1,82 +1,107 @@
-//! The retry engine: what it must never do, on every input and in every order.
+//! The retry engine: what it must never do, for any input and any order of calls.
 
 mod golden;
 mod input;
+mod misuse;
 mod model;
 mod once;
 mod run;
-mod server;
-#[allow(dead_code, unreachable_pub)] // the fuzzer and the traces for C use the rest
+mod throttle;
+#[allow(unreachable_pub)] // shared with the fuzz target
 #[path = "../../fuzz/src/retry.rs"]
 mod walk;
 mod walks;
 
-use derrno::retry::{Act, Found, Request, Server, Step};
+use derrno::retry::{NO_TIMEOUT, Outcome, Request, Step, StopReason, ThrottleState, Verification};
 use derrno::{Kind, Situation, Verdict};
 
-/// A caller with a clock of its own, and a server.
+const DONE: Step = Step::Finished(Outcome::Done);
+const FAILED: Step = Step::Finished(Outcome::Failed);
+const IN_DOUBT: Step = Step::Finished(Outcome::InDoubt);
+
+/// A request and its throttle on a virtual clock. The methods that report a result return the planned step.
 #[derive(Clone)]
 struct Caller {
-    server: Server,
+    throttle: ThrottleState,
     request: Request,
+    situation: Situation,
     now: u32,
     random: u32,
 }
 
 impl Caller {
-    /// Without a deadline.
+    /// Starts a request without a deadline.
     fn new(situation: Situation) -> Caller {
+        Caller::with_timeout(NO_TIMEOUT, situation)
+    }
+
+    fn with_timeout(timeout: u32, situation: Situation) -> Caller {
         let now = 1_000;
-        let request = Request::new(now, u32::MAX, situation);
-        Caller { server: Server::NEW, request, now, random: 1 }
-    }
-
-    fn again(&mut self) {
-        self.request = Request::new(self.now, u32::MAX, self.request.situation());
-    }
-
-    /// What is to be done now.
-    fn next(&mut self) -> Step {
-        self.request.next(&mut self.server, self.now, self.random)
-    }
-
-    /// Waits as long as it says; the step after that.
-    fn wait(&mut self) -> Step {
-        loop {
-            let step = self.next();
-            if step.act() != Act::WAIT {
-                return step;
-            }
-            self.now = self.now.wrapping_add(step.ms());
+        Caller {
+            throttle: ThrottleState::new(),
+            request: Request::new(now, timeout, situation),
+            situation,
+            now,
+            random: 1,
         }
     }
 
-    /// The send is told so; what follows.
-    fn hinted(&mut self, verdict: Verdict, hint: u32) -> Step {
-        self.request.got(&mut self.server, verdict, hint, self.now, self.random);
-        self.request.step()
+    fn verifying(situation: Situation) -> Caller {
+        let caller = Caller::new(situation);
+        Caller { request: caller.request.with_verify(), ..caller }
     }
 
-    /// Sends once it may, and is told this; what follows.
-    fn got(&mut self, verdict: Verdict) -> Step {
+    /// Replaces the request with a new one, and keeps the throttle.
+    fn restart(&mut self) {
+        self.request = Request::new(self.now, NO_TIMEOUT, self.situation);
+    }
+
+    fn poll(&mut self) -> Step {
+        self.request.poll(&mut self.throttle, self.now)
+    }
+
+    /// Polls until the step is not a wait.
+    fn wait(&mut self) -> Step {
+        for _ in 0..10_000 {
+            match self.poll() {
+                Step::Wait(ms) => self.now = self.now.wrapping_add(ms),
+                step => return step,
+            }
+        }
+        panic!("the request waits forever");
+    }
+
+    fn report(&mut self, verdict: Verdict, retry_after: u32) -> Step {
+        self.request.report(&mut self.throttle, verdict, retry_after, self.now, self.random);
+        self.request.planned()
+    }
+
+    /// Makes the next attempt. A timeout takes a second, and anything else no time.
+    fn attempt(&mut self, verdict: Verdict) -> Step {
         let step = self.wait();
-        assert!(matches!(step.act(), Act::SEND | Act::REDO), "{step}");
-        self.hinted(verdict, 0)
+        assert!(matches!(step, Step::Send | Step::Redo), "{step:?}");
+        self.now = self.now.wrapping_add(if verdict.kind() == Kind::TIMEOUT { 1_000 } else { 0 });
+        self.report(verdict, 0)
     }
 
-    fn fails(&mut self, kind: Kind) -> Step {
-        self.got(Verdict::of(kind))
+    fn fail(&mut self, kind: Kind) -> Step {
+        self.attempt(Verdict::of(kind))
     }
 
-    fn looked(&mut self, found: Found) -> Step {
-        assert_eq!(self.wait().act(), Act::LOOK);
-        self.request.looked(&mut self.server, found, self.now, self.random);
-        self.request.step()
+    fn verify(&mut self, verification: Verification) -> Step {
+        assert_eq!(self.wait(), Step::Verify);
+        self.request.report_verification(verification, self.now, self.random);
+        self.request.planned()
     }
 
-    /// Looks until it counts that it is not there; what follows.
-    fn absent(&mut self) -> Step {
-        while self.looked(Found::ABSENT).act() == Act::LOOK {}
-        self.request.step()
+    /// Reports "not applied" until that counts.
+    fn verify_not_applied(&mut self) -> Step {
+        while self.verify(Verification::NotApplied) == Step::Verify {}
+        self.request.planned()
+    }
+
+    /// Returns the planned step and the stop reason of a request that has stopped.
+    fn stopped(&self) -> (Step, StopReason) {
+        (self.request.planned(), self.request.stop_reason().expect("the request has stopped"))
     }
 }

@@ -1,10 +1,9 @@
-//! All schedules of one client, one server and a network that loses and delays, with up to four sends.
+//! Enumerates all schedules of up to four attempts between one client and one server, over a lossy network.
 //!
-//! The fate of each send is answered, refused, request lost, answer lost, or late by one to three later events; a
-//! look finds what is there at that time. Whatever comes: the write takes effect at most once, and what the user is
-//! told is the truth or a doubt.
+//! Each attempt is answered, rejected, lost, left without a response, or delayed by one to three later events. In every
+//! schedule the write must be applied at most once, and the outcome must be the truth or a doubt.
 
-use derrno::retry::{Act, Found, Request, Server as State};
+use derrno::retry::{Outcome, Request, Step, ThrottleState, Verification};
 use derrno::{Kind, Lost, Situation, Verdict};
 
 /// What becomes of a send.
@@ -14,7 +13,7 @@ enum Fate {
     Refused,
     RequestLost,
     AnswerLost,
-    /// It arrives after this number of later events, sends and looks.
+    /// It arrives after this number of later events, sends and verifications.
     Late(u8),
 }
 
@@ -82,24 +81,22 @@ impl Run {
     }
 }
 
-/// What the user is told in the end.
-#[derive(Debug, PartialEq, Eq)]
-enum Told {
-    Applied,
-    Failed,
-    Doubt,
-}
-
 /// One schedule: gives what came of it, and how many of the fates were used.
-fn run(server: Server, situation: Situation, fates: &[Fate], looks_fail: u8) -> (Told, u32, usize) {
+fn run(
+    server: Server,
+    (situation, verify): (Situation, bool),
+    fates: &[Fate],
+    inconclusive: u8,
+) -> (Outcome, u32, usize) {
     let mut run = Run { server, now: 1, effects: 0, stored: None, late: Vec::new() };
-    let mut request = Request::new(run.now, 60_000, situation);
+    let request = Request::new(run.now, 60_000, situation);
+    let mut request = if verify { request.with_verify() } else { request };
     let mut used = 0;
-    let mut looks = 0_u8;
-    let mut state = State::NEW;
+    let mut verifications = 0_u8;
+    let mut throttle = ThrottleState::new();
     let told = loop {
-        let step = request.next(&mut state, run.now, 1);
-        if step.act() == Act::SEND || step.act() == Act::REDO {
+        let step = request.poll(&mut throttle, run.now);
+        if matches!(step, Step::Send | Step::Redo) {
             run.event(run.now);
             let fate = fates.get(used).copied().unwrap_or(Fate::Refused);
             used += 1;
@@ -123,24 +120,22 @@ fn run(server: Server, situation: Situation, fates: &[Fate], looks_fail: u8) -> 
                     Err(timeout)
                 }
             };
-            request.got(&mut state, verdict.err().unwrap_or(Verdict::OK), 0, run.now, 1);
+            request.report(&mut throttle, verdict.err().unwrap_or(Verdict::OK), 0, run.now, 1);
             continue;
         }
-        let now = run.now + step.ms();
+        let now = run.now + if let Step::Wait(ms) = step { ms } else { 0 };
         run.event(now);
-        match step.act() {
-            Act::DONE => break Told::Applied,
-            Act::FAILED => break Told::Failed,
-            Act::IN_DOUBT => break Told::Doubt,
-            Act::LOOK => {
-                looks += 1;
+        match step {
+            Step::Finished(outcome) => break outcome,
+            Step::Verify => {
+                verifications += 1;
                 let there = run.stored.is_some();
                 let found = match there {
-                    _ if looks <= looks_fail => Found::UNKNOWN,
-                    true => Found::THERE,
-                    false => Found::ABSENT,
+                    _ if verifications <= inconclusive => Verification::Unknown,
+                    true => Verification::Applied(()),
+                    false => Verification::NotApplied,
                 };
-                request.looked(&mut state, found, now, 1);
+                request.report_verification(found, now, 1);
             }
             _ => {}
         }
@@ -150,19 +145,20 @@ fn run(server: Server, situation: Situation, fates: &[Fate], looks_fail: u8) -> 
 }
 
 /// Walks all schedules; gives their number, and how many ended in a doubt.
-fn all(server: Server, situation: Situation) -> (u32, u32) {
+fn all(server: Server, situation: Situation, verify: bool) -> (u32, u32) {
     let (mut schedules, mut doubts) = (0, 0);
-    for looks_fail in 0..3 {
+    for inconclusive in 0..3 {
         let mut digits = [0_usize; 4];
         loop {
             let fates = digits.map(|digit| FATES[digit]);
-            let (told, effects, used) = run(server, situation, &fates, looks_fail);
-            let what = format!("{server:?}, {situation:?}, {fates:?}, {looks_fail} looks fail");
+            let (told, effects, used) = run(server, (situation, verify), &fates, inconclusive);
+            let what =
+                format!("{server:?}, {situation:?}, {fates:?}, {inconclusive} inconclusive verifications");
             assert!(effects <= 1 || situation.contains(Situation::IDEMPOTENT), "{what}: {effects} effects");
             match told {
-                Told::Applied => assert!(effects >= 1, "{what}: told applied"),
-                Told::Failed => assert_eq!(effects, 0, "{what}: told not applied"),
-                Told::Doubt => doubts += 1,
+                Outcome::Done => assert!(effects >= 1, "{what}: told applied"),
+                Outcome::Failed => assert_eq!(effects, 0, "{what}: told not applied"),
+                Outcome::InDoubt => doubts += 1,
             }
             schedules += 1;
             // The next schedule: those that differ only in fates that were not used are the same.
@@ -175,21 +171,20 @@ fn all(server: Server, situation: Situation) -> (u32, u32) {
 }
 
 #[test]
-fn every_schedule_takes_effect_once_at_most_and_is_told_the_truth_or_a_doubt() {
-    let look = Situation::CAN_LOOK;
+fn every_schedule_applies_the_write_at_most_once_and_reports_the_truth_or_a_doubt() {
     let mut walked = 0;
-    for (server, situations) in [
-        (
-            Server::Append,
-            &[Situation::PLAIN, look, Situation::IDEMPOTENT, Situation::CAN_REDO, look | Situation::CAN_REDO]
-                [..],
-        ),
-        (Server::Create, &[Situation::GUARDED, Situation::GUARDED | look]),
-        (Server::Id, &[Situation::DEDUP, Situation::DEDUP | look]),
+    for (server, situation) in [
+        (Server::Append, Situation::PLAIN),
+        (Server::Append, Situation::IDEMPOTENT),
+        (Server::Append, Situation::CAN_REDO),
+        (Server::Create, Situation::GUARDED),
+        (Server::Id, Situation::DEDUP),
     ] {
-        for situation in situations {
-            let (schedules, doubts) = all(server, *situation);
-            println!("{server:?} {situation:?}: {schedules} schedules, {doubts} end in a doubt");
+        for verify in [false, true] {
+            let (schedules, doubts) = all(server, situation, verify);
+            println!(
+                "{server:?} {situation:?}, verify {verify}: {schedules} schedules, {doubts} end in doubt"
+            );
             walked += schedules;
         }
     }
@@ -197,11 +192,11 @@ fn every_schedule_takes_effect_once_at_most_and_is_told_the_truth_or_a_doubt() {
 }
 
 #[test]
-fn who_believes_an_early_look_would_be_told_wrong() {
-    // The model can fail: a server at which a send arrives later than the last look doubles a write.
+fn the_model_detects_a_duplicate_after_an_early_verification() {
+    // An attempt that arrives after the last verification duplicates the write.
     let mut run = Run { server: Server::Append, now: 0, effects: 0, stored: None, late: vec![(3, 5_000)] };
     run.event(3_000);
-    assert!(run.stored.is_none(), "a look finds nothing");
+    assert!(run.stored.is_none(), "the verification finds nothing");
     run.arrives(3_000);
     run.event(6_000);
     assert_eq!(run.effects, 2);

@@ -1,176 +1,245 @@
-//! Traps of requests that may have been applied: each test is named after what it prevents.
+//! Traps of requests that may have been applied. The comments name issues in which others met them.
 
-use derrno::retry::{Act, Found, Why};
+use derrno::retry::{Outcome, Step, StopReason, Verification};
 use derrno::{Advice, Effect, Kind, Lost, Situation, Verdict};
 
-use super::Caller;
+use super::{Caller, DONE, FAILED, IN_DOUBT};
 
-const LOOK: Situation = Situation::CAN_LOOK;
-const CREATE: Situation = Situation::GUARDED.with(LOOK);
+const APPLIED: Verification = Verification::Applied(());
 
 // axios-retry#66, urllib3.future#280, netbox-ip-controller#14, medplum#9969, node-request-retry#145
 #[test]
-fn a_plain_request_that_may_have_been_applied_is_not_repeated() {
+fn a_plain_request_that_may_have_been_applied_is_not_retried() {
     let mut caller = Caller::new(Situation::PLAIN);
-    let step = caller.fails(Kind::TIMEOUT);
-    assert_eq!((step.act(), step.why()), (Act::IN_DOUBT, Why::TWICE));
-    assert_eq!(caller.next().act(), Act::IN_DOUBT, "nor for a caller who asks again");
+    caller.fail(Kind::TIMEOUT);
+    assert_eq!(caller.stopped(), (IN_DOUBT, StopReason::NotIdempotent));
+    assert_eq!(caller.poll(), IN_DOUBT);
     for situation in [Situation::IDEMPOTENT, Situation::GUARDED, Situation::DEDUP] {
-        assert_eq!(Caller::new(situation).fails(Kind::TIMEOUT).act(), Act::SEND, "{situation:?}");
-        assert!(Verdict::of(Kind::TIMEOUT).may_retry(situation), "one answer to one question: {situation:?}");
+        assert_eq!(Caller::new(situation).fail(Kind::TIMEOUT), Step::Send, "{situation:?}");
+        assert!(Verdict::of(Kind::TIMEOUT).may_retry(situation), "{situation:?}");
     }
-    assert_eq!(Caller::new(LOOK).fails(Kind::TIMEOUT).act(), Act::LOOK);
+    assert_eq!(Caller::verifying(Situation::PLAIN).fail(Kind::TIMEOUT), Step::Verify);
 }
 
-// couchdb#3569, the text of MongoDB's specification
+// couchdb#3569, MongoDB's specification
 #[test]
-fn a_doubt_is_not_forgotten_by_the_next_error() {
+fn a_later_rejection_does_not_clear_the_doubt() {
     let mut caller = Caller::new(Situation::GUARDED);
-    caller.fails(Kind::TIMEOUT);
-    caller.fails(Kind::BUSY);
-    assert!(caller.request.doubt(), "busy after timeout does not mean that it was not applied");
-    assert_eq!(caller.fails(Kind::PERMISSION_DENIED).act(), Act::IN_DOUBT);
+    caller.fail(Kind::TIMEOUT);
+    caller.fail(Kind::BUSY);
+    assert_eq!(caller.fail(Kind::PERMISSION_DENIED), IN_DOUBT);
 }
 
 // curator#788, ClickHouse#113662
 #[test]
-fn ones_own_earlier_create_is_not_reported_as_exists() {
-    let mut caller = Caller::new(CREATE);
-    assert_eq!(caller.fails(Kind::ALREADY_EXISTS).act(), Act::FAILED, "the first try: another has made it");
-    let mut caller = Caller::new(CREATE);
-    assert_eq!(caller.fails(Kind::CONNECTION_LOST).act(), Act::SEND);
-    assert_eq!(caller.fails(Kind::ALREADY_EXISTS).act(), Act::LOOK, "it can be ours");
-    let mut other = caller.clone();
-    assert_eq!(caller.looked(Found::THERE).act(), Act::DONE);
-    other.absent();
-    assert_eq!(other.fails(Kind::ALREADY_EXISTS).act(), Act::FAILED, "another has made it, and we have not");
-    let mut blind = Caller::new(Situation::GUARDED);
-    blind.fails(Kind::CONNECTION_LOST);
-    let step = blind.fails(Kind::ALREADY_EXISTS);
-    assert_eq!(
-        (step.act(), step.why()),
-        (Act::IN_DOUBT, Why::ANSWER),
-        "who cannot look is told of the doubt"
-    );
+fn a_guarded_write_that_meets_its_own_first_attempt_is_verified_or_in_doubt() {
+    assert_eq!(Caller::verifying(Situation::GUARDED).fail(Kind::ALREADY_EXISTS), FAILED);
+
+    let mut caller = Caller::verifying(Situation::GUARDED);
+    assert_eq!(caller.fail(Kind::CONNECTION_LOST), Step::Send);
+    assert_eq!(caller.fail(Kind::ALREADY_EXISTS), Step::Verify);
+    assert_eq!(caller.clone().verify(APPLIED), DONE);
+    caller.verify_not_applied();
+    assert_eq!(caller.fail(Kind::ALREADY_EXISTS), FAILED, "another client created it");
+
+    let mut caller = Caller::new(Situation::GUARDED);
+    caller.fail(Kind::CONNECTION_LOST);
+    caller.fail(Kind::ALREADY_EXISTS);
+    assert_eq!(caller.stopped(), (IN_DOUBT, StopReason::NotRetryable));
 }
 
 #[test]
-fn what_is_there_counts_at_once_and_that_it_is_not_when_nothing_can_arrive_late() {
-    let mut caller = Caller::new(LOOK);
-    caller.next();
-    let sent = caller.now;
-    caller.hinted(Verdict::of(Kind::CONNECTION_LOST), 0);
-    let mut there = caller.clone();
-    assert_eq!(there.looked(Found::THERE).act(), Act::DONE);
-    assert!(there.now - sent < 200, "{} ms", there.now - sent);
-    assert_eq!(caller.looked(Found::UNKNOWN).act(), Act::LOOK, "a look that failed is made again");
-    assert_eq!(caller.looked(Found::ABSENT).act(), Act::LOOK, "it may still arrive");
-    assert!(caller.now - sent < 3_000);
-    assert_eq!(caller.looked(Found::ABSENT).act(), Act::SEND);
-    assert!(caller.now - sent >= 3_000);
+fn applied_counts_immediately_and_not_applied_after_three_seconds() {
+    let mut caller = Caller::verifying(Situation::PLAIN);
+    caller.poll();
+    caller.now += 5_000; // connecting was slow, so the request left only just before the failure
+    let failed_at = caller.now;
+    caller.report(Verdict::of(Kind::CONNECTION_LOST), 0);
+    let mut applied = caller.clone();
+    assert_eq!(applied.verify(APPLIED), DONE);
+    assert!(applied.now - failed_at < 200);
+    assert_eq!(caller.verify(Verification::Unknown), Step::Verify);
+    assert_eq!(caller.verify(Verification::NotApplied), Step::Verify, "the write may still arrive");
+    assert!(caller.now - failed_at < 3_000);
+    assert_eq!(caller.verify(Verification::NotApplied), Step::Send);
+    assert!(caller.now - failed_at >= 3_000);
+}
+
+#[test]
+fn a_slow_verification_counts_from_its_start() {
+    let mut caller = Caller::verifying(Situation::PLAIN);
+    caller.fail(Kind::CONNECTION_LOST);
+    assert_eq!(caller.wait(), Step::Verify);
+    caller.now += 10_000;
+    caller.request.report_verification(Verification::NotApplied, caller.now, 0);
+    assert_eq!(caller.poll(), Step::Verify);
 }
 
 // nats-server#7302
 #[test]
-fn an_id_is_trusted_from_its_first_send_on_and_not_from_the_last() {
-    for (situation, act) in [(Situation::DEDUP, Act::IN_DOUBT), (Situation::DEDUP | LOOK, Act::LOOK)] {
-        let mut caller = Caller::new(situation);
+fn an_id_is_trusted_for_two_minutes_from_its_first_attempt() {
+    for (mut caller, end) in
+        [(Caller::new(Situation::DEDUP), IN_DOUBT), (Caller::verifying(Situation::DEDUP), Step::Verify)]
+    {
         let (first, mut last) = (caller.now, 0);
-        let end = loop {
-            let step = caller.wait();
-            if step.act() != Act::SEND {
-                break step;
-            }
+        let mut step = caller.wait();
+        while step == Step::Send {
             last = caller.now;
-            caller.hinted(Verdict::of(Kind::TIMEOUT), 0);
-        };
-        assert_eq!(end.act(), act);
-        assert!((60_000..117_000).contains(&(last - first)), "last sent {} ms after the first", last - first);
+            caller.report(Verdict::of(Kind::TIMEOUT), 0);
+            step = caller.wait();
+        }
+        assert_eq!(step, end);
+        assert!((60_000..117_000).contains(&(last - first)), "last sent after {} ms", last - first);
     }
 }
 
 // murmur#141, nats-server#2921
 #[test]
-fn a_duplicate_of_nothing_but_refusals_is_not_believed() {
+fn a_duplicate_after_nothing_but_rejections_is_verified() {
     let duplicate = Verdict::of(Kind::OUT_OF_SEQUENCE).with_effect(Effect::APPLIED);
-    let mut caller = Caller::new(Situation::DEDUP | LOOK);
-    caller.fails(Kind::THROTTLED); // the server keeps the id of a message that it refused
-    assert_eq!(caller.got(duplicate).act(), Act::LOOK);
-    assert_eq!(caller.absent().act(), Act::SEND);
+    let mut caller = Caller::verifying(Situation::DEDUP);
+    caller.fail(Kind::THROTTLED); // the server remembers the ID of a message that it rejected
+    assert_eq!(caller.attempt(duplicate), Step::Verify);
+    assert_eq!(caller.verify_not_applied(), Step::Send);
     for first in [None, Some(Kind::TIMEOUT)] {
-        let mut caller = Caller::new(Situation::DEDUP | LOOK);
-        first.map(|kind| caller.fails(kind));
-        assert_eq!(caller.got(duplicate).act(), Act::DONE, "after {first:?} it is our own");
+        let mut caller = Caller::verifying(Situation::DEDUP);
+        first.map(|kind| caller.fail(kind));
+        assert_eq!(caller.attempt(duplicate), DONE, "after {first:?}");
     }
 }
 
 #[test]
-fn half_a_transaction_is_never_repeated() {
+fn any_failure_of_a_non_atomic_request_is_in_doubt() {
+    let steps = Situation::NON_ATOMIC;
+    for kind in (1..Kind::COUNT).map(Kind::from_number) {
+        for effect in [Effect::NOT_APPLIED, Effect::APPLIED] {
+            let verdict = Verdict::of(kind).with_effect(effect);
+            for situation in [steps, steps | Situation::CAN_REDO, steps | Situation::CAN_WAIT] {
+                assert_eq!(Caller::new(situation).attempt(verdict), IN_DOUBT, "{verdict:?}");
+                assert!(!verdict.may_retry(situation) && !verdict.may_redo(situation), "{verdict:?}");
+            }
+        }
+    }
+    assert_eq!(Caller::new(steps).attempt(Verdict::OK), DONE);
+    assert_eq!(Caller::new(steps | Situation::IDEMPOTENT).fail(Kind::BUSY), Step::Send);
+    assert!(Verdict::of(Kind::BUSY).may_retry(steps | Situation::IDEMPOTENT));
+}
+
+#[test]
+fn an_unsent_attempt_is_neither_done_nor_in_doubt() {
+    for verdict in
+        [Verdict::OK, Verdict::of(Kind::TIMEOUT), Verdict::of(Kind::BUSY).with_effect(Effect::APPLIED)]
+    {
+        let mut caller = Caller::new(Situation::NON_ATOMIC);
+        caller.poll();
+        caller.request.report_unsent(&mut caller.throttle, verdict, 0, caller.now, 0);
+        assert_eq!(
+            (caller.request.planned(), caller.request.outcome()),
+            (Step::Send, Outcome::Failed),
+            "{verdict:?}"
+        );
+    }
+}
+
+#[test]
+fn half_a_transaction_is_never_retried() {
     let inside = Situation::IN_TRANSACTION;
     let redo = inside | Situation::CAN_REDO | Situation::CAN_RENEW;
     for lost in [Lost::TRANSACTION, Lost::LINK, Lost::SESSION, Lost::HANDLE, Lost::NODE] {
         for advice in [Advice::RETRY_NOW, Advice::BACKOFF, Advice::REFRESH, Advice::RECONNECT] {
             let gone = Verdict::of(Kind::NOT_LEADER).with_advice(advice).with_lost(lost);
             for situation in [inside, inside | Situation::IDEMPOTENT, inside | Situation::GUARDED] {
-                let step = Caller::new(situation).got(gone);
-                assert_eq!((step.act(), step.why()), (Act::FAILED, Why::ANSWER), "{situation:?}");
+                let mut caller = Caller::new(situation);
+                caller.attempt(gone);
+                assert_eq!(caller.stopped(), (FAILED, StopReason::NotRetryable), "{situation:?}");
             }
-            let step = Caller::new(redo).got(gone);
-            assert_eq!((step.act(), step.lost()), (Act::REDO, lost));
+            let mut caller = Caller::new(redo);
+            assert_eq!((caller.attempt(gone), caller.request.lost()), (Step::Redo, lost));
         }
     }
     let busy = Verdict::of(Kind::BUSY).with_lost(Lost::STATEMENT);
-    assert_eq!(Caller::new(inside).got(busy).act(), Act::SEND, "the transaction is still there");
+    assert_eq!(Caller::new(inside).attempt(busy), Step::Send, "the transaction is still open");
+
+    let mut caller = Caller::verifying(inside | Situation::GUARDED);
+    caller.fail(Kind::TIMEOUT);
+    assert_eq!(caller.attempt(Verdict::of(Kind::ABORTED).with_lost(Lost::TRANSACTION)), Step::Verify);
+    assert_eq!(caller.verify_not_applied(), FAILED, "not even after a verification");
 }
 
 #[test]
-fn another_run_of_a_body_is_another_request_to_the_guard() {
-    // It reads the version again, finds its own, and would add 1 once more.
+fn a_guard_does_not_protect_a_body_that_is_redone() {
+    // The body would read the version that it wrote itself, and increment again.
     let mut caller = Caller::new(Situation::GUARDED | Situation::CAN_REDO);
-    assert_eq!(caller.fails(Kind::CONFLICT).act(), Act::REDO, "without a doubt it is with another");
-    assert_eq!(caller.fails(Kind::TIMEOUT).act(), Act::IN_DOUBT);
+    assert_eq!(caller.fail(Kind::CONFLICT), Step::Redo);
+    assert_eq!(caller.fail(Kind::TIMEOUT), IN_DOUBT);
 }
 
 #[test]
-fn a_commit_in_doubt_is_looked_for_before_it_is_run_again() {
+fn a_commit_in_doubt_is_verified_before_it_is_redone() {
     let redo = Situation::IN_TRANSACTION | Situation::CAN_REDO;
     let lost = Verdict::of(Kind::LEADERSHIP_LOST).with_lost(Lost::SESSION);
-    assert_eq!(Caller::new(redo).got(lost).act(), Act::IN_DOUBT);
-    let mut caller = Caller::new(redo | LOOK);
-    let step = caller.got(lost);
-    assert_eq!((step.act(), step.lost()), (Act::LOOK, Lost::SESSION));
-    assert_eq!(caller.absent().act(), Act::REDO);
+    assert_eq!(Caller::new(redo).attempt(lost), IN_DOUBT);
+    let mut caller = Caller::verifying(redo);
+    assert_eq!((caller.attempt(lost), caller.request.lost()), (Step::Verify, Lost::SESSION));
+    assert_eq!(caller.verify_not_applied(), Step::Redo);
 }
 
 #[test]
-fn a_session_that_is_lost_ends_it_unless_the_caller_makes_a_new_one() {
+fn a_lost_session_stops_the_request_unless_the_caller_renews_it() {
     let expired = derrno::zookeeper::classify(derrno::zookeeper::SESSIONEXPIRED);
-    let step = Caller::new(Situation::IDEMPOTENT).got(expired);
-    assert_eq!((step.act(), step.why(), step.lost()), (Act::IN_DOUBT, Why::LOST, Lost::SESSION));
-    assert_eq!(Caller::new(Situation::IDEMPOTENT | Situation::CAN_RENEW).got(expired).act(), Act::SEND);
+    let mut caller = Caller::new(Situation::IDEMPOTENT);
+    caller.attempt(expired);
+    assert_eq!(
+        (caller.stopped(), caller.request.lost()),
+        ((IN_DOUBT, StopReason::SessionLost), Lost::SESSION)
+    );
+    assert_eq!(Caller::new(Situation::IDEMPOTENT | Situation::CAN_RENEW).attempt(expired), Step::Send);
 }
 
 // hedgedhttp#18, azure-sdk-for-rust#4896
 #[test]
-fn a_send_of_which_nobody_says_what_became_of_it_may_have_been_applied() {
-    for (situation, act) in
-        [(Situation::PLAIN, Act::IN_DOUBT), (LOOK, Act::LOOK), (Situation::IDEMPOTENT, Act::SEND)]
-    {
-        let mut caller = Caller::new(situation);
-        assert_eq!(caller.next().act(), Act::SEND);
-        assert_eq!(caller.wait().act(), act, "{situation:?}");
+fn an_attempt_that_is_never_reported_may_have_been_applied() {
+    for (mut caller, next) in [
+        (Caller::new(Situation::PLAIN), IN_DOUBT),
+        (Caller::verifying(Situation::PLAIN), Step::Verify),
+        (Caller::new(Situation::IDEMPOTENT), Step::Send),
+    ] {
+        assert_eq!(caller.request.outcome(), Outcome::Failed, "nothing has been sent");
+        assert_eq!((caller.poll(), caller.request.outcome()), (Step::Send, Outcome::InDoubt));
+        caller.request.abandon(&mut caller.throttle, caller.now, caller.random);
+        assert_eq!((caller.wait(), caller.request.outcome()), (next, Outcome::InDoubt));
     }
 }
 
 #[test]
-fn who_can_wait_goes_on_until_others_have_put_it_right() {
-    assert_eq!(Caller::new(Situation::PLAIN).fails(Kind::QUOTA_EXCEEDED).act(), Act::FAILED);
-    let mut caller = Caller::new(Situation::CAN_WAIT);
-    caller.random = u32::MAX; // the longest waits
+fn a_call_that_asks_to_be_continued_is_one_attempt() {
+    let again = Verdict::of(Kind::BUSY).with_advice(Advice::CONTINUE).with_effect(Effect::MAYBE_APPLIED);
+    let mut caller = Caller::with_timeout(60_000, Situation::PLAIN);
+    let start = caller.now;
+    (0..100).for_each(|_| assert_eq!(caller.attempt(again), Step::Send));
+    assert!((1_000..3_200).contains(&(caller.now - start)), "{} ms", caller.now - start);
+    assert_eq!((caller.request.attempts(), caller.throttle.pause_ms(caller.now)), (1, 0));
+    assert_eq!(caller.clone().attempt(Verdict::OK), DONE);
+    assert_eq!(caller.clone().fail(Kind::PERMISSION_DENIED), FAILED);
+    while caller.attempt(again) == Step::Send {}
+    assert_eq!(caller.stopped(), (IN_DOUBT, StopReason::Deadline));
+
+    assert_eq!(
+        Caller::new(Situation::NON_ATOMIC).attempt(again),
+        IN_DOUBT,
+        "the earlier steps would run twice"
+    );
+    assert!(again.may_retry(Situation::PLAIN) && !again.may_retry(Situation::NON_ATOMIC));
+}
+
+#[test]
+fn can_wait_retries_until_someone_else_fixes_the_problem() {
+    assert_eq!(Caller::new(Situation::PLAIN).fail(Kind::QUOTA_EXCEEDED), FAILED);
+    let mut caller = Caller { random: u32::MAX, ..Caller::new(Situation::CAN_WAIT) };
     let mut waits = Vec::new();
     for _ in 0..14 {
         let before = caller.now;
-        assert_eq!(caller.fails(Kind::QUOTA_EXCEEDED).act(), Act::SEND);
+        assert_eq!(caller.fail(Kind::QUOTA_EXCEEDED), Step::Send);
         waits.push(caller.now - before);
     }
     assert!(waits[4] < 160 && (5_000..=20_480).contains(&waits[13]), "{waits:?}");

@@ -1,16 +1,60 @@
-//! The loop, blocking and async, against a server on this machine that answers, refuses, and says nothing.
+//! The blocking and async loops, against a real socket and on a virtual clock.
 
+use std::cell::Cell;
 use std::io::{self, BufRead, BufReader, Read, Write};
 use std::net::{Ipv4Addr, SocketAddr, TcpListener, TcpStream};
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::pin::pin;
+use std::sync::atomic::{AtomicBool, AtomicU32, Ordering};
 use std::sync::{Arc, Mutex};
+use std::task::{Context, Poll, Waker};
 use std::time::Duration;
 
-use derrno::retry::{Act, GaveUp, Got, Retry, Server, Try, Why};
-use derrno::{Code, Situation, retry, zookeeper};
+use derrno::retry::{
+    Attempt, Classify, Clock, DelayClock, Failure, Outcome, Retry, StopReason, Throttle, Verification,
+};
+use derrno::{Code, Kind, Situation, Verdict, retry, zookeeper};
 
-/// A server that writes the line of each connection once, of each three connections breaks one before it writes and one
-/// before it answers, and tells by a line "?..." whether another is there.
+const LOST: Code = Code::new(zookeeper::DOMAIN, zookeeper::CONNECTIONLOSS);
+const MINUTE: Duration = Duration::from_secs(60);
+
+/// A clock that advances only when the loop sleeps.
+#[derive(Default)]
+struct Virtual {
+    now: Cell<u32>,
+    draws: Cell<u32>,
+}
+
+impl Clock for &Virtual {
+    fn now_ms(&mut self) -> u32 {
+        self.now.get()
+    }
+
+    async fn sleep_ms(&mut self, ms: u32) {
+        self.now.set(self.now.get() + ms);
+    }
+
+    fn random(&mut self) -> u32 {
+        self.draws.replace(self.draws.get() + 1)
+    }
+}
+
+impl embedded_hal_async::delay::DelayNs for &Virtual {
+    async fn delay_ns(&mut self, ns: u32) {
+        self.now.set(self.now.get() + ns.div_ceil(1_000_000));
+    }
+}
+
+/// Polls a future once, and drops it.
+fn poll_once<T>(future: impl Future<Output = T>) -> Option<T> {
+    match pin!(future).poll(&mut Context::from_waker(Waker::noop())) {
+        Poll::Ready(value) => Some(value),
+        Poll::Pending => None,
+    }
+}
+
+/// Starts a server that stores one line per connection. Of every three connections, it closes one before storing the
+/// line and one before responding. The request "?LINE" asks whether a line is stored.
 fn server() -> (SocketAddr, Arc<Mutex<Vec<String>>>) {
     let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).expect("a free port");
     let (address, written) = (listener.local_addr().expect("bound"), Arc::new(Mutex::new(Vec::new())));
@@ -49,17 +93,21 @@ fn ask(address: SocketAddr, line: &str) -> io::Result<u8> {
 }
 
 #[test]
-fn threads_that_share_a_server_write_each_line_once() {
-    static SERVER: Mutex<Server> = Mutex::new(Server::NEW);
+fn threads_that_share_a_throttle_write_each_line_once() {
+    static THROTTLE: Throttle = Throttle::new();
     let (address, written) = server();
     std::thread::scope(|scope| {
         for thread in 0..4 {
             scope.spawn(move || {
                 let line = format!("line {thread}");
-                let look = || ask(address, &format!("?{line}")).map(|there| (there == b'y').then_some(b'k'));
-                let how = Retry::new(Duration::from_secs(60), Situation::CAN_LOOK).server(&SERVER);
-                let done = how.run_or_look(|| ask(address, &line), look);
-                assert_eq!(done.unwrap_or_else(|gave_up| panic!("{gave_up}")), b'k');
+                let verify = || match ask(address, &format!("?{line}")) {
+                    Ok(b'y') => Verification::Applied(b'k'),
+                    Ok(_) => Verification::NotApplied,
+                    Err(_) => Verification::Unknown,
+                };
+                let retry = Retry::new(MINUTE, Situation::PLAIN).throttle(&THROTTLE);
+                let response = retry.run_with_verify(|| ask(address, &line), verify);
+                assert_eq!(response.unwrap_or_else(|error| panic!("{error}")), b'k');
             });
         }
     });
@@ -68,107 +116,148 @@ fn threads_that_share_a_server_write_each_line_once() {
     assert_eq!(written, (0..4).map(|thread| format!("line {thread}\n")).collect::<Vec<_>>());
 }
 
-#[test]
-fn the_read_back_flag_without_a_callback_does_not_send_again() {
-    let mut sends = 0;
-    let result = retry(Duration::from_millis(300), Situation::CAN_LOOK, || {
-        sends += 1;
-        Err::<(), _>(Code::new(zookeeper::DOMAIN, zookeeper::CONNECTIONLOSS))
-    });
-    assert_eq!((result.expect_err("in doubt").step.act(), sends), (Act::IN_DOUBT, 1));
+/// Runs `scenario` with a throttle that has room for one attempt, and returns how long the next request is held back.
+fn hold_after(scenario: impl FnOnce(&Retry<'_>, &Virtual)) -> u32 {
+    let (throttle, clock) = (Throttle::new(), Virtual::default());
+    let retry = Retry::new(MINUTE, Situation::IDEMPOTENT).throttle(&throttle);
+    let mut results = [Err(LOST), Ok(())].into_iter();
+    poll_once(retry.run_async_mut(&clock, async || results.next().expect("two attempts")));
+    scenario(&retry, &clock);
+    let start = clock.now.get();
+    assert_eq!(poll_once(retry.run_async(&clock, async || Ok::<_, Code>(()))), Some(Ok(())));
+    clock.now.get() - start
 }
 
 #[test]
-fn a_future_that_is_dropped_in_a_send_frees_its_place() {
-    let server = Mutex::new(Server::NEW);
-    let how = Retry::new(Duration::MAX, Situation::IDEMPOTENT).server(&server);
-    let fresh = *server.lock().expect("nobody panicked");
-    {
-        let never = how.run_async(tokio::time::sleep, std::future::pending::<Result<(), Code>>);
-        let mut never = std::pin::pin!(never);
-        let mut context = std::task::Context::from_waker(std::task::Waker::noop());
-        assert!(never.as_mut().poll(&mut context).is_pending());
-        assert_ne!(
-            server.lock().expect("nobody panicked").to_bytes()[6..8],
-            fresh.to_bytes()[6..8],
-            "one is out"
-        );
+fn a_dropped_future_and_a_panic_free_their_slots() {
+    let hang = std::future::pending::<Result<(), Code>>;
+    assert_eq!(hold_after(|retry, clock| assert!(poll_once(retry.run_async(clock, hang)).is_none())), 0);
+    let hold = hold_after(|retry, clock| {
+        let send = async || -> Result<(), Code> { std::panic::resume_unwind(Box::new(())) };
+        assert!(catch_unwind(AssertUnwindSafe(|| poll_once(retry.run_async(clock, send)))).is_err());
+    });
+    assert_eq!(hold, 0);
+    let hold = hold_after(|retry, clock| {
+        let mut leaked = Box::pin(retry.run_async(clock, hang));
+        poll_once(&mut leaked);
+        std::mem::forget(leaked);
+    });
+    assert!((1..=1_000).contains(&hold), "a forgotten future keeps its slot for a while: {hold} ms");
+}
+
+#[test]
+fn callbacks_can_run_requests_through_the_same_throttle() {
+    // This deadlocks if the lock is held in any of them.
+    static THROTTLE: Throttle = Throttle::new();
+    let nested = || Retry::new(Duration::ZERO, Situation::PLAIN).throttle(&THROTTLE).run(|| Ok::<_, Code>(7));
+    let on_retry = |_: &Attempt| assert_eq!(nested(), Ok(7));
+    let retry = Retry::new(MINUTE, Situation::PLAIN).throttle(&THROTTLE).on_retry(&on_retry);
+    let retry = retry.classify_with(|code: &Code| nested().map(|_| *code).expect("it succeeds"));
+    let send = || nested().map_or(Ok(0), |_| Err(LOST));
+    let verify = || nested().map_or(Verification::Unknown, Verification::Applied);
+    assert_eq!(retry.run_with_verify(send, verify), Ok(7));
+}
+
+#[test]
+fn a_successful_first_attempt_neither_sleeps_nor_draws_a_random_number() {
+    let (throttle, clock) = (Throttle::new(), Virtual::default());
+    let retry = Retry::new(MINUTE, Situation::PLAIN);
+    for retry in [retry, retry.throttle(&throttle)] {
+        assert_eq!(poll_once(retry.run_async(&clock, async || Ok::<_, Code>(7))), Some(Ok(7)));
     }
-    assert_eq!(server.lock().expect("nobody panicked").to_bytes()[6..8], fresh.to_bytes()[6..8]);
+    assert_eq!((clock.now.get(), clock.draws.get()), (0, 0));
 }
 
 #[test]
-fn a_task_of_tokio_repeats_until_it_is_done() {
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().start_paused(true).build();
-    runtime.expect("a runtime").block_on(async {
-        let task = tokio::spawn(async {
-            let mut sends = 0;
-            let how = Retry::new(Duration::from_secs(30), Situation::IDEMPOTENT);
-            let done = how.run_async(tokio::time::sleep, || {
-                sends += 1;
-                let lost = Code::new(zookeeper::DOMAIN, zookeeper::CONNECTIONLOSS);
-                std::future::ready(if sends < 3 { Err(lost) } else { Ok(sends) })
-            });
-            done.await
-        });
-        assert_eq!(task.await.expect("nobody panicked"), Ok(3));
-    });
-}
-
-#[test]
-fn who_gives_up_says_why_and_from_what() {
-    let seen = Mutex::new(Vec::new());
-    let log = |each: &Try| seen.lock().expect("nobody panicked").push(*each);
-    let gone = || Err::<(), _>(io::Error::from_raw_os_error(111));
-    let how = Retry::new(Duration::from_millis(300), Situation::PLAIN).each(&log);
-    let gave_up = how.run(gone).expect_err("nobody is there");
-    assert_eq!((gave_up.step.act(), gave_up.step.why()), (Act::FAILED, Why::DEADLINE), "{gave_up}");
-    assert!(!gave_up.in_doubt() && gave_up.sends > 2);
-    let source = std::error::Error::source(&gave_up).map(ToString::to_string);
-    assert_eq!(source, Some(io::Error::from_raw_os_error(111).to_string()));
-    let seen = seen.into_inner().expect("nobody panicked");
-    assert_eq!(seen.len(), usize::from(gave_up.sends));
-    assert!(
-        seen.iter().all(|each| each.code.to_string() == "errno:111 ECONNREFUSED" && each.ms <= 800),
-        "{seen:?}"
-    );
-    let gave_up: GaveUp<Code> = retry(Duration::from_secs(30), Situation::PLAIN, || {
-        Err::<(), _>(Code::new(zookeeper::DOMAIN, zookeeper::CONNECTIONLOSS))
-    })
-    .expect_err("it is in doubt");
-    assert_eq!(
-        gave_up.to_string(),
-        "in doubt: it may have been applied; a repeat could do it twice, link lost (tried 1 times): zookeeper:-4 CONNECTIONLOSS"
-    );
-}
-
-#[test]
-fn a_program_that_is_told_to_end_leaves_the_loop() {
-    let stop = AtomicBool::new(false);
-    let lost = Code::new(zookeeper::DOMAIN, zookeeper::CONNECTIONLOSS);
-    let told = |of: fn(Code) -> Got| {
-        stop.store(false, Ordering::Relaxed);
-        let how =
-            Retry::new(Duration::MAX, Situation::IDEMPOTENT).of(move |code: &Code| of(*code)).stop(&stop);
-        let gave_up = how.run(|| {
-            stop.store(true, Ordering::Relaxed);
-            Err::<(), _>(lost)
-        });
-        let gave_up = gave_up.expect_err("it stops");
-        assert_eq!((gave_up.step.why(), gave_up.sends), (Why::STOPPED, 1));
-        gave_up.step.act()
+fn a_device_retries_a_bus_timeout_with_a_hal_delay() {
+    let time = Virtual::default();
+    let clock = DelayClock::new(&time, || time.now.get().into(), 42);
+    let mut reads = 0;
+    let read = async || {
+        reads += 1;
+        time.now.set(time.now.get() + 25);
+        Err::<(), _>(Code::new(derrno::errno::DOMAIN, derrno::errno::ETIMEDOUT))
     };
-    assert_eq!(told(Got::from), Act::IN_DOUBT);
-    assert_eq!(told(|code| Got::from(code).unsent()), Act::FAILED);
+    let result =
+        poll_once(Retry::new(Duration::from_secs(2), Situation::IDEMPOTENT).run_async_mut(clock, read));
+    let error = result.expect("it does not yield").expect_err("the bus is stuck");
+    assert_eq!((error.reason, error.attempts), (Some(StopReason::Deadline), reads));
+    assert!(
+        reads >= 7 && (1_700..=2_025).contains(&time.now.get()),
+        "{reads} reads in {} ms",
+        time.now.get()
+    );
 }
 
 #[test]
-fn a_program_that_knows_better_hands_in_another_verdict() {
-    let full = |code: &Code| Got { verdict: derrno::Verdict::of(derrno::Kind::BUSY), ..Got::from(*code) };
-    let mut sends = 0;
-    let done = Retry::new(Duration::from_secs(30), Situation::PLAIN).of(full).run(|| {
-        sends += 1;
-        if sends < 3 { Err(Code::new(zookeeper::DOMAIN, zookeeper::NONODE)) } else { Ok(()) }
+fn the_async_loop_can_be_spawned_on_tokio() {
+    static THROTTLE: Throttle = Throttle::new();
+    async fn send(attempts: &AtomicU32, key: &str) -> Result<usize, Code> {
+        tokio::task::yield_now().await;
+        if attempts.fetch_add(1, Ordering::Relaxed) < 2 { Err(LOST) } else { Ok(key.len()) }
+    }
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
+    let task = runtime.spawn(async {
+        let (attempts, key) = (AtomicU32::new(0), String::from("key"));
+        let retry = Retry::new(MINUTE, Situation::IDEMPOTENT).throttle(&THROTTLE);
+        let verify = || async { Verification::Applied(key.len()) };
+        retry.run_async(tokio::time::sleep, || send(&attempts, &key)).await?;
+        retry.run_async_with_verify(tokio::time::sleep, || send(&attempts, &key), verify).await
     });
-    assert_eq!((done, sends), (Ok(()), 3));
+    assert_eq!(runtime.block_on(task).expect("nobody panicked"), Ok(3));
+}
+
+#[test]
+fn the_error_says_why_the_loop_stopped() {
+    let (seen, clock) = (Mutex::new(Vec::new()), Virtual::default());
+    let log = |attempt: &Attempt| seen.lock().expect("nobody panicked").push(attempt.number);
+    let refused = || io::Error::from_raw_os_error(111);
+    let options = Retry::new(Duration::from_millis(300), Situation::PLAIN).on_retry(&log);
+    let result = poll_once(options.run_async(&clock, async || Err::<(), _>(refused())));
+    let error = result.expect("it does not yield").expect_err("the server is down");
+    assert_eq!((error.outcome, error.reason), (Outcome::Failed, Some(StopReason::Deadline)));
+    assert_eq!(std::error::Error::source(&error).map(ToString::to_string), Some(refused().to_string()));
+    assert!(error.attempts > 2 && seen.into_inner().expect("nobody panicked").starts_with(&[1, 2]));
+
+    let error = retry(MINUTE, Situation::PLAIN, || Err::<(), _>(LOST)).expect_err("the response is lost");
+    assert!(error.in_doubt());
+    assert_eq!(
+        error.to_string(),
+        "in doubt after 1 attempt (a retry could apply it twice): zookeeper:-4 CONNECTIONLOSS"
+    );
+}
+
+#[test]
+fn an_io_error_without_a_number_is_not_a_success() {
+    for error in [io::Error::from_raw_os_error(0), io::Error::other("custom")] {
+        assert!(error.classify().verdict.is_unlisted() && !error.classify().verdict.is_ok(), "{error}");
+    }
+}
+
+#[test]
+fn a_flag_cancels_the_loop() {
+    for (failure, outcome) in
+        [(Failure::new(&LOST), Outcome::InDoubt), (Failure::new(&LOST).unsent(), Outcome::Failed)]
+    {
+        let stop = AtomicBool::new(false);
+        let result = Retry::new(Duration::MAX, Situation::IDEMPOTENT).cancel_on(&stop).run(|| {
+            stop.store(true, Ordering::Relaxed);
+            Err::<(), _>(failure)
+        });
+        let error = result.expect_err("it is cancelled");
+        assert_eq!((error.outcome, error.reason, error.attempts), (outcome, Some(StopReason::Cancelled), 1));
+    }
+}
+
+#[test]
+fn a_classifier_can_override_the_verdict_and_the_wait() {
+    let busy =
+        |code: &Code| Failure { verdict: Verdict::of(Kind::BUSY), ..Failure::new(code) }.retry_after(5_000);
+    let (clock, mut results) = (Virtual::default(), [Err(LOST), Ok(7)].into_iter());
+    let retry = Retry::new(MINUTE, Situation::PLAIN).classify_with(busy);
+    assert_eq!(
+        poll_once(retry.run_async_mut(&clock, async || results.next().expect("two attempts"))),
+        Some(Ok(7))
+    );
+    assert!(clock.now.get() >= 5_000);
 }

@@ -4,7 +4,7 @@
 
 use std::collections::HashSet;
 
-use derrno::retry::{Act, Found, Step, Why};
+use derrno::retry::{Outcome, StopReason};
 use derrno::{Advice, Domain, Effect, Kind, Lost, Origin, Severity, Situation, Verdict};
 use derrno_tests::block::writes;
 use derrno_tests::place::{read, root};
@@ -35,15 +35,10 @@ fn frozen() -> Vec<String> {
     lines.extend(Origin::ALL.iter().map(|origin| format!("origin {} {origin}", origin.number())));
     lines.extend(Lost::ALL.iter().map(|lost| format!("lost {} {lost}", lost.number())));
     lines.extend(Situation::ALL.iter().map(|(flag, name)| format!("situation {} {name}", flag.bits())));
-    lines.extend(Act::ALL.iter().map(|act| format!("act {} {act}", act.number())));
-    lines.extend(Why::ALL.iter().map(|why| format!("why {} {why}", why.number())));
-    lines.extend(Found::ALL.iter().map(|found| format!("found {} {found}", found.number())));
-    // Where a step has its wait, its act, its why, and what is lost.
-    for bits in [(1 << 23) - 1, 7 << 23, 7 << 26, 7 << 29] {
-        let step = Step::from_bits(bits);
-        let (act, why, lost) = (step.act().number(), step.why().number(), step.lost().number());
-        lines.push(format!("step {bits:#010x} reads {} {act} {why} {lost}", step.ms()));
-    }
+    let outcomes = [Outcome::Done, Outcome::Failed, Outcome::InDoubt];
+    lines.extend(outcomes.map(|outcome| format!("outcome {} {}", outcome as u8, outcome.name())));
+    let reasons = (0..=u8::MAX).filter_map(StopReason::from_number);
+    lines.extend(reasons.map(|reason| format!("stop_reason {} {}", reason as u8, reason.name())));
     lines.extend(Domain::ALL.iter().map(|domain| format!("domain {} {domain}", domain.number())));
     lines
 }

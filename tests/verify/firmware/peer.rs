@@ -5,7 +5,7 @@ use std::io::{Read as _, Write as _};
 use std::process::{Child, ChildStdin, ChildStdout};
 
 use derrno::Situation;
-use derrno::retry::{Act, Step};
+use derrno::retry::Outcome;
 use derrno_tests::random::Random;
 
 use derrno_tests::board::BOARDS;
@@ -111,16 +111,16 @@ impl Peer {
     }
 
     /// The user is told; everything on its way arrives.
-    fn told(&mut self, step: Step, sends: u32) {
+    fn told(&mut self, outcome: u32, sends: u32) {
         self.pass(2 * LATE);
         let count = &mut self.count;
         count.writes += 1;
         count.sends += sends;
         count.doubled += u32::from(self.effects > 1);
         let applied = self.effects > 0;
-        match step.act() {
-            Act::DONE => count.lost += u32::from(!applied),
-            Act::IN_DOUBT => count.in_doubt += 1,
+        match outcome {
+            done if done == Outcome::Done as u32 => count.lost += u32::from(!applied),
+            doubt if doubt == Outcome::InDoubt as u32 => count.in_doubt += 1,
             _ => count.told_wrong += u32::from(applied),
         }
     }
@@ -128,15 +128,16 @@ impl Peer {
     /// Returns the next situation, or the end.
     fn next(&mut self) {
         let situations = [
-            Situation::CAN_LOOK,
-            Situation::GUARDED | Situation::CAN_LOOK,
-            Situation::DEDUP,
-            Situation::PLAIN,
+            (Situation::PLAIN, true),
+            (Situation::GUARDED, true),
+            (Situation::DEDUP, false),
+            (Situation::PLAIN, false),
         ];
-        self.situation = situations[self.count.writes as usize % situations.len()];
+        let (situation, verify) = situations[self.count.writes as usize % situations.len()];
+        self.situation = situation;
         (self.effects, self.stored, self.late_answer) = (0, None, None);
         let letter = if self.count.writes < WRITES { b'n' } else { b'e' };
-        self.answer(letter, self.situation.bits().into());
+        self.answer(letter, u32::from(situation.bits()) | u32::from(verify) << 8);
     }
 
     fn serve(mut self) -> Count {
@@ -157,9 +158,9 @@ impl Peer {
                     };
                     self.answer(letter, 0);
                 }
-                (b'd', bits, sends) => {
+                (b'd', outcome, sends) => {
                     if begun {
-                        self.told(Step::from_bits(bits), sends);
+                        self.told(outcome, sends);
                     }
                     begun = true;
                     self.next();

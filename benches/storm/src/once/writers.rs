@@ -2,7 +2,7 @@
 
 use std::sync::LazyLock;
 
-use derrno::retry::{Act, Found, Request, Server as State};
+use derrno::retry::{Outcome, Request, Step, ThrottleState, Verification};
 use derrno::{Situation, Verdict};
 use fastrand::Rng;
 
@@ -31,18 +31,16 @@ enum Way {
     MayRetry(Situation),
     /// After a timeout a look, at once; if it is not there, once more.
     LookAtOnce,
-    /// The engine.
-    Engine(Situation),
+    /// The engine, with or without verification.
+    Engine { situation: Situation, verify: bool },
 }
-
-const GUARDED: Situation = Situation::from_bits(Situation::GUARDED.bits() | Situation::CAN_LOOK.bits());
 
 const fn writer(target: Target, name: &'static str, way: Way) -> Writer {
     Writer { name, target, aimed: false, way }
 }
 
-const fn aimed(target: Target, situation: Situation) -> Writer {
-    Writer { name: "derrno", target, aimed: true, way: Way::Engine(situation) }
+const fn aimed(target: Target, situation: Situation, verify: bool) -> Writer {
+    Writer { name: "derrno", target, aimed: true, way: Way::Engine { situation, verify } }
 }
 
 /// All clients.
@@ -50,12 +48,12 @@ pub const WRITERS: [Writer; 9] = [
     writer(Target::Append, "retry all", Way::All),
     writer(Target::Append, "may_retry, failure by failure", Way::MayRetry(Situation::PLAIN)),
     writer(Target::Append, "look at once", Way::LookAtOnce),
-    aimed(Target::Append, Situation::CAN_LOOK),
+    aimed(Target::Append, Situation::PLAIN, true),
     writer(Target::Id, "retry all", Way::All),
-    aimed(Target::Id, Situation::DEDUP),
+    aimed(Target::Id, Situation::DEDUP, false),
     writer(Target::Create, "retry all", Way::All),
     writer(Target::Create, "may_retry, as idempotent", Way::MayRetry(Situation::IDEMPOTENT)),
-    aimed(Target::Create, GUARDED),
+    aimed(Target::Create, Situation::GUARDED, true),
 ];
 
 /// The verdict of an answer, from a real row.
@@ -76,7 +74,7 @@ pub(super) fn write(writer: &Writer, server: &mut Server, luck: &mut Rng) -> Tol
         Way::All => by_hand(server, luck, |_| true),
         Way::MayRetry(situation) => by_hand(server, luck, |answer| of(answer).may_retry(*situation)),
         Way::LookAtOnce => look_at_once(server, luck),
-        Way::Engine(situation) => engine(server, luck, *situation),
+        Way::Engine { situation, verify } => engine(server, luck, *situation, *verify),
     }
 }
 
@@ -124,29 +122,30 @@ fn look_at_once(server: &mut Server, luck: &mut Rng) -> Told {
 }
 
 /// The loop of the documentation, in simulated time, from a tick that soon wraps.
-fn engine(server: &mut Server, luck: &mut Rng, situation: Situation) -> Told {
+fn engine(server: &mut Server, luck: &mut Rng, situation: Situation, verify: bool) -> Told {
     const START: u32 = u32::MAX - 2_000;
-    let (mut request, mut state) = (Request::new(START, PATIENCE, situation).alone(), State::NEW);
+    let request = Request::new(START, PATIENCE, situation).unshared();
+    let (mut request, mut throttle) =
+        (if verify { request.with_verify() } else { request }, ThrottleState::new());
     loop {
         let now = |server: &Server| START.wrapping_add(server.now);
-        let step = request.next(&mut state, now(server), luck.u32(..));
-        match step.act() {
-            Act::SEND => {
+        match request.poll(&mut throttle, now(server)) {
+            Step::Send | Step::Redo => {
                 let verdict = of(server.send());
-                request.got(&mut state, verdict, 0, now(server), luck.u32(..));
+                request.report(&mut throttle, verdict, 0, now(server), luck.u32(..));
             }
-            Act::LOOK => {
-                let found = match server.look() {
-                    Some(true) => Found::THERE,
-                    Some(false) => Found::ABSENT,
-                    None => Found::UNKNOWN,
+            Step::Verify => {
+                let verification = match server.look() {
+                    Some(true) => Verification::Applied(()),
+                    Some(false) => Verification::NotApplied,
+                    None => Verification::Unknown,
                 };
-                request.looked(&mut state, found, now(server), luck.u32(..));
+                request.report_verification(verification, now(server), luck.u32(..));
             }
-            Act::WAIT => server.sleep(step.ms()),
-            Act::DONE => return Told::Applied,
-            Act::IN_DOUBT => return Told::InDoubt,
-            _ => return Told::NotApplied,
+            Step::Wait(ms) => server.sleep(ms),
+            Step::Finished(Outcome::Done) => return Told::Applied,
+            Step::Finished(Outcome::InDoubt) => return Told::InDoubt,
+            Step::Finished(Outcome::Failed) => return Told::NotApplied,
         }
     }
 }

@@ -3,7 +3,7 @@
 use std::sync::LazyLock;
 use std::time::Duration;
 
-use derrno::retry::{Act, Request, Server};
+use derrno::retry::{Request, Step, ThrottleState};
 use derrno::{Effect, Kind, Situation, Verdict};
 
 use crate::rival::{Admit, Basis, Failure, Moment, Next, Rival};
@@ -11,13 +11,13 @@ use crate::rival::{Admit, Basis, Failure, Moment, Next, Rival};
 /// The tick at which a scene begins: it wraps half a minute later, in the middle of what goes wrong.
 const START: u32 = u32::MAX - 30_000;
 
-/// The engine. Each client has a state for the server.
+/// The engine. Each client has a throttle.
 pub(super) struct Derrno {
-    /// Whether devices give their serial numbers instead of chance.
+    /// Whether devices use their serial numbers instead of random jitter.
     pub(super) numbered: bool,
 }
 
-/// The engine of a program that keeps none: each request learns for itself.
+/// The engine without a shared throttle: each request backs off on its own.
 pub(super) struct Alone;
 
 /// The verdict of a row, by its code.
@@ -58,8 +58,8 @@ fn tick(now: Duration) -> u32 {
     START.wrapping_add(now.as_millis() as u32)
 }
 
-/// What a client keeps, and a request: its state, and the server's where it is its own.
-pub(super) type Own = (Request, Server);
+/// A request with its unshared throttle.
+pub(super) type Own = (Request, ThrottleState);
 
 fn begin(deadline: Option<Duration>, at: &Moment) -> Request {
     let timeout = deadline.map_or(u32::MAX, |end| (end - at.now).as_millis() as u32);
@@ -67,34 +67,38 @@ fn begin(deadline: Option<Duration>, at: &Moment) -> Request {
 }
 
 /// The tick, and any number.
-fn chance(at: Moment) -> (u32, u32) {
+fn now_and_random(at: Moment) -> (u32, u32) {
     (tick(at.now), at.random.u32(..))
 }
 
-fn next(request: &mut Request, server: &mut Server, (now, random): (u32, u32)) -> Admit {
-    let step = request.next(server, now, random);
-    match step.act() {
-        Act::SEND => Admit::Go,
-        Act::WAIT => Admit::Wait(Duration::from_millis(step.ms().into())),
+fn poll(request: &mut Request, throttle: &mut ThrottleState, at: &Moment) -> Admit {
+    match request.poll(throttle, tick(at.now)) {
+        Step::Send => Admit::Go,
+        Step::Wait(ms) => Admit::Wait(Duration::from_millis(ms.into())),
         _ => Admit::Refuse,
     }
 }
 
-fn got(request: &mut Request, server: &mut Server, verdict: Verdict, (now, random): (u32, u32)) -> Next {
-    request.got(server, verdict, 0, now, random);
-    if request.step().is_end() { Next::GiveUp } else { Next::Wait(Duration::ZERO) }
+fn report(
+    request: &mut Request,
+    throttle: &mut ThrottleState,
+    verdict: Verdict,
+    (now, random): (u32, u32),
+) -> Next {
+    request.report(throttle, verdict, 0, now, random);
+    if matches!(request.planned(), Step::Finished(_)) { Next::GiveUp } else { Next::Wait(Duration::ZERO) }
 }
 
 impl Derrno {
     /// The tick, and any number or that of the device.
     fn moment(&self, request: &Request, at: Moment) -> (u32, u32) {
         let now = tick(at.now);
-        if self.numbered { (now, request.spread(at.client, now)) } else { chance(at) }
+        if self.numbered { (now, request.spread(at.client, now)) } else { now_and_random(at) }
     }
 }
 
 impl Rival for Derrno {
-    type Client = Server;
+    type Client = ThrottleState;
     type Request = Request;
 
     fn name(&self) -> &'static str {
@@ -105,36 +109,41 @@ impl Rival for Derrno {
         Basis::Crate("derrno: retry")
     }
 
-    fn client(&self) -> Server {
-        Server::NEW
+    fn client(&self) -> ThrottleState {
+        ThrottleState::new()
     }
 
-    fn request(&self, _: &mut Server, deadline: Option<Duration>, at: Moment) -> Request {
+    fn request(&self, _: &mut ThrottleState, deadline: Option<Duration>, at: Moment) -> Request {
         begin(deadline, &at)
     }
 
-    fn admit(&self, server: &mut Server, request: &mut Request, at: Moment) -> Admit {
-        let moment = self.moment(request, at);
-        next(request, server, moment)
+    fn admit(&self, throttle: &mut ThrottleState, request: &mut Request, at: Moment) -> Admit {
+        poll(request, throttle, &at)
     }
 
-    fn failed(&self, server: &mut Server, request: &mut Request, failure: Failure, at: Moment) -> Next {
+    fn failed(
+        &self,
+        throttle: &mut ThrottleState,
+        request: &mut Request,
+        failure: Failure,
+        at: Moment,
+    ) -> Next {
         let moment = self.moment(request, at);
-        got(request, server, of(failure), moment)
+        report(request, throttle, of(failure), moment)
     }
 
-    fn succeeded(&self, server: &mut Server, request: &mut Request, at: Moment) {
+    fn succeeded(&self, throttle: &mut ThrottleState, request: &mut Request, at: Moment) {
         let moment = self.moment(request, at);
-        got(request, server, Verdict::OK, moment);
+        report(request, throttle, Verdict::OK, moment);
     }
 
-    fn missed(&self, server: &mut Server, request: &mut Request, at: Moment) {
+    fn missed(&self, throttle: &mut ThrottleState, request: &mut Request, at: Moment) {
         let moment = self.moment(request, at);
-        got(request, server, VERDICTS[5], moment);
+        report(request, throttle, VERDICTS[5], moment);
     }
 
-    fn dropped(&self, server: &mut Server, request: &mut Request, _: Moment) {
-        request.dropped(server);
+    fn dropped(&self, throttle: &mut ThrottleState, request: &mut Request, _: Moment) {
+        request.cancel(throttle);
     }
 }
 
@@ -153,14 +162,14 @@ impl Rival for Alone {
     fn client(&self) {}
 
     fn request(&self, (): &mut (), deadline: Option<Duration>, at: Moment) -> Own {
-        (begin(deadline, &at).alone(), Server::NEW)
+        (begin(deadline, &at).unshared(), ThrottleState::new())
     }
 
-    fn admit(&self, (): &mut (), (request, server): &mut Own, at: Moment) -> Admit {
-        next(request, server, chance(at))
+    fn admit(&self, (): &mut (), (request, throttle): &mut Own, at: Moment) -> Admit {
+        poll(request, throttle, &at)
     }
 
-    fn failed(&self, (): &mut (), (request, server): &mut Own, failure: Failure, at: Moment) -> Next {
-        got(request, server, of(failure), chance(at))
+    fn failed(&self, (): &mut (), (request, throttle): &mut Own, failure: Failure, at: Moment) -> Next {
+        report(request, throttle, of(failure), now_and_random(at))
     }
 }

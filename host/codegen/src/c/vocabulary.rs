@@ -26,7 +26,6 @@ pub fn vocabulary() -> String {
 
     text += "\n// Flags that describe a request, combined with |. 0 is a plain write.\n";
     for &(flag, name) in Situation::ALL.iter() {
-        let name = if name == "CAN_LOOK" { "NON_ATOMIC" } else { name };
         let meaning = match name {
             "IDEMPOTENT" => "applying it twice has the same effect as applying it once",
             "IN_TRANSACTION" => "it is one statement of an open transaction",

@@ -1,47 +1,53 @@
-//! All of the retry engine: a function for each call, so that what is in them, and in what they call, is the engine, and
-//! `main` the caller.
+//! The whole retry state machine. Each call has a function of its own, so everything but `main` is the engine.
 #![no_std]
 #![no_main]
 use core::hint::black_box;
-use derrno::retry::{Found, Request, Server, Step};
+use derrno::retry::{Request, Step, ThrottleState, Verification};
 use derrno::{Situation, Verdict};
 
 #[inline(never)]
-fn begin(now: u32, timeout: u32, situation: Situation) -> Request {
+fn new(now: u32, timeout: u32, situation: Situation) -> Request {
     Request::new(now, timeout, situation)
 }
 
 #[inline(never)]
-fn next(request: &mut Request, server: &mut Server, now: u32, random: u32) -> Step {
-    request.next(server, now, random)
+fn poll(request: &mut Request, throttle: &mut ThrottleState, now: u32) -> Step {
+    request.poll(throttle, now)
 }
 
 #[inline(never)]
-fn got(request: &mut Request, server: &mut Server, verdict: Verdict, hint: u32, now: u32, random: u32) {
-    request.got(server, verdict, hint, now, random);
+fn report(
+    request: &mut Request,
+    throttle: &mut ThrottleState,
+    verdict: Verdict,
+    ms: u32,
+    now: u32,
+    random: u32,
+) {
+    request.report(throttle, verdict, ms, now, random);
 }
 
 #[inline(never)]
-fn dropped(request: &mut Request, server: &mut Server) {
-    request.dropped(server);
+fn cancel(request: &mut Request, throttle: &mut ThrottleState) {
+    request.cancel(throttle);
 }
 
 #[inline(never)]
-fn looked(request: &mut Request, server: &mut Server, found: Found, now: u32, random: u32) {
-    request.looked(server, found, now, random);
+fn report_verification(request: &mut Request, verification: Verification, now: u32, random: u32) {
+    request.report_verification(verification, now, random);
 }
 
 derrno_firmware::measured!(|native| {
-    // Nothing is known of any word, nor of a state between two calls.
+    // The compiler must not know any argument, or the states between two calls.
     let any = || black_box(native as u32);
-    let mut server = black_box(Server::NEW);
-    let mut request = begin(any(), any(), Situation::from_bits(any() as u8));
-    let step = next(&mut request, &mut server, any(), any()).bits();
-    black_box((&mut request, &mut server));
-    got(&mut request, &mut server, Verdict::from_bits(any()), any(), any(), any());
-    black_box((&mut request, &mut server));
-    dropped(&mut request, &mut server);
-    looked(&mut request, &mut server, Found::from_number(any() as u8), any(), any());
-    black_box((&mut request, &mut server));
-    step ^ request.step().bits()
+    let mut throttle = black_box(ThrottleState::new());
+    let mut request = new(any(), any(), Situation::from_bits(any() as u8));
+    black_box((&mut request, &mut throttle));
+    black_box(poll(&mut request, &mut throttle, any()));
+    report(&mut request, &mut throttle, Verdict::from_bits(any()), any(), any(), any());
+    black_box((&mut request, &mut throttle));
+    cancel(&mut request, &mut throttle);
+    report_verification(&mut request, black_box(Verification::Unknown), any(), any());
+    black_box((&mut request, &mut throttle));
+    request.outcome() as u32
 });

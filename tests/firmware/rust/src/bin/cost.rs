@@ -11,7 +11,7 @@
 use core::hint::black_box;
 use core::sync::atomic::{AtomicU32, Ordering::Relaxed};
 
-use derrno::retry::{Request, Server};
+use derrno::retry::{Request, ThrottleState};
 use derrno::{Code, Domain, Kind, Situation, Verdict};
 use derrno_firmware::board::{start_clock, ticks};
 use derrno_firmware::{done, entry, host};
@@ -104,25 +104,27 @@ fn stack(work: fn(Domain, i32) -> Verdict, native: i32) -> u32 {
     (1..=256).rev().find(|i| unsafe { word(*i).read_volatile() } != PAINT).unwrap_or(0) as u32 * 4
 }
 
-/// What a decision needs, where its caller's stack is not.
-static mut STATES: (Request, Server) = (Request::new(0, 60_000, CREATE), Server::NEW);
-const CREATE: Situation = Situation::GUARDED.with(Situation::CAN_LOOK);
+/// The states are static so that they do not count toward the stack of a decision.
+static mut STATES: (Request, ThrottleState) = INITIAL;
+const INITIAL: (Request, ThrottleState) =
+    (Request::new(0, 60_000, Situation::GUARDED).with_verify(), ThrottleState::new());
 /// Decisions about a kind.
 const DECISIONS: u32 = 100;
 
-/// Decides about a kind; the request is in doubt from its second failure on.
+/// Runs one attempt of a new request: a poll and a report.
 #[inline(never)]
 fn decide(_: Domain, native: i32) -> Verdict {
     // SAFETY: this program has one thread, and its interrupts do not come here.
-    let (request, server) = unsafe { &mut *(&raw mut STATES) };
-    let verdict = Verdict::from_bits(native.cast_unsigned());
-    request.got(server, verdict, 0, 4_711, native.cast_unsigned());
-    Verdict::from_bits(request.step().bits())
+    let (request, throttle) = unsafe { &mut *(&raw mut STATES) };
+    *request = black_box(&INITIAL).0;
+    request.poll(throttle, black_box(4_711));
+    request.report(throttle, Verdict::from_bits(native.cast_unsigned()), 0, 4_711, native.cast_unsigned());
+    Verdict::from_bits(request.outcome() as u32)
 }
 
 fn decisions(kind: u8, decide: fn(Domain, i32) -> Verdict) -> u32 {
     // SAFETY: as in `decide`.
-    unsafe { STATES = (Request::new(0, 60_000, CREATE), Server::NEW) };
+    unsafe { STATES = INITIAL };
     decide(Domain::SQLITE, Verdict::of(Kind::TIMEOUT).bits().cast_signed());
     let word = Verdict::of(Kind::from_number(kind)).bits().cast_signed();
     let decide = black_box(decide);

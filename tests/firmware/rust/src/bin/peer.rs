@@ -8,7 +8,7 @@
 #![no_std]
 #![no_main]
 
-use derrno::retry::{Act, Found, Request, Server, Step};
+use derrno::retry::{Outcome, Request, Step, ThrottleState, Verification};
 use derrno::{Kind, Situation, Verdict};
 use derrno_firmware::board::{receive, send};
 use derrno_firmware::{done, entry};
@@ -35,23 +35,23 @@ impl Peer {
         (letter, number())
     }
 
-    fn chance(&mut self) -> u32 {
+    fn random(&mut self) -> u32 {
         self.random = self.random.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
         self.random
     }
 }
 
-fn write(peer: &mut Peer, server: &mut Server, situation: Situation) -> (Step, u8) {
-    let mut request = Request::new(peer.now, PATIENCE, situation);
+/// The low byte of `options` is the situation, and bit 8 enables verification.
+fn write(peer: &mut Peer, throttle: &mut ThrottleState, options: u32) -> (Outcome, u32) {
+    let request = Request::new(peer.now, PATIENCE, Situation::from_bits(options as u8));
+    let mut request = if options & 0x100 == 0 { request } else { request.with_verify() };
     loop {
-        let chance = peer.chance();
-        let step = request.next(server, peer.now, chance);
-        match step.act() {
-            Act::SEND => {
-                let number = u32::from(request.sends());
+        match request.poll(throttle, peer.now) {
+            Step::Send | Step::Redo => {
+                let number = request.attempts();
                 let mut answer = peer.message(b'p', number, 0);
                 while answer.1 != number {
-                    answer = peer.answer(); // a late answer to an earlier send is no answer to this one
+                    answer = peer.answer(); // skip a late response to an earlier attempt
                 }
                 let kind = match answer.0 {
                     b'o' => Kind::OK,
@@ -59,20 +59,18 @@ fn write(peer: &mut Peer, server: &mut Server, situation: Situation) -> (Step, u
                     b'x' => Kind::ALREADY_EXISTS,
                     _ => Kind::TIMEOUT,
                 };
-                let chance = peer.chance();
-                request.got(server, Verdict::of(kind), 0, peer.now, chance);
+                request.report(throttle, Verdict::of(kind), 0, peer.now, peer.random());
             }
-            Act::LOOK => {
-                let found = match peer.message(b'l', 0, 0).0 {
-                    b'1' => Found::THERE,
-                    b'0' => Found::ABSENT,
-                    _ => Found::UNKNOWN,
+            Step::Verify => {
+                let verification = match peer.message(b'l', 0, 0).0 {
+                    b'1' => Verification::Applied(()),
+                    b'0' => Verification::NotApplied,
+                    _ => Verification::Unknown,
                 };
-                let chance = peer.chance();
-                request.looked(server, found, peer.now, chance);
+                request.report_verification(verification, peer.now, peer.random());
             }
-            Act::WAIT => drop(peer.message(b's', step.ms(), 0)),
-            _ => return (step, request.sends()),
+            Step::Wait(ms) => drop(peer.message(b's', ms, 0)),
+            Step::Finished(outcome) => return (outcome, request.attempts()),
         }
     }
 }
@@ -80,11 +78,11 @@ fn write(peer: &mut Peer, server: &mut Server, situation: Situation) -> (Step, u
 #[entry]
 fn main() -> ! {
     let mut peer = Peer { now: 0, random: 1 };
-    let mut server = Server::NEW;
+    let mut throttle = ThrottleState::new();
     let (mut letter, mut situation) = peer.message(b'd', 0, 0);
     while letter != b'e' {
-        let (step, sends) = write(&mut peer, &mut server, Situation::from_bits(situation as u8));
-        (letter, situation) = peer.message(b'd', step.bits(), sends.into());
+        let (outcome, attempts) = write(&mut peer, &mut throttle, situation);
+        (letter, situation) = peer.message(b'd', outcome as u32, attempts);
     }
     done()
 }

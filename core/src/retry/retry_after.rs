@@ -1,0 +1,97 @@
+//! Parses how long a server asked the client to wait, as milliseconds for [`Request::report`](super::Request::report).
+//!
+//! Every function accepts any input. A result of 0 means that the server did not ask for a wait.
+
+/// The server asked the client not to retry.
+pub const NEVER: u32 = u32::MAX;
+
+/// The longest wait that can be asked for.
+const MAX_MS: u32 = NEVER - 1;
+
+/// Parses the value of the HTTP header `Retry-After`, which is in whole seconds.
+///
+/// A date gives 0, because interpreting it needs a wall clock. So does anything else that is not a number.
+///
+/// ```
+/// use derrno::retry::retry_after::http;
+/// assert_eq!(http(b" 3 "), 3_000);
+/// assert_eq!(http(b"Fri, 31 Dec 1999 23:59:59 GMT"), 0);
+/// assert_eq!(http(b"99999999999999999999"), u32::MAX - 1); // saturates
+/// ```
+#[must_use]
+pub fn http(value: &[u8]) -> u32 {
+    digits(value.trim_ascii()).unwrap_or(0).saturating_mul(1_000).min(MAX_MS)
+}
+
+/// Parses the value of gRPC's `grpc-retry-pushback-ms`. As in gRPC, a negative or malformed value means [`NEVER`].
+///
+/// ```
+/// use derrno::retry::retry_after::{NEVER, grpc};
+/// assert_eq!(grpc(b"250"), 250);
+/// assert_eq!(grpc(b"-1"), NEVER);
+/// ```
+#[must_use]
+pub fn grpc(value: &[u8]) -> u32 {
+    digits(value).map_or(NEVER, |ms| ms.min(MAX_MS))
+}
+
+/// Parses the body of Fauna's HTTP 429 response. Returns one second if a per-second rate limit was hit, and otherwise 0.
+///
+/// ```
+/// use derrno::retry::retry_after::fauna;
+/// let body = br#"{"error":{"code":"limit_exceeded"},"stats":{"rate_limits_hit":["read"]}}"#;
+/// assert_eq!(fauna(body), 1_000);
+/// assert_eq!(fauna(br#"{"error":{"code":"limit_exceeded"},"stats":{"rate_limits_hit":[]}}"#), 0);
+/// ```
+#[cfg(feature = "fauna")]
+#[must_use]
+pub fn fauna(body: &[u8]) -> u32 {
+    use crate::wire::json;
+    let stats = json::whole(body).ok().and_then(|body| json::member(body, "stats"));
+    let hit = stats.and_then(|stats| json::member(stats, "rate_limits_hit")).and_then(json::first_element);
+    if hit.is_some() { 1_000 } else { 0 }
+}
+
+/// Converts the `pressure` field of Fluss's response to a put, given as the bits of a float from 0 to 1.
+///
+/// Like Fluss's own writer, it waits 3 s times the square of the pressure.
+///
+/// Code 72 means full pressure: `fluss(1_f32.to_bits())`, 3000. A negative value or NaN gives 0.
+///
+/// ```
+/// use derrno::retry::retry_after::fluss;
+/// assert_eq!(fluss(0.5_f32.to_bits()), 750);
+/// assert_eq!(fluss(f32::NAN.to_bits()), 0);
+/// ```
+#[must_use]
+pub fn fluss(pressure: u32) -> u32 {
+    const ONE: u32 = 127 << 23;
+    const INFINITE: u32 = 255 << 23;
+    if pressure > INFINITE {
+        return 0; // negative, or not a number
+    }
+    if pressure >= ONE {
+        return 3_000;
+    }
+    // Shift the 24-bit significand by the exponent to get a 16-bit fixed-point fraction.
+    let below_one = 127 - (pressure >> 23);
+    let fraction = pressure & 0x7f_ffff | 0x80_0000;
+    let part = fraction.checked_shr(below_one + 7).unwrap_or(0);
+    (((part * part) >> 16) * 3_000) >> 16
+}
+
+/// Parses one or more decimal digits, saturating.
+fn digits(text: &[u8]) -> Option<u32> {
+    if text.is_empty() {
+        return None;
+    }
+    let mut number = 0_u32;
+    for byte in text {
+        let digit = byte.wrapping_sub(b'0');
+        if digit > 9 {
+            return None;
+        }
+        number = number.saturating_mul(10).saturating_add(u32::from(digit));
+    }
+    Some(number)
+}
