@@ -53,13 +53,11 @@ static inline int32_t derrno_reset_reason(void) {
     return cause & RESET_PIN ? DERRNO_BOOT_RESET_PIN : DERRNO_BOOT_RESET_UNKNOWN;
 }
 
-// Defines the handler for faults, failed assertions, k_panic() and k_oops(); `name` is k_sys_fatal_error_handler. It logs a
-// fault whose status is Zephyr's K_ERR_* reason, with the instruction and the return address on 32-bit Arm and RISC-V. It then
-// reboots, or halts without CONFIG_REBOOT.
-#define DERRNO_FAULT_HANDLER(name)                                             \
-    void name(unsigned int reason, const DERRNO_ZEPHYR_ESF_ *esf) {            \
-        derrno_zephyr_fatal_(reason, esf);                                     \
-    }                                                                          \
+// Defines Zephyr's fatal error handler; `name` is k_sys_fatal_error_handler. It logs failed assertions, k_panic() and k_oops() as
+// panics, and everything else as a fault whose status is Zephyr's K_ERR_* reason. Addresses are recorded on 32-bit Arm and
+// RISC-V. It then reboots, or halts without CONFIG_REBOOT.
+#define DERRNO_FAULT_HANDLER(name)                                                                       \
+    void name(unsigned int reason, const DERRNO_ZEPHYR_ESF_ *esf) { derrno_zephyr_fatal_(reason, esf); } \
     struct derrno_semicolon_
 
 // Zephyr 3.7 renamed the type and moved this header.
@@ -71,13 +69,20 @@ static inline int32_t derrno_reset_reason(void) {
 
 static inline void derrno_zephyr_fatal_(unsigned int reason, const DERRNO_ZEPHYR_ESF_ *esf) {
 #if defined CONFIG_ARM
-    derrno_log_fault(esf ? esf->basic.pc : 0, esf ? esf->basic.lr : 0, reason, 0);
+    const uint32_t pc = esf ? esf->basic.pc : 0, lr = esf ? esf->basic.lr : 0;
 #elif defined CONFIG_RISCV && !defined CONFIG_64BIT
-    derrno_log_fault(esf ? esf->mepc : 0, esf ? esf->ra : 0, reason, 0);
+    const uint32_t pc = esf ? esf->mepc : 0, lr = esf ? esf->ra : 0;
 #else
+    const uint32_t pc = 0, lr = 0;
     (void)esf;
-    derrno_log_fault(0, 0, reason, 0);
 #endif
+    if (reason == K_ERR_KERNEL_PANIC || reason == K_ERR_KERNEL_OOPS) {
+        // These trap into the kernel, so pc is the instruction after the call site.
+        const uint32_t no_args[] = {0};
+        derrno_log_at_(derrno_from_native(DERRNO_DOMAIN_BOOT, DERRNO_BOOT_PANIC), no_args, pc ? pc - 2 : 0);
+    } else {
+        derrno_log_fault(pc, lr, reason, 0);
+    }
 #ifdef CONFIG_REBOOT
     sys_reboot(SYS_REBOOT_WARM);
 #else

@@ -3,6 +3,7 @@
 
 #include <derrno/log.h>
 #include <derrno/zookeeper.h>
+#include <string.h>
 
 #include "board.h"
 
@@ -18,7 +19,8 @@ __attribute__((noipa)) void bench_start(void) {}
 __attribute__((noipa)) void bench_stop(void) {}
 
 __attribute__((noipa)) static void measure(const char *name, void (*work)(void)) {
-    board_semihost(4, name); // SYS_WRITE0
+    const int32_t out = board_semihost(1, (const uint32_t[]){(uint32_t)":tt", 4, 3}); // SYS_OPEN of standard output
+    board_semihost(5, (const uint32_t[]){out, (uint32_t)name, strlen(name)});         // SYS_WRITE
     bench_start();
     work();
     bench_stop();
