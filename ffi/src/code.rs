@@ -49,6 +49,24 @@ impl From<derrno_code> for Code {
 /// derrno_is_unlisted() is true. A context that does not apply to the number is ignored.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_classify(code: derrno_code) -> derrno_verdict {
+    // One comparison checks both that there is no context and that the domain is built in.
+    let domain_and_context = u32::from(code.domain) | u32::from(code.context.number) << 16;
+    if domain_and_context <= LAST_DOMAIN {
+        // `min` changes nothing, but lets the compiler drop the lookup's own range check.
+        derrno::classify(Domain::new(domain_and_context.min(LAST_DOMAIN) as u16), code.native).bits()
+    } else {
+        classify_slowly(code)
+    }
+}
+
+/// cbindgen:ignore
+const LAST_DOMAIN: u32 = match Domain::ALL.last() {
+    Some(domain) => domain.number() as u32,
+    None => 0,
+};
+
+#[inline(never)]
+extern "C" fn classify_slowly(code: derrno_code) -> derrno_verdict {
     Code::from(code).verdict().bits()
 }
 

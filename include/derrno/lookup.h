@@ -30,7 +30,8 @@ struct derrno_hash_ {
 static inline derrno_verdict derrno_dense_(const struct derrno_index_ *table, int32_t native) {
     const uint32_t offset = DERRNO_CAST(uint32_t, native) - DERRNO_CAST(uint32_t, table->low);
     const uint32_t slot = (offset & DERRNO_CAST(uint32_t, table->mask)) >> table->block, outside = table->outside;
-    return table->dense[slot < outside ? slot : outside] | DERRNO_CAST(uint32_t, (native & table->mask) != native) << 31;
+    const uint32_t clamped = slot < outside ? slot : outside; // GCC needs two more instructions without this variable
+    return table->dense[clamped] | DERRNO_CAST(uint32_t, (native & table->mask) != native) << 31;
 }
 
 // Returns the entry's verdict if the entry belongs to `native`, and otherwise `dense`. The xor clears the high bits of a
