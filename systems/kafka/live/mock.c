@@ -49,7 +49,7 @@ static void delivered(rd_kafka_t *rk, const rd_kafka_message_t *message, void *o
     // The header reads the same of the message.
     struct derrno_code read = derrno_from_rdkafka(message), told = derrno_kafka_code_(report->err, report->status);
     must("the header", read.domain == told.domain && read.native == told.native && read.context.number == told.context.number);
-#ifndef DERRNO_ONE_H // it has no search by name
+#ifndef DERRNO_VENDORED // vendored source has no derrno_find()
     // What librdkafka calls it, derrno calls it too, where this release of it knows the code.
     const char *name = rd_kafka_err2name(message->err);
     struct derrno_code code;
