@@ -175,7 +175,7 @@ for each in vars(kafka.errors).values():
         continue
     code, number = from_error(each.__new__(each)), getattr(each, "errno", None)
     if number is not None:
-        assert (code.domain, code.native) == ("kafka", number), (each, code)
+        assert (code.domain, code.native) == ("kafka" if number else "", number), (each, code)  # NoError is not a success
     elif code.domain:
         assert code.domain == "kafka" and each.__name__ in code.aliases, (each, code)
         aliases.add(each.__name__)

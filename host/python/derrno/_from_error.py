@@ -128,8 +128,9 @@ def _of_exception(error: Any, wrapped: bool) -> Code:
                 if code.effect == "not_applied" and _repeated(error):
                     why = f"the last try gave {code}, but the client had sent it before by itself, and that may have been applied"
                     return Code("errno", "ECONNRESET", why=why)
-                # Kafka's clients raise events such as _PARTITION_EOF, which are not failures.
-                if code.kind == "ok" and not (code.domain == "kafka" and code.native):
+                # Some exceptions are events rather than failures: Kafka's _PARTITION_EOF, kazoo's RWServerAvailable.
+                is_event = code.name == kind.__name__ or (code.domain == "kafka" and code.native != 0)
+                if code.kind == "ok" and not is_event:
                     return _unknown(f"{type(error).__qualname__} is a failure, but carries the code of a success, {code}", code.native)
                 return code
     inner = _inside(error)
