@@ -15,6 +15,7 @@ mod log;
 pub mod names;
 #[allow(dead_code)] // which helpers are used depends on the chosen systems
 mod pointer;
+pub mod retry;
 pub mod systems;
 pub mod verdict;
 pub mod wire;

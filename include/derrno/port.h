@@ -12,6 +12,9 @@
 //     DERRNO_LOCK()          Enters a critical section, and returns a uint32_t for DERRNO_UNLOCK().
 //     DERRNO_UNLOCK(state)   Leaves the critical section. derrno does not sleep or call back while it holds the lock.
 //
+// A fleet with consecutive serial numbers can define DERRNO_SERIAL(), which returns that number, in place of DERRNO_RANDOM().
+// Its devices then reconnect more evenly after a long outage.
+//
 // On POSIX and Windows, each macro that you do not define gets its default. All source files that share a throttle or a
 // journal must use the same clock and the same lock.
 #ifndef DERRNO_PORT_H

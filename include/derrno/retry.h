@@ -1,0 +1,412 @@
+// SPDX-License-Identifier: Apache-2.0 OR MIT
+//
+// A retry loop that never repeats a write unless that is safe, and reports whether the write was applied.
+//
+//     struct derrno_retry retry;
+//     derrno_retry_init(&retry, (struct derrno_retry_options){.timeout_ms = 30000});
+//     while (derrno_retry_next(&retry)) {
+//         int rc = sqlite3_exec(db, "INSERT INTO jobs VALUES ('backup')", NULL, NULL, NULL);
+//         derrno_retry_report(&retry, derrno_from_sqlite(db, rc));
+//     }
+//     switch (derrno_retry_outcome(&retry)) {
+//     case DERRNO_DONE:     // it was applied
+//     case DERRNO_FAILED:   // it was not applied
+//     case DERRNO_IN_DOUBT: // it may have been applied
+//     }
+//
+// docs/C.md is the guide. The loop does not allocate and needs no cleanup. Firmware must supply a port: see <derrno/port.h>.
+// Use a struct derrno_retry from one thread at a time. No pointer argument may be NULL unless its description says so.
+#ifndef DERRNO_RETRY_H
+#define DERRNO_RETRY_H
+
+#include <derrno/port.h>
+#include <derrno/retry_state.h>
+
+#if !defined DERRNO_NOW_MS || !defined DERRNO_SLEEP_MS || !(defined DERRNO_RANDOM || defined DERRNO_SERIAL) || \
+    !defined DERRNO_LOCK || !defined DERRNO_UNLOCK
+#error "derrno has no port for this platform: include one from <derrno/port/...> first, or see <derrno/port.h>"
+#endif
+
+#ifdef DERRNO_HOSTED_LOCK_
+#include <string.h>
+#endif
+
+// Whether a request was applied. Compare it with one of these constants; none of them is zero.
+#ifdef __cplusplus
+enum class derrno_outcome { done = 1, failed, in_doubt };
+constexpr derrno_outcome DERRNO_DONE = derrno_outcome::done;
+constexpr derrno_outcome DERRNO_FAILED = derrno_outcome::failed;
+constexpr derrno_outcome DERRNO_IN_DOUBT = derrno_outcome::in_doubt;
+#else
+enum derrno_outcome {
+    DERRNO_DONE = 1, // The request was applied.
+    DERRNO_FAILED,   // The request was not applied.
+    DERRNO_IN_DOUBT  // The request may have been applied.
+};
+#endif
+
+// What a `verify` callback found. Any other value, such as `true` or an error number, counts as unknown.
+enum derrno_verification {
+    DERRNO_VERIFY_UNKNOWN = 0,      // The check failed. It is repeated until the timeout.
+    DERRNO_VERIFY_APPLIED = 0x7001, // The whole request was applied.
+    DERRNO_VERIFY_NOT_APPLIED,      // No part of the request was applied.
+    DERRNO_VERIFY_PENDING           // For derrno_retry_poll(): derrno_retry_report_verification() will deliver the result.
+};
+
+// What all requests to one server have learned about its health, so that they back off and recover together.
+//
+// A zero-initialized throttle is ready to use. Threads may share it, and a child process may keep using it after fork().
+struct derrno_throttle {
+    uint32_t lock_;
+    union {
+        uint32_t words[sizeof(struct derrno_throttle_state_) / sizeof(uint32_t)];
+        struct derrno_throttle_state_ state;
+    } shared_;
+};
+
+// How to retry one request. Every member is optional. Whatever the members point to must outlive the loop.
+struct derrno_retry_options {
+    // How long to keep retrying, or DERRNO_NO_TIMEOUT. Zero allows one attempt. The timeout does not interrupt an attempt, so
+    // set a timeout in your client too.
+    uint32_t timeout_ms;
+    // What you know about the request: DERRNO_IDEMPOTENT and the other request flags of <derrno.h>. Without flags, a request is
+    // retried only if it was certainly not applied. An undefined bit fails the request unsent, with DERRNO_STOP_MISUSE.
+    uint32_t flags;
+    // The throttle of the server.
+    struct derrno_throttle *throttle;
+    // Reads back whether an attempt that is in doubt was applied. It receives `arg`, and may be called several times. A request
+    // can reach the server late, so "not applied" is only trusted 3 s after the attempt was reported.
+    enum derrno_verification (*verify)(void *arg);
+    void *arg;
+    // Cancels the request within 100 ms of becoming nonzero, or as soon as the attempt in flight is reported. A signal handler
+    // can set it directly; another thread needs an atomic store.
+    const volatile int *cancel_on;
+};
+
+// The state of one request. A zeroed one has failed without an attempt.
+struct derrno_retry {
+    struct derrno_retry_options options_;
+    struct derrno_request_ request_;
+    struct derrno_throttle_state_ throttle_; // the request's private throttle, or its working copy of the shared one
+    struct derrno_code code_;
+    bool awaiting_report_;
+};
+
+// What an event loop does next; see derrno_retry_poll().
+enum derrno_retry_action {
+    DERRNO_FINISHED, // Read derrno_retry_outcome().
+    DERRNO_WAIT,     // Poll again after `wait_ms`, or after the next report if that comes first.
+    DERRNO_SEND      // Start an attempt, and report its result when it arrives.
+};
+
+struct derrno_retry_step {
+    enum derrno_retry_action action;
+    uint32_t wait_ms; // at least 1 for DERRNO_WAIT, and otherwise 0
+};
+
+// --- Private helpers ---------------------------------------------------------------------------------------------------
+
+#define DERRNO_CANCEL_CHECK_MS_ 100u
+
+// The port's macros expand only here, where no local variable can hide a name that they use.
+static inline uint32_t derrno_port_now_(void) { return DERRNO_NOW_MS(); }
+static inline void derrno_port_sleep_(uint32_t derrno_ms_) { DERRNO_SLEEP_MS(derrno_ms_); }
+#ifdef DERRNO_SERIAL
+static inline uint32_t derrno_port_serial_(void) { return DERRNO_SERIAL(); }
+#else
+static inline uint32_t derrno_port_random_(void) { return DERRNO_RANDOM(); }
+#endif
+static inline uint32_t derrno_port_lock_(void) { return DERRNO_LOCK(); }
+static inline void derrno_port_unlock_(uint32_t derrno_state_) {
+    (void)derrno_state_; // a port may ignore it
+    DERRNO_UNLOCK(derrno_state_);
+}
+
+#ifdef DERRNO_HOSTED_LOCK_
+// fork() can copy a throttle while another thread holds its lock, and then nobody would ever release it. So a lock that stays
+// held for 100 ms is taken over. If its holder was merely slow, one update is lost, which a throttle tolerates. Working on a
+// copy, made with atomic accesses, keeps even that case free of data races.
+static inline struct derrno_throttle_state_ *derrno_retry_lock_(struct derrno_retry *retry, uint32_t *lock_state) {
+    struct derrno_throttle *throttle = retry->options_.throttle;
+    *lock_state = 0;
+    if (throttle) {
+        uint32_t words[sizeof retry->throttle_ / sizeof(uint32_t)];
+        (void)derrno_hosted_try_lock_(&throttle->lock_, 100);
+        for (size_t i = 0; i < sizeof words / sizeof *words; i++) {
+            words[i] = derrno_os_load_(&throttle->shared_.words[i]);
+        }
+        memcpy(&retry->throttle_, words, sizeof words);
+    }
+    return &retry->throttle_;
+}
+
+static inline void derrno_retry_unlock_(struct derrno_retry *retry, uint32_t lock_state) {
+    struct derrno_throttle *throttle = retry->options_.throttle;
+    if (throttle) {
+        uint32_t words[sizeof retry->throttle_ / sizeof(uint32_t)];
+        memcpy(words, &retry->throttle_, sizeof words);
+        for (size_t i = 0; i < sizeof words / sizeof *words; i++) {
+            derrno_os_store_(&throttle->shared_.words[i], words[i]);
+        }
+        derrno_os_store_(&throttle->lock_, lock_state);
+    }
+}
+#else
+static inline struct derrno_throttle_state_ *derrno_retry_lock_(struct derrno_retry *retry, uint32_t *lock_state) {
+    if (!retry->options_.throttle) {
+        *lock_state = 0;
+        return &retry->throttle_;
+    }
+    *lock_state = derrno_port_lock_();
+    return &retry->options_.throttle->shared_.state;
+}
+
+static inline void derrno_retry_unlock_(struct derrno_retry *retry, uint32_t lock_state) {
+    if (retry->options_.throttle) {
+        derrno_port_unlock_(lock_state);
+    }
+}
+#endif
+
+static inline uint32_t derrno_retry_random_(const struct derrno_retry *retry, uint32_t now) {
+#ifdef DERRNO_SERIAL
+    return derrno_request_spread_(&retry->request_, derrno_port_serial_(), now);
+#else
+    (void)retry, (void)now;
+    return derrno_port_random_();
+#endif
+}
+
+static inline bool derrno_retry_is_cancelled_(const struct derrno_retry *retry) {
+#if defined __GCC_ATOMIC_INT_LOCK_FREE && __GCC_ATOMIC_INT_LOCK_FREE == 2 // otherwise the load would need libatomic
+    return retry->options_.cancel_on && __atomic_load_n(retry->options_.cancel_on, __ATOMIC_RELAXED);
+#else
+    return retry->options_.cancel_on && *retry->options_.cancel_on;
+#endif
+}
+
+static inline void derrno_retry_record_(struct derrno_retry *retry, struct derrno_code code, derrno_verdict verdict, bool sent,
+                                        uint32_t retry_after_ms) {
+    const uint32_t now = derrno_port_now_();
+    const uint32_t jitter = sent && derrno_is_ok(verdict) ? 0 : derrno_retry_random_(retry, now);
+    uint32_t lock_state;
+    struct derrno_throttle_state_ *throttle = derrno_retry_lock_(retry, &lock_state);
+    derrno_request_report_(&retry->request_, throttle, verdict, sent, retry_after_ms, now, jitter);
+    derrno_retry_unlock_(retry, lock_state);
+    retry->code_ = code;
+    retry->awaiting_report_ = false;
+}
+
+// Runs the state machine, and returns a wait or a DERRNO_POLL_ value.
+static inline uint32_t derrno_retry_advance_(struct derrno_retry *retry) {
+    const bool cancelled = !retry->awaiting_report_ && derrno_retry_is_cancelled_(retry);
+    const uint32_t now = derrno_port_now_();
+    uint32_t lock_state, next;
+    struct derrno_throttle_state_ *throttle = derrno_retry_lock_(retry, &lock_state);
+    if (cancelled) {
+        derrno_request_cancel_(&retry->request_, throttle);
+    }
+    next = derrno_request_poll_(&retry->request_, throttle, now);
+    derrno_retry_unlock_(retry, lock_state);
+    if (next == DERRNO_POLL_SEND_ || next == DERRNO_POLL_VERIFY_) {
+        retry->awaiting_report_ = true;
+    }
+    return next;
+}
+
+// Counts an attempt or verification that was never reported, for example after `continue`, as unanswered.
+static inline void derrno_retry_abandon_(struct derrno_retry *retry) {
+    if (retry->awaiting_report_) {
+        const uint32_t now = derrno_port_now_(), jitter = derrno_retry_random_(retry, now);
+        uint32_t lock_state;
+        struct derrno_throttle_state_ *throttle = derrno_retry_lock_(retry, &lock_state);
+        derrno_request_abandon_(&retry->request_, throttle, now, jitter);
+        derrno_retry_unlock_(retry, lock_state);
+        retry->awaiting_report_ = false;
+    }
+}
+
+// Appends as much of `text` as fits, and returns the new length of the whole line.
+static inline size_t derrno_retry_append_(char *buffer, size_t size, size_t length, const char *text) {
+    for (; *text != '\0'; text++, length++) {
+        if (length + 1 < size) {
+            buffer[length] = *text;
+            buffer[length + 1] = '\0';
+        }
+    }
+    return length;
+}
+
+// --- Starting a request and reporting results --------------------------------------------------------------------------
+
+// Starts a request; its timeout runs from now. `retry` need not be initialized, and may be reused.
+static inline void derrno_retry_init(struct derrno_retry *retry, struct derrno_retry_options options) {
+#ifdef __cplusplus
+    *retry = derrno_retry();
+#else
+    *retry = (struct derrno_retry){.awaiting_report_ = false};
+#endif
+    retry->options_ = options;
+    if (options.flags > UINT8_MAX) { // probably a timeout in the wrong member
+        retry->request_.stop_reason = DERRNO_STOP_MISUSE;
+        return;
+    }
+    derrno_request_init_(&retry->request_, derrno_port_now_(), options.timeout_ms, DERRNO_CAST(uint8_t, options.flags),
+                         !!options.verify, !!options.throttle);
+}
+
+// Records the result of an attempt. Call it exactly once for each attempt, including a successful one. A report with no attempt
+// in flight ends the request in doubt, with DERRNO_STOP_MISUSE.
+static inline void derrno_retry_report(struct derrno_retry *retry, struct derrno_code code) {
+    derrno_retry_record_(retry, code, derrno_classify(code), true, 0);
+}
+
+// Like derrno_retry_report(), for an attempt that failed before the request was sent, for example while connecting. The attempt
+// counts as not applied, whatever the code says.
+static inline void derrno_retry_report_unsent(struct derrno_retry *retry, struct derrno_code code) {
+    derrno_retry_record_(retry, code, derrno_classify(code), false, 0);
+}
+
+// Like derrno_retry_report(), with your own verdict for the code and the wait that the server asked for: milliseconds, 0 if it
+// did not ask, or DERRNO_RETRY_AFTER_NEVER.
+static inline void derrno_retry_report_as(struct derrno_retry *retry, struct derrno_code code, derrno_verdict verdict,
+                                          uint32_t retry_after_ms) {
+    derrno_retry_record_(retry, code, verdict, true, retry_after_ms);
+}
+
+// Delivers the result of a `verify` callback that returned DERRNO_VERIFY_PENDING. It is ignored at any other time.
+static inline void derrno_retry_report_verification(struct derrno_retry *retry, enum derrno_verification result) {
+    const uint32_t now = derrno_port_now_();
+    const bool applied = result == DERRNO_VERIFY_APPLIED, conclusive = applied || result == DERRNO_VERIFY_NOT_APPLIED;
+    if (derrno_request_verified_(&retry->request_, conclusive, applied, now, derrno_retry_random_(retry, now))) {
+        retry->awaiting_report_ = false;
+    }
+}
+
+// Stops a request that has not finished. An attempt in flight is in doubt, and its late report does not change that. Leaving a
+// loop without this call is safe: the attempt then counts against the throttle for up to 3 s.
+static inline void derrno_retry_cancel(struct derrno_retry *retry) {
+    uint32_t lock_state;
+    struct derrno_throttle_state_ *throttle = derrno_retry_lock_(retry, &lock_state);
+    derrno_request_cancel_(&retry->request_, throttle);
+    derrno_retry_unlock_(retry, lock_state);
+    retry->awaiting_report_ = false;
+}
+
+// --- Running the loop --------------------------------------------------------------------------------------------------
+
+// Returns what an event loop does next, and calls `verify` if that is due. It does not sleep between attempts.
+//
+// While an attempt or a pending verification has not been reported, it returns DERRNO_WAIT, even after the timeout. So
+// DERRNO_FINISHED means that no callback of yours still needs `retry`, unless you called derrno_retry_cancel().
+static inline struct derrno_retry_step derrno_retry_poll(struct derrno_retry *retry) {
+    struct derrno_retry_step step = {DERRNO_FINISHED, 0};
+    uint32_t next;
+    while ((next = derrno_retry_advance_(retry)) == DERRNO_POLL_VERIFY_) {
+        const enum derrno_verification result = retry->options_.verify(retry->options_.arg);
+        if (result != DERRNO_VERIFY_PENDING) {
+            derrno_retry_report_verification(retry, result);
+        }
+    }
+    if (next == DERRNO_POLL_SEND_) {
+        step.action = DERRNO_SEND;
+    } else if (next != DERRNO_POLL_FINISHED_) {
+        step.action = DERRNO_WAIT;
+        step.wait_ms = retry->options_.cancel_on && next > DERRNO_CANCEL_CHECK_MS_ ? DERRNO_CANCEL_CHECK_MS_ : next;
+    }
+    return step;
+}
+
+// Sleeps until the next attempt is due and returns true, which always means "send the request". Returns false when the request
+// has finished. It calls `verify` when that is due. An earlier attempt that was not reported is in doubt.
+//
+// Do not call it from an event loop or from a client's callback thread; use derrno_retry_poll() there.
+static inline bool derrno_retry_next(struct derrno_retry *retry) {
+    derrno_retry_abandon_(retry);
+    for (;;) {
+        const struct derrno_retry_step step = derrno_retry_poll(retry);
+        if (step.action != DERRNO_WAIT) {
+            return step.action == DERRNO_SEND;
+        }
+        if (retry->awaiting_report_) { // `verify` returned DERRNO_VERIFY_PENDING, which nothing can complete here
+            derrno_retry_abandon_(retry);
+        } else {
+            derrno_port_sleep_(step.wait_ms);
+        }
+    }
+}
+
+// --- Reading the result ------------------------------------------------------------------------------------------------
+
+// Returns whether the request was applied. The result is valid at any time, including after `break`: an attempt that has not
+// been reported is in doubt, and a request that was never sent has failed.
+static inline enum derrno_outcome derrno_retry_outcome(const struct derrno_retry *retry) {
+    return DERRNO_CAST(enum derrno_outcome, derrno_request_outcome_(&retry->request_));
+}
+#if defined __GNUC__ && !defined __clang__ && !defined __cplusplus
+// An outcome is not a truth value. The multiplication makes `gcc -Wall` warn about `if (derrno_retry_outcome(...))`.
+#define derrno_retry_outcome(retry) ((enum derrno_outcome)(1u * derrno_retry_outcome(retry))) // compare it with DERRNO_DONE
+#endif
+
+// Returns why the request stopped without success.
+static inline enum derrno_stop_reason derrno_retry_stop_reason(const struct derrno_retry *retry) {
+    return DERRNO_CAST(enum derrno_stop_reason, retry->request_.stop_reason);
+}
+
+// Returns the code that was reported last, or an all-zero code if there is none. Only the outcome says whether the request was
+// applied: the last attempt can fail after an earlier one succeeded unnoticed.
+static inline struct derrno_code derrno_retry_code(const struct derrno_retry *retry) { return retry->code_; }
+
+// Returns the number of attempts that have been started.
+static inline uint32_t derrno_retry_attempts(const struct derrno_retry *retry) { return retry->request_.attempts; }
+
+// Returns the milliseconds until the timeout, which may be 0, or DERRNO_NO_TIMEOUT.
+static inline uint32_t derrno_retry_remaining_ms(const struct derrno_retry *retry) {
+    return derrno_request_remaining_ms_(&retry->request_, derrno_port_now_());
+}
+
+// Describes the outcome for a log, for example "done after 2 attempts" or
+// "in doubt after 1 attempt: a retry could apply the request twice (zookeeper:-4 CONNECTIONLOSS)".
+//
+// Like snprintf(), it truncates to `size` bytes including the NUL and returns the full length. `buffer` may be NULL if `size`
+// is 0. It links the names of all codes, so a vendored copy needs --names.
+static inline size_t derrno_retry_format(char *buffer, size_t size, const struct derrno_retry *retry) {
+    static const char *const reasons[] = {
+        "",
+        ": the error is not retryable",
+        ": the error code is unknown",
+        ": a retry could apply the request twice",
+        ": the timeout expired",
+        ": the server asked not to retry",
+        ": the session or handle was lost",
+        ": cancelled",
+        ": the retry API was misused",
+    };
+    const enum derrno_outcome outcome = derrno_retry_outcome(retry);
+    const char *word = outcome == DERRNO_DONE ? "done" : outcome == DERRNO_FAILED ? "failed" : "in doubt";
+    const size_t reason = retry->request_.stop_reason;
+    char digits[11] = {0}, *first = &digits[10];
+    size_t length, written;
+    uint32_t rest = retry->request_.attempts;
+    do {
+        *--first = DERRNO_CAST(char, '0' + rest % 10);
+    } while ((rest /= 10) != 0);
+
+    if (size > 0) {
+        buffer[0] = '\0';
+    }
+    length = derrno_retry_append_(buffer, size, 0, word);
+    length = derrno_retry_append_(buffer, size, length, " after ");
+    length = derrno_retry_append_(buffer, size, length, first);
+    length = derrno_retry_append_(buffer, size, length, retry->request_.attempts == 1 ? " attempt" : " attempts");
+    length = derrno_retry_append_(buffer, size, length, reasons[reason < sizeof reasons / sizeof *reasons ? reason : 0]);
+    if (outcome != DERRNO_DONE && (retry->code_.domain != 0 || retry->code_.native != 0)) {
+        length = derrno_retry_append_(buffer, size, length, " (");
+        written = length < size ? length : size;
+        length += derrno_format(size > 0 ? buffer + written : buffer, size - written, retry->code_);
+        length = derrno_retry_append_(buffer, size, length, ")");
+    }
+    return length;
+}
+
+#endif
