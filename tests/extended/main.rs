@@ -6,4 +6,5 @@ mod cpp;
 mod documents;
 mod log_c;
 mod python;
+mod retry_c;
 mod setup;

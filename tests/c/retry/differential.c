@@ -1,0 +1,171 @@
+// Makes the same calls on the Rust state machine and on ffi/vendor/retry.c, and compares every result and every byte of state.
+// The fuzz target `retry_c` builds this file with -DFUZZING.
+#include <derrno/retry_state.h>
+#include <stdio.h>
+#include <string.h>
+
+// The functions of one implementation.
+#define FUNCTIONS(X)                                                                                                       \
+    X(derrno_request_init_) X(derrno_request_poll_) X(derrno_request_report_) X(derrno_request_verified_)                  \
+    X(derrno_request_abandon_) X(derrno_request_cancel_) X(derrno_request_outcome_) X(derrno_request_remaining_ms_)        \
+    X(derrno_request_spread_) X(derrno_retry_after_http) X(derrno_retry_after_grpc) X(derrno_retry_after_fluss)
+
+// Keep pointers to the Rust functions, and compile the C ones under other names.
+#define KEEP(name) static __typeof__(name) *const rust_##name = name, c_##name;
+FUNCTIONS(KEEP)
+#define derrno_request_init_ c_derrno_request_init_
+#define derrno_request_poll_ c_derrno_request_poll_
+#define derrno_request_report_ c_derrno_request_report_
+#define derrno_request_verified_ c_derrno_request_verified_
+#define derrno_request_abandon_ c_derrno_request_abandon_
+#define derrno_request_cancel_ c_derrno_request_cancel_
+#define derrno_request_outcome_ c_derrno_request_outcome_
+#define derrno_request_remaining_ms_ c_derrno_request_remaining_ms_
+#define derrno_request_spread_ c_derrno_request_spread_
+#define derrno_retry_after_http c_derrno_retry_after_http
+#define derrno_retry_after_grpc c_derrno_retry_after_grpc
+#define derrno_retry_after_fluss c_derrno_retry_after_fluss
+#include "../../../ffi/vendor/retry.c"
+
+enum { REQUESTS = 8 };
+
+static struct world {
+    struct derrno_request_ requests[REQUESTS];
+    struct derrno_throttle_state_ throttle;
+} rust, c;
+
+static const uint8_t *input;
+static size_t input_left;
+static uint64_t generator;
+static uint32_t now;
+
+// Returns the next word of the input, and pseudo-random words when that runs out.
+static uint32_t word(void) {
+    generator = generator * 6364136223846793005u + 1442695040888963407u;
+    uint32_t next = (uint32_t)(generator >> 32);
+    if (input_left >= sizeof next) {
+        memcpy(&next, input, sizeof next);
+        input += sizeof next, input_left -= sizeof next;
+    }
+    return next;
+}
+
+// Returns a number of any magnitude, or one that is next to a limit of the state machine.
+static uint32_t number(void) {
+    static const uint32_t limits[] = {0, 100, 200, 256, 800, 3000, 4000, 8000, 10000, 29900, 60000, 117000, 0x7fff0000};
+    const uint32_t choice = word();
+    return choice & 1 ? word() >> (choice >> 1 & 31) : limits[(choice >> 8) % 13] + (choice >> 24) % 3 - 1;
+}
+
+static derrno_verdict any_verdict(void) {
+    static const derrno_verdict common[] = {
+        DERRNO_VERDICT_OK,        DERRNO_VERDICT_UNAVAILABLE, DERRNO_VERDICT_CONNECTION_LOST, DERRNO_VERDICT_TIMEOUT,
+        DERRNO_VERDICT_THROTTLED, DERRNO_VERDICT_NO_LEADER,   DERRNO_VERDICT_NOT_LEADER,      DERRNO_VERDICT_BUSY,
+    };
+    const uint32_t choice = word();
+    derrno_verdict verdict = common[choice & 7];
+    if (choice >> 3 & 1) { // any kind, including unknown ones
+        while (derrno_kind(verdict = word() & ~DERRNO_UNLISTED) > DERRNO_KIND_INTERNAL + 2 && input_left == 0) {
+        }
+    }
+    switch (choice >> 4 & 7) {
+    case 0: return word();
+    case 1: return DERRNO_WITH_EFFECT(verdict, (choice >> 8) % 4);
+    case 2: return DERRNO_WITH_LOST(verdict, (choice >> 8) % 8);
+    case 3:
+    case 4: return DERRNO_WITH_ADVICE(verdict, (choice >> 8) % 11);
+    default: return verdict;
+    }
+}
+
+static void corrupt(void *in_rust, void *in_c, size_t size) {
+    const size_t at = word() % size;
+    ((uint8_t *)in_rust)[at] = ((uint8_t *)in_c)[at] = (uint8_t)number();
+}
+
+#define BOTH(name, ...) (rust_##name(&rust.requests[i], __VA_ARGS__), c_##name(&c.requests[i], __VA_ARGS__))
+#define BOTH_THROTTLED(name, ...) \
+    (rust_##name(&rust.requests[i], &rust.throttle, __VA_ARGS__), c_##name(&c.requests[i], &c.throttle, __VA_ARGS__))
+#define SAME(name, ...) (rust_##name(&rust.requests[i], __VA_ARGS__) == c_##name(&c.requests[i], __VA_ARGS__))
+
+static bool parsers_agree(void) {
+    char text[12];
+    const size_t length = word() % (sizeof text + 1);
+    for (size_t i = 0; i < length; i++) {
+        const uint32_t choice = word();
+        text[i] = choice & 7 ? (char)('0' + (choice >> 8) % 10) : " \t\n\v\f\r-/:\x80"[(choice >> 8) % 11];
+    }
+    const uint32_t bits = word();
+    return rust_derrno_retry_after_http(text, length) == c_derrno_retry_after_http(text, length) &&
+           rust_derrno_retry_after_grpc(text, length) == c_derrno_retry_after_grpc(text, length) &&
+           rust_derrno_retry_after_fluss(bits) == c_derrno_retry_after_fluss(bits);
+}
+
+// Makes one call, usually the one that the request is waiting for. Returns whether both implementations agree.
+static bool step(void) {
+    const uint32_t choice = word(), i = choice % REQUESTS, random = word(), ms = number();
+    const uint32_t leap = choice >> 24;
+    now += leap < 4 ? number() : leap == 4 ? 0 - (word() & 0x3ff) : leap < 100 ? word() & 0xff : 0;
+
+    enum { INIT, POLL, REPORT, VERIFIED, ABANDON, CANCEL, CORRUPT, PARSE } call = POLL;
+    if ((choice >> 8 & 15) == 0) {
+        call = choice >> 12 & 7;
+    } else if (retry_is_finished(&c.requests[i])) {
+        call = INIT;
+    } else if (retry_has(&c.requests[i], RETRY_IN_FLIGHT)) {
+        call = c.requests[i].phase == RETRY_VERIFY ? VERIFIED : REPORT;
+    }
+
+    bool same = true;
+    const bool flag = (choice >> 16 & 3) != 0, other_flag = (choice >> 18 & 3) != 0;
+    const derrno_verdict verdict = call == REPORT ? any_verdict() : 0;
+    switch (call) {
+    case INIT: BOTH(derrno_request_init_, now, ms, (uint8_t)(random & random >> 8), flag, other_flag); break;
+    case POLL:
+        same = rust_derrno_request_poll_(&rust.requests[i], &rust.throttle, now) ==
+               c_derrno_request_poll_(&c.requests[i], &c.throttle, now);
+        break;
+    case REPORT: BOTH_THROTTLED(derrno_request_report_, verdict, flag, (choice >> 20 & 7) == 0 ? ms : 0, now, random); break;
+    case VERIFIED: same = SAME(derrno_request_verified_, flag, !other_flag, now, random); break;
+    case ABANDON: BOTH_THROTTLED(derrno_request_abandon_, now, random); break;
+    case CANCEL:
+        rust_derrno_request_cancel_(&rust.requests[i], &rust.throttle);
+        c_derrno_request_cancel_(&c.requests[i], &c.throttle);
+        break;
+    case CORRUPT:
+        flag ? corrupt(&rust.requests[i], &c.requests[i], sizeof *c.requests)
+             : corrupt(&rust.throttle, &c.throttle, sizeof c.throttle);
+        break;
+    case PARSE: same = parsers_agree(); break;
+    }
+    same = same && memcmp(&rust, &c, sizeof c) == 0 && SAME(derrno_request_remaining_ms_, now) &&
+           SAME(derrno_request_spread_, random, now) &&
+           rust_derrno_request_outcome_(&rust.requests[i]) == c_derrno_request_outcome_(&c.requests[i]);
+    if (!same) {
+        fprintf(stderr, "call %d with verdict %#x differs: update ffi/vendor/retry.c to match core/src/retry\n", call, verdict);
+        for (size_t at = 0; at < sizeof c; at++) {
+            const uint8_t in_rust = ((uint8_t *)&rust)[at], in_c = ((uint8_t *)&c)[at];
+            if (in_rust != in_c) {
+                fprintf(stderr, "byte %zu of struct world: Rust %u, C %u\n", at, in_rust, in_c);
+            }
+        }
+    }
+    return same;
+}
+
+// Makes at least `steps` calls, driven by `bytes` for as long as they last.
+bool derrno_retry_agrees(const uint8_t *bytes, size_t length, uint32_t steps) {
+    memset(&rust, 0, sizeof rust);
+    c = rust;
+    input = bytes, input_left = length, generator = length, now = 0;
+    for (uint32_t done = 0; done < steps || input_left >= sizeof(uint32_t); done++) {
+        if (!step()) {
+            return false;
+        }
+    }
+    return true;
+}
+
+#ifndef FUZZING
+int main(void) { return !derrno_retry_agrees(NULL, 0, 3000000); }
+#endif

@@ -1,0 +1,114 @@
+// Generates programs that leave, nest and misuse retry loops on one shared throttle, and checks each outcome against a simulated
+// server. It prints a checksum of all timings and outcomes, which must not depend on the provider or the platform.
+#include "clock.h"
+
+// What the server knows about one request.
+struct truth {
+    uint32_t flags;
+    int applied, depth;
+};
+
+static struct derrno_throttle throttle;
+static uint32_t outage_start, outage_ms, checksum, longest_hold, counts[4];
+
+static bool one_in(uint32_t n) { return draw() % n == 0; }
+static bool is_healthy(void) { return now - outage_start >= outage_ms; }
+static void request(int depth);
+
+static void maybe_nest(const struct truth *truth) {
+    if (truth->depth < 4 && one_in(6)) {
+        request(truth->depth + 1);
+    }
+}
+
+static struct derrno_code apply(struct truth *truth) {
+    if (truth->applied > 0 && truth->flags == DERRNO_GUARDED) {
+        return EXISTS;
+    }
+    truth->applied++;
+    return OK;
+}
+
+static struct derrno_code send_request(struct truth *truth) {
+    now += draw() % 3;
+    if (is_healthy()) {
+        return apply(truth);
+    }
+    switch (draw() % 5) {
+    case 0: return REFUSED;
+    case 1: return derrno_from_errno(ENOBUFS);
+    case 2: return LOST;
+    case 3: return apply(truth), LOST;
+    default: now += 1000; return apply(truth), derrno_from_errno(ETIMEDOUT);
+    }
+}
+
+static enum derrno_verification read_back(void *arg) {
+    const struct truth *truth = arg;
+    CHECK(!locked);
+    maybe_nest(truth);
+    if (!is_healthy() && one_in(2)) {
+        return one_in(4) ? DERRNO_VERIFY_PENDING : DERRNO_VERIFY_UNKNOWN;
+    }
+    return truth->applied > 0 ? DERRNO_VERIFY_APPLIED : DERRNO_VERIFY_NOT_APPLIED;
+}
+
+// Runs one loop body. Returns false to leave the loop.
+static bool body(struct derrno_retry *retry, struct truth *truth) {
+    maybe_nest(truth);
+    if (one_in(12)) { // `break` or `continue` before sending
+        return one_in(2);
+    }
+    const struct derrno_code code = send_request(truth);
+    switch (draw() % 16) {
+    case 0: return false; // `break`, `return` or an exception
+    case 1: return true;  // `continue`
+    case 2: derrno_retry_cancel(retry); break;
+    case 3: CHECK(derrno_retry_poll(retry).action == DERRNO_WAIT); break;
+    case 4: derrno_retry_report(retry, one_in(2) ? OK : REFUSED); break; // a wrong report before the real one
+    default: break;
+    }
+    derrno_retry_report(retry, code);
+    return !one_in(16);
+}
+
+static void request(int depth) {
+    static const uint32_t flags[] = {0, DERRNO_IDEMPOTENT, DERRNO_GUARDED, DERRNO_NON_ATOMIC};
+    static const uint32_t timeouts[] = {0, 100, 2000, 30000};
+    struct truth truth = {flags[draw() % 4], 0, depth};
+    struct derrno_retry_options options = {.flags = truth.flags, .arg = &truth};
+    options.timeout_ms = timeouts[draw() % 4];
+    options.throttle = one_in(8) ? NULL : &throttle;
+    options.verify = one_in(2) ? read_back : NULL;
+
+    struct derrno_retry retry;
+    const uint32_t start = now;
+    derrno_retry_init(&retry, options);
+    CHECK(derrno_retry_next(&retry) && now - start <= 1000); // nothing that came before can block it
+    longest_hold = now - start > longest_hold ? now - start : longest_hold;
+    while (body(&retry, &truth) && derrno_retry_next(&retry)) {
+        CHECK(derrno_retry_attempts(&retry) <= 8 + (now - start) / 10); // it does not spin
+    }
+
+    const enum derrno_outcome outcome = derrno_retry_outcome(&retry);
+    CHECK(outcome != DERRNO_DONE || truth.applied > 0);
+    CHECK(outcome != DERRNO_FAILED || truth.applied == 0);
+    CHECK(truth.applied <= 1 || truth.flags == DERRNO_IDEMPOTENT);
+    counts[outcome]++;
+    checksum = (checksum ^ now ^ outcome << 8 ^ derrno_retry_attempts(&retry) << 16) * 16777619u;
+}
+
+int main(void) {
+    for (int i = 0; i < 100000 && failures < 10; i++) {
+        if (is_healthy() && one_in(20)) {
+            outage_start = now;
+            outage_ms = UINT32_C(1) << draw() % 15;
+        }
+        request(0);
+    }
+    CHECK(longest_hold > 0 && counts[DERRNO_DONE] > 1000 && counts[DERRNO_FAILED] > 1000 && counts[DERRNO_IN_DOUBT] > 1000);
+    printf("%lu done, %lu failed, %lu in doubt, held for at most %lu ms, checksum %08lx\n", (unsigned long)counts[DERRNO_DONE],
+           (unsigned long)counts[DERRNO_FAILED], (unsigned long)counts[DERRNO_IN_DOUBT], (unsigned long)longest_hold,
+           (unsigned long)checksum);
+    return finish();
+}

@@ -1,0 +1,130 @@
+//! The retry loop in C and C++, with both providers. The programs are in tests/c/retry.
+
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use derrno_tests::c::{STANDARDS, WARNINGS, archive, compile, vendor, vendored, write};
+use derrno_tests::place::{root, run, scratch, stdout};
+
+const SANITIZE: [&str; 2] = ["-fsanitize=address,undefined", "-fno-sanitize-recover=all"];
+
+fn source(name: &str) -> PathBuf {
+    root("tests/c/retry").join(name)
+}
+
+/// Runs a program that is linked with libderrno, and returns its output.
+fn with_library(out: &Path, name: &str, compiler: &str, flags: &[&str]) -> String {
+    stdout(&mut Command::new(compile(out, &source(name), "library", compiler, flags, &archive())))
+}
+
+/// Runs a C program that is built with a vendored copy and nothing from `include/`, and returns its output.
+fn with_vendored(out: &Path, name: &str, flags: &[&str]) -> String {
+    let (copy, program) = (vendor(out, "errno --retry --names"), out.join("program"));
+    let mut gcc = Command::new("gcc");
+    run(gcc.args(WARNINGS).args(flags).arg(source(name)).args(vendored(&copy)).arg("-o").arg(&program));
+    stdout(&mut Command::new(program))
+}
+
+#[test]
+fn the_c_state_machine_is_identical_to_the_rust_one() {
+    let flags = ["-std=gnu11", "-O1", "-fsanitize=undefined", "-fno-sanitize-recover=all"];
+    with_library(&scratch("retry-differential"), "differential.c", "gcc", &flags);
+}
+
+#[test]
+fn misuse_never_gives_a_wrong_outcome() {
+    let out = scratch("retry-misuse");
+    for (compiler, standard) in STANDARDS.into_iter().filter(|(compiler, _)| !compiler.ends_with("++")) {
+        with_library(&out, "misuse.c", compiler, &[standard, "-Wconversion"]);
+    }
+    with_vendored(&out, "misuse.c", &[&["-std=c99", "-DBOARD"], &SANITIZE[..]].concat());
+}
+
+#[test]
+fn generated_call_sequences_never_block_spin_or_lie() {
+    let out = scratch("retry-sequences");
+    let library = with_library(&out, "sequences.c", "gcc", &["-std=c99", "-O1"]);
+    let copy = with_vendored(&out, "sequences.c", &[&["-std=c99", "-DBOARD"], &SANITIZE[..]].concat());
+    assert_eq!(library, copy);
+    print!("{library}");
+}
+
+#[test]
+fn threads_fork_and_signals_are_safe_and_a_success_makes_no_system_call() {
+    let out = scratch("retry-hosted");
+    with_library(&out, "hosted.c", "gcc", &["-std=c99", "-O2", "-pthread"]);
+    // ThreadSanitizer sees inside the vendored state machine. Without PIE it also starts on kernels with wide ASLR.
+    with_vendored(&out, "hosted.c", &["-std=c99", "-g", "-pthread", "-fsanitize=thread", "-no-pie"]);
+}
+
+#[test]
+fn the_cpp_loop_verifies_and_survives_exceptions() {
+    let out = scratch("retry-cpp");
+    for (compiler, flags) in [("g++", ["-std=c++11", "-DBOARD"]), ("clang++", ["-std=c++17", "-O1"])] {
+        let flags = [&flags[..], &["-Wconversion", "-Wold-style-cast"]].concat();
+        with_library(&out, "lambdas.cpp", compiler, &flags);
+    }
+}
+
+/// Each case has a correct line, which must compile, and a mistake, which must not.
+#[test]
+fn mistakes_do_not_compile() {
+    let out = scratch("retry-mistakes");
+    let compiles = |compiler: &str, header: &str, flags: &[&str], body: &str| {
+        let text = format!(
+            "#include <derrno/{header}>\nint f(struct derrno_retry *r) {{ (void)r; {body} return 0; }}\n"
+        );
+        let name = if compiler == "gcc" { "case.c" } else { "case.cpp" };
+        write(&out, &[(name, &text)]);
+        let mut command = Command::new(compiler);
+        command
+            .args(WARNINGS)
+            .args(flags)
+            .args(["-Wshadow", "-fsyntax-only", "-I"])
+            .arg(root("include"))
+            .arg(out.join(name));
+        command.output().expect("the compiler runs").status.success()
+    };
+    for (right, wrong) in [
+        ("if (derrno_retry_outcome(r) == DERRNO_DONE) return 1;", "if (derrno_retry_outcome(r)) return 1;"),
+        ("return derrno_retry_outcome(r) != DERRNO_DONE;", "return !derrno_retry_outcome(r);"),
+        ("if (derrno_retry_poll(r).action == DERRNO_SEND) return 1;", "if (derrno_retry_poll(r)) return 1;"),
+        ("derrno_retry_report(r, derrno_ok());", "derrno_retry_report(r, 0);"),
+        (
+            "derrno_retry_init(r, (struct derrno_retry_options){0});",
+            "derrno_retry_init(r, DERRNO_IDEMPOTENT, 30);",
+        ),
+        (
+            "switch (derrno_retry_outcome(r)) { case DERRNO_DONE: case DERRNO_FAILED: case DERRNO_IN_DOUBT:; }",
+            "switch (derrno_retry_outcome(r)) { case DERRNO_DONE: case DERRNO_FAILED:; }",
+        ),
+    ] {
+        assert!(compiles("gcc", "retry.h", &[], right), "{right}");
+        assert!(!compiles("gcc", "retry.h", &[], wrong), "{wrong}");
+    }
+
+    let cpp = "if (derrno::retry({std::chrono::seconds(1), DERRNO_GUARDED}, derrno_ok, [] { return DERRNO_VERIFY_APPLIED; })\
+               .outcome() == DERRNO_DONE) return 1;";
+    assert!(compiles("g++", "retry.hpp", &[], cpp));
+    for (right, wrong) in [
+        (" == DERRNO_DONE", ""),
+        (".outcome() == DERRNO_DONE", ""),
+        ("std::chrono::seconds(1), DERRNO_GUARDED", "DERRNO_GUARDED, std::chrono::seconds(1)"),
+        ("DERRNO_VERIFY_APPLIED", "true"),
+    ] {
+        assert!(!compiles("g++", "retry.hpp", &[], &cpp.replace(right, wrong)), "{wrong:?} for {right:?}");
+    }
+
+    // Freestanding, it needs a port, and no header but the compiler's own.
+    let builtin = stdout(Command::new("gcc").arg("-print-file-name=include"));
+    let freestanding = ["-ffreestanding", "-nostdinc", "-isystem", builtin.trim()];
+    let port = [
+        "-DDERRNO_NOW_MS()=0u",
+        "-DDERRNO_SLEEP_MS(ms)=(void)(ms)",
+        "-DDERRNO_SERIAL()=1u",
+        "-DDERRNO_LOCK()=0u",
+        "-DDERRNO_UNLOCK(state)=(void)0",
+    ];
+    assert!(compiles("gcc", "retry.h", &[&freestanding[..], &port].concat(), ""));
+    assert!(!compiles("gcc", "retry.h", &freestanding, ""));
+}
