@@ -1,48 +1,47 @@
-// A publisher on NATS JetStream: each message is stored once, whatever happens to the server.
+// A NATS JetStream publisher that stores each message at most once, whatever happens to the server.
 //
-// Reads lines of a subject, a text and perhaps an id. Under an id a publish in doubt is repeated too, since the stream
-// drops the second; without one only what surely was not stored.
+// Each input line has a subject, a text and optionally a message ID. A publish that is in doubt is retried only if it has an ID,
+// because the stream then drops the duplicate.
 //
 //     cc nats.c $(pkg-config --cflags --libs derrno) -lnats
 //     echo "orders.new message id" | ./a.out nats://127.0.0.1:4222
 #include <derrno/client/nats.h>
-#include <derrno_retry.h>
+#include <derrno/retry.h>
 #include <stdio.h>
+#include <string.h>
 
-static struct derrno_server server; // what all requests know of it
+static struct derrno_throttle throttle;
 
-static void say(const char *what, const struct derrno_try *t) {
-    char text[200];
-    derrno_print(text, sizeof text, t);
-    printf("%s: %s\n", what, text);
-}
-
-// nats.c keeps the connection, and makes it again when it breaks.
+// Only the first connection needs a loop: after that, nats.c reconnects by itself.
 static natsConnection *connect_to(const char *url) {
     natsConnection *nc = NULL;
-    struct derrno_try t = derrno_try(30000, DERRNO_IDEMPOTENT);
-    t.server = &server;
-    while (derrno_next(&t)) {
-        derrno_got(&t, derrno_from_nats(natsConnection_ConnectTo(&nc, url), NULL));
+    struct derrno_retry retry;
+    derrno_retry_init(&retry, (struct derrno_retry_options){.timeout_ms = 30000, .flags = DERRNO_IDEMPOTENT, .throttle = &throttle});
+    while (derrno_retry_next(&retry)) {
+        derrno_retry_report(&retry, derrno_from_nats(natsConnection_ConnectTo(&nc, url), NULL));
     }
-    if (t.outcome != DERRNO_DONE) {
-        printf("%s: %s\n", url, derrno_message(t.code));
+    if (derrno_retry_outcome(&retry) != DERRNO_DONE) {
+        printf("%s: %s\n", url, derrno_message(derrno_retry_code(&retry)));
     }
     return nc;
 }
 
 static void publish(jsCtx *js, const char *subject, const char *text, const char *id) {
     jsPubOptions options = {.MaxWait = 1000, .MsgId = id};
-    jsErrCode why = 0;
-    struct derrno_try t = derrno_try(30000, id == NULL ? 0 : DERRNO_DEDUP);
-    t.server = &server;
-    while (derrno_next(&t)) {
-        derrno_got(&t, derrno_from_nats(js_Publish(NULL, js, subject, text, (int)strlen(text), &options, &why), &why));
-        if (t.outcome >= DERRNO_WAIT) { // it goes on
-            say(subject, &t);
+    struct derrno_retry retry;
+    derrno_retry_init(&retry, (struct derrno_retry_options){.timeout_ms = 30000, .flags = id ? DERRNO_DEDUP : 0, .throttle = &throttle});
+    while (derrno_retry_next(&retry)) {
+        jsErrCode js_error = 0;
+        natsStatus status = js_Publish(NULL, js, subject, text, (int)strlen(text), &options, &js_error);
+        struct derrno_code code = derrno_from_nats(status, &js_error);
+        derrno_retry_report(&retry, code);
+        if (status != NATS_OK) {
+            printf("attempt failed: %s\n", derrno_name(code));
         }
     }
-    say(subject, &t);
+    char outcome[200];
+    derrno_retry_format(outcome, sizeof outcome, &retry);
+    printf("%s: %s\n", subject, outcome);
 }
 
 int main(int argc, char **argv) {

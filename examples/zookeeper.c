@@ -1,69 +1,86 @@
-// Creates nodes in ZooKeeper, each once, whatever happens to the server.
+// Creates ZooKeeper nodes, and finds out whether a create was applied when its response is lost.
 //
-// Reads lines of a path and a value. A create whose answer was lost may have been applied: then the node is read back.
+// Each input line has a path and a value.
 //
 //     cc -DTHREADED zookeeper.c $(pkg-config --cflags --libs derrno) -lzookeeper_mt
 //     echo /path value | ./a.out 127.0.0.1:2181
 #include <derrno/client/zookeeper.h>
-#include <derrno_retry.h>
+#include <derrno/retry.h>
 #include <stdio.h>
 #include <string.h>
 
-static struct derrno_server server; // what all requests know of it
+struct node {
+    char path[200], value[200];
+};
+
+static struct derrno_throttle throttle;
 static const char *servers;
 static zhandle_t *zh;
 
-static void say(const char *what, const struct derrno_try *t) {
-    char text[200];
-    derrno_print(text, sizeof text, t);
-    printf("%s: %s\n", what, text);
+// libzookeeper reconnects by itself, but an expired session needs a new handle.
+static void renew_session(void) {
+    if (zh != NULL && is_unrecoverable(zh) != ZOK) {
+        zookeeper_close(zh);
+        zh = NULL;
+    }
+    if (zh == NULL) {
+        zh = zookeeper_init(servers, NULL, 6000, NULL, NULL, 0);
+    }
 }
 
-static void synced(int result, const char *path, const void *data) { (void)result, (void)path, (void)data; }
+static void ignore(int result, const char *path, const void *data) { (void)result, (void)path, (void)data; }
 
-// Whether the node is there with our value. What follows a sync is not overtaken by an earlier create.
-static uint32_t read_back(const char *path, const char *value) {
+static enum derrno_verification has_our_value(void *arg) {
+    const struct node *node = arg;
     char found[256];
-    int length = sizeof found, result = derrno_zookeeper_ready(zh);
-    if (result == ZOK) {
-        zoo_async(zh, path, synced, NULL);
-        result = zoo_get(zh, path, 0, found, &length, NULL);
+    int length = sizeof found;
+    renew_session();
+    if (derrno_zookeeper_ready(zh) != ZOK) {
+        return DERRNO_VERIFY_UNKNOWN;
     }
+    zoo_async(zh, node->path, ignore, NULL); // a sync, so that the read sees every committed write
+    const int result = zoo_get(zh, node->path, 0, found, &length, NULL);
     if (result != ZOK && result != ZNONODE) {
-        return DERRNO_UNKNOWN;
+        return DERRNO_VERIFY_UNKNOWN;
     }
-    const int ours = result == ZOK && length == (int)strlen(value) && memcmp(found, value, strlen(value)) == 0;
-    return ours ? DERRNO_THERE : DERRNO_ABSENT;
+    const bool ours = result == ZOK && length == (int)strlen(node->value) && memcmp(found, node->value, (size_t)length) == 0;
+    return ours ? DERRNO_VERIFY_APPLIED : DERRNO_VERIFY_NOT_APPLIED;
 }
 
-static void create(const char *path, const char *value) {
-    struct derrno_try t = derrno_try(30000, DERRNO_GUARDED | DERRNO_CAN_LOOK | DERRNO_CAN_RENEW);
-    t.server = &server;
-    while (derrno_next_or_look(&t)) {
-        if (t.lost >= DERRNO_LOST_SESSION) { // less, and libzookeeper itself connects again
-            zookeeper_close(zh);
-            zh = zookeeper_init(servers, NULL, 6000, NULL, NULL, 0);
-        }
-        if (t.outcome == DERRNO_LOOK) {
-            derrno_found(&t, read_back(path, value));
-        } else {
-            derrno_got(&t, DERRNO_ZOOKEEPER_CALL(zh, zoo_create(zh, path, value, (int)strlen(value), &ZOO_OPEN_ACL_UNSAFE, 0, NULL, 0)));
-        }
-        if (t.outcome >= DERRNO_WAIT) { // it goes on
-            say(path, &t);
+static void create(struct node *node) {
+    struct derrno_retry retry;
+    derrno_retry_init(&retry, (struct derrno_retry_options){
+        .timeout_ms = 30000,
+        .flags = DERRNO_GUARDED | DERRNO_CAN_RENEW,
+        .throttle = &throttle,
+        .verify = has_our_value,
+        .arg = node,
+    });
+    while (derrno_retry_next(&retry)) {
+        renew_session();
+        struct derrno_code code = DERRNO_ZOOKEEPER_CALL(
+            zh, zoo_create(zh, node->path, node->value, (int)strlen(node->value), &ZOO_OPEN_ACL_UNSAFE, 0, NULL, 0));
+        derrno_retry_report(&retry, code);
+        if (!derrno_is_ok(derrno_classify(code))) {
+            printf("attempt failed: %s\n", derrno_name(code));
         }
     }
-    say(path, &t);
+    char outcome[200];
+    derrno_retry_format(outcome, sizeof outcome, &retry);
+    printf("%s: %s\n", node->path, outcome);
 }
 
-int main(int count, char **arguments) {
-    char path[200], value[200];
+int main(int argc, char **argv) {
+    if (argc != 2) {
+        return 2;
+    }
     setvbuf(stdout, NULL, _IOLBF, 0);
-    zoo_set_debug_level((ZooLogLevel)0); // the lines above say it
-    servers = count == 2 ? arguments[1] : "";
-    zh = zookeeper_init(servers, NULL, 6000, NULL, NULL, 0);
-    while (count == 2 && scanf("%199s %199s", path, value) == 2) {
-        create(path, value);
+    zoo_set_debug_level((ZooLogLevel)0);
+    servers = argv[1];
+    renew_session();
+    struct node node;
+    while (scanf("%199s %199s", node.path, node.value) == 2) {
+        create(&node);
     }
     return zookeeper_close(zh);
 }

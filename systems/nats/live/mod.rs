@@ -193,7 +193,7 @@ impl Publisher {
     fn end(&mut self) -> String {
         loop {
             let line = self.line();
-            if !line.contains(": goes on in ") {
+            if !line.starts_with("attempt failed: ") {
                 return line;
             }
         }
@@ -236,7 +236,7 @@ fn the_nats_example_repeats_what_it_may_and_gives_up_on_the_rest() {
         stream(port, name);
         let once = (0..2).all(|_| {
             publisher.tell(&format!("{name}.x one id"));
-            publisher.line() == format!("{name}.x: done; nats:0 NATS_OK, tried 1 times\n")
+            publisher.line() == format!("{name}.x: done after 1 attempt\n")
         });
         assert_eq!(stored(port, name), 1);
         once
@@ -245,31 +245,26 @@ fn the_nats_example_repeats_what_it_may_and_gives_up_on_the_rest() {
         stream(port, name);
         publisher.tell(&format!("{name}.x {} id", "x".repeat(101)));
         let said = publisher.end();
-        said.contains(": failed: no repeat helps; jetstream:10054 JSStreamMessageExceedsMaximumErr, tried 1 ")
+        said.contains(": failed after 1 attempt: ") && said.contains("JSStreamMessageExceedsMaximumErr")
     });
     // Nobody listens: surely not applied, so repeated also without an id, until the stream is there.
     scene("a publish is repeated until the stream is there", &mut |publisher, name| {
         publisher.tell(&format!("{name}.x one"));
         let said = publisher.line();
         stream(port, name);
-        publisher.end().contains(": done; ") && said.contains("; nats:34 NATS_NO_RESPONDERS, tried 1 times")
+        publisher.end().contains(": done after ") && said == "attempt failed: NATS_NO_RESPONDERS\n"
     });
     // Somebody listens and says nothing: maybe applied, so repeated only under an id.
     scene("a publish is left without an answer", &mut |publisher, name| {
         let silent = say(port, &format!("SUB {name}.* 1\r\n"), "PONG");
         publisher.tell(&format!("{name}.x one"));
-        let said = publisher.line();
-        let doubt = ": in doubt, it may have been applied: a repeat could do it twice; nats:26 NATS_TIMEOUT, tried 1 ";
-        assert!(said.contains(doubt), "{said}");
+        let said = publisher.end();
+        assert!(said.contains(": in doubt after 1 attempt: ") && said.contains("NATS_TIMEOUT"), "{said}");
         publisher.tell(&format!("{name}.x one id"));
-        let said = publisher.line();
-        assert!(
-            said.contains(": goes on in ") && said.contains("; nats:26 NATS_TIMEOUT, tried 1 "),
-            "{said}"
-        );
+        assert_eq!(publisher.line(), "attempt failed: NATS_TIMEOUT\n");
         stream(port, name);
         drop(silent);
-        publisher.end().contains(": done; ")
+        publisher.end().contains(": done after ")
     });
 }
 
@@ -297,7 +292,7 @@ fn a_lone_publisher_has_each_message_acknowledged() {
             _ => publisher.tell(&message),
         }
         let said = publisher.end();
-        assert!(said.starts_with(&format!("lone.{number}: done; ")), "{said}");
+        assert!(said.starts_with(&format!("lone.{number}: done after ")), "{said}");
     }
     assert_eq!(stored(port, "lone"), 30);
 }

@@ -123,15 +123,11 @@ fn the_example_creates_under_a_server_that_was_frozen() {
     let mut from = BufReader::new(example.stdout.take().expect("its output")).lines();
     let mut line = || from.next().expect("the example goes on").expect("UTF-8");
 
-    // How a create ends, without the number of tries, and what is said before.
-    let end = |line: &mut dyn FnMut() -> String| {
-        let mut before = String::new();
-        loop {
-            let said = line();
-            if !said.contains(": goes on in ") {
-                return (said.split(", tried ").next().expect("a part").to_owned(), before);
-            }
-            before += &said;
+    // Skips the failed attempts of a create and returns its outcome.
+    let end = |line: &mut dyn FnMut() -> String| loop {
+        let said = line();
+        if !said.starts_with("attempt failed: ") {
+            return said;
         }
     };
 
@@ -143,8 +139,8 @@ fn the_example_creates_under_a_server_that_was_frozen() {
         let requests = format!("{app} one\n{app} two\n/none{app} one\nrelative one\n");
         to.write_all(requests.as_bytes()).expect("the example reads");
         let ends = [(); 4].map(|()| end(&mut line));
-        said = ends.iter().map(|(line, _)| line.replace(&app, "/app") + "\n").collect();
-        ends.iter().all(|(_, before)| !before.contains("zookeeper:"))
+        said = ends.iter().map(|line| line.replace(&app, "/app") + "\n").collect();
+        ends.iter().all(|line| line.contains(" after 1 attempt"))
     });
     until("the example finds what a frozen server has created", || {
         number += 1;
@@ -152,8 +148,8 @@ fn the_example_creates_under_a_server_that_was_frozen() {
         to.write_all(format!("/frozen-{number} one\n").as_bytes()).expect("the example reads");
         let first = line();
         server.thaw();
-        let (last, _) = end(&mut line);
-        assert!(last.contains(": done; "), "{first}\n{last}");
+        let last = end(&mut line);
+        assert!(last.contains(": done after "), "{first}\n{last}");
         first.contains("OPERATIONTIMEOUT")
     });
     drop(to); // the end of its input
