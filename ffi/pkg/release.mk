@@ -12,7 +12,7 @@ dist-embedded:
 # All that a release is, in one folder. The same tree gives the same bytes: sorted, with the time of the
 # commit, nobody's. The wheel too, by the same compiler in the same folder.
 DIST ?= $(BUILD)/dist
-CRATES = derrno-derive derrno derrno-codes derrno-codegen derrno-text derrno-report derrno-cli
+CRATES = derrno-derive derrno-rt derrno derrno-codes derrno-codegen derrno-text derrno-report derrno-cli
 EPOCH = $(shell git log -1 --format=%ct)
 PACKED = tar --mtime=@$(EPOCH) --owner=0 --group=0 --numeric-owner --mode=u=rwX,go=rX
 dist: dist-embedded $(PYTHON)/done $(BUILD)/zig/done ## source, crates, wheel and checksums, in target/dist

@@ -226,5 +226,5 @@ fn the_flash_wear_is_what_the_documentation_says() {
         table += &format!("| {label} | {} |\n", (flash.erases * 1000).div_ceil(RECORDS as usize));
     }
     println!("{table}");
-    block::keep("core/src/log/COST.md", "wear", &table, |shown, measured| shown == measured);
+    block::keep("docs/FIRMWARE.md", "flash-wear", &table, |shown, measured| shown == measured);
 }

@@ -84,8 +84,9 @@ impl Record {
     /// Returns the record as a frame.
     #[cfg(feature = "heapless")]
     #[must_use]
+    #[inline(never)]
     pub fn to_frame(&self) -> Frame {
-        // Filling the vector in a separate function lets the compiler build it in the caller's memory instead of copying it there.
+        // With neither function inlined, the compiler builds the vector in the caller's memory instead of copying it there.
         #[inline(never)]
         fn fill(record: &Record, frame: &mut Frame) {
             *frame = Frame::new();

@@ -30,6 +30,11 @@ impl<const N: usize> Memory<N> {
     }
 }
 
+/// A function rather than a closure at each use, so that `fill` is compiled once.
+fn zero() -> u32 {
+    0
+}
+
 /// Returns the level that a slot stores for a severity. Level 0 is a free slot.
 #[inline(always)]
 fn level(severity: Severity) -> u32 {
@@ -50,8 +55,8 @@ impl<'a> RawJournal<'a> {
         let [first, second] = &header.magic;
         let found = first.get() == MAGIC[0] || second.get() == MAGIC[1];
         if !found {
-            header.fill(&mut || 0);
-            self.slots.iter().for_each(|slot| slot.fill(&mut || 0));
+            header.fill(&mut zero);
+            self.slots.iter().for_each(|slot| slot.fill(&mut zero));
         }
         header.capacity.set(self.slots.len() as u32);
         for counter in header.counters() {
@@ -172,7 +177,7 @@ impl<'a> RawJournal<'a> {
             Some(slot) => outbox.copy_from(slot),
             None if minimum == Severity::INFO && dropped != 0 => {
                 let place = place_of(boot::DROPPED);
-                outbox.fill(&mut || 0);
+                outbox.fill(&mut zero);
                 outbox.meta.set(level(Severity::WARNING));
                 outbox.key.set(key_of(place, boot::DROPPED.native() as u32, 0));
                 outbox.place.set(place);

@@ -29,8 +29,6 @@
 //! | receive them | [`Record::from_frame`], [`Tracker`] | |
 //! | read them from a RAM dump | `dump::find` | `std` |
 //!
-#![doc = include_str!("COST.md")]
-//!
 #![doc = include_str!("WIRE.md")]
 
 mod boot;

@@ -50,7 +50,7 @@ impl Buffer {
 /// also drain the journal directly: each record goes to only one of the two.
 ///
 /// Repeats are merged only while they are in RAM, so the interval between calls to [`save`](Self::save) determines both the flash
-/// wear and how much a power loss can take with it. A reset loses nothing either way.
+/// wear and how much a power loss can take with it. A reset loses nothing either way. The firmware guide has measurements.
 ///
 /// The flash must allow a word to be written twice between erases. Most serial NOR flash and the nRF52's internal flash do; flash with
 /// error-correcting codes does not.

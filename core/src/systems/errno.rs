@@ -16,8 +16,10 @@ use crate::{Code, Domain};
 /// assert_eq!(errno::code(4711).to_string(), "errno:-4711");
 /// ```
 #[must_use]
+#[inline(always)]
 pub fn code(number: i32) -> Code {
-    Platform::HERE.failure(number)
+    // Naming the domain here lets the caller's `verdict()` link only this domain's table.
+    Code::new(Domain::ERRNO, Platform::HERE.failure(number).native())
 }
 
 /// How a platform numbers the symbols of errno.

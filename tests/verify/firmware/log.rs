@@ -1,8 +1,12 @@
 //! The logger on every board, and its cost on a Cortex-M0.
 
+use std::collections::BTreeMap;
+
 use derrno_tests::board::{BOARDS, c_compiler};
 use derrno_tests::c::{vendor, vendored};
+use derrno_tests::elf::Elf;
 use derrno_tests::place::{root, run, scratch};
+use derrno_tests::trace::Cost;
 use derrno_tests::{block, logger, trace};
 
 #[test]
@@ -16,47 +20,67 @@ fn every_crash_is_reported_on_every_board() {
 }
 
 #[test]
-fn logging_costs_what_the_documentation_says_and_less_than_its_limits() {
-    let rust = trace::costs(&BOARDS[0].build().join("log_cost"));
-    let out = scratch("logger-cost");
-    let mut gcc = c_compiler("cortex-m0");
-    gcc.args(vendored(&vendor(&out, "zookeeper --log"))).arg(root("tests/firmware/logger/cost.c"));
-    run(gcc.arg("-o").arg(out.join("cost")));
-    let c = trace::costs(&out.join("cost"));
+fn a_complete_logger_with_the_verdicts_of_one_system_fits_in_4_kb() {
+    let flash = |name| Elf::read(&BOARDS[0].build().join(name)).flash_bytes();
+    let bytes = flash("size-logger") - flash("size-nothing");
+    println!("a complete logger takes {bytes} bytes");
+    assert!(bytes <= 4096, "{bytes} bytes");
+    // The programs are built with every system, so this fails if logging an errno links another table.
+    let bytes = flash("size-logger-errno") - flash("size-nothing");
+    assert!(bytes <= 7168, "{bytes} bytes with errno");
+}
 
-    let frame_limit = Some(rust["defmt"].instructions * 85 / 100);
+fn costs_in_c() -> BTreeMap<String, Cost> {
+    let out = scratch("logger-cost");
+    let (mut gcc, program) = (c_compiler("cortex-m0"), out.join("log_cost_c"));
+    gcc.args(vendored(&vendor(&out, "zookeeper --log"))).arg(root("tests/firmware/logger/cost.c"));
+    run(gcc.arg("-o").arg(&program));
+    trace::costs(&program)
+}
+
+#[test]
+fn logging_costs_what_the_guide_says_and_less_than_its_limits() {
+    let (rust, c) = (trace::costs(&BOARDS[0].build().join("log_cost")), costs_in_c());
+    let of_defmt = |percent| Some(rust["defmt"].instructions * percent / 100);
     let rows = [
-        ("defmt with rzCOBS, no checksum", "defmt", None),
-        ("postcard with COBS, no checksum", "postcard", None),
-        ("encode a frame", "frame", frame_limit),
-        (
-            "encode a frame that also has a call site, a boot and a sequence number",
-            "frame from a journal",
-            None,
-        ),
-        ("log a new error", "log new", Some(550)),
-        ("log a repeat", "log repeat", Some(550)),
-        ("peek; in C this includes encoding the frame", "peek", None),
+        ("defmt", "a plain defmt line with rzCOBS, no checksum", None),
+        ("postcard", "postcard with COBS, no checksum", None),
+        ("frame", "encode a frame, with a checksum", of_defmt(85)),
+        ("frame from a journal", "the same with a call site, a boot and a sequence number", None),
+        ("log new", "log a new error", Some(550)),
+        ("log repeat", "log a repeat", Some(550)),
+        ("peek", "peek (in C, this includes encoding the frame)", None),
         ("confirm", "confirm", None),
-        ("verify the journal, once after each reset", "recover", None),
+        ("recover", "verify the journal, once after each reset", None),
+        ("code through defmt", "a ZooKeeper code through defmt, with its name", of_defmt(130)),
+        ("hashed code through defmt", "an mbedTLS code through defmt, with its name", None),
     ];
-    let mut table =
-        String::from("| operation | Rust | with interrupts disabled | C | with interrupts disabled |\n");
-    table += "| --- | --- | --- | --- | --- |\n";
-    for (label, name, _) in rows {
-        let cells = |cost: &trace::Cost| format!(" {} | {} |", cost.instructions, cost.masked);
-        table +=
-            &format!("| {label} |{}{}\n", cells(&rust[name]), c.get(name).map_or(" | |".to_owned(), cells));
+    let mut table = String::from(
+        "| instructions | Rust | with interrupts disabled | C | with interrupts disabled |
+| --- | --- | --- | --- | --- |
+",
+    );
+    let cells = |cost: Option<&Cost>| {
+        cost.map_or("|".to_owned(), |cost| format!("{} | {}", cost.instructions, cost.masked))
+    };
+    for (name, label, _) in rows {
+        table += &format!(
+            "| {label} | {} | {} |
+",
+            cells(Some(&rust[name])),
+            cells(c.get(name))
+        );
     }
     println!("{table}");
-    for (label, name, limit) in rows {
-        if let Some(limit) = limit {
+    assert!(c.keys().all(|name| rust.contains_key(name)) && c.contains_key("log new"), "{c:?}");
+    for (name, label, limit) in rows {
+        for cost in [rust.get(name), c.get(name)].into_iter().flatten() {
             assert!(
-                rust[name].instructions.max(c[name].instructions) <= limit,
-                "{label}: the limit is {limit}"
+                limit.is_none_or(|limit| cost.instructions <= limit),
+                "{label}: {cost:?}, limit {limit:?}"
             );
         }
     }
     let near = block::nearly(|shown, now| shown.abs_diff(now) <= now / 20);
-    block::keep("core/src/log/COST.md", "instructions", &table, near);
+    block::keep("docs/FIRMWARE.md", "log-cost", &table, near);
 }

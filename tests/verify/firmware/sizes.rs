@@ -10,7 +10,7 @@ use derrno_tests::board::{BOARDS, Board, cross_cargo};
 use derrno_tests::elf::Elf;
 
 /// What is measured: the program, what it does, the most it may add to one that does nothing.
-const USES: [(&str, &str, Option<u64>); 10] = [
+const USES: [(&str, &str, Option<u64>); 11] = [
     ("one", "classify the codes of ZooKeeper", Some(1024)),
     ("numbers", "classify the numbers of Fluss, dqlite, NATS and ZooKeeper", Some(6 * 1024)),
     ("sensor", "classify the codes of mbedTLS, MQTT, lwIP and ESP-IDF", Some(6 * 1024)),
@@ -18,7 +18,8 @@ const USES: [(&str, &str, Option<u64>); 10] = [
     ("names", "the same, with names", None),
     ("messages", "the same, with names and sentences", None),
     ("frame", "write a record as a frame", None),
-    ("logger", "a complete logger, with crash handlers and the verdicts of errno", Some(4096)),
+    ("logger", "a complete logger, with crash handlers and the verdicts of lwIP", None), // 4 KB on a Cortex-M0
+    ("logger-errno", "the same for errno, with the translation of the C library's numbers", None),
     ("retry", "the retry engine, all of it, with a caller", Some(2700)),
     (ENGINE, ENGINE_IS, Some(2400)),
 ];

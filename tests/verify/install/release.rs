@@ -15,6 +15,7 @@ use super::write;
 fn the_crates_can_be_published() {
     let crates = [
         "derrno-derive",
+        "derrno-rt",
         "derrno",
         "derrno-codes",
         "derrno-codegen",
@@ -37,6 +38,7 @@ fn the_crates_can_be_published() {
     run(publish.args(crates.map(|name| format!("-p{name}"))));
     for (name, folder) in crates.into_iter().zip([
         "core/derive",
+        "core/rt",
         "core",
         "host/codes",
         "host/codegen",
@@ -206,6 +208,7 @@ fn a_release_is_whole_and_the_same_twice() {
             "derrno-codes-V.crate",
             "derrno-derive-V.crate",
             "derrno-report-V.crate",
+            "derrno-rt-V.crate",
             "derrno-text-V.crate"
         ]
     );

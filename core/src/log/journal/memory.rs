@@ -54,7 +54,7 @@ impl Counter {
         Counter([const { Word::new() }; 3])
     }
 
-    #[inline]
+    #[inline(never)]
     pub(super) fn get(&self) -> u32 {
         let [a, b, c] = &self.0;
         let a = a.get();
@@ -196,10 +196,13 @@ impl Slot {
     }
 
     /// Sets every word to `next()`, in the order of their addresses.
+    #[inline(never)]
     pub(in crate::log) fn fill(&self, next: &mut impl FnMut() -> u32) {
-        for word in [&self.meta, &self.key, &self.place, &self.site, &self.time] {
-            word.set(next());
-        }
+        self.meta.set(next());
+        self.key.set(next());
+        self.place.set(next());
+        self.site.set(next());
+        self.time.set(next());
         fill(&self.args, next);
         fill(&self.tail.0, next);
     }
@@ -287,6 +290,7 @@ impl<const N: usize> Default for Memory<N> {
     }
 }
 
+#[inline(never)]
 fn fill(words: &[Word], next: &mut impl FnMut() -> u32) {
     for word in words {
         word.set(next());

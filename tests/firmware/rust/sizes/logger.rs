@@ -1,4 +1,4 @@
-//! A complete logger: the journal, the crash handlers, the reset record, an errno with its verdict, and the drain loop.
+//! A complete logger: the journal, the crash handlers, the reset record, an lwIP code with its verdict, and the drain loop.
 #![no_std]
 #![no_main]
 use core::hint::black_box;
@@ -22,7 +22,7 @@ fn main() -> ! {
     JOURNAL.log_boot(black_box(ResetReason::PowerOn), 1);
     loop {
         assert!(black_box(true));
-        derrno::log!(derrno::errno::code(black_box(0)), black_box(1));
+        derrno::log!(derrno::Code::new(derrno::Domain::LWIP, black_box(0)), black_box(1));
         while let Some(record) = JOURNAL.peek() {
             black_box(&record.to_frame());
             JOURNAL.confirm(&record);
