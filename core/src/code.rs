@@ -1,14 +1,14 @@
-//! A code: the pair of domain and native number, and its context.
+//! An error code: a domain, a native number and a context.
 
 use crate::domain::Domain;
 
-/// A native code of a domain, and the context it was read in. Eight bytes.
+/// An error code in eight bytes: a domain, a native number, and the context in which it was received.
 ///
-/// The native number is the system's own; a domain of names gives each name a stable number from 1,
-/// and 0 is a name nobody knows. The context is 0 where it does not matter; what else it may be
-/// stands in the domain's module (an HTTP status for Fauna, [`crate::zookeeper::IN_MULTI`], ...).
+/// The native number is the one that the system uses. If a system has only names, derrno gives each a stable number
+/// from 1, and 0 stands for an unknown name. The context is 0 if there is none. Each domain's module documents its
+/// contexts, such as [`crate::zookeeper::IN_MULTI`].
 ///
-/// Any number of any domain makes a code, listed or not: the number is never lost.
+/// Any number makes a code, whether it is listed or not, so the number is never lost.
 ///
 /// ```
 /// use derrno::{Code, Domain, Effect};
@@ -30,13 +30,13 @@ pub struct Code {
 }
 
 impl Code {
-    /// The code `native` of `domain`, without context.
+    /// Creates a code without a context.
     #[must_use]
     pub const fn new(domain: Domain, native: i32) -> Code {
         Code { domain, context: 0, native }
     }
 
-    /// The same code, read in a context.
+    /// Returns the same code in another context.
     #[must_use]
     pub const fn in_context(self, context: u16) -> Code {
         Code { context, ..self }
@@ -76,7 +76,7 @@ pub const fn no_response() -> Code {
     Code::new(Domain::ERRNO, crate::errno::NO_RESPONSE)
 }
 
-/// Why a text is not a code.
+/// The reason why a text could not be parsed as a [`Code`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum ParseCodeError {

@@ -1,9 +1,8 @@
-//! Which number space a code belongs to: the number, name and system of a domain. Knows no table.
+//! The number, name and system of a domain. This module does not depend on the tables.
 
-/// A number space or name space of one system, or one of yours (0x8000 and up).
+/// A set of error codes that share a numbering. Each belongs to one system, or is custom (0x8000 and up).
 ///
-/// A number with names, because a record from another device may name a domain this build does not
-/// know; its number is kept.
+/// This is not an `enum`, because a record from another device may have a domain that this build does not know.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 #[repr(transparent)]
 pub struct Domain(u16);
@@ -19,14 +18,14 @@ macro_rules! identities {
         impl Domain {
             $($(#[$doc])* pub const $ident: Domain = Domain($number);)*
 
-            /// Every domain derrno knows, whatever features are on; by number.
+            /// Every built-in domain, sorted by number, whichever features are enabled.
             pub const ALL: &'static [Domain] = &[$(Domain::$ident),*];
 
-            /// The one with the highest number.
+            /// The built-in domain with the highest number.
             pub const LAST: Domain = Domain::ALL[Domain::ALL.len() - 1];
 
-            /// The domain's name, such as `"zookeeper"`; `""` for a number derrno does not know, and for one of yours:
-            /// its `Display` has that, once its table is registered.
+            /// Returns the name, such as `"zookeeper"`, or `""` for an unknown or custom domain. `Display` also prints
+            /// the name of a registered custom domain.
             #[must_use]
             pub const fn name(self) -> &'static str {
                 match self.0 {
@@ -44,7 +43,7 @@ macro_rules! identities {
                 }
             }
 
-            /// The domain of derrno's with this name.
+            /// Returns the built-in domain with this name.
             pub(crate) fn listed(name: &str) -> Option<Domain> {
                 match name {
                     $(stringify!($module) => Some(Domain::$ident),)*
@@ -52,8 +51,8 @@ macro_rules! identities {
                 }
             }
 
-            /// The system the domain belongs to, which is also its cargo feature, such as
-            /// `"dqlite"` for SQLite's codes; `""` for a number derrno does not know.
+            /// Returns the system that the domain belongs to, which is also its cargo feature: `"dqlite"` for SQLite's
+            /// codes, for example. Returns `""` for an unknown or custom domain.
             #[must_use]
             pub const fn system(self) -> &'static str {
                 match self.0 {
@@ -71,8 +70,8 @@ macro_rules! identities {
                 }
             }
 
-            /// Whether the domain's native codes are five characters, digits and capital letters, and its numbers
-            /// hold six bits of each: `sqlstate:40001` is number 16777220.
+            /// Whether the domain's native codes are five characters that are packed into a number: `sqlstate:40001` is
+            /// 16777220.
             #[must_use]
             pub const fn has_characters(self) -> bool {
                 match self.0 {
@@ -105,7 +104,7 @@ macro_rules! identities {
 
 domains! { identities }
 
-// Tables are found by number; one may be kept for a system that is still to come.
+// The list must be sorted. It may have gaps.
 const _: () = {
     let mut i = 1;
     while i < Domain::ALL.len() {
@@ -118,10 +117,10 @@ const _: () = {
 };
 
 impl Domain {
-    /// The first number that is yours.
+    /// The first domain number that is reserved for custom codes.
     pub const FIRST_CUSTOM: Domain = Domain(0x8000);
 
-    /// The domain with this number, known to this build or not.
+    /// Returns the domain with this number, whether this build knows it or not.
     #[must_use]
     pub const fn new(number: u16) -> Domain {
         Domain(number)

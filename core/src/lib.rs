@@ -1,8 +1,9 @@
 //! errno for distributed systems: every error code of NATS, ZooKeeper, dqlite, Kafka, PostgreSQL, gRPC, HTTP and more
 //! ([all of them](Domain)), and your own, in one allocation-free table.
 //!
-//! One question, one 32-bit answer: what happened ([`Kind`]), what should I do ([`Advice`]), could my write have been applied
-//! ([`Effect`]), how bad is it ([`Severity`]), which component reported it ([`Origin`]), what is gone ([`Lost`])?
+//! A lookup returns a 32-bit [`Verdict`]. It says what happened ([`Kind`]), what to do ([`Advice`]), whether a write
+//! may have been applied ([`Effect`]), how severe the error is ([`Severity`]), which component reported it
+//! ([`Origin`]), and what must be replaced before the next attempt ([`Lost`]).
 //!
 //! ```
 //! use derrno::{Advice, Effect, Kind, Lost, Situation, zookeeper};
@@ -10,36 +11,42 @@
 //! let lost = zookeeper::classify(zookeeper::CONNECTIONLOSS); // -4
 //! assert_eq!(lost.kind(), Kind::CONNECTION_LOST);
 //! assert_eq!(lost.advice(), Advice::RECONNECT);
-//! assert_eq!(lost.effect(), Effect::MAYBE_APPLIED); // the write may have happened: look first
-//! assert_eq!(lost.lost(), Lost::LINK); // the session lives on: keep the handle
+//! assert_eq!(lost.effect(), Effect::MAYBE_APPLIED); // verify the write before retrying it
+//! assert_eq!(lost.lost(), Lost::LINK); // the session is still alive, so keep the handle
 //! assert!(!lost.may_retry(Situation::PLAIN));
 //! ```
 //!
-//! | you have | you ask |
+//! | if you have | use |
 //! | --- | --- |
-//! | a line of a log | the crate `derrno-text` |
-//! | a number of one system | [`zookeeper::classify`], [`sqlite::classify`], ... |
-//! | a code to name | [`zookeeper::NONODE`], [`sqlite::BUSY`], ...: a constant for each, with its sentence |
+//! | a log line | the crate `derrno-text` |
+//! | a number from one system | [`zookeeper::classify`], [`sqlite::classify`], ... |
+//! | a code to name | [`zookeeper::NONODE`], [`sqlite::BUSY`], ...: each code has a constant |
 //! | a domain and a number | [`classify`] |
 //! | a number in a context (HTTP status, acks level, inside a multi) | [`Code::in_context`], then [`Code::verdict`] |
 //! | an errno value | [`errno::code`], or [`errno::Platform::code`] if it comes from another platform |
-//! | the five characters of PostgreSQL, and what it says beside them | [`sqlstate::failure`] |
-//! | a status of gRPC, and you know that nothing was sent | [`grpc::NOT_SENT`], a context |
-//! | a status of HTTP, and you know that no proxy wrote it or repeated | [`http::FROM_ORIGIN`], a context |
-//! | a frame of HTTP/2 or QUIC, and the stream of a request | [`wire::http2`], [`wire::quic`] |
-//! | a number of mbedTLS, which may be two codes | [`mbedtls::classify`], [`mbedtls::parts`] |
+//! | a PostgreSQL error | [`sqlstate::failure`] |
+//! | a gRPC status for a request that was never sent | [`grpc::NOT_SENT`], a context |
+//! | an HTTP status that passed through no proxy | [`http::FROM_ORIGIN`], a context |
+//! | an HTTP/2 or QUIC frame | [`wire::http2`], [`wire::quic`] |
+//! | an mbedTLS number, which may combine two codes | [`mbedtls::classify`], [`mbedtls::parts`] |
 //! | a name | [`Domain::by_code_name`], or parse a [`Code`] |
 //! | an error of async-nats, sqlx, reqwest or another client | `derrno_clients::code_of`, of the crate `derrno-clients` |
 //! | a row | [`Code::row`]: name, message, aliases, parent, the class a client raises |
 //! | an error enum of your own | `#[derive(ToCode)]` (feature `derive`) |
 //!
-//! Every function takes every input: an unknown code keeps its number and gets its domain's
-//! fallback with the [unlisted](Verdict::is_unlisted) mark. Nothing allocates, locks or panics.
+//! Every lookup accepts any input: an unknown code keeps its number and gets its domain's fallback, marked as
+//! [unlisted](Verdict::is_unlisted). No lookup allocates, locks or panics.
+//!
+//! # What a program links
+//!
+//! A function of one domain's module, such as [`zookeeper::classify`], links only that domain. A method of [`Code`] links
+//! one column of every enabled system: [`Code::verdict`] links no names, and [`Code::name`] and `Display` link no
+//! messages. [`Code::row`] and [`Table`] link everything.
 //!
 //! # Cargo features
 //!
-//! One per system, such as `zookeeper`, all on by default: [`Domain::system`] names them. A program links the tables it
-//! names and nothing else. On 64 bits [`classify`] of any domain is fastest with `all`.
+//! Each system has a feature, such as `zookeeper`; see [`Domain::system`]. All are on by default, so firmware should turn
+//! the default features off and name its systems. On 64-bit targets, [`classify`] is fastest with `all`.
 //!
 //! For [logging on a device](mod@log), all off by default: `logger` provides the journal and its macros, `sequential-storage` keeps
 //! records in flash, `heapless` returns frames as vectors, and `defmt` formats codes and verdicts for defmt.
@@ -176,7 +183,7 @@ pub use table::{Row, Table};
 pub use verdict::Verdict;
 pub use vocabulary::{Advice, Effect, Lost, Origin, Severity, Situation};
 
-/// A module for each domain of the list in `domain.rs`, by name: one called as another module is refused.
+/// Re-exports the module of each domain by name, so that a clash with another module is an error.
 macro_rules! modules {
     ($($(#[$doc:meta])* $number:literal $ident:ident $module:ident $feature:literal $space:ident;)*) => {
         $(#[cfg(feature = $feature)] pub use generated::$module;)*

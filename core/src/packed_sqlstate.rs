@@ -1,9 +1,9 @@
-//! Codes of five characters, digits and capital letters, packed into a number as PostgreSQL packs them: six bits
-//! each, the distance from '0', the first character lowest.
+//! Packs the five characters of a SQLSTATE into a number, as PostgreSQL does. Each character takes six bits and is
+//! stored as its distance from `0`. The first character is in the lowest bits.
 //!
-//! Worked example: 40001 is 4 + (0 << 6) + (0 << 12) + (0 << 18) + (1 << 24), which is 16777220.
+//! For example, `40001` is 4 + (1 << 24), or 16777220.
 
-/// The number of five characters; `None` for any other text.
+/// Returns the number of a SQLSTATE, or `None` if `text` is not five digits or capital letters.
 #[must_use]
 pub const fn pack(text: &[u8]) -> Option<i32> {
     let &[a, b, c, d, e] = text else { return None };
@@ -18,7 +18,7 @@ pub const fn pack(text: &[u8]) -> Option<i32> {
     Some(packed)
 }
 
-/// The five characters of a number; `None` for a number that has none.
+/// Returns the SQLSTATE that a number encodes, or `None` if it encodes none.
 #[must_use]
 pub const fn unpack(native: i32) -> Option<[u8; 5]> {
     let (mut text, mut i) = ([0; 5], 0);

@@ -6,8 +6,8 @@ use crate::table::Table;
 macro_rules! tables {
     ($($(#[$doc:meta])* $number:literal $ident:ident $module:ident $feature:literal $space:ident;)*) => {
         impl Domain {
-            /// The table of the domain; `None` for a number derrno does not know, or whose cargo
-            /// feature is off. Links the names and messages of every domain.
+            /// Returns the table of a built-in domain, or `None` if the domain is unknown or its cargo feature is off.
+            /// This links every column of every enabled domain.
             #[must_use]
             pub const fn table(self) -> Option<&'static Table> {
                 match self.number() {

@@ -1,7 +1,7 @@
-//! The verdict of a native number of a domain that is given by its number.
+//! Classifies a code whose domain is known only at run time.
 //!
-//! On a machine of 64 bits, where the feature `all` is on, one table holds the codes of all domains, so that no branch, and no
-//! wait, depends on which domain it is, or on the number:
+//! On 64-bit targets with the feature `all`, one table holds the codes of all domains, so that no branch depends on the
+//! domain or on the number:
 //!
 //! ```text
 //! region = domains[domain]
@@ -9,28 +9,27 @@
 //! answer = region.unlisted xor (the word in the slot, if its number is the native one; otherwise 0)
 //! ```
 //!
-//! Each code of a domain has a slot in the region of its domain. The word there is its verdict xor that of the numbers without a
-//! slot. A factor near 2^32 keeps neighbours together, so that the codes of a domain lie in few lines of the cache. Regions may
-//! overlap: no number of a domain finds a code of another there.
+//! Each code has a slot in the region of its domain. The slot holds the code's verdict XOR the domain's verdict for
+//! unlisted numbers. A factor near 2^32 keeps adjacent numbers in the same cache line. Regions may overlap, and the
+//! generator ensures that no number finds the code of another domain.
 //!
-//! Worked example: the region of ZooKeeper has the factor 2^32 and the mask 127, so that -4 has its slot 124. There are -4 and
-//! 0x8032cc1a, which xor `unlisted`, 0x8000a801, is the verdict 0x0032641b. 4711 comes to slot 103, finds another number there,
-//! and the answer is 0x8000a801: unknown, unlisted.
+//! For example, ZooKeeper's region has the factor 2^32 and the mask 127, so -4 maps to slot 124. That slot holds -4 and
+//! 0x8032cc1a, and XOR with `unlisted` (0x8000a801) gives the verdict 0x0032641b. 4711 maps to slot 103, which holds
+//! another number, so its verdict is `unlisted`.
 //!
-//! Where numbers without a slot have several verdicts, by a primary code (SQLite, SQLSTATE, mbedTLS), `unlisted` is `ASK`: the
-//! lookup of the domain is asked, by a branch that a processor foresees, since it is rare. So it is where a domain has so many
-//! scattered codes that a few are left without a slot.
+//! If unlisted numbers fall back to a primary code (SQLite, SQLSTATE, mbedTLS), `unlisted` is `ASK`, and a rarely taken
+//! branch calls the domain's own lookup. The same applies if a domain has so many scattered codes that a few have no
+//! slot.
 //!
-//! On a smaller machine flash is dear, and with some systems alone there are few domains: there each domain is asked by
-//! its own lookup.
+//! Other builds call each domain's own lookup, which takes less flash.
 
 use crate::domain::{Domain, domains};
 use crate::verdict::Verdict;
 
-/// The verdict of a native number of a domain: O(1), total.
+/// Returns the verdict of a native number, in constant time.
 ///
-/// An unlisted number gets the domain's fallback, an unknown domain (or one whose cargo
-/// feature is off, or one of your own) [`Kind::UNKNOWN`](crate::Kind::UNKNOWN); both carry the unlisted mark.
+/// An unlisted number gets its domain's fallback. A domain that is unknown, custom or disabled gives
+/// [`Kind::UNKNOWN`](crate::Kind::UNKNOWN). Both results are marked [unlisted](Verdict::is_unlisted).
 ///
 /// ```
 /// use derrno::{Domain, Kind, classify};
@@ -52,7 +51,7 @@ pub(super) use hashed::row;
 
 macro_rules! lookups {
     ($($(#[$doc:meta])* $number:literal $ident:ident $module:ident $feature:literal $space:ident;)*) => {
-        /// Asks the lookup of the domain.
+        /// Calls the domain's own lookup.
         #[cfg(any(test, not(all(target_pointer_width = "64", feature = "all"))))]
         const fn by_domain(domain: Domain, native: i32) -> Verdict {
             match domain.number() {
@@ -74,7 +73,7 @@ mod hashed {
     use crate::generated::all::{CODES, DOMAINS, ROWS, ask};
     use crate::table::generated::{ASK, NONE, Region};
 
-    /// The codes, and empty slots up to a power of two: a mask is less than a look whether a slot is there.
+    /// The codes, padded to a power of two because a mask is cheaper than a bounds check.
     static SLOTS: [(i32, u32); CODES.len().next_power_of_two()] = {
         let mut slots = [(0, 0); CODES.len().next_power_of_two()];
         let mut i = 0;
@@ -93,7 +92,7 @@ mod hashed {
         }
         let region = &DOMAINS[number];
         let (listed, word) = SLOTS[region.slot(native) & (SLOTS.len() - 1)];
-        // All bits when they are the same. A condition would become a branch.
+        // All ones if the numbers are equal. A comparison would compile to a branch.
         let same = (((native ^ listed) as u32 as u64).wrapping_sub(1) >> 32) as u32;
         let verdict = region.unlisted ^ (word & same);
         if verdict == ASK { ask(number, native) } else { Verdict::from_bits(verdict) }
@@ -116,7 +115,7 @@ mod hashed {
 mod tests {
     use super::*;
 
-    /// The hash table and the lookups of the domains were made apart: each checks the other.
+    /// The combined table and the per-domain lookups are generated separately, so each checks the other.
     #[test]
     fn both_ways_answer_alike() {
         for number in 0..=u16::MAX {

@@ -1,12 +1,12 @@
-//! From what a client gives to the code.
+//! Converts the results of dqlite to codes.
 
 use super::*;
 
-/// The code whose row answers for `native` read in `context`.
+/// Returns the code whose row describes `native` in `context`.
 ///
-/// Without context, or with a row of that very context, it is dqlite's own. Otherwise a text of raft's is
-/// raft's, a number from 1001 up is dqlite's own where it has a row, and any other number SQLite's: FAILURE
-/// 5 answers as `sqlite:5`. A number that SQLite calls a success stays dqlite's, unlisted.
+/// The code is unchanged if it has no context, or if dqlite has a row for exactly that context. Otherwise a raft text
+/// gives a raft code, a number above 1000 gives dqlite's row if there is one, and any other number is SQLite's: FAILURE
+/// 5 resolves to `sqlite:5`. A number that means success in SQLite remains an unlisted dqlite code.
 ///
 /// ```
 /// use derrno::dqlite::{OTHER_TEXT, RAFT, WIRE, resolve};
@@ -19,28 +19,27 @@ use super::*;
 /// ```
 #[must_use]
 pub fn resolve(native: i32, context: u16) -> Code {
-    let own = Code::new(DOMAIN, native).in_context(context);
+    let code = Code::new(DOMAIN, native).in_context(context);
     let has = |context| VARIANTS.find(native, context).is_some();
     if context == 0 || has(context) {
-        own
+        code
     } else if context > RAFT {
         Code::new(Domain::RAFT, (context - RAFT).into())
     } else if has(WIRE) && (context != OTHER_TEXT || crate::sqlite::classify(native).is_ok()) {
-        own.in_context(WIRE)
+        code.in_context(WIRE)
     } else if native > 1000 && !classify(native).is_unlisted() {
-        own.in_context(0)
+        code.in_context(0)
     } else if crate::sqlite::classify(native).is_ok() {
-        own // a number of success in a FAILURE is no success
+        code // a FAILURE is never a success, whatever its number
     } else {
         Code::new(Domain::SQLITE, native)
     }
 }
 
-/// The code of what a `dqlite_node_*` call returned.
+/// Returns the code for the result of a `dqlite_node_*` call. For a FAILURE response, use [`failure`].
 ///
-/// 1, 2 and 3 are dqlite's. Up to 1.11.1 a code of raft's could slip through `dqlite_node_create` and
-/// `dqlite_node_start`; from 4 to 24 it is raft's unless dqlite has a row for it. For a FAILURE on the wire
-/// see [`failure`].
+/// 1, 2 and 3 are dqlite's codes. Up to dqlite 1.11.1, `dqlite_node_create` and `dqlite_node_start` could also return
+/// raft's, so a number from 4 to 24 is a raft code unless dqlite has a row for it.
 ///
 /// ```
 /// use derrno::dqlite::code;
@@ -51,15 +50,15 @@ pub fn resolve(native: i32, context: u16) -> Code {
 /// ```
 #[must_use]
 pub fn code(rc: i32) -> Code {
-    let own = Code::new(DOMAIN, rc);
-    if classify(rc).is_unlisted() && (4..=24).contains(&rc) { Code::new(Domain::RAFT, rc) } else { own }
+    let code = Code::new(DOMAIN, rc);
+    if classify(rc).is_unlisted() && (4..=24).contains(&rc) { Code::new(Domain::RAFT, rc) } else { code }
 }
 
-/// The code of a FAILURE: its number and its text, which decide together.
+/// Returns the code for the number and the text of a FAILURE response.
 ///
-/// A text that dqlite itself writes is the variant of that text; a text of raft's, under the number 1, has the
-/// context `RAFT + n`; any other text is SQLite's. `context` is that of a number without a text: [`WIRE`], or
-/// [`LEGACY`] for a server older than 1.6.
+/// One of dqlite's own texts selects its variant. A raft text with the number 1 gets the context `RAFT + n`. Any other
+/// text is SQLite's. `context` applies if the text does not decide: pass [`WIRE`], or [`LEGACY`] for a server older
+/// than 1.6.
 ///
 /// ```
 /// use derrno::{Effect, dqlite};
@@ -72,17 +71,17 @@ pub fn code(rc: i32) -> Code {
 /// ```
 #[must_use]
 pub fn failure(native: i32, text: &[u8], context: u16) -> Code {
-    let own = Code::new(DOMAIN, native);
+    let code = Code::new(DOMAIN, native);
     if let Some(row) = TEXT_RULES.find(Some(native), text) {
-        return own.in_context(row.context);
+        return code.in_context(row.context);
     }
     let raft = if native == 1 { crate::raft::TEXT_RULES.find(None, text) } else { None };
     if let Some(row) = raft {
-        return own.in_context(RAFT.saturating_add(row.native as u16));
+        return code.in_context(RAFT.saturating_add(row.native as u16));
     }
     // The number's row on the wire expects one particular text, and this is another.
     let is_other = !text.is_empty() && TEXT_ROWS.iter().any(|row| (row.native, row.context) == (native, WIRE));
-    own.in_context(if is_other { OTHER_TEXT } else { context })
+    code.in_context(if is_other { OTHER_TEXT } else { context })
 }
 
 /// Returns the code for the result of dqlite's C client (`src/client/protocol.h`).

@@ -35,9 +35,9 @@ pub fn code(number: i32) -> Code {
 pub struct Platform {
     number: u8,
     name: &'static str,
-    /// A number below this that is not in the list is that of the row.
+    /// Below this limit, a number that is not in `numbers` is the same as the table's.
     unchanged_below: i32,
-    /// The platform's number and that of the row, by the platform's number.
+    /// Pairs of the platform's number and the table's, sorted by the first.
     numbers: &'static [(u16, u16)],
 }
 
@@ -284,11 +284,11 @@ platforms! {
 }
 
 impl Platform {
-    /// No platform whose numbers derrno knows: nothing has a code.
+    /// A platform whose numbers derrno does not know.
     const UNKNOWN: Platform = Platform { number: 0, name: "", unchanged_below: 0, numbers: &[] };
 
-    /// The platform this is compiled for, by its operating system and processor. A board without a system has the
-    /// numbers of newlib and picolibc; a system that is not in the list has none.
+    /// The platform that this crate is compiled for. Bare-metal targets use the numbers of newlib and picolibc. On an
+    /// unknown operating system, no number has a code.
     pub const HERE: Platform = if cfg!(any(target_os = "linux", target_os = "android", target_os = "emscripten")) {
         if cfg!(any(target_arch = "mips", target_arch = "mips64", target_arch = "mips32r6", target_arch = "mips64r6")) {
             Platform::MIPS
@@ -337,8 +337,7 @@ impl Platform {
         self.name
     }
 
-    /// The code that the platform has under this number; `None` for a number without a symbol there, which is no
-    /// row's: the caller keeps it.
+    /// Returns the code that has this number on the platform, or `None` if the platform does not define the number.
     #[must_use]
     pub fn code(&self, number: i32) -> Option<Code> {
         let of_row = |native| Some(Code::new(Domain::ERRNO, native));
@@ -364,8 +363,8 @@ impl Platform {
         }
     }
 
-    /// The platform's number of a code, the lowest of several; `None` for a code of another domain or without a
-    /// number there.
+    /// Returns the platform's number for a code, or the lowest if there are several. Returns `None` if the platform has
+    /// no such error or the code is from another domain.
     #[must_use]
     pub fn number(&self, code: Code) -> Option<i32> {
         if code.domain() != Domain::ERRNO || super::classify(code.native()).is_unlisted() {

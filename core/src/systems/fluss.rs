@@ -1,12 +1,11 @@
-//! From what a client gives to the code.
+//! Converts the results of a Fluss client to codes.
 
 use super::*;
 
-/// The one code that decides, of what pyfluss (`FlussError`) or libfluss (`Result`) gives: its number and its
-/// text.
+/// Returns the code for the number and the text of an error from pyfluss (`FlussError`) or libfluss (`Result`).
 ///
-/// A number of the server is itself, and 0 is success. -2 is every failure of the client, and only its text
-/// tells which; a text nobody knows leaves `fluss:-2`.
+/// A server's number is kept, and 0 means success. The client reports all its own failures as -2, so the text selects
+/// the variant; an unknown text gives `fluss:-2`.
 ///
 /// ```
 /// use derrno::{Kind, fluss};

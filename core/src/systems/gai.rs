@@ -1,9 +1,9 @@
-//! From what a client gives to the code.
+//! Converts the results of `getaddrinfo` to codes.
 
 use super::*;
 use crate::errno::Platform;
 
-/// The numbers of BSD, macOS, Android and RTEMS, then those of lwIP and ESP-IDF; which share none.
+/// The numbers of BSD, macOS, Android and RTEMS, followed by those of lwIP and ESP-IDF. The two sets do not overlap.
 #[rustfmt::skip]
 const POSITIVE: &[(i32, i32)] = &[
     (1, EAI_ADDRFAMILY), (2, EAI_AGAIN), (3, EAI_BADFLAGS), (4, EAI_FAIL), (5, EAI_FAMILY), (6, EAI_MEMORY),
@@ -12,17 +12,16 @@ const POSITIVE: &[(i32, i32)] = &[
     (200, EAI_NONAME), (201, EAI_SERVICE), (202, EAI_FAIL), (203, EAI_MEMORY), (204, EAI_FAMILY),
 ];
 
-/// The numbers of Windows, where they are codes of Winsock.
+/// The numbers of Windows, which are Winsock codes.
 #[rustfmt::skip]
 const WINDOWS: &[(i32, i32)] = &[
     (8, EAI_MEMORY), (10022, EAI_BADFLAGS), (10044, EAI_SOCKTYPE), (10047, EAI_FAMILY), (10109, EAI_SERVICE),
     (11001, EAI_NONAME), (11002, EAI_AGAIN), (11003, EAI_FAIL), (11004, EAI_NODATA),
 ];
 
-/// The code of what `getaddrinfo` returned on a platform; `None` for a number without a meaning there, which is no
-/// row's.
+/// Returns the code for the result of `getaddrinfo` on a platform, or `None` if the number has no meaning there.
 ///
-/// Below 0 all platforms agree; above, Windows differs from the others.
+/// All platforms agree on negative numbers. Windows has its own positive ones.
 ///
 /// ```
 /// use derrno::{errno::Platform, gai};

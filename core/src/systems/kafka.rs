@@ -1,14 +1,13 @@
-//! From what a client gives to the code.
+//! Converts the results of librdkafka to codes.
 
 use super::*;
 use crate::Effect;
 
-/// The code that decides, of what librdkafka says of a message: its `err`, and `rd_kafka_message_status`.
+/// Returns the code for a message's `err` and its `rd_kafka_message_status`.
 ///
-/// Status 1, possibly persisted, makes every code one in doubt, since an earlier try may be stored. Status 0 makes -195
-/// not applied. It does not do so for -192, which can follow an attempt that was stored. librdkafka gives status 2 to
-/// success alone; with an error it counts as 1. A code that does not end messages, with a doubt, is kept in no domain:
-/// unknown, maybe applied.
+/// Status 1 (possibly persisted) puts every error in doubt, because an earlier attempt may have been stored. Status 2
+/// with an error counts as 1. Status 0 makes -195 not applied, but not -192, which can follow a stored attempt. An
+/// error in doubt that has no row for that case keeps its number in domain 0, which is unknown and maybe applied.
 ///
 /// ```
 /// use derrno::Effect;

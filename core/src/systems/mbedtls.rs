@@ -1,7 +1,7 @@
-//! From what a client gives to the code.
+//! Helpers for mbedTLS error codes.
 
-/// The two codes in a number: the high one, then the low one, 0 where there is none. A number without its sign, as a log
-/// may have it, is taken for the same.
+/// Splits a number into its high-level and low-level codes. A missing part is 0. A positive number is negated first,
+/// because logs often omit the sign.
 ///
 /// ```
 /// use derrno::mbedtls::{ERR_ASN1_UNEXPECTED_TAG, ERR_X509_INVALID_EXTENSIONS, parts};

@@ -1,10 +1,10 @@
-//! From what a server says to the code.
+//! Converts the results of a MySQL client to codes.
 
 use super::*;
 
-/// The one code that decides, of what a server or its client library says: the number, the SQLSTATE and the text, each of the
-/// last two empty where it is not known. The text selects a context where a number has several meanings; the SQLSTATE says
-/// what became of a number without a row.
+/// Returns the code for an error number, its SQLSTATE and its text. The last two may be empty.
+///
+/// The text selects the variant of a number that has several meanings. The SQLSTATE classifies an unlisted number.
 ///
 /// ```
 /// use derrno::{Advice, mysql::failure};

@@ -1,13 +1,12 @@
-//! From what a client gives to the code.
+//! Converts the results of nats.c to codes.
 
 use super::*;
 
-/// The one code that decides, of what a call of nats.c gives: its `natsStatus` and its `jsErrCode` (0 for none).
+/// Returns the code for the `natsStatus` and the `jsErrCode` (0 if there is none) of a nats.c call.
 ///
-/// The `jsErrCode` decides when the status only says that there is one: NATS_ERR and NATS_NOT_FOUND. Any
-/// other status tells more than the number beside it, which nats.c sets by itself (10076 whenever nobody
-/// answers) or leaves from a step before. For the reason in the text of
-/// `nats_GetLastError`, see [`Table::by_text`](crate::Table::by_text).
+/// The `jsErrCode` is used only with `NATS_ERR` and `NATS_NOT_FOUND`. With any other status, nats.c has set it by
+/// itself (10076 whenever there is no responder) or left it over from an earlier step. To use the text of
+/// `nats_GetLastError` too, see [`Domain::by_text`].
 ///
 /// ```
 /// use derrno::nats;

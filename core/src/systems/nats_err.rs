@@ -1,8 +1,8 @@
-//! From an `-ERR` line to the number of its text.
+//! Converts an `-ERR` line to a code.
 
 use super::*;
 
-/// The number of an `-ERR` line of the server, or of the text alone; 0 for a text that nobody knows.
+/// Returns the number of a server's `-ERR` line, or of its text alone. An unknown text gives 0.
 ///
 /// ```
 /// use derrno::{Advice, nats_err};
@@ -17,8 +17,8 @@ pub fn number(line: &[u8]) -> i32 {
     DOMAIN.by_pattern(None, text).map_or(0, Code::native)
 }
 
-/// What an `-ERR` line says, without its quotes; `None` for any other line. Cut at the last quote, since a subject in it may
-/// hold one.
+/// Returns the text of an `-ERR` line without its quotes, or `None` for any other line. The text ends at the last
+/// quote, because a subject in it may contain one.
 pub(crate) fn text(line: &[u8]) -> Option<&[u8]> {
     let (operation, rest) = line.trim_ascii().split_at_checked(4)?;
     if !operation.eq_ignore_ascii_case(b"-ERR") {

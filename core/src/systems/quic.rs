@@ -1,8 +1,8 @@
-//! From what a client gives to the code.
+//! Helpers for QUIC error codes.
 
 use super::*;
 
-/// The alert of TLS in a number from 0x100 to 0x1ff; `None` for any other.
+/// Returns the TLS alert in a code from 0x100 to 0x1ff, or `None` for any other code.
 ///
 /// ```
 /// let alert = derrno::quic::alert(0x178).unwrap();

@@ -1,9 +1,9 @@
-//! From what a client gives to the code.
+//! Converts the results of a PostgreSQL client to codes.
 
 use super::*;
 use crate::packed_sqlstate;
 
-/// The code of five characters, listed or not; `None` for what is not five digits or capital letters.
+/// Returns the code for a SQLSTATE, listed or not, or `None` if the text is not five digits or capital letters.
 ///
 /// ```
 /// use derrno::{Advice, sqlstate};
@@ -17,11 +17,11 @@ pub fn code(characters: impl AsRef<[u8]>) -> Option<Code> {
     packed_sqlstate::pack(characters.as_ref()).map(|native| Code::new(Domain::SQLSTATE, native))
 }
 
-/// The one code that decides, of what the server says: the five characters, the severity in English (field `V`, empty
-/// where it is not known), and the text, with the context that these select where it makes a difference.
+/// Returns the code for a server's error: its SQLSTATE, its English severity (field `V`, or empty), and its text. The
+/// severity and the text select a variant if there is one.
 ///
-/// Characters that are none are `sqlstate:-1`. A function may raise an error with a code of success, `02000` say: that is
-/// P0001, whose meaning is the application's.
+/// An invalid SQLSTATE gives `sqlstate:-1`. An error that a function raised with a success code, such as `02000`, gives
+/// P0001, whose meaning is up to the application.
 ///
 /// ```
 /// use derrno::sqlstate::failure;

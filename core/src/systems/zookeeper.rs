@@ -1,13 +1,13 @@
-//! From what a client gives to the code.
+//! Converts the results of libzookeeper to codes.
 
 use super::*;
 
-/// The code that decides, of what a call or a completion of libzookeeper gave and of the state of its handle.
+/// Returns the code for the result of a libzookeeper call or completion, given the state of its handle.
 ///
-/// A negative `rc` is a code of ZooKeeper and 0 its OK. A positive one is an errno: `zookeeper_init` and
-/// `zoo_set_servers` fail so before anything is sent, and it is returned as a code of the domain errno (17).
-/// `state` is what `zoo_state` returns; 0 where it is not known. A dead handle decides: when the link is lost
-/// and the session has expired since, the session is what is lost.
+/// A negative `rc` is a ZooKeeper code, and 0 is success. A positive one is an errno, which `zookeeper_init` and
+/// `zoo_set_servers` report before they send anything. `state` is the result of `zoo_state`, or 0 if it is unknown. A
+/// dead handle takes precedence: if the connection was lost and the session has since expired, the code reports the
+/// session.
 ///
 /// ```
 /// use derrno::zookeeper::code;
@@ -25,11 +25,11 @@ pub const fn code(rc: i32, state: i32) -> Code {
     }
 }
 
-/// The code that a *state* of a handle of libzookeeper stands for: what `zoo_state` returns, and what a
-/// watcher gets with a session event.
+/// Returns the code for the state of a handle, as reported by `zoo_state` or by a session event.
 ///
-/// -112 is the expired session, -113 the failed authentication (code -115). Connected, also to a read-only
-/// server, is OK; connecting and not connected are -4. A number that is no state is kept and unlisted.
+/// The state -112 is an expired session, and -113 is failed authentication (code -115). A connected handle is OK, even
+/// if the server is read-only. A handle that is not connected gives -4. An unknown state keeps its number and is
+/// unlisted.
 ///
 /// ```
 /// use derrno::zookeeper::state;
@@ -46,7 +46,7 @@ pub const fn state(state: i32) -> Code {
         AUTH_FAILED => -115,
         3 | 5 => 0,                 // connected, connected to a read-only server
         0 | 1 | 2 | 7 | 999 => -4,  // closed, connecting, associating, TLS, not connected
-        // No state, and a code's number would answer as the code: it is kept in no domain.
+        // This is not a state. Domain 0 keeps the number from being read as a ZooKeeper code.
         i32::MIN..=-1 => return Code::new(Domain::new(0), state),
         _ => state,
     };

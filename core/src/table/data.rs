@@ -1,4 +1,4 @@
-//! What a table consists of.
+//! The data structures of a table.
 
 use super::index::{NONE, RowIndex};
 use super::names::NameIndex;
@@ -15,7 +15,7 @@ use crate::verdict::Verdict;
 /// [`Domain`] link only the columns that they read.
 pub struct Table(pub(super) Data);
 
-/// One row of a table: what is known of one code.
+/// A row of a table, which describes one code.
 #[derive(Clone, Copy)]
 pub struct Row {
     pub(super) table: &'static Table,
@@ -55,7 +55,7 @@ pub struct Data {
     pub source: &'static str,
     /// The lookup structures, or `None` for a custom table.
     pub indexes: Option<Indexes>,
-    /// What is known of each row beside its strings.
+    /// The numeric columns of each row.
     pub meta: &'static [Meta],
     /// The hierarchy of the rows that are classes.
     pub nodes: &'static [Node],
@@ -97,7 +97,7 @@ impl Table {
         self.0.declared.get(id as usize).map(|row| &row.meta)
     }
 
-    /// What is kept of a row beside its strings.
+    /// The numeric columns of a row.
     #[inline]
     pub(super) fn meta(&self, id: u16) -> Option<&'static Meta> {
         match self.0.meta.get(id as usize) {
@@ -107,7 +107,7 @@ impl Table {
     }
 }
 
-/// What is kept of a row beside its strings.
+/// The numeric columns of a row.
 #[derive(Clone, Copy)]
 pub struct Meta {
     pub(crate) native: i32,
@@ -125,10 +125,10 @@ pub const CLOSES: u8 = 1;
 pub const RETIRED: u8 = 2;
 
 impl Meta {
-    /// Of no row.
+    /// A placeholder.
     pub(super) const EMPTY: Meta = Meta::new(0, 0, 0, 0, NONE, 0, 0);
 
-    /// A row as the generator writes it. `raised_as` is a row of the table of classes, or [`NONE`].
+    /// Creates a row. The generated source calls this. `raised_as` is a row in the table of classes, or [`NONE`].
     #[must_use]
     pub const fn new(
         native: i32,

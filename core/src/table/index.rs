@@ -1,15 +1,14 @@
-//! From a native number to its verdict and its row.
+//! Maps a native number to its verdict and its row.
 //!
-//! One shape serves every domain:
+//! Every domain uses the same two structures:
 //!
-//! - a *dense range* of numbers with a verdict for each (or for each block of 2, 4 or 8), and one verdict for all
-//!   numbers outside: subtract, clamp, load;
-//! - *sparse entries*: numbers outside the range, or that differ from their block, in a hash table: multiply, shift,
-//!   load, compare. At the same time as the load from the range, not after it.
+//! - A *dense range* has a verdict for each number, or for each block of 2, 4 or 8 numbers, followed by one verdict for
+//!   all numbers outside it. A lookup subtracts, clamps and loads.
+//! - A hash table of *sparse entries* holds the numbers that are outside the range or differ from their block. It is
+//!   read in parallel with the range, and overrides it.
 //!
-//! Worked example: codes 0, 2 and 900000. The dense range is 0 to 2, its verdicts are `[of 0, unknown, of 2]`, and
-//! `unknown` is that of all others. Number 1 loads verdict 1; number 7 is clamped to 3 and loads the last. 900000 loads
-//! the last as well, and finds its own entry in the hash table, which wins.
+//! For example, the codes 0, 2 and 900000 give the dense range 0 to 2, with the verdicts `[of 0, unknown, of 2,
+//! unknown]`. The number 7 is clamped to index 3. So is 900000, but its sparse entry overrides the result.
 //!
 //! | domain | dense range | sparse entries |
 //! | --- | --- | --- |
@@ -21,8 +20,8 @@
 //! | JetStream, Kafka | one number | all codes, by a perfect hash |
 //! | SQLSTATE | one number | the same; a number without a row is looked up again by its class |
 //!
-//! Nothing here branches on a number, so an unlisted one costs what a listed one costs; but for SQLSTATE, whose
-//! unlisted numbers are looked up twice.
+//! No branch depends on the number, so an unlisted number costs the same as a listed one. The exception is SQLSTATE,
+//! whose unlisted numbers are looked up twice.
 
 use super::hash::Perfect;
 use super::variants::Variants;
@@ -32,7 +31,7 @@ use crate::verdict::Verdict;
 /// No row.
 pub const NONE: u16 = u16::MAX;
 
-/// The verdict of a number without a row where the domain says nothing else.
+/// The default verdict of an unlisted number.
 pub(crate) const UNKNOWN: Verdict = Verdict::of(Kind::UNKNOWN).unlisted();
 
 /// How the numbers of a domain are looked up.
@@ -49,7 +48,7 @@ pub struct Index {
     /// The bits of a number that are its primary code; -1 where there is none. Where the dense range is not that of the
     /// primary codes, a number without a row is looked up again by its primary code.
     pub primary: i32,
-    /// The sparse entries by hash, each `number << 33 | verdict`, see `choose`; all ones in an empty slot.
+    /// The sparse entries, each `number << 33 | verdict`; see `choose`. An empty slot is all ones.
     pub sparse: &'static [u64],
     /// How the slot of a sparse entry is found.
     pub hash: Hash,
@@ -60,14 +59,15 @@ pub struct Index {
 pub enum Hash {
     /// There are none.
     None,
-    /// The upper bits of a 32-bit product: what a number is multiplied by, and how far that is shifted.
+    /// The upper bits of a 32-bit product, given by a multiplier and a shift.
     Multiply(u32, u8),
     /// By a perfect hash, where one multiplication is not enough.
     Perfect(Perfect),
 }
 
 impl Index {
-    /// The verdict of a number. The compiler knows the index, so a lookup has only the parts that it needs.
+    /// Returns the verdict of a number. The index is a constant, so the compiler removes the steps that it does not
+    /// need.
     #[inline(always)]
     #[must_use]
     pub const fn classify(&self, native: i32) -> Verdict {
@@ -94,7 +94,7 @@ impl Index {
         }
     }
 
-    /// What the dense range says. It is unlisted when it is that of the primary code, and the number is another.
+    /// The verdict in the dense range. It is marked unlisted if it belongs to the number's primary code.
     #[inline(always)]
     const fn in_dense(&self, native: i32) -> u32 {
         let place = self.place(native);
@@ -102,7 +102,7 @@ impl Index {
         verdict | ((native & self.mask != native) as u32) << 31
     }
 
-    /// Where in the dense range a number is; the last place for one outside.
+    /// The index of a number in the dense range, or the last index if it is outside.
     #[inline(always)]
     const fn place(&self, native: i32) -> usize {
         let place = (native.wrapping_sub(self.low) & self.mask) as u32 >> self.block;
@@ -121,18 +121,21 @@ impl Index {
     }
 }
 
-/// What is left of a sparse entry: its verdict, below 2^32, if it is that of `native`; otherwise 2^33 or more.
+/// Removes `native` from a sparse entry. The result is the verdict (below 2^32) if the entry has that number, and at
+/// least 2^33 otherwise.
 #[inline(always)]
 const fn left(entry: u64, native: i32) -> u64 {
     entry ^ (native as u64) << 33
 }
 
-/// The verdict of a sparse entry if it is that of `native`, else `dense`: the less of what is left and `dense` + 2^32. So
-/// nothing branches. An entry lacks the highest bit of its number; the generator sees to it that the number which differs
-/// in that bit alone has another slot.
+/// Returns the verdict of a sparse entry if it has the number `native`, and `dense` otherwise. Taking a minimum avoids
+/// a branch.
 ///
-/// Worked example: number 5 with verdict 0x123 is `5 << 33 | 0x123`. For 5, 0x123 is left, which is less than 2^32. For
-/// 6, `3 << 33 | 0x123` is left, and `dense` is the less.
+/// For example, the number 5 with the verdict 0x123 is stored as `5 << 33 | 0x123`. Removing 5 leaves 0x123, which is
+/// less than `dense` + 2^32. Removing 6 leaves `3 << 33 | 0x123`, which is greater.
+///
+/// An entry has no room for the top bit of its number. The generator ensures that the number with that bit flipped maps
+/// to another slot.
 #[inline(always)]
 const fn choose(entry: u64, native: i32, dense: u32) -> u32 {
     let (left, dense) = (left(entry, native), dense as u64 | 1 << 32);

@@ -24,7 +24,7 @@ use crate::verdict::Verdict;
 use data::RowDecl;
 pub(crate) use index::UNKNOWN;
 
-/// What the files name that the generator writes.
+/// The items that the generated source refers to.
 #[doc(hidden)]
 pub mod generated {
     pub use super::data::{Attributes, CLOSES, Data, Indexes, Meta, RETIRED, Table};

@@ -65,15 +65,11 @@ impl NameIndex {
     }
 }
 
-/// What of a name is hashed, as one number: its length and its first, middle and last 8 bytes. The same on
-/// every machine. Names of less than 8 bytes are taken whole.
+/// Reduces a name to a number that is the same on every target. It combines the length with the first, middle and last
+/// 8 bytes, or with all bytes of a shorter name.
 ///
-/// Worked example: `CONNECTION_LOSS` (15 bytes) is `CONNECTI` + `ION_LOSS` turned by 43 bits + the 8 bytes up to
-/// byte 11, `ECTION_L`, turned by 21 bits, + 15.
-///
-/// When two names have the same sum, as `ITEM_00_OF_A_LONG_NAME_IS_WRONG_AS_SAID` and one that differs in the two
-/// digits only may, `halvings` is 1 and 8 bytes at a quarter and three quarters of the way are hashed too; with
-/// 2 those at the eighths between them, and so on, until the sums differ.
+/// Long names can differ only in bytes that are not sampled. The generator then increases `halvings` until the sums
+/// differ: 1 also samples 8 bytes at each quarter of the name, 2 at each eighth, and so on.
 #[inline(always)]
 #[must_use]
 pub fn sum(name: &[u8], halvings: u32) -> u64 {
@@ -91,7 +87,7 @@ pub fn sum(name: &[u8], halvings: u32) -> u64 {
     sum.wrapping_add(name.len() as u64)
 }
 
-/// What is taken of a name beside its middle and its ends.
+/// Mixes in the additional samples that `halvings` selects.
 #[cold]
 fn finely(mut sum: u64, name: &[u8], halvings: u32) -> u64 {
     let mut i = 1;
@@ -105,7 +101,7 @@ fn finely(mut sum: u64, name: &[u8], halvings: u32) -> u64 {
 
 const MIX: u64 = 0x9e37_79b9_7f4a_7c15;
 
-/// The 8 bytes up to `end`, which are there.
+/// The 8 bytes before `end`, which must be in range.
 #[inline(always)]
 fn word_to(name: &[u8], end: usize) -> u64 {
     name.get(..end).and_then(<[u8]>::last_chunk).map_or(0, |bytes| u64::from_le_bytes(*bytes))

@@ -1,11 +1,11 @@
-//! Where the one table of all domains has the codes of a domain; `lookup/any.rs` reads it.
+//! The part of the combined table that belongs to one domain; see `lookup/any.rs`.
 
 /// Where the codes of a domain are in the table of all domains.
 #[derive(Clone, Copy)]
 pub struct Region {
-    /// What a number is multiplied by for its slot.
+    /// The multiplier of a number.
     pub factor: u64,
-    /// How many slots there are, less one.
+    /// The number of slots minus one.
     pub mask: u32,
     /// The first slot.
     pub first: u32,
@@ -13,7 +13,7 @@ pub struct Region {
     pub unlisted: u32,
 }
 
-/// No verdict: the lookup of the domain is asked.
+/// A marker in place of a verdict: call the domain's own lookup.
 pub const ASK: u32 = u32::MAX;
 
 impl Region {

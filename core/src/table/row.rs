@@ -1,4 +1,4 @@
-//! A row as a program reads it.
+//! The accessors of a row.
 
 use super::data::{CLOSES, Meta, RETIRED, Row, Table};
 use super::index::NONE;
@@ -10,7 +10,7 @@ use crate::verdict::Verdict;
 
 impl Row {
     fn meta(&self) -> &'static Meta {
-        // Only made for a row that exists; an empty one stands in for the impossible.
+        // A `Row` always has a valid index. The fallback avoids a panic path.
         self.table.meta(self.id).unwrap_or(&Meta::EMPTY)
     }
 
@@ -29,13 +29,13 @@ impl Row {
         self.table.strings(column).with_nul(self.id as usize)
     }
 
-    /// The table the row stands in.
+    /// The table that contains the row.
     #[must_use]
     pub const fn table(&self) -> &'static Table {
         self.table
     }
 
-    /// Which row of its table it is, from 0; this may change between versions.
+    /// The index of the row in its table. It may change between versions.
     #[must_use]
     pub const fn place(&self) -> u16 {
         self.id
@@ -72,7 +72,7 @@ impl Row {
         self.string(Column::Name)
     }
 
-    /// One sentence: what happened; what to do.
+    /// One sentence that says what happened and what to do.
     #[inline]
     #[must_use]
     pub fn message(&self) -> &'static str {
@@ -102,7 +102,7 @@ impl Row {
         self.string_with_nul(Column::Text)
     }
 
-    /// The text upstream sends with the code, `{x}` for a variable column; `""` where there is none.
+    /// The text that upstream sends with the code, with `{x}` for a variable part, or `""` if there is none.
     #[must_use]
     pub fn text(&self) -> &'static str {
         self.string(Column::Text)
@@ -173,7 +173,7 @@ impl Row {
         (id != NONE).then_some(Row { table, id })
     }
 
-    /// Whether this is the class `ancestor`, or below it; for a code, whether its client's class is.
+    /// Whether this class is `ancestor` or a subclass of it. For a code, the class that its client raises is tested.
     #[must_use]
     pub fn is_a(&self, ancestor: &Row) -> bool {
         if core::ptr::eq(self.table, ancestor.table) {

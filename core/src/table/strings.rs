@@ -1,9 +1,7 @@
-//! Strings without pointers: the blob of a column, and where each string starts in it.
-//!
-//! Every string is followed by a NUL, so that C can point into the blob; there is no relocation per
-//! string.
+//! A column of strings, stored as one text and the offset of each string. This needs no relocation per string. Each
+//! string is followed by a NUL, so that C can point into the text.
 
-/// Which text of a row: a column of strings.
+/// The string columns of a table.
 ///
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Column {
@@ -16,7 +14,7 @@ pub(crate) enum Column {
 }
 
 impl Column {
-    /// How many parts there are.
+    /// The number of columns.
     pub(crate) const COUNT: usize = Column::Text as usize + 1;
 }
 
@@ -28,10 +26,10 @@ pub struct Strings {
 }
 
 impl Strings {
-    /// Of no row.
+    /// A column without strings.
     pub(super) const EMPTY: Strings = Strings::new("", &[]);
 
-    /// Strings with a NUL after each, where each starts, and where the last one ends.
+    /// Creates a column. `starts` has the offset of each string, followed by the length of `text`.
     #[must_use]
     pub const fn new(text: &'static str, starts: &'static [u32]) -> Strings {
         Strings { text, starts }
@@ -60,7 +58,7 @@ impl Strings {
     /// The string and its NUL without the last `less` bytes.
     #[inline(always)]
     fn cut(&self, i: usize, less: usize) -> Option<&'static str> {
-        // The next one first: where it is, this one is, and the compiler knows.
+        // Reading the later offset first lets the compiler drop the second bounds check.
         let (next, start) = (self.starts.get(i + 1)?, self.starts.get(i)?);
         self.text.get(*start as usize..(*next as usize).wrapping_sub(less))
     }

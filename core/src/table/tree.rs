@@ -1,10 +1,9 @@
-//! The class hierarchy as intervals: `is_a` is a comparison of numbers.
+//! The exception hierarchy, stored as intervals so that `is_a` only compares numbers.
 
-/// Where a class stands in the hierarchy.
+/// The position of a class in the hierarchy.
 ///
-/// A class and its descendants have the numbers `first..=last`, in the order of a walk through the
-/// tree of first parents. `second_parent` is the second parent of the class or of the nearest ancestor that
-/// has one.
+/// Classes are numbered in preorder over their first parents, so a class and its descendants have the numbers
+/// `first..=last`. `second_parent` is inherited from the nearest ancestor that has one.
 #[derive(Clone, Copy)]
 pub struct Node {
     /// The parent.
@@ -18,7 +17,7 @@ pub struct Node {
 }
 
 impl Node {
-    /// A node as the generator writes it.
+    /// Creates a node. The generated source calls this.
     #[must_use]
     pub const fn new(parent: u16, second_parent: u16, first: u16, last: u16) -> Node {
         Node { parent, second_parent, first, last }

@@ -1,4 +1,4 @@
-//! The one table of the codes of all domains. How it is read, with an example, stands in `core/src/lookup/any.rs`.
+//! Builds the combined table of all domains, which `core/src/lookup/any.rs` describes.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -7,13 +7,13 @@ use derrno::table::generated::{ASK, NONE, Region};
 
 use super::index::Answer;
 
-/// What one domain adds. One that is not there has no codes.
+/// The codes of one domain. An unused domain number has none.
 pub(super) struct Part {
     /// Its number.
     pub(super) domain: u16,
     /// The verdict of all numbers that are not among the codes; `None` where they have several.
     pub(super) unlisted: Option<u32>,
-    /// The numbers that answer something else.
+    /// The numbers that have a row or another verdict.
     pub(super) codes: Vec<(i32, Answer)>,
 }
 
@@ -28,14 +28,14 @@ pub struct All {
 }
 
 impl All {
-    /// Whether the lookup of this domain is asked for some of its numbers.
+    /// Whether some of the domain's numbers need its own lookup.
     #[must_use]
     pub fn asks(&self, domain: &derrno_codes::Domain) -> bool {
         self.domains[usize::from(domain.number)].unlisted == ASK
     }
 }
 
-/// Places one domain after the other, the largest first: the others fill the holes that it leaves.
+/// Places the largest domain first, so that the others can fill its gaps.
 pub(super) fn all(mut parts: Vec<Part>) -> All {
     parts.sort_by_key(|part| Reverse(part.codes.len()));
     let (mut codes, mut rows, mut regions) = (Vec::new(), Vec::new(), BTreeMap::<u16, Region>::new());
@@ -46,7 +46,7 @@ pub(super) fn all(mut parts: Vec<Part>) -> All {
             slots.entry(region.slot(code.0)).or_insert(code);
         }
         region.unlisted = part.unlisted.filter(|_| slots.len() == part.codes.len()).unwrap_or(ASK);
-        // No two codes have one slot, and no number finds the code of another domain.
+        // No two codes may share a slot, and no number may find the code of another domain.
         let fits = |first: &u32| {
             let region = Region { first: *first, ..region };
             let is_free = |native: i32| {
@@ -58,7 +58,7 @@ pub(super) fn all(mut parts: Vec<Part>) -> All {
             slots.values().all(|code| is_free(code.0)) && !codes.iter().enumerate().any(is_found)
         };
         region.first = (0..).find(fits).expect("the end is free");
-        // A number without a slot of its own comes to any of the region.
+        // An unlisted number can map to any slot of the region.
         let len = codes.len().max((region.first + region.mask) as usize + 1);
         codes.resize(len, (0, 0));
         rows.resize(len, NONE);
@@ -72,12 +72,12 @@ pub(super) fn all(mut parts: Vec<Part>) -> All {
     All { codes, rows, domains: regions.into_values().collect() }
 }
 
-/// The least region in which each code has a slot of its own; where many are scattered, nearly each.
+/// Finds the smallest region that gives each code its own slot, or nearly each if there are many scattered codes.
 fn region(codes: &[(i32, Answer)]) -> Region {
     let mut best = (usize::MAX, Region { factor: 0, mask: 0, first: 0, unlisted: 0 });
     let mut slots = codes.len().next_power_of_two();
     while slots <= (3 * codes.len()).next_power_of_two() {
-        // Neighbours stay neighbours, and groups of them are moved against each other, by 2^32 and something.
+        // A factor slightly above 2^32 keeps adjacent numbers together and shifts distant groups against each other.
         for more in (0..20_000_u64).map(|i| i.wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 32 >> (i % 24)) {
             let region = Region { factor: 1 << 32 | more, mask: slots as u32 - 1, ..best.1 };
             let mut taken = vec![false; slots];

@@ -1,5 +1,4 @@
-//! Plans how a number is looked up: a dense range of verdicts, and a hash table of the numbers that are not in it. How
-//! it is read, with an example, stands in `core/src/table/index.rs`.
+//! Chooses the dense range and the hash table of a domain, which `core/src/table/index.rs` describes.
 
 use std::collections::BTreeMap;
 
@@ -7,7 +6,7 @@ use derrno::table::generated::NONE;
 
 use super::perfect::{Perfect, tight};
 
-/// What a number answers, and its first row.
+/// The verdict and the first row of a number.
 #[derive(Clone, Copy)]
 pub struct Answer {
     /// The verdict.
@@ -48,13 +47,13 @@ pub enum Hash {
     Perfect(Perfect),
 }
 
-/// How many bytes a perfect hash must save, since it is two loads in a row.
+/// The bytes that a perfect hash must save to justify its two dependent loads.
 const SLOWER: usize = 256;
 /// How many sparse entries may share one multiplication.
 const FEW: usize = 128;
 
-/// The index of least size that gives `answers`, and `outside` to all other numbers. Of a domain with a primary code the
-/// range has the numbers that are one.
+/// Returns the smallest index that yields `answers`, and `outside` for all other numbers. If the domain has primary
+/// codes, they form the dense range.
 pub(super) fn index(answers: &BTreeMap<i32, Answer>, outside: u32, primary: i32) -> Index {
     let numbers: Vec<i32> = answers.keys().copied().collect();
     let mut best: Option<(usize, Index)> = None;
@@ -62,7 +61,7 @@ pub(super) fn index(answers: &BTreeMap<i32, Answer>, outside: u32, primary: i32)
         for block in 0..4 {
             if len <= 1 << 16 && len <= 4 * numbers.len() as i64 + 64 {
                 let index = in_range(answers, outside, (low, len as usize), (mask, primary), block);
-                // Only what a program has that classifies: counting the rows, ZooKeeper became smaller and slower.
+                // Count only what `classify` links. Counting the rows too made ZooKeeper's lookup slower.
                 let hash = match &index.hash {
                     Hash::Perfect(perfect) => 2 * perfect.displacements.len() + SLOWER,
                     _ => 0,
@@ -89,7 +88,7 @@ pub(super) fn index(answers: &BTreeMap<i32, Answer>, outside: u32, primary: i32)
     } else if primary != -1 {
         offer(0, i64::from(numbers.iter().map(|native| native & primary).max().unwrap_or(0)) + 1, primary);
     } else {
-        // Some numbers at both ends may lie far away: the ranges that seem least, before their hashes are looked for.
+        // Leave outliers at either end to the hash table. Estimate the sizes first, because finding a hash is slow.
         let mut ranges = Vec::new();
         for first in 0..numbers.len().min(FEW) {
             for last in (first..numbers.len()).rev().take(FEW - first) {
@@ -156,8 +155,8 @@ fn in_range(
     Index { dense, low, block, mask, primary, sparse, hash, dense_rows, sparse_rows }
 }
 
-/// A hash of the sparse entries, and which of them is in each slot. Up to `few` of them may share one multiplication, which
-/// is faster and takes more room.
+/// Returns a hash of the sparse entries and the entry in each slot. Up to `few` entries use a single multiplication,
+/// which is faster but needs more slots.
 fn hash(others: &[(i32, Answer)], few: usize) -> (Hash, Vec<Option<usize>>) {
     if others.is_empty() {
         return (Hash::None, Vec::new());
@@ -171,14 +170,14 @@ fn hash(others: &[(i32, Answer)], few: usize) -> (Hash, Vec<Option<usize>>) {
         return (Hash::Multiply(factor, shift), found);
     }
     let keys: Vec<u64> = others.iter().map(|(native, _)| u64::from(*native as u32)).collect();
-    // An entry lacks the highest bit of its number: who differs in that bit alone must have another slot.
+    // An entry does not store the top bit of its number, so the number with that bit flipped must map to another slot.
     let apart = |found: &Perfect| keys.iter().all(|key| found.slot(*key) != found.slot(key ^ 1 << 31));
     let found = tight(&keys, apart).expect("numbers that differ have a perfect hash");
     let slots = found.slots.clone();
     (Hash::Perfect(found), slots)
 }
 
-/// Slots, and a number to multiply by such that each sparse entry has one of its own.
+/// Finds a table size and a multiplier that give each sparse entry its own slot.
 fn factor(others: &[(i32, Answer)]) -> Option<(usize, u32)> {
     if others.len() > FEW {
         return None;

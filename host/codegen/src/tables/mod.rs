@@ -1,4 +1,4 @@
-//! Makes tables of rows: plain arrays, which programs look codes up in, and the Rust source of them.
+//! Builds the lookup tables of a domain and writes them as Rust source.
 
 mod all;
 mod defmt;
@@ -18,10 +18,11 @@ pub use perfect::Perfect;
 pub(crate) use perfect::perfect;
 pub use source::{constant, list, module, of_all, rust_constant};
 
-/// The verdict of a number without a row where the domain says nothing else.
+/// The default verdict of an unlisted number.
 pub const UNKNOWN: u32 = derrno::Verdict::of(derrno::Kind::UNKNOWN).unlisted().bits();
 
-/// What the numbers of a domain answer: those of its span, then its rows. And what all other numbers answer.
+/// Returns the verdict and the row of each number that has a row or is in the span, and the verdict of all other
+/// numbers.
 fn answers(domain: &Definition) -> (BTreeMap<i32, Answer>, u32) {
     let unlisted = |native| domain.fallback(native, 0).bits();
     // A number whose primary code has no row is unknown.
@@ -30,7 +31,7 @@ fn answers(domain: &Definition) -> (BTreeMap<i32, Answer>, u32) {
     let mut answers: BTreeMap<i32, Answer> =
         span.map(|native| (native, Answer { verdict: unlisted(native), row: None })).collect();
     for (i, row) in domain.rows.iter().enumerate().rev() {
-        // A number that has variants and no base row answers as one without a row.
+        // A number that has only variants is unlisted without a context.
         let without_base = answers.get(&row.native).map_or(outside, |answer| answer.verdict);
         let verdict = if row.context == 0 { row.verdict.bits() } else { without_base };
         answers.insert(row.native, Answer { verdict, row: Some(i as u16) });
@@ -45,7 +46,7 @@ pub fn index(domain: &Definition) -> Index {
     index::index(&answers, outside, domain.primary_mask)
 }
 
-/// The one table of these domains.
+/// Builds the combined table of these domains.
 #[must_use]
 pub fn all(domains: &[Definition]) -> All {
     let last = domains.iter().map(|domain| domain.number).max().unwrap_or(0);
@@ -56,7 +57,7 @@ pub fn all(domains: &[Definition]) -> All {
     all::all((0..=last).map(part_of).collect())
 }
 
-/// What a domain adds to the table of all.
+/// A domain's part of the combined table.
 fn part(domain: &Definition) -> all::Part {
     let (answers, outside) = answers(domain);
     let unlisted = (domain.primary_mask == -1).then_some(outside);

@@ -1,4 +1,4 @@
-//! The hash of the names of a domain, and its classes as intervals.
+//! Builds the hash of the names of a domain, and the intervals of its classes.
 
 use std::collections::HashMap;
 
@@ -16,10 +16,11 @@ pub(super) struct Names {
     pub(super) slots: Vec<usize>,
 }
 
-/// The hash of names that differ.
+/// Builds the hash of distinct names.
 ///
 /// # Panics
-/// When there is none: not seen yet.
+///
+/// Panics if no hash is found, which has never been observed.
 pub(super) fn names(names: &[&str]) -> Names {
     for halvings in 0..16 {
         let sums: Vec<u64> = names.iter().map(|name| sum(name.as_bytes(), halvings)).collect();
@@ -34,8 +35,8 @@ pub(super) fn names(names: &[&str]) -> Names {
     panic!("found no hash for these names; report this");
 }
 
-/// Numbers the classes in the order of a walk through the tree, so that those below a class are an interval: of each
-/// its first and last number. `None` for a class that the walk does not meet: the parents form a ring.
+/// Numbers the classes in preorder, and returns the interval that each one forms with its descendants. A class whose
+/// parents form a cycle gets `None`.
 pub(super) fn intervals(parents: &[Option<usize>]) -> Vec<Option<(u16, u16)>> {
     fn walk(
         class: Option<usize>,

@@ -1,8 +1,8 @@
-//! Finds perfect hashes: a slot of its own for each key. How they are read stands in `core/src/table/hash.rs`.
+//! Finds perfect hashes, which `core/src/table/hash.rs` describes.
 
 use derrno::table::generated::home;
 
-/// What a key is multiplied by at first; the next is its square, and so on.
+/// The first multiplier to try. The following ones are its powers.
 const FACTOR: u64 = 0x9e37_79b9_7f4a_7c15;
 
 /// A hash without collisions: `slot = (home of the key + displacement of its bucket) & wrap`.
@@ -36,9 +36,9 @@ impl Perfect {
     }
 }
 
-/// Gives each bucket a displacement such that each key has a slot of its own, the fullest buckets first. `hash` makes the
-/// bucket and the home of a key, of a factor. A hash that is not `good` is passed over. `None` when there is none, as for
-/// keys that are the same.
+/// Finds a displacement for each bucket, fullest first, so that each key has its own slot. `hash` returns the bucket
+/// and the home of a key for a multiplier. Results that are not `good` are skipped. Returns `None` if there is no such
+/// hash, as with duplicate keys.
 pub(crate) fn perfect(
     keys: usize,
     buckets: usize,
@@ -85,7 +85,7 @@ pub(crate) fn perfect(
 /// The same for 64-bit keys by one multiplication, in nearly as few slots as there are keys.
 pub(super) fn tight(keys: &[u64], good: impl Fn(&Perfect) -> bool) -> Option<Perfect> {
     let slots = keys.len() + keys.len() / 32 + 2;
-    // The more keys, the rarer is a factor that fits them all: over twelve hundred want buckets that are half as full.
+    // With more than about 1,200 keys, a suitable multiplier is too rare unless the buckets are half as full.
     let thirds = if keys.len() > 1200 { 4 } else { 2 };
     let buckets = (keys.len() * thirds / 3 + 2).next_power_of_two();
     let (shift, homes) = (shift(buckets), homes(slots));

@@ -1,4 +1,4 @@
-//! The arrays as Rust source: a module for each domain, and what core has of all of them.
+//! Writes the tables as Rust source: one module for each domain, the list of domains, and the combined table.
 
 use std::collections::HashMap;
 use std::fmt::{Display, Write};
@@ -31,7 +31,7 @@ pub fn module(domain: &Definition, classes: Option<&Definition>, taken: &[&str])
 
     let number = format!("Domain::{}", name.to_ascii_uppercase());
     text += &format!("\n/// The domain of these codes.\npub const DOMAIN: Domain = {number};\n");
-    text += "\n/// The verdict of a native number: O(1), total, the domain's fallback for an unlisted one.\n#[inline]\n\
+    text += "\n/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.\n#[inline]\n\
              #[must_use]\npub const fn classify(native: i32) -> Verdict {\n    INDEX.classify(native)\n}\n\n";
     numbers(domain, &mut text);
     text += &unlisted_in(domain);
@@ -232,7 +232,7 @@ const ITEMS: &str = "ALIASES ALIASES_AT ALIAS_ROWS
     META NAMES NAMES_AT NAME_DISPLACEMENTS NAME_INDEX NAME_SLOTS NODES ROW_INDEX SPARSE SPARSE_ROWS TABLE TEXTS TEXTS_AT
     TEXT_ROWS TEXT_RULES VARIANTS VARIANT_DISPLACEMENTS VARIANT_ROWS VARIANT_SLOTS";
 
-/// A constant for each code, documented by its sentence.
+/// A constant for each code, documented by its message.
 fn constants(domain: &Definition, taken: &[&str]) -> Result<String, String> {
     let contexts = domain.contexts.iter().map(|context| context.name);
     let mut names: HashMap<String, &str> =
@@ -264,7 +264,7 @@ pub fn rust_constant(domain: &Domain, name: &str) -> String {
     if name.starts_with(|first: char| first.is_ascii_digit()) { format!("CODE_{name}") } else { name }
 }
 
-/// A sentence as rustdoc prints it: without links and tags.
+/// Escapes the characters that rustdoc would read as links or markup.
 fn escaped(sentence: &str) -> String {
     let mut text = String::new();
     for c in sentence.chars() {
@@ -276,11 +276,11 @@ fn escaped(sentence: &str) -> String {
     text
 }
 
-/// The words of a code as those of a constant: `JSStreamNotFoundErr` of JetStream is `STREAM_NOT_FOUND_ERR`.
+/// Converts a name to a constant: `JSStreamNotFoundErr` in `jetstream` becomes `STREAM_NOT_FOUND_ERR`.
 #[must_use]
 pub fn constant(domain: &str, name: &str) -> String {
     let camel = name.strip_prefix("JS").filter(|_| domain == "jetstream").unwrap_or(name);
-    // One word each, of PingCAP.
+    // These product names are single words.
     let camel = camel.replace("TiDB", "Tidb").replace("TiKV", "Tikv").replace("TiFlash", "Tiflash");
     let letters: Vec<char> = camel.chars().collect();
     let mut upper = String::new();
@@ -332,7 +332,7 @@ pub fn of_all(domains: &[Definition]) -> String {
         + &asked(domains, &all)
 }
 
-/// The lookup of the domains whose numbers do not all have their answer in the table.
+/// The function `ask`, for the domains whose numbers are not all in the combined table.
 fn asked(domains: &[Definition], all: &All) -> String {
     let asked = domains.iter().filter(|domain| all.asks(domain));
     let arms: String = asked
@@ -356,7 +356,7 @@ fn hex(word: &(impl std::fmt::LowerHex + ?Sized)) -> String {
     format!("{word:#x}")
 }
 
-/// An array, as many items to a line as there is room for.
+/// An array with as many items on each line as fit.
 fn array<T: Display>(head: &str, kind: &str, items: impl IntoIterator<Item = T>) -> String {
     let (mut text, mut room, mut n) = (String::new(), 0, 0);
     for item in items {
