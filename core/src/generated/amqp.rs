@@ -122,7 +122,7 @@ pub const INTERNAL_ERROR: i32 = 541;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::AMQP;
 
-/// The verdict of a native number: O(1), total, the domain's fallback for an unlisted one.
+/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -274,11 +274,11 @@ static TEXTS_AT: [u32; 67] = [
     450, 497, 498, 499, 500, 501, 502, 548, 604, 605, 606,
 ];
 static TEXT_ROWS: [TextRow; 10] = [
-    TextRow::new(403, 16, 40), TextRow::new(404, 16, 43), TextRow::new(404, 17, 44), TextRow::new(406, 16, 49),
-    TextRow::new(406, 17, 50), TextRow::new(406, 18, 51), TextRow::new(406, 19, 52), TextRow::new(503, 16, 56),
-    TextRow::new(530, 16, 62), TextRow::new(530, 17, 63),
+    TextRow::new(403, 16, 40), TextRow::new(404, 16, 84), TextRow::new(404, 17, 156), TextRow::new(406, 16, 226),
+    TextRow::new(406, 17, 274), TextRow::new(406, 18, 323), TextRow::new(406, 19, 403), TextRow::new(503, 16, 450),
+    TextRow::new(530, 16, 502), TextRow::new(530, 17, 548),
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &TEXTS };
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: TEXTS.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 66] = [

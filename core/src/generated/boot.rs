@@ -34,7 +34,7 @@ pub const DROPPED: i32 = 19;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::BOOT;
 
-/// The verdict of a native number: O(1), total, the domain's fallback for an unlisted one.
+/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -66,11 +66,11 @@ pub(crate) const VARIANTS: Variants = Variants::EMPTY;
 static VARIANT_ROWS: [u16; 0] = [];
 static TEXTS: Strings = Strings::new("", &[]);
 static TEXT_ROWS: [TextRow; 12] = [
-    TextRow::new(1, 0, 0), TextRow::new(2, 0, 1), TextRow::new(3, 0, 2), TextRow::new(4, 0, 3), TextRow::new(5, 0, 4),
-    TextRow::new(6, 0, 5), TextRow::new(7, 0, 6), TextRow::new(8, 0, 7), TextRow::new(16, 0, 8),
-    TextRow::new(17, 0, 9), TextRow::new(18, 0, 10), TextRow::new(19, 0, 11),
+    TextRow::new(1, 0, 0), TextRow::new(2, 0, 14), TextRow::new(3, 0, 29), TextRow::new(4, 0, 39),
+    TextRow::new(5, 0, 54), TextRow::new(6, 0, 65), TextRow::new(7, 0, 80), TextRow::new(8, 0, 95),
+    TextRow::new(16, 0, 108), TextRow::new(17, 0, 114), TextRow::new(18, 0, 120), TextRow::new(19, 0, 129),
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 12] = [

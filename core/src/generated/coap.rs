@@ -84,7 +84,7 @@ pub const SIGNALING_CODE_ABORT: i32 = 705;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::COAP;
 
-/// The verdict of a native number: O(1), total, the domain's fallback for an unlisted one.
+/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -145,17 +145,17 @@ pub(crate) static VARIANTS: Variants = Variants {
 };
 static TEXTS: Strings = Strings::new("", &[]);
 static TEXT_ROWS: [TextRow; 35] = [
-    TextRow::new(201, 0, 0), TextRow::new(202, 0, 1), TextRow::new(203, 0, 2), TextRow::new(204, 0, 3),
-    TextRow::new(205, 0, 4), TextRow::new(231, 0, 5), TextRow::new(400, 0, 6), TextRow::new(401, 0, 7),
-    TextRow::new(402, 0, 8), TextRow::new(403, 0, 9), TextRow::new(404, 0, 10), TextRow::new(404, 1, 11),
-    TextRow::new(405, 0, 12), TextRow::new(406, 0, 13), TextRow::new(408, 0, 14), TextRow::new(409, 0, 15),
-    TextRow::new(409, 1, 16), TextRow::new(412, 0, 17), TextRow::new(412, 1, 18), TextRow::new(413, 0, 19),
-    TextRow::new(415, 0, 20), TextRow::new(422, 0, 21), TextRow::new(429, 0, 22), TextRow::new(500, 0, 23),
-    TextRow::new(501, 0, 24), TextRow::new(502, 0, 25), TextRow::new(503, 0, 26), TextRow::new(504, 0, 27),
-    TextRow::new(505, 0, 28), TextRow::new(508, 0, 29), TextRow::new(701, 0, 30), TextRow::new(702, 0, 31),
-    TextRow::new(703, 0, 32), TextRow::new(704, 0, 33), TextRow::new(705, 0, 34),
+    TextRow::new(201, 0, 0), TextRow::new(202, 0, 27), TextRow::new(203, 0, 54), TextRow::new(204, 0, 79),
+    TextRow::new(205, 0, 106), TextRow::new(231, 0, 133), TextRow::new(400, 0, 161), TextRow::new(401, 0, 192),
+    TextRow::new(402, 0, 224), TextRow::new(403, 0, 254), TextRow::new(404, 0, 283), TextRow::new(404, 1, 312),
+    TextRow::new(405, 0, 341), TextRow::new(406, 0, 372), TextRow::new(408, 0, 406), TextRow::new(409, 0, 436),
+    TextRow::new(409, 1, 464), TextRow::new(412, 0, 492), TextRow::new(412, 1, 531), TextRow::new(413, 0, 570),
+    TextRow::new(415, 0, 607), TextRow::new(422, 0, 653), TextRow::new(429, 0, 686), TextRow::new(500, 0, 723),
+    TextRow::new(501, 0, 757), TextRow::new(502, 0, 792), TextRow::new(503, 0, 823), TextRow::new(504, 0, 862),
+    TextRow::new(505, 0, 897), TextRow::new(508, 0, 939), TextRow::new(701, 0, 976), TextRow::new(702, 0, 1000),
+    TextRow::new(703, 0, 1025), TextRow::new(704, 0, 1050), TextRow::new(705, 0, 1078),
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 35] = [

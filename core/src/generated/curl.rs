@@ -222,7 +222,7 @@ pub const CURLE_ECH_REQUIRED: i32 = 101;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::CURL;
 
-/// The verdict of a native number: O(1), total, the domain's fallback for an unlisted one.
+/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -275,34 +275,35 @@ pub(crate) static VARIANTS: Variants = Variants {
 };
 static TEXTS: Strings = Strings::new("", &[]);
 static TEXT_ROWS: [TextRow; 105] = [
-    TextRow::new(0, 0, 0), TextRow::new(1, 0, 1), TextRow::new(2, 0, 2), TextRow::new(3, 0, 3), TextRow::new(4, 0, 4),
-    TextRow::new(5, 0, 5), TextRow::new(6, 0, 6), TextRow::new(7, 0, 7), TextRow::new(8, 0, 8), TextRow::new(9, 0, 9),
-    TextRow::new(10, 0, 10), TextRow::new(11, 0, 11), TextRow::new(12, 0, 12), TextRow::new(13, 0, 13),
-    TextRow::new(14, 0, 14), TextRow::new(15, 0, 15), TextRow::new(16, 0, 16), TextRow::new(16, 1, 17),
-    TextRow::new(17, 0, 18), TextRow::new(18, 0, 19), TextRow::new(19, 0, 20), TextRow::new(20, 0, 21),
-    TextRow::new(21, 0, 22), TextRow::new(22, 0, 23), TextRow::new(23, 0, 24), TextRow::new(24, 0, 25),
-    TextRow::new(25, 0, 26), TextRow::new(26, 0, 27), TextRow::new(27, 0, 28), TextRow::new(28, 0, 29),
-    TextRow::new(28, 1, 30), TextRow::new(29, 0, 31), TextRow::new(30, 0, 32), TextRow::new(31, 0, 33),
-    TextRow::new(32, 0, 34), TextRow::new(33, 0, 35), TextRow::new(34, 0, 36), TextRow::new(35, 0, 37),
-    TextRow::new(36, 0, 38), TextRow::new(37, 0, 39), TextRow::new(38, 0, 40), TextRow::new(39, 0, 41),
-    TextRow::new(40, 0, 42), TextRow::new(41, 0, 43), TextRow::new(42, 0, 44), TextRow::new(43, 0, 45),
-    TextRow::new(44, 0, 46), TextRow::new(45, 0, 47), TextRow::new(46, 0, 48), TextRow::new(47, 0, 49),
-    TextRow::new(48, 0, 50), TextRow::new(49, 0, 51), TextRow::new(50, 0, 52), TextRow::new(51, 0, 53),
-    TextRow::new(52, 0, 54), TextRow::new(53, 0, 55), TextRow::new(54, 0, 56), TextRow::new(55, 0, 57),
-    TextRow::new(56, 0, 58), TextRow::new(56, 1, 59), TextRow::new(57, 0, 60), TextRow::new(58, 0, 61),
-    TextRow::new(59, 0, 62), TextRow::new(60, 0, 63), TextRow::new(61, 0, 64), TextRow::new(62, 0, 65),
-    TextRow::new(63, 0, 66), TextRow::new(64, 0, 67), TextRow::new(65, 0, 68), TextRow::new(66, 0, 69),
-    TextRow::new(67, 0, 70), TextRow::new(68, 0, 71), TextRow::new(69, 0, 72), TextRow::new(70, 0, 73),
-    TextRow::new(71, 0, 74), TextRow::new(72, 0, 75), TextRow::new(73, 0, 76), TextRow::new(74, 0, 77),
-    TextRow::new(75, 0, 78), TextRow::new(76, 0, 79), TextRow::new(77, 0, 80), TextRow::new(78, 0, 81),
-    TextRow::new(79, 0, 82), TextRow::new(80, 0, 83), TextRow::new(81, 0, 84), TextRow::new(82, 0, 85),
-    TextRow::new(83, 0, 86), TextRow::new(84, 0, 87), TextRow::new(85, 0, 88), TextRow::new(86, 0, 89),
-    TextRow::new(87, 0, 90), TextRow::new(88, 0, 91), TextRow::new(89, 0, 92), TextRow::new(90, 0, 93),
-    TextRow::new(91, 0, 94), TextRow::new(92, 0, 95), TextRow::new(93, 0, 96), TextRow::new(94, 0, 97),
-    TextRow::new(95, 0, 98), TextRow::new(96, 0, 99), TextRow::new(97, 0, 100), TextRow::new(98, 0, 101),
-    TextRow::new(99, 0, 102), TextRow::new(100, 0, 103), TextRow::new(101, 0, 104),
+    TextRow::new(0, 0, 0), TextRow::new(1, 0, 9), TextRow::new(2, 0, 36), TextRow::new(3, 0, 54),
+    TextRow::new(4, 0, 74), TextRow::new(5, 0, 93), TextRow::new(6, 0, 121), TextRow::new(7, 0, 148),
+    TextRow::new(8, 0, 170), TextRow::new(9, 0, 195), TextRow::new(10, 0, 222), TextRow::new(11, 0, 246),
+    TextRow::new(12, 0, 273), TextRow::new(13, 0, 298), TextRow::new(14, 0, 325), TextRow::new(15, 0, 352),
+    TextRow::new(16, 0, 376), TextRow::new(16, 1, 388), TextRow::new(17, 0, 400), TextRow::new(18, 0, 427),
+    TextRow::new(19, 0, 446), TextRow::new(20, 0, 474), TextRow::new(21, 0, 491), TextRow::new(22, 0, 509),
+    TextRow::new(23, 0, 535), TextRow::new(24, 0, 553), TextRow::new(25, 0, 570), TextRow::new(26, 0, 590),
+    TextRow::new(27, 0, 607), TextRow::new(28, 0, 627), TextRow::new(28, 1, 652), TextRow::new(29, 0, 677),
+    TextRow::new(30, 0, 694), TextRow::new(31, 0, 716), TextRow::new(32, 0, 743), TextRow::new(33, 0, 760),
+    TextRow::new(34, 0, 778), TextRow::new(35, 0, 800), TextRow::new(36, 0, 824), TextRow::new(37, 0, 850),
+    TextRow::new(38, 0, 879), TextRow::new(39, 0, 902), TextRow::new(40, 0, 927), TextRow::new(41, 0, 944),
+    TextRow::new(42, 0, 969), TextRow::new(43, 0, 995), TextRow::new(44, 0, 1023), TextRow::new(45, 0, 1040),
+    TextRow::new(46, 0, 1063), TextRow::new(47, 0, 1080), TextRow::new(48, 0, 1105), TextRow::new(49, 0, 1126),
+    TextRow::new(50, 0, 1153), TextRow::new(51, 0, 1170), TextRow::new(52, 0, 1187), TextRow::new(53, 0, 1205),
+    TextRow::new(54, 0, 1231), TextRow::new(55, 0, 1258), TextRow::new(56, 0, 1275), TextRow::new(56, 1, 1292),
+    TextRow::new(57, 0, 1309), TextRow::new(58, 0, 1326), TextRow::new(59, 0, 1348), TextRow::new(60, 0, 1365),
+    TextRow::new(61, 0, 1396), TextRow::new(62, 0, 1423), TextRow::new(63, 0, 1440), TextRow::new(64, 0, 1464),
+    TextRow::new(65, 0, 1485), TextRow::new(66, 0, 1508), TextRow::new(67, 0, 1536), TextRow::new(68, 0, 1555),
+    TextRow::new(69, 0, 1575), TextRow::new(70, 0, 1591), TextRow::new(71, 0, 1614), TextRow::new(72, 0, 1633),
+    TextRow::new(73, 0, 1654), TextRow::new(74, 0, 1679), TextRow::new(75, 0, 1701), TextRow::new(76, 0, 1718),
+    TextRow::new(77, 0, 1735), TextRow::new(78, 0, 1760), TextRow::new(79, 0, 1788), TextRow::new(80, 0, 1798),
+    TextRow::new(81, 0, 1824), TextRow::new(82, 0, 1836), TextRow::new(83, 0, 1858), TextRow::new(84, 0, 1881),
+    TextRow::new(85, 0, 1903), TextRow::new(86, 0, 1925), TextRow::new(87, 0, 1950), TextRow::new(88, 0, 1974),
+    TextRow::new(89, 0, 1993), TextRow::new(90, 0, 2023), TextRow::new(91, 0, 2054), TextRow::new(92, 0, 2082),
+    TextRow::new(93, 0, 2101), TextRow::new(94, 0, 2126), TextRow::new(95, 0, 2143), TextRow::new(96, 0, 2155),
+    TextRow::new(97, 0, 2180), TextRow::new(98, 0, 2192), TextRow::new(99, 0, 2213), TextRow::new(100, 0, 2238),
+    TextRow::new(101, 0, 2254),
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 7] = [
     (1, "connection timed out after"), (1, "failed to connect to"), (1, "connection timeout after"),
     (1, "resolving timed out"), (1, "from proxy after connect"), (1, "connect tunnel failed"),

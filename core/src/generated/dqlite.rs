@@ -66,7 +66,7 @@ pub const SQLITE_IOERR_LEADERSHIP_LOST: i32 = 10506;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::DQLITE;
 
-/// The verdict of a native number: O(1), total, the domain's fallback for an unlisted one.
+/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -213,22 +213,23 @@ static TEXTS_AT: [u32; 69] = [
     1354, 1381, 1395,
 ];
 static TEXT_ROWS: [TextRow; 56] = [
-    TextRow::new(0, 16, 2), TextRow::new(1, 16, 4), TextRow::new(1, 17, 5), TextRow::new(1, 18, 6),
-    TextRow::new(1, 19, 7), TextRow::new(1, 20, 8), TextRow::new(1, 21, 9), TextRow::new(1, 22, 10),
-    TextRow::new(1, 23, 11), TextRow::new(1, 24, 12), TextRow::new(1, 25, 13), TextRow::new(1, 26, 14),
-    TextRow::new(1, 27, 15), TextRow::new(1, 28, 16), TextRow::new(1, 29, 17), TextRow::new(1, 30, 18),
-    TextRow::new(1, 31, 19), TextRow::new(1, 32, 20), TextRow::new(1, 33, 21), TextRow::new(1, 34, 22),
-    TextRow::new(1, 35, 23), TextRow::new(1, 36, 24), TextRow::new(1, 37, 25), TextRow::new(1, 38, 26),
-    TextRow::new(3, 16, 29), TextRow::new(3, 17, 30), TextRow::new(3, 18, 31), TextRow::new(4, 1, 32),
-    TextRow::new(5, 16, 33), TextRow::new(5, 17, 34), TextRow::new(5, 18, 35), TextRow::new(5, 19, 36),
-    TextRow::new(7, 16, 38), TextRow::new(7, 17, 39), TextRow::new(10, 16, 41), TextRow::new(10, 17, 42),
-    TextRow::new(12, 1, 43), TextRow::new(12, 16, 44), TextRow::new(15, 1, 45), TextRow::new(23, 1, 48),
-    TextRow::new(25, 1, 49), TextRow::new(100, 1, 50), TextRow::new(100, 16, 51), TextRow::new(517, 1, 52),
-    TextRow::new(778, 1, 53), TextRow::new(1002, 0, 55), TextRow::new(1005, 16, 57), TextRow::new(1005, 17, 58),
-    TextRow::new(1005, 18, 59), TextRow::new(1005, 19, 60), TextRow::new(8202, 2, 61), TextRow::new(10250, 0, 63),
-    TextRow::new(10506, 0, 64), TextRow::new(10506, 16, 65), TextRow::new(10506, 17, 66), TextRow::new(10506, 18, 67),
+    TextRow::new(0, 16, 2), TextRow::new(1, 16, 19), TextRow::new(1, 17, 43), TextRow::new(1, 18, 71),
+    TextRow::new(1, 19, 87), TextRow::new(1, 20, 136), TextRow::new(1, 21, 163), TextRow::new(1, 22, 186),
+    TextRow::new(1, 23, 211), TextRow::new(1, 24, 241), TextRow::new(1, 25, 266), TextRow::new(1, 26, 307),
+    TextRow::new(1, 27, 326), TextRow::new(1, 28, 350), TextRow::new(1, 29, 364), TextRow::new(1, 30, 412),
+    TextRow::new(1, 31, 443), TextRow::new(1, 32, 466), TextRow::new(1, 33, 485), TextRow::new(1, 34, 499),
+    TextRow::new(1, 35, 523), TextRow::new(1, 36, 566), TextRow::new(1, 37, 589), TextRow::new(1, 38, 628),
+    TextRow::new(3, 16, 653), TextRow::new(3, 17, 677), TextRow::new(3, 18, 711), TextRow::new(4, 1, 735),
+    TextRow::new(5, 16, 741), TextRow::new(5, 17, 760), TextRow::new(5, 18, 783), TextRow::new(5, 19, 830),
+    TextRow::new(7, 16, 877), TextRow::new(7, 17, 902), TextRow::new(10, 16, 926), TextRow::new(10, 17, 945),
+    TextRow::new(12, 1, 968), TextRow::new(12, 16, 987), TextRow::new(15, 1, 1018), TextRow::new(23, 1, 1039),
+    TextRow::new(25, 1, 1054), TextRow::new(100, 1, 1070), TextRow::new(100, 16, 1092), TextRow::new(517, 1, 1141),
+    TextRow::new(778, 1, 1160), TextRow::new(1002, 0, 1176), TextRow::new(1005, 16, 1202),
+    TextRow::new(1005, 17, 1218), TextRow::new(1005, 18, 1244), TextRow::new(1005, 19, 1272),
+    TextRow::new(8202, 2, 1300), TextRow::new(10250, 0, 1312), TextRow::new(10506, 0, 1323),
+    TextRow::new(10506, 16, 1339), TextRow::new(10506, 17, 1354), TextRow::new(10506, 18, 1381),
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &TEXTS };
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: TEXTS.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 68] = [

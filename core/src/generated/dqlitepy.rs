@@ -53,7 +53,7 @@ pub const SEGMENTATION_FAULT: i32 = 21;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::DQLITEPY;
 
-/// The verdict of a native number: O(1), total, the domain's fallback for an unlisted one.
+/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -85,13 +85,14 @@ pub(crate) const VARIANTS: Variants = Variants::EMPTY;
 static VARIANT_ROWS: [u16; 0] = [];
 static TEXTS: Strings = Strings::new("", &[]);
 static TEXT_ROWS: [TextRow; 21] = [
-    TextRow::new(1, 0, 0), TextRow::new(2, 0, 1), TextRow::new(3, 0, 2), TextRow::new(4, 0, 3), TextRow::new(5, 0, 4),
-    TextRow::new(6, 0, 5), TextRow::new(7, 0, 6), TextRow::new(8, 0, 7), TextRow::new(9, 0, 8),
-    TextRow::new(10, 0, 9), TextRow::new(11, 0, 10), TextRow::new(12, 0, 11), TextRow::new(13, 0, 12),
-    TextRow::new(14, 0, 13), TextRow::new(15, 0, 14), TextRow::new(16, 0, 15), TextRow::new(17, 0, 16),
-    TextRow::new(18, 0, 17), TextRow::new(19, 0, 18), TextRow::new(20, 0, 19), TextRow::new(21, 0, 20),
+    TextRow::new(1, 0, 0), TextRow::new(2, 0, 12), TextRow::new(3, 0, 34), TextRow::new(4, 0, 44),
+    TextRow::new(5, 0, 59), TextRow::new(6, 0, 73), TextRow::new(7, 0, 97), TextRow::new(8, 0, 117),
+    TextRow::new(9, 0, 135), TextRow::new(10, 0, 154), TextRow::new(11, 0, 166), TextRow::new(12, 0, 188),
+    TextRow::new(13, 0, 206), TextRow::new(14, 0, 220), TextRow::new(15, 0, 233), TextRow::new(16, 0, 250),
+    TextRow::new(17, 0, 276), TextRow::new(18, 0, 299), TextRow::new(19, 0, 313), TextRow::new(20, 0, 333),
+    TextRow::new(21, 0, 345),
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 21] = [

@@ -142,7 +142,7 @@ pub const DNS_FAILED: i32 = 57;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::EMBEDDED;
 
-/// The verdict of a native number: O(1), total, the domain's fallback for an unlisted one.
+/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -189,22 +189,23 @@ pub(crate) static VARIANTS: Variants = Variants {
 };
 static TEXTS: Strings = Strings::new("", &[]);
 static TEXT_ROWS: [TextRow; 58] = [
-    TextRow::new(1, 0, 0), TextRow::new(2, 0, 1), TextRow::new(3, 0, 2), TextRow::new(3, 1, 3), TextRow::new(4, 0, 4),
-    TextRow::new(5, 0, 5), TextRow::new(6, 0, 6), TextRow::new(7, 0, 7), TextRow::new(8, 0, 8), TextRow::new(9, 0, 9),
-    TextRow::new(10, 0, 10), TextRow::new(11, 0, 11), TextRow::new(12, 0, 12), TextRow::new(13, 0, 13),
-    TextRow::new(14, 0, 14), TextRow::new(15, 0, 15), TextRow::new(16, 0, 16), TextRow::new(17, 0, 17),
-    TextRow::new(18, 0, 18), TextRow::new(19, 0, 19), TextRow::new(20, 0, 20), TextRow::new(21, 0, 21),
-    TextRow::new(22, 0, 22), TextRow::new(23, 0, 23), TextRow::new(24, 0, 24), TextRow::new(25, 0, 25),
-    TextRow::new(26, 0, 26), TextRow::new(27, 0, 27), TextRow::new(28, 0, 28), TextRow::new(29, 0, 29),
-    TextRow::new(30, 0, 30), TextRow::new(31, 0, 31), TextRow::new(32, 0, 32), TextRow::new(33, 0, 33),
-    TextRow::new(34, 0, 34), TextRow::new(35, 0, 35), TextRow::new(36, 0, 36), TextRow::new(37, 0, 37),
-    TextRow::new(38, 0, 38), TextRow::new(39, 0, 39), TextRow::new(40, 0, 40), TextRow::new(41, 0, 41),
-    TextRow::new(42, 0, 42), TextRow::new(43, 0, 43), TextRow::new(44, 0, 44), TextRow::new(45, 0, 45),
-    TextRow::new(46, 0, 46), TextRow::new(47, 0, 47), TextRow::new(48, 0, 48), TextRow::new(49, 0, 49),
-    TextRow::new(50, 0, 50), TextRow::new(51, 0, 51), TextRow::new(52, 0, 52), TextRow::new(53, 0, 53),
-    TextRow::new(54, 0, 54), TextRow::new(55, 0, 55), TextRow::new(56, 0, 56), TextRow::new(57, 0, 57),
+    TextRow::new(1, 0, 0), TextRow::new(2, 0, 7), TextRow::new(3, 0, 26), TextRow::new(3, 1, 50),
+    TextRow::new(4, 0, 74), TextRow::new(5, 0, 95), TextRow::new(6, 0, 119), TextRow::new(7, 0, 130),
+    TextRow::new(8, 0, 139), TextRow::new(9, 0, 150), TextRow::new(10, 0, 163), TextRow::new(11, 0, 178),
+    TextRow::new(12, 0, 197), TextRow::new(13, 0, 206), TextRow::new(14, 0, 219), TextRow::new(15, 0, 228),
+    TextRow::new(16, 0, 236), TextRow::new(17, 0, 247), TextRow::new(18, 0, 266), TextRow::new(19, 0, 286),
+    TextRow::new(20, 0, 304), TextRow::new(21, 0, 324), TextRow::new(22, 0, 339), TextRow::new(23, 0, 351),
+    TextRow::new(24, 0, 370), TextRow::new(25, 0, 383), TextRow::new(26, 0, 399), TextRow::new(27, 0, 414),
+    TextRow::new(28, 0, 428), TextRow::new(29, 0, 439), TextRow::new(30, 0, 453), TextRow::new(31, 0, 467),
+    TextRow::new(32, 0, 481), TextRow::new(33, 0, 493), TextRow::new(34, 0, 509), TextRow::new(35, 0, 520),
+    TextRow::new(36, 0, 539), TextRow::new(37, 0, 559), TextRow::new(38, 0, 573), TextRow::new(39, 0, 587),
+    TextRow::new(40, 0, 596), TextRow::new(41, 0, 610), TextRow::new(42, 0, 629), TextRow::new(43, 0, 652),
+    TextRow::new(44, 0, 678), TextRow::new(45, 0, 697), TextRow::new(46, 0, 715), TextRow::new(47, 0, 737),
+    TextRow::new(48, 0, 758), TextRow::new(49, 0, 783), TextRow::new(50, 0, 803), TextRow::new(51, 0, 818),
+    TextRow::new(52, 0, 833), TextRow::new(53, 0, 855), TextRow::new(54, 0, 877), TextRow::new(55, 0, 894),
+    TextRow::new(56, 0, 909), TextRow::new(57, 0, 924),
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 58] = [

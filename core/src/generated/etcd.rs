@@ -164,7 +164,7 @@ pub const ERR_ELECTION_NO_LEADER: i32 = 72;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::ETCD;
 
-/// The verdict of a native number: O(1), total, the domain's fallback for an unlisted one.
+/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -282,26 +282,26 @@ static TEXTS_AT: [u32; 73] = [
     2469, 2502, 2537, 2569, 2614, 2706, 2739, 2765, 2803, 2824, 2844,
 ];
 static TEXT_ROWS: [TextRow; 72] = [
-    TextRow::new(1, 0, 0), TextRow::new(2, 0, 1), TextRow::new(3, 0, 2), TextRow::new(4, 0, 3), TextRow::new(5, 0, 4),
-    TextRow::new(6, 0, 5), TextRow::new(7, 0, 6), TextRow::new(8, 0, 7), TextRow::new(9, 0, 8),
-    TextRow::new(10, 0, 9), TextRow::new(11, 0, 10), TextRow::new(12, 0, 11), TextRow::new(13, 0, 12),
-    TextRow::new(14, 0, 13), TextRow::new(15, 0, 14), TextRow::new(16, 0, 15), TextRow::new(17, 0, 16),
-    TextRow::new(18, 0, 17), TextRow::new(19, 0, 18), TextRow::new(20, 0, 19), TextRow::new(21, 0, 20),
-    TextRow::new(22, 0, 21), TextRow::new(23, 0, 22), TextRow::new(24, 0, 23), TextRow::new(25, 0, 24),
-    TextRow::new(26, 0, 25), TextRow::new(27, 0, 26), TextRow::new(28, 0, 27), TextRow::new(29, 0, 28),
-    TextRow::new(30, 0, 29), TextRow::new(31, 0, 30), TextRow::new(32, 0, 31), TextRow::new(33, 0, 32),
-    TextRow::new(34, 0, 33), TextRow::new(35, 0, 34), TextRow::new(36, 0, 35), TextRow::new(37, 0, 36),
-    TextRow::new(38, 0, 37), TextRow::new(39, 0, 38), TextRow::new(40, 0, 39), TextRow::new(41, 0, 40),
-    TextRow::new(42, 0, 41), TextRow::new(43, 0, 42), TextRow::new(44, 0, 43), TextRow::new(45, 0, 44),
-    TextRow::new(46, 0, 45), TextRow::new(47, 0, 46), TextRow::new(48, 0, 47), TextRow::new(49, 0, 48),
-    TextRow::new(50, 0, 49), TextRow::new(51, 0, 50), TextRow::new(52, 0, 51), TextRow::new(53, 0, 52),
-    TextRow::new(54, 0, 53), TextRow::new(55, 0, 54), TextRow::new(56, 0, 55), TextRow::new(57, 0, 56),
-    TextRow::new(58, 0, 57), TextRow::new(59, 0, 58), TextRow::new(60, 0, 59), TextRow::new(61, 0, 60),
-    TextRow::new(62, 0, 61), TextRow::new(63, 0, 62), TextRow::new(64, 0, 63), TextRow::new(65, 0, 64),
-    TextRow::new(66, 0, 65), TextRow::new(67, 0, 66), TextRow::new(68, 0, 67), TextRow::new(69, 0, 68),
-    TextRow::new(70, 0, 69), TextRow::new(71, 0, 70), TextRow::new(72, 0, 71),
+    TextRow::new(1, 0, 0), TextRow::new(2, 0, 32), TextRow::new(3, 0, 58), TextRow::new(4, 0, 88),
+    TextRow::new(5, 0, 118), TextRow::new(6, 0, 165), TextRow::new(7, 0, 212), TextRow::new(8, 0, 267),
+    TextRow::new(9, 0, 324), TextRow::new(10, 0, 366), TextRow::new(11, 0, 404), TextRow::new(12, 0, 437),
+    TextRow::new(13, 0, 469), TextRow::new(14, 0, 496), TextRow::new(15, 0, 532), TextRow::new(16, 0, 569),
+    TextRow::new(17, 0, 639), TextRow::new(18, 0, 681), TextRow::new(19, 0, 710), TextRow::new(20, 0, 756),
+    TextRow::new(21, 0, 831), TextRow::new(22, 0, 879), TextRow::new(23, 0, 912), TextRow::new(24, 0, 942),
+    TextRow::new(25, 0, 979), TextRow::new(26, 0, 1025), TextRow::new(27, 0, 1062), TextRow::new(28, 0, 1093),
+    TextRow::new(29, 0, 1125), TextRow::new(30, 0, 1162), TextRow::new(31, 0, 1194), TextRow::new(32, 0, 1225),
+    TextRow::new(33, 0, 1288), TextRow::new(34, 0, 1318), TextRow::new(35, 0, 1362), TextRow::new(36, 0, 1412),
+    TextRow::new(37, 0, 1454), TextRow::new(38, 0, 1485), TextRow::new(39, 0, 1521), TextRow::new(40, 0, 1563),
+    TextRow::new(41, 0, 1585), TextRow::new(42, 0, 1608), TextRow::new(43, 0, 1635), TextRow::new(44, 0, 1659),
+    TextRow::new(45, 0, 1686), TextRow::new(46, 0, 1716), TextRow::new(47, 0, 1787), TextRow::new(48, 0, 1850),
+    TextRow::new(49, 0, 1925), TextRow::new(50, 0, 1955), TextRow::new(51, 0, 1983), TextRow::new(52, 0, 2025),
+    TextRow::new(53, 0, 2059), TextRow::new(54, 0, 2088), TextRow::new(55, 0, 2126), TextRow::new(56, 0, 2158),
+    TextRow::new(57, 0, 2213), TextRow::new(58, 0, 2263), TextRow::new(59, 0, 2308), TextRow::new(60, 0, 2360),
+    TextRow::new(61, 0, 2398), TextRow::new(62, 0, 2437), TextRow::new(63, 0, 2469), TextRow::new(64, 0, 2502),
+    TextRow::new(65, 0, 2537), TextRow::new(66, 0, 2569), TextRow::new(67, 0, 2614), TextRow::new(68, 0, 2706),
+    TextRow::new(69, 0, 2739), TextRow::new(70, 0, 2765), TextRow::new(71, 0, 2803), TextRow::new(72, 0, 2824),
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &TEXTS };
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: TEXTS.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 72] = [

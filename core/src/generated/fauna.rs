@@ -146,7 +146,7 @@ pub const VALIDATION_FAILED: i32 = 63;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::FAUNA;
 
-/// The verdict of a native number: O(1), total, the domain's fallback for an unlisted one.
+/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -197,25 +197,26 @@ pub(crate) static VARIANTS: Variants = Variants {
 };
 static TEXTS: Strings = Strings::new("", &[]);
 static TEXT_ROWS: [TextRow; 69] = [
-    TextRow::new(1, 0, 0), TextRow::new(2, 0, 1), TextRow::new(3, 0, 2), TextRow::new(4, 0, 3), TextRow::new(5, 0, 4),
-    TextRow::new(6, 0, 5), TextRow::new(7, 0, 6), TextRow::new(8, 0, 7), TextRow::new(9, 0, 8),
-    TextRow::new(10, 0, 9), TextRow::new(11, 0, 10), TextRow::new(12, 0, 11), TextRow::new(13, 0, 12),
-    TextRow::new(14, 0, 13), TextRow::new(14, 403, 14), TextRow::new(14, 410, 15), TextRow::new(15, 0, 16),
-    TextRow::new(16, 0, 17), TextRow::new(17, 0, 18), TextRow::new(17, 500, 19), TextRow::new(17, 540, 20),
-    TextRow::new(18, 0, 21), TextRow::new(19, 0, 22), TextRow::new(20, 0, 23), TextRow::new(21, 0, 24),
-    TextRow::new(22, 0, 25), TextRow::new(23, 0, 26), TextRow::new(24, 0, 27), TextRow::new(25, 0, 28),
-    TextRow::new(26, 0, 29), TextRow::new(27, 0, 30), TextRow::new(28, 0, 31), TextRow::new(29, 0, 32),
-    TextRow::new(30, 0, 33), TextRow::new(31, 0, 34), TextRow::new(32, 0, 35), TextRow::new(33, 0, 36),
-    TextRow::new(34, 0, 37), TextRow::new(35, 0, 38), TextRow::new(36, 0, 39), TextRow::new(37, 0, 40),
-    TextRow::new(38, 0, 41), TextRow::new(39, 0, 42), TextRow::new(40, 0, 43), TextRow::new(41, 0, 44),
-    TextRow::new(42, 0, 45), TextRow::new(43, 0, 46), TextRow::new(44, 0, 47), TextRow::new(45, 0, 48),
-    TextRow::new(46, 0, 49), TextRow::new(47, 0, 50), TextRow::new(48, 0, 51), TextRow::new(49, 0, 52),
-    TextRow::new(50, 0, 53), TextRow::new(51, 0, 54), TextRow::new(52, 0, 55), TextRow::new(52, 440, 56),
-    TextRow::new(52, 503, 57), TextRow::new(53, 0, 58), TextRow::new(54, 0, 59), TextRow::new(55, 0, 60),
-    TextRow::new(56, 0, 61), TextRow::new(57, 0, 62), TextRow::new(58, 0, 63), TextRow::new(59, 0, 64),
-    TextRow::new(60, 0, 65), TextRow::new(61, 0, 66), TextRow::new(62, 0, 67), TextRow::new(63, 0, 68),
+    TextRow::new(1, 0, 0), TextRow::new(2, 0, 6), TextRow::new(3, 0, 18), TextRow::new(4, 0, 27),
+    TextRow::new(5, 0, 46), TextRow::new(6, 0, 67), TextRow::new(7, 0, 89), TextRow::new(8, 0, 106),
+    TextRow::new(9, 0, 121), TextRow::new(10, 0, 145), TextRow::new(11, 0, 162), TextRow::new(12, 0, 181),
+    TextRow::new(13, 0, 200), TextRow::new(14, 0, 211), TextRow::new(14, 403, 221), TextRow::new(14, 410, 231),
+    TextRow::new(15, 0, 241), TextRow::new(16, 0, 257), TextRow::new(17, 0, 277), TextRow::new(17, 500, 292),
+    TextRow::new(17, 540, 307), TextRow::new(18, 0, 322), TextRow::new(19, 0, 339), TextRow::new(20, 0, 356),
+    TextRow::new(21, 0, 371), TextRow::new(22, 0, 401), TextRow::new(23, 0, 416), TextRow::new(24, 0, 429),
+    TextRow::new(25, 0, 449), TextRow::new(26, 0, 464), TextRow::new(27, 0, 492), TextRow::new(28, 0, 503),
+    TextRow::new(29, 0, 528), TextRow::new(30, 0, 548), TextRow::new(31, 0, 562), TextRow::new(32, 0, 579),
+    TextRow::new(33, 0, 593), TextRow::new(34, 0, 609), TextRow::new(35, 0, 624), TextRow::new(36, 0, 639),
+    TextRow::new(37, 0, 665), TextRow::new(38, 0, 678), TextRow::new(39, 0, 709), TextRow::new(40, 0, 722),
+    TextRow::new(41, 0, 735), TextRow::new(42, 0, 749), TextRow::new(43, 0, 764), TextRow::new(44, 0, 783),
+    TextRow::new(45, 0, 793), TextRow::new(46, 0, 804), TextRow::new(47, 0, 822), TextRow::new(48, 0, 838),
+    TextRow::new(49, 0, 860), TextRow::new(50, 0, 875), TextRow::new(51, 0, 891), TextRow::new(52, 0, 921),
+    TextRow::new(52, 440, 930), TextRow::new(52, 503, 939), TextRow::new(53, 0, 948), TextRow::new(54, 0, 965),
+    TextRow::new(55, 0, 979), TextRow::new(56, 0, 992), TextRow::new(57, 0, 1009), TextRow::new(58, 0, 1025),
+    TextRow::new(59, 0, 1042), TextRow::new(60, 0, 1056), TextRow::new(61, 0, 1070), TextRow::new(62, 0, 1098),
+    TextRow::new(63, 0, 1118),
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 69] = [

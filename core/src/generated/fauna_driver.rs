@@ -62,7 +62,7 @@ pub const TIMEOUT_EXCEPTION: i32 = 25;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::FAUNA_DRIVER;
 
-/// The verdict of a native number: O(1), total, the domain's fallback for an unlisted one.
+/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -95,14 +95,15 @@ pub(crate) const VARIANTS: Variants = Variants::EMPTY;
 static VARIANT_ROWS: [u16; 0] = [];
 static TEXTS: Strings = Strings::new("", &[]);
 static TEXT_ROWS: [TextRow; 25] = [
-    TextRow::new(1, 0, 0), TextRow::new(2, 0, 1), TextRow::new(3, 0, 2), TextRow::new(4, 0, 3), TextRow::new(5, 0, 4),
-    TextRow::new(6, 0, 5), TextRow::new(7, 0, 6), TextRow::new(8, 0, 7), TextRow::new(9, 0, 8),
-    TextRow::new(10, 0, 9), TextRow::new(11, 0, 10), TextRow::new(12, 0, 11), TextRow::new(13, 0, 12),
-    TextRow::new(14, 0, 13), TextRow::new(15, 0, 14), TextRow::new(16, 0, 15), TextRow::new(17, 0, 16),
-    TextRow::new(18, 0, 17), TextRow::new(19, 0, 18), TextRow::new(20, 0, 19), TextRow::new(21, 0, 20),
-    TextRow::new(22, 0, 21), TextRow::new(23, 0, 22), TextRow::new(24, 0, 23), TextRow::new(25, 0, 24),
+    TextRow::new(1, 0, 0), TextRow::new(2, 0, 11), TextRow::new(3, 0, 24), TextRow::new(4, 0, 35),
+    TextRow::new(5, 0, 55), TextRow::new(6, 0, 74), TextRow::new(7, 0, 97), TextRow::new(8, 0, 123),
+    TextRow::new(9, 0, 143), TextRow::new(10, 0, 159), TextRow::new(11, 0, 177), TextRow::new(12, 0, 195),
+    TextRow::new(13, 0, 216), TextRow::new(14, 0, 232), TextRow::new(15, 0, 244), TextRow::new(16, 0, 262),
+    TextRow::new(17, 0, 275), TextRow::new(18, 0, 289), TextRow::new(19, 0, 312), TextRow::new(20, 0, 336),
+    TextRow::new(21, 0, 351), TextRow::new(22, 0, 366), TextRow::new(23, 0, 388), TextRow::new(24, 0, 412),
+    TextRow::new(25, 0, 432),
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 25] = [

@@ -179,7 +179,7 @@ pub const HISTORICAL_PARTITION_THROTTLED: i32 = 73;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::FLUSS;
 
-/// The verdict of a native number: O(1), total, the domain's fallback for an unlisted one.
+/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -331,11 +331,11 @@ static TEXTS_AT: [u32; 92] = [
     423, 424, 425, 426, 427, 428, 429, 430, 431, 432, 433, 434, 435, 436, 437, 438, 439, 440, 441, 442, 443, 444,
 ];
 static TEXT_ROWS: [TextRow; 9] = [
-    TextRow::new(-2, 16, 1), TextRow::new(-2, 17, 2), TextRow::new(-2, 18, 3), TextRow::new(-2, 19, 4),
-    TextRow::new(-2, 20, 5), TextRow::new(-2, 21, 6), TextRow::new(-2, 22, 7), TextRow::new(-2, 23, 8),
-    TextRow::new(-2, 24, 9),
+    TextRow::new(-2, 16, 1), TextRow::new(-2, 17, 33), TextRow::new(-2, 18, 68), TextRow::new(-2, 19, 116),
+    TextRow::new(-2, 20, 159), TextRow::new(-2, 21, 197), TextRow::new(-2, 22, 250), TextRow::new(-2, 23, 286),
+    TextRow::new(-2, 24, 318),
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &TEXTS };
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: TEXTS.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 91] = [

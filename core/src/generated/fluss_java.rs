@@ -220,7 +220,7 @@ pub const HISTORICAL_PARTITION_THROTTLED_EXCEPTION: i32 = 104;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::FLUSS_JAVA;
 
-/// The verdict of a native number: O(1), total, the domain's fallback for an unlisted one.
+/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -262,34 +262,34 @@ pub(crate) const VARIANTS: Variants = Variants::EMPTY;
 static VARIANT_ROWS: [u16; 0] = [];
 static TEXTS: Strings = Strings::new("", &[]);
 static TEXT_ROWS: [TextRow; 104] = [
-    TextRow::new(1, 0, 0), TextRow::new(2, 0, 1), TextRow::new(3, 0, 2), TextRow::new(4, 0, 3), TextRow::new(5, 0, 4),
-    TextRow::new(6, 0, 5), TextRow::new(7, 0, 6), TextRow::new(8, 0, 7), TextRow::new(9, 0, 8),
-    TextRow::new(10, 0, 9), TextRow::new(11, 0, 10), TextRow::new(12, 0, 11), TextRow::new(13, 0, 12),
-    TextRow::new(14, 0, 13), TextRow::new(15, 0, 14), TextRow::new(16, 0, 15), TextRow::new(17, 0, 16),
-    TextRow::new(18, 0, 17), TextRow::new(19, 0, 18), TextRow::new(20, 0, 19), TextRow::new(21, 0, 20),
-    TextRow::new(22, 0, 21), TextRow::new(23, 0, 22), TextRow::new(24, 0, 23), TextRow::new(25, 0, 24),
-    TextRow::new(26, 0, 25), TextRow::new(27, 0, 26), TextRow::new(28, 0, 27), TextRow::new(29, 0, 28),
-    TextRow::new(30, 0, 29), TextRow::new(31, 0, 30), TextRow::new(32, 0, 31), TextRow::new(33, 0, 32),
-    TextRow::new(34, 0, 33), TextRow::new(35, 0, 34), TextRow::new(36, 0, 35), TextRow::new(37, 0, 36),
-    TextRow::new(38, 0, 37), TextRow::new(39, 0, 38), TextRow::new(40, 0, 39), TextRow::new(41, 0, 40),
-    TextRow::new(42, 0, 41), TextRow::new(43, 0, 42), TextRow::new(44, 0, 43), TextRow::new(45, 0, 44),
-    TextRow::new(46, 0, 45), TextRow::new(47, 0, 46), TextRow::new(48, 0, 47), TextRow::new(49, 0, 48),
-    TextRow::new(50, 0, 49), TextRow::new(51, 0, 50), TextRow::new(52, 0, 51), TextRow::new(53, 0, 52),
-    TextRow::new(54, 0, 53), TextRow::new(55, 0, 54), TextRow::new(56, 0, 55), TextRow::new(57, 0, 56),
-    TextRow::new(58, 0, 57), TextRow::new(59, 0, 58), TextRow::new(60, 0, 59), TextRow::new(61, 0, 60),
-    TextRow::new(62, 0, 61), TextRow::new(63, 0, 62), TextRow::new(64, 0, 63), TextRow::new(65, 0, 64),
-    TextRow::new(66, 0, 65), TextRow::new(67, 0, 66), TextRow::new(68, 0, 67), TextRow::new(69, 0, 68),
-    TextRow::new(70, 0, 69), TextRow::new(71, 0, 70), TextRow::new(72, 0, 71), TextRow::new(73, 0, 72),
-    TextRow::new(74, 0, 73), TextRow::new(75, 0, 74), TextRow::new(76, 0, 75), TextRow::new(77, 0, 76),
-    TextRow::new(78, 0, 77), TextRow::new(79, 0, 78), TextRow::new(80, 0, 79), TextRow::new(81, 0, 80),
-    TextRow::new(82, 0, 81), TextRow::new(83, 0, 82), TextRow::new(84, 0, 83), TextRow::new(85, 0, 84),
-    TextRow::new(86, 0, 85), TextRow::new(87, 0, 86), TextRow::new(88, 0, 87), TextRow::new(89, 0, 88),
-    TextRow::new(90, 0, 89), TextRow::new(91, 0, 90), TextRow::new(92, 0, 91), TextRow::new(93, 0, 92),
-    TextRow::new(94, 0, 93), TextRow::new(95, 0, 94), TextRow::new(96, 0, 95), TextRow::new(97, 0, 96),
-    TextRow::new(98, 0, 97), TextRow::new(99, 0, 98), TextRow::new(100, 0, 99), TextRow::new(101, 0, 100),
-    TextRow::new(102, 0, 101), TextRow::new(103, 0, 102), TextRow::new(104, 0, 103),
+    TextRow::new(1, 0, 0), TextRow::new(2, 0, 13), TextRow::new(3, 0, 38), TextRow::new(4, 0, 70),
+    TextRow::new(5, 0, 92), TextRow::new(6, 0, 117), TextRow::new(7, 0, 137), TextRow::new(8, 0, 167),
+    TextRow::new(9, 0, 182), TextRow::new(10, 0, 197), TextRow::new(11, 0, 217), TextRow::new(12, 0, 239),
+    TextRow::new(13, 0, 269), TextRow::new(14, 0, 298), TextRow::new(15, 0, 322), TextRow::new(16, 0, 347),
+    TextRow::new(17, 0, 370), TextRow::new(18, 0, 393), TextRow::new(19, 0, 420), TextRow::new(20, 0, 440),
+    TextRow::new(21, 0, 471), TextRow::new(22, 0, 505), TextRow::new(23, 0, 537), TextRow::new(24, 0, 560),
+    TextRow::new(25, 0, 579), TextRow::new(26, 0, 601), TextRow::new(27, 0, 627), TextRow::new(28, 0, 650),
+    TextRow::new(29, 0, 684), TextRow::new(30, 0, 709), TextRow::new(31, 0, 725), TextRow::new(32, 0, 748),
+    TextRow::new(33, 0, 765), TextRow::new(34, 0, 793), TextRow::new(35, 0, 817), TextRow::new(36, 0, 843),
+    TextRow::new(37, 0, 869), TextRow::new(38, 0, 899), TextRow::new(39, 0, 922), TextRow::new(40, 0, 949),
+    TextRow::new(41, 0, 973), TextRow::new(42, 0, 993), TextRow::new(43, 0, 1012), TextRow::new(44, 0, 1041),
+    TextRow::new(45, 0, 1065), TextRow::new(46, 0, 1088), TextRow::new(47, 0, 1110), TextRow::new(48, 0, 1135),
+    TextRow::new(49, 0, 1169), TextRow::new(50, 0, 1198), TextRow::new(51, 0, 1227), TextRow::new(52, 0, 1255),
+    TextRow::new(53, 0, 1285), TextRow::new(54, 0, 1315), TextRow::new(55, 0, 1343), TextRow::new(56, 0, 1370),
+    TextRow::new(57, 0, 1387), TextRow::new(58, 0, 1404), TextRow::new(59, 0, 1435), TextRow::new(60, 0, 1473),
+    TextRow::new(61, 0, 1500), TextRow::new(62, 0, 1523), TextRow::new(63, 0, 1551), TextRow::new(64, 0, 1578),
+    TextRow::new(65, 0, 1603), TextRow::new(66, 0, 1636), TextRow::new(67, 0, 1665), TextRow::new(68, 0, 1692),
+    TextRow::new(69, 0, 1721), TextRow::new(70, 0, 1747), TextRow::new(71, 0, 1770), TextRow::new(72, 0, 1804),
+    TextRow::new(73, 0, 1832), TextRow::new(74, 0, 1864), TextRow::new(75, 0, 1890), TextRow::new(76, 0, 1918),
+    TextRow::new(77, 0, 1945), TextRow::new(78, 0, 1969), TextRow::new(79, 0, 1995), TextRow::new(80, 0, 2018),
+    TextRow::new(81, 0, 2042), TextRow::new(82, 0, 2070), TextRow::new(83, 0, 2103), TextRow::new(84, 0, 2134),
+    TextRow::new(85, 0, 2169), TextRow::new(86, 0, 2200), TextRow::new(87, 0, 2227), TextRow::new(88, 0, 2254),
+    TextRow::new(89, 0, 2280), TextRow::new(90, 0, 2304), TextRow::new(91, 0, 2335), TextRow::new(92, 0, 2362),
+    TextRow::new(93, 0, 2388), TextRow::new(94, 0, 2419), TextRow::new(95, 0, 2446), TextRow::new(96, 0, 2462),
+    TextRow::new(97, 0, 2492), TextRow::new(98, 0, 2516), TextRow::new(99, 0, 2542), TextRow::new(100, 0, 2570),
+    TextRow::new(101, 0, 2595), TextRow::new(102, 0, 2620), TextRow::new(103, 0, 2665), TextRow::new(104, 0, 2694),
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 104] = [

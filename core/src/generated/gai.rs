@@ -59,7 +59,7 @@ pub const EAI_PROTOCOL: i32 = 1002;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::GAI;
 
-/// The verdict of a native number: O(1), total, the domain's fallback for an unlisted one.
+/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -96,14 +96,14 @@ pub(crate) const VARIANTS: Variants = Variants::EMPTY;
 static VARIANT_ROWS: [u16; 0] = [];
 static TEXTS: Strings = Strings::new("", &[]);
 static TEXT_ROWS: [TextRow; 21] = [
-    TextRow::new(-105, 0, 0), TextRow::new(-104, 0, 1), TextRow::new(-103, 0, 2), TextRow::new(-102, 0, 3),
-    TextRow::new(-101, 0, 4), TextRow::new(-100, 0, 5), TextRow::new(-12, 0, 6), TextRow::new(-11, 0, 7),
-    TextRow::new(-10, 0, 8), TextRow::new(-9, 0, 9), TextRow::new(-8, 0, 10), TextRow::new(-7, 0, 11),
-    TextRow::new(-6, 0, 12), TextRow::new(-5, 0, 13), TextRow::new(-4, 0, 14), TextRow::new(-3, 0, 15),
-    TextRow::new(-2, 0, 16), TextRow::new(-1, 0, 17), TextRow::new(0, 0, 18), TextRow::new(1001, 0, 19),
-    TextRow::new(1002, 0, 20),
+    TextRow::new(-105, 0, 0), TextRow::new(-104, 0, 15), TextRow::new(-103, 0, 24), TextRow::new(-102, 0, 36),
+    TextRow::new(-101, 0, 52), TextRow::new(-100, 0, 65), TextRow::new(-12, 0, 80), TextRow::new(-11, 0, 93),
+    TextRow::new(-10, 0, 104), TextRow::new(-9, 0, 115), TextRow::new(-8, 0, 130), TextRow::new(-7, 0, 142),
+    TextRow::new(-6, 0, 155), TextRow::new(-5, 0, 166), TextRow::new(-4, 0, 177), TextRow::new(-3, 0, 186),
+    TextRow::new(-2, 0, 196), TextRow::new(-1, 0, 207), TextRow::new(0, 0, 220), TextRow::new(1001, 0, 223),
+    TextRow::new(1002, 0, 236),
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 21] = [

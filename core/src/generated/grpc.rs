@@ -79,7 +79,7 @@ pub const UNAUTHENTICATED: i32 = 16;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::GRPC;
 
-/// The verdict of a native number: O(1), total, the domain's fallback for an unlisted one.
+/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -162,9 +162,9 @@ static TEXTS_AT: [u32; 32] = [
     214, 215, 216, 217,
 ];
 static TEXT_ROWS: [TextRow; 3] = [
-    TextRow::new(8, 16, 14), TextRow::new(8, 17, 15), TextRow::new(11, 16, 22),
+    TextRow::new(8, 16, 14), TextRow::new(8, 17, 64), TextRow::new(11, 16, 120),
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &TEXTS };
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: TEXTS.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 30] = [
     (1, "while waiting for new lb policy update"), (1, "while waiting for connections to become ready"),
     (1, "no children to pick from"), (1, "name resolver error"), (1, "trying to send message larger than max"),

@@ -28,7 +28,7 @@ pub const REDIS_ERR_TIMEOUT: i32 = 6;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::HIREDIS;
 
-/// The verdict of a native number: O(1), total, the domain's fallback for an unlisted one.
+/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -70,11 +70,11 @@ pub(crate) static VARIANTS: Variants = Variants {
 };
 static TEXTS: Strings = Strings::new("", &[]);
 static TEXT_ROWS: [TextRow; 10] = [
-    TextRow::new(-1, 0, 0), TextRow::new(0, 0, 1), TextRow::new(1, 0, 2), TextRow::new(1, 1, 3),
-    TextRow::new(2, 0, 4), TextRow::new(3, 0, 5), TextRow::new(4, 0, 6), TextRow::new(5, 0, 7), TextRow::new(6, 0, 8),
-    TextRow::new(6, 1, 9),
+    TextRow::new(-1, 0, 0), TextRow::new(0, 0, 10), TextRow::new(1, 0, 19), TextRow::new(1, 1, 32),
+    TextRow::new(2, 0, 45), TextRow::new(3, 0, 61), TextRow::new(4, 0, 75), TextRow::new(5, 0, 94),
+    TextRow::new(6, 0, 108), TextRow::new(6, 1, 126),
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 10] = [

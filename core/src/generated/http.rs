@@ -201,7 +201,7 @@ pub const ORIGIN_ERROR: i32 = 530;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::HTTP;
 
-/// The verdict of a native number: O(1), total, the domain's fallback for an unlisted one.
+/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -324,30 +324,30 @@ pub(crate) static VARIANTS: Variants = Variants {
 };
 static TEXTS: Strings = Strings::new("", &[]);
 static TEXT_ROWS: [TextRow; 86] = [
-    TextRow::new(100, 0, 0), TextRow::new(101, 0, 1), TextRow::new(102, 0, 2), TextRow::new(103, 0, 3),
-    TextRow::new(104, 0, 4), TextRow::new(200, 0, 5), TextRow::new(201, 0, 6), TextRow::new(202, 0, 7),
-    TextRow::new(203, 0, 8), TextRow::new(204, 0, 9), TextRow::new(205, 0, 10), TextRow::new(206, 0, 11),
-    TextRow::new(207, 0, 12), TextRow::new(208, 0, 13), TextRow::new(226, 0, 14), TextRow::new(300, 0, 15),
-    TextRow::new(301, 0, 16), TextRow::new(302, 0, 17), TextRow::new(303, 0, 18), TextRow::new(304, 0, 19),
-    TextRow::new(305, 0, 20), TextRow::new(306, 0, 21), TextRow::new(307, 0, 22), TextRow::new(308, 0, 23),
-    TextRow::new(400, 0, 24), TextRow::new(401, 0, 25), TextRow::new(402, 0, 26), TextRow::new(403, 0, 27),
-    TextRow::new(404, 0, 28), TextRow::new(404, 2, 29), TextRow::new(405, 0, 30), TextRow::new(406, 0, 31),
-    TextRow::new(407, 0, 32), TextRow::new(408, 0, 33), TextRow::new(409, 0, 34), TextRow::new(409, 2, 35),
-    TextRow::new(410, 0, 36), TextRow::new(410, 2, 37), TextRow::new(411, 0, 38), TextRow::new(412, 0, 39),
-    TextRow::new(412, 2, 40), TextRow::new(413, 0, 41), TextRow::new(414, 0, 42), TextRow::new(415, 0, 43),
-    TextRow::new(416, 0, 44), TextRow::new(417, 0, 45), TextRow::new(418, 0, 46), TextRow::new(421, 0, 47),
-    TextRow::new(422, 0, 48), TextRow::new(423, 0, 49), TextRow::new(424, 0, 50), TextRow::new(425, 0, 51),
-    TextRow::new(426, 0, 52), TextRow::new(428, 0, 53), TextRow::new(429, 0, 54), TextRow::new(431, 0, 55),
-    TextRow::new(440, 0, 56), TextRow::new(444, 0, 57), TextRow::new(451, 0, 58), TextRow::new(460, 0, 59),
-    TextRow::new(494, 0, 60), TextRow::new(495, 0, 61), TextRow::new(496, 0, 62), TextRow::new(497, 0, 63),
-    TextRow::new(499, 0, 64), TextRow::new(500, 0, 65), TextRow::new(501, 0, 66), TextRow::new(502, 0, 67),
-    TextRow::new(503, 0, 68), TextRow::new(503, 2, 69), TextRow::new(504, 0, 70), TextRow::new(505, 0, 71),
-    TextRow::new(506, 0, 72), TextRow::new(507, 0, 73), TextRow::new(508, 0, 74), TextRow::new(510, 0, 75),
-    TextRow::new(511, 0, 76), TextRow::new(520, 0, 77), TextRow::new(521, 0, 78), TextRow::new(522, 0, 79),
-    TextRow::new(523, 0, 80), TextRow::new(524, 0, 81), TextRow::new(525, 0, 82), TextRow::new(526, 0, 83),
-    TextRow::new(529, 0, 84), TextRow::new(530, 0, 85),
+    TextRow::new(100, 0, 0), TextRow::new(101, 0, 9), TextRow::new(102, 0, 29), TextRow::new(103, 0, 40),
+    TextRow::new(104, 0, 52), TextRow::new(200, 0, 80), TextRow::new(201, 0, 83), TextRow::new(202, 0, 91),
+    TextRow::new(203, 0, 100), TextRow::new(204, 0, 130), TextRow::new(205, 0, 141), TextRow::new(206, 0, 155),
+    TextRow::new(207, 0, 171), TextRow::new(208, 0, 184), TextRow::new(226, 0, 201), TextRow::new(300, 0, 209),
+    TextRow::new(301, 0, 226), TextRow::new(302, 0, 244), TextRow::new(303, 0, 250), TextRow::new(304, 0, 260),
+    TextRow::new(305, 0, 273), TextRow::new(306, 0, 283), TextRow::new(307, 0, 290), TextRow::new(308, 0, 309),
+    TextRow::new(400, 0, 328), TextRow::new(401, 0, 340), TextRow::new(402, 0, 353), TextRow::new(403, 0, 370),
+    TextRow::new(404, 0, 380), TextRow::new(404, 2, 390), TextRow::new(405, 0, 400), TextRow::new(406, 0, 419),
+    TextRow::new(407, 0, 434), TextRow::new(408, 0, 464), TextRow::new(409, 0, 480), TextRow::new(409, 2, 489),
+    TextRow::new(410, 0, 498), TextRow::new(410, 2, 503), TextRow::new(411, 0, 508), TextRow::new(412, 0, 524),
+    TextRow::new(412, 2, 544), TextRow::new(413, 0, 564), TextRow::new(414, 0, 582), TextRow::new(415, 0, 595),
+    TextRow::new(416, 0, 618), TextRow::new(417, 0, 640), TextRow::new(418, 0, 659), TextRow::new(421, 0, 672),
+    TextRow::new(422, 0, 692), TextRow::new(423, 0, 714), TextRow::new(424, 0, 721), TextRow::new(425, 0, 739),
+    TextRow::new(426, 0, 749), TextRow::new(428, 0, 766), TextRow::new(429, 0, 788), TextRow::new(431, 0, 806),
+    TextRow::new(440, 0, 838), TextRow::new(444, 0, 853), TextRow::new(451, 0, 865), TextRow::new(460, 0, 895),
+    TextRow::new(494, 0, 920), TextRow::new(495, 0, 945), TextRow::new(496, 0, 967), TextRow::new(497, 0, 992),
+    TextRow::new(499, 0, 1024), TextRow::new(500, 0, 1046), TextRow::new(501, 0, 1068), TextRow::new(502, 0, 1084),
+    TextRow::new(503, 0, 1096), TextRow::new(503, 2, 1116), TextRow::new(504, 0, 1136), TextRow::new(505, 0, 1152),
+    TextRow::new(506, 0, 1179), TextRow::new(507, 0, 1203), TextRow::new(508, 0, 1224), TextRow::new(510, 0, 1238),
+    TextRow::new(511, 0, 1251), TextRow::new(520, 0, 1283), TextRow::new(521, 0, 1320), TextRow::new(522, 0, 1339),
+    TextRow::new(523, 0, 1360), TextRow::new(524, 0, 1382), TextRow::new(525, 0, 1401), TextRow::new(526, 0, 1422),
+    TextRow::new(529, 0, 1446), TextRow::new(530, 0, 1465),
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 86] = [

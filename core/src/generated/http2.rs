@@ -68,7 +68,7 @@ pub const HTTP_1_1_REQUIRED: i32 = 13;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::HTTP2;
 
-/// The verdict of a native number: O(1), total, the domain's fallback for an unlisted one.
+/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -120,18 +120,18 @@ pub(crate) static VARIANTS: Variants = Variants {
 };
 static TEXTS: Strings = Strings::new("", &[]);
 static TEXT_ROWS: [TextRow; 39] = [
-    TextRow::new(0, 0, 0), TextRow::new(0, 1, 1), TextRow::new(0, 2, 2), TextRow::new(1, 0, 3), TextRow::new(1, 1, 4),
-    TextRow::new(1, 2, 5), TextRow::new(2, 0, 6), TextRow::new(2, 1, 7), TextRow::new(2, 2, 8), TextRow::new(3, 0, 9),
-    TextRow::new(3, 1, 10), TextRow::new(3, 2, 11), TextRow::new(4, 0, 12), TextRow::new(4, 1, 13),
-    TextRow::new(5, 0, 14), TextRow::new(5, 1, 15), TextRow::new(5, 2, 16), TextRow::new(6, 0, 17),
-    TextRow::new(6, 1, 18), TextRow::new(6, 2, 19), TextRow::new(7, 0, 20), TextRow::new(7, 1, 21),
-    TextRow::new(7, 3, 22), TextRow::new(8, 0, 23), TextRow::new(8, 1, 24), TextRow::new(8, 3, 25),
-    TextRow::new(9, 0, 26), TextRow::new(9, 1, 27), TextRow::new(10, 0, 28), TextRow::new(10, 1, 29),
-    TextRow::new(10, 3, 30), TextRow::new(11, 0, 31), TextRow::new(11, 1, 32), TextRow::new(11, 2, 33),
-    TextRow::new(12, 0, 34), TextRow::new(12, 1, 35), TextRow::new(13, 0, 36), TextRow::new(13, 1, 37),
-    TextRow::new(13, 2, 38),
+    TextRow::new(0, 0, 0), TextRow::new(0, 1, 9), TextRow::new(0, 2, 18), TextRow::new(1, 0, 27),
+    TextRow::new(1, 1, 42), TextRow::new(1, 2, 57), TextRow::new(2, 0, 72), TextRow::new(2, 1, 87),
+    TextRow::new(2, 2, 102), TextRow::new(3, 0, 117), TextRow::new(3, 1, 136), TextRow::new(3, 2, 155),
+    TextRow::new(4, 0, 174), TextRow::new(4, 1, 191), TextRow::new(5, 0, 208), TextRow::new(5, 1, 222),
+    TextRow::new(5, 2, 236), TextRow::new(6, 0, 250), TextRow::new(6, 1, 267), TextRow::new(6, 2, 284),
+    TextRow::new(7, 0, 301), TextRow::new(7, 1, 316), TextRow::new(7, 3, 331), TextRow::new(8, 0, 346),
+    TextRow::new(8, 1, 353), TextRow::new(8, 3, 360), TextRow::new(9, 0, 367), TextRow::new(9, 1, 385),
+    TextRow::new(10, 0, 403), TextRow::new(10, 1, 417), TextRow::new(10, 3, 431), TextRow::new(11, 0, 445),
+    TextRow::new(11, 1, 463), TextRow::new(11, 2, 481), TextRow::new(12, 0, 499), TextRow::new(12, 1, 519),
+    TextRow::new(13, 0, 539), TextRow::new(13, 1, 557), TextRow::new(13, 2, 575),
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 39] = [

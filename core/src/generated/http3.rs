@@ -74,7 +74,7 @@ pub const QPACK_DECODER_STREAM_ERROR: i32 = 514;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::HTTP3;
 
-/// The verdict of a native number: O(1), total, the domain's fallback for an unlisted one.
+/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -133,22 +133,22 @@ pub(crate) static VARIANTS: Variants = Variants {
 };
 static TEXTS: Strings = Strings::new("", &[]);
 static TEXT_ROWS: [TextRow; 53] = [
-    TextRow::new(51, 0, 0), TextRow::new(51, 1, 1), TextRow::new(256, 0, 2), TextRow::new(256, 1, 3),
-    TextRow::new(256, 2, 4), TextRow::new(257, 0, 5), TextRow::new(257, 1, 6), TextRow::new(257, 2, 7),
-    TextRow::new(258, 0, 8), TextRow::new(258, 1, 9), TextRow::new(258, 2, 10), TextRow::new(259, 0, 11),
-    TextRow::new(259, 1, 12), TextRow::new(259, 2, 13), TextRow::new(260, 0, 14), TextRow::new(260, 1, 15),
-    TextRow::new(261, 0, 16), TextRow::new(261, 1, 17), TextRow::new(262, 0, 18), TextRow::new(262, 1, 19),
-    TextRow::new(263, 0, 20), TextRow::new(263, 1, 21), TextRow::new(263, 2, 22), TextRow::new(264, 0, 23),
-    TextRow::new(264, 1, 24), TextRow::new(265, 0, 25), TextRow::new(265, 1, 26), TextRow::new(266, 0, 27),
-    TextRow::new(266, 1, 28), TextRow::new(267, 0, 29), TextRow::new(267, 1, 30), TextRow::new(267, 3, 31),
-    TextRow::new(268, 0, 32), TextRow::new(268, 1, 33), TextRow::new(268, 3, 34), TextRow::new(269, 0, 35),
-    TextRow::new(269, 1, 36), TextRow::new(269, 3, 37), TextRow::new(270, 0, 38), TextRow::new(270, 1, 39),
-    TextRow::new(270, 3, 40), TextRow::new(271, 0, 41), TextRow::new(271, 1, 42), TextRow::new(271, 3, 43),
-    TextRow::new(272, 0, 44), TextRow::new(272, 1, 45), TextRow::new(272, 3, 46), TextRow::new(512, 0, 47),
-    TextRow::new(512, 1, 48), TextRow::new(513, 0, 49), TextRow::new(513, 1, 50), TextRow::new(514, 0, 51),
-    TextRow::new(514, 1, 52),
+    TextRow::new(51, 0, 0), TextRow::new(51, 1, 18), TextRow::new(256, 0, 36), TextRow::new(256, 1, 48),
+    TextRow::new(256, 2, 60), TextRow::new(257, 0, 72), TextRow::new(257, 1, 98), TextRow::new(257, 2, 124),
+    TextRow::new(258, 0, 150), TextRow::new(258, 1, 168), TextRow::new(258, 2, 186), TextRow::new(259, 0, 204),
+    TextRow::new(259, 1, 229), TextRow::new(259, 2, 254), TextRow::new(260, 0, 279), TextRow::new(260, 1, 305),
+    TextRow::new(261, 0, 331), TextRow::new(261, 1, 351), TextRow::new(262, 0, 371), TextRow::new(262, 1, 386),
+    TextRow::new(263, 0, 401), TextRow::new(263, 1, 419), TextRow::new(263, 2, 437), TextRow::new(264, 0, 455),
+    TextRow::new(264, 1, 467), TextRow::new(265, 0, 479), TextRow::new(265, 1, 497), TextRow::new(266, 0, 515),
+    TextRow::new(266, 1, 535), TextRow::new(267, 0, 555), TextRow::new(267, 1, 575), TextRow::new(267, 3, 595),
+    TextRow::new(268, 0, 615), TextRow::new(268, 1, 636), TextRow::new(268, 3, 657), TextRow::new(269, 0, 678),
+    TextRow::new(269, 1, 700), TextRow::new(269, 3, 722), TextRow::new(270, 0, 744), TextRow::new(270, 1, 761),
+    TextRow::new(270, 3, 778), TextRow::new(271, 0, 795), TextRow::new(271, 1, 812), TextRow::new(271, 3, 829),
+    TextRow::new(272, 0, 846), TextRow::new(272, 1, 866), TextRow::new(272, 3, 886), TextRow::new(512, 0, 906),
+    TextRow::new(512, 1, 933), TextRow::new(513, 0, 960), TextRow::new(513, 1, 987), TextRow::new(514, 0, 1014),
+    TextRow::new(514, 1, 1041),
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 53] = [

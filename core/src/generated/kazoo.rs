@@ -108,7 +108,7 @@ pub const THROTTLED_OP_ERROR: i32 = 49;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::KAZOO;
 
-/// The verdict of a native number: O(1), total, the domain's fallback for an unlisted one.
+/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -144,20 +144,21 @@ pub(crate) const VARIANTS: Variants = Variants::EMPTY;
 static VARIANT_ROWS: [u16; 0] = [];
 static TEXTS: Strings = Strings::new("", &[]);
 static TEXT_ROWS: [TextRow; 49] = [
-    TextRow::new(1, 0, 0), TextRow::new(2, 0, 1), TextRow::new(3, 0, 2), TextRow::new(4, 0, 3), TextRow::new(5, 0, 4),
-    TextRow::new(6, 0, 5), TextRow::new(7, 0, 6), TextRow::new(8, 0, 7), TextRow::new(9, 0, 8),
-    TextRow::new(10, 0, 9), TextRow::new(11, 0, 10), TextRow::new(12, 0, 11), TextRow::new(13, 0, 12),
-    TextRow::new(14, 0, 13), TextRow::new(15, 0, 14), TextRow::new(16, 0, 15), TextRow::new(17, 0, 16),
-    TextRow::new(18, 0, 17), TextRow::new(19, 0, 18), TextRow::new(20, 0, 19), TextRow::new(21, 0, 20),
-    TextRow::new(22, 0, 21), TextRow::new(23, 0, 22), TextRow::new(24, 0, 23), TextRow::new(25, 0, 24),
-    TextRow::new(26, 0, 25), TextRow::new(27, 0, 26), TextRow::new(28, 0, 27), TextRow::new(29, 0, 28),
-    TextRow::new(30, 0, 29), TextRow::new(31, 0, 30), TextRow::new(32, 0, 31), TextRow::new(33, 0, 32),
-    TextRow::new(34, 0, 33), TextRow::new(35, 0, 34), TextRow::new(36, 0, 35), TextRow::new(37, 0, 36),
-    TextRow::new(38, 0, 37), TextRow::new(39, 0, 38), TextRow::new(40, 0, 39), TextRow::new(41, 0, 40),
-    TextRow::new(42, 0, 41), TextRow::new(43, 0, 42), TextRow::new(44, 0, 43), TextRow::new(45, 0, 44),
-    TextRow::new(46, 0, 45), TextRow::new(47, 0, 46), TextRow::new(48, 0, 47), TextRow::new(49, 0, 48),
+    TextRow::new(1, 0, 0), TextRow::new(2, 0, 15), TextRow::new(3, 0, 30), TextRow::new(4, 0, 45),
+    TextRow::new(5, 0, 64), TextRow::new(6, 0, 86), TextRow::new(7, 0, 104), TextRow::new(8, 0, 116),
+    TextRow::new(9, 0, 141), TextRow::new(10, 0, 155), TextRow::new(11, 0, 177), TextRow::new(12, 0, 193),
+    TextRow::new(13, 0, 210), TextRow::new(14, 0, 227), TextRow::new(15, 0, 245), TextRow::new(16, 0, 258),
+    TextRow::new(17, 0, 300), TextRow::new(18, 0, 318), TextRow::new(19, 0, 334), TextRow::new(20, 0, 355),
+    TextRow::new(21, 0, 376), TextRow::new(22, 0, 394), TextRow::new(23, 0, 409), TextRow::new(24, 0, 426),
+    TextRow::new(25, 0, 445), TextRow::new(26, 0, 467), TextRow::new(27, 0, 485), TextRow::new(28, 0, 505),
+    TextRow::new(29, 0, 528), TextRow::new(30, 0, 551), TextRow::new(31, 0, 560), TextRow::new(32, 0, 572),
+    TextRow::new(33, 0, 584), TextRow::new(34, 0, 600), TextRow::new(35, 0, 629), TextRow::new(36, 0, 645),
+    TextRow::new(37, 0, 659), TextRow::new(38, 0, 679), TextRow::new(39, 0, 700), TextRow::new(40, 0, 716),
+    TextRow::new(41, 0, 732), TextRow::new(42, 0, 750), TextRow::new(43, 0, 771), TextRow::new(44, 0, 800),
+    TextRow::new(45, 0, 815), TextRow::new(46, 0, 835), TextRow::new(47, 0, 857), TextRow::new(48, 0, 887),
+    TextRow::new(49, 0, 906),
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 49] = [

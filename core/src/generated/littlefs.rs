@@ -49,7 +49,7 @@ pub const LFS_ERR_OK: i32 = 0;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::LITTLEFS;
 
-/// The verdict of a native number: O(1), total, the domain's fallback for an unlisted one.
+/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -86,12 +86,12 @@ pub(crate) const VARIANTS: Variants = Variants::EMPTY;
 static VARIANT_ROWS: [u16; 0] = [];
 static TEXTS: Strings = Strings::new("", &[]);
 static TEXT_ROWS: [TextRow; 15] = [
-    TextRow::new(-84, 0, 0), TextRow::new(-61, 0, 1), TextRow::new(-39, 0, 2), TextRow::new(-36, 0, 3),
-    TextRow::new(-28, 0, 4), TextRow::new(-27, 0, 5), TextRow::new(-22, 0, 6), TextRow::new(-21, 0, 7),
-    TextRow::new(-20, 0, 8), TextRow::new(-17, 0, 9), TextRow::new(-12, 0, 10), TextRow::new(-9, 0, 11),
-    TextRow::new(-5, 0, 12), TextRow::new(-2, 0, 13), TextRow::new(0, 0, 14),
+    TextRow::new(-84, 0, 0), TextRow::new(-61, 0, 16), TextRow::new(-39, 0, 31), TextRow::new(-36, 0, 48),
+    TextRow::new(-28, 0, 68), TextRow::new(-27, 0, 82), TextRow::new(-22, 0, 95), TextRow::new(-21, 0, 109),
+    TextRow::new(-20, 0, 123), TextRow::new(-17, 0, 138), TextRow::new(-12, 0, 152), TextRow::new(-9, 0, 166),
+    TextRow::new(-5, 0, 179), TextRow::new(-2, 0, 190), TextRow::new(0, 0, 204),
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 15] = [

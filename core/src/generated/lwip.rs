@@ -56,7 +56,7 @@ pub const ERR_OK: i32 = 0;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::LWIP;
 
-/// The verdict of a native number: O(1), total, the domain's fallback for an unlisted one.
+/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -101,15 +101,15 @@ pub(crate) static VARIANTS: Variants = Variants {
 };
 static TEXTS: Strings = Strings::new("", &[]);
 static TEXT_ROWS: [TextRow; 26] = [
-    TextRow::new(-16, 0, 0), TextRow::new(-15, 0, 1), TextRow::new(-15, 1, 2), TextRow::new(-14, 0, 3),
-    TextRow::new(-14, 1, 4), TextRow::new(-14, 2, 5), TextRow::new(-13, 0, 6), TextRow::new(-13, 1, 7),
-    TextRow::new(-13, 2, 8), TextRow::new(-12, 0, 9), TextRow::new(-12, 1, 10), TextRow::new(-11, 0, 11),
-    TextRow::new(-11, 1, 12), TextRow::new(-10, 0, 13), TextRow::new(-10, 1, 14), TextRow::new(-9, 0, 15),
-    TextRow::new(-9, 1, 16), TextRow::new(-8, 0, 17), TextRow::new(-7, 0, 18), TextRow::new(-6, 0, 19),
-    TextRow::new(-5, 0, 20), TextRow::new(-4, 0, 21), TextRow::new(-3, 0, 22), TextRow::new(-2, 0, 23),
-    TextRow::new(-1, 0, 24), TextRow::new(0, 0, 25),
+    TextRow::new(-16, 0, 0), TextRow::new(-15, 0, 8), TextRow::new(-15, 1, 17), TextRow::new(-14, 0, 24),
+    TextRow::new(-14, 1, 32), TextRow::new(-14, 2, 40), TextRow::new(-13, 0, 48), TextRow::new(-13, 1, 57),
+    TextRow::new(-13, 2, 66), TextRow::new(-12, 0, 75), TextRow::new(-12, 1, 82), TextRow::new(-11, 0, 91),
+    TextRow::new(-11, 1, 100), TextRow::new(-10, 0, 108), TextRow::new(-10, 1, 119), TextRow::new(-9, 0, 128),
+    TextRow::new(-9, 1, 140), TextRow::new(-8, 0, 151), TextRow::new(-7, 0, 159), TextRow::new(-6, 0, 174),
+    TextRow::new(-5, 0, 182), TextRow::new(-4, 0, 197), TextRow::new(-3, 0, 205), TextRow::new(-2, 0, 217),
+    TextRow::new(-1, 0, 225), TextRow::new(0, 0, 233),
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 4] = [
     (2, "tcp_connect"), (2, "netconn_connect"), (2, "lwip_connect"), (2, "failed to connect"),
 ];

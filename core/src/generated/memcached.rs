@@ -119,7 +119,7 @@ pub const SERVER_MEMORY_ALLOCATION_FAILURE: i32 = 48;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::MEMCACHED;
 
-/// The verdict of a native number: O(1), total, the domain's fallback for an unlisted one.
+/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -244,14 +244,14 @@ static TEXTS_AT: [u32; 66] = [
     417, 418, 419, 459, 460, 461, 462, 463, 464, 465, 466, 467, 468, 469, 504, 520, 534,
 ];
 static TEXT_ROWS: [TextRow; 24] = [
-    TextRow::new(1, 1, 3), TextRow::new(2, 1, 5), TextRow::new(3, 1, 7), TextRow::new(4, 1, 10),
-    TextRow::new(5, 1, 12), TextRow::new(6, 1, 14), TextRow::new(9, 0, 17), TextRow::new(9, 16, 18),
-    TextRow::new(9, 17, 19), TextRow::new(9, 18, 20), TextRow::new(10, 0, 21), TextRow::new(11, 0, 22),
-    TextRow::new(11, 16, 23), TextRow::new(12, 0, 24), TextRow::new(14, 0, 26), TextRow::new(15, 0, 27),
-    TextRow::new(16, 0, 28), TextRow::new(21, 0, 33), TextRow::new(22, 0, 34), TextRow::new(32, 1, 45),
-    TextRow::new(37, 0, 51), TextRow::new(48, 0, 62), TextRow::new(129, 1, 63), TextRow::new(130, 1, 64),
+    TextRow::new(1, 1, 3), TextRow::new(2, 1, 14), TextRow::new(3, 1, 36), TextRow::new(4, 1, 49),
+    TextRow::new(5, 1, 68), TextRow::new(6, 1, 81), TextRow::new(9, 0, 130), TextRow::new(9, 16, 152),
+    TextRow::new(9, 17, 213), TextRow::new(9, 18, 242), TextRow::new(10, 0, 278), TextRow::new(11, 0, 300),
+    TextRow::new(11, 16, 306), TextRow::new(12, 0, 338), TextRow::new(14, 0, 346), TextRow::new(15, 0, 357),
+    TextRow::new(16, 0, 364), TextRow::new(21, 0, 378), TextRow::new(22, 0, 382), TextRow::new(32, 1, 400),
+    TextRow::new(37, 0, 419), TextRow::new(48, 0, 469), TextRow::new(129, 1, 504), TextRow::new(130, 1, 520),
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &TEXTS };
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: TEXTS.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 2] = [
     (2, "connection refused"), (2, "econnrefused"),
 ];

@@ -93,7 +93,7 @@ pub const MOSQ_ERR_HTTP_BAD_ORIGIN: i32 = 33;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::MOSQUITTO;
 
-/// The verdict of a native number: O(1), total, the domain's fallback for an unlisted one.
+/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -154,19 +154,19 @@ pub(crate) static VARIANTS: Variants = Variants {
 };
 static TEXTS: Strings = Strings::new("", &[]);
 static TEXT_ROWS: [TextRow; 43] = [
-    TextRow::new(-6, 0, 0), TextRow::new(-5, 0, 1), TextRow::new(-4, 0, 2), TextRow::new(-3, 0, 3),
-    TextRow::new(-2, 0, 4), TextRow::new(-1, 0, 5), TextRow::new(-1, 1, 6), TextRow::new(0, 0, 7),
-    TextRow::new(1, 0, 8), TextRow::new(2, 0, 9), TextRow::new(3, 0, 10), TextRow::new(4, 0, 11),
-    TextRow::new(5, 0, 12), TextRow::new(6, 0, 13), TextRow::new(7, 0, 14), TextRow::new(8, 0, 15),
-    TextRow::new(9, 0, 16), TextRow::new(10, 0, 17), TextRow::new(11, 0, 18), TextRow::new(12, 0, 19),
-    TextRow::new(13, 0, 20), TextRow::new(14, 0, 21), TextRow::new(15, 0, 22), TextRow::new(15, 1, 23),
-    TextRow::new(16, 0, 24), TextRow::new(16, 1, 25), TextRow::new(17, 0, 26), TextRow::new(18, 0, 27),
-    TextRow::new(19, 0, 28), TextRow::new(20, 0, 29), TextRow::new(21, 0, 30), TextRow::new(22, 0, 31),
-    TextRow::new(23, 0, 32), TextRow::new(24, 0, 33), TextRow::new(25, 0, 34), TextRow::new(26, 0, 35),
-    TextRow::new(27, 0, 36), TextRow::new(28, 0, 37), TextRow::new(29, 0, 38), TextRow::new(30, 0, 39),
-    TextRow::new(31, 0, 40), TextRow::new(32, 0, 41), TextRow::new(33, 0, 42),
+    TextRow::new(-6, 0, 0), TextRow::new(-5, 0, 24), TextRow::new(-4, 0, 46), TextRow::new(-3, 0, 69),
+    TextRow::new(-2, 0, 93), TextRow::new(-1, 0, 113), TextRow::new(-1, 1, 135), TextRow::new(0, 0, 150),
+    TextRow::new(1, 0, 167), TextRow::new(2, 0, 182), TextRow::new(3, 0, 200), TextRow::new(4, 0, 215),
+    TextRow::new(5, 0, 232), TextRow::new(6, 0, 254), TextRow::new(7, 0, 273), TextRow::new(8, 0, 292),
+    TextRow::new(9, 0, 305), TextRow::new(10, 0, 327), TextRow::new(11, 0, 350), TextRow::new(12, 0, 364),
+    TextRow::new(13, 0, 384), TextRow::new(14, 0, 401), TextRow::new(15, 0, 416), TextRow::new(15, 1, 429),
+    TextRow::new(16, 0, 449), TextRow::new(16, 1, 464), TextRow::new(17, 0, 483), TextRow::new(18, 0, 505),
+    TextRow::new(19, 0, 529), TextRow::new(20, 0, 548), TextRow::new(21, 0, 564), TextRow::new(22, 0, 590),
+    TextRow::new(23, 0, 618), TextRow::new(24, 0, 641), TextRow::new(25, 0, 668), TextRow::new(26, 0, 693),
+    TextRow::new(27, 0, 707), TextRow::new(28, 0, 724), TextRow::new(29, 0, 754), TextRow::new(30, 0, 783),
+    TextRow::new(31, 0, 814), TextRow::new(32, 0, 838), TextRow::new(33, 0, 861),
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 43] = [

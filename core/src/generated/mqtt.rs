@@ -132,7 +132,7 @@ pub const CONNECT_TIMEOUT: i32 = 257;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::MQTT;
 
-/// The verdict of a native number: O(1), total, the domain's fallback for an unlisted one.
+/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -198,28 +198,29 @@ pub(crate) static VARIANTS: Variants = Variants {
 };
 static TEXTS: Strings = Strings::new("", &[]);
 static TEXT_ROWS: [TextRow; 81] = [
-    TextRow::new(-4, 0, 0), TextRow::new(-3, 0, 1), TextRow::new(-2, 0, 2), TextRow::new(-1, 0, 3),
-    TextRow::new(0, 0, 4), TextRow::new(1, 0, 5), TextRow::new(1, 2, 6), TextRow::new(2, 0, 7), TextRow::new(2, 2, 8),
-    TextRow::new(3, 0, 9), TextRow::new(4, 0, 10), TextRow::new(4, 3, 11), TextRow::new(5, 0, 12),
-    TextRow::new(16, 0, 13), TextRow::new(16, 1, 14), TextRow::new(17, 0, 15), TextRow::new(24, 0, 16),
-    TextRow::new(25, 0, 17), TextRow::new(128, 0, 18), TextRow::new(128, 1, 19), TextRow::new(128, 2, 20),
-    TextRow::new(129, 0, 21), TextRow::new(129, 1, 22), TextRow::new(130, 0, 23), TextRow::new(130, 1, 24),
-    TextRow::new(131, 0, 25), TextRow::new(131, 1, 26), TextRow::new(131, 2, 27), TextRow::new(132, 0, 28),
-    TextRow::new(133, 0, 29), TextRow::new(134, 0, 30), TextRow::new(135, 0, 31), TextRow::new(135, 1, 32),
-    TextRow::new(135, 2, 33), TextRow::new(136, 0, 34), TextRow::new(137, 0, 35), TextRow::new(137, 1, 36),
-    TextRow::new(138, 0, 37), TextRow::new(139, 0, 38), TextRow::new(140, 0, 39), TextRow::new(140, 1, 40),
-    TextRow::new(141, 0, 41), TextRow::new(142, 0, 42), TextRow::new(143, 0, 43), TextRow::new(143, 2, 44),
-    TextRow::new(144, 0, 45), TextRow::new(144, 1, 46), TextRow::new(144, 2, 47), TextRow::new(145, 0, 48),
-    TextRow::new(146, 0, 49), TextRow::new(147, 0, 50), TextRow::new(148, 0, 51), TextRow::new(149, 0, 52),
-    TextRow::new(149, 1, 53), TextRow::new(150, 0, 54), TextRow::new(151, 0, 55), TextRow::new(151, 1, 56),
-    TextRow::new(151, 2, 57), TextRow::new(152, 0, 58), TextRow::new(153, 0, 59), TextRow::new(153, 1, 60),
-    TextRow::new(153, 2, 61), TextRow::new(154, 0, 62), TextRow::new(154, 1, 63), TextRow::new(155, 0, 64),
-    TextRow::new(155, 1, 65), TextRow::new(156, 0, 66), TextRow::new(156, 1, 67), TextRow::new(157, 0, 68),
-    TextRow::new(157, 1, 69), TextRow::new(158, 0, 70), TextRow::new(158, 2, 71), TextRow::new(159, 0, 72),
-    TextRow::new(159, 1, 73), TextRow::new(160, 0, 74), TextRow::new(161, 0, 75), TextRow::new(161, 2, 76),
-    TextRow::new(162, 0, 77), TextRow::new(162, 2, 78), TextRow::new(256, 0, 79), TextRow::new(257, 0, 80),
+    TextRow::new(-4, 0, 0), TextRow::new(-3, 0, 24), TextRow::new(-2, 0, 45), TextRow::new(-1, 0, 65),
+    TextRow::new(0, 0, 83), TextRow::new(1, 0, 99), TextRow::new(1, 2, 132), TextRow::new(2, 0, 153),
+    TextRow::new(2, 2, 189), TextRow::new(3, 0, 210), TextRow::new(4, 0, 245), TextRow::new(4, 3, 283),
+    TextRow::new(5, 0, 316), TextRow::new(16, 0, 347), TextRow::new(16, 1, 379), TextRow::new(17, 0, 396),
+    TextRow::new(24, 0, 428), TextRow::new(25, 0, 460), TextRow::new(128, 0, 483), TextRow::new(128, 1, 503),
+    TextRow::new(128, 2, 523), TextRow::new(129, 0, 543), TextRow::new(129, 1, 568), TextRow::new(130, 0, 593),
+    TextRow::new(130, 1, 616), TextRow::new(131, 0, 639), TextRow::new(131, 1, 671), TextRow::new(131, 2, 703),
+    TextRow::new(132, 0, 735), TextRow::new(133, 0, 772), TextRow::new(134, 0, 799), TextRow::new(135, 0, 832),
+    TextRow::new(135, 1, 855), TextRow::new(135, 2, 878), TextRow::new(136, 0, 901), TextRow::new(137, 0, 928),
+    TextRow::new(137, 1, 948), TextRow::new(138, 0, 968), TextRow::new(139, 0, 983), TextRow::new(140, 0, 1012),
+    TextRow::new(140, 1, 1046), TextRow::new(141, 0, 1080), TextRow::new(142, 0, 1107), TextRow::new(143, 0, 1134),
+    TextRow::new(143, 2, 1163), TextRow::new(144, 0, 1192), TextRow::new(144, 1, 1219), TextRow::new(144, 2, 1246),
+    TextRow::new(145, 0, 1273), TextRow::new(146, 0, 1298), TextRow::new(147, 0, 1326), TextRow::new(148, 0, 1359),
+    TextRow::new(149, 0, 1387), TextRow::new(149, 1, 1412), TextRow::new(150, 0, 1437), TextRow::new(151, 0, 1467),
+    TextRow::new(151, 1, 1490), TextRow::new(151, 2, 1513), TextRow::new(152, 0, 1536), TextRow::new(153, 0, 1566),
+    TextRow::new(153, 1, 1597), TextRow::new(153, 2, 1628), TextRow::new(154, 0, 1659), TextRow::new(154, 1, 1688),
+    TextRow::new(155, 0, 1717), TextRow::new(155, 1, 1743), TextRow::new(156, 0, 1769), TextRow::new(156, 1, 1796),
+    TextRow::new(157, 0, 1823), TextRow::new(157, 1, 1844), TextRow::new(158, 0, 1865), TextRow::new(158, 2, 1899),
+    TextRow::new(159, 0, 1933), TextRow::new(159, 1, 1966), TextRow::new(160, 0, 1999), TextRow::new(161, 0, 2028),
+    TextRow::new(161, 2, 2067), TextRow::new(162, 0, 2106), TextRow::new(162, 2, 2142), TextRow::new(256, 0, 2178),
+    TextRow::new(257, 0, 2204),
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 3] = [
     (1, "connack"), (1, "failed to connect"), (1, "connection failed"),
 ];

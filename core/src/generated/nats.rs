@@ -101,7 +101,7 @@ pub const MAX_STATUS_VALUE: i32 = 40;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::NATS;
 
-/// The verdict of a native number: O(1), total, the domain's fallback for an unlisted one.
+/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -136,18 +136,19 @@ pub(crate) const VARIANTS: Variants = Variants::EMPTY;
 static VARIANT_ROWS: [u16; 0] = [];
 static TEXTS: Strings = Strings::new("", &[]);
 static TEXT_ROWS: [TextRow; 41] = [
-    TextRow::new(0, 0, 0), TextRow::new(1, 0, 1), TextRow::new(2, 0, 2), TextRow::new(3, 0, 3), TextRow::new(4, 0, 4),
-    TextRow::new(5, 0, 5), TextRow::new(6, 0, 6), TextRow::new(7, 0, 7), TextRow::new(8, 0, 8), TextRow::new(9, 0, 9),
-    TextRow::new(10, 0, 10), TextRow::new(11, 0, 11), TextRow::new(12, 0, 12), TextRow::new(13, 0, 13),
-    TextRow::new(14, 0, 14), TextRow::new(15, 0, 15), TextRow::new(16, 0, 16), TextRow::new(17, 0, 17),
-    TextRow::new(18, 0, 18), TextRow::new(19, 0, 19), TextRow::new(20, 0, 20), TextRow::new(21, 0, 21),
-    TextRow::new(22, 0, 22), TextRow::new(23, 0, 23), TextRow::new(24, 0, 24), TextRow::new(25, 0, 25),
-    TextRow::new(26, 0, 26), TextRow::new(27, 0, 27), TextRow::new(28, 0, 28), TextRow::new(29, 0, 29),
-    TextRow::new(30, 0, 30), TextRow::new(31, 0, 31), TextRow::new(32, 0, 32), TextRow::new(33, 0, 33),
-    TextRow::new(34, 0, 34), TextRow::new(35, 0, 35), TextRow::new(36, 0, 36), TextRow::new(37, 0, 37),
-    TextRow::new(38, 0, 38), TextRow::new(39, 0, 39), TextRow::new(40, 0, 40),
+    TextRow::new(0, 0, 0), TextRow::new(1, 0, 8), TextRow::new(2, 0, 17), TextRow::new(3, 0, 37),
+    TextRow::new(4, 0, 51), TextRow::new(5, 0, 70), TextRow::new(6, 0, 93), TextRow::new(7, 0, 108),
+    TextRow::new(8, 0, 130), TextRow::new(9, 0, 160), TextRow::new(10, 0, 192), TextRow::new(11, 0, 221),
+    TextRow::new(12, 0, 249), TextRow::new(13, 0, 268), TextRow::new(14, 0, 283), TextRow::new(15, 0, 304),
+    TextRow::new(16, 0, 325), TextRow::new(17, 0, 342), TextRow::new(18, 0, 368), TextRow::new(19, 0, 389),
+    TextRow::new(20, 0, 408), TextRow::new(21, 0, 427), TextRow::new(22, 0, 444), TextRow::new(23, 0, 468),
+    TextRow::new(24, 0, 493), TextRow::new(25, 0, 508), TextRow::new(26, 0, 523), TextRow::new(27, 0, 536),
+    TextRow::new(28, 0, 562), TextRow::new(29, 0, 583), TextRow::new(30, 0, 598), TextRow::new(31, 0, 621),
+    TextRow::new(32, 0, 644), TextRow::new(33, 0, 658), TextRow::new(34, 0, 682), TextRow::new(35, 0, 701),
+    TextRow::new(36, 0, 715), TextRow::new(37, 0, 737), TextRow::new(38, 0, 756), TextRow::new(39, 0, 777),
+    TextRow::new(40, 0, 797),
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 41] = [

@@ -122,7 +122,7 @@ pub const SLOW_CONSUMER: i32 = 51;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::NATS_ERR;
 
-/// The verdict of a native number: O(1), total, the domain's fallback for an unlisted one.
+/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -158,21 +158,21 @@ pub(crate) const VARIANTS: Variants = Variants::EMPTY;
 static VARIANT_ROWS: [u16; 0] = [];
 static TEXTS: Strings = Strings::new("", &[]);
 static TEXT_ROWS: [TextRow; 51] = [
-    TextRow::new(1, 0, 0), TextRow::new(2, 0, 1), TextRow::new(3, 0, 2), TextRow::new(4, 0, 3), TextRow::new(5, 0, 4),
-    TextRow::new(6, 0, 5), TextRow::new(7, 0, 6), TextRow::new(8, 0, 7), TextRow::new(9, 0, 8),
-    TextRow::new(10, 0, 9), TextRow::new(11, 0, 10), TextRow::new(12, 0, 11), TextRow::new(13, 0, 12),
-    TextRow::new(14, 0, 13), TextRow::new(15, 0, 14), TextRow::new(16, 0, 15), TextRow::new(17, 0, 16),
-    TextRow::new(18, 0, 17), TextRow::new(19, 0, 18), TextRow::new(20, 0, 19), TextRow::new(21, 0, 20),
-    TextRow::new(22, 0, 21), TextRow::new(23, 0, 22), TextRow::new(24, 0, 23), TextRow::new(25, 0, 24),
-    TextRow::new(26, 0, 25), TextRow::new(27, 0, 26), TextRow::new(28, 0, 27), TextRow::new(29, 0, 28),
-    TextRow::new(30, 0, 29), TextRow::new(31, 0, 30), TextRow::new(32, 0, 31), TextRow::new(33, 0, 32),
-    TextRow::new(34, 0, 33), TextRow::new(35, 0, 34), TextRow::new(36, 0, 35), TextRow::new(37, 0, 36),
-    TextRow::new(38, 0, 37), TextRow::new(39, 0, 38), TextRow::new(40, 0, 39), TextRow::new(41, 0, 40),
-    TextRow::new(42, 0, 41), TextRow::new(43, 0, 42), TextRow::new(44, 0, 43), TextRow::new(45, 0, 44),
-    TextRow::new(46, 0, 45), TextRow::new(47, 0, 46), TextRow::new(48, 0, 47), TextRow::new(49, 0, 48),
-    TextRow::new(50, 0, 49), TextRow::new(51, 0, 50),
+    TextRow::new(1, 0, 0), TextRow::new(2, 0, 24), TextRow::new(3, 0, 47), TextRow::new(4, 0, 75),
+    TextRow::new(5, 0, 106), TextRow::new(6, 0, 134), TextRow::new(7, 0, 163), TextRow::new(8, 0, 207),
+    TextRow::new(9, 0, 264), TextRow::new(10, 0, 292), TextRow::new(11, 0, 325), TextRow::new(12, 0, 342),
+    TextRow::new(13, 0, 373), TextRow::new(14, 0, 399), TextRow::new(15, 0, 429), TextRow::new(16, 0, 456),
+    TextRow::new(17, 0, 480), TextRow::new(18, 0, 519), TextRow::new(19, 0, 535), TextRow::new(20, 0, 559),
+    TextRow::new(21, 0, 608), TextRow::new(22, 0, 666), TextRow::new(23, 0, 720), TextRow::new(24, 0, 796),
+    TextRow::new(25, 0, 867), TextRow::new(26, 0, 935), TextRow::new(27, 0, 1025), TextRow::new(28, 0, 1060),
+    TextRow::new(29, 0, 1099), TextRow::new(30, 0, 1136), TextRow::new(31, 0, 1157), TextRow::new(32, 0, 1192),
+    TextRow::new(33, 0, 1230), TextRow::new(34, 0, 1267), TextRow::new(35, 0, 1333), TextRow::new(36, 0, 1426),
+    TextRow::new(37, 0, 1490), TextRow::new(38, 0, 1551), TextRow::new(39, 0, 1619), TextRow::new(40, 0, 1663),
+    TextRow::new(41, 0, 1696), TextRow::new(42, 0, 1753), TextRow::new(43, 0, 1809), TextRow::new(44, 0, 1853),
+    TextRow::new(45, 0, 1893), TextRow::new(46, 0, 1949), TextRow::new(47, 0, 2032), TextRow::new(48, 0, 2092),
+    TextRow::new(49, 0, 2129), TextRow::new(50, 0, 2142), TextRow::new(51, 0, 2164),
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 51] = [

@@ -82,7 +82,7 @@ pub const CODE_507: i32 = 507;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::NATS_MICRO;
 
-/// The verdict of a native number: O(1), total, the domain's fallback for an unlisted one.
+/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -135,17 +135,17 @@ pub(crate) const VARIANTS: Variants = Variants::EMPTY;
 static VARIANT_ROWS: [u16; 0] = [];
 static TEXTS: Strings = Strings::new("", &[]);
 static TEXT_ROWS: [TextRow; 34] = [
-    TextRow::new(1, 0, 0), TextRow::new(2, 0, 1), TextRow::new(3, 0, 2), TextRow::new(4, 0, 3), TextRow::new(5, 0, 4),
-    TextRow::new(6, 0, 5), TextRow::new(7, 0, 6), TextRow::new(8, 0, 7), TextRow::new(9, 0, 8),
-    TextRow::new(10, 0, 9), TextRow::new(11, 0, 10), TextRow::new(12, 0, 11), TextRow::new(13, 0, 12),
-    TextRow::new(400, 0, 13), TextRow::new(401, 0, 14), TextRow::new(403, 0, 15), TextRow::new(404, 0, 16),
-    TextRow::new(405, 0, 17), TextRow::new(406, 0, 18), TextRow::new(408, 0, 19), TextRow::new(409, 0, 20),
-    TextRow::new(410, 0, 21), TextRow::new(412, 0, 22), TextRow::new(413, 0, 23), TextRow::new(415, 0, 24),
-    TextRow::new(422, 0, 25), TextRow::new(423, 0, 26), TextRow::new(429, 0, 27), TextRow::new(500, 0, 28),
-    TextRow::new(501, 0, 29), TextRow::new(502, 0, 30), TextRow::new(503, 0, 31), TextRow::new(504, 0, 32),
-    TextRow::new(507, 0, 33),
+    TextRow::new(1, 0, 0), TextRow::new(2, 0, 17), TextRow::new(3, 0, 30), TextRow::new(4, 0, 43),
+    TextRow::new(5, 0, 58), TextRow::new(6, 0, 79), TextRow::new(7, 0, 90), TextRow::new(8, 0, 109),
+    TextRow::new(9, 0, 124), TextRow::new(10, 0, 144), TextRow::new(11, 0, 164), TextRow::new(12, 0, 187),
+    TextRow::new(13, 0, 210), TextRow::new(400, 0, 232), TextRow::new(401, 0, 236), TextRow::new(403, 0, 240),
+    TextRow::new(404, 0, 244), TextRow::new(405, 0, 248), TextRow::new(406, 0, 252), TextRow::new(408, 0, 256),
+    TextRow::new(409, 0, 260), TextRow::new(410, 0, 264), TextRow::new(412, 0, 268), TextRow::new(413, 0, 272),
+    TextRow::new(415, 0, 276), TextRow::new(422, 0, 280), TextRow::new(423, 0, 284), TextRow::new(429, 0, 288),
+    TextRow::new(500, 0, 292), TextRow::new(501, 0, 296), TextRow::new(502, 0, 300), TextRow::new(503, 0, 304),
+    TextRow::new(504, 0, 308), TextRow::new(507, 0, 312),
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 34] = [

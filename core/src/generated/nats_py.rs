@@ -175,7 +175,7 @@ pub const ERR_PROTOCOL: i32 = 80;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::NATS_PY;
 
-/// The verdict of a native number: O(1), total, the domain's fallback for an unlisted one.
+/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -214,28 +214,28 @@ pub(crate) const VARIANTS: Variants = Variants::EMPTY;
 static VARIANT_ROWS: [u16; 0] = [];
 static TEXTS: Strings = Strings::new("", &[]);
 static TEXT_ROWS: [TextRow; 80] = [
-    TextRow::new(1, 0, 0), TextRow::new(2, 0, 1), TextRow::new(3, 0, 2), TextRow::new(4, 0, 3), TextRow::new(5, 0, 4),
-    TextRow::new(6, 0, 5), TextRow::new(7, 0, 6), TextRow::new(8, 0, 7), TextRow::new(9, 0, 8),
-    TextRow::new(10, 0, 9), TextRow::new(11, 0, 10), TextRow::new(12, 0, 11), TextRow::new(13, 0, 12),
-    TextRow::new(14, 0, 13), TextRow::new(15, 0, 14), TextRow::new(16, 0, 15), TextRow::new(17, 0, 16),
-    TextRow::new(18, 0, 17), TextRow::new(19, 0, 18), TextRow::new(20, 0, 19), TextRow::new(21, 0, 20),
-    TextRow::new(22, 0, 21), TextRow::new(23, 0, 22), TextRow::new(24, 0, 23), TextRow::new(25, 0, 24),
-    TextRow::new(26, 0, 25), TextRow::new(27, 0, 26), TextRow::new(28, 0, 27), TextRow::new(29, 0, 28),
-    TextRow::new(30, 0, 29), TextRow::new(31, 0, 30), TextRow::new(32, 0, 31), TextRow::new(33, 0, 32),
-    TextRow::new(34, 0, 33), TextRow::new(35, 0, 34), TextRow::new(36, 0, 35), TextRow::new(37, 0, 36),
-    TextRow::new(38, 0, 37), TextRow::new(39, 0, 38), TextRow::new(40, 0, 39), TextRow::new(41, 0, 40),
-    TextRow::new(42, 0, 41), TextRow::new(43, 0, 42), TextRow::new(44, 0, 43), TextRow::new(45, 0, 44),
-    TextRow::new(46, 0, 45), TextRow::new(47, 0, 46), TextRow::new(48, 0, 47), TextRow::new(49, 0, 48),
-    TextRow::new(50, 0, 49), TextRow::new(51, 0, 50), TextRow::new(52, 0, 51), TextRow::new(53, 0, 52),
-    TextRow::new(54, 0, 53), TextRow::new(55, 0, 54), TextRow::new(56, 0, 55), TextRow::new(57, 0, 56),
-    TextRow::new(58, 0, 57), TextRow::new(59, 0, 58), TextRow::new(60, 0, 59), TextRow::new(61, 0, 60),
-    TextRow::new(62, 0, 61), TextRow::new(63, 0, 62), TextRow::new(64, 0, 63), TextRow::new(65, 0, 64),
-    TextRow::new(66, 0, 65), TextRow::new(67, 0, 66), TextRow::new(68, 0, 67), TextRow::new(69, 0, 68),
-    TextRow::new(70, 0, 69), TextRow::new(71, 0, 70), TextRow::new(72, 0, 71), TextRow::new(73, 0, 72),
-    TextRow::new(74, 0, 73), TextRow::new(75, 0, 74), TextRow::new(76, 0, 75), TextRow::new(77, 0, 76),
-    TextRow::new(78, 0, 77), TextRow::new(79, 0, 78), TextRow::new(80, 0, 79),
+    TextRow::new(1, 0, 0), TextRow::new(2, 0, 6), TextRow::new(3, 0, 19), TextRow::new(4, 0, 37),
+    TextRow::new(5, 0, 58), TextRow::new(6, 0, 83), TextRow::new(7, 0, 97), TextRow::new(8, 0, 115),
+    TextRow::new(9, 0, 137), TextRow::new(10, 0, 161), TextRow::new(11, 0, 183), TextRow::new(12, 0, 205),
+    TextRow::new(13, 0, 226), TextRow::new(14, 0, 242), TextRow::new(15, 0, 257), TextRow::new(16, 0, 275),
+    TextRow::new(17, 0, 291), TextRow::new(18, 0, 310), TextRow::new(19, 0, 325), TextRow::new(20, 0, 340),
+    TextRow::new(21, 0, 356), TextRow::new(22, 0, 374), TextRow::new(23, 0, 398), TextRow::new(24, 0, 426),
+    TextRow::new(25, 0, 454), TextRow::new(26, 0, 479), TextRow::new(27, 0, 493), TextRow::new(28, 0, 514),
+    TextRow::new(29, 0, 532), TextRow::new(30, 0, 552), TextRow::new(31, 0, 573), TextRow::new(32, 0, 582),
+    TextRow::new(33, 0, 606), TextRow::new(34, 0, 618), TextRow::new(35, 0, 632), TextRow::new(36, 0, 648),
+    TextRow::new(37, 0, 674), TextRow::new(38, 0, 696), TextRow::new(39, 0, 720), TextRow::new(40, 0, 738),
+    TextRow::new(41, 0, 768), TextRow::new(42, 0, 788), TextRow::new(43, 0, 803), TextRow::new(44, 0, 817),
+    TextRow::new(45, 0, 833), TextRow::new(46, 0, 850), TextRow::new(47, 0, 876), TextRow::new(48, 0, 888),
+    TextRow::new(49, 0, 912), TextRow::new(50, 0, 928), TextRow::new(51, 0, 951), TextRow::new(52, 0, 974),
+    TextRow::new(53, 0, 993), TextRow::new(54, 0, 1012), TextRow::new(55, 0, 1032), TextRow::new(56, 0, 1052),
+    TextRow::new(57, 0, 1071), TextRow::new(58, 0, 1091), TextRow::new(59, 0, 1131), TextRow::new(60, 0, 1144),
+    TextRow::new(61, 0, 1154), TextRow::new(62, 0, 1174), TextRow::new(63, 0, 1190), TextRow::new(64, 0, 1216),
+    TextRow::new(65, 0, 1239), TextRow::new(66, 0, 1265), TextRow::new(67, 0, 1287), TextRow::new(68, 0, 1301),
+    TextRow::new(69, 0, 1320), TextRow::new(70, 0, 1333), TextRow::new(71, 0, 1355), TextRow::new(72, 0, 1375),
+    TextRow::new(73, 0, 1395), TextRow::new(74, 0, 1414), TextRow::new(75, 0, 1428), TextRow::new(76, 0, 1444),
+    TextRow::new(77, 0, 1455), TextRow::new(78, 0, 1469), TextRow::new(79, 0, 1486), TextRow::new(80, 0, 1499),
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 80] = [

@@ -39,7 +39,7 @@ pub const NO_RESPONDERS: i32 = 503;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::NATS_STATUS;
 
-/// The verdict of a native number: O(1), total, the domain's fallback for an unlisted one.
+/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -169,19 +169,19 @@ static TEXTS_AT: [u32; 54] = [
     865, 883, 884, 890, 891, 920,
 ];
 static TEXT_ROWS: [TextRow; 41] = [
-    TextRow::new(100, 1, 1), TextRow::new(100, 2, 2), TextRow::new(204, 1, 4), TextRow::new(400, 1, 6),
-    TextRow::new(400, 2, 7), TextRow::new(400, 3, 8), TextRow::new(400, 4, 9), TextRow::new(400, 5, 10),
-    TextRow::new(400, 6, 11), TextRow::new(404, 1, 13), TextRow::new(404, 2, 14), TextRow::new(404, 3, 15),
-    TextRow::new(408, 1, 17), TextRow::new(408, 2, 18), TextRow::new(408, 3, 19), TextRow::new(408, 4, 20),
-    TextRow::new(408, 5, 21), TextRow::new(408, 6, 22), TextRow::new(408, 7, 23), TextRow::new(408, 8, 24),
-    TextRow::new(408, 9, 25), TextRow::new(408, 10, 26), TextRow::new(409, 1, 28), TextRow::new(409, 2, 29),
-    TextRow::new(409, 3, 30), TextRow::new(409, 4, 31), TextRow::new(409, 5, 32), TextRow::new(409, 6, 33),
-    TextRow::new(409, 7, 34), TextRow::new(409, 8, 35), TextRow::new(409, 9, 36), TextRow::new(409, 10, 37),
-    TextRow::new(409, 11, 38), TextRow::new(409, 12, 39), TextRow::new(412, 1, 41), TextRow::new(413, 1, 43),
-    TextRow::new(423, 1, 45), TextRow::new(423, 2, 46), TextRow::new(429, 1, 48), TextRow::new(500, 1, 50),
-    TextRow::new(503, 1, 52),
+    TextRow::new(100, 1, 1), TextRow::new(100, 2, 16), TextRow::new(204, 1, 37), TextRow::new(400, 1, 42),
+    TextRow::new(400, 2, 62), TextRow::new(400, 3, 99), TextRow::new(400, 4, 146), TextRow::new(400, 5, 198),
+    TextRow::new(400, 6, 235), TextRow::new(404, 1, 283), TextRow::new(404, 2, 295), TextRow::new(404, 3, 313),
+    TextRow::new(408, 1, 325), TextRow::new(408, 2, 341), TextRow::new(408, 3, 358), TextRow::new(408, 4, 375),
+    TextRow::new(408, 5, 387), TextRow::new(408, 6, 401), TextRow::new(408, 7, 419), TextRow::new(408, 8, 431),
+    TextRow::new(408, 9, 448), TextRow::new(408, 10, 465), TextRow::new(409, 1, 496), TextRow::new(409, 2, 519),
+    TextRow::new(409, 3, 536), TextRow::new(409, 4, 568), TextRow::new(409, 5, 609), TextRow::new(409, 6, 644),
+    TextRow::new(409, 7, 664), TextRow::new(409, 8, 694), TextRow::new(409, 9, 710), TextRow::new(409, 10, 728),
+    TextRow::new(409, 11, 744), TextRow::new(409, 12, 763), TextRow::new(412, 1, 787), TextRow::new(413, 1, 807),
+    TextRow::new(423, 1, 825), TextRow::new(423, 2, 846), TextRow::new(429, 1, 865), TextRow::new(500, 1, 884),
+    TextRow::new(503, 1, 891),
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &TEXTS };
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: TEXTS.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 53] = [

@@ -51,7 +51,7 @@ pub const MQTTCLIENT_SUCCESS: i32 = 0;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::PAHO;
 
-/// The verdict of a native number: O(1), total, the domain's fallback for an unlisted one.
+/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -94,14 +94,14 @@ pub(crate) static VARIANTS: Variants = Variants {
 };
 static TEXTS: Strings = Strings::new("", &[]);
 static TEXT_ROWS: [TextRow; 22] = [
-    TextRow::new(-19, 0, 0), TextRow::new(-18, 0, 1), TextRow::new(-17, 0, 2), TextRow::new(-16, 0, 3),
-    TextRow::new(-15, 0, 4), TextRow::new(-14, 0, 5), TextRow::new(-13, 0, 6), TextRow::new(-12, 0, 7),
-    TextRow::new(-11, 0, 8), TextRow::new(-11, 1, 9), TextRow::new(-10, 0, 10), TextRow::new(-10, 1, 11),
-    TextRow::new(-9, 0, 12), TextRow::new(-8, 0, 13), TextRow::new(-7, 0, 14), TextRow::new(-6, 0, 15),
-    TextRow::new(-5, 0, 16), TextRow::new(-4, 0, 17), TextRow::new(-3, 0, 18), TextRow::new(-2, 0, 19),
-    TextRow::new(-1, 0, 20), TextRow::new(0, 0, 21),
+    TextRow::new(-19, 0, 0), TextRow::new(-18, 0, 23), TextRow::new(-17, 0, 49), TextRow::new(-16, 0, 77),
+    TextRow::new(-15, 0, 107), TextRow::new(-14, 0, 134), TextRow::new(-13, 0, 158), TextRow::new(-12, 0, 186),
+    TextRow::new(-11, 0, 218), TextRow::new(-11, 1, 246), TextRow::new(-10, 0, 277), TextRow::new(-10, 1, 306),
+    TextRow::new(-9, 0, 331), TextRow::new(-8, 0, 350), TextRow::new(-7, 0, 375), TextRow::new(-6, 0, 406),
+    TextRow::new(-5, 0, 432), TextRow::new(-4, 0, 459), TextRow::new(-3, 0, 492), TextRow::new(-2, 0, 516),
+    TextRow::new(-1, 0, 544), TextRow::new(0, 0, 563),
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 22] = [

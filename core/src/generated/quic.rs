@@ -68,7 +68,7 @@ pub const CRYPTO_ERROR: i32 = 256;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::QUIC;
 
-/// The verdict of a native number: O(1), total, the domain's fallback for an unlisted one.
+/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -120,17 +120,17 @@ pub(crate) static VARIANTS: Variants = Variants {
 };
 static TEXTS: Strings = Strings::new("", &[]);
 static TEXT_ROWS: [TextRow; 36] = [
-    TextRow::new(0, 0, 0), TextRow::new(0, 1, 1), TextRow::new(1, 0, 2), TextRow::new(1, 1, 3), TextRow::new(2, 0, 4),
-    TextRow::new(3, 0, 5), TextRow::new(3, 1, 6), TextRow::new(4, 0, 7), TextRow::new(4, 1, 8), TextRow::new(5, 0, 9),
-    TextRow::new(5, 1, 10), TextRow::new(6, 0, 11), TextRow::new(6, 1, 12), TextRow::new(7, 0, 13),
-    TextRow::new(7, 1, 14), TextRow::new(8, 0, 15), TextRow::new(8, 1, 16), TextRow::new(9, 0, 17),
-    TextRow::new(9, 1, 18), TextRow::new(10, 0, 19), TextRow::new(10, 1, 20), TextRow::new(11, 0, 21),
-    TextRow::new(12, 0, 22), TextRow::new(12, 1, 23), TextRow::new(13, 0, 24), TextRow::new(13, 1, 25),
-    TextRow::new(14, 0, 26), TextRow::new(14, 1, 27), TextRow::new(15, 0, 28), TextRow::new(15, 1, 29),
-    TextRow::new(16, 0, 30), TextRow::new(16, 1, 31), TextRow::new(17, 0, 32), TextRow::new(17, 1, 33),
-    TextRow::new(256, 0, 34), TextRow::new(256, 1, 35),
+    TextRow::new(0, 0, 0), TextRow::new(0, 1, 9), TextRow::new(1, 0, 18), TextRow::new(1, 1, 33),
+    TextRow::new(2, 0, 48), TextRow::new(3, 0, 67), TextRow::new(3, 1, 86), TextRow::new(4, 0, 105),
+    TextRow::new(4, 1, 124), TextRow::new(5, 0, 143), TextRow::new(5, 1, 162), TextRow::new(6, 0, 181),
+    TextRow::new(6, 1, 198), TextRow::new(7, 0, 215), TextRow::new(7, 1, 236), TextRow::new(8, 0, 257),
+    TextRow::new(8, 1, 283), TextRow::new(9, 0, 309), TextRow::new(9, 1, 335), TextRow::new(10, 0, 361),
+    TextRow::new(10, 1, 380), TextRow::new(11, 0, 399), TextRow::new(12, 0, 413), TextRow::new(12, 1, 431),
+    TextRow::new(13, 0, 449), TextRow::new(13, 1, 472), TextRow::new(14, 0, 495), TextRow::new(14, 1, 512),
+    TextRow::new(15, 0, 529), TextRow::new(15, 1, 548), TextRow::new(16, 0, 567), TextRow::new(16, 1, 582),
+    TextRow::new(17, 0, 597), TextRow::new(17, 1, 623), TextRow::new(256, 0, 649), TextRow::new(256, 1, 662),
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 36] = [

@@ -67,7 +67,7 @@ pub const ERROR: i32 = 24;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::RAFT;
 
-/// The verdict of a native number: O(1), total, the domain's fallback for an unlisted one.
+/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -130,14 +130,14 @@ static TEXTS_AT: [u32; 26] = [
     600, 601,
 ];
 static TEXT_ROWS: [TextRow; 23] = [
-    TextRow::new(1, 0, 1), TextRow::new(2, 0, 2), TextRow::new(3, 0, 3), TextRow::new(4, 0, 4), TextRow::new(5, 0, 5),
-    TextRow::new(6, 0, 6), TextRow::new(7, 0, 7), TextRow::new(8, 0, 8), TextRow::new(9, 0, 9),
-    TextRow::new(10, 0, 10), TextRow::new(11, 0, 11), TextRow::new(12, 0, 12), TextRow::new(13, 0, 13),
-    TextRow::new(14, 0, 14), TextRow::new(15, 0, 15), TextRow::new(16, 0, 16), TextRow::new(17, 0, 17),
-    TextRow::new(18, 0, 18), TextRow::new(19, 0, 19), TextRow::new(20, 0, 20), TextRow::new(21, 0, 21),
-    TextRow::new(22, 0, 22), TextRow::new(23, 0, 23),
+    TextRow::new(1, 0, 1), TextRow::new(2, 0, 15), TextRow::new(3, 0, 38), TextRow::new(4, 0, 63),
+    TextRow::new(5, 0, 93), TextRow::new(6, 0, 118), TextRow::new(7, 0, 144), TextRow::new(8, 0, 169),
+    TextRow::new(9, 0, 196), TextRow::new(10, 0, 220), TextRow::new(11, 0, 257), TextRow::new(12, 0, 303),
+    TextRow::new(13, 0, 331), TextRow::new(14, 0, 350), TextRow::new(15, 0, 373), TextRow::new(16, 0, 389),
+    TextRow::new(17, 0, 430), TextRow::new(18, 0, 472), TextRow::new(19, 0, 482), TextRow::new(20, 0, 501),
+    TextRow::new(21, 0, 519), TextRow::new(22, 0, 541), TextRow::new(23, 0, 563),
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &TEXTS };
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: TEXTS.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 25] = [

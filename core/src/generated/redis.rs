@@ -90,7 +90,7 @@ pub const NOSUB: i32 = 35;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::REDIS;
 
-/// The verdict of a native number: O(1), total, the domain's fallback for an unlisted one.
+/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -223,24 +223,24 @@ static TEXTS_AT: [u32; 70] = [
     1677, 1696, 1716, 1732, 1753, 1771, 1790, 1805,
 ];
 static TEXT_ROWS: [TextRow; 64] = [
-    TextRow::new(1, 0, 0), TextRow::new(1, 16, 2), TextRow::new(1, 17, 3), TextRow::new(1, 18, 4),
-    TextRow::new(1, 19, 5), TextRow::new(1, 20, 6), TextRow::new(1, 21, 7), TextRow::new(1, 22, 8),
-    TextRow::new(1, 23, 9), TextRow::new(1, 24, 10), TextRow::new(1, 25, 11), TextRow::new(1, 26, 12),
-    TextRow::new(1, 27, 13), TextRow::new(1, 28, 14), TextRow::new(1, 29, 15), TextRow::new(1, 30, 16),
-    TextRow::new(1, 31, 17), TextRow::new(1, 32, 18), TextRow::new(1, 33, 19), TextRow::new(1, 34, 20),
-    TextRow::new(1, 35, 21), TextRow::new(1, 36, 22), TextRow::new(1, 37, 23), TextRow::new(1, 38, 24),
-    TextRow::new(1, 39, 25), TextRow::new(1, 40, 26), TextRow::new(1, 41, 27), TextRow::new(1, 42, 28),
-    TextRow::new(1, 43, 29), TextRow::new(1, 44, 30), TextRow::new(2, 0, 31), TextRow::new(3, 0, 33),
-    TextRow::new(4, 0, 34), TextRow::new(5, 0, 35), TextRow::new(6, 0, 37), TextRow::new(7, 0, 38),
-    TextRow::new(8, 0, 39), TextRow::new(9, 0, 40), TextRow::new(10, 0, 41), TextRow::new(11, 0, 42),
-    TextRow::new(12, 0, 43), TextRow::new(13, 0, 45), TextRow::new(14, 0, 46), TextRow::new(15, 0, 48),
-    TextRow::new(16, 0, 49), TextRow::new(17, 0, 50), TextRow::new(18, 0, 51), TextRow::new(19, 0, 52),
-    TextRow::new(20, 0, 53), TextRow::new(21, 0, 54), TextRow::new(22, 0, 55), TextRow::new(23, 0, 56),
-    TextRow::new(24, 0, 57), TextRow::new(25, 0, 58), TextRow::new(26, 0, 59), TextRow::new(27, 0, 60),
-    TextRow::new(28, 0, 61), TextRow::new(29, 0, 62), TextRow::new(30, 0, 63), TextRow::new(31, 0, 64),
-    TextRow::new(32, 0, 65), TextRow::new(33, 0, 66), TextRow::new(34, 0, 67), TextRow::new(35, 0, 68),
+    TextRow::new(1, 0, 0), TextRow::new(1, 16, 14), TextRow::new(1, 17, 48), TextRow::new(1, 18, 77),
+    TextRow::new(1, 19, 138), TextRow::new(1, 20, 168), TextRow::new(1, 21, 217), TextRow::new(1, 22, 234),
+    TextRow::new(1, 23, 278), TextRow::new(1, 24, 309), TextRow::new(1, 25, 351), TextRow::new(1, 26, 367),
+    TextRow::new(1, 27, 390), TextRow::new(1, 28, 419), TextRow::new(1, 29, 468), TextRow::new(1, 30, 510),
+    TextRow::new(1, 31, 544), TextRow::new(1, 32, 567), TextRow::new(1, 33, 593), TextRow::new(1, 34, 631),
+    TextRow::new(1, 35, 671), TextRow::new(1, 36, 733), TextRow::new(1, 37, 766), TextRow::new(1, 38, 817),
+    TextRow::new(1, 39, 864), TextRow::new(1, 40, 898), TextRow::new(1, 41, 947), TextRow::new(1, 42, 1072),
+    TextRow::new(1, 43, 1117), TextRow::new(1, 44, 1138), TextRow::new(2, 0, 1185), TextRow::new(3, 0, 1205),
+    TextRow::new(4, 0, 1221), TextRow::new(5, 0, 1240), TextRow::new(6, 0, 1257), TextRow::new(7, 0, 1275),
+    TextRow::new(8, 0, 1292), TextRow::new(9, 0, 1306), TextRow::new(10, 0, 1326), TextRow::new(11, 0, 1343),
+    TextRow::new(12, 0, 1363), TextRow::new(13, 0, 1381), TextRow::new(14, 0, 1399), TextRow::new(15, 0, 1413),
+    TextRow::new(16, 0, 1432), TextRow::new(17, 0, 1452), TextRow::new(18, 0, 1469), TextRow::new(19, 0, 1488),
+    TextRow::new(20, 0, 1505), TextRow::new(21, 0, 1524), TextRow::new(22, 0, 1541), TextRow::new(23, 0, 1557),
+    TextRow::new(24, 0, 1572), TextRow::new(25, 0, 1594), TextRow::new(26, 0, 1615), TextRow::new(27, 0, 1638),
+    TextRow::new(28, 0, 1659), TextRow::new(29, 0, 1677), TextRow::new(30, 0, 1696), TextRow::new(31, 0, 1716),
+    TextRow::new(32, 0, 1732), TextRow::new(33, 0, 1753), TextRow::new(34, 0, 1771), TextRow::new(35, 0, 1790),
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &TEXTS };
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: TEXTS.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 69] = [

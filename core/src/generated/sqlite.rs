@@ -255,7 +255,7 @@ pub const IOERR_LEADERSHIP_LOST: i32 = 10506;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::SQLITE;
 
-/// The verdict of a native number: O(1), total, the domain's fallback for an unlisted one.
+/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -341,37 +341,42 @@ pub(crate) static VARIANTS: Variants = Variants {
 };
 static TEXTS: Strings = Strings::new("", &[]);
 static TEXT_ROWS: [TextRow; 116] = [
-    TextRow::new(0, 0, 0), TextRow::new(1, 0, 1), TextRow::new(2, 0, 2), TextRow::new(3, 0, 3), TextRow::new(4, 0, 4),
-    TextRow::new(5, 0, 5), TextRow::new(5, 1, 6), TextRow::new(6, 0, 7), TextRow::new(7, 0, 8), TextRow::new(8, 0, 9),
-    TextRow::new(9, 0, 10), TextRow::new(10, 0, 11), TextRow::new(11, 0, 12), TextRow::new(12, 0, 13),
-    TextRow::new(13, 0, 14), TextRow::new(14, 0, 15), TextRow::new(15, 0, 16), TextRow::new(16, 0, 17),
-    TextRow::new(17, 0, 18), TextRow::new(18, 0, 19), TextRow::new(19, 0, 20), TextRow::new(20, 0, 21),
-    TextRow::new(21, 0, 22), TextRow::new(22, 0, 23), TextRow::new(23, 0, 24), TextRow::new(24, 0, 25),
-    TextRow::new(25, 0, 26), TextRow::new(26, 0, 27), TextRow::new(27, 0, 28), TextRow::new(28, 0, 29),
-    TextRow::new(100, 0, 30), TextRow::new(101, 0, 31), TextRow::new(256, 0, 32), TextRow::new(257, 0, 33),
-    TextRow::new(261, 0, 34), TextRow::new(262, 0, 35), TextRow::new(264, 0, 36), TextRow::new(266, 0, 37),
-    TextRow::new(267, 0, 38), TextRow::new(270, 0, 39), TextRow::new(275, 0, 40), TextRow::new(279, 0, 41),
-    TextRow::new(283, 0, 42), TextRow::new(284, 0, 43), TextRow::new(512, 0, 44), TextRow::new(513, 0, 45),
-    TextRow::new(516, 0, 46), TextRow::new(517, 0, 47), TextRow::new(518, 0, 48), TextRow::new(520, 0, 49),
-    TextRow::new(522, 0, 50), TextRow::new(523, 0, 51), TextRow::new(526, 0, 52), TextRow::new(531, 0, 53),
-    TextRow::new(539, 0, 54), TextRow::new(769, 0, 55), TextRow::new(773, 0, 56), TextRow::new(776, 0, 57),
-    TextRow::new(778, 0, 58), TextRow::new(779, 0, 59), TextRow::new(782, 0, 60), TextRow::new(787, 0, 61),
-    TextRow::new(795, 0, 62), TextRow::new(1025, 0, 63), TextRow::new(1032, 0, 64), TextRow::new(1034, 0, 65),
-    TextRow::new(1038, 0, 66), TextRow::new(1043, 0, 67), TextRow::new(1281, 0, 68), TextRow::new(1288, 0, 69),
-    TextRow::new(1290, 0, 70), TextRow::new(1294, 0, 71), TextRow::new(1299, 0, 72), TextRow::new(1537, 0, 73),
-    TextRow::new(1544, 0, 74), TextRow::new(1546, 0, 75), TextRow::new(1550, 0, 76), TextRow::new(1555, 0, 77),
-    TextRow::new(1802, 0, 78), TextRow::new(1811, 0, 79), TextRow::new(2058, 0, 80), TextRow::new(2067, 0, 81),
-    TextRow::new(2314, 0, 82), TextRow::new(2323, 0, 83), TextRow::new(2570, 0, 84), TextRow::new(2579, 0, 85),
-    TextRow::new(2826, 0, 86), TextRow::new(2835, 0, 87), TextRow::new(3082, 0, 88), TextRow::new(3091, 0, 89),
-    TextRow::new(3338, 0, 90), TextRow::new(3594, 0, 91), TextRow::new(3850, 0, 92), TextRow::new(4106, 0, 93),
-    TextRow::new(4362, 0, 94), TextRow::new(4618, 0, 95), TextRow::new(4874, 0, 96), TextRow::new(5130, 0, 97),
-    TextRow::new(5386, 0, 98), TextRow::new(5642, 0, 99), TextRow::new(5898, 0, 100), TextRow::new(6154, 0, 101),
-    TextRow::new(6410, 0, 102), TextRow::new(6666, 0, 103), TextRow::new(6922, 0, 104), TextRow::new(7178, 0, 105),
-    TextRow::new(7434, 0, 106), TextRow::new(7690, 0, 107), TextRow::new(7946, 0, 108), TextRow::new(8202, 0, 109),
-    TextRow::new(8458, 0, 110), TextRow::new(8714, 0, 111), TextRow::new(8970, 0, 112), TextRow::new(9226, 0, 113),
-    TextRow::new(10250, 0, 114), TextRow::new(10506, 0, 115),
+    TextRow::new(0, 0, 0), TextRow::new(1, 0, 10), TextRow::new(2, 0, 23), TextRow::new(3, 0, 39),
+    TextRow::new(4, 0, 51), TextRow::new(5, 0, 64), TextRow::new(5, 1, 76), TextRow::new(6, 0, 88),
+    TextRow::new(7, 0, 102), TextRow::new(8, 0, 115), TextRow::new(9, 0, 131), TextRow::new(10, 0, 148),
+    TextRow::new(11, 0, 161), TextRow::new(12, 0, 176), TextRow::new(13, 0, 192), TextRow::new(14, 0, 204),
+    TextRow::new(15, 0, 220), TextRow::new(16, 0, 236), TextRow::new(17, 0, 249), TextRow::new(18, 0, 263),
+    TextRow::new(19, 0, 277), TextRow::new(20, 0, 295), TextRow::new(21, 0, 311), TextRow::new(22, 0, 325),
+    TextRow::new(23, 0, 338), TextRow::new(24, 0, 350), TextRow::new(25, 0, 364), TextRow::new(26, 0, 377),
+    TextRow::new(27, 0, 391), TextRow::new(28, 0, 405), TextRow::new(100, 0, 420), TextRow::new(101, 0, 431),
+    TextRow::new(256, 0, 443), TextRow::new(257, 0, 470), TextRow::new(261, 0, 499), TextRow::new(262, 0, 520),
+    TextRow::new(264, 0, 546), TextRow::new(266, 0, 571), TextRow::new(267, 0, 589), TextRow::new(270, 0, 609),
+    TextRow::new(275, 0, 635), TextRow::new(279, 0, 659), TextRow::new(283, 0, 676), TextRow::new(284, 0, 702),
+    TextRow::new(512, 0, 727), TextRow::new(513, 0, 745), TextRow::new(516, 0, 764), TextRow::new(517, 0, 786),
+    TextRow::new(518, 0, 807), TextRow::new(520, 0, 826), TextRow::new(522, 0, 851), TextRow::new(523, 0, 875),
+    TextRow::new(526, 0, 899), TextRow::new(531, 0, 921), TextRow::new(539, 0, 950), TextRow::new(769, 0, 981),
+    TextRow::new(773, 0, 1003), TextRow::new(776, 0, 1023), TextRow::new(778, 0, 1048), TextRow::new(779, 0, 1067),
+    TextRow::new(782, 0, 1088), TextRow::new(787, 0, 1113), TextRow::new(795, 0, 1142), TextRow::new(1025, 0, 1160),
+    TextRow::new(1032, 0, 1185), TextRow::new(1034, 0, 1209), TextRow::new(1038, 0, 1228),
+    TextRow::new(1043, 0, 1253), TextRow::new(1281, 0, 1280), TextRow::new(1288, 0, 1297),
+    TextRow::new(1290, 0, 1322), TextRow::new(1294, 0, 1345), TextRow::new(1299, 0, 1370),
+    TextRow::new(1537, 0, 1396), TextRow::new(1544, 0, 1416), TextRow::new(1546, 0, 1442),
+    TextRow::new(1550, 0, 1464), TextRow::new(1555, 0, 1488), TextRow::new(1802, 0, 1517),
+    TextRow::new(1811, 0, 1536), TextRow::new(2058, 0, 1562), TextRow::new(2067, 0, 1582),
+    TextRow::new(2314, 0, 1607), TextRow::new(2323, 0, 1627), TextRow::new(2570, 0, 1650),
+    TextRow::new(2579, 0, 1670), TextRow::new(2826, 0, 1694), TextRow::new(2835, 0, 1715),
+    TextRow::new(3082, 0, 1740), TextRow::new(3091, 0, 1759), TextRow::new(3338, 0, 1786),
+    TextRow::new(3594, 0, 1806), TextRow::new(3850, 0, 1837), TextRow::new(4106, 0, 1855),
+    TextRow::new(4362, 0, 1874), TextRow::new(4618, 0, 1897), TextRow::new(4874, 0, 1918),
+    TextRow::new(5130, 0, 1939), TextRow::new(5386, 0, 1960), TextRow::new(5642, 0, 1980),
+    TextRow::new(5898, 0, 1998), TextRow::new(6154, 0, 2024), TextRow::new(6410, 0, 2042),
+    TextRow::new(6666, 0, 2067), TextRow::new(6922, 0, 2089), TextRow::new(7178, 0, 2108),
+    TextRow::new(7434, 0, 2126), TextRow::new(7690, 0, 2152), TextRow::new(7946, 0, 2179),
+    TextRow::new(8202, 0, 2208), TextRow::new(8458, 0, 2226), TextRow::new(8714, 0, 2249),
+    TextRow::new(8970, 0, 2270), TextRow::new(9226, 0, 2290), TextRow::new(10250, 0, 2309),
+    TextRow::new(10506, 0, 2333),
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 116] = [

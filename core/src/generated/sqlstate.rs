@@ -610,7 +610,7 @@ pub const INVALID_ROW_COUNT_IN_RESULT_OFFSET_CLAUSE: i32 = 671350914;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::SQLSTATE;
 
-/// The verdict of a native number: O(1), total, the domain's fallback for an unlisted one.
+/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -1050,10 +1050,10 @@ static TEXTS_AT: [u32; 299] = [
     544, 545, 546, 547, 548, 549, 550, 551, 552, 553, 554, 555, 556, 557, 558,
 ];
 static TEXT_ROWS: [TextRow; 5] = [
-    TextRow::new(64, 7, 6), TextRow::new(16777220, 6, 68), TextRow::new(16908741, 7, 102),
-    TextRow::new(50331652, 6, 150), TextRow::new(67371461, 8, 193),
+    TextRow::new(64, 7, 6), TextRow::new(16777220, 6, 130), TextRow::new(16908741, 7, 190),
+    TextRow::new(50331652, 6, 340), TextRow::new(67371461, 8, 409),
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &TEXTS };
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: TEXTS.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 298] = [

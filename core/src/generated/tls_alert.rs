@@ -103,7 +103,7 @@ pub const ECH_REQUIRED: i32 = 121;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::TLS_ALERT;
 
-/// The verdict of a native number: O(1), total, the domain's fallback for an unlisted one.
+/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -161,20 +161,20 @@ pub(crate) static VARIANTS: Variants = Variants {
 };
 static TEXTS: Strings = Strings::new("", &[]);
 static TEXT_ROWS: [TextRow; 46] = [
-    TextRow::new(0, 0, 0), TextRow::new(0, 1, 1), TextRow::new(10, 0, 2), TextRow::new(10, 1, 3),
-    TextRow::new(20, 0, 4), TextRow::new(20, 1, 5), TextRow::new(21, 0, 6), TextRow::new(22, 0, 7),
-    TextRow::new(22, 1, 8), TextRow::new(30, 0, 9), TextRow::new(40, 0, 10), TextRow::new(41, 0, 11),
-    TextRow::new(42, 0, 12), TextRow::new(43, 0, 13), TextRow::new(44, 0, 14), TextRow::new(45, 0, 15),
-    TextRow::new(46, 0, 16), TextRow::new(47, 0, 17), TextRow::new(47, 1, 18), TextRow::new(48, 0, 19),
-    TextRow::new(49, 0, 20), TextRow::new(49, 1, 21), TextRow::new(50, 0, 22), TextRow::new(50, 1, 23),
-    TextRow::new(51, 0, 24), TextRow::new(51, 1, 25), TextRow::new(52, 0, 26), TextRow::new(60, 0, 27),
-    TextRow::new(70, 0, 28), TextRow::new(71, 0, 29), TextRow::new(80, 0, 30), TextRow::new(80, 1, 31),
-    TextRow::new(86, 0, 32), TextRow::new(90, 0, 33), TextRow::new(90, 1, 34), TextRow::new(100, 0, 35),
-    TextRow::new(109, 0, 36), TextRow::new(110, 0, 37), TextRow::new(111, 0, 38), TextRow::new(112, 0, 39),
-    TextRow::new(113, 0, 40), TextRow::new(114, 0, 41), TextRow::new(115, 0, 42), TextRow::new(116, 0, 43),
-    TextRow::new(120, 0, 44), TextRow::new(121, 0, 45),
+    TextRow::new(0, 0, 0), TextRow::new(0, 1, 13), TextRow::new(10, 0, 26), TextRow::new(10, 1, 45),
+    TextRow::new(20, 0, 64), TextRow::new(20, 1, 79), TextRow::new(21, 0, 94), TextRow::new(22, 0, 112),
+    TextRow::new(22, 1, 128), TextRow::new(30, 0, 144), TextRow::new(40, 0, 166), TextRow::new(41, 0, 184),
+    TextRow::new(42, 0, 199), TextRow::new(43, 0, 215), TextRow::new(44, 0, 239), TextRow::new(45, 0, 259),
+    TextRow::new(46, 0, 279), TextRow::new(47, 0, 299), TextRow::new(47, 1, 317), TextRow::new(48, 0, 335),
+    TextRow::new(49, 0, 346), TextRow::new(49, 1, 360), TextRow::new(50, 0, 374), TextRow::new(50, 1, 387),
+    TextRow::new(51, 0, 400), TextRow::new(51, 1, 414), TextRow::new(52, 0, 428), TextRow::new(60, 0, 452),
+    TextRow::new(70, 0, 471), TextRow::new(71, 0, 488), TextRow::new(80, 0, 510), TextRow::new(80, 1, 525),
+    TextRow::new(86, 0, 540), TextRow::new(90, 0, 563), TextRow::new(90, 1, 577), TextRow::new(100, 0, 591),
+    TextRow::new(109, 0, 608), TextRow::new(110, 0, 626), TextRow::new(111, 0, 648), TextRow::new(112, 0, 673),
+    TextRow::new(113, 0, 691), TextRow::new(114, 0, 723), TextRow::new(115, 0, 750), TextRow::new(116, 0, 771),
+    TextRow::new(120, 0, 792), TextRow::new(121, 0, 816),
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 46] = [

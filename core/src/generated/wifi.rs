@@ -168,7 +168,7 @@ pub const REASON_NO_AP_FOUND_IN_RSSI_THRESHOLD: i32 = 212;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::WIFI;
 
-/// The verdict of a native number: O(1), total, the domain's fallback for an unlisted one.
+/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -215,27 +215,27 @@ pub(crate) const VARIANTS: Variants = Variants::EMPTY;
 static VARIANT_ROWS: [u16; 0] = [];
 static TEXTS: Strings = Strings::new("", &[]);
 static TEXT_ROWS: [TextRow; 76] = [
-    TextRow::new(1, 0, 0), TextRow::new(2, 0, 1), TextRow::new(3, 0, 2), TextRow::new(4, 0, 3), TextRow::new(5, 0, 4),
-    TextRow::new(6, 0, 5), TextRow::new(7, 0, 6), TextRow::new(8, 0, 7), TextRow::new(9, 0, 8),
-    TextRow::new(10, 0, 9), TextRow::new(11, 0, 10), TextRow::new(12, 0, 11), TextRow::new(13, 0, 12),
-    TextRow::new(14, 0, 13), TextRow::new(15, 0, 14), TextRow::new(16, 0, 15), TextRow::new(17, 0, 16),
-    TextRow::new(18, 0, 17), TextRow::new(19, 0, 18), TextRow::new(20, 0, 19), TextRow::new(21, 0, 20),
-    TextRow::new(22, 0, 21), TextRow::new(23, 0, 22), TextRow::new(24, 0, 23), TextRow::new(25, 0, 24),
-    TextRow::new(26, 0, 25), TextRow::new(27, 0, 26), TextRow::new(28, 0, 27), TextRow::new(29, 0, 28),
-    TextRow::new(30, 0, 29), TextRow::new(31, 0, 30), TextRow::new(32, 0, 31), TextRow::new(33, 0, 32),
-    TextRow::new(34, 0, 33), TextRow::new(35, 0, 34), TextRow::new(36, 0, 35), TextRow::new(37, 0, 36),
-    TextRow::new(38, 0, 37), TextRow::new(39, 0, 38), TextRow::new(45, 0, 39), TextRow::new(46, 0, 40),
-    TextRow::new(47, 0, 41), TextRow::new(48, 0, 42), TextRow::new(49, 0, 43), TextRow::new(50, 0, 44),
-    TextRow::new(51, 0, 45), TextRow::new(52, 0, 46), TextRow::new(53, 0, 47), TextRow::new(54, 0, 48),
-    TextRow::new(55, 0, 49), TextRow::new(56, 0, 50), TextRow::new(57, 0, 51), TextRow::new(58, 0, 52),
-    TextRow::new(59, 0, 53), TextRow::new(60, 0, 54), TextRow::new(61, 0, 55), TextRow::new(62, 0, 56),
-    TextRow::new(63, 0, 57), TextRow::new(64, 0, 58), TextRow::new(65, 0, 59), TextRow::new(66, 0, 60),
-    TextRow::new(67, 0, 61), TextRow::new(68, 0, 62), TextRow::new(200, 0, 63), TextRow::new(201, 0, 64),
-    TextRow::new(202, 0, 65), TextRow::new(203, 0, 66), TextRow::new(204, 0, 67), TextRow::new(205, 0, 68),
-    TextRow::new(206, 0, 69), TextRow::new(207, 0, 70), TextRow::new(208, 0, 71), TextRow::new(209, 0, 72),
-    TextRow::new(210, 0, 73), TextRow::new(211, 0, 74), TextRow::new(212, 0, 75),
+    TextRow::new(1, 0, 0), TextRow::new(2, 0, 24), TextRow::new(3, 0, 48), TextRow::new(4, 0, 71),
+    TextRow::new(5, 0, 110), TextRow::new(6, 0, 136), TextRow::new(7, 0, 178), TextRow::new(8, 0, 221),
+    TextRow::new(9, 0, 245), TextRow::new(10, 0, 274), TextRow::new(11, 0, 306), TextRow::new(12, 0, 339),
+    TextRow::new(13, 0, 375), TextRow::new(14, 0, 398), TextRow::new(15, 0, 422), TextRow::new(16, 0, 457),
+    TextRow::new(17, 0, 494), TextRow::new(18, 0, 525), TextRow::new(19, 0, 558), TextRow::new(20, 0, 594),
+    TextRow::new(21, 0, 619), TextRow::new(22, 0, 653), TextRow::new(23, 0, 684), TextRow::new(24, 0, 715),
+    TextRow::new(25, 0, 749), TextRow::new(26, 0, 783), TextRow::new(27, 0, 812), TextRow::new(28, 0, 847),
+    TextRow::new(29, 0, 884), TextRow::new(30, 0, 914), TextRow::new(31, 0, 955), TextRow::new(32, 0, 995),
+    TextRow::new(33, 0, 1023), TextRow::new(34, 0, 1056), TextRow::new(35, 0, 1081), TextRow::new(36, 0, 1107),
+    TextRow::new(37, 0, 1131), TextRow::new(38, 0, 1150), TextRow::new(39, 0, 1173), TextRow::new(45, 0, 1193),
+    TextRow::new(46, 0, 1226), TextRow::new(47, 0, 1253), TextRow::new(48, 0, 1278), TextRow::new(49, 0, 1320),
+    TextRow::new(50, 0, 1346), TextRow::new(51, 0, 1370), TextRow::new(52, 0, 1394), TextRow::new(53, 0, 1425),
+    TextRow::new(54, 0, 1452), TextRow::new(55, 0, 1476), TextRow::new(56, 0, 1499), TextRow::new(57, 0, 1528),
+    TextRow::new(58, 0, 1561), TextRow::new(59, 0, 1590), TextRow::new(60, 0, 1626), TextRow::new(61, 0, 1660),
+    TextRow::new(62, 0, 1688), TextRow::new(63, 0, 1720), TextRow::new(64, 0, 1759), TextRow::new(65, 0, 1790),
+    TextRow::new(66, 0, 1823), TextRow::new(67, 0, 1845), TextRow::new(68, 0, 1892), TextRow::new(200, 0, 1932),
+    TextRow::new(201, 0, 1959), TextRow::new(202, 0, 1983), TextRow::new(203, 0, 2005), TextRow::new(204, 0, 2028),
+    TextRow::new(205, 0, 2058), TextRow::new(206, 0, 2086), TextRow::new(207, 0, 2111), TextRow::new(208, 0, 2131),
+    TextRow::new(209, 0, 2172), TextRow::new(210, 0, 2201), TextRow::new(211, 0, 2247), TextRow::new(212, 0, 2293),
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 76] = [

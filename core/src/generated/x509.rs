@@ -226,7 +226,7 @@ pub const V_ERR_DUPLICATE_EXTENSION: i32 = 104;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::X509;
 
-/// The verdict of a native number: O(1), total, the domain's fallback for an unlisted one.
+/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -269,34 +269,35 @@ pub(crate) const VARIANTS: Variants = Variants::EMPTY;
 static VARIANT_ROWS: [u16; 0] = [];
 static TEXTS: Strings = Strings::new("", &[]);
 static TEXT_ROWS: [TextRow; 105] = [
-    TextRow::new(0, 0, 0), TextRow::new(1, 0, 1), TextRow::new(2, 0, 2), TextRow::new(3, 0, 3), TextRow::new(4, 0, 4),
-    TextRow::new(5, 0, 5), TextRow::new(6, 0, 6), TextRow::new(7, 0, 7), TextRow::new(8, 0, 8), TextRow::new(9, 0, 9),
-    TextRow::new(10, 0, 10), TextRow::new(11, 0, 11), TextRow::new(12, 0, 12), TextRow::new(13, 0, 13),
-    TextRow::new(14, 0, 14), TextRow::new(15, 0, 15), TextRow::new(16, 0, 16), TextRow::new(17, 0, 17),
-    TextRow::new(18, 0, 18), TextRow::new(19, 0, 19), TextRow::new(20, 0, 20), TextRow::new(21, 0, 21),
-    TextRow::new(22, 0, 22), TextRow::new(23, 0, 23), TextRow::new(24, 0, 24), TextRow::new(25, 0, 25),
-    TextRow::new(26, 0, 26), TextRow::new(27, 0, 27), TextRow::new(28, 0, 28), TextRow::new(29, 0, 29),
-    TextRow::new(30, 0, 30), TextRow::new(31, 0, 31), TextRow::new(32, 0, 32), TextRow::new(33, 0, 33),
-    TextRow::new(34, 0, 34), TextRow::new(35, 0, 35), TextRow::new(36, 0, 36), TextRow::new(37, 0, 37),
-    TextRow::new(38, 0, 38), TextRow::new(39, 0, 39), TextRow::new(40, 0, 40), TextRow::new(41, 0, 41),
-    TextRow::new(42, 0, 42), TextRow::new(43, 0, 43), TextRow::new(44, 0, 44), TextRow::new(45, 0, 45),
-    TextRow::new(46, 0, 46), TextRow::new(47, 0, 47), TextRow::new(48, 0, 48), TextRow::new(49, 0, 49),
-    TextRow::new(50, 0, 50), TextRow::new(51, 0, 51), TextRow::new(52, 0, 52), TextRow::new(53, 0, 53),
-    TextRow::new(54, 0, 54), TextRow::new(55, 0, 55), TextRow::new(56, 0, 56), TextRow::new(57, 0, 57),
-    TextRow::new(58, 0, 58), TextRow::new(59, 0, 59), TextRow::new(60, 0, 60), TextRow::new(61, 0, 61),
-    TextRow::new(62, 0, 62), TextRow::new(63, 0, 63), TextRow::new(64, 0, 64), TextRow::new(65, 0, 65),
-    TextRow::new(66, 0, 66), TextRow::new(67, 0, 67), TextRow::new(68, 0, 68), TextRow::new(69, 0, 69),
-    TextRow::new(70, 0, 70), TextRow::new(71, 0, 71), TextRow::new(72, 0, 72), TextRow::new(73, 0, 73),
-    TextRow::new(74, 0, 74), TextRow::new(75, 0, 75), TextRow::new(76, 0, 76), TextRow::new(77, 0, 77),
-    TextRow::new(78, 0, 78), TextRow::new(79, 0, 79), TextRow::new(80, 0, 80), TextRow::new(81, 0, 81),
-    TextRow::new(82, 0, 82), TextRow::new(83, 0, 83), TextRow::new(84, 0, 84), TextRow::new(85, 0, 85),
-    TextRow::new(86, 0, 86), TextRow::new(87, 0, 87), TextRow::new(88, 0, 88), TextRow::new(89, 0, 89),
-    TextRow::new(90, 0, 90), TextRow::new(91, 0, 91), TextRow::new(92, 0, 92), TextRow::new(93, 0, 93),
-    TextRow::new(94, 0, 94), TextRow::new(95, 0, 95), TextRow::new(96, 0, 96), TextRow::new(97, 0, 97),
-    TextRow::new(98, 0, 98), TextRow::new(99, 0, 99), TextRow::new(100, 0, 100), TextRow::new(101, 0, 101),
-    TextRow::new(102, 0, 102), TextRow::new(103, 0, 103), TextRow::new(104, 0, 104),
+    TextRow::new(0, 0, 0), TextRow::new(1, 0, 10), TextRow::new(2, 0, 33), TextRow::new(3, 0, 70),
+    TextRow::new(4, 0, 99), TextRow::new(5, 0, 143), TextRow::new(6, 0, 186), TextRow::new(7, 0, 232),
+    TextRow::new(8, 0, 266), TextRow::new(9, 0, 299), TextRow::new(10, 0, 329), TextRow::new(11, 0, 357),
+    TextRow::new(12, 0, 386), TextRow::new(13, 0, 413), TextRow::new(14, 0, 455), TextRow::new(15, 0, 496),
+    TextRow::new(16, 0, 538), TextRow::new(17, 0, 580), TextRow::new(18, 0, 602), TextRow::new(19, 0, 641),
+    TextRow::new(20, 0, 678), TextRow::new(21, 0, 723), TextRow::new(22, 0, 766), TextRow::new(23, 0, 797),
+    TextRow::new(24, 0, 821), TextRow::new(25, 0, 853), TextRow::new(26, 0, 885), TextRow::new(27, 0, 912),
+    TextRow::new(28, 0, 938), TextRow::new(29, 0, 963), TextRow::new(30, 0, 998), TextRow::new(31, 0, 1028),
+    TextRow::new(32, 0, 1067), TextRow::new(33, 0, 1099), TextRow::new(34, 0, 1135), TextRow::new(35, 0, 1175),
+    TextRow::new(36, 0, 1207), TextRow::new(37, 0, 1251), TextRow::new(38, 0, 1277), TextRow::new(39, 0, 1315),
+    TextRow::new(40, 0, 1356), TextRow::new(41, 0, 1398), TextRow::new(42, 0, 1427), TextRow::new(43, 0, 1463),
+    TextRow::new(44, 0, 1493), TextRow::new(45, 0, 1524), TextRow::new(46, 0, 1565), TextRow::new(47, 0, 1594),
+    TextRow::new(48, 0, 1625), TextRow::new(49, 0, 1655), TextRow::new(50, 0, 1681), TextRow::new(51, 0, 1717),
+    TextRow::new(52, 0, 1756), TextRow::new(53, 0, 1797), TextRow::new(54, 0, 1832), TextRow::new(55, 0, 1869),
+    TextRow::new(56, 0, 1890), TextRow::new(57, 0, 1925), TextRow::new(58, 0, 1962), TextRow::new(59, 0, 1995),
+    TextRow::new(60, 0, 2042), TextRow::new(61, 0, 2077), TextRow::new(62, 0, 2125), TextRow::new(63, 0, 2154),
+    TextRow::new(64, 0, 2180), TextRow::new(65, 0, 2211), TextRow::new(66, 0, 2236), TextRow::new(67, 0, 2264),
+    TextRow::new(68, 0, 2292), TextRow::new(69, 0, 2318), TextRow::new(70, 0, 2342), TextRow::new(71, 0, 2366),
+    TextRow::new(72, 0, 2391), TextRow::new(73, 0, 2431), TextRow::new(74, 0, 2461), TextRow::new(75, 0, 2491),
+    TextRow::new(76, 0, 2520), TextRow::new(77, 0, 2563), TextRow::new(78, 0, 2603), TextRow::new(79, 0, 2648),
+    TextRow::new(80, 0, 2670), TextRow::new(81, 0, 2708), TextRow::new(82, 0, 2752), TextRow::new(83, 0, 2799),
+    TextRow::new(84, 0, 2828), TextRow::new(85, 0, 2858), TextRow::new(86, 0, 2902), TextRow::new(87, 0, 2944),
+    TextRow::new(88, 0, 2978), TextRow::new(89, 0, 3020), TextRow::new(90, 0, 3053), TextRow::new(91, 0, 3098),
+    TextRow::new(92, 0, 3141), TextRow::new(93, 0, 3178), TextRow::new(94, 0, 3218), TextRow::new(95, 0, 3252),
+    TextRow::new(96, 0, 3277), TextRow::new(97, 0, 3306), TextRow::new(98, 0, 3340), TextRow::new(99, 0, 3370),
+    TextRow::new(100, 0, 3398), TextRow::new(101, 0, 3426), TextRow::new(102, 0, 3455), TextRow::new(103, 0, 3497),
+    TextRow::new(104, 0, 3538),
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 105] = [

@@ -96,7 +96,7 @@ pub const OK: i32 = 0;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::ZOOKEEPER;
 
-/// The verdict of a native number: O(1), total, the domain's fallback for an unlisted one.
+/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -157,18 +157,18 @@ pub(crate) static VARIANTS: Variants = Variants {
 };
 static TEXTS: Strings = Strings::new("", &[]);
 static TEXT_ROWS: [TextRow; 38] = [
-    TextRow::new(-127, 0, 0), TextRow::new(-125, 0, 1), TextRow::new(-124, 0, 2), TextRow::new(-123, 0, 3),
-    TextRow::new(-122, 0, 4), TextRow::new(-121, 0, 5), TextRow::new(-120, 0, 6), TextRow::new(-119, 0, 7),
-    TextRow::new(-118, 0, 8), TextRow::new(-117, 0, 9), TextRow::new(-116, 0, 10), TextRow::new(-115, 0, 11),
-    TextRow::new(-114, 0, 12), TextRow::new(-113, 0, 13), TextRow::new(-112, 0, 14), TextRow::new(-111, 0, 15),
-    TextRow::new(-110, 0, 16), TextRow::new(-108, 0, 17), TextRow::new(-103, 0, 18), TextRow::new(-102, 0, 19),
-    TextRow::new(-101, 0, 20), TextRow::new(-100, 0, 21), TextRow::new(-15, 0, 22), TextRow::new(-14, 0, 23),
-    TextRow::new(-13, 0, 24), TextRow::new(-12, 0, 25), TextRow::new(-9, 0, 26), TextRow::new(-8, 0, 27),
-    TextRow::new(-7, 0, 28), TextRow::new(-6, 0, 29), TextRow::new(-5, 0, 30), TextRow::new(-4, 0, 31),
-    TextRow::new(-3, 0, 32), TextRow::new(-2, 0, 33), TextRow::new(-2, 1, 34), TextRow::new(-1, 0, 35),
-    TextRow::new(0, 0, 36), TextRow::new(0, 1, 37),
+    TextRow::new(-127, 0, 0), TextRow::new(-125, 0, 12), TextRow::new(-124, 0, 26), TextRow::new(-123, 0, 55),
+    TextRow::new(-122, 0, 72), TextRow::new(-121, 0, 87), TextRow::new(-120, 0, 97), TextRow::new(-119, 0, 121),
+    TextRow::new(-118, 0, 133), TextRow::new(-117, 0, 146), TextRow::new(-116, 0, 154), TextRow::new(-115, 0, 162),
+    TextRow::new(-114, 0, 173), TextRow::new(-113, 0, 184), TextRow::new(-112, 0, 200), TextRow::new(-111, 0, 215),
+    TextRow::new(-110, 0, 224), TextRow::new(-108, 0, 235), TextRow::new(-103, 0, 259), TextRow::new(-102, 0, 270),
+    TextRow::new(-101, 0, 277), TextRow::new(-100, 0, 284), TextRow::new(-15, 0, 293), TextRow::new(-14, 0, 312),
+    TextRow::new(-13, 0, 331), TextRow::new(-12, 0, 349), TextRow::new(-9, 0, 364), TextRow::new(-8, 0, 377),
+    TextRow::new(-7, 0, 390), TextRow::new(-6, 0, 407), TextRow::new(-5, 0, 421), TextRow::new(-4, 0, 438),
+    TextRow::new(-3, 0, 453), TextRow::new(-2, 0, 471), TextRow::new(-2, 1, 492), TextRow::new(-1, 0, 513),
+    TextRow::new(0, 0, 525), TextRow::new(0, 1, 528),
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, strings: &NAMES };
+pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 38] = [

@@ -105,7 +105,7 @@ impl Table {
             Some(texts) => texts.find(native, text).and_then(|row| self.row_in(row.native, row.context)),
             None => {
                 let rows = self.rows().filter(|row| native.is_none_or(|native| native == row.native()));
-                pattern::best(rows.map(|row| (row.text(), row)), native.is_some(), text)
+                pattern::best(rows.map(|row| (row.text().as_bytes(), row)), native.is_some(), text)
             }
         }
     }

@@ -96,15 +96,26 @@ fn variants(domain: &Definition) -> String {
 /// The text rules: the texts of the rows, and the patterns that identify a context.
 fn texts(domain: &Definition) -> String {
     let has_texts = domain.rows.iter().any(|row| !row.text.is_empty());
-    let rows = domain.rows.iter().enumerate().filter(|(_, row)| !has_texts || !row.text.is_empty());
-    let rows = rows.map(|(i, row)| format!("TextRow::new({}, {}, {i})", row.native, row.context));
+    let (mut rows, mut start) = (Vec::new(), 0);
+    for row in &domain.rows {
+        let text = if has_texts { row.text } else { row.name };
+        if !text.is_empty() {
+            assert!(
+                u16::try_from(start).is_ok(),
+                "{}: the texts exceed 64 KiB; widen `TextRow::start`",
+                domain.name
+            );
+            rows.push(format!("TextRow::new({}, {}, {start})", row.native, row.context));
+        }
+        start += text.len() + 1;
+    }
     let patterns = domain.contexts.iter().flat_map(|context| {
         context.patterns.iter().map(|pattern| format!("({}, {pattern:?})", context.number))
     });
     strings("TEXTS", domain.rows.iter().filter(|_| has_texts).map(|row| row.text))
         + &array("static TEXT_ROWS", "TextRow", rows)
         + &format!(
-            "pub(crate) static TEXT_RULES: Texts = Texts {{ rows: &TEXT_ROWS, strings: &{} }};\n",
+            "pub(crate) static TEXT_RULES: Texts = Texts {{ rows: &TEXT_ROWS, bytes: {}.bytes() }};\n",
             if has_texts { "TEXTS" } else { "NAMES" }
         )
         + &array("pub(crate) static CONTEXT_PATTERNS", "(u16, &str)", patterns)
