@@ -156,7 +156,7 @@ impl Verdict {
     ///   `transaction` or more). Then the first half of the transaction is gone, and the request alone would
     ///   commit the second half: run the whole transaction again, see [`may_redo`](Verdict::may_redo).
     ///
-    /// It is also true for the advice [`CONTINUE`](Advice::CONTINUE), in any situation.
+    /// It is also true for the advice [`CONTINUE`](Advice::CONTINUE), unless the request is `NON_ATOMIC` and unsafe to repeat.
     ///
     /// With [`NON_ATOMIC`](Situation::NON_ATOMIC), every error counts as possibly applied. An unlisted code gives `false`.
     /// The [retry engine](mod@crate::retry) retries what this allows. A `GUARDED` retry can fail with "already exists"

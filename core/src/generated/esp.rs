@@ -560,7 +560,7 @@ pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
     None
 }
 static VARIANT_SLOTS: [Variant; 1] = [
-    Variant::new(28679, 1, 0x2291d),
+    Variant::new(28679, 1, 0x2291f),
 ];
 static VARIANT_DISPLACEMENTS: [u16; 2] = [
     0, 0,
@@ -811,7 +811,7 @@ static META: [Meta; 229] = [
     Meta::new(28677, 0x19602, 0, 0, 65535, 22, 0),
     Meta::new(28678, 0x12910, 0, 0, 65535, 16, 0),
     Meta::new(28679, 0x2621d, 0, 0, 65535, 110, 0),
-    Meta::new(28679, 0x2291d, 1, 0, 65535, 110, 0),
+    Meta::new(28679, 0x2291f, 1, 0, 65535, 11, 0),
     Meta::new(28680, 0x32641b, 0, 0, 65535, 104, 0),
     Meta::new(28681, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(28682, 0x39603, 0, 0, 65535, 34, 0),

@@ -1,5 +1,6 @@
 //! The retry engine: what it must never do, for any input and any order of calls.
 
+mod continuation;
 mod golden;
 mod input;
 mod misuse;

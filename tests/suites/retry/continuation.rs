@@ -1,0 +1,116 @@
+//! Codes that mean "call again to continue", under the retry engine.
+
+use derrno::retry::{Step, StopReason};
+use derrno::{Advice, Code, Domain, Effect, Row, Severity, Situation, Verdict};
+
+use super::{Caller, DONE, FAILED, IN_DOUBT};
+
+/// The operation is under way, and the same call resumes it.
+const CONTINUE: [&str; 17] = [
+    "embedded:NalWouldBlock",
+    "errno:WSA_IO_INCOMPLETE",
+    "esp:ESP_ERR_HTTP_CONNECTING",
+    "esp:ESP_ERR_HTTP_EAGAIN@1",
+    "esp:ESP_ERR_HTTPS_OTA_IN_PROGRESS",
+    "gai:EAI_INPROGRESS",
+    "mbedtls:MBEDTLS_ERR_ECP_IN_PROGRESS",
+    "mbedtls:MBEDTLS_ERR_SSL_ASYNC_IN_PROGRESS",
+    "mbedtls:MBEDTLS_ERR_SSL_CONTINUE_PROCESSING",
+    "mbedtls:MBEDTLS_ERR_SSL_CRYPTO_IN_PROGRESS",
+    "mbedtls:MBEDTLS_ERR_SSL_RECEIVED_EARLY_DATA",
+    "mbedtls:MBEDTLS_ERR_SSL_RECEIVED_NEW_SESSION_TICKET",
+    "mbedtls:MBEDTLS_ERR_SSL_WANT_READ",
+    "mbedtls:MBEDTLS_ERR_SSL_WANT_WRITE",
+    "mbedtls:PSA_OPERATION_INCOMPLETE",
+    "mosquitto:MOSQ_ERR_CONN_PENDING",
+    "mosquitto:-1@1",
+];
+
+/// The call did nothing, so calling again is an ordinary retry.
+const NOT_STARTED: [&str; 4] =
+    ["errno:EAGAIN@1", "curl:CURLE_AGAIN", "lwip:ERR_WOULDBLOCK", "esp:ESP_ERR_WIFI_WOULD_BLOCK"];
+
+/// The operation is under way, but calling again would start another one, or is not known to resume it.
+const WAIT_ELSEWHERE: [&str; 9] = [
+    "errno:EAGAIN", // also the timeout of a blocking `recv`
+    "errno:EINPROGRESS",
+    "errno:EALREADY",
+    "errno:EIOCBQUEUED",
+    "errno:WSA_IO_PENDING",
+    "esp:ESP_ERR_HTTP_EAGAIN",
+    "kafka:_IN_PROGRESS",
+    "lwip:ERR_ALREADY",
+    "lwip:ERR_INPROGRESS",
+];
+
+fn codes<const N: usize>(texts: [&str; N]) -> [Code; N] {
+    texts.map(|text| text.parse().unwrap_or_else(|error| panic!("{text}: {error}")))
+}
+
+fn rows() -> impl Iterator<Item = Row> {
+    Domain::ALL.iter().flat_map(|domain| domain.table().expect("every system is enabled").rows())
+}
+
+#[test]
+fn the_list_is_complete() {
+    let mut listed = codes(CONTINUE);
+    listed.sort();
+    let mut found: Vec<Code> =
+        rows().filter(|row| row.verdict().advice() == Advice::CONTINUE).map(|row| row.code()).collect();
+    found.sort();
+    assert_eq!(found, listed);
+
+    let known = [&listed[..], &codes(NOT_STARTED), &codes(WAIT_ELSEWHERE)].concat();
+    for row in rows().filter(|row| row.context() == 0) {
+        let name = row.name().to_ascii_uppercase().replace('_', "");
+        let is_suspect = ["WANTREAD", "WANTWRITE", "WOULDBLOCK"].iter().any(|word| name.contains(word));
+        assert!(!is_suspect || known.contains(&row.code()), "decide whether {} continues", row.code());
+    }
+}
+
+#[test]
+fn an_operation_that_continues_is_one_attempt_with_the_result_of_its_last_call() {
+    for code in codes(CONTINUE) {
+        let verdict = code.verdict();
+        assert_eq!((verdict.effect(), verdict.severity()), (Effect::MAYBE_APPLIED, Severity::INFO), "{code}");
+        for situation in [Situation::PLAIN, Situation::IDEMPOTENT, Situation::IN_TRANSACTION] {
+            let mut caller = Caller::with_timeout(60_000, situation);
+            (0..500).for_each(|_| assert_eq!(caller.attempt(verdict), Step::Send, "{code}"));
+            assert_eq!(caller.request.attempts(), 1, "{code}");
+            assert_eq!(caller.clone().attempt(Verdict::OK), DONE, "{code}");
+            let rejected = derrno::mbedtls::classify(derrno::mbedtls::ERR_X509_CERT_VERIFY_FAILED);
+            assert_eq!(caller.attempt(rejected), FAILED, "{code}");
+        }
+    }
+}
+
+#[test]
+fn an_operation_that_the_deadline_cuts_off_is_in_doubt() {
+    for code in codes(CONTINUE) {
+        let mut caller = Caller::with_timeout(2_000, Situation::PLAIN);
+        let start = caller.now;
+        while caller.attempt(code.verdict()) == Step::Send {}
+        assert_eq!(caller.stopped(), (IN_DOUBT, StopReason::Deadline), "{code}");
+        assert!((1_900..=2_000).contains(&caller.now.wrapping_sub(start)), "{code}");
+    }
+}
+
+#[test]
+fn a_call_that_did_nothing_is_retried_and_never_in_doubt() {
+    for code in codes(NOT_STARTED) {
+        let mut caller = Caller::with_timeout(2_000, Situation::PLAIN);
+        while caller.attempt(code.verdict()) == Step::Send {}
+        assert_eq!(caller.stopped(), (FAILED, StopReason::Deadline), "{code}");
+        assert!(caller.request.attempts() > 3, "{code}");
+    }
+}
+
+#[test]
+fn a_request_is_not_sent_again_when_that_could_apply_it_twice() {
+    for code in codes(WAIT_ELSEWHERE) {
+        assert_eq!(Caller::new(Situation::PLAIN).attempt(code.verdict()), IN_DOUBT, "{code}");
+    }
+    for code in codes(CONTINUE) {
+        assert_eq!(Caller::new(Situation::NON_ATOMIC).attempt(code.verdict()), IN_DOUBT, "{code}");
+    }
+}
