@@ -16,16 +16,26 @@ build_std = $$($(CROSS_CARGO) --has $(1) || echo build-std)
 # Cargo builds in parallel by itself, and the set-up steps must run in order.
 .NOTPARALLEL:
 .DELETE_ON_ERROR:
-.PHONY: help demo lib bench-c bench-scan
+.PHONY: help demo tour lib bench-c bench-scan
 
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "make %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
-demo: ## provoke errors on a real dqlite node and explain each one
+EXAMPLE = gcc -std=gnu11 $(CFLAGS) -Wall -Wextra -Wpedantic -Werror -pthread -Iinclude -o $(CLIB)/$@
+FAULTS ?= 10
+
+demo: ## write to a real dqlite cluster while its leader fails FAULTS times, with and without derrno
 	@$(SETUP) demo
 	@$(MAKE) -s lib
-	gcc -std=gnu11 $(CFLAGS) -Wall -Wextra -Wpedantic -Werror -Iinclude -o $(CLIB)/demo examples/dqlite.c $(CLIB)/libderrno.a -ldqlite
-	$(CLIB)/demo
+	@$(EXAMPLE) examples/dqlite/*.c $(CLIB)/libderrno.a -ldqlite
+	@rm -rf $(BUILD)/demo
+	@$(CLIB)/demo $(BUILD)/demo $(FAULTS)
+
+tour: ## provoke errors on a real dqlite node and explain each one
+	@$(SETUP) demo
+	@$(MAKE) -s lib
+	@$(EXAMPLE) examples/dqlite-errors.c $(CLIB)/libderrno.a -ldqlite
+	@$(CLIB)/tour
 
 SYSTEMS ?= all
 lib: ## the C library, target/clib/libderrno.a and .so; SYSTEMS="dqlite errno" builds it for those systems only

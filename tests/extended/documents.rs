@@ -71,10 +71,26 @@ fn the_loops_of_the_retry_page_run() {
 }
 
 #[test]
-fn the_demo_explains_the_errors_of_a_real_dqlite() {
-    library(); // so that `make demo` does not build it while another test does
-    let said =
-        stdout(Command::new("make").current_dir(root("")).args(["-s", "demo"]).env("CARGO", env!("CARGO")));
+fn the_demo_and_the_tour_run_against_real_dqlite_nodes() {
+    library();
+    // One test runs both, because each target relinks the library.
+    let make = |arguments: &[&str]| {
+        stdout(
+            Command::new("make").current_dir(root("")).arg("-s").args(arguments).env("CARGO", env!("CARGO")),
+        )
+    };
+    // The demo itself fails if a loop with derrno duplicates or loses a write. This checks that the faults hit writes.
+    let table = make(&["demo", "FAULTS=4"]);
+    let in_doubt = |row: &str| -> u32 {
+        let line = table.lines().find(|line| line.starts_with(row)).unwrap_or_else(|| panic!("{table}"));
+        line.split_whitespace()
+            .nth_back(2)
+            .and_then(|cell| cell.parse().ok())
+            .unwrap_or_else(|| panic!("{table}"))
+    };
+    assert!(in_doubt("derrno  ") > 0 && in_doubt("derrno with verify") == 0, "{table}");
+
+    let said = make(&["tour"]);
     assert!(said.ends_with("errors of a real dqlite node, 0 unexpected\n"), "{said}");
     assert!(said.contains("27 errors"), "{said}");
     assert!(said.contains("dqlite:5@16 SQLITE_BUSY"), "{said}");

@@ -9,7 +9,7 @@
 //
 // The exit status is 0 if every error had the expected number.
 //
-//     cc dqlite.c $(pkg-config --cflags --libs derrno) -ldqlite
+//     cc dqlite-errors.c $(pkg-config --cflags --libs derrno) -ldqlite
 #include <arpa/inet.h>
 #include <derrno/dqlite.h>
 #include <dqlite.h>

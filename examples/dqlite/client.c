@@ -1,0 +1,110 @@
+// The dqlite wire protocol, as far as the demo needs it. Assumes a little-endian host.
+#include "client.h"
+
+#include <arpa/inet.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <sys/time.h>
+#include <unistd.h>
+
+enum { LEADER = 0, OPEN = 3, EXEC_SQL = 8, QUERY_SQL = 9, ADD = 12, ASSIGN = 13 }; // requests
+enum { FAILURE = 0 };                                                             // a response
+enum { CONNECT_TIMEOUT_MS = 200, REQUEST_TIMEOUT_MS = 1000 };
+
+void client_close(struct client *client) {
+    if (client->fd >= 0) {
+        close(client->fd);
+    }
+    client->fd = -1;
+}
+
+static int fail(struct client *client, int rv) {
+    client_close(client);
+    return rv;
+}
+
+static void set_timeout(struct client *client, int ms) {
+    const struct timeval timeout = {ms / 1000, ms % 1000 * 1000};
+    setsockopt(client->fd, SOL_SOCKET, SO_RCVTIMEO, &timeout, sizeof timeout);
+}
+
+// Sends `words` 64-bit words that hold `word` and, at the word `text_at`, `text`. Then reads the body of the response.
+static int request(struct client *client, uint8_t type, uint64_t word, const char *text, size_t text_at, size_t words) {
+    uint64_t message[64] = {words | (uint64_t)type << 32, word}, header;
+    if (words >= 64) {
+        return fail(client, CLIENT_ERROR);
+    }
+    memcpy(&message[1 + text_at], text, strlen(text));
+    if (send(client->fd, message, 8 + 8 * words, MSG_NOSIGNAL) != (ssize_t)(8 + 8 * words) ||
+        recv(client->fd, &header, 8, MSG_WAITALL) != 8) {
+        return fail(client, CLIENT_SHORT);
+    }
+    const size_t size = 8 * (size_t)(uint32_t)header;
+    if (size >= sizeof client->response) {
+        return fail(client, CLIENT_ERROR);
+    }
+    memset(client->response, 0, sizeof client->response);
+    if (recv(client->fd, client->response, size, MSG_WAITALL) != (ssize_t)size) {
+        return fail(client, CLIENT_SHORT);
+    }
+    if ((uint8_t)(header >> 32) == FAILURE) {
+        memcpy(&client->errcode, client->response, 8);
+        snprintf(client->errmsg, sizeof client->errmsg, "%.127s", (const char *)client->response + 8);
+        return fail(client, CLIENT_RECEIVED_FAILURE);
+    }
+    return CLIENT_OK;
+}
+
+static size_t words_of(const char *text) { return strlen(text) / 8 + 1; }
+
+// Connects to a node, and succeeds if that node says that it is the leader.
+static int connect_if_leader(struct client *client, int node) {
+    const struct sockaddr_in address = {
+        .sin_family = AF_INET, .sin_port = htons((uint16_t)client->port), .sin_addr = {htonl(0x7f000100 + (uint32_t)node)}};
+    const uint64_t version = 1;
+    client->fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    set_timeout(client, CONNECT_TIMEOUT_MS);
+    if (connect(client->fd, (const struct sockaddr *)&address, sizeof address) != 0 ||
+        send(client->fd, &version, 8, MSG_NOSIGNAL) != 8) {
+        return fail(client, CLIENT_ERROR);
+    }
+    const int rv = request(client, LEADER, 0, "", 0, 1);
+    return rv != CLIENT_OK || client->response[0] == node ? rv : fail(client, CLIENT_ERROR);
+}
+
+int client_connect(struct client *client) {
+    if (client->fd >= 0) {
+        return CLIENT_OK;
+    }
+    for (int asked = 0; asked < NODES; asked++) {
+        client->node = client->node % NODES + 1; // the node that failed last is asked last
+        if (connect_if_leader(client, client->node) == CLIENT_OK) {
+            set_timeout(client, REQUEST_TIMEOUT_MS);
+            return request(client, OPEN, 0, client->database, 0, words_of(client->database) + 2);
+        }
+    }
+    return CLIENT_ERROR;
+}
+
+int client_exec(struct client *client, const char *sql) { return request(client, EXEC_SQL, 0, sql, 1, 1 + words_of(sql)); }
+
+int client_query(struct client *client, const char *sql, int64_t *result) {
+    const int rv = request(client, QUERY_SQL, 0, sql, 1, 1 + words_of(sql));
+    if (rv == CLIENT_OK) { // the number of columns, the name of the column, its type, and then the value
+        const size_t words = 1 + words_of((const char *)client->response + 8) + 1;
+        if (8 * words + 8 > sizeof client->response) {
+            return fail(client, CLIENT_ERROR);
+        }
+        memcpy(result, client->response + 8 * words, 8);
+    }
+    return rv;
+}
+
+int client_add_voter(struct client *client, int node) {
+    char address[32];
+    snprintf(address, sizeof address, "127.0.1.%d:%d", node, client->port);
+    request(client, ADD, (uint64_t)node, address, 1, 1 + words_of(address)); // fails if an earlier call added the node
+    const int rv = client_connect(client);
+    return rv != CLIENT_OK ? rv : request(client, ASSIGN, (uint64_t)node, "", 0, 2); // role 0 is voter
+}

@@ -1,0 +1,30 @@
+// A minimal blocking dqlite client. libdqlite does not install the header of its own (src/client/protocol.h), so this one
+// stands in for it and returns the same values.
+#ifndef CLIENT_H
+#define CLIENT_H
+
+#include <stdint.h>
+
+enum { CLIENT_OK, CLIENT_RECEIVED_FAILURE, CLIENT_SHORT, CLIENT_ERROR };
+enum { NODES = 3 };
+
+struct client {
+    int port;             // node i (1 to NODES) listens on 127.0.1.i, at this port
+    const char *database; // opened by client_connect()
+    int fd;               // -1 while disconnected
+    int node;             // the node that was last connected
+    uint64_t errcode;     // the code and the message of the last FAILURE response
+    char errmsg[128];
+    uint8_t response[256];
+};
+
+// Connects to the leader and opens the database. Does nothing if the client is connected.
+int client_connect(struct client *client);
+void client_close(struct client *client);
+
+// These close the connection on any error, so that a late response is never taken for that of the next request.
+int client_exec(struct client *client, const char *sql);
+int client_query(struct client *client, const char *sql, int64_t *result); // for a query that yields one integer
+int client_add_voter(struct client *client, int node);
+
+#endif

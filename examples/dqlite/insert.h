@@ -1,0 +1,17 @@
+// Four ways to insert one row. Each has 30 seconds, and returns what it would tell its user.
+#ifndef INSERT_H
+#define INSERT_H
+
+#include <derrno/retry.h>
+
+#include "client.h"
+
+// insert.c
+enum derrno_outcome insert(struct client *client, int id);
+enum derrno_outcome insert_and_verify(struct client *client, int id);
+
+// without_derrno.c
+enum derrno_outcome insert_naively(struct client *client, int id);
+enum derrno_outcome insert_carefully(struct client *client, int id);
+
+#endif

@@ -1,0 +1,39 @@
+// The same INSERT with hand-written loops, for comparison.
+#include <stdio.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "insert.h"
+
+enum { PAUSE_US = 50000, SQLITE_BUSY = 5, SQLITE_IOERR_NOT_LEADER = 10250 };
+
+// Retries every error.
+enum derrno_outcome insert_naively(struct client *client, int id) {
+    char sql[64];
+    snprintf(sql, sizeof sql, "INSERT INTO orders VALUES (%d)", id);
+    for (const time_t deadline = time(NULL) + 30; time(NULL) < deadline; usleep(PAUSE_US)) {
+        if (client_connect(client) == CLIENT_OK && client_exec(client, sql) == CLIENT_OK) {
+            return DERRNO_DONE;
+        }
+    }
+    return DERRNO_FAILED;
+}
+
+// Retries only the two codes that its author knows to be safe.
+enum derrno_outcome insert_carefully(struct client *client, int id) {
+    char sql[64];
+    snprintf(sql, sizeof sql, "INSERT INTO orders VALUES (%d)", id);
+    for (const time_t deadline = time(NULL) + 30; time(NULL) < deadline; usleep(PAUSE_US)) {
+        if (client_connect(client) != CLIENT_OK) {
+            continue;
+        }
+        const int rv = client_exec(client, sql);
+        if (rv == CLIENT_OK) {
+            return DERRNO_DONE;
+        }
+        if (rv != CLIENT_RECEIVED_FAILURE || (client->errcode != SQLITE_BUSY && client->errcode != SQLITE_IOERR_NOT_LEADER)) {
+            return DERRNO_IN_DOUBT;
+        }
+    }
+    return DERRNO_FAILED;
+}
