@@ -1,5 +1,5 @@
 //! Compares what a compiled program relies on with tests/snapshots/abi.txt: the layout of every struct, and the prototypes
-//! and constants of derrno.h and the systems' headers. The constants of codes are in codes.txt.
+//! and constants that the headers share with the library. The constants of codes are in codes.txt.
 //!
 //! A C program for x86-64 prints the layouts. `cargo xtask generate` appends new lines; any other change is rejected
 //! unless `DERRNO_ABI_VERSION` in ffi/src/names.rs increases.
@@ -12,9 +12,24 @@ use derrno_tests::place::{read, root, run, scratch, stdout};
 
 const FILE: &str = "tests/snapshots/abi.txt";
 
-/// Returns derrno.h and the systems' headers, without the inline lookups and multi-line macros.
+/// Returns the headers that declare linked functions, without the inline lookups and multi-line macros.
 fn headers() -> String {
-    let mut text = read("include/derrno.h");
+    let mut text = read("include/derrno.h") + &read("include/derrno/retry_state.h");
+    // Most of log.h is inline code. Only its structs, its sizes and the journal's functions reach the library.
+    let mut in_struct = false;
+    for line in read("include/derrno/log.h").lines() {
+        in_struct |= line.starts_with("struct ") && line.ends_with('{');
+        let is_linked = [
+            "void derrno_journal_",
+            "bool derrno_journal_",
+            "void derrno_log_encode_",
+            "#define DERRNO_JOURNAL_",
+        ];
+        if in_struct || is_linked.iter().any(|start| line.starts_with(start)) {
+            text += &format!("{line}\n");
+        }
+        in_struct &= line != "};";
+    }
     for system in derrno_codegen::c::systems(derrno_codes::definitions()) {
         let header = read(&format!("include/derrno/{system}.h")).replace("\\\n", "");
         let (constants, rest) = header.split_once("// BEGIN lookup").expect("the header has lookups");
@@ -65,8 +80,9 @@ fn header(text: &str) -> Header {
         let code = line.split("//").next().unwrap_or_default().trim();
         of_codes = line.starts_with("// Codes of ") || of_codes && !line.is_empty();
         if let Some(define) = line.strip_prefix("#define DERRNO_") {
-            // The version rises with each release; the verdicts of kinds are advice, as those of codes.
+            // The version changes with each release, and verdicts may be corrected.
             if !of_codes
+                && !define.ends_with("_H")
                 && define != "H"
                 && !["SYSTEM_", "VERSION ", "VERDICT_"].iter().any(|not| define.starts_with(not))
             {
@@ -116,7 +132,7 @@ fn parameters(prototype: &str) -> Vec<Declared> {
     inside.split(", ").map(declared).collect()
 }
 
-/// Why a struct can never grow; `None` when every function that takes one is told its size.
+/// Returns why a struct can never grow, or `None` if every function that takes one also takes its size.
 ///
 /// A parameter `out` comes with `size_t out_size`, an array with `size_t stride`.
 fn fixed(name: &str, header: &Header) -> Option<String> {
@@ -139,10 +155,11 @@ fn fixed(name: &str, header: &Header) -> Option<String> {
     header.structs.values().find(holds).map(|_| "another struct holds one".to_owned())
 }
 
-/// What is pinned, a line each; the numbers of the structs come from a C program.
+/// Returns the lines of the snapshot.
 fn pinned(header: &Header, version: u32) -> Vec<String> {
-    let mut program =
-        String::from("#include <derrno.h>\n#include <stdio.h>\n#define S struct\nint main(void) {\n");
+    let mut program = String::from(
+        "#include <derrno/log.h>\n#include <derrno/retry_state.h>\n#include <stdio.h>\n#define S struct\nint main(void) {\n",
+    );
     for (name, one) in &header.structs {
         let rule = if fixed(name, header).is_some() { "fixed" } else { "grows" };
         program += &format!(
@@ -184,7 +201,7 @@ fn number(line: &str, word: &str) -> usize {
     number.and_then(|number| number.parse().ok()).unwrap_or(0)
 }
 
-/// What breaks a program that was compiled before, although the ABI has the same version.
+/// Returns the changes that would break an existing binary, unless the ABI version has increased.
 ///
 /// A struct that may grow may have a larger size, and new fields after its old end: a field in its padding would
 /// be read from memory that an older program never filled.
@@ -227,11 +244,11 @@ fn the_generated_list_of_the_abi_only_grows() {
     assert!(
         broken.is_empty(),
         "a program compiled before would break, and DERRNO_ABI_VERSION in ffi/src/names.rs is still {version}. \
-         Put back, or raise the version and run `cargo xtask generate`:\n{}",
+         Revert the change, or increase the version and run `cargo xtask generate`:\n{}",
         broken.join("\n")
     );
     if writes() {
-        // What is known keeps its place, so that a diff shows what is new.
+        // Existing lines keep their order, so that a diff shows only the additions.
         let kept = locked.iter().copied().filter(|line| now.iter().any(|one| one == line));
         let new = now.iter().map(String::as_str).filter(|line| !locked.contains(line));
         let text = kept.chain(new).map(|line| format!("{line}\n")).collect::<String>();
