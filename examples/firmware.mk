@@ -5,13 +5,16 @@ CROSS = CARGO_TARGET_DIR=$(abspath $(FIRMWARE)) DEFMT_LOG=info CARGO_PROFILE_REL
 	$(CROSS_CARGO) $(BOARD)
 .PHONY: firmware
 DERRNO = $(CARGO) run -q -p derrno-cli --
-QEMU = timeout 60 qemu-system-arm -M lm3s6965evb -display none -serial stdio -semihosting-config enable=on,target=native -kernel
-firmware: ## run the firmware examples on a board in QEMU
+QEMU = timeout 60 qemu-system-arm -M mps2-an385 -display none -serial stdio -icount shift=6,sleep=off \
+	-semihosting-config enable=on,target=native -kernel
+PUMP = $(abspath $(FIRMWARE))/$(BOARD)/release/pump
+firmware: ## run an embassy board in Rust that panics and loses power, and print its log
 	@$(SETUP) firmware
 	@$(SETUP) $(call build_std,$(BOARD))
-	@cd examples/firmware-rust && $(CROSS) build -q --release --locked
-	@$(QEMU) $(FIRMWARE)/$(BOARD)/release/firmware > $(FIRMWARE)/serial
-	@$(DERRNO) decode --table examples/firmware-rust/pump.csv $(FIRMWARE)/serial
+	@cd examples/firmware-embassy && $(CROSS) build -q --release --locked
+	@rm -rf $(FIRMWARE)/embassy && mkdir $(FIRMWARE)/embassy
+	@cd $(FIRMWARE)/embassy && { $(QEMU) $(PUMP) && $(QEMU) $(PUMP); } < /dev/null > serial
+	@$(DERRNO) decode --elf $(PUMP) $(FIRMWARE)/embassy/serial
 
 FREERTOS = $(MAKE) -s -C examples/firmware-freertos OUT=$(abspath $(FIRMWARE))/freertos CARGO=$(CARGO)
 .PHONY: firmware-freertos

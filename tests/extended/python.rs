@@ -28,7 +28,7 @@ fn every_row_is_the_same_from_python_and_from_c() {
 fn the_codes_of_a_file_are_known() {
     let out = scratch("python-own");
     let file = out.join("pump.csv");
-    std::fs::write(&file, read("examples/firmware-rust/pump.csv")).expect("written");
+    std::fs::write(&file, read("examples/pump.csv")).expect("written");
     assert_eq!(stdout(program("custom.py").arg(file)), "pump:2 NO_ANSWER is known\n");
 }
 

@@ -54,7 +54,7 @@ fn pages() -> Vec<PathBuf> {
         "docs",
         "benches",
         "examples/firmware-freertos",
-        "examples/firmware-rust",
+        "examples/firmware-embassy",
         "examples/fleet",
         "ffi/pkg/embedded",
     ] {

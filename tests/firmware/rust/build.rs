@@ -16,6 +16,7 @@ fn main() {
     println!("cargo::rustc-link-search={}", out.display());
     println!("cargo::rustc-link-arg-bins=-Tlink.x");
     println!("cargo::rustc-link-arg-bin=shared_uart=-Tdefmt.x");
+    println!("cargo::rustc-link-arg-bin=guide=-Tdefmt.x");
     println!("cargo::rustc-link-arg-bin=log_cost=-Tdefmt.x");
     println!("cargo::rustc-cfg=board=\"{board}\"");
     println!(

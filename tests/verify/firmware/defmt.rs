@@ -3,6 +3,7 @@
 use derrno::{Code, Domain};
 use derrno_tests::board::{self, BOARDS, holds_no_panic_no_heap_and_no_state};
 use derrno_tests::elf::Elf;
+use derrno_tests::place::read;
 
 /// What tests/firmware/rust/src/bin/shared_uart.rs logs after the listed codes.
 const LAST_LINES: [&str; 8] = [
@@ -56,4 +57,29 @@ fn defmt_prints_names_that_are_not_in_flash_and_shares_a_uart_with_frames() {
     let longest = pieces.take(codes.len()).map(|piece| piece.len() + 1).max().expect("there are lines");
     println!("{} codes through defmt, at most {longest} bytes each", codes.len());
     assert!(longest <= 16, "{longest} bytes");
+}
+
+#[test]
+fn the_short_rust_examples_of_the_guide_run() {
+    let source = read("tests/firmware/rust/src/bin/guide.rs");
+    let guide = read("docs/FIRMWARE.md");
+    // The first block is the embassy application, which has a test of its own.
+    let examples: Vec<_> =
+        guide.split("```").filter_map(|block| block.strip_prefix("rust\n")).skip(1).collect();
+    assert!(!examples.is_empty());
+    for example in examples {
+        assert!(source.contains(example), "copy this example to guide.rs and call it:\n{example}");
+    }
+
+    let program = BOARDS[0].build().join("guide");
+    let serial = BOARDS[0].run(&program).serial;
+    let printed = board::defmt(&serial, &program);
+    let lines: Vec<_> = printed.lines().collect();
+    assert!(lines[0] == "WARN  read failed: errno:5 EIO" && guide.contains(lines[0]), "{printed}");
+    assert!(lines[1].contains("errno:5 EIO [1] at 1.500 in boot 1"), "{printed}");
+    assert!(lines.len() == 4 && lines[3].ends_with("postcard round trip: true"), "{printed}");
+    let decoded = board::decode(&serial);
+    for part in ["errno:5 EIO [1] at 0x", "errno:16 EBUSY [2] at 0x", "2 records", "no event is missing"] {
+        assert!(decoded.contains(part), "{decoded}");
+    }
 }

@@ -4,13 +4,13 @@
 
 mod c_logger;
 mod defmt;
+mod embassy;
 mod log;
 mod peer;
 mod sizes;
 
 use derrno_tests::board::{BOARDS, holds_no_panic_no_heap_and_no_state, prints_its_text, programs};
 use derrno_tests::elf;
-use derrno_tests::place::{read, root, stdout, tool};
 
 #[test]
 fn every_rust_program_prints_its_text_on_every_board() {
@@ -51,11 +51,4 @@ fn every_c_program_prints_its_text_and_is_free_of_heap_and_state() {
         prints_its_text(board, "tests/firmware/c", &name, &program);
         holds_no_panic_no_heap_and_no_state(&name, &program);
     }
-}
-
-#[test]
-fn the_examples_print_their_text() {
-    let mut make = std::process::Command::new("make");
-    make.current_dir(root("")).args(["-s", "firmware"]).arg(format!("DERRNO={}", tool().display()));
-    assert_eq!(stdout(&mut make), read("tests/firmware/examples.txt"));
 }

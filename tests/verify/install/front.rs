@@ -150,7 +150,6 @@ fn by_its_own_readme(example: &str, program: &str, target: &str) -> String {
 /// The compiler is Debian's, as the README says.
 #[test]
 fn the_firmware_in_rust_builds_anywhere_by_its_own_readme() {
-    let said = by_its_own_readme("firmware-rust", "cargo run", "firmware");
-    let expected = read("tests/firmware/examples.txt");
-    assert_eq!(said.lines().collect::<Vec<_>>(), expected.lines().take(5).collect::<Vec<_>>());
+    let story = by_its_own_readme("firmware-embassy", "cargo run", "firmware/outside");
+    assert!(story.contains("PANIC at src/main.rs:") && story.contains("-- boot 3"), "{story}");
 }

@@ -9,7 +9,8 @@ use std::path::{Path, PathBuf};
 use addr2line::gimli::{self, Dwarf, EndianSlice, RunTimeEndian, SectionId};
 use addr2line::{Context, Frame};
 use derrno::log::Record;
-use object::{Object, ObjectSection, ObjectSymbol, SectionKind, SymbolKind};
+use object::SectionKind::{Data, ReadOnlyData, ReadOnlyString, Text};
+use object::{Object, ObjectSection, ObjectSymbol, SymbolKind};
 
 use super::history::is_reset;
 
@@ -119,7 +120,7 @@ impl Firmware {
         self.resolve(boot, |firmware| {
             let sections = firmware.file.sections();
             let bytes = sections
-                .filter(|section| matches!(section.kind(), SectionKind::Text | SectionKind::ReadOnlyData))
+                .filter(|section| matches!(section.kind(), Text | Data | ReadOnlyData | ReadOnlyString))
                 .find_map(|section| section.data_range(name.into(), len.into()).ok()?)
                 .filter(|_| (1..=MAX_FILE_NAME).contains(&len))?;
             Some((std::str::from_utf8(bytes).ok()?.to_owned(), line))
@@ -147,7 +148,7 @@ impl Firmware {
         let contains = |section: &object::Section<'_, '_>| {
             address.checked_sub(section.address()).is_some_and(|offset| offset < section.size())
         };
-        self.file.sections().find(|section| section.kind() == SectionKind::Text && contains(section))?;
+        self.file.sections().find(|section| section.kind() == Text && contains(section))?;
         let lines = self.lines.as_ref()?;
         let known = |location: addr2line::Location<'_>| {
             Some((location.file?.to_owned(), location.line.filter(|line| *line != 0)?))

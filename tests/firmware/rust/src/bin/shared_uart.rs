@@ -3,32 +3,15 @@
 #![no_std]
 #![no_main]
 
+#[path = "../defmt_uart.rs"]
+mod defmt_uart;
+
 use core::hint::black_box;
 
 use derrno::log::{MAX_FRAME, Record};
 use derrno::{Code, Domain};
 use derrno_firmware::board::send;
 use derrno_firmware::{done, entry};
-
-static mut ENCODER: defmt::Encoder = defmt::Encoder::new();
-
-#[defmt::global_logger]
-struct Logger;
-
-// SAFETY: the program has one thread and no interrupt handler, and never nests log calls.
-#[allow(static_mut_refs)]
-unsafe impl defmt::Logger for Logger {
-    fn acquire() {
-        unsafe { ENCODER.start_frame(send) }
-    }
-    unsafe fn flush() {}
-    unsafe fn release() {
-        unsafe { ENCODER.end_frame(send) }
-    }
-    unsafe fn write(bytes: &[u8]) {
-        unsafe { ENCODER.write(bytes, send) }
-    }
-}
 
 defmt::timestamp!("{=u32}", 100_000);
 

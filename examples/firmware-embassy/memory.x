@@ -1,0 +1,6 @@
+/* A Cortex-M3 on QEMU's mps2-an385, limited to the memory of a small microcontroller. */
+MEMORY
+{
+  FLASH : ORIGIN = 0x00000000, LENGTH = 64K
+  RAM : ORIGIN = 0x20000000, LENGTH = 16K
+}
