@@ -3,8 +3,8 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use derrno_tests::c::{archive, compile, write};
-use derrno_tests::place::{library, read, root, run, scratch, stdout};
+use derrno_tests::c::{archive, compile, guide_programs, write};
+use derrno_tests::place::{library, python, read, root, run, scratch, stdout};
 
 /// Runs each C or C++ block that is followed by a `text` block, which is its output.
 #[test]
@@ -22,7 +22,34 @@ fn the_programs_of_the_c_guide_print_what_it_shows() {
         assert_eq!(stdout(&mut Command::new(program)), output, "{source}");
         count += 1;
     }
-    assert!(count >= 4, "only {count} programs were found");
+    // These are run by the next test, and against real servers by the live tests of `sqlstate` and `redis`.
+    let named = ["insert.c", "threads.c", "insert.cpp", "enqueue.c", "push.c"];
+    let programs = blocks.iter().filter(|(language, _)| matches!(*language, "c" | "cpp")).count();
+    assert_eq!(programs, count + named.len(), "a program in docs/C.md is not run by any test");
+}
+
+#[test]
+fn the_sqlite_programs_of_the_c_guide_store_each_row_once() {
+    let out = scratch("c-guide-sqlite");
+    let sql = |statement: &str| {
+        let script =
+            "import sqlite3, sys; print(*sqlite3.connect('jobs.db').execute(sys.argv[1]).fetchone() or ())";
+        stdout(Command::new(python()).current_dir(&out).args(["-c", script, statement]))
+    };
+    for (name, success, rows, second_run) in [
+        ("insert.c", "stored\n", "1\n", "not stored\n"),
+        ("threads.c", "40 stored\n", "40\n", "40 stored\n"),
+        ("insert.cpp", "done after 1 attempt\n", "1\n", "failed after 1 attempt"),
+    ] {
+        for program in guide_programs(&out, name, "dqlite", &["-lsqlite3", "-pthread"]) {
+            let _ = std::fs::remove_file(out.join("jobs.db"));
+            sql("CREATE TABLE jobs (id TEXT PRIMARY KEY)");
+            assert_eq!(stdout(Command::new(&program).current_dir(&out)), success, "{name}");
+            assert_eq!(sql("SELECT count(*) FROM jobs"), rows, "{name}");
+            let again = Command::new(&program).current_dir(&out).output().expect("it runs");
+            assert!(again.stdout.starts_with(second_run.as_bytes()), "{name}: {again:?}");
+        }
+    }
 }
 
 /// Writes a block of docs/RETRY.md into the program of tests/readme that has what it calls.
@@ -56,11 +83,10 @@ fn the_loops_of_the_retry_page_run() {
     rust.arg(format!("derrno={}", out.join("libderrno.rlib").display())).arg("-o").arg(out.join("rust"));
     run(rust.arg(with_loop(&out, "loop.rs", "rust\nlet deleted")));
     assert_eq!(stdout(&mut Command::new(out.join("rust"))), "done after 2 tries\n");
-    let once = "done; zookeeper:0 OK, tried 2 times\n";
+    let once = "done after 2 attempts\n";
     for (compiler, standard, name, begins, said) in [
         ("gcc", "-std=c99", "loop.c", "c\nstruct", once),
         ("g++", "-std=c++17", "loop.cpp", "cpp\nauto", once),
-        ("gcc", "-std=c99", "between.c", "c\n/* DERRNO_DONE", "failed, session lost\ndone\n"),
     ] {
         let mut cc = Command::new(compiler);
         cc.args([standard, "-Wall", "-Wextra", "-Wpedantic", "-Werror", "-I"]).arg(root("include"));

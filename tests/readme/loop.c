@@ -1,20 +1,21 @@
-// The lines of docs/RETRY.md, with what they call: the answer to the first try is lost.
+// The program around the C loop of docs/RETRY.md.
+#include <derrno/retry.h>
 #include <derrno/zookeeper.h>
-#include <derrno_retry.h>
 #include <stdio.h>
 
-static int tries;
+static int attempts;
 
+// The response to the first attempt is lost.
 static struct derrno_code delete_node(const char *path) {
-    struct derrno_code code = derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, 0);
-    code.native = path[0] == '/' && tries++ == 0 ? DERRNO_ZOOKEEPER_CONNECTIONLOSS : DERRNO_ZOOKEEPER_OK;
-    return code;
+    const bool lost = path[0] == '/' && attempts++ == 0;
+    return derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, lost ? DERRNO_ZOOKEEPER_CONNECTIONLOSS : DERRNO_ZOOKEEPER_OK);
 }
 
 int main(void) {
     const char *path = "/old";
     char text[200];
 LOOP
+    derrno_retry_format(text, sizeof text, &retry);
     puts(text);
     return 0;
 }

@@ -1,23 +1,20 @@
-// The line of docs/RETRY.md, with what it calls: the answer to the first try is lost.
+// The program around the C++ loop of docs/RETRY.md.
+#include <derrno/retry.hpp>
 #include <derrno/zookeeper.h>
-#include <derrno.hpp>
-#include <cstdio>
+#include <iostream>
 
 using namespace std::chrono_literals;
 
-static int tries;
+static int attempts;
 
+// The response to the first attempt is lost.
 static struct derrno_code delete_node(const char *path) {
-    struct derrno_code code = derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, 0);
-    code.native = path[0] == '/' && tries++ == 0 ? DERRNO_ZOOKEEPER_CONNECTIONLOSS : DERRNO_ZOOKEEPER_OK;
-    return code;
+    const bool lost = path[0] == '/' && attempts++ == 0;
+    return derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, lost ? DERRNO_ZOOKEEPER_CONNECTIONLOSS : DERRNO_ZOOKEEPER_OK);
 }
 
 int main() {
     const char *path = "/old";
-    char text[200];
 LOOP
-    derrno_print(text, sizeof text, &t);
-    puts(text);
-    return 0;
+    std::cout << result.to_string() << '\n';
 }

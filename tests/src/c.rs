@@ -6,7 +6,7 @@ use std::process::Command;
 use derrno_codegen::vendor::{self, Options, Sources};
 use derrno_codes::{custom, definitions};
 
-use crate::place::{library, root, run, stdout};
+use crate::place::{library, read, root, run, stdout};
 
 /// The warnings that every program must be free of.
 pub const WARNINGS: [&str; 4] = ["-Wall", "-Wextra", "-Wpedantic", "-Werror"];
@@ -84,6 +84,28 @@ pub fn vendored(directory: &Path) -> Vec<String> {
 #[must_use]
 pub fn linked(archive: &Path) -> Vec<String> {
     vec![format!("-I{}", root("include").display()), archive.display().to_string()]
+}
+
+/// Writes the block of docs/C.md that starts with a comment naming `file` into `out`, and returns its path.
+pub fn guide_file(out: &Path, file: &str) -> PathBuf {
+    let page = read("docs/C.md");
+    let mut blocks = page.split("```").skip(1).step_by(2).filter_map(|block| Some(block.split_once('\n')?.1));
+    let block = blocks.find(|text| text.split([' ', ';', '\n']).nth(1) == Some(file));
+    write(out, &[(file, block.unwrap_or_else(|| panic!("docs/C.md has no block named {file}")))]);
+    out.join(file)
+}
+
+/// Builds a program of docs/C.md with the library and with a vendored copy of `systems`.
+pub fn guide_programs(out: &Path, file: &str, systems: &str, flags: &[&str]) -> [PathBuf; 2] {
+    let source = guide_file(out, file);
+    let copy = vendored(&vendor(out, &format!("{systems} --retry --names")));
+    [("library", linked(&archive()[0])), ("vendored", copy)].map(|(name, provider)| {
+        let program = out.join(format!("{file}-{name}"));
+        let mut gcc = Command::new("gcc");
+        gcc.args(WARNINGS).arg(&source).args(provider).args(flags).arg("-o").arg(&program);
+        run(gcc.args(file.ends_with(".cpp").then_some("-lstdc++")));
+        program
+    })
 }
 
 /// Writes source files into a directory.

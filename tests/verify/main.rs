@@ -13,5 +13,6 @@ mod json;
 mod oldest_rust;
 mod platforms;
 mod python;
+mod retry_c;
 mod text_foreign;
 mod vendor;

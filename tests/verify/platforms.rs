@@ -93,4 +93,5 @@ fn c_and_cpp_answer_on_windows_as_here() {
         let said = said(compiler, standard, source);
         assert!(said.ends_with(" 0 failures\n") || said.ends_with("\n0 failures\n"), "{source}: {said}");
     }
+    assert_eq!(said("gcc", "-std=c99", "retry_size.c"), "done after 3 attempts\n", "the Windows port");
 }

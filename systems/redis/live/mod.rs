@@ -4,9 +4,10 @@
 
 use std::process::Command;
 
+use derrno_tests::c::guide_programs;
 use derrno_tests::place::{self, scratch};
 
-use crate::harness::{Server, agrees, free_port, listens, programs};
+use crate::harness::{Server, agrees, free_port, listens, programs, script};
 
 #[test]
 fn what_redis_refuses_and_what_was_written_all_the_same() {
@@ -30,4 +31,16 @@ fn scene(mut client: Command) {
     });
     agrees(&mut client, "redis/client.txt");
     drop(servers);
+}
+
+#[test]
+fn the_event_loop_of_the_c_guide_stores_each_job_once() {
+    let out = scratch("live-guide-libuv");
+    for program in guide_programs(&out, "push.c", "redis errno", &["-luv"]) {
+        let port = free_port();
+        let mut server = place::server("usr/bin/redis-server");
+        server.args(["--bind", "127.0.0.1", "--port", &port.to_string(), "--save", "", "--dir"]).arg(&out);
+        let _server = Server::start(&mut server, &out.join("log"), || listens(port));
+        agrees(script("redis/guide.py").arg(port.to_string()).arg(program), "redis/guide.txt");
+    }
 }

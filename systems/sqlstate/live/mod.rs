@@ -1,5 +1,8 @@
 //! PostgreSQL 15, by psycopg and raw.
 
+use derrno_tests::c::guide_programs;
+use derrno_tests::place::scratch;
+
 use crate::harness::{agrees, free_port, programs, script};
 
 /// Runs a program of this folder with so many free ports.
@@ -33,4 +36,12 @@ fn the_header_for_libpq_reads_what_has_no_sqlstate() {
 #[test]
 fn psycopg2_and_asyncpg_raise_what_the_table_knows() {
     scene("others", 1);
+}
+
+#[test]
+fn the_blocking_client_of_the_c_guide_stores_each_job_once() {
+    let (out, flags) = (scratch("live-guide-libpq"), ["-I/usr/include/postgresql", "-lpq"]);
+    for program in guide_programs(&out, "enqueue.c", "sqlstate", &flags) {
+        agrees(script("sqlstate/guide.py").arg(free_port().to_string()).arg(program), "sqlstate/guide.txt");
+    }
 }

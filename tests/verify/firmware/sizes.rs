@@ -218,7 +218,7 @@ fn deepest(graph: &str, function: &str) -> u64 {
     bytes.parse::<u64>().expect("a number") + called.max().unwrap_or(0)
 }
 
-/// The engine of derrno_retry.h, as gcc builds it for a Cortex-M0.
+/// Measures ffi/vendor/retry.c as gcc builds it for a Cortex-M0.
 #[test]
 fn the_retry_engine_in_c_costs_what_is_written_down_and_no_more_than_its_limits() {
     let out = scratch("firmware-engine-c");
@@ -235,19 +235,20 @@ fn the_retry_engine_in_c_costs_what_is_written_down_and_no_more_than_its_limits(
         "-ffreestanding",
     ]);
     gcc.args(["-fcallgraph-info=su", "-I"]).arg(root("include"));
-    run(gcc.arg("-c").arg(root("tests/firmware/c/engine.c")).arg("-o").arg(&object));
+    run(gcc.arg("-c").arg(root("ffi/vendor/retry.c")).arg("-o").arg(&object));
     let elf = Elf::read(&object);
     assert_eq!(elf.divides(), None);
     let graph = std::fs::read_to_string(out.join("engine.ci")).expect("gcc writes it beside the object");
-    let (flash, failed, admit) = (elf.flash_bytes(), deepest(&graph, "got"), deepest(&graph, "next"));
+    let flash = elf.flash_bytes();
+    let [report, poll] = ["derrno_request_report_", "derrno_request_poll_"].map(|name| deepest(&graph, name));
     keep(
         "engine-c",
         &format!(
-            "| bytes, of derrno_retry.h on a Cortex-M0 | |\n| --- | --- |\n\
-             | flash of all of the engine, with a function for each call | {flash} |\n\
-             | stack of a decision | {failed} |\n| stack of next | {admit} |\n"
+            "| the C retry state machine on a Cortex-M0 | bytes |\n| --- | --- |\n\
+             | flash, including the `retry_after` parsers | {flash} |\n\
+             | stack for a report | {report} |\n| stack for a poll | {poll} |\n"
         ),
     );
-    assert!(flash <= 1560, "{flash} bytes of flash");
-    assert!(failed.max(admit) <= 92, "{failed} and {admit} bytes of stack");
+    assert!(flash <= 3300, "{flash} bytes of flash");
+    assert!(report.max(poll) <= 160, "{report} and {poll} bytes of stack");
 }

@@ -1,0 +1,26 @@
+"""Runs push.c of docs/C.md against Redis. Arguments: the port of the server, the program."""
+
+import socket
+import sys
+
+import lossy
+
+port, program = int(sys.argv[1]), sys.argv[2]
+
+
+def ask(command):
+    with socket.create_connection(("127.0.0.1", port)) as link:
+        link.sendall(f"{command}\r\nQUIT\r\n".encode())
+        return link.makefile().read().split()
+
+
+def push(job, lose):
+    outcome = lossy.run(lambda proxy: [program, str(proxy), job], port, b"RPUSH", lose).partition(":")[0]
+    print(f"{job}, {lose} lost: {outcome}, {ask('LRANGE jobs 0 -1').count(job)} stored")
+
+
+push("first", "nothing")
+push("second", "request")
+push("third", "response")
+ask("SET jobs not-a-list")
+push("fourth", "nothing")
