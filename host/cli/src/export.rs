@@ -62,6 +62,8 @@ const COLUMNS: &[Column] = &[
     ("source", |row| row.table().source().into()),
     ("note", |row| none_if_empty(derrno_codes::note(row))),
     ("code", |row| row.code().to_string().into()),
+    ("evidence", |row| derrno_codes::evidence(row).name().into()),
+    ("caveat", |row| none_if_empty(derrno_codes::caveat(row))),
 ];
 
 fn none_if_empty(text: &'static str) -> Value {

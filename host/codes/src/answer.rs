@@ -5,7 +5,8 @@ use std::fmt;
 use derrno::{Advice, Code, Effect, Lost, Verdict};
 
 use crate::builtin::{cause_in, details, domain};
-use crate::model::Mentions;
+use crate::evidence::Evidence;
+use crate::model::{Details, Mentions};
 
 /// The explanation of a failure, as `derrno explain`, `derrno scan`, the report and the site print it.
 ///
@@ -24,7 +25,7 @@ pub struct Answer {
     pub summary: String,
     /// Whether the write may have been applied. Empty if there is no write, or if `what` already says so.
     pub write: &'static str,
-    /// What to do, or `""`.
+    /// What to do, followed by the caveat of the row, or `""`.
     pub then: String,
     /// The cause that the log line indicates and its fix, or `""`.
     pub here: String,
@@ -34,14 +35,27 @@ impl Answer {
     /// Explains any code, listed or not.
     #[must_use]
     pub fn of(code: Code) -> Answer {
-        let Some(row) = code.row() else { return Answer::unlisted(code) };
+        let Some(row) = code.row() else { return Answer::unlisted(code).qualified(code) };
         let details = details(&row);
         let mut answer =
             Answer::new(row.message(), code.verdict(), details.mentions).with_summary(details.summary);
         if !details.addendum.is_empty() {
             answer.then += &format!(" {}", details.addendum);
         }
-        answer
+        answer.qualified(code)
+    }
+
+    /// Adds the caveat, and replaces the claim that nothing was written if it is only inferred. A custom table is taken at
+    /// its word.
+    fn qualified(mut self, code: Code) -> Answer {
+        let details = code.row().map_or(&Details::NONE, |row| details(&row));
+        self.then = format!("{} {}", self.then, sentence(details.caveat)).trim().to_owned();
+        let is_inferred = details.evidence == Evidence::Inferred;
+        let is_builtin = code.domain() < derrno::Domain::FIRST_CUSTOM;
+        if is_inferred && is_builtin && code.verdict().effect() == Effect::NOT_APPLIED {
+            self.write = INFERRED;
+        }
+        self
     }
 
     fn unlisted(code: Code) -> Answer {
@@ -89,7 +103,7 @@ impl Answer {
             Mentions::Verification => Mentions::Nothing,
             other => other,
         };
-        Answer { write: write(verdict, mentions), then: String::new(), ..answer }
+        Answer { write: write(verdict, mentions), then: String::new(), ..answer }.qualified(code)
     }
 
     /// Explains a message of the form `what happened; what to do`.
@@ -121,6 +135,7 @@ impl Answer {
     }
 }
 
+const INFERRED: &str = "The write was probably not applied (inferred, not verified).";
 const UNLISTED: &str = "this code is not in the table of its domain";
 const UNLISTED_ADVICE: &str = "a newer release or one maker has it: look at the words beside it, and in the documents of \
                                your release, before you send anything again";
@@ -229,6 +244,18 @@ mod tests {
             }
         }
         assert!(lines > 100, "only {lines} lines");
+    }
+
+    #[test]
+    fn only_a_reviewed_row_says_that_nothing_was_written() {
+        let rows =
+            derrno::Domain::ALL.iter().filter_map(|domain| domain.table()).flat_map(|table| table.rows());
+        for row in rows.filter(|row| row.verdict().effect() == Effect::NOT_APPLIED) {
+            let is_inferred = details(&row).evidence == Evidence::Inferred;
+            for answer in [Answer::of(row.code()), Answer::because(row.code(), String::new(), false)] {
+                assert_eq!(answer.write == INFERRED, is_inferred, "{}: {answer}", row.code());
+            }
+        }
     }
 
     #[test]

@@ -7,7 +7,8 @@ use derrno::Row;
 use crate::cause::{Cause, CauseGroup};
 use crate::client::Client;
 use crate::custom;
-use crate::generated::{ALL, CAUSES, DETAILS};
+use crate::evidence::{Evidence, Review};
+use crate::generated::{ALL, CAUSES, DETAILS, REVIEWS};
 use crate::model::{Definition, Details, Domain, RowDecl};
 
 /// Returns the built-in domain with this name.
@@ -43,6 +44,25 @@ pub fn prints(row: &Row) -> &'static [(Client, &'static str)] {
 #[must_use]
 pub fn note(row: &Row) -> &'static str {
     details(row).note
+}
+
+/// Returns what the effect of a row rests on.
+#[must_use]
+pub fn evidence(row: &Row) -> Evidence {
+    details(row).evidence
+}
+
+/// Returns the review that covers a row, or `None` for an inferred or a custom row.
+#[must_use]
+pub fn review(row: &Row) -> Option<&'static Review> {
+    let key = (ALL[domain_index(row)?].system, details(row).review);
+    REVIEWS.iter().find(|review| (review.system, review.id) == key)
+}
+
+/// Returns the caveat of a row; see [`Details::caveat`].
+#[must_use]
+pub fn caveat(row: &Row) -> &'static str {
+    details(row).caveat
 }
 
 /// Returns every built-in domain with its rows, sorted by number. The first call copies the rows out of the tables.

@@ -16,6 +16,7 @@ mod client;
 pub mod csv;
 #[cfg(feature = "all")]
 pub mod custom;
+mod evidence;
 #[cfg(feature = "all")]
 #[rustfmt::skip]
 mod generated;
@@ -27,11 +28,15 @@ pub mod words;
 #[cfg(feature = "all")]
 pub use {
     answer::{Answer, advice},
-    builtin::{cause_in, causes, causes_beside, definitions, domain, if_persistent, note, prints},
+    builtin::{
+        cause_in, causes, causes_beside, caveat, definitions, domain, evidence, if_persistent, note, prints,
+        review,
+    },
     generated::ALL,
 };
 
 pub use cause::{Cause, CauseGroup};
 pub use client::Client;
+pub use evidence::{Evidence, Review};
 pub use model::{Context, Definition, Details, Domain, Mentions, Range, RowDecl, Space, Unlisted};
 pub use unescape::Unescaped;

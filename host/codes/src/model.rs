@@ -5,6 +5,7 @@ use std::ops::{Deref, RangeInclusive};
 use derrno::{Errno, Kind, Verdict};
 
 use crate::client::Client;
+use crate::evidence::Evidence;
 
 /// What holds for all codes of a domain.
 #[derive(Clone)]
@@ -209,12 +210,26 @@ pub struct Details {
     pub summary: &'static str,
     /// A sentence to print after the message, or `""`.
     pub addendum: &'static str,
+    /// What the effect rests on.
+    pub evidence: Evidence,
+    /// The [`id`](crate::Review::id) of the review that covers the row, or `""`.
+    pub review: &'static str,
+    /// When the verdict does not hold, for example in which releases, or `""`.
+    pub caveat: &'static str,
 }
 
 impl Details {
     /// No details.
-    pub const NONE: Details =
-        Details { prints: &[], note: "", mentions: Mentions::Nothing, summary: "", addendum: "" };
+    pub const NONE: Details = Details {
+        prints: &[],
+        note: "",
+        mentions: Mentions::Nothing,
+        summary: "",
+        addendum: "",
+        evidence: Evidence::Inferred,
+        review: "",
+        caveat: "",
+    };
 }
 
 /// What a message already says about the write, so that an explanation does not repeat it.

@@ -14,10 +14,17 @@ pub fn effect(verdict: Verdict) -> &'static str {
         Effect::NOT_APPLIED if verdict.kind().may_be_own_write() => {
             "this try did not happen; an earlier try in doubt may have"
         }
-        Effect::NOT_APPLIED => "this try surely did not happen",
+        Effect::NOT_APPLIED => "this attempt was not applied",
         Effect::MAYBE_APPLIED => "the write may have happened",
         _ => "the write happened",
     }
+}
+
+/// Describes what the effect of a row rests on, with the review if it has one.
+#[must_use]
+pub fn evidence(row: &Row) -> String {
+    let level = crate::evidence(row).name();
+    crate::review(row).map_or_else(|| level.to_owned(), |review| format!("{level}: {review}"))
 }
 
 /// What to replace before the next try, in words.

@@ -61,6 +61,12 @@ class Code:
     def message(self) -> str:
         """One sentence: what happened; what to do. For an unlisted code a sentence that says so."""
     @property
+    def evidence(self) -> str:
+        """What `effect` rests on: "inferred", "reviewed" or "tested". An unlisted code is "inferred"."""
+    @property
+    def caveat(self) -> str | None:
+        """When the verdict does not hold, for example in which releases, or None."""
+    @property
     def causes(self) -> list[Cause]:
         """Why people meet it, most frequent first; [] where derrno knows no cause."""
     def cause_in(self, text: str) -> Cause | None:

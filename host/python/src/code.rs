@@ -176,6 +176,18 @@ impl Code {
             .unwrap_or("derrno does not know this code; treat the outcome as unknown and look it up upstream")
     }
 
+    /// What `effect` rests on: "inferred", "reviewed" or "tested". An unlisted code is "inferred".
+    #[getter]
+    fn evidence(&self) -> &'static str {
+        self.row().map_or(derrno_codes::Evidence::Inferred, |row| derrno_codes::evidence(&row)).name()
+    }
+
+    /// When the verdict does not hold, for example in which releases, or None.
+    #[getter]
+    fn caveat(&self) -> Option<&'static str> {
+        self.row().map(|row| derrno_codes::caveat(&row)).filter(|caveat| !caveat.is_empty())
+    }
+
     /// Why people meet it, most frequent first; [] where derrno knows no cause.
     #[getter]
     fn causes(&self) -> Vec<Cause> {

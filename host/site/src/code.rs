@@ -151,6 +151,7 @@ fn fields(row: &Row) -> Markup {
             dl {
                 (field("Advice", &format!("{}: {}", verdict.advice(), advice(verdict.advice()))))
                 (field("Effect", &format!("{}: {}", verdict.effect(), words::effect(verdict))))
+                (field("Evidence", &words::evidence(row)))
                 (field("Lost", &format!("{}: {}", verdict.lost(), words::lost(verdict.lost()))))
                 (field("Severity", verdict.severity().name()))
                 (field("Reported by", verdict.origin().name()))

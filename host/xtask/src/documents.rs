@@ -19,6 +19,7 @@ pub(crate) fn files(all: &[Definition]) -> Vec<(&'static str, String)> {
         ("README.md", "systems", systems(all)),
         ("docs/DOMAINS.md", "domains", domains(all)),
         ("docs/DOMAINS.md", "notes", notes(all)),
+        ("docs/EVIDENCE.md", "evidence", evidence(all)),
         ("docs/PYTHON.md", "kazoo", format!("```py\n{}```\n", read("examples/kazoo_retry.py"))),
         ("docs/TAXONOMY.md", "kinds", kinds()),
         ("tests/README.md", "live", live(all)),
@@ -184,6 +185,32 @@ fn fates(scene: &Path) -> Vec<(String, Fate)> {
         }
     }
     fates
+}
+
+/// The codes whose writes the live scenarios in a system's directory read back.
+pub(crate) fn read_back(system: &Path) -> Vec<String> {
+    let live = system.join("live");
+    if !live.is_dir() {
+        return Vec::new();
+    }
+    let scenes = subdirectories(&live).into_iter().map(|(_, directory)| directory).chain([live.clone()]);
+    scenes.flat_map(|scene| fates(&scene)).map(|(code, _)| code).collect()
+}
+
+/// The number of `not_applied` rows of each system, by evidence.
+fn evidence(all: &[Definition]) -> String {
+    let mut systems: BTreeMap<&str, [usize; 3]> = BTreeMap::new();
+    for domain in all {
+        for row in domain.rows.iter().filter(|row| row.verdict.effect() == Effect::NOT_APPLIED) {
+            systems.entry(domain.system).or_default()[row.details.evidence as usize] += 1;
+        }
+    }
+    let total = [0, 1, 2].map(|level| systems.values().map(|counts| counts[level]).sum());
+    let mut text = String::from("| system | inferred | reviewed | tested |\n| --- | --- | --- | --- |\n");
+    for (system, [inferred, reviewed, tested]) in systems.into_iter().chain([("all", total)]) {
+        text += &format!("| {system} | {inferred} | {reviewed} | {tested} |\n");
+    }
+    text
 }
 
 /// The texts that the programs of a scene must print.

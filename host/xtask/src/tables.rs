@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use derrno_codegen::{c, tables};
-use derrno_codes::{Cause, CauseGroup, Definition, Details, Domain, RowDecl};
+use derrno_codes::{Cause, CauseGroup, Definition, Details, Domain, Review, RowDecl};
 
 use crate::data::Data;
 use crate::source::{Problems, read};
@@ -39,6 +39,7 @@ pub(crate) fn files(data: &Data, problems: &mut Problems) -> Vec<(String, String
         core("domains", format!("//! The list of domains.\n\n{}", tables::list(domains))),
         host("mod", host_domains(domains)),
         host("details", host_details(domains)),
+        host("reviews", host_reviews(&data.reviews)),
         host("causes", host_causes(data)),
     ];
     for domain in domains {
@@ -152,8 +153,8 @@ fn host_domains(domains: &[Definition]) -> String {
         )
     };
     format!(
-        "\nmod causes;\nmod details;\n\nuse derrno::Verdict;\n\nuse crate::model::*;\n\n\
-         pub(crate) use causes::CAUSES;\npub(crate) use details::DETAILS;\n\n\
+        "\nmod causes;\nmod details;\nmod reviews;\n\nuse derrno::Verdict;\n\nuse crate::model::*;\n\n\
+         pub(crate) use causes::CAUSES;\npub(crate) use details::DETAILS;\npub(crate) use reviews::REVIEWS;\n\n\
          /// Every built-in domain, sorted by number.\n#[allow(clippy::reversed_empty_ranges)]\n\
          pub static ALL: &[Domain] = &[\n{}];\n",
         list(domains, domain)
@@ -162,23 +163,43 @@ fn host_domains(domains: &[Definition]) -> String {
 
 fn host_details(domains: &[Definition]) -> String {
     let row = |(place, row): (usize, &RowDecl)| {
-        let Details { prints, note, mentions, summary, addendum } = row.details;
+        let Details { prints, note, mentions, summary, addendum, evidence, review, caveat } = row.details;
         let prints = list(prints, |(client, text)| format!("(C::new({:?}), {text:?}),", client.name()));
-        let texts = [("note", note), ("summary", summary), ("addendum", addendum)];
+        let texts = [
+            ("note", note),
+            ("summary", summary),
+            ("addendum", addendum),
+            ("review", review),
+            ("caveat", caveat),
+        ];
         let texts = list(texts.iter().filter(|(_, text)| !text.is_empty()), |(key, text)| {
             format!("{key}: {text:?}, ")
         });
-        format!("    ({place}, D {{ mentions: {mentions:?}, prints: &[{prints}], {texts}..D::NONE }}),\n")
+        format!(
+            "    ({place}, D {{ mentions: {mentions:?}, evidence: {evidence:?}, prints: &[{prints}], {texts}..D::NONE }}),\n"
+        )
     };
     let domain = |domain: &Definition| {
         let rows = domain.rows.iter().enumerate().filter(|(_, row)| row.details != Details::NONE);
         format!("&[ // {}\n{}],\n", domain.name, list(rows, row))
     };
     format!(
-        "\nuse crate::client::Client as C;\nuse crate::model::{{Details as D, Mentions::*}};\n\n\
+        "\nuse crate::client::Client as C;\nuse crate::evidence::Evidence::*;\nuse crate::model::{{Details as D, Mentions::*}};\n\n\
          /// For each domain, the rows that have details, sorted by their place in the table.\n\
          pub(crate) static DETAILS: &[&[(u16, D)]] = &[\n{}];\n",
         list(domains, domain)
+    )
+}
+
+fn host_reviews(reviews: &[Review]) -> String {
+    let review = |Review { system, id, upstream, sites, finding }: &Review| {
+        format!(
+            "    R {{ system: {system:?}, id: {id:?}, upstream: {upstream:?}, sites: &{sites:?}, finding: {finding:?} }},\n"
+        )
+    };
+    format!(
+        "\nuse crate::evidence::Review as R;\n\n/// The reviews of all systems.\npub(crate) static REVIEWS: &[R] = &[\n{}];\n",
+        list(reviews, review)
     )
 }
 

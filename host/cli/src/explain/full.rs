@@ -34,6 +34,7 @@ pub(super) fn write(code: Code, found: Option<String>, out: &mut impl Write) -> 
         &format!("gRPC {}, HTTP {}, errno {}", kind.grpc().name(), kind.http(), code.errno().name()),
     )?;
     let Some(row) = entry else { return Ok(0) };
+    line("evidence", &words::evidence(&row))?;
     line("aliases", &row.aliases().collect::<Vec<_>>().join(", "))?;
     line("raised", &row.raised_as().map_or(String::new(), |class| format!("as {}", words::chain(class))))?;
     line("is a", &row.parent().map_or(String::new(), words::chain))?;

@@ -2,14 +2,15 @@
 
 use derrno::{Advice, Effect, Errno, Kind, Lost, Origin, Severity, Situation, Verdict, packed_sqlstate};
 
+use crate::evidence::Evidence;
 use crate::model::{Details, Mentions, RowDecl};
 
 const REQUIRED: [&str; 6] = ["domain", "domain_number", "native", "name", "kind", "message"];
 #[rustfmt::skip]
-const OPTIONAL: [&str; 23] = [
+const OPTIONAL: [&str; 26] = [
     "context", "advice", "effect", "severity", "origin", "lost", "text", "status", "aliases", "errno", "closes", "retired",
     "source", "note", "mentions", "summary", "addendum", "parent", "second_parent", "raised_as", "upstream_retry",
-    "reference", "rationale",
+    "evidence", "review", "caveat", "reference", "rationale",
 ];
 
 type Derive = fn(&str, &RowDecl) -> String;
@@ -185,6 +186,8 @@ impl<'a> Cells<'a> {
         let errno = word("errno", self.get("errno"), Errno::ALL, Errno::name, &mut self.errors);
         let mentions =
             word("mentions", self.get("mentions"), Mentions::ALL, Mentions::name, &mut self.errors);
+        let evidence =
+            word("evidence", self.get("evidence"), Evidence::ALL, Evidence::name, &mut self.errors);
         let aliases = self.text("aliases").split(',').map(str::trim).filter(|alias| !alias.is_empty());
         self.flag("upstream_retry"); // validated here, and compared with the verdict by a test
         let row = RowDecl {
@@ -207,6 +210,9 @@ impl<'a> Cells<'a> {
                 mentions: mentions.unwrap_or(Mentions::Nothing),
                 summary: self.text("summary"),
                 addendum: self.text("addendum"),
+                evidence: evidence.unwrap_or(Evidence::Inferred),
+                review: self.text("review"),
+                caveat: self.text("caveat"),
             },
             line,
             native: self.native()?,

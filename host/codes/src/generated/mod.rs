@@ -2,6 +2,7 @@
 
 mod causes;
 mod details;
+mod reviews;
 
 use derrno::Verdict;
 
@@ -9,6 +10,7 @@ use crate::model::*;
 
 pub(crate) use causes::CAUSES;
 pub(crate) use details::DETAILS;
+pub(crate) use reviews::REVIEWS;
 
 /// Every built-in domain, sorted by number.
 #[allow(clippy::reversed_empty_ranges)]

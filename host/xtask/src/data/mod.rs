@@ -1,13 +1,14 @@
 //! Loads and validates the rows, client texts and causes of all systems. `systems/README.md` describes the files.
 
 mod causes;
+mod reviews;
 mod rows;
 mod system;
 
 use std::collections::BTreeMap;
 use std::path::Path;
 
-use derrno_codes::{CauseGroup, Definition};
+use derrno_codes::{CauseGroup, Definition, Review};
 
 use crate::source::{Problems, Source, systems};
 
@@ -20,23 +21,29 @@ pub(crate) struct Data {
     pub(crate) descriptions: BTreeMap<&'static str, String>,
     /// The causes of each domain, by its name.
     pub(crate) causes: BTreeMap<&'static str, Vec<CauseGroup>>,
+    /// The reviews of all systems.
+    pub(crate) reviews: Vec<Review>,
 }
 
 /// Loads as much as is valid, and records what is not.
 pub(crate) fn load(root: &Path, problems: &mut Problems) -> Data {
     let mut data = Data::default();
     for name in systems(root) {
-        let files = ["codes.csv", "system.toml", "texts.csv", "causes.toml"];
-        let [codes, settings, texts, causes] =
+        let files = ["codes.csv", "system.toml", "texts.csv", "causes.toml", "reviews.toml"];
+        let [codes, settings, texts, causes, reviews] =
             files.map(|file| Source::read(root, &format!("systems/{name}/{file}"), problems));
         let (Some(codes), Some(settings)) = (codes, settings) else {
             let message = "a system needs both codes.csv and system.toml; see systems/README.md";
             problems.add(&format!("systems/{name}/system.toml"), 1, message);
             continue;
         };
+        let read_back = crate::documents::read_back(&root.join("systems").join(&name));
         let mut domains = rows::read(&codes, name.leak(), problems);
         system::apply(&settings, &mut domains, &mut data.descriptions, problems);
         rows::complete(&codes, &mut domains, problems);
+        let reviews = reviews.map_or(Vec::new(), |source| reviews::read(&source, &domains, problems));
+        reviews::check(&codes, &domains, &reviews, &read_back, problems);
+        data.reviews.extend(reviews);
         if let Some(texts) = texts {
             rows::add_texts(&texts, &mut domains, problems);
         }

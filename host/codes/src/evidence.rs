@@ -1,0 +1,51 @@
+//! What the effect of a row rests on.
+
+use std::fmt;
+
+/// How well the effect of a row was checked. The variants are ordered from weakest to strongest.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Evidence {
+    /// The effect follows from the kind of the error. It was not checked against the upstream source.
+    Inferred,
+    /// The places where upstream raises the code were read; see [`Review`].
+    Reviewed,
+    /// The row is reviewed, and a test provokes the code on the real system and reads the write back.
+    Tested,
+}
+
+impl Evidence {
+    /// Every value.
+    pub const ALL: &[Evidence] = &[Evidence::Inferred, Evidence::Reviewed, Evidence::Tested];
+
+    /// The name in data files and in `derrno export`.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Evidence::Inferred => "inferred",
+            Evidence::Reviewed => "reviewed",
+            Evidence::Tested => "tested",
+        }
+    }
+}
+
+/// The record of reading the upstream source for a group of rows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Review {
+    /// The system whose `reviews.toml` contains the review.
+    pub system: &'static str,
+    /// The name by which the rows of that system refer to it.
+    pub id: &'static str,
+    /// What was read, as `project@version`.
+    pub upstream: &'static str,
+    /// The places that raise the codes, each as `file: function`.
+    pub sites: &'static [&'static str],
+    /// What the source shows about the effect.
+    pub finding: &'static str,
+}
+
+/// The finding, followed by the version and the sites in parentheses.
+impl fmt::Display for Review {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} ({}; {})", self.finding, self.upstream, self.sites.join("; "))
+    }
+}
