@@ -147,6 +147,7 @@ fn group(row: &Row) -> Option<&'static CauseGroup> {
         let raisers = ALL.iter().filter(|domain| domain.classes == row.table().name());
         let mut codes = raisers.flat_map(rows).filter(|code| code.raised_as() == Some(*row));
         let code = codes.next()?;
-        codes.next().is_none().then(|| group(&code))?
+        // A class shares the causes of its only code, however many contexts that code has.
+        codes.all(|other| other.code().in_context(0) == code.code().in_context(0)).then(|| group(&code))?
     })
 }
