@@ -154,7 +154,7 @@ def _inside(error: Any) -> list[BaseException]:
 def _repeated(error: Any) -> bool:
     """Whether the client had sent the request before by itself: its loop is in the traceback, and has counted."""
     link = any(kind.__name__ in ("ConnectionError", "TimeoutError") for kind in type(error).__mro__)
-    for each in (error, *error.args[:1]):  # requests wraps urllib3
+    for each in (error, *getattr(error, "args", ())[:1]):  # requests wraps urllib3; a KafkaError has no args
         opened = 0
         for frame, _ in traceback.walk_tb(getattr(each, "__traceback__", None)):
             module, function, local = frame.f_globals.get("__name__"), frame.f_code.co_name, frame.f_locals
