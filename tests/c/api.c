@@ -56,7 +56,7 @@ static void a_context_decides(void) {
     CHECK(derrno_kind(derrno_classify(derrno_with_context(CODE(ZOOKEEPER, 0), DERRNO_ZOOKEEPER_CONTEXT_IN_MULTI))) == DERRNO_KIND_ABORTED);
     CHECK(derrno_effect(derrno_classify(derrno_with_context(CODE(FLUSS, DERRNO_FLUSS_NOT_LEADER_OR_FOLLOWER), DERRNO_FLUSS_CONTEXT_ACKS_ALL))) ==
           DERRNO_EFFECT_MAYBE_APPLIED);
-    CHECK(derrno_effect(derrno_classify(derrno_with_context(CODE(FLUSS, DERRNO_FLUSS_NOT_LEADER_OR_FOLLOWER), DERRNO_FLUSS_CONTEXT_ACKS_LEADER))) ==
+    CHECK(derrno_effect(derrno_classify(derrno_with_context(CODE(FLUSS, DERRNO_FLUSS_NOT_LEADER_OR_FOLLOWER), DERRNO_FLUSS_CONTEXT_SINGLE_ATTEMPT_ACKS_LEADER))) ==
           DERRNO_EFFECT_NOT_APPLIED);
     CHECK(derrno_kind(derrno_classify(derrno_with_context(CODE(DQLITE, 5), DERRNO_DQLITE_CONTEXT_WIRE))) == DERRNO_KIND_BUSY);
     CHECK(derrno_kind(derrno_classify(derrno_with_context(CODE(DQLITE, 8202), DERRNO_DQLITE_CONTEXT_LEGACY))) == DERRNO_KIND_NOT_LEADER);

@@ -189,13 +189,17 @@ unknown(kafka.errors.RetriableError("m"), "derrno knows no exception of kafka.er
 late = confluent_kafka.KafkaError(confluent_kafka.KafkaError._MSG_TIMED_OUT)
 known(late, "kafka:-192 _MSG_TIMED_OUT", "maybe_applied")
 known(confluent_kafka.KafkaException(late), "kafka:-192 _MSG_TIMED_OUT", "maybe_applied")
+known(confluent_kafka.KafkaError(19), "kafka:19 NOT_ENOUGH_REPLICAS", "maybe_applied")
+known(confluent_kafka.KafkaError(17), "kafka:17 INVALID_TOPIC_EXCEPTION", "not_applied")
 unknown(confluent_kafka.KafkaException("m"), "derrno knows no exception of cimpl.KafkaException")
 try:
     confluent_kafka.Producer({"no.such": "setting"})
 except confluent_kafka.KafkaException as error:
     known(error, "kafka:-186 _INVALID_ARG", "not_applied")
 # pyfluss.
-known(fluss.FlussError("m", 46), "fluss:46 AUTHENTICATE_EXCEPTION", "not_applied")
+known(fluss.FlussError("m", 46), "fluss:46 AUTHENTICATE_EXCEPTION", "maybe_applied")
+out_of_range = fluss.FlussError("Fluss hitting unexpected error The fetching offset 7 is out of range: m: None", -2)
+known(out_of_range, "fluss:-2@25 CLIENT_ERROR", "not_applied")
 assert from_error(fluss.FlussError("Fluss writer closed: the writer is closed.", -2)).kind == "closed"
 
 

@@ -492,9 +492,9 @@ fn a_message_of_kafka_in_doubt_is_never_called_not_applied() {
             assert!(!code.verdict().may_retry(Situation::PLAIN), "{code} with status {status}");
             assert_eq!(code.native(), err);
         }
-        // Status 0 changes the effect of -195 only.
+        // Status 0 (not persisted) can follow a stored attempt, so it never changes the effect.
         let (alone, told) = (kafka::classify(err), kafka::code(err, 0).verdict());
-        assert_eq!(alone.effect() == told.effect(), err != -195, "{err}");
+        assert_eq!(alone.effect(), told.effect(), "{err}");
     }
 }
 
@@ -509,8 +509,12 @@ fn a_loop_over_kafka_does_no_harm() {
     }
     for err in [22, 25, 27, 49, 110, 113, 120, -142, -147] {
         assert!(!classify(err).may_retry(Situation::IDEMPOTENT), "{err}");
-        assert!(classify(err).may_redo(Situation::IN_TRANSACTION), "{err}");
+        assert!(classify(err).may_redo(Situation::IDEMPOTENT), "{err}");
     }
+    assert!(
+        classify(120).may_redo(Situation::IN_TRANSACTION)
+            && !classify(49).may_redo(Situation::IN_TRANSACTION)
+    );
     for err in [47, 48, 52, 82, 90, -144, -149, -150] {
         let all = Situation::IDEMPOTENT | Situation::GUARDED | Situation::DEDUP;
         assert!(!classify(err).may_retry(all) && !classify(err).may_redo(all), "{err}");

@@ -8,8 +8,7 @@
 //! knows is number 0 and answers by the class of its status. Stream events come inside a 200.
 //!
 //! The strings with spaces are those of FQL v4, which the same host answers, and of GraphQL
-//! (`extensions.code`): an alias where the new API has the same failure, otherwise a row of their own. A row
-//! that only FQL v4 has means that the query was rolled back.
+//! (`extensions.code`): an alias where the new API has the same failure, otherwise a row of their own.
 //!
 //! Lost: a request is one whole transaction, which the effect tells of, so nothing of the caller's is gone
 //! but a cursor or an event stream.
@@ -98,7 +97,7 @@ pub const INVALID_TYPE: i32 = 39;
 pub const INVALID_UNIT: i32 = 40;
 /// `invalid_write`: the query writes at a past snapshot, or changes a collection and its documents at once; split the query.
 pub const INVALID_WRITE: i32 = 41;
-/// `limit_exceeded`: a limit on throughput, waiting requests or index builds is reached; back off and send again.
+/// `limit_exceeded`: a limit on throughput, pending requests or index builds was reached; back off and retry.
 pub const LIMIT_EXCEEDED: i32 = 42;
 /// `method_not_allowed`: the route does not take this HTTP method; use POST.
 pub const METHOD_NOT_ALLOWED: i32 = 43;
@@ -142,6 +141,18 @@ pub const INVALID_OBJECT_IN_CONTAINER: i32 = 61;
 pub const MOVE_DATABASE_ERROR: i32 = 62;
 /// `validation failed`: the data does not fit what a document of this kind takes; read failures in the body and correct the field.
 pub const VALIDATION_FAILED: i32 = 63;
+/// `too many requests`: an FQL v4 query reached a rate limit, perhaps after it committed; back off, and read back before retrying a write.
+pub const TOO_MANY_REQUESTS: i32 = 64;
+/// `bad request`: an FQL v4 request is invalid, or exceeded a limit while it ran or while its response was rendered; read the description and correct the request.
+pub const BAD_REQUEST: i32 = 65;
+/// `request timeout`: the request or the opening of a stream timed out; back off, and read back before retrying a write.
+pub const REQUEST_TIMEOUT: i32 = 66;
+/// `cluster uninitialized`: the node is not part of a cluster; initialize a cluster or join one.
+pub const CLUSTER_UNINITIALIZED: i32 = 67;
+/// `hello timeout`: the node timed out while joining the cluster; check the seed address and the cluster status before retrying.
+pub const HELLO_TIMEOUT: i32 = 68;
+/// `precondition failed`: the replica topology changed during an update; read back the topology before updating it again.
+pub const PRECONDITION_FAILED: i32 = 69;
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::FAUNA;
@@ -153,13 +164,13 @@ pub const fn classify(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
-static DENSE: [u32; 64] = [
+static DENSE: [u32; 70] = [
     0x65811, 0x2621a, 0x3550f, 0x35606, 0x35606, 0x3650f, 0x39707, 0x39602, 0x3560c, 0x3560b, 0x3560c, 0x3560b,
     0x39602, 0x39709, 0x2621d, 0x39603, 0x3a825, 0x39825, 0x39602, 0x39603, 0x39602, 0x139514, 0x39602, 0x39602,
     0x39602, 0x39602, 0x39602, 0x35210, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39608, 0x13d503,
     0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x3521f, 0x39602, 0x3560b, 0x39602, 0x39709, 0x13d708, 0x39604,
     0x39604, 0x13d421, 0x13d504, 0x3621d, 0x39621, 0x39602, 0x39708, 0x39602, 0x39604, 0x39608, 0x39708, 0x39602,
-    0x39602, 0x3960d, 0x39602, 0x8000a801,
+    0x39602, 0x3960d, 0x39602, 0x3621f, 0x3a602, 0x3621d, 0x3960d, 0x3621d, 0x3650f, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
 // Not a static: where that is of another crate, the compiler knows nothing of it.
@@ -167,10 +178,10 @@ const INDEX: Index = Index {
     dense: &DENSE, low: 1, block: 0, mask: -1, primary: -1, sparse: &SPARSE,
     hash: Hash::None,
 };
-static DENSE_ROWS: [u16; 63] = [
+static DENSE_ROWS: [u16; 69] = [
     0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 16, 17, 18, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31, 32, 33, 34,
     35, 36, 37, 38, 39, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52, 53, 54, 55, 58, 59, 60, 61, 62, 63, 64,
-    65, 66, 67, 68,
+    65, 66, 67, 68, 69, 70, 71, 72, 73, 74,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
@@ -196,7 +207,7 @@ pub(crate) static VARIANTS: Variants = Variants {
     perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 61, homes: 7, displacements: &VARIANT_DISPLACEMENTS },
 };
 static TEXTS: Strings = Strings::new("", &[]);
-static TEXT_ROWS: [TextRow; 69] = [
+static TEXT_ROWS: [TextRow; 75] = [
     TextRow::new(1, 0, 0), TextRow::new(2, 0, 6), TextRow::new(3, 0, 18), TextRow::new(4, 0, 27),
     TextRow::new(5, 0, 46), TextRow::new(6, 0, 67), TextRow::new(7, 0, 89), TextRow::new(8, 0, 106),
     TextRow::new(9, 0, 121), TextRow::new(10, 0, 145), TextRow::new(11, 0, 162), TextRow::new(12, 0, 181),
@@ -214,12 +225,13 @@ static TEXT_ROWS: [TextRow; 69] = [
     TextRow::new(52, 440, 930), TextRow::new(52, 503, 939), TextRow::new(53, 0, 948), TextRow::new(54, 0, 965),
     TextRow::new(55, 0, 979), TextRow::new(56, 0, 992), TextRow::new(57, 0, 1009), TextRow::new(58, 0, 1025),
     TextRow::new(59, 0, 1042), TextRow::new(60, 0, 1056), TextRow::new(61, 0, 1070), TextRow::new(62, 0, 1098),
-    TextRow::new(63, 0, 1118),
+    TextRow::new(63, 0, 1118), TextRow::new(64, 0, 1136), TextRow::new(65, 0, 1154), TextRow::new(66, 0, 1166),
+    TextRow::new(67, 0, 1182), TextRow::new(68, 0, 1204), TextRow::new(69, 0, 1218),
 ];
 pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 69] = [
+static META: [Meta; 75] = [
     Meta::new(1, 0x65811, 0, 400, 2, 125, 0),
     Meta::new(2, 0x2621a, 0, 502, 9, 111, 0),
     Meta::new(3, 0x3550f, 0, 409, 9, 116, 2),
@@ -289,8 +301,14 @@ static META: [Meta; 69] = [
     Meta::new(61, 0x39602, 0, 400, 65535, 22, 0),
     Meta::new(62, 0x3960d, 0, 400, 65535, 39, 0),
     Meta::new(63, 0x39602, 0, 400, 65535, 22, 0),
+    Meta::new(64, 0x3621f, 0, 429, 65535, 11, 0),
+    Meta::new(65, 0x3a602, 0, 400, 65535, 22, 0),
+    Meta::new(66, 0x3621d, 0, 408, 65535, 110, 0),
+    Meta::new(67, 0x3960d, 0, 503, 65535, 39, 0),
+    Meta::new(68, 0x3621d, 0, 500, 65535, 110, 0),
+    Meta::new(69, 0x3650f, 0, 412, 65535, 116, 0),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 69] = Attributes::column(&META);
+pub(crate) static ATTRIBUTES: [Attributes; 75] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
 pub(crate) static NAMES: Strings = Strings::new("\
 abort\0\
@@ -362,12 +380,18 @@ invalid scope\0\
 invalid object in container\0\
 move database error\0\
 validation failed\0\
+too many requests\0\
+bad request\0\
+request timeout\0\
+cluster uninitialized\0\
+hello timeout\0\
+precondition failed\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 70] = [
+static NAMES_AT: [u32; 76] = [
     0, 6, 18, 27, 46, 67, 89, 106, 121, 145, 162, 181, 200, 211, 221, 231, 241, 257, 277, 292, 307, 322, 339, 356,
     371, 401, 416, 429, 449, 464, 492, 503, 528, 548, 562, 579, 593, 609, 624, 639, 665, 678, 709, 722, 735, 749, 764,
     783, 793, 804, 822, 838, 860, 875, 891, 921, 930, 939, 948, 965, 979, 992, 1009, 1025, 1042, 1056, 1070, 1098,
-    1118, 1136,
+    1118, 1136, 1154, 1166, 1182, 1204, 1218, 1238,
 ];
 pub(crate) static ALIASES: Strings = Strings::new("\
 transaction aborted\0\
@@ -384,12 +408,10 @@ internal server error\0\
 operator error\0\
 invalid argument\0\
 invalid expression\0\
-bad request\0\
 invalid url parameter\0\
 schema validation failed\0\
 authentication failed\0\
 invalid write time\0\
-too many requests\0\
 method not allowed\0\
 not found\0\
 value not found\0\
@@ -399,9 +421,9 @@ stack overflow\0\
 time out\0\
 processing time limit exceeded\0\
 ", &ALIASES_AT);
-static ALIASES_AT: [u32; 29] = [
-    0, 20, 40, 65, 87, 109, 133, 152, 164, 181, 192, 214, 229, 246, 265, 277, 299, 324, 346, 365, 383, 402, 412, 428,
-    446, 464, 479, 488, 519,
+static ALIASES_AT: [u32; 27] = [
+    0, 20, 40, 65, 87, 109, 133, 152, 164, 181, 192, 214, 229, 246, 265, 287, 312, 334, 353, 372, 382, 398, 416, 434,
+    449, 458, 489,
 ];
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the query called abort() and was rolled back; read the abort value and decide\0\
@@ -449,7 +471,7 @@ the ts field was read where that is not allowed; read it after the document is s
 the value cannot be stored, such as a function; store plain data\0\
 the unit of time or date is unknown; use one such as days or seconds\0\
 the query writes at a past snapshot, or changes a collection and its documents at once; split the query\0\
-a limit on throughput, waiting requests or index builds is reached; back off and send again\0\
+a limit on throughput, pending requests or index builds was reached; back off and retry\0\
 the route does not take this HTTP method; use POST\0\
 the route does not exist; correct the URL\0\
 a null stands where a value is needed; test for null first\0\
@@ -473,50 +495,59 @@ the scope of a JWT names no such database; correct the scope\0\
 the import of an object into its container is not valid; correct the object\0\
 the database cannot be moved there; read the description and correct source or target\0\
 the data does not fit what a document of this kind takes; read failures in the body and correct the field\0\
+an FQL v4 query reached a rate limit, perhaps after it committed; back off, and read back before retrying a write\0\
+an FQL v4 request is invalid, or exceeded a limit while it ran or while its response was rendered; read the description and correct the request\0\
+the request or the opening of a stream timed out; back off, and read back before retrying a write\0\
+the node is not part of a cluster; initialize a cluster or join one\0\
+the node timed out while joining the cluster; check the seed address and the cluster status before retrying\0\
+the replica topology changed during an update; read back the topology before updating it again\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 70] = [
+static MESSAGES_AT: [u32; 76] = [
     0, 78, 169, 223, 325, 393, 544, 623, 679, 766, 823, 897, 972, 1047, 1157, 1231, 1306, 1400, 1473, 1548, 1647,
     1729, 1794, 1878, 1933, 2021, 2095, 2142, 2225, 2294, 2386, 2444, 2525, 2590, 2678, 2772, 2824, 2936, 2995, 3051,
-    3141, 3205, 3291, 3356, 3425, 3529, 3621, 3672, 3714, 3773, 3857, 3953, 4015, 4063, 4160, 4252, 4318, 4415, 4522,
-    4585, 4647, 4719, 4791, 4852, 4935, 5020, 5081, 5157, 5243, 5349,
+    3141, 3205, 3291, 3356, 3425, 3529, 3617, 3668, 3710, 3769, 3853, 3949, 4011, 4059, 4156, 4248, 4314, 4411, 4518,
+    4581, 4643, 4715, 4787, 4848, 4931, 5016, 5077, 5153, 5239, 5345, 5459, 5603, 5701, 5769, 5877, 5972,
 ];
-static NAME_SLOTS: [Slot; 95] = [
-    Slot::new(665, 12, 40), Slot::new(464, 27, 29), Slot::new(211, 9, 13), Slot::new(1300, 16, 11),
-    Slot::new(1070, 27, 66), Slot::new(804, 17, 49), Slot::new(609, 14, 37), Slot::new(1624, 30, 55),
-    Slot::new(1482, 18, 44), Slot::new(548, 13, 33), Slot::new(1582, 17, 51), Slot::new(1201, 21, 5),
-    Slot::new(371, 29, 24), Slot::new(356, 14, 23), Slot::new(749, 14, 45), Slot::new(200, 10, 12),
-    Slot::new(1365, 16, 22), Slot::new(429, 19, 27), Slot::new(339, 16, 22), Slot::new(639, 25, 39),
-    Slot::new(18, 8, 2), Slot::new(1288, 11, 11), Slot::new(1548, 15, 48), Slot::new(764, 18, 46),
-    Slot::new(838, 21, 51), Slot::new(1056, 13, 65), Slot::new(1136, 19, 0), Slot::new(1245, 23, 10),
-    Slot::new(89, 16, 6), Slot::new(1435, 24, 37), Slot::new(1156, 19, 3), Slot::new(992, 16, 61),
-    Slot::new(1317, 10, 12), Slot::new(1042, 13, 64), Slot::new(1564, 17, 49), Slot::new(1025, 16, 63),
-    Slot::new(579, 13, 35), Slot::new(1098, 19, 67), Slot::new(593, 15, 36), Slot::new(492, 10, 30),
-    Slot::new(722, 12, 43), Slot::new(1600, 14, 52), Slot::new(449, 14, 28), Slot::new(416, 12, 26),
-    Slot::new(1501, 17, 45), Slot::new(979, 12, 60), Slot::new(277, 14, 18), Slot::new(562, 16, 34),
-    Slot::new(257, 19, 17), Slot::new(0, 5, 0), Slot::new(709, 12, 42), Slot::new(1118, 17, 68),
-    Slot::new(1615, 8, 55), Slot::new(181, 18, 11), Slot::new(1519, 18, 46), Slot::new(241, 15, 16),
-    Slot::new(1382, 18, 33), Slot::new(822, 15, 50), Slot::new(1009, 15, 62), Slot::new(6, 11, 1),
-    Slot::new(401, 14, 25), Slot::new(1413, 21, 36), Slot::new(322, 16, 21), Slot::new(1460, 21, 38),
-    Slot::new(678, 30, 41), Slot::new(162, 18, 10), Slot::new(891, 29, 54), Slot::new(1328, 21, 18),
-    Slot::new(921, 8, 55), Slot::new(1350, 14, 18), Slot::new(965, 13, 59), Slot::new(46, 20, 4),
-    Slot::new(783, 9, 47), Slot::new(1269, 18, 11), Slot::new(948, 16, 58), Slot::new(624, 14, 38),
-    Slot::new(875, 15, 53), Slot::new(121, 23, 8), Slot::new(27, 18, 3), Slot::new(793, 10, 48),
-    Slot::new(1176, 24, 3), Slot::new(503, 24, 31), Slot::new(1538, 9, 47), Slot::new(735, 13, 44),
-    Slot::new(106, 14, 7), Slot::new(528, 19, 32), Slot::new(1223, 21, 6), Slot::new(860, 14, 52),
-    Slot::new(1401, 11, 36), Slot::new(67, 21, 5), Slot::new(0, 5, 0), Slot::new(0, 5, 0), Slot::new(0, 5, 0),
-    Slot::new(0, 5, 0), Slot::new(145, 16, 9),
+static NAME_SLOTS: [Slot; 99] = [
+    Slot::new(1218, 19, 74), Slot::new(1042, 13, 64), Slot::new(1572, 18, 44), Slot::new(1525, 24, 37),
+    Slot::new(371, 29, 24), Slot::new(211, 9, 13), Slot::new(1070, 27, 66), Slot::new(665, 12, 40),
+    Slot::new(429, 19, 27), Slot::new(181, 18, 11), Slot::new(1154, 11, 70), Slot::new(1390, 11, 11),
+    Slot::new(783, 9, 47), Slot::new(67, 21, 5), Slot::new(121, 23, 8), Slot::new(735, 13, 44),
+    Slot::new(838, 21, 51), Slot::new(356, 14, 23), Slot::new(1182, 21, 72), Slot::new(891, 29, 54),
+    Slot::new(27, 18, 3), Slot::new(1452, 14, 18), Slot::new(1636, 17, 49), Slot::new(1610, 9, 47),
+    Slot::new(979, 12, 60), Slot::new(145, 16, 9), Slot::new(0, 5, 0), Slot::new(1136, 17, 69),
+    Slot::new(948, 16, 58), Slot::new(1467, 16, 22), Slot::new(1503, 21, 36), Slot::new(416, 12, 26),
+    Slot::new(1654, 17, 51), Slot::new(1696, 30, 55), Slot::new(241, 15, 16), Slot::new(579, 13, 35),
+    Slot::new(1009, 15, 62), Slot::new(1620, 15, 48), Slot::new(492, 10, 30), Slot::new(1098, 19, 67),
+    Slot::new(548, 13, 33), Slot::new(639, 25, 39), Slot::new(1303, 21, 5), Slot::new(46, 20, 4),
+    Slot::new(1056, 13, 65), Slot::new(1258, 19, 3), Slot::new(89, 16, 6), Slot::new(528, 19, 32),
+    Slot::new(1325, 21, 6), Slot::new(1402, 16, 11), Slot::new(1591, 18, 46), Slot::new(562, 16, 34),
+    Slot::new(624, 14, 38), Slot::new(6, 11, 1), Slot::new(709, 12, 42), Slot::new(749, 14, 45),
+    Slot::new(921, 8, 55), Slot::new(992, 16, 61), Slot::new(860, 14, 52), Slot::new(764, 18, 46),
+    Slot::new(1238, 19, 0), Slot::new(593, 15, 36), Slot::new(1550, 21, 38), Slot::new(106, 14, 7),
+    Slot::new(609, 14, 37), Slot::new(18, 8, 2), Slot::new(1430, 21, 18), Slot::new(162, 18, 10),
+    Slot::new(1419, 10, 12), Slot::new(1166, 15, 71), Slot::new(1687, 8, 55), Slot::new(1672, 14, 52),
+    Slot::new(1484, 18, 33), Slot::new(793, 10, 48), Slot::new(822, 15, 50), Slot::new(1204, 13, 73),
+    Slot::new(464, 27, 29), Slot::new(722, 12, 43), Slot::new(449, 14, 28), Slot::new(965, 13, 59),
+    Slot::new(804, 17, 49), Slot::new(678, 30, 41), Slot::new(200, 10, 12), Slot::new(277, 14, 18),
+    Slot::new(401, 14, 25), Slot::new(1278, 24, 3), Slot::new(339, 16, 22), Slot::new(257, 19, 17),
+    Slot::new(1371, 18, 11), Slot::new(1118, 17, 68), Slot::new(322, 16, 21), Slot::new(875, 15, 53),
+    Slot::new(1347, 23, 10), Slot::new(503, 24, 31), Slot::new(1025, 16, 63), Slot::new(0, 5, 0), Slot::new(0, 5, 0),
+    Slot::new(0, 5, 0), Slot::new(0, 5, 0),
 ];
-static NAME_DISPLACEMENTS: [u16; 64] = [
-    0, 65523, 11, 28, 0, 39, 30, 41, 49, 0, 31, 0, 59, 0, 65526, 65525, 23, 0, 0, 65517, 0, 0, 18, 0, 65535, 29, 34,
-    65486, 28, 55, 65533, 56, 43, 22, 39, 13, 73, 0, 0, 13, 0, 65535, 52, 32, 50, 36, 78, 30, 16, 47, 0, 0, 62, 8, 1,
-    6, 6, 73, 0, 89, 0, 0, 23, 0,
+static NAME_DISPLACEMENTS: [u16; 128] = [
+    0, 65509, 0, 65514, 31, 0, 65519, 29, 65489, 0, 3, 65530, 0, 0, 0, 65506, 0, 12, 0, 0, 0, 32, 65535, 43, 65495,
+    65530, 0, 65529, 0, 0, 0, 0, 0, 65517, 51, 65535, 31, 65501, 51, 0, 65504, 0, 61, 0, 0, 0, 0, 0, 43, 4, 65520, 0,
+    39, 3, 0, 0, 55, 51, 65504, 47, 65522, 9, 30, 0, 2, 0, 12, 0, 44, 0, 0, 0, 15, 21, 51, 0, 15, 0, 14, 19, 46, 0, 0,
+    0, 70, 0, 74, 47, 0, 0, 0, 33, 0, 0, 33, 0, 18, 25, 81, 0, 0, 0, 0, 84, 33, 0, 65532, 65511, 45, 27, 0, 0, 0, 0,
+    0, 65, 0, 0, 65, 83, 31, 85, 79, 0, 43, 65521, 60, 52,
 ];
-static ALIAS_ROWS: [u16; 28] = [
-    0, 3, 3, 5, 6, 10, 11, 11, 11, 12, 18, 18, 22, 33, 36, 36, 37, 38, 44, 45, 46, 47, 48, 49, 51, 52, 55, 55,
+static ALIAS_ROWS: [u16; 26] = [
+    0, 3, 3, 5, 6, 10, 11, 11, 11, 12, 18, 18, 22, 33, 36, 37, 38, 44, 46, 47, 48, 49, 51, 52, 55, 55,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
-    perfect: Perfect { factor: 0x604a5ce3addef82d, shift: 58, homes: 63, displacements: &NAME_DISPLACEMENTS },
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 57, homes: 63, displacements: &NAME_DISPLACEMENTS },
 };
 
 /// Names, messages and attributes of these codes.

@@ -32,7 +32,7 @@ pub const QUERY_RUNTIME_ERROR: i32 = 10;
 pub const QUERY_TIMEOUT_ERROR: i32 = 11;
 /// `ServiceInternalError`: the service failed without saying more; read back before repeating a write.
 pub const SERVICE_INTERNAL_ERROR: i32 = 12;
-/// `ThrottlingError`: a limit on throughput, waiting requests or index builds is reached; back off and send again.
+/// `ThrottlingError`: a limit on throughput, pending requests or index builds was reached; back off and retry.
 pub const THROTTLING_ERROR: i32 = 13;
 /// `ClientError`: the driver failed before sending, or in Python could not read the reply; correct the call.
 pub const CLIENT_ERROR: i32 = 14;
@@ -52,7 +52,7 @@ pub const CODEC_EXCEPTION: i32 = 20;
 pub const EVENT_EXCEPTION: i32 = 21;
 /// `NullDocumentException`: a document that does not exist was used; test for null first.
 pub const NULL_DOCUMENT_EXCEPTION: i32 = 22;
-/// `RetryableFaunaException`: the driver marks the failure as worth a repeat; back off and repeat.
+/// `RetryableFaunaException`: the driver marks the failure as retryable; back off, and read back before retrying a write.
 pub const RETRYABLE_FAUNA_EXCEPTION: i32 = 23;
 /// `ServiceTimeoutError`: the service answered 503, whatever the code; back off, and read back before repeating a write.
 pub const SERVICE_TIMEOUT_ERROR: i32 = 24;
@@ -71,7 +71,7 @@ pub const fn classify(native: i32) -> Verdict {
 
 static DENSE: [u32; 26] = [
     0x1a801, 0x3a801, 0x65811, 0x39708, 0x39709, 0x35606, 0x3650f, 0x39602, 0x39602, 0x3a802, 0x3621d, 0x3a825,
-    0x3521f, 0x1a602, 0x51541c, 0x32641b, 0x1a824, 0x19602, 0x1a824, 0x1a602, 0x139801, 0x1560b, 0x3521a, 0x3621d,
+    0x3521f, 0x1a602, 0x51541c, 0x32641b, 0x1a824, 0x19602, 0x1a824, 0x1a602, 0x139801, 0x1560b, 0x3621a, 0x3621d,
     0x3621d, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
@@ -129,7 +129,7 @@ static META: [Meta; 25] = [
     Meta::new(20, 0x1a602, 0, 0, 65535, 22, 0),
     Meta::new(21, 0x139801, 0, 0, 65535, 5, 0),
     Meta::new(22, 0x1560b, 0, 0, 65535, 2, 0),
-    Meta::new(23, 0x3521a, 0, 0, 65535, 111, 0),
+    Meta::new(23, 0x3621a, 0, 0, 65535, 111, 0),
     Meta::new(24, 0x3621d, 0, 0, 65535, 110, 0),
     Meta::new(25, 0x3621d, 0, 0, 65535, 110, 0),
 ];
@@ -226,7 +226,7 @@ the query does not parse or type-check and was not run; read the summary and cor
 the query failed for a reason without a class of its own; look at the code before deciding\0\
 the query did not end in time; read back before repeating a write\0\
 the service failed without saying more; read back before repeating a write\0\
-a limit on throughput, waiting requests or index builds is reached; back off and send again\0\
+a limit on throughput, pending requests or index builds was reached; back off and retry\0\
 the driver failed before sending, or in Python could not read the reply; correct the call\0\
 the client is closed and nothing was sent; make a new client\0\
 the link failed, perhaps after the query ran; read back before repeating a write\0\
@@ -236,13 +236,13 @@ the JVM driver could not parse the reply; upgrade the driver, and read back\0\
 a value cannot be converted; correct its type, and if it came in a reply the query ran\0\
 a stream or feed ended with an error event; look at its code and open it again\0\
 a document that does not exist was used; test for null first\0\
-the driver marks the failure as worth a repeat; back off and repeat\0\
+the driver marks the failure as retryable; back off, and read back before retrying a write\0\
 the service answered 503, whatever the code; back off, and read back before repeating a write\0\
 the .NET driver's parent of query timeouts; set a longer deadline, and read back\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 26] = [
-    0, 79, 143, 221, 293, 403, 505, 656, 768, 856, 947, 1013, 1088, 1180, 1270, 1331, 1412, 1496, 1557, 1633, 1720,
-    1799, 1860, 1928, 2022, 2103,
+    0, 79, 143, 221, 293, 403, 505, 656, 768, 856, 947, 1013, 1088, 1176, 1266, 1327, 1408, 1492, 1553, 1629, 1716,
+    1795, 1856, 1947, 2041, 2122,
 ];
 static NAME_SLOTS: [Slot; 60] = [
     Slot::new(813, 15, 10), Slot::new(490, 14, 2), Slot::new(97, 25, 6), Slot::new(753, 21, 9), Slot::new(556, 22, 4),

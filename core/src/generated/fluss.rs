@@ -2,14 +2,11 @@
 //! Apache Fluss: the error code of an `ErrorResponse`, or of a single bucket or item in a success
 //! frame.
 //!
-//! Trap: whether a write may have been applied depends on its acks level. With acks=all a leader
-//! that steps down, or loses the bucket or its disk, while it waits for followers answers 12, 21 or
-//! 26 *after* it appended; with acks 0 or 1 the same codes are refusals. Without a context the
-//! careful reading answers, since acks=all is the default.
+//! The writers retry internally and report the code of the *last* attempt, so most refusals of a write are in doubt.
+//! If retries are turned off, the context [`SINGLE_ATTEMPT`] gives the sharper verdict. Only clients create 33 and 44.
 //!
-//! Trap: the writers of the clients repeat by themselves, and what they give is the code of the *last*
-//! try. 33 and 44 are made by clients only, also after an earlier try of the same batch whose outcome is
-//! open; they are judged by that.
+//! With acks=all, the default, a leader that steps down or loses the bucket or its disk while it waits for followers
+//! returns 12, 21 or 26 *after* the append. These three are refusals only in the context [`SINGLE_ATTEMPT_ACKS_LEADER`].
 //!
 //! Lost: the writer id is a session of the writer, and a scan is a cursor. A lost link leaves both.
 
@@ -21,8 +18,10 @@ use crate::table::generated::*;
 
 /// Context: the code ended a write with acks=all.
 pub const ACKS_ALL: u16 = 1;
-/// Context: the code ended a write with acks 0 or 1.
-pub const ACKS_LEADER: u16 = 2;
+/// Context: the client made at most one attempt, and the write used acks 0 or 1.
+pub const SINGLE_ATTEMPT_ACKS_LEADER: u16 = 2;
+/// Context: the client made at most one attempt. docs/EVIDENCE.md lists the settings that ensure this.
+pub const SINGLE_ATTEMPT: u16 = 3;
 /// `CLIENT_ERROR`: the client failed by itself, by a bad argument, a row conversion or local I/O; read the text.
 pub const CLIENT_ERROR: i32 = -2;
 /// `UNKNOWN_SERVER_ERROR`: the server met an error it has no code for; read the text, and read back before repeating.
@@ -31,9 +30,9 @@ pub const UNKNOWN_SERVER_ERROR: i32 = -1;
 pub const NONE: i32 = 0;
 /// `NETWORK_EXCEPTION`: the link to the server was lost before the reply; refresh metadata, and read back before repeating.
 pub const NETWORK_EXCEPTION: i32 = 1;
-/// `UNSUPPORTED_VERSION`: the peer lacks this API or version of it; upgrade the older side.
+/// `UNSUPPORTED_VERSION`: the peer does not support this API or version; upgrade the older side.
 pub const UNSUPPORTED_VERSION: i32 = 2;
-/// `CORRUPT_MESSAGE`: the batch failed its checksum or size test and was refused; send it again, check the network if it stays.
+/// `CORRUPT_MESSAGE`: a batch or a response is corrupt, and the write may have been stored; read back before retrying, and check the network if it persists.
 pub const CORRUPT_MESSAGE: i32 = 3;
 /// `DATABASE_NOT_EXIST`: the database does not exist; create it or correct the name.
 pub const DATABASE_NOT_EXIST: i32 = 4;
@@ -45,7 +44,7 @@ pub const DATABASE_ALREADY_EXIST: i32 = 6;
 pub const TABLE_NOT_EXIST: i32 = 7;
 /// `TABLE_ALREADY_EXIST`: a table of this name exists; use it or choose another name.
 pub const TABLE_ALREADY_EXIST: i32 = 8;
-/// `SCHEMA_NOT_EXIST`: the schema or its id is not known to the server yet; refresh metadata, then send again.
+/// `SCHEMA_NOT_EXIST`: the server does not know the schema yet, and an earlier attempt by the client may have been stored; refresh metadata, and read back before retrying.
 pub const SCHEMA_NOT_EXIST: i32 = 9;
 /// `LOG_STORAGE_EXCEPTION`: the log store of the server failed; refresh metadata, and read back before repeating.
 pub const LOG_STORAGE_EXCEPTION: i32 = 10;
@@ -55,7 +54,7 @@ pub const KV_STORAGE_EXCEPTION: i32 = 11;
 pub const NOT_LEADER_OR_FOLLOWER: i32 = 12;
 /// `RECORD_TOO_LARGE_EXCEPTION`: one record exceeds the size limit; split or shrink it.
 pub const RECORD_TOO_LARGE_EXCEPTION: i32 = 13;
-/// `CORRUPT_RECORD_EXCEPTION`: a record or batch arrived damaged and was not appended; send it again, check the network if it stays.
+/// `CORRUPT_RECORD_EXCEPTION`: a batch arrived corrupt, and an earlier attempt by the client may have been stored; read back before retrying, and check the network if it persists.
 pub const CORRUPT_RECORD_EXCEPTION: i32 = 14;
 /// `INVALID_TABLE_EXCEPTION`: the table's name, descriptor or kind does not fit the call; correct the request.
 pub const INVALID_TABLE_EXCEPTION: i32 = 15;
@@ -71,11 +70,11 @@ pub const LOG_OFFSET_OUT_OF_RANGE_EXCEPTION: i32 = 19;
 pub const NON_PRIMARY_KEY_TABLE_EXCEPTION: i32 = 20;
 /// `UNKNOWN_TABLE_OR_BUCKET_EXCEPTION`: this server does not know the table id or bucket; refresh metadata, stop if the table is gone, read back if acks=all.
 pub const UNKNOWN_TABLE_OR_BUCKET_EXCEPTION: i32 = 21;
-/// `INVALID_UPDATE_VERSION_EXCEPTION`: a change of the in-sync set carried an outdated bucket epoch; read the current state, then propose again.
+/// `INVALID_UPDATE_VERSION_EXCEPTION`: a change of the in-sync set has an outdated bucket epoch, perhaps because an earlier attempt succeeded; read the current state before proposing it again.
 pub const INVALID_UPDATE_VERSION_EXCEPTION: i32 = 22;
 /// `INVALID_COORDINATOR_EXCEPTION`: the coordinator in the request has lost its role; stop acting as coordinator.
 pub const INVALID_COORDINATOR_EXCEPTION: i32 = 23;
-/// `FENCED_LEADER_EPOCH_EXCEPTION`: the leader epoch in the request is older than the current one; refresh metadata, then send again.
+/// `FENCED_LEADER_EPOCH_EXCEPTION`: the leader epoch in the request is older than the current one; refresh metadata.
 pub const FENCED_LEADER_EPOCH_EXCEPTION: i32 = 24;
 /// `REQUEST_TIME_OUT`: the deadline passed, perhaps after the leader appended; back off, and read back before repeating.
 pub const REQUEST_TIME_OUT: i32 = 25;
@@ -119,11 +118,11 @@ pub const PARTITION_SPEC_INVALID_EXCEPTION: i32 = 43;
 pub const LEADER_NOT_AVAILABLE_EXCEPTION: i32 = 44;
 /// `PARTITION_MAX_NUM_EXCEPTION`: the table would exceed its partition limit; drop partitions or raise the limit.
 pub const PARTITION_MAX_NUM_EXCEPTION: i32 = 45;
-/// `AUTHENTICATE_EXCEPTION`: the login was refused, or a request came before it was done; correct the credentials or the protocol.
+/// `AUTHENTICATE_EXCEPTION`: authentication failed, or a request arrived before it completed; correct the credentials or the protocol.
 pub const AUTHENTICATE_EXCEPTION: i32 = 46;
 /// `SECURITY_DISABLED_EXCEPTION`: the cluster has no authorizer, so ACLs cannot be managed; switch one on.
 pub const SECURITY_DISABLED_EXCEPTION: i32 = 47;
-/// `AUTHORIZATION_EXCEPTION`: the principal lacks the right for this resource; grant it.
+/// `AUTHORIZATION_EXCEPTION`: the principal lacks permission for this resource; grant it.
 pub const AUTHORIZATION_EXCEPTION: i32 = 48;
 /// `BUCKET_MAX_NUM_EXCEPTION`: the table would exceed the bucket limit; ask for fewer buckets or raise the limit.
 pub const BUCKET_MAX_NUM_EXCEPTION: i32 = 49;
@@ -141,7 +140,7 @@ pub const LAKE_TABLE_ALREADY_EXIST: i32 = 54;
 pub const INELIGIBLE_REPLICA_EXCEPTION: i32 = 55;
 /// `INVALID_ALTER_TABLE_EXCEPTION`: the table change is not supported or contradicts itself; correct the change.
 pub const INVALID_ALTER_TABLE_EXCEPTION: i32 = 56;
-/// `DELETION_DISABLED_EXCEPTION`: the table is set to refuse deletes; change the setting, or do not delete.
+/// `DELETION_DISABLED_EXCEPTION`: the table is set to refuse deletes; change `table.delete.behavior`, or do not delete.
 pub const DELETION_DISABLED_EXCEPTION: i32 = 57;
 /// `SERVER_NOT_EXIST_EXCEPTION`: no server of this id is registered; correct the id.
 pub const SERVER_NOT_EXIST_EXCEPTION: i32 = 58;
@@ -167,11 +166,11 @@ pub const UNKNOWN_SCANNER_ID: i32 = 67;
 pub const INVALID_SCAN_REQUEST: i32 = 68;
 /// `TOO_MANY_SCANNERS`: too many scans are open on the bucket or server; close some or open this one later.
 pub const TOO_MANY_SCANNERS: i32 = 69;
-/// `DISK_WRITE_LOCKED`: the data disk of the tablet server is over its limit and writes are refused; free space, or wait and send again.
+/// `DISK_WRITE_LOCKED`: the tablet server's disk is over its limit, and an earlier attempt by the client may have been stored; free space, and read back before retrying.
 pub const DISK_WRITE_LOCKED: i32 = 70;
 /// `INSUFFICIENT_KV_LEADER_REPLICA_CAPACITY`: the cluster cannot hold more key-value leaders; add tablet servers or drop tables.
 pub const INSUFFICIENT_KV_LEADER_REPLICA_CAPACITY: i32 = 71;
-/// `STORAGE_BACKPRESSURE_EXCEPTION`: the store is near its stall limit and refused the write; wait up to 3 s, then send again.
+/// `STORAGE_BACKPRESSURE_EXCEPTION`: the store is close to stalling, and an earlier attempt by the client may have been stored; wait up to 3 s, and read back before retrying.
 pub const STORAGE_BACKPRESSURE_EXCEPTION: i32 = 72;
 /// `HISTORICAL_PARTITION_THROTTLED`: too many lookups in old partitions are in flight; wait 100 ms or more, then ask again.
 pub const HISTORICAL_PARTITION_THROTTLED: i32 = 73;
@@ -187,13 +186,13 @@ pub const fn classify(native: i32) -> Verdict {
 }
 
 static DENSE: [u32; 77] = [
-    0x1a801, 0x3a825, 0x0, 0x32631b, 0x39707, 0x39223, 0x3560b, 0x3960d, 0x3660c, 0x3560b, 0x3560c, 0x3530b, 0x4a322,
-    0x4a222, 0x56316, 0x39604, 0x39223, 0x39602, 0x39602, 0x39602, 0x39602, 0x35603, 0x39602, 0x3630b, 0x5550f,
-    0x59812, 0x59312, 0x3621d, 0x4a322, 0x55511, 0x5b219, 0x5a219, 0x39708, 0x43a413, 0x33013, 0x43a414, 0x39602,
-    0x39602, 0x3560b, 0x39602, 0x39603, 0x39602, 0x39707, 0x3560b, 0x3660c, 0x39602, 0x56317, 0x39720, 0x39708,
-    0x39707, 0x39709, 0x39720, 0x59812, 0x35208, 0x39702, 0x3560b, 0x3560c, 0x5960d, 0x39602, 0x39707, 0x3560b,
-    0x3560c, 0x3560b, 0x5a60d, 0x5960d, 0x39602, 0x39602, 0x55316, 0x139514, 0x139514, 0x39602, 0x3521f, 0x49221,
-    0x59721, 0x4121f, 0x3521f, 0x8000a801,
+    0x1a801, 0x3a825, 0x0, 0x32631b, 0x3a707, 0x3a223, 0x3560b, 0x3960d, 0x3660c, 0x3660b, 0x3560c, 0x3630b, 0x4a322,
+    0x4a222, 0x56316, 0x39604, 0x3a223, 0x39602, 0x39602, 0x39602, 0x39602, 0x35603, 0x39602, 0x3630b, 0x5650f,
+    0x5a812, 0x5a312, 0x3621d, 0x4a322, 0x55511, 0x5b219, 0x5a219, 0x39708, 0x43a413, 0x33013, 0x43a414, 0x39602,
+    0x39602, 0x3560b, 0x39602, 0x39603, 0x39602, 0x39707, 0x3560b, 0x3660c, 0x39602, 0x56317, 0x39720, 0x3a708,
+    0x39707, 0x3a709, 0x39720, 0x59812, 0x35208, 0x39702, 0x3560b, 0x3560c, 0x5a60d, 0x39602, 0x3a707, 0x3560b,
+    0x3560c, 0x3560b, 0x5a60d, 0x5960d, 0x39602, 0x39602, 0x55316, 0x139514, 0x139514, 0x39602, 0x3521f, 0x4a221,
+    0x59721, 0x4221f, 0x3521f, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
 // Not a static: where that is of another crate, the compiler knows nothing of it.
@@ -202,9 +201,9 @@ const INDEX: Index = Index {
     hash: Hash::None,
 };
 static DENSE_ROWS: [u16; 76] = [
-    0, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 26, 27, 28, 29, 30, 31, 32, 33, 34, 37, 38, 39, 40, 41,
-    44, 45, 46, 47, 48, 49, 50, 51, 52, 53, 54, 55, 56, 57, 58, 59, 60, 61, 62, 63, 64, 65, 66, 67, 68, 69, 70, 71,
-    72, 73, 74, 75, 76, 77, 78, 79, 80, 81, 82, 83, 84, 85, 86, 87, 88, 89, 90,
+    0, 11, 12, 13, 14, 16, 17, 18, 19, 20, 22, 23, 25, 26, 27, 30, 31, 33, 34, 35, 36, 37, 38, 39, 42, 43, 44, 45, 46,
+    49, 50, 51, 53, 54, 55, 56, 57, 58, 59, 60, 61, 62, 63, 64, 65, 66, 67, 69, 70, 72, 73, 75, 76, 77, 78, 79, 80,
+    81, 82, 83, 85, 86, 87, 88, 89, 90, 91, 92, 93, 94, 95, 96, 97, 99, 100, 102,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
@@ -214,22 +213,26 @@ pub(crate) static ROW_INDEX: RowIndex = RowIndex {
 pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
     None
 }
-static VARIANT_SLOTS: [Variant; 15] = [
+static VARIANT_SLOTS: [Variant; 27] = [
     Variant::new(-2, 22, 0x19707), Variant::new(-2, 19, 0x19602), Variant::new(-2, 16, 0x51541c),
-    Variant::new(26, 2, 0x49322), Variant::new(12, 2, 0x55316), Variant::new(-2, 23, 0x15315),
-    Variant::new(-2, 20, 0x1181e), Variant::new(-2, 17, 0x19221), Variant::new(21, 1, 0x3630b),
-    Variant::new(26, 1, 0x4a322), Variant::new(-2, 24, 0x32631b), Variant::new(-2, 21, 0x19707),
-    Variant::new(-2, 18, 0x19602), Variant::new(12, 1, 0x5a318), Variant::new(21, 2, 0x3530b),
+    Variant::new(2, 3, 0x39707), Variant::new(29, 3, 0x59219), Variant::new(-2, 23, 0x15315),
+    Variant::new(-2, 20, 0x1181e), Variant::new(-2, 17, 0x19221), Variant::new(21, 2, 0x3530b),
+    Variant::new(9, 3, 0x3530b), Variant::new(-2, 24, 0x32631b), Variant::new(-2, 21, 0x19707),
+    Variant::new(-2, 18, 0x19602), Variant::new(12, 2, 0x55316), Variant::new(57, 3, 0x39707),
+    Variant::new(-2, 25, 0x35603), Variant::new(46, 3, 0x39708), Variant::new(72, 3, 0x4121f),
+    Variant::new(26, 2, 0x49322), Variant::new(12, 1, 0x5a318), Variant::new(14, 3, 0x39223),
+    Variant::new(48, 3, 0x39709), Variant::new(21, 1, 0x3630b), Variant::new(26, 1, 0x4a322),
+    Variant::new(44, 3, 0x55317), Variant::new(70, 3, 0x49221), Variant::new(7, 3, 0x3560b),
 ];
-static VARIANT_DISPLACEMENTS: [u16; 16] = [
-    0, 3, 0, 0, 0, 0, 65529, 65532, 0, 65534, 0, 0, 0, 0, 7, 13,
+static VARIANT_DISPLACEMENTS: [u16; 32] = [
+    0, 5, 18, 0, 17, 15, 0, 0, 0, 0, 0, 0, 0, 2, 0, 10, 0, 0, 12, 0, 0, 24, 0, 2, 18, 0, 25, 0, 0, 13, 0, 7,
 ];
-static VARIANT_ROWS: [u16; 15] = [
-    7, 4, 1, 43, 25, 8, 5, 2, 35, 42, 9, 6, 3, 24, 36,
+static VARIANT_ROWS: [u16; 27] = [
+    7, 4, 1, 15, 52, 8, 5, 2, 41, 24, 9, 6, 3, 29, 84, 10, 71, 101, 48, 28, 32, 74, 40, 47, 68, 98, 21,
 ];
 pub(crate) static VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
-    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 60, homes: 15, displacements: &VARIANT_DISPLACEMENTS },
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 59, homes: 15, displacements: &VARIANT_DISPLACEMENTS },
 };
 pub(crate) static TEXTS: Strings = Strings::new("\
 \0\
@@ -242,6 +245,18 @@ Fluss hitting unsupported operation error {message}.\0\
 Unsupported API version: {message}.\0\
 Invalid server type: {message}.\0\
 Fluss hitting unexpected rpc error {message}\0\
+Fluss hitting unexpected error The fetching offset {offset} is out of range: {message}\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
 \0\
 \0\
 \0\
@@ -324,21 +339,22 @@ Fluss hitting unexpected rpc error {message}\0\
 \0\
 \0\
 ", &TEXTS_AT);
-static TEXTS_AT: [u32; 92] = [
-    0, 1, 33, 68, 116, 159, 197, 250, 286, 318, 363, 364, 365, 366, 367, 368, 369, 370, 371, 372, 373, 374, 375, 376,
-    377, 378, 379, 380, 381, 382, 383, 384, 385, 386, 387, 388, 389, 390, 391, 392, 393, 394, 395, 396, 397, 398, 399,
-    400, 401, 402, 403, 404, 405, 406, 407, 408, 409, 410, 411, 412, 413, 414, 415, 416, 417, 418, 419, 420, 421, 422,
-    423, 424, 425, 426, 427, 428, 429, 430, 431, 432, 433, 434, 435, 436, 437, 438, 439, 440, 441, 442, 443, 444,
+static TEXTS_AT: [u32; 104] = [
+    0, 1, 33, 68, 116, 159, 197, 250, 286, 318, 363, 450, 451, 452, 453, 454, 455, 456, 457, 458, 459, 460, 461, 462,
+    463, 464, 465, 466, 467, 468, 469, 470, 471, 472, 473, 474, 475, 476, 477, 478, 479, 480, 481, 482, 483, 484, 485,
+    486, 487, 488, 489, 490, 491, 492, 493, 494, 495, 496, 497, 498, 499, 500, 501, 502, 503, 504, 505, 506, 507, 508,
+    509, 510, 511, 512, 513, 514, 515, 516, 517, 518, 519, 520, 521, 522, 523, 524, 525, 526, 527, 528, 529, 530, 531,
+    532, 533, 534, 535, 536, 537, 538, 539, 540, 541, 542,
 ];
-static TEXT_ROWS: [TextRow; 9] = [
+static TEXT_ROWS: [TextRow; 10] = [
     TextRow::new(-2, 16, 1), TextRow::new(-2, 17, 33), TextRow::new(-2, 18, 68), TextRow::new(-2, 19, 116),
     TextRow::new(-2, 20, 159), TextRow::new(-2, 21, 197), TextRow::new(-2, 22, 250), TextRow::new(-2, 23, 286),
-    TextRow::new(-2, 24, 318),
+    TextRow::new(-2, 24, 318), TextRow::new(-2, 25, 363),
 ];
 pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: TEXTS.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 91] = [
+static META: [Meta; 103] = [
     Meta::new(-2, 0x1a801, 0, 0, 65535, 5, 0),
     Meta::new(-2, 0x51541c, 16, 0, 65535, 107, 0),
     Meta::new(-2, 0x19221, 17, 0, 65535, 12, 0),
@@ -349,24 +365,29 @@ static META: [Meta; 91] = [
     Meta::new(-2, 0x19707, 22, 0, 65535, 95, 0),
     Meta::new(-2, 0x15315, 23, 0, 65535, 116, 0),
     Meta::new(-2, 0x32631b, 24, 0, 65535, 104, 0),
+    Meta::new(-2, 0x35603, 25, 0, 65535, 34, 0),
     Meta::new(-1, 0x3a825, 0, 0, 30, 131, 0),
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(1, 0x32631b, 0, 0, 31, 104, 0),
-    Meta::new(2, 0x39707, 0, 0, 32, 95, 0),
-    Meta::new(3, 0x39223, 0, 0, 33, 74, 0),
+    Meta::new(2, 0x3a707, 0, 0, 32, 95, 0),
+    Meta::new(2, 0x39707, 3, 0, 32, 95, 0),
+    Meta::new(3, 0x3a223, 0, 0, 33, 74, 0),
     Meta::new(4, 0x3560b, 0, 0, 34, 2, 0),
     Meta::new(5, 0x3960d, 0, 0, 35, 39, 0),
     Meta::new(6, 0x3660c, 0, 0, 36, 17, 0),
-    Meta::new(7, 0x3560b, 0, 0, 37, 2, 0),
+    Meta::new(7, 0x3660b, 0, 0, 37, 2, 0),
+    Meta::new(7, 0x3560b, 3, 0, 37, 2, 0),
     Meta::new(8, 0x3560c, 0, 0, 38, 17, 0),
-    Meta::new(9, 0x3530b, 0, 0, 39, 2, 0),
+    Meta::new(9, 0x3630b, 0, 0, 39, 2, 0),
+    Meta::new(9, 0x3530b, 3, 0, 39, 2, 0),
     Meta::new(10, 0x4a322, 0, 0, 40, 5, 0),
     Meta::new(11, 0x4a222, 0, 0, 41, 5, 0),
     Meta::new(12, 0x56316, 0, 0, 42, 11, 0),
     Meta::new(12, 0x5a318, 1, 0, 42, 130, 0),
     Meta::new(12, 0x55316, 2, 0, 42, 11, 0),
     Meta::new(13, 0x39604, 0, 0, 43, 90, 0),
-    Meta::new(14, 0x39223, 0, 0, 44, 74, 0),
+    Meta::new(14, 0x3a223, 0, 0, 44, 74, 0),
+    Meta::new(14, 0x39223, 3, 0, 44, 74, 0),
     Meta::new(15, 0x39602, 0, 0, 45, 22, 0),
     Meta::new(16, 0x39602, 0, 0, 46, 22, 0),
     Meta::new(17, 0x39602, 0, 0, 47, 22, 0),
@@ -376,9 +397,9 @@ static META: [Meta; 91] = [
     Meta::new(21, 0x3630b, 0, 0, 51, 2, 0),
     Meta::new(21, 0x3630b, 1, 0, 51, 2, 0),
     Meta::new(21, 0x3530b, 2, 0, 51, 2, 0),
-    Meta::new(22, 0x5550f, 0, 0, 52, 116, 0),
-    Meta::new(23, 0x59812, 0, 0, 53, 130, 0),
-    Meta::new(24, 0x59312, 0, 0, 54, 130, 0),
+    Meta::new(22, 0x5650f, 0, 0, 52, 116, 0),
+    Meta::new(23, 0x5a812, 0, 0, 53, 130, 0),
+    Meta::new(24, 0x5a312, 0, 0, 54, 130, 0),
     Meta::new(25, 0x3621d, 0, 0, 55, 110, 0),
     Meta::new(26, 0x4a322, 0, 0, 56, 5, 0),
     Meta::new(26, 0x4a322, 1, 0, 56, 5, 0),
@@ -386,6 +407,7 @@ static META: [Meta; 91] = [
     Meta::new(27, 0x55511, 0, 0, 57, 125, 0),
     Meta::new(28, 0x5b219, 0, 0, 58, 11, 0),
     Meta::new(29, 0x5a219, 0, 0, 59, 11, 0),
+    Meta::new(29, 0x59219, 3, 0, 59, 11, 0),
     Meta::new(30, 0x39708, 0, 0, 60, 13, 0),
     Meta::new(31, 0x43a413, 0, 0, 61, 84, 0),
     Meta::new(32, 0x33013, 0, 0, 62, 84, 0),
@@ -401,19 +423,23 @@ static META: [Meta; 91] = [
     Meta::new(42, 0x3660c, 0, 0, 72, 17, 0),
     Meta::new(43, 0x39602, 0, 0, 73, 22, 0),
     Meta::new(44, 0x56317, 0, 0, 74, 11, 0),
+    Meta::new(44, 0x55317, 3, 0, 74, 11, 0),
     Meta::new(45, 0x39720, 0, 0, 75, 122, 0),
-    Meta::new(46, 0x39708, 0, 0, 76, 13, 0),
+    Meta::new(46, 0x3a708, 0, 0, 76, 13, 0),
+    Meta::new(46, 0x39708, 3, 0, 76, 13, 0),
     Meta::new(47, 0x39707, 0, 0, 77, 95, 0),
-    Meta::new(48, 0x39709, 0, 0, 78, 1, 0),
+    Meta::new(48, 0x3a709, 0, 0, 78, 1, 0),
+    Meta::new(48, 0x39709, 3, 0, 78, 1, 0),
     Meta::new(49, 0x39720, 0, 0, 79, 122, 0),
     Meta::new(50, 0x59812, 0, 0, 80, 130, 0),
     Meta::new(51, 0x35208, 0, 0, 81, 13, 0),
     Meta::new(52, 0x39702, 0, 0, 82, 22, 0),
     Meta::new(53, 0x3560b, 0, 0, 83, 2, 0),
     Meta::new(54, 0x3560c, 0, 0, 84, 17, 0),
-    Meta::new(55, 0x5960d, 0, 0, 85, 39, 0),
+    Meta::new(55, 0x5a60d, 0, 0, 85, 39, 0),
     Meta::new(56, 0x39602, 0, 0, 86, 22, 0),
-    Meta::new(57, 0x39707, 0, 0, 87, 95, 0),
+    Meta::new(57, 0x3a707, 0, 0, 87, 95, 0),
+    Meta::new(57, 0x39707, 3, 0, 87, 95, 0),
     Meta::new(58, 0x3560b, 0, 0, 88, 2, 0),
     Meta::new(59, 0x3560c, 0, 0, 89, 17, 0),
     Meta::new(60, 0x3560b, 0, 0, 90, 2, 0),
@@ -426,14 +452,17 @@ static META: [Meta; 91] = [
     Meta::new(67, 0x139514, 0, 0, 97, 43, 0),
     Meta::new(68, 0x39602, 0, 0, 98, 22, 0),
     Meta::new(69, 0x3521f, 0, 0, 99, 11, 0),
-    Meta::new(70, 0x49221, 0, 0, 100, 28, 0),
+    Meta::new(70, 0x4a221, 0, 0, 100, 28, 0),
+    Meta::new(70, 0x49221, 3, 0, 100, 28, 0),
     Meta::new(71, 0x59721, 0, 0, 101, 28, 0),
-    Meta::new(72, 0x4121f, 0, 0, 102, 11, 0),
+    Meta::new(72, 0x4221f, 0, 0, 102, 11, 0),
+    Meta::new(72, 0x4121f, 3, 0, 102, 11, 0),
     Meta::new(73, 0x3521f, 0, 0, 103, 11, 0),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 91] = Attributes::column(&META);
+pub(crate) static ATTRIBUTES: [Attributes; 103] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
 pub(crate) static NAMES: Strings = Strings::new("\
+CLIENT_ERROR\0\
 CLIENT_ERROR\0\
 CLIENT_ERROR\0\
 CLIENT_ERROR\0\
@@ -448,12 +477,15 @@ UNKNOWN_SERVER_ERROR\0\
 NONE\0\
 NETWORK_EXCEPTION\0\
 UNSUPPORTED_VERSION\0\
+UNSUPPORTED_VERSION\0\
 CORRUPT_MESSAGE\0\
 DATABASE_NOT_EXIST\0\
 DATABASE_NOT_EMPTY\0\
 DATABASE_ALREADY_EXIST\0\
 TABLE_NOT_EXIST\0\
+TABLE_NOT_EXIST\0\
 TABLE_ALREADY_EXIST\0\
+SCHEMA_NOT_EXIST\0\
 SCHEMA_NOT_EXIST\0\
 LOG_STORAGE_EXCEPTION\0\
 KV_STORAGE_EXCEPTION\0\
@@ -461,6 +493,7 @@ NOT_LEADER_OR_FOLLOWER\0\
 NOT_LEADER_OR_FOLLOWER\0\
 NOT_LEADER_OR_FOLLOWER\0\
 RECORD_TOO_LARGE_EXCEPTION\0\
+CORRUPT_RECORD_EXCEPTION\0\
 CORRUPT_RECORD_EXCEPTION\0\
 INVALID_TABLE_EXCEPTION\0\
 INVALID_DATABASE_EXCEPTION\0\
@@ -481,6 +514,7 @@ STORAGE_EXCEPTION\0\
 OPERATION_NOT_ATTEMPTED_EXCEPTION\0\
 NOT_ENOUGH_REPLICAS_AFTER_APPEND_EXCEPTION\0\
 NOT_ENOUGH_REPLICAS_EXCEPTION\0\
+NOT_ENOUGH_REPLICAS_EXCEPTION\0\
 SECURITY_TOKEN_EXCEPTION\0\
 OUT_OF_ORDER_SEQUENCE_EXCEPTION\0\
 DUPLICATE_SEQUENCE_EXCEPTION\0\
@@ -496,9 +530,12 @@ KV_SNAPSHOT_NOT_EXIST\0\
 PARTITION_ALREADY_EXISTS\0\
 PARTITION_SPEC_INVALID_EXCEPTION\0\
 LEADER_NOT_AVAILABLE_EXCEPTION\0\
+LEADER_NOT_AVAILABLE_EXCEPTION\0\
 PARTITION_MAX_NUM_EXCEPTION\0\
 AUTHENTICATE_EXCEPTION\0\
+AUTHENTICATE_EXCEPTION\0\
 SECURITY_DISABLED_EXCEPTION\0\
+AUTHORIZATION_EXCEPTION\0\
 AUTHORIZATION_EXCEPTION\0\
 BUCKET_MAX_NUM_EXCEPTION\0\
 FENCED_TIERING_EPOCH_EXCEPTION\0\
@@ -508,6 +545,7 @@ LAKE_SNAPSHOT_NOT_EXIST\0\
 LAKE_TABLE_ALREADY_EXIST\0\
 INELIGIBLE_REPLICA_EXCEPTION\0\
 INVALID_ALTER_TABLE_EXCEPTION\0\
+DELETION_DISABLED_EXCEPTION\0\
 DELETION_DISABLED_EXCEPTION\0\
 SERVER_NOT_EXIST_EXCEPTION\0\
 SEVER_TAG_ALREADY_EXIST_EXCEPTION\0\
@@ -522,16 +560,18 @@ UNKNOWN_SCANNER_ID\0\
 INVALID_SCAN_REQUEST\0\
 TOO_MANY_SCANNERS\0\
 DISK_WRITE_LOCKED\0\
+DISK_WRITE_LOCKED\0\
 INSUFFICIENT_KV_LEADER_REPLICA_CAPACITY\0\
+STORAGE_BACKPRESSURE_EXCEPTION\0\
 STORAGE_BACKPRESSURE_EXCEPTION\0\
 HISTORICAL_PARTITION_THROTTLED\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 92] = [
-    0, 13, 26, 39, 52, 65, 78, 91, 104, 117, 130, 151, 156, 174, 194, 210, 229, 248, 271, 287, 307, 324, 346, 367,
-    390, 413, 436, 463, 488, 512, 539, 566, 588, 622, 654, 688, 722, 756, 789, 819, 849, 866, 884, 902, 920, 954, 997,
-    1027, 1052, 1084, 1113, 1141, 1167, 1189, 1210, 1242, 1270, 1295, 1333, 1355, 1380, 1413, 1444, 1472, 1495, 1523,
-    1547, 1572, 1603, 1636, 1671, 1695, 1720, 1749, 1779, 1807, 1834, 1868, 1898, 1926, 1961, 1991, 2008, 2041, 2057,
-    2076, 2097, 2115, 2133, 2173, 2204, 2235,
+static NAMES_AT: [u32; 104] = [
+    0, 13, 26, 39, 52, 65, 78, 91, 104, 117, 130, 143, 164, 169, 187, 207, 227, 243, 262, 281, 304, 320, 336, 356,
+    373, 390, 412, 433, 456, 479, 502, 529, 554, 579, 603, 630, 657, 679, 713, 745, 779, 813, 847, 880, 910, 940, 957,
+    975, 993, 1011, 1045, 1088, 1118, 1148, 1173, 1205, 1234, 1262, 1288, 1310, 1331, 1363, 1391, 1416, 1454, 1476,
+    1501, 1534, 1565, 1596, 1624, 1647, 1670, 1698, 1722, 1746, 1771, 1802, 1835, 1870, 1894, 1919, 1948, 1978, 2006,
+    2034, 2061, 2095, 2125, 2153, 2188, 2218, 2235, 2268, 2284, 2303, 2324, 2342, 2360, 2378, 2418, 2449, 2480, 2511,
 ];
 pub(crate) static ALIASES: Strings = Strings::new("\
 SERVER_TAG_ALREADY_EXIST_EXCEPTION\0\
@@ -551,24 +591,29 @@ the client has no such operation for this table; use another one\0\
 client and server share no version of the call, which was not sent; upgrade the older side\0\
 the address is that of another kind of server; refresh metadata, or correct the address\0\
 the call failed on its way, perhaps after the server took it; refresh metadata, and read back\0\
+the offset is outside the retained log; subscribe at another offset\0\
 the server met an error it has no code for; read the text, and read back before repeating\0\
 the request succeeded; nothing to do\0\
 the link to the server was lost before the reply; refresh metadata, and read back before repeating\0\
-the peer lacks this API or version of it; upgrade the older side\0\
-the batch failed its checksum or size test and was refused; send it again, check the network if it stays\0\
+the peer does not support this API or version; upgrade the older side\0\
+the peer does not support this API or version and did not run the request; upgrade the older side\0\
+a batch or a response is corrupt, and the write may have been stored; read back before retrying, and check the network if it persists\0\
 the database does not exist; create it or correct the name\0\
 the database to drop still holds tables; drop the tables first\0\
 a database of this name exists, perhaps made by this very request; use it or choose another name\0\
 the table does not exist; create it or correct the name\0\
+the table does not exist and the request was refused; create the table or correct the name\0\
 a table of this name exists; use it or choose another name\0\
-the schema or its id is not known to the server yet; refresh metadata, then send again\0\
+the server does not know the schema yet, and an earlier attempt by the client may have been stored; refresh metadata, and read back before retrying\0\
+the server does not know the schema yet and refused the request; refresh metadata and retry\0\
 the log store of the server failed; refresh metadata, and read back before repeating\0\
 the key-value store of the server failed or is overloaded; back off, and read back before repeating\0\
 the server does not lead the bucket, or just lost it; refresh metadata, and read back if acks=all\0\
 the leader stepped down while it waited for followers; refresh metadata, and read back before repeating\0\
-the server does not lead the bucket and refused the write; refresh metadata and send it to the leader\0\
+the server does not lead the bucket and refused the write; refresh metadata and retry\0\
 one record exceeds the size limit; split or shrink it\0\
-a record or batch arrived damaged and was not appended; send it again, check the network if it stays\0\
+a batch arrived corrupt, and an earlier attempt by the client may have been stored; read back before retrying, and check the network if it persists\0\
+a batch arrived corrupt and was not appended; retry, and check the network if it persists\0\
 the table's name, descriptor or kind does not fit the call; correct the request\0\
 the database name is not acceptable; choose another\0\
 the replication factor is zero or above the number of live tablet servers; lower it or add servers\0\
@@ -577,17 +622,18 @@ the offset lies outside the log that is kept; choose a new start offset\0\
 a key-value call was made on a log table; call it on a table with a primary key\0\
 this server does not know the table id or bucket; refresh metadata, stop if the table is gone, read back if acks=all\0\
 the bucket left this server while it waited for followers; refresh metadata, stop if the table is gone, and read back\0\
-the table id or bucket is not known to this server, which refused the write; refresh metadata, stop if the table is gone, or send again\0\
-a change of the in-sync set carried an outdated bucket epoch; read the current state, then propose again\0\
+the server does not know the table id or bucket and refused the write; refresh metadata and retry, unless the table is gone\0\
+a change of the in-sync set has an outdated bucket epoch, perhaps because an earlier attempt succeeded; read the current state before proposing it again\0\
 the coordinator in the request has lost its role; stop acting as coordinator\0\
-the leader epoch in the request is older than the current one; refresh metadata, then send again\0\
+the leader epoch in the request is older than the current one; refresh metadata\0\
 the deadline passed, perhaps after the leader appended; back off, and read back before repeating\0\
 the replica or its disk is offline; refresh metadata, and read back if acks=all\0\
 the replica went offline while it waited for followers; refresh metadata, and read back before repeating\0\
-the replica or its disk is offline and refused the write; refresh metadata, then send again\0\
+the replica or its disk is offline and refused the write; refresh metadata and retry\0\
 this item of the batch was never attempted; look at the item that failed, then redo\0\
 the leader appended the write but too few replicas hold it; treat it as written, resend only with idempotence\0\
 too few replicas are in sync, and an earlier attempt by the client may have been stored; wait for the replicas, then read back before retrying\0\
+too few replicas are in sync and the write was refused; wait for the replicas, then retry\0\
 the server could not obtain a file-system token for the client; check its credentials for the remote storage\0\
 the batch number is not the next one, perhaps since an earlier try was stored; take a new writer id and read back\0\
 the batch is already stored under this number; treat it as written\0\
@@ -603,10 +649,13 @@ the key-value snapshot does not exist or cannot be read; ask for a current one\0
 the partition to create exists, perhaps made by this very request; use it\0\
 the partition spec does not fit the partition keys; correct the spec\0\
 the client knows no leader of the bucket right now; refresh metadata, and read back if an earlier try was open\0\
+the client knows no leader for the bucket and did not send the request; refresh metadata and retry\0\
 the table would exceed its partition limit; drop partitions or raise the limit\0\
-the login was refused, or a request came before it was done; correct the credentials or the protocol\0\
+authentication failed, or a request arrived before it completed; correct the credentials or the protocol\0\
+authentication failed, so the request did not run; correct the credentials or the protocol\0\
 the cluster has no authorizer, so ACLs cannot be managed; switch one on\0\
-the principal lacks the right for this resource; grant it\0\
+the principal lacks permission for this resource; grant it\0\
+the principal lacks permission and the request was refused; grant the permission\0\
 the table would exceed the bucket limit; ask for fewer buckets or raise the limit\0\
 the tiering epoch in the request is outdated; stop this tiering job, a newer one runs\0\
 the login failed for a passing reason; log in again after a pause\0\
@@ -615,7 +664,8 @@ the table has no such lake snapshot; ask for a current one\0\
 the lake has this table, perhaps empty since an earlier create that failed; look what it holds before you drop it, or choose another name\0\
 the proposed in-sync set holds a replica that may not join; propose it without that replica\0\
 the table change is not supported or contradicts itself; correct the change\0\
-the table is set to refuse deletes; change the setting, or do not delete\0\
+the table is set to refuse deletes; change `table.delete.behavior`, or do not delete\0\
+the table refused a batch that contains a delete; change `table.delete.behavior`, or do not delete\0\
 no server of this id is registered; correct the id\0\
 the server carries another tag already; remove that one first\0\
 the tag to remove is not on that server; correct tag or server\0\
@@ -628,39 +678,42 @@ the scan session timed out on the server; start the scan from its beginning\0\
 the scan session is unknown, after a restart or a move of the leader; start the scan from its beginning\0\
 the fields of the scan request contradict each other; correct the request\0\
 too many scans are open on the bucket or server; close some or open this one later\0\
-the data disk of the tablet server is over its limit and writes are refused; free space, or wait and send again\0\
+the tablet server's disk is over its limit, and an earlier attempt by the client may have been stored; free space, and read back before retrying\0\
+the tablet server's disk is over its limit and the write was refused; free space, or wait and retry\0\
 the cluster cannot hold more key-value leaders; add tablet servers or drop tables\0\
-the store is near its stall limit and refused the write; wait up to 3 s, then send again\0\
+the store is close to stalling, and an earlier attempt by the client may have been stored; wait up to 3 s, and read back before retrying\0\
+the store is close to stalling and refused the write; wait up to 3 s, then retry\0\
 too many lookups in old partitions are in flight; wait 100 ms or more, then ask again\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 92] = [
-    0, 93, 161, 264, 331, 378, 460, 525, 616, 704, 798, 888, 925, 1024, 1089, 1194, 1253, 1316, 1413, 1469, 1528,
-    1615, 1700, 1800, 1898, 2002, 2104, 2158, 2259, 2339, 2391, 2490, 2551, 2623, 2703, 2820, 2938, 3074, 3179, 3256,
-    3353, 3450, 3530, 3635, 3727, 3811, 3921, 4064, 4173, 4287, 4354, 4463, 4556, 4648, 4754, 4844, 4917, 4988, 5060,
-    5139, 5213, 5282, 5393, 5472, 5573, 5645, 5703, 5785, 5871, 5937, 6018, 6077, 6215, 6307, 6383, 6456, 6507, 6569,
-    6632, 6771, 6841, 6910, 6990, 7055, 7131, 7235, 7309, 7392, 7504, 7586, 7675, 7761,
+static MESSAGES_AT: [u32; 104] = [
+    0, 93, 161, 264, 331, 378, 460, 525, 616, 704, 798, 866, 956, 993, 1092, 1162, 1260, 1394, 1453, 1516, 1613, 1669,
+    1760, 1819, 1967, 2059, 2144, 2244, 2342, 2446, 2532, 2586, 2734, 2824, 2904, 2956, 3055, 3116, 3188, 3268, 3385,
+    3503, 3627, 3780, 3857, 3937, 4034, 4114, 4219, 4304, 4388, 4498, 4641, 4731, 4840, 4954, 5021, 5130, 5223, 5315,
+    5421, 5511, 5584, 5655, 5727, 5806, 5880, 5949, 6060, 6159, 6238, 6343, 6434, 6506, 6565, 6646, 6728, 6814, 6880,
+    6961, 7020, 7158, 7250, 7326, 7411, 7510, 7561, 7623, 7686, 7825, 7895, 7964, 8044, 8109, 8185, 8289, 8363, 8446,
+    8591, 8691, 8773, 8910, 8991, 9077,
 ];
 static NAME_SLOTS: [Slot; 82] = [
-    Slot::new(1270, 24, 56), Slot::new(174, 19, 13), Slot::new(1189, 20, 53), Slot::new(367, 22, 23),
-    Slot::new(1898, 27, 78), Slot::new(1141, 25, 51), Slot::new(287, 19, 19), Slot::new(1547, 24, 66),
-    Slot::new(194, 15, 14), Slot::new(210, 18, 15), Slot::new(997, 29, 46), Slot::new(1472, 22, 63),
-    Slot::new(1210, 31, 54), Slot::new(1961, 29, 80), Slot::new(151, 4, 11), Slot::new(622, 31, 33),
-    Slot::new(229, 18, 16), Slot::new(1027, 24, 47), Slot::new(2008, 32, 82), Slot::new(819, 29, 39),
-    Slot::new(2057, 18, 84), Slot::new(588, 33, 32), Slot::new(248, 22, 17), Slot::new(1052, 31, 48),
-    Slot::new(1242, 27, 55), Slot::new(0, 12, 0), Slot::new(346, 20, 22), Slot::new(512, 26, 29),
-    Slot::new(1413, 30, 61), Slot::new(789, 29, 38), Slot::new(1113, 27, 50), Slot::new(1807, 26, 75),
-    Slot::new(1834, 33, 76), Slot::new(2097, 17, 86), Slot::new(849, 16, 40), Slot::new(436, 26, 26),
-    Slot::new(324, 21, 21), Slot::new(2115, 17, 87), Slot::new(1695, 24, 71), Slot::new(1523, 23, 65),
-    Slot::new(866, 17, 41), Slot::new(1295, 37, 57), Slot::new(307, 16, 20), Slot::new(1380, 32, 60),
-    Slot::new(566, 21, 31), Slot::new(2173, 30, 89), Slot::new(1084, 28, 49), Slot::new(2270, 30, 77),
-    Slot::new(1991, 16, 81), Slot::new(1603, 32, 68), Slot::new(2041, 15, 83), Slot::new(1636, 34, 69),
-    Slot::new(1720, 28, 72), Slot::new(2204, 30, 90), Slot::new(156, 17, 12), Slot::new(1779, 27, 74),
-    Slot::new(1444, 27, 62), Slot::new(488, 23, 28), Slot::new(271, 15, 18), Slot::new(1333, 21, 58),
-    Slot::new(463, 24, 27), Slot::new(1167, 21, 52), Slot::new(2076, 20, 85), Slot::new(920, 33, 44),
-    Slot::new(1495, 27, 64), Slot::new(1868, 29, 77), Slot::new(654, 33, 34), Slot::new(2133, 39, 88),
-    Slot::new(539, 26, 30), Slot::new(1671, 23, 70), Slot::new(756, 32, 37), Slot::new(1749, 29, 73),
-    Slot::new(130, 20, 10), Slot::new(1926, 34, 79), Slot::new(954, 42, 45), Slot::new(1355, 24, 59),
-    Slot::new(1572, 30, 67), Slot::new(2235, 34, 76), Slot::new(0, 12, 0), Slot::new(0, 12, 0), Slot::new(0, 12, 0),
+    Slot::new(1391, 24, 62), Slot::new(187, 19, 14), Slot::new(1310, 20, 59), Slot::new(433, 22, 27),
+    Slot::new(2125, 27, 88), Slot::new(1262, 25, 57), Slot::new(336, 19, 22), Slot::new(1746, 24, 75),
+    Slot::new(227, 15, 16), Slot::new(243, 18, 17), Slot::new(1088, 29, 51), Slot::new(1624, 22, 70),
+    Slot::new(1331, 31, 60), Slot::new(2188, 29, 90), Slot::new(164, 4, 12), Slot::new(713, 31, 38),
+    Slot::new(262, 18, 18), Slot::new(1148, 24, 53), Slot::new(2235, 32, 92), Slot::new(910, 29, 44),
+    Slot::new(2284, 18, 94), Slot::new(679, 33, 37), Slot::new(281, 22, 19), Slot::new(1173, 31, 54),
+    Slot::new(1363, 27, 61), Slot::new(0, 12, 0), Slot::new(412, 20, 26), Slot::new(603, 26, 34),
+    Slot::new(1534, 30, 67), Slot::new(880, 29, 43), Slot::new(1234, 27, 56), Slot::new(2034, 26, 85),
+    Slot::new(2061, 33, 86), Slot::new(2324, 17, 96), Slot::new(940, 16, 45), Slot::new(502, 26, 30),
+    Slot::new(390, 21, 25), Slot::new(2342, 17, 97), Slot::new(1894, 24, 80), Slot::new(1698, 23, 73),
+    Slot::new(957, 17, 46), Slot::new(1416, 37, 63), Slot::new(356, 16, 23), Slot::new(1501, 32, 66),
+    Slot::new(657, 21, 36), Slot::new(2418, 30, 100), Slot::new(1205, 28, 55), Slot::new(2546, 30, 87),
+    Slot::new(2218, 16, 91), Slot::new(1802, 32, 77), Slot::new(2268, 15, 93), Slot::new(1835, 34, 78),
+    Slot::new(1919, 28, 81), Slot::new(2480, 30, 102), Slot::new(169, 17, 13), Slot::new(1978, 27, 83),
+    Slot::new(1596, 27, 69), Slot::new(579, 23, 33), Slot::new(304, 15, 20), Slot::new(1454, 21, 64),
+    Slot::new(529, 24, 31), Slot::new(1288, 21, 58), Slot::new(2303, 20, 95), Slot::new(1011, 33, 49),
+    Slot::new(1670, 27, 72), Slot::new(2095, 29, 87), Slot::new(745, 33, 39), Slot::new(2378, 39, 99),
+    Slot::new(630, 26, 35), Slot::new(1870, 23, 79), Slot::new(847, 32, 42), Slot::new(1948, 29, 82),
+    Slot::new(143, 20, 11), Slot::new(2153, 34, 89), Slot::new(1045, 42, 50), Slot::new(1476, 24, 65),
+    Slot::new(1771, 30, 76), Slot::new(2511, 34, 86), Slot::new(0, 12, 0), Slot::new(0, 12, 0), Slot::new(0, 12, 0),
     Slot::new(0, 12, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 64] = [
@@ -669,7 +722,7 @@ static NAME_DISPLACEMENTS: [u16; 64] = [
     52, 0, 65535, 0, 0, 0, 42, 0, 32, 64, 48, 0,
 ];
 static ALIAS_ROWS: [u16; 2] = [
-    76, 77,
+    86, 87,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,

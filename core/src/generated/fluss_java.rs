@@ -60,7 +60,7 @@ pub const RETRIABLE_EXCEPTION: i32 = 24;
 pub const SCHEMA_CHANGE_EXCEPTION: i32 = 25;
 /// `SequenceOverflowException`: the counter of an auto-increment column ran over; give the table a wider column.
 pub const SEQUENCE_OVERFLOW_EXCEPTION: i32 = 26;
-/// `StaleMetadataException`: the metadata of the client cannot be used; start again from the bootstrap servers.
+/// `StaleMetadataException`: the client's metadata is unusable; start again from the bootstrap servers.
 pub const STALE_METADATA_EXCEPTION: i32 = 27;
 /// `TabletServerNotAvailableException`: no tablet server can be used; wait until one is up, then send again.
 pub const TABLET_SERVER_NOT_AVAILABLE_EXCEPTION: i32 = 28;
@@ -72,9 +72,9 @@ pub const WAKEUP_EXCEPTION: i32 = 30;
 pub const UNKNOWN_SERVER_EXCEPTION: i32 = 31;
 /// `NetworkException`: the link to the server was lost before the reply; refresh metadata, and read back before repeating.
 pub const NETWORK_EXCEPTION: i32 = 32;
-/// `UnsupportedVersionException`: the peer lacks this API or version of it; upgrade the older side.
+/// `UnsupportedVersionException`: the peer does not support this API or version; upgrade the older side.
 pub const UNSUPPORTED_VERSION_EXCEPTION: i32 = 33;
-/// `CorruptMessageException`: the batch failed its checksum or size test and was refused; send it again, check the network if it stays.
+/// `CorruptMessageException`: a batch or a response is corrupt, and the write may have been stored; read back before retrying, and check the network if it persists.
 pub const CORRUPT_MESSAGE_EXCEPTION: i32 = 34;
 /// `DatabaseNotExistException`: the database does not exist; create it or correct the name.
 pub const DATABASE_NOT_EXIST_EXCEPTION: i32 = 35;
@@ -86,7 +86,7 @@ pub const DATABASE_ALREADY_EXIST_EXCEPTION: i32 = 37;
 pub const TABLE_NOT_EXIST_EXCEPTION: i32 = 38;
 /// `TableAlreadyExistException`: a table of this name exists; use it or choose another name.
 pub const TABLE_ALREADY_EXIST_EXCEPTION: i32 = 39;
-/// `SchemaNotExistException`: the schema or its id is not known to the server yet; refresh metadata, then send again.
+/// `SchemaNotExistException`: the server does not know the schema yet, and an earlier attempt by the client may have been stored; refresh metadata, and read back before retrying.
 pub const SCHEMA_NOT_EXIST_EXCEPTION: i32 = 40;
 /// `LogStorageException`: the log store of the server failed; refresh metadata, and read back before repeating.
 pub const LOG_STORAGE_EXCEPTION: i32 = 41;
@@ -96,7 +96,7 @@ pub const KV_STORAGE_EXCEPTION: i32 = 42;
 pub const NOT_LEADER_OR_FOLLOWER_EXCEPTION: i32 = 43;
 /// `RecordTooLargeException`: one record exceeds the size limit; split or shrink it.
 pub const RECORD_TOO_LARGE_EXCEPTION: i32 = 44;
-/// `CorruptRecordException`: a record or batch arrived damaged and was not appended; send it again, check the network if it stays.
+/// `CorruptRecordException`: a batch arrived corrupt, and an earlier attempt by the client may have been stored; read back before retrying, and check the network if it persists.
 pub const CORRUPT_RECORD_EXCEPTION: i32 = 45;
 /// `InvalidTableException`: the table's name, descriptor or kind does not fit the call; correct the request.
 pub const INVALID_TABLE_EXCEPTION: i32 = 46;
@@ -112,11 +112,11 @@ pub const LOG_OFFSET_OUT_OF_RANGE_EXCEPTION: i32 = 50;
 pub const NON_PRIMARY_KEY_TABLE_EXCEPTION: i32 = 51;
 /// `UnknownTableOrBucketException`: this server does not know the table id or bucket; refresh metadata, stop if the table is gone, read back if acks=all.
 pub const UNKNOWN_TABLE_OR_BUCKET_EXCEPTION: i32 = 52;
-/// `InvalidUpdateVersionException`: a change of the in-sync set carried an outdated bucket epoch; read the current state, then propose again.
+/// `InvalidUpdateVersionException`: a change of the in-sync set has an outdated bucket epoch, perhaps because an earlier attempt succeeded; read the current state before proposing it again.
 pub const INVALID_UPDATE_VERSION_EXCEPTION: i32 = 53;
 /// `InvalidCoordinatorException`: the coordinator in the request has lost its role; stop acting as coordinator.
 pub const INVALID_COORDINATOR_EXCEPTION: i32 = 54;
-/// `FencedLeaderEpochException`: the leader epoch in the request is older than the current one; refresh metadata, then send again.
+/// `FencedLeaderEpochException`: the leader epoch in the request is older than the current one; refresh metadata.
 pub const FENCED_LEADER_EPOCH_EXCEPTION: i32 = 55;
 /// `TimeoutException`: the deadline passed, perhaps after the leader appended; back off, and read back before repeating.
 pub const TIMEOUT_EXCEPTION: i32 = 56;
@@ -160,11 +160,11 @@ pub const INVALID_PARTITION_EXCEPTION: i32 = 74;
 pub const LEADER_NOT_AVAILABLE_EXCEPTION: i32 = 75;
 /// `TooManyPartitionsException`: the table would exceed its partition limit; drop partitions or raise the limit.
 pub const TOO_MANY_PARTITIONS_EXCEPTION: i32 = 76;
-/// `AuthenticationException`: the login was refused, or a request came before it was done; correct the credentials or the protocol.
+/// `AuthenticationException`: authentication failed, or a request arrived before it completed; correct the credentials or the protocol.
 pub const AUTHENTICATION_EXCEPTION: i32 = 77;
 /// `SecurityDisabledException`: the cluster has no authorizer, so ACLs cannot be managed; switch one on.
 pub const SECURITY_DISABLED_EXCEPTION: i32 = 78;
-/// `AuthorizationException`: the principal lacks the right for this resource; grant it.
+/// `AuthorizationException`: the principal lacks permission for this resource; grant it.
 pub const AUTHORIZATION_EXCEPTION: i32 = 79;
 /// `TooManyBucketsException`: the table would exceed the bucket limit; ask for fewer buckets or raise the limit.
 pub const TOO_MANY_BUCKETS_EXCEPTION: i32 = 80;
@@ -182,7 +182,7 @@ pub const LAKE_TABLE_ALREADY_EXIST_EXCEPTION: i32 = 85;
 pub const INELIGIBLE_REPLICA_EXCEPTION: i32 = 86;
 /// `InvalidAlterTableException`: the table change is not supported or contradicts itself; correct the change.
 pub const INVALID_ALTER_TABLE_EXCEPTION: i32 = 87;
-/// `DeletionDisabledException`: the table is set to refuse deletes; change the setting, or do not delete.
+/// `DeletionDisabledException`: the table is set to refuse deletes; change `table.delete.behavior`, or do not delete.
 pub const DELETION_DISABLED_EXCEPTION: i32 = 88;
 /// `ServerNotExistException`: no server of this id is registered; correct the id.
 pub const SERVER_NOT_EXIST_EXCEPTION: i32 = 89;
@@ -208,11 +208,11 @@ pub const UNKNOWN_SCANNER_ID_EXCEPTION: i32 = 98;
 pub const INVALID_SCAN_REQUEST_EXCEPTION: i32 = 99;
 /// `TooManyScannersException`: too many scans are open on the bucket or server; close some or open this one later.
 pub const TOO_MANY_SCANNERS_EXCEPTION: i32 = 100;
-/// `DiskWriteLockedException`: the data disk of the tablet server is over its limit and writes are refused; free space, or wait and send again.
+/// `DiskWriteLockedException`: the tablet server's disk is over its limit, and an earlier attempt by the client may have been stored; free space, and read back before retrying.
 pub const DISK_WRITE_LOCKED_EXCEPTION: i32 = 101;
 /// `InsufficientKvLeaderReplicaCapacityException`: the cluster cannot hold more key-value leaders; add tablet servers or drop tables.
 pub const INSUFFICIENT_KV_LEADER_REPLICA_CAPACITY_EXCEPTION: i32 = 102;
-/// `StorageBackpressureException`: the store is near its stall limit and refused the write; wait up to 3 s, then send again.
+/// `StorageBackpressureException`: the store is close to stalling, and an earlier attempt by the client may have been stored; wait up to 3 s, and read back before retrying.
 pub const STORAGE_BACKPRESSURE_EXCEPTION: i32 = 103;
 /// `HistoricalPartitionThrottledException`: too many lookups in old partitions are in flight; wait 100 ms or more, then ask again.
 pub const HISTORICAL_PARTITION_THROTTLED_EXCEPTION: i32 = 104;
@@ -229,14 +229,14 @@ pub const fn classify(native: i32) -> Verdict {
 
 static DENSE: [u32; 105] = [
     0x3a801, 0x19221, 0x59812, 0x4d823, 0x4d823, 0x32631b, 0x3570b, 0x1a801, 0x3a801, 0x19602, 0x3a801, 0x39702,
-    0x49803, 0x39602, 0x36315, 0x39603, 0x39602, 0x35315, 0x49822, 0x4a822, 0x49803, 0x4560b, 0x4a822, 0x3621a,
-    0x3960d, 0x39621, 0x15315, 0x5521a, 0x39805, 0x1181e, 0x3a825, 0x32631b, 0x39707, 0x39223, 0x3560b, 0x3960d,
-    0x3660c, 0x3560b, 0x3560c, 0x3530b, 0x4a322, 0x4a222, 0x56316, 0x39604, 0x39223, 0x39602, 0x39602, 0x39602,
-    0x39602, 0x35603, 0x39602, 0x3630b, 0x5550f, 0x59812, 0x59312, 0x3621d, 0x4a322, 0x55511, 0x5b219, 0x5a219,
+    0x4a803, 0x39602, 0x36315, 0x3a603, 0x39602, 0x35315, 0x49822, 0x4a822, 0x49803, 0x4560b, 0x4a822, 0x3621a,
+    0x3960d, 0x39621, 0x16315, 0x5521a, 0x39805, 0x1181e, 0x3a825, 0x32631b, 0x3a707, 0x3a223, 0x3560b, 0x3960d,
+    0x3660c, 0x3660b, 0x3560c, 0x3630b, 0x4a322, 0x4a222, 0x56316, 0x39604, 0x3a223, 0x39602, 0x39602, 0x39602,
+    0x39602, 0x35603, 0x39602, 0x3630b, 0x5650f, 0x5a812, 0x5a312, 0x3621d, 0x4a322, 0x55511, 0x5b219, 0x5a219,
     0x39708, 0x43a413, 0x33013, 0x43a414, 0x39602, 0x39602, 0x3560b, 0x39602, 0x39603, 0x39602, 0x39707, 0x3560b,
-    0x3660c, 0x39602, 0x56317, 0x39720, 0x39708, 0x39707, 0x39709, 0x39720, 0x59812, 0x35208, 0x39702, 0x3560b,
-    0x3560c, 0x5960d, 0x39602, 0x39707, 0x3560b, 0x3560c, 0x3560b, 0x5a60d, 0x5960d, 0x39602, 0x39602, 0x55316,
-    0x139514, 0x139514, 0x39602, 0x3521f, 0x49221, 0x59721, 0x4121f, 0x3521f, 0x8000a801,
+    0x3660c, 0x39602, 0x56317, 0x39720, 0x3a708, 0x39707, 0x3a709, 0x39720, 0x59812, 0x35208, 0x39702, 0x3560b,
+    0x3560c, 0x5a60d, 0x39602, 0x3a707, 0x3560b, 0x3560c, 0x3560b, 0x5a60d, 0x5960d, 0x39602, 0x39602, 0x55316,
+    0x139514, 0x139514, 0x39602, 0x3521f, 0x4a221, 0x59721, 0x4221f, 0x3521f, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
 // Not a static: where that is of another crate, the compiler knows nothing of it.
@@ -305,10 +305,10 @@ static META: [Meta; 104] = [
     Meta::new(10, 0x19602, 0, 0, 65535, 22, 0),
     Meta::new(11, 0x3a801, 0, 0, 65535, 5, 0),
     Meta::new(12, 0x39702, 0, 0, 65535, 22, 0),
-    Meta::new(13, 0x49803, 0, 0, 65535, 34, 0),
+    Meta::new(13, 0x4a803, 0, 0, 65535, 34, 0),
     Meta::new(14, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(15, 0x36315, 0, 0, 65535, 116, 0),
-    Meta::new(16, 0x39603, 0, 0, 65535, 34, 0),
+    Meta::new(16, 0x3a603, 0, 0, 65535, 34, 0),
     Meta::new(17, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(18, 0x35315, 0, 0, 65535, 116, 0),
     Meta::new(19, 0x49822, 0, 0, 65535, 5, 0),
@@ -319,25 +319,25 @@ static META: [Meta; 104] = [
     Meta::new(24, 0x3621a, 0, 0, 65535, 111, 0),
     Meta::new(25, 0x3960d, 0, 0, 65535, 39, 0),
     Meta::new(26, 0x39621, 0, 0, 65535, 75, 0),
-    Meta::new(27, 0x15315, 0, 0, 65535, 116, 0),
+    Meta::new(27, 0x16315, 0, 0, 65535, 116, 0),
     Meta::new(28, 0x5521a, 0, 0, 65535, 111, 0),
     Meta::new(29, 0x39805, 0, 0, 65535, 1, 0),
     Meta::new(30, 0x1181e, 0, 0, 65535, 125, 0),
     Meta::new(31, 0x3a825, 0, 0, 65535, 131, 0),
     Meta::new(32, 0x32631b, 0, 0, 65535, 104, 0),
-    Meta::new(33, 0x39707, 0, 0, 65535, 95, 0),
-    Meta::new(34, 0x39223, 0, 0, 65535, 74, 0),
+    Meta::new(33, 0x3a707, 0, 0, 65535, 95, 0),
+    Meta::new(34, 0x3a223, 0, 0, 65535, 74, 0),
     Meta::new(35, 0x3560b, 0, 0, 65535, 2, 0),
     Meta::new(36, 0x3960d, 0, 0, 65535, 39, 0),
     Meta::new(37, 0x3660c, 0, 0, 65535, 17, 0),
-    Meta::new(38, 0x3560b, 0, 0, 65535, 2, 0),
+    Meta::new(38, 0x3660b, 0, 0, 65535, 2, 0),
     Meta::new(39, 0x3560c, 0, 0, 65535, 17, 0),
-    Meta::new(40, 0x3530b, 0, 0, 65535, 2, 0),
+    Meta::new(40, 0x3630b, 0, 0, 65535, 2, 0),
     Meta::new(41, 0x4a322, 0, 0, 65535, 5, 0),
     Meta::new(42, 0x4a222, 0, 0, 65535, 5, 0),
     Meta::new(43, 0x56316, 0, 0, 65535, 11, 0),
     Meta::new(44, 0x39604, 0, 0, 65535, 90, 0),
-    Meta::new(45, 0x39223, 0, 0, 65535, 74, 0),
+    Meta::new(45, 0x3a223, 0, 0, 65535, 74, 0),
     Meta::new(46, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(47, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(48, 0x39602, 0, 0, 65535, 22, 0),
@@ -345,9 +345,9 @@ static META: [Meta; 104] = [
     Meta::new(50, 0x35603, 0, 0, 65535, 34, 0),
     Meta::new(51, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(52, 0x3630b, 0, 0, 65535, 2, 0),
-    Meta::new(53, 0x5550f, 0, 0, 65535, 116, 0),
-    Meta::new(54, 0x59812, 0, 0, 65535, 130, 0),
-    Meta::new(55, 0x59312, 0, 0, 65535, 130, 0),
+    Meta::new(53, 0x5650f, 0, 0, 65535, 116, 0),
+    Meta::new(54, 0x5a812, 0, 0, 65535, 130, 0),
+    Meta::new(55, 0x5a312, 0, 0, 65535, 130, 0),
     Meta::new(56, 0x3621d, 0, 0, 65535, 110, 0),
     Meta::new(57, 0x4a322, 0, 0, 65535, 5, 0),
     Meta::new(58, 0x55511, 0, 0, 65535, 125, 0),
@@ -369,18 +369,18 @@ static META: [Meta; 104] = [
     Meta::new(74, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(75, 0x56317, 0, 0, 65535, 11, 0),
     Meta::new(76, 0x39720, 0, 0, 65535, 122, 0),
-    Meta::new(77, 0x39708, 0, 0, 65535, 13, 0),
+    Meta::new(77, 0x3a708, 0, 0, 65535, 13, 0),
     Meta::new(78, 0x39707, 0, 0, 65535, 95, 0),
-    Meta::new(79, 0x39709, 0, 0, 65535, 1, 0),
+    Meta::new(79, 0x3a709, 0, 0, 65535, 1, 0),
     Meta::new(80, 0x39720, 0, 0, 65535, 122, 0),
     Meta::new(81, 0x59812, 0, 0, 65535, 130, 0),
     Meta::new(82, 0x35208, 0, 0, 65535, 13, 0),
     Meta::new(83, 0x39702, 0, 0, 65535, 22, 0),
     Meta::new(84, 0x3560b, 0, 0, 65535, 2, 0),
     Meta::new(85, 0x3560c, 0, 0, 65535, 17, 0),
-    Meta::new(86, 0x5960d, 0, 0, 65535, 39, 0),
+    Meta::new(86, 0x5a60d, 0, 0, 65535, 39, 0),
     Meta::new(87, 0x39602, 0, 0, 65535, 22, 0),
-    Meta::new(88, 0x39707, 0, 0, 65535, 95, 0),
+    Meta::new(88, 0x3a707, 0, 0, 65535, 95, 0),
     Meta::new(89, 0x3560b, 0, 0, 65535, 2, 0),
     Meta::new(90, 0x3560c, 0, 0, 65535, 17, 0),
     Meta::new(91, 0x3560b, 0, 0, 65535, 2, 0),
@@ -393,9 +393,9 @@ static META: [Meta; 104] = [
     Meta::new(98, 0x139514, 0, 0, 65535, 43, 0),
     Meta::new(99, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(100, 0x3521f, 0, 0, 65535, 11, 0),
-    Meta::new(101, 0x49221, 0, 0, 65535, 28, 0),
+    Meta::new(101, 0x4a221, 0, 0, 65535, 28, 0),
     Meta::new(102, 0x59721, 0, 0, 65535, 28, 0),
-    Meta::new(103, 0x4121f, 0, 0, 65535, 11, 0),
+    Meta::new(103, 0x4221f, 0, 0, 65535, 11, 0),
     Meta::new(104, 0x3521f, 0, 0, 65535, 11, 0),
 ];
 pub(crate) static ATTRIBUTES: [Attributes; 104] = Attributes::column(&META);
@@ -578,25 +578,25 @@ the remote tier failed; check it, and read back before repeating\0\
 a failure that may pass, the class says no more; back off, and read back before repeating a write\0\
 the schema change failed; read the text and the current schema\0\
 the counter of an auto-increment column ran over; give the table a wider column\0\
-the metadata of the client cannot be used; start again from the bootstrap servers\0\
+the client's metadata is unusable; start again from the bootstrap servers\0\
 no tablet server can be used; wait until one is up, then send again\0\
 an iterator was walked twice; correct the program\0\
 a blocking poll was woken on purpose; poll again if it is still wanted\0\
 the server met an error it has no code for; read the text, and read back before repeating\0\
 the link to the server was lost before the reply; refresh metadata, and read back before repeating\0\
-the peer lacks this API or version of it; upgrade the older side\0\
-the batch failed its checksum or size test and was refused; send it again, check the network if it stays\0\
+the peer does not support this API or version; upgrade the older side\0\
+a batch or a response is corrupt, and the write may have been stored; read back before retrying, and check the network if it persists\0\
 the database does not exist; create it or correct the name\0\
 the database to drop still holds tables; drop the tables first\0\
 a database of this name exists, perhaps made by this very request; use it or choose another name\0\
 the table does not exist; create it or correct the name\0\
 a table of this name exists; use it or choose another name\0\
-the schema or its id is not known to the server yet; refresh metadata, then send again\0\
+the server does not know the schema yet, and an earlier attempt by the client may have been stored; refresh metadata, and read back before retrying\0\
 the log store of the server failed; refresh metadata, and read back before repeating\0\
 the key-value store of the server failed or is overloaded; back off, and read back before repeating\0\
 the server does not lead the bucket, or just lost it; refresh metadata, and read back if acks=all\0\
 one record exceeds the size limit; split or shrink it\0\
-a record or batch arrived damaged and was not appended; send it again, check the network if it stays\0\
+a batch arrived corrupt, and an earlier attempt by the client may have been stored; read back before retrying, and check the network if it persists\0\
 the table's name, descriptor or kind does not fit the call; correct the request\0\
 the database name is not acceptable; choose another\0\
 the replication factor is zero or above the number of live tablet servers; lower it or add servers\0\
@@ -604,9 +604,9 @@ the acks value is not one of those accepted; set a valid one\0\
 the offset lies outside the log that is kept; choose a new start offset\0\
 a key-value call was made on a log table; call it on a table with a primary key\0\
 this server does not know the table id or bucket; refresh metadata, stop if the table is gone, read back if acks=all\0\
-a change of the in-sync set carried an outdated bucket epoch; read the current state, then propose again\0\
+a change of the in-sync set has an outdated bucket epoch, perhaps because an earlier attempt succeeded; read the current state before proposing it again\0\
 the coordinator in the request has lost its role; stop acting as coordinator\0\
-the leader epoch in the request is older than the current one; refresh metadata, then send again\0\
+the leader epoch in the request is older than the current one; refresh metadata\0\
 the deadline passed, perhaps after the leader appended; back off, and read back before repeating\0\
 the replica or its disk is offline; refresh metadata, and read back if acks=all\0\
 this item of the batch was never attempted; look at the item that failed, then redo\0\
@@ -628,9 +628,9 @@ the partition to create exists, perhaps made by this very request; use it\0\
 the partition spec does not fit the partition keys; correct the spec\0\
 the client knows no leader of the bucket right now; refresh metadata, and read back if an earlier try was open\0\
 the table would exceed its partition limit; drop partitions or raise the limit\0\
-the login was refused, or a request came before it was done; correct the credentials or the protocol\0\
+authentication failed, or a request arrived before it completed; correct the credentials or the protocol\0\
 the cluster has no authorizer, so ACLs cannot be managed; switch one on\0\
-the principal lacks the right for this resource; grant it\0\
+the principal lacks permission for this resource; grant it\0\
 the table would exceed the bucket limit; ask for fewer buckets or raise the limit\0\
 the tiering epoch in the request is outdated; stop this tiering job, a newer one runs\0\
 the login failed for a passing reason; log in again after a pause\0\
@@ -639,7 +639,7 @@ the table has no such lake snapshot; ask for a current one\0\
 the lake has this table, perhaps empty since an earlier create that failed; look what it holds before you drop it, or choose another name\0\
 the proposed in-sync set holds a replica that may not join; propose it without that replica\0\
 the table change is not supported or contradicts itself; correct the change\0\
-the table is set to refuse deletes; change the setting, or do not delete\0\
+the table is set to refuse deletes; change `table.delete.behavior`, or do not delete\0\
 no server of this id is registered; correct the id\0\
 the server carries another tag already; remove that one first\0\
 the tag to remove is not on that server; correct tag or server\0\
@@ -652,18 +652,18 @@ the scan session timed out on the server; start the scan from its beginning\0\
 the scan session is unknown, after a restart or a move of the leader; start the scan from its beginning\0\
 the fields of the scan request contradict each other; correct the request\0\
 too many scans are open on the bucket or server; close some or open this one later\0\
-the data disk of the tablet server is over its limit and writes are refused; free space, or wait and send again\0\
+the tablet server's disk is over its limit, and an earlier attempt by the client may have been stored; free space, and read back before retrying\0\
 the cluster cannot hold more key-value leaders; add tablet servers or drop tables\0\
-the store is near its stall limit and refused the write; wait up to 3 s, then send again\0\
+the store is close to stalling, and an earlier attempt by the client may have been stored; wait up to 3 s, and read back before retrying\0\
 too many lookups in old partitions are in flight; wait 100 ms or more, then ask again\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 105] = [
     0, 96, 200, 283, 357, 416, 504, 587, 641, 698, 742, 801, 855, 940, 1010, 1100, 1163, 1225, 1307, 1380, 1443, 1508,
-    1574, 1639, 1737, 1800, 1880, 1962, 2030, 2080, 2151, 2241, 2340, 2405, 2510, 2569, 2632, 2729, 2785, 2844, 2931,
-    3016, 3116, 3214, 3268, 3369, 3449, 3501, 3600, 3661, 3733, 3813, 3930, 4035, 4112, 4209, 4306, 4386, 4470, 4580,
-    4723, 4832, 4946, 5013, 5122, 5215, 5307, 5413, 5503, 5576, 5647, 5719, 5798, 5872, 5941, 6052, 6131, 6232, 6304,
-    6362, 6444, 6530, 6596, 6677, 6736, 6874, 6966, 7042, 7115, 7166, 7228, 7291, 7430, 7500, 7569, 7649, 7714, 7790,
-    7894, 7968, 8051, 8163, 8245, 8334, 8420,
+    1574, 1639, 1737, 1800, 1880, 1954, 2022, 2072, 2143, 2233, 2332, 2402, 2536, 2595, 2658, 2755, 2811, 2870, 3018,
+    3103, 3203, 3301, 3355, 3503, 3583, 3635, 3734, 3795, 3867, 3947, 4064, 4217, 4294, 4374, 4471, 4551, 4635, 4745,
+    4888, 4997, 5111, 5178, 5287, 5380, 5472, 5578, 5668, 5741, 5812, 5884, 5963, 6037, 6106, 6217, 6296, 6401, 6473,
+    6532, 6614, 6700, 6766, 6847, 6906, 7044, 7136, 7212, 7297, 7348, 7410, 7473, 7612, 7682, 7751, 7831, 7896, 7972,
+    8076, 8150, 8233, 8378, 8460, 8597, 8683,
 ];
 static NAME_SLOTS: [Slot; 109] = [
     Slot::new(843, 25, 35), Slot::new(117, 19, 5), Slot::new(993, 18, 41), Slot::new(269, 28, 12),

@@ -5,13 +5,13 @@
 //! those of `rd_kafka_err2name`; where librdkafka, kafka-python or an older Kafka has another name, it is an alias.
 //! The exceptions of kafka-python that have no number are aliases of the local code that means the same.
 //!
-//! Trap: what is told of a message is the code of its *last* try, and all clients try again by themselves.
-//! NOT_ENOUGH_REPLICAS stores nothing itself, but an earlier attempt may have been stored, so it is in doubt. Only
-//! librdkafka reports a status with the message: [`code`] takes both. "Possibly persisted" puts any code in doubt.
+//! All clients retry internally and report the code of the *last* attempt, so most refusals of a write are in doubt.
+//! If retries are turned off, the context [`SINGLE_ATTEMPT`] gives the sharper verdict. librdkafka also reports a status
+//! with each message, and [`code`] takes both: "possibly persisted" puts any code in doubt.
 //!
-//! Trap: with acks=all the leader appends first and waits then. 3, 6 and 56 are refusals or the end of that wait;
-//! librdkafka takes them for refusals, sends again and says [`NOT_PERSISTED`]. So a status 0 does not make these
-//! codes not applied here; [`ACKS_LEADER`] does, for 3 and 6. A coordinator's 15 and 16 hide the same wait.
+//! With acks=all, the leader appends and then waits for its followers; 3, 6 and 56 can end that wait. librdkafka treats
+//! them as refusals, resends, and reports [`NOT_PERSISTED`], so that status proves nothing. 3 and 6 are refusals only in
+//! the context [`SINGLE_ATTEMPT_ACKS_LEADER`]. A coordinator's 15 and 16 hide the same wait.
 //!
 //! Trap: a commit of a transaction is repeated, never aborted, while its outcome is open (15, 16, 51, -185). After an
 //! error that `rd_kafka_error_txn_requires_abort` is true of, whatever its code, the transaction is lost: abort it and
@@ -28,14 +28,16 @@ use crate::table::generated::*;
 
 /// Context: the code ended a write with acks=all.
 pub const ACKS_ALL: u16 = 1;
-/// Context: the code ended a write with acks 0 or 1.
-pub const ACKS_LEADER: u16 = 2;
+/// Context: the client made at most one attempt, and the write used acks 0 or 1.
+pub const SINGLE_ATTEMPT_ACKS_LEADER: u16 = 2;
 /// Context: librdkafka reports a message with this code, and its status 0.
 pub const NOT_PERSISTED: u16 = 3;
 /// Context: librdkafka reports a message with this code, and its status 1: an earlier try may be stored.
 pub const POSSIBLY_PERSISTED: u16 = 4;
 /// Context: the client was making a link, and has sent no record on it.
 pub const CONNECT: u16 = 5;
+/// Context: the client made at most one attempt. docs/EVIDENCE.md lists the settings that ensure this.
+pub const SINGLE_ATTEMPT: u16 = 6;
 /// `_BAD_MSG`: an answer of the broker cannot be read, and the request may have been carried out; check the versions, and read back before repeating.
 pub const BAD_MSG: i32 = -199;
 /// `_BAD_COMPRESSION`: a fetched batch cannot be decompressed; check that its codec is built in, then look at the batch on the broker.
@@ -48,17 +50,17 @@ pub const FAIL: i32 = -196;
 pub const TRANSPORT: i32 = -195;
 /// `_CRIT_SYS_RESOURCE`: a thread, memory or a descriptor could not be had; free some, then make the client again.
 pub const CRIT_SYS_RESOURCE: i32 = -194;
-/// `_RESOLVE`: the name of a broker is not resolved, and the client goes on trying; check bootstrap.servers and the name server, or wait.
+/// `_RESOLVE`: the name of a broker cannot be resolved, and the client keeps trying; check `bootstrap.servers` and DNS.
 pub const RESOLVE: i32 = -193;
 /// `_MSG_TIMED_OUT`: the message was not acknowledged in time, and may have been stored; read back before retrying.
 pub const MSG_TIMED_OUT: i32 = -192;
 /// `_PARTITION_EOF`: the consumer has read the partition to its present end; poll on.
 pub const PARTITION_EOF: i32 = -191;
-/// `_UNKNOWN_PARTITION`: the cluster has no such partition, and the message was not sent; correct the partition or add it.
+/// `_UNKNOWN_PARTITION`: the cluster has no such partition; correct the partition number or add the partition.
 pub const UNKNOWN_PARTITION: i32 = -190;
 /// `_FS`: a file of the client could not be read or written, such as a key or an offset file; check path and space.
 pub const FS: i32 = -189;
-/// `_UNKNOWN_TOPIC`: the cluster has no such topic, and the message was not sent; create the topic or correct its name.
+/// `_UNKNOWN_TOPIC`: the cluster has no such topic; create the topic or correct its name.
 pub const UNKNOWN_TOPIC: i32 = -188;
 /// `_ALL_BROKERS_DOWN`: no broker can be reached, and the client goes on trying; keep the handle, and wait for the reports of what was sent.
 pub const ALL_BROKERS_DOWN: i32 = -187;
@@ -74,7 +76,7 @@ pub const ISR_INSUFF: i32 = -183;
 pub const NODE_UPDATE: i32 = -182;
 /// `_SSL`: TLS failed on a link, perhaps with requests in flight; check certificates and versions, and read back what was in flight.
 pub const SSL: i32 = -181;
-/// `_WAIT_COORD`: the coordinator is not known yet; wait for it, then call again.
+/// `_WAIT_COORD`: the coordinator is not known yet; wait for it, then repeat the same commit.
 pub const WAIT_COORD: i32 = -180;
 /// `_UNKNOWN_GROUP`: the call needs a group, and group.id is not set; set it.
 pub const UNKNOWN_GROUP: i32 = -179;
@@ -96,13 +98,13 @@ pub const STATE: i32 = -172;
 pub const UNKNOWN_PROTOCOL: i32 = -171;
 /// `_NOT_IMPLEMENTED`: this build of the client does not have the function; use another build.
 pub const NOT_IMPLEMENTED: i32 = -170;
-/// `_AUTHENTICATION`: the login at a broker failed, and the client goes on trying; correct the credentials.
+/// `_AUTHENTICATION`: authentication with a broker failed, and the client keeps trying; correct the credentials.
 pub const AUTHENTICATION: i32 = -169;
 /// `_NO_OFFSET`: there is no stored offset, so there was nothing to commit; go on.
 pub const NO_OFFSET: i32 = -168;
-/// `_OUTDATED`: the result belongs to an earlier assignment and was dropped; ask again under the present one.
+/// `_OUTDATED`: the result belongs to an earlier assignment or transaction and was dropped; check the current state.
 pub const OUTDATED: i32 = -167;
-/// `_TIMED_OUT_QUEUE`: the request waited too long in the local queue and was not sent; send it again.
+/// `_TIMED_OUT_QUEUE`: the request timed out in a local queue, perhaps while waiting for a retry; read back before retrying.
 pub const TIMED_OUT_QUEUE: i32 = -166;
 /// `_UNSUPPORTED_FEATURE`: the broker lacks the API or version that this needs; upgrade it, or use another function.
 pub const UNSUPPORTED_FEATURE: i32 = -165;
@@ -128,9 +130,9 @@ pub const NOENT: i32 = -156;
 pub const UNDERFLOW: i32 = -155;
 /// `_INVALID_TYPE`: the value has the wrong type; give it the right one.
 pub const INVALID_TYPE: i32 = -154;
-/// `_RETRY`: the client took the request back from its queue to send it once more; wait for that, or send it again.
+/// `_RETRY`: the client took the request back from its queue to resend it; wait for the result, or read back before retrying.
 pub const RETRY: i32 = -153;
-/// `_PURGE_QUEUE`: the program or an aborted transaction took the message from the queue before it was sent; produce it again if it is still wanted.
+/// `_PURGE_QUEUE`: the message was purged from the queue, perhaps while waiting for a retry; read back before producing it again.
 pub const PURGE_QUEUE: i32 = -152;
 /// `_PURGE_INFLIGHT`: the program purged the message while it was in flight, and it may be stored; read back before producing it again.
 pub const PURGE_INFLIGHT: i32 = -151;
@@ -142,7 +144,7 @@ pub const INCONSISTENT: i32 = -149;
 pub const GAPLESS_GUARANTEE: i32 = -148;
 /// `_MAX_POLL_EXCEEDED`: the program polled too seldom and has left the group; poll to join again, and go on from the committed offsets.
 pub const MAX_POLL_EXCEEDED: i32 = -147;
-/// `_UNKNOWN_BROKER`: the metadata name no such broker; refresh them, then call again.
+/// `_UNKNOWN_BROKER`: the metadata lists no such broker; refresh it.
 pub const UNKNOWN_BROKER: i32 = -146;
 /// `_NOT_CONFIGURED`: the function needs a setting that is missing, such as transactional.id; set it.
 pub const NOT_CONFIGURED: i32 = -145;
@@ -158,9 +160,9 @@ pub const NOOP: i32 = -141;
 pub const AUTO_OFFSET_RESET: i32 = -140;
 /// `_LOG_TRUNCATION`: the log was cut after an unclean election, and records already read are gone; compare what was made of them, then seek.
 pub const LOG_TRUNCATION: i32 = -139;
-/// `_INVALID_DIFFERENT_RECORD`: another record of the batch was refused, so this one was not stored; produce it again without that one.
+/// `_INVALID_DIFFERENT_RECORD`: another record in the batch was refused, and an earlier attempt by the client may have been stored; read back before retrying.
 pub const INVALID_DIFFERENT_RECORD: i32 = -138;
-/// `_DESTROY_BROKER`: one broker left the client, which lives on; send again, to another broker.
+/// `_DESTROY_BROKER`: the client dropped a broker, perhaps with the request in flight; refresh metadata, and read back before retrying.
 pub const DESTROY_BROKER: i32 = -137;
 /// `UNKNOWN_SERVER_ERROR`: the broker met an error that it has no code for, or the client does not know the code; read the broker's log, and read back before repeating.
 pub const UNKNOWN_SERVER_ERROR: i32 = -1;
@@ -168,23 +170,23 @@ pub const UNKNOWN_SERVER_ERROR: i32 = -1;
 pub const NONE: i32 = 0;
 /// `OFFSET_OUT_OF_RANGE`: the partition does not have this offset any more, or not yet; seek to one that it has.
 pub const OFFSET_OUT_OF_RANGE: i32 = 1;
-/// `CORRUPT_MESSAGE`: the batch failed its checksum or a test of its form and was not stored; send it again, and look at key, size and network if it stays.
+/// `CORRUPT_MESSAGE`: the batch failed a checksum or format check, and an earlier attempt by the client may have been stored; read back before retrying, and check the network if it persists.
 pub const CORRUPT_MESSAGE: i32 = 2;
 /// `UNKNOWN_TOPIC_OR_PARTITION`: this broker does not have the partition, or hides it; refresh metadata, correct the name if it stays, and read back after acks=all.
 pub const UNKNOWN_TOPIC_OR_PARTITION: i32 = 3;
 /// `INVALID_FETCH_SIZE`: the size of the fetch is not acceptable; correct it.
 pub const INVALID_FETCH_SIZE: i32 = 4;
-/// `LEADER_NOT_AVAILABLE`: the partition has no leader at the moment; wait for the election, then send again.
+/// `LEADER_NOT_AVAILABLE`: the partition has no leader at the moment; wait for the election.
 pub const LEADER_NOT_AVAILABLE: i32 = 5;
 /// `NOT_LEADER_OR_FOLLOWER`: the broker does not lead the partition, or just lost it; refresh metadata, and read back after acks=all.
 pub const NOT_LEADER_OR_FOLLOWER: i32 = 6;
 /// `REQUEST_TIMED_OUT`: no broker answered or finished in time, and a record that was sent may be stored; read back before repeating.
 pub const REQUEST_TIMED_OUT: i32 = 7;
-/// `BROKER_NOT_AVAILABLE`: the broker is not alive; refresh metadata, then send again.
+/// `BROKER_NOT_AVAILABLE`: the broker is not available; refresh metadata.
 pub const BROKER_NOT_AVAILABLE: i32 = 8;
-/// `REPLICA_NOT_AVAILABLE`: the broker has no replica of the partition at the moment; refresh metadata, then ask again.
+/// `REPLICA_NOT_AVAILABLE`: the broker has no replica of the partition at the moment; refresh metadata.
 pub const REPLICA_NOT_AVAILABLE: i32 = 9;
-/// `MESSAGE_TOO_LARGE`: a record exceeds the limit of the broker or topic; shrink it, or raise max.message.bytes.
+/// `MESSAGE_TOO_LARGE`: a record or batch exceeds the limit of the broker or topic; make it smaller, or raise `max.message.bytes`.
 pub const MESSAGE_TOO_LARGE: i32 = 10;
 /// `STALE_CONTROLLER_EPOCH`: another controller has taken over since this one spoke; stop acting as controller.
 pub const STALE_CONTROLLER_EPOCH: i32 = 11;
@@ -192,7 +194,7 @@ pub const STALE_CONTROLLER_EPOCH: i32 = 11;
 pub const OFFSET_METADATA_TOO_LARGE: i32 = 12;
 /// `NETWORK_EXCEPTION`: the link was lost before the answer came; refresh metadata, and read back before repeating.
 pub const NETWORK_EXCEPTION: i32 = 13;
-/// `COORDINATOR_LOAD_IN_PROGRESS`: the coordinator is still reading its log; wait, then send the same request again.
+/// `COORDINATOR_LOAD_IN_PROGRESS`: the coordinator is still loading its log; wait, then repeat the same commit.
 pub const COORDINATOR_LOAD_IN_PROGRESS: i32 = 14;
 /// `COORDINATOR_NOT_AVAILABLE`: no coordinator can do this now, and a commit may be in its log; find the coordinator, then send the same commit again, no other.
 pub const COORDINATOR_NOT_AVAILABLE: i32 = 15;
@@ -208,25 +210,25 @@ pub const NOT_ENOUGH_REPLICAS: i32 = 19;
 pub const NOT_ENOUGH_REPLICAS_AFTER_APPEND: i32 = 20;
 /// `INVALID_REQUIRED_ACKS`: acks is none of -1, 0 and 1; correct it.
 pub const INVALID_REQUIRED_ACKS: i32 = 21;
-/// `ILLEGAL_GENERATION`: the group has gone on without this member, and the commit was refused; join again, and go on from the committed offsets.
+/// `ILLEGAL_GENERATION`: the group has rebalanced without this member; rejoin, and continue from the committed offsets.
 pub const ILLEGAL_GENERATION: i32 = 22;
 /// `INCONSISTENT_GROUP_PROTOCOL`: the member has no assignor in common with its group; give all members one.
 pub const INCONSISTENT_GROUP_PROTOCOL: i32 = 23;
 /// `INVALID_GROUP_ID`: the group id is empty or illegal; set another.
 pub const INVALID_GROUP_ID: i32 = 24;
-/// `UNKNOWN_MEMBER_ID`: the coordinator has dropped this member, and the commit was refused; join under a new id, and go on from the committed offsets.
+/// `UNKNOWN_MEMBER_ID`: the coordinator has dropped this member; rejoin with a new id, and continue from the committed offsets.
 pub const UNKNOWN_MEMBER_ID: i32 = 25;
 /// `INVALID_SESSION_TIMEOUT`: session.timeout.ms lies outside of the broker's limits; correct it.
 pub const INVALID_SESSION_TIMEOUT: i32 = 26;
-/// `REBALANCE_IN_PROGRESS`: the group is being rebalanced, and the commit was refused; poll to join, then commit what is still yours.
+/// `REBALANCE_IN_PROGRESS`: the group is rebalancing; poll to rejoin, then commit the partitions that are still assigned.
 pub const REBALANCE_IN_PROGRESS: i32 = 27;
 /// `INVALID_COMMIT_OFFSET_SIZE`: the commit is larger than the coordinator's log takes; commit fewer partitions or less metadata.
 pub const INVALID_COMMIT_OFFSET_SIZE: i32 = 28;
-/// `TOPIC_AUTHORIZATION_FAILED`: the principal may not do this with the topic; grant it.
+/// `TOPIC_AUTHORIZATION_FAILED`: the principal is not authorized for the topic; grant the permission.
 pub const TOPIC_AUTHORIZATION_FAILED: i32 = 29;
-/// `GROUP_AUTHORIZATION_FAILED`: the principal may not do this with the group; grant it.
+/// `GROUP_AUTHORIZATION_FAILED`: the principal is not authorized for the group; grant the permission.
 pub const GROUP_AUTHORIZATION_FAILED: i32 = 30;
-/// `CLUSTER_AUTHORIZATION_FAILED`: the principal may not do this with the cluster; grant it.
+/// `CLUSTER_AUTHORIZATION_FAILED`: the principal is not authorized for the cluster; grant the permission.
 pub const CLUSTER_AUTHORIZATION_FAILED: i32 = 31;
 /// `INVALID_TIMESTAMP`: the time of a record lies outside of what the topic takes; correct the clock or the record.
 pub const INVALID_TIMESTAMP: i32 = 32;
@@ -238,7 +240,7 @@ pub const ILLEGAL_SASL_STATE: i32 = 34;
 pub const UNSUPPORTED_VERSION: i32 = 35;
 /// `TOPIC_ALREADY_EXISTS`: a topic of this name exists, perhaps made by this very request; use it, or choose another name.
 pub const TOPIC_ALREADY_EXISTS: i32 = 36;
-/// `INVALID_PARTITIONS`: the number of partitions is below 1, or no more than there are; correct it.
+/// `INVALID_PARTITIONS`: the number of partitions is below 1 or is not an increase, perhaps because an earlier attempt succeeded; describe the topic, and correct the number.
 pub const INVALID_PARTITIONS: i32 = 37;
 /// `INVALID_REPLICATION_FACTOR`: the replication factor is below 1 or above the number of brokers; correct it, or add brokers.
 pub const INVALID_REPLICATION_FACTOR: i32 = 38;
@@ -262,7 +264,7 @@ pub const DUPLICATE_SEQUENCE_NUMBER: i32 = 46;
 pub const INVALID_PRODUCER_EPOCH: i32 = 47;
 /// `INVALID_TXN_STATE`: the transaction is in another state, after a commit in doubt perhaps committed; stop, and read back with read\_committed.
 pub const INVALID_TXN_STATE: i32 = 48;
-/// `INVALID_PRODUCER_ID_MAPPING`: the coordinator has forgotten the transactional id or given it another producer; initialise the producer again, then run the transaction again.
+/// `INVALID_PRODUCER_ID_MAPPING`: the coordinator has forgotten the transactional id or assigned it another producer id; read back with `read\_committed`, and initialize the producer again.
 pub const INVALID_PRODUCER_ID_MAPPING: i32 = 49;
 /// `INVALID_TRANSACTION_TIMEOUT`: transaction.timeout.ms is above the limit of the broker; lower it.
 pub const INVALID_TRANSACTION_TIMEOUT: i32 = 50;
@@ -274,7 +276,7 @@ pub const TRANSACTION_COORDINATOR_FENCED: i32 = 52;
 pub const TRANSACTIONAL_ID_AUTHORIZATION_FAILED: i32 = 53;
 /// `SECURITY_DISABLED`: the cluster has no authorizer, so there are no access lists; configure one.
 pub const SECURITY_DISABLED: i32 = 54;
-/// `OPERATION_NOT_ATTEMPTED`: this part was not tried, since another part of the request failed; look at that one, then send both again.
+/// `OPERATION_NOT_ATTEMPTED`: this part was skipped because another part of the request failed; fix that part first.
 pub const OPERATION_NOT_ATTEMPTED: i32 = 55;
 /// `KAFKA_STORAGE_ERROR`: the disk of the leader failed, and with acks=all the record may be stored; refresh metadata, and read back before repeating.
 pub const STORAGE_ERROR: i32 = 56;
@@ -312,9 +314,9 @@ pub const INVALID_FETCH_SESSION_EPOCH: i32 = 71;
 pub const LISTENER_NOT_FOUND: i32 = 72;
 /// `TOPIC_DELETION_DISABLED`: topics cannot be deleted on this cluster; set delete.topic.enable.
 pub const TOPIC_DELETION_DISABLED: i32 = 73;
-/// `FENCED_LEADER_EPOCH`: the client knows an older leader than the broker does; refresh metadata, then send again.
+/// `FENCED_LEADER_EPOCH`: the client's leader epoch is older than the broker's; refresh metadata.
 pub const FENCED_LEADER_EPOCH: i32 = 74;
-/// `UNKNOWN_LEADER_EPOCH`: the client knows a newer leader than the broker does; wait until the broker has heard of it, then send again.
+/// `UNKNOWN_LEADER_EPOCH`: the client's leader epoch is newer than the broker's; wait until the broker catches up.
 pub const UNKNOWN_LEADER_EPOCH: i32 = 75;
 /// `UNSUPPORTED_COMPRESSION_TYPE`: the client is too old for the compression of the topic; upgrade it, or choose another codec.
 pub const UNSUPPORTED_COMPRESSION_TYPE: i32 = 76;
@@ -324,7 +326,7 @@ pub const STALE_BROKER_EPOCH: i32 = 77;
 pub const OFFSET_NOT_AVAILABLE: i32 = 78;
 /// `MEMBER_ID_REQUIRED`: the coordinator has handed out a member id; join again with it.
 pub const MEMBER_ID_REQUIRED: i32 = 79;
-/// `PREFERRED_LEADER_NOT_AVAILABLE`: the preferred leader is offline, so none was elected; start it, then ask again.
+/// `PREFERRED_LEADER_NOT_AVAILABLE`: the preferred leader is offline; start it, then repeat the election.
 pub const PREFERRED_LEADER_NOT_AVAILABLE: i32 = 80;
 /// `GROUP_MAX_SIZE_REACHED`: the group has as many members as it may have; stop some, or raise group.max.size.
 pub const GROUP_MAX_SIZE_REACHED: i32 = 81;
@@ -338,15 +340,15 @@ pub const ELECTION_NOT_NEEDED: i32 = 84;
 pub const NO_REASSIGNMENT_IN_PROGRESS: i32 = 85;
 /// `GROUP_SUBSCRIBED_TO_TOPIC`: the group reads the topic, so its offsets cannot be deleted; stop its members first.
 pub const GROUP_SUBSCRIBED_TO_TOPIC: i32 = 86;
-/// `INVALID_RECORD`: a record failed a check of the broker, such as a missing key, and its batch was not stored; correct that record.
+/// `INVALID_RECORD`: a record failed validation on the broker, for example because it has no key; correct that record.
 pub const INVALID_RECORD: i32 = 87;
 /// `UNSTABLE_OFFSET_COMMIT`: the offsets belong to a transaction that is not decided yet; ask again soon.
 pub const UNSTABLE_OFFSET_COMMIT: i32 = 88;
-/// `THROTTLING_QUOTA_EXCEEDED`: the quota of changes is used up; wait as long as the answer says, then send again.
+/// `THROTTLING_QUOTA_EXCEEDED`: the quota for changes is used up; wait for the throttle time in the response.
 pub const THROTTLING_QUOTA_EXCEEDED: i32 = 89;
 /// `PRODUCER_FENCED`: a newer producer with the same transactional id took over, and what this one sent is decided there; stop it, never make another in its place.
 pub const PRODUCER_FENCED: i32 = 90;
-/// `RESOURCE_NOT_FOUND`: the resource does not exist; create it or correct its name.
+/// `RESOURCE_NOT_FOUND`: the resource does not exist, perhaps because an earlier attempt deleted it; create it or correct its name.
 pub const RESOURCE_NOT_FOUND: i32 = 91;
 /// `DUPLICATE_RESOURCE`: the request names a resource twice; name it once.
 pub const DUPLICATE_RESOURCE: i32 = 92;
@@ -354,7 +356,7 @@ pub const DUPLICATE_RESOURCE: i32 = 92;
 pub const UNACCEPTABLE_CREDENTIAL: i32 = 93;
 /// `INCONSISTENT_VOTER_SET`: the two nodes disagree on who may vote; compare the voters of both.
 pub const INCONSISTENT_VOTER_SET: i32 = 94;
-/// `INVALID_UPDATE_VERSION`: the change carries an old version of the state; read the present one, then propose again.
+/// `INVALID_UPDATE_VERSION`: the change is based on an old version of the state, perhaps because an earlier attempt succeeded; read the current state first.
 pub const INVALID_UPDATE_VERSION: i32 = 95;
 /// `FEATURE_UPDATE_FAILED`: the controller failed while it finalised features, and some may be; describe the features before repeating.
 pub const FEATURE_UPDATE_FAILED: i32 = 96;
@@ -390,13 +392,13 @@ pub const FENCED_MEMBER_EPOCH: i32 = 110;
 pub const UNRELEASED_INSTANCE_ID: i32 = 111;
 /// `UNSUPPORTED_ASSIGNOR`: the group does not have this assignor; choose one that the broker has.
 pub const UNSUPPORTED_ASSIGNOR: i32 = 112;
-/// `STALE_MEMBER_EPOCH`: the member has not heard of its newest assignment; wait for the next heartbeat, then commit what is still yours.
+/// `STALE_MEMBER_EPOCH`: the member has not received its latest assignment; wait for the next heartbeat, then commit the partitions that are still assigned.
 pub const STALE_MEMBER_EPOCH: i32 = 113;
 /// `MISMATCHED_ENDPOINT_TYPE`: a broker was asked what a controller answers, or the reverse; use the other address.
 pub const MISMATCHED_ENDPOINT_TYPE: i32 = 114;
 /// `UNSUPPORTED_ENDPOINT_TYPE`: this kind of endpoint is not supported yet; use another.
 pub const UNSUPPORTED_ENDPOINT_TYPE: i32 = 115;
-/// `UNKNOWN_CONTROLLER_ID`: the controller id is not known; refresh metadata, then ask again.
+/// `UNKNOWN_CONTROLLER_ID`: the controller id is not known; refresh metadata.
 pub const UNKNOWN_CONTROLLER_ID: i32 = 116;
 /// `UNKNOWN_SUBSCRIPTION_ID`: the subscription of client metrics is out of date; get a new one, then push again.
 pub const UNKNOWN_SUBSCRIPTION_ID: i32 = 117;
@@ -422,7 +424,7 @@ pub const DUPLICATE_VOTER: i32 = 126;
 pub const VOTER_NOT_FOUND: i32 = 127;
 /// `INVALID_REGULAR_EXPRESSION`: the regular expression cannot be compiled; correct it, in the syntax of RE2.
 pub const INVALID_REGULAR_EXPRESSION: i32 = 128;
-/// `REBOOTSTRAP_REQUIRED`: the metadata of the client are too old; begin again from bootstrap.servers.
+/// `REBOOTSTRAP_REQUIRED`: the client's metadata is too old; start again from `bootstrap.servers`.
 pub const REBOOTSTRAP_REQUIRED: i32 = 129;
 /// `STREAMS_INVALID_TOPOLOGY`: the topology of the Streams program is not valid; correct it.
 pub const STREAMS_INVALID_TOPOLOGY: i32 = 130;
@@ -450,12 +452,12 @@ pub const fn classify(native: i32) -> Verdict {
 }
 
 static DENSE: [u32; 337] = [
-    0x1a824, 0x19823, 0x51641c, 0x1a801, 0x32641b, 0x79221, 0x1521a, 0x1621d, 0x0, 0x1560b, 0x7a822, 0x1560b,
-    0x32621a, 0x19602, 0x1621d, 0x1521f, 0x19219, 0x0, 0x31a70a, 0x15317, 0x19707, 0x16210, 0x15210, 0x1960d, 0x0,
-    0x0, 0x1960d, 0x1960d, 0x19707, 0x19707, 0x319708, 0x1100b, 0x15515, 0x1521d, 0x19707, 0x15315, 0x1111e, 0x19602,
-    0x19602, 0x19824, 0x19824, 0x1a824, 0x19805, 0x1560b, 0x1a824, 0x19602, 0x15210, 0x1181e, 0x1281e, 0x51a81c,
-    0x51a825, 0x51a813, 0x419514, 0x1530b, 0x19707, 0x51a812, 0x6a801, 0x419514, 0x0, 0x19603, 0x19803, 0x15211,
-    0x1531a, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
+    0x1a824, 0x19823, 0x51641c, 0x1a801, 0x32641b, 0x79221, 0x1621a, 0x1621d, 0x0, 0x1660b, 0x7a822, 0x1660b,
+    0x32621a, 0x19602, 0x1621d, 0x1521f, 0x19219, 0x0, 0x31a70a, 0x16317, 0x19707, 0x16210, 0x15210, 0x1960d, 0x0,
+    0x0, 0x1960d, 0x1a60d, 0x19707, 0x19707, 0x31a708, 0x1100b, 0x16515, 0x1621d, 0x1a707, 0x15315, 0x1111e, 0x19602,
+    0x19602, 0x19824, 0x19824, 0x1a824, 0x19805, 0x1560b, 0x1a824, 0x19602, 0x16210, 0x1281e, 0x1281e, 0x51a81c,
+    0x51a825, 0x51a813, 0x419514, 0x1630b, 0x19707, 0x51a812, 0x6a801, 0x41a514, 0x0, 0x19603, 0x19803, 0x16211,
+    0x1631a, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
@@ -470,18 +472,18 @@ static DENSE: [u32; 337] = [
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
-    0x8000a801, 0x3a825, 0x0, 0x35603, 0x39223, 0x3630b, 0x39602, 0x55317, 0x56316, 0x3621d, 0x3531a, 0x3531a,
-    0x39604, 0x59812, 0x39604, 0x32631b, 0x3521a, 0x56317, 0x56316, 0x39602, 0x39604, 0x5a219, 0x5a219, 0x39602,
-    0x439514, 0x39702, 0x39602, 0x439514, 0x39702, 0x135510, 0x39604, 0x39709, 0x39709, 0x39709, 0x39602, 0x339707,
-    0x339708, 0x39707, 0x3660c, 0x39602, 0x39602, 0x39602, 0x39602, 0x56316, 0x39602, 0x39707, 0x39602, 0x43a413,
-    0x33013, 0x43a812, 0x23a80d, 0x439514, 0x39702, 0x36210, 0x5a812, 0x39709, 0x39707, 0x35511, 0x4a322, 0x3560b,
-    0x339708, 0x43a414, 0x35210, 0x39707, 0x3660b, 0x39709, 0x3960d, 0x39709, 0x39708, 0x39602, 0x3960d, 0x3660b,
-    0x139414, 0x135413, 0x3531a, 0x39707, 0x35315, 0x35215, 0x39707, 0x59812, 0x3521a, 0x3160d, 0x5531a, 0x39720,
-    0x539812, 0x55317, 0x5100c, 0x5660b, 0x3960d, 0x39602, 0x35210, 0x3521f, 0x53a812, 0x3560b, 0x39602, 0x39602,
-    0x5960d, 0x5550f, 0x5a825, 0x59824, 0x5560b, 0x59603, 0x3530b, 0x5560c, 0x5560b, 0x35315, 0x59702, 0x3560b,
-    0x139414, 0x5960d, 0x53818, 0x31603, 0x439512, 0x35210, 0x39707, 0x35515, 0x59602, 0x59707, 0x5530b, 0x139414,
-    0x39604, 0x59602, 0x235511, 0x3a60d, 0x439414, 0x43a413, 0x59812, 0x5960d, 0x5660c, 0x5660b, 0x39602, 0x35315,
-    0x39602, 0x3960d, 0x39812, 0x3521f, 0x3960d, 0x3a825, 0x5660b, 0x8000a801,
+    0x8000a801, 0x3a825, 0x0, 0x35603, 0x3a223, 0x3630b, 0x39602, 0x56317, 0x56316, 0x3621d, 0x3631a, 0x3631a,
+    0x3a604, 0x59812, 0x39604, 0x32631b, 0x3621a, 0x56317, 0x56316, 0x39602, 0x3a604, 0x5a219, 0x5a219, 0x39602,
+    0x43a514, 0x39702, 0x39602, 0x43a514, 0x39702, 0x136510, 0x39604, 0x3a709, 0x3a709, 0x3a709, 0x3a602, 0x339707,
+    0x339708, 0x3a707, 0x3660c, 0x3a602, 0x39602, 0x39602, 0x39602, 0x56316, 0x39602, 0x39707, 0x39602, 0x43a413,
+    0x33013, 0x43a812, 0x23a80d, 0x43a514, 0x39702, 0x36210, 0x5a812, 0x3a709, 0x39707, 0x36511, 0x4a322, 0x3560b,
+    0x33a708, 0x43a414, 0x36210, 0x39707, 0x3660b, 0x39709, 0x3960d, 0x39709, 0x39708, 0x39602, 0x3960d, 0x3660b,
+    0x139414, 0x135413, 0x3531a, 0x39707, 0x36315, 0x36215, 0x39707, 0x59812, 0x3521a, 0x3160d, 0x5631a, 0x39720,
+    0x539812, 0x56317, 0x5100c, 0x5660b, 0x3960d, 0x3a602, 0x35210, 0x3621f, 0x53a812, 0x3660b, 0x39602, 0x39602,
+    0x5960d, 0x5650f, 0x5a825, 0x59824, 0x5560b, 0x59603, 0x3630b, 0x5560c, 0x5660b, 0x36315, 0x59702, 0x3560b,
+    0x139414, 0x5960d, 0x53818, 0x31603, 0x43a512, 0x35210, 0x39707, 0x36515, 0x59602, 0x59707, 0x5630b, 0x139414,
+    0x39604, 0x59602, 0x235511, 0x3a60d, 0x43a414, 0x43a413, 0x59812, 0x5960d, 0x5660c, 0x5660b, 0x39602, 0x36315,
+    0x39602, 0x3960d, 0x39812, 0x3621f, 0x3960d, 0x3a825, 0x5660b, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
 // Not a static: where that is of another crate, the compiler knows nothing of it.
@@ -490,9 +492,9 @@ const INDEX: Index = Index {
     hash: Hash::None,
 };
 static DENSE_ROWS: [u16; 336] = [
-    0, 1, 2, 3, 4, 6, 7, 8, 10, 11, 13, 14, 16, 18, 20, 21, 22, 23, 24, 26, 27, 28, 29, 30, 31, 32, 33, 34, 36, 37,
-    38, 40, 41, 42, 44, 46, 47, 48, 49, 50, 51, 52, 53, 54, 55, 56, 57, 59, 61, 62, 63, 64, 65, 66, 67, 68, 69, 70,
-    71, 72, 73, 74, 76, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
+    0, 1, 2, 3, 4, 6, 7, 8, 10, 11, 13, 14, 16, 18, 20, 21, 22, 23, 24, 26, 27, 28, 29, 30, 31, 32, 33, 34, 35, 36,
+    37, 38, 39, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52, 53, 54, 55, 56, 57, 58, 59, 60, 61, 62, 63, 64,
+    65, 66, 67, 68, 69, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
     65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
     65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
     65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
@@ -500,13 +502,13 @@ static DENSE_ROWS: [u16; 336] = [
     65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
     65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
     65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
-    65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 78, 79, 80, 81, 83, 86, 87, 89, 92, 93, 95,
-    97, 99, 100, 101, 102, 104, 105, 106, 108, 110, 112, 113, 115, 116, 117, 118, 119, 120, 121, 122, 124, 125, 127,
-    129, 130, 131, 133, 134, 135, 136, 137, 138, 139, 141, 143, 145, 146, 147, 148, 149, 151, 152, 153, 154, 156, 158,
-    159, 161, 162, 163, 164, 165, 166, 167, 168, 169, 170, 171, 172, 173, 174, 175, 176, 177, 178, 180, 182, 184, 185,
-    186, 187, 188, 189, 190, 191, 192, 193, 194, 196, 197, 199, 200, 201, 202, 203, 204, 205, 206, 207, 208, 209, 211,
-    212, 213, 215, 216, 217, 218, 219, 220, 221, 222, 223, 224, 225, 226, 227, 228, 229, 230, 231, 233, 234, 235, 236,
-    237, 238, 239, 240, 241, 242, 243, 244, 245, 246, 247, 248,
+    65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 70, 71, 72, 73, 75, 78, 79, 80, 83, 84, 85,
+    86, 88, 89, 90, 91, 93, 94, 95, 97, 99, 101, 102, 104, 106, 107, 108, 110, 111, 113, 114, 116, 117, 118, 120, 121,
+    122, 123, 124, 125, 126, 127, 128, 129, 131, 133, 135, 136, 137, 138, 139, 140, 141, 142, 143, 144, 146, 147, 149,
+    150, 151, 152, 153, 154, 155, 156, 157, 158, 159, 160, 161, 162, 163, 164, 165, 166, 167, 168, 170, 171, 172, 173,
+    174, 175, 176, 177, 178, 179, 180, 182, 183, 184, 185, 186, 187, 188, 189, 190, 191, 192, 193, 194, 195, 196, 197,
+    198, 199, 200, 201, 202, 203, 204, 205, 206, 207, 209, 210, 211, 212, 213, 214, 215, 217, 218, 219, 220, 221, 222,
+    223, 224, 225, 226, 227, 228, 229, 230, 231, 232,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
@@ -516,123 +518,113 @@ pub(crate) static ROW_INDEX: RowIndex = RowIndex {
 pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
     None
 }
-static VARIANT_SLOTS: [Variant; 48] = [
-    Variant::new(-181, 5, 0x31970a), Variant::new(120, 4, 0x236511), Variant::new(-172, 4, 0x1a60d),
-    Variant::new(-186, 4, 0x1a602), Variant::new(31, 4, 0x3a709), Variant::new(74, 4, 0x36315),
-    Variant::new(-152, 4, 0x1281e), Variant::new(18, 4, 0x3a604), Variant::new(103, 4, 0x36315),
-    Variant::new(-153, 4, 0x16210), Variant::new(14, 4, 0x3621a), Variant::new(19, 4, 0x5a219),
-    Variant::new(76, 4, 0x3a707), Variant::new(-169, 4, 0x31a708), Variant::new(-190, 4, 0x1660b),
-    Variant::new(5, 4, 0x56317), Variant::new(44, 4, 0x3a602), Variant::new(56, 1, 0x4a322),
-    Variant::new(21, 4, 0x3a602), Variant::new(10, 4, 0x3a604), Variant::new(-138, 4, 0x16211),
-    Variant::new(6, 1, 0x5a318), Variant::new(2, 4, 0x3a223), Variant::new(49, 4, 0x43a514),
-    Variant::new(-188, 4, 0x1660b), Variant::new(-192, 3, 0x1621d), Variant::new(75, 4, 0x36215),
-    Variant::new(3, 1, 0x3630b), Variant::new(54, 4, 0x3a707), Variant::new(8, 4, 0x3631a),
-    Variant::new(-187, 5, 0x2521a), Variant::new(-195, 3, 0x32541b), Variant::new(17, 4, 0x3a602),
-    Variant::new(-165, 4, 0x1a707), Variant::new(9, 4, 0x3631a), Variant::new(43, 4, 0x3a707),
-    Variant::new(35, 4, 0x3a707), Variant::new(6, 2, 0x55316), Variant::new(53, 4, 0x3a709),
-    Variant::new(87, 4, 0x3a602), Variant::new(32, 4, 0x3a602), Variant::new(100, 4, 0x3630b),
-    Variant::new(-137, 4, 0x1631a), Variant::new(3, 2, 0x3530b), Variant::new(-166, 4, 0x1621d),
-    Variant::new(29, 4, 0x3a709), Variant::new(42, 4, 0x3a602), Variant::new(89, 4, 0x3621f),
+static VARIANT_SLOTS: [Variant; 32] = [
+    Variant::new(6, 1, 0x5a318), Variant::new(27, 6, 0x135510), Variant::new(18, 6, 0x39604),
+    Variant::new(-187, 5, 0x2521a), Variant::new(6, 2, 0x55316), Variant::new(22, 6, 0x439514),
+    Variant::new(29, 6, 0x39709), Variant::new(56, 1, 0x4a322), Variant::new(-195, 3, 0x32641b),
+    Variant::new(32, 6, 0x39602), Variant::new(17, 4, 0x3a602), Variant::new(19, 6, 0x59219),
+    Variant::new(10, 6, 0x39604), Variant::new(25, 6, 0x439514), Variant::new(3, 2, 0x3530b),
+    Variant::new(54, 4, 0x3a707), Variant::new(3, 1, 0x3630b), Variant::new(76, 4, 0x3a707),
+    Variant::new(2, 6, 0x39223), Variant::new(113, 6, 0x35515), Variant::new(14, 6, 0x3521a),
+    Variant::new(44, 4, 0x3a602), Variant::new(43, 4, 0x3a707), Variant::new(-188, 6, 0x1560b),
+    Variant::new(21, 4, 0x3a602), Variant::new(87, 6, 0x39602), Variant::new(-192, 3, 0x1621d),
+    Variant::new(42, 4, 0x3a602), Variant::new(-186, 4, 0x1a602), Variant::new(120, 4, 0x236511),
+    Variant::new(-190, 6, 0x1560b), Variant::new(-181, 5, 0x31970a),
 ];
-static VARIANT_DISPLACEMENTS: [u16; 64] = [
-    0, 0, 65530, 65522, 0, 65532, 9, 65513, 0, 65530, 1, 65531, 10, 8, 16, 0, 0, 2, 9, 0, 5, 14, 26, 8, 0, 0, 0, 0, 0,
-    0, 23, 27, 8, 0, 1, 9, 7, 0, 0, 20, 0, 65522, 0, 0, 35, 0, 65523, 11, 9, 37, 32, 0, 39, 0, 21, 0, 0, 44, 22,
-    65534, 44, 7, 0, 30,
+static VARIANT_DISPLACEMENTS: [u16; 32] = [
+    65522, 65527, 0, 0, 65535, 8, 0, 65524, 0, 0, 65524, 0, 0, 15, 0, 0, 65528, 65530, 65527, 65526, 65521, 65528, 15,
+    65530, 17, 9, 0, 2, 9, 5, 0, 5,
 ];
-static VARIANT_ROWS: [u16; 48] = [
-    25, 232, 35, 19, 126, 179, 60, 109, 214, 58, 103, 111, 183, 39, 12, 88, 144, 160, 114, 98, 75, 90, 82, 150, 15, 9,
-    181, 84, 157, 94, 17, 5, 107, 45, 96, 142, 132, 91, 155, 195, 128, 210, 77, 85, 43, 123, 140, 198,
+static VARIANT_ROWS: [u16; 32] = [
+    81, 112, 98, 17, 82, 105, 115, 148, 5, 119, 96, 100, 87, 109, 77, 145, 76, 169, 74, 208, 92, 134, 132, 15, 103,
+    181, 9, 130, 19, 216, 12, 25,
 ];
 pub(crate) static VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
-    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 58, homes: 31, displacements: &VARIANT_DISPLACEMENTS },
+    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 59, homes: 31, displacements: &VARIANT_DISPLACEMENTS },
 };
 static TEXTS: Strings = Strings::new("", &[]);
-static TEXT_ROWS: [TextRow; 249] = [
+static TEXT_ROWS: [TextRow; 233] = [
     TextRow::new(-199, 0, 0), TextRow::new(-198, 0, 9), TextRow::new(-197, 0, 26), TextRow::new(-196, 0, 35),
     TextRow::new(-195, 0, 41), TextRow::new(-195, 3, 52), TextRow::new(-194, 0, 63), TextRow::new(-193, 0, 82),
     TextRow::new(-192, 0, 91), TextRow::new(-192, 3, 106), TextRow::new(-191, 0, 121), TextRow::new(-190, 0, 136),
-    TextRow::new(-190, 4, 155), TextRow::new(-189, 0, 174), TextRow::new(-188, 0, 178), TextRow::new(-188, 4, 193),
+    TextRow::new(-190, 6, 155), TextRow::new(-189, 0, 174), TextRow::new(-188, 0, 178), TextRow::new(-188, 6, 193),
     TextRow::new(-187, 0, 208), TextRow::new(-187, 5, 226), TextRow::new(-186, 0, 244), TextRow::new(-186, 4, 257),
     TextRow::new(-185, 0, 270), TextRow::new(-184, 0, 281), TextRow::new(-183, 0, 293), TextRow::new(-182, 0, 305),
     TextRow::new(-181, 0, 318), TextRow::new(-181, 5, 323), TextRow::new(-180, 0, 328), TextRow::new(-179, 0, 340),
     TextRow::new(-178, 0, 355), TextRow::new(-177, 0, 368), TextRow::new(-176, 0, 386), TextRow::new(-175, 0, 409),
-    TextRow::new(-174, 0, 428), TextRow::new(-173, 0, 447), TextRow::new(-172, 0, 457), TextRow::new(-172, 4, 464),
-    TextRow::new(-171, 0, 471), TextRow::new(-170, 0, 489), TextRow::new(-169, 0, 506), TextRow::new(-169, 4, 522),
-    TextRow::new(-168, 0, 538), TextRow::new(-167, 0, 549), TextRow::new(-166, 0, 559), TextRow::new(-166, 4, 576),
-    TextRow::new(-165, 0, 593), TextRow::new(-165, 4, 614), TextRow::new(-164, 0, 635), TextRow::new(-163, 0, 647),
-    TextRow::new(-162, 0, 653), TextRow::new(-161, 0, 672), TextRow::new(-160, 0, 693), TextRow::new(-159, 0, 714),
-    TextRow::new(-158, 0, 737), TextRow::new(-157, 0, 746), TextRow::new(-156, 0, 757), TextRow::new(-155, 0, 764),
-    TextRow::new(-154, 0, 775), TextRow::new(-153, 0, 789), TextRow::new(-153, 4, 796), TextRow::new(-152, 0, 803),
-    TextRow::new(-152, 4, 816), TextRow::new(-151, 0, 829), TextRow::new(-150, 0, 845), TextRow::new(-149, 0, 852),
-    TextRow::new(-148, 0, 866), TextRow::new(-147, 0, 885), TextRow::new(-146, 0, 904), TextRow::new(-145, 0, 920),
-    TextRow::new(-144, 0, 936), TextRow::new(-143, 0, 944), TextRow::new(-142, 0, 957), TextRow::new(-141, 0, 974),
-    TextRow::new(-140, 0, 980), TextRow::new(-139, 0, 999), TextRow::new(-138, 0, 1015), TextRow::new(-138, 4, 1041),
-    TextRow::new(-137, 0, 1067), TextRow::new(-137, 4, 1083), TextRow::new(-1, 0, 1099), TextRow::new(0, 0, 1120),
-    TextRow::new(1, 0, 1125), TextRow::new(2, 0, 1145), TextRow::new(2, 4, 1161), TextRow::new(3, 0, 1177),
-    TextRow::new(3, 1, 1204), TextRow::new(3, 2, 1231), TextRow::new(4, 0, 1258), TextRow::new(5, 0, 1277),
-    TextRow::new(5, 4, 1298), TextRow::new(6, 0, 1319), TextRow::new(6, 1, 1342), TextRow::new(6, 2, 1365),
-    TextRow::new(7, 0, 1388), TextRow::new(8, 0, 1406), TextRow::new(8, 4, 1427), TextRow::new(9, 0, 1448),
-    TextRow::new(9, 4, 1470), TextRow::new(10, 0, 1492), TextRow::new(10, 4, 1510), TextRow::new(11, 0, 1528),
-    TextRow::new(12, 0, 1551), TextRow::new(13, 0, 1577), TextRow::new(14, 0, 1595), TextRow::new(14, 4, 1624),
-    TextRow::new(15, 0, 1653), TextRow::new(16, 0, 1679), TextRow::new(17, 0, 1695), TextRow::new(17, 4, 1719),
-    TextRow::new(18, 0, 1743), TextRow::new(18, 4, 1765), TextRow::new(19, 0, 1787), TextRow::new(19, 4, 1807),
-    TextRow::new(20, 0, 1827), TextRow::new(21, 0, 1860), TextRow::new(21, 4, 1882), TextRow::new(22, 0, 1904),
-    TextRow::new(23, 0, 1923), TextRow::new(24, 0, 1951), TextRow::new(25, 0, 1968), TextRow::new(26, 0, 1986),
-    TextRow::new(27, 0, 2010), TextRow::new(28, 0, 2032), TextRow::new(29, 0, 2059), TextRow::new(29, 4, 2086),
-    TextRow::new(30, 0, 2113), TextRow::new(31, 0, 2140), TextRow::new(31, 4, 2169), TextRow::new(32, 0, 2198),
-    TextRow::new(32, 4, 2216), TextRow::new(33, 0, 2234), TextRow::new(34, 0, 2261), TextRow::new(35, 0, 2280),
-    TextRow::new(35, 4, 2300), TextRow::new(36, 0, 2320), TextRow::new(37, 0, 2341), TextRow::new(38, 0, 2360),
-    TextRow::new(39, 0, 2387), TextRow::new(40, 0, 2414), TextRow::new(41, 0, 2429), TextRow::new(42, 0, 2444),
-    TextRow::new(42, 4, 2460), TextRow::new(43, 0, 2476), TextRow::new(43, 4, 2507), TextRow::new(44, 0, 2538),
-    TextRow::new(44, 4, 2555), TextRow::new(45, 0, 2572), TextRow::new(46, 0, 2601), TextRow::new(47, 0, 2627),
-    TextRow::new(48, 0, 2650), TextRow::new(49, 0, 2668), TextRow::new(49, 4, 2696), TextRow::new(50, 0, 2724),
-    TextRow::new(51, 0, 2752), TextRow::new(52, 0, 2776), TextRow::new(53, 0, 2807), TextRow::new(53, 4, 2845),
-    TextRow::new(54, 0, 2883), TextRow::new(54, 4, 2901), TextRow::new(55, 0, 2919), TextRow::new(56, 0, 2943),
-    TextRow::new(56, 1, 2963), TextRow::new(57, 0, 2983), TextRow::new(58, 0, 3001), TextRow::new(59, 0, 3028),
-    TextRow::new(60, 0, 3048), TextRow::new(61, 0, 3073), TextRow::new(62, 0, 3104), TextRow::new(63, 0, 3131),
-    TextRow::new(64, 0, 3163), TextRow::new(65, 0, 3200), TextRow::new(66, 0, 3238), TextRow::new(67, 0, 3263),
-    TextRow::new(68, 0, 3286), TextRow::new(69, 0, 3302), TextRow::new(70, 0, 3321), TextRow::new(71, 0, 3348),
-    TextRow::new(72, 0, 3376), TextRow::new(73, 0, 3395), TextRow::new(74, 0, 3419), TextRow::new(74, 4, 3439),
-    TextRow::new(75, 0, 3459), TextRow::new(75, 4, 3480), TextRow::new(76, 0, 3501), TextRow::new(76, 4, 3530),
-    TextRow::new(77, 0, 3559), TextRow::new(78, 0, 3578), TextRow::new(79, 0, 3599), TextRow::new(80, 0, 3618),
-    TextRow::new(81, 0, 3649), TextRow::new(82, 0, 3672), TextRow::new(83, 0, 3691), TextRow::new(84, 0, 3722),
-    TextRow::new(85, 0, 3742), TextRow::new(86, 0, 3770), TextRow::new(87, 0, 3796), TextRow::new(87, 4, 3811),
-    TextRow::new(88, 0, 3826), TextRow::new(89, 0, 3849), TextRow::new(89, 4, 3875), TextRow::new(90, 0, 3901),
-    TextRow::new(91, 0, 3917), TextRow::new(92, 0, 3936), TextRow::new(93, 0, 3955), TextRow::new(94, 0, 3979),
-    TextRow::new(95, 0, 4002), TextRow::new(96, 0, 4025), TextRow::new(97, 0, 4047), TextRow::new(98, 0, 4081),
-    TextRow::new(99, 0, 4100), TextRow::new(100, 0, 4122), TextRow::new(100, 4, 4139), TextRow::new(101, 0, 4156),
-    TextRow::new(102, 0, 4186), TextRow::new(103, 0, 4211), TextRow::new(103, 4, 4233), TextRow::new(104, 0, 4255),
-    TextRow::new(105, 0, 4279), TextRow::new(106, 0, 4306), TextRow::new(107, 0, 4335), TextRow::new(108, 0, 4354),
-    TextRow::new(109, 0, 4373), TextRow::new(110, 0, 4404), TextRow::new(111, 0, 4424), TextRow::new(112, 0, 4447),
-    TextRow::new(113, 0, 4468), TextRow::new(114, 0, 4487), TextRow::new(115, 0, 4512), TextRow::new(116, 0, 4538),
-    TextRow::new(117, 0, 4560), TextRow::new(118, 0, 4584), TextRow::new(119, 0, 4604), TextRow::new(120, 0, 4625),
-    TextRow::new(120, 4, 4647), TextRow::new(121, 0, 4669), TextRow::new(122, 0, 4690), TextRow::new(123, 0, 4714),
-    TextRow::new(124, 0, 4742), TextRow::new(125, 0, 4761), TextRow::new(126, 0, 4779), TextRow::new(127, 0, 4795),
-    TextRow::new(128, 0, 4811), TextRow::new(129, 0, 4838), TextRow::new(130, 0, 4859), TextRow::new(131, 0, 4884),
-    TextRow::new(132, 0, 4915), TextRow::new(133, 0, 4939), TextRow::new(134, 0, 4967), TextRow::new(135, 0, 4989),
-    TextRow::new(136, 0, 5032),
+    TextRow::new(-174, 0, 428), TextRow::new(-173, 0, 447), TextRow::new(-172, 0, 457), TextRow::new(-171, 0, 464),
+    TextRow::new(-170, 0, 482), TextRow::new(-169, 0, 499), TextRow::new(-168, 0, 515), TextRow::new(-167, 0, 526),
+    TextRow::new(-166, 0, 536), TextRow::new(-165, 0, 553), TextRow::new(-164, 0, 574), TextRow::new(-163, 0, 586),
+    TextRow::new(-162, 0, 592), TextRow::new(-161, 0, 611), TextRow::new(-160, 0, 632), TextRow::new(-159, 0, 653),
+    TextRow::new(-158, 0, 676), TextRow::new(-157, 0, 685), TextRow::new(-156, 0, 696), TextRow::new(-155, 0, 703),
+    TextRow::new(-154, 0, 714), TextRow::new(-153, 0, 728), TextRow::new(-152, 0, 735), TextRow::new(-151, 0, 748),
+    TextRow::new(-150, 0, 764), TextRow::new(-149, 0, 771), TextRow::new(-148, 0, 785), TextRow::new(-147, 0, 804),
+    TextRow::new(-146, 0, 823), TextRow::new(-145, 0, 839), TextRow::new(-144, 0, 855), TextRow::new(-143, 0, 863),
+    TextRow::new(-142, 0, 876), TextRow::new(-141, 0, 893), TextRow::new(-140, 0, 899), TextRow::new(-139, 0, 918),
+    TextRow::new(-138, 0, 934), TextRow::new(-137, 0, 960), TextRow::new(-1, 0, 976), TextRow::new(0, 0, 997),
+    TextRow::new(1, 0, 1002), TextRow::new(2, 0, 1022), TextRow::new(2, 6, 1038), TextRow::new(3, 0, 1054),
+    TextRow::new(3, 1, 1081), TextRow::new(3, 2, 1108), TextRow::new(4, 0, 1135), TextRow::new(5, 0, 1154),
+    TextRow::new(6, 0, 1175), TextRow::new(6, 1, 1198), TextRow::new(6, 2, 1221), TextRow::new(7, 0, 1244),
+    TextRow::new(8, 0, 1262), TextRow::new(9, 0, 1283), TextRow::new(10, 0, 1305), TextRow::new(10, 6, 1323),
+    TextRow::new(11, 0, 1341), TextRow::new(12, 0, 1364), TextRow::new(13, 0, 1390), TextRow::new(14, 0, 1408),
+    TextRow::new(14, 6, 1437), TextRow::new(15, 0, 1466), TextRow::new(16, 0, 1492), TextRow::new(17, 0, 1508),
+    TextRow::new(17, 4, 1532), TextRow::new(18, 0, 1556), TextRow::new(18, 6, 1578), TextRow::new(19, 0, 1600),
+    TextRow::new(19, 6, 1620), TextRow::new(20, 0, 1640), TextRow::new(21, 0, 1673), TextRow::new(21, 4, 1695),
+    TextRow::new(22, 0, 1717), TextRow::new(22, 6, 1736), TextRow::new(23, 0, 1755), TextRow::new(24, 0, 1783),
+    TextRow::new(25, 0, 1800), TextRow::new(25, 6, 1818), TextRow::new(26, 0, 1836), TextRow::new(27, 0, 1860),
+    TextRow::new(27, 6, 1882), TextRow::new(28, 0, 1904), TextRow::new(29, 0, 1931), TextRow::new(29, 6, 1958),
+    TextRow::new(30, 0, 1985), TextRow::new(31, 0, 2012), TextRow::new(32, 0, 2041), TextRow::new(32, 6, 2059),
+    TextRow::new(33, 0, 2077), TextRow::new(34, 0, 2104), TextRow::new(35, 0, 2123), TextRow::new(36, 0, 2143),
+    TextRow::new(37, 0, 2164), TextRow::new(38, 0, 2183), TextRow::new(39, 0, 2210), TextRow::new(40, 0, 2237),
+    TextRow::new(41, 0, 2252), TextRow::new(42, 0, 2267), TextRow::new(42, 4, 2283), TextRow::new(43, 0, 2299),
+    TextRow::new(43, 4, 2330), TextRow::new(44, 0, 2361), TextRow::new(44, 4, 2378), TextRow::new(45, 0, 2395),
+    TextRow::new(46, 0, 2424), TextRow::new(47, 0, 2450), TextRow::new(48, 0, 2473), TextRow::new(49, 0, 2491),
+    TextRow::new(50, 0, 2519), TextRow::new(51, 0, 2547), TextRow::new(52, 0, 2571), TextRow::new(53, 0, 2602),
+    TextRow::new(54, 0, 2640), TextRow::new(54, 4, 2658), TextRow::new(55, 0, 2676), TextRow::new(56, 0, 2700),
+    TextRow::new(56, 1, 2720), TextRow::new(57, 0, 2740), TextRow::new(58, 0, 2758), TextRow::new(59, 0, 2785),
+    TextRow::new(60, 0, 2805), TextRow::new(61, 0, 2830), TextRow::new(62, 0, 2861), TextRow::new(63, 0, 2888),
+    TextRow::new(64, 0, 2920), TextRow::new(65, 0, 2957), TextRow::new(66, 0, 2995), TextRow::new(67, 0, 3020),
+    TextRow::new(68, 0, 3043), TextRow::new(69, 0, 3059), TextRow::new(70, 0, 3078), TextRow::new(71, 0, 3105),
+    TextRow::new(72, 0, 3133), TextRow::new(73, 0, 3152), TextRow::new(74, 0, 3176), TextRow::new(75, 0, 3196),
+    TextRow::new(76, 0, 3217), TextRow::new(76, 4, 3246), TextRow::new(77, 0, 3275), TextRow::new(78, 0, 3294),
+    TextRow::new(79, 0, 3315), TextRow::new(80, 0, 3334), TextRow::new(81, 0, 3365), TextRow::new(82, 0, 3388),
+    TextRow::new(83, 0, 3407), TextRow::new(84, 0, 3438), TextRow::new(85, 0, 3458), TextRow::new(86, 0, 3486),
+    TextRow::new(87, 0, 3512), TextRow::new(87, 6, 3527), TextRow::new(88, 0, 3542), TextRow::new(89, 0, 3565),
+    TextRow::new(90, 0, 3591), TextRow::new(91, 0, 3607), TextRow::new(92, 0, 3626), TextRow::new(93, 0, 3645),
+    TextRow::new(94, 0, 3669), TextRow::new(95, 0, 3692), TextRow::new(96, 0, 3715), TextRow::new(97, 0, 3737),
+    TextRow::new(98, 0, 3771), TextRow::new(99, 0, 3790), TextRow::new(100, 0, 3812), TextRow::new(101, 0, 3829),
+    TextRow::new(102, 0, 3859), TextRow::new(103, 0, 3884), TextRow::new(104, 0, 3906), TextRow::new(105, 0, 3930),
+    TextRow::new(106, 0, 3957), TextRow::new(107, 0, 3986), TextRow::new(108, 0, 4005), TextRow::new(109, 0, 4024),
+    TextRow::new(110, 0, 4055), TextRow::new(111, 0, 4075), TextRow::new(112, 0, 4098), TextRow::new(113, 0, 4119),
+    TextRow::new(113, 6, 4138), TextRow::new(114, 0, 4157), TextRow::new(115, 0, 4182), TextRow::new(116, 0, 4208),
+    TextRow::new(117, 0, 4230), TextRow::new(118, 0, 4254), TextRow::new(119, 0, 4274), TextRow::new(120, 0, 4295),
+    TextRow::new(120, 4, 4317), TextRow::new(121, 0, 4339), TextRow::new(122, 0, 4360), TextRow::new(123, 0, 4384),
+    TextRow::new(124, 0, 4412), TextRow::new(125, 0, 4431), TextRow::new(126, 0, 4449), TextRow::new(127, 0, 4465),
+    TextRow::new(128, 0, 4481), TextRow::new(129, 0, 4508), TextRow::new(130, 0, 4529), TextRow::new(131, 0, 4554),
+    TextRow::new(132, 0, 4585), TextRow::new(133, 0, 4609), TextRow::new(134, 0, 4637), TextRow::new(135, 0, 4659),
+    TextRow::new(136, 0, 4702),
 ];
 pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 249] = [
+static META: [Meta; 233] = [
     Meta::new(-199, 0x1a824, 0, 0, 65535, 71, 0),
     Meta::new(-198, 0x19823, 0, 0, 65535, 74, 0),
     Meta::new(-197, 0x51641c, 0, 0, 65535, 107, 0),
     Meta::new(-196, 0x1a801, 0, 0, 65535, 5, 0),
     Meta::new(-195, 0x32641b, 0, 0, 65535, 104, 0),
-    Meta::new(-195, 0x32541b, 3, 0, 65535, 104, 0),
+    Meta::new(-195, 0x32641b, 3, 0, 65535, 104, 0),
     Meta::new(-194, 0x79221, 0, 0, 65535, 28, 0),
-    Meta::new(-193, 0x1521a, 0, 0, 65535, 111, 0),
+    Meta::new(-193, 0x1621a, 0, 0, 65535, 111, 0),
     Meta::new(-192, 0x1621d, 0, 0, 65535, 110, 0),
     Meta::new(-192, 0x1621d, 3, 0, 65535, 110, 0),
     Meta::new(-191, 0x0, 0, 0, 65535, 0, 0),
-    Meta::new(-190, 0x1560b, 0, 0, 65535, 2, 0),
-    Meta::new(-190, 0x1660b, 4, 0, 65535, 2, 0),
+    Meta::new(-190, 0x1660b, 0, 0, 65535, 2, 0),
+    Meta::new(-190, 0x1560b, 6, 0, 65535, 2, 0),
     Meta::new(-189, 0x7a822, 0, 0, 65535, 5, 0),
-    Meta::new(-188, 0x1560b, 0, 0, 65535, 2, 0),
-    Meta::new(-188, 0x1660b, 4, 0, 65535, 2, 0),
+    Meta::new(-188, 0x1660b, 0, 0, 65535, 2, 0),
+    Meta::new(-188, 0x1560b, 6, 0, 65535, 2, 0),
     Meta::new(-187, 0x32621a, 0, 0, 65535, 111, 0),
     Meta::new(-187, 0x2521a, 5, 0, 65535, 111, 0),
     Meta::new(-186, 0x19602, 0, 0, 65535, 22, 0),
@@ -643,7 +635,7 @@ static META: [Meta; 249] = [
     Meta::new(-182, 0x0, 0, 0, 65535, 0, 2),
     Meta::new(-181, 0x31a70a, 0, 0, 65535, 103, 0),
     Meta::new(-181, 0x31970a, 5, 0, 65535, 103, 0),
-    Meta::new(-180, 0x15317, 0, 0, 65535, 11, 0),
+    Meta::new(-180, 0x16317, 0, 0, 65535, 11, 0),
     Meta::new(-179, 0x19707, 0, 0, 65535, 95, 0),
     Meta::new(-178, 0x16210, 0, 0, 65535, 16, 0),
     Meta::new(-177, 0x15210, 0, 0, 65535, 16, 0),
@@ -651,18 +643,14 @@ static META: [Meta; 249] = [
     Meta::new(-175, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(-174, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(-173, 0x1960d, 0, 0, 65535, 39, 0),
-    Meta::new(-172, 0x1960d, 0, 0, 65535, 39, 0),
-    Meta::new(-172, 0x1a60d, 4, 0, 65535, 39, 0),
+    Meta::new(-172, 0x1a60d, 0, 0, 65535, 39, 0),
     Meta::new(-171, 0x19707, 0, 0, 65535, 95, 0),
     Meta::new(-170, 0x19707, 0, 0, 65535, 95, 0),
-    Meta::new(-169, 0x319708, 0, 0, 65535, 13, 0),
-    Meta::new(-169, 0x31a708, 4, 0, 65535, 13, 0),
+    Meta::new(-169, 0x31a708, 0, 0, 65535, 13, 0),
     Meta::new(-168, 0x1100b, 0, 0, 65535, 2, 0),
-    Meta::new(-167, 0x15515, 0, 0, 65535, 116, 0),
-    Meta::new(-166, 0x1521d, 0, 0, 65535, 110, 0),
-    Meta::new(-166, 0x1621d, 4, 0, 65535, 110, 0),
-    Meta::new(-165, 0x19707, 0, 0, 65535, 95, 0),
-    Meta::new(-165, 0x1a707, 4, 0, 65535, 95, 0),
+    Meta::new(-167, 0x16515, 0, 0, 65535, 116, 0),
+    Meta::new(-166, 0x1621d, 0, 0, 65535, 110, 0),
+    Meta::new(-165, 0x1a707, 0, 0, 65535, 95, 0),
     Meta::new(-164, 0x15315, 0, 0, 65535, 116, 0),
     Meta::new(-163, 0x1111e, 0, 0, 65535, 125, 0),
     Meta::new(-162, 0x19602, 0, 0, 65535, 22, 0),
@@ -674,84 +662,78 @@ static META: [Meta; 249] = [
     Meta::new(-156, 0x1560b, 0, 0, 65535, 2, 0),
     Meta::new(-155, 0x1a824, 0, 0, 65535, 71, 0),
     Meta::new(-154, 0x19602, 0, 0, 65535, 22, 0),
-    Meta::new(-153, 0x15210, 0, 0, 65535, 16, 0),
-    Meta::new(-153, 0x16210, 4, 0, 65535, 16, 0),
-    Meta::new(-152, 0x1181e, 0, 0, 65535, 125, 0),
-    Meta::new(-152, 0x1281e, 4, 0, 65535, 125, 0),
+    Meta::new(-153, 0x16210, 0, 0, 65535, 16, 0),
+    Meta::new(-152, 0x1281e, 0, 0, 65535, 125, 0),
     Meta::new(-151, 0x1281e, 0, 0, 65535, 125, 0),
     Meta::new(-150, 0x51a81c, 0, 0, 65535, 107, 0),
     Meta::new(-149, 0x51a825, 0, 0, 65535, 131, 0),
     Meta::new(-148, 0x51a813, 0, 0, 65535, 84, 0),
     Meta::new(-147, 0x419514, 0, 0, 65535, 43, 0),
-    Meta::new(-146, 0x1530b, 0, 0, 65535, 2, 0),
+    Meta::new(-146, 0x1630b, 0, 0, 65535, 2, 0),
     Meta::new(-145, 0x19707, 0, 0, 65535, 95, 0),
     Meta::new(-144, 0x51a812, 0, 0, 65535, 130, 0),
     Meta::new(-143, 0x6a801, 0, 0, 65535, 5, 0),
-    Meta::new(-142, 0x419514, 0, 0, 65535, 43, 0),
+    Meta::new(-142, 0x41a514, 0, 0, 65535, 43, 0),
     Meta::new(-141, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(-140, 0x19603, 0, 0, 65535, 34, 0),
     Meta::new(-139, 0x19803, 0, 0, 65535, 34, 0),
-    Meta::new(-138, 0x15211, 0, 0, 65535, 125, 0),
-    Meta::new(-138, 0x16211, 4, 0, 65535, 125, 0),
-    Meta::new(-137, 0x1531a, 0, 0, 65535, 111, 0),
-    Meta::new(-137, 0x1631a, 4, 0, 65535, 111, 0),
+    Meta::new(-138, 0x16211, 0, 0, 65535, 125, 0),
+    Meta::new(-137, 0x1631a, 0, 0, 65535, 111, 0),
     Meta::new(-1, 0x3a825, 0, 0, 65535, 131, 0),
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(1, 0x35603, 0, 0, 65535, 34, 0),
-    Meta::new(2, 0x39223, 0, 0, 65535, 74, 0),
-    Meta::new(2, 0x3a223, 4, 0, 65535, 74, 0),
+    Meta::new(2, 0x3a223, 0, 0, 65535, 74, 0),
+    Meta::new(2, 0x39223, 6, 0, 65535, 74, 0),
     Meta::new(3, 0x3630b, 0, 0, 65535, 2, 0),
     Meta::new(3, 0x3630b, 1, 0, 65535, 2, 0),
     Meta::new(3, 0x3530b, 2, 0, 65535, 2, 0),
     Meta::new(4, 0x39602, 0, 0, 65535, 22, 0),
-    Meta::new(5, 0x55317, 0, 0, 65535, 11, 0),
-    Meta::new(5, 0x56317, 4, 0, 65535, 11, 0),
+    Meta::new(5, 0x56317, 0, 0, 65535, 11, 0),
     Meta::new(6, 0x56316, 0, 0, 65535, 11, 0),
     Meta::new(6, 0x5a318, 1, 0, 65535, 130, 0),
     Meta::new(6, 0x55316, 2, 0, 65535, 11, 0),
     Meta::new(7, 0x3621d, 0, 0, 65535, 110, 0),
-    Meta::new(8, 0x3531a, 0, 0, 65535, 111, 0),
-    Meta::new(8, 0x3631a, 4, 0, 65535, 111, 0),
-    Meta::new(9, 0x3531a, 0, 0, 65535, 111, 0),
-    Meta::new(9, 0x3631a, 4, 0, 65535, 111, 0),
-    Meta::new(10, 0x39604, 0, 0, 65535, 90, 0),
-    Meta::new(10, 0x3a604, 4, 0, 65535, 90, 0),
+    Meta::new(8, 0x3631a, 0, 0, 65535, 111, 0),
+    Meta::new(9, 0x3631a, 0, 0, 65535, 111, 0),
+    Meta::new(10, 0x3a604, 0, 0, 65535, 90, 0),
+    Meta::new(10, 0x39604, 6, 0, 65535, 90, 0),
     Meta::new(11, 0x59812, 0, 0, 65535, 130, 0),
     Meta::new(12, 0x39604, 0, 0, 65535, 90, 0),
     Meta::new(13, 0x32631b, 0, 0, 65535, 104, 0),
-    Meta::new(14, 0x3521a, 0, 0, 65535, 111, 0),
-    Meta::new(14, 0x3621a, 4, 0, 65535, 111, 0),
+    Meta::new(14, 0x3621a, 0, 0, 65535, 111, 0),
+    Meta::new(14, 0x3521a, 6, 0, 65535, 111, 0),
     Meta::new(15, 0x56317, 0, 0, 65535, 11, 0),
     Meta::new(16, 0x56316, 0, 0, 65535, 11, 0),
     Meta::new(17, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(17, 0x3a602, 4, 0, 65535, 22, 0),
-    Meta::new(18, 0x39604, 0, 0, 65535, 90, 0),
-    Meta::new(18, 0x3a604, 4, 0, 65535, 90, 0),
+    Meta::new(18, 0x3a604, 0, 0, 65535, 90, 0),
+    Meta::new(18, 0x39604, 6, 0, 65535, 90, 0),
     Meta::new(19, 0x5a219, 0, 0, 65535, 11, 0),
-    Meta::new(19, 0x5a219, 4, 0, 65535, 11, 0),
+    Meta::new(19, 0x59219, 6, 0, 65535, 11, 0),
     Meta::new(20, 0x5a219, 0, 0, 65535, 11, 0),
     Meta::new(21, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(21, 0x3a602, 4, 0, 65535, 22, 0),
-    Meta::new(22, 0x439514, 0, 0, 65535, 43, 0),
+    Meta::new(22, 0x43a514, 0, 0, 65535, 43, 0),
+    Meta::new(22, 0x439514, 6, 0, 65535, 43, 0),
     Meta::new(23, 0x39702, 0, 0, 65535, 22, 0),
     Meta::new(24, 0x39602, 0, 0, 65535, 22, 0),
-    Meta::new(25, 0x439514, 0, 0, 65535, 43, 0),
+    Meta::new(25, 0x43a514, 0, 0, 65535, 43, 0),
+    Meta::new(25, 0x439514, 6, 0, 65535, 43, 0),
     Meta::new(26, 0x39702, 0, 0, 65535, 22, 0),
-    Meta::new(27, 0x135510, 0, 0, 65535, 16, 0),
+    Meta::new(27, 0x136510, 0, 0, 65535, 16, 0),
+    Meta::new(27, 0x135510, 6, 0, 65535, 16, 0),
     Meta::new(28, 0x39604, 0, 0, 65535, 90, 0),
-    Meta::new(29, 0x39709, 0, 0, 65535, 1, 0),
-    Meta::new(29, 0x3a709, 4, 0, 65535, 1, 0),
-    Meta::new(30, 0x39709, 0, 0, 65535, 1, 0),
-    Meta::new(31, 0x39709, 0, 0, 65535, 1, 0),
-    Meta::new(31, 0x3a709, 4, 0, 65535, 1, 0),
-    Meta::new(32, 0x39602, 0, 0, 65535, 22, 0),
-    Meta::new(32, 0x3a602, 4, 0, 65535, 22, 0),
+    Meta::new(29, 0x3a709, 0, 0, 65535, 1, 0),
+    Meta::new(29, 0x39709, 6, 0, 65535, 1, 0),
+    Meta::new(30, 0x3a709, 0, 0, 65535, 1, 0),
+    Meta::new(31, 0x3a709, 0, 0, 65535, 1, 0),
+    Meta::new(32, 0x3a602, 0, 0, 65535, 22, 0),
+    Meta::new(32, 0x39602, 6, 0, 65535, 22, 0),
     Meta::new(33, 0x339707, 0, 0, 65535, 95, 1),
     Meta::new(34, 0x339708, 0, 0, 65535, 13, 1),
-    Meta::new(35, 0x39707, 0, 0, 65535, 95, 0),
-    Meta::new(35, 0x3a707, 4, 0, 65535, 95, 0),
+    Meta::new(35, 0x3a707, 0, 0, 65535, 95, 0),
     Meta::new(36, 0x3660c, 0, 0, 65535, 17, 0),
-    Meta::new(37, 0x39602, 0, 0, 65535, 22, 0),
+    Meta::new(37, 0x3a602, 0, 0, 65535, 22, 0),
     Meta::new(38, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(39, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(40, 0x39602, 0, 0, 65535, 22, 0),
@@ -766,22 +748,20 @@ static META: [Meta; 249] = [
     Meta::new(46, 0x33013, 0, 0, 65535, 84, 0),
     Meta::new(47, 0x43a812, 0, 0, 65535, 130, 0),
     Meta::new(48, 0x23a80d, 0, 0, 65535, 39, 0),
-    Meta::new(49, 0x439514, 0, 0, 65535, 43, 0),
-    Meta::new(49, 0x43a514, 4, 0, 65535, 43, 0),
+    Meta::new(49, 0x43a514, 0, 0, 65535, 43, 0),
     Meta::new(50, 0x39702, 0, 0, 65535, 22, 0),
     Meta::new(51, 0x36210, 0, 0, 65535, 16, 0),
     Meta::new(52, 0x5a812, 0, 0, 65535, 130, 0),
-    Meta::new(53, 0x39709, 0, 0, 65535, 1, 0),
-    Meta::new(53, 0x3a709, 4, 0, 65535, 1, 0),
+    Meta::new(53, 0x3a709, 0, 0, 65535, 1, 0),
     Meta::new(54, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(54, 0x3a707, 4, 0, 65535, 95, 0),
-    Meta::new(55, 0x35511, 0, 0, 65535, 125, 0),
+    Meta::new(55, 0x36511, 0, 0, 65535, 125, 0),
     Meta::new(56, 0x4a322, 0, 0, 65535, 5, 0),
     Meta::new(56, 0x4a322, 1, 0, 65535, 5, 0),
     Meta::new(57, 0x3560b, 0, 0, 65535, 2, 0),
-    Meta::new(58, 0x339708, 0, 0, 65535, 13, 1),
+    Meta::new(58, 0x33a708, 0, 0, 65535, 13, 1),
     Meta::new(59, 0x43a414, 0, 0, 65535, 43, 0),
-    Meta::new(60, 0x35210, 0, 0, 65535, 16, 0),
+    Meta::new(60, 0x36210, 0, 0, 65535, 16, 0),
     Meta::new(61, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(62, 0x3660b, 0, 0, 65535, 2, 0),
     Meta::new(63, 0x39709, 0, 0, 65535, 1, 0),
@@ -795,79 +775,75 @@ static META: [Meta; 249] = [
     Meta::new(71, 0x135413, 0, 0, 65535, 84, 0),
     Meta::new(72, 0x3531a, 0, 0, 65535, 111, 0),
     Meta::new(73, 0x39707, 0, 0, 65535, 95, 0),
-    Meta::new(74, 0x35315, 0, 0, 65535, 116, 0),
-    Meta::new(74, 0x36315, 4, 0, 65535, 116, 0),
-    Meta::new(75, 0x35215, 0, 0, 65535, 116, 0),
-    Meta::new(75, 0x36215, 4, 0, 65535, 116, 0),
+    Meta::new(74, 0x36315, 0, 0, 65535, 116, 0),
+    Meta::new(75, 0x36215, 0, 0, 65535, 116, 0),
     Meta::new(76, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(76, 0x3a707, 4, 0, 65535, 95, 0),
     Meta::new(77, 0x59812, 0, 0, 65535, 130, 0),
     Meta::new(78, 0x3521a, 0, 0, 65535, 111, 0),
     Meta::new(79, 0x3160d, 0, 0, 65535, 39, 0),
-    Meta::new(80, 0x5531a, 0, 0, 65535, 111, 0),
+    Meta::new(80, 0x5631a, 0, 0, 65535, 111, 0),
     Meta::new(81, 0x39720, 0, 0, 65535, 122, 0),
     Meta::new(82, 0x539812, 0, 0, 65535, 130, 0),
-    Meta::new(83, 0x55317, 0, 0, 65535, 11, 0),
+    Meta::new(83, 0x56317, 0, 0, 65535, 11, 0),
     Meta::new(84, 0x5100c, 0, 0, 65535, 17, 0),
     Meta::new(85, 0x5660b, 0, 0, 65535, 2, 0),
     Meta::new(86, 0x3960d, 0, 0, 65535, 39, 0),
-    Meta::new(87, 0x39602, 0, 0, 65535, 22, 0),
-    Meta::new(87, 0x3a602, 4, 0, 65535, 22, 0),
+    Meta::new(87, 0x3a602, 0, 0, 65535, 22, 0),
+    Meta::new(87, 0x39602, 6, 0, 65535, 22, 0),
     Meta::new(88, 0x35210, 0, 0, 65535, 16, 0),
-    Meta::new(89, 0x3521f, 0, 0, 65535, 11, 0),
-    Meta::new(89, 0x3621f, 4, 0, 65535, 11, 0),
+    Meta::new(89, 0x3621f, 0, 0, 65535, 11, 0),
     Meta::new(90, 0x53a812, 0, 0, 65535, 130, 0),
-    Meta::new(91, 0x3560b, 0, 0, 65535, 2, 0),
+    Meta::new(91, 0x3660b, 0, 0, 65535, 2, 0),
     Meta::new(92, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(93, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(94, 0x5960d, 0, 0, 65535, 39, 0),
-    Meta::new(95, 0x5550f, 0, 0, 65535, 116, 0),
+    Meta::new(95, 0x5650f, 0, 0, 65535, 116, 0),
     Meta::new(96, 0x5a825, 0, 0, 65535, 131, 0),
     Meta::new(97, 0x59824, 0, 0, 65535, 71, 0),
     Meta::new(98, 0x5560b, 0, 0, 65535, 2, 0),
     Meta::new(99, 0x59603, 0, 0, 65535, 34, 0),
-    Meta::new(100, 0x3530b, 0, 0, 65535, 2, 0),
-    Meta::new(100, 0x3630b, 4, 0, 65535, 2, 0),
+    Meta::new(100, 0x3630b, 0, 0, 65535, 2, 0),
     Meta::new(101, 0x5560c, 0, 0, 65535, 17, 0),
-    Meta::new(102, 0x5560b, 0, 0, 65535, 2, 0),
-    Meta::new(103, 0x35315, 0, 0, 65535, 116, 0),
-    Meta::new(103, 0x36315, 4, 0, 65535, 116, 0),
+    Meta::new(102, 0x5660b, 0, 0, 65535, 2, 0),
+    Meta::new(103, 0x36315, 0, 0, 65535, 116, 0),
     Meta::new(104, 0x59702, 0, 0, 65535, 22, 0),
     Meta::new(105, 0x3560b, 0, 0, 65535, 2, 0),
     Meta::new(106, 0x139414, 0, 0, 65535, 43, 0),
     Meta::new(107, 0x5960d, 0, 0, 65535, 39, 0),
     Meta::new(108, 0x53818, 0, 0, 65535, 130, 0),
     Meta::new(109, 0x31603, 0, 0, 65535, 34, 0),
-    Meta::new(110, 0x439512, 0, 0, 65535, 130, 0),
+    Meta::new(110, 0x43a512, 0, 0, 65535, 130, 0),
     Meta::new(111, 0x35210, 0, 0, 65535, 16, 0),
     Meta::new(112, 0x39707, 0, 0, 65535, 95, 0),
-    Meta::new(113, 0x35515, 0, 0, 65535, 116, 0),
+    Meta::new(113, 0x36515, 0, 0, 65535, 116, 0),
+    Meta::new(113, 0x35515, 6, 0, 65535, 116, 0),
     Meta::new(114, 0x59602, 0, 0, 65535, 22, 0),
     Meta::new(115, 0x59707, 0, 0, 65535, 95, 0),
-    Meta::new(116, 0x5530b, 0, 0, 65535, 2, 0),
+    Meta::new(116, 0x5630b, 0, 0, 65535, 2, 0),
     Meta::new(117, 0x139414, 0, 0, 65535, 43, 0),
     Meta::new(118, 0x39604, 0, 0, 65535, 90, 0),
     Meta::new(119, 0x59602, 0, 0, 65535, 22, 0),
     Meta::new(120, 0x235511, 0, 0, 65535, 125, 0),
     Meta::new(120, 0x236511, 4, 0, 65535, 125, 0),
     Meta::new(121, 0x3a60d, 0, 0, 65535, 39, 0),
-    Meta::new(122, 0x439414, 0, 0, 65535, 43, 0),
+    Meta::new(122, 0x43a414, 0, 0, 65535, 43, 0),
     Meta::new(123, 0x43a413, 0, 0, 65535, 84, 0),
     Meta::new(124, 0x59812, 0, 0, 65535, 130, 0),
     Meta::new(125, 0x5960d, 0, 0, 65535, 39, 0),
     Meta::new(126, 0x5660c, 0, 0, 65535, 17, 0),
     Meta::new(127, 0x5660b, 0, 0, 65535, 2, 0),
     Meta::new(128, 0x39602, 0, 0, 65535, 22, 0),
-    Meta::new(129, 0x35315, 0, 0, 65535, 116, 0),
+    Meta::new(129, 0x36315, 0, 0, 65535, 116, 0),
     Meta::new(130, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(131, 0x3960d, 0, 0, 65535, 39, 0),
     Meta::new(132, 0x39812, 0, 0, 65535, 130, 0),
-    Meta::new(133, 0x3521f, 0, 0, 65535, 11, 0),
+    Meta::new(133, 0x3621f, 0, 0, 65535, 11, 0),
     Meta::new(134, 0x3960d, 0, 0, 65535, 39, 0),
     Meta::new(135, 0x3a825, 0, 0, 65535, 131, 0),
     Meta::new(136, 0x5660b, 0, 0, 65535, 2, 0),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 249] = Attributes::column(&META);
+pub(crate) static ATTRIBUTES: [Attributes; 233] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
 pub(crate) static NAMES: Strings = Strings::new("\
 _BAD_MSG\0\
@@ -905,16 +881,12 @@ _ASSIGN_PARTITIONS\0\
 _REVOKE_PARTITIONS\0\
 _CONFLICT\0\
 _STATE\0\
-_STATE\0\
 _UNKNOWN_PROTOCOL\0\
 _NOT_IMPLEMENTED\0\
-_AUTHENTICATION\0\
 _AUTHENTICATION\0\
 _NO_OFFSET\0\
 _OUTDATED\0\
 _TIMED_OUT_QUEUE\0\
-_TIMED_OUT_QUEUE\0\
-_UNSUPPORTED_FEATURE\0\
 _UNSUPPORTED_FEATURE\0\
 _WAIT_CACHE\0\
 _INTR\0\
@@ -928,8 +900,6 @@ _NOENT\0\
 _UNDERFLOW\0\
 _INVALID_TYPE\0\
 _RETRY\0\
-_RETRY\0\
-_PURGE_QUEUE\0\
 _PURGE_QUEUE\0\
 _PURGE_INFLIGHT\0\
 _FATAL\0\
@@ -945,8 +915,6 @@ _NOOP\0\
 _AUTO_OFFSET_RESET\0\
 _LOG_TRUNCATION\0\
 _INVALID_DIFFERENT_RECORD\0\
-_INVALID_DIFFERENT_RECORD\0\
-_DESTROY_BROKER\0\
 _DESTROY_BROKER\0\
 UNKNOWN_SERVER_ERROR\0\
 NONE\0\
@@ -958,14 +926,11 @@ UNKNOWN_TOPIC_OR_PARTITION\0\
 UNKNOWN_TOPIC_OR_PARTITION\0\
 INVALID_FETCH_SIZE\0\
 LEADER_NOT_AVAILABLE\0\
-LEADER_NOT_AVAILABLE\0\
 NOT_LEADER_OR_FOLLOWER\0\
 NOT_LEADER_OR_FOLLOWER\0\
 NOT_LEADER_OR_FOLLOWER\0\
 REQUEST_TIMED_OUT\0\
 BROKER_NOT_AVAILABLE\0\
-BROKER_NOT_AVAILABLE\0\
-REPLICA_NOT_AVAILABLE\0\
 REPLICA_NOT_AVAILABLE\0\
 MESSAGE_TOO_LARGE\0\
 MESSAGE_TOO_LARGE\0\
@@ -986,22 +951,23 @@ NOT_ENOUGH_REPLICAS_AFTER_APPEND\0\
 INVALID_REQUIRED_ACKS\0\
 INVALID_REQUIRED_ACKS\0\
 ILLEGAL_GENERATION\0\
+ILLEGAL_GENERATION\0\
 INCONSISTENT_GROUP_PROTOCOL\0\
 INVALID_GROUP_ID\0\
 UNKNOWN_MEMBER_ID\0\
+UNKNOWN_MEMBER_ID\0\
 INVALID_SESSION_TIMEOUT\0\
+REBALANCE_IN_PROGRESS\0\
 REBALANCE_IN_PROGRESS\0\
 INVALID_COMMIT_OFFSET_SIZE\0\
 TOPIC_AUTHORIZATION_FAILED\0\
 TOPIC_AUTHORIZATION_FAILED\0\
 GROUP_AUTHORIZATION_FAILED\0\
 CLUSTER_AUTHORIZATION_FAILED\0\
-CLUSTER_AUTHORIZATION_FAILED\0\
 INVALID_TIMESTAMP\0\
 INVALID_TIMESTAMP\0\
 UNSUPPORTED_SASL_MECHANISM\0\
 ILLEGAL_SASL_STATE\0\
-UNSUPPORTED_VERSION\0\
 UNSUPPORTED_VERSION\0\
 TOPIC_ALREADY_EXISTS\0\
 INVALID_PARTITIONS\0\
@@ -1020,11 +986,9 @@ DUPLICATE_SEQUENCE_NUMBER\0\
 INVALID_PRODUCER_EPOCH\0\
 INVALID_TXN_STATE\0\
 INVALID_PRODUCER_ID_MAPPING\0\
-INVALID_PRODUCER_ID_MAPPING\0\
 INVALID_TRANSACTION_TIMEOUT\0\
 CONCURRENT_TRANSACTIONS\0\
 TRANSACTION_COORDINATOR_FENCED\0\
-TRANSACTIONAL_ID_AUTHORIZATION_FAILED\0\
 TRANSACTIONAL_ID_AUTHORIZATION_FAILED\0\
 SECURITY_DISABLED\0\
 SECURITY_DISABLED\0\
@@ -1049,8 +1013,6 @@ INVALID_FETCH_SESSION_EPOCH\0\
 LISTENER_NOT_FOUND\0\
 TOPIC_DELETION_DISABLED\0\
 FENCED_LEADER_EPOCH\0\
-FENCED_LEADER_EPOCH\0\
-UNKNOWN_LEADER_EPOCH\0\
 UNKNOWN_LEADER_EPOCH\0\
 UNSUPPORTED_COMPRESSION_TYPE\0\
 UNSUPPORTED_COMPRESSION_TYPE\0\
@@ -1068,7 +1030,6 @@ INVALID_RECORD\0\
 INVALID_RECORD\0\
 UNSTABLE_OFFSET_COMMIT\0\
 THROTTLING_QUOTA_EXCEEDED\0\
-THROTTLING_QUOTA_EXCEEDED\0\
 PRODUCER_FENCED\0\
 RESOURCE_NOT_FOUND\0\
 DUPLICATE_RESOURCE\0\
@@ -1080,10 +1041,8 @@ PRINCIPAL_DESERIALIZATION_FAILURE\0\
 SNAPSHOT_NOT_FOUND\0\
 POSITION_OUT_OF_RANGE\0\
 UNKNOWN_TOPIC_ID\0\
-UNKNOWN_TOPIC_ID\0\
 DUPLICATE_BROKER_REGISTRATION\0\
 BROKER_ID_NOT_REGISTERED\0\
-INCONSISTENT_TOPIC_ID\0\
 INCONSISTENT_TOPIC_ID\0\
 INCONSISTENT_CLUSTER_ID\0\
 TRANSACTIONAL_ID_NOT_FOUND\0\
@@ -1094,6 +1053,7 @@ OFFSET_MOVED_TO_TIERED_STORAGE\0\
 FENCED_MEMBER_EPOCH\0\
 UNRELEASED_INSTANCE_ID\0\
 UNSUPPORTED_ASSIGNOR\0\
+STALE_MEMBER_EPOCH\0\
 STALE_MEMBER_EPOCH\0\
 MISMATCHED_ENDPOINT_TYPE\0\
 UNSUPPORTED_ENDPOINT_TYPE\0\
@@ -1120,20 +1080,19 @@ GROUP_DELETION_FAILED\0\
 STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED\0\
 CONTROLLER_ID_NOT_REGISTERED\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 250] = [
+static NAMES_AT: [u32; 234] = [
     0, 9, 26, 35, 41, 52, 63, 82, 91, 106, 121, 136, 155, 174, 178, 193, 208, 226, 244, 257, 270, 281, 293, 305, 318,
-    323, 328, 340, 355, 368, 386, 409, 428, 447, 457, 464, 471, 489, 506, 522, 538, 549, 559, 576, 593, 614, 635, 647,
-    653, 672, 693, 714, 737, 746, 757, 764, 775, 789, 796, 803, 816, 829, 845, 852, 866, 885, 904, 920, 936, 944, 957,
-    974, 980, 999, 1015, 1041, 1067, 1083, 1099, 1120, 1125, 1145, 1161, 1177, 1204, 1231, 1258, 1277, 1298, 1319,
-    1342, 1365, 1388, 1406, 1427, 1448, 1470, 1492, 1510, 1528, 1551, 1577, 1595, 1624, 1653, 1679, 1695, 1719, 1743,
-    1765, 1787, 1807, 1827, 1860, 1882, 1904, 1923, 1951, 1968, 1986, 2010, 2032, 2059, 2086, 2113, 2140, 2169, 2198,
-    2216, 2234, 2261, 2280, 2300, 2320, 2341, 2360, 2387, 2414, 2429, 2444, 2460, 2476, 2507, 2538, 2555, 2572, 2601,
-    2627, 2650, 2668, 2696, 2724, 2752, 2776, 2807, 2845, 2883, 2901, 2919, 2943, 2963, 2983, 3001, 3028, 3048, 3073,
-    3104, 3131, 3163, 3200, 3238, 3263, 3286, 3302, 3321, 3348, 3376, 3395, 3419, 3439, 3459, 3480, 3501, 3530, 3559,
-    3578, 3599, 3618, 3649, 3672, 3691, 3722, 3742, 3770, 3796, 3811, 3826, 3849, 3875, 3901, 3917, 3936, 3955, 3979,
-    4002, 4025, 4047, 4081, 4100, 4122, 4139, 4156, 4186, 4211, 4233, 4255, 4279, 4306, 4335, 4354, 4373, 4404, 4424,
-    4447, 4468, 4487, 4512, 4538, 4560, 4584, 4604, 4625, 4647, 4669, 4690, 4714, 4742, 4761, 4779, 4795, 4811, 4838,
-    4859, 4884, 4915, 4939, 4967, 4989, 5032, 5061,
+    323, 328, 340, 355, 368, 386, 409, 428, 447, 457, 464, 482, 499, 515, 526, 536, 553, 574, 586, 592, 611, 632, 653,
+    676, 685, 696, 703, 714, 728, 735, 748, 764, 771, 785, 804, 823, 839, 855, 863, 876, 893, 899, 918, 934, 960, 976,
+    997, 1002, 1022, 1038, 1054, 1081, 1108, 1135, 1154, 1175, 1198, 1221, 1244, 1262, 1283, 1305, 1323, 1341, 1364,
+    1390, 1408, 1437, 1466, 1492, 1508, 1532, 1556, 1578, 1600, 1620, 1640, 1673, 1695, 1717, 1736, 1755, 1783, 1800,
+    1818, 1836, 1860, 1882, 1904, 1931, 1958, 1985, 2012, 2041, 2059, 2077, 2104, 2123, 2143, 2164, 2183, 2210, 2237,
+    2252, 2267, 2283, 2299, 2330, 2361, 2378, 2395, 2424, 2450, 2473, 2491, 2519, 2547, 2571, 2602, 2640, 2658, 2676,
+    2700, 2720, 2740, 2758, 2785, 2805, 2830, 2861, 2888, 2920, 2957, 2995, 3020, 3043, 3059, 3078, 3105, 3133, 3152,
+    3176, 3196, 3217, 3246, 3275, 3294, 3315, 3334, 3365, 3388, 3407, 3438, 3458, 3486, 3512, 3527, 3542, 3565, 3591,
+    3607, 3626, 3645, 3669, 3692, 3715, 3737, 3771, 3790, 3812, 3829, 3859, 3884, 3906, 3930, 3957, 3986, 4005, 4024,
+    4055, 4075, 4098, 4119, 4138, 4157, 4182, 4208, 4230, 4254, 4274, 4295, 4317, 4339, 4360, 4384, 4412, 4431, 4449,
+    4465, 4481, 4508, 4529, 4554, 4585, 4609, 4637, 4659, 4702, 4731,
 ];
 pub(crate) static ALIASES: Strings = Strings::new("\
 KafkaProtocolError\0\
@@ -1179,28 +1138,28 @@ a fetched batch cannot be decompressed; check that its codec is built in, then l
 the client was destroyed with this in its queue or in flight; make a new client, and read back what was in flight\0\
 the client failed and does not say how; read its log, and read back before repeating\0\
 the link to a broker failed or could not be made; keep the handle, which connects again, and read back what was in flight\0\
-the link failed before the message was stored; produce it again over the same handle, which connects again\0\
+the connection failed, and an earlier attempt may have been stored although librdkafka reports it as not persisted; read back before retrying\0\
 a thread, memory or a descriptor could not be had; free some, then make the client again\0\
-the name of a broker is not resolved, and the client goes on trying; check bootstrap.servers and the name server, or wait\0\
+the name of a broker cannot be resolved, and the client keeps trying; check `bootstrap.servers` and DNS\0\
 the message was not acknowledged in time, and may have been stored; read back before retrying\0\
 the message timed out, and an earlier attempt may have been stored although librdkafka reports it as not persisted; read back before retrying\0\
 the consumer has read the partition to its present end; poll on\0\
-the cluster has no such partition, and the message was not sent; correct the partition or add it\0\
-_UNKNOWN_PARTITION ended the message, and an earlier try of it may be stored; read back before producing it again\0\
+the cluster has no such partition; correct the partition number or add the partition\0\
+the cluster has no such partition and the message was not sent; correct the partition number or add the partition\0\
 a file of the client could not be read or written, such as a key or an offset file; check path and space\0\
-the cluster has no such topic, and the message was not sent; create the topic or correct its name\0\
-_UNKNOWN_TOPIC ended the message, and an earlier try of it may be stored; read back before producing it again\0\
+the cluster has no such topic; create the topic or correct its name\0\
+the cluster has no such topic and the message was not sent; create the topic or correct its name\0\
 no broker can be reached, and the client goes on trying; keep the handle, and wait for the reports of what was sent\0\
 no broker answered at the start of the client, and nothing was sent; check the addresses, then start it again\0\
 an argument or a setting is invalid; correct it\0\
-_INVALID_ARG ended the message, and an earlier try of it may be stored; read back before producing it again\0\
+the last attempt failed with _INVALID_ARG, and an earlier one may have been stored; read back before retrying\0\
 a call or request took too long and may still be carried out; call the same one again, and do not abort a commit for it\0\
 the local queue is full and did not take the message; poll to make room, then produce it again\0\
 too few replicas are in sync for the acks that were asked; wait for replicas, then send again\0\
 a broker was given another id; nothing to do\0\
 TLS failed on a link, perhaps with requests in flight; check certificates and versions, and read back what was in flight\0\
 the handshake of TLS failed, and nothing was sent on this link; check certificates and versions\0\
-the coordinator is not known yet; wait for it, then call again\0\
+the coordinator is not known yet; wait for it, then repeat the same commit\0\
 the call needs a group, and group.id is not set; set it\0\
 the same operation runs already, perhaps by your own earlier call; wait for its result\0\
 another operation has not ended, such as a commit; call that one again until it ends, then this one\0\
@@ -1209,17 +1168,13 @@ partitions were assigned; answer with rd_kafka_assign\0\
 partitions are to be given back; commit, then answer with rd_kafka_assign and no list\0\
 two settings, uses or calls contradict each other; change one of them\0\
 the client is in a state that does not allow this call, such as no open transaction; make the calls in their order\0\
-_STATE ended the message, and an earlier try of it may be stored; read back before producing it again\0\
 the group protocol is not known to this client; choose another assignor, or upgrade\0\
 this build of the client does not have the function; use another build\0\
-the login at a broker failed, and the client goes on trying; correct the credentials\0\
-_AUTHENTICATION ended the message, and an earlier try of it may be stored; read back before producing it again\0\
+authentication with a broker failed, and the client keeps trying; correct the credentials\0\
 there is no stored offset, so there was nothing to commit; go on\0\
-the result belongs to an earlier assignment and was dropped; ask again under the present one\0\
-the request waited too long in the local queue and was not sent; send it again\0\
-_TIMED_OUT_QUEUE ended the message, and an earlier try of it may be stored; read back before producing it again\0\
+the result belongs to an earlier assignment or transaction and was dropped; check the current state\0\
+the request timed out in a local queue, perhaps while waiting for a retry; read back before retrying\0\
 the broker lacks the API or version that this needs; upgrade it, or use another function\0\
-_UNSUPPORTED_FEATURE ended the message, and an earlier try of it may be stored; read back before producing it again\0\
 the metadata have not come yet; wait for them, then call again\0\
 the call was interrupted by rd_kafka_yield; call again\0\
 the key could not be serialised and nothing was sent; correct the key or its serialiser\0\
@@ -1231,16 +1186,14 @@ the object must not be changed; make a copy and change that\0\
 the client has no such entry; name one that is there\0\
 an answer of the broker ends too early; check the versions, and read back before repeating\0\
 the value has the wrong type; give it the right one\0\
-the client took the request back from its queue to send it once more; wait for that, or send it again\0\
-_RETRY ended the message, and an earlier try of it may be stored; read back before producing it again\0\
-the program or an aborted transaction took the message from the queue before it was sent; produce it again if it is still wanted\0\
-_PURGE_QUEUE ended the message, and an earlier try of it may be stored; read back before producing it again\0\
+the client took the request back from its queue to resend it; wait for the result, or read back before retrying\0\
+the message was purged from the queue, perhaps while waiting for a retry; read back before producing it again\0\
 the program purged the message while it was in flight, and it may be stored; read back before producing it again\0\
 the client met a fatal error and takes nothing more; read rd_kafka_fatal_error, and read back what was in flight before you replace the client\0\
 the idempotent producer and the broker disagree on what was sent; make a new producer, and read back first\0\
 to go on would leave a gap in the order, and the producer has ended; read back, then make a new producer\0\
 the program polled too seldom and has left the group; poll to join again, and go on from the committed offsets\0\
-the metadata name no such broker; refresh them, then call again\0\
+the metadata lists no such broker; refresh it\0\
 the function needs a setting that is missing, such as transactional.id; set it\0\
 a newer producer with the same transactional.id took over, and what this one sent is decided there; stop it, never make another in its place\0\
 the program itself reported a failure, such as that of a token; look where it does so\0\
@@ -1248,91 +1201,85 @@ the partitions are lost and others may own them; commit nothing, and go on from 
 there was nothing to do; go on\0\
 there is no offset to start from, and auto.offset.reset is error; seek to one\0\
 the log was cut after an unclean election, and records already read are gone; compare what was made of them, then seek\0\
-another record of the batch was refused, so this one was not stored; produce it again without that one\0\
-_INVALID_DIFFERENT_RECORD ended the message, and an earlier try of it may be stored; read back before producing it again\0\
-one broker left the client, which lives on; send again, to another broker\0\
-_DESTROY_BROKER ended the message, and an earlier try of it may be stored; read back before producing it again\0\
+another record in the batch was refused, and an earlier attempt by the client may have been stored; read back before retrying\0\
+the client dropped a broker, perhaps with the request in flight; refresh metadata, and read back before retrying\0\
 the broker met an error that it has no code for, or the client does not know the code; read the broker's log, and read back before repeating\0\
 the request succeeded; nothing to do\0\
 the partition does not have this offset any more, or not yet; seek to one that it has\0\
-the batch failed its checksum or a test of its form and was not stored; send it again, and look at key, size and network if it stays\0\
-CORRUPT_MESSAGE ended the message, and an earlier try of it may be stored; read back before producing it again\0\
+the batch failed a checksum or format check, and an earlier attempt by the client may have been stored; read back before retrying, and check the network if it persists\0\
+the batch failed a checksum or format check and was not stored; retry, and check the network if it persists\0\
 this broker does not have the partition, or hides it; refresh metadata, correct the name if it stays, and read back after acks=all\0\
 the partition left this broker while it waited for followers; refresh metadata, stop if the topic is gone, and read back\0\
-the broker does not have the partition and refused the write; refresh metadata, then send again, or correct the name if it stays\0\
+the broker does not have the partition and refused the write; refresh metadata and retry, and check the name if it persists\0\
 the size of the fetch is not acceptable; correct it\0\
-the partition has no leader at the moment; wait for the election, then send again\0\
-LEADER_NOT_AVAILABLE ended the message, and an earlier try of it may be stored; read back before producing it again\0\
+the partition has no leader at the moment; wait for the election\0\
 the broker does not lead the partition, or just lost it; refresh metadata, and read back after acks=all\0\
 the leader stepped down while it waited for followers, and the record may survive; refresh metadata, and read back before repeating\0\
 the broker does not lead the partition and refused the write; refresh metadata, and send it to the leader\0\
 no broker answered or finished in time, and a record that was sent may be stored; read back before repeating\0\
-the broker is not alive; refresh metadata, then send again\0\
-BROKER_NOT_AVAILABLE ended the message, and an earlier try of it may be stored; read back before producing it again\0\
-the broker has no replica of the partition at the moment; refresh metadata, then ask again\0\
-REPLICA_NOT_AVAILABLE ended the message, and an earlier try of it may be stored; read back before producing it again\0\
-a record exceeds the limit of the broker or topic; shrink it, or raise max.message.bytes\0\
-MESSAGE_TOO_LARGE ended the message, and an earlier try of it may be stored; read back before producing it again\0\
+the broker is not available; refresh metadata\0\
+the broker has no replica of the partition at the moment; refresh metadata\0\
+a record or batch exceeds the limit of the broker or topic; make it smaller, or raise `max.message.bytes`\0\
+a record or batch exceeds the size limit and was not stored; make it smaller, or raise `max.message.bytes`\0\
 another controller has taken over since this one spoke; stop acting as controller\0\
 the text beside a committed offset is too long; shorten it\0\
 the link was lost before the answer came; refresh metadata, and read back before repeating\0\
-the coordinator is still reading its log; wait, then send the same request again\0\
-COORDINATOR_LOAD_IN_PROGRESS ended the message, and an earlier try of it may be stored; read back before producing it again\0\
+the coordinator is still loading its log; wait, then repeat the same commit\0\
+the coordinator is still loading its log and refused the request; wait, then retry\0\
 no coordinator can do this now, and a commit may be in its log; find the coordinator, then send the same commit again, no other\0\
 the broker is not the coordinator, or just stopped to be, and a commit may be in its log; find the coordinator, then send the same commit again\0\
 the name of the topic is illegal, or the topic is an internal one; choose another\0\
-INVALID_TOPIC_EXCEPTION ended the message, and an earlier try of it may be stored; read back before producing it again\0\
+the last attempt failed with INVALID_TOPIC_EXCEPTION, and an earlier one may have been stored; read back before retrying\0\
 the batch is larger than a segment of the log; send smaller batches\0\
-RECORD_LIST_TOO_LARGE ended the message, and an earlier try of it may be stored; read back before producing it again\0\
+the batch is larger than a log segment and was not stored; send smaller batches\0\
 fewer replicas are in sync than min.insync.replicas, and an earlier attempt by the client may have been stored; wait for the replicas, then read back before retrying\0\
-NOT_ENOUGH_REPLICAS ended the message, and an earlier try of it may be stored; read back before producing it again\0\
+fewer replicas are in sync than `min.insync.replicas` and the write was refused; wait for the replicas, then retry\0\
 the leader stored the record, but too few replicas have it and it may still be lost; read back when they are in sync, before repeating\0\
 acks is none of -1, 0 and 1; correct it\0\
-INVALID_REQUIRED_ACKS ended the message, and an earlier try of it may be stored; read back before producing it again\0\
-the group has gone on without this member, and the commit was refused; join again, and go on from the committed offsets\0\
+the last attempt failed with INVALID_REQUIRED_ACKS, and an earlier one may have been stored; read back before retrying\0\
+the group has rebalanced without this member; rejoin, and continue from the committed offsets\0\
+the group has rebalanced without this member and refused the commit; rejoin, and continue from the committed offsets\0\
 the member has no assignor in common with its group; give all members one\0\
 the group id is empty or illegal; set another\0\
-the coordinator has dropped this member, and the commit was refused; join under a new id, and go on from the committed offsets\0\
+the coordinator has dropped this member; rejoin with a new id, and continue from the committed offsets\0\
+the coordinator has dropped this member and refused the commit; rejoin with a new id, and continue from the committed offsets\0\
 session.timeout.ms lies outside of the broker's limits; correct it\0\
-the group is being rebalanced, and the commit was refused; poll to join, then commit what is still yours\0\
+the group is rebalancing; poll to rejoin, then commit the partitions that are still assigned\0\
+the group is rebalancing and refused the commit; poll to rejoin, then commit the partitions that are still assigned\0\
 the commit is larger than the coordinator's log takes; commit fewer partitions or less metadata\0\
-the principal may not do this with the topic; grant it\0\
-TOPIC_AUTHORIZATION_FAILED ended the message, and an earlier try of it may be stored; read back before producing it again\0\
-the principal may not do this with the group; grant it\0\
-the principal may not do this with the cluster; grant it\0\
-CLUSTER_AUTHORIZATION_FAILED ended the message, and an earlier try of it may be stored; read back before producing it again\0\
+the principal is not authorized for the topic; grant the permission\0\
+the principal is not authorized for the topic and the request was refused; grant the permission\0\
+the principal is not authorized for the group; grant the permission\0\
+the principal is not authorized for the cluster; grant the permission\0\
 the time of a record lies outside of what the topic takes; correct the clock or the record\0\
-INVALID_TIMESTAMP ended the message, and an earlier try of it may be stored; read back before producing it again\0\
+a record's timestamp is outside the range that the topic accepts, and its batch was not stored; correct the clock or the record\0\
 the broker does not offer this SASL mechanism and closes the link; choose one that it offers\0\
 the request does not fit the state of the login, and the broker closes the link; log in first, in the broker's way\0\
 the broker does not have this API or version of it; upgrade the older side\0\
-UNSUPPORTED_VERSION ended the message, and an earlier try of it may be stored; read back before producing it again\0\
 a topic of this name exists, perhaps made by this very request; use it, or choose another name\0\
-the number of partitions is below 1, or no more than there are; correct it\0\
+the number of partitions is below 1 or is not an increase, perhaps because an earlier attempt succeeded; describe the topic, and correct the number\0\
 the replication factor is below 1 or above the number of brokers; correct it, or add brokers\0\
 the list of replicas is not possible; correct it\0\
 a setting is not acceptable; correct it\0\
 the node is not the active controller, or just stopped to be, and the change may be in its log; find the controller, and look before repeating\0\
 the fields of the request contradict each other; correct it, or the version of the client\0\
-INVALID_REQUEST ended the message, and an earlier try of it may be stored; read back before producing it again\0\
+the last attempt failed with INVALID_REQUEST, and an earlier one may have been stored; read back before retrying\0\
 the log of the topic has a format too old for this; upgrade its message format\0\
-UNSUPPORTED_FOR_MESSAGE_FORMAT ended the message, and an earlier try of it may be stored; read back before producing it again\0\
+the last attempt failed with UNSUPPORTED_FOR_MESSAGE_FORMAT, and an earlier one may have been stored; read back before retrying\0\
 a policy of the cluster refuses the request; change the request, or the policy\0\
-POLICY_VIOLATION ended the message, and an earlier try of it may be stored; read back before producing it again\0\
+the last attempt failed with POLICY_VIOLATION, and an earlier one may have been stored; read back before retrying\0\
 the batch is not the next of its producer, perhaps since an earlier try was stored or forgotten; read back, then go on with a new producer\0\
 the batch is stored already, by an earlier try; treat it as written\0\
 a newer epoch of this producer exists, by another instance or since its transaction timed out; abort, and look for the other instance before you go on\0\
 the transaction is in another state, after a commit in doubt perhaps committed; stop, and read back with read_committed\0\
-the coordinator has forgotten the transactional id or given it another producer; initialise the producer again, then run the transaction again\0\
-INVALID_PRODUCER_ID_MAPPING ended the message, and an earlier try of it may be stored; read back before producing it again\0\
+the coordinator has forgotten the transactional id or assigned it another producer id; read back with `read_committed`, and initialize the producer again\0\
 transaction.timeout.ms is above the limit of the broker; lower it\0\
 another operation on the transaction still runs, perhaps its commit; call the same one again, never another\0\
 another coordinator took over while markers were being written, and some may be there; leave the transaction to the new one\0\
 the principal may not use the transactional id; grant it\0\
-TRANSACTIONAL_ID_AUTHORIZATION_FAILED ended the message, and an earlier try of it may be stored; read back before producing it again\0\
 the cluster has no authorizer, so there are no access lists; configure one\0\
-SECURITY_DISABLED ended the message, and an earlier try of it may be stored; read back before producing it again\0\
-this part was not tried, since another part of the request failed; look at that one, then send both again\0\
+the last attempt failed with SECURITY_DISABLED, and an earlier one may have been stored; read back before retrying\0\
+this part was skipped because another part of the request failed; fix that part first\0\
 the disk of the leader failed, and with acks=all the record may be stored; refresh metadata, and read back before repeating\0\
 the disk of the leader failed under the append or while it waited for followers; refresh metadata, and read back first\0\
 the broker has no such log directory; name one that it has\0\
@@ -1352,43 +1299,38 @@ the broker has dropped the fetch session; start a new one, which loses nothing\0
 the fetch session is out of step; start a new one, which loses nothing\0\
 the leader does not have the listener that was used; wait for it, or correct the listeners of all brokers\0\
 topics cannot be deleted on this cluster; set delete.topic.enable\0\
-the client knows an older leader than the broker does; refresh metadata, then send again\0\
-FENCED_LEADER_EPOCH ended the message, and an earlier try of it may be stored; read back before producing it again\0\
-the client knows a newer leader than the broker does; wait until the broker has heard of it, then send again\0\
-UNKNOWN_LEADER_EPOCH ended the message, and an earlier try of it may be stored; read back before producing it again\0\
+the client's leader epoch is older than the broker's; refresh metadata\0\
+the client's leader epoch is newer than the broker's; wait until the broker catches up\0\
 the client is too old for the compression of the topic; upgrade it, or choose another codec\0\
-UNSUPPORTED_COMPRESSION_TYPE ended the message, and an earlier try of it may be stored; read back before producing it again\0\
+the last attempt failed with UNSUPPORTED_COMPRESSION_TYPE, and an earlier one may have been stored; read back before retrying\0\
 the broker has registered again since it sent this; stop acting under the old epoch\0\
 the new leader does not know yet up to where the log is safe; ask again soon\0\
 the coordinator has handed out a member id; join again with it\0\
-the preferred leader is offline, so none was elected; start it, then ask again\0\
+the preferred leader is offline; start it, then repeat the election\0\
 the group has as many members as it may have; stop some, or raise group.max.size\0\
 another consumer took this group.instance.id and all that this one owned; stop it, and give each its own id\0\
 no replica that may lead is online; start one, then ask again\0\
 the wanted leader leads already; nothing to do\0\
 no move of this partition is under way, perhaps cancelled by this very request; take it as ended\0\
 the group reads the topic, so its offsets cannot be deleted; stop its members first\0\
-a record failed a check of the broker, such as a missing key, and its batch was not stored; correct that record\0\
-INVALID_RECORD ended the message, and an earlier try of it may be stored; read back before producing it again\0\
+a record failed validation on the broker, for example because it has no key; correct that record\0\
+a record failed validation on the broker and its batch was not stored; correct that record\0\
 the offsets belong to a transaction that is not decided yet; ask again soon\0\
-the quota of changes is used up; wait as long as the answer says, then send again\0\
-THROTTLING_QUOTA_EXCEEDED ended the message, and an earlier try of it may be stored; read back before producing it again\0\
+the quota for changes is used up; wait for the throttle time in the response\0\
 a newer producer with the same transactional id took over, and what this one sent is decided there; stop it, never make another in its place\0\
-the resource does not exist; create it or correct its name\0\
+the resource does not exist, perhaps because an earlier attempt deleted it; create it or correct its name\0\
 the request names a resource twice; name it once\0\
 the new credential does not meet the rules; choose another\0\
 the two nodes disagree on who may vote; compare the voters of both\0\
-the change carries an old version of the state; read the present one, then propose again\0\
+the change is based on an old version of the state, perhaps because an earlier attempt succeeded; read the current state first\0\
 the controller failed while it finalised features, and some may be; describe the features before repeating\0\
 the controller cannot read who the forwarded request is from, and refused it; make all brokers use one principal builder\0\
 the snapshot is gone; ask for a newer one\0\
 the position lies outside of the snapshot; begin it again\0\
 the broker does not know the topic by this id; refresh metadata, and take the topic as deleted if it stays\0\
-UNKNOWN_TOPIC_ID ended the message, and an earlier try of it may be stored; read back before producing it again\0\
 another live broker has this id; give each broker its own\0\
 no broker is registered under this id; register it first\0\
 the topic was made again under another id; refresh metadata, then ask for the new one\0\
-INCONSISTENT_TOPIC_ID ended the message, and an earlier try of it may be stored; read back before producing it again\0\
 the request is meant for another cluster; correct the addresses\0\
 no transaction is known under this id; correct it\0\
 the fetch session mixes names and ids of topics; start a new one, which loses nothing\0\
@@ -1398,15 +1340,16 @@ the offset is in remote storage by now; fetch it from there\0\
 the coordinator has fenced this member; give up all its partitions, join again, and go on from the committed offsets\0\
 another member still holds this instance id; wait until it leaves, or give each its own\0\
 the group does not have this assignor; choose one that the broker has\0\
-the member has not heard of its newest assignment; wait for the next heartbeat, then commit what is still yours\0\
+the member has not received its latest assignment; wait for the next heartbeat, then commit the partitions that are still assigned\0\
+the member has not received its latest assignment and the commit was refused; wait for the next heartbeat, then commit the partitions that are still assigned\0\
 a broker was asked what a controller answers, or the reverse; use the other address\0\
 this kind of endpoint is not supported yet; use another\0\
-the controller id is not known; refresh metadata, then ask again\0\
+the controller id is not known; refresh metadata\0\
 the subscription of client metrics is out of date; get a new one, then push again\0\
 the client metrics are larger than the broker takes; push fewer\0\
 the controller refuses the registration of the broker; correct its listeners and features\0\
 the transaction cannot be committed any more; abort it, then run it again with the same producer\0\
-TRANSACTION_ABORTABLE ended the message, and an earlier try of it may be stored; read back before producing it again\0\
+the last attempt failed with TRANSACTION_ABORTABLE, and an earlier one may have been stored; read back before retrying\0\
 the record cannot be acknowledged, since its lock ran out or it was acknowledged before; expect to see it again\0\
 the broker has dropped the share session and released its records; start a new one, and expect them again\0\
 the share session is out of step, perhaps since an earlier try was carried out; start a new one, and expect its records again\0\
@@ -1415,7 +1358,7 @@ the key of the voter is not that of the replica; correct its directory id\0\
 the voter is in the set, perhaps by this very request; take it as added\0\
 the voter is not in the set, perhaps by this very request; take it as removed, or correct its key\0\
 the regular expression cannot be compiled; correct it, in the syntax of RE2\0\
-the metadata of the client are too old; begin again from bootstrap.servers\0\
+the client's metadata is too old; start again from `bootstrap.servers`\0\
 the topology of the Streams program is not valid; correct it\0\
 another topology has the same epoch; raise the epoch with each new topology\0\
 the group has a newer topology; upgrade this member\0\
@@ -1424,83 +1367,82 @@ the group was not deleted, for the reason in the text; remove the reason, then d
 the broker could not store the description of the topology; read the text, and describe the group before repeating\0\
 no controller is registered under this id, perhaps unregistered by this very request; take it as gone, or correct the id\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 250] = [
-    0, 134, 245, 359, 444, 566, 673, 762, 884, 978, 1120, 1184, 1281, 1395, 1500, 1598, 1708, 1824, 1934, 1982, 2090,
-    2210, 2305, 2399, 2444, 2565, 2661, 2724, 2780, 2867, 2967, 3044, 3098, 3184, 3254, 3369, 3471, 3555, 3626, 3711,
-    3822, 3887, 3980, 4059, 4171, 4260, 4376, 4439, 4494, 4582, 4674, 4768, 4864, 4929, 4989, 5042, 5133, 5185, 5287,
-    5389, 5518, 5626, 5739, 5882, 5989, 6094, 6205, 6269, 6348, 6489, 6575, 6702, 6733, 6811, 6930, 7033, 7154, 7228,
-    7339, 7480, 7517, 7603, 7736, 7847, 7978, 8099, 8228, 8280, 8362, 8478, 8582, 8714, 8820, 8929, 8988, 9104, 9195,
-    9312, 9401, 9514, 9596, 9655, 9746, 9827, 9951, 10079, 10223, 10305, 10424, 10492, 10609, 10775, 10890, 11025,
-    11065, 11182, 11302, 11376, 11422, 11549, 11616, 11721, 11817, 11872, 11994, 12049, 12106, 12230, 12321, 12434,
-    12527, 12642, 12717, 12832, 12927, 13002, 13095, 13144, 13184, 13327, 13417, 13528, 13607, 13733, 13812, 13924,
-    14063, 14131, 14282, 14402, 14545, 14668, 14734, 14842, 14966, 15023, 15156, 15231, 15344, 15450, 15574, 15693,
-    15752, 15826, 15942, 16025, 16076, 16165, 16241, 16333, 16385, 16431, 16484, 16529, 16631, 16710, 16781, 16887,
-    16953, 17042, 17157, 17266, 17382, 17474, 17598, 17682, 17759, 17822, 17901, 17982, 18090, 18152, 18199, 18296,
-    18380, 18492, 18602, 18678, 18760, 18881, 19022, 19081, 19130, 19189, 19256, 19345, 19452, 19573, 19615, 19673,
-    19780, 19892, 19950, 20007, 20093, 20210, 20274, 20324, 20410, 20492, 20586, 20646, 20763, 20851, 20921, 21033,
-    21117, 21173, 21238, 21320, 21384, 21474, 21571, 21688, 21800, 21906, 22032, 22110, 22184, 22256, 22354, 22430,
-    22505, 22566, 22642, 22694, 22788, 22883, 22998, 23119,
+static MESSAGES_AT: [u32; 234] = [
+    0, 134, 245, 359, 444, 566, 708, 797, 901, 995, 1137, 1201, 1286, 1400, 1505, 1573, 1670, 1786, 1896, 1944, 2054,
+    2174, 2269, 2363, 2408, 2529, 2625, 2700, 2756, 2843, 2943, 3020, 3074, 3160, 3230, 3345, 3429, 3500, 3590, 3655,
+    3755, 3856, 3945, 4008, 4063, 4151, 4243, 4337, 4433, 4498, 4558, 4611, 4702, 4754, 4866, 4976, 5089, 5232, 5339,
+    5444, 5555, 5601, 5680, 5821, 5907, 6034, 6065, 6143, 6262, 6388, 6501, 6642, 6679, 6765, 6933, 7041, 7172, 7293,
+    7417, 7469, 7534, 7638, 7770, 7876, 7985, 8031, 8106, 8212, 8319, 8401, 8460, 8551, 8627, 8710, 8838, 8982, 9064,
+    9185, 9253, 9333, 9499, 9614, 9749, 9789, 9908, 10002, 10119, 10193, 10239, 10342, 10468, 10535, 10628, 10744,
+    10840, 10908, 11004, 11072, 11142, 11233, 11361, 11454, 11569, 11644, 11739, 11887, 11980, 12029, 12069, 12212,
+    12302, 12415, 12494, 12622, 12701, 12815, 12954, 13022, 13173, 13293, 13447, 13513, 13621, 13745, 13802, 13877,
+    13992, 14078, 14202, 14321, 14380, 14454, 14570, 14653, 14704, 14793, 14869, 14961, 15013, 15059, 15112, 15157,
+    15259, 15338, 15409, 15515, 15581, 15652, 15739, 15831, 15957, 16041, 16118, 16181, 16249, 16330, 16438, 16500,
+    16547, 16644, 16728, 16825, 16916, 16992, 17069, 17210, 17316, 17365, 17424, 17491, 17618, 17725, 17846, 17888,
+    17946, 18053, 18111, 18168, 18254, 18318, 18368, 18454, 18536, 18630, 18690, 18807, 18895, 18965, 19096, 19254,
+    19338, 19394, 19443, 19525, 19589, 19679, 19776, 19895, 20007, 20113, 20239, 20317, 20391, 20463, 20561, 20637,
+    20708, 20769, 20845, 20897, 20991, 21086, 21201, 21322,
 ];
 static NAME_SLOTS: [Slot; 242] = [
-    Slot::new(2724, 27, 151), Slot::new(4584, 19, 229), Slot::new(1904, 18, 115), Slot::new(3302, 18, 173),
-    Slot::new(2983, 17, 161), Slot::new(4025, 21, 205), Slot::new(4335, 18, 218), Slot::new(9, 16, 1),
-    Slot::new(3395, 23, 177), Slot::new(3955, 23, 202), Slot::new(35, 5, 3), Slot::new(4156, 29, 211),
-    Slot::new(2943, 19, 159), Slot::new(5291, 17, 34), Slot::new(1968, 17, 118), Slot::new(3028, 19, 163),
-    Slot::new(714, 22, 51), Slot::new(5207, 23, 18), Slot::new(4100, 21, 208), Slot::new(2807, 37, 154),
-    Slot::new(957, 16, 70), Slot::new(936, 7, 68), Slot::new(2032, 26, 121), Slot::new(1551, 25, 100),
-    Slot::new(2234, 26, 129), Slot::new(1319, 22, 89), Slot::new(3578, 20, 185), Slot::new(3286, 15, 172),
-    Slot::new(4779, 15, 238), Slot::new(2010, 21, 120), Slot::new(4989, 42, 247), Slot::new(2776, 30, 153),
-    Slot::new(2360, 26, 135), Slot::new(3901, 15, 199), Slot::new(5394, 17, 70), Slot::new(1015, 25, 74),
-    Slot::new(5273, 17, 26), Slot::new(5474, 11, 81), Slot::new(559, 16, 42), Slot::new(26, 8, 2),
-    Slot::new(4487, 24, 225), Slot::new(1277, 20, 87), Slot::new(506, 15, 38), Slot::new(2476, 30, 141),
-    Slot::new(3849, 25, 197), Slot::new(82, 8, 7), Slot::new(3238, 24, 170), Slot::new(3936, 18, 201),
-    Slot::new(737, 8, 52), Slot::new(5412, 25, 72), Slot::new(538, 10, 40), Slot::new(4512, 25, 226),
-    Slot::new(4604, 20, 230), Slot::new(340, 14, 27), Slot::new(1448, 21, 95), Slot::new(244, 12, 18),
-    Slot::new(5569, 16, 99), Slot::new(3599, 18, 186), Slot::new(5162, 23, 16), Slot::new(3104, 26, 166),
-    Slot::new(866, 18, 64), Slot::new(1145, 15, 81), Slot::new(4690, 23, 234), Slot::new(3459, 20, 180),
-    Slot::new(1653, 25, 104), Slot::new(5457, 7, 78), Slot::new(789, 6, 57), Slot::new(1406, 20, 93),
-    Slot::new(2341, 18, 134), Slot::new(944, 12, 69), Slot::new(4669, 20, 233), Slot::new(5683, 19, 197),
-    Slot::new(5508, 16, 86), Slot::new(1528, 22, 99), Slot::new(136, 18, 11), Slot::new(3649, 22, 188),
-    Slot::new(281, 11, 21), Slot::new(2444, 15, 139), Slot::new(4002, 22, 204), Slot::new(5099, 19, 0),
-    Slot::new(693, 20, 50), Slot::new(2320, 20, 133), Slot::new(4560, 23, 228), Slot::new(2261, 18, 130),
-    Slot::new(4279, 26, 216), Slot::new(852, 13, 63), Slot::new(4967, 21, 246), Slot::new(4742, 18, 236),
-    Slot::new(1177, 26, 83), Slot::new(1787, 19, 110), Slot::new(4447, 20, 223), Slot::new(5641, 25, 105),
-    Slot::new(5335, 13, 46), Slot::new(2572, 28, 145), Slot::new(174, 3, 13), Slot::new(5186, 20, 18),
-    Slot::new(672, 20, 49), Slot::new(409, 18, 31), Slot::new(2668, 27, 149), Slot::new(2387, 26, 136),
-    Slot::new(5609, 31, 104), Slot::new(3691, 30, 190), Slot::new(1120, 4, 79), Slot::new(1067, 15, 76),
-    Slot::new(885, 18, 65), Slot::new(593, 20, 44), Slot::new(757, 6, 54), Slot::new(3796, 14, 194),
-    Slot::new(775, 13, 56), Slot::new(974, 5, 71), Slot::new(5550, 18, 97), Slot::new(4404, 19, 221),
-    Slot::new(63, 18, 6), Slot::new(5373, 20, 66), Slot::new(4625, 21, 231), Slot::new(2140, 28, 125),
-    Slot::new(5141, 20, 4), Slot::new(3131, 31, 167), Slot::new(489, 16, 37), Slot::new(3501, 28, 182),
-    Slot::new(4211, 21, 213), Slot::new(2883, 17, 156), Slot::new(3321, 26, 174), Slot::new(5525, 24, 89),
-    Slot::new(41, 10, 4), Slot::new(4468, 18, 224), Slot::new(5667, 15, 106), Slot::new(3048, 24, 164),
-    Slot::new(1595, 28, 102), Slot::new(4047, 33, 206), Slot::new(3742, 27, 192), Slot::new(1258, 18, 86),
-    Slot::new(270, 10, 20), Slot::new(355, 12, 28), Slot::new(920, 15, 67), Slot::new(457, 6, 34),
-    Slot::new(5231, 17, 20), Slot::new(1986, 23, 119), Slot::new(3917, 18, 200), Slot::new(305, 12, 23),
-    Slot::new(1743, 21, 108), Slot::new(2059, 26, 122), Slot::new(5309, 25, 44), Slot::new(4714, 27, 235),
-    Slot::new(549, 9, 41), Slot::new(4255, 23, 215), Slot::new(3348, 27, 175), Slot::new(803, 12, 59),
-    Slot::new(5061, 18, 0), Slot::new(208, 17, 16), Slot::new(5080, 18, 0), Slot::new(1860, 21, 113),
-    Slot::new(1923, 27, 116), Slot::new(5486, 21, 83), Slot::new(1679, 15, 105), Slot::new(2414, 14, 137),
-    Slot::new(2601, 25, 146), Slot::new(1695, 23, 106), Slot::new(1099, 20, 78), Slot::new(2752, 23, 152),
-    Slot::new(3559, 18, 184), Slot::new(4939, 27, 245), Slot::new(2919, 23, 158), Slot::new(4081, 18, 207),
-    Slot::new(368, 17, 29), Slot::new(1827, 32, 112), Slot::new(5349, 23, 59), Slot::new(3826, 22, 196),
-    Slot::new(2198, 17, 127), Slot::new(1388, 17, 92), Slot::new(746, 10, 53), Slot::new(653, 18, 48),
-    Slot::new(4373, 30, 220), Slot::new(2280, 19, 131), Slot::new(4538, 21, 227), Slot::new(4795, 15, 239),
-    Slot::new(3073, 30, 165), Slot::new(4761, 17, 237), Slot::new(845, 6, 62), Slot::new(904, 15, 66),
-    Slot::new(5586, 22, 102), Slot::new(0, 8, 0), Slot::new(647, 5, 47), Slot::new(428, 18, 32),
-    Slot::new(4186, 24, 212), Slot::new(3672, 18, 189), Slot::new(2538, 16, 143), Slot::new(5119, 21, 1),
-    Slot::new(2429, 14, 138), Slot::new(3163, 36, 168), Slot::new(5438, 18, 73), Slot::new(4424, 22, 222),
-    Slot::new(2627, 22, 147), Slot::new(5465, 8, 79), Slot::new(3618, 30, 187), Slot::new(5032, 28, 248),
-    Slot::new(3419, 19, 178), Slot::new(2113, 26, 124), Slot::new(4859, 24, 242), Slot::new(4811, 26, 240),
-    Slot::new(386, 22, 30), Slot::new(121, 14, 10), Slot::new(3263, 22, 171), Slot::new(3722, 19, 191),
-    Slot::new(635, 11, 46), Slot::new(4122, 16, 209), Slot::new(980, 18, 72), Slot::new(1951, 16, 117),
-    Slot::new(1125, 19, 80), Slot::new(178, 14, 14), Slot::new(4838, 20, 241), Slot::new(318, 4, 24),
-    Slot::new(4884, 30, 243), Slot::new(1577, 17, 101), Slot::new(3770, 25, 193), Slot::new(999, 15, 73),
-    Slot::new(3001, 26, 162), Slot::new(5249, 23, 21), Slot::new(829, 15, 61), Slot::new(447, 9, 33),
-    Slot::new(471, 17, 36), Slot::new(764, 10, 55), Slot::new(3979, 22, 203), Slot::new(2650, 17, 148),
-    Slot::new(3376, 18, 176), Slot::new(328, 11, 26), Slot::new(4354, 18, 219), Slot::new(91, 14, 8),
-    Slot::new(293, 11, 22), Slot::new(4915, 23, 244), Slot::new(1492, 17, 97), Slot::new(3200, 37, 169),
-    Slot::new(4306, 28, 217), Slot::new(0, 8, 0), Slot::new(0, 8, 0), Slot::new(0, 8, 0), Slot::new(0, 8, 0),
+    Slot::new(2519, 27, 140), Slot::new(4254, 19, 213), Slot::new(1717, 18, 104), Slot::new(3059, 18, 161),
+    Slot::new(2740, 17, 149), Slot::new(3715, 21, 190), Slot::new(3986, 18, 201), Slot::new(9, 16, 1),
+    Slot::new(3152, 23, 165), Slot::new(3645, 23, 187), Slot::new(35, 5, 3), Slot::new(3829, 29, 195),
+    Slot::new(2700, 19, 147), Slot::new(4961, 17, 34), Slot::new(1800, 17, 108), Slot::new(2785, 19, 151),
+    Slot::new(653, 22, 47), Slot::new(4877, 23, 18), Slot::new(3790, 21, 193), Slot::new(2602, 37, 143),
+    Slot::new(876, 16, 64), Slot::new(855, 7, 62), Slot::new(1904, 26, 113), Slot::new(1364, 25, 89),
+    Slot::new(2077, 26, 120), Slot::new(1175, 22, 80), Slot::new(3294, 20, 171), Slot::new(3043, 15, 160),
+    Slot::new(4449, 15, 222), Slot::new(1860, 21, 111), Slot::new(4659, 42, 231), Slot::new(2571, 30, 142),
+    Slot::new(2183, 26, 125), Slot::new(3591, 15, 184), Slot::new(5064, 17, 64), Slot::new(934, 25, 68),
+    Slot::new(4943, 17, 26), Slot::new(5144, 11, 73), Slot::new(536, 16, 40), Slot::new(26, 8, 2),
+    Slot::new(4157, 24, 209), Slot::new(1154, 20, 79), Slot::new(499, 15, 37), Slot::new(2299, 30, 131),
+    Slot::new(3565, 25, 183), Slot::new(82, 8, 7), Slot::new(2995, 24, 158), Slot::new(3626, 18, 186),
+    Slot::new(676, 8, 48), Slot::new(5082, 25, 66), Slot::new(515, 10, 38), Slot::new(4182, 25, 210),
+    Slot::new(4274, 20, 214), Slot::new(340, 14, 27), Slot::new(1283, 21, 85), Slot::new(244, 12, 18),
+    Slot::new(5239, 16, 88), Slot::new(3315, 18, 172), Slot::new(4832, 23, 16), Slot::new(2861, 26, 154),
+    Slot::new(785, 18, 58), Slot::new(1022, 15, 73), Slot::new(4360, 23, 218), Slot::new(3196, 20, 167),
+    Slot::new(1466, 25, 93), Slot::new(5127, 7, 70), Slot::new(728, 6, 53), Slot::new(1262, 20, 84),
+    Slot::new(2164, 18, 124), Slot::new(863, 12, 63), Slot::new(4339, 20, 217), Slot::new(5353, 19, 183),
+    Slot::new(5178, 16, 78), Slot::new(1341, 22, 88), Slot::new(136, 18, 11), Slot::new(3365, 22, 174),
+    Slot::new(281, 11, 21), Slot::new(2267, 15, 129), Slot::new(3692, 22, 189), Slot::new(4769, 19, 0),
+    Slot::new(632, 20, 46), Slot::new(2143, 20, 123), Slot::new(4230, 23, 212), Slot::new(2104, 18, 121),
+    Slot::new(3930, 26, 199), Slot::new(771, 13, 57), Slot::new(4637, 21, 230), Slot::new(4412, 18, 220),
+    Slot::new(1054, 26, 75), Slot::new(1600, 19, 99), Slot::new(4098, 20, 206), Slot::new(5311, 25, 94),
+    Slot::new(5005, 13, 42), Slot::new(2395, 28, 135), Slot::new(174, 3, 13), Slot::new(4856, 20, 18),
+    Slot::new(611, 20, 45), Slot::new(409, 18, 31), Slot::new(2491, 27, 139), Slot::new(2210, 26, 126),
+    Slot::new(5279, 31, 93), Slot::new(3407, 30, 176), Slot::new(997, 4, 71), Slot::new(960, 15, 69),
+    Slot::new(804, 18, 59), Slot::new(553, 20, 41), Slot::new(696, 6, 50), Slot::new(3512, 14, 180),
+    Slot::new(714, 13, 52), Slot::new(893, 5, 65), Slot::new(5220, 18, 86), Slot::new(4055, 19, 204),
+    Slot::new(63, 18, 6), Slot::new(5043, 20, 60), Slot::new(4295, 21, 215), Slot::new(2012, 28, 117),
+    Slot::new(4811, 20, 4), Slot::new(2888, 31, 155), Slot::new(482, 16, 36), Slot::new(3217, 28, 168),
+    Slot::new(3884, 21, 197), Slot::new(2640, 17, 144), Slot::new(3078, 26, 162), Slot::new(5195, 24, 80),
+    Slot::new(41, 10, 4), Slot::new(4119, 18, 207), Slot::new(5337, 15, 95), Slot::new(2805, 24, 152),
+    Slot::new(1408, 28, 91), Slot::new(3737, 33, 191), Slot::new(3458, 27, 178), Slot::new(1135, 18, 78),
+    Slot::new(270, 10, 20), Slot::new(355, 12, 28), Slot::new(839, 15, 61), Slot::new(457, 6, 34),
+    Slot::new(4901, 17, 20), Slot::new(1836, 23, 110), Slot::new(3607, 18, 185), Slot::new(305, 12, 23),
+    Slot::new(1556, 21, 97), Slot::new(1931, 26, 114), Slot::new(4979, 25, 41), Slot::new(4384, 27, 219),
+    Slot::new(526, 9, 39), Slot::new(3906, 23, 198), Slot::new(3105, 27, 163), Slot::new(735, 12, 54),
+    Slot::new(4731, 18, 0), Slot::new(208, 17, 16), Slot::new(4750, 18, 0), Slot::new(1673, 21, 102),
+    Slot::new(1755, 27, 106), Slot::new(5156, 21, 75), Slot::new(1492, 15, 94), Slot::new(2237, 14, 127),
+    Slot::new(2424, 25, 136), Slot::new(1508, 23, 95), Slot::new(976, 20, 70), Slot::new(2547, 23, 141),
+    Slot::new(3275, 18, 170), Slot::new(4609, 27, 229), Slot::new(2676, 23, 146), Slot::new(3771, 18, 192),
+    Slot::new(368, 17, 29), Slot::new(1640, 32, 101), Slot::new(5019, 23, 54), Slot::new(3542, 22, 182),
+    Slot::new(2041, 17, 118), Slot::new(1244, 17, 83), Slot::new(685, 10, 49), Slot::new(592, 18, 44),
+    Slot::new(4024, 30, 203), Slot::new(2123, 19, 122), Slot::new(4208, 21, 211), Slot::new(4465, 15, 223),
+    Slot::new(2830, 30, 153), Slot::new(4431, 17, 221), Slot::new(764, 6, 56), Slot::new(823, 15, 60),
+    Slot::new(5256, 22, 91), Slot::new(0, 8, 0), Slot::new(586, 5, 43), Slot::new(428, 18, 32),
+    Slot::new(3859, 24, 196), Slot::new(3388, 18, 175), Slot::new(2361, 16, 133), Slot::new(4789, 21, 1),
+    Slot::new(2252, 14, 128), Slot::new(2920, 36, 156), Slot::new(5108, 18, 67), Slot::new(4075, 22, 205),
+    Slot::new(2450, 22, 137), Slot::new(5135, 8, 71), Slot::new(3334, 30, 173), Slot::new(4702, 28, 232),
+    Slot::new(3176, 19, 166), Slot::new(1985, 26, 116), Slot::new(4529, 24, 226), Slot::new(4481, 26, 224),
+    Slot::new(386, 22, 30), Slot::new(121, 14, 10), Slot::new(3020, 22, 159), Slot::new(3438, 19, 177),
+    Slot::new(574, 11, 42), Slot::new(3812, 16, 194), Slot::new(899, 18, 66), Slot::new(1783, 16, 107),
+    Slot::new(1002, 19, 72), Slot::new(178, 14, 14), Slot::new(4508, 20, 225), Slot::new(318, 4, 24),
+    Slot::new(4554, 30, 227), Slot::new(1390, 17, 90), Slot::new(3486, 25, 179), Slot::new(918, 15, 67),
+    Slot::new(2758, 26, 150), Slot::new(4919, 23, 21), Slot::new(748, 15, 55), Slot::new(447, 9, 33),
+    Slot::new(464, 17, 35), Slot::new(703, 10, 51), Slot::new(3669, 22, 188), Slot::new(2473, 17, 138),
+    Slot::new(3133, 18, 164), Slot::new(328, 11, 26), Slot::new(4005, 18, 202), Slot::new(91, 14, 8),
+    Slot::new(293, 11, 22), Slot::new(4585, 23, 228), Slot::new(1305, 17, 86), Slot::new(2957, 37, 157),
+    Slot::new(3957, 28, 200), Slot::new(0, 8, 0), Slot::new(0, 8, 0), Slot::new(0, 8, 0), Slot::new(0, 8, 0),
     Slot::new(0, 8, 0), Slot::new(0, 8, 0), Slot::new(0, 8, 0), Slot::new(0, 8, 0), Slot::new(0, 8, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 256] = [
@@ -1516,8 +1458,8 @@ static NAME_DISPLACEMENTS: [u16; 256] = [
     65534, 65518, 0, 119, 190, 0, 0, 70, 205,
 ];
 static ALIAS_ROWS: [u16; 32] = [
-    0, 0, 0, 1, 4, 16, 18, 18, 20, 21, 26, 34, 44, 46, 59, 66, 70, 72, 73, 78, 79, 81, 83, 86, 89, 97, 99, 102, 104,
-    105, 106, 197,
+    0, 0, 0, 1, 4, 16, 18, 18, 20, 21, 26, 34, 41, 42, 54, 60, 64, 66, 67, 70, 71, 73, 75, 78, 80, 86, 88, 91, 93, 94,
+    95, 183,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,

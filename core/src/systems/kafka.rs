@@ -6,16 +6,17 @@ use crate::Effect;
 /// Returns the code for a message's `err` and its `rd_kafka_message_status`.
 ///
 /// Status 1 (possibly persisted) puts every error in doubt, because an earlier attempt may have been stored. Status 2
-/// with an error counts as 1. Status 0 makes -195 not applied, but not -192, which can follow a stored attempt. An
-/// error in doubt that has no row for that case keeps its number in domain 0, which is unknown and maybe applied.
+/// with an error counts as 1. Status 0 (not persisted) never removes the doubt, because librdkafka also reports it
+/// after an attempt that the leader appended. An error in doubt that has no row for that case keeps its number in
+/// domain 0, which is unknown and maybe applied.
 ///
 /// ```
 /// use derrno::Effect;
 /// use derrno::kafka::code;
 /// assert_eq!(code(-192, 0).to_string(), "kafka:-192@3 _MSG_TIMED_OUT");
 /// assert_eq!(code(-192, 0).verdict().effect(), Effect::MAYBE_APPLIED);
-/// assert_eq!(code(10, 0).verdict().effect(), Effect::NOT_APPLIED);
-/// assert_eq!(code(10, 1).verdict().effect(), Effect::MAYBE_APPLIED); // an earlier try
+/// assert_eq!(code(21, 0).verdict().effect(), Effect::NOT_APPLIED);
+/// assert_eq!(code(21, 1).verdict().effect(), Effect::MAYBE_APPLIED); // an earlier attempt
 /// assert_eq!(code(6, 0).verdict().effect(), Effect::MAYBE_APPLIED); // librdkafka issue 4953
 /// assert_eq!(code(0, 2).to_string(), "kafka:0 NONE");
 /// ```

@@ -4,7 +4,8 @@
 //
 //     struct derrno_code code = derrno_from_rdkafka(message); // in the delivery report callback
 //
-// For a call's own rd_kafka_resp_err_t, use derrno_from_native(DERRNO_DOMAIN_KAFKA, err).
+// For a call's own rd_kafka_resp_err_t, use derrno_from_native(DERRNO_DOMAIN_KAFKA, err). If rd_kafka_produce() itself
+// fails, the message was never queued, so you can add DERRNO_KAFKA_CONTEXT_SINGLE_ATTEMPT.
 #ifndef DERRNO_CLIENT_RDKAFKA_H
 #define DERRNO_CLIENT_RDKAFKA_H
 

@@ -9,10 +9,14 @@ fn errors_that_can_follow_a_stored_write_do_not_permit_a_retry() {
         derrno::sqlstate::failure("57014", "ERROR", "canceling statement due to user request"),
         derrno::kafka::code(19, 0),
         derrno::kafka::code(-192, 0),
+        derrno::kafka::code(-195, 0),
+        derrno::kafka::code(-152, 0),
     ];
     let named = [
         "fluss:29",
         "fluss_java:NotEnoughReplicasException",
+        "fauna:too many requests@429",
+        "fauna_driver:RetryableFaunaException",
         "fauna:contended_transaction",
         "fauna:contended_transaction@409",
         "fauna_driver:ContendedTransactionError",
@@ -26,6 +30,26 @@ fn errors_that_can_follow_a_stored_write_do_not_permit_a_retry() {
     let all = decoded.into_iter().chain(named.map(|code| code.parse().unwrap()));
     let wrong: Vec<String> = all.filter(is_unsafe).map(|code| code.to_string()).collect();
     assert!(wrong.is_empty(), "these must be in doubt: {wrong:#?}");
+}
+
+#[test]
+fn a_refusal_that_can_follow_a_hidden_retry_is_definite_only_after_a_single_attempt() {
+    use derrno::{fluss, kafka};
+    let fluss =
+        [9, 14, 29, 44, 70, 72].map(|native| (Code::new(fluss::DOMAIN, native), fluss::SINGLE_ATTEMPT));
+    let kafka = [2, 14, 19].map(|native| (Code::new(kafka::DOMAIN, native), kafka::SINGLE_ATTEMPT));
+    for (code, single_attempt) in fluss.into_iter().chain(kafka) {
+        assert_eq!(code.verdict().effect(), Effect::MAYBE_APPLIED, "{code}");
+        assert!(code.in_context(single_attempt).verdict().may_retry(Situation::PLAIN), "{code}");
+    }
+    // These can follow the append of the only attempt.
+    let after_append = [
+        Code::new(fluss::DOMAIN, 12).in_context(fluss::SINGLE_ATTEMPT),
+        Code::new(kafka::DOMAIN, 6).in_context(kafka::SINGLE_ATTEMPT),
+    ];
+    for code in after_append {
+        assert_eq!(code.verdict().effect(), Effect::MAYBE_APPLIED, "{code}");
+    }
 }
 
 /// With a truncated block file, nats-server 2.10.27 lost 400 of 1,000 acknowledged messages and logged only the

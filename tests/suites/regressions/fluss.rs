@@ -19,6 +19,9 @@ fn a_failure_of_the_client_is_told_by_its_text() {
     let bad = fluss::code(-2, b"Fluss hitting row convert error no such column.");
     refused(bad, Kind::INVALID_ARGUMENT, Advice::FIX_REQUEST);
     in_doubt(fluss::code(-2, b"Fluss hitting unexpected rpc error oops: Io"), Kind::CONNECTION_LOST);
+    let offset =
+        fluss::code(-2, b"Fluss hitting unexpected error The fetching offset 7 is out of range: m: None");
+    assert_eq!(offset.verdict(), fluss::classify(19));
     in_doubt(fluss::code(-2, b"Fluss hitting unexpected error what: None"), Kind::UNKNOWN);
     // A number of the server is itself, whatever the text.
     assert_eq!(fluss::code(44, b"Fluss writer closed: x."), Code::new(Domain::FLUSS, 44));

@@ -1937,7 +1937,7 @@ pub(crate) static CAUSES: &[&[CauseGroup]] = &[
         Cause { summary: "\"larger than linger.ms\"", label: "", check: "", fix: "raise delivery.timeout.ms, or lower request.timeout.ms", source: "https://kafka.apache.org/documentation/#producerconfigs", patterns: &["larger than linger.ms"], conclusive: true, requires_match: true, omit_check: false, harmless: false },
         Cause { summary: "\"No provider for SASL mechanism\"", label: "", check: "the text lists what this build has", fix: "take a sasl.mechanism that the text lists, or install librdkafka with libsasl2", source: "https://github.com/confluentinc/confluent-kafka-python#install", patterns: &["No provider for SASL mechanism"], conclusive: true, requires_match: true, omit_check: false, harmless: false },
     ] },
-    CauseGroup { codes: &[("_TRANSPORT", 3), ("LEADER_NOT_AVAILABLE", 4), ("COORDINATOR_LOAD_IN_PROGRESS", 4), ("FENCED_LEADER_EPOCH", 4), ("UNKNOWN_LEADER_EPOCH", 4)], if_persistent: "", causes: &[
+    CauseGroup { codes: &[("_TRANSPORT", 3)], if_persistent: "", causes: &[
     ] },
     CauseGroup { codes: &[("CLUSTER_AUTHORIZATION_FAILED", 0)], if_persistent: "the user lacks the right: no repeat helps", causes: &[
         Cause { summary: "a producer, idempotent by default since 3.0", label: "a producer, idempotent by default since 3.0", check: "kafka-acls.sh --list --cluster", fix: "grant IdempotentWrite on the cluster: brokers before 2.8 ask for it", source: "https://github.com/provectus/kafka-ui/issues/3414", patterns: &["producer", "transactional method"], conclusive: false, requires_match: false, omit_check: false, harmless: false },
