@@ -5,14 +5,16 @@
 //! [`wifi`](crate::wifi). A number below -1 in a line of esp-tls is one of [`mbedtls`](crate::mbedtls).
 //!
 //! Worked example: a device sends a measurement by `esp_http_client_perform()`, which returns 0x7004. The request is out, and
-//! no header of the answer came: the server may have stored it, `esp:28676`, maybe applied. With 0x7002 no connection was made,
-//! and nothing was sent: it can send again.
+//! no header of the answer came: the server may have stored it, `esp:28676`, maybe applied. With 0x7002 a connection failed,
+//! but perhaps only the one that followed a redirect. If redirects are disabled, the context [`SINGLE_ATTEMPT`] says that nothing was sent.
 
 use crate::table::generated::*;
 
 /// Context: the next `esp_http_client_perform()` uses the same client handle, as it must with `is_async`. It then continues the
 /// request instead of sending it again.
 pub const SAME_CLIENT: u16 = 1;
+/// Context: the HTTP client followed no redirect, because `disable_auto_redirect` is set or the code came from `esp_http_client_open()`.
+pub const SINGLE_ATTEMPT: u16 = 2;
 /// `ESP_FAIL`: it failed without a reason; read the lines of the log before this one.
 pub const FAIL: i32 = -1;
 /// `ESP_OK`: nothing failed; nothing to do.
@@ -181,11 +183,11 @@ pub const ERR_WIFI_TX_DISALLOW: i32 = 12310;
 pub const ERR_WIFI_TWT_FULL: i32 = 12311;
 /// `ESP_ERR_WIFI_TWT_SETUP_TIMEOUT`: the access point did not answer the wake-up agreement (TWT); ask again.
 pub const ERR_WIFI_TWT_SETUP_TIMEOUT: i32 = 12312;
-/// `ESP_ERR_WIFI_TWT_SETUP_TXFAIL`: the wish for a wake-up agreement (TWT) was not sent; ask again.
+/// `ESP_ERR_WIFI_TWT_SETUP_TXFAIL`: the transmission of a TWT setup frame failed; request the agreement again.
 pub const ERR_WIFI_TWT_SETUP_TXFAIL: i32 = 12313;
 /// `ESP_ERR_WIFI_TWT_SETUP_REJECT`: the access point refuses the wake-up agreement (TWT); ask for other times, or do without.
 pub const ERR_WIFI_TWT_SETUP_REJECT: i32 = 12314;
-/// `ESP_ERR_WIFI_DISCARD`: Wi-Fi dropped the frame; send it again.
+/// `ESP_ERR_WIFI_DISCARD`: the Wi-Fi driver discarded the frame; retry if a duplicate is harmless.
 pub const ERR_WIFI_DISCARD: i32 = 12315;
 /// `ESP_ERR_WIFI_ROC_IN_PROGRESS`: the radio stays on another channel for a while; wait for its event.
 pub const ERR_WIFI_ROC_IN_PROGRESS: i32 = 12316;
@@ -237,7 +239,7 @@ pub const ERR_MESH_NOT_START: i32 = 16388;
 pub const ERR_MESH_NOT_SUPPORT: i32 = 16389;
 /// `ESP_ERR_MESH_NOT_ALLOWED`: this node of the mesh may not do it in its role; ask the root, or another state.
 pub const ERR_MESH_NOT_ALLOWED: i32 = 16390;
-/// `ESP_ERR_MESH_NO_MEMORY`: the mesh has no memory left, and nothing was sent; send later, or less.
+/// `ESP_ERR_MESH_NO_MEMORY`: the mesh is out of memory; send less data, or send it more slowly.
 pub const ERR_MESH_NO_MEMORY: i32 = 16391;
 /// `ESP_ERR_MESH_ARGUMENT`: an argument of a mesh call is not allowed; correct it.
 pub const ERR_MESH_ARGUMENT: i32 = 16392;
@@ -249,7 +251,7 @@ pub const ERR_MESH_TIMEOUT: i32 = 16394;
 pub const ERR_MESH_DISCONNECTED: i32 = 16395;
 /// `ESP_ERR_MESH_QUEUE_FAIL`: a queue of the mesh failed; read back, and restart the mesh if it stays.
 pub const ERR_MESH_QUEUE_FAIL: i32 = 16396;
-/// `ESP_ERR_MESH_QUEUE_FULL`: the queue of the mesh is full, and the packet was not taken; send more slowly.
+/// `ESP_ERR_MESH_QUEUE_FULL`: the mesh queue is full; send more slowly.
 pub const ERR_MESH_QUEUE_FULL: i32 = 16397;
 /// `ESP_ERR_MESH_NO_PARENT_FOUND`: no node of the mesh or router is in reach; check the mesh id, the channel and the distance.
 pub const ERR_MESH_NO_PARENT_FOUND: i32 = 16398;
@@ -259,13 +261,13 @@ pub const ERR_MESH_NO_ROUTE_FOUND: i32 = 16399;
 pub const ERR_MESH_OPTION_NULL: i32 = 16400;
 /// `ESP_ERR_MESH_OPTION_UNKNOWN`: this option of a mesh packet is not known; leave it out.
 pub const ERR_MESH_OPTION_UNKNOWN: i32 = 16401;
-/// `ESP_ERR_MESH_XON_NO_WINDOW`: the parent takes nothing at the moment; send later.
+/// `ESP_ERR_MESH_XON_NO_WINDOW`: the parent's flow control window is closed; send more slowly.
 pub const ERR_MESH_XON_NO_WINDOW: i32 = 16402;
 /// `ESP_ERR_MESH_INTERFACE`: the Wi-Fi interface of the mesh failed; read back, and restart the mesh if it stays.
 pub const ERR_MESH_INTERFACE: i32 = 16403;
 /// `ESP_ERR_MESH_DISCARD_DUPLICATE`: this packet of the mesh came twice; harmless, go on.
 pub const ERR_MESH_DISCARD_DUPLICATE: i32 = 16404;
-/// `ESP_ERR_MESH_DISCARD`: the mesh dropped the packet; send it again.
+/// `ESP_ERR_MESH_DISCARD`: the mesh discarded the packet; retry if a duplicate is harmless.
 pub const ERR_MESH_DISCARD: i32 = 16405;
 /// `ESP_ERR_MESH_VOTING`: the mesh elects its root; wait for the event, then send.
 pub const ERR_MESH_VOTING: i32 = 16406;
@@ -319,7 +321,7 @@ pub const ERR_FLASH_UNSUPPORTED_CHIP: i32 = 24581;
 pub const ERR_FLASH_PROTECTED: i32 = 24582;
 /// `ESP_ERR_HTTP_MAX_REDIRECT`: the server sends from page to page; take the last address, or raise max\_redirection\_count.
 pub const ERR_HTTP_MAX_REDIRECT: i32 = 28673;
-/// `ESP_ERR_HTTP_CONNECT`: no connection to the server was made; the lines of esp-tls before say why: address, port, certificate or memory.
+/// `ESP_ERR_HTTP_CONNECT`: the client could not connect to the server or to the target of a redirect; check the address, port, certificate and free memory in the esp-tls log lines.
 pub const ERR_HTTP_CONNECT: i32 = 28674;
 /// `ESP_ERR_HTTP_WRITE_DATA`: the request was not sent whole; connect again, and read back before repeating.
 pub const ERR_HTTP_WRITE_DATA: i32 = 28675;
@@ -485,7 +487,7 @@ static DENSE: [u32; 2] = [
 ];
 static SPARSE: [u64; 236] = [
     0x600200019805, 0x22320001970d, 0x100320001970a, 0xa0140001960d, 0x100300032641b, 0x222200049822, 0x222000019707,
-    0x240600019602, 0x1e0020001560b, 0x1003a0032641b, 0xa0080001300c, 0x0, 0x222a00019707, 0x1c00800019221,
+    0x240600019602, 0x1e0020001560b, 0x1003a0032641b, 0xa0080001300c, 0x0, 0x222a00019707, 0x1c0080001a221,
     0xc0040004621d, 0x100620001970a, 0xa00c00019221, 0x1601000019221, 0x100280001970a, 0x600c0001920d, 0x221800019604,
     0x2a020001960d, 0x1c0020032641d, 0x1600a00019604, 0x1a00a00019602, 0x600600019805, 0x1e0040001560c,
     0xa01000019801, 0xe01a0002a70a, 0x60100004a822, 0x20a0001560b, 0x802200019602, 0x1c0060032641b, 0x61300001621d,
@@ -494,28 +496,28 @@ static SPARSE: [u64; 236] = [
     0xa01600019801, 0x80260001a822, 0x612e0001a801, 0x600400019805, 0xa00600019801, 0x20e0001621d, 0xa0040001960d,
     0x100200001970a, 0x600e0031a425, 0x22100004b822, 0x1002a0001970a, 0xa00e0001960d, 0x220a00019721, 0x221a00019723,
     0x21600019602, 0x801000019602, 0x802e0002a822, 0x2a080001960d, 0x606a00019805, 0x100640001970a, 0x60ca00019805,
-    0x802a00015511, 0x80280001300c, 0x1006e0001970a, 0x40040001d823, 0x100220001970a, 0xe01200000000, 0x1e0060001a822,
-    0x20200019221, 0x2a0e00015210, 0xa00200019602, 0x606600019707, 0x100380001970a, 0xa00a0001300c, 0x21400019707,
-    0x80200001560b, 0x802c00015317, 0x22300001a825, 0x61320001a824, 0x240400019602, 0x2100001a824, 0x800800019805,
+    0x802a00016511, 0x80280001300c, 0x1006e0001970a, 0x40040001d823, 0x100220001970a, 0xe01200000000, 0x1e0060001a822,
+    0x2020001a221, 0x2a0e00015210, 0xa00200019602, 0x606600019707, 0x100380001970a, 0xa00a0001300c, 0x21400019707,
+    0x80200001560b, 0x802c00016317, 0x22300001a825, 0x61320001a824, 0x240400019602, 0x2100001a824, 0x800800019805,
     0x100340002970a, 0x100260001970a, 0x22240001d823, 0x2a100001960d, 0xe01c00019604, 0x240a00019603, 0x1600600019805,
-    0x20c00019707, 0x22280001560b, 0x22040001560b, 0x220e00519805, 0x1a01000019602, 0x80140001621d, 0x601c0001521f,
+    0x20c00019707, 0x22280001560b, 0x22040001560b, 0x220e00519805, 0x1a01000019602, 0x80140001621d, 0x601c0001621f,
     0x60ce00019221, 0x800600019805, 0x1000e0007970a, 0xe0160032641d, 0x2060001960d, 0x222c0001960d, 0x180080001d823,
-    0x2c0400019820, 0x603600015511, 0x2c0e0004a822, 0x160040001560c, 0x800400019805, 0xe0060032641b, 0x801e0001520b,
-    0x60260001960d, 0x60d80001960d, 0x22080001960e, 0x100240001970a, 0x800e00019221, 0x613600019602, 0x601600019602,
+    0x2c0400019820, 0x603600016511, 0x2c0e0004a822, 0x160040001560c, 0x800400019805, 0xe0060032641b, 0x801e0001620b,
+    0x60260001960d, 0x60d80001960d, 0x22080001960e, 0x100240001970a, 0x800e0001a221, 0x613600019602, 0x601600019602,
     0x1c0040032641b, 0x100080002521a, 0x61340001521d, 0xe0100032641b, 0x1800200079825, 0x60300001621d,
-    0x1600800019604, 0x2c0800019602, 0x221200019604, 0x21a00019709, 0x2a0c0001960d, 0x61380001521d, 0xc00800019707,
-    0x1200200012910, 0x80180001a825, 0x1400200019602, 0x800a00019707, 0x80240001521f, 0x60d20001560b, 0x100120002521d,
+    0x1600800019604, 0x2c0800019602, 0x221200019604, 0x21a00019709, 0x2a0c0001960d, 0x61380001621d, 0xc00800019707,
+    0x1200200012910, 0x80180001a825, 0x1400200019602, 0x800a00019707, 0x80240001621f, 0x60d20001560b, 0x100120002521d,
     0x220200019805, 0x1a00400019602, 0x80320001960d, 0x1002c0001970a, 0x221c00019604, 0x100020002521a,
     0x1600c0032601b, 0xe00a00019602, 0xa01a00019801, 0x240800019602, 0x602a0031541c, 0x2c0200000000, 0x100680001970a,
     0x220c00019602, 0x1a00e00019602, 0x221e0001570b, 0x2a0600019723, 0xc0020004a822, 0x100360001970a, 0x801200019604,
     0x601a0001960d, 0x60cc00019602, 0x1000c0002521d, 0x603400039709, 0x2c0c00015123, 0x22160051a40d, 0x800200019805,
-    0x600a0001960d, 0xe0040002521a, 0xc00c0001970e, 0x801c0002521a, 0x602400019221, 0x60d60001560c, 0x220600019602,
+    0x600a0001960d, 0xe0040002621a, 0xc00c0001970e, 0x801c0002621a, 0x602400019221, 0x60d60001560c, 0x220600019602,
     0x1a00800019602, 0x400200049822, 0x800c0001960d, 0x1000600019707, 0xe00e0002621d, 0x602e00019720, 0xa01c0002a222,
-    0x2c060001560c, 0x21800015210, 0x2a0a0001560b, 0xc00600019805, 0x80160032641b, 0x601e0031541c, 0x60d000019720,
-    0x100100032641b, 0xe0180032641b, 0x20800019602, 0x1a00200019602, 0x1800a00019602, 0x803000019825, 0x603800015210,
+    0x2c060001560c, 0x21800016210, 0x2a0a0001560b, 0xc00600019805, 0x80160032641b, 0x601e0031541c, 0x60d000019720,
+    0x100100032641b, 0xe0180032641b, 0x20800019602, 0x1a00200019602, 0x1800a00019602, 0x803000019825, 0x603800016210,
     0xe0080032641b, 0xa01800019801, 0x60280001960d, 0x60da0001960d, 0x21200019823, 0x1a00c00019602, 0x2a040001d723,
-    0x60180001621d, 0x1000a00019801, 0x180040001970d, 0x603200029222, 0x2c0a00019720, 0x22140001a825, 0x600800019602,
-    0xe0020003a720, 0xc00a00019707, 0xa01200019801, 0x222e0001d823, 0x801a0001521f, 0x1400400019221, 0x60d40001a825,
+    0x60180001621d, 0x1000a00019801, 0x180040001970d, 0x60320002a222, 0x2c0a00019720, 0x22140001a825, 0x600800019602,
+    0xe0020003a720, 0xc00a00019707, 0xa01200019801, 0x222e0001d823, 0x801a0001621f, 0x1400400019221, 0x60d40001a825,
     0x1a00600019603, 0x80340001181e, 0x1002e00019221, 0x601200019602, 0x1000400019221, 0xe00c00012910, 0x602c0001920d,
     0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
     0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
@@ -541,16 +543,16 @@ static DENSE_ROWS: [u16; 1] = [
     0,
 ];
 static SPARSE_ROWS: [u16; 236] = [
-    62, 39, 185, 141, 184, 31, 30, 42, 225, 189, 135, 1, 35, 224, 147, 190, 137, 208, 180, 67, 26, 45, 221, 205, 217,
-    64, 226, 139, 165, 69, 6, 122, 223, 101, 33, 195, 201, 207, 71, 162, 192, 40, 3, 194, 228, 197, 89, 142, 124, 100,
-    63, 134, 8, 133, 176, 68, 22, 181, 138, 19, 27, 12, 113, 128, 48, 90, 191, 91, 126, 125, 196, 61, 177, 161, 227,
-    2, 51, 132, 88, 188, 136, 11, 121, 127, 38, 102, 41, 9, 109, 186, 179, 32, 52, 166, 44, 203, 7, 34, 16, 21, 220,
-    115, 75, 93, 108, 173, 163, 4, 36, 211, 54, 86, 59, 202, 107, 154, 120, 78, 98, 18, 178, 112, 104, 72, 222, 170,
-    103, 160, 209, 83, 204, 56, 23, 14, 50, 105, 149, 198, 117, 199, 110, 123, 95, 175, 15, 214, 130, 182, 28, 167,
-    206, 156, 144, 43, 80, 53, 193, 20, 219, 29, 47, 146, 187, 114, 74, 92, 172, 85, 58, 25, 106, 66, 153, 151, 119,
-    77, 97, 17, 216, 60, 111, 169, 158, 82, 145, 55, 13, 49, 148, 116, 76, 94, 174, 164, 5, 213, 212, 129, 87, 155,
-    143, 79, 99, 10, 218, 46, 73, 171, 210, 84, 57, 24, 65, 152, 150, 140, 37, 118, 200, 96, 215, 131, 183, 70, 168,
-    157, 81, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
+    62, 39, 186, 141, 185, 31, 30, 42, 226, 190, 135, 1, 35, 225, 147, 191, 137, 209, 181, 67, 26, 45, 222, 206, 218,
+    64, 227, 139, 166, 69, 6, 122, 224, 101, 33, 196, 202, 208, 71, 163, 193, 40, 3, 195, 229, 198, 89, 142, 124, 100,
+    63, 134, 8, 133, 177, 68, 22, 182, 138, 19, 27, 12, 113, 128, 48, 90, 192, 91, 126, 125, 197, 61, 178, 162, 228,
+    2, 51, 132, 88, 189, 136, 11, 121, 127, 38, 102, 41, 9, 109, 187, 180, 32, 52, 167, 44, 204, 7, 34, 16, 21, 221,
+    115, 75, 93, 108, 174, 164, 4, 36, 212, 54, 86, 59, 203, 107, 155, 120, 78, 98, 18, 179, 112, 104, 72, 223, 171,
+    103, 161, 210, 83, 205, 56, 23, 14, 50, 105, 149, 199, 117, 200, 110, 123, 95, 176, 15, 215, 130, 183, 28, 168,
+    207, 157, 144, 43, 80, 53, 194, 20, 220, 29, 47, 146, 188, 114, 74, 92, 173, 85, 58, 25, 106, 66, 153, 151, 119,
+    77, 97, 17, 217, 60, 111, 170, 159, 82, 145, 55, 13, 49, 148, 116, 76, 94, 175, 165, 5, 214, 213, 129, 87, 156,
+    143, 79, 99, 10, 219, 46, 73, 172, 211, 84, 57, 24, 65, 152, 150, 140, 37, 118, 201, 96, 216, 131, 184, 70, 169,
+    158, 81, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
 ];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
     index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
@@ -559,21 +561,21 @@ pub(crate) static ROW_INDEX: RowIndex = RowIndex {
 pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
     None
 }
-static VARIANT_SLOTS: [Variant; 1] = [
-    Variant::new(28679, 1, 0x2291f),
+static VARIANT_SLOTS: [Variant; 2] = [
+    Variant::new(28679, 1, 0x2291f), Variant::new(28674, 2, 0x2521a),
 ];
-static VARIANT_DISPLACEMENTS: [u16; 2] = [
-    0, 0,
+static VARIANT_DISPLACEMENTS: [u16; 4] = [
+    0, 0, 0, 0,
 ];
-static VARIANT_ROWS: [u16; 1] = [
-    159,
+static VARIANT_ROWS: [u16; 2] = [
+    160, 154,
 ];
 pub(crate) static VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
-    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 63, homes: 1, displacements: &VARIANT_DISPLACEMENTS },
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 62, homes: 3, displacements: &VARIANT_DISPLACEMENTS },
 };
 static TEXTS: Strings = Strings::new("", &[]);
-static TEXT_ROWS: [TextRow; 229] = [
+static TEXT_ROWS: [TextRow; 230] = [
     TextRow::new(-1, 0, 0), TextRow::new(0, 0, 9), TextRow::new(257, 0, 16), TextRow::new(258, 0, 31),
     TextRow::new(259, 0, 51), TextRow::new(260, 0, 73), TextRow::new(261, 0, 94), TextRow::new(262, 0, 112),
     TextRow::new(263, 0, 134), TextRow::new(264, 0, 150), TextRow::new(265, 0, 175), TextRow::new(266, 0, 195),
@@ -621,40 +623,40 @@ static TEXT_ROWS: [TextRow; 229] = [
     TextRow::new(20492, 0, 3548), TextRow::new(20493, 0, 3582), TextRow::new(20494, 0, 3619),
     TextRow::new(24577, 0, 3647), TextRow::new(24578, 0, 3669), TextRow::new(24579, 0, 3694),
     TextRow::new(24580, 0, 3724), TextRow::new(24581, 0, 3755), TextRow::new(24582, 0, 3786),
-    TextRow::new(28673, 0, 3810), TextRow::new(28674, 0, 3836), TextRow::new(28675, 0, 3857),
-    TextRow::new(28676, 0, 3881), TextRow::new(28677, 0, 3907), TextRow::new(28678, 0, 3938),
-    TextRow::new(28679, 0, 3962), TextRow::new(28679, 1, 3982), TextRow::new(28680, 0, 4002),
-    TextRow::new(28681, 0, 4033), TextRow::new(28682, 0, 4059), TextRow::new(28683, 0, 4094),
-    TextRow::new(28684, 0, 4120), TextRow::new(28685, 0, 4149), TextRow::new(28686, 0, 4181),
-    TextRow::new(32769, 0, 4210), TextRow::new(32770, 0, 4250), TextRow::new(32771, 0, 4287),
-    TextRow::new(32772, 0, 4331), TextRow::new(32773, 0, 4370), TextRow::new(32774, 0, 4407),
-    TextRow::new(32775, 0, 4442), TextRow::new(32776, 0, 4468), TextRow::new(32777, 0, 4499),
-    TextRow::new(32784, 0, 4540), TextRow::new(32785, 0, 4571), TextRow::new(32786, 0, 4608),
-    TextRow::new(32787, 0, 4648), TextRow::new(32788, 0, 4691), TextRow::new(32789, 0, 4738),
-    TextRow::new(32790, 0, 4776), TextRow::new(32791, 0, 4817), TextRow::new(32792, 0, 4850),
-    TextRow::new(32793, 0, 4883), TextRow::new(32794, 0, 4919), TextRow::new(32795, 0, 4956),
-    TextRow::new(32796, 0, 4992), TextRow::new(32797, 0, 5032), TextRow::new(32817, 0, 5064),
-    TextRow::new(32818, 0, 5104), TextRow::new(32819, 0, 5151), TextRow::new(32820, 0, 5192),
-    TextRow::new(32821, 0, 5232), TextRow::new(32822, 0, 5269), TextRow::new(32823, 0, 5302),
-    TextRow::new(32824, 0, 5335), TextRow::new(36865, 0, 5368), TextRow::new(40961, 0, 5398),
-    TextRow::new(40962, 0, 5426), TextRow::new(45057, 0, 5446), TextRow::new(45058, 0, 5474),
-    TextRow::new(45059, 0, 5503), TextRow::new(45060, 0, 5529), TextRow::new(45061, 0, 5556),
-    TextRow::new(45062, 0, 5579), TextRow::new(45063, 0, 5603), TextRow::new(45064, 0, 5627),
-    TextRow::new(49153, 0, 5646), TextRow::new(49154, 0, 5677), TextRow::new(49156, 0, 5710),
-    TextRow::new(49157, 0, 5746), TextRow::new(53249, 0, 5783), TextRow::new(53250, 0, 5819),
-    TextRow::new(53251, 0, 5854), TextRow::new(53252, 0, 5894), TextRow::new(53253, 0, 5931),
-    TextRow::new(53254, 0, 5969), TextRow::new(53255, 0, 5999), TextRow::new(53256, 0, 6028),
-    TextRow::new(57345, 0, 6058), TextRow::new(57346, 0, 6099), TextRow::new(57347, 0, 6146),
-    TextRow::new(57348, 0, 6186), TextRow::new(61441, 0, 6215), TextRow::new(61442, 0, 6250),
-    TextRow::new(61443, 0, 6292), TextRow::new(61444, 0, 6335),
+    TextRow::new(28673, 0, 3810), TextRow::new(28674, 0, 3836), TextRow::new(28674, 2, 3857),
+    TextRow::new(28675, 0, 3878), TextRow::new(28676, 0, 3902), TextRow::new(28677, 0, 3928),
+    TextRow::new(28678, 0, 3959), TextRow::new(28679, 0, 3983), TextRow::new(28679, 1, 4003),
+    TextRow::new(28680, 0, 4023), TextRow::new(28681, 0, 4054), TextRow::new(28682, 0, 4080),
+    TextRow::new(28683, 0, 4115), TextRow::new(28684, 0, 4141), TextRow::new(28685, 0, 4170),
+    TextRow::new(28686, 0, 4202), TextRow::new(32769, 0, 4231), TextRow::new(32770, 0, 4271),
+    TextRow::new(32771, 0, 4308), TextRow::new(32772, 0, 4352), TextRow::new(32773, 0, 4391),
+    TextRow::new(32774, 0, 4428), TextRow::new(32775, 0, 4463), TextRow::new(32776, 0, 4489),
+    TextRow::new(32777, 0, 4520), TextRow::new(32784, 0, 4561), TextRow::new(32785, 0, 4592),
+    TextRow::new(32786, 0, 4629), TextRow::new(32787, 0, 4669), TextRow::new(32788, 0, 4712),
+    TextRow::new(32789, 0, 4759), TextRow::new(32790, 0, 4797), TextRow::new(32791, 0, 4838),
+    TextRow::new(32792, 0, 4871), TextRow::new(32793, 0, 4904), TextRow::new(32794, 0, 4940),
+    TextRow::new(32795, 0, 4977), TextRow::new(32796, 0, 5013), TextRow::new(32797, 0, 5053),
+    TextRow::new(32817, 0, 5085), TextRow::new(32818, 0, 5125), TextRow::new(32819, 0, 5172),
+    TextRow::new(32820, 0, 5213), TextRow::new(32821, 0, 5253), TextRow::new(32822, 0, 5290),
+    TextRow::new(32823, 0, 5323), TextRow::new(32824, 0, 5356), TextRow::new(36865, 0, 5389),
+    TextRow::new(40961, 0, 5419), TextRow::new(40962, 0, 5447), TextRow::new(45057, 0, 5467),
+    TextRow::new(45058, 0, 5495), TextRow::new(45059, 0, 5524), TextRow::new(45060, 0, 5550),
+    TextRow::new(45061, 0, 5577), TextRow::new(45062, 0, 5600), TextRow::new(45063, 0, 5624),
+    TextRow::new(45064, 0, 5648), TextRow::new(49153, 0, 5667), TextRow::new(49154, 0, 5698),
+    TextRow::new(49156, 0, 5731), TextRow::new(49157, 0, 5767), TextRow::new(53249, 0, 5804),
+    TextRow::new(53250, 0, 5840), TextRow::new(53251, 0, 5875), TextRow::new(53252, 0, 5915),
+    TextRow::new(53253, 0, 5952), TextRow::new(53254, 0, 5990), TextRow::new(53255, 0, 6020),
+    TextRow::new(53256, 0, 6049), TextRow::new(57345, 0, 6079), TextRow::new(57346, 0, 6120),
+    TextRow::new(57347, 0, 6167), TextRow::new(57348, 0, 6207), TextRow::new(61441, 0, 6236),
+    TextRow::new(61442, 0, 6271), TextRow::new(61443, 0, 6313), TextRow::new(61444, 0, 6356),
 ];
 pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 229] = [
+static META: [Meta; 230] = [
     Meta::new(-1, 0x1a801, 0, 0, 65535, 5, 0),
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
-    Meta::new(257, 0x19221, 0, 0, 65535, 12, 0),
+    Meta::new(257, 0x1a221, 0, 0, 65535, 12, 0),
     Meta::new(258, 0x19602, 0, 0, 65535, 22, 0),
     Meta::new(259, 0x1960d, 0, 0, 65535, 39, 0),
     Meta::new(260, 0x19602, 0, 0, 65535, 22, 0),
@@ -665,7 +667,7 @@ static META: [Meta; 229] = [
     Meta::new(265, 0x19823, 0, 0, 65535, 74, 0),
     Meta::new(266, 0x19707, 0, 0, 65535, 95, 0),
     Meta::new(267, 0x19602, 0, 0, 65535, 22, 0),
-    Meta::new(268, 0x15210, 0, 0, 65535, 16, 0),
+    Meta::new(268, 0x16210, 0, 0, 65535, 16, 0),
     Meta::new(269, 0x19709, 0, 0, 65535, 1, 0),
     Meta::new(4353, 0x19805, 0, 0, 65535, 1, 0),
     Meta::new(4354, 0x1560b, 0, 0, 65535, 2, 0),
@@ -727,7 +729,7 @@ static META: [Meta; 229] = [
     Meta::new(12299, 0x19602, 0, 0, 65535, 22, 0),
     Meta::new(12300, 0x1621d, 0, 0, 65535, 110, 0),
     Meta::new(12301, 0x1960d, 0, 0, 65535, 39, 0),
-    Meta::new(12302, 0x1521f, 0, 0, 65535, 11, 0),
+    Meta::new(12302, 0x1621f, 0, 0, 65535, 11, 0),
     Meta::new(12303, 0x31541c, 0, 0, 65535, 107, 0),
     Meta::new(12306, 0x19221, 0, 0, 65535, 28, 0),
     Meta::new(12307, 0x1960d, 0, 0, 65535, 39, 0),
@@ -736,10 +738,10 @@ static META: [Meta; 229] = [
     Meta::new(12310, 0x1920d, 0, 0, 65535, 39, 0),
     Meta::new(12311, 0x19720, 0, 0, 65535, 122, 0),
     Meta::new(12312, 0x1621d, 0, 0, 65535, 110, 0),
-    Meta::new(12313, 0x29222, 0, 0, 65535, 5, 0),
+    Meta::new(12313, 0x2a222, 0, 0, 65535, 5, 0),
     Meta::new(12314, 0x39709, 0, 0, 65535, 1, 0),
-    Meta::new(12315, 0x15511, 0, 0, 65535, 125, 0),
-    Meta::new(12316, 0x15210, 0, 0, 65535, 16, 0),
+    Meta::new(12315, 0x16511, 0, 0, 65535, 125, 0),
+    Meta::new(12316, 0x16210, 0, 0, 65535, 16, 0),
     Meta::new(12339, 0x19707, 0, 0, 65535, 95, 0),
     Meta::new(12340, 0x19602, 0, 0, 65535, 22, 0),
     Meta::new(12341, 0x19805, 0, 0, 65535, 1, 0),
@@ -757,29 +759,29 @@ static META: [Meta; 229] = [
     Meta::new(12441, 0x1a824, 0, 0, 65535, 71, 0),
     Meta::new(12442, 0x1521d, 0, 0, 65535, 110, 0),
     Meta::new(12443, 0x19602, 0, 0, 65535, 22, 0),
-    Meta::new(12444, 0x1521d, 0, 0, 65535, 110, 0),
+    Meta::new(12444, 0x1621d, 0, 0, 65535, 110, 0),
     Meta::new(16385, 0x19805, 0, 0, 65535, 1, 0),
     Meta::new(16386, 0x19805, 0, 0, 65535, 1, 0),
     Meta::new(16387, 0x19805, 0, 0, 65535, 1, 0),
     Meta::new(16388, 0x19805, 0, 0, 65535, 1, 0),
     Meta::new(16389, 0x19707, 0, 0, 65535, 95, 0),
     Meta::new(16390, 0x1960d, 0, 0, 65535, 39, 0),
-    Meta::new(16391, 0x19221, 0, 0, 65535, 12, 0),
+    Meta::new(16391, 0x1a221, 0, 0, 65535, 12, 0),
     Meta::new(16392, 0x19602, 0, 0, 65535, 22, 0),
     Meta::new(16393, 0x19604, 0, 0, 65535, 90, 0),
     Meta::new(16394, 0x1621d, 0, 0, 65535, 110, 0),
     Meta::new(16395, 0x32641b, 0, 0, 65535, 104, 0),
     Meta::new(16396, 0x1a825, 0, 0, 65535, 131, 0),
-    Meta::new(16397, 0x1521f, 0, 0, 65535, 11, 0),
-    Meta::new(16398, 0x2521a, 0, 0, 65535, 111, 0),
-    Meta::new(16399, 0x1520b, 0, 0, 65535, 2, 0),
+    Meta::new(16397, 0x1621f, 0, 0, 65535, 11, 0),
+    Meta::new(16398, 0x2621a, 0, 0, 65535, 111, 0),
+    Meta::new(16399, 0x1620b, 0, 0, 65535, 2, 0),
     Meta::new(16400, 0x1560b, 0, 0, 65535, 2, 0),
     Meta::new(16401, 0x19602, 0, 0, 65535, 22, 0),
-    Meta::new(16402, 0x1521f, 0, 0, 65535, 11, 0),
+    Meta::new(16402, 0x1621f, 0, 0, 65535, 11, 0),
     Meta::new(16403, 0x1a822, 0, 0, 65535, 5, 0),
     Meta::new(16404, 0x1300c, 0, 0, 65535, 17, 0),
-    Meta::new(16405, 0x15511, 0, 0, 65535, 125, 0),
-    Meta::new(16406, 0x15317, 0, 0, 65535, 11, 0),
+    Meta::new(16405, 0x16511, 0, 0, 65535, 125, 0),
+    Meta::new(16406, 0x16317, 0, 0, 65535, 11, 0),
     Meta::new(16407, 0x2a822, 0, 0, 65535, 5, 0),
     Meta::new(16408, 0x19825, 0, 0, 65535, 131, 0),
     Meta::new(16409, 0x1960d, 0, 0, 65535, 39, 0),
@@ -805,7 +807,8 @@ static META: [Meta; 229] = [
     Meta::new(24581, 0x19707, 0, 0, 65535, 95, 0),
     Meta::new(24582, 0x1970e, 0, 0, 65535, 30, 0),
     Meta::new(28673, 0x3a720, 0, 0, 65535, 122, 0),
-    Meta::new(28674, 0x2521a, 0, 0, 65535, 111, 0),
+    Meta::new(28674, 0x2621a, 0, 0, 65535, 111, 0),
+    Meta::new(28674, 0x2521a, 2, 0, 65535, 111, 0),
     Meta::new(28675, 0x32641b, 0, 0, 65535, 104, 0),
     Meta::new(28676, 0x32641b, 0, 0, 65535, 104, 0),
     Meta::new(28677, 0x19602, 0, 0, 65535, 22, 0),
@@ -876,13 +879,13 @@ static META: [Meta; 229] = [
     Meta::new(57345, 0x32641d, 0, 0, 65535, 110, 0),
     Meta::new(57346, 0x32641b, 0, 0, 65535, 104, 0),
     Meta::new(57347, 0x32641b, 0, 0, 65535, 104, 0),
-    Meta::new(57348, 0x19221, 0, 0, 65535, 12, 0),
+    Meta::new(57348, 0x1a221, 0, 0, 65535, 12, 0),
     Meta::new(61441, 0x1560b, 0, 0, 65535, 2, 0),
     Meta::new(61442, 0x1560c, 0, 0, 65535, 17, 0),
     Meta::new(61443, 0x1a822, 0, 0, 65535, 5, 0),
     Meta::new(61444, 0x19825, 0, 0, 65535, 131, 0),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 229] = Attributes::column(&META);
+pub(crate) static ATTRIBUTES: [Attributes; 230] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
 pub(crate) static NAMES: Strings = Strings::new("\
 ESP_FAIL\0\
@@ -1039,6 +1042,7 @@ ESP_ERR_FLASH_UNSUPPORTED_CHIP\0\
 ESP_ERR_FLASH_PROTECTED\0\
 ESP_ERR_HTTP_MAX_REDIRECT\0\
 ESP_ERR_HTTP_CONNECT\0\
+ESP_ERR_HTTP_CONNECT\0\
 ESP_ERR_HTTP_WRITE_DATA\0\
 ESP_ERR_HTTP_FETCH_HEADER\0\
 ESP_ERR_HTTP_INVALID_TRANSPORT\0\
@@ -1115,7 +1119,7 @@ ESP_ERR_NVS_SEC_HMAC_KEY_BLK_ALREADY_USED\0\
 ESP_ERR_NVS_SEC_HMAC_KEY_GENERATION_FAILED\0\
 ESP_ERR_NVS_SEC_HMAC_XTS_KEYS_DERIV_FAILED\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 230] = [
+static NAMES_AT: [u32; 231] = [
     0, 9, 16, 31, 51, 73, 94, 112, 134, 150, 175, 195, 219, 239, 260, 280, 308, 330, 356, 378, 407, 432, 459, 485,
     510, 532, 558, 585, 611, 638, 665, 695, 723, 751, 778, 808, 839, 872, 901, 929, 958, 983, 1013, 1041, 1069, 1101,
     1132, 1164, 1192, 1218, 1246, 1281, 1313, 1343, 1360, 1386, 1414, 1429, 1466, 1490, 1510, 1535, 1557, 1579, 1604,
@@ -1123,11 +1127,11 @@ static NAMES_AT: [u32; 230] = [
     2035, 2065, 2095, 2116, 2145, 2168, 2190, 2210, 2234, 2253, 2275, 2295, 2320, 2344, 2365, 2383, 2403, 2423, 2446,
     2471, 2496, 2521, 2546, 2574, 2596, 2620, 2643, 2668, 2693, 2716, 2738, 2762, 2783, 2809, 2833, 2857, 2886, 2914,
     2939, 2967, 2994, 3017, 3048, 3069, 3089, 3107, 3131, 3147, 3173, 3206, 3237, 3274, 3313, 3352, 3377, 3412, 3451,
-    3481, 3518, 3548, 3582, 3619, 3647, 3669, 3694, 3724, 3755, 3786, 3810, 3836, 3857, 3881, 3907, 3938, 3962, 3982,
-    4002, 4033, 4059, 4094, 4120, 4149, 4181, 4210, 4250, 4287, 4331, 4370, 4407, 4442, 4468, 4499, 4540, 4571, 4608,
-    4648, 4691, 4738, 4776, 4817, 4850, 4883, 4919, 4956, 4992, 5032, 5064, 5104, 5151, 5192, 5232, 5269, 5302, 5335,
-    5368, 5398, 5426, 5446, 5474, 5503, 5529, 5556, 5579, 5603, 5627, 5646, 5677, 5710, 5746, 5783, 5819, 5854, 5894,
-    5931, 5969, 5999, 6028, 6058, 6099, 6146, 6186, 6215, 6250, 6292, 6335, 6378,
+    3481, 3518, 3548, 3582, 3619, 3647, 3669, 3694, 3724, 3755, 3786, 3810, 3836, 3857, 3878, 3902, 3928, 3959, 3983,
+    4003, 4023, 4054, 4080, 4115, 4141, 4170, 4202, 4231, 4271, 4308, 4352, 4391, 4428, 4463, 4489, 4520, 4561, 4592,
+    4629, 4669, 4712, 4759, 4797, 4838, 4871, 4904, 4940, 4977, 5013, 5053, 5085, 5125, 5172, 5213, 5253, 5290, 5323,
+    5356, 5389, 5419, 5447, 5467, 5495, 5524, 5550, 5577, 5600, 5624, 5648, 5667, 5698, 5731, 5767, 5804, 5840, 5875,
+    5915, 5952, 5990, 6020, 6049, 6079, 6120, 6167, 6207, 6236, 6271, 6313, 6356, 6399,
 ];
 static ALIASES: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
@@ -1215,9 +1219,9 @@ the station is not joined to an access point; connect first\0\
 frames may not be sent at this moment; send later\0\
 all eight wake-up agreements (TWT) are in use; end one\0\
 the access point did not answer the wake-up agreement (TWT); ask again\0\
-the wish for a wake-up agreement (TWT) was not sent; ask again\0\
+the transmission of a TWT setup frame failed; request the agreement again\0\
 the access point refuses the wake-up agreement (TWT); ask for other times, or do without\0\
-Wi-Fi dropped the frame; send it again\0\
+the Wi-Fi driver discarded the frame; retry if a duplicate is harmless\0\
 the radio stays on another channel for a while; wait for its event\0\
 the access point offers no WPS; enter the password by hand\0\
 this kind of WPS is not known; take the button or the PIN\0\
@@ -1243,21 +1247,21 @@ the mesh has no configuration; call esp_mesh_set_config() first\0\
 the mesh is not started; call esp_mesh_start() first\0\
 the mesh cannot do this yet; do without\0\
 this node of the mesh may not do it in its role; ask the root, or another state\0\
-the mesh has no memory left, and nothing was sent; send later, or less\0\
+the mesh is out of memory; send less data, or send it more slowly\0\
 an argument of a mesh call is not allowed; correct it\0\
 the packet is larger than MESH_MTU; divide it\0\
 the packet was not passed on in time; ask the receiver whether it has it\0\
 the node has lost its parent; wait until the mesh has found another, and read back\0\
 a queue of the mesh failed; read back, and restart the mesh if it stays\0\
-the queue of the mesh is full, and the packet was not taken; send more slowly\0\
+the mesh queue is full; send more slowly\0\
 no node of the mesh or router is in reach; check the mesh id, the channel and the distance\0\
 the mesh knows no way to this node; wait until it has joined\0\
 the packet of the mesh has no option; go on without\0\
 this option of a mesh packet is not known; leave it out\0\
-the parent takes nothing at the moment; send later\0\
+the parent's flow control window is closed; send more slowly\0\
 the Wi-Fi interface of the mesh failed; read back, and restart the mesh if it stays\0\
 this packet of the mesh came twice; harmless, go on\0\
-the mesh dropped the packet; send it again\0\
+the mesh discarded the packet; retry if a duplicate is harmless\0\
 the mesh elects its root; wait for the event, then send\0\
 the packet was sent and something went wrong; ask the receiver whether it has it\0\
 a queue of the mesh cannot be read; restart the mesh if it stays\0\
@@ -1284,7 +1288,8 @@ this SPI bus cannot do it with a flash chip; take another bus\0\
 this model of flash chip cannot do it; switch its driver on in menuconfig\0\
 the flash chip is protected against writing; call esp_flash_set_chip_write_protect() first\0\
 the server sends from page to page; take the last address, or raise max_redirection_count\0\
-no connection to the server was made; the lines of esp-tls before say why: address, port, certificate or memory\0\
+the client could not connect to the server or to the target of a redirect; check the address, port, certificate and free memory in the esp-tls log lines\0\
+the client could not connect, and nothing was sent; check the address, port, certificate and free memory in the esp-tls log lines\0\
 the request was not sent whole; connect again, and read back before repeating\0\
 the request was sent, and no header of an answer came; raise timeout_ms, and read back before repeating\0\
 the address begins neither with http:// nor with https://; correct it, or switch TLS on\0\
@@ -1361,79 +1366,79 @@ the eFuse block for the HMAC key of NVS has another key; name a free one\0\
 the HMAC key of NVS was not made or not burnt; read the eFuse block back\0\
 the keys of the encrypted NVS could not be made from the HMAC key; check its purpose\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 230] = [
+static MESSAGES_AT: [u32; 231] = [
     0, 70, 100, 163, 208, 307, 346, 404, 484, 552, 621, 687, 757, 815, 862, 932, 980, 1042, 1116, 1178, 1276, 1342,
     1395, 1475, 1524, 1583, 1686, 1749, 1870, 1939, 2011, 2115, 2182, 2264, 2321, 2389, 2448, 2517, 2584, 2648, 2747,
     2813, 2882, 2940, 2999, 3044, 3140, 3210, 3313, 3407, 3482, 3577, 3635, 3718, 3793, 3851, 3913, 4004, 4063, 4115,
     4196, 4273, 4337, 4385, 4435, 4480, 4564, 4635, 4714, 4833, 4929, 5030, 5099, 5166, 5216, 5294, 5355, 5415, 5478,
-    5552, 5603, 5663, 5713, 5768, 5839, 5902, 5991, 6030, 6097, 6156, 6214, 6267, 6334, 6413, 6490, 6533, 6596, 6661,
-    6738, 6820, 6912, 6987, 7066, 7142, 7217, 7293, 7362, 7401, 7452, 7516, 7569, 7609, 7689, 7760, 7814, 7860, 7933,
-    8016, 8088, 8166, 8257, 8318, 8370, 8426, 8477, 8561, 8613, 8656, 8712, 8793, 8858, 8941, 9010, 9062, 9114, 9182,
-    9217, 9258, 9312, 9383, 9456, 9520, 9594, 9662, 9730, 9808, 9871, 9942, 10023, 10081, 10143, 10217, 10308, 10398,
-    10510, 10588, 10692, 10780, 10873, 11008, 11098, 11189, 11244, 11289, 11366, 11441, 11519, 11585, 11685, 11749,
-    11804, 11893, 11979, 12083, 12145, 12226, 12300, 12379, 12448, 12520, 12570, 12627, 12729, 12810, 12961, 13028,
-    13099, 13205, 13276, 13345, 13413, 13467, 13514, 13582, 13645, 13723, 13764, 13814, 13885, 13953, 14000, 14032,
-    14103, 14172, 14261, 14335, 14425, 14496, 14562, 14644, 14717, 14788, 14875, 14958, 15017, 15082, 15156, 15216,
-    15277, 15334, 15389, 15431, 15493, 15564, 15631, 15678, 15760, 15833, 15906, 15991,
+    5552, 5603, 5663, 5713, 5768, 5839, 5913, 6002, 6073, 6140, 6199, 6257, 6310, 6377, 6456, 6533, 6576, 6639, 6704,
+    6781, 6863, 6955, 7030, 7109, 7185, 7260, 7336, 7405, 7444, 7495, 7559, 7612, 7652, 7732, 7798, 7852, 7898, 7971,
+    8054, 8126, 8167, 8258, 8319, 8371, 8427, 8488, 8572, 8624, 8688, 8744, 8825, 8890, 8973, 9042, 9094, 9146, 9214,
+    9249, 9290, 9344, 9415, 9488, 9552, 9626, 9694, 9762, 9840, 9903, 9974, 10055, 10113, 10175, 10249, 10340, 10430,
+    10583, 10713, 10791, 10895, 10983, 11076, 11211, 11301, 11392, 11447, 11492, 11569, 11644, 11722, 11788, 11888,
+    11952, 12007, 12096, 12182, 12286, 12348, 12429, 12503, 12582, 12651, 12723, 12773, 12830, 12932, 13013, 13164,
+    13231, 13302, 13408, 13479, 13548, 13616, 13670, 13717, 13785, 13848, 13926, 13967, 14017, 14088, 14156, 14203,
+    14235, 14306, 14375, 14464, 14538, 14628, 14699, 14765, 14847, 14920, 14991, 15078, 15161, 15220, 15285, 15359,
+    15419, 15480, 15537, 15592, 15634, 15696, 15767, 15834, 15881, 15963, 16036, 16109, 16194,
 ];
 static NAME_SLOTS: [Slot; 237] = [
     Slot::new(1360, 25, 54), Slot::new(1982, 21, 82), Slot::new(2423, 22, 101), Slot::new(1604, 24, 64),
-    Slot::new(1466, 23, 58), Slot::new(1957, 24, 81), Slot::new(4094, 25, 163), Slot::new(665, 29, 30),
-    Slot::new(2809, 23, 117), Slot::new(2914, 24, 121), Slot::new(5426, 19, 200), Slot::new(3107, 23, 129),
+    Slot::new(1466, 23, 58), Slot::new(1957, 24, 81), Slot::new(4115, 25, 164), Slot::new(665, 29, 30),
+    Slot::new(2809, 23, 117), Slot::new(2914, 24, 121), Slot::new(5447, 19, 201), Slot::new(3107, 23, 129),
     Slot::new(3582, 36, 144), Slot::new(2403, 19, 100), Slot::new(2762, 20, 115), Slot::new(2738, 23, 114),
-    Slot::new(4468, 30, 174), Slot::new(378, 28, 19), Slot::new(695, 27, 31), Slot::new(6215, 34, 225),
-    Slot::new(3518, 29, 142), Slot::new(3377, 34, 138), Slot::new(9, 6, 1), Slot::new(5556, 22, 205),
-    Slot::new(1868, 17, 77), Slot::new(0, 8, 0), Slot::new(3962, 19, 158), Slot::new(4181, 28, 166),
+    Slot::new(4489, 30, 175), Slot::new(378, 28, 19), Slot::new(695, 27, 31), Slot::new(6236, 34, 226),
+    Slot::new(3518, 29, 142), Slot::new(3377, 34, 138), Slot::new(9, 6, 1), Slot::new(5577, 22, 206),
+    Slot::new(1868, 17, 77), Slot::new(0, 8, 0), Slot::new(3983, 19, 159), Slot::new(4202, 28, 167),
     Slot::new(3069, 19, 127), Slot::new(1132, 31, 46), Slot::new(2668, 24, 111), Slot::new(2365, 17, 98),
-    Slot::new(5269, 32, 195), Slot::new(407, 24, 20), Slot::new(16, 14, 2), Slot::new(751, 26, 33),
-    Slot::new(585, 25, 27), Slot::new(5579, 23, 206), Slot::new(3619, 27, 145), Slot::new(3048, 20, 126),
-    Slot::new(4540, 30, 176), Slot::new(94, 17, 6), Slot::new(6146, 39, 223), Slot::new(2035, 29, 84),
-    Slot::new(2383, 19, 99), Slot::new(5999, 28, 219), Slot::new(1164, 27, 47), Slot::new(4992, 39, 188),
-    Slot::new(3548, 33, 143), Slot::new(3173, 32, 132), Slot::new(1579, 24, 63), Slot::new(5969, 29, 218),
+    Slot::new(5290, 32, 196), Slot::new(407, 24, 20), Slot::new(16, 14, 2), Slot::new(751, 26, 33),
+    Slot::new(585, 25, 27), Slot::new(5600, 23, 207), Slot::new(3619, 27, 145), Slot::new(3048, 20, 126),
+    Slot::new(4561, 30, 177), Slot::new(94, 17, 6), Slot::new(6167, 39, 224), Slot::new(2035, 29, 84),
+    Slot::new(2383, 19, 99), Slot::new(6020, 28, 220), Slot::new(1164, 27, 47), Slot::new(5013, 39, 189),
+    Slot::new(3548, 33, 143), Slot::new(3173, 32, 132), Slot::new(1579, 24, 63), Slot::new(5990, 29, 219),
     Slot::new(958, 24, 40), Slot::new(532, 25, 25), Slot::new(2116, 28, 87), Slot::new(51, 21, 4),
-    Slot::new(4210, 39, 167), Slot::new(1343, 16, 53), Slot::new(5646, 30, 209), Slot::new(1752, 21, 72),
-    Slot::new(1843, 24, 76), Slot::new(5335, 32, 197), Slot::new(2693, 22, 112), Slot::new(3017, 30, 125),
-    Slot::new(2994, 22, 124), Slot::new(2471, 24, 103), Slot::new(5710, 35, 211), Slot::new(2344, 20, 97),
-    Slot::new(1101, 30, 45), Slot::new(5446, 27, 201), Slot::new(4250, 36, 168), Slot::new(2620, 22, 109),
-    Slot::new(5302, 32, 196), Slot::new(356, 21, 18), Slot::new(1557, 21, 62), Slot::new(280, 27, 15),
-    Slot::new(4287, 43, 169), Slot::new(2295, 24, 95), Slot::new(6186, 28, 224), Slot::new(3352, 24, 137),
+    Slot::new(4231, 39, 168), Slot::new(1343, 16, 53), Slot::new(5667, 30, 210), Slot::new(1752, 21, 72),
+    Slot::new(1843, 24, 76), Slot::new(5356, 32, 198), Slot::new(2693, 22, 112), Slot::new(3017, 30, 125),
+    Slot::new(2994, 22, 124), Slot::new(2471, 24, 103), Slot::new(5731, 35, 212), Slot::new(2344, 20, 97),
+    Slot::new(1101, 30, 45), Slot::new(5467, 27, 202), Slot::new(4271, 36, 169), Slot::new(2620, 22, 109),
+    Slot::new(5323, 32, 197), Slot::new(356, 21, 18), Slot::new(1557, 21, 62), Slot::new(280, 27, 15),
+    Slot::new(4308, 43, 170), Slot::new(2295, 24, 95), Slot::new(6207, 28, 225), Slot::new(3352, 24, 137),
     Slot::new(1734, 17, 71), Slot::new(778, 29, 34), Slot::new(3724, 30, 149), Slot::new(2446, 24, 102),
     Slot::new(2546, 27, 106), Slot::new(3131, 15, 130), Slot::new(1490, 19, 59), Slot::new(611, 26, 28),
-    Slot::new(5192, 39, 193), Slot::new(2253, 21, 93), Slot::new(1774, 20, 73), Slot::new(558, 26, 26),
+    Slot::new(5213, 39, 194), Slot::new(2253, 21, 93), Slot::new(1774, 20, 73), Slot::new(558, 26, 26),
     Slot::new(1682, 17, 68), Slot::new(73, 20, 5), Slot::new(1645, 17, 66), Slot::new(2574, 21, 107),
-    Slot::new(3089, 17, 128), Slot::new(4407, 34, 172), Slot::new(2833, 23, 118), Slot::new(432, 26, 21),
+    Slot::new(3089, 17, 128), Slot::new(4428, 34, 173), Slot::new(2833, 23, 118), Slot::new(432, 26, 21),
     Slot::new(510, 21, 24), Slot::new(2857, 28, 119), Slot::new(1629, 15, 65), Slot::new(112, 21, 7),
-    Slot::new(5232, 36, 194), Slot::new(260, 19, 14), Slot::new(4817, 32, 183), Slot::new(3313, 38, 136),
-    Slot::new(4370, 36, 171), Slot::new(4776, 40, 182), Slot::new(5398, 27, 199), Slot::new(3836, 20, 153),
-    Slot::new(5104, 46, 191), Slot::new(6099, 46, 222), Slot::new(1281, 31, 51), Slot::new(330, 25, 17),
-    Slot::new(4850, 32, 184), Slot::new(2716, 21, 113), Slot::new(3206, 30, 133), Slot::new(1313, 29, 52),
-    Slot::new(5529, 26, 204), Slot::new(2275, 19, 94), Slot::new(195, 23, 11), Slot::new(4033, 25, 161),
-    Slot::new(1663, 18, 67), Slot::new(175, 19, 10), Slot::new(3938, 23, 157), Slot::new(2886, 27, 120),
-    Slot::new(1886, 23, 78), Slot::new(5503, 25, 203), Slot::new(4738, 37, 181), Slot::new(1069, 31, 44),
+    Slot::new(5253, 36, 195), Slot::new(260, 19, 14), Slot::new(4838, 32, 184), Slot::new(3313, 38, 136),
+    Slot::new(4391, 36, 172), Slot::new(4797, 40, 183), Slot::new(5419, 27, 200), Slot::new(3836, 20, 153),
+    Slot::new(5125, 46, 192), Slot::new(6120, 46, 223), Slot::new(1281, 31, 51), Slot::new(330, 25, 17),
+    Slot::new(4871, 32, 185), Slot::new(2716, 21, 113), Slot::new(3206, 30, 133), Slot::new(1313, 29, 52),
+    Slot::new(5550, 26, 205), Slot::new(2275, 19, 94), Slot::new(195, 23, 11), Slot::new(4054, 25, 162),
+    Slot::new(1663, 18, 67), Slot::new(175, 19, 10), Slot::new(3959, 23, 158), Slot::new(2886, 27, 120),
+    Slot::new(1886, 23, 78), Slot::new(5524, 25, 204), Slot::new(4759, 37, 182), Slot::new(1069, 31, 44),
     Slot::new(2234, 18, 92), Slot::new(3694, 29, 148), Slot::new(1535, 21, 61), Slot::new(1192, 25, 48),
-    Slot::new(5627, 18, 208), Slot::new(2004, 30, 83), Slot::new(5603, 23, 207), Slot::new(3786, 23, 151),
-    Slot::new(2095, 20, 86), Slot::new(5032, 31, 189), Slot::new(3810, 25, 152), Slot::new(1795, 22, 74),
-    Slot::new(1934, 22, 80), Slot::new(219, 19, 12), Slot::new(3881, 25, 155), Slot::new(723, 27, 32),
-    Slot::new(2596, 23, 108), Slot::new(5151, 40, 192), Slot::new(5931, 37, 217), Slot::new(1041, 27, 43),
-    Slot::new(4883, 35, 185), Slot::new(485, 24, 23), Slot::new(872, 28, 37), Slot::new(3669, 24, 147),
-    Slot::new(308, 21, 16), Slot::new(1386, 27, 55), Slot::new(4442, 25, 173), Slot::new(4648, 42, 179),
-    Slot::new(1218, 27, 49), Slot::new(4956, 35, 187), Slot::new(6292, 42, 227), Slot::new(5368, 29, 198),
+    Slot::new(5648, 18, 209), Slot::new(2004, 30, 83), Slot::new(5624, 23, 208), Slot::new(3786, 23, 151),
+    Slot::new(2095, 20, 86), Slot::new(5053, 31, 190), Slot::new(3810, 25, 152), Slot::new(1795, 22, 74),
+    Slot::new(1934, 22, 80), Slot::new(219, 19, 12), Slot::new(3902, 25, 156), Slot::new(723, 27, 32),
+    Slot::new(2596, 23, 108), Slot::new(5172, 40, 193), Slot::new(5952, 37, 218), Slot::new(1041, 27, 43),
+    Slot::new(4904, 35, 186), Slot::new(485, 24, 23), Slot::new(872, 28, 37), Slot::new(3669, 24, 147),
+    Slot::new(308, 21, 16), Slot::new(1386, 27, 55), Slot::new(4463, 25, 174), Slot::new(4669, 42, 180),
+    Slot::new(1218, 27, 49), Slot::new(4977, 35, 188), Slot::new(6313, 42, 228), Slot::new(5389, 29, 199),
     Slot::new(1013, 27, 42), Slot::new(3274, 38, 135), Slot::new(1510, 24, 60), Slot::new(1414, 14, 56),
-    Slot::new(4691, 46, 180), Slot::new(2210, 23, 91), Slot::new(638, 26, 29), Slot::new(3857, 23, 154),
-    Slot::new(6028, 29, 220), Slot::new(2783, 25, 116), Slot::new(4919, 36, 186), Slot::new(2168, 21, 89),
-    Slot::new(839, 32, 36), Slot::new(5819, 34, 214), Slot::new(4331, 38, 170), Slot::new(6058, 40, 221),
-    Slot::new(2320, 23, 96), Slot::new(4608, 39, 178), Slot::new(901, 27, 38), Slot::new(929, 28, 39),
-    Slot::new(5894, 36, 216), Slot::new(4149, 31, 165), Slot::new(3755, 30, 150), Slot::new(5746, 36, 212),
-    Slot::new(2496, 24, 104), Slot::new(3907, 30, 156), Slot::new(5474, 28, 202), Slot::new(1429, 36, 57),
-    Slot::new(150, 24, 9), Slot::new(3237, 36, 134), Slot::new(4002, 30, 160), Slot::new(2521, 24, 105),
-    Slot::new(134, 15, 8), Slot::new(5064, 39, 190), Slot::new(3451, 29, 140), Slot::new(3412, 38, 139),
+    Slot::new(4712, 46, 181), Slot::new(2210, 23, 91), Slot::new(638, 26, 29), Slot::new(3878, 23, 155),
+    Slot::new(6049, 29, 221), Slot::new(2783, 25, 116), Slot::new(4940, 36, 187), Slot::new(2168, 21, 89),
+    Slot::new(839, 32, 36), Slot::new(5840, 34, 215), Slot::new(4352, 38, 171), Slot::new(6079, 40, 222),
+    Slot::new(2320, 23, 96), Slot::new(4629, 39, 179), Slot::new(901, 27, 38), Slot::new(929, 28, 39),
+    Slot::new(5915, 36, 217), Slot::new(4170, 31, 166), Slot::new(3755, 30, 150), Slot::new(5767, 36, 213),
+    Slot::new(2496, 24, 104), Slot::new(3928, 30, 157), Slot::new(5495, 28, 203), Slot::new(1429, 36, 57),
+    Slot::new(150, 24, 9), Slot::new(3237, 36, 134), Slot::new(4023, 30, 161), Slot::new(2521, 24, 105),
+    Slot::new(134, 15, 8), Slot::new(5085, 39, 191), Slot::new(3451, 29, 140), Slot::new(3412, 38, 139),
     Slot::new(1717, 16, 70), Slot::new(2643, 24, 110), Slot::new(1910, 23, 79), Slot::new(2939, 27, 122),
     Slot::new(31, 19, 3), Slot::new(239, 20, 13), Slot::new(2065, 29, 85), Slot::new(3481, 36, 141),
-    Slot::new(6250, 41, 226), Slot::new(2190, 19, 90), Slot::new(2967, 26, 123), Slot::new(1818, 24, 75),
-    Slot::new(983, 29, 41), Slot::new(4499, 40, 175), Slot::new(459, 25, 22), Slot::new(1700, 16, 69),
-    Slot::new(4059, 34, 162), Slot::new(2145, 22, 88), Slot::new(808, 30, 35), Slot::new(5854, 39, 215),
-    Slot::new(3647, 21, 146), Slot::new(4120, 28, 164), Slot::new(6335, 42, 228), Slot::new(3147, 25, 131),
-    Slot::new(4571, 36, 177), Slot::new(5677, 32, 210), Slot::new(5783, 35, 213), Slot::new(1246, 34, 50),
+    Slot::new(6271, 41, 227), Slot::new(2190, 19, 90), Slot::new(2967, 26, 123), Slot::new(1818, 24, 75),
+    Slot::new(983, 29, 41), Slot::new(4520, 40, 176), Slot::new(459, 25, 22), Slot::new(1700, 16, 69),
+    Slot::new(4080, 34, 163), Slot::new(2145, 22, 88), Slot::new(808, 30, 35), Slot::new(5875, 39, 216),
+    Slot::new(3647, 21, 146), Slot::new(4141, 28, 165), Slot::new(6356, 42, 229), Slot::new(3147, 25, 131),
+    Slot::new(4592, 36, 178), Slot::new(5698, 32, 211), Slot::new(5804, 35, 214), Slot::new(1246, 34, 50),
     Slot::new(0, 8, 0), Slot::new(0, 8, 0), Slot::new(0, 8, 0), Slot::new(0, 8, 0), Slot::new(0, 8, 0),
     Slot::new(0, 8, 0), Slot::new(0, 8, 0), Slot::new(0, 8, 0), Slot::new(0, 8, 0),
 ];

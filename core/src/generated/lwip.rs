@@ -5,7 +5,7 @@
 //! reset; that of version 2 says "not connected".
 //!
 //! Worked example: a board calls `tcp_write()` in a loop, and the fourth call returns -1. The send buffer is full, nothing of
-//! this call is queued, and the three before are: `lwip:-1`, throttled. It goes on in the `sent` callback. Then the error
+//! this call is queued, and the three before are: `lwip:-1@3`, in the context [`WRITE`]. It goes on in the `sent` callback. Then the error
 //! callback comes with -14: the peer reset the connection, and what no `sent` callback has told of is in doubt. The `pcb` is
 //! freed by then; a call with it breaks the heap.
 //!
@@ -18,6 +18,9 @@ use crate::table::generated::*;
 pub const LWIP_1: u16 = 1;
 /// Context: of a connection that was not made yet. Nothing was sent.
 pub const CONNECT: u16 = 2;
+/// Context: `tcp_write()` or `netconn_write_partly()` returned the code, and the caller retries only that call. It does not apply
+/// to `altcp_write()` over TLS, which can fail after it has accepted part of the data.
+pub const WRITE: u16 = 3;
 /// `ERR_ARG`: an argument is not allowed in this call or state; correct the program.
 pub const ERR_ARG: i32 = -16;
 /// `ERR_CLSD`: the peer closed the connection; close your side, connect again, and read back.
@@ -28,7 +31,7 @@ pub const ERR_RST: i32 = -14;
 pub const ERR_ABRT: i32 = -13;
 /// `ERR_IF`: the driver of the network interface failed; look whether the link is up, and read back.
 pub const ERR_IF: i32 = -12;
-/// `ERR_CONN`: it is not connected, and nothing was sent; connect first.
+/// `ERR_CONN`: the connection is closed or was never open; connect, and read back before retrying a write.
 pub const ERR_CONN: i32 = -11;
 /// `ERR_ISCONN`: this pcb is connected already; use it, or take a new one.
 pub const ERR_ISCONN: i32 = -10;
@@ -36,19 +39,19 @@ pub const ERR_ISCONN: i32 = -10;
 pub const ERR_ALREADY: i32 = -9;
 /// `ERR_USE`: another pcb has this port, perhaps one that was just closed; wait, or take another port.
 pub const ERR_USE: i32 = -8;
-/// `ERR_WOULDBLOCK`: the call would wait, and nothing was taken; call again when the stack is ready.
+/// `ERR_WOULDBLOCK`: the call would block; call again when the connection is ready, but read back before retrying a request that was already sent.
 pub const ERR_WOULDBLOCK: i32 = -7;
 /// `ERR_VAL`: a value is not allowed, or a name has no address; correct it.
 pub const ERR_VAL: i32 = -6;
 /// `ERR_INPROGRESS`: a connect or a DNS question has begun, which is no failure; wait for its callback.
 pub const ERR_INPROGRESS: i32 = -5;
-/// `ERR_RTE`: no interface leads to this address, and nothing was sent; wait until the link is up and has an address.
+/// `ERR_RTE`: there is no route to this address, but queued data may be sent later; wait for the link, and read back before retrying a write.
 pub const ERR_RTE: i32 = -4;
 /// `ERR_TIMEOUT`: nothing came in time, and the connection stays; read again, and read back before repeating a write.
 pub const ERR_TIMEOUT: i32 = -3;
-/// `ERR_BUF`: no buffer or no free port is left, and nothing was sent; free some, or enlarge PBUF\_POOL\_SIZE.
+/// `ERR_BUF`: no buffer or local port is free; free some or raise PBUF\_POOL\_SIZE, and read back before retrying a write.
 pub const ERR_BUF: i32 = -2;
-/// `ERR_MEM`: memory or the send buffer is full, and nothing of this call was taken; go on in the sent callback.
+/// `ERR_MEM`: memory or the send buffer is full; retry a failed tcp\_write() from the sent callback, but read back before retrying a whole request.
 pub const ERR_MEM: i32 = -1;
 /// `ERR_OK`: it is accepted; of tcp\_write() the sent callback tells what the peer has.
 pub const ERR_OK: i32 = 0;
@@ -64,8 +67,8 @@ pub const fn classify(native: i32) -> Verdict {
 }
 
 static DENSE: [u32; 18] = [
-    0x19805, 0x32641b, 0x32641b, 0x32641b, 0x7a222, 0x31541c, 0x1560c, 0x12810, 0x15210, 0x1521f, 0x19602, 0x12810,
-    0x2521a, 0x1621d, 0x19221, 0x1521f, 0x0, 0x8000a801,
+    0x19805, 0x32641b, 0x32641b, 0x32641b, 0x7a222, 0x31641c, 0x1560c, 0x12810, 0x15210, 0x1621f, 0x19602, 0x12810,
+    0x2621a, 0x1621d, 0x1a221, 0x1621f, 0x0, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
 // Not a static: where that is of another crate, the compiler knows nothing of it.
@@ -74,7 +77,7 @@ const INDEX: Index = Index {
     hash: Hash::None,
 };
 static DENSE_ROWS: [u16; 17] = [
-    0, 1, 3, 6, 9, 11, 13, 15, 17, 18, 19, 20, 21, 22, 23, 24, 25,
+    0, 1, 3, 6, 9, 11, 13, 15, 17, 18, 20, 21, 22, 24, 25, 26, 28,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
@@ -84,37 +87,39 @@ pub(crate) static ROW_INDEX: RowIndex = RowIndex {
 pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
     None
 }
-static VARIANT_SLOTS: [Variant; 9] = [
-    Variant::new(-13, 2, 0x2521d), Variant::new(-9, 1, 0x1560c), Variant::new(-14, 2, 0x2521a),
-    Variant::new(-10, 1, 0x32641b), Variant::new(-11, 1, 0x32641b), Variant::new(-14, 1, 0x19805),
-    Variant::new(-12, 1, 0x32641b), Variant::new(-15, 1, 0x7a222), Variant::new(-13, 1, 0x31541c),
+static VARIANT_SLOTS: [Variant; 12] = [
+    Variant::new(-1, 3, 0x1521f), Variant::new(-14, 2, 0x2521a), Variant::new(-10, 1, 0x32641b),
+    Variant::new(-14, 1, 0x19805), Variant::new(-4, 2, 0x2521a), Variant::new(-11, 1, 0x32641b),
+    Variant::new(-9, 1, 0x1560c), Variant::new(-13, 2, 0x2521d), Variant::new(-12, 1, 0x32641b),
+    Variant::new(-7, 3, 0x1521f), Variant::new(-15, 1, 0x7a222), Variant::new(-13, 1, 0x31641c),
 ];
-static VARIANT_DISPLACEMENTS: [u16; 8] = [
-    0, 3, 0, 65533, 6, 4, 0, 2,
+static VARIANT_DISPLACEMENTS: [u16; 16] = [
+    3, 0, 0, 4, 0, 65534, 2, 4, 0, 8, 8, 7, 0, 65535, 0, 5,
 ];
-static VARIANT_ROWS: [u16; 9] = [
-    8, 16, 5, 14, 12, 4, 10, 2, 7,
+static VARIANT_ROWS: [u16; 12] = [
+    27, 5, 14, 4, 23, 12, 16, 8, 10, 19, 2, 7,
 ];
 pub(crate) static VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
-    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 61, homes: 7, displacements: &VARIANT_DISPLACEMENTS },
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 60, homes: 7, displacements: &VARIANT_DISPLACEMENTS },
 };
 static TEXTS: Strings = Strings::new("", &[]);
-static TEXT_ROWS: [TextRow; 26] = [
+static TEXT_ROWS: [TextRow; 29] = [
     TextRow::new(-16, 0, 0), TextRow::new(-15, 0, 8), TextRow::new(-15, 1, 17), TextRow::new(-14, 0, 24),
     TextRow::new(-14, 1, 32), TextRow::new(-14, 2, 40), TextRow::new(-13, 0, 48), TextRow::new(-13, 1, 57),
     TextRow::new(-13, 2, 66), TextRow::new(-12, 0, 75), TextRow::new(-12, 1, 82), TextRow::new(-11, 0, 91),
     TextRow::new(-11, 1, 100), TextRow::new(-10, 0, 108), TextRow::new(-10, 1, 119), TextRow::new(-9, 0, 128),
-    TextRow::new(-9, 1, 140), TextRow::new(-8, 0, 151), TextRow::new(-7, 0, 159), TextRow::new(-6, 0, 174),
-    TextRow::new(-5, 0, 182), TextRow::new(-4, 0, 197), TextRow::new(-3, 0, 205), TextRow::new(-2, 0, 217),
-    TextRow::new(-1, 0, 225), TextRow::new(0, 0, 233),
+    TextRow::new(-9, 1, 140), TextRow::new(-8, 0, 151), TextRow::new(-7, 0, 159), TextRow::new(-7, 3, 174),
+    TextRow::new(-6, 0, 189), TextRow::new(-5, 0, 197), TextRow::new(-4, 0, 212), TextRow::new(-4, 2, 220),
+    TextRow::new(-3, 0, 228), TextRow::new(-2, 0, 240), TextRow::new(-1, 0, 248), TextRow::new(-1, 3, 256),
+    TextRow::new(0, 0, 264),
 ];
 pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 4] = [
     (2, "tcp_connect"), (2, "netconn_connect"), (2, "lwip_connect"), (2, "failed to connect"),
 ];
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 26] = [
+static META: [Meta; 29] = [
     Meta::new(-16, 0x19805, 0, 0, 65535, 22, 0),
     Meta::new(-15, 0x32641b, 0, 0, 65535, 104, 0),
     Meta::new(-15, 0x7a222, 1, 0, 65535, 5, 0),
@@ -122,27 +127,30 @@ static META: [Meta; 26] = [
     Meta::new(-14, 0x19805, 1, 0, 65535, 22, 0),
     Meta::new(-14, 0x2521a, 2, 0, 65535, 111, 0),
     Meta::new(-13, 0x32641b, 0, 0, 65535, 103, 0),
-    Meta::new(-13, 0x31541c, 1, 0, 65535, 107, 0),
+    Meta::new(-13, 0x31641c, 1, 0, 65535, 107, 0),
     Meta::new(-13, 0x2521d, 2, 0, 65535, 110, 0),
     Meta::new(-12, 0x7a222, 0, 0, 65535, 5, 0),
     Meta::new(-12, 0x32641b, 1, 0, 65535, 104, 0),
-    Meta::new(-11, 0x31541c, 0, 0, 65535, 107, 0),
+    Meta::new(-11, 0x31641c, 0, 0, 65535, 107, 0),
     Meta::new(-11, 0x32641b, 1, 0, 65535, 104, 0),
     Meta::new(-10, 0x1560c, 0, 0, 65535, 106, 0),
     Meta::new(-10, 0x32641b, 1, 0, 65535, 103, 0),
     Meta::new(-9, 0x12810, 0, 0, 65535, 114, 0),
     Meta::new(-9, 0x1560c, 1, 0, 65535, 106, 0),
     Meta::new(-8, 0x15210, 0, 0, 65535, 98, 0),
-    Meta::new(-7, 0x1521f, 0, 0, 65535, 11, 0),
+    Meta::new(-7, 0x1621f, 0, 0, 65535, 11, 0),
+    Meta::new(-7, 0x1521f, 3, 0, 65535, 11, 0),
     Meta::new(-6, 0x19602, 0, 0, 65535, 22, 0),
     Meta::new(-5, 0x12810, 0, 0, 65535, 115, 0),
-    Meta::new(-4, 0x2521a, 0, 0, 65535, 113, 0),
+    Meta::new(-4, 0x2621a, 0, 0, 65535, 113, 0),
+    Meta::new(-4, 0x2521a, 2, 0, 65535, 113, 0),
     Meta::new(-3, 0x1621d, 0, 0, 65535, 110, 0),
-    Meta::new(-2, 0x19221, 0, 0, 65535, 105, 0),
-    Meta::new(-1, 0x1521f, 0, 0, 65535, 12, 0),
+    Meta::new(-2, 0x1a221, 0, 0, 65535, 105, 0),
+    Meta::new(-1, 0x1621f, 0, 0, 65535, 12, 0),
+    Meta::new(-1, 0x1521f, 3, 0, 65535, 12, 0),
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 26] = Attributes::column(&META);
+pub(crate) static ATTRIBUTES: [Attributes; 29] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
 pub(crate) static NAMES: Strings = Strings::new("\
 ERR_ARG\0\
@@ -164,17 +172,20 @@ ERR_ALREADY\0\
 ERR_ISCONN\0\
 ERR_USE\0\
 ERR_WOULDBLOCK\0\
+ERR_WOULDBLOCK\0\
 ERR_VAL\0\
 ERR_INPROGRESS\0\
+ERR_RTE\0\
 ERR_RTE\0\
 ERR_TIMEOUT\0\
 ERR_BUF\0\
 ERR_MEM\0\
+ERR_MEM\0\
 ERR_OK\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 27] = [
-    0, 8, 17, 24, 32, 40, 48, 57, 66, 75, 82, 91, 100, 108, 119, 128, 140, 151, 159, 174, 182, 197, 205, 217, 225,
-    233, 240,
+static NAMES_AT: [u32; 30] = [
+    0, 8, 17, 24, 32, 40, 48, 57, 66, 75, 82, 91, 100, 108, 119, 128, 140, 151, 159, 174, 189, 197, 212, 220, 228,
+    240, 248, 256, 264, 271,
 ];
 static ALIASES: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
@@ -185,35 +196,38 @@ the peer reset the connection, or refused it; the pcb is freed: take a new one, 
 lwIP 1: an argument is not allowed; correct the program\0\
 nobody listens at this port; check address and port, then connect again with a new pcb\0\
 lwIP gave the connection up: no answer, no memory, or the address of its interface is gone; take a new pcb, connect, and read back\0\
-lwIP 1: it is not connected, and nothing was sent; connect first\0\
+lwIP 1: the connection is closed or was never open; connect, and read back before retrying a write\0\
 the peer did not answer, and nothing was sent; check address and link, then connect again with a new pcb\0\
 the driver of the network interface failed; look whether the link is up, and read back\0\
 lwIP 1: the peer closed the connection; close your side, connect again, and read back\0\
-it is not connected, and nothing was sent; connect first\0\
+the connection is closed or was never open; connect, and read back before retrying a write\0\
 lwIP 1: the peer reset the connection; take a new pcb, connect, and read back\0\
 this pcb is connected already; use it, or take a new one\0\
 lwIP 1: it gave the connection up; take a new pcb, connect, and read back\0\
 a connect is under way already; wait for its outcome\0\
 lwIP 1: this pcb is connected; use it, or take a new one\0\
 another pcb has this port, perhaps one that was just closed; wait, or take another port\0\
-the call would wait, and nothing was taken; call again when the stack is ready\0\
+the call would block; call again when the connection is ready, but read back before retrying a request that was already sent\0\
+the send buffer is full, and this call queued nothing; retry it when the connection is writable\0\
 a value is not allowed, or a name has no address; correct it\0\
 a connect or a DNS question has begun, which is no failure; wait for its callback\0\
-no interface leads to this address, and nothing was sent; wait until the link is up and has an address\0\
+there is no route to this address, but queued data may be sent later; wait for the link, and read back before retrying a write\0\
+there is no route to this address, and nothing was sent; wait until the link is up and has an address\0\
 nothing came in time, and the connection stays; read again, and read back before repeating a write\0\
-no buffer or no free port is left, and nothing was sent; free some, or enlarge PBUF_POOL_SIZE\0\
-memory or the send buffer is full, and nothing of this call was taken; go on in the sent callback\0\
+no buffer or local port is free; free some or raise PBUF_POOL_SIZE, and read back before retrying a write\0\
+memory or the send buffer is full; retry a failed tcp_write() from the sent callback, but read back before retrying a whole request\0\
+memory or the send buffer is full, and this call queued nothing; retry it from the sent callback\0\
 it is accepted; of tcp_write() the sent callback tells what the peer has\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 27] = [
-    0, 70, 148, 235, 338, 394, 481, 612, 677, 782, 869, 955, 1012, 1090, 1147, 1221, 1274, 1331, 1419, 1498, 1559,
-    1641, 1744, 1843, 1937, 2035, 2108,
+static MESSAGES_AT: [u32; 30] = [
+    0, 70, 148, 235, 338, 394, 481, 612, 711, 816, 903, 989, 1080, 1158, 1215, 1289, 1342, 1399, 1487, 1612, 1708,
+    1769, 1851, 1978, 2080, 2179, 2285, 2417, 2514, 2587,
 ];
 static NAME_SLOTS: [Slot; 19] = [
-    Slot::new(159, 14, 18), Slot::new(8, 8, 1), Slot::new(233, 6, 25), Slot::new(205, 11, 22), Slot::new(75, 6, 9),
-    Slot::new(48, 8, 6), Slot::new(217, 7, 23), Slot::new(225, 7, 24), Slot::new(197, 7, 21), Slot::new(108, 10, 13),
-    Slot::new(182, 14, 20), Slot::new(24, 7, 3), Slot::new(91, 8, 11), Slot::new(0, 7, 0), Slot::new(128, 11, 15),
-    Slot::new(151, 7, 17), Slot::new(174, 7, 19), Slot::new(0, 7, 0), Slot::new(0, 7, 0),
+    Slot::new(159, 14, 18), Slot::new(8, 8, 1), Slot::new(264, 6, 28), Slot::new(228, 11, 24), Slot::new(75, 6, 9),
+    Slot::new(48, 8, 6), Slot::new(240, 7, 25), Slot::new(248, 7, 26), Slot::new(212, 7, 22), Slot::new(108, 10, 13),
+    Slot::new(197, 14, 21), Slot::new(24, 7, 3), Slot::new(91, 8, 11), Slot::new(0, 7, 0), Slot::new(128, 11, 15),
+    Slot::new(151, 7, 17), Slot::new(189, 7, 20), Slot::new(0, 7, 0), Slot::new(0, 7, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 16] = [
     65534, 0, 0, 7, 0, 0, 2, 4, 0, 0, 6, 7, 65534, 65533, 0, 65535,

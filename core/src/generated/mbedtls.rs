@@ -479,7 +479,7 @@ pub const ERR_NET_LISTEN_FAILED: i32 = -72;
 pub const ERR_NET_POLL_FAILED: i32 = -71;
 /// `MBEDTLS_ERR_NET_BIND_FAILED`: the port could not be taken, most often since another program has it; take another port, or end that program.
 pub const ERR_NET_BIND_FAILED: i32 = -70;
-/// `MBEDTLS_ERR_NET_INVALID_CONTEXT`: the socket is closed or was never open; connect first.
+/// `MBEDTLS_ERR_NET_INVALID_CONTEXT`: the socket is closed or was never open; connect, and read back before retrying a write.
 pub const ERR_NET_INVALID_CONTEXT: i32 = -69;
 /// `MBEDTLS_ERR_NET_CONNECT_FAILED`: no connection could be made; check address, port and network, and try again later.
 pub const ERR_NET_CONNECT_FAILED: i32 = -68;
@@ -561,7 +561,7 @@ pub const ERR_THREADING_FEATURE_UNAVAILABLE: i32 = -26;
 pub const ERR_LMS_BUFFER_TOO_SMALL: i32 = -25;
 /// `MBEDTLS_ERR_BLOWFISH_INVALID_INPUT_LENGTH`: the data for Blowfish has a wrong length; pass whole blocks. No current release sends it.
 pub const ERR_BLOWFISH_INVALID_INPUT_LENGTH: i32 = -24;
-/// `MBEDTLS_ERR_LMS_ALLOC_FAILED`: memory ran out for a key of LMS; free some, then call again.
+/// `MBEDTLS_ERR_LMS_ALLOC_FAILED`: memory ran out for LMS, and signing may have used up a one-time key; free some memory before calling again.
 pub const ERR_LMS_ALLOC_FAILED: i32 = -23;
 /// `MBEDTLS_ERR_GCM_BUFFER_TOO_SMALL`: a buffer for GCM is too small; enlarge it.
 pub const ERR_GCM_BUFFER_TOO_SMALL: i32 = -22;
@@ -632,11 +632,11 @@ static DENSE: [u32; 224] = [
     0x1a825, 0x19622, 0x1a221, 0x19805, 0x19707, 0x8000a801, 0x19805, 0x19805, 0x19707, 0x19823, 0x1a221, 0x19825,
     0x19602, 0x19602, 0x1a825, 0x2291f, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x1a825, 0x19707, 0x19825, 0x19805, 0x19823, 0x1a825, 0x1a825,
-    0x19602, 0x19825, 0x19823, 0x19805, 0x8000a801, 0x19221, 0x19805, 0x19805, 0x19722, 0x19707, 0x19702, 0x19707,
+    0x19602, 0x19825, 0x19823, 0x19805, 0x8000a801, 0x1a221, 0x19805, 0x19805, 0x19722, 0x19707, 0x19702, 0x19707,
     0x19708, 0x19708, 0x19602, 0x19602, 0x19707, 0x19707, 0x19602, 0x19805, 0x8000a801, 0x8000a801, 0x8000a801,
-    0x8000a801, 0x8000a801, 0x19221, 0x19825, 0x19722, 0x19221, 0x19702, 0x19825, 0x19825, 0x19824, 0x19825, 0x19824,
+    0x8000a801, 0x8000a801, 0x1a221, 0x19825, 0x19722, 0x19221, 0x19702, 0x19825, 0x19825, 0x19824, 0x19825, 0x19824,
     0x19805, 0x1970a, 0x19805, 0x19602, 0x19707, 0x19708, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
-    0x8000a801, 0x8000a801, 0x8000a801, 0x19805, 0x19722, 0x19221, 0x19805, 0x19702, 0x32970a, 0x19702, 0x19707,
+    0x8000a801, 0x8000a801, 0x8000a801, 0x19805, 0x19722, 0x1a221, 0x19805, 0x19702, 0x32970a, 0x19702, 0x19707,
     0x19707, 0x19702, 0x19702, 0x19702, 0x19702, 0x19702, 0x19702, 0x19702, 0x19702, 0x19707, 0x19707, 0x8000a801,
     0x19805, 0x19707, 0x19602, 0x19708, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
@@ -644,7 +644,7 @@ static DENSE: [u32; 224] = [
     0x19702, 0x8000a801,
 ];
 static SPARSE: [u64; 129] = [
-    0xfffffeea0001560c, 0x0, 0xfffffed800019221, 0xffffffd200019221, 0xffffffa800019602, 0xffffffb800019805,
+    0xfffffeea0001560c, 0x0, 0xfffffed80001a221, 0xffffffd20001a221, 0xffffffa800019602, 0xffffffb800019805,
     0xffffffbe00019805, 0xfffffee80001560b, 0xffffffce00019805, 0xffffffee00019825, 0xfffffffe0001a801,
     0xffffffb400019805, 0xfffffff400019602, 0xffffffaa0001a825, 0xfffffffa00019604, 0xfffffe100001291f,
     0xffffffb000019805, 0xffffffc000019805, 0xfffffef80001a801, 0xfffffece0001d823, 0xfffffede0001681b,
@@ -663,8 +663,8 @@ static SPARSE: [u64; 129] = [
     0xffffff7a00019805, 0xffffff9a0001a825, 0xffffffba00019707, 0xfffffee00001a825, 0xfffffef000019805,
     0xffffffda00019721, 0xffffffea00019805, 0xffffff3000019702, 0xffffff4000019702, 0xffffff500001a825,
     0xffffff600032641b, 0xffffff7000019721, 0xffffff8000019805, 0xffffff9000019604, 0xffffffa000019805,
-    0xffffffe00001a221, 0xffffffa20001a825, 0xffffff560001a825, 0xffffff760051541c, 0xffffff860001970d,
-    0xffffff960001a825, 0xffffffa60001a825, 0xfffffeec00019805, 0xffffffd600019823, 0xffffff2c00019221,
+    0xffffffe00001a221, 0xffffffa20001a825, 0xffffff560001a825, 0xffffff760051641c, 0xffffff860001970d,
+    0xffffff960001a825, 0xffffffa60001a825, 0xfffffeec00019805, 0xffffffd600019823, 0xffffff2c0001a221,
     0xffffff3c00019702, 0xffffff4c00019707, 0xffffff5c0002520b, 0xffffff6c00029221, 0xffffff7c00019221,
     0xffffff8c00019722, 0xffffff9c00019805, 0xffffffc40001a825, 0xffffffac00019805, 0xffffffb20001a825,
     0xfffffee200019603, 0xffffffdc00019823, 0xffffffec00019805, 0xfffffffc00019622, 0xffffff5200019805,
@@ -692,17 +692,17 @@ static DENSE_ROWS: [u16; 223] = [
     113, 114, 115, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 116, 117, 118, 119, 120, 121,
     122, 123, 124, 125, 126, 65535, 127, 128, 129, 130, 131, 132, 133, 134, 135, 136, 137, 138, 139, 140, 141, 65535,
     65535, 65535, 65535, 65535, 143, 144, 145, 146, 147, 148, 149, 150, 151, 152, 153, 154, 155, 156, 157, 158, 65535,
-    65535, 65535, 65535, 65535, 65535, 65535, 65535, 159, 160, 161, 162, 163, 164, 165, 166, 167, 168, 169, 170, 171,
-    172, 173, 174, 175, 176, 177, 65535, 178, 179, 180, 181, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
-    65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 182, 183, 184, 185, 186, 187, 188, 189, 190,
+    65535, 65535, 65535, 65535, 65535, 65535, 65535, 159, 160, 161, 163, 164, 165, 166, 167, 168, 169, 170, 171, 172,
+    173, 174, 175, 176, 177, 178, 65535, 179, 180, 181, 182, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
+    65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 183, 184, 185, 186, 187, 188, 189, 190, 191,
 ];
 static SPARSE_ROWS: [u16; 129] = [
-    206, 322, 197, 295, 276, 284, 287, 205, 292, 313, 321, 282, 316, 277, 319, 191, 280, 288, 213, 192, 200, 203, 211,
-    294, 215, 221, 198, 218, 193, 220, 314, 196, 204, 283, 309, 317, 307, 194, 212, 291, 315, 217, 222, 226, 230, 216,
-    238, 246, 199, 214, 219, 286, 254, 261, 210, 268, 290, 208, 300, 310, 318, 233, 241, 249, 263, 271, 279, 195, 304,
-    225, 229, 236, 244, 252, 259, 266, 274, 297, 308, 231, 239, 255, 269, 285, 201, 209, 301, 311, 224, 228, 234, 242,
-    250, 257, 264, 272, 306, 273, 237, 253, 260, 267, 275, 207, 299, 223, 227, 232, 240, 248, 256, 262, 270, 289, 278,
-    281, 202, 303, 312, 320, 235, 251, 258, 265, 65535, 65535, 65535, 65535, 65535,
+    207, 323, 198, 296, 277, 285, 288, 206, 293, 314, 322, 283, 317, 278, 320, 192, 281, 289, 214, 193, 201, 204, 212,
+    295, 216, 222, 199, 219, 194, 221, 315, 197, 205, 284, 310, 318, 308, 195, 213, 292, 316, 218, 223, 227, 231, 217,
+    239, 247, 200, 215, 220, 287, 255, 262, 211, 269, 291, 209, 301, 311, 319, 234, 242, 250, 264, 272, 280, 196, 305,
+    226, 230, 237, 245, 253, 260, 267, 275, 298, 309, 232, 240, 256, 270, 286, 202, 210, 302, 312, 225, 229, 235, 243,
+    251, 258, 265, 273, 307, 274, 238, 254, 261, 268, 276, 208, 300, 224, 228, 233, 241, 249, 257, 263, 271, 290, 279,
+    282, 203, 304, 313, 321, 236, 252, 259, 266, 65535, 65535, 65535, 65535, 65535,
 ];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
     index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
@@ -711,32 +711,33 @@ pub(crate) static ROW_INDEX: RowIndex = RowIndex {
 pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
     None
 }
-static VARIANT_SLOTS: [Variant; 30] = [
-    Variant::new(-30080, 2, 0x329708), Variant::new(-25, 2, 0x1a825), Variant::new(-32512, 1, 0x329221),
-    Variant::new(-26112, 2, 0x329707), Variant::new(-28288, 2, 0x329707), Variant::new(-32384, 2, 0x329824),
+static VARIANT_SLOTS: [Variant; 31] = [
+    Variant::new(-30080, 2, 0x329708), Variant::new(-25, 2, 0x1a825), Variant::new(-10368, 1, 0x19221),
+    Variant::new(-26112, 2, 0x329707), Variant::new(-32512, 1, 0x329221), Variant::new(-28288, 2, 0x329707),
     Variant::new(-76, 1, 0x32541b), Variant::new(-31616, 2, 0x329824), Variant::new(-22, 2, 0x19805),
-    Variant::new(-80, 1, 0x32541b), Variant::new(-30592, 1, 0x32970a), Variant::new(-19, 2, 0x1a825),
-    Variant::new(-29952, 2, 0x329604), Variant::new(-29312, 1, 0x32541b), Variant::new(-30464, 1, 0x329824),
+    Variant::new(-32384, 2, 0x329824), Variant::new(-80, 1, 0x32541b), Variant::new(-19, 2, 0x1a825),
+    Variant::new(-30592, 1, 0x32970a), Variant::new(-29952, 2, 0x329604), Variant::new(-29312, 1, 0x32541b),
     Variant::new(-14464, 2, 0x1a825), Variant::new(-23, 2, 0x1a825), Variant::new(-29184, 1, 0x329824),
-    Variant::new(-30720, 2, 0x32970a), Variant::new(-26624, 1, 0x32521d), Variant::new(-31872, 2, 0x329824),
+    Variant::new(-26624, 1, 0x32521d), Variant::new(-31872, 2, 0x329824), Variant::new(-30720, 2, 0x32970a),
     Variant::new(-31232, 2, 0x329824), Variant::new(-29056, 1, 0x329423), Variant::new(-29440, 2, 0x329824),
-    Variant::new(-31744, 2, 0x329824), Variant::new(-30848, 1, 0x32541b), Variant::new(-28160, 2, 0x329824),
-    Variant::new(-78, 1, 0x32541b), Variant::new(-31488, 2, 0x329824), Variant::new(-17, 2, 0x1a825),
+    Variant::new(-31744, 2, 0x329824), Variant::new(-30848, 1, 0x32541b), Variant::new(-30464, 1, 0x329824),
+    Variant::new(-28160, 2, 0x329824), Variant::new(-78, 1, 0x32541b), Variant::new(-31488, 2, 0x329824),
+    Variant::new(-17, 2, 0x1a825),
 ];
 static VARIANT_DISPLACEMENTS: [u16; 32] = [
-    65518, 0, 65517, 65516, 65531, 65522, 65520, 8, 65532, 65527, 0, 0, 65532, 0, 0, 65534, 65533, 65527, 7, 2, 14, 0,
-    0, 65521, 0, 22, 6, 0, 65530, 0, 0, 16,
+    65518, 0, 65521, 65518, 65532, 65523, 65532, 8, 65532, 65527, 0, 0, 65532, 0, 65535, 0, 65532, 65528, 7, 2, 15, 0,
+    0, 65521, 0, 23, 7, 0, 65530, 0, 0, 17,
 ];
-static VARIANT_ROWS: [u16; 30] = [
-    32, 293, 2, 72, 52, 4, 247, 13, 298, 243, 26, 302, 34, 41, 28, 142, 296, 43, 24, 67, 9, 18, 45, 39, 11, 22, 54,
-    245, 15, 305,
+static VARIANT_ROWS: [u16; 31] = [
+    32, 294, 162, 72, 2, 52, 248, 13, 299, 4, 244, 303, 26, 34, 41, 142, 297, 43, 67, 9, 24, 18, 45, 39, 11, 22, 28,
+    54, 246, 15, 306,
 ];
 pub(crate) static VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 59, homes: 31, displacements: &VARIANT_DISPLACEMENTS },
 };
 static TEXTS: Strings = Strings::new("", &[]);
-static TEXT_ROWS: [TextRow; 323] = [
+static TEXT_ROWS: [TextRow; 324] = [
     TextRow::new(-32640, 0, 0), TextRow::new(-32512, 0, 32), TextRow::new(-32512, 1, 61), TextRow::new(-32384, 0, 90),
     TextRow::new(-32384, 2, 128), TextRow::new(-32256, 0, 160), TextRow::new(-32128, 0, 202),
     TextRow::new(-32000, 0, 244), TextRow::new(-31872, 0, 290), TextRow::new(-31872, 2, 330),
@@ -790,53 +791,53 @@ static TEXT_ROWS: [TextRow; 323] = [
     TextRow::new(-12672, 0, 5086), TextRow::new(-12544, 0, 5121), TextRow::new(-12416, 0, 5156),
     TextRow::new(-12288, 0, 5187), TextRow::new(-12160, 0, 5216), TextRow::new(-12032, 0, 5249),
     TextRow::new(-11904, 0, 5282), TextRow::new(-11776, 0, 5320), TextRow::new(-10624, 0, 5356),
-    TextRow::new(-10496, 0, 5390), TextRow::new(-10368, 0, 5421), TextRow::new(-10240, 0, 5451),
-    TextRow::new(-10112, 0, 5483), TextRow::new(-9984, 0, 5520), TextRow::new(-9856, 0, 5556),
-    TextRow::new(-9728, 0, 5586), TextRow::new(-9600, 0, 5619), TextRow::new(-9472, 0, 5652),
-    TextRow::new(-9344, 0, 5688), TextRow::new(-9216, 0, 5723), TextRow::new(-9088, 0, 5753),
-    TextRow::new(-8960, 0, 5783), TextRow::new(-8832, 0, 5812), TextRow::new(-8704, 0, 5844),
-    TextRow::new(-8576, 0, 5877), TextRow::new(-8448, 0, 5909), TextRow::new(-8320, 0, 5938),
-    TextRow::new(-8064, 0, 5975), TextRow::new(-7936, 0, 6009), TextRow::new(-7808, 0, 6048),
-    TextRow::new(-7680, 0, 6086), TextRow::new(-5248, 0, 6123), TextRow::new(-5120, 0, 6154),
-    TextRow::new(-4992, 0, 6190), TextRow::new(-4864, 0, 6224), TextRow::new(-4736, 0, 6258),
-    TextRow::new(-4608, 0, 6290), TextRow::new(-4480, 0, 6321), TextRow::new(-4352, 0, 6350),
-    TextRow::new(-4224, 0, 6379), TextRow::new(-248, 0, 6420), TextRow::new(-153, 0, 6445),
-    TextRow::new(-152, 0, 6468), TextRow::new(-151, 0, 6491), TextRow::new(-150, 0, 6521),
-    TextRow::new(-149, 0, 6547), TextRow::new(-148, 0, 6575), TextRow::new(-147, 0, 6606),
-    TextRow::new(-146, 0, 6633), TextRow::new(-145, 0, 6659), TextRow::new(-144, 0, 6691),
-    TextRow::new(-143, 0, 6717), TextRow::new(-142, 0, 6745), TextRow::new(-141, 0, 6776),
-    TextRow::new(-140, 0, 6806), TextRow::new(-139, 0, 6831), TextRow::new(-138, 0, 6856),
-    TextRow::new(-137, 0, 6883), TextRow::new(-136, 0, 6903), TextRow::new(-135, 0, 6928),
-    TextRow::new(-134, 0, 6955), TextRow::new(-133, 0, 6979), TextRow::new(-132, 0, 7003),
-    TextRow::new(-122, 0, 7027), TextRow::new(-118, 0, 7060), TextRow::new(-117, 0, 7092),
-    TextRow::new(-116, 0, 7126), TextRow::new(-115, 0, 7160), TextRow::new(-114, 0, 7192),
-    TextRow::new(-112, 0, 7233), TextRow::new(-110, 0, 7270), TextRow::new(-108, 0, 7308),
-    TextRow::new(-106, 0, 7339), TextRow::new(-104, 0, 7369), TextRow::new(-102, 0, 7399),
-    TextRow::new(-100, 0, 7432), TextRow::new(-98, 0, 7464), TextRow::new(-96, 0, 7496), TextRow::new(-94, 0, 7525),
-    TextRow::new(-92, 0, 7563), TextRow::new(-91, 0, 7595), TextRow::new(-90, 0, 7632), TextRow::new(-89, 0, 7669),
-    TextRow::new(-88, 0, 7710), TextRow::new(-87, 0, 7743), TextRow::new(-86, 0, 7779), TextRow::new(-85, 0, 7814),
-    TextRow::new(-84, 0, 7851), TextRow::new(-83, 0, 7884), TextRow::new(-82, 0, 7925), TextRow::new(-81, 0, 7954),
-    TextRow::new(-80, 0, 7990), TextRow::new(-80, 1, 8017), TextRow::new(-78, 0, 8044), TextRow::new(-78, 1, 8072),
-    TextRow::new(-76, 0, 8100), TextRow::new(-76, 1, 8128), TextRow::new(-74, 0, 8156), TextRow::new(-73, 0, 8186),
-    TextRow::new(-72, 0, 8217), TextRow::new(-71, 0, 8247), TextRow::new(-70, 0, 8275), TextRow::new(-69, 0, 8303),
-    TextRow::new(-68, 0, 8335), TextRow::new(-67, 0, 8366), TextRow::new(-66, 0, 8399), TextRow::new(-64, 0, 8429),
-    TextRow::new(-63, 0, 8468), TextRow::new(-62, 0, 8502), TextRow::new(-61, 0, 8534), TextRow::new(-60, 0, 8571),
-    TextRow::new(-58, 0, 8605), TextRow::new(-57, 0, 8640), TextRow::new(-56, 0, 8675), TextRow::new(-55, 0, 8710),
-    TextRow::new(-54, 0, 8745), TextRow::new(-53, 0, 8782), TextRow::new(-52, 0, 8815), TextRow::new(-51, 0, 8858),
-    TextRow::new(-50, 0, 8890), TextRow::new(-49, 0, 8927), TextRow::new(-48, 0, 8965), TextRow::new(-47, 0, 9001),
-    TextRow::new(-46, 0, 9033), TextRow::new(-45, 0, 9059), TextRow::new(-44, 0, 9091), TextRow::new(-43, 0, 9128),
-    TextRow::new(-42, 0, 9160), TextRow::new(-41, 0, 9196), TextRow::new(-40, 0, 9229), TextRow::new(-39, 0, 9267),
-    TextRow::new(-38, 0, 9304), TextRow::new(-37, 0, 9346), TextRow::new(-36, 0, 9378), TextRow::new(-35, 0, 9414),
-    TextRow::new(-34, 0, 9450), TextRow::new(-33, 0, 9487), TextRow::new(-32, 0, 9518), TextRow::new(-30, 0, 9553),
-    TextRow::new(-28, 0, 9587), TextRow::new(-26, 0, 9624), TextRow::new(-25, 0, 9666), TextRow::new(-25, 2, 9699),
-    TextRow::new(-24, 0, 9732), TextRow::new(-23, 0, 9774), TextRow::new(-23, 2, 9803), TextRow::new(-22, 0, 9840),
-    TextRow::new(-22, 2, 9873), TextRow::new(-21, 0, 9909), TextRow::new(-20, 0, 9939), TextRow::new(-19, 0, 9965),
-    TextRow::new(-19, 2, 10001), TextRow::new(-18, 0, 10033), TextRow::new(-17, 0, 10061),
-    TextRow::new(-17, 2, 10092), TextRow::new(-16, 0, 10124), TextRow::new(-15, 0, 10153),
-    TextRow::new(-14, 0, 10181), TextRow::new(-13, 0, 10212), TextRow::new(-12, 0, 10238),
-    TextRow::new(-11, 0, 10271), TextRow::new(-10, 0, 10301), TextRow::new(-9, 0, 10332), TextRow::new(-8, 0, 10376),
-    TextRow::new(-7, 0, 10409), TextRow::new(-6, 0, 10445), TextRow::new(-5, 0, 10479), TextRow::new(-4, 0, 10515),
-    TextRow::new(-3, 0, 10546), TextRow::new(-2, 0, 10584), TextRow::new(-1, 0, 10614), TextRow::new(0, 0, 10646),
+    TextRow::new(-10496, 0, 5390), TextRow::new(-10368, 0, 5421), TextRow::new(-10368, 1, 5451),
+    TextRow::new(-10240, 0, 5481), TextRow::new(-10112, 0, 5513), TextRow::new(-9984, 0, 5550),
+    TextRow::new(-9856, 0, 5586), TextRow::new(-9728, 0, 5616), TextRow::new(-9600, 0, 5649),
+    TextRow::new(-9472, 0, 5682), TextRow::new(-9344, 0, 5718), TextRow::new(-9216, 0, 5753),
+    TextRow::new(-9088, 0, 5783), TextRow::new(-8960, 0, 5813), TextRow::new(-8832, 0, 5842),
+    TextRow::new(-8704, 0, 5874), TextRow::new(-8576, 0, 5907), TextRow::new(-8448, 0, 5939),
+    TextRow::new(-8320, 0, 5968), TextRow::new(-8064, 0, 6005), TextRow::new(-7936, 0, 6039),
+    TextRow::new(-7808, 0, 6078), TextRow::new(-7680, 0, 6116), TextRow::new(-5248, 0, 6153),
+    TextRow::new(-5120, 0, 6184), TextRow::new(-4992, 0, 6220), TextRow::new(-4864, 0, 6254),
+    TextRow::new(-4736, 0, 6288), TextRow::new(-4608, 0, 6320), TextRow::new(-4480, 0, 6351),
+    TextRow::new(-4352, 0, 6380), TextRow::new(-4224, 0, 6409), TextRow::new(-248, 0, 6450),
+    TextRow::new(-153, 0, 6475), TextRow::new(-152, 0, 6498), TextRow::new(-151, 0, 6521),
+    TextRow::new(-150, 0, 6551), TextRow::new(-149, 0, 6577), TextRow::new(-148, 0, 6605),
+    TextRow::new(-147, 0, 6636), TextRow::new(-146, 0, 6663), TextRow::new(-145, 0, 6689),
+    TextRow::new(-144, 0, 6721), TextRow::new(-143, 0, 6747), TextRow::new(-142, 0, 6775),
+    TextRow::new(-141, 0, 6806), TextRow::new(-140, 0, 6836), TextRow::new(-139, 0, 6861),
+    TextRow::new(-138, 0, 6886), TextRow::new(-137, 0, 6913), TextRow::new(-136, 0, 6933),
+    TextRow::new(-135, 0, 6958), TextRow::new(-134, 0, 6985), TextRow::new(-133, 0, 7009),
+    TextRow::new(-132, 0, 7033), TextRow::new(-122, 0, 7057), TextRow::new(-118, 0, 7090),
+    TextRow::new(-117, 0, 7122), TextRow::new(-116, 0, 7156), TextRow::new(-115, 0, 7190),
+    TextRow::new(-114, 0, 7222), TextRow::new(-112, 0, 7263), TextRow::new(-110, 0, 7300),
+    TextRow::new(-108, 0, 7338), TextRow::new(-106, 0, 7369), TextRow::new(-104, 0, 7399),
+    TextRow::new(-102, 0, 7429), TextRow::new(-100, 0, 7462), TextRow::new(-98, 0, 7494), TextRow::new(-96, 0, 7526),
+    TextRow::new(-94, 0, 7555), TextRow::new(-92, 0, 7593), TextRow::new(-91, 0, 7625), TextRow::new(-90, 0, 7662),
+    TextRow::new(-89, 0, 7699), TextRow::new(-88, 0, 7740), TextRow::new(-87, 0, 7773), TextRow::new(-86, 0, 7809),
+    TextRow::new(-85, 0, 7844), TextRow::new(-84, 0, 7881), TextRow::new(-83, 0, 7914), TextRow::new(-82, 0, 7955),
+    TextRow::new(-81, 0, 7984), TextRow::new(-80, 0, 8020), TextRow::new(-80, 1, 8047), TextRow::new(-78, 0, 8074),
+    TextRow::new(-78, 1, 8102), TextRow::new(-76, 0, 8130), TextRow::new(-76, 1, 8158), TextRow::new(-74, 0, 8186),
+    TextRow::new(-73, 0, 8216), TextRow::new(-72, 0, 8247), TextRow::new(-71, 0, 8277), TextRow::new(-70, 0, 8305),
+    TextRow::new(-69, 0, 8333), TextRow::new(-68, 0, 8365), TextRow::new(-67, 0, 8396), TextRow::new(-66, 0, 8429),
+    TextRow::new(-64, 0, 8459), TextRow::new(-63, 0, 8498), TextRow::new(-62, 0, 8532), TextRow::new(-61, 0, 8564),
+    TextRow::new(-60, 0, 8601), TextRow::new(-58, 0, 8635), TextRow::new(-57, 0, 8670), TextRow::new(-56, 0, 8705),
+    TextRow::new(-55, 0, 8740), TextRow::new(-54, 0, 8775), TextRow::new(-53, 0, 8812), TextRow::new(-52, 0, 8845),
+    TextRow::new(-51, 0, 8888), TextRow::new(-50, 0, 8920), TextRow::new(-49, 0, 8957), TextRow::new(-48, 0, 8995),
+    TextRow::new(-47, 0, 9031), TextRow::new(-46, 0, 9063), TextRow::new(-45, 0, 9089), TextRow::new(-44, 0, 9121),
+    TextRow::new(-43, 0, 9158), TextRow::new(-42, 0, 9190), TextRow::new(-41, 0, 9226), TextRow::new(-40, 0, 9259),
+    TextRow::new(-39, 0, 9297), TextRow::new(-38, 0, 9334), TextRow::new(-37, 0, 9376), TextRow::new(-36, 0, 9408),
+    TextRow::new(-35, 0, 9444), TextRow::new(-34, 0, 9480), TextRow::new(-33, 0, 9517), TextRow::new(-32, 0, 9548),
+    TextRow::new(-30, 0, 9583), TextRow::new(-28, 0, 9617), TextRow::new(-26, 0, 9654), TextRow::new(-25, 0, 9696),
+    TextRow::new(-25, 2, 9729), TextRow::new(-24, 0, 9762), TextRow::new(-23, 0, 9804), TextRow::new(-23, 2, 9833),
+    TextRow::new(-22, 0, 9870), TextRow::new(-22, 2, 9903), TextRow::new(-21, 0, 9939), TextRow::new(-20, 0, 9969),
+    TextRow::new(-19, 0, 9995), TextRow::new(-19, 2, 10031), TextRow::new(-18, 0, 10063), TextRow::new(-17, 0, 10091),
+    TextRow::new(-17, 2, 10122), TextRow::new(-16, 0, 10154), TextRow::new(-15, 0, 10183),
+    TextRow::new(-14, 0, 10211), TextRow::new(-13, 0, 10242), TextRow::new(-12, 0, 10268),
+    TextRow::new(-11, 0, 10301), TextRow::new(-10, 0, 10331), TextRow::new(-9, 0, 10362), TextRow::new(-8, 0, 10406),
+    TextRow::new(-7, 0, 10439), TextRow::new(-6, 0, 10475), TextRow::new(-5, 0, 10509), TextRow::new(-4, 0, 10545),
+    TextRow::new(-3, 0, 10576), TextRow::new(-2, 0, 10614), TextRow::new(-1, 0, 10644), TextRow::new(0, 0, 10676),
 ];
 pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 5] = [
@@ -844,7 +845,7 @@ pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 5] = [
     (1, "pk verify failed"),
 ];
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 323] = [
+static META: [Meta; 324] = [
     Meta::new(-32640, 0x32a825, 0, 0, 65535, 131, 0),
     Meta::new(-32512, 0x32a421, 0, 0, 65535, 12, 0),
     Meta::new(-32512, 0x329221, 1, 0, 65535, 12, 0),
@@ -972,7 +973,7 @@ static META: [Meta; 323] = [
     Meta::new(-16768, 0x19825, 0, 0, 65535, 131, 0),
     Meta::new(-16640, 0x19823, 0, 0, 65535, 74, 0),
     Meta::new(-16512, 0x19805, 0, 0, 65535, 1, 0),
-    Meta::new(-16256, 0x19221, 0, 0, 65535, 12, 0),
+    Meta::new(-16256, 0x1a221, 0, 0, 65535, 12, 0),
     Meta::new(-16128, 0x19805, 0, 0, 65535, 1, 0),
     Meta::new(-16000, 0x19805, 0, 0, 65535, 1, 0),
     Meta::new(-15872, 0x19722, 0, 0, 65535, 5, 0),
@@ -988,7 +989,7 @@ static META: [Meta; 323] = [
     Meta::new(-14592, 0x19602, 0, 0, 65535, 22, 0),
     Meta::new(-14464, 0x19805, 0, 0, 65535, 1, 0),
     Meta::new(-14464, 0x1a825, 2, 0, 65535, 131, 0),
-    Meta::new(-13696, 0x19221, 0, 0, 65535, 12, 0),
+    Meta::new(-13696, 0x1a221, 0, 0, 65535, 12, 0),
     Meta::new(-13568, 0x19825, 0, 0, 65535, 131, 2),
     Meta::new(-13440, 0x19722, 0, 0, 65535, 5, 0),
     Meta::new(-13312, 0x19221, 0, 0, 65535, 12, 0),
@@ -1006,7 +1007,8 @@ static META: [Meta; 323] = [
     Meta::new(-11776, 0x19708, 0, 0, 65535, 13, 0),
     Meta::new(-10624, 0x19805, 0, 0, 65535, 1, 0),
     Meta::new(-10496, 0x19722, 0, 0, 65535, 5, 0),
-    Meta::new(-10368, 0x19221, 0, 0, 65535, 12, 0),
+    Meta::new(-10368, 0x1a221, 0, 0, 65535, 12, 0),
+    Meta::new(-10368, 0x19221, 1, 0, 65535, 12, 0),
     Meta::new(-10240, 0x19805, 0, 0, 65535, 1, 0),
     Meta::new(-10112, 0x19702, 0, 0, 65535, 22, 0),
     Meta::new(-9984, 0x32970a, 0, 0, 65535, 103, 0),
@@ -1042,7 +1044,7 @@ static META: [Meta; 323] = [
     Meta::new(-151, 0x1e825, 0, 0, 65535, 131, 0),
     Meta::new(-150, 0x19823, 0, 0, 65535, 74, 0),
     Meta::new(-149, 0x19823, 0, 0, 65535, 74, 0),
-    Meta::new(-148, 0x19221, 0, 0, 65535, 28, 0),
+    Meta::new(-148, 0x1a221, 0, 0, 65535, 28, 0),
     Meta::new(-147, 0x1a825, 0, 0, 65535, 131, 0),
     Meta::new(-146, 0x1a822, 0, 0, 65535, 5, 0),
     Meta::new(-145, 0x1681b, 0, 0, 65535, 104, 0),
@@ -1068,7 +1070,7 @@ static META: [Meta; 323] = [
     Meta::new(-112, 0x1a825, 0, 0, 65535, 131, 0),
     Meta::new(-110, 0x1e825, 0, 0, 65535, 131, 0),
     Meta::new(-108, 0x19805, 0, 0, 65535, 1, 0),
-    Meta::new(-106, 0x19221, 0, 0, 65535, 12, 0),
+    Meta::new(-106, 0x1a221, 0, 0, 65535, 12, 0),
     Meta::new(-104, 0x19702, 0, 0, 65535, 22, 0),
     Meta::new(-102, 0x19702, 0, 0, 65535, 22, 0),
     Meta::new(-100, 0x19702, 0, 0, 65535, 22, 0),
@@ -1098,7 +1100,7 @@ static META: [Meta; 323] = [
     Meta::new(-72, 0x19721, 0, 0, 65535, 28, 0),
     Meta::new(-71, 0x1a801, 0, 0, 65535, 5, 0),
     Meta::new(-70, 0x15710, 0, 0, 65535, 98, 0),
-    Meta::new(-69, 0x51541c, 0, 0, 65535, 107, 0),
+    Meta::new(-69, 0x51641c, 0, 0, 65535, 107, 0),
     Meta::new(-68, 0x32521a, 0, 0, 65535, 111, 0),
     Meta::new(-67, 0x19805, 0, 0, 65535, 1, 0),
     Meta::new(-66, 0x19221, 0, 0, 65535, 28, 0),
@@ -1140,7 +1142,7 @@ static META: [Meta; 323] = [
     Meta::new(-25, 0x19805, 0, 0, 65535, 1, 0),
     Meta::new(-25, 0x1a825, 2, 0, 65535, 131, 0),
     Meta::new(-24, 0x19805, 0, 0, 65535, 1, 2),
-    Meta::new(-23, 0x19221, 0, 0, 65535, 12, 0),
+    Meta::new(-23, 0x1a221, 0, 0, 65535, 12, 0),
     Meta::new(-23, 0x1a825, 2, 0, 65535, 131, 0),
     Meta::new(-22, 0x19805, 0, 0, 65535, 1, 0),
     Meta::new(-22, 0x19805, 2, 0, 65535, 1, 0),
@@ -1169,7 +1171,7 @@ static META: [Meta; 323] = [
     Meta::new(-1, 0x1a801, 0, 0, 65535, 5, 0),
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 323] = Attributes::column(&META);
+pub(crate) static ATTRIBUTES: [Attributes; 324] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
 pub(crate) static NAMES: Strings = Strings::new("\
 MBEDTLS_ERR_SSL_HW_ACCEL_FAILED\0\
@@ -1334,6 +1336,7 @@ MBEDTLS_ERR_PKCS5_PASSWORD_MISMATCH\0\
 MBEDTLS_ERR_X509_BUFFER_TOO_SMALL\0\
 MBEDTLS_ERR_X509_FILE_IO_ERROR\0\
 MBEDTLS_ERR_X509_ALLOC_FAILED\0\
+MBEDTLS_ERR_X509_ALLOC_FAILED\0\
 MBEDTLS_ERR_X509_BAD_INPUT_DATA\0\
 MBEDTLS_ERR_X509_CERT_UNKNOWN_FORMAT\0\
 MBEDTLS_ERR_X509_CERT_VERIFY_FAILED\0\
@@ -1496,7 +1499,7 @@ MBEDTLS_ERR_MPI_FILE_IO_ERROR\0\
 MBEDTLS_ERR_ERROR_GENERIC_ERROR\0\
 PSA_SUCCESS\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 324] = [
+static NAMES_AT: [u32; 325] = [
     0, 32, 61, 90, 128, 160, 202, 244, 290, 330, 376, 412, 455, 494, 535, 579, 622, 665, 697, 732, 768, 804, 838, 872,
     906, 941, 977, 1013, 1048, 1083, 1117, 1154, 1194, 1231, 1269, 1307, 1345, 1368, 1401, 1430, 1461, 1486, 1511,
     1542, 1573, 1601, 1629, 1660, 1696, 1731, 1768, 1803, 1840, 1880, 1914, 1956, 1995, 2028, 2061, 2092, 2125, 2169,
@@ -1505,15 +1508,16 @@ static NAMES_AT: [u32; 324] = [
     3479, 3512, 3543, 3572, 3600, 3630, 3665, 3696, 3729, 3765, 3795, 3824, 3854, 3882, 3915, 3947, 3975, 4007, 4045,
     4072, 4105, 4135, 4166, 4196, 4229, 4260, 4292, 4323, 4351, 4380, 4410, 4439, 4474, 4508, 4538, 4571, 4604, 4634,
     4661, 4696, 4731, 4763, 4795, 4826, 4859, 4891, 4921, 4950, 4981, 5016, 5051, 5086, 5121, 5156, 5187, 5216, 5249,
-    5282, 5320, 5356, 5390, 5421, 5451, 5483, 5520, 5556, 5586, 5619, 5652, 5688, 5723, 5753, 5783, 5812, 5844, 5877,
-    5909, 5938, 5975, 6009, 6048, 6086, 6123, 6154, 6190, 6224, 6258, 6290, 6321, 6350, 6379, 6420, 6445, 6468, 6491,
-    6521, 6547, 6575, 6606, 6633, 6659, 6691, 6717, 6745, 6776, 6806, 6831, 6856, 6883, 6903, 6928, 6955, 6979, 7003,
-    7027, 7060, 7092, 7126, 7160, 7192, 7233, 7270, 7308, 7339, 7369, 7399, 7432, 7464, 7496, 7525, 7563, 7595, 7632,
-    7669, 7710, 7743, 7779, 7814, 7851, 7884, 7925, 7954, 7990, 8017, 8044, 8072, 8100, 8128, 8156, 8186, 8217, 8247,
-    8275, 8303, 8335, 8366, 8399, 8429, 8468, 8502, 8534, 8571, 8605, 8640, 8675, 8710, 8745, 8782, 8815, 8858, 8890,
-    8927, 8965, 9001, 9033, 9059, 9091, 9128, 9160, 9196, 9229, 9267, 9304, 9346, 9378, 9414, 9450, 9487, 9518, 9553,
-    9587, 9624, 9666, 9699, 9732, 9774, 9803, 9840, 9873, 9909, 9939, 9965, 10001, 10033, 10061, 10092, 10124, 10153,
-    10181, 10212, 10238, 10271, 10301, 10332, 10376, 10409, 10445, 10479, 10515, 10546, 10584, 10614, 10646, 10658,
+    5282, 5320, 5356, 5390, 5421, 5451, 5481, 5513, 5550, 5586, 5616, 5649, 5682, 5718, 5753, 5783, 5813, 5842, 5874,
+    5907, 5939, 5968, 6005, 6039, 6078, 6116, 6153, 6184, 6220, 6254, 6288, 6320, 6351, 6380, 6409, 6450, 6475, 6498,
+    6521, 6551, 6577, 6605, 6636, 6663, 6689, 6721, 6747, 6775, 6806, 6836, 6861, 6886, 6913, 6933, 6958, 6985, 7009,
+    7033, 7057, 7090, 7122, 7156, 7190, 7222, 7263, 7300, 7338, 7369, 7399, 7429, 7462, 7494, 7526, 7555, 7593, 7625,
+    7662, 7699, 7740, 7773, 7809, 7844, 7881, 7914, 7955, 7984, 8020, 8047, 8074, 8102, 8130, 8158, 8186, 8216, 8247,
+    8277, 8305, 8333, 8365, 8396, 8429, 8459, 8498, 8532, 8564, 8601, 8635, 8670, 8705, 8740, 8775, 8812, 8845, 8888,
+    8920, 8957, 8995, 9031, 9063, 9089, 9121, 9158, 9190, 9226, 9259, 9297, 9334, 9376, 9408, 9444, 9480, 9517, 9548,
+    9583, 9617, 9654, 9696, 9729, 9762, 9804, 9833, 9870, 9903, 9939, 9969, 9995, 10031, 10063, 10091, 10122, 10154,
+    10183, 10211, 10242, 10268, 10301, 10331, 10362, 10406, 10439, 10475, 10509, 10545, 10576, 10614, 10644, 10676,
+    10688,
 ];
 pub(crate) static ALIASES: Strings = Strings::new("\
 MBEDTLS_ERR_SSL_BAD_HS_FINISHED\0\
@@ -1711,6 +1715,7 @@ the password does not open the lock by PKCS 5; correct it\0\
 the buffer for a name or certificate is too small; enlarge it\0\
 the file of the certificate could not be read; check path and rights\0\
 memory ran out for a certificate; free some, or trust fewer of them\0\
+memory ran out for a certificate before any data was sent; free some, or trust fewer certificates\0\
 a call for certificates got a wrong parameter; correct it\0\
 what was passed as a certificate is neither PEM nor DER; check the file, and that it is whole\0\
 the certificate of the other end was refused; set the clock of the device, give it the root CA of that server, and connect by the name in the certificate\0\
@@ -1802,7 +1807,7 @@ a call for sockets got a wrong parameter; correct it\0\
 the socket does not listen; look whether another one does on this port\0\
 waiting for the socket failed; look at errno, and read back\0\
 the port could not be taken, most often since another program has it; take another port, or end that program\0\
-the socket is closed or was never open; connect first\0\
+the socket is closed or was never open; connect, and read back before retrying a write\0\
 no connection could be made; check address, port and network, and try again later\0\
 the buffer for an address is too small; enlarge it\0\
 no socket could be opened; close some, or allow more\0\
@@ -1844,7 +1849,7 @@ the library was built without locks; build them in\0\
 a buffer for LMS is too small; enlarge it\0\
 the accelerator for ARC4 failed; reset the hardware, and read back\0\
 the data for Blowfish has a wrong length; pass whole blocks\0\
-memory ran out for a key of LMS; free some, then call again\0\
+memory ran out for LMS, and signing may have used up a one-time key; free some memory before calling again\0\
 the accelerator for Blowfish failed; reset the hardware, and read back\0\
 a buffer for GCM is too small; enlarge it\0\
 Blowfish was called with a wrong parameter; correct the call\0\
@@ -1873,7 +1878,7 @@ a file with a big number could not be read or written; check path and rights\0\
 it failed for a reason that mbedTLS does not tell, or a callback returned -1; look at errno and the debug log, and read back\0\
 nothing failed; nothing to do\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 324] = [
+static MESSAGES_AT: [u32; 325] = [
     0, 92, 188, 288, 353, 455, 534, 627, 730, 802, 893, 1014, 1101, 1158, 1228, 1336, 1439, 1527, 1632, 1713, 1828,
     1913, 2015, 2096, 2198, 2288, 2398, 2511, 2602, 2700, 2774, 2847, 2918, 2995, 3067, 3173, 3274, 3349, 3437, 3545,
     3635, 3723, 3842, 3950, 4062, 4158, 4266, 4342, 4423, 4508, 4571, 4651, 4715, 4820, 4907, 4977, 5052, 5155, 5226,
@@ -1882,99 +1887,100 @@ static MESSAGES_AT: [u32; 324] = [
     8532, 8607, 8681, 8796, 8851, 8920, 8976, 9030, 9089, 9166, 9227, 9284, 9358, 9424, 9496, 9565, 9626, 9702, 9771,
     9863, 9929, 9988, 10053, 10134, 10196, 10297, 10397, 10472, 10536, 10613, 10687, 10743, 10822, 10872, 10933,
     11013, 11107, 11212, 11268, 11323, 11384, 11450, 11542, 11626, 11691, 11750, 11817, 11895, 11977, 12060, 12125,
-    12183, 12270, 12359, 12433, 12515, 12607, 12666, 12793, 12858, 12935, 13033, 13091, 13153, 13222, 13290, 13348,
-    13442, 13596, 13671, 13773, 13850, 13958, 14034, 14117, 14185, 14266, 14348, 14416, 14532, 14615, 14689, 14742,
-    14833, 14892, 14951, 15000, 15087, 15134, 15185, 15266, 15340, 15407, 15493, 15586, 15668, 15740, 15799, 15904,
-    15967, 16052, 16126, 16185, 16270, 16365, 16425, 16486, 16544, 16611, 16670, 16769, 16820, 16899, 16956, 17025,
-    17114, 17186, 17280, 17347, 17405, 17465, 17525, 17583, 17644, 17717, 17794, 17850, 17904, 17969, 18049, 18103,
-    18221, 18278, 18334, 18391, 18462, 18532, 18589, 18656, 18717, 18788, 18859, 18917, 18974, 19046, 19107, 19191,
-    19295, 19386, 19448, 19534, 19661, 19755, 19808, 19879, 19939, 20048, 20102, 20184, 20235, 20288, 20357, 20432,
-    20530, 20601, 20691, 20766, 20836, 20890, 20960, 21044, 21112, 21176, 21242, 21297, 21370, 21435, 21501, 21582,
-    21648, 21707, 21773, 21820, 21887, 21943, 22014, 22074, 22140, 22201, 22270, 22325, 22381, 22443, 22524, 22599,
-    22650, 22692, 22759, 22819, 22879, 22950, 22992, 23053, 23115, 23171, 23232, 23298, 23355, 23411, 23477, 23537,
-    23594, 23684, 23740, 23803, 23864, 23928, 23993, 24046, 24122, 24180, 24235, 24298, 24383, 24460, 24585, 24615,
+    12183, 12270, 12359, 12433, 12515, 12607, 12666, 12793, 12858, 12935, 13033, 13091, 13153, 13222, 13290, 13388,
+    13446, 13540, 13694, 13769, 13871, 13948, 14056, 14132, 14215, 14283, 14364, 14446, 14514, 14630, 14713, 14787,
+    14840, 14931, 14990, 15049, 15098, 15185, 15232, 15283, 15364, 15438, 15505, 15591, 15684, 15766, 15838, 15897,
+    16002, 16065, 16150, 16224, 16283, 16368, 16463, 16523, 16584, 16642, 16709, 16768, 16867, 16918, 16997, 17054,
+    17123, 17212, 17284, 17378, 17445, 17503, 17563, 17623, 17681, 17742, 17815, 17892, 17948, 18002, 18067, 18147,
+    18201, 18319, 18376, 18432, 18489, 18560, 18630, 18687, 18754, 18815, 18886, 18957, 19015, 19072, 19144, 19205,
+    19289, 19393, 19484, 19546, 19632, 19759, 19853, 19906, 19977, 20037, 20146, 20233, 20315, 20366, 20419, 20488,
+    20563, 20661, 20732, 20822, 20897, 20967, 21021, 21091, 21175, 21243, 21307, 21373, 21428, 21501, 21566, 21632,
+    21713, 21779, 21838, 21904, 21951, 22018, 22074, 22145, 22205, 22271, 22332, 22401, 22456, 22512, 22574, 22655,
+    22730, 22781, 22823, 22890, 22950, 23057, 23128, 23170, 23231, 23293, 23349, 23410, 23476, 23533, 23589, 23655,
+    23715, 23772, 23862, 23918, 23981, 24042, 24106, 24171, 24224, 24300, 24358, 24413, 24476, 24561, 24638, 24763,
+    24793,
 ];
 static NAME_SLOTS: [Slot; 332] = [
-    Slot::new(10614, 31, 321), Slot::new(6659, 31, 200), Slot::new(8156, 29, 248), Slot::new(8186, 30, 249),
-    Slot::new(5320, 35, 158), Slot::new(0, 31, 0), Slot::new(5390, 30, 160), Slot::new(6321, 28, 188),
-    Slot::new(10445, 33, 316), Slot::new(6575, 30, 197), Slot::new(11354, 39, 284), Slot::new(6776, 29, 204),
-    Slot::new(8534, 36, 260), Slot::new(3696, 32, 107), Slot::new(7710, 32, 234), Slot::new(4571, 32, 135),
-    Slot::new(5016, 34, 149), Slot::new(4538, 32, 134), Slot::new(10658, 31, 4), Slot::new(8710, 34, 265),
-    Slot::new(7525, 37, 229), Slot::new(10779, 40, 13), Slot::new(1154, 39, 31), Slot::new(11464, 35, 298),
-    Slot::new(6717, 27, 202), Slot::new(10033, 27, 303), Slot::new(9450, 36, 286), Slot::new(1307, 37, 35),
+    Slot::new(10644, 31, 322), Slot::new(6689, 31, 201), Slot::new(8186, 29, 249), Slot::new(8216, 30, 250),
+    Slot::new(5320, 35, 158), Slot::new(0, 31, 0), Slot::new(5390, 30, 160), Slot::new(6351, 28, 189),
+    Slot::new(10475, 33, 317), Slot::new(6605, 30, 198), Slot::new(11384, 39, 285), Slot::new(6806, 29, 205),
+    Slot::new(8564, 36, 261), Slot::new(3696, 32, 107), Slot::new(7740, 32, 235), Slot::new(4571, 32, 135),
+    Slot::new(5016, 34, 149), Slot::new(4538, 32, 134), Slot::new(10688, 31, 4), Slot::new(8740, 34, 266),
+    Slot::new(7555, 37, 230), Slot::new(10809, 40, 13), Slot::new(1154, 39, 31), Slot::new(11494, 35, 299),
+    Slot::new(6747, 27, 203), Slot::new(10063, 27, 304), Slot::new(9480, 36, 287), Slot::new(1307, 37, 35),
     Slot::new(1629, 30, 46), Slot::new(2953, 31, 85), Slot::new(535, 43, 14), Slot::new(4891, 29, 145),
-    Slot::new(6745, 30, 203), Slot::new(8675, 34, 264), Slot::new(3572, 27, 103), Slot::new(1768, 34, 50),
-    Slot::new(7126, 33, 217), Slot::new(6258, 31, 186), Slot::new(9518, 34, 288), Slot::new(2446, 25, 70),
-    Slot::new(8965, 35, 272), Slot::new(10690, 45, 9), Slot::new(8399, 29, 256), Slot::new(4661, 34, 138),
+    Slot::new(6775, 30, 204), Slot::new(8705, 34, 265), Slot::new(3572, 27, 103), Slot::new(1768, 34, 50),
+    Slot::new(7156, 33, 218), Slot::new(6288, 31, 187), Slot::new(9548, 34, 289), Slot::new(2446, 25, 70),
+    Slot::new(8995, 35, 273), Slot::new(10720, 45, 9), Slot::new(8429, 29, 257), Slot::new(4661, 34, 138),
     Slot::new(1803, 36, 51), Slot::new(5421, 29, 161), Slot::new(2578, 33, 74), Slot::new(2883, 38, 83),
-    Slot::new(9346, 31, 283), Slot::new(4260, 31, 125), Slot::new(4950, 30, 147), Slot::new(6154, 35, 183),
-    Slot::new(10301, 30, 312), Slot::new(7399, 32, 225), Slot::new(6420, 24, 191), Slot::new(7743, 35, 235),
+    Slot::new(9376, 31, 284), Slot::new(4260, 31, 125), Slot::new(4950, 30, 147), Slot::new(6184, 35, 184),
+    Slot::new(10331, 30, 313), Slot::new(7429, 32, 226), Slot::new(6450, 24, 192), Slot::new(7773, 35, 236),
     Slot::new(3600, 29, 104), Slot::new(4166, 29, 122), Slot::new(3824, 29, 111), Slot::new(244, 45, 7),
-    Slot::new(6903, 24, 209), Slot::new(5121, 34, 152), Slot::new(7003, 23, 213), Slot::new(3795, 28, 110),
-    Slot::new(10898, 34, 24), Slot::new(11249, 20, 205), Slot::new(3018, 26, 87), Slot::new(9091, 36, 276),
-    Slot::new(6445, 22, 192), Slot::new(5652, 35, 168), Slot::new(5753, 29, 171), Slot::new(11008, 30, 39),
-    Slot::new(6123, 30, 182), Slot::new(9666, 32, 292), Slot::new(4508, 29, 133), Slot::new(10736, 42, 11),
-    Slot::new(10409, 35, 315), Slot::new(6290, 30, 187), Slot::new(9267, 36, 281), Slot::new(5187, 28, 154),
-    Slot::new(3975, 31, 116), Slot::new(11079, 41, 54), Slot::new(9774, 28, 295), Slot::new(4380, 29, 129),
-    Slot::new(2028, 32, 57), Slot::new(7160, 31, 218), Slot::new(6806, 24, 205), Slot::new(6955, 23, 211),
-    Slot::new(1117, 36, 30), Slot::new(8858, 31, 269), Slot::new(10863, 34, 18), Slot::new(9553, 33, 289),
-    Slot::new(8275, 27, 252), Slot::new(9033, 25, 274), Slot::new(6691, 25, 201), Slot::new(6831, 24, 206),
-    Slot::new(7814, 36, 237), Slot::new(4696, 34, 139), Slot::new(8815, 42, 268), Slot::new(3103, 35, 89),
-    Slot::new(732, 35, 19), Slot::new(3368, 38, 97), Slot::new(4859, 31, 144), Slot::new(11217, 31, 202),
-    Slot::new(4323, 27, 127), Slot::new(11540, 31, 302), Slot::new(11394, 32, 293), Slot::new(2542, 35, 73),
-    Slot::new(4410, 28, 130), Slot::new(6009, 38, 179), Slot::new(3200, 32, 92), Slot::new(4634, 26, 137),
-    Slot::new(11039, 39, 52), Slot::new(5520, 35, 164), Slot::new(11188, 28, 194), Slot::new(8502, 31, 259),
-    Slot::new(2743, 38, 79), Slot::new(10271, 29, 311), Slot::new(9624, 41, 291), Slot::new(7496, 28, 228),
+    Slot::new(6933, 24, 210), Slot::new(5121, 34, 152), Slot::new(7033, 23, 214), Slot::new(3795, 28, 110),
+    Slot::new(10928, 34, 24), Slot::new(11279, 20, 206), Slot::new(3018, 26, 87), Slot::new(9121, 36, 277),
+    Slot::new(6475, 22, 193), Slot::new(5682, 35, 169), Slot::new(5783, 29, 172), Slot::new(11038, 30, 39),
+    Slot::new(6153, 30, 183), Slot::new(9696, 32, 293), Slot::new(4508, 29, 133), Slot::new(10766, 42, 11),
+    Slot::new(10439, 35, 316), Slot::new(6320, 30, 188), Slot::new(9297, 36, 282), Slot::new(5187, 28, 154),
+    Slot::new(3975, 31, 116), Slot::new(11109, 41, 54), Slot::new(9804, 28, 296), Slot::new(4380, 29, 129),
+    Slot::new(2028, 32, 57), Slot::new(7190, 31, 219), Slot::new(6836, 24, 206), Slot::new(6985, 23, 212),
+    Slot::new(1117, 36, 30), Slot::new(8888, 31, 270), Slot::new(10893, 34, 18), Slot::new(9583, 33, 290),
+    Slot::new(8305, 27, 253), Slot::new(9063, 25, 275), Slot::new(6721, 25, 202), Slot::new(6861, 24, 207),
+    Slot::new(7844, 36, 238), Slot::new(4696, 34, 139), Slot::new(8845, 42, 269), Slot::new(3103, 35, 89),
+    Slot::new(732, 35, 19), Slot::new(3368, 38, 97), Slot::new(4859, 31, 144), Slot::new(11247, 31, 203),
+    Slot::new(4323, 27, 127), Slot::new(11570, 31, 303), Slot::new(11424, 32, 294), Slot::new(2542, 35, 73),
+    Slot::new(4410, 28, 130), Slot::new(6039, 38, 180), Slot::new(3200, 32, 92), Slot::new(4634, 26, 137),
+    Slot::new(11069, 39, 52), Slot::new(5550, 35, 165), Slot::new(11218, 28, 195), Slot::new(8532, 31, 260),
+    Slot::new(2743, 38, 79), Slot::new(10301, 29, 312), Slot::new(9654, 41, 292), Slot::new(7526, 28, 229),
     Slot::new(5156, 30, 153), Slot::new(5086, 34, 151), Slot::new(2922, 30, 84), Slot::new(3729, 35, 108),
-    Slot::new(7192, 40, 219), Slot::new(2061, 30, 58), Slot::new(10479, 35, 317), Slot::new(2207, 32, 62),
-    Slot::new(7270, 37, 221), Slot::new(202, 41, 6), Slot::new(9732, 41, 294), Slot::new(5877, 31, 175),
-    Slot::new(2712, 30, 78), Slot::new(3139, 29, 90), Slot::new(6491, 29, 194), Slot::new(2642, 34, 76),
-    Slot::new(11294, 23, 213), Slot::new(290, 39, 8), Slot::new(7851, 32, 238), Slot::new(5844, 32, 174),
-    Slot::new(7779, 34, 236), Slot::new(5812, 31, 173), Slot::new(4292, 30, 126), Slot::new(1231, 37, 33),
-    Slot::new(3665, 30, 106), Slot::new(941, 35, 25), Slot::new(2240, 37, 63), Slot::new(9304, 41, 282),
-    Slot::new(5451, 31, 162), Slot::new(3512, 30, 101), Slot::new(376, 35, 10), Slot::new(6979, 23, 212),
-    Slot::new(10933, 36, 32), Slot::new(8429, 38, 257), Slot::new(4604, 29, 136), Slot::new(7669, 40, 233),
-    Slot::new(8927, 37, 271), Slot::new(7464, 31, 227), Slot::new(2849, 33, 82), Slot::new(7369, 29, 224),
-    Slot::new(665, 31, 17), Slot::new(3765, 29, 109), Slot::new(11270, 23, 206), Slot::new(10376, 32, 314),
-    Slot::new(8044, 27, 244), Slot::new(10970, 37, 34), Slot::new(6856, 26, 207), Slot::new(4135, 30, 121),
-    Slot::new(2817, 31, 81), Slot::new(2304, 26, 65), Slot::new(8335, 30, 254), Slot::new(7954, 35, 241),
-    Slot::new(6928, 26, 210), Slot::new(7632, 36, 232), Slot::new(10124, 28, 306), Slot::new(8745, 36, 266),
-    Slot::new(6190, 33, 184), Slot::new(6468, 22, 193), Slot::new(1696, 34, 48), Slot::new(8890, 36, 270),
-    Slot::new(10584, 29, 320), Slot::new(160, 41, 5), Slot::new(11572, 31, 305), Slot::new(1401, 28, 38),
-    Slot::new(3630, 34, 105), Slot::new(11427, 36, 296), Slot::new(5586, 32, 166), Slot::new(3947, 27, 115),
+    Slot::new(7222, 40, 220), Slot::new(2061, 30, 58), Slot::new(10509, 35, 318), Slot::new(2207, 32, 62),
+    Slot::new(7300, 37, 222), Slot::new(202, 41, 6), Slot::new(9762, 41, 295), Slot::new(5907, 31, 176),
+    Slot::new(2712, 30, 78), Slot::new(3139, 29, 90), Slot::new(6521, 29, 195), Slot::new(2642, 34, 76),
+    Slot::new(11324, 23, 214), Slot::new(290, 39, 8), Slot::new(7881, 32, 239), Slot::new(5874, 32, 175),
+    Slot::new(7809, 34, 237), Slot::new(5842, 31, 174), Slot::new(4292, 30, 126), Slot::new(1231, 37, 33),
+    Slot::new(3665, 30, 106), Slot::new(941, 35, 25), Slot::new(2240, 37, 63), Slot::new(9334, 41, 283),
+    Slot::new(5481, 31, 163), Slot::new(3512, 30, 101), Slot::new(376, 35, 10), Slot::new(7009, 23, 213),
+    Slot::new(10963, 36, 32), Slot::new(8459, 38, 258), Slot::new(4604, 29, 136), Slot::new(7699, 40, 234),
+    Slot::new(8957, 37, 272), Slot::new(7494, 31, 228), Slot::new(2849, 33, 82), Slot::new(7399, 29, 225),
+    Slot::new(665, 31, 17), Slot::new(3765, 29, 109), Slot::new(11300, 23, 207), Slot::new(10406, 32, 315),
+    Slot::new(8074, 27, 245), Slot::new(11000, 37, 34), Slot::new(6886, 26, 208), Slot::new(4135, 30, 121),
+    Slot::new(2817, 31, 81), Slot::new(2304, 26, 65), Slot::new(8365, 30, 255), Slot::new(7984, 35, 242),
+    Slot::new(6958, 26, 211), Slot::new(7662, 36, 233), Slot::new(10154, 28, 307), Slot::new(8775, 36, 267),
+    Slot::new(6220, 33, 185), Slot::new(6498, 22, 194), Slot::new(1696, 34, 48), Slot::new(8920, 36, 271),
+    Slot::new(10614, 29, 321), Slot::new(160, 41, 5), Slot::new(11602, 31, 306), Slot::new(1401, 28, 38),
+    Slot::new(3630, 34, 105), Slot::new(11457, 36, 297), Slot::new(5616, 32, 167), Slot::new(3947, 27, 115),
     Slot::new(1461, 24, 40), Slot::new(2472, 33, 71), Slot::new(4474, 33, 132), Slot::new(622, 42, 16),
-    Slot::new(11157, 30, 142), Slot::new(1083, 33, 29), Slot::new(872, 33, 23), Slot::new(8303, 31, 253),
-    Slot::new(9965, 35, 301), Slot::new(5216, 32, 155), Slot::new(9160, 35, 278), Slot::new(10332, 43, 313),
-    Slot::new(7563, 31, 230), Slot::new(1573, 27, 44), Slot::new(8217, 29, 250), Slot::new(6606, 26, 198),
-    Slot::new(2379, 32, 68), Slot::new(7432, 31, 226), Slot::new(8640, 34, 263), Slot::new(2169, 37, 61),
-    Slot::new(10153, 27, 307), Slot::new(9128, 31, 277), Slot::new(9378, 35, 284), Slot::new(4981, 34, 148),
-    Slot::new(2412, 33, 69), Slot::new(2331, 23, 66), Slot::new(6547, 27, 196), Slot::new(5356, 33, 159),
-    Slot::new(3233, 37, 93), Slot::new(6048, 37, 180), Slot::new(3045, 57, 88), Slot::new(3307, 30, 95),
-    Slot::new(1368, 32, 37), Slot::new(10546, 37, 319), Slot::new(11121, 35, 72), Slot::new(1995, 32, 56),
-    Slot::new(90, 37, 3), Slot::new(7308, 30, 222), Slot::new(4351, 28, 128), Slot::new(7990, 26, 242),
-    Slot::new(5282, 37, 157), Slot::new(8247, 27, 251), Slot::new(10515, 30, 318), Slot::new(8605, 34, 262),
-    Slot::new(5619, 32, 167), Slot::new(2612, 29, 75), Slot::new(10181, 30, 308), Slot::new(10238, 32, 310),
-    Slot::new(11318, 35, 230), Slot::new(1345, 22, 36), Slot::new(8468, 33, 258), Slot::new(8782, 32, 267),
-    Slot::new(5783, 28, 172), Slot::new(2092, 32, 59), Slot::new(32, 28, 1), Slot::new(2782, 34, 80),
-    Slot::new(7595, 36, 231), Slot::new(1660, 35, 47), Slot::new(804, 33, 21), Slot::new(2125, 43, 60),
-    Slot::new(7092, 33, 216), Slot::new(5938, 36, 177), Slot::new(6633, 25, 199), Slot::new(4826, 32, 143),
-    Slot::new(9939, 25, 300), Slot::new(9840, 32, 297), Slot::new(5051, 34, 150), Slot::new(5723, 29, 170),
-    Slot::new(6883, 19, 208), Slot::new(10061, 30, 304), Slot::new(8571, 33, 261), Slot::new(4007, 37, 117),
-    Slot::new(9587, 36, 290), Slot::new(5249, 32, 156), Slot::new(3169, 30, 91), Slot::new(5483, 36, 163),
-    Slot::new(5975, 33, 178), Slot::new(7233, 36, 220), Slot::new(9196, 32, 279), Slot::new(3441, 37, 99),
-    Slot::new(8366, 32, 255), Slot::new(4072, 32, 119), Slot::new(1880, 33, 53), Slot::new(3882, 32, 113),
-    Slot::new(3479, 32, 100), Slot::new(6224, 33, 185), Slot::new(4439, 34, 131), Slot::new(10212, 25, 309),
-    Slot::new(4196, 32, 123), Slot::new(4045, 26, 118), Slot::new(9487, 30, 287), Slot::new(6086, 36, 181),
-    Slot::new(10646, 11, 322), Slot::new(3338, 29, 96), Slot::new(1956, 38, 55), Slot::new(6379, 40, 190),
-    Slot::new(7060, 31, 215), Slot::new(7027, 32, 214), Slot::new(6350, 28, 189), Slot::new(3271, 35, 94),
-    Slot::new(7884, 40, 239), Slot::new(10820, 42, 15), Slot::new(1511, 30, 42), Slot::new(5688, 34, 169),
-    Slot::new(8100, 27, 246), Slot::new(3407, 33, 98), Slot::new(9001, 31, 273), Slot::new(455, 38, 12),
-    Slot::new(6521, 25, 195), Slot::new(4731, 31, 140), Slot::new(1013, 34, 27), Slot::new(5556, 29, 165),
-    Slot::new(768, 35, 20), Slot::new(3915, 31, 114), Slot::new(4763, 31, 141), Slot::new(11500, 39, 298),
-    Slot::new(9909, 29, 299), Slot::new(3543, 28, 102), Slot::new(4229, 30, 124), Slot::new(1731, 36, 49),
-    Slot::new(4105, 29, 120), Slot::new(2985, 32, 86), Slot::new(7925, 28, 240), Slot::new(5909, 28, 176),
-    Slot::new(3854, 27, 112), Slot::new(4921, 28, 146), Slot::new(7339, 29, 223), Slot::new(9414, 35, 285),
-    Slot::new(2278, 25, 64), Slot::new(9059, 31, 275), Slot::new(9229, 37, 280), Slot::new(2677, 34, 77),
+    Slot::new(11187, 30, 142), Slot::new(1083, 33, 29), Slot::new(872, 33, 23), Slot::new(8333, 31, 254),
+    Slot::new(9995, 35, 302), Slot::new(5216, 32, 155), Slot::new(9190, 35, 279), Slot::new(10362, 43, 314),
+    Slot::new(7593, 31, 231), Slot::new(1573, 27, 44), Slot::new(8247, 29, 251), Slot::new(6636, 26, 199),
+    Slot::new(2379, 32, 68), Slot::new(7462, 31, 227), Slot::new(8670, 34, 264), Slot::new(2169, 37, 61),
+    Slot::new(10183, 27, 308), Slot::new(9158, 31, 278), Slot::new(9408, 35, 285), Slot::new(4981, 34, 148),
+    Slot::new(2412, 33, 69), Slot::new(2331, 23, 66), Slot::new(6577, 27, 197), Slot::new(5356, 33, 159),
+    Slot::new(3233, 37, 93), Slot::new(6078, 37, 181), Slot::new(3045, 57, 88), Slot::new(3307, 30, 95),
+    Slot::new(1368, 32, 37), Slot::new(10576, 37, 320), Slot::new(11151, 35, 72), Slot::new(1995, 32, 56),
+    Slot::new(90, 37, 3), Slot::new(7338, 30, 223), Slot::new(4351, 28, 128), Slot::new(8020, 26, 243),
+    Slot::new(5282, 37, 157), Slot::new(8277, 27, 252), Slot::new(10545, 30, 319), Slot::new(8635, 34, 263),
+    Slot::new(5649, 32, 168), Slot::new(2612, 29, 75), Slot::new(10211, 30, 309), Slot::new(10268, 32, 311),
+    Slot::new(11348, 35, 231), Slot::new(1345, 22, 36), Slot::new(8498, 33, 259), Slot::new(8812, 32, 268),
+    Slot::new(5813, 28, 173), Slot::new(2092, 32, 59), Slot::new(32, 28, 1), Slot::new(2782, 34, 80),
+    Slot::new(7625, 36, 232), Slot::new(1660, 35, 47), Slot::new(804, 33, 21), Slot::new(2125, 43, 60),
+    Slot::new(7122, 33, 217), Slot::new(5968, 36, 178), Slot::new(6663, 25, 200), Slot::new(4826, 32, 143),
+    Slot::new(9969, 25, 301), Slot::new(9870, 32, 298), Slot::new(5051, 34, 150), Slot::new(5753, 29, 171),
+    Slot::new(6913, 19, 209), Slot::new(10091, 30, 305), Slot::new(8601, 33, 262), Slot::new(4007, 37, 117),
+    Slot::new(9617, 36, 291), Slot::new(5249, 32, 156), Slot::new(3169, 30, 91), Slot::new(5513, 36, 164),
+    Slot::new(6005, 33, 179), Slot::new(7263, 36, 221), Slot::new(9226, 32, 280), Slot::new(3441, 37, 99),
+    Slot::new(8396, 32, 256), Slot::new(4072, 32, 119), Slot::new(1880, 33, 53), Slot::new(3882, 32, 113),
+    Slot::new(3479, 32, 100), Slot::new(6254, 33, 186), Slot::new(4439, 34, 131), Slot::new(10242, 25, 310),
+    Slot::new(4196, 32, 123), Slot::new(4045, 26, 118), Slot::new(9517, 30, 288), Slot::new(6116, 36, 182),
+    Slot::new(10676, 11, 323), Slot::new(3338, 29, 96), Slot::new(1956, 38, 55), Slot::new(6409, 40, 191),
+    Slot::new(7090, 31, 216), Slot::new(7057, 32, 215), Slot::new(6380, 28, 190), Slot::new(3271, 35, 94),
+    Slot::new(7914, 40, 240), Slot::new(10850, 42, 15), Slot::new(1511, 30, 42), Slot::new(5718, 34, 170),
+    Slot::new(8130, 27, 247), Slot::new(3407, 33, 98), Slot::new(9031, 31, 274), Slot::new(455, 38, 12),
+    Slot::new(6551, 25, 196), Slot::new(4731, 31, 140), Slot::new(1013, 34, 27), Slot::new(5586, 29, 166),
+    Slot::new(768, 35, 20), Slot::new(3915, 31, 114), Slot::new(4763, 31, 141), Slot::new(11530, 39, 299),
+    Slot::new(9939, 29, 300), Slot::new(3543, 28, 102), Slot::new(4229, 30, 124), Slot::new(1731, 36, 49),
+    Slot::new(4105, 29, 120), Slot::new(2985, 32, 86), Slot::new(7955, 28, 241), Slot::new(5939, 28, 177),
+    Slot::new(3854, 27, 112), Slot::new(4921, 28, 146), Slot::new(7369, 29, 224), Slot::new(9444, 35, 286),
+    Slot::new(2278, 25, 64), Slot::new(9089, 31, 276), Slot::new(9259, 37, 281), Slot::new(2677, 34, 77),
     Slot::new(0, 31, 0), Slot::new(0, 31, 0), Slot::new(0, 31, 0), Slot::new(0, 31, 0), Slot::new(0, 31, 0),
     Slot::new(0, 31, 0), Slot::new(0, 31, 0), Slot::new(0, 31, 0), Slot::new(0, 31, 0), Slot::new(0, 31, 0),
     Slot::new(0, 31, 0), Slot::new(0, 31, 0),
@@ -1993,8 +1999,8 @@ static NAME_DISPLACEMENTS: [u16; 256] = [
     0, 0, 302, 65476, 127, 190, 140, 158,
 ];
 static ALIAS_ROWS: [u16; 27] = [
-    4, 9, 11, 13, 15, 18, 24, 32, 34, 39, 52, 54, 72, 142, 194, 202, 205, 206, 213, 230, 284, 293, 296, 298, 298, 302,
-    305,
+    4, 9, 11, 13, 15, 18, 24, 32, 34, 39, 52, 54, 72, 142, 195, 203, 206, 207, 214, 231, 285, 294, 297, 299, 299, 303,
+    306,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
     halvings: 1, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,

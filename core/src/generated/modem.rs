@@ -7,8 +7,11 @@
 //! Without `AT+CMEE=1` a modem says `ERROR` and no number. Numbers above 500 are each maker's own, and unknown here.
 //!
 //! Worked example: a tracker sends a message, and the modem answers `+CMS ERROR: 38`. The network failed after it had the message,
-//! which may arrive: `modem:38@1`, maybe applied. `+CME ERROR: 30` to the same board says that it has no network, and nothing
-//! was sent: it waits until `AT+CEREG?` answers 1 or 5.
+//! which may arrive: `modem:38@1`, maybe applied. `+CMS ERROR: 314` says that the SIM is busy and nothing was sent, so the tracker
+//! retries.
+//!
+//! Most network errors leave a write in doubt. Registering, attaching and activating a connection are idempotent; mark them so to
+//! have them retried.
 //!
 //! Trap: after three wrong PINs a SIM locks itself, after ten wrong PUKs for ever. 16 says stop, and means it.
 
@@ -18,11 +21,11 @@ use crate::table::generated::*;
 pub const SMS: u16 = 1;
 /// `CME_PHONE_FAILURE`: the modem failed and does not say how; try again, then restart it with AT+CFUN=1,1.
 pub const CME_PHONE_FAILURE: i32 = 0;
-/// `CME_NO_CONNECTION`: the adapter does not reach the telephone; check what connects them, then send it again.
+/// `CME_NO_CONNECTION`: the adapter has no connection to the phone; check the link between them.
 pub const CME_NO_CONNECTION: i32 = 1;
 /// `CME_LINK_RESERVED`: another program uses the link to the telephone; wait until it is done.
 pub const CME_LINK_RESERVED: i32 = 2;
-/// `CME_NOT_ALLOWED`: the modem does not allow it in this state, as while it starts; wait for the SIM and the network, then send it again.
+/// `CME_NOT_ALLOWED`: the modem does not allow the command in this state, such as during startup; wait for the SIM and the network.
 pub const CME_NOT_ALLOWED: i32 = 3;
 /// `CME_NOT_SUPPORTED`: the modem does not know this command or value; see its manual, and the version of its firmware.
 pub const CME_NOT_SUPPORTED: i32 = 4;
@@ -66,7 +69,7 @@ pub const CME_INVALID_CHARS: i32 = 25;
 pub const CME_DIAL_STRING_TOO_LONG: i32 = 26;
 /// `CME_DIAL_STRING_INVALID`: the number to dial has characters that no number has; correct it.
 pub const CME_DIAL_STRING_INVALID: i32 = 27;
-/// `CME_NO_NETWORK`: the modem is in no network, and nothing was sent; wait until AT+CEREG? says 1 or 5, and check the antenna.
+/// `CME_NO_NETWORK`: the modem has no network service; wait until AT+CEREG? reports 1 or 5, and check the antenna.
 pub const CME_NO_NETWORK: i32 = 30;
 /// `CME_NETWORK_TIMEOUT`: the network did not answer in time; ask for the state, then send it again.
 pub const CME_NETWORK_TIMEOUT: i32 = 31;
@@ -238,7 +241,7 @@ pub const CME_REQUESTED_APN_NOT_SUPPORTED: i32 = 179;
 pub const CME_REQUEST_REJECTED_BCM_VIOLATION: i32 = 180;
 /// `CME_UNSUPPORTED_QCI_OR_5QI_VALUE`: the network does not know this class of quality; leave it out.
 pub const CME_UNSUPPORTED_QCI_OR_5QI_VALUE: i32 = 181;
-/// `CME_USER_DATA_VIA_CONTROL_PLANE_CONGESTED`: too many devices send small data here; wait, then send it again.
+/// `CME_USER_DATA_VIA_CONTROL_PLANE_CONGESTED`: the control plane is congested with user data; retry later if a duplicate is harmless.
 pub const CME_USER_DATA_VIA_CONTROL_PLANE_CONGESTED: i32 = 182;
 /// `CME_SMS_PROVIDED_VIA_GPRS_IN_ROUTING_AREA`: messages go over the data network here; set AT+CGSMS to that.
 pub const CME_SMS_PROVIDED_VIA_GPRS_IN_ROUTING_AREA: i32 = 183;
@@ -304,7 +307,7 @@ pub const CME_LADN_UNAVAILABLE: i32 = 212;
 pub const CME_MISSING_OR_UNKNOWN_DNN_IN_SLICE: i32 = 213;
 /// `CME_NGKSI_ALREADY_IN_USE`: the number of the security keys is in use; try again.
 pub const CME_NGKSI_ALREADY_IN_USE: i32 = 214;
-/// `CME_PAYLOAD_NOT_FORWARDED`: the network did not pass the data on; send them again later.
+/// `CME_PAYLOAD_NOT_FORWARDED`: the network did not forward the payload; retry later if a duplicate is harmless.
 pub const CME_PAYLOAD_NOT_FORWARDED: i32 = 215;
 /// `CME_NON_3GPP_ACCESS_TO_5GCN_NOT_ALLOWED`: this SIM may not come in over Wi-Fi; use the radio.
 pub const CME_NON_3GPP_ACCESS_TO_5GCN_NOT_ALLOWED: i32 = 216;
@@ -346,7 +349,7 @@ pub const CME_WIRELINE_ACCESS_AREA_NOT_ALLOWED: i32 = 233;
 pub const CMS_ME_FAILURE: i32 = 300;
 /// `CMS_SMS_SERVICE_RESERVED`: another program uses the messages of this modem; wait until it is done.
 pub const CMS_SMS_SERVICE_RESERVED: i32 = 301;
-/// `CMS_NOT_ALLOWED`: the modem does not allow this with messages now, as while it starts; wait, then send it again.
+/// `CMS_NOT_ALLOWED`: the modem does not allow the SMS command in this state, such as during startup; wait for the SIM and the network.
 pub const CMS_NOT_ALLOWED: i32 = 302;
 /// `CMS_NOT_SUPPORTED`: the modem cannot do this with messages; see its manual.
 pub const CMS_NOT_SUPPORTED: i32 = 303;
@@ -380,7 +383,7 @@ pub const CMS_INVALID_INDEX: i32 = 321;
 pub const CMS_MEMORY_FULL: i32 = 322;
 /// `CMS_SMSC_ADDRESS_UNKNOWN`: the modem has no number of a service centre; set that of the operator with AT+CSCA.
 pub const CMS_SMSC_ADDRESS_UNKNOWN: i32 = 330;
-/// `CMS_NO_NETWORK`: the modem is in no network, and the message was not sent; wait until AT+CREG? says 1 or 5.
+/// `CMS_NO_NETWORK`: the modem has no network service for SMS; wait until AT+CREG? reports 1 or 5.
 pub const CMS_NO_NETWORK: i32 = 331;
 /// `CMS_NETWORK_TIMEOUT`: the network did not answer in time, and the message may have gone out; wait before you repeat it.
 pub const CMS_NETWORK_TIMEOUT: i32 = 332;
@@ -400,27 +403,27 @@ pub const fn classify(native: i32) -> Verdict {
 }
 
 static DENSE: [u32; 334] = [
-    0x7a201, 0x7521a, 0x75210, 0x7920d, 0x79707, 0x79708, 0x79708, 0x79708, 0x8000a801, 0x8000a801, 0x7970b, 0x79708,
+    0x7a201, 0x7621a, 0x75210, 0x7a20d, 0x79707, 0x79708, 0x79708, 0x79708, 0x8000a801, 0x8000a801, 0x7970b, 0x79708,
     0x79708, 0x7a222, 0x75210, 0x7970d, 0x79808, 0x79708, 0x79708, 0x8000a801, 0x79621, 0x79603, 0x7560b, 0x4a222,
-    0x79604, 0x79602, 0x79604, 0x79602, 0x8000a801, 0x8000a801, 0x2521a, 0x2621d, 0x39709, 0x8000a801, 0x8000a801,
+    0x79604, 0x79602, 0x79604, 0x79602, 0x8000a801, 0x8000a801, 0x2621a, 0x2621d, 0x39709, 0x8000a801, 0x8000a801,
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x79708, 0x79708, 0x79708, 0x79708, 0x79708, 0x79708,
     0x79708, 0x79708, 0x79708, 0x79707, 0x79602, 0x79707, 0x7281e, 0x7960d, 0x79709, 0x7960d, 0x79709, 0x75210,
-    0x79707, 0x79602, 0x7a225, 0x79602, 0x39709, 0x39201, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
+    0x79707, 0x79602, 0x7a225, 0x79602, 0x39709, 0x3a201, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
-    0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x7a201, 0x8000a801, 0x39709, 0x39709, 0x439414, 0x39709, 0x39709,
-    0x39709, 0x39709, 0x439414, 0x439414, 0x39709, 0x39709, 0x39709, 0x39709, 0x3521a, 0x3521a, 0x3521a, 0x39707,
-    0x39702, 0x8000a801, 0x8000a801, 0x3521f, 0x8000a801, 0x79707, 0x39709, 0x39221, 0x3970b, 0x39602, 0x39708,
-    0x39201, 0x39201, 0x39707, 0x39709, 0x3521a, 0x35210, 0x33141c, 0x39607, 0x3560b, 0x3521a, 0x39707, 0x79602,
-    0x79602, 0x33541c, 0x79602, 0x79602, 0x7560c, 0x3521d, 0x3a201, 0x39708, 0x79602, 0x7960d, 0x8000a801, 0x8000a801,
+    0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x7a201, 0x8000a801, 0x39709, 0x39709, 0x43a414, 0x39709, 0x39709,
+    0x39709, 0x39709, 0x43a414, 0x43a414, 0x39709, 0x39709, 0x39709, 0x39709, 0x3621a, 0x3621a, 0x3521a, 0x39707,
+    0x39702, 0x8000a801, 0x8000a801, 0x3621f, 0x8000a801, 0x79707, 0x39709, 0x39221, 0x3970b, 0x39602, 0x39708,
+    0x39201, 0x39201, 0x39707, 0x39709, 0x3621a, 0x36210, 0x33241c, 0x39607, 0x3560b, 0x3621a, 0x39707, 0x79602,
+    0x79602, 0x33641c, 0x79602, 0x79602, 0x7560c, 0x3621d, 0x3a201, 0x39708, 0x79602, 0x7960d, 0x8000a801, 0x8000a801,
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
-    0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x7960d, 0x39224,
-    0x39224, 0x39224, 0x39224, 0x39224, 0x39709, 0x39620, 0x39707, 0x3960d, 0x39607, 0x3521f, 0x39707, 0x39224,
-    0x33541c, 0x39224, 0x3521d, 0x39224, 0x39709, 0x3521a, 0x33541c, 0x39707, 0x39707, 0x39707, 0x35210, 0x39707,
-    0x39707, 0x39707, 0x3960d, 0x3560c, 0x3521d, 0x33541c, 0x3560c, 0x3921a, 0x39221, 0x39607, 0x39221, 0x39224,
-    0x39224, 0x39709, 0x39709, 0x3521a, 0x3570b, 0x35210, 0x3521a, 0x39709, 0x39709, 0x39707, 0x39221, 0x3521a,
-    0x39224, 0x39707, 0x79602, 0x79602, 0x39224, 0x3521a, 0x3521a, 0x39209, 0x39709, 0x39707, 0x39709, 0x39709,
+    0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x7960d, 0x3a224,
+    0x3a224, 0x3a224, 0x3a224, 0x3a224, 0x39709, 0x39620, 0x39707, 0x3960d, 0x39607, 0x3621f, 0x39707, 0x3a224,
+    0x33641c, 0x3a224, 0x3621d, 0x3a224, 0x39709, 0x3521a, 0x33641c, 0x39707, 0x39707, 0x39707, 0x36210, 0x39707,
+    0x39707, 0x39707, 0x3960d, 0x3560c, 0x3621d, 0x33641c, 0x3560c, 0x3a21a, 0x3a221, 0x39607, 0x3a221, 0x3a224,
+    0x3a224, 0x39709, 0x39709, 0x3621a, 0x3570b, 0x36210, 0x3621a, 0x39709, 0x39709, 0x39707, 0x3a221, 0x3621a,
+    0x3a224, 0x39707, 0x79602, 0x79602, 0x3a224, 0x3621a, 0x3621a, 0x3a209, 0x39709, 0x39707, 0x39709, 0x39709,
     0x39709, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
@@ -428,10 +431,10 @@ static DENSE: [u32; 334] = [
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
-    0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x7a201, 0x75210, 0x7920d, 0x79707, 0x79602, 0x79602, 0x8000a801,
+    0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x7a201, 0x75210, 0x7a20d, 0x79707, 0x79602, 0x79602, 0x8000a801,
     0x8000a801, 0x8000a801, 0x8000a801, 0x7970b, 0x79708, 0x79708, 0x7a222, 0x75210, 0x7970d, 0x79708, 0x79708,
     0x79708, 0x8000a801, 0x4a222, 0x79603, 0x79621, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
-    0x8000a801, 0x8000a801, 0x7970b, 0x2521a, 0x2621d, 0x8000a801,
+    0x8000a801, 0x8000a801, 0x7970b, 0x2621a, 0x2621d, 0x8000a801,
 ];
 static SPARSE: [u64; 2] = [
     0x3e80007a201, 0x2a800071013,
@@ -476,17 +479,17 @@ static VARIANT_SLOTS: [Variant; 48] = [
     Variant::new(41, 1, 0x3621a), Variant::new(8, 1, 0x39709), Variant::new(199, 1, 0x39707),
     Variant::new(99, 1, 0x39707), Variant::new(30, 1, 0x39708), Variant::new(10, 1, 0x39709),
     Variant::new(1, 1, 0x3560b), Variant::new(50, 1, 0x39709), Variant::new(144, 1, 0x39707),
-    Variant::new(208, 1, 0x39221), Variant::new(98, 1, 0x39213), Variant::new(213, 1, 0x39601),
-    Variant::new(69, 1, 0x39707), Variant::new(192, 1, 0x3521f), Variant::new(27, 1, 0x3521a),
+    Variant::new(208, 1, 0x3a221), Variant::new(98, 1, 0x3a213), Variant::new(213, 1, 0x39601),
+    Variant::new(69, 1, 0x39707), Variant::new(192, 1, 0x3621f), Variant::new(27, 1, 0x3621a),
     Variant::new(95, 1, 0x39602), Variant::new(129, 1, 0x39707), Variant::new(197, 1, 0x3700c),
-    Variant::new(176, 1, 0x39707), Variant::new(255, 1, 0x3a201), Variant::new(210, 1, 0x39201),
-    Variant::new(160, 1, 0x3960d), Variant::new(29, 1, 0x39707), Variant::new(42, 1, 0x3521f),
-    Variant::new(21, 1, 0x39709), Variant::new(161, 1, 0x39707), Variant::new(212, 1, 0x35210),
-    Variant::new(47, 1, 0x39221), Variant::new(81, 1, 0x39224), Variant::new(128, 1, 0x39707),
+    Variant::new(176, 1, 0x39707), Variant::new(255, 1, 0x3a201), Variant::new(210, 1, 0x3a201),
+    Variant::new(160, 1, 0x3960d), Variant::new(29, 1, 0x39707), Variant::new(42, 1, 0x3621f),
+    Variant::new(21, 1, 0x39709), Variant::new(161, 1, 0x39707), Variant::new(212, 1, 0x36210),
+    Variant::new(47, 1, 0x3a221), Variant::new(81, 1, 0x3a224), Variant::new(128, 1, 0x39707),
     Variant::new(196, 1, 0x39709), Variant::new(97, 1, 0x39707), Variant::new(175, 1, 0x39602),
     Variant::new(209, 1, 0x39707), Variant::new(159, 1, 0x39602), Variant::new(193, 1, 0x39709),
     Variant::new(28, 1, 0x39708), Variant::new(198, 1, 0x39707), Variant::new(143, 1, 0x39602),
-    Variant::new(211, 1, 0x39221), Variant::new(38, 1, 0x3621a), Variant::new(127, 1, 0x3a201),
+    Variant::new(211, 1, 0x3a221), Variant::new(38, 1, 0x3621a), Variant::new(127, 1, 0x3a201),
 ];
 static VARIANT_DISPLACEMENTS: [u16; 64] = [
     1, 0, 65529, 3, 65529, 0, 65535, 65534, 6, 65534, 65535, 15, 0, 10, 8, 4, 0, 65532, 65531, 0, 0, 0, 0, 0, 23,
@@ -568,10 +571,10 @@ pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 234] = [
     Meta::new(0, 0x7a201, 0, 0, 65535, 5, 0),
-    Meta::new(1, 0x7521a, 0, 0, 65535, 111, 0),
+    Meta::new(1, 0x7621a, 0, 0, 65535, 111, 0),
     Meta::new(1, 0x3560b, 1, 0, 65535, 2, 0),
     Meta::new(2, 0x75210, 0, 0, 65535, 16, 0),
-    Meta::new(3, 0x7920d, 0, 0, 65535, 39, 0),
+    Meta::new(3, 0x7a20d, 0, 0, 65535, 39, 0),
     Meta::new(4, 0x79707, 0, 0, 65535, 95, 0),
     Meta::new(5, 0x79708, 0, 0, 65535, 13, 0),
     Meta::new(6, 0x79708, 0, 0, 65535, 13, 0),
@@ -596,10 +599,10 @@ static META: [Meta; 234] = [
     Meta::new(25, 0x79602, 0, 0, 65535, 22, 0),
     Meta::new(26, 0x79604, 0, 0, 65535, 90, 0),
     Meta::new(27, 0x79602, 0, 0, 65535, 22, 0),
-    Meta::new(27, 0x3521a, 1, 0, 65535, 111, 0),
+    Meta::new(27, 0x3621a, 1, 0, 65535, 111, 0),
     Meta::new(28, 0x39708, 1, 0, 65535, 13, 0),
     Meta::new(29, 0x39707, 1, 0, 65535, 95, 0),
-    Meta::new(30, 0x2521a, 0, 0, 65535, 111, 0),
+    Meta::new(30, 0x2621a, 0, 0, 65535, 111, 0),
     Meta::new(30, 0x39708, 1, 0, 65535, 13, 0),
     Meta::new(31, 0x2621d, 0, 0, 65535, 110, 0),
     Meta::new(32, 0x39709, 0, 0, 65535, 1, 0),
@@ -608,13 +611,13 @@ static META: [Meta; 234] = [
     Meta::new(41, 0x79708, 0, 0, 65535, 13, 0),
     Meta::new(41, 0x3621a, 1, 0, 65535, 111, 0),
     Meta::new(42, 0x79708, 0, 0, 65535, 13, 0),
-    Meta::new(42, 0x3521f, 1, 0, 65535, 11, 0),
+    Meta::new(42, 0x3621f, 1, 0, 65535, 11, 0),
     Meta::new(43, 0x79708, 0, 0, 65535, 13, 0),
     Meta::new(44, 0x79708, 0, 0, 65535, 13, 0),
     Meta::new(45, 0x79708, 0, 0, 65535, 13, 0),
     Meta::new(46, 0x79708, 0, 0, 65535, 13, 0),
     Meta::new(47, 0x79708, 0, 0, 65535, 13, 0),
-    Meta::new(47, 0x39221, 1, 0, 65535, 28, 0),
+    Meta::new(47, 0x3a221, 1, 0, 65535, 28, 0),
     Meta::new(48, 0x79708, 0, 0, 65535, 13, 0),
     Meta::new(49, 0x79707, 0, 0, 65535, 95, 0),
     Meta::new(50, 0x79602, 0, 0, 65535, 22, 0),
@@ -631,35 +634,35 @@ static META: [Meta; 234] = [
     Meta::new(60, 0x7a225, 0, 0, 65535, 131, 0),
     Meta::new(61, 0x79602, 0, 0, 65535, 22, 0),
     Meta::new(62, 0x39709, 0, 0, 65535, 1, 0),
-    Meta::new(63, 0x39201, 0, 0, 65535, 5, 0),
+    Meta::new(63, 0x3a201, 0, 0, 65535, 5, 0),
     Meta::new(69, 0x39707, 1, 0, 65535, 95, 0),
-    Meta::new(81, 0x39224, 1, 0, 65535, 71, 0),
+    Meta::new(81, 0x3a224, 1, 0, 65535, 71, 0),
     Meta::new(95, 0x39602, 1, 0, 65535, 22, 0),
     Meta::new(96, 0x39602, 1, 0, 65535, 22, 0),
     Meta::new(97, 0x39707, 1, 0, 65535, 95, 0),
-    Meta::new(98, 0x39213, 1, 0, 65535, 84, 0),
+    Meta::new(98, 0x3a213, 1, 0, 65535, 84, 0),
     Meta::new(99, 0x39707, 1, 0, 65535, 95, 0),
     Meta::new(100, 0x7a201, 0, 0, 65535, 5, 0),
     Meta::new(102, 0x39709, 0, 0, 65535, 1, 0),
     Meta::new(103, 0x39709, 0, 0, 65535, 1, 0),
-    Meta::new(104, 0x439414, 0, 0, 65535, 43, 0),
+    Meta::new(104, 0x43a414, 0, 0, 65535, 43, 0),
     Meta::new(105, 0x39709, 0, 0, 65535, 1, 0),
     Meta::new(106, 0x39709, 0, 0, 65535, 1, 0),
     Meta::new(107, 0x39709, 0, 0, 65535, 1, 0),
     Meta::new(108, 0x39709, 0, 0, 65535, 1, 0),
-    Meta::new(109, 0x439414, 0, 0, 65535, 43, 0),
-    Meta::new(110, 0x439414, 0, 0, 65535, 43, 0),
+    Meta::new(109, 0x43a414, 0, 0, 65535, 43, 0),
+    Meta::new(110, 0x43a414, 0, 0, 65535, 43, 0),
     Meta::new(111, 0x39709, 0, 0, 65535, 1, 0),
     Meta::new(111, 0x39624, 1, 0, 65535, 71, 0),
     Meta::new(112, 0x39709, 0, 0, 65535, 1, 0),
     Meta::new(113, 0x39709, 0, 0, 65535, 1, 0),
     Meta::new(114, 0x39709, 0, 0, 65535, 1, 0),
-    Meta::new(115, 0x3521a, 0, 0, 65535, 111, 0),
-    Meta::new(116, 0x3521a, 0, 0, 65535, 111, 0),
+    Meta::new(115, 0x3621a, 0, 0, 65535, 111, 0),
+    Meta::new(116, 0x3621a, 0, 0, 65535, 111, 0),
     Meta::new(117, 0x3521a, 0, 0, 65535, 111, 0),
     Meta::new(118, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(119, 0x39702, 0, 0, 65535, 22, 0),
-    Meta::new(122, 0x3521f, 0, 0, 65535, 11, 0),
+    Meta::new(122, 0x3621f, 0, 0, 65535, 11, 0),
     Meta::new(124, 0x79707, 0, 0, 65535, 95, 0),
     Meta::new(125, 0x39709, 0, 0, 65535, 1, 0),
     Meta::new(126, 0x39221, 0, 0, 65535, 28, 0),
@@ -674,23 +677,23 @@ static META: [Meta; 234] = [
     Meta::new(131, 0x39201, 0, 0, 65535, 5, 0),
     Meta::new(132, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(133, 0x39709, 0, 0, 65535, 1, 0),
-    Meta::new(134, 0x3521a, 0, 0, 65535, 111, 0),
-    Meta::new(135, 0x35210, 0, 0, 65535, 16, 0),
-    Meta::new(136, 0x33141c, 0, 0, 65535, 107, 0),
+    Meta::new(134, 0x3621a, 0, 0, 65535, 111, 0),
+    Meta::new(135, 0x36210, 0, 0, 65535, 16, 0),
+    Meta::new(136, 0x33241c, 0, 0, 65535, 107, 0),
     Meta::new(137, 0x39607, 0, 0, 65535, 95, 0),
     Meta::new(138, 0x3560b, 0, 0, 65535, 2, 0),
-    Meta::new(139, 0x3521a, 0, 0, 65535, 111, 0),
+    Meta::new(139, 0x3621a, 0, 0, 65535, 111, 0),
     Meta::new(140, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(141, 0x79602, 0, 0, 65535, 22, 0),
     Meta::new(142, 0x79602, 0, 0, 65535, 22, 0),
-    Meta::new(143, 0x33541c, 0, 0, 65535, 107, 0),
+    Meta::new(143, 0x33641c, 0, 0, 65535, 107, 0),
     Meta::new(143, 0x39602, 1, 0, 65535, 22, 0),
     Meta::new(144, 0x79602, 0, 0, 65535, 22, 0),
     Meta::new(144, 0x39707, 1, 0, 65535, 95, 0),
     Meta::new(145, 0x79602, 0, 0, 65535, 22, 0),
     Meta::new(145, 0x39707, 1, 0, 65535, 95, 0),
     Meta::new(146, 0x7560c, 0, 0, 65535, 17, 0),
-    Meta::new(147, 0x3521d, 0, 0, 65535, 110, 0),
+    Meta::new(147, 0x3621d, 0, 0, 65535, 110, 0),
     Meta::new(148, 0x3a201, 0, 0, 65535, 5, 0),
     Meta::new(149, 0x39708, 0, 0, 65535, 13, 0),
     Meta::new(150, 0x79602, 0, 0, 65535, 22, 0),
@@ -699,35 +702,35 @@ static META: [Meta; 234] = [
     Meta::new(160, 0x3960d, 1, 0, 65535, 39, 0),
     Meta::new(161, 0x39707, 1, 0, 65535, 95, 0),
     Meta::new(171, 0x7960d, 0, 0, 65535, 39, 0),
-    Meta::new(172, 0x39224, 0, 0, 65535, 71, 0),
-    Meta::new(173, 0x39224, 0, 0, 65535, 71, 0),
-    Meta::new(174, 0x39224, 0, 0, 65535, 71, 0),
-    Meta::new(175, 0x39224, 0, 0, 65535, 71, 0),
+    Meta::new(172, 0x3a224, 0, 0, 65535, 71, 0),
+    Meta::new(173, 0x3a224, 0, 0, 65535, 71, 0),
+    Meta::new(174, 0x3a224, 0, 0, 65535, 71, 0),
+    Meta::new(175, 0x3a224, 0, 0, 65535, 71, 0),
     Meta::new(175, 0x39602, 1, 0, 65535, 22, 0),
-    Meta::new(176, 0x39224, 0, 0, 65535, 71, 0),
+    Meta::new(176, 0x3a224, 0, 0, 65535, 71, 0),
     Meta::new(176, 0x39707, 1, 0, 65535, 95, 0),
     Meta::new(177, 0x39709, 0, 0, 65535, 1, 0),
     Meta::new(178, 0x39620, 0, 0, 65535, 122, 0),
     Meta::new(179, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(180, 0x3960d, 0, 0, 65535, 39, 0),
     Meta::new(181, 0x39607, 0, 0, 65535, 95, 0),
-    Meta::new(182, 0x3521f, 0, 0, 65535, 11, 0),
+    Meta::new(182, 0x3621f, 0, 0, 65535, 11, 0),
     Meta::new(183, 0x39707, 0, 0, 65535, 95, 0),
-    Meta::new(184, 0x39224, 0, 0, 65535, 71, 0),
-    Meta::new(185, 0x33541c, 0, 0, 65535, 107, 0),
-    Meta::new(186, 0x39224, 0, 0, 65535, 71, 0),
-    Meta::new(187, 0x3521d, 0, 0, 65535, 110, 0),
-    Meta::new(188, 0x39224, 0, 0, 65535, 71, 0),
+    Meta::new(184, 0x3a224, 0, 0, 65535, 71, 0),
+    Meta::new(185, 0x33641c, 0, 0, 65535, 107, 0),
+    Meta::new(186, 0x3a224, 0, 0, 65535, 71, 0),
+    Meta::new(187, 0x3621d, 0, 0, 65535, 110, 0),
+    Meta::new(188, 0x3a224, 0, 0, 65535, 71, 0),
     Meta::new(189, 0x39709, 0, 0, 65535, 1, 0),
     Meta::new(190, 0x3521a, 0, 0, 65535, 111, 0),
-    Meta::new(191, 0x33541c, 0, 0, 65535, 107, 0),
+    Meta::new(191, 0x33641c, 0, 0, 65535, 107, 0),
     Meta::new(192, 0x39707, 0, 0, 65535, 95, 0),
-    Meta::new(192, 0x3521f, 1, 0, 65535, 11, 0),
+    Meta::new(192, 0x3621f, 1, 0, 65535, 11, 0),
     Meta::new(193, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(193, 0x39709, 1, 0, 65535, 1, 0),
     Meta::new(194, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(194, 0x3a225, 1, 0, 65535, 131, 0),
-    Meta::new(195, 0x35210, 0, 0, 65535, 16, 0),
+    Meta::new(195, 0x36210, 0, 0, 65535, 16, 0),
     Meta::new(195, 0x39602, 1, 0, 65535, 22, 0),
     Meta::new(196, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(196, 0x39709, 1, 0, 65535, 1, 0),
@@ -738,40 +741,40 @@ static META: [Meta; 234] = [
     Meta::new(199, 0x3960d, 0, 0, 65535, 39, 0),
     Meta::new(199, 0x39707, 1, 0, 65535, 95, 0),
     Meta::new(200, 0x3560c, 0, 0, 65535, 17, 0),
-    Meta::new(201, 0x3521d, 0, 0, 65535, 110, 0),
-    Meta::new(202, 0x33541c, 0, 0, 65535, 107, 0),
+    Meta::new(201, 0x3621d, 0, 0, 65535, 110, 0),
+    Meta::new(202, 0x33641c, 0, 0, 65535, 107, 0),
     Meta::new(203, 0x3560c, 0, 0, 65535, 17, 0),
-    Meta::new(204, 0x3921a, 0, 0, 65535, 111, 0),
-    Meta::new(205, 0x39221, 0, 0, 65535, 28, 0),
+    Meta::new(204, 0x3a21a, 0, 0, 65535, 111, 0),
+    Meta::new(205, 0x3a221, 0, 0, 65535, 28, 0),
     Meta::new(206, 0x39607, 0, 0, 65535, 95, 0),
-    Meta::new(207, 0x39221, 0, 0, 65535, 28, 0),
-    Meta::new(208, 0x39224, 0, 0, 65535, 71, 0),
-    Meta::new(208, 0x39221, 1, 0, 65535, 28, 0),
-    Meta::new(209, 0x39224, 0, 0, 65535, 71, 0),
+    Meta::new(207, 0x3a221, 0, 0, 65535, 28, 0),
+    Meta::new(208, 0x3a224, 0, 0, 65535, 71, 0),
+    Meta::new(208, 0x3a221, 1, 0, 65535, 28, 0),
+    Meta::new(209, 0x3a224, 0, 0, 65535, 71, 0),
     Meta::new(209, 0x39707, 1, 0, 65535, 95, 0),
     Meta::new(210, 0x39709, 0, 0, 65535, 1, 0),
-    Meta::new(210, 0x39201, 1, 0, 65535, 5, 0),
+    Meta::new(210, 0x3a201, 1, 0, 65535, 5, 0),
     Meta::new(211, 0x39709, 0, 0, 65535, 1, 0),
-    Meta::new(211, 0x39221, 1, 0, 65535, 28, 0),
-    Meta::new(212, 0x3521a, 0, 0, 65535, 111, 0),
-    Meta::new(212, 0x35210, 1, 0, 65535, 16, 0),
+    Meta::new(211, 0x3a221, 1, 0, 65535, 28, 0),
+    Meta::new(212, 0x3621a, 0, 0, 65535, 111, 0),
+    Meta::new(212, 0x36210, 1, 0, 65535, 16, 0),
     Meta::new(213, 0x3570b, 0, 0, 65535, 2, 0),
     Meta::new(213, 0x39601, 1, 0, 65535, 5, 0),
-    Meta::new(214, 0x35210, 0, 0, 65535, 16, 0),
-    Meta::new(215, 0x3521a, 0, 0, 65535, 111, 0),
+    Meta::new(214, 0x36210, 0, 0, 65535, 16, 0),
+    Meta::new(215, 0x3621a, 0, 0, 65535, 111, 0),
     Meta::new(216, 0x39709, 0, 0, 65535, 1, 0),
     Meta::new(217, 0x39709, 0, 0, 65535, 1, 0),
     Meta::new(218, 0x39707, 0, 0, 65535, 95, 0),
-    Meta::new(219, 0x39221, 0, 0, 65535, 28, 0),
-    Meta::new(220, 0x3521a, 0, 0, 65535, 111, 0),
-    Meta::new(221, 0x39224, 0, 0, 65535, 71, 0),
+    Meta::new(219, 0x3a221, 0, 0, 65535, 28, 0),
+    Meta::new(220, 0x3621a, 0, 0, 65535, 111, 0),
+    Meta::new(221, 0x3a224, 0, 0, 65535, 71, 0),
     Meta::new(222, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(223, 0x79602, 0, 0, 65535, 22, 0),
     Meta::new(224, 0x79602, 0, 0, 65535, 22, 0),
-    Meta::new(225, 0x39224, 0, 0, 65535, 71, 0),
-    Meta::new(226, 0x3521a, 0, 0, 65535, 111, 0),
-    Meta::new(227, 0x3521a, 0, 0, 65535, 111, 0),
-    Meta::new(228, 0x39209, 0, 0, 65535, 1, 0),
+    Meta::new(225, 0x3a224, 0, 0, 65535, 71, 0),
+    Meta::new(226, 0x3621a, 0, 0, 65535, 111, 0),
+    Meta::new(227, 0x3621a, 0, 0, 65535, 111, 0),
+    Meta::new(228, 0x3a209, 0, 0, 65535, 1, 0),
     Meta::new(229, 0x39709, 0, 0, 65535, 1, 0),
     Meta::new(230, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(231, 0x39709, 0, 0, 65535, 1, 0),
@@ -780,7 +783,7 @@ static META: [Meta; 234] = [
     Meta::new(255, 0x3a201, 1, 0, 65535, 5, 0),
     Meta::new(300, 0x7a201, 0, 0, 65535, 5, 0),
     Meta::new(301, 0x75210, 0, 0, 65535, 16, 0),
-    Meta::new(302, 0x7920d, 0, 0, 65535, 39, 0),
+    Meta::new(302, 0x7a20d, 0, 0, 65535, 39, 0),
     Meta::new(303, 0x79707, 0, 0, 65535, 95, 0),
     Meta::new(304, 0x79602, 0, 0, 65535, 22, 0),
     Meta::new(305, 0x79602, 0, 0, 65535, 22, 0),
@@ -797,7 +800,7 @@ static META: [Meta; 234] = [
     Meta::new(321, 0x79603, 0, 0, 65535, 34, 0),
     Meta::new(322, 0x79621, 0, 0, 65535, 28, 0),
     Meta::new(330, 0x7970b, 0, 0, 65535, 2, 0),
-    Meta::new(331, 0x2521a, 0, 0, 65535, 111, 0),
+    Meta::new(331, 0x2621a, 0, 0, 65535, 111, 0),
     Meta::new(332, 0x2621d, 0, 0, 65535, 110, 0),
     Meta::new(340, 0x71013, 0, 0, 65535, 84, 0),
     Meta::new(500, 0x7a201, 0, 0, 65535, 5, 0),
@@ -1057,10 +1060,10 @@ static NAMES_AT: [u32; 235] = [
 static ALIASES: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the modem failed and does not say how; try again, then restart it with AT+CFUN=1,1\0\
-the adapter does not reach the telephone; check what connects them, then send it again\0\
+the adapter has no connection to the phone; check the link between them\0\
 nobody has this number; correct it\0\
 another program uses the link to the telephone; wait until it is done\0\
-the modem does not allow it in this state, as while it starts; wait for the SIM and the network, then send it again\0\
+the modem does not allow the command in this state, such as during startup; wait for the SIM and the network\0\
 the modem does not know this command or value; see its manual, and the version of its firmware\0\
 the modem is locked to its first SIM; put that one in, or give the code of the lock\0\
 the modem wants its very first SIM; put that one in, or give the code\0\
@@ -1085,10 +1088,10 @@ a text is longer than the modem takes; shorten it\0\
 a text has characters outside of the set in use; replace them, or change it with AT+CSCS\0\
 the number to dial is too long; correct it\0\
 the number to dial has characters that no number has; correct it\0\
-the receiver cannot be reached; send it again later\0\
+the destination is unreachable or did not respond in time; retry later if a duplicate is harmless\0\
 the network does not know this SIM; see whether it is activated and may be used here\0\
 the network does not do what the message asks for; send a plain one\0\
-the modem is in no network, and nothing was sent; wait until AT+CEREG? says 1 or 5, and check the antenna\0\
+the modem has no network service; wait until AT+CEREG? reports 1 or 5, and check the antenna\0\
 the home network does not know this SIM; ask the operator whether it is active\0\
 the network did not answer in time; ask for the state, then send it again\0\
 the network takes emergency calls alone from this SIM; see whether it is active, and may roam\0\
@@ -1097,13 +1100,13 @@ the modem is locked to one network; take a SIM of that, or give the code of the 
 the lock to one network is blocked; ask the operator who sold the modem for the key\0\
 the network failed for a moment, and the message may have gone out; send it again if twice does no harm\0\
 the modem is locked to some SIMs of a network; take one of them, or give the code\0\
-the network has too much to do; send it again later, more slowly\0\
+the network is congested; retry later if a duplicate is harmless\0\
 the lock to some SIMs of a network is blocked; ask who sold the modem\0\
 the modem is locked to a service provider; take a SIM of theirs, or give the code\0\
 the lock to a service provider is blocked; ask the provider for the key\0\
 the modem is locked to a company's SIMs; take one of them, or give the code\0\
 the lock to a company's SIMs is blocked; ask the company for the key\0\
-the network lacks what the message needs; send it again later\0\
+the network has no resources for the message; retry later if a duplicate is harmless\0\
 hidden entries of the phone book want their key; give it, or leave them out\0\
 modem or SIM does not know this way to log in; take another EAP method\0\
 a parameter of the command is wrong; see what AT+...=? allows\0\
@@ -1122,11 +1125,11 @@ the command lacks a value; add it\0\
 calls of this kind are barred; see AT+CLCK, and ask the operator\0\
 the network will not tell of waiting messages; ask again later, or look for them yourself\0\
 the network does not know this kind of message; send a plain one\0\
-the network does not know the transfer that the modem speaks of; send the message again\0\
+the network does not know the message reference; retry later if a duplicate is harmless\0\
 the network does not take the message as it is; check length and coding of its PDU\0\
 a part that each message must have is wrong; check the PDU, and the service centre with AT+CSCA\0\
 the network does not know this type of message; check the first byte of the PDU\0\
-a message came out of turn; wait for the answer to the one before, then send it again\0\
+the network received a message that its protocol state does not allow; retry later if a duplicate is harmless\0\
 the network does not know a part of the message; leave it out\0\
 the modem gives no reason; ask AT+CEER, read back, then try again\0\
 the home network does not know this SIM; have it activated, then restart the modem\0\
@@ -1200,7 +1203,7 @@ the modem has as many data connections as it may have; end one\0\
 this APN does not go with this network and radio; take another APN, or another radio\0\
 the network alone may add connections here; use the one that is there\0\
 the network does not know this class of quality; leave it out\0\
-too many devices send small data here; wait, then send it again\0\
+the control plane is congested with user data; retry later if a duplicate is harmless\0\
 messages go over the data network here; set AT+CGSMS to that\0\
 the network does not know the transaction that the modem names; try again\0\
 the network has no data connection of this modem; activate one\0\
@@ -1211,7 +1214,7 @@ this SIM may not use this service in this network; choose another network, or ch
 the network failed while it made the data connection; activate it again later\0\
 the network wants the data connection to be made again; activate it again now\0\
 this APN gives IPv4 alone; set the type IP with AT+CGDCONT\0\
-the centre is busy; send it again later\0\
+the service centre is busy; retry later if a duplicate is harmless\0\
 this APN gives IPv6 alone; set the type IPV6 with AT+CGDCONT\0\
 this SIM may not use this centre; set that of its operator with AT+CSCA\0\
 this APN gives IPv4 or IPv6, not both in one; take one, and a second connection for the other\0\
@@ -1239,15 +1242,15 @@ the receiver's SIM has no room for messages; delete some there\0\
 the network does not know a part of the modem's message; try again, then update the modem\0\
 the receiver's SIM stores no messages; store them in the telephone\0\
 this SIM may not use the 5G core here; use LTE\0\
-the receiving telephone failed; send it again later\0\
+the receiving phone failed; retry later if a duplicate is harmless\0\
 this SIM has no service in this area; go elsewhere, or ask the operator\0\
-the receiver has no room for messages; send it again later\0\
+the receiver has no room for messages; retry later if a duplicate is harmless\0\
 the local data network is not to be had here; connect again where it is\0\
-the receiver's SIM is at work; send it again in a moment\0\
+the receiver's SIM is busy; retry later if a duplicate is harmless\0\
 the slice has no such data network; correct its name, the APN\0\
 the receiver's SIM refuses the data for it; check them\0\
 the number of the security keys is in use; try again\0\
-the network did not pass the data on; send them again later\0\
+the network did not forward the payload; retry later if a duplicate is harmless\0\
 this SIM may not come in over Wi-Fi; use the radio\0\
 this network may not serve this SIM; choose another one\0\
 the data network is no part of this slice, or of the contract; change one of them\0\
@@ -1269,7 +1272,7 @@ this line may not be used from here; ask the operator\0\
 the message failed without a reason, and may have gone out; wait before you repeat it\0\
 the modem failed with a message, and does not say how; see what is stored, then restart the modem\0\
 another program uses the messages of this modem; wait until it is done\0\
-the modem does not allow this with messages now, as while it starts; wait, then send it again\0\
+the modem does not allow the SMS command in this state, such as during startup; wait for the SIM and the network\0\
 the modem cannot do this with messages; see its manual\0\
 the PDU and its length do not fit; count the bytes without the service centre's\0\
 a parameter of text mode is wrong, or the text is too long; check AT+CMGF, AT+CSMP and AT+CSCS\0\
@@ -1286,26 +1289,26 @@ the memory for messages failed; read back, then restart the modem\0\
 no message has this index; list them with AT+CMGL\0\
 there is no room for messages, and new ones do not come in; delete some with AT+CMGD\0\
 the modem has no number of a service centre; set that of the operator with AT+CSCA\0\
-the modem is in no network, and the message was not sent; wait until AT+CREG? says 1 or 5\0\
+the modem has no network service for SMS; wait until AT+CREG? reports 1 or 5\0\
 the network did not answer in time, and the message may have gone out; wait before you repeat it\0\
 no message waits for AT+CNMA; go on without\0\
 the modem gives no reason, and the message may have gone out; check credit, network and AT+CSCA before you repeat it\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 235] = [
-    0, 83, 170, 205, 275, 391, 486, 570, 640, 735, 833, 911, 981, 1048, 1139, 1234, 1299, 1363, 1452, 1529, 1601,
-    1672, 1728, 1833, 1880, 1949, 1999, 2088, 2131, 2196, 2248, 2333, 2401, 2507, 2586, 2660, 2754, 2864, 2949, 3033,
-    3137, 3219, 3284, 3354, 3436, 3508, 3584, 3653, 3715, 3791, 3862, 3924, 4002, 4087, 4197, 4288, 4356, 4428, 4520,
-    4605, 4673, 4725, 4818, 4852, 4917, 5007, 5072, 5160, 5243, 5339, 5419, 5505, 5567, 5633, 5716, 5811, 5870, 5992,
-    6094, 6165, 6247, 6301, 6383, 6466, 6538, 6628, 6705, 6794, 6866, 6929, 6993, 7070, 7176, 7269, 7339, 7409, 7478,
-    7564, 7677, 7758, 7836, 7903, 7957, 8055, 8121, 8214, 8292, 8378, 8436, 8535, 8618, 8699, 8767, 8840, 8883, 8950,
-    9019, 9085, 9146, 9195, 9265, 9316, 9384, 9469, 9514, 9597, 9670, 9716, 9815, 9869, 9958, 10003, 10081, 10165,
-    10251, 10331, 10422, 10483, 10565, 10626, 10708, 10771, 10856, 10926, 10988, 11052, 11113, 11187, 11250, 11318,
-    11386, 11464, 11562, 11640, 11718, 11777, 11817, 11878, 11950, 12044, 12115, 12207, 12277, 12358, 12416, 12497,
-    12553, 12616, 12695, 12759, 12810, 12898, 12957, 13021, 13102, 13169, 13230, 13303, 13361, 13430, 13493, 13583,
-    13650, 13697, 13749, 13821, 13880, 13952, 14009, 14071, 14126, 14179, 14239, 14290, 14346, 14428, 14484, 14569,
-    14631, 14735, 14794, 14855, 14927, 14994, 15053, 15125, 15189, 15252, 15328, 15384, 15438, 15524, 15622, 15693,
-    15787, 15842, 15922, 16017, 16091, 16152, 16249, 16327, 16411, 16474, 16563, 16612, 16691, 16757, 16807, 16892,
-    16975, 17065, 17162, 17206, 17323,
+    0, 83, 155, 190, 260, 369, 464, 548, 618, 713, 811, 889, 959, 1026, 1117, 1212, 1277, 1341, 1430, 1507, 1579,
+    1650, 1706, 1811, 1858, 1927, 1977, 2066, 2109, 2174, 2272, 2357, 2425, 2518, 2597, 2671, 2765, 2875, 2960, 3044,
+    3148, 3230, 3295, 3365, 3447, 3519, 3595, 3664, 3749, 3825, 3896, 3958, 4036, 4121, 4231, 4322, 4390, 4462, 4554,
+    4639, 4707, 4759, 4852, 4886, 4951, 5041, 5106, 5194, 5277, 5373, 5453, 5563, 5625, 5691, 5774, 5869, 5928, 6050,
+    6152, 6223, 6305, 6359, 6441, 6524, 6596, 6686, 6763, 6852, 6924, 6987, 7051, 7128, 7234, 7327, 7397, 7467, 7536,
+    7622, 7735, 7816, 7894, 7961, 8015, 8113, 8179, 8272, 8350, 8436, 8494, 8593, 8676, 8757, 8825, 8898, 8941, 9008,
+    9077, 9143, 9204, 9253, 9323, 9374, 9442, 9527, 9572, 9655, 9728, 9774, 9873, 9927, 10016, 10061, 10139, 10223,
+    10309, 10389, 10480, 10541, 10623, 10684, 10766, 10829, 10914, 10984, 11046, 11132, 11193, 11267, 11330, 11398,
+    11466, 11544, 11642, 11720, 11798, 11857, 11924, 11985, 12057, 12151, 12222, 12314, 12384, 12465, 12523, 12604,
+    12660, 12723, 12802, 12866, 12917, 13005, 13064, 13128, 13209, 13276, 13337, 13410, 13468, 13537, 13600, 13690,
+    13757, 13804, 13871, 13943, 14021, 14093, 14160, 14222, 14277, 14330, 14410, 14461, 14517, 14599, 14655, 14740,
+    14802, 14906, 14965, 15026, 15098, 15165, 15224, 15296, 15360, 15423, 15499, 15555, 15609, 15695, 15793, 15864,
+    15977, 16032, 16112, 16207, 16281, 16342, 16439, 16517, 16601, 16664, 16753, 16802, 16881, 16947, 16997, 17082,
+    17165, 17242, 17339, 17383, 17500,
 ];
 static NAME_SLOTS: [Slot; 209] = [
     Slot::new(5078, 25, 191), Slot::new(226, 11, 12), Slot::new(1044, 19, 53), Slot::new(1406, 30, 66),

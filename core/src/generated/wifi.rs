@@ -5,7 +5,8 @@
 //! `deauthenticated from 02:00:00:00:00:01 (Reason: 6=CLASS2_FRAME_FROM_NONAUTH_STA)`.
 //!
 //! A lost network does not end a TCP connection: it goes on when the station is back with the same address. So a write that was
-//! out is in doubt, and the connection above says how it ended. Where the station was not joined yet, nothing was sent.
+//! out is in doubt, and the connection above says how it ended. Where the station was not joined yet, nothing was sent. Joining is
+//! idempotent, so a loop that only reconnects should say so.
 //!
 //! Worked example: a sensor gets 15 after each try. The key exchange did not end, nearly always since the password is wrong; but a
 //! weak signal does it too, and so it tries again, slower and slower: `wifi:15`, timeout, backoff.
@@ -176,19 +177,19 @@ pub const fn classify(native: i32) -> Verdict {
 }
 
 static DENSE: [u32; 61] = [
-    0x32641b, 0x32641b, 0x32641b, 0x32641b, 0x29220, 0x32641b, 0x32641b, 0x32641b, 0x29413, 0x29707, 0x29707,
-    0x32241b, 0x29824, 0x32a41b, 0x2521d, 0x32641b, 0x29824, 0x29707, 0x29707, 0x29707, 0x29707, 0x29707, 0x29708,
+    0x32641b, 0x32641b, 0x32641b, 0x32641b, 0x2a220, 0x32641b, 0x32641b, 0x32641b, 0x2a413, 0x29707, 0x29707,
+    0x32241b, 0x29824, 0x32a41b, 0x2621d, 0x32641b, 0x29824, 0x29707, 0x29707, 0x29707, 0x29707, 0x29707, 0x29708,
     0x29707, 0x32611b, 0x32611b, 0x32641b, 0x29709, 0x29707, 0x29709, 0x26511, 0x32641b, 0x32641b, 0x32641b, 0x32641b,
     0x32641b, 0x22011, 0x2a10d, 0x2621d, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x29707,
-    0x32641b, 0x32641b, 0x29824, 0x29414, 0x29824, 0x29824, 0x2281e, 0x29720, 0x2960d, 0x32621b, 0x2521d, 0x2521d,
+    0x32641b, 0x32641b, 0x29824, 0x2a414, 0x29824, 0x29824, 0x2281e, 0x29720, 0x2960d, 0x32621b, 0x2621d, 0x2621d,
     0x2970a, 0x2960d, 0x29707, 0x8000a801,
 ];
 static SPARSE: [u64; 32] = [
-    0x7e0002621a, 0x1a400029707, 0x19a0002521a, 0xffffffffffffffff, 0x1900032641b, 0xffffffffffffffff, 0x800002560c,
+    0x7e0002621a, 0x1a400029707, 0x19a0002621a, 0xffffffffffffffff, 0x1900032641b, 0xffffffffffffffff, 0x800002560c,
     0x1a60002970d, 0xffffffffffffffff, 0x19c0032641b, 0x1920002521a, 0xffffffffffffffff, 0x820032641b, 0x1a80002521a,
     0xffffffffffffffff, 0x19e0032241b, 0x19400029208, 0xffffffffffffffff, 0x840032641b, 0xffffffffffffffff,
-    0x7a0002620b, 0x1a000025210, 0x1960002521a, 0xffffffffffffffff, 0x860002521a, 0xffffffffffffffff, 0x7c0002620b,
-    0x1a20032641b, 0x1980002521d, 0xffffffffffffffff, 0x8800025210, 0xffffffffffffffff,
+    0x7a0002620b, 0x1a000025210, 0x1960002521a, 0xffffffffffffffff, 0x860002621a, 0xffffffffffffffff, 0x7c0002620b,
+    0x1a20032641b, 0x1980002621d, 0xffffffffffffffff, 0x8800026210, 0xffffffffffffffff,
 ];
 // Not a static: where that is of another crate, the compiler knows nothing of it.
 const INDEX: Index = Index {
@@ -243,17 +244,17 @@ static META: [Meta; 76] = [
     Meta::new(2, 0x32641b, 0, 0, 65535, 104, 0),
     Meta::new(3, 0x32641b, 0, 0, 65535, 104, 0),
     Meta::new(4, 0x32641b, 0, 0, 65535, 104, 0),
-    Meta::new(5, 0x29220, 0, 0, 65535, 122, 0),
+    Meta::new(5, 0x2a220, 0, 0, 65535, 122, 0),
     Meta::new(6, 0x32641b, 0, 0, 65535, 104, 0),
     Meta::new(7, 0x32641b, 0, 0, 65535, 104, 0),
     Meta::new(8, 0x32641b, 0, 0, 65535, 104, 0),
-    Meta::new(9, 0x29413, 0, 0, 65535, 84, 0),
+    Meta::new(9, 0x2a413, 0, 0, 65535, 84, 0),
     Meta::new(10, 0x29707, 0, 0, 65535, 95, 0),
     Meta::new(11, 0x29707, 0, 0, 65535, 95, 0),
     Meta::new(12, 0x32241b, 0, 0, 65535, 104, 0),
     Meta::new(13, 0x29824, 0, 0, 65535, 71, 0),
     Meta::new(14, 0x32a41b, 0, 0, 65535, 104, 0),
-    Meta::new(15, 0x2521d, 0, 0, 65535, 110, 0),
+    Meta::new(15, 0x2621d, 0, 0, 65535, 110, 0),
     Meta::new(16, 0x32641b, 0, 0, 65535, 104, 0),
     Meta::new(17, 0x29824, 0, 0, 65535, 71, 0),
     Meta::new(18, 0x29707, 0, 0, 65535, 95, 0),
@@ -282,15 +283,15 @@ static META: [Meta; 76] = [
     Meta::new(46, 0x32641b, 0, 0, 65535, 104, 0),
     Meta::new(47, 0x32641b, 0, 0, 65535, 104, 0),
     Meta::new(48, 0x29824, 0, 0, 65535, 71, 0),
-    Meta::new(49, 0x29414, 0, 0, 65535, 43, 0),
+    Meta::new(49, 0x2a414, 0, 0, 65535, 43, 0),
     Meta::new(50, 0x29824, 0, 0, 65535, 71, 0),
     Meta::new(51, 0x29824, 0, 0, 65535, 71, 0),
     Meta::new(52, 0x2281e, 0, 0, 65535, 125, 0),
     Meta::new(53, 0x29720, 0, 0, 65535, 122, 0),
     Meta::new(54, 0x2960d, 0, 0, 65535, 39, 0),
     Meta::new(55, 0x32621b, 0, 0, 65535, 104, 0),
-    Meta::new(56, 0x2521d, 0, 0, 65535, 110, 0),
-    Meta::new(57, 0x2521d, 0, 0, 65535, 110, 0),
+    Meta::new(56, 0x2621d, 0, 0, 65535, 110, 0),
+    Meta::new(57, 0x2621d, 0, 0, 65535, 110, 0),
     Meta::new(58, 0x2970a, 0, 0, 65535, 103, 0),
     Meta::new(59, 0x2960d, 0, 0, 65535, 39, 0),
     Meta::new(60, 0x29707, 0, 0, 65535, 95, 0),
@@ -300,14 +301,14 @@ static META: [Meta; 76] = [
     Meta::new(64, 0x2560c, 0, 0, 65535, 17, 0),
     Meta::new(65, 0x32641b, 0, 0, 65535, 104, 0),
     Meta::new(66, 0x32641b, 0, 0, 65535, 104, 0),
-    Meta::new(67, 0x2521a, 0, 0, 65535, 111, 0),
-    Meta::new(68, 0x25210, 0, 0, 65535, 16, 0),
+    Meta::new(67, 0x2621a, 0, 0, 65535, 111, 0),
+    Meta::new(68, 0x26210, 0, 0, 65535, 16, 0),
     Meta::new(200, 0x32641b, 0, 0, 65535, 104, 0),
     Meta::new(201, 0x2521a, 0, 0, 65535, 111, 0),
     Meta::new(202, 0x29208, 0, 0, 65535, 13, 0),
     Meta::new(203, 0x2521a, 0, 0, 65535, 111, 0),
-    Meta::new(204, 0x2521d, 0, 0, 65535, 110, 0),
-    Meta::new(205, 0x2521a, 0, 0, 65535, 111, 0),
+    Meta::new(204, 0x2621d, 0, 0, 65535, 110, 0),
+    Meta::new(205, 0x2621a, 0, 0, 65535, 111, 0),
     Meta::new(206, 0x32641b, 0, 0, 65535, 104, 0),
     Meta::new(207, 0x32241b, 0, 0, 65535, 104, 0),
     Meta::new(208, 0x25210, 0, 0, 65535, 16, 0),

@@ -1,6 +1,7 @@
 //! Responses that were once mapped to the wrong code. The verdict of each row is pinned by tests/snapshots/codes.txt.
 
 mod data_loss;
+mod devices;
 mod dqlite;
 mod fauna;
 mod fluss;

@@ -27,20 +27,21 @@ const CONTINUE: [&str; 17] = [
 ];
 
 /// The call did nothing, so calling again is an ordinary retry.
-const NOT_STARTED: [&str; 4] =
-    ["errno:EAGAIN@1", "curl:CURLE_AGAIN", "lwip:ERR_WOULDBLOCK", "esp:ESP_ERR_WIFI_WOULD_BLOCK"];
+const NOT_STARTED: [&str; 3] = ["errno:EAGAIN@1", "curl:CURLE_AGAIN", "lwip:ERR_WOULDBLOCK@3"];
 
 /// The operation is under way, but calling again would start another one, or is not known to resume it.
-const WAIT_ELSEWHERE: [&str; 9] = [
+const WAIT_ELSEWHERE: [&str; 11] = [
     "errno:EAGAIN", // also the timeout of a blocking `recv`
     "errno:EINPROGRESS",
     "errno:EALREADY",
     "errno:EIOCBQUEUED",
     "errno:WSA_IO_PENDING",
     "esp:ESP_ERR_HTTP_EAGAIN",
+    "esp:ESP_ERR_WIFI_WOULD_BLOCK",
     "kafka:_IN_PROGRESS",
     "lwip:ERR_ALREADY",
     "lwip:ERR_INPROGRESS",
+    "lwip:ERR_WOULDBLOCK", // also from a read
 ];
 
 fn codes<const N: usize>(texts: [&str; N]) -> [Code; N] {
