@@ -208,7 +208,7 @@ static inline derrno_verdict derrno_dqlite_classify(int32_t native) {
 static inline derrno_verdict derrno_sqlite_classify(int32_t native) {
     static const derrno_verdict dense[103] = {
         0x00000000u, 0x00039602u, 0x0003a825u, 0x00039709u, 0x00236511u, 0x00235210u, 0x00235210u, 0x0027a221u,
-        0x0003970eu, 0x0023181eu, 0x0024a822u, 0x0004d823u, 0x0003560bu, 0x00249221u, 0x00049722u, 0x00035210u,
+        0x0003970eu, 0x0023281eu, 0x0024a822u, 0x0004e823u, 0x0003560bu, 0x0024a221u, 0x00049722u, 0x00035210u,
         0x0003a801u, 0x00135315u, 0x00039604u, 0x00035606u, 0x00039602u, 0x00039805u, 0x00079604u, 0x00039709u,
         0x0003a801u, 0x00039603u, 0x0004d823u, 0x00000000u, 0x00000000u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
         0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
@@ -269,8 +269,8 @@ static inline derrno_verdict derrno_raft_classify(int32_t native) {
 static inline derrno_verdict derrno_dqlitepy_classify(int32_t native) {
     static const derrno_verdict dense[22] = {
         0x0003a801u, 0x0007d707u, 0x0043a801u, 0x0053960du, 0x00035801u, 0x0001560cu, 0x0001161cu, 0x00035801u,
-        0x0063e825u, 0x0003a801u, 0x0032921au, 0x0051941cu, 0x00055317u, 0x0005a801u, 0x0005a60du, 0x00039702u,
-        0x0045e219u, 0x00079221u, 0x00015605u, 0x0007a221u, 0x0063e825u, 0x8000a801u,
+        0x0063e825u, 0x0003a801u, 0x0032921au, 0x0051941cu, 0x00056317u, 0x0005a801u, 0x0005a60du, 0x00039702u,
+        0x0045e219u, 0x0007a221u, 0x00015605u, 0x0007a221u, 0x0063e825u, 0x8000a801u,
     };
     static const struct derrno_index_ table = {dense, DERRNO_NULL_, 1, -1, 0x00000000u, 21, 0, 0};
     return derrno_dense_(&table, native);

@@ -85,7 +85,7 @@ static inline derrno_verdict derrno_zookeeper_classify(int32_t native) {
 // Returns the verdict of a native number in the kazoo domain, without a context and without a call.
 static inline derrno_verdict derrno_kazoo_classify(int32_t native) {
     static const derrno_verdict dense[50] = {
-        0x0001a801u, 0x0001a801u, 0x0006281eu, 0x00019602u, 0x0041541cu, 0x0032641bu, 0x0001621du, 0x00015210u,
+        0x0001a801u, 0x0001a801u, 0x0006281eu, 0x00019602u, 0x0041541cu, 0x0032641bu, 0x0001621du, 0x00016210u,
         0x00019708u, 0x0041641cu, 0x00015110u, 0x0041681du, 0x0041281eu, 0x0001621du, 0x0001621du, 0x0001621du,
         0x00000000u, 0x00035511u, 0x0007a825u, 0x0031a413u, 0x0003e823u, 0x0032641bu, 0x0003a824u, 0x00339707u,
         0x0031641du, 0x00039602u, 0x00439414u, 0x00059219u, 0x00055210u, 0x0003a801u, 0x0003560bu, 0x00039709u,

@@ -14,7 +14,8 @@
 //! credit 10; run all of it again from BEGIN.
 //!
 //! A verdict is about one statement. EXEC_SQL with a text of three statements, outside of a transaction,
-//! may fail at the third: the first two are committed, whatever the code of the third says.
+//! may fail at the third: the first two are committed, whatever the code of the third says. Declare such a
+//! request [`NON_ATOMIC`](crate::Situation::NON_ATOMIC).
 //!
 //! Traps: 1 is DQLITE_ERROR here and SQLITE_ERROR on the wire; 0 and 100 are errors on the wire; a
 //! FAILURE of a request that returns rows may be mis-framed, see [`wire::dqlite`](crate::wire::dqlite).
@@ -90,10 +91,10 @@ const INDEX: Index = Index {
 };
 static DENSE_ROWS: [u16; 24] = [
     0, 3, 27, 28, 65535, 65535, 37, 65535, 65535, 40, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
-    46, 47, 65535, 65535, 65535,
+    47, 48, 65535, 65535, 65535,
 ];
 static SPARSE_ROWS: [u16; 16] = [
-    65535, 65535, 65535, 65535, 65535, 65535, 65535, 55, 65535, 63, 54, 65535, 64, 65535, 65535, 56,
+    65535, 65535, 65535, 65535, 65535, 65535, 65535, 56, 65535, 64, 55, 65535, 66, 65535, 65535, 57,
 ];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
     index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
@@ -102,35 +103,35 @@ pub(crate) static ROW_INDEX: RowIndex = RowIndex {
 pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
     None
 }
-static VARIANT_SLOTS: [Variant; 55] = [
-    Variant::new(0, 1, 0x3a801), Variant::new(1, 18, 0x39602), Variant::new(7, 16, 0x39221),
-    Variant::new(7, 17, 0x455316), Variant::new(1005, 18, 0x39607), Variant::new(1005, 19, 0x39607),
-    Variant::new(100, 1, 0x23a602), Variant::new(8458, 2, 0x45a318), Variant::new(1, 25, 0x5521a),
-    Variant::new(1, 34, 0x3560b), Variant::new(3, 17, 0x79221), Variant::new(1, 22, 0x3560c),
-    Variant::new(3, 18, 0x79221), Variant::new(1, 32, 0x39602), Variant::new(1, 31, 0x3560b),
-    Variant::new(12, 1, 0x439414), Variant::new(1005, 16, 0x39602), Variant::new(5, 18, 0x39805),
-    Variant::new(1, 30, 0x23960d), Variant::new(15, 1, 0x39607), Variant::new(5, 19, 0x55210),
-    Variant::new(1, 20, 0x55211), Variant::new(1, 36, 0x3560c), Variant::new(5, 17, 0x35210),
-    Variant::new(778, 1, 0x44a721), Variant::new(1, 35, 0x3560b), Variant::new(23, 1, 0x39609),
-    Variant::new(100, 16, 0x23a602), Variant::new(8202, 2, 0x455316), Variant::new(10506, 18, 0x459318),
-    Variant::new(1, 19, 0x23a602), Variant::new(1005, 17, 0x39607), Variant::new(1, 24, 0x3560c),
-    Variant::new(1, 29, 0x3960d), Variant::new(25, 1, 0x39603), Variant::new(5, 16, 0x235210),
-    Variant::new(4, 1, 0x456311), Variant::new(10506, 17, 0x45a318), Variant::new(12, 16, 0x439414),
-    Variant::new(1, 23, 0x3560c), Variant::new(10, 17, 0x45a822), Variant::new(1, 28, 0x3a801),
-    Variant::new(1, 33, 0x45531a), Variant::new(1, 38, 0x45531a), Variant::new(3, 16, 0x79221),
-    Variant::new(10506, 16, 0x45a318), Variant::new(1, 17, 0x39607), Variant::new(10, 16, 0x43a822),
-    Variant::new(1, 27, 0x45631a), Variant::new(1, 37, 0x3560c), Variant::new(517, 1, 0x23550f),
-    Variant::new(1, 16, 0x39602), Variant::new(1, 21, 0x39602), Variant::new(1, 26, 0x3560b),
-    Variant::new(0, 16, 0x39602),
+static VARIANT_SLOTS: [Variant; 57] = [
+    Variant::new(10250, 16, 0x416317), Variant::new(0, 1, 0x3a801), Variant::new(3, 17, 0x79221),
+    Variant::new(7, 16, 0x39221), Variant::new(7, 17, 0x455316), Variant::new(1005, 18, 0x39607),
+    Variant::new(1005, 19, 0x39607), Variant::new(100, 1, 0x23a602), Variant::new(1, 18, 0x39602),
+    Variant::new(1, 25, 0x5521a), Variant::new(8458, 2, 0x45a318), Variant::new(1, 22, 0x3560c),
+    Variant::new(1, 31, 0x3560b), Variant::new(1, 34, 0x3560b), Variant::new(1, 32, 0x39602),
+    Variant::new(3, 18, 0x79221), Variant::new(778, 1, 0x44a721), Variant::new(15, 1, 0x39607),
+    Variant::new(5, 18, 0x39805), Variant::new(12, 1, 0x439414), Variant::new(1, 36, 0x3560c),
+    Variant::new(5, 19, 0x55210), Variant::new(1, 20, 0x56211), Variant::new(1005, 16, 0x39602),
+    Variant::new(1, 30, 0x23960d), Variant::new(5, 17, 0x35210), Variant::new(8202, 2, 0x455316),
+    Variant::new(23, 1, 0x39609), Variant::new(1, 35, 0x3560b), Variant::new(100, 16, 0x23a602),
+    Variant::new(10506, 18, 0x459318), Variant::new(1, 19, 0x23a602), Variant::new(1005, 17, 0x39607),
+    Variant::new(1, 24, 0x3560c), Variant::new(25, 1, 0x39603), Variant::new(1, 29, 0x3960d),
+    Variant::new(5, 16, 0x235210), Variant::new(4, 1, 0x456311), Variant::new(10506, 17, 0x45a318),
+    Variant::new(12, 16, 0x439414), Variant::new(1, 23, 0x3560c), Variant::new(10, 17, 0x45a822),
+    Variant::new(1, 28, 0x3a801), Variant::new(1, 33, 0x45531a), Variant::new(1, 38, 0x45531a),
+    Variant::new(3, 16, 0x79221), Variant::new(10506, 16, 0x45a318), Variant::new(1, 17, 0x39607),
+    Variant::new(10, 16, 0x43a822), Variant::new(1, 27, 0x45631a), Variant::new(9, 1, 0x43a318),
+    Variant::new(1, 37, 0x3560c), Variant::new(517, 1, 0x23550f), Variant::new(1, 16, 0x39602),
+    Variant::new(1, 21, 0x39602), Variant::new(1, 26, 0x3560b), Variant::new(0, 16, 0x39602),
 ];
 static VARIANT_DISPLACEMENTS: [u16; 64] = [
-    0, 65525, 2, 0, 12, 0, 19, 2, 0, 22, 0, 1, 19, 6, 0, 10, 5, 65525, 32, 0, 65529, 23, 21, 0, 65533, 38, 35, 11, 0,
-    15, 0, 19, 20, 0, 24, 0, 35, 0, 3, 35, 43, 0, 11, 18, 47, 0, 0, 0, 33, 0, 37, 65511, 41, 0, 5, 1, 16, 38, 0, 0, 0,
-    0, 0, 65535,
+    0, 65526, 8, 2, 15, 0, 21, 5, 0, 23, 0, 2, 20, 7, 0, 12, 6, 65529, 33, 0, 65521, 24, 22, 0, 4, 39, 36, 12, 0, 16,
+    0, 20, 21, 0, 25, 0, 36, 0, 3, 36, 44, 32, 12, 20, 49, 0, 0, 0, 35, 0, 39, 65512, 43, 0, 3, 2, 14, 40, 0, 0, 0, 0,
+    0, 0,
 ];
-static VARIANT_ROWS: [u16; 55] = [
-    1, 6, 38, 39, 59, 60, 50, 62, 13, 22, 30, 10, 31, 20, 19, 43, 57, 35, 18, 45, 36, 8, 24, 34, 53, 23, 48, 51, 61,
-    67, 7, 58, 12, 17, 49, 33, 32, 66, 44, 11, 42, 16, 21, 26, 29, 65, 5, 41, 15, 25, 52, 4, 9, 14, 2,
+static VARIANT_ROWS: [u16; 57] = [
+    65, 1, 30, 38, 39, 60, 61, 51, 6, 13, 63, 10, 19, 22, 20, 31, 54, 46, 35, 44, 24, 36, 8, 58, 18, 34, 62, 49, 23,
+    52, 69, 7, 59, 12, 50, 17, 33, 32, 68, 45, 11, 43, 16, 21, 26, 29, 67, 5, 42, 15, 41, 25, 53, 4, 9, 14, 2,
 ];
 pub(crate) static VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
@@ -178,6 +179,7 @@ a configuration change is already in progress\0\
 stmt registry add failed\0\
 no more rows available\0\
 \0\
+\0\
 leader exec failed\0\
 no more rows available\0\
 no database opened\0\
@@ -201,16 +203,17 @@ unrecognized cluster format\0\
 not leader\0\
 \0\
 not leader\0\
+\0\
 leadership lost\0\
 disk I/O error\0\
 server has lost leadership\0\
 barrier error\0\
 ", &TEXTS_AT);
-static TEXTS_AT: [u32; 69] = [
+static TEXTS_AT: [u32; 71] = [
     0, 1, 2, 18, 19, 43, 71, 87, 136, 163, 186, 211, 241, 266, 307, 326, 350, 364, 412, 443, 466, 485, 499, 523, 566,
-    589, 628, 651, 652, 653, 677, 711, 735, 741, 760, 783, 830, 876, 877, 902, 925, 926, 945, 968, 987, 1018, 1037,
-    1038, 1039, 1054, 1070, 1092, 1141, 1160, 1175, 1176, 1201, 1202, 1218, 1244, 1272, 1300, 1311, 1312, 1323, 1339,
-    1354, 1381, 1395,
+    589, 628, 651, 652, 653, 677, 711, 735, 741, 760, 783, 830, 876, 877, 902, 925, 926, 927, 946, 969, 988, 1019,
+    1038, 1039, 1040, 1055, 1071, 1093, 1142, 1161, 1176, 1177, 1202, 1203, 1219, 1245, 1273, 1301, 1312, 1313, 1324,
+    1325, 1341, 1356, 1383, 1397,
 ];
 static TEXT_ROWS: [TextRow; 56] = [
     TextRow::new(0, 16, 2), TextRow::new(1, 16, 19), TextRow::new(1, 17, 43), TextRow::new(1, 18, 71),
@@ -221,18 +224,18 @@ static TEXT_ROWS: [TextRow; 56] = [
     TextRow::new(1, 35, 523), TextRow::new(1, 36, 566), TextRow::new(1, 37, 589), TextRow::new(1, 38, 628),
     TextRow::new(3, 16, 653), TextRow::new(3, 17, 677), TextRow::new(3, 18, 711), TextRow::new(4, 1, 735),
     TextRow::new(5, 16, 741), TextRow::new(5, 17, 760), TextRow::new(5, 18, 783), TextRow::new(5, 19, 830),
-    TextRow::new(7, 16, 877), TextRow::new(7, 17, 902), TextRow::new(10, 16, 926), TextRow::new(10, 17, 945),
-    TextRow::new(12, 1, 968), TextRow::new(12, 16, 987), TextRow::new(15, 1, 1018), TextRow::new(23, 1, 1039),
-    TextRow::new(25, 1, 1054), TextRow::new(100, 1, 1070), TextRow::new(100, 16, 1092), TextRow::new(517, 1, 1141),
-    TextRow::new(778, 1, 1160), TextRow::new(1002, 0, 1176), TextRow::new(1005, 16, 1202),
-    TextRow::new(1005, 17, 1218), TextRow::new(1005, 18, 1244), TextRow::new(1005, 19, 1272),
-    TextRow::new(8202, 2, 1300), TextRow::new(10250, 0, 1312), TextRow::new(10506, 0, 1323),
-    TextRow::new(10506, 16, 1339), TextRow::new(10506, 17, 1354), TextRow::new(10506, 18, 1381),
+    TextRow::new(7, 16, 877), TextRow::new(7, 17, 902), TextRow::new(10, 16, 927), TextRow::new(10, 17, 946),
+    TextRow::new(12, 1, 969), TextRow::new(12, 16, 988), TextRow::new(15, 1, 1019), TextRow::new(23, 1, 1040),
+    TextRow::new(25, 1, 1055), TextRow::new(100, 1, 1071), TextRow::new(100, 16, 1093), TextRow::new(517, 1, 1142),
+    TextRow::new(778, 1, 1161), TextRow::new(1002, 0, 1177), TextRow::new(1005, 16, 1203),
+    TextRow::new(1005, 17, 1219), TextRow::new(1005, 18, 1245), TextRow::new(1005, 19, 1273),
+    TextRow::new(8202, 2, 1301), TextRow::new(10250, 0, 1313), TextRow::new(10506, 0, 1325),
+    TextRow::new(10506, 16, 1341), TextRow::new(10506, 17, 1356), TextRow::new(10506, 18, 1383),
 ];
 pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: TEXTS.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 68] = [
+static META: [Meta; 70] = [
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(0, 0x3a801, 1, 0, 65535, 5, 0),
     Meta::new(0, 0x39602, 16, 0, 65535, 22, 0),
@@ -241,7 +244,7 @@ static META: [Meta; 68] = [
     Meta::new(1, 0x39607, 17, 0, 65535, 95, 0),
     Meta::new(1, 0x39602, 18, 0, 65535, 22, 0),
     Meta::new(1, 0x23a602, 19, 0, 65535, 22, 0),
-    Meta::new(1, 0x55211, 20, 0, 65535, 125, 0),
+    Meta::new(1, 0x56211, 20, 0, 65535, 125, 0),
     Meta::new(1, 0x39602, 21, 0, 65535, 22, 0),
     Meta::new(1, 0x3560c, 22, 0, 65535, 17, 0),
     Meta::new(1, 0x3560c, 23, 0, 65535, 17, 0),
@@ -274,6 +277,7 @@ static META: [Meta; 68] = [
     Meta::new(7, 0x39221, 16, 0, 65535, 12, 0),
     Meta::new(7, 0x455316, 17, 0, 65535, 11, 2),
     Meta::new(9, 0x19805, 0, 0, 4, 9, 2),
+    Meta::new(9, 0x43a318, 1, 0, 65535, 130, 0),
     Meta::new(10, 0x43a822, 16, 0, 65535, 5, 0),
     Meta::new(10, 0x45a822, 17, 0, 65535, 5, 2),
     Meta::new(12, 0x439414, 1, 0, 65535, 43, 0),
@@ -297,12 +301,13 @@ static META: [Meta; 68] = [
     Meta::new(8202, 0x455316, 2, 0, 65535, 11, 2),
     Meta::new(8458, 0x45a318, 2, 0, 65535, 130, 2),
     Meta::new(10250, 0x455316, 0, 0, 65535, 11, 0),
+    Meta::new(10250, 0x416317, 16, 0, 65535, 11, 0),
     Meta::new(10506, 0x45a318, 0, 0, 65535, 130, 0),
     Meta::new(10506, 0x45a318, 16, 0, 65535, 130, 2),
     Meta::new(10506, 0x45a318, 17, 0, 65535, 130, 0),
     Meta::new(10506, 0x459318, 18, 0, 65535, 130, 2),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 68] = Attributes::column(&META);
+pub(crate) static ATTRIBUTES: [Attributes; 70] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
 pub(crate) static NAMES: Strings = Strings::new("\
 DQLITE_OK\0\
@@ -346,6 +351,7 @@ RAFT_MALFORMED\0\
 SQLITE_NOMEM\0\
 RAFT_NOTLEADER\0\
 EBADF\0\
+SQLITE_INTERRUPT\0\
 SQLITE_IOERR\0\
 SQLITE_IOERR\0\
 SQLITE_NOTFOUND\0\
@@ -369,15 +375,17 @@ DQLITE_PARSE\0\
 errIoErrNotLeaderLegacy\0\
 errIoErrLeadershipLostLegacy\0\
 SQLITE_IOERR_NOT_LEADER\0\
+ErrNoAvailableLeader\0\
 SQLITE_IOERR_LEADERSHIP_LOST\0\
 SQLITE_IOERR_LEADERSHIP_LOST\0\
 SQLITE_IOERR_LEADERSHIP_LOST\0\
 SQLITE_IOERR_LEADERSHIP_LOST\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 69] = [
+static NAMES_AT: [u32; 71] = [
     0, 10, 20, 30, 43, 56, 69, 82, 95, 108, 121, 134, 147, 160, 173, 186, 199, 212, 225, 238, 251, 264, 277, 290, 303,
-    316, 329, 342, 356, 369, 382, 395, 408, 421, 433, 445, 457, 469, 484, 497, 512, 518, 531, 544, 560, 576, 592, 606,
-    619, 631, 644, 655, 666, 687, 706, 719, 735, 748, 761, 774, 787, 800, 824, 853, 877, 906, 935, 964, 993,
+    316, 329, 342, 356, 369, 382, 395, 408, 421, 433, 445, 457, 469, 484, 497, 512, 518, 535, 548, 561, 577, 593, 609,
+    623, 636, 648, 661, 672, 683, 704, 723, 736, 752, 765, 778, 791, 804, 817, 841, 870, 894, 915, 944, 973, 1002,
+    1031,
 ];
 static ALIASES: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
@@ -389,7 +397,7 @@ more than one statement stands where one is allowed, or one with RETURNING got n
 the body version of the request is newer than the server; fall back to version 0\0\
 the parameters could not be decoded or bound; correct their number and types\0\
 a statement that returns rows went through EXEC, and an open transaction may hold its write; roll back, send it through QUERY\0\
-the leadership transfer ended and this node still leads; ask again, perhaps for another node\0\
+the leadership transfer timed out, but the target may still take over; check which node leads before retrying\0\
 the node to remove or promote is no (voting) member, perhaps removed by your own earlier try; check the id against the member list\0\
 the id to add is a member already, perhaps by your own earlier try; compare its address, or choose another id\0\
 the address to add belongs to a member, perhaps by your own earlier try; compare its id, or choose another address\0\
@@ -422,6 +430,7 @@ the raft metadata in the data directory does not parse; copy the directory away,
 the server could not keep the prepared statement; finalize unused ones, then prepare again\0\
 the node is not the leader, said with a raw raft number; find the leader, connect there, send again\0\
 the node was stopped twice; stop it once\0\
+the leader stepped down while the statement ran, or the client interrupted it; find the leader, and read back before retrying\0\
 the leader failed inside, perhaps after it took the write; read back before repeating\0\
 raft failed with the write in hand, said as a disk error; read back before repeating\0\
 the connection has no open database, perhaps since leadership moved; reconnect to the leader and open it\0\
@@ -445,25 +454,26 @@ the cluster format is not known to the server; use format 0 or 1\0\
 the old server is not the leader and refused the request; find the leader, connect there, send again\0\
 the old leader stepped down with the write in hand; find the leader and read back\0\
 the dqlite node that was asked is not the leader; find the leader, connect there, send again\0\
+the Go client found no leader, possibly while retrying a write that was stored; wait for a leader, and read back before retrying\0\
 the dqlite leader stepped down with the write in hand, which may still commit; find the leader and read back\0\
 the leader stepped down with the write in hand, said as a disk error; find the leader and read back\0\
 leadership was lost during a membership change; read the member list on the new leader\0\
 leadership was lost before the query ran; find the leader and send it there\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 69] = [
-    0, 34, 142, 218, 388, 537, 618, 695, 821, 914, 1045, 1155, 1270, 1320, 1416, 1503, 1590, 1717, 1785, 1920, 1999,
-    2060, 2155, 2260, 2336, 2460, 2528, 2628, 2733, 2802, 2878, 2951, 3019, 3118, 3227, 3289, 3353, 3437, 3581, 3672,
-    3772, 3813, 3899, 3984, 4089, 4182, 4246, 4307, 4366, 4435, 4517, 4656, 4799, 4911, 5007, 5080, 5134, 5246, 5317,
-    5383, 5464, 5529, 5630, 5712, 5805, 5914, 6014, 6101, 6177,
+static MESSAGES_AT: [u32; 71] = [
+    0, 34, 142, 218, 388, 537, 618, 695, 821, 931, 1062, 1172, 1287, 1337, 1433, 1520, 1607, 1734, 1802, 1937, 2016,
+    2077, 2172, 2277, 2353, 2477, 2545, 2645, 2750, 2819, 2895, 2968, 3036, 3135, 3244, 3306, 3370, 3454, 3598, 3689,
+    3789, 3830, 3956, 4042, 4127, 4232, 4325, 4389, 4450, 4509, 4578, 4660, 4799, 4942, 5054, 5150, 5223, 5277, 5389,
+    5460, 5526, 5607, 5672, 5773, 5855, 5948, 6077, 6186, 6286, 6373, 6449,
 ];
 static NAME_SLOTS: [Slot; 28] = [
-    Slot::new(342, 13, 27), Slot::new(735, 12, 56), Slot::new(0, 9, 0), Slot::new(619, 11, 48),
-    Slot::new(518, 12, 41), Slot::new(666, 20, 52), Slot::new(853, 23, 63), Slot::new(877, 28, 64),
-    Slot::new(800, 23, 61), Slot::new(592, 13, 46), Slot::new(631, 12, 49), Slot::new(544, 15, 43),
-    Slot::new(706, 12, 54), Slot::new(606, 12, 47), Slot::new(30, 12, 3), Slot::new(356, 12, 28),
-    Slot::new(576, 15, 45), Slot::new(512, 5, 40), Slot::new(408, 12, 32), Slot::new(421, 11, 33),
-    Slot::new(719, 15, 55), Slot::new(469, 14, 37), Slot::new(644, 10, 50), Slot::new(687, 18, 53),
-    Slot::new(824, 28, 62), Slot::new(484, 12, 38), Slot::new(0, 9, 0), Slot::new(0, 9, 0),
+    Slot::new(342, 13, 27), Slot::new(752, 12, 57), Slot::new(0, 9, 0), Slot::new(636, 11, 49),
+    Slot::new(535, 12, 42), Slot::new(683, 20, 53), Slot::new(870, 23, 64), Slot::new(915, 28, 66),
+    Slot::new(817, 23, 62), Slot::new(609, 13, 47), Slot::new(648, 12, 50), Slot::new(561, 15, 44),
+    Slot::new(723, 12, 55), Slot::new(623, 12, 48), Slot::new(30, 12, 3), Slot::new(356, 12, 28),
+    Slot::new(593, 15, 46), Slot::new(512, 5, 40), Slot::new(408, 12, 32), Slot::new(421, 11, 33),
+    Slot::new(736, 15, 56), Slot::new(469, 14, 37), Slot::new(661, 10, 51), Slot::new(704, 18, 54),
+    Slot::new(841, 28, 63), Slot::new(484, 12, 38), Slot::new(0, 9, 0), Slot::new(0, 9, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 32] = [
     65535, 2, 0, 65532, 16, 20, 0, 0, 1, 0, 0, 0, 7, 8, 0, 0, 0, 0, 11, 0, 20, 65532, 0, 0, 19, 13, 0, 0, 13, 6, 0, 0,

@@ -31,7 +31,7 @@ pub const CLIENT_ERROR: i32 = 10;
 pub const CLIENT_CONNECTION_ERROR: i32 = 11;
 /// `ClientClosedError`: the client was closed, so nothing was sent; open a new one.
 pub const CLIENT_CLOSED_ERROR: i32 = 12;
-/// `NoLeaderError`: no leader is elected right now; ask again after 1 to 5 s.
+/// `NoLeaderError`: no leader is available; wait 1 to 5 s, and read the member list before retrying a membership change.
 pub const NO_LEADER_ERROR: i32 = 13;
 /// `ClusterError`: a cluster operation failed; read the member list before repeating.
 pub const CLUSTER_ERROR: i32 = 14;
@@ -41,7 +41,7 @@ pub const CLUSTER_JOIN_ERROR: i32 = 15;
 pub const CLUSTER_CONFIGURATION_ERROR: i32 = 16;
 /// `ClusterQuorumLostError`: too few nodes are left; bring nodes back, and read back what was in flight.
 pub const CLUSTER_QUORUM_LOST_ERROR: i32 = 17;
-/// `ResourceError`: a resource of the process is at its end; look at the subclass.
+/// `ResourceError`: the process ran out of a resource; check the subclass, and read back before retrying.
 pub const RESOURCE_ERROR: i32 = 18;
 /// `ResourceLeakWarning`: a resource was perhaps not freed; close nodes and clients.
 pub const RESOURCE_LEAK_WARNING: i32 = 19;
@@ -62,7 +62,7 @@ pub const fn classify(native: i32) -> Verdict {
 
 static DENSE: [u32; 22] = [
     0x3a801, 0x7d707, 0x43a801, 0x53960d, 0x35801, 0x1560c, 0x1161c, 0x35801, 0x63e825, 0x3a801, 0x32921a, 0x51941c,
-    0x55317, 0x5a801, 0x5a60d, 0x39702, 0x45e219, 0x79221, 0x15605, 0x7a221, 0x63e825, 0x8000a801,
+    0x56317, 0x5a801, 0x5a60d, 0x39702, 0x45e219, 0x7a221, 0x15605, 0x7a221, 0x63e825, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
 // Not a static: where that is of another crate, the compiler knows nothing of it.
@@ -108,12 +108,12 @@ static META: [Meta; 21] = [
     Meta::new(10, 0x3a801, 0, 0, 65535, 5, 0),
     Meta::new(11, 0x32921a, 0, 0, 65535, 111, 0),
     Meta::new(12, 0x51941c, 0, 0, 65535, 107, 0),
-    Meta::new(13, 0x55317, 0, 0, 65535, 11, 0),
+    Meta::new(13, 0x56317, 0, 0, 65535, 11, 0),
     Meta::new(14, 0x5a801, 0, 0, 65535, 5, 0),
     Meta::new(15, 0x5a60d, 0, 0, 65535, 39, 0),
     Meta::new(16, 0x39702, 0, 0, 65535, 22, 0),
     Meta::new(17, 0x45e219, 0, 0, 65535, 11, 0),
-    Meta::new(18, 0x79221, 0, 0, 65535, 28, 0),
+    Meta::new(18, 0x7a221, 0, 0, 65535, 28, 0),
     Meta::new(19, 0x15605, 0, 0, 65535, 1, 0),
     Meta::new(20, 0x7a221, 0, 0, 65535, 12, 0),
     Meta::new(21, 0x63e825, 0, 0, 65535, 131, 0),
@@ -167,18 +167,19 @@ an assertion of the native library failed; restart the process and read back\0\
 a client call failed; look at the native code, and read the member list after a membership change\0\
 the cluster could not be reached and nothing was sent; check the addresses, then try again\0\
 the client was closed, so nothing was sent; open a new one\0\
-no leader is elected right now; ask again after 1 to 5 s\0\
+no leader is available; wait 1 to 5 s, and read the member list before retrying a membership change\0\
 a cluster operation failed; read the member list before repeating\0\
 the node could not join; read the member list before repeating\0\
 the cluster configuration is not valid; correct it\0\
 too few nodes are left; bring nodes back, and read back what was in flight\0\
-a resource of the process is at its end; look at the subclass\0\
+the process ran out of a resource; check the subclass, and read back before retrying\0\
 a resource was perhaps not freed; close nodes and clients\0\
 the package took native code 1 for a lack of memory; look at the message, and read back\0\
 the native library crashed; restart the process and read back\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 22] = [
-    0, 81, 171, 261, 364, 439, 476, 538, 605, 682, 780, 871, 930, 987, 1053, 1116, 1167, 1242, 1304, 1362, 1450, 1512,
+    0, 81, 171, 261, 364, 439, 476, 538, 605, 682, 780, 871, 930, 1030, 1096, 1159, 1210, 1285, 1370, 1428, 1516,
+    1578,
 ];
 static NAME_SLOTS: [Slot; 23] = [
     Slot::new(206, 13, 12), Slot::new(34, 9, 2), Slot::new(188, 17, 11), Slot::new(299, 13, 17), Slot::new(97, 19, 6),

@@ -52,9 +52,9 @@ pub const ERR_MEMBER_NOT_ENOUGH_STARTED: i32 = 16;
 pub const ERR_MEMBER_BAD_UR_LS: i32 = 17;
 /// `ErrMemberNotFound`: the cluster has no such member, after a repeat perhaps since your first try removed it; see etcdctl member list.
 pub const ERR_MEMBER_NOT_FOUND: i32 = 18;
-/// `ErrMemberNotLearner`: the member votes already, after a repeat perhaps by your first try; nothing to do.
+/// `ErrMemberNotLearner`: the member already votes, possibly because of this request; check `etcdctl member list`.
 pub const ERR_MEMBER_NOT_LEARNER: i32 = 19;
-/// `ErrMemberLearnerNotReady`: the learner has not caught up with the leader yet; promote it later.
+/// `ErrMemberLearnerNotReady`: the learner has not caught up with the leader; check `etcdctl member list`, and promote it later.
 pub const ERR_MEMBER_LEARNER_NOT_READY: i32 = 20;
 /// `ErrTooManyLearners`: the cluster has as many learners as it takes; promote or remove one first.
 pub const ERR_TOO_MANY_LEARNERS: i32 = 21;
@@ -94,7 +94,7 @@ pub const ERR_INVALID_AUTH_TOKEN: i32 = 37;
 pub const ERR_INVALID_AUTH_MGMT: i32 = 38;
 /// `ErrAuthOldRevision`: users or roles were changed after the login; log in again, then send it again.
 pub const ERR_AUTH_OLD_REVISION: i32 = 39;
-/// `ErrNoLeader`: the member knows no leader, and did nothing; wait, or ask another one.
+/// `ErrNoLeader`: the member has no leader; wait or use another member, and read back before retrying a promotion or a lease operation.
 pub const ERR_NO_LEADER: i32 = 40;
 /// `ErrNotLeader`: this member does not lead; ask the leader, whom etcdctl endpoint status shows.
 pub const ERR_NOT_LEADER: i32 = 41;
@@ -148,7 +148,7 @@ pub const ERR_NO_AVAILABLE_ENDPOINTS: i32 = 64;
 pub const ERR_OLD_CLUSTER: i32 = 65;
 /// `ErrKeepAliveHalted`: the client no longer keeps leases alive, and their keys will go; close it, make a new one, and put them again.
 pub const ERR_KEEP_ALIVE_HALTED: i32 = 66;
-/// `ErrNoGreaterRev`: no member that answers has the state that was read before; wait until one has caught up.
+/// `ErrNoGreaterRev`: the responding members are behind a revision that was read earlier, and a transaction may have run; wait, and read back before retrying.
 pub const ERR_NO_GREATER_REV: i32 = 67;
 /// `ErrLocked`: another session holds the lock; try again later, or wait for it with Lock.
 pub const ERR_LOCKED: i32 = 68;
@@ -160,6 +160,8 @@ pub const ERR_LOCK_RELEASED: i32 = 70;
 pub const ERR_ELECTION_NOT_LEADER: i32 = 71;
 /// `ErrElectionNoLeader`: nobody is elected yet; ask again later, or campaign.
 pub const ERR_ELECTION_NO_LEADER: i32 = 72;
+/// `ErrProposalDropped`: raft dropped the write, usually during a leadership transfer or an election; wait briefly and retry.
+pub const ERR_PROPOSAL_DROPPED: i32 = 73;
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::ETCD;
@@ -171,14 +173,14 @@ pub const fn classify(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
-static DENSE: [u32; 73] = [
+static DENSE: [u32; 74] = [
     0x39602, 0x3560b, 0x39602, 0x39602, 0x39604, 0x39602, 0x139603, 0x39603, 0x3a720, 0x43540b, 0x3560c, 0x39602,
-    0x13141e, 0x3560c, 0x3560c, 0x39719, 0x39602, 0x3560b, 0x3960d, 0x35210, 0x39720, 0x39604, 0x3521f, 0x3970d,
+    0x13141e, 0x3560c, 0x3560c, 0x39719, 0x39602, 0x3560b, 0x3a60d, 0x36210, 0x39720, 0x39604, 0x3521f, 0x3970d,
     0x3970d, 0x3560c, 0x39602, 0x3560b, 0x3560c, 0x3560b, 0x39602, 0x39708, 0x39709, 0x3560b, 0x3560b, 0x39707,
-    0x339408, 0x3960d, 0x335415, 0x35317, 0x35316, 0x39318, 0x39707, 0x3631a, 0x5621d, 0x5621d, 0x5621d, 0x5521d,
+    0x339408, 0x3960d, 0x335415, 0x36317, 0x35316, 0x39318, 0x39707, 0x3631a, 0x5621d, 0x5621d, 0x5621d, 0x5521d,
     0x39219, 0x3d823, 0x39307, 0x39602, 0x3281e, 0x3621d, 0x3970d, 0x3920d, 0x39602, 0x39602, 0x35210, 0x3560b,
-    0x39602, 0x39602, 0x39602, 0x19702, 0x19707, 0x51541c, 0x1521a, 0x15210, 0x41a414, 0x19805, 0x19812, 0x15317,
-    0x8000a801,
+    0x39602, 0x39602, 0x39602, 0x19702, 0x19707, 0x51541c, 0x1621a, 0x15210, 0x41a414, 0x19805, 0x19812, 0x15317,
+    0x35317, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
 // Not a static: where that is of another crate, the compiler knows nothing of it.
@@ -186,10 +188,10 @@ const INDEX: Index = Index {
     dense: &DENSE, low: 1, block: 0, mask: -1, primary: -1, sparse: &SPARSE,
     hash: Hash::None,
 };
-static DENSE_ROWS: [u16; 72] = [
+static DENSE_ROWS: [u16; 73] = [
     0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30,
     31, 32, 33, 34, 35, 36, 37, 38, 39, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52, 53, 54, 55, 56, 57, 58,
-    59, 60, 61, 62, 63, 64, 65, 66, 67, 68, 69, 70, 71,
+    59, 60, 61, 62, 63, 64, 65, 66, 67, 68, 69, 70, 71, 72,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
@@ -274,14 +276,15 @@ mutex: session is expired\0\
 mutex: lock has already been released\0\
 election: not leader\0\
 election: no leader\0\
+raft proposal dropped\0\
 ", &TEXTS_AT);
-static TEXTS_AT: [u32; 73] = [
+static TEXTS_AT: [u32; 74] = [
     0, 32, 58, 88, 118, 165, 212, 267, 324, 366, 404, 437, 469, 496, 532, 569, 639, 681, 710, 756, 831, 879, 912, 942,
     979, 1025, 1062, 1093, 1125, 1162, 1194, 1225, 1288, 1318, 1362, 1412, 1454, 1485, 1521, 1563, 1585, 1608, 1635,
     1659, 1686, 1716, 1787, 1850, 1925, 1955, 1983, 2025, 2059, 2088, 2126, 2158, 2213, 2263, 2308, 2360, 2398, 2437,
-    2469, 2502, 2537, 2569, 2614, 2706, 2739, 2765, 2803, 2824, 2844,
+    2469, 2502, 2537, 2569, 2614, 2706, 2739, 2765, 2803, 2824, 2844, 2866,
 ];
-static TEXT_ROWS: [TextRow; 72] = [
+static TEXT_ROWS: [TextRow; 73] = [
     TextRow::new(1, 0, 0), TextRow::new(2, 0, 32), TextRow::new(3, 0, 58), TextRow::new(4, 0, 88),
     TextRow::new(5, 0, 118), TextRow::new(6, 0, 165), TextRow::new(7, 0, 212), TextRow::new(8, 0, 267),
     TextRow::new(9, 0, 324), TextRow::new(10, 0, 366), TextRow::new(11, 0, 404), TextRow::new(12, 0, 437),
@@ -300,11 +303,12 @@ static TEXT_ROWS: [TextRow; 72] = [
     TextRow::new(61, 0, 2398), TextRow::new(62, 0, 2437), TextRow::new(63, 0, 2469), TextRow::new(64, 0, 2502),
     TextRow::new(65, 0, 2537), TextRow::new(66, 0, 2569), TextRow::new(67, 0, 2614), TextRow::new(68, 0, 2706),
     TextRow::new(69, 0, 2739), TextRow::new(70, 0, 2765), TextRow::new(71, 0, 2803), TextRow::new(72, 0, 2824),
+    TextRow::new(73, 0, 2844),
 ];
 pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: TEXTS.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 72] = [
+static META: [Meta; 73] = [
     Meta::new(1, 0x39602, 0, 400, 65535, 22, 0),
     Meta::new(2, 0x3560b, 0, 400, 65535, 2, 0),
     Meta::new(3, 0x39602, 0, 400, 65535, 22, 0),
@@ -323,8 +327,8 @@ static META: [Meta; 72] = [
     Meta::new(16, 0x39719, 0, 400, 65535, 11, 0),
     Meta::new(17, 0x39602, 0, 400, 65535, 22, 0),
     Meta::new(18, 0x3560b, 0, 404, 65535, 2, 0),
-    Meta::new(19, 0x3960d, 0, 400, 65535, 39, 0),
-    Meta::new(20, 0x35210, 0, 400, 65535, 16, 0),
+    Meta::new(19, 0x3a60d, 0, 400, 65535, 39, 0),
+    Meta::new(20, 0x36210, 0, 400, 65535, 16, 0),
     Meta::new(21, 0x39720, 0, 400, 65535, 122, 0),
     Meta::new(22, 0x39604, 0, 400, 65535, 90, 0),
     Meta::new(23, 0x3521f, 0, 429, 65535, 11, 0),
@@ -344,7 +348,7 @@ static META: [Meta; 72] = [
     Meta::new(37, 0x339408, 0, 401, 65535, 13, 0),
     Meta::new(38, 0x3960d, 0, 400, 65535, 39, 0),
     Meta::new(39, 0x335415, 0, 400, 65535, 116, 0),
-    Meta::new(40, 0x35317, 0, 503, 65535, 11, 0),
+    Meta::new(40, 0x36317, 0, 503, 65535, 11, 0),
     Meta::new(41, 0x35316, 0, 400, 65535, 11, 0),
     Meta::new(42, 0x39318, 0, 503, 65535, 130, 0),
     Meta::new(43, 0x39707, 0, 400, 65535, 95, 0),
@@ -371,14 +375,15 @@ static META: [Meta; 72] = [
     Meta::new(64, 0x19702, 0, 0, 65535, 22, 0),
     Meta::new(65, 0x19707, 0, 0, 65535, 95, 0),
     Meta::new(66, 0x51541c, 0, 0, 65535, 107, 0),
-    Meta::new(67, 0x1521a, 0, 0, 65535, 111, 0),
+    Meta::new(67, 0x1621a, 0, 0, 65535, 111, 0),
     Meta::new(68, 0x15210, 0, 0, 65535, 16, 0),
     Meta::new(69, 0x41a414, 0, 0, 65535, 43, 0),
     Meta::new(70, 0x19805, 0, 0, 65535, 1, 0),
     Meta::new(71, 0x19812, 0, 0, 65535, 130, 0),
     Meta::new(72, 0x15317, 0, 0, 65535, 11, 0),
+    Meta::new(73, 0x35317, 0, 500, 65535, 11, 0),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 72] = Attributes::column(&META);
+pub(crate) static ATTRIBUTES: [Attributes; 73] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
 pub(crate) static NAMES: Strings = Strings::new("\
 ErrEmptyKey\0\
@@ -453,12 +458,13 @@ ErrSessionExpired\0\
 ErrLockReleased\0\
 ErrElectionNotLeader\0\
 ErrElectionNoLeader\0\
+ErrProposalDropped\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 73] = [
+static NAMES_AT: [u32; 74] = [
     0, 12, 27, 44, 61, 75, 91, 104, 117, 128, 145, 159, 179, 196, 211, 227, 253, 270, 288, 308, 333, 352, 371, 390,
     410, 430, 450, 463, 479, 499, 515, 528, 542, 562, 580, 604, 622, 642, 661, 680, 692, 705, 722, 736, 747, 758, 784,
     814, 841, 854, 865, 891, 914, 926, 946, 967, 996, 1027, 1060, 1082, 1105, 1132, 1153, 1175, 1199, 1213, 1232,
-    1248, 1258, 1276, 1292, 1313, 1333,
+    1248, 1258, 1276, 1292, 1313, 1333, 1352,
 ];
 static ALIASES: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
@@ -480,8 +486,8 @@ a member has this peer address, after a repeat perhaps by your first try; see et
 the change would leave too few members that run; start the others first, or remove a dead one\0\
 an address of the member is malformed; write it as http://10.0.0.1:2380\0\
 the cluster has no such member, after a repeat perhaps since your first try removed it; see etcdctl member list\0\
-the member votes already, after a repeat perhaps by your first try; nothing to do\0\
-the learner has not caught up with the leader yet; promote it later\0\
+the member already votes, possibly because of this request; check `etcdctl member list`\0\
+the learner has not caught up with the leader; check `etcdctl member list`, and promote it later\0\
 the cluster has as many learners as it takes; promote or remove one first\0\
 the request is over the limit; make it smaller, or raise --max-request-bytes from 1.5 MiB\0\
 too many writes wait for the server, mostly for a slow disk; send it later, and fewer at a time\0\
@@ -501,7 +507,7 @@ a login was tried, and authentication is off; leave user and password out, or sw
 the token is over, or of a member that was restarted; log in again, then send it again\0\
 user and role root must stay while authentication is on; switch it off first\0\
 users or roles were changed after the login; log in again, then send it again\0\
-the member knows no leader, and did nothing; wait, or ask another one\0\
+the member has no leader; wait or use another member, and read back before retrying a promotion or a lease operation\0\
 this member does not lead; ask the leader, whom etcdctl endpoint status shows\0\
 the leader changed during a read; read again\0\
 a member is too old for this, or the cluster has just started; wait a little, then upgrade all members\0\
@@ -528,49 +534,50 @@ the request to grant a permission has none in it; name key and kind\0\
 the client was given no address of a server; add one\0\
 the cluster is too old for this client; upgrade it, or take an older client\0\
 the client no longer keeps leases alive, and their keys will go; close it, make a new one, and put them again\0\
-no member that answers has the state that was read before; wait until one has caught up\0\
+the responding members are behind a revision that was read earlier, and a transaction may have run; wait, and read back before retrying\0\
 another session holds the lock; try again later, or wait for it with Lock\0\
 the lease under the lock ran out, and others may hold it; look at what was written, then lock again in a new session\0\
 the lock was given back before; unlock once\0\
 this program is not elected, or no longer; stop what only the elected one may do, then campaign again\0\
 nobody is elected yet; ask again later, or campaign\0\
+raft dropped the write, usually during a leadership transfer or an election; wait briefly and retry\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 73] = [
-    0, 38, 115, 187, 259, 342, 392, 474, 587, 710, 799, 893, 950, 1033, 1137, 1235, 1329, 1401, 1513, 1595, 1663,
-    1737, 1827, 1923, 1970, 2038, 2146, 2177, 2228, 2336, 2387, 2418, 2458, 2529, 2608, 2693, 2784, 2871, 2948, 3026,
-    3096, 3174, 3219, 3322, 3406, 3500, 3597, 3687, 3770, 3861, 3966, 4037, 4096, 4183, 4278, 4393, 4462, 4518, 4588,
-    4645, 4714, 4785, 4840, 4908, 4961, 5037, 5147, 5235, 5309, 5426, 5470, 5572, 5624,
+static MESSAGES_AT: [u32; 74] = [
+    0, 38, 115, 187, 259, 342, 392, 474, 587, 710, 799, 893, 950, 1033, 1137, 1235, 1329, 1401, 1513, 1601, 1698,
+    1772, 1862, 1958, 2005, 2073, 2181, 2212, 2263, 2371, 2422, 2453, 2493, 2564, 2643, 2728, 2819, 2906, 2983, 3061,
+    3178, 3256, 3301, 3404, 3488, 3582, 3679, 3769, 3852, 3943, 4048, 4119, 4178, 4265, 4360, 4475, 4544, 4600, 4670,
+    4727, 4796, 4867, 4922, 4990, 5043, 5119, 5229, 5365, 5439, 5556, 5600, 5702, 5754, 5854,
 ];
-static NAME_SLOTS: [Slot; 76] = [
-    Slot::new(499, 15, 29), Slot::new(814, 26, 47), Slot::new(117, 10, 8), Slot::new(270, 17, 17),
-    Slot::new(479, 19, 28), Slot::new(352, 18, 21), Slot::new(542, 19, 32), Slot::new(967, 28, 55),
-    Slot::new(680, 11, 39), Slot::new(1232, 15, 66), Slot::new(996, 30, 56), Slot::new(1292, 20, 70),
-    Slot::new(604, 17, 35), Slot::new(12, 14, 1), Slot::new(1258, 17, 68), Slot::new(926, 19, 53),
-    Slot::new(145, 13, 10), Slot::new(128, 16, 9), Slot::new(308, 24, 19), Slot::new(841, 12, 48),
-    Slot::new(692, 12, 40), Slot::new(854, 10, 49), Slot::new(61, 13, 4), Slot::new(1248, 9, 67),
-    Slot::new(27, 16, 2), Slot::new(722, 13, 42), Slot::new(1060, 21, 58), Slot::new(1313, 19, 71),
-    Slot::new(946, 20, 54), Slot::new(562, 17, 33), Slot::new(705, 16, 41), Slot::new(288, 19, 18),
-    Slot::new(1175, 23, 63), Slot::new(515, 12, 30), Slot::new(44, 16, 3), Slot::new(736, 10, 43),
-    Slot::new(747, 10, 44), Slot::new(159, 19, 11), Slot::new(661, 18, 38), Slot::new(410, 19, 24),
-    Slot::new(371, 18, 22), Slot::new(390, 19, 23), Slot::new(891, 22, 51), Slot::new(430, 19, 25),
-    Slot::new(784, 29, 46), Slot::new(1199, 13, 64), Slot::new(1276, 15, 69), Slot::new(1153, 21, 62),
-    Slot::new(1082, 22, 59), Slot::new(1213, 18, 65), Slot::new(642, 18, 37), Slot::new(1132, 20, 61),
-    Slot::new(1105, 26, 60), Slot::new(463, 15, 27), Slot::new(528, 13, 31), Slot::new(104, 12, 7),
-    Slot::new(196, 14, 13), Slot::new(1027, 32, 57), Slot::new(865, 25, 50), Slot::new(333, 18, 20),
-    Slot::new(758, 25, 45), Slot::new(580, 23, 34), Slot::new(75, 15, 5), Slot::new(91, 12, 6),
-    Slot::new(914, 11, 52), Slot::new(450, 12, 26), Slot::new(0, 11, 0), Slot::new(253, 16, 16),
-    Slot::new(179, 16, 12), Slot::new(622, 19, 36), Slot::new(211, 15, 14), Slot::new(227, 25, 15),
-    Slot::new(0, 11, 0), Slot::new(0, 11, 0), Slot::new(0, 11, 0), Slot::new(0, 11, 0),
+static NAME_SLOTS: [Slot; 77] = [
+    Slot::new(722, 13, 42), Slot::new(499, 15, 29), Slot::new(865, 25, 50), Slot::new(1258, 17, 68),
+    Slot::new(528, 13, 31), Slot::new(1027, 32, 57), Slot::new(1060, 21, 58), Slot::new(352, 18, 21),
+    Slot::new(211, 15, 14), Slot::new(604, 17, 35), Slot::new(747, 10, 44), Slot::new(390, 19, 23),
+    Slot::new(196, 14, 13), Slot::new(926, 19, 53), Slot::new(270, 17, 17), Slot::new(1153, 21, 62),
+    Slot::new(784, 29, 46), Slot::new(75, 15, 5), Slot::new(104, 12, 7), Slot::new(1333, 18, 72),
+    Slot::new(227, 25, 15), Slot::new(562, 17, 33), Slot::new(758, 25, 45), Slot::new(0, 11, 0),
+    Slot::new(479, 19, 28), Slot::new(891, 22, 51), Slot::new(288, 19, 18), Slot::new(333, 18, 20),
+    Slot::new(1232, 15, 66), Slot::new(145, 13, 10), Slot::new(705, 16, 41), Slot::new(967, 28, 55),
+    Slot::new(1082, 22, 59), Slot::new(622, 19, 36), Slot::new(1213, 18, 65), Slot::new(736, 10, 43),
+    Slot::new(179, 16, 12), Slot::new(946, 20, 54), Slot::new(308, 24, 19), Slot::new(914, 11, 52),
+    Slot::new(692, 12, 40), Slot::new(450, 12, 26), Slot::new(117, 10, 8), Slot::new(430, 19, 25),
+    Slot::new(1313, 19, 71), Slot::new(841, 12, 48), Slot::new(1276, 15, 69), Slot::new(159, 19, 11),
+    Slot::new(814, 26, 47), Slot::new(1199, 13, 64), Slot::new(61, 13, 4), Slot::new(12, 14, 1),
+    Slot::new(542, 19, 32), Slot::new(44, 16, 3), Slot::new(515, 12, 30), Slot::new(91, 12, 6),
+    Slot::new(854, 10, 49), Slot::new(1175, 23, 63), Slot::new(253, 16, 16), Slot::new(661, 18, 38),
+    Slot::new(410, 19, 24), Slot::new(680, 11, 39), Slot::new(463, 15, 27), Slot::new(580, 23, 34),
+    Slot::new(1105, 26, 60), Slot::new(1248, 9, 67), Slot::new(642, 18, 37), Slot::new(128, 16, 9),
+    Slot::new(27, 16, 2), Slot::new(1132, 20, 61), Slot::new(371, 18, 22), Slot::new(1292, 20, 70),
+    Slot::new(0, 11, 0), Slot::new(0, 11, 0), Slot::new(0, 11, 0), Slot::new(996, 30, 56), Slot::new(0, 11, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 64] = [
-    65495, 25, 65496, 65535, 65511, 65529, 65513, 0, 8, 0, 9, 0, 21, 0, 65515, 65517, 26, 65533, 65516, 0, 0, 65527,
-    65513, 0, 34, 65535, 17, 41, 65524, 0, 44, 0, 21, 31, 8, 8, 4, 18, 15, 65534, 49, 65534, 62, 0, 4, 54, 18, 0, 0,
-    43, 0, 0, 21, 18, 9, 0, 0, 67, 16, 18, 28, 0, 0, 0,
+    3, 1, 0, 26, 1, 65510, 65526, 65513, 65533, 65517, 0, 65516, 65534, 37, 65524, 33, 2, 65505, 14, 0, 32, 65530, 2,
+    8, 13, 9, 0, 37, 0, 10, 0, 26, 65530, 12, 10, 0, 65535, 53, 65521, 0, 65519, 53, 8, 7, 9, 21, 15, 11, 0, 0, 0, 13,
+    57, 18, 0, 10, 47, 0, 20, 0, 0, 18, 0, 0,
 ];
 static ALIAS_ROWS: [u16; 0] = [];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
-    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 58, homes: 63, displacements: &NAME_DISPLACEMENTS },
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 58, homes: 63, displacements: &NAME_DISPLACEMENTS },
 };
 
 /// Names, messages and attributes of these codes.

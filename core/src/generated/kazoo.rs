@@ -20,7 +20,7 @@ pub const ZOOKEEPER_STOPPED_ERROR: i32 = 5;
 pub const CONNECTION_DROPPED: i32 = 6;
 /// `LockTimeout`: the lock was not obtained in time, but the contender node may stay in the queue; try again with the same object, which finds it.
 pub const LOCK_TIMEOUT: i32 = 7;
-/// `WriterNotClosedException`: the connection thread did not stop in time; wait before using the client again.
+/// `WriterNotClosedException`: the connection thread did not stop in time and may still send queued requests; wait before reusing the client, and read back.
 pub const WRITER_NOT_CLOSED_EXCEPTION: i32 = 8;
 /// `SASLException`: SASL failed on the client, for a missing library or a mechanism fault; correct the SASL set-up.
 pub const SASL_EXCEPTION: i32 = 9;
@@ -116,7 +116,7 @@ pub const fn classify(native: i32) -> Verdict {
 }
 
 static DENSE: [u32; 50] = [
-    0x1a801, 0x1a801, 0x6281e, 0x19602, 0x41541c, 0x32641b, 0x1621d, 0x15210, 0x19708, 0x41641c, 0x15110, 0x41681d,
+    0x1a801, 0x1a801, 0x6281e, 0x19602, 0x41541c, 0x32641b, 0x1621d, 0x16210, 0x19708, 0x41641c, 0x15110, 0x41681d,
     0x41281e, 0x1621d, 0x1621d, 0x1621d, 0x0, 0x35511, 0x7a825, 0x31a413, 0x3e823, 0x32641b, 0x3a824, 0x339707,
     0x31641d, 0x39602, 0x439414, 0x59219, 0x55210, 0x3a801, 0x3560b, 0x39709, 0x3550f, 0x3960d, 0x3560c, 0x3960d,
     0x43a414, 0x19805, 0x39602, 0x53a708, 0x335415, 0x3930e, 0x3960d, 0x3560b, 0x31641d, 0x39707, 0x439708, 0x39720,
@@ -169,7 +169,7 @@ static META: [Meta; 49] = [
     Meta::new(5, 0x41541c, 0, 0, 65535, 107, 2),
     Meta::new(6, 0x32641b, 0, 0, 65535, 104, 0),
     Meta::new(7, 0x1621d, 0, 0, 65535, 110, 0),
-    Meta::new(8, 0x15210, 0, 0, 65535, 16, 0),
+    Meta::new(8, 0x16210, 0, 0, 65535, 16, 0),
     Meta::new(9, 0x19708, 0, 0, 65535, 13, 0),
     Meta::new(10, 0x41641c, 0, 0, 65535, 107, 0),
     Meta::new(11, 0x15110, 0, 0, 65535, 16, 0),
@@ -319,7 +319,7 @@ the client was built with a wrong option, or the chroot was changed while runnin
 the client is stopped; start it again, no current release raises this\0\
 the socket loop lost its connection; callers see ConnectionLoss, so read pending writes back\0\
 the lock was not obtained in time, but the contender node may stay in the queue; try again with the same object, which finds it\0\
-the connection thread did not stop in time; wait before using the client again\0\
+the connection thread did not stop in time and may still send queued requests; wait before reusing the client, and read back\0\
 SASL failed on the client, for a missing library or a mechanism fault; correct the SASL set-up\0\
 the client is stopped or closed, perhaps just after the request went out; start it or make a new client, then read back\0\
 a recipe asks for one more round; run it inside KazooRetry\0\
@@ -363,9 +363,9 @@ a hard quota on bytes or node count is reached; delete nodes or raise the quota\
 the overloaded server dropped the operation before running it; slow down and send it again\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 50] = [
-    0, 71, 144, 295, 397, 467, 560, 688, 767, 862, 982, 1041, 1167, 1292, 1397, 1494, 1586, 1672, 1778, 1890, 2018,
-    2119, 2219, 2316, 2402, 2520, 2596, 2659, 2753, 2825, 2891, 3039, 3114, 3239, 3317, 3488, 3553, 3660, 3733, 3824,
-    3956, 4053, 4128, 4215, 4280, 4397, 4473, 4569, 4649, 4740,
+    0, 71, 144, 295, 397, 467, 560, 688, 813, 908, 1028, 1087, 1213, 1338, 1443, 1540, 1632, 1718, 1824, 1936, 2064,
+    2165, 2265, 2362, 2448, 2566, 2642, 2705, 2799, 2871, 2937, 3085, 3160, 3285, 3363, 3534, 3599, 3706, 3779, 3870,
+    4002, 4099, 4174, 4261, 4326, 4443, 4519, 4615, 4695, 4786,
 ];
 static NAME_SLOTS: [Slot; 72] = [
     Slot::new(645, 13, 35), Slot::new(104, 11, 6), Slot::new(1051, 22, 23), Slot::new(700, 15, 38),

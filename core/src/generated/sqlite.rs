@@ -9,7 +9,8 @@
 //! A verdict is about one statement. `sqlite3_exec` with a text of three statements may fail at the
 //! third: the first two are done, whatever the third one says. So are the rows before the bad one with
 //! `OR FAIL` or `RAISE(FAIL)`; with `OR ROLLBACK` or `RAISE(ROLLBACK)` the transaction is gone. Only
-//! the SQL says so, not the code.
+//! the SQL says so, not the code. A transaction that writes to several attached databases in WAL mode commits
+//! them one by one. Declare all these requests [`NON_ATOMIC`](crate::Situation::NON_ATOMIC).
 //!
 //! What `lost` says here was read in `sqlite3VdbeHalt` of SQLite and seen with
 //! `sqlite3_get_autocommit`: IOERR always rolls the open transaction back, NOMEM and FULL when the
@@ -39,15 +40,15 @@ pub const LOCKED: i32 = 6;
 pub const NOMEM: i32 = 7;
 /// `SQLITE_READONLY`: the program may not write the file or its directory, or has opened it read-only; correct their owner, the mount, or the flags of open.
 pub const READONLY: i32 = 8;
-/// `SQLITE_INTERRUPT`: the statement was interrupted and undone, with its transaction if it writes; run that again if still wanted.
+/// `SQLITE_INTERRUPT`: the statement was interrupted and its transaction rolled back, unless a progress handler stopped it just after the commit; read back before retrying.
 pub const INTERRUPT: i32 = 9;
 /// `SQLITE_IOERR`: the file could not be read or written; read back before repeating.
 pub const IOERR: i32 = 10;
-/// `SQLITE_CORRUPT`: the database content is damaged; stop writing, then restore or recover it.
+/// `SQLITE_CORRUPT`: the database is corrupt; stop writing, restore or recover it, and read back the last write.
 pub const CORRUPT: i32 = 11;
 /// `SQLITE_NOTFOUND`: a file control or table function is unknown; correct its name.
 pub const NOTFOUND: i32 = 12;
-/// `SQLITE_FULL`: there is no room for the database and the write was undone; free space, then repeat the transaction.
+/// `SQLITE_FULL`: the disk or the database is full; free space and retry the transaction, but read back first if the process has crashed since.
 pub const FULL: i32 = 13;
 /// `SQLITE_CANTOPEN`: a file cannot be opened and nothing was done; check path and permissions.
 pub const CANTOPEN: i32 = 14;
@@ -263,8 +264,8 @@ pub const fn classify(native: i32) -> Verdict {
 }
 
 static DENSE: [u32; 103] = [
-    0x0, 0x39602, 0x3a825, 0x39709, 0x236511, 0x235210, 0x235210, 0x27a221, 0x3970e, 0x23181e, 0x24a822, 0x4d823,
-    0x3560b, 0x249221, 0x49722, 0x35210, 0x3a801, 0x135315, 0x39604, 0x35606, 0x39602, 0x39805, 0x79604, 0x39709,
+    0x0, 0x39602, 0x3a825, 0x39709, 0x236511, 0x235210, 0x235210, 0x27a221, 0x3970e, 0x23281e, 0x24a822, 0x4e823,
+    0x3560b, 0x24a221, 0x49722, 0x35210, 0x3a801, 0x135315, 0x39604, 0x35606, 0x39602, 0x39805, 0x79604, 0x39709,
     0x3a801, 0x39603, 0x4d823, 0x0, 0x0, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
@@ -390,11 +391,11 @@ static META: [Meta; 116] = [
     Meta::new(6, 0x235210, 0, 0, 65535, 16, 0),
     Meta::new(7, 0x27a221, 0, 0, 65535, 12, 0),
     Meta::new(8, 0x3970e, 0, 0, 65535, 30, 0),
-    Meta::new(9, 0x23181e, 0, 0, 65535, 4, 0),
+    Meta::new(9, 0x23281e, 0, 0, 65535, 4, 0),
     Meta::new(10, 0x24a822, 0, 0, 65535, 5, 0),
-    Meta::new(11, 0x4d823, 0, 0, 65535, 74, 0),
+    Meta::new(11, 0x4e823, 0, 0, 65535, 74, 0),
     Meta::new(12, 0x3560b, 0, 0, 65535, 2, 0),
-    Meta::new(13, 0x249221, 0, 0, 65535, 28, 0),
+    Meta::new(13, 0x24a221, 0, 0, 65535, 28, 0),
     Meta::new(14, 0x49722, 0, 0, 65535, 5, 0),
     Meta::new(15, 0x35210, 0, 0, 65535, 16, 0),
     Meta::new(16, 0x3a801, 0, 0, 65535, 5, 2),
@@ -637,11 +638,11 @@ another connection still reads, and the transaction stays open; wait, then send 
 a statement of the same connection or cache holds the table; finish it and repeat, or roll back and run the transaction again\0\
 memory ran out and the transaction may be rolled back, yet after a crash its COMMIT may stand; free some, then read back\0\
 the program may not write the file or its directory, or has opened it read-only; correct their owner, the mount, or the flags of open\0\
-the statement was interrupted and undone, with its transaction if it writes; run that again if still wanted\0\
+the statement was interrupted and its transaction rolled back, unless a progress handler stopped it just after the commit; read back before retrying\0\
 the file could not be read or written; read back before repeating\0\
-the database content is damaged; stop writing, then restore or recover it\0\
+the database is corrupt; stop writing, restore or recover it, and read back the last write\0\
 a file control or table function is unknown; correct its name\0\
-there is no room for the database and the write was undone; free space, then repeat the transaction\0\
+the disk or the database is full; free space and retry the transaction, but read back first if the process has crashed since\0\
 a file cannot be opened and nothing was done; check path and permissions\0\
 the race for the WAL lock was lost too often; repeat later\0\
 an unused code; treat the outcome as unknown\0\
@@ -745,13 +746,13 @@ the dqlite node that was asked is not the leader; find the leader, connect there
 the dqlite leader stepped down with the write in hand, which may still commit; find the leader and read back\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 117] = [
-    0, 34, 148, 245, 336, 491, 598, 697, 823, 944, 1078, 1186, 1252, 1326, 1388, 1488, 1561, 1620, 1665, 1737, 1798,
-    1883, 1974, 2034, 2106, 2210, 2271, 2336, 2407, 2443, 2486, 2510, 2561, 2614, 2694, 2749, 2870, 2949, 3019, 3088,
-    3140, 3198, 3264, 3313, 3375, 3438, 3501, 3586, 3688, 3750, 3821, 3896, 3956, 4008, 4093, 4152, 4211, 4315, 4405,
-    4500, 4559, 4624, 4719, 4762, 4849, 4933, 5027, 5086, 5155, 5225, 5327, 5428, 5507, 5553, 5620, 5692, 5783, 5853,
-    5971, 6046, 6140, 6232, 6353, 6463, 6524, 6618, 6729, 6780, 6856, 6991, 7048, 7136, 7224, 7308, 7397, 7466, 7565,
-    7654, 7723, 7802, 7861, 7957, 8015, 8097, 8172, 8246, 8342, 8452, 8520, 8589, 8674, 8740, 8826, 8896, 8964, 9057,
-    9166,
+    0, 34, 148, 245, 336, 491, 598, 697, 823, 944, 1078, 1227, 1293, 1384, 1446, 1571, 1644, 1703, 1748, 1820, 1881,
+    1966, 2057, 2117, 2189, 2293, 2354, 2419, 2490, 2526, 2569, 2593, 2644, 2697, 2777, 2832, 2953, 3032, 3102, 3171,
+    3223, 3281, 3347, 3396, 3458, 3521, 3584, 3669, 3771, 3833, 3904, 3979, 4039, 4091, 4176, 4235, 4294, 4398, 4488,
+    4583, 4642, 4707, 4802, 4845, 4932, 5016, 5110, 5169, 5238, 5308, 5410, 5511, 5590, 5636, 5703, 5775, 5866, 5936,
+    6054, 6129, 6223, 6315, 6436, 6546, 6607, 6701, 6812, 6863, 6939, 7074, 7131, 7219, 7307, 7391, 7480, 7549, 7648,
+    7737, 7806, 7885, 7944, 8040, 8098, 8180, 8255, 8329, 8425, 8535, 8603, 8672, 8757, 8823, 8909, 8979, 9047, 9140,
+    9249,
 ];
 static NAME_SLOTS: [Slot; 120] = [
     Slot::new(148, 12, 11), Slot::new(1694, 20, 86), Slot::new(1562, 19, 80), Slot::new(377, 13, 27),

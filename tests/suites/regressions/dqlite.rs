@@ -77,3 +77,17 @@ fn a_return_of_libdqlite_is_not_a_failure_on_its_wire() {
     assert_eq!(dqlite::code(18).to_string(), "raft:18 RAFT_IOERR");
     assert_eq!(dqlite::failure(1, b"no such table: t", dqlite::WIRE).verdict().kind(), Kind::NOT_FOUND);
 }
+
+#[test]
+fn an_interrupt_on_the_wire_means_that_the_leader_stepped_down() {
+    in_doubt(failure(9, "interrupted"), Kind::LEADERSHIP_LOST);
+    assert!(failure(9, "interrupted").verdict().may_retry(Situation::IDEMPOTENT));
+}
+
+#[test]
+fn a_text_with_several_statements_is_not_retried() {
+    for code in [failure(5, "database is locked"), dqlite::failure(10250, b"not leader", dqlite::WIRE)] {
+        assert!(code.verdict().may_retry(Situation::PLAIN), "{code}");
+        assert!(!code.verdict().may_retry(Situation::NON_ATOMIC), "{code}");
+    }
+}

@@ -8,7 +8,7 @@ use derrno_tests::place::read;
 /// What tests/firmware/rust/src/bin/shared_uart.rs logs after the listed codes.
 const LAST_LINES: [&str; 8] = [
     "WARN  zookeeper:-101 NONODE: not_found, fix_request, not_applied, warning, server, nothing",
-    "ERROR dqlite:11@1 (sqlite:11 SQLITE_CORRUPT): corrupt, stop, not_applied, fatal, storage, nothing",
+    "ERROR dqlite:11@1 (sqlite:11 SQLITE_CORRUPT): corrupt, stop, maybe_applied, fatal, storage, nothing",
     "ERROR zookeeper:-9999: unknown, stop, maybe_applied, error, unknown, nothing, unlisted",
     "ERROR sqlstate:0x3039: unknown, stop, maybe_applied, error, unknown, nothing, unlisted",
     "ERROR 0x8001:7@2: unknown, stop, maybe_applied, error, unknown, nothing, unlisted",

@@ -30,7 +30,7 @@ pub(crate) fn verdict(code: &str) -> Verdict {
 const CODES: [(&str, Kind, Effect); 6] = [
     ("nats:NATS_NO_SERVER", Kind::UNAVAILABLE, Effect::NOT_APPLIED),
     ("zookeeper:THROTTLEDOP", Kind::THROTTLED, Effect::NOT_APPLIED),
-    ("dqlitepy:NoLeaderError", Kind::NO_LEADER, Effect::NOT_APPLIED),
+    ("etcd:ErrProposalDropped", Kind::NO_LEADER, Effect::NOT_APPLIED),
     ("zookeeper:OPERATIONTIMEOUT", Kind::TIMEOUT, Effect::MAYBE_APPLIED),
     ("zookeeper:CONNECTIONLOSS", Kind::CONNECTION_LOST, Effect::MAYBE_APPLIED),
     ("zookeeper:NONODE", Kind::NOT_FOUND, Effect::NOT_APPLIED),

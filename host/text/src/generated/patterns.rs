@@ -283,7 +283,7 @@ Group { domains: &[Domain::DQLITE, Domain::DQLITEPY], inside: &[Domain::SQLITE, 
  variants: &[],
  messages: &[
   Messages { code: Code::new(Domain::DQLITE, 5).in_context(16), rules: Rules(&[&[(&[NamedDirectly], SURE)]], &[]), texts: &["(try: {n}): database is locked"] },
-  Messages { code: Code::new(Domain::DQLITE, 10250), rules: Rules(&[SHARED_RULES_SURE], &[]), texts: &["no available dqlite leader server found", "no available cowsql leader server found"] },
+  Messages { code: Code::new(Domain::DQLITE, 10250).in_context(16), rules: Rules(&[SHARED_RULES_SURE], &[]), texts: &["no available dqlite leader server found", "no available cowsql leader server found"] },
   Messages { code: Code::new(Domain::DQLITE, 10250), rules: Rules(&[SHARED_RULES_ONLY_IF_NAMED], &[]), texts: &["no known leader"] },
   Messages { code: Code::new(Domain::DQLITE, 1), rules: Rules(&[SHARED_RULES_SURE], &[]), texts: &["dqlite server: run failed with"] },
   Messages { code: Code::new(Domain::RAFT, 24), rules: Rules(&[DQLITE_RULES_ASSERTED], &[]), texts: &["src/vfs.c:", "src/leader.c:", "src/gateway.c:", "src/fsm.c:", "src/db.c:", "src/raft/", "src/replication.c:", "src/membership.c:", "src/progress.c:", "src/uv_truncate.c:", "src/uv_append.c:", "src/uv_segment.c:", "src/uv_snapshot.c:", "src/uv_prepare.c:"] },] },

@@ -62,6 +62,21 @@ static int stop(void *db) {
     return 1;
 }
 
+static int committing;
+
+static int note_commit(void *db) {
+    (void)db;
+    committing = 1;
+    return 0;
+}
+
+static int stop_after_commit(void *db) {
+    (void)db;
+    const int was = committing;
+    committing = 0;
+    return was;
+}
+
 static int refuse_insert(void *db, int action, const char *a, const char *b, const char *c, const char *d) {
     (void)db, (void)a, (void)b, (void)c, (void)d;
     return action == SQLITE_INSERT ? SQLITE_DENY : SQLITE_OK;
@@ -80,6 +95,9 @@ static void act(sqlite3_context *context, int count, sqlite3_value **values) {
         sqlite3_extended_result_codes(db, 0);
     } else if (strcmp(what, "stop soon") == 0) {
         sqlite3_progress_handler(db, 100, stop, NULL);
+    } else if (strcmp(what, "stop late") == 0) {
+        sqlite3_commit_hook(db, note_commit, NULL);
+        sqlite3_progress_handler(db, 1, stop_after_commit, NULL);
     } else if (strcmp(what, "refuse insert") == 0) {
         sqlite3_set_authorizer(db, refuse_insert, NULL);
     } else if (strncmp(what, "sql:", 4) == 0) {

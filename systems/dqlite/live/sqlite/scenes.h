@@ -49,6 +49,7 @@
 {"memory runs out in COMMIT, with the log written", SMALL_PAGES "PRAGMA cache_size=20000;" WAL_MODE NUMBERS, HUGE, SQLITE_NOMEM, "write", "-wal", 1, 0, 0, 0},
 {"a query is interrupted", DELETE_MODE NUMBERS, "SELECT act('interrupt') FROM numbers", SQLITE_INTERRUPT, 0, 0, 0, 0, 0, 0},
 {"the progress callback stops a write", DELETE_MODE NUMBERS, "SELECT act('stop soon');" LARGE, SQLITE_INTERRUPT, 0, 0, 0, 0, 0, 0},
+{"the progress callback runs after the commit", DELETE_MODE, "SELECT act('stop late');" INSERT, SQLITE_INTERRUPT, 0, 0, 0, 0, 0, 0},
 {"the callback of an INSERT with RETURNING stops it", DELETE_MODE, INSERT " RETURNING 'ENOUGH'", SQLITE_ABORT, 0, 0, 0, 0, 0, 0},
 {"the callback of a query stops it", DELETE_MODE, "SELECT 'ENOUGH'", SQLITE_ABORT, 0, 0, 0, 0, 0, 0},
 {"a rollback under a statement, told by its primary code", DELETE_MODE NUMBERS, "SELECT act('primary codes');" "INSERT INTO t(v) SELECT iif(act('sql:ROLLBACK') IS NULL, 'this', '') FROM numbers", SQLITE_ABORT, 0, 0, 0, 0, 0, 0},
