@@ -23,7 +23,9 @@ import fauna.errors
 import fluss
 import grpc
 import kafka.errors
+import kazoo.client
 import kazoo.exceptions
+import kazoo.retry
 import nats.errors
 import nats.js.errors
 import psycopg
@@ -93,6 +95,33 @@ count += len(driver)
 # kazoo: the class is surer than the number, which here is that of an expired session.
 known(kazoo.exceptions.ConnectionClosedError(), "kazoo:ConnectionClosedError", "maybe_applied")
 known(kazoo.exceptions.NoNodeError(), "kazoo:NoNodeError", "not_applied")
+
+
+def kazoo_effect(call, *errors):
+    """The effect of what `call` raises, if its requests fail with these errors in turn."""
+    remaining = list(errors)
+
+    def request(*args):
+        if error := remaining.pop(0):
+            raise error
+
+    try:
+        call(request)
+    except kazoo.exceptions.KazooException as error:
+        return from_error(error).effect
+
+
+def delete_tree(request):
+    client = kazoo.client.KazooClient()
+    client.get_children, client.delete = lambda path: ["child"] * (path == "/a"), request
+    kazoo.client.KazooClient.delete(client, "/a", recursive=True)
+
+
+# A refusal says nothing about an earlier attempt of KazooRetry, or about the earlier steps of a recursive delete.
+kazoo_retry = kazoo.retry.KazooRetry(max_tries=3, delay=0)
+assert kazoo_effect(kazoo_retry, kazoo.exceptions.NodeExistsError) == "not_applied"
+assert kazoo_effect(kazoo_retry, kazoo.exceptions.ConnectionLoss, kazoo.exceptions.NodeExistsError) == "maybe_applied"
+assert kazoo_effect(delete_tree, None, kazoo.exceptions.NotEmptyError) == "maybe_applied"
 # nats-py: err_code, status, class.
 api = nats.js.errors.BadRequestError(code=400, err_code=10071, description="wrong last sequence")
 known(api, "jetstream:10071@400 JSStreamWrongLastSequenceErrF", "not_applied")

@@ -164,6 +164,8 @@ def _repeated(error: Any) -> bool:
                 return False  # no link yet, so nothing was sent
             if module in ("redis.retry", "redis.asyncio.retry") and "failures" in local:
                 return bool(local["failures"] > link)  # this one is counted already, if it is one of the link
+            if module == "kazoo.retry" and getattr(local.get("self"), "_attempts", 0):
+                return True
             if module == "botocore.endpoint" and local.get("attempts", 1) > 1:
                 return True
             opened += module == "urllib3.connectionpool" and function == "urlopen"  # it calls itself
@@ -188,7 +190,11 @@ def _derrno(error: Any, kind: type) -> Code:
 
 def _kazoo(error: Any, kind: type) -> Code | None:
     """The class, which is surer than the number: ConnectionClosedError has that of an expired session."""
-    return _class("kazoo", kind)
+    code = _class("kazoo", kind)
+    is_recursive = any(frame.f_code.co_name == "_delete_recursive" for frame, _ in traceback.walk_tb(error.__traceback__))
+    if code is not None and code.effect == "not_applied" and is_recursive:
+        return Code("kazoo", "KazooException", why=f"a recursive delete failed with {code}, and may have deleted some nodes")
+    return code
 
 
 def _nats(error: Any, kind: type) -> Code | None:
