@@ -12,7 +12,7 @@ pub(crate) const CONTEXT: u16 = 304;
 /// The variant that takes a code, a context and the code of a row.
 pub(crate) const CONTEXT_AND_ROW: u16 = 305;
 /// The variant of each domain's first row.
-pub(crate) static FIRST_ROWS: [u16; 47] = [306, 306, 409, 477, 593, 618, 659, 913, 966, 1017, 1055, 1130, 1151, 1231, 1280, 1314, 1339, 1443, 1756, 1777, 1808, 1894, 1940, 2173, 2471, 2510, 2563, 2599, 2923, 3028, 3109, 3152, 3174, 3203, 3433, 3509, 3614, 3649, 3718, 3728, 3800, 3866, 6271, 6505, 6520, 6585, 6597];
+pub(crate) static FIRST_ROWS: [u16; 47] = [306, 306, 409, 479, 595, 620, 661, 915, 968, 1019, 1057, 1132, 1153, 1233, 1282, 1316, 1341, 1445, 1758, 1779, 1810, 1896, 1942, 2175, 2473, 2512, 2565, 2601, 2925, 3030, 3111, 3154, 3176, 3205, 3435, 3511, 3616, 3651, 3720, 3730, 3803, 3869, 6274, 6508, 6523, 6588, 6600];
 
 #[inline]
 pub(crate) fn variants() -> defmt::Str {
@@ -467,6 +467,7 @@ dqlite:6 RAFT_MALFORMED|\
 dqlite:7 SQLITE_NOMEM|\
 dqlite:7 RAFT_NOTLEADER|\
 dqlite:9 EBADF|\
+dqlite:9 SQLITE_INTERRUPT|\
 dqlite:10 SQLITE_IOERR|\
 dqlite:10 SQLITE_IOERR|\
 dqlite:12 SQLITE_NOTFOUND|\
@@ -490,6 +491,7 @@ dqlite:1005 DQLITE_PARSE|\
 dqlite:8202 errIoErrNotLeaderLegacy|\
 dqlite:8458 errIoErrLeadershipLostLegacy|\
 dqlite:10250 SQLITE_IOERR_NOT_LEADER|\
+dqlite:10250 ErrNoAvailableLeader|\
 dqlite:10506 SQLITE_IOERR_LEADERSHIP_LOST|\
 dqlite:10506 SQLITE_IOERR_LEADERSHIP_LOST|\
 dqlite:10506 SQLITE_IOERR_LEADERSHIP_LOST|\
@@ -3817,6 +3819,7 @@ etcd:ErrSessionExpired|\
 etcd:ErrLockReleased|\
 etcd:ErrElectionNotLeader|\
 etcd:ErrElectionNoLeader|\
+etcd:ErrProposalDropped|\
 amqp:-517 AMQP_STATUS_SSL_UNIMPLEMENTED|\
 amqp:-516 AMQP_STATUS_SSL_SET_ENGINE_FAILED|\
 amqp:-515 AMQP_STATUS_SSL_CONNECTION_FAILED|\
