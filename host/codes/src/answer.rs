@@ -161,6 +161,7 @@ const COMMANDS: &[&str] = &[
 /// Says whether the write may have been applied, leaving out what the message already says.
 fn write(verdict: Verdict, mentions: Mentions) -> &'static str {
     match (verdict.effect(), mentions) {
+        _ if verdict.advice() == Advice::CONTINUE => "If you stop now, your write may have been applied.",
         (Effect::NONE, _) | (Effect::MAYBE_APPLIED, Mentions::Effect) => "",
         (Effect::APPLIED, _) => "Your write was applied.",
         (Effect::MAYBE_APPLIED, Mentions::Verification) => "Your write may have been applied.",

@@ -73,6 +73,10 @@ fn an_operation_that_continues_is_one_attempt_with_the_result_of_its_last_call()
     for code in codes(CONTINUE) {
         let verdict = code.verdict();
         assert_eq!((verdict.effect(), verdict.severity()), (Effect::MAYBE_APPLIED, Severity::INFO), "{code}");
+        assert!(
+            !derrno_codes::Answer::of(code).write.contains("read it back"),
+            "{code}: continuing needs no read-back"
+        );
         for situation in [Situation::PLAIN, Situation::IDEMPOTENT, Situation::IN_TRANSACTION] {
             let mut caller = Caller::with_timeout(60_000, situation);
             (0..500).for_each(|_| assert_eq!(caller.attempt(verdict), Step::Send, "{code}"));
