@@ -93,7 +93,9 @@ fn an_operation_that_the_deadline_cuts_off_is_in_doubt() {
     for code in codes(CONTINUE) {
         let mut caller = Caller::with_timeout(2_000, Situation::PLAIN);
         let start = caller.now;
-        while caller.attempt(code.verdict()) == Step::Send {}
+        while caller.wait() == Step::Send {
+            caller.report(code.verdict(), 0);
+        }
         assert_eq!(caller.stopped(), (IN_DOUBT, StopReason::Deadline), "{code}");
         assert!((1_900..=2_000).contains(&caller.now.wrapping_sub(start)), "{code}");
     }
@@ -103,7 +105,9 @@ fn an_operation_that_the_deadline_cuts_off_is_in_doubt() {
 fn a_call_that_did_nothing_is_retried_and_never_in_doubt() {
     for code in codes(NOT_STARTED) {
         let mut caller = Caller::with_timeout(2_000, Situation::PLAIN);
-        while caller.attempt(code.verdict()) == Step::Send {}
+        while caller.wait() == Step::Send {
+            caller.report(code.verdict(), 0);
+        }
         assert_eq!(caller.stopped(), (FAILED, StopReason::Deadline), "{code}");
         assert!(caller.request.attempts() > 3, "{code}");
     }
