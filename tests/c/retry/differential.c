@@ -52,9 +52,9 @@ static uint32_t word(void) {
 
 // Returns a number of any magnitude, or one that is next to a limit of the state machine.
 static uint32_t number(void) {
-    static const uint32_t limits[] = {0, 100, 200, 256, 800, 3000, 4000, 8000, 10000, 29900, 60000, 117000, 0x7fff0000};
+    static const uint32_t limits[] = {0, 100, 200, 500, 800, 1024, 3000, 4000, 5000, 8000, 10000, 29900, 60000, 117000, 0x7fff0000};
     const uint32_t choice = word();
-    return choice & 1 ? word() >> (choice >> 1 & 31) : limits[(choice >> 8) % 13] + (choice >> 24) % 3 - 1;
+    return choice & 1 ? word() >> (choice >> 1 & 31) : limits[(choice >> 8) % 15] + (choice >> 24) % 3 - 1;
 }
 
 static derrno_verdict any_verdict(void) {
@@ -79,8 +79,10 @@ static derrno_verdict any_verdict(void) {
 }
 
 static void corrupt(void *in_rust, void *in_c, size_t size) {
-    const size_t at = word() % size;
-    ((uint8_t *)in_rust)[at] = ((uint8_t *)in_c)[at] = (uint8_t)number();
+    const size_t at = word() % size & ~(size_t)1;
+    const uint16_t value = (uint16_t)number();
+    memcpy((uint8_t *)in_rust + at, &value, sizeof value);
+    memcpy((uint8_t *)in_c + at, &value, sizeof value);
 }
 
 #define BOTH(name, ...) (rust_##name(&rust.requests[i], __VA_ARGS__), c_##name(&c.requests[i], __VA_ARGS__))
@@ -133,8 +135,8 @@ static bool step(void) {
         c_derrno_request_cancel_(&c.requests[i], &c.throttle);
         break;
     case CORRUPT:
-        flag ? corrupt(&rust.requests[i], &c.requests[i], sizeof *c.requests)
-             : corrupt(&rust.throttle, &c.throttle, sizeof c.throttle);
+        !flag ? corrupt(&rust.requests[i], &c.requests[i], sizeof *c.requests)
+              : corrupt(&rust.throttle, &c.throttle, sizeof c.throttle);
         break;
     case PARSE: same = parsers_agree(); break;
     }
