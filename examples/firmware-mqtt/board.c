@@ -1,5 +1,4 @@
-// The board mps2-an385 as QEMU has it: start-up code, a clock, its network chip LAN9118 as an interface of lwIP, and
-// random bytes for mbedTLS.
+// QEMU's mps2-an385 board: start-up code, a clock, an lwIP driver for its LAN9118 network chip, and entropy for mbedTLS.
 #include "board.h"
 
 #include <fcntl.h>
@@ -48,14 +47,14 @@ static void mac_write(uint32_t which, uint32_t value) {
 }
 
 static int has_link(void) {
-    mac_write(MII_ACCESS, 1 << 11 | 1 << 6); // of PHY 1 the basic status
+    mac_write(MII_ACCESS, 1 << 11 | 1 << 6); // the basic status register of PHY 1
     return mac_read(MII_DATA) >> 2 & 1;
 }
 
 static err_t send(struct netif *unused, struct pbuf *packet) {
     (void)unused;
     pbuf_copy_partial(packet, frame, sizeof frame, 0);
-    LAN(TX_DATA) = 0x3000 | packet->tot_len; // the first part, and the last
+    LAN(TX_DATA) = 0x3000 | packet->tot_len; // both the first and the last segment
     LAN(TX_DATA) = packet->tot_len;
     for (int i = 0; i < packet->tot_len; i += 4) LAN(TX_DATA) = frame[i / 4];
     return ERR_OK;
@@ -63,10 +62,10 @@ static err_t send(struct netif *unused, struct pbuf *packet) {
 
 static void receive(void) {
     while (LAN(RX_FIFO_INF) >> 16) {
-        const int length = LAN(RX_STATUS) >> 16 & 0x3fff; // with a checksum of 4 bytes
+        const int length = LAN(RX_STATUS) >> 16 & 0x3fff; // including a 4-byte checksum
         for (int i = 0; i < length; i += 4) frame[i / 4] = LAN(RX_DATA);
         struct pbuf *packet = pbuf_alloc(PBUF_RAW, length - 4, PBUF_POOL);
-        if (packet == NULL) continue; // TCP sends it again
+        if (packet == NULL) continue; // TCP will retransmit it
         pbuf_take(packet, frame, length - 4);
         network.input(packet, &network);
     }
@@ -86,11 +85,11 @@ void board_start(void) {
     unsigned seed;
     size_t got;
     mbedtls_hardware_poll(NULL, (unsigned char *)&seed, sizeof seed, &got);
-    srand(seed); // another one on each board
+    srand(seed); // differs between boards
     REGISTER(0xe000e014) = 25000 - 1; // SysTick: 1 ms at 25 MHz
     REGISTER(0xe000e010) = 7;
     LAN(TX_CFG) = 6;
-    mac_write(MAC_CONTROL, 0xc); // receives and sends
+    mac_write(MAC_CONTROL, 0xc); // enable the receiver and the transmitter
     lwip_init();
     netif_add(&network, IP4_ADDR_ANY4, &MASK, &HOST, NULL, interface, ethernet_input);
     netif_set_default(&network);
@@ -102,7 +101,7 @@ void board_run(uint32_t ms) {
     const uint32_t start = now;
     do {
         const int link = has_link();
-        if (link != netif_is_link_up(&network)) { // without a link no address: so lwIP ends its connections
+        if (link != netif_is_link_up(&network)) { // removing the address makes lwIP close its connections
             link ? netif_set_link_up(&network) : netif_set_link_down(&network);
             netif_set_ipaddr(&network, link ? &ADDRESS : IP4_ADDR_ANY4);
         }
@@ -112,7 +111,7 @@ void board_run(uint32_t ms) {
     } while (now - start < ms);
 }
 
-// This board has no generator of random numbers: those of the host.
+// This board has no random number generator, so this uses the host's.
 int mbedtls_hardware_poll(void *unused, unsigned char *bytes, size_t length, size_t *got) {
     (void)unused;
     const int file = open("/dev/urandom", O_RDONLY);

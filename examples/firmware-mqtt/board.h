@@ -1,4 +1,4 @@
-// What a program needs of the board mps2-an385, beside sys_now() of lwIP.
+// The board mps2-an385. It also provides lwIP's sys_now().
 #ifndef BOARD_H
 #define BOARD_H
 
@@ -7,7 +7,7 @@
 // Starts the clock and the network.
 void board_start(void);
 
-// Lets the network run for so many milliseconds. Callbacks come from in here.
+// Runs the network stack, and its callbacks, for `ms` milliseconds.
 void board_run(uint32_t ms);
 
 #endif

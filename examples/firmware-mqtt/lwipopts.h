@@ -1,4 +1,4 @@
-// What lwIP and mbedTLS are built with.
+// The configuration of lwIP and mbedTLS.
 #ifndef LWIPOPTS_H
 #define LWIPOPTS_H
 
@@ -13,9 +13,9 @@
 #define MEMP_MEM_MALLOC 1
 #define MQTT_OUTPUT_RINGBUF_SIZE 1024
 
-#define MBEDTLS_HAVE_TIME_DATE // without it no certificate is ever too old
+#define MBEDTLS_HAVE_TIME_DATE // otherwise expired certificates are accepted
 #define MBEDTLS_NO_PLATFORM_ENTROPY
 #define MBEDTLS_ENTROPY_HARDWARE_ALT
-#include <config-suite-b.h> // of mbedTLS: TLS 1.2 with elliptic curves
+#include <config-suite-b.h> // from mbedTLS: TLS 1.2 with elliptic curves
 
 #endif
