@@ -5,6 +5,9 @@
 
 #include <cstdio>
 #include <ios>
+#ifndef _WIN32 // mingw-w64 may be built without std::thread
+#include <thread>
+#endif
 
 static int failures;
 
@@ -61,6 +64,24 @@ void conditions() {
     CHECK(std::error_condition(4711, derrno::make_error_condition(derrno::kind::ok).category()).message() == "unknown");
 }
 
+#ifndef _WIN32
+// Categories are compared by address, so threads that create one at the same time must get the same object.
+void threads() {
+    static const std::error_category *seen[2][500];
+    std::atomic<int> arrived{0};
+    const auto create = [&](int thread) {
+        for (std::uint16_t i = 0; i < 500; i++) {
+            for (arrived++; arrived < 2 * (i + 1);) std::this_thread::yield();
+            seen[thread][i] = &derrno::make_error_code({0x8001, {i}, 1}).category();
+        }
+    };
+    std::thread other(create, 1);
+    create(0);
+    other.join();
+    for (int i = 0; i < 500; i++) CHECK(seen[0][i] == seen[1][i]);
+}
+#endif
+
 void exceptions() {
     try {
         throw derrno::error(derrno_with_context(derrno_from_errno(EIO), DERRNO_ERRNO_CONTEXT_FSYNC));
@@ -86,6 +107,9 @@ int main() {
     rows();
     conditions();
     exceptions();
+#ifndef _WIN32
+    threads();
+#endif
 #ifdef DERRNO_BOOST
     with_boost();
 #endif

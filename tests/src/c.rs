@@ -119,7 +119,7 @@ pub fn write(directory: &Path, files: &[(&str, &str)]) {
 
 /// Builds and runs tests/c/category.cpp, which compares derrno.hpp with the library.
 pub fn check_cpp(out: &Path, compiler: &str, flags: &[&str]) {
-    let flags = [flags, &["-Wshadow", "-Wconversion", "-Wold-style-cast"]].concat();
+    let flags = [flags, &["-Wshadow", "-Wconversion", "-Wold-style-cast", "-pthread"]].concat();
     let program = compile(out, &root("tests/c/category.cpp"), compiler, compiler, &flags, &archive());
     let output = stdout(&mut Command::new(program));
     assert!(output.ends_with(" rows\n0 failures\n"), "{compiler} {flags:?}: {output}");
