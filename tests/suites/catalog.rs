@@ -45,7 +45,7 @@ fn transcribed_lists_and_tables_agree_in_both_directions() {
             }
         }
         // A list that has only numbers and names says nothing about variants.
-        let has_variants = ["context", "text"].iter().any(|column| lines[0].get(*column).is_some());
+        let has_variants = ["context", "text"].iter().any(|column| lines[0].contains_key(*column));
         for row in table(domain).rows().filter(|row| has_variants || row.context() == 0) {
             assert!(seen.contains(&row.place()), "upstream/{domain}.csv has no line for {}", row.code());
         }
