@@ -78,6 +78,6 @@ fn parquet_output_in_the_input_directory_is_not_read_as_a_log() {
     for _ in 0..2 {
         let output = derrno(&["decode", "--parquet", "out", "."]).current_dir(&directory).output().unwrap();
         let summary = String::from_utf8_lossy(&output.stderr);
-        assert!(output.status.success() && summary.contains(" 1 logs "), "{summary}");
+        assert!(output.status.success() && summary.contains(" 1 log "), "{summary}");
     }
 }

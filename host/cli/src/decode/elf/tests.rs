@@ -17,13 +17,14 @@ use crate::decode::tests::{Decoded, records};
 /// Links a program at a low address, where the lines of its large discarded function overlap those of real code.
 fn compile(name: &str, flags: &str, body: &str) -> &'static [u8] {
     let unused = "v++;\n".repeat(200);
+    let assembly = r#"__asm__(".pushsection .text.raw,\"ax\"; .globl raw; raw: .long 0; .popsection");"#;
     let source = format!(
-        "volatile int v;\nvoid unused(void) {{ {unused} }}\n#line 7 \"pump\\033.c\"\nvoid start(void) {{ {body} }}\n"
+        "{assembly}\nvolatile int v;\nvoid unused(void) {{ {unused} }}\n#line 7 \"pump\\033.c\"\nvoid start(void) {{ {body} }}\n"
     );
     let path = std::env::temp_dir().join(format!("derrno-{name}-{}", std::process::id()));
     let mut cc = Command::new("cc");
     cc.args(flags.split_whitespace()).args(["-nostdlib", "-static", "-ffunction-sections", "-xc", "-", "-o"]);
-    cc.arg(&path).arg("-Wl,--gc-sections,-e,start,-Ttext=0x400,--build-id=0x0102030405060708");
+    cc.arg(&path).arg("-Wl,--gc-sections,-e,start,-u,raw,-Ttext=0x400,--build-id=0x0102030405060708");
     let mut child = cc.stdin(Stdio::piped()).spawn().expect("cc starts");
     child.stdin.take().expect("piped").write_all(source.as_bytes()).expect("cc reads the source");
     assert!(child.wait().expect("cc ends").success());
@@ -35,8 +36,12 @@ fn compile(name: &str, flags: &str, body: &str) -> &'static [u8] {
 static PROGRAM: LazyLock<&[u8]> = LazyLock::new(|| compile("program", "-g", "v = 1;"));
 const BUILD_ID: u32 = 0x0403_0201;
 
+fn address_of(program: &[u8], symbol: &str) -> u32 {
+    object::File::parse(program).unwrap().symbol_by_name(symbol).unwrap().address() as u32
+}
+
 fn start() -> u32 {
-    object::File::parse(*PROGRAM).unwrap().symbol_by_name("start").unwrap().address() as u32
+    address_of(&PROGRAM, "start")
 }
 
 fn reset(boot: u16, image: u32) -> Record {
@@ -91,10 +96,14 @@ fn a_line_is_certain_only_if_the_image_id_matches() {
 #[test]
 fn an_address_without_a_line_stays_an_address() {
     let resolve = |program, address| site(program, &[reset(1, BUILD_ID), error(1, address)]);
-    assert_eq!(resolve(*PROGRAM, 0x10), ("0x00000010".to_owned(), 1), "only the discarded function is there");
+    // Only the discarded function has lines for these two addresses.
+    for address in [0x10, address_of(&PROGRAM, "raw")] {
+        assert_eq!(resolve(*PROGRAM, address), (format!("{address:#010x}"), 1));
+    }
     let nested = format!("{}{}", "{ volatile int x = v; ".repeat(250), "}".repeat(250));
     for program in [compile("stripped", "", "v = 1;"), compile("nested", "-g", &nested)] {
-        assert_eq!(resolve(program, start()).0, format!("{:#010x}", start()));
+        let start = address_of(program, "start");
+        assert_eq!(resolve(program, start).0, format!("{start:#010x}"));
     }
 }
 
