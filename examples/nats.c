@@ -12,11 +12,15 @@
 
 static struct derrno_throttle throttle;
 
+static struct derrno_retry_options options_for(uint32_t flags) {
+    return (struct derrno_retry_options){.timeout_ms = 30000, .flags = flags, .throttle = &throttle};
+}
+
 // Only the first connection needs a loop: after that, nats.c reconnects by itself.
 static natsConnection *connect_to(const char *url) {
     natsConnection *nc = NULL;
     struct derrno_retry retry;
-    derrno_retry_init(&retry, (struct derrno_retry_options){.timeout_ms = 30000, .flags = DERRNO_IDEMPOTENT, .throttle = &throttle});
+    derrno_retry_init(&retry, options_for(DERRNO_IDEMPOTENT));
     while (derrno_retry_next(&retry)) {
         derrno_retry_report(&retry, derrno_from_nats(natsConnection_ConnectTo(&nc, url), NULL));
     }
@@ -29,7 +33,7 @@ static natsConnection *connect_to(const char *url) {
 static void publish(jsCtx *js, const char *subject, const char *text, const char *id) {
     jsPubOptions options = {.MaxWait = 1000, .MsgId = id};
     struct derrno_retry retry;
-    derrno_retry_init(&retry, (struct derrno_retry_options){.timeout_ms = 30000, .flags = id ? DERRNO_DEDUP : 0, .throttle = &throttle});
+    derrno_retry_init(&retry, options_for(id ? DERRNO_DEDUP : 0));
     while (derrno_retry_next(&retry)) {
         jsErrCode js_error = 0;
         natsStatus status = js_Publish(NULL, js, subject, text, (int)strlen(text), &options, &js_error);

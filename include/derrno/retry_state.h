@@ -72,13 +72,13 @@ struct derrno_throttle_state_ {
     uint32_t last_success_at;
     uint32_t last_failure_at;
     uint32_t last_override_at; // when a request from the backlog last started although the window was full
-    uint16_t in_flight[3]; // attempts that started in the period of `updated_at`, and in the two periods before it
-    uint16_t window;       // the limit on attempts in flight, in 32nds; 0 means no limit
-    uint16_t interval_ms;  // the moving average of the time between successes
-    uint16_t sequence;     // the source of jitter for requests that are held back
-    uint8_t level;         // the backoff level of the next pause
-    uint8_t epoch;         // incremented when a failure shrinks the window
-    uint8_t responding;    // whether the latest response was healthy
+    uint16_t in_flight[3];     // attempts that started in the period of `updated_at`, and in the two periods before it
+    uint16_t window;           // the limit on attempts in flight, in 32nds; 0 means no limit
+    uint16_t interval_ms;      // the moving average of the time between successes
+    uint16_t sequence;         // the source of jitter for requests that are held back
+    uint8_t level;             // the backoff level of the next pause
+    uint8_t epoch;             // incremented when a failure shrinks the window
+    uint8_t responding;        // whether the latest response was healthy
     uint8_t reserved;
 };
 
