@@ -1,5 +1,6 @@
 //! Follows the records of a device to find drops, gaps and reboots, and sums them up.
 
+use std::collections::VecDeque;
 use std::fmt::{self, Display};
 
 use derrno::log::{Arrival, Record, Tracker};
@@ -18,10 +19,15 @@ pub(super) struct Entry<'a> {
     pub(super) is_new_boot: bool,
 }
 
+/// The number of records that a device can resend at once and still have them recognized as duplicates.
+const RESEND_WINDOW: usize = 32;
+
 /// What has been seen of one device.
 #[derive(Default)]
 pub(super) struct History {
     tracker: Tracker,
+    /// The latest records since the numbering last restarted.
+    recent: VecDeque<Record>,
     /// The boot of the previous numbered record, and the latest boot that any record mentioned.
     boots: Option<(u16, u16)>,
 }
@@ -29,7 +35,10 @@ pub(super) struct History {
 impl History {
     /// Adds a record to the totals. Returns `None` for a duplicate.
     pub(super) fn add<'a>(&mut self, record: &'a Record, totals: &mut Totals) -> Option<Entry<'a>> {
-        let (missing, is_restart) = match self.tracker.track(record) {
+        // Record 0 is left to the tracker, because a device that starts again may well log the same one.
+        let is_resent = record.sequence != 0 && self.recent.contains(record);
+        let arrival = if is_resent { Arrival::Duplicate } else { self.tracker.track(record) };
+        let (missing, is_restart) = match arrival {
             Arrival::Duplicate => {
                 totals.duplicates += 1;
                 return None;
@@ -38,6 +47,11 @@ impl History {
             Arrival::Gap { missing } => (missing, false),
             Arrival::Restart { missing } => (missing, true),
         };
+        if is_restart {
+            self.recent.clear();
+        }
+        self.recent.truncate(RESEND_WINDOW - 1);
+        self.recent.push_front(*record);
         totals.records += 1;
         totals.events += u64::from(record.count);
         totals.dropped += u64::from(record.dropped);

@@ -104,6 +104,15 @@ fn drops_gaps_duplicates_and_reboots_are_reported() {
 }
 
 #[test]
+fn a_resent_batch_is_not_a_loss_and_a_restart_is_not_a_duplicate() {
+    let summary = |sequences: &[u32]| {
+        decode(&stream(&sequences.iter().map(|sequence| event(1, *sequence)).collect::<Vec<_>>())).summary()
+    };
+    assert_eq!(summary(&[0, 1, 2, 3, 1, 2, 3, 4]), ["5 events in 5 records, 3 duplicates ignored", COMPLETE]);
+    assert_eq!(summary(&[0, 1, 2, 0, 1, 2])[0], "6 events in 6 records, 1 reboot");
+}
+
+#[test]
 fn the_log_is_only_called_complete_if_sequence_numbers_prove_it() {
     let is_complete =
         |records: &[Record]| decode(&stream(records)).summary().iter().any(|line| line == COMPLETE);
