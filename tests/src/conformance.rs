@@ -48,7 +48,12 @@ impl Suite {
             suite.adapters(domain);
         }
         for number in [0, 999, 0x8fff, u16::MAX] {
-            suite.lookup(Code::new(Domain::new(number), -7).in_context(number));
+            let code = Code::new(Domain::new(number), -7).in_context(number);
+            suite.lookup(code);
+            if has_text_rules {
+                let text = Some("size 1213486160".to_owned());
+                suite.call_with_code('T', code, text, format!("{number}:-7@{number} "));
+            }
         }
         (0..=255).for_each(|word| suite.call('W', [word, 0], []));
 
