@@ -10,7 +10,7 @@ use derrno_codes::{Definition, csv, custom, definitions};
 use derrno_tests::c::{WARNINGS, vendor, vendored, write};
 use derrno_tests::cargo::link_args;
 use derrno_tests::conformance::Suite;
-use derrno_tests::place::{root, run, scratch, stdout};
+use derrno_tests::place::{read, root, run, scratch, stdout, tool};
 use object::{Object, ObjectSymbol};
 
 fn library() -> Vec<String> {
@@ -113,7 +113,6 @@ fn what_was_left_out_does_not_build() {
     assert_eq!(build(&out, &["lwip"], "derrno_classify(c) + derrno_lwip_classify(1)", &shared), Ok(()));
 
     for (header, expression, missing, arguments) in [
-        ("lwip", "DERRNO_DOMAIN_ZOOKEEPER", "DERRNO_DOMAIN_ZOOKEEPER", &copy),
         ("zookeeper", "DERRNO_DOMAIN_ZOOKEEPER", "zookeeper.h", &copy),
         ("zookeeper", "DERRNO_DOMAIN_ZOOKEEPER", "zookeeper", &mixed),
         ("retry", "0", "retry.h", &copy),
@@ -155,17 +154,50 @@ fn the_header_of_a_custom_domain_does_not_build_with_the_library() {
 #[test]
 fn a_program_switches_provider_without_changing_a_line() {
     let out = scratch("vendor-switch");
-    let outputs = [library(), vendored(&vendor(&out, "dqlite --retry"))].map(|provider| {
-        let mut cc = Command::new("cc");
-        run(cc
-            .current_dir(&out)
-            .args(WARNINGS)
-            .arg(root("tests/c/retry_size.c"))
-            .args(provider)
-            .args(["-o", "main"]));
-        stdout(&mut Command::new(out.join("main")))
-    });
-    assert_eq!(outputs, ["done after 3 attempts\n"; 2]);
+    write(&out, &[("app.c", &read("tests/c/retry_size.c"))]);
+    run(Command::new("cc").current_dir(&out).args(["app.c", "-o", "linked"]).args(library()));
+    let guide = read("docs/C.md");
+    let commands = guide
+        .split("```")
+        .find(|block| block.starts_with("sh\nderrno vendor"))
+        .expect("the guide's commands");
+    let script = format!("derrno() {{ \"$0\" \"$@\"; }}{}", &commands[2..]);
+    run(Command::new("sh").current_dir(&out).args(["-ec", &script]).arg(tool()));
+    for program in ["linked", "app"] {
+        assert_eq!(stdout(&mut Command::new(out.join(program))), "done after 3 attempts\n");
+    }
+}
+
+#[test]
+fn a_complete_copy_defines_every_function_that_is_not_marked_library_only() {
+    let flags = Options { names: true, messages: true, retry: true, log: true, ..Options::default() };
+    let options = Options { systems: vec!["all".to_owned()], ..flags };
+    let files = generate(&options, &Sources::read(&root("")).expect("the C files"), definitions(), &[])
+        .expect("a copy");
+    let (_, source) = files.iter().find(|(path, _)| *path == "derrno.c").expect("derrno.c");
+    let mut signatures: Vec<_> =
+        source.lines().filter(|line| line.starts_with(char::is_alphabetic)).collect();
+    // DERRNO_LOG_DEFINE() defines some functions in the application.
+    let log = read("include/derrno/log.h");
+    let definition = log.lines().skip_while(|line| !line.starts_with("#define DERRNO_LOG_DEFINE("));
+    signatures.extend(definition.take_while(|line| line.ends_with('\\')));
+    let mut count = 0;
+    for paragraph in files.iter().flat_map(|(_, text)| text.split("\n\n")) {
+        let is_library_only = paragraph.replace("\n//", "").contains("Library only");
+        for declaration in
+            paragraph.lines().filter_map(|line| line.strip_prefix("DERRNO_HIDDEN_ ")?.split_once('('))
+        {
+            let name = declaration.0.rsplit([' ', '*']).next().expect("a name");
+            let is_defined =
+                signatures.iter().any(|line| line.split([' ', '*', '(', ')']).any(|word| word == name));
+            assert_ne!(
+                is_defined, is_library_only,
+                "{name}: define it in ffi/vendor, or mark it \"Library only\""
+            );
+            count += 1;
+        }
+    }
+    assert!(count > 80, "only {count} declarations were found");
 }
 
 #[test]

@@ -171,7 +171,7 @@ fn the_retry_loop_is_small_with_either_provider() {
     let out = scratch("vendor-retry-size");
     let full = retry_loop(&out, &linked(&archive()[0]));
     let copy = retry_loop(&out, &vendored(&vendor(&out, "dqlite errno --retry")));
-    let target = derrno_tests::place::kept("clib-dqlite");
+    let target = derrno_tests::place::kept("clib-dqlite-errno");
     run(Command::new("make")
         .current_dir(root(""))
         .args(["-s", "lib", "SYSTEMS=dqlite errno"])
