@@ -42,7 +42,7 @@ uint32_t derrno_retry_after_grpc(const char *value, size_t len);
 // Converts the bits of the float `pressure` in a Fluss put response to a wait of up to 3 s. Returns 0 if it is negative or NaN.
 uint32_t derrno_retry_after_fluss(uint32_t pressure);
 
-// Returns 1000 if the body of a Fauna 429 response names a per-second limit, and otherwise 0. Only libderrno has this function.
+// Returns 1000 if the body of a Fauna 429 response names a per-second limit, and otherwise 0. Library only.
 uint32_t derrno_retry_after_fauna(const char *body, size_t len);
 
 // --- Private -----------------------------------------------------------------------------------------------------------

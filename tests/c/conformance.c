@@ -32,7 +32,7 @@ static struct string read_string(void) {
     return string;
 }
 
-static void print_code(struct derrno_code code) {
+static inline void print_code(struct derrno_code code) {
     printf("%u:%" PRId32 "@%u %08" PRIx32, code.domain, code.native, code.context.number, derrno_classify(code));
 }
 

@@ -12,12 +12,18 @@ static const struct {
     const char *message;
 } results[] = {{1, 5, "database is locked"}, {2, 0, NULL}, {0, 0, NULL}};
 
+#ifdef WITHOUT_ADAPTER // for measuring the loop and the verdicts without dqlite's text rules
+#define CODE(result) (result.rv ? derrno_no_response() : derrno_ok())
+#else
+#define CODE(result) derrno_from_dqlite_client(result.rv, result.code, result.message)
+#endif
+
 int main(void) {
     struct derrno_retry retry;
     unsigned sent = 0;
     derrno_retry_init(&retry, (struct derrno_retry_options){.timeout_ms = 30000, .flags = DERRNO_IDEMPOTENT, .throttle = &throttle});
     for (; sent < 3 && derrno_retry_next(&retry); sent++) {
-        derrno_retry_report(&retry, derrno_from_dqlite_client(results[sent].rv, results[sent].code, results[sent].message));
+        derrno_retry_report(&retry, CODE(results[sent]));
     }
     printf("%s after %u attempts\n", derrno_retry_outcome(&retry) == DERRNO_DONE ? "done" : "not done", sent);
     return 0;
