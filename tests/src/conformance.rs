@@ -181,7 +181,7 @@ impl Suite {
         {
             cases.push((8, Some(text.to_owned())));
         }
-        cases.extend([36, 37].map(|gap| (8, Some(format!("size{}1195725856", " ".repeat(gap))))));
+        cases.extend([36, 37].map(|gap| (8, Some(format!("the size{}1195725856", " ".repeat(gap))))));
 
         let number = Domain::new(domain.number);
         for (native, text) in cases {

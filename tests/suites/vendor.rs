@@ -114,7 +114,7 @@ fn what_was_left_out_does_not_build() {
 
     for (header, expression, missing, arguments) in [
         ("zookeeper", "DERRNO_DOMAIN_ZOOKEEPER", "zookeeper.h", &copy),
-        ("zookeeper", "DERRNO_DOMAIN_ZOOKEEPER", "zookeeper", &mixed),
+        ("wifi", "DERRNO_DOMAIN_WIFI", "wifi", &mixed),
         ("retry", "0", "retry.h", &copy),
         ("lwip", "derrno_name(c)", "derrno_name", &copy),
         ("lwip", "derrno_name(c)", "derrno_name", &shared),
