@@ -71,7 +71,7 @@ struct derrno_throttle_state_ {
     uint32_t updated_at; // when `in_flight` was last brought up to date
     uint32_t last_success_at;
     uint32_t last_failure_at;
-    uint32_t last_override_at; // when a request from the backlog last started although the window was full
+    uint32_t last_progress_at; // the last result, or the last start from the backlog although the window was full
     uint16_t in_flight[3];     // attempts that started in the period of `updated_at`, and in the two periods before it
     uint16_t window;           // the limit on attempts in flight, in 32nds; 0 means no limit
     uint16_t interval_ms;      // the moving average of the time between successes

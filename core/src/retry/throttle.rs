@@ -29,6 +29,8 @@ const OVERLOADED_LEVEL: u8 = 5;
 const NO_LEADER_LEVEL: u8 = 6;
 /// The lowest level after a [`Health::TimedOut`] that took more than 200 ms.
 const TIMED_OUT_LEVEL: u8 = 8;
+/// The level that spreads a fleet over 30 s.
+const FLEET_LEVEL: u8 = 11;
 
 /// One request, in the unit of the window. A healthy response widens the window by one unit.
 const SLOT: u32 = 32;
@@ -72,7 +74,7 @@ const RECHECK_JITTER_MS: u32 = 100;
 /// A throttle cannot block a healthy server, even if attempts are nested or their results are never reported:
 ///
 /// - A new request is held back for at most 0.8 s, unless another attempt fails in that time.
-/// - Outside a pause, one of the other waiting requests starts every 0.8 s even if the window is full.
+/// - Outside a pause, if no result arrives for 0.8 s, one of the other waiting requests starts even if the window is full.
 /// - An attempt stops counting as in flight after 2 to 3 s.
 /// - Once the server is responding and has not failed for 5 s, a window that holds a request back for 0.8 s is removed.
 ///
@@ -87,8 +89,8 @@ pub struct ThrottleState {
     updated_at: u32,
     last_success_at: u32,
     last_failure_at: u32,
-    /// When a request from the backlog last started although the window was full.
-    last_override_at: u32,
+    /// When the server last responded or failed, or a request from the backlog started although the window was full.
+    last_progress_at: u32,
     /// Attempts in flight that started in the period of `updated_at`, and in each of the two periods before it.
     in_flight: [u16; 3],
     /// The limit on attempts in flight, in units of 1/[`SLOT`]; 0 means no limit.
@@ -136,7 +138,7 @@ impl ThrottleState {
             updated_at: 0,
             last_success_at: 0,
             last_failure_at: 0,
-            last_override_at: 0,
+            last_progress_at: 0,
             in_flight: [0; 3],
             window: 0,
             interval_ms: 0,
@@ -169,8 +171,11 @@ impl ThrottleState {
             let hold = self.override_window(applicant, now);
             if hold > 0 {
                 self.sequence = self.sequence.wrapping_add(1);
-                let recheck = pause.min(RECHECK_MS) + 1 + jitter(self.sequence.into(), RECHECK_JITTER_MS);
-                return hold.min(recheck);
+                // The longest pauses end exactly on time, so that a fleet keeps its even spacing.
+                let exact = pause > 0 && self.level > FLEET_LEVEL;
+                let range = RECHECK_JITTER_MS.min(applicant.max_hold_ms / 4); // less for a short timeout
+                let extra = if exact { 0 } else { 1 + jitter(self.sequence.into(), range) };
+                return hold.min(pause.min(RECHECK_MS) + extra);
             }
         }
         if let Some(count) = self.counter(now) {
@@ -196,10 +201,10 @@ impl ThrottleState {
         if self.responding != 0 && since_failure >= RECOVERY_MS {
             self.window = 0;
         } else if is_backlog {
-            if now.wrapping_sub(self.last_override_at) < MAX_HOLD_MS {
+            if now.wrapping_sub(self.last_progress_at) < MAX_HOLD_MS {
                 return u32::MAX;
             }
-            self.last_override_at = now;
+            self.last_progress_at = now;
         }
         0
     }
@@ -216,7 +221,7 @@ impl ThrottleState {
         if self.window != 0 {
             self.set_window(u32::from(self.window) + 1);
         }
-        self.responding = 1;
+        (self.responding, self.last_progress_at) = (1, now);
         self.paused_until = now.wrapping_add(self.pause_ms(now) / 2);
         self.level = self.level.saturating_sub(1);
     }
@@ -237,6 +242,7 @@ impl ThrottleState {
     pub(super) fn on_failure(&mut self, incident: &Incident, now: u32, random: u32) {
         self.expire(now);
         (self.last_failure_at, self.responding, self.sequence) = (now, 0, random as u16);
+        self.last_progress_at = now;
         if incident.epoch != self.epoch {
             return;
         }
@@ -310,7 +316,7 @@ impl ThrottleState {
             self.updated_at,
             self.last_success_at,
             self.last_failure_at,
-            self.last_override_at,
+            self.last_progress_at,
         ];
         let halves = self.in_flight.into_iter().chain([self.window, self.interval_ms, self.sequence]);
         let bytes = words.into_iter().flat_map(u32::to_ne_bytes).chain(halves.flat_map(u16::to_ne_bytes));

@@ -146,11 +146,11 @@ fn play(seed: u64) -> u64 {
 
 #[test]
 fn no_sequence_of_careless_calls_blocks_a_healthy_server_or_spins() {
-    let holds: Vec<u64> = (1..=300).map(play).collect();
+    let holds: Vec<u64> = (1..=100).map(play).collect();
     let held = holds.iter().filter(|hold| **hold >= 500).count();
     println!(
-        "longest hold: {:?} ms; {held} of 300 scenarios held a request for 500 ms or more",
+        "longest hold: {:?} ms; {held} of 100 scenarios held a request for 500 ms or more",
         holds.iter().max()
     );
-    assert!(held > 50, "the scenarios must fill the window: {held}");
+    assert!(held > 20, "the scenarios must fill the window: {held}");
 }

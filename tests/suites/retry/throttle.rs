@@ -104,7 +104,7 @@ fn fleet_peak(mut random: impl FnMut(&Request, u32, u32) -> u32) -> u32 {
     let mut bins = vec![0; 301];
     for serial in 0..10_000_u32 {
         let start = serial.wrapping_mul(1_000_003); // each device has its own clock
-        let request = Request::new(start, NO_TIMEOUT, Situation::IDEMPOTENT).unshared();
+        let request = Request::new(start, NO_TIMEOUT, Situation::IDEMPOTENT);
         let mut device = Caller { now: start, request, ..Caller::new(Situation::IDEMPOTENT) };
         while device.wait() == Step::Send && device.now.wrapping_sub(start) < OUTAGE {
             device.random = random(&device.request, serial, device.now);
