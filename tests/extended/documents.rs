@@ -58,31 +58,15 @@ fn with_loop(out: &Path, name: &str, begins: &str) -> PathBuf {
     let block = page.split("```").find(|block| block.starts_with(begins)).expect("the page has the block");
     let (_, shown) = block.split_once('\n').expect("lines");
     let path = out.join(name);
-    let program = read(&format!("tests/readme/{name}")).replace("LOOP\n", shown);
+    let indented: String = shown.lines().map(|line| format!("    {line}\n")).collect();
+    let program = read(&format!("tests/readme/{name}")).replace("LOOP\n", &indented);
     std::fs::write(&path, program).expect("the program can be written");
     path
 }
 
 #[test]
-fn the_loops_of_the_retry_page_run() {
+fn the_c_and_cpp_loops_of_the_retry_guide_run() {
     let out = scratch("readme-loop");
-    let mut core = Command::new("rustc");
-    core.args([
-        "--edition",
-        "2024",
-        "--crate-name",
-        "derrno",
-        "--crate-type",
-        "rlib",
-        "--cfg",
-        "feature=\"std\"",
-    ]);
-    run(core.args(["--cfg", "feature=\"zookeeper\"", "--out-dir"]).arg(&out).arg(root("core/src/lib.rs")));
-    let mut rust = Command::new("rustc");
-    rust.args(["--edition", "2024", "-D", "warnings", "--extern"]);
-    rust.arg(format!("derrno={}", out.join("libderrno.rlib").display())).arg("-o").arg(out.join("rust"));
-    run(rust.arg(with_loop(&out, "loop.rs", "rust\nlet deleted")));
-    assert_eq!(stdout(&mut Command::new(out.join("rust"))), "done after 2 tries\n");
     let once = "done after 2 attempts\n";
     for (compiler, standard, name, begins, said) in [
         ("gcc", "-std=c99", "loop.c", "c\nstruct", once),

@@ -85,7 +85,7 @@ fn the_wheel_is_enough() {
         python
     };
     run(alone().args(["-m", "pip", "install", "-q", "--no-index"]).arg(&wheel));
-    let page = read("docs/PYTHON.md");
+    let page = read("docs/PYTHON.md") + &read("docs/RETRY.md");
     let examples = blocks(&page);
     assert!(examples.len() > 1, "the page has examples");
     for (number, example) in examples.iter().enumerate() {

@@ -15,6 +15,11 @@ pub mod random;
 pub mod samples;
 pub mod trace;
 
+/// The Rust programs of the retry guide, run as doc tests.
+#[cfg(doctest)]
+#[doc = include_str!("../../docs/RETRY.md")]
+struct RetryGuide;
+
 /// The Rust example of the README, run as a doc test.
 #[cfg(doctest)]
 #[doc = include_str!("../../README.md")]
