@@ -24,17 +24,17 @@ pub struct Client {
     pub interval_ms: u32,
     /// Whether its requests share a throttle.
     pub throttle: bool,
-    /// Whether the target applies to it.
-    pub aimed: bool,
+    /// Whether the target also applies to it when the leader is frozen.
+    pub busy: bool,
 }
 
 /// The clients that are measured.
 pub const CLIENTS: [Client; 5] = [
-    Client { name: "a throttle, 100 writes/s", interval_ms: 10, throttle: true, aimed: true },
-    Client { name: "a throttle, 20 writes/s", interval_ms: 50, throttle: true, aimed: true },
-    Client { name: "a throttle, 5 writes/s", interval_ms: 200, throttle: true, aimed: true },
-    Client { name: "a throttle, 1 write/s", interval_ms: 1_000, throttle: true, aimed: false },
-    Client { name: "no throttle", interval_ms: 50, throttle: false, aimed: false },
+    Client { name: "a throttle, 100 writes/s", interval_ms: 10, throttle: true, busy: true },
+    Client { name: "a throttle, 20 writes/s", interval_ms: 50, throttle: true, busy: true },
+    Client { name: "a throttle, 5 writes/s", interval_ms: 200, throttle: true, busy: false },
+    Client { name: "a throttle, 1 write/s", interval_ms: 1_000, throttle: true, busy: false },
+    Client { name: "no throttle", interval_ms: 50, throttle: false, busy: false },
 ];
 
 struct Cluster {

@@ -1,4 +1,4 @@
-//! Random scenarios. Their seeds are used here and nowhere else: nobody tuned a number on them.
+//! Random scenarios. Tune the engine on other seeds, and only check it on these.
 
 use fastrand::Rng;
 

@@ -1,5 +1,6 @@
 //! What was aimed at, and whether it was reached.
 
+use crate::failover::{CLIENTS, stall_ratios};
 use crate::herd::IDEAL;
 use crate::measure::{Measured, WRITES};
 use crate::once::Count;
@@ -50,6 +51,11 @@ pub fn targets(measured: &Measured) -> Vec<Target> {
         served,
         1,
     ));
+    let ratios = CLIENTS.map(|client| (client.busy, stall_ratios(&client)));
+    let killed = ratios.iter().map(|(_, [killed, _])| *killed).fold(0.0, f64::max);
+    all.push(most("failover, leader killed: median stall relative to a tight loop", 1.15, killed, 2));
+    let frozen = ratios.iter().filter(|(busy, _)| *busy).map(|(_, [_, frozen])| *frozen).fold(0.0, f64::max);
+    all.push(most("the same, leader frozen: a throttle and 20 writes/s or more", 1.15, frozen, 2));
     for letter in ['C', 'D'] {
         for ((own, none), clients) in cells(letter).into_iter().zip(CROWDS) {
             let limit = if letter == 'C' { 6.0 } else { (none.recovery * 1.3).max(none.recovery + 1.5) };

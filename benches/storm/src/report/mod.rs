@@ -2,6 +2,7 @@
 
 pub mod plot;
 
+use crate::failover::{CLIENTS, stall_ratios};
 use crate::heldout::{COUNT, Summary};
 use crate::herd::{IDEAL, Storm};
 use crate::measure::{Measured, Row};
@@ -30,6 +31,7 @@ pub fn text(measured: &Measured) -> String {
     text += "\n## In short\n\n";
     text += &format!("{}\n", quotes(measured));
     text += &format!("\n## Few clients that can wait\n\n{}\n{}", include_str!("few.md"), few(measured));
+    text += &format!("\n## A lone client in a failover\n\n{}\n{}", include_str!("failover.md"), failover());
     text += &format!("\n## One fault\n\n{}\n{}", acts(), scenes(measured));
     text +=
         &format!("\n## {COUNT} random scenarios\n\n{}\n{}", include_str!("heldout.md"), heldout(measured));
@@ -72,6 +74,15 @@ fn cell(act: &Act, figures: &Figures) -> String {
         Asked::Recovery => number(figures.recovery, 1),
         Asked::Served => number(figures.served, 1),
     }
+}
+
+fn failover() -> String {
+    let mut grid = vec![row(["the client has", "leader killed", "leader frozen"])];
+    for client in &CLIENTS {
+        let [killed, frozen] = stall_ratios(client).map(|ratio| number(ratio, 2));
+        grid.push(row([client.name, &killed, &frozen]));
+    }
+    markdown(&grid)
 }
 
 fn acts() -> String {

@@ -85,6 +85,9 @@ fn report(
     verdict: Verdict,
     (now, random): (u32, u32),
 ) -> Next {
+    if request.attempts() == 0 {
+        request.poll(throttle, now); // a reconnect storm starts with a failure: the connection that broke
+    }
     request.report(throttle, verdict, 0, now, random);
     if matches!(request.planned(), Step::Finished(_)) { Next::GiveUp } else { Next::Wait(Duration::ZERO) }
 }
