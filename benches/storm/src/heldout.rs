@@ -1,4 +1,4 @@
-//! Random scenarios. Tune the engine on other seeds, and only check it on these.
+//! Random scenarios. Prefer other seeds for tuning the engine, so that these remain a check.
 
 use fastrand::Rng;
 

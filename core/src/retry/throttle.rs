@@ -68,7 +68,8 @@ const RECHECK_JITTER_MS: u32 = 100;
 ///   of the attempt, up to 6.4 s.
 /// - If the client had at least two successes per second, then for 10 s the pause is at most their usual interval, or
 ///   100 ms if that is longer. A busy client thus notices the end of a failover quickly, and a crowd probes at a rate close
-///   to the one that the server was handling before. Overload does not get this limit.
+///   to the one that the server was handling before. After a timeout this takes ten successes per second,
+///   and after overload it never applies.
 /// - A healthy response widens the window by 1/32 of an attempt and halves the pause.
 ///
 /// A throttle cannot block a healthy server, even if attempts are nested or their results are never reported:
@@ -269,9 +270,12 @@ impl ThrottleState {
 
     /// Returns the longest pause while the outage may be a failover, or `u32::MAX`.
     fn failover_limit(&self, health: Health, now: u32) -> u32 {
+        // Probing a server that times out adds to its queue. That is only negligible for a client whose normal rate is far
+        // above one attempt at a time.
+        let busy_interval = if health == Health::TimedOut { MIN_PROBE_MS } else { BUSY_INTERVAL_MS };
         let interval = u32::from(self.interval_ms);
-        let was_busy = (1..=BUSY_INTERVAL_MS).contains(&interval)
-            && now.wrapping_sub(self.last_success_at) < FAILOVER_MS;
+        let was_busy =
+            (1..=busy_interval).contains(&interval) && now.wrapping_sub(self.last_success_at) < FAILOVER_MS;
         if was_busy && health != Health::Overloaded { interval.max(MIN_PROBE_MS) } else { u32::MAX }
     }
 

@@ -59,9 +59,13 @@ fn the_pause_doubles_from_a_level_that_depends_on_the_failure() {
 fn a_busy_client_probes_often_for_ten_seconds() {
     for kind in [Kind::NO_LEADER, Kind::TIMEOUT] {
         assert_eq!(longest_pauses(&busy(10), kind, 5), [100; 5], "{kind}");
-        assert_eq!(longest_pauses(&busy(300), kind, 5), [300; 5], "{kind}");
         assert!(longest_pauses(&busy(1_000), kind, 1)[0] >= 1_600, "{kind}");
     }
+    assert_eq!(longest_pauses(&busy(300), Kind::NO_LEADER, 5), [300; 5]);
+    assert!(
+        longest_pauses(&busy(300), Kind::TIMEOUT, 1)[0] > 6_000,
+        "a crowd of these would overload the server"
+    );
     assert_eq!(longest_pauses(&busy(10), Kind::THROTTLED, 1), [800], "an overloaded server is not probed");
 
     let mut caller = busy(10);
