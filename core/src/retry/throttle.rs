@@ -337,9 +337,8 @@ impl Incident {
             // A server that was silent for a second may have seconds of work queued. A bus that timed out after 10 ms
             // does not.
             Health::TimedOut => {
-                let long_enough =
-                    |level: &u8| u32::from(BACKOFF[usize::from(*level)].1) / 16 >= self.duration_ms;
-                (0..TIMED_OUT_LEVEL).find(long_enough).unwrap_or(TIMED_OUT_LEVEL)
+                let too_short = |(_, longest): &&(u16, u16)| u32::from(*longest) / 16 < self.duration_ms;
+                TIMED_OUT_LEVEL.min(BACKOFF.iter().take_while(too_short).count() as u8)
             }
             Health::Healthy | Health::NoSignal | Health::Unreachable => 0,
         }
