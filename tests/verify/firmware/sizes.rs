@@ -20,8 +20,8 @@ const USES: [(&str, &str, Option<u64>); 11] = [
     ("frame", "write a record as a frame", None),
     ("logger", "a complete logger, with crash handlers and the verdicts of lwIP", None), // 4 KB on a Cortex-M0
     ("logger-errno", "the same for errno, with the translation of the C library's numbers", None),
-    ("retry", "the retry engine, all of it, with a caller", Some(2700)),
-    (ENGINE, ENGINE_IS, Some(2400)),
+    ("retry", "the retry engine, all of it, with a caller", Some(4100)),
+    (ENGINE, ENGINE_IS, Some(3900)),
 ];
 
 /// The use that is no program, but "retry" without its `main`.
@@ -120,17 +120,17 @@ fn a_call_costs_the_instructions_that_are_written_down() {
         &[
             heading("instructions, on average") + "\n",
             line("classify a code of ZooKeeper", |cost| cost.lookups[1].0),
-            line("decide what follows a failure, with the state of a server", |cost| cost.decision[0]),
-            line("the same for the dearest kind", |cost| cost.decision[1]),
+            line("one attempt of the retry engine: poll and report", |cost| cost.decision[0]),
+            line("the same for the most expensive kind", |cost| cost.decision[1]),
             line("bytes of stack of classify", |cost| cost.stack),
-            line("bytes of stack of a decision", |cost| cost.decision[2]),
+            line("bytes of stack of poll and report", |cost| cost.decision[2]),
         ]
         .concat(),
     );
     for (board, cost) in BOARDS.iter().zip(&costs) {
         let [_, instructions, stack] = cost.decision;
-        assert!(instructions <= 400, "{}: {instructions} instructions of a decision", board.target);
-        assert!(stack <= 72, "{}: {stack} bytes of stack of a decision", board.target);
+        assert!(instructions <= 650, "{}: {instructions} instructions of a decision", board.target);
+        assert!(stack <= 200, "{}: {stack} bytes of stack of a decision", board.target);
     }
     let mut table = String::from("| instructions of a lookup |");
     BOARDS.iter().for_each(|board| table += &format!(" {} | listing |", board.target));

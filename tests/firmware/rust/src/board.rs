@@ -119,6 +119,8 @@ pub fn start_timer() {
     timer.clear_current();
     timer.enable_interrupt();
     timer.enable_counter();
+    // The counter reads 0 until its first tick, which would make the first measurement wrap.
+    while cortex_m::peripheral::SYST::get_current() == 0 {}
 }
 
 /// To be called in each interrupt of the timer.
@@ -157,6 +159,8 @@ pub fn start_clock() {
     timer.set_reload(0xff_ffff);
     timer.clear_current();
     timer.enable_counter();
+    // The counter reads 0 until its first tick, which would make the first measurement wrap.
+    while cortex_m::peripheral::SYST::get_current() == 0 {}
 }
 
 /// The clock of the board, counted up; it wraps after 2^24 ticks.
