@@ -127,10 +127,11 @@ mod tests {
             [derrno::Kind::THROTTLED, derrno::Kind::NOT_LEADER, derrno::Kind::UNAVAILABLE].map(Verdict::of)
         {
             let wait = |random| {
-                let (mut request, mut server) = (Request::new(0, 60_000, Situation::IDEMPOTENT), Server::NEW);
-                request.next(&mut server, 0, random);
-                request.got(&mut server, verdict, 0, 0, random);
-                request.wait(&server, 0)
+                let mut request = Request::new(0, 60_000, Situation::IDEMPOTENT);
+                let mut throttle = ThrottleState::new();
+                request.poll(&mut throttle, 0);
+                request.report(&mut throttle, verdict, 0, 1_000, random);
+                request.delay_ms(&throttle, 1_000)
             };
             assert_eq!((0..1 << 16).map(wait).max(), Some(wait(LATEST)), "{}", verdict.kind());
         }
