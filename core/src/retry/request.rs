@@ -262,7 +262,8 @@ impl Request {
     /// Records the result of [`Step::Verify`]. It is ignored if no verification is in flight.
     ///
     /// An attempt can reach the server late, so [`Verification::NotApplied`] only counts if the verification started at
-    /// least 3 s after the attempt was reported. Otherwise another verification follows at that time.
+    /// least 3 s after the attempt was reported. Otherwise another verification follows at that time. It ends a
+    /// [`Situation::NON_ATOMIC`] request in doubt, unless the request is also idempotent.
     pub fn report_verification(&mut self, verification: Verification, now: u32, random: u32) {
         if self.phase != VERIFY || !self.has(IN_FLIGHT) {
             return;
@@ -276,6 +277,13 @@ impl Request {
                 self.ready_at = now.wrapping_add(self.backoff_ms(self.verifications.into(), random));
             }
             Verification::NotApplied if until(settled_at, self.started_at) > 0 => self.ready_at = settled_at,
+            // The steps before the one that was checked may have been applied.
+            Verification::NotApplied
+                if self.situation.contains(Situation::NON_ATOMIC)
+                    && !self.situation.contains(Situation::IDEMPOTENT) =>
+            {
+                self.stop(StopReason::NotIdempotent);
+            }
             Verification::NotApplied => {
                 self.flags &= !IN_DOUBT;
                 if self.situation.contains(Situation::CAN_REDO) {

@@ -244,7 +244,10 @@ impl Caller {
         if self.in_flight.take_if(|step| *step == Step::Verify).is_some() {
             let settled = elapsed(self.started_at, self.last_doubt_at.wrapping_add(3_000)) <= 0;
             self.applied = verification == Verification::Applied(());
-            self.in_doubt = !(self.applied || verification == Verification::NotApplied && settled);
+            let is = |flag| self.situation.contains(flag);
+            let partial = is(Situation::NON_ATOMIC) && !is(Situation::IDEMPOTENT);
+            self.in_doubt =
+                !(self.applied || verification == Verification::NotApplied && settled && !partial);
         }
     }
 }

@@ -126,6 +126,17 @@ fn any_failure_of_a_non_atomic_request_is_in_doubt() {
 }
 
 #[test]
+fn not_applied_does_not_resend_a_non_atomic_request() {
+    for situation in [Situation::NON_ATOMIC, Situation::NON_ATOMIC | Situation::CAN_REDO] {
+        let mut caller = Caller::verifying(situation);
+        assert_eq!(caller.fail(Kind::BUSY), Step::Verify);
+        assert_eq!(caller.clone().verify(APPLIED), DONE);
+        caller.verify_not_applied();
+        assert_eq!(caller.stopped(), (IN_DOUBT, StopReason::NotIdempotent));
+    }
+}
+
+#[test]
 fn an_unsent_attempt_is_neither_done_nor_in_doubt() {
     for verdict in
         [Verdict::OK, Verdict::of(Kind::TIMEOUT), Verdict::of(Kind::BUSY).with_effect(Effect::APPLIED)]
