@@ -49,7 +49,7 @@ enum derrno_outcome {
 enum derrno_verification {
     DERRNO_VERIFY_UNKNOWN = 0,      // The check failed. It is repeated until the timeout.
     DERRNO_VERIFY_APPLIED = 0x7001, // The whole request was applied.
-    DERRNO_VERIFY_NOT_APPLIED,      // No part of the request was applied.
+    DERRNO_VERIFY_NOT_APPLIED,      // It was not applied. With DERRNO_NON_ATOMIC, only an idempotent request is then resent.
     DERRNO_VERIFY_PENDING           // For derrno_retry_poll(): derrno_retry_report_verification() will deliver the result.
 };
 
@@ -90,6 +90,7 @@ struct derrno_retry {
     struct derrno_throttle_state_ throttle_; // the request's private throttle, or its working copy of the shared one
     struct derrno_code code_;
     bool awaiting_report_;
+    bool loop_ended_; // derrno_retry_next() has returned false
 };
 
 // What an event loop does next; see derrno_retry_poll().
@@ -320,13 +321,20 @@ static inline struct derrno_retry_step derrno_retry_poll(struct derrno_retry *re
 // Sleeps until the next attempt is due and returns true, which always means "send the request". Returns false when the request
 // has finished. It calls `verify` when that is due. An earlier attempt that was not reported is in doubt.
 //
+// After it has returned false, call derrno_retry_init() before the next loop. Otherwise nothing is sent, and the outcome becomes
+// in doubt, with DERRNO_STOP_MISUSE, so that the earlier request's success is not taken for the new one's.
+//
 // Do not call it from an event loop or from a client's callback thread; use derrno_retry_poll() there.
 static inline bool derrno_retry_next(struct derrno_retry *retry) {
+    if (retry->loop_ended_) { // the state machine treats this as a stray report
+        derrno_request_report_(&retry->request_, &retry->throttle_, DERRNO_VERDICT_UNKNOWN, true, 0, 0, 0);
+    }
     derrno_retry_abandon_(retry);
     for (;;) {
         const struct derrno_retry_step step = derrno_retry_poll(retry);
         if (step.action != DERRNO_WAIT) {
-            return step.action == DERRNO_SEND;
+            retry->loop_ended_ = step.action == DERRNO_FINISHED;
+            return !retry->loop_ended_;
         }
         if (retry->awaiting_report_) { // `verify` returned DERRNO_VERIFY_PENDING, which nothing can complete here
             derrno_retry_abandon_(retry);

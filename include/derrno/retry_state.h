@@ -24,7 +24,7 @@ enum derrno_stop_reason {
     DERRNO_STOP_PUSHBACK,       // The server asked the client not to retry.
     DERRNO_STOP_SESSION_LOST,   // A session or handle must be replaced, and DERRNO_CAN_RENEW is not set.
     DERRNO_STOP_CANCELLED,      // The application cancelled the request.
-    DERRNO_STOP_MISUSE          // A result was reported with no attempt in flight, or `flags` had an undefined bit.
+    DERRNO_STOP_MISUSE          // A report with no attempt in flight, a second loop without init, or an undefined flag.
 };
 
 // --- How long a server asked the client to wait ------------------------------------------------------------------------

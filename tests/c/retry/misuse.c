@@ -39,7 +39,7 @@ static void outcomes(void) {
     sleeps = draws = 0;
     START(.timeout_ms = 30000), run(OK, OK);
     ENDED(DONE, NONE, 1);
-    CHECK(sleeps == 0 && draws == 0 && !derrno_retry_next(&retry));
+    CHECK(sleeps == 0 && draws == 0);
     START(.timeout_ms = 30000), run(REFUSED, OK);
     ENDED(DONE, NONE, 2);
     START(.timeout_ms = 30000), run(INVALID, OK);
@@ -81,6 +81,9 @@ static void verify(void) {
 }
 
 static void several_statements(void) {
+    int found = DERRNO_VERIFY_NOT_APPLIED; // of the last statement
+    START(.timeout_ms = 30000, .flags = DERRNO_NON_ATOMIC, .verify = answer, .arg = &found), run(derrno_from_errno(EBUSY), OK);
+    ENDED(IN_DOUBT, NOT_IDEMPOTENT, 1);
     START(.timeout_ms = 30000, .flags = DERRNO_NON_ATOMIC), run(derrno_from_errno(EBUSY), OK);
     ENDED(IN_DOUBT, NOT_IDEMPOTENT, 1);
     START(.timeout_ms = 30000, .flags = DERRNO_NON_ATOMIC), run(INVALID, OK);
@@ -138,6 +141,16 @@ static void stray_reports(void) {
     derrno_retry_report_verification(&retry, DERRNO_VERIFY_APPLIED);
     CHECK(!derrno_retry_next(&retry));
     ENDED(IN_DOUBT, NOT_IDEMPOTENT, 1);
+}
+
+static void reuse_without_init(void) {
+    START(.timeout_ms = 30000), run(OK, OK);
+    CHECK(derrno_retry_poll(&retry).action == DERRNO_FINISHED); // an extra poll is harmless
+    ENDED(DONE, NONE, 1);
+    run(OK, OK);
+    ENDED(IN_DOUBT, MISUSE, 1);
+    START(.timeout_ms = 30000), run(OK, OK);
+    ENDED(DONE, NONE, 1);
 }
 
 static void continue_without_a_report(void) {
@@ -237,6 +250,7 @@ int main(void) {
     several_statements();
     forgotten_and_swapped_arguments();
     stray_reports();
+    reuse_without_init();
     continue_without_a_report();
     break_does_not_block_the_server();
     retry_after();
