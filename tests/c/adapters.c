@@ -78,6 +78,37 @@ static void sqlite(void) {
     sqlite3_close(db);
 }
 
+static struct derrno_code exec(sqlite3 *db, const char *sql) {
+    return derrno_from_sqlite(db, sqlite3_exec(db, sql, NULL, NULL, NULL));
+}
+
+static void sqlite_unfinished_and_partial_writes(void) {
+    sqlite3 *db;
+    sqlite3_stmt *insert, *read;
+    CHECK(sqlite3_open(":memory:", &db) == SQLITE_OK);
+    CHECK(ok(exec(db, "PRAGMA foreign_keys = ON; CREATE TABLE t (v UNIQUE); CREATE TABLE f (v UNIQUE ON CONFLICT FAIL);"
+                      "CREATE TABLE child (v REFERENCES t (v) DEFERRABLE INITIALLY DEFERRED);"
+                      "CREATE TRIGGER g AFTER INSERT ON t WHEN new.v = 9 BEGIN SELECT RAISE(FAIL, 'no'); END")));
+    CHECK(sqlite3_prepare_v2(db, "INSERT INTO t VALUES (1) RETURNING v", -1, &insert, NULL) == SQLITE_OK);
+    CHECK(sqlite3_prepare_v2(db, "SELECT v FROM t", -1, &read, NULL) == SQLITE_OK);
+    CHECK_IN_DOUBT(derrno_from_sqlite(db, sqlite3_step(insert)));
+    CHECK_IN_DOUBT(exec(db, "INSERT INTO t VALUES (2)")); // it is committed together with the unfinished statement
+    CHECK(ok(derrno_from_sqlite(db, sqlite3_step(insert))));
+    CHECK(ok(derrno_from_sqlite(db, sqlite3_step(read))) && ok(exec(db, "INSERT INTO t VALUES (3)")));
+    sqlite3_finalize(insert);
+    sqlite3_finalize(read);
+
+    CHECK_IN_DOUBT(exec(db, "INSERT OR FAIL INTO t VALUES (4), (1)"));
+    CHECK_IN_DOUBT(exec(db, "INSERT INTO f VALUES (1), (1)"));
+    CHECK_IN_DOUBT(exec(db, "INSERT INTO t VALUES (9)"));
+    CHECK(effect(exec(db, "INSERT INTO t VALUES (5), (1)")) == DERRNO_EFFECT_NOT_APPLIED);
+    CHECK(effect(exec(db, "INSERT OR FAIL INTO t VALUES (1), (5)")) == DERRNO_EFFECT_NOT_APPLIED);
+    CHECK(ok(exec(db, "BEGIN; INSERT INTO t VALUES (6)")));
+    CHECK(effect(exec(db, "INSERT INTO t VALUES (1)")) == DERRNO_EFFECT_NOT_APPLIED);
+    CHECK(effect(exec(db, "INSERT INTO child VALUES (7); COMMIT")) == DERRNO_EFFECT_NOT_APPLIED);
+    sqlite3_close(db);
+}
+
 static void nats(void) {
     const jsErrCode stale = JSStreamWrongLastSequenceErr;
     CHECK_IN_DOUBT(derrno_from_nats(NATS_TIMEOUT, &stale));
@@ -108,6 +139,7 @@ int main(void) {
     errno_values();
     dqlite_client();
     sqlite();
+    sqlite_unfinished_and_partial_writes();
     nats();
     zookeeper();
     printf("%d checks, %d failures\n", checks, failures);
