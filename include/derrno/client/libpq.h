@@ -2,13 +2,13 @@
 //
 // The adapter for libpq.
 //
-//     PGresult *result = derrno_libpq_ready(conn) ? PQexec(conn, "UPDATE ...") : NULL;
+//     PGresult *result = derrno_libpq_ready(conn, &retry) ? PQexec(conn, "UPDATE ...") : NULL;
 //     struct derrno_code code = derrno_from_libpq(conn, result);
 //     PQclear(result);
 //
 // A transaction can be one request, which may have the flag DERRNO_CAN_REDO:
 //
-//     PGresult *result = derrno_libpq_ready(conn) ? PQexec(conn, "BEGIN; UPDATE ...; UPDATE ...") : NULL;
+//     PGresult *result = derrno_libpq_ready(conn, &retry) ? PQexec(conn, "BEGIN; UPDATE ...; UPDATE ...") : NULL;
 //     struct derrno_code code = derrno_libpq_end(conn, result);
 //     PQclear(result);
 //
@@ -54,11 +54,22 @@ static inline struct derrno_code derrno_libpq_connection_(const PGconn *conn) {
                                   : DERRNO_SQLSTATE_CONNECTION_FAILURE);
 }
 
+static inline bool derrno_libpq_rolled_back_(PGresult *result) {
+    return PQresultStatus(result) == PGRES_COMMAND_OK && strcmp(PQcmdStatus(result), "ROLLBACK") == 0;
+}
+
+static inline struct derrno_code derrno_libpq_not_committed_(void) {
+    return derrno_with_context(derrno_libpq_code_(DERRNO_SQLSTATE_IN_FAILED_SQL_TRANSACTION), DERRNO_SQLSTATE_CONTEXT_AT_COMMIT);
+}
+
 // Returns the code for a result. A connection that broke during the statement gives 08006, which is in doubt.
+//
+// A transaction that ended with the tag ROLLBACK gives 25P02, because COMMIT of a failed transaction looks the same as ROLLBACK.
+// The start of a COPY and a row in single-row mode are in doubt; pass the statement's final result instead.
 //
 // If `result` is NULL, it returns the state of the connection, so call it before the next call on `conn`. That is a success
 // only if the connection is open, has no error and has no query in progress.
-static inline struct derrno_code derrno_from_libpq(const PGconn *conn, const PGresult *result) {
+static inline struct derrno_code derrno_from_libpq(const PGconn *conn, PGresult *result) {
     const char *state = PQresultErrorField(result, PG_DIAG_SQLSTATE);
     const ExecStatusType status = PQresultStatus(result);
     if (result == DERRNO_NULL_) return derrno_libpq_connection_(conn);
@@ -71,24 +82,25 @@ static inline struct derrno_code derrno_from_libpq(const PGconn *conn, const PGr
         return derrno_libpq_code_(PQstatus(conn) == CONNECTION_OK ? -1 : DERRNO_SQLSTATE_CONNECTION_FAILURE);
     }
     // An aborted command in a pipeline did not run, because an earlier one failed.
-    return derrno_libpq_code_(status == PGRES_PIPELINE_ABORTED ? DERRNO_SQLSTATE_IN_FAILED_SQL_TRANSACTION
-                                                               : DERRNO_SQLSTATE_SUCCESSFUL_COMPLETION);
+    if (status == PGRES_PIPELINE_ABORTED) return derrno_libpq_code_(DERRNO_SQLSTATE_IN_FAILED_SQL_TRANSACTION);
+    // ROLLBACK TO SAVEPOINT has the same tag, but leaves the transaction open.
+    if (derrno_libpq_rolled_back_(result) && PQtransactionStatus(conn) != PQTRANS_INTRANS) return derrno_libpq_not_committed_();
+    const bool finished = status == PGRES_COMMAND_OK || status == PGRES_TUPLES_OK || status == PGRES_EMPTY_QUERY ||
+                          status == PGRES_PIPELINE_SYNC || status == PGRES_NONFATAL_ERROR;
+    return derrno_libpq_code_(finished ? DERRNO_SQLSTATE_SUCCESSFUL_COMPLETION : -1);
 }
 
-// Returns the code for the result of COMMIT. PostgreSQL responds to COMMIT of a failed transaction with a success whose tag
-// is ROLLBACK; this function makes that the error 25P02. A NULL result is never a success.
+// Returns the code for the result of COMMIT or COMMIT AND CHAIN. The tag ROLLBACK always gives 25P02, and a NULL result is
+// never a success.
 static inline struct derrno_code derrno_from_libpq_commit(const PGconn *conn, PGresult *result) {
     const struct derrno_code code = derrno_from_libpq(conn, result);
-    if (PQresultStatus(result) == PGRES_COMMAND_OK && strcmp(PQcmdStatus(result), "ROLLBACK") == 0) {
-        return derrno_with_context(derrno_libpq_code_(DERRNO_SQLSTATE_IN_FAILED_SQL_TRANSACTION),
-                                   DERRNO_SQLSTATE_CONTEXT_AT_COMMIT);
-    }
+    if (derrno_libpq_rolled_back_(result)) return derrno_libpq_not_committed_();
     return result == DERRNO_NULL_ ? derrno_failure_(code) : code;
 }
 
 // Returns the code for a statement after BEGIN, when neither COMMIT nor PREPARE TRANSACTION has been sent. If the
 // connection broke, nothing was stored and the whole transaction can run again.
-static inline struct derrno_code derrno_from_libpq_before_commit(const PGconn *conn, const PGresult *result) {
+static inline struct derrno_code derrno_from_libpq_before_commit(const PGconn *conn, PGresult *result) {
     const struct derrno_code code = derrno_from_libpq(conn, result);
     const struct derrno_code in_block = derrno_with_context(code, DERRNO_SQLSTATE_CONTEXT_IN_BLOCK);
     const bool resolved = derrno_effect(derrno_classify(code)) == DERRNO_EFFECT_MAYBE_APPLIED &&
@@ -97,16 +109,22 @@ static inline struct derrno_code derrno_from_libpq_before_commit(const PGconn *c
     return PQstatus(conn) == CONNECTION_BAD && resolved ? in_block : code;
 }
 
-// Reconnects if necessary, and returns whether the connection is open. A new session has none of the old one's settings,
-// LISTENs and prepared statements. After false, derrno_from_libpq(conn, NULL) gives the reason.
-static inline bool derrno_libpq_ready(PGconn *conn) {
-    if (PQstatus(conn) != CONNECTION_OK) PQreset(conn);
+static inline bool derrno_libpq_ready_(PGconn *conn, uint32_t flags) {
+    if (PQstatus(conn) != CONNECTION_OK && !(flags & DERRNO_IN_TRANSACTION)) PQreset(conn);
     return PQstatus(conn) == CONNECTION_OK;
 }
 
+// Reconnects if necessary, and returns whether the connection is open. A new session has none of the old one's settings,
+// LISTENs and prepared statements. After false, derrno_from_libpq(conn, NULL) gives the reason.
+//
+// `retry` points to the request's struct derrno_retry. With DERRNO_IN_TRANSACTION it never reconnects, because the statement
+// would run without the earlier ones. This is a macro so that the rest of this header works without <derrno/retry.h>.
+#define derrno_libpq_ready(conn, retry) derrno_libpq_ready_(conn, (retry)->options_.flags)
+
 // Ends a transaction: with COMMIT if `result`, the result of its last statement, is a success, and otherwise with ROLLBACK.
-// Returns the code of the failed statement or of the COMMIT.
-static inline struct derrno_code derrno_libpq_end(PGconn *conn, const PGresult *result) {
+// Returns the code of the failed statement or of the COMMIT. Do not send COMMIT yourself: if its response were lost, this
+// function would say that nothing was stored.
+static inline struct derrno_code derrno_libpq_end(PGconn *conn, PGresult *result) {
     struct derrno_code code = derrno_from_libpq_before_commit(conn, result);
     const bool commits = derrno_is_ok(derrno_classify(code));
     PGresult *end = PQstatus(conn) == CONNECTION_OK ? PQexec(conn, commits ? "COMMIT" : "ROLLBACK") : DERRNO_NULL_;

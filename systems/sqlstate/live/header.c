@@ -1,5 +1,6 @@
 // derrno/libpq.h against PostgreSQL. Argument: the port of the server of header.py.
 #include <derrno/client/libpq.h>
+#include <derrno/retry.h>
 #include <stdlib.h>
 
 #include "show.h"
@@ -107,11 +108,17 @@ int main(int count, char **arguments) {
     }
     conn = ended("SELECT 1");
     fails("a session that was ended", conn, "SELECT 1");
-    printf("and another one: %s\n", derrno_libpq_ready(conn) ? "yes" : "no");
+    struct derrno_retry retry;
+    derrno_retry_init(&retry, (struct derrno_retry_options){.flags = DERRNO_IN_TRANSACTION});
+    printf("it is replaced inside a transaction: %s\n", derrno_libpq_ready(conn, &retry) ? "yes" : "no");
+    derrno_retry_init(&retry, (struct derrno_retry_options){0});
+    printf("and another one: %s\n", derrno_libpq_ready(conn, &retry) ? "yes" : "no");
     fails("its statement", conn, "SELECT 1");
+    fails("ROLLBACK TO SAVEPOINT", conn, "BEGIN; SAVEPOINT s; ROLLBACK TO s");
+    fails("the start of a COPY", conn, "COPY log FROM STDIN");
     PQfinish(conn);
     conn = connect_as("secret", "postgres", "wrong");
-    result = derrno_libpq_ready(conn) ? PQexec(conn, "SELECT 1") : NULL;
+    result = derrno_libpq_ready(conn, &retry) ? PQexec(conn, "SELECT 1") : NULL;
     refused("a statement where no session can be had", conn);
 
     PQenterPipelineMode(admin);

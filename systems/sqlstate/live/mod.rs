@@ -28,7 +28,7 @@ fn psycopg_raises_what_the_table_knows() {
 
 #[test]
 fn the_header_for_libpq_reads_what_has_no_sqlstate() {
-    for program in programs("sqlstate/header.c", "sqlstate", &["-I/usr/include/postgresql", "-lpq"]) {
+    for program in programs("sqlstate/header.c", "sqlstate --retry", &["-I/usr/include/postgresql", "-lpq"]) {
         agrees(script("sqlstate/header.py").arg(free_port().to_string()).arg(program), "sqlstate/header.txt");
     }
 }
