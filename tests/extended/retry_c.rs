@@ -103,6 +103,13 @@ fn mistakes_do_not_compile() {
         assert!(!compiles("gcc", "retry.h", &[], wrong), "{wrong}");
     }
 
+    for (arguments, valid) in [("rv, errcode", true), ("errcode, rv", false)] {
+        let body = format!("int rv = 2; uint64_t errcode = 0; derrno_from_dqlite_client({arguments}, \"\");");
+        for compiler in ["gcc", "g++"] {
+            assert_eq!(compiles(compiler, "dqlite.h", &["-include", "derrno/retry.h"], &body), valid);
+        }
+    }
+
     let cpp = "if (derrno::retry({std::chrono::seconds(1), DERRNO_GUARDED}, derrno_ok, [] { return DERRNO_VERIFY_APPLIED; })\
                .outcome() == DERRNO_DONE) return 1;";
     assert!(compiles("g++", "retry.hpp", &[], cpp));
