@@ -24,7 +24,7 @@ enum derrno_stop_reason {
     DERRNO_STOP_PUSHBACK,       // The server asked the client not to retry.
     DERRNO_STOP_SESSION_LOST,   // A session or handle must be replaced, and DERRNO_CAN_RENEW is not set.
     DERRNO_STOP_CANCELLED,      // The application cancelled the request.
-    DERRNO_STOP_MISUSE          // A result was reported with no attempt in flight, or `flags` had an undefined bit.
+    DERRNO_STOP_MISUSE          // A report with no attempt in flight, a second loop without init, or an undefined flag.
 };
 
 // --- How long a server asked the client to wait ------------------------------------------------------------------------
@@ -42,7 +42,7 @@ uint32_t derrno_retry_after_grpc(const char *value, size_t len);
 // Converts the bits of the float `pressure` in a Fluss put response to a wait of up to 3 s. Returns 0 if it is negative or NaN.
 uint32_t derrno_retry_after_fluss(uint32_t pressure);
 
-// Returns 1000 if the body of a Fauna 429 response names a per-second limit, and otherwise 0. Only libderrno has this function.
+// Returns 1000 if the body of a Fauna 429 response names a per-second limit, and otherwise 0. Library only.
 uint32_t derrno_retry_after_fauna(const char *body, size_t len);
 
 // --- Private -----------------------------------------------------------------------------------------------------------
@@ -71,14 +71,14 @@ struct derrno_throttle_state_ {
     uint32_t updated_at; // when `in_flight` was last brought up to date
     uint32_t last_success_at;
     uint32_t last_failure_at;
-    uint32_t last_override_at; // when a request from the backlog last started although the window was full
-    uint16_t in_flight[3]; // attempts that started in the period of `updated_at`, and in the two periods before it
-    uint16_t window;       // the limit on attempts in flight, in 32nds; 0 means no limit
-    uint16_t interval_ms;  // the moving average of the time between successes
-    uint16_t sequence;     // the source of jitter for requests that are held back
-    uint8_t level;         // the backoff level of the next pause
-    uint8_t epoch;         // incremented when a failure shrinks the window
-    uint8_t responding;    // whether the latest response was healthy
+    uint32_t last_progress_at; // the last result, or the last start from the backlog although the window was full
+    uint16_t in_flight[3];     // attempts that started in the period of `updated_at`, and in the two periods before it
+    uint16_t window;           // the limit on attempts in flight, in 32nds; 0 means no limit
+    uint16_t interval_ms;      // the moving average of the time between successes
+    uint16_t sequence;         // the source of jitter for requests that are held back
+    uint8_t level;             // the backoff level of the next pause
+    uint8_t epoch;             // incremented when a failure shrinks the window
+    uint8_t responding;        // whether the latest response was healthy
     uint8_t reserved;
 };
 

@@ -1,4 +1,4 @@
-//! Random scenarios. Their seeds are used here and nowhere else: nobody tuned a number on them.
+//! Random scenarios. Prefer other seeds for tuning the engine, so that these remain a check.
 
 use fastrand::Rng;
 

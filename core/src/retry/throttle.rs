@@ -29,6 +29,8 @@ const OVERLOADED_LEVEL: u8 = 5;
 const NO_LEADER_LEVEL: u8 = 6;
 /// The lowest level after a [`Health::TimedOut`] that took more than 200 ms.
 const TIMED_OUT_LEVEL: u8 = 8;
+/// The level that spreads a fleet over 30 s.
+const FLEET_LEVEL: u8 = 11;
 
 /// One request, in the unit of the window. A healthy response widens the window by one unit.
 const SLOT: u32 = 32;
@@ -66,13 +68,14 @@ const RECHECK_JITTER_MS: u32 = 100;
 ///   of the attempt, up to 6.4 s.
 /// - If the client had at least two successes per second, then for 10 s the pause is at most their usual interval, or
 ///   100 ms if that is longer. A busy client thus notices the end of a failover quickly, and a crowd probes at a rate close
-///   to the one that the server was handling before. Overload does not get this limit.
+///   to the one that the server was handling before. After a timeout this takes ten successes per second,
+///   and after overload it never applies.
 /// - A healthy response widens the window by 1/32 of an attempt and halves the pause.
 ///
 /// A throttle cannot block a healthy server, even if attempts are nested or their results are never reported:
 ///
 /// - A new request is held back for at most 0.8 s, unless another attempt fails in that time.
-/// - Outside a pause, one of the other waiting requests starts every 0.8 s even if the window is full.
+/// - Outside a pause, if no result arrives for 0.8 s, one of the other waiting requests starts even if the window is full.
 /// - An attempt stops counting as in flight after 2 to 3 s.
 /// - Once the server is responding and has not failed for 5 s, a window that holds a request back for 0.8 s is removed.
 ///
@@ -87,8 +90,8 @@ pub struct ThrottleState {
     updated_at: u32,
     last_success_at: u32,
     last_failure_at: u32,
-    /// When a request from the backlog last started although the window was full.
-    last_override_at: u32,
+    /// When the server last responded or failed, or a request from the backlog started although the window was full.
+    last_progress_at: u32,
     /// Attempts in flight that started in the period of `updated_at`, and in each of the two periods before it.
     in_flight: [u16; 3],
     /// The limit on attempts in flight, in units of 1/[`SLOT`]; 0 means no limit.
@@ -136,7 +139,7 @@ impl ThrottleState {
             updated_at: 0,
             last_success_at: 0,
             last_failure_at: 0,
-            last_override_at: 0,
+            last_progress_at: 0,
             in_flight: [0; 3],
             window: 0,
             interval_ms: 0,
@@ -169,8 +172,11 @@ impl ThrottleState {
             let hold = self.override_window(applicant, now);
             if hold > 0 {
                 self.sequence = self.sequence.wrapping_add(1);
-                let recheck = pause.min(RECHECK_MS) + 1 + jitter(self.sequence.into(), RECHECK_JITTER_MS);
-                return hold.min(recheck);
+                // The longest pauses end exactly on time, so that a fleet keeps its even spacing.
+                let exact = pause > 0 && self.level > FLEET_LEVEL;
+                let range = RECHECK_JITTER_MS.min(applicant.max_hold_ms / 4); // less for a short timeout
+                let extra = if exact { 0 } else { 1 + jitter(self.sequence.into(), range) };
+                return hold.min(pause.min(RECHECK_MS) + extra);
             }
         }
         if let Some(count) = self.counter(now) {
@@ -196,10 +202,10 @@ impl ThrottleState {
         if self.responding != 0 && since_failure >= RECOVERY_MS {
             self.window = 0;
         } else if is_backlog {
-            if now.wrapping_sub(self.last_override_at) < MAX_HOLD_MS {
+            if now.wrapping_sub(self.last_progress_at) < MAX_HOLD_MS {
                 return u32::MAX;
             }
-            self.last_override_at = now;
+            self.last_progress_at = now;
         }
         0
     }
@@ -216,7 +222,7 @@ impl ThrottleState {
         if self.window != 0 {
             self.set_window(u32::from(self.window) + 1);
         }
-        self.responding = 1;
+        (self.responding, self.last_progress_at) = (1, now);
         self.paused_until = now.wrapping_add(self.pause_ms(now) / 2);
         self.level = self.level.saturating_sub(1);
     }
@@ -237,6 +243,7 @@ impl ThrottleState {
     pub(super) fn on_failure(&mut self, incident: &Incident, now: u32, random: u32) {
         self.expire(now);
         (self.last_failure_at, self.responding, self.sequence) = (now, 0, random as u16);
+        self.last_progress_at = now;
         if incident.epoch != self.epoch {
             return;
         }
@@ -263,9 +270,12 @@ impl ThrottleState {
 
     /// Returns the longest pause while the outage may be a failover, or `u32::MAX`.
     fn failover_limit(&self, health: Health, now: u32) -> u32 {
+        // Probing a server that times out adds to its queue. That is only negligible for a client whose normal rate is far
+        // above one attempt at a time.
+        let busy_interval = if health == Health::TimedOut { MIN_PROBE_MS } else { BUSY_INTERVAL_MS };
         let interval = u32::from(self.interval_ms);
-        let was_busy = (1..=BUSY_INTERVAL_MS).contains(&interval)
-            && now.wrapping_sub(self.last_success_at) < FAILOVER_MS;
+        let was_busy =
+            (1..=busy_interval).contains(&interval) && now.wrapping_sub(self.last_success_at) < FAILOVER_MS;
         if was_busy && health != Health::Overloaded { interval.max(MIN_PROBE_MS) } else { u32::MAX }
     }
 
@@ -310,7 +320,7 @@ impl ThrottleState {
             self.updated_at,
             self.last_success_at,
             self.last_failure_at,
-            self.last_override_at,
+            self.last_progress_at,
         ];
         let halves = self.in_flight.into_iter().chain([self.window, self.interval_ms, self.sequence]);
         let bytes = words.into_iter().flat_map(u32::to_ne_bytes).chain(halves.flat_map(u16::to_ne_bytes));
@@ -327,9 +337,8 @@ impl Incident {
             // A server that was silent for a second may have seconds of work queued. A bus that timed out after 10 ms
             // does not.
             Health::TimedOut => {
-                let long_enough =
-                    |level: &u8| u32::from(BACKOFF[usize::from(*level)].1) / 16 >= self.duration_ms;
-                (0..TIMED_OUT_LEVEL).find(long_enough).unwrap_or(TIMED_OUT_LEVEL)
+                let too_short = |(_, longest): &&(u16, u16)| u32::from(*longest) / 16 < self.duration_ms;
+                TIMED_OUT_LEVEL.min(BACKOFF.iter().take_while(too_short).count() as u8)
             }
             Health::Healthy | Health::NoSignal | Health::Unreachable => 0,
         }

@@ -74,6 +74,10 @@ fn an_operation_that_continues_is_one_attempt_with_the_result_of_its_last_call()
     for code in codes(CONTINUE) {
         let verdict = code.verdict();
         assert_eq!((verdict.effect(), verdict.severity()), (Effect::MAYBE_APPLIED, Severity::INFO), "{code}");
+        assert!(
+            !derrno_codes::Answer::of(code).write.contains("read it back"),
+            "{code}: continuing needs no read-back"
+        );
         for situation in [Situation::PLAIN, Situation::IDEMPOTENT, Situation::IN_TRANSACTION] {
             let mut caller = Caller::with_timeout(60_000, situation);
             (0..500).for_each(|_| assert_eq!(caller.attempt(verdict), Step::Send, "{code}"));
@@ -90,7 +94,9 @@ fn an_operation_that_the_deadline_cuts_off_is_in_doubt() {
     for code in codes(CONTINUE) {
         let mut caller = Caller::with_timeout(2_000, Situation::PLAIN);
         let start = caller.now;
-        while caller.attempt(code.verdict()) == Step::Send {}
+        while caller.wait() == Step::Send {
+            caller.report(code.verdict(), 0);
+        }
         assert_eq!(caller.stopped(), (IN_DOUBT, StopReason::Deadline), "{code}");
         assert!((1_900..=2_000).contains(&caller.now.wrapping_sub(start)), "{code}");
     }
@@ -100,7 +106,9 @@ fn an_operation_that_the_deadline_cuts_off_is_in_doubt() {
 fn a_call_that_did_nothing_is_retried_and_never_in_doubt() {
     for code in codes(NOT_STARTED) {
         let mut caller = Caller::with_timeout(2_000, Situation::PLAIN);
-        while caller.attempt(code.verdict()) == Step::Send {}
+        while caller.wait() == Step::Send {
+            caller.report(code.verdict(), 0);
+        }
         assert_eq!(caller.stopped(), (FAILED, StopReason::Deadline), "{code}");
         assert!(caller.request.attempts() > 3, "{code}");
     }
