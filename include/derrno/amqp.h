@@ -82,7 +82,7 @@ static inline derrno_verdict derrno_amqp_classify(int32_t native) {
         0xffffffd800019707u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xfffffff20042641bu, 0xffffffffffffffffu,
         0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x000003f40043a421u,
         0xffffffde0042641bu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xfffffff80042a424u, 0xffffffffffffffffu,
-        0x000002720003521au, 0xffffffffffffffffu, 0xfffffbfc0001970au, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0x000002720003621au, 0xffffffffffffffffu, 0xfffffbfc0001970au, 0xffffffffffffffffu, 0xffffffffffffffffu,
         0xffffffffffffffffu, 0xffffffe40042a425u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xfffffffe0041a421u,
         0xffffffffffffffffu, 0xfffffe000042641bu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
         0xffffffffffffffffu, 0xffffffea00019604u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,

@@ -84,6 +84,13 @@ static void hiredis(void) {
     CHECK(ok(derrno_from_hiredis(NULL, parse("*2\r\n:1\r\n+OK\r\n"))));
     CHECK(effect(derrno_from_hiredis(&healthy, parse("-LOADING Redis is loading\r\n"))) == DERRNO_EFFECT_NOT_APPLIED);
     CHECK_IN_DOUBT(derrno_from_hiredis(&healthy, parse("*2\r\n:1\r\n-LOADING Redis is loading\r\n")));
+    // Each of these can follow a write.
+    CHECK_IN_DOUBT(derrno_from_hiredis(&healthy, parse("-ERR EXEC without MULTI\r\n")));
+    CHECK_IN_DOUBT(derrno_from_hiredis(&healthy, parse("-ERR Target instance replied with error: BUSYKEY\r\n")));
+    CHECK_IN_DOUBT(derrno_from_hiredis(&healthy, parse("-NOGROUP No such key 's' script: 1a, on @user_script:1.\r\n")));
+    CHECK_IN_DOUBT(derrno_from_hiredis(&healthy, parse("-INVALIDOBJ Corrupted HLL object detected script: 1a, on @user_script:1.\r\n")));
+    CHECK_IN_DOUBT(derrno_from_hiredis(
+        &healthy, parse("-ERR string exceeds maximum allowed size (proto-max-bulk-len) script: 1a, on @user_script:1.\r\n")));
 }
 
 static void libpq(void) {

@@ -138,7 +138,7 @@ static SPARSE: [u64; 128] = [
     0x2800043641b, 0xffffffffffffffff, 0x3ee0043a805, 0xffffffd800019707, 0xffffffffffffffff, 0xffffffffffffffff,
     0xfffffff20042641b, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
     0xffffffffffffffff, 0x3f40043a421, 0xffffffde0042641b, 0xffffffffffffffff, 0xffffffffffffffff, 0xfffffff80042a424,
-    0xffffffffffffffff, 0x2720003521a, 0xffffffffffffffff, 0xfffffbfc0001970a, 0xffffffffffffffff, 0xffffffffffffffff,
+    0xffffffffffffffff, 0x2720003621a, 0xffffffffffffffff, 0xfffffbfc0001970a, 0xffffffffffffffff, 0xffffffffffffffff,
     0xffffffffffffffff, 0xffffffe40042a425, 0xffffffffffffffff, 0xffffffffffffffff, 0xfffffffe0041a421,
     0xffffffffffffffff, 0xfffffe000042641b, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
     0xffffffffffffffff, 0xffffffea00019604, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
@@ -186,7 +186,7 @@ static VARIANT_SLOTS: [Variant; 18] = [
     Variant::new(-9, 2, 0x42541a), Variant::new(530, 17, 0x43521f), Variant::new(503, 16, 0x439707),
     Variant::new(404, 17, 0x23621d), Variant::new(406, 18, 0x23641d), Variant::new(406, 1, 0x23960d),
     Variant::new(405, 1, 0x235210), Variant::new(403, 2, 0x439708), Variant::new(-13, 3, 0x3111d),
-    Variant::new(404, 1, 0x23560b), Variant::new(530, 16, 0x43521a), Variant::new(404, 16, 0x23521a),
+    Variant::new(404, 1, 0x23560b), Variant::new(530, 16, 0x43521a), Variant::new(404, 16, 0x23621a),
     Variant::new(403, 1, 0x239709), Variant::new(403, 16, 0x235210), Variant::new(406, 19, 0x23a604),
     Variant::new(406, 17, 0x23a405), Variant::new(530, 2, 0x439709), Variant::new(406, 16, 0x23960c),
 ];
@@ -316,7 +316,7 @@ static META: [Meta; 66] = [
     Meta::new(200, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(311, 0x23a604, 0, 0, 65535, 90, 0),
     Meta::new(312, 0x3560b, 0, 0, 65535, 2, 0),
-    Meta::new(313, 0x3521a, 0, 0, 65535, 111, 0),
+    Meta::new(313, 0x3621a, 0, 0, 65535, 111, 0),
     Meta::new(320, 0x43641b, 0, 0, 65535, 104, 1),
     Meta::new(402, 0x43a602, 0, 0, 65535, 22, 1),
     Meta::new(403, 0x23a709, 0, 0, 65535, 1, 0),
@@ -325,7 +325,7 @@ static META: [Meta; 66] = [
     Meta::new(403, 0x235210, 16, 0, 65535, 16, 0),
     Meta::new(404, 0x23660b, 0, 0, 65535, 2, 0),
     Meta::new(404, 0x23560b, 1, 0, 65535, 2, 0),
-    Meta::new(404, 0x23521a, 16, 0, 65535, 111, 0),
+    Meta::new(404, 0x23621a, 16, 0, 65535, 111, 0),
     Meta::new(404, 0x23621d, 17, 0, 65535, 110, 0),
     Meta::new(405, 0x236210, 0, 0, 65535, 16, 0),
     Meta::new(405, 0x235210, 1, 0, 65535, 16, 0),
@@ -493,7 +493,7 @@ the server refuses user and password, or guest from another machine; correct the
 another consumer has this queue for itself; wait until it leaves, or consume without exclusive\0\
 the exchange or queue is missing, and what was published after this is lost; declare it, then open a new channel\0\
 the exchange or queue of this command is missing; declare it, then open a new channel\0\
-the queue is there, and the node that has it is down; wait until it is back, and never declare it again elsewhere\0\
+the queue exists, but its node is down; wait until the node is back, check the queue's state, and do not declare it elsewhere\0\
 the queue did not answer in time; open a new channel, and ask again later\0\
 another connection has this queue for itself, perhaps your own old one; wait until that is gone\0\
 the queue belongs to another connection, perhaps to your own old one; open a new channel, and try again later\0\
@@ -520,8 +520,8 @@ the server failed; connect again, publish again what has no ack, and read its lo
 static MESSAGES_AT: [u32; 67] = [
     0, 78, 141, 230, 324, 396, 475, 535, 631, 721, 806, 875, 991, 1098, 1193, 1252, 1357, 1419, 1536, 1617, 1662,
     1750, 1843, 1932, 2036, 2121, 2186, 2281, 2375, 2458, 2549, 2614, 2663, 2741, 2839, 2924, 3032, 3094, 3216, 3308,
-    3409, 3504, 3617, 3703, 3817, 3891, 3987, 4097, 4209, 4304, 4421, 4533, 4653, 4722, 4828, 4923, 4994, 5082, 5182,
-    5296, 5398, 5501, 5615, 5687, 5779, 5844, 5926,
+    3409, 3504, 3617, 3703, 3829, 3903, 3999, 4109, 4221, 4316, 4433, 4545, 4665, 4734, 4840, 4935, 5006, 5094, 5194,
+    5308, 5410, 5513, 5627, 5699, 5791, 5856, 5938,
 ];
 static NAME_SLOTS: [Slot; 71] = [
     Slot::new(400, 29, 13), Slot::new(1825, 14, 65), Slot::new(345, 25, 11), Slot::new(1664, 9, 41),

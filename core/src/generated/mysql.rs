@@ -17,6 +17,8 @@
 //! | a DDL that fails | the DDL; the transaction before it was committed when it began |
 //! | a bulk load (LOAD DATA with ALGORITHM=BULK) | all of it; the transaction before it was committed when it began |
 //! | a statement on MyISAM, Aria or MEMORY | nothing: rows that it wrote before the bad one stay, whatever the code |
+//! | CALL, or several statements in one text | only the statement that failed |
+//! | CREATE OR REPLACE TABLE in MariaDB | the new table; the old one has been dropped |
 //!
 //! BEGIN commits an open transaction, so that who begins again without ROLLBACK stores the first half twice.
 //!
@@ -130,7 +132,7 @@ pub const ER_NOT_KEYFILE: i32 = 1034;
 pub const ER_OLD_KEYFILE: i32 = 1035;
 /// `ER_OPEN_AS_READONLY`: the table is read only, often by the rights of its files; chown them to the server's user.
 pub const ER_OPEN_AS_READONLY: i32 = 1036;
-/// `ER_OUTOFMEMORY`: the server has no memory left; wait, or give it more.
+/// `ER_OUTOFMEMORY`: the server has no memory left; wait or give it more, and read back before retrying a write.
 pub const ER_OUTOFMEMORY: i32 = 1037;
 /// `ER_OUT_OF_SORTMEMORY`: the rows do not fit into the sort buffer; raise sort\_buffer\_size, or sort less.
 pub const ER_OUT_OF_SORTMEMORY: i32 = 1038;
@@ -138,7 +140,7 @@ pub const ER_OUT_OF_SORTMEMORY: i32 = 1038;
 pub const ER_UNEXPECTED_EOF: i32 = 1039;
 /// `ER_CON_COUNT_ERROR`: the server has as many connections as max\_connections allows; connect later, and close what you do not need.
 pub const ER_CON_COUNT_ERROR: i32 = 1040;
-/// `ER_OUT_OF_RESOURCES`: the server or its machine has no memory left; wait, or give it more or swap.
+/// `ER_OUT_OF_RESOURCES`: the server or its machine has no memory left; wait or add memory, and read back before retrying a write.
 pub const ER_OUT_OF_RESOURCES: i32 = 1041;
 /// `ER_BAD_HOST_ERROR`: the server cannot find a name for your address, and closes; correct its DNS, or set skip\_name\_resolve.
 pub const ER_BAD_HOST_ERROR: i32 = 1042;
@@ -348,7 +350,7 @@ pub const ER_NONEXISTING_TABLE_GRANT: i32 = 1147;
 pub const ER_NOT_ALLOWED_COMMAND: i32 = 1148;
 /// `ER_SYNTAX_ERROR`: the statement makes no sense to the server; correct it.
 pub const ER_SYNTAX_ERROR: i32 = 1149;
-/// `ER_DELAYED_CANT_CHANGE_LOCK`: the thread of INSERT DELAYED got no lock in time; use INSERT.
+/// `ER_DELAYED_CANT_CHANGE_LOCK`: the INSERT DELAYED thread could not get its lock; read back, and use a plain INSERT.
 pub const ER_DELAYED_CANT_CHANGE_LOCK: i32 = 1150;
 /// `ER_TOO_MANY_DELAYED_THREADS`: too many threads of INSERT DELAYED run; use INSERT.
 pub const ER_TOO_MANY_DELAYED_THREADS: i32 = 1151;
@@ -452,7 +454,7 @@ pub const ER_SLAVE_NOT_RUNNING: i32 = 1199;
 pub const ER_BAD_SLAVE: i32 = 1200;
 /// `ER_MASTER_INFO`: the state of the replica cannot be read; see its log, then RESET SLAVE ALL and set it up again.
 pub const ER_MASTER_INFO: i32 = 1201;
-/// `ER_SLAVE_THREAD`: no thread for the replica can be started; see the limits of processes and memory.
+/// `ER_SLAVE_THREAD`: a replication thread could not be started; check SHOW REPLICA STATUS and the process and memory limits.
 pub const ER_SLAVE_THREAD: i32 = 1202;
 /// `ER_TOO_MANY_USER_CONNECTIONS`: the user has as many connections as max\_user\_connections allows; connect later, and close what you do not need.
 pub const ER_TOO_MANY_USER_CONNECTIONS: i32 = 1203;
@@ -642,7 +644,7 @@ pub const ER_INVALID_ON_UPDATE: i32 = 1294;
 pub const ER_UNSUPPORTED_PS: i32 = 1295;
 /// `ER_GET_ERRMSG`: the storage engine failed, and the text has its own number; look that up.
 pub const ER_GET_ERRMSG: i32 = 1296;
-/// `ER_GET_TEMPORARY_ERRMSG`: the storage engine failed for the moment; send ROLLBACK, then run the transaction again.
+/// `ER_GET_TEMPORARY_ERRMSG`: the storage engine reported a temporary error; send ROLLBACK, and read back before running the transaction again.
 pub const ER_GET_TEMPORARY_ERRMSG: i32 = 1297;
 /// `ER_UNKNOWN_TIME_ZONE`: the server does not know this time zone; load the zones with mariadb-tzinfo-to-sql, or give an offset.
 pub const ER_UNKNOWN_TIME_ZONE: i32 = 1298;
@@ -904,7 +906,7 @@ pub const ER_TOO_BIG_PRECISION: i32 = 1426;
 pub const ER_M_BIGGER_THAN_D: i32 = 1427;
 /// `ER_WRONG_LOCK_OF_SYSTEM_TABLE`: tables of the system cannot be locked with others; lock them alone.
 pub const ER_WRONG_LOCK_OF_SYSTEM_TABLE: i32 = 1428;
-/// `ER_CONNECT_TO_FOREIGN_DATA_SOURCE`: the server cannot reach that of a FEDERATED table; see whether that runs.
+/// `ER_CONNECT_TO_FOREIGN_DATA_SOURCE`: the server of a FEDERATED table cannot be reached; check that it is running, and read back before retrying a write.
 pub const ER_CONNECT_TO_FOREIGN_DATA_SOURCE: i32 = 1429;
 /// `ER_QUERY_ON_FOREIGN_DATA_SOURCE`: the server of a FEDERATED table failed; the text says why.
 pub const ER_QUERY_ON_FOREIGN_DATA_SOURCE: i32 = 1430;
@@ -1214,7 +1216,7 @@ pub const ER_WRONG_PARAMETERS_TO_STORED_FCT: i32 = 1584;
 pub const ER_NATIVE_FCT_NAME_COLLISION: i32 = 1585;
 /// `ER_DUP_ENTRY_WITH_KEY_NAME`: a row has the same value for the named key; take another, or go on with the row that is there.
 pub const ER_DUP_ENTRY_WITH_KEY_NAME: i32 = 1586;
-/// `ER_BINLOG_PURGE_EMFILE`: the server has too many files open to purge logs; send it again, or raise open\_files\_limit.
+/// `ER_BINLOG_PURGE_EMFILE`: the server has too many files open to purge logs; check the result before retrying, or raise open\_files\_limit.
 pub const ER_BINLOG_PURGE_EMFILE: i32 = 1587;
 /// `ER_EVENT_CANNOT_CREATE_IN_THE_PAST`: the time of the event was over, and it was dropped at once; give a later one.
 pub const ER_EVENT_CANNOT_CREATE_IN_THE_PAST: i32 = 1588;
@@ -1472,7 +1474,7 @@ pub const ER_BINLOG_UNSAFE_WRITE_AUTOINC_SELECT: i32 = 1722;
 pub const ER_BINLOG_UNSAFE_CREATE_SELECT_AUTOINC: i32 = 1723;
 /// `ER_BINLOG_UNSAFE_INSERT_TWO_KEYS`: ON DUPLICATE KEY with two unique keys may change another row on a replica; set binlog\_format = MIXED.
 pub const ER_BINLOG_UNSAFE_INSERT_TWO_KEYS: i32 = 1724;
-/// `ER_TABLE_IN_FK_CHECK`: a foreign key of the table is being checked; send it again a little later.
+/// `ER_TABLE_IN_FK_CHECK`: a foreign key of the table is being checked; check the result before retrying.
 pub const ER_TABLE_IN_FK_CHECK: i32 = 1725;
 /// `ER_VERS_NOT_ALLOWED`: a table with system versioning cannot do that; do without, or drop the versioning.
 pub const ER_VERS_NOT_ALLOWED: i32 = 1726;
@@ -1636,7 +1638,7 @@ pub const ER_MTS_RESET_WORKERS: i32 = 1804;
 pub const ER_COL_COUNT_DOESNT_MATCH_CORRUPTED_V2: i32 = 1805;
 /// `ER_SLAVE_SILENT_RETRY_TRANSACTION`: the replica repeats its transaction by itself; nothing to do.
 pub const ER_SLAVE_SILENT_RETRY_TRANSACTION: i32 = 1806;
-/// `ER_DISCARD_FK_CHECKS_RUNNING`: a foreign key is being checked, so the tablespace stays; send it again a little later.
+/// `ER_DISCARD_FK_CHECKS_RUNNING`: a foreign key is being checked, so the tablespace stays; check the result before retrying.
 pub const ER_DISCARD_FK_CHECKS_RUNNING: i32 = 1807;
 /// `ER_TABLE_SCHEMA_MISMATCH`: the file to import does not fit the table; create the table as it was when the file was made.
 pub const ER_TABLE_SCHEMA_MISMATCH: i32 = 1808;
@@ -1906,7 +1908,7 @@ pub const ER_INVALID_CURRENT_USER: i32 = 1960;
 pub const ER_CANNOT_GRANT_ROLE: i32 = 1961;
 /// `ER_CANNOT_REVOKE_ROLE`: the role could not be revoked; see who holds it.
 pub const ER_CANNOT_REVOKE_ROLE: i32 = 1962;
-/// `ER_CHANGE_SLAVE_PARALLEL_THREADS_ACTIVE`: the count of threads of the replica is being changed; send it again a little later.
+/// `ER_CHANGE_SLAVE_PARALLEL_THREADS_ACTIVE`: the count of threads of the replica is being changed; check the result before retrying.
 pub const ER_CHANGE_SLAVE_PARALLEL_THREADS_ACTIVE: i32 = 1963;
 /// `ER_PRIOR_COMMIT_FAILED`: a transaction that had to be stored first failed, and so did this one; run it again.
 pub const ER_PRIOR_COMMIT_FAILED: i32 = 1964;
@@ -2128,7 +2130,7 @@ pub const ER_PASSWORD_EXPIRE_ANONYMOUS_USER: i32 = 3016;
 pub const ER_SLAVE_SQL_THREAD_MUST_STOP: i32 = 3017;
 /// `ER_NO_FT_MATERIALIZED_SUBQUERY`: a subquery that is stored has no FULLTEXT index; write it in another way.
 pub const ER_NO_FT_MATERIALIZED_SUBQUERY: i32 = 3018;
-/// `ER_INNODB_UNDO_LOG_FULL`: the undo log is full, often by a transaction that is open for long; end that, then send it again.
+/// `ER_INNODB_UNDO_LOG_FULL`: the undo log is full, often by a transaction that is open for long; end that, then check the result before retrying.
 pub const ER_INNODB_UNDO_LOG_FULL: i32 = 3019;
 /// `ER_INVALID_ARGUMENT_FOR_LOGARITHM`: a logarithm takes numbers over 0; check the argument.
 pub const ER_INVALID_ARGUMENT_FOR_LOGARITHM: i32 = 3020;
@@ -2292,7 +2294,7 @@ pub const ER_BEFORE_DML_VALIDATION_ERROR: i32 = 3098;
 pub const ER_PREVENTS_VARIABLE_WITHOUT_RBR: i32 = 3099;
 /// `ER_RUN_HOOK_ERROR`: a plugin refused the COMMIT, often since the member has lost its group, which may store it later; wait until the group is whole, then read back before you run it again.
 pub const ER_RUN_HOOK_ERROR: i32 = 3100;
-/// `ER_TRANSACTION_ROLLBACK_DURING_COMMIT`: another member of the group changed the same rows first, and the transaction is undone; run it again.
+/// `ER_TRANSACTION_ROLLBACK_DURING_COMMIT`: the transaction conflicted with another member, or this member left the group while committing it; read back, then run it again.
 pub const ER_TRANSACTION_ROLLBACK_DURING_COMMIT: i32 = 3101;
 /// `ER_GENERATED_COLUMN_FUNCTION_IS_NOT_ALLOWED_MYSQL`: a generated column uses a function that it may not, such as NOW or RAND; take a trigger, or compute it in the query.
 pub const ER_GENERATED_COLUMN_FUNCTION_IS_NOT_ALLOWED_MYSQL: i32 = 3102;
@@ -2444,7 +2446,7 @@ pub const ER_CANNOT_ADD_FOREIGN_BASE_COL_VIRTUAL: i32 = 3174;
 pub const ER_CANNOT_CREATE_VIRTUAL_INDEX_CONSTRAINT: i32 = 3175;
 /// `ER_ERROR_ON_MODIFYING_GTID_EXECUTED_TABLE`: an XA transaction may not change the table of the GTIDs; use a plain one.
 pub const ER_ERROR_ON_MODIFYING_GTID_EXECUTED_TABLE: i32 = 3176;
-/// `ER_LOCK_REFUSED_BY_ENGINE`: the storage engine refuses the lock for now; send it again later.
+/// `ER_LOCK_REFUSED_BY_ENGINE`: the storage engine refuses the lock for now; check the result before retrying.
 pub const ER_LOCK_REFUSED_BY_ENGINE: i32 = 3177;
 /// `ER_UNSUPPORTED_ALTER_ONLINE_ON_VIRTUAL_COLUMN`: an index on a new virtual column cannot be built online; send the ALTER in two steps.
 pub const ER_UNSUPPORTED_ALTER_ONLINE_ON_VIRTUAL_COLUMN: i32 = 3178;
@@ -2484,7 +2486,7 @@ pub const ER_PARTITION_ENGINE_DEPRECATED_FOR_TABLE: i32 = 3194;
 pub const ER_WARN_USING_GEOMFROMWKB_TO_SET_SRID_ZERO: i32 = 3195;
 /// `ER_WARN_USING_GEOMFROMWKB_TO_SET_SRID`: a function for geometries has another name now; write ST\_SRID(x, srid). No current release sends it.
 pub const ER_WARN_USING_GEOMFROMWKB_TO_SET_SRID: i32 = 3196;
-/// `ER_XA_RETRY`: the storage engine cannot end the branch now; send it again a little later.
+/// `ER_XA_RETRY`: the storage engine cannot end the branch now; check the result before retrying.
 pub const ER_XA_RETRY: i32 = 3197;
 /// `ER_KEYRING_AWS_UDF_AWS_KMS_ERROR`: the key service of AWS failed, and the text says why; check region, rights and network.
 pub const ER_KEYRING_AWS_UDF_AWS_KMS_ERROR: i32 = 3198;
@@ -2662,7 +2664,7 @@ pub const ER_COMPONENT_MANIPULATE_ROW_FAILED: i32 = 3544;
 pub const ER_COMPONENTS_UNLOAD_DUPLICATE_IN_GROUP: i32 = 3545;
 /// `ER_CANT_SET_GTID_PURGED_DUE_SETS_CONSTRAINTS`: GTID\_PURGED cannot take this value, and the text says why; leave out of the dump what is there already: --set-gtid-purged=OFF.
 pub const ER_CANT_SET_GTID_PURGED_DUE_SETS_CONSTRAINTS: i32 = 3546;
-/// `ER_CANNOT_LOCK_USER_MANAGEMENT_CACHES`: the rights of users are being changed; send it again a little later.
+/// `ER_CANNOT_LOCK_USER_MANAGEMENT_CACHES`: the rights of users are being changed; check the result before retrying.
 pub const ER_CANNOT_LOCK_USER_MANAGEMENT_CACHES: i32 = 3547;
 /// `ER_SRS_NOT_FOUND`: there is no coordinate system with this SRID; create it, or correct the number.
 pub const ER_SRS_NOT_FOUND: i32 = 3548;
@@ -3456,9 +3458,9 @@ pub const ER_TABLE_VALUE_CONSTRUCTOR_CANNOT_HAVE_DEFAULT: i32 = 3943;
 pub const ER_CLIENT_QUERY_FAILURE_INVALID_NON_ROW_FORMAT: i32 = 3944;
 /// `ER_REQUIRE_ROW_FORMAT_INVALID_VALUE`: REQUIRE\_ROW\_FORMAT takes 0 or 1; write one.
 pub const ER_REQUIRE_ROW_FORMAT_INVALID_VALUE: i32 = 3945;
-/// `ER_FAILED_TO_DETERMINE_IF_ROLE_IS_MANDATORY`: the rights are being changed, so the role could not be checked; send it again soon.
+/// `ER_FAILED_TO_DETERMINE_IF_ROLE_IS_MANDATORY`: the rights are being changed, so the role could not be checked; check the result before retrying.
 pub const ER_FAILED_TO_DETERMINE_IF_ROLE_IS_MANDATORY: i32 = 3946;
-/// `ER_FAILED_TO_FETCH_MANDATORY_ROLE_LIST`: the rights are being changed, so mandatory roles could not be read; send it again.
+/// `ER_FAILED_TO_FETCH_MANDATORY_ROLE_LIST`: the rights are being changed, so mandatory roles could not be read; check the result before retrying.
 pub const ER_FAILED_TO_FETCH_MANDATORY_ROLE_LIST: i32 = 3947;
 /// `ER_CLIENT_LOCAL_FILES_DISABLED`: MySQL refuses LOAD DATA LOCAL; set local\_infile there and in the client.
 pub const ER_CLIENT_LOCAL_FILES_DISABLED: i32 = 3948;
@@ -4348,7 +4350,7 @@ pub const ER_PARAMETER_INDEX_OUT_OF_RANGE: i32 = 6109;
 pub const ER_RESULT_SIZE_LIMIT_EXCEEDED: i32 = 6110;
 /// `ER_LANGUAGE_COMPONENT_INTERNAL`: the component for languages failed within; see the error log, and read back.
 pub const ER_LANGUAGE_COMPONENT_INTERNAL: i32 = 6111;
-/// `ER_LANGUAGE_COMPONENT_CONCURRENCY_LIMIT`: as many stored programs run as may; send it again later.
+/// `ER_LANGUAGE_COMPONENT_CONCURRENCY_LIMIT`: as many stored programs run as may; check the result before retrying.
 pub const ER_LANGUAGE_COMPONENT_CONCURRENCY_LIMIT: i32 = 6112;
 /// `ER_LANGUAGE_COMPONENT_RUNTIME`: a stored program in another language broke off; the text says where.
 pub const ER_LANGUAGE_COMPONENT_RUNTIME: i32 = 6113;
@@ -4408,7 +4410,7 @@ pub const ER_EXTERNAL_UNSUPPORTED_INDEX_ALGORITHM: i32 = 6139;
 pub const ER_TP_CANNOT_DISABLE_MTL_WITH_DL: i32 = 6140;
 /// `ErrMemExceedThreshold`: in TiDB, the statement needed more memory than it may take, and was ended; change fewer rows at a time, or raise tidb\_mem\_quota\_query.
 pub const ERR_MEM_EXCEED_THRESHOLD: i32 = 8001;
-/// `ErrForUpdateCantRetry`: in TiDB, a transaction with SELECT FOR UPDATE met a conflict at COMMIT, and is undone; run all of it again.
+/// `ErrForUpdateCantRetry`: in TiDB, a transaction with SELECT FOR UPDATE met a conflict at COMMIT; read back, then run all of it again.
 pub const ERR_FOR_UPDATE_CANT_RETRY: i32 = 8002;
 /// `ErrAdminCheckTable`: in TiDB, a table and its indexes do not agree; keep a backup of both before you repair them.
 pub const ERR_ADMIN_CHECK_TABLE: i32 = 8003;
@@ -4458,7 +4460,7 @@ pub const ERR_CANCELLED_DDL_JOB: i32 = 8214;
 pub const ERR_DATA_INCONSISTENT: i32 = 8223;
 /// `ErrLockExpire`: in TiDB, the transaction was open for too long, and others may have its locks; send ROLLBACK, and make it shorter.
 pub const ERR_LOCK_EXPIRE: i32 = 8229;
-/// `ErrResourceGroupThrottled`: in TiDB, the resource group has used up its share; send it again later.
+/// `ErrResourceGroupThrottled`: in TiDB, the resource group has used up its share; check the result before retrying.
 pub const ERR_RESOURCE_GROUP_THROTTLED: i32 = 8252;
 /// `ErrResourceGroupQueryRunawayInterrupted`: in TiDB, the statement ran longer than its resource group allows; make it faster, or raise QUERY\_LIMIT.
 pub const ERR_RESOURCE_GROUP_QUERY_RUNAWAY_INTERRUPTED: i32 = 8253;
@@ -4502,8 +4504,8 @@ pub const fn classify(native: i32) -> Verdict {
 static DENSE: [u32; 5137] = [
     0x39822, 0x3960d, 0x39822, 0x3560c, 0x3100b, 0x3a822, 0x3a822, 0x3a822, 0x39822, 0x39822, 0x39822, 0x39822,
     0x39822, 0x39822, 0x39822, 0x39822, 0x23550f, 0x3a721, 0x35606, 0x3a822, 0x39822, 0x39822, 0x3a822, 0x35210,
-    0x3181e, 0x3560b, 0x3a822, 0x39707, 0x3560b, 0x3d823, 0x3d823, 0x3960d, 0x3970e, 0x39221, 0x39721, 0x39822,
-    0x43521f, 0x39221, 0x43571a, 0x439824, 0x439709, 0x439708, 0x3960d, 0x39219, 0x35606, 0x43560b, 0x3560c, 0x3660b,
+    0x3181e, 0x3560b, 0x3a822, 0x39707, 0x3560b, 0x3d823, 0x3d823, 0x3960d, 0x3970e, 0x3a221, 0x39721, 0x39822,
+    0x43521f, 0x3a221, 0x43571a, 0x439824, 0x439709, 0x439708, 0x3960d, 0x39219, 0x35606, 0x43560b, 0x3560c, 0x3660b,
     0x39602, 0x43641a, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39604, 0x3560c, 0x3560c, 0x35606, 0x39602,
     0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39604, 0x39604, 0x39604, 0x39602, 0x39602, 0x39604, 0x39602,
     0x3960d, 0x0, 0x3181e, 0x0, 0x43641b, 0x39822, 0x3560b, 0x39602, 0x39602, 0x39709, 0x3560c, 0x8000a801,
@@ -4512,29 +4514,29 @@ static DENSE: [u32; 5137] = [
     0x39707, 0x39602, 0x39721, 0x39707, 0x39604, 0x39604, 0x39604, 0x39721, 0x39602, 0x39602, 0x3560b, 0x3960d,
     0x39602, 0x3560c, 0x39707, 0x39707, 0x3560b, 0x439720, 0x439709, 0x39708, 0x39709, 0x3560b, 0x8000a801, 0x439221,
     0x39602, 0x39707, 0x39602, 0x39602, 0x39602, 0x3560b, 0x39709, 0x39709, 0x39602, 0x39604, 0x3560b, 0x3560b,
-    0x39707, 0x39602, 0x35210, 0x3521f, 0x43641b, 0x439604, 0x43641b, 0x43641b, 0x43a824, 0x43a824, 0x43641b,
+    0x39707, 0x39602, 0x36210, 0x3621f, 0x43641b, 0x439604, 0x43641b, 0x43641b, 0x43a824, 0x43a824, 0x43641b,
     0x43641b, 0x43641b, 0x43641b, 0x39604, 0x39707, 0x39707, 0x35210, 0x39602, 0x39707, 0x3960d, 0x35606, 0x39602,
     0x39602, 0x39602, 0x39602, 0x39707, 0x3960d, 0x3560b, 0x3560b, 0x39707, 0x3960d, 0x236511, 0x3a822, 0x3a822,
     0x3a822, 0x43641b, 0x39707, 0x3960d, 0x3a822, 0x3a825, 0x35641b, 0x35641b, 0x39602, 0x3960d, 0x39602, 0x3d823,
-    0x3d823, 0x3b60d, 0x39604, 0x3960d, 0x3960d, 0x3960d, 0x39822, 0x39221, 0x43521f, 0x39602, 0x235210, 0x239621,
-    0x3960d, 0x3960d, 0x3960d, 0x39602, 0x39709, 0x39602, 0x235511, 0x39707, 0x39602, 0x35606, 0x35606, 0x5521a,
+    0x3d823, 0x3b60d, 0x39604, 0x3960d, 0x3960d, 0x3960d, 0x39822, 0x3a221, 0x43521f, 0x39602, 0x235210, 0x239621,
+    0x3960d, 0x3960d, 0x3960d, 0x39602, 0x39709, 0x39602, 0x235511, 0x39707, 0x39602, 0x35606, 0x35606, 0x5621a,
     0x3a825, 0x3a825, 0x39602, 0x39602, 0x3960d, 0x39707, 0x39602, 0x43521f, 0x39709, 0x39602, 0x39602, 0x39602,
     0x39602, 0x39602, 0x39602, 0x39602, 0x39707, 0x3960d, 0x0, 0x3960d, 0x39602, 0x39602, 0x39602, 0x39602, 0x23540b,
-    0x3560b, 0x39602, 0x0, 0x39602, 0x39602, 0x0, 0x39602, 0x439707, 0x39602, 0x39602, 0x0, 0x0, 0x3d823, 0x39221,
+    0x3560b, 0x39602, 0x0, 0x39602, 0x39602, 0x0, 0x39602, 0x439707, 0x39602, 0x39602, 0x0, 0x0, 0x3d823, 0x3a221,
     0x3d823, 0x3d823, 0x0, 0x39602, 0x39602, 0x35606, 0x39603, 0x39602, 0x0, 0x39602, 0x3560b, 0x3560b, 0x39602,
     0x39602, 0x39602, 0x39707, 0x0, 0x39708, 0x0, 0x39602, 0x0, 0x0, 0x39602, 0x39602, 0x0, 0x39602, 0x3560b, 0x0,
-    0x39707, 0x0, 0x39602, 0x39707, 0x39707, 0x39602, 0x39602, 0x39602, 0x39602, 0x39707, 0x3a825, 0x235210, 0x39707,
+    0x39707, 0x0, 0x39602, 0x39707, 0x39707, 0x39602, 0x39602, 0x39602, 0x39602, 0x39707, 0x3a825, 0x236210, 0x39707,
     0x39602, 0x39602, 0x0, 0x39602, 0x39707, 0x3560c, 0x3560b, 0x3a825, 0x3a825, 0x39602, 0x39602, 0x39602, 0x0,
     0x39707, 0x39602, 0x39707, 0x0, 0x0, 0x3281e, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x3560b,
     0x39602, 0x39602, 0x39602, 0x39602, 0x0, 0x39602, 0x39602, 0x39602, 0x39602, 0x3a825, 0x39707, 0x39707, 0x39602,
     0x39602, 0x39602, 0x39604, 0x3d823, 0x3d823, 0x3d823, 0x3d823, 0x39709, 0x3d823, 0x39602, 0x39602, 0x39707,
     0x39602, 0x39602, 0x39602, 0x39602, 0x0, 0x0, 0x3960d, 0x39707, 0x39602, 0x3560c, 0x3560b, 0x39602, 0x39602,
     0x39602, 0x35606, 0x39602, 0x39602, 0x39602, 0x39602, 0x35606, 0x39709, 0x3a822, 0x39602, 0x3560b, 0x39822,
-    0x39707, 0x39822, 0x3a822, 0x35210, 0x3a825, 0x39822, 0x39707, 0x39602, 0x39825, 0x39707, 0x39602, 0x39602,
+    0x39707, 0x39822, 0x3a822, 0x36210, 0x3a825, 0x39822, 0x39707, 0x39602, 0x39825, 0x39707, 0x39602, 0x39602,
     0x3960d, 0x39822, 0x3d823, 0x39604, 0x39602, 0x3d823, 0x39602, 0x39602, 0x39602, 0x3a60d, 0x3660b, 0x39602,
     0x3960d, 0x3960d, 0x23a825, 0x235511, 0x3560b, 0x39709, 0x3a825, 0x39604, 0x39602, 0x8000a801, 0x39602, 0x39709,
     0x39602, 0x235515, 0x39602, 0x39602, 0x39707, 0x39602, 0x3a825, 0x3960d, 0x39709, 0x3960d, 0x3960d, 0x39707,
-    0x35606, 0x39707, 0x39602, 0x39602, 0x39602, 0x3960d, 0x3521a, 0x3a825, 0x3560b, 0x39602, 0x39602, 0x3960d,
+    0x35606, 0x39707, 0x39602, 0x39602, 0x39602, 0x3960d, 0x3621a, 0x3a825, 0x3560b, 0x39602, 0x39602, 0x3960d,
     0x39602, 0x39721, 0x39604, 0x0, 0x39602, 0x3560c, 0x39603, 0x39602, 0x39602, 0x39707, 0x39707, 0x39602, 0x0,
     0x39709, 0x3560b, 0x39707, 0x35606, 0x35606, 0x39602, 0x0, 0x3960d, 0x3960d, 0x3d823, 0x39602, 0x3960d, 0x39707,
     0x39720, 0x39602, 0x39602, 0x39707, 0x39707, 0x0, 0x39721, 0x8000a801, 0x8000a801, 0x39604, 0x39602, 0x3960d,
@@ -4547,45 +4549,45 @@ static DENSE: [u32; 5137] = [
     0x39602, 0x3d823, 0x3d823, 0x3a825, 0x39602, 0x39602, 0x39604, 0x3960d, 0x0, 0x3960d, 0x3960d, 0x8000a801,
     0x3960d, 0x3960d, 0x39707, 0x39707, 0x39707, 0x39603, 0x39602, 0x3a822, 0x39602, 0x39602, 0x3960d, 0x35606,
     0x3a825, 0x3a825, 0x39707, 0x39822, 0x39707, 0x39602, 0x39707, 0x3960d, 0x39602, 0x39707, 0x3960d, 0x3960d,
-    0x39602, 0x39602, 0x39602, 0x0, 0x35606, 0x39221, 0x0, 0x0, 0x3a825, 0x35606, 0x0, 0x3a825, 0x3d823, 0x3a822,
+    0x39602, 0x39602, 0x39602, 0x0, 0x35606, 0x3a221, 0x0, 0x0, 0x3a825, 0x35606, 0x0, 0x3a825, 0x3d823, 0x3a822,
     0x3a825, 0x3a825, 0x3960d, 0x0, 0x3d823, 0x3d823, 0x3d823, 0x0, 0x3d823, 0x3d823, 0x3560b, 0x3960d, 0x39602,
     0x39602, 0x3d823, 0x39602, 0x3560b, 0x235511, 0x235511, 0x135415, 0x39707, 0x3560b, 0x0, 0x39707, 0x0, 0x3960d,
     0x23a50d, 0x3a824, 0x39603, 0x3960d, 0x39602, 0x3a822, 0x39604, 0x39604, 0x3560b, 0x8000a801, 0x8000a801,
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x39221, 0x0, 0x8000a801, 0x8000a801, 0x39602, 0x0, 0x3560b,
     0x3960d, 0x39602, 0x39602, 0x0, 0x39604, 0x39602, 0x3960d, 0x3960d, 0x39602, 0x39602, 0x39602, 0x39604, 0x39602,
     0x39602, 0x39602, 0x39602, 0x39604, 0x3960d, 0x3960d, 0x3960d, 0x3960d, 0x3960d, 0x3960d, 0x3960d, 0x0, 0x0, 0x0,
-    0x0, 0x0, 0x0, 0x0, 0x0, 0x8000a801, 0x3960d, 0x3a825, 0x3960d, 0x39604, 0x0, 0x3960d, 0x39602, 0x35210, 0x3960d,
+    0x0, 0x0, 0x0, 0x0, 0x0, 0x8000a801, 0x3960d, 0x3a825, 0x3960d, 0x39604, 0x0, 0x3960d, 0x39602, 0x36210, 0x3960d,
     0x39707, 0x39602, 0x39604, 0x35210, 0x39603, 0x39602, 0x0, 0x0, 0x3960d, 0x39707, 0x39822, 0x39602, 0x439708,
     0x39707, 0x3560c, 0x3960d, 0x39707, 0x0, 0x0, 0x3a604, 0x39602, 0x3960d, 0x0, 0x39604, 0x3960d, 0x3960d, 0x3d823,
-    0x39604, 0x0, 0x0, 0x0, 0x0, 0x0, 0x0, 0x39707, 0x39707, 0x0, 0x0, 0x0, 0x35210, 0x39707, 0x0, 0x3d823, 0x39603,
+    0x39604, 0x0, 0x0, 0x0, 0x0, 0x0, 0x0, 0x39707, 0x39707, 0x0, 0x0, 0x0, 0x36210, 0x39707, 0x0, 0x3d823, 0x39603,
     0x39602, 0x3960d, 0x3960d, 0x3960d, 0x39602, 0x3560b, 0x3960d, 0x35606, 0x0, 0x0, 0x3960d, 0x3560b, 0x39604,
     0x33641b, 0x3d823, 0x0, 0x3960d, 0x39602, 0x35606, 0x3560b, 0x3a822, 0x0, 0x0, 0x39707, 0x0, 0x3960d, 0x3a825,
     0x39707, 0x39603, 0x0, 0x0, 0x35606, 0x35606, 0x3960d, 0x39602, 0x39707, 0x3960d, 0x3960d, 0x3960d, 0x39707,
     0x3960d, 0x0, 0x39602, 0x3d823, 0x39602, 0x39721, 0x3960d, 0x3960d, 0x3960d, 0x3960d, 0x3960d, 0x3960d, 0x3960d,
     0x3960d, 0x3960d, 0x3960d, 0x39707, 0x39707, 0x3960d, 0x3960d, 0x3960d, 0x39602, 0x3960e, 0x39604, 0x3960d,
     0x39707, 0x39707, 0x39602, 0x39602, 0x39221, 0x39602, 0x39602, 0x3960d, 0x3a825, 0x3a825, 0x3d823, 0x231011,
-    0x35210, 0x3960d, 0x39707, 0x39822, 0x3a822, 0x3560b, 0x3560c, 0x3960d, 0x3a825, 0x39825, 0x3d823, 0x0, 0x39602,
+    0x36210, 0x3960d, 0x39707, 0x39822, 0x3a822, 0x3560b, 0x3560c, 0x3960d, 0x3a825, 0x39825, 0x3d823, 0x0, 0x39602,
     0x3960d, 0x39602, 0x39602, 0x39707, 0x3560b, 0x39602, 0x3560c, 0x39602, 0x3960d, 0x3960d, 0x3960d, 0x0, 0x3960d,
-    0x3960d, 0x35606, 0x39824, 0x235316, 0x3960d, 0x39707, 0x3960d, 0x3960d, 0x35210, 0x0, 0x0, 0x3960d, 0x39707,
+    0x3960d, 0x35606, 0x39824, 0x235316, 0x3960d, 0x39707, 0x3960d, 0x3960d, 0x36210, 0x0, 0x0, 0x3960d, 0x39707,
     0x39707, 0x39707, 0x39707, 0x39707, 0x39707, 0x39707, 0x39707, 0x39707, 0x39707, 0x39707, 0x39707, 0x39707,
     0x3960d, 0x35606, 0x39604, 0x39707, 0x439708, 0x3d823, 0x39604, 0x39707, 0x3d823, 0x0, 0x0, 0x35606, 0x0, 0x3a825,
-    0x3a825, 0x439708, 0x3970e, 0x3621d, 0x3621d, 0x3d823, 0x39721, 0x39707, 0x0, 0x3970e, 0x39602, 0x35210, 0x3960d,
+    0x3a825, 0x439708, 0x3970e, 0x3621d, 0x3621d, 0x3d823, 0x39721, 0x39707, 0x0, 0x3970e, 0x39602, 0x36210, 0x3960d,
     0x3960d, 0x39708, 0x0, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x39602, 0x8000a801, 0x39707, 0x39707,
     0x39602, 0x0, 0x39707, 0x8000a801, 0x8000a801, 0x39707, 0x39602, 0x39602, 0x8000a801, 0x8000a801, 0x8000a801,
     0x39603, 0x39602, 0x39602, 0x3d823, 0x39604, 0x39602, 0x39602, 0x39602, 0x35210, 0x3960d, 0x0, 0x43641b,
     0x8000a801, 0x3960d, 0x39707, 0x3181e, 0x3d823, 0x3960d, 0x3560c, 0x8000a801, 0x3960d, 0x0, 0x0, 0x3960d, 0x3a825,
     0x39602, 0x3a825, 0x39602, 0x3560b, 0x3960d, 0x3a825, 0x3960d, 0x3960d, 0x3960d, 0x3960d, 0x3960d, 0x3960d,
-    0x3960d, 0x39707, 0x3960d, 0x3960d, 0x3100b, 0x39602, 0x3560b, 0x39709, 0x39709, 0x39709, 0x35210, 0x235511,
+    0x3960d, 0x39707, 0x3960d, 0x3960d, 0x3100b, 0x39602, 0x3560b, 0x39709, 0x39709, 0x39709, 0x36210, 0x235511,
     0x39602, 0x3960d, 0x39604, 0x3560c, 0x3661d, 0x39707, 0x39707, 0x8000a801, 0x3560c, 0x3560b, 0x3560c, 0x3560b,
     0x39602, 0x39602, 0x39709, 0x0, 0x0, 0x0, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
     0x8000a801, 0x8000a801, 0x1a801, 0x19822, 0x42521a, 0x42521a, 0x19822, 0x42521a, 0x42641b, 0x19707, 0x1a221,
-    0x19602, 0x0, 0x0, 0x419824, 0x42641b, 0x19805, 0x0, 0x1521a, 0x1521a, 0x1521a, 0x1960d, 0x41a604, 0x0, 0x1521a,
-    0x1521a, 0x1521a, 0x1521a, 0x41a70a, 0x41a824, 0x19707, 0x19805, 0x19805, 0x19805, 0x0, 0x19805, 0x19805, 0x19805,
-    0x19805, 0x0, 0x1521a, 0x1521a, 0x1521a, 0x1521a, 0x1521a, 0x1521a, 0x1521a, 0x1521a, 0x1521a, 0x19602, 0x19805,
+    0x19602, 0x0, 0x0, 0x419824, 0x42641b, 0x19805, 0x0, 0x1521a, 0x1521a, 0x1521a, 0x1960d, 0x41a604, 0x0, 0x1621a,
+    0x1621a, 0x1621a, 0x1621a, 0x41a70a, 0x41a824, 0x19707, 0x19805, 0x19805, 0x19805, 0x0, 0x19805, 0x19805, 0x19805,
+    0x19805, 0x0, 0x1621a, 0x1621a, 0x1621a, 0x1621a, 0x1621a, 0x1621a, 0x1621a, 0x1621a, 0x1621a, 0x19602, 0x19805,
     0x19708, 0x11281e, 0x19805, 0x19805, 0x19805, 0x19707, 0x42641b, 0x21541c, 0x117315, 0x19805, 0x19707, 0x19805,
-    0x19708, 0x19805, 0x19604, 0x19707, 0x19707, 0x1960d, 0x19708, 0x19709, 0x1560b, 0x1521a, 0x19707, 0x19805,
+    0x19708, 0x19805, 0x19604, 0x19707, 0x19707, 0x1960d, 0x19708, 0x19709, 0x1560b, 0x1621a, 0x19707, 0x19805,
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
@@ -4690,21 +4692,21 @@ static DENSE: [u32; 5137] = [
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
     0x3d823, 0x3a825, 0x3a825, 0x39707, 0x39602, 0x0, 0x0, 0x39707, 0x3960d, 0x3960d, 0x0, 0x3560b, 0x39707, 0x39602,
-    0x39602, 0x39221, 0x39707, 0x3960d, 0x39707, 0x39221, 0x39603, 0x3960d, 0x0, 0x0, 0x3561d, 0x0, 0x39602, 0x0,
-    0x39602, 0x39602, 0x3a825, 0x39707, 0x43521a, 0x39602, 0x39602, 0x39825, 0x39825, 0x39602, 0x39602, 0x39602,
-    0x39602, 0x39602, 0x39602, 0x39825, 0x39221, 0x39603, 0x39604, 0x39602, 0x39603, 0x39603, 0x39603, 0x39603,
-    0x39825, 0x39825, 0x39825, 0x39602, 0x39604, 0x39602, 0x35511, 0x39707, 0x39707, 0x39602, 0x3960d, 0x39707,
+    0x39602, 0x3a221, 0x39707, 0x3960d, 0x39707, 0x3a221, 0x39603, 0x3960d, 0x0, 0x0, 0x3561d, 0x0, 0x39602, 0x0,
+    0x39602, 0x39602, 0x3a825, 0x39707, 0x43621a, 0x39602, 0x39602, 0x39825, 0x39825, 0x39602, 0x39602, 0x39602,
+    0x39602, 0x39602, 0x39602, 0x39825, 0x3a221, 0x39603, 0x39604, 0x39602, 0x39603, 0x39603, 0x39603, 0x39603,
+    0x39825, 0x39825, 0x39825, 0x39602, 0x39604, 0x39602, 0x36511, 0x39707, 0x39707, 0x39602, 0x3960d, 0x39707,
     0x39602, 0x39602, 0x39602, 0x39602, 0x3a604, 0x39602, 0x39602, 0x39602, 0x39602, 0x39707, 0x3560b, 0x3560c,
     0x39602, 0x3960d, 0x3a825, 0x39602, 0x39720, 0x3960d, 0x3960d, 0x0, 0x0, 0x3960d, 0x39602, 0x39602, 0x39602, 0x0,
-    0x0, 0x3a825, 0x3960d, 0x0, 0x39825, 0x3621d, 0x3960d, 0x3521a, 0x3960d, 0x3960d, 0x236511, 0x235511, 0x39602,
+    0x0, 0x3a825, 0x3960d, 0x0, 0x39825, 0x3621d, 0x3960d, 0x3621a, 0x3960d, 0x3960d, 0x236511, 0x236511, 0x39602,
     0x39707, 0x39602, 0x39602, 0x39707, 0x39602, 0x3960d, 0x39602, 0x39707, 0x3960d, 0x3960d, 0x3960d, 0x3960d,
-    0x3960d, 0x35210, 0x0, 0x439709, 0x39602, 0x3960d, 0x39602, 0x39602, 0x0, 0x0, 0x0, 0x0, 0x0, 0x0, 0x0, 0x39707,
-    0x39602, 0x35511, 0x35210, 0x39604, 0x0, 0x35315, 0x35315, 0x3960d, 0x39707, 0x39602, 0x39602, 0x3d823, 0x39602,
+    0x3960d, 0x36210, 0x0, 0x439709, 0x39602, 0x3960d, 0x39602, 0x39602, 0x0, 0x0, 0x0, 0x0, 0x0, 0x0, 0x0, 0x39707,
+    0x39602, 0x36511, 0x36210, 0x39604, 0x0, 0x36315, 0x36315, 0x3960d, 0x39707, 0x39602, 0x39602, 0x3d823, 0x39602,
     0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39604, 0x39604, 0x39707, 0x39602, 0x39602, 0x39603,
-    0x39602, 0x39604, 0x39602, 0x43970a, 0x3960d, 0x39707, 0x3560b, 0x3560c, 0x39709, 0x39602, 0x35210, 0x39707,
-    0x3521a, 0x43641b, 0x39721, 0x0, 0x3960d, 0x3960d, 0x39707, 0x39707, 0x3960d, 0x35210, 0x39707, 0x39707, 0x3a825,
-    0x3b825, 0x3521a, 0x39707, 0x39602, 0x39708, 0x39721, 0x39707, 0x39707, 0x3960d, 0x3960d, 0x39720, 0x39707,
-    0x35210, 0x0, 0x0, 0x0, 0x35210, 0x3a825, 0x0, 0x3a825, 0x3a825, 0x39709, 0x0, 0x3a825, 0x3a825, 0x3960d, 0x0,
+    0x39602, 0x39604, 0x39602, 0x43970a, 0x3960d, 0x39707, 0x3560b, 0x3560c, 0x39709, 0x39602, 0x36210, 0x39707,
+    0x3621a, 0x43641b, 0x39721, 0x0, 0x3960d, 0x3960d, 0x39707, 0x39707, 0x3960d, 0x36210, 0x39707, 0x39707, 0x3a825,
+    0x3b825, 0x3621a, 0x39707, 0x39602, 0x39708, 0x39721, 0x39707, 0x39707, 0x3960d, 0x3960d, 0x39720, 0x39707,
+    0x36210, 0x0, 0x0, 0x0, 0x36210, 0x3a825, 0x0, 0x3a825, 0x3a825, 0x39709, 0x0, 0x3a825, 0x3a825, 0x3960d, 0x0,
     0x3a825, 0x0, 0x3960d, 0x39709, 0x39709, 0x3a825, 0x39602, 0x39602, 0x3960d, 0x39602, 0x39602, 0x39602, 0x39602,
     0x39602, 0x3560b, 0x39602, 0x39602, 0x39602, 0x0, 0x3960d, 0x39822, 0x0, 0x3960d, 0x39604, 0x0, 0x0, 0x0, 0x39602,
     0x39602, 0x0, 0x39604, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
@@ -4739,16 +4741,16 @@ static DENSE: [u32; 5137] = [
     0x8000a801, 0x8000a801, 0x39707, 0x3a825, 0x0, 0x3560b, 0x39604, 0x39604, 0x3a825, 0x3a825, 0x3560b, 0x39602,
     0x3560b, 0x39604, 0x39825, 0x39602, 0x39604, 0x0, 0x39602, 0x3d823, 0x39602, 0x0, 0x39707, 0x39602, 0x39707,
     0x3560b, 0x3960d, 0x39825, 0x39825, 0x39602, 0x39707, 0x3560b, 0x39709, 0x3960d, 0x39707, 0x3960d, 0x3960d,
-    0x3560c, 0x39825, 0x0, 0x35210, 0x39825, 0x35210, 0x35210, 0x0, 0x3960d, 0x39825, 0x39602, 0x3960d, 0x35210,
+    0x3560c, 0x39825, 0x0, 0x36210, 0x39825, 0x36210, 0x36210, 0x0, 0x3960d, 0x39825, 0x39602, 0x3960d, 0x36210,
     0x3560b, 0x3a822, 0x39602, 0x39825, 0x39709, 0x39709, 0x39709, 0x39709, 0x39709, 0x39709, 0x39602, 0x39602,
     0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x0, 0x39709, 0x39603, 0x39602, 0x39602, 0x0, 0x0, 0x35210, 0x39602,
     0x39602, 0x39707, 0x39707, 0x39707, 0x3960d, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602,
     0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x8000a801,
     0x0, 0x0, 0x8000a801, 0x39602, 0x39602, 0x39604, 0x3a825, 0x3560b, 0x3560c, 0x3a822, 0x3560b, 0x3560b, 0x3560c,
     0x3960d, 0x3960d, 0x3960d, 0x0, 0x3560b, 0x39603, 0x39603, 0x39707, 0x39602, 0x39709, 0x0, 0x39604, 0x3960d,
-    0x39825, 0x39825, 0x39825, 0x39825, 0x3960d, 0x3560b, 0x39709, 0x39709, 0x39602, 0x35210, 0x35210, 0x3960d,
+    0x39825, 0x39825, 0x39825, 0x39825, 0x3960d, 0x3560b, 0x39709, 0x39709, 0x39602, 0x36210, 0x36210, 0x3960d,
     0x39604, 0x39602, 0x39602, 0x0, 0x39707, 0x0, 0x3960d, 0x39602, 0x3960d, 0x0, 0x0, 0x0, 0x3d823, 0x3d823, 0x3560c,
-    0x3560b, 0x39603, 0x39603, 0x39603, 0x39707, 0x35210, 0x3960d, 0x39707, 0x0, 0x3560b, 0x3960d, 0x39602, 0x3a825,
+    0x3560b, 0x39603, 0x39603, 0x39603, 0x39707, 0x36210, 0x3960d, 0x39707, 0x0, 0x3560b, 0x3960d, 0x39602, 0x3a825,
     0x3a825, 0x39602, 0x39602, 0x39602, 0x39707, 0x39603, 0x39604, 0x39707, 0x39602, 0x35606, 0x0, 0x39721, 0x39602,
     0x39602, 0x3560c, 0x3560b, 0x39822, 0x3960d, 0x39707, 0x39602, 0x39604, 0x39602, 0x39603, 0x39825, 0x39602,
     0x39602, 0x39707, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39721, 0x3561d, 0x39604,
@@ -4759,22 +4761,22 @@ static DENSE: [u32; 5137] = [
     0x39707, 0x3960d, 0x39707, 0x39707, 0x39602, 0x39707, 0x39707, 0x39707, 0x39602, 0x39602, 0x39602, 0x39602,
     0x3960d, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39707, 0x3960d, 0x3960d, 0x0, 0x0, 0x0,
     0x39602, 0x23521d, 0x23121e, 0x23531a, 0x39825, 0x3560b, 0x3d823, 0x3d823, 0x3a825, 0x3560c, 0x39825, 0x39825,
-    0x39825, 0x39825, 0x39825, 0x0, 0x23531a, 0x23521a, 0x23521a, 0x23531a, 0x39602, 0x3a822, 0x3960d, 0x39603,
-    0x35210, 0x3960d, 0x3d823, 0x39825, 0x3a825, 0x3a825, 0x3b825, 0x3b825, 0x39602, 0x39602, 0x39602, 0x39602,
+    0x39825, 0x39825, 0x39825, 0x0, 0x23631a, 0x23521a, 0x23521a, 0x23531a, 0x39602, 0x3a822, 0x3960d, 0x39603,
+    0x36210, 0x3960d, 0x3d823, 0x39825, 0x3a825, 0x3a825, 0x3b825, 0x3b825, 0x39602, 0x39602, 0x39602, 0x39602,
     0x39602, 0x39602, 0x39602, 0x35606, 0x39602, 0x3560b, 0x3560c, 0x39602, 0x0, 0x39602, 0x39709, 0x39709, 0x39709,
-    0x39709, 0x39709, 0x3560b, 0x3960d, 0x39602, 0x39602, 0x39707, 0x39709, 0x3960d, 0x39602, 0x39602, 0x3521d,
+    0x39709, 0x39709, 0x3560b, 0x3960d, 0x39602, 0x39602, 0x39707, 0x39709, 0x3960d, 0x39602, 0x39602, 0x3621d,
     0x3960d, 0x3560b, 0x3960d, 0x3560b, 0x39602, 0x39709, 0x39822, 0x3960d, 0x3960d, 0x39825, 0x3960d, 0x39602,
-    0x39602, 0x39602, 0x3960d, 0x0, 0x35210, 0x0, 0x0, 0x0, 0x0, 0x3a825, 0x3a824, 0x3960d, 0x3960d, 0x3960d, 0x3960d,
-    0x3960d, 0x3960d, 0x3960d, 0x39707, 0x3970a, 0x39721, 0x35210, 0x3960d, 0x39707, 0x3a825, 0x39602, 0x39709,
+    0x39602, 0x39602, 0x3960d, 0x0, 0x36210, 0x0, 0x0, 0x0, 0x0, 0x3a825, 0x3a824, 0x3960d, 0x3960d, 0x3960d, 0x3960d,
+    0x3960d, 0x3960d, 0x3960d, 0x39707, 0x3970a, 0x39721, 0x36210, 0x3960d, 0x39707, 0x3a825, 0x39602, 0x39709,
     0x3960d, 0x39825, 0x39602, 0x39825, 0x39721, 0x3a801, 0x39604, 0x39602, 0x3970a, 0x3a825, 0x3960d, 0x39708,
     0x3960d, 0x39602, 0x39707, 0x39707, 0x3960d, 0x3960d, 0x3960d, 0x39707, 0x39602, 0x3d823, 0x3560b, 0x39602,
-    0x39603, 0x39604, 0x39604, 0x39604, 0x39602, 0x0, 0x3a825, 0x3960d, 0x0, 0x39604, 0x39709, 0x0, 0x0, 0x35210,
-    0x35210, 0x39825, 0x39602, 0x39603, 0x39602, 0x39603, 0x39602, 0x39602, 0x3560b, 0x3d823, 0x39709, 0x0, 0x39602,
+    0x39603, 0x39604, 0x39604, 0x39604, 0x39602, 0x0, 0x3a825, 0x3960d, 0x0, 0x39604, 0x39709, 0x0, 0x0, 0x36210,
+    0x36210, 0x39825, 0x39602, 0x39603, 0x39602, 0x39603, 0x39602, 0x39602, 0x3560b, 0x3d823, 0x39709, 0x0, 0x39602,
     0x39602, 0x39604, 0x39604, 0x35606, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x3560b, 0x39707, 0x39602,
-    0x39602, 0x3960d, 0x39602, 0x35210, 0x35210, 0x39707, 0x3960d, 0x39221, 0x39602, 0x39602, 0x39602, 0x39602,
+    0x39602, 0x3960d, 0x39602, 0x36210, 0x36210, 0x39707, 0x3960d, 0x3a221, 0x39602, 0x39602, 0x39602, 0x39602,
     0x439720, 0x0, 0x3960d, 0x3a825, 0x3960d, 0x3960d, 0x0, 0x0, 0x0, 0x0, 0x0, 0x3560b, 0x39602, 0x39604, 0x0,
     0x39602, 0x39602, 0x39604, 0x39707, 0x39602, 0x39602, 0x39602, 0x3960d, 0x39707, 0x39707, 0x39602, 0x39707,
-    0x39602, 0x3960d, 0x3960d, 0x39221, 0x0, 0x39707, 0x39602, 0x3970e, 0x3960d, 0x3960d, 0x3960d, 0x3960d, 0x39602,
+    0x39602, 0x3960d, 0x3960d, 0x3a221, 0x0, 0x39707, 0x39602, 0x3970e, 0x3960d, 0x3960d, 0x3960d, 0x3960d, 0x39602,
     0x39602, 0x0, 0x39602, 0x39602, 0x39707, 0x0, 0x0, 0x39602, 0x39604, 0x39602, 0x39602, 0x39602, 0x39707, 0x39602,
     0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602,
     0x39602, 0x39707, 0x39602, 0x39603, 0x35606, 0x39604, 0x39825, 0x39825, 0x0, 0x39602, 0x43541c, 0x39602, 0x39707,
@@ -4782,11 +4784,11 @@ static DENSE: [u32; 5137] = [
     0x39602, 0x3970e, 0x39602, 0x39602, 0x39602, 0x39602, 0x3960d, 0x39707, 0x39602, 0x35606, 0x3960d, 0x39707,
     0x39707, 0x3960d, 0x235511, 0x39707, 0x39707, 0x39707, 0x3d823, 0x39602, 0x39602, 0x3a822, 0x3a822, 0x39707,
     0x39602, 0x0, 0x3a825, 0x3a825, 0x39602, 0x3a604, 0x39602, 0x39707, 0x39602, 0x39602, 0x39602, 0x43a720, 0x43a720,
-    0x39602, 0x39721, 0x39603, 0x3d823, 0x39822, 0x3960d, 0x39602, 0x39602, 0x3560b, 0x3560b, 0x39602, 0x235316,
+    0x39602, 0x39721, 0x39603, 0x3d823, 0x39822, 0x3960d, 0x39602, 0x39602, 0x3560b, 0x3560b, 0x39602, 0x236316,
     0x39602, 0x39602, 0x39707, 0x39707, 0x39602, 0x39602, 0x39602, 0x39602, 0x39603, 0x39602, 0x39602, 0x39602,
     0x39602, 0x39602, 0x3960d, 0x39602, 0x39707, 0x39707, 0x39602, 0x0, 0x0, 0x3960d, 0x39709, 0x0, 0x3960d, 0x39707,
     0x39602, 0x39602, 0x39602, 0x3960d, 0x39602, 0x39602, 0x39602, 0x39602, 0x3560b, 0x3960d, 0x3960d, 0x39707,
-    0x3960d, 0x39602, 0x3560c, 0x3521a, 0x39707, 0x39707, 0x39721, 0x39602, 0x39602, 0x39707, 0x39707, 0x39707,
+    0x3960d, 0x39602, 0x3560c, 0x3621a, 0x39707, 0x39707, 0x39721, 0x39602, 0x39602, 0x39707, 0x39707, 0x39707,
     0x35210, 0x3960d, 0x3960d, 0x3a825, 0x39602, 0x439720, 0x439709, 0x39707, 0x39602, 0x39602, 0x39602, 0x39602,
     0x39602, 0x39602, 0x39604, 0x39604, 0x39707, 0x39602, 0x39604, 0x0, 0x39707, 0x39707, 0x3960d, 0x0, 0x39602,
     0x39602, 0x39602, 0x39602, 0x3b60d, 0x39602, 0x0, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x0, 0x39707, 0x0,
@@ -4891,7 +4893,7 @@ static DENSE: [u32; 5137] = [
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
-    0x8000a801, 0x8000a801, 0x23540b, 0x13540b, 0x39602, 0x39602, 0x39602, 0x35606, 0x35606, 0x39602, 0x8000a801,
+    0x8000a801, 0x8000a801, 0x23640b, 0x13640b, 0x39602, 0x39602, 0x39602, 0x35606, 0x35606, 0x39602, 0x8000a801,
     0x8000a801, 0x39602, 0x39602, 0x3560c, 0x0, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
     0x8000a801, 0x8000a801, 0x39707, 0x8000a801, 0x39707, 0x39602, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
@@ -4989,39 +4991,39 @@ static DENSE: [u32; 5137] = [
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x3a825, 0x39707, 0x39707,
-    0x35210, 0x39707, 0x39707, 0x39602, 0x39707, 0x39707, 0x39707, 0x3d823, 0x3d823, 0x3d823, 0x3960d, 0x3d823,
+    0x36210, 0x39707, 0x39707, 0x39602, 0x39707, 0x39707, 0x39707, 0x3d823, 0x3d823, 0x3d823, 0x3960d, 0x3d823,
     0x3a825, 0x0, 0x39822, 0x39822, 0x39825, 0x39825, 0x39825, 0x3621a, 0x39822, 0x3181e, 0x3560b, 0x3960d, 0x39721,
-    0x39707, 0x39825, 0x3560b, 0x3521a, 0x3960d, 0x39707, 0x39604, 0x0, 0x39602, 0x39707, 0x39709, 0x3960d, 0x3960d,
-    0x35606, 0x0, 0x39602, 0x0, 0x39602, 0x39602, 0x39221, 0x0, 0x39603, 0x39603, 0x39603, 0x0, 0x0, 0x39602, 0x39603,
+    0x39707, 0x39825, 0x3560b, 0x3621a, 0x3960d, 0x39707, 0x39604, 0x0, 0x39602, 0x39707, 0x39709, 0x3960d, 0x3960d,
+    0x35606, 0x0, 0x39602, 0x0, 0x39602, 0x39602, 0x3a221, 0x0, 0x39603, 0x39603, 0x39603, 0x0, 0x0, 0x39602, 0x39603,
     0x39602, 0x0, 0x39602, 0x39708, 0x39708, 0x39602, 0x39602, 0x39604, 0x39707, 0x39602, 0x39604, 0x3960d, 0x3560b,
     0x0, 0x0, 0x39604, 0x39602, 0x39602, 0x39602, 0x39602, 0x3d823, 0x3d823, 0x39707, 0x3d823, 0x3d823, 0x39602,
     0x3d823, 0x3d823, 0x3d823, 0x39602, 0x3d823, 0x39707, 0x39602, 0x39604, 0x3d823, 0x39707, 0x3d823, 0x39602,
-    0x39221, 0x0, 0x0, 0x0, 0x3560b, 0x3560b, 0x0, 0x3d823, 0x0, 0x3d823, 0x39822, 0x39604, 0x39604, 0x39603, 0x39707,
-    0x39603, 0x39604, 0x3a825, 0x3521f, 0x3a825, 0x39707, 0x39602, 0x3960d, 0x39707, 0x39602, 0x0, 0x39707, 0x39602,
+    0x3a221, 0x0, 0x0, 0x0, 0x3560b, 0x3560b, 0x0, 0x3d823, 0x0, 0x3d823, 0x39822, 0x39604, 0x39604, 0x39603, 0x39707,
+    0x39603, 0x39604, 0x3a825, 0x3621f, 0x3a825, 0x39707, 0x39602, 0x3960d, 0x39707, 0x39602, 0x0, 0x39707, 0x39602,
     0x39602, 0x39707, 0x0, 0x3960d, 0x39709, 0x3560b, 0x39709, 0x3d823, 0x39602, 0x39602, 0x39602, 0x0, 0x39707,
     0x39602, 0x39602, 0x39604, 0x39602, 0x0, 0x8000a801,
 ];
 static SPARSE: [u64; 128] = [
     0x0, 0xffffffffffffffff, 0x46640023521a, 0xffffffffffffffff, 0x465c00235611, 0xffffffffffffffff, 0x46540023521a,
-    0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0x40780003521f, 0xffffffffffffffff, 0x3fde00039720,
+    0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0x40780003621f, 0xffffffffffffffff, 0x3fde00039720,
     0x3eb200039604, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
     0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0x3e8a00235511, 0xffffffffffffffff, 0x3e8200039720,
     0x3fa600235611, 0xffffffffffffffff, 0x3f9e0003a825, 0xffffffffffffffff, 0xffffffffffffffff, 0x2ff80003960d,
     0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0x401000039707, 0x46660023521a, 0x465e00235511,
     0x3f6e0003a825, 0x46560023521f, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
-    0x407a0003161e, 0x3fe000039221, 0xffffffffffffffff, 0xffffffffffffffff, 0x3eac00235511, 0xffffffffffffffff,
+    0x407a0003161e, 0x3fe00003a221, 0xffffffffffffffff, 0xffffffffffffffff, 0x3eac00235511, 0xffffffffffffffff,
     0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0x404a00235611,
-    0xffffffffffffffff, 0xffffffffffffffff, 0x3e8400235511, 0xffffffffffffffff, 0xffffffffffffffff,
+    0xffffffffffffffff, 0xffffffffffffffff, 0x3e8400236511, 0xffffffffffffffff, 0xffffffffffffffff,
     0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
-    0xffffffffffffffff, 0x3eee00039603, 0x46680003521a, 0xffffffffffffffff, 0x46600023521f, 0x3f700023521a,
+    0xffffffffffffffff, 0x3eee00039603, 0x46680003521a, 0xffffffffffffffff, 0x46600023521f, 0x3f700023621a,
     0x465800235210, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0x407c00039620, 0xffffffffffffffff,
     0xffffffffffffffff, 0x3eb60023531a, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
     0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
     0xffffffffffffffff, 0x3e860003d823, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0x3f9a0023d823,
     0x402c0003181e, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
     0xffffffffffffffff, 0x466a0003521f, 0xffffffffffffffff, 0x3ee000039707, 0x465a00239219, 0xffffffffffffffff,
-    0x46520023521a, 0x3f6200135415, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0x3eb800235515,
-    0xffffffffffffffff, 0x3eb000235511, 0xffffffffffffffff, 0x3ea800035210, 0xffffffffffffffff, 0xffffffffffffffff,
+    0x46520023521a, 0x3f6200136415, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0x3eb800235515,
+    0xffffffffffffffff, 0x3eb000235511, 0xffffffffffffffff, 0x3ea800036210, 0xffffffffffffffff, 0xffffffffffffffff,
     0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0x3e8800239604, 0x403e0003d823,
     0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
     0xffffffffffffffff, 0xffffffffffffffff, 0x3f8400039707,
@@ -5343,7 +5345,7 @@ pub(crate) const fn unlisted_in(context: u16) -> Option<Verdict> {
 }
 static VARIANT_SLOTS: [Variant; 192] = [
     Variant::new(1226, 3, 0x3521f), Variant::new(1180, 12, 0x235511), Variant::new(4157, 11, 0x39707),
-    Variant::new(4033, 11, 0x39602), Variant::new(4073, 11, 0x3970a), Variant::new(4080, 11, 0x35210),
+    Variant::new(4033, 11, 0x39602), Variant::new(4073, 11, 0x3970a), Variant::new(4080, 11, 0x36210),
     Variant::new(5012, 11, 0x39602), Variant::new(4148, 11, 0x39602), Variant::new(2013, 2, 0x42521a),
     Variant::new(4017, 11, 0x0), Variant::new(2026, 2, 0x41970a), Variant::new(4030, 11, 0x0),
     Variant::new(4153, 11, 0x39602), Variant::new(1044, 3, 0x39709), Variant::new(4048, 11, 0x39602),
@@ -5353,8 +5355,8 @@ static VARIANT_SLOTS: [Variant; 192] = [
     Variant::new(4029, 11, 0x39825), Variant::new(4021, 11, 0x39602), Variant::new(5021, 11, 0x39602),
     Variant::new(2006, 1, 0x42541b), Variant::new(2027, 2, 0x419824), Variant::new(4031, 5, 0x3560b),
     Variant::new(4026, 11, 0x39602), Variant::new(5005, 11, 0x39604), Variant::new(4078, 11, 0x39825),
-    Variant::new(5010, 11, 0x3a825), Variant::new(4022, 11, 0x35210), Variant::new(4015, 11, 0x3960d),
-    Variant::new(1105, 12, 0x235511), Variant::new(4020, 11, 0x3960d), Variant::new(4122, 11, 0x39602),
+    Variant::new(5010, 11, 0x3a825), Variant::new(4022, 11, 0x36210), Variant::new(4015, 11, 0x3960d),
+    Variant::new(1105, 12, 0x236511), Variant::new(4020, 11, 0x3960d), Variant::new(4122, 11, 0x39602),
     Variant::new(4141, 11, 0x39825), Variant::new(4067, 11, 0x3960d), Variant::new(1049, 3, 0x3560b),
     Variant::new(4156, 11, 0x3970e), Variant::new(4013, 11, 0x3960d), Variant::new(4012, 11, 0x39825),
     Variant::new(4101, 11, 0x39707), Variant::new(4046, 11, 0x0), Variant::new(4004, 11, 0x39822),
@@ -5363,8 +5365,8 @@ static VARIANT_SLOTS: [Variant; 192] = [
     Variant::new(4072, 11, 0x0), Variant::new(5004, 11, 0x39604), Variant::new(1290, 6, 0x235316),
     Variant::new(5017, 11, 0x39602), Variant::new(4158, 11, 0x39707), Variant::new(4161, 11, 0x39602),
     Variant::new(4106, 11, 0x39603), Variant::new(4051, 11, 0x0), Variant::new(4065, 11, 0x3960d),
-    Variant::new(5006, 11, 0x39602), Variant::new(4085, 11, 0x35210), Variant::new(4119, 11, 0x0),
-    Variant::new(4064, 11, 0x39707), Variant::new(5011, 11, 0x39825), Variant::new(4138, 11, 0x3521a),
+    Variant::new(5006, 11, 0x39602), Variant::new(4085, 11, 0x36210), Variant::new(4119, 11, 0x0),
+    Variant::new(4064, 11, 0x39707), Variant::new(5011, 11, 0x39825), Variant::new(4138, 11, 0x3621a),
     Variant::new(4098, 11, 0x0), Variant::new(5016, 11, 0x39602), Variant::new(5008, 11, 0x39602),
     Variant::new(4043, 11, 0x0), Variant::new(4162, 11, 0x0), Variant::new(4069, 11, 0x39602),
     Variant::new(1205, 4, 0x35210), Variant::new(5013, 11, 0x39602), Variant::new(4132, 11, 0x3960d),
@@ -5372,7 +5374,7 @@ static VARIANT_SLOTS: [Variant; 192] = [
     Variant::new(5002, 11, 0x39707), Variant::new(4111, 11, 0x3960d), Variant::new(5007, 11, 0x39604),
     Variant::new(4056, 11, 0x3560c), Variant::new(4145, 11, 0x39604), Variant::new(4090, 11, 0x3960d),
     Variant::new(4035, 11, 0x39825), Variant::new(4025, 11, 0x39603), Variant::new(5000, 11, 0x3a824),
-    Variant::new(4124, 11, 0x39603), Variant::new(4014, 11, 0x39602), Variant::new(4137, 11, 0x3521a),
+    Variant::new(4124, 11, 0x39603), Variant::new(4014, 11, 0x39602), Variant::new(4137, 11, 0x3621a),
     Variant::new(1053, 1, 0x43541a), Variant::new(4116, 11, 0x3a825), Variant::new(4082, 5, 0x39602),
     Variant::new(4061, 11, 0x39708), Variant::new(4027, 11, 0x39602), Variant::new(4150, 11, 0x39602),
     Variant::new(4006, 11, 0x3960d), Variant::new(4032, 11, 0x39602), Variant::new(4095, 11, 0x0),
@@ -5385,7 +5387,7 @@ static VARIANT_SLOTS: [Variant; 192] = [
     Variant::new(1927, 1, 0x43541b), Variant::new(4058, 11, 0x3960d), Variant::new(4147, 11, 0x39602),
     Variant::new(4003, 11, 0x0), Variant::new(4092, 11, 0x39707), Variant::new(4037, 11, 0x39604),
     Variant::new(4126, 11, 0x39603), Variant::new(4071, 11, 0x3960d), Variant::new(4160, 11, 0x39602),
-    Variant::new(4105, 11, 0x39603), Variant::new(4050, 11, 0x35210), Variant::new(4139, 11, 0x39825),
+    Variant::new(4105, 11, 0x39603), Variant::new(4050, 11, 0x36210), Variant::new(4139, 11, 0x39825),
     Variant::new(4084, 11, 0x0), Variant::new(4118, 11, 0x3a825), Variant::new(4063, 11, 0x39602),
     Variant::new(4152, 11, 0x39825), Variant::new(4008, 11, 0x39602), Variant::new(4097, 11, 0x3960d),
     Variant::new(1047, 7, 0x39707), Variant::new(4042, 11, 0x0), Variant::new(4131, 11, 0x3960d),
@@ -5401,7 +5403,7 @@ static VARIANT_SLOTS: [Variant; 192] = [
     Variant::new(4133, 11, 0x39602), Variant::new(4057, 11, 0x3560b), Variant::new(4146, 11, 0x39602),
     Variant::new(4002, 11, 0x0), Variant::new(4091, 11, 0x39707), Variant::new(4036, 11, 0x3560b),
     Variant::new(4125, 11, 0x39603), Variant::new(4070, 11, 0x3960d), Variant::new(4159, 11, 0x39825),
-    Variant::new(4049, 11, 0x35316), Variant::new(4083, 11, 0x39707), Variant::new(5015, 11, 0x39602),
+    Variant::new(4049, 11, 0x36316), Variant::new(4083, 11, 0x39707), Variant::new(5015, 11, 0x39602),
     Variant::new(4028, 11, 0x39602), Variant::new(4062, 11, 0x39602), Variant::new(4151, 11, 0x39602),
     Variant::new(4007, 11, 0x39603), Variant::new(4096, 11, 0x0), Variant::new(4041, 11, 0x39825),
     Variant::new(4130, 11, 0x3960d), Variant::new(4075, 11, 0x39707), Variant::new(4164, 11, 0x0),
@@ -8063,11 +8065,11 @@ static META: [Meta; 2405] = [
     Meta::new(1034, 0x3d823, 0, 0, 65535, 74, 0),
     Meta::new(1035, 0x3960d, 0, 0, 65535, 39, 0),
     Meta::new(1036, 0x3970e, 0, 0, 65535, 30, 0),
-    Meta::new(1037, 0x39221, 0, 0, 65535, 28, 0),
+    Meta::new(1037, 0x3a221, 0, 0, 65535, 28, 0),
     Meta::new(1038, 0x39721, 0, 0, 65535, 28, 0),
     Meta::new(1039, 0x39822, 0, 0, 65535, 5, 0),
     Meta::new(1040, 0x43521f, 0, 0, 65535, 11, 1),
-    Meta::new(1041, 0x39221, 0, 0, 65535, 28, 0),
+    Meta::new(1041, 0x3a221, 0, 0, 65535, 28, 0),
     Meta::new(1042, 0x43571a, 0, 0, 65535, 111, 1),
     Meta::new(1043, 0x439824, 0, 0, 65535, 71, 1),
     Meta::new(1044, 0x439709, 0, 0, 65535, 1, 1),
@@ -8133,7 +8135,7 @@ static META: [Meta; 2405] = [
     Meta::new(1103, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(1104, 0x39604, 0, 0, 65535, 90, 0),
     Meta::new(1105, 0x3a801, 0, 0, 65535, 5, 0),
-    Meta::new(1105, 0x235511, 12, 0, 65535, 125, 0),
+    Meta::new(1105, 0x236511, 12, 0, 65535, 125, 0),
     Meta::new(1106, 0x3560b, 0, 0, 65535, 2, 0),
     Meta::new(1107, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(1108, 0x39602, 0, 0, 65535, 22, 0),
@@ -8177,8 +8179,8 @@ static META: [Meta; 2405] = [
     Meta::new(1147, 0x3560b, 0, 0, 65535, 2, 0),
     Meta::new(1148, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(1149, 0x39602, 0, 0, 65535, 22, 0),
-    Meta::new(1150, 0x35210, 0, 0, 65535, 16, 0),
-    Meta::new(1151, 0x3521f, 0, 0, 65535, 11, 0),
+    Meta::new(1150, 0x36210, 0, 0, 65535, 16, 0),
+    Meta::new(1151, 0x3621f, 0, 0, 65535, 11, 0),
     Meta::new(1152, 0x43641b, 0, 0, 65535, 104, 1),
     Meta::new(1153, 0x439604, 0, 0, 65535, 90, 1),
     Meta::new(1154, 0x43641b, 0, 0, 65535, 104, 1),
@@ -8230,7 +8232,7 @@ static META: [Meta; 2405] = [
     Meta::new(1199, 0x3960d, 0, 0, 65535, 39, 0),
     Meta::new(1200, 0x3960d, 0, 0, 65535, 39, 0),
     Meta::new(1201, 0x39822, 0, 0, 65535, 5, 0),
-    Meta::new(1202, 0x39221, 0, 0, 65535, 28, 0),
+    Meta::new(1202, 0x3a221, 0, 0, 65535, 28, 0),
     Meta::new(1203, 0x43521f, 0, 0, 65535, 11, 1),
     Meta::new(1204, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(1205, 0x235210, 0, 0, 65535, 16, 0),
@@ -8247,7 +8249,7 @@ static META: [Meta; 2405] = [
     Meta::new(1215, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(1216, 0x35606, 0, 0, 65535, 33, 0),
     Meta::new(1217, 0x35606, 0, 0, 65535, 33, 0),
-    Meta::new(1218, 0x5521a, 0, 0, 65535, 111, 0),
+    Meta::new(1218, 0x5621a, 0, 0, 65535, 111, 0),
     Meta::new(1219, 0x3a825, 0, 0, 65535, 131, 0),
     Meta::new(1220, 0x3a825, 0, 0, 65535, 131, 0),
     Meta::new(1221, 0x39602, 0, 0, 65535, 22, 0),
@@ -8287,7 +8289,7 @@ static META: [Meta; 2405] = [
     Meta::new(1254, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(1255, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(1256, 0x3d823, 0, 0, 65535, 74, 0),
-    Meta::new(1257, 0x39221, 0, 0, 65535, 28, 0),
+    Meta::new(1257, 0x3a221, 0, 0, 65535, 28, 0),
     Meta::new(1258, 0x3d823, 0, 0, 65535, 74, 0),
     Meta::new(1259, 0x3d823, 0, 0, 65535, 74, 0),
     Meta::new(1260, 0x0, 0, 0, 65535, 0, 0),
@@ -8328,7 +8330,7 @@ static META: [Meta; 2405] = [
     Meta::new(1294, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(1295, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(1296, 0x3a825, 0, 0, 65535, 131, 0),
-    Meta::new(1297, 0x235210, 0, 0, 65535, 16, 0),
+    Meta::new(1297, 0x236210, 0, 0, 65535, 16, 0),
     Meta::new(1298, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(1299, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(1300, 0x39602, 0, 0, 65535, 22, 0),
@@ -8409,7 +8411,7 @@ static META: [Meta; 2405] = [
     Meta::new(1375, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(1376, 0x39822, 0, 0, 65535, 5, 0),
     Meta::new(1377, 0x3a822, 0, 0, 65535, 5, 0),
-    Meta::new(1378, 0x35210, 0, 0, 65535, 16, 0),
+    Meta::new(1378, 0x36210, 0, 0, 65535, 16, 0),
     Meta::new(1379, 0x3a825, 0, 0, 65535, 131, 0),
     Meta::new(1380, 0x39822, 0, 0, 65535, 5, 0),
     Meta::new(1381, 0x39707, 0, 0, 65535, 95, 0),
@@ -8459,7 +8461,7 @@ static META: [Meta; 2405] = [
     Meta::new(1426, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(1427, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(1428, 0x3960d, 0, 0, 65535, 39, 0),
-    Meta::new(1429, 0x3521a, 0, 0, 65535, 111, 0),
+    Meta::new(1429, 0x3621a, 0, 0, 65535, 111, 0),
     Meta::new(1430, 0x3a825, 0, 0, 65535, 131, 0),
     Meta::new(1431, 0x3560b, 0, 0, 65535, 2, 0),
     Meta::new(1432, 0x39602, 0, 0, 65535, 22, 0),
@@ -8614,7 +8616,7 @@ static META: [Meta; 2405] = [
     Meta::new(1584, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(1585, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(1586, 0x35606, 0, 0, 65535, 33, 0),
-    Meta::new(1587, 0x39221, 0, 0, 65535, 28, 0),
+    Meta::new(1587, 0x3a221, 0, 0, 65535, 28, 0),
     Meta::new(1588, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(1589, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(1590, 0x3a825, 0, 0, 65535, 131, 0),
@@ -8702,7 +8704,7 @@ static META: [Meta; 2405] = [
     Meta::new(1681, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(1682, 0x3960d, 0, 0, 65535, 39, 0),
     Meta::new(1683, 0x39602, 0, 0, 65535, 22, 0),
-    Meta::new(1684, 0x35210, 0, 0, 65535, 16, 0),
+    Meta::new(1684, 0x36210, 0, 0, 65535, 16, 0),
     Meta::new(1685, 0x3960d, 0, 0, 65535, 39, 0),
     Meta::new(1686, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(1687, 0x39602, 0, 0, 65535, 22, 0),
@@ -8743,7 +8745,7 @@ static META: [Meta; 2405] = [
     Meta::new(1722, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(1723, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(1724, 0x0, 0, 0, 65535, 0, 0),
-    Meta::new(1725, 0x35210, 0, 0, 65535, 16, 0),
+    Meta::new(1725, 0x36210, 0, 0, 65535, 16, 0),
     Meta::new(1726, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(1727, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(1728, 0x3d823, 0, 0, 65535, 74, 0),
@@ -8825,7 +8827,7 @@ static META: [Meta; 2405] = [
     Meta::new(1804, 0x3a825, 0, 0, 65535, 131, 0),
     Meta::new(1805, 0x3d823, 0, 0, 65535, 74, 0),
     Meta::new(1806, 0x231011, 0, 0, 65535, 125, 0),
-    Meta::new(1807, 0x35210, 0, 0, 65535, 16, 0),
+    Meta::new(1807, 0x36210, 0, 0, 65535, 16, 0),
     Meta::new(1808, 0x3960d, 0, 0, 65535, 39, 0),
     Meta::new(1809, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(1810, 0x39822, 0, 0, 65535, 5, 0),
@@ -8859,7 +8861,7 @@ static META: [Meta; 2405] = [
     Meta::new(1838, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(1839, 0x3960d, 0, 0, 65535, 39, 0),
     Meta::new(1840, 0x3960d, 0, 0, 65535, 39, 0),
-    Meta::new(1841, 0x35210, 0, 0, 65535, 16, 0),
+    Meta::new(1841, 0x36210, 0, 0, 65535, 16, 0),
     Meta::new(1842, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(1843, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(1844, 0x3960d, 0, 0, 65535, 39, 0),
@@ -8901,7 +8903,7 @@ static META: [Meta; 2405] = [
     Meta::new(1880, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(1881, 0x3970e, 0, 0, 65535, 30, 0),
     Meta::new(1882, 0x39602, 0, 0, 65535, 22, 0),
-    Meta::new(1883, 0x35210, 0, 0, 65535, 16, 0),
+    Meta::new(1883, 0x36210, 0, 0, 65535, 16, 0),
     Meta::new(1884, 0x3960d, 0, 0, 65535, 39, 0),
     Meta::new(1885, 0x3960d, 0, 0, 65535, 39, 0),
     Meta::new(1886, 0x39708, 0, 0, 65535, 13, 0),
@@ -8961,7 +8963,7 @@ static META: [Meta; 2405] = [
     Meta::new(1960, 0x39709, 0, 0, 65535, 1, 0),
     Meta::new(1961, 0x39709, 0, 0, 65535, 1, 0),
     Meta::new(1962, 0x39709, 0, 0, 65535, 1, 0),
-    Meta::new(1963, 0x35210, 0, 0, 65535, 16, 0),
+    Meta::new(1963, 0x36210, 0, 0, 65535, 16, 0),
     Meta::new(1964, 0x235511, 0, 0, 65535, 125, 0),
     Meta::new(1965, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(1966, 0x3960d, 0, 0, 65535, 39, 0),
@@ -9005,10 +9007,10 @@ static META: [Meta; 2405] = [
     Meta::new(2019, 0x1960d, 0, 0, 65535, 39, 0),
     Meta::new(2020, 0x41a604, 0, 0, 65535, 90, 0),
     Meta::new(2021, 0x0, 0, 0, 65535, 0, 0),
-    Meta::new(2022, 0x1521a, 0, 0, 65535, 111, 0),
-    Meta::new(2023, 0x1521a, 0, 0, 65535, 111, 0),
-    Meta::new(2024, 0x1521a, 0, 0, 65535, 111, 0),
-    Meta::new(2025, 0x1521a, 0, 0, 65535, 111, 0),
+    Meta::new(2022, 0x1621a, 0, 0, 65535, 111, 0),
+    Meta::new(2023, 0x1621a, 0, 0, 65535, 111, 0),
+    Meta::new(2024, 0x1621a, 0, 0, 65535, 111, 0),
+    Meta::new(2025, 0x1621a, 0, 0, 65535, 111, 0),
     Meta::new(2026, 0x41a70a, 0, 0, 65535, 103, 0),
     Meta::new(2026, 0x41970a, 2, 0, 65535, 103, 0),
     Meta::new(2027, 0x41a824, 0, 0, 65535, 71, 0),
@@ -9023,15 +9025,15 @@ static META: [Meta; 2405] = [
     Meta::new(2035, 0x19805, 0, 0, 65535, 1, 0),
     Meta::new(2036, 0x19805, 0, 0, 65535, 1, 0),
     Meta::new(2037, 0x0, 0, 0, 65535, 0, 0),
-    Meta::new(2038, 0x1521a, 0, 0, 65535, 111, 0),
-    Meta::new(2039, 0x1521a, 0, 0, 65535, 111, 0),
-    Meta::new(2040, 0x1521a, 0, 0, 65535, 111, 0),
-    Meta::new(2041, 0x1521a, 0, 0, 65535, 111, 0),
-    Meta::new(2042, 0x1521a, 0, 0, 65535, 111, 0),
-    Meta::new(2043, 0x1521a, 0, 0, 65535, 111, 0),
-    Meta::new(2044, 0x1521a, 0, 0, 65535, 111, 0),
-    Meta::new(2045, 0x1521a, 0, 0, 65535, 111, 0),
-    Meta::new(2046, 0x1521a, 0, 0, 65535, 111, 0),
+    Meta::new(2038, 0x1621a, 0, 0, 65535, 111, 0),
+    Meta::new(2039, 0x1621a, 0, 0, 65535, 111, 0),
+    Meta::new(2040, 0x1621a, 0, 0, 65535, 111, 0),
+    Meta::new(2041, 0x1621a, 0, 0, 65535, 111, 0),
+    Meta::new(2042, 0x1621a, 0, 0, 65535, 111, 0),
+    Meta::new(2043, 0x1621a, 0, 0, 65535, 111, 0),
+    Meta::new(2044, 0x1621a, 0, 0, 65535, 111, 0),
+    Meta::new(2045, 0x1621a, 0, 0, 65535, 111, 0),
+    Meta::new(2046, 0x1621a, 0, 0, 65535, 111, 0),
     Meta::new(2047, 0x19602, 0, 0, 65535, 22, 0),
     Meta::new(2048, 0x19805, 0, 0, 65535, 1, 0),
     Meta::new(2049, 0x19708, 0, 0, 65535, 13, 0),
@@ -9056,7 +9058,7 @@ static META: [Meta; 2405] = [
     Meta::new(2067, 0x19708, 0, 0, 65535, 13, 0),
     Meta::new(2068, 0x19709, 0, 0, 65535, 1, 0),
     Meta::new(2069, 0x1560b, 0, 0, 65535, 2, 0),
-    Meta::new(2070, 0x1521a, 0, 0, 65535, 111, 0),
+    Meta::new(2070, 0x1621a, 0, 0, 65535, 111, 0),
     Meta::new(2071, 0x19707, 0, 0, 65535, 95, 0),
     Meta::new(2072, 0x19805, 0, 0, 65535, 1, 0),
     Meta::new(3000, 0x3d823, 0, 0, 65535, 74, 0),
@@ -9074,11 +9076,11 @@ static META: [Meta; 2405] = [
     Meta::new(3012, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(3013, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(3014, 0x39602, 0, 0, 65535, 22, 0),
-    Meta::new(3015, 0x39221, 0, 0, 65535, 28, 0),
+    Meta::new(3015, 0x3a221, 0, 0, 65535, 28, 0),
     Meta::new(3016, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(3017, 0x3960d, 0, 0, 65535, 39, 0),
     Meta::new(3018, 0x39707, 0, 0, 65535, 95, 0),
-    Meta::new(3019, 0x39221, 0, 0, 65535, 28, 0),
+    Meta::new(3019, 0x3a221, 0, 0, 65535, 28, 0),
     Meta::new(3020, 0x39603, 0, 0, 65535, 34, 0),
     Meta::new(3021, 0x3960d, 0, 0, 65535, 39, 0),
     Meta::new(3022, 0x0, 0, 0, 65535, 0, 0),
@@ -9091,7 +9093,7 @@ static META: [Meta; 2405] = [
     Meta::new(3029, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(3030, 0x3a825, 0, 0, 65535, 131, 0),
     Meta::new(3031, 0x39707, 0, 0, 65535, 95, 0),
-    Meta::new(3032, 0x43521a, 0, 0, 65535, 111, 1),
+    Meta::new(3032, 0x43621a, 0, 0, 65535, 111, 1),
     Meta::new(3033, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(3034, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(3035, 0x39825, 0, 0, 65535, 131, 0),
@@ -9103,7 +9105,7 @@ static META: [Meta; 2405] = [
     Meta::new(3041, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(3042, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(3043, 0x39825, 0, 0, 65535, 131, 0),
-    Meta::new(3044, 0x39221, 0, 0, 65535, 28, 0),
+    Meta::new(3044, 0x3a221, 0, 0, 65535, 28, 0),
     Meta::new(3045, 0x39603, 0, 0, 65535, 34, 0),
     Meta::new(3046, 0x39604, 0, 0, 65535, 90, 0),
     Meta::new(3047, 0x39602, 0, 0, 65535, 22, 0),
@@ -9117,7 +9119,7 @@ static META: [Meta; 2405] = [
     Meta::new(3055, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(3056, 0x39604, 0, 0, 65535, 90, 0),
     Meta::new(3057, 0x39602, 0, 0, 65535, 22, 0),
-    Meta::new(3058, 0x35511, 0, 0, 65535, 125, 0),
+    Meta::new(3058, 0x36511, 0, 0, 65535, 125, 0),
     Meta::new(3059, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(3060, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(3061, 0x39602, 0, 0, 65535, 22, 0),
@@ -9156,11 +9158,11 @@ static META: [Meta; 2405] = [
     Meta::new(3094, 0x39825, 0, 0, 65535, 131, 0),
     Meta::new(3095, 0x3621d, 0, 0, 65535, 110, 0),
     Meta::new(3096, 0x3960d, 0, 0, 65535, 39, 0),
-    Meta::new(3097, 0x3521a, 0, 0, 65535, 111, 0),
+    Meta::new(3097, 0x3621a, 0, 0, 65535, 111, 0),
     Meta::new(3098, 0x3960d, 0, 0, 65535, 39, 0),
     Meta::new(3099, 0x3960d, 0, 0, 65535, 39, 0),
     Meta::new(3100, 0x236511, 0, 0, 65535, 125, 0),
-    Meta::new(3101, 0x235511, 0, 0, 65535, 125, 0),
+    Meta::new(3101, 0x236511, 0, 0, 65535, 125, 0),
     Meta::new(3102, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(3103, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(3104, 0x39602, 0, 0, 65535, 22, 0),
@@ -9175,7 +9177,7 @@ static META: [Meta; 2405] = [
     Meta::new(3113, 0x3960d, 0, 0, 65535, 39, 2),
     Meta::new(3114, 0x3960d, 0, 0, 65535, 39, 2),
     Meta::new(3115, 0x3960d, 0, 0, 65535, 39, 2),
-    Meta::new(3116, 0x35210, 0, 0, 65535, 16, 0),
+    Meta::new(3116, 0x36210, 0, 0, 65535, 16, 0),
     Meta::new(3117, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(3118, 0x439709, 0, 0, 65535, 1, 1),
     Meta::new(3119, 0x39602, 0, 0, 65535, 22, 0),
@@ -9191,12 +9193,12 @@ static META: [Meta; 2405] = [
     Meta::new(3129, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(3130, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(3131, 0x39602, 0, 0, 65535, 22, 0),
-    Meta::new(3132, 0x35511, 0, 0, 65535, 125, 0),
-    Meta::new(3133, 0x35210, 0, 0, 65535, 16, 0),
+    Meta::new(3132, 0x36511, 0, 0, 65535, 125, 0),
+    Meta::new(3133, 0x36210, 0, 0, 65535, 16, 0),
     Meta::new(3134, 0x39604, 0, 0, 65535, 90, 0),
     Meta::new(3135, 0x0, 0, 0, 65535, 0, 0),
-    Meta::new(3136, 0x35315, 0, 0, 65535, 116, 0),
-    Meta::new(3137, 0x35315, 0, 0, 65535, 116, 0),
+    Meta::new(3136, 0x36315, 0, 0, 65535, 116, 0),
+    Meta::new(3137, 0x36315, 0, 0, 65535, 116, 0),
     Meta::new(3138, 0x3960d, 0, 0, 65535, 39, 0),
     Meta::new(3139, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(3140, 0x39602, 0, 0, 65535, 22, 0),
@@ -9225,9 +9227,9 @@ static META: [Meta; 2405] = [
     Meta::new(3163, 0x3560c, 0, 0, 65535, 17, 0),
     Meta::new(3164, 0x39709, 0, 0, 65535, 1, 0),
     Meta::new(3165, 0x39602, 0, 0, 65535, 22, 0),
-    Meta::new(3166, 0x35210, 0, 0, 65535, 16, 0),
+    Meta::new(3166, 0x36210, 0, 0, 65535, 16, 0),
     Meta::new(3167, 0x39707, 0, 0, 65535, 95, 0),
-    Meta::new(3168, 0x3521a, 0, 0, 65535, 111, 0),
+    Meta::new(3168, 0x3621a, 0, 0, 65535, 111, 0),
     Meta::new(3169, 0x43641b, 0, 0, 65535, 104, 1),
     Meta::new(3169, 0x43541b, 1, 0, 65535, 104, 1),
     Meta::new(3170, 0x39721, 0, 0, 65535, 28, 0),
@@ -9237,12 +9239,12 @@ static META: [Meta; 2405] = [
     Meta::new(3174, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(3175, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(3176, 0x3960d, 0, 0, 65535, 39, 0),
-    Meta::new(3177, 0x35210, 0, 0, 65535, 16, 0),
+    Meta::new(3177, 0x36210, 0, 0, 65535, 16, 0),
     Meta::new(3178, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(3179, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(3180, 0x3a825, 0, 0, 65535, 131, 2),
     Meta::new(3181, 0x3b825, 0, 0, 65535, 131, 0),
-    Meta::new(3182, 0x3521a, 0, 0, 65535, 111, 0),
+    Meta::new(3182, 0x3621a, 0, 0, 65535, 111, 0),
     Meta::new(3183, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(3184, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(3185, 0x39708, 0, 0, 65535, 13, 0),
@@ -9253,11 +9255,11 @@ static META: [Meta; 2405] = [
     Meta::new(3190, 0x3960d, 0, 0, 65535, 39, 0),
     Meta::new(3191, 0x39720, 0, 0, 65535, 122, 0),
     Meta::new(3192, 0x39707, 0, 0, 65535, 95, 0),
-    Meta::new(3193, 0x35210, 0, 0, 65535, 16, 0),
+    Meta::new(3193, 0x36210, 0, 0, 65535, 16, 0),
     Meta::new(3194, 0x0, 0, 0, 65535, 0, 2),
     Meta::new(3195, 0x0, 0, 0, 65535, 0, 2),
     Meta::new(3196, 0x0, 0, 0, 65535, 0, 2),
-    Meta::new(3197, 0x35210, 0, 0, 65535, 16, 0),
+    Meta::new(3197, 0x36210, 0, 0, 65535, 16, 0),
     Meta::new(3198, 0x3a825, 0, 0, 65535, 131, 0),
     Meta::new(3199, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(3200, 0x3a825, 0, 0, 65535, 131, 0),
@@ -9337,16 +9339,16 @@ static META: [Meta; 2405] = [
     Meta::new(3535, 0x3560c, 0, 0, 65535, 17, 0),
     Meta::new(3536, 0x39825, 0, 0, 65535, 131, 0),
     Meta::new(3537, 0x0, 0, 0, 65535, 0, 0),
-    Meta::new(3538, 0x35210, 0, 0, 65535, 16, 0),
+    Meta::new(3538, 0x36210, 0, 0, 65535, 16, 0),
     Meta::new(3539, 0x39825, 0, 0, 65535, 131, 0),
-    Meta::new(3540, 0x35210, 0, 0, 65535, 16, 0),
-    Meta::new(3541, 0x35210, 0, 0, 65535, 16, 0),
+    Meta::new(3540, 0x36210, 0, 0, 65535, 16, 0),
+    Meta::new(3541, 0x36210, 0, 0, 65535, 16, 0),
     Meta::new(3542, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(3543, 0x3960d, 0, 0, 65535, 39, 0),
     Meta::new(3544, 0x39825, 0, 0, 65535, 131, 0),
     Meta::new(3545, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(3546, 0x3960d, 0, 0, 65535, 39, 0),
-    Meta::new(3547, 0x35210, 0, 0, 65535, 16, 0),
+    Meta::new(3547, 0x36210, 0, 0, 65535, 16, 0),
     Meta::new(3548, 0x3560b, 0, 0, 65535, 2, 0),
     Meta::new(3549, 0x3a822, 0, 0, 65535, 5, 0),
     Meta::new(3550, 0x39602, 0, 0, 65535, 22, 0),
@@ -9430,8 +9432,8 @@ static META: [Meta; 2405] = [
     Meta::new(3630, 0x39709, 0, 0, 65535, 1, 0),
     Meta::new(3631, 0x39709, 0, 0, 65535, 1, 0),
     Meta::new(3632, 0x39602, 0, 0, 65535, 22, 0),
-    Meta::new(3633, 0x35210, 0, 0, 65535, 16, 0),
-    Meta::new(3634, 0x35210, 0, 0, 65535, 16, 0),
+    Meta::new(3633, 0x36210, 0, 0, 65535, 16, 0),
+    Meta::new(3634, 0x36210, 0, 0, 65535, 16, 0),
     Meta::new(3635, 0x3960d, 0, 0, 65535, 39, 0),
     Meta::new(3636, 0x39604, 0, 0, 65535, 90, 0),
     Meta::new(3637, 0x39602, 0, 0, 65535, 22, 0),
@@ -9453,7 +9455,7 @@ static META: [Meta; 2405] = [
     Meta::new(3653, 0x39603, 0, 0, 65535, 34, 0),
     Meta::new(3654, 0x39603, 0, 0, 65535, 34, 0),
     Meta::new(3655, 0x39707, 0, 0, 65535, 95, 0),
-    Meta::new(3656, 0x35210, 0, 0, 65535, 16, 0),
+    Meta::new(3656, 0x36210, 0, 0, 65535, 16, 0),
     Meta::new(3657, 0x3960d, 0, 0, 65535, 39, 0),
     Meta::new(3658, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(3659, 0x0, 0, 0, 65535, 0, 0),
@@ -9593,7 +9595,7 @@ static META: [Meta; 2405] = [
     Meta::new(3793, 0x39825, 0, 0, 65535, 131, 0),
     Meta::new(3794, 0x39825, 0, 0, 65535, 131, 0),
     Meta::new(3795, 0x0, 0, 0, 65535, 0, 0),
-    Meta::new(3796, 0x23531a, 0, 0, 65535, 111, 0),
+    Meta::new(3796, 0x23631a, 0, 0, 65535, 111, 0),
     Meta::new(3797, 0x23521a, 0, 0, 65535, 111, 0),
     Meta::new(3798, 0x23521a, 0, 0, 65535, 111, 0),
     Meta::new(3799, 0x23531a, 0, 0, 65535, 111, 0),
@@ -9601,7 +9603,7 @@ static META: [Meta; 2405] = [
     Meta::new(3801, 0x3a822, 0, 0, 65535, 5, 0),
     Meta::new(3802, 0x3960d, 0, 0, 65535, 39, 0),
     Meta::new(3803, 0x39603, 0, 0, 65535, 34, 0),
-    Meta::new(3804, 0x35210, 0, 0, 65535, 16, 0),
+    Meta::new(3804, 0x36210, 0, 0, 65535, 16, 0),
     Meta::new(3805, 0x3960d, 0, 0, 65535, 39, 0),
     Meta::new(3806, 0x3d823, 0, 0, 65535, 74, 0),
     Meta::new(3807, 0x39825, 0, 0, 65535, 131, 0),
@@ -9637,7 +9639,7 @@ static META: [Meta; 2405] = [
     Meta::new(3837, 0x3960d, 0, 0, 65535, 39, 0),
     Meta::new(3838, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(3839, 0x39602, 0, 0, 65535, 22, 0),
-    Meta::new(3840, 0x3521d, 0, 0, 65535, 110, 0),
+    Meta::new(3840, 0x3621d, 0, 0, 65535, 110, 0),
     Meta::new(3841, 0x3960d, 0, 0, 65535, 39, 0),
     Meta::new(3842, 0x3560b, 0, 0, 65535, 2, 0),
     Meta::new(3843, 0x3960d, 0, 0, 65535, 39, 0),
@@ -9654,7 +9656,7 @@ static META: [Meta; 2405] = [
     Meta::new(3854, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(3855, 0x3960d, 0, 0, 65535, 39, 0),
     Meta::new(3856, 0x0, 0, 0, 65535, 0, 0),
-    Meta::new(3857, 0x35210, 0, 0, 65535, 16, 0),
+    Meta::new(3857, 0x36210, 0, 0, 65535, 16, 0),
     Meta::new(3858, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(3859, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(3860, 0x0, 0, 0, 65535, 0, 0),
@@ -9671,7 +9673,7 @@ static META: [Meta; 2405] = [
     Meta::new(3871, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(3872, 0x3970a, 0, 0, 65535, 103, 0),
     Meta::new(3873, 0x39721, 0, 0, 65535, 28, 0),
-    Meta::new(3874, 0x35210, 0, 0, 65535, 16, 0),
+    Meta::new(3874, 0x36210, 0, 0, 65535, 16, 0),
     Meta::new(3875, 0x3960d, 0, 0, 65535, 39, 0),
     Meta::new(3876, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(3877, 0x3a825, 0, 0, 65535, 131, 0),
@@ -9714,8 +9716,8 @@ static META: [Meta; 2405] = [
     Meta::new(3914, 0x39709, 0, 0, 65535, 1, 0),
     Meta::new(3915, 0x0, 0, 0, 65535, 0, 2),
     Meta::new(3916, 0x0, 0, 0, 65535, 0, 0),
-    Meta::new(3917, 0x35210, 0, 0, 65535, 16, 0),
-    Meta::new(3918, 0x35210, 0, 0, 65535, 16, 0),
+    Meta::new(3917, 0x36210, 0, 0, 65535, 16, 0),
+    Meta::new(3918, 0x36210, 0, 0, 65535, 16, 0),
     Meta::new(3919, 0x39825, 0, 0, 65535, 131, 0),
     Meta::new(3920, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(3921, 0x39603, 0, 0, 65535, 34, 0),
@@ -9743,11 +9745,11 @@ static META: [Meta; 2405] = [
     Meta::new(3943, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(3944, 0x3960d, 0, 0, 65535, 39, 0),
     Meta::new(3945, 0x39602, 0, 0, 65535, 22, 0),
-    Meta::new(3946, 0x35210, 0, 0, 65535, 16, 0),
-    Meta::new(3947, 0x35210, 0, 0, 65535, 16, 0),
+    Meta::new(3946, 0x36210, 0, 0, 65535, 16, 0),
+    Meta::new(3947, 0x36210, 0, 0, 65535, 16, 0),
     Meta::new(3948, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(3949, 0x3960d, 0, 0, 65535, 39, 0),
-    Meta::new(3950, 0x39221, 0, 0, 65535, 28, 0),
+    Meta::new(3950, 0x3a221, 0, 0, 65535, 28, 0),
     Meta::new(3951, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(3952, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(3953, 0x39602, 0, 0, 65535, 22, 0),
@@ -9782,7 +9784,7 @@ static META: [Meta; 2405] = [
     Meta::new(3982, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(3983, 0x3960d, 0, 0, 65535, 39, 0),
     Meta::new(3984, 0x3960d, 0, 0, 65535, 39, 0),
-    Meta::new(3985, 0x39221, 0, 0, 65535, 28, 0),
+    Meta::new(3985, 0x3a221, 0, 0, 65535, 28, 0),
     Meta::new(3986, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(3987, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(3988, 0x39602, 0, 0, 65535, 22, 0),
@@ -9839,7 +9841,7 @@ static META: [Meta; 2405] = [
     Meta::new(4021, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(4021, 0x39602, 11, 0, 65535, 22, 0),
     Meta::new(4022, 0x39707, 0, 0, 65535, 95, 0),
-    Meta::new(4022, 0x35210, 11, 0, 65535, 16, 0),
+    Meta::new(4022, 0x36210, 11, 0, 65535, 16, 0),
     Meta::new(4023, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(4023, 0x39602, 11, 0, 65535, 22, 0),
     Meta::new(4024, 0x39603, 0, 0, 65535, 34, 0),
@@ -9892,9 +9894,9 @@ static META: [Meta; 2405] = [
     Meta::new(4048, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(4048, 0x39602, 11, 0, 65535, 22, 0),
     Meta::new(4049, 0x39602, 0, 0, 65535, 22, 0),
-    Meta::new(4049, 0x35316, 11, 0, 65535, 11, 0),
+    Meta::new(4049, 0x36316, 11, 0, 65535, 11, 0),
     Meta::new(4050, 0x39602, 0, 0, 65535, 22, 0),
-    Meta::new(4050, 0x35210, 11, 0, 65535, 16, 0),
+    Meta::new(4050, 0x36210, 11, 0, 65535, 16, 0),
     Meta::new(4051, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(4051, 0x0, 11, 0, 65535, 0, 0),
     Meta::new(4052, 0x3960d, 0, 0, 65535, 39, 0),
@@ -9954,7 +9956,7 @@ static META: [Meta; 2405] = [
     Meta::new(4079, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(4079, 0x0, 11, 0, 65535, 0, 0),
     Meta::new(4080, 0x39602, 0, 0, 65535, 22, 0),
-    Meta::new(4080, 0x35210, 11, 0, 65535, 16, 0),
+    Meta::new(4080, 0x36210, 11, 0, 65535, 16, 0),
     Meta::new(4081, 0x43a720, 0, 0, 65535, 122, 1),
     Meta::new(4081, 0x39602, 5, 0, 65535, 22, 0),
     Meta::new(4082, 0x43a720, 0, 0, 65535, 122, 1),
@@ -9964,7 +9966,7 @@ static META: [Meta; 2405] = [
     Meta::new(4084, 0x39721, 0, 0, 65535, 28, 0),
     Meta::new(4084, 0x0, 11, 0, 65535, 0, 0),
     Meta::new(4085, 0x39603, 0, 0, 65535, 34, 0),
-    Meta::new(4085, 0x35210, 11, 0, 65535, 16, 0),
+    Meta::new(4085, 0x36210, 11, 0, 65535, 16, 0),
     Meta::new(4086, 0x3d823, 0, 0, 65535, 74, 0),
     Meta::new(4086, 0x39604, 11, 0, 65535, 90, 0),
     Meta::new(4087, 0x39822, 0, 0, 65535, 5, 0),
@@ -9980,7 +9982,7 @@ static META: [Meta; 2405] = [
     Meta::new(4092, 0x3560b, 0, 0, 65535, 2, 0),
     Meta::new(4092, 0x39707, 11, 0, 65535, 95, 0),
     Meta::new(4093, 0x39602, 0, 0, 65535, 22, 0),
-    Meta::new(4094, 0x235316, 0, 0, 65535, 11, 0),
+    Meta::new(4094, 0x236316, 0, 0, 65535, 11, 0),
     Meta::new(4095, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(4095, 0x0, 11, 0, 65535, 0, 0),
     Meta::new(4096, 0x39602, 0, 0, 65535, 22, 0),
@@ -10057,11 +10059,11 @@ static META: [Meta; 2405] = [
     Meta::new(4134, 0x39825, 11, 0, 65535, 131, 0),
     Meta::new(4135, 0x3560c, 0, 0, 65535, 17, 0),
     Meta::new(4135, 0x39825, 11, 0, 65535, 131, 0),
-    Meta::new(4136, 0x3521a, 0, 0, 65535, 111, 0),
+    Meta::new(4136, 0x3621a, 0, 0, 65535, 111, 0),
     Meta::new(4137, 0x39707, 0, 0, 65535, 95, 0),
-    Meta::new(4137, 0x3521a, 11, 0, 65535, 111, 0),
+    Meta::new(4137, 0x3621a, 11, 0, 65535, 111, 0),
     Meta::new(4138, 0x39707, 0, 0, 65535, 95, 0),
-    Meta::new(4138, 0x3521a, 11, 0, 65535, 111, 0),
+    Meta::new(4138, 0x3621a, 11, 0, 65535, 111, 0),
     Meta::new(4139, 0x39721, 0, 0, 65535, 28, 0),
     Meta::new(4139, 0x39825, 11, 0, 65535, 131, 0),
     Meta::new(4140, 0x39602, 0, 0, 65535, 22, 0),
@@ -10208,8 +10210,8 @@ static META: [Meta; 2405] = [
     Meta::new(5051, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(5052, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(5053, 0x39602, 0, 0, 65535, 22, 0),
-    Meta::new(5110, 0x23540b, 0, 0, 65535, 2, 0),
-    Meta::new(5111, 0x13540b, 0, 0, 65535, 2, 0),
+    Meta::new(5110, 0x23640b, 0, 0, 65535, 2, 0),
+    Meta::new(5111, 0x13640b, 0, 0, 65535, 2, 0),
     Meta::new(5112, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(5113, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(5114, 0x39602, 0, 0, 65535, 22, 0),
@@ -10255,7 +10257,7 @@ static META: [Meta; 2405] = [
     Meta::new(6000, 0x3a825, 0, 0, 65535, 131, 0),
     Meta::new(6001, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(6002, 0x39707, 0, 0, 65535, 95, 0),
-    Meta::new(6003, 0x35210, 0, 0, 65535, 16, 0),
+    Meta::new(6003, 0x36210, 0, 0, 65535, 16, 0),
     Meta::new(6004, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(6005, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(6006, 0x39602, 0, 0, 65535, 22, 0),
@@ -10283,7 +10285,7 @@ static META: [Meta; 2405] = [
     Meta::new(6028, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(6029, 0x39825, 0, 0, 65535, 131, 0),
     Meta::new(6030, 0x3560b, 0, 0, 65535, 2, 0),
-    Meta::new(6031, 0x3521a, 0, 0, 65535, 111, 0),
+    Meta::new(6031, 0x3621a, 0, 0, 65535, 111, 0),
     Meta::new(6032, 0x3960d, 0, 0, 65535, 39, 0),
     Meta::new(6033, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(6034, 0x39604, 0, 0, 65535, 90, 0),
@@ -10299,7 +10301,7 @@ static META: [Meta; 2405] = [
     Meta::new(6044, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(6045, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(6046, 0x39602, 0, 0, 65535, 22, 0),
-    Meta::new(6047, 0x39221, 0, 0, 65535, 28, 0),
+    Meta::new(6047, 0x3a221, 0, 0, 65535, 28, 0),
     Meta::new(6048, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(6049, 0x39603, 0, 0, 65535, 34, 0),
     Meta::new(6050, 0x39603, 0, 0, 65535, 34, 0),
@@ -10346,7 +10348,7 @@ static META: [Meta; 2405] = [
     Meta::new(6091, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(6092, 0x3d823, 0, 0, 65535, 74, 0),
     Meta::new(6093, 0x39602, 0, 0, 65535, 22, 0),
-    Meta::new(6094, 0x39221, 0, 0, 65535, 28, 0),
+    Meta::new(6094, 0x3a221, 0, 0, 65535, 28, 0),
     Meta::new(6095, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(6096, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(6097, 0x0, 0, 0, 65535, 0, 0),
@@ -10364,7 +10366,7 @@ static META: [Meta; 2405] = [
     Meta::new(6109, 0x39603, 0, 0, 65535, 34, 2),
     Meta::new(6110, 0x39604, 0, 0, 65535, 90, 0),
     Meta::new(6111, 0x3a825, 0, 0, 65535, 131, 0),
-    Meta::new(6112, 0x3521f, 0, 0, 65535, 11, 0),
+    Meta::new(6112, 0x3621f, 0, 0, 65535, 11, 0),
     Meta::new(6113, 0x3a825, 0, 0, 65535, 131, 0),
     Meta::new(6114, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(6115, 0x39602, 0, 0, 65535, 22, 0),
@@ -10394,11 +10396,11 @@ static META: [Meta; 2405] = [
     Meta::new(6139, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(6140, 0x3960d, 0, 0, 65535, 39, 0),
     Meta::new(8001, 0x39720, 0, 0, 65535, 122, 0),
-    Meta::new(8002, 0x235511, 0, 0, 65535, 125, 0),
+    Meta::new(8002, 0x236511, 0, 0, 65535, 125, 0),
     Meta::new(8003, 0x3d823, 0, 0, 65535, 74, 0),
     Meta::new(8004, 0x239604, 0, 0, 65535, 90, 0),
     Meta::new(8005, 0x235511, 0, 0, 65535, 125, 0),
-    Meta::new(8020, 0x35210, 0, 0, 65535, 16, 0),
+    Meta::new(8020, 0x36210, 0, 0, 65535, 16, 0),
     Meta::new(8022, 0x235511, 0, 0, 65535, 125, 0),
     Meta::new(8024, 0x235511, 0, 0, 65535, 125, 0),
     Meta::new(8025, 0x39604, 0, 0, 65535, 90, 0),
@@ -10406,20 +10408,20 @@ static META: [Meta; 2405] = [
     Meta::new(8028, 0x235515, 0, 0, 65535, 116, 0),
     Meta::new(8048, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(8055, 0x39603, 0, 0, 65535, 34, 0),
-    Meta::new(8113, 0x135415, 0, 0, 65535, 116, 0),
+    Meta::new(8113, 0x136415, 0, 0, 65535, 116, 0),
     Meta::new(8119, 0x3a825, 0, 0, 65535, 131, 0),
-    Meta::new(8120, 0x23521a, 0, 0, 65535, 111, 0),
+    Meta::new(8120, 0x23621a, 0, 0, 65535, 111, 0),
     Meta::new(8130, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(8141, 0x23d823, 0, 0, 65535, 74, 0),
     Meta::new(8143, 0x3a825, 0, 0, 65535, 131, 0),
     Meta::new(8147, 0x235611, 0, 0, 65535, 125, 0),
     Meta::new(8175, 0x39720, 0, 0, 65535, 122, 0),
-    Meta::new(8176, 0x39221, 0, 0, 65535, 28, 0),
+    Meta::new(8176, 0x3a221, 0, 0, 65535, 28, 0),
     Meta::new(8200, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(8214, 0x3181e, 0, 0, 65535, 125, 0),
     Meta::new(8223, 0x3d823, 0, 0, 65535, 74, 0),
     Meta::new(8229, 0x235611, 0, 0, 65535, 125, 0),
-    Meta::new(8252, 0x3521f, 0, 0, 65535, 11, 0),
+    Meta::new(8252, 0x3621f, 0, 0, 65535, 11, 0),
     Meta::new(8253, 0x3161e, 0, 0, 65535, 125, 0),
     Meta::new(8254, 0x39620, 0, 0, 65535, 122, 0),
     Meta::new(9001, 0x23521a, 0, 0, 65535, 111, 0),
@@ -13069,11 +13071,11 @@ the definition file of the table makes no sense; restore the table, or correct i
 the index of the table is damaged; run REPAIR TABLE\0\
 the index is of an old format; run REPAIR TABLE\0\
 the table is read only, often by the rights of its files; chown them to the server's user\0\
-the server has no memory left; wait, or give it more\0\
+the server has no memory left; wait or give it more, and read back before retrying a write\0\
 the rows do not fit into the sort buffer; raise sort_buffer_size, or sort less\0\
 a file ends too early; see the log of the server, then restore the table\0\
 the server has as many connections as max_connections allows; connect later, and close what you do not need\0\
-the server or its machine has no memory left; wait, or give it more or swap\0\
+the server or its machine has no memory left; wait or add memory, and read back before retrying a write\0\
 the server cannot find a name for your address, and closes; correct its DNS, or set skip_name_resolve\0\
 the handshake was not what the server expects, and it closes; check that a client of MySQL connects\0\
 the user has no rights on that database; grant them\0\
@@ -13139,7 +13141,7 @@ the name of the database is not allowed; take another\0\
 the name of the table is not allowed; take another\0\
 the query would read more than max_join_size rows; narrow it with WHERE\0\
 something failed that has no number of its own, often from a proxy; the text decides\0\
-in TiDB, TiKV has undone the transaction, mostly for a conflict; send ROLLBACK, and run it again from BEGIN\0\
+in TiDB, TiKV aborted the transaction, usually for a conflict; send ROLLBACK, and read back before running it again\0\
 there is no such procedure for PROCEDURE; leave that clause out\0\
 the procedure after PROCEDURE takes another count of arguments; correct it\0\
 the procedure after PROCEDURE takes other arguments; correct them\0\
@@ -13183,7 +13185,7 @@ there is no such table; create it, run the missing migration, or correct the nam
 the user has no such right on the table, so there is none to revoke; go on without\0\
 the server or client refuses this command, mostly LOAD DATA LOCAL; set local_infile on both\0\
 the statement makes no sense to the server; correct it\0\
-the thread of INSERT DELAYED got no lock in time; use INSERT\0\
+the INSERT DELAYED thread could not get its lock; read back, and use a plain INSERT\0\
 too many threads of INSERT DELAYED run; use INSERT\0\
 the server lost a client, or ended it; see the reason in its log, and read back\0\
 the statement is longer than max_allowed_packet, and the server closes; raise it there, or send less at a time\0\
@@ -13236,7 +13238,7 @@ the replica runs; send STOP SLAVE first\0\
 the replica does not run; send START SLAVE first\0\
 the server is no replica; set it up with CHANGE MASTER TO, and give it a server_id\0\
 the state of the replica cannot be read; see its log, then RESET SLAVE ALL and set it up again\0\
-no thread for the replica can be started; see the limits of processes and memory\0\
+a replication thread could not be started; check SHOW REPLICA STATUS and the process and memory limits\0\
 the user has as many connections as max_user_connections allows; connect later, and close what you do not need\0\
 only fixed values can stand here; compute it before\0\
 a lock did not come within innodb_lock_wait_timeout; send ROLLBACK, then run the whole transaction again\0\
@@ -13334,7 +13336,7 @@ only one column may have CURRENT_TIMESTAMP here; use a trigger, or upgrade the s
 ON UPDATE does not fit this column; it is for TIMESTAMP and DATETIME\0\
 this statement cannot be prepared; send it as text\0\
 the storage engine failed, and the text has its own number; look that up\0\
-the storage engine failed for the moment; send ROLLBACK, then run the transaction again\0\
+the storage engine reported a temporary error; send ROLLBACK, and read back before running the transaction again\0\
 the server does not know this time zone; load the zones with mariadb-tzinfo-to-sql, or give an offset\0\
 the time does not exist, as in the hour that summer time leaves out; send UTC\0\
 the bytes are no text of this character set; send them in that of the connection\0\
@@ -13465,7 +13467,7 @@ a column has too many decimals; take fewer\0\
 a column has too many digits; take fewer\0\
 a column would have more decimals than digits; M in (M,D) is the larger one\0\
 tables of the system cannot be locked with others; lock them alone\0\
-the server cannot reach that of a FEDERATED table; see whether that runs\0\
+the server of a FEDERATED table cannot be reached; check that it is running, and read back before retrying a write\0\
 the server of a FEDERATED table failed; the text says why\0\
 the server of a FEDERATED table has no such table; correct CONNECTION\0\
 CONNECTION of a FEDERATED table has not the right form, and no table was made; correct it\0\
@@ -13620,7 +13622,7 @@ the arguments of the function are wrong; correct the statement\0\
 the arguments of the stored function are wrong; correct the statement\0\
 the function has the name of one of the server's; call it with its database in front\0\
 a row has the same value for the named key; take another, or go on with the row that is there\0\
-the server has too many files open to purge logs; send it again, or raise open_files_limit\0\
+the server has too many files open to purge logs; check the result before retrying, or raise open_files_limit\0\
 the time of the event was over, and it was dropped at once; give a later one\0\
 the time of the event was over, and it was not changed; give a later one\0\
 something went wrong on the primary, and its replicas may differ; compare them, then skip the event\0\
@@ -13749,7 +13751,7 @@ the plugin cannot be installed while the server runs; write it into the configur
 rows numbered in the order of a SELECT may be numbered otherwise on a replica; add ORDER BY\0\
 CREATE SELECT with AUTO_INCREMENT may number rows otherwise on a replica; create the table first\0\
 ON DUPLICATE KEY with two unique keys may change another row on a replica; set binlog_format = MIXED\0\
-a foreign key of the table is being checked; send it again a little later\0\
+a foreign key of the table is being checked; check the result before retrying\0\
 a table with system versioning cannot do that; do without, or drop the versioning\0\
 AUTO_INCREMENT after another column of the key may number rows otherwise on a replica; set binlog_format = MIXED\0\
 a table of the system cannot be read; run mariadb-upgrade, or restore it\0\
@@ -13831,7 +13833,7 @@ the replica cannot find its place after an error of several threads; see its log
 the tables of the replica's threads cannot be cleared; see its log\0\
 a table of the system has a wrong count of columns; run mariadb-upgrade\0\
 the replica repeats its transaction by itself; nothing to do\0\
-a foreign key is being checked, so the tablespace stays; send it again a little later\0\
+a foreign key is being checked, so the tablespace stays; check the result before retrying\0\
 the file to import does not fit the table; create the table as it was when the file was made\0\
 the table lies in the tablespace of the system; turn innodb_file_per_table on, and ALTER TABLE name FORCE\0\
 the tablespace could not be read; see the log of the server, and the disk\0\
@@ -13967,7 +13969,7 @@ there is no such role, or it is not yours; grant it\0\
 the user of the session is gone; log in again\0\
 the role could not be granted; see who may grant it\0\
 the role could not be revoked; see who holds it\0\
-the count of threads of the replica is being changed; send it again a little later\0\
+the count of threads of the replica is being changed; check the result before retrying\0\
 a transaction that had to be stored first failed, and so did this one; run it again\0\
 the object is a view; take a table\0\
 events cannot be skipped by count with several domains; set gtid_slave_pos past them\0\
@@ -14084,7 +14086,7 @@ the storage engine has no memory left; wait, or give it more\0\
 the password of a user without a name cannot expire; drop that user\0\
 the replica applies its log; send STOP SLAVE SQL_THREAD first\0\
 a subquery that is stored has no FULLTEXT index; write it in another way\0\
-the undo log is full, often by a transaction that is open for long; end that, then send it again\0\
+the undo log is full, often by a transaction that is open for long; end that, then check the result before retrying\0\
 a logarithm takes numbers over 0; check the argument\0\
 the replica reads from its primary; send STOP SLAVE IO_THREAD first\0\
 the replica has temporary tables, which may be lost by this; wait until they are gone\0\
@@ -14166,7 +14168,7 @@ the member could not join its group; see its error log, then group_replication_g
 group replication refuses the table, mostly since it has no primary key; add one\0\
 the setting needs binlog_format = ROW; set that first\0\
 a plugin refused the COMMIT, often since the member has lost its group, which may store it later; wait until the group is whole, then read back before you run it again\0\
-another member of the group changed the same rows first, and the transaction is undone; run it again\0\
+the transaction conflicted with another member, or this member left the group while committing it; read back, then run it again\0\
 a generated column uses a function that it may not, such as NOW or RAND; take a trigger, or compute it in the query\0\
 virtual columns cannot be added in place beside other changes; split the ALTER in two\0\
 a foreign key on a generated column cannot change it; leave that ON DELETE or ON UPDATE out\0\
@@ -14243,7 +14245,7 @@ the session holds the GTID for which it would wait; COMMIT or ROLLBACK first\0\
 an indexed virtual column needs this one, so it takes no such foreign key; use ON DELETE RESTRICT, or drop the index\0\
 a virtual column of a foreign key's column takes no index; make it STORED\0\
 an XA transaction may not change the table of the GTIDs; use a plain one\0\
-the storage engine refuses the lock for now; send it again later\0\
+the storage engine refuses the lock for now; check the result before retrying\0\
 an index on a new virtual column cannot be built online; send the ALTER in two steps\0\
 the storage engine cannot change its master key; nothing is encrypted there by InnoDB\0\
 the storage engine could not change its master key; see the log of the server\0\
@@ -14263,7 +14265,7 @@ another session uses the table; wait until it is done\0\
 the table is partitioned by an old engine; ALTER it to InnoDB\0\
 a function for geometries has a new name; write ST_SRID(x, 0)\0\
 a function for geometries has another name now; write ST_SRID(x, srid)\0\
-the storage engine cannot end the branch now; send it again a little later\0\
+the storage engine cannot end the branch now; check the result before retrying\0\
 the key service of AWS failed, and the text says why; check region, rights and network\0\
 an XA transaction may deadlock on replicas that run statements; set binlog_format = ROW\0\
 a loadable function failed, and the text says why; read back what it did\0\
@@ -14352,7 +14354,7 @@ the table mysql.component is missing or old; start the server with --upgrade=FOR
 the list of components could not be changed; see the number in the text\0\
 a component stands twice in the statement; name it once\0\
 GTID_PURGED cannot take this value, and the text says why; leave out of the dump what is there already: --set-gtid-purged=OFF\0\
-the rights of users are being changed; send it again a little later\0\
+the rights of users are being changed; check the result before retrying\0\
 there is no coordinate system with this SRID; create it, or correct the number\0\
 the setting holds, and could not be written into mysqld-auto.cnf; see rights and room of datadir, then SET PERSIST again\0\
 queries of information_schema do not take this clause; leave it out\0\
@@ -14749,8 +14751,8 @@ a row of VALUES has no column; give it one\0\
 VALUES outside of INSERT has no DEFAULT; write the value there\0\
 the session takes changes by row alone; set require_row_format = OFF, or leave that statement out\0\
 REQUIRE_ROW_FORMAT takes 0 or 1; write one\0\
-the rights are being changed, so the role could not be checked; send it again soon\0\
-the rights are being changed, so mandatory roles could not be read; send it again\0\
+the rights are being changed, so the role could not be checked; check the result before retrying\0\
+the rights are being changed, so mandatory roles could not be read; check the result before retrying\0\
 MySQL refuses LOAD DATA LOCAL; set local_infile there and in the client\0\
 the file .cfg is of a newer release; export the table from an older one, or import without it\0\
 the server has no memory for this; wait, or give it some\0\
@@ -14900,7 +14902,7 @@ INSERT or UPDATE cannot set this; name a column of the table\0\
 in MariaDB, a line in the GeoJSON has too few points; give two\0\
 a secondary of the group cannot do this; do it on the primary\0\
 in MariaDB, a polygon in the GeoJSON is not closed; end it where it begins\0\
-the members were not told of the source's failover; send it again\0\
+the members were not told of the source's failover; check the result before retrying\0\
 in MariaDB, the function does not take the path '$'; name a place in the JSON\0\
 the time of the audit log as a number goes with JSON alone; set audit_log_format = JSON\0\
 in MariaDB, another replica has the same server_id; give each its own\0\
@@ -14960,7 +14962,7 @@ the library for regular expressions lacks a file; reinstall the server with its 
 in MariaDB, the operation does not take this type; CAST it\0\
 the character set of the collation will go; use one of utf8mb4\0\
 in MariaDB, the cursor takes another count of parameters; correct OPEN\0\
-the same function of the server runs already, and this call did nothing; wait, then call it again\0\
+the same function of the server is already running; wait, and check the result before retrying\0\
 all connections together needed more memory than global_connection_memory_limit, and MySQL closed this one; send less at a time or raise it, and read back\0\
 there is no variable with parts of this name; declare it\0\
 the statement needed more memory than connection_memory_limit, and MySQL closed the connection; make it smaller or raise the limit, and read back\0\
@@ -15370,7 +15372,7 @@ TABLESAMPLE goes with plain tables alone; leave it out of views\0\
 the number of the parameter is out of range; correct the call\0\
 the result is larger than it may be; add LIMIT\0\
 the component for languages failed within; see the error log, and read back\0\
-as many stored programs run as may; send it again later\0\
+as many stored programs run as may; check the result before retrying\0\
 a stored program in another language broke off; the text says where\0\
 a stored program uses a time zone that is not known; write it as '+00:00'\0\
 a name of the stored program is a reserved word; take another name\0\
@@ -15400,7 +15402,7 @@ the text is no VECTOR; write '[1,2,3]'\0\
 the engine has no such index and ignores it; nothing to do\0\
 thread_pool_max_transactions_limit cannot be 0 with dedicated listeners; switch these off first\0\
 in TiDB, the statement needed more memory than it may take, and was ended; change fewer rows at a time, or raise tidb_mem_quota_query\0\
-in TiDB, a transaction with SELECT FOR UPDATE met a conflict at COMMIT, and is undone; run all of it again\0\
+in TiDB, a transaction with SELECT FOR UPDATE met a conflict at COMMIT; read back, then run all of it again\0\
 in TiDB, a table and its indexes do not agree; keep a backup of both before you repair them\0\
 in TiDB, the transaction is too large, and nothing of it is stored; send ROLLBACK, and change fewer rows at a time\0\
 in TiDB, another transaction wrote the same rows first, and yours is undone; run it again from BEGIN\0\
@@ -15425,7 +15427,7 @@ in TiDB, a table cannot be altered in this way; the text says what, so do it in 
 in TiDB, the change of the table was cancelled, and is undone; see ADMIN SHOW DDL JOBS\0\
 in TiDB, a row and its index do not agree; run ADMIN CHECK TABLE, and keep a backup before you repair it\0\
 in TiDB, the transaction was open for too long, and others may have its locks; send ROLLBACK, and make it shorter\0\
-in TiDB, the resource group has used up its share; send it again later\0\
+in TiDB, the resource group has used up its share; check the result before retrying\0\
 in TiDB, the statement ran longer than its resource group allows; make it faster, or raise QUERY_LIMIT\0\
 in TiDB, a statement like this one ran too long before, and is not let in for a time; make it faster\0\
 in TiDB, PD does not answer, and nothing is stored; wait, then send ROLLBACK, then run the whole transaction again\0\
@@ -15443,163 +15445,163 @@ in TiDB, TiFlash has too much to do; send the query again later\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 2406] = [
     0, 34, 149, 253, 347, 392, 459, 555, 662, 748, 831, 908, 992, 1092, 1180, 1262, 1306, 1372, 1485, 1577, 1671,
-    1760, 1826, 1914, 1999, 2062, 2136, 2190, 2302, 2385, 2470, 2583, 2635, 2683, 2773, 2826, 2905, 2978, 3086, 3162,
-    3264, 3364, 3416, 3509, 3590, 3688, 3818, 3912, 3968, 4034, 4141, 4218, 4309, 4377, 4468, 4558, 4637, 4740, 4789,
-    4849, 4913, 4961, 5060, 5159, 5257, 5338, 5447, 5481, 5547, 5635, 5685, 5736, 5787, 5886, 5945, 6014, 6062, 6147,
-    6239, 6288, 6338, 6374, 6463, 6521, 6573, 6652, 6720, 6821, 6885, 6989, 7047, 7143, 7243, 7322, 7398, 7437, 7495,
-    7543, 7614, 7711, 7782, 7836, 7887, 7959, 8044, 8152, 8216, 8291, 8357, 8427, 8473, 8534, 8605, 8647, 8731, 8804,
-    8846, 8894, 8969, 9035, 9110, 9181, 9252, 9335, 9404, 9449, 9539, 9597, 9663, 9777, 9846, 9931, 10002, 10073,
-    10163, 10225, 10286, 10329, 10373, 10431, 10501, 10578, 10656, 10716, 10769, 10851, 10934, 11026, 11081, 11142,
-    11193, 11273, 11384, 11453, 11529, 11630, 11709, 11788, 11874, 11964, 12087, 12166, 12240, 12303, 12357, 12407,
-    12484, 12564, 12665, 12730, 12791, 12848, 12896, 12950, 13031, 13085, 13150, 13227, 13282, 13392, 13493, 13580,
-    13651, 13712, 13824, 13880, 13941, 13993, 14057, 14130, 14202, 14284, 14350, 14433, 14482, 14549, 14654, 14739,
-    14779, 14828, 14911, 15006, 15087, 15198, 15250, 15355, 15473, 15570, 15659, 15748, 15839, 15905, 15951, 16022,
-    16121, 16176, 16288, 16358, 16406, 16469, 16533, 16589, 16635, 16706, 16782, 16859, 16894, 17018, 17116, 17198,
-    17250, 17307, 17354, 17452, 17527, 17576, 17629, 17697, 17812, 17873, 17958, 18032, 18122, 18194, 18267, 18406,
-    18464, 18526, 18590, 18643, 18684, 18732, 18789, 18891, 18952, 19040, 19080, 19127, 19203, 19244, 19318, 19371,
-    19427, 19496, 19566, 19651, 19730, 19804, 19891, 19975, 20030, 20095, 20159, 20225, 20284, 20382, 20461, 20526,
-    20589, 20658, 20726, 20799, 20850, 20899, 20962, 21026, 21081, 21155, 21229, 21304, 21371, 21435, 21531, 21644,
-    21696, 21787, 21873, 21942, 21993, 22066, 22154, 22256, 22334, 22415, 22483, 22534, 22590, 22662, 22734, 22794,
-    22847, 22901, 22942, 22992, 23038, 23150, 23194, 23258, 23301, 23381, 23497, 23560, 23607, 23643, 23708, 23744,
-    23794, 23838, 23881, 23919, 23979, 24057, 24087, 24124, 24165, 24207, 24246, 24306, 24358, 24455, 24524, 24579,
-    24616, 24673, 24718, 24770, 24818, 24886, 24945, 25029, 25111, 25166, 25249, 25315, 25374, 25423, 25486, 25559,
-    25638, 25741, 25800, 25852, 25912, 25952, 26019, 26073, 26139, 26211, 26249, 26353, 26406, 26476, 26557, 26615,
-    26679, 26760, 26818, 26888, 26946, 27013, 27076, 27148, 27206, 27275, 27333, 27379, 27437, 27505, 27562, 27613,
-    27685, 27736, 27781, 27856, 27913, 27981, 28051, 28110, 28168, 28287, 28409, 28460, 28553, 28618, 28678, 28738,
-    28823, 28908, 28967, 29033, 29092, 29172, 29229, 29300, 29376, 29429, 29503, 29568, 29623, 29701, 29846, 29944,
-    30002, 30062, 30128, 30200, 30263, 30306, 30347, 30423, 30490, 30563, 30621, 30691, 30781, 30872, 30964, 31028,
-    31098, 31144, 31187, 31238, 31310, 31377, 31478, 31550, 31614, 31680, 31737, 31796, 31878, 31989, 32056, 32143,
-    32235, 32304, 32394, 32442, 32518, 32597, 32650, 32721, 32782, 32881, 32934, 32996, 33050, 33128, 33182, 33258,
-    33323, 33385, 33452, 33512, 33558, 33633, 33686, 33748, 33858, 33908, 33966, 34016, 34063, 34137, 34197, 34260,
-    34330, 34377, 34443, 34507, 34576, 34644, 34694, 34746, 34828, 34873, 34926, 34982, 35055, 35108, 35169, 35226,
-    35278, 35371, 35427, 35478, 35567, 35637, 35690, 35749, 35825, 35873, 35937, 36009, 36043, 36103, 36167, 36213,
-    36282, 36346, 36406, 36474, 36529, 36599, 36712, 36755, 36794, 36847, 36904, 36964, 37034, 37090, 37139, 37199,
-    37302, 37374, 37449, 37491, 37539, 37585, 37634, 37683, 37749, 37800, 37873, 37933, 37974, 38044, 38123, 38189,
-    38238, 38284, 38328, 38419, 38479, 38542, 38593, 38672, 38761, 38842, 38924, 38981, 39051, 39109, 39162, 39208,
-    39263, 39339, 39434, 39492, 39564, 39613, 39671, 39733, 39770, 39816, 39873, 39916, 39966, 40021, 40092, 40161,
-    40224, 40294, 40379, 40473, 40564, 40641, 40714, 40814, 40861, 40937, 40989, 41075, 41136, 41185, 41251, 41364,
-    41438, 41493, 41551, 41606, 41683, 41744, 41800, 41860, 41909, 41965, 42050, 42127, 42189, 42253, 42331, 42398,
-    42465, 42512, 42589, 42625, 42705, 42767, 42830, 42933, 43007, 43074, 43155, 43209, 43266, 43315, 43365, 43458,
-    43522, 43584, 43627, 43697, 43767, 43851, 43897, 43959, 43997, 44039, 44089, 44150, 44210, 44274, 44348, 44416,
-    44467, 44525, 44590, 44657, 44732, 44796, 44894, 44963, 45063, 45143, 45233, 45315, 45396, 45478, 45543, 45619,
-    45722, 45803, 45876, 45957, 46072, 46163, 46236, 46321, 46354, 46426, 46513, 46579, 46649, 46739, 46834, 46888,
-    46937, 47026, 47110, 47167, 47265, 47359, 47427, 47491, 47552, 47612, 47722, 47811, 47890, 47983, 48061, 48146,
-    48219, 48340, 48410, 48471, 48538, 48631, 48714, 48814, 48911, 49000, 49073, 49153, 49218, 49291, 49363, 49429,
-    49519, 49618, 49710, 49807, 49908, 49982, 50064, 50177, 50250, 50307, 50367, 50444, 50506, 50555, 50602, 50683,
-    50745, 50802, 50865, 50945, 51001, 51047, 51097, 51196, 51268, 51336, 51413, 51473, 51552, 51616, 51699, 51757,
-    51837, 51898, 51983, 52074, 52166, 52236, 52301, 52366, 52448, 52546, 52664, 52728, 52789, 52843, 52904, 52951,
-    53010, 53087, 53155, 53221, 53271, 53323, 53366, 53435, 53511, 53567, 53656, 53716, 53782, 53881, 53948, 54016,
-    54079, 54180, 54264, 54352, 54405, 54490, 54563, 54611, 54697, 54750, 54832, 54908, 54975, 55050, 55116, 55255,
-    55320, 55390, 55488, 55569, 55636, 55708, 55769, 55855, 55948, 56054, 56128, 56205, 56276, 56349, 56397, 56475,
-    56531, 56590, 56627, 56712, 56795, 56849, 56927, 57005, 57074, 57168, 57217, 57299, 57350, 57419, 57508, 57553,
-    57649, 57763, 57818, 57890, 58001, 58066, 58110, 58186, 58285, 58360, 58399, 58440, 58532, 58629, 58717, 58771,
-    58837, 58915, 58974, 59064, 59129, 59202, 59261, 59332, 59414, 59480, 59569, 59641, 59707, 59793, 59888, 59960,
-    60037, 60096, 60164, 60227, 60298, 60375, 60442, 60510, 60580, 60667, 60774, 60861, 60951, 61025, 61088, 61167,
-    61230, 61317, 61378, 61447, 61543, 61640, 61697, 61765, 61867, 61930, 61992, 62068, 62125, 62177, 62235, 62296,
-    62344, 62401, 62457, 62509, 62569, 62609, 62663, 62734, 62795, 62858, 62937, 62985, 63088, 63190, 63263, 63332,
-    63423, 63532, 63614, 63678, 63754, 63809, 63864, 63936, 64003, 64056, 64124, 64182, 64253, 64368, 64436, 64524,
-    64586, 64663, 64754, 64852, 64937, 65023, 65105, 65229, 65304, 65378, 65438, 65490, 65536, 65588, 65636, 65719,
-    65803, 65838, 65923, 65975, 66022, 66132, 66195, 66249, 66291, 66336, 66377, 66422, 66482, 66542, 66604, 66657,
-    66717, 66782, 66838, 66907, 67067, 67176, 67234, 67316, 67412, 67505, 67588, 67708, 67762, 67814, 67856, 67947,
-    68060, 68150, 68245, 68363, 68414, 68455, 68519, 68579, 68671, 68786, 68836, 68896, 68954, 68999, 69046, 69160,
-    69258, 69379, 69482, 69545, 69607, 69669, 69714, 69786, 69834, 69885, 69940, 70001, 70053, 70114, 70160, 70213,
-    70267, 70320, 70383, 70441, 70494, 70555, 70621, 70665, 70757, 70836, 70881, 70952, 71001, 71072, 71187, 71279,
-    71428, 71541, 71603, 71707, 71765, 71880, 71952, 72001, 72065, 72147, 72213, 72255, 72327, 72375, 72426, 72470,
-    72534, 72578, 72696, 72782, 72848, 72915, 72969, 73050, 73117, 73193, 73272, 73332, 73403, 73469, 73511, 73570,
-    73631, 73699, 73761, 73834, 73931, 73984, 74052, 74138, 74198, 74280, 74342, 74388, 74443, 74504, 74561, 74644,
-    74721, 74800, 74863, 74925, 74997, 75053, 75121, 75169, 75215, 75298, 75373, 75421, 75496, 75558, 75632, 75676,
-    75738, 75801, 75866, 75926, 75991, 76056, 76122, 76201, 76274, 76354, 76423, 76513, 76587, 76661, 76727, 76788,
-    76864, 76925, 76992, 77054, 77121, 77198, 77265, 77320, 77400, 77433, 77521, 77622, 77690, 77773, 77883, 77954,
-    78034, 78094, 78163, 78219, 78265, 78312, 78388, 78476, 78583, 78697, 78765, 78811, 78906, 78978, 79028, 79100,
-    79195, 79296, 79412, 79493, 79547, 79715, 79816, 79932, 80018, 80110, 80205, 80275, 80344, 80405, 80473, 80553,
-    80681, 80758, 80861, 80969, 81073, 81137, 81227, 81291, 81347, 81398, 81462, 81545, 81609, 81667, 81731, 81794,
-    81863, 81929, 81996, 82051, 82131, 82219, 82288, 82377, 82446, 82553, 82658, 82732, 82839, 82890, 82960, 83020,
-    83100, 83160, 83227, 83284, 83329, 83390, 83434, 83510, 83561, 83658, 83735, 83794, 83869, 83940, 84008, 84056,
-    84128, 84219, 84269, 84329, 84382, 84451, 84510, 84604, 84666, 84716, 84816, 84915, 84999, 85085, 85168, 85245,
-    85362, 85436, 85509, 85574, 85659, 85745, 85823, 85905, 85989, 86049, 86096, 86171, 86260, 86320, 86429, 86510,
-    86605, 86660, 86758, 86812, 86874, 86936, 87007, 87082, 87169, 87257, 87330, 87398, 87468, 87543, 87615, 87680,
-    87739, 87824, 87888, 87980, 88045, 88105, 88160, 88240, 88303, 88380, 88431, 88477, 88541, 88602, 88655, 88702,
-    88754, 88828, 88900, 88971, 89008, 89094, 89180, 89241, 89308, 89422, 89480, 89541, 89612, 89679, 89753, 89822,
-    89878, 89948, 90068, 90137, 90192, 90259, 90328, 90401, 90501, 90577, 90645, 90713, 90776, 90834, 90915, 90972,
-    91015, 91076, 91148, 91236, 91313, 91408, 91488, 91539, 91580, 91644, 91723, 91786, 91855, 91913, 91999, 92043,
-    92090, 92131, 92206, 92280, 92345, 92400, 92444, 92488, 92564, 92622, 92688, 92743, 92826, 92898, 92954, 93080,
-    93148, 93227, 93348, 93416, 93488, 93536, 93590, 93646, 93718, 93795, 93840, 93888, 93952, 94008, 94072, 94144,
-    94213, 94254, 94334, 94409, 94485, 94553, 94598, 94669, 94732, 94803, 94842, 94917, 94999, 95073, 95168, 95240,
-    95295, 95352, 95432, 95506, 95579, 95640, 95699, 95777, 95861, 95938, 96014, 96087, 96135, 96199, 96281, 96375,
-    96453, 96505, 96569, 96647, 96705, 96763, 96817, 96888, 96967, 97029, 97141, 97232, 97304, 97378, 97441, 97519,
-    97590, 97649, 97700, 97782, 97897, 97970, 98029, 98080, 98153, 98211, 98271, 98349, 98433, 98511, 98574, 98634,
-    98704, 98799, 98849, 98911, 98992, 99042, 99152, 99238, 99296, 99341, 99436, 99508, 99572, 99626, 99724, 99792,
-    99840, 99894, 99973, 100071, 100157, 100219, 100270, 100335, 100397, 100471, 100536, 100599, 100647, 100731,
-    100794, 100860, 100933, 100977, 101059, 101154, 101211, 101288, 101339, 101394, 101471, 101517, 101590, 101653,
-    101735, 101831, 101904, 101961, 102021, 102107, 102171, 102279, 102358, 102426, 102506, 102576, 102653, 102724,
-    102796, 102904, 102983, 103062, 103134, 103192, 103251, 103332, 103392, 103457, 103518, 103599, 103681, 103737,
-    103823, 103899, 103954, 104009, 104076, 104123, 104220, 104294, 104360, 104446, 104537, 104628, 104683, 104728,
-    104801, 104862, 104938, 105006, 105065, 105120, 105214, 105286, 105344, 105393, 105491, 105558, 105653, 105703,
-    105757, 105841, 105925, 106019, 106077, 106142, 106249, 106342, 106400, 106470, 106516, 106581, 106656, 106720,
-    106787, 106856, 106938, 107043, 107129, 107240, 107347, 107442, 107514, 107594, 107690, 107769, 107827, 107896,
-    107966, 108063, 108145, 108220, 108281, 108360, 108475, 108535, 108594, 108666, 108749, 108824, 108916, 109034,
-    109099, 109164, 109247, 109309, 109423, 109482, 109555, 109622, 109677, 109785, 109883, 109988, 110106, 110168,
-    110243, 110317, 110387, 110470, 110557, 110632, 110718, 110802, 110890, 110977, 111053, 111175, 111280, 111397,
-    111477, 111535, 111595, 111661, 111716, 111774, 111843, 111923, 112022, 112125, 112237, 112345, 112450, 112505,
-    112580, 112654, 112727, 112775, 112817, 112888, 112949, 113017, 113068, 113129, 113227, 113322, 113401, 113501,
-    113609, 113698, 113789, 113882, 113940, 114032, 114090, 114138, 114195, 114294, 114368, 114434, 114503, 114613,
-    114690, 114749, 114811, 114875, 114960, 115028, 115101, 115151, 115198, 115252, 115305, 115378, 115468, 115562,
-    115614, 115668, 115754, 115807, 115865, 115911, 115953, 116084, 116164, 116234, 116308, 116377, 116444, 116527,
-    116606, 116673, 116732, 116792, 116860, 116906, 116962, 117023, 117076, 117143, 117208, 117289, 117380, 117447,
-    117509, 117600, 117672, 117746, 117821, 117917, 118020, 118110, 118157, 118214, 118278, 118372, 118443, 118536,
-    118618, 118691, 118812, 118881, 118962, 119038, 119109, 119183, 119241, 119310, 119404, 119489, 119571, 119633,
-    119719, 119791, 119865, 119939, 119995, 120089, 120151, 120214, 120291, 120373, 120437, 120516, 120571, 120641,
-    120698, 120788, 120866, 120941, 121023, 121066, 121125, 121181, 121225, 121299, 121371, 121432, 121492, 121564,
-    121649, 121705, 121760, 121803, 121866, 121964, 122007, 122090, 122172, 122244, 122338, 122395, 122470, 122550,
-    122593, 122660, 122749, 122794, 122879, 122962, 123010, 123048, 123099, 123140, 123221, 123284, 123319, 123394,
-    123458, 123521, 123604, 123663, 123723, 123815, 123907, 123988, 124076, 124139, 124224, 124300, 124367, 124424,
-    124485, 124557, 124636, 124707, 124764, 124850, 124914, 125033, 125096, 125179, 125264, 125377, 125506, 125566,
-    125674, 125757, 125814, 125876, 125964, 126028, 126129, 126215, 126331, 126384, 126468, 126529, 126602, 126687,
-    126773, 126867, 126969, 127048, 127116, 127225, 127290, 127346, 127405, 127460, 127557, 127640, 127746, 127830,
-    127897, 127966, 128077, 128145, 128245, 128338, 128414, 128490, 128586, 128640, 128748, 128782, 128849, 128920,
-    128981, 129048, 129104, 129166, 129232, 129338, 129401, 129456, 129507, 129596, 129681, 129728, 129791, 129846,
-    129931, 129998, 130070, 130129, 130212, 130273, 130335, 130412, 130511, 130593, 130659, 130727, 130824, 130891,
-    130966, 131034, 131096, 131180, 131251, 131311, 131378, 131452, 131519, 131582, 131655, 131712, 131790, 131852,
-    131923, 131981, 132069, 132133, 132229, 132310, 132403, 132484, 132554, 132612, 132695, 132825, 132901, 132948,
-    133009, 133072, 133134, 133209, 133275, 133353, 133441, 133511, 133601, 133667, 133728, 133803, 133864, 133945,
-    134037, 134095, 134173, 134256, 134314, 134393, 134465, 134549, 134598, 134699, 134759, 134856, 134922, 134991,
-    135060, 135127, 135186, 135273, 135357, 135425, 135526, 135586, 135666, 135748, 135831, 135910, 136003, 136059,
-    136167, 136253, 136313, 136380, 136475, 136552, 136641, 136717, 136773, 136848, 136909, 137003, 137064, 137117,
-    137200, 137262, 137328, 137394, 137487, 137546, 137609, 137680, 137778, 137933, 137990, 138136, 138189, 138261,
-    138349, 138448, 138522, 138588, 138667, 138740, 138830, 138897, 138938, 139002, 139079, 139161, 139239, 139295,
-    139374, 139444, 139531, 139597, 139707, 139781, 139904, 139981, 140066, 140144, 140187, 140250, 140344, 140409,
-    140498, 140569, 140614, 140668, 140730, 140789, 140881, 140962, 141022, 141072, 141128, 141209, 141272, 141341,
-    141414, 141470, 141567, 141624, 141731, 141841, 141937, 142035, 142113, 142201, 142295, 142365, 142432, 142496,
-    142565, 142633, 142719, 142791, 142886, 142962, 143085, 143191, 143245, 143340, 143395, 143453, 143524, 143577,
-    143657, 143764, 143823, 143914, 143964, 144034, 144086, 144166, 144234, 144320, 144398, 144494, 144554, 144634,
-    144690, 144777, 144827, 144917, 145019, 145094, 145166, 145258, 145347, 145414, 145474, 145532, 145599, 145674,
-    145748, 145847, 145940, 146017, 146087, 146169, 146223, 146305, 146358, 146408, 146481, 146550, 146610, 146677,
-    146757, 146817, 146882, 146962, 147025, 147077, 147149, 147222, 147288, 147386, 147481, 147535, 147645, 147720,
-    147802, 147864, 147926, 148002, 148078, 148160, 148219, 148298, 148377, 148444, 148505, 148601, 148679, 148757,
-    148824, 148901, 148968, 149057, 149121, 149180, 149256, 149325, 149375, 149436, 149499, 149587, 149659, 149738,
-    149823, 149917, 149967, 150059, 150118, 150181, 150242, 150296, 150330, 150418, 150458, 150530, 150588, 150621,
-    150693, 150746, 150779, 150834, 150893, 150938, 151006, 151084, 151162, 151234, 151311, 151381, 151439, 151488,
-    151561, 151644, 151722, 151797, 151860, 151935, 152026, 152079, 152152, 152208, 152332, 152408, 152491, 152565,
-    152642, 152729, 152800, 152914, 153007, 153091, 153162, 153227, 153291, 153359, 153427, 153492, 153551, 153604,
-    153673, 153733, 153815, 153862, 153928, 153994, 154086, 154139, 154207, 154272, 154341, 154414, 154535, 154606,
-    154697, 154776, 154899, 154965, 155068, 155151, 155233, 155307, 155387, 155448, 155531, 155586, 155669, 155714,
-    155775, 155839, 155879, 155953, 155999, 156048, 156127, 156214, 156274, 156324, 156462, 156515, 156568, 156631,
-    156698, 156760, 156855, 156926, 156974, 157034, 157082, 157120, 157174, 157251, 157317, 157388, 157471, 157531,
-    157593, 157653, 157714, 157788, 157847, 157946, 158006, 158069, 158129, 158177, 158225, 158277, 158342, 158417,
-    158485, 158571, 158636, 158717, 158797, 158875, 158931, 158996, 159059, 159151, 159200, 159274, 159337, 159418,
-    159481, 159536, 159612, 159661, 159702, 159751, 159831, 159885, 159953, 160007, 160074, 160182, 160249, 160298,
-    160349, 160425, 160494, 160559, 160637, 160699, 160766, 160837, 160913, 160985, 161085, 161192, 161268, 161346,
-    161404, 161494, 161571, 161631, 161683, 161749, 161802, 161883, 161936, 162011, 162082, 162155, 162228, 162267,
-    162345, 162409, 162464, 162536, 162616, 162680, 162755, 162829, 162909, 162996, 163056, 163119, 163194, 163243,
-    163309, 163388, 163431, 163521, 163592, 163639, 163707, 163781, 163841, 163908, 163968, 164010, 164064, 164130,
-    164188, 164274, 164369, 164447, 164491, 164533, 164611, 164675, 164746, 164805, 164865, 164918, 164989, 165051,
-    165104, 165169, 165233, 165298, 165380, 165452, 165502, 165565, 165644, 165723, 165803, 165851, 165903, 165957,
-    166003, 166068, 166117, 166180, 166233, 166280, 166333, 166394, 166458, 166520, 166567, 166643, 166699, 166767,
-    166841, 166908, 166985, 167070, 167143, 167220, 167287, 167363, 167419, 167484, 167585, 167713, 167765, 167816,
-    167881, 167941, 168004, 168063, 168127, 168180, 168227, 168302, 168356, 168429, 168468, 168527, 168623, 168757,
-    168864, 168956, 169071, 169172, 169253, 169344, 169438, 169506, 169631, 169726, 169809, 169911, 169998, 170092,
-    170183, 170307, 170440, 170563, 170673, 170793, 170915, 171020, 171107, 171212, 171326, 171397, 171500, 171601,
-    171716, 171833, 171950, 172064, 172213, 172304, 172407, 172546, 172691, 172822, 172934, 172998,
+    1760, 1826, 1914, 1999, 2062, 2136, 2190, 2302, 2385, 2470, 2583, 2635, 2683, 2773, 2864, 2943, 3016, 3124, 3228,
+    3330, 3430, 3482, 3575, 3656, 3754, 3884, 3978, 4034, 4100, 4207, 4284, 4375, 4443, 4534, 4624, 4703, 4806, 4855,
+    4915, 4979, 5027, 5126, 5225, 5323, 5404, 5513, 5547, 5613, 5701, 5751, 5802, 5853, 5952, 6011, 6080, 6128, 6213,
+    6305, 6354, 6404, 6440, 6529, 6587, 6639, 6718, 6786, 6887, 6951, 7055, 7113, 7209, 7309, 7388, 7464, 7503, 7561,
+    7609, 7680, 7777, 7848, 7902, 7953, 8025, 8110, 8226, 8290, 8365, 8431, 8501, 8547, 8608, 8679, 8721, 8805, 8878,
+    8920, 8968, 9043, 9109, 9184, 9255, 9326, 9409, 9478, 9523, 9613, 9671, 9737, 9851, 9920, 10005, 10076, 10147,
+    10237, 10299, 10360, 10403, 10447, 10505, 10575, 10652, 10730, 10790, 10843, 10925, 11008, 11100, 11155, 11239,
+    11290, 11370, 11481, 11550, 11626, 11727, 11806, 11885, 11971, 12061, 12184, 12263, 12337, 12400, 12454, 12504,
+    12581, 12661, 12762, 12827, 12888, 12945, 12993, 13047, 13128, 13182, 13247, 13324, 13379, 13489, 13590, 13677,
+    13748, 13809, 13921, 13977, 14038, 14090, 14154, 14227, 14299, 14381, 14447, 14530, 14579, 14646, 14751, 14836,
+    14876, 14925, 15008, 15103, 15206, 15317, 15369, 15474, 15592, 15689, 15778, 15867, 15958, 16024, 16070, 16141,
+    16240, 16295, 16407, 16477, 16525, 16588, 16652, 16708, 16754, 16825, 16901, 16978, 17013, 17137, 17235, 17317,
+    17369, 17426, 17473, 17571, 17646, 17695, 17748, 17816, 17931, 17992, 18077, 18151, 18241, 18313, 18386, 18525,
+    18583, 18645, 18709, 18762, 18803, 18851, 18908, 19010, 19071, 19159, 19199, 19246, 19322, 19363, 19437, 19490,
+    19546, 19615, 19685, 19770, 19849, 19923, 20010, 20094, 20149, 20214, 20278, 20344, 20403, 20501, 20580, 20645,
+    20708, 20777, 20845, 20918, 20969, 21018, 21081, 21145, 21200, 21274, 21348, 21423, 21490, 21554, 21650, 21763,
+    21815, 21906, 21992, 22061, 22112, 22185, 22298, 22400, 22478, 22559, 22627, 22678, 22734, 22806, 22878, 22938,
+    22991, 23045, 23086, 23136, 23182, 23294, 23338, 23402, 23445, 23525, 23641, 23704, 23751, 23787, 23852, 23888,
+    23938, 23982, 24025, 24063, 24123, 24201, 24231, 24268, 24309, 24351, 24390, 24450, 24502, 24599, 24668, 24723,
+    24760, 24817, 24862, 24914, 24962, 25030, 25089, 25173, 25255, 25310, 25393, 25459, 25518, 25567, 25630, 25703,
+    25782, 25885, 25944, 25996, 26056, 26096, 26163, 26217, 26283, 26355, 26393, 26497, 26550, 26620, 26701, 26759,
+    26823, 26904, 26962, 27032, 27090, 27157, 27220, 27292, 27350, 27419, 27477, 27523, 27581, 27649, 27706, 27757,
+    27829, 27880, 27925, 28000, 28057, 28125, 28195, 28254, 28312, 28431, 28553, 28604, 28697, 28762, 28822, 28882,
+    28967, 29052, 29111, 29177, 29236, 29316, 29373, 29444, 29520, 29573, 29647, 29712, 29767, 29845, 29990, 30088,
+    30146, 30206, 30272, 30344, 30407, 30450, 30491, 30567, 30634, 30749, 30807, 30877, 30967, 31058, 31150, 31214,
+    31284, 31330, 31373, 31424, 31496, 31563, 31664, 31736, 31800, 31866, 31923, 31982, 32064, 32175, 32242, 32329,
+    32421, 32490, 32580, 32628, 32704, 32783, 32836, 32907, 32968, 33067, 33120, 33182, 33236, 33314, 33368, 33444,
+    33509, 33571, 33638, 33698, 33744, 33819, 33872, 33934, 34044, 34094, 34152, 34202, 34249, 34323, 34383, 34446,
+    34516, 34563, 34629, 34693, 34762, 34830, 34880, 34932, 35014, 35059, 35112, 35168, 35241, 35294, 35355, 35412,
+    35464, 35557, 35613, 35664, 35753, 35823, 35876, 35935, 36011, 36059, 36123, 36195, 36229, 36289, 36353, 36399,
+    36468, 36532, 36592, 36660, 36715, 36785, 36898, 36941, 36980, 37033, 37090, 37150, 37220, 37276, 37325, 37385,
+    37488, 37560, 37635, 37677, 37725, 37771, 37820, 37869, 37935, 37986, 38059, 38119, 38160, 38230, 38309, 38375,
+    38424, 38470, 38514, 38605, 38665, 38728, 38779, 38858, 38947, 39028, 39110, 39167, 39237, 39295, 39348, 39394,
+    39449, 39525, 39620, 39678, 39750, 39799, 39857, 39919, 39956, 40002, 40059, 40102, 40152, 40207, 40278, 40347,
+    40410, 40480, 40565, 40659, 40769, 40846, 40919, 41019, 41066, 41142, 41194, 41280, 41341, 41390, 41456, 41569,
+    41643, 41698, 41756, 41811, 41888, 41949, 42005, 42065, 42114, 42170, 42255, 42332, 42394, 42458, 42536, 42603,
+    42670, 42717, 42794, 42830, 42910, 42972, 43035, 43138, 43212, 43279, 43360, 43414, 43471, 43520, 43570, 43663,
+    43727, 43789, 43832, 43902, 43972, 44056, 44102, 44164, 44202, 44244, 44294, 44355, 44415, 44479, 44553, 44621,
+    44672, 44730, 44795, 44862, 44937, 45001, 45099, 45168, 45268, 45348, 45438, 45520, 45601, 45683, 45748, 45824,
+    45927, 46008, 46081, 46162, 46277, 46368, 46441, 46526, 46559, 46631, 46718, 46784, 46854, 46944, 47039, 47093,
+    47142, 47231, 47315, 47372, 47470, 47564, 47632, 47696, 47757, 47817, 47927, 48016, 48095, 48188, 48266, 48351,
+    48424, 48545, 48615, 48676, 48743, 48836, 48919, 49019, 49116, 49205, 49278, 49358, 49423, 49496, 49568, 49634,
+    49724, 49823, 49915, 50012, 50113, 50191, 50273, 50386, 50459, 50516, 50576, 50653, 50715, 50764, 50811, 50892,
+    50954, 51011, 51074, 51154, 51210, 51256, 51306, 51405, 51477, 51545, 51622, 51682, 51761, 51825, 51908, 51966,
+    52046, 52107, 52192, 52283, 52375, 52445, 52510, 52575, 52657, 52755, 52873, 52937, 52998, 53052, 53113, 53160,
+    53219, 53296, 53364, 53430, 53480, 53532, 53575, 53644, 53720, 53776, 53865, 53925, 53991, 54090, 54157, 54225,
+    54288, 54389, 54473, 54561, 54614, 54699, 54772, 54820, 54906, 54959, 55041, 55117, 55184, 55259, 55325, 55464,
+    55529, 55599, 55697, 55778, 55845, 55917, 55978, 56068, 56161, 56267, 56341, 56418, 56489, 56562, 56610, 56688,
+    56744, 56803, 56840, 56925, 57008, 57062, 57140, 57218, 57287, 57381, 57430, 57512, 57563, 57632, 57721, 57766,
+    57862, 57976, 58031, 58103, 58214, 58279, 58323, 58399, 58498, 58573, 58612, 58653, 58745, 58842, 58930, 58984,
+    59050, 59128, 59187, 59277, 59342, 59415, 59474, 59545, 59627, 59693, 59782, 59854, 59920, 60006, 60101, 60173,
+    60250, 60309, 60377, 60440, 60511, 60588, 60655, 60723, 60793, 60880, 60987, 61074, 61164, 61238, 61301, 61380,
+    61443, 61530, 61591, 61660, 61756, 61853, 61910, 61978, 62080, 62143, 62205, 62281, 62338, 62390, 62448, 62509,
+    62557, 62614, 62670, 62722, 62782, 62822, 62876, 62947, 63008, 63071, 63150, 63198, 63301, 63403, 63476, 63545,
+    63636, 63745, 63827, 63891, 63967, 64022, 64077, 64149, 64216, 64269, 64337, 64395, 64466, 64581, 64649, 64737,
+    64799, 64876, 64967, 65065, 65150, 65236, 65318, 65442, 65517, 65591, 65651, 65703, 65749, 65801, 65849, 65936,
+    66020, 66055, 66140, 66192, 66239, 66349, 66412, 66466, 66508, 66553, 66594, 66639, 66699, 66759, 66821, 66874,
+    66934, 66999, 67055, 67124, 67284, 67393, 67451, 67533, 67629, 67722, 67805, 67925, 67979, 68031, 68073, 68164,
+    68277, 68367, 68462, 68580, 68631, 68672, 68736, 68796, 68888, 69003, 69053, 69113, 69171, 69216, 69263, 69377,
+    69475, 69596, 69699, 69762, 69824, 69886, 69931, 70003, 70051, 70102, 70157, 70218, 70270, 70331, 70377, 70430,
+    70484, 70537, 70600, 70658, 70711, 70772, 70838, 70882, 70974, 71053, 71098, 71169, 71218, 71289, 71404, 71496,
+    71645, 71758, 71820, 71924, 71982, 72097, 72169, 72218, 72282, 72364, 72430, 72472, 72544, 72592, 72643, 72687,
+    72751, 72795, 72913, 72999, 73065, 73132, 73186, 73267, 73334, 73410, 73489, 73549, 73620, 73686, 73728, 73787,
+    73848, 73916, 73978, 74051, 74167, 74220, 74288, 74374, 74434, 74516, 74578, 74624, 74679, 74740, 74797, 74880,
+    74957, 75036, 75099, 75161, 75233, 75289, 75357, 75405, 75451, 75534, 75609, 75657, 75732, 75794, 75868, 75912,
+    75974, 76037, 76102, 76162, 76227, 76292, 76358, 76437, 76510, 76590, 76659, 76749, 76823, 76897, 76963, 77024,
+    77100, 77161, 77228, 77290, 77357, 77434, 77501, 77556, 77636, 77669, 77757, 77858, 77926, 78009, 78119, 78190,
+    78270, 78330, 78399, 78455, 78501, 78548, 78624, 78712, 78819, 78933, 79001, 79047, 79142, 79214, 79264, 79336,
+    79431, 79532, 79648, 79729, 79783, 79951, 80079, 80195, 80281, 80373, 80468, 80538, 80607, 80668, 80736, 80816,
+    80944, 81021, 81124, 81232, 81336, 81400, 81490, 81554, 81610, 81661, 81725, 81808, 81872, 81930, 81994, 82057,
+    82126, 82192, 82259, 82314, 82394, 82482, 82551, 82640, 82709, 82816, 82921, 82995, 83102, 83153, 83223, 83283,
+    83363, 83423, 83490, 83547, 83592, 83653, 83697, 83773, 83824, 83921, 83998, 84057, 84132, 84203, 84271, 84319,
+    84391, 84482, 84532, 84592, 84645, 84714, 84773, 84867, 84929, 84979, 85079, 85178, 85262, 85348, 85431, 85508,
+    85625, 85699, 85772, 85850, 85935, 86021, 86099, 86181, 86265, 86325, 86372, 86447, 86536, 86596, 86705, 86786,
+    86881, 86936, 87034, 87088, 87150, 87212, 87283, 87362, 87449, 87537, 87610, 87678, 87748, 87823, 87895, 87960,
+    88019, 88104, 88168, 88260, 88325, 88385, 88440, 88520, 88583, 88660, 88711, 88757, 88821, 88882, 88935, 88982,
+    89034, 89108, 89180, 89251, 89288, 89374, 89460, 89521, 89588, 89702, 89760, 89821, 89892, 89959, 90033, 90102,
+    90158, 90228, 90348, 90417, 90472, 90539, 90608, 90681, 90781, 90857, 90925, 90993, 91056, 91114, 91195, 91252,
+    91295, 91356, 91428, 91516, 91593, 91688, 91768, 91819, 91860, 91924, 92003, 92066, 92135, 92193, 92279, 92323,
+    92370, 92411, 92486, 92560, 92625, 92680, 92724, 92768, 92844, 92902, 92968, 93023, 93106, 93178, 93234, 93360,
+    93432, 93511, 93632, 93700, 93772, 93820, 93874, 93930, 94002, 94079, 94124, 94172, 94236, 94292, 94356, 94428,
+    94497, 94538, 94618, 94693, 94769, 94837, 94882, 94953, 95016, 95087, 95126, 95201, 95283, 95357, 95452, 95524,
+    95579, 95636, 95716, 95790, 95863, 95924, 95983, 96061, 96145, 96222, 96298, 96371, 96419, 96483, 96565, 96659,
+    96737, 96789, 96853, 96931, 96989, 97047, 97101, 97172, 97251, 97313, 97425, 97516, 97588, 97662, 97725, 97803,
+    97874, 97933, 97984, 98066, 98181, 98254, 98313, 98364, 98437, 98495, 98555, 98633, 98717, 98795, 98858, 98918,
+    98988, 99083, 99133, 99195, 99276, 99326, 99436, 99522, 99580, 99625, 99720, 99792, 99856, 99910, 100008, 100076,
+    100124, 100178, 100257, 100355, 100441, 100503, 100554, 100619, 100681, 100755, 100820, 100883, 100931, 101015,
+    101078, 101144, 101217, 101261, 101343, 101438, 101495, 101572, 101623, 101678, 101755, 101801, 101874, 101937,
+    102019, 102115, 102188, 102245, 102305, 102391, 102455, 102563, 102642, 102710, 102790, 102860, 102937, 103008,
+    103080, 103188, 103267, 103346, 103418, 103476, 103535, 103616, 103676, 103741, 103802, 103883, 103965, 104021,
+    104107, 104183, 104238, 104293, 104360, 104407, 104504, 104578, 104644, 104730, 104821, 104912, 104967, 105012,
+    105085, 105146, 105222, 105290, 105349, 105404, 105498, 105570, 105628, 105677, 105775, 105842, 105937, 105987,
+    106041, 106125, 106209, 106303, 106361, 106426, 106533, 106626, 106684, 106754, 106800, 106865, 106940, 107004,
+    107071, 107140, 107222, 107327, 107413, 107524, 107631, 107726, 107798, 107878, 107974, 108053, 108111, 108180,
+    108250, 108347, 108429, 108504, 108565, 108644, 108759, 108819, 108878, 108950, 109033, 109108, 109200, 109318,
+    109383, 109448, 109531, 109593, 109707, 109766, 109839, 109906, 109961, 110069, 110167, 110272, 110390, 110452,
+    110527, 110601, 110671, 110754, 110841, 110916, 111002, 111086, 111174, 111261, 111337, 111459, 111564, 111681,
+    111761, 111819, 111879, 111945, 112000, 112058, 112127, 112207, 112306, 112409, 112521, 112629, 112734, 112789,
+    112864, 112938, 113011, 113059, 113101, 113172, 113233, 113301, 113352, 113413, 113511, 113606, 113685, 113785,
+    113893, 113982, 114073, 114166, 114224, 114316, 114374, 114422, 114479, 114578, 114652, 114718, 114787, 114897,
+    114974, 115033, 115095, 115159, 115244, 115312, 115385, 115435, 115482, 115536, 115589, 115662, 115752, 115846,
+    115898, 115952, 116038, 116091, 116149, 116195, 116237, 116368, 116448, 116518, 116592, 116661, 116728, 116811,
+    116890, 116957, 117016, 117076, 117144, 117190, 117246, 117307, 117360, 117427, 117492, 117573, 117664, 117731,
+    117793, 117884, 117956, 118030, 118105, 118201, 118304, 118394, 118441, 118498, 118562, 118656, 118727, 118820,
+    118902, 118975, 119096, 119165, 119246, 119322, 119393, 119467, 119525, 119594, 119688, 119773, 119855, 119917,
+    120003, 120075, 120149, 120223, 120279, 120373, 120435, 120498, 120575, 120657, 120721, 120800, 120855, 120925,
+    120982, 121072, 121150, 121225, 121307, 121350, 121409, 121465, 121509, 121583, 121655, 121716, 121776, 121848,
+    121933, 121989, 122044, 122087, 122150, 122248, 122291, 122388, 122489, 122561, 122655, 122712, 122787, 122867,
+    122910, 122977, 123066, 123111, 123196, 123279, 123327, 123365, 123416, 123457, 123538, 123601, 123636, 123711,
+    123775, 123838, 123921, 123980, 124040, 124132, 124224, 124305, 124393, 124456, 124541, 124617, 124684, 124741,
+    124802, 124874, 124953, 125024, 125081, 125167, 125231, 125350, 125413, 125496, 125581, 125694, 125823, 125883,
+    125991, 126074, 126131, 126193, 126281, 126345, 126446, 126532, 126648, 126701, 126785, 126846, 126919, 127004,
+    127090, 127184, 127286, 127365, 127433, 127542, 127607, 127663, 127722, 127777, 127874, 127957, 128063, 128147,
+    128214, 128283, 128394, 128462, 128562, 128655, 128731, 128807, 128903, 128957, 129065, 129099, 129166, 129237,
+    129298, 129365, 129421, 129483, 129549, 129655, 129718, 129773, 129824, 129913, 129998, 130045, 130108, 130163,
+    130248, 130315, 130387, 130446, 130529, 130590, 130652, 130729, 130828, 130910, 130976, 131044, 131141, 131208,
+    131283, 131351, 131413, 131497, 131568, 131628, 131695, 131769, 131836, 131899, 131972, 132029, 132107, 132169,
+    132240, 132298, 132386, 132450, 132546, 132627, 132720, 132801, 132871, 132929, 133012, 133142, 133218, 133265,
+    133326, 133389, 133451, 133526, 133611, 133689, 133777, 133847, 133937, 134003, 134064, 134139, 134200, 134281,
+    134373, 134431, 134509, 134592, 134650, 134729, 134801, 134885, 134934, 135035, 135095, 135192, 135258, 135327,
+    135396, 135463, 135522, 135609, 135693, 135761, 135862, 135922, 136002, 136084, 136167, 136246, 136339, 136395,
+    136503, 136589, 136649, 136716, 136811, 136888, 136977, 137053, 137109, 137184, 137245, 137339, 137400, 137453,
+    137536, 137598, 137664, 137730, 137823, 137882, 137945, 138016, 138111, 138266, 138323, 138469, 138522, 138594,
+    138682, 138781, 138855, 138921, 139000, 139073, 139163, 139230, 139271, 139335, 139412, 139494, 139572, 139628,
+    139707, 139777, 139864, 139930, 140040, 140114, 140237, 140314, 140399, 140477, 140520, 140583, 140677, 140742,
+    140831, 140902, 140947, 141001, 141063, 141122, 141214, 141295, 141355, 141405, 141461, 141542, 141605, 141674,
+    141747, 141803, 141900, 141957, 142064, 142174, 142270, 142368, 142446, 142534, 142628, 142698, 142765, 142829,
+    142898, 142966, 143052, 143124, 143219, 143295, 143418, 143524, 143578, 143673, 143728, 143786, 143857, 143910,
+    143990, 144097, 144156, 144247, 144297, 144367, 144419, 144499, 144567, 144653, 144731, 144827, 144887, 144967,
+    145023, 145110, 145160, 145250, 145352, 145427, 145499, 145591, 145680, 145747, 145807, 145865, 145932, 146007,
+    146081, 146180, 146273, 146350, 146420, 146502, 146556, 146638, 146691, 146741, 146814, 146883, 146943, 147010,
+    147090, 147150, 147215, 147295, 147358, 147410, 147482, 147555, 147621, 147719, 147814, 147868, 147978, 148053,
+    148135, 148197, 148259, 148335, 148411, 148493, 148552, 148631, 148710, 148777, 148838, 148934, 149012, 149090,
+    149157, 149234, 149301, 149390, 149454, 149513, 149589, 149658, 149708, 149769, 149832, 149920, 149992, 150071,
+    150156, 150250, 150300, 150392, 150451, 150514, 150575, 150629, 150663, 150751, 150791, 150863, 150921, 150954,
+    151026, 151079, 151112, 151167, 151226, 151271, 151339, 151417, 151495, 151567, 151644, 151714, 151772, 151821,
+    151894, 151977, 152055, 152130, 152193, 152268, 152359, 152412, 152485, 152541, 152665, 152741, 152824, 152898,
+    152975, 153062, 153133, 153247, 153340, 153424, 153495, 153560, 153624, 153692, 153760, 153825, 153884, 153937,
+    154006, 154066, 154148, 154195, 154261, 154327, 154419, 154472, 154540, 154605, 154674, 154747, 154868, 154939,
+    155030, 155109, 155232, 155298, 155401, 155484, 155566, 155640, 155720, 155781, 155864, 155919, 156002, 156047,
+    156108, 156172, 156212, 156286, 156332, 156381, 156460, 156547, 156607, 156657, 156795, 156848, 156901, 156964,
+    157031, 157093, 157188, 157259, 157307, 157367, 157415, 157453, 157507, 157584, 157650, 157721, 157804, 157864,
+    157926, 157986, 158047, 158121, 158180, 158279, 158339, 158402, 158462, 158510, 158558, 158610, 158675, 158750,
+    158818, 158904, 158969, 159050, 159130, 159208, 159264, 159329, 159392, 159484, 159533, 159607, 159670, 159751,
+    159814, 159869, 159945, 159994, 160035, 160084, 160164, 160218, 160286, 160340, 160407, 160515, 160582, 160631,
+    160682, 160758, 160827, 160892, 160970, 161032, 161099, 161170, 161246, 161318, 161418, 161525, 161601, 161679,
+    161737, 161827, 161904, 161964, 162016, 162082, 162135, 162216, 162269, 162344, 162415, 162488, 162561, 162600,
+    162678, 162742, 162797, 162869, 162949, 163013, 163088, 163162, 163242, 163329, 163389, 163452, 163527, 163576,
+    163642, 163721, 163764, 163854, 163925, 163972, 164040, 164114, 164174, 164241, 164301, 164343, 164397, 164463,
+    164521, 164607, 164702, 164780, 164824, 164866, 164944, 165008, 165079, 165138, 165198, 165251, 165322, 165384,
+    165437, 165502, 165566, 165631, 165713, 165785, 165835, 165898, 165977, 166056, 166136, 166184, 166236, 166290,
+    166336, 166401, 166450, 166513, 166566, 166613, 166666, 166727, 166791, 166853, 166900, 166976, 167045, 167113,
+    167187, 167254, 167331, 167416, 167489, 167566, 167633, 167709, 167765, 167830, 167931, 168059, 168111, 168162,
+    168227, 168287, 168350, 168409, 168473, 168526, 168573, 168648, 168702, 168775, 168814, 168873, 168969, 169103,
+    169211, 169303, 169418, 169519, 169600, 169691, 169785, 169853, 169978, 170073, 170156, 170258, 170345, 170439,
+    170530, 170654, 170787, 170910, 171020, 171140, 171262, 171367, 171454, 171559, 171673, 171757, 171860, 171961,
+    172076, 172193, 172310, 172424, 172573, 172664, 172767, 172906, 173051, 173182, 173294, 173358,
 ];
 static NAME_SLOTS: [Slot; 2321] = [
     Slot::new(49455, 17, 1722), Slot::new(64754, 16, 2211), Slot::new(4499, 16, 213), Slot::new(22007, 50, 845),

@@ -14,7 +14,7 @@
 
 use crate::table::generated::*;
 
-/// Context: of a single command, neither a script nor `EXEC`.
+/// Context: of a single command, not a script, `EXEC` or `MIGRATE`.
 pub const COMMAND: u16 = 1;
 /// `ERR`: the server refuses it, and the text after ERR says why; of a script, earlier writes stay.
 pub const ERR: i32 = 1;
@@ -52,7 +52,7 @@ pub const NOREPLICAS: i32 = 16;
 pub const BUSYKEY: i32 = 17;
 /// `BUSYGROUP`: the consumer group is there already; go on with it.
 pub const BUSYGROUP: i32 = 18;
-/// `NOGROUP`: the stream or its consumer group is not there; create it with XGROUP CREATE key group $ MKSTREAM.
+/// `NOGROUP`: the stream or its consumer group does not exist; create it with XGROUP CREATE key group $ MKSTREAM; a script keeps its earlier writes.
 pub const NOGROUP: i32 = 19;
 /// `UNBLOCKED`: a waiting command was ended, by CLIENT UNBLOCK or since the server is a replica now, and took nothing; wait again.
 pub const UNBLOCKED: i32 = 20;
@@ -74,7 +74,7 @@ pub const ASK: i32 = 27;
 pub const TRYAGAIN: i32 = 28;
 /// `CROSSSLOT`: the keys of one command live on several nodes; give them a common {part} in braces, or send one at a time.
 pub const CROSSSLOT: i32 = 29;
-/// `INVALIDOBJ`: the HyperLogLog of the key is damaged; delete it, and count again.
+/// `INVALIDOBJ`: the HyperLogLog is corrupt; delete it and count again; a script keeps its earlier writes.
 pub const INVALIDOBJ: i32 = 30;
 /// `INPROG`: Sentinel is at a failover already; wait for its end.
 pub const INPROG: i32 = 31;
@@ -99,8 +99,8 @@ pub const fn classify(native: i32) -> Verdict {
 
 static DENSE: [u32; 36] = [
     0x3a602, 0x3a602, 0x39708, 0x39708, 0x3a709, 0x3560b, 0x3521a, 0x35210, 0x3920d, 0x3100b, 0x3531a, 0x4a70e,
-    0x35316, 0x3a721, 0x235611, 0x39219, 0x3660c, 0x3660c, 0x3560b, 0x3121e, 0x39707, 0x339709, 0x2681d, 0x3521a,
-    0x39219, 0x35315, 0x35115, 0x35210, 0x39602, 0x3d823, 0x55210, 0x5521a, 0x59219, 0x35316, 0x3960d, 0x8000a801,
+    0x35316, 0x3a721, 0x235611, 0x39219, 0x3660c, 0x3660c, 0x3660b, 0x3121e, 0x39707, 0x339709, 0x2681d, 0x3521a,
+    0x39219, 0x35315, 0x35115, 0x35210, 0x39602, 0x3e823, 0x55210, 0x5521a, 0x59219, 0x35316, 0x3960d, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
 // Not a static: where that is of another crate, the compiler knows nothing of it.
@@ -109,8 +109,8 @@ const INDEX: Index = Index {
     hash: Hash::None,
 };
 static DENSE_ROWS: [u16; 35] = [
-    0, 31, 33, 34, 35, 37, 38, 39, 40, 41, 42, 43, 45, 46, 48, 49, 50, 51, 52, 53, 54, 55, 56, 57, 58, 59, 60, 61, 62,
-    63, 64, 65, 66, 67, 68,
+    0, 31, 33, 34, 35, 37, 38, 39, 40, 41, 42, 43, 45, 46, 48, 49, 50, 51, 52, 54, 55, 56, 57, 58, 59, 60, 61, 62, 63,
+    64, 66, 67, 68, 69, 70,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
@@ -120,30 +120,31 @@ pub(crate) static ROW_INDEX: RowIndex = RowIndex {
 pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
     None
 }
-static VARIANT_SLOTS: [Variant; 34] = [
-    Variant::new(1, 31, 0x23950d), Variant::new(1, 40, 0x35611), Variant::new(1, 25, 0x3560b),
-    Variant::new(1, 34, 0x35210), Variant::new(1, 1, 0x39602), Variant::new(1, 28, 0x39604),
-    Variant::new(1, 37, 0x3181e), Variant::new(1, 22, 0x39602), Variant::new(1, 19, 0x39707),
-    Variant::new(1, 16, 0x33521f), Variant::new(14, 1, 0x39721), Variant::new(1, 42, 0x3970d),
-    Variant::new(1, 27, 0x39603), Variant::new(1, 36, 0x36611), Variant::new(1, 21, 0x39602),
-    Variant::new(1, 30, 0x39805), Variant::new(1, 39, 0x35210), Variant::new(1, 24, 0x39603),
-    Variant::new(1, 33, 0x39805), Variant::new(1, 18, 0x39707), Variant::new(5, 1, 0x39709),
-    Variant::new(1, 44, 0x39707), Variant::new(1, 29, 0x39602), Variant::new(1, 38, 0x39823),
-    Variant::new(1, 23, 0x39602), Variant::new(1, 32, 0x3100d), Variant::new(1, 41, 0x3970d),
-    Variant::new(1, 26, 0x39603), Variant::new(1, 35, 0x35210), Variant::new(1, 20, 0x39602),
-    Variant::new(1, 17, 0x33a824), Variant::new(2, 1, 0x39602), Variant::new(12, 1, 0x4970e),
-    Variant::new(1, 43, 0x39708),
+static VARIANT_SLOTS: [Variant; 36] = [
+    Variant::new(1, 23, 0x39602), Variant::new(1, 32, 0x3100d), Variant::new(14, 1, 0x39721),
+    Variant::new(1, 18, 0x39707), Variant::new(1, 34, 0x35210), Variant::new(5, 1, 0x39709),
+    Variant::new(30, 1, 0x3d823), Variant::new(1, 30, 0x39805), Variant::new(1, 35, 0x35210),
+    Variant::new(1, 40, 0x36611), Variant::new(12, 1, 0x4970e), Variant::new(1, 24, 0x39603),
+    Variant::new(1, 29, 0x39602), Variant::new(19, 1, 0x3560b), Variant::new(1, 39, 0x35210),
+    Variant::new(1, 20, 0x39602), Variant::new(1, 44, 0x39707), Variant::new(1, 28, 0x39604),
+    Variant::new(1, 33, 0x39805), Variant::new(1, 38, 0x39823), Variant::new(1, 43, 0x39708),
+    Variant::new(1, 25, 0x3560b), Variant::new(2, 1, 0x39602), Variant::new(1, 17, 0x33a824),
+    Variant::new(1, 22, 0x39602), Variant::new(1, 27, 0x39603), Variant::new(1, 1, 0x39602),
+    Variant::new(1, 19, 0x39707), Variant::new(1, 42, 0x3970d), Variant::new(1, 16, 0x33521f),
+    Variant::new(1, 37, 0x3181e), Variant::new(1, 21, 0x39602), Variant::new(1, 26, 0x39603),
+    Variant::new(1, 31, 0x23a50d), Variant::new(1, 36, 0x36611), Variant::new(1, 41, 0x3970d),
 ];
 static VARIANT_DISPLACEMENTS: [u16; 32] = [
-    4, 65532, 0, 65526, 65521, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 24, 0, 0, 0, 0, 0, 26, 0, 33,
+    2, 65527, 65531, 65535, 0, 65534, 65521, 65525, 65520, 65533, 2, 0, 65535, 65523, 65527, 65531, 65535, 65528, 12,
+    16, 20, 65535, 0, 0, 11, 16, 20, 24, 28, 32, 0, 65529,
 ];
-static VARIANT_ROWS: [u16; 34] = [
-    17, 26, 11, 20, 1, 14, 23, 8, 5, 2, 47, 28, 13, 22, 7, 16, 25, 10, 19, 4, 36, 30, 15, 24, 9, 18, 27, 12, 21, 6, 3,
-    32, 44, 29,
+static VARIANT_ROWS: [u16; 36] = [
+    9, 18, 47, 4, 20, 36, 65, 16, 21, 26, 44, 10, 15, 53, 25, 6, 30, 14, 19, 24, 29, 11, 32, 3, 8, 13, 1, 5, 28, 2,
+    23, 7, 12, 17, 22, 27,
 ];
 pub(crate) static VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
-    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 59, homes: 31, displacements: &VARIANT_DISPLACEMENTS },
+    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 59, homes: 31, displacements: &VARIANT_DISPLACEMENTS },
 };
 pub(crate) static TEXTS: Strings = Strings::new("\
 ERR {detail}\0\
@@ -160,7 +161,7 @@ ERR increment or decrement would overflow\0\
 ERR no such key\0\
 ERR index out of range\0\
 ERR DB index is out of range\0\
-ERR string exceeds maximum allowed size {detail}\0\
+ERR string exceeds maximum allowed size (proto-max-bulk-len)\0\
 ERR invalid expire time in {name} command\0\
 ERR MULTI calls can not be nested\0\
 ERR EXEC without MULTI\0\
@@ -199,6 +200,7 @@ NOREPLICAS {detail}\0\
 BUSYKEY {detail}\0\
 BUSYGROUP {detail}\0\
 NOGROUP {detail}\0\
+\0\
 UNBLOCKED {detail}\0\
 NOPROTO {detail}\0\
 DENIED {detail}\0\
@@ -210,40 +212,41 @@ ASK {slot} {address}\0\
 TRYAGAIN {detail}\0\
 CROSSSLOT {detail}\0\
 INVALIDOBJ {detail}\0\
+\0\
 INPROG {detail}\0\
 NOGOODSLAVE {detail}\0\
 NOQUORUM {detail}\0\
 REDIRECT {address}\0\
 NOSUB {detail}\0\
 ", &TEXTS_AT);
-static TEXTS_AT: [u32; 70] = [
-    0, 13, 14, 48, 77, 138, 168, 217, 234, 278, 309, 351, 367, 390, 419, 468, 510, 544, 567, 593, 631, 671, 733, 766,
-    817, 864, 898, 947, 1072, 1117, 1138, 1185, 1204, 1205, 1221, 1240, 1256, 1257, 1275, 1292, 1306, 1326, 1343,
-    1363, 1380, 1381, 1399, 1412, 1413, 1432, 1452, 1469, 1488, 1505, 1524, 1541, 1557, 1572, 1594, 1615, 1638, 1659,
-    1677, 1696, 1716, 1732, 1753, 1771, 1790, 1805,
+static TEXTS_AT: [u32; 72] = [
+    0, 13, 14, 48, 77, 138, 168, 217, 234, 278, 309, 351, 367, 390, 419, 480, 522, 556, 579, 605, 643, 683, 745, 778,
+    829, 876, 910, 959, 1084, 1129, 1150, 1197, 1216, 1217, 1233, 1252, 1268, 1269, 1287, 1304, 1318, 1338, 1355,
+    1375, 1392, 1393, 1411, 1424, 1425, 1444, 1464, 1481, 1500, 1517, 1518, 1537, 1554, 1570, 1585, 1607, 1628, 1651,
+    1672, 1690, 1709, 1729, 1730, 1746, 1767, 1785, 1804, 1819,
 ];
 static TEXT_ROWS: [TextRow; 64] = [
     TextRow::new(1, 0, 0), TextRow::new(1, 16, 14), TextRow::new(1, 17, 48), TextRow::new(1, 18, 77),
     TextRow::new(1, 19, 138), TextRow::new(1, 20, 168), TextRow::new(1, 21, 217), TextRow::new(1, 22, 234),
     TextRow::new(1, 23, 278), TextRow::new(1, 24, 309), TextRow::new(1, 25, 351), TextRow::new(1, 26, 367),
-    TextRow::new(1, 27, 390), TextRow::new(1, 28, 419), TextRow::new(1, 29, 468), TextRow::new(1, 30, 510),
-    TextRow::new(1, 31, 544), TextRow::new(1, 32, 567), TextRow::new(1, 33, 593), TextRow::new(1, 34, 631),
-    TextRow::new(1, 35, 671), TextRow::new(1, 36, 733), TextRow::new(1, 37, 766), TextRow::new(1, 38, 817),
-    TextRow::new(1, 39, 864), TextRow::new(1, 40, 898), TextRow::new(1, 41, 947), TextRow::new(1, 42, 1072),
-    TextRow::new(1, 43, 1117), TextRow::new(1, 44, 1138), TextRow::new(2, 0, 1185), TextRow::new(3, 0, 1205),
-    TextRow::new(4, 0, 1221), TextRow::new(5, 0, 1240), TextRow::new(6, 0, 1257), TextRow::new(7, 0, 1275),
-    TextRow::new(8, 0, 1292), TextRow::new(9, 0, 1306), TextRow::new(10, 0, 1326), TextRow::new(11, 0, 1343),
-    TextRow::new(12, 0, 1363), TextRow::new(13, 0, 1381), TextRow::new(14, 0, 1399), TextRow::new(15, 0, 1413),
-    TextRow::new(16, 0, 1432), TextRow::new(17, 0, 1452), TextRow::new(18, 0, 1469), TextRow::new(19, 0, 1488),
-    TextRow::new(20, 0, 1505), TextRow::new(21, 0, 1524), TextRow::new(22, 0, 1541), TextRow::new(23, 0, 1557),
-    TextRow::new(24, 0, 1572), TextRow::new(25, 0, 1594), TextRow::new(26, 0, 1615), TextRow::new(27, 0, 1638),
-    TextRow::new(28, 0, 1659), TextRow::new(29, 0, 1677), TextRow::new(30, 0, 1696), TextRow::new(31, 0, 1716),
-    TextRow::new(32, 0, 1732), TextRow::new(33, 0, 1753), TextRow::new(34, 0, 1771), TextRow::new(35, 0, 1790),
+    TextRow::new(1, 27, 390), TextRow::new(1, 28, 419), TextRow::new(1, 29, 480), TextRow::new(1, 30, 522),
+    TextRow::new(1, 31, 556), TextRow::new(1, 32, 579), TextRow::new(1, 33, 605), TextRow::new(1, 34, 643),
+    TextRow::new(1, 35, 683), TextRow::new(1, 36, 745), TextRow::new(1, 37, 778), TextRow::new(1, 38, 829),
+    TextRow::new(1, 39, 876), TextRow::new(1, 40, 910), TextRow::new(1, 41, 959), TextRow::new(1, 42, 1084),
+    TextRow::new(1, 43, 1129), TextRow::new(1, 44, 1150), TextRow::new(2, 0, 1197), TextRow::new(3, 0, 1217),
+    TextRow::new(4, 0, 1233), TextRow::new(5, 0, 1252), TextRow::new(6, 0, 1269), TextRow::new(7, 0, 1287),
+    TextRow::new(8, 0, 1304), TextRow::new(9, 0, 1318), TextRow::new(10, 0, 1338), TextRow::new(11, 0, 1355),
+    TextRow::new(12, 0, 1375), TextRow::new(13, 0, 1393), TextRow::new(14, 0, 1411), TextRow::new(15, 0, 1425),
+    TextRow::new(16, 0, 1444), TextRow::new(17, 0, 1464), TextRow::new(18, 0, 1481), TextRow::new(19, 0, 1500),
+    TextRow::new(20, 0, 1518), TextRow::new(21, 0, 1537), TextRow::new(22, 0, 1554), TextRow::new(23, 0, 1570),
+    TextRow::new(24, 0, 1585), TextRow::new(25, 0, 1607), TextRow::new(26, 0, 1628), TextRow::new(27, 0, 1651),
+    TextRow::new(28, 0, 1672), TextRow::new(29, 0, 1690), TextRow::new(30, 0, 1709), TextRow::new(31, 0, 1730),
+    TextRow::new(32, 0, 1746), TextRow::new(33, 0, 1767), TextRow::new(34, 0, 1785), TextRow::new(35, 0, 1804),
 ];
 pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: TEXTS.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 69] = [
+static META: [Meta; 71] = [
     Meta::new(1, 0x3a602, 0, 0, 65535, 22, 0),
     Meta::new(1, 0x39602, 1, 0, 65535, 22, 0),
     Meta::new(1, 0x33521f, 16, 0, 65535, 11, 1),
@@ -261,7 +264,7 @@ static META: [Meta; 69] = [
     Meta::new(1, 0x39604, 28, 0, 65535, 90, 0),
     Meta::new(1, 0x39602, 29, 0, 65535, 22, 0),
     Meta::new(1, 0x39805, 30, 0, 65535, 1, 0),
-    Meta::new(1, 0x23950d, 31, 0, 65535, 39, 0),
+    Meta::new(1, 0x23a50d, 31, 0, 65535, 39, 0),
     Meta::new(1, 0x3100d, 32, 0, 65535, 39, 0),
     Meta::new(1, 0x39805, 33, 0, 65535, 1, 0),
     Meta::new(1, 0x35210, 34, 0, 65535, 16, 0),
@@ -270,7 +273,7 @@ static META: [Meta; 69] = [
     Meta::new(1, 0x3181e, 37, 0, 65535, 125, 0),
     Meta::new(1, 0x39823, 38, 0, 65535, 74, 0),
     Meta::new(1, 0x35210, 39, 0, 65535, 16, 0),
-    Meta::new(1, 0x35611, 40, 0, 65535, 125, 0),
+    Meta::new(1, 0x36611, 40, 0, 65535, 125, 0),
     Meta::new(1, 0x3970d, 41, 0, 65535, 39, 0),
     Meta::new(1, 0x3970d, 42, 0, 65535, 39, 0),
     Meta::new(1, 0x39708, 43, 0, 65535, 13, 0),
@@ -296,7 +299,8 @@ static META: [Meta; 69] = [
     Meta::new(16, 0x39219, 0, 0, 65535, 11, 0),
     Meta::new(17, 0x3660c, 0, 0, 65535, 17, 0),
     Meta::new(18, 0x3660c, 0, 0, 65535, 17, 0),
-    Meta::new(19, 0x3560b, 0, 0, 65535, 2, 0),
+    Meta::new(19, 0x3660b, 0, 0, 65535, 2, 0),
+    Meta::new(19, 0x3560b, 1, 0, 65535, 2, 0),
     Meta::new(20, 0x3121e, 0, 0, 65535, 125, 0),
     Meta::new(21, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(22, 0x339709, 0, 0, 65535, 1, 1),
@@ -307,14 +311,15 @@ static META: [Meta; 69] = [
     Meta::new(27, 0x35115, 0, 0, 65535, 116, 0),
     Meta::new(28, 0x35210, 0, 0, 65535, 16, 0),
     Meta::new(29, 0x39602, 0, 0, 65535, 22, 0),
-    Meta::new(30, 0x3d823, 0, 0, 65535, 74, 0),
+    Meta::new(30, 0x3e823, 0, 0, 65535, 74, 0),
+    Meta::new(30, 0x3d823, 1, 0, 65535, 74, 0),
     Meta::new(31, 0x55210, 0, 0, 65535, 16, 0),
     Meta::new(32, 0x5521a, 0, 0, 65535, 111, 0),
     Meta::new(33, 0x59219, 0, 0, 65535, 11, 0),
     Meta::new(34, 0x35316, 0, 0, 65535, 11, 0),
     Meta::new(35, 0x3960d, 0, 0, 65535, 39, 0),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 69] = Attributes::column(&META);
+pub(crate) static ATTRIBUTES: [Attributes; 71] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
 pub(crate) static NAMES: Strings = Strings::new("\
 ERR\0\
@@ -370,6 +375,7 @@ NOREPLICAS\0\
 BUSYKEY\0\
 BUSYGROUP\0\
 NOGROUP\0\
+NOGROUP\0\
 UNBLOCKED\0\
 NOPROTO\0\
 DENIED\0\
@@ -381,16 +387,17 @@ ASK\0\
 TRYAGAIN\0\
 CROSSSLOT\0\
 INVALIDOBJ\0\
+INVALIDOBJ\0\
 INPROG\0\
 NOGOODSLAVE\0\
 NOQUORUM\0\
 REDIRECT\0\
 NOSUB\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 70] = [
+static NAMES_AT: [u32; 72] = [
     0, 4, 8, 12, 16, 20, 24, 28, 32, 36, 40, 44, 48, 52, 56, 60, 64, 68, 72, 76, 80, 84, 88, 92, 96, 100, 104, 108,
     112, 116, 120, 124, 134, 144, 151, 161, 168, 175, 184, 192, 197, 208, 216, 227, 235, 243, 252, 256, 260, 270, 281,
-    289, 299, 307, 317, 325, 332, 338, 351, 363, 369, 373, 382, 392, 403, 410, 422, 431, 440, 446,
+    289, 299, 307, 315, 325, 333, 340, 346, 359, 371, 377, 381, 390, 400, 411, 422, 429, 441, 450, 459, 465,
 ];
 pub(crate) static ALIASES: Strings = Strings::new("\
 AuthenticationError\0\
@@ -428,7 +435,7 @@ there is no database of this number; take a lower one, or raise databases\0\
 the value would be too large; split it, or raise proto-max-bulk-len\0\
 the time to expire is 0, negative or too large; correct it\0\
 a transaction is open already; send EXEC first\0\
-no transaction is open, as after a reconnect, and nothing ran; begin again with MULTI\0\
+no transaction is open, as after a reconnect, so the commands before EXEC ran one by one; read back before retrying them\0\
 no transaction is open to throw away; nothing to do\0\
 WATCH came too late; send it before MULTI\0\
 a save is under way; wait for its end\0\
@@ -437,7 +444,7 @@ the script failed, and what it wrote before stays; correct the script, and read 
 somebody stopped the script, before its first write; find out why it took so long\0\
 the data for RESTORE is damaged, or of a newer server; make the dump again\0\
 a failover is under way; wait for its end\0\
-the other server refused the key, which stays here; the text says why\0\
+the target refused a key, and other keys may have moved; read back on both servers, and see the text for the reason\0\
 a password was given, and the server has none; leave it out, or set requirepass\0\
 a password was given, and the old server has none; leave it out, or set requirepass there\0\
 the password is wrong, says a server before 6; correct it\0\
@@ -463,6 +470,7 @@ a command was refused while the transaction was filled, and nothing of it ran; c
 fewer replicas are there than min-replicas-to-write, and the write was refused; wait, or bring them back\0\
 the key to restore is there already, after a repeat perhaps by your first try; compare it, or use REPLACE\0\
 the consumer group is there already; go on with it\0\
+the stream or its consumer group does not exist; create it with XGROUP CREATE key group $ MKSTREAM; a script keeps its earlier writes\0\
 the stream or its consumer group is not there; create it with XGROUP CREATE key group $ MKSTREAM\0\
 a waiting command was ended, by CLIENT UNBLOCK or since the server is a replica now, and took nothing; wait again\0\
 the server does not speak this version of its protocol; connect with RESP2\0\
@@ -474,6 +482,7 @@ the key lives on the node that the line names; learn the slots again, and send i
 the key moves at the moment; send ASKING and the command to the node that the line names, this time only\0\
 the keys of the command are on two nodes while they move; send it again a little later\0\
 the keys of one command live on several nodes; give them a common {part} in braces, or send one at a time\0\
+the HyperLogLog is corrupt; delete it and count again; a script keeps its earlier writes\0\
 the HyperLogLog of the key is damaged; delete it, and count again\0\
 Sentinel is at a failover already; wait for its end\0\
 Sentinel finds no replica that could take over; bring one back\0\
@@ -481,25 +490,25 @@ too few Sentinels are there to decide on a failover; bring them back\0\
 Valkey names the primary, which takes the command; send it there\0\
 the connection has no subscription, which this command of Valkey needs; subscribe first\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 70] = [
-    0, 89, 165, 272, 367, 462, 531, 589, 651, 716, 789, 844, 920, 967, 1041, 1109, 1168, 1215, 1301, 1353, 1395, 1433,
-    1485, 1570, 1652, 1727, 1769, 1839, 1919, 2009, 2067, 2142, 2259, 2364, 2425, 2494, 2607, 2687, 2779, 2847, 2931,
-    3050, 3106, 3189, 3304, 3403, 3523, 3634, 3740, 3858, 3963, 4069, 4120, 4217, 4331, 4406, 4509, 4617, 4688, 4784,
-    4872, 4977, 5064, 5170, 5236, 5288, 5351, 5420, 5485, 5573,
+static MESSAGES_AT: [u32; 72] = [
+    0, 89, 165, 272, 367, 462, 531, 589, 651, 716, 789, 844, 920, 967, 1041, 1109, 1168, 1215, 1336, 1388, 1430, 1468,
+    1520, 1605, 1687, 1762, 1804, 1920, 2000, 2090, 2148, 2223, 2340, 2445, 2506, 2575, 2688, 2768, 2860, 2928, 3012,
+    3131, 3187, 3270, 3385, 3484, 3604, 3715, 3821, 3939, 4044, 4150, 4201, 4335, 4432, 4546, 4621, 4724, 4832, 4903,
+    4999, 5087, 5192, 5279, 5385, 5474, 5540, 5592, 5655, 5724, 5789, 5877,
 ];
 static NAME_SLOTS: [Slot; 51] = [
-    Slot::new(325, 6, 55), Slot::new(175, 8, 37), Slot::new(440, 5, 68), Slot::new(382, 9, 62),
-    Slot::new(270, 10, 49), Slot::new(243, 8, 45), Slot::new(466, 17, 35), Slot::new(614, 13, 61),
-    Slot::new(332, 5, 56), Slot::new(192, 4, 39), Slot::new(208, 7, 41), Slot::new(392, 10, 63),
-    Slot::new(373, 8, 61), Slot::new(628, 21, 62), Slot::new(605, 8, 60), Slot::new(484, 13, 37),
-    Slot::new(363, 5, 59), Slot::new(197, 10, 40), Slot::new(422, 8, 66), Slot::new(289, 9, 51),
-    Slot::new(184, 7, 38), Slot::new(317, 7, 54), Slot::new(431, 8, 67), Slot::new(531, 13, 45),
-    Slot::new(216, 10, 42), Slot::new(594, 10, 59), Slot::new(144, 6, 33), Slot::new(403, 6, 64),
-    Slot::new(369, 3, 60), Slot::new(338, 12, 57), Slot::new(0, 3, 0), Slot::new(577, 16, 58), Slot::new(281, 7, 50),
-    Slot::new(299, 7, 52), Slot::new(515, 15, 42), Slot::new(151, 9, 34), Slot::new(498, 16, 38),
-    Slot::new(252, 3, 46), Slot::new(410, 11, 65), Slot::new(562, 14, 48), Slot::new(351, 11, 58),
-    Slot::new(307, 9, 53), Slot::new(227, 7, 43), Slot::new(124, 9, 31), Slot::new(545, 16, 46),
-    Slot::new(446, 19, 34), Slot::new(260, 9, 48), Slot::new(161, 6, 35), Slot::new(0, 3, 0), Slot::new(0, 3, 0),
+    Slot::new(333, 6, 56), Slot::new(175, 8, 37), Slot::new(459, 5, 70), Slot::new(390, 9, 63),
+    Slot::new(270, 10, 49), Slot::new(243, 8, 45), Slot::new(485, 17, 35), Slot::new(633, 13, 62),
+    Slot::new(340, 5, 57), Slot::new(192, 4, 39), Slot::new(208, 7, 41), Slot::new(400, 10, 64),
+    Slot::new(381, 8, 62), Slot::new(647, 21, 63), Slot::new(624, 8, 61), Slot::new(503, 13, 37),
+    Slot::new(371, 5, 60), Slot::new(197, 10, 40), Slot::new(441, 8, 68), Slot::new(289, 9, 51),
+    Slot::new(184, 7, 38), Slot::new(325, 7, 55), Slot::new(450, 8, 69), Slot::new(550, 13, 45),
+    Slot::new(216, 10, 42), Slot::new(613, 10, 60), Slot::new(144, 6, 33), Slot::new(422, 6, 66),
+    Slot::new(377, 3, 61), Slot::new(346, 12, 58), Slot::new(0, 3, 0), Slot::new(596, 16, 59), Slot::new(281, 7, 50),
+    Slot::new(299, 7, 52), Slot::new(534, 15, 42), Slot::new(151, 9, 34), Slot::new(517, 16, 38),
+    Slot::new(252, 3, 46), Slot::new(429, 11, 67), Slot::new(581, 14, 48), Slot::new(359, 11, 59),
+    Slot::new(315, 9, 54), Slot::new(227, 7, 43), Slot::new(124, 9, 31), Slot::new(564, 16, 46),
+    Slot::new(465, 19, 34), Slot::new(260, 9, 48), Slot::new(161, 6, 35), Slot::new(0, 3, 0), Slot::new(0, 3, 0),
     Slot::new(0, 3, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 64] = [
@@ -508,7 +517,7 @@ static NAME_DISPLACEMENTS: [u16; 64] = [
     11, 15, 65535, 0, 33, 0, 33,
 ];
 static ALIAS_ROWS: [u16; 13] = [
-    34, 35, 37, 38, 42, 45, 46, 48, 58, 59, 60, 61, 62,
+    34, 35, 37, 38, 42, 45, 46, 48, 59, 60, 61, 62, 63,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,

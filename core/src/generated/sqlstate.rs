@@ -12,7 +12,7 @@
 //! SAVEPOINT it is lost to the savepoint only. An error undoes its statement: *not applied*. What it did outside of the
 //! transaction stays all the same: sequences, session locks, a foreign server, and the INVALID index of a CREATE INDEX
 //! CONCURRENTLY. A simple query of several statements with a COMMIT among them keeps what stands before that.
-//! 57014 is an exception: a cancel or a statement timeout can be reported after the commit, so it is *maybe applied*.
+//! Cancellations, timeouts and memory shortages can be reported after the commit, so they are *maybe applied*.
 //!
 //! A code alone may have answered COMMIT, or a statement that commits by itself, and that is how the base row reads
 //! it. A context says more:
@@ -27,8 +27,9 @@
 //! | [`COCKROACH`] | sent by CockroachDB |
 //! | [`STANDBY`] | sent with a text that says: committed here, and the wait for a standby was cut off |
 //! | [`TIMED_OUT`] | sent with a text that says: after statement_timeout |
+//! | [`TIMED_OUT_IN_BLOCK`] | both `TIMED_OUT` and `IN_BLOCK` |
 //!
-//! [`wire::sqlstate`](crate::wire::sqlstate) reads severity and text. Texts follow lc_messages, so the last two are
+//! [`wire::sqlstate`](crate::wire::sqlstate) reads severity and text. Texts follow lc_messages, so `STANDBY` and `TIMED_OUT` are
 //! found where the server speaks English.
 //!
 //! Traps: COMMIT of a failed transaction succeeds, with the tag ROLLBACK. `01000` after COMMIT may say that no standby
@@ -56,6 +57,8 @@ pub const COCKROACH: u16 = 6;
 pub const STANDBY: u16 = 7;
 /// Context: its text says that statement_timeout ended the statement.
 pub const TIMED_OUT: u16 = 8;
+/// Context: statement_timeout ended a statement inside a transaction block, before COMMIT or PREPARE TRANSACTION was sent.
+pub const TIMED_OUT_IN_BLOCK: u16 = 9;
 /// `successful_completion`: the statement succeeded, but a COMMIT with the tag ROLLBACK stored nothing; read the command tag.
 pub const SUCCESSFUL_COMPLETION: i32 = 0;
 /// `case_not_found`: no branch of a CASE in a function fits; add an ELSE.
@@ -82,7 +85,7 @@ pub const SNAPSHOT_TOO_OLD: i32 = 135;
 pub const SQL_STATEMENT_NOT_YET_COMPLETE: i32 = 192;
 /// `integrity_constraint_violation`: a constraint of the schema forbids it; read which, then correct the data.
 pub const INTEGRITY_CONSTRAINT_VIOLATION: i32 = 194;
-/// `insufficient_resources`: the server is short of something; wait, then send it again.
+/// `insufficient_resources`: the server is short of a resource, such as file descriptors; wait, and read back before retrying a write.
 pub const INSUFFICIENT_RESOURCES: i32 = 197;
 /// `invalid_cursor_state`: the cursor is not in the state for this; open it or fetch first.
 pub const INVALID_CURSOR_STATE: i32 = 258;
@@ -144,7 +147,7 @@ pub const INTERNAL_ERROR: i32 = 2600;
 pub const DIAGNOSTICS_EXCEPTION: i32 = 2688;
 /// `disk_full`: the disk is full, and if the log could not grow the server restarts with a commit in doubt; make room, then read back.
 pub const DISK_FULL: i32 = 4293;
-/// `out_of_memory`: memory or the lock table is full; wait, or ask for less.
+/// `out_of_memory`: memory or the lock table is full; wait or use less, and read back before retrying a write.
 pub const OUT_OF_MEMORY: i32 = 8389;
 /// `too_many_connections`: all connections are taken, so nothing was sent; wait, then connect, and pool the connections.
 pub const TOO_MANY_CONNECTIONS: i32 = 12485;
@@ -344,7 +347,7 @@ pub const INVALID_BINARY_REPRESENTATION: i32 = 50462850;
 pub const DUPLICATE_CURSOR: i32 = 50462852;
 /// `idle_in_transaction_session_timeout`: the session sat idle inside a transaction, which is undone; connect, and begin the transaction again.
 pub const IDLE_IN_TRANSACTION_SESSION_TIMEOUT: i32 = 50463042;
-/// `lock_not_available`: the lock was not free at once or within lock\_timeout; roll back, wait, and run the transaction again.
+/// `lock_not_available`: a lock was not available in time, and lock\_timeout can be reported after the commit; roll back, and read back before retrying a write.
 pub const LOCK_NOT_AVAILABLE: i32 = 50463045;
 /// `cannot_connect_now`: the server starts, stops or recovers, so nothing was sent; wait, then connect again.
 pub const CANNOT_CONNECT_NOW: i32 = 50463173;
@@ -392,7 +395,7 @@ pub const DATATYPE_MISMATCH: i32 = 67141764;
 pub const BAD_COPY_FILE_FORMAT: i32 = 67240066;
 /// `duplicate_database`: the database exists; use it or choose another name.
 pub const DUPLICATE_DATABASE: i32 = 67240068;
-/// `transaction_timeout`: the transaction took longer than transaction\_timeout and is undone; connect, and run a shorter one.
+/// `transaction_timeout`: the transaction exceeded transaction\_timeout, possibly while it committed; reconnect, and read back before retrying a write.
 pub const TRANSACTION_TIMEOUT: i32 = 67240258;
 /// `unsafe_new_enum_value_usage`: a label was added to an enum in this transaction; commit that first.
 pub const UNSAFE_NEW_ENUM_VALUE_USAGE: i32 = 67240261;
@@ -402,7 +405,7 @@ pub const DATABASE_DROPPED: i32 = 67240389;
 pub const INVALID_ARGUMENT_FOR_NTILE_FUNCTION: i32 = 67371138;
 /// `query_canceled`: the statement was cancelled by a user or a timeout, possibly after it committed; find out who cancelled it, and read back before retrying a write.
 pub const QUERY_CANCELED: i32 = 67371461;
-/// `fdw_too_many_handles`: the foreign data wrapper has too many handles; close some.
+/// `fdw_too_many_handles`: the foreign data wrapper has too many handles; close some, and read back from the foreign server.
 pub const FDW_TOO_MANY_HANDLES: i32 = 67373464;
 /// `check_violation`: a check of the table says no; correct the value.
 pub const CHECK_VIOLATION: i32 = 67391682;
@@ -444,7 +447,7 @@ pub const NO_SQL_JSON_ITEM: i32 = 84672642;
 pub const PRIVILEGE_NOT_REVOKED: i32 = 100663360;
 /// `read_only_sql_transaction`: a write reached a standby or a read-only transaction; find the primary, or allow writes, and run it there.
 pub const READ_ONLY_SQL_TRANSACTION: i32 = 100663618;
-/// `object_in_use`: others use the object; wait until they have left.
+/// `object_in_use`: other sessions are using the object; wait until they finish, then check its state and retry.
 pub const OBJECT_IN_USE: i32 = 100663621;
 /// `connection_failure`: the connection broke, and a commit under way may be stored; connect, then ask txid\_status or read back.
 pub const CONNECTION_FAILURE: i32 = 100663808;
@@ -586,7 +589,7 @@ pub const INVALID_XML_DOCUMENT: i32 = 486539394;
 pub const FDW_UNABLE_TO_CREATE_REPLY: i32 = 486541720;
 /// `invalid_xml_content`: the XML content is not well-formed; correct the fragment.
 pub const INVALID_XML_CONTENT: i32 = 503316610;
-/// `fdw_unable_to_establish_connection`: the foreign server cannot be reached; wait, then run the transaction again.
+/// `fdw_unable_to_establish_connection`: the foreign server cannot be reached; wait, and read back from it before retrying a write.
 pub const FDW_UNABLE_TO_ESTABLISH_CONNECTION: i32 = 503318936;
 /// `fdw_no_schemas`: the foreign server has no schemas; name a server that has.
 pub const FDW_NO_SCHEMAS: i32 = 536873368;
@@ -625,20 +628,20 @@ static SPARSE: [u64; 284] = [
     0x204000800235511, 0x804038a0043680b, 0xc18010400239602, 0x100c010800239602, 0x20c010800239602, 0xc010800239602,
     0x400010400239602, 0xe0c010800239602, 0x14010800239602, 0x400133000239602, 0x10400239602, 0xc0c010800239602,
     0x20000080023550f, 0x808038a0023681e, 0x200020a00239604, 0xa00a18400235606, 0x10e0023550f, 0x402745000239707,
-    0xc04010400239602, 0x80402840043521d, 0x60004060023960d, 0x818a00239720, 0x208020a00239604, 0x2600010400239602,
+    0xc04010400239602, 0x80402840043621d, 0x60004060023960d, 0x818a00239720, 0x208020a00239604, 0x2600010400239602,
     0x204008000000000, 0x10800239602, 0x204010400239602, 0x100000239602, 0xa0013300023560b, 0x60000080023a501,
-    0x4e08010400239602, 0x404048600239805, 0x2a10010400239603, 0x604048600239805, 0x10000000000, 0x18a00239221,
+    0x4e08010400239602, 0x404048600239805, 0x2a10010400239603, 0x604048600239805, 0x10000000000, 0x18a0023a221,
     0x1000008000000000, 0x610e1080023560c, 0xa0002840023960d, 0x80004060023960d, 0xe00008000000000, 0x204038a0043641a,
     0xc00008000000000, 0x9060023960d, 0x1200133000239805, 0xa04038a0043541c, 0x150000239805, 0x2840023960d,
-    0x810010400239602, 0x600008000000000, 0x2040023960d, 0x800133000239602, 0x4694a9d00023521a, 0x204018400235606,
+    0x810010400239602, 0x600008000000000, 0x2040023960d, 0x800133000239602, 0x4694a9d00023621a, 0x204018400235606,
     0x8000000000, 0x800048600239602, 0x60004000041541c, 0x210010400239602, 0x1201010800239602, 0x2e08010400239602,
     0xa10e10800239602, 0x4060023a801, 0x8000b040023960d, 0x4000b040023960d, 0x88000239707, 0x20800235606,
     0x18400235606, 0x9000023960d, 0x601010800239602, 0x38a00236811, 0xc0002840023930e, 0x20409040023960d,
-    0x1004010800239602, 0xc00028a00235210, 0x20002840023960d, 0x40a0023a822, 0x1208010400239602, 0x20401080023560b,
-    0x8e1080023560c, 0x800235511, 0x2060023560b, 0x604028a00235210, 0x60401080023560c, 0x408010400239602,
+    0x1004010800239602, 0xc00028a00236210, 0x20002840023960d, 0x40a0023a822, 0x1208010400239602, 0x20401080023560b,
+    0x8e1080023560c, 0x800235511, 0x2060023560b, 0x604028a00236210, 0x60401080023560c, 0x408010400239602,
     0x402628a0023960d, 0xe0002840023960d, 0x2d42a9d000239707, 0x200018400235606, 0x2200133000239602,
     0x1200010400239603, 0x1018010400239602, 0x1218010400239602, 0xe0000239709, 0x4600010400239602, 0x3840023560f,
-    0xe00010400239602, 0x18000239805, 0x418010400239602, 0xe18010400239602, 0x202628a00135315, 0x9040023960d,
+    0xe00010400239602, 0x18000239805, 0x418010400239602, 0xe18010400239602, 0x202628a00136315, 0x9040023960d,
     0x2a08010400239602, 0xb060023560b, 0x800010400239602, 0x214010800239602, 0x1000c00200239602, 0x804010400239602,
     0x3010010400239602, 0x200010400239604, 0x202610400239707, 0x30400239414, 0xa060023560b, 0x40c010800239602,
     0x200e1080023560c, 0x218010400239602, 0xc0004000043641b, 0x18040a0043a822, 0x1204010800239602, 0xa08010400239603,
@@ -656,7 +659,7 @@ static SPARSE: [u64; 284] = [
     0x1299010800239602, 0x4b2cb4500043a801, 0x404028400235611, 0x20404000043a824, 0x5008010400239602,
     0x60c010800239602, 0x400000800235606, 0x200048600239602, 0x4860023960d, 0x410c10800239604, 0x218a0043a221,
     0x248133000239602, 0x4800010400239602, 0x410010400239603, 0x818010400239602, 0xe0004000043641b, 0x48133000239602,
-    0x810133000239602, 0x2640a0023a219, 0x20004060023960d, 0x800e1080023560b, 0x418a00239221, 0x60402840043541c,
+    0x810133000239602, 0x2640a0023a219, 0x20004060023960d, 0x800e1080023560b, 0x418a0023a221, 0x60402840043541c,
     0x2000b0000239602, 0x600e1080023560b, 0x80004000043521a, 0x20000400026960d, 0xb040023960d, 0x4800023960d,
     0x210133000239602, 0x1219210800239602, 0x404038a0043641a, 0x200002c00239812, 0x20a00239604, 0x604040a00239604,
     0x20004000042521a, 0x404040a0023580c, 0x4000043641b, 0x204040a0023580b, 0x804028a0023960d, 0x40014500023d823,
@@ -665,8 +668,8 @@ static SPARSE: [u64; 284] = [
     0xe0401080023560c, 0x2a18010400239604, 0xa0401080023560c, 0xc0401080023560c, 0x2818010400239604, 0xb0000239602,
     0xa10010400239602, 0x2618010400239602, 0x80401080023560c, 0x408e10800239602, 0x2418010400239602,
     0x1008010400239602, 0x40401080023560b, 0x202640a0023651b, 0xa04010400239602, 0xc08010400239602, 0x28a0023960d,
-    0x208c10800239602, 0x608010400239602, 0x808133000239221, 0x208010400239602, 0x440013300023560b, 0x8010400239602,
-    0x420013300023560b, 0x414010800239602, 0x3a00010400239602, 0x3800010400239602, 0x3c0013300023521a,
+    0x208c10800239602, 0x608010400239602, 0x80813300023a221, 0x208010400239602, 0x440013300023560b, 0x8010400239602,
+    0x420013300023560b, 0x414010800239602, 0x3a00010400239602, 0x3800010400239602, 0x3c0013300023621a,
     0xa1801040023560b, 0x3a0013300023a801, 0x3800133000239801, 0x618010400239603, 0x3600133000239805,
     0x204040400439708, 0x19010800239602, 0xffffffffffffffff, 0xffffffffffffffff, 0x400e10800239602,
     0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
@@ -694,18 +697,18 @@ static DENSE_ROWS: [u16; 1] = [
     0,
 ];
 static SPARSE_ROWS: [u16; 284] = [
-    7, 92, 261, 85, 235, 224, 93, 190, 225, 244, 113, 59, 121, 234, 60, 125, 9, 223, 66, 192, 74, 204, 11, 132, 220,
-    188, 156, 53, 111, 262, 94, 10, 95, 43, 203, 149, 296, 141, 269, 167, 8, 14, 237, 172, 201, 180, 227, 100, 213,
-    35, 247, 207, 47, 19, 197, 152, 15, 183, 293, 97, 5, 181, 155, 114, 248, 276, 211, 27, 182, 124, 31, 17, 13, 33,
-    160, 23, 214, 108, 242, 215, 75, 28, 250, 96, 58, 2, 16, 164, 162, 142, 131, 229, 274, 73, 255, 246, 245, 252, 42,
-    292, 22, 228, 12, 148, 236, 90, 34, 268, 41, 177, 116, 241, 186, 280, 72, 89, 21, 37, 144, 88, 117, 216, 62, 249,
-    208, 174, 271, 275, 232, 272, 170, 178, 61, 263, 265, 239, 98, 209, 191, 129, 200, 36, 87, 161, 202, 289, 133,
-    175, 257, 281, 137, 258, 81, 251, 151, 277, 256, 154, 84, 278, 196, 120, 240, 83, 107, 44, 231, 57, 52, 4, 219,
-    171, 226, 54, 165, 195, 287, 238, 26, 127, 122, 176, 153, 279, 266, 254, 295, 135, 103, 297, 169, 119, 80, 30,
-    146, 48, 118, 294, 145, 199, 230, 65, 198, 55, 79, 184, 50, 163, 82, 159, 179, 70, 40, 29, 115, 253, 138, 69, 18,
-    166, 77, 140, 24, 106, 189, 126, 45, 157, 109, 71, 123, 259, 158, 185, 3, 128, 1, 273, 233, 270, 206, 221, 267,
-    39, 210, 264, 187, 143, 260, 243, 134, 91, 205, 222, 20, 112, 168, 194, 110, 291, 56, 290, 147, 285, 283, 288,
-    212, 286, 284, 173, 282, 105, 64, 65535, 65535, 130, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
+    7, 92, 266, 85, 240, 229, 93, 193, 230, 249, 113, 59, 121, 239, 60, 125, 9, 228, 66, 195, 74, 209, 11, 132, 225,
+    190, 156, 53, 111, 267, 94, 10, 95, 43, 208, 149, 301, 141, 274, 169, 8, 14, 242, 174, 206, 182, 232, 100, 218,
+    35, 252, 212, 47, 19, 202, 152, 15, 185, 298, 97, 5, 183, 155, 114, 253, 281, 216, 27, 184, 124, 31, 17, 13, 33,
+    160, 23, 219, 108, 247, 220, 75, 28, 255, 96, 58, 2, 16, 164, 162, 142, 131, 234, 279, 73, 260, 251, 250, 257, 42,
+    297, 22, 233, 12, 148, 241, 90, 34, 273, 41, 179, 116, 246, 188, 285, 72, 89, 21, 37, 144, 88, 117, 221, 62, 254,
+    213, 176, 276, 280, 237, 277, 172, 180, 61, 268, 270, 244, 98, 214, 194, 129, 205, 36, 87, 161, 207, 294, 133,
+    177, 262, 286, 137, 263, 81, 256, 151, 282, 261, 154, 84, 283, 201, 120, 245, 83, 107, 44, 236, 57, 52, 4, 224,
+    173, 231, 54, 167, 200, 292, 243, 26, 127, 122, 178, 153, 284, 271, 259, 300, 135, 103, 302, 171, 119, 80, 30,
+    146, 48, 118, 299, 145, 204, 235, 65, 203, 55, 79, 186, 50, 163, 82, 159, 181, 70, 40, 29, 115, 258, 138, 69, 18,
+    168, 77, 140, 24, 106, 192, 126, 45, 157, 109, 71, 123, 264, 158, 187, 3, 128, 1, 278, 238, 275, 211, 226, 272,
+    39, 215, 269, 189, 143, 265, 248, 134, 91, 210, 227, 20, 112, 170, 199, 110, 296, 56, 295, 147, 290, 288, 293,
+    217, 291, 289, 175, 287, 105, 64, 65535, 65535, 130, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
 ];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
     index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
@@ -714,25 +717,29 @@ pub(crate) static ROW_INDEX: RowIndex = RowIndex {
 pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
     None
 }
-static VARIANT_SLOTS: [Variant; 23] = [
-    Variant::new(16908741, 7, 0x43b819), Variant::new(16777220, 6, 0x23550f), Variant::new(16777728, 2, 0x23521a),
-    Variant::new(100663808, 2, 0x23651b), Variant::new(16777538, 1, 0x35805), Variant::new(16797828, 3, 0x439709),
-    Variant::new(786949, 2, 0x239822), Variant::new(512, 4, 0x43541b), Variant::new(8389, 3, 0x439221),
-    Variant::new(16908610, 1, 0x37805), Variant::new(16908741, 4, 0x43541a), Variant::new(33685826, 5, 0x235611),
-    Variant::new(1283, 3, 0x43560b), Variant::new(100663808, 4, 0x43541b), Variant::new(64, 7, 0x3b819),
-    Variant::new(50331652, 6, 0x23a501), Variant::new(16908800, 2, 0x239824), Variant::new(2600, 2, 0x239825),
-    Variant::new(4293, 2, 0x239221), Variant::new(33685957, 4, 0x43541a), Variant::new(16777220, 3, 0x43550f),
-    Variant::new(67371461, 8, 0x23621d), Variant::new(1088, 3, 0x439707),
+static VARIANT_SLOTS: [Variant; 28] = [
+    Variant::new(512, 4, 0x43541b), Variant::new(16908610, 1, 0x37805), Variant::new(67371461, 9, 0x23521d),
+    Variant::new(64, 7, 0x3b819), Variant::new(50463045, 16, 0x235210), Variant::new(16777220, 3, 0x43550f),
+    Variant::new(8389, 3, 0x43a221), Variant::new(67371461, 8, 0x23621d), Variant::new(50331652, 6, 0x23a501),
+    Variant::new(67240258, 4, 0x43521d), Variant::new(16777538, 1, 0x35805), Variant::new(16777220, 6, 0x23550f),
+    Variant::new(100663808, 4, 0x43541b), Variant::new(2600, 2, 0x239825), Variant::new(100663808, 2, 0x23651b),
+    Variant::new(16908741, 7, 0x43b819), Variant::new(16777728, 2, 0x23521a), Variant::new(1088, 3, 0x439707),
+    Variant::new(1283, 3, 0x43560b), Variant::new(50463045, 4, 0x235210), Variant::new(33685826, 5, 0x235611),
+    Variant::new(67371461, 4, 0x23581e), Variant::new(786949, 2, 0x239822), Variant::new(16908800, 2, 0x239824),
+    Variant::new(4293, 2, 0x239221), Variant::new(16908741, 4, 0x43541a), Variant::new(33685957, 4, 0x43541a),
+    Variant::new(16797828, 3, 0x439709),
 ];
 static VARIANT_DISPLACEMENTS: [u16; 32] = [
-    0, 12, 0, 7, 65534, 1, 5, 1, 0, 0, 0, 4, 0, 5, 0, 0, 0, 0, 0, 0, 7, 0, 19, 21, 2, 0, 0, 0, 3, 11, 0, 0,
+    0, 65526, 0, 65527, 0, 12, 15, 0, 8, 10, 0, 8, 0, 18, 1, 12, 0, 18, 2, 22, 15, 9, 0, 65530, 0, 20, 0, 0, 0, 11, 6,
+    14,
 ];
-static VARIANT_ROWS: [u16; 23] = [
-    102, 68, 78, 217, 76, 86, 63, 25, 51, 99, 101, 136, 38, 218, 6, 150, 104, 46, 49, 139, 67, 193, 32,
+static VARIANT_ROWS: [u16; 28] = [
+    25, 99, 198, 6, 166, 67, 51, 197, 150, 191, 76, 68, 223, 46, 222, 102, 78, 32, 38, 165, 136, 196, 63, 104, 49,
+    101, 139, 86,
 ];
 pub(crate) static VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
-    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 59, homes: 15, displacements: &VARIANT_DISPLACEMENTS },
+    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 59, homes: 15, displacements: &VARIANT_DISPLACEMENTS },
 };
 pub(crate) static TEXTS: Strings = Strings::new("\
 \0\
@@ -901,6 +908,10 @@ result is ambiguous: {why}\0\
 \0\
 \0\
 \0\
+could not obtain lock on {object}\0\
+\0\
+\0\
+\0\
 \0\
 \0\
 \0\
@@ -1033,30 +1044,31 @@ canceling statement due to statement timeout\0\
 \0\
 \0\
 \0\
+\0\
 ", &TEXTS_AT);
-static TEXTS_AT: [u32; 299] = [
+static TEXTS_AT: [u32; 304] = [
     0, 1, 2, 3, 4, 5, 6, 69, 70, 71, 72, 73, 74, 75, 76, 77, 78, 79, 80, 81, 82, 83, 84, 85, 86, 87, 88, 89, 90, 91,
     92, 93, 94, 95, 96, 97, 98, 99, 100, 101, 102, 103, 104, 105, 106, 107, 108, 109, 110, 111, 112, 113, 114, 115,
     116, 117, 118, 119, 120, 121, 122, 123, 124, 125, 126, 127, 128, 129, 130, 157, 158, 159, 160, 161, 162, 163, 164,
     165, 166, 167, 168, 169, 170, 171, 172, 173, 174, 175, 176, 177, 178, 179, 180, 181, 182, 183, 184, 185, 186, 187,
     188, 189, 190, 293, 294, 295, 296, 297, 298, 299, 300, 301, 302, 303, 304, 305, 306, 307, 308, 309, 310, 311, 312,
     313, 314, 315, 316, 317, 318, 319, 320, 321, 322, 323, 324, 325, 326, 327, 328, 329, 330, 331, 332, 333, 334, 335,
-    336, 337, 338, 339, 340, 367, 368, 369, 370, 371, 372, 373, 374, 375, 376, 377, 378, 379, 380, 381, 382, 383, 384,
-    385, 386, 387, 388, 389, 390, 391, 392, 393, 394, 395, 396, 397, 398, 399, 400, 401, 402, 403, 404, 405, 406, 407,
-    408, 409, 454, 455, 456, 457, 458, 459, 460, 461, 462, 463, 464, 465, 466, 467, 468, 469, 470, 471, 472, 473, 474,
-    475, 476, 477, 478, 479, 480, 481, 482, 483, 484, 485, 486, 487, 488, 489, 490, 491, 492, 493, 494, 495, 496, 497,
-    498, 499, 500, 501, 502, 503, 504, 505, 506, 507, 508, 509, 510, 511, 512, 513, 514, 515, 516, 517, 518, 519, 520,
-    521, 522, 523, 524, 525, 526, 527, 528, 529, 530, 531, 532, 533, 534, 535, 536, 537, 538, 539, 540, 541, 542, 543,
-    544, 545, 546, 547, 548, 549, 550, 551, 552, 553, 554, 555, 556, 557, 558,
+    336, 337, 338, 339, 340, 367, 368, 369, 370, 371, 372, 373, 374, 375, 376, 377, 378, 379, 380, 381, 382, 416, 417,
+    418, 419, 420, 421, 422, 423, 424, 425, 426, 427, 428, 429, 430, 431, 432, 433, 434, 435, 436, 437, 438, 439, 440,
+    441, 442, 443, 444, 445, 446, 491, 492, 493, 494, 495, 496, 497, 498, 499, 500, 501, 502, 503, 504, 505, 506, 507,
+    508, 509, 510, 511, 512, 513, 514, 515, 516, 517, 518, 519, 520, 521, 522, 523, 524, 525, 526, 527, 528, 529, 530,
+    531, 532, 533, 534, 535, 536, 537, 538, 539, 540, 541, 542, 543, 544, 545, 546, 547, 548, 549, 550, 551, 552, 553,
+    554, 555, 556, 557, 558, 559, 560, 561, 562, 563, 564, 565, 566, 567, 568, 569, 570, 571, 572, 573, 574, 575, 576,
+    577, 578, 579, 580, 581, 582, 583, 584, 585, 586, 587, 588, 589, 590, 591, 592, 593, 594, 595, 596,
 ];
-static TEXT_ROWS: [TextRow; 5] = [
+static TEXT_ROWS: [TextRow; 6] = [
     TextRow::new(64, 7, 6), TextRow::new(16777220, 6, 130), TextRow::new(16908741, 7, 190),
-    TextRow::new(50331652, 6, 340), TextRow::new(67371461, 8, 409),
+    TextRow::new(50331652, 6, 340), TextRow::new(50463045, 16, 382), TextRow::new(67371461, 8, 446),
 ];
 pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: TEXTS.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 298] = [
+static META: [Meta; 303] = [
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(2, 0x23960d, 0, 0, 65535, 39, 0),
     Meta::new(4, 0x235511, 0, 0, 65535, 125, 0),
@@ -1071,7 +1083,7 @@ static META: [Meta; 298] = [
     Meta::new(135, 0x23550f, 0, 0, 65535, 116, 2),
     Meta::new(192, 0x239805, 0, 0, 65535, 1, 0),
     Meta::new(194, 0x235606, 0, 0, 65535, 33, 0),
-    Meta::new(197, 0x239221, 0, 0, 65535, 28, 0),
+    Meta::new(197, 0x23a221, 0, 0, 65535, 28, 0),
     Meta::new(258, 0x23960d, 0, 0, 65535, 39, 0),
     Meta::new(259, 0x23560b, 0, 0, 65535, 2, 0),
     Meta::new(260, 0x235606, 0, 0, 65535, 33, 0),
@@ -1107,8 +1119,8 @@ static META: [Meta; 298] = [
     Meta::new(2688, 0x239805, 0, 0, 65535, 1, 0),
     Meta::new(4293, 0x43a221, 0, 0, 65535, 28, 0),
     Meta::new(4293, 0x239221, 2, 0, 65535, 28, 0),
-    Meta::new(8389, 0x239221, 0, 0, 65535, 28, 0),
-    Meta::new(8389, 0x439221, 3, 0, 65535, 28, 1),
+    Meta::new(8389, 0x23a221, 0, 0, 65535, 28, 0),
+    Meta::new(8389, 0x43a221, 3, 0, 65535, 28, 1),
     Meta::new(12485, 0x43521f, 0, 0, 65535, 11, 1),
     Meta::new(16581, 0x239720, 0, 0, 65535, 122, 0),
     Meta::new(72232, 0x37811, 0, 0, 65535, 125, 0),
@@ -1147,7 +1159,7 @@ static META: [Meta; 298] = [
     Meta::new(16801924, 0x239602, 0, 0, 65535, 22, 0),
     Meta::new(16806020, 0x23560c, 0, 0, 65535, 17, 0),
     Meta::new(16855170, 0x239707, 0, 0, 65535, 95, 0),
-    Meta::new(16855365, 0x135315, 0, 0, 65535, 116, 0),
+    Meta::new(16855365, 0x136315, 0, 0, 65535, 116, 0),
     Meta::new(16855557, 0x23651b, 0, 0, 65535, 104, 0),
     Meta::new(16857640, 0x239707, 0, 0, 65535, 95, 0),
     Meta::new(16908292, 0x235511, 0, 0, 65535, 125, 0),
@@ -1221,7 +1233,9 @@ static META: [Meta; 298] = [
     Meta::new(50462850, 0x239602, 0, 0, 65535, 22, 0),
     Meta::new(50462852, 0x23560c, 0, 0, 65535, 17, 0),
     Meta::new(50463042, 0x43541c, 0, 0, 65535, 107, 1),
-    Meta::new(50463045, 0x235210, 0, 0, 65535, 16, 0),
+    Meta::new(50463045, 0x236210, 0, 0, 65535, 16, 0),
+    Meta::new(50463045, 0x235210, 4, 0, 65535, 16, 0),
+    Meta::new(50463045, 0x235210, 16, 0, 65535, 16, 0),
     Meta::new(50463173, 0x43521a, 0, 0, 65535, 111, 1),
     Meta::new(50463237, 0x239604, 0, 0, 65535, 90, 0),
     Meta::new(50463299, 0x239805, 0, 0, 65535, 1, 0),
@@ -1245,13 +1259,16 @@ static META: [Meta; 298] = [
     Meta::new(67141764, 0x239602, 0, 0, 65535, 22, 0),
     Meta::new(67240066, 0x239602, 0, 0, 65535, 22, 0),
     Meta::new(67240068, 0x23560c, 0, 0, 65535, 17, 0),
-    Meta::new(67240258, 0x43521d, 0, 0, 65535, 110, 1),
+    Meta::new(67240258, 0x43621d, 0, 0, 65535, 110, 1),
+    Meta::new(67240258, 0x43521d, 4, 0, 65535, 110, 1),
     Meta::new(67240261, 0x23960d, 0, 0, 65535, 39, 0),
     Meta::new(67240389, 0x43680b, 0, 0, 65535, 2, 1),
     Meta::new(67371138, 0x239602, 0, 0, 65535, 22, 0),
     Meta::new(67371461, 0x23681e, 0, 0, 65535, 125, 0),
+    Meta::new(67371461, 0x23581e, 4, 0, 65535, 125, 0),
     Meta::new(67371461, 0x23621d, 8, 0, 65535, 110, 0),
-    Meta::new(67373464, 0x239221, 0, 0, 65535, 28, 0),
+    Meta::new(67371461, 0x23521d, 9, 0, 65535, 110, 0),
+    Meta::new(67373464, 0x23a221, 0, 0, 65535, 28, 0),
     Meta::new(67391682, 0x235606, 0, 0, 65535, 33, 0),
     Meta::new(67502212, 0x239602, 0, 0, 65535, 22, 0),
     Meta::new(67633282, 0x239602, 0, 0, 65535, 22, 0),
@@ -1272,7 +1289,7 @@ static META: [Meta; 298] = [
     Meta::new(84672642, 0x23560b, 0, 0, 65535, 2, 0),
     Meta::new(100663360, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(100663618, 0x23930e, 0, 0, 65535, 30, 0),
-    Meta::new(100663621, 0x235210, 0, 0, 65535, 16, 0),
+    Meta::new(100663621, 0x236210, 0, 0, 65535, 16, 0),
     Meta::new(100663808, 0x43641b, 0, 0, 65535, 104, 0),
     Meta::new(100663808, 0x23651b, 2, 0, 65535, 104, 0),
     Meta::new(100663808, 0x43541b, 4, 0, 65535, 104, 0),
@@ -1345,18 +1362,18 @@ static META: [Meta; 298] = [
     Meta::new(486539394, 0x239602, 0, 0, 65535, 22, 0),
     Meta::new(486541720, 0x23a801, 0, 0, 65535, 5, 0),
     Meta::new(503316610, 0x239602, 0, 0, 65535, 22, 0),
-    Meta::new(503318936, 0x23521a, 0, 0, 65535, 111, 0),
+    Meta::new(503318936, 0x23621a, 0, 0, 65535, 111, 0),
     Meta::new(536873368, 0x23560b, 0, 0, 65535, 2, 0),
     Meta::new(553650584, 0x23560b, 0, 0, 65535, 2, 0),
     Meta::new(570427800, 0x23560b, 0, 0, 65535, 2, 0),
     Meta::new(587202690, 0x239602, 0, 0, 65535, 22, 0),
-    Meta::new(592073960, 0x23521a, 0, 0, 65535, 111, 0),
+    Meta::new(592073960, 0x23621a, 0, 0, 65535, 111, 0),
     Meta::new(603979906, 0x239602, 0, 0, 65535, 22, 0),
     Meta::new(630610472, 0x43a801, 0, 0, 65535, 5, 0),
     Meta::new(654573698, 0x239602, 0, 0, 65535, 22, 0),
     Meta::new(671350914, 0x239602, 0, 0, 65535, 22, 0),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 298] = Attributes::column(&META);
+pub(crate) static ATTRIBUTES: [Attributes; 303] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
 pub(crate) static NAMES: Strings = Strings::new("\
 successful_completion\0\
@@ -1524,6 +1541,8 @@ invalid_binary_representation\0\
 duplicate_cursor\0\
 idle_in_transaction_session_timeout\0\
 lock_not_available\0\
+lock_not_available\0\
+lock_not_available\0\
 cannot_connect_now\0\
 file_name_too_long\0\
 event_trigger_protocol_violated\0\
@@ -1548,9 +1567,12 @@ datatype_mismatch\0\
 bad_copy_file_format\0\
 duplicate_database\0\
 transaction_timeout\0\
+transaction_timeout\0\
 unsafe_new_enum_value_usage\0\
 database_dropped\0\
 invalid_argument_for_ntile_function\0\
+query_canceled\0\
+query_canceled\0\
 query_canceled\0\
 query_canceled\0\
 fdw_too_many_handles\0\
@@ -1658,7 +1680,7 @@ Uncategorized\0\
 invalid_row_count_in_limit_clause\0\
 invalid_row_count_in_result_offset_clause\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 299] = [
+static NAMES_AT: [u32; 304] = [
     0, 22, 37, 58, 76, 90, 98, 106, 128, 136, 151, 189, 206, 237, 268, 291, 312, 332, 360, 383, 409, 442, 469, 501,
     523, 544, 565, 601, 628, 641, 668, 706, 728, 750, 781, 825, 845, 877, 898, 919, 937, 959, 979, 995, 1022, 1032,
     1047, 1062, 1084, 1094, 1104, 1118, 1132, 1153, 1182, 1226, 1243, 1277, 1305, 1322, 1347, 1363, 1395, 1404, 1413,
@@ -1667,14 +1689,14 @@ static NAMES_AT: [u32; 299] = [
     2352, 2371, 2390, 2407, 2422, 2448, 2478, 2502, 2518, 2535, 2561, 2587, 2615, 2655, 2674, 2722, 2762, 2805, 2819,
     2853, 2887, 2926, 2959, 2994, 3010, 3062, 3081, 3094, 3111, 3124, 3148, 3176, 3196, 3222, 3248, 3274, 3289, 3304,
     3319, 3341, 3358, 3374, 3402, 3421, 3435, 3459, 3477, 3506, 3535, 3549, 3587, 3614, 3663, 3689, 3730, 3765, 3787,
-    3804, 3819, 3849, 3866, 3902, 3921, 3940, 3959, 3991, 4027, 4055, 4079, 4098, 4117, 4144, 4163, 4178, 4215, 4238,
-    4291, 4341, 4378, 4409, 4440, 4462, 4479, 4497, 4518, 4537, 4557, 4585, 4602, 4638, 4653, 4668, 4689, 4705, 4743,
-    4765, 4793, 4821, 4841, 4890, 4928, 4954, 4971, 4996, 5025, 5046, 5070, 5096, 5120, 5139, 5156, 5178, 5204, 5218,
-    5237, 5256, 5275, 5309, 5345, 5362, 5402, 5427, 5455, 5481, 5495, 5517, 5541, 5588, 5619, 5643, 5666, 5682, 5708,
-    5719, 5752, 5778, 5802, 5844, 5870, 5898, 5918, 5951, 5974, 6007, 6044, 6076, 6094, 6110, 6135, 6153, 6178, 6192,
-    6209, 6235, 6261, 6287, 6306, 6333, 6359, 6388, 6420, 6445, 6471, 6492, 6516, 6545, 6576, 6598, 6627, 6656, 6692,
-    6717, 6737, 6765, 6808, 6835, 6879, 6913, 6942, 6968, 6985, 7005, 7036, 7057, 7084, 7104, 7139, 7154, 7175, 7195,
-    7215, 7245, 7280, 7294, 7328, 7370,
+    3804, 3819, 3849, 3866, 3902, 3921, 3940, 3959, 3978, 3997, 4029, 4065, 4093, 4117, 4136, 4155, 4182, 4201, 4216,
+    4253, 4276, 4329, 4379, 4416, 4447, 4478, 4500, 4517, 4535, 4556, 4575, 4595, 4615, 4643, 4660, 4696, 4711, 4726,
+    4741, 4756, 4777, 4793, 4831, 4853, 4881, 4909, 4929, 4978, 5016, 5042, 5059, 5084, 5113, 5134, 5158, 5184, 5208,
+    5227, 5244, 5266, 5292, 5306, 5325, 5344, 5363, 5397, 5433, 5450, 5490, 5515, 5543, 5569, 5583, 5605, 5629, 5676,
+    5707, 5731, 5754, 5770, 5796, 5807, 5840, 5866, 5890, 5932, 5958, 5986, 6006, 6039, 6062, 6095, 6132, 6164, 6182,
+    6198, 6223, 6241, 6266, 6280, 6297, 6323, 6349, 6375, 6394, 6421, 6447, 6476, 6508, 6533, 6559, 6580, 6604, 6633,
+    6664, 6686, 6715, 6744, 6780, 6805, 6825, 6853, 6896, 6923, 6967, 7001, 7030, 7056, 7073, 7093, 7124, 7145, 7172,
+    7192, 7227, 7242, 7263, 7283, 7303, 7333, 7368, 7382, 7416, 7458,
 ];
 pub(crate) static ALIASES: Strings = Strings::new("\
 00000\0\
@@ -2539,7 +2561,7 @@ the statement breaks a rule of syntax or access; correct it\0\
 rows that the snapshot needs are gone; run the transaction again, with a new snapshot\0\
 a statement before this one has not ended; read its result first\0\
 a constraint of the schema forbids it; read which, then correct the data\0\
-the server is short of something; wait, then send it again\0\
+the server is short of a resource, such as file descriptors; wait, and read back before retrying a write\0\
 the cursor is not in the state for this; open it or fetch first\0\
 no cursor has this name, perhaps since its transaction ended; open it again\0\
 the row would not be seen in its view; write what the view shows\0\
@@ -2575,8 +2597,8 @@ the server met a fault of its own and the statement is undone; report it with it
 GET DIAGNOSTICS failed; correct the function\0\
 the disk is full, and if the log could not grow the server restarts with a commit in doubt; make room, then read back\0\
 the disk is full and the statement is undone; make room, then run the transaction again\0\
-memory or the lock table is full; wait, or ask for less\0\
-there is no memory for another session; wait, then connect again\0\
+memory or the lock table is full; wait or use less, and read back before retrying a write\0\
+the server ran out of memory and ended the session; wait, reconnect, and read back before retrying a write\0\
 all connections are taken, so nothing was sent; wait, then connect, and pool the connections\0\
 a configured limit is reached, such as temp_file_limit; raise it or ask for less\0\
 the rows are committed and a change of the schema failed; do not run it again, repair the schema\0\
@@ -2689,7 +2711,9 @@ a column is neither grouped nor aggregated; add it to GROUP BY\0\
 a binary parameter is not in the form of its type; check the type that the client declares\0\
 a cursor of this name is open; close it or choose another name\0\
 the session sat idle inside a transaction, which is undone; connect, and begin the transaction again\0\
-the lock was not free at once or within lock_timeout; roll back, wait, and run the transaction again\0\
+a lock was not available in time, and lock_timeout can be reported after the commit; roll back, and read back before retrying a write\0\
+a lock was not available before COMMIT was sent; roll back, wait, and run the transaction again\0\
+the lock is held and NOWAIT was specified; roll back, wait, and run the transaction again\0\
 the server starts, stops or recovers, so nothing was sent; wait, then connect again\0\
 the name of a file is too long; shorten it\0\
 a function of an event trigger was called otherwise; attach it as an event trigger\0\
@@ -2713,13 +2737,16 @@ there is no such object, such as a type, role or setting; create it or correct t
 two types do not fit together; cast one\0\
 the data of a COPY is malformed and all of the COPY is undone; repair its line\0\
 the database exists; use it or choose another name\0\
-the transaction took longer than transaction_timeout and is undone; connect, and run a shorter one\0\
+the transaction exceeded transaction_timeout, possibly while it committed; reconnect, and read back before retrying a write\0\
+the transaction exceeded transaction_timeout before COMMIT was sent; reconnect, and run a shorter one\0\
 a label was added to an enum in this transaction; commit that first\0\
 the database was dropped under the session; find out why, and read back\0\
 the argument of ntile is not above zero; correct it\0\
 the statement was cancelled by a user or a timeout, possibly after it committed; find out who cancelled it, and read back before retrying a write\0\
+the statement was cancelled before COMMIT was sent; roll back, and find out who cancelled it\0\
 the statement exceeded statement_timeout, possibly after it committed; read back before retrying a write\0\
-the foreign data wrapper has too many handles; close some\0\
+the statement exceeded statement_timeout before COMMIT was sent; roll back, wait, and run the transaction again\0\
+the foreign data wrapper has too many handles; close some, and read back from the foreign server\0\
 a check of the table says no; correct the value\0\
 the statement cannot be prepared so; send one command at a time\0\
 a string of C has no end; terminate it\0\
@@ -2740,7 +2767,7 @@ a function name fits several; cast its arguments\0\
 a JSON path gave no item; test with EXISTS, or name a default\0\
 a REVOKE took away nothing; check who granted the privilege\0\
 a write reached a standby or a read-only transaction; find the primary, or allow writes, and run it there\0\
-others use the object; wait until they have left\0\
+other sessions are using the object; wait until they finish, then check its state and retry\0\
 the connection broke, and a commit under way may be stored; connect, then ask txid_status or read back\0\
 the server lost its link to a foreign server, which may have done its part; look there before you run it again\0\
 the connection broke before COMMIT was sent; connect again and run the transaction again\0\
@@ -2813,7 +2840,7 @@ the foreign data wrapper could not begin an execution; read why\0\
 the XML document is not well-formed; repair it\0\
 the foreign data wrapper could not make a reply, and the foreign side may have done its part; look there\0\
 the XML content is not well-formed; correct the fragment\0\
-the foreign server cannot be reached; wait, then run the transaction again\0\
+the foreign server cannot be reached; wait, and read back from it before retrying a write\0\
 the foreign server has no schemas; name a server that has\0\
 the foreign server has no such schema; correct its name\0\
 the foreign server has no such table; correct the option table_name\0\
@@ -2824,296 +2851,296 @@ CockroachDB has no code for this fault; read its text, and read back\0\
 LIMIT is negative; send zero or more\0\
 OFFSET is negative; send a start from zero\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 299] = [
-    0, 97, 149, 217, 273, 318, 375, 479, 565, 636, 691, 751, 837, 902, 975, 1034, 1098, 1174, 1239, 1323, 1394, 1456,
-    1577, 1664, 1717, 1810, 1906, 1990, 2084, 2154, 2236, 2293, 2393, 2499, 2586, 2658, 2717, 2791, 2848, 2936, 2991,
-    3047, 3105, 3159, 3223, 3319, 3415, 3501, 3546, 3664, 3752, 3808, 3873, 3966, 4047, 4144, 4234, 4298, 4392, 4455,
-    4542, 4607, 4659, 4762, 4834, 4934, 5023, 5122, 5213, 5321, 5420, 5514, 5559, 5606, 5660, 5731, 5791, 5888, 6006,
-    6114, 6189, 6266, 6341, 6407, 6479, 6545, 6615, 6727, 6799, 6851, 6929, 7023, 7128, 7201, 7296, 7385, 7449, 7529,
-    7635, 7693, 7813, 7933, 8058, 8172, 8276, 8340, 8374, 8433, 8521, 8614, 8701, 8762, 8808, 8865, 8925, 8998, 9091,
-    9127, 9194, 9273, 9353, 9424, 9496, 9556, 9628, 9688, 9760, 9844, 9922, 9975, 10032, 10093, 10146, 10199, 10290,
-    10348, 10460, 10563, 10654, 10774, 10872, 10967, 11043, 11091, 11125, 11197, 11257, 11310, 11364, 11396, 11488,
-    11595, 11651, 11712, 11792, 11870, 11933, 12006, 12070, 12160, 12256, 12319, 12410, 12473, 12574, 12675, 12759,
-    12802, 12885, 12944, 13003, 13065, 13114, 13180, 13265, 13352, 13409, 13490, 13536, 13625, 13723, 13793, 13864,
-    13925, 14000, 14088, 14128, 14207, 14258, 14357, 14425, 14497, 14549, 14695, 14800, 14858, 14906, 14970, 15009,
-    15096, 15164, 15235, 15286, 15337, 15406, 15529, 15605, 15712, 15783, 15851, 15908, 15971, 16020, 16082, 16142,
-    16248, 16297, 16400, 16511, 16600, 16693, 16762, 16811, 16879, 16940, 17016, 17086, 17149, 17225, 17280, 17345,
-    17446, 17508, 17578, 17660, 17716, 17773, 17835, 17898, 17953, 18025, 18090, 18145, 18191, 18265, 18323, 18391,
-    18450, 18526, 18602, 18649, 18696, 18773, 18846, 18911, 18973, 19047, 19117, 19177, 19245, 19289, 19340, 19386,
-    19469, 19541, 19616, 19666, 19732, 19777, 19839, 19903, 19951, 20011, 20078, 20151, 20229, 20292, 20362, 20416,
-    20496, 20581, 20645, 20710, 20777, 20844, 20908, 20955, 21060, 21117, 21192, 21250, 21306, 21374, 21439, 21538,
-    21614, 21683, 21720, 21763,
+static MESSAGES_AT: [u32; 304] = [
+    0, 97, 149, 217, 273, 318, 375, 479, 565, 636, 691, 751, 837, 902, 975, 1080, 1144, 1220, 1285, 1369, 1440, 1502,
+    1623, 1710, 1763, 1856, 1952, 2036, 2130, 2200, 2282, 2339, 2439, 2545, 2632, 2704, 2763, 2837, 2894, 2982, 3037,
+    3093, 3151, 3205, 3269, 3365, 3461, 3547, 3592, 3710, 3798, 3888, 3995, 4088, 4169, 4266, 4356, 4420, 4514, 4577,
+    4664, 4729, 4781, 4884, 4956, 5056, 5145, 5244, 5335, 5443, 5542, 5636, 5681, 5728, 5782, 5853, 5913, 6010, 6128,
+    6236, 6311, 6388, 6463, 6529, 6601, 6667, 6737, 6849, 6921, 6973, 7051, 7145, 7250, 7323, 7418, 7507, 7571, 7651,
+    7757, 7815, 7935, 8055, 8180, 8294, 8398, 8462, 8496, 8555, 8643, 8736, 8823, 8884, 8930, 8987, 9047, 9120, 9213,
+    9249, 9316, 9395, 9475, 9546, 9618, 9678, 9750, 9810, 9882, 9966, 10044, 10097, 10154, 10215, 10268, 10321, 10412,
+    10470, 10582, 10685, 10776, 10896, 10994, 11089, 11165, 11213, 11247, 11319, 11379, 11432, 11486, 11518, 11610,
+    11717, 11773, 11834, 11914, 11992, 12055, 12128, 12192, 12282, 12378, 12441, 12532, 12595, 12696, 12830, 12926,
+    13016, 13100, 13143, 13226, 13285, 13344, 13406, 13455, 13521, 13606, 13693, 13750, 13831, 13877, 13966, 14064,
+    14134, 14205, 14266, 14341, 14429, 14469, 14548, 14599, 14723, 14825, 14893, 14965, 15017, 15163, 15256, 15361,
+    15473, 15570, 15618, 15682, 15721, 15808, 15876, 15947, 15998, 16049, 16118, 16241, 16317, 16424, 16495, 16563,
+    16620, 16683, 16732, 16794, 16854, 16960, 17052, 17155, 17266, 17355, 17448, 17517, 17566, 17634, 17695, 17771,
+    17841, 17904, 17980, 18035, 18100, 18201, 18263, 18333, 18415, 18471, 18528, 18590, 18653, 18708, 18780, 18845,
+    18900, 18946, 19020, 19078, 19146, 19205, 19281, 19357, 19404, 19451, 19528, 19601, 19666, 19728, 19802, 19872,
+    19932, 20000, 20044, 20095, 20141, 20224, 20296, 20371, 20421, 20487, 20532, 20594, 20658, 20706, 20766, 20833,
+    20906, 20984, 21047, 21117, 21171, 21251, 21336, 21400, 21465, 21532, 21599, 21663, 21710, 21815, 21872, 21962,
+    22020, 22076, 22144, 22209, 22308, 22384, 22453, 22490, 22533,
 ];
 static NAME_SLOTS: [Slot; 1109] = [
-    Slot::new(10830, 5, 70), Slot::new(8335, 5, 19), Slot::new(18372, 28, 207), Slot::new(16109, 31, 170),
-    Slot::new(23383, 28, 290), Slot::new(21132, 5, 255), Slot::new(5682, 25, 234), Slot::new(11775, 5, 88),
-    Slot::new(19195, 32, 223), Slot::new(6110, 24, 250), Slot::new(128, 7, 8), Slot::new(5951, 22, 244),
-    Slot::new(11146, 5, 75), Slot::new(8707, 19, 24), Slot::new(2307, 14, 100), Slot::new(5619, 23, 231),
-    Slot::new(12705, 5, 113), Slot::new(6287, 18, 258), Slot::new(8365, 33, 19), Slot::new(825, 19, 35),
-    Slot::new(10448, 23, 60), Slot::new(8216, 24, 17), Slot::new(5588, 30, 230), Slot::new(4479, 17, 185),
-    Slot::new(22558, 34, 277), Slot::new(12310, 13, 106), Slot::new(12053, 18, 97), Slot::new(2805, 13, 120),
-    Slot::new(8277, 5, 18), Slot::new(13578, 46, 124), Slot::new(16815, 5, 181), Slot::new(10506, 39, 61),
-    Slot::new(13952, 5, 130), Slot::new(17701, 29, 197), Slot::new(16364, 13, 175), Slot::new(14344, 5, 141),
-    Slot::new(9829, 5, 44), Slot::new(14104, 27, 134), Slot::new(13750, 5, 127), Slot::new(2422, 25, 107),
-    Slot::new(11899, 5, 94), Slot::new(9332, 18, 35), Slot::new(5778, 23, 238), Slot::new(1277, 27, 57),
-    Slot::new(7195, 19, 292), Slot::new(12978, 5, 117), Slot::new(15378, 29, 158), Slot::new(13543, 5, 124),
-    Slot::new(6235, 25, 256), Slot::new(11640, 13, 84), Slot::new(18021, 5, 202), Slot::new(22, 14, 1),
-    Slot::new(37, 20, 2), Slot::new(21934, 27, 268), Slot::new(9906, 5, 47), Slot::new(1542, 16, 69),
-    Slot::new(5309, 35, 220), Slot::new(12324, 22, 106), Slot::new(12129, 33, 98), Slot::new(15937, 31, 168),
-    Slot::new(10427, 5, 60), Slot::new(18585, 5, 211), Slot::new(15265, 5, 157), Slot::new(17388, 31, 191),
-    Slot::new(19127, 38, 222), Slot::new(136, 14, 9), Slot::new(20136, 5, 239), Slot::new(21287, 33, 257),
-    Slot::new(19357, 5, 226), Slot::new(6598, 28, 270), Slot::new(16045, 35, 169), Slot::new(9098, 5, 31),
-    Slot::new(12490, 5, 109), Slot::new(14636, 21, 146), Slot::new(15532, 37, 161), Slot::new(2175, 18, 94),
-    Slot::new(21891, 36, 267), Slot::new(7154, 20, 290), Slot::new(8976, 34, 29), Slot::new(17165, 5, 187),
-    Slot::new(7139, 14, 289), Slot::new(23001, 26, 284), Slot::new(7598, 15, 5), Slot::new(7215, 29, 293),
-    Slot::new(20100, 35, 238), Slot::new(7620, 20, 7), Slot::new(15623, 31, 163), Slot::new(12595, 5, 111),
-    Slot::new(22304, 21, 273), Slot::new(16624, 5, 179), Slot::new(2655, 18, 116), Slot::new(16844, 38, 181),
-    Slot::new(15705, 16, 164), Slot::new(7454, 19, 2), Slot::new(628, 12, 28), Slot::new(9739, 23, 42),
-    Slot::new(14011, 5, 133), Slot::new(14201, 22, 137), Slot::new(20068, 31, 238), Slot::new(20235, 22, 240),
-    Slot::new(18175, 5, 204), Slot::new(10251, 5, 57), Slot::new(12206, 5, 103), Slot::new(9017, 34, 30),
-    Slot::new(7981, 38, 13), Slot::new(15461, 13, 160), Slot::new(13124, 47, 118), Slot::new(3804, 14, 160),
-    Slot::new(21866, 24, 267), Slot::new(19604, 5, 230), Slot::new(13385, 30, 122), Slot::new(15408, 5, 159),
-    Slot::new(20623, 5, 246), Slot::new(16821, 22, 181), Slot::new(14881, 5, 152), Slot::new(6094, 15, 249),
-    Slot::new(21011, 32, 252), Slot::new(14017, 25, 133), Slot::new(7706, 13, 9), Slot::new(10601, 27, 64),
-    Slot::new(21753, 18, 265), Slot::new(15848, 5, 167), Slot::new(14531, 35, 144), Slot::new(10851, 23, 70),
-    Slot::new(17086, 25, 185), Slot::new(2157, 17, 93), Slot::new(10257, 24, 57), Slot::new(22079, 5, 270),
-    Slot::new(19502, 5, 229), Slot::new(16358, 5, 175), Slot::new(9052, 45, 30), Slot::new(10090, 5, 53),
-    Slot::new(1618, 28, 72), Slot::new(10629, 5, 65), Slot::new(13307, 29, 121), Slot::new(20494, 21, 244),
-    Slot::new(58, 17, 3), Slot::new(12836, 5, 115), Slot::new(8133, 5, 16), Slot::new(16967, 18, 183),
-    Slot::new(11905, 34, 94), Slot::new(5427, 27, 224), Slot::new(7720, 22, 9), Slot::new(15799, 5, 166),
-    Slot::new(1413, 19, 64), Slot::new(23150, 34, 286), Slot::new(4602, 35, 191), Slot::new(7907, 38, 12),
-    Slot::new(16164, 26, 171), Slot::new(21860, 5, 267), Slot::new(21201, 21, 256), Slot::new(11553, 33, 82),
-    Slot::new(19825, 23, 234), Slot::new(21685, 5, 264), Slot::new(4163, 14, 175), Slot::new(523, 20, 24),
-    Slot::new(20292, 5, 241), Slot::new(1433, 42, 65), Slot::new(12571, 23, 110), Slot::new(12933, 17, 116),
-    Slot::new(10729, 20, 66), Slot::new(937, 21, 40), Slot::new(6516, 28, 267), Slot::new(21962, 32, 268),
-    Slot::new(23185, 5, 287), Slot::new(6942, 25, 281), Slot::new(10976, 25, 72), Slot::new(8020, 5, 14),
-    Slot::new(8341, 23, 19), Slot::new(11834, 5, 91), Slot::new(22438, 37, 276), Slot::new(16509, 5, 178),
-    Slot::new(23317, 5, 289), Slot::new(8575, 28, 22), Slot::new(19819, 5, 234), Slot::new(9351, 27, 35),
-    Slot::new(21437, 5, 260), Slot::new(2722, 39, 118), Slot::new(12616, 24, 111), Slot::new(11449, 5, 81),
-    Slot::new(3358, 15, 143), Slot::new(6261, 25, 257), Slot::new(6879, 33, 279), Slot::new(15821, 26, 166),
-    Slot::new(16331, 26, 174), Slot::new(9542, 16, 39), Slot::new(19045, 15, 221), Slot::new(15005, 5, 154),
-    Slot::new(17675, 5, 197), Slot::new(8796, 43, 26), Slot::new(11846, 5, 93), Slot::new(3663, 25, 155),
-    Slot::new(19166, 5, 223), Slot::new(21195, 5, 256), Slot::new(7551, 5, 4), Slot::new(14132, 5, 135),
-    Slot::new(15455, 5, 160), Slot::new(18656, 24, 212), Slot::new(5752, 25, 237), Slot::new(9154, 5, 33),
-    Slot::new(11608, 25, 83), Slot::new(20713, 26, 247), Slot::new(1476, 21, 66), Slot::new(18491, 33, 209),
-    Slot::new(20828, 5, 249), Slot::new(16081, 5, 170), Slot::new(12518, 31, 109), Slot::new(22799, 36, 280),
-    Slot::new(750, 30, 33), Slot::new(8241, 35, 17), Slot::new(18461, 5, 209), Slot::new(2587, 27, 114),
-    Slot::new(7849, 24, 11), Slot::new(10371, 22, 59), Slot::new(12927, 5, 116), Slot::new(6692, 24, 273),
-    Slot::new(17189, 26, 187), Slot::new(9647, 17, 41), Slot::new(10560, 16, 62), Slot::new(7684, 15, 8),
-    Slot::new(12100, 5, 98), Slot::new(3421, 13, 146), Slot::new(18353, 18, 207), Slot::new(23028, 38, 284),
-    Slot::new(6545, 30, 268), Slot::new(2502, 15, 110), Slot::new(22599, 35, 278), Slot::new(10014, 21, 50),
-    Slot::new(4971, 24, 205), Slot::new(23121, 5, 286), Slot::new(14505, 25, 144), Slot::new(4996, 28, 206),
-    Slot::new(20359, 5, 242), Slot::new(7370, 5, 0), Slot::new(17637, 37, 196), Slot::new(20418, 28, 243),
-    Slot::new(17731, 5, 198), Slot::new(3010, 51, 127), Slot::new(90, 7, 5), Slot::new(18467, 23, 209),
-    Slot::new(13026, 55, 117), Slot::new(4098, 18, 172), Slot::new(4341, 36, 180), Slot::new(11840, 5, 92),
-    Slot::new(23274, 42, 288), Slot::new(9933, 29, 47), Slot::new(22216, 5, 272), Slot::new(16197, 17, 172),
-    Slot::new(20040, 5, 238), Slot::new(12842, 36, 115), Slot::new(17382, 5, 191), Slot::new(16734, 5, 180),
-    Slot::new(11940, 5, 95), Slot::new(12775, 24, 114), Slot::new(20229, 5, 240), Slot::new(12879, 47, 115),
-    Slot::new(19234, 24, 224), Slot::new(19039, 5, 221), Slot::new(11869, 29, 93), Slot::new(8644, 5, 23),
-    Slot::new(9835, 8, 44), Slot::new(14773, 26, 149), Slot::new(9912, 20, 47), Slot::new(18119, 21, 203),
-    Slot::new(8210, 5, 17), Slot::new(22359, 5, 274), Slot::new(16191, 5, 172), Slot::new(9509, 26, 37),
-    Slot::new(3176, 19, 134), Slot::new(17335, 5, 190), Slot::new(9585, 5, 40), Slot::new(8569, 5, 22),
-    Slot::new(13337, 41, 121), Slot::new(9104, 19, 31), Slot::new(15175, 5, 156), Slot::new(8048, 30, 14),
-    Slot::new(21747, 5, 265), Slot::new(17475, 22, 192), Slot::new(20046, 21, 238), Slot::new(11683, 21, 85),
-    Slot::new(14624, 11, 146), Slot::new(14278, 22, 138), Slot::new(22635, 51, 278), Slot::new(1957, 14, 84),
-    Slot::new(11781, 15, 88), Slot::new(17827, 35, 199), Slot::new(18429, 31, 208), Slot::new(21107, 24, 254),
-    Slot::new(5204, 13, 215), Slot::new(15883, 47, 167), Slot::new(5719, 32, 236), Slot::new(13458, 5, 123),
-    Slot::new(23073, 18, 285), Slot::new(18285, 5, 206), Slot::new(9978, 17, 48), Slot::new(10002, 11, 50),
-    Slot::new(11797, 24, 88), Slot::new(7005, 30, 284), Slot::new(13999, 5, 131), Slot::new(15854, 28, 167),
-    Slot::new(5218, 18, 216), Slot::new(23418, 16, 291), Slot::new(22371, 24, 275), Slot::new(18222, 5, 205),
-    Slot::new(17504, 17, 194), Slot::new(12601, 14, 111), Slot::new(17863, 5, 200), Slot::new(8085, 18, 15),
-    Slot::new(12496, 21, 109), Slot::new(22147, 5, 271), Slot::new(4537, 19, 188), Slot::new(15749, 5, 165),
-    Slot::new(6717, 19, 274), Slot::new(10919, 50, 71), Slot::new(14321, 22, 140), Slot::new(15570, 5, 162),
-    Slot::new(8727, 28, 24), Slot::new(21371, 5, 259), Slot::new(17112, 5, 186), Slot::new(18401, 5, 208),
-    Slot::new(9124, 29, 31), Slot::new(17681, 19, 197), Slot::new(20412, 5, 243), Slot::new(15271, 31, 157),
-    Slot::new(7328, 41, 297), Slot::new(15655, 43, 163), Slot::new(22179, 36, 271), Slot::new(19992, 5, 237),
-    Slot::new(14161, 33, 135), Slot::new(10324, 15, 58), Slot::new(3787, 16, 159), Slot::new(7952, 28, 13),
-    Slot::new(3402, 18, 145), Slot::new(23608, 5, 296), Slot::new(19086, 5, 222), Slot::new(4765, 27, 198),
-    Slot::new(10178, 30, 56), Slot::new(312, 19, 16), Slot::new(23515, 5, 293), Slot::new(601, 26, 27),
-    Slot::new(22766, 5, 280), Slot::new(16242, 5, 173), Slot::new(14079, 5, 134), Slot::new(13869, 16, 128),
-    Slot::new(23685, 5, 297), Slot::new(22001, 19, 269), Slot::new(11705, 30, 85), Slot::new(4841, 48, 201),
-    Slot::new(20849, 23, 249), Slot::new(1347, 15, 60), Slot::new(106, 21, 7), Slot::new(9228, 5, 34),
-    Slot::new(332, 27, 17), Slot::new(20447, 40, 243), Slot::new(16515, 47, 178), Slot::new(22687, 5, 279),
-    Slot::new(12425, 26, 108), Slot::new(5156, 21, 213), Slot::new(19780, 14, 233), Slot::new(22842, 21, 281),
-    Slot::new(20958, 25, 251), Slot::new(1647, 18, 73), Slot::new(3549, 37, 152), Slot::new(14847, 11, 151),
-    Slot::new(11822, 5, 89), Slot::new(16452, 5, 177), Slot::new(17798, 5, 199), Slot::new(23463, 5, 292),
-    Slot::new(9455, 5, 37), Slot::new(19998, 41, 237), Slot::new(17602, 34, 196), Slot::new(19883, 5, 235),
-    Slot::new(14591, 26, 145), Slot::new(7570, 21, 4), Slot::new(20941, 16, 251), Slot::new(9274, 51, 34),
-    Slot::new(5517, 23, 228), Slot::new(15112, 5, 155), Slot::new(10172, 5, 56), Slot::new(20547, 5, 245),
-    Slot::new(12002, 5, 96), Slot::new(18197, 24, 204), Slot::new(13958, 15, 130), Slot::new(8951, 24, 29),
-    Slot::new(23521, 5, 294), Slot::new(15181, 34, 156), Slot::new(3477, 28, 149), Slot::new(14454, 5, 143),
-    Slot::new(21556, 27, 262), Slot::new(12711, 23, 113), Slot::new(21550, 5, 262), Slot::new(12106, 22, 98),
-    Slot::new(19228, 5, 224), Slot::new(9536, 5, 39), Slot::new(3866, 35, 163), Slot::new(13756, 46, 127),
-    Slot::new(14460, 14, 143), Slot::new(9461, 18, 37), Slot::new(3341, 16, 142), Slot::new(21223, 33, 256),
-    Slot::new(18531, 21, 210), Slot::new(10672, 50, 65), Slot::new(16961, 5, 183), Slot::new(3459, 17, 148),
-    Slot::new(10970, 5, 72), Slot::new(11096, 19, 74), Slot::new(10160, 5, 54), Slot::new(16986, 29, 183),
-    Slot::new(13711, 14, 126), Slot::new(18407, 21, 208), Slot::new(7448, 5, 2), Slot::new(16676, 57, 179),
-    Slot::new(1851, 25, 80), Slot::new(21801, 5, 266), Slot::new(17016, 5, 184), Slot::new(16248, 23, 173),
-    Slot::new(17420, 34, 191), Slot::new(12183, 22, 100), Slot::new(13931, 20, 129), Slot::new(17022, 15, 184),
-    Slot::new(17357, 24, 190), Slot::new(4178, 36, 176), Slot::new(11204, 5, 77), Slot::new(17869, 17, 200),
-    Slot::new(5898, 19, 242), Slot::new(12230, 26, 103), Slot::new(18852, 26, 216), Slot::new(11090, 5, 74),
-    Slot::new(16401, 5, 176), Slot::new(21772, 28, 265), Slot::new(14350, 19, 141), Slot::new(6306, 26, 259),
-    Slot::new(7280, 13, 295), Slot::new(19899, 18, 235), Slot::new(10340, 24, 58), Slot::new(5844, 25, 240),
-    Slot::new(19918, 5, 236), Slot::new(206, 30, 12), Slot::new(17171, 17, 187), Slot::new(7677, 6, 8),
-    Slot::new(5708, 10, 235), Slot::new(11828, 5, 90), Slot::new(8912, 11, 28), Slot::new(4238, 52, 178),
-    Slot::new(22919, 24, 282), Slot::new(18636, 5, 212), Slot::new(7782, 45, 10), Slot::new(6656, 35, 272),
-    Slot::new(11969, 32, 95), Slot::new(13625, 5, 125), Slot::new(9868, 14, 45), Slot::new(21624, 5, 263),
-    Slot::new(10577, 5, 64), Slot::new(11116, 29, 74), Slot::new(6044, 31, 247), Slot::new(18228, 23, 205),
-    Slot::new(10881, 37, 71), Slot::new(1084, 9, 48), Slot::new(11045, 17, 73), Slot::new(22298, 5, 273),
-    Slot::new(4378, 30, 181), Slot::new(877, 20, 37), Slot::new(17887, 27, 200), Slot::new(22432, 5, 276),
-    Slot::new(13416, 41, 122), Slot::new(18347, 5, 207), Slot::new(3614, 48, 154), Slot::new(2255, 25, 98),
-    Slot::new(20707, 5, 247), Slot::new(15414, 15, 159), Slot::new(17762, 35, 198), Slot::new(15055, 56, 154),
-    Slot::new(22021, 29, 269), Slot::new(16313, 17, 174), Slot::new(19301, 21, 225), Slot::new(3902, 18, 164),
-    Slot::new(8701, 5, 24), Slot::new(16478, 30, 177), Slot::new(13279, 21, 120), Slot::new(6192, 16, 254),
-    Slot::new(11946, 22, 95), Slot::new(16916, 44, 182), Slot::new(4291, 49, 179), Slot::new(1734, 43, 77),
-    Slot::new(13863, 5, 128), Slot::new(18915, 41, 219), Slot::new(3148, 27, 133), Slot::new(13082, 5, 118),
-    Slot::new(7749, 32, 10), Slot::new(21161, 33, 255), Slot::new(19678, 5, 231), Slot::new(21402, 34, 259),
-    Slot::new(2819, 33, 121), Slot::new(8434, 40, 20), Slot::new(3111, 12, 131), Slot::new(5139, 16, 212),
-    Slot::new(12023, 23, 96), Slot::new(8906, 5, 28), Slot::new(6388, 31, 262), Slot::new(3081, 12, 129),
-    Slot::new(15592, 24, 162), Slot::new(501, 21, 23), Slot::new(12169, 13, 100), Slot::new(3319, 21, 141),
-    Slot::new(7671, 5, 8), Slot::new(3062, 18, 128), Slot::new(1182, 43, 54), Slot::new(22904, 14, 282),
-    Slot::new(12072, 27, 97), Slot::new(3304, 14, 140), Slot::new(5046, 23, 208), Slot::new(18061, 51, 202),
-    Slot::new(20780, 5, 248), Slot::new(1226, 16, 55), Slot::new(13662, 42, 125), Slot::new(8104, 28, 15),
-    Slot::new(23323, 12, 289), Slot::new(18879, 5, 219), Slot::new(19470, 31, 228), Slot::new(12647, 23, 112),
-    Slot::new(11634, 5, 84), Slot::new(23602, 5, 295), Slot::new(15772, 26, 165), Slot::new(11587, 5, 83),
-    Slot::new(7525, 25, 3), Slot::new(21321, 5, 258), Slot::new(15504, 27, 161), Slot::new(17455, 5, 192),
-    Slot::new(14719, 5, 148), Slot::new(14767, 5, 149), Slot::new(23469, 17, 292), Slot::new(13919, 11, 129),
-    Slot::new(23691, 35, 297), Slot::new(16889, 26, 182), Slot::new(18642, 13, 212), Slot::new(20629, 32, 246),
-    Slot::new(15805, 15, 166), Slot::new(15475, 22, 160), Slot::new(11754, 20, 87), Slot::new(10096, 26, 53),
-    Slot::new(4027, 27, 169), Slot::new(21091, 15, 254), Slot::new(15931, 5, 168), Slot::new(1104, 13, 50),
-    Slot::new(21505, 44, 261), Slot::new(12304, 5, 106), Slot::new(1688, 22, 75), Slot::new(383, 25, 19),
-    Slot::new(3124, 23, 132), Slot::new(16307, 5, 174), Slot::new(6627, 28, 271), Slot::new(11519, 5, 82),
-    Slot::new(16378, 22, 175), Slot::new(9591, 19, 40), Slot::new(11485, 33, 81), Slot::new(18113, 5, 203),
-    Slot::new(11063, 26, 73), Slot::new(15699, 5, 164), Slot::new(21499, 5, 261), Slot::new(21263, 23, 257),
-    Slot::new(16147, 16, 171), Slot::new(20984, 5, 252), Slot::new(565, 35, 26), Slot::new(13088, 35, 118),
-    Slot::new(22476, 50, 276), Slot::new(919, 17, 39), Slot::new(21377, 24, 259), Slot::new(23336, 22, 289),
-    Slot::new(17269, 5, 189), Slot::new(21327, 16, 258), Slot::new(4793, 27, 199), Slot::new(23127, 22, 286),
-    Slot::new(4144, 18, 174), Slot::new(6153, 24, 252), Slot::new(12550, 5, 110), Slot::new(16272, 34, 173),
-    Slot::new(7509, 15, 3), Slot::new(12951, 26, 116), Slot::new(18725, 5, 214), Slot::new(4117, 26, 173),
-    Slot::new(13705, 5, 126), Slot::new(23412, 5, 291), Slot::new(3535, 13, 151), Slot::new(5275, 33, 219),
-    Slot::new(20935, 5, 251), Slot::new(21630, 21, 263), Slot::new(10123, 36, 53), Slot::new(13172, 5, 119),
-    Slot::new(14841, 5, 151), Slot::new(23614, 28, 296), Slot::new(9996, 5, 50), Slot::new(15358, 19, 158),
-    Slot::new(21807, 20, 266), Slot::new(22085, 24, 270), Slot::new(2219, 15, 96), Slot::new(7614, 5, 7),
-    Slot::new(9724, 14, 42), Slot::new(3196, 25, 135), Slot::new(14618, 5, 146), Slot::new(5070, 25, 209),
-    Slot::new(19092, 34, 222), Slot::new(3689, 40, 156), Slot::new(10750, 33, 66), Slot::new(21828, 31, 266),
-    Slot::new(360, 22, 18), Slot::new(12347, 5, 107), Slot::new(18591, 17, 211), Slot::new(2561, 25, 113),
-    Slot::new(22222, 31, 272), Slot::new(12419, 5, 108), Slot::new(1062, 21, 47), Slot::new(17915, 5, 201),
-    Slot::new(13886, 26, 128), Slot::new(5974, 32, 245), Slot::new(22527, 5, 277), Slot::new(12353, 23, 107),
-    Slot::new(11173, 30, 75), Slot::new(23359, 5, 290), Slot::new(21044, 5, 253), Slot::new(9189, 38, 33),
-    Slot::new(4079, 18, 171), Slot::new(18318, 28, 206), Slot::new(2674, 47, 117), Slot::new(1032, 14, 45),
-    Slot::new(13464, 31, 123), Slot::new(20488, 5, 244), Slot::new(20786, 15, 248), Slot::new(20902, 32, 250),
-    Slot::new(8945, 5, 29), Slot::new(7175, 19, 291), Slot::new(13496, 46, 123), Slot::new(11677, 5, 85),
-    Slot::new(10723, 5, 66), Slot::new(23435, 27, 291), Slot::new(13261, 5, 120), Slot::new(11377, 5, 80),
-    Slot::new(11742, 11, 87), Slot::new(20384, 27, 242), Slot::new(17216, 5, 188), Slot::new(14301, 5, 140),
-    Slot::new(17118, 17, 186), Slot::new(5402, 24, 223), Slot::new(11407, 41, 80), Slot::new(7592, 5, 5),
-    Slot::new(14567, 5, 145), Slot::new(19889, 9, 235), Slot::new(10790, 14, 69), Slot::new(7057, 26, 286),
-    Slot::new(20873, 5, 250), Slot::new(2762, 42, 119), Slot::new(20740, 39, 247), Slot::new(18291, 26, 206),
-    Slot::new(5178, 25, 214), Slot::new(2145, 11, 92), Slot::new(16563, 60, 178), Slot::new(4928, 25, 203),
-    Slot::new(18525, 5, 210), Slot::new(11152, 20, 75), Slot::new(18553, 31, 210), Slot::new(14043, 35, 133),
-    Slot::new(22724, 41, 279), Slot::new(11002, 36, 72), Slot::new(979, 15, 42), Slot::new(14947, 22, 153),
-    Slot::new(11308, 25, 79), Slot::new(995, 26, 43), Slot::new(9611, 29, 40), Slot::new(4409, 30, 182),
-    Slot::new(5481, 13, 226), Slot::new(10166, 5, 55), Slot::new(9011, 5, 30), Slot::new(21465, 33, 260),
-    Slot::new(8671, 29, 23), Slot::new(4821, 19, 200), Slot::new(22326, 32, 273), Slot::new(15617, 5, 163),
-    Slot::new(10061, 28, 52), Slot::new(19924, 26, 236), Slot::new(8304, 30, 18), Slot::new(16407, 44, 176),
-    Slot::new(14741, 25, 148), Slot::new(23067, 5, 285), Slot::new(17038, 24, 184), Slot::new(21713, 33, 264),
-    Slot::new(18252, 32, 205), Slot::new(17557, 14, 195), Slot::new(18834, 17, 216), Slot::new(1153, 28, 53),
-    Slot::new(4954, 16, 204), Slot::new(1363, 31, 61), Slot::new(23365, 17, 290), Slot::new(14725, 15, 148),
-    Slot::new(7084, 19, 287), Slot::new(3274, 14, 138), Slot::new(16458, 19, 177), Slot::new(11593, 14, 83),
-    Slot::new(1877, 31, 81), Slot::new(237, 30, 13), Slot::new(5495, 21, 227), Slot::new(21995, 5, 269),
-    Slot::new(15755, 16, 165), Slot::new(9693, 24, 41), Slot::new(8475, 5, 21), Slot::new(0, 21, 0),
-    Slot::new(8756, 5, 26), Slot::new(9326, 5, 35), Slot::new(6765, 42, 276), Slot::new(3094, 16, 130),
-    Slot::new(9862, 5, 45), Slot::new(22110, 36, 270), Slot::new(3765, 21, 158), Slot::new(14258, 5, 138),
-    Slot::new(14475, 23, 143), Slot::new(7412, 12, 1), Slot::new(12452, 37, 108), Slot::new(2994, 15, 126),
-    Slot::new(6209, 25, 255), Slot::new(5025, 20, 207), Slot::new(4705, 37, 196), Slot::new(10472, 5, 61),
-    Slot::new(4689, 15, 195), Slot::new(7828, 5, 11), Slot::new(1822, 28, 79), Slot::new(12377, 41, 107),
-    Slot::new(7880, 26, 12), Slot::new(15722, 26, 164), Slot::new(14658, 5, 147), Slot::new(13974, 24, 130),
-    Slot::new(7406, 5, 1), Slot::new(10042, 18, 52), Slot::new(14859, 21, 151), Slot::new(23191, 17, 287),
-    Slot::new(19061, 24, 221), Slot::new(1022, 9, 44), Slot::new(13267, 11, 120), Slot::new(2119, 25, 91),
-    Slot::new(9415, 39, 36), Slot::new(6333, 25, 260), Slot::new(2407, 14, 106), Slot::new(7474, 28, 2),
-    Slot::new(20802, 25, 248), Slot::new(9844, 17, 44), Slot::new(1666, 21, 74), Slot::new(22944, 5, 283),
-    Slot::new(14429, 24, 142), Slot::new(16883, 5, 182), Slot::new(11525, 27, 82), Slot::new(6835, 43, 278),
-    Slot::new(19295, 5, 225), Slot::new(13379, 5, 122), Slot::new(23237, 5, 288), Slot::new(11302, 5, 79),
-    Slot::new(13549, 28, 124), Slot::new(781, 43, 34), Slot::new(8540, 28, 21), Slot::new(2535, 25, 112),
-    Slot::new(2098, 20, 90), Slot::new(11334, 42, 79), Slot::new(6007, 36, 246), Slot::new(14264, 13, 138),
-    Slot::new(23559, 42, 294), Slot::new(9883, 22, 45), Slot::new(2518, 16, 111), Slot::new(5643, 22, 232),
-    Slot::new(6576, 21, 269), Slot::new(6135, 17, 251), Slot::new(18141, 33, 203), Slot::new(14687, 31, 147),
-    Slot::new(2235, 19, 97), Slot::new(19705, 31, 231), Slot::new(7834, 14, 11), Slot::new(20990, 20, 252),
-    Slot::new(4585, 16, 190), Slot::new(16141, 5, 171), Slot::new(15576, 15, 162), Slot::new(3940, 18, 166),
-    Slot::new(4462, 16, 184), Slot::new(21050, 12, 253), Slot::new(17063, 5, 185), Slot::new(12671, 33, 112),
-    Slot::new(11383, 23, 80), Slot::new(8185, 24, 16), Slot::new(17596, 5, 196), Slot::new(14573, 17, 145),
-    Slot::new(8840, 5, 27), Slot::new(19376, 21, 226), Slot::new(14307, 13, 140), Slot::new(16770, 44, 180),
-    Slot::new(6492, 23, 266), Slot::new(14664, 22, 147), Slot::new(1395, 8, 62), Slot::new(17069, 16, 185),
-    Slot::new(2031, 16, 88), Slot::new(6913, 28, 280), Slot::new(12641, 5, 112), Slot::new(10433, 14, 60),
-    Slot::new(18687, 37, 213), Slot::new(11250, 51, 77), Slot::new(19448, 21, 228), Slot::new(19549, 54, 229),
-    Slot::new(9969, 8, 48), Slot::new(18609, 26, 211), Slot::new(20516, 30, 244), Slot::new(22153, 25, 271),
-    Slot::new(22864, 33, 281), Slot::new(7294, 33, 296), Slot::new(4890, 37, 202), Slot::new(2018, 12, 87),
-    Slot::new(9559, 25, 39), Slot::new(23727, 49, 297), Slot::new(7641, 29, 7), Slot::new(12769, 5, 114),
-    Slot::new(5455, 25, 225), Slot::new(409, 32, 20), Slot::new(7036, 20, 285), Slot::new(12163, 5, 100),
-    Slot::new(19774, 5, 233), Slot::new(18963, 31, 220), Slot::new(10805, 24, 69), Slot::new(22995, 5, 284),
-    Slot::new(14138, 22, 135), Slot::new(3849, 16, 162), Slot::new(4668, 20, 194), Slot::new(21344, 26, 258),
-    Slot::new(16013, 5, 169), Slot::new(469, 31, 22), Slot::new(20582, 40, 245), Slot::new(9160, 28, 33),
-    Slot::new(16630, 45, 179), Slot::new(10635, 36, 65), Slot::new(4638, 14, 192), Slot::new(9963, 5, 48),
-    Slot::new(18181, 15, 204), Slot::new(16215, 26, 172), Slot::new(15011, 43, 154), Slot::new(12800, 35, 114),
-    Slot::new(15141, 33, 155), Slot::new(13803, 59, 127), Slot::new(22950, 16, 283), Slot::new(21584, 39, 262),
-    Slot::new(641, 26, 29), Slot::new(15430, 24, 159), Slot::new(12263, 15, 105), Slot::new(3374, 27, 144),
-    Slot::new(4440, 21, 183), Slot::new(5096, 23, 210), Slot::new(18788, 5, 215), Slot::new(17964, 56, 201),
-    Slot::new(7557, 12, 4), Slot::new(9234, 39, 34), Slot::new(10552, 7, 62), Slot::new(14800, 40, 149),
-    Slot::new(21928, 5, 268), Slot::new(2048, 49, 89), Slot::new(8924, 20, 28), Slot::new(23243, 30, 288),
-    Slot::new(23527, 31, 294), Slot::new(6359, 28, 261), Slot::new(8481, 23, 21), Slot::new(14414, 14, 142),
-    Slot::new(21085, 5, 254), Slot::new(22898, 5, 282), Slot::new(4743, 21, 197), Slot::new(19737, 5, 232),
-    Slot::new(14499, 5, 144), Slot::new(10478, 27, 61), Slot::new(1322, 24, 59), Slot::new(17299, 35, 189),
-    Slot::new(7376, 29, 0), Slot::new(8604, 39, 22), Slot::new(5918, 32, 243), Slot::new(20258, 33, 240),
-    Slot::new(10394, 32, 59), Slot::new(6178, 13, 253), Slot::new(2926, 32, 124), Slot::new(10583, 17, 64),
-    Slot::new(19442, 5, 228), Slot::new(1559, 15, 70), Slot::new(8026, 21, 14), Slot::new(17275, 23, 189),
-    Slot::new(5666, 15, 233), Slot::new(14005, 5, 132), Slot::new(13631, 30, 125), Slot::new(18806, 21, 215),
-    Slot::new(19743, 30, 232), Slot::new(10784, 5, 69), Slot::new(6737, 27, 275), Slot::new(20298, 24, 241),
-    Slot::new(12735, 33, 113), Slot::new(11852, 16, 93), Slot::new(22836, 5, 281), Slot::new(6985, 19, 283),
-    Slot::new(11654, 22, 84), Slot::new(1909, 29, 82), Slot::new(18957, 5, 220), Slot::new(16019, 25, 169),
-    Slot::new(13913, 5, 129), Slot::new(10836, 14, 70), Slot::new(20834, 14, 249), Slot::new(2448, 29, 108),
-    Slot::new(7425, 22, 1), Slot::new(2615, 39, 115), Slot::new(959, 19, 41), Slot::new(10036, 5, 52),
-    Slot::new(4518, 18, 187), Slot::new(8846, 24, 27), Slot::new(2352, 18, 103), Slot::new(2887, 38, 123),
-    Slot::new(1305, 16, 58), Slot::new(9718, 5, 42), Slot::new(2959, 34, 125), Slot::new(18885, 29, 219),
-    Slot::new(22365, 5, 275), Slot::new(21691, 21, 264), Slot::new(17222, 18, 188), Slot::new(12279, 24, 105),
-    Slot::new(15216, 48, 156), Slot::new(14408, 5, 142), Slot::new(8079, 5, 15), Slot::new(20662, 44, 246),
-    Slot::new(20142, 36, 239), Slot::new(7503, 5, 3), Slot::new(5362, 39, 222), Slot::new(1243, 33, 56),
-    Slot::new(3730, 34, 157), Slot::new(6076, 17, 248), Slot::new(10365, 5, 59), Slot::new(17498, 5, 194),
-    Slot::new(11736, 5, 87), Slot::new(1575, 42, 71), Slot::new(6471, 20, 265), Slot::new(12212, 17, 103),
-    Slot::new(7245, 34, 294), Slot::new(442, 26, 21), Slot::new(8762, 33, 26), Slot::new(18828, 5, 216),
-    Slot::new(14370, 37, 141), Slot::new(23092, 28, 285), Slot::new(10546, 5, 62), Slot::new(5802, 41, 239),
-    Slot::new(21138, 22, 255), Slot::new(17551, 5, 195), Slot::new(15969, 43, 168), Slot::new(20323, 35, 241),
-    Slot::new(22533, 24, 277), Slot::new(15303, 48, 157), Slot::new(22693, 30, 279), Slot::new(14085, 18, 134),
-    Slot::new(23643, 41, 296), Slot::new(23487, 27, 292), Slot::new(2194, 24, 95), Slot::new(268, 22, 14),
-    Slot::new(19951, 40, 236), Slot::new(20365, 18, 242), Slot::new(12984, 41, 117), Slot::new(4055, 23, 170),
-    Slot::new(14195, 5, 137), Slot::new(3248, 25, 137), Slot::new(9385, 29, 36), Slot::new(4215, 22, 177),
-    Slot::new(22967, 27, 283), Slot::new(16740, 29, 180), Slot::new(668, 37, 30), Slot::new(3435, 23, 147),
-    Slot::new(21443, 21, 260), Slot::new(3991, 35, 168), Slot::new(20553, 28, 245), Slot::new(8505, 34, 21),
-    Slot::new(17522, 28, 194), Slot::new(19363, 12, 226), Slot::new(76, 13, 4), Slot::new(8157, 27, 16),
-    Slot::new(13218, 42, 119), Slot::new(17136, 28, 186), Slot::new(17461, 13, 192), Slot::new(15498, 5, 161),
-    Slot::new(1939, 17, 83), Slot::new(22254, 43, 272), Slot::new(189, 16, 11), Slot::new(10282, 35, 57),
-    Slot::new(18794, 11, 215), Slot::new(17341, 15, 190), Slot::new(151, 37, 10), Slot::new(19610, 28, 230),
-    Slot::new(14941, 5, 153), Slot::new(9769, 24, 43), Slot::new(19398, 5, 227), Slot::new(7946, 5, 13),
-    Slot::new(12047, 5, 97), Slot::new(17737, 24, 198), Slot::new(11039, 5, 73), Slot::new(16087, 21, 170),
-    Slot::new(13178, 39, 119), Slot::new(19849, 33, 234), Slot::new(18731, 22, 214), Slot::new(3921, 18, 165),
-    Slot::new(22396, 35, 275), Slot::new(11455, 29, 81), Slot::new(12556, 14, 110), Slot::new(2853, 33, 122),
-    Slot::new(8650, 20, 23), Slot::new(5120, 18, 211), Slot::new(7104, 34, 288), Slot::new(4497, 20, 186),
-    Slot::new(6808, 26, 277), Slot::new(3587, 26, 153), Slot::new(19684, 20, 231), Slot::new(23209, 27, 287),
-    Slot::new(13301, 5, 121), Slot::new(21063, 21, 253), Slot::new(18681, 5, 213), Slot::new(14887, 53, 152),
-    Slot::new(8399, 5, 20), Slot::new(706, 21, 31), Slot::new(5541, 46, 229), Slot::new(12257, 5, 105),
-    Slot::new(19508, 40, 229), Slot::new(7874, 5, 12), Slot::new(9665, 27, 41), Slot::new(22051, 27, 269),
-    Slot::new(14224, 33, 137), Slot::new(291, 20, 15), Slot::new(14970, 34, 153), Slot::new(9794, 34, 43),
-    Slot::new(1132, 20, 52), Slot::new(17804, 22, 199), Slot::new(3819, 29, 161), Slot::new(18754, 33, 214),
-    Slot::new(18995, 43, 220), Slot::new(13726, 23, 126), Slot::new(19323, 33, 225), Slot::new(6968, 16, 282),
-    Slot::new(19404, 37, 227), Slot::new(18027, 33, 202), Slot::new(8283, 20, 18), Slot::new(19172, 22, 223),
-    Slot::new(19639, 38, 230), Slot::new(7743, 5, 10), Slot::new(12008, 14, 96), Slot::new(19795, 23, 233),
-    Slot::new(9379, 5, 36), Slot::new(5870, 27, 241), Slot::new(21257, 5, 257), Slot::new(8871, 34, 27),
-    Slot::new(20879, 22, 250), Slot::new(6420, 24, 263), Slot::new(21652, 32, 263), Slot::new(8405, 28, 20),
-    Slot::new(9763, 5, 43), Slot::new(845, 31, 36), Slot::new(3959, 31, 167), Slot::new(4557, 27, 189),
-    Slot::new(20179, 49, 239), Slot::new(22772, 26, 280), Slot::new(2478, 23, 109), Slot::new(22593, 5, 278),
-    Slot::new(15118, 22, 155), Slot::new(9480, 28, 37), Slot::new(17241, 27, 188), Slot::new(10318, 5, 58),
-    Slot::new(5345, 16, 221), Slot::new(2390, 16, 105), Slot::new(10209, 41, 56), Slot::new(6445, 25, 264),
-    Slot::new(15352, 5, 158), Slot::new(17572, 23, 195), Slot::new(7700, 5, 9), Slot::new(8139, 17, 16),
-    Slot::new(1972, 22, 85), Slot::new(11210, 39, 77), Slot::new(9641, 5, 41), Slot::new(19259, 35, 224),
-    Slot::new(17921, 42, 201), Slot::new(10875, 5, 71), Slot::new(0, 21, 0), Slot::new(0, 21, 0), Slot::new(0, 21, 0),
+    Slot::new(10918, 5, 70), Slot::new(8423, 5, 19), Slot::new(18460, 28, 212), Slot::new(16197, 31, 172),
+    Slot::new(23471, 28, 295), Slot::new(21220, 5, 260), Slot::new(5770, 25, 239), Slot::new(11863, 5, 88),
+    Slot::new(19283, 32, 228), Slot::new(6198, 24, 255), Slot::new(128, 7, 8), Slot::new(6039, 22, 249),
+    Slot::new(11234, 5, 75), Slot::new(8795, 19, 24), Slot::new(2307, 14, 100), Slot::new(5707, 23, 236),
+    Slot::new(12793, 5, 113), Slot::new(6375, 18, 263), Slot::new(8453, 33, 19), Slot::new(825, 19, 35),
+    Slot::new(10536, 23, 60), Slot::new(8304, 24, 17), Slot::new(5676, 30, 235), Slot::new(4517, 17, 187),
+    Slot::new(22646, 34, 282), Slot::new(12398, 13, 106), Slot::new(12141, 18, 97), Slot::new(2805, 13, 120),
+    Slot::new(8365, 5, 18), Slot::new(13666, 46, 124), Slot::new(16903, 5, 183), Slot::new(10594, 39, 61),
+    Slot::new(14040, 5, 130), Slot::new(17789, 29, 202), Slot::new(16452, 13, 177), Slot::new(14432, 5, 141),
+    Slot::new(9917, 5, 44), Slot::new(14192, 27, 134), Slot::new(13838, 5, 127), Slot::new(2422, 25, 107),
+    Slot::new(11987, 5, 94), Slot::new(9420, 18, 35), Slot::new(5866, 23, 243), Slot::new(1277, 27, 57),
+    Slot::new(7283, 19, 297), Slot::new(13066, 5, 117), Slot::new(15466, 29, 158), Slot::new(13631, 5, 124),
+    Slot::new(6323, 25, 261), Slot::new(11728, 13, 84), Slot::new(18109, 5, 207), Slot::new(22, 14, 1),
+    Slot::new(37, 20, 2), Slot::new(22022, 27, 273), Slot::new(9994, 5, 47), Slot::new(1542, 16, 69),
+    Slot::new(5397, 35, 225), Slot::new(12412, 22, 106), Slot::new(12217, 33, 98), Slot::new(16025, 31, 170),
+    Slot::new(10515, 5, 60), Slot::new(18673, 5, 216), Slot::new(15353, 5, 157), Slot::new(17476, 31, 194),
+    Slot::new(19215, 38, 227), Slot::new(136, 14, 9), Slot::new(20224, 5, 244), Slot::new(21375, 33, 262),
+    Slot::new(19445, 5, 231), Slot::new(6686, 28, 275), Slot::new(16133, 35, 171), Slot::new(9186, 5, 31),
+    Slot::new(12578, 5, 109), Slot::new(14724, 21, 146), Slot::new(15620, 37, 161), Slot::new(2175, 18, 94),
+    Slot::new(21979, 36, 272), Slot::new(7242, 20, 295), Slot::new(9064, 34, 29), Slot::new(17253, 5, 189),
+    Slot::new(7227, 14, 294), Slot::new(23089, 26, 289), Slot::new(7686, 15, 5), Slot::new(7303, 29, 298),
+    Slot::new(20188, 35, 243), Slot::new(7708, 20, 7), Slot::new(15711, 31, 163), Slot::new(12683, 5, 111),
+    Slot::new(22392, 21, 278), Slot::new(16712, 5, 181), Slot::new(2655, 18, 116), Slot::new(16932, 38, 183),
+    Slot::new(15793, 16, 164), Slot::new(7542, 19, 2), Slot::new(628, 12, 28), Slot::new(9827, 23, 42),
+    Slot::new(14099, 5, 133), Slot::new(14289, 22, 137), Slot::new(20156, 31, 243), Slot::new(20323, 22, 245),
+    Slot::new(18263, 5, 209), Slot::new(10339, 5, 57), Slot::new(12294, 5, 103), Slot::new(9105, 34, 30),
+    Slot::new(8069, 38, 13), Slot::new(15549, 13, 160), Slot::new(13212, 47, 118), Slot::new(3804, 14, 160),
+    Slot::new(21954, 24, 272), Slot::new(19692, 5, 235), Slot::new(13473, 30, 122), Slot::new(15496, 5, 159),
+    Slot::new(20711, 5, 251), Slot::new(16909, 22, 183), Slot::new(14969, 5, 152), Slot::new(6182, 15, 254),
+    Slot::new(21099, 32, 257), Slot::new(14105, 25, 133), Slot::new(7794, 13, 9), Slot::new(10689, 27, 64),
+    Slot::new(21841, 18, 270), Slot::new(15936, 5, 169), Slot::new(14619, 35, 144), Slot::new(10939, 23, 70),
+    Slot::new(17174, 25, 187), Slot::new(2157, 17, 93), Slot::new(10345, 24, 57), Slot::new(22167, 5, 275),
+    Slot::new(19590, 5, 234), Slot::new(16446, 5, 177), Slot::new(9140, 45, 30), Slot::new(10178, 5, 53),
+    Slot::new(1618, 28, 72), Slot::new(10717, 5, 65), Slot::new(13395, 29, 121), Slot::new(20582, 21, 249),
+    Slot::new(58, 17, 3), Slot::new(12924, 5, 115), Slot::new(8221, 5, 16), Slot::new(17055, 18, 185),
+    Slot::new(11993, 34, 94), Slot::new(5515, 27, 229), Slot::new(7808, 22, 9), Slot::new(15887, 5, 168),
+    Slot::new(1413, 19, 64), Slot::new(23238, 34, 291), Slot::new(4660, 35, 194), Slot::new(7995, 38, 12),
+    Slot::new(16252, 26, 173), Slot::new(21948, 5, 272), Slot::new(21289, 21, 261), Slot::new(11641, 33, 82),
+    Slot::new(19913, 23, 239), Slot::new(21773, 5, 269), Slot::new(4201, 14, 177), Slot::new(523, 20, 24),
+    Slot::new(20380, 5, 246), Slot::new(1433, 42, 65), Slot::new(12659, 23, 110), Slot::new(13021, 17, 116),
+    Slot::new(10817, 20, 66), Slot::new(937, 21, 40), Slot::new(6604, 28, 272), Slot::new(22050, 32, 273),
+    Slot::new(23273, 5, 292), Slot::new(7030, 25, 286), Slot::new(11064, 25, 72), Slot::new(8108, 5, 14),
+    Slot::new(8429, 23, 19), Slot::new(11922, 5, 91), Slot::new(22526, 37, 281), Slot::new(16597, 5, 180),
+    Slot::new(23405, 5, 294), Slot::new(8663, 28, 22), Slot::new(19907, 5, 239), Slot::new(9439, 27, 35),
+    Slot::new(21525, 5, 265), Slot::new(2722, 39, 118), Slot::new(12704, 24, 111), Slot::new(11537, 5, 81),
+    Slot::new(3358, 15, 143), Slot::new(6349, 25, 262), Slot::new(6967, 33, 284), Slot::new(15909, 26, 168),
+    Slot::new(16419, 26, 176), Slot::new(9630, 16, 39), Slot::new(19133, 15, 226), Slot::new(15093, 5, 154),
+    Slot::new(17763, 5, 202), Slot::new(8884, 43, 26), Slot::new(11934, 5, 93), Slot::new(3663, 25, 155),
+    Slot::new(19254, 5, 228), Slot::new(21283, 5, 261), Slot::new(7639, 5, 4), Slot::new(14220, 5, 135),
+    Slot::new(15543, 5, 160), Slot::new(18744, 24, 217), Slot::new(5840, 25, 242), Slot::new(9242, 5, 33),
+    Slot::new(11696, 25, 83), Slot::new(20801, 26, 252), Slot::new(1476, 21, 66), Slot::new(18579, 33, 214),
+    Slot::new(20916, 5, 254), Slot::new(16169, 5, 172), Slot::new(12606, 31, 109), Slot::new(22887, 36, 285),
+    Slot::new(750, 30, 33), Slot::new(8329, 35, 17), Slot::new(18549, 5, 214), Slot::new(2587, 27, 114),
+    Slot::new(7937, 24, 11), Slot::new(10459, 22, 59), Slot::new(13015, 5, 116), Slot::new(6780, 24, 278),
+    Slot::new(17277, 26, 189), Slot::new(9735, 17, 41), Slot::new(10648, 16, 62), Slot::new(7772, 15, 8),
+    Slot::new(12188, 5, 98), Slot::new(3421, 13, 146), Slot::new(18441, 18, 212), Slot::new(23116, 38, 289),
+    Slot::new(6633, 30, 273), Slot::new(2502, 15, 110), Slot::new(22687, 35, 283), Slot::new(10102, 21, 50),
+    Slot::new(5059, 24, 210), Slot::new(23209, 5, 291), Slot::new(14593, 25, 144), Slot::new(5084, 28, 211),
+    Slot::new(20447, 5, 247), Slot::new(7458, 5, 0), Slot::new(17725, 37, 201), Slot::new(20506, 28, 248),
+    Slot::new(17819, 5, 203), Slot::new(3010, 51, 127), Slot::new(90, 7, 5), Slot::new(18555, 23, 214),
+    Slot::new(13114, 55, 117), Slot::new(4136, 18, 174), Slot::new(4379, 36, 182), Slot::new(11928, 5, 92),
+    Slot::new(23362, 42, 293), Slot::new(10021, 29, 47), Slot::new(22304, 5, 277), Slot::new(16285, 17, 174),
+    Slot::new(20128, 5, 243), Slot::new(12930, 36, 115), Slot::new(17470, 5, 194), Slot::new(16822, 5, 182),
+    Slot::new(12028, 5, 95), Slot::new(12863, 24, 114), Slot::new(20317, 5, 245), Slot::new(12967, 47, 115),
+    Slot::new(19322, 24, 229), Slot::new(19127, 5, 226), Slot::new(11957, 29, 93), Slot::new(8732, 5, 23),
+    Slot::new(9923, 8, 44), Slot::new(14861, 26, 149), Slot::new(10000, 20, 47), Slot::new(18207, 21, 208),
+    Slot::new(8298, 5, 17), Slot::new(22447, 5, 279), Slot::new(16279, 5, 174), Slot::new(9597, 26, 37),
+    Slot::new(3176, 19, 134), Slot::new(17423, 5, 193), Slot::new(9673, 5, 40), Slot::new(8657, 5, 22),
+    Slot::new(13425, 41, 121), Slot::new(9192, 19, 31), Slot::new(15263, 5, 156), Slot::new(8136, 30, 14),
+    Slot::new(21835, 5, 270), Slot::new(17563, 22, 195), Slot::new(20134, 21, 243), Slot::new(11771, 21, 85),
+    Slot::new(14712, 11, 146), Slot::new(14366, 22, 138), Slot::new(22723, 51, 283), Slot::new(1957, 14, 84),
+    Slot::new(11869, 15, 88), Slot::new(17915, 35, 204), Slot::new(18517, 31, 213), Slot::new(21195, 24, 259),
+    Slot::new(5292, 13, 220), Slot::new(15971, 47, 169), Slot::new(5807, 32, 241), Slot::new(13546, 5, 123),
+    Slot::new(23161, 18, 290), Slot::new(18373, 5, 211), Slot::new(10066, 17, 48), Slot::new(10090, 11, 50),
+    Slot::new(11885, 24, 88), Slot::new(7093, 30, 289), Slot::new(14087, 5, 131), Slot::new(15942, 28, 169),
+    Slot::new(5306, 18, 221), Slot::new(23506, 16, 296), Slot::new(22459, 24, 280), Slot::new(18310, 5, 210),
+    Slot::new(17592, 17, 199), Slot::new(12689, 14, 111), Slot::new(17951, 5, 205), Slot::new(8173, 18, 15),
+    Slot::new(12584, 21, 109), Slot::new(22235, 5, 276), Slot::new(4575, 19, 190), Slot::new(15837, 5, 167),
+    Slot::new(6805, 19, 279), Slot::new(11007, 50, 71), Slot::new(14409, 22, 140), Slot::new(15658, 5, 162),
+    Slot::new(8815, 28, 24), Slot::new(21459, 5, 264), Slot::new(17200, 5, 188), Slot::new(18489, 5, 213),
+    Slot::new(9212, 29, 31), Slot::new(17769, 19, 202), Slot::new(20500, 5, 248), Slot::new(15359, 31, 157),
+    Slot::new(7416, 41, 302), Slot::new(15743, 43, 163), Slot::new(22267, 36, 276), Slot::new(20080, 5, 242),
+    Slot::new(14249, 33, 135), Slot::new(10412, 15, 58), Slot::new(3787, 16, 159), Slot::new(8040, 28, 13),
+    Slot::new(3402, 18, 145), Slot::new(23696, 5, 301), Slot::new(19174, 5, 227), Slot::new(4853, 27, 203),
+    Slot::new(10266, 30, 56), Slot::new(312, 19, 16), Slot::new(23603, 5, 298), Slot::new(601, 26, 27),
+    Slot::new(22854, 5, 285), Slot::new(16330, 5, 175), Slot::new(14167, 5, 134), Slot::new(13957, 16, 128),
+    Slot::new(23773, 5, 302), Slot::new(22089, 19, 274), Slot::new(11793, 30, 85), Slot::new(4929, 48, 206),
+    Slot::new(20937, 23, 254), Slot::new(1347, 15, 60), Slot::new(106, 21, 7), Slot::new(9316, 5, 34),
+    Slot::new(332, 27, 17), Slot::new(20535, 40, 248), Slot::new(16603, 47, 180), Slot::new(22775, 5, 284),
+    Slot::new(12513, 26, 108), Slot::new(5244, 21, 218), Slot::new(19868, 14, 238), Slot::new(22930, 21, 286),
+    Slot::new(21046, 25, 256), Slot::new(1647, 18, 73), Slot::new(3549, 37, 152), Slot::new(14935, 11, 151),
+    Slot::new(11910, 5, 89), Slot::new(16540, 5, 179), Slot::new(17886, 5, 204), Slot::new(23551, 5, 297),
+    Slot::new(9543, 5, 37), Slot::new(20086, 41, 242), Slot::new(17690, 34, 201), Slot::new(19971, 5, 240),
+    Slot::new(14679, 26, 145), Slot::new(7658, 21, 4), Slot::new(21029, 16, 256), Slot::new(9362, 51, 34),
+    Slot::new(5605, 23, 233), Slot::new(15200, 5, 155), Slot::new(10260, 5, 56), Slot::new(20635, 5, 250),
+    Slot::new(12090, 5, 96), Slot::new(18285, 24, 209), Slot::new(14046, 15, 130), Slot::new(9039, 24, 29),
+    Slot::new(23609, 5, 299), Slot::new(15269, 34, 156), Slot::new(3477, 28, 149), Slot::new(14542, 5, 143),
+    Slot::new(21644, 27, 267), Slot::new(12799, 23, 113), Slot::new(21638, 5, 267), Slot::new(12194, 22, 98),
+    Slot::new(19316, 5, 229), Slot::new(9624, 5, 39), Slot::new(3866, 35, 163), Slot::new(13844, 46, 127),
+    Slot::new(14548, 14, 143), Slot::new(9549, 18, 37), Slot::new(3341, 16, 142), Slot::new(21311, 33, 261),
+    Slot::new(18619, 21, 215), Slot::new(10760, 50, 65), Slot::new(17049, 5, 185), Slot::new(3459, 17, 148),
+    Slot::new(11058, 5, 72), Slot::new(11184, 19, 74), Slot::new(10248, 5, 54), Slot::new(17074, 29, 185),
+    Slot::new(13799, 14, 126), Slot::new(18495, 21, 213), Slot::new(7536, 5, 2), Slot::new(16764, 57, 181),
+    Slot::new(1851, 25, 80), Slot::new(21889, 5, 271), Slot::new(17104, 5, 186), Slot::new(16336, 23, 175),
+    Slot::new(17508, 34, 194), Slot::new(12271, 22, 100), Slot::new(14019, 20, 129), Slot::new(17110, 15, 186),
+    Slot::new(17445, 24, 193), Slot::new(4216, 36, 178), Slot::new(11292, 5, 77), Slot::new(17957, 17, 205),
+    Slot::new(5986, 19, 247), Slot::new(12318, 26, 103), Slot::new(18940, 26, 221), Slot::new(11178, 5, 74),
+    Slot::new(16489, 5, 178), Slot::new(21860, 28, 270), Slot::new(14438, 19, 141), Slot::new(6394, 26, 264),
+    Slot::new(7368, 13, 300), Slot::new(19987, 18, 240), Slot::new(10428, 24, 58), Slot::new(5932, 25, 245),
+    Slot::new(20006, 5, 241), Slot::new(206, 30, 12), Slot::new(17259, 17, 189), Slot::new(7765, 6, 8),
+    Slot::new(5796, 10, 240), Slot::new(11916, 5, 90), Slot::new(9000, 11, 28), Slot::new(4276, 52, 180),
+    Slot::new(23007, 24, 287), Slot::new(18724, 5, 217), Slot::new(7870, 45, 10), Slot::new(6744, 35, 277),
+    Slot::new(12057, 32, 95), Slot::new(13713, 5, 125), Slot::new(9956, 14, 45), Slot::new(21712, 5, 268),
+    Slot::new(10665, 5, 64), Slot::new(11204, 29, 74), Slot::new(6132, 31, 252), Slot::new(18316, 23, 210),
+    Slot::new(10969, 37, 71), Slot::new(1084, 9, 48), Slot::new(11133, 17, 73), Slot::new(22386, 5, 278),
+    Slot::new(4416, 30, 183), Slot::new(877, 20, 37), Slot::new(17975, 27, 205), Slot::new(22520, 5, 281),
+    Slot::new(13504, 41, 122), Slot::new(18435, 5, 212), Slot::new(3614, 48, 154), Slot::new(2255, 25, 98),
+    Slot::new(20795, 5, 252), Slot::new(15502, 15, 159), Slot::new(17850, 35, 203), Slot::new(15143, 56, 154),
+    Slot::new(22109, 29, 274), Slot::new(16401, 17, 176), Slot::new(19389, 21, 230), Slot::new(3902, 18, 164),
+    Slot::new(8789, 5, 24), Slot::new(16566, 30, 179), Slot::new(13367, 21, 120), Slot::new(6280, 16, 259),
+    Slot::new(12034, 22, 95), Slot::new(17004, 44, 184), Slot::new(4329, 49, 181), Slot::new(1734, 43, 77),
+    Slot::new(13951, 5, 128), Slot::new(19003, 41, 224), Slot::new(3148, 27, 133), Slot::new(13170, 5, 118),
+    Slot::new(7837, 32, 10), Slot::new(21249, 33, 260), Slot::new(19766, 5, 236), Slot::new(21490, 34, 264),
+    Slot::new(2819, 33, 121), Slot::new(8522, 40, 20), Slot::new(3111, 12, 131), Slot::new(5227, 16, 217),
+    Slot::new(12111, 23, 96), Slot::new(8994, 5, 28), Slot::new(6476, 31, 267), Slot::new(3081, 12, 129),
+    Slot::new(15680, 24, 162), Slot::new(501, 21, 23), Slot::new(12257, 13, 100), Slot::new(3319, 21, 141),
+    Slot::new(7759, 5, 8), Slot::new(3062, 18, 128), Slot::new(1182, 43, 54), Slot::new(22992, 14, 287),
+    Slot::new(12160, 27, 97), Slot::new(3304, 14, 140), Slot::new(5134, 23, 213), Slot::new(18149, 51, 207),
+    Slot::new(20868, 5, 253), Slot::new(1226, 16, 55), Slot::new(13750, 42, 125), Slot::new(8192, 28, 15),
+    Slot::new(23411, 12, 294), Slot::new(18967, 5, 224), Slot::new(19558, 31, 233), Slot::new(12735, 23, 112),
+    Slot::new(11722, 5, 84), Slot::new(23690, 5, 300), Slot::new(15860, 26, 167), Slot::new(11675, 5, 83),
+    Slot::new(7613, 25, 3), Slot::new(21409, 5, 263), Slot::new(15592, 27, 161), Slot::new(17543, 5, 195),
+    Slot::new(14807, 5, 148), Slot::new(14855, 5, 149), Slot::new(23557, 17, 297), Slot::new(14007, 11, 129),
+    Slot::new(23779, 35, 302), Slot::new(16977, 26, 184), Slot::new(18730, 13, 217), Slot::new(20717, 32, 251),
+    Slot::new(15893, 15, 168), Slot::new(15563, 22, 160), Slot::new(11842, 20, 87), Slot::new(10184, 26, 53),
+    Slot::new(4065, 27, 171), Slot::new(21179, 15, 259), Slot::new(16019, 5, 170), Slot::new(1104, 13, 50),
+    Slot::new(21593, 44, 266), Slot::new(12392, 5, 106), Slot::new(1688, 22, 75), Slot::new(383, 25, 19),
+    Slot::new(3124, 23, 132), Slot::new(16395, 5, 176), Slot::new(6715, 28, 276), Slot::new(11607, 5, 82),
+    Slot::new(16466, 22, 177), Slot::new(9679, 19, 40), Slot::new(11573, 33, 81), Slot::new(18201, 5, 208),
+    Slot::new(11151, 26, 73), Slot::new(15787, 5, 164), Slot::new(21587, 5, 266), Slot::new(21351, 23, 262),
+    Slot::new(16235, 16, 173), Slot::new(21072, 5, 257), Slot::new(565, 35, 26), Slot::new(13176, 35, 118),
+    Slot::new(22564, 50, 281), Slot::new(919, 17, 39), Slot::new(21465, 24, 264), Slot::new(23424, 22, 294),
+    Slot::new(17357, 5, 192), Slot::new(21415, 16, 263), Slot::new(4881, 27, 204), Slot::new(23215, 22, 291),
+    Slot::new(4182, 18, 176), Slot::new(6241, 24, 257), Slot::new(12638, 5, 110), Slot::new(16360, 34, 175),
+    Slot::new(7597, 15, 3), Slot::new(13039, 26, 116), Slot::new(18813, 5, 219), Slot::new(4155, 26, 175),
+    Slot::new(13793, 5, 126), Slot::new(23500, 5, 296), Slot::new(3535, 13, 151), Slot::new(5363, 33, 224),
+    Slot::new(21023, 5, 256), Slot::new(21718, 21, 268), Slot::new(10211, 36, 53), Slot::new(13260, 5, 119),
+    Slot::new(14929, 5, 151), Slot::new(23702, 28, 301), Slot::new(10084, 5, 50), Slot::new(15446, 19, 158),
+    Slot::new(21895, 20, 271), Slot::new(22173, 24, 275), Slot::new(2219, 15, 96), Slot::new(7702, 5, 7),
+    Slot::new(9812, 14, 42), Slot::new(3196, 25, 135), Slot::new(14706, 5, 146), Slot::new(5158, 25, 214),
+    Slot::new(19180, 34, 227), Slot::new(3689, 40, 156), Slot::new(10838, 33, 66), Slot::new(21916, 31, 271),
+    Slot::new(360, 22, 18), Slot::new(12435, 5, 107), Slot::new(18679, 17, 216), Slot::new(2561, 25, 113),
+    Slot::new(22310, 31, 277), Slot::new(12507, 5, 108), Slot::new(1062, 21, 47), Slot::new(18003, 5, 206),
+    Slot::new(13974, 26, 128), Slot::new(6062, 32, 250), Slot::new(22615, 5, 282), Slot::new(12441, 23, 107),
+    Slot::new(11261, 30, 75), Slot::new(23447, 5, 295), Slot::new(21132, 5, 258), Slot::new(9277, 38, 33),
+    Slot::new(4117, 18, 173), Slot::new(18406, 28, 211), Slot::new(2674, 47, 117), Slot::new(1032, 14, 45),
+    Slot::new(13552, 31, 123), Slot::new(20576, 5, 249), Slot::new(20874, 15, 253), Slot::new(20990, 32, 255),
+    Slot::new(9033, 5, 29), Slot::new(7263, 19, 296), Slot::new(13584, 46, 123), Slot::new(11765, 5, 85),
+    Slot::new(10811, 5, 66), Slot::new(23523, 27, 296), Slot::new(13349, 5, 120), Slot::new(11465, 5, 80),
+    Slot::new(11830, 11, 87), Slot::new(20472, 27, 247), Slot::new(17304, 5, 190), Slot::new(14389, 5, 140),
+    Slot::new(17206, 17, 188), Slot::new(5490, 24, 228), Slot::new(11495, 41, 80), Slot::new(7680, 5, 5),
+    Slot::new(14655, 5, 145), Slot::new(19977, 9, 240), Slot::new(10878, 14, 69), Slot::new(7145, 26, 291),
+    Slot::new(20961, 5, 255), Slot::new(2762, 42, 119), Slot::new(20828, 39, 252), Slot::new(18379, 26, 211),
+    Slot::new(5266, 25, 219), Slot::new(2145, 11, 92), Slot::new(16651, 60, 180), Slot::new(5016, 25, 208),
+    Slot::new(18613, 5, 215), Slot::new(11240, 20, 75), Slot::new(18641, 31, 215), Slot::new(14131, 35, 133),
+    Slot::new(22812, 41, 284), Slot::new(11090, 36, 72), Slot::new(979, 15, 42), Slot::new(15035, 22, 153),
+    Slot::new(11396, 25, 79), Slot::new(995, 26, 43), Slot::new(9699, 29, 40), Slot::new(4447, 30, 184),
+    Slot::new(5569, 13, 231), Slot::new(10254, 5, 55), Slot::new(9099, 5, 30), Slot::new(21553, 33, 265),
+    Slot::new(8759, 29, 23), Slot::new(4909, 19, 205), Slot::new(22414, 32, 278), Slot::new(15705, 5, 163),
+    Slot::new(10149, 28, 52), Slot::new(20012, 26, 241), Slot::new(8392, 30, 18), Slot::new(16495, 44, 178),
+    Slot::new(14829, 25, 148), Slot::new(23155, 5, 290), Slot::new(17126, 24, 186), Slot::new(21801, 33, 269),
+    Slot::new(18340, 32, 210), Slot::new(17645, 14, 200), Slot::new(18922, 17, 221), Slot::new(1153, 28, 53),
+    Slot::new(5042, 16, 209), Slot::new(1363, 31, 61), Slot::new(23453, 17, 295), Slot::new(14813, 15, 148),
+    Slot::new(7172, 19, 292), Slot::new(3274, 14, 138), Slot::new(16546, 19, 179), Slot::new(11681, 14, 83),
+    Slot::new(1877, 31, 81), Slot::new(237, 30, 13), Slot::new(5583, 21, 232), Slot::new(22083, 5, 274),
+    Slot::new(15843, 16, 167), Slot::new(9781, 24, 41), Slot::new(8563, 5, 21), Slot::new(0, 21, 0),
+    Slot::new(8844, 5, 26), Slot::new(9414, 5, 35), Slot::new(6853, 42, 281), Slot::new(3094, 16, 130),
+    Slot::new(9950, 5, 45), Slot::new(22198, 36, 275), Slot::new(3765, 21, 158), Slot::new(14346, 5, 138),
+    Slot::new(14563, 23, 143), Slot::new(7500, 12, 1), Slot::new(12540, 37, 108), Slot::new(2994, 15, 126),
+    Slot::new(6297, 25, 260), Slot::new(5113, 20, 212), Slot::new(4793, 37, 201), Slot::new(10560, 5, 61),
+    Slot::new(4777, 15, 200), Slot::new(7916, 5, 11), Slot::new(1822, 28, 79), Slot::new(12465, 41, 107),
+    Slot::new(7968, 26, 12), Slot::new(15810, 26, 164), Slot::new(14746, 5, 147), Slot::new(14062, 24, 130),
+    Slot::new(7494, 5, 1), Slot::new(10130, 18, 52), Slot::new(14947, 21, 151), Slot::new(23279, 17, 292),
+    Slot::new(19149, 24, 226), Slot::new(1022, 9, 44), Slot::new(13355, 11, 120), Slot::new(2119, 25, 91),
+    Slot::new(9503, 39, 36), Slot::new(6421, 25, 265), Slot::new(2407, 14, 106), Slot::new(7562, 28, 2),
+    Slot::new(20890, 25, 253), Slot::new(9932, 17, 44), Slot::new(1666, 21, 74), Slot::new(23032, 5, 288),
+    Slot::new(14517, 24, 142), Slot::new(16971, 5, 184), Slot::new(11613, 27, 82), Slot::new(6923, 43, 283),
+    Slot::new(19383, 5, 230), Slot::new(13467, 5, 122), Slot::new(23325, 5, 293), Slot::new(11390, 5, 79),
+    Slot::new(13637, 28, 124), Slot::new(781, 43, 34), Slot::new(8628, 28, 21), Slot::new(2535, 25, 112),
+    Slot::new(2098, 20, 90), Slot::new(11422, 42, 79), Slot::new(6095, 36, 251), Slot::new(14352, 13, 138),
+    Slot::new(23647, 42, 299), Slot::new(9971, 22, 45), Slot::new(2518, 16, 111), Slot::new(5731, 22, 237),
+    Slot::new(6664, 21, 274), Slot::new(6223, 17, 256), Slot::new(18229, 33, 208), Slot::new(14775, 31, 147),
+    Slot::new(2235, 19, 97), Slot::new(19793, 31, 236), Slot::new(7922, 14, 11), Slot::new(21078, 20, 257),
+    Slot::new(4643, 16, 193), Slot::new(16229, 5, 173), Slot::new(15664, 15, 162), Slot::new(3978, 18, 168),
+    Slot::new(4500, 16, 186), Slot::new(21138, 12, 258), Slot::new(17151, 5, 187), Slot::new(12759, 33, 112),
+    Slot::new(11471, 23, 80), Slot::new(8273, 24, 16), Slot::new(17684, 5, 201), Slot::new(14661, 17, 145),
+    Slot::new(8928, 5, 27), Slot::new(19464, 21, 231), Slot::new(14395, 13, 140), Slot::new(16858, 44, 182),
+    Slot::new(6580, 23, 271), Slot::new(14752, 22, 147), Slot::new(1395, 8, 62), Slot::new(17157, 16, 187),
+    Slot::new(2031, 16, 88), Slot::new(7001, 28, 285), Slot::new(12729, 5, 112), Slot::new(10521, 14, 60),
+    Slot::new(18775, 37, 218), Slot::new(11338, 51, 77), Slot::new(19536, 21, 233), Slot::new(19637, 54, 234),
+    Slot::new(10057, 8, 48), Slot::new(18697, 26, 216), Slot::new(20604, 30, 249), Slot::new(22241, 25, 276),
+    Slot::new(22952, 33, 286), Slot::new(7382, 33, 301), Slot::new(4978, 37, 207), Slot::new(2018, 12, 87),
+    Slot::new(9647, 25, 39), Slot::new(23815, 49, 302), Slot::new(7729, 29, 7), Slot::new(12857, 5, 114),
+    Slot::new(5543, 25, 230), Slot::new(409, 32, 20), Slot::new(7124, 20, 290), Slot::new(12251, 5, 100),
+    Slot::new(19862, 5, 238), Slot::new(19051, 31, 225), Slot::new(10893, 24, 69), Slot::new(23083, 5, 289),
+    Slot::new(14226, 22, 135), Slot::new(3849, 16, 162), Slot::new(4756, 20, 199), Slot::new(21432, 26, 263),
+    Slot::new(16101, 5, 171), Slot::new(469, 31, 22), Slot::new(20670, 40, 250), Slot::new(9248, 28, 33),
+    Slot::new(16718, 45, 181), Slot::new(10723, 36, 65), Slot::new(4696, 14, 195), Slot::new(10051, 5, 48),
+    Slot::new(18269, 15, 209), Slot::new(16303, 26, 174), Slot::new(15099, 43, 154), Slot::new(12888, 35, 114),
+    Slot::new(15229, 33, 155), Slot::new(13891, 59, 127), Slot::new(23038, 16, 288), Slot::new(21672, 39, 267),
+    Slot::new(641, 26, 29), Slot::new(15518, 24, 159), Slot::new(12351, 15, 105), Slot::new(3374, 27, 144),
+    Slot::new(4478, 21, 185), Slot::new(5184, 23, 215), Slot::new(18876, 5, 220), Slot::new(18052, 56, 206),
+    Slot::new(7645, 12, 4), Slot::new(9322, 39, 34), Slot::new(10640, 7, 62), Slot::new(14888, 40, 149),
+    Slot::new(22016, 5, 273), Slot::new(2048, 49, 89), Slot::new(9012, 20, 28), Slot::new(23331, 30, 293),
+    Slot::new(23615, 31, 299), Slot::new(6447, 28, 266), Slot::new(8569, 23, 21), Slot::new(14502, 14, 142),
+    Slot::new(21173, 5, 259), Slot::new(22986, 5, 287), Slot::new(4831, 21, 202), Slot::new(19825, 5, 237),
+    Slot::new(14587, 5, 144), Slot::new(10566, 27, 61), Slot::new(1322, 24, 59), Slot::new(17387, 35, 192),
+    Slot::new(7464, 29, 0), Slot::new(8692, 39, 22), Slot::new(6006, 32, 248), Slot::new(20346, 33, 245),
+    Slot::new(10482, 32, 59), Slot::new(6266, 13, 258), Slot::new(2926, 32, 124), Slot::new(10671, 17, 64),
+    Slot::new(19530, 5, 233), Slot::new(1559, 15, 70), Slot::new(8114, 21, 14), Slot::new(17363, 23, 192),
+    Slot::new(5754, 15, 238), Slot::new(14093, 5, 132), Slot::new(13719, 30, 125), Slot::new(18894, 21, 220),
+    Slot::new(19831, 30, 237), Slot::new(10872, 5, 69), Slot::new(6825, 27, 280), Slot::new(20386, 24, 246),
+    Slot::new(12823, 33, 113), Slot::new(11940, 16, 93), Slot::new(22924, 5, 286), Slot::new(7073, 19, 288),
+    Slot::new(11742, 22, 84), Slot::new(1909, 29, 82), Slot::new(19045, 5, 225), Slot::new(16107, 25, 171),
+    Slot::new(14001, 5, 129), Slot::new(10924, 14, 70), Slot::new(20922, 14, 254), Slot::new(2448, 29, 108),
+    Slot::new(7513, 22, 1), Slot::new(2615, 39, 115), Slot::new(959, 19, 41), Slot::new(10124, 5, 52),
+    Slot::new(4556, 18, 189), Slot::new(8934, 24, 27), Slot::new(2352, 18, 103), Slot::new(2887, 38, 123),
+    Slot::new(1305, 16, 58), Slot::new(9806, 5, 42), Slot::new(2959, 34, 125), Slot::new(18973, 29, 224),
+    Slot::new(22453, 5, 280), Slot::new(21779, 21, 269), Slot::new(17310, 18, 190), Slot::new(12367, 24, 105),
+    Slot::new(15304, 48, 156), Slot::new(14496, 5, 142), Slot::new(8167, 5, 15), Slot::new(20750, 44, 251),
+    Slot::new(20230, 36, 244), Slot::new(7591, 5, 3), Slot::new(5450, 39, 227), Slot::new(1243, 33, 56),
+    Slot::new(3730, 34, 157), Slot::new(6164, 17, 253), Slot::new(10453, 5, 59), Slot::new(17586, 5, 199),
+    Slot::new(11824, 5, 87), Slot::new(1575, 42, 71), Slot::new(6559, 20, 270), Slot::new(12300, 17, 103),
+    Slot::new(7333, 34, 299), Slot::new(442, 26, 21), Slot::new(8850, 33, 26), Slot::new(18916, 5, 221),
+    Slot::new(14458, 37, 141), Slot::new(23180, 28, 290), Slot::new(10634, 5, 62), Slot::new(5890, 41, 244),
+    Slot::new(21226, 22, 260), Slot::new(17639, 5, 200), Slot::new(16057, 43, 170), Slot::new(20411, 35, 246),
+    Slot::new(22621, 24, 282), Slot::new(15391, 48, 157), Slot::new(22781, 30, 284), Slot::new(14173, 18, 134),
+    Slot::new(23731, 41, 301), Slot::new(23575, 27, 297), Slot::new(2194, 24, 95), Slot::new(268, 22, 14),
+    Slot::new(20039, 40, 241), Slot::new(20453, 18, 247), Slot::new(13072, 41, 117), Slot::new(4093, 23, 172),
+    Slot::new(14283, 5, 137), Slot::new(3248, 25, 137), Slot::new(9473, 29, 36), Slot::new(4253, 22, 179),
+    Slot::new(23055, 27, 288), Slot::new(16828, 29, 182), Slot::new(668, 37, 30), Slot::new(3435, 23, 147),
+    Slot::new(21531, 21, 265), Slot::new(4029, 35, 170), Slot::new(20641, 28, 250), Slot::new(8593, 34, 21),
+    Slot::new(17610, 28, 199), Slot::new(19451, 12, 231), Slot::new(76, 13, 4), Slot::new(8245, 27, 16),
+    Slot::new(13306, 42, 119), Slot::new(17224, 28, 188), Slot::new(17549, 13, 195), Slot::new(15586, 5, 161),
+    Slot::new(1939, 17, 83), Slot::new(22342, 43, 277), Slot::new(189, 16, 11), Slot::new(10370, 35, 57),
+    Slot::new(18882, 11, 220), Slot::new(17429, 15, 193), Slot::new(151, 37, 10), Slot::new(19698, 28, 235),
+    Slot::new(15029, 5, 153), Slot::new(9857, 24, 43), Slot::new(19486, 5, 232), Slot::new(8034, 5, 13),
+    Slot::new(12135, 5, 97), Slot::new(17825, 24, 203), Slot::new(11127, 5, 73), Slot::new(16175, 21, 172),
+    Slot::new(13266, 39, 119), Slot::new(19937, 33, 239), Slot::new(18819, 22, 219), Slot::new(3959, 18, 167),
+    Slot::new(22484, 35, 280), Slot::new(11543, 29, 81), Slot::new(12644, 14, 110), Slot::new(2853, 33, 122),
+    Slot::new(8738, 20, 23), Slot::new(5208, 18, 216), Slot::new(7192, 34, 293), Slot::new(4535, 20, 188),
+    Slot::new(6896, 26, 282), Slot::new(3587, 26, 153), Slot::new(19772, 20, 236), Slot::new(23297, 27, 292),
+    Slot::new(13389, 5, 121), Slot::new(21151, 21, 258), Slot::new(18769, 5, 218), Slot::new(14975, 53, 152),
+    Slot::new(8487, 5, 20), Slot::new(706, 21, 31), Slot::new(5629, 46, 234), Slot::new(12345, 5, 105),
+    Slot::new(19596, 40, 234), Slot::new(7962, 5, 12), Slot::new(9753, 27, 41), Slot::new(22139, 27, 274),
+    Slot::new(14312, 33, 137), Slot::new(291, 20, 15), Slot::new(15058, 34, 153), Slot::new(9882, 34, 43),
+    Slot::new(1132, 20, 52), Slot::new(17892, 22, 204), Slot::new(3819, 29, 161), Slot::new(18842, 33, 219),
+    Slot::new(19083, 43, 225), Slot::new(13814, 23, 126), Slot::new(19411, 33, 230), Slot::new(7056, 16, 287),
+    Slot::new(19492, 37, 232), Slot::new(18115, 33, 207), Slot::new(8371, 20, 18), Slot::new(19260, 22, 228),
+    Slot::new(19727, 38, 235), Slot::new(7831, 5, 10), Slot::new(12096, 14, 96), Slot::new(19883, 23, 238),
+    Slot::new(9467, 5, 36), Slot::new(5958, 27, 246), Slot::new(21345, 5, 262), Slot::new(8959, 34, 27),
+    Slot::new(20967, 22, 255), Slot::new(6508, 24, 268), Slot::new(21740, 32, 268), Slot::new(8493, 28, 20),
+    Slot::new(9851, 5, 43), Slot::new(845, 31, 36), Slot::new(3997, 31, 169), Slot::new(4615, 27, 192),
+    Slot::new(20267, 49, 244), Slot::new(22860, 26, 285), Slot::new(2478, 23, 109), Slot::new(22681, 5, 283),
+    Slot::new(15206, 22, 155), Slot::new(9568, 28, 37), Slot::new(17329, 27, 190), Slot::new(10406, 5, 58),
+    Slot::new(5433, 16, 226), Slot::new(2390, 16, 105), Slot::new(10297, 41, 56), Slot::new(6533, 25, 269),
+    Slot::new(15440, 5, 158), Slot::new(17660, 23, 200), Slot::new(7788, 5, 9), Slot::new(8227, 17, 16),
+    Slot::new(1972, 22, 85), Slot::new(11298, 39, 77), Slot::new(9729, 5, 41), Slot::new(19347, 35, 229),
+    Slot::new(18009, 42, 206), Slot::new(10963, 5, 71), Slot::new(0, 21, 0), Slot::new(0, 21, 0), Slot::new(0, 21, 0),
     Slot::new(0, 21, 0), Slot::new(0, 21, 0), Slot::new(0, 21, 0), Slot::new(0, 21, 0), Slot::new(0, 21, 0),
     Slot::new(0, 21, 0), Slot::new(0, 21, 0), Slot::new(0, 21, 0), Slot::new(0, 21, 0), Slot::new(0, 21, 0),
     Slot::new(0, 21, 0), Slot::new(0, 21, 0), Slot::new(0, 21, 0), Slot::new(0, 21, 0), Slot::new(0, 21, 0),
@@ -3184,23 +3211,23 @@ static ALIAS_ROWS: [u16; 799] = [
     140, 140, 141, 141, 141, 142, 142, 142, 143, 143, 143, 144, 144, 144, 145, 145, 145, 146, 146, 146, 147, 147, 147,
     148, 148, 148, 149, 149, 149, 151, 151, 151, 152, 152, 153, 153, 153, 154, 154, 154, 155, 155, 155, 156, 156, 156,
     157, 157, 157, 158, 158, 158, 159, 159, 159, 160, 160, 160, 161, 161, 161, 162, 162, 162, 163, 163, 163, 164, 164,
-    164, 165, 165, 165, 166, 166, 166, 167, 167, 167, 168, 168, 168, 169, 169, 169, 170, 170, 170, 171, 171, 171, 172,
-    172, 172, 173, 173, 173, 174, 174, 174, 175, 175, 175, 176, 176, 177, 177, 177, 178, 178, 178, 179, 179, 179, 180,
-    180, 180, 181, 181, 181, 182, 182, 182, 183, 183, 183, 184, 184, 184, 185, 185, 185, 186, 186, 186, 187, 187, 187,
-    188, 188, 188, 189, 189, 189, 190, 190, 190, 191, 191, 191, 192, 192, 192, 194, 194, 194, 195, 195, 195, 196, 196,
-    196, 197, 197, 197, 198, 198, 198, 199, 199, 199, 200, 200, 200, 201, 201, 201, 202, 202, 202, 203, 203, 203, 204,
-    204, 204, 205, 205, 205, 206, 206, 206, 207, 207, 207, 208, 208, 208, 209, 209, 209, 210, 210, 210, 211, 211, 211,
-    212, 212, 212, 213, 213, 214, 214, 214, 215, 215, 215, 216, 216, 216, 219, 219, 219, 220, 220, 220, 221, 221, 221,
-    222, 222, 222, 223, 223, 223, 224, 224, 224, 225, 225, 225, 226, 226, 226, 227, 227, 228, 228, 228, 229, 229, 229,
-    230, 230, 230, 231, 231, 231, 232, 232, 233, 233, 233, 234, 234, 234, 235, 235, 235, 236, 236, 236, 237, 237, 238,
-    238, 238, 238, 239, 239, 239, 240, 240, 240, 241, 241, 241, 242, 242, 242, 243, 243, 243, 244, 244, 244, 245, 245,
-    245, 246, 246, 246, 247, 247, 247, 248, 248, 248, 249, 249, 249, 250, 250, 250, 251, 251, 251, 252, 252, 252, 253,
-    253, 253, 254, 254, 254, 255, 255, 255, 256, 256, 256, 257, 257, 257, 258, 258, 258, 259, 259, 259, 260, 260, 260,
-    261, 261, 262, 262, 262, 263, 263, 263, 264, 264, 264, 265, 265, 265, 266, 266, 266, 267, 267, 267, 268, 268, 268,
-    269, 269, 269, 269, 270, 270, 270, 271, 271, 271, 272, 272, 272, 273, 273, 273, 274, 275, 275, 275, 276, 276, 276,
-    277, 277, 277, 278, 278, 278, 279, 279, 279, 280, 280, 280, 281, 281, 281, 282, 282, 282, 283, 283, 283, 284, 284,
-    284, 285, 285, 285, 286, 286, 286, 287, 287, 287, 288, 288, 288, 289, 289, 289, 290, 290, 290, 291, 291, 291, 292,
-    292, 292, 293, 294, 294, 294, 295, 296, 296, 296, 297, 297, 297,
+    164, 167, 167, 167, 168, 168, 168, 169, 169, 169, 170, 170, 170, 171, 171, 171, 172, 172, 172, 173, 173, 173, 174,
+    174, 174, 175, 175, 175, 176, 176, 176, 177, 177, 177, 178, 178, 179, 179, 179, 180, 180, 180, 181, 181, 181, 182,
+    182, 182, 183, 183, 183, 184, 184, 184, 185, 185, 185, 186, 186, 186, 187, 187, 187, 188, 188, 188, 189, 189, 189,
+    190, 190, 190, 192, 192, 192, 193, 193, 193, 194, 194, 194, 195, 195, 195, 199, 199, 199, 200, 200, 200, 201, 201,
+    201, 202, 202, 202, 203, 203, 203, 204, 204, 204, 205, 205, 205, 206, 206, 206, 207, 207, 207, 208, 208, 208, 209,
+    209, 209, 210, 210, 210, 211, 211, 211, 212, 212, 212, 213, 213, 213, 214, 214, 214, 215, 215, 215, 216, 216, 216,
+    217, 217, 217, 218, 218, 219, 219, 219, 220, 220, 220, 221, 221, 221, 224, 224, 224, 225, 225, 225, 226, 226, 226,
+    227, 227, 227, 228, 228, 228, 229, 229, 229, 230, 230, 230, 231, 231, 231, 232, 232, 233, 233, 233, 234, 234, 234,
+    235, 235, 235, 236, 236, 236, 237, 237, 238, 238, 238, 239, 239, 239, 240, 240, 240, 241, 241, 241, 242, 242, 243,
+    243, 243, 243, 244, 244, 244, 245, 245, 245, 246, 246, 246, 247, 247, 247, 248, 248, 248, 249, 249, 249, 250, 250,
+    250, 251, 251, 251, 252, 252, 252, 253, 253, 253, 254, 254, 254, 255, 255, 255, 256, 256, 256, 257, 257, 257, 258,
+    258, 258, 259, 259, 259, 260, 260, 260, 261, 261, 261, 262, 262, 262, 263, 263, 263, 264, 264, 264, 265, 265, 265,
+    266, 266, 267, 267, 267, 268, 268, 268, 269, 269, 269, 270, 270, 270, 271, 271, 271, 272, 272, 272, 273, 273, 273,
+    274, 274, 274, 274, 275, 275, 275, 276, 276, 276, 277, 277, 277, 278, 278, 278, 279, 280, 280, 280, 281, 281, 281,
+    282, 282, 282, 283, 283, 283, 284, 284, 284, 285, 285, 285, 286, 286, 286, 287, 287, 287, 288, 288, 288, 289, 289,
+    289, 290, 290, 290, 291, 291, 291, 292, 292, 292, 293, 293, 293, 294, 294, 294, 295, 295, 295, 296, 296, 296, 297,
+    297, 297, 298, 299, 299, 299, 300, 301, 301, 301, 302, 302, 302,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
     halvings: 4, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,

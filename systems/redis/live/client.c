@@ -26,7 +26,8 @@ static struct derrno_code ask(redisContext *redis, int single, const char *forma
     struct derrno_code code = derrno_from_hiredis(redis, reply);
     if (single && code.domain == DERRNO_DOMAIN_REDIS && code.context.number == 0) {
         const char *name = derrno_name(code);
-        code.context = strcmp(name, "WRONGTYPE") && strcmp(name, "NOPERM") && strcmp(name, "OOM") ? code.context : DERRNO_REDIS_CONTEXT_COMMAND;
+        const int varies = !strcmp(name, "WRONGTYPE") || !strcmp(name, "NOPERM") || !strcmp(name, "OOM") || !strcmp(name, "NOGROUP");
+        if (varies) code.context = DERRNO_REDIS_CONTEXT_COMMAND;
     }
     if (reply != NULL) freeReplyObject(reply);
     return code;
