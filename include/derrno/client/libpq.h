@@ -87,13 +87,18 @@ static inline struct derrno_code derrno_from_libpq_commit(const PGconn *conn, PG
 }
 
 // Returns the code for a statement after BEGIN, when neither COMMIT nor PREPARE TRANSACTION has been sent. If the
-// connection broke, nothing was stored and the whole transaction can run again.
+// connection broke or the statement was cancelled or timed out, nothing was stored.
 static inline struct derrno_code derrno_from_libpq_before_commit(const PGconn *conn, const PGresult *result) {
     const struct derrno_code code = derrno_from_libpq(conn, result);
     const struct derrno_code in_block = derrno_with_context(code, DERRNO_SQLSTATE_CONTEXT_IN_BLOCK);
     const bool resolved = derrno_effect(derrno_classify(code)) == DERRNO_EFFECT_MAYBE_APPLIED &&
                           derrno_effect(derrno_classify(in_block)) == DERRNO_EFFECT_NOT_APPLIED;
     if (result == DERRNO_NULL_ && PQstatus(conn) == CONNECTION_OK) return derrno_failure_(code);
+    if (resolved && PQtransactionStatus(conn) == PQTRANS_INERROR &&
+        (code.native == DERRNO_SQLSTATE_QUERY_CANCELED || code.native == DERRNO_SQLSTATE_LOCK_NOT_AVAILABLE)) {
+        const bool timed_out = code.context.number == DERRNO_SQLSTATE_CONTEXT_TIMED_OUT.number;
+        return timed_out ? derrno_with_context(code, DERRNO_SQLSTATE_CONTEXT_TIMED_OUT_IN_BLOCK) : in_block;
+    }
     return PQstatus(conn) == CONNECTION_BAD && resolved ? in_block : code;
 }
 

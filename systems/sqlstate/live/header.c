@@ -105,6 +105,15 @@ int main(int count, char **arguments) {
         printf("and it is over: %s\n", PQtransactionStatus(admin) == PQTRANS_IDLE ? "yes" : "no");
         PQclear(result);
     }
+    for (int i = 0; i < 3; i++) {
+        static const char *const what[] = {"a timeout before COMMIT", "a cancel before COMMIT", "a timeout without a transaction"};
+        static const char *const sql[] = {"BEGIN; SET LOCAL statement_timeout = 20; SELECT pg_sleep(60)",
+                                          "BEGIN; SELECT pg_cancel_backend(pg_backend_pid()), pg_sleep(60)",
+                                          "SET LOCAL statement_timeout = 20; SELECT pg_sleep(60)"};
+        result = PQexec(admin, sql[i]);
+        advise(what[i], derrno_libpq_end(admin, result));
+        PQclear(result);
+    }
     conn = ended("SELECT 1");
     fails("a session that was ended", conn, "SELECT 1");
     printf("and another one: %s\n", derrno_libpq_ready(conn) ? "yes" : "no");
