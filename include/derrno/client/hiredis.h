@@ -18,7 +18,8 @@
 // success, so check for it yourself after EXEC with WATCH, where it means that the transaction was aborted.
 //
 // A script or transaction keeps the writes that it made before an error, so some errors are "maybe applied". If you sent a
-// single command, use derrno_with_context(code, DERRNO_REDIS_CONTEXT_COMMAND).
+// single command, use derrno_with_context(code, DERRNO_REDIS_CONTEXT_COMMAND). Use DERRNO_NON_ATOMIC for a pipeline, and
+// for a script that returns errors itself, such as the result of redis.pcall(): those look like errors of a single command.
 static inline struct derrno_code derrno_from_hiredis(const redisContext *redis, const redisReply *reply) {
     struct derrno_code code = derrno_from_native(DERRNO_DOMAIN_HIREDIS, 0);
     size_t i;

@@ -6,6 +6,9 @@
 //
 // Most errors roll back only their own statement, and BEGIN commits an open transaction. Send ROLLBACK before you run a
 // transaction again.
+//
+// The client does not show when part of a request was applied. Use DERRNO_NON_ATOMIC for CALL, several statements in one
+// text, CREATE OR REPLACE TABLE, and writes to non-transactional tables (MyISAM, Aria, MEMORY).
 #ifndef DERRNO_CLIENT_MYSQL_H
 #define DERRNO_CLIENT_MYSQL_H
 
