@@ -187,6 +187,38 @@ assert len(lines) > 50
 known(redis.exceptions.ResponseError("value is not an integer or out of range"), "redis:ERR@22", "not_applied")
 piped = "Command # 2 (INCRBY s 1) of pipeline caused error: value is not an integer or out of range"
 known(redis.exceptions.ResponseError(piped), "redis:ERR", "maybe_applied")
+
+
+def effect_of(call, *arguments):
+    try:
+        call(*arguments)
+    except redis.RedisError as error:
+        return from_error(error).effect
+
+
+class Refusing(redis.Redis):
+    def _execute_command(self, *args, **options):
+        raise redis.exceptions.ResponseError("value is not an integer or out of range")
+
+
+# A script that returns the result of redis.pcall() sends the error of a single command.
+assert effect_of(Refusing().incr, "s") == "not_applied"
+assert effect_of(Refusing().eval, "return redis.pcall('incr', 's')", 0) == "maybe_applied"
+commands, replies = [(("INCR", "a"), {}), (("INCR", "b"), {})], [1, redis.exceptions.ReadOnlyError("You can't write")]
+assert effect_of(Refusing().pipeline(transaction=False).raise_first_error, commands, replies) == "maybe_applied"
+# The log recogniser and the adapters agree that an error from inside a script is in doubt.
+for line in [
+    "NOGROUP No such key 's' or consumer group 'g'",
+    "INVALIDOBJ Corrupted HLL object detected",
+    "ERR string exceeds maximum allowed size (proto-max-bulk-len)",
+    "ERR value is not an integer or out of range",
+    "ERR no such key",
+    "ERR invalid expire time in 'set' command",
+    "ERR increment or decrement would overflow",
+]:
+    line += " script: 1a, on @user_script:1."
+    for code in from_error(f"(error) {line}"), derrno._native.by_text("redis", None, line.encode()):
+        assert (code.domain, code.effect) == ("redis", "maybe_applied"), (line, code)
 known(redis.exceptions.MaxConnectionsError("Too many connections"), "errno:11@1 EAGAIN", "not_applied")
 known(redis.exceptions.DataError("Invalid input"), "errno:22 EINVAL", "not_applied")
 known(redis.exceptions.InvalidResponse("Protocol Error"), "errno:71 EPROTO", "maybe_applied")

@@ -14,6 +14,7 @@ from types import FrameType
 from typing import Any
 
 from ._native import Code, by_text, domains, from_fluss, from_mysql, recognise, from_sqlstate
+from ._steps import had_several_steps
 
 _SURE = {"sure", "likely"}
 
@@ -128,6 +129,8 @@ def _of_exception(error: Any, wrapped: bool) -> Code:
                 if code.effect == "not_applied" and _repeated(error):
                     why = f"the last try gave {code}, but the client had sent it before by itself, and that may have been applied"
                     return Code("errno", "ECONNRESET", why=why)
+                if code.effect == "not_applied" and had_several_steps(error, code):
+                    return _unknown(f"one step of the request failed with {code}, but others may have been applied", code.native)
                 # Some exceptions are events rather than failures: Kafka's _PARTITION_EOF, kazoo's RWServerAvailable.
                 is_event = code.name == kind.__name__ or (code.domain == "kafka" and code.native != 0)
                 if code.kind == "ok" and not is_event:

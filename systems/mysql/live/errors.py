@@ -45,7 +45,7 @@ WRITES = [
     ("a row that no partition takes", "INSERT INTO parts VALUES (1), (10)"),
     ("a row outside of its view", "INSERT INTO few VALUES (8, 1, 'a', NULL, 'a'), (9, 50, 'a', NULL, 'a')"),
     ("a result without a sign", "UPDATE t SET small = CAST(1 AS UNSIGNED) - 2"),
-    ("an error of the program's own", "CALL own()"),
+    ("an error of the program's own", "SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT = 'no'"),
     ("a subquery with several rows", "UPDATE t SET small = (SELECT 1 UNION SELECT 2)"),
     ("safe updates", "SET STATEMENT sql_safe_updates = 1 FOR UPDATE t SET small = 2"),
 ]
@@ -56,7 +56,7 @@ REQUESTS = [
     ("no such column", "SELECT nothing FROM t"),
     ("no such database", "SELECT * FROM nothing.t"),
     ("no such function", "SELECT nothing(1)"),
-    ("no such procedure", "CALL nothing()"),
+    ("no such procedure", "SHOW CREATE PROCEDURE nothing"),
     ("no such savepoint", "ROLLBACK TO nothing"),
     ("no such setting", "SET nothing = 1"),
     ("no such collation", "SELECT 'a' COLLATE utf8mb4_0900_ai_ci"),
@@ -126,6 +126,13 @@ for what, sql in REQUESTS:
     link.do("ROLLBACK")
 for what, sql in ALONE:
     scene.show(what, link.fails(sql))
+
+# These keep what they did before the duplicate key.
+link.do("CREATE TABLE steps (id INT PRIMARY KEY)", "CREATE PROCEDURE twice() BEGIN INSERT INTO steps VALUES (1); INSERT INTO steps VALUES (1); END")
+code = link.fails("/* a comment */ CALL twice()")
+assert (code.effect, code.native, link.value("SELECT COUNT(*) FROM steps")) == ("maybe_applied", 1062, 1), code
+code = link.fails("CREATE OR REPLACE TABLE steps (id INT PRIMARY KEY) SELECT 1 id UNION ALL SELECT 1")
+assert (code.effect, code.native, link.value("SHOW TABLES LIKE 'steps'")) == ("maybe_applied", 1062, None), code
 
 # A table without transactions keeps the rows before the bad one.
 assert link.fails("INSERT INTO isam VALUES (1), (2), (1), (3)").name == "ER_DUP_ENTRY"

@@ -46,6 +46,15 @@ with connect() as link:
     link.rollback()
     raised("no SQL", link.execute, "SELEC 1")
 
+with connect(autocommit=True) as link:
+    link.execute("CREATE TABLE steps (n int UNIQUE)")
+    link.execute("CREATE PROCEDURE twice() LANGUAGE plpgsql AS 'BEGIN INSERT INTO steps VALUES (1); COMMIT; INSERT INTO steps VALUES (1); END'")
+    try:
+        link.execute("CALL twice()")
+        raise AssertionError("the second INSERT succeeded")
+    except psycopg.errors.UniqueViolation as error:
+        assert (derrno.from_error(error).effect, server.link().value("SELECT count(*) FROM steps")) == ("maybe_applied", "1")
+
 link = connect()
 link.execute("INSERT INTO log VALUES (2)")
 pid = link.info.backend_pid
