@@ -12,7 +12,7 @@ pub(crate) const CONTEXT: u16 = 304;
 /// The variant that takes a code, a context and the code of a row.
 pub(crate) const CONTEXT_AND_ROW: u16 = 305;
 /// The variant of each domain's first row.
-pub(crate) static FIRST_ROWS: [u16; 47] = [306, 306, 409, 479, 595, 620, 661, 915, 968, 1019, 1057, 1132, 1153, 1233, 1282, 1316, 1341, 1445, 1758, 1779, 1810, 1896, 1942, 2175, 2473, 2512, 2565, 2601, 2925, 3030, 3111, 3154, 3176, 3205, 3435, 3511, 3616, 3651, 3720, 3730, 3803, 3869, 6274, 6508, 6523, 6588, 6600];
+pub(crate) static FIRST_ROWS: [u16; 47] = [306, 306, 409, 479, 595, 620, 661, 915, 968, 1019, 1057, 1132, 1153, 1233, 1282, 1316, 1341, 1445, 1758, 1779, 1810, 1896, 1942, 2175, 2478, 2517, 2570, 2606, 2930, 3035, 3116, 3159, 3181, 3210, 3440, 3516, 3621, 3656, 3727, 3737, 3810, 3876, 6281, 6515, 6530, 6595, 6607];
 
 #[inline]
 pub(crate) fn variants() -> defmt::Str {
@@ -2357,6 +2357,8 @@ sqlstate:22P03 invalid_binary_representation|\
 sqlstate:42P03 duplicate_cursor|\
 sqlstate:25P03 idle_in_transaction_session_timeout|\
 sqlstate:55P03 lock_not_available|\
+sqlstate:55P03 lock_not_available|\
+sqlstate:55P03 lock_not_available|\
 sqlstate:57P03 cannot_connect_now|\
 sqlstate:58P03 file_name_too_long|\
 sqlstate:39P03 event_trigger_protocol_violated|\
@@ -2381,9 +2383,12 @@ sqlstate:42804 datatype_mismatch|\
 sqlstate:22P04 bad_copy_file_format|\
 sqlstate:42P04 duplicate_database|\
 sqlstate:25P04 transaction_timeout|\
+sqlstate:25P04 transaction_timeout|\
 sqlstate:55P04 unsafe_new_enum_value_usage|\
 sqlstate:57P04 database_dropped|\
 sqlstate:22014 invalid_argument_for_ntile_function|\
+sqlstate:57014 query_canceled|\
+sqlstate:57014 query_canceled|\
 sqlstate:57014 query_canceled|\
 sqlstate:57014 query_canceled|\
 sqlstate:HV014 fdw_too_many_handles|\
@@ -3721,6 +3726,7 @@ redis:NOREPLICAS|\
 redis:BUSYKEY|\
 redis:BUSYGROUP|\
 redis:NOGROUP|\
+redis:NOGROUP|\
 redis:UNBLOCKED|\
 redis:NOPROTO|\
 redis:DENIED|\
@@ -3731,6 +3737,7 @@ redis:MOVED|\
 redis:ASK|\
 redis:TRYAGAIN|\
 redis:CROSSSLOT|\
+redis:INVALIDOBJ|\
 redis:INVALIDOBJ|\
 redis:INPROG|\
 redis:NOGOODSLAVE|\

@@ -143,7 +143,8 @@ pub static ALL: &[Domain] = &[
         Context { name: "AT_COMMIT", number: 5, label: "in answer to COMMIT", description: "Context: what COMMIT was answered with.", patterns: &[] },
         Context { name: "COCKROACH", number: 6, label: "from CockroachDB", description: "Context: CockroachDB sent it.", patterns: &[] },
         Context { name: "STANDBY", number: 7, label: "", description: "Context: its text says that the commit is done and the wait for a standby was cut off.", patterns: &[] },
-        Context { name: "TIMED_OUT", number: 8, label: "", description: "Context: its text says that statement_timeout ended the statement.", patterns: &[] },], unlisted: &[], ranges: &[] },
+        Context { name: "TIMED_OUT", number: 8, label: "", description: "Context: its text says that statement_timeout ended the statement.", patterns: &[] },
+        Context { name: "TIMED_OUT_IN_BLOCK", number: 9, label: "after statement_timeout, before COMMIT", description: "Context: statement_timeout ended a statement inside a transaction block, before COMMIT or PREPARE TRANSACTION was sent.", patterns: &[] },], unlisted: &[], ranges: &[] },
     Domain { number: 24, name: "http2", system: "http2", space: Space::Numbers, summary: "Why HTTP/2 ended a stream or the connection: RST_STREAM and GOAWAY.", source: "RFC 9113, 7; nghttp2.h 1.52.0; h2 (crates.io) 0.4.20, h2 (PyPI) 4.4.1", classes: "", status_is_context: false, span: 0..=13, primary_mask: -1, contexts: &[
         Context { name: "NOT_SENT", number: 1, label: "not sent, or above the last stream of a GOAWAY", description: "Context: nothing of the request was handled. It was not sent, or its stream is above the last one that a GOAWAY\nnames.\n", patterns: &[] },
         Context { name: "RESET", number: 2, label: "in RST_STREAM", description: "Context: RST_STREAM, which ends one stream. The connection lives on.", patterns: &[] },
@@ -241,7 +242,7 @@ pub static ALL: &[Domain] = &[
         Unlisted { natives: 504..=504, context: None, verdict: Verdict::from_bits(0x8000681d) },
         Unlisted { natives: 505..=599, context: None, verdict: Verdict::from_bits(0x8000a825) },], ranges: &[] },
     Domain { number: 37, name: "redis", system: "redis", space: Space::Names, summary: "The word with which an error of Redis or Valkey begins.", source: "redis-server 7.0.15; redis/redis 4f8cdc2a1 (8.0), valkey-io/valkey 55bbbe09a (8.0)", classes: "", status_is_context: false, span: 1..=0, primary_mask: -1, contexts: &[
-        Context { name: "COMMAND", number: 1, label: "of a single command", description: "Context: of a single command, neither a script nor `EXEC`.", patterns: &[] },], unlisted: &[], ranges: &[] },
+        Context { name: "COMMAND", number: 1, label: "of a single command", description: "Context: of a single command, not a script, `EXEC` or `MIGRATE`.", patterns: &[] },], unlisted: &[], ranges: &[] },
     Domain { number: 38, name: "hiredis", system: "redis", space: Space::Numbers, summary: "What hiredis has in `err` after a call that gave nothing.", source: "hiredis/read.h 0.14.1, and of 1.4", classes: "", status_is_context: false, span: 1..=0, primary_mask: -1, contexts: &[
         Context { name: "CONNECT", number: 1, label: "from redisConnect", description: "Context: from `redisConnect`, or of a command on what it gave then. Nothing was sent.", patterns: &[] },], unlisted: &[], ranges: &[] },
     Domain { number: 39, name: "etcd", system: "etcd", space: Space::Names, summary: "What etcd and its client for Go say, by the names of that client.", source: "etcd-server 3.4.23; etcd-io/etcd c34dc7ee0 (3.8-dev)", classes: "", status_is_context: false, span: 1..=0, primary_mask: -1, contexts: &[], unlisted: &[], ranges: &[] },
