@@ -370,7 +370,7 @@ def documented(ours, stub):
 
 
 documented(derrno._native, ast.parse(pathlib.Path(derrno.__file__).with_name("_native.pyi").read_text(encoding="utf-8")))
-assert len(derrno.Step.lost.__doc__) > 40
+assert len(derrno.Code.lost.__doc__) > 40
 text = json.dumps(lost, default=str)
 assert derrno.Code.parse(json.loads(text)) == lost, text
 

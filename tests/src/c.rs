@@ -74,7 +74,7 @@ pub fn vendor(out: &Path, arguments: &str) -> PathBuf {
     directory
 }
 
-/// The compiler arguments that select the copy in a directory of [`vendor`] as the provider.
+/// The compiler arguments that select the copy in a directory of [`vendor()`] as the provider.
 #[must_use]
 pub fn vendored(directory: &Path) -> Vec<String> {
     vec![format!("-I{}", directory.display()), directory.join("derrno.c").display().to_string()]

@@ -100,16 +100,18 @@ fn may_retry_and_may_redo_follow_from_the_word_and_the_situation() {
                 (Situation::from_bits(0xff), true, true),
                 (Situation::GUARDED, true, false),
                 (Situation::DEDUP, true, false),
+                (Situation::from_bits(0xe0), false, false),
                 (Situation::from_bits(0xf0), false, false),
             ] {
                 let waits = situation.bits() & 0x80 != 0 && advice == 7;
                 let sends = ((1..=4).contains(&advice) || waits) && word >> 31 == 0;
-                let harmless = idempotent || word >> 12 & 3 == 1;
+                let atomic = !situation.contains(Situation::NON_ATOMIC);
+                let harmless = idempotent || atomic && word >> 12 & 3 == 1;
                 let gone = inside && word >> 20 & 7 >= 2;
                 let redo = advice == 5 && word >> 31 == 0;
                 assert_eq!(
                     verdict.may_retry(situation),
-                    sends && harmless && !gone || advice == 9 && word >> 31 == 0,
+                    sends && harmless && !gone || advice == 9 && word >> 31 == 0 && (atomic || idempotent),
                     "{word:#x} {situation:?}"
                 );
                 let redo = (redo || sends && gone) && harmless;
