@@ -25,7 +25,8 @@ fn etcd() -> Compared {
     let known: Vec<_> = known.collect();
     let runs = program.split(|byte| !matches!(byte, b' '..=b'~'));
     let texts = runs.filter_map(|run| std::str::from_utf8(run).ok()).flat_map(|run| {
-        let parts = ["etcdserver: ", "etcdclient: ", "election: ", "raft proposal dropped"].map(|part| run.match_indices(part));
+        let parts = ["etcdserver: ", "etcdclient: ", "election: ", "raft proposal dropped"]
+            .map(|part| run.match_indices(part));
         let mut starts: Vec<_> = parts.into_iter().flatten().map(|(at, _)| at).collect();
         starts.sort_unstable();
         let ends = starts.clone().into_iter().skip(1).chain([run.len()]);

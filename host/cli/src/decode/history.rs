@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 use std::fmt::{self, Display};
 
-use derrno::log::{Arrival, Record, Tracker};
+use derrno::log::{Args, Arrival, Record, Tracker};
 use derrno::{Code, Domain, boot};
 
 use super::stream::Counts;
@@ -30,6 +30,8 @@ pub(super) struct History {
     recent: VecDeque<Record>,
     /// The boot of the previous numbered record, and the latest boot that any record mentioned.
     boots: Option<(u16, u16)>,
+    /// The version and the image ID in the latest reset record.
+    firmware: Option<Args>,
 }
 
 impl History {
@@ -41,6 +43,8 @@ impl History {
         let (missing, is_restart) = match arrival {
             Arrival::Duplicate => {
                 totals.duplicates += 1;
+                // A device that lost power after logging only its reset sends that same record again.
+                totals.may_have_lost_journal |= record.sequence == 0 && is_reset(record.code);
                 return None;
             }
             Arrival::InOrder => (0, false),
@@ -77,6 +81,12 @@ impl History {
         totals.reboots += u64::from(later);
         let lost_power = [boot::RESET_POWER_ON, boot::RESET_BROWNOUT].contains(&record.code.native());
         totals.lost_power |= is_restart || previous.is_some() && is_reset(record.code) && lost_power;
+        if is_reset(record.code) {
+            // Deep sleep can turn the RAM off, and an update can move the journal. A store then continues the numbering.
+            let is_update = self.firmware.replace(record.args).is_some_and(|before| before != record.args);
+            let is_unclear = [boot::RESET_UNKNOWN, boot::RESET_WAKE].contains(&record.code.native());
+            totals.may_have_lost_journal |= previous.is_some() && (is_update || is_unclear);
+        }
         entry.is_new_boot = previous != Some(record.boot);
         self.boots = Some((record.boot, latest.wrapping_add(later)));
         Some(entry)
@@ -104,6 +114,7 @@ pub(super) struct Totals {
     /// The events that precede the first record.
     earlier: u64,
     lost_power: bool,
+    may_have_lost_journal: bool,
 }
 
 impl Totals {
@@ -133,7 +144,8 @@ impl Totals {
         let losses = self.losses(counts);
         if !losses.is_empty() {
             lines.push(losses.join(", "));
-        } else if self.records > 0 && self.unnumbered == 0 && !self.lost_power {
+        } else if self.records > 0 && self.unnumbered == 0 && !self.lost_power && !self.may_have_lost_journal
+        {
             lines.push("no event is missing between the first record and the last".to_owned());
         }
         if self.earlier > 0 {
@@ -141,6 +153,11 @@ impl Totals {
         }
         if self.lost_power {
             lines.push("the device lost power; events that were only in RAM cannot be counted".to_owned());
+        } else if self.may_have_lost_journal {
+            lines.push(
+                "a reset may have cleared the journal; events that were only in RAM cannot be counted"
+                    .to_owned(),
+            );
         }
         if self.unnumbered > 0 {
             let records = Count(self.unnumbered, "record");

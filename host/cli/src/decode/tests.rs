@@ -124,6 +124,17 @@ fn the_log_is_only_called_complete_if_sequence_numbers_prove_it() {
     assert!(!is_complete(&[event(1, 0), event(1, 2)]));
     assert!(!is_complete(&[event(1, 0), event(1, 1), event(1, 0)]), "the journal lost power");
     assert!(!is_complete(&[event(1, 0), event(1, 1), power_on]), "unsaved events leave no gap");
+    let reset = |reason, version, boot, sequence| Record {
+        code: Code::new(Domain::BOOT, reason),
+        args: Record::new(TIMEOUT, 0, [version]).args,
+        ..event(boot, sequence)
+    };
+    let first = reset(boot::RESET_POWER_ON, 7, 1, 0);
+    assert!(is_complete(&[first, reset(boot::RESET_SOFTWARE, 7, 2, 1)]));
+    assert!(!is_complete(&[first, reset(boot::RESET_SOFTWARE, 8, 2, 1)]), "an update can move the journal");
+    assert!(!is_complete(&[first, reset(boot::RESET_UNKNOWN, 7, 2, 1)]), "it may have been a power cut");
+    assert!(!is_complete(&[first, reset(boot::RESET_WAKE, 7, 2, 1)]), "the RAM may have been off");
+    assert!(!is_complete(&[first, first]), "a power cycle looks like a duplicate");
     assert!(decode(&frame(&event(1, 7))).summary().iter().any(|line| line.contains("7 earlier events")));
 }
 
