@@ -64,8 +64,9 @@ pub fn text() -> &'static [u32] {
 }
 
 /// Returns the Configurable Fault Status Register and the faulting address, each 0 if the processor does not provide it.
-/// Call it from a fault handler.
+/// Call it from a fault handler. On an Arm processor that is not a Cortex-M, a call does not compile.
 #[cfg(all(target_os = "none", target_arch = "arm"))]
+#[inline]
 #[must_use]
 pub fn fault() -> (u32, u32) {
     const CFSR: usize = 0xe000_ed28;
@@ -77,6 +78,8 @@ pub fn fault() -> (u32, u32) {
     if cfg!(not(target_has_atomic = "32")) {
         return (0, 0);
     }
+    // SAFETY: reading IPSR has no side effects. Only a Cortex-M has that register, so the assembler rejects other processors.
+    unsafe { core::arch::asm!("mrs {}, IPSR", out(reg) _, options(nomem, nostack, preserves_flags)) };
     // SAFETY: these are registers of the Cortex-M System Control Block, and reading them has no side effects.
     let read = |register: usize| unsafe { (register as *const u32).read_volatile() };
     match read(CFSR) {
