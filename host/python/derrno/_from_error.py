@@ -126,7 +126,7 @@ def _of_exception(error: Any, wrapped: bool) -> Code:
         for reader in _READERS.get(kind.__module__.partition(".")[0], ()):
             code = reader(error, kind)
             if code is not None:
-                if code.effect == "not_applied" and _repeated(error):
+                if code.effect == "not_applied" and (_repeated(error) or _follows_http_request(error)):
                     why = f"the last try gave {code}, but the client had sent it before by itself, and that may have been applied"
                     return Code("errno", "ECONNRESET", why=why)
                 if code.effect == "not_applied" and had_several_steps(error, code):
@@ -175,6 +175,16 @@ def _repeated(error: Any) -> bool:
         if opened > 1:
             return True
     return False
+
+
+def _follows_http_request(error: Any) -> bool:
+    """Returns whether an HTTP client followed a redirect or retried before it got this error."""
+    response = getattr(error, "response", None)
+    if isinstance(response, dict):  # botocore
+        return bool(response.get("ResponseMetadata", {}).get("RetryAttempts"))
+    if getattr(response, "history", None) or getattr(error, "history", None):
+        return True
+    return any(frame.f_code.co_name == "resolve_redirects" for frame, _ in traceback.walk_tb(error.__traceback__))  # requests
 
 
 def _class(domain: str, kind: type) -> Code | None:

@@ -31,6 +31,13 @@ class Answers(http.server.BaseHTTPRequestHandler):
         elif self.path != "/end":
             self.answer(int(self.path[1:]), b"")
 
+    def do_POST(self):
+        """Accepts the write and redirects to the URL in the query."""
+        self.send_response(303)
+        self.send_header("Location", self.path.partition("?")[2])
+        self.send_header("Content-Length", "0")
+        self.end_headers()
+
     def do_PUT(self):
         """As AWS says that it is overloaded: with 400."""
         body = b"<Error><Code>ThrottlingException</Code><Message>Rate exceeded</Message></Error>"
@@ -131,4 +138,10 @@ with refusing() as port:
 raised("gone after a first try", patient().post, f"http://127.0.0.1:{taken_once()}")
 raised("gone after a first try", redis.Redis(port=taken_once(), protocol=2, retry=Retry(NoBackoff(), 1)).incr, "key")
 raised("gone after a first try", bucket(f"http://127.0.0.1:{taken_once()}", 2).put_object, Bucket="b", Key="k")
+raised("throttled after a first attempt", bucket(here, 2).put_object, Bucket="slow", Key="k")
+
+# The error belongs to the request that follows the redirect.
+raised("throttled after a redirect", lambda: requests.post(f"{here}/?/429").raise_for_status())
+with refusing() as port:
+    raised("refused after a redirect", requests.post, f"{here}/?http://127.0.0.1:{port}")
 ended.set()
