@@ -49,7 +49,10 @@ static struct derrno_code post(struct server server) {
     curl_easy_setopt(curl, CURLOPT_POSTFIELDS, "write");
     curl_easy_setopt(curl, CURLOPT_FOLLOWLOCATION, 1L);
     struct derrno_code code = {0};
-    for (size_t i = 0; server.responses[i]; i++) code = derrno_from_curl(curl, curl_easy_perform(curl));
+    for (long i = 0, redirects = 0; i < 2 && server.responses[i]; i += 1 + redirects) {
+        code = derrno_from_curl(curl, curl_easy_perform(curl));
+        curl_easy_getinfo(curl, CURLINFO_REDIRECT_COUNT, &redirects);
+    }
     pthread_join(thread, NULL);
     CHECK(effect(derrno_from_curl(curl, curl_easy_perform(curl))) == DERRNO_EFFECT_NOT_APPLIED); // the server is gone
     curl_easy_cleanup(curl);
@@ -65,6 +68,11 @@ static void curl(void) {
     CHECK_IN_DOUBT(post((struct server){.responses = {done, ""}}));
     // The server applies the request and redirects to a result that cannot be reached.
     CHECK_IN_DOUBT(post((struct server){.responses = {"HTTP/1.1 303 See Other\r\nLocation: /result\r\nConnection: close\r\nContent-Length: 0\r\n\r\n"}}));
+    // The same, but the request for the result is throttled.
+    const char *throttled = "HTTP/1.1 429 Too Many Requests\r\nContent-Length: 0\r\n\r\n";
+    const char *see_other = "HTTP/1.1 303 See Other\r\nLocation: /result\r\nContent-Length: 0\r\n\r\n";
+    CHECK_IN_DOUBT(post((struct server){.responses = {see_other, throttled}}));
+    CHECK(effect(post((struct server){.responses = {throttled}})) == DERRNO_EFFECT_NOT_APPLIED);
 }
 
 static redisReply *parse(const char *bytes) {

@@ -15,7 +15,8 @@
 // Returns the code for a transfer: the HTTP status if a complete response arrived, and otherwise libcurl's code. Call it
 // before you reset or reuse the handle. With a NULL handle, it never reports that a request was not sent.
 //
-// With CURLOPT_FOLLOWLOCATION, a status describes only the last request. An earlier one may have been applied.
+// After a redirect, an earlier request may have been applied, so every failure is in doubt. libcurl also resends a request
+// if a reused connection closes without a response. A status cannot show that; set CURLOPT_FRESH_CONNECT to prevent it.
 static inline struct derrno_code derrno_from_curl(CURL *curl, CURLcode rc) {
     const struct derrno_code code = derrno_from_native(DERRNO_DOMAIN_CURL, DERRNO_CAST(int32_t, rc));
     long status = 0, request_bytes = 0, redirects = 0;
@@ -24,23 +25,22 @@ static inline struct derrno_code derrno_from_curl(CURL *curl, CURLcode rc) {
                        curl_easy_getinfo(curl, CURLINFO_REQUEST_SIZE, &request_bytes) == CURLE_OK &&
                        curl_easy_getinfo(curl, CURLINFO_REDIRECT_COUNT, &redirects) == CURLE_OK &&
                        curl_easy_getinfo(curl, CURLINFO_PRETRANSFER_TIME, &started) == CURLE_OK;
-    if (rc == CURLE_OK) {
-        // Without the handle, an error status would pass for a success.
-        if (!known) return derrno_failure_(code);
-        return status >= 100 ? derrno_from_native(DERRNO_DOMAIN_HTTP, DERRNO_CAST(int32_t, status)) : code;
+    // Without the handle, an error status would pass for a success.
+    if (rc == CURLE_OK && !known) return derrno_failure_(code);
+    const bool responded = rc == CURLE_OK ? status >= 100 : rc == CURLE_HTTP_RETURNED_ERROR && status >= 400;
+    const struct derrno_code last = responded ? derrno_from_native(DERRNO_DOMAIN_HTTP, DERRNO_CAST(int32_t, status)) : code;
+    if (known && rc != CURLE_OK && !responded && redirects == 0) {
+        // For these codes the byte count decides. For others it may include a CONNECT request to a proxy.
+        const bool unreachable =
+            rc == CURLE_COULDNT_CONNECT || rc == CURLE_COULDNT_RESOLVE_HOST || rc == CURLE_COULDNT_RESOLVE_PROXY;
+        if (unreachable ? request_bytes == 0 : !(started > 0)) return derrno_with_context(code, DERRNO_CURL_CONTEXT_NOT_SENT);
     }
-    if (status >= 400 && rc == CURLE_HTTP_RETURNED_ERROR) {
-        return derrno_from_native(DERRNO_DOMAIN_HTTP, DERRNO_CAST(int32_t, status));
+    // A refusal describes only the last request or connection.
+    const bool sent_earlier = redirects > 0 || (request_bytes > 0 && !responded);
+    if (sent_earlier && derrno_effect(derrno_classify(last)) == DERRNO_EFFECT_NOT_APPLIED) {
+        return derrno_from_native(0, last.native);
     }
-    if (known && !(started > 0) && redirects == 0 && (request_bytes == 0 || rc != CURLE_COULDNT_CONNECT)) {
-        return derrno_with_context(code, DERRNO_CURL_CONTEXT_NOT_SENT);
-    }
-    // libcurl connects again after a redirect, and after a reused connection broke. If that fails, its code says "could not
-    // connect", although the first request was sent.
-    if ((request_bytes > 0 || redirects > 0) && derrno_effect(derrno_classify(code)) == DERRNO_EFFECT_NOT_APPLIED) {
-        return rc == CURLE_COULDNT_CONNECT ? derrno_no_response() : derrno_from_native(0, code.native);
-    }
-    return code;
+    return last;
 }
 
 #endif
