@@ -168,7 +168,7 @@ static inline derrno_verdict derrno_mqtt_classify(int32_t native) {
 // Returns the verdict of a native number in the mosquitto domain, without a context and without a call.
 static inline derrno_verdict derrno_mosquitto_classify(int32_t native) {
     static const derrno_verdict dense[33] = {
-        0x00019720u, 0x00011010u, 0x00000000u, 0x00000000u, 0x00000000u, 0x00012910u, 0x00000000u, 0x00019221u,
+        0x00019720u, 0x00011010u, 0x00000000u, 0x00000000u, 0x00000000u, 0x00012910u, 0x00000000u, 0x0001a221u,
         0x0032a824u, 0x00019605u, 0x0031641cu, 0x0031521au, 0x0001500bu, 0x0032641bu, 0x0032a70au, 0x00019604u,
         0x00019707u, 0x00019708u, 0x00019709u, 0x0001a801u, 0x0001a822u, 0x0031521au, 0x0031521au, 0x00000000u,
         0x00019602u, 0x0032641bu, 0x0031521au, 0x0032a824u, 0x00019602u, 0x0031970au, 0x00019707u, 0x00019604u,

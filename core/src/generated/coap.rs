@@ -42,7 +42,7 @@ pub const RESPONSE_CODE_NOT_FOUND: i32 = 404;
 pub const RESPONSE_CODE_NOT_ALLOWED: i32 = 405;
 /// `COAP_RESPONSE_CODE_NOT_ACCEPTABLE`: the server has no content in the format asked for; accept another.
 pub const RESPONSE_CODE_NOT_ACCEPTABLE: i32 = 406;
-/// `COAP_RESPONSE_CODE_INCOMPLETE`: blocks of the request are missing, and it did not run; send it again from the first block.
+/// `COAP_RESPONSE_CODE_INCOMPLETE`: blocks of the request are missing, and earlier ones may have been applied; read back, then restart from the first block.
 pub const RESPONSE_CODE_INCOMPLETE: i32 = 408;
 /// `COAP_RESPONSE_CODE_CONFLICT`: the state of the resource is against it, after a repeat perhaps by your own first run; read it, then decide.
 pub const RESPONSE_CODE_CONFLICT: i32 = 409;
@@ -54,7 +54,7 @@ pub const RESPONSE_CODE_REQUEST_TOO_LARGE: i32 = 413;
 pub const RESPONSE_CODE_UNSUPPORTED_CONTENT_FORMAT: i32 = 415;
 /// `COAP_RESPONSE_CODE_UNPROCESSABLE`: the content can be read and makes no sense there; correct it.
 pub const RESPONSE_CODE_UNPROCESSABLE: i32 = 422;
-/// `COAP_RESPONSE_CODE_TOO_MANY_REQUESTS`: the server gets too many requests; wait for the seconds of Max-Age, then send it again.
+/// `COAP_RESPONSE_CODE_TOO_MANY_REQUESTS`: the server receives too many requests, but may have handled an earlier transmission; wait for Max-Age seconds, and read back before retrying.
 pub const RESPONSE_CODE_TOO_MANY_REQUESTS: i32 = 429;
 /// `COAP_RESPONSE_CODE_INTERNAL_ERROR`: the server failed, perhaps after it had changed something; read back.
 pub const RESPONSE_CODE_INTERNAL_ERROR: i32 = 500;
@@ -62,7 +62,7 @@ pub const RESPONSE_CODE_INTERNAL_ERROR: i32 = 500;
 pub const RESPONSE_CODE_NOT_IMPLEMENTED: i32 = 501;
 /// `COAP_RESPONSE_CODE_BAD_GATEWAY`: the proxy cannot read the answer of the device, which may have done it; read back.
 pub const RESPONSE_CODE_BAD_GATEWAY: i32 = 502;
-/// `COAP_RESPONSE_CODE_SERVICE_UNAVAILABLE`: the server does not serve now; wait for the seconds of Max-Age, then send it again.
+/// `COAP_RESPONSE_CODE_SERVICE_UNAVAILABLE`: the server is unavailable, but may have handled an earlier transmission; wait for Max-Age seconds, and read back before retrying.
 pub const RESPONSE_CODE_SERVICE_UNAVAILABLE: i32 = 503;
 /// `COAP_RESPONSE_CODE_GATEWAY_TIMEOUT`: the proxy got no answer from the device, which may have done it; read back.
 pub const RESPONSE_CODE_GATEWAY_TIMEOUT: i32 = 504;
@@ -102,15 +102,15 @@ static DENSE: [u32; 63] = [
 ];
 static SPARSE: [u64; 64] = [
     0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0x19800000000, 0x3ea00039707, 0xffffffffffffffff,
-    0x33000039513, 0x5820032641b, 0xffffffffffffffff, 0x19400000000, 0x3e68000681d, 0xffffffffffffffff, 0x32c00039607,
+    0x3300003a513, 0x5820032641b, 0xffffffffffffffff, 0x19400000000, 0x3e68000681d, 0xffffffffffffffff, 0x32c00039607,
     0x57e00000000, 0x3f80003970d, 0x1ce00000000, 0x33e00039607, 0xffffffffffffffff, 0x4ae8000a825, 0x3280003660b,
     0x57a00000000, 0xffffffffffffffff, 0xffffffffffffffff, 0x33a00039604, 0x4aa8000a825, 0x32400039607, 0x34c00039602,
     0x3f00003621d, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0x32000039602, 0x19a00000000,
-    0x3ec0003a824, 0x3708000681d, 0x3320003650f, 0xffffffffffffffff, 0x35a0003521f, 0x19600000000, 0x3e80003a825,
+    0x3ec0003a824, 0x3708000681d, 0x3320003650f, 0xffffffffffffffff, 0x35a0003621f, 0x19600000000, 0x3e80003a825,
     0xffffffffffffffff, 0xffffffffffffffff, 0x5800032241b, 0xffffffffffffffff, 0x19200000000, 0xffffffffffffffff,
     0xffffffffffffffff, 0x32a00039607, 0xffffffffffffffff, 0x57c00000000, 0xffffffffffffffff, 0xffffffffffffffff,
     0xffffffffffffffff, 0x4ac8000a825, 0x32600039709, 0x3f200039707, 0xffffffffffffffff, 0xffffffffffffffff,
-    0x3380003650f, 0x4a88000a825, 0x32200039708, 0xffffffffffffffff, 0x3ee0003521a, 0xffffffffffffffff,
+    0x3380003650f, 0x4a88000a825, 0x32200039708, 0xffffffffffffffff, 0x3ee0003621a, 0xffffffffffffffff,
 ];
 // Not a static: where that is of another crate, the compiler knows nothing of it.
 const INDEX: Index = Index {
@@ -119,9 +119,9 @@ const INDEX: Index = Index {
 };
 static DENSE_ROWS: [u16; 0] = [];
 static SPARSE_ROWS: [u16; 64] = [
-    65535, 65535, 65535, 3, 24, 65535, 14, 34, 65535, 1, 65535, 65535, 13, 32, 29, 5, 20, 65535, 65535, 10, 30, 65535,
-    65535, 19, 65535, 8, 21, 27, 65535, 65535, 65535, 6, 4, 25, 65535, 15, 65535, 22, 2, 23, 65535, 65535, 33, 65535,
-    0, 65535, 65535, 12, 65535, 31, 65535, 65535, 65535, 65535, 9, 28, 65535, 65535, 17, 65535, 7, 65535, 26, 65535,
+    65535, 65535, 65535, 3, 25, 65535, 14, 36, 65535, 1, 65535, 65535, 13, 34, 31, 5, 20, 65535, 65535, 10, 32, 65535,
+    65535, 19, 65535, 8, 21, 29, 65535, 65535, 65535, 6, 4, 26, 65535, 15, 65535, 22, 2, 24, 65535, 65535, 35, 65535,
+    0, 65535, 65535, 12, 65535, 33, 65535, 65535, 65535, 65535, 9, 30, 65535, 65535, 17, 65535, 7, 65535, 27, 65535,
 ];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
     index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
@@ -130,35 +130,37 @@ pub(crate) static ROW_INDEX: RowIndex = RowIndex {
 pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
     None
 }
-static VARIANT_SLOTS: [Variant; 3] = [
-    Variant::new(412, 1, 0x3550f), Variant::new(409, 1, 0x3550f), Variant::new(404, 1, 0x3560b),
+static VARIANT_SLOTS: [Variant; 5] = [
+    Variant::new(412, 1, 0x3550f), Variant::new(503, 1, 0x3521a), Variant::new(404, 1, 0x3560b),
+    Variant::new(409, 1, 0x3550f), Variant::new(429, 1, 0x3521f),
 ];
-static VARIANT_DISPLACEMENTS: [u16; 4] = [
-    0, 0, 1, 0,
+static VARIANT_DISPLACEMENTS: [u16; 8] = [
+    0, 0, 0, 1, 3, 0, 0, 4,
 ];
-static VARIANT_ROWS: [u16; 3] = [
-    18, 16, 11,
+static VARIANT_ROWS: [u16; 5] = [
+    18, 28, 11, 16, 23,
 ];
 pub(crate) static VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
-    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 62, homes: 3, displacements: &VARIANT_DISPLACEMENTS },
+    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 61, homes: 3, displacements: &VARIANT_DISPLACEMENTS },
 };
 static TEXTS: Strings = Strings::new("", &[]);
-static TEXT_ROWS: [TextRow; 35] = [
+static TEXT_ROWS: [TextRow; 37] = [
     TextRow::new(201, 0, 0), TextRow::new(202, 0, 27), TextRow::new(203, 0, 54), TextRow::new(204, 0, 79),
     TextRow::new(205, 0, 106), TextRow::new(231, 0, 133), TextRow::new(400, 0, 161), TextRow::new(401, 0, 192),
     TextRow::new(402, 0, 224), TextRow::new(403, 0, 254), TextRow::new(404, 0, 283), TextRow::new(404, 1, 312),
     TextRow::new(405, 0, 341), TextRow::new(406, 0, 372), TextRow::new(408, 0, 406), TextRow::new(409, 0, 436),
     TextRow::new(409, 1, 464), TextRow::new(412, 0, 492), TextRow::new(412, 1, 531), TextRow::new(413, 0, 570),
-    TextRow::new(415, 0, 607), TextRow::new(422, 0, 653), TextRow::new(429, 0, 686), TextRow::new(500, 0, 723),
-    TextRow::new(501, 0, 757), TextRow::new(502, 0, 792), TextRow::new(503, 0, 823), TextRow::new(504, 0, 862),
-    TextRow::new(505, 0, 897), TextRow::new(508, 0, 939), TextRow::new(701, 0, 976), TextRow::new(702, 0, 1000),
-    TextRow::new(703, 0, 1025), TextRow::new(704, 0, 1050), TextRow::new(705, 0, 1078),
+    TextRow::new(415, 0, 607), TextRow::new(422, 0, 653), TextRow::new(429, 0, 686), TextRow::new(429, 1, 723),
+    TextRow::new(500, 0, 760), TextRow::new(501, 0, 794), TextRow::new(502, 0, 829), TextRow::new(503, 0, 860),
+    TextRow::new(503, 1, 899), TextRow::new(504, 0, 938), TextRow::new(505, 0, 973), TextRow::new(508, 0, 1015),
+    TextRow::new(701, 0, 1052), TextRow::new(702, 0, 1076), TextRow::new(703, 0, 1101), TextRow::new(704, 0, 1126),
+    TextRow::new(705, 0, 1154),
 ];
 pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 35] = [
+static META: [Meta; 37] = [
     Meta::new(201, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(202, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(203, 0x0, 0, 0, 65535, 0, 0),
@@ -173,7 +175,7 @@ static META: [Meta; 35] = [
     Meta::new(404, 0x3560b, 1, 0, 65535, 2, 0),
     Meta::new(405, 0x39607, 0, 0, 65535, 95, 0),
     Meta::new(406, 0x39607, 0, 0, 65535, 95, 0),
-    Meta::new(408, 0x39513, 0, 0, 65535, 84, 0),
+    Meta::new(408, 0x3a513, 0, 0, 65535, 84, 0),
     Meta::new(409, 0x3650f, 0, 0, 65535, 116, 0),
     Meta::new(409, 0x3550f, 1, 0, 65535, 116, 0),
     Meta::new(412, 0x3650f, 0, 0, 65535, 116, 0),
@@ -181,11 +183,13 @@ static META: [Meta; 35] = [
     Meta::new(413, 0x39604, 0, 0, 65535, 90, 0),
     Meta::new(415, 0x39607, 0, 0, 65535, 95, 0),
     Meta::new(422, 0x39602, 0, 0, 65535, 22, 0),
-    Meta::new(429, 0x3521f, 0, 0, 65535, 11, 0),
+    Meta::new(429, 0x3621f, 0, 0, 65535, 11, 0),
+    Meta::new(429, 0x3521f, 1, 0, 65535, 11, 0),
     Meta::new(500, 0x3a825, 0, 0, 65535, 131, 0),
     Meta::new(501, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(502, 0x3a824, 0, 0, 65535, 71, 0),
-    Meta::new(503, 0x3521a, 0, 0, 65535, 111, 0),
+    Meta::new(503, 0x3621a, 0, 0, 65535, 111, 0),
+    Meta::new(503, 0x3521a, 1, 0, 65535, 111, 0),
     Meta::new(504, 0x3621d, 0, 0, 65535, 110, 0),
     Meta::new(505, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(508, 0x3970d, 0, 0, 65535, 39, 0),
@@ -195,7 +199,7 @@ static META: [Meta; 35] = [
     Meta::new(704, 0x32241b, 0, 0, 65535, 104, 0),
     Meta::new(705, 0x32641b, 0, 0, 65535, 104, 1),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 35] = Attributes::column(&META);
+pub(crate) static ATTRIBUTES: [Attributes; 37] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
 pub(crate) static NAMES: Strings = Strings::new("\
 COAP_RESPONSE_CODE_CREATED\0\
@@ -221,9 +225,11 @@ COAP_RESPONSE_CODE_REQUEST_TOO_LARGE\0\
 COAP_RESPONSE_CODE_UNSUPPORTED_CONTENT_FORMAT\0\
 COAP_RESPONSE_CODE_UNPROCESSABLE\0\
 COAP_RESPONSE_CODE_TOO_MANY_REQUESTS\0\
+COAP_RESPONSE_CODE_TOO_MANY_REQUESTS\0\
 COAP_RESPONSE_CODE_INTERNAL_ERROR\0\
 COAP_RESPONSE_CODE_NOT_IMPLEMENTED\0\
 COAP_RESPONSE_CODE_BAD_GATEWAY\0\
+COAP_RESPONSE_CODE_SERVICE_UNAVAILABLE\0\
 COAP_RESPONSE_CODE_SERVICE_UNAVAILABLE\0\
 COAP_RESPONSE_CODE_GATEWAY_TIMEOUT\0\
 COAP_RESPONSE_CODE_PROXYING_NOT_SUPPORTED\0\
@@ -234,9 +240,9 @@ COAP_SIGNALING_CODE_PONG\0\
 COAP_SIGNALING_CODE_RELEASE\0\
 COAP_SIGNALING_CODE_ABORT\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 36] = [
+static NAMES_AT: [u32; 38] = [
     0, 27, 54, 79, 106, 133, 161, 192, 224, 254, 283, 312, 341, 372, 406, 436, 464, 492, 531, 570, 607, 653, 686, 723,
-    757, 792, 823, 862, 897, 939, 976, 1000, 1025, 1050, 1078, 1104,
+    760, 794, 829, 860, 899, 938, 973, 1015, 1052, 1076, 1101, 1126, 1154, 1180,
 ];
 static ALIASES: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
@@ -254,7 +260,7 @@ there is no such resource, after a repeat perhaps by your own delete; see /.well
 there is no such resource; see /.well-known/core for what there is\0\
 the resource does not know this method; use another\0\
 the server has no content in the format asked for; accept another\0\
-blocks of the request are missing, and it did not run; send it again from the first block\0\
+blocks of the request are missing, and earlier ones may have been applied; read back, then restart from the first block\0\
 the state of the resource is against it, after a repeat perhaps by your own first run; read it, then decide\0\
 the state of the resource is against it; read it, then send what fits\0\
 If-Match or If-None-Match does not hold, after a repeat perhaps by your own first run; read it, then decide\0\
@@ -262,11 +268,13 @@ If-Match or If-None-Match does not hold; read the resource, then send it with th
 the content is too large for the server; send it in blocks of the size that the answer names\0\
 the server does not read this format; send another\0\
 the content can be read and makes no sense there; correct it\0\
-the server gets too many requests; wait for the seconds of Max-Age, then send it again\0\
+the server receives too many requests, but may have handled an earlier transmission; wait for Max-Age seconds, and read back before retrying\0\
+the server receives too many requests; wait for Max-Age seconds, then retry\0\
 the server failed, perhaps after it had changed something; read back\0\
 the server does not know this method at all; use another\0\
 the proxy cannot read the answer of the device, which may have done it; read back\0\
-the server does not serve now; wait for the seconds of Max-Age, then send it again\0\
+the server is unavailable, but may have handled an earlier transmission; wait for Max-Age seconds, and read back before retrying\0\
+the server is unavailable; wait for Max-Age seconds, then retry\0\
 the proxy got no answer from the device, which may have done it; read back\0\
 the server passes nothing on; ask the device itself\0\
 the request went through too many proxies, perhaps in a ring; correct their addresses\0\
@@ -276,19 +284,19 @@ over TCP the other side is there; nothing to do\0\
 the other side will close the connection, after its answers; send new requests on another\0\
 the other side closes the connection at once, and requests without an answer are in doubt; connect again, and read back\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 36] = [
-    0, 37, 87, 124, 164, 200, 235, 365, 449, 524, 585, 677, 744, 796, 862, 952, 1060, 1130, 1238, 1328, 1421, 1472,
-    1533, 1620, 1689, 1746, 1828, 1911, 1986, 2038, 2124, 2180, 2249, 2297, 2387, 2507,
+static MESSAGES_AT: [u32; 38] = [
+    0, 37, 87, 124, 164, 200, 235, 365, 449, 524, 585, 677, 744, 796, 862, 982, 1090, 1160, 1268, 1358, 1451, 1502,
+    1563, 1704, 1780, 1849, 1906, 1988, 2117, 2181, 2256, 2308, 2394, 2450, 2519, 2567, 2657, 2777,
 ];
 static NAME_SLOTS: [Slot; 35] = [
-    Slot::new(436, 27, 15), Slot::new(939, 36, 29), Slot::new(492, 38, 17), Slot::new(161, 30, 6),
-    Slot::new(192, 31, 7), Slot::new(106, 26, 4), Slot::new(1000, 24, 31), Slot::new(341, 30, 12),
-    Slot::new(792, 30, 25), Slot::new(570, 36, 19), Slot::new(406, 29, 14), Slot::new(653, 32, 21),
-    Slot::new(54, 24, 2), Slot::new(1050, 27, 33), Slot::new(1078, 25, 34), Slot::new(372, 33, 13),
+    Slot::new(436, 27, 15), Slot::new(1015, 36, 31), Slot::new(492, 38, 17), Slot::new(161, 30, 6),
+    Slot::new(192, 31, 7), Slot::new(106, 26, 4), Slot::new(1076, 24, 33), Slot::new(341, 30, 12),
+    Slot::new(829, 30, 26), Slot::new(570, 36, 19), Slot::new(406, 29, 14), Slot::new(653, 32, 21),
+    Slot::new(54, 24, 2), Slot::new(1126, 27, 35), Slot::new(1154, 25, 36), Slot::new(372, 33, 13),
     Slot::new(254, 28, 9), Slot::new(686, 36, 22), Slot::new(607, 45, 20), Slot::new(224, 29, 8),
-    Slot::new(723, 33, 23), Slot::new(0, 26, 0), Slot::new(283, 28, 10), Slot::new(976, 23, 30),
-    Slot::new(133, 27, 5), Slot::new(27, 26, 1), Slot::new(757, 34, 24), Slot::new(823, 38, 26),
-    Slot::new(1025, 24, 32), Slot::new(862, 34, 27), Slot::new(79, 26, 3), Slot::new(897, 41, 28),
+    Slot::new(760, 33, 24), Slot::new(0, 26, 0), Slot::new(283, 28, 10), Slot::new(1052, 23, 32),
+    Slot::new(133, 27, 5), Slot::new(27, 26, 1), Slot::new(794, 34, 25), Slot::new(860, 38, 27),
+    Slot::new(1101, 24, 34), Slot::new(938, 34, 29), Slot::new(79, 26, 3), Slot::new(973, 41, 30),
     Slot::new(0, 26, 0), Slot::new(0, 26, 0), Slot::new(0, 26, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 32] = [

@@ -16,29 +16,29 @@ use crate::table::generated::*;
 pub const NOT_SENT: u16 = 1;
 /// `CURLE_OK`: an answer came; its status says whether the request succeeded.
 pub const CURLE_OK: i32 = 0;
-/// `CURLE_UNSUPPORTED_PROTOCOL`: libcurl does not speak what stands before the ://; correct the address, or build it in.
+/// `CURLE_UNSUPPORTED_PROTOCOL`: libcurl does not support the URL scheme, or the HTTP version of the response; fix the URL, and read back if a response arrived.
 pub const CURLE_UNSUPPORTED_PROTOCOL: i32 = 1;
-/// `CURLE_FAILED_INIT`: the transfer could not begin, mostly for want of memory; free some, or check the library.
+/// `CURLE_FAILED_INIT`: libcurl could not initialize something, usually for lack of memory; free some, and read back before retrying.
 pub const CURLE_FAILED_INIT: i32 = 2;
 /// `CURLE_URL_MALFORMAT`: the address is not valid; correct it, and quote it in a shell.
 pub const CURLE_URL_MALFORMAT: i32 = 3;
 /// `CURLE_NOT_BUILT_IN`: this build of libcurl lacks the feature; take another build, or do without.
 pub const CURLE_NOT_BUILT_IN: i32 = 4;
-/// `CURLE_COULDNT_RESOLVE_PROXY`: the name of the proxy has no address; check http\_proxy and https\_proxy, and DNS.
+/// `CURLE_COULDNT_RESOLVE_PROXY`: the proxy name could not be resolved; check http\_proxy, https\_proxy and DNS, and read back after a redirect or a reused connection.
 pub const CURLE_COULDNT_RESOLVE_PROXY: i32 = 5;
-/// `CURLE_COULDNT_RESOLVE_HOST`: the name of the server has no address now; check the name and DNS, then try again.
+/// `CURLE_COULDNT_RESOLVE_HOST`: the server name could not be resolved; check the name and DNS, and read back after a redirect or a reused connection.
 pub const CURLE_COULDNT_RESOLVE_HOST: i32 = 6;
-/// `CURLE_COULDNT_CONNECT`: no connection to server or proxy could be made; check that it runs, the port and the firewall.
+/// `CURLE_COULDNT_CONNECT`: no connection to the server or proxy could be made; check that it is running, the port and the firewall, and read back after a redirect or a reused connection.
 pub const CURLE_COULDNT_CONNECT: i32 = 7;
 /// `CURLE_WEIRD_SERVER_REPLY`: what the server answers cannot be read; check the port, and read back.
 pub const CURLE_WEIRD_SERVER_REPLY: i32 = 8;
 /// `CURLE_REMOTE_ACCESS_DENIED`: the server does not allow it; change the rights there, or the path.
 pub const CURLE_REMOTE_ACCESS_DENIED: i32 = 9;
-/// `CURLE_FTP_ACCEPT_FAILED`: the FTP server could not connect back; use passive mode.
+/// `CURLE_FTP_ACCEPT_FAILED`: the FTP server could not connect back; use passive mode, and check the remote file after an upload.
 pub const CURLE_FTP_ACCEPT_FAILED: i32 = 10;
 /// `CURLE_FTP_WEIRD_PASS_REPLY`: the FTP server answers the password in no known way; check that it is one.
 pub const CURLE_FTP_WEIRD_PASS_REPLY: i32 = 11;
-/// `CURLE_FTP_ACCEPT_TIMEOUT`: the FTP server did not connect back in time; use passive mode.
+/// `CURLE_FTP_ACCEPT_TIMEOUT`: the FTP server did not connect back in time; use passive mode, and check the remote file after an upload.
 pub const CURLE_FTP_ACCEPT_TIMEOUT: i32 = 12;
 /// `CURLE_FTP_WEIRD_PASV_REPLY`: the FTP server answers PASV in no known way; try active mode.
 pub const CURLE_FTP_WEIRD_PASV_REPLY: i32 = 13;
@@ -206,15 +206,15 @@ pub const CURLE_RECURSIVE_API_CALL: i32 = 93;
 pub const CURLE_AUTH_ERROR: i32 = 94;
 /// `CURLE_HTTP3`: the two sides no longer agree on HTTP/3; read back, and try --http2.
 pub const CURLE_HTTP3: i32 = 95;
-/// `CURLE_QUIC_CONNECT_ERROR`: no connection of QUIC could be made; the firewall may stop UDP: try --http2.
+/// `CURLE_QUIC_CONNECT_ERROR`: no QUIC connection could be made; a firewall may block UDP, so try --http2, and read back after a redirect or a reused connection.
 pub const CURLE_QUIC_CONNECT_ERROR: i32 = 96;
-/// `CURLE_PROXY`: the SOCKS proxy did not connect; CURLINFO\_PROXY\_ERROR says why: login, address or its own network.
+/// `CURLE_PROXY`: the SOCKS proxy did not connect; CURLINFO\_PROXY\_ERROR says why, and read back after a redirect or a reused connection.
 pub const CURLE_PROXY: i32 = 97;
 /// `CURLE_SSL_CLIENTCERT`: the server wants a certificate of yours; give --cert and --key.
 pub const CURLE_SSL_CLIENTCERT: i32 = 98;
 /// `CURLE_UNRECOVERABLE_POLL`: poll() of the system failed, and the request is in doubt; look at errno.
 pub const CURLE_UNRECOVERABLE_POLL: i32 = 99;
-/// `CURLE_TOO_LARGE`: a value or a text is larger than libcurl takes; shorten it.
+/// `CURLE_TOO_LARGE`: a value exceeds a libcurl limit, possibly in the response; shorten it, and read back before retrying.
 pub const CURLE_TOO_LARGE: i32 = 100;
 /// `CURLE_ECH_REQUIRED`: an encrypted hello (ECH) was demanded, and the server offers none; allow it without.
 pub const CURLE_ECH_REQUIRED: i32 = 101;
@@ -230,15 +230,15 @@ pub const fn classify(native: i32) -> Verdict {
 }
 
 static DENSE: [u32; 103] = [
-    0x0, 0x19707, 0x19221, 0x19602, 0x19707, 0x2521a, 0x2521a, 0x2521a, 0x32a824, 0x39709, 0x2521a, 0x39824, 0x2521d,
+    0x0, 0x1a707, 0x1a221, 0x19602, 0x19707, 0x2621a, 0x2621a, 0x2621a, 0x32a824, 0x39709, 0x2621a, 0x39824, 0x2621d,
     0x39824, 0x39824, 0x2521a, 0x32a424, 0x39707, 0x32641b, 0x3560b, 0x19801, 0x36811, 0x3a801, 0x7a822, 0x19801,
     0x3a709, 0x7a822, 0x1a221, 0x32641d, 0x19801, 0x39707, 0x39707, 0x19801, 0x39707, 0x19801, 0x2970a, 0x19603,
     0x1560b, 0x39708, 0x39801, 0x19801, 0x19801, 0x1281e, 0x19805, 0x19801, 0x1970d, 0x19801, 0x3a720, 0x19707,
     0x19602, 0x19801, 0x2970a, 0x32641b, 0x1570b, 0x1970a, 0x32641b, 0x32641b, 0x19801, 0x1970a, 0x1970a, 0x2970a,
     0x1a824, 0x19801, 0x1a604, 0x2970a, 0x1a822, 0x1970a, 0x39708, 0x3560b, 0x39709, 0x3a221, 0x39824, 0x3a414,
     0x3560c, 0x3560b, 0x19801, 0x19801, 0x1970a, 0x3560b, 0x32a401, 0x31301b, 0x1521f, 0x1970a, 0x2970a, 0x39707,
-    0x3a413, 0x43a414, 0x39824, 0x16811, 0x1521f, 0x2970a, 0x2970a, 0x2641b, 0x19805, 0x19708, 0x32a424, 0x2521a,
-    0x2521a, 0x29708, 0x37a425, 0x19604, 0x2970a, 0x8000a801,
+    0x3a413, 0x43a414, 0x39824, 0x16811, 0x1521f, 0x2970a, 0x2970a, 0x2641b, 0x19805, 0x19708, 0x32a424, 0x2621a,
+    0x2621a, 0x29708, 0x37a425, 0x1a604, 0x2970a, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
 // Not a static: where that is of another crate, the compiler knows nothing of it.
@@ -247,10 +247,10 @@ const INDEX: Index = Index {
     hash: Hash::None,
 };
 static DENSE_ROWS: [u16; 102] = [
-    0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 31, 32,
-    33, 34, 35, 36, 37, 38, 39, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52, 53, 54, 55, 56, 57, 58, 60, 61,
-    62, 63, 64, 65, 66, 67, 68, 69, 70, 71, 72, 73, 74, 75, 76, 77, 78, 79, 80, 81, 82, 83, 84, 85, 86, 87, 88, 89,
-    90, 91, 92, 93, 94, 95, 96, 97, 98, 99, 100, 101, 102, 103, 104,
+    0, 1, 2, 3, 4, 5, 7, 9, 11, 12, 13, 14, 15, 16, 17, 18, 19, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31, 32, 34,
+    35, 36, 37, 38, 39, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52, 53, 54, 55, 56, 57, 58, 59, 60, 61, 63,
+    64, 65, 66, 67, 68, 69, 70, 71, 72, 73, 74, 75, 76, 77, 78, 79, 80, 81, 82, 83, 84, 85, 86, 87, 88, 89, 90, 91,
+    92, 93, 94, 95, 96, 97, 98, 99, 100, 101, 102, 104, 106, 107, 108, 109,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
@@ -260,48 +260,51 @@ pub(crate) static ROW_INDEX: RowIndex = RowIndex {
 pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
     None
 }
-static VARIANT_SLOTS: [Variant; 3] = [
-    Variant::new(56, 1, 0x2521a), Variant::new(16, 1, 0x19824), Variant::new(28, 1, 0x2521d),
+static VARIANT_SLOTS: [Variant; 8] = [
+    Variant::new(96, 1, 0x2521a), Variant::new(56, 1, 0x2521a), Variant::new(28, 1, 0x2521d),
+    Variant::new(7, 1, 0x2521a), Variant::new(16, 1, 0x19824), Variant::new(6, 1, 0x2521a),
+    Variant::new(97, 1, 0x2521a), Variant::new(5, 1, 0x2521a),
 ];
-static VARIANT_DISPLACEMENTS: [u16; 4] = [
-    0, 1, 0, 0,
+static VARIANT_DISPLACEMENTS: [u16; 8] = [
+    1, 0, 0, 0, 3, 0, 65532, 0,
 ];
-static VARIANT_ROWS: [u16; 3] = [
-    59, 17, 30,
+static VARIANT_ROWS: [u16; 8] = [
+    103, 62, 33, 10, 20, 8, 105, 6,
 ];
 pub(crate) static VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
-    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 62, homes: 3, displacements: &VARIANT_DISPLACEMENTS },
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 61, homes: 7, displacements: &VARIANT_DISPLACEMENTS },
 };
 static TEXTS: Strings = Strings::new("", &[]);
-static TEXT_ROWS: [TextRow; 105] = [
+static TEXT_ROWS: [TextRow; 110] = [
     TextRow::new(0, 0, 0), TextRow::new(1, 0, 9), TextRow::new(2, 0, 36), TextRow::new(3, 0, 54),
-    TextRow::new(4, 0, 74), TextRow::new(5, 0, 93), TextRow::new(6, 0, 121), TextRow::new(7, 0, 148),
-    TextRow::new(8, 0, 170), TextRow::new(9, 0, 195), TextRow::new(10, 0, 222), TextRow::new(11, 0, 246),
-    TextRow::new(12, 0, 273), TextRow::new(13, 0, 298), TextRow::new(14, 0, 325), TextRow::new(15, 0, 352),
-    TextRow::new(16, 0, 376), TextRow::new(16, 1, 388), TextRow::new(17, 0, 400), TextRow::new(18, 0, 427),
-    TextRow::new(19, 0, 446), TextRow::new(20, 0, 474), TextRow::new(21, 0, 491), TextRow::new(22, 0, 509),
-    TextRow::new(23, 0, 535), TextRow::new(24, 0, 553), TextRow::new(25, 0, 570), TextRow::new(26, 0, 590),
-    TextRow::new(27, 0, 607), TextRow::new(28, 0, 627), TextRow::new(28, 1, 652), TextRow::new(29, 0, 677),
-    TextRow::new(30, 0, 694), TextRow::new(31, 0, 716), TextRow::new(32, 0, 743), TextRow::new(33, 0, 760),
-    TextRow::new(34, 0, 778), TextRow::new(35, 0, 800), TextRow::new(36, 0, 824), TextRow::new(37, 0, 850),
-    TextRow::new(38, 0, 879), TextRow::new(39, 0, 902), TextRow::new(40, 0, 927), TextRow::new(41, 0, 944),
-    TextRow::new(42, 0, 969), TextRow::new(43, 0, 995), TextRow::new(44, 0, 1023), TextRow::new(45, 0, 1040),
-    TextRow::new(46, 0, 1063), TextRow::new(47, 0, 1080), TextRow::new(48, 0, 1105), TextRow::new(49, 0, 1126),
-    TextRow::new(50, 0, 1153), TextRow::new(51, 0, 1170), TextRow::new(52, 0, 1187), TextRow::new(53, 0, 1205),
-    TextRow::new(54, 0, 1231), TextRow::new(55, 0, 1258), TextRow::new(56, 0, 1275), TextRow::new(56, 1, 1292),
-    TextRow::new(57, 0, 1309), TextRow::new(58, 0, 1326), TextRow::new(59, 0, 1348), TextRow::new(60, 0, 1365),
-    TextRow::new(61, 0, 1396), TextRow::new(62, 0, 1423), TextRow::new(63, 0, 1440), TextRow::new(64, 0, 1464),
-    TextRow::new(65, 0, 1485), TextRow::new(66, 0, 1508), TextRow::new(67, 0, 1536), TextRow::new(68, 0, 1555),
-    TextRow::new(69, 0, 1575), TextRow::new(70, 0, 1591), TextRow::new(71, 0, 1614), TextRow::new(72, 0, 1633),
-    TextRow::new(73, 0, 1654), TextRow::new(74, 0, 1679), TextRow::new(75, 0, 1701), TextRow::new(76, 0, 1718),
-    TextRow::new(77, 0, 1735), TextRow::new(78, 0, 1760), TextRow::new(79, 0, 1788), TextRow::new(80, 0, 1798),
-    TextRow::new(81, 0, 1824), TextRow::new(82, 0, 1836), TextRow::new(83, 0, 1858), TextRow::new(84, 0, 1881),
-    TextRow::new(85, 0, 1903), TextRow::new(86, 0, 1925), TextRow::new(87, 0, 1950), TextRow::new(88, 0, 1974),
-    TextRow::new(89, 0, 1993), TextRow::new(90, 0, 2023), TextRow::new(91, 0, 2054), TextRow::new(92, 0, 2082),
-    TextRow::new(93, 0, 2101), TextRow::new(94, 0, 2126), TextRow::new(95, 0, 2143), TextRow::new(96, 0, 2155),
-    TextRow::new(97, 0, 2180), TextRow::new(98, 0, 2192), TextRow::new(99, 0, 2213), TextRow::new(100, 0, 2238),
-    TextRow::new(101, 0, 2254),
+    TextRow::new(4, 0, 74), TextRow::new(5, 0, 93), TextRow::new(5, 1, 121), TextRow::new(6, 0, 149),
+    TextRow::new(6, 1, 176), TextRow::new(7, 0, 203), TextRow::new(7, 1, 225), TextRow::new(8, 0, 247),
+    TextRow::new(9, 0, 272), TextRow::new(10, 0, 299), TextRow::new(11, 0, 323), TextRow::new(12, 0, 350),
+    TextRow::new(13, 0, 375), TextRow::new(14, 0, 402), TextRow::new(15, 0, 429), TextRow::new(16, 0, 453),
+    TextRow::new(16, 1, 465), TextRow::new(17, 0, 477), TextRow::new(18, 0, 504), TextRow::new(19, 0, 523),
+    TextRow::new(20, 0, 551), TextRow::new(21, 0, 568), TextRow::new(22, 0, 586), TextRow::new(23, 0, 612),
+    TextRow::new(24, 0, 630), TextRow::new(25, 0, 647), TextRow::new(26, 0, 667), TextRow::new(27, 0, 684),
+    TextRow::new(28, 0, 704), TextRow::new(28, 1, 729), TextRow::new(29, 0, 754), TextRow::new(30, 0, 771),
+    TextRow::new(31, 0, 793), TextRow::new(32, 0, 820), TextRow::new(33, 0, 837), TextRow::new(34, 0, 855),
+    TextRow::new(35, 0, 877), TextRow::new(36, 0, 901), TextRow::new(37, 0, 927), TextRow::new(38, 0, 956),
+    TextRow::new(39, 0, 979), TextRow::new(40, 0, 1004), TextRow::new(41, 0, 1021), TextRow::new(42, 0, 1046),
+    TextRow::new(43, 0, 1072), TextRow::new(44, 0, 1100), TextRow::new(45, 0, 1117), TextRow::new(46, 0, 1140),
+    TextRow::new(47, 0, 1157), TextRow::new(48, 0, 1182), TextRow::new(49, 0, 1203), TextRow::new(50, 0, 1230),
+    TextRow::new(51, 0, 1247), TextRow::new(52, 0, 1264), TextRow::new(53, 0, 1282), TextRow::new(54, 0, 1308),
+    TextRow::new(55, 0, 1335), TextRow::new(56, 0, 1352), TextRow::new(56, 1, 1369), TextRow::new(57, 0, 1386),
+    TextRow::new(58, 0, 1403), TextRow::new(59, 0, 1425), TextRow::new(60, 0, 1442), TextRow::new(61, 0, 1473),
+    TextRow::new(62, 0, 1500), TextRow::new(63, 0, 1517), TextRow::new(64, 0, 1541), TextRow::new(65, 0, 1562),
+    TextRow::new(66, 0, 1585), TextRow::new(67, 0, 1613), TextRow::new(68, 0, 1632), TextRow::new(69, 0, 1652),
+    TextRow::new(70, 0, 1668), TextRow::new(71, 0, 1691), TextRow::new(72, 0, 1710), TextRow::new(73, 0, 1731),
+    TextRow::new(74, 0, 1756), TextRow::new(75, 0, 1778), TextRow::new(76, 0, 1795), TextRow::new(77, 0, 1812),
+    TextRow::new(78, 0, 1837), TextRow::new(79, 0, 1865), TextRow::new(80, 0, 1875), TextRow::new(81, 0, 1901),
+    TextRow::new(82, 0, 1913), TextRow::new(83, 0, 1935), TextRow::new(84, 0, 1958), TextRow::new(85, 0, 1980),
+    TextRow::new(86, 0, 2002), TextRow::new(87, 0, 2027), TextRow::new(88, 0, 2051), TextRow::new(89, 0, 2070),
+    TextRow::new(90, 0, 2100), TextRow::new(91, 0, 2131), TextRow::new(92, 0, 2159), TextRow::new(93, 0, 2178),
+    TextRow::new(94, 0, 2203), TextRow::new(95, 0, 2220), TextRow::new(96, 0, 2232), TextRow::new(96, 1, 2257),
+    TextRow::new(97, 0, 2282), TextRow::new(97, 1, 2294), TextRow::new(98, 0, 2306), TextRow::new(99, 0, 2327),
+    TextRow::new(100, 0, 2352), TextRow::new(101, 0, 2368),
 ];
 pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 7] = [
@@ -310,20 +313,23 @@ pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 7] = [
     (1, "ssl connection timeout"),
 ];
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 105] = [
+static META: [Meta; 110] = [
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
-    Meta::new(1, 0x19707, 0, 0, 65535, 95, 0),
-    Meta::new(2, 0x19221, 0, 0, 65535, 28, 0),
+    Meta::new(1, 0x1a707, 0, 0, 65535, 95, 0),
+    Meta::new(2, 0x1a221, 0, 0, 65535, 28, 0),
     Meta::new(3, 0x19602, 0, 0, 65535, 22, 0),
     Meta::new(4, 0x19707, 0, 0, 65535, 95, 0),
-    Meta::new(5, 0x2521a, 0, 0, 65535, 111, 0),
-    Meta::new(6, 0x2521a, 0, 0, 65535, 111, 0),
-    Meta::new(7, 0x2521a, 0, 0, 65535, 111, 0),
+    Meta::new(5, 0x2621a, 0, 0, 65535, 111, 0),
+    Meta::new(5, 0x2521a, 1, 0, 65535, 111, 0),
+    Meta::new(6, 0x2621a, 0, 0, 65535, 111, 0),
+    Meta::new(6, 0x2521a, 1, 0, 65535, 111, 0),
+    Meta::new(7, 0x2621a, 0, 0, 65535, 111, 0),
+    Meta::new(7, 0x2521a, 1, 0, 65535, 111, 0),
     Meta::new(8, 0x32a824, 0, 0, 65535, 71, 0),
     Meta::new(9, 0x39709, 0, 0, 65535, 1, 0),
-    Meta::new(10, 0x2521a, 0, 0, 65535, 111, 0),
+    Meta::new(10, 0x2621a, 0, 0, 65535, 111, 0),
     Meta::new(11, 0x39824, 0, 0, 65535, 71, 0),
-    Meta::new(12, 0x2521d, 0, 0, 65535, 110, 0),
+    Meta::new(12, 0x2621d, 0, 0, 65535, 110, 0),
     Meta::new(13, 0x39824, 0, 0, 65535, 71, 0),
     Meta::new(14, 0x39824, 0, 0, 65535, 71, 0),
     Meta::new(15, 0x2521a, 0, 0, 65535, 111, 0),
@@ -410,14 +416,16 @@ static META: [Meta; 105] = [
     Meta::new(93, 0x19805, 0, 0, 65535, 1, 0),
     Meta::new(94, 0x19708, 0, 0, 65535, 13, 0),
     Meta::new(95, 0x32a424, 0, 0, 65535, 71, 0),
-    Meta::new(96, 0x2521a, 0, 0, 65535, 111, 0),
-    Meta::new(97, 0x2521a, 0, 0, 65535, 111, 0),
+    Meta::new(96, 0x2621a, 0, 0, 65535, 111, 0),
+    Meta::new(96, 0x2521a, 1, 0, 65535, 111, 0),
+    Meta::new(97, 0x2621a, 0, 0, 65535, 111, 0),
+    Meta::new(97, 0x2521a, 1, 0, 65535, 111, 0),
     Meta::new(98, 0x29708, 0, 0, 65535, 13, 0),
     Meta::new(99, 0x37a425, 0, 0, 65535, 131, 0),
-    Meta::new(100, 0x19604, 0, 0, 65535, 90, 0),
+    Meta::new(100, 0x1a604, 0, 0, 65535, 90, 0),
     Meta::new(101, 0x2970a, 0, 0, 65535, 103, 0),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 105] = Attributes::column(&META);
+pub(crate) static ATTRIBUTES: [Attributes; 110] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
 pub(crate) static NAMES: Strings = Strings::new("\
 CURLE_OK\0\
@@ -426,7 +434,10 @@ CURLE_FAILED_INIT\0\
 CURLE_URL_MALFORMAT\0\
 CURLE_NOT_BUILT_IN\0\
 CURLE_COULDNT_RESOLVE_PROXY\0\
+CURLE_COULDNT_RESOLVE_PROXY\0\
 CURLE_COULDNT_RESOLVE_HOST\0\
+CURLE_COULDNT_RESOLVE_HOST\0\
+CURLE_COULDNT_CONNECT\0\
 CURLE_COULDNT_CONNECT\0\
 CURLE_WEIRD_SERVER_REPLY\0\
 CURLE_REMOTE_ACCESS_DENIED\0\
@@ -520,19 +531,21 @@ CURLE_RECURSIVE_API_CALL\0\
 CURLE_AUTH_ERROR\0\
 CURLE_HTTP3\0\
 CURLE_QUIC_CONNECT_ERROR\0\
+CURLE_QUIC_CONNECT_ERROR\0\
+CURLE_PROXY\0\
 CURLE_PROXY\0\
 CURLE_SSL_CLIENTCERT\0\
 CURLE_UNRECOVERABLE_POLL\0\
 CURLE_TOO_LARGE\0\
 CURLE_ECH_REQUIRED\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 106] = [
-    0, 9, 36, 54, 74, 93, 121, 148, 170, 195, 222, 246, 273, 298, 325, 352, 376, 388, 400, 427, 446, 474, 491, 509,
-    535, 553, 570, 590, 607, 627, 652, 677, 694, 716, 743, 760, 778, 800, 824, 850, 879, 902, 927, 944, 969, 995,
-    1023, 1040, 1063, 1080, 1105, 1126, 1153, 1170, 1187, 1205, 1231, 1258, 1275, 1292, 1309, 1326, 1348, 1365, 1396,
-    1423, 1440, 1464, 1485, 1508, 1536, 1555, 1575, 1591, 1614, 1633, 1654, 1679, 1701, 1718, 1735, 1760, 1788, 1798,
-    1824, 1836, 1858, 1881, 1903, 1925, 1950, 1974, 1993, 2023, 2054, 2082, 2101, 2126, 2143, 2155, 2180, 2192, 2213,
-    2238, 2254, 2273,
+static NAMES_AT: [u32; 111] = [
+    0, 9, 36, 54, 74, 93, 121, 149, 176, 203, 225, 247, 272, 299, 323, 350, 375, 402, 429, 453, 465, 477, 504, 523,
+    551, 568, 586, 612, 630, 647, 667, 684, 704, 729, 754, 771, 793, 820, 837, 855, 877, 901, 927, 956, 979, 1004,
+    1021, 1046, 1072, 1100, 1117, 1140, 1157, 1182, 1203, 1230, 1247, 1264, 1282, 1308, 1335, 1352, 1369, 1386, 1403,
+    1425, 1442, 1473, 1500, 1517, 1541, 1562, 1585, 1613, 1632, 1652, 1668, 1691, 1710, 1731, 1756, 1778, 1795, 1812,
+    1837, 1865, 1875, 1901, 1913, 1935, 1958, 1980, 2002, 2027, 2051, 2070, 2100, 2131, 2159, 2178, 2203, 2220, 2232,
+    2257, 2282, 2294, 2306, 2327, 2352, 2368, 2387,
 ];
 pub(crate) static ALIASES: Strings = Strings::new("\
 CURLE_URL_MALFORMAT_USER\0\
@@ -581,18 +594,21 @@ static ALIASES_AT: [u32; 40] = [
 ];
 pub(crate) static MESSAGES: Strings = Strings::new("\
 an answer came; its status says whether the request succeeded\0\
-libcurl does not speak what stands before the ://; correct the address, or build it in\0\
-the transfer could not begin, mostly for want of memory; free some, or check the library\0\
+libcurl does not support the URL scheme, or the HTTP version of the response; fix the URL, and read back if a response arrived\0\
+libcurl could not initialize something, usually for lack of memory; free some, and read back before retrying\0\
 the address is not valid; correct it, and quote it in a shell\0\
 this build of libcurl lacks the feature; take another build, or do without\0\
-the name of the proxy has no address; check http_proxy and https_proxy, and DNS\0\
-the name of the server has no address now; check the name and DNS, then try again\0\
-no connection to server or proxy could be made; check that it runs, the port and the firewall\0\
+the proxy name could not be resolved; check http_proxy, https_proxy and DNS, and read back after a redirect or a reused connection\0\
+the proxy name could not be resolved; check http_proxy, https_proxy and DNS\0\
+the server name could not be resolved; check the name and DNS, and read back after a redirect or a reused connection\0\
+the server name could not be resolved; check the name and DNS\0\
+no connection to the server or proxy could be made; check that it is running, the port and the firewall, and read back after a redirect or a reused connection\0\
+no connection to the server or proxy could be made; check that it is running, the port and the firewall\0\
 what the server answers cannot be read; check the port, and read back\0\
 the server does not allow it; change the rights there, or the path\0\
-the FTP server could not connect back; use passive mode\0\
+the FTP server could not connect back; use passive mode, and check the remote file after an upload\0\
 the FTP server answers the password in no known way; check that it is one\0\
-the FTP server did not connect back in time; use passive mode\0\
+the FTP server did not connect back in time; use passive mode, and check the remote file after an upload\0\
 the FTP server answers PASV in no known way; try active mode\0\
 the FTP server's 227 line cannot be read; try EPSV\0\
 the address in the FTP server's 227 line is not found; use --ftp-skip-pasv-ip\0\
@@ -679,58 +695,60 @@ the server ended this request of HTTP/2, and the number in brackets says why; re
 libcurl was called from its own callback; call it afterwards\0\
 a function for the login failed, as of Kerberos; check its ticket\0\
 the two sides no longer agree on HTTP/3; read back, and try --http2\0\
-no connection of QUIC could be made; the firewall may stop UDP: try --http2\0\
-the SOCKS proxy did not connect; CURLINFO_PROXY_ERROR says why: login, address or its own network\0\
+no QUIC connection could be made; a firewall may block UDP, so try --http2, and read back after a redirect or a reused connection\0\
+no QUIC connection could be made; a firewall may block UDP, so try --http2\0\
+the SOCKS proxy did not connect; CURLINFO_PROXY_ERROR says why, and read back after a redirect or a reused connection\0\
+the SOCKS proxy did not connect; CURLINFO_PROXY_ERROR says why\0\
 the server wants a certificate of yours; give --cert and --key\0\
 poll() of the system failed, and the request is in doubt; look at errno\0\
-a value or a text is larger than libcurl takes; shorten it\0\
+a value exceeds a libcurl limit, possibly in the response; shorten it, and read back before retrying\0\
 an encrypted hello (ECH) was demanded, and the server offers none; allow it without\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 106] = [
-    0, 62, 149, 238, 300, 375, 455, 537, 631, 701, 768, 824, 898, 960, 1021, 1072, 1150, 1249, 1287, 1356, 1459, 1520,
-    1584, 1675, 1761, 1885, 1938, 2002, 2085, 2174, 2265, 2353, 2406, 2452, 2520, 2573, 2630, 2705, 2820, 2895, 2958,
-    3019, 3065, 3118, 3192, 3282, 3342, 3395, 3467, 3520, 3606, 3678, 3726, 3779, 3873, 3970, 4038, 4107, 4183, 4269,
-    4369, 4422, 4520, 4587, 4697, 4781, 4851, 4904, 5009, 5107, 5183, 5233, 5306, 5391, 5487, 5550, 5606, 5710, 5757,
-    5810, 5863, 5952, 5996, 6078, 6142, 6215, 6282, 6401, 6451, 6504, 6559, 6629, 6716, 6788, 6880, 6980, 7085, 7146,
-    7212, 7280, 7356, 7454, 7517, 7589, 7648, 7732,
+static MESSAGES_AT: [u32; 111] = [
+    0, 62, 189, 298, 360, 435, 566, 642, 759, 821, 980, 1084, 1154, 1221, 1320, 1394, 1499, 1560, 1611, 1689, 1788,
+    1826, 1895, 1998, 2059, 2123, 2214, 2300, 2424, 2477, 2541, 2624, 2713, 2804, 2892, 2945, 2991, 3059, 3112, 3169,
+    3244, 3359, 3434, 3497, 3558, 3604, 3657, 3731, 3821, 3881, 3934, 4006, 4059, 4145, 4217, 4265, 4318, 4412, 4509,
+    4577, 4646, 4722, 4808, 4908, 4961, 5059, 5126, 5236, 5320, 5390, 5443, 5548, 5646, 5722, 5772, 5845, 5930, 6026,
+    6089, 6145, 6249, 6296, 6349, 6402, 6491, 6535, 6617, 6681, 6754, 6821, 6940, 6990, 7043, 7098, 7168, 7255, 7327,
+    7419, 7519, 7624, 7685, 7751, 7819, 7949, 8024, 8142, 8205, 8268, 8340, 8441, 8525,
 ];
 static NAME_SLOTS: [Slot; 147] = [
-    Slot::new(2948, 26, 51), Slot::new(2254, 18, 104), Slot::new(2488, 28, 18), Slot::new(2143, 11, 98),
-    Slot::new(2446, 16, 16), Slot::new(1187, 17, 54), Slot::new(1718, 16, 79), Slot::new(1950, 23, 90),
-    Slot::new(1701, 16, 78), Slot::new(1309, 16, 60), Slot::new(121, 26, 6), Slot::new(195, 26, 9),
-    Slot::new(1205, 25, 55), Slot::new(927, 16, 42), Slot::new(3097, 19, 73), Slot::new(1365, 30, 63),
-    Slot::new(2192, 20, 101), Slot::new(2238, 15, 103), Slot::new(2517, 22, 19), Slot::new(148, 21, 7),
-    Slot::new(902, 24, 41), Slot::new(427, 18, 19), Slot::new(1903, 21, 88), Slot::new(1881, 21, 87),
-    Slot::new(2990, 18, 60), Slot::new(677, 16, 31), Slot::new(474, 16, 21), Slot::new(170, 24, 8),
-    Slot::new(222, 23, 10), Slot::new(1348, 16, 62), Slot::new(995, 27, 45), Slot::new(1326, 21, 61),
-    Slot::new(1485, 22, 68), Slot::new(93, 27, 5), Slot::new(716, 26, 33), Slot::new(1423, 16, 65),
-    Slot::new(3053, 22, 65), Slot::new(1788, 9, 82), Slot::new(1858, 22, 86), Slot::new(2463, 24, 16),
-    Slot::new(1614, 18, 74), Slot::new(570, 19, 26), Slot::new(1080, 24, 49), Slot::new(400, 26, 18),
-    Slot::new(446, 27, 20), Slot::new(273, 24, 12), Slot::new(2846, 23, 46), Slot::new(491, 17, 22),
-    Slot::new(3009, 16, 63), Slot::new(2082, 18, 95), Slot::new(2368, 33, 10), Slot::new(2540, 21, 21),
-    Slot::new(1040, 22, 47), Slot::new(36, 17, 2), Slot::new(879, 22, 40), Slot::new(1105, 20, 50),
-    Slot::new(800, 23, 37), Slot::new(246, 26, 11), Slot::new(1023, 16, 46), Slot::new(2654, 25, 29),
-    Slot::new(2327, 23, 9), Slot::new(1993, 29, 92), Slot::new(2708, 26, 34), Slot::new(2870, 22, 47),
-    Slot::new(2805, 23, 42), Slot::new(2101, 24, 96), Slot::new(2155, 24, 99), Slot::new(1555, 19, 71),
-    Slot::new(969, 25, 44), Slot::new(694, 21, 32), Slot::new(1760, 27, 81), Slot::new(2273, 24, 4),
-    Slot::new(1735, 24, 80), Slot::new(2023, 30, 93), Slot::new(1396, 26, 64), Slot::new(1654, 24, 76),
-    Slot::new(1508, 27, 69), Slot::new(2680, 27, 31), Slot::new(1679, 21, 77), Slot::new(1464, 20, 67),
-    Slot::new(298, 26, 13), Slot::new(325, 26, 14), Slot::new(2054, 27, 94), Slot::new(2562, 21, 22),
-    Slot::new(1575, 15, 72), Slot::new(1153, 16, 52), Slot::new(2402, 16, 12), Slot::new(743, 16, 34),
-    Slot::new(1063, 16, 48), Slot::new(2975, 14, 52), Slot::new(1440, 23, 66), Slot::new(2735, 22, 35),
-    Slot::new(2180, 11, 100), Slot::new(3135, 17, 78), Slot::new(2626, 27, 26), Slot::new(627, 24, 29),
-    Slot::new(850, 28, 39), Slot::new(944, 24, 43), Slot::new(2584, 20, 23), Slot::new(1126, 26, 51),
-    Slot::new(376, 11, 16), Slot::new(2775, 29, 38), Slot::new(54, 19, 3), Slot::new(2351, 16, 10),
-    Slot::new(1824, 11, 84), Slot::new(1798, 25, 83), Slot::new(2298, 28, 8), Slot::new(778, 21, 36),
-    Slot::new(1258, 16, 57), Slot::new(0, 8, 0), Slot::new(2605, 20, 25), Slot::new(590, 16, 27),
-    Slot::new(2419, 26, 12), Slot::new(352, 23, 15), Slot::new(1231, 26, 56), Slot::new(1536, 18, 70),
-    Slot::new(74, 18, 4), Slot::new(1925, 24, 89), Slot::new(2893, 26, 48), Slot::new(1170, 16, 53),
-    Slot::new(1591, 22, 73), Slot::new(509, 25, 23), Slot::new(535, 17, 24), Slot::new(2126, 16, 97),
-    Slot::new(2758, 16, 36), Slot::new(1836, 21, 85), Slot::new(3076, 20, 67), Slot::new(3153, 15, 79),
-    Slot::new(2829, 16, 43), Slot::new(760, 17, 35), Slot::new(607, 19, 28), Slot::new(9, 26, 1),
-    Slot::new(553, 16, 25), Slot::new(1633, 20, 75), Slot::new(1275, 16, 58), Slot::new(3117, 17, 76),
-    Slot::new(2213, 24, 102), Slot::new(3026, 26, 63), Slot::new(1974, 18, 91), Slot::new(2920, 27, 50),
-    Slot::new(824, 25, 38), Slot::new(0, 8, 0), Slot::new(0, 8, 0), Slot::new(0, 8, 0), Slot::new(0, 8, 0),
+    Slot::new(3062, 26, 54), Slot::new(2368, 18, 109), Slot::new(2602, 28, 21), Slot::new(2220, 11, 101),
+    Slot::new(2560, 16, 19), Slot::new(1264, 17, 57), Slot::new(1795, 16, 82), Slot::new(2027, 23, 93),
+    Slot::new(1778, 16, 81), Slot::new(1386, 16, 63), Slot::new(149, 26, 7), Slot::new(272, 26, 12),
+    Slot::new(1282, 25, 58), Slot::new(1004, 16, 45), Slot::new(3211, 19, 76), Slot::new(1442, 30, 66),
+    Slot::new(2306, 20, 106), Slot::new(2352, 15, 108), Slot::new(2631, 22, 22), Slot::new(203, 21, 9),
+    Slot::new(979, 24, 44), Slot::new(504, 18, 22), Slot::new(1980, 21, 91), Slot::new(1958, 21, 90),
+    Slot::new(3104, 18, 63), Slot::new(754, 16, 34), Slot::new(551, 16, 24), Slot::new(247, 24, 11),
+    Slot::new(299, 23, 13), Slot::new(1425, 16, 65), Slot::new(1072, 27, 48), Slot::new(1403, 21, 64),
+    Slot::new(1562, 22, 71), Slot::new(93, 27, 5), Slot::new(793, 26, 36), Slot::new(1500, 16, 68),
+    Slot::new(3167, 22, 68), Slot::new(1865, 9, 85), Slot::new(1935, 22, 89), Slot::new(2577, 24, 19),
+    Slot::new(1691, 18, 77), Slot::new(647, 19, 29), Slot::new(1157, 24, 52), Slot::new(477, 26, 21),
+    Slot::new(523, 27, 23), Slot::new(350, 24, 15), Slot::new(2960, 23, 49), Slot::new(568, 17, 25),
+    Slot::new(3123, 16, 66), Slot::new(2159, 18, 98), Slot::new(2482, 33, 13), Slot::new(2654, 21, 24),
+    Slot::new(1117, 22, 50), Slot::new(36, 17, 2), Slot::new(956, 22, 43), Slot::new(1182, 20, 53),
+    Slot::new(877, 23, 40), Slot::new(323, 26, 14), Slot::new(1100, 16, 49), Slot::new(2768, 25, 32),
+    Slot::new(2441, 23, 12), Slot::new(2070, 29, 95), Slot::new(2822, 26, 37), Slot::new(2984, 22, 50),
+    Slot::new(2919, 23, 45), Slot::new(2178, 24, 99), Slot::new(2232, 24, 102), Slot::new(1632, 19, 74),
+    Slot::new(1046, 25, 47), Slot::new(771, 21, 35), Slot::new(1837, 27, 84), Slot::new(2387, 24, 4),
+    Slot::new(1812, 24, 83), Slot::new(2100, 30, 96), Slot::new(1473, 26, 67), Slot::new(1731, 24, 79),
+    Slot::new(1585, 27, 72), Slot::new(2794, 27, 34), Slot::new(1756, 21, 80), Slot::new(1541, 20, 70),
+    Slot::new(375, 26, 16), Slot::new(402, 26, 17), Slot::new(2131, 27, 97), Slot::new(2676, 21, 25),
+    Slot::new(1652, 15, 75), Slot::new(1230, 16, 55), Slot::new(2516, 16, 15), Slot::new(820, 16, 37),
+    Slot::new(1140, 16, 51), Slot::new(3089, 14, 55), Slot::new(1517, 23, 69), Slot::new(2849, 22, 38),
+    Slot::new(2282, 11, 104), Slot::new(3249, 17, 81), Slot::new(2740, 27, 29), Slot::new(704, 24, 32),
+    Slot::new(927, 28, 42), Slot::new(1021, 24, 46), Slot::new(2698, 20, 26), Slot::new(1203, 26, 54),
+    Slot::new(453, 11, 19), Slot::new(2889, 29, 41), Slot::new(54, 19, 3), Slot::new(2465, 16, 13),
+    Slot::new(1901, 11, 87), Slot::new(1875, 25, 86), Slot::new(2412, 28, 11), Slot::new(855, 21, 39),
+    Slot::new(1335, 16, 60), Slot::new(0, 8, 0), Slot::new(2719, 20, 28), Slot::new(667, 16, 30),
+    Slot::new(2533, 26, 15), Slot::new(429, 23, 18), Slot::new(1308, 26, 59), Slot::new(1613, 18, 73),
+    Slot::new(74, 18, 4), Slot::new(2002, 24, 92), Slot::new(3007, 26, 51), Slot::new(1247, 16, 56),
+    Slot::new(1668, 22, 76), Slot::new(586, 25, 26), Slot::new(612, 17, 27), Slot::new(2203, 16, 100),
+    Slot::new(2872, 16, 39), Slot::new(1913, 21, 88), Slot::new(3190, 20, 70), Slot::new(3267, 15, 82),
+    Slot::new(2943, 16, 46), Slot::new(837, 17, 38), Slot::new(684, 19, 31), Slot::new(9, 26, 1),
+    Slot::new(630, 16, 28), Slot::new(1710, 20, 78), Slot::new(1352, 16, 61), Slot::new(3231, 17, 79),
+    Slot::new(2327, 24, 107), Slot::new(3140, 26, 66), Slot::new(2051, 18, 94), Slot::new(3034, 27, 53),
+    Slot::new(901, 25, 41), Slot::new(0, 8, 0), Slot::new(0, 8, 0), Slot::new(0, 8, 0), Slot::new(0, 8, 0),
     Slot::new(0, 8, 0), Slot::new(0, 8, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 128] = [
@@ -742,8 +760,8 @@ static NAME_DISPLACEMENTS: [u16; 128] = [
     65526, 40,
 ];
 static ALIAS_ROWS: [u16; 39] = [
-    4, 8, 9, 10, 10, 12, 12, 16, 16, 18, 19, 21, 22, 23, 25, 26, 29, 31, 34, 35, 36, 38, 42, 43, 46, 47, 48, 50, 51,
-    52, 60, 63, 63, 65, 67, 73, 76, 78, 79,
+    4, 11, 12, 13, 13, 15, 15, 19, 19, 21, 22, 24, 25, 26, 28, 29, 32, 34, 37, 38, 39, 41, 45, 46, 49, 50, 51, 53, 54,
+    55, 63, 66, 66, 68, 70, 76, 79, 81, 82,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,

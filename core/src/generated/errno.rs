@@ -63,7 +63,7 @@ pub const EBADF: i32 = 9;
 pub const ECHILD: i32 = 10;
 /// `EAGAIN`: the call would block or timed out, or a resource is short; wait and call again, but read back before retrying a request that was already sent.
 pub const EAGAIN: i32 = 11;
-/// `ENOMEM`: memory or a mapping limit ran out; free some, then call again.
+/// `ENOMEM`: memory or a mapping limit ran out; free some and call again, but read back before retrying a request that was already sent.
 pub const ENOMEM: i32 = 12;
 /// `EACCES`: this user may not do that; see who runs the program and who owns the file, and give that user the right.
 pub const EACCES: i32 = 13;
@@ -161,7 +161,7 @@ pub const ENOSTR: i32 = 60;
 pub const ENODATA: i32 = 61;
 /// `ETIME`: a timer ran out, and the request may still finish; ask for its outcome.
 pub const ETIME: i32 = 62;
-/// `ENOSR`: the resources for streams ran out; call again when some are free.
+/// `ENOSR`: STREAMS resources ran out; wait, and read back before retrying a write.
 pub const ENOSR: i32 = 63;
 /// `ENONET`: the machine is on no network; connect it.
 pub const ENONET: i32 = 64;
@@ -205,7 +205,7 @@ pub const ELIBMAX: i32 = 82;
 pub const ELIBEXEC: i32 = 83;
 /// `EILSEQ`: the bytes are no character of this encoding; correct the text or the locale.
 pub const EILSEQ: i32 = 84;
-/// `ERESTART`: the interrupted call is to be started again; call again.
+/// `ERESTART`: the call was interrupted and should be restarted; repeat this call, but read back before retrying a request that was already sent.
 pub const ERESTART: i32 = 85;
 /// `ESTRPIPE`: the stream pipe failed, as on a sound device that was suspended; resume or open it again, and check what was played.
 pub const ESTRPIPE: i32 = 86;
@@ -245,13 +245,13 @@ pub const ENETRESET: i32 = 102;
 pub const ECONNABORTED: i32 = 103;
 /// `ECONNRESET`: the peer reset the link, and what was sent is in doubt; connect again, and read back before repeating.
 pub const ECONNRESET: i32 = 104;
-/// `ENOBUFS`: buffers ran out and the datagram was not sent; send again when there are some.
+/// `ENOBUFS`: buffers ran out; wait and call again, but read back before retrying a request that was already sent.
 pub const ENOBUFS: i32 = 105;
 /// `EISCONN`: the socket is connected already and nothing was sent; leave the address out, or use another socket.
 pub const EISCONN: i32 = 106;
-/// `ENOTCONN`: the socket is not connected and nothing was sent; connect it.
+/// `ENOTCONN`: the socket is not connected, or no longer; reconnect, and read back before retrying a request that was already sent.
 pub const ENOTCONN: i32 = 107;
-/// `ESHUTDOWN`: this side has shut the socket for sending and nothing was sent; connect another.
+/// `ESHUTDOWN`: the socket or device was shut down; reconnect, and read back before retrying a request that was already sent.
 pub const ESHUTDOWN: i32 = 108;
 /// `ETOOMANYREFS`: too many descriptors are on their way through sockets; receive some first.
 pub const ETOOMANYREFS: i32 = 109;
@@ -321,7 +321,7 @@ pub const EOPENSTALE: i32 = 518;
 pub const ENOPARAM: i32 = 519;
 /// `EBADHANDLE`: the handle of an NFS file is malformed; mount it again.
 pub const EBADHANDLE: i32 = 521;
-/// `ENOTSYNC`: the attributes of an NFS file changed since they were read; read them again, then change them.
+/// `ENOTSYNC`: the attributes of an NFS file changed since they were read; read them back before changing them again.
 pub const ENOTSYNC: i32 = 522;
 /// `EBADCOOKIE`: the cookie of a directory listing is out of date; list it from its start.
 pub const EBADCOOKIE: i32 = 523;
@@ -389,7 +389,7 @@ pub const ENOSHARE: i32 = 1019;
 pub const ENOSYM: i32 = 1020;
 /// `ENOTCAPABLE`: the capabilities of the descriptor do not allow this; open it with more.
 pub const ENOTCAPABLE: i32 = 1021;
-/// `EPROCLIM`: the processes of this user ran out; wait for some to end, or raise the limit.
+/// `EPROCLIM`: the process limit of this user is reached; wait or raise it, and read back before retrying a write.
 pub const EPROCLIM: i32 = 1022;
 /// `EPROCUNAVAIL`: the RPC program has no such procedure; use another version.
 pub const EPROCUNAVAIL: i32 = 1023;
@@ -399,7 +399,7 @@ pub const EPROGMISMATCH: i32 = 1024;
 pub const EPROGUNAVAIL: i32 = 1025;
 /// `EPWROFF`: the device has no power; switch it on.
 pub const EPWROFF: i32 = 1026;
-/// `EQFULL`: the queue of the interface is full and the packet was dropped; send again later.
+/// `EQFULL`: the output queue of the interface is full; wait, and read back before retrying a write.
 pub const EQFULL: i32 = 1027;
 /// `EREMDEV`: the device is on another machine; use it there, at its own host.
 pub const EREMDEV: i32 = 1028;
@@ -413,7 +413,7 @@ pub const ERREMOTE: i32 = 1031;
 pub const ESHLIBVERS: i32 = 1032;
 /// `NO_RESPONSE`: the request was sent but no response arrived, so it may have been applied; reconnect, and read back before retrying.
 pub const NO_RESPONSE: i32 = 1100;
-/// `WSASYSNOTREADY`: the network of Windows is not ready; try again later.
+/// `WSASYSNOTREADY`: the Windows network subsystem is not ready; wait, and read back before retrying a write.
 pub const WSASYSNOTREADY: i32 = 10091;
 /// `WSAVERNOTSUPPORTED`: this version of Winsock is not there; ask for 2.2.
 pub const WSAVERNOTSUPPORTED: i32 = 10092;
@@ -517,28 +517,28 @@ pub const fn classify(native: i32) -> Verdict {
 }
 
 static DENSE: [u32; 109] = [
-    0x0, 0x79709, 0x7660b, 0x7560b, 0x7211e, 0x7a822, 0x7560b, 0x79604, 0x79602, 0x79805, 0x7560b, 0x7621f, 0x79221,
+    0x0, 0x79709, 0x7660b, 0x7560b, 0x7211e, 0x7a822, 0x7560b, 0x79604, 0x79602, 0x79805, 0x7560b, 0x7621f, 0x7a221,
     0x79709, 0x79805, 0x79602, 0x75210, 0x7660c, 0x79607, 0x7560b, 0x79602, 0x79602, 0x79602, 0x79221, 0x79221,
     0x79607, 0x75210, 0x79604, 0x7a721, 0x79607, 0x7970e, 0x79620, 0x32641b, 0x79602, 0x79603, 0x7550f, 0x79604,
     0x79221, 0x79707, 0x7960d, 0x79602, 0x8000a801, 0x7160b, 0x7560b, 0x79603, 0x79825, 0x79825, 0x79825, 0x79603,
     0x79707, 0x79707, 0x79825, 0x79825, 0x79602, 0x79821, 0x7560b, 0x79602, 0x79602, 0x8000a801, 0x7d823, 0x79602,
-    0x7160b, 0x7681d, 0x79221, 0x2571a, 0x79707, 0x79607, 0x32681b, 0x79825, 0x75810, 0x32681b, 0x2a824, 0x79607,
+    0x7160b, 0x7681d, 0x7a221, 0x2571a, 0x79707, 0x79607, 0x32681b, 0x79825, 0x75810, 0x32681b, 0x2a824, 0x79607,
     0x79825, 0x7d823, 0x79603, 0x7560c, 0x79805, 0x32681b, 0x7560b, 0x7d823, 0x7d823, 0x79620, 0x79602, 0x79602,
-    0x7111e, 0x7a822, 0x79720, 0x79805, 0x79602, 0x79604, 0x79602, 0x79607, 0x79707, 0x79707, 0x79707, 0x79707,
-    0x79707, 0x75210, 0x7970d, 0x32621a, 0x32621a, 0x32641b, 0x32641b, 0x32641b, 0x79221, 0x7560c, 0x32541c,
+    0x7211e, 0x7a822, 0x79720, 0x79805, 0x79602, 0x79604, 0x79602, 0x79607, 0x79707, 0x79707, 0x79707, 0x79707,
+    0x79707, 0x75210, 0x7970d, 0x32621a, 0x32621a, 0x32641b, 0x32641b, 0x32641b, 0x7a221, 0x7560c, 0x32641c,
     0x8000a801,
 ];
 static SPARSE: [u64; 256] = [
     0xffffffffffffffff, 0xffffffffffffffff, 0xf20007a822, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
     0x7da0002a824, 0xffffffffffffffff, 0x7f60007560b, 0xffffffffffffffff, 0x560800079602, 0xffffffffffffffff,
-    0x562400079602, 0xffffffffffffffff, 0x4000007181e, 0xffffffffffffffff, 0x41c0007a825, 0x4ed60007521a,
+    0x562400079602, 0xffffffffffffffff, 0x4000007181e, 0xffffffffffffffff, 0x41c0007a825, 0x4ed60007621a,
     0xffffffffffffffff, 0xe00032621a, 0x4ef200079725, 0xfc00079708, 0xffffffffffffffff, 0x7c800072910,
     0xffffffffffffffff, 0x7e400079602, 0x55f600079725, 0xffffffffffffffff, 0x80000079707, 0x561200079602,
     0xffffffffffffffff, 0x562e00079602, 0xffffffffffffffff, 0x40a00071010, 0xffffffffffffffff, 0x4260007960d,
     0xffffffffffffffff, 0xffffffffffffffff, 0xea0007d823, 0x4efc0007160b, 0x10600579825, 0xffffffffffffffff,
     0x7d200079708, 0xffffffffffffffff, 0x7ee00079708, 0xffffffffffffffff, 0x56000007560b, 0x80a0032641b,
-    0x561c00079602, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0x4140007550f, 0xffffffffffffffff,
-    0xd80032541c, 0xffffffffffffffff, 0x4eea0032641b, 0xf40007a720, 0xffffffffffffffff, 0xffffffffffffffff,
+    0x561c00079602, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0x4140007650f, 0xffffffffffffffff,
+    0xd80032641c, 0xffffffffffffffff, 0x4eea0032641b, 0xf40007a720, 0xffffffffffffffff, 0xffffffffffffffff,
     0xffffffffffffffff, 0x7dc00079709, 0xffffffffffffffff, 0x7f80007560b, 0xffffffffffffffff, 0x560a00079602,
     0xffffffffffffffff, 0x562600079602, 0xffffffffffffffff, 0x4020007181e, 0xffffffffffffffff, 0x41e00079707,
     0x4ed800079707, 0xffffffffffffffff, 0xe20032621a, 0x4ef400079725, 0xfe00079708, 0xffffffffffffffff, 0x7ca00072810,
@@ -557,11 +557,11 @@ static SPARSE: [u64; 256] = [
     0xffffffffffffffff, 0x7d60007d823, 0xffffffffffffffff, 0x7f20007160b, 0xffffffffffffffff, 0x560400079720,
     0x80e00079607, 0x562000079602, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0x41800079707,
     0xffffffffffffffff, 0xffffffffffffffff, 0xdc0032641d, 0x4eee0007181e, 0xf800079707, 0xffffffffffffffff,
-    0xffffffffffffffff, 0xffffffffffffffff, 0x7e00007a822, 0x55f20007560b, 0xffffffffffffffff, 0x7fc00079221,
+    0xffffffffffffffff, 0xffffffffffffffff, 0x7e00007a822, 0x55f20007560b, 0xffffffffffffffff, 0x7fc0007a221,
     0x560e00079825, 0xffffffffffffffff, 0x562a00079602, 0xffffffffffffffff, 0x40600079607, 0xffffffffffffffff,
     0x42200072810, 0xffffffffffffffff, 0xffffffffffffffff, 0xe600072810, 0x4ef80007560b, 0x10200079708,
     0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0x7ea0002970a, 0x55fc00000000, 0xffffffffffffffff,
-    0x8060007521f, 0x561800079602, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
+    0x8060007621f, 0x561800079602, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
     0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xf000079602, 0xffffffffffffffff,
     0xffffffffffffffff, 0xffffffffffffffff, 0x7d80007d823, 0xffffffffffffffff, 0x7f40007560b, 0xffffffffffffffff,
     0x560600079709, 0x81000079707, 0x562200079602, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
@@ -586,20 +586,20 @@ static DENSE_ROWS: [u16; 108] = [
     160, 163, 165,
 ];
 static SPARSE_ROWS: [u16; 256] = [
-    65535, 65535, 196, 65535, 65535, 65535, 238, 65535, 252, 65535, 293, 65535, 307, 65535, 212, 65535, 225, 267,
-    65535, 179, 274, 204, 65535, 232, 65535, 243, 284, 65535, 257, 298, 65535, 312, 65535, 217, 65535, 230, 65535,
-    65535, 192, 279, 209, 65535, 234, 65535, 248, 65535, 289, 262, 303, 65535, 65535, 65535, 221, 65535, 168, 65535,
-    270, 197, 65535, 65535, 65535, 239, 65535, 253, 65535, 294, 65535, 308, 65535, 213, 65535, 226, 268, 65535, 183,
-    275, 205, 65535, 233, 65535, 244, 285, 65535, 258, 299, 65535, 65535, 65535, 218, 65535, 65535, 65535, 65535, 193,
-    280, 210, 65535, 235, 65535, 249, 65535, 290, 263, 304, 65535, 65535, 65535, 222, 65535, 171, 65535, 271, 201,
-    65535, 266, 65535, 240, 65535, 65535, 254, 295, 65535, 309, 65535, 214, 65535, 227, 269, 65535, 187, 276, 206,
-    65535, 65535, 65535, 245, 286, 65535, 259, 300, 65535, 65535, 65535, 219, 65535, 65535, 65535, 65535, 194, 281,
-    211, 65535, 236, 65535, 250, 65535, 291, 264, 305, 65535, 65535, 65535, 223, 65535, 65535, 172, 272, 202, 65535,
-    65535, 65535, 241, 282, 65535, 255, 296, 65535, 310, 65535, 215, 65535, 228, 65535, 65535, 188, 277, 207, 65535,
-    65535, 65535, 246, 287, 65535, 260, 301, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 195, 65535,
-    65535, 65535, 237, 65535, 251, 65535, 292, 265, 306, 65535, 65535, 65535, 224, 65535, 65535, 176, 273, 203, 65535,
-    231, 65535, 242, 283, 65535, 256, 297, 65535, 311, 65535, 216, 65535, 229, 65535, 65535, 189, 278, 208, 65535,
-    65535, 65535, 247, 288, 65535, 261, 302, 65535, 65535, 65535, 220, 65535, 65535,
+    65535, 65535, 198, 65535, 65535, 65535, 240, 65535, 254, 65535, 295, 65535, 309, 65535, 214, 65535, 227, 269,
+    65535, 181, 276, 206, 65535, 234, 65535, 245, 286, 65535, 259, 300, 65535, 314, 65535, 219, 65535, 232, 65535,
+    65535, 194, 281, 211, 65535, 236, 65535, 250, 65535, 291, 264, 305, 65535, 65535, 65535, 223, 65535, 169, 65535,
+    272, 199, 65535, 65535, 65535, 241, 65535, 255, 65535, 296, 65535, 310, 65535, 215, 65535, 228, 270, 65535, 185,
+    277, 207, 65535, 235, 65535, 246, 287, 65535, 260, 301, 65535, 65535, 65535, 220, 65535, 65535, 65535, 65535, 195,
+    282, 212, 65535, 237, 65535, 251, 65535, 292, 265, 306, 65535, 65535, 65535, 224, 65535, 172, 65535, 273, 203,
+    65535, 268, 65535, 242, 65535, 65535, 256, 297, 65535, 311, 65535, 216, 65535, 229, 271, 65535, 189, 278, 208,
+    65535, 65535, 65535, 247, 288, 65535, 261, 302, 65535, 65535, 65535, 221, 65535, 65535, 65535, 65535, 196, 283,
+    213, 65535, 238, 65535, 252, 65535, 293, 266, 307, 65535, 65535, 65535, 225, 65535, 65535, 173, 274, 204, 65535,
+    65535, 65535, 243, 284, 65535, 257, 298, 65535, 312, 65535, 217, 65535, 230, 65535, 65535, 190, 279, 209, 65535,
+    65535, 65535, 248, 289, 65535, 262, 303, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 197, 65535,
+    65535, 65535, 239, 65535, 253, 65535, 294, 267, 308, 65535, 65535, 65535, 226, 65535, 65535, 177, 275, 205, 65535,
+    233, 65535, 244, 285, 65535, 258, 299, 65535, 313, 65535, 218, 65535, 231, 65535, 65535, 191, 280, 210, 65535,
+    65535, 65535, 249, 290, 65535, 263, 304, 65535, 65535, 65535, 222, 65535, 65535,
 ];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
     index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
@@ -608,52 +608,53 @@ pub(crate) static ROW_INDEX: RowIndex = RowIndex {
 pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
     None
 }
-static VARIANT_SLOTS: [Variant; 80] = [
+static VARIANT_SLOTS: [Variant; 82] = [
     Variant::new(4, 1, 0x22810), Variant::new(113, 1, 0x2521a), Variant::new(16, 3, 0x7a822),
     Variant::new(102, 2, 0x57a822), Variant::new(85, 2, 0x57a822), Variant::new(24, 7, 0x79721),
     Variant::new(12, 3, 0x7a822), Variant::new(28, 7, 0x79721), Variant::new(122, 2, 0x57e720),
     Variant::new(98, 2, 0x57a822), Variant::new(110, 3, 0x7a822), Variant::new(112, 3, 0x7a822),
-    Variant::new(13, 6, 0x79709), Variant::new(32, 3, 0x7a822), Variant::new(104, 1, 0x2521a),
-    Variant::new(32, 2, 0x57a822), Variant::new(110, 2, 0x57a822), Variant::new(16, 2, 0x57a822),
-    Variant::new(63, 2, 0x57a822), Variant::new(122, 3, 0x7e720), Variant::new(100, 3, 0x7a822),
-    Variant::new(101, 1, 0x2521a), Variant::new(5, 3, 0x7e822), Variant::new(4, 3, 0x7a822),
-    Variant::new(101, 3, 0x7a822), Variant::new(24, 3, 0x7a822), Variant::new(71, 8, 0x79705),
-    Variant::new(113, 3, 0x7a822), Variant::new(100, 2, 0x57a822), Variant::new(17, 4, 0x7560c),
-    Variant::new(104, 2, 0x57a822), Variant::new(24, 2, 0x57a822), Variant::new(100, 1, 0x2521a),
-    Variant::new(28, 2, 0x57e721), Variant::new(12, 2, 0x57a822), Variant::new(4, 2, 0x57a822),
-    Variant::new(104, 3, 0x7a822), Variant::new(99, 1, 0x29221), Variant::new(63, 3, 0x7a822),
+    Variant::new(107, 1, 0x32541c), Variant::new(13, 6, 0x79709), Variant::new(32, 3, 0x7a822),
+    Variant::new(32, 2, 0x57a822), Variant::new(63, 2, 0x57a822), Variant::new(16, 2, 0x57a822),
+    Variant::new(104, 1, 0x2521a), Variant::new(110, 2, 0x57a822), Variant::new(100, 3, 0x7a822),
+    Variant::new(104, 3, 0x7a822), Variant::new(5, 3, 0x7e822), Variant::new(122, 3, 0x7e720),
+    Variant::new(113, 3, 0x7a822), Variant::new(24, 3, 0x7a822), Variant::new(71, 8, 0x79705),
+    Variant::new(100, 1, 0x2521a), Variant::new(101, 3, 0x7a822), Variant::new(17, 4, 0x7560c),
+    Variant::new(28, 2, 0x57e721), Variant::new(104, 2, 0x57a822), Variant::new(100, 2, 0x57a822),
+    Variant::new(12, 2, 0x57a822), Variant::new(24, 2, 0x57a822), Variant::new(4, 2, 0x57a822),
+    Variant::new(99, 1, 0x29221), Variant::new(111, 5, 0x2621a), Variant::new(63, 3, 0x7a822),
     Variant::new(113, 2, 0x57a822), Variant::new(112, 2, 0x57a822), Variant::new(11, 3, 0x7a822),
-    Variant::new(105, 2, 0x57a822), Variant::new(11, 2, 0x57a822), Variant::new(4, 5, 0x7111e),
-    Variant::new(111, 3, 0x7a822), Variant::new(103, 3, 0x7a822), Variant::new(106, 1, 0x7760c),
-    Variant::new(98, 1, 0x29221), Variant::new(110, 1, 0x2521d), Variant::new(98, 6, 0x75710),
-    Variant::new(37, 2, 0x57a822), Variant::new(116, 2, 0x57a822), Variant::new(102, 3, 0x7a822),
+    Variant::new(28, 3, 0x7e721), Variant::new(105, 2, 0x57a822), Variant::new(4, 5, 0x7211e),
+    Variant::new(101, 1, 0x2521a), Variant::new(11, 2, 0x57a822), Variant::new(4, 3, 0x7a822),
+    Variant::new(111, 3, 0x7a822), Variant::new(110, 1, 0x2521d), Variant::new(103, 3, 0x7a822),
+    Variant::new(37, 2, 0x57a822), Variant::new(116, 2, 0x57a822), Variant::new(106, 1, 0x7760c),
     Variant::new(26, 2, 0x57a822), Variant::new(98, 3, 0x7a822), Variant::new(26, 3, 0x7a822),
-    Variant::new(11, 1, 0x7521f), Variant::new(111, 2, 0x57a822), Variant::new(107, 3, 0x7a822),
-    Variant::new(2, 4, 0x7560b), Variant::new(103, 2, 0x57a822), Variant::new(23, 3, 0x7a822),
+    Variant::new(2, 4, 0x7560b), Variant::new(98, 1, 0x29221), Variant::new(107, 3, 0x7a822),
+    Variant::new(98, 6, 0x75710), Variant::new(102, 3, 0x7a822), Variant::new(11, 1, 0x7521f),
+    Variant::new(111, 2, 0x57a822), Variant::new(103, 2, 0x57a822), Variant::new(23, 3, 0x7a822),
     Variant::new(112, 1, 0x2521a), Variant::new(116, 3, 0x7a822), Variant::new(108, 3, 0x7a822),
-    Variant::new(122, 4, 0x79720), Variant::new(28, 4, 0x79721), Variant::new(23, 2, 0x57a822),
-    Variant::new(37, 3, 0x7a822), Variant::new(101, 2, 0x57a822), Variant::new(4, 4, 0x7111e),
-    Variant::new(102, 1, 0x2521a), Variant::new(85, 3, 0x7a822), Variant::new(103, 1, 0x2521a),
-    Variant::new(108, 2, 0x57a822), Variant::new(28, 3, 0x7e721), Variant::new(107, 2, 0x57a822),
-    Variant::new(5, 2, 0x57e822), Variant::new(105, 3, 0x7a822),
+    Variant::new(122, 4, 0x79720), Variant::new(28, 4, 0x79721), Variant::new(85, 3, 0x7a822),
+    Variant::new(23, 2, 0x57a822), Variant::new(37, 3, 0x7a822), Variant::new(103, 1, 0x2521a),
+    Variant::new(101, 2, 0x57a822), Variant::new(4, 4, 0x7111e), Variant::new(102, 1, 0x2521a),
+    Variant::new(108, 2, 0x57a822), Variant::new(107, 2, 0x57a822), Variant::new(5, 2, 0x57e822),
+    Variant::new(105, 3, 0x7a822),
 ];
 static VARIANT_DISPLACEMENTS: [u16; 64] = [
-    0, 15, 33, 65514, 15, 5, 65510, 22, 0, 65527, 24, 65522, 0, 65531, 43, 3, 13, 37, 65532, 10, 9, 0, 65515, 65515,
-    44, 2, 49, 0, 11, 0, 51, 12, 65522, 4, 65514, 16, 65523, 16, 39, 8, 17, 17, 50, 19, 25, 24, 0, 4, 49, 65533, 0,
-    42, 18, 19, 0, 0, 65530, 65505, 0, 15, 0, 19, 46, 30,
+    0, 10, 30, 65514, 14, 5, 65510, 7, 0, 65526, 24, 65523, 0, 65534, 46, 7, 19, 47, 65532, 20, 10, 0, 65515, 65515,
+    52, 7, 54, 0, 14, 0, 54, 15, 65526, 4, 65517, 14, 65523, 19, 42, 11, 17, 20, 54, 23, 30, 29, 0, 4, 54, 65533, 0,
+    45, 22, 65521, 0, 0, 65530, 65529, 0, 17, 0, 16, 48, 32,
 ];
-static VARIANT_ROWS: [u16; 80] = [
-    6, 184, 32, 150, 119, 46, 25, 56, 198, 135, 175, 182, 27, 62, 157, 61, 174, 31, 94, 199, 143, 145, 13, 8, 147, 45,
-    104, 186, 142, 34, 158, 44, 141, 53, 24, 7, 159, 139, 95, 185, 181, 22, 161, 21, 10, 178, 155, 164, 134, 173, 137,
-    68, 190, 151, 49, 136, 50, 20, 177, 167, 3, 154, 42, 180, 191, 170, 200, 55, 41, 69, 146, 9, 149, 120, 153, 169,
-    54, 166, 12, 162,
+static VARIANT_ROWS: [u16; 82] = [
+    6, 186, 32, 150, 119, 46, 25, 56, 200, 135, 176, 184, 166, 27, 62, 61, 94, 31, 157, 175, 143, 159, 13, 201, 188,
+    45, 104, 141, 147, 34, 53, 158, 142, 24, 44, 7, 139, 180, 95, 187, 183, 22, 54, 161, 10, 145, 21, 8, 179, 174,
+    155, 68, 192, 164, 49, 136, 50, 3, 134, 168, 137, 151, 20, 178, 154, 42, 182, 193, 171, 202, 55, 120, 41, 69, 153,
+    146, 9, 149, 170, 167, 12, 162,
 ];
 pub(crate) static VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
     perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 58, homes: 63, displacements: &VARIANT_DISPLACEMENTS },
 };
 static TEXTS: Strings = Strings::new("", &[]);
-static TEXT_ROWS: [TextRow; 313] = [
+static TEXT_ROWS: [TextRow; 315] = [
     TextRow::new(0, 0, 0), TextRow::new(1, 0, 3), TextRow::new(2, 0, 9), TextRow::new(2, 4, 16),
     TextRow::new(3, 0, 23), TextRow::new(4, 0, 29), TextRow::new(4, 1, 35), TextRow::new(4, 2, 41),
     TextRow::new(4, 3, 47), TextRow::new(4, 4, 53), TextRow::new(4, 5, 59), TextRow::new(5, 0, 65),
@@ -695,50 +696,51 @@ static TEXT_ROWS: [TextRow; 313] = [
     TextRow::new(103, 0, 1191), TextRow::new(103, 1, 1204), TextRow::new(103, 2, 1217), TextRow::new(103, 3, 1230),
     TextRow::new(104, 0, 1243), TextRow::new(104, 1, 1254), TextRow::new(104, 2, 1265), TextRow::new(104, 3, 1276),
     TextRow::new(105, 0, 1287), TextRow::new(105, 2, 1295), TextRow::new(105, 3, 1303), TextRow::new(106, 0, 1311),
-    TextRow::new(106, 1, 1319), TextRow::new(107, 0, 1327), TextRow::new(107, 2, 1336), TextRow::new(107, 3, 1345),
-    TextRow::new(108, 0, 1354), TextRow::new(108, 2, 1364), TextRow::new(108, 3, 1374), TextRow::new(109, 0, 1384),
-    TextRow::new(110, 0, 1397), TextRow::new(110, 1, 1407), TextRow::new(110, 2, 1417), TextRow::new(110, 3, 1427),
-    TextRow::new(111, 0, 1437), TextRow::new(111, 2, 1450), TextRow::new(111, 3, 1463), TextRow::new(112, 0, 1476),
-    TextRow::new(112, 1, 1486), TextRow::new(112, 2, 1496), TextRow::new(112, 3, 1506), TextRow::new(113, 0, 1516),
-    TextRow::new(113, 1, 1529), TextRow::new(113, 2, 1542), TextRow::new(113, 3, 1555), TextRow::new(114, 0, 1568),
-    TextRow::new(115, 0, 1577), TextRow::new(116, 0, 1589), TextRow::new(116, 2, 1596), TextRow::new(116, 3, 1603),
-    TextRow::new(117, 0, 1610), TextRow::new(118, 0, 1618), TextRow::new(119, 0, 1626), TextRow::new(120, 0, 1634),
-    TextRow::new(121, 0, 1641), TextRow::new(122, 0, 1651), TextRow::new(122, 2, 1658), TextRow::new(122, 3, 1665),
-    TextRow::new(122, 4, 1672), TextRow::new(123, 0, 1679), TextRow::new(124, 0, 1689), TextRow::new(125, 0, 1701),
-    TextRow::new(126, 0, 1711), TextRow::new(127, 0, 1718), TextRow::new(128, 0, 1730), TextRow::new(129, 0, 1742),
-    TextRow::new(130, 0, 1755), TextRow::new(131, 0, 1766), TextRow::new(132, 0, 1782), TextRow::new(133, 0, 1790),
-    TextRow::new(512, 0, 1800), TextRow::new(513, 0, 1812), TextRow::new(514, 0, 1827), TextRow::new(515, 0, 1842),
-    TextRow::new(516, 0, 1854), TextRow::new(517, 0, 1876), TextRow::new(518, 0, 1889), TextRow::new(519, 0, 1900),
-    TextRow::new(521, 0, 1909), TextRow::new(522, 0, 1920), TextRow::new(523, 0, 1929), TextRow::new(524, 0, 1940),
-    TextRow::new(525, 0, 1949), TextRow::new(526, 0, 1959), TextRow::new(527, 0, 1972), TextRow::new(528, 0, 1981),
-    TextRow::new(529, 0, 1990), TextRow::new(530, 0, 2002), TextRow::new(531, 0, 2018), TextRow::new(995, 0, 2027),
-    TextRow::new(996, 0, 2049), TextRow::new(997, 0, 2067), TextRow::new(1001, 0, 2082), TextRow::new(1002, 0, 2088),
-    TextRow::new(1003, 0, 2097), TextRow::new(1004, 0, 2106), TextRow::new(1005, 0, 2116),
-    TextRow::new(1006, 0, 2124), TextRow::new(1007, 0, 2133), TextRow::new(1008, 0, 2144),
-    TextRow::new(1009, 0, 2152), TextRow::new(1010, 0, 2160), TextRow::new(1011, 0, 2167),
-    TextRow::new(1012, 0, 2173), TextRow::new(1013, 0, 2184), TextRow::new(1014, 0, 2191),
-    TextRow::new(1015, 0, 2197), TextRow::new(1016, 0, 2207), TextRow::new(1017, 0, 2215),
-    TextRow::new(1018, 0, 2223), TextRow::new(1019, 0, 2233), TextRow::new(1020, 0, 2242),
-    TextRow::new(1021, 0, 2249), TextRow::new(1022, 0, 2261), TextRow::new(1023, 0, 2270),
-    TextRow::new(1024, 0, 2283), TextRow::new(1025, 0, 2297), TextRow::new(1026, 0, 2310),
-    TextRow::new(1027, 0, 2318), TextRow::new(1028, 0, 2325), TextRow::new(1029, 0, 2333),
-    TextRow::new(1030, 0, 2348), TextRow::new(1031, 0, 2361), TextRow::new(1032, 0, 2370),
-    TextRow::new(1100, 0, 2381), TextRow::new(10091, 0, 2393), TextRow::new(10092, 0, 2408),
-    TextRow::new(10093, 0, 2427), TextRow::new(10101, 0, 2445), TextRow::new(10102, 0, 2456),
-    TextRow::new(10103, 0, 2467), TextRow::new(10104, 0, 2481), TextRow::new(10105, 0, 2502),
-    TextRow::new(10106, 0, 2522), TextRow::new(10107, 0, 2545), TextRow::new(10108, 0, 2563),
-    TextRow::new(10109, 0, 2584), TextRow::new(10110, 0, 2602), TextRow::new(10111, 0, 2616),
-    TextRow::new(10112, 0, 2632), TextRow::new(11001, 0, 2644), TextRow::new(11002, 0, 2662),
-    TextRow::new(11003, 0, 2675), TextRow::new(11004, 0, 2690), TextRow::new(11005, 0, 2701),
-    TextRow::new(11006, 0, 2719), TextRow::new(11007, 0, 2735), TextRow::new(11008, 0, 2754),
-    TextRow::new(11009, 0, 2775), TextRow::new(11010, 0, 2801), TextRow::new(11011, 0, 2827),
-    TextRow::new(11012, 0, 2850), TextRow::new(11013, 0, 2868), TextRow::new(11014, 0, 2887),
-    TextRow::new(11015, 0, 2914), TextRow::new(11016, 0, 2936), TextRow::new(11017, 0, 2957),
-    TextRow::new(11018, 0, 2975), TextRow::new(11019, 0, 2996), TextRow::new(11020, 0, 3017),
-    TextRow::new(11021, 0, 3037), TextRow::new(11022, 0, 3058), TextRow::new(11023, 0, 3077),
-    TextRow::new(11024, 0, 3096), TextRow::new(11025, 0, 3118), TextRow::new(11026, 0, 3137),
-    TextRow::new(11027, 0, 3155), TextRow::new(11028, 0, 3175), TextRow::new(11029, 0, 3197),
-    TextRow::new(11030, 0, 3216), TextRow::new(11031, 0, 3238),
+    TextRow::new(106, 1, 1319), TextRow::new(107, 0, 1327), TextRow::new(107, 1, 1336), TextRow::new(107, 2, 1345),
+    TextRow::new(107, 3, 1354), TextRow::new(108, 0, 1363), TextRow::new(108, 2, 1373), TextRow::new(108, 3, 1383),
+    TextRow::new(109, 0, 1393), TextRow::new(110, 0, 1406), TextRow::new(110, 1, 1416), TextRow::new(110, 2, 1426),
+    TextRow::new(110, 3, 1436), TextRow::new(111, 0, 1446), TextRow::new(111, 2, 1459), TextRow::new(111, 3, 1472),
+    TextRow::new(111, 5, 1485), TextRow::new(112, 0, 1498), TextRow::new(112, 1, 1508), TextRow::new(112, 2, 1518),
+    TextRow::new(112, 3, 1528), TextRow::new(113, 0, 1538), TextRow::new(113, 1, 1551), TextRow::new(113, 2, 1564),
+    TextRow::new(113, 3, 1577), TextRow::new(114, 0, 1590), TextRow::new(115, 0, 1599), TextRow::new(116, 0, 1611),
+    TextRow::new(116, 2, 1618), TextRow::new(116, 3, 1625), TextRow::new(117, 0, 1632), TextRow::new(118, 0, 1640),
+    TextRow::new(119, 0, 1648), TextRow::new(120, 0, 1656), TextRow::new(121, 0, 1663), TextRow::new(122, 0, 1673),
+    TextRow::new(122, 2, 1680), TextRow::new(122, 3, 1687), TextRow::new(122, 4, 1694), TextRow::new(123, 0, 1701),
+    TextRow::new(124, 0, 1711), TextRow::new(125, 0, 1723), TextRow::new(126, 0, 1733), TextRow::new(127, 0, 1740),
+    TextRow::new(128, 0, 1752), TextRow::new(129, 0, 1764), TextRow::new(130, 0, 1777), TextRow::new(131, 0, 1788),
+    TextRow::new(132, 0, 1804), TextRow::new(133, 0, 1812), TextRow::new(512, 0, 1822), TextRow::new(513, 0, 1834),
+    TextRow::new(514, 0, 1849), TextRow::new(515, 0, 1864), TextRow::new(516, 0, 1876), TextRow::new(517, 0, 1898),
+    TextRow::new(518, 0, 1911), TextRow::new(519, 0, 1922), TextRow::new(521, 0, 1931), TextRow::new(522, 0, 1942),
+    TextRow::new(523, 0, 1951), TextRow::new(524, 0, 1962), TextRow::new(525, 0, 1971), TextRow::new(526, 0, 1981),
+    TextRow::new(527, 0, 1994), TextRow::new(528, 0, 2003), TextRow::new(529, 0, 2012), TextRow::new(530, 0, 2024),
+    TextRow::new(531, 0, 2040), TextRow::new(995, 0, 2049), TextRow::new(996, 0, 2071), TextRow::new(997, 0, 2089),
+    TextRow::new(1001, 0, 2104), TextRow::new(1002, 0, 2110), TextRow::new(1003, 0, 2119),
+    TextRow::new(1004, 0, 2128), TextRow::new(1005, 0, 2138), TextRow::new(1006, 0, 2146),
+    TextRow::new(1007, 0, 2155), TextRow::new(1008, 0, 2166), TextRow::new(1009, 0, 2174),
+    TextRow::new(1010, 0, 2182), TextRow::new(1011, 0, 2189), TextRow::new(1012, 0, 2195),
+    TextRow::new(1013, 0, 2206), TextRow::new(1014, 0, 2213), TextRow::new(1015, 0, 2219),
+    TextRow::new(1016, 0, 2229), TextRow::new(1017, 0, 2237), TextRow::new(1018, 0, 2245),
+    TextRow::new(1019, 0, 2255), TextRow::new(1020, 0, 2264), TextRow::new(1021, 0, 2271),
+    TextRow::new(1022, 0, 2283), TextRow::new(1023, 0, 2292), TextRow::new(1024, 0, 2305),
+    TextRow::new(1025, 0, 2319), TextRow::new(1026, 0, 2332), TextRow::new(1027, 0, 2340),
+    TextRow::new(1028, 0, 2347), TextRow::new(1029, 0, 2355), TextRow::new(1030, 0, 2370),
+    TextRow::new(1031, 0, 2383), TextRow::new(1032, 0, 2392), TextRow::new(1100, 0, 2403),
+    TextRow::new(10091, 0, 2415), TextRow::new(10092, 0, 2430), TextRow::new(10093, 0, 2449),
+    TextRow::new(10101, 0, 2467), TextRow::new(10102, 0, 2478), TextRow::new(10103, 0, 2489),
+    TextRow::new(10104, 0, 2503), TextRow::new(10105, 0, 2524), TextRow::new(10106, 0, 2544),
+    TextRow::new(10107, 0, 2567), TextRow::new(10108, 0, 2585), TextRow::new(10109, 0, 2606),
+    TextRow::new(10110, 0, 2624), TextRow::new(10111, 0, 2638), TextRow::new(10112, 0, 2654),
+    TextRow::new(11001, 0, 2666), TextRow::new(11002, 0, 2684), TextRow::new(11003, 0, 2697),
+    TextRow::new(11004, 0, 2712), TextRow::new(11005, 0, 2723), TextRow::new(11006, 0, 2741),
+    TextRow::new(11007, 0, 2757), TextRow::new(11008, 0, 2776), TextRow::new(11009, 0, 2797),
+    TextRow::new(11010, 0, 2823), TextRow::new(11011, 0, 2849), TextRow::new(11012, 0, 2872),
+    TextRow::new(11013, 0, 2890), TextRow::new(11014, 0, 2909), TextRow::new(11015, 0, 2936),
+    TextRow::new(11016, 0, 2958), TextRow::new(11017, 0, 2979), TextRow::new(11018, 0, 2997),
+    TextRow::new(11019, 0, 3018), TextRow::new(11020, 0, 3039), TextRow::new(11021, 0, 3059),
+    TextRow::new(11022, 0, 3080), TextRow::new(11023, 0, 3099), TextRow::new(11024, 0, 3118),
+    TextRow::new(11025, 0, 3140), TextRow::new(11026, 0, 3159), TextRow::new(11027, 0, 3177),
+    TextRow::new(11028, 0, 3197), TextRow::new(11029, 0, 3219), TextRow::new(11030, 0, 3238),
+    TextRow::new(11031, 0, 3260),
 ];
 pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 44] = [
@@ -756,7 +758,7 @@ pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 44] = [
     (7, "add_watch"), (7, ", watch '"), (7, "error: watch "), (7, "fswatcher"),
 ];
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 313] = [
+static META: [Meta; 315] = [
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(1, 0x79709, 0, 0, 65535, 1, 0),
     Meta::new(2, 0x7660b, 0, 0, 65535, 2, 0),
@@ -767,7 +769,7 @@ static META: [Meta; 313] = [
     Meta::new(4, 0x57a822, 2, 0, 65535, 4, 0),
     Meta::new(4, 0x7a822, 3, 0, 65535, 4, 0),
     Meta::new(4, 0x7111e, 4, 0, 65535, 4, 0),
-    Meta::new(4, 0x7111e, 5, 0, 65535, 4, 0),
+    Meta::new(4, 0x7211e, 5, 0, 65535, 4, 0),
     Meta::new(5, 0x7a822, 0, 0, 65535, 5, 0),
     Meta::new(5, 0x57e822, 2, 0, 65535, 5, 0),
     Meta::new(5, 0x7e822, 3, 0, 65535, 5, 0),
@@ -780,7 +782,7 @@ static META: [Meta; 313] = [
     Meta::new(11, 0x7521f, 1, 0, 65535, 11, 0),
     Meta::new(11, 0x57a822, 2, 0, 65535, 11, 0),
     Meta::new(11, 0x7a822, 3, 0, 65535, 11, 0),
-    Meta::new(12, 0x79221, 0, 0, 65535, 12, 0),
+    Meta::new(12, 0x7a221, 0, 0, 65535, 12, 0),
     Meta::new(12, 0x57a822, 2, 0, 65535, 12, 0),
     Meta::new(12, 0x7a822, 3, 0, 65535, 12, 0),
     Meta::new(13, 0x79709, 0, 0, 65535, 13, 0),
@@ -850,7 +852,7 @@ static META: [Meta; 313] = [
     Meta::new(60, 0x79602, 0, 0, 65535, 60, 0),
     Meta::new(61, 0x7160b, 0, 0, 65535, 61, 0),
     Meta::new(62, 0x7681d, 0, 0, 65535, 62, 0),
-    Meta::new(63, 0x79221, 0, 0, 65535, 63, 0),
+    Meta::new(63, 0x7a221, 0, 0, 65535, 63, 0),
     Meta::new(63, 0x57a822, 2, 0, 65535, 63, 0),
     Meta::new(63, 0x7a822, 3, 0, 65535, 63, 0),
     Meta::new(64, 0x2571a, 0, 0, 65535, 64, 0),
@@ -875,7 +877,7 @@ static META: [Meta; 313] = [
     Meta::new(82, 0x79620, 0, 0, 65535, 82, 0),
     Meta::new(83, 0x79602, 0, 0, 65535, 83, 0),
     Meta::new(84, 0x79602, 0, 0, 65535, 84, 0),
-    Meta::new(85, 0x7111e, 0, 0, 65535, 85, 0),
+    Meta::new(85, 0x7211e, 0, 0, 65535, 85, 0),
     Meta::new(85, 0x57a822, 2, 0, 65535, 85, 0),
     Meta::new(85, 0x7a822, 3, 0, 65535, 85, 0),
     Meta::new(86, 0x7a822, 0, 0, 65535, 86, 0),
@@ -917,15 +919,16 @@ static META: [Meta; 313] = [
     Meta::new(104, 0x2521a, 1, 0, 65535, 104, 0),
     Meta::new(104, 0x57a822, 2, 0, 65535, 104, 0),
     Meta::new(104, 0x7a822, 3, 0, 65535, 104, 0),
-    Meta::new(105, 0x79221, 0, 0, 65535, 105, 0),
+    Meta::new(105, 0x7a221, 0, 0, 65535, 105, 0),
     Meta::new(105, 0x57a822, 2, 0, 65535, 105, 0),
     Meta::new(105, 0x7a822, 3, 0, 65535, 105, 0),
     Meta::new(106, 0x7560c, 0, 0, 65535, 106, 0),
     Meta::new(106, 0x7760c, 1, 0, 65535, 106, 0),
-    Meta::new(107, 0x32541c, 0, 0, 65535, 107, 0),
+    Meta::new(107, 0x32641c, 0, 0, 65535, 107, 0),
+    Meta::new(107, 0x32541c, 1, 0, 65535, 107, 0),
     Meta::new(107, 0x57a822, 2, 0, 65535, 107, 0),
     Meta::new(107, 0x7a822, 3, 0, 65535, 107, 0),
-    Meta::new(108, 0x32541c, 0, 0, 65535, 108, 0),
+    Meta::new(108, 0x32641c, 0, 0, 65535, 108, 0),
     Meta::new(108, 0x57a822, 2, 0, 65535, 108, 0),
     Meta::new(108, 0x7a822, 3, 0, 65535, 108, 0),
     Meta::new(109, 0x79720, 0, 0, 65535, 109, 0),
@@ -936,6 +939,7 @@ static META: [Meta; 313] = [
     Meta::new(111, 0x2521a, 0, 0, 65535, 111, 0),
     Meta::new(111, 0x57a822, 2, 0, 65535, 111, 0),
     Meta::new(111, 0x7a822, 3, 0, 65535, 111, 0),
+    Meta::new(111, 0x2621a, 5, 0, 65535, 111, 0),
     Meta::new(112, 0x32621a, 0, 0, 65535, 112, 0),
     Meta::new(112, 0x2521a, 1, 0, 65535, 112, 0),
     Meta::new(112, 0x57a822, 2, 0, 65535, 112, 0),
@@ -978,7 +982,7 @@ static META: [Meta; 313] = [
     Meta::new(518, 0x75815, 0, 0, 65535, 116, 0),
     Meta::new(519, 0x79602, 0, 0, 65535, 22, 0),
     Meta::new(521, 0x75815, 0, 0, 65535, 116, 0),
-    Meta::new(522, 0x7550f, 0, 0, 65535, 116, 0),
+    Meta::new(522, 0x7650f, 0, 0, 65535, 116, 0),
     Meta::new(523, 0x75815, 0, 0, 65535, 116, 0),
     Meta::new(524, 0x79707, 0, 0, 65535, 95, 0),
     Meta::new(525, 0x79602, 0, 0, 65535, 22, 0),
@@ -1012,19 +1016,19 @@ static META: [Meta; 313] = [
     Meta::new(1019, 0x7560b, 0, 0, 65535, 2, 0),
     Meta::new(1020, 0x7560b, 0, 0, 65535, 2, 0),
     Meta::new(1021, 0x79709, 0, 0, 65535, 1, 0),
-    Meta::new(1022, 0x79221, 0, 0, 65535, 11, 0),
+    Meta::new(1022, 0x7a221, 0, 0, 65535, 11, 0),
     Meta::new(1023, 0x79707, 0, 0, 65535, 95, 0),
     Meta::new(1024, 0x79707, 0, 0, 65535, 95, 0),
     Meta::new(1025, 0x79707, 0, 0, 65535, 95, 0),
     Meta::new(1026, 0x7571a, 0, 0, 65535, 5, 0),
-    Meta::new(1027, 0x7521f, 0, 0, 65535, 105, 0),
+    Meta::new(1027, 0x7621f, 0, 0, 65535, 105, 0),
     Meta::new(1028, 0x79607, 0, 0, 65535, 19, 0),
     Meta::new(1029, 0x32641b, 0, 0, 65535, 104, 0),
     Meta::new(1030, 0x79707, 0, 0, 65535, 71, 0),
     Meta::new(1031, 0x79607, 0, 0, 65535, 66, 0),
     Meta::new(1032, 0x79707, 0, 0, 65535, 22, 0),
     Meta::new(1100, 0x32641b, 0, 0, 65535, 104, 0),
-    Meta::new(10091, 0x7521a, 0, 0, 65535, 11, 0),
+    Meta::new(10091, 0x7621a, 0, 0, 65535, 11, 0),
     Meta::new(10092, 0x79707, 0, 0, 65535, 95, 0),
     Meta::new(10093, 0x79805, 0, 0, 65535, 22, 0),
     Meta::new(10101, 0x32641b, 0, 0, 65535, 107, 0),
@@ -1071,7 +1075,7 @@ static META: [Meta; 313] = [
     Meta::new(11030, 0x79602, 0, 0, 65535, 22, 0),
     Meta::new(11031, 0x79602, 0, 0, 65535, 22, 0),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 313] = Attributes::column(&META);
+pub(crate) static ATTRIBUTES: [Attributes; 315] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
 pub(crate) static NAMES: Strings = Strings::new("\
 OK\0\
@@ -1242,6 +1246,7 @@ EISCONN\0\
 ENOTCONN\0\
 ENOTCONN\0\
 ENOTCONN\0\
+ENOTCONN\0\
 ESHUTDOWN\0\
 ESHUTDOWN\0\
 ESHUTDOWN\0\
@@ -1250,6 +1255,7 @@ ETIMEDOUT\0\
 ETIMEDOUT\0\
 ETIMEDOUT\0\
 ETIMEDOUT\0\
+ECONNREFUSED\0\
 ECONNREFUSED\0\
 ECONNREFUSED\0\
 ECONNREFUSED\0\
@@ -1388,7 +1394,7 @@ WSA_QOS_ESDMODEOBJ\0\
 WSA_QOS_ESHAPERATEOBJ\0\
 WSA_QOS_RESERVED_PETYPE\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 314] = [
+static NAMES_AT: [u32; 316] = [
     0, 3, 9, 16, 23, 29, 35, 41, 47, 53, 59, 65, 69, 73, 77, 83, 89, 97, 103, 110, 117, 124, 131, 138, 145, 152, 159,
     166, 173, 180, 188, 194, 200, 206, 213, 220, 226, 233, 241, 248, 255, 262, 269, 276, 283, 290, 297, 304, 311, 319,
     327, 335, 341, 348, 355, 362, 369, 376, 383, 389, 396, 402, 408, 414, 419, 426, 434, 447, 454, 461, 468, 475, 485,
@@ -1396,15 +1402,15 @@ static NAMES_AT: [u32; 314] = [
     651, 658, 665, 673, 681, 686, 693, 699, 706, 713, 723, 731, 739, 749, 758, 765, 773, 781, 789, 797, 805, 814, 821,
     830, 839, 848, 857, 864, 873, 886, 895, 906, 918, 934, 950, 958, 971, 984, 995, 1006, 1017, 1028, 1039, 1053,
     1067, 1076, 1085, 1094, 1103, 1115, 1127, 1139, 1151, 1161, 1171, 1181, 1191, 1204, 1217, 1230, 1243, 1254, 1265,
-    1276, 1287, 1295, 1303, 1311, 1319, 1327, 1336, 1345, 1354, 1364, 1374, 1384, 1397, 1407, 1417, 1427, 1437, 1450,
-    1463, 1476, 1486, 1496, 1506, 1516, 1529, 1542, 1555, 1568, 1577, 1589, 1596, 1603, 1610, 1618, 1626, 1634, 1641,
-    1651, 1658, 1665, 1672, 1679, 1689, 1701, 1711, 1718, 1730, 1742, 1755, 1766, 1782, 1790, 1800, 1812, 1827, 1842,
-    1854, 1876, 1889, 1900, 1909, 1920, 1929, 1940, 1949, 1959, 1972, 1981, 1990, 2002, 2018, 2027, 2049, 2067, 2082,
-    2088, 2097, 2106, 2116, 2124, 2133, 2144, 2152, 2160, 2167, 2173, 2184, 2191, 2197, 2207, 2215, 2223, 2233, 2242,
-    2249, 2261, 2270, 2283, 2297, 2310, 2318, 2325, 2333, 2348, 2361, 2370, 2381, 2393, 2408, 2427, 2445, 2456, 2467,
-    2481, 2502, 2522, 2545, 2563, 2584, 2602, 2616, 2632, 2644, 2662, 2675, 2690, 2701, 2719, 2735, 2754, 2775, 2801,
-    2827, 2850, 2868, 2887, 2914, 2936, 2957, 2975, 2996, 3017, 3037, 3058, 3077, 3096, 3118, 3137, 3155, 3175, 3197,
-    3216, 3238, 3262,
+    1276, 1287, 1295, 1303, 1311, 1319, 1327, 1336, 1345, 1354, 1363, 1373, 1383, 1393, 1406, 1416, 1426, 1436, 1446,
+    1459, 1472, 1485, 1498, 1508, 1518, 1528, 1538, 1551, 1564, 1577, 1590, 1599, 1611, 1618, 1625, 1632, 1640, 1648,
+    1656, 1663, 1673, 1680, 1687, 1694, 1701, 1711, 1723, 1733, 1740, 1752, 1764, 1777, 1788, 1804, 1812, 1822, 1834,
+    1849, 1864, 1876, 1898, 1911, 1922, 1931, 1942, 1951, 1962, 1971, 1981, 1994, 2003, 2012, 2024, 2040, 2049, 2071,
+    2089, 2104, 2110, 2119, 2128, 2138, 2146, 2155, 2166, 2174, 2182, 2189, 2195, 2206, 2213, 2219, 2229, 2237, 2245,
+    2255, 2264, 2271, 2283, 2292, 2305, 2319, 2332, 2340, 2347, 2355, 2370, 2383, 2392, 2403, 2415, 2430, 2449, 2467,
+    2478, 2489, 2503, 2524, 2544, 2567, 2585, 2606, 2624, 2638, 2654, 2666, 2684, 2697, 2712, 2723, 2741, 2757, 2776,
+    2797, 2823, 2849, 2872, 2890, 2909, 2936, 2958, 2979, 2997, 3018, 3039, 3059, 3080, 3099, 3118, 3140, 3159, 3177,
+    3197, 3219, 3238, 3260, 3284,
 ];
 pub(crate) static ALIASES: Strings = Strings::new("\
 ENOFILE\0\
@@ -1478,7 +1484,7 @@ a signal interrupted connect, which goes on by itself; poll for writing, then re
 close ended with EINTR, the descriptor is gone, and earlier writes may be lost; never close it again, read back\0\
 fsync ended with EINTR, earlier writes may be lost, and a second one may say success; write them again from their source\0\
 a signal interrupted the call before it did anything; call again\0\
-a signal interrupted the call before any byte moved; call again\0\
+a signal interrupted the call before any byte moved; repeat this call, but read back before retrying a request that was already sent\0\
 the device failed, and a part may be stored; read back, and look into the kernel log\0\
 an earlier write is lost, said at last by close, which has freed the descriptor; write all of it again from its source\0\
 written data is lost, and a second fsync would say success; write all of it again from its source, or recover from a log\0\
@@ -1491,7 +1497,7 @@ the call would block or timed out, or a resource is short; wait and call again, 
 no connection is available right now and nothing was sent; connect again later\0\
 close ended with EAGAIN, the descriptor is gone, and earlier writes may be lost; never close it again, read back\0\
 fsync ended with EAGAIN, earlier writes may be lost, and a second one may say success; write them again from their source\0\
-memory or a mapping limit ran out; free some, then call again\0\
+memory or a mapping limit ran out; free some and call again, but read back before retrying a request that was already sent\0\
 close ended with ENOMEM, the descriptor is gone, and earlier writes may be lost; never close it again, read back\0\
 fsync ended with ENOMEM, earlier writes may be lost, and a second one may say success; write them again from their source\0\
 this user may not do that; see who runs the program and who owns the file, and give that user the right\0\
@@ -1561,7 +1567,7 @@ the font file is damaged; install it again\0\
 the device is no stream; use another call\0\
 there are no data, or no such extended attribute; treat it as absent\0\
 a timer ran out, and the request may still finish; ask for its outcome\0\
-the resources for streams ran out; call again when some are free\0\
+STREAMS resources ran out; wait, and read back before retrying a write\0\
 close ended with ENOSR, the descriptor is gone, and earlier writes may be lost; never close it again, read back\0\
 fsync ended with ENOSR, earlier writes may be lost, and a second one may say success; write them again from their source\0\
 the machine is on no network; connect it\0\
@@ -1586,7 +1592,7 @@ a section of a program is damaged; build or install it again\0\
 the program wants too many shared libraries; link fewer\0\
 a shared library cannot be run by itself; run a program\0\
 the bytes are no character of this encoding; correct the text or the locale\0\
-the interrupted call is to be started again; call again\0\
+the call was interrupted and should be restarted; repeat this call, but read back before retrying a request that was already sent\0\
 close ended with ERESTART, the descriptor is gone, and earlier writes may be lost; never close it again, read back\0\
 fsync ended with ERESTART, earlier writes may be lost, and a second one may say success; write them again from their source\0\
 the stream pipe failed, as on a sound device that was suspended; resume or open it again, and check what was played\0\
@@ -1628,15 +1634,16 @@ the peer reset the link, and what was sent is in doubt; connect again, and read 
 the peer reset the attempt to connect and nothing was sent; connect again later\0\
 close ended with ECONNRESET, the descriptor is gone, and earlier writes may be lost; never close it again, read back\0\
 fsync ended with ECONNRESET, earlier writes may be lost, and a second one may say success; write them again from their source\0\
-buffers ran out and the datagram was not sent; send again when there are some\0\
+buffers ran out; wait and call again, but read back before retrying a request that was already sent\0\
 close ended with ENOBUFS, the descriptor is gone, and earlier writes may be lost; never close it again, read back\0\
 fsync ended with ENOBUFS, earlier writes may be lost, and a second one may say success; write them again from their source\0\
 the socket is connected already and nothing was sent; leave the address out, or use another socket\0\
 the socket is connected, by your own earlier connect; go on with it\0\
-the socket is not connected and nothing was sent; connect it\0\
+the socket is not connected, or no longer; reconnect, and read back before retrying a request that was already sent\0\
+there is no connection yet and nothing was sent; connect, then retry\0\
 close ended with ENOTCONN, the descriptor is gone, and earlier writes may be lost; never close it again, read back\0\
 fsync ended with ENOTCONN, earlier writes may be lost, and a second one may say success; write them again from their source\0\
-this side has shut the socket for sending and nothing was sent; connect another\0\
+the socket or device was shut down; reconnect, and read back before retrying a request that was already sent\0\
 close ended with ESHUTDOWN, the descriptor is gone, and earlier writes may be lost; never close it again, read back\0\
 fsync ended with ESHUTDOWN, earlier writes may be lost, and a second one may say success; write them again from their source\0\
 too many descriptors are on their way through sockets; receive some first\0\
@@ -1647,6 +1654,7 @@ fsync ended with ETIMEDOUT, earlier writes may be lost, and a second one may say
 nobody listens there, so nothing was handled; start the server, or correct address and port\0\
 close ended with ECONNREFUSED, the descriptor is gone, and earlier writes may be lost; never close it again, read back\0\
 fsync ended with ECONNREFUSED, earlier writes may be lost, and a second one may say success; write them again from their source\0\
+a packet was refused, possibly an earlier one; check that the server is running, and read back before retrying\0\
 the host is down, and on an open link what was sent before is in doubt; wait for the host, then read back\0\
 the host is down and nothing was sent; connect again later\0\
 close ended with EHOSTDOWN, the descriptor is gone, and earlier writes may be lost; never close it again, read back\0\
@@ -1689,7 +1697,7 @@ a driver waits for another one, as boot logs say by the dozen; it is no fault\0\
 open met a directory entry that is out of date; report where it came out\0\
 the mount option is not known; leave it out\0\
 the handle of an NFS file is malformed; mount it again\0\
-the attributes of an NFS file changed since they were read; read them again, then change them\0\
+the attributes of an NFS file changed since they were read; read them back before changing them again\0\
 the cookie of a directory listing is out of date; list it from its start\0\
 the kernel does not support this, and lets its own number out; take it as ENOTSUP\0\
 a buffer or request of NFS is too small; make it larger\0\
@@ -1723,19 +1731,19 @@ there is no such policy; name another\0\
 there is no such host or share; correct its name\0\
 the executable has no such symbol; check its version\0\
 the capabilities of the descriptor do not allow this; open it with more\0\
-the processes of this user ran out; wait for some to end, or raise the limit\0\
+the process limit of this user is reached; wait or raise it, and read back before retrying a write\0\
 the RPC program has no such procedure; use another version\0\
 the RPC program has another version; use that version\0\
 the RPC program is not there; start it, or ask another host\0\
 the device has no power; switch it on\0\
-the queue of the interface is full and the packet was dropped; send again later\0\
+the output queue of the interface is full; wait, and read back before retrying a write\0\
 the device is on another machine; use it there, at its own host\0\
 the peer released the link, and what was sent is in doubt; connect again, then ask what arrived\0\
 the two sides speak other versions of RPC; use the same\0\
 the object is remote, says SunOS; use it on its own machine\0\
 the shared library has another version; install the one that is asked for\0\
 the request was sent but no response arrived, so it may have been applied; reconnect, and read back before retrying\0\
-the network of Windows is not ready; try again later\0\
+the Windows network subsystem is not ready; wait, and read back before retrying a write\0\
 this version of Winsock is not there; ask for 2.2\0\
 WSAStartup was not called in this process; call it first\0\
 the peer closes in good order, and what was sent may be unread; connect again, then ask for what is missing\0\
@@ -1782,98 +1790,98 @@ the object of the discard mode is invalid; correct it\0\
 the object of the shaping rate is invalid; correct it\0\
 the policy element has a reserved type; correct it\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 314] = [
-    0, 30, 135, 286, 353, 443, 538, 630, 742, 863, 928, 992, 1077, 1196, 1317, 1417, 1472, 1536, 1617, 1700, 1842,
-    1921, 2034, 2156, 2218, 2331, 2453, 2557, 2660, 2727, 2762, 2826, 2938, 3059, 3183, 3236, 3298, 3362, 3415, 3452,
-    3502, 3597, 3710, 3832, 3920, 4033, 4155, 4265, 4314, 4383, 4497, 4620, 4713, 4826, 4950, 5072, 5149, 5248, 5314,
-    5431, 5502, 5614, 5726, 5847, 5908, 5990, 6073, 6114, 6200, 6313, 6435, 6521, 6575, 6656, 6712, 6810, 6857, 6912,
-    6964, 7014, 7058, 7105, 7149, 7200, 7257, 7303, 7350, 7391, 7431, 7463, 7506, 7548, 7617, 7688, 7753, 7865, 7986,
-    8027, 8066, 8113, 8192, 8258, 8310, 8388, 8479, 8579, 8629, 8682, 8760, 8850, 8904, 8988, 9085, 9152, 9198, 9259,
-    9315, 9371, 9447, 9503, 9618, 9742, 9858, 9941, 9999, 10059, 10139, 10204, 10250, 10313, 10362, 10431, 10481,
-    10560, 10629, 10736, 10853, 10979, 11078, 11211, 11326, 11424, 11488, 11603, 11727, 11835, 11934, 12052, 12179,
-    12286, 12371, 12487, 12612, 12728, 12805, 12924, 13052, 13154, 13234, 13351, 13477, 13555, 13669, 13792, 13891,
-    13959, 14020, 14135, 14259, 14339, 14455, 14580, 14654, 14762, 14835, 14951, 15076, 15168, 15287, 15415, 15521,
-    15580, 15696, 15821, 15938, 16031, 16150, 16278, 16350, 16442, 16563, 16676, 16798, 16851, 16894, 16939, 16981,
-    17051, 17171, 17302, 17431, 17515, 17559, 17608, 17684, 17727, 17757, 17790, 17843, 17950, 18051, 18091, 18170,
-    18291, 18391, 18470, 18552, 18630, 18708, 18781, 18825, 18880, 18974, 19047, 19129, 19185, 19267, 19333, 19427,
-    19491, 19585, 19691, 19779, 19863, 19950, 20001, 20064, 20119, 20175, 20249, 20336, 20414, 20506, 20570, 20622,
-    20679, 20731, 20792, 20844, 20885, 20936, 20992, 21030, 21079, 21132, 21204, 21281, 21340, 21394, 21454, 21492,
-    21572, 21636, 21732, 21788, 21848, 21922, 22038, 22091, 22141, 22198, 22306, 22371, 22441, 22512, 22571, 22630,
-    22705, 22767, 22821, 22867, 22940, 22998, 23038, 23086, 23152, 23219, 23265, 23309, 23339, 23371, 23415, 23473,
-    23527, 23592, 23655, 23701, 23767, 23819, 23865, 23916, 23963, 24009, 24052, 24097, 24138, 24192, 24240, 24285,
-    24348, 24399, 24453, 24507, 24558,
+static MESSAGES_AT: [u32; 316] = [
+    0, 30, 135, 286, 353, 443, 538, 630, 742, 863, 928, 1061, 1146, 1265, 1386, 1486, 1541, 1605, 1686, 1769, 1911,
+    1990, 2103, 2225, 2348, 2461, 2583, 2687, 2790, 2857, 2892, 2956, 3068, 3189, 3313, 3366, 3428, 3492, 3545, 3582,
+    3632, 3727, 3840, 3962, 4050, 4163, 4285, 4395, 4444, 4513, 4627, 4750, 4843, 4956, 5080, 5202, 5279, 5378, 5444,
+    5561, 5632, 5744, 5856, 5977, 6038, 6120, 6203, 6244, 6330, 6443, 6565, 6651, 6705, 6786, 6842, 6940, 6987, 7042,
+    7094, 7144, 7188, 7235, 7279, 7330, 7387, 7433, 7480, 7521, 7561, 7593, 7636, 7678, 7747, 7818, 7889, 8001, 8122,
+    8163, 8202, 8249, 8328, 8394, 8446, 8524, 8615, 8715, 8765, 8818, 8896, 8986, 9040, 9124, 9221, 9288, 9334, 9395,
+    9451, 9507, 9583, 9713, 9828, 9952, 10068, 10151, 10209, 10269, 10349, 10414, 10460, 10523, 10572, 10641, 10691,
+    10770, 10839, 10946, 11063, 11189, 11288, 11421, 11536, 11634, 11698, 11813, 11937, 12045, 12144, 12262, 12389,
+    12496, 12581, 12697, 12822, 12938, 13015, 13134, 13262, 13364, 13444, 13561, 13687, 13787, 13901, 14024, 14123,
+    14191, 14307, 14376, 14491, 14615, 14724, 14840, 14965, 15039, 15147, 15220, 15336, 15461, 15553, 15672, 15800,
+    15911, 16017, 16076, 16192, 16317, 16434, 16527, 16646, 16774, 16846, 16938, 17059, 17172, 17294, 17347, 17390,
+    17435, 17477, 17547, 17667, 17798, 17927, 18011, 18055, 18104, 18180, 18223, 18253, 18286, 18339, 18446, 18547,
+    18587, 18666, 18787, 18887, 18966, 19048, 19126, 19204, 19277, 19321, 19376, 19478, 19551, 19633, 19689, 19771,
+    19837, 19931, 19995, 20089, 20195, 20283, 20367, 20454, 20505, 20568, 20623, 20679, 20753, 20840, 20918, 21010,
+    21074, 21126, 21183, 21235, 21296, 21348, 21389, 21440, 21496, 21534, 21583, 21636, 21708, 21807, 21866, 21920,
+    21980, 22018, 22105, 22169, 22265, 22321, 22381, 22455, 22571, 22659, 22709, 22766, 22874, 22939, 23009, 23080,
+    23139, 23198, 23273, 23335, 23389, 23435, 23508, 23566, 23606, 23654, 23720, 23787, 23833, 23877, 23907, 23939,
+    23983, 24041, 24095, 24160, 24223, 24269, 24335, 24387, 24433, 24484, 24531, 24577, 24620, 24665, 24706, 24760,
+    24808, 24853, 24916, 24967, 25021, 25075, 25126,
 ];
 static NAME_SLOTS: [Slot; 297] = [
-    Slot::new(3487, 11, 123), Slot::new(3216, 21, 311), Slot::new(23, 5, 4), Slot::new(2249, 11, 254),
-    Slot::new(335, 5, 51), Slot::new(563, 5, 83), Slot::new(1679, 9, 201), Slot::new(1634, 6, 195),
-    Slot::new(2191, 5, 247), Slot::new(673, 7, 99), Slot::new(3175, 21, 309), Slot::new(2975, 20, 299),
-    Slot::new(3418, 9, 65), Slot::new(3428, 15, 66), Slot::new(2701, 17, 286), Slot::new(3786, 12, 168),
-    Slot::new(3752, 10, 160), Slot::new(498, 5, 74), Slot::new(304, 6, 47), Slot::new(2018, 8, 230),
-    Slot::new(1577, 11, 188), Slot::new(1568, 8, 187), Slot::new(0, 2, 0), Slot::new(1920, 8, 221),
-    Slot::new(2850, 17, 293), Slot::new(3334, 21, 23), Slot::new(1354, 9, 168), Slot::new(2754, 20, 289),
-    Slot::new(633, 5, 93), Slot::new(1701, 9, 203), Slot::new(1151, 9, 148), Slot::new(3096, 21, 305),
-    Slot::new(1641, 9, 196), Slot::new(3386, 21, 39), Slot::new(1755, 10, 208), Slot::new(3929, 10, 203),
-    Slot::new(3262, 7, 2), Slot::new(582, 6, 86), Slot::new(2361, 8, 264), Slot::new(681, 4, 100),
-    Slot::new(3137, 17, 307), Slot::new(731, 7, 107), Slot::new(2088, 8, 235), Slot::new(3682, 11, 140),
-    Slot::new(1327, 8, 165), Slot::new(3058, 18, 303), Slot::new(569, 5, 84), Slot::new(2914, 21, 296),
-    Slot::new(3635, 15, 132), Slot::new(226, 6, 36), Slot::new(3665, 16, 138), Slot::new(2333, 14, 262),
-    Slot::new(2184, 6, 246), Slot::new(934, 15, 129), Slot::new(1790, 9, 211), Slot::new(1854, 21, 216),
-    Slot::new(2124, 8, 239), Slot::new(2027, 21, 231), Slot::new(3815, 12, 172), Slot::new(3319, 14, 19),
-    Slot::new(1103, 11, 144), Slot::new(97, 5, 17), Slot::new(739, 9, 108), Slot::new(3738, 13, 156),
-    Slot::new(958, 12, 131), Slot::new(188, 5, 30), Slot::new(1039, 13, 138), Slot::new(2996, 20, 300),
-    Slot::new(1889, 10, 218), Slot::new(1842, 11, 215), Slot::new(749, 8, 109), Slot::new(434, 12, 66),
-    Slot::new(2215, 7, 250), Slot::new(2936, 20, 297), Slot::new(1689, 11, 202), Slot::new(3799, 15, 171),
-    Slot::new(3118, 18, 306), Slot::new(627, 5, 92), Slot::new(3774, 11, 165), Slot::new(3853, 12, 179),
-    Slot::new(3366, 9, 28), Slot::new(1766, 15, 209), Slot::new(3651, 13, 133), Slot::new(2067, 14, 233),
-    Slot::new(2719, 15, 287), Slot::new(534, 6, 79), Slot::new(848, 8, 121), Slot::new(1900, 8, 219),
-    Slot::new(1742, 12, 207), Slot::new(2957, 17, 298), Slot::new(3966, 20, 305), Slot::new(2106, 9, 237),
-    Slot::new(233, 7, 37), Slot::new(864, 8, 123), Slot::new(3279, 8, 17), Slot::new(3288, 18, 17),
-    Slot::new(3499, 15, 124), Slot::new(612, 6, 90), Slot::new(1940, 8, 223), Slot::new(276, 6, 43),
-    Slot::new(138, 6, 23), Slot::new(3837, 15, 176), Slot::new(504, 6, 75), Slot::new(255, 6, 40),
-    Slot::new(895, 10, 126), Slot::new(789, 7, 114), Slot::new(1437, 12, 176), Slot::new(1990, 11, 228),
-    Slot::new(1959, 12, 225), Slot::new(2223, 9, 251), Slot::new(3919, 9, 197), Slot::new(3527, 13, 126),
-    Slot::new(1618, 7, 193), Slot::new(1243, 10, 156), Slot::new(2522, 22, 275), Slot::new(3763, 10, 163),
-    Slot::new(918, 15, 128), Slot::new(821, 8, 118), Slot::new(2675, 14, 284), Slot::new(773, 7, 112),
-    Slot::new(527, 6, 78), Slot::new(3515, 11, 125), Slot::new(311, 7, 48), Slot::new(241, 6, 38),
-    Slot::new(2261, 8, 255), Slot::new(1949, 9, 224), Slot::new(2197, 9, 248), Slot::new(2427, 17, 269),
-    Slot::new(1610, 7, 192), Slot::new(3197, 18, 310), Slot::new(2502, 19, 274), Slot::new(765, 7, 111),
-    Slot::new(2393, 14, 267), Slot::new(2775, 25, 290), Slot::new(3270, 8, 5), Slot::new(520, 6, 77),
-    Slot::new(699, 6, 103), Slot::new(206, 6, 33), Slot::new(1476, 9, 179), Slot::new(3882, 11, 187),
-    Slot::new(2002, 15, 229), Slot::new(2827, 22, 292), Slot::new(1287, 7, 160), Slot::new(447, 6, 67),
-    Slot::new(2152, 7, 242), Slot::new(2297, 12, 258), Slot::new(1397, 9, 172), Slot::new(2116, 7, 238),
-    Slot::new(2049, 17, 232), Slot::new(468, 6, 70), Slot::new(2456, 10, 271), Slot::new(575, 6, 85),
-    Slot::new(3909, 9, 189), Slot::new(2545, 17, 276), Slot::new(2097, 8, 236), Slot::new(3575, 18, 129),
-    Slot::new(110, 6, 19), Slot::new(419, 6, 64), Slot::new(3466, 10, 98), Slot::new(3619, 15, 131),
-    Slot::new(3594, 10, 130), Slot::new(1651, 6, 197), Slot::new(2381, 11, 266), Slot::new(1782, 7, 210),
-    Slot::new(3952, 13, 285), Slot::new(3828, 8, 176), Slot::new(2644, 17, 282), Slot::new(1384, 12, 171),
-    Slot::new(9, 6, 2), Slot::new(713, 9, 105), Slot::new(1909, 10, 220), Slot::new(83, 5, 15),
-    Slot::new(1812, 14, 213), Slot::new(3722, 15, 152), Slot::new(3894, 14, 188), Slot::new(658, 6, 97),
-    Slot::new(1876, 12, 217), Slot::new(1972, 8, 226), Slot::new(29, 5, 5), Slot::new(3, 5, 1),
-    Slot::new(3457, 8, 72), Slot::new(1800, 11, 212), Slot::new(389, 6, 59), Slot::new(77, 5, 14),
-    Slot::new(2207, 7, 249), Slot::new(2445, 10, 270), Slot::new(2632, 11, 281), Slot::new(3155, 19, 308),
-    Slot::new(549, 6, 81), Slot::new(619, 7, 91), Slot::new(2233, 8, 252), Slot::new(3408, 9, 43),
-    Slot::new(3017, 19, 301), Slot::new(3477, 9, 122), Slot::new(3238, 23, 312), Slot::new(857, 6, 122),
-    Slot::new(665, 7, 98), Slot::new(2887, 26, 295), Slot::new(3037, 20, 302), Slot::new(2662, 12, 283),
-    Slot::new(686, 6, 101), Slot::new(2348, 12, 263), Slot::new(2283, 13, 257), Slot::new(341, 6, 52),
-    Slot::new(886, 8, 125), Slot::new(3541, 14, 127), Slot::new(3709, 12, 148), Slot::new(414, 4, 63),
-    Slot::new(475, 9, 71), Slot::new(3077, 18, 304), Slot::new(2133, 10, 240), Slot::new(159, 6, 26),
-    Slot::new(971, 12, 132), Slot::new(2868, 18, 294), Slot::new(2690, 10, 285), Slot::new(651, 6, 96),
-    Slot::new(2242, 6, 253), Slot::new(89, 7, 16), Slot::new(597, 7, 88), Slot::new(781, 7, 113),
-    Slot::new(1981, 8, 227), Slot::new(180, 7, 29), Slot::new(3444, 12, 71), Slot::new(2563, 20, 277),
-    Slot::new(589, 7, 87), Slot::new(511, 8, 76), Slot::new(906, 11, 127), Slot::new(2167, 5, 244),
-    Slot::new(693, 5, 102), Slot::new(2270, 12, 256), Slot::new(376, 6, 57), Slot::new(556, 6, 82),
-    Slot::new(2082, 5, 234), Slot::new(3694, 14, 144), Slot::new(605, 6, 89), Slot::new(805, 8, 116),
-    Slot::new(2408, 18, 268), Slot::new(2318, 6, 260), Slot::new(1311, 7, 163), Slot::new(396, 5, 60),
-    Slot::new(2173, 10, 245), Slot::new(541, 7, 80), Slot::new(2144, 7, 241), Slot::new(3356, 9, 26),
-    Slot::new(2584, 17, 278), Slot::new(3866, 15, 183), Slot::new(1191, 12, 152), Slot::new(797, 7, 115),
-    Slot::new(1730, 11, 206), Slot::new(220, 5, 35), Slot::new(2160, 6, 243), Slot::new(1711, 6, 204),
-    Slot::new(2370, 10, 265), Slot::new(3556, 18, 128), Slot::new(1589, 6, 189), Slot::new(2735, 18, 288),
-    Slot::new(1516, 12, 183), Slot::new(814, 6, 117), Slot::new(103, 6, 18), Slot::new(984, 10, 133),
-    Slot::new(2467, 13, 272), Slot::new(3940, 11, 255), Slot::new(2602, 13, 279), Slot::new(2616, 15, 280),
-    Slot::new(3307, 11, 19), Slot::new(1067, 8, 140), Slot::new(3605, 13, 130), Slot::new(383, 5, 58),
-    Slot::new(1626, 7, 194), Slot::new(2310, 7, 259), Slot::new(173, 6, 28), Slot::new(2801, 25, 291),
-    Slot::new(65, 3, 11), Slot::new(1718, 11, 205), Slot::new(3376, 9, 39), Slot::new(2325, 7, 261),
-    Slot::new(491, 6, 73), Slot::new(2481, 20, 273), Slot::new(1827, 14, 214), Slot::new(1929, 10, 222),
+    Slot::new(3509, 11, 123), Slot::new(3238, 21, 313), Slot::new(23, 5, 4), Slot::new(2271, 11, 256),
+    Slot::new(335, 5, 51), Slot::new(563, 5, 83), Slot::new(1701, 9, 203), Slot::new(1656, 6, 197),
+    Slot::new(2213, 5, 249), Slot::new(673, 7, 99), Slot::new(3197, 21, 311), Slot::new(2997, 20, 301),
+    Slot::new(3440, 9, 65), Slot::new(3450, 15, 66), Slot::new(2723, 17, 288), Slot::new(3808, 12, 169),
+    Slot::new(3774, 10, 160), Slot::new(498, 5, 74), Slot::new(304, 6, 47), Slot::new(2040, 8, 232),
+    Slot::new(1599, 11, 190), Slot::new(1590, 8, 189), Slot::new(0, 2, 0), Slot::new(1942, 8, 223),
+    Slot::new(2872, 17, 295), Slot::new(3356, 21, 23), Slot::new(1363, 9, 169), Slot::new(2776, 20, 291),
+    Slot::new(633, 5, 93), Slot::new(1723, 9, 205), Slot::new(1151, 9, 148), Slot::new(3118, 21, 307),
+    Slot::new(1663, 9, 198), Slot::new(3408, 21, 39), Slot::new(1777, 10, 210), Slot::new(3951, 10, 205),
+    Slot::new(3284, 7, 2), Slot::new(582, 6, 86), Slot::new(2383, 8, 266), Slot::new(681, 4, 100),
+    Slot::new(3159, 17, 309), Slot::new(731, 7, 107), Slot::new(2110, 8, 237), Slot::new(3704, 11, 140),
+    Slot::new(1327, 8, 165), Slot::new(3080, 18, 305), Slot::new(569, 5, 84), Slot::new(2936, 21, 298),
+    Slot::new(3657, 15, 132), Slot::new(226, 6, 36), Slot::new(3687, 16, 138), Slot::new(2355, 14, 264),
+    Slot::new(2206, 6, 248), Slot::new(934, 15, 129), Slot::new(1812, 9, 213), Slot::new(1876, 21, 218),
+    Slot::new(2146, 8, 241), Slot::new(2049, 21, 233), Slot::new(3837, 12, 173), Slot::new(3341, 14, 19),
+    Slot::new(1103, 11, 144), Slot::new(97, 5, 17), Slot::new(739, 9, 108), Slot::new(3760, 13, 156),
+    Slot::new(958, 12, 131), Slot::new(188, 5, 30), Slot::new(1039, 13, 138), Slot::new(3018, 20, 302),
+    Slot::new(1911, 10, 220), Slot::new(1864, 11, 217), Slot::new(749, 8, 109), Slot::new(434, 12, 66),
+    Slot::new(2237, 7, 252), Slot::new(2958, 20, 299), Slot::new(1711, 11, 204), Slot::new(3821, 15, 172),
+    Slot::new(3140, 18, 308), Slot::new(627, 5, 92), Slot::new(3796, 11, 165), Slot::new(3875, 12, 181),
+    Slot::new(3388, 9, 28), Slot::new(1788, 15, 211), Slot::new(3673, 13, 133), Slot::new(2089, 14, 235),
+    Slot::new(2741, 15, 289), Slot::new(534, 6, 79), Slot::new(848, 8, 121), Slot::new(1922, 8, 221),
+    Slot::new(1764, 12, 209), Slot::new(2979, 17, 300), Slot::new(3988, 20, 307), Slot::new(2128, 9, 239),
+    Slot::new(233, 7, 37), Slot::new(864, 8, 123), Slot::new(3301, 8, 17), Slot::new(3310, 18, 17),
+    Slot::new(3521, 15, 124), Slot::new(612, 6, 90), Slot::new(1962, 8, 225), Slot::new(276, 6, 43),
+    Slot::new(138, 6, 23), Slot::new(3859, 15, 177), Slot::new(504, 6, 75), Slot::new(255, 6, 40),
+    Slot::new(895, 10, 126), Slot::new(789, 7, 114), Slot::new(1446, 12, 177), Slot::new(2012, 11, 230),
+    Slot::new(1981, 12, 227), Slot::new(2245, 9, 253), Slot::new(3941, 9, 199), Slot::new(3549, 13, 126),
+    Slot::new(1640, 7, 195), Slot::new(1243, 10, 156), Slot::new(2544, 22, 277), Slot::new(3785, 10, 163),
+    Slot::new(918, 15, 128), Slot::new(821, 8, 118), Slot::new(2697, 14, 286), Slot::new(773, 7, 112),
+    Slot::new(527, 6, 78), Slot::new(3537, 11, 125), Slot::new(311, 7, 48), Slot::new(241, 6, 38),
+    Slot::new(2283, 8, 257), Slot::new(1971, 9, 226), Slot::new(2219, 9, 250), Slot::new(2449, 17, 271),
+    Slot::new(1632, 7, 194), Slot::new(3219, 18, 312), Slot::new(2524, 19, 276), Slot::new(765, 7, 111),
+    Slot::new(2415, 14, 269), Slot::new(2797, 25, 292), Slot::new(3292, 8, 5), Slot::new(520, 6, 77),
+    Slot::new(699, 6, 103), Slot::new(206, 6, 33), Slot::new(1498, 9, 181), Slot::new(3904, 11, 189),
+    Slot::new(2024, 15, 231), Slot::new(2849, 22, 294), Slot::new(1287, 7, 160), Slot::new(447, 6, 67),
+    Slot::new(2174, 7, 244), Slot::new(2319, 12, 260), Slot::new(1406, 9, 173), Slot::new(2138, 7, 240),
+    Slot::new(2071, 17, 234), Slot::new(468, 6, 70), Slot::new(2478, 10, 273), Slot::new(575, 6, 85),
+    Slot::new(3931, 9, 191), Slot::new(2567, 17, 278), Slot::new(2119, 8, 238), Slot::new(3597, 18, 129),
+    Slot::new(110, 6, 19), Slot::new(419, 6, 64), Slot::new(3488, 10, 98), Slot::new(3641, 15, 131),
+    Slot::new(3616, 10, 130), Slot::new(1673, 6, 199), Slot::new(2403, 11, 268), Slot::new(1804, 7, 212),
+    Slot::new(3974, 13, 287), Slot::new(3850, 8, 177), Slot::new(2666, 17, 284), Slot::new(1393, 12, 172),
+    Slot::new(9, 6, 2), Slot::new(713, 9, 105), Slot::new(1931, 10, 222), Slot::new(83, 5, 15),
+    Slot::new(1834, 14, 215), Slot::new(3744, 15, 152), Slot::new(3916, 14, 190), Slot::new(658, 6, 97),
+    Slot::new(1898, 12, 219), Slot::new(1994, 8, 228), Slot::new(29, 5, 5), Slot::new(3, 5, 1),
+    Slot::new(3479, 8, 72), Slot::new(1822, 11, 214), Slot::new(389, 6, 59), Slot::new(77, 5, 14),
+    Slot::new(2229, 7, 251), Slot::new(2467, 10, 272), Slot::new(2654, 11, 283), Slot::new(3177, 19, 310),
+    Slot::new(549, 6, 81), Slot::new(619, 7, 91), Slot::new(2255, 8, 254), Slot::new(3430, 9, 43),
+    Slot::new(3039, 19, 303), Slot::new(3499, 9, 122), Slot::new(3260, 23, 314), Slot::new(857, 6, 122),
+    Slot::new(665, 7, 98), Slot::new(2909, 26, 297), Slot::new(3059, 20, 304), Slot::new(2684, 12, 285),
+    Slot::new(686, 6, 101), Slot::new(2370, 12, 265), Slot::new(2305, 13, 259), Slot::new(341, 6, 52),
+    Slot::new(886, 8, 125), Slot::new(3563, 14, 127), Slot::new(3731, 12, 148), Slot::new(414, 4, 63),
+    Slot::new(475, 9, 71), Slot::new(3099, 18, 306), Slot::new(2155, 10, 242), Slot::new(159, 6, 26),
+    Slot::new(971, 12, 132), Slot::new(2890, 18, 296), Slot::new(2712, 10, 287), Slot::new(651, 6, 96),
+    Slot::new(2264, 6, 255), Slot::new(89, 7, 16), Slot::new(597, 7, 88), Slot::new(781, 7, 113),
+    Slot::new(2003, 8, 229), Slot::new(180, 7, 29), Slot::new(3466, 12, 71), Slot::new(2585, 20, 279),
+    Slot::new(589, 7, 87), Slot::new(511, 8, 76), Slot::new(906, 11, 127), Slot::new(2189, 5, 246),
+    Slot::new(693, 5, 102), Slot::new(2292, 12, 258), Slot::new(376, 6, 57), Slot::new(556, 6, 82),
+    Slot::new(2104, 5, 236), Slot::new(3716, 14, 144), Slot::new(605, 6, 89), Slot::new(805, 8, 116),
+    Slot::new(2430, 18, 270), Slot::new(2340, 6, 262), Slot::new(1311, 7, 163), Slot::new(396, 5, 60),
+    Slot::new(2195, 10, 247), Slot::new(541, 7, 80), Slot::new(2166, 7, 243), Slot::new(3378, 9, 26),
+    Slot::new(2606, 17, 280), Slot::new(3888, 15, 185), Slot::new(1191, 12, 152), Slot::new(797, 7, 115),
+    Slot::new(1752, 11, 208), Slot::new(220, 5, 35), Slot::new(2182, 6, 245), Slot::new(1733, 6, 206),
+    Slot::new(2392, 10, 267), Slot::new(3578, 18, 128), Slot::new(1611, 6, 191), Slot::new(2757, 18, 290),
+    Slot::new(1538, 12, 185), Slot::new(814, 6, 117), Slot::new(103, 6, 18), Slot::new(984, 10, 133),
+    Slot::new(2489, 13, 274), Slot::new(3962, 11, 257), Slot::new(2624, 13, 281), Slot::new(2638, 15, 282),
+    Slot::new(3329, 11, 19), Slot::new(1067, 8, 140), Slot::new(3627, 13, 130), Slot::new(383, 5, 58),
+    Slot::new(1648, 7, 196), Slot::new(2332, 7, 261), Slot::new(173, 6, 28), Slot::new(2823, 25, 293),
+    Slot::new(65, 3, 11), Slot::new(1740, 11, 207), Slot::new(3398, 9, 39), Slot::new(2347, 7, 263),
+    Slot::new(491, 6, 73), Slot::new(2503, 20, 275), Slot::new(1849, 14, 216), Slot::new(1951, 10, 224),
     Slot::new(950, 7, 130), Slot::new(426, 7, 65), Slot::new(723, 7, 106), Slot::new(485, 5, 72),
     Slot::new(248, 6, 39), Slot::new(758, 6, 110), Slot::new(873, 12, 124), Slot::new(0, 2, 0), Slot::new(0, 2, 0),
     Slot::new(0, 2, 0), Slot::new(0, 2, 0), Slot::new(0, 2, 0), Slot::new(0, 2, 0), Slot::new(0, 2, 0),
@@ -1894,8 +1902,8 @@ static NAME_DISPLACEMENTS: [u16; 256] = [
 ];
 static ALIAS_ROWS: [u16; 54] = [
     2, 5, 17, 17, 19, 19, 23, 26, 28, 39, 39, 43, 65, 66, 71, 72, 98, 122, 123, 124, 125, 126, 127, 128, 129, 130,
-    130, 131, 132, 133, 138, 140, 144, 148, 152, 156, 160, 163, 165, 168, 171, 172, 176, 176, 179, 183, 187, 188, 189,
-    197, 203, 255, 285, 305,
+    130, 131, 132, 133, 138, 140, 144, 148, 152, 156, 160, 163, 165, 169, 172, 173, 177, 177, 181, 185, 189, 190, 191,
+    199, 205, 257, 287, 307,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,

@@ -139,7 +139,7 @@ pub const PRECONDITION_REQUIRED: i32 = 428;
 pub const TOO_MANY_REQUESTS: i32 = 429;
 /// `Request Header Fields Too Large`: the headers are over a limit, mostly by cookies; send fewer, or raise the server's limit.
 pub const REQUEST_HEADER_FIELDS_TOO_LARGE: i32 = 431;
-/// `Login Time-out`: the login has expired, says IIS; log in again.
+/// `Login Time-out`: the IIS login has expired; log in again, and read back before retrying a write.
 pub const LOGIN_TIME_OUT: i32 = 440;
 /// `No Response`: nginx closed the connection without an answer, as its log says; read back before repeating.
 pub const NO_RESPONSE: i32 = 444;
@@ -181,11 +181,11 @@ pub const NOT_EXTENDED: i32 = 510;
 pub const NETWORK_AUTHENTICATION_REQUIRED: i32 = 511;
 /// `Web Server Returned an Unknown Error`: the server answered Cloudflare with nonsense or nothing, perhaps after the work; read back.
 pub const WEB_SERVER_RETURNED_AN_UNKNOWN_ERROR: i32 = 520;
-/// `Web Server Is Down`: the server refused Cloudflare's connection; wait until it is up.
+/// `Web Server Is Down`: the server refused Cloudflare's connection; wait until it is up, and read back before retrying a write.
 pub const WEB_SERVER_IS_DOWN: i32 = 521;
 /// `Connection Timed Out`: Cloudflare got no connection, or no sign that the request came; read back before repeating.
 pub const CONNECTION_TIMED_OUT: i32 = 522;
-/// `Origin Is Unreachable`: Cloudflare has no way to the server; wait, or correct its address.
+/// `Origin Is Unreachable`: Cloudflare cannot reach the server; wait or fix its address, and read back before retrying a write.
 pub const ORIGIN_IS_UNREACHABLE: i32 = 523;
 /// `A Timeout Occurred`: the server took the request from Cloudflare and was too slow; read back before repeating, and do long work in the background.
 pub const A_TIMEOUT_OCCURRED: i32 = 524;
@@ -244,7 +244,7 @@ static DENSE: [u32; 501] = [
     0x39720, 0x39709, 0x3660b, 0x39607, 0x3a607, 0x29708, 0x33621d, 0x3660f, 0x3660b, 0x39602, 0x3650f, 0x39604,
     0x39604, 0x39607, 0x39603, 0x39607, 0x39802, 0x8000a802, 0x8000a802, 0x335315, 0x39602, 0x35210, 0x35611, 0x3110d,
     0x39607, 0x8000a802, 0x3960d, 0x3521f, 0x8000a802, 0x39604, 0x8000a802, 0x8000a802, 0x8000a802, 0x8000a802,
-    0x8000a802, 0x8000a802, 0x8000a802, 0x8000a802, 0x439414, 0x8000a802, 0x8000a802, 0x8000a802, 0x33641b,
+    0x8000a802, 0x8000a802, 0x8000a802, 0x8000a802, 0x43a414, 0x8000a802, 0x8000a802, 0x8000a802, 0x33641b,
     0x8000a802, 0x8000a802, 0x8000a802, 0x8000a802, 0x8000a802, 0x8000a802, 0x39709, 0x8000a802, 0x8000a802,
     0x8000a802, 0x8000a802, 0x8000a802, 0x8000a802, 0x8000a802, 0x8000a802, 0x3281e, 0x8000a802, 0x8000a802,
     0x8000a802, 0x8000a802, 0x8000a802, 0x8000a802, 0x8000a802, 0x8000a802, 0x8000a802, 0x8000a802, 0x8000a802,
@@ -252,8 +252,8 @@ static DENSE: [u32; 501] = [
     0x8000a802, 0x8000a802, 0x8000a802, 0x8000a802, 0x8000a802, 0x8000a802, 0x8000a802, 0x8000a802, 0x8000a802,
     0x8000a802, 0x8000a802, 0x8000a802, 0x8000a802, 0x39604, 0x3970a, 0x39708, 0x3970a, 0x8000a802, 0x3281e, 0x3a825,
     0x39707, 0x2621b, 0x3621a, 0x2621d, 0x39607, 0x3a725, 0x39721, 0x3a825, 0x8000a825, 0x39707, 0x29708, 0x8000a825,
-    0x8000a825, 0x8000a825, 0x8000a825, 0x8000a825, 0x8000a825, 0x8000a825, 0x8000a825, 0x2a824, 0x2521a, 0x2621d,
-    0x2521a, 0x2621d, 0x2970a, 0x2970a, 0x8000a825, 0x8000a825, 0x3621f, 0x2a801, 0x8000a825, 0x8000a825, 0x8000a825,
+    0x8000a825, 0x8000a825, 0x8000a825, 0x8000a825, 0x8000a825, 0x8000a825, 0x8000a825, 0x2a824, 0x2621a, 0x2621d,
+    0x2621a, 0x2621d, 0x2970a, 0x2970a, 0x8000a825, 0x8000a825, 0x3621f, 0x2a801, 0x8000a825, 0x8000a825, 0x8000a825,
     0x8000a825, 0x8000a825, 0x8000a825, 0x8000a825, 0x8000a825, 0x8000a825, 0x8000a825, 0x8000a825, 0x8000a825,
     0x8000a825, 0x8000a825, 0x8000a825, 0x8000a825, 0x8000a825, 0x8000a825, 0x8000a825, 0x8000a825, 0x8000a825,
     0x8000a825, 0x8000a825, 0x8000a825, 0x8000a825, 0x8000a825, 0x8000a825, 0x8000a825, 0x8000a825, 0x8000a825,
@@ -407,7 +407,7 @@ static META: [Meta; 86] = [
     Meta::new(428, 0x3960d, 0, 0, 65535, 39, 0),
     Meta::new(429, 0x3521f, 0, 0, 65535, 11, 0),
     Meta::new(431, 0x39604, 0, 0, 65535, 90, 0),
-    Meta::new(440, 0x439414, 0, 0, 65535, 43, 0),
+    Meta::new(440, 0x43a414, 0, 0, 65535, 43, 0),
     Meta::new(444, 0x33641b, 0, 0, 65535, 104, 0),
     Meta::new(451, 0x39709, 0, 0, 65535, 1, 0),
     Meta::new(460, 0x3281e, 0, 0, 65535, 125, 0),
@@ -429,9 +429,9 @@ static META: [Meta; 86] = [
     Meta::new(510, 0x39707, 0, 0, 65535, 95, 2),
     Meta::new(511, 0x29708, 0, 0, 65535, 13, 0),
     Meta::new(520, 0x2a824, 0, 0, 65535, 71, 0),
-    Meta::new(521, 0x2521a, 0, 0, 65535, 111, 0),
+    Meta::new(521, 0x2621a, 0, 0, 65535, 111, 0),
     Meta::new(522, 0x2621d, 0, 0, 65535, 110, 0),
-    Meta::new(523, 0x2521a, 0, 0, 65535, 111, 0),
+    Meta::new(523, 0x2621a, 0, 0, 65535, 111, 0),
     Meta::new(524, 0x2621d, 0, 0, 65535, 110, 0),
     Meta::new(525, 0x2970a, 0, 0, 65535, 103, 0),
     Meta::new(526, 0x2970a, 0, 0, 65535, 103, 0),
@@ -611,7 +611,7 @@ the server wants another protocol; use the one in Upgrade\0\
 the server wants If-Match; read, then send it with that\0\
 too many requests came; wait as Retry-After says, or longer after each try, and send fewer at once\0\
 the headers are over a limit, mostly by cookies; send fewer, or raise the server's limit\0\
-the login has expired, says IIS; log in again\0\
+the IIS login has expired; log in again, and read back before retrying a write\0\
 nginx closed the connection without an answer, as its log says; read back before repeating\0\
 the law forbids to show this; ask who is named\0\
 the client of a balancer left before the answer, and the work may be done; read back\0\
@@ -633,9 +633,9 @@ the server met a ring in a tree, and a part may be done; break the ring\0\
 the server wants an extension that is obsolete; use another address\0\
 the network in between wants a login, the server saw nothing; log in there\0\
 the server answered Cloudflare with nonsense or nothing, perhaps after the work; read back\0\
-the server refused Cloudflare's connection; wait until it is up\0\
+the server refused Cloudflare's connection; wait until it is up, and read back before retrying a write\0\
 Cloudflare got no connection, or no sign that the request came; read back before repeating\0\
-Cloudflare has no way to the server; wait, or correct its address\0\
+Cloudflare cannot reach the server; wait or fix its address, and read back before retrying a write\0\
 the server took the request from Cloudflare and was too slow; read back before repeating, and do long work in the background\0\
 Cloudflare and the server cannot agree on TLS; correct the server's\0\
 Cloudflare does not trust the server's certificate; renew it\0\
@@ -645,9 +645,9 @@ Cloudflare has an error of its own beside this one; read the text\0\
 static MESSAGES_AT: [u32; 87] = [
     0, 35, 92, 141, 187, 231, 268, 305, 375, 430, 484, 522, 573, 635, 693, 748, 792, 884, 978, 1043, 1079, 1139, 1198,
     1267, 1338, 1421, 1539, 1603, 1743, 1875, 1940, 2042, 2145, 2238, 2342, 2476, 2547, 2654, 2701, 2742, 2853, 2914,
-    2970, 3028, 3144, 3198, 3260, 3325, 3404, 3493, 3539, 3604, 3679, 3737, 3793, 3892, 3981, 4027, 4118, 4165, 4250,
-    4304, 4360, 4403, 4449, 4537, 4652, 4706, 4860, 4970, 5054, 5192, 5244, 5302, 5363, 5435, 5503, 5578, 5669, 5733,
-    5824, 5890, 6015, 6083, 6144, 6213, 6279,
+    2970, 3028, 3144, 3198, 3260, 3325, 3404, 3493, 3539, 3604, 3679, 3737, 3793, 3892, 3981, 4060, 4151, 4198, 4283,
+    4337, 4393, 4436, 4482, 4570, 4685, 4739, 4893, 5003, 5087, 5225, 5277, 5335, 5396, 5468, 5536, 5611, 5702, 5805,
+    5896, 5995, 6120, 6188, 6249, 6318, 6384,
 ];
 static NAME_SLOTS: [Slot; 101] = [
     Slot::new(1707, 34, 57), Slot::new(130, 10, 9), Slot::new(1573, 24, 41), Slot::new(672, 19, 47),

@@ -23,7 +23,7 @@ pub const MOSQ_ERR_SUB_EXISTS: i32 = -2;
 pub const MOSQ_ERR_CONN_PENDING: i32 = -1;
 /// `MOSQ_ERR_SUCCESS`: the call is accepted; of a message with QoS 1 or 2 the callback tells the outcome.
 pub const MOSQ_ERR_SUCCESS: i32 = 0;
-/// `MOSQ_ERR_NOMEM`: memory ran out in the client; free some, then call again.
+/// `MOSQ_ERR_NOMEM`: the client ran out of memory, and may have queued or sent the message; free some, and read back before retrying.
 pub const MOSQ_ERR_NOMEM: i32 = 1;
 /// `MOSQ_ERR_PROTOCOL`: the broker sent what is no MQTT, or the call does not fit here; check port and version, and read back.
 pub const MOSQ_ERR_PROTOCOL: i32 = 2;
@@ -101,7 +101,7 @@ pub const fn classify(native: i32) -> Verdict {
 }
 
 static DENSE: [u32; 33] = [
-    0x19720, 0x11010, 0x0, 0x0, 0x0, 0x12910, 0x0, 0x19221, 0x32a824, 0x19605, 0x31641c, 0x31521a, 0x1500b, 0x32641b,
+    0x19720, 0x11010, 0x0, 0x0, 0x0, 0x12910, 0x0, 0x1a221, 0x32a824, 0x19605, 0x31641c, 0x31521a, 0x1500b, 0x32641b,
     0x32a70a, 0x19604, 0x19707, 0x19708, 0x19709, 0x1a801, 0x1a822, 0x31521a, 0x31521a, 0x0, 0x19602, 0x32641b,
     0x31521a, 0x32a824, 0x19602, 0x31970a, 0x19707, 0x19604, 0x8000a801,
 ];
@@ -178,7 +178,7 @@ static META: [Meta; 43] = [
     Meta::new(-1, 0x12910, 0, 0, 65535, 16, 0),
     Meta::new(-1, 0x12910, 1, 0, 65535, 16, 0),
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
-    Meta::new(1, 0x19221, 0, 0, 65535, 12, 0),
+    Meta::new(1, 0x1a221, 0, 0, 65535, 12, 0),
     Meta::new(2, 0x32a824, 0, 0, 65535, 71, 0),
     Meta::new(3, 0x19605, 0, 0, 65535, 1, 0),
     Meta::new(4, 0x31641c, 0, 0, 65535, 107, 0),
@@ -297,7 +297,7 @@ the subscription is there already; nothing to do\0\
 the connection is still being established; call the loop function again\0\
 the packet has not been written yet; call the loop function again\0\
 the call is accepted; of a message with QoS 1 or 2 the callback tells the outcome\0\
-memory ran out in the client; free some, then call again\0\
+the client ran out of memory, and may have queued or sent the message; free some, and read back before retrying\0\
 the broker sent what is no MQTT, or the call does not fit here; check port and version, and read back\0\
 a parameter is not valid, such as a topic with a wildcard to publish to; correct the call\0\
 the client is not connected, and keeps a message of QoS 1 or 2 to send it later; connect, and do not publish it again\0\
@@ -334,9 +334,9 @@ the plugin takes no part; nothing to do here\0\
 the web page may not use this WebSocket; allow its origin in the listener\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 44] = [
-    0, 70, 144, 188, 236, 285, 357, 423, 505, 562, 664, 754, 872, 960, 1032, 1173, 1265, 1323, 1425, 1474, 1542, 1639,
-    1703, 1779, 1867, 1943, 2024, 2080, 2139, 2237, 2326, 2401, 2462, 2539, 2621, 2726, 2824, 2896, 2980, 3074, 3146,
-    3215, 3260, 3334,
+    0, 70, 144, 188, 236, 285, 357, 423, 505, 617, 719, 809, 927, 1015, 1087, 1228, 1320, 1378, 1480, 1529, 1597,
+    1694, 1758, 1834, 1922, 1998, 2079, 2135, 2194, 2292, 2381, 2456, 2517, 2594, 2676, 2781, 2879, 2951, 3035, 3129,
+    3201, 3270, 3315, 3389,
 ];
 static NAME_SLOTS: [Slot; 61] = [
     Slot::new(886, 14, 6), Slot::new(401, 14, 21), Slot::new(838, 22, 41), Slot::new(918, 14, 8),

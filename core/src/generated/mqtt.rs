@@ -173,14 +173,14 @@ pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
     None
 }
 static VARIANT_SLOTS: [Variant; 31] = [
-    Variant::new(128, 2, 0x39801), Variant::new(129, 1, 0x339824), Variant::new(144, 1, 0x339602),
+    Variant::new(128, 2, 0x3a801), Variant::new(129, 1, 0x339824), Variant::new(144, 1, 0x339602),
     Variant::new(162, 2, 0x39707), Variant::new(1, 2, 0x0), Variant::new(130, 1, 0x339824), Variant::new(4, 3, 0x0),
     Variant::new(135, 1, 0x339709), Variant::new(140, 1, 0x339708), Variant::new(161, 2, 0x39707),
     Variant::new(153, 1, 0x339602), Variant::new(137, 1, 0x33521f), Variant::new(155, 1, 0x339707),
-    Variant::new(151, 2, 0x39720), Variant::new(143, 2, 0x39602), Variant::new(2, 2, 0x0),
+    Variant::new(151, 2, 0x3a720), Variant::new(143, 2, 0x39602), Variant::new(2, 2, 0x0),
     Variant::new(16, 1, 0x339707), Variant::new(135, 2, 0x39709), Variant::new(131, 1, 0x339801),
     Variant::new(157, 1, 0x33571a), Variant::new(153, 2, 0x39602), Variant::new(128, 1, 0x339801),
-    Variant::new(149, 1, 0x339604), Variant::new(158, 2, 0x39707), Variant::new(131, 2, 0x39801),
+    Variant::new(149, 1, 0x339604), Variant::new(158, 2, 0x39707), Variant::new(131, 2, 0x3a801),
     Variant::new(154, 1, 0x339707), Variant::new(159, 1, 0x33521f), Variant::new(144, 2, 0x39602),
     Variant::new(0, 0, 0), Variant::new(151, 1, 0x339720), Variant::new(156, 1, 0x33531a),
 ];
@@ -246,14 +246,14 @@ static META: [Meta; 81] = [
     Meta::new(25, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(128, 0x33a801, 0, 0, 65535, 5, 1),
     Meta::new(128, 0x339801, 1, 0, 65535, 5, 1),
-    Meta::new(128, 0x39801, 2, 0, 65535, 5, 0),
+    Meta::new(128, 0x3a801, 2, 0, 65535, 5, 0),
     Meta::new(129, 0x33a824, 0, 0, 65535, 71, 1),
     Meta::new(129, 0x339824, 1, 0, 65535, 71, 1),
     Meta::new(130, 0x33a824, 0, 0, 65535, 71, 1),
     Meta::new(130, 0x339824, 1, 0, 65535, 71, 1),
     Meta::new(131, 0x33a801, 0, 0, 65535, 5, 1),
     Meta::new(131, 0x339801, 1, 0, 65535, 5, 1),
-    Meta::new(131, 0x39801, 2, 0, 65535, 5, 0),
+    Meta::new(131, 0x3a801, 2, 0, 65535, 5, 0),
     Meta::new(132, 0x339707, 0, 0, 65535, 95, 1),
     Meta::new(133, 0x339602, 0, 0, 65535, 22, 1),
     Meta::new(134, 0x339708, 0, 0, 65535, 13, 1),
@@ -283,7 +283,7 @@ static META: [Meta; 81] = [
     Meta::new(150, 0x33621f, 0, 0, 65535, 11, 1),
     Meta::new(151, 0x33a720, 0, 0, 65535, 122, 1),
     Meta::new(151, 0x339720, 1, 0, 65535, 122, 1),
-    Meta::new(151, 0x39720, 2, 0, 65535, 122, 0),
+    Meta::new(151, 0x3a720, 2, 0, 65535, 122, 0),
     Meta::new(152, 0x33681b, 0, 0, 65535, 104, 1),
     Meta::new(153, 0x33a602, 0, 0, 65535, 22, 1),
     Meta::new(153, 0x339602, 1, 0, 65535, 22, 1),
@@ -489,14 +489,14 @@ the login takes another step; send the next AUTH\0\
 the client logs in once more; answer with AUTH\0\
 the broker gives no reason, and unacknowledged messages are in doubt; read its log\0\
 the broker refuses the connection without a reason; read its log\0\
-the broker refuses this message or subscription without a reason; read its log, and whether an ACL forbids it\0\
+the broker refused this message or subscription without a reason; check its log and ACL, and read back if the client resent it after a reconnect\0\
 a packet could not be read, says the broker; check both libraries, and what was published\0\
 the broker could not read CONNECT; check the client's library\0\
 a packet was out of order, says the broker; check both libraries, and read back what was published\0\
 CONNECT breaks a rule of MQTT; check the client's options\0\
 the broker does not take a packet that is valid, and others are in doubt; read its log for the reason\0\
 the broker does not take a CONNECT that is valid; read its log for the reason\0\
-the broker does not take this message or subscription, though it is valid; read its log\0\
+the broker refused this valid message or subscription; check its log, and read back if the client resent it after a reconnect\0\
 the broker does not speak version 5 as it was asked to; connect with 3.1.1\0\
 the client id is not allowed; take another, as the broker's rules have it\0\
 the broker refuses user name or password; correct them, or add the user there\0\
@@ -526,7 +526,7 @@ CONNECT is larger than the broker takes; shorten the will\0\
 messages came too fast for the broker, and those without an answer are in doubt; connect again, and send more slowly\0\
 a limit of the broker is reached and it leaves, with other messages in doubt; raise it\0\
 the broker has as many clients as it may; raise its limit, or close some\0\
-a limit of the broker keeps this message or subscription out; raise it, or free room\0\
+this message or subscription exceeds a quota of the broker; raise it or free space, and read back if the client resent it after a reconnect\0\
 an operator has closed the connection, and messages without an answer are in doubt; ask them before connecting again\0\
 a message is not text as it claims to be, and others are in doubt; correct its format indicator\0\
 the will is not text as it claims to be; correct its format indicator\0\
@@ -552,11 +552,11 @@ lwIP's client has no connection to the broker any more, or got none; connect aga
 lwIP's client heard nothing from the broker for too long; connect again, and publish what had no answer\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 82] = [
-    0, 92, 185, 291, 334, 364, 437, 489, 594, 646, 710, 755, 823, 919, 990, 1047, 1100, 1149, 1196, 1279, 1344, 1454,
-    1544, 1606, 1705, 1763, 1865, 1943, 2031, 2106, 2180, 2258, 2353, 2439, 2534, 2599, 2705, 2779, 2824, 2928, 3034,
-    3091, 3201, 3308, 3390, 3445, 3538, 3597, 3681, 3805, 3906, 4011, 4101, 4207, 4265, 4382, 4469, 4542, 4627, 4744,
-    4840, 4910, 5001, 5088, 5145, 5238, 5299, 5385, 5456, 5531, 5600, 5676, 5741, 5848, 5916, 5984, 6061, 6127, 6191,
-    6244, 6359, 6463,
+    0, 92, 185, 291, 334, 364, 437, 489, 594, 646, 710, 755, 823, 919, 990, 1047, 1100, 1149, 1196, 1279, 1344, 1489,
+    1579, 1641, 1740, 1798, 1900, 1978, 2104, 2179, 2253, 2331, 2426, 2512, 2607, 2672, 2778, 2852, 2897, 3001, 3107,
+    3164, 3274, 3381, 3463, 3518, 3611, 3670, 3754, 3878, 3979, 4084, 4174, 4280, 4338, 4455, 4542, 4615, 4755, 4872,
+    4968, 5038, 5129, 5216, 5273, 5366, 5427, 5513, 5584, 5659, 5728, 5804, 5869, 5976, 6044, 6112, 6189, 6255, 6319,
+    6372, 6487, 6591,
 ];
 static NAME_SLOTS: [Slot; 118] = [
     Slot::new(65, 17, 3), Slot::new(1437, 29, 54), Slot::new(2487, 28, 6), Slot::new(3486, 33, 41),

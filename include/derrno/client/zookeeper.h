@@ -25,6 +25,7 @@ static inline int derrno_zookeeper_ready(zhandle_t *zh) {
 // session has expired since, the code reports that. `zh` may be NULL.
 static inline struct derrno_code derrno_from_zookeeper(zhandle_t *zh, int rc) {
     if (rc == ENOTCONN && derrno_zookeeper_ready(zh) == ZINVALIDSTATE) rc = ZINVALIDSTATE;
+    if (rc == ENOTCONN) return derrno_with_context(derrno_from_errno(rc), DERRNO_ERRNO_CONTEXT_CONNECT); // nothing was sent
     return rc > 0 ? derrno_from_errno(rc) : derrno_zookeeper_code_(rc, zh == DERRNO_NULL_ ? 0 : zoo_state(zh));
 }
 

@@ -36,7 +36,7 @@ static struct derrno_code send_request(struct truth *truth) {
     }
     switch (draw() % 5) {
     case 0: return REFUSED;
-    case 1: return derrno_from_errno(ENOBUFS);
+    case 1: return derrno_from_errno(EMFILE);
     case 2: return LOST;
     case 3: return apply(truth), LOST;
     default: now += 1000; return apply(truth), derrno_from_errno(ETIMEDOUT);

@@ -6,6 +6,7 @@ mod dqlite;
 mod fauna;
 mod fluss;
 mod nats;
+mod network;
 mod zookeeper;
 
 use derrno::{Advice, Code, Effect, Kind, Situation};

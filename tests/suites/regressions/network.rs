@@ -1,0 +1,37 @@
+//! Sockets and general-purpose protocols.
+
+use derrno::{Advice, Code, Kind};
+
+use super::{in_doubt, refused};
+
+fn code(text: &str) -> Code {
+    text.parse().unwrap_or_else(|error| panic!("{text}: {error}"))
+}
+
+#[test]
+fn an_error_of_the_call_after_a_send_is_in_doubt() {
+    in_doubt(code("errno:ENOTCONN"), Kind::CLOSED);
+    in_doubt(code("errno:ENOMEM"), Kind::EXHAUSTED);
+    in_doubt(code("errno:ENOBUFS"), Kind::EXHAUSTED);
+    in_doubt(code("errno:EINTR@5"), Kind::CANCELLED);
+    in_doubt(code("errno:ECONNREFUSED@5"), Kind::UNAVAILABLE);
+    refused(code("errno:ENOTCONN@1"), Kind::CLOSED, Advice::RECONNECT);
+}
+
+#[test]
+fn a_refusal_that_can_follow_a_hidden_resend_needs_a_context() {
+    for (text, kind) in [
+        ("curl:6", Kind::UNAVAILABLE),
+        ("curl:7", Kind::UNAVAILABLE),
+        ("coap:429", Kind::THROTTLED),
+        ("coap:503", Kind::UNAVAILABLE),
+    ] {
+        in_doubt(code(text), kind);
+        refused(code(text).in_context(1), kind, Advice::BACKOFF);
+    }
+}
+
+#[test]
+fn libmosquitto_can_run_out_of_memory_after_it_queued_the_message() {
+    in_doubt(code("mosquitto:MOSQ_ERR_NOMEM"), Kind::EXHAUSTED);
+}
