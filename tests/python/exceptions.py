@@ -4,6 +4,7 @@ The exceptions that real servers cause go through `from_error` in tests/live.
 """
 
 import ast
+import asyncio
 import csv
 import importlib
 import json
@@ -28,6 +29,7 @@ import kazoo.exceptions
 import kazoo.retry
 import nats.errors
 import nats.js.errors
+import nats.js.object_store
 import psycopg
 import redis.exceptions
 import requests
@@ -124,11 +126,37 @@ assert kazoo_effect(kazoo_retry, kazoo.exceptions.ConnectionLoss, kazoo.exceptio
 assert kazoo_effect(delete_tree, None, kazoo.exceptions.NotEmptyError) == "maybe_applied"
 # nats-py: err_code, status, class.
 api = nats.js.errors.BadRequestError(code=400, err_code=10071, description="wrong last sequence")
-known(api, "jetstream:10071@400 JSStreamWrongLastSequenceErrF", "not_applied")
+known(api, "jetstream:10071@400 JSStreamWrongLastSequenceErrF", "maybe_applied")
 full = nats.js.errors.ServiceUnavailableError(code=503, err_code=10077, description="maximum messages exceeded")
-known(full, "jetstream:10077@1 JSStreamStoreFailedF", "not_applied")  # the text tells more than the status
+known(full, "jetstream:10077@1 JSStreamStoreFailedF", "maybe_applied")  # the text tells more than the status
 known(nats.js.errors.APIError(code=408, description="Requests Pending"), "nats_status:408@2 Request Timeout", "not_applied")
-known(nats.js.errors.ServiceUnavailableError(), "nats_py:ServiceUnavailableError", from_error("nats_py", "ServiceUnavailableError").effect)
+known(nats.js.errors.ServiceUnavailableError(code=503, description="raft: not leader"), "nats_py:ServiceUnavailableError", "maybe_applied")
+known(nats.errors.ConnectionClosedError(), "nats_py:ConnectionClosedError", "maybe_applied")
+
+
+class FailingPurge:
+    """A JetStream context that stores every message and cannot purge."""
+
+    async def publish(self, *_, **__):
+        pass
+
+    async def purge_stream(self, *_, **__):
+        raise nats.errors.OutboundBufferLimitError
+
+
+async def delete_object():
+    async def info(name):
+        return nats.js.api.ObjectInfo(name=name, bucket="b", nuid="n")
+
+    store = nats.js.object_store.ObjectStore("b", "OBJ_b", FailingPurge())
+    store.get_info = info
+    try:
+        await store.delete("o")
+    except nats.errors.Error as error:
+        return error
+
+
+known(asyncio.run(delete_object()), "nats_py:nats.js.errors.Error", "maybe_applied")
 known(nats.errors.TimeoutError(), "nats_py:TimeoutError", "maybe_applied")  # it is a TimeoutError of Python's, too
 # grpcio: the status, and the variant that its text tells. An error that a program made itself has none.
 class Call(grpc.RpcError, grpc.Call):

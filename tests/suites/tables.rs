@@ -224,7 +224,7 @@ fn a_context_decides_where_one_number_means_several_things() {
         ("fauna:0@503", "unavailable", Effect::MAYBE_APPLIED),
         ("fauna:0@404", "not_found", Effect::MAYBE_APPLIED),
         ("jetstream:0@429", "throttled", Effect::MAYBE_APPLIED),
-        ("jetstream:10059@404", "not_found", Effect::NOT_APPLIED),
+        ("jetstream:10037@404", "not_found", Effect::NOT_APPLIED),
         ("dqlite:1", "unknown", Effect::NOT_APPLIED),
         ("dqlite:1@1", "invalid_argument", Effect::NOT_APPLIED),
         ("dqlite:0@1", "unknown", Effect::MAYBE_APPLIED), // its text decides

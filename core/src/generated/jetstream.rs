@@ -5,8 +5,9 @@
 //! Only the `err_code` is dependable: HTTP-like codes have changed, and a failed config check comes as
 //! 500 while a full stream comes as 503. But 19 codes wrap a cause, and only its text tells a refusal
 //! from a failure half way: their known texts are variants, found by
-//! [`Table::by_text`](crate::Table::by_text), and the base row gives the careful answer. An error in a
-//! publish ack means the message was not stored, but for the few rows that say otherwise.
+//! [`Table::by_text`](crate::Table::by_text), and the base row gives the careful answer. In a cluster, a
+//! former leader can refuse a message that its successor stores, so refusals that depend on a stream's contents
+//! are in doubt, including a failed compare-and-set. See [`SINGLE_REPLICA`].
 //!
 //! Lost: a consumer, an atomic or a fast batch at most. The connection always stands.
 //!
@@ -15,6 +16,9 @@
 
 use crate::table::generated::*;
 
+/// Context: the stream has one replica, so no other server can have stored a message that this one refused. Only the
+/// caller knows this. It applies to 10070, 10071, 10164, 10167, 10176, 10210 and 10211.
+pub const SINGLE_REPLICA: u16 = 99;
 /// `JSAccountResourcesExceededErr`: the account's limit on storage or streams is reached; free space or raise the limit, and read back what an old cluster refused.
 pub const ACCOUNT_RESOURCES_EXCEEDED_ERR: i32 = 10002;
 /// `JSBadRequestErr`: the request is malformed or lacks what the call needs; correct it.
@@ -39,7 +43,7 @@ pub const CLUSTER_TAGS_ERR: i32 = 10011;
 pub const CONSUMER_CREATE_ERR_F: i32 = 10012;
 /// `JSConsumerNameExistErr`: a consumer of this name has other settings; use it or choose another name.
 pub const CONSUMER_NAME_EXIST_ERR: i32 = 10013;
-/// `JSConsumerNotFoundErr`: the stream has no such consumer; create it or correct the name.
+/// `JSConsumerNotFoundErr`: the stream has no such consumer, or a cluster has just deleted it as requested; create it or check the name.
 pub const CONSUMER_NOT_FOUND_ERR: i32 = 10014;
 /// `JSSnapshotDeliverSubjectInvalidErr`: the delivery subject of the snapshot cannot be used; choose another.
 pub const SNAPSHOT_DELIVER_SUBJECT_INVALID_ERR: i32 = 10015;
@@ -95,7 +99,7 @@ pub const NOT_ENABLED_FOR_ACCOUNT_ERR: i32 = 10039;
 pub const CLUSTER_PEER_NOT_MEMBER_ERR: i32 = 10040;
 /// `JSRaftGeneralErrF`: the consensus layer failed for a reason in the text; read the state back before repeating.
 pub const RAFT_GENERAL_ERR_F: i32 = 10041;
-/// `JSRestoreSubscribeFailedErrF`: the restore could not open its subject and did not start; ask again later.
+/// `JSRestoreSubscribeFailedErrF`: the restore could not subscribe to its subject; check whether the stream exists before retrying.
 pub const RESTORE_SUBSCRIBE_FAILED_ERR_F: i32 = 10042;
 /// `JSSequenceNotFoundErrF`: the sequence is not in the stream; treat the message as gone.
 pub const SEQUENCE_NOT_FOUND_ERR_F: i32 = 10043;
@@ -129,7 +133,7 @@ pub const STREAM_MISMATCH_ERR: i32 = 10056;
 pub const STREAM_MSG_DELETE_FAILED_F: i32 = 10057;
 /// `JSStreamNameExistErr`: a stream of this name has other settings; use or update it, or choose another name.
 pub const STREAM_NAME_EXIST_ERR: i32 = 10058;
-/// `JSStreamNotFoundErr`: there is no such stream; create it, or check name, account and domain.
+/// `JSStreamNotFoundErr`: there is no such stream on the server that responded; create it, or check the name, account and domain.
 pub const STREAM_NOT_FOUND_ERR: i32 = 10059;
 /// `JSStreamNotMatchErr`: another stream than the expected one takes this subject; check which stream owns it.
 pub const STREAM_NOT_MATCH_ERR: i32 = 10060;
@@ -151,17 +155,17 @@ pub const STREAM_TEMPLATE_DELETE_ERR_F: i32 = 10067;
 pub const STREAM_TEMPLATE_NOT_FOUND_ERR: i32 = 10068;
 /// `JSStreamUpdateErrF`: updating the stream failed for a reason in the text; read its config back before repeating.
 pub const STREAM_UPDATE_ERR_F: i32 = 10069;
-/// `JSStreamWrongLastMsgIDErrF`: the last message id is not the expected one; read the stream again, then decide.
+/// `JSStreamWrongLastMsgIDErrF`: the last message ID is not the expected one; check whether your message was stored, then read again and redo.
 pub const STREAM_WRONG_LAST_MSG_ID_ERR_F: i32 = 10070;
-/// `JSStreamWrongLastSequenceErrF`: the last sequence is not the expected one, another write came first; read again and redo.
+/// `JSStreamWrongLastSequenceErrF`: the last sequence is not the expected one; check whether your message was stored, then read again and redo.
 pub const STREAM_WRONG_LAST_SEQUENCE_ERR_F: i32 = 10071;
-/// `JSTempStorageFailedErr`: there is no temporary space for the restore; free some, then ask again. No current release sends it.
+/// `JSTempStorageFailedErr`: there is no temporary space for the restore; free some, and check whether the stream exists before retrying. No current release sends it.
 pub const TEMP_STORAGE_FAILED_ERR: i32 = 10072;
 /// `JSTemplateNameNotMatchSubjectErr`: the template names in subject and body differ; make them the same. No current release sends it.
 pub const TEMPLATE_NAME_NOT_MATCH_SUBJECT_ERR: i32 = 10073;
 /// `JSStreamReplicasNotSupportedErr`: a standalone server keeps one replica only; ask for one, or use a cluster.
 pub const STREAM_REPLICAS_NOT_SUPPORTED_ERR: i32 = 10074;
-/// `JSPeerRemapErr`: no other peer can take over; add peers.
+/// `JSPeerRemapErr`: no other peer can take over, or the change was only partly proposed; check what changed, and add peers if needed.
 pub const PEER_REMAP_ERR: i32 = 10075;
 /// `JSNotEnabledErr`: JetStream is off, or a client found nobody to answer, as nats.c and nats.js report any 503; look which, check the stream.
 pub const NOT_ENABLED_ERR: i32 = 10076;
@@ -203,7 +207,7 @@ pub const CONSUMER_FILTER_NOT_SUBSET_ERR: i32 = 10093;
 pub const CONSUMER_INVALID_POLICY_ERR_F: i32 = 10094;
 /// `JSConsumerInvalidSamplingErrF`: the ack sampling cannot be read; write it as a percentage.
 pub const CONSUMER_INVALID_SAMPLING_ERR_F: i32 = 10095;
-/// `JSStreamInvalidErr`: the stream is closing or no longer valid, so no consumer was made; look the stream up again.
+/// `JSStreamInvalidErr`: the stream is closing or no longer valid; look the stream up again, and check whether the consumer exists.
 pub const STREAM_INVALID_ERR: i32 = 10096;
 /// `JSStreamHeaderExceedsMaximumErr`: the headers of the message are over 64 KiB; make them smaller.
 pub const STREAM_HEADER_EXCEEDS_MAXIMUM_ERR: i32 = 10097;
@@ -337,15 +341,15 @@ pub const CONSUMER_INVALID_PRIORITY_GROUP_ERR: i32 = 10160;
 pub const CONSUMER_EMPTY_GROUP_NAME: i32 = 10161;
 /// `JSConsumerInvalidGroupNameErr`: the name of the priority group is malformed; correct it.
 pub const CONSUMER_INVALID_GROUP_NAME_ERR: i32 = 10162;
-/// `JSStreamExpectedLastSeqPerSubjectNotReady`: the check of the subject's sequence cannot run yet; send it again soon. No current release sends it.
+/// `JSStreamExpectedLastSeqPerSubjectNotReady`: the subject's last sequence cannot be checked yet; check whether the message was stored before retrying. No current release sends it.
 pub const STREAM_EXPECTED_LAST_SEQ_PER_SUBJECT_NOT_READY: i32 = 10163;
-/// `JSStreamWrongLastSequenceConstantErr`: another write to the subject is in flight and wins the compare-and-set; read again and redo.
+/// `JSStreamWrongLastSequenceConstantErr`: another write to the subject is in flight; check whether your message was stored, then read again and redo.
 pub const STREAM_WRONG_LAST_SEQUENCE_CONSTANT_ERR: i32 = 10164;
 /// `JSMessageTTLInvalidErr`: the lifetime of the message cannot be read; correct the header.
 pub const MESSAGE_TTL_INVALID_ERR: i32 = 10165;
 /// `JSMessageTTLDisabledErr`: the stream does not allow a lifetime per message; enable it or drop the header.
 pub const MESSAGE_TTL_DISABLED_ERR: i32 = 10166;
-/// `JSStreamTooManyRequests`: the intake of the stream is full and the message was dropped; slow down and send again.
+/// `JSStreamTooManyRequests`: the stream's inbound queue is full; slow down, and retry with the same `Nats-Msg-Id`.
 pub const STREAM_TOO_MANY_REQUESTS: i32 = 10167;
 /// `JSMessageIncrDisabledErr`: the stream has no counters, but the message increments one; enable them or drop the header.
 pub const MESSAGE_INCR_DISABLED_ERR: i32 = 10168;
@@ -363,7 +367,7 @@ pub const MIRROR_WITH_COUNTERS_ERR: i32 = 10173;
 pub const ATOMIC_PUBLISH_DISABLED_ERR: i32 = 10174;
 /// `JSAtomicPublishMissingSeqErr`: a message of the batch lacks its sequence, so the whole batch was dropped; number the messages and send it again.
 pub const ATOMIC_PUBLISH_MISSING_SEQ_ERR: i32 = 10175;
-/// `JSAtomicPublishIncompleteBatchErr`: the atomic batch had a gap, is unknown or timed out and nothing of it is stored; send the whole batch again.
+/// `JSAtomicPublishIncompleteBatchErr`: the atomic batch had a gap, is unknown or timed out; check whether it was stored before resending it.
 pub const ATOMIC_PUBLISH_INCOMPLETE_BATCH_ERR: i32 = 10176;
 /// `JSAtomicPublishUnsupportedHeaderBatchErr`: the batch used a header that batches exclude and was dropped whole; drop the header.
 pub const ATOMIC_PUBLISH_UNSUPPORTED_HEADER_BATCH_ERR: i32 = 10177;
@@ -415,15 +419,15 @@ pub const ATOMIC_PUBLISH_TOO_LARGE_BATCH_ERR_F: i32 = 10199;
 pub const ATOMIC_PUBLISH_INVALID_BATCH_COMMIT_ERR: i32 = 10200;
 /// `JSAtomicPublishContainsDuplicateMessageErr`: the atomic batch repeats a message id already stored, and none of it is stored; drop that message.
 pub const ATOMIC_PUBLISH_CONTAINS_DUPLICATE_MESSAGE_ERR: i32 = 10201;
-/// `JSClusterServerMemberChangeInflightErr`: another membership change of the cluster is running; wait, then ask again.
+/// `JSClusterServerMemberChangeInflightErr`: another membership change is in progress; wait for it to finish, then check whether yours is still needed.
 pub const CLUSTER_SERVER_MEMBER_CHANGE_INFLIGHT_ERR: i32 = 10202;
 /// `JSMessageSchedulesSourceInvalidErr`: the source of the schedule is not valid; correct it.
 pub const MESSAGE_SCHEDULES_SOURCE_INVALID_ERR: i32 = 10203;
-/// `JSConsumerInvalidResetErr`: the consumer's delivery policy does not allow this reset; choose another position.
+/// `JSConsumerInvalidResetErr`: the delivery policy does not allow this reset, or the consumer closed after it; read back its position.
 pub const CONSUMER_INVALID_RESET_ERR: i32 = 10204;
-/// `JSBatchPublishDisabledErr`: the stream does not allow fast batches; enable them or publish one by one.
+/// `JSBatchPublishDisabledErr`: the stream does not allow fast batches, or no longer does; check what was stored, then enable them or publish singly.
 pub const BATCH_PUBLISH_DISABLED_ERR: i32 = 10205;
-/// `JSBatchPublishInvalidPatternErr`: the reply subject of the fast batch is malformed; correct it.
+/// `JSBatchPublishInvalidPatternErr`: the reply subject of a fast batch message is malformed; check what was stored, and fix the subject.
 pub const BATCH_PUBLISH_INVALID_PATTERN_ERR: i32 = 10206;
 /// `JSBatchPublishInvalidBatchIDErr`: the id of the fast batch is not valid; choose another.
 pub const BATCH_PUBLISH_INVALID_BATCH_ID_ERR: i32 = 10207;
@@ -431,9 +435,9 @@ pub const BATCH_PUBLISH_INVALID_BATCH_ID_ERR: i32 = 10207;
 pub const BATCH_PUBLISH_UNKNOWN_BATCH_ID_ERR: i32 = 10208;
 /// `JSMirrorWithBatchPublishErr`: a mirror cannot enable fast batches; drop the setting.
 pub const MIRROR_WITH_BATCH_PUBLISH_ERR: i32 = 10209;
-/// `JSAtomicPublishTooManyInflight`: too many atomic batches are open, so this one did not start; wait, then send it again.
+/// `JSAtomicPublishTooManyInflight`: too many atomic batches are open; wait, and check whether the batch was stored before resending it.
 pub const ATOMIC_PUBLISH_TOO_MANY_INFLIGHT: i32 = 10210;
-/// `JSBatchPublishTooManyInflight`: too many fast batches are open, so this one did not start; wait, then send it again.
+/// `JSBatchPublishTooManyInflight`: too many fast batches are open; wait, and check what was stored before resending the batch.
 pub const BATCH_PUBLISH_TOO_MANY_INFLIGHT: i32 = 10211;
 /// `JSMessageSchedulesSchedulerInvalidErr`: the scheduler header is not valid; correct it.
 pub const MESSAGE_SCHEDULES_SCHEDULER_INVALID_ERR: i32 = 10212;
@@ -463,7 +467,7 @@ pub const MESSAGE_SCHEDULES_TIME_ZONE_INVALID_ERR: i32 = 10223;
 pub const CLUSTER_RESCUE_ERR: i32 = 10224;
 /// `JSConsumerStreamIdentityMismatchF`: the consumer belongs to an earlier stream of this name; look both up and bind again.
 pub const CONSUMER_STREAM_IDENTITY_MISMATCH_F: i32 = 10225;
-/// `JSStreamReconfigureInProgressErr`: a reconfiguration of the stream is running; wait, then ask again.
+/// `JSStreamReconfigureInProgressErr`: a reconfiguration of the stream is in progress; wait for it to finish, then check whether yours is still needed.
 pub const STREAM_RECONFIGURE_IN_PROGRESS_ERR: i32 = 10226;
 /// `JSMessageSourceHdrNotAllowedErr`: the message carries a header reserved for sources; drop it.
 pub const MESSAGE_SOURCE_HDR_NOT_ALLOWED_ERR: i32 = 10227;
@@ -479,25 +483,25 @@ pub const fn classify(native: i32) -> Verdict {
 }
 
 static DENSE: [u32; 227] = [
-    0x3a720, 0x39602, 0x5521a, 0x59721, 0x39707, 0x56315, 0x56317, 0x56316, 0x39707, 0x39602, 0x3a825, 0x3560c,
-    0x3560b, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x4a221, 0x39602, 0x39602,
-    0x39720, 0x39720, 0x49720, 0x3b825, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39708, 0x39707, 0x3560b,
-    0x39602, 0x39707, 0x5560b, 0x5a825, 0x39225, 0x3560b, 0x5560b, 0x3b825, 0x39602, 0x49720, 0x5a825, 0x3a825,
-    0x3a825, 0x3a825, 0x39602, 0x39720, 0x39604, 0x3960d, 0x39602, 0x3a825, 0x3560c, 0x3560b, 0x3960d, 0x39602,
-    0x3a825, 0x5a213, 0x39225, 0x3560c, 0x3a825, 0x3a825, 0x3560b, 0x3a825, 0x3550f, 0x3550f, 0x49221, 0x39602,
-    0x39707, 0x59721, 0x39707, 0x4a720, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602,
-    0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x3960d, 0x39604,
-    0x39602, 0x39602, 0x39602, 0x39602, 0x39604, 0x39602, 0x49725, 0x35210, 0x3960d, 0x39604, 0x39602, 0x3960e,
-    0x3a825, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39604, 0x3521a, 0x3521a, 0x39707, 0x39602,
-    0x39602, 0x39602, 0x55210, 0x39602, 0x39602, 0x39602, 0x39602, 0x5960d, 0x3560c, 0x39602, 0x39602, 0x39602,
+    0x3a720, 0x39602, 0x5521a, 0x59721, 0x39707, 0x56315, 0x56317, 0x56316, 0x39707, 0x39602, 0x3a825, 0x3660c,
+    0x3660b, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x4a221, 0x39602, 0x39602,
+    0x39720, 0x39720, 0x4a720, 0x3b825, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x3a708, 0x39707, 0x3560b,
+    0x39602, 0x39707, 0x5560b, 0x5a825, 0x3a225, 0x3560b, 0x5560b, 0x3b825, 0x39602, 0x4a720, 0x5a825, 0x3a825,
+    0x3a825, 0x3a825, 0x39602, 0x39720, 0x39604, 0x3960d, 0x39602, 0x3a825, 0x3560c, 0x3660b, 0x3960d, 0x39602,
+    0x3a825, 0x5a213, 0x39225, 0x3560c, 0x3a825, 0x3a825, 0x3560b, 0x3a825, 0x3650f, 0x3650f, 0x4a221, 0x39602,
+    0x39707, 0x5a721, 0x39707, 0x4a720, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602,
+    0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x3a60d, 0x39604,
+    0x39602, 0x39602, 0x3a602, 0x39602, 0x39604, 0x39602, 0x4a725, 0x36210, 0x3960d, 0x39604, 0x39602, 0x3960e,
+    0x3a825, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39604, 0x3621a, 0x3621a, 0x39707, 0x39602,
+    0x39602, 0x39602, 0x56210, 0x39602, 0x39602, 0x39602, 0x39602, 0x5960d, 0x3560c, 0x39602, 0x39602, 0x39602,
     0x39602, 0x39604, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602,
     0x39602, 0x39602, 0x3560c, 0x3560b, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602,
-    0x36210, 0x39602, 0x39602, 0x39602, 0x39602, 0x3521a, 0x3550f, 0x39602, 0x39707, 0x3521f, 0x39707, 0x39602,
-    0x39602, 0x39602, 0x4d823, 0x39602, 0x39707, 0x239602, 0x235511, 0x239602, 0x39602, 0x39602, 0x5521a, 0x39602,
+    0x36210, 0x39602, 0x39602, 0x39602, 0x39602, 0x3621a, 0x3650f, 0x39602, 0x39707, 0x3621f, 0x39707, 0x39602,
+    0x39602, 0x39602, 0x4d823, 0x39602, 0x39707, 0x239602, 0x236511, 0x239602, 0x39602, 0x39602, 0x5621a, 0x39602,
     0x39602, 0x39602, 0x39602, 0x39707, 0x39602, 0x39602, 0x39707, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602,
-    0x3571a, 0x3571a, 0x39602, 0x39602, 0x39602, 0x239604, 0x239602, 0x23560c, 0x55210, 0x39602, 0x39602, 0x39707,
-    0x39602, 0x39602, 0x13a414, 0x39602, 0x3521f, 0x3521f, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602,
-    0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x5960d, 0x135415, 0x55210, 0x39602, 0x8000a801,
+    0x3571a, 0x3571a, 0x39602, 0x39602, 0x39602, 0x239604, 0x239602, 0x23560c, 0x56210, 0x39602, 0x3a602, 0x3a707,
+    0x3a602, 0x39602, 0x13a414, 0x39602, 0x3621f, 0x3621f, 0x39602, 0x39602, 0x3b602, 0x39602, 0x39602, 0x3b602,
+    0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x5960d, 0x136415, 0x56210, 0x39602, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
 // Not a static: where that is of another crate, the compiler knows nothing of it.
@@ -508,14 +512,14 @@ const INDEX: Index = Index {
 static DENSE_ROWS: [u16; 226] = [
     0, 1, 2, 3, 8, 9, 10, 11, 12, 13, 14, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31, 32, 33, 34, 35, 36,
     37, 38, 39, 40, 41, 42, 43, 44, 45, 46, 52, 53, 54, 55, 56, 57, 58, 59, 62, 63, 66, 67, 68, 69, 70, 71, 76, 77,
-    78, 79, 80, 81, 82, 83, 84, 85, 86, 87, 89, 90, 91, 92, 93, 94, 95, 96, 102, 103, 104, 105, 106, 107, 108, 109,
-    110, 111, 112, 113, 114, 115, 116, 117, 118, 119, 120, 121, 122, 123, 124, 125, 126, 127, 128, 129, 130, 131, 132,
-    133, 134, 136, 138, 139, 140, 141, 142, 143, 144, 145, 146, 147, 148, 149, 150, 151, 152, 153, 154, 155, 156, 157,
-    158, 159, 160, 161, 162, 163, 164, 165, 166, 167, 168, 169, 170, 171, 172, 173, 174, 175, 176, 177, 178, 179, 180,
-    181, 182, 183, 184, 185, 186, 187, 188, 189, 190, 191, 192, 193, 194, 195, 196, 197, 198, 199, 200, 201, 202, 203,
-    204, 205, 206, 207, 208, 209, 210, 211, 212, 213, 214, 215, 216, 217, 218, 219, 220, 221, 222, 223, 224, 225, 226,
-    227, 228, 229, 230, 231, 232, 233, 234, 235, 236, 237, 238, 239, 240, 241, 242, 243, 244, 245, 246, 247, 248, 249,
-    250, 251, 252, 253,
+    78, 79, 80, 81, 82, 83, 84, 85, 86, 87, 89, 91, 93, 94, 95, 96, 97, 98, 104, 105, 106, 107, 108, 109, 110, 111,
+    112, 113, 114, 115, 116, 117, 118, 119, 120, 121, 122, 123, 124, 125, 126, 127, 128, 129, 130, 131, 132, 133, 134,
+    135, 136, 138, 140, 141, 142, 143, 144, 145, 146, 147, 148, 149, 150, 151, 152, 153, 154, 155, 156, 157, 158, 159,
+    160, 161, 162, 163, 164, 165, 166, 167, 168, 169, 170, 171, 172, 173, 174, 175, 176, 177, 178, 179, 180, 181, 182,
+    183, 184, 185, 186, 187, 188, 189, 190, 191, 192, 194, 195, 196, 198, 199, 200, 201, 202, 203, 204, 205, 206, 208,
+    209, 210, 211, 212, 213, 214, 215, 216, 217, 218, 219, 220, 221, 222, 223, 224, 225, 226, 227, 228, 229, 230, 231,
+    232, 233, 234, 235, 236, 237, 238, 239, 240, 241, 243, 245, 246, 247, 248, 249, 250, 251, 252, 253, 254, 255, 256,
+    257, 258, 259, 260,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
@@ -525,27 +529,31 @@ pub(crate) static ROW_INDEX: RowIndex = RowIndex {
 pub(crate) const fn unlisted_in(context: u16) -> Option<Verdict> {
     if context == 0 { None } else { Some(status::class_of(context)) }
 }
-static VARIANT_SLOTS: [Variant; 28] = [
-    Variant::new(10077, 5, 0x4a822), Variant::new(10041, 3, 0x5560b), Variant::new(10057, 3, 0x3560b),
-    Variant::new(10005, 1, 0x5521a), Variant::new(10077, 2, 0x49720), Variant::new(10005, 2, 0x5560c),
-    Variant::new(10077, 3, 0x49720), Variant::new(10041, 1, 0x56316), Variant::new(10057, 2, 0x3560b),
-    Variant::new(10057, 1, 0x39607), Variant::new(10041, 4, 0x5960d), Variant::new(10041, 5, 0x59602),
-    Variant::new(10077, 1, 0x49720), Variant::new(10005, 3, 0x5560b), Variant::new(10077, 4, 0x49604),
-    Variant::new(10005, 4, 0x5521a), Variant::new(10041, 2, 0x55210), Variant::new(10049, 1, 0x3560c),
-    Variant::new(10057, 4, 0x3560b), Variant::new(10012, 3, 0x49722), Variant::new(10012, 1, 0x39602),
-    Variant::new(10051, 1, 0x39602), Variant::new(10111, 1, 0x39707), Variant::new(10069, 1, 0x3960d),
-    Variant::new(10049, 2, 0x49722), Variant::new(10012, 2, 0x39602), Variant::new(10110, 1, 0x39607),
-    Variant::new(10051, 2, 0x3960e),
+static VARIANT_SLOTS: [Variant; 37] = [
+    Variant::new(10041, 5, 0x59602), Variant::new(10041, 4, 0x5960d), Variant::new(10005, 1, 0x5621a),
+    Variant::new(10077, 2, 0x4a720), Variant::new(10210, 99, 0x3521f), Variant::new(10069, 1, 0x3960d),
+    Variant::new(10012, 2, 0x39602), Variant::new(10176, 99, 0x235511), Variant::new(10164, 99, 0x3550f),
+    Variant::new(10012, 1, 0x39602), Variant::new(10005, 2, 0x5560c), Variant::new(10211, 99, 0x3521f),
+    Variant::new(10057, 2, 0x3560b), Variant::new(10041, 1, 0x56316), Variant::new(10077, 4, 0x49604),
+    Variant::new(10057, 4, 0x3560b), Variant::new(10077, 5, 0x4a822), Variant::new(10005, 4, 0x5621a),
+    Variant::new(10005, 3, 0x5560b), Variant::new(10071, 99, 0x3550f), Variant::new(10051, 2, 0x3960e),
+    Variant::new(10110, 1, 0x39607), Variant::new(10049, 2, 0x4a722), Variant::new(10041, 2, 0x56210),
+    Variant::new(10070, 99, 0x3550f), Variant::new(10041, 3, 0x5560b), Variant::new(10012, 3, 0x4a722),
+    Variant::new(10077, 1, 0x4a720), Variant::new(10057, 3, 0x3560b), Variant::new(10051, 1, 0x39602),
+    Variant::new(10167, 99, 0x3521f), Variant::new(10057, 1, 0x39607), Variant::new(10111, 1, 0x39707),
+    Variant::new(0, 0, 0), Variant::new(10077, 3, 0x4a720), Variant::new(0, 0, 0), Variant::new(10049, 1, 0x3560c),
 ];
 static VARIANT_DISPLACEMENTS: [u16; 32] = [
-    0, 65530, 65531, 15, 0, 1, 0, 6, 17, 0, 0, 16, 0, 0, 7, 23, 0, 5, 0, 17, 0, 5, 0, 0, 17, 0, 21, 17, 0, 3, 0, 0,
+    0, 7, 14, 0, 65527, 15, 0, 20, 65522, 17, 65521, 0, 0, 65529, 0, 24, 2, 0, 0, 65525, 27, 1, 65529, 0, 5, 0, 0, 13,
+    8, 6, 22, 0,
 ];
-static VARIANT_ROWS: [u16; 28] = [
-    101, 49, 74, 4, 98, 5, 99, 47, 73, 72, 50, 51, 97, 6, 100, 7, 48, 60, 75, 17, 15, 64, 137, 88, 61, 16, 135, 65,
+static VARIANT_ROWS: [u16; 37] = [
+    51, 50, 4, 100, 242, 88, 16, 207, 193, 15, 5, 244, 73, 47, 102, 75, 103, 7, 6, 92, 65, 137, 61, 48, 90, 49, 17,
+    99, 74, 64, 197, 72, 139, 65535, 101, 65535, 60,
 ];
 pub(crate) static VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
-    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 59, homes: 15, displacements: &VARIANT_DISPLACEMENTS },
+    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 59, homes: 31, displacements: &VARIANT_DISPLACEMENTS },
 };
 pub(crate) static TEXTS: Strings = Strings::new("\
 resource limits exceeded for account\0\
@@ -638,7 +646,9 @@ template not found\0\
 \0\
 change to limits violates consumers: {names}\0\
 wrong last msg ID: {id}\0\
+\0\
 wrong last sequence: {seq}\0\
+\0\
 JetStream unable to open temp storage for restore\0\
 template name in subject does not match request\0\
 replicas > 1 not supported in non-clustered mode\0\
@@ -739,9 +749,11 @@ Group name cannot be an empty string\0\
 Valid priority group name must match A-Z, a-z, 0-9, -_/=)+ and may not exceed 16 characters\0\
 expected last sequence per subject temporarily unavailable\0\
 wrong last sequence\0\
+\0\
 invalid per-message TTL\0\
 per-message TTL is disabled\0\
 too many requests\0\
+\0\
 message counters is disabled\0\
 message counter increment is missing\0\
 message counter has payload\0\
@@ -751,6 +763,7 @@ stream mirrors can not also calculate counters\0\
 atomic publish is disabled\0\
 atomic publish sequence is missing\0\
 atomic publish batch is incomplete\0\
+\0\
 atomic publish unsupported header used: {header}\0\
 priority groups can not be used with push consumers\0\
 atomic publish batch ID is invalid\0\
@@ -785,7 +798,9 @@ batch publish ID is invalid\0\
 batch publish ID unknown\0\
 stream mirrors can not also use batch publishing\0\
 atomic publish too many inflight\0\
+\0\
 batch publish too many inflight\0\
+\0\
 message schedules invalid scheduler\0\
 stream mirror consumer config is invalid\0\
 stream mirror consumer requires flow control ack policy\0\
@@ -803,21 +818,21 @@ consumer's stream identity does not match: {msg}\0\
 stream reconfiguration already in progress\0\
 message stream source header is not allowed\0\
 ", &TEXTS_AT);
-static TEXTS_AT: [u32; 255] = [
+static TEXTS_AT: [u32; 262] = [
     0, 37, 49, 68, 69, 99, 141, 175, 227, 259, 305, 346, 387, 425, 468, 469, 498, 539, 573, 602, 621, 647, 714, 778,
     841, 918, 990, 1058, 1138, 1161, 1229, 1249, 1281, 1315, 1355, 1356, 1407, 1457, 1526, 1575, 1615, 1633, 1675,
     1692, 1726, 1760, 1778, 1779, 1796, 1832, 1853, 1887, 1944, 2011, 2036, 2074, 2075, 2126, 2167, 2168, 2169, 2210,
     2242, 2243, 2244, 2289, 2303, 2304, 2305, 2342, 2389, 2435, 2436, 2465, 2482, 2499, 2515, 2573, 2590, 2621, 2663,
-    2685, 2725, 2748, 2789, 2790, 2791, 2810, 2811, 2856, 2880, 2907, 2957, 3005, 3054, 3072, 3094, 3095, 3121, 3144,
-    3182, 3200, 3206, 3231, 3270, 3316, 3355, 3404, 3449, 3520, 3566, 3616, 3658, 3713, 3766, 3813, 3860, 3897, 3968,
-    3969, 4024, 4041, 4084, 4123, 4187, 4236, 4285, 4337, 4380, 4421, 4465, 4514, 4573, 4622, 4657, 4658, 4685, 4686,
-    4707, 4745, 4800, 4843, 4891, 4948, 4993, 5011, 5031, 5087, 5144, 5200, 5251, 5283, 5342, 5394, 5440, 5484, 5523,
-    5566, 5641, 5705, 5739, 5812, 5862, 5931, 5999, 6039, 6089, 6129, 6160, 6192, 6246, 6327, 6358, 6382, 6413, 6437,
-    6461, 6542, 6573, 6612, 6672, 6696, 6727, 6751, 6772, 6807, 6876, 6933, 6970, 7062, 7121, 7141, 7165, 7193, 7211,
-    7240, 7277, 7305, 7342, 7368, 7415, 7442, 7477, 7512, 7561, 7613, 7648, 7666, 7694, 7725, 7764, 7802, 7839, 7885,
-    7930, 7960, 7997, 8033, 8075, 8108, 8164, 8189, 8216, 8274, 8326, 8376, 8418, 8457, 8508, 8545, 8581, 8602, 8628,
-    8661, 8689, 8714, 8763, 8796, 8828, 8864, 8905, 8961, 9002, 9044, 9100, 9155, 9201, 9250, 9298, 9349, 9388, 9431,
-    9480, 9523, 9567,
+    2685, 2725, 2748, 2789, 2790, 2791, 2810, 2811, 2856, 2880, 2881, 2908, 2909, 2959, 3007, 3056, 3074, 3096, 3097,
+    3123, 3146, 3184, 3202, 3208, 3233, 3272, 3318, 3357, 3406, 3451, 3522, 3568, 3618, 3660, 3715, 3768, 3815, 3862,
+    3899, 3970, 3971, 4026, 4043, 4086, 4125, 4189, 4238, 4287, 4339, 4382, 4423, 4467, 4516, 4575, 4624, 4659, 4660,
+    4687, 4688, 4709, 4747, 4802, 4845, 4893, 4950, 4995, 5013, 5033, 5089, 5146, 5202, 5253, 5285, 5344, 5396, 5442,
+    5486, 5525, 5568, 5643, 5707, 5741, 5814, 5864, 5933, 6001, 6041, 6091, 6131, 6162, 6194, 6248, 6329, 6360, 6384,
+    6415, 6439, 6463, 6544, 6575, 6614, 6674, 6698, 6729, 6753, 6774, 6809, 6878, 6935, 6972, 7064, 7123, 7143, 7144,
+    7168, 7196, 7214, 7215, 7244, 7281, 7309, 7346, 7372, 7419, 7446, 7481, 7516, 7517, 7566, 7618, 7653, 7671, 7699,
+    7730, 7769, 7807, 7844, 7890, 7935, 7965, 8002, 8038, 8080, 8113, 8169, 8194, 8221, 8279, 8331, 8381, 8423, 8462,
+    8513, 8550, 8586, 8607, 8633, 8666, 8694, 8719, 8768, 8801, 8802, 8834, 8835, 8871, 8912, 8968, 9009, 9051, 9107,
+    9162, 9208, 9257, 9305, 9356, 9395, 9438, 9487, 9530, 9574,
 ];
 static TEXT_ROWS: [TextRow; 235] = [
     TextRow::new(10002, 0, 0), TextRow::new(10003, 0, 37), TextRow::new(10004, 0, 49), TextRow::new(10005, 1, 69),
@@ -844,321 +859,328 @@ static TEXT_ROWS: [TextRow; 235] = [
     TextRow::new(10059, 0, 2573), TextRow::new(10060, 0, 2590), TextRow::new(10061, 0, 2621),
     TextRow::new(10062, 0, 2663), TextRow::new(10063, 0, 2685), TextRow::new(10064, 0, 2725),
     TextRow::new(10065, 0, 2748), TextRow::new(10068, 0, 2791), TextRow::new(10069, 1, 2811),
-    TextRow::new(10070, 0, 2856), TextRow::new(10071, 0, 2880), TextRow::new(10072, 0, 2907),
-    TextRow::new(10073, 0, 2957), TextRow::new(10074, 0, 3005), TextRow::new(10075, 0, 3054),
-    TextRow::new(10076, 0, 3072), TextRow::new(10077, 1, 3095), TextRow::new(10077, 2, 3121),
-    TextRow::new(10077, 3, 3144), TextRow::new(10077, 4, 3182), TextRow::new(10077, 5, 3200),
-    TextRow::new(10078, 0, 3206), TextRow::new(10079, 0, 3231), TextRow::new(10080, 0, 3270),
-    TextRow::new(10081, 0, 3316), TextRow::new(10082, 0, 3355), TextRow::new(10083, 0, 3404),
-    TextRow::new(10084, 0, 3449), TextRow::new(10085, 0, 3520), TextRow::new(10086, 0, 3566),
-    TextRow::new(10087, 0, 3616), TextRow::new(10088, 0, 3658), TextRow::new(10089, 0, 3713),
-    TextRow::new(10090, 0, 3766), TextRow::new(10091, 0, 3813), TextRow::new(10092, 0, 3860),
-    TextRow::new(10093, 0, 3897), TextRow::new(10095, 0, 3969), TextRow::new(10096, 0, 4024),
-    TextRow::new(10097, 0, 4041), TextRow::new(10098, 0, 4084), TextRow::new(10099, 0, 4123),
-    TextRow::new(10100, 0, 4187), TextRow::new(10101, 0, 4236), TextRow::new(10102, 0, 4285),
-    TextRow::new(10103, 0, 4337), TextRow::new(10104, 0, 4380), TextRow::new(10105, 0, 4421),
-    TextRow::new(10106, 0, 4465), TextRow::new(10107, 0, 4514), TextRow::new(10108, 0, 4573),
-    TextRow::new(10109, 0, 4622), TextRow::new(10110, 1, 4658), TextRow::new(10111, 1, 4686),
-    TextRow::new(10112, 0, 4707), TextRow::new(10113, 0, 4745), TextRow::new(10114, 0, 4800),
-    TextRow::new(10115, 0, 4843), TextRow::new(10116, 0, 4891), TextRow::new(10117, 0, 4948),
-    TextRow::new(10118, 0, 4993), TextRow::new(10119, 0, 5011), TextRow::new(10120, 0, 5031),
-    TextRow::new(10121, 0, 5087), TextRow::new(10122, 0, 5144), TextRow::new(10123, 0, 5200),
-    TextRow::new(10124, 0, 5251), TextRow::new(10125, 0, 5283), TextRow::new(10126, 0, 5342),
-    TextRow::new(10127, 0, 5394), TextRow::new(10128, 0, 5440), TextRow::new(10129, 0, 5484),
-    TextRow::new(10130, 0, 5523), TextRow::new(10131, 0, 5566), TextRow::new(10132, 0, 5641),
-    TextRow::new(10133, 0, 5705), TextRow::new(10134, 0, 5739), TextRow::new(10135, 0, 5812),
-    TextRow::new(10136, 0, 5862), TextRow::new(10137, 0, 5931), TextRow::new(10138, 0, 5999),
-    TextRow::new(10139, 0, 6039), TextRow::new(10140, 0, 6089), TextRow::new(10141, 0, 6129),
-    TextRow::new(10142, 0, 6160), TextRow::new(10143, 0, 6192), TextRow::new(10144, 0, 6246),
-    TextRow::new(10145, 0, 6327), TextRow::new(10146, 0, 6358), TextRow::new(10147, 0, 6382),
-    TextRow::new(10148, 0, 6413), TextRow::new(10149, 0, 6437), TextRow::new(10150, 0, 6461),
-    TextRow::new(10151, 0, 6542), TextRow::new(10152, 0, 6573), TextRow::new(10153, 0, 6612),
-    TextRow::new(10154, 0, 6672), TextRow::new(10155, 0, 6696), TextRow::new(10156, 0, 6727),
-    TextRow::new(10157, 0, 6751), TextRow::new(10158, 0, 6772), TextRow::new(10159, 0, 6807),
-    TextRow::new(10160, 0, 6876), TextRow::new(10161, 0, 6933), TextRow::new(10162, 0, 6970),
-    TextRow::new(10163, 0, 7062), TextRow::new(10164, 0, 7121), TextRow::new(10165, 0, 7141),
-    TextRow::new(10166, 0, 7165), TextRow::new(10167, 0, 7193), TextRow::new(10168, 0, 7211),
-    TextRow::new(10169, 0, 7240), TextRow::new(10170, 0, 7277), TextRow::new(10171, 0, 7305),
-    TextRow::new(10172, 0, 7342), TextRow::new(10173, 0, 7368), TextRow::new(10174, 0, 7415),
-    TextRow::new(10175, 0, 7442), TextRow::new(10176, 0, 7477), TextRow::new(10177, 0, 7512),
-    TextRow::new(10178, 0, 7561), TextRow::new(10179, 0, 7613), TextRow::new(10180, 0, 7648),
-    TextRow::new(10181, 0, 7666), TextRow::new(10182, 0, 7694), TextRow::new(10183, 0, 7725),
-    TextRow::new(10184, 0, 7764), TextRow::new(10185, 0, 7802), TextRow::new(10186, 0, 7839),
-    TextRow::new(10187, 0, 7885), TextRow::new(10188, 0, 7930), TextRow::new(10189, 0, 7960),
-    TextRow::new(10190, 0, 7997), TextRow::new(10191, 0, 8033), TextRow::new(10192, 0, 8075),
-    TextRow::new(10193, 0, 8108), TextRow::new(10194, 0, 8164), TextRow::new(10195, 0, 8189),
-    TextRow::new(10196, 0, 8216), TextRow::new(10197, 0, 8274), TextRow::new(10198, 0, 8326),
-    TextRow::new(10199, 0, 8376), TextRow::new(10200, 0, 8418), TextRow::new(10201, 0, 8457),
-    TextRow::new(10202, 0, 8508), TextRow::new(10203, 0, 8545), TextRow::new(10204, 0, 8581),
-    TextRow::new(10205, 0, 8602), TextRow::new(10206, 0, 8628), TextRow::new(10207, 0, 8661),
-    TextRow::new(10208, 0, 8689), TextRow::new(10209, 0, 8714), TextRow::new(10210, 0, 8763),
-    TextRow::new(10211, 0, 8796), TextRow::new(10212, 0, 8828), TextRow::new(10213, 0, 8864),
-    TextRow::new(10214, 0, 8905), TextRow::new(10215, 0, 8961), TextRow::new(10216, 0, 9002),
-    TextRow::new(10217, 0, 9044), TextRow::new(10218, 0, 9100), TextRow::new(10219, 0, 9155),
-    TextRow::new(10220, 0, 9201), TextRow::new(10221, 0, 9250), TextRow::new(10222, 0, 9298),
-    TextRow::new(10223, 0, 9349), TextRow::new(10224, 0, 9388), TextRow::new(10225, 0, 9431),
-    TextRow::new(10226, 0, 9480), TextRow::new(10227, 0, 9523),
+    TextRow::new(10070, 0, 2856), TextRow::new(10071, 0, 2881), TextRow::new(10072, 0, 2909),
+    TextRow::new(10073, 0, 2959), TextRow::new(10074, 0, 3007), TextRow::new(10075, 0, 3056),
+    TextRow::new(10076, 0, 3074), TextRow::new(10077, 1, 3097), TextRow::new(10077, 2, 3123),
+    TextRow::new(10077, 3, 3146), TextRow::new(10077, 4, 3184), TextRow::new(10077, 5, 3202),
+    TextRow::new(10078, 0, 3208), TextRow::new(10079, 0, 3233), TextRow::new(10080, 0, 3272),
+    TextRow::new(10081, 0, 3318), TextRow::new(10082, 0, 3357), TextRow::new(10083, 0, 3406),
+    TextRow::new(10084, 0, 3451), TextRow::new(10085, 0, 3522), TextRow::new(10086, 0, 3568),
+    TextRow::new(10087, 0, 3618), TextRow::new(10088, 0, 3660), TextRow::new(10089, 0, 3715),
+    TextRow::new(10090, 0, 3768), TextRow::new(10091, 0, 3815), TextRow::new(10092, 0, 3862),
+    TextRow::new(10093, 0, 3899), TextRow::new(10095, 0, 3971), TextRow::new(10096, 0, 4026),
+    TextRow::new(10097, 0, 4043), TextRow::new(10098, 0, 4086), TextRow::new(10099, 0, 4125),
+    TextRow::new(10100, 0, 4189), TextRow::new(10101, 0, 4238), TextRow::new(10102, 0, 4287),
+    TextRow::new(10103, 0, 4339), TextRow::new(10104, 0, 4382), TextRow::new(10105, 0, 4423),
+    TextRow::new(10106, 0, 4467), TextRow::new(10107, 0, 4516), TextRow::new(10108, 0, 4575),
+    TextRow::new(10109, 0, 4624), TextRow::new(10110, 1, 4660), TextRow::new(10111, 1, 4688),
+    TextRow::new(10112, 0, 4709), TextRow::new(10113, 0, 4747), TextRow::new(10114, 0, 4802),
+    TextRow::new(10115, 0, 4845), TextRow::new(10116, 0, 4893), TextRow::new(10117, 0, 4950),
+    TextRow::new(10118, 0, 4995), TextRow::new(10119, 0, 5013), TextRow::new(10120, 0, 5033),
+    TextRow::new(10121, 0, 5089), TextRow::new(10122, 0, 5146), TextRow::new(10123, 0, 5202),
+    TextRow::new(10124, 0, 5253), TextRow::new(10125, 0, 5285), TextRow::new(10126, 0, 5344),
+    TextRow::new(10127, 0, 5396), TextRow::new(10128, 0, 5442), TextRow::new(10129, 0, 5486),
+    TextRow::new(10130, 0, 5525), TextRow::new(10131, 0, 5568), TextRow::new(10132, 0, 5643),
+    TextRow::new(10133, 0, 5707), TextRow::new(10134, 0, 5741), TextRow::new(10135, 0, 5814),
+    TextRow::new(10136, 0, 5864), TextRow::new(10137, 0, 5933), TextRow::new(10138, 0, 6001),
+    TextRow::new(10139, 0, 6041), TextRow::new(10140, 0, 6091), TextRow::new(10141, 0, 6131),
+    TextRow::new(10142, 0, 6162), TextRow::new(10143, 0, 6194), TextRow::new(10144, 0, 6248),
+    TextRow::new(10145, 0, 6329), TextRow::new(10146, 0, 6360), TextRow::new(10147, 0, 6384),
+    TextRow::new(10148, 0, 6415), TextRow::new(10149, 0, 6439), TextRow::new(10150, 0, 6463),
+    TextRow::new(10151, 0, 6544), TextRow::new(10152, 0, 6575), TextRow::new(10153, 0, 6614),
+    TextRow::new(10154, 0, 6674), TextRow::new(10155, 0, 6698), TextRow::new(10156, 0, 6729),
+    TextRow::new(10157, 0, 6753), TextRow::new(10158, 0, 6774), TextRow::new(10159, 0, 6809),
+    TextRow::new(10160, 0, 6878), TextRow::new(10161, 0, 6935), TextRow::new(10162, 0, 6972),
+    TextRow::new(10163, 0, 7064), TextRow::new(10164, 0, 7123), TextRow::new(10165, 0, 7144),
+    TextRow::new(10166, 0, 7168), TextRow::new(10167, 0, 7196), TextRow::new(10168, 0, 7215),
+    TextRow::new(10169, 0, 7244), TextRow::new(10170, 0, 7281), TextRow::new(10171, 0, 7309),
+    TextRow::new(10172, 0, 7346), TextRow::new(10173, 0, 7372), TextRow::new(10174, 0, 7419),
+    TextRow::new(10175, 0, 7446), TextRow::new(10176, 0, 7481), TextRow::new(10177, 0, 7517),
+    TextRow::new(10178, 0, 7566), TextRow::new(10179, 0, 7618), TextRow::new(10180, 0, 7653),
+    TextRow::new(10181, 0, 7671), TextRow::new(10182, 0, 7699), TextRow::new(10183, 0, 7730),
+    TextRow::new(10184, 0, 7769), TextRow::new(10185, 0, 7807), TextRow::new(10186, 0, 7844),
+    TextRow::new(10187, 0, 7890), TextRow::new(10188, 0, 7935), TextRow::new(10189, 0, 7965),
+    TextRow::new(10190, 0, 8002), TextRow::new(10191, 0, 8038), TextRow::new(10192, 0, 8080),
+    TextRow::new(10193, 0, 8113), TextRow::new(10194, 0, 8169), TextRow::new(10195, 0, 8194),
+    TextRow::new(10196, 0, 8221), TextRow::new(10197, 0, 8279), TextRow::new(10198, 0, 8331),
+    TextRow::new(10199, 0, 8381), TextRow::new(10200, 0, 8423), TextRow::new(10201, 0, 8462),
+    TextRow::new(10202, 0, 8513), TextRow::new(10203, 0, 8550), TextRow::new(10204, 0, 8586),
+    TextRow::new(10205, 0, 8607), TextRow::new(10206, 0, 8633), TextRow::new(10207, 0, 8666),
+    TextRow::new(10208, 0, 8694), TextRow::new(10209, 0, 8719), TextRow::new(10210, 0, 8768),
+    TextRow::new(10211, 0, 8802), TextRow::new(10212, 0, 8835), TextRow::new(10213, 0, 8871),
+    TextRow::new(10214, 0, 8912), TextRow::new(10215, 0, 8968), TextRow::new(10216, 0, 9009),
+    TextRow::new(10217, 0, 9051), TextRow::new(10218, 0, 9107), TextRow::new(10219, 0, 9162),
+    TextRow::new(10220, 0, 9208), TextRow::new(10221, 0, 9257), TextRow::new(10222, 0, 9305),
+    TextRow::new(10223, 0, 9356), TextRow::new(10224, 0, 9395), TextRow::new(10225, 0, 9438),
+    TextRow::new(10226, 0, 9487), TextRow::new(10227, 0, 9530),
 ];
 pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: TEXTS.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 254] = [
-    Meta::new(10002, 0x3a720, 0, 400, 34, 122, 0),
-    Meta::new(10003, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10004, 0x5521a, 0, 503, 31, 111, 2),
-    Meta::new(10005, 0x59721, 0, 400, 34, 28, 0),
-    Meta::new(10005, 0x5521a, 1, 400, 34, 111, 0),
-    Meta::new(10005, 0x5560c, 2, 400, 34, 17, 0),
-    Meta::new(10005, 0x5560b, 3, 400, 34, 2, 0),
-    Meta::new(10005, 0x5521a, 4, 400, 34, 111, 0),
-    Meta::new(10006, 0x39707, 0, 500, 32, 95, 0),
-    Meta::new(10007, 0x56315, 0, 500, 32, 116, 0),
-    Meta::new(10008, 0x56317, 0, 503, 31, 11, 0),
-    Meta::new(10009, 0x56316, 0, 500, 32, 11, 0),
-    Meta::new(10010, 0x39707, 0, 503, 31, 95, 0),
-    Meta::new(10011, 0x39602, 0, 400, 34, 22, 2),
-    Meta::new(10012, 0x3a825, 0, 500, 32, 131, 0),
-    Meta::new(10012, 0x39602, 1, 500, 32, 22, 0),
-    Meta::new(10012, 0x39602, 2, 500, 32, 22, 0),
-    Meta::new(10012, 0x49722, 3, 500, 32, 5, 0),
-    Meta::new(10013, 0x3560c, 0, 400, 34, 17, 0),
-    Meta::new(10014, 0x3560b, 0, 404, 33, 2, 0),
-    Meta::new(10015, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10016, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10017, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10018, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10019, 0x39602, 0, 400, 34, 22, 2),
-    Meta::new(10020, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10021, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10022, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10023, 0x4a221, 0, 503, 31, 28, 0),
-    Meta::new(10024, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10025, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10026, 0x39720, 0, 400, 34, 122, 0),
-    Meta::new(10027, 0x39720, 0, 400, 34, 122, 0),
-    Meta::new(10028, 0x49720, 0, 500, 32, 122, 0),
-    Meta::new(10029, 0x3b825, 0, 500, 32, 131, 0),
-    Meta::new(10030, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10031, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10032, 0x39602, 0, 400, 34, 22, 2),
-    Meta::new(10033, 0x39602, 0, 400, 34, 22, 2),
-    Meta::new(10034, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10035, 0x39708, 0, 503, 31, 13, 0),
-    Meta::new(10036, 0x39707, 0, 503, 31, 95, 2),
-    Meta::new(10037, 0x3560b, 0, 404, 33, 2, 0),
-    Meta::new(10038, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10039, 0x39707, 0, 503, 31, 95, 0),
-    Meta::new(10040, 0x5560b, 0, 400, 34, 2, 0),
-    Meta::new(10041, 0x5a825, 0, 500, 32, 131, 0),
-    Meta::new(10041, 0x56316, 1, 500, 32, 11, 0),
-    Meta::new(10041, 0x55210, 2, 500, 32, 16, 0),
-    Meta::new(10041, 0x5560b, 3, 500, 32, 2, 0),
-    Meta::new(10041, 0x5960d, 4, 500, 32, 39, 0),
-    Meta::new(10041, 0x59602, 5, 500, 32, 22, 0),
-    Meta::new(10042, 0x39225, 0, 500, 32, 131, 0),
-    Meta::new(10043, 0x3560b, 0, 400, 34, 2, 0),
-    Meta::new(10044, 0x5560b, 0, 400, 34, 2, 0),
-    Meta::new(10045, 0x3b825, 0, 500, 32, 131, 0),
-    Meta::new(10046, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10047, 0x49720, 0, 500, 32, 122, 0),
-    Meta::new(10048, 0x5a825, 0, 500, 32, 131, 0),
-    Meta::new(10049, 0x3a825, 0, 500, 32, 131, 0),
-    Meta::new(10049, 0x3560c, 1, 500, 32, 17, 0),
-    Meta::new(10049, 0x49722, 2, 500, 32, 5, 0),
-    Meta::new(10050, 0x3a825, 0, 500, 32, 131, 0),
-    Meta::new(10051, 0x3a825, 0, 500, 32, 131, 0),
-    Meta::new(10051, 0x39602, 1, 500, 32, 22, 0),
-    Meta::new(10051, 0x3960e, 2, 500, 32, 30, 0),
-    Meta::new(10052, 0x39602, 0, 500, 32, 22, 0),
-    Meta::new(10053, 0x39720, 0, 500, 32, 122, 0),
-    Meta::new(10054, 0x39604, 0, 400, 34, 90, 0),
-    Meta::new(10055, 0x3960d, 0, 400, 34, 39, 0),
-    Meta::new(10056, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10057, 0x3a825, 0, 500, 32, 131, 0),
-    Meta::new(10057, 0x39607, 1, 500, 32, 95, 0),
-    Meta::new(10057, 0x3560b, 2, 500, 32, 2, 0),
-    Meta::new(10057, 0x3560b, 3, 500, 32, 2, 0),
-    Meta::new(10057, 0x3560b, 4, 500, 32, 2, 0),
-    Meta::new(10058, 0x3560c, 0, 400, 34, 17, 0),
-    Meta::new(10059, 0x3560b, 0, 404, 33, 2, 0),
-    Meta::new(10060, 0x3960d, 0, 400, 34, 39, 0),
-    Meta::new(10061, 0x39602, 0, 400, 34, 22, 2),
-    Meta::new(10062, 0x3a825, 0, 500, 32, 131, 0),
-    Meta::new(10063, 0x5a213, 0, 503, 31, 84, 0),
-    Meta::new(10064, 0x39225, 0, 500, 32, 131, 0),
-    Meta::new(10065, 0x3560c, 0, 400, 34, 17, 0),
-    Meta::new(10066, 0x3a825, 0, 500, 32, 131, 2),
-    Meta::new(10067, 0x3a825, 0, 500, 32, 131, 2),
-    Meta::new(10068, 0x3560b, 0, 404, 33, 2, 2),
-    Meta::new(10069, 0x3a825, 0, 500, 32, 131, 0),
-    Meta::new(10069, 0x3960d, 1, 500, 32, 39, 0),
-    Meta::new(10070, 0x3550f, 0, 400, 34, 116, 0),
-    Meta::new(10071, 0x3550f, 0, 400, 34, 116, 0),
-    Meta::new(10072, 0x49221, 0, 500, 32, 28, 2),
-    Meta::new(10073, 0x39602, 0, 400, 34, 22, 2),
-    Meta::new(10074, 0x39707, 0, 500, 32, 95, 0),
-    Meta::new(10075, 0x59721, 0, 503, 31, 28, 0),
-    Meta::new(10076, 0x39707, 0, 503, 31, 95, 0),
-    Meta::new(10077, 0x4a720, 0, 503, 31, 122, 0),
-    Meta::new(10077, 0x49720, 1, 503, 31, 122, 0),
-    Meta::new(10077, 0x49720, 2, 503, 31, 122, 0),
-    Meta::new(10077, 0x49720, 3, 503, 31, 122, 0),
-    Meta::new(10077, 0x49604, 4, 503, 31, 90, 0),
-    Meta::new(10077, 0x4a822, 5, 503, 31, 5, 0),
-    Meta::new(10078, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10079, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10080, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10081, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10082, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10083, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10084, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10085, 0x39602, 0, 400, 34, 22, 2),
-    Meta::new(10086, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10087, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10088, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10089, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10090, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10091, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10092, 0x39602, 0, 400, 34, 22, 2),
-    Meta::new(10093, 0x39602, 0, 400, 34, 22, 2),
-    Meta::new(10094, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10095, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10096, 0x3960d, 0, 500, 32, 39, 0),
-    Meta::new(10097, 0x39604, 0, 400, 34, 90, 0),
-    Meta::new(10098, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10099, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10100, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10101, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10102, 0x39604, 0, 400, 34, 90, 0),
-    Meta::new(10103, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10104, 0x49725, 0, 500, 32, 131, 0),
-    Meta::new(10105, 0x35210, 0, 400, 34, 16, 0),
-    Meta::new(10106, 0x3960d, 0, 400, 34, 39, 0),
-    Meta::new(10107, 0x39604, 0, 400, 34, 90, 0),
-    Meta::new(10108, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10109, 0x3960e, 0, 400, 34, 30, 0),
-    Meta::new(10110, 0x3a825, 0, 500, 32, 131, 0),
-    Meta::new(10110, 0x39607, 1, 500, 32, 95, 0),
-    Meta::new(10111, 0x39602, 0, 500, 32, 22, 0),
-    Meta::new(10111, 0x39707, 1, 500, 32, 95, 0),
-    Meta::new(10112, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10113, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10114, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10115, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10116, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10117, 0x39604, 0, 500, 32, 90, 2),
-    Meta::new(10118, 0x3521a, 0, 500, 32, 111, 0),
-    Meta::new(10119, 0x3521a, 0, 500, 32, 111, 0),
-    Meta::new(10120, 0x39707, 0, 400, 34, 95, 0),
-    Meta::new(10121, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10122, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10123, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10124, 0x55210, 0, 400, 34, 16, 0),
-    Meta::new(10125, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10126, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10127, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10128, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10129, 0x5960d, 0, 400, 34, 39, 0),
-    Meta::new(10130, 0x3560c, 0, 400, 34, 17, 0),
-    Meta::new(10131, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10132, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10133, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10134, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10135, 0x39604, 0, 400, 34, 90, 0),
-    Meta::new(10136, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10137, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10138, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10139, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10140, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10141, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10142, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10143, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10144, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10145, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10146, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10147, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10148, 0x3560c, 0, 400, 34, 17, 0),
-    Meta::new(10149, 0x3560b, 0, 400, 34, 2, 0),
-    Meta::new(10150, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10151, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10152, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10153, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10154, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10155, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10156, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10157, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10158, 0x36210, 0, 409, 30, 16, 0),
-    Meta::new(10159, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10160, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10161, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10162, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10163, 0x3521a, 0, 503, 31, 111, 2),
-    Meta::new(10164, 0x3550f, 0, 400, 34, 116, 0),
-    Meta::new(10165, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10166, 0x39707, 0, 400, 34, 95, 0),
-    Meta::new(10167, 0x3521f, 0, 429, 30, 11, 0),
-    Meta::new(10168, 0x39707, 0, 400, 34, 95, 0),
-    Meta::new(10169, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10170, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10171, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10172, 0x4d823, 0, 400, 34, 74, 0),
-    Meta::new(10173, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10174, 0x39707, 0, 400, 34, 95, 0),
-    Meta::new(10175, 0x239602, 0, 400, 34, 22, 0),
-    Meta::new(10176, 0x235511, 0, 400, 34, 125, 0),
-    Meta::new(10177, 0x239602, 0, 400, 34, 22, 0),
-    Meta::new(10178, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10179, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10180, 0x5521a, 0, 412, 30, 111, 2),
-    Meta::new(10181, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10182, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10183, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10184, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10185, 0x39707, 0, 412, 30, 95, 0),
-    Meta::new(10186, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10187, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10188, 0x39707, 0, 400, 34, 95, 0),
-    Meta::new(10189, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10190, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10191, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10192, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10193, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10194, 0x3571a, 0, 500, 32, 111, 0),
-    Meta::new(10195, 0x3571a, 0, 500, 32, 111, 0),
-    Meta::new(10196, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10197, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10198, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10199, 0x239604, 0, 400, 34, 90, 0),
-    Meta::new(10200, 0x239602, 0, 400, 34, 22, 0),
-    Meta::new(10201, 0x23560c, 0, 400, 34, 17, 0),
-    Meta::new(10202, 0x55210, 0, 400, 34, 16, 0),
-    Meta::new(10203, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10204, 0x39602, 0, 400, 35, 22, 0),
-    Meta::new(10205, 0x39707, 0, 400, 34, 95, 0),
-    Meta::new(10206, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10207, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10208, 0x13a414, 0, 400, 34, 43, 0),
-    Meta::new(10209, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10210, 0x3521f, 0, 429, 30, 11, 0),
-    Meta::new(10211, 0x3521f, 0, 429, 30, 11, 0),
-    Meta::new(10212, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10213, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10214, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10215, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10216, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10217, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10218, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10219, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10220, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10221, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10222, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10223, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10224, 0x5960d, 0, 400, 34, 39, 0),
-    Meta::new(10225, 0x135415, 0, 400, 34, 116, 0),
-    Meta::new(10226, 0x55210, 0, 400, 34, 16, 0),
-    Meta::new(10227, 0x39602, 0, 400, 34, 22, 0),
+static META: [Meta; 261] = [
+    Meta::new(10002, 0x3a720, 0, 400, 36, 122, 0),
+    Meta::new(10003, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10004, 0x5521a, 0, 503, 33, 111, 2),
+    Meta::new(10005, 0x59721, 0, 400, 36, 28, 0),
+    Meta::new(10005, 0x5621a, 1, 400, 36, 111, 0),
+    Meta::new(10005, 0x5560c, 2, 400, 36, 17, 0),
+    Meta::new(10005, 0x5560b, 3, 400, 36, 2, 0),
+    Meta::new(10005, 0x5621a, 4, 400, 36, 111, 0),
+    Meta::new(10006, 0x39707, 0, 500, 34, 95, 0),
+    Meta::new(10007, 0x56315, 0, 500, 34, 116, 0),
+    Meta::new(10008, 0x56317, 0, 503, 33, 11, 0),
+    Meta::new(10009, 0x56316, 0, 500, 34, 11, 0),
+    Meta::new(10010, 0x39707, 0, 503, 33, 95, 0),
+    Meta::new(10011, 0x39602, 0, 400, 36, 22, 2),
+    Meta::new(10012, 0x3a825, 0, 500, 34, 131, 0),
+    Meta::new(10012, 0x39602, 1, 500, 34, 22, 0),
+    Meta::new(10012, 0x39602, 2, 500, 34, 22, 0),
+    Meta::new(10012, 0x4a722, 3, 500, 34, 5, 0),
+    Meta::new(10013, 0x3660c, 0, 400, 36, 17, 0),
+    Meta::new(10014, 0x3660b, 0, 404, 35, 2, 0),
+    Meta::new(10015, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10016, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10017, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10018, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10019, 0x39602, 0, 400, 36, 22, 2),
+    Meta::new(10020, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10021, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10022, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10023, 0x4a221, 0, 503, 33, 28, 0),
+    Meta::new(10024, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10025, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10026, 0x39720, 0, 400, 36, 122, 0),
+    Meta::new(10027, 0x39720, 0, 400, 36, 122, 0),
+    Meta::new(10028, 0x4a720, 0, 500, 34, 122, 0),
+    Meta::new(10029, 0x3b825, 0, 500, 34, 131, 0),
+    Meta::new(10030, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10031, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10032, 0x39602, 0, 400, 36, 22, 2),
+    Meta::new(10033, 0x39602, 0, 400, 36, 22, 2),
+    Meta::new(10034, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10035, 0x3a708, 0, 503, 33, 13, 0),
+    Meta::new(10036, 0x39707, 0, 503, 33, 95, 2),
+    Meta::new(10037, 0x3560b, 0, 404, 35, 2, 0),
+    Meta::new(10038, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10039, 0x39707, 0, 503, 33, 95, 0),
+    Meta::new(10040, 0x5560b, 0, 400, 36, 2, 0),
+    Meta::new(10041, 0x5a825, 0, 500, 34, 131, 0),
+    Meta::new(10041, 0x56316, 1, 500, 34, 11, 0),
+    Meta::new(10041, 0x56210, 2, 500, 34, 16, 0),
+    Meta::new(10041, 0x5560b, 3, 500, 34, 2, 0),
+    Meta::new(10041, 0x5960d, 4, 500, 34, 39, 0),
+    Meta::new(10041, 0x59602, 5, 500, 34, 22, 0),
+    Meta::new(10042, 0x3a225, 0, 500, 34, 131, 0),
+    Meta::new(10043, 0x3560b, 0, 400, 36, 2, 0),
+    Meta::new(10044, 0x5560b, 0, 400, 36, 2, 0),
+    Meta::new(10045, 0x3b825, 0, 500, 34, 131, 0),
+    Meta::new(10046, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10047, 0x4a720, 0, 500, 34, 122, 0),
+    Meta::new(10048, 0x5a825, 0, 500, 34, 131, 0),
+    Meta::new(10049, 0x3a825, 0, 500, 34, 131, 0),
+    Meta::new(10049, 0x3560c, 1, 500, 34, 17, 0),
+    Meta::new(10049, 0x4a722, 2, 500, 34, 5, 0),
+    Meta::new(10050, 0x3a825, 0, 500, 34, 131, 0),
+    Meta::new(10051, 0x3a825, 0, 500, 34, 131, 0),
+    Meta::new(10051, 0x39602, 1, 500, 34, 22, 0),
+    Meta::new(10051, 0x3960e, 2, 500, 34, 30, 0),
+    Meta::new(10052, 0x39602, 0, 500, 34, 22, 0),
+    Meta::new(10053, 0x39720, 0, 500, 34, 122, 0),
+    Meta::new(10054, 0x39604, 0, 400, 36, 90, 0),
+    Meta::new(10055, 0x3960d, 0, 400, 36, 39, 0),
+    Meta::new(10056, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10057, 0x3a825, 0, 500, 34, 131, 0),
+    Meta::new(10057, 0x39607, 1, 500, 34, 95, 0),
+    Meta::new(10057, 0x3560b, 2, 500, 34, 2, 0),
+    Meta::new(10057, 0x3560b, 3, 500, 34, 2, 0),
+    Meta::new(10057, 0x3560b, 4, 500, 34, 2, 0),
+    Meta::new(10058, 0x3560c, 0, 400, 36, 17, 0),
+    Meta::new(10059, 0x3660b, 0, 404, 35, 2, 0),
+    Meta::new(10060, 0x3960d, 0, 400, 36, 39, 0),
+    Meta::new(10061, 0x39602, 0, 400, 36, 22, 2),
+    Meta::new(10062, 0x3a825, 0, 500, 34, 131, 0),
+    Meta::new(10063, 0x5a213, 0, 503, 33, 84, 0),
+    Meta::new(10064, 0x39225, 0, 500, 34, 131, 0),
+    Meta::new(10065, 0x3560c, 0, 400, 36, 17, 0),
+    Meta::new(10066, 0x3a825, 0, 500, 34, 131, 2),
+    Meta::new(10067, 0x3a825, 0, 500, 34, 131, 2),
+    Meta::new(10068, 0x3560b, 0, 404, 35, 2, 2),
+    Meta::new(10069, 0x3a825, 0, 500, 34, 131, 0),
+    Meta::new(10069, 0x3960d, 1, 500, 34, 39, 0),
+    Meta::new(10070, 0x3650f, 0, 400, 36, 116, 0),
+    Meta::new(10070, 0x3550f, 99, 400, 36, 116, 0),
+    Meta::new(10071, 0x3650f, 0, 400, 36, 116, 0),
+    Meta::new(10071, 0x3550f, 99, 400, 36, 116, 0),
+    Meta::new(10072, 0x4a221, 0, 500, 34, 28, 2),
+    Meta::new(10073, 0x39602, 0, 400, 36, 22, 2),
+    Meta::new(10074, 0x39707, 0, 500, 34, 95, 0),
+    Meta::new(10075, 0x5a721, 0, 503, 33, 28, 0),
+    Meta::new(10076, 0x39707, 0, 503, 33, 95, 0),
+    Meta::new(10077, 0x4a720, 0, 503, 33, 122, 0),
+    Meta::new(10077, 0x4a720, 1, 503, 33, 122, 0),
+    Meta::new(10077, 0x4a720, 2, 503, 33, 122, 0),
+    Meta::new(10077, 0x4a720, 3, 503, 33, 122, 0),
+    Meta::new(10077, 0x49604, 4, 503, 33, 90, 0),
+    Meta::new(10077, 0x4a822, 5, 503, 33, 5, 0),
+    Meta::new(10078, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10079, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10080, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10081, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10082, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10083, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10084, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10085, 0x39602, 0, 400, 36, 22, 2),
+    Meta::new(10086, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10087, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10088, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10089, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10090, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10091, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10092, 0x39602, 0, 400, 36, 22, 2),
+    Meta::new(10093, 0x39602, 0, 400, 36, 22, 2),
+    Meta::new(10094, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10095, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10096, 0x3a60d, 0, 500, 34, 39, 0),
+    Meta::new(10097, 0x39604, 0, 400, 36, 90, 0),
+    Meta::new(10098, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10099, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10100, 0x3a602, 0, 400, 36, 22, 0),
+    Meta::new(10101, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10102, 0x39604, 0, 400, 36, 90, 0),
+    Meta::new(10103, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10104, 0x4a725, 0, 500, 34, 131, 0),
+    Meta::new(10105, 0x36210, 0, 400, 36, 16, 0),
+    Meta::new(10106, 0x3960d, 0, 400, 36, 39, 0),
+    Meta::new(10107, 0x39604, 0, 400, 36, 90, 0),
+    Meta::new(10108, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10109, 0x3960e, 0, 400, 36, 30, 0),
+    Meta::new(10110, 0x3a825, 0, 500, 34, 131, 0),
+    Meta::new(10110, 0x39607, 1, 500, 34, 95, 0),
+    Meta::new(10111, 0x39602, 0, 500, 34, 22, 0),
+    Meta::new(10111, 0x39707, 1, 500, 34, 95, 0),
+    Meta::new(10112, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10113, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10114, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10115, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10116, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10117, 0x39604, 0, 500, 34, 90, 2),
+    Meta::new(10118, 0x3621a, 0, 500, 34, 111, 0),
+    Meta::new(10119, 0x3621a, 0, 500, 34, 111, 0),
+    Meta::new(10120, 0x39707, 0, 400, 36, 95, 0),
+    Meta::new(10121, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10122, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10123, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10124, 0x56210, 0, 400, 36, 16, 0),
+    Meta::new(10125, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10126, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10127, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10128, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10129, 0x5960d, 0, 400, 36, 39, 0),
+    Meta::new(10130, 0x3560c, 0, 400, 36, 17, 0),
+    Meta::new(10131, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10132, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10133, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10134, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10135, 0x39604, 0, 400, 36, 90, 0),
+    Meta::new(10136, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10137, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10138, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10139, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10140, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10141, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10142, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10143, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10144, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10145, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10146, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10147, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10148, 0x3560c, 0, 400, 36, 17, 0),
+    Meta::new(10149, 0x3560b, 0, 400, 36, 2, 0),
+    Meta::new(10150, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10151, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10152, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10153, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10154, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10155, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10156, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10157, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10158, 0x36210, 0, 409, 32, 16, 0),
+    Meta::new(10159, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10160, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10161, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10162, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10163, 0x3621a, 0, 503, 33, 111, 2),
+    Meta::new(10164, 0x3650f, 0, 400, 36, 116, 0),
+    Meta::new(10164, 0x3550f, 99, 400, 36, 116, 0),
+    Meta::new(10165, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10166, 0x39707, 0, 400, 36, 95, 0),
+    Meta::new(10167, 0x3621f, 0, 429, 32, 11, 0),
+    Meta::new(10167, 0x3521f, 99, 429, 32, 11, 0),
+    Meta::new(10168, 0x39707, 0, 400, 36, 95, 0),
+    Meta::new(10169, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10170, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10171, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10172, 0x4d823, 0, 400, 36, 74, 0),
+    Meta::new(10173, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10174, 0x39707, 0, 400, 36, 95, 0),
+    Meta::new(10175, 0x239602, 0, 400, 36, 22, 0),
+    Meta::new(10176, 0x236511, 0, 400, 36, 125, 0),
+    Meta::new(10176, 0x235511, 99, 400, 36, 125, 0),
+    Meta::new(10177, 0x239602, 0, 400, 36, 22, 0),
+    Meta::new(10178, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10179, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10180, 0x5621a, 0, 412, 32, 111, 2),
+    Meta::new(10181, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10182, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10183, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10184, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10185, 0x39707, 0, 412, 32, 95, 0),
+    Meta::new(10186, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10187, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10188, 0x39707, 0, 400, 36, 95, 0),
+    Meta::new(10189, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10190, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10191, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10192, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10193, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10194, 0x3571a, 0, 500, 34, 111, 0),
+    Meta::new(10195, 0x3571a, 0, 500, 34, 111, 0),
+    Meta::new(10196, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10197, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10198, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10199, 0x239604, 0, 400, 36, 90, 0),
+    Meta::new(10200, 0x239602, 0, 400, 36, 22, 0),
+    Meta::new(10201, 0x23560c, 0, 400, 36, 17, 0),
+    Meta::new(10202, 0x56210, 0, 400, 36, 16, 0),
+    Meta::new(10203, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10204, 0x3a602, 0, 400, 37, 22, 0),
+    Meta::new(10205, 0x3a707, 0, 400, 36, 95, 0),
+    Meta::new(10206, 0x3a602, 0, 400, 36, 22, 0),
+    Meta::new(10207, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10208, 0x13a414, 0, 400, 36, 43, 0),
+    Meta::new(10209, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10210, 0x3621f, 0, 429, 32, 11, 0),
+    Meta::new(10210, 0x3521f, 99, 429, 32, 11, 0),
+    Meta::new(10211, 0x3621f, 0, 429, 32, 11, 0),
+    Meta::new(10211, 0x3521f, 99, 429, 32, 11, 0),
+    Meta::new(10212, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10213, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10214, 0x3b602, 0, 400, 36, 22, 0),
+    Meta::new(10215, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10216, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10217, 0x3b602, 0, 400, 36, 22, 0),
+    Meta::new(10218, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10219, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10220, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10221, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10222, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10223, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10224, 0x5960d, 0, 400, 36, 39, 0),
+    Meta::new(10225, 0x136415, 0, 400, 36, 116, 0),
+    Meta::new(10226, 0x56210, 0, 400, 36, 16, 0),
+    Meta::new(10227, 0x39602, 0, 400, 36, 22, 0),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 254] = Attributes::column(&META);
+pub(crate) static ATTRIBUTES: [Attributes; 261] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
 pub(crate) static NAMES: Strings = Strings::new("\
 JSAccountResourcesExceededErr\0\
@@ -1251,6 +1273,8 @@ JSStreamTemplateNotFoundErr\0\
 JSStreamUpdateErrF\0\
 JSStreamUpdateErrF\0\
 JSStreamWrongLastMsgIDErrF\0\
+JSStreamWrongLastMsgIDErrF\0\
+JSStreamWrongLastSequenceErrF\0\
 JSStreamWrongLastSequenceErrF\0\
 JSTempStorageFailedErr\0\
 JSTemplateNameNotMatchSubjectErr\0\
@@ -1352,8 +1376,10 @@ JSConsumerEmptyGroupName\0\
 JSConsumerInvalidGroupNameErr\0\
 JSStreamExpectedLastSeqPerSubjectNotReady\0\
 JSStreamWrongLastSequenceConstantErr\0\
+JSStreamWrongLastSequenceConstantErr\0\
 JSMessageTTLInvalidErr\0\
 JSMessageTTLDisabledErr\0\
+JSStreamTooManyRequests\0\
 JSStreamTooManyRequests\0\
 JSMessageIncrDisabledErr\0\
 JSMessageIncrMissingErr\0\
@@ -1363,6 +1389,7 @@ JSMessageCounterBrokenErr\0\
 JSMirrorWithCountersErr\0\
 JSAtomicPublishDisabledErr\0\
 JSAtomicPublishMissingSeqErr\0\
+JSAtomicPublishIncompleteBatchErr\0\
 JSAtomicPublishIncompleteBatchErr\0\
 JSAtomicPublishUnsupportedHeaderBatchErr\0\
 JSConsumerPushWithPriorityGroupErr\0\
@@ -1398,6 +1425,8 @@ JSBatchPublishInvalidBatchIDErr\0\
 JSBatchPublishUnknownBatchIDErr\0\
 JSMirrorWithBatchPublishErr\0\
 JSAtomicPublishTooManyInflight\0\
+JSAtomicPublishTooManyInflight\0\
+JSBatchPublishTooManyInflight\0\
 JSBatchPublishTooManyInflight\0\
 JSMessageSchedulesSchedulerInvalidErr\0\
 JSMirrorDurableConsumerCfgInvalid\0\
@@ -1416,21 +1445,21 @@ JSConsumerStreamIdentityMismatchF\0\
 JSStreamReconfigureInProgressErr\0\
 JSMessageSourceHdrNotAllowedErr\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 255] = [
+static NAMES_AT: [u32; 262] = [
     0, 30, 46, 69, 90, 111, 132, 153, 174, 196, 220, 241, 263, 284, 301, 322, 343, 364, 385, 408, 430, 465, 502, 542,
     573, 616, 654, 685, 723, 750, 790, 807, 834, 859, 888, 920, 952, 975, 1006, 1036, 1060, 1075, 1104, 1124, 1145,
     1171, 1197, 1215, 1233, 1251, 1269, 1287, 1305, 1334, 1357, 1385, 1417, 1449, 1479, 1502, 1521, 1540, 1559, 1578,
     1600, 1622, 1644, 1667, 1686, 1719, 1749, 1769, 1794, 1819, 1844, 1869, 1894, 1915, 1935, 1955, 1987, 2007, 2035,
-    2056, 2082, 2109, 2136, 2164, 2183, 2202, 2229, 2259, 2282, 2315, 2347, 2362, 2378, 2399, 2420, 2441, 2462, 2483,
-    2504, 2532, 2564, 2592, 2618, 2659, 2687, 2716, 2744, 2775, 2807, 2835, 2863, 2895, 2932, 2954, 2983, 3011, 3041,
-    3060, 3092, 3127, 3161, 3194, 3231, 3257, 3285, 3311, 3339, 3381, 3414, 3455, 3473, 3494, 3515, 3537, 3559, 3591,
-    3616, 3653, 3689, 3720, 3747, 3766, 3787, 3801, 3835, 3866, 3890, 3916, 3951, 3983, 4023, 4061, 4097, 4131, 4172,
-    4211, 4243, 4279, 4308, 4342, 4378, 4414, 4436, 4462, 4488, 4514, 4538, 4572, 4601, 4637, 4671, 4695, 4718, 4752,
-    4781, 4815, 4849, 4885, 4916, 4952, 4967, 5000, 5037, 5071, 5096, 5126, 5168, 5205, 5228, 5252, 5276, 5301, 5325,
-    5349, 5373, 5399, 5423, 5450, 5479, 5513, 5554, 5589, 5622, 5644, 5674, 5707, 5736, 5765, 5787, 5815, 5843, 5873,
-    5909, 5944, 5976, 6011, 6052, 6078, 6106, 6144, 6189, 6218, 6251, 6288, 6331, 6370, 6405, 6431, 6457, 6489, 6521,
-    6553, 6581, 6612, 6642, 6680, 6714, 6747, 6781, 6822, 6855, 6886, 6915, 6955, 6991, 7030, 7067, 7086, 7120, 7153,
-    7185,
+    2056, 2082, 2109, 2136, 2164, 2183, 2202, 2229, 2256, 2286, 2316, 2339, 2372, 2404, 2419, 2435, 2456, 2477, 2498,
+    2519, 2540, 2561, 2589, 2621, 2649, 2675, 2716, 2744, 2773, 2801, 2832, 2864, 2892, 2920, 2952, 2989, 3011, 3040,
+    3068, 3098, 3117, 3149, 3184, 3218, 3251, 3288, 3314, 3342, 3368, 3396, 3438, 3471, 3512, 3530, 3551, 3572, 3594,
+    3616, 3648, 3673, 3710, 3746, 3777, 3804, 3823, 3844, 3858, 3892, 3923, 3947, 3973, 4008, 4040, 4080, 4118, 4154,
+    4188, 4229, 4268, 4300, 4336, 4365, 4399, 4435, 4471, 4493, 4519, 4545, 4571, 4595, 4629, 4658, 4694, 4728, 4752,
+    4775, 4809, 4838, 4872, 4906, 4942, 4973, 5009, 5024, 5057, 5094, 5128, 5153, 5183, 5225, 5262, 5299, 5322, 5346,
+    5370, 5394, 5419, 5443, 5467, 5491, 5517, 5541, 5568, 5597, 5631, 5665, 5706, 5741, 5774, 5796, 5826, 5859, 5888,
+    5917, 5939, 5967, 5995, 6025, 6061, 6096, 6128, 6163, 6204, 6230, 6258, 6296, 6341, 6370, 6403, 6440, 6483, 6522,
+    6557, 6583, 6609, 6641, 6673, 6705, 6733, 6764, 6795, 6825, 6855, 6893, 6927, 6960, 6994, 7035, 7068, 7099, 7128,
+    7168, 7204, 7243, 7280, 7299, 7333, 7366, 7398,
 ];
 pub(crate) static ALIASES: Strings = Strings::new("\
 JSClusterNoPeersErr\0\
@@ -1483,7 +1512,7 @@ the account's limit on storage or streams is reached; free space or raise the li
 the request is malformed or lacks what the call needs; correct it\0\
 a listing came back without the answers of all servers; ask again\0\
 no peers fit the placement or the replica count; add peers or relax the placement\0\
-no other peer of the group is connected, so the leader stays; wait for a peer, then ask again\0\
+no other peer of the group is connected; wait for a peer, and check whether the leader changed before retrying\0\
 the server asked for leads already; nothing to change\0\
 the server asked for is not in the group; correct its name\0\
 a peer that the placement needs is offline; wait until it is back, or add peers\0\
@@ -1496,9 +1525,9 @@ the operation does not accept placement tags; drop them\0\
 creating or updating the consumer failed for a reason in the text; read the consumer back before repeating\0\
 a consumer of this name has another value of a setting that cannot change; use that one, or another name\0\
 push and pull cannot be exchanged on a live consumer; use another name\0\
-the server has no working storage for the consumer, which was not made; have an operator check its disk\0\
+a server could not create storage for the consumer; have an operator check its disk\0\
 a consumer of this name has other settings; use it or choose another name\0\
-the stream has no such consumer; create it or correct the name\0\
+the stream has no such consumer, or a cluster has just deleted it as requested; create it or check the name\0\
 the delivery subject of the snapshot cannot be used; choose another\0\
 the subject of the durable API lacks the durable name; put it there\0\
 the durable names in subject and body differ; make them the same\0\
@@ -1527,11 +1556,11 @@ the account has no JetStream; have an operator enable it\0\
 the named peer is not in the group; check its name\0\
 the consensus layer failed for a reason in the text; read the state back before repeating\0\
 the server asked has lost the lead of the group, and the leader may have read the request; read back, then ask again\0\
-another change of the members runs, so this one did not start; wait for its end, then ask again\0\
+another membership change is in progress; wait for it to finish, then check whether yours is still needed\0\
 the peer to remove is not in the group; check its name\0\
 the last peer of a group cannot be removed; add another first\0\
 the step-down names several new leaders; name one at most\0\
-the restore could not open its subject and did not start; ask again later\0\
+the restore could not subscribe to its subject; check whether the stream exists before retrying\0\
 the sequence is not in the stream; treat the message as gone\0\
 the named server is not in the cluster; check its name\0\
 a source could not set up its internal consumer; the stream exists, check the source\0\
@@ -1540,7 +1569,7 @@ the allowance of file storage is used up; free some or raise it\0\
 placing the stream failed for a reason in the text; read the stream back before repeating\0\
 creating the stream failed for a reason in the text, on old servers an overlap; read the stream back before repeating\0\
 another stream of the old server owns some of the subjects; change the subjects\0\
-the server has no working storage for the stream, which was not made; have an operator check its disk\0\
+a server could not create storage for the stream; have an operator check its disk\0\
 deleting the stream failed and may be partly done; check whether it still exists\0\
 the stream failed for a reason in the text; read it back before repeating\0\
 the name of the account to purge has a path separator; correct it\0\
@@ -1556,7 +1585,7 @@ the stream has no message of this sequence; treat it as deleted\0\
 the message to delete is not in the store; treat it as deleted\0\
 the message was deleted before; nothing is left to delete\0\
 a stream of this name has other settings; use or update it, or choose another name\0\
-there is no such stream; create it, or check name, account and domain\0\
+there is no such stream on the server that responded; create it, or check the name, account and domain\0\
 another stream than the expected one takes this subject; check which stream owns it\0\
 the replica count cannot be updated this way; change it by another call\0\
 the restore failed and the state of the stream is uncertain; inspect it before another restore\0\
@@ -1568,16 +1597,18 @@ deleting the stream template failed; check whether it still exists\0\
 there is no such stream template; check its name\0\
 updating the stream failed for a reason in the text; read its config back before repeating\0\
 the new limits are below what the consumers named in the text use; change those first\0\
-the last message id is not the expected one; read the stream again, then decide\0\
-the last sequence is not the expected one, another write came first; read again and redo\0\
-there is no temporary space for the restore; free some, then ask again\0\
+the last message ID is not the expected one; check whether your message was stored, then read again and redo\0\
+the last message ID is not the expected one; read the stream again and redo\0\
+the last sequence is not the expected one; check whether your message was stored, then read again and redo\0\
+the last sequence is not the expected one because another write came first; read again and redo\0\
+there is no temporary space for the restore; free some, and check whether the stream exists before retrying\0\
 the template names in subject and body differ; make them the same\0\
 a standalone server keeps one replica only; ask for one, or use a cluster\0\
-no other peer can take over; add peers\0\
+no other peer can take over, or the change was only partly proposed; check what changed, and add peers if needed\0\
 JetStream is off, or a client found nobody to answer, as nats.c and nats.js report any 503; look which, check the stream\0\
 the stream is full, or its store failed with the message in hand; read the text, and read back before repeating\0\
-the stream has its full number of messages and discards new ones; make room or raise the limit\0\
-the stream has its full size and discards new messages; make room or raise the limit\0\
+the stream has reached `max_msgs` and discards new messages; make room or raise the limit\0\
+the stream has reached `max_bytes` and discards new messages; make room or raise the limit\0\
 the subject has its full number of messages and new ones are discarded; make room or raise the limit\0\
 the message does not fit in the store; send a smaller one\0\
 the store of the leader failed with the message in hand, replicas may hold it; read back before repeating\0\
@@ -1599,7 +1630,7 @@ a direct consumer was asked for on a mapped subject; use the original subject\0\
 the filter lies outside the stream's subjects; correct it\0\
 the delivery policy and the start options do not fit; correct what the text names\0\
 the ack sampling cannot be read; write it as a percentage\0\
-the stream is closing or no longer valid, so no consumer was made; look the stream up again\0\
+the stream is closing or no longer valid; look the stream up again, and check whether the consumer exists\0\
 the headers of the message are over 64 KiB; make them smaller\0\
 a work queue needs explicit acks; set that policy\0\
 a work queue takes one consumer without filter; add a filter or use the existing consumer\0\
@@ -1668,11 +1699,13 @@ the priority policy needs a group; name one\0\
 the consumer does not know this priority group; correct its name\0\
 the name of the priority group is empty; set it\0\
 the name of the priority group is malformed; correct it\0\
-the check of the subject's sequence cannot run yet; send it again soon\0\
-another write to the subject is in flight and wins the compare-and-set; read again and redo\0\
+the subject's last sequence cannot be checked yet; check whether the message was stored before retrying\0\
+another write to the subject is in flight; check whether your message was stored, then read again and redo\0\
+another write to the subject is in flight; read again and redo\0\
 the lifetime of the message cannot be read; correct the header\0\
 the stream does not allow a lifetime per message; enable it or drop the header\0\
-the intake of the stream is full and the message was dropped; slow down and send again\0\
+the stream's inbound queue is full; slow down, and retry with the same `Nats-Msg-Id`\0\
+the stream's inbound queue is full and the message was dropped; slow down and retry\0\
 the stream has no counters, but the message increments one; enable them or drop the header\0\
 the message to a counter stream has no increment; add the header\0\
 a message to a counter has a body; send it empty\0\
@@ -1681,7 +1714,8 @@ the stored value of the counter is damaged; repair the subject by hand\0\
 a mirror cannot enable counters; drop the setting\0\
 the stream does not allow atomic batches; enable them or publish one by one\0\
 a message of the batch lacks its sequence, so the whole batch was dropped; number the messages and send it again\0\
-the atomic batch had a gap, is unknown or timed out and nothing of it is stored; send the whole batch again\0\
+the atomic batch had a gap, is unknown or timed out; check whether it was stored before resending it\0\
+the atomic batch had a gap, is unknown or timed out; resend the whole batch\0\
 the batch used a header that batches exclude and was dropped whole; drop the header\0\
 a push consumer cannot have priority groups; make it a pull consumer\0\
 the id of the atomic batch is empty or over 64 characters; choose another\0\
@@ -1707,16 +1741,18 @@ a mirror cannot enable atomic publishing; drop the setting\0\
 the atomic batch is over the cap and nothing of it is stored; split it\0\
 the commit mark of the atomic batch is not valid and nothing of it is stored; correct it and send the batch again\0\
 the atomic batch repeats a message id already stored, and none of it is stored; drop that message\0\
-another membership change of the cluster is running; wait, then ask again\0\
+another membership change is in progress; wait for it to finish, then check whether yours is still needed\0\
 the source of the schedule is not valid; correct it\0\
-the consumer's delivery policy does not allow this reset; choose another position\0\
-the stream does not allow fast batches; enable them or publish one by one\0\
-the reply subject of the fast batch is malformed; correct it\0\
+the delivery policy does not allow this reset, or the consumer closed after it; read back its position\0\
+the stream does not allow fast batches, or no longer does; check what was stored, then enable them or publish singly\0\
+the reply subject of a fast batch message is malformed; check what was stored, and fix the subject\0\
 the id of the fast batch is not valid; choose another\0\
 the fast batch is unknown, expired or its leader changed; find out what was stored before sending the rest\0\
 a mirror cannot enable fast batches; drop the setting\0\
-too many atomic batches are open, so this one did not start; wait, then send it again\0\
-too many fast batches are open, so this one did not start; wait, then send it again\0\
+too many atomic batches are open; wait, and check whether the batch was stored before resending it\0\
+too many atomic batches are open, so this one did not start; wait and resend it\0\
+too many fast batches are open; wait, and check what was stored before resending the batch\0\
+too many fast batches are open, so this one did not start; wait and resend it\0\
 the scheduler header is not valid; correct it\0\
 the consumer settings of the mirror are not valid; correct them\0\
 the consumer of a mirror needs the flow-control ack policy; set it\0\
@@ -1731,94 +1767,94 @@ the flow-control ack policy excludes max_deliver; drop it\0\
 the time zone of the schedule is not valid; correct it\0\
 the rescue of the cluster was not carried out; read the text and the state of the cluster\0\
 the consumer belongs to an earlier stream of this name; look both up and bind again\0\
-a reconfiguration of the stream is running; wait, then ask again\0\
+a reconfiguration of the stream is in progress; wait for it to finish, then check whether yours is still needed\0\
 the message carries a header reserved for sources; drop it\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 255] = [
-    0, 127, 193, 259, 341, 435, 489, 548, 628, 713, 811, 916, 1034, 1104, 1160, 1267, 1372, 1443, 1547, 1621, 1684,
-    1752, 1820, 1885, 1955, 2035, 2120, 2186, 2271, 2390, 2451, 2504, 2570, 2634, 2700, 2787, 2854, 2911, 2983, 3024,
-    3072, 3141, 3194, 3262, 3312, 3369, 3420, 3510, 3627, 3723, 3778, 3840, 3898, 3972, 4033, 4088, 4173, 4250, 4314,
-    4404, 4522, 4602, 4704, 4785, 4859, 4925, 5002, 5086, 5167, 5250, 5318, 5382, 5456, 5523, 5587, 5650, 5708, 5791,
-    5861, 5945, 6017, 6112, 6225, 6284, 6346, 6396, 6463, 6512, 6603, 6689, 6769, 6858, 6929, 6995, 7069, 7108, 7229,
-    7341, 7436, 7521, 7622, 7680, 7786, 7829, 7901, 7949, 8013, 8058, 8109, 8190, 8241, 8291, 8333, 8382, 8426, 8492,
-    8551, 8629, 8687, 8769, 8827, 8919, 8981, 9031, 9121, 9230, 9313, 9355, 9421, 9505, 9579, 9706, 9755, 9795, 9850,
-    9927, 9981, 10076, 10150, 10217, 10276, 10322, 10372, 10450, 10504, 10581, 10662, 10733, 10785, 10846, 10933,
-    10980, 11034, 11096, 11151, 11204, 11275, 11356, 11415, 11475, 11523, 11601, 11654, 11712, 11783, 11850, 11887,
-    11929, 11982, 12037, 12083, 12142, 12203, 12263, 12315, 12384, 12441, 12502, 12565, 12619, 12678, 12740, 12803,
-    12865, 12934, 13030, 13074, 13139, 13187, 13243, 13314, 13406, 13469, 13548, 13635, 13726, 13791, 13840, 13916,
-    13987, 14037, 14113, 14226, 14334, 14418, 14487, 14561, 14629, 14667, 14708, 14747, 14792, 14881, 14940, 15012,
-    15097, 15146, 15206, 15269, 15330, 15390, 15490, 15594, 15642, 15698, 15757, 15828, 15942, 16040, 16114, 16166,
-    16248, 16322, 16383, 16437, 16544, 16598, 16684, 16768, 16814, 16878, 16945, 17007, 17058, 17125, 17188, 17249,
-    17307, 17362, 17420, 17475, 17565, 17649, 17714, 17773,
+static MESSAGES_AT: [u32; 262] = [
+    0, 127, 193, 259, 341, 452, 506, 565, 645, 730, 828, 933, 1051, 1121, 1177, 1284, 1389, 1460, 1544, 1618, 1726,
+    1794, 1862, 1927, 1997, 2077, 2162, 2228, 2313, 2432, 2493, 2546, 2612, 2676, 2742, 2829, 2896, 2953, 3025, 3066,
+    3114, 3183, 3236, 3304, 3354, 3411, 3462, 3552, 3669, 3775, 3830, 3892, 3950, 4046, 4107, 4162, 4247, 4324, 4388,
+    4478, 4596, 4676, 4758, 4839, 4913, 4979, 5056, 5140, 5221, 5304, 5372, 5436, 5510, 5577, 5641, 5704, 5762, 5845,
+    5948, 6032, 6104, 6199, 6312, 6371, 6433, 6483, 6550, 6599, 6690, 6776, 6885, 6961, 7068, 7164, 7272, 7338, 7412,
+    7525, 7646, 7758, 7848, 7939, 8040, 8098, 8204, 8247, 8319, 8367, 8431, 8476, 8527, 8608, 8659, 8709, 8751, 8800,
+    8844, 8910, 8969, 9047, 9105, 9187, 9245, 9351, 9413, 9463, 9553, 9662, 9745, 9787, 9853, 9937, 10011, 10138,
+    10187, 10227, 10282, 10359, 10413, 10508, 10582, 10649, 10708, 10754, 10804, 10882, 10936, 11013, 11094, 11165,
+    11217, 11278, 11365, 11412, 11466, 11528, 11583, 11636, 11707, 11788, 11847, 11907, 11955, 12033, 12086, 12144,
+    12215, 12282, 12319, 12361, 12414, 12469, 12515, 12574, 12635, 12695, 12747, 12816, 12873, 12934, 12997, 13051,
+    13110, 13172, 13235, 13297, 13366, 13462, 13506, 13571, 13619, 13675, 13779, 13886, 13949, 14012, 14091, 14176,
+    14260, 14351, 14416, 14465, 14541, 14612, 14662, 14738, 14851, 14952, 15028, 15112, 15181, 15255, 15323, 15361,
+    15402, 15441, 15486, 15575, 15634, 15706, 15791, 15840, 15900, 15963, 16024, 16084, 16184, 16288, 16336, 16392,
+    16451, 16522, 16636, 16734, 16840, 16892, 16995, 17112, 17211, 17265, 17372, 17426, 17525, 17605, 17696, 17774,
+    17820, 17884, 17951, 18013, 18064, 18131, 18194, 18255, 18313, 18368, 18426, 18481, 18571, 18655, 18767, 18826,
 ];
 static NAME_SLOTS: [Slot; 276] = [
-    Slot::new(6855, 30, 244), Slot::new(1915, 19, 77), Slot::new(3473, 20, 134), Slot::new(3231, 25, 126),
-    Slot::new(263, 20, 12), Slot::new(4781, 33, 178), Slot::new(174, 21, 8), Slot::new(2229, 29, 90),
-    Slot::new(3381, 32, 131), Slot::new(4637, 33, 173), Slot::new(7120, 32, 252), Slot::new(3653, 35, 141),
-    Slot::new(46, 22, 2), Slot::new(5399, 23, 199), Slot::new(5622, 21, 206), Slot::new(3951, 31, 152),
-    Slot::new(2775, 31, 111), Slot::new(1075, 28, 41), Slot::new(1171, 25, 45), Slot::new(4097, 33, 156),
-    Slot::new(3890, 25, 150), Slot::new(6822, 32, 243), Slot::new(5674, 32, 208), Slot::new(1955, 31, 79),
-    Slot::new(2282, 32, 92), Slot::new(2362, 15, 95), Slot::new(5168, 36, 190), Slot::new(1357, 27, 54),
-    Slot::new(4885, 30, 181), Slot::new(5873, 35, 215), Slot::new(6288, 42, 227), Slot::new(7972, 22, 134),
-    Slot::new(7153, 31, 253), Slot::new(1894, 20, 76), Slot::new(5843, 29, 214), Slot::new(7928, 43, 132),
-    Slot::new(5423, 26, 200), Slot::new(5000, 36, 185), Slot::new(1987, 19, 80), Slot::new(8019, 34, 138),
-    Slot::new(5554, 34, 204), Slot::new(6714, 32, 240), Slot::new(4462, 25, 167), Slot::new(30, 15, 1),
-    Slot::new(573, 42, 24), Slot::new(7738, 28, 90), Slot::new(3257, 27, 127), Slot::new(7407, 21, 53),
-    Slot::new(1559, 18, 62), Slot::new(4211, 31, 159), Slot::new(2347, 14, 94), Slot::new(7603, 18, 80),
-    Slot::new(5479, 33, 202), Slot::new(6218, 32, 225), Slot::new(7225, 29, 26), Slot::new(2109, 26, 85),
-    Slot::new(7846, 24, 126), Slot::new(7871, 24, 128), Slot::new(1449, 29, 57), Slot::new(8153, 33, 148),
-    Slot::new(0, 29, 0), Slot::new(3041, 18, 120), Slot::new(7482, 17, 59), Slot::new(859, 28, 33),
-    Slot::new(7292, 38, 29), Slot::new(6991, 38, 248), Slot::new(6489, 31, 233), Slot::new(5252, 23, 193),
-    Slot::new(2007, 27, 81), Slot::new(6431, 25, 231), Slot::new(1644, 22, 66), Slot::new(5276, 24, 194),
-    Slot::new(284, 16, 13), Slot::new(3161, 32, 124), Slot::new(6553, 27, 235), Slot::new(7896, 31, 131),
-    Slot::new(3835, 30, 148), Slot::new(4601, 35, 172), Slot::new(5301, 23, 195), Slot::new(1935, 19, 78),
-    Slot::new(3689, 30, 142), Slot::new(8082, 37, 141), Slot::new(3414, 40, 132), Slot::new(7579, 23, 71),
-    Slot::new(4695, 22, 175), Slot::new(5205, 22, 191), Slot::new(4279, 28, 161), Slot::new(3515, 21, 136),
-    Slot::new(4023, 37, 154), Slot::new(5071, 24, 187), Slot::new(2863, 31, 114), Slot::new(2202, 26, 89),
-    Slot::new(6955, 35, 247), Slot::new(6886, 28, 245), Slot::new(3011, 29, 119), Slot::new(6405, 25, 230),
-    Slot::new(8187, 36, 151), Slot::new(6052, 25, 220), Slot::new(4752, 28, 177), Slot::new(2164, 18, 87),
-    Slot::new(750, 39, 29), Slot::new(7379, 27, 52), Slot::new(1769, 24, 71), Slot::new(685, 37, 27),
-    Slot::new(7995, 23, 136), Slot::new(6781, 40, 242), Slot::new(5126, 41, 189), Slot::new(2835, 27, 113),
-    Slot::new(8120, 32, 147), Slot::new(7460, 21, 58), Slot::new(1578, 21, 63), Slot::new(4815, 33, 179),
-    Slot::new(5736, 28, 210), Slot::new(4414, 21, 165), Slot::new(7429, 30, 55), Slot::new(6144, 44, 223),
-    Slot::new(6642, 37, 238), Slot::new(301, 20, 14), Slot::new(3060, 31, 121), Slot::new(6078, 27, 221),
-    Slot::new(1145, 25, 44), Slot::new(2315, 31, 93), Slot::new(2056, 25, 83), Slot::new(723, 26, 28),
-    Slot::new(1719, 29, 69), Slot::new(616, 37, 25), Slot::new(5589, 32, 205), Slot::new(408, 21, 19),
-    Slot::new(7518, 20, 63), Slot::new(241, 21, 11), Slot::new(8054, 27, 139), Slot::new(1305, 28, 52),
-    Slot::new(5944, 31, 217), Slot::new(4967, 32, 184), Slot::new(3983, 39, 153), Slot::new(5349, 23, 197),
-    Slot::new(2082, 26, 84), Slot::new(6521, 31, 234), Slot::new(7694, 17, 87), Slot::new(7642, 25, 84),
-    Slot::new(1385, 31, 55), Slot::new(3194, 36, 125), Slot::new(790, 16, 30), Slot::new(2564, 27, 104),
-    Slot::new(3916, 34, 151), Slot::new(2659, 27, 107), Slot::new(4849, 35, 180), Slot::new(6457, 31, 232),
-    Slot::new(1502, 18, 59), Slot::new(385, 22, 18), Slot::new(5373, 25, 198), Slot::new(2954, 28, 117),
-    Slot::new(2378, 20, 96), Slot::new(5815, 27, 213), Slot::new(2259, 22, 91), Slot::new(2136, 27, 86),
-    Slot::new(6581, 30, 236), Slot::new(5976, 34, 218), Slot::new(4378, 35, 164), Slot::new(1417, 31, 56),
-    Slot::new(3559, 31, 138), Slot::new(2504, 27, 102), Slot::new(5450, 28, 201), Slot::new(6106, 37, 222),
-    Slot::new(7622, 19, 82), Slot::new(3285, 25, 128), Slot::new(2895, 36, 115), Slot::new(4916, 35, 182),
-    Slot::new(2687, 28, 108), Slot::new(6011, 40, 219), Slot::new(1104, 19, 42), Slot::new(7668, 25, 85),
-    Slot::new(3866, 23, 149), Slot::new(1686, 32, 68), Slot::new(6747, 33, 241), Slot::new(502, 39, 22),
-    Slot::new(5707, 28, 209), Slot::new(5644, 29, 207), Slot::new(3591, 24, 139), Slot::new(7817, 28, 119),
-    Slot::new(4243, 35, 160), Slot::new(4514, 23, 169), Slot::new(1124, 20, 43), Slot::new(6331, 38, 228),
-    Slot::new(3787, 13, 146), Slot::new(2983, 27, 118), Slot::new(7767, 22, 96), Slot::new(220, 20, 10),
-    Slot::new(7362, 16, 46), Slot::new(7500, 17, 62), Slot::new(7331, 30, 34), Slot::new(7067, 18, 250),
-    Slot::new(4308, 33, 162), Slot::new(2532, 31, 103), Slot::new(2932, 21, 116), Slot::new(6370, 34, 229),
-    Slot::new(430, 34, 20), Slot::new(8224, 34, 152), Slot::new(3127, 33, 123), Slot::new(7561, 17, 67),
-    Slot::new(3766, 20, 145), Slot::new(5096, 29, 188), Slot::new(4342, 35, 163), Slot::new(834, 24, 32),
-    Slot::new(3455, 17, 133), Slot::new(1060, 14, 40), Slot::new(4538, 33, 170), Slot::new(7086, 33, 251),
-    Slot::new(1036, 23, 39), Slot::new(2807, 27, 112), Slot::new(7790, 26, 118), Slot::new(5765, 21, 211),
-    Slot::new(920, 31, 35), Slot::new(69, 20, 3), Slot::new(6189, 28, 224), Slot::new(807, 26, 31),
-    Slot::new(196, 23, 9), Slot::new(4131, 40, 157), Slot::new(4572, 28, 171), Slot::new(7712, 25, 89),
-    Slot::new(5037, 33, 186), Slot::new(5787, 27, 212), Slot::new(2744, 30, 110), Slot::new(7030, 36, 249),
-    Slot::new(2035, 20, 82), Slot::new(3339, 41, 130), Slot::new(6612, 29, 237), Slot::new(4488, 25, 168),
-    Slot::new(1334, 22, 53), Slot::new(4172, 38, 158), Slot::new(5909, 34, 216), Slot::new(1006, 29, 38),
-    Slot::new(4671, 23, 174), Slot::new(3092, 34, 122), Slot::new(888, 31, 34), Slot::new(5513, 40, 203),
-    Slot::new(3616, 36, 140), Slot::new(4952, 14, 183), Slot::new(654, 30, 26), Slot::new(7539, 21, 66),
-    Slot::new(3801, 33, 147), Slot::new(2618, 40, 106), Slot::new(3747, 18, 144), Slot::new(1667, 18, 67),
-    Slot::new(6251, 36, 226), Slot::new(5325, 23, 196), Slot::new(7185, 19, 3), Slot::new(4436, 25, 166),
-    Slot::new(465, 36, 21), Slot::new(7255, 36, 27), Slot::new(1749, 19, 70), Slot::new(2716, 27, 109),
-    Slot::new(952, 22, 36), Slot::new(7205, 19, 14), Slot::new(4718, 33, 176), Slot::new(975, 30, 37),
-    Slot::new(6915, 39, 246), Slot::new(1479, 22, 58), Slot::new(3311, 27, 129), Slot::new(4061, 35, 155),
-    Slot::new(6680, 33, 239), Slot::new(3720, 26, 143), Slot::new(1197, 17, 46), Slot::new(5228, 23, 192),
-    Slot::new(2592, 25, 105), Slot::new(0, 29, 0), Slot::new(0, 29, 0), Slot::new(0, 29, 0), Slot::new(0, 29, 0),
+    Slot::new(7068, 30, 251), Slot::new(1915, 19, 77), Slot::new(3530, 20, 136), Slot::new(3288, 25, 128),
+    Slot::new(263, 20, 12), Slot::new(4838, 33, 180), Slot::new(174, 21, 8), Slot::new(2256, 29, 91),
+    Slot::new(3438, 32, 133), Slot::new(4694, 33, 175), Slot::new(7333, 32, 259), Slot::new(3710, 35, 143),
+    Slot::new(46, 22, 2), Slot::new(5517, 23, 203), Slot::new(5774, 21, 211), Slot::new(4008, 31, 154),
+    Slot::new(2832, 31, 113), Slot::new(1075, 28, 41), Slot::new(1171, 25, 45), Slot::new(4154, 33, 158),
+    Slot::new(3947, 25, 152), Slot::new(7035, 32, 250), Slot::new(5826, 32, 213), Slot::new(1955, 31, 79),
+    Slot::new(2339, 32, 94), Slot::new(2419, 15, 97), Slot::new(5225, 36, 192), Slot::new(1357, 27, 54),
+    Slot::new(4942, 30, 183), Slot::new(6025, 35, 220), Slot::new(6440, 42, 232), Slot::new(8185, 22, 136),
+    Slot::new(7366, 31, 260), Slot::new(1894, 20, 76), Slot::new(5995, 29, 219), Slot::new(8141, 43, 134),
+    Slot::new(5541, 26, 204), Slot::new(5057, 36, 187), Slot::new(1987, 19, 80), Slot::new(8232, 34, 140),
+    Slot::new(5706, 34, 209), Slot::new(6927, 32, 247), Slot::new(4519, 25, 169), Slot::new(30, 15, 1),
+    Slot::new(573, 42, 24), Slot::new(7951, 28, 91), Slot::new(3314, 27, 129), Slot::new(7620, 21, 53),
+    Slot::new(1559, 18, 62), Slot::new(4268, 31, 161), Slot::new(2404, 14, 96), Slot::new(7816, 18, 80),
+    Slot::new(5597, 33, 206), Slot::new(6370, 32, 230), Slot::new(7438, 29, 26), Slot::new(2109, 26, 85),
+    Slot::new(8059, 24, 128), Slot::new(8084, 24, 130), Slot::new(1449, 29, 57), Slot::new(8366, 33, 150),
+    Slot::new(0, 29, 0), Slot::new(3098, 18, 122), Slot::new(7695, 17, 59), Slot::new(859, 28, 33),
+    Slot::new(7505, 38, 29), Slot::new(7204, 38, 255), Slot::new(6641, 31, 238), Slot::new(5346, 23, 196),
+    Slot::new(2007, 27, 81), Slot::new(6583, 25, 236), Slot::new(1644, 22, 66), Slot::new(5394, 24, 198),
+    Slot::new(284, 16, 13), Slot::new(3218, 32, 126), Slot::new(6705, 27, 240), Slot::new(8109, 31, 133),
+    Slot::new(3892, 30, 150), Slot::new(4658, 35, 174), Slot::new(5419, 23, 199), Slot::new(1935, 19, 78),
+    Slot::new(3746, 30, 144), Slot::new(8295, 37, 143), Slot::new(3471, 40, 134), Slot::new(7792, 23, 71),
+    Slot::new(4752, 22, 177), Slot::new(5299, 22, 194), Slot::new(4336, 28, 163), Slot::new(3572, 21, 138),
+    Slot::new(4080, 37, 156), Slot::new(5128, 24, 189), Slot::new(2920, 31, 116), Slot::new(2202, 26, 89),
+    Slot::new(7168, 35, 254), Slot::new(7099, 28, 252), Slot::new(3068, 29, 121), Slot::new(6557, 25, 235),
+    Slot::new(8400, 36, 153), Slot::new(6204, 25, 225), Slot::new(4809, 28, 179), Slot::new(2164, 18, 87),
+    Slot::new(750, 39, 29), Slot::new(7592, 27, 52), Slot::new(1769, 24, 71), Slot::new(685, 37, 27),
+    Slot::new(8208, 23, 138), Slot::new(6994, 40, 249), Slot::new(5183, 41, 191), Slot::new(2892, 27, 115),
+    Slot::new(8333, 32, 149), Slot::new(7673, 21, 58), Slot::new(1578, 21, 63), Slot::new(4872, 33, 181),
+    Slot::new(5888, 28, 215), Slot::new(4471, 21, 167), Slot::new(7642, 30, 55), Slot::new(6296, 44, 228),
+    Slot::new(6855, 37, 245), Slot::new(301, 20, 14), Slot::new(3117, 31, 123), Slot::new(6230, 27, 226),
+    Slot::new(1145, 25, 44), Slot::new(2372, 31, 95), Slot::new(2056, 25, 83), Slot::new(723, 26, 28),
+    Slot::new(1719, 29, 69), Slot::new(616, 37, 25), Slot::new(5741, 32, 210), Slot::new(408, 21, 19),
+    Slot::new(7731, 20, 63), Slot::new(241, 21, 11), Slot::new(8267, 27, 141), Slot::new(1305, 28, 52),
+    Slot::new(6096, 31, 222), Slot::new(5024, 32, 186), Slot::new(4040, 39, 155), Slot::new(5467, 23, 201),
+    Slot::new(2082, 26, 84), Slot::new(6673, 31, 239), Slot::new(7907, 17, 87), Slot::new(7855, 25, 84),
+    Slot::new(1385, 31, 55), Slot::new(3251, 36, 127), Slot::new(790, 16, 30), Slot::new(2621, 27, 106),
+    Slot::new(3973, 34, 153), Slot::new(2716, 27, 109), Slot::new(4906, 35, 182), Slot::new(6609, 31, 237),
+    Slot::new(1502, 18, 59), Slot::new(385, 22, 18), Slot::new(5491, 25, 202), Slot::new(3011, 28, 119),
+    Slot::new(2435, 20, 98), Slot::new(5967, 27, 218), Slot::new(2316, 22, 93), Slot::new(2136, 27, 86),
+    Slot::new(6733, 30, 241), Slot::new(6128, 34, 223), Slot::new(4435, 35, 166), Slot::new(1417, 31, 56),
+    Slot::new(3616, 31, 140), Slot::new(2561, 27, 104), Slot::new(5568, 28, 205), Slot::new(6258, 37, 227),
+    Slot::new(7835, 19, 82), Slot::new(3342, 25, 130), Slot::new(2952, 36, 117), Slot::new(4973, 35, 184),
+    Slot::new(2744, 28, 110), Slot::new(6163, 40, 224), Slot::new(1104, 19, 42), Slot::new(7881, 25, 85),
+    Slot::new(3923, 23, 151), Slot::new(1686, 32, 68), Slot::new(6960, 33, 248), Slot::new(502, 39, 22),
+    Slot::new(5859, 28, 214), Slot::new(5796, 29, 212), Slot::new(3648, 24, 141), Slot::new(8030, 28, 121),
+    Slot::new(4300, 35, 162), Slot::new(4571, 23, 171), Slot::new(1124, 20, 43), Slot::new(6483, 38, 233),
+    Slot::new(3844, 13, 148), Slot::new(3040, 27, 120), Slot::new(7980, 22, 98), Slot::new(220, 20, 10),
+    Slot::new(7575, 16, 46), Slot::new(7713, 17, 62), Slot::new(7544, 30, 34), Slot::new(7280, 18, 257),
+    Slot::new(4365, 33, 164), Slot::new(2589, 31, 105), Slot::new(2989, 21, 118), Slot::new(6522, 34, 234),
+    Slot::new(430, 34, 20), Slot::new(8437, 34, 154), Slot::new(3184, 33, 125), Slot::new(7774, 17, 67),
+    Slot::new(3823, 20, 147), Slot::new(5153, 29, 190), Slot::new(4399, 35, 165), Slot::new(834, 24, 32),
+    Slot::new(3512, 17, 135), Slot::new(1060, 14, 40), Slot::new(4595, 33, 172), Slot::new(7299, 33, 258),
+    Slot::new(1036, 23, 39), Slot::new(2864, 27, 114), Slot::new(8003, 26, 120), Slot::new(5917, 21, 216),
+    Slot::new(920, 31, 35), Slot::new(69, 20, 3), Slot::new(6341, 28, 229), Slot::new(807, 26, 31),
+    Slot::new(196, 23, 9), Slot::new(4188, 40, 159), Slot::new(4629, 28, 173), Slot::new(7925, 25, 89),
+    Slot::new(5094, 33, 188), Slot::new(5939, 27, 217), Slot::new(2801, 30, 112), Slot::new(7243, 36, 256),
+    Slot::new(2035, 20, 82), Slot::new(3396, 41, 132), Slot::new(6795, 29, 243), Slot::new(4545, 25, 170),
+    Slot::new(1334, 22, 53), Slot::new(4229, 38, 160), Slot::new(6061, 34, 221), Slot::new(1006, 29, 38),
+    Slot::new(4728, 23, 176), Slot::new(3149, 34, 124), Slot::new(888, 31, 34), Slot::new(5665, 40, 208),
+    Slot::new(3673, 36, 142), Slot::new(5009, 14, 185), Slot::new(654, 30, 26), Slot::new(7752, 21, 66),
+    Slot::new(3858, 33, 149), Slot::new(2675, 40, 108), Slot::new(3804, 18, 146), Slot::new(1667, 18, 67),
+    Slot::new(6403, 36, 231), Slot::new(5443, 23, 200), Slot::new(7398, 19, 3), Slot::new(4493, 25, 168),
+    Slot::new(465, 36, 21), Slot::new(7468, 36, 27), Slot::new(1749, 19, 70), Slot::new(2773, 27, 111),
+    Slot::new(952, 22, 36), Slot::new(7418, 19, 14), Slot::new(4775, 33, 178), Slot::new(975, 30, 37),
+    Slot::new(7128, 39, 253), Slot::new(1479, 22, 58), Slot::new(3368, 27, 131), Slot::new(4118, 35, 157),
+    Slot::new(6893, 33, 246), Slot::new(3777, 26, 145), Slot::new(1197, 17, 46), Slot::new(5322, 23, 195),
+    Slot::new(2649, 25, 107), Slot::new(0, 29, 0), Slot::new(0, 29, 0), Slot::new(0, 29, 0), Slot::new(0, 29, 0),
     Slot::new(0, 29, 0), Slot::new(0, 29, 0), Slot::new(0, 29, 0), Slot::new(0, 29, 0), Slot::new(0, 29, 0),
     Slot::new(542, 30, 23), Slot::new(0, 29, 0),
 ];
@@ -1836,8 +1872,8 @@ static NAME_DISPLACEMENTS: [u16; 256] = [
     106, 165, 9, 65486, 65489, 0, 97, 26, 65422, 74, 0,
 ];
 static ALIAS_ROWS: [u16; 40] = [
-    3, 14, 26, 27, 29, 34, 46, 52, 53, 55, 58, 59, 62, 63, 66, 67, 71, 80, 82, 84, 85, 87, 89, 90, 96, 118, 119, 126,
-    128, 131, 132, 134, 136, 138, 139, 141, 147, 148, 151, 152,
+    3, 14, 26, 27, 29, 34, 46, 52, 53, 55, 58, 59, 62, 63, 66, 67, 71, 80, 82, 84, 85, 87, 89, 91, 98, 120, 121, 128,
+    130, 133, 134, 136, 138, 140, 141, 143, 149, 150, 153, 154,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,

@@ -26,9 +26,9 @@ pub const USER_AUTHENTICATION_EXPIRED: i32 = 3;
 pub const ACCOUNT_AUTHENTICATION_EXPIRED: i32 = 4;
 /// `User Authentication Revoked`: the user's credential was revoked while connected; get a new one, and check what was in flight.
 pub const USER_AUTHENTICATION_REVOKED: i32 = 5;
-/// `maximum connections exceeded`: the server has its full number of clients; connect later or to another server.
+/// `maximum connections exceeded`: the server has reached `max\_connections`; connect later or to another server, and check what was in flight.
 pub const MAXIMUM_CONNECTIONS_EXCEEDED: i32 = 6;
-/// `maximum account active connections exceeded`: the account has its full number of clients; connect later or raise the limit.
+/// `maximum account active connections exceeded`: the account has reached its connection limit; connect later or raise the limit, and check what was in flight.
 pub const MAXIMUM_ACCOUNT_ACTIVE_CONNECTIONS_EXCEEDED: i32 = 7;
 /// `Connection throttling is active. Please try again later.`: too many TLS handshakes run at once; connect later.
 pub const CONNECTION_THROTTLING_IS_ACTIVE_PLEASE_TRY_AGAIN_LATER: i32 = 8;
@@ -38,7 +38,7 @@ pub const FAILED_ACCOUNT_REGISTRATION: i32 = 9;
 pub const SECURE_CONNECTION_TLS_REQUIRED: i32 = 10;
 /// `Stale Connection`: the client left too many pings unanswered; reconnect, and check what was in flight.
 pub const STALE_CONNECTION: i32 = 11;
-/// `maximum subscriptions exceeded`: the subscription is over the limit and was refused; drop others or raise the limit.
+/// `maximum subscriptions exceeded`: the connection is over its subscription limit; unsubscribe from others or raise the limit.
 pub const MAXIMUM_SUBSCRIPTIONS_EXCEEDED: i32 = 12;
 /// `Maximum Payload Violation`: the message is over max\_payload and was not delivered; split or shrink it.
 pub const MAXIMUM_PAYLOAD_VIOLATION: i32 = 13;
@@ -130,8 +130,8 @@ pub const fn classify(native: i32) -> Verdict {
 }
 
 static DENSE: [u32; 52] = [
-    0x33a708, 0x339408, 0x33a408, 0x33a708, 0x33a708, 0x33521f, 0x33521f, 0x33521f, 0x3970d, 0x33970a, 0x33641b,
-    0x139720, 0x339604, 0x339604, 0x339602, 0x339707, 0x339602, 0x39602, 0x3a602, 0x39709, 0x39709, 0x139709,
+    0x33a708, 0x339408, 0x33a408, 0x33a708, 0x33a708, 0x33621f, 0x33621f, 0x33521f, 0x3a70d, 0x33970a, 0x33641b,
+    0x13a720, 0x339604, 0x339604, 0x339602, 0x339707, 0x339602, 0x39602, 0x3a602, 0x39709, 0x39709, 0x139709,
     0x139709, 0x139604, 0x13a709, 0x13a709, 0x339705, 0x339705, 0x339705, 0x39825, 0x339702, 0x33570c, 0x33570c,
     0x339707, 0x33970d, 0x339705, 0x339705, 0x339702, 0x33570b, 0x33570b, 0x339702, 0x339703, 0x339707, 0x339709,
     0x339705, 0x339705, 0x339702, 0x33641b, 0x339602, 0x339408, 0x33a421, 0x8000a801,
@@ -176,18 +176,18 @@ pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.byt
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 51] = [
-    Meta::new(1, 0x33a708, 0, 0, 16, 13, 1),
+    Meta::new(1, 0x33a708, 0, 0, 17, 13, 1),
     Meta::new(2, 0x339408, 0, 0, 0, 13, 1),
     Meta::new(3, 0x33a408, 0, 0, 0, 13, 1),
     Meta::new(4, 0x33a708, 0, 0, 0, 13, 1),
     Meta::new(5, 0x33a708, 0, 0, 0, 13, 1),
-    Meta::new(6, 0x33521f, 0, 0, 0, 11, 1),
-    Meta::new(7, 0x33521f, 0, 0, 0, 11, 1),
+    Meta::new(6, 0x33621f, 0, 0, 0, 11, 1),
+    Meta::new(7, 0x33621f, 0, 0, 0, 11, 1),
     Meta::new(8, 0x33521f, 0, 0, 0, 11, 1),
-    Meta::new(9, 0x3970d, 0, 0, 0, 39, 0),
+    Meta::new(9, 0x3a70d, 0, 0, 0, 39, 0),
     Meta::new(10, 0x33970a, 0, 0, 0, 103, 1),
     Meta::new(11, 0x33641b, 0, 0, 3, 104, 1),
-    Meta::new(12, 0x139720, 0, 0, 0, 122, 0),
+    Meta::new(12, 0x13a720, 0, 0, 0, 122, 0),
     Meta::new(13, 0x339604, 0, 0, 0, 90, 1),
     Meta::new(14, 0x339604, 0, 0, 0, 90, 1),
     Meta::new(15, 0x339602, 0, 0, 0, 22, 1),
@@ -320,13 +320,13 @@ the client did not log in in time; connect again and log in at once\0\
 the user's credential ran out while connected; reconnect once with a fresh one, give up if it expires again, check what was in flight\0\
 the account's credential ran out while connected; have an operator renew it, and check what was in flight\0\
 the user's credential was revoked while connected; get a new one, and check what was in flight\0\
-the server has its full number of clients; connect later or to another server\0\
-the account has its full number of clients; connect later or raise the limit\0\
+the server has reached `max_connections`; connect later or to another server, and check what was in flight\0\
+the account has reached its connection limit; connect later or raise the limit, and check what was in flight\0\
 too many TLS handshakes run at once; connect later\0\
 the server could not bind the client to its account; have an operator check the account\0\
 the server wants TLS and closes, often before this line arrives; switch TLS on\0\
 the client left too many pings unanswered; reconnect, and check what was in flight\0\
-the subscription is over the limit and was refused; drop others or raise the limit\0\
+the connection is over its subscription limit; unsubscribe from others or raise the limit\0\
 the message is over max_payload and was not delivered; split or shrink it\0\
 the protocol line is too long and was not taken; shorten subjects\0\
 the server could not parse the line, which was not taken; correct the client\0\
@@ -368,9 +368,9 @@ the client did not log in in time, said by an old server; connect again and log 
 the client read too slowly and lost messages; read faster, current servers just close\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 52] = [
-    0, 102, 170, 304, 410, 505, 583, 660, 711, 799, 878, 961, 1044, 1118, 1184, 1261, 1337, 1403, 1456, 1534, 1618,
-    1710, 1783, 1855, 1937, 2025, 2119, 2181, 2245, 2311, 2384, 2443, 2504, 2637, 2687, 2758, 2816, 2875, 2935, 3024,
-    3087, 3172, 3254, 3316, 3366, 3436, 3506, 3558, 3624, 3704, 3795, 3881,
+    0, 102, 170, 304, 410, 505, 612, 721, 772, 860, 939, 1022, 1112, 1186, 1252, 1329, 1405, 1471, 1524, 1602, 1686,
+    1778, 1851, 1923, 2005, 2093, 2187, 2249, 2313, 2379, 2452, 2511, 2572, 2705, 2755, 2826, 2884, 2943, 3003, 3092,
+    3155, 3240, 3322, 3384, 3434, 3504, 3574, 3626, 3692, 3772, 3863, 3949,
 ];
 static NAME_SLOTS: [Slot; 76] = [
     Slot::new(2351, 16, 10), Slot::new(1619, 43, 38), Slot::new(2129, 12, 48), Slot::new(1192, 37, 31),

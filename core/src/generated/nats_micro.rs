@@ -32,7 +32,7 @@ pub const ERR_CONFIG_VALIDATION: i32 = 9;
 pub const ERR_VERB_NOT_SUPPORTED: i32 = 10;
 /// `ErrServiceNameRequired`: a service id was given without a name; add the name.
 pub const ERR_SERVICE_NAME_REQUIRED: i32 = 11;
-/// `micro_ErrorOutOfMemory`: memory ran out in the service's library; free some, then try again.
+/// `micro_ErrorOutOfMemory`: memory ran out in the service's library; free some, and check what the handler did.
 pub const MICRO_ERROR_OUT_OF_MEMORY: i32 = 12;
 /// `micro_ErrorInvalidArg`: an argument to the service's library is not valid; correct the call.
 pub const MICRO_ERROR_INVALID_ARG: i32 = 13;
@@ -103,13 +103,13 @@ static DENSE: [u32; 76] = [
 static SPARSE: [u64; 64] = [
     0x8006a801, 0x3f60006a821, 0xffffffffffffffff, 0xffffffffffffffff, 0xe0006a602, 0xffffffffffffffff, 0x3320006680f,
     0xffffffffffffffff, 0x1c8006a801, 0xffffffffffffffff, 0x3200006a802, 0xffffffffffffffff, 0xa0006a60d,
-    0xffffffffffffffff, 0xffffffffffffffff, 0x34e00066810, 0x1800079221, 0x3ee0006681a, 0xffffffffffffffff,
+    0xffffffffffffffff, 0xffffffffffffffff, 0x34e00066810, 0x180007a221, 0x3ee0006681a, 0xffffffffffffffff,
     0xffffffffffffffff, 0x60006621f, 0xffffffffffffffff, 0x32a0006a807, 0xffffffffffffffff, 0x1400019602,
-    0x3ea0006a807, 0x3380006a80d, 0xffffffffffffffff, 0x200069602, 0xffffffffffffffff, 0x3260006a809,
+    0x3ea0006a807, 0x3380006a80d, 0xffffffffffffffff, 0x20006a602, 0xffffffffffffffff, 0x3260006a809,
     0xffffffffffffffff, 0x100006a602, 0x3e68006681d, 0x3340006680b, 0xffffffffffffffff, 0x1e8006a801,
     0xffffffffffffffff, 0x3220006a808, 0xffffffffffffffff, 0xc0036641b, 0xffffffffffffffff, 0x3300006681d,
     0x3708006681d, 0x1a00019602, 0x3f00006681d, 0xffffffffffffffff, 0x33e0006a802, 0x80006a825, 0xffffffffffffffff,
-    0x32c0006a802, 0x34c0006a802, 0x1600019602, 0x3ec0006681a, 0x33a0006a804, 0x35a0006681f, 0x400069708,
+    0x32c0006a802, 0x34c0006a802, 0x1600019602, 0x3ec0006681a, 0x33a0006a804, 0x35a0006681f, 0x40006a708,
     0xffffffffffffffff, 0x3280006680b, 0xffffffffffffffff, 0x1200019702, 0x3e80006a825, 0xffffffffffffffff,
     0xffffffffffffffff,
 ];
@@ -149,40 +149,40 @@ pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.byt
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 34] = [
-    Meta::new(1, 0x69602, 0, 0, 58, 22, 0),
-    Meta::new(2, 0x69708, 0, 0, 58, 13, 0),
-    Meta::new(3, 0x6621f, 0, 0, 58, 11, 0),
-    Meta::new(4, 0x6a825, 0, 0, 58, 131, 0),
-    Meta::new(5, 0x6a60d, 0, 0, 58, 39, 0),
+    Meta::new(1, 0x6a602, 0, 0, 60, 22, 0),
+    Meta::new(2, 0x6a708, 0, 0, 60, 13, 0),
+    Meta::new(3, 0x6621f, 0, 0, 60, 11, 0),
+    Meta::new(4, 0x6a825, 0, 0, 60, 131, 0),
+    Meta::new(5, 0x6a60d, 0, 0, 60, 39, 0),
     Meta::new(6, 0x36641b, 0, 0, 65535, 104, 0),
     Meta::new(7, 0x6a602, 0, 0, 65535, 22, 0),
     Meta::new(8, 0x6a602, 0, 0, 65535, 22, 0),
     Meta::new(9, 0x19702, 0, 0, 65535, 22, 0),
     Meta::new(10, 0x19602, 0, 0, 65535, 22, 0),
     Meta::new(11, 0x19602, 0, 0, 65535, 22, 0),
-    Meta::new(12, 0x79221, 0, 0, 65535, 12, 0),
+    Meta::new(12, 0x7a221, 0, 0, 65535, 12, 0),
     Meta::new(13, 0x19602, 0, 0, 65535, 22, 0),
-    Meta::new(400, 0x6a802, 0, 0, 58, 22, 0),
-    Meta::new(401, 0x6a808, 0, 0, 58, 13, 0),
-    Meta::new(403, 0x6a809, 0, 0, 58, 1, 0),
-    Meta::new(404, 0x6680b, 0, 0, 58, 2, 0),
-    Meta::new(405, 0x6a807, 0, 0, 58, 95, 0),
-    Meta::new(406, 0x6a802, 0, 0, 58, 22, 0),
-    Meta::new(408, 0x6681d, 0, 0, 58, 110, 0),
-    Meta::new(409, 0x6680f, 0, 0, 58, 116, 0),
-    Meta::new(410, 0x6680b, 0, 0, 58, 2, 0),
-    Meta::new(412, 0x6a80d, 0, 0, 58, 39, 0),
-    Meta::new(413, 0x6a804, 0, 0, 58, 90, 0),
-    Meta::new(415, 0x6a802, 0, 0, 58, 22, 0),
-    Meta::new(422, 0x6a802, 0, 0, 58, 22, 0),
-    Meta::new(423, 0x66810, 0, 0, 58, 16, 0),
-    Meta::new(429, 0x6681f, 0, 0, 58, 11, 0),
-    Meta::new(500, 0x6a825, 0, 0, 58, 131, 0),
-    Meta::new(501, 0x6a807, 0, 0, 58, 95, 0),
-    Meta::new(502, 0x6681a, 0, 0, 58, 111, 0),
-    Meta::new(503, 0x6681a, 0, 0, 58, 111, 0),
-    Meta::new(504, 0x6681d, 0, 0, 58, 110, 0),
-    Meta::new(507, 0x6a821, 0, 0, 58, 28, 0),
+    Meta::new(400, 0x6a802, 0, 0, 60, 22, 0),
+    Meta::new(401, 0x6a808, 0, 0, 60, 13, 0),
+    Meta::new(403, 0x6a809, 0, 0, 60, 1, 0),
+    Meta::new(404, 0x6680b, 0, 0, 60, 2, 0),
+    Meta::new(405, 0x6a807, 0, 0, 60, 95, 0),
+    Meta::new(406, 0x6a802, 0, 0, 60, 22, 0),
+    Meta::new(408, 0x6681d, 0, 0, 60, 110, 0),
+    Meta::new(409, 0x6680f, 0, 0, 60, 116, 0),
+    Meta::new(410, 0x6680b, 0, 0, 60, 2, 0),
+    Meta::new(412, 0x6a80d, 0, 0, 60, 39, 0),
+    Meta::new(413, 0x6a804, 0, 0, 60, 90, 0),
+    Meta::new(415, 0x6a802, 0, 0, 60, 22, 0),
+    Meta::new(422, 0x6a802, 0, 0, 60, 22, 0),
+    Meta::new(423, 0x66810, 0, 0, 60, 16, 0),
+    Meta::new(429, 0x6681f, 0, 0, 60, 11, 0),
+    Meta::new(500, 0x6a825, 0, 0, 60, 131, 0),
+    Meta::new(501, 0x6a807, 0, 0, 60, 95, 0),
+    Meta::new(502, 0x6681a, 0, 0, 60, 111, 0),
+    Meta::new(503, 0x6681a, 0, 0, 60, 111, 0),
+    Meta::new(504, 0x6681d, 0, 0, 60, 110, 0),
+    Meta::new(507, 0x6a821, 0, 0, 60, 28, 0),
 ];
 pub(crate) static ATTRIBUTES: [Attributes; 34] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
@@ -239,7 +239,7 @@ the service answered an error without code or text, so nothing was sent; correct
 name, version, subject or queue of the service is not valid, so it did not start; correct it\0\
 the control verb is unknown; use PING, INFO or STATS\0\
 a service id was given without a name; add the name\0\
-memory ran out in the service's library; free some, then try again\0\
+memory ran out in the service's library; free some, and check what the handler did\0\
 an argument to the service's library is not valid; correct the call\0\
 the service's own number, bad request in HTTP; read its text and its documentation\0\
 the service's own number, login needed in HTTP; read its text and its documentation\0\
@@ -264,8 +264,8 @@ the service's own number, gateway timeout in HTTP; wait, and read back before re
 the service's own number, insufficient storage in HTTP; read its text, and read back before repeating\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 35] = [
-    0, 42, 86, 146, 219, 286, 378, 465, 558, 651, 704, 756, 823, 891, 974, 1058, 1139, 1220, 1310, 1396, 1493, 1577,
-    1653, 1748, 1837, 1931, 2024, 2112, 2207, 2292, 2379, 2463, 2547, 2635, 2737,
+    0, 42, 86, 146, 219, 286, 378, 465, 558, 651, 704, 756, 839, 907, 990, 1074, 1155, 1236, 1326, 1412, 1509, 1593,
+    1669, 1764, 1853, 1947, 2040, 2128, 2223, 2308, 2395, 2479, 2563, 2651, 2753,
 ];
 static NAME_SLOTS: [Slot; 37] = [
     Slot::new(296, 3, 29), Slot::new(0, 16, 0), Slot::new(288, 3, 27), Slot::new(260, 3, 20), Slot::new(79, 10, 5),

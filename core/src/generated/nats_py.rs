@@ -11,6 +11,9 @@
 
 use crate::table::generated::*;
 
+/// Context: `publish` or `request` raised the exception before it buffered the message. The Python adapter sets it from
+/// the traceback.
+pub const NOT_SENT: u16 = 1;
 /// `Error`: the client or the server failed, the class says no more; look at the text.
 pub const ERROR: i32 = 1;
 /// `TimeoutError`: no answer came in time, but the peer may have handled the request; check before repeating.
@@ -25,7 +28,7 @@ pub const OUTBOUND_BUFFER_LIMIT_ERROR: i32 = 5;
 pub const UNEXPECTED_EOF: i32 = 6;
 /// `FlushTimeoutError`: the server did not confirm the flush in time, earlier publishes may have arrived; check before repeating them.
 pub const FLUSH_TIMEOUT_ERROR: i32 = 7;
-/// `ConnectionClosedError`: the client is closed for good, so nothing was sent; make a new connection.
+/// `ConnectionClosedError`: the client is closed; open a new connection, and check whether earlier requests were handled.
 pub const CONNECTION_CLOSED_ERROR: i32 = 8;
 /// `SecureConnRequiredError`: the server demands TLS; pass a TLS context.
 pub const SECURE_CONN_REQUIRED_ERROR: i32 = 9;
@@ -53,7 +56,7 @@ pub const JSON_PARSE_ERROR: i32 = 19;
 pub const MAX_PAYLOAD_ERROR: i32 = 20;
 /// `DrainTimeoutError`: the drain did not end in time and waiting messages may be lost; check what was handled.
 pub const DRAIN_TIMEOUT_ERROR: i32 = 21;
-/// `ConnectionDrainingError`: the connection is draining, so nothing was sent; use another connection.
+/// `ConnectionDrainingError`: the connection is draining; use another one, and check whether earlier requests were handled.
 pub const CONNECTION_DRAINING_ERROR: i32 = 22;
 /// `ConnectionReconnectingError`: a drain was refused while the client reconnects; wait for the connection.
 pub const CONNECTION_RECONNECTING_ERROR: i32 = 23;
@@ -73,7 +76,7 @@ pub const MSG_ALREADY_ACKD_ERROR: i32 = 29;
 pub const NATS_JS_ERRORS_ERROR: i32 = 30;
 /// `APIError`: the JetStream API answered with an error; decide by its err\_code.
 pub const API_ERROR: i32 = 31;
-/// `ServiceUnavailableError`: JetStream is not available, for now or for this account; decide by the err\_code, otherwise wait.
+/// `ServiceUnavailableError`: JetStream is unavailable or could not store the message; use the `err\_code`, or check whether the write was applied.
 pub const SERVICE_UNAVAILABLE_ERROR: i32 = 32;
 /// `ServerError`: JetStream answered 500, also for mistakes in a config; decide by the err\_code, and read back.
 pub const SERVER_ERROR: i32 = 33;
@@ -81,7 +84,7 @@ pub const SERVER_ERROR: i32 = 33;
 pub const NOT_FOUND_ERROR: i32 = 34;
 /// `BadRequestError`: JetStream refused the request, a lost compare-and-set among others; decide by the err\_code.
 pub const BAD_REQUEST_ERROR: i32 = 35;
-/// `ConsumerInvalidResetError`: the delivery policy does not allow this reset; choose another position.
+/// `ConsumerInvalidResetError`: the delivery policy does not allow this reset, or the consumer closed after it; read back its position.
 pub const CONSUMER_INVALID_RESET_ERROR: i32 = 36;
 /// `NoStreamResponseError`: no stream took the publish, which was not stored; check the stream, or wait out an election.
 pub const NO_STREAM_RESPONSE_ERROR: i32 = 37;
@@ -101,7 +104,7 @@ pub const KEY_VALUE_ERROR: i32 = 43;
 pub const KEY_DELETED_ERROR: i32 = 44;
 /// `KeyNotFoundError`: the key is absent or deleted; create it or take a default.
 pub const KEY_NOT_FOUND_ERROR: i32 = 45;
-/// `KeyWrongLastSequenceError`: the key changed since it was read, so nothing was stored; read it again and redo.
+/// `KeyWrongLastSequenceError`: the key is not at the expected revision; check whether your value was stored, then read again and redo.
 pub const KEY_WRONG_LAST_SEQUENCE_ERROR: i32 = 46;
 /// `NoKeysError`: the bucket has no matching keys; treat it as empty.
 pub const NO_KEYS_ERROR: i32 = 47;
@@ -183,13 +186,13 @@ pub const fn classify(native: i32) -> Verdict {
 }
 
 static DENSE: [u32; 81] = [
-    0x1a801, 0x1621d, 0x3521a, 0x32641b, 0x19221, 0x32641b, 0x1621d, 0x51541c, 0x1970a, 0x1970a, 0x1970a, 0x11541c,
-    0x19602, 0x19602, 0x1a721, 0x19602, 0x53a708, 0x52521a, 0x19824, 0x19604, 0x51621d, 0x51541c, 0x31521a, 0x19708,
-    0x19805, 0x31a424, 0x19602, 0x19805, 0x1b805, 0x1a801, 0x3a801, 0x3521a, 0x3a825, 0x3560b, 0x3a602, 0x39602,
-    0x3521a, 0x1521f, 0x1521d, 0x119413, 0x3560b, 0x1960d, 0x1a801, 0x1560b, 0x1560b, 0x3550f, 0x1560b, 0x19602,
+    0x1a801, 0x1621d, 0x3521a, 0x32641b, 0x19221, 0x32641b, 0x1621d, 0x51641c, 0x1970a, 0x1970a, 0x1970a, 0x11641c,
+    0x19602, 0x19602, 0x1a721, 0x19602, 0x53a708, 0x52521a, 0x19824, 0x19604, 0x51621d, 0x51641c, 0x31521a, 0x19708,
+    0x19805, 0x31a424, 0x19602, 0x19805, 0x1b805, 0x1a801, 0x3a801, 0x3621a, 0x3a825, 0x3660b, 0x3a602, 0x3a602,
+    0x3521a, 0x1521f, 0x1521d, 0x119413, 0x3560b, 0x1960d, 0x1a801, 0x1560b, 0x1560b, 0x3650f, 0x1560b, 0x19602,
     0x19602, 0x19602, 0x19602, 0x1d823, 0x19602, 0x1d123, 0x1560b, 0x1560b, 0x1560c, 0x19707, 0x6a801, 0x1a801,
-    0x51541c, 0x51621d, 0x19708, 0x19805, 0x31521a, 0x51541c, 0x19604, 0x31641b, 0x19824, 0x1970a, 0x1970a, 0x1970a,
-    0x11541c, 0x19602, 0x1a721, 0x1621d, 0x19602, 0x51a708, 0x51521a, 0x31a424, 0x8000a801,
+    0x51641c, 0x51621d, 0x19708, 0x19805, 0x31521a, 0x51641c, 0x19604, 0x31641b, 0x19824, 0x1970a, 0x1970a, 0x1970a,
+    0x11641c, 0x19602, 0x1a721, 0x1621d, 0x19602, 0x51a708, 0x51521a, 0x31a424, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
 // Not a static: where that is of another crate, the compiler knows nothing of it.
@@ -198,9 +201,9 @@ const INDEX: Index = Index {
     hash: Hash::None,
 };
 static DENSE_ROWS: [u16; 80] = [
-    0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30,
-    31, 32, 33, 34, 35, 36, 37, 38, 39, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52, 53, 54, 55, 56, 57, 58,
-    59, 60, 61, 62, 63, 64, 65, 66, 67, 68, 69, 70, 71, 72, 73, 74, 75, 76, 77, 78, 79,
+    0, 1, 2, 3, 4, 5, 6, 7, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 24, 25, 26, 27, 28, 29, 30, 31, 32,
+    33, 34, 35, 36, 37, 38, 39, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52, 53, 54, 55, 56, 57, 58, 59, 60,
+    61, 62, 63, 64, 65, 66, 67, 68, 69, 70, 71, 72, 73, 74, 75, 76, 77, 78, 79, 80, 81,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
@@ -210,35 +213,47 @@ pub(crate) static ROW_INDEX: RowIndex = RowIndex {
 pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
     None
 }
-pub(crate) const VARIANTS: Variants = Variants::EMPTY;
-static VARIANT_ROWS: [u16; 0] = [];
+static VARIANT_SLOTS: [Variant; 2] = [
+    Variant::new(22, 1, 0x51541c), Variant::new(8, 1, 0x51541c),
+];
+static VARIANT_DISPLACEMENTS: [u16; 4] = [
+    65535, 1, 0, 0,
+];
+static VARIANT_ROWS: [u16; 2] = [
+    23, 8,
+];
+pub(crate) static VARIANTS: Variants = Variants {
+    slots: &VARIANT_SLOTS,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 62, homes: 3, displacements: &VARIANT_DISPLACEMENTS },
+};
 static TEXTS: Strings = Strings::new("", &[]);
-static TEXT_ROWS: [TextRow; 80] = [
+static TEXT_ROWS: [TextRow; 82] = [
     TextRow::new(1, 0, 0), TextRow::new(2, 0, 6), TextRow::new(3, 0, 19), TextRow::new(4, 0, 37),
     TextRow::new(5, 0, 58), TextRow::new(6, 0, 83), TextRow::new(7, 0, 97), TextRow::new(8, 0, 115),
-    TextRow::new(9, 0, 137), TextRow::new(10, 0, 161), TextRow::new(11, 0, 183), TextRow::new(12, 0, 205),
-    TextRow::new(13, 0, 226), TextRow::new(14, 0, 242), TextRow::new(15, 0, 257), TextRow::new(16, 0, 275),
-    TextRow::new(17, 0, 291), TextRow::new(18, 0, 310), TextRow::new(19, 0, 325), TextRow::new(20, 0, 340),
-    TextRow::new(21, 0, 356), TextRow::new(22, 0, 374), TextRow::new(23, 0, 398), TextRow::new(24, 0, 426),
-    TextRow::new(25, 0, 454), TextRow::new(26, 0, 479), TextRow::new(27, 0, 493), TextRow::new(28, 0, 514),
-    TextRow::new(29, 0, 532), TextRow::new(30, 0, 552), TextRow::new(31, 0, 573), TextRow::new(32, 0, 582),
-    TextRow::new(33, 0, 606), TextRow::new(34, 0, 618), TextRow::new(35, 0, 632), TextRow::new(36, 0, 648),
-    TextRow::new(37, 0, 674), TextRow::new(38, 0, 696), TextRow::new(39, 0, 720), TextRow::new(40, 0, 738),
-    TextRow::new(41, 0, 768), TextRow::new(42, 0, 788), TextRow::new(43, 0, 803), TextRow::new(44, 0, 817),
-    TextRow::new(45, 0, 833), TextRow::new(46, 0, 850), TextRow::new(47, 0, 876), TextRow::new(48, 0, 888),
-    TextRow::new(49, 0, 912), TextRow::new(50, 0, 928), TextRow::new(51, 0, 951), TextRow::new(52, 0, 974),
-    TextRow::new(53, 0, 993), TextRow::new(54, 0, 1012), TextRow::new(55, 0, 1032), TextRow::new(56, 0, 1052),
-    TextRow::new(57, 0, 1071), TextRow::new(58, 0, 1091), TextRow::new(59, 0, 1131), TextRow::new(60, 0, 1144),
-    TextRow::new(61, 0, 1154), TextRow::new(62, 0, 1174), TextRow::new(63, 0, 1190), TextRow::new(64, 0, 1216),
-    TextRow::new(65, 0, 1239), TextRow::new(66, 0, 1265), TextRow::new(67, 0, 1287), TextRow::new(68, 0, 1301),
-    TextRow::new(69, 0, 1320), TextRow::new(70, 0, 1333), TextRow::new(71, 0, 1355), TextRow::new(72, 0, 1375),
-    TextRow::new(73, 0, 1395), TextRow::new(74, 0, 1414), TextRow::new(75, 0, 1428), TextRow::new(76, 0, 1444),
-    TextRow::new(77, 0, 1455), TextRow::new(78, 0, 1469), TextRow::new(79, 0, 1486), TextRow::new(80, 0, 1499),
+    TextRow::new(8, 1, 137), TextRow::new(9, 0, 159), TextRow::new(10, 0, 183), TextRow::new(11, 0, 205),
+    TextRow::new(12, 0, 227), TextRow::new(13, 0, 248), TextRow::new(14, 0, 264), TextRow::new(15, 0, 279),
+    TextRow::new(16, 0, 297), TextRow::new(17, 0, 313), TextRow::new(18, 0, 332), TextRow::new(19, 0, 347),
+    TextRow::new(20, 0, 362), TextRow::new(21, 0, 378), TextRow::new(22, 0, 396), TextRow::new(22, 1, 420),
+    TextRow::new(23, 0, 444), TextRow::new(24, 0, 472), TextRow::new(25, 0, 500), TextRow::new(26, 0, 525),
+    TextRow::new(27, 0, 539), TextRow::new(28, 0, 560), TextRow::new(29, 0, 578), TextRow::new(30, 0, 598),
+    TextRow::new(31, 0, 619), TextRow::new(32, 0, 628), TextRow::new(33, 0, 652), TextRow::new(34, 0, 664),
+    TextRow::new(35, 0, 678), TextRow::new(36, 0, 694), TextRow::new(37, 0, 720), TextRow::new(38, 0, 742),
+    TextRow::new(39, 0, 766), TextRow::new(40, 0, 784), TextRow::new(41, 0, 814), TextRow::new(42, 0, 834),
+    TextRow::new(43, 0, 849), TextRow::new(44, 0, 863), TextRow::new(45, 0, 879), TextRow::new(46, 0, 896),
+    TextRow::new(47, 0, 922), TextRow::new(48, 0, 934), TextRow::new(49, 0, 958), TextRow::new(50, 0, 974),
+    TextRow::new(51, 0, 997), TextRow::new(52, 0, 1020), TextRow::new(53, 0, 1039), TextRow::new(54, 0, 1058),
+    TextRow::new(55, 0, 1078), TextRow::new(56, 0, 1098), TextRow::new(57, 0, 1117), TextRow::new(58, 0, 1137),
+    TextRow::new(59, 0, 1177), TextRow::new(60, 0, 1190), TextRow::new(61, 0, 1200), TextRow::new(62, 0, 1220),
+    TextRow::new(63, 0, 1236), TextRow::new(64, 0, 1262), TextRow::new(65, 0, 1285), TextRow::new(66, 0, 1311),
+    TextRow::new(67, 0, 1333), TextRow::new(68, 0, 1347), TextRow::new(69, 0, 1366), TextRow::new(70, 0, 1379),
+    TextRow::new(71, 0, 1401), TextRow::new(72, 0, 1421), TextRow::new(73, 0, 1441), TextRow::new(74, 0, 1460),
+    TextRow::new(75, 0, 1474), TextRow::new(76, 0, 1490), TextRow::new(77, 0, 1501), TextRow::new(78, 0, 1515),
+    TextRow::new(79, 0, 1532), TextRow::new(80, 0, 1545),
 ];
 pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 80] = [
+static META: [Meta; 82] = [
     Meta::new(1, 0x1a801, 0, 0, 65535, 5, 0),
     Meta::new(2, 0x1621d, 0, 0, 65535, 110, 0),
     Meta::new(3, 0x3521a, 0, 0, 65535, 111, 0),
@@ -246,11 +261,12 @@ static META: [Meta; 80] = [
     Meta::new(5, 0x19221, 0, 0, 65535, 105, 0),
     Meta::new(6, 0x32641b, 0, 0, 65535, 104, 0),
     Meta::new(7, 0x1621d, 0, 0, 65535, 110, 0),
-    Meta::new(8, 0x51541c, 0, 0, 65535, 107, 0),
+    Meta::new(8, 0x51641c, 0, 0, 65535, 107, 0),
+    Meta::new(8, 0x51541c, 1, 0, 65535, 107, 0),
     Meta::new(9, 0x1970a, 0, 0, 65535, 103, 0),
     Meta::new(10, 0x1970a, 0, 0, 65535, 103, 0),
     Meta::new(11, 0x1970a, 0, 0, 65535, 103, 0),
-    Meta::new(12, 0x11541c, 0, 0, 65535, 107, 0),
+    Meta::new(12, 0x11641c, 0, 0, 65535, 107, 0),
     Meta::new(13, 0x19602, 0, 0, 65535, 22, 0),
     Meta::new(14, 0x19602, 0, 0, 65535, 22, 0),
     Meta::new(15, 0x1a721, 0, 0, 65535, 28, 0),
@@ -260,7 +276,8 @@ static META: [Meta; 80] = [
     Meta::new(19, 0x19824, 0, 0, 65535, 71, 0),
     Meta::new(20, 0x19604, 0, 0, 65535, 90, 0),
     Meta::new(21, 0x51621d, 0, 0, 65535, 110, 0),
-    Meta::new(22, 0x51541c, 0, 0, 65535, 107, 0),
+    Meta::new(22, 0x51641c, 0, 0, 65535, 107, 0),
+    Meta::new(22, 0x51541c, 1, 0, 65535, 107, 0),
     Meta::new(23, 0x31521a, 0, 0, 65535, 111, 0),
     Meta::new(24, 0x19708, 0, 0, 65535, 13, 0),
     Meta::new(25, 0x19805, 0, 0, 65535, 1, 0),
@@ -270,11 +287,11 @@ static META: [Meta; 80] = [
     Meta::new(29, 0x1b805, 0, 0, 65535, 1, 0),
     Meta::new(30, 0x1a801, 0, 0, 65535, 5, 0),
     Meta::new(31, 0x3a801, 0, 0, 65535, 5, 0),
-    Meta::new(32, 0x3521a, 0, 0, 65535, 111, 0),
+    Meta::new(32, 0x3621a, 0, 0, 65535, 111, 0),
     Meta::new(33, 0x3a825, 0, 0, 65535, 131, 0),
-    Meta::new(34, 0x3560b, 0, 0, 65535, 2, 0),
+    Meta::new(34, 0x3660b, 0, 0, 65535, 2, 0),
     Meta::new(35, 0x3a602, 0, 0, 65535, 22, 0),
-    Meta::new(36, 0x39602, 0, 0, 65535, 22, 0),
+    Meta::new(36, 0x3a602, 0, 0, 65535, 22, 0),
     Meta::new(37, 0x3521a, 0, 0, 65535, 111, 0),
     Meta::new(38, 0x1521f, 0, 0, 65535, 11, 0),
     Meta::new(39, 0x1521d, 0, 0, 65535, 110, 0),
@@ -284,7 +301,7 @@ static META: [Meta; 80] = [
     Meta::new(43, 0x1a801, 0, 0, 65535, 5, 0),
     Meta::new(44, 0x1560b, 0, 0, 65535, 2, 0),
     Meta::new(45, 0x1560b, 0, 0, 65535, 2, 0),
-    Meta::new(46, 0x3550f, 0, 0, 65535, 116, 0),
+    Meta::new(46, 0x3650f, 0, 0, 65535, 116, 0),
     Meta::new(47, 0x1560b, 0, 0, 65535, 2, 0),
     Meta::new(48, 0x19602, 0, 0, 65535, 22, 0),
     Meta::new(49, 0x19602, 0, 0, 65535, 22, 0),
@@ -299,19 +316,19 @@ static META: [Meta; 80] = [
     Meta::new(58, 0x19707, 0, 0, 65535, 95, 0),
     Meta::new(59, 0x6a801, 0, 0, 65535, 5, 0),
     Meta::new(60, 0x1a801, 0, 0, 65535, 5, 2),
-    Meta::new(61, 0x51541c, 0, 0, 65535, 107, 2),
+    Meta::new(61, 0x51641c, 0, 0, 65535, 107, 2),
     Meta::new(62, 0x51621d, 0, 0, 65535, 110, 2),
     Meta::new(63, 0x19708, 0, 0, 65535, 13, 0),
     Meta::new(64, 0x19805, 0, 0, 65535, 1, 2),
     Meta::new(65, 0x31521a, 0, 0, 65535, 111, 2),
-    Meta::new(66, 0x51541c, 0, 0, 65535, 107, 2),
+    Meta::new(66, 0x51641c, 0, 0, 65535, 107, 2),
     Meta::new(67, 0x19604, 0, 0, 65535, 90, 2),
     Meta::new(68, 0x31641b, 0, 0, 65535, 104, 0),
     Meta::new(69, 0x19824, 0, 0, 65535, 71, 2),
     Meta::new(70, 0x1970a, 0, 0, 65535, 103, 2),
     Meta::new(71, 0x1970a, 0, 0, 65535, 103, 2),
     Meta::new(72, 0x1970a, 0, 0, 65535, 103, 2),
-    Meta::new(73, 0x11541c, 0, 0, 65535, 107, 2),
+    Meta::new(73, 0x11641c, 0, 0, 65535, 107, 2),
     Meta::new(74, 0x19602, 0, 0, 65535, 22, 2),
     Meta::new(75, 0x1a721, 0, 0, 65535, 28, 2),
     Meta::new(76, 0x1621d, 0, 0, 65535, 110, 2),
@@ -320,34 +337,34 @@ static META: [Meta; 80] = [
     Meta::new(79, 0x51521a, 0, 0, 65535, 111, 2),
     Meta::new(80, 0x31a424, 0, 0, 65535, 71, 2),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 80] = Attributes::column(&META);
-static NODES: [Node; 80] = [
-    Node::new(65535, 65535, 0, 78), Node::new(0, 65535, 1, 6), Node::new(0, 65535, 7, 7), Node::new(0, 65535, 8, 10),
+pub(crate) static ATTRIBUTES: [Attributes; 82] = Attributes::column(&META);
+static NODES: [Node; 82] = [
+    Node::new(65535, 65535, 0, 80), Node::new(0, 65535, 1, 6), Node::new(0, 65535, 7, 7), Node::new(0, 65535, 8, 10),
     Node::new(0, 65535, 11, 11), Node::new(3, 65535, 9, 9), Node::new(1, 65535, 2, 2), Node::new(0, 65535, 12, 13),
-    Node::new(0, 65535, 14, 15), Node::new(0, 65535, 16, 17), Node::new(0, 65535, 18, 19),
-    Node::new(0, 65535, 20, 21), Node::new(0, 65535, 22, 23), Node::new(0, 65535, 24, 24),
-    Node::new(0, 65535, 25, 26), Node::new(0, 65535, 27, 28), Node::new(0, 65535, 29, 30),
-    Node::new(0, 65535, 31, 32), Node::new(0, 65535, 33, 34), Node::new(0, 65535, 35, 36), Node::new(1, 65535, 3, 4),
-    Node::new(0, 65535, 37, 38), Node::new(0, 65535, 39, 40), Node::new(0, 65535, 41, 42),
-    Node::new(0, 65535, 43, 44), Node::new(0, 65535, 45, 46), Node::new(0, 65535, 47, 47),
-    Node::new(0, 65535, 48, 48), Node::new(0, 65535, 49, 49), Node::new(0, 65535, 50, 77),
-    Node::new(29, 65535, 51, 66), Node::new(30, 65535, 52, 52), Node::new(30, 65535, 53, 53),
-    Node::new(30, 65535, 54, 57), Node::new(30, 65535, 58, 59), Node::new(34, 65535, 59, 59),
-    Node::new(29, 65535, 67, 67), Node::new(29, 65535, 68, 68), Node::new(1, 65535, 5, 5),
-    Node::new(29, 65535, 69, 69), Node::new(33, 65535, 55, 55), Node::new(30, 65535, 60, 60),
-    Node::new(30, 65535, 61, 66), Node::new(42, 33, 62, 62), Node::new(42, 33, 63, 63), Node::new(42, 34, 64, 64),
-    Node::new(42, 65535, 65, 65), Node::new(42, 65535, 66, 66), Node::new(29, 65535, 70, 70),
-    Node::new(29, 65535, 71, 71), Node::new(29, 65535, 72, 72), Node::new(29, 65535, 73, 73),
-    Node::new(29, 65535, 74, 74), Node::new(29, 65535, 75, 75), Node::new(33, 65535, 56, 56),
-    Node::new(33, 65535, 57, 57), Node::new(29, 65535, 76, 76), Node::new(29, 65535, 77, 77),
-    Node::new(65535, 65535, 79, 79), Node::new(0, 65535, 78, 78), Node::new(7, 65535, 13, 13),
-    Node::new(20, 65535, 4, 4), Node::new(23, 65535, 42, 42), Node::new(24, 65535, 44, 44),
-    Node::new(22, 65535, 40, 40), Node::new(21, 65535, 38, 38), Node::new(19, 65535, 36, 36),
-    Node::new(3, 65535, 10, 10), Node::new(18, 65535, 34, 34), Node::new(8, 65535, 15, 15),
-    Node::new(9, 65535, 17, 17), Node::new(10, 65535, 19, 19), Node::new(11, 65535, 21, 21),
-    Node::new(12, 65535, 23, 23), Node::new(14, 65535, 26, 26), Node::new(1, 65535, 6, 6),
-    Node::new(15, 65535, 28, 28), Node::new(16, 65535, 30, 30), Node::new(17, 65535, 32, 32),
-    Node::new(25, 65535, 46, 46),
+    Node::new(0, 65535, 14, 14), Node::new(0, 65535, 15, 16), Node::new(0, 65535, 17, 18),
+    Node::new(0, 65535, 19, 20), Node::new(0, 65535, 21, 22), Node::new(0, 65535, 23, 24),
+    Node::new(0, 65535, 25, 25), Node::new(0, 65535, 26, 27), Node::new(0, 65535, 28, 29),
+    Node::new(0, 65535, 30, 31), Node::new(0, 65535, 32, 33), Node::new(0, 65535, 34, 35),
+    Node::new(0, 65535, 36, 37), Node::new(1, 65535, 3, 4), Node::new(0, 65535, 38, 39), Node::new(0, 65535, 40, 40),
+    Node::new(0, 65535, 41, 42), Node::new(0, 65535, 43, 44), Node::new(0, 65535, 45, 46),
+    Node::new(0, 65535, 47, 48), Node::new(0, 65535, 49, 49), Node::new(0, 65535, 50, 50),
+    Node::new(0, 65535, 51, 51), Node::new(0, 65535, 52, 79), Node::new(31, 65535, 53, 68),
+    Node::new(32, 65535, 54, 54), Node::new(32, 65535, 55, 55), Node::new(32, 65535, 56, 59),
+    Node::new(32, 65535, 60, 61), Node::new(36, 65535, 61, 61), Node::new(31, 65535, 69, 69),
+    Node::new(31, 65535, 70, 70), Node::new(1, 65535, 5, 5), Node::new(31, 65535, 71, 71),
+    Node::new(35, 65535, 57, 57), Node::new(32, 65535, 62, 62), Node::new(32, 65535, 63, 68),
+    Node::new(44, 35, 64, 64), Node::new(44, 35, 65, 65), Node::new(44, 36, 66, 66), Node::new(44, 65535, 67, 67),
+    Node::new(44, 65535, 68, 68), Node::new(31, 65535, 72, 72), Node::new(31, 65535, 73, 73),
+    Node::new(31, 65535, 74, 74), Node::new(31, 65535, 75, 75), Node::new(31, 65535, 76, 76),
+    Node::new(31, 65535, 77, 77), Node::new(35, 65535, 58, 58), Node::new(35, 65535, 59, 59),
+    Node::new(31, 65535, 78, 78), Node::new(31, 65535, 79, 79), Node::new(65535, 65535, 81, 81),
+    Node::new(0, 65535, 80, 80), Node::new(7, 65535, 13, 13), Node::new(21, 65535, 4, 4),
+    Node::new(25, 65535, 44, 44), Node::new(26, 65535, 46, 46), Node::new(24, 65535, 42, 42),
+    Node::new(22, 65535, 39, 39), Node::new(20, 65535, 37, 37), Node::new(3, 65535, 10, 10),
+    Node::new(19, 65535, 35, 35), Node::new(9, 65535, 16, 16), Node::new(10, 65535, 18, 18),
+    Node::new(11, 65535, 20, 20), Node::new(12, 65535, 22, 22), Node::new(13, 65535, 24, 24),
+    Node::new(15, 65535, 27, 27), Node::new(1, 65535, 6, 6), Node::new(16, 65535, 29, 29),
+    Node::new(17, 65535, 31, 31), Node::new(18, 65535, 33, 33), Node::new(27, 65535, 48, 48),
 ];
 pub(crate) static NAMES: Strings = Strings::new("\
 Error\0\
@@ -357,6 +374,7 @@ StaleConnectionError\0\
 OutboundBufferLimitError\0\
 UnexpectedEOF\0\
 FlushTimeoutError\0\
+ConnectionClosedError\0\
 ConnectionClosedError\0\
 SecureConnRequiredError\0\
 SecureConnWantedError\0\
@@ -371,6 +389,7 @@ NoServersError\0\
 JsonParseError\0\
 MaxPayloadError\0\
 DrainTimeoutError\0\
+ConnectionDrainingError\0\
 ConnectionDrainingError\0\
 ConnectionReconnectingError\0\
 InvalidUserCredentialsError\0\
@@ -431,11 +450,11 @@ ErrAuthorization\0\
 ErrNoServers\0\
 ErrProtocol\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 81] = [
-    0, 6, 19, 37, 58, 83, 97, 115, 137, 161, 183, 205, 226, 242, 257, 275, 291, 310, 325, 340, 356, 374, 398, 426,
-    454, 479, 493, 514, 532, 552, 573, 582, 606, 618, 632, 648, 674, 696, 720, 738, 768, 788, 803, 817, 833, 850, 876,
-    888, 912, 928, 951, 974, 993, 1012, 1032, 1052, 1071, 1091, 1131, 1144, 1154, 1174, 1190, 1216, 1239, 1265, 1287,
-    1301, 1320, 1333, 1355, 1375, 1395, 1414, 1428, 1444, 1455, 1469, 1486, 1499, 1511,
+static NAMES_AT: [u32; 83] = [
+    0, 6, 19, 37, 58, 83, 97, 115, 137, 159, 183, 205, 227, 248, 264, 279, 297, 313, 332, 347, 362, 378, 396, 420,
+    444, 472, 500, 525, 539, 560, 578, 598, 619, 628, 652, 664, 678, 694, 720, 742, 766, 784, 814, 834, 849, 863, 879,
+    896, 922, 934, 958, 974, 997, 1020, 1039, 1058, 1078, 1098, 1117, 1137, 1177, 1190, 1200, 1220, 1236, 1262, 1285,
+    1311, 1333, 1347, 1366, 1379, 1401, 1421, 1441, 1460, 1474, 1490, 1501, 1515, 1532, 1545, 1557,
 ];
 pub(crate) static ALIASES: Strings = Strings::new("\
 nats.errors.Error\0\
@@ -511,7 +530,8 @@ pings were not answered and the client reconnects; check what was published just
 the buffer for messages while disconnected is full, so this one was not sent; wait for the reconnect\0\
 the server closed the socket and requests in flight may have been handled; check before repeating\0\
 the server did not confirm the flush in time, earlier publishes may have arrived; check before repeating them\0\
-the client is closed for good, so nothing was sent; make a new connection\0\
+the client is closed; open a new connection, and check whether earlier requests were handled\0\
+the client is closed, so nothing was sent; open a new connection\0\
 the server demands TLS; pass a TLS context\0\
 the client demands TLS, which the server lacks; align the settings\0\
 setting up TLS failed; check the certificates\0\
@@ -525,6 +545,7 @@ no server of the pool could be reached, or each refused the login; check address
 the greeting of the server is not JSON; check that the port is a NATS server's\0\
 the payload is over the server's limit, so it was not sent; split or shrink it\0\
 the drain did not end in time and waiting messages may be lost; check what was handled\0\
+the connection is draining; use another one, and check whether earlier requests were handled\0\
 the connection is draining, so nothing was sent; use another connection\0\
 a drain was refused while the client reconnects; wait for the connection\0\
 the credentials file cannot be read; correct its path or content\0\
@@ -535,11 +556,11 @@ a plain message was acknowledged or asked for JetStream metadata; do so on JetSt
 the message was acknowledged before; acknowledge once\0\
 JetStream or its client failed, the class says no more; look at the subclass\0\
 the JetStream API answered with an error; decide by its err_code\0\
-JetStream is not available, for now or for this account; decide by the err_code, otherwise wait\0\
+JetStream is unavailable or could not store the message; use the `err_code`, or check whether the write was applied\0\
 JetStream answered 500, also for mistakes in a config; decide by the err_code, and read back\0\
 the stream, consumer or message does not exist; create it or correct the name, the err_code says which\0\
 JetStream refused the request, a lost compare-and-set among others; decide by the err_code\0\
-the delivery policy does not allow this reset; choose another position\0\
+the delivery policy does not allow this reset, or the consumer closed after it; read back its position\0\
 no stream took the publish, which was not stored; check the stream, or wait out an election\0\
 too many async publishes wait for their ack, so this one was not sent; await some first\0\
 the fetch saw heartbeats but no message in time; fetch again\0\
@@ -549,7 +570,7 @@ the stream exists but is no bucket; use another name\0\
 a key-value operation failed, the class says no more; look at the subclass\0\
 the latest entry of the key marks it as deleted; treat it as absent\0\
 the key is absent or deleted; create it or take a default\0\
-the key changed since it was read, so nothing was stored; read it again and redo\0\
+the key is not at the expected revision; check whether your value was stored, then read again and redo\0\
 the bucket has no matching keys; treat it as empty\0\
 the history asked is above 64; ask for less\0\
 the key has forbidden characters, so nothing was sent; correct the key\0\
@@ -585,49 +606,49 @@ the login was refused; catch AuthorizationError and correct the credentials\0\
 no server could be reached; catch NoServersError and check the addresses\0\
 bytes of the server could not be parsed; catch ProtocolError and check what was in flight\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 81] = [
-    0, 74, 164, 270, 358, 459, 557, 667, 741, 784, 851, 897, 954, 1021, 1090, 1187, 1236, 1338, 1446, 1525, 1604,
-    1691, 1763, 1836, 1901, 1962, 2054, 2158, 2257, 2311, 2388, 2453, 2549, 2642, 2745, 2836, 2907, 2999, 3087, 3148,
-    3243, 3300, 3353, 3428, 3496, 3554, 3635, 3686, 3730, 3801, 3881, 3922, 3998, 4049, 4117, 4165, 4226, 4280, 4369,
-    4453, 4493, 4578, 4660, 4744, 4840, 4923, 5008, 5074, 5155, 5221, 5298, 5371, 5449, 5524, 5587, 5667, 5737, 5812,
-    5888, 5961, 6051,
+static MESSAGES_AT: [u32; 83] = [
+    0, 74, 164, 270, 358, 459, 557, 667, 760, 825, 868, 935, 981, 1038, 1105, 1174, 1271, 1320, 1422, 1530, 1609,
+    1688, 1775, 1868, 1940, 2013, 2078, 2139, 2231, 2335, 2434, 2488, 2565, 2630, 2746, 2839, 2942, 3033, 3136, 3228,
+    3316, 3377, 3472, 3529, 3582, 3657, 3725, 3783, 3886, 3937, 3981, 4052, 4132, 4173, 4249, 4300, 4368, 4416, 4477,
+    4531, 4620, 4704, 4744, 4829, 4911, 4995, 5091, 5174, 5259, 5325, 5406, 5472, 5549, 5622, 5700, 5775, 5838, 5918,
+    5988, 6063, 6139, 6212, 6302,
 ];
 static NAME_SLOTS: [Slot; 145] = [
-    Slot::new(3238, 34, 54), Slot::new(479, 13, 25), Slot::new(1848, 32, 11), Slot::new(1444, 10, 75),
-    Slot::new(2686, 32, 38), Slot::new(2482, 26, 32), Slot::new(817, 15, 43), Slot::new(606, 11, 32),
-    Slot::new(242, 14, 13), Slot::new(454, 24, 24), Slot::new(1428, 15, 74), Slot::new(788, 14, 41),
-    Slot::new(1994, 30, 16), Slot::new(3097, 37, 50), Slot::new(2962, 26, 46), Slot::new(1216, 22, 63),
-    Slot::new(6, 12, 1), Slot::new(532, 19, 28), Slot::new(1499, 11, 79), Slot::new(0, 5, 0), Slot::new(876, 11, 46),
-    Slot::new(2509, 28, 33), Slot::new(833, 16, 44), Slot::new(1710, 33, 7), Slot::new(226, 15, 12),
-    Slot::new(2989, 38, 47), Slot::new(1174, 15, 61), Slot::new(850, 25, 45), Slot::new(1469, 16, 77),
-    Slot::new(2411, 7, 29), Slot::new(161, 21, 9), Slot::new(1780, 33, 9), Slot::new(1320, 12, 68),
-    Slot::new(2538, 30, 34), Slot::new(2569, 40, 35), Slot::new(83, 13, 5), Slot::new(3397, 31, 58),
-    Slot::new(3342, 54, 57), Slot::new(205, 20, 11), Slot::new(928, 22, 49), Slot::new(2137, 35, 21),
-    Slot::new(275, 15, 15), Slot::new(1881, 27, 12), Slot::new(768, 19, 40), Slot::new(696, 23, 37),
-    Slot::new(1395, 18, 72), Slot::new(1287, 13, 66), Slot::new(137, 23, 8), Slot::new(573, 8, 30),
-    Slot::new(58, 24, 4), Slot::new(1301, 18, 67), Slot::new(1966, 27, 15), Slot::new(3059, 37, 49),
-    Slot::new(2173, 39, 22), Slot::new(993, 18, 52), Slot::new(1744, 35, 8), Slot::new(1909, 26, 13),
-    Slot::new(2921, 40, 45), Slot::new(2316, 32, 26), Slot::new(2764, 34, 40), Slot::new(674, 21, 36),
-    Slot::new(1486, 12, 78), Slot::new(1052, 18, 55), Slot::new(951, 22, 50), Slot::new(325, 14, 18),
-    Slot::new(720, 17, 38), Slot::new(3169, 33, 52), Slot::new(1511, 17, 0), Slot::new(1154, 19, 60),
-    Slot::new(738, 29, 39), Slot::new(1414, 13, 73), Slot::new(1131, 12, 58), Slot::new(3273, 33, 55),
-    Slot::new(552, 20, 29), Slot::new(2719, 44, 39), Slot::new(374, 23, 21), Slot::new(632, 15, 34),
-    Slot::new(1814, 33, 10), Slot::new(398, 27, 22), Slot::new(1355, 19, 70), Slot::new(974, 18, 51),
-    Slot::new(2290, 25, 25), Slot::new(2829, 28, 42), Slot::new(426, 27, 23), Slot::new(888, 23, 47),
-    Slot::new(2213, 39, 23), Slot::new(183, 21, 10), Slot::new(3203, 34, 53), Slot::new(912, 15, 48),
-    Slot::new(2349, 29, 27), Slot::new(1032, 19, 54), Slot::new(1375, 19, 71), Slot::new(493, 20, 26),
-    Slot::new(1617, 36, 4), Slot::new(1455, 13, 76), Slot::new(1529, 24, 1), Slot::new(2079, 27, 19),
-    Slot::new(1936, 29, 14), Slot::new(340, 15, 19), Slot::new(1091, 39, 57), Slot::new(97, 17, 6),
-    Slot::new(2419, 23, 30), Slot::new(1654, 25, 5), Slot::new(310, 14, 17), Slot::new(3028, 30, 48),
-    Slot::new(514, 17, 27), Slot::new(803, 13, 42), Slot::new(291, 18, 16), Slot::new(356, 17, 20),
-    Slot::new(1265, 21, 65), Slot::new(1333, 21, 69), Slot::new(1584, 32, 3), Slot::new(2107, 29, 20),
-    Slot::new(648, 25, 35), Slot::new(3135, 33, 51), Slot::new(2889, 31, 44), Slot::new(1680, 29, 6),
-    Slot::new(1071, 19, 56), Slot::new(2858, 30, 43), Slot::new(1190, 25, 62), Slot::new(1012, 19, 53),
-    Slot::new(3307, 34, 56), Slot::new(1144, 9, 59), Slot::new(2610, 36, 36), Slot::new(2025, 26, 17),
-    Slot::new(618, 13, 33), Slot::new(582, 23, 31), Slot::new(257, 17, 14), Slot::new(2647, 38, 37),
-    Slot::new(115, 21, 7), Slot::new(2443, 38, 31), Slot::new(2052, 26, 18), Slot::new(19, 17, 2),
-    Slot::new(2253, 36, 24), Slot::new(1239, 25, 64), Slot::new(2799, 29, 41), Slot::new(2379, 31, 28),
-    Slot::new(1554, 29, 2), Slot::new(37, 20, 3), Slot::new(0, 5, 0), Slot::new(0, 5, 0), Slot::new(0, 5, 0),
+    Slot::new(3284, 34, 56), Slot::new(525, 13, 27), Slot::new(1894, 32, 12), Slot::new(1490, 10, 77),
+    Slot::new(2732, 32, 40), Slot::new(2528, 26, 34), Slot::new(863, 15, 45), Slot::new(652, 11, 34),
+    Slot::new(264, 14, 14), Slot::new(500, 24, 26), Slot::new(1474, 15, 76), Slot::new(834, 14, 43),
+    Slot::new(2040, 30, 17), Slot::new(3143, 37, 52), Slot::new(3008, 26, 48), Slot::new(1262, 22, 65),
+    Slot::new(6, 12, 1), Slot::new(578, 19, 30), Slot::new(1545, 11, 81), Slot::new(0, 5, 0), Slot::new(922, 11, 48),
+    Slot::new(2555, 28, 35), Slot::new(879, 16, 46), Slot::new(1756, 33, 7), Slot::new(248, 15, 13),
+    Slot::new(3035, 38, 49), Slot::new(1220, 15, 63), Slot::new(896, 25, 47), Slot::new(1515, 16, 79),
+    Slot::new(2457, 7, 31), Slot::new(183, 21, 10), Slot::new(1826, 33, 10), Slot::new(1366, 12, 70),
+    Slot::new(2584, 30, 36), Slot::new(2615, 40, 37), Slot::new(83, 13, 5), Slot::new(3443, 31, 60),
+    Slot::new(3388, 54, 59), Slot::new(227, 20, 12), Slot::new(974, 22, 51), Slot::new(2183, 35, 22),
+    Slot::new(297, 15, 16), Slot::new(1927, 27, 13), Slot::new(814, 19, 42), Slot::new(742, 23, 39),
+    Slot::new(1441, 18, 74), Slot::new(1333, 13, 68), Slot::new(159, 23, 9), Slot::new(619, 8, 32),
+    Slot::new(58, 24, 4), Slot::new(1347, 18, 69), Slot::new(2012, 27, 16), Slot::new(3105, 37, 51),
+    Slot::new(2219, 39, 24), Slot::new(1039, 18, 54), Slot::new(1790, 35, 9), Slot::new(1955, 26, 14),
+    Slot::new(2967, 40, 47), Slot::new(2362, 32, 28), Slot::new(2810, 34, 42), Slot::new(720, 21, 38),
+    Slot::new(1532, 12, 80), Slot::new(1098, 18, 57), Slot::new(997, 22, 52), Slot::new(347, 14, 19),
+    Slot::new(766, 17, 40), Slot::new(3215, 33, 54), Slot::new(1557, 17, 0), Slot::new(1200, 19, 62),
+    Slot::new(784, 29, 41), Slot::new(1460, 13, 75), Slot::new(1177, 12, 60), Slot::new(3319, 33, 57),
+    Slot::new(598, 20, 31), Slot::new(2765, 44, 41), Slot::new(396, 23, 22), Slot::new(678, 15, 36),
+    Slot::new(1860, 33, 11), Slot::new(444, 27, 24), Slot::new(1401, 19, 72), Slot::new(1020, 18, 53),
+    Slot::new(2336, 25, 27), Slot::new(2875, 28, 44), Slot::new(472, 27, 25), Slot::new(934, 23, 49),
+    Slot::new(2259, 39, 25), Slot::new(205, 21, 11), Slot::new(3249, 34, 55), Slot::new(958, 15, 50),
+    Slot::new(2395, 29, 29), Slot::new(1078, 19, 56), Slot::new(1421, 19, 73), Slot::new(539, 20, 28),
+    Slot::new(1663, 36, 4), Slot::new(1501, 13, 78), Slot::new(1575, 24, 1), Slot::new(2125, 27, 20),
+    Slot::new(1982, 29, 15), Slot::new(362, 15, 20), Slot::new(1137, 39, 59), Slot::new(97, 17, 6),
+    Slot::new(2465, 23, 32), Slot::new(1700, 25, 5), Slot::new(332, 14, 18), Slot::new(3074, 30, 50),
+    Slot::new(560, 17, 29), Slot::new(849, 13, 44), Slot::new(313, 18, 17), Slot::new(378, 17, 21),
+    Slot::new(1311, 21, 67), Slot::new(1379, 21, 71), Slot::new(1630, 32, 3), Slot::new(2153, 29, 21),
+    Slot::new(694, 25, 37), Slot::new(3181, 33, 53), Slot::new(2935, 31, 46), Slot::new(1726, 29, 6),
+    Slot::new(1117, 19, 58), Slot::new(2904, 30, 45), Slot::new(1236, 25, 64), Slot::new(1058, 19, 55),
+    Slot::new(3353, 34, 58), Slot::new(1190, 9, 61), Slot::new(2656, 36, 38), Slot::new(2071, 26, 18),
+    Slot::new(664, 13, 35), Slot::new(628, 23, 33), Slot::new(279, 17, 15), Slot::new(2693, 38, 39),
+    Slot::new(115, 21, 7), Slot::new(2489, 38, 33), Slot::new(2098, 26, 19), Slot::new(19, 17, 2),
+    Slot::new(2299, 36, 26), Slot::new(1285, 25, 66), Slot::new(2845, 29, 43), Slot::new(2425, 31, 30),
+    Slot::new(1600, 29, 2), Slot::new(37, 20, 3), Slot::new(0, 5, 0), Slot::new(0, 5, 0), Slot::new(0, 5, 0),
     Slot::new(0, 5, 0), Slot::new(0, 5, 0), Slot::new(0, 5, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 128] = [
@@ -638,8 +659,8 @@ static NAME_DISPLACEMENTS: [u16; 128] = [
     65534, 94, 31, 4, 0, 0, 65467, 72, 25, 32, 0, 11, 30, 90, 0, 74, 32, 0, 86, 51, 0, 89, 0, 76, 24, 43, 116, 0, 0,
 ];
 static ALIAS_ROWS: [u16; 59] = [
-    0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30,
-    31, 32, 33, 34, 35, 36, 37, 38, 39, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52, 53, 54, 55, 56, 57, 58,
+    0, 1, 2, 3, 4, 5, 6, 7, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 24, 25, 26, 27, 28, 29, 30, 31, 32,
+    33, 34, 35, 36, 37, 38, 39, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52, 53, 54, 55, 56, 57, 58, 59, 60,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
     halvings: 1, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,

@@ -29,7 +29,7 @@ pub const PRECONDITION_FAILED: i32 = 412;
 pub const CONTENT_TOO_LARGE: i32 = 413;
 /// `Locked`: the pin of the group is another client's; drop the pin id and pull again.
 pub const LOCKED: i32 = 423;
-/// `Too Many Requests`: the server takes no more for now; slow down and send again.
+/// `Too Many Requests`: the server is overloaded; slow down, and retry with the same `Nats-Msg-Id`.
 pub const TOO_MANY_REQUESTS: i32 = 429;
 /// `Internal Server Error`: the server failed while serving a read, the cause is in the text; ask again or another server.
 pub const INTERNAL_SERVER_ERROR: i32 = 500;
@@ -59,7 +59,7 @@ static DENSE: [u32; 64] = [
 static SPARSE: [u64; 32] = [
     0xffffffffffffffff, 0x19800000000, 0x3300003581d, 0x4ae8000a825, 0x3ec8000681a, 0x4a88000a825, 0x3e68000681d,
     0x3248000a802, 0xffffffffffffffff, 0xffffffffffffffff, 0x33800039707, 0xffffffffffffffff, 0x3320003960d,
-    0xffffffffffffffff, 0x3ee0003521a, 0x4aa8000a825, 0x3e80003a825, 0x3268000a809, 0x35a0003521f, 0x32000039602,
+    0xffffffffffffffff, 0x3ee0003521a, 0x4aa8000a825, 0x3e80003a825, 0x3268000a809, 0x35a0003621f, 0x32000039602,
     0x33a00039604, 0xffffffffffffffff, 0xffffffffffffffff, 0x34e00039612, 0x3f08000681d, 0x4ac8000a825, 0x3ea8000a807,
     0x3280003560b, 0xc800000000, 0x3228000a808, 0xffffffffffffffff, 0x3708000681d,
 ];
@@ -85,13 +85,13 @@ static VARIANT_SLOTS: [Variant; 41] = [
     Variant::new(408, 2, 0x35210), Variant::new(409, 2, 0x13560b), Variant::new(204, 1, 0x0),
     Variant::new(412, 1, 0x39707), Variant::new(404, 2, 0x3560b), Variant::new(413, 1, 0x39604),
     Variant::new(409, 3, 0x35604), Variant::new(408, 1, 0x3111d), Variant::new(409, 10, 0x3521a),
-    Variant::new(408, 6, 0x39602), Variant::new(409, 11, 0x55215), Variant::new(409, 9, 0x55216),
+    Variant::new(408, 6, 0x39602), Variant::new(409, 11, 0x56215), Variant::new(409, 9, 0x55216),
     Variant::new(400, 5, 0x39602), Variant::new(100, 2, 0x0), Variant::new(400, 6, 0x39602),
     Variant::new(409, 12, 0x3521f), Variant::new(408, 10, 0x39604), Variant::new(409, 5, 0x35604),
     Variant::new(500, 1, 0x39825), Variant::new(408, 3, 0x3111e), Variant::new(503, 1, 0x3521f),
     Variant::new(408, 4, 0x39602), Variant::new(409, 8, 0x0), Variant::new(400, 3, 0x39602),
     Variant::new(409, 4, 0x35604), Variant::new(400, 4, 0x39602), Variant::new(400, 2, 0x39602),
-    Variant::new(429, 1, 0x3521f), Variant::new(408, 8, 0x13551d), Variant::new(423, 2, 0x31612),
+    Variant::new(429, 1, 0x3621f), Variant::new(408, 8, 0x13551d), Variant::new(423, 2, 0x31612),
     Variant::new(423, 1, 0x39612), Variant::new(100, 1, 0x0), Variant::new(408, 5, 0x39602),
     Variant::new(409, 6, 0x3521f), Variant::new(408, 7, 0x13151e), Variant::new(409, 7, 0x31604),
     Variant::new(408, 9, 0x3111e), Variant::new(400, 1, 0x39602),
@@ -190,24 +190,24 @@ static META: [Meta; 53] = [
     Meta::new(100, 0x0, 2, 0, 65535, 0, 0),
     Meta::new(204, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(204, 0x0, 1, 0, 65535, 0, 0),
-    Meta::new(400, 0x39602, 0, 0, 30, 22, 0),
-    Meta::new(400, 0x39602, 1, 0, 30, 22, 0),
-    Meta::new(400, 0x39602, 2, 0, 30, 22, 0),
-    Meta::new(400, 0x39602, 3, 0, 30, 22, 0),
-    Meta::new(400, 0x39602, 4, 0, 30, 22, 0),
-    Meta::new(400, 0x39602, 5, 0, 30, 22, 0),
-    Meta::new(400, 0x39602, 6, 0, 30, 22, 0),
+    Meta::new(400, 0x39602, 0, 0, 32, 22, 0),
+    Meta::new(400, 0x39602, 1, 0, 32, 22, 0),
+    Meta::new(400, 0x39602, 2, 0, 32, 22, 0),
+    Meta::new(400, 0x39602, 3, 0, 32, 22, 0),
+    Meta::new(400, 0x39602, 4, 0, 32, 22, 0),
+    Meta::new(400, 0x39602, 5, 0, 32, 22, 0),
+    Meta::new(400, 0x39602, 6, 0, 32, 22, 0),
     Meta::new(404, 0x3560b, 0, 0, 65535, 2, 0),
     Meta::new(404, 0x3120b, 1, 0, 1, 2, 0),
-    Meta::new(404, 0x3560b, 2, 0, 33, 2, 0),
+    Meta::new(404, 0x3560b, 2, 0, 35, 2, 0),
     Meta::new(404, 0x3560b, 3, 0, 65535, 2, 0),
     Meta::new(408, 0x3581d, 0, 0, 1, 110, 0),
     Meta::new(408, 0x3111d, 1, 0, 1, 110, 0),
     Meta::new(408, 0x35210, 2, 0, 1, 16, 0),
     Meta::new(408, 0x3111e, 3, 0, 1, 125, 0),
-    Meta::new(408, 0x39602, 4, 0, 30, 22, 0),
-    Meta::new(408, 0x39602, 5, 0, 30, 22, 0),
-    Meta::new(408, 0x39602, 6, 0, 30, 22, 0),
+    Meta::new(408, 0x39602, 4, 0, 32, 22, 0),
+    Meta::new(408, 0x39602, 5, 0, 32, 22, 0),
+    Meta::new(408, 0x39602, 6, 0, 32, 22, 0),
     Meta::new(408, 0x13151e, 7, 0, 65535, 125, 0),
     Meta::new(408, 0x13551d, 8, 0, 65535, 110, 0),
     Meta::new(408, 0x3111e, 9, 0, 1, 125, 2),
@@ -223,21 +223,21 @@ static META: [Meta; 53] = [
     Meta::new(409, 0x0, 8, 0, 1, 0, 0),
     Meta::new(409, 0x55216, 9, 0, 1, 11, 0),
     Meta::new(409, 0x3521a, 10, 0, 1, 111, 0),
-    Meta::new(409, 0x55215, 11, 0, 1, 116, 2),
+    Meta::new(409, 0x56215, 11, 0, 1, 116, 2),
     Meta::new(409, 0x3521f, 12, 0, 1, 11, 2),
-    Meta::new(412, 0x39707, 0, 0, 30, 95, 0),
-    Meta::new(412, 0x39707, 1, 0, 30, 95, 0),
-    Meta::new(413, 0x39604, 0, 0, 30, 90, 0),
-    Meta::new(413, 0x39604, 1, 0, 30, 90, 0),
-    Meta::new(423, 0x39612, 0, 0, 30, 130, 0),
-    Meta::new(423, 0x39612, 1, 0, 30, 130, 0),
-    Meta::new(423, 0x31612, 2, 0, 30, 130, 0),
-    Meta::new(429, 0x3521f, 0, 0, 30, 11, 0),
-    Meta::new(429, 0x3521f, 1, 0, 30, 11, 0),
-    Meta::new(500, 0x3a825, 0, 0, 30, 131, 0),
-    Meta::new(500, 0x39825, 1, 0, 30, 131, 0),
+    Meta::new(412, 0x39707, 0, 0, 32, 95, 0),
+    Meta::new(412, 0x39707, 1, 0, 32, 95, 0),
+    Meta::new(413, 0x39604, 0, 0, 32, 90, 0),
+    Meta::new(413, 0x39604, 1, 0, 32, 90, 0),
+    Meta::new(423, 0x39612, 0, 0, 32, 130, 0),
+    Meta::new(423, 0x39612, 1, 0, 32, 130, 0),
+    Meta::new(423, 0x31612, 2, 0, 32, 130, 0),
+    Meta::new(429, 0x3621f, 0, 0, 32, 11, 0),
+    Meta::new(429, 0x3621f, 1, 0, 32, 11, 0),
+    Meta::new(500, 0x3a825, 0, 0, 32, 131, 0),
+    Meta::new(500, 0x39825, 1, 0, 32, 131, 0),
     Meta::new(503, 0x3521a, 0, 0, 2, 111, 0),
-    Meta::new(503, 0x3521f, 1, 0, 30, 11, 2),
+    Meta::new(503, 0x3521f, 1, 0, 32, 11, 2),
 ];
 pub(crate) static ATTRIBUTES: [Attributes; 53] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
@@ -350,8 +350,8 @@ the batched direct get matches too many subjects; narrow the filter\0\
 the pin of the group is another client's; drop the pin id and pull again\0\
 the pull carries an outdated pin id; drop the id and pull again\0\
 the waiting pull lost its pin to another client; drop the id and pull again\0\
-the server takes no more for now; slow down and send again\0\
-the intake of the stream is full and the message was not stored; slow down, the body has 10167\0\
+the server is overloaded; slow down, and retry with the same `Nats-Msg-Id`\0\
+the stream's inbound queue is full (JetStream 10167); slow down, and retry with the same `Nats-Msg-Id`\0\
 the server failed while serving a read, the cause is in the text; ask again or another server\0\
 a direct get or snapshot failed, the cause is the text; ask again or another server\0\
 nobody listens on the subject, so nobody handled the request; wait for the service or stream, or correct the subject\0\
@@ -360,7 +360,7 @@ the JetStream API is overloaded and did nothing; try later\0\
 static MESSAGES_AT: [u32; 54] = [
     0, 55, 112, 167, 204, 267, 324, 389, 459, 528, 591, 657, 710, 758, 818, 905, 963, 1040, 1077, 1142, 1212, 1275,
     1312, 1366, 1431, 1517, 1557, 1628, 1712, 1772, 1836, 1918, 1985, 2054, 2136, 2222, 2270, 2342, 2417, 2466, 2532,
-    2610, 2687, 2727, 2795, 2868, 2932, 3008, 3067, 3162, 3256, 3340, 3457, 3516,
+    2610, 2687, 2727, 2795, 2868, 2932, 3008, 3083, 3186, 3280, 3364, 3481, 3540,
 ];
 static NAME_SLOTS: [Slot; 14] = [
     Slot::new(0, 15, 0), Slot::new(194, 15, 16), Slot::new(48, 10, 3), Slot::new(584, 17, 47), Slot::new(664, 13, 51),

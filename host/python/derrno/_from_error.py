@@ -210,8 +210,14 @@ def _kazoo(error: Any, kind: type) -> Code | None:
     return code
 
 
+_NATS_BEFORE_SENDING = {("nats.aio.client", function) for function in ("publish", "subscribe", "_request_new_style")}
+
+
 def _nats(error: Any, kind: type) -> Code | None:
-    """The err_code, with the variant that its text tells; otherwise the status of a reply without one; otherwise the class."""
+    """Uses the JetStream error code and its text, then the status of a response without one, then the class."""
+    calls = [(frame.f_globals.get("__name__"), frame.f_code.co_name) for frame, _ in traceback.walk_tb(error.__traceback__)]
+    if any(module in ("nats.js.object_store", "nats.js.kv") and callee == "purge_stream" for (module, _), (_, callee) in zip(calls, calls[1:])):
+        return Code("nats_py", "nats.js.errors.Error", why=f"the call failed while purging, and its earlier steps may have been applied: {error}")
     number, status = getattr(error, "err_code", None), getattr(error, "code", None)
     text = str(getattr(error, "description", None) or "").encode()
     if isinstance(number, int) and number:
@@ -220,7 +226,14 @@ def _nats(error: Any, kind: type) -> Code | None:
             return variant
         return Code("jetstream", number, status if isinstance(status, int) and 0 <= status < 65536 else 0)
     if isinstance(status, int) and status:
-        return by_text("nats_status", status, text) or Code("nats_status", status)
+        known = by_text("nats_status", status, text) or Code("nats_status", status)
+        # "No responders" has no description. A 503 with one is a JetStream error, such as "raft: not leader".
+        if known.context or status != 503 or not text:
+            return known
+    elif calls[-1:] == [("nats.js.manager", "_api_request")] and kind.__name__ == "ServiceUnavailableError":
+        return Code("nats_status", 503)
+    if kind.__name__ in ("ConnectionClosedError", "ConnectionDrainingError") and calls and calls[-1] in _NATS_BEFORE_SENDING:
+        return Code("nats_py", kind.__name__, 1)  # NOT_SENT
     return _class("nats_py", kind)
 
 

@@ -25,6 +25,10 @@ static inline struct derrno_code derrno_nats_result_(natsStatus status, int32_t 
 //
 // NATS_TIMEOUT from natsSubscription_Fetch() or _NextMsg() only means that no message arrived. From a publish it can also
 // mean that the server denied permission, which it reports only to the connection's error handler.
+//
+// kvStore_Create() and the object store send several requests and return the status of the last, so declare them
+// NON_ATOMIC. A failed compare-and-set is in doubt, because a former leader can refuse what its successor stores; for a
+// stream with one replica, add the context DERRNO_JETSTREAM_CONTEXT_SINGLE_REPLICA.
 static inline struct derrno_code derrno_from_nats(natsStatus status, const jsErrCode *js_err) {
     natsStatus last = NATS_OK;
     const char *text = nats_GetLastError(&last);

@@ -27,7 +27,7 @@ fn a_failed_store_is_in_doubt_since_a_replica_may_hold_the_message() {
     for full in
         ["maximum messages exceeded", "maximum bytes exceeded", "maximum messages per subject exceeded"]
     {
-        refused(answer(503, 10077, full), Kind::QUOTA_EXCEEDED, Advice::FIX_CONFIG);
+        in_doubt(answer(503, 10077, full), Kind::QUOTA_EXCEEDED);
     }
     refused(answer(503, 10077, "message too large"), Kind::TOO_LARGE, Advice::FIX_REQUEST);
 }
@@ -39,11 +39,8 @@ fn a_code_that_wraps_a_cause_is_told_by_the_text_of_the_cause() {
     let causes = [
         (500, 10012, "ack policy can not be updated", K::INVALID_ARGUMENT, A::FIX_REQUEST),
         (500, 10012, "can not update pull consumer to push based", K::INVALID_ARGUMENT, A::FIX_REQUEST),
-        (500, 10012, "error creating store for consumer", K::IO, A::FIX_CONFIG),
-        (400, 10005, "no replacement peer connected", K::UNAVAILABLE, A::BACKOFF),
         (400, 10005, r#"preferred server \"n1\" is already leader"#, K::ALREADY_EXISTS, A::FIX_REQUEST),
         (400, 10005, r#"preferred server \"n9\" not known"#, K::NOT_FOUND, A::FIX_REQUEST),
-        (400, 10005, "no suitable peers for placement, peer offline", K::UNAVAILABLE, A::BACKOFF),
         (
             400,
             10005,
@@ -81,7 +78,7 @@ fn a_body_without_err_code_is_the_code_whose_description_it_has() {
     assert_eq!(old(404, "stream not found").to_string(), "jetstream:10059@404 JSStreamNotFoundErr");
     assert_eq!(old(400, "wrong last sequence: 7").native(), 10071);
     assert_eq!(old(503, "JetStream not enabled for account").native(), 10039);
-    refused(old(503, "maximum bytes exceeded"), Kind::QUOTA_EXCEEDED, Advice::FIX_CONFIG);
+    refused(old(503, "message too large"), Kind::TOO_LARGE, Advice::FIX_REQUEST);
     assert_eq!(body(r#"{"error":"stream not found"}"#).native(), 10059, "an error that is a string");
     // A text that nobody knows leaves the class of the number beside it.
     let unknown = old(404, "no such thing");
@@ -113,6 +110,34 @@ fn what_one_server_of_a_cluster_refuses_another_may_have_stored() {
     // The group had agreed on the message, and a replica has room for it.
     in_doubt(answer(503, 10023, "insufficient resources"), Kind::EXHAUSTED);
     in_doubt(answer(400, 10002, "resource limits exceeded for account"), Kind::QUOTA_EXCEEDED);
+}
+
+#[test]
+fn a_former_leader_can_refuse_a_message_that_its_successor_stores() {
+    // Seen with 10071 on three servers of 2.15.3.
+    for err_code in [10070, 10071, 10164] {
+        in_doubt(answer(400, err_code, "wrong last sequence: 7"), Kind::CONFLICT);
+        let alone = Code::new(Domain::JETSTREAM, err_code).in_context(derrno::jetstream::SINGLE_REPLICA);
+        refused(alone, Kind::CONFLICT, Advice::REDO);
+    }
+    in_doubt(answer(429, 10167, "too many requests"), Kind::THROTTLED);
+    in_doubt(answer(400, 10005, "no replacement peer connected"), Kind::UNAVAILABLE);
+    in_doubt(answer(400, 10005, "no suitable peers for placement, peer offline"), Kind::UNAVAILABLE);
+}
+
+#[test]
+fn a_member_can_fail_after_the_assignment_was_committed() {
+    in_doubt(answer(500, 10012, "error creating store for consumer"), Kind::IO);
+    in_doubt(answer(500, 10047, "insufficient storage resources available"), Kind::QUOTA_EXCEEDED);
+    in_doubt(answer(404, 10059, "stream not found"), Kind::NOT_FOUND);
+}
+
+#[test]
+fn a_connection_limit_also_closes_established_connections() {
+    for text in ["maximum connections exceeded", "maximum account active connections exceeded"] {
+        let row = derrno::nats_err::TABLE.by_text(None, text.as_bytes()).expect("a row");
+        in_doubt(row.code(), Kind::THROTTLED);
+    }
 }
 
 #[test]
