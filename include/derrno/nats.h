@@ -292,6 +292,7 @@
 #define DERRNO_JETSTREAM_CONSUMER_STREAM_IDENTITY_MISMATCH_F 10225
 #define DERRNO_JETSTREAM_STREAM_RECONFIGURE_IN_PROGRESS_ERR 10226
 #define DERRNO_JETSTREAM_MESSAGE_SOURCE_HDR_NOT_ALLOWED_ERR 10227
+#define DERRNO_JETSTREAM_SOURCE_CONSUMER_FLOW_CONTROL_STALLED_ERR 10228
 
 // Codes of nats_status: nats-io/nats-server 1787eee03 (2.15.0-dev), 2.9.10; nats.go 1.53.1; ADR-37.
 #define DERRNO_NATS_STATUS_CONTROL_MESSAGE 100
@@ -326,7 +327,7 @@ static inline derrno_verdict derrno_nats_classify(int32_t native) {
 
 // Returns the verdict of a native number in the jetstream domain, without a context and without a call.
 static inline derrno_verdict derrno_jetstream_classify(int32_t native) {
-    static const derrno_verdict dense[227] = {
+    static const derrno_verdict dense[228] = {
         0x0003a720u, 0x00039602u, 0x0005521au, 0x00059721u, 0x00039707u, 0x00056315u, 0x00056317u, 0x00056316u,
         0x00039707u, 0x00039602u, 0x0003a825u, 0x0003660cu, 0x0003660bu, 0x00039602u, 0x00039602u, 0x00039602u,
         0x00039602u, 0x00039602u, 0x00039602u, 0x00039602u, 0x00039602u, 0x0004a221u, 0x00039602u, 0x00039602u,
@@ -355,9 +356,9 @@ static inline derrno_verdict derrno_jetstream_classify(int32_t native) {
         0x00056210u, 0x00039602u, 0x0003a602u, 0x0003a707u, 0x0003a602u, 0x00039602u, 0x0013a414u, 0x00039602u,
         0x0003621fu, 0x0003621fu, 0x00039602u, 0x00039602u, 0x0003b602u, 0x00039602u, 0x00039602u, 0x0003b602u,
         0x00039602u, 0x00039602u, 0x00039602u, 0x00039602u, 0x00039602u, 0x00039602u, 0x0005960du, 0x00136415u,
-        0x00056210u, 0x00039602u, 0x8000a801u,
+        0x00056210u, 0x00039602u, 0x0003b825u, 0x8000a801u,
     };
-    static const struct derrno_index_ table = {dense, DERRNO_NULL_, 10002, -1, 0x00000000u, 226, 0, 0};
+    static const struct derrno_index_ table = {dense, DERRNO_NULL_, 10002, -1, 0x00000000u, 227, 0, 0};
     return derrno_dense_(&table, native);
 }
 
@@ -403,7 +404,7 @@ static inline derrno_verdict derrno_nats_err_classify(int32_t native) {
 
 // Returns the verdict of a native number in the nats_py domain, without a context and without a call.
 static inline derrno_verdict derrno_nats_py_classify(int32_t native) {
-    static const derrno_verdict dense[81] = {
+    static const derrno_verdict dense[101] = {
         0x0001a801u, 0x0001621du, 0x0003521au, 0x0032641bu, 0x00019221u, 0x0032641bu, 0x0001621du, 0x0051641cu,
         0x0001970au, 0x0001970au, 0x0001970au, 0x0011641cu, 0x00019602u, 0x00019602u, 0x0001a721u, 0x00019602u,
         0x0053a708u, 0x0052521au, 0x00019824u, 0x00019604u, 0x0051621du, 0x0051641cu, 0x0031521au, 0x00019708u,
@@ -414,9 +415,11 @@ static inline derrno_verdict derrno_nats_py_classify(int32_t native) {
         0x0001560cu, 0x00019707u, 0x0006a801u, 0x0001a801u, 0x0051641cu, 0x0051621du, 0x00019708u, 0x00019805u,
         0x0031521au, 0x0051641cu, 0x00019604u, 0x0031641bu, 0x00019824u, 0x0001970au, 0x0001970au, 0x0001970au,
         0x0011641cu, 0x00019602u, 0x0001a721u, 0x0001621du, 0x00019602u, 0x0051a708u, 0x0051521au, 0x0031a424u,
-        0x8000a801u,
+        0x0033a408u, 0x0032641bu, 0x00039612u, 0x0001970au, 0x0003a801u, 0x0001a824u, 0x0001a801u, 0x0003660bu,
+        0x0003560cu, 0x0003660bu, 0x00039707u, 0x00039707u, 0x0013560bu, 0x00039720u, 0x0003560bu, 0x00019805u,
+        0x0001a801u, 0x0003650fu, 0x0003560cu, 0x00019602u, 0x8000a801u,
     };
-    static const struct derrno_index_ table = {dense, DERRNO_NULL_, 1, -1, 0x00000000u, 80, 0, 0};
+    static const struct derrno_index_ table = {dense, DERRNO_NULL_, 1, -1, 0x00000000u, 100, 0, 0};
     return derrno_dense_(&table, native);
 }
 

@@ -78,7 +78,8 @@ count = 0
 for package, domain, absent in [
     # Made by a handler of a library that is not there; a name of the C client.
     (kazoo, "kazoo", {"TimeoutError", "SequentialGeventHandler.timeout_exception"}),
-    (nats, "nats_py", set()),
+    # The classes of a newer nats-py, and of nats.py's other packages.
+    (nats, "nats_py", {row.name for row in derrno.rows("nats_py") if row.native > 80}),
     (dqlitepy, "dqlitepy", set()),
 ]:
     met = set()
@@ -132,6 +133,11 @@ known(full, "jetstream:10077@1 JSStreamStoreFailedF", "maybe_applied")  # the te
 known(nats.js.errors.APIError(code=408, description="Requests Pending"), "nats_status:408@2 Request Timeout", "not_applied")
 known(nats.js.errors.ServiceUnavailableError(code=503, description="raft: not leader"), "nats_py:ServiceUnavailableError", "maybe_applied")
 known(nats.errors.ConnectionClosedError(), "nats_py:ConnectionClosedError", "maybe_applied")
+# nats-jetstream calls the code `error_code`, and nats-core has the status as a string.
+jetstream_error = type("JetStreamError", (Exception,), {"__module__": "nats.jetstream.errors", "code": 503, "error_code": 10008})
+known(jetstream_error(), "jetstream:10008@503 JSClusterNotAvailErr", "maybe_applied")
+status_error = type("StatusError", (Exception,), {"__module__": "nats.client.errors", "status": "404", "description": "No Results"})
+known(status_error(), "nats_status:404@3 Not Found", "not_applied")
 
 
 class FailingPurge:

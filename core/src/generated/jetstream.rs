@@ -471,6 +471,8 @@ pub const CONSUMER_STREAM_IDENTITY_MISMATCH_F: i32 = 10225;
 pub const STREAM_RECONFIGURE_IN_PROGRESS_ERR: i32 = 10226;
 /// `JSMessageSourceHdrNotAllowedErr`: the message carries a header reserved for sources; drop it.
 pub const MESSAGE_SOURCE_HDR_NOT_ALLOWED_ERR: i32 = 10227;
+/// `JSSourceConsumerFlowControlStalledErr`: flow control replies do not reach the consumer of a source or mirror; the stream exists, so check the route to its origin.
+pub const SOURCE_CONSUMER_FLOW_CONTROL_STALLED_ERR: i32 = 10228;
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::JETSTREAM;
@@ -482,7 +484,7 @@ pub const fn classify(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
-static DENSE: [u32; 227] = [
+static DENSE: [u32; 228] = [
     0x3a720, 0x39602, 0x5521a, 0x59721, 0x39707, 0x56315, 0x56317, 0x56316, 0x39707, 0x39602, 0x3a825, 0x3660c,
     0x3660b, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x4a221, 0x39602, 0x39602,
     0x39720, 0x39720, 0x4a720, 0x3b825, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x3a708, 0x39707, 0x3560b,
@@ -501,7 +503,7 @@ static DENSE: [u32; 227] = [
     0x39602, 0x39602, 0x39602, 0x39707, 0x39602, 0x39602, 0x39707, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602,
     0x3571a, 0x3571a, 0x39602, 0x39602, 0x39602, 0x239604, 0x239602, 0x23560c, 0x56210, 0x39602, 0x3a602, 0x3a707,
     0x3a602, 0x39602, 0x13a414, 0x39602, 0x3621f, 0x3621f, 0x39602, 0x39602, 0x3b602, 0x39602, 0x39602, 0x3b602,
-    0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x5960d, 0x136415, 0x56210, 0x39602, 0x8000a801,
+    0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x5960d, 0x136415, 0x56210, 0x39602, 0x3b825, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
 // Not a static: where that is of another crate, the compiler knows nothing of it.
@@ -509,7 +511,7 @@ const INDEX: Index = Index {
     dense: &DENSE, low: 10002, block: 0, mask: -1, primary: -1, sparse: &SPARSE,
     hash: Hash::None,
 };
-static DENSE_ROWS: [u16; 226] = [
+static DENSE_ROWS: [u16; 227] = [
     0, 1, 2, 3, 8, 9, 10, 11, 12, 13, 14, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31, 32, 33, 34, 35, 36,
     37, 38, 39, 40, 41, 42, 43, 44, 45, 46, 52, 53, 54, 55, 56, 57, 58, 59, 62, 63, 66, 67, 68, 69, 70, 71, 76, 77,
     78, 79, 80, 81, 82, 83, 84, 85, 86, 87, 89, 91, 93, 94, 95, 96, 97, 98, 104, 105, 106, 107, 108, 109, 110, 111,
@@ -519,7 +521,7 @@ static DENSE_ROWS: [u16; 226] = [
     183, 184, 185, 186, 187, 188, 189, 190, 191, 192, 194, 195, 196, 198, 199, 200, 201, 202, 203, 204, 205, 206, 208,
     209, 210, 211, 212, 213, 214, 215, 216, 217, 218, 219, 220, 221, 222, 223, 224, 225, 226, 227, 228, 229, 230, 231,
     232, 233, 234, 235, 236, 237, 238, 239, 240, 241, 243, 245, 246, 247, 248, 249, 250, 251, 252, 253, 254, 255, 256,
-    257, 258, 259, 260,
+    257, 258, 259, 260, 261,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
@@ -817,8 +819,9 @@ JetStream system rescue not applied: {err}\0\
 consumer's stream identity does not match: {msg}\0\
 stream reconfiguration already in progress\0\
 message stream source header is not allowed\0\
+stream source consumer stalled on flow control\0\
 ", &TEXTS_AT);
-static TEXTS_AT: [u32; 262] = [
+static TEXTS_AT: [u32; 263] = [
     0, 37, 49, 68, 69, 99, 141, 175, 227, 259, 305, 346, 387, 425, 468, 469, 498, 539, 573, 602, 621, 647, 714, 778,
     841, 918, 990, 1058, 1138, 1161, 1229, 1249, 1281, 1315, 1355, 1356, 1407, 1457, 1526, 1575, 1615, 1633, 1675,
     1692, 1726, 1760, 1778, 1779, 1796, 1832, 1853, 1887, 1944, 2011, 2036, 2074, 2075, 2126, 2167, 2168, 2169, 2210,
@@ -832,9 +835,9 @@ static TEXTS_AT: [u32; 262] = [
     7168, 7196, 7214, 7215, 7244, 7281, 7309, 7346, 7372, 7419, 7446, 7481, 7516, 7517, 7566, 7618, 7653, 7671, 7699,
     7730, 7769, 7807, 7844, 7890, 7935, 7965, 8002, 8038, 8080, 8113, 8169, 8194, 8221, 8279, 8331, 8381, 8423, 8462,
     8513, 8550, 8586, 8607, 8633, 8666, 8694, 8719, 8768, 8801, 8802, 8834, 8835, 8871, 8912, 8968, 9009, 9051, 9107,
-    9162, 9208, 9257, 9305, 9356, 9395, 9438, 9487, 9530, 9574,
+    9162, 9208, 9257, 9305, 9356, 9395, 9438, 9487, 9530, 9574, 9621,
 ];
-static TEXT_ROWS: [TextRow; 235] = [
+static TEXT_ROWS: [TextRow; 236] = [
     TextRow::new(10002, 0, 0), TextRow::new(10003, 0, 37), TextRow::new(10004, 0, 49), TextRow::new(10005, 1, 69),
     TextRow::new(10005, 2, 99), TextRow::new(10005, 3, 141), TextRow::new(10005, 4, 175), TextRow::new(10006, 0, 227),
     TextRow::new(10007, 0, 259), TextRow::new(10008, 0, 305), TextRow::new(10009, 0, 346),
@@ -912,12 +915,12 @@ static TEXT_ROWS: [TextRow; 235] = [
     TextRow::new(10217, 0, 9051), TextRow::new(10218, 0, 9107), TextRow::new(10219, 0, 9162),
     TextRow::new(10220, 0, 9208), TextRow::new(10221, 0, 9257), TextRow::new(10222, 0, 9305),
     TextRow::new(10223, 0, 9356), TextRow::new(10224, 0, 9395), TextRow::new(10225, 0, 9438),
-    TextRow::new(10226, 0, 9487), TextRow::new(10227, 0, 9530),
+    TextRow::new(10226, 0, 9487), TextRow::new(10227, 0, 9530), TextRow::new(10228, 0, 9574),
 ];
 pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: TEXTS.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 261] = [
+static META: [Meta; 262] = [
     Meta::new(10002, 0x3a720, 0, 400, 36, 122, 0),
     Meta::new(10003, 0x39602, 0, 400, 36, 22, 0),
     Meta::new(10004, 0x5521a, 0, 503, 33, 111, 2),
@@ -1179,8 +1182,9 @@ static META: [Meta; 261] = [
     Meta::new(10225, 0x136415, 0, 400, 36, 116, 0),
     Meta::new(10226, 0x56210, 0, 400, 36, 16, 0),
     Meta::new(10227, 0x39602, 0, 400, 36, 22, 0),
+    Meta::new(10228, 0x3b825, 0, 500, 34, 131, 0),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 261] = Attributes::column(&META);
+pub(crate) static ATTRIBUTES: [Attributes; 262] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
 pub(crate) static NAMES: Strings = Strings::new("\
 JSAccountResourcesExceededErr\0\
@@ -1444,8 +1448,9 @@ JSClusterRescueErr\0\
 JSConsumerStreamIdentityMismatchF\0\
 JSStreamReconfigureInProgressErr\0\
 JSMessageSourceHdrNotAllowedErr\0\
+JSSourceConsumerFlowControlStalledErr\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 262] = [
+static NAMES_AT: [u32; 263] = [
     0, 30, 46, 69, 90, 111, 132, 153, 174, 196, 220, 241, 263, 284, 301, 322, 343, 364, 385, 408, 430, 465, 502, 542,
     573, 616, 654, 685, 723, 750, 790, 807, 834, 859, 888, 920, 952, 975, 1006, 1036, 1060, 1075, 1104, 1124, 1145,
     1171, 1197, 1215, 1233, 1251, 1269, 1287, 1305, 1334, 1357, 1385, 1417, 1449, 1479, 1502, 1521, 1540, 1559, 1578,
@@ -1459,7 +1464,7 @@ static NAMES_AT: [u32; 262] = [
     5370, 5394, 5419, 5443, 5467, 5491, 5517, 5541, 5568, 5597, 5631, 5665, 5706, 5741, 5774, 5796, 5826, 5859, 5888,
     5917, 5939, 5967, 5995, 6025, 6061, 6096, 6128, 6163, 6204, 6230, 6258, 6296, 6341, 6370, 6403, 6440, 6483, 6522,
     6557, 6583, 6609, 6641, 6673, 6705, 6733, 6764, 6795, 6825, 6855, 6893, 6927, 6960, 6994, 7035, 7068, 7099, 7128,
-    7168, 7204, 7243, 7280, 7299, 7333, 7366, 7398,
+    7168, 7204, 7243, 7280, 7299, 7333, 7366, 7398, 7436,
 ];
 pub(crate) static ALIASES: Strings = Strings::new("\
 JSClusterNoPeersErr\0\
@@ -1500,12 +1505,54 @@ JSStreamMaxBytesRequiredErr\0\
 JSConsumerMaxRequestExpiresToSmallErr\0\
 JSConsumerMaxPendingAckExcessErr\0\
 JSStreamMaxStreamBytesExceededErr\0\
+JSStreamMoveInProgressF\0\
 JSConsumerMaxRequestBatchExceededErr\0\
 JSConsumerReplicasExceedsStreamErr\0\
+JSStreamMoveNotInProgress\0\
+JSStreamMoveNotInProgressErr\0\
+JSConsumerCreateDurableAndNameMismatchErr\0\
+JSReplicasCountCannotBeNegativeErr\0\
+JSConsumerReplicasShouldMatchStreamErr\0\
+JSConsumerMetadataLengthErr\0\
+JSConsumerDuplicateFilterSubjectsErr\0\
+JSConsumerMultipleFiltersNotAllowedErr\0\
+JSConsumerOverlappingSubjectFiltersErr\0\
+JSConsumerEmptyFilterErr\0\
+JSSourceDuplicateDetectedErr\0\
+JSSourceInvalidStreamNameErr\0\
+JSMirrorInvalidStreamNameErr\0\
+JSSourceMultipleFiltersNotAllowedErr\0\
+JSSourceInvalidSubjectFilterErr\0\
+JSSourceInvalidTransformDestinationErr\0\
+JSSourceOverlappingSubjectFiltersErr\0\
+JSConsumerAlreadyExistsErr\0\
+JSConsumerDoesNotExistErr\0\
+JSMirrorMultipleFiltersNotAllowedErr\0\
+JSMirrorInvalidSubjectFilterErr\0\
+JSMirrorOverlappingSubjectFiltersErr\0\
+JSConsumerInactiveThresholdExcessErr\0\
+JSMirrorInvalidTransformDestinationErr\0\
+JSStreamTransformInvalidSourceErr\0\
+JSStreamTransformInvalidDestinationErr\0\
+JSPedanticErr\0\
+JSStreamDuplicateMessageConflictErr\0\
+JSConsumerPriorityPolicyWithoutGroupErr\0\
+JSConsumerEmptyGroupNameErr\0\
+JSStreamExpectedLastSeqPerSubjectNotReadyErr\0\
+JSStreamTooManyRequestsErr\0\
+JSBatchPublishNotEnabledErr\0\
+JSBatchPublishSequenceMissingErr\0\
+JSBatchPublishIncompleteErr\0\
+JSBatchPublishUnsupportedHeaderErr\0\
+JSBatchPublishInvalidIDErr\0\
+JSBatchPublishSequenceExceedsLimitErr\0\
+JSBatchPublishDuplicateMessageIDErr\0\
 ", &ALIASES_AT);
-static ALIASES_AT: [u32; 41] = [
+static ALIASES_AT: [u32; 81] = [
     0, 20, 40, 70, 107, 146, 177, 194, 222, 244, 275, 297, 315, 333, 354, 376, 394, 418, 437, 457, 483, 509, 527, 553,
-    582, 605, 632, 661, 686, 711, 743, 787, 810, 834, 869, 897, 935, 968, 1002, 1039, 1074,
+    582, 605, 632, 661, 686, 711, 743, 787, 810, 834, 869, 897, 935, 968, 1002, 1026, 1063, 1098, 1124, 1153, 1195,
+    1230, 1269, 1297, 1334, 1373, 1412, 1437, 1466, 1495, 1524, 1561, 1593, 1632, 1669, 1696, 1722, 1759, 1791, 1828,
+    1865, 1904, 1938, 1977, 1991, 2027, 2067, 2095, 2140, 2167, 2195, 2228, 2256, 2291, 2318, 2356, 2392,
 ];
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the account's limit on storage or streams is reached; free space or raise the limit, and read back what an old cluster refused\0\
@@ -1769,8 +1816,9 @@ the rescue of the cluster was not carried out; read the text and the state of th
 the consumer belongs to an earlier stream of this name; look both up and bind again\0\
 a reconfiguration of the stream is in progress; wait for it to finish, then check whether yours is still needed\0\
 the message carries a header reserved for sources; drop it\0\
+flow control replies do not reach the consumer of a source or mirror; the stream exists, so check the route to its origin\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 262] = [
+static MESSAGES_AT: [u32; 263] = [
     0, 127, 193, 259, 341, 452, 506, 565, 645, 730, 828, 933, 1051, 1121, 1177, 1284, 1389, 1460, 1544, 1618, 1726,
     1794, 1862, 1927, 1997, 2077, 2162, 2228, 2313, 2432, 2493, 2546, 2612, 2676, 2742, 2829, 2896, 2953, 3025, 3066,
     3114, 3183, 3236, 3304, 3354, 3411, 3462, 3552, 3669, 3775, 3830, 3892, 3950, 4046, 4107, 4162, 4247, 4324, 4388,
@@ -1786,94 +1834,107 @@ static MESSAGES_AT: [u32; 262] = [
     15402, 15441, 15486, 15575, 15634, 15706, 15791, 15840, 15900, 15963, 16024, 16084, 16184, 16288, 16336, 16392,
     16451, 16522, 16636, 16734, 16840, 16892, 16995, 17112, 17211, 17265, 17372, 17426, 17525, 17605, 17696, 17774,
     17820, 17884, 17951, 18013, 18064, 18131, 18194, 18255, 18313, 18368, 18426, 18481, 18571, 18655, 18767, 18826,
+    18948,
 ];
-static NAME_SLOTS: [Slot; 276] = [
-    Slot::new(7068, 30, 251), Slot::new(1915, 19, 77), Slot::new(3530, 20, 136), Slot::new(3288, 25, 128),
-    Slot::new(263, 20, 12), Slot::new(4838, 33, 180), Slot::new(174, 21, 8), Slot::new(2256, 29, 91),
-    Slot::new(3438, 32, 133), Slot::new(4694, 33, 175), Slot::new(7333, 32, 259), Slot::new(3710, 35, 143),
-    Slot::new(46, 22, 2), Slot::new(5517, 23, 203), Slot::new(5774, 21, 211), Slot::new(4008, 31, 154),
-    Slot::new(2832, 31, 113), Slot::new(1075, 28, 41), Slot::new(1171, 25, 45), Slot::new(4154, 33, 158),
-    Slot::new(3947, 25, 152), Slot::new(7035, 32, 250), Slot::new(5826, 32, 213), Slot::new(1955, 31, 79),
-    Slot::new(2339, 32, 94), Slot::new(2419, 15, 97), Slot::new(5225, 36, 192), Slot::new(1357, 27, 54),
-    Slot::new(4942, 30, 183), Slot::new(6025, 35, 220), Slot::new(6440, 42, 232), Slot::new(8185, 22, 136),
-    Slot::new(7366, 31, 260), Slot::new(1894, 20, 76), Slot::new(5995, 29, 219), Slot::new(8141, 43, 134),
-    Slot::new(5541, 26, 204), Slot::new(5057, 36, 187), Slot::new(1987, 19, 80), Slot::new(8232, 34, 140),
-    Slot::new(5706, 34, 209), Slot::new(6927, 32, 247), Slot::new(4519, 25, 169), Slot::new(30, 15, 1),
-    Slot::new(573, 42, 24), Slot::new(7951, 28, 91), Slot::new(3314, 27, 129), Slot::new(7620, 21, 53),
-    Slot::new(1559, 18, 62), Slot::new(4268, 31, 161), Slot::new(2404, 14, 96), Slot::new(7816, 18, 80),
-    Slot::new(5597, 33, 206), Slot::new(6370, 32, 230), Slot::new(7438, 29, 26), Slot::new(2109, 26, 85),
-    Slot::new(8059, 24, 128), Slot::new(8084, 24, 130), Slot::new(1449, 29, 57), Slot::new(8366, 33, 150),
-    Slot::new(0, 29, 0), Slot::new(3098, 18, 122), Slot::new(7695, 17, 59), Slot::new(859, 28, 33),
-    Slot::new(7505, 38, 29), Slot::new(7204, 38, 255), Slot::new(6641, 31, 238), Slot::new(5346, 23, 196),
-    Slot::new(2007, 27, 81), Slot::new(6583, 25, 236), Slot::new(1644, 22, 66), Slot::new(5394, 24, 198),
-    Slot::new(284, 16, 13), Slot::new(3218, 32, 126), Slot::new(6705, 27, 240), Slot::new(8109, 31, 133),
-    Slot::new(3892, 30, 150), Slot::new(4658, 35, 174), Slot::new(5419, 23, 199), Slot::new(1935, 19, 78),
-    Slot::new(3746, 30, 144), Slot::new(8295, 37, 143), Slot::new(3471, 40, 134), Slot::new(7792, 23, 71),
-    Slot::new(4752, 22, 177), Slot::new(5299, 22, 194), Slot::new(4336, 28, 163), Slot::new(3572, 21, 138),
-    Slot::new(4080, 37, 156), Slot::new(5128, 24, 189), Slot::new(2920, 31, 116), Slot::new(2202, 26, 89),
-    Slot::new(7168, 35, 254), Slot::new(7099, 28, 252), Slot::new(3068, 29, 121), Slot::new(6557, 25, 235),
-    Slot::new(8400, 36, 153), Slot::new(6204, 25, 225), Slot::new(4809, 28, 179), Slot::new(2164, 18, 87),
-    Slot::new(750, 39, 29), Slot::new(7592, 27, 52), Slot::new(1769, 24, 71), Slot::new(685, 37, 27),
-    Slot::new(8208, 23, 138), Slot::new(6994, 40, 249), Slot::new(5183, 41, 191), Slot::new(2892, 27, 115),
-    Slot::new(8333, 32, 149), Slot::new(7673, 21, 58), Slot::new(1578, 21, 63), Slot::new(4872, 33, 181),
-    Slot::new(5888, 28, 215), Slot::new(4471, 21, 167), Slot::new(7642, 30, 55), Slot::new(6296, 44, 228),
-    Slot::new(6855, 37, 245), Slot::new(301, 20, 14), Slot::new(3117, 31, 123), Slot::new(6230, 27, 226),
-    Slot::new(1145, 25, 44), Slot::new(2372, 31, 95), Slot::new(2056, 25, 83), Slot::new(723, 26, 28),
-    Slot::new(1719, 29, 69), Slot::new(616, 37, 25), Slot::new(5741, 32, 210), Slot::new(408, 21, 19),
-    Slot::new(7731, 20, 63), Slot::new(241, 21, 11), Slot::new(8267, 27, 141), Slot::new(1305, 28, 52),
-    Slot::new(6096, 31, 222), Slot::new(5024, 32, 186), Slot::new(4040, 39, 155), Slot::new(5467, 23, 201),
-    Slot::new(2082, 26, 84), Slot::new(6673, 31, 239), Slot::new(7907, 17, 87), Slot::new(7855, 25, 84),
-    Slot::new(1385, 31, 55), Slot::new(3251, 36, 127), Slot::new(790, 16, 30), Slot::new(2621, 27, 106),
-    Slot::new(3973, 34, 153), Slot::new(2716, 27, 109), Slot::new(4906, 35, 182), Slot::new(6609, 31, 237),
-    Slot::new(1502, 18, 59), Slot::new(385, 22, 18), Slot::new(5491, 25, 202), Slot::new(3011, 28, 119),
-    Slot::new(2435, 20, 98), Slot::new(5967, 27, 218), Slot::new(2316, 22, 93), Slot::new(2136, 27, 86),
-    Slot::new(6733, 30, 241), Slot::new(6128, 34, 223), Slot::new(4435, 35, 166), Slot::new(1417, 31, 56),
-    Slot::new(3616, 31, 140), Slot::new(2561, 27, 104), Slot::new(5568, 28, 205), Slot::new(6258, 37, 227),
-    Slot::new(7835, 19, 82), Slot::new(3342, 25, 130), Slot::new(2952, 36, 117), Slot::new(4973, 35, 184),
-    Slot::new(2744, 28, 110), Slot::new(6163, 40, 224), Slot::new(1104, 19, 42), Slot::new(7881, 25, 85),
-    Slot::new(3923, 23, 151), Slot::new(1686, 32, 68), Slot::new(6960, 33, 248), Slot::new(502, 39, 22),
-    Slot::new(5859, 28, 214), Slot::new(5796, 29, 212), Slot::new(3648, 24, 141), Slot::new(8030, 28, 121),
-    Slot::new(4300, 35, 162), Slot::new(4571, 23, 171), Slot::new(1124, 20, 43), Slot::new(6483, 38, 233),
-    Slot::new(3844, 13, 148), Slot::new(3040, 27, 120), Slot::new(7980, 22, 98), Slot::new(220, 20, 10),
-    Slot::new(7575, 16, 46), Slot::new(7713, 17, 62), Slot::new(7544, 30, 34), Slot::new(7280, 18, 257),
+static NAME_SLOTS: [Slot; 318] = [
+    Slot::new(7068, 30, 251), Slot::new(9463, 39, 187), Slot::new(2256, 29, 91), Slot::new(1915, 19, 77),
+    Slot::new(3530, 20, 136), Slot::new(263, 20, 12), Slot::new(3288, 25, 128), Slot::new(4838, 33, 180),
+    Slot::new(4008, 31, 154), Slot::new(3947, 25, 152), Slot::new(174, 21, 8), Slot::new(4694, 33, 175),
+    Slot::new(1357, 27, 54), Slot::new(5517, 23, 203), Slot::new(3438, 32, 133), Slot::new(46, 22, 2),
+    Slot::new(2832, 31, 113), Slot::new(5826, 32, 213), Slot::new(5774, 21, 211), Slot::new(7333, 32, 259),
+    Slot::new(3710, 35, 143), Slot::new(1075, 28, 41), Slot::new(4154, 33, 158), Slot::new(8902, 28, 169),
+    Slot::new(9576, 26, 196), Slot::new(1955, 31, 79), Slot::new(7733, 17, 59), Slot::new(8931, 28, 170),
+    Slot::new(2419, 15, 97), Slot::new(1171, 25, 45), Slot::new(2339, 32, 94), Slot::new(8666, 38, 162),
+    Slot::new(7658, 21, 53), Slot::new(9503, 27, 189), Slot::new(8270, 34, 140), Slot::new(4080, 37, 156),
+    Slot::new(6440, 42, 232), Slot::new(7543, 38, 29), Slot::new(6025, 35, 220), Slot::new(7035, 32, 250),
+    Slot::new(5225, 36, 192), Slot::new(4942, 30, 183), Slot::new(9427, 35, 186), Slot::new(8223, 22, 136),
+    Slot::new(5491, 25, 202), Slot::new(1894, 20, 76), Slot::new(7366, 31, 260), Slot::new(5597, 33, 206),
+    Slot::new(9340, 33, 183), Slot::new(5541, 26, 204), Slot::new(9413, 13, 185), Slot::new(8179, 43, 134),
+    Slot::new(30, 15, 1), Slot::new(0, 29, 0), Slot::new(5995, 29, 219), Slot::new(3342, 25, 130),
+    Slot::new(9631, 32, 205), Slot::new(1385, 31, 55), Slot::new(7476, 29, 26), Slot::new(6641, 31, 238),
+    Slot::new(9792, 35, 232), Slot::new(4519, 25, 169), Slot::new(9664, 27, 206), Slot::new(5706, 34, 209),
+    Slot::new(5057, 36, 187), Slot::new(1987, 19, 80), Slot::new(8122, 24, 130), Slot::new(2109, 26, 85),
+    Slot::new(6927, 32, 247), Slot::new(3314, 27, 129), Slot::new(573, 42, 24), Slot::new(2007, 27, 81),
+    Slot::new(7989, 28, 91), Slot::new(5394, 24, 198), Slot::new(7204, 38, 255), Slot::new(3098, 18, 122),
+    Slot::new(7830, 23, 71), Slot::new(4268, 31, 161), Slot::new(5419, 23, 199), Slot::new(4336, 28, 163),
+    Slot::new(1559, 18, 62), Slot::new(8404, 33, 150), Slot::new(1935, 19, 78), Slot::new(2404, 14, 96),
+    Slot::new(7854, 18, 80), Slot::new(5346, 23, 196), Slot::new(3471, 40, 134), Slot::new(8333, 37, 143),
+    Slot::new(6705, 27, 240), Slot::new(1644, 22, 66), Slot::new(1449, 29, 57), Slot::new(2920, 31, 116),
+    Slot::new(6370, 32, 230), Slot::new(9195, 31, 179), Slot::new(430, 34, 20), Slot::new(8097, 24, 128),
+    Slot::new(7812, 17, 67), Slot::new(9227, 36, 180), Slot::new(859, 28, 33), Slot::new(1036, 23, 39),
+    Slot::new(2035, 20, 82), Slot::new(6855, 37, 245), Slot::new(2164, 18, 87), Slot::new(7630, 27, 52),
+    Slot::new(6296, 44, 228), Slot::new(685, 37, 27), Slot::new(8960, 36, 172), Slot::new(8246, 23, 138),
+    Slot::new(6994, 40, 249), Slot::new(5183, 41, 191), Slot::new(2372, 31, 95), Slot::new(2892, 27, 115),
+    Slot::new(5094, 33, 188), Slot::new(7711, 21, 58), Slot::new(4872, 33, 181), Slot::new(790, 16, 30),
+    Slot::new(8770, 38, 165), Slot::new(4752, 22, 177), Slot::new(1334, 22, 53), Slot::new(301, 20, 14),
+    Slot::new(9531, 44, 191), Slot::new(1145, 25, 44), Slot::new(6583, 25, 236), Slot::new(69, 20, 3),
+    Slot::new(3218, 32, 126), Slot::new(284, 16, 13), Slot::new(723, 26, 28), Slot::new(8147, 31, 133),
+    Slot::new(8631, 34, 161), Slot::new(1769, 24, 71), Slot::new(3892, 30, 150), Slot::new(7168, 35, 254),
+    Slot::new(8041, 26, 120), Slot::new(9603, 27, 204), Slot::new(5888, 28, 215), Slot::new(3746, 30, 144),
+    Slot::new(4658, 35, 174), Slot::new(3572, 21, 138), Slot::new(8534, 25, 157), Slot::new(750, 39, 29),
+    Slot::new(5128, 24, 189), Slot::new(4775, 33, 178), Slot::new(2082, 26, 84), Slot::new(6096, 31, 222),
+    Slot::new(5299, 22, 194), Slot::new(4040, 39, 155), Slot::new(3117, 31, 123), Slot::new(7099, 28, 252),
+    Slot::new(2202, 26, 89), Slot::new(241, 21, 11), Slot::new(3973, 34, 153), Slot::new(6204, 25, 225),
+    Slot::new(9754, 37, 230), Slot::new(6557, 25, 235), Slot::new(4188, 40, 159), Slot::new(8462, 36, 153),
+    Slot::new(6733, 30, 241), Slot::new(2316, 22, 93), Slot::new(1719, 29, 69), Slot::new(616, 37, 25),
+    Slot::new(1502, 18, 59), Slot::new(6341, 28, 229), Slot::new(3616, 31, 140), Slot::new(3068, 29, 121),
+    Slot::new(4471, 21, 167), Slot::new(385, 22, 18), Slot::new(8371, 32, 149), Slot::new(9692, 34, 208),
+    Slot::new(1578, 21, 63), Slot::new(6163, 40, 224), Slot::new(1305, 28, 52), Slot::new(7919, 25, 85),
+    Slot::new(9029, 38, 174), Slot::new(3648, 24, 141), Slot::new(3368, 27, 131), Slot::new(6960, 33, 248),
+    Slot::new(1479, 22, 58), Slot::new(9105, 26, 176), Slot::new(6230, 27, 226), Slot::new(4809, 28, 179),
+    Slot::new(4300, 35, 162), Slot::new(8068, 28, 121), Slot::new(408, 21, 19), Slot::new(7680, 30, 55),
+    Slot::new(7751, 17, 62), Slot::new(5939, 27, 217), Slot::new(9301, 38, 182), Slot::new(8873, 28, 168),
+    Slot::new(1124, 20, 43), Slot::new(8848, 24, 167), Slot::new(7769, 20, 63), Slot::new(2056, 25, 83),
+    Slot::new(5741, 32, 210), Slot::new(1060, 14, 40), Slot::new(5024, 32, 186), Slot::new(2716, 27, 109),
+    Slot::new(7893, 25, 84), Slot::new(5467, 23, 201), Slot::new(3040, 27, 120), Slot::new(8305, 27, 141),
+    Slot::new(7945, 17, 87), Slot::new(6673, 31, 239), Slot::new(3823, 20, 147), Slot::new(3251, 36, 127),
+    Slot::new(2621, 27, 106), Slot::new(4906, 35, 182), Slot::new(6609, 31, 237), Slot::new(7398, 37, 261),
+    Slot::new(3011, 28, 119), Slot::new(4435, 35, 166), Slot::new(2435, 20, 98), Slot::new(8705, 27, 163),
+    Slot::new(9068, 36, 175), Slot::new(5967, 27, 218), Slot::new(8997, 31, 173), Slot::new(6258, 37, 227),
+    Slot::new(2136, 27, 86), Slot::new(6128, 34, 223), Slot::new(1417, 31, 56), Slot::new(2561, 27, 104),
+    Slot::new(5568, 28, 205), Slot::new(8589, 41, 160), Slot::new(9132, 25, 177), Slot::new(7873, 19, 82),
+    Slot::new(2952, 36, 117), Slot::new(7299, 33, 258), Slot::new(8560, 28, 157), Slot::new(4973, 35, 184),
+    Slot::new(2744, 28, 110), Slot::new(1104, 19, 42), Slot::new(3923, 23, 151), Slot::new(1686, 32, 68),
+    Slot::new(502, 39, 22), Slot::new(5859, 28, 214), Slot::new(5796, 29, 212), Slot::new(4229, 38, 160),
+    Slot::new(4571, 23, 171), Slot::new(5917, 21, 216), Slot::new(6483, 38, 233), Slot::new(654, 30, 26),
+    Slot::new(8018, 22, 98), Slot::new(4399, 35, 165), Slot::new(220, 20, 10), Slot::new(8809, 38, 166),
+    Slot::new(8438, 23, 152), Slot::new(7613, 16, 46), Slot::new(7582, 30, 34), Slot::new(7280, 18, 257),
     Slot::new(4365, 33, 164), Slot::new(2589, 31, 105), Slot::new(2989, 21, 118), Slot::new(6522, 34, 234),
-    Slot::new(430, 34, 20), Slot::new(8437, 34, 154), Slot::new(3184, 33, 125), Slot::new(7774, 17, 67),
-    Slot::new(3823, 20, 147), Slot::new(5153, 29, 190), Slot::new(4399, 35, 165), Slot::new(834, 24, 32),
-    Slot::new(3512, 17, 135), Slot::new(1060, 14, 40), Slot::new(4595, 33, 172), Slot::new(7299, 33, 258),
-    Slot::new(1036, 23, 39), Slot::new(2864, 27, 114), Slot::new(8003, 26, 120), Slot::new(5917, 21, 216),
-    Slot::new(920, 31, 35), Slot::new(69, 20, 3), Slot::new(6341, 28, 229), Slot::new(807, 26, 31),
-    Slot::new(196, 23, 9), Slot::new(4188, 40, 159), Slot::new(4629, 28, 173), Slot::new(7925, 25, 89),
-    Slot::new(5094, 33, 188), Slot::new(5939, 27, 217), Slot::new(2801, 30, 112), Slot::new(7243, 36, 256),
-    Slot::new(2035, 20, 82), Slot::new(3396, 41, 132), Slot::new(6795, 29, 243), Slot::new(4545, 25, 170),
-    Slot::new(1334, 22, 53), Slot::new(4229, 38, 160), Slot::new(6061, 34, 221), Slot::new(1006, 29, 38),
-    Slot::new(4728, 23, 176), Slot::new(3149, 34, 124), Slot::new(888, 31, 34), Slot::new(5665, 40, 208),
-    Slot::new(3673, 36, 142), Slot::new(5009, 14, 185), Slot::new(654, 30, 26), Slot::new(7752, 21, 66),
-    Slot::new(3858, 33, 149), Slot::new(2675, 40, 108), Slot::new(3804, 18, 146), Slot::new(1667, 18, 67),
-    Slot::new(6403, 36, 231), Slot::new(5443, 23, 200), Slot::new(7398, 19, 3), Slot::new(4493, 25, 168),
-    Slot::new(465, 36, 21), Slot::new(7468, 36, 27), Slot::new(1749, 19, 70), Slot::new(2773, 27, 111),
-    Slot::new(952, 22, 36), Slot::new(7418, 19, 14), Slot::new(4775, 33, 178), Slot::new(975, 30, 37),
-    Slot::new(7128, 39, 253), Slot::new(1479, 22, 58), Slot::new(3368, 27, 131), Slot::new(4118, 35, 157),
-    Slot::new(6893, 33, 246), Slot::new(3777, 26, 145), Slot::new(1197, 17, 46), Slot::new(5322, 23, 195),
-    Slot::new(2649, 25, 107), Slot::new(0, 29, 0), Slot::new(0, 29, 0), Slot::new(0, 29, 0), Slot::new(0, 29, 0),
-    Slot::new(0, 29, 0), Slot::new(0, 29, 0), Slot::new(0, 29, 0), Slot::new(0, 29, 0), Slot::new(0, 29, 0),
-    Slot::new(542, 30, 23), Slot::new(0, 29, 0),
+    Slot::new(8499, 34, 154), Slot::new(3184, 33, 125), Slot::new(5153, 29, 190), Slot::new(834, 24, 32),
+    Slot::new(3512, 17, 135), Slot::new(4595, 33, 172), Slot::new(2864, 27, 114), Slot::new(7436, 19, 3),
+    Slot::new(920, 31, 35), Slot::new(807, 26, 31), Slot::new(196, 23, 9), Slot::new(4629, 28, 173),
+    Slot::new(7963, 25, 89), Slot::new(3844, 13, 148), Slot::new(2801, 30, 112), Slot::new(888, 31, 34),
+    Slot::new(6795, 29, 243), Slot::new(4545, 25, 170), Slot::new(1667, 18, 67), Slot::new(6061, 34, 221),
+    Slot::new(1006, 29, 38), Slot::new(4728, 23, 176), Slot::new(9264, 36, 181), Slot::new(9374, 38, 184),
+    Slot::new(3149, 34, 124), Slot::new(5665, 40, 208), Slot::new(3673, 36, 142), Slot::new(5009, 14, 185),
+    Slot::new(7790, 21, 66), Slot::new(7243, 36, 256), Slot::new(3858, 33, 149), Slot::new(2675, 40, 108),
+    Slot::new(3804, 18, 146), Slot::new(6403, 36, 231), Slot::new(5443, 23, 200), Slot::new(4493, 25, 168),
+    Slot::new(465, 36, 21), Slot::new(7506, 36, 27), Slot::new(1749, 19, 70), Slot::new(2773, 27, 111),
+    Slot::new(9727, 26, 210), Slot::new(952, 22, 36), Slot::new(9158, 36, 178), Slot::new(975, 30, 37),
+    Slot::new(7128, 39, 253), Slot::new(4118, 35, 157), Slot::new(8733, 36, 164), Slot::new(6893, 33, 246),
+    Slot::new(3777, 26, 145), Slot::new(1197, 17, 46), Slot::new(5322, 23, 195), Slot::new(2649, 25, 107),
+    Slot::new(0, 29, 0), Slot::new(0, 29, 0), Slot::new(3396, 41, 132), Slot::new(7456, 19, 14), Slot::new(0, 29, 0),
+    Slot::new(542, 30, 23), Slot::new(0, 29, 0), Slot::new(0, 29, 0), Slot::new(0, 29, 0), Slot::new(0, 29, 0),
+    Slot::new(0, 29, 0), Slot::new(0, 29, 0), Slot::new(0, 29, 0), Slot::new(0, 29, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 256] = [
-    65511, 65380, 0, 65515, 65424, 50, 0, 0, 0, 56, 17, 129, 0, 21, 0, 2, 65423, 0, 2, 0, 65438, 65515, 0, 0, 65498,
-    65455, 0, 0, 102, 65498, 65527, 0, 65501, 0, 129, 0, 0, 0, 0, 0, 0, 18, 65404, 0, 65452, 56, 65484, 78, 123, 5,
-    81, 65513, 65484, 0, 0, 0, 0, 17, 15, 6, 65520, 65513, 65426, 82, 0, 65497, 65465, 62, 0, 0, 65452, 0, 65458,
-    65513, 0, 0, 13, 0, 65482, 135, 8, 65512, 62, 0, 65494, 65519, 171, 65530, 65485, 14, 65486, 0, 0, 65457, 4,
-    65510, 3, 65481, 0, 65410, 0, 190, 70, 0, 65470, 65406, 65521, 0, 0, 65522, 0, 0, 7, 65499, 0, 0, 0, 38, 52,
-    65497, 142, 138, 180, 65530, 65413, 0, 0, 183, 65509, 90, 0, 42, 65525, 54, 0, 65512, 183, 59, 0, 188, 172, 151,
-    65, 0, 0, 0, 143, 65502, 0, 25, 43, 0, 65469, 180, 0, 0, 0, 4, 56, 85, 0, 65481, 53, 224, 0, 0, 0, 65461, 65514,
-    0, 0, 161, 21, 0, 223, 0, 0, 0, 160, 65440, 65535, 65488, 65480, 79, 182, 0, 65467, 163, 0, 65469, 161, 0, 154,
-    15, 187, 2, 0, 66, 64, 65531, 65394, 70, 0, 3, 0, 189, 65443, 22, 189, 0, 121, 203, 0, 65534, 142, 0, 0, 192, 0,
-    6, 65457, 65383, 92, 65452, 4, 14, 0, 41, 86, 0, 121, 0, 0, 50, 12, 0, 0, 0, 65519, 94, 19, 38, 65450, 0, 252,
-    106, 165, 9, 65486, 65489, 0, 97, 26, 65422, 74, 0,
+    65517, 65394, 0, 48, 65493, 116, 0, 0, 0, 117, 79, 193, 0, 34, 0, 65455, 65485, 0, 63, 0, 65497, 38, 0, 0, 65510,
+    65469, 0, 0, 65532, 19, 65533, 0, 65513, 65493, 187, 0, 0, 0, 124, 11, 0, 78, 65413, 0, 65455, 117, 65484, 138,
+    182, 63, 139, 65522, 65484, 0, 203, 65532, 0, 33, 35, 65, 65533, 65515, 65428, 65508, 0, 19, 65525, 122, 0, 65411,
+    65479, 0, 65485, 36, 0, 0, 71, 0, 65501, 193, 31, 33, 119, 0, 65520, 40, 226, 49, 65488, 41, 65519, 0, 0, 65461,
+    58, 29, 60, 1, 0, 65438, 0, 246, 126, 0, 65502, 65428, 41, 0, 0, 19, 0, 0, 2, 2, 0, 0, 0, 94, 91, 17, 40, 193,
+    235, 65533, 65406, 0, 0, 80, 26, 142, 0, 94, 65528, 42, 0, 65476, 234, 94, 0, 79, 221, 73, 113, 0, 0, 0, 53, 12,
+    0, 71, 65516, 0, 65470, 225, 0, 0, 0, 65533, 101, 65513, 0, 65485, 97, 100, 0, 0, 0, 65434, 59, 0, 0, 203, 63, 0,
+    113, 0, 0, 0, 201, 65493, 50, 4, 3, 120, 223, 64, 65522, 206, 0, 65480, 203, 0, 196, 69, 229, 3, 0, 107, 106,
+    65526, 65453, 112, 0, 45, 0, 230, 65432, 73, 230, 0, 161, 243, 0, 4, 182, 0, 0, 232, 0, 46, 65507, 65422, 150,
+    65509, 6, 68, 155, 75, 127, 0, 8, 0, 0, 65533, 30, 151, 0, 0, 41, 134, 59, 65493, 65512, 0, 168, 144, 204, 48, 31,
+    65474, 0, 136, 65, 65491, 113, 0,
 ];
-static ALIAS_ROWS: [u16; 40] = [
+static ALIAS_ROWS: [u16; 80] = [
     3, 14, 26, 27, 29, 34, 46, 52, 53, 55, 58, 59, 62, 63, 66, 67, 71, 80, 82, 84, 85, 87, 89, 91, 98, 120, 121, 128,
-    130, 133, 134, 136, 138, 140, 141, 143, 149, 150, 153, 154,
+    130, 133, 134, 136, 138, 140, 141, 143, 149, 150, 152, 153, 154, 157, 157, 160, 161, 162, 163, 164, 165, 166, 167,
+    168, 169, 170, 172, 173, 174, 175, 176, 177, 178, 179, 180, 181, 182, 183, 184, 185, 186, 187, 189, 191, 196, 204,
+    205, 206, 208, 210, 230, 232,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,

@@ -4,6 +4,8 @@
 //! Named by their bare name, with the full path as an alias. Two classes are called `Error`: `Error`
 //! is the root in `nats.errors`, `nats.js.errors.Error` the JetStream one below it. The old
 //! `nats.aio.errors` names are subclasses of the new ones, so catching one misses the other.
+//! The classes of nats-core, nats-jetstream and nats-key-value are here too; those that have the name of a
+//! nats-py class share its row.
 //!
 //! Lost: the client connects again by itself and subscribes again what it had subscribed. But it closes for
 //! good where other clients go on: at any `-ERR` but a stale connection or a permission, at the end of a
@@ -174,6 +176,46 @@ pub const ERR_AUTHORIZATION: i32 = 78;
 pub const ERR_NO_SERVERS: i32 = 79;
 /// `ErrProtocol`: bytes of the server could not be parsed; catch ProtocolError and check what was in flight. No current release sends it.
 pub const ERR_PROTOCOL: i32 = 80;
+/// `AuthenticationExpiredError`: the credentials expired and the client is reconnecting; renew them, and check what was in flight.
+pub const AUTHENTICATION_EXPIRED_ERROR: i32 = 81;
+/// `FetchDisconnectedError`: the connection was lost during a fetch; fetch again after the client reconnects.
+pub const FETCH_DISCONNECTED_ERROR: i32 = 82;
+/// `PinIdMismatchError`: another client is pinned to the priority group; fetch again without the pin ID.
+pub const PIN_ID_MISMATCH_ERROR: i32 = 83;
+/// `SecureConnectionRequiredError`: the client requires TLS and the server does not offer it; enable TLS on the server.
+pub const SECURE_CONNECTION_REQUIRED_ERROR: i32 = 84;
+/// `nats.client.errors.StatusError`: the response has an error status; use its `status` and `description`.
+pub const NATS_CLIENT_ERRORS_STATUS_ERROR: i32 = 85;
+/// `nats.client.protocol.message.ParseError`: data from the server could not be parsed; reconnect, and check what was in flight.
+pub const NATS_CLIENT_PROTOCOL_MESSAGE_PARSE_ERROR: i32 = 86;
+/// `JetStreamError`: a JetStream operation failed; use its `error\_code`.
+pub const JET_STREAM_ERROR: i32 = 87;
+/// `StreamNotFoundError`: there is no such stream on the server that responded; create it, or check the name, account and domain.
+pub const STREAM_NOT_FOUND_ERROR: i32 = 88;
+/// `StreamNameAlreadyInUseError`: a stream of this name has another configuration; update it or choose another name.
+pub const STREAM_NAME_ALREADY_IN_USE_ERROR: i32 = 89;
+/// `ConsumerNotFoundError`: the stream has no such consumer; create it or check the name.
+pub const CONSUMER_NOT_FOUND_ERROR: i32 = 90;
+/// `JetStreamNotEnabledError`: no server responded to a JetStream request; start the server with `-js`.
+pub const JET_STREAM_NOT_ENABLED_ERROR: i32 = 91;
+/// `JetStreamNotEnabledForAccountError`: JetStream is not enabled for the account; have an operator enable it.
+pub const JET_STREAM_NOT_ENABLED_FOR_ACCOUNT_ERROR: i32 = 92;
+/// `ConsumerDeletedError`: the consumer was deleted; recreate it.
+pub const CONSUMER_DELETED_ERROR: i32 = 93;
+/// `MaximumConsumersLimitError`: the consumer limit is reached; delete some consumers or raise the limit.
+pub const MAXIMUM_CONSUMERS_LIMIT_ERROR: i32 = 94;
+/// `MessageNotFoundError`: there is no message at that sequence or subject; treat it as absent.
+pub const MESSAGE_NOT_FOUND_ERROR: i32 = 95;
+/// `OrderedConsumerClosedError`: the ordered consumer is closed or not active; create another.
+pub const ORDERED_CONSUMER_CLOSED_ERROR: i32 = 96;
+/// `OrderedConsumerResetError`: the ordered consumer could not be recreated within `max\_reset\_attempts`; check the stream, then create another.
+pub const ORDERED_CONSUMER_RESET_ERROR: i32 = 97;
+/// `KeyExistsError`: the key exists or is not at the expected revision; check whether your value was stored, then read again and redo.
+pub const KEY_EXISTS_ERROR: i32 = 98;
+/// `BucketExistsError`: a bucket of this name has another configuration; open or update it, or choose another name.
+pub const BUCKET_EXISTS_ERROR: i32 = 99;
+/// `HistoryTooLargeError`: `history` is above 64; lower it.
+pub const HISTORY_TOO_LARGE_ERROR: i32 = 100;
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::NATS_PY;
@@ -185,14 +227,16 @@ pub const fn classify(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
-static DENSE: [u32; 81] = [
+static DENSE: [u32; 101] = [
     0x1a801, 0x1621d, 0x3521a, 0x32641b, 0x19221, 0x32641b, 0x1621d, 0x51641c, 0x1970a, 0x1970a, 0x1970a, 0x11641c,
     0x19602, 0x19602, 0x1a721, 0x19602, 0x53a708, 0x52521a, 0x19824, 0x19604, 0x51621d, 0x51641c, 0x31521a, 0x19708,
     0x19805, 0x31a424, 0x19602, 0x19805, 0x1b805, 0x1a801, 0x3a801, 0x3621a, 0x3a825, 0x3660b, 0x3a602, 0x3a602,
     0x3521a, 0x1521f, 0x1521d, 0x119413, 0x3560b, 0x1960d, 0x1a801, 0x1560b, 0x1560b, 0x3650f, 0x1560b, 0x19602,
     0x19602, 0x19602, 0x19602, 0x1d823, 0x19602, 0x1d123, 0x1560b, 0x1560b, 0x1560c, 0x19707, 0x6a801, 0x1a801,
     0x51641c, 0x51621d, 0x19708, 0x19805, 0x31521a, 0x51641c, 0x19604, 0x31641b, 0x19824, 0x1970a, 0x1970a, 0x1970a,
-    0x11641c, 0x19602, 0x1a721, 0x1621d, 0x19602, 0x51a708, 0x51521a, 0x31a424, 0x8000a801,
+    0x11641c, 0x19602, 0x1a721, 0x1621d, 0x19602, 0x51a708, 0x51521a, 0x31a424, 0x33a408, 0x32641b, 0x39612, 0x1970a,
+    0x3a801, 0x1a824, 0x1a801, 0x3660b, 0x3560c, 0x3660b, 0x39707, 0x39707, 0x13560b, 0x39720, 0x3560b, 0x19805,
+    0x1a801, 0x3650f, 0x3560c, 0x19602, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
 // Not a static: where that is of another crate, the compiler knows nothing of it.
@@ -200,10 +244,11 @@ const INDEX: Index = Index {
     dense: &DENSE, low: 1, block: 0, mask: -1, primary: -1, sparse: &SPARSE,
     hash: Hash::None,
 };
-static DENSE_ROWS: [u16; 80] = [
+static DENSE_ROWS: [u16; 100] = [
     0, 1, 2, 3, 4, 5, 6, 7, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 24, 25, 26, 27, 28, 29, 30, 31, 32,
     33, 34, 35, 36, 37, 38, 39, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52, 53, 54, 55, 56, 57, 58, 59, 60,
-    61, 62, 63, 64, 65, 66, 67, 68, 69, 70, 71, 72, 73, 74, 75, 76, 77, 78, 79, 80, 81,
+    61, 62, 63, 64, 65, 66, 67, 68, 69, 70, 71, 72, 73, 74, 75, 76, 77, 78, 79, 80, 81, 82, 83, 84, 85, 86, 87, 88,
+    89, 90, 91, 92, 93, 94, 95, 96, 97, 98, 99, 100, 101,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
@@ -227,7 +272,7 @@ pub(crate) static VARIANTS: Variants = Variants {
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 62, homes: 3, displacements: &VARIANT_DISPLACEMENTS },
 };
 static TEXTS: Strings = Strings::new("", &[]);
-static TEXT_ROWS: [TextRow; 82] = [
+static TEXT_ROWS: [TextRow; 102] = [
     TextRow::new(1, 0, 0), TextRow::new(2, 0, 6), TextRow::new(3, 0, 19), TextRow::new(4, 0, 37),
     TextRow::new(5, 0, 58), TextRow::new(6, 0, 83), TextRow::new(7, 0, 97), TextRow::new(8, 0, 115),
     TextRow::new(8, 1, 137), TextRow::new(9, 0, 159), TextRow::new(10, 0, 183), TextRow::new(11, 0, 205),
@@ -248,12 +293,17 @@ static TEXT_ROWS: [TextRow; 82] = [
     TextRow::new(67, 0, 1333), TextRow::new(68, 0, 1347), TextRow::new(69, 0, 1366), TextRow::new(70, 0, 1379),
     TextRow::new(71, 0, 1401), TextRow::new(72, 0, 1421), TextRow::new(73, 0, 1441), TextRow::new(74, 0, 1460),
     TextRow::new(75, 0, 1474), TextRow::new(76, 0, 1490), TextRow::new(77, 0, 1501), TextRow::new(78, 0, 1515),
-    TextRow::new(79, 0, 1532), TextRow::new(80, 0, 1545),
+    TextRow::new(79, 0, 1532), TextRow::new(80, 0, 1545), TextRow::new(81, 0, 1557), TextRow::new(82, 0, 1584),
+    TextRow::new(83, 0, 1607), TextRow::new(84, 0, 1626), TextRow::new(85, 0, 1656), TextRow::new(86, 0, 1687),
+    TextRow::new(87, 0, 1727), TextRow::new(88, 0, 1742), TextRow::new(89, 0, 1762), TextRow::new(90, 0, 1790),
+    TextRow::new(91, 0, 1812), TextRow::new(92, 0, 1837), TextRow::new(93, 0, 1872), TextRow::new(94, 0, 1893),
+    TextRow::new(95, 0, 1920), TextRow::new(96, 0, 1941), TextRow::new(97, 0, 1968), TextRow::new(98, 0, 1994),
+    TextRow::new(99, 0, 2009), TextRow::new(100, 0, 2027),
 ];
 pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
 pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 82] = [
+static META: [Meta; 102] = [
     Meta::new(1, 0x1a801, 0, 0, 65535, 5, 0),
     Meta::new(2, 0x1621d, 0, 0, 65535, 110, 0),
     Meta::new(3, 0x3521a, 0, 0, 65535, 111, 0),
@@ -336,35 +386,62 @@ static META: [Meta; 82] = [
     Meta::new(78, 0x51a708, 0, 0, 65535, 13, 2),
     Meta::new(79, 0x51521a, 0, 0, 65535, 111, 2),
     Meta::new(80, 0x31a424, 0, 0, 65535, 71, 2),
+    Meta::new(81, 0x33a408, 0, 0, 65535, 13, 0),
+    Meta::new(82, 0x32641b, 0, 0, 65535, 104, 0),
+    Meta::new(83, 0x39612, 0, 0, 65535, 130, 0),
+    Meta::new(84, 0x1970a, 0, 0, 65535, 103, 0),
+    Meta::new(85, 0x3a801, 0, 0, 65535, 5, 0),
+    Meta::new(86, 0x1a824, 0, 0, 65535, 71, 0),
+    Meta::new(87, 0x1a801, 0, 0, 65535, 5, 0),
+    Meta::new(88, 0x3660b, 0, 0, 65535, 2, 0),
+    Meta::new(89, 0x3560c, 0, 0, 65535, 17, 0),
+    Meta::new(90, 0x3660b, 0, 0, 65535, 2, 0),
+    Meta::new(91, 0x39707, 0, 0, 65535, 95, 0),
+    Meta::new(92, 0x39707, 0, 0, 65535, 95, 0),
+    Meta::new(93, 0x13560b, 0, 0, 65535, 2, 0),
+    Meta::new(94, 0x39720, 0, 0, 65535, 122, 0),
+    Meta::new(95, 0x3560b, 0, 0, 65535, 2, 0),
+    Meta::new(96, 0x19805, 0, 0, 65535, 1, 0),
+    Meta::new(97, 0x1a801, 0, 0, 65535, 5, 0),
+    Meta::new(98, 0x3650f, 0, 0, 65535, 116, 0),
+    Meta::new(99, 0x3560c, 0, 0, 65535, 17, 0),
+    Meta::new(100, 0x19602, 0, 0, 65535, 22, 0),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 82] = Attributes::column(&META);
-static NODES: [Node; 82] = [
-    Node::new(65535, 65535, 0, 80), Node::new(0, 65535, 1, 6), Node::new(0, 65535, 7, 7), Node::new(0, 65535, 8, 10),
-    Node::new(0, 65535, 11, 11), Node::new(3, 65535, 9, 9), Node::new(1, 65535, 2, 2), Node::new(0, 65535, 12, 13),
-    Node::new(0, 65535, 14, 14), Node::new(0, 65535, 15, 16), Node::new(0, 65535, 17, 18),
-    Node::new(0, 65535, 19, 20), Node::new(0, 65535, 21, 22), Node::new(0, 65535, 23, 24),
-    Node::new(0, 65535, 25, 25), Node::new(0, 65535, 26, 27), Node::new(0, 65535, 28, 29),
-    Node::new(0, 65535, 30, 31), Node::new(0, 65535, 32, 33), Node::new(0, 65535, 34, 35),
-    Node::new(0, 65535, 36, 37), Node::new(1, 65535, 3, 4), Node::new(0, 65535, 38, 39), Node::new(0, 65535, 40, 40),
-    Node::new(0, 65535, 41, 42), Node::new(0, 65535, 43, 44), Node::new(0, 65535, 45, 46),
-    Node::new(0, 65535, 47, 48), Node::new(0, 65535, 49, 49), Node::new(0, 65535, 50, 50),
-    Node::new(0, 65535, 51, 51), Node::new(0, 65535, 52, 79), Node::new(31, 65535, 53, 68),
-    Node::new(32, 65535, 54, 54), Node::new(32, 65535, 55, 55), Node::new(32, 65535, 56, 59),
-    Node::new(32, 65535, 60, 61), Node::new(36, 65535, 61, 61), Node::new(31, 65535, 69, 69),
-    Node::new(31, 65535, 70, 70), Node::new(1, 65535, 5, 5), Node::new(31, 65535, 71, 71),
-    Node::new(35, 65535, 57, 57), Node::new(32, 65535, 62, 62), Node::new(32, 65535, 63, 68),
-    Node::new(44, 35, 64, 64), Node::new(44, 35, 65, 65), Node::new(44, 36, 66, 66), Node::new(44, 65535, 67, 67),
-    Node::new(44, 65535, 68, 68), Node::new(31, 65535, 72, 72), Node::new(31, 65535, 73, 73),
-    Node::new(31, 65535, 74, 74), Node::new(31, 65535, 75, 75), Node::new(31, 65535, 76, 76),
-    Node::new(31, 65535, 77, 77), Node::new(35, 65535, 58, 58), Node::new(35, 65535, 59, 59),
-    Node::new(31, 65535, 78, 78), Node::new(31, 65535, 79, 79), Node::new(65535, 65535, 81, 81),
-    Node::new(0, 65535, 80, 80), Node::new(7, 65535, 13, 13), Node::new(21, 65535, 4, 4),
-    Node::new(25, 65535, 44, 44), Node::new(26, 65535, 46, 46), Node::new(24, 65535, 42, 42),
-    Node::new(22, 65535, 39, 39), Node::new(20, 65535, 37, 37), Node::new(3, 65535, 10, 10),
-    Node::new(19, 65535, 35, 35), Node::new(9, 65535, 16, 16), Node::new(10, 65535, 18, 18),
-    Node::new(11, 65535, 20, 20), Node::new(12, 65535, 22, 22), Node::new(13, 65535, 24, 24),
-    Node::new(15, 65535, 27, 27), Node::new(1, 65535, 6, 6), Node::new(16, 65535, 29, 29),
-    Node::new(17, 65535, 31, 31), Node::new(18, 65535, 33, 33), Node::new(27, 65535, 48, 48),
+pub(crate) static ATTRIBUTES: [Attributes; 102] = Attributes::column(&META);
+static NODES: [Node; 102] = [
+    Node::new(65535, 65535, 0, 83), Node::new(0, 65535, 1, 7), Node::new(0, 65535, 8, 8), Node::new(0, 65535, 9, 11),
+    Node::new(0, 65535, 12, 12), Node::new(3, 65535, 10, 10), Node::new(1, 65535, 2, 2), Node::new(0, 65535, 13, 14),
+    Node::new(0, 65535, 15, 15), Node::new(0, 65535, 16, 17), Node::new(0, 65535, 18, 19),
+    Node::new(0, 65535, 20, 21), Node::new(0, 65535, 22, 23), Node::new(0, 65535, 24, 25),
+    Node::new(0, 65535, 26, 26), Node::new(0, 65535, 27, 28), Node::new(0, 65535, 29, 30),
+    Node::new(0, 65535, 31, 32), Node::new(0, 65535, 33, 34), Node::new(0, 65535, 35, 36),
+    Node::new(0, 65535, 37, 38), Node::new(1, 65535, 3, 4), Node::new(0, 65535, 39, 40), Node::new(0, 65535, 41, 41),
+    Node::new(0, 65535, 42, 43), Node::new(0, 65535, 44, 45), Node::new(0, 65535, 46, 47),
+    Node::new(0, 65535, 48, 49), Node::new(0, 65535, 50, 50), Node::new(0, 65535, 51, 51),
+    Node::new(0, 65535, 52, 52), Node::new(0, 65535, 53, 81), Node::new(31, 65535, 54, 70),
+    Node::new(32, 65535, 55, 55), Node::new(32, 65535, 56, 56), Node::new(32, 65535, 57, 60),
+    Node::new(32, 65535, 61, 62), Node::new(36, 65535, 62, 62), Node::new(31, 65535, 71, 71),
+    Node::new(31, 65535, 72, 72), Node::new(1, 65535, 5, 5), Node::new(31, 65535, 73, 73),
+    Node::new(35, 65535, 58, 58), Node::new(32, 65535, 63, 63), Node::new(32, 65535, 64, 69),
+    Node::new(44, 35, 65, 65), Node::new(44, 35, 66, 66), Node::new(44, 36, 67, 67), Node::new(44, 65535, 68, 68),
+    Node::new(44, 65535, 69, 69), Node::new(31, 65535, 74, 74), Node::new(31, 65535, 75, 75),
+    Node::new(31, 65535, 76, 76), Node::new(31, 65535, 77, 77), Node::new(31, 65535, 78, 78),
+    Node::new(31, 65535, 79, 79), Node::new(35, 65535, 59, 59), Node::new(35, 65535, 60, 60),
+    Node::new(31, 65535, 80, 80), Node::new(31, 65535, 81, 81), Node::new(65535, 65535, 84, 84),
+    Node::new(0, 65535, 82, 82), Node::new(7, 65535, 14, 14), Node::new(21, 65535, 4, 4),
+    Node::new(25, 65535, 45, 45), Node::new(26, 65535, 47, 47), Node::new(24, 65535, 43, 43),
+    Node::new(22, 65535, 40, 40), Node::new(20, 65535, 38, 38), Node::new(3, 65535, 11, 11),
+    Node::new(19, 65535, 36, 36), Node::new(9, 65535, 17, 17), Node::new(10, 65535, 19, 19),
+    Node::new(11, 65535, 21, 21), Node::new(12, 65535, 23, 23), Node::new(13, 65535, 25, 25),
+    Node::new(15, 65535, 28, 28), Node::new(1, 65535, 6, 6), Node::new(16, 65535, 30, 30),
+    Node::new(17, 65535, 32, 32), Node::new(18, 65535, 34, 34), Node::new(27, 65535, 49, 49),
+    Node::new(0, 65535, 83, 83), Node::new(1, 65535, 7, 7), Node::new(32, 65535, 70, 70),
+    Node::new(65535, 65535, 85, 85), Node::new(65535, 65535, 86, 86), Node::new(65535, 65535, 87, 87),
+    Node::new(65535, 65535, 88, 98), Node::new(88, 65535, 89, 89), Node::new(88, 65535, 90, 90),
+    Node::new(88, 65535, 91, 91), Node::new(88, 65535, 92, 92), Node::new(88, 65535, 93, 93),
+    Node::new(88, 65535, 94, 94), Node::new(88, 65535, 95, 95), Node::new(88, 65535, 96, 96),
+    Node::new(88, 65535, 97, 97), Node::new(88, 65535, 98, 98), Node::new(65535, 65535, 99, 99),
+    Node::new(65535, 65535, 100, 100), Node::new(65535, 65535, 101, 101),
 ];
 pub(crate) static NAMES: Strings = Strings::new("\
 Error\0\
@@ -449,12 +526,33 @@ ErrBadTimeout\0\
 ErrAuthorization\0\
 ErrNoServers\0\
 ErrProtocol\0\
+AuthenticationExpiredError\0\
+FetchDisconnectedError\0\
+PinIdMismatchError\0\
+SecureConnectionRequiredError\0\
+nats.client.errors.StatusError\0\
+nats.client.protocol.message.ParseError\0\
+JetStreamError\0\
+StreamNotFoundError\0\
+StreamNameAlreadyInUseError\0\
+ConsumerNotFoundError\0\
+JetStreamNotEnabledError\0\
+JetStreamNotEnabledForAccountError\0\
+ConsumerDeletedError\0\
+MaximumConsumersLimitError\0\
+MessageNotFoundError\0\
+OrderedConsumerClosedError\0\
+OrderedConsumerResetError\0\
+KeyExistsError\0\
+BucketExistsError\0\
+HistoryTooLargeError\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 83] = [
+static NAMES_AT: [u32; 103] = [
     0, 6, 19, 37, 58, 83, 97, 115, 137, 159, 183, 205, 227, 248, 264, 279, 297, 313, 332, 347, 362, 378, 396, 420,
     444, 472, 500, 525, 539, 560, 578, 598, 619, 628, 652, 664, 678, 694, 720, 742, 766, 784, 814, 834, 849, 863, 879,
     896, 922, 934, 958, 974, 997, 1020, 1039, 1058, 1078, 1098, 1117, 1137, 1177, 1190, 1200, 1220, 1236, 1262, 1285,
-    1311, 1333, 1347, 1366, 1379, 1401, 1421, 1441, 1460, 1474, 1490, 1501, 1515, 1532, 1545, 1557,
+    1311, 1333, 1347, 1366, 1379, 1401, 1421, 1441, 1460, 1474, 1490, 1501, 1515, 1532, 1545, 1557, 1584, 1607, 1626,
+    1656, 1687, 1727, 1742, 1762, 1790, 1812, 1837, 1872, 1893, 1920, 1941, 1968, 1994, 2009, 2027, 2048,
 ];
 pub(crate) static ALIASES: Strings = Strings::new("\
 nats.errors.Error\0\
@@ -516,11 +614,30 @@ nats.js.errors.ObjectDeletedError\0\
 nats.js.errors.ObjectAlreadyExists\0\
 nats.js.errors.KeyValueLimitMarkerTTLNotSupportedError\0\
 nats.micro.request.ServiceError\0\
+nats.errors.AuthenticationExpiredError\0\
+nats.js.errors.FetchDisconnectedError\0\
+nats.js.errors.PinIdMismatchError\0\
+nats.client.errors.SecureConnectionRequiredError\0\
+nats.jetstream.errors.JetStreamError\0\
+nats.jetstream.errors.StreamNotFoundError\0\
+nats.jetstream.errors.StreamNameAlreadyInUseError\0\
+nats.jetstream.errors.ConsumerNotFoundError\0\
+nats.jetstream.errors.JetStreamNotEnabledError\0\
+nats.jetstream.errors.JetStreamNotEnabledForAccountError\0\
+nats.jetstream.errors.ConsumerDeletedError\0\
+nats.jetstream.errors.MaximumConsumersLimitError\0\
+nats.jetstream.errors.MessageNotFoundError\0\
+nats.jetstream.errors.OrderedConsumerClosedError\0\
+nats.jetstream.errors.OrderedConsumerResetError\0\
+nats.key_value.errors.KeyExistsError\0\
+nats.key_value.errors.BucketExistsError\0\
+nats.key_value.errors.HistoryTooLargeError\0\
 ", &ALIASES_AT);
-static ALIASES_AT: [u32; 60] = [
+static ALIASES_AT: [u32; 78] = [
     0, 18, 43, 73, 106, 143, 169, 199, 233, 269, 303, 337, 370, 398, 425, 455, 483, 514, 541, 568, 596, 626, 662, 702,
     742, 779, 805, 838, 868, 900, 908, 932, 971, 998, 1027, 1058, 1099, 1136, 1175, 1208, 1253, 1288, 1318, 1347,
-    1378, 1410, 1451, 1478, 1517, 1548, 1586, 1624, 1658, 1692, 1727, 1762, 1796, 1831, 1886, 1918,
+    1378, 1410, 1451, 1478, 1517, 1548, 1586, 1624, 1658, 1692, 1727, 1762, 1796, 1831, 1886, 1918, 1957, 1995, 2029,
+    2078, 2115, 2157, 2207, 2251, 2298, 2355, 2398, 2447, 2490, 2539, 2587, 2624, 2664, 2707,
 ];
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the client or the server failed, the class says no more; look at the text\0\
@@ -605,66 +722,98 @@ the timeout is not positive; catch BadTimeoutError and pass a positive one\0\
 the login was refused; catch AuthorizationError and correct the credentials\0\
 no server could be reached; catch NoServersError and check the addresses\0\
 bytes of the server could not be parsed; catch ProtocolError and check what was in flight\0\
+the credentials expired and the client is reconnecting; renew them, and check what was in flight\0\
+the connection was lost during a fetch; fetch again after the client reconnects\0\
+another client is pinned to the priority group; fetch again without the pin ID\0\
+the client requires TLS and the server does not offer it; enable TLS on the server\0\
+the response has an error status; use its `status` and `description`\0\
+data from the server could not be parsed; reconnect, and check what was in flight\0\
+a JetStream operation failed; use its `error_code`\0\
+there is no such stream on the server that responded; create it, or check the name, account and domain\0\
+a stream of this name has another configuration; update it or choose another name\0\
+the stream has no such consumer; create it or check the name\0\
+no server responded to a JetStream request; start the server with `-js`\0\
+JetStream is not enabled for the account; have an operator enable it\0\
+the consumer was deleted; recreate it\0\
+the consumer limit is reached; delete some consumers or raise the limit\0\
+there is no message at that sequence or subject; treat it as absent\0\
+the ordered consumer is closed or not active; create another\0\
+the ordered consumer could not be recreated within `max_reset_attempts`; check the stream, then create another\0\
+the key exists or is not at the expected revision; check whether your value was stored, then read again and redo\0\
+a bucket of this name has another configuration; open or update it, or choose another name\0\
+`history` is above 64; lower it\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 83] = [
+static MESSAGES_AT: [u32; 103] = [
     0, 74, 164, 270, 358, 459, 557, 667, 760, 825, 868, 935, 981, 1038, 1105, 1174, 1271, 1320, 1422, 1530, 1609,
     1688, 1775, 1868, 1940, 2013, 2078, 2139, 2231, 2335, 2434, 2488, 2565, 2630, 2746, 2839, 2942, 3033, 3136, 3228,
     3316, 3377, 3472, 3529, 3582, 3657, 3725, 3783, 3886, 3937, 3981, 4052, 4132, 4173, 4249, 4300, 4368, 4416, 4477,
     4531, 4620, 4704, 4744, 4829, 4911, 4995, 5091, 5174, 5259, 5325, 5406, 5472, 5549, 5622, 5700, 5775, 5838, 5918,
-    5988, 6063, 6139, 6212, 6302,
+    5988, 6063, 6139, 6212, 6302, 6399, 6479, 6558, 6641, 6710, 6792, 6843, 6946, 7028, 7089, 7161, 7230, 7268, 7340,
+    7408, 7469, 7580, 7693, 7784, 7816,
 ];
-static NAME_SLOTS: [Slot; 145] = [
-    Slot::new(3284, 34, 56), Slot::new(525, 13, 27), Slot::new(1894, 32, 12), Slot::new(1490, 10, 77),
-    Slot::new(2732, 32, 40), Slot::new(2528, 26, 34), Slot::new(863, 15, 45), Slot::new(652, 11, 34),
-    Slot::new(264, 14, 14), Slot::new(500, 24, 26), Slot::new(1474, 15, 76), Slot::new(834, 14, 43),
-    Slot::new(2040, 30, 17), Slot::new(3143, 37, 52), Slot::new(3008, 26, 48), Slot::new(1262, 22, 65),
-    Slot::new(6, 12, 1), Slot::new(578, 19, 30), Slot::new(1545, 11, 81), Slot::new(0, 5, 0), Slot::new(922, 11, 48),
-    Slot::new(2555, 28, 35), Slot::new(879, 16, 46), Slot::new(1756, 33, 7), Slot::new(248, 15, 13),
-    Slot::new(3035, 38, 49), Slot::new(1220, 15, 63), Slot::new(896, 25, 47), Slot::new(1515, 16, 79),
-    Slot::new(2457, 7, 31), Slot::new(183, 21, 10), Slot::new(1826, 33, 10), Slot::new(1366, 12, 70),
-    Slot::new(2584, 30, 36), Slot::new(2615, 40, 37), Slot::new(83, 13, 5), Slot::new(3443, 31, 60),
-    Slot::new(3388, 54, 59), Slot::new(227, 20, 12), Slot::new(974, 22, 51), Slot::new(2183, 35, 22),
-    Slot::new(297, 15, 16), Slot::new(1927, 27, 13), Slot::new(814, 19, 42), Slot::new(742, 23, 39),
-    Slot::new(1441, 18, 74), Slot::new(1333, 13, 68), Slot::new(159, 23, 9), Slot::new(619, 8, 32),
-    Slot::new(58, 24, 4), Slot::new(1347, 18, 69), Slot::new(2012, 27, 16), Slot::new(3105, 37, 51),
-    Slot::new(2219, 39, 24), Slot::new(1039, 18, 54), Slot::new(1790, 35, 9), Slot::new(1955, 26, 14),
-    Slot::new(2967, 40, 47), Slot::new(2362, 32, 28), Slot::new(2810, 34, 42), Slot::new(720, 21, 38),
-    Slot::new(1532, 12, 80), Slot::new(1098, 18, 57), Slot::new(997, 22, 52), Slot::new(347, 14, 19),
-    Slot::new(766, 17, 40), Slot::new(3215, 33, 54), Slot::new(1557, 17, 0), Slot::new(1200, 19, 62),
-    Slot::new(784, 29, 41), Slot::new(1460, 13, 75), Slot::new(1177, 12, 60), Slot::new(3319, 33, 57),
-    Slot::new(598, 20, 31), Slot::new(2765, 44, 41), Slot::new(396, 23, 22), Slot::new(678, 15, 36),
-    Slot::new(1860, 33, 11), Slot::new(444, 27, 24), Slot::new(1401, 19, 72), Slot::new(1020, 18, 53),
-    Slot::new(2336, 25, 27), Slot::new(2875, 28, 44), Slot::new(472, 27, 25), Slot::new(934, 23, 49),
-    Slot::new(2259, 39, 25), Slot::new(205, 21, 11), Slot::new(3249, 34, 55), Slot::new(958, 15, 50),
-    Slot::new(2395, 29, 29), Slot::new(1078, 19, 56), Slot::new(1421, 19, 73), Slot::new(539, 20, 28),
-    Slot::new(1663, 36, 4), Slot::new(1501, 13, 78), Slot::new(1575, 24, 1), Slot::new(2125, 27, 20),
-    Slot::new(1982, 29, 15), Slot::new(362, 15, 20), Slot::new(1137, 39, 59), Slot::new(97, 17, 6),
-    Slot::new(2465, 23, 32), Slot::new(1700, 25, 5), Slot::new(332, 14, 18), Slot::new(3074, 30, 50),
-    Slot::new(560, 17, 29), Slot::new(849, 13, 44), Slot::new(313, 18, 17), Slot::new(378, 17, 21),
-    Slot::new(1311, 21, 67), Slot::new(1379, 21, 71), Slot::new(1630, 32, 3), Slot::new(2153, 29, 21),
-    Slot::new(694, 25, 37), Slot::new(3181, 33, 53), Slot::new(2935, 31, 46), Slot::new(1726, 29, 6),
-    Slot::new(1117, 19, 58), Slot::new(2904, 30, 45), Slot::new(1236, 25, 64), Slot::new(1058, 19, 55),
-    Slot::new(3353, 34, 58), Slot::new(1190, 9, 61), Slot::new(2656, 36, 38), Slot::new(2071, 26, 18),
-    Slot::new(664, 13, 35), Slot::new(628, 23, 33), Slot::new(279, 17, 15), Slot::new(2693, 38, 39),
-    Slot::new(115, 21, 7), Slot::new(2489, 38, 33), Slot::new(2098, 26, 19), Slot::new(19, 17, 2),
-    Slot::new(2299, 36, 26), Slot::new(1285, 25, 66), Slot::new(2845, 29, 43), Slot::new(2425, 31, 30),
-    Slot::new(1600, 29, 2), Slot::new(37, 20, 3), Slot::new(0, 5, 0), Slot::new(0, 5, 0), Slot::new(0, 5, 0),
+static NAME_SLOTS: [Slot; 184] = [
+    Slot::new(694, 25, 37), Slot::new(3740, 34, 55), Slot::new(1474, 15, 76), Slot::new(2886, 29, 29),
+    Slot::new(2473, 29, 15), Slot::new(3966, 38, 82), Slot::new(1460, 13, 75), Slot::new(1607, 18, 84),
+    Slot::new(849, 13, 44), Slot::new(1039, 18, 54), Slot::new(1994, 14, 99), Slot::new(3844, 34, 58),
+    Slot::new(3810, 33, 57), Slot::new(2027, 20, 101), Slot::new(1742, 19, 89), Slot::new(347, 14, 19),
+    Slot::new(2827, 25, 27), Slot::new(3336, 29, 43), Slot::new(1401, 19, 72), Slot::new(4043, 33, 84),
+    Slot::new(2191, 25, 5), Slot::new(279, 17, 15), Slot::new(2154, 36, 4), Slot::new(1545, 11, 81),
+    Slot::new(1490, 10, 77), Slot::new(248, 15, 13), Slot::new(3634, 37, 52), Slot::new(183, 21, 10),
+    Slot::new(2418, 27, 13), Slot::new(4205, 49, 90), Slot::new(2710, 39, 24), Slot::new(784, 29, 41),
+    Slot::new(2048, 17, 0), Slot::new(444, 27, 24), Slot::new(997, 22, 52), Slot::new(313, 18, 17),
+    Slot::new(678, 15, 36), Slot::new(4005, 37, 83), Slot::new(539, 20, 28), Slot::new(1872, 20, 94),
+    Slot::new(1262, 22, 65), Slot::new(1190, 9, 61), Slot::new(2503, 27, 16), Slot::new(2956, 23, 32),
+    Slot::new(2066, 24, 1), Slot::new(598, 20, 31), Slot::new(742, 23, 39), Slot::new(6, 12, 1),
+    Slot::new(3019, 26, 34), Slot::new(3458, 40, 47), Slot::new(2790, 36, 26), Slot::new(3184, 38, 39),
+    Slot::new(2217, 29, 6), Slot::new(2674, 35, 22), Slot::new(3706, 33, 54), Slot::new(1515, 16, 79),
+    Slot::new(4346, 56, 93), Slot::new(4403, 42, 94), Slot::new(3395, 30, 45), Slot::new(83, 13, 5),
+    Slot::new(814, 19, 42), Slot::new(578, 19, 30), Slot::new(1200, 19, 62), Slot::new(115, 21, 7),
+    Slot::new(2531, 30, 17), Slot::new(879, 16, 46), Slot::new(4255, 43, 91), Slot::new(3106, 40, 37),
+    Slot::new(1098, 18, 57), Slot::new(1333, 13, 68), Slot::new(1177, 12, 60), Slot::new(896, 25, 47),
+    Slot::new(2351, 33, 11), Slot::new(2980, 38, 33), Slot::new(3046, 28, 35), Slot::new(2385, 32, 12),
+    Slot::new(2589, 26, 19), Slot::new(628, 23, 33), Slot::new(1727, 14, 88), Slot::new(4538, 48, 97),
+    Slot::new(2616, 27, 20), Slot::new(1920, 20, 96), Slot::new(227, 20, 12), Slot::new(1347, 18, 69),
+    Slot::new(2281, 35, 9), Slot::new(362, 15, 20), Slot::new(2750, 39, 25), Slot::new(472, 27, 25),
+    Slot::new(2948, 7, 31), Slot::new(1137, 39, 59), Slot::new(4587, 47, 98), Slot::new(1285, 25, 66),
+    Slot::new(2091, 29, 2), Slot::new(1532, 12, 80), Slot::new(3879, 54, 59), Slot::new(720, 21, 38),
+    Slot::new(958, 15, 50), Slot::new(766, 17, 40), Slot::new(4712, 42, 101), Slot::new(58, 24, 4),
+    Slot::new(1117, 19, 58), Slot::new(525, 13, 27), Slot::new(4635, 36, 99), Slot::new(1557, 26, 82),
+    Slot::new(1584, 22, 83), Slot::new(2247, 33, 7), Slot::new(1656, 30, 86), Slot::new(3366, 28, 44),
+    Slot::new(1379, 21, 71), Slot::new(1020, 18, 53), Slot::new(1366, 12, 70), Slot::new(2916, 31, 30),
+    Slot::new(1968, 25, 98), Slot::new(1687, 39, 87), Slot::new(2317, 33, 10), Slot::new(1236, 25, 64),
+    Slot::new(1626, 29, 85), Slot::new(500, 24, 26), Slot::new(19, 17, 2), Slot::new(1837, 34, 93),
+    Slot::new(1078, 19, 56), Slot::new(1311, 21, 67), Slot::new(2446, 26, 14), Slot::new(1941, 26, 97),
+    Slot::new(3075, 30, 36), Slot::new(1441, 18, 74), Slot::new(4077, 48, 85), Slot::new(974, 22, 51),
+    Slot::new(4299, 46, 92), Slot::new(205, 21, 11), Slot::new(560, 17, 29), Slot::new(652, 11, 34),
+    Slot::new(3565, 30, 50), Slot::new(2562, 26, 18), Slot::new(1220, 15, 63), Slot::new(3775, 34, 56),
+    Slot::new(1421, 19, 73), Slot::new(664, 13, 35), Slot::new(834, 14, 43), Slot::new(4126, 36, 88),
+    Slot::new(2644, 29, 21), Slot::new(934, 23, 49), Slot::new(4672, 39, 100), Slot::new(619, 8, 32),
+    Slot::new(37, 20, 3), Slot::new(2853, 32, 28), Slot::new(97, 17, 6), Slot::new(1058, 19, 55),
+    Slot::new(922, 11, 48), Slot::new(3499, 26, 48), Slot::new(2121, 32, 3), Slot::new(378, 17, 21),
+    Slot::new(3934, 31, 60), Slot::new(3596, 37, 51), Slot::new(1893, 26, 95), Slot::new(3301, 34, 42),
+    Slot::new(3256, 44, 41), Slot::new(4163, 41, 89), Slot::new(159, 23, 9), Slot::new(3526, 38, 49),
+    Slot::new(2009, 17, 100), Slot::new(396, 23, 22), Slot::new(4446, 48, 95), Slot::new(332, 14, 18),
+    Slot::new(1501, 13, 78), Slot::new(1762, 27, 90), Slot::new(3672, 33, 53), Slot::new(264, 14, 14),
+    Slot::new(863, 15, 45), Slot::new(3147, 36, 38), Slot::new(0, 5, 0), Slot::new(1790, 21, 91),
+    Slot::new(3223, 32, 40), Slot::new(297, 15, 16), Slot::new(1812, 24, 92), Slot::new(3426, 31, 46),
+    Slot::new(4495, 42, 96), Slot::new(0, 5, 0), Slot::new(0, 5, 0), Slot::new(0, 5, 0), Slot::new(0, 5, 0),
     Slot::new(0, 5, 0), Slot::new(0, 5, 0), Slot::new(0, 5, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 128] = [
-    65481, 0, 0, 65530, 7, 65534, 9, 65498, 27, 0, 65523, 0, 65470, 65490, 0, 65510, 68, 0, 65475, 0, 0, 65508, 65496,
-    65490, 65518, 49, 65532, 65507, 0, 0, 2, 14, 0, 5, 65519, 0, 2, 65527, 67, 65533, 65525, 5, 12, 16, 65506, 0, 84,
-    0, 65499, 0, 13, 27, 0, 0, 70, 35, 0, 87, 103, 65527, 65525, 65458, 7, 65505, 65512, 0, 0, 0, 0, 0, 65526, 59, 3,
-    30, 0, 65522, 0, 30, 94, 0, 23, 65532, 104, 5, 0, 65503, 65446, 0, 0, 75, 92, 106, 23, 121, 88, 0, 0, 65535, 110,
-    65534, 94, 31, 4, 0, 0, 65467, 72, 25, 32, 0, 11, 30, 90, 0, 74, 32, 0, 86, 51, 0, 89, 0, 76, 24, 43, 116, 0, 0,
+    0, 65517, 0, 0, 65486, 69, 85, 65513, 65509, 8, 65499, 52, 65505, 0, 31, 65531, 114, 0, 0, 11, 100, 65535, 125,
+    30, 0, 46, 120, 65497, 110, 65524, 96, 0, 0, 10, 0, 46, 123, 0, 51, 89, 65526, 99, 65523, 71, 0, 9, 11, 65512, 62,
+    65533, 65511, 24, 0, 65519, 53, 143, 0, 7, 39, 11, 3, 65514, 0, 2, 0, 6, 0, 65517, 38, 98, 124, 0, 58, 0, 0, 0,
+    41, 6, 28, 97, 67, 65522, 0, 0, 23, 0, 65511, 48, 16, 45, 4, 0, 112, 0, 0, 144, 53, 100, 100, 44, 11, 0, 103, 0,
+    112, 0, 0, 110, 0, 16, 116, 14, 115, 148, 0, 15, 0, 141, 114, 57, 163, 0, 2, 75, 0, 91, 0, 140,
 ];
-static ALIAS_ROWS: [u16; 59] = [
+static ALIAS_ROWS: [u16; 77] = [
     0, 1, 2, 3, 4, 5, 6, 7, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 24, 25, 26, 27, 28, 29, 30, 31, 32,
     33, 34, 35, 36, 37, 38, 39, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52, 53, 54, 55, 56, 57, 58, 59, 60,
+    82, 83, 84, 85, 88, 89, 90, 91, 92, 93, 94, 95, 96, 97, 98, 99, 100, 101,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
     halvings: 1, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
-    perfect: Perfect { factor: 0xf10cd6a9be88bf5, shift: 57, homes: 127, displacements: &NAME_DISPLACEMENTS },
+    perfect: Perfect { factor: 0xd94363fc538227b1, shift: 57, homes: 127, displacements: &NAME_DISPLACEMENTS },
 };
 
 /// Names, messages and attributes of these codes.

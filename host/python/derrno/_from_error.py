@@ -218,7 +218,8 @@ def _nats(error: Any, kind: type) -> Code | None:
     calls = [(frame.f_globals.get("__name__"), frame.f_code.co_name) for frame, _ in traceback.walk_tb(error.__traceback__)]
     if any(module in ("nats.js.object_store", "nats.js.kv") and callee == "purge_stream" for (module, _), (_, callee) in zip(calls, calls[1:])):
         return Code("nats_py", "nats.js.errors.Error", why=f"the call failed while purging, and its earlier steps may have been applied: {error}")
-    number, status = getattr(error, "err_code", None), getattr(error, "code", None)
+    number = getattr(error, "err_code", None) or getattr(error, "error_code", None)  # nats-py, nats-jetstream
+    status = int(error.status) if kind.__name__ == "StatusError" else getattr(error, "code", None)  # nats-core
     text = str(getattr(error, "description", None) or "").encode()
     if isinstance(number, int) and number:
         variant = by_text("jetstream", number, text)
