@@ -313,10 +313,11 @@ int derrno_decode_dqlite(struct derrno_context context,
 #endif  // __cplusplus
 
 // C evaluates arguments in any order. This makes sure that a call written as the first argument finishes before the
-// client's error code and message are read.
+// client's error code and message are read. It also rejects a 64-bit `rv`, which is probably the error code in the wrong place.
 #ifdef __GNUC__
 #define derrno_from_dqlite_client(rv, failure_code, message)              \
     __extension__({                                                       \
+        (void)sizeof(char[sizeof(rv) <= sizeof(int) ? 1 : -1]);           \
         const int derrno_rv_ = (rv);                                      \
         (derrno_from_dqlite_client)(derrno_rv_, failure_code, message);   \
     })

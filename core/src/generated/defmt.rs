@@ -12,7 +12,7 @@ pub(crate) const CONTEXT: u16 = 304;
 /// The variant that takes a code, a context and the code of a row.
 pub(crate) const CONTEXT_AND_ROW: u16 = 305;
 /// The variant of each domain's first row.
-pub(crate) static FIRST_ROWS: [u16; 47] = [306, 306, 409, 479, 595, 620, 661, 915, 968, 1019, 1057, 1132, 1153, 1233, 1282, 1316, 1341, 1445, 1760, 1781, 1812, 1898, 1944, 2177, 2480, 2519, 2572, 2608, 2932, 3037, 3118, 3161, 3183, 3212, 3442, 3518, 3628, 3665, 3736, 3746, 3819, 3885, 6290, 6524, 6539, 6604, 6616];
+pub(crate) static FIRST_ROWS: [u16; 47] = [306, 306, 409, 479, 595, 620, 661, 923, 976, 1027, 1065, 1140, 1161, 1263, 1312, 1346, 1371, 1475, 1790, 1811, 1842, 1928, 1974, 2207, 2510, 2549, 2602, 2638, 2962, 3067, 3148, 3191, 3213, 3242, 3472, 3548, 3658, 3695, 3766, 3776, 3849, 3915, 6320, 6554, 6569, 6634, 6646];
 
 #[inline]
 pub(crate) fn variants() -> defmt::Str {
@@ -768,6 +768,8 @@ jetstream:10068 JSStreamTemplateNotFoundErr|\
 jetstream:10069 JSStreamUpdateErrF|\
 jetstream:10069 JSStreamUpdateErrF|\
 jetstream:10070 JSStreamWrongLastMsgIDErrF|\
+jetstream:10070 JSStreamWrongLastMsgIDErrF|\
+jetstream:10071 JSStreamWrongLastSequenceErrF|\
 jetstream:10071 JSStreamWrongLastSequenceErrF|\
 jetstream:10072 JSTempStorageFailedErr|\
 jetstream:10073 JSTemplateNameNotMatchSubjectErr|\
@@ -869,8 +871,10 @@ jetstream:10161 JSConsumerEmptyGroupName|\
 jetstream:10162 JSConsumerInvalidGroupNameErr|\
 jetstream:10163 JSStreamExpectedLastSeqPerSubjectNotReady|\
 jetstream:10164 JSStreamWrongLastSequenceConstantErr|\
+jetstream:10164 JSStreamWrongLastSequenceConstantErr|\
 jetstream:10165 JSMessageTTLInvalidErr|\
 jetstream:10166 JSMessageTTLDisabledErr|\
+jetstream:10167 JSStreamTooManyRequests|\
 jetstream:10167 JSStreamTooManyRequests|\
 jetstream:10168 JSMessageIncrDisabledErr|\
 jetstream:10169 JSMessageIncrMissingErr|\
@@ -880,6 +884,7 @@ jetstream:10172 JSMessageCounterBrokenErr|\
 jetstream:10173 JSMirrorWithCountersErr|\
 jetstream:10174 JSAtomicPublishDisabledErr|\
 jetstream:10175 JSAtomicPublishMissingSeqErr|\
+jetstream:10176 JSAtomicPublishIncompleteBatchErr|\
 jetstream:10176 JSAtomicPublishIncompleteBatchErr|\
 jetstream:10177 JSAtomicPublishUnsupportedHeaderBatchErr|\
 jetstream:10178 JSConsumerPushWithPriorityGroupErr|\
@@ -915,6 +920,8 @@ jetstream:10207 JSBatchPublishInvalidBatchIDErr|\
 jetstream:10208 JSBatchPublishUnknownBatchIDErr|\
 jetstream:10209 JSMirrorWithBatchPublishErr|\
 jetstream:10210 JSAtomicPublishTooManyInflight|\
+jetstream:10210 JSAtomicPublishTooManyInflight|\
+jetstream:10211 JSBatchPublishTooManyInflight|\
 jetstream:10211 JSBatchPublishTooManyInflight|\
 jetstream:10212 JSMessageSchedulesSchedulerInvalidErr|\
 jetstream:10213 JSMirrorDurableConsumerCfgInvalid|\
@@ -932,6 +939,7 @@ jetstream:10224 JSClusterRescueErr|\
 jetstream:10225 JSConsumerStreamIdentityMismatchF|\
 jetstream:10226 JSStreamReconfigureInProgressErr|\
 jetstream:10227 JSMessageSourceHdrNotAllowedErr|\
+jetstream:10228 JSSourceConsumerFlowControlStalledErr|\
 nats_status:100 Control Message|\
 nats_status:100 Control Message|\
 nats_status:100 Control Message|\
@@ -1178,6 +1186,7 @@ nats_py:OutboundBufferLimitError|\
 nats_py:UnexpectedEOF|\
 nats_py:FlushTimeoutError|\
 nats_py:ConnectionClosedError|\
+nats_py:ConnectionClosedError|\
 nats_py:SecureConnRequiredError|\
 nats_py:SecureConnWantedError|\
 nats_py:SecureConnFailedError|\
@@ -1191,6 +1200,7 @@ nats_py:NoServersError|\
 nats_py:JsonParseError|\
 nats_py:MaxPayloadError|\
 nats_py:DrainTimeoutError|\
+nats_py:ConnectionDrainingError|\
 nats_py:ConnectionDrainingError|\
 nats_py:ConnectionReconnectingError|\
 nats_py:InvalidUserCredentialsError|\
@@ -1250,6 +1260,26 @@ nats_py:ErrBadTimeout|\
 nats_py:ErrAuthorization|\
 nats_py:ErrNoServers|\
 nats_py:ErrProtocol|\
+nats_py:AuthenticationExpiredError|\
+nats_py:FetchDisconnectedError|\
+nats_py:PinIdMismatchError|\
+nats_py:SecureConnectionRequiredError|\
+nats_py:nats.client.errors.StatusError|\
+nats_py:nats.client.protocol.message.ParseError|\
+nats_py:JetStreamError|\
+nats_py:StreamNotFoundError|\
+nats_py:StreamNameAlreadyInUseError|\
+nats_py:ConsumerNotFoundError|\
+nats_py:JetStreamNotEnabledError|\
+nats_py:JetStreamNotEnabledForAccountError|\
+nats_py:ConsumerDeletedError|\
+nats_py:MaximumConsumersLimitError|\
+nats_py:MessageNotFoundError|\
+nats_py:OrderedConsumerClosedError|\
+nats_py:OrderedConsumerResetError|\
+nats_py:KeyExistsError|\
+nats_py:BucketExistsError|\
+nats_py:HistoryTooLargeError|\
 kazoo:KazooException|\
 kazoo:ZookeeperError|\
 kazoo:CancelledError|\

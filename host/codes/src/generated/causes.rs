@@ -458,7 +458,7 @@ pub(crate) static CAUSES: &[&[CauseGroup]] = &[
         Cause { summary: "\"failed to store a msg\"", label: "", check: "df STORE_DIR; dmesg", fix: "the server cannot write its disk: make room or replace it, then restart it", source: "https://docs.nats.io/running-a-nats-service/configuration/resource_management", patterns: &["failed to store a msg"], conclusive: true, requires_match: true, omit_check: false, harmless: false },
     ] },
     CauseGroup { codes: &[("JSStreamWrongLastSequenceErrF", 0), ("JSStreamWrongLastMsgIDErrF", 0)], if_persistent: "two programs write the same key in turn", causes: &[
-        Cause { summary: "somebody else wrote first", label: "somebody else wrote first", check: "", fix: "read again and repeat the change", source: "https://docs.nats.io/nats-concepts/jetstream/streams", patterns: &[], conclusive: false, requires_match: false, omit_check: false, harmless: false },
+        Cause { summary: "somebody else wrote first", label: "somebody else wrote first", check: "", fix: "read again, and redo the change unless the stored message is your own", source: "https://docs.nats.io/nats-concepts/jetstream/streams", patterns: &[], conclusive: false, requires_match: false, omit_check: false, harmless: false },
         Cause { summary: "\"key exists\"", label: "", check: "", fix: "create takes only a new key: read it, and update it with its revision", source: "https://docs.nats.io/nats-concepts/jetstream/streams", patterns: &["key exists"], conclusive: true, requires_match: true, omit_check: false, harmless: false },
     ] },
     CauseGroup { codes: &[("JSStreamMessageExceedsMaximumErr", 0)], if_persistent: "", causes: &[
