@@ -134,7 +134,7 @@ pub const NOTICE_RECOVER_ROLLBACK: i32 = 539;
 pub const ERROR_SNAPSHOT: i32 = 769;
 /// `SQLITE_BUSY_TIMEOUT`: the wait for the lock ran into its limit; repeat later, but in a transaction roll back and run it again.
 pub const BUSY_TIMEOUT: i32 = 773;
-/// `SQLITE_READONLY_ROLLBACK`: a hot journal must be rolled back but the database is read-only; open it once for writing.
+/// `SQLITE_READONLY_ROLLBACK`: a hot journal must be rolled back but the database is read-only; copy both files and open the copy for writing.
 pub const READONLY_ROLLBACK: i32 = 776;
 /// `SQLITE_IOERR_WRITE`: writing to disk failed, in dqlite perhaps after the entry was logged; free space and read back.
 pub const IOERR_WRITE: i32 = 778;
@@ -685,7 +685,7 @@ a commit hook refused and the transaction was rolled back; see what the hook dem
 a hot journal was rolled back after a crash; nothing to do\0\
 the historical snapshot no longer exists; open a newer one\0\
 the wait for the lock ran into its limit; repeat later, but in a transaction roll back and run it again\0\
-a hot journal must be rolled back but the database is read-only; open it once for writing\0\
+a hot journal must be rolled back but the database is read-only; copy both files and open the copy for writing\0\
 writing to disk failed, in dqlite perhaps after the entry was logged; free space and read back\0\
 an index disagrees with its table; rebuild it with REINDEX\0\
 the full path of the file cannot be built; give an absolute path\0\
@@ -748,11 +748,11 @@ the dqlite leader stepped down with the write in hand, which may still commit; f
 static MESSAGES_AT: [u32; 117] = [
     0, 34, 148, 245, 336, 491, 598, 697, 823, 944, 1078, 1227, 1293, 1384, 1446, 1571, 1644, 1703, 1748, 1820, 1881,
     1966, 2057, 2117, 2189, 2293, 2354, 2419, 2490, 2526, 2569, 2593, 2644, 2697, 2777, 2832, 2953, 3032, 3102, 3171,
-    3223, 3281, 3347, 3396, 3458, 3521, 3584, 3669, 3771, 3833, 3904, 3979, 4039, 4091, 4176, 4235, 4294, 4398, 4488,
-    4583, 4642, 4707, 4802, 4845, 4932, 5016, 5110, 5169, 5238, 5308, 5410, 5511, 5590, 5636, 5703, 5775, 5866, 5936,
-    6054, 6129, 6223, 6315, 6436, 6546, 6607, 6701, 6812, 6863, 6939, 7074, 7131, 7219, 7307, 7391, 7480, 7549, 7648,
-    7737, 7806, 7885, 7944, 8040, 8098, 8180, 8255, 8329, 8425, 8535, 8603, 8672, 8757, 8823, 8909, 8979, 9047, 9140,
-    9249,
+    3223, 3281, 3347, 3396, 3458, 3521, 3584, 3669, 3771, 3833, 3904, 3979, 4039, 4091, 4176, 4235, 4294, 4398, 4509,
+    4604, 4663, 4728, 4823, 4866, 4953, 5037, 5131, 5190, 5259, 5329, 5431, 5532, 5611, 5657, 5724, 5796, 5887, 5957,
+    6075, 6150, 6244, 6336, 6457, 6567, 6628, 6722, 6833, 6884, 6960, 7095, 7152, 7240, 7328, 7412, 7501, 7570, 7669,
+    7758, 7827, 7906, 7965, 8061, 8119, 8201, 8276, 8350, 8446, 8556, 8624, 8693, 8778, 8844, 8930, 9000, 9068, 9161,
+    9270,
 ];
 static NAME_SLOTS: [Slot; 120] = [
     Slot::new(148, 12, 11), Slot::new(1694, 20, 86), Slot::new(1562, 19, 80), Slot::new(377, 13, 27),

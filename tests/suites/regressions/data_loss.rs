@@ -64,12 +64,38 @@ fn nats_store_recovery_warnings_are_not_harmless() {
         "RAFT [1cUzlF31 - S-R3F-yUHsbLVr] Corrupt WAL, will truncate",
         "RAFT [1cUzlF31 - S-R3F-yUHsbLVr] Snapshot corrupt, checksums did not match",
         "Detected bad stream state, resetting '$G > S'",
+        "RAFT [1cUzlF31 - S-R3F-yUHsbLVr] Resetting WAL state",
+        "RAFT [1cUzlF31 - S-R3F-yUHsbLVr] Wrong index, ae is &{}, index stored was 7, n.pindex is 9, will reset",
+        "Consumer '$G > S > C' error on store update from snapshot entry: bad ack floor",
     ];
-    let is_harmless = |text: &&str| {
-        let line = format!("[2412] 2026/12/25 21:40:08.293115 [WRN] {text}");
-        let found = derrno_text::recognise(line.as_bytes());
-        found.first().expect(text).meaning.verdict().severity() == Severity::INFO
-    };
-    let harmless: Vec<&str> = lines.into_iter().filter(is_harmless).collect();
-    assert!(harmless.is_empty(), "these can report lost messages: {harmless:#?}");
+    for text in lines {
+        assert!(!is_harmless(&format!("[2412] 2026/12/25 21:40:08.293115 [WRN] {text}")), "{text}");
+    }
+}
+
+#[test]
+fn lines_that_can_accompany_lost_data_or_lost_security_are_not_harmless() {
+    for line in [
+        "WARN Non-monotonic update of high watermark from 90 to 40 for bucket TableBucket{tableId=1, bucket=0}",
+        "WARN Found a corrupted index file corresponding to log file /data/t-0/0.log",
+        "[Warning] Failed to set up SSL because of the following SSL library error: Unable to get private key",
+        "LOG:  record with incorrect prev-link 0/21 at 0/3000060",
+        "1:S 26 Dec 2026 04:00:00.000 * MASTER <-> REPLICA sync: Flushing old data",
+        "INFO currentEpoch not found! Creating with a reasonable default of 0.",
+    ] {
+        assert!(!is_harmless(line), "{line}");
+    }
+}
+
+/// A gap in the zxids must not be mistaken for the first proposal after an election, which reports `expected 0x1`.
+#[test]
+fn a_zxid_gap_is_not_harmless() {
+    assert!(is_harmless("WARN Got zxid 0x100000009 expected 0x1"));
+    let found = derrno_text::recognise(b"WARN Got zxid 0x100000009 expected 0x100000005");
+    assert!(found.iter().all(|finding| finding.meaning.verdict().severity() != Severity::INFO));
+}
+
+fn is_harmless(line: &str) -> bool {
+    let found = derrno_text::recognise(line.as_bytes());
+    found.first().expect(line).meaning.verdict().severity() == Severity::INFO
 }
