@@ -58,7 +58,7 @@ pub(super) fn check(
         // A class without a verdict of its own shares the review of its code.
         let is_tested =
             || tested.contains(&row.line) || raisers(row, domains).any(|code| tested.contains(&code.line));
-        let message = if evidence == Evidence::Inferred && permits_retry(row) && !reviews.is_empty() {
+        let message = if evidence == Evidence::Inferred && permits_retry(row) {
             "permits the retry of a write that is not idempotent; review it, or set its effect to `maybe_applied`"
         } else if evidence == Evidence::Inferred && !review.is_empty() {
             "has a review; set its evidence to `reviewed`"
