@@ -130,6 +130,7 @@ impl<T, E: ToCode> LogErr for Result<T, E> {
 }
 
 /// Logs a panic with its location. The message is not logged. [`crash_handlers!`](crate::crash_handlers) calls this for you.
+#[inline]
 pub fn log_panic(info: &PanicInfo<'_>) {
     let args = info.location().map_or([0; 4], |location| {
         let file = location.file();
@@ -142,16 +143,21 @@ pub fn log_panic(info: &PanicInfo<'_>) {
 ///
 /// `pc` is the faulting instruction, `lr` the return address, `status` the CFSR on Cortex-M or `mcause` on RISC-V, and `address` the
 /// address that was accessed. Pass 0 for anything that is not known.
+#[inline]
 pub fn log_fault(pc: u32, lr: u32, status: u32, address: u32) {
     log_crash(boot::FAULT, pc, &[lr, status, address]);
 }
 
 /// Logs that the watchdog is about to reset the device. Call it from the watchdog's early-warning interrupt, or from a supervisor
 /// task. `task` is any number that identifies what stalled.
+#[inline]
 pub fn log_watchdog(task: u32) {
     derrno_rt::log(place_of(boot::WATCHDOG), boot::WATCHDOG.native(), 0, Severity::FATAL.number(), &[task]);
 }
 
+// This and its callers are inline so that only a program that calls them refers to the journal's symbol. Otherwise a library that
+// merely enables the feature `logger` would not link.
+#[inline]
 fn log_crash(code: Code, site: u32, args: &[u32]) {
     SKIP_CLOCK.store(CRASHED.load(Relaxed), Relaxed);
     CRASHED.store(true, Relaxed);
