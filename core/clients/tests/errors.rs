@@ -88,7 +88,7 @@ fn answers_of_jetstream_are_told_by_number_and_description() {
     let full = r#"{"code":503,"err_code":10077,"description":"maximum bytes exceeded"}"#;
     assert_eq!(
         (code(full).verdict().kind(), code(full).verdict().effect()),
-        (Kind::QUOTA_EXCEEDED, Effect::NOT_APPLIED)
+        (Kind::QUOTA_EXCEEDED, Effect::MAYBE_APPLIED)
     );
     let store = code(r#"{"code":503,"err_code":10077,"description":"store is closed"}"#).verdict();
     assert_eq!(store.effect(), Effect::MAYBE_APPLIED);

@@ -49,7 +49,8 @@ impl Answer {
     /// its word.
     fn qualified(mut self, code: Code) -> Answer {
         let details = code.row().map_or(&Details::NONE, |row| details(&row));
-        self.then = format!("{} {}", self.then, sentence(details.caveat.trim_end_matches('.'))).trim().to_owned();
+        self.then =
+            format!("{} {}", self.then, sentence(details.caveat.trim_end_matches('.'))).trim().to_owned();
         let is_inferred = details.evidence == Evidence::Inferred;
         let is_builtin = code.domain() < derrno::Domain::FIRST_CUSTOM;
         if is_inferred && is_builtin && code.verdict().effect() == Effect::NOT_APPLIED {

@@ -73,8 +73,12 @@ fn each_example_is_matched_by_its_own_pattern_first() {
                 }
             }
             for entry in array(group, "form").iter().chain(array(group, "message")) {
-                let code = string(entry, "code").and_then(|code| code.split('@').next());
-                let code = code.map(|code| code.parse::<Code>().unwrap().in_context(0));
+                let code = string(entry, "code").map(|code| {
+                    // A name can belong to a row that exists only in its context.
+                    let (domain, name) = code.split('@').next().unwrap().split_once(':').unwrap();
+                    let named = || Domain::by_name(domain)?.table()?.rows().find(|row| row.name() == name);
+                    code.parse::<Code>().ok().or_else(|| Some(named()?.code())).unwrap().in_context(0)
+                });
                 for pattern in array(entry, "patterns") {
                     check("patterns.toml", pattern, false, &|first| {
                         let found = first.code().map(|code| code.in_context(0));

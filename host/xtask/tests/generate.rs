@@ -61,7 +61,7 @@ fn the_two_documented_files_add_a_system() {
     for (path, text) in [
         ("core/src/generated/valve.rs", "pub const STUCK: i32 = 1;"),
         ("core/Cargo.toml", "\nvalve = []\n"),
-        ("include/derrno.h", "#define DERRNO_VALVE_STUCK 1"),
+        ("include/derrno/valve.h", "#define DERRNO_VALVE_STUCK 1"),
     ] {
         assert!(fs::read_to_string(directory.join(path)).unwrap().contains(text), "{path} lacks {text}");
     }

@@ -60,7 +60,8 @@ fn codes_are_counted_the_worst_first() {
     assert_eq!([&loss["count"], &loss["sure"]], [2, 2]);
     assert_eq!(loss["examples"][1]["line"], 4);
     let only = objects(&scanned(&["scan", "--json", "--only", "maybe_applied", log]).0);
-    assert!(only.iter().all(|one| one["effect"] == "maybe_applied") && only.len() == 2, "{only:?}");
+    assert!(only.iter().all(|one| one["effect"] == "maybe_applied") && only.len() == 3, "{only:?}");
+    assert_eq!(objects(&scanned(&["scan", "--json", "--only", "connection_lost", log]).0).len(), 1);
 }
 
 #[test]
