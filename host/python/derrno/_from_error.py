@@ -126,10 +126,12 @@ def _of_exception(error: Any, wrapped: bool) -> Code:
         for reader in _READERS.get(kind.__module__.partition(".")[0], ()):
             code = reader(error, kind)
             if code is not None:
-                if code.effect == "not_applied" and (_repeated(error) or _follows_http_request(error)):
+                # The traceback can show earlier attempts and steps. confluent-kafka's KafkaError has none.
+                is_refusal = code.effect == "not_applied" and hasattr(error, "__traceback__")
+                if is_refusal and (_repeated(error) or _follows_http_request(error)):
                     why = f"the last try gave {code}, but the client had sent it before by itself, and that may have been applied"
                     return Code("errno", "ECONNRESET", why=why)
-                if code.effect == "not_applied" and had_several_steps(error, code):
+                if is_refusal and had_several_steps(error, code):
                     return _unknown(f"one step of the request failed with {code}, but others may have been applied", code.native)
                 # Some exceptions are events rather than failures: Kafka's _PARTITION_EOF, kazoo's RWServerAvailable.
                 is_event = code.name == kind.__name__ or (code.domain == "kafka" and code.native != 0)
