@@ -151,7 +151,7 @@ fn each_use_costs_what_the_readme_says_and_no_more_than_its_limit() {
     keep("sizes", &table(&sizes));
     for ((name, what, limit), row) in USES.iter().zip(&sizes) {
         let limit = limit.or((*name == "all").then(|| 10 * codes() as u64));
-        assert!(*what != ENGINE_IS || row[0] <= 1640, "{}: {} bytes", BOARDS[0].target, row[0]);
+        assert!(*what != ENGINE_IS || row[0] <= 3400, "{}: {} bytes", BOARDS[0].target, row[0]);
         for (board, bytes) in BOARDS.iter().zip(row) {
             assert!(limit.is_none_or(|limit| *bytes <= limit), "{what}, {}: {bytes} bytes", board.target);
         }

@@ -219,8 +219,10 @@ fn a_release_is_whole_and_the_same_twice() {
     let known = stdout(Command::new("git").args(["ls-files"]).current_dir(root("")));
     assert!(known.lines().count() > 300);
     for file in known.lines() {
-        let read =
-            |path: PathBuf| fs::read(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
+        let read = |path: PathBuf| match fs::read_link(&path) {
+            Ok(target) => target.into_os_string().into_encoded_bytes(),
+            Err(_) => fs::read(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display())),
+        };
         assert_eq!(read(source.join(file)), read(root(file)), "{file}");
     }
     let version_of = Command::new(env!("CARGO"))
