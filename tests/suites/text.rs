@@ -273,8 +273,14 @@ fn every_text_of_every_client_is_recognised_in_its_forms() {
             let texts = derrno_codes::prints(&row).iter().copied().chain(described.then_some(own));
             for (client, text) in texts {
                 for (form, line) in forms(&row, client, text) {
+                    // A variant that has exactly this text is a sharper result.
+                    let is_right = |found: Code| {
+                        found == code
+                            || found.in_context(0) == code
+                                && found.row().is_some_and(|row| row.text() == text)
+                    };
                     let hit = |line: &str| {
-                        recognise(line.as_bytes()).iter().any(|finding| finding.code() == Some(code))
+                        recognise(line.as_bytes()).iter().any(|finding| finding.code().is_some_and(is_right))
                     };
                     let [hits, all] = counts.entry((client, form)).or_default();
                     *all += 1;
