@@ -193,7 +193,7 @@ pub(crate) fn read_back(system: &Path) -> Vec<String> {
     if !live.is_dir() {
         return Vec::new();
     }
-    let scenes = subdirectories(&live).into_iter().map(|(_, directory)| directory).chain([live.clone()]);
+    let scenes = subdirectories(&live).into_values().chain([live.clone()]);
     scenes.flat_map(|scene| fates(&scene)).map(|(code, _)| code).collect()
 }
 
