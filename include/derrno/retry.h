@@ -49,7 +49,7 @@ enum derrno_outcome {
 enum derrno_verification {
     DERRNO_VERIFY_UNKNOWN = 0,      // The check failed. It is repeated until the timeout.
     DERRNO_VERIFY_APPLIED = 0x7001, // The whole request was applied.
-    DERRNO_VERIFY_NOT_APPLIED,      // It was not applied. With DERRNO_NON_ATOMIC, only an idempotent request is then resent.
+    DERRNO_VERIFY_NOT_APPLIED,      // It was not applied.
     DERRNO_VERIFY_PENDING           // For derrno_retry_poll(): derrno_retry_report_verification() will deliver the result.
 };
 
@@ -75,7 +75,8 @@ struct derrno_retry_options {
     // The throttle of the server.
     struct derrno_throttle *throttle;
     // Reads back whether an attempt that is in doubt was applied. It receives `arg`, and may be called several times. A request
-    // can reach the server late, so "not applied" is only trusted 3 s after the attempt was reported.
+    // can reach the server late, so "not applied" is only trusted 3 s after the attempt was reported. It is never
+    // called for a DERRNO_NON_ATOMIC request.
     enum derrno_verification (*verify)(void *arg);
     void *arg;
     // Cancels the request within 100 ms of becoming nonzero, or as soon as the attempt in flight is reported. A signal handler

@@ -104,9 +104,13 @@ impl Request {
     }
 
     /// Declares that the caller can check whether the request was applied, which enables [`Step::Verify`].
+    ///
+    /// It has no effect on a [`Situation::NON_ATOMIC`] request: finding one step, or not finding it, says nothing about the others.
     #[must_use]
     pub const fn with_verify(mut self) -> Request {
-        self.flags |= CAN_VERIFY;
+        if !self.situation.contains(Situation::NON_ATOMIC) {
+            self.flags |= CAN_VERIFY;
+        }
         self
     }
 
@@ -262,8 +266,7 @@ impl Request {
     /// Records the result of [`Step::Verify`]. It is ignored if no verification is in flight.
     ///
     /// An attempt can reach the server late, so [`Verification::NotApplied`] only counts if the verification started at
-    /// least 3 s after the attempt was reported. Otherwise another verification follows at that time. It ends a
-    /// [`Situation::NON_ATOMIC`] request in doubt, unless the request is also idempotent.
+    /// least 3 s after the attempt was reported. Otherwise another verification follows at that time.
     pub fn report_verification(&mut self, verification: Verification, now: u32, random: u32) {
         if self.phase != VERIFY || !self.has(IN_FLIGHT) {
             return;
@@ -277,13 +280,6 @@ impl Request {
                 self.ready_at = now.wrapping_add(self.backoff_ms(self.verifications.into(), random));
             }
             Verification::NotApplied if until(settled_at, self.started_at) > 0 => self.ready_at = settled_at,
-            // The steps before the one that was checked may have been applied.
-            Verification::NotApplied
-                if self.situation.contains(Situation::NON_ATOMIC)
-                    && !self.situation.contains(Situation::IDEMPOTENT) =>
-            {
-                self.stop(StopReason::NotIdempotent);
-            }
             Verification::NotApplied => {
                 self.flags &= !IN_DOUBT;
                 if self.situation.contains(Situation::CAN_REDO) {

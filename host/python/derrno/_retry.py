@@ -133,8 +133,7 @@ class retry:
     - `idempotent`: applying it several times has the same effect as applying it once. Reads are idempotent.
     - `guarded`: the server would reject a second application: a create, an expected version, a unique key.
     - `dedup`: it carries an ID by which the server discards duplicates for at least two minutes.
-    - `non_atomic`: it has several steps that are not one transaction, so any failure is in doubt. Unless it is also
-      idempotent, `NOT_APPLIED` from `verify` does not change that.
+    - `non_atomic`: it has several steps that are not one transaction, so any failure is in doubt. `verify` is not called.
     - `in_transaction`: it is one statement of an open transaction.
     - `can_redo`: each attempt runs a whole transaction, or reads again what the request depends on.
     - `can_wait`: someone else will fix the problem, such as a full queue or a missing permission.

@@ -84,6 +84,9 @@ static void several_statements(void) {
     int found = DERRNO_VERIFY_NOT_APPLIED; // of the last statement
     START(.timeout_ms = 30000, .flags = DERRNO_NON_ATOMIC, .verify = answer, .arg = &found), run(derrno_from_errno(EBUSY), OK);
     ENDED(IN_DOUBT, NOT_IDEMPOTENT, 1);
+    found = DERRNO_VERIFY_APPLIED; // of the first statement
+    START(.timeout_ms = 30000, .flags = DERRNO_NON_ATOMIC, .verify = answer, .arg = &found), run(derrno_from_errno(EBUSY), OK);
+    ENDED(IN_DOUBT, NOT_IDEMPOTENT, 1);
     START(.timeout_ms = 30000, .flags = DERRNO_NON_ATOMIC), run(derrno_from_errno(EBUSY), OK);
     ENDED(IN_DOUBT, NOT_IDEMPOTENT, 1);
     START(.timeout_ms = 30000, .flags = DERRNO_NON_ATOMIC), run(INVALID, OK);

@@ -119,7 +119,7 @@ impl Caller {
         Caller {
             request: if options & 0x200 != 0 { request.unshared() } else { request },
             situation,
-            can_verify,
+            can_verify: can_verify && !situation.contains(Situation::NON_ATOMIC),
             in_flight: None,
             continuing: false,
             in_doubt: false,
@@ -244,10 +244,7 @@ impl Caller {
         if self.in_flight.take_if(|step| *step == Step::Verify).is_some() {
             let settled = elapsed(self.started_at, self.last_doubt_at.wrapping_add(3_000)) <= 0;
             self.applied = verification == Verification::Applied(());
-            let is = |flag| self.situation.contains(flag);
-            let partial = is(Situation::NON_ATOMIC) && !is(Situation::IDEMPOTENT);
-            self.in_doubt =
-                !(self.applied || verification == Verification::NotApplied && settled && !partial);
+            self.in_doubt = !(self.applied || verification == Verification::NotApplied && settled);
         }
     }
 }

@@ -126,12 +126,10 @@ fn any_failure_of_a_non_atomic_request_is_in_doubt() {
 }
 
 #[test]
-fn not_applied_does_not_resend_a_non_atomic_request() {
+fn a_non_atomic_request_is_never_verified() {
     for situation in [Situation::NON_ATOMIC, Situation::NON_ATOMIC | Situation::CAN_REDO] {
         let mut caller = Caller::verifying(situation);
-        assert_eq!(caller.fail(Kind::BUSY), Step::Verify);
-        assert_eq!(caller.clone().verify(APPLIED), DONE);
-        caller.verify_not_applied();
+        assert_eq!(caller.fail(Kind::BUSY), IN_DOUBT);
         assert_eq!(caller.stopped(), (IN_DOUBT, StopReason::NotIdempotent));
     }
 }
