@@ -10,13 +10,15 @@ import http.server
 import inspect
 import io
 import json
+import pathlib
 import re
+import subprocess
 import sys
 import threading
 from types import SimpleNamespace
 from unittest.mock import AsyncMock, Mock
 
-from process import ROOT, TIMEOUT, free_port, refusing
+from process import ROOT, TIMEOUT, Server, free_port, nats_server, refusing
 
 
 def losing(error):
@@ -61,7 +63,20 @@ async def nats(directory):
     servers.PORTS[port] = None
     servers.server(directory, port, None, "").up()
     connection = await servers.connect()
-    yield {"nc": connection, "lose_response": losing(TimeoutError)}
+
+    tls_port, key, certificate = free_port(), f"{directory}/key.pem", f"{directory}/certificate.pem"
+    subprocess.run(["openssl", "req", "-x509", "-newkey", "ed25519", "-nodes", "-subj", "/CN=test", "-keyout", key, "-out", certificate],
+                   check=True, capture_output=True)
+    command = [*nats_server(), "-a", "127.0.0.1", "-p", str(tls_port), "--tls", "--tlskey", key, "--tlscert", certificate]
+    log = pathlib.Path(directory, "tls.log")
+    Server(command, log, lambda: "Server is ready" in log.read_text()).up()
+
+    yield {
+        "nc": connection,
+        "url": f"nats://127.0.0.1:{port}",
+        "tls_url": f"tls://127.0.0.1:{tls_port}",
+        "lose_response": losing(TimeoutError),
+    }
     await connection.close()
 
 
