@@ -1,4 +1,4 @@
-# Run `make help` for the targets. For everything that is only Rust, use cargo directly.
+# Run `make help` to list the targets. For tasks that involve only Rust code, use cargo directly.
 CARGO ?= cargo
 CFLAGS ?= -O2
 BUILD = $(or $(CARGO_TARGET_DIR),target)
@@ -7,13 +7,13 @@ TOOLS = $(BUILD)/tools
 VERSION = $(shell sed -n 's/^version = "\(.*\)"/\1/p' Cargo.toml)
 VENDOR = $(CARGO) run -q -p derrno-cli -- vendor
 
-# Installs package groups from tests/setup/packages.txt. It asks first, unless it runs as root.
+# Installs package groups from tests/setup/packages.txt. Prompts for confirmation unless make runs as root.
 SETUP = tests/setup/debian
 CROSS_CARGO = $(CURDIR)/tests/setup/cross-cargo
 # The package group that is needed if the default Rust toolchain lacks one of the targets $(1).
 build_std = $$($(CROSS_CARGO) --has $(1) || echo build-std)
 
-# Cargo builds in parallel by itself, and the set-up steps must run in order.
+# The setup steps must run in order, and cargo already parallelizes its builds.
 .NOTPARALLEL:
 .DELETE_ON_ERROR:
 .PHONY: help demo tour lib bench-c bench-scan
@@ -31,14 +31,14 @@ demo: ## write to a real dqlite cluster while its leader fails FAULTS times, wit
 	@rm -rf $(BUILD)/demo
 	@$(CLIB)/demo $(BUILD)/demo $(FAULTS)
 
-tour: ## provoke errors on a real dqlite node and explain each one
+tour: ## trigger errors on a real dqlite node and explain each one
 	@$(SETUP) demo
 	@$(MAKE) -s lib
 	@$(EXAMPLE) examples/dqlite-errors.c $(CLIB)/libderrno.a -ldqlite
 	@$(CLIB)/tour
 
 SYSTEMS ?= all
-lib: ## the C library, target/clib/libderrno.a and .so; SYSTEMS="dqlite errno" builds it for those systems only
+lib: ## build the C library, target/clib/libderrno.a and .so; SYSTEMS="dqlite errno" builds it for those systems only
 	$(CARGO) rustc -p derrno-ffi --profile clib --no-default-features --features "$(SYSTEMS) log panic-handler" -- -C link-arg=-Wl,-soname,libderrno.so.0
 	ffi/pkg/split-archive $(CLIB)/libderrno.a
 	ffi/pkg/list-headers $(SYSTEMS) > $(CLIB)/headers
@@ -51,7 +51,7 @@ bench-c: ## time lookups from C (`cargo bench` covers Rust)
 	$(CC) $(CFLAGS) -Iinclude benches/lookup.c $(CLIB)/libderrno.a -lzookeeper_mt -o $(BUILD)/bench-c
 	$(BUILD)/bench-c
 
-# The logs of real servers that `make test` leaves behind. BASELINE may name another build of the tool to compare with.
+# The server logs that `make test` produces. Set BASELINE to another build of the tool to compare the two.
 SCAN_LOGS ?= $(BUILD)/scratch
 SCAN_MB ?= 50
 bench-scan: ## measure `derrno scan` and `derrno explain`, after `make test`; rewrites benches/SCAN.md

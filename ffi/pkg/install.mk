@@ -9,7 +9,7 @@ DOCDIR ?= $(PREFIX)/share/doc/derrno
 TOOL ?= $(BUILD)/release/derrno
 .PHONY: install $(BUILD)/release/derrno install-files uninstall deb
 
-install: lib $(TOOL) install-files ## install headers, libraries, the tool and manuals under PREFIX=/usr/local; takes SYSTEMS too
+install: lib $(TOOL) install-files ## install headers, libraries, the tool and manuals under PREFIX=/usr/local; also accepts SYSTEMS
 	@test -n "$(DESTDIR)" || ldconfig 2>/dev/null || true
 
 $(BUILD)/release/derrno:
@@ -19,7 +19,7 @@ NOTICES = $(CLIB)/THIRD-PARTY-LICENSES
 $(NOTICES): Cargo.lock ffi/pkg/third-party-licenses
 	CARGO="$(CARGO)" ffi/pkg/third-party-licenses $@
 
-# Copies what is already built. All references are relative, so the installed tree can be moved.
+# Installs the files without building them. All paths in them are relative, so the installed tree can be moved.
 from = $(shell realpath -m --relative-to=$(1) $(2))
 FILLED = sed -e 's,@VERSION@,$(VERSION),' -e 's,@PREFIX_FROM_PC@,$(call from,$(LIBDIR)/pkgconfig,$(PREFIX)),' \
 	-e 's,@INCLUDEDIR_FROM_PC@,$(call from,$(LIBDIR)/pkgconfig,$(INCLUDEDIR)),' \
@@ -45,7 +45,7 @@ uninstall: ## remove what `make install` installed; use the same PREFIX and DEST
 		(cd $$there && find . ! -type d) | sed 's,^\.,,' | while read -r file; do rm -f "$(DESTDIR)$$file"; done && \
 		find $(DESTDIR)$(INCLUDEDIR)/derrno $(DESTDIR)$(LIBDIR)/cmake/derrno $(DESTDIR)$(DOCDIR) -type d -empty -delete && rm -r $$there
 
-deb: lib $(TOOL) $(NOTICES) ## Debian packages, in target/deb
+deb: lib $(TOOL) $(NOTICES) ## build the Debian packages in target/deb
 	rm -rf $(BUILD)/deb && mkdir -p $(BUILD)/deb/derrno
 	cp -r ffi/pkg/debian $(BUILD)/deb/derrno/debian
 	cd $(BUILD)/deb/derrno && DERRNO=$(CURDIR) DERRNO_OUT=$(abspath $(CLIB)) DERRNO_TOOL=$(abspath $(TOOL)) dpkg-buildpackage -b -uc -us -d

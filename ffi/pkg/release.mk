@@ -1,7 +1,7 @@
 # Release artifacts. CONTRIBUTING.md describes the procedure.
 .PHONY: dist dist-embedded semver
 
-# The files for embedded build systems, with source for the usual firmware libraries. ffi/pkg/embedded/README.md names them.
+# The archive for embedded build systems. It includes vendored source for the systems listed in ffi/pkg/embedded/README.md.
 EMBEDDED = $(BUILD)/dist-embedded/derrno-$(VERSION)
 dist-embedded:
 	rm -rf $(EMBEDDED) && mkdir -p $(EMBEDDED)
@@ -15,7 +15,7 @@ DIST ?= $(BUILD)/dist
 CRATES = derrno-derive derrno-rt derrno derrno-codes derrno-codegen derrno-text derrno-report derrno-cli
 EPOCH = $(shell git log -1 --format=%ct)
 PACKED = tar --mtime=@$(EPOCH) --owner=0 --group=0 --numeric-owner --mode=u=rwX,go=rX
-dist: dist-embedded $(NOTICES) $(PYTHON)/done $(BUILD)/zig/done ## source, crates, wheel and checksums, in target/dist
+dist: dist-embedded $(NOTICES) $(PYTHON)/done $(BUILD)/zig/done ## build the source archive, crates, wheel and checksums in target/dist
 	@git rev-parse -q --verify HEAD >/dev/null || { echo "make dist: run this in a git checkout; git provides the list of files to release"; exit 1; }
 	rm -rf $(DIST) && mkdir -p $(DIST)
 	PATH=$(abspath $(BUILD))/zig/ziglang:$(abspath $(PYTHON))/bin:$$PATH SOURCE_DATE_EPOCH=$(EPOCH) maturin build -q --release -m host/python/Cargo.toml \
