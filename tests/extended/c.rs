@@ -8,7 +8,7 @@ use std::process::Command;
 use derrno::Domain;
 use derrno_tests::c::{STANDARDS, archive, compile, inline_lookups, write};
 use derrno_tests::headers::functions;
-use derrno_tests::place::{installed, library, root, run, scratch, stdout};
+use derrno_tests::workspace::{installed, library, root, run, scratch, stdout};
 
 #[test]
 fn api_tests_pass_in_every_standard_with_both_libraries() {

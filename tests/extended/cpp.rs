@@ -4,7 +4,7 @@ use std::process::Command;
 
 use derrno_tests::c::{check_cpp, write};
 use derrno_tests::headers::includes;
-use derrno_tests::place::{root, run, scratch};
+use derrno_tests::workspace::{root, run, scratch};
 
 #[test]
 fn the_error_categories_agree_with_the_library() {

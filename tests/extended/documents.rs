@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use derrno_tests::c::{archive, compile, guide_programs, write};
-use derrno_tests::place::{library, python, read, root, run, scratch, stdout};
+use derrno_tests::workspace::{library, python, read, root, run, scratch, stdout};
 
 /// Runs each C or C++ block that is followed by a `text` block, which is its output.
 #[test]

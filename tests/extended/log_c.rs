@@ -5,7 +5,7 @@ use std::process::Command;
 use derrno::log::Record;
 use derrno_tests::board::records;
 use derrno_tests::c::{STANDARDS, WARNINGS, archive, linked, vendor, vendored, write};
-use derrno_tests::place::{root, run, scratch, stdout};
+use derrno_tests::workspace::{root, run, scratch, stdout};
 
 #[test]
 fn the_c_and_rust_loggers_stay_identical_through_resets_and_corruption() {

@@ -3,7 +3,7 @@
 use std::path::Path;
 use std::process::Command;
 
-use derrno_tests::place::{library, python, read, root, run, scratch, stdout, wheel};
+use derrno_tests::workspace::{library, python, read, root, run, scratch, stdout, wheel};
 
 /// Returns a command that runs a script in tests/python.
 fn program(name: &str) -> Command {

@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use derrno_tests::c::{STANDARDS, WARNINGS, archive, compile, vendor, vendored, write};
-use derrno_tests::place::{root, run, scratch, stdout};
+use derrno_tests::workspace::{root, run, scratch, stdout};
 
 const SANITIZE: [&str; 2] = ["-fsanitize=address,undefined", "-fno-sanitize-recover=all"];
 

@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use derrno_tests::place::{python, root, run};
+use derrno_tests::workspace::{python, root, run};
 
 #[test]
 fn the_scripts_ask_before_installing_and_prefer_the_default_toolchain() {

@@ -7,7 +7,7 @@ use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use derrno_tests::c::{linked, vendor, vendored};
-use derrno_tests::place::{library, missing, python, read, root, run, stdout};
+use derrno_tests::workspace::{library, missing, python, read, root, run, stdout};
 
 /// Polls `condition` until it holds. Panics with `what` after 60 seconds.
 pub(crate) fn until(what: &str, mut condition: impl FnMut() -> bool) {

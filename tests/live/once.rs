@@ -7,7 +7,7 @@ use std::io::Write;
 use std::path::Path;
 use std::process::Command;
 
-use derrno_tests::place::stdout;
+use derrno_tests::workspace::stdout;
 
 /// Runs a system's `once.py` and prints its figures, bypassing the output capture of `cargo test`.
 pub(crate) fn once(scenario: &mut Command, engine_in_c: &Path, languages: &[&str]) {

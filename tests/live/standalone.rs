@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use derrno_tests::place::{node_modules, root};
+use derrno_tests::workspace::{node_modules, root};
 
 use crate::harness::{assert_output, script};
 

@@ -4,7 +4,7 @@ use std::io::Write;
 use std::process::Command;
 use std::sync::Mutex;
 
-use derrno_tests::place::{python, root, run};
+use derrno_tests::workspace::{python, root, run};
 
 /// The exit status of a soak that found a violation.
 const VIOLATION: i32 = 3;

@@ -3,7 +3,7 @@
 
 use std::sync::{Mutex, PoisonError};
 
-use crate::place::{read, root};
+use crate::workspace::{read, root};
 
 /// Returns whether tests should rewrite their expected output instead of comparing it.
 #[must_use]
@@ -12,7 +12,7 @@ pub fn write_mode() -> bool {
 }
 
 /// Compares the block `<!-- name -->` of a file with `text` using `matches`, or rewrites the block in write mode.
-pub fn keep(path: &str, name: &str, text: &str, matches: impl Fn(&str, &str) -> bool) {
+pub fn check(path: &str, name: &str, text: &str, matches: impl Fn(&str, &str) -> bool) {
     // Two tests may write the same file.
     static FILES: Mutex<()> = Mutex::new(());
     let _guard = FILES.lock().unwrap_or_else(PoisonError::into_inner);
@@ -32,7 +32,7 @@ pub fn keep(path: &str, name: &str, text: &str, matches: impl Fn(&str, &str) -> 
 }
 
 /// Returns a comparison that accepts two Markdown tables if their text is equal and their numbers satisfy `is_close`.
-pub fn within(is_close: impl Fn(u64, u64) -> bool) -> impl Fn(&str, &str) -> bool {
+pub fn with_tolerance(is_close: impl Fn(u64, u64) -> bool) -> impl Fn(&str, &str) -> bool {
     move |shown, measured| {
         let [shown, measured] = [shown, measured].map(|text| text.split('|').map(str::trim));
         shown.clone().count() == measured.clone().count()

@@ -9,7 +9,7 @@ use std::time::{Duration, Instant};
 use derrno::log::Record;
 
 use crate::elf::Elf;
-use crate::place::{missing, prepared, read, root, run, scratch, stdout, tool};
+use crate::workspace::{missing, prepared, read, root, run, scratch, stdout, tool};
 
 /// A QEMU machine and its compilation target.
 pub struct Board {

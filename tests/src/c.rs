@@ -6,7 +6,7 @@ use std::process::Command;
 use derrno_codegen::vendor::{self, Options, Sources};
 use derrno_codes::{custom, definitions};
 
-use crate::place::{library, read, root, run, stdout};
+use crate::workspace::{library, read, root, run, stdout};
 
 /// The warnings that every program must be free of.
 pub const WARNINGS: [&str; 4] = ["-Wall", "-Wextra", "-Wpedantic", "-Werror"];

@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::OnceLock;
 
-use crate::place::{kept, root, run};
+use crate::workspace::{root, run, target_path};
 
 /// Runs `cargo build` once and returns the directory that holds the tool, `libderrno.a` and `libderrno.so`.
 pub fn build() -> &'static Path {
@@ -13,8 +13,8 @@ pub fn build() -> &'static Path {
         // `--examples` enables the features of dev-dependencies, so what `cargo test` has compiled is reused.
         let mut cargo = Command::new(env!("CARGO"));
         cargo.current_dir(root("")).args(["build", "-q", "--lib", "--bins", "--examples", "--target-dir"]);
-        run(cargo.arg(kept("")));
-        kept("debug").canonicalize().expect("cargo has created it")
+        run(cargo.arg(target_path("")));
+        target_path("debug").canonicalize().expect("cargo has created it")
     })
 }
 
@@ -31,7 +31,7 @@ pub fn link_args() -> [String; 3] {
 #[must_use]
 pub fn clients(subcommand: &str) -> Command {
     let mut cargo = Command::new(env!("CARGO"));
-    cargo.current_dir(root("core/clients")).env("CARGO_TARGET_DIR", kept("clients"));
+    cargo.current_dir(root("core/clients")).env("CARGO_TARGET_DIR", target_path("clients"));
     // Use Debian's librdkafka. Building it takes minutes, and the tests only need its error names.
     let rdkafka =
         format!("target.{}-unknown-linux-gnu.rdkafka.rustc-link-lib=['rdkafka']", std::env::consts::ARCH);

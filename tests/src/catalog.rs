@@ -5,7 +5,7 @@ use std::path::Path;
 
 use derrno::{Domain, Row, Situation, Table, Verdict};
 
-use crate::place::{read, root};
+use crate::workspace::{read, root};
 
 /// One line of a CSV file, by column. The extra column `at` holds the file and the line number.
 pub type Line = HashMap<String, String>;
@@ -78,13 +78,13 @@ pub fn table(domain: Domain) -> &'static Table {
 
 /// Returns the number of built-in codes, not counting variants.
 #[must_use]
-pub fn codes() -> usize {
+pub fn code_count() -> usize {
     Domain::ALL.iter().flat_map(|domain| table(*domain).rows()).filter(|row| row.context() == 0).count()
 }
 
 /// Returns whether a row has this name or alias. The empty name matches every row.
 #[must_use]
-pub fn bears(row: &Row, name: &str) -> bool {
+pub fn matches_name(row: &Row, name: &str) -> bool {
     name.is_empty() || row.name() == name || row.aliases().any(|alias| alias == name)
 }
 
@@ -98,7 +98,7 @@ pub fn parents(row: &Row) -> String {
 
 /// Returns whether a verdict permits a retry: `yes`, `if idempotent` or `no`.
 #[must_use]
-pub fn repeat(verdict: Verdict) -> &'static str {
+pub fn retry_decision(verdict: Verdict) -> &'static str {
     match (verdict.may_retry(Situation::PLAIN), verdict.may_retry(Situation::IDEMPOTENT)) {
         (true, _) => "yes",
         (false, true) => "if idempotent",

@@ -12,8 +12,8 @@ use derrno::{Code, Domain};
 use derrno_codes::{Definition, Space};
 
 use crate::c::{WARNINGS, write};
-use crate::place::{root, run, stdout};
 use crate::random::Random;
+use crate::workspace::{root, run, stdout};
 
 /// A string argument, or NULL.
 type Text = Option<String>;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::place::{read, root};
+use crate::workspace::{read, root};
 
 /// Returns the path of every file below `include/`, relative to that directory.
 #[must_use]

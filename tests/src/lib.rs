@@ -9,10 +9,10 @@ pub mod conformance;
 pub mod elf;
 pub mod headers;
 pub mod logger;
-pub mod place;
 pub mod random;
 pub mod samples;
 pub mod trace;
+pub mod workspace;
 
 /// The Rust programs of the retry guide, run as doc tests.
 #[cfg(doctest)]

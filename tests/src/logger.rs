@@ -5,7 +5,7 @@ use derrno::{Code, Domain, boot};
 
 use crate::board::Board;
 use crate::elf::Elf;
-use crate::place::read;
+use crate::workspace::read;
 
 fn records(serial: &[u8]) -> Vec<Record> {
     serial.split(|byte| *byte == 0).flat_map(Record::from_frame).collect()

@@ -9,7 +9,7 @@ use std::process::Command;
 
 use crate::board::BOARDS;
 use crate::elf::Elf;
-use crate::place::{scratch, stdout};
+use crate::workspace::{scratch, stdout};
 
 /// The highest counts among the measurements with one name.
 #[derive(Clone, Copy, Debug, Default)]

@@ -4,7 +4,7 @@ use std::process::Command;
 
 use derrno_tests::c::write;
 use derrno_tests::headers;
-use derrno_tests::place::{read, root, scratch};
+use derrno_tests::workspace::{read, root, scratch};
 
 #[test]
 fn the_headers_have_at_most_130_public_functions() {

@@ -4,7 +4,9 @@
 use std::collections::BTreeSet;
 
 use derrno::{Domain, Row};
-use derrno_tests::catalog::{Line, bears, declared, file, get, parents, repeat, table, upstream};
+use derrno_tests::catalog::{
+    Line, declared, file, get, matches_name, parents, retry_decision, table, upstream,
+};
 
 /// Returns the row that a line of a transcribed list describes.
 fn row(domain: Domain, line: &Line) -> Option<Row> {
@@ -14,7 +16,7 @@ fn row(domain: Domain, line: &Line) -> Option<Row> {
         native => native.parse().expect("a number"),
     };
     match (get(line, "context"), text) {
-        ("", "") => table.rows().find(|row| row.native() == native && bears(row, name)),
+        ("", "") => table.rows().find(|row| row.native() == native && matches_name(row, name)),
         ("", text) => table.by_text(Some(native), text.as_bytes()),
         (context, _) => table.row_in(native, context.parse().expect("a number")),
     }
@@ -75,14 +77,14 @@ fn each_retry_difference_from_upstream_has_a_reason() {
             };
             let key = (get(&line, "name"), get(&line, "context").parse().unwrap_or(0));
             let row = table(*domain).rows().find(|row| (row.name(), row.context()) == key).expect("a row");
-            let ours = repeat(row.verdict());
+            let ours = retry_decision(row.verdict());
             let explains = |reason: &&Line| {
                 let (native, name) = (get(reason, "native"), get(reason, "name"));
                 let by_text = || table(*domain).by_text(Some(row.native()), name.as_bytes());
                 [domain.name(), theirs, ours]
                     == ["domain", "upstream", "derrno"].map(|column| get(reason, column))
                     && (native.is_empty() || native == row.native().to_string())
-                    && (bears(&row, name) || by_text() == Some(row))
+                    && (matches_name(&row, name) || by_text() == Some(row))
             };
             let found: Vec<_> = reasons.iter().filter(explains).map(|reason| get(reason, "at")).collect();
             if ours != theirs && found.is_empty() {

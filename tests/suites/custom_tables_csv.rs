@@ -6,8 +6,8 @@ use std::process::Command;
 
 use derrno::{Advice, Effect, Errno, Kind, Lost, Origin, Severity};
 use derrno_codes::{csv, custom};
-use derrno_tests::place::{root, run, scratch, stdout};
 use derrno_tests::random::Random;
+use derrno_tests::workspace::{root, run, scratch, stdout};
 
 const HEAD: &str = "domain,domain_number,native,name,kind,message\n";
 const DRY: &str = "pump,0x8001,1,DRY_RUN,busy,the pump runs dry; open the inlet\n";

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use std::process::Command;
 
 use derrno_tests::cargo;
-use derrno_tests::place::{read, root, run, scratch, stdout};
+use derrno_tests::workspace::{read, root, run, scratch, stdout};
 
 /// Splits off the first fenced block of a language, and returns it with the text that follows it.
 fn first_block<'a>(page: &'a str, language: &str) -> (&'a str, &'a str) {

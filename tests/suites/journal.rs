@@ -4,8 +4,8 @@ use std::sync::atomic::{AtomicBool, AtomicU32, Ordering::Relaxed};
 
 use derrno::log::{Arrival, Journal, LogErr, Memory, RawJournal, Record, ResetReason, Tracker, dump};
 use derrno::{Code, Domain, Severity, boot};
-use derrno_tests::place::read;
 use derrno_tests::random::Random;
+use derrno_tests::workspace::read;
 
 const fn code(native: i32) -> Code {
     Code::new(Domain::ERRNO, native)

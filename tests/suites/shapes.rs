@@ -8,7 +8,7 @@ use derrno::{Kind, Verdict};
 use derrno_codegen::c;
 use derrno_codegen::tables::{self, UNKNOWN};
 use derrno_codes::{Definition, Domain, RowDecl};
-use derrno_tests::place::{root, run, scratch};
+use derrno_tests::workspace::{root, run, scratch};
 
 /// Returns a domain with these numbers, in which neighbouring codes have different verdicts.
 fn domain(name: &'static str, natives: impl IntoIterator<Item = i32>, primary: i32) -> Definition {

@@ -229,5 +229,5 @@ fn the_flash_wear_matches_the_documentation() {
         table += &format!("| {label} | {} |\n", (flash.erases * 1000).div_ceil(RECORDS as usize));
     }
     println!("{table}");
-    block::keep("docs/FIRMWARE.md", "flash-wear", &table, |shown, measured| shown == measured);
+    block::check("docs/FIRMWARE.md", "flash-wear", &table, |shown, measured| shown == measured);
 }

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use derrno::{Code, Domain, Row};
 use derrno_codes::{Answer, Client};
-use derrno_tests::place::root;
+use derrno_tests::workspace::root;
 use derrno_text::{Confidence, Finding, Meaning, Scanner, recognise};
 
 fn code(text: &str) -> Code {
@@ -453,7 +453,7 @@ fn variations_of_a_line_get_the_same_code_and_cause() {
 /// Lines of software that has no code table must not be reported as errors of our systems.
 #[test]
 fn lines_from_other_software_are_not_recognised() {
-    let corpus = derrno_tests::place::read("tests/text/foreign.log");
+    let corpus = derrno_tests::workspace::read("tests/text/foreign.log");
     let mut wrong = Vec::new();
     for line in
         corpus.lines().flat_map(|line| [line.to_owned(), format!("Nov 26 00:05:35 host program[77]: {line}")])

@@ -10,7 +10,7 @@ use derrno_codes::{Definition, csv, custom, definitions};
 use derrno_tests::c::{WARNINGS, vendor, vendored, write};
 use derrno_tests::cargo::link_args;
 use derrno_tests::conformance::Suite;
-use derrno_tests::place::{read, root, run, scratch, stdout, tool};
+use derrno_tests::workspace::{read, root, run, scratch, stdout, tool};
 use object::{Object, ObjectSymbol};
 
 fn library() -> Vec<String> {

@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 
 use derrno::Domain;
-use derrno_tests::catalog::{Line, bears, get, upstream};
-use derrno_tests::place::root;
+use derrno_tests::catalog::{Line, get, matches_name, upstream};
+use derrno_tests::workspace::root;
 
-use crate::fact::{Compared, Repeat};
+use crate::fact::{Compared, RetryDifference};
 use crate::source::SOURCE;
 use crate::texts::{self, Text};
 
@@ -34,12 +34,12 @@ pub(crate) fn allowed(system: &str) -> BTreeSet<[String; 4]> {
 }
 
 /// Returns whether a line of retry.csv explains a disagreement about retrying.
-fn explains(line: &Line, compared: &Compared, repeat: &Repeat) -> bool {
+fn explains(line: &Line, compared: &Compared, difference: &RetryDifference) -> bool {
     let native = get(line, "native");
     get(line, "domain") == compared.domain.name()
-        && (native.is_empty() || native == repeat.row.native().to_string())
-        && bears(&repeat.row, get(line, "name"))
-        && (get(line, "upstream"), get(line, "derrno")) == (repeat.theirs.as_str(), repeat.ours)
+        && (native.is_empty() || native == difference.row.native().to_string())
+        && matches_name(&difference.row, get(line, "name"))
+        && (get(line, "upstream"), get(line, "derrno")) == (difference.theirs.as_str(), difference.ours)
         && (get(line, "by").is_empty() || get(line, "by").split(';').any(|by| by == compared.upstream))
 }
 
@@ -69,17 +69,21 @@ pub(crate) fn check(system: &str, compared: &[Compared], texts: &[Text]) {
 
     let retry = upstream("retry");
     for one in compared {
-        let unexplained =
-            one.repeats.iter().filter(|repeat| !retry.iter().any(|line| explains(line, one, repeat)));
-        problems.extend(unexplained.map(|repeat| {
-            format!("retry.csv: add {},{},{},<reason>", one.domain, repeat.describe(), one.upstream)
+        let unexplained = one
+            .retry_differences
+            .iter()
+            .filter(|difference| !retry.iter().any(|line| explains(line, one, difference)));
+        problems.extend(unexplained.map(|difference| {
+            format!("retry.csv: add {},{},{},<reason>", one.domain, difference.describe(), one.upstream)
         }));
     }
     for line in retry.iter().filter(|line| domains.iter().any(|domain| domain.name() == get(line, "domain")))
     {
         for by in get(line, "by").split(';').filter(|by| !by.is_empty()) {
             let mut upstream = compared.iter().filter(|one| one.upstream == by);
-            if !upstream.any(|one| one.repeats.iter().any(|repeat| explains(line, one, repeat))) {
+            if !upstream
+                .any(|one| one.retry_differences.iter().any(|difference| explains(line, one, difference)))
+            {
                 problems.push(format!("{}: remove {by}, which now agrees", get(line, "at")));
             }
         }

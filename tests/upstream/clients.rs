@@ -8,7 +8,7 @@ use std::sync::{Mutex, PoisonError};
 
 use derrno::Domain;
 use derrno_tests::catalog::table;
-use derrno_tests::place::{missing, node_modules, prepared, python, root, run, stdout};
+use derrno_tests::workspace::{missing, node_modules, prepared, python, root, run, stdout};
 
 use crate::fact::{Compared, Fact};
 
@@ -112,7 +112,7 @@ pub(crate) fn python_version(package: &str) -> String {
 
 /// Returns the source directory of a module that tests/setup/go/go.mod pins.
 pub(crate) fn go_module(path: &str) -> PathBuf {
-    let pins = derrno_tests::place::read("tests/setup/go/go.mod");
+    let pins = derrno_tests::workspace::read("tests/setup/go/go.mod");
     let version =
         pins.lines().find_map(|line| line.trim().strip_prefix(path)?.strip_prefix(' ')?.split(' ').next());
     prepared(&format!("go/modules/{path}@{}", version.expect("a pinned module")), "setup-verify")

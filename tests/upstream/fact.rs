@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use derrno::{Domain, Row};
-use derrno_tests::catalog::{parents, repeat, table};
+use derrno_tests::catalog::{parents, retry_decision, table};
 
 /// One fact from upstream: a `domain,code,fact,value` line.
 ///
@@ -22,13 +22,13 @@ impl Fact {
 }
 
 /// A code for which upstream's retry predicate disagrees with derrno.
-pub(crate) struct Repeat {
+pub(crate) struct RetryDifference {
     pub(crate) row: Row,
     pub(crate) theirs: String,
     pub(crate) ours: &'static str,
 }
 
-impl Repeat {
+impl RetryDifference {
     /// Formats the number, the name and both decisions as columns of retry.csv.
     pub(crate) fn describe(&self) -> String {
         let native =
@@ -46,7 +46,7 @@ pub(crate) struct Compared {
     pub(crate) codes: usize,
     /// Each difference: the row's name (or upstream's, if there is no row) and a description.
     pub(crate) differences: BTreeSet<[String; 2]>,
-    pub(crate) repeats: Vec<Repeat>,
+    pub(crate) retry_differences: Vec<RetryDifference>,
     /// For each name that only upstream has: its number, if any, and the row with the same number or text.
     pub(crate) unknown: BTreeMap<String, (Option<i32>, Option<Row>)>,
 }
@@ -99,7 +99,7 @@ impl Compared {
             version: version.into(),
             codes: 0,
             differences: BTreeSet::new(),
-            repeats: Vec::new(),
+            retry_differences: Vec::new(),
             unknown: BTreeMap::new(),
         };
         let (listed, facts): (Vec<_>, Vec<_>) =
@@ -176,9 +176,9 @@ impl Compared {
             }
             "severity" => (value.into(), row.verdict().severity().name().into()),
             "repeats" => {
-                let ours = repeat(row.verdict());
+                let ours = retry_decision(row.verdict());
                 if ours != value {
-                    self.repeats.push(Repeat { row, theirs: value.into(), ours });
+                    self.retry_differences.push(RetryDifference { row, theirs: value.into(), ours });
                 }
                 return;
             }
@@ -225,7 +225,7 @@ impl Compared {
     /// Returns a one-line summary of the comparison.
     pub(crate) fn heading(&self) -> String {
         let Compared { domain, upstream, version, codes, .. } = self;
-        let differences = self.differences.len() + self.repeats.len();
+        let differences = self.differences.len() + self.retry_differences.len();
         format!("{domain}: {upstream} {version}, {codes} codes compared, {differences} differences")
     }
 }

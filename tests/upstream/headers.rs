@@ -5,7 +5,7 @@ use std::path::Path;
 use std::process::Command;
 
 use derrno::Domain;
-use derrno_tests::place::{kept, stdout};
+use derrno_tests::workspace::{stdout, target_path};
 
 use crate::fact::{Compared, Fact};
 
@@ -15,7 +15,7 @@ pub(crate) type Codes = BTreeMap<String, i64>;
 /// Returns a header without its comments. A relative path is below `/usr/include`. An unpacked copy takes precedence.
 pub(crate) fn header(path: &str, package: &str) -> String {
     let installed = Path::new("/usr/include").join(path);
-    let copy = kept("servers").join(installed.strip_prefix("/").expect("an absolute path"));
+    let copy = target_path("servers").join(installed.strip_prefix("/").expect("an absolute path"));
     let text = std::fs::read_to_string(copy).or_else(|_| std::fs::read_to_string(&installed));
     let text = text.unwrap_or_else(|error| panic!("{path} of {package}: {error}; run `make setup-verify`"));
     let mut plain = String::new();
@@ -114,7 +114,7 @@ fn resolve(values: &BTreeMap<String, String>, value: &str) -> Option<i64> {
 
 /// Returns the upstream version of a Debian package.
 pub(crate) fn version(package: &str) -> String {
-    let version = std::fs::read_to_string(kept("servers/.versions").join(package));
+    let version = std::fs::read_to_string(target_path("servers/.versions").join(package));
     let version = version
         .unwrap_or_else(|_| stdout(Command::new("dpkg-query").args(["-W", "-f", "${Version}", package])));
     let version = version.trim();

@@ -3,7 +3,7 @@
 use std::io::Write;
 use std::process::Command;
 
-use derrno_tests::place::{python, root, scratch, stdout};
+use derrno_tests::workspace::{python, root, scratch, stdout};
 
 fn check() -> Command {
     let mut command = Command::new(python());

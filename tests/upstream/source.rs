@@ -5,7 +5,7 @@ use std::path::Path;
 
 use derrno::Domain;
 use derrno_tests::catalog::table;
-use derrno_tests::place::scratch;
+use derrno_tests::workspace::scratch;
 
 use crate::check::allowed;
 use crate::clients::{ask, go_module, read_facts};

@@ -6,7 +6,7 @@ use std::process::Command;
 use derrno::Domain;
 use derrno_codes::Client;
 use derrno_tests::catalog::table;
-use derrno_tests::place::stdout;
+use derrno_tests::workspace::stdout;
 
 use crate::fact::Fact;
 

@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use derrno_tests::place::{node_modules, root, run, scratch, site, tool};
+use derrno_tests::workspace::{node_modules, root, run, scratch, site, tool};
 
 /// Runs a script of tests/browser.
 fn script(name: &str) -> Command {

@@ -6,8 +6,8 @@ use std::sync::Mutex;
 
 use derrno::Domain;
 use derrno_tests::c::{STANDARDS, WARNINGS, archive, check_cpp, compile, inline_lookups};
-use derrno_tests::catalog::codes;
-use derrno_tests::place::{root, run, scratch, stdout};
+use derrno_tests::catalog::code_count;
+use derrno_tests::workspace::{root, run, scratch, stdout};
 
 #[test]
 fn the_error_categories_work_with_boost() {
@@ -113,6 +113,6 @@ fn the_inline_lookup_is_small_on_a_cortex_m0() {
             "#include <derrno/{system}.h>\nderrno_verdict f_{name}(int32_t n) {{ return derrno_{name}_classify(n); }}\n"
         );
     }
-    let (bytes, limit) = (flash(&out, "all", &all), 10 * codes() as u32);
+    let (bytes, limit) = (flash(&out, "all", &all), 10 * code_count() as u32);
     assert!((4096..=limit).contains(&bytes), "{bytes} bytes; the limit is 10 for each code, or {limit}");
 }

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use derrno_tests::place::{root, run, scratch, stdout};
+use derrno_tests::workspace::{root, run, scratch, stdout};
 
 /// Returns a directory that contains the toolchains and the basic utilities that the tests use, and nothing else.
 fn minimal_path() -> PathBuf {

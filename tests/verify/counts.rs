@@ -9,7 +9,7 @@ use std::process::{Command, Stdio};
 
 use derrno::{Code, Domain};
 use derrno_tests::block;
-use derrno_tests::place::{library, root, run, scratch};
+use derrno_tests::workspace::{library, root, run, scratch};
 
 /// The label of each operation, and its function name in the programs.
 const ROWS: [(&str, &str); 14] = [
@@ -156,10 +156,10 @@ fn instruction_counts_match_the_documentation() {
     }
     table += "\n";
     println!("{table}");
-    block::keep(
+    block::check(
         "benches/counts/README.md",
         "host",
         &table,
-        block::within(|shown, now| shown.abs_diff(now) <= 2 + shown / 20),
+        block::with_tolerance(|shown, now| shown.abs_diff(now) <= 2 + shown / 20),
     );
 }

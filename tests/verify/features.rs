@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use derrno_tests::place::{kept, read, root, run};
+use derrno_tests::workspace::{read, root, run, target_path};
 
 /// Returns the features of a manifest, without `default`.
 fn features(manifest: &str) -> Vec<String> {
@@ -51,6 +51,6 @@ fn build(builds: &[(String, &str)], directory: &str) {
         if *package == "derrno-ffi" {
             cargo.args(["--features", "panic-handler"]); // required without `std`
         }
-        run(cargo.env("CARGO_TARGET_DIR", kept(&format!("scratch/{directory}"))));
+        run(cargo.env("CARGO_TARGET_DIR", target_path(&format!("scratch/{directory}"))));
     }
 }

@@ -6,7 +6,7 @@ use std::path::Path;
 use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant, SystemTime};
 
-use derrno_tests::place::{self, engines, read, root, run, scratch, stdout, tool, unpacked};
+use derrno_tests::workspace::{self, fleet_python, read, root, run, scratch, stdout, tool, unpacked};
 
 #[test]
 fn every_engine_returns_the_same_results() {
@@ -21,10 +21,10 @@ fn every_engine_returns_the_same_results() {
     }
     let data = scratch("fleet").join("data");
     let fleet = |args: &[&str]| {
-        let mut python = Command::new(engines());
+        let mut python = Command::new(fleet_python());
         python.arg(root("examples/fleet/fleet.py")).arg("--data").arg(&data).args(args);
         // The jobs are short, so limit JIT compilation.
-        python.env("DERRNO", place::prepared("tools/bin/derrno", "setup-verify")); // the build with Parquet
+        python.env("DERRNO", workspace::prepared("tools/bin/derrno", "setup-verify")); // the build with Parquet
         python.env("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
         python
     };
@@ -44,8 +44,8 @@ fn every_engine_returns_the_same_results() {
 
 #[test]
 fn clickhouse_runs_derrno_as_an_executable_function() {
-    let mut python = Command::new(engines());
-    let directory = engines().parent().expect("bin").canonicalize().expect("the directory exists");
+    let mut python = Command::new(fleet_python());
+    let directory = fleet_python().parent().expect("bin").canonicalize().expect("the directory exists");
     let path = format!("{}:{}", directory.display(), std::env::var("PATH").unwrap_or_default());
     python.arg(root("tests/python/clickhouse.py")).arg(root("examples/fleet/clickhouse"));
     run(python.arg(scratch("fleet-clickhouse")).env("PATH", path));
@@ -53,19 +53,19 @@ fn clickhouse_runs_derrno_as_an_executable_function() {
 
 #[test]
 fn opentelemetry_exports_the_documented_attributes() {
-    run(Command::new(engines()).arg(root("tests/python/otlp.py")).arg(root("docs/PYTHON.md")));
+    run(Command::new(fleet_python()).arg(root("tests/python/otlp.py")).arg(root("docs/PYTHON.md")));
 }
 
 #[test]
 fn prometheus_raises_the_alerts() {
-    run(place::server("usr/bin/promtool")
+    run(workspace::server("usr/bin/promtool")
         .args(["test", "rules"])
         .arg(root("examples/fleet/alerts_test.yml")));
 }
 
 #[test]
 fn grafana_dashboard_is_valid_and_prometheus_answers_its_queries() {
-    let mut python = Command::new(engines());
+    let mut python = Command::new(fleet_python());
     python.arg(root("tests/python/dashboard.py")).arg(root("examples/fleet/dashboard.json")).arg(tool());
     run(python.arg(scratch("fleet-dashboard")));
 }
@@ -98,7 +98,7 @@ const LOST: &str = "KeeperErrorCode = ConnectionLoss for /jobs/7";
 fn journald_lines_are_scanned() {
     let journal = scratch("fleet-journald").join("app.journal");
     let add = |number: u32| {
-        let mut remote = place::server("usr/lib/systemd/systemd-journal-remote");
+        let mut remote = workspace::server("usr/lib/systemd/systemd-journal-remote");
         remote.arg("-o").arg(&journal).arg("-").stdin(Stdio::piped()).stderr(Stdio::null());
         let mut remote = remote.spawn().expect("systemd-journal-remote runs");
         // Use the current time, because journald sets aside a file with entries in the future.
@@ -147,7 +147,7 @@ fn rsyslog_lines_are_scanned() {
         documented_command("rsyslog", &paths)
     );
     std::fs::write(at("rsyslog.conf"), config).expect("the file can be written");
-    let mut server = place::server("usr/sbin/rsyslogd");
+    let mut server = workspace::server("usr/sbin/rsyslogd");
     server.env("RSYSLOG_MODDIR", unpacked(&format!("usr/lib/{}-linux-gnu/rsyslog/", std::env::consts::ARCH)));
     server.args(["-n", "-f", &at("rsyslog.conf"), "-i", &at("pid")]).stderr(Stdio::piped());
     let mut server = Running(server.spawn().expect("rsyslogd runs"));

@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use derrno_tests::place::{kept, read, root, run, scratch};
+use derrno_tests::workspace::{read, root, run, scratch, target_path};
 
 /// Returns a manifest's `rust-version`.
 fn rust_version(manifest: &str) -> String {
@@ -13,7 +13,7 @@ fn rust_version(manifest: &str) -> String {
 
 /// Returns a command for that version of rustc, which the setup unpacks from Debian's packages.
 fn rustc(version: &str) -> Command {
-    let usr = kept(&format!("rust-{version}/usr"));
+    let usr = target_path(&format!("rust-{version}/usr"));
     assert!(
         usr.join("bin/rustc").exists(),
         "Rust {version} is missing: run `make setup-verify`, which unpacks it"

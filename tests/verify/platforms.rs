@@ -5,7 +5,7 @@ use std::process::Command;
 
 use derrno_tests::c::{inline_lookups, write};
 use derrno_tests::headers::includes;
-use derrno_tests::place::{read, root, run, scratch, stdout};
+use derrno_tests::workspace::{read, root, run, scratch, stdout};
 
 #[test]
 fn inline_lookups_agree_across_platforms() {

@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use derrno_tests::place::{python, read, root, run, scratch, stdout};
+use derrno_tests::workspace::{python, read, root, run, scratch, stdout};
 
 #[test]
 fn exceptions_of_each_client_are_classified() {

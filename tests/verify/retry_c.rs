@@ -3,7 +3,7 @@
 use std::process::Command;
 
 use derrno_tests::c::{WARNINGS, guide_file, vendor, vendored};
-use derrno_tests::place::{install, python, root, run, scratch, stdout};
+use derrno_tests::workspace::{install, python, root, run, scratch, stdout};
 
 #[test]
 fn the_autotools_project_of_the_c_guide_builds_with_either_provider() {

@@ -4,14 +4,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use derrno::Domain;
 use derrno_codes::Client;
-use derrno_tests::place::{read, unpacked};
+use derrno_tests::workspace::{read, unpacked};
 
 /// Client texts and notes are for the host tools only. The C library must not contain one unless it is also a name, a
 /// message or a protocol text.
 #[test]
 fn c_library_contains_no_client_texts_or_notes() {
     let library =
-        std::fs::read(derrno_tests::place::library().join("libderrno.so")).expect("the library is built");
+        std::fs::read(derrno_tests::workspace::library().join("libderrno.so")).expect("the library is built");
     let (mut linked, mut texts) = (Vec::new(), Vec::new());
     for row in Domain::ALL.iter().filter_map(|domain| domain.table()).flat_map(|table| table.rows()) {
         linked.extend(row.aliases().chain([row.name(), row.message(), row.text()]));

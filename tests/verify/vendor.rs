@@ -7,7 +7,7 @@ use std::process::Command;
 use derrno_codes::{Definition, RowDecl, definitions};
 use derrno_tests::c::{STANDARDS, WARNINGS, archive, linked, vendor, vendored, write};
 use derrno_tests::conformance::Suite;
-use derrno_tests::place::{kept, root, run, scratch, stdout};
+use derrno_tests::workspace::{root, run, scratch, stdout, target_path};
 
 const EVERYTHING: &str = "--names --messages --retry --log";
 const STRICT: [&str; 4] = ["-Wconversion", "-Wsign-conversion", "-Wshadow", "-Wundef"];
@@ -176,7 +176,7 @@ fn retry_loop(out: &Path, provider: &[String]) -> [usize; 2] {
 
 #[test]
 fn the_retry_loop_is_small_with_either_provider() {
-    let (out, target) = (scratch("vendor-retry-size"), kept("clib-dqlite-errno"));
+    let (out, target) = (scratch("vendor-retry-size"), target_path("clib-dqlite-errno"));
     let mut make = Command::new("make");
     run(make
         .current_dir(root(""))

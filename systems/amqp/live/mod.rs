@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use derrno_tests::place::{self, scratch, unpacked};
+use derrno_tests::workspace::{self, scratch, unpacked};
 
 use crate::harness::{Server, assert_output, free_port, is_listening, programs};
 
@@ -17,7 +17,7 @@ fn scenario(mut client: Command) {
     let home = scratch("live-amqp");
     let [port, peers, names] = [(); 3].map(|()| free_port());
     let at = |command: &str| {
-        let mut command = place::server(command);
+        let mut command = workspace::server(command);
         command.env("ERL_ROOTDIR", unpacked("usr/lib/erlang"));
         command
             .env("HOME", &home)

@@ -8,7 +8,7 @@ mod sqlite;
 use std::path::PathBuf;
 use std::process::Command;
 
-use derrno_tests::place::{scratch, stdout};
+use derrno_tests::workspace::{scratch, stdout};
 
 use crate::harness::{Server, assert_output_for, free_port, is_listening, program, programs, script};
 use crate::once::once;

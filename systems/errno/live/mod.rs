@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use derrno_tests::place::scratch;
+use derrno_tests::workspace::scratch;
 
 use crate::harness::{assert_output, program};
 

@@ -7,7 +7,7 @@ use derrno::errno::Platform;
 use derrno::{Code, Domain};
 use derrno_codes::Client;
 use derrno_tests::catalog::table;
-use derrno_tests::place::{root, run, scratch};
+use derrno_tests::workspace::{root, run, scratch};
 
 use crate::check::check;
 use crate::clients::{ask, crate_source, read_facts};
@@ -64,7 +64,7 @@ fn compared(
         version,
         codes: theirs.len(),
         differences,
-        repeats: Vec::new(),
+        retry_differences: Vec::new(),
         unknown: BTreeMap::new(),
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! One member is frozen during writes.
 
-use derrno_tests::place::scratch;
+use derrno_tests::workspace::scratch;
 
 use crate::harness::{assert_output, free_port, script};
 

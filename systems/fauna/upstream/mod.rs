@@ -1,7 +1,7 @@
 //! Fauna's Python and JavaScript drivers.
 
 use derrno::Domain;
-use derrno_tests::place::node_modules;
+use derrno_tests::workspace::node_modules;
 
 use crate::check::check;
 use crate::clients::{code_list, node, python_client, read_facts};

@@ -1,7 +1,7 @@
 //! Fluss 0.9.1 (three tablet servers), using pyfluss, the Java and Rust clients and the wire protocol.
 
 use derrno_tests::cargo::clients;
-use derrno_tests::place::{kept, run, scratch};
+use derrno_tests::workspace::{run, scratch, target_path};
 
 use crate::harness::{assert_output, script};
 
@@ -9,7 +9,7 @@ use crate::harness::{assert_output, script};
 fn cluster_errors_and_effects_match_the_table() {
     run(clients("build").arg("--example=fluss"));
     let mut scenarios = script("fluss/errors.py");
-    scenarios.arg(scratch("live-fluss")).arg(kept("clients/debug/examples/fluss"));
+    scenarios.arg(scratch("live-fluss")).arg(target_path("clients/debug/examples/fluss"));
     assert_output(&mut scenarios, "fluss/errors.txt");
 }
 

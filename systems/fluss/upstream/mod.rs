@@ -6,7 +6,7 @@ use std::process::Command;
 use derrno::Domain;
 use derrno_codes::Client;
 use derrno_tests::catalog::{file, get};
-use derrno_tests::place::{jars, root, run, scratch};
+use derrno_tests::workspace::{jars, root, run, scratch};
 
 use crate::check::check;
 use crate::clients::{ask, code_list, crate_source, python_client, read_facts};

@@ -1,6 +1,6 @@
 //! A Python server, directly and behind nginx, using raw requests.
 
-use derrno_tests::place::scratch;
+use derrno_tests::workspace::scratch;
 
 use crate::harness::{assert_output, free_port, script};
 

@@ -3,7 +3,7 @@
 use std::process::Command;
 
 use derrno::Domain;
-use derrno_tests::place::{python, stdout, unpacked};
+use derrno_tests::workspace::{python, stdout, unpacked};
 
 use crate::check::check;
 use crate::clients::crate_source;

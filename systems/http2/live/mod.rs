@@ -1,6 +1,6 @@
 //! nginx, using raw frames and curl.
 
-use derrno_tests::place::scratch;
+use derrno_tests::workspace::scratch;
 
 use crate::harness::{assert_output, free_port, script};
 

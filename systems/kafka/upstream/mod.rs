@@ -2,7 +2,7 @@
 
 use derrno::Domain;
 use derrno_codes::Client;
-use derrno_tests::place::stdout;
+use derrno_tests::workspace::stdout;
 
 use crate::check::check;
 use crate::clients::{ask, code_list, python_client, read_facts};

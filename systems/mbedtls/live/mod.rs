@@ -1,6 +1,6 @@
 //! OpenSSL, using an mbedTLS client.
 
-use derrno_tests::place::scratch;
+use derrno_tests::workspace::scratch;
 
 use crate::harness::{assert_output, program, script};
 

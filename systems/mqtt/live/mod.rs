@@ -1,6 +1,6 @@
 //! mosquitto, using raw packets and libmosquitto.
 
-use derrno_tests::place::scratch;
+use derrno_tests::workspace::scratch;
 
 use crate::harness::{assert_output, free_port, script};
 

@@ -3,7 +3,7 @@
 
 use std::path::Path;
 
-use derrno_tests::place::mysql;
+use derrno_tests::workspace::mysql;
 
 use crate::harness::{assert_output, free_port, programs, script};
 

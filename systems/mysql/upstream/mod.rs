@@ -5,8 +5,8 @@ use std::process::Command;
 
 use derrno::Domain;
 use derrno_codes::Client;
-use derrno_tests::catalog::{bears, declared, get, table};
-use derrno_tests::place::{mysql, python, stdout, unpacked};
+use derrno_tests::catalog::{declared, get, matches_name, table};
+use derrno_tests::workspace::{mysql, python, stdout, unpacked};
 
 use crate::check::check;
 use crate::clients::python_version;
@@ -81,7 +81,7 @@ fn table_matches_mysql_message_list() {
     let is_missing = |(number, name, _): &&(i64, String, String)| {
         let rows = || table(Domain::MYSQL).rows().filter(|row| i64::from(row.native()) == *number);
         let is_left = name.starts_with("OBSOLETE_") && rows().next().is_some() || name.ends_with("_UNUSED");
-        let has_name = |row| bears(&row, name) || row.name() == format!("{name}_MYSQL");
+        let has_name = |row| matches_name(&row, name) || row.name() == format!("{name}_MYSQL");
         *number > 3060 && !is_left && !rows().any(has_name)
     };
     let missing: Vec<_> = messages.iter().filter(is_missing).collect();

@@ -6,7 +6,7 @@ use std::path::Path;
 use std::process::{Child, ChildStdin, ChildStdout, Command, Stdio};
 use std::time::Duration;
 
-use derrno_tests::place::{installed, nats_server, root, run, scratch, stdout};
+use derrno_tests::workspace::{installed, nats_server, root, run, scratch, stdout};
 
 use crate::harness::{Server, assert_output_for, free_port, is_listening, program, programs, script, until};
 use crate::once::once;

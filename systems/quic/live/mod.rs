@@ -1,6 +1,6 @@
 //! aioquic as both client and server.
 
-use derrno_tests::place::scratch;
+use derrno_tests::workspace::scratch;
 
 use crate::harness::{assert_output, script};
 

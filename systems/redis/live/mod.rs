@@ -5,7 +5,7 @@
 use std::process::Command;
 
 use derrno_tests::c::guide_programs;
-use derrno_tests::place::{self, scratch};
+use derrno_tests::workspace::{self, scratch};
 
 use crate::harness::{Server, assert_output, free_port, is_listening, programs, script};
 
@@ -21,7 +21,7 @@ fn scenario(mut client: Command) {
     let servers = ["one", "two", "cluster"].map(|name| {
         let (home, port) = (directory.join(name), free_port());
         std::fs::create_dir_all(&home).expect("the directory can be created");
-        let mut server = place::server("usr/bin/redis-server");
+        let mut server = workspace::server("usr/bin/redis-server");
         server.args(["--bind", "127.0.0.1", "--port", &port.to_string(), "--save", "", "--dir"]).arg(&home);
         server.args(["--repl-diskless-sync-delay", "0", "--cluster-enabled"]);
         server.arg(if name == "cluster" { "yes" } else { "no" });
@@ -38,7 +38,7 @@ fn the_event_loop_of_the_c_guide_stores_each_job_once() {
     let out = scratch("live-guide-libuv");
     for program in guide_programs(&out, "push.c", "redis errno", &["-luv"]) {
         let port = free_port();
-        let mut server = place::server("usr/bin/redis-server");
+        let mut server = workspace::server("usr/bin/redis-server");
         server.args(["--bind", "127.0.0.1", "--port", &port.to_string(), "--save", "", "--dir"]).arg(&out);
         let _server = Server::start(&mut server, &out.join("log"), || is_listening(port));
         assert_output(script("redis/guide.py").arg(port.to_string()).arg(program), "redis/guide.txt");

@@ -1,7 +1,7 @@
 //! The error prefixes in redis-server, and hiredis's header.
 
 use derrno::Domain;
-use derrno_tests::place::unpacked;
+use derrno_tests::workspace::unpacked;
 
 use crate::check::check;
 use crate::fact::{Compared, Fact};

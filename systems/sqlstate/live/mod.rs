@@ -1,7 +1,7 @@
 //! PostgreSQL 15, using psycopg and the wire protocol.
 
 use derrno_tests::c::guide_programs;
-use derrno_tests::place::scratch;
+use derrno_tests::workspace::scratch;
 
 use crate::harness::{assert_output, free_port, programs, script};
 

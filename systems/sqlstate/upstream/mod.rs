@@ -6,7 +6,7 @@ use std::path::Path;
 use derrno::Domain;
 use derrno_codes::Client;
 use derrno_tests::catalog::table;
-use derrno_tests::place::unpacked;
+use derrno_tests::workspace::unpacked;
 
 use crate::check::check;
 use crate::clients::{ask, python_version, read_facts};

@@ -1,6 +1,6 @@
 //! OpenSSL as both client and server, using Python and raw records.
 
-use derrno_tests::place::scratch;
+use derrno_tests::workspace::scratch;
 
 use crate::harness::{assert_output, script};
 

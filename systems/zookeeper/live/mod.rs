@@ -6,7 +6,7 @@ use std::process::{Command, Stdio};
 use std::time::Duration;
 
 use derrno_tests::block;
-use derrno_tests::place::{python, root, scratch, stdout};
+use derrno_tests::workspace::{python, root, scratch, stdout};
 
 use crate::harness::{Server, assert_output, assert_text, free_port, program, programs, script, until};
 use crate::once::once;
@@ -111,7 +111,7 @@ fn the_counter_example_matches_the_python_guide() {
     let (_server, port) = server("counter", "");
     let output =
         stdout(Command::new(python()).arg(root("examples/counter.py")).arg(format!("127.0.0.1:{port}")));
-    block::keep("docs/PYTHON.md", "counter", &output, |shown, now| shown == now);
+    block::check("docs/PYTHON.md", "counter", &output, |shown, now| shown == now);
 }
 
 /// The example creates a node, stops on permanent errors, and verifies a create sent to a frozen server.

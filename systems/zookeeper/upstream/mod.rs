@@ -2,7 +2,7 @@
 
 use derrno::Domain;
 use derrno_codes::Client;
-use derrno_tests::place::read;
+use derrno_tests::workspace::read;
 
 use crate::check::check;
 use crate::clients::{ask, code_list, node, python_client, read_facts};

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use derrno::retry::{Step, StopReason};
 use derrno::{Domain, Situation, Verdict};
 use derrno_tests::block::write_mode;
-use derrno_tests::place::{read, root};
+use derrno_tests::workspace::{read, root};
 
 use super::{Caller, DONE};
 

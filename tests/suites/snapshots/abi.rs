@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::process::Command;
 
 use derrno_tests::block::write_mode;
-use derrno_tests::place::{read, root, run, scratch, stdout};
+use derrno_tests::workspace::{read, root, run, scratch, stdout};
 
 const FILE: &str = "tests/snapshots/abi.txt";
 

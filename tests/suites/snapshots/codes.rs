@@ -16,7 +16,7 @@ use std::collections::HashMap;
 
 use derrno::{Domain, Row};
 use derrno_tests::block::write_mode;
-use derrno_tests::place::{read, root};
+use derrno_tests::workspace::{read, root};
 
 const FILE: &str = "tests/snapshots/codes.txt";
 const FIELDS: [&str; 7] = ["kind", "advice", "effect", "severity", "origin", "lost", "flags"];

@@ -7,7 +7,7 @@ use std::collections::HashSet;
 use derrno::retry::{Outcome, StopReason};
 use derrno::{Advice, Domain, Effect, Kind, Lost, Origin, Severity, Situation, Verdict};
 use derrno_tests::block::write_mode;
-use derrno_tests::place::{read, root};
+use derrno_tests::workspace::{read, root};
 
 const FILE: &str = "tests/snapshots/numbers.txt";
 

@@ -10,7 +10,7 @@ use derrno_tests::block;
 use derrno_tests::board::{C_BOARD, c_compiler, decode, records, target};
 use derrno_tests::c::{vendor, vendored, write};
 use derrno_tests::elf::Elf;
-use derrno_tests::place::{read, root, run, scratch, stdout, tool};
+use derrno_tests::workspace::{read, root, run, scratch, stdout, tool};
 
 const TIMED_OUT: Code = Code::new(Domain::ERRNO, 110);
 
@@ -210,7 +210,7 @@ fn no_stored_record_is_lost_when_power_fails_at_any_write() {
     let table = "| LittleFS store | |\n| --- | --- |\n".to_owned()
         + &stdout(&mut Command::new(out.join("power_cut")));
     println!("{table}");
-    block::keep("docs/FIRMWARE.md", "littlefs", &table, |shown, measured| shown == measured);
+    block::check("docs/FIRMWARE.md", "littlefs", &table, |shown, measured| shown == measured);
 }
 
 /// Returns the C programs in the guide.
@@ -268,11 +268,11 @@ fn a_complete_logger_with_the_verdicts_of_one_system_fits_in_4_kb() {
         assert!(bytes <= limit, "{system}: {bytes} bytes");
     }
     println!("{table}");
-    block::keep(
+    block::check(
         "docs/FIRMWARE.md",
         "c-size",
         &table,
-        block::within(|shown, now| shown.abs_diff(now) <= now / 20),
+        block::with_tolerance(|shown, now| shown.abs_diff(now) <= now / 20),
     );
 }
 

@@ -3,7 +3,7 @@
 use derrno::{Code, Domain};
 use derrno_tests::board::{self, BOARDS, assert_no_panic_heap_or_state};
 use derrno_tests::elf::Elf;
-use derrno_tests::place::read;
+use derrno_tests::workspace::read;
 
 /// What tests/firmware/rust/src/bin/shared_uart.rs logs after the listed codes.
 const LAST_LINES: [&str; 8] = [

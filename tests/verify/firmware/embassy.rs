@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::sync::LazyLock;
 
-use derrno_tests::place::{read, root, scratch, stdout, tool};
+use derrno_tests::workspace::{read, root, scratch, stdout, tool};
 use derrno_tests::{block, board};
 use object::{Object, ObjectSection};
 
@@ -75,7 +75,7 @@ fn serial_capture_shows_a_panic_a_reset_and_a_power_cut() {
     // Times and counts depend on the compiler.
     let words = |text: &str| text.replace(|c: char| c.is_ascii_digit() || c == ' ', "");
     let shown = format!("```text\n{output}```\n");
-    block::keep("docs/FIRMWARE.md", "story", &shown, |shown, now| words(shown) == words(now));
+    block::check("docs/FIRMWARE.md", "story", &shown, |shown, now| words(shown) == words(now));
 
     let log = board::defmt(&std::fs::read(RUN.join("serial")).expect("the capture exists"), &program());
     assert!(log.lines().count() > 10 && log.lines().all(|line| line == "INFO  speed 80%"), "{log}");
@@ -131,7 +131,9 @@ fn the_ram_of_a_board_that_stopped_after_its_panic_holds_the_cause() {
 #[test]
 fn the_guide_shows_the_application_which_needs_at_most_15_lines_of_glue() {
     let source = read(SOURCE);
-    block::keep("docs/FIRMWARE.md", "embassy", &format!("```rust\n{source}```\n"), |shown, now| shown == now);
+    block::check("docs/FIRMWARE.md", "embassy", &format!("```rust\n{source}```\n"), |shown, now| {
+        shown == now
+    });
     let code =
         source.lines().map(str::trim).filter(|line| !line.starts_with("//") && !line.starts_with("use "));
     let names = ["derrno", "JOURNAL", "store", "record", "Retry", "Clock", "timeout"];

@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use derrno_tests::board::{BOARDS, c_compiler};
 use derrno_tests::c::{vendor, vendored};
 use derrno_tests::elf::Elf;
-use derrno_tests::place::{root, run, scratch};
 use derrno_tests::trace::Cost;
+use derrno_tests::workspace::{root, run, scratch};
 use derrno_tests::{block, logger, trace};
 
 #[test]
@@ -81,6 +81,6 @@ fn logging_cost_matches_the_guide_and_is_within_limits() {
             );
         }
     }
-    let near = block::within(|shown, now| shown.abs_diff(now) <= now / 20);
-    block::keep("docs/FIRMWARE.md", "log-cost", &table, near);
+    let near = block::with_tolerance(|shown, now| shown.abs_diff(now) <= now / 20);
+    block::check("docs/FIRMWARE.md", "log-cost", &table, near);
 }

@@ -3,8 +3,8 @@
 use std::process::Command;
 
 use derrno_tests::block;
-use derrno_tests::catalog::codes;
-use derrno_tests::place::{root, run, scratch};
+use derrno_tests::catalog::code_count;
+use derrno_tests::workspace::{root, run, scratch};
 
 use derrno_tests::board::{BOARDS, Board, cross_cargo};
 use derrno_tests::elf::Elf;
@@ -61,13 +61,13 @@ fn table(sizes: &[[u64; BOARDS.len()]]) -> String {
 }
 
 /// Compares a block of docs/FIRMWARE.md with the measurements, allowing for small differences between compiler releases.
-fn keep(name: &str, table: &str) {
+fn check_guide_block(name: &str, table: &str) {
     println!("{table}");
-    block::keep(
+    block::check(
         "docs/FIRMWARE.md",
         name,
         table,
-        block::within(|shown, now| shown.abs_diff(now) <= 32 + now / 20),
+        block::with_tolerance(|shown, now| shown.abs_diff(now) <= 32 + now / 20),
     );
 }
 
@@ -114,7 +114,7 @@ fn instruction_counts_match_the_documentation() {
     let line = |label: &str, value: fn(&Cost) -> u64| {
         costs.iter().fold(format!("| {label} |"), |line, cost| line + &format!(" {} |", value(cost))) + "\n"
     };
-    keep(
+    check_guide_block(
         "cost",
         &[
             heading("instructions, on average") + "\n",
@@ -140,16 +140,16 @@ fn instruction_counts_match_the_documentation() {
     }
     table += "\n";
     println!("{table}");
-    let near = block::within(|shown, now| shown.abs_diff(now) <= 2 + shown / 20);
-    block::keep("benches/counts/README.md", "boards", &table, near);
+    let near = block::with_tolerance(|shown, now| shown.abs_diff(now) <= 2 + shown / 20);
+    block::check("benches/counts/README.md", "boards", &table, near);
 }
 
 #[test]
 fn flash_sizes_match_the_guide_and_are_within_limits() {
     let sizes = measure();
-    keep("sizes", &table(&sizes));
+    check_guide_block("sizes", &table(&sizes));
     for ((name, label, limit), row) in USES.iter().zip(&sizes) {
-        let limit = limit.or((*name == "all").then(|| 10 * codes() as u64));
+        let limit = limit.or((*name == "all").then(|| 10 * code_count() as u64));
         assert!(*label != ENGINE_LABEL || row[0] <= 3400, "{}: {} bytes", BOARDS[0].target, row[0]);
         for (board, bytes) in BOARDS.iter().zip(row) {
             assert!(limit.is_none_or(|limit| *bytes <= limit), "{label}, {}: {bytes} bytes", board.target);
@@ -241,7 +241,7 @@ fn c_retry_engine_size_matches_the_guide_and_is_within_limits() {
     let flash = elf.flash_bytes();
     let [report, poll] =
         ["derrno_request_report_", "derrno_request_poll_"].map(|name| stack_usage(&graph, name));
-    keep(
+    check_guide_block(
         "engine-c",
         &format!(
             "| the C retry state machine on a Cortex-M0 | bytes |\n| --- | --- |\n\

@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use derrno_tests::place::{install, kept, library, make, root, run, scratch, stdout, tool};
+use derrno_tests::workspace::{install, library, make, root, run, scratch, stdout, target_path, tool};
 
 use super::{C, EXPECTED_OUTPUT, build, project, write};
 
@@ -54,7 +54,7 @@ fn library_for_selected_systems_omits_the_others() {
     let mut make = Command::new("make");
     make.current_dir(root("")).args(["-s", "lib", "install-files", "SYSTEMS=dqlite", "PREFIX=/"]);
     make.arg(format!("DESTDIR={}", out.display())).arg(format!("TOOL={}", tool().display()));
-    run(make.env("CARGO_TARGET_DIR", kept("clib-dqlite")));
+    run(make.env("CARGO_TARGET_DIR", target_path("clib-dqlite")));
     for (header, is_installed) in [
         ("dqlite.h", true),
         ("errno.h", true),

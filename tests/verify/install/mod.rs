@@ -8,7 +8,7 @@ use std::path::Path;
 use std::process::Command;
 
 use derrno_tests::c::write;
-use derrno_tests::place::{run, stdout};
+use derrno_tests::workspace::{run, stdout};
 
 /// The output of the programs in [`project`].
 const EXPECTED_OUTPUT: &str = "connection_lost, maybe_applied\n";

@@ -4,7 +4,7 @@ use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
 
-use derrno_tests::place::{kept, library, read, root, run, stdout, tool};
+use derrno_tests::workspace::{library, read, root, run, stdout, target_path, tool};
 
 use super::release::DIST_LOCK;
 use super::{C, CPP, EXPECTED_OUTPUT, write};
@@ -25,7 +25,7 @@ impl TempDir {
         shell.args(["-ec", line]).current_dir(self.0.join(directory));
         shell.env("DERRNO", root("").canonicalize().expect("the path exists"));
         // Reuse the repository's build artifacts, and install into the temporary directory.
-        shell.env("CARGO_TARGET_DIR", kept("")).env("CARGO_INSTALL_ROOT", self.0.join("tool"));
+        shell.env("CARGO_TARGET_DIR", target_path("")).env("CARGO_INSTALL_ROOT", self.0.join("tool"));
         let programs = [
             self.0.join("venv/bin"),
             self.0.join("tool/bin"),
@@ -145,7 +145,7 @@ fn run_readme_commands(example: &str, program: &str, target: &str) -> String {
         &format!(
             "alias derrno={}\nexport CARGO_TARGET_DIR={}\n{commands}",
             tool().display(),
-            kept(target).display()
+            target_path(target).display()
         ),
     )
 }

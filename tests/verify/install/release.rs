@@ -6,7 +6,7 @@ use std::process::Command;
 use std::sync::Mutex;
 
 use derrno_tests::elf::Elf;
-use derrno_tests::place::{embedded, kept, root, run, scratch, stdout, tool};
+use derrno_tests::workspace::{embedded_tools, root, run, scratch, stdout, target_path, tool};
 
 use super::write;
 
@@ -32,7 +32,7 @@ fn the_crates_can_be_published() {
         .arg(&target)
         // Match the workspace's profile, so that its builds of the dependencies are reused.
         .args(["memchr", "daachorse"].map(|name| format!("--config=profile.dev.package.{name}.opt-level=3")))
-        .env("CARGO_BUILD_BUILD_DIR", kept(""))
+        .env("CARGO_BUILD_BUILD_DIR", target_path(""))
         .env("CARGO_PROFILE_DEV_DEBUG", "0")
         .env("CARGO_INCREMENTAL", "0");
     run(publish.args(crates.map(|name| format!("-p{name}"))));
@@ -61,7 +61,8 @@ fn the_crates_can_be_published() {
 /// Removes stale copies of the crates. Cargo unpacks and builds a package only once per path and version, so it would
 /// otherwise verify the copy from an earlier run.
 fn remove_unpacked_crates(crates: &[&str]) {
-    for file in std::fs::read_dir(kept("debug/deps")).into_iter().flatten().flatten().map(|file| file.path())
+    for file in
+        std::fs::read_dir(target_path("debug/deps")).into_iter().flatten().flatten().map(|file| file.path())
     {
         let is_from_package =
             || std::fs::read_to_string(&file).is_ok_and(|sources| sources.contains("/registry/src/-"));
@@ -142,7 +143,7 @@ fn the_embedded_component_links_only_the_names_of_the_chosen_system() {
 fn embedded_manifests_are_accepted_by_their_tools() {
     let out = scratch("adopt-registries");
     let directory = firmware_archive(&out);
-    let tools = embedded();
+    let tools = embedded_tools();
     let mut pack = Command::new(tools.join("compote"));
     run(pack
         .args(["component", "pack", "--name", "derrno", "--dest-dir"])
@@ -181,7 +182,7 @@ fn release_is_complete_and_reproducible() {
         let mut make = Command::new("make");
         make.current_dir(root(""))
             .args(["-s", "dist"])
-            .env("CARGO_TARGET_DIR", kept(""))
+            .env("CARGO_TARGET_DIR", target_path(""))
             .env("CARGO", env!("CARGO"));
         run(make.arg(format!("DIST={}", out.join(name).display())));
         fs::read_to_string(out.join(name).join("SHA256SUMS")).expect("checksums")

@@ -28,7 +28,7 @@ pub fn scratch(name: &str) -> PathBuf {
 
 /// Returns a path under `target/` that persists between runs, for artifacts that are slow to build.
 #[must_use]
-pub fn kept(name: &str) -> PathBuf {
+pub fn target_path(name: &str) -> PathBuf {
     scratch_root().parent().expect("the target directory").join(name)
 }
 
@@ -40,7 +40,7 @@ fn scratch_root() -> PathBuf {
 /// Returns a path below `target/` that a make target prepares, and fails with the name of that target if it is absent.
 #[must_use]
 pub fn prepared(path: &str, make_target: &str) -> PathBuf {
-    let path = kept(path);
+    let path = target_path(path);
     assert!(path.exists(), "{} is missing; run `make {make_target}`", path.display());
     path
 }
@@ -126,13 +126,13 @@ pub fn site() -> &'static Path {
 }
 
 /// Returns a Python interpreter that has derrno and the query engines of examples/fleet.
-pub fn engines() -> &'static Path {
+pub fn fleet_python() -> &'static Path {
     static FOUND: OnceLock<PathBuf> = OnceLock::new();
     FOUND.get_or_init(|| prepared("fleet/bin/python", "setup-verify"))
 }
 
 /// Returns the directory of the tools that check the files for embedded build systems.
-pub fn embedded() -> &'static Path {
+pub fn embedded_tools() -> &'static Path {
     static FOUND: OnceLock<PathBuf> = OnceLock::new();
     FOUND.get_or_init(|| prepared("embedded/bin", "setup-verify"))
 }
