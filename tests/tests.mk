@@ -2,7 +2,7 @@
 .PHONY: test verify soak setup-test setup-verify compare wheel kazoo fuzz picture
 
 # `make test` runs these test targets and the live scenarios of these systems. `make verify` runs all the others,
-# and repeats the scenarios of NATS and ZooKeeper with their current releases.
+# and reruns the NATS and ZooKeeper scenarios with their current releases.
 TEST_SUITES = extended
 TEST_SYSTEMS = dqlite nats zookeeper
 VERIFY_SUITES = $(CARGO) metadata --no-deps --format-version 1 | python3 -c 'import json, sys; print(*( \
@@ -63,7 +63,7 @@ setup-verify: setup-test setup-servers ## install the dependencies of `make veri
 	$(CARGO) build -q -p derrno-cli --all-features
 	install $(BUILD)/debug/derrno $(TOOLS)/bin/derrno
 
-# An unoptimized wheel for the tests. `make dist` builds the one that is released.
+# An unoptimized wheel for the tests. `make dist` builds the release wheel.
 wheel: $(PYTHON)/done
 	rm -f $(WHEEL)
 	$(PYTHON)/bin/maturin build -q --profile dev -m host/python/Cargo.toml --target-dir $(BUILD) -o $(BUILD)/wheels

@@ -5,7 +5,7 @@ import { axe, close, open } from "./browser.mjs";
 const [file] = process.argv.slice(2);
 const LOSS = "zookeeper:-4 CONNECTIONLOSS";
 
-// With everything expanded, the page is accessible and fits the window, and no example hides its error.
+// With everything expanded, the page is accessible and fits the window, and no example line has its error clipped.
 for (const window of [{ width: 390, height: 800 }, { dark: true }]) {
   const page = await open(file, window);
   await page.locator("details").evaluateAll((all) => all.forEach((details) => (details.open = true)));
@@ -26,7 +26,7 @@ const [all, events] = [await titles(), await total()];
 assert.ok(all.includes(LOSS), `${all}`);
 await page.getByText("</script><script>document.body.remove()</script><!--").first().waitFor({ state: "attached" });
 
-// The story names the frozen leader and lists the clients' writes.
+// The summary names the frozen leader and lists the clients' writes.
 assert.match(await page.locator(".files .row:has(.silence)").innerText(), /zookeeper-3\.log/);
 assert.match(await page.locator(".writes_in_doubt").innerText(), /order 18 is not saved/);
 await page.locator(".writes_in_doubt .more > summary").click();
@@ -37,13 +37,13 @@ assert.ok((await page.locator(".unrecognised .finding:visible").count()) > 0);
 assert.ok((await page.locator(".harmless .finding").count()) > 0);
 assert.equal(await page.locator(".harmless .finding:visible").count(), 0);
 
-// Rows share a scale, so the total is drawn identically in all of them, and a rare error is lower than the total.
+// Rows share a scale, so the total is drawn identically in all of them, and a rare error's curve is lower than the total.
 const outlines = await page.locator("path.all").evaluateAll((paths) => paths.map((path) => path.getAttribute("d")));
 assert.equal(new Set(outlines).size, 1);
 const height = (path) => row("kazoo:ConnectionLoss").locator(path).evaluate((element) => element.getBBox().height);
 assert.ok((await height("path.own")) < (await height("path.all")) / 4);
 
-// The files add up to the total, and each can be shown alone.
+// The per-file counts add up to the total, and each file can be shown alone.
 const byFile = (await page.locator(".files .count").allInnerTexts()).map(Number);
 assert.equal(byFile.reduce((a, b) => a + b), events);
 await page.getByLabel("File", { exact: true }).selectOption("zookeeper-3.log");

@@ -1,5 +1,6 @@
-// Plausible arguments that must not turn a failure into a success, or doubt into certainty: NULL, 0, stale state, and a
-// return value that contradicts the handle. more_adapters.c has the clients that only `make verify` installs.
+// Checks that the adapters never report a failure as a success, or an in-doubt request as definite, for plausible but
+// unusual arguments: NULL, 0, stale state, and a return value that contradicts the handle. more_adapters.c covers the
+// clients that only `make verify` installs.
 #include <derrno/client/nats.h>
 #include <derrno/client/sqlite.h>
 #include <derrno/client/zookeeper.h>
@@ -69,7 +70,7 @@ static void dqlite_client(void) {
 static void sqlite(void) {
     sqlite3 *db;
     CHECK(sqlite3_open(":memory:", &db) == SQLITE_OK);
-    CHECK_CODE(derrno_from_sqlite(db, SQLITE_IOERR), "sqlite:10 SQLITE_IOERR"); // the handle says "no error"
+    CHECK_CODE(derrno_from_sqlite(db, SQLITE_IOERR), "sqlite:10 SQLITE_IOERR"); // the handle reports no error
     const int rc = sqlite3_exec(db, "CREATE TABLE t (v UNIQUE); INSERT INTO t VALUES (1), (1)", NULL, NULL, NULL);
     CHECK_CODE(derrno_from_sqlite(db, rc), "sqlite:2067 SQLITE_CONSTRAINT_UNIQUE");
     CHECK_CODE(derrno_from_sqlite(NULL, rc), "sqlite:19 SQLITE_CONSTRAINT");
@@ -94,7 +95,7 @@ static void sqlite_unfinished_and_partial_writes(void) {
     const struct derrno_code first_row = derrno_from_sqlite(db, sqlite3_step(insert));
     CHECK_IN_DOUBT(first_row);
     CHECK_CODE(first_row, "sqlite:100@3 SQLITE_ROW");
-    CHECK_IN_DOUBT(exec(db, "INSERT INTO t VALUES (2)")); // it is committed together with the unfinished statement
+    CHECK_IN_DOUBT(exec(db, "INSERT INTO t VALUES (2)")); // this is committed together with the unfinished statement
     CHECK(ok(derrno_from_sqlite(db, sqlite3_step(insert))));
     CHECK(ok(derrno_from_sqlite(db, sqlite3_step(read))) && ok(exec(db, "INSERT INTO t VALUES (3)")));
     sqlite3_finalize(insert);
@@ -125,7 +126,7 @@ static void nats(void) {
 static void zookeeper(void) {
     CHECK_IN_DOUBT(derrno_from_zookeeper(NULL, ZCONNECTIONLOSS));
     CHECK(derrno_zookeeper_ready(NULL) == ZINVALIDSTATE && !ok(DERRNO_ZOOKEEPER_CALL(NULL, ZOK)));
-    // The state of the handle must neither make a failure a success, nor settle a request that is in doubt.
+    // The state of the handle must neither turn a failure into a success nor resolve a request that is in doubt.
     const int states[] = {0, 1, 2, 3, 5, 999, -112, -113};
     for (size_t i = 0; i < sizeof states / sizeof *states; i++) {
         for (int rc = -200; rc < 0; rc++) {

@@ -129,7 +129,7 @@ static void text_refines_a_code(void) {
     CHECK(refined(CODE(JETSTREAM, 10077), "(js.c:535): maximum messages exceeded").context.number == 1); // nats_GetLastError()
     const char *unsent = "received context error while waiting for new LB policy update: context deadline exceeded";
     CHECK(IN(refined(CODE(GRPC, 4), unsent), DERRNO_GRPC_CONTEXT_NOT_SENT));
-    CHECK(refined(CODE(GRPC, 5), unsent).context.number == 0); // it has no such variant
+    CHECK(refined(CODE(GRPC, 5), unsent).context.number == 0); // this status has no such variant
     const char *port = "Invalid response size 1213486160 (0..100000000): increase receive.message.max.bytes";
     CHECK_CODE(refined(CODE(KAFKA, -195), port), "errno:71@8 EPROTO");
     CHECK(refined(CODE(KAFKA, -195), port + 22).domain == DERRNO_DOMAIN_KAFKA); // a number, but not a length
@@ -174,7 +174,7 @@ static void rows_are_copied(void) {
     CHECK(derrno_row_at(DERRNO_DOMAIN_NATS_ERR, 0, &row, sizeof row) && row.flags == DERRNO_ROW_CLOSES);
     CHECK(derrno_row_at(DERRNO_DOMAIN_KAZOO, 1, &row, sizeof row) && row.parents[0] == 1 && row.parents[1] == 0);
 
-    // Callers that were compiled with a shorter and with a longer struct.
+    // Simulate callers that were compiled with a smaller and with a larger struct.
     struct {
         struct derrno_row row;
         uint64_t added;
@@ -211,7 +211,7 @@ static void verdict_fields_can_be_replaced(void) {
     CHECK(derrno_lost(DERRNO_WITH_LOST(DERRNO_VERDICT_CLOSED, DERRNO_LOST_NODE)) == DERRNO_LOST_NODE);
 }
 
-// A caller built with an older, shorter struct, and one with a newer, longer one.
+// Simulates callers that were built with an older, smaller struct and with a newer, larger struct.
 static void decoders_respect_the_callers_struct_size(void) {
     const uint8_t fluss[] = {0, 0, 0, 3, 2, 8, 46};
     struct {
@@ -268,7 +268,7 @@ static void received_bytes_are_decoded(void) {
     CHECK(decode_nats(DERRNO_NATS_PART_HEADERS, "NATS/1.0 503\r\n\r\n", &d) == DERRNO_DECODED_FAILED && d.code.native == 503);
     CHECK(decode_nats(DERRNO_NATS_PART_JETSTREAM, "{\"error\":{\"code\":404,\"err_code\":10059}}", &d) == DERRNO_DECODED_FAILED);
     CHECK(d.code.native == DERRNO_JETSTREAM_STREAM_NOT_FOUND_ERR && d.code.context.number == 404 && d.detail_len == 29);
-    const char fatal[] = "E\0\0\0\x19VFATAL\0C40001\0Mlate\0"; // the NUL of the literal ends the fields
+    const char fatal[] = "E\0\0\0\x19VFATAL\0C40001\0Mlate\0"; // the literal's NUL terminates the field list
     CHECK(derrno_decode_sqlstate(DERRNO_SQLSTATE_PART_MESSAGE, (const uint8_t *)fatal, sizeof fatal, &d, sizeof d) == DERRNO_DECODED_FAILED);
     CHECK(IN(d.code, DERRNO_SQLSTATE_CONTEXT_AS_FATAL) && d.closes == 1 && d.length == sizeof fatal && d.message_len == 4);
     const char rollback[] = "C\0\0\0\x0dROLLBACK";

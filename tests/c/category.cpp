@@ -1,4 +1,4 @@
-// derrno.hpp: categories, conditions, verdicts and exceptions.
+// Tests derrno.hpp: error categories, conditions, verdicts and exceptions.
 #include <derrno.hpp>
 #include <derrno/dqlite.h>
 #include <derrno/zookeeper.h>
@@ -21,7 +21,7 @@ static int failures;
 
 namespace {
 
-// An error_code keeps everything about a code, including its context.
+// A std::error_code preserves every field of a code, including its context.
 void rows() {
     unsigned seen = 0;
     derrno_row row;
@@ -48,7 +48,7 @@ void conditions() {
     CHECK(verdict.advice() == derrno::advice::fix_request && verdict.effect() == derrno::effect::not_applied);
     CHECK(!verdict.may_retry() && !verdict.is_ok() && !verdict.is_unlisted());
 
-    // Without their contexts, these would be a success and a certain failure.
+    // Without their contexts, these codes would be classified as a success and as a definite failure.
     CHECK(!derrno::classify(derrno::make_error_code(derrno_from_dqlite_client(1, 0, "empty statement"))).is_ok());
     ec = derrno::make_error_code(derrno_from_dqlite_client(1, 1, "I/O error"));
     CHECK(derrno::classify(ec).effect() == derrno::effect::maybe_applied);
@@ -65,7 +65,7 @@ void conditions() {
 }
 
 #ifndef _WIN32
-// Categories are compared by address, so threads that create one at the same time must get the same object.
+// Categories are compared by address, so threads that create the same category concurrently must get the same object.
 void threads() {
     static const std::error_category *seen[2][500];
     std::atomic<int> arrived{0};

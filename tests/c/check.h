@@ -1,4 +1,4 @@
-// Assertions for the C tests. A failed one is printed and counted, and the test continues.
+// Assertions for the C tests. A failed assertion is printed and counted, and the test continues.
 #ifndef CHECK_H
 #define CHECK_H
 

@@ -20,7 +20,7 @@ static void read_exactly(void *to, size_t size) {
 }
 
 static struct string read_string(void) {
-    struct string string = {NULL, NULL, 7}; // a length that comes with NULL must be ignored
+    struct string string = {NULL, NULL, 7}; // the length must be ignored if the pointer is NULL
     int64_t len;
     read_exactly(&len, sizeof len);
     if (len < 0) return string;

@@ -1,7 +1,8 @@
 // Calls the inline lookup of every domain. The test writes domains.h, which defines FOR_EACH_DOMAIN(X) as X(number, lookup)...
 //
-// By default, it compares them with the library around every row. With -DEXHAUSTIVE, it compares all 2^32 numbers of the
-// domain that the argument names. With -DCHECKSUMS, it needs no library and prints lines that are the same on every machine.
+// By default, the program compares the lookups with the library for the numbers around every row. With -DEXHAUSTIVE, it
+// compares all 2^32 numbers of the domain that the argument names. With -DCHECKSUMS, it needs no library and prints lines
+// that are the same on every machine.
 #include <stdlib.h>
 
 #include "check.h"
@@ -20,10 +21,10 @@ static derrno_verdict expected(uint16_t domain, int32_t native) {
 }
 
 #ifdef EXHAUSTIVE
-// Most rows are near 0. Beyond that, the verdict of an unlisted number depends at most on its low 12 bits, so the library is
-// called only for the first 4096. tests/verify/exhaustive.rs checks the library for all numbers.
+// Most listed codes are close to 0. Outside that range, the verdict of an unlisted number depends only on its low 12 bits,
+// so the library is called once per 12-bit pattern. tests/verify/exhaustive.rs checks the library for all numbers.
 #define NEAR 0x20000
-// Inlining lets Clang see that most lookups are constant far from 0, and skip the loop.
+// Inlining lets Clang see that most lookups are constant for large numbers, and eliminate the loop.
 #define INLINED static inline __attribute__((always_inline))
 
 // Counts the numbers in [first, last) whose verdict differs from that of the first number with the same low bits.

@@ -1,5 +1,5 @@
-// Compares the accessors that a program finds with dlsym() with the inline ones in the header, for every row's verdict
-// and for arbitrary words, with every combination of flags.
+// Compares the accessors that a program finds with dlsym() with the inline accessors in the header, for every row's verdict
+// and for arbitrary bit patterns, with every combination of flags.
 #include <derrno.h>
 #include <dlfcn.h>
 
@@ -69,7 +69,7 @@ int main(int argc, char **argv) {
         }
     }
     CHECK(words > 1000);
-    // Arbitrary words, including reserved bits.
+    // Try arbitrary bit patterns, including the reserved bits.
     for (uint32_t i = 0; i < 100000 && !failures; i++) {
         check_against_header(i * 2654435761u, situations + i % 225, 34);
     }

@@ -1,4 +1,4 @@
-// Uses <derrno/log.h> as a program does, in C and C++, and writes the frames to standard output.
+// Uses <derrno/log.h> like an application, in both C and C++, and writes the frames to standard output.
 #include <stdio.h>
 
 static unsigned uptime;
@@ -16,7 +16,7 @@ static void drain(void) {
         derrno_log_confirm(&frame);
         derrno_log_confirm(&again); // does not remove the next record
     }
-    derrno_log_confirm(&frame); // empty
+    derrno_log_confirm(&frame); // does nothing, because the journal is empty
 }
 
 int main(void) {

@@ -1,8 +1,8 @@
 // Runs the same operations on two journals, one with ffi/vendor/log.c and one with the Rust functions of ffi/src/log.rs, and
 // aborts unless their memory and their frames stay identical.
 //
-// Some operations of the C journal are cut short by a reset at one of their stores. Until a word is corrupted on purpose, every
-// event must then still be either received or reported as dropped.
+// Some operations on the C journal are interrupted by a simulated reset at one of their memory writes. Until a word is
+// corrupted on purpose, every event must still be either received or reported as dropped.
 //
 // The fuzz target `log_c` compiles this file with FUZZING defined, and calls compare_loggers() itself.
 #include <setjmp.h>
@@ -14,7 +14,7 @@
 #include <derrno/log.h>
 
 static jmp_buf reset;
-static unsigned stores_until_reset; // 0: never
+static unsigned stores_until_reset; // 0 disables the reset
 
 static void before_store(void) {
     if (stores_until_reset != 0 && --stores_until_reset == 0) longjmp(reset, 1);
@@ -49,7 +49,7 @@ static unsigned long operations, resets, frames;
 
 static uint8_t next_byte(void) { return input < input_end ? *input++ : 0; }
 
-// Mostly small numbers, so that events repeat, and otherwise numbers of every length.
+// Usually returns a small number, so that events repeat, and otherwise a number of any bit length.
 static uint32_t next_number(void) {
     const uint8_t choice = next_byte();
     uint32_t number = 0;
@@ -74,7 +74,7 @@ static void log_event(void) {
     derrno_journal_log_(in_rust, slots, &event);
 }
 
-// Returns whether there was a frame.
+// Peeks at the next frame in both journals and optionally confirms it. Returns whether there was a frame.
 static bool send(uint32_t min_severity, bool confirm) {
     struct derrno_record_ records[2];
     struct derrno_frame c, rust;
@@ -87,7 +87,7 @@ static bool send(uint32_t min_severity, bool confirm) {
     CHECK(c.sequence_ == rust.sequence_ && memcmp(&c.bookmark, &rust.bookmark, sizeof c.bookmark) == 0);
     frames++;
 
-    // A receiver counts a frame when it arrives, and recognizes it if it arrives again.
+    // A receiver counts a frame when it arrives, and ignores a duplicate of it.
     const uint32_t sequence = records[0].sequence - log_get(in_c + LOG_SEQUENCE_BASE), span = records[0].dropped + records[0].count;
     CHECK(events.corrupted || sequence == events.confirmed || sequence + span == events.confirmed);
     events.confirmed = sequence + span;
@@ -121,7 +121,7 @@ static void operate(uint8_t choice) {
     }
 }
 
-// The number of events in the slots and the outbox.
+// Returns the number of events in the slots and the outbox.
 static uint32_t kept(void) {
     const uint32_t in_slots = UINT32_MAX - log_not_kept(in_c + LOG_SLOTS, in_c + bytes / 4, UINT32_MAX);
     return in_slots + (log_outbox_is_occupied(in_c) ? in_c[LOG_OUTBOX + LOG_COUNT] : 0);
@@ -132,7 +132,7 @@ static void operate_until_reset(uint8_t choice) {
     const uint8_t *const start = input;
     uint32_t *const saved = memcpy(malloc(bytes), in_c, bytes);
 
-    // A trial run shows what the operation does if it completes.
+    // Do a trial run to find the journal's state if the operation completes.
     const struct events events_before = events;
     kept_before = kept();
     operate(choice);
@@ -152,7 +152,7 @@ static void operate_until_reset(uint8_t choice) {
     resets++;
     memcpy(in_rust, in_c, bytes);
     recover();
-    // A new record evicts an old one before it is complete itself, so one event may be missing.
+    // A new record evicts an old record before the new record is fully written, so one event may be missing.
     CHECK(events.corrupted || kept() == kept_before || kept() == kept_if_completed || kept() + 1 == kept_if_completed);
 }
 

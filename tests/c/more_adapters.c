@@ -32,7 +32,7 @@ static void *serve(void *arg) {
     return NULL;
 }
 
-// Returns the code of the last of the requests that the server is scripted for.
+// Sends the requests that the scripted server expects, and returns the code of the last request.
 static struct derrno_code post(struct server server) {
     struct sockaddr_in address = {.sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
     socklen_t size = sizeof address;
@@ -68,7 +68,7 @@ static void curl(void) {
     CHECK_IN_DOUBT(post((struct server){.responses = {done, ""}}));
     // The server applies the request and redirects to a result that cannot be reached.
     CHECK_IN_DOUBT(post((struct server){.responses = {"HTTP/1.1 303 See Other\r\nLocation: /result\r\nConnection: close\r\nContent-Length: 0\r\n\r\n"}}));
-    // The same, but the request for the result is throttled.
+    // The server applies the request and redirects, but the request for the result is throttled.
     const char *throttled = "HTTP/1.1 429 Too Many Requests\r\nContent-Length: 0\r\n\r\n";
     const char *see_other = "HTTP/1.1 303 See Other\r\nLocation: /result\r\nContent-Length: 0\r\n\r\n";
     CHECK_IN_DOUBT(post((struct server){.responses = {see_other, throttled}}));
@@ -92,7 +92,7 @@ static void hiredis(void) {
     CHECK(ok(derrno_from_hiredis(NULL, parse("*2\r\n:1\r\n+OK\r\n"))));
     CHECK(effect(derrno_from_hiredis(&healthy, parse("-LOADING Redis is loading\r\n"))) == DERRNO_EFFECT_NOT_APPLIED);
     CHECK_IN_DOUBT(derrno_from_hiredis(&healthy, parse("*2\r\n:1\r\n-LOADING Redis is loading\r\n")));
-    // Each of these can follow a write.
+    // Each of these errors can occur after a write was applied.
     CHECK_IN_DOUBT(derrno_from_hiredis(&healthy, parse("-ERR EXEC without MULTI\r\n")));
     CHECK_IN_DOUBT(derrno_from_hiredis(&healthy, parse("-ERR Target instance replied with error: BUSYKEY\r\n")));
     CHECK_IN_DOUBT(derrno_from_hiredis(&healthy, parse("-NOGROUP No such key 's' script: 1a, on @user_script:1.\r\n")));
@@ -104,7 +104,7 @@ static void hiredis(void) {
 static void libpq(void) {
     CHECK_IN_DOUBT(derrno_from_libpq(NULL, NULL));
     CHECK_IN_DOUBT(derrno_from_libpq_commit(NULL, NULL));
-    // The results of earlier statements, inspected after an attempt to reconnect has failed.
+    // Inspect the results of earlier statements after a reconnect attempt has failed.
     PGconn *refused = PQconnectdb("host=127.0.0.1 port=1");
     PGresult *broken = PQmakeEmptyPGresult(NULL, PGRES_FATAL_ERROR), *done = PQmakeEmptyPGresult(NULL, PGRES_COMMAND_OK);
     CHECK(effect(derrno_from_libpq(refused, NULL)) == DERRNO_EFFECT_NOT_APPLIED);

@@ -1,11 +1,11 @@
-// A retry loop around dqlite's client, as an application writes it. The size tests link it with each provider.
+// A retry loop around dqlite's client, as an application would write it. The size tests link it with each provider.
 #include <derrno/dqlite.h>
 #include <derrno/retry.h>
 #include <stdio.h>
 
 static struct derrno_throttle throttle;
 
-// What the client returns: the database is locked, the connection breaks, and then the statement succeeds.
+// The client's simulated results: the database is locked, the connection breaks, and then the statement succeeds.
 static const struct {
     int rv;
     uint64_t code;

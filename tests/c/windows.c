@@ -1,4 +1,4 @@
-// derrno_from_errno() on Windows, with errno from the C runtime and WSAGetLastError() from sockets.
+// Tests derrno_from_errno() on Windows, with errno from the C runtime and WSAGetLastError() from sockets.
 #include <winsock2.h>
 
 #include <derrno/errno.h>
@@ -9,7 +9,7 @@
 int main(void) {
     CHECK(fopen("C:\\not\\there", "r") == NULL);
     CHECK_STR(derrno_name(derrno_from_errno(errno)), "ENOENT");
-    CHECK(ECONNREFUSED == 107); // which is ENOTCONN on Linux
+    CHECK(ECONNREFUSED == 107); // on Linux, 107 is ENOTCONN
     CHECK_STR(derrno_name(derrno_from_errno(ECONNREFUSED)), "ECONNREFUSED");
 
     WSADATA data;

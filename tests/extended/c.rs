@@ -1,5 +1,5 @@
-//! The shipped C library: every function and every row, linked statically and dynamically, under valgrind and the
-//! sanitizers; and its symbols and dependencies.
+//! Tests every function and every row of the shipped C library, linked statically and dynamically, and under valgrind and
+//! the sanitizers. Also checks the library's symbols and dependencies.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -157,7 +157,7 @@ fn sanitizers_report_no_errors() {
     }
 }
 
-/// Returns the functions that the library must define: those that the headers only declare, and the accessors.
+/// Returns the functions that the library must define: the non-inline functions of the headers, and the verdict accessors.
 fn declared() -> BTreeSet<String> {
     let by_log_define = ["derrno_log_lock_", "derrno_log_unlock_", "derrno_log_at_", "derrno_log_here_"];
     let linked = functions().into_iter().filter(|(_, is_inline)| !is_inline).map(|(name, _)| name);
@@ -177,7 +177,7 @@ fn both_libraries_define_what_the_headers_declare_and_nothing_else() {
     assert_eq!(defined_symbols("-g", &library().join("libderrno.a")), declared());
 }
 
-/// Programs without the header, such as Python's ctypes, need the inline accessors as symbols.
+/// Callers that do not use the header, such as Python's ctypes, need the inline accessors to be exported as symbols.
 #[test]
 fn a_program_that_loads_the_library_at_run_time_finds_each_accessor() {
     let out = scratch("c-loaded");

@@ -1,4 +1,4 @@
-//! derrno.hpp, and the headers in strict builds.
+//! Tests derrno.hpp, and compiles the headers with strict warning flags.
 
 use std::process::Command;
 

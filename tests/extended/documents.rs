@@ -1,4 +1,4 @@
-//! The programs of docs/C.md and docs/RETRY.md, and `make demo`.
+//! Runs the example programs in docs/C.md and docs/RETRY.md, and `make demo`.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -6,7 +6,7 @@ use std::process::Command;
 use derrno_tests::c::{archive, compile, guide_programs, write};
 use derrno_tests::workspace::{library, python, read, root, run, scratch, stdout};
 
-/// Runs each C or C++ block that is followed by a `text` block, which is its output.
+/// Runs each C or C++ code block that is followed by a `text` block, and compares the program's output with that text.
 #[test]
 fn c_guide_programs_print_the_documented_output() {
     let out = scratch("c-guide");
@@ -22,7 +22,7 @@ fn c_guide_programs_print_the_documented_output() {
         assert_eq!(stdout(&mut Command::new(program)), output, "{source}");
         count += 1;
     }
-    // These are run by the next test, and against real servers by the live tests of `sqlstate` and `redis`.
+    // These programs are run by the next test, or against real servers by the live tests of `sqlstate` and `redis`.
     let named = ["insert.c", "threads.c", "insert.cpp", "enqueue.c", "push.c"];
     let programs = blocks.iter().filter(|(language, _)| matches!(*language, "c" | "cpp")).count();
     assert_eq!(programs, count + named.len(), "a program in docs/C.md is not run by any test");
@@ -83,13 +83,14 @@ fn retry_guide_c_and_cpp_loops_run() {
 #[test]
 fn the_demo_and_the_tour_run_against_real_dqlite_nodes() {
     library();
-    // One test runs both, because each target relinks the library.
+    // A single test runs both make targets, because each target relinks the library.
     let make = |arguments: &[&str]| {
         stdout(
             Command::new("make").current_dir(root("")).arg("-s").args(arguments).env("CARGO", env!("CARGO")),
         )
     };
-    // The demo itself fails if a loop with derrno duplicates or loses a write. This checks that the faults hit writes.
+    // The demo itself fails if a loop with derrno duplicates or loses a write. This test also checks that the faults
+    // interrupted some writes.
     let table = make(&["demo", "FAULTS=4"]);
     let in_doubt = |row: &str| -> u32 {
         let line = table.lines().find(|line| line.starts_with(row)).unwrap_or_else(|| panic!("{table}"));

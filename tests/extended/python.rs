@@ -1,4 +1,4 @@
-//! The Python package: its results, its type stubs, and the wheel in a fresh environment.
+//! Tests the Python package's results and type stubs, and installs the wheel in a fresh environment.
 
 use std::path::Path;
 use std::process::Command;

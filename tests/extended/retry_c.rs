@@ -1,4 +1,4 @@
-//! The retry loop in C and C++, with both providers. The programs are in tests/c/retry.
+//! Tests the retry loop in C and C++, with both providers. The programs are in tests/c/retry.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -53,7 +53,8 @@ fn random_call_sequences_never_block_spin_or_report_a_wrong_outcome() {
 fn threads_fork_and_signals_are_safe_and_a_success_makes_no_system_call() {
     let out = scratch("retry-hosted");
     with_library(&out, "hosted.c", "gcc", &["-std=c99", "-O2", "-pthread"]);
-    // ThreadSanitizer sees inside the vendored state machine. Without PIE it also starts on kernels with wide ASLR.
+    // With the vendored source, ThreadSanitizer also instruments the state machine. `-no-pie` lets the sanitizer start on
+    // kernels with high ASLR entropy.
     with_vendored(&out, "hosted.c", &["-std=c99", "-g", "-pthread", "-fsanitize=thread", "-no-pie"]);
 }
 
@@ -122,7 +123,7 @@ fn mistakes_do_not_compile() {
         assert!(!compiles("g++", "retry.hpp", &[], &cpp.replace(right, wrong)), "{wrong:?} for {right:?}");
     }
 
-    // Freestanding, it needs a port, and no header but the compiler's own.
+    // In a freestanding build, retry.h requires a port and may include only the compiler's own headers.
     let builtin = stdout(Command::new("gcc").arg("-print-file-name=include"));
     let freestanding = ["-ffreestanding", "-nostdinc", "-isystem", builtin.trim()];
     let port = [

@@ -1,4 +1,4 @@
-//! The setup scripts: when they install packages, and which toolchain they choose.
+//! Tests when the setup scripts install packages, and which toolchain they choose.
 
 use std::process::Command;
 

@@ -51,7 +51,7 @@ def monitor(command):
 
 
 def subscribe(*options):
-    """Runs a subscriber whose session the broker keeps, and returns the messages that it received."""
+    """Runs a subscriber with a persistent session, and returns the messages that it received."""
     command = [*process.server("usr/bin/mosquitto_sub"), "-h", "localhost", "-p", PORT, "--cafile", HOME / "ca.pem",
                "-t", "errors/pump", "-q", "1", "-c", "-i", "host", "-N", *options]
     return subprocess.run(command, check=True, capture_output=True, timeout=process.TIMEOUT).stdout

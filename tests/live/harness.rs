@@ -18,13 +18,13 @@ pub(crate) fn until(what: &str, mut condition: impl FnMut() -> bool) {
     }
 }
 
-/// A process that is killed when this is dropped.
+/// A server process that is killed on drop.
 pub(crate) struct Server {
     process: Child,
 }
 
 impl Server {
-    /// Starts a server and waits until `ready` holds. Panics with its log if it exits or 60 seconds pass.
+    /// Starts a server and waits until `ready` holds. Panics with the server's log if the server exits or 60 seconds pass.
     pub(crate) fn start(command: &mut Command, log: &Path, ready: impl Fn() -> bool) -> Server {
         let output = std::fs::File::create(log).expect("the log can be created");
         let errors = output.try_clone().expect("the log can be shared");
@@ -115,7 +115,8 @@ pub(crate) fn script(path: &str) -> Command {
     command
 }
 
-/// Compiles a C scenario against libderrno.a, only once, because another test may be running it.
+/// Compiles a C scenario against libderrno.a. Each scenario is compiled only once, because another test may be running the
+/// executable.
 pub(crate) fn program(path: &str, flags: &[&str]) -> PathBuf {
     compiled(path, None, flags)
 }

@@ -9,7 +9,7 @@ use std::process::Command;
 
 use derrno_tests::workspace::stdout;
 
-/// Runs a system's `once.py` and prints its figures, bypassing the output capture of `cargo test`.
+/// Runs a system's `once.py` and prints its statistics, bypassing the output capture of `cargo test`.
 pub(crate) fn once(scenario: &mut Command, engine_in_c: &Path, languages: &[&str]) {
     let faults = std::env::var("DERRNO_FAULTS").unwrap_or_else(|_| "3".to_owned());
     scenario.env("DERRNO_FAULTS", faults);

@@ -72,7 +72,7 @@ static inline void thaw(pid_t pid) {
     UNTIL("the server resumes", is_thawed(pid));
 }
 
-// Returns the number of bytes received on a port that its process has not read yet.
+// Returns the number of bytes received on a port that the receiving process has not read yet.
 static inline long unread(int port) {
     static const char *const tables[] = {"/proc/net/tcp", "/proc/net/tcp6"};
     long total = 0;

@@ -27,8 +27,8 @@ def assert_subset(part, whole, at=""):
             assert key in whole, f"Grafana has no field {at}.{key}"
             assert_subset(value, whole[key], f"{at}.{key}")
     elif isinstance(part, list) and isinstance(whole, list) and len(part) == len(whole):
-        for place, pair in enumerate(zip(part, whole)):
-            assert_subset(*pair, f"{at}[{place}]")
+        for index, pair in enumerate(zip(part, whole)):
+            assert_subset(*pair, f"{at}[{index}]")
     else:
         assert part == whole, f"{at}: {part} became {whole}"
 

@@ -76,7 +76,8 @@ def known(x, text, effect):
 
 count = 0
 for package, domain, absent in [
-    # One comes from a handler whose library is not installed, and the other is a name from the C client.
+    # Of the two absent classes, one comes from a handler whose library is not installed, and the other is a name from the C
+    # client.
     (kazoo, "kazoo", {"TimeoutError", "SequentialGeventHandler.timeout_exception"}),
     # These classes belong to a newer nats-py or to the other nats.py packages.
     (nats, "nats_py", {row.name for row in derrno.rows("nats_py") if row.native > 80}),
@@ -120,12 +121,13 @@ def delete_tree(request):
     kazoo.client.KazooClient.delete(client, "/a", recursive=True)
 
 
-# A refusal says nothing about an earlier attempt of KazooRetry, or about the earlier steps of a recursive delete.
+# Even if the last request was rejected, an earlier attempt of KazooRetry or an earlier step of a recursive delete may have
+# been applied.
 kazoo_retry = kazoo.retry.KazooRetry(max_tries=3, delay=0)
 assert kazoo_effect(kazoo_retry, kazoo.exceptions.NodeExistsError) == "not_applied"
 assert kazoo_effect(kazoo_retry, kazoo.exceptions.ConnectionLoss, kazoo.exceptions.NodeExistsError) == "maybe_applied"
 assert kazoo_effect(delete_tree, None, kazoo.exceptions.NotEmptyError) == "maybe_applied"
-# nats-py: err_code, status, class.
+# nats-py: the code is selected by err_code, then by the status, and then by the class.
 api = nats.js.errors.BadRequestError(code=400, err_code=10071, description="wrong last sequence")
 known(api, "jetstream:10071@400 JSStreamWrongLastSequenceErrF", "maybe_applied")
 full = nats.js.errors.ServiceUnavailableError(code=503, err_code=10077, description="maximum messages exceeded")
@@ -183,7 +185,7 @@ known(Call(grpc.StatusCode.RESOURCE_EXHAUSTED, "Received message larger than max
 known(Call(grpc.StatusCode.UNAVAILABLE, "failed to connect to all addresses"), "grpc:14 UNAVAILABLE", "maybe_applied")
 assert derrno.from_error(Call(None, None)).unlisted and derrno.from_error(grpc.RpcError()).unlisted
 
-# psycopg: the SQLSTATE. libpq reports a broken connection only in the message.
+# psycopg: the SQLSTATE selects the code. libpq reports a broken connection only in the message.
 known(psycopg.errors.SerializationFailure("m"), "sqlstate:40001 serialization_failure", "not_applied")
 known(psycopg.errors.InFailedSqlTransaction("m"), "sqlstate:25P02 in_failed_sql_transaction", "not_applied")
 known(psycopg.errors.TransactionResolutionUnknown("m"), "sqlstate:08007 transaction_resolution_unknown", "maybe_applied")
@@ -208,8 +210,8 @@ for late in "the connection is closed", "connection already closed":
 unknown(psycopg.InterfaceError("m"), "psycopg.InterfaceError is not a known exception")
 assert derrno.Code("sqlstate", "23999").kind == "constraint"  # unlisted, so it falls back to its class
 
-# redis-py: each exception maps to the code of the Redis error line, even before version 8, which records the stripped
-# prefix.
+# redis-py: each exception maps to the code of the Redis error line, even in versions before 8, which do not record the
+# stripped error prefix.
 with open(SYSTEMS / "redis/upstream/redis.csv", newline="", encoding="utf-8") as text:
     lines = [row["text"] for row in csv.DictReader(text) if row["text"]]
 for line in lines:
@@ -264,7 +266,8 @@ known(dqlitepy.exceptions.NodeError(1, "dqlitepy_node_exec"), "dqlitepy:NodeErro
 known(fauna.errors.ServiceTimeoutError(503, "time_out", "m"), "fauna:time_out@503", "maybe_applied")
 known(fauna.errors.ServiceError(503, "never_heard_of", "m"), "fauna:0@503", "maybe_applied")
 known(fauna.errors.NetworkError("m"), "fauna_driver:NetworkError", "maybe_applied")
-# kafka-python: the error number, or else the class, which must be an alias. Base classes are unknown.
+# kafka-python: the error number selects the code. A class without a number must be an alias of a code. Base classes are
+# unknown.
 aliases = set()
 for each in vars(kafka.errors).values():
     if not isinstance(each, type):
@@ -344,7 +347,7 @@ if "gai" in derrno.domains():
     assert from_error(gai) == from_error("gai", "EAI_NONAME"), from_error(gai)
 else:
     unknown(gai, "no domain gai", socket.EAI_NONAME)
-unknown(ssl.SSLError(1, "its number is no errno"), "ssl.SSLError is not a known exception")
+unknown(ssl.SSLError(1, "its number is not an errno"), "ssl.SSLError is not a known exception")
 
 # Texts.
 known("exec: database is locked (code 517)", "sqlite:517 SQLITE_BUSY_SNAPSHOT", "not_applied")
@@ -420,7 +423,7 @@ class Broken(nats.js.errors.APIError):
 unknown(Broken(), "Broken could not be read: ZeroDivisionError")
 assert from_error("zookeeper", -9999).native == -9999 and from_error("zookeeper", -9999).unlisted  # the number is preserved
 
-# No argument turns a failure into a success, or doubt into certainty.
+# No argument may cause a failure to be reported as a success, or an in-doubt request as definite.
 assert from_error("errno", 0) == derrno.no_response() and from_error(BlockingIOError(11, "timed out")).effect == "maybe_applied"
 done = sqlite3.OperationalError("no more rows available")
 done.sqlite_errorcode = 101
@@ -432,7 +435,7 @@ assert from_error(done).native == 101
 
 
 def tls_failure(after_request):
-    """Returns what requests raises when a server sends plain text, during the handshake or after reading the request."""
+    """Returns the exception that requests raises when a server sends plain text, during the handshake or after reading the request."""
     with tempfile.TemporaryDirectory() as directory, socket.create_server(("127.0.0.1", 0)) as listener:
         pem = f"{directory}/server.pem"
         subprocess.run(["openssl", "req", "-x509", "-newkey", "ed25519", "-nodes", "-subj", "/CN=test", "-addext",

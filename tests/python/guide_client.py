@@ -1,4 +1,4 @@
-"""What the examples of docs/PYTHON.md assume: a kazoo-like client that applies its first write but loses the response."""
+"""A fixture for the examples in docs/PYTHON.md: a kazoo-like client that applies its first write but loses the response."""
 
 import derrno
 

@@ -5,7 +5,7 @@ import sys
 
 from process import SERVERS
 
-# These options shorten the start, which matters more in a test than peak performance.
+# These options reduce the startup time, which matters more in a test than peak performance.
 OPTIONS = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData", "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"]
 
 

@@ -109,7 +109,7 @@ def frozen(*pids):
 
 
 def unread(port, client=None):
-    """Returns the number of bytes received on a port that its process has not read yet, from all clients or from one socket."""
+    """Returns the number of bytes received on a port but not yet read, from all clients or only from `client`."""
     peer = f":{client.getsockname()[1]:04X}" if client else ""
     total = 0
     for table in "/proc/net/tcp", "/proc/net/tcp6":

@@ -99,7 +99,7 @@ class Decisions(Clock):
     def test_an_idempotent_request_is_retried(self):
         self.assertEqual(self.call(Failed(LOST), "done", idempotent=True), "done")
 
-    def test_doubt_outlives_the_last_error(self):
+    def test_a_later_rejection_does_not_clear_the_doubt(self):
         error = self.retry_error(Failed(LOST), Failed(EXISTS), guarded=True)
         self.assertEqual((error.code.effect, error.in_doubt), ("not_applied", True))
 
@@ -189,7 +189,7 @@ class Verification(Clock):
         self.assertLess(seen[0][2], 3000)  # a late request may still arrive
         self.assertGreaterEqual(seen[1][2], 3000)
 
-    def test_a_guarded_write_that_meets_its_own_first_attempt_is_verified(self):
+    def test_a_guarded_write_that_conflicts_with_its_own_first_attempt_is_verified(self):
         self.assertEqual(self.call(Failed(LOST), Failed(EXISTS), guarded=True, verify=lambda: Applied("ours")), "ours")
         with self.assertRaises(Failed):  # definitely created by another client
             self.call(Failed(LOST), Failed(EXISTS), guarded=True, verify=lambda: NOT_APPLIED)
@@ -213,7 +213,7 @@ class Verification(Clock):
         self.assertIn("the last verification returned True", str(error))
 
 
-class Ends(Clock):
+class Termination(Clock):
     def test_a_base_exception_propagates_immediately(self):
         for end in KeyboardInterrupt(), asyncio.CancelledError(), SystemExit():
             with self.assertRaises(type(end)):

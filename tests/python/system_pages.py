@@ -1,6 +1,7 @@
 """Runs the Python blocks of a page in docs/systems, and compares what each prints with the text block that follows it.
 
-Arguments: the name of the system, and an empty directory for its server. Each page says what its examples run against.
+Arguments: the name of the system, and an empty directory for its server. Each page states which server or mock
+its examples use.
 """
 
 import ast
@@ -42,7 +43,7 @@ def losing(error):
     return lose_response
 
 
-# Each of these functions yields the names that a page assumes, and then cleans up.
+# Each of these functions yields the global variables that a page's examples use, and then cleans up.
 
 
 async def dqlite(directory):

@@ -1,4 +1,4 @@
-// The program around the C loop of docs/RETRY.md.
+// A test harness for the C retry loop in docs/RETRY.md.
 #include <derrno/retry.h>
 #include <derrno/zookeeper.h>
 #include <stdio.h>

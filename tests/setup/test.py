@@ -12,7 +12,7 @@ HERE = pathlib.Path(__file__).resolve().parent
 
 
 class Sandbox(unittest.TestCase):
-    """A PATH that holds only basic tools and the stubs."""
+    """Sets up a PATH that contains only basic tools and the stubs."""
 
     def setUp(self):
         self.home = pathlib.Path(tempfile.mkdtemp())

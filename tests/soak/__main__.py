@@ -21,11 +21,11 @@ import process
 from writers import WINDOW, Writers
 
 RECOVERY_TIMEOUT = 90  # seconds
-VIOLATION = 3  # the exit status
+VIOLATION = 3  # the exit status if a violation was found
 
 
 def await_recovery(cluster, writers, after):
-    """Waits until every writer succeeds again. A server that stays broken is not derrno's fault, so it is restarted once."""
+    """Waits until every writer succeeds again. A server that stays broken is restarted once, since that is not derrno's fault."""
     since = time.monotonic()
 
     def recovers():

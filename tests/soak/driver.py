@@ -1,4 +1,4 @@
-"""The interface between the soak and a system, and the faults that all systems share.
+"""The interface between the soak test and a system, and the faults that all systems share.
 
 A system's driver is `systems/<system>/live/soak.py`. It defines:
 
@@ -6,7 +6,7 @@ A system's driver is `systems/<system>/live/soak.py`. It defines:
 - `connect(**settings)`, a context manager that yields a function `write(value)`. It runs in a writer's process. If it is an
   asynchronous context manager, `write` must be a coroutine function.
 
-`write` makes one call of the client, which stores an integer. The soak passes any exception to `derrno.from_error`.
+`write` stores an integer with a single client call. The soak test passes any exception to `derrno.from_error`.
 """
 
 import contextlib
@@ -42,22 +42,22 @@ class Writer:
 
     name: str
     settings: dict  # the arguments of `connect`
-    lanes: int = 4  # concurrent writes; each lane calls `connect`
+    lanes: int = 4  # the number of concurrent write sequences (lanes); each lane calls `connect`
     pace: float = 0.1  # mean seconds between two writes of a lane
     pace_after_failure: float = 0.02
-    patience: int = 50  # a lane reconnects after this many consecutive failures, or when derrno says that it must
-    stays_after: tuple = ()  # kinds of errors after which a lane ignores `lost`, like a client that does not know it
+    patience: int = 50  # a lane reconnects after this many consecutive failures, or when the verdict requires it
+    stays_after: tuple = ()  # error kinds after which a lane ignores `lost`, like a client without derrno
     may_duplicate: bool = False  # the client resends without deduplication, so a duplicate is not derrno's fault
 
 
 class Driver:
-    """A cluster that lives for one round. The constructor starts it, with settings drawn from `self.random`.
+    """A cluster that exists for one round. The constructor starts it, with settings drawn from `self.random`.
 
-    A fault is a context manager method. It selects its target, calls `aim()`, which returns when many writes are in flight,
-    injects the fault without delay, and yields. It heals the fault on exit.
+    A fault is a context manager method. The method selects its target and calls `aim()`, which returns when many writes
+    are in flight. It then injects the fault immediately and yields, and heals the fault on exit.
     """
 
-    name = ""  # for the table
+    name = ""  # shown in RESULTS.md
     version = ""
     faults = ("kill", "restart", "freeze", "delay_replies", "drop_replies", "fill_disk")
     faults_per_round = 40
@@ -74,7 +74,7 @@ class Driver:
         raise NotImplementedError
 
     def read(self):
-        """Returns all stored values, including duplicates. It is retried if it raises. Values below 1 are ignored."""
+        """Returns all stored values, including duplicates. The call is retried if it raises. Values below 1 are ignored."""
         raise NotImplementedError
 
     def leader(self):
@@ -91,13 +91,13 @@ class Driver:
         return self.relays[-1].port
 
     def revive(self):
-        """Starts every node that has exited. The soak calls this repeatedly while it waits for writes to succeed."""
+        """Starts every node that has exited. This is called repeatedly while waiting for writes to succeed."""
         for node in self.nodes:
             if node.process.poll() is not None:
                 node.start()
 
     def settle(self):
-        """Waits until the cluster can take the next fault. Writes already succeed when this is called."""
+        """Waits until the cluster is ready for the next fault. Writes already succeed when this is called."""
         for node in self.nodes:
             if not process.within(process.TIMEOUT, lambda: self.revive() or node.ready()):
                 print(f"restarting a node that hangs ({node.log})", flush=True)
@@ -161,7 +161,7 @@ class Driver:
 
     @contextlib.contextmanager
     def fill_disk(self, aim):
-        """Makes writes to files fail, with a file size limit, which needs no privileges. The error is EFBIG, not ENOSPC.
+        """Makes file writes fail by setting a file size limit, which needs no privileges. The error is EFBIG, not ENOSPC.
 
         The nodes are restarted afterwards, because many servers do not recover from a failed write by themselves.
         """
@@ -205,7 +205,7 @@ def repeating(aim, inject):
 
 
 def send(pids, how):
-    """Sends a signal to those of the processes that still exist."""
+    """Sends a signal to each process that still exists."""
     for pid in pids:
         with contextlib.suppress(ProcessLookupError):
             os.kill(pid, how)

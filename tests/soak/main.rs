@@ -1,4 +1,4 @@
-//! The short soak: every kind of fault once on each system. See README.md in this directory.
+//! The short soak test, which injects every kind of fault once into each system. See README.md in this directory.
 
 use std::io::Write;
 use std::process::Command;
@@ -15,7 +15,7 @@ fn short_soak(system: &str) -> Command {
     command
 }
 
-/// Asserts that some seed exposes `code` when it is treated as `not_applied`.
+/// Asserts that at least one seed finds a violation if `code` is wrongly treated as `not_applied`.
 fn assert_exposed(system: &str, code: &str) {
     for seed in 1..=20 {
         let mut soak = short_soak(system);
@@ -31,8 +31,8 @@ fn assert_exposed(system: &str, code: &str) {
     panic!("no seed exposed {code}");
 }
 
-/// Asserts that a short soak completes without a violation. A server sometimes fails to recover from a fault, which says
-/// nothing about derrno, so such a round is reported and repeated with another seed. A violation is never retried.
+/// Asserts that a short soak completes without a violation. A server sometimes fails to recover from a fault, which is not
+/// derrno's fault, so such a round is reported and rerun with another seed. A violation is never retried.
 fn assert_no_violation(system: &str) {
     for seed in 1..=3 {
         let output = short_soak(system).args(["--seed", &seed.to_string()]).output().expect("Python");
@@ -57,7 +57,7 @@ fn no_system_contradicts_a_verdict() {
     let queue = Mutex::new(systems);
     let next = || queue.lock().expect("the lock is not poisoned").pop();
     std::thread::scope(|scope| {
-        // A soak mostly waits, so two can run at once.
+        // A soak test spends most of its time waiting, so two can run at once.
         for _ in 0..2 {
             scope.spawn(|| {
                 while let Some(system) = next() {

@@ -20,7 +20,7 @@ import driver
 SPAWN = multiprocessing.get_context("spawn")  # client libraries with threads do not survive a fork
 WINDOW = 0.05  # seconds after `aim` returns within which a fault must be injected
 VALUES_PER_LANE = 1_000_000
-NEW_CONNECTION = ("link", "session", "handle", "node")  # the values of `lost` that require one
+NEW_CONNECTION = ("link", "session", "handle", "node")  # the values of `lost` that require a new connection
 
 
 @dataclasses.dataclass
@@ -34,7 +34,7 @@ class Write:
 
 
 class Shared:
-    """The state that the soak shares with the writers' processes."""
+    """The state that the main process shares with the writer processes."""
 
     def __init__(self, lanes):
         self.stop = SPAWN.RawValue("b")

@@ -1,5 +1,5 @@
-//! Generated blocks in the documentation. A test compares the text between two markers with its own results, or rewrites it
-//! if `DERRNO_GENERATE=write` is set.
+//! Generated blocks in the documentation. A test compares the text between two markers with its own results, or rewrites
+//! the text if `DERRNO_GENERATE=write` is set.
 
 use std::sync::{Mutex, PoisonError};
 
@@ -31,7 +31,8 @@ pub fn check(path: &str, name: &str, text: &str, matches: impl Fn(&str, &str) ->
     }
 }
 
-/// Returns a comparison that accepts two Markdown tables if their text is equal and their numbers satisfy `is_close`.
+/// Returns a predicate that compares two Markdown tables. Text cells must be equal, and numeric cells must satisfy
+/// `is_close`.
 pub fn with_tolerance(is_close: impl Fn(u64, u64) -> bool) -> impl Fn(&str, &str) -> bool {
     move |shown, measured| {
         let [shown, measured] = [shown, measured].map(|text| text.split('|').map(str::trim));

@@ -41,7 +41,7 @@ pub static BOARDS: [Board; 4] = [
     },
 ];
 
-/// The time limit for a program. Each one normally exits within a second.
+/// The time limit for a program. Each program normally exits within a second.
 const TIMEOUT: Duration = Duration::from_secs(120);
 
 /// The output of a program.
@@ -68,7 +68,7 @@ impl BoardOutput {
     }
 }
 
-/// Returns what `derrno decode` prints, followed by its summary.
+/// Runs `derrno decode` on `frames`, and returns the decoded lines followed by the summary.
 pub fn decode(frames: &[u8]) -> String {
     let mut tool = Command::new(tool());
     tool.arg("decode").stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
@@ -82,7 +82,7 @@ pub fn decode(frames: &[u8]) -> String {
     [output.stdout, output.stderr].map(|text| String::from_utf8(text).expect("UTF-8")).concat()
 }
 
-/// Returns the records in a capture that contains nothing but intact frames.
+/// Decodes the records in a serial capture. Panics if the capture contains anything other than valid frames.
 pub fn records(frames: &[u8]) -> Vec<Record> {
     let pieces = frames.split(|byte| *byte == 0).filter(|piece| !piece.is_empty());
     pieces
@@ -103,7 +103,7 @@ pub fn c_compiler(cpu: &str) -> Command {
     gcc
 }
 
-/// Returns what defmt-print prints for a log.
+/// Decodes a defmt log with `defmt-print`.
 pub fn defmt(log: &[u8], program: &Path) -> String {
     let file = scratch(&format!("defmt-{:?}", std::thread::current().id())).join("log");
     std::fs::write(&file, log).expect("the log can be written");
@@ -247,11 +247,11 @@ pub fn assert_expected_output(board: &Board, directory: &str, name: &str, progra
     assert_eq!(output, read(&text), "{text} on {}; DERRNO_GENERATE=write updates it", board.machine);
 }
 
-/// Checks that a program links no panic, formatting or heap code. It must also have no writable statics, unless it uses
-/// defmt, whose encoder needs them. In that case it must have no kind names in flash.
+/// Checks that a program links no panic, formatting or heap code. A program without defmt must also have no writable
+/// statics. defmt's encoder needs such statics, so a program with defmt is checked for kind names in flash instead.
 pub fn assert_no_panic_heap_or_state(name: &str, program: &Path) {
     let elf = Elf::read(program);
-    // The panic handler is linked only where something calls it; `core::fmt` has a path of its own.
+    // The panic handler is linked only if something calls it. `4core3fmt` is the mangled form of `core::fmt`.
     for part in ["panic", "4core3fmt", "alloc", "malloc", "sbrk"] {
         let found = elf.symbols().find(|symbol| symbol.contains(part) && !symbol.contains("allow"));
         assert_eq!(found, None, "{name} on {}: unexpected symbol containing `{part}`", program.display());

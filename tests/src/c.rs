@@ -8,7 +8,7 @@ use derrno_codes::{custom, definitions};
 
 use crate::workspace::{library, read, root, run, stdout};
 
-/// The warnings that every program must be free of.
+/// The warning flags with which every program must compile.
 pub const WARNINGS: [&str; 4] = ["-Wall", "-Wextra", "-Wpedantic", "-Werror"];
 /// The compilers and language standards that the headers support.
 pub const STANDARDS: [(&str, &str); 5] = [
@@ -50,8 +50,8 @@ pub fn archive() -> Vec<PathBuf> {
     vec![library().join("libderrno.a")]
 }
 
-/// Does what `derrno vendor ARGUMENTS --out OUT/vendored` does, with the C files as they are now, and returns that
-/// directory. `--table=FILE` takes a path in the repository, or an absolute one.
+/// Generates a vendored copy from the C files in the working tree, like `derrno vendor ARGUMENTS --out OUT/vendored`, and
+/// returns its directory. The path in `--table=FILE` is either absolute or relative to the repository root.
 pub fn vendor(out: &Path, arguments: &str) -> PathBuf {
     let mut options = Options::default();
     for word in arguments.split_whitespace() {
@@ -74,19 +74,19 @@ pub fn vendor(out: &Path, arguments: &str) -> PathBuf {
     directory
 }
 
-/// Returns the compiler arguments that select the copy in a directory of [`vendor()`] as the provider.
+/// Returns the compiler arguments for building against a vendored copy that [`vendor()`] generated.
 #[must_use]
 pub fn vendored(directory: &Path) -> Vec<String> {
     vec![format!("-I{}", directory.display()), directory.join("derrno.c").display().to_string()]
 }
 
-/// Returns the compiler arguments that select a static library as the provider.
+/// Returns the compiler arguments for linking against a static library.
 #[must_use]
 pub fn linked(archive: &Path) -> Vec<String> {
     vec![format!("-I{}", root("include").display()), archive.display().to_string()]
 }
 
-/// Writes the block of docs/C.md that starts with a comment naming `file` into `out`, and returns its path.
+/// Extracts the code block of docs/C.md whose first comment names `file`, writes it to `out`, and returns its path.
 pub fn guide_file(out: &Path, file: &str) -> PathBuf {
     let page = read("docs/C.md");
     let mut blocks = page.split("```").skip(1).step_by(2).filter_map(|block| Some(block.split_once('\n')?.1));
@@ -95,7 +95,7 @@ pub fn guide_file(out: &Path, file: &str) -> PathBuf {
     out.join(file)
 }
 
-/// Builds a program of docs/C.md with the library and with a vendored copy of `systems`.
+/// Builds a program from docs/C.md twice: against the library, and against a vendored copy of `systems`.
 pub fn guide_programs(out: &Path, file: &str, systems: &str, flags: &[&str]) -> [PathBuf; 2] {
     let source = guide_file(out, file);
     let copy = vendored(&vendor(out, &format!("{systems} --retry --names")));

@@ -1,4 +1,4 @@
-//! The output of `cargo build`.
+//! Runs Cargo and locates its build artifacts.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -6,11 +6,11 @@ use std::sync::OnceLock;
 
 use crate::workspace::{root, run, target_path};
 
-/// Runs `cargo build` once and returns the directory that holds the tool, `libderrno.a` and `libderrno.so`.
+/// Runs `cargo build` once and returns the directory that contains the tool, `libderrno.a` and `libderrno.so`.
 pub fn build() -> &'static Path {
     static BUILT: OnceLock<PathBuf> = OnceLock::new();
     BUILT.get_or_init(|| {
-        // `--examples` enables the features of dev-dependencies, so what `cargo test` has compiled is reused.
+        // `--examples` enables the features of dev-dependencies, so the artifacts of `cargo test` are reused.
         let mut cargo = Command::new(env!("CARGO"));
         cargo.current_dir(root("")).args(["build", "-q", "--lib", "--bins", "--examples", "--target-dir"]);
         run(cargo.arg(target_path("")));
@@ -18,7 +18,7 @@ pub fn build() -> &'static Path {
     })
 }
 
-/// The arguments with which a C compiler links the shared library of [`build`].
+/// Returns the C compiler arguments for linking against the shared library that [`build`] produces.
 #[must_use]
 pub fn link_args() -> [String; 3] {
     let directory = build().display();

@@ -1,4 +1,4 @@
-//! The CSV files in `systems/`, and helpers to compare rows with them.
+//! Reads the CSV files in `systems/` and compares table rows with them.
 
 use std::collections::HashMap;
 use std::path::Path;
@@ -7,7 +7,7 @@ use derrno::{Domain, Row, Situation, Table, Verdict};
 
 use crate::workspace::{read, root};
 
-/// One line of a CSV file, by column. The extra column `at` holds the file and the line number.
+/// One CSV record, keyed by column name. The extra key `at` contains the file name and the line number.
 pub type Line = HashMap<String, String>;
 
 /// Reads a CSV file. `path` is relative to the repository root.

@@ -1,7 +1,8 @@
-//! The conformance suite of the C API: one list of calls for which every provider must return the same results.
+//! The conformance suite of the C API: a list of calls for which both providers (the library and the vendored source) must
+//! return the same results.
 //!
-//! `tests/c/conformance.c` makes the calls. Lookups and text rules are compared with the Rust API. The adapters of
-//! libderrno are the Rust ones, so for those the providers are compared with each other.
+//! `tests/c/conformance.c` makes the calls. Lookups and text rules are compared with the Rust API. libderrno's adapters are
+//! the Rust implementation, so adapters are checked by comparing the providers with each other.
 
 use std::collections::BTreeSet;
 use std::fs::File;
@@ -20,15 +21,15 @@ type Text = Option<String>;
 
 #[derive(Debug)]
 struct Call {
-    /// A case of `call()` in the C program.
+    /// Selects a `case` of `call()` in the C program.
     operation: char,
     numbers: [i64; 3],
     strings: [Text; 3],
-    /// What the output must start with.
+    /// The expected prefix of the output line.
     expected: String,
 }
 
-/// The calls for some domains.
+/// The list of calls for a set of domains.
 pub struct Suite {
     directory: PathBuf,
     calls: Vec<Call>,
@@ -93,7 +94,7 @@ impl Suite {
         output
     }
 
-    /// Checks that two providers gave the same output.
+    /// Checks that two providers produced the same output.
     pub fn compare(&self, library: &str, vendored: &str) {
         for ((library, vendored), call) in library.lines().zip(vendored.lines()).zip(&self.calls) {
             assert_eq!(library, vendored, "the library (left) and the vendored copy differ on {call:?}");
@@ -118,7 +119,7 @@ impl Suite {
         self.call_with_code('L', code, None, expected);
     }
 
-    /// Every listed number in every context of its domain, and unlisted numbers in some.
+    /// Adds lookups of every listed number in every context of its domain, and of unlisted numbers in a sample of contexts.
     fn lookups(&mut self, domain: &Definition) {
         let code = |native| Code::new(Domain::new(domain.number), native);
         let listed = natives(domain);
@@ -137,14 +138,14 @@ impl Suite {
 
         let mut random = Random(domain.number.into());
         let contexts: Vec<u16> = contexts.into_iter().collect();
-        // Neighbours, extended codes of a primary code, and numbers that equal a listed one in their low 16 bits.
+        // Try adjacent numbers, extended codes of a primary code, and numbers that equal a listed one in their low 16 bits.
         let near =
             listed.iter().flat_map(|native| [1, -1, -127, 0x7f00, 0x10000].map(|by| native.wrapping_add(by)));
         let far: Vec<i32> = (0..200).map(|_| random.next().cast_signed() >> random.below(32)).collect();
         for native in near.chain(far).chain(-300..700).collect::<BTreeSet<_>>() {
             self.lookup(code(native));
             self.lookup(code(native).in_context(contexts[random.roll(contexts.len())]));
-            // derrno_errno_classify() takes the platform's numbers.
+            // derrno_errno_classify() expects the platform's errno values, so its result is not compared with Rust.
             let bits = code(native).verdict().bits();
             let expected = if domain.name == "errno" { String::new() } else { format!("{bits:08x}") };
             self.call_with_code('D', code(native), None, expected);
@@ -154,7 +155,8 @@ impl Suite {
             .for_each(|size| self.call_with_code('F', first, Some(" ".repeat(size)), String::new()));
     }
 
-    /// The text of each row, near misses of it, and the texts that identify a context or a wrong port.
+    /// Adds lookups by error message: each row's text, near misses of that text, and the messages that identify a context
+    /// or a wrong port.
     fn text_rules(&mut self, domain: &Definition) {
         let mut cases: Vec<(i32, Text)> = texts(domain);
         let hints = domain.contexts.iter().flat_map(|context| context.patterns);
@@ -194,7 +196,7 @@ impl Suite {
         }
     }
 
-    /// The linked functions that turn what a client returned into a code.
+    /// Adds calls to the non-inline adapters, which convert a client's return value to a code.
     fn adapters(&mut self, domain: &Definition) {
         let text = |text: &str| Some(text.to_owned());
         let extremes = [i32::MIN, i32::MAX, 999, 10_022, 11_001];
@@ -277,8 +279,8 @@ fn natives(domain: &Definition) -> BTreeSet<i32> {
     domain.rows.iter().map(|row| row.native).collect()
 }
 
-/// Returns test cases of a number and a text. For each row, the texts are NULL, the row's text or name with its placeholders
-/// filled in, and near misses of that.
+/// Returns test cases as pairs of a number and a text. For each row, the texts are NULL, the row's text or name with its
+/// placeholders filled in, and near misses of that text.
 fn texts(domain: &Definition) -> Vec<(i32, Text)> {
     let mut cases = vec![(12_345, Some("unknown".to_owned())), (0, Some(String::new())), (0, None)];
     let has_texts = domain.rows.iter().any(|row| !row.text.is_empty());

@@ -38,7 +38,7 @@ pub fn accounts_for_every_event(board: &Board) {
     );
 }
 
-/// Runs the program `crash`, and checks that its resets, panics, fault and call sites arrive.
+/// Runs the program `crash`, and checks that its resets, panics, fault and call sites are all reported.
 pub fn reports_every_crash(board: &Board) {
     let program = board.build().join("crash");
     let (elf, records) = (Elf::read(&program), records(&board.run(&program).serial));
@@ -54,7 +54,7 @@ pub fn reports_every_crash(board: &Board) {
         (event(boot::RESET_SOFTWARE), 4, 2, 5),
         (event(boot::FAULT), 1, 2, 2),
         (event(boot::WATCHDOG), 1, 3, 3),
-        (event(boot::PANIC), 1, 4, 4), // inside the clock
+        (event(boot::PANIC), 1, 4, 4), // a panic in the clock callback
     ];
     assert_eq!(actual, expected, "{}", board.machine);
 

@@ -74,7 +74,8 @@ fn legacy(bytes: &[u8]) -> Decoded<'_> {
     dqlite::message(bytes, derrno::dqlite::LEGACY)
 }
 
-/// Builds a dqlite FAILURE message. `before` holds any words that the server wrote before it failed.
+/// Builds a dqlite FAILURE message. `before` is the partial result, in 64-bit words, that the server wrote before it
+/// failed.
 pub fn failure(before: &[u64], code: u64, text: &str) -> Vec<u8> {
     let mut body: Vec<u8> = before.iter().flat_map(|word| word.to_le_bytes()).collect();
     body.extend(code.to_le_bytes());
@@ -122,7 +123,7 @@ fn fluss_samples() -> Vec<Sample> {
     ]
 }
 
-/// Well-formed and misframed dqlite messages, as seen on 1.11.1 and 1.18.6.
+/// Well-formed and misframed dqlite messages, as observed on 1.11.1 and 1.18.6.
 fn dqlite_samples() -> Vec<Sample> {
     let names = [5, word("a"), word("b"), word("c"), word("d"), word("e")];
     let rows = [2, word("jj"), word("kk"), 0x11, word("x"), 2, 0x11, word("y"), 2];
@@ -154,7 +155,7 @@ fn dqlite_samples() -> Vec<Sample> {
     ]
 }
 
-/// ZooKeeper, as seen on 3.8.0.
+/// ZooKeeper replies, as observed on 3.8.0.
 fn zookeeper_samples() -> Vec<Sample> {
     let reply = |bytes: &str| framed(&hex(bytes));
     let password = "00000010 00000000000000000000000000000000 00";
@@ -186,7 +187,7 @@ fn zookeeper_samples() -> Vec<Sample> {
     ]
 }
 
-/// NATS, as seen on 2.9.10 and 2.14.5.
+/// NATS messages, as observed on 2.9.10 and 2.14.5.
 fn nats_samples() -> Vec<Sample> {
     let js = r#"{"type":"io.nats.jetstream.api.v1.stream_info_response","error":{"code":404,"err_code":10059,"description":"stream not found","new":[{}]}}"#;
     vec![
@@ -257,7 +258,7 @@ fn nats_samples() -> Vec<Sample> {
     ]
 }
 
-/// Fauna, in each of its response formats.
+/// Fauna responses in each supported format.
 fn fauna_samples() -> Vec<Sample> {
     vec![
         sample(
@@ -295,7 +296,7 @@ fn fauna_samples() -> Vec<Sample> {
     ]
 }
 
-/// gRPC, as grpcio 1.85.3 sent it, and gRPC-Web.
+/// gRPC trailers from grpcio 1.85.3, and gRPC-Web frames.
 fn grpc_samples() -> Vec<Sample> {
     let web = |flags: u8, body: &str| [&[flags], &framed(body.as_bytes())[..]].concat();
     vec![
@@ -329,7 +330,7 @@ fn grpc_samples() -> Vec<Sample> {
     ]
 }
 
-/// HTTP/1, as nginx 1.22.1 and others send it.
+/// HTTP/1 responses from nginx 1.22.1 and other servers.
 fn http_samples() -> Vec<Sample> {
     let busy = "HTTP/1.1 503 Service Temporarily Unavailable\r\nServer: nginx\r\nRetry-After: 3\r\n\r\n";
     vec![
@@ -357,7 +358,7 @@ fn http_samples() -> Vec<Sample> {
     ]
 }
 
-/// TLS, as OpenSSL 3.0 sends it, and records that are not alerts.
+/// TLS alerts from OpenSSL 3.0, and records that are not alerts.
 fn tls_samples() -> Vec<Sample> {
     vec![
         sample(tls::record, hex("15 0303 0002 02 28"), "tls_alert:40", "").closing(),
@@ -411,7 +412,7 @@ fn sqlstate_samples() -> Vec<Sample> {
         sample(message, postgres(b'E', &["VERROR", "CHY000", "Mgeneral"]), "sqlstate:HY000", "general"),
         sample(message, postgres(b'E', &["VERROR", "C4000", "Mshort"]), "sqlstate:-1", "short"),
         sample(message, postgres(b'E', &[]), "sqlstate:-1", ""),
-        // A function may raise an error with a success code.
+        // A user-defined function may raise an error with a success code.
         sample(message, postgres(b'E', &["VERROR", "C02000", "Mnone"]), "sqlstate:P0001", "none"),
         sample(
             message,
@@ -443,7 +444,7 @@ fn connection(bytes: &[u8]) -> Decoded<'_> {
     http2::frame(bytes, 0)
 }
 
-/// HTTP/2, as h2 (PyPI) and nghttp2 send it, decoded for stream 5 and for the whole connection.
+/// HTTP/2 frames from h2 (PyPI) and nghttp2, decoded for stream 5 and for the whole connection.
 fn http2_samples() -> Vec<Sample> {
     let goaway = |last: u32, code: u32, debug: &str| {
         let body = [&last.to_be_bytes()[..], &code.to_be_bytes()[..], debug.as_bytes()].concat();
@@ -470,7 +471,7 @@ fn http2_samples() -> Vec<Sample> {
     ]
 }
 
-/// MQTT, as mosquitto sends it, and with properties that it leaves out.
+/// MQTT packets from mosquitto, and packets with properties that mosquitto omits.
 fn mqtt_samples() -> Vec<Sample> {
     let old: fn(&[u8]) -> Decoded<'_> = |bytes| mqtt::packet(bytes, 4);
     let new: fn(&[u8]) -> Decoded<'_> = |bytes| mqtt::packet(bytes, 5);
@@ -496,7 +497,7 @@ fn mqtt_samples() -> Vec<Sample> {
     ]
 }
 
-/// QUIC and HTTP/3, as aioquic writes them.
+/// QUIC and HTTP/3 frames as encoded by aioquic.
 fn quic_samples() -> Vec<Sample> {
     vec![
         sample(quic::frame, hex("1c 02 00 00"), "quic:2", "").closing(),
@@ -515,7 +516,8 @@ fn quic_samples() -> Vec<Sample> {
     ]
 }
 
-/// Returns a NATS `-ERR` line for each known text with its placeholders filled in, and uppercase and altered copies.
+/// Returns a NATS `-ERR` line for each known text with its placeholders filled in, together with uppercase and altered
+/// copies.
 #[must_use]
 pub fn err_lines() -> Vec<String> {
     let mut lines = vec!["-ERR\r\n".to_owned(), "-err ''\r\n".to_owned(), "-ERR 'it''s new'\r\n".to_owned()];

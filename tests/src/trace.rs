@@ -1,7 +1,8 @@
 //! Counts the instructions that a Cortex-M0 executes, from QEMU's execution trace.
 //!
 //! For each measurement, the program prints a line with its name over semihosting, and then calls `bench_start()`, does the work and
-//! calls `bench_stop()`. The first measurement must do nothing; it is subtracted from the others.
+//! calls `bench_stop()`. The first measurement must do nothing, because its count is the overhead that is subtracted from
+//! the others.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -11,10 +12,10 @@ use crate::board::BOARDS;
 use crate::elf::Elf;
 use crate::workspace::{scratch, stdout};
 
-/// The highest counts among the measurements with one name.
+/// The maximum counts over all measurements with the same name.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Cost {
-    /// The instructions executed.
+    /// The number of instructions executed.
     pub instructions: u64,
     /// The longest run of instructions with interrupts disabled.
     pub masked: u64,

@@ -37,7 +37,8 @@ fn scratch_root() -> PathBuf {
     target.join("scratch")
 }
 
-/// Returns a path below `target/` that a make target prepares, and fails with the name of that target if it is absent.
+/// Returns a path below `target/` that a make target prepares, or panics with the name of that make target if the path is
+/// missing.
 #[must_use]
 pub fn prepared(path: &str, make_target: &str) -> PathBuf {
     let path = target_path(path);
@@ -45,7 +46,7 @@ pub fn prepared(path: &str, make_target: &str) -> PathBuf {
     path
 }
 
-/// Returns the directory of the C library that `make install` ships.
+/// Returns the directory that contains the release build of the C library, as installed by `make install`.
 pub fn library() -> &'static Path {
     static FOUND: OnceLock<PathBuf> = OnceLock::new();
     FOUND.get_or_init(|| prepared("clib", "lib"))
@@ -107,7 +108,7 @@ pub fn node_modules() -> &'static Path {
     FOUND.get_or_init(|| prepared("node/node_modules", "setup-verify"))
 }
 
-/// Returns the directory with the MySQL server and its initial data.
+/// Returns the directory in which `make setup-verify` installs MySQL and an initialized data directory.
 pub fn mysql() -> &'static Path {
     static FOUND: OnceLock<PathBuf> = OnceLock::new();
     FOUND.get_or_init(|| prepared("mysql", "setup-verify"))
@@ -131,7 +132,7 @@ pub fn fleet_python() -> &'static Path {
     FOUND.get_or_init(|| prepared("fleet/bin/python", "setup-verify"))
 }
 
-/// Returns the directory of the tools that check the files for embedded build systems.
+/// Returns the directory of the tools that validate the ESP-IDF, PlatformIO and Zephyr manifests.
 pub fn embedded_tools() -> &'static Path {
     static FOUND: OnceLock<PathBuf> = OnceLock::new();
     FOUND.get_or_init(|| prepared("embedded/bin", "setup-verify"))

@@ -1,4 +1,4 @@
-//! The size of the C API, and the mistakes that its types reject.
+//! Checks the size of the C API, and that its types reject common mistakes at compile time.
 
 use std::process::Command;
 
@@ -54,7 +54,8 @@ fn a_context_cannot_be_mistaken_for_a_code() {
         assert!(compiles(&[], &statement.replace('@', right)), "{statement}");
         assert!(!compiles(&[], &statement.replace('@', wrong)), "{statement}");
     }
-    // A positional initializer would put the number into the context and leave a native 0, which is often a success.
+    // A positional initializer would put the number into the context and leave the native code at 0, which often means
+    // success.
     let positional = "struct derrno_code code = {DERRNO_DOMAIN_DQLITE, @}; *c = code";
     assert!(compiles(&["-Wall", "-Werror"], &positional.replace('@', "{0}, 5")));
     assert!(!compiles(&["-Wall", "-Werror"], &positional.replace('@', "5")));

@@ -1,5 +1,5 @@
-//! The tables against the hand-written CSV files in `systems/*/upstream`. The `upstream` test target compares them with
-//! upstream's own headers and packages.
+//! Compares the tables with the hand-written CSV files in `systems/*/upstream`. The `upstream` test target compares the
+//! tables with upstream's own headers and packages.
 
 use std::collections::BTreeSet;
 
@@ -22,7 +22,7 @@ fn row(domain: Domain, line: &Line) -> Option<Row> {
     }
 }
 
-/// A domain that no package lists completely has `upstream/<domain>.csv`, transcribed from upstream's source.
+/// If no package lists all codes of a domain, `upstream/<domain>.csv` contains a list transcribed from upstream's source.
 #[test]
 fn transcribed_lists_and_tables_agree_in_both_directions() {
     let lists = Domain::ALL.iter().map(|domain| (*domain, upstream(domain.name())));
@@ -46,7 +46,7 @@ fn transcribed_lists_and_tables_agree_in_both_directions() {
                 }
             }
         }
-        // A list that has only numbers and names says nothing about variants.
+        // Variants cannot be checked against a list that has only numbers and names.
         let has_variants = ["context", "text"].iter().any(|column| lines[0].contains_key(*column));
         for row in table(domain).rows().filter(|row| has_variants || row.context() == 0) {
             assert!(seen.contains(&row.place()), "upstream/{domain}.csv has no line for {}", row.code());

@@ -71,7 +71,7 @@ fn the_host_reads_the_tables_from_a_section_that_is_not_loaded() {
     let section = file.section_by_name(".derrno").expect("the section");
     assert_eq!(section.flags(), SectionFlags::Elf { sh_flags: 0 });
 
-    // Reading does not register, which would affect the other tests in this process.
+    // Only read the tables, because registering them would affect the other tests in this process.
     let domains = custom::read("program", &elf).unwrap_or_else(|error| panic!("{error}"));
     let find = |name| domains.iter().find(|domain| domain.name == name);
     assert_eq!(rows(custom::table(find("valve").expect("this file's enum"))), rows(Error::table()));

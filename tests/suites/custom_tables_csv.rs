@@ -1,4 +1,4 @@
-//! Tables of custom codes in CSV files.
+//! Tests loading custom code tables from CSV files.
 
 use std::collections::BTreeSet;
 use std::fmt::Write;

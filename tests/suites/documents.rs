@@ -1,4 +1,4 @@
-//! The README's C program, and the links of the documentation.
+//! Tests the README's examples and the links in the documentation.
 
 use std::collections::BTreeSet;
 use std::path::PathBuf;
@@ -21,7 +21,7 @@ fn readme_c_program_prints_the_documented_output() {
     let out = scratch("readme-c");
     std::fs::write(out.join("main.c"), program).expect("the directory is writable");
     let archive = cargo::build().join("libderrno.a").display().to_string();
-    // Before glibc 2.34, the standard library of Rust needs these system libraries.
+    // Before glibc 2.34, Rust's standard library needs these system libraries.
     let archive = [archive, "-lpthread".to_owned(), "-ldl".to_owned()];
     for library in [archive, cargo::link_args()] {
         let mut cc = Command::new("cc");
@@ -32,7 +32,7 @@ fn readme_c_program_prints_the_documented_output() {
     }
 }
 
-/// The firmware lines come from programs that run in QEMU, whose times and counts vary, so digits are ignored.
+/// Digits are ignored, because the firmware output comes from QEMU runs whose timestamps and counts vary.
 #[test]
 fn readme_excerpts_match_their_sources() {
     let without_digits = |text: &str| text.replace(|c: char| c.is_ascii_digit(), "");
@@ -51,7 +51,7 @@ fn readme_excerpts_match_their_sources() {
     }
 }
 
-/// The compiler ignores a file that no `mod` declares, and its tests would never run.
+/// The compiler ignores a file that no `mod` declares, so the tests in such a file would never run.
 #[test]
 fn every_test_file_is_part_of_a_tier() {
     for directory in ["suites", "extended", "verify"] {

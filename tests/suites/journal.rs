@@ -1,4 +1,5 @@
-//! The journal: what it keeps, what it reports, and what it survives. Resets in the middle of a write are tested inside the crate.
+//! Tests the journal's retention, loss reporting and recovery from corruption. Resets in the middle of a write are covered
+//! by the core crate's unit tests.
 
 use std::sync::atomic::{AtomicBool, AtomicU32, Ordering::Relaxed};
 
@@ -52,7 +53,7 @@ fn a_repeat_merges_with_any_record_of_the_same_code_and_site() {
     journal.log(code(1), Severity::ERROR, 0x100, 10, &[1]);
     journal.log(code(1), Severity::ERROR, 0x200, 11, &[]);
     journal.log(code(1).in_context(1), Severity::ERROR, 0x0, 12, &[]);
-    journal.log(code(1), Severity::ERROR, 0x1_0000, 13, &[]); // the same key as the previous one
+    journal.log(code(1), Severity::ERROR, 0x1_0000, 13, &[]); // the key collides with the previous record's
     journal.log(code(1), Severity::ERROR, 0x100, 20, &[2, 2]);
     journal.recover();
     journal.log(code(1), Severity::ERROR, 0x100, 5, &[3]);
@@ -67,7 +68,7 @@ fn a_fatal_record_survives_a_million_reconnect_errors() {
     let memory = Memory::<4>::new();
     let journal = booted(&memory);
     journal.log(code(-1), Severity::FATAL, 0, 0, &[]);
-    // Five different errors take turns in the three other slots.
+    // Five different errors compete for the three remaining slots.
     (0..1_000_000).for_each(|n| journal.log(code(n % 5), Severity::ERROR, 0, n as u32, &[]));
     assert_eq!(summary(&drain(journal)), [(-1, 1, 999_997), (2, 1, 0), (3, 1, 0), (4, 1, 0)]);
 }
@@ -159,7 +160,8 @@ fn every_event_from_several_threads_is_received_or_reported_as_dropped() {
     });
 }
 
-/// Returns a journal in which every part of the layout is in use: the bases, the outbox, merged, single and freed slots.
+/// Returns a journal in which every part of the layout is in use: the base counters, the outbox, and slots that are merged,
+/// unmerged or freed.
 fn busy() -> Memory<6> {
     let memory = Memory::new();
     let journal = booted(&memory);
@@ -199,7 +201,7 @@ fn one_corrupt_word_loses_at_most_one_record_and_its_events_are_reported() {
                 let case = format!("word {at} = {value:#x}: {records:#?}");
                 let missing = expected.iter().filter(|a| !records.iter().any(|b| same(a, b))).count();
                 assert!(missing <= 1, "{case}");
-                // A merged record may be restored to what it was before its last event.
+                // A merged record may be rolled back to its state before its last event.
                 let invented = |a: &Record| {
                     !expected.iter().any(|b| same(a, b) || a.code == b.code && a.count + 1 == b.count)
                 };
@@ -238,7 +240,7 @@ fn a_journal_written_by_the_first_release_is_still_read() {
     let first = Record { site: 0x800_0100, boot: 41, sequence: 5006, ..Record::new(code(-6), 100, [10]) };
     assert_eq!(records[3], Record { count: 2, last_time: 7, last_boot: 42, ..first });
 
-    // An update may also change the number of slots.
+    // A firmware update may also change the number of slots.
     let mut random = Random(1);
     let grown: Vec<_> = golden.iter().copied().chain((0..26).map(|_| random.next())).collect();
     assert_eq!(drain(booted(&load::<8>(&grown))), records);

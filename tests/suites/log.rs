@@ -1,4 +1,4 @@
-//! Records and frames, compared with the crates `postcard`, `cobs` and `crc`.
+//! Compares the encoding of records and frames with the crates `postcard`, `cobs` and `crc`.
 
 use derrno::log::{Arrival, FrameError, MAX_FRAME, Record, ResetReason, Tracker};
 use derrno::{Code, Domain, Severity, boot};
@@ -23,7 +23,7 @@ fn largest() -> Record {
     }
 }
 
-/// Encodes a record with postcard, using the types that WIRE.md gives.
+/// Encodes a record with postcard, using the types that WIRE.md specifies.
 fn specified(record: &Record) -> Vec<u8> {
     let (code, mut shape, mut optional) = (record.code, record.args.len() as u16, Vec::new());
     macro_rules! field {
@@ -90,10 +90,10 @@ fn a_malformed_record_is_rejected_even_with_a_correct_checksum() {
         (&[], FrameError::Corrupt),
         (&[0, 9, 1], FrameError::Corrupt),                   // no time
         (&[5, 9, 1, 1, 1, 2, 3, 4, 5], FrameError::Corrupt), // five arguments
-        (&[0, 0x80, 0x80, 4, 1, 1], FrameError::Corrupt),    // a domain of 17 bits
-        (&[0, 9, 1, 0xff, 0xff, 0xff, 0xff, 0x10], FrameError::Corrupt), // a time of 33 bits
+        (&[0, 0x80, 0x80, 4, 1, 1], FrameError::Corrupt),    // a 17-bit domain
+        (&[0, 9, 1, 0xff, 0xff, 0xff, 0xff, 0x10], FrameError::Corrupt), // a 33-bit time
         (&[0, 9, 1, 0x80, 0x80, 0x80, 0x80, 0x80, 0], FrameError::Corrupt),
-        (&[0x40, 9, 1, 1, 1, 2, 3], FrameError::Corrupt), // a repeat with a count of 1
+        (&[0x40, 9, 1, 1, 1, 2, 3], FrameError::Corrupt), // a merged record with a count of 1
         (&[0x80, 2, 9, 1, 1], FrameError::NewerVersion),
         (&[0xff; 100], FrameError::Corrupt),
     ];
@@ -122,7 +122,7 @@ fn the_tracker_reports_gaps_duplicates_and_restarts() {
     for (record, arrival) in [
         (record(u32::MAX - 4, 0, 1), Arrival::InOrder),
         (record(u32::MAX - 3, 3, 1), Arrival::InOrder),
-        (record(0, 0, 10), Arrival::InOrder), // the numbers wrap
+        (record(0, 0, 10), Arrival::InOrder), // the sequence number wraps
         (plain, Arrival::InOrder),
         (record(0, 0, 10), Arrival::Duplicate),
         (record(15, 0, 1), Arrival::Gap { missing: 5 }),

@@ -1,4 +1,4 @@
-//! The flash store, on a simulated NOR flash whose power can be cut inside any write or erase.
+//! Tests the flash store on a simulated NOR flash whose power can be cut during any write or erase.
 
 use std::pin::pin;
 use std::task::{Context, Poll, Waker};
@@ -10,7 +10,7 @@ use embedded_storage_async::nor_flash::{
     ErrorType, MultiwriteNorFlash, NorFlash, NorFlashErrorKind, ReadNorFlash,
 };
 
-/// Flash with pages of `PAGE` bytes. Like the real thing, a write can only clear bits.
+/// Flash with pages of `PAGE` bytes. As on real NOR flash, a write can only clear bits.
 struct Flash<const PAGE: usize> {
     bytes: Vec<u8>,
     /// The number of bytes that can be written or erased before the power fails.
@@ -176,7 +176,7 @@ fn boots_are_counted_across_power_losses_even_if_the_store_is_drained() {
 }
 
 #[test]
-fn a_store_full_of_noise_still_takes_a_fatal_record_and_overwrites_nothing() {
+fn a_store_full_of_lesser_errors_still_accepts_a_fatal_record_and_overwrites_nothing() {
     let (mut flash, memory, mut host) = (Flash::<256>::new(4), Memory::<4>::new(), Vec::new());
     let journal = Journal::new(&memory, || 0);
     let mut store = open(&mut flash, &journal).unwrap();

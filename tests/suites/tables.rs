@@ -298,8 +298,8 @@ fn errno_code_maps_to_itself() {
         assert_eq!(row.name(), errno.name());
         assert!(table.rows().filter(|one| one.native() == row.native()).all(|one| one.errno() == *errno));
     }
-    // Mapping a kind to an errno and back gives a kind with the same errno, except for these. Each is the closest match for
-    // some kind, but means something else on its own.
+    // Mapping a kind to an errno and back gives a kind with the same errno, except for the errno values listed here. Each
+    // of them is the closest match for some kind, but has a different meaning as an error code.
     let exceptions = ["EDOM", "EACCES", "ECONNABORTED", "EILSEQ", "EIDRM", "EOWNERDEAD"];
     for kind in (0..Kind::COUNT).map(Kind::from_number) {
         let back = derrno::errno::classify(kind.errno().number().into()).kind();
@@ -329,7 +329,8 @@ fn kind_round_trips_through_grpc() {
     }
 }
 
-/// The same holds for HTTP, except for three kinds whose status means something else on its own.
+/// Mapping a kind to an HTTP status and back gives a kind with the same status, except for three kinds whose status has a
+/// different meaning in HTTP.
 #[test]
 fn kind_round_trips_through_http() {
     let exceptions = [
@@ -389,8 +390,9 @@ fn handshake_alert_is_not_applied() {
     }
 }
 
-/// A request that was sent is not applied only if the standard guarantees it. A request that was never sent or processed is
-/// always not applied. That includes unlisted codes, although they still do not permit a retry.
+/// A request that was sent is classified as not applied only if the standard guarantees that. A request that was never sent
+/// or processed is always classified as not applied. This also holds for unlisted codes, although they do not permit a
+/// retry.
 #[test]
 fn http2_http3_and_quic_guarantee_only_what_their_standards_do() {
     // RFC 9113, 8.7; RFC 9114, 4.1.1; and responses to the first packet of a connection.
@@ -499,13 +501,14 @@ fn possibly_persisted_kafka_message_is_never_reported_as_not_applied() {
             assert!(!code.verdict().may_retry(Situation::PLAIN), "{code} with status {status}");
             assert_eq!(code.native(), err);
         }
-        // Status 0 (not persisted) can follow a stored attempt, so it never changes the effect.
+        // librdkafka can report status 0 (not persisted) even if an earlier attempt was stored, so that status never
+        // changes the effect.
         let (without_status, with_status) = (kafka::classify(err), kafka::code(err, 0).verdict());
         assert_eq!(without_status.effect(), with_status.effect(), "{err}");
     }
 }
 
-/// A commit in doubt is retried but never redone. A member that has lost its partitions does not resend an old commit. A
+/// A commit in doubt is retried but never redone. A consumer that has lost its partitions does not resend an old commit. A
 /// fenced client stops.
 #[test]
 fn kafka_retry_decisions_are_safe() {

@@ -84,7 +84,7 @@ fn every_code_is_recognised_in_derrnos_own_format() {
     }
 }
 
-/// Any system with leader election can print these phrases, so they are only a possible match unless the line names a
+/// Any system with leader election can print these phrases, so they count only as a possible match unless the line names a
 /// program that embeds a known system.
 #[test]
 fn generic_leadership_text_is_only_possible_without_a_system_name() {
@@ -100,7 +100,7 @@ fn generic_leadership_text_is_only_possible_without_a_system_name() {
     assert_eq!(recognise(b"lxd: instance stopped, error code=5"), []);
 }
 
-/// A cause that several codes wrap does not identify any one of them.
+/// If several codes can wrap the same cause, the cause's message alone does not identify the code.
 #[test]
 fn cause_without_its_code_number_is_not_certain() {
     let found = recognise(b"nats: error: stream store EOF");
@@ -188,20 +188,20 @@ fn forms(row: &Row, client: Client, text: &str) -> Vec<(&'static str, String)> {
             )]
         }
         (Client::KAFKA, _) => {
-            vec![("", text.clone()), ("the log of Java", format!("ERROR [o.a.k.c.p.Sender] kafka: {text}"))]
+            vec![("", text.clone()), ("the Java log", format!("ERROR [o.a.k.c.p.Sender] kafka: {text}"))]
         }
         (Client::KAFKA_CLASS, _) => {
             vec![("with its path", format!("org.apache.kafka.common.errors.{text}: x"))]
         }
         (Client::KAFKA_PYTHON, _) => vec![
             ("with its path", format!("kafka.errors.{text}: [Error {native}] {text}: x")),
-            ("its own words", format!("[Error {native}] {text}")),
+            ("its message", format!("[Error {native}] {text}")),
         ],
         (Client::RDKAFKA, _) => vec![
             ("", text.clone()),
             ("confluent-kafka", format!("KafkaError{{code=ERR,val={native},str=\"{text}\"}}")),
             ("the log", format!("%3|1.0|FAIL|rdkafka#producer-1| [thrd:b:9092/1]: b:9092/1: {text}")),
-            ("rdkafka of Rust", format!("KafkaError (Message production error: X ({text}))")),
+            ("rust-rdkafka", format!("KafkaError (Message production error: X ({text}))")),
         ],
         (Client::FLUSS_RS, _) => vec![
             ("", text.clone()),
@@ -315,8 +315,8 @@ fn every_client_text_is_recognised_in_each_format() {
     wrapped.retain(|[client, _]| {
         counts.keys().any(|(one, _)| one.name() == client && needs_no_system_name(one))
     });
-    // Generic text inside another message matches only if the system is named, as checked above. everyday.csv must list each
-    // such text.
+    // A generic text inside another message matches only if the system is named, as checked above. everyday.csv must list
+    // each such text.
     let mut reader =
         csv::Reader::from_path(root("tests/text/everyday.csv")).expect("tests/text/everyday.csv");
     let listed: BTreeSet<[String; 2]> = reader
@@ -450,7 +450,7 @@ fn variations_of_a_line_get_the_same_code_and_cause() {
     assert!(wrong.is_empty(), "{} lines:\n{}", wrong.len(), wrong.join("\n"));
 }
 
-/// Lines of software that has no code table must not be reported as errors of our systems.
+/// Log lines from unsupported software must not be reported as errors of a supported system.
 #[test]
 fn lines_from_other_software_are_not_recognised() {
     let corpus = derrno_tests::workspace::read("tests/text/foreign.log");

@@ -1,4 +1,5 @@
-//! Vendored C source against the library. `tests/verify/vendor.rs` adds other compilers, sanitizers and sizes.
+//! Compares the vendored C source with the library. `tests/verify/vendor.rs` adds other compilers, sanitizers and size
+//! limits.
 
 use std::fmt::Write;
 use std::path::Path;
@@ -25,7 +26,7 @@ fn both_providers_conform() {
     suite.compare(&suite.run("library", &library()), &suite.run("copy", &copy));
 }
 
-/// Cells that try to end a string or a comment. Each `#error` would stop the compiler if it became code.
+/// CSV cells that try to break out of a C string or comment. Each `#error` would stop the compiler if it became code.
 const HOSTILE: [&str; 6] =
     ["*/ #error", "/* \"; #error \\", "??/", "a ??) \\\" {x} %s\\0", "{a}{b} }{", "\\"];
 
@@ -41,7 +42,7 @@ fn custom_tables_conform_whatever_their_cells_and_numbers() {
         );
         let _ = writeln!(table, ",,{native},65535,\"A{i} {cell}\",io,it broke; fix it,\"{cell}\",");
     }
-    // One row, a table with exactly as many rows as an 8-bit index holds, and scattered numbers.
+    // Add a table with a single row, a table that exactly fills an 8-bit index, and a table with scattered numbers.
     for (domain, number, rows, step) in
         [("single", 0xfe02, 1, 1), ("full", 0xfe03, 256, 1), ("wide", 0xfe04, 1000, 0x3e37_79b1)]
     {

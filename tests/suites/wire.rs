@@ -138,7 +138,7 @@ fn invalid_http2_or_unsupported_quic_frame_is_malformed() {
     }
 }
 
-/// A client with many requests in flight uses the detail to find those that failed.
+/// A client with many requests in flight uses the `detail` field to identify the requests that failed.
 #[test]
 fn detail_identifies_the_affected_stream_or_frame() {
     use derrno::wire::{http2, quic};

@@ -60,7 +60,7 @@ pub(crate) fn check(system: &str, compared: &[Compared], texts: &[Text]) {
     {
         let path = format!("systems/{system}/upstream/{file}");
         let mut allowed = exceptions::<4>(&path);
-        // If no package has the source, only `make compare` uses these reasons.
+        // If no package has the source, the reasons for source differences are used only by `make compare`.
         allowed.retain(|[by, ..]| by != SOURCE || compared.iter().any(|one| one.upstream == SOURCE));
         problems
             .extend(found.difference(&allowed).map(|key| format!("{path}: add {},<reason>", key.join(","))));

@@ -104,7 +104,7 @@ pub(crate) fn python_enum(domain: Domain, upstream: &'static str, package: &str,
     Compared::new(domain, upstream, &python_version(package), &printed(domain, &program))
 }
 
-/// The installed version of a PyPI package.
+/// Returns the installed version of a PyPI package.
 pub(crate) fn python_version(package: &str) -> String {
     let script = format!("import importlib.metadata; print(importlib.metadata.version('{package}'))");
     stdout(Command::new(python()).args(["-c", &script])).trim().into()

@@ -47,7 +47,7 @@ pub(crate) struct Compared {
     /// Each difference: the row's name (or upstream's, if there is no row) and a description.
     pub(crate) differences: BTreeSet<[String; 2]>,
     pub(crate) retry_differences: Vec<RetryDifference>,
-    /// For each name that only upstream has: its number, if any, and the row with the same number or text.
+    /// Maps each name that only upstream defines to its number, if any, and to the row with the same number or text.
     pub(crate) unknown: BTreeMap<String, (Option<i32>, Option<Row>)>,
 }
 
@@ -58,7 +58,7 @@ fn template(text: &str) -> String {
     parts.fold(first, |all, part| all + "{}" + part.split_once('}').map_or(part, |(_, rest)| rest))
 }
 
-/// The rows that are identified by a text, as the `template` facts spell them.
+/// Returns the rows that are identified by a message, keyed by that message in the format of the `template` facts.
 fn templates(domain: Domain) -> BTreeMap<String, Row> {
     let spelled = table(domain).rows().filter_map(|row| match (domain.has_names(), row.text()) {
         (true, _) => Some((template(row.name()), row)),
@@ -78,7 +78,7 @@ fn last(path: &str) -> &str {
     path.rsplit('.').next().unwrap_or(path)
 }
 
-/// The row of a code: a number, a class, or Fauna's string with its status.
+/// Finds the row for a code, which is a number, a class name, or Fauna's code string and status.
 fn row(domain: Domain, code: &str) -> Option<Row> {
     if let Some((name, status)) = code.split_once(' ') {
         let native = table(domain).by_name(name)?.native();
@@ -126,7 +126,7 @@ impl Compared {
                 compared.differ(name, "upstream only".into());
                 continue;
             };
-            // `sends` finds a numbered row by its number, which says nothing about its name.
+            // `sends` finds a numbered row by its number, so it does not confirm the row's name.
             if matches!(fact.as_str(), "name" | "class" | "text") || fact == "sends" && domain.has_names() {
                 lists = true;
                 known.insert(row.native());
@@ -143,7 +143,8 @@ impl Compared {
         compared
     }
 
-    /// Compares the texts that upstream sends with those that identify the rows. Retired rows need not be sent.
+    /// Compares the texts that upstream sends with the texts that identify the rows. Upstream is not expected to send the
+    /// text of a retired row.
     fn check_templates(&mut self, theirs: &BTreeSet<String>) {
         let ours = templates(self.domain);
         for text in theirs.iter().filter(|text| !ours.contains_key(*text)) {

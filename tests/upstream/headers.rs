@@ -12,7 +12,8 @@ use crate::fact::{Compared, Fact};
 /// The constants of a header, by name.
 pub(crate) type Codes = BTreeMap<String, i64>;
 
-/// Returns a header without its comments. A relative path is below `/usr/include`. An unpacked copy takes precedence.
+/// Returns a header without its comments. A relative path is resolved against `/usr/include`. A copy under `target/servers`
+/// takes precedence over the installed header.
 pub(crate) fn header(path: &str, package: &str) -> String {
     let installed = Path::new("/usr/include").join(path);
     let copy = target_path("servers").join(installed.strip_prefix("/").expect("an absolute path"));
@@ -50,7 +51,7 @@ pub(crate) fn members(header: &str, first: &str) -> Codes {
     codes
 }
 
-/// The `#define`s with a prefix whose value is a number, or `(NAME | (n<<8))`, in the header's order.
+/// Returns the macros whose names start with `prefix` and whose values are a number or `(NAME | (n<<8))`, in header order.
 pub(crate) fn defines(header: &str, prefix: &str) -> Vec<(String, i64)> {
     let mut codes: Vec<(String, i64)> = Vec::new();
     for line in header.lines() {
@@ -122,7 +123,7 @@ pub(crate) fn version(package: &str) -> String {
     version.split_once(':').map_or(version, |(_, version)| version).to_owned()
 }
 
-/// Turns names and numbers into facts.
+/// Converts pairs of a name and a number to `name` facts.
 pub(crate) fn named(domain: Domain, codes: impl IntoIterator<Item = (String, i64)>) -> Vec<Fact> {
     codes.into_iter().map(|(name, number)| Fact::name(domain, number, &name)).collect()
 }

@@ -1,6 +1,6 @@
 //! Upstream checks: every table is compared, in both directions, with upstream's own headers, libraries and packages.
 //!
-//! Each system's check is in `systems/<system>/upstream/`; this directory holds what the checks share.
+//! Each system's check is in `systems/<system>/upstream/`; this directory contains the shared code.
 
 mod check;
 mod clients;

@@ -22,7 +22,7 @@ TARGET = ROOT / os.environ.get("CARGO_TARGET_DIR", "target")
 DOWNLOADS = TARGET / "printers"
 PACKAGES = tomllib.loads((ROOT / "systems/packages.toml").read_text())
 
-# Tests and documents quote messages that the package does not print.
+# Skip tests and documentation, because they quote messages that the package does not print.
 IGNORED = re.compile(
     r"(^|/)(tests?|testing|testdata|test_apps|host_test|__pycache__|docs?|\.github|changelog[^/]*|release-notes|po|locale)/"
     r"|(_test\.go|_SUITE\.erl|\.(md|rst|adoc|html|map|pyc|png|jpg|svg|pdf|a|bin))$|\.Tests?/|(^|/)change(log|s)[^/]*$"
@@ -116,7 +116,7 @@ def expand(data):
                     yield from expand(members.extractfile(member).read())
     else:
         yield data
-        # An Erlang module keeps its strings in a compressed chunk.
+        # An Erlang module stores its strings in a compressed chunk.
         if data.startswith(b"FOR1") and b"LitT" in data:
             yield zlib.decompressobj().decompress(data[data.index(b"LitT") + 12 :])
 

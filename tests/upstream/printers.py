@@ -2,7 +2,7 @@
 
 Usage: printers.py [--checkouts DIRECTORY] [FILE...]
 
-Packages that are pinned to a commit are searched only if DIRECTORY is given. It holds a clone of each repository,
+Packages that are pinned to a commit are searched only if DIRECTORY is given. It must contain a clone of each repository,
 named OWNER+NAME. The default files are the causes.toml and notices.toml of all systems.
 """
 
@@ -18,14 +18,14 @@ from ahocorasick_rs import BytesAhoCorasick
 from packages import PACKAGES, ROOT, contents
 
 # The search ignores case, spaces and quotes, so it also finds a string that the source splits over several lines.
-# For texts, it ignores all other punctuation too.
+# For message texts, the search ignores all other punctuation too.
 LOWER_CASE = bytes(range(256)).lower()
 JOINERS = b"_.-"
 IGNORED = bytes(set(range(256)) - set((string.ascii_letters + string.digits).encode() + JOINERS))
-# A shorter part of a pattern occurs in every package by chance.
+# A shorter literal would occur in every package by chance.
 MIN_LENGTH = 4
 
-# Placeholders, numbers, and the colon with which one message wraps another.
+# Placeholders, numbers, and the colon that separates a message from the message it wraps.
 VARIABLE = re.compile(r"\{[^{}]*\}|\.\.\.|\b(?:0x[0-9a-f]+|\d+)\b|: ")
 # `name`, `name()` or `name=value`, alone or after a command that sets it.
 SETTING = re.compile(r"(?:(?:CONFIG [GS]ET|SET(?: GLOBAL)?|SHOW|PRAGMA|sysctl(?: -w)?) )?(?:--?D?)?([A-Za-z][\w.-]*)(?:\(\)| ?[=:].*)?")
@@ -55,7 +55,7 @@ def settings(entry):
 
 
 def is_value(pattern):
-    """Whether a cause's pattern matches only a value in the error's text, such as a port or a part of the user's SQL."""
+    """Returns whether a cause's pattern matches only a value in the error's text, such as a port or a part of the user's SQL."""
     return "pattern" in pattern and pattern.get("fragments") == []
 
 

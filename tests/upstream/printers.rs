@@ -1,4 +1,4 @@
-//! The texts and settings of causes and notices occur in the packages that `printed_by` names.
+//! Checks that the message texts and settings of causes and notices occur in the packages that `printed_by` names.
 
 use std::io::Write;
 use std::process::Command;

@@ -14,7 +14,7 @@ use crate::fact::Compared;
 /// The name of this comparison in `allowed.csv`.
 pub(crate) const SOURCE: &str = "source";
 
-/// Compares each domain that the source defines. A retired code is not expected there.
+/// Compares each domain that the source defines. Retired codes may be absent from the source.
 pub(crate) fn compare(system: &str, directory: &Path) -> Vec<Compared> {
     let facts = read_facts(ask(system, "source").arg(directory), "");
     let name = directory.file_name().unwrap_or_default().to_string_lossy();

@@ -10,7 +10,7 @@ use derrno_tests::workspace::stdout;
 
 use crate::fact::Fact;
 
-/// A text that upstream prints: the client, the code (empty if upstream does not give it) and the text.
+/// A text that upstream prints: the client, the code (empty if upstream does not provide one) and the text.
 pub(crate) type Text = [String; 3];
 
 /// A code and its text.
@@ -30,13 +30,13 @@ pub(crate) fn texts_in(client: Client, facts: &[Fact]) -> Vec<Text> {
     texts.map(|fact| [client.name().to_owned(), fact.code.clone(), fact.value.clone()]).collect()
 }
 
-/// The clients that have texts in the rows of some domains.
+/// Returns the clients for which the rows of `domains` record a text.
 pub(crate) fn clients(domains: &[Domain]) -> BTreeSet<Client> {
     let rows = domains.iter().flat_map(|domain| table(*domain).rows());
     rows.flat_map(|row| derrno_codes::prints(&row).iter().map(|(client, _)| *client)).collect()
 }
 
-/// Every difference between upstream's texts and those of the rows, as client, code, text and difference.
+/// Returns every difference between upstream's texts and the rows' texts, as `[client, code, text, difference]`.
 pub(crate) fn differences(texts: &[Text]) -> BTreeSet<[String; 4]> {
     let known = clients(Domain::ALL);
     let mut theirs: BTreeMap<Client, BTreeSet<Print>> = BTreeMap::new();
@@ -76,7 +76,7 @@ fn ours(clients: &BTreeSet<Client>) -> BTreeMap<Client, BTreeSet<Print>> {
             all.entry(*client).or_default().insert((code, (*text).to_owned()));
         }
     }
-    // In SQLite, an extended code without its own text uses that of its primary code.
+    // In SQLite, an extended code without its own text uses the text of its primary code.
     if let Some(texts) = all.get_mut(&Client::SQLITE3_ERRSTR) {
         let table = Domain::SQLITE.table().expect("all features are on");
         for row in table.rows().filter(|row| row.native() > 0xff) {

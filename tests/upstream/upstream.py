@@ -1,7 +1,7 @@
 """Helpers for systems/*/upstream/ask.py, whose arguments are a function name and that function's arguments.
 
 A function prints either facts (domain,code,fact,value) or, if its name ends in `_texts`, the texts that a client prints
-(client,code,text). The codes to ask about arrive on stdin as domain,code lines.
+(client,code,text). The codes to query are read from stdin as domain,code lines.
 """
 
 import ast
@@ -30,12 +30,12 @@ def main(functions):
 
 
 def input_codes(domain):
-    """The codes of a domain that arrived on stdin."""
+    """Returns the codes of a domain that were passed on stdin."""
     return [code for name, code in csv.reader(sys.stdin) if name == domain]
 
 
 def library_texts(domain, text_of, numbers):
-    """Prints the text of each of the numbers, and of each code asked about, if the library has one."""
+    """Prints the library's message, if any, for each of `numbers` and for each code on stdin."""
     for number in sorted({*numbers, *map(int, input_codes(domain))}):
         text = text_of(number)
         if text and text != "unknown" and not text.lower().startswith("unknown error"):
@@ -167,7 +167,7 @@ def go(*arguments):
 def go_errors(packages, more=()):
     """Returns the name and printed text of every exported `Err*` variable of some Go packages.
 
-    `more` holds further errors as (package, name, expression), where the expression starts with a name in that package.
+    `more` lists additional errors as (package, name, expression), where the expression starts with a name in that package.
     """
     errors = list(more)
     for package, directory in zip(packages, go("list", "-f", "{{.Dir}}", *packages).splitlines()):
@@ -189,7 +189,10 @@ def texts(library, function):
 
 
 def strerror(function, *libraries):
-    """Prints a C function's texts, except its fallback. The number is passed twice, since some take an unused handle first."""
+    """Prints a C function's texts, except its fallback text.
+
+    The number is passed twice, because some of these functions take an unused handle as their first argument.
+    """
     call = next(getattr(library, function) for library in map(ctypes.CDLL, libraries) if hasattr(library, function))
     call.restype = ctypes.c_char_p
     for number in range(1, 1000):

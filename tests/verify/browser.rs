@@ -1,10 +1,10 @@
-//! Pages in a real browser: Debian's Chromium, driven by the scripts of tests/browser.
+//! Tests the HTML report and the site in Debian's Chromium, using the scripts in tests/browser.
 
 use std::process::Command;
 
 use derrno_tests::workspace::{node_modules, root, run, scratch, site, tool};
 
-/// Runs a script of tests/browser.
+/// Returns a command that runs a script in tests/browser.
 fn script(name: &str) -> Command {
     let mut node = Command::new("node");
     node.arg(root("tests/browser").join(name)).env("NODE_PATH", node_modules());
@@ -15,7 +15,7 @@ fn script(name: &str) -> Command {
 fn report_can_be_filtered_and_navigated_by_keyboard() {
     let out = scratch("browser-report");
     let page = out.join("report.html");
-    // A log can contain HTML.
+    // The report must escape HTML that occurs in a log.
     let hostile = out.join("hostile.log");
     let line = "KeeperErrorCode = ConnectionLoss for </script><script>document.body.remove()</script><!--\n";
     std::fs::write(&hostile, line).expect("the file can be written");

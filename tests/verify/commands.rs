@@ -1,4 +1,4 @@
-//! The standard Cargo commands work on a machine that has only Rust and a C compiler.
+//! Checks that the standard Cargo commands work on a machine that has only Rust and a C compiler.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;

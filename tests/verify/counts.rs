@@ -44,7 +44,8 @@ fn listed() -> Vec<(Code, String)> {
     rows.map(|row| (row.code(), row.name().to_owned())).collect()
 }
 
-/// Returns an unlisted code and name for each listed one. Some are adjacent to a listed code and some are far away.
+/// Returns an unlisted code and name for each listed one. Some of the numbers are adjacent to a listed code, and others are
+/// far away.
 fn unlisted() -> Vec<(Code, String)> {
     let mut codes = Vec::new();
     for (i, (code, name)) in listed().into_iter().enumerate() {
@@ -57,7 +58,7 @@ fn unlisted() -> Vec<(Code, String)> {
     codes
 }
 
-/// Builds the programs, and returns them by linkage.
+/// Builds the programs, and returns their paths, keyed by linkage.
 fn programs() -> BTreeMap<&'static str, PathBuf> {
     let (out, release) = (scratch("counts"), library());
     let mut cargo = Command::new(env!("CARGO"));

@@ -30,8 +30,9 @@ fn check_domain(domain: Domain, classify: impl Fn(i32) -> Verdict, fallback: imp
         );
         row_total += difference(row.verdict(), fallback(native));
     }
-    // Far from 0, a fallback depends on at most the low 12 bits, so it is called once for all numbers that share them. It is
-    // usually constant, which lets the compiler eliminate the loop for a domain without sparse codes.
+    // For native codes of large magnitude, the fallback depends only on the low 12 bits, so the test calls it once per
+    // 12-bit pattern. The fallback is usually constant, which lets the compiler eliminate the loop for a domain without
+    // sparse codes.
     const FAR: i32 = 1 << 20;
     const LOW: i32 = 1 << 12;
     let mut total: u64 = (-FAR..FAR).map(|native| difference(classify(native), fallback(native))).sum();
@@ -66,9 +67,9 @@ fn sum(first: i32, last: i32, step: i32, verdict: Verdict, classify: impl Fn(i32
 
 /// Compares the generic `classify` with a domain's own lookup.
 ///
-/// Checking every number would take minutes and is unnecessary. A number that is in no slot of the combined table gets
-/// either the domain's constant fallback or the result of its own lookup. It is therefore enough to check the numbers in
-/// that table, from all domains. Numbers near 0 and a sample of the whole range are checked as well.
+/// Checking every number would take minutes and is unnecessary. A number that is not in the combined table gets
+/// either the domain's constant fallback or the result of the domain's own lookup. It is therefore enough to check the
+/// numbers in that table, from all domains. Numbers near 0 and a sample of the whole range are checked as well.
 fn check_generic_lookup(domain: Domain, classify: impl Fn(i32) -> Verdict) {
     let check = |native: i32| {
         assert_eq!(
@@ -91,8 +92,9 @@ fn status_class(native: i32) -> Verdict {
     if (100..600).contains(&native) { derrno::status::class_of(native as u16) } else { UNKNOWN }
 }
 
-/// Returns a fallback to the verdict of the primary code, marked as unlisted. For SQLite, that is the low byte even of a
-/// negative number, as in `sqlite3_errstr()`. For SQLSTATE, it is the class, which is in the low 12 bits.
+/// Returns a fallback function that yields the verdict of the primary code, marked as unlisted. For SQLite, the primary
+/// code is the low byte, even if the number is negative, as in `sqlite3_errstr()`. For SQLSTATE, the primary code is the
+/// class, which is stored in the low 12 bits.
 fn primary<const CODES: usize>(table: &'static derrno::Table) -> impl Fn(i32) -> Verdict {
     let mut verdicts = [UNKNOWN; CODES];
     for row in table.rows().filter(|row| row.context() == 0) {

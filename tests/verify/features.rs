@@ -46,7 +46,7 @@ fn build(builds: &[(String, &str)], directory: &str) {
         ]);
         cargo.args(["-p", package, "--features", feature]).env("RUSTFLAGS", "-D warnings");
         if feature.starts_with("embassy-net") {
-            cargo.args(["--features", "_embassy-net-ipv4"]); // an application would choose these
+            cargo.args(["--features", "_embassy-net-ipv4"]); // normally enabled by the application
         }
         if *package == "derrno-ffi" {
             cargo.args(["--features", "panic-handler"]); // required without `std`

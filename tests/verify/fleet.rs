@@ -34,7 +34,7 @@ fn every_engine_returns_the_same_results() {
     for engine in ["DuckDB", "Polars", "ClickHouse", "Spark"] {
         assert!(output.contains(&format!("| {engine} | 2 | ")), "{output}");
     }
-    // The ZooKeeper leader froze at 22:17, and the error that started first is the cause.
+    // The ZooKeeper leader froze at 22:17, so the earliest error must be the resulting connection loss.
     let first = output.lines().skip_while(|line| *line != "began_first: 3 rows").nth(1);
     assert!(
         first.is_some_and(|line| line.contains(" 22:1") && line.contains("zookeeper:-4 CONNECTION")),
@@ -70,7 +70,7 @@ fn grafana_dashboard_is_valid_and_prometheus_answers_its_queries() {
     run(python.arg(scratch("fleet-dashboard")));
 }
 
-/// Returns the command that docs/TOOL.md gives for a program, with its paths replaced.
+/// Returns the command that docs/TOOL.md documents for a program, with its paths replaced.
 fn documented_command(program: &str, paths: &[(&str, &str)]) -> String {
     let page = read("docs/TOOL.md");
     let line = page.lines().find(|line| line.starts_with(&format!("| {program} | `")));
@@ -101,7 +101,7 @@ fn journald_lines_are_scanned() {
         let mut remote = workspace::server("usr/lib/systemd/systemd-journal-remote");
         remote.arg("-o").arg(&journal).arg("-").stdin(Stdio::piped()).stderr(Stdio::null());
         let mut remote = remote.spawn().expect("systemd-journal-remote runs");
-        // Use the current time, because journald sets aside a file with entries in the future.
+        // Use the current time, because journald rotates a file that has entries in the future.
         let now = SystemTime::UNIX_EPOCH.elapsed().expect("after 1970").as_micros();
         let entry = format!(
             "__REALTIME_TIMESTAMP={now}\n__MONOTONIC_TIMESTAMP={number}\n_BOOT_ID={:032}\nMESSAGE={LOST}{number}\n\n",

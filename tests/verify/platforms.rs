@@ -1,4 +1,4 @@
-//! The headers on other C libraries, word sizes and byte orders, and the library on Windows.
+//! Tests the headers with other C libraries, word sizes and byte orders, and tests the library on Windows.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -45,7 +45,7 @@ fn inline_lookups_agree_across_platforms() {
     println!("clang, x86_64-pc-windows-msvc: compiled");
 }
 
-/// A Wine prefix. It takes half a gigabyte, so the test deletes it.
+/// A Wine prefix. It uses half a gigabyte of disk space, so the test deletes it.
 struct Windows(PathBuf);
 
 impl Windows {

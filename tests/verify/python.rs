@@ -1,4 +1,4 @@
-//! The Python package together with other packages: clients, retry libraries and query engines.
+//! Tests the Python package together with other packages: clients, retry libraries and query engines.
 
 use std::process::Command;
 

@@ -1,4 +1,4 @@
-//! The C retry loop with autotools, and on other C libraries, word sizes and byte orders.
+//! Tests the C retry loop in an autotools project, and with other C libraries, word sizes and byte orders.
 
 use std::process::Command;
 
@@ -35,7 +35,8 @@ fn the_autotools_project_of_the_c_guide_builds_with_either_provider() {
     }
 }
 
-/// `-std=c99` hides `clock_gettime`, so the POSIX port declares it, under another name if `time_t` was widened.
+/// `-std=c99` hides `clock_gettime`, so the POSIX port declares the function itself. The symbol has a different name on
+/// 32-bit platforms with a 64-bit `time_t`.
 #[test]
 fn retry_loop_and_posix_port_agree_across_platforms() {
     let out = scratch("retry-machines");

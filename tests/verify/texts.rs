@@ -1,4 +1,4 @@
-//! The checks of the recogniser's texts that need more than Rust: Debian's gettext catalogues and the C library.
+//! Checks the recogniser's message texts against Debian's gettext catalogues and the C library.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -6,8 +6,8 @@ use derrno::Domain;
 use derrno_codes::Client;
 use derrno_tests::workspace::{read, unpacked};
 
-/// Client texts and notes are for the host tools only. The C library must not contain one unless it is also a name, a
-/// message or a protocol text.
+/// Client texts and notes are for the host tools only. The C library must not contain such a text unless it is also a name,
+/// a message or a protocol text.
 #[test]
 fn c_library_contains_no_client_texts_or_notes() {
     let library =
@@ -81,7 +81,7 @@ fn translations_match_the_catalogues() {
                     if let Some(text) = translated.filter(|text| text.contains(' ') || !text.is_ascii()) {
                         let code = row.code().to_string();
                         let code = code.split(' ').next().unwrap_or_default();
-                        // The recogniser looks for the first line of a text that has several.
+                        // The recogniser matches only the first line of a multi-line message.
                         table.insert(format!("{code}\t{}", text.lines().next().unwrap_or_default()));
                     }
                 }
@@ -106,7 +106,7 @@ fn translations_match_the_catalogues() {
 #[test]
 fn postgresql_texts_match_its_catalogues() {
     let of = |name: &str| catalogue(&format!("usr/share/locale/de/LC_MESSAGES/{name}.mo")).into_keys();
-    // An entry with a plural holds both forms, separated by a NUL.
+    // An entry with a plural contains both forms, separated by a NUL.
     let singular = |text: String| text.split('\0').next().unwrap_or_default().to_owned();
     let known: BTreeSet<_> = of("postgres-15").chain(of("plpgsql-15")).map(singular).collect();
     let table = read("systems/sqlstate/sentences.tsv");

@@ -1,4 +1,4 @@
-//! Vendored C source under every compiler and the sanitizers, and what both providers cost in size.
+//! Tests the vendored C source with every compiler and the sanitizers, and measures the code size of both providers.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -42,8 +42,8 @@ fn the_shipped_library_and_a_sanitized_copy_conform() {
     suite.compare(&suite.run("library", &library), &suite.run("copy", &copy));
 }
 
-/// A copy of one system includes the systems that its codes and adapters refer to, so it gives the same results as a full
-/// copy.
+/// A vendored copy of one system includes the systems that its codes and adapters refer to, so it gives the same results as
+/// a full copy.
 #[test]
 fn each_system_conforms_alone_and_its_client_adapters_link() {
     let systems: BTreeSet<_> = definitions().iter().map(|domain| domain.system).collect();
@@ -61,7 +61,8 @@ fn each_system_conforms_alone_and_its_client_adapters_link() {
         for adapter in std::fs::read_dir(copy.join("derrno/client")).into_iter().flatten() {
             let name = adapter.expect("a file").file_name();
             write(&copy, &[("user.c", &format!("#include <derrno/client/{}>\n", name.display()))]);
-            // Linked functions are hidden, so one that is missing is an error even in a shared library.
+            // Non-inline functions have hidden visibility, so a missing definition is a link error even in a shared
+            // library.
             let mut gcc = compiler("gcc", &copy);
             gcc.args(["-I/usr/include/postgresql", "-I/usr/include/mariadb", "-fkeep-inline-functions"]);
             run(gcc.args(["-shared", "-fPIC", "user.c", "derrno.c"]));
@@ -103,14 +104,14 @@ fn a_copy_needs_no_c_library_and_no_ram() {
     assert_eq!(sizes("arm-none-eabi-size", &copy.join("derrno.o"))[1..], [0, 0]);
 }
 
-/// Returns the bytes of code and constants, initialized data, and zeroed data.
+/// Returns the sizes of the text, data and bss segments in bytes.
 fn sizes(size: &str, file: &Path) -> [usize; 3] {
     let output = stdout(Command::new(size).arg(file));
     let mut numbers = output.lines().nth(1).expect("a line of numbers").split_whitespace();
     [(); 3].map(|()| numbers.next().and_then(|number| number.parse().ok()).expect("a number"))
 }
 
-/// Returns the flash that a Cortex-M0 program needs for one function of a copy.
+/// Returns the flash size of a Cortex-M0 program that contains only one function of a vendored copy.
 fn flash(copy: &Path, function: &str) -> usize {
     let mut gcc = compiler("arm-none-eabi-gcc", copy);
     gcc.args(CORTEX_M0).args(DISCARD_UNUSED).args([
@@ -125,7 +126,7 @@ fn flash(copy: &Path, function: &str) -> usize {
 }
 
 #[test]
-fn firmware_pays_only_for_the_columns_that_it_uses() {
+fn firmware_links_only_the_columns_that_it_uses() {
     for systems in ["lwip", "errno", "zookeeper", "lwip mbedtls mqtt esp"] {
         let copy = vendor(&scratch("vendor-flash"), &format!("{systems} --names --messages --retry"));
         let has = |domain: &&Definition| copy.join(format!("derrno/{}.h", domain.system)).exists();
@@ -142,7 +143,7 @@ fn firmware_pays_only_for_the_columns_that_it_uses() {
             rows.len()
         );
         assert!(verdicts <= 400 + 11 * rows.len() && verdicts <= 9 * 1024, "{systems}: verdicts");
-        // A string costs its bytes and an offset, on top of the rows.
+        // In addition to the rows, each string needs space for its characters and an offset.
         assert!((name_bytes..=verdicts + name_bytes + 3 * rows.len()).contains(&names), "{systems}: names");
         assert!(
             (message_bytes..=verdicts + message_bytes + 5 * rows.len() + 100).contains(&messages),
@@ -182,8 +183,8 @@ fn the_retry_loop_is_small_with_either_provider() {
         .current_dir(root(""))
         .args(["-s", "lib", "SYSTEMS=dqlite errno"])
         .env("CARGO_TARGET_DIR", &target));
-    // The target for dqlite and errno was 16 KB. The loop is 8 KB of code and the verdicts are 6 KB of data, so there is
-    // no room for the adapter's text rules, without which writes are misclassified.
+    // The size goal for dqlite and errno was 16 KB. The loop needs 8 KB of code and the verdicts need 6 KB of data. The
+    // adapter's text rules exceed the remaining space, but writes would be misclassified without them.
     let results = [
         ("the full library", linked(&archive()[0]), [250_000, 250_000]),
         ("the library with dqlite and errno", linked(&target.join("clib/libderrno.a")), [17_500, 22_000]),

@@ -1,11 +1,11 @@
-// A port with a virtual clock, which is about to wrap. With -DBOARD it also supplies the lock, as firmware does, and checks that
-// the lock is not held during a sleep or a callback.
+// A port with a virtual clock, which is about to wrap. With -DBOARD the port also supplies the lock, as firmware does, and
+// checks that the lock is not held during a sleep or a callback.
 #include <stdbool.h>
 #include <stdint.h>
 
 #include "../check.h"
 
-// The names are ordinary ones on purpose: the locals of retry.h must not capture them.
+// These common names are deliberate: the local variables in retry.h must not shadow them.
 static uint32_t now = UINT32_MAX - 2000, sleeps, locks, draws;
 static bool locked;
 

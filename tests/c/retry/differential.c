@@ -39,7 +39,7 @@ static size_t input_left;
 static uint64_t generator;
 static uint32_t now;
 
-// Returns the next word of the input, and pseudo-random words when that runs out.
+// Returns the next 32 bits of the input, or a pseudorandom number once the input is exhausted.
 static uint32_t word(void) {
     generator = generator * 6364136223846793005u + 1442695040888963407u;
     uint32_t next = (uint32_t)(generator >> 32);
@@ -50,7 +50,7 @@ static uint32_t word(void) {
     return next;
 }
 
-// Returns a number of any magnitude, or one that is next to a limit of the state machine.
+// Returns a number of any magnitude, or a number close to a threshold of the state machine.
 static uint32_t number(void) {
     static const uint32_t limits[] = {0, 100, 200, 500, 800, 1024, 3000, 4000, 5000, 8000, 10000, 29900, 60000, 117000, 0x7fff0000};
     const uint32_t choice = word();
@@ -155,7 +155,7 @@ static bool step(void) {
     return same;
 }
 
-// Makes at least `steps` calls, driven by `bytes` for as long as they last.
+// Makes at least `steps` calls, which are chosen by `bytes` until the input is exhausted.
 bool derrno_retry_agrees(const uint8_t *bytes, size_t length, uint32_t steps) {
     memset(&rust, 0, sizeof rust);
     c = rust;

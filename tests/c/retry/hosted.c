@@ -1,4 +1,5 @@
-// The POSIX port on the real clock: threads, fork(), signals and system calls. Built with and without ThreadSanitizer.
+// Tests the POSIX port on the real clock, with threads, fork(), signals and system calls. Built with and without
+// ThreadSanitizer.
 #define _GNU_SOURCE
 #include <derrno/errno.h>
 #include <derrno/retry.h>
@@ -19,7 +20,7 @@ enum { THREADS = 16, REQUESTS = 500 };
 
 static struct derrno_throttle throttle;
 
-// Runs a request whose first attempt is refused if `refused` is set, and returns whether it is done.
+// Runs a request whose first attempt is refused if `refused` is set, and returns whether the request succeeded.
 static bool succeeds(struct derrno_throttle *shared, bool refused) {
     struct derrno_retry retry;
     derrno_retry_init(&retry, (struct derrno_retry_options){.timeout_ms = 600000, .throttle = shared});
@@ -48,7 +49,8 @@ static void threads_share_a_throttle(void) {
     }
 }
 
-// Without mutual exclusion, some of these updates would be lost. A takeover, on an overloaded machine, can lose a few.
+// Without mutual exclusion, some of these updates would be lost. On an overloaded machine, a few can still be lost when the
+// lock times out and another thread takes it over.
 static void *count(void *total) {
     struct derrno_retry retry;
     derrno_retry_init(&retry, (struct derrno_retry_options){.throttle = &throttle});
@@ -84,7 +86,7 @@ static bool child_succeeds(bool (*test)(void)) {
     return waitpid(child, &status, 0) == child && status == 0;
 }
 
-// The state that fork() leaves behind if another thread was inside the throttle.
+// Simulates the state after fork() if another thread was holding the throttle's lock.
 static bool uses_a_throttle_that_nobody_will_unlock(void) {
     throttle.lock_ = 1;
     return succeeds(&throttle, true) && throttle.lock_ == 0;

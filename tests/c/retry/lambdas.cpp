@@ -1,4 +1,4 @@
-// derrno::retry().
+// Tests derrno::retry().
 #include "clock.h"
 
 #include <derrno/retry.hpp>

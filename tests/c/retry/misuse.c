@@ -16,7 +16,7 @@ static enum derrno_verification fixed_result(void *arg) {
     return (enum derrno_verification)(*(const int *)arg);
 }
 
-// Runs the loop: the first attempt ends with `first`, and every other one with `rest`.
+// Runs the loop: the first attempt ends with `first`, and every later attempt with `rest`.
 static void run(struct derrno_code first, struct derrno_code rest) {
     verifications = 0;
     while (derrno_retry_next(&retry)) {
@@ -81,10 +81,10 @@ static void verify(void) {
 }
 
 static void several_statements(void) {
-    int found = DERRNO_VERIFY_NOT_APPLIED; // of the last statement
+    int found = DERRNO_VERIFY_NOT_APPLIED; // the callback checks the last statement
     START(.timeout_ms = 30000, .flags = DERRNO_NON_ATOMIC, .verify = fixed_result, .arg = &found), run(derrno_from_errno(EBUSY), OK);
     ENDED(IN_DOUBT, NOT_IDEMPOTENT, 1);
-    found = DERRNO_VERIFY_APPLIED; // of the first statement
+    found = DERRNO_VERIFY_APPLIED; // the callback checks the first statement
     START(.timeout_ms = 30000, .flags = DERRNO_NON_ATOMIC, .verify = fixed_result, .arg = &found), run(derrno_from_errno(EBUSY), OK);
     ENDED(IN_DOUBT, NOT_IDEMPOTENT, 1);
     START(.timeout_ms = 30000, .flags = DERRNO_NON_ATOMIC), run(derrno_from_errno(EBUSY), OK);
@@ -167,7 +167,7 @@ static void continue_without_a_report(void) {
     CHECK(derrno_retry_attempts(&retry) < 50 && derrno_retry_outcome(&retry) == DERRNO_IN_DOUBT);
 }
 
-// One overload response shrinks the window to a single attempt, which `break` then never releases.
+// One overload response shrinks the window to a single slot. Leaving the loop with `break` never releases that slot.
 static void break_does_not_block_the_server(void) {
     static struct derrno_throttle throttle;
     START(.timeout_ms = 30000, .throttle = &throttle);
@@ -212,7 +212,7 @@ static void event_loop(void) {
     CHECK(advance() == DERRNO_FINISHED);
     ENDED(DONE, NONE, 1);
 
-    // Neither the timeout nor the flag finishes a request that a callback still needs.
+    // Neither the timeout nor the cancel flag finishes a request while its attempt is still in flight.
     START(.timeout_ms = 1000, .cancel_on = &stop);
     CHECK(advance() == DERRNO_SEND);
     now += 5000, stop = 1;

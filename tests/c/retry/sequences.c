@@ -1,8 +1,8 @@
 // Generates programs that leave, nest and misuse retry loops on one shared throttle, and checks each outcome against a simulated
-// server. It prints a checksum of all timings and outcomes, which must not depend on the provider or the platform.
+// server. The test prints a checksum of all timings and outcomes, which must not depend on the provider or the platform.
 #include "clock.h"
 
-// What the server knows about one request.
+// The simulated server's record of one request.
 struct truth {
     uint32_t flags;
     int applied, depth;
@@ -84,10 +84,10 @@ static void request(int depth) {
     struct derrno_retry retry;
     const uint32_t start = now;
     derrno_retry_init(&retry, options);
-    CHECK(derrno_retry_next(&retry) && now - start <= 1000); // nothing that came before can block it
+    CHECK(derrno_retry_next(&retry) && now - start <= 1000); // earlier requests must not block this one
     longest_hold = now - start > longest_hold ? now - start : longest_hold;
     while (body(&retry, &truth) && derrno_retry_next(&retry)) {
-        CHECK(derrno_retry_attempts(&retry) <= 8 + (now - start) / 10); // it does not spin
+        CHECK(derrno_retry_attempts(&retry) <= 8 + (now - start) / 10); // the loop must not spin
     }
 
     const enum derrno_outcome outcome = derrno_retry_outcome(&retry);

@@ -1,4 +1,5 @@
-// The Cortex-M port without an operating system. Each record's first argument, or its site, is checked against its line.
+// Tests the Cortex-M port without an operating system. The host checks that each record's call site resolves to the
+// expected source line.
 #include <derrno/port/cortex_m.h>
 
 #include <derrno/errno.h>

@@ -1,4 +1,4 @@
-// The C rows of the logger's benchmark. They measure the same event as ../rust/src/bin/log_cost.rs, in the same way.
+// The C part of the logger benchmark. It measures the same event as ../rust/src/bin/log_cost.rs, in the same way.
 #include <derrno/port/cortex_m.h>
 
 #include <derrno/log.h>

@@ -1,5 +1,5 @@
-// Runs the example's store on the real LittleFS over a simulated NOR flash, and cuts the power at every program and every erase:
-// before it, halfway through it, and after it. Each cut happens in a forked process, which then boots again with empty RAM.
+// Runs the example's store on the real LittleFS over a simulated NOR flash, and cuts the power before, halfway through and
+// after every program and erase operation. Each cut happens in a forked process, which then boots again with empty RAM.
 #include <setjmp.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -73,7 +73,7 @@ static const struct lfs_config config = {
 };
 static lfs_t lfs;
 
-// The frames that were logged, and what the receiver has of them.
+// The frames that were logged, and the frames that were received.
 static uint8_t expected[RECORDS * DERRNO_MAX_FRAME], received[sizeof expected];
 static size_t expected_size, confirmed_size, received_size, repeatable_size;
 static uint32_t confirmed_records;
@@ -124,11 +124,11 @@ static void check_after_power_cut(void) {
     struct derrno_frame frame;
     boot();
     CHECK(store_upload(receive) == 0);
-    // Every confirmed record has arrived. The one that was being written has arrived whole or not at all.
+    // Every confirmed record has arrived. The record that was being written has arrived either completely or not at all.
     CHECK(received_size == confirmed_size || received_size == expected_size);
     CHECK(memcmp(received, expected, received_size) == 0);
 
-    // The numbering continues, even after another power cut, and the store still works.
+    // The sequence numbers continue, even after another power cut, and the store still works.
     const uint32_t records = confirmed_records + (received_size != confirmed_size);
     boot();
     DERRNO_LOG_PANIC();
@@ -154,12 +154,12 @@ int main(void) {
     run(250);
     cutting = false;
 
-    // Other records cannot fill the store, so a fatal one still fits.
+    // Non-fatal records cannot fill the store, so a fatal record still fits.
     start_with_empty_flash();
     struct derrno_frame frame;
     uint32_t capacity = 0;
     for (log_one(capacity); store_save() == 0 && !derrno_log_peek(&frame); log_one(capacity)) CHECK(++capacity < RECORDS);
-    derrno_log_confirm(&frame); // peeking has put it ahead of the fatal one
+    derrno_log_confirm(&frame); // the peeked record would otherwise be sent before the fatal record
     log_one(0);
     DERRNO_LOG_PANIC();
     CHECK(store_save() == 0 && !derrno_log_peek_fatal(&frame) && derrno_log_peek(&frame));

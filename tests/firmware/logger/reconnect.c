@@ -1,4 +1,4 @@
-// The application around the reconnect loop of docs/FIRMWARE.md.
+// A test harness for the reconnect loop in docs/FIRMWARE.md.
 #include <reconnect.c>
 
 #include "board.h"

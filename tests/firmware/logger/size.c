@@ -1,4 +1,5 @@
-// Uses every part of the logger, with a system's HEADER and one CODE of it.
+// Uses every part of the logger, for measuring its size. The test defines HEADER (a system's header) and CODE (one of its
+// codes).
 #include <derrno/port/cortex_m.h>
 
 #include <derrno/log.h>

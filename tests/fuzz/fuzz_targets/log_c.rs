@@ -1,4 +1,4 @@
-//! The C logger against the Rust one. tests/c/log_providers.c interprets the input and compares the results.
+//! Compares the C logger with the Rust logger. tests/c/log_providers.c interprets the input and compares the results.
 
 #![no_main]
 

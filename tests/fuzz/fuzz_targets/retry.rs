@@ -1,4 +1,4 @@
-//! Arbitrary calls to the retry engine, with its invariants checked after each.
+//! Makes arbitrary calls to the retry engine and checks its invariants after each call.
 
 #![no_main]
 

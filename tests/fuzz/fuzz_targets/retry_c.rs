@@ -1,4 +1,4 @@
-//! The retry state machine in Rust and its port in ffi/vendor/retry.c, compared call by call.
+//! Compares the Rust retry state machine with its C port in ffi/vendor/retry.c, call by call.
 
 #![no_main]
 

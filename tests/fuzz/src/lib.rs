@@ -111,7 +111,7 @@ pub fn log(bytes: &[u8]) {
     for record in bytes.split(|byte| *byte == 0).flat_map(Record::from_frame) {
         assert_eq!(round_trip(&record), Ok(record));
     }
-    // The fuzzer would take long to find the magic numbers, so they are supplied.
+    // The fuzzer would take a long time to find the magic numbers, so prepend them.
     let start = [0x6e72_7264u32, 0x9a4c_31e7, 3, 3, 3].map(u32::to_le_bytes).concat();
     for dump in dump::find(&[&start, bytes].concat()) {
         assert!(dump.records.iter().all(|record| round_trip(record).is_ok()), "{dump:?}");

@@ -24,12 +24,12 @@ pub(crate) fn scan(bytes: &[u8]) {
     let input = [&vec![filler; padding], bytes].concat();
     let options = Options { events: true, ..Options::default() };
 
-    // As a file, which may be compressed. The limit stops a decompression bomb.
+    // Scan the input as a file, which may be compressed. The limit stops a decompression bomb.
     let mut file = Log::new(&SCANNER, options.clone());
     let mut reads = 0..100;
     file.scan("fuzz", &input[..], || reads.next().is_some());
 
-    // As a log that is followed
+    // Scan the input incrementally, as when following a growing log.
     let mut followed = Log::new(&SCANNER, options);
     followed.begin("fuzz");
     followed.push(&input[..padding]);

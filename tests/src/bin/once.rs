@@ -1,8 +1,8 @@
 //! Performs one write for each line of standard input, using the retry engine and plain sockets. Usage: `once SYSTEM
 //! PORT...`
 //!
-//! The live tests run this program while they inject faults into the servers. For each failed attempt it prints the verdict
-//! and the engine's next step. After each write it prints `NAME: done`, `NAME: failed` or `NAME: in doubt`.
+//! The live tests run this program while they inject faults into the servers. For each failed attempt, the program prints
+//! the verdict and the engine's next step. After each write it prints `NAME: done`, `NAME: failed` or `NAME: in doubt`.
 
 use std::hash::{BuildHasher, RandomState};
 use std::io::{ErrorKind, Read, Write};
@@ -18,7 +18,7 @@ const DEADLINE: u32 = 30_000;
 /// The timeout for connecting and for each read.
 const TIMEOUT: Duration = Duration::from_secs(1);
 
-/// A client for one system. `line` holds the words of an input line, starting with the name of the write.
+/// A client for one system. `line` contains the fields of an input line, the first of which is the name of the write.
 trait Client {
     /// Returns the situation flags of the request.
     fn situation(&self, line: &[&str]) -> Situation;
@@ -26,11 +26,11 @@ trait Client {
     fn write(&mut self, line: &[&str]) -> Result<(), Verdict>;
     /// Returns whether this write has been applied.
     fn verify(&mut self, line: &[&str]) -> Result<bool, Verdict>;
-    /// Discards what was lost, so that the next request recreates it.
+    /// Discards the lost connection, if any, so that the next request reconnects.
     fn replace(&mut self, lost: Lost);
 }
 
-/// Runs one request to its outcome.
+/// Runs the retry loop for one write and returns the outcome.
 fn once(client: &mut dyn Client, throttle: &mut ThrottleState, line: &[&str]) -> Outcome {
     let mut request =
         Request::new(now(), DEADLINE, client.situation(line) | Situation::CAN_RENEW).with_verify();
@@ -164,8 +164,8 @@ fn unsent(verdict: Verdict) -> Verdict {
     verdict.with_effect(Effect::NOT_APPLIED)
 }
 
-/// A client for the JetStream stream "once". A line has a subject, a payload and an optional message ID. Without an ID, the
-/// message must be the first on its subject.
+/// A client for the JetStream stream "once". An input line consists of a subject, a payload and an optional message ID.
+/// Without an ID, the message must be the first on its subject.
 struct Nats {
     link: Link,
     request_id: u32,
@@ -247,7 +247,7 @@ impl Client for Nats {
     }
 }
 
-/// Converts the result of a read to whether the item exists.
+/// Returns whether the item exists, given the result of reading it.
 fn found<T>(read: Result<T, Verdict>) -> Result<bool, Verdict> {
     match read {
         Ok(_) => Ok(true),
@@ -256,7 +256,7 @@ fn found<T>(read: Result<T, Verdict>) -> Result<bool, Verdict> {
     }
 }
 
-/// A ZooKeeper client. A line has a path and a value. A path that ends with "-" creates a sequential node.
+/// A ZooKeeper client. An input line consists of a path and a value. A path that ends with "-" creates a sequential node.
 struct ZooKeeper {
     link: Link,
     session: i64,
@@ -346,7 +346,7 @@ impl Client for ZooKeeper {
     }
 }
 
-/// A dqlite client for the table `once (name TEXT PRIMARY KEY)`. A line has a name.
+/// A dqlite client for the table `once (name TEXT PRIMARY KEY)`. An input line is the name to insert.
 struct Dqlite {
     link: Link,
 }
@@ -434,10 +434,10 @@ fn main() {
         "dqlite" => Box::new(Dqlite { link }),
         other => panic!("unknown system: {other}"),
     };
-    let mut server = ThrottleState::new();
+    let mut throttle = ThrottleState::new();
     for line in std::io::stdin().lines().map_while(Result::ok) {
         let line: Vec<&str> = line.split_whitespace().collect();
-        let end = once(client.as_mut(), &mut server, &line);
+        let end = once(client.as_mut(), &mut throttle, &line);
         println!("{}: {end}", line[0]);
     }
 }

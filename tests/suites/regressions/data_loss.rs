@@ -1,4 +1,5 @@
-//! Verdicts that led to duplicate writes or hid lost data. The rows and notices give the reasons.
+//! Regression tests for verdicts that led to duplicate writes or hid data loss. The reasons are documented with the
+//! affected rows and notices.
 
 use derrno::{Code, Effect, Severity, Situation};
 
@@ -42,7 +43,7 @@ fn a_refusal_that_can_follow_a_hidden_retry_is_definite_only_after_a_single_atte
         assert_eq!(code.verdict().effect(), Effect::MAYBE_APPLIED, "{code}");
         assert!(code.in_context(single_attempt).verdict().may_retry(Situation::PLAIN), "{code}");
     }
-    // These can follow the append of the only attempt.
+    // The server can return these codes after appending the record, even if there was only one attempt.
     let after_append = [
         Code::new(fluss::DOMAIN, 12).in_context(fluss::SINGLE_ATTEMPT),
         Code::new(kafka::DOMAIN, 6).in_context(kafka::SINGLE_ATTEMPT),

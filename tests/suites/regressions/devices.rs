@@ -1,4 +1,4 @@
-//! Embedded network stacks and modems. Each system's reviews.toml has the upstream paths.
+//! Regression tests for embedded network stacks and modems. Each system's reviews.toml cites the upstream code paths.
 
 use derrno::{Advice, Kind};
 

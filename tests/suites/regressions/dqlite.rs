@@ -1,4 +1,4 @@
-//! dqlite, SQLite and raft.
+//! Regression tests for dqlite, SQLite and raft.
 
 use derrno::wire::{Decoded, dqlite::message};
 use derrno::{Code, Effect, Kind, Situation, dqlite};
@@ -66,7 +66,7 @@ fn raft_write_failure_with_a_stale_sqlite_text_is_in_doubt() {
     assert_eq!(failure(10, "no more rows available").to_string(), "dqlite:10@17 SQLITE_IOERR");
     assert_eq!(resolved(10, "disk I/O error"), "sqlite:10 SQLITE_IOERR");
     assert_eq!(failure(7, "no more rows available").verdict().kind(), Kind::NOT_LEADER);
-    // "not an error" identifies nothing.
+    // The message "not an error" does not select a variant.
     assert_eq!(resolved(1, "not an error"), "sqlite:1 SQLITE_ERROR");
     assert_eq!(resolved(10, "not an error"), "sqlite:10 SQLITE_IOERR");
 }

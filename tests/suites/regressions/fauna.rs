@@ -1,4 +1,4 @@
-//! Fauna.
+//! Regression tests for Fauna.
 
 use derrno::wire::{Decoded, fauna};
 use derrno::{Advice, Code, Kind, Situation};

@@ -1,4 +1,4 @@
-//! Fluss.
+//! Regression tests for Fluss.
 
 use derrno::{Advice, Code, Domain, Kind, fluss};
 

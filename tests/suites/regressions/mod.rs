@@ -1,4 +1,5 @@
-//! Responses that were once mapped to the wrong code. The verdict of each row is pinned by tests/snapshots/codes.txt.
+//! Regression tests for responses that were once mapped to the wrong code. The verdict of each row is pinned by
+//! tests/snapshots/codes.txt.
 
 mod data_loss;
 mod devices;

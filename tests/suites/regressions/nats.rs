@@ -1,4 +1,4 @@
-//! NATS and JetStream.
+//! Regression tests for NATS and JetStream.
 
 use derrno::wire::{Decoded, nats};
 use derrno::{Advice, Code, Domain, Kind, Situation};
@@ -20,7 +20,7 @@ fn response(http: u16, err_code: i32, description: &str) -> Code {
 
 #[test]
 fn a_failed_store_is_in_doubt_since_a_replica_may_hold_the_message() {
-    // Measured on three servers: the message was there after a step-down.
+    // On a three-server cluster, the message turned out to be stored after the leader stepped down.
     in_doubt(response(503, 10077, "Error creating msg block file: no space left on device"), Kind::IO);
     in_doubt(response(503, 10077, "store is closed"), Kind::IO);
     in_doubt(response(503, 10077, ""), Kind::QUOTA_EXCEEDED);
@@ -60,7 +60,7 @@ fn wrapper_code_is_refined_by_the_text_of_its_cause() {
     for (http, err_code, text, kind, advice) in causes {
         refused(response(http, err_code, text), kind, advice);
     }
-    // The same codes with an unknown cause.
+    // With an unknown cause, the same codes are in doubt.
     for err_code in [10012, 10041, 10048, 10049, 10050, 10051, 10057, 10069, 10110] {
         in_doubt(response(500, err_code, "something new"), Kind::INTERNAL);
     }
@@ -107,14 +107,14 @@ fn request_rejected_by_one_cluster_member_may_be_stored_by_another() {
         body(r#"{"error":{"code":503,"description":"raft: not leader"},"stream":"S","seq":0}"#),
         Kind::NOT_LEADER,
     );
-    // The group had agreed on the message, and a replica has room for it.
+    // The Raft group has already committed the message, and another replica may have room to store it.
     in_doubt(response(503, 10023, "insufficient resources"), Kind::EXHAUSTED);
     in_doubt(response(400, 10002, "resource limits exceeded for account"), Kind::QUOTA_EXCEEDED);
 }
 
 #[test]
 fn a_former_leader_can_refuse_a_message_that_its_successor_stores() {
-    // Seen with 10071 on three servers of 2.15.3.
+    // This was observed with code 10071 on a three-server cluster running 2.15.3.
     for err_code in [10070, 10071, 10164] {
         in_doubt(response(400, err_code, "wrong last sequence: 7"), Kind::CONFLICT);
         let single_replica =
@@ -143,7 +143,8 @@ fn a_connection_limit_also_closes_established_connections() {
 
 #[test]
 fn jetstream_error_code_applies_only_to_some_statuses() {
-    // "No responders" used to give `backoff` or `fix_config`, depending on which of the two numbers was classified.
+    // "No responders" used to be classified as `backoff` or `fix_config`, depending on whether the status or the JetStream
+    // code was used.
     let no_responders = derrno::nats::code(34, 10076);
     assert_eq!(no_responders.to_string(), "nats:34 NATS_NO_RESPONDERS");
     assert_eq!(no_responders.verdict().advice(), Advice::BACKOFF);

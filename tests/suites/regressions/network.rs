@@ -1,4 +1,4 @@
-//! Sockets and general-purpose protocols.
+//! Regression tests for sockets and general-purpose protocols.
 
 use derrno::{Advice, Code, Kind};
 

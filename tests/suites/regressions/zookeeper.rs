@@ -1,4 +1,4 @@
-//! ZooKeeper and kazoo.
+//! Regression tests for ZooKeeper and kazoo.
 
 use derrno::zookeeper::{code, state};
 

@@ -1,4 +1,4 @@
-//! Codes that mean "call again to continue", under the retry engine.
+//! Tests how the retry engine handles codes that mean "call again to continue".
 
 use derrno::retry::{Step, StopReason};
 use derrno::{Advice, Code, Domain, Effect, Kind, Row, Severity, Situation, Verdict};
@@ -6,7 +6,7 @@ use derrno_codes::{Answer, Mentions};
 
 use super::{Caller, DONE, FAILED, IN_DOUBT};
 
-/// The operation is under way, and the same call resumes it.
+/// Codes for an operation that is in progress and is resumed by making the same call again.
 const CONTINUE: [&str; 17] = [
     "embedded:NalWouldBlock",
     "errno:WSA_IO_INCOMPLETE",
@@ -27,12 +27,13 @@ const CONTINUE: [&str; 17] = [
     "mosquitto:-1@1",
 ];
 
-/// The call did nothing, so calling again is an ordinary retry.
+/// Codes for a call that had no effect, so calling again is an ordinary retry.
 const NOT_STARTED: [&str; 3] = ["errno:EAGAIN@1", "curl:CURLE_AGAIN", "lwip:ERR_WOULDBLOCK@3"];
 
-/// The operation is under way, but calling again would start another one, or is not known to resume it.
+/// Codes for an operation that is in progress, where calling again would start a second operation or is not known to resume
+/// the first.
 const WAIT_ELSEWHERE: [&str; 11] = [
-    "errno:EAGAIN", // also the timeout of a blocking `recv`
+    "errno:EAGAIN", // also returned when a blocking `recv` times out
     "errno:EINPROGRESS",
     "errno:EALREADY",
     "errno:EIOCBQUEUED",
@@ -42,7 +43,7 @@ const WAIT_ELSEWHERE: [&str; 11] = [
     "kafka:_IN_PROGRESS",
     "lwip:ERR_ALREADY",
     "lwip:ERR_INPROGRESS",
-    "lwip:ERR_WOULDBLOCK", // also from a read
+    "lwip:ERR_WOULDBLOCK", // also returned by a read
 ];
 
 fn codes<const N: usize>(texts: [&str; N]) -> [Code; N] {
@@ -71,7 +72,7 @@ fn the_list_is_complete() {
 }
 
 #[test]
-fn an_operation_that_continues_is_one_attempt_with_the_result_of_its_last_call() {
+fn a_continued_operation_counts_as_one_attempt_with_the_result_of_its_last_call() {
     for code in codes(CONTINUE) {
         let verdict = code.verdict();
         assert_eq!((verdict.effect(), verdict.severity()), (Effect::MAYBE_APPLIED, Severity::INFO), "{code}");

@@ -16,11 +16,11 @@ const HEAD: &str = "# What the retry engine does after a failure, by kind, advic
 # first failure, the second for one after an attempt in doubt. The situations are: plain, IDEMPOTENT, GUARDED, DEDUP,\n\
 # verify, GUARDED + verify, IN_TRANSACTION, IN_TRANSACTION + CAN_REDO, the same + verify, NON_ATOMIC. The digest covers all.\n\
 # A dash means that no second attempt follows.\n";
-/// A bit above those of a `Situation`, which enables verification.
+/// The option bit that enables verification. It is above the bits that `Situation` uses.
 const VERIFY: u16 = 0x100;
 const SHOWN: [u16; 10] = [0, 1, 4, 8, VERIFY, VERIFY | 4, 2, 34, VERIFY | 34, 16];
 
-/// Returns the letter of the decision. If the first attempt is in doubt and no second one follows, it is `-`.
+/// Returns the decision's letter in the snapshot, or `-` if the first attempt is in doubt and no second attempt follows.
 fn decision(verdict: Verdict, options: u16, doubt: bool) -> char {
     let situation = Situation::from_bits(options as u8);
     let mut caller =

@@ -1,4 +1,4 @@
-//! Bad input and misuse have documented results.
+//! Checks that invalid input and API misuse have the documented results.
 
 use derrno::retry::retry_after::{NEVER, fauna, fluss, grpc, http};
 use derrno::retry::{NO_TIMEOUT, Request, Step, StopReason, Verification};
@@ -7,7 +7,7 @@ use derrno::{Advice, Effect, Kind, Situation, Verdict};
 use super::{Caller, DONE, FAILED, IN_DOUBT};
 
 #[test]
-fn any_bits_are_a_verdict() {
+fn any_bit_pattern_is_accepted_as_a_verdict() {
     let after = |verdict| {
         let mut caller = Caller::new(Situation::IDEMPOTENT);
         (caller.attempt(verdict), caller.request.stop_reason())
@@ -28,7 +28,7 @@ fn any_bits_are_a_verdict() {
 }
 
 #[test]
-fn a_long_timeout_is_reduced() {
+fn a_long_timeout_is_clamped() {
     let remaining = |timeout| Request::new(7, timeout, Situation::PLAIN).remaining_ms(7);
     assert_eq!(
         [0, 5_000, 1 << 31, u32::MAX - 1, NO_TIMEOUT].map(remaining),
@@ -98,7 +98,7 @@ fn a_loop_without_a_deadline_never_spins() {
     }
 }
 
-// aws-sdk-go-v2 and others ignore the wait that a server asks for
+// aws-sdk-go-v2 and others ignore the retry delay that the server requests.
 #[test]
 fn retry_after_is_honored_and_stops_the_request_if_it_exceeds_the_deadline() {
     let after = |retry_after| {

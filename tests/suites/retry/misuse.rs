@@ -5,16 +5,16 @@ use derrno::retry::{NO_TIMEOUT, Request, Step, ThrottleState};
 use derrno::{Kind, Situation, Verdict};
 use derrno_tests::random::Random;
 
-/// What a loop body does when it is told to send.
+/// The behaviour of a loop body when the engine returns a send step.
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Body {
     /// Sends the request and reports the result.
     Report,
-    /// `break` or `return` in C: the request is abandoned without any further call.
+    /// Abandons the request without any further call, like `break` or `return` in C.
     Leak,
-    /// An exception or a dropped future.
+    /// Cancels the request, like an exception or a dropped future.
     Cancel,
-    /// `continue` without a report.
+    /// Starts the next iteration without reporting a result, like `continue`.
     Skip,
     /// Runs another request through the same throttle first.
     Nest,
@@ -41,7 +41,7 @@ struct Model {
     bodies: Vec<Body>,
     max_latency: u32,
     now: u64,
-    /// The server fails every attempt with `outage` until then.
+    /// The server fails every attempt with `outage` until this time.
     recovers_at: u64,
     outage: Kind,
     last_failure_at: u64,

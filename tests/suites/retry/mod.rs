@@ -1,4 +1,4 @@
-//! The retry engine: what it must never do, for any input and any order of calls.
+//! Tests the retry engine's safety properties for any input and any order of calls.
 
 mod continuation;
 mod golden;
@@ -77,7 +77,7 @@ impl Caller {
         self.request.planned()
     }
 
-    /// Makes the next attempt. A timeout takes a second, and anything else no time.
+    /// Makes the next attempt. A timeout advances the clock by one second, and any other result is immediate.
     fn attempt(&mut self, verdict: Verdict) -> Step {
         let step = self.wait();
         assert!(matches!(step, Step::Send | Step::Redo), "{step:?}");
@@ -95,7 +95,7 @@ impl Caller {
         self.request.planned()
     }
 
-    /// Reports "not applied" until that counts.
+    /// Reports "not applied" until the engine stops asking for verification.
     fn verify_not_applied(&mut self) -> Step {
         while self.verify(Verification::NotApplied) == Step::Verify {}
         self.request.planned()

@@ -6,7 +6,7 @@
 use derrno::retry::{Outcome, Request, Step, ThrottleState, Verification};
 use derrno::{Kind, Lost, Situation, Verdict};
 
-/// What happens to an attempt.
+/// The network's or the server's treatment of an attempt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Fate {
     Answered,
@@ -44,7 +44,7 @@ struct Run {
     now: u32,
     effects: u32,
     stored: Option<u32>,
-    /// The delayed requests: the number of events until each arrives, and its latest arrival time.
+    /// The delayed requests: for each, the number of events until it arrives, and its latest arrival time.
     late: Vec<(u8, u32)>,
 }
 

@@ -1,4 +1,5 @@
-//! Pitfalls with requests that may have been applied. The comments cite issues in which other projects ran into them.
+//! Tests the handling of requests that may have been applied. The comments cite issues in which other projects had the same
+//! problem.
 
 use derrno::retry::{Outcome, Step, StopReason, Verification};
 use derrno::{Advice, Effect, Kind, Lost, Situation, Verdict};
@@ -32,7 +33,7 @@ fn a_later_rejection_does_not_clear_the_doubt() {
 
 // curator#788, ClickHouse#113662
 #[test]
-fn a_guarded_write_that_meets_its_own_first_attempt_is_verified_or_in_doubt() {
+fn a_guarded_write_that_conflicts_with_its_own_first_attempt_is_verified_or_in_doubt() {
     assert_eq!(Caller::verifying(Situation::GUARDED).fail(Kind::ALREADY_EXISTS), FAILED);
 
     let mut caller = Caller::verifying(Situation::GUARDED);
@@ -49,10 +50,10 @@ fn a_guarded_write_that_meets_its_own_first_attempt_is_verified_or_in_doubt() {
 }
 
 #[test]
-fn applied_counts_immediately_and_not_applied_after_three_seconds() {
+fn applied_is_trusted_immediately_and_not_applied_after_three_seconds() {
     let mut caller = Caller::verifying(Situation::PLAIN);
     caller.poll();
-    caller.now += 5_000; // connecting was slow, so the request left only just before the failure
+    caller.now += 5_000; // connecting was slow, so the request was sent just before the failure
     let failed_at = caller.now;
     caller.report(Verdict::of(Kind::CONNECTION_LOST), 0);
     let mut applied = caller.clone();
@@ -151,7 +152,7 @@ fn an_unsent_attempt_is_neither_done_nor_in_doubt() {
 }
 
 #[test]
-fn half_a_transaction_is_never_retried() {
+fn a_statement_is_not_retried_after_its_transaction_was_lost() {
     let inside = Situation::IN_TRANSACTION;
     let redo = inside | Situation::CAN_REDO | Situation::CAN_RENEW;
     for lost in [Lost::TRANSACTION, Lost::LINK, Lost::SESSION, Lost::HANDLE, Lost::NODE] {
@@ -177,7 +178,7 @@ fn half_a_transaction_is_never_retried() {
 
 #[test]
 fn a_guard_does_not_protect_a_body_that_is_redone() {
-    // The body would read the version that it wrote itself, and increment again.
+    // If it were rerun, the body would read the version that it had just written and increment the value again.
     let mut caller = Caller::new(Situation::GUARDED | Situation::CAN_REDO);
     assert_eq!(caller.fail(Kind::CONFLICT), Step::Redo);
     assert_eq!(caller.fail(Kind::TIMEOUT), IN_DOUBT);

@@ -1,4 +1,4 @@
-//! The blocking and async loops, against a real socket and on a virtual clock.
+//! Tests the blocking and async retry loops against a real socket and on a virtual clock.
 
 use std::cell::Cell;
 use std::io::{self, BufRead, BufReader, Read, Write};
@@ -53,8 +53,8 @@ fn poll_once<T>(future: impl Future<Output = T>) -> Option<T> {
     }
 }
 
-/// Starts a server that stores one line per connection. Of every three connections, it closes one before storing the
-/// line and one before responding. The request "?LINE" asks whether a line is stored.
+/// Starts a server that stores one line per connection. Out of every three connections, the server closes one before
+/// storing the line and another before responding. The request "?LINE" asks whether a line is stored.
 fn server() -> (SocketAddr, Arc<Mutex<Vec<String>>>) {
     let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).expect("a free port");
     let (address, written) = (listener.local_addr().expect("bound"), Arc::new(Mutex::new(Vec::new())));
@@ -147,7 +147,7 @@ fn a_dropped_future_and_a_panic_free_their_slots() {
 
 #[test]
 fn callbacks_can_run_requests_through_the_same_throttle() {
-    // This deadlocks if the lock is held in any of them.
+    // This deadlocks if the lock is held during any callback.
     static THROTTLE: Throttle = Throttle::new();
     let nested = || Retry::new(Duration::ZERO, Situation::PLAIN).throttle(&THROTTLE).run(|| Ok::<_, Code>(7));
     let on_retry = |_: &Attempt| assert_eq!(nested(), Ok(7));

@@ -1,4 +1,4 @@
-//! How long the throttle makes requests wait. The comments cite issues in which other projects ran into each pitfall.
+//! Tests how long the throttle makes requests wait. The comments cite issues in which other projects ran into each pitfall.
 
 use derrno::retry::{NO_TIMEOUT, Request, Step, StopReason, ThrottleState};
 use derrno::{Kind, Situation, Verdict};
@@ -6,7 +6,7 @@ use derrno_tests::random::Random;
 
 use super::{Caller, IN_DOUBT};
 
-/// Returns the longest pause, over all jitter, after each of `count` consecutive failures.
+/// Returns the longest pause, over many jitter values, after each of `count` consecutive failures.
 fn longest_pauses(caller: &Caller, kind: Kind, count: usize) -> Vec<u32> {
     let mut longest = vec![0; count];
     for random in 0..5_000 {
@@ -64,7 +64,7 @@ fn a_busy_client_probes_often_for_ten_seconds() {
     assert_eq!(longest_pauses(&busy(300), Kind::NO_LEADER, 5), [300; 5]);
     assert!(
         longest_pauses(&busy(300), Kind::TIMEOUT, 1)[0] > 6_000,
-        "a crowd of these would overload the server"
+        "many such clients would overload the server"
     );
     assert_eq!(longest_pauses(&busy(10), Kind::THROTTLED, 1), [800], "an overloaded server is not probed");
 
@@ -194,7 +194,7 @@ fn leaked_slots_expire_and_cancelled_ones_are_freed_immediately() {
 }
 
 #[test]
-fn a_retry_is_not_blocked_by_the_request_around_it() {
+fn a_nested_retry_is_not_blocked_by_the_enclosing_request() {
     let mut caller = Caller::new(Situation::IDEMPOTENT);
     assert_eq!(caller.poll(), Step::Send);
     caller.restart();
@@ -216,7 +216,7 @@ fn an_unshared_request_stops_as_soon_as_the_pause_outlasts_its_deadline() {
 
 // crosspaste#4547, scylla#638, esp8266-weather#11, meshtastic#11281: wall clocks, and ticks that wrap
 #[test]
-fn a_clock_that_jumps_does_not_hold_a_new_request() {
+fn a_clock_jump_does_not_delay_a_new_request() {
     for jump in [1, 40_000, 1 << 30, 1 << 31, u32::MAX - 40_000] {
         let mut caller = Caller { now: u32::MAX - 10, ..Caller::new(Situation::IDEMPOTENT) };
         caller.restart();

@@ -1,4 +1,5 @@
-//! Arbitrary calls in any order keep the engine's invariants. `make fuzz` runs the same walk for longer.
+//! Checks that the engine's invariants hold for arbitrary calls in any order. `make fuzz` runs the same random walk for
+//! longer.
 
 use derrno::retry::{Outcome, Step};
 use derrno_tests::random::Random;

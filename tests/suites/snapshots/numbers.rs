@@ -12,7 +12,7 @@ use derrno_tests::workspace::{read, root};
 const FILE: &str = "tests/snapshots/numbers.txt";
 
 /// Returns one line for each stable number.
-fn frozen() -> Vec<String> {
+fn stable_numbers() -> Vec<String> {
     let mut lines = Vec::new();
     // Setting a field to its maximum value yields the field's mask.
     let ok = Verdict::OK;
@@ -47,7 +47,7 @@ fn frozen() -> Vec<String> {
 fn generated_number_snapshot_only_grows() {
     let snapshot = if root(FILE).exists() { read(FILE) } else { String::new() };
     let snapshot: Vec<&str> = snapshot.lines().collect();
-    let current = frozen();
+    let current = stable_numbers();
     let set: HashSet<&str> = current.iter().map(String::as_str).collect();
     for line in &snapshot {
         assert!(

@@ -1,4 +1,5 @@
-//! The C logger and its ports on boards, with the real FreeRTOS and LittleFS. The programs are in tests/firmware/logger.
+//! Tests the C logger and its ports on emulated boards, with the real FreeRTOS and LittleFS. The programs are in
+//! tests/firmware/logger.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -64,7 +65,7 @@ fn with_freertos(flags: &str) -> Vec<String> {
     [&headers[..], &sources, &words(flags)].concat()
 }
 
-/// Runs a program at about 16 million instructions a second, and returns what it wrote to the serial port.
+/// Runs a program at about 16 million instructions a second, and returns its serial port output.
 fn serial(elf: &Path) -> Vec<u8> {
     let mut qemu = Command::new("timeout");
     qemu.args(words(
@@ -77,10 +78,10 @@ fn serial(elf: &Path) -> Vec<u8> {
 
 /// Returns the source line number of an address.
 fn line_at(elf: &Path, address: u32) -> u32 {
-    let place =
+    let location =
         stdout(Command::new("arm-none-eabi-addr2line").arg("-e").arg(elf).arg(format!("{address:#x}")));
-    let line = place.rsplit_once(':').and_then(|(_, line)| line.split_whitespace().next()?.parse().ok());
-    line.unwrap_or_else(|| panic!("{address:#x} is at {place}"))
+    let line = location.rsplit_once(':').and_then(|(_, line)| line.split_whitespace().next()?.parse().ok());
+    line.unwrap_or_else(|| panic!("{address:#x} is at {location}"))
 }
 
 fn line_with(path: &str, text: &str) -> u32 {
@@ -97,7 +98,7 @@ fn assert_complete(records: &[Record]) {
 
 #[test]
 fn under_stress_every_event_is_received_or_reported_as_dropped() {
-    // The default lock also covers an interrupt that is too urgent to call the kernel.
+    // The default lock also covers an interrupt whose priority is too high to call the FreeRTOS API.
     for lock in ["-DTIMER_PRIORITY=0", "-DTIMER_PRIORITY=0x80 -DDERRNO_IN_ISR=xPortIsInsideInterrupt"] {
         let flags = with_freertos(&format!("{lock} -DconfigTICK_RATE_HZ=2000"));
         let elf = link(&scratch("logger-stress"), "cortex-m3", &program("stress"), "errno --log", &flags);
@@ -139,7 +140,7 @@ fn the_cortex_m_port_records_errno_call_sites_faults_and_hangs() {
         let elf = link(&scratch("logger-bare"), cpu, &root(source), "errno --log", &words(flags));
         let records = records(&serial(&elf));
         assert_complete(&records);
-        // newlib's numbers are 116 and 128. Read as the table's, they would be ESTALE and EKEYREVOKED.
+        // newlib numbers these errors 116 and 128. Without translation, they would be misread as ESTALE and EKEYREVOKED.
         let not_connected = Code::new(Domain::ERRNO, 107);
         let codes: Vec<_> = records.iter().map(|record| record.code).collect();
         assert_eq!(
@@ -187,10 +188,11 @@ fn the_freertos_example_reports_a_panic_a_fault_a_hang_and_a_power_cut() {
         ("PANIC", "configASSERT(board_resets()"),
         ("FAULT", "0xf0000000"),
     ] {
-        let place = format!("main.c:{}", line_with(&format!("{C_BOARD}/main.c"), source));
-        let shown =
-            |line: &str| line.contains(name) && line.contains(&place) && !line.contains(&format!("{place}?"));
-        assert!(output.lines().any(shown), "no {name} at {place}:\n{output}");
+        let location = format!("main.c:{}", line_with(&format!("{C_BOARD}/main.c"), source));
+        let shown = |line: &str| {
+            line.contains(name) && line.contains(&location) && !line.contains(&format!("{location}?"))
+        };
+        assert!(output.lines().any(shown), "no {name} at {location}:\n{output}");
     }
 }
 
@@ -256,7 +258,8 @@ fn a_complete_logger_with_the_verdicts_of_one_system_fits_in_4_kb() {
     let mut table = String::from(
         "| flash on a Cortex-M0: the logger, its port and its handlers | bytes |\n| --- | --- |\n",
     );
-    // The larger systems exceed 4 KB: mqtt has three domains, and errno has 250 codes and translates the C library's.
+    // The larger systems exceed 4 KB: mqtt has three domains, and errno has 250 codes and a translation table for the C
+    // library's errno values.
     for (system, limit) in [("lwip", 4096), ("coap", 4096), ("mqtt", 5120), ("errno", 7168)] {
         let code = match system {
             "errno" => "derrno_from_errno(input)".to_owned(),
@@ -276,7 +279,8 @@ fn a_complete_logger_with_the_verdicts_of_one_system_fits_in_4_kb() {
     );
 }
 
-/// The board loses its link, its broker and the broker's certificate. How often it retries varies from run to run.
+/// The test disconnects the network, stops the broker, and makes the broker's certificate invalid. The number of retries
+/// varies from run to run.
 #[test]
 fn the_mqtt_example_publishes_why_it_was_disconnected() {
     let output = make("firmware-mqtt");

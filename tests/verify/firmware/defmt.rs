@@ -1,11 +1,12 @@
-//! Codes through defmt, and defmt and derrno on one serial port, read by the real `defmt-print`.
+//! Tests logging codes with defmt, and sharing one serial port between defmt and derrno. The real `defmt-print` decodes the
+//! output.
 
 use derrno::{Code, Domain};
 use derrno_tests::board::{self, BOARDS, assert_no_panic_heap_or_state};
 use derrno_tests::elf::Elf;
 use derrno_tests::workspace::read;
 
-/// What tests/firmware/rust/src/bin/shared_uart.rs logs after the listed codes.
+/// The lines that tests/firmware/rust/src/bin/shared_uart.rs logs after the listed codes.
 const LAST_LINES: [&str; 8] = [
     "WARN  zookeeper:-101 NONODE: not_found, fix_request, not_applied, warning, server, nothing",
     "ERROR dqlite:11@1 (sqlite:11 SQLITE_CORRUPT): corrupt, stop, maybe_applied, fatal, storage, nothing",
@@ -53,7 +54,7 @@ fn defmt_prints_names_that_are_not_in_flash_and_shares_a_uart_with_frames() {
     assert!(summary[0].ends_with("bytes of defmt") && !summary[0].contains("text"), "{summary:?}");
     assert!(summary.len() == 2 && summary[1].contains("no event is missing"), "{summary:?}");
 
-    // The line of a code has a time, one argument and a delimiter.
+    // The defmt message for a code consists of the code, a timestamp, one argument and a delimiter.
     let pieces =
         serial.split(|byte| *byte == 0).filter(|piece| piece.last().is_some_and(|last| *last != 0xff));
     let longest = pieces.take(codes.len()).map(|piece| piece.len() + 1).max().expect("there are lines");

@@ -1,4 +1,4 @@
-//! examples/firmware-embassy in QEMU: what the host learns from the serial port, the flash and the RAM.
+//! Runs examples/firmware-embassy in QEMU, and decodes its serial output, its flash image and a RAM dump.
 
 use std::io::{BufRead, BufReader, Write};
 use std::path::{Path, PathBuf};
@@ -23,7 +23,7 @@ fn program() -> PathBuf {
     RUN.join("../thumbv7m-none-eabi/release/pump")
 }
 
-/// Returns the output and the summary of a run that finds no loss.
+/// Runs `derrno decode` and returns its output and summary. Panics if the tool fails or reports lost events.
 fn decode(options: &[&str], elf: Option<&Path>, input: &Path) -> String {
     let mut decode = Command::new(tool());
     decode.current_dir(root("examples/firmware-embassy")).arg("decode").args(options).arg(input);
@@ -127,7 +127,8 @@ fn the_ram_of_a_board_that_stopped_after_its_panic_holds_the_cause() {
     assert_lines(&decode(&["--ram"], Some(&program()), &directory.join("ram.bin")), &expected_lines()[..5]);
 }
 
-/// Glue is every line that exists because of derrno, other than imports and the statements that log an error.
+/// "Glue" means every line that the application needs only for derrno, excluding imports and the statements that log an
+/// error.
 #[test]
 fn the_guide_shows_the_application_which_needs_at_most_15_lines_of_glue() {
     let source = read(SOURCE);

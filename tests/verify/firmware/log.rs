@@ -1,4 +1,4 @@
-//! The logger on every board, and its cost on a Cortex-M0.
+//! Tests the logger on every board, and measures its cost on a Cortex-M0.
 
 use std::collections::BTreeMap;
 

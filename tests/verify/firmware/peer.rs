@@ -13,7 +13,7 @@ use derrno_tests::board::BOARDS;
 /// The response timeout and the maximum delay of a request, in milliseconds.
 const TIMEOUT: u32 = 300;
 const MAX_DELAY: u32 = 2_500;
-/// The server's deduplication window, which is the one that the retry engine assumes.
+/// The server's deduplication window, which equals the window that the retry engine assumes.
 const DEDUP_WINDOW: u32 = 120_000;
 const WRITES: u32 = 400;
 
@@ -57,7 +57,7 @@ impl Peer {
         self.to_board.write_all(&[letter, a, b, c, d, e, f, g, h]).expect("the board reads its input");
     }
 
-    /// Delivers a request at the given time, and returns the letter of the response.
+    /// Delivers a request at the given time, and returns the response's type letter.
     fn deliver(&mut self, at: u32) -> u8 {
         let known = self.stored.is_some_and(|stored| {
             self.situation.contains(Situation::GUARDED)

@@ -9,7 +9,7 @@ use derrno_tests::workspace::{root, run, scratch};
 use derrno_tests::board::{BOARDS, Board, cross_cargo};
 use derrno_tests::elf::Elf;
 
-/// Each program's name, its description, and the most bytes that it may add to an empty program.
+/// Each program's name, its description, and the maximum number of bytes that it may add to an empty program.
 const USES: [(&str, &str, Option<u64>); 11] = [
     ("one", "classify the codes of ZooKeeper", Some(1024)),
     ("numbers", "classify the numbers of Fluss, dqlite, NATS and ZooKeeper", Some(6 * 1024)),
@@ -28,7 +28,7 @@ const USES: [(&str, &str, Option<u64>); 11] = [
 const ENGINE: &str = "engine";
 const ENGINE_LABEL: &str = "of these the engine: its functions, and the table of kinds";
 
-/// Returns the bytes that each program adds on each board.
+/// Returns the flash size of each program on each board, minus the size of an empty program.
 fn measure() -> Vec<[u64; BOARDS.len()]> {
     let added = |name| {
         BOARDS.each_ref().map(|board| {
@@ -99,7 +99,7 @@ fn cost(board: &Board) -> Cost {
     let each = by(calls);
     let elf = Elf::read(&program);
     let listing = |function: &str| elf.instructions(&format!("4cost{}{function}", function.len()));
-    // Subtracting the empty call also removes the instructions of `no_lookup` itself, so add them back.
+    // Subtracting the call overhead also removes the instructions of `no_lookup` itself, so add them back.
     let lookups = LOOKUPS.map(|label| (each(word(), no_lookup) + listing("no_lookup"), listing(label)));
     let [calls, nothing, decision_stack, kinds]: [u64; 4] = std::array::from_fn(|_| word());
     let kinds: Vec<u64> = (0..kinds).map(|_| by(calls)(word(), nothing)).collect();

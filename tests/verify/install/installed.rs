@@ -41,7 +41,7 @@ fn pkg_config_works_with_a_custom_layout() {
     let path = out.join("usr/lib/x86_64-linux-gnu");
     assert_eq!(stdout(Command::new(&program).env("LD_LIBRARY_PATH", path)), EXPECTED_OUTPUT);
 
-    // The archive needs nothing but libc.
+    // The static library depends only on libc.
     let mut compile = Command::new("cc");
     compile.arg(out.join("main.c")).arg("-o").arg(&program).arg("-static");
     run(compile.args(flags.split_whitespace()));

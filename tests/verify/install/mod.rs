@@ -35,7 +35,7 @@ fn project(directory: &Path, import: &str) {
     write(directory, &files);
 }
 
-/// Configures, builds and runs a project of [`project`].
+/// Configures, builds and runs a project that [`project`] wrote.
 fn build(directory: &Path, options: &[String]) {
     let out = directory.join("build");
     let mut cmake = Command::new("cmake");
@@ -49,7 +49,7 @@ fn build(directory: &Path, options: &[String]) {
     assert_no_derrno_exports(&out.join("libplugin.so"));
 }
 
-/// Checks that a shared library that links the archive does not re-export its functions.
+/// Checks that a shared library linked with libderrno.a does not re-export derrno's functions.
 fn assert_no_derrno_exports(plugin: &Path) {
     let exported = stdout(Command::new("nm").args(["-D", "--defined-only"]).arg(plugin));
     assert!(exported.contains(" plugin") && !exported.contains("derrno_"), "{exported}");

@@ -72,7 +72,7 @@ fn each_readme_installation_command_works_in_an_empty_directory() {
             }
             "C" => {
                 write(&temp.0, &[("c/prog.c", C)]);
-                // Reuse the library and the tool. Another row tests building the tool.
+                // Reuse the library and the tool. Another row of the README's table tests building the tool.
                 let built = library().parent().expect("the target directory").display();
                 temp.shell("c", &format!("CARGO_TARGET_DIR={built} {command} TOOL={}", tool().display()));
                 let flags = "$(PKG_CONFIG_PATH=derrno/lib/pkgconfig pkg-config --cflags --libs derrno)";

@@ -75,7 +75,7 @@ fn remove_unpacked_crates(crates: &[&str]) {
     let home = home.or_else(|| Some(PathBuf::from(std::env::var_os("HOME")?).join(".cargo")));
     let unpacked = home.expect("a home directory").join("registry/src");
     for registry in std::fs::read_dir(unpacked).into_iter().flatten().filter_map(Result::ok) {
-        // The directory of a local registry has an empty host name.
+        // A local registry has no host name, so its directory name starts with `-`.
         if registry.file_name().to_string_lossy().starts_with('-') {
             for name in crates {
                 let version = env!("CARGO_PKG_VERSION");
@@ -96,7 +96,7 @@ fn firmware_archive(out: &Path) -> PathBuf {
     out.join(concat!("dist-embedded/derrno-", env!("CARGO_PKG_VERSION")))
 }
 
-/// Builds the component for a Cortex-M0 with plain CMake, and with stand-ins for the functions of ESP-IDF and Zephyr.
+/// Builds the component for a Cortex-M0 with plain CMake, and with stubs for the CMake functions of ESP-IDF and Zephyr.
 #[test]
 fn the_embedded_component_links_only_the_names_of_the_chosen_system() {
     let out = scratch("adopt-embedded");

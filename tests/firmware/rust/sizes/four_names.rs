@@ -1,4 +1,4 @@
-//! The name of any code, with only lwIP, mbedTLS, MQTT and ESP-IDF enabled.
+//! Looks up the name of any code, with only lwIP, mbedTLS, MQTT and ESP-IDF enabled.
 #![no_std]
 #![no_main]
 use derrno_firmware::any_code;

@@ -1,4 +1,5 @@
-//! The whole retry state machine. Each call has a function of its own, so everything but `main` is the engine.
+//! Uses the whole retry state machine. Each call is wrapped in a separate function, so that all code outside `main` can be
+//! attributed to the engine.
 #![no_std]
 #![no_main]
 use core::hint::black_box;
@@ -38,7 +39,7 @@ fn report_verification(request: &mut Request, verification: Verification, now: u
 }
 
 derrno_firmware::measured!(|native| {
-    // The compiler must not know any argument, or the states between two calls.
+    // Hide every argument, and the state between calls, from the optimizer.
     let any = || black_box(native as u32);
     let mut throttle = black_box(ThrottleState::new());
     let mut request = new(any(), any(), Situation::from_bits(any() as u8));

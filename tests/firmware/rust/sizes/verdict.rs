@@ -1,4 +1,4 @@
-//! The verdict of any code, in any context.
+//! Looks up the verdict of any code, in any context.
 #![no_std]
 #![no_main]
 use derrno_firmware::any_code;

@@ -115,7 +115,7 @@ pub fn start_timer() {
     // SAFETY: nothing else in these programs uses SysTick.
     let mut timer = unsafe { cortex_m::Peripherals::steal() }.SYST;
     timer.set_clock_source(cortex_m::peripheral::syst::SystClkSource::Core);
-    timer.set_reload(PERIOD / 20); // the boards' clocks are slower than QEMU's 1 ns for an instruction
+    timer.set_reload(PERIOD / 20); // a timer tick is much longer than QEMU's 1 ns per instruction
     timer.clear_current();
     timer.enable_interrupt();
     timer.enable_counter();
@@ -143,7 +143,8 @@ pub fn start_timer() {
 pub fn timer_handled() {
     const MTIMECMP: *mut u32 = 0x200_4000 as *mut u32;
     const MTIME: *const u32 = 0x200_bff8 as *const u32;
-    // SAFETY: these are the board's timer registers. A tick is 100 ns. No program runs until the low word wraps.
+    // SAFETY: these are the board's timer registers. A tick is 100 ns. No program runs long enough for the low word to
+    // wrap.
     unsafe {
         MTIMECMP.write_volatile(MTIME.read_volatile().wrapping_add(PERIOD / 100));
         MTIMECMP.add(1).write_volatile(0);

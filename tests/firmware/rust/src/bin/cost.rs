@@ -111,7 +111,7 @@ fn stack(work: fn(Domain, i32) -> Verdict, native: i32) -> u32 {
     (1..=256).rev().find(|i| unsafe { word(*i).read_volatile() } != PAINT).unwrap_or(0) as u32 * 4
 }
 
-/// The states are static so that they do not count toward the stack of a decision.
+/// The states are static so that they do not count toward the stack usage of a decision.
 static mut STATES: (Request, ThrottleState) = INITIAL;
 const INITIAL: (Request, ThrottleState) =
     (Request::new(0, 60_000, Situation::GUARDED).with_verify(), ThrottleState::new());

@@ -1,9 +1,9 @@
-//! Crashes in a different way in each boot, and finally sends the journal. tests/src/logger.rs checks what arrives.
+//! Crashes in a different way in each boot, and finally sends the journal. tests/src/logger.rs checks the received records.
 
 #![no_std]
 #![no_main]
 
-// The library has a panic handler of its own, so only its board support is used.
+// The support library defines its own panic handler, so this program includes only the board module.
 #[allow(dead_code)]
 #[path = "../board.rs"]
 mod board;

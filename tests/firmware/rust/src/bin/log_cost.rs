@@ -1,5 +1,5 @@
-//! The logger's benchmark. For each measurement the program prints a line with its name, and then runs it between calls to
-//! `bench_start` and `bench_stop`. The host counts the instructions in QEMU's trace.
+//! The logger's benchmark. For each measurement the program prints a line with its name, and then runs the operation
+//! between calls to `bench_start` and `bench_stop`. The host counts the instructions in QEMU's trace.
 
 #![no_std]
 #![no_main]
@@ -10,7 +10,7 @@ use derrno::log::{Journal, MAX_FRAME, Memory, Record};
 use derrno::{Code, Domain, Severity};
 use derrno_firmware::{done, entry, print};
 
-/// The event that every row logs: a code, a time and one argument.
+/// The event that every measurement logs: a code, a time and one argument.
 const NATIVE: i32 = -101;
 const TIME: u32 = 100_000;
 const ARGUMENT: u32 = 1000;
@@ -118,7 +118,8 @@ fn encoders() {
 }
 
 fn journal() {
-    // Unlisted codes all have the same severity, so each one replaces the oldest record. Every slot gets its turn.
+    // Unlisted codes all have the same severity, so each one replaces the oldest record. Each slot is therefore measured
+    // once.
     (0..16).for_each(|n| log(-1000 - n));
     for n in 16..32 {
         measure("log new", &mut || log(-1000 - n));

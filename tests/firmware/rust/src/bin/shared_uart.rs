@@ -1,4 +1,4 @@
-//! Sends defmt's frames and derrno's over one serial port. tests/verify/firmware/defmt.rs reads both.
+//! Sends defmt frames and derrno frames over one serial port. tests/verify/firmware/defmt.rs reads both.
 
 #![no_std]
 #![no_main]
@@ -50,7 +50,7 @@ fn main() -> ! {
     let full = Record { sequence, boot: 1, count: 5, last_time: 9000, last_boot: 2, site: 0x4321, ..full };
     defmt::info!("{}", plain);
     defmt::info!("{}", Record { dropped: 6, ..full });
-    // This is how a frame travels when defmt owns the channel.
+    // If defmt owns the channel, a derrno frame is logged as a byte slice.
     defmt::info!("frame {=[u8]}", full.encode_frame(&mut [0; MAX_FRAME]));
     done()
 }

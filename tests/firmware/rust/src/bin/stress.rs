@@ -43,7 +43,7 @@ fn drain(attempt: u32) -> bool {
     let frame = record.to_frame();
     match attempt % 8 {
         0 => send(frame.get(..5).unwrap_or_default()), // the send is cut off
-        1 => send(&frame),                             // it succeeds, but appears to fail
+        1 => send(&frame),                             // the send succeeds, but appears to fail
         _ => {
             send(&frame);
             JOURNAL.confirm(&record);
