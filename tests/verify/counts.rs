@@ -22,10 +22,10 @@ const ROWS: [(&str, &str); 14] = [
     ("classify, nats_status", "nats_status"),
     ("classify, dqlite", "dqlite"),
     ("classify, sqlite", "sqlite"),
-    ("classify, of any domain", "classify"),
+    ("classify, any domain", "classify"),
     ("name", "name"),
     ("message", "message"),
-    ("by name", "by_name"),
+    ("look up by name", "by_name"),
     ("format", "format"),
 ];
 
@@ -128,7 +128,7 @@ fn sum(codes: &[(Code, String)]) -> u32 {
 #[test]
 fn instruction_counts_match_the_documentation() {
     let programs = programs();
-    let mut table = String::from("| instructions of a call |");
+    let mut table = String::from("| instructions per call |");
     COLUMNS.iter().for_each(|(label, ..)| table += &format!(" {label} | unlisted |"));
     table += &("\n| --- |".to_owned() + &" --- |".repeat(2 * COLUMNS.len()));
     let mut counted = BTreeMap::new();

@@ -168,8 +168,8 @@ int main(void) {
     run(RECORDS);
     CHECK(received_size == expected_size);
     printf("| power cuts without a lost record | %lu |\n", cuts);
-    printf("| records that fit before only fatal ones are saved | %u |\n", (unsigned)capacity);
-    printf("| bytes programmed for each record | %lu |\n", programmed / RECORDS);
-    printf("| 4 KiB blocks erased for 1,000 records | %lu |\n", erases * 1000 / RECORDS);
+    printf("| capacity for non-fatal records | %u |\n", (unsigned)capacity);
+    printf("| bytes programmed per record | %lu |\n", programmed / RECORDS);
+    printf("| 4 KiB blocks erased per 1,000 records | %lu |\n", erases * 1000 / RECORDS);
     return 0;
 }

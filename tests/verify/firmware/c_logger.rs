@@ -267,7 +267,7 @@ fn a_complete_logger_with_the_verdicts_of_one_system_fits_in_4_kb() {
         };
         let bytes =
             flash(&program("size"), system, &format!("-DHEADER=<derrno/{system}.h> -DCODE={code}")) - empty;
-        table += &format!("| with the verdicts of {system} | {bytes} |\n");
+        table += &format!("| with {system} verdicts | {bytes} |\n");
         assert!(bytes <= limit, "{system}: {bytes} bytes");
     }
     println!("{table}");

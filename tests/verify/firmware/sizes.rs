@@ -11,22 +11,22 @@ use derrno_tests::elf::Elf;
 
 /// Each program's name, its description, and the maximum number of bytes that it may add to an empty program.
 const USES: [(&str, &str, Option<u64>); 11] = [
-    ("one", "classify the codes of ZooKeeper", Some(1024)),
-    ("numbers", "classify the numbers of Fluss, dqlite, NATS and ZooKeeper", Some(6 * 1024)),
-    ("sensor", "classify the codes of mbedTLS, MQTT, lwIP and ESP-IDF", Some(6 * 1024)),
-    ("all", "classify a code of any domain", None), // the limit is 10 bytes per code
-    ("names", "the same, with names", None),
-    ("messages", "the same, with names and sentences", None),
-    ("frame", "write a record as a frame", None),
-    ("logger", "a complete logger, with crash handlers and the verdicts of lwIP", None), // 4 KB on a Cortex-M0
-    ("logger-errno", "the same for errno, with the translation of the C library's numbers", None),
-    ("retry", "the retry engine, all of it, with a caller", Some(4100)),
+    ("one", "classify ZooKeeper codes", Some(1024)),
+    ("numbers", "classify numeric Fluss, dqlite, NATS and ZooKeeper codes", Some(6 * 1024)),
+    ("sensor", "classify mbedTLS, MQTT, lwIP and ESP-IDF codes", Some(6 * 1024)),
+    ("all", "classify codes of all domains", None), // the limit is 10 bytes per code
+    ("names", "all domains, with names", None),
+    ("messages", "all domains, with names and messages", None),
+    ("frame", "encode a record as a frame", None),
+    ("logger", "complete logger with crash handlers and lwIP verdicts", None), // 4 KB on a Cortex-M0
+    ("logger-errno", "complete logger with errno verdicts and C library errno translation", None),
+    ("retry", "complete retry engine, including a caller", Some(4100)),
     (ENGINE, ENGINE_LABEL, Some(3900)),
 ];
 
 /// The entry for the `retry` program without its `main`.
 const ENGINE: &str = "engine";
-const ENGINE_LABEL: &str = "of these the engine: its functions, and the table of kinds";
+const ENGINE_LABEL: &str = "retry engine alone (its functions and the kind table)";
 
 /// Returns the flash size of each program on each board, minus the size of an empty program.
 fn measure() -> Vec<[u64; BOARDS.len()]> {
@@ -117,12 +117,12 @@ fn instruction_counts_match_the_documentation() {
     check_guide_block(
         "cost",
         &[
-            heading("instructions, on average") + "\n",
-            line("classify a code of ZooKeeper", |cost| cost.lookups[1].0),
-            line("one attempt of the retry engine: poll and report", |cost| cost.decision[0]),
-            line("the same for the most expensive kind", |cost| cost.decision[1]),
-            line("bytes of stack of classify", |cost| cost.stack),
-            line("bytes of stack of poll and report", |cost| cost.decision[2]),
+            heading("instructions (mean)") + "\n",
+            line("classify a ZooKeeper code", |cost| cost.lookups[1].0),
+            line("one retry attempt (poll and report)", |cost| cost.decision[0]),
+            line("one retry attempt, for the most expensive kind", |cost| cost.decision[1]),
+            line("stack usage of classify, in bytes", |cost| cost.stack),
+            line("stack usage of poll and report, in bytes", |cost| cost.decision[2]),
         ]
         .concat(),
     );
@@ -131,7 +131,7 @@ fn instruction_counts_match_the_documentation() {
         assert!(instructions <= 650, "{}: {instructions} instructions per decision", board.target);
         assert!(stack <= 200, "{}: {stack} bytes of stack per decision", board.target);
     }
-    let mut table = String::from("| instructions of a lookup |");
+    let mut table = String::from("| instructions per lookup |");
     BOARDS.iter().for_each(|board| table += &format!(" {} | listing |", board.target));
     table += &("\n| --- |".to_owned() + &" --- |".repeat(2 * BOARDS.len()));
     for (i, label) in LOOKUPS.iter().enumerate() {
