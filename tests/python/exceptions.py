@@ -435,7 +435,7 @@ assert from_error(done).native == 101
 
 
 def tls_failure(after_request):
-    """Returns the exception that requests raises when a server sends plain text, during the handshake or after reading the request."""
+    """Returns the exception from requests if the server sends plain text during the handshake or after the request."""
     with tempfile.TemporaryDirectory() as directory, socket.create_server(("127.0.0.1", 0)) as listener:
         pem = f"{directory}/server.pem"
         subprocess.run(["openssl", "req", "-x509", "-newkey", "ed25519", "-nodes", "-subj", "/CN=test", "-addext",

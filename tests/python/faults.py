@@ -67,8 +67,8 @@ def engine(write, *, failure, run=lambda done: done, **said):
 def run_faults(scenario, clients, faults, read_stored, pace=0.01, settled=lambda: None):
     """Injects the faults in turn while the clients write, then checks every outcome.
 
-    `clients` is a list of (description, write function) pairs. `read_stored` returns how often each name is stored. `settled` waits, with
-    writes paused, until the servers have recovered.
+    `clients` is a list of (description, write function) pairs. `read_stored` returns how often each name is stored.
+    `settled` is called with writes paused, and waits until the servers have recovered.
     """
     writes = History([write for _, write in clients], pace)
     writes.await_writes("no fault yet", WRITES)

@@ -102,7 +102,10 @@ class History:
             time.sleep(0.1)
 
     def anomalies(self, client, counts):
-        """Returns a client's lost, duplicated, misreported and in-doubt writes. `counts` has the stored copies of each name."""
+        """Returns a client's lost, duplicated, misreported and in-doubt writes.
+
+        `counts` maps each name to the number of times it was stored.
+        """
         outcomes = self.outcomes[client].items()
         lost = [name for name, how in outcomes if how is None and not counts[name]]
         duplicated = [name for name, _ in outcomes if counts[name] > 1]

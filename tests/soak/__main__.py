@@ -25,7 +25,10 @@ VIOLATION = 3  # the exit status if a violation was found
 
 
 def await_recovery(cluster, writers, after):
-    """Waits until every writer succeeds again. A server that stays broken is restarted once, since that is not derrno's fault."""
+    """Waits until every writer succeeds again.
+
+    If the cluster does not recover, which is not derrno's fault, all nodes are restarted once.
+    """
     since = time.monotonic()
 
     def recovers():

@@ -17,7 +17,7 @@ class Fault:
     healed: float = 0  # when the healing began
 
     def hit(self, write):
-        """Returns whether the write was in flight during the injection, and then failed or stalled until the fault was healed."""
+        """Returns whether the write was in flight during the injection, and then failed or stalled until healing began."""
         in_flight = write.began < self.injected and write.ended > self.aimed
         return in_flight and (write.code is not None or write.ended > self.healed)
 
@@ -25,7 +25,8 @@ class Fault:
 def check(cluster, writes, faults, stored, assumed):
     """Returns the counts of one round and a description of each violation.
 
-    `stored` maps each stored value to its number of copies. The codes in `assumed` are treated as `not_applied` in every context.
+    `stored` maps each stored value to its number of copies.
+    The codes in `assumed` are treated as `not_applied` in every context.
     """
     assumed = {(code.domain, code.native) for code in assumed}
     total, codes, violations = collections.Counter(), collections.defaultdict(collections.Counter), []

@@ -8,7 +8,7 @@ use derrno_codes::{custom, definitions};
 
 use crate::workspace::{library, read, root, run, stdout};
 
-/// The warning flags with which every program must compile.
+/// The warning flags with which every test program is compiled.
 pub const WARNINGS: [&str; 4] = ["-Wall", "-Wextra", "-Wpedantic", "-Werror"];
 /// The compilers and language standards that the headers support.
 pub const STANDARDS: [(&str, &str); 5] = [

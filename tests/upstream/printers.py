@@ -55,7 +55,7 @@ def settings(entry):
 
 
 def is_value(pattern):
-    """Returns whether a cause's pattern matches only a value in the error's text, such as a port or a part of the user's SQL."""
+    """Returns whether a cause's pattern matches only a value in the message, such as a port or a part of the user's SQL."""
     return "pattern" in pattern and pattern.get("fragments") == []
 
 
