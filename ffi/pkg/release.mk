@@ -18,8 +18,10 @@ PACKED = tar --mtime=@$(EPOCH) --owner=0 --group=0 --numeric-owner --mode=u=rwX,
 dist: dist-embedded $(NOTICES) $(PYTHON)/done $(BUILD)/zig/done ## build the source archive, crates, wheel and checksums in target/dist
 	@git rev-parse -q --verify HEAD >/dev/null || { echo "make dist: run this in a git checkout; git provides the list of files to release"; exit 1; }
 	rm -rf $(DIST) && mkdir -p $(DIST)
+	cp $(NOTICES) host/python
 	PATH=$(abspath $(BUILD))/zig/ziglang:$(abspath $(PYTHON))/bin:$$PATH SOURCE_DATE_EPOCH=$(EPOCH) maturin build -q --release -m host/python/Cargo.toml \
 		--compatibility manylinux2014 --target-dir $(BUILD) -o $(DIST) -- -C linker=$(abspath $(BUILD))/zig/linker
+	rm host/python/THIRD-PARTY-LICENSES
 	git ls-files -z | $(PACKED) --null -T - --transform 's,^,derrno-$(VERSION)/,S' -c | gzip -n9 > $(DIST)/derrno-$(VERSION).tar.gz
 	$(PACKED) --sort=name -C $(EMBEDDED)/.. -c derrno-$(VERSION) | gzip -n9 > $(DIST)/derrno-$(VERSION)-embedded.tar.gz
 	$(CARGO) package -q --allow-dirty --no-verify $(CRATES:%=-p %)

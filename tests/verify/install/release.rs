@@ -252,6 +252,17 @@ fn release_is_complete_and_reproducible() {
     python.args(["-c", "import derrno; print(derrno.from_error('zookeeper', -4).effect)"]).current_dir(&out);
     assert_eq!(stdout(&mut python), "maybe_applied\n");
 
+    // The extension module links third-party crates, so the wheel must include their license notices.
+    let licenses = "import importlib.metadata\nfor file in sorted(importlib.metadata.files('derrno')):\n    \
+                    if file.parent.name == 'licenses': print(file.read_text('utf-8'), end='')";
+    let mut python = Command::new(out.join("venv/bin/python"));
+    let expected = [root("LICENSE"), dist.join("THIRD-PARTY-LICENSES")]
+        .map(|file| fs::read_to_string(file).expect("the file can be read"))
+        .map(|text| text.replace("\r\n", "\n"));
+    assert!(expected[1].contains("==== pyo3 "), "the notices do not cover PyO3");
+    let installed = stdout(python.args(["-X", "utf8", "-c", licenses]).current_dir(&out));
+    assert!(installed == expected.concat(), "the wheel lacks LICENSE or THIRD-PARTY-LICENSES");
+
     // The wheel targets manylinux2014, so it must not require a glibc newer than 2.17.
     let native = "import derrno._native; print(derrno._native.__file__)";
     let native = stdout(Command::new(out.join("venv/bin/python")).args(["-c", native]).current_dir(&out));
