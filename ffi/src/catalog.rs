@@ -1,4 +1,4 @@
-//! Searching and listing the tables, and converting to other error schemes. Vendored source does not have these.
+//! Searching and listing the tables, and converting to other error schemes. Vendored source omits these functions.
 
 use core::ffi::{c_char, c_int};
 
@@ -16,19 +16,19 @@ pub const DERRNO_ROW_RETIRED: u32 = 2;
 #[repr(C)]
 #[derive(Clone, Copy)]
 pub struct derrno_row {
-    /// Pass it to derrno_classify(), derrno_name() and derrno_message() for the other columns.
+    /// The row's code. Pass it to derrno_classify(), derrno_name() and derrno_message() to get the other columns.
     pub code: derrno_code,
     /// DERRNO_ROW_* flags.
     pub flags: u32,
-    /// The HTTP-like status that upstream sends with the code, or 0.
+    /// The HTTP-like status that accompanies the code, or 0.
     pub status: u32,
     /// For an exception class, the native numbers of its parents, or 0.
     pub parents: [i32; 2],
-    /// The text that upstream sends with the code, or "". `{x}` stands for a variable part.
+    /// The system's own error message for the code, or "". `{x}` is a placeholder for a variable part.
     pub text: *const c_char,
 }
 
-/// Stores a code if there is one, and returns whether there was.
+/// Writes `code` to `out` and returns `true`, or returns `false` if `code` is `None`.
 ///
 /// # Safety
 /// `out` is NULL or points to a writable code.
@@ -40,8 +40,8 @@ unsafe fn store(code: Option<Code>, out: *mut derrno_code) -> bool {
     code.is_some()
 }
 
-/// Parses the output of derrno_format(), "zookeeper:-101" or "zookeeper:NONODE". Returns false for NULL and for any
-/// other text. Library only.
+/// Parses the output of derrno_format(), or a short form such as "zookeeper:-101" or "zookeeper:NONODE". Returns false
+/// if `text` is NULL or is not a valid code. Library only.
 ///
 /// # Safety
 /// `text` is NULL or a NUL-terminated string; `out` is NULL or points to a writable code.
@@ -61,7 +61,7 @@ pub unsafe extern "C" fn derrno_find(domain: u16, name: *const c_char, out: *mut
     unsafe { store(Domain::new(domain).by_code_name(string_bytes(name)), out) }
 }
 
-/// Returns another name of a code, counting from 0, or "" after the last one. Library only.
+/// Returns the code's alias at the zero-based `index`, or "" if `index` is out of range. Library only.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_alias(code: derrno_code, index: usize) -> *const c_char {
     c_str(Code::from(code).row().and_then(|row| row.aliases_with_nul().nth(index)).unwrap_or("\0"))
@@ -83,8 +83,8 @@ pub extern "C" fn derrno_is_a(code: derrno_code, ancestor: derrno_code) -> bool 
     Code::from(code).is_a(ancestor.into())
 }
 
-/// Copies a row of a domain. Rows count from 0 and are sorted by number and context. Returns false after the last row
-/// and for an unknown domain. Library only.
+/// Copies the row at the zero-based `index` of a domain's table to `out`. Rows are sorted by number and context.
+/// Returns false if `index` is out of range or the domain is unknown. Library only.
 ///
 /// # Safety
 /// `out` is NULL or points to `out_size` writable bytes.
@@ -112,7 +112,8 @@ pub unsafe extern "C" fn derrno_row_at(
     true
 }
 
-/// Returns the closest errno value, numbered as on Linux: 0 for a success, EIO if nothing is known. Library only.
+/// Returns the closest errno value, using Linux's numbering. A success maps to 0, and an unknown error to EIO.
+/// Library only.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_to_errno(code: derrno_code) -> c_int {
     Code::from(code).errno().number().into()

@@ -6,11 +6,13 @@ use derrno::{Code, Domain};
 
 use crate::pointer::bytes;
 
-/// What a code means, in one word. Read it with derrno_effect(), derrno_may_retry() and the other accessors.
+/// The classification of a code, packed into 32 bits. Read it with derrno_effect(), derrno_may_retry() and the other
+/// accessors.
 pub type derrno_verdict = u32;
 
-/// Where or how an error occurred, for numbers whose meaning depends on that: ETIMEDOUT from connect() sent nothing,
-/// while ETIMEDOUT from read() may have. It is a struct so that passing a code instead does not compile.
+/// Where or how an error occurred, which can change the meaning of an error number. For example, after ETIMEDOUT from
+/// connect() no request was sent, but after ETIMEDOUT from read() the request may have been applied. This type is a
+/// struct so that passing an error number in its place is a compile error.
 #[repr(C)]
 #[derive(Clone, Copy)]
 pub struct derrno_context {
@@ -26,7 +28,7 @@ pub struct derrno_code {
     pub domain: u16,
     /// Set by the adapters, or by derrno_with_context().
     pub context: derrno_context,
-    /// The system's own number.
+    /// The error number as the system defines it.
     pub native: i32,
 }
 
@@ -45,14 +47,14 @@ impl From<derrno_code> for Code {
     }
 }
 
-/// Returns the verdict of a code in constant time. An unknown number or domain gets a cautious verdict for which
+/// Returns the verdict of a code in constant time. An unknown number or domain gets a conservative verdict for which
 /// derrno_is_unlisted() is true. A context that does not apply to the number is ignored.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_classify(code: derrno_code) -> derrno_verdict {
     // One comparison checks both that there is no context and that the domain is built in.
     let domain_and_context = u32::from(code.domain) | u32::from(code.context.number) << 16;
     if domain_and_context <= LAST_DOMAIN {
-        // `min` changes nothing, but lets the compiler drop the lookup's own range check.
+        // `min` does not change the value, but lets the compiler eliminate the range check inside the lookup.
         derrno::classify(Domain::new(domain_and_context.min(LAST_DOMAIN) as u16), code.native).bits()
     } else {
         classify_slowly(code)
@@ -70,11 +72,12 @@ extern "C" fn classify_slowly(code: derrno_code) -> derrno_verdict {
     Code::from(code).verdict().bits()
 }
 
-/// Refines a code with the `len` bytes of error text that came with it, ignoring case. Returns `code` unchanged if the
-/// text is NULL or unknown. In a domain that has no numbers, such as Redis's, the text alone selects the code.
+/// Refines a code using its error message, given as `len` bytes at `text`. Matching is case-insensitive. Returns `code`
+/// unchanged if `text` is NULL or is not recognized. In a domain without error numbers, such as Redis, the message
+/// alone determines the code.
 ///
-/// Texts such as "failed to connect to all addresses" mark the request as not sent. Do not pass them if your client
-/// retries internally, or if a server forwarded the text of its own failed call.
+/// Messages such as "failed to connect to all addresses" mark the request as not sent. Do not pass them if your client
+/// retries internally, or if a server forwarded the message from a failed call of its own.
 ///
 /// # Safety
 /// `text` is NULL or points to `len` bytes.

@@ -1,10 +1,10 @@
-//! Codes for any client. They belong to the errno domain.
+//! Codes that are not specific to a client. They belong to the errno domain.
 
 use derrno::{Code, errno};
 
 use crate::code::derrno_code;
 
-/// Returns a success, for clients that have no code for it. Requires the errno system.
+/// Returns a success code, for clients that do not define one. Requires the errno system.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_ok() -> derrno_code {
     Code::new(errno::DOMAIN, errno::OK).into()

@@ -4,7 +4,7 @@
 //! from [`systems`]. The doc comments become the headers' comments, so they are written for C programmers.
 
 #![no_std]
-#![allow(non_camel_case_types)] // types are named as C sees them
+#![allow(non_camel_case_types)] // the types have their C names
 
 pub mod catalog;
 pub mod code;
@@ -13,7 +13,7 @@ pub mod generic;
 #[cfg(feature = "log")]
 mod log;
 pub mod names;
-#[allow(dead_code)] // which helpers are used depends on the chosen systems
+#[allow(dead_code)] // some helpers are unused unless certain systems are enabled
 mod pointer;
 pub mod retry;
 pub mod systems;

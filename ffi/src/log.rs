@@ -1,5 +1,5 @@
-//! The linked functions behind `derrno/log.h`, which declares them and takes the lock. `ffi/vendor/log.c` has the same functions
-//! in C.
+//! The library functions that `derrno/log.h` declares and calls while holding the lock. `ffi/vendor/log.c` implements the same
+//! functions in C.
 //!
 //! # Safety
 //! Only the header calls these functions. It passes a journal of `41 + 13 * slots` words, holds the lock that guards it, and
@@ -11,7 +11,7 @@ use core::slice;
 use derrno::log::{Args, Header, MAX_ARGS, MAX_FRAME, RawJournal, Record};
 use derrno::{Code, Domain, Severity};
 
-/// `struct derrno_code`, repeated here so that the fuzz target can compile this file alone.
+/// `struct derrno_code`, duplicated here so that the fuzz target can compile this file alone.
 #[derive(Clone, Copy)]
 #[repr(C)]
 struct PlainCode {
@@ -33,7 +33,7 @@ struct Event {
     severity: u32,
     site: u32,
     time: u32,
-    /// The number of arguments, and then their values.
+    /// The argument count, followed by the arguments.
     args: *const u32,
 }
 
@@ -63,10 +63,10 @@ struct Frame {
     bytes: [u8; MAX_FRAME],
 }
 
-/// Returns the journal in these words.
+/// Interprets the memory at `words` as a journal with `slots` slots.
 ///
 /// # Safety
-/// As for the module.
+/// See the module documentation.
 unsafe fn open<'a>(words: *mut u32, slots: usize) -> RawJournal<'a> {
     let header = words.cast::<Header>();
     // SAFETY: a header and `slots` slots are exactly the words that the caller provides. Both consist of `AtomicU32`s, so they have
@@ -76,13 +76,13 @@ unsafe fn open<'a>(words: *mut u32, slots: usize) -> RawJournal<'a> {
 
 #[unsafe(no_mangle)]
 unsafe extern "C" fn derrno_journal_recover_(words: *mut u32, slots: usize) {
-    // SAFETY: the module's contract.
+    // SAFETY: the caller upholds the module's safety contract.
     unsafe { open(words, slots) }.recover();
 }
 
 #[unsafe(no_mangle)]
 unsafe extern "C" fn derrno_journal_log_(words: *mut u32, slots: usize, event: &Event) {
-    // SAFETY: the module's contract; `args` points to a length that is followed by that many words.
+    // SAFETY: the caller upholds the module's safety contract; `args` points to a length that is followed by that many words.
     let (journal, args) =
         unsafe { (open(words, slots), slice::from_raw_parts(event.args.add(1), *event.args as usize)) };
     journal.log(event.code.code(), Severity::from_number(event.severity as u8), event.site, event.time, args);
@@ -95,7 +95,7 @@ unsafe extern "C" fn derrno_journal_peek_(
     min_severity: u32,
     out: &mut MaybeUninit<PlainRecord>,
 ) -> bool {
-    // SAFETY: the module's contract.
+    // SAFETY: the caller upholds the module's safety contract.
     let journal = unsafe { open(words, slots) };
     let Some(record) = journal.peek(Severity::from_number(min_severity as u8)) else { return false };
     let code = record.code;
@@ -118,14 +118,14 @@ unsafe extern "C" fn derrno_journal_peek_(
 
 #[unsafe(no_mangle)]
 unsafe extern "C" fn derrno_journal_confirm_(words: *mut u32, slots: usize, sequence: u32) {
-    // SAFETY: the module's contract.
+    // SAFETY: the caller upholds the module's safety contract.
     unsafe { open(words, slots) }.confirm(sequence);
 }
 
 #[unsafe(no_mangle)]
 unsafe extern "C" fn derrno_journal_continue_(words: *mut u32, slots: usize, bookmark: &[u8; 6]) {
     let [low, high, sequence @ ..] = *bookmark;
-    // SAFETY: the module's contract.
+    // SAFETY: the caller upholds the module's safety contract.
     unsafe { open(words, slots) }
         .continue_from(u16::from_le_bytes([low, high]), u32::from_le_bytes(sequence));
 }

@@ -7,10 +7,10 @@ use derrno::{Advice, Code, Domain, Effect, Kind, Lost, Origin, Severity};
 use crate::code::derrno_code;
 use crate::pointer::{buffer, c_str};
 
-/// The version of the binary interface. Within one version, functions and constants are only added.
+/// The ABI version. Within one ABI version, functions and constants may be added, but are never changed or removed.
 pub const DERRNO_ABI_VERSION: u32 = 1;
 
-/// Returns upstream's name of a code, such as "SQLITE_BUSY", or "" if the code is unlisted.
+/// Returns the system's own name for a code, such as "SQLITE_BUSY", or "" if the code is unlisted.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_name(code: derrno_code) -> *const c_char {
     c_str(Code::from(code).name_with_nul().unwrap_or("\0"))
@@ -47,13 +47,14 @@ pub extern "C" fn derrno_domain_name(domain: u16) -> *const c_char {
     c_str(Domain::new(domain).name_with_nul())
 }
 
-/// Returns the name of a kind, such as "not_found". This and the next five return "unknown" for an unknown number.
+/// Returns the name of a kind, such as "not_found". This function and the next five return "unknown" for an unknown
+/// number.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_kind_name(kind: u8) -> *const c_char {
     c_str(Kind::from_number(kind).name_with_nul())
 }
 
-/// Returns the name of an advice, such as "backoff".
+/// Returns the name of an advice value, such as "backoff".
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_advice_name(advice: u8) -> *const c_char {
     c_str(if advice > 15 { "unknown\0" } else { Advice::from_number(advice).name_with_nul() })
@@ -83,7 +84,7 @@ pub extern "C" fn derrno_lost_name(lost: u8) -> *const c_char {
     c_str(if lost > 7 { "unknown\0" } else { Lost::from_number(lost).name_with_nul() })
 }
 
-/// Returns the version of the linked code, such as "0.1.0". DERRNO_VERSION is the version of this header.
+/// Returns the version of the linked library, such as "0.1.0". DERRNO_VERSION is the version of this header.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_version() -> *const c_char {
     c_str(concat!(env!("CARGO_PKG_VERSION"), "\0"))

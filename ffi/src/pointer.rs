@@ -79,8 +79,9 @@ pub(crate) unsafe fn write<T: Copy>(out: *mut T, value: T) {
 
 /// Writes the first `size` bytes of `value` to `out`, unless `out` is NULL. Any bytes beyond `value` are zeroed.
 ///
-/// Use this for every caller-allocated struct that may grow. A caller compiled with an older, shorter struct gets the
-/// fields that it knows. One with a newer, longer struct gets zeros in the fields that this library does not know.
+/// Use this for every caller-allocated struct that may grow. A caller compiled against an older, shorter struct
+/// receives only the fields that it declares. A caller compiled against a newer, longer struct receives zeros in the
+/// extra fields.
 ///
 /// # Safety
 /// `out` is NULL or points to `size` writable bytes.
@@ -99,7 +100,7 @@ pub(crate) unsafe fn write_sized<T: Copy>(out: *mut T, value: T, size: usize) {
     }
 }
 
-/// Returns a pointer to a string for C. The string must be NUL-terminated, as those in the tables are.
+/// Converts a string to a C pointer. The string must be NUL-terminated, like all strings in the tables.
 pub(crate) fn c_str(with_nul: &'static str) -> *const c_char {
     debug_assert!(with_nul.ends_with('\0'));
     with_nul.as_ptr().cast()

@@ -1,5 +1,5 @@
 //! The retry state machine for C. `include/derrno/retry_state.h` declares these functions and mirrors the two state types;
-//! `ffi/vendor/retry.c` is the same in C.
+//! `ffi/vendor/retry.c` is the equivalent C implementation.
 //!
 //! Only the inline functions of `include/derrno/retry.h` call the `derrno_request_` functions. They pass pointers to distinct
 //! members that they have exclusive access to, and every bit pattern of both types is valid, so references are sound here.
@@ -11,7 +11,7 @@ use derrno::{Situation, Verdict};
 
 use crate::pointer::bytes;
 
-// The results of `derrno_request_poll_` that are not a wait. A wait is between 1 and `i32::MAX`.
+// Special results of `derrno_request_poll_`. Any other result is a delay of 1 to `i32::MAX` milliseconds.
 const POLL_FINISHED: u32 = 0;
 const POLL_SEND: u32 = u32::MAX;
 const POLL_VERIFY: u32 = u32::MAX - 1;

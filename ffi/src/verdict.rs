@@ -47,7 +47,7 @@ pub extern "C" fn derrno_may_retry(verdict: derrno_verdict, flags: u32) -> bool 
     Verdict::from_bits(verdict).may_retry(situation(flags))
 }
 
-/// Whether the whole transaction may be run again from its start.
+/// Whether the whole transaction may be retried from the beginning.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_may_redo(verdict: derrno_verdict, flags: u32) -> bool {
     Verdict::from_bits(verdict).may_redo(situation(flags))

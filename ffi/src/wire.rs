@@ -14,31 +14,32 @@ pub const DERRNO_DECODED_NOT_AN_ERROR: c_int = 0;
 pub const DERRNO_DECODED_FAILED: c_int = 1;
 /// Decoder result: more bytes are needed.
 pub const DERRNO_DECODED_INCOMPLETE: c_int = 2;
-/// Decoder result: the bytes are not a message of this protocol.
+/// Decoder result: the input is not a valid message in this protocol.
 pub const DERRNO_DECODED_MALFORMED: c_int = 3;
 
-/// What a derrno_decode_*() function found in received bytes. The decoders are declared in the systems' headers and
-/// return a DERRNO_DECODED_* value. Unless that is FAILED, every field except `length` is zero. Library only.
+/// The output of a derrno_decode_*() function. The decoders are declared in each system's header and return a
+/// DERRNO_DECODED_* value. Unless they return DERRNO_DECODED_FAILED, every field except `length` is zero. Library only.
 #[repr(C)]
 #[derive(Clone, Copy)]
 pub struct derrno_decoded {
-    /// The length of the message. INCOMPLETE: the minimum number of missing bytes. MALFORMED: the first bad offset.
+    /// The length of the protocol message in bytes. For DERRNO_DECODED_INCOMPLETE, this is the minimum number of
+    /// missing bytes. For DERRNO_DECODED_MALFORMED, it is the offset of the first invalid byte.
     pub length: usize,
-    /// The error.
+    /// The error code.
     pub code: derrno_code,
-    /// The peer's error text. It points into the input and is not NUL-terminated.
+    /// The peer's error message. It points into the input and is not NUL-terminated.
     pub message: *const u8,
-    /// Its length in bytes.
+    /// The length of `message` in bytes.
     pub message_len: usize,
-    /// Other data that came with the error, such as header lines or the results of a multi. It points into the input.
+    /// Additional error data, such as header lines or the results of a ZooKeeper multi. It points into the input.
     pub detail: *const u8,
-    /// Its length in bytes.
+    /// The length of `detail` in bytes.
     pub detail_len: usize,
     /// Whether the peer closes the connection after this error.
     pub closes: bool,
 }
 
-/// Runs a decoder on C's bytes, stores what it found, and returns a `DERRNO_DECODED_*` value.
+/// Runs a decoder on a C buffer, writes the result to `out`, and returns a `DERRNO_DECODED_*` value.
 ///
 /// # Safety
 /// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// An error log for firmware. Events go into a journal in RAM that survives a reset, and leave it as frames for `derrno decode`.
+// An error log for firmware. Events are recorded in a RAM journal that survives a reset, and are read out as binary frames for
+// `derrno decode`.
 //
 //     #include <derrno/port/freertos.h>                          // the lock and the clock; see <derrno/port.h>
 //     #include <derrno/log.h>
@@ -11,7 +12,7 @@
 //     struct derrno_frame frame;                                 // in the task that sends or stores the log
 //     while (derrno_log_peek(&frame) && send(frame.bytes, frame.size)) derrno_log_confirm(&frame);
 //
-// Every function takes the port's lock itself, and none blocks, allocates or fails. docs/FIRMWARE.md is the guide.
+// Each function acquires the port's lock internally. None of them blocks, allocates or fails. See docs/FIRMWARE.md for a guide.
 #ifndef DERRNO_LOG_H
 #define DERRNO_LOG_H
 
@@ -28,13 +29,13 @@ extern "C" {
 // The size of the longest frame, in bytes.
 #define DERRNO_MAX_FRAME 75
 
-// The boot count and the sequence number, which persistent storage keeps so that both continue after a power loss.
+// The boot count and the sequence number. Save the bookmark in persistent storage so that both continue after a power loss.
 struct derrno_bookmark {
     uint8_t bytes[6];
 };
 
-// One record, encoded for a serial line, a message or a file. Frames delimit themselves, so they can be concatenated, and can
-// share a line with text as long as nothing else is written in the middle of one.
+// One record, encoded for a serial line, a message or a file. Frames are self-delimiting, so they can be concatenated. They can
+// also share a serial line with text, as long as nothing is written in the middle of a frame.
 struct derrno_frame {
     size_t size;
     uint32_t sequence_;
@@ -45,9 +46,10 @@ struct derrno_frame {
 // DERRNO_LOG(code, ...) logs a struct derrno_code with the time, the call site and up to four integers, each converted to
 // uint32_t. Every argument is evaluated once.
 //
-// A repeat of the same code at the same call site is merged into the record that is still in the journal, which keeps the first
-// event's arguments, a count, and the first and last time. A full journal discards the oldest of its least severe records, or
-// the new event if that is less severe still. The next frame reports how many events were discarded.
+// If the journal already has a record with the same code and call site, the event is merged into that record. A merged record
+// stores the first event's arguments, a count, and the first and last timestamps. When the journal is full, it evicts the oldest
+// record of the lowest severity, or discards the new event if its severity is even lower. The next frame reports how many events
+// were discarded.
 //
 // Call sites are recorded on 32-bit targets with GCC and Clang. Elsewhere, all events with the same code are merged.
 #define DERRNO_LOG(...) DERRNO_LOG_SELECT_(__VA_ARGS__)
@@ -56,30 +58,30 @@ struct derrno_frame {
 #define DERRNO_LOG_PANIC() DERRNO_LOG(derrno_from_native(DERRNO_DOMAIN_BOOT, DERRNO_BOOT_PANIC), __LINE__)
 
 // Logs the start of the firmware. `reason` is one of the DERRNO_BOOT_RESET_* constants; any other number is logged as
-// DERRNO_BOOT_RESET_UNKNOWN. `version` is the application's own. `build_id` points to the GNU build ID, of which four bytes
-// are read so that `derrno decode --elf` can reject the wrong ELF file; it may be NULL.
+// DERRNO_BOOT_RESET_UNKNOWN. `version` is the application's version number. `build_id` points to the GNU build ID, or is NULL.
+// The first four bytes of the ID are logged, so that `derrno decode --elf` can reject the wrong ELF file.
 static inline void derrno_log_boot(int32_t reason, uint32_t version, const uint8_t *build_id);
 
-// Logs boot:FAULT: the faulting instruction, the return address, a status register and the address that was accessed. Pass 0
-// for what is unknown. The ports have handlers that call this function.
+// Logs boot:FAULT with the faulting instruction, the return address, a status register and the address that was accessed. Pass 0
+// for any unknown value. The ports provide fault handlers that call this function.
 static inline void derrno_log_fault(uint32_t pc, uint32_t lr, uint32_t status, uint32_t address);
 
-// Logs boot:WATCHDOG: the instruction at which the firmware hung, and a number that identifies the task. Either may be 0.
+// Logs boot:WATCHDOG with the address at which the firmware hung and a task identifier. Either may be 0.
 static inline void derrno_log_watchdog(uint32_t pc, uint32_t task);
 
 // Encodes the oldest record. Returns false, and sets `frame->size` to 0, if there is nothing to report. Until the frame is
 // confirmed, its record can be neither changed nor discarded, and every call returns it again, even after a reset.
 static inline bool derrno_log_peek(struct derrno_frame *frame);
 
-// Like derrno_log_peek(), but takes only fatal records, for storage that is nearly full. The others stay in the journal. A frame
-// that has not been confirmed yet still comes first, whatever its severity.
+// Like derrno_log_peek(), but returns only fatal records. Use it when storage is nearly full. Other records stay in the journal.
+// An unconfirmed frame is still returned first, regardless of its severity.
 static inline bool derrno_log_peek_fatal(struct derrno_frame *frame);
 
 // Removes the record of a frame that has been sent or stored. Does nothing if the frame is empty or was already confirmed.
 static inline void derrno_log_confirm(const struct derrno_frame *frame);
 
 // Continues the boot count and the sequence numbers from the bookmark of the last frame that was stored. Call it at every boot,
-// before the first derrno_log_peek(). It does nothing if the journal has kept its own numbering through a reset.
+// before the first derrno_log_peek(). It does nothing if the journal survived a reset with its numbering intact.
 static inline void derrno_log_continue(const struct derrno_bookmark *bookmark);
 
 // Places the journal in memory that the start-up code does not clear. Zephyr and ESP-IDF provide the section; other linker
@@ -92,8 +94,8 @@ static inline void derrno_log_continue(const struct derrno_bookmark *bookmark);
 #endif
 #endif
 
-// Defines the journal, `derrno_journal`, with room for 1 to 255 records. It takes 164 bytes of RAM, plus 52 for each record.
-// Use this once, at file scope, after including a port. Other files that log need no port.
+// Defines the journal, `derrno_journal`, with room for 1 to 255 records. It occupies 164 bytes of RAM, plus 52 for each record.
+// Use this once, at file scope, after including a port. Other source files can log without including a port.
 #define DERRNO_LOG_DEFINE(slots)                                                                      \
     DERRNO_NOINIT uint32_t derrno_journal[DERRNO_JOURNAL_WORDS_(slots)];                              \
     const size_t derrno_log_slots_ = (slots);                                                         \
@@ -135,17 +137,17 @@ enum { DERRNO_LOCK, DERRNO_UNLOCK, DERRNO_NOW_MS }; // include a header from <de
 struct derrno_event_ {
     struct derrno_code code;
     uint32_t severity, site, time;
-    const uint32_t *args; // the number of arguments, and then their values
+    const uint32_t *args; // the argument count, followed by the arguments
 };
 
 struct derrno_record_ {
     struct derrno_code code;
     uint32_t time, site, sequence, boot, count, last_time, last_boot, dropped;
-    uint32_t args[5];      // as in an event
+    uint32_t args[5];      // same layout as derrno_event_.args
     uint32_t current_boot; // for the bookmark
 };
 
-// Provided by libderrno or derrno.c. These use neither the lock nor the clock, and accept any contents of `journal`.
+// Provided by libderrno or derrno.c. These functions use neither the lock nor the clock, and accept any contents of `journal`.
 void derrno_journal_recover_(uint32_t *journal, size_t slots);
 void derrno_journal_log_(uint32_t *journal, size_t slots, const struct derrno_event_ *event);
 bool derrno_journal_peek_(uint32_t *journal, size_t slots, uint32_t min_severity, struct derrno_record_ *record);
@@ -170,7 +172,7 @@ void derrno_log_here_(struct derrno_code code, const uint32_t *args);
 #endif
 // An even address inside the call instruction.
 #define DERRNO_CALL_SITE_() ((DERRNO_RETURN_ADDRESS_() - 2u) & ~1u)
-// Follows each call, so that the compiler can neither turn it into a jump nor merge it with a call on another line.
+// Follows each call, so that the compiler can neither turn it into a tail call nor merge it with a call on another line.
 #define DERRNO_KEEP_CALL_SITE_() __asm__ volatile("" : : "i"(__LINE__))
 #else
 #define DERRNO_NOINLINE_

@@ -6,8 +6,9 @@
 
 #include <derrno.h>
 
-// A domain's table. `dense` has one verdict for each 1 << block numbers from `low` up, and then one for all other numbers.
-// Only the bits in `mask` select the entry. A number whose verdict differs from its dense entry has a sparse entry.
+// A domain's lookup table. `dense` has one verdict per block of (1 << block) numbers, starting at `low`, followed by the
+// verdict for all other numbers. Only the bits in `mask` select the entry. A number whose verdict differs from its dense
+// entry has an entry in `sparse`.
 struct derrno_index_ {
     const derrno_verdict *dense;
     const uint64_t *sparse; // a hash table of number << 33 | verdict
@@ -17,7 +18,8 @@ struct derrno_index_ {
     uint8_t shift, block;
 };
 
-// A perfect hash for `sparse`, used where one multiplication would collide: each bucket has its own displacement.
+// A perfect hash for `sparse`, used when a single multiplicative hash would have collisions. Each bucket has its own
+// displacement.
 struct derrno_hash_ {
     const uint16_t *displacements;
     uint64_t factor;
@@ -26,7 +28,7 @@ struct derrno_hash_ {
     uint8_t shift;
 };
 
-// Compilers turn the conditions in this file into minimum operations, so no branch depends on the number.
+// Compilers turn the conditions in this file into min operations, so no branch depends on the number.
 static inline derrno_verdict derrno_dense_(const struct derrno_index_ *table, int32_t native) {
     const uint32_t offset = DERRNO_CAST(uint32_t, native) - DERRNO_CAST(uint32_t, table->low);
     const uint32_t slot = (offset & DERRNO_CAST(uint32_t, table->mask)) >> table->block, outside = table->outside;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The port: the clock, sleep, randomness and lock that <derrno/retry.h> and <derrno/log.h> use.
+// The platform layer, or port, provides the clock, sleep, randomness and lock that <derrno/retry.h> and <derrno/log.h> use.
 //
-// POSIX and Windows programs need to do nothing. Firmware includes a header from <derrno/port/...> before any other derrno
+// POSIX and Windows programs need no configuration. Firmware includes a header from <derrno/port/...> before any other derrno
 // header, or defines these macros itself:
 //
 //     DERRNO_NOW_MS()        A monotonic clock in milliseconds (not ticks), as a uint32_t that wraps at 2^32.
@@ -10,10 +10,10 @@
 //                            harmless, because the caller checks the clock.
 //     DERRNO_RANDOM()        A random number for jitter; 15 bits are enough. It should be cheap and differ between devices.
 //     DERRNO_LOCK()          Enters a critical section, and returns a uint32_t for DERRNO_UNLOCK().
-//     DERRNO_UNLOCK(state)   Leaves the critical section. derrno does not sleep or call back while it holds the lock.
+//     DERRNO_UNLOCK(state)   Leaves the critical section. derrno never sleeps or runs a callback while it holds the lock.
 //
-// A fleet with consecutive serial numbers can define DERRNO_SERIAL(), which returns that number, in place of DERRNO_RANDOM().
-// Its devices then reconnect more evenly after a long outage.
+// If your devices have consecutive serial numbers, you can define DERRNO_SERIAL() to return the serial number instead of
+// defining DERRNO_RANDOM(). The devices then reconnect more evenly after a long outage.
 //
 // On POSIX and Windows, each macro that you do not define gets its default. All source files that share a throttle or a
 // journal must use the same clock and the same lock.

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// A retry loop that never repeats a write unless that is safe, and reports whether the write was applied.
+// A retry loop that resends a write only when it is safe to do so, and reports whether the write was applied.
 //
 //     struct derrno_retry retry;
 //     derrno_retry_init(&retry, (struct derrno_retry_options){.timeout_ms = 30000});
@@ -14,7 +14,7 @@
 //     case DERRNO_IN_DOUBT: // it may have been applied
 //     }
 //
-// docs/C.md is the guide. The loop does not allocate and needs no cleanup. Firmware must supply a port: see <derrno/port.h>.
+// See docs/C.md for a guide. The loop does not allocate and needs no cleanup. Firmware must supply a port: see <derrno/port.h>.
 // Use a struct derrno_retry from one thread at a time. No pointer argument may be NULL unless its description says so.
 #ifndef DERRNO_RETRY_H
 #define DERRNO_RETRY_H
@@ -45,15 +45,15 @@ enum derrno_outcome {
 };
 #endif
 
-// What a `verify` callback found. Any other value, such as `true` or an error number, counts as unknown.
+// The result of a `verify` callback. Any other value, such as `true` or an error number, is treated as unknown.
 enum derrno_verification {
-    DERRNO_VERIFY_UNKNOWN = 0,      // The check failed. It is repeated until the timeout.
+    DERRNO_VERIFY_UNKNOWN = 0,      // The check failed. It is retried until the timeout expires.
     DERRNO_VERIFY_APPLIED = 0x7001, // The whole request was applied.
-    DERRNO_VERIFY_NOT_APPLIED,      // It was not applied.
+    DERRNO_VERIFY_NOT_APPLIED,      // The request was not applied.
     DERRNO_VERIFY_PENDING           // For derrno_retry_poll(): derrno_retry_report_verification() will deliver the result.
 };
 
-// What all requests to one server have learned about its health, so that they back off and recover together.
+// Tracks the health of one server. Requests that share a throttle back off and recover together.
 //
 // A zero-initialized throttle is ready to use. Threads may share it, and a child process may keep using it after fork().
 struct derrno_throttle {
@@ -64,27 +64,28 @@ struct derrno_throttle {
     } shared_;
 };
 
-// How to retry one request. Every member is optional. Whatever the members point to must outlive the loop.
+// The retry options for one request. Every member is optional. Objects that the members point to must outlive the loop.
 struct derrno_retry_options {
     // How long to keep retrying, or DERRNO_NO_TIMEOUT. Zero allows one attempt. The timeout does not interrupt an attempt, so
     // set a timeout in your client too.
     uint32_t timeout_ms;
-    // What you know about the request: DERRNO_IDEMPOTENT and the other request flags of <derrno.h>. Without flags, a request is
-    // retried only if it was certainly not applied. An undefined bit fails the request unsent, with DERRNO_STOP_MISUSE.
+    // Properties of the request: DERRNO_IDEMPOTENT and the other request flags in <derrno.h>. Without flags, a request is
+    // retried only if it was certainly not applied. If an undefined bit is set, the request fails with DERRNO_STOP_MISUSE before
+    // anything is sent.
     uint32_t flags;
-    // The throttle of the server.
+    // The throttle shared by all requests to the same server.
     struct derrno_throttle *throttle;
-    // Reads back whether an attempt that is in doubt was applied. It receives `arg`, and may be called several times. A request
-    // can reach the server late, so "not applied" is only trusted 3 s after the attempt was reported. It is never
-    // called for a DERRNO_NON_ATOMIC request.
+    // A callback that checks whether an in-doubt attempt was applied, usually by reading the data back. It receives `arg`, and
+    // may be called several times. A request can reach the server late, so "not applied" is only trusted 3 s after the attempt
+    // was reported. The callback is never called for a DERRNO_NON_ATOMIC request.
     enum derrno_verification (*verify)(void *arg);
     void *arg;
-    // Cancels the request within 100 ms of becoming nonzero, or as soon as the attempt in flight is reported. A signal handler
-    // can set it directly; another thread needs an atomic store.
+    // A cancellation flag. When it becomes nonzero, the request is cancelled within 100 ms, or as soon as the attempt in flight
+    // is reported. A signal handler can set the flag directly; another thread must use an atomic store.
     const volatile int *cancel_on;
 };
 
-// The state of one request. A zeroed one has failed without an attempt.
+// The state of one request. A zeroed struct represents a request that failed before its first attempt.
 struct derrno_retry {
     struct derrno_retry_options options_;
     struct derrno_request_ request_;
@@ -94,7 +95,7 @@ struct derrno_retry {
     bool loop_ended_; // derrno_retry_next() has returned false
 };
 
-// What an event loop does next; see derrno_retry_poll().
+// What an event loop should do next; see derrno_retry_poll().
 enum derrno_retry_action {
     DERRNO_FINISHED, // Read derrno_retry_outcome().
     DERRNO_WAIT,     // Poll again after `wait_ms`, or after the next report if that comes first.
@@ -110,7 +111,7 @@ struct derrno_retry_step {
 
 #define DERRNO_CANCEL_CHECK_MS_ 100u
 
-// The port's macros expand only here, where no local variable can hide a name that they use.
+// The port's macros expand only here, where no local variable can shadow a name that they use.
 static inline uint32_t derrno_port_now_(void) { return DERRNO_NOW_MS(); }
 static inline void derrno_port_sleep_(uint32_t derrno_ms_) { DERRNO_SLEEP_MS(derrno_ms_); }
 #ifdef DERRNO_SERIAL
@@ -125,9 +126,9 @@ static inline void derrno_port_unlock_(uint32_t derrno_state_) {
 }
 
 #ifdef DERRNO_HOSTED_LOCK_
-// fork() can copy a throttle while another thread holds its lock, and then nobody would ever release it. So a lock that stays
-// held for 100 ms is taken over. If its holder was merely slow, one update is lost, which a throttle tolerates. Working on a
-// copy, made with atomic accesses, keeps even that case free of data races.
+// fork() can copy a throttle while another thread holds its lock, in which case the child's copy of the lock is never released.
+// A lock that remains held for 100 ms is therefore stolen. If its holder was merely slow, one update is lost, which the throttle
+// tolerates. The state is copied in and out with atomic accesses, so even that case has no data race.
 static inline struct derrno_throttle_state_ *derrno_retry_lock_(struct derrno_retry *retry, uint32_t *lock_state) {
     struct derrno_throttle *throttle = retry->options_.throttle;
     *lock_state = 0;
@@ -199,7 +200,7 @@ static inline void derrno_retry_record_(struct derrno_retry *retry, struct derrn
     retry->awaiting_report_ = false;
 }
 
-// Runs the state machine, and returns a wait or a DERRNO_POLL_ value.
+// Runs the state machine, and returns a delay in milliseconds or a DERRNO_POLL_ value.
 static inline uint32_t derrno_retry_advance_(struct derrno_retry *retry) {
     const bool cancelled = !retry->awaiting_report_ && derrno_retry_is_cancelled_(retry);
     const uint32_t now = derrno_port_now_();
@@ -216,7 +217,7 @@ static inline uint32_t derrno_retry_advance_(struct derrno_retry *retry) {
     return next;
 }
 
-// Counts an attempt or verification that was never reported, for example after `continue`, as unanswered.
+// If an attempt or verification was never reported, for example after `continue`, records that it got no response.
 static inline void derrno_retry_abandon_(struct derrno_retry *retry) {
     if (retry->awaiting_report_) {
         const uint32_t now = derrno_port_now_(), jitter = derrno_retry_random_(retry, now);
@@ -228,7 +229,7 @@ static inline void derrno_retry_abandon_(struct derrno_retry *retry) {
     }
 }
 
-// Appends as much of `text` as fits, and returns the new length of the whole line.
+// Appends as much of `text` as fits, and returns the length that the string would have without truncation.
 static inline size_t derrno_retry_append_(char *buffer, size_t size, size_t length, const char *text) {
     for (; *text != '\0'; text++, length++) {
         if (length + 1 < size) {
@@ -241,7 +242,7 @@ static inline size_t derrno_retry_append_(char *buffer, size_t size, size_t leng
 
 // --- Starting a request and reporting results --------------------------------------------------------------------------
 
-// Starts a request; its timeout runs from now. `retry` need not be initialized, and may be reused.
+// Starts a request; its timeout starts now. `retry` need not be initialized, and may be reused.
 static inline void derrno_retry_init(struct derrno_retry *retry, struct derrno_retry_options options) {
 #ifdef __cplusplus
     *retry = derrno_retry();
@@ -249,7 +250,7 @@ static inline void derrno_retry_init(struct derrno_retry *retry, struct derrno_r
     *retry = (struct derrno_retry){.awaiting_report_ = false};
 #endif
     retry->options_ = options;
-    if (options.flags > UINT8_MAX) { // probably a timeout in the wrong member
+    if (options.flags > UINT8_MAX) { // probably a timeout assigned to the wrong member
         retry->request_.stop_reason = DERRNO_STOP_MISUSE;
         return;
     }
@@ -257,26 +258,26 @@ static inline void derrno_retry_init(struct derrno_retry *retry, struct derrno_r
                          !!options.verify, !!options.throttle);
 }
 
-// Records the result of an attempt. Call it exactly once for each attempt, including a successful one. A report with no attempt
-// in flight ends the request in doubt, with DERRNO_STOP_MISUSE.
+// Records the result of an attempt. Call it exactly once for each attempt, including a successful one. Calling it with no
+// attempt in flight stops the request with DERRNO_STOP_MISUSE and the outcome DERRNO_IN_DOUBT.
 static inline void derrno_retry_report(struct derrno_retry *retry, struct derrno_code code) {
     derrno_retry_record_(retry, code, derrno_classify(code), true, 0);
 }
 
 // Like derrno_retry_report(), for an attempt that failed before the request was sent, for example while connecting. The attempt
-// counts as not applied, whatever the code says.
+// is treated as not applied, regardless of the code.
 static inline void derrno_retry_report_unsent(struct derrno_retry *retry, struct derrno_code code) {
     derrno_retry_record_(retry, code, derrno_classify(code), false, 0);
 }
 
-// Like derrno_retry_report(), with your own verdict for the code and the wait that the server asked for: milliseconds, 0 if it
-// did not ask, or DERRNO_RETRY_AFTER_NEVER.
+// Like derrno_retry_report(), but uses `verdict` instead of classifying the code. `retry_after_ms` is the delay requested by the
+// server, 0 if there is none, or DERRNO_RETRY_AFTER_NEVER.
 static inline void derrno_retry_report_as(struct derrno_retry *retry, struct derrno_code code, derrno_verdict verdict,
                                           uint32_t retry_after_ms) {
     derrno_retry_record_(retry, code, verdict, true, retry_after_ms);
 }
 
-// Delivers the result of a `verify` callback that returned DERRNO_VERIFY_PENDING. It is ignored at any other time.
+// Delivers the result of a `verify` callback that returned DERRNO_VERIFY_PENDING. Does nothing if no verification is pending.
 static inline void derrno_retry_report_verification(struct derrno_retry *retry, enum derrno_verification result) {
     const uint32_t now = derrno_port_now_();
     const bool applied = result == DERRNO_VERIFY_APPLIED, conclusive = applied || result == DERRNO_VERIFY_NOT_APPLIED;
@@ -285,8 +286,9 @@ static inline void derrno_retry_report_verification(struct derrno_retry *retry, 
     }
 }
 
-// Stops a request that has not finished. An attempt in flight is in doubt, and its late report does not change that. Leaving a
-// loop without this call is safe: the attempt then counts against the throttle for up to 3 s.
+// Stops a request that has not finished. If an attempt is in flight, the outcome is in doubt, even if the attempt is reported
+// later. It is safe to leave a loop without this call, but an unreported attempt then occupies a slot in the throttle for up to
+// 3 s.
 static inline void derrno_retry_cancel(struct derrno_retry *retry) {
     uint32_t lock_state;
     struct derrno_throttle_state_ *throttle = derrno_retry_lock_(retry, &lock_state);
@@ -297,10 +299,11 @@ static inline void derrno_retry_cancel(struct derrno_retry *retry) {
 
 // --- Running the loop --------------------------------------------------------------------------------------------------
 
-// Returns what an event loop does next, and calls `verify` if that is due. It does not sleep between attempts.
+// Returns the next step for an event loop, and calls `verify` if a verification is due. This function does not sleep between
+// attempts.
 //
-// While an attempt or a pending verification has not been reported, it returns DERRNO_WAIT, even after the timeout. So
-// DERRNO_FINISHED means that no callback of yours still needs `retry`, unless you called derrno_retry_cancel().
+// It returns DERRNO_WAIT until the current attempt or pending verification has been reported, even after the timeout expires.
+// DERRNO_FINISHED therefore means that none of your callbacks still needs `retry`, unless you called derrno_retry_cancel().
 static inline struct derrno_retry_step derrno_retry_poll(struct derrno_retry *retry) {
     struct derrno_retry_step step = {DERRNO_FINISHED, 0};
     uint32_t next;
@@ -320,10 +323,11 @@ static inline struct derrno_retry_step derrno_retry_poll(struct derrno_retry *re
 }
 
 // Sleeps until the next attempt is due and returns true, which always means "send the request". Returns false when the request
-// has finished. It calls `verify` when that is due. An earlier attempt that was not reported is in doubt.
+// has finished. Calls `verify` when a verification is due. If the previous attempt was not reported, it is treated as in doubt.
 //
-// After it has returned false, call derrno_retry_init() before the next loop. Otherwise nothing is sent, and the outcome becomes
-// in doubt, with DERRNO_STOP_MISUSE, so that the earlier request's success is not taken for the new one's.
+// After this function has returned false, call derrno_retry_init() before the next loop. Otherwise nothing is sent, and the
+// outcome becomes in doubt, with DERRNO_STOP_MISUSE. This prevents the previous request's success from being attributed to the
+// new request.
 //
 // Do not call it from an event loop or from a client's callback thread; use derrno_retry_poll() there.
 static inline bool derrno_retry_next(struct derrno_retry *retry) {
@@ -337,7 +341,7 @@ static inline bool derrno_retry_next(struct derrno_retry *retry) {
             retry->loop_ended_ = step.action == DERRNO_FINISHED;
             return !retry->loop_ended_;
         }
-        if (retry->awaiting_report_) { // `verify` returned DERRNO_VERIFY_PENDING, which nothing can complete here
+        if (retry->awaiting_report_) { // `verify` returned DERRNO_VERIFY_PENDING, but a blocking loop cannot wait for the result
             derrno_retry_abandon_(retry);
         } else {
             derrno_port_sleep_(step.wait_ms);
@@ -353,7 +357,7 @@ static inline enum derrno_outcome derrno_retry_outcome(const struct derrno_retry
     return DERRNO_CAST(enum derrno_outcome, derrno_request_outcome_(&retry->request_));
 }
 #if defined __GNUC__ && !defined __clang__ && !defined __cplusplus
-// An outcome is not a truth value. The multiplication makes `gcc -Wall` warn about `if (derrno_retry_outcome(...))`.
+// An outcome is not a boolean. The multiplication makes `gcc -Wall` warn about `if (derrno_retry_outcome(...))`.
 #define derrno_retry_outcome(retry) ((enum derrno_outcome)(1u * derrno_retry_outcome(retry))) // compare it with DERRNO_DONE
 #endif
 
@@ -362,14 +366,14 @@ static inline enum derrno_stop_reason derrno_retry_stop_reason(const struct derr
     return DERRNO_CAST(enum derrno_stop_reason, retry->request_.stop_reason);
 }
 
-// Returns the code that was reported last, or an all-zero code if there is none. Only the outcome says whether the request was
-// applied: the last attempt can fail after an earlier one succeeded unnoticed.
+// Returns the most recently reported code, or an all-zero code if there is none. Use derrno_retry_outcome() to determine whether
+// the request was applied, because the last attempt can fail even though an earlier attempt was applied.
 static inline struct derrno_code derrno_retry_code(const struct derrno_retry *retry) { return retry->code_; }
 
 // Returns the number of attempts that have been started.
 static inline uint32_t derrno_retry_attempts(const struct derrno_retry *retry) { return retry->request_.attempts; }
 
-// Returns the milliseconds until the timeout, which may be 0, or DERRNO_NO_TIMEOUT.
+// Returns the number of milliseconds until the timeout expires: 0 if it has expired, or DERRNO_NO_TIMEOUT if there is none.
 static inline uint32_t derrno_retry_remaining_ms(const struct derrno_retry *retry) {
     return derrno_request_remaining_ms_(&retry->request_, derrno_port_now_());
 }
@@ -378,7 +382,7 @@ static inline uint32_t derrno_retry_remaining_ms(const struct derrno_retry *retr
 // "in doubt after 1 attempt: a retry could apply the request twice (zookeeper:-4 CONNECTIONLOSS)".
 //
 // Like snprintf(), it truncates to `size` bytes including the NUL and returns the full length. `buffer` may be NULL if `size`
-// is 0. It links the names of all codes, so a vendored copy needs --names.
+// is 0. Using this function links in the names of all codes, so a vendored copy must be generated with --names.
 static inline size_t derrno_retry_format(char *buffer, size_t size, const struct derrno_retry *retry) {
     static const char *const reasons[] = {
         "",

@@ -21,7 +21,7 @@
 
 namespace derrno {
 
-// What all requests to one server have learned about its health. Threads may share it.
+// Tracks the health of one server for all requests to it. Threads may share a throttle.
 class throttle {
 public:
     throttle() = default;
@@ -35,10 +35,10 @@ private:
     ::derrno_throttle throttle_{};
 };
 
-// How to retry one request; see struct derrno_retry_options.
+// The retry options for one request; see struct derrno_retry_options.
 class retry_options {
 public:
-    // A timeout of zero or less allows one attempt, and one of 2^32 - 1 ms or more, such as `hours::max()`, never expires.
+    // A timeout of zero or less allows one attempt. A timeout of 2^32 - 1 ms or more, such as `hours::max()`, never expires.
     template <class Rep, class Period>
     retry_options(std::chrono::duration<Rep, Period> timeout, std::uint32_t flags = 0) noexcept {
         const double ms = std::chrono::duration<double, std::milli>(timeout).count();
@@ -46,14 +46,14 @@ public:
         options_.flags = flags;
     }
 
-    // The same, with the throttle of the server.
+    // As above, with a throttle shared by all requests to the same server.
     template <class Rep, class Period>
     retry_options(std::chrono::duration<Rep, Period> timeout, std::uint32_t flags, throttle &shared) noexcept
         : retry_options(timeout, flags) {
         options_.throttle = shared.get();
     }
 
-    // Returns these options with a flag that cancels the request when it becomes nonzero.
+    // Returns a copy of these options with a flag that cancels the request when it becomes nonzero.
     DERRNO_NODISCARD_ retry_options cancel_on(const std::atomic<int> &flag) const noexcept {
         static_assert(sizeof flag == sizeof(int), "the C loop reads the flag as an int");
         retry_options copy = *this;
@@ -69,7 +69,7 @@ private:
     ::derrno_retry_options options_{};
 };
 
-// The result of an attempt. A request normally returns a derrno_code, which converts to this.
+// The result of an attempt. A request normally returns a derrno_code, which converts implicitly to this type.
 class attempt {
 public:
     // See derrno_retry_report().
@@ -94,7 +94,7 @@ private:
     bool sent_ = true;
 };
 
-// How a request ended. The members match the derrno_retry_ functions of the same names.
+// The final result of a request. The member functions correspond to the derrno_retry_ functions of the same names.
 class DERRNO_NODISCARD_ retry_result {
 public:
     explicit retry_result(const ::derrno_retry &state) noexcept : state_(state) {}
@@ -142,8 +142,8 @@ retry_result retry(const retry_options &options, Request &&request) {
     return detail::run(options.get(), request);
 }
 
-// The same, but calls `verify` to read back whether an attempt that is in doubt was applied. `verify` returns
-// DERRNO_VERIFY_APPLIED, DERRNO_VERIFY_NOT_APPLIED or DERRNO_VERIFY_UNKNOWN. Its exceptions propagate too.
+// As above, but calls `verify` to check whether an in-doubt attempt was applied. `verify` returns
+// DERRNO_VERIFY_APPLIED, DERRNO_VERIFY_NOT_APPLIED or DERRNO_VERIFY_UNKNOWN. Exceptions from `verify` also propagate.
 template <class Request, class Verify>
 retry_result retry(const retry_options &options, Request &&request, Verify &&verify) {
     auto call = [&verify]() -> ::derrno_verification { return verify(); };

@@ -14,7 +14,7 @@ extern "C" {
 // A timeout that never expires.
 #define DERRNO_NO_TIMEOUT UINT32_MAX
 
-// Why a request stopped without success.
+// The reason why a request stopped without succeeding.
 enum derrno_stop_reason {
     DERRNO_STOP_NONE,           // The request is done, or the loop has not finished.
     DERRNO_STOP_NOT_RETRYABLE,  // Retrying would not help.
@@ -27,19 +27,20 @@ enum derrno_stop_reason {
     DERRNO_STOP_MISUSE          // A report with no attempt in flight, a second loop without init, or an undefined flag.
 };
 
-// --- How long a server asked the client to wait ------------------------------------------------------------------------
-// Each function returns the `retry_after_ms` for derrno_retry_report_as(). NULL is treated as empty text.
+// --- Retry delays requested by the server ------------------------------------------------------------------------------
+// Each function returns the `retry_after_ms` for derrno_retry_report_as(). NULL is treated as an empty string.
 
 // The server asked the client not to retry.
 #define DERRNO_RETRY_AFTER_NEVER UINT32_MAX
 
-// Parses the value of the HTTP header Retry-After. Returns 0 for a date, and for anything else that is not whole seconds.
+// Parses the value of the HTTP header Retry-After. Returns 0 for a date, or any other value that is not an integer.
 uint32_t derrno_retry_after_http(const char *value, size_t len);
 
 // Parses the value of grpc-retry-pushback-ms. Returns DERRNO_RETRY_AFTER_NEVER if it is negative or not a number.
 uint32_t derrno_retry_after_grpc(const char *value, size_t len);
 
-// Converts the bits of the float `pressure` in a Fluss put response to a wait of up to 3 s. Returns 0 if it is negative or NaN.
+// Converts the `pressure` field of a Fluss put response, passed as the bit pattern of a float, to a delay of up to 3 s. Returns
+// 0 if the pressure is negative or NaN.
 uint32_t derrno_retry_after_fluss(uint32_t pressure);
 
 // Returns 1000 if the body of a Fauna 429 response names a per-second limit, and otherwise 0. Library only.
@@ -54,7 +55,7 @@ struct derrno_request_ {
     uint32_t ready_at;       // the earliest time for the next step
     uint32_t started_at;     // when the latest attempt or verification started
     uint32_t first_doubt_at; // when the first attempt that is still in doubt started
-    uint32_t last_doubt_at;  // when the latest attempt that is in doubt was reported
+    uint32_t last_doubt_at;  // when the latest in-doubt attempt was reported
     uint32_t attempts;
     uint8_t phase;
     uint8_t flags;
@@ -63,7 +64,7 @@ struct derrno_request_ {
     uint8_t lost;
     uint8_t epoch;         // the throttle's epoch when the latest attempt started
     uint8_t verifications; // how many verifications were inconclusive
-    uint8_t continuations; // how often the current attempt was continued
+    uint8_t continuations; // how many times the current attempt was continued
 };
 
 struct derrno_throttle_state_ {
@@ -71,18 +72,18 @@ struct derrno_throttle_state_ {
     uint32_t updated_at; // when `in_flight` was last brought up to date
     uint32_t last_success_at;
     uint32_t last_failure_at;
-    uint32_t last_progress_at; // the last result, or the last start from the backlog although the window was full
-    uint16_t in_flight[3];     // attempts that started in the period of `updated_at`, and in the two periods before it
-    uint16_t window;           // the limit on attempts in flight, in 32nds; 0 means no limit
+    uint32_t last_progress_at; // when a result last arrived, or a delayed request last bypassed the full window
+    uint16_t in_flight[3];     // attempts that started in each of the last three periods, as of `updated_at`
+    uint16_t window;           // the limit on attempts in flight, in units of 1/32; 0 means no limit
     uint16_t interval_ms;      // the moving average of the time between successes
-    uint16_t sequence;         // the source of jitter for requests that are held back
+    uint16_t sequence;         // the jitter seed for requests that the throttle delays
     uint8_t level;             // the backoff level of the next pause
     uint8_t epoch;             // incremented when a failure shrinks the window
     uint8_t responding;        // whether the latest response was healthy
     uint8_t reserved;
 };
 
-// The results of derrno_request_poll_(). Any other value is a wait in milliseconds.
+// The results of derrno_request_poll_(). Any other value is a delay in milliseconds.
 #define DERRNO_POLL_FINISHED_ 0u
 #define DERRNO_POLL_SEND_ 0xffffffffu
 #define DERRNO_POLL_VERIFY_ 0xfffffffeu

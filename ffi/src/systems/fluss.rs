@@ -9,8 +9,8 @@ use crate::code::derrno_code;
 use crate::pointer::bytes;
 use crate::wire::{decode, derrno_decoded};
 
-/// Returns the code for a libfluss `Result`. The text distinguishes the client's own failures, which all have the
-/// number -2; it may be NULL.
+/// Returns the code for a libfluss `Result`. All client-side errors have the number -2, so the error message in `text`
+/// is used to distinguish them. `text` may be NULL.
 ///
 /// # Safety
 /// `text` is NULL or points to `len` bytes.
@@ -20,7 +20,7 @@ pub unsafe extern "C" fn derrno_from_fluss(error_code: i32, text: *const c_char,
     derrno::fluss::code(error_code, unsafe { bytes(text.cast(), len) }).into()
 }
 
-/// For derrno_decode_fluss(): a complete frame, including its length.
+/// For derrno_decode_fluss(): a complete frame, including its length prefix.
 pub const DERRNO_FLUSS_PART_FRAME: c_int = 0;
 /// For derrno_decode_fluss(): the protobuf message of an item whose code is field 1.
 pub const DERRNO_FLUSS_PART_ITEM_1: c_int = 1;
@@ -29,8 +29,8 @@ pub const DERRNO_FLUSS_PART_ITEM_2: c_int = 2;
 /// For derrno_decode_fluss(): the protobuf message of an item whose code is field 3.
 pub const DERRNO_FLUSS_PART_ITEM_3: c_int = 3;
 
-/// Decodes a response of a Fluss server.
-/// `part` is a DERRNO_FLUSS_PART_* value; with any other, the bytes are malformed. Library only.
+/// Decodes a response from a Fluss server.
+/// `part` is a DERRNO_FLUSS_PART_* value; any other value results in DERRNO_DECODED_MALFORMED. Library only.
 ///
 /// # Safety
 /// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.

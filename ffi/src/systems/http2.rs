@@ -5,8 +5,8 @@ use core::ffi::c_int;
 use crate::wire::{decode, derrno_decoded};
 
 /// Decodes an HTTP/2 frame for the request on `stream`, or for the connection if `stream` is 0. RST_STREAM on this
-/// stream and GOAWAY are errors, except for a graceful GOAWAY that still covers the stream. A stream above the GOAWAY's
-/// last one gets DERRNO_HTTP2_CONTEXT_NOT_SENT. Library only.
+/// stream and GOAWAY are errors, except for a graceful GOAWAY that still covers the stream. If `stream` is greater than
+/// the GOAWAY's last stream ID, the code has the context DERRNO_HTTP2_CONTEXT_NOT_SENT. Library only.
 ///
 /// # Safety
 /// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.

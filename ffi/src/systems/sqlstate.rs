@@ -9,11 +9,12 @@ use crate::code::derrno_code;
 use crate::pointer::string_bytes;
 use crate::wire::{decode, derrno_decoded};
 
-/// Returns the code for a five-character SQLSTATE. The severity (in English, such as "ERROR") and the text refine it,
-/// and may be NULL. A NULL or invalid `state` gives the unlisted code -1. With libpq, use derrno_from_libpq().
+/// Returns the code for a five-character SQLSTATE. `severity` (in English, such as "ERROR") and the error message in
+/// `text` refine the code; both may be NULL. Returns the unlisted code -1 if `state` is NULL or invalid. With libpq,
+/// use derrno_from_libpq().
 ///
 /// # Safety
-/// All three are NULL or NUL-terminated strings.
+/// Each argument is NULL or a NUL-terminated string.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn derrno_from_sqlstate(
     state: *const c_char,
@@ -28,11 +29,11 @@ pub unsafe extern "C" fn derrno_from_sqlstate(
 
 /// For derrno_decode_sqlstate(): any message.
 pub const DERRNO_SQLSTATE_PART_MESSAGE: c_int = 0;
-/// For derrno_decode_sqlstate(): the response to COMMIT, where the tag ROLLBACK is an error too.
+/// For derrno_decode_sqlstate(): the response to COMMIT, where the command tag ROLLBACK is also an error.
 pub const DERRNO_SQLSTATE_PART_COMMIT: c_int = 1;
 
-/// Decodes a message of a PostgreSQL server (protocol version 3).
-/// `part` is a DERRNO_SQLSTATE_PART_* value; with any other, the bytes are malformed. Library only.
+/// Decodes a message from a PostgreSQL server (protocol version 3).
+/// `part` is a DERRNO_SQLSTATE_PART_* value; any other value results in DERRNO_DECODED_MALFORMED. Library only.
 ///
 /// # Safety
 /// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.

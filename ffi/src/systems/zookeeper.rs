@@ -9,7 +9,8 @@ use crate::code::derrno_code;
 use crate::pointer::{bytes, write};
 use crate::wire::{decode, derrno_decoded};
 
-/// Returns the code for a state of libzookeeper, from zoo_state() or a session event. An unknown state is unlisted.
+/// Returns the code for a libzookeeper connection state, from zoo_state() or a session event. Returns an unlisted code
+/// for an unknown state.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_from_zookeeper_state(state: i32) -> derrno_code {
     derrno::zookeeper::state(state).into()
@@ -27,11 +28,11 @@ pub const DERRNO_ZOOKEEPER_PART_REPLY: c_int = 0;
 pub const DERRNO_ZOOKEEPER_PART_CONNECT: c_int = 1;
 /// For derrno_decode_zookeeper(): the reply to a multi.
 pub const DERRNO_ZOOKEEPER_PART_MULTI: c_int = 2;
-/// For derrno_decode_zookeeper(): the reply to a multi of reads.
+/// For derrno_decode_zookeeper(): the reply to a read-only multi.
 pub const DERRNO_ZOOKEEPER_PART_MULTI_READ: c_int = 3;
 
-/// Decodes a reply of a ZooKeeper server.
-/// `part` is a DERRNO_ZOOKEEPER_PART_* value; with any other, the bytes are malformed. Library only.
+/// Decodes a reply from a ZooKeeper server.
+/// `part` is a DERRNO_ZOOKEEPER_PART_* value; any other value results in DERRNO_DECODED_MALFORMED. Library only.
 ///
 /// # Safety
 /// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.
@@ -55,8 +56,9 @@ pub unsafe extern "C" fn derrno_decode_zookeeper(
     }
 }
 
-/// Iterates over the results of a multi. Pass the `part` that you gave derrno_decode_zookeeper() and the `detail` that
-/// it found, and start with `*at` = 0. Returns false after the last result, and for invalid bytes or NULL. Library only.
+/// Iterates over the results of a multi. Pass the same `part` as to derrno_decode_zookeeper(), and the `detail` field of
+/// its output. Set `*at` to 0 before the first call. Returns false after the last result, if the input is malformed, or
+/// if a pointer is NULL. Library only.
 ///
 /// # Safety
 /// `detail` is NULL or points to `len` bytes; `at` and `out` are NULL or point to a writable value.

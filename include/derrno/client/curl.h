@@ -16,7 +16,8 @@
 // before you reset or reuse the handle. With a NULL handle, it never reports that a request was not sent.
 //
 // After a redirect, an earlier request may have been applied, so every failure is in doubt. libcurl also resends a request
-// if a reused connection closes without a response. A status cannot show that; set CURLOPT_FRESH_CONNECT to prevent it.
+// if a reused connection closes without a response. The HTTP status does not reveal such a resend; set
+// CURLOPT_FRESH_CONNECT to prevent it.
 static inline struct derrno_code derrno_from_curl(CURL *curl, CURLcode rc) {
     const struct derrno_code code = derrno_from_native(DERRNO_DOMAIN_CURL, DERRNO_CAST(int32_t, rc));
     long status = 0, request_bytes = 0, redirects = 0;
@@ -25,17 +26,18 @@ static inline struct derrno_code derrno_from_curl(CURL *curl, CURLcode rc) {
                        curl_easy_getinfo(curl, CURLINFO_REQUEST_SIZE, &request_bytes) == CURLE_OK &&
                        curl_easy_getinfo(curl, CURLINFO_REDIRECT_COUNT, &redirects) == CURLE_OK &&
                        curl_easy_getinfo(curl, CURLINFO_PRETRANSFER_TIME, &started) == CURLE_OK;
-    // Without the handle, an error status would pass for a success.
+    // Without the handle, an HTTP error status would be mistaken for success.
     if (rc == CURLE_OK && !known) return derrno_failure_(code);
     const bool responded = rc == CURLE_OK ? status >= 100 : rc == CURLE_HTTP_RETURNED_ERROR && status >= 400;
     const struct derrno_code last = responded ? derrno_from_native(DERRNO_DOMAIN_HTTP, DERRNO_CAST(int32_t, status)) : code;
     if (known && rc != CURLE_OK && !responded && redirects == 0) {
-        // For these codes the byte count decides. For others it may include a CONNECT request to a proxy.
+        // For these codes, the byte count shows whether the request was sent. For other codes, it may include a CONNECT
+        // request to a proxy.
         const bool unreachable =
             rc == CURLE_COULDNT_CONNECT || rc == CURLE_COULDNT_RESOLVE_HOST || rc == CURLE_COULDNT_RESOLVE_PROXY;
         if (unreachable ? request_bytes == 0 : !(started > 0)) return derrno_with_context(code, DERRNO_CURL_CONTEXT_NOT_SENT);
     }
-    // A refusal describes only the last request or connection.
+    // "Not applied" holds only for the last request or connection, not for earlier ones.
     const bool sent_earlier = redirects > 0 || (request_bytes > 0 && !responded);
     if (sent_earlier && derrno_effect(derrno_classify(last)) == DERRNO_EFFECT_NOT_APPLIED) {
         return derrno_from_native(0, last.native);

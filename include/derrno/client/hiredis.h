@@ -13,13 +13,15 @@
 #include <hiredis/hiredis.h>
 #endif
 
-// Returns the code for a reply. In an array, such as the reply to EXEC, the first error counts. A NULL reply is never a
-// success; free the context afterwards, or a late reply will be taken for that of the next command. A nil reply is a
-// success, so check for it yourself after EXEC with WATCH, where it means that the transaction was aborted.
+// Returns the code for a reply. For an array, such as the reply to EXEC, the first error in the array is used. A NULL reply
+// is never a success. Free the redisContext after a NULL reply, or a late reply will be mistaken for the reply to the next
+// command. A nil reply is a success, so check for it yourself after EXEC with WATCH, where it means that the transaction
+// was aborted.
 //
-// A script or transaction keeps the writes that it made before an error, so some errors are "maybe applied". If you sent a
-// single command, use derrno_with_context(code, DERRNO_REDIS_CONTEXT_COMMAND). Use DERRNO_NON_ATOMIC for a pipeline, and
-// for a script that returns errors itself, such as the result of redis.pcall(): those look like errors of a single command.
+// A script or transaction does not roll back the writes that it made before an error, so some errors are "maybe applied".
+// If you sent a single command, use derrno_with_context(code, DERRNO_REDIS_CONTEXT_COMMAND). Use DERRNO_NON_ATOMIC for a
+// pipeline, and for a script that returns errors itself, such as the result of redis.pcall(): such errors are
+// indistinguishable from the errors of a single command.
 static inline struct derrno_code derrno_from_hiredis(const redisContext *redis, const redisReply *reply) {
     struct derrno_code code = derrno_from_native(DERRNO_DOMAIN_HIREDIS, 0);
     size_t i;
@@ -36,7 +38,7 @@ static inline struct derrno_code derrno_from_hiredis(const redisContext *redis, 
         const struct derrno_code error = derrno_with_context(derrno_from_hiredis(redis, reply->element[i]), DERRNO_CONTEXT(0));
         const derrno_verdict verdict = derrno_classify(error);
         if (derrno_is_ok(verdict)) continue;
-        // Redis has no rollback, so the other commands have run, whatever this error says about its own.
+        // Redis has no rollback, so the other commands have run even if this command was not applied.
         if (reply->elements > 1 && derrno_effect(verdict) == DERRNO_EFFECT_NOT_APPLIED) {
             return derrno_from_native(DERRNO_DOMAIN_REDIS, 0);
         }

@@ -6,7 +6,7 @@
 //     struct derrno_code code = derrno_from_libpq(conn, result);
 //     PQclear(result);
 //
-// A transaction can be one request, which may have the flag DERRNO_CAN_REDO:
+// A whole transaction can be treated as one request, optionally with the flag DERRNO_CAN_REDO:
 //
 //     PGresult *result = derrno_libpq_ready(conn, &retry) ? PQexec(conn, "BEGIN; UPDATE ...; UPDATE ...") : NULL;
 //     struct derrno_code code = derrno_libpq_end(conn, result);
@@ -26,8 +26,8 @@
 
 static inline struct derrno_code derrno_libpq_code_(int32_t native) { return derrno_from_native(DERRNO_DOMAIN_SQLSTATE, native); }
 
-// Returns why a connection attempt failed. libpq has no SQLSTATE for that, so this reads the server's English text; any
-// other text gives 08001.
+// Returns the code for a failed connection attempt. libpq provides no SQLSTATE in this case, so this function matches the
+// server's English error message. An unrecognized message maps to 08001.
 static inline struct derrno_code derrno_libpq_refused_(const PGconn *conn) {
     const char *text = PQerrorMessage(conn);
     if (strstr(text, "authentication failed") || PQconnectionNeedsPassword(conn)) {
@@ -40,7 +40,7 @@ static inline struct derrno_code derrno_libpq_refused_(const PGconn *conn) {
     return derrno_libpq_code_(DERRNO_SQLSTATE_SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION);
 }
 
-// Returns the state of a connection after a call that gave no result.
+// Returns a code that describes the connection's state after a call that returned no PGresult.
 static inline struct derrno_code derrno_libpq_connection_(const PGconn *conn) {
     if (conn == DERRNO_NULL_) return derrno_libpq_code_(-1);
     if (PQstatus(conn) == CONNECTION_OK) {
@@ -62,13 +62,15 @@ static inline struct derrno_code derrno_libpq_not_committed_(void) {
     return derrno_with_context(derrno_libpq_code_(DERRNO_SQLSTATE_IN_FAILED_SQL_TRANSACTION), DERRNO_SQLSTATE_CONTEXT_AT_COMMIT);
 }
 
-// Returns the code for a result. A connection that broke during the statement gives 08006, which is in doubt.
+// Returns the code for a result. If the connection broke during the statement, the code is 08006, which is in doubt.
 //
-// A transaction that ended with the tag ROLLBACK gives 25P02, because COMMIT of a failed transaction looks the same as ROLLBACK.
-// The start of a COPY and a row in single-row mode are in doubt; pass the statement's final result instead.
+// A transaction that ended with the command tag ROLLBACK maps to 25P02, because the server also responds with that tag to a
+// COMMIT of a failed transaction.
 //
-// If `result` is NULL, it returns the state of the connection, so call it before the next call on `conn`. That is a success
-// only if the connection is open, has no error and has no query in progress.
+// The result that starts a COPY, and a row in single-row mode, are in doubt. Pass the statement's final result instead.
+//
+// If `result` is NULL, the code describes the state of the connection, so call this function before using `conn` again. The
+// code is then a success only if the connection is open, has no error and has no query in progress.
 static inline struct derrno_code derrno_from_libpq(const PGconn *conn, PGresult *result) {
     const char *state = PQresultErrorField(result, PG_DIAG_SQLSTATE);
     const ExecStatusType status = PQresultStatus(result);
@@ -90,8 +92,8 @@ static inline struct derrno_code derrno_from_libpq(const PGconn *conn, PGresult 
     return derrno_libpq_code_(finished ? DERRNO_SQLSTATE_SUCCESSFUL_COMPLETION : -1);
 }
 
-// Returns the code for the result of COMMIT or COMMIT AND CHAIN. The tag ROLLBACK always gives 25P02, and a NULL result is
-// never a success.
+// Returns the code for the result of COMMIT or COMMIT AND CHAIN. The command tag ROLLBACK always maps to 25P02, and a NULL
+// result is never a success.
 static inline struct derrno_code derrno_from_libpq_commit(const PGconn *conn, PGresult *result) {
     const struct derrno_code code = derrno_from_libpq(conn, result);
     if (derrno_libpq_rolled_back_(result)) return derrno_libpq_not_committed_();
@@ -99,7 +101,7 @@ static inline struct derrno_code derrno_from_libpq_commit(const PGconn *conn, PG
 }
 
 // Returns the code for a statement after BEGIN, when neither COMMIT nor PREPARE TRANSACTION has been sent. If the
-// connection broke or the statement was cancelled or timed out, nothing was stored.
+// connection broke or the statement was cancelled or timed out, the code reports that the transaction was not applied.
 static inline struct derrno_code derrno_from_libpq_before_commit(const PGconn *conn, PGresult *result) {
     const struct derrno_code code = derrno_from_libpq(conn, result);
     const struct derrno_code in_block = derrno_with_context(code, DERRNO_SQLSTATE_CONTEXT_IN_BLOCK);
@@ -120,15 +122,16 @@ static inline bool derrno_libpq_ready_(PGconn *conn, uint32_t flags) {
 }
 
 // Reconnects if necessary, and returns whether the connection is open. A new session has none of the old one's settings,
-// LISTENs and prepared statements. After false, derrno_from_libpq(conn, NULL) gives the reason.
+// LISTENs and prepared statements. If the result is false, derrno_from_libpq(conn, NULL) returns the reason.
 //
-// `retry` points to the request's struct derrno_retry. With DERRNO_IN_TRANSACTION it never reconnects, because the statement
-// would run without the earlier ones. This is a macro so that the rest of this header works without <derrno/retry.h>.
+// `retry` points to the request's struct derrno_retry. If the request has the flag DERRNO_IN_TRANSACTION, the macro never
+// reconnects, because the statement would then run outside its transaction. This is a macro so that the rest of this header
+// works without <derrno/retry.h>.
 #define derrno_libpq_ready(conn, retry) derrno_libpq_ready_(conn, (retry)->options_.flags)
 
-// Ends a transaction: with COMMIT if `result`, the result of its last statement, is a success, and otherwise with ROLLBACK.
-// Returns the code of the failed statement or of the COMMIT. Do not send COMMIT yourself: if its response were lost, this
-// function would say that nothing was stored.
+// Ends a transaction, given the `result` of its last statement. Sends COMMIT if that statement succeeded, and ROLLBACK
+// otherwise. Returns the code of the failed statement or of the COMMIT. Do not send COMMIT yourself: if its response were
+// lost, this function would wrongly report that the transaction was not applied.
 static inline struct derrno_code derrno_libpq_end(PGconn *conn, PGresult *result) {
     struct derrno_code code = derrno_from_libpq_before_commit(conn, result);
     const bool commits = derrno_is_ok(derrno_classify(code));

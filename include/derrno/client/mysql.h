@@ -4,11 +4,11 @@
 //
 //     struct derrno_code code = derrno_from_mysql(mysql, mysql_query(mysql, "UPDATE ..."));
 //
-// Most errors roll back only their own statement, and BEGIN commits an open transaction. Send ROLLBACK before you run a
-// transaction again.
+// Most errors roll back only their own statement, and BEGIN commits an open transaction. Send ROLLBACK before you retry a
+// transaction.
 //
-// The client does not show when part of a request was applied. Use DERRNO_NON_ATOMIC for CALL, several statements in one
-// text, CREATE OR REPLACE TABLE, and writes to non-transactional tables (MyISAM, Aria, MEMORY).
+// The client does not report that a request was partially applied. Use DERRNO_NON_ATOMIC for CALL, multi-statement queries,
+// CREATE OR REPLACE TABLE, and writes to non-transactional tables (MyISAM, Aria, MEMORY).
 #ifndef DERRNO_CLIENT_MYSQL_H
 #define DERRNO_CLIENT_MYSQL_H
 
@@ -18,7 +18,7 @@
 #include <mysql.h>
 #endif
 
-// If the return value and the handle disagree, the handle's error belongs to another call and nothing is known.
+// If the return value and the handle disagree, the handle's error belongs to another call, so the result is unknown.
 static inline struct derrno_code derrno_mysql_result_(int rc, unsigned number, const char *state, const char *text) {
     if ((rc == 0) != (number == 0)) return derrno_from_native(0, rc != 0 ? rc : DERRNO_CAST(int32_t, number));
     return derrno_mysql_code_(DERRNO_CAST(int32_t, number), state, text);
@@ -37,8 +37,8 @@ static inline struct derrno_code derrno_from_mysql_stmt(MYSQL_STMT *stmt, int rc
     return derrno_mysql_result_(rc, mysql_stmt_errno(stmt), mysql_stmt_sqlstate(stmt), mysql_stmt_error(stmt));
 }
 
-// Like derrno_from_mysql(), for a statement after BEGIN when COMMIT has not been sent. If the connection broke, nothing was
-// stored and the whole transaction can run again.
+// Like derrno_from_mysql(), for a statement after BEGIN when COMMIT has not been sent. If the connection broke, the
+// transaction was not applied and can be retried as a whole.
 static inline struct derrno_code derrno_from_mysql_before_commit(MYSQL *mysql, int rc) {
     const struct derrno_code code = derrno_from_mysql(mysql, rc);
     const struct derrno_code in_block = derrno_with_context(code, DERRNO_MYSQL_CONTEXT_IN_BLOCK);

@@ -13,8 +13,9 @@
 #include <amqp.h>
 #endif
 
-// Returns the code for a reply: why the server closed the channel or the connection, or the library's status. Only
-// AMQP_RESPONSE_NORMAL is a success. The server rejects a publish or an ack in the reply to a later call.
+// Returns the code for a reply: either the reason why the server closed the channel or the connection, or the library's
+// status. Only AMQP_RESPONSE_NORMAL is a success. If the server rejects a publish or an ack, the error arrives in the
+// reply to a later call.
 //
 // Calls that return a status, such as amqp_basic_publish(), leave the previous reply in place. For those, use
 // derrno_from_native(DERRNO_DOMAIN_AMQP, status).
@@ -29,7 +30,7 @@ static inline struct derrno_code derrno_from_rabbitmq(amqp_rpc_reply_t reply) {
     } else if (closed && reply.reply.id == AMQP_CONNECTION_CLOSE_METHOD) {
         const amqp_connection_close_t *end = DERRNO_CAST(const amqp_connection_close_t *, reply.reply.decoded);
         code.native = end->reply_code;
-        // Class 10 is the connection. A wrong password has no class.
+        // Class 10 is AMQP's connection class. An authentication failure has no class ID.
         if (end->class_id == 10 || end->reply_code == AMQP_ACCESS_REFUSED) code.context = DERRNO_AMQP_CONTEXT_LOGIN;
         code = derrno_with_text(code, DERRNO_CAST(const char *, end->reply_text.bytes), end->reply_text.len);
     } else if (closed && reply.reply.id == AMQP_CHANNEL_CLOSE_METHOD) {

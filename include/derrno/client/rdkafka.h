@@ -4,8 +4,8 @@
 //
 //     struct derrno_code code = derrno_from_rdkafka(message); // in the delivery report callback
 //
-// For a call's own rd_kafka_resp_err_t, use derrno_from_native(DERRNO_DOMAIN_KAFKA, err). If rd_kafka_produce() itself
-// fails, the message was never queued, so you can add DERRNO_KAFKA_CONTEXT_SINGLE_ATTEMPT.
+// For an rd_kafka_resp_err_t returned by a call, use derrno_from_native(DERRNO_DOMAIN_KAFKA, err). If rd_kafka_produce()
+// itself fails, the message was never queued, so you can add DERRNO_KAFKA_CONTEXT_SINGLE_ATTEMPT.
 #ifndef DERRNO_CLIENT_RDKAFKA_H
 #define DERRNO_CLIENT_RDKAFKA_H
 
@@ -16,7 +16,7 @@
 #endif
 
 // Returns the code for a delivery report. It reads the message's status as well as its `err`, because one of librdkafka's
-// earlier attempts may have been stored. The code is unknown for NULL.
+// earlier attempts may have been stored. The code is unknown if `message` is NULL.
 static inline struct derrno_code derrno_from_rdkafka(const rd_kafka_message_t *message) {
     if (message == DERRNO_NULL_) return derrno_from_native(0, 0);
     return derrno_kafka_code_(DERRNO_CAST(int32_t, message->err), DERRNO_CAST(int32_t, rd_kafka_message_status(message)));

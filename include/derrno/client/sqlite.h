@@ -17,8 +17,8 @@
 //
 // Two results are in doubt. Each has its own context:
 //
-// - DERRNO_SQLITE_CONTEXT_UNCOMMITTED (SQLite 3.34 or later): a success whose automatic commit is still to come, such as
-//   SQLITE_ROW from INSERT ... RETURNING. Step until the result is not SQLITE_ROW, and pass that.
+// - DERRNO_SQLITE_CONTEXT_UNCOMMITTED (SQLite 3.34 or later): a success whose automatic commit has not happened yet, such as
+//   SQLITE_ROW from INSERT ... RETURNING. Step until the result is not SQLITE_ROW, and pass that result.
 // - DERRNO_SQLITE_CONTEXT_ROWS_KEPT, with the primary code: a constraint error after which sqlite3_changes() is not 0. OR FAIL,
 //   ON CONFLICT FAIL and RAISE(FAIL) keep the earlier rows. That count omits what triggers wrote, so use DERRNO_NON_ATOMIC if a
 //   trigger writes before such a failure. CREATE UNIQUE INDEX does not reset the count, so its failure can be in doubt too.
@@ -30,7 +30,8 @@
 static inline struct derrno_code derrno_from_sqlite(sqlite3 *db, int rc) {
     const int last = db == DERRNO_NULL_ ? rc : sqlite3_extended_errcode(db);
     const struct derrno_code code = derrno_from_native(DERRNO_DOMAIN_SQLITE, rc == (last & 0xff) ? last : rc);
-    // A foreign key or a commit hook never keeps rows, and can fail COMMIT, which leaves an older count in place.
+    // Foreign key and commit hook errors never leave rows behind. They can also occur at COMMIT, when sqlite3_changes() still
+    // refers to an earlier statement.
     if (db != DERRNO_NULL_ && (rc & 0xff) == SQLITE_CONSTRAINT && code.native != SQLITE_CONSTRAINT_FOREIGNKEY &&
         code.native != SQLITE_CONSTRAINT_COMMITHOOK && sqlite3_changes(db) != 0) {
         return derrno_with_context(derrno_from_native(DERRNO_DOMAIN_SQLITE, SQLITE_CONSTRAINT), DERRNO_SQLITE_CONTEXT_ROWS_KEPT);

@@ -13,8 +13,9 @@
 #include <zookeeper/zookeeper.h>
 #endif
 
-// Returns ZOK if a request can be sent now. Otherwise it returns a reason for derrno_from_zookeeper(): ENOTCONN while
-// libzookeeper is connecting, or ZINVALIDSTATE if the session is over or `zh` is NULL, and you must open a new handle.
+// Returns ZOK if a request can be sent now. Otherwise it returns an error to pass to derrno_from_zookeeper(): ENOTCONN
+// while libzookeeper is connecting, or ZINVALIDSTATE if the session has ended or `zh` is NULL. After ZINVALIDSTATE, you
+// must open a new handle.
 static inline int derrno_zookeeper_ready(zhandle_t *zh) {
     const int state = zh == DERRNO_NULL_ ? ZOO_EXPIRED_SESSION_STATE : zoo_state(zh);
     if (state == ZOO_EXPIRED_SESSION_STATE || state == ZOO_AUTH_FAILED_STATE) return ZINVALIDSTATE;
@@ -22,7 +23,7 @@ static inline int derrno_zookeeper_ready(zhandle_t *zh) {
 }
 
 // Returns the code for the result of a call or a completion: ZOK, a ZooKeeper error, or a positive errno value. If the
-// session has expired since, the code reports that. `zh` may be NULL.
+// session has expired in the meantime, the code reports the expiry. `zh` may be NULL.
 static inline struct derrno_code derrno_from_zookeeper(zhandle_t *zh, int rc) {
     if (rc == ENOTCONN && derrno_zookeeper_ready(zh) == ZINVALIDSTATE) rc = ZINVALIDSTATE;
     if (rc == ENOTCONN) return derrno_with_context(derrno_from_errno(rc), DERRNO_ERRNO_CONTEXT_CONNECT); // nothing was sent

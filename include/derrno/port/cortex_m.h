@@ -56,7 +56,7 @@ extern volatile uint32_t derrno_tick_handler_ms_;
     volatile uint32_t derrno_tick_handler_ms_
 #endif
 
-// Sleeping needs the timer's interrupt, so do not retry in a handler or while interrupts are masked.
+// Sleeping depends on the timer interrupt, so do not retry in a handler or while interrupts are masked.
 #ifndef DERRNO_SLEEP_MS
 static inline void derrno_wait_for_ms_(uint32_t ms) {
     const uint32_t start = DERRNO_NOW_MS();
@@ -76,8 +76,9 @@ static inline void derrno_wait_for_ms_(uint32_t ms) {
 }
 #endif
 
-// Defines the exception handler `name`, usually HardFault_Handler. It logs the faulting instruction, the link register and, from
-// the Cortex-M3 on, CFSR and the faulting address. It then resets the processor. Requires <derrno/log.h>.
+// Defines the exception handler `name`, usually HardFault_Handler. It logs the address of the faulting instruction and the link
+// register. On the Cortex-M3 and later, it also logs CFSR and the fault address. It then resets the processor. Requires
+// <derrno/log.h>.
 #define DERRNO_FAULT_HANDLER(name)                                                             \
     DERRNO_EXCEPTION_HANDLER_(name, {                                                          \
         const uint32_t status = derrno_fault_status_();                                        \

@@ -62,7 +62,7 @@ static inline int32_t derrno_reset_reason(void) {
     return reason == ESP_RST_EXT ? DERRNO_BOOT_RESET_PIN : DERRNO_BOOT_RESET_UNKNOWN;
 }
 
-// Defines the task watchdog's hook, which logs each timeout; `name` is esp_task_wdt_isr_user_handler.
+// Defines the task watchdog's hook, which logs each timeout. `name` must be esp_task_wdt_isr_user_handler.
 #define DERRNO_WATCHDOG_HANDLER(name)             \
     void name(void) { derrno_log_watchdog(0, 0); } \
     struct derrno_semicolon_

@@ -6,7 +6,7 @@
 // tick width, and across the overflow of the tick count. With an MPU port, only privileged tasks may use them.
 //
 // On a single-core Cortex-M, this header adds the lock and the fault handlers of <derrno/port/cortex_m.h>, so even interrupts
-// above configMAX_SYSCALL_INTERRUPT_PRIORITY may log. Anywhere else, or to leave those interrupts unmasked, define
+// above configMAX_SYSCALL_INTERRUPT_PRIORITY may log. On other targets, or to leave those interrupts unmasked, define
 // DERRNO_IN_ISR(), for example as xPortIsInsideInterrupt(). The lock is then the kernel's critical section, and only interrupts
 // that may call the kernel may log.
 #ifndef DERRNO_PORT_FREERTOS_H
@@ -74,7 +74,7 @@ static inline uint32_t derrno_freertos_now_ms_(void) {
     vTaskInternalSetTimeOutState(&now); // the only function that reports overflows and may be called from an interrupt
     DERRNO_UNLOCK(state);
     ticks = DERRNO_CAST(uint32_t, now.xOverflowCount) * (DERRNO_CAST(uint64_t, portMAX_DELAY) + 1u) + now.xTimeOnEntering;
-    // The usual rates need no 64-bit division.
+    // Common tick rates need no 64-bit division.
     if (1000u % configTICK_RATE_HZ == 0) return DERRNO_CAST(uint32_t, ticks) * DERRNO_CAST(uint32_t, 1000u / configTICK_RATE_HZ);
     return DERRNO_CAST(uint32_t, ticks * 1000u / configTICK_RATE_HZ);
 }

@@ -18,7 +18,7 @@ static inline uint32_t derrno_hosted_random_(void) {
     return x ^ x >> 16;
 }
 
-// Tries to take a lock that is only ever held briefly: spins at first, then sleeps up to `sleeps` times for a millisecond.
+// Tries to acquire a lock that is only held briefly. Spins at first, and then sleeps for 1 ms up to `sleeps` times.
 static inline bool derrno_hosted_try_lock_(uint32_t *lock, int sleeps) {
     for (int turn = -200; turn < sleeps; turn++) {
         if (derrno_os_load_(lock) == 0 && derrno_os_exchange_(lock, 1) == 0) {
@@ -42,7 +42,7 @@ static inline bool derrno_hosted_try_lock_(uint32_t *lock, int sleeps) {
 #endif
 
 #ifndef DERRNO_LOCK
-// One lock for the executable or shared library. It is not async-signal-safe. Throttles do not use it: each has its own.
+// A global lock, one per executable or shared library. It is not async-signal-safe. Each throttle has a separate lock.
 #ifdef __cplusplus
 extern "C" {
 #endif

@@ -53,9 +53,9 @@ static inline int32_t derrno_reset_reason(void) {
     return cause & RESET_PIN ? DERRNO_BOOT_RESET_PIN : DERRNO_BOOT_RESET_UNKNOWN;
 }
 
-// Defines Zephyr's fatal error handler; `name` is k_sys_fatal_error_handler. It logs failed assertions, k_panic() and k_oops() as
-// panics, and everything else as a fault whose status is Zephyr's K_ERR_* reason. Addresses are recorded on 32-bit Arm and
-// RISC-V. It then reboots, or halts without CONFIG_REBOOT.
+// Defines Zephyr's fatal error handler. `name` must be k_sys_fatal_error_handler. The handler logs failed assertions, k_panic()
+// and k_oops() as panics, and everything else as a fault whose status is Zephyr's K_ERR_* reason. Addresses are recorded on
+// 32-bit Arm and RISC-V. The handler then reboots, or halts if CONFIG_REBOOT is not set.
 #define DERRNO_FAULT_HANDLER(name)                                                                       \
     void name(unsigned int reason, const DERRNO_ZEPHYR_ESF_ *esf) { derrno_zephyr_fatal_(reason, esf); } \
     struct derrno_semicolon_

@@ -1,7 +1,7 @@
 //! The C headers `derrno.h` and `derrno/<system>.h`.
 //!
-//! cbindgen produces their types and functions from the crate `ffi`. It cannot see constants that come from macros or
-//! from rows, nor write inline functions, so those are added as text.
+//! cbindgen produces their types and functions from the crate `ffi`. It cannot see constants defined by macros or data
+//! files, and cannot generate inline functions, so those are added as text.
 
 use std::fmt::Write;
 
@@ -39,7 +39,7 @@ fn main_header(errno: &Definition) -> String {
         .replace("@ERRNO@", &errno.number.to_string())
         .replace("@NO_RESPONSE@", &no_response.native.to_string());
     let constants = format!(
-        "\n#define DERRNO_VERSION \"{}\"\n\n// Domains from this number up are for custom tables.\n\
+        "\n#define DERRNO_VERSION \"{}\"\n\n// Domain numbers from this value up are for custom tables.\n\
          #define DERRNO_DOMAIN_FIRST_CUSTOM {:#06x}\n{}",
         env!("CARGO_PKG_VERSION"),
         derrno::Domain::FIRST_CUSTOM.number(),
@@ -76,7 +76,8 @@ fn errno_functions(errno: &Definition) -> String {
             let _ = writeln!(symbols, "#ifdef {name}\n        {{{name}, {}}},\n#endif", row.native);
         }
     }
-    // `errno::Platform` needs the generated table, so Winsock's pairs of number and symbol are read from its source.
+    // `errno::Platform` needs the generated table, so Winsock's number-to-symbol mapping is parsed from its source file
+    // instead.
     let source = read("core/src/systems/errno.rs");
     let list = source.split_once(" WINSOCK \"").and_then(|(_, rest)| rest.split(['[', ']']).nth(1));
     for pair in list.expect("errno.rs lists Winsock").split_whitespace().collect::<Vec<_>>().chunks(2) {
