@@ -1,8 +1,8 @@
-//! C literals and comments that no input can break out of.
+//! Formats C literals and comments, escaping arbitrary input.
 
 use std::fmt::Write;
 
-/// Returns a string literal. Escapes are octal, because a hexadecimal one would swallow the digits after it.
+/// Returns a string literal. Escapes are octal, because a hexadecimal one would consume the digits after it.
 pub(crate) fn string(text: &str) -> String {
     format!("\"{}\"", escape(text, "\\\""))
 }
@@ -30,12 +30,12 @@ fn escape(text: &str, special: &str) -> String {
     escaped
 }
 
-/// Returns an integer constant. `-2147483648` is not one in C.
+/// Returns an integer constant. `-2147483648` needs special handling, because `2147483648` does not fit in a C `int`.
 pub(crate) fn integer(number: i32) -> String {
     if number == i32::MIN { "INT32_MIN".to_owned() } else { number.to_string() }
 }
 
-/// Returns the narrowest unsigned type that holds `max`.
+/// Returns the narrowest unsigned type that can represent `max`.
 pub(crate) fn unsigned(max: usize) -> &'static str {
     match max {
         0..=0xff => "uint8_t",

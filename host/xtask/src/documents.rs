@@ -121,9 +121,12 @@ fn kinds() -> String {
 
 /// The subdirectories of a directory, by name. Empty if the directory does not exist.
 fn subdirectories(directory: &Path) -> BTreeMap<String, PathBuf> {
-    let paths =
-        std::fs::read_dir(directory).into_iter().flatten().map(|entry| entry.expect("an entry").path());
-    let name = |path: &Path| path.file_name().expect("a name").to_string_lossy().into_owned();
+    let paths = std::fs::read_dir(directory)
+        .into_iter()
+        .flatten()
+        .map(|entry| entry.expect("the directory can be read").path());
+    let name =
+        |path: &Path| path.file_name().expect("the path has a file name").to_string_lossy().into_owned();
     paths.filter(|path| path.is_dir()).map(|path| (name(&path), path)).collect()
 }
 
@@ -161,7 +164,7 @@ fn peer(scenario: &Path) -> String {
     line.trim_start_matches("//! ").trim_start_matches("\"\"\"").trim_end_matches('.').to_owned()
 }
 
-/// What reading back the write showed for one code.
+/// The outcomes observed for one code by reading back the write.
 #[derive(Default)]
 struct Observation {
     says: String,
@@ -189,7 +192,7 @@ fn observations(scenario: &Path) -> Vec<(String, Observation)> {
     observations
 }
 
-/// The codes whose writes the live scenarios in a system's directory read back.
+/// Returns the codes whose effect a system's live scenarios verify by reading back the write.
 pub(crate) fn read_back(system: &Path) -> Vec<String> {
     let live = system.join("live");
     if !live.is_dir() {
@@ -218,7 +221,7 @@ fn evidence(all: &[Definition]) -> String {
 /// Returns the files that hold the expected output of a scenario's programs.
 fn texts(directory: &Path) -> Vec<PathBuf> {
     let files = std::fs::read_dir(directory).unwrap_or_else(|e| panic!("{}: {e}", directory.display()));
-    let mut texts: Vec<_> = files.map(|file| file.expect("a file").path()).collect();
+    let mut texts: Vec<_> = files.map(|file| file.expect("the directory can be read").path()).collect();
     texts.retain(|path| path.extension().is_some_and(|ending| ending == "txt"));
     texts.sort();
     texts
@@ -228,7 +231,7 @@ fn texts(directory: &Path) -> Vec<PathBuf> {
 fn lines(scenario: &Path) -> Vec<[String; 4]> {
     let mut all = Vec::new();
     for path in texts(scenario) {
-        for line in std::fs::read_to_string(&path).expect("a text").lines() {
+        for line in std::fs::read_to_string(&path).expect("the file can be read").lines() {
             let mut parts: Vec<String> = line.rsplitn(4, " | ").map(str::to_owned).collect();
             parts.reverse();
             all.extend(<[String; 4]>::try_from(parts));

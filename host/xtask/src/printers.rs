@@ -46,7 +46,7 @@ struct Pattern {
     fragments: Vec<String>,
 }
 
-/// Records the problems of all systems.
+/// Validates these keys in every system, and records any problems.
 pub(crate) fn check(root: &Path, problems: &mut Problems) {
     let packages = Source::read(root, PACKAGES, problems).and_then(|source| source.toml(problems));
     let Some(packages): Option<BTreeMap<String, IgnoredAny>> = packages else { return };
@@ -86,7 +86,7 @@ fn check_entry(
         {
             report(
                 pattern.span().start,
-                format!("the example lacks the fragment `{fragment}`; correct one of them"),
+                format!("the example lacks the fragment `{fragment}`; fix the fragment or the example"),
             );
         }
     }

@@ -81,7 +81,8 @@ fn module(data: &Data, domain: &Definition) -> Result<String, String> {
     Ok(format!("{docs}\n{include}{}", tables::module(domain, classes, &taken)?))
 }
 
-/// A manifest with one feature for each system between its markers. `prefix` names the crate to forward them to.
+/// Returns the manifest with one feature per system between its markers. `prefix` names the crate that the features are
+/// forwarded to.
 fn features(manifest: &str, prefix: &str, domains: &[Definition]) -> Option<String> {
     let (before, rest) = manifest.split_once("# <systems>")?;
     let (_, after) = rest.split_once("# </systems>")?;
@@ -93,7 +94,8 @@ fn features(manifest: &str, prefix: &str, domains: &[Definition]) -> Option<Stri
     let all: Vec<_> =
         forward("all").into_iter().chain(systems.keys().map(|name| format!("{name:?}"))).collect();
     let each = list(&systems, |(system, domains)| {
-        // A C header includes those of the systems that it requires, so the library must have them too.
+        // A system's C header includes the headers of the systems that it requires, so their features must be enabled
+        // too.
         let required = if prefix.is_empty() { &[] } else { c::required_systems(system) };
         let enables: Vec<_> =
             forward(system).into_iter().chain(required.iter().map(|name| format!("{name:?}"))).collect();

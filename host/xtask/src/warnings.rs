@@ -1,4 +1,4 @@
-//! Finds advice that destroys data or weakens TLS without saying so.
+//! Finds advice that destroys data or weakens TLS without a warning.
 
 /// Commands and steps that cannot be undone.
 const DESTROYS: &[&str] = &[

@@ -17,7 +17,8 @@ pub fn lookup_name(domain: &Definition) -> String {
     }
 }
 
-/// Returns the definition of the function [`lookup_name`]. The arrays are local, so an unused lookup costs nothing.
+/// Returns the definition of the function [`lookup_name`]. The arrays are local, so an unused lookup adds nothing to
+/// the binary.
 #[must_use]
 pub fn lookup(domain: &Definition) -> String {
     let index = index(domain);
@@ -63,14 +64,14 @@ pub fn lookup(domain: &Definition) -> String {
         )
     };
     format!(
-        "\n// Returns the verdict of a native number in the {} domain, without a context and without a call.\n\
+        "\n// Returns the verdict of a native number in the {} domain, with no context, using an inline lookup.\n\
          static inline derrno_verdict {}(int32_t native) {{\n{body}    {result}\n}}\n",
         domain.name,
         lookup_name(domain)
     )
 }
 
-/// Returns a static array in a function, with several items on each line.
+/// Returns the definition of a function-local static array, with several items on each line.
 fn array<T>(declaration: &str, items: &[T], show: impl Fn(&T) -> String) -> String {
     let mut text = format!("    static const {declaration}[{}] = {{", items.len());
     let mut room = 0;

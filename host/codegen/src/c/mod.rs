@@ -1,4 +1,4 @@
-//! Generates C source: the vocabulary of `derrno.h`, and each system's header with its constants and inline lookups.
+//! Generates C source: the constants of `derrno.h`, and each system's header with its constants and inline lookups.
 
 mod lookup;
 mod system;

@@ -15,7 +15,7 @@ pub fn systems(domains: &[Definition]) -> BTreeSet<&'static str> {
     domains.iter().map(|domain| domain.system).collect()
 }
 
-/// Returns the other systems whose codes a system's C functions can return. Its header includes theirs.
+/// Returns the other systems whose codes a system's C functions can return. The system's header includes their headers.
 #[must_use]
 pub fn required_systems(system: &str) -> &'static [&'static str] {
     match system {
@@ -27,7 +27,7 @@ pub fn required_systems(system: &str) -> &'static [&'static str] {
 }
 
 /// Returns a system's header. `lookups` defines or declares each domain's [`lookup_name`](super::lookup_name), and
-/// `declarations` has the system's other functions.
+/// `declarations` declares the system's other functions.
 ///
 /// # Errors
 ///
@@ -44,7 +44,8 @@ pub fn system_header(
          #ifndef {guard}\n#define {guard}\n\n#include <derrno.h>\n",
         env!("CARGO_PKG_LICENSE")
     );
-    // With the tables of another provider, these constants would compile and then get unknown verdicts.
+    // If the linked library or vendored copy lacks this system, its constants would compile but be classified as
+    // unknown.
     let vendored = format!("DERRNO_VENDORED_{}", system.to_ascii_uppercase());
     let condition =
         if domains.iter().any(|domain| is_custom(domain)) { "" } else { "defined(DERRNO_VENDORED) && " };

@@ -22,16 +22,22 @@ pub fn vocabulary() -> String {
     section!("Effect: whether a write was applied.", "EFFECT", Effect::ALL);
     section!("Severity.", "SEVERITY", Severity::ALL);
     section!("Origin: which component reported the error.", "ORIGIN", Origin::ALL);
-    section!("Lost: the largest thing that must be replaced before the next attempt.", "LOST", Lost::ALL);
+    section!(
+        "Lost: what the error invalidated, which must be replaced before the next attempt.",
+        "LOST",
+        Lost::ALL
+    );
 
-    text += "\n// Flags that describe a request, combined with |. 0 is a plain write.\n";
+    text += "\n// Flags that describe a request, combined with |. 0 means a non-idempotent write.\n";
     for &(flag, name) in Situation::ALL.iter() {
         let meaning = match name {
-            "IDEMPOTENT" => "applying it twice has the same effect as applying it once",
-            "IN_TRANSACTION" => "it is one statement of an open transaction",
+            "IDEMPOTENT" => "applying the request twice has the same effect as applying it once",
+            "IN_TRANSACTION" => "the request is one statement of an open transaction",
             "GUARDED" => "a condition, such as a version or a unique key, rejects a duplicate",
             "DEDUP" => "the server discards duplicates",
-            "NON_ATOMIC" => "it has several statements or steps, so a failure may leave some applied",
+            "NON_ATOMIC" => {
+                "the request has several statements or steps, so a failure may leave some applied"
+            }
             "CAN_REDO" => "each attempt runs the whole transaction",
             "CAN_RENEW" => "each attempt replaces a lost session or handle",
             "CAN_WAIT" => "keep retrying while an operator fixes the configuration",
@@ -40,7 +46,7 @@ pub fn vocabulary() -> String {
         let _ = writeln!(text, "#define DERRNO_{name} {}u // {meaning}", flag.bits());
     }
 
-    text += "\n// The default verdict of each kind, for errors that are in no table.\n";
+    text += "\n// The default verdict of each kind, for errors that are not in any table.\n";
     for kind in (0..Kind::COUNT).map(Kind::from_number) {
         let (name, bits) = (kind.name().to_ascii_uppercase(), Verdict::of(kind).bits());
         let _ = writeln!(text, "#define DERRNO_VERDICT_{name} {bits:#010x}u");

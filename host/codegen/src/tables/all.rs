@@ -7,13 +7,13 @@ use derrno::table::generated::{ASK, NONE, Region};
 
 use super::index::Answer;
 
-/// The codes of one domain. An unused domain number has none.
+/// The codes of one domain. An unused domain number has no codes.
 pub(super) struct Part {
     /// The domain's number.
     pub(super) domain: u16,
     /// The verdict of all numbers that are not in `codes`, or `None` if their verdicts differ.
     pub(super) unlisted: Option<u32>,
-    /// The numbers that have a row or another verdict.
+    /// The numbers that have a row, or whose verdict differs from `unlisted`.
     pub(super) codes: Vec<(i32, Answer)>,
 }
 
@@ -28,14 +28,14 @@ pub struct All {
 }
 
 impl All {
-    /// Whether some of the domain's numbers need its own lookup.
+    /// Returns whether some of the domain's numbers must be resolved by the per-domain lookup.
     #[must_use]
     pub fn asks(&self, domain: &derrno_codes::Domain) -> bool {
         self.domains[usize::from(domain.number)].unlisted == ASK
     }
 }
 
-/// Places the largest domain first, so that the others can fill its gaps.
+/// Builds the combined table. The largest domain is placed first, so that the others can fill its gaps.
 pub(super) fn all(mut parts: Vec<Part>) -> All {
     parts.sort_by_key(|part| Reverse(part.codes.len()));
     let (mut codes, mut rows, mut regions) = (Vec::new(), Vec::new(), BTreeMap::<u16, Region>::new());
@@ -46,7 +46,7 @@ pub(super) fn all(mut parts: Vec<Part>) -> All {
             slots.entry(region.slot(code.0)).or_insert(code);
         }
         region.unlisted = part.unlisted.filter(|_| slots.len() == part.codes.len()).unwrap_or(ASK);
-        // No two codes may share a slot, and no number may find the code of another domain.
+        // No two codes may share a slot, and a lookup must never match another domain's entry.
         let fits = |first: &u32| {
             let region = Region { first: *first, ..region };
             let is_free = |native: i32| {
@@ -72,22 +72,24 @@ pub(super) fn all(mut parts: Vec<Part>) -> All {
     All { codes, rows, domains: regions.into_values().collect() }
 }
 
-/// Finds the smallest region that gives each code its own slot, or nearly each if there are many scattered codes.
+/// Finds the smallest region that gives each code its own slot. If there is none, as with many scattered codes, returns
+/// the region with the fewest collisions.
 fn region(codes: &[(i32, Answer)]) -> Region {
     let mut best = (usize::MAX, Region { factor: 0, mask: 0, first: 0, unlisted: 0 });
     let mut slots = codes.len().next_power_of_two();
     while slots <= (3 * codes.len()).next_power_of_two() {
-        // A factor slightly above 2^32 keeps adjacent numbers together and shifts distant groups against each other.
+        // A factor slightly above 2^32 keeps adjacent numbers together and offsets distant groups relative to each
+        // other.
         for more in (0..20_000_u64).map(|i| i.wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 32 >> (i % 24)) {
             let region = Region { factor: 1 << 32 | more, mask: slots as u32 - 1, ..best.1 };
             let mut taken = vec![false; slots];
-            let has_none = |code: &&(i32, Answer)| std::mem::replace(&mut taken[region.slot(code.0)], true);
-            let without = codes.iter().filter(has_none).take(best.0).count();
-            if without == 0 {
+            let collides = |code: &&(i32, Answer)| std::mem::replace(&mut taken[region.slot(code.0)], true);
+            let collisions = codes.iter().filter(collides).take(best.0).count();
+            if collisions == 0 {
                 return region;
             }
-            if without < best.0 {
-                best = (without, region);
+            if collisions < best.0 {
+                best = (collisions, region);
             }
         }
         slots *= 2;

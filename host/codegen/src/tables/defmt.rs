@@ -1,7 +1,7 @@
-//! The string from which defmt's decoder prints a code.
+//! Generates the format string that defmt's decoder uses to print a code.
 //!
 //! The decoder treats a string of the form `a|b|c` as an enum: the device sends the index of a variant, and the host
-//! prints that variant. One string for all domains makes a code as short on the wire as an `i32`.
+//! prints that variant. Using one string for all domains keeps a code as small on the wire as an `i32`.
 
 use derrno::packed_sqlstate;
 use derrno_codes::{Definition, RowDecl, Space};
@@ -21,7 +21,7 @@ pub fn defmt_variants(domains: &[Definition]) -> String {
     let numbers = (0..count).chain(0x8000..0x8000 + CUSTOM_DOMAINS);
     let mut variants: Vec<String> = numbers
         .map(|number| match by_number(number) {
-            // Five decimal digits would read as a SQLSTATE.
+            // Five decimal digits would be mistaken for a SQLSTATE.
             Some(domain) if domain.space == Space::Characters => format!("{}:{{=i32:#x}}", domain.name),
             Some(domain) => format!("{}:{{=i32}}", domain.name),
             None => format!("{number:#06x}:{{=i32}}"),
@@ -39,7 +39,7 @@ pub fn defmt_variants(domains: &[Definition]) -> String {
     format!(
         "/// The first variants are the built-in domains, by number. Each takes a native code.\n\
          pub(crate) const DOMAINS: u16 = {count};\n\
-         /// This many custom domains follow.\n\
+         /// The number of custom-domain variants, which follow the built-in domains.\n\
          pub(crate) const CUSTOM_DOMAINS: u16 = {CUSTOM_DOMAINS};\n\
          /// The variant that takes a domain number and a native code.\n\
          pub(crate) const OTHER_DOMAIN: u16 = {other};\n\

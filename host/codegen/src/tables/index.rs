@@ -49,7 +49,7 @@ pub enum Hash {
 
 /// The bytes that a perfect hash must save to justify its two dependent loads.
 const MIN_SAVING: usize = 256;
-/// How many sparse entries may share one multiplication.
+/// The maximum number of sparse entries for a simple multiplicative hash.
 const MAX_SIMPLE_HASH: usize = 128;
 
 /// Returns the smallest index that yields `answers`, and `outside` for all other numbers. If the domain has primary
@@ -61,7 +61,7 @@ pub(super) fn index(answers: &BTreeMap<i32, Answer>, outside: u32, primary: i32)
         for block in 0..4 {
             if len <= 1 << 16 && len <= 4 * numbers.len() as i64 + 64 {
                 let index = in_range(answers, outside, (low, len as usize), (mask, primary), block);
-                // Count only what `classify` links. Counting the rows too made ZooKeeper's lookup slower.
+                // Count only the data that `classify` uses. Counting the rows too made ZooKeeper's lookup slower.
                 let hash = match &index.hash {
                     Hash::Perfect(perfect) => 2 * perfect.displacements.len() + MIN_SAVING,
                     _ => 0,
@@ -77,7 +77,10 @@ pub(super) fn index(answers: &BTreeMap<i32, Answer>, outside: u32, primary: i32)
     if primary < -1 {
         // Zero is not a primary code.
         let codes = || numbers.iter().filter(|native| **native != 0 && **native & primary == **native);
-        let (first, last) = (codes().min().expect("a primary code"), codes().max().expect("a primary code"));
+        let (first, last) = (
+            codes().min().expect("the domain has a primary code"),
+            codes().max().expect("the domain has a primary code"),
+        );
         return in_range(
             answers,
             outside,
@@ -122,7 +125,10 @@ fn in_range(
         if upper {
             return block[size - 1];
         }
-        *block.iter().max_by_key(|one| block.iter().filter(|other| other == one).count()).expect("a block")
+        *block
+            .iter()
+            .max_by_key(|one| block.iter().filter(|other| other == one).count())
+            .expect("a block is not empty")
     };
     let mut dense: Vec<u32> =
         (0..len / size).map(|i| most((0..size).map(|j| verdict(i * size + j)).collect())).collect();
@@ -155,8 +161,8 @@ fn in_range(
     Index { dense, low, block, mask, primary, sparse, hash, dense_rows, sparse_rows }
 }
 
-/// Returns a hash of the sparse entries and the entry in each slot. Up to `few` entries use a single multiplication,
-/// which is faster but needs more slots.
+/// Returns a hash of the sparse entries and the entry in each slot. For up to `few` entries, the hash is a single
+/// multiplication, which is faster but needs more slots.
 fn hash(others: &[(i32, Answer)], few: usize) -> (Hash, Vec<Option<usize>>) {
     if others.is_empty() {
         return (Hash::None, Vec::new());

@@ -31,7 +31,7 @@ fn answers(domain: &Definition) -> (BTreeMap<i32, Answer>, u32) {
     let mut answers: BTreeMap<i32, Answer> =
         span.map(|native| (native, Answer { verdict: unlisted(native), row: None })).collect();
     for (i, row) in domain.rows.iter().enumerate().rev() {
-        // A number that has only variants is unlisted without a context.
+        // A number that has only variants is unlisted when it is looked up without a context.
         let without_base = answers.get(&row.native).map_or(outside, |answer| answer.verdict);
         let verdict = if row.context == 0 { row.verdict.bits() } else { without_base };
         answers.insert(row.native, Answer { verdict, row: Some(i as u16) });

@@ -1,4 +1,4 @@
-//! Builds the hash of the names of a domain, and the intervals of its classes.
+//! Builds a domain's hash table of names, and the intervals that encode its exception class hierarchy.
 
 use std::collections::HashMap;
 
@@ -6,17 +6,17 @@ use derrno::table::generated::sum;
 
 use super::perfect::{Perfect, tight};
 
-/// The hash of names.
+/// A perfect hash table of names.
 pub(super) struct Names {
     /// How finely names are sampled, see `core/src/table/names.rs`.
     pub(super) halvings: u32,
-    /// Maps the sum of a name to its slot.
+    /// Maps a name's checksum to its slot.
     pub(super) perfect: Perfect,
-    /// The index of the name in each slot. An unused slot repeats the name of another one.
+    /// The index of the name in each slot. An unused slot points to the first name.
     pub(super) slots: Vec<usize>,
 }
 
-/// Builds the hash of distinct names.
+/// Builds the hash table. The names must be distinct.
 ///
 /// # Panics
 ///
@@ -32,11 +32,11 @@ pub(super) fn names(names: &[&str]) -> Names {
             return Names { halvings, perfect, slots };
         }
     }
-    panic!("found no hash for these names; report this");
+    panic!("no perfect hash was found for these names; please report this bug");
 }
 
-/// Numbers the classes in preorder, and returns the interval that each one forms with its descendants. A class whose
-/// parents form a cycle gets `None`.
+/// Numbers the classes in preorder, and returns for each class the interval of numbers that covers it and its
+/// descendants. A class whose parents form a cycle gets `None`.
 pub(super) fn intervals(parents: &[Option<usize>]) -> Vec<Option<(u16, u16)>> {
     fn walk(
         class: Option<usize>,

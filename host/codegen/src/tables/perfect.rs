@@ -7,7 +7,7 @@ const FACTOR: u64 = 0x9e37_79b9_7f4a_7c15;
 
 /// A hash without collisions: `slot = (home of the key + displacement of its bucket) & wrap`.
 pub struct Perfect {
-    /// The multiplier of a key.
+    /// The constant by which a key is multiplied.
     pub factor: u64,
     /// The displacement of each bucket.
     pub displacements: Vec<u16>,
@@ -36,9 +36,9 @@ impl Perfect {
     }
 }
 
-/// Finds a displacement for each bucket, fullest first, so that each key has its own slot. `hash` returns the bucket
-/// and the home of a key for a multiplier. Results that are not `good` are skipped. Returns `None` if there is no such
-/// hash, as with duplicate keys.
+/// Finds a displacement for each bucket, largest bucket first, so that each key has its own slot. `hash` returns a
+/// key's bucket and home slot for a given multiplier. Candidates that the `good` predicate rejects are skipped. Returns
+/// `None` if there is no such hash, as with duplicate keys.
 pub(crate) fn perfect(
     keys: usize,
     buckets: usize,

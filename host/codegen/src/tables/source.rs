@@ -70,7 +70,7 @@ fn numbers(domain: &Definition, text: &mut String) {
               index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,\n};\n";
 }
 
-/// The hash table of the rows that have a context: `VARIANTS`, and the row of each slot.
+/// Returns the source of `VARIANTS`, the hash table of the rows that have a context, and of its row indexes.
 fn variants(domain: &Definition) -> String {
     let rows: Vec<_> = domain.rows.iter().enumerate().filter(|(_, row)| row.context != 0).collect();
     if rows.is_empty() {
@@ -93,7 +93,8 @@ fn variants(domain: &Definition) -> String {
         )
 }
 
-/// The text rules: the texts of the rows, and the patterns that identify a context.
+/// Returns the source of the message-matching rules: each row's upstream message, and the patterns that identify a
+/// context.
 fn texts(domain: &Definition) -> String {
     let has_texts = domain.rows.iter().any(|row| !row.text.is_empty());
     let (mut rows, mut start) = (Vec::new(), 0);
@@ -121,7 +122,7 @@ fn texts(domain: &Definition) -> String {
         + &array("pub(crate) static CONTEXT_PATTERNS", "(u16, &str)", patterns)
 }
 
-/// The table and the remaining columns.
+/// Returns the source of `TABLE` and its remaining columns.
 fn table(domain: &Definition, classes: Option<&Definition>) -> String {
     let rows = &domain.rows;
     let place = |rows: &[RowDecl], name: &str| {
@@ -206,7 +207,7 @@ fn table(domain: &Definition, classes: Option<&Definition>) -> String {
     )
 }
 
-/// The function `unlisted_in`: the verdict that a context gives to all unlisted numbers, if it has one.
+/// Generates `unlisted_in`, which returns a context's fallback verdict for unlisted numbers, if it defines one.
 fn unlisted_in(domain: &Definition) -> String {
     let function = |parameter: &str, body: &str| {
         format!(
@@ -243,7 +244,7 @@ const ITEMS: &str = "ALIASES ALIASES_AT ALIAS_ROWS
     META NAMES NAMES_AT NAME_DISPLACEMENTS NAME_INDEX NAME_SLOTS NODES ROW_INDEX SPARSE SPARSE_ROWS TABLE TEXTS TEXTS_AT
     TEXT_ROWS TEXT_RULES VARIANTS VARIANT_DISPLACEMENTS VARIANT_ROWS VARIANT_SLOTS";
 
-/// A constant for each code, documented by its message.
+/// Generates a constant for each code, with the code's message as its doc comment.
 fn constants(domain: &Definition, taken: &[&str]) -> Result<String, String> {
     let contexts = domain.contexts.iter().map(|context| context.name);
     let mut names: HashMap<String, &str> =
@@ -342,7 +343,7 @@ pub fn of_all(domains: &[Definition]) -> String {
         + &asked(domains, &all)
 }
 
-/// The function `ask`, for the domains whose numbers are not all in the combined table.
+/// Generates `ask`, the fallback lookup for domains that the combined table does not cover completely.
 fn asked(domains: &[Definition], all: &All) -> String {
     let asked = domains.iter().filter(|domain| all.asks(domain));
     let arms: String = asked
@@ -366,7 +367,7 @@ fn hex(word: &(impl std::fmt::LowerHex + ?Sized)) -> String {
     format!("{word:#x}")
 }
 
-/// An array with as many items on each line as fit.
+/// Formats an array with as many items on each line as fit.
 fn array<T: Display>(head: &str, kind: &str, items: impl IntoIterator<Item = T>) -> String {
     let (mut text, mut room, mut n) = (String::new(), 0, 0);
     for item in items {

@@ -93,9 +93,10 @@ pub(super) fn read(
             match entry.get_ref().same_as.as_ref().map_or(Ok(&entry.get_ref()), |id| by_id.get(id).ok_or(id))
             {
                 Ok(entry) => causes.push(cause(entry)),
-                Err(id) => {
-                    report(entry.span().start, format!("no cause in this file has the id `{id}`; correct it"))
-                }
+                Err(id) => report(
+                    entry.span().start,
+                    format!("no cause in this file has the id `{id}`; fix `same_as`"),
+                ),
             }
         }
         for code in group.codes.iter().filter(|code| !seen.insert((domain.name, *code))) {
@@ -128,18 +129,21 @@ fn cause(entry: &'static Entry) -> Cause {
 fn check_entry(entry: &Entry) -> Vec<String> {
     if entry.same_as.is_some() {
         let is_alone = *entry == Entry { same_as: entry.same_as.clone(), ..Entry::default() };
-        return Vec::from_iter((!is_alone).then(|| "`same_as` takes no other keys; remove them".to_owned()));
+        return Vec::from_iter(
+            (!is_alone).then(|| "`same_as` cannot be combined with other keys; remove them".to_owned()),
+        );
     }
     let mut errors = Vec::new();
     if [&entry.summary, &entry.fix, &entry.source].iter().any(|text| text.is_empty()) {
-        errors.push("a cause needs `summary`, `fix` and `source`; add what is missing".to_owned());
+        errors.push("a cause needs `summary`, `fix` and `source`; add the missing keys".to_owned());
     }
-    // `derrno explain` prints these three side by side.
+    // `derrno explain` prints these three fields side by side.
     errors.extend(check_text("summary", &entry.summary, 60));
     errors.extend(check_text("check", &entry.check, 60));
     errors.extend(check_text("fix", &entry.fix, 100));
-    errors
-        .extend(destroys(&entry.fix).map(|words| format!("the fix advises `{words}`; say what that loses")));
+    errors.extend(
+        destroys(&entry.fix).map(|words| format!("the fix advises `{words}`; add a warning about the risk")),
+    );
     errors
 }
 
@@ -176,7 +180,8 @@ fn check_group(group: &CauseGroup, domain: &Definition) -> Vec<String> {
     errors
 }
 
-/// Checks that each example matches its own pattern, and selects its own cause in a group that contains the cause.
+/// Checks that each example matches its pattern, and that its cause is the best match in at least one group that
+/// contains the cause.
 fn check_examples(entry: &'static Entry, lists: &[&[Cause]], report: &mut impl FnMut(usize, String)) {
     let own = cause(entry);
     let rivals: Vec<_> = lists.iter().filter(|causes| causes.contains(&own)).collect();
@@ -186,7 +191,7 @@ fn check_examples(entry: &'static Entry, lists: &[&[Cause]], report: &mut impl F
         if Cause::best_match(&[Cause { patterns: &own.patterns[i..=i], ..own }], example).is_none() {
             report(
                 pattern.span().start,
-                "the pattern does not match its example; correct one of them".to_owned(),
+                "the pattern does not match its example; fix the pattern or the example".to_owned(),
             );
         } else if let Some(winner) = winners.first().filter(|_| !winners.contains(&&own)) {
             let message =

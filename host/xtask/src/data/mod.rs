@@ -25,7 +25,7 @@ pub(crate) struct Data {
     pub(crate) reviews: Vec<Review>,
 }
 
-/// Loads as much as is valid, and records what is not.
+/// Loads all valid data, and records a problem for everything that is invalid.
 pub(crate) fn load(root: &Path, problems: &mut Problems) -> Data {
     let mut data = Data::default();
     for name in systems(root) {

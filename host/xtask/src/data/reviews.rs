@@ -30,7 +30,7 @@ pub(super) fn read(source: &Source, domains: &[Definition], problems: &mut Probl
             report("a review needs a `finding` and its `sites`, each written as `file: function`");
         }
         if domains.iter().flat_map(|domain| &domain.rows).all(|row| row.details.review != id.get_ref()) {
-            report("no row uses this review; name it in the column `review`, or delete it");
+            report("no row uses this review; refer to it in the `review` column, or delete it");
         }
         reviews.push(Review {
             system: domains.first().map_or("", |domain| domain.system),
@@ -43,8 +43,8 @@ pub(super) fn read(source: &Source, domains: &[Definition], problems: &mut Probl
     reviews
 }
 
-/// Reports the rows whose verdict claims more than their evidence supports. `read_back` has the codes whose writes the
-/// live scenarios of the system read back, as they are displayed.
+/// Reports the rows whose verdict claims more than their evidence supports. `read_back` lists, in display form, the
+/// codes whose effect a live scenario verified by reading the data back.
 pub(super) fn check(
     codes: &Source,
     domains: &[Definition],
@@ -59,11 +59,11 @@ pub(super) fn check(
         let is_tested =
             || tested.contains(&row.line) || raisers(row, domains).any(|code| tested.contains(&code.line));
         let message = if evidence == Evidence::Inferred && permits_retry(row) {
-            "permits the retry of a write that is not idempotent; review it, or set its effect to `maybe_applied`"
+            "allows retrying a non-idempotent write; review it, or set its effect to `maybe_applied`"
         } else if evidence == Evidence::Inferred && !review.is_empty() {
             "has a review; set its evidence to `reviewed`"
         } else if evidence != Evidence::Inferred && reviews.iter().all(|known| known.id != review) {
-            "needs the name of an entry of reviews.toml in the column `review`"
+            "needs the name of a reviews.toml entry in its `review` column"
         } else if evidence == Evidence::Tested && !is_tested() {
             "is not read back by any live scenario; add one, or set its evidence to `reviewed`"
         } else {
@@ -83,7 +83,8 @@ fn raisers<'a>(class: &'a RowDecl, domains: &'a [Definition]) -> impl Iterator<I
     domains.iter().flat_map(|domain| &domain.rows).filter(|code| code.raised_as == class.name)
 }
 
-/// The line in `codes.csv` of a displayed code, such as `dqlite:5@18 SQLITE_BUSY` or `fauna:time_out@503`.
+/// Returns the line of `codes.csv` that defines a code, given in display form such as `dqlite:5@18 SQLITE_BUSY` or
+/// `fauna:time_out@503`.
 fn line_of(code: &str, domains: &[Definition]) -> Option<usize> {
     let (domain, rest) = code.split_once(':')?;
     let home = domains.iter().find(|known| known.name == domain)?;

@@ -20,7 +20,7 @@ pub(super) fn read(source: &Source, system: &'static str, problems: &mut Problem
     domains
 }
 
-/// Fills in the class rows that have no verdict of their own, and checks what depends on `system.toml`.
+/// Fills in the class rows that have no verdict of their own, and runs the checks that depend on `system.toml`.
 pub(super) fn complete(source: &Source, domains: &mut [Definition], problems: &mut Problems) {
     let before = domains.to_vec();
     for Definition { domain, rows } in domains.iter_mut() {
@@ -50,7 +50,7 @@ pub(super) fn complete(source: &Source, domains: &mut [Definition], problems: &m
 fn check(row: &RowDecl, domain: &Definition, classes: Option<&Definition>) -> Vec<String> {
     let mut errors = Vec::new();
     if let Some(words) = destroys(row.message) {
-        errors.push(format!("the message advises `{words}`; say what that loses"));
+        errors.push(format!("the message advises `{words}`; add a warning about the risk"));
     }
     if domain.primary_mask > 0 && row.native < 0 {
         errors.push("a negative number has no primary code; change it or `primary_mask`".to_owned());
@@ -59,7 +59,7 @@ fn check(row: &RowDecl, domain: &Definition, classes: Option<&Definition>) -> Ve
         [(row.parent, Some(domain)), (row.second_parent, Some(domain)), (row.raised_as, classes)]
     {
         if !class.is_empty() && !home.is_some_and(|home| home.rows.iter().any(|row| row.name == class)) {
-            errors.push(format!("the class `{class}` has no row; add one or correct the name"));
+            errors.push(format!("the class `{class}` has no row; add a row or fix the name"));
         }
     }
     let parent = |row: &&RowDecl| {

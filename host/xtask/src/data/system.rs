@@ -94,7 +94,7 @@ pub(super) fn apply(
         };
         if let Some(classes) = settings.classes.as_ref().filter(|classes| !names.contains(&classes.as_str()))
         {
-            report(offset, format!("unknown classes `{classes}`; name a domain of this system"));
+            report(offset, format!("unknown `classes` domain `{classes}`; name a domain of this system"));
         }
         descriptions.insert(names[at], std::mem::take(&mut settings.description));
         rules.push((at, std::mem::take(&mut settings.unlisted)));
@@ -142,10 +142,7 @@ fn configure(
         if entry.number == 0
             || contexts.iter().any(|other| other.number == entry.number || other.name == entry.name)
         {
-            report(
-                offset,
-                "a context needs its own name and its own number other than 0; change them".to_owned(),
-            );
+            report(offset, "a context must have a unique name and a unique, nonzero number".to_owned());
         }
         contexts.push(Context {
             name: entry.name.leak(),
@@ -164,7 +161,7 @@ fn configure(
         let name = mentions.as_deref().unwrap_or("nothing");
         let mentions =
             Mentions::ALL.iter().copied().find(|known| known.name() == name).unwrap_or_else(|| {
-                report(offset, format!("unknown mentions `{name}`; use effect or verification"));
+                report(offset, format!("unknown `mentions` value `{name}`; use effect or verification"));
                 Mentions::Nothing
             });
         Range { natives: low..=high, message: message.leak(), mentions }
@@ -210,7 +207,9 @@ fn expand(rule: &Rule, domain: &Domain, domains: &[Definition]) -> Result<Vec<Un
         None => {
             return Ok(vec![Unlisted { natives: i32::MIN..=i32::MAX, context, verdict: verdict(unknown)? }]);
         }
-        Some(_) if context.is_some() => return Err("a rule has `native` or `context`; remove one".to_owned()),
+        Some(_) if context.is_some() => {
+            return Err("a rule cannot have both `native` and `context`; remove one".to_owned());
+        }
         Some(range) if range.iter().all(|native| domain.span.contains(native)) => range,
         Some(_) => return Err("the range is outside the domain's `span`; widen the span".to_owned()),
     };
@@ -221,8 +220,9 @@ fn expand(rule: &Rule, domain: &Domain, domains: &[Definition]) -> Result<Vec<Un
             Some("http_status") => status::class_of(u16::try_from(native).unwrap_or(0)),
             Some(name) => {
                 let other = domains.iter().find(|other| other.name == name);
-                let other = other
-                    .ok_or(format!("unknown like `{name}`; use http_status or a domain of this system"))?;
+                let other = other.ok_or(format!(
+                    "unknown `like` value `{name}`; use http_status or a domain of this system"
+                ))?;
                 let row = other.rows.iter().find(|row| (row.native, row.context) == (native, 0));
                 row.map_or(unknown, |row| row.verdict)
             }

@@ -9,13 +9,13 @@ use super::schema::{
 use super::scope::{Scope, in_order, slice};
 use crate::warnings::destroys;
 
-/// A slice with one item per line.
+/// Formats a slice expression with one item per line.
 fn lines(items: impl IntoIterator<Item = String>) -> String {
     format!("&[{}]", items.into_iter().map(|item| format!("\n  {item},")).collect::<String>())
 }
 
 impl Scope<'_> {
-    /// `systems/patterns.toml`
+    /// Translates `systems/patterns.toml`.
     pub(super) fn shared_file(&mut self) -> String {
         let mut file = self.document();
         let mut items = self.definitions("shared", &mut file);
@@ -42,7 +42,7 @@ impl Scope<'_> {
         items
     }
 
-    /// `systems/<system>/patterns.toml`
+    /// Translates `systems/<system>/patterns.toml`.
     pub(super) fn patterns_file(
         &mut self,
         system: &str,
@@ -56,17 +56,20 @@ impl Scope<'_> {
         }
     }
 
-    /// `systems/<system>/notices.toml`
+    /// Translates `systems/<system>/notices.toml`.
     pub(super) fn notices_file(&mut self) -> String {
         let mut file = self.document();
         let notices: Vec<Notice> = self.entries(&mut file, "notice");
         for (key, _) in in_order(file) {
-            self.report(&key, format!("unknown key `{key}`; this file holds only `[[notice]]` entries"));
+            self.report(
+                &key,
+                format!("unknown key `{key}`; this file may only contain `[[notice]]` entries"),
+            );
         }
         notices.iter().flat_map(|notice| self.notice(notice)).collect()
     }
 
-    /// A file with a code, a tab and a text in each line. Consecutive texts of one code share an entry.
+    /// Translates a file of tab-separated codes and messages. Consecutive messages for the same code share an entry.
     pub(super) fn texts_file(&mut self) -> String {
         let (mut rows, mut offset) = (Vec::new(), 0);
         for line in self.source.text.split_inclusive('\n') {
@@ -74,7 +77,7 @@ impl Scope<'_> {
             match line.trim_end_matches(['\r', '\n']).split_once('\t') {
                 _ if line.starts_with('#') => {}
                 Some((code, text)) => rows.push((self.code(&at(code)), text)),
-                None => self.report(&at(line), "write a code, a tab and a text"),
+                None => self.report(&at(line), "expected a code and a message, separated by a tab"),
             }
             offset += line.len();
         }
@@ -136,7 +139,7 @@ impl Scope<'_> {
         }
     }
 
-    /// Expressions of type `&[&str]`: one for each named list, and one for each run of patterns between them.
+    /// Returns expressions of type `&[&str]`: one for each named list, and one for each run of patterns between them.
     fn patterns(&mut self, patterns: &[Pattern]) -> Vec<String> {
         for pattern in patterns {
             self.example(&pattern.example);
@@ -216,7 +219,10 @@ impl Scope<'_> {
     fn notice(&mut self, notice: &Notice) -> Vec<String> {
         let message = notice.message.get_ref();
         if let Some(words) = destroys(message) {
-            self.report(&notice.message, format!("`{words}` can lose data; say what is lost"));
+            self.report(
+                &notice.message,
+                format!("`{words}` can cause data loss; add a warning that says what is lost"),
+            );
         }
         if notice.is_cause && !message.contains("; ") {
             self.report(&notice.message, "write the message as `what happened; what to do`");

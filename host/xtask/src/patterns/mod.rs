@@ -44,7 +44,7 @@ pub(crate) fn generate(
             }
         }
     }
-    // Of code forms that start with the same words, the first that fits wins.
+    // The order matters: if several code forms start with the same words, the first match is used.
     groups.sort();
     let groups: String = groups.into_iter().map(|(_, group)| group).collect();
     let texts = |name: &str, rows: &str| {

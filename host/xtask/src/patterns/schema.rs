@@ -95,7 +95,7 @@ pub(super) struct Pattern {
     pub text: Option<String>,
     pub list: Option<Name>,
     pub example: Name,
-    /// Read only by the test of the examples.
+    /// Only used by the test that checks the examples.
     #[serde(default, rename = "outranked")]
     _outranked: bool,
     /// See [`crate::printers`].

@@ -30,12 +30,12 @@ pub(super) struct Scope<'a> {
     pub problems: &'a mut Problems,
 }
 
-/// `&[a, b]`
+/// Formats a slice expression such as `&[a, b]`.
 pub(super) fn slice(items: impl IntoIterator<Item = impl Display>) -> String {
     format!("&[{}]", items.into_iter().map(|item| item.to_string()).collect::<Vec<_>>().join(", "))
 }
 
-/// The entries of a table in the order of the file.
+/// Returns the entries of a table in file order.
 pub(super) fn in_order(table: DeTable<'_>) -> Vec<(Name, Spanned<DeValue<'_>>)> {
     let owned =
         |(key, value): (Spanned<_>, _)| (Spanned::new(key.span(), String::from(key.into_inner())), value);
@@ -72,7 +72,8 @@ impl<'a> Scope<'a> {
         table
     }
 
-    /// Takes an array of tables. Each is parsed by itself, so that one mistake does not hide the next.
+    /// Removes and parses an array of tables. Each table is parsed separately, so that one mistake does not hide the
+    /// next.
     pub(super) fn entries<T: DeserializeOwned>(&mut self, table: &mut DeTable<'_>, key: &str) -> Vec<T> {
         let Some(value) = table.remove(key) else { return Vec::new() };
         let start = value.span().start;
@@ -87,7 +88,7 @@ impl<'a> Scope<'a> {
         entries.into_iter().filter_map(|entry| self.parse(entry)).collect()
     }
 
-    /// Takes `[lists]` and `[rules]`, and returns their constants.
+    /// Removes `[lists]` and `[rules]` from the file, and returns their definitions as Rust constants.
     pub(super) fn definitions(&mut self, prefix: &str, file: &mut DeTable<'_>) -> String {
         let mut items = String::new();
         for section in ["lists", "rules"] {
@@ -152,7 +153,7 @@ impl<'a> Scope<'a> {
         }
     }
 
-    /// A rule or a rule set: as an expression of type `&[Rule]`, and rule by rule.
+    /// Translates a rule or a rule set. Returns an expression of type `&[Rule]`, and one expression per rule.
     fn expand(&mut self, item: &Spanned<NameOr<Rule>>) -> (String, Vec<String>) {
         match item.get_ref() {
             NameOr::Name(name) => self.names.rules.get(name).cloned().unwrap_or_else(|| {
@@ -210,7 +211,7 @@ impl<'a> Scope<'a> {
         })
     }
 
-    /// `domain:NAME` or `domain:number`, optionally followed by `@context`.
+    /// Translates a code written as `domain:NAME` or `domain:number`, optionally followed by `@context`.
     pub(super) fn code(&mut self, code: &Name) -> String {
         let (base, context) = code.get_ref().rsplit_once('@').unwrap_or((code.get_ref(), "0"));
         let (name, row) = base.split_once(':').unwrap_or_default();
