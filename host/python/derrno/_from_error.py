@@ -1,4 +1,4 @@
-"""`from_error`, which converts an exception, a text or a number to a code."""
+"""`from_error`, which converts an exception, an error message or a number to a code."""
 
 from __future__ import annotations
 
@@ -20,14 +20,14 @@ _CONFIDENT = {"sure", "likely"}
 
 
 def from_error(x: object, code: int | str | None = None, /, *, context: int = 0, wrapped: bool = False) -> Code:
-    """Returns the code of an exception, of an error text, or of a domain with a number or name.
+    """Returns the code for an exception, an error message, or a domain plus an error number or name.
 
     This function never raises, so it cannot mask the original error. Unrecognized input gives a code without a
     domain: it is `unlisted`, its `may_retry()` is False, and its `why` explains what was missing.
 
     With `wrapped=True`, an unrecognized exception is unwrapped through `__cause__`, SQLAlchemy's `orig`,
-    tenacity's last attempt, or the members of an exception group. In a group, the member that is least safe to
-    retry decides.
+    tenacity's last attempt, or the members of an exception group. For a group, the result is the code of the
+    member that is least safe to retry.
 
     >>> from_error("zookeeper", -4).effect
     'maybe_applied'
@@ -61,7 +61,7 @@ def from_error(x: object, code: int | str | None = None, /, *, context: int = 0,
             return _from_text(x)
         if isinstance(x, int):
             return _unknown(f"{x!r} is ambiguous without a domain; specify one, as in from_error('zookeeper', {x!r})")
-        return _unknown(f"{type(x).__qualname__} is neither an exception nor a text; pass one of those, or a domain and a code")
+        return _unknown(f"{type(x).__qualname__} is neither an exception nor a string; pass one of those, or a domain and a code")
     except Exception as error:  # for example, a property or __str__ that raises
         return _unknown(f"{type(x).__qualname__} could not be read: {type(error).__qualname__}")
 
@@ -137,7 +137,7 @@ def _from_exception(error: Any, wrapped: bool) -> Code:
                 # Some exceptions are events rather than failures: Kafka's _PARTITION_EOF, kazoo's RWServerAvailable.
                 is_event = code.name == kind.__name__ or (code.domain == "kafka" and code.native != 0)
                 if code.kind == "ok" and not is_event:
-                    return _unknown(f"{type(error).__qualname__} is a failure, but carries the code of a success, {code}", code.native)
+                    return _unknown(f"{type(error).__qualname__} is a failure, but carries the success code {code}", code.native)
                 return code
     inner = _unwrap(error)
     if wrapped and inner:
@@ -165,7 +165,7 @@ def _client_retried(error: Any) -> bool:
         for frame, _ in traceback.walk_tb(getattr(each, "__traceback__", None)):
             module, function, local = frame.f_globals.get("__name__"), frame.f_code.co_name, frame.f_locals
             if module in ("redis.cluster", "redis.asyncio.cluster") and is_connection_error:
-                return True  # it retries on other nodes without reporting how often
+                return True  # it retries on other nodes without reporting the number of attempts
             if module in ("redis.connection", "redis.asyncio.connection") and function == "get_connection":
                 return False  # not connected yet, so nothing was sent
             if module in ("redis.retry", "redis.asyncio.retry") and "failures" in local:
@@ -205,7 +205,7 @@ def _derrno(error: Any, kind: type) -> Code:
 
 
 def _kazoo(error: Any, kind: type) -> Code | None:
-    """Uses the class, because the number is ambiguous: ConnectionClosedError shares that of an expired session."""
+    """Classifies by exception class, because ConnectionClosedError has the same number as an expired session."""
     code = _class("kazoo", kind)
     is_recursive = any(frame.f_code.co_name == "_delete_recursive" for frame, _ in traceback.walk_tb(error.__traceback__))
     if code is not None and code.effect == "not_applied" and is_recursive:
@@ -217,7 +217,7 @@ _NATS_BEFORE_SENDING = {("nats.aio.client", function) for function in ("publish"
 
 
 def _nats(error: Any, kind: type) -> Code | None:
-    """Uses the JetStream error code and its text, then the status of a response without one, then the class."""
+    """Classifies by the JetStream error code and description, or else by the status, or else by exception class."""
     calls = [(frame.f_globals.get("__name__"), frame.f_code.co_name) for frame, _ in traceback.walk_tb(error.__traceback__)]
     if any(module in ("nats.js.object_store", "nats.js.kv") and callee == "purge_stream" for (module, _), (_, callee) in zip(calls, calls[1:])):
         return Code("nats_py", "nats.js.errors.Error", why=f"the call failed while purging, and its earlier steps may have been applied: {error}")
@@ -231,7 +231,7 @@ def _nats(error: Any, kind: type) -> Code | None:
         return Code("jetstream", number, status if isinstance(status, int) and 0 <= status < 65536 else 0)
     if isinstance(status, int) and status:
         known = by_text("nats_status", status, text) or Code("nats_status", status)
-        # "No responders" has no description. A 503 with one is a JetStream error, such as "raft: not leader".
+        # "No responders" has no description. A 503 with a description is a JetStream error, such as "raft: not leader".
         if known.context or status != 503 or not text:
             return known
     elif calls[-1:] == [("nats.js.manager", "_api_request")] and kind.__name__ == "ServiceUnavailableError":
@@ -242,19 +242,19 @@ def _nats(error: Any, kind: type) -> Code | None:
 
 
 def _dqlitepy(error: Any, kind: type) -> Code | None:
-    """Uses only the class, because dqlitepy's numbers differ from those in dqlite.h."""
+    """Classifies by exception class only, because dqlitepy's numbers differ from those in dqlite.h."""
     return _class("dqlitepy", kind)
 
 
 def _fluss(error: Any, kind: type) -> Code | None:
-    """Uses the number, and the text for the client's own failures. FlussError reports its module as `builtins`."""
+    """Classifies by error number, and by message for client-side errors. FlussError's module is `builtins`."""
     number = getattr(error, "error_code", None)
     is_client_error = kind is getattr(sys.modules.get("fluss"), "FlussError", None)
     return from_fluss(number, str(error.message).encode()) if is_client_error and isinstance(number, int) else None
 
 
 def _fauna(error: Any, kind: type) -> Code | None:
-    """Uses the service's code and HTTP status if there are any, and otherwise the driver's class."""
+    """Classifies by Fauna's error code and HTTP status if present, and otherwise by the driver's exception class."""
     name, status = getattr(error, "code", None), getattr(error, "status_code", None)
     if isinstance(status, int) and isinstance(name, str):
         try:
@@ -265,7 +265,7 @@ def _fauna(error: Any, kind: type) -> Code | None:
 
 
 def _kafka(error: Any, kind: type) -> Code | None:
-    """Uses kafka-python's error number, or the class if there is none."""
+    """Classifies by kafka-python's error number, or by exception class if there is none."""
     number = getattr(error, "errno", None)
     return Code("kafka", number) if isinstance(number, int) else _class("kafka", kind)
 
@@ -287,7 +287,7 @@ def _sqlite3(error: Any, kind: type) -> Code | None:
 
 
 def _psycopg(error: Any, kind: type) -> Code | None:
-    """Uses the server's SQLSTATE. libpq has none for its own failures, so those are identified by their text."""
+    """Classifies by SQLSTATE. libpq's client-side errors have no SQLSTATE, so they are identified by their message."""
     state, diag = getattr(error, "sqlstate", None) or getattr(error, "pgcode", None), getattr(error, "diag", None)
     if isinstance(state, str):
         severity = getattr(diag, "severity_nonlocalized", None) or ""
@@ -309,8 +309,8 @@ _CONNECTING = re.compile(
 
 
 def _asyncpg(error: Any, kind: type) -> Code | None:
-    """Uses the SQLSTATE. asyncpg reports 08003 even if the connection broke during a statement, which is really
-    08006.
+    """Classifies by SQLSTATE. asyncpg reports 08003 even if the connection broke during a statement, so that case is converted
+    to 08006.
     """
     state, text = getattr(error, "sqlstate", None), str(error)
     if isinstance(state, str):
@@ -320,7 +320,7 @@ def _asyncpg(error: Any, kind: type) -> Code | None:
 
 
 def _mysql(error: Any, kind: type) -> Code | None:
-    """Uses the number, SQLSTATE and text. A connection that broke during the login gets that context."""
+    """Classifies by number, SQLSTATE and message. A connection error during login gets the login context."""
     number, text = getattr(error, "errno", None), str(getattr(error, "msg", None) or error)
     if not isinstance(number, int):  # PyMySQL and mysqlclient
         number, text = error.args if len(error.args) == 2 else (-1, text)
@@ -343,7 +343,7 @@ _CONNECTION_ERRORS = (2013, 2026, 2027, 2055)  # connection errors that have a v
 
 
 def _http(error: Any, kind: type) -> Code | None:
-    """Uses the response's status, or else the class, which shows whether the request was sent."""
+    """Classifies by HTTP status, or else by exception class, which shows whether the request was sent."""
     response = getattr(error, "response", None)
     if isinstance(response, dict):  # botocore, whose services may report throttling as 400
         throttled = _THROTTLED.search(str(response.get("Error", {}).get("Code")))
@@ -408,7 +408,7 @@ _BROKEN = {
 
 
 def _redis(error: Any, kind: type) -> Code | None:
-    """Uses the server's error prefix or the class that represents it. A failure without a response becomes an errno."""
+    """Classifies by the server's error prefix or its exception class. A failure without a response maps to an errno."""
     name, text = kind.__name__, _PIPELINED.sub("", str(error))
     reported = _redis_reply(error, kind, text)
     if reported is not None:  # in a pipeline, other commands may have been applied, so use the base row
@@ -426,8 +426,8 @@ def _redis(error: Any, kind: type) -> Code | None:
 
 
 def _redis_reply(error: Any, kind: type, text: str) -> Code | None:
-    """redis-py strips the prefix from some errors. Version 8 keeps it in `status_code`; for older ones, use the
-    class and the text.
+    """redis-py strips the prefix from some errors. Version 8 keeps it in `status_code`; for older versions, the prefix is
+    inferred from the exception class and the message.
     """
     word = "NOAUTH" if text.startswith(_NOAUTH) else getattr(error, "status_code", None)
     if word:
@@ -471,14 +471,14 @@ _NOT_SENT = 1  # a gRPC context
 
 
 def _grpc(error: Any, kind: type) -> Code | None:
-    """Uses grpcio's status, refined by its text. For etcd, the text alone identifies the code."""
+    """Classifies by grpcio's status, refined by its message. For etcd, the message alone identifies the code."""
     status = getattr(error, "code", None)
     number = status().value[0] if callable(status) and status() is not None else None
     if not isinstance(number, int):
         return None
     text = str(error.details() or "").encode()
     variant = by_text("etcd", None, text) or by_text("grpc", number, text)
-    # "Not sent" only describes the last attempt, and grpcio does not report whether a retryPolicy made others.
+    # "Not sent" only describes the last attempt, and grpcio does not report whether a retryPolicy made earlier attempts.
     return Code("grpc", number) if variant is None or variant == Code("grpc", number, _NOT_SENT) else variant
 
 

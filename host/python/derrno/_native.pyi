@@ -22,16 +22,16 @@ class Cause:
         """How to fix the problem, such as which setting to change."""
     @property
     def source(self) -> str:
-        """The address of the document that describes the cause."""
+        """The URL of the document that describes the cause."""
     @property
     def conclusive(self) -> bool:
-        """Whether a match by `Code.cause_in` proves the cause. Otherwise it only suggests it."""
+        """Whether a match by `Code.cause_in` is conclusive evidence of this cause, rather than a hint."""
 
 @final
 class Code:
-    """An error code, which consists of a domain, a native number and a context, and its classification.
+    """An error code and its classification. A code consists of a domain, a native number and a context.
 
-    Two codes are equal if all three parts are. `str(code)` gives, for example, "zookeeper:-101 NONODE".
+    Two codes are equal if all three parts are equal. `str(code)` returns, for example, "zookeeper:-101 NONODE".
     """
 
     def __new__(cls, domain: str | int, native: int | str, context: int = 0, *, why: str = "") -> Code:
@@ -55,7 +55,7 @@ class Code:
         """The domain's name, a number such as "0x8001" for an unnamed custom domain, or "" if the domain is unknown."""
     @property
     def native(self) -> int:
-        """The system's own number. If a system has only names, they are numbered from 1, and 0 is an unknown name."""
+        """The system's error number. Symbolic codes are numbered from 1, and 0 means an unknown name."""
     @property
     def context(self) -> int:
         """The context that refines the code, such as Fauna's HTTP status, or 0 if there is none."""
@@ -64,7 +64,7 @@ class Code:
         """How `from_error()` inferred this code, or why it could not identify the error; otherwise ""."""
     @property
     def name(self) -> str:
-        """Upstream's name; "" for an unlisted code."""
+        """The system's own name for the code, or "" for an unlisted code."""
     @property
     def message(self) -> str:
         """A message that says what happened and what to do. An unlisted code has a generic message."""
@@ -73,15 +73,15 @@ class Code:
         """The evidence for `effect`: "inferred", "reviewed" or "tested". An unlisted code is "inferred"."""
     @property
     def caveat(self) -> str | None:
-        """When the verdict does not hold, for example in which releases, or None."""
+        """A description of the cases in which the verdict is wrong, such as certain releases, or None."""
     @property
     def causes(self) -> list[Cause]:
         """The known causes of the error, most common first. The list may be empty."""
     def cause_in(self, text: str) -> Cause | None:
-        """Returns the cause that an error text identifies or most likely indicates, or None."""
+        """Returns the cause that best matches an error message, or None if no cause matches."""
     @property
     def text(self) -> str:
-        """The text that upstream prints for the code, or "" if there is none."""
+        """The system's own error message for the code, or "" if there is none."""
     @property
     def aliases(self) -> list[str]:
         """The other names of the code."""
@@ -123,7 +123,7 @@ class Code:
         """Whether the code is obsolete: no current release sends it."""
     @property
     def status(self) -> int:
-        """The HTTP-like status that upstream sends with the code, or 0 if there is none."""
+        """The HTTP-like status that accompanies the code, or 0 if there is none."""
     @property
     def errno(self) -> str:
         """The name of the closest errno, or "OK" for a success."""
@@ -135,7 +135,7 @@ class Code:
         """The closest HTTP status."""
     @property
     def parents(self) -> list[Code]:
-        """The parents of an exception class, of which there are at most two."""
+        """The direct base classes of an exception class. There are at most two."""
     @property
     def raised_as(self) -> Code | None:
         """The exception class that the system's client raises for this code, or None."""
@@ -152,7 +152,7 @@ class Code:
         in_transaction: bool = False,
         non_atomic: bool = False,
     ) -> bool:
-        """Whether it is useful and safe to retry. False for an unlisted code. The flags are those of `retry`."""
+        """Whether a retry can help and is safe. False for an unlisted code. See `retry` for the flags."""
     def may_redo(
         self,
         *,
@@ -162,7 +162,7 @@ class Code:
         in_transaction: bool = False,
         non_atomic: bool = False,
     ) -> bool:
-        """Whether the whole transaction may be run again from its start. False for an unlisted code."""
+        """Whether the whole transaction may be retried from the beginning. False for an unlisted code."""
     def __lt__(self, other: Code, /) -> bool: ...
     def __le__(self, other: Code, /) -> bool: ...
     def __gt__(self, other: Code, /) -> bool: ...
@@ -204,7 +204,7 @@ class Throttle:
     def __new__(cls) -> Throttle: ...
     @property
     def pause(self) -> float:
-        """The rest of the current pause in seconds, or 0 if there is none."""
+        """The number of seconds for which retries remain paused, or 0 if they are not paused."""
 
 @final
 class Request:
@@ -264,7 +264,7 @@ class Decoded:
         """If "failed", whether the peer closes the connection after this error."""
     @property
     def message(self) -> bytes:
-        """If "failed", the peer's error text as raw bytes, which may not be valid UTF-8."""
+        """If "failed", the peer's error message as raw bytes, which may not be valid UTF-8."""
     @property
     def detail(self) -> bytes:
         """If "failed", any additional data: the rows before a mis-framed FAILURE, the results of a multi, header
@@ -304,7 +304,7 @@ def nats(part: str, data: bytes) -> Decoded:
     """
 
 def grpc(part: str, data: bytes) -> Decoded:
-    """Decodes the end of a gRPC call.
+    """Decodes the final status of a gRPC call.
 
     `part` is "trailers" for `name: value` lines, or "web" for a gRPC-Web frame. Any other value raises
     ValueError.
@@ -315,7 +315,7 @@ def http(data: bytes) -> Decoded:
 def sqlstate(part: str, data: bytes) -> Decoded:
     """Decodes a message from a PostgreSQL server.
 
-    `part` is "message", or "commit" for the response to COMMIT, where the tag ROLLBACK is an error too. Any other
+    `part` is "message", or "commit" for the response to COMMIT, where a ROLLBACK tag is also an error. Any other
     value raises ValueError.
     """
 

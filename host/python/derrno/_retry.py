@@ -54,7 +54,7 @@ Verification: TypeAlias = Applied[Any] | NotApplied | None
 
 
 class RetryError(Exception):
-    """The request stopped without being done. The last attempt's exception, if there is one, is the `__cause__`.
+    """The request stopped without succeeding. The last attempt's exception, if there is one, is the `__cause__`.
 
     `outcome` is "failed" or "in_doubt", `reason` says why the loop stopped, `attempts` counts the attempts, and `code` is
     the code of the last error.
@@ -66,7 +66,7 @@ class RetryError(Exception):
 
     @property
     def in_doubt(self) -> bool:
-        """Whether the request may have been applied, whatever the last error says."""
+        """Whether the request may have been applied, regardless of the last error's effect."""
         return self.outcome == "in_doubt"
 
     def __str__(self) -> str:
@@ -111,7 +111,7 @@ class Attempt:
 
 
 class retry:
-    """Retries a request while that is useful and safe. Use it as a decorator or as a loop.
+    """Retries a request as long as a retry can help and is safe. Use it as a decorator or as a loop.
 
     ```
     @derrno.retry(30, idempotent=True)
@@ -130,34 +130,34 @@ class retry:
 
     By default, a request is retried only if it was certainly not applied. These flags describe it further:
 
-    - `idempotent`: applying it several times has the same effect as applying it once. Reads are idempotent.
-    - `guarded`: the server would reject a second application: a create, an expected version, a unique key.
-    - `dedup`: it carries an ID by which the server discards duplicates for at least two minutes.
-    - `non_atomic`: it has several steps that are not one transaction, so any failure is in doubt. `verify` is not called.
-    - `in_transaction`: it is one statement of an open transaction.
-    - `can_redo`: each attempt runs a whole transaction, or reads again what the request depends on.
-    - `can_wait`: someone else will fix the problem, such as a full queue or a missing permission.
+    - `idempotent`: applying the request several times has the same effect as applying it once. Reads are idempotent.
+    - `guarded`: the server rejects a duplicate, as with a create, an expected version or a unique key.
+    - `dedup`: the request has an ID that the server uses to discard duplicates for at least two minutes.
+    - `non_atomic`: the request has several separate steps, so any failure is in doubt. `verify` is not called.
+    - `in_transaction`: the request is one statement of an open transaction.
+    - `can_redo`: each attempt runs a whole transaction, or rereads the data that the request depends on.
+    - `can_wait`: keep retrying while an operator fixes the problem, such as a full queue or a missing permission.
 
     The other options are:
 
-    - `verify`: checks whether a request that is in doubt was applied. It returns `Applied(result)` or `NOT_APPLIED`; None or
+    - `verify`: checks whether an in-doubt request was applied. It returns `Applied(result)` or `NOT_APPLIED`; None or
       an exception means unknown. It receives the arguments of the decorated call, and none in a loop.
-    - `reconnect`: is called with what was lost, such as "link" or "session", before the next attempt or verification. Without
-      it, a lost session or handle stops the request. If it raises, that counts as an attempt that was not sent.
+    - `reconnect`: called with the lost resource, such as "link" or "session", before the next attempt or verification.
+      Without it, a lost session or handle stops the request. If it raises, that counts as an attempt that was not sent.
     - `throttle`: a `Throttle` to share with other requests to the same server. By default, the calls through this object
       share one.
-    - `on_retry`: is called with the `Attempt` after each failure for which a retry or a verification is planned. The logger
-      "derrno" reports the same at level INFO.
+    - `on_retry`: called with the `Attempt` after each failure that will be followed by a retry or a verification. The
+      "derrno" logger reports the same events at level INFO.
     - `cancel_on`: an event that stops the loop. It is checked before each step and every 0.1 s while waiting.
     - `reraise`: raises the client's last exception instead of `RetryError`, with an added attribute `in_doubt`.
-    - `retry_after`: returns the seconds that the server asked to wait, given the exception; 0 for none, `math.inf` for never.
+    - `retry_after`: maps an exception to the server's requested delay in seconds: 0 for none, `math.inf` for never.
     - `classify_with`: maps an exception to its code. The default is `from_error`.
     - `sleep`: replaces `time.sleep` or `asyncio.sleep`, and may raise to stop the request. The wait counts as elapsed when
       it returns, so a test can pass `sleep=lambda seconds: None`.
 
     An unknown exception, and an error that was certainly not applied and is not retryable, propagate unchanged unless an
     earlier attempt is in doubt. Any other failure raises `RetryError`. If the request turns out to have been applied, the
-    call returns the result from `verify`, or None if only the error said so.
+    call returns the result from `verify`, or None if the error itself showed that the request was applied.
 
     `KeyboardInterrupt` and task cancellation propagate immediately; treat the request as in doubt.
     """
@@ -288,7 +288,7 @@ class _Run:
         self.request.report_verification(applied, self.now(), _random())
 
     def steps(self) -> Generator[_Step, Any, None]:
-        """The loop itself, without any I/O. However it is left, the request gives up its slot in the throttle."""
+        """Runs the retry loop without doing any I/O. The request's throttle slot is released however the loop exits."""
         options, request = self.options, self.request
         to_replace: Lost = "nothing"
         try:
@@ -329,7 +329,7 @@ class _Run:
             request.cancel()
 
     def finish(self) -> None:
-        """Raises the error of a request that is not done."""
+        """Raises an exception unless the request succeeded."""
         stop_reason = self.request.stop_reason
         if stop_reason is not None:
             self.fail(*stop_reason)
@@ -391,5 +391,5 @@ def _resume(steps: Generator[_Step, Any, None], result: Any) -> _Step | None:
 
 
 def _random() -> int:
-    """Avoids the module `random`: processes that seed it identically would all retry at the same moment."""
+    """Avoids the `random` module, because processes that seed it identically would all retry at the same moment."""
     return int.from_bytes(os.urandom(4), "little")

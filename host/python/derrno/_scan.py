@@ -21,10 +21,10 @@ _COLUMNS: dict[str, Callable[[Code], str | None]] = {
 def scan(lines: Any) -> Any:
     """Finds the code in each log line, as `derrno scan` does, and returns a table with one row per line.
 
-    `lines` is a list of strings, or a column of pyarrow, Polars or any library that exports Arrow C streams. The
+    `lines` is a list of strings, or a column from pyarrow, Polars or any library that exports Arrow C streams. The
     result is a pyarrow table, which DuckDB, Polars and Spark can read. Its columns are `code`, `kind`, `effect`,
-    `lost`, `severity` and `write_in_doubt`, which is true only if the line shows a client's write that may have been
-    applied. All are null for a line without a code.
+    `lost`, `severity` and `write_in_doubt`, which is true only if the line reports a client write that may have been
+    applied. All columns are null for a line without a code.
 
     This function requires pyarrow, and releases the GIL while it scans.
 

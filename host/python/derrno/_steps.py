@@ -1,4 +1,4 @@
-"""Finds out from a traceback whether the failed request had several steps; see rule 2 in docs/EVIDENCE.md."""
+"""Determines from a traceback whether the failed request had several steps; see rule 2 in docs/EVIDENCE.md."""
 
 from __future__ import annotations
 

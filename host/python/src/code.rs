@@ -9,9 +9,9 @@ use pyo3::types::PyType;
 
 use crate::{situation, value_error, words};
 
-/// An error code, which consists of a domain, a native number and a context, and its classification.
+/// An error code and its classification. A code consists of a domain, a native number and a context.
 ///
-/// Two codes are equal if all three parts are. `str(code)` gives, for example, "zookeeper:-101 NONODE".
+/// Two codes are equal if all three parts are equal. `str(code)` returns, for example, "zookeeper:-101 NONODE".
 #[pyclass(frozen, eq, ord, hash, module = "derrno")]
 #[derive(Clone)]
 pub(crate) struct Code {
@@ -146,7 +146,7 @@ impl Code {
         if self.code.domain().number() == 0 { String::new() } else { self.code.domain().to_string() }
     }
 
-    /// The system's own number. If a system has only names, they are numbered from 1, and 0 is an unknown name.
+    /// The system's error number. Symbolic codes are numbered from 1, and 0 means an unknown name.
     #[getter]
     fn native(&self) -> i32 {
         self.code.native()
@@ -164,7 +164,7 @@ impl Code {
         &self.why
     }
 
-    /// Upstream's name; "" for an unlisted code.
+    /// The system's own name for the code, or "" for an unlisted code.
     #[getter]
     fn name(&self) -> &'static str {
         self.code.name().unwrap_or("")
@@ -184,7 +184,7 @@ impl Code {
         self.row().map_or(derrno_codes::Evidence::Inferred, |row| derrno_codes::evidence(&row)).name()
     }
 
-    /// When the verdict does not hold, for example in which releases, or None.
+    /// A description of the cases in which the verdict is wrong, such as certain releases, or None.
     #[getter]
     fn caveat(&self) -> Option<&'static str> {
         self.row().map(|row| derrno_codes::caveat(&row)).filter(|caveat| !caveat.is_empty())
@@ -197,12 +197,12 @@ impl Code {
         causes.iter().map(Cause::from).collect()
     }
 
-    /// Returns the cause that an error text identifies or most likely indicates, or None.
+    /// Returns the cause that best matches an error message, or None if no cause matches.
     fn cause_in(&self, text: &str) -> Option<Cause> {
         derrno_codes::cause_in(&self.row()?, text).map(Cause::from)
     }
 
-    /// The text that upstream prints for the code, or "" if there is none.
+    /// The system's own error message for the code, or "" if there is none.
     #[getter]
     fn text(&self) -> &'static str {
         self.row().map_or("", |row| row.text())
@@ -287,7 +287,7 @@ impl Code {
         self.row().is_some_and(|row| row.is_retired())
     }
 
-    /// The HTTP-like status that upstream sends with the code, or 0 if there is none.
+    /// The HTTP-like status that accompanies the code, or 0 if there is none.
     #[getter]
     fn status(&self) -> u16 {
         self.row().map_or(0, |row| row.status())
@@ -311,7 +311,7 @@ impl Code {
         self.verdict().kind().http()
     }
 
-    /// The parents of an exception class, of which there are at most two.
+    /// The direct base classes of an exception class. There are at most two.
     #[getter]
     fn parents(&self) -> Vec<Code> {
         let row = self.row();
@@ -331,7 +331,7 @@ impl Code {
         self.code.is_a(ancestor.code)
     }
 
-    /// Whether it is useful and safe to retry. False for an unlisted code. The flags are those of `retry`.
+    /// Whether a retry can help and is safe. False for an unlisted code. See `retry` for the flags.
     #[pyo3(signature = (*, idempotent = false, guarded = false, dedup = false, in_transaction = false, non_atomic = false))]
     fn may_retry(
         &self,
@@ -344,7 +344,7 @@ impl Code {
         self.verdict().may_retry(of_code(idempotent, guarded, dedup, in_transaction, non_atomic))
     }
 
-    /// Whether the whole transaction may be run again from its start. False for an unlisted code.
+    /// Whether the whole transaction may be retried from the beginning. False for an unlisted code.
     #[pyo3(signature = (*, idempotent = false, guarded = false, dedup = false, in_transaction = false, non_atomic = false))]
     fn may_redo(
         &self,
@@ -367,9 +367,9 @@ pub(crate) struct Cause {
     check: &'static str,
     /// How to fix the problem, such as which setting to change.
     fix: &'static str,
-    /// The address of the document that describes the cause.
+    /// The URL of the document that describes the cause.
     source: &'static str,
-    /// Whether a match by `Code.cause_in` proves the cause. Otherwise it only suggests it.
+    /// Whether a match by `Code.cause_in` is conclusive evidence of this cause, rather than a hint.
     conclusive: bool,
 }
 
@@ -447,7 +447,8 @@ pub(crate) fn from_fluss(error_code: i32, text: &[u8]) -> Code {
     derrno::fluss::code(error_code, text).into()
 }
 
-/// Returns each finding as its code (or `None`, with the reason why the text identifies none), evidence and confidence.
+/// Returns a `(code, message, evidence, confidence)` tuple for each finding. For a notice, `code` is `None` and `message`
+/// explains the notice.
 #[pyfunction]
 pub(crate) fn recognise(text: &[u8]) -> Vec<(Option<Code>, &'static str, &'static str, &'static str)> {
     let found = derrno_text::recognise(text).into_iter().map(|found| {

@@ -9,10 +9,10 @@ use pyo3::types::PyBytes;
 
 use crate::code::Code;
 
-/// Returns the distinct pairs of a code and whether a write is in doubt, and a four-byte index for each row: the 1-based
-/// position of its pair, or 0.
+/// Returns a dictionary-encoded result: the distinct `(code, write_in_doubt)` pairs, and a 32-bit index for each row.
+/// The index is the 1-based position of the row's pair, or 0 if the row has no code.
 ///
-/// `ends` holds eight-byte offsets: the start of the first text, followed by the end of each text.
+/// `ends` contains 64-bit offsets: the start of the first line, followed by the end of each line.
 #[pyfunction]
 pub(crate) fn scan_column<'py>(
     py: Python<'py>,

@@ -1,4 +1,4 @@
-//! The states of the retry engine as Python objects. The loop is in `_retry.py`.
+//! The retry state machines as Python objects. The loop is in `_retry.py`.
 
 use std::sync::{LazyLock, Mutex, MutexGuard, PoisonError};
 use std::time::Instant;
@@ -24,7 +24,7 @@ fn seconds(ms: u32) -> f64 {
     f64::from(ms) / 1000.0
 }
 
-/// Returns the clock of all requests in this process, in milliseconds that wrap.
+/// Returns the process-wide monotonic time in milliseconds. The value wraps around at 2^32.
 #[pyfunction]
 pub(crate) fn now() -> u32 {
     static START: LazyLock<Instant> = LazyLock::new(Instant::now);
@@ -42,7 +42,7 @@ impl Throttle {
         Throttle(Mutex::new(ThrottleState::new()))
     }
 
-    /// The rest of the current pause in seconds, or 0 if there is none.
+    /// The number of seconds for which retries remain paused, or 0 if they are not paused.
     #[getter]
     fn pause(&self) -> f64 {
         seconds(lock(&self.0).pause_ms(now()))

@@ -21,7 +21,7 @@ pub(crate) struct Decoded {
     code: Option<Code>,
     /// If "failed", whether the peer closes the connection after this error.
     closes: bool,
-    /// If "failed", the peer's error text as raw bytes, which may not be valid UTF-8.
+    /// If "failed", the peer's error message as raw bytes, which may not be valid UTF-8.
     message: Py<PyBytes>,
     /// If "failed", any additional data: the rows before a mis-framed FAILURE, the results of a multi, header
     /// lines, a service's error code, or the JSON error object.
@@ -126,7 +126,7 @@ pub(crate) fn nats(py: Python<'_>, part: &str, data: &[u8]) -> PyResult<Decoded>
     Ok(Decoded::of(py, decoded))
 }
 
-/// Decodes the end of a gRPC call.
+/// Decodes the final status of a gRPC call.
 ///
 /// `part` is "trailers" for `name: value` lines, or "web" for a gRPC-Web frame. Any other value raises
 /// ValueError.
@@ -148,7 +148,7 @@ pub(crate) fn http(py: Python<'_>, data: &[u8]) -> Decoded {
 
 /// Decodes a message from a PostgreSQL server.
 ///
-/// `part` is "message", or "commit" for the response to COMMIT, where the tag ROLLBACK is an error too. Any other
+/// `part` is "message", or "commit" for the response to COMMIT, where a ROLLBACK tag is also an error. Any other
 /// value raises ValueError.
 #[pyfunction]
 pub(crate) fn sqlstate(py: Python<'_>, part: &str, data: &[u8]) -> PyResult<Decoded> {
