@@ -1,4 +1,5 @@
-"""Increments a kazoo counter 40 times while every fifth write loses its response, with kazoo's retry and with derrno's.
+"""Increments a kazoo counter 40 times while every fifth write loses its response, first with kazoo's retries, then with
+derrno's.
 
 The argument is a ZooKeeper address, such as 127.0.0.1:2181. Prints the reported outcomes and the stored values.
 """

@@ -1,11 +1,11 @@
 // A tour of the errors of a real dqlite node.
 //
-// It starts a node in a child process on loopback, provokes errors, and prints what derrno says about each. dqlite reports
+// It starts a node in a child process on loopback, provokes errors, and prints derrno's verdict for each. dqlite reports
 // errors in two ways:
 //
 // - A dqlite_node_*() function returns a number, which derrno_from_dqlite_node() maps.
-// - The server sends a FAILURE with a code and a text. derrno_decode_dqlite() finds both, even behind the column names and
-//   rows that the server sometimes sends first, and uses the text to distinguish the meanings of one number.
+// - The server sends a FAILURE with a code and a message. derrno_decode_dqlite() finds both, even after the column names
+//   and rows that the server sometimes sends first, and uses the message to distinguish the meanings of one number.
 //
 // The exit status is 0 if every error had the expected number.
 //
@@ -135,7 +135,7 @@ enum { OPEN = 3, EXEC = 5, EXEC_SQL = 8, QUERY_SQL = 9 };
 struct connection {
     int fd;
     uint8_t reply[65536];
-    size_t length; // of the reply
+    size_t length; // the length of the reply
 };
 
 static void connect_to(struct connection *conn, const char *address) {

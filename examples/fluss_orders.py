@@ -1,10 +1,10 @@
-"""Writes orders to Fluss through the failure of a leader, without losing or duplicating any.
+"""Writes orders to Fluss across a leader failure, without losing or duplicating any.
 
 Usage: seq 1000 | python fluss_orders.py 127.0.0.1:9123
 
 When a leader fails, the writes in flight are in doubt: the next leader may or may not have them. Appending them again could store
-them twice, even with an idempotent writer, to which the application's retry is a new record. This table therefore has a primary
-key and keeps only the first row for each key. That makes the write idempotent, so derrno can retry it.
+them twice, because even an idempotent writer treats the application's retry as a new record. This table therefore has a
+primary key and keeps only the first row for each key. That makes the write idempotent, so derrno can retry it.
 """
 
 import asyncio

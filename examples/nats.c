@@ -1,7 +1,7 @@
 // A NATS JetStream publisher that stores each message at most once, whatever happens to the server.
 //
-// Each input line has a subject, a text and optionally a message ID. A publish that is in doubt is retried only if it has an ID,
-// because the stream then drops the duplicate.
+// Each input line has a subject, a payload and optionally a message ID. A publish that is in doubt is retried only if it has an
+// ID, because the stream then drops the duplicate.
 //
 //     cc nats.c $(pkg-config --cflags --libs derrno) -lnats
 //     echo "orders.new message id" | ./a.out nats://127.0.0.1:4222

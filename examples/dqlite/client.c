@@ -1,4 +1,4 @@
-// The dqlite wire protocol, as far as the demo needs it. Assumes a little-endian host.
+// The subset of the dqlite wire protocol that the demo needs. Assumes a little-endian host.
 #include "client.h"
 
 #include <arpa/inet.h>
@@ -29,7 +29,8 @@ static void set_timeout(struct client *client, int ms) {
     setsockopt(client->fd, SOL_SOCKET, SO_RCVTIMEO, &timeout, sizeof timeout);
 }
 
-// Sends `words` 64-bit words that hold `word` and, at the word `text_at`, `text`. Then reads the body of the response.
+// Sends a request and reads the response body. The request body is `words` 64-bit words long: `word` comes first, and
+// `text` is copied to word offset `text_at`.
 static int request(struct client *client, uint8_t type, uint64_t word, const char *text, size_t text_at, size_t words) {
     uint64_t message[64] = {words | (uint64_t)type << 32, word}, header;
     if (words >= 64) {
@@ -58,7 +59,7 @@ static int request(struct client *client, uint8_t type, uint64_t word, const cha
 
 static size_t words_of(const char *text) { return strlen(text) / 8 + 1; }
 
-// Connects to a node, and succeeds if that node says that it is the leader.
+// Connects to a node, and succeeds if that node reports itself as the leader.
 static int connect_if_leader(struct client *client, int node) {
     const struct sockaddr_in address = {
         .sin_family = AF_INET, .sin_port = htons((uint16_t)client->port), .sin_addr = {htonl(0x7f000100 + (uint32_t)node)}};
@@ -78,7 +79,7 @@ int client_connect(struct client *client) {
         return CLIENT_OK;
     }
     for (int asked = 0; asked < NODES; asked++) {
-        client->node = client->node % NODES + 1; // the node that failed last is asked last
+        client->node = client->node % NODES + 1; // start with the node after the one that just failed
         if (connect_if_leader(client, client->node) == CLIENT_OK) {
             set_timeout(client, REQUEST_TIMEOUT_MS);
             return request(client, OPEN, 0, client->database, 0, words_of(client->database) + 2);

@@ -22,7 +22,7 @@ struct client {
 int client_connect(struct client *client);
 void client_close(struct client *client);
 
-// These close the connection on any error, so that a late response is never mistaken for the next one.
+// These functions close the connection on any error, so that a late response is never mistaken for the next one.
 int client_exec(struct client *client, const char *sql);
 int client_query(struct client *client, const char *sql, int64_t *result); // for a query that yields one integer
 int client_add_voter(struct client *client, int node);

@@ -1,5 +1,6 @@
-// Four clients insert rows into a three-node dqlite cluster while its leader is killed and frozen. Each has a database of
-// its own and one of the loops in insert.h. Afterwards, what each client was told is compared with what is stored.
+// Four clients insert rows into a three-node dqlite cluster while its leader is killed and frozen. Each client uses a
+// separate database and one of the retry loops in insert.h. Afterwards, the reported outcomes are compared with the
+// stored rows.
 //
 //     demo DIRECTORY [FAULTS]      DIRECTORY must not exist; FAULTS is 1 to 1000, by default 10
 //
@@ -106,7 +107,7 @@ static int query(struct client *client, const char *sql) {
 
 static struct client open_database(const char *name) {
     struct client client = {.port = port, .database = name, .fd = -1};
-    exec(&client, "CREATE TABLE IF NOT EXISTS orders (id)"); // without a unique key, so that duplicates show
+    exec(&client, "CREATE TABLE IF NOT EXISTS orders (id)"); // without a unique key, so that duplicates are visible
     exec(&client, "CREATE TABLE IF NOT EXISTS fence AS SELECT 0 AS n");
     return client;
 }
@@ -194,7 +195,7 @@ static void fail_leader(struct client *admin, bool freeze) {
 
 static int compare(const void *a, const void *b) { return (*(const long *)a > *(const long *)b) - (*(const long *)a < *(const long *)b); }
 
-// Prints one row of the table. Returns whether the writer was always told the truth.
+// Prints one row of the table. Returns whether every outcome reported to the writer was correct.
 static bool report(struct writer *writer, int faults) {
     const int rows = query(&writer->client, "SELECT count(*) FROM orders");
     const int distinct = query(&writer->client, "SELECT count(DISTINCT id) FROM orders");

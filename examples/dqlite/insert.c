@@ -27,7 +27,7 @@ static enum derrno_outcome insert_with(struct client *client, int id, struct der
     return derrno_retry_outcome(&retry);
 }
 
-// Returns DERRNO_IN_DOUBT if the leader fails while it has the write.
+// Returns DERRNO_IN_DOUBT if the leader fails while the write is in flight.
 enum derrno_outcome insert(struct client *client, int id) { return insert_with(client, id, (struct derrno_retry_options){0}); }
 
 struct order {
@@ -35,7 +35,7 @@ struct order {
     int id;
 };
 
-// A deposed leader can still answer queries from old data, so this commits a write on the connection before it reads.
+// A deposed leader can still answer queries from stale data, so commit a write on the connection before reading.
 static enum derrno_verification order_exists(void *arg) {
     const struct order *order = arg;
     char sql[64];
@@ -48,7 +48,7 @@ static enum derrno_verification order_exists(void *arg) {
     return rows > 0 ? DERRNO_VERIFY_APPLIED : DERRNO_VERIFY_NOT_APPLIED;
 }
 
-// Reads a write in doubt back, and retries it if it is absent.
+// Verifies an in-doubt write by reading it back, and retries the write if the row is missing.
 enum derrno_outcome insert_and_verify(struct client *client, int id) {
     struct order order = {client, id};
     return insert_with(client, id, (struct derrno_retry_options){.verify = order_exists, .arg = &order});

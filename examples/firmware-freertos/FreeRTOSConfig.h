@@ -13,7 +13,7 @@
         }                       \
     } while (0)
 
-// The tests try other values.
+// The tests override these values.
 #ifndef configTICK_RATE_HZ
 #define configTICK_RATE_HZ 100
 #endif

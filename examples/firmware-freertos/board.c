@@ -10,7 +10,7 @@ enum { TIMER_IRQ = 8, POWERED = 0x600db007 };
 int main(void);
 extern uint32_t data_start[], data_end[], data_load[], bss_start[], bss_end[], stack_top[];
 
-// A real chip has a register with the reset reason. QEMU's has none.
+// A real chip has a register with the reset reason. QEMU's board does not, so it is emulated in RAM.
 __attribute__((section(".noinit"))) static uint32_t powered, resets;
 
 void Reset_Handler(void) {

@@ -29,7 +29,7 @@ uint32_t board_resets(void);
 
 __attribute__((noreturn)) void board_reset(void);
 
-// Ends QEMU, which loses all RAM. Returning from main() does the same.
+// Exits QEMU, which discards the contents of RAM. Returning from main() does the same.
 __attribute__((noreturn)) void board_power_off(int status);
 
 // Makes a semihosting call.

@@ -1,5 +1,5 @@
-// A FreeRTOS device on a bad day. Two tasks and an interrupt log errors, and a third task saves them to LittleFS. The device
-// fails an assertion, faults, hangs, and finally loses power. When power returns, it uploads what happened.
+// A FreeRTOS device in which two tasks and an interrupt log errors, and a third task saves them to LittleFS. The device fails
+// an assertion, faults, hangs, and finally loses power. When power returns, it uploads its log.
 #include <derrno/port/freertos.h>
 
 #include <derrno/errno.h>
@@ -18,7 +18,7 @@ DERRNO_LOG_DEFINE(16);
 DERRNO_FAULT_HANDLER(HardFault_Handler);
 DERRNO_WATCHDOG_HANDLER(NMI_Handler);
 
-// These stand in for drivers that return a negative errno. The command line "online" plugs in the network cable.
+// Stub drivers that return a negative errno. The network is reachable only if the command line is "online".
 static int read_sensor(int address) { return address == SENSOR_ADDRESS ? -ETIMEDOUT : 0; }
 
 static int connect_to_server(void) {
@@ -72,7 +72,7 @@ static void storage_task(void *unused) {
     if (rc == 0) rc = store_open(&lfs);
     configASSERT(rc == 0);
     for (;;) {
-        // Repeats merge while they wait in the journal, so saving less often wears the flash less.
+        // Repeated events are merged while they are in the journal, so saving less often reduces flash wear.
         vTaskDelay(pdMS_TO_TICKS(550));
         rc = store_save();
         if (rc == 0 && connected) rc = store_upload(board_send);

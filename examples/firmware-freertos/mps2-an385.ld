@@ -10,7 +10,8 @@ SECTIONS
   .text : { KEEP(*(.vectors)) *(.text .text.*) *(.rodata .rodata.*) } > FLASH
   .note.gnu.build-id : { board_build_id = . + 16; KEEP(*(.note.gnu.build-id)) } > FLASH
   /DISCARD/ : { *(.ARM.exidx .ARM.exidx.* .ARM.extab .ARM.extab.*) }
-  /* The journal, which the start-up code does not clear. At the start of RAM, updates do not move it and the stack reaches it last. */
+  /* The journal, which the start-up code does not clear.
+     It is at the start of RAM, so that firmware updates do not move it and a stack overflow reaches it last. */
   .noinit (NOLOAD) : { *(.noinit*) } > RAM
   .data : ALIGN(4) { *(.data .data.*) . = ALIGN(4); } > RAM AT > FLASH
   .bss : { *(.bss .bss.* COMMON) . = ALIGN(4); } > RAM

@@ -75,7 +75,7 @@ int store_save(void) {
     return 0;
 }
 
-// Returns 1 if the file has been sent, 0 if `send` refused, or an error.
+// Returns 1 if the file has been sent, 0 if `send` returned false, or an error.
 static int upload_first(bool (*send)(const void *bytes, size_t size)) {
     const struct lfs_file_config config = {.buffer = cache};
     uint8_t bytes[STORE_FILE_SIZE];
@@ -85,7 +85,7 @@ static int upload_first(bool (*send)(const void *bytes, size_t size)) {
     while ((rc = lfs_file_read(fs, &file, bytes, sizeof bytes)) > 0 && send(bytes, rc)) {
     }
     const bool sent = rc == 0;
-    if (sent && first == last) rc = lfs_file_truncate(fs, &file, 0); // the last file stays, for its bookmark
+    if (sent && first == last) rc = lfs_file_truncate(fs, &file, 0); // keep the last file for its bookmark
     const int closed = lfs_file_close(fs, &file);
     if (rc >= 0) rc = closed;
     if (rc >= 0 && sent && first != last) rc = lfs_remove(fs, path(first));

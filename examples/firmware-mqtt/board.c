@@ -15,7 +15,7 @@
 #define REGISTER(address) (*(volatile uint32_t *)(address))
 #define LAN(offset) REGISTER(0x40200000 + (offset))
 enum { RX_DATA = 0, TX_DATA = 0x20, RX_STATUS = 0x40, TX_CFG = 0x70, RX_FIFO_INF = 0x7c, MAC_COMMAND = 0xa4, MAC_DATA = 0xa8 };
-enum { MAC_CONTROL = 1, MAC_ADDRESS_HIGH, MAC_ADDRESS_LOW, MII_ACCESS = 6, MII_DATA }; // behind MAC_COMMAND
+enum { MAC_CONTROL = 1, MAC_ADDRESS_HIGH, MAC_ADDRESS_LOW, MII_ACCESS = 6, MII_DATA }; // accessed through MAC_COMMAND
 
 static const ip4_addr_t ADDRESS = IPADDR4_INIT_BYTES(10, 0, 2, 15), MASK = IPADDR4_INIT_BYTES(255, 255, 255, 0),
                         HOST = IPADDR4_INIT_BYTES(10, 0, 2, 2);
@@ -29,7 +29,7 @@ static void tick(void) { now++; }
 
 static void fault(void) { _exit(1); }
 
-void _start(void); // newlib's
+void _start(void); // provided by newlib
 
 __attribute__((section(".vectors"))) const void *const vectors[16] = {
     (void *)0x20400000, (void *)_start, (void *)fault, (void *)fault,

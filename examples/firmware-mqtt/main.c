@@ -1,5 +1,6 @@
-// An MQTT client over TLS, with lwIP and mbedTLS. It loses its link, its broker and the broker's certificate, and reconnects
-// each time. It logs why each connection ended, and publishes the log once it is connected again.
+// An MQTT client over TLS, with lwIP and mbedTLS. In the demo, the network link goes down, the broker stops, and the
+// broker's certificate becomes invalid. The client reconnects each time. It logs why each connection ended, and publishes
+// the log once it is connected again.
 #include "board.h"
 
 #include <lwip/altcp_tls.h>
@@ -32,7 +33,7 @@ static void set_cause(struct derrno_code code) {
     if (cause.domain == 0) cause = code;
 }
 
-// lwIP discards mbedTLS's error, so the linker puts this function between them: -Wl,--wrap=mbedtls_ssl_handshake.
+// lwIP discards mbedTLS's error, so the linker inserts this wrapper to capture it: -Wl,--wrap=mbedtls_ssl_handshake.
 int __real_mbedtls_ssl_handshake(mbedtls_ssl_context *tls);
 int __wrap_mbedtls_ssl_handshake(mbedtls_ssl_context *tls) {
     const int error = __real_mbedtls_ssl_handshake(tls);
@@ -121,6 +122,6 @@ int main(int argc, char **argv) {
         puts("connected");
         while (state == CONNECTED) board_run(1);
         log_cause();
-        board_run(rand() % 1000); // spreads out the devices, which all disconnect when the broker stops
+        board_run(rand() % 1000); // jitter, because all devices disconnect at once when the broker stops
     }
 }

@@ -178,7 +178,7 @@ ENGINES = {"DuckDB": duckdb, "Polars": polars, "ClickHouse": clickhouse, "Spark"
 
 
 def ask(engine: str, cores: int, data: pathlib.Path) -> dict:
-    """Runs every query on one engine. Returns the seconds and the rows for each query."""
+    """Runs every query on one engine. Returns each query's duration in seconds and its result rows."""
     os.sched_setaffinity(0, sorted(os.sched_getaffinity(0))[:cores])
     files = {"logs": "logs/*.parquet", "events": "events/*.parquet", "devices": "devices.parquet", "codes": "codes.parquet"}
     answer = ENGINES[engine]({name: str(data / path) for name, path in files.items()})

@@ -1,7 +1,8 @@
 //! Board support for QEMU's mps2-an385. It stands in for a HAL and `defmt-rtt`, and does not use derrno.
 //!
 //! QEMU emulates the processor, the UART and the timers. The sensor, the motor and the modem are simulated here, and
-//! fail as each [`Scenario`] says. The flash is the file `flash.bin` on the host, so it survives the end of QEMU.
+//! fail as described by each [`Scenario`]. The flash is backed by the file `flash.bin` on the host, so it persists
+//! after QEMU exits.
 
 use core::cell::{Cell, RefCell};
 use core::mem::MaybeUninit;
@@ -176,7 +177,7 @@ unsafe fn DefaultHandler(_irq: i16) {
         CLOCK.timers.borrow_ref_mut(cs).next_expiration(millis.get());
     });
     if state().1 >= 2500 {
-        semihosting::process::exit(0); // the power cut: QEMU ends without warning, and RAM is lost
+        semihosting::process::exit(0); // the power cut: QEMU exits without warning, and RAM is lost
     }
 }
 
@@ -188,7 +189,7 @@ static mut RESTORE: RestoreState = RestoreState::invalid();
 
 defmt::timestamp!("{=u32:ms}", Instant::now().as_millis() as u32);
 
-// SAFETY: a critical section lasts from `acquire` to `release`, so nothing else reaches the statics, and no `Format`
+// SAFETY: a critical section lasts from `acquire` to `release`, so nothing else accesses the statics, and no `Format`
 // implementation in this program logs.
 unsafe impl defmt::Logger for UartLogger {
     fn acquire() {
