@@ -1,4 +1,5 @@
-//! Generates the alternatives that are code: a `match` and a phf map with the same rows as derrno's tables.
+//! Generates two of the alternatives to compare with: a `match` and a phf map, each with the same rows as derrno's
+//! tables.
 
 use std::collections::BTreeMap;
 use std::fmt::Debug;

@@ -5,7 +5,7 @@
 #include <time.h>
 #include <zookeeper/zookeeper.h>
 
-// Too many keys for a branch predictor to learn their order.
+// KEYS is large enough that the branch predictor cannot learn the key sequence.
 enum { KEYS = 262144, ROUNDS = 21, LOWEST = -200 };
 static int32_t keys[KEYS];
 static struct entry { int32_t native; derrno_verdict verdict; } entries[1 - LOWEST];

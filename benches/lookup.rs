@@ -14,22 +14,22 @@ mod rivals {
     include!(concat!(env!("OUT_DIR"), "/rivals.rs"));
 }
 
-/// Keys per pass: too many for a branch predictor to learn their order.
+/// The number of keys per pass. It is large enough that the branch predictor cannot learn the key sequence.
 const KEYS: usize = 262_144;
 const ROUNDS: usize = 21;
 const COLUMNS: [&str; 6] = ["derrno", "match", "phf", "HashMap", "hashbrown", "binary search"];
-/// What the alternatives return for a key that they do not contain.
+/// The value that the alternatives return for a missing key.
 const MISSING: u32 = Verdict::of(Kind::UNKNOWN).unlisted().bits();
 
 /// Looks up every key and returns the sum of the results.
 type Pass<'a> = Box<dyn Fn() -> u32 + 'a>;
 
-/// The loop is compiled separately for each lookup, so that the lookup can be inlined.
+/// Creates a pass. The loop is monomorphized for each lookup function, so that the lookup can be inlined.
 fn pass<'a, K: Copy>(keys: &'a [K], lookup: impl Fn(K) -> u32 + 'a) -> Pass<'a> {
     Box::new(move || black_box(keys).iter().fold(0, |sum, key| sum.wrapping_add(lookup(*key))))
 }
 
-/// Processor time. On a busy machine, wall time would penalize the passes that outlast a time slice.
+/// Returns the thread's CPU time. On a busy machine, wall-clock time would penalize passes longer than a time slice.
 fn cpu_nanoseconds() -> f64 {
     let time = clock_gettime(ClockId::ThreadCPUTime);
     time.tv_sec as f64 * 1e9 + time.tv_nsec as f64
@@ -41,7 +41,7 @@ fn median(values: impl Iterator<Item = f64>) -> f64 {
     values[values.len() / 2]
 }
 
-/// Measures one case and prints its row. `generated` is the `match` and the phf map, if the case has them.
+/// Measures one case and prints its row. `generated` contains the passes for the `match` and the phf map, if any.
 fn compare<K: Copy + Ord + Hash>(
     name: &str,
     entries: &BTreeMap<K, u32>,
@@ -49,7 +49,8 @@ fn compare<K: Copy + Ord + Hash>(
     derrno: impl Fn(K) -> u32,
     generated: [Option<Pass<'_>>; 2],
 ) {
-    // A fast wrong answer must not win. For an unlisted code, derrno may know more than the alternatives.
+    // Check correctness before timing. Only listed codes are checked, because derrno can classify some unlisted codes
+    // that the alternatives cannot.
     assert!(entries.iter().all(|(key, value)| derrno(*key) == *value), "{name}: derrno is wrong");
     let expected = pass(keys, |key| entries.get(&key).copied().unwrap_or(MISSING))();
 
@@ -67,7 +68,7 @@ fn compare<K: Copy + Ord + Hash>(
         Some(pass(keys, search)),
     ];
 
-    // Each round runs every implementation once, so that noise affects them alike.
+    // Each round runs every implementation once, so that noise affects all of them equally.
     let mut times = [const { Vec::new() }; COLUMNS.len()];
     for _ in 0..ROUNDS {
         for (column, pass) in passes.iter().enumerate() {
@@ -101,7 +102,7 @@ fn draw<K: Copy>(from: &[K], random: &mut Rng) -> K {
     from[random.usize(..from.len())]
 }
 
-/// `classify` of one domain, with listed codes only and with half of them unlisted.
+/// Benchmarks one domain's `classify`, first with only listed codes and then with 50 % unlisted codes.
 fn one_domain(
     wanted: &dyn Fn(&str) -> bool,
     domain: Domain,
@@ -112,7 +113,7 @@ fn one_domain(
     let entries: BTreeMap<_, _> = rows(domain).map(|row| (row.native(), row.verdict().bits())).collect();
     let listed: Vec<i32> = entries.keys().copied().collect();
     let random = &mut Rng::with_seed(1);
-    // Half of the unlisted numbers are near a code, and the rest are anywhere.
+    // Half of the unlisted numbers are close to a listed code, and the rest are uniformly random.
     let unlisted = std::iter::repeat_with(|| match random.bool() {
         true => draw(&listed, random).wrapping_add(random.i32(-40..=40)),
         false => random.i32(..),
@@ -134,7 +135,7 @@ fn one_domain(
     }
 }
 
-/// `classify(domain, native)`, with every domain equally likely.
+/// Benchmarks `classify(domain, native)`, with every domain equally likely.
 fn any_domain(name: &str) {
     let codes = |domain: &Domain| rows(*domain).map(|row| (*domain, row.native())).collect();
     let codes: Vec<Vec<_>> = Domain::ALL.iter().map(codes).collect();
@@ -145,7 +146,7 @@ fn any_domain(name: &str) {
     compare(name, &entries, &keys, |(domain, native)| derrno::classify(domain, native).bits(), [None, None]);
 }
 
-/// From a name or an alias to its number.
+/// Benchmarks looking up a code's number by name or alias.
 fn by_name(name: &str) {
     use rivals::jetstream_names::{PHF, by_match};
     let entries: BTreeMap<_, _> = PHF.entries().map(|(name, native)| (*name, *native)).collect();

@@ -1,4 +1,4 @@
-// Like count.rs, for the library and the inline lookups. Each operation is in a function of its own.
+// The C counterpart of count.rs. It covers the library calls and the inline lookups, each in a separate function.
 #include <derrno/dqlite.h>
 #include <derrno/fluss.h>
 #include <derrno/nats.h>
@@ -31,7 +31,7 @@ static derrno_verdict (*classifier_for(uint16_t domain))(int32_t) {
     return NULL;
 }
 
-// The least a lookup can cost: a clamped load.
+// The baseline: an array load with a clamped index, which is the cheapest possible lookup.
 uint32_t floor_words[256];
 MEASURED uint32_t inline_floor(int32_t native) {
     return floor_words[(uint32_t)native < 255 ? (uint32_t)native : 255];
@@ -43,7 +43,8 @@ MEASURED const char *call_message(struct derrno_code code) { return derrno_messa
 MEASURED bool call_by_name(uint16_t domain, const char *name, struct derrno_code *out) { return derrno_find(domain, name, out); }
 MEASURED size_t call_format(char *buffer, size_t size, struct derrno_code code) { return derrno_format(buffer, size, code); }
 
-// The length of a code's name and message. An unlisted code has a message in C, but none in Rust.
+// Returns the combined length of a code's name and message. Returns 0 for an unlisted code, which has a message in C
+// but not in Rust, so that both programs print the same checksum.
 static uint32_t bytes(const char *name, const char *message) {
     return *name ? (uint32_t)(strlen(name) + strlen(message)) : 0;
 }

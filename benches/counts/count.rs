@@ -23,10 +23,10 @@ macro_rules! one_domain {
 }
 one_domain!(fluss, dqlite, sqlite, raft, nats, jetstream, nats_status, zookeeper);
 
-/// `main` passes this to `black_box`, so the compiler cannot assume its contents.
+/// `main` passes this array to `black_box`, so the compiler cannot assume its contents.
 static WORDS: [AtomicU32; 256] = [const { AtomicU32::new(0) }; 256];
 
-/// The least a lookup can cost: a clamped load from an array.
+/// The baseline: an array load with a clamped index, which is the cheapest possible lookup.
 #[inline(never)]
 fn floor(native: i32) -> u32 {
     WORDS[native.cast_unsigned().min(255) as usize].load(Relaxed)

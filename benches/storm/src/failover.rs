@@ -1,7 +1,8 @@
-//! A lone client during a failover: how long its writes stall, compared with a tight hand-written loop.
+//! Measures how long a single client's writes stall during a failover, compared with a tight hand-written retry loop.
 //!
-//! The leader of three nodes is killed or frozen, and the election takes 1.5 to 3 s. The client tries the nodes in turn.
-//! The old leader refuses the connection or lets it time out, and the others respond "not the leader".
+//! The leader of a three-node cluster is killed or frozen, and the election takes 1.5 to 3 s. The client tries the
+//! nodes in turn.
+//! Connections to the old leader are refused or time out, and the other nodes respond "not the leader".
 
 use derrno::retry::{Request, Step, ThrottleState};
 use derrno::{Kind, Situation, Verdict};
@@ -15,16 +16,16 @@ const FAILOVERS: usize = 2_001;
 /// The client writes for this long before each failover.
 const WARM_UP_MS: u32 = 5_000;
 
-/// How a client uses the engine.
+/// A client configuration for the retry engine.
 #[derive(Clone, Copy, Debug)]
 pub struct Client {
-    /// Its row in the report.
+    /// The row label in the report.
     pub name: &'static str,
     /// The time between two writes.
     pub interval_ms: u32,
-    /// Whether its requests share a throttle.
+    /// Whether the client's requests share a throttle.
     pub throttle: bool,
-    /// Whether the target also applies to it when the leader is frozen.
+    /// Whether the target also applies to this client when the leader is frozen.
     pub busy: bool,
 }
 

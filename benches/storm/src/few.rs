@@ -1,13 +1,14 @@
-//! A few clients with long deadlines: the server is unavailable for 10 s, and each request may take 30 s.
+//! Simulates a few clients with long deadlines. The server is unavailable for 10 s, and each request has a 30 s
+//! deadline.
 
 use crate::policies::DynPolicy;
 use crate::policy::Failure;
 use crate::scenarios::SEEDS;
 use crate::world::{Fault, Phase, SECOND, Scenario, ServerConfig, Workload};
 
-/// The numbers of clients. Each client makes three requests per second.
+/// The client counts to simulate. Each client makes three requests per second.
 pub const CLIENTS: [u32; 3] = [1, 10, 100];
-/// The ways in which the server is unavailable.
+/// The outage types to simulate.
 pub const FAULTS: [Fault; 2] = [Fault::Frozen, Fault::Down];
 
 /// The percentage of requests started during the outage that succeed in time, by fault and number of clients.

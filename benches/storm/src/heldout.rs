@@ -1,4 +1,5 @@
-//! Random scenarios. Prefer other seeds for tuning the engine, so that these remain a check.
+//! Randomly generated scenarios. Use other seeds when tuning the engine, so that these scenarios remain a held-out test
+//! set.
 
 use fastrand::Rng;
 
@@ -23,7 +24,7 @@ const AFTER: Time = 60 * SECOND;
 #[must_use]
 pub fn scenario(seed: u64) -> Scenario {
     let mut rng = Rng::with_seed(seed);
-    let octave = 5 << rng.u32(0..12); // every octave is equally likely
+    let octave = 5 << rng.u32(0..12); // each power of two is equally likely
     let clients = (octave + rng.u32(0..octave)).min(20_000);
     let load = 0.4 + 0.5 * rng.f64();
     let seconds =

@@ -14,7 +14,8 @@ const RATE: f64 = 500.0;
 /// When the simulation stops.
 const UNTIL: Time = 1_200 * SECOND;
 
-/// The seconds until all clients are connected if no handshake is wasted and the server is never idle.
+/// The ideal time in seconds to reconnect all clients, assuming that no handshake is wasted and the server is never
+/// idle.
 pub const IDEAL: f64 = DOWN as f64 / SECOND as f64 + CLIENTS as f64 / RATE;
 /// The cost of a rejection to the server, in thousandths of a handshake.
 pub const REFUSALS: [u32; 2] = [100, 10];
@@ -31,7 +32,7 @@ pub struct Storm {
 }
 
 /// Simulates a fleet whose broker is down for 5 minutes. Returns the peak number of attempts in 0.1 s and the longest
-/// wait in seconds, both counted from the broker's return.
+/// wait in seconds, both measured after the broker restarts.
 #[must_use]
 pub fn fleet(policy: &dyn DynPolicy, seed: u64) -> (u32, f64) {
     let scenario = Scenario {

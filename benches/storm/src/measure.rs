@@ -17,19 +17,19 @@ pub const WRITES: u32 = 1_000_000;
 /// One policy's results by scenario and number of clients, averaged over the seeds.
 pub type Row = Vec<[Figures; CLIENT_COUNTS.len()]>;
 
-/// The measurements of a set of policies, the first of which is "no retry".
+/// The measurements for a set of policies. The first policy is the "no retry" baseline.
 pub struct Measured {
     /// The policies that ran under load.
     pub policies: Vec<&'static dyn DynPolicy>,
-    /// The single-fault scenarios, by policy.
+    /// The results of the single-fault scenarios, by policy.
     pub scenarios: Vec<Row>,
-    /// The random scenarios, by policy.
+    /// The results of the random scenarios, by policy.
     pub heldout: Vec<Summary>,
     /// The results of [`few`], by policy.
     pub few: Vec<Served>,
     /// The reconnect policies.
     pub reconnecting: Vec<&'static dyn DynPolicy>,
-    /// The reconnect storms, by reconnect policy and rejection cost.
+    /// The results of the reconnect storms, by reconnect policy and rejection cost.
     pub storms: Vec<[Storm; herd::REFUSALS.len()]>,
     /// The results of [`herd::fleet`], by reconnect policy.
     pub fleets: Vec<(f64, f64)>,

@@ -9,7 +9,7 @@ use fastrand::Rng;
 /// Why an attempt failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Failure {
-    /// No server could accept the request, so nothing was done.
+    /// No server could accept the request, so it was not executed.
     Refused,
     /// The server is overloaded, and rejected the request without running it.
     Shed,
@@ -33,7 +33,7 @@ pub enum Next {
 /// Whether an attempt may be sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Admit {
-    /// Send it.
+    /// Send the attempt now.
     Go,
     /// Ask again after this delay.
     Wait(Duration),
@@ -45,7 +45,7 @@ pub enum Admit {
 pub struct Moment<'a> {
     /// The time since the start of the scenario, in whole microseconds.
     pub now: Duration,
-    /// The generator, which all clients share.
+    /// The random number generator, shared by all clients.
     pub random: &'a mut Rng,
     /// The serial number of the client.
     pub client: u32,
@@ -100,7 +100,7 @@ pub enum Basis {
     Source(&'static str),
     /// Reimplemented from the documentation, without reading the source code.
     Documented(&'static str),
-    /// The example loop from a published page.
+    /// The example loop from a project's documentation.
     Page(&'static str),
     /// A baseline for comparison.
     Plain,

@@ -4,7 +4,7 @@ use crate::policies::DynPolicy;
 use crate::policy::Failure;
 use crate::world::{BIN, Fault, Outcome, Phase, SECOND, Scenario, ServerConfig, Time, Workload};
 
-/// The numbers of clients. The total request rate is the same for each.
+/// The client counts to simulate. The total request rate does not depend on the count.
 pub const CLIENT_COUNTS: [u32; 3] = [10_000, 1_000, 20];
 /// The seeds over which each result is averaged.
 pub const SEEDS: [u64; 3] = [1, 2, 3];
@@ -13,16 +13,16 @@ pub const SEEDS: [u64; 3] = [1, 2, 3];
 pub const CAPACITY: f64 = 2_000.0;
 /// The offered load in requests per second.
 pub const LOAD: f64 = 0.5 * CAPACITY;
-/// The higher load for I, and for D and E, where half speed would just be enough for `LOAD`.
+/// The higher load used in scenarios D, E and I. In D and E, a server at half speed could still keep up with `LOAD`.
 pub const HIGH_LOAD: f64 = 0.7 * CAPACITY;
-/// When the fault begins. By then budgets and windows are full.
+/// The start time of the fault. It leaves time for retry budgets and sliding windows to fill.
 pub const FROM: Time = 20 * SECOND;
 /// The time allowed for recovery after the fault.
 const AFTER: Time = 30 * SECOND;
 
 /// A single-fault scenario and its metric.
 pub struct Case {
-    /// Its letter.
+    /// The letter that identifies the scenario in the report.
     pub letter: char,
     /// A description of the fault.
     pub title: &'static str,
@@ -44,7 +44,7 @@ pub enum Metric {
     Sends,
     /// Seconds from the end of the fault until recovery.
     Recovery,
-    /// The share of the requests that began in the fault and were served.
+    /// The percentage of requests started during the fault that were served.
     Served,
 }
 
@@ -143,13 +143,13 @@ impl Case {
 /// The results of a scenario.
 #[derive(Clone, Copy, Debug)]
 pub struct Figures {
-    /// Attempts sent during the fault, divided by the requests that started in it.
+    /// Attempts sent during the fault, divided by the number of requests started during it.
     pub sends: f64,
     /// Attempts per request that started during the fault, including later attempts.
     pub attempts: f64,
-    /// The percentage of those requests that were served.
+    /// The percentage of requests started during the fault that succeeded.
     pub served: f64,
-    /// The percentage of those requests that the client rejected locally.
+    /// The percentage of requests started during the fault that the client rejected locally.
     pub refused: f64,
     /// The recovery time in seconds, or infinity if it exceeds 30 s.
     pub recovery: f64,

@@ -10,7 +10,7 @@ use crate::scenarios::{CASES, CLIENT_COUNTS, Figures};
 /// A target and its measurement.
 #[derive(Clone, Debug)]
 pub struct Target {
-    /// What is measured, and where.
+    /// A description of the metric and its scenario.
     pub what: String,
     /// The required value.
     pub limit: String,
@@ -61,7 +61,7 @@ pub fn targets(measured: &Measured) -> Vec<Target> {
         }
     }
     let below = cells('E').iter().map(|(own, none)| none.served - own.served).reduce(f64::max);
-    // The cost of backing off: a server that sheds load early is left partly idle.
+    // Backing off has a cost here, because it leaves a server that sheds load early partly idle.
     all.push(most("E: percentage points served below no retry", 6.5, below.unwrap_or(f64::NAN), 1));
     all.push(least(
         "F: percent served in an election of 3 s",

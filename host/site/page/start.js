@@ -1,4 +1,5 @@
-// The start page. Names are searched here; lines and logs go to the worker, which runs the recogniser as WebAssembly.
+// The start page. This script searches code names. It passes log lines and files to the worker, which runs the
+// recogniser as WebAssembly.
 const $ = (id) => document.getElementById(id);
 const [line, answer, names] = ["line", "answer", "names"].map($);
 const all = codes.split("\n").map((text) => ({ text: text.toLowerCase(), fields: text.split("\t") }));
@@ -16,7 +17,7 @@ function search(text) {
   return found.filter(({ rank }) => rank < 3).sort((a, b) => a.rank - b.rank);
 }
 
-// Returns the file of a page, such as `fauna/time_out/index.html#@503`.
+// Returns the file path of a page, such as `fauna/time_out/index.html#@503`.
 const file = (page) => page.replace(/#|$/, "/index.html$&");
 const code = ({ fields: [page, number, name] }) => `${page.split("/")[0]}:${number || name}`;
 
@@ -102,7 +103,7 @@ function start() {
 
 line.addEventListener("input", ask);
 line.addEventListener("keydown", (event) => {
-  // Enter opens the page of the code.
+  // Enter opens the page of the first result.
   if (event.key !== "Enter" || event.shiftKey) return;
   event.preventDefault();
   (answer.querySelector("a") ?? names.querySelector("a"))?.click();

@@ -15,7 +15,8 @@ function read(to, length) {
 }
 
 function write(text) {
-  const bytes = new TextEncoder().encode(text), to = wasm.room(bytes.length); // This may move the memory.
+  // This may grow the memory and detach its buffer.
+  const bytes = new TextEncoder().encode(text), to = wasm.room(bytes.length);
   new Uint8Array(wasm.memory.buffer, to, bytes.length).set(bytes);
 }
 

@@ -34,7 +34,7 @@ pub(crate) fn steps(verdict: Verdict) -> Markup {
     }
 }
 
-/// Renders the proven cause or the candidates, with the remaining causes of the row collapsed.
+/// Renders the confirmed cause or the candidate causes. The code's other causes go in a collapsed section.
 pub(crate) fn causes(row: &Row, answer: &Answer) -> Markup {
     let shown: Vec<_> = answer.cause.iter().chain(&answer.candidates).collect();
     let is_remaining = |cause: &&derrno_codes::Cause| shown.iter().all(|one| one.summary != cause.summary);
@@ -43,7 +43,7 @@ pub(crate) fn causes(row: &Row, answer: &Answer) -> Markup {
     html! {
         @if !shown.is_empty() || !remaining.is_empty() {
             section.causes {
-                h2 { @if answer.cause.is_some() { "Cause, shown by the line" } @else { "Possible causes" } }
+                h2 { @if answer.cause.is_some() { "Cause identified from the log line" } @else { "Possible causes" } }
                 @if answer.cause.is_none() && !if_persistent.is_empty() {
                     p { "If the error persists: " (prose(if_persistent)) "." }
                 }
@@ -61,7 +61,7 @@ pub(crate) fn causes(row: &Row, answer: &Answer) -> Markup {
 
 fn cause(cause: &Diagnosis, is_proven: bool) -> Markup {
     html! {
-        strong { (prose(&cause.summary)) @if cause.matched && !is_proven { " (suggested by the line)" } }
+        strong { (prose(&cause.summary)) @if cause.matched && !is_proven { " (suggested by the log line)" } }
         @if !cause.check.is_empty() && !is_proven { p { span { "Check" } span { (prose(cause.check)) } } }
         p {
             span { "Fix" }

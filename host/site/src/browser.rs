@@ -70,7 +70,7 @@ mod worker {
     use derrno_report::{Log, Options};
     use derrno_text::Scanner;
 
-    // SAFETY: `read` of page/worker.js writes at most `length` bytes to `to`, and returns how many.
+    // SAFETY: `read` of page/worker.js writes at most `length` bytes to `to`, and returns the number written.
     #[link(wasm_import_module = "env")]
     unsafe extern "C" {
         safe fn read(to: *mut u8, length: usize) -> usize;

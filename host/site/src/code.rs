@@ -1,4 +1,4 @@
-//! The page of a code.
+//! Renders the reference page for an error code.
 
 use std::collections::BTreeMap;
 
@@ -39,11 +39,11 @@ fn anchor(row: &Row) -> Option<String> {
     (row.context() != 0).then(|| format!("@{}", row.context()))
 }
 
-/// Formats the number as upstream does, or returns "" if upstream has only names.
+/// Formats the code's number in upstream's notation. Returns an empty string if the domain has only names.
 pub(crate) fn number(code: Code) -> String {
     match code.domain() {
         domain if domain.has_names() => String::new(),
-        // `sqlstate:57P01 admin_shutdown`: the formatted code contains the five characters.
+        // Extract the number from the formatted code, such as `57P01` from `sqlstate:57P01 admin_shutdown`.
         _ => code.to_string().split([':', ' ']).nth(1).unwrap_or_default().to_owned(),
     }
 }

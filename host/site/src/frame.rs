@@ -2,7 +2,7 @@
 
 use maud::{DOCTYPE, Markup, PreEscaped, html};
 
-/// The content security policy, with which the browser blocks requests that could leak a log.
+/// The content security policy. It makes the browser block any request that could leak the user's log.
 const POLICY: &str = "default-src 'none'; style-src 'self' file: 'unsafe-inline'; img-src data:; worker-src blob:; \
                       script-src 'self' file: blob: 'unsafe-inline' 'wasm-unsafe-eval'; base-uri 'none'; form-action 'self' file:";
 

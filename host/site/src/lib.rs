@@ -1,5 +1,5 @@
 //! The catalogue as a static site, which `make site` generates. The start page runs this crate as WebAssembly, so an
-//! explanation looks the same there as on the page of a code.
+//! explanation of a log line looks the same as a code's reference page.
 
 mod answer;
 pub mod browser;
@@ -17,7 +17,7 @@ fn tables() -> impl Iterator<Item = &'static Table> {
     Domain::ALL.iter().filter_map(|domain| domain.table())
 }
 
-/// Returns the first row of each number, which has a page, and the variants that are shown on that page.
+/// Groups the rows by number. Each group is one page, and consists of the first row and its context variants.
 fn codes(table: &'static Table) -> impl Iterator<Item = (Row, Vec<Row>)> {
     let mut codes: BTreeMap<i32, Vec<Row>> = BTreeMap::new();
     for row in table.rows() {

@@ -20,17 +20,17 @@ enum Reported {
 /// The number of writes with each outcome.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Count {
-    /// All writes.
+    /// The total number of writes.
     pub writes: u32,
-    /// Reported as applied, but not stored.
+    /// Writes that were reported as applied but not stored.
     pub lost: u32,
-    /// Stored more than once.
+    /// Writes that were stored more than once.
     pub doubled: u32,
-    /// Reported as not applied, but stored.
+    /// Writes that were stored but reported as not applied.
     pub wrong: u32,
-    /// Reported as in doubt.
+    /// Writes that were reported as in doubt.
     pub doubt: u32,
-    /// All attempts and verification reads.
+    /// The total number of attempts and verification reads.
     pub sends: u64,
 }
 

@@ -5,7 +5,7 @@ use fastrand::Rng;
 /// The kind of write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Target {
-    /// An append that can be read back. A duplicate appends again.
+    /// An append that can be read back. A duplicate request appends a second copy.
     Append,
     /// A write with an ID, which the server deduplicates for 2 minutes.
     Id,
@@ -17,7 +17,7 @@ pub enum Target {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Response {
     Ok,
-    /// Rejected, and certainly not applied.
+    /// The write was rejected and definitely not applied.
     Busy,
     /// The item exists. The response does not say who created it.
     Exists,
@@ -56,8 +56,8 @@ impl Server {
         self.now += ms;
     }
 
-    /// Sends the write. The server is busy for 8 % of attempts; 5 % are lost, 12 % are delayed, and 10 % lose their
-    /// response.
+    /// Sends the write. Of all attempts, 8 % are rejected as busy, 5 % are dropped, 12 % are delayed, and 10 % reach
+    /// the server but get no response.
     pub(super) fn send(&mut self) -> Response {
         self.asked += 1;
         match self.rng.u32(0..100) {

@@ -13,13 +13,13 @@ use crate::policies::derrno::verdict;
 /// The caller's timeout, in milliseconds.
 const TIMEOUT_MS: u32 = 30_000;
 
-/// A client.
+/// A simulated client with its retry strategy.
 pub struct Writer {
-    /// Its name in the report.
+    /// The name used in the report.
     pub name: &'static str,
-    /// The kind of write that it makes.
+    /// The kind of write that the client sends.
     pub target: Target,
-    /// Whether the targets apply to it, which they do if it uses the engine as intended.
+    /// Whether this client must meet the targets. This is set for clients that use the engine as intended.
     pub has_targets: bool,
     strategy: Strategy,
 }

@@ -1,4 +1,4 @@
-//! Circuit breakers inside retry loops: gobreaker, resilience4j, Polly, and the nats-py page's example.
+//! Circuit breakers inside retry loops: gobreaker, resilience4j, Polly, and the example in the nats-py documentation.
 
 use std::collections::VecDeque;
 use std::time::Duration;
@@ -71,7 +71,7 @@ impl<B: Breaker> Policy for Guarded<B> {
         breaker.ended(request.generation, true, at.now);
     }
 
-    /// These libraries see "not found" as an exception, and count every exception as a failure.
+    /// These libraries treat "not found" as an exception and count every exception as a failure.
     fn missed(&self, breaker: &mut B, request: &mut Attempts, at: Moment) {
         breaker.ended(request.generation, false, at.now);
     }
@@ -172,7 +172,7 @@ impl Breaker for Consecutive {
     }
 }
 
-/// The extent of a sliding window.
+/// The size of a sliding window, as a number of calls or a duration.
 enum Extent {
     Calls(usize),
     Time(Duration),

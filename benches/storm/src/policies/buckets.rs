@@ -1,4 +1,4 @@
-//! Token buckets of a fixed size: AWS, gRPC, MongoDB.
+//! Policies with a fixed-size token bucket: AWS, gRPC and MongoDB.
 
 use std::time::Duration;
 
@@ -74,7 +74,7 @@ impl Policy for Aws {
 }
 
 /// gRPC, configured as in its proposal: 4 attempts, a backoff of 100 ms to 1 s, and 10 tokens. A failure costs one
-/// token, a success refunds a tenth, and retries stop at 5 tokens. Here it also retries timeouts.
+/// token, a success refunds a tenth, and retries stop at 5 tokens. In this simulation, timeouts are retried too.
 pub(super) struct Grpc;
 
 impl Policy for Grpc {

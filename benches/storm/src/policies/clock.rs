@@ -14,7 +14,7 @@ struct Clock {
 }
 
 thread_local! {
-    /// tokio's clock cannot go back, so a new scenario moves `zero` instead.
+    /// tokio's clock cannot run backwards, so each new scenario resets `zero` instead.
     static CLOCK: RefCell<Option<Clock>> = const { RefCell::new(None) };
 }
 

@@ -1,4 +1,4 @@
-//! derrno's own retry engine, driven with the verdicts of real codes.
+//! derrno's retry engine, driven with the verdicts of real codes.
 
 use std::sync::LazyLock;
 use std::time::Duration;
@@ -8,16 +8,16 @@ use derrno::{Effect, Kind, Situation, Verdict};
 
 use crate::policy::{Admit, Basis, Failure, Moment, Next, Policy};
 
-/// The initial tick. The clock wraps around 30 s later, which tests that case too.
+/// The initial tick. The clock wraps around 30 s later, so wraparound is tested too.
 const START: u32 = u32::MAX - 30_000;
 
-/// The engine. Each client has a throttle.
+/// The retry engine with one throttle per client.
 pub(super) struct Derrno {
-    /// Whether devices use their serial numbers instead of random jitter.
+    /// Whether jitter is derived from each device's serial number instead of a random number.
     pub(super) numbered: bool,
 }
 
-/// The engine without a shared throttle: each request backs off on its own.
+/// The engine without a shared throttle: each request backs off independently.
 pub(super) struct Unthrottled;
 
 /// Returns the verdict of a code such as `zookeeper:NONODE`.
@@ -86,7 +86,7 @@ fn report(
     (now, random): (u32, u32),
 ) -> Next {
     if request.attempts() == 0 {
-        request.poll(throttle, now); // a reconnect storm starts with a failure: the connection that broke
+        request.poll(throttle, now); // in a reconnect storm, the dropped connection counts as attempt 1
     }
     request.report(throttle, verdict, 0, now, random);
     if matches!(request.planned(), Step::Finished(_)) { Next::GiveUp } else { Next::Wait(Duration::ZERO) }

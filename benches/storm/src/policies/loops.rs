@@ -62,7 +62,7 @@ pub(super) const IMMEDIATE: Loop = Loop {
     retries_on: all,
 };
 
-/// `for attempt in range(max_retries + 1)`, `wait_time = backoff_factor ** attempt`: 1, 2, 4 s.
+/// The documented loop waits `backoff_factor ** attempt` seconds, which gives delays of 1, 2 and 4 s.
 pub(super) const NATS_PY_PAGE: Loop = Loop {
     name: "nats-py page, retry_with_backoff",
     basis: Basis::Page("nats-py, error handling"),
@@ -70,7 +70,7 @@ pub(super) const NATS_PY_PAGE: Loop = Loop {
     retries_on: all,
 };
 
-/// `except NoLeaderError`, 5 attempts, `time.sleep(1)`.
+/// The documented loop catches `NoLeaderError` and makes up to 5 attempts, 1 s apart.
 pub(super) const DQLITEPY_PAGE: Loop = Loop {
     name: "dqlitepy page, NoLeaderError",
     basis: Basis::Page("dqlitepy, exceptions"),
@@ -92,7 +92,7 @@ pub(super) const KAZOO: Loop = Loop {
     retries_on: all,
 };
 
-/// `KazooRetry`: jitter of 40 % either way, and the next delay is twice the jittered one.
+/// Returns the delays of `KazooRetry`, which applies ±40 % jitter and then doubles the jittered delay.
 pub(super) fn kazoo(mut rng: Rng, delay: Duration) -> impl Iterator<Item = Duration> {
     let mut delay = delay;
     std::iter::from_fn(move || {
@@ -113,7 +113,8 @@ pub(super) const BACKON: Loop = Loop {
     retries_on: all,
 };
 
-/// The example in its README: 10, 100 and 1000 ms. Its jitter cannot be seeded, so it is applied here.
+/// The example from the tokio-retry README, with delays of 10, 100 and 1000 ms. The crate's jitter cannot be seeded, so
+/// the simulation applies its own.
 pub(super) const TOKIO_RETRY: Loop = Loop {
     name: "tokio-retry, with jitter",
     basis: Basis::Crate("tokio-retry: ExponentialBackoff"),
@@ -124,7 +125,8 @@ pub(super) const TOKIO_RETRY: Loop = Loop {
     retries_on: all,
 };
 
-/// From `retry.backoff.ms` (100) to `retry.backoff.max.ms` (1000), with ±20 % jitter and unlimited retries.
+/// The backoff grows from `retry.backoff.ms` (100) to `retry.backoff.max.ms` (1000), with ±20 % jitter and unlimited
+/// retries.
 pub(super) const LIBRDKAFKA: Loop = Loop {
     name: "librdkafka",
     basis: Basis::Documented("rdkafka_broker.c: rd_kafka_buf_retry"),
@@ -141,7 +143,7 @@ pub(super) fn doubled(first: Duration, limit: Duration) -> impl Iterator<Item = 
     successors(Some(first), move |wait| Some((*wait * 2).min(limit)))
 }
 
-/// Returns a random fraction of each delay of [`doubled`].
+/// Returns the delays of [`doubled`] with full jitter applied.
 pub(super) fn full_jitter(mut rng: Rng, first: Duration, limit: Duration) -> impl Iterator<Item = Duration> {
     doubled(first, limit).map(move |wait| wait.mul_f64(rng.f64()))
 }

@@ -38,7 +38,7 @@ impl<R: Policy> DynPolicy for R {
 /// The baseline, which never retries.
 pub const NONE: &dyn DynPolicy = &loops::NONE;
 
-/// derrno's engine, to which the targets apply.
+/// derrno's retry engine. This is the policy that must meet the targets.
 pub const DERRNO: &dyn DynPolicy = &derrno::Derrno { numbered: false };
 
 /// derrno's engine with jitter derived from serial numbers.

@@ -43,7 +43,8 @@ pub(super) const FREERTOS: Loop = reconnect(
     |rng| Box::new(loops::full_jitter(rng, SECOND / 2, 5 * SECOND)),
 );
 
-/// From `reconnect.backoff.ms` (100) to `reconnect.backoff.max.ms` (10,000), with -25 % to +50 % jitter.
+/// The backoff grows from `reconnect.backoff.ms` (100) to `reconnect.backoff.max.ms` (10,000), with -25 % to +50 %
+/// jitter.
 pub(super) const LIBRDKAFKA: Loop = reconnect(
     "librdkafka, reconnect",
     Basis::Documented("rdkafka_broker.c: rd_kafka_broker_update_reconnect_backoff"),
@@ -58,7 +59,7 @@ pub(super) const KAZOO: Loop =
         Box::new(loops::kazoo(rng, SECOND / 10))
     });
 
-/// 100, 200, 400, 800 ms, then 1 s, without jitter.
+/// The delays are 100, 200, 400 and 800 ms and then 1 s, without jitter.
 pub(super) const GO_DQLITE: Loop = reconnect(
     "go-dqlite",
     Basis::Documented("go-dqlite: ConnectionBackoffFactor 100 ms, ConnectionBackoffCap 1 s"),

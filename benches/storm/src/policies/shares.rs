@@ -1,4 +1,4 @@
-//! Budgets that are a share of the traffic: tower, Finagle, Envoy, the SRE book.
+//! Policies whose retry budget is proportional to the traffic: tower, Finagle, Envoy and the Google SRE book.
 
 use std::collections::VecDeque;
 use std::time::Duration;
@@ -46,8 +46,8 @@ impl Policy for Tower {
     }
 }
 
-/// Finagle's requeues. Each request deposits a fifth of a retry for 10 s, on top of 10 retries per second. A request
-/// may use a fifth of the balance, and retries without delay.
+/// Finagle's requeue filter. Each request adds 0.2 retries to the budget for 10 s, in addition to a reserve of 10
+/// retries per second. A request may use up to 20 % of the balance and is retried without delay.
 pub(super) struct Finagle;
 
 /// The net deposits per second, oldest first, in fifths of a retry.
@@ -167,8 +167,9 @@ impl Policy for Envoy {
     }
 }
 
-/// The SRE book: reject locally with probability (requests − 2 · accepts) / (requests + 1), over two minutes; 3
-/// attempts at most, and retries only while they are below 10 % of the requests.
+/// Adaptive throttling from the SRE book. The client rejects a request locally with probability (requests − 2 ·
+/// accepts) / (requests + 1), counted over two minutes. It makes at most 3 attempts, and retries only while retries
+/// make up less than 10 % of all requests.
 pub(super) struct Sre;
 
 /// Counts for the last two minutes, in buckets of 10 s.

@@ -15,9 +15,9 @@ use server::{Reply, Server};
 
 /// Microseconds since the start of the scenario.
 pub type Time = u64;
-/// A second.
+/// One second.
 pub const SECOND: Time = 1_000_000;
-/// The width of a bin.
+/// The interval that each [`Bin`] covers.
 pub const BIN: Time = SECOND / 10;
 
 /// The workload.
@@ -59,11 +59,11 @@ pub struct Scenario {
 pub struct Bin {
     /// Requests that started in this interval.
     pub offered: u32,
-    /// Those that succeeded before their deadline.
+    /// Requests started in this interval that succeeded before their deadline.
     pub ok: u32,
-    /// Those that the client rejected locally, before an attempt or between two.
+    /// Requests started in this interval that the client rejected locally, before the first attempt or a retry.
     pub refused: u32,
-    /// All attempts made for those requests.
+    /// All attempts made for the requests started in this interval.
     pub attempts: u32,
     /// Attempts sent in this interval, for any request.
     pub sends: u32,
@@ -118,7 +118,7 @@ struct World<'a, R: Policy> {
     servers: Vec<Server>,
     queue: Queue,
     outcome: Outcome,
-    /// Servers and clients have their own generators, so that neither affects the arrivals.
+    /// Servers and clients use separate random number generators, so that neither affects the request arrival times.
     server_rng: Rng,
     client_rng: Rng,
 }
@@ -218,7 +218,7 @@ impl<R: Policy> World<'_, R> {
         self.free.push(request);
     }
 
-    /// Processes one event. Returns `false` if none is left.
+    /// Processes one event. Returns `false` if the queue is empty.
     fn step(&mut self) -> bool {
         let Some((now, request, what)) = self.queue.take() else { return false };
         let live = self.live[request as usize].as_mut().expect("a request with an event is in flight");

@@ -6,10 +6,10 @@ use std::collections::BinaryHeap;
 use super::Time;
 use crate::policy::Failure;
 
-/// An event of a request.
+/// An event in the life cycle of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Event {
-    /// It may be sent.
+    /// The request's next attempt is due.
     Send,
     Good,
     Missing,
@@ -31,7 +31,7 @@ impl Event {
     }
 }
 
-/// Events ordered by time, then by insertion. Each request has at most one.
+/// Events ordered by time, then by insertion order. Each request has at most one pending event.
 #[derive(Default)]
 pub(crate) struct Queue {
     /// Time, sequence number and request, packed into one integer because comparisons dominate the run time.

@@ -10,21 +10,21 @@ use crate::policy::Failure;
 /// A temporary fault of a server.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Fault {
-    /// It refuses connections but finishes the queued requests, as in a graceful shutdown.
+    /// The server refuses connections but finishes the queued requests, as in a graceful shutdown.
     Down,
-    /// It queues requests but does not respond.
+    /// The server queues requests but does not respond.
     Frozen,
-    /// It works at this many thousandths of its speed.
+    /// The server runs at the given fraction of its normal speed, in thousandths.
     Slow(u32),
-    /// It answers each request with "no leader".
+    /// The server responds to every request with "no leader".
     NoLeader,
-    /// It refuses this many thousandths of the requests, like a load balancer in front of dead servers.
+    /// The server refuses the given fraction of requests, in thousandths, like a load balancer with some dead backends.
     Partly(u32),
-    /// It is healthy, but some responses are errors.
+    /// The server is healthy, but some responses are errors.
     Answers {
-        /// Thousandths of the responses that are "not found".
+        /// The fraction of "not found" responses, in thousandths.
         missing: u32,
-        /// Thousandths of the responses that are "unavailable".
+        /// The fraction of "unavailable" responses, in thousandths.
         broken: u32,
     },
 }
@@ -32,9 +32,9 @@ pub enum Fault {
 /// A fault and its time span.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Phase {
-    /// When it begins.
+    /// The start time.
     pub from: Time,
-    /// When it ends.
+    /// The end time.
     pub to: Time,
     /// The fault.
     pub fault: Fault,
@@ -53,7 +53,7 @@ pub struct ServerConfig {
     pub full: Failure,
 }
 
-/// How a request ends at the server.
+/// The server's response to a request, and the time at which it reaches the client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Reply {
     Good(Time),
@@ -78,7 +78,7 @@ pub(crate) struct Server {
     phase: usize,
     intervals: Vec<Interval>,
     interval: usize,
-    /// The work for a request and for a rejection.
+    /// The cost of serving a request. `refusal` is the cost of rejecting one.
     work: u64,
     refusal: u64,
     full: Failure,
@@ -155,7 +155,7 @@ impl Server {
         }
     }
 
-    /// Rejects a request immediately. The work of doing so delays later requests.
+    /// Rejects a request immediately. The rejection still costs work, which delays later requests.
     fn refuse(&mut self, now: Time, done: u64, failure: Failure) -> Reply {
         self.taken = self.taken.max(done) + self.refusal;
         Reply::Bad(now + ROUND_TRIP, failure)
