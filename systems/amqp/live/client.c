@@ -23,7 +23,7 @@ static amqp_connection_state_t login(const char *host, const char *password, str
     return rabbit;
 }
 
-// Returns whether the server accepts logins, which happens shortly after it starts listening.
+// Returns whether the server accepts logins. It only does so a short time after it starts listening.
 static int answers(void) {
     struct derrno_code code;
     amqp_destroy_connection(login("/", "guest", &code));
@@ -48,7 +48,7 @@ static void declare(amqp_connection_state_t rabbit, const char *queue, int passi
     amqp_queue_declare(rabbit, 1, text(queue), passive, 0, exclusive, 0, amqp_empty_table);
 }
 
-// The default exchange routes a message to the queue named by its key.
+// The default exchange routes a message to the queue named by its routing key.
 static void publish(amqp_connection_state_t rabbit, const char *exchange, const char *key, const char *message) {
     amqp_basic_publish(rabbit, 1, text(exchange), text(key), 0, 0, NULL, text(message));
 }
@@ -124,7 +124,7 @@ static void commands(void) {
     amqp_destroy_connection(other);
 }
 
-// A failed publish or ack is reported by the next call, so the code does not say which earlier publishes were applied.
+// A failed publish or ack is reported by the next call, so the code does not indicate which earlier publishes were applied.
 static void publishes(void) {
     amqp_connection_state_t rabbit = connected();
     declare(rabbit, "before", 0, 0);

@@ -1,4 +1,4 @@
-//! RabbitMQ, using librabbitmq and raw frames.
+//! Live tests against RabbitMQ, using librabbitmq and raw frames.
 
 use std::process::Command;
 

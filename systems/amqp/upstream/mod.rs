@@ -1,4 +1,4 @@
-//! librabbitmq: its headers and its texts.
+//! Compares the table with librabbitmq's headers and error messages.
 
 use derrno::Domain;
 

@@ -1,4 +1,4 @@
-// Provokes errors from libcoap's coap-server with raw UDP messages. Argument: its port on 127.0.0.2.
+// Provokes errors from libcoap's coap-server with raw UDP messages. Argument: the server's port on 127.0.0.2.
 #include <derrno/coap.h>
 #include <arpa/inet.h>
 #include <sys/socket.h>

@@ -1,4 +1,4 @@
-//! libcoap: its header and its texts.
+//! Compares the table with libcoap's header and error messages.
 
 use derrno::Domain;
 
@@ -15,7 +15,8 @@ fn matches_upstream() {
     check("coap", &compared, &texts);
 }
 
-/// `COAP_RESPONSE_CODE_NOT_FOUND = COAP_RESPONSE_CODE(404)`, `COAP_SIGNALING_CSM = COAP_SIGNALING_CODE(701)`
+/// Parses enum members such as `COAP_RESPONSE_CODE_NOT_FOUND = COAP_RESPONSE_CODE(404)` and `COAP_SIGNALING_CSM =
+/// COAP_SIGNALING_CODE(701)`.
 fn coap() -> Compared {
     let text = header("coap3/pdu.h", "libcoap3-dev");
     let codes = text.lines().filter_map(|line| {

@@ -1,4 +1,4 @@
-//! A Python HTTP server, using libcurl and its adapter.
+//! Live tests of the libcurl adapter against a Python HTTP server.
 
 use crate::harness::{assert_output, programs, script};
 

@@ -1,4 +1,4 @@
-"""Prints the upstream libraries' codes and texts; see tests/upstream/upstream.py."""
+"""Prints the upstream libraries' error codes and messages. See tests/upstream/upstream.py."""
 
 from upstream import main, strerror
 

@@ -1,4 +1,4 @@
-//! libcurl: its header and its texts.
+//! Compares the table with libcurl's header and error messages.
 
 use derrno::Domain;
 

@@ -1,6 +1,7 @@
 // Provokes errors from the C API of libdqlite. Usage: capi DIRECTORY ADDRESS
 //
-// Omits the calls that crash 1.11.1: stopping before starting, stopping twice, and starting without an address.
+// The calls that crash dqlite 1.11.1 are omitted: stopping before starting, stopping twice, and starting without an
+// address.
 #include <assert.h>
 #include <derrno/dqlite.h>
 #include <dqlite.h>
@@ -34,7 +35,7 @@ static void create(const char *what, const char *directory) {
 #if DQLITE_VERSION_NUMBER < 11800
     assert(node == NULL);
 #else
-    dqlite_node_destroy(node); // newer releases keep the node, because it holds the error message
+    dqlite_node_destroy(node); // newer releases return a node even on failure, to carry the error message
 #endif
 }
 

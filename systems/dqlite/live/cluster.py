@@ -22,7 +22,7 @@ effects = set()  # (code, context, applied)
 def note(what, failure, native, applied):
     """Prints a failure once and records whether its write was applied.
 
-    Returns False, so that the caller tries again, if an election changed the code or a maybe_applied write was not applied.
+    Returns False to request a retry if an election changed the error code, or if a maybe_applied write was not applied.
     """
     code = failure.code
     assert not (applied and code.effect == "not_applied"), f"{what}: {code}, but applied"
@@ -68,7 +68,7 @@ def refused_by_a_follower():
     return all([note(what, failure, NOT_LEADER, changed) for what, failure in failures])
 
 
-def leadership_goes_and_comes_back():
+def leadership_moves_away_and_back():
     port, old = connect_to_leader()
     other = transfer(old, followers(port)[0])
     if other is None:
@@ -84,8 +84,11 @@ def leadership_goes_and_comes_back():
     return all([note("leadership moved away", away, NOT_LEADER, applied), note("leadership moved back", back, NOT_FOUND, applied)])
 
 
-def under_frozen_followers(what, request, applied):
-    """Sends a request that the leader cannot commit in time but that is still applied. `applied` checks the next leader."""
+def with_frozen_followers(what, request, applied):
+    """Sends a request that the leader cannot commit in time, but that is applied later.
+
+    The `applied` callback checks for it on the next leader.
+    """
     port, link = connect_to_leader()
     n = next(numbers)
     with frozen(*pids(followers(port))):
@@ -100,12 +103,12 @@ def under_frozen_followers(what, request, applied):
 def insert():
     n = next(numbers)
     request = EXEC_SQL, word(0), text(f"INSERT INTO log VALUES ({n})")
-    return under_frozen_followers("INSERT, followers frozen", request, lambda link: rows(link, n) > 0)
+    return with_frozen_followers("INSERT, followers frozen", request, lambda link: rows(link, n) > 0)
 
 
 def add():
     member = absent_member(next(numbers))
-    return under_frozen_followers("ADD, followers frozen", (ADD, member), lambda link: member in link.must(CLUSTER, word(1)))
+    return with_frozen_followers("ADD, followers frozen", (ADD, member), lambda link: member in link.must(CLUSTER, word(1)))
 
 
 def interrupted():
@@ -142,7 +145,7 @@ def full_disk():
 start(*sys.argv[1:])
 until("a write that hit a full disk on the leader is applied", full_disk)
 until("a follower rejects every request", refused_by_a_follower)
-until("leadership moves away and back", leadership_goes_and_comes_back)
+until("leadership moves away and back", leadership_moves_away_and_back)
 for _ in range(3):
     until("leadership is lost under INSERT", insert)
 until("leadership is lost under ADD", add)

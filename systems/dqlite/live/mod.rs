@@ -1,4 +1,4 @@
-//! libdqlite (one and three nodes), using the C API and the wire protocol.
+//! Live tests against libdqlite with one and three nodes, using the C API and the wire protocol.
 //!
 //! Each node runs in its own process. Failed writes are read back to see whether they were applied. pkg-config
 //! finds the library, so `PKG_CONFIG_PATH` selects another installation.
@@ -28,7 +28,7 @@ fn node_program() -> PathBuf {
     with_libdqlite(|flags| program("dqlite/node.c", flags))
 }
 
-/// Runs a scenario and compares its output with what the selected release of libdqlite must produce.
+/// Runs a scenario and compares its output with the expected output for the selected libdqlite release.
 fn assert_output(command: &mut Command, expected: &str) {
     assert_output_for(&pkg_config(&["--modversion"]), command, expected);
 }
@@ -41,7 +41,7 @@ fn node(name: &str) -> (Server, u16) {
     (Server::start(&mut command, &directory.join("1.log"), || is_listening(port)), port)
 }
 
-/// Runs a program that starts three nodes itself.
+/// Runs a scenario script that starts its own three-node cluster.
 fn three(path: &str, name: &str) {
     let ports = [(); 3].map(|()| free_port().to_string());
     let mut script = script(&format!("{path}.py"));

@@ -1,4 +1,4 @@
-"""A three-node dqlite cluster. The arguments of a scenario are those of `start`: PROGRAM DIRECTORY PORT PORT PORT
+"""A three-node dqlite cluster. Scenarios pass their arguments to `start`: PROGRAM DIRECTORY PORT PORT PORT
 
 An election can happen at any time on a busy machine, so steps that need a stable leader are retried.
 """

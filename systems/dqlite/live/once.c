@@ -1,4 +1,5 @@
-// Inserts each name on standard input into the table `once (name TEXT PRIMARY KEY)`. Arguments: the ports of the nodes.
+// Inserts each name read from standard input into the table `once (name TEXT PRIMARY KEY)`. Arguments: the ports of the
+// nodes.
 //
 // libdqlite has no public SQL client, so this program speaks the wire protocol.
 #include <arpa/inet.h>
@@ -64,7 +65,7 @@ static struct derrno_code connect_to(int port) {
     return connected && send(link_fd, version, 8, MSG_NOSIGNAL) == 8 ? derrno_ok() : disconnect(derrno_from_errno(errno));
 }
 
-// Unless it is connected, asks the next node for the leader, connects there and opens the database.
+// If there is no connection, asks the next node for the leader's address, connects to the leader and opens the database.
 static struct derrno_code ensure_connected(char **ports) {
     static int next;
     if (link_fd >= 0) {
@@ -98,7 +99,8 @@ static enum derrno_verification is_stored(void *arg) {
         disconnect(derrno_ok());
         return DERRNO_VERIFY_UNKNOWN;
     }
-    return reply[40] == 1 ? DERRNO_VERIFY_APPLIED : DERRNO_VERIFY_NOT_APPLIED; // after the header, the column and its type
+    // The count follows the header, the column name and the type.
+    return reply[40] == 1 ? DERRNO_VERIFY_APPLIED : DERRNO_VERIFY_NOT_APPLIED;
 }
 
 static void insert(char **ports, const char *name) {

@@ -1,7 +1,7 @@
 """Provokes wire protocol errors on a single dqlite node. Usage: single.py PORT
 
 A second connection reads the tables before and after each rejected request, to check that not_applied codes change nothing.
-Requests that crash 1.11.1 are omitted, except on the last line.
+Requests that crash dqlite 1.11.1 are omitted, except for the final one.
 """
 
 import sys

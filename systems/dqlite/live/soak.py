@@ -1,4 +1,7 @@
-"""The soak driver for dqlite. No client library can be downloaded, so it uses the wire protocol and derrno's decoder."""
+"""The soak driver for dqlite.
+
+No client library can be downloaded, so the driver uses the wire protocol and derrno's decoder.
+"""
 
 import contextlib
 import random
@@ -10,13 +13,14 @@ from driver import Driver, Failed, Writer
 from process import ROOT, NotYet, free_port, until
 from wire import EXEC, EXEC_SQL, PREPARE, TRANSFER, VERSION, Link, leader, pkg_config, text, word
 
-# A database has at most one write in progress. No name is a prefix of another, because dqlite 1.11 confuses such databases.
+# A database has at most one write in progress. No database name is a prefix of another, because dqlite 1.11 confuses
+# such databases.
 DATABASES = [f"db{number:02}" for number in range(32)]
 
 
 @contextlib.contextmanager
 def connect(routes, style):
-    """`routes` maps each node's port to the port to connect to. If no node knows the leader, any node is tried."""
+    """`routes` maps each node's port to the port to connect to. If no node reports a leader, a random node is used."""
     ports = random.sample(list(routes), len(routes))
     link = Link(routes[leader(ports) or ports[0]], 2, database=random.choice(DATABASES))
 

@@ -84,7 +84,7 @@ def lost_at_commit():
         thaw(*away)
 
 
-def lost_for_good():
+def lost_at_commit_and_discarded():
     """Like lost_at_commit, but the followers are killed before they read the entry and elect a leader without it."""
     port, link, n = begin_transfer()
     link.sql(entry("credit", n))
@@ -122,7 +122,7 @@ def half(provoke, native):
 
 
 def whole(provoke, native):
-    """Retrying the whole transaction stores all of it."""
+    """Retrying the whole transaction stores both the debit and the credit."""
     failure, n = refused(provoke, native)
     run(connect_to_leader()[1], n)
     assert ledger(n) == (1, 1), ledger(n)
@@ -150,7 +150,7 @@ def commit_applied():
 
 
 def commit_not_applied():
-    failure, n = refused(lost_for_good, LEADERSHIP_LOST)
+    failure, n = refused(lost_at_commit_and_discarded, LEADERSHIP_LOST)
     assert ledger(n) == (0, 0), ledger(n)
     run(connect_to_leader()[1], n)
     assert ledger(n) == (1, 1), ledger(n)

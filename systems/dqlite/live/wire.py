@@ -16,7 +16,7 @@ def pkg_config(*options):
 
 
 (VERSION,) = pkg_config("--modversion")
-OLD = VERSION.startswith("1.11.")  # Debian's release; the scenarios expect any other to behave like 1.18.6
+OLD = VERSION.startswith("1.11.")  # Debian's release; all other releases are expected to behave like 1.18.6
 
 
 def word(value):
@@ -75,17 +75,17 @@ class Link:
             self.must(EXEC_SQL, word(0), text(statement), params)
 
     def value(self, statement):
-        """Returns the reply to a single-value query, starting at the value."""
+        """Runs a query that selects a single value, and returns the reply bytes from that value onwards."""
         rows = self.must(QUERY_SQL, word(0), text(statement))
         name = rows.index(0, 8) // 8 * 8 + 8  # skip the column count and the padded name
         return rows[name + 8 :]  # skip the row's type header
 
     def number(self, statement):
-        """Returns the result of a query for a single integer."""
+        """Runs a query that selects a single integer, and returns it."""
         return struct.unpack_from("<q", self.value(statement))[0]
 
     def string(self, statement):
-        """Returns the result of a query for a single string."""
+        """Runs a query that selects a single string, and returns it."""
         return self.value(statement).split(b"\0")[0].decode()
 
 

@@ -1,4 +1,4 @@
-"""Prints the upstream libraries' codes and texts; see tests/upstream/upstream.py."""
+"""Prints the upstream libraries' error codes and messages. See tests/upstream/upstream.py."""
 
 import pathlib
 import re
@@ -17,7 +17,7 @@ def dqlitepy():
 
 
 def rusqlite_texts(directory, bindings):
-    """Prints the bindings' text for each SQLite constant, and rusqlite's own error texts."""
+    """Prints libsqlite3-sys's message for each SQLite constant, and rusqlite's own error messages."""
     source = pathlib.Path(bindings, "src/error.rs").read_text()
     for name, text in re.findall(r'^\s+(?:super::)?(SQLITE_\w+)\s*=>\s*(?:{\s*)?"([^"]+)"', source, re.M):
         writer.writerow(["rusqlite", name, text])
@@ -27,7 +27,7 @@ def rusqlite_texts(directory, bindings):
 
 def sqlite():
     text = texts("libsqlite3.so", "sqlite3_errstr")
-    # An extended code without a text of its own gets that of its primary code.
+    # Skip the extended codes for which SQLite falls back to the primary code's message.
     library_texts("sqlite", text, [n for n in range(1 << 16) if n < 256 or text(n) != text(n & 255)])
 
 
@@ -36,7 +36,9 @@ def raft():
 
 
 def source(directory):
-    """Reads dqlite: the public codes, the internal ones that a FAILURE can carry, and raft's."""
+    """Extracts codes from the dqlite source: public codes, internal codes that a FAILURE response can carry, and raft
+    codes.
+    """
     public = read_source(directory, "include/dqlite.h")
     codes = [*c_enum(public, "DQLITE_OK"), *re.findall(r"#define (DQLITE_\w+) (10\d\d)\b", read_source(directory, "src/**/*.h"))]
     codes += [(name, 10 | int(upper) << 8) for name, upper in re.findall(r"#define (\w+) +\(SQLITE_IOERR \| \((\d+) << 8", public)]

@@ -1,4 +1,4 @@
-//! dqlite, SQLite and raft: their headers and texts, dqlitepy and rusqlite.
+//! Compares the tables with the headers and error messages of dqlite, SQLite and raft, and with dqlitepy and rusqlite.
 
 use derrno::Domain;
 use derrno_codes::Client;
@@ -40,14 +40,15 @@ fn matches_upstream() {
     check("dqlite", &compared, &texts);
 }
 
-/// The result codes, which are defined from `SQLITE_OK` to `SQLITE_OK_SYMLINK`.
+/// Returns SQLite's result codes, which are the `#define`s from `SQLITE_OK` to `SQLITE_OK_SYMLINK`.
 fn sqlite_codes() -> Codes {
     let all = defines(&header("sqlite3.h", "libsqlite3-dev"), "SQLITE_");
     let position = |name| all.iter().position(|(other, _)| other == name).expect(name);
     all[position("SQLITE_OK")..=position("SQLITE_OK_SYMLINK")].iter().cloned().collect()
 }
 
-/// The texts of rusqlite, with numbers for SQLite's constants. For a constant without a text it prints the name.
+/// Returns rusqlite's error messages, with SQLite's constant names replaced by their numbers. Constants without a
+/// message are skipped, because rusqlite prints only their names.
 fn rusqlite() -> Vec<Text> {
     let sources = [crate_source("rusqlite", "0.37.0"), crate_source("libsqlite3-sys", "0.35.0")];
     let mut texts = texts_of(ask("dqlite", "rusqlite_texts").args(sources));

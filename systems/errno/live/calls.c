@@ -51,7 +51,7 @@ static void expect_error(const char *what, struct derrno_context context, int nu
     show(what, derrno_with_context(derrno_from_errno(number), context));
 }
 
-// Also checks the code's effect against whether the write was applied.
+// Like expect_error, but also checks that the code's effect is consistent with whether the write was applied.
 static void read_back(const char *what, struct derrno_context context, int number, int expected, bool applied) {
     expect_error(what, context, number, expected);
     derrno_verdict v = derrno_classify(derrno_with_context(derrno_from_errno(number), context));
@@ -307,7 +307,8 @@ static void sockets(void) {
     inet_pton(AF_INET, "192.0.2.1", &foreign.sin_addr);
     FAILS("bind to a non-local address", DERRNO_CONTEXT(0), EADDRNOTAVAIL, bind(stream, (void *)&foreign, sizeof foreign));
     static char large[70000];
-    // A connected UDP socket accepts datagrams only from its peer, and holding the port keeps others from binding it.
+    // A connected UDP socket accepts datagrams only from its peer, and holding the port prevents other processes from
+    // binding it.
     int deaf = socket(AF_INET, SOCK_DGRAM, 0);
     struct sockaddr_in of_deaf = loopback(0);
     must("a port", bind(deaf, (void *)&of_deaf, sizeof of_deaf) == 0 && getsockname(deaf, (void *)&of_deaf, &(socklen_t){sizeof of_deaf}) == 0);

@@ -1,4 +1,4 @@
-//! The host's kernel and C library.
+//! Live tests against the host's kernel and C library.
 
 use std::process::Command;
 

@@ -1,4 +1,5 @@
-//! errno and getaddrinfo: the headers of every platform that a package provides, and the texts of glibc and musl.
+//! Compares the errno and getaddrinfo tables with the headers of every platform for which a package exists, and with
+//! the error messages of glibc and musl.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::process::Command;
@@ -30,7 +31,7 @@ fn matches_upstream() {
 /// The version of the libc crate to compare with.
 const LIBC: &str = "0.2.191";
 
-/// Compares one header with derrno. `code` maps a number to a code, and `ours` lists the numbers that derrno knows.
+/// Compares one header with derrno. `code` maps a number to a code, and `ours` lists the numbers that derrno defines.
 fn compared(
     domain: Domain,
     upstream: &'static str,
@@ -79,7 +80,7 @@ fn libc(files: &[&str]) -> String {
     files.iter().map(read).collect::<Vec<_>>().join("\n").replace("pub const ", "\npub const ")
 }
 
-/// Compares every platform.
+/// Compares the tables with the headers of every platform.
 fn compare() -> Vec<Compared> {
     let (bsd, net) = ("unix/bsd/freebsdlike", "unix/bsd/netbsdlike");
     let netlike = format!("{net}/mod.rs");
@@ -150,7 +151,7 @@ fn compare() -> Vec<Compared> {
         let mut theirs = symbols(&text, if winsock { &["WSA"] } else { &["E"] });
         // Winsock also has unrelated constants with small values. Only six small values are errors.
         theirs.retain(|_, number| !winsock || *number > 10_000 || [6, 8, 87, 995, 996, 997].contains(number));
-        // Constants that look like errors but are not, including range markers.
+        // Exclude range markers and other constants whose names only look like error codes.
         let other = ["EXIT_", "EAI_", "ELAST", "EXPR_", "EXTATTR_", "WSABASEERR"];
         theirs.retain(|name, number| *number > 0 && !other.iter().any(|other| name.starts_with(other)));
         let rows = table(Domain::ERRNO).rows().filter(|row| row.context() == 0 && row.native() != 0);
@@ -192,7 +193,7 @@ fn compare() -> Vec<Compared> {
     comparisons
 }
 
-/// The texts of musl, from a program built with musl's compiler.
+/// Returns musl's error messages, as printed by a program built with `musl-gcc`.
 fn musl() -> Vec<Fact> {
     let program = scratch("upstream-musl").join("texts");
     let mut gcc = Command::new("musl-gcc");

@@ -1,4 +1,4 @@
-// Prints domain,code,text,T for every number of errno and of getaddrinfo that musl has a text for.
+// Prints a `domain,code,text,"message"` line for every errno and getaddrinfo code that has a message in musl.
 #include <netdb.h>
 #include <stdio.h>
 #include <string.h>

@@ -1,4 +1,4 @@
-//! The ESP-IDF error codes that Espressif's Wi-Fi crate defines.
+//! Compares the table with the ESP-IDF error codes that Espressif's Wi-Fi crate defines.
 
 use derrno::Domain;
 
@@ -15,8 +15,8 @@ fn matches_upstream() {
 /// The name and version of the crate with ESP-IDF 5.x's Wi-Fi constants.
 const ESP: [&str; 2] = ["esp-wifi-sys-esp32", "0.3.0"];
 
-/// Compares the crate's constants from `esp_err.h`, `esp_wifi.h` and `esp_now.h`. They are a subset of ESP-IDF, so
-/// codes that only derrno has are ignored.
+/// Compares the crate's constants from `esp_err.h`, `esp_wifi.h` and `esp_now.h`. The crate covers only part of
+/// ESP-IDF, so codes that are missing from it are ignored.
 pub(crate) fn esp(domain: Domain, upstream: &'static str, prefix: &str, marks: &[&str]) -> Compared {
     let path = crate_source(ESP[0], ESP[1]).join("src/include.rs");
     let text = std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()));

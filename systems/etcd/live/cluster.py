@@ -65,13 +65,16 @@ def metric(leader, name):
 
 
 def without_a_quorum():
-    """The leader logs a write without a quorum. It is re-elected afterwards, because the other member lacks that entry."""
+    """The leader appends a write to its log without a quorum.
+
+    It is then re-elected, because the other member lacks that entry.
+    """
     answers = {}
 
     def put(leader, key):
         answers[key] = post(leader, "kv/put", key=key, value="v")[1]
 
-    def in_its_log(key):
+    def is_logged(key):
         """Returns whether the leader logged the put before stepping down. If so, the put fails during the freeze."""
         leader = process.until("a member leads", lambda: next(filter(leads, MEMBERS), None))
         with process.frozen(*(server.pid for client, server in MEMBERS.items() if client != leader)):
@@ -84,7 +87,7 @@ def without_a_quorum():
         thread.join()
         return had
 
-    key = next(key for key in map("late{}".format, range(100)) if in_its_log(key))
+    key = next(key for key in map("late{}".format, range(100)) if is_logged(key))
     code = derrno.from_error(answers[key]["message"])
     scenario.show("a put while the other member is frozen", code)
     scenario.effect_seen(code, process.until("the key exists", lambda: key_exists(key)))
@@ -117,7 +120,7 @@ def during_a_transfer():
 
 
 def over_the_quota():
-    """Four writes pass the quota check and are applied, but those that exceed the quota get an error."""
+    """Four writes pass the quota check and are applied, but the writes that exceed the quota return an error."""
     answers = {}
 
     def put(key):
@@ -135,7 +138,7 @@ def over_the_quota():
     refused = {key: derrno.from_error(answer["message"]) for key, (succeeded, answer) in answers.items() if not succeeded}
     codes = {code for key, code in refused.items() if code.name == "ErrNoSpace" and key_exists(key)}
     if not codes:
-        return False  # on a busy machine they may time out first
+        return False  # on a busy machine the writes may time out first
     (code,) = codes
     scenario.show("a put that goes over the quota", code)
     scenario.effect_seen(code, True)

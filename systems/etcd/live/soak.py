@@ -1,4 +1,4 @@
-"""The soak driver for etcd, using grpcio. A key's version shows how often it was put."""
+"""The soak driver for etcd, using grpcio. A key's version counts how many times it was written."""
 
 import base64
 import contextlib

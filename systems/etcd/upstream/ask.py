@@ -1,4 +1,4 @@
-"""Prints the upstream libraries' codes and texts; see tests/upstream/upstream.py."""
+"""Prints the upstream libraries' error codes and messages. See tests/upstream/upstream.py."""
 
 from upstream import go_errors, main, print_fact
 
@@ -8,7 +8,7 @@ CLIENT = "go.etcd.io/etcd/client/v3"
 def client():
     packages = ["go.etcd.io/etcd/api/v3/v3rpc/rpctypes", CLIENT, f"{CLIENT}/concurrency", f"{CLIENT}/ordering"]
     more = [(CLIENT, "ErrKeepAliveHalted", "ErrKeepAliveHalted{}"), ("go.etcd.io/raft/v3", "ErrProposalDropped", "ErrProposalDropped")]
-    # Most errors have a second variable, ErrGRPC*, for their form on the wire. The first other name takes precedence.
+    # Most errors also have an ErrGRPC* variable for their wire form. The first name without GRPC takes precedence.
     names = {}
     for name, text in sorted(go_errors(packages, more), key=lambda error: "GRPC" in error[0]):
         names.setdefault(text.rpartition(" desc = ")[2], name.replace("GRPC", ""))

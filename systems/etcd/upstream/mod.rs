@@ -1,4 +1,4 @@
-//! The errors of etcd's Go packages: rpctypes, which the server and its clients share, and clientv3.
+//! Compares the table with the errors in etcd's Go packages clientv3 and rpctypes (shared by the server and clients).
 
 use derrno::Domain;
 

@@ -1,7 +1,7 @@
-// Runs a scripted server over HTTP/1.1 and HTTP/2, and the JavaScript driver against it. Prints both ports. Then, for each
-// JSON line {port, stream, script} on stdin, prints the class that the driver throws.
+// Starts a scripted server on an HTTP/1.1 port and an HTTP/2 port, and prints both ports. Then, for each JSON line
+// {port, stream, script} on stdin, calls the server with the JavaScript driver and prints the class of the exception.
 //
-// The query, or the stream token, holds the response as JSON {status, body}. If there is no status, the server reads the
+// The query or stream token specifies the response as JSON {status, body}. If there is no status, the server reads the
 // whole request and drops the connection.
 const fauna = require("fauna");
 const http = require("node:http");

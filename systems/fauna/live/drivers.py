@@ -1,6 +1,6 @@
-"""A scripted server, using the Python and JavaScript drivers.
+"""Runs Fauna's Python and JavaScript drivers against a scripted server.
 
-No Fauna server is available from the package registries, so this does not show whether a real one applies a write.
+No Fauna server is available from the package registries, so this test cannot show whether a real server applies a write.
 
 Each label is the class that the JavaScript driver throws, followed by the Python class if it differs. The differences are
 explained in ../upstream/allowed.csv.
@@ -77,7 +77,7 @@ def provoke(status, body, ports=None):
 
 
 def show(before, js, py, code):
-    """Prints the result. A class may be not_applied only if the code is too."""
+    """Prints the result. An exception class may be classified as not_applied only if the error code is too."""
     for name in (js, py):
         seen = derrno.Code("fauna_driver", name).effect
         assert seen != "not_applied" or code.effect == seen, (name, str(code))

@@ -1,10 +1,10 @@
-// Prints the class that the JavaScript driver raises for each Fauna code, and whether it retries. The driver gets
-// canned responses instead of a server. The codes arrive on stdin as "fauna,code status" lines.
+// Prints the class that the JavaScript driver raises for each Fauna code, and whether it retries. The driver receives
+// canned responses, so no server is needed. The codes are read from stdin as "fauna,code status" lines.
 const fauna = require("fauna");
 const line = (...fields) => console.log(fields.join(","));
 
 const failure = (code) => ({
-  // In tagged format, with the members that the driver needs to choose the right class.
+  // The error uses the tagged format, and has the fields that the driver needs to choose the right class.
   error: { code, message: "m", abort: { "@int": "1" }, constraint_failures: [{ paths: [], message: "m" }] },
   type: "error",
 });

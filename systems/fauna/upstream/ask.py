@@ -1,4 +1,4 @@
-"""Prints the upstream libraries' codes and texts; see tests/upstream/upstream.py."""
+"""Prints the upstream libraries' error codes and messages. See tests/upstream/upstream.py."""
 
 import csv
 import pathlib
@@ -17,18 +17,21 @@ def fauna():
     for line in input_codes("fauna"):
         code, status = line.split(" ")
         body = {"error": {"code": code, "message": "m", "abort": 1, "constraint_failures": [{"message": "m"}]}}
-        # The driver gives an error event of a stream the status 400.
+        # The driver assigns status 400 to error events in a stream.
         error = raised(lambda: FaunaError.parse_error_and_throw(body, 400 if status == "200" else int(status)))
         print_fact("fauna", line, "raises", path(type(error)))
         print_fact("fauna", line, "repeats", is_retried(retry, error))
     for cls in sorted(tree("fauna_driver", "fauna"), key=path):
-        if not issubclass(cls, FaunaError):  # those are covered above, by code
+        if not issubclass(cls, FaunaError):  # FaunaError subclasses are covered by the loop above
             error = cls(502, "m") if hasattr(cls, "status_code") else cls()
             print_fact("fauna_driver", path(cls), "repeats", is_retried(retry, error))
 
 
 def source(directory):
-    """Reads the server's codes for FQL v10. The table has only the most common codes of FQL v4, so those are only looked up."""
+    """Extracts all FQL v10 codes from the server's source.
+
+    The table lists only the most common FQL v4 codes, so for v4 this only checks that the listed codes exist.
+    """
     model, api = (read_source(directory, f"ext/{part}/src/main/scala/**/*.scala") for part in ("model", "api"))
     codes = re.findall(r'(?:Query\w+Failure(?:\.Simple)?\(\s*(?:code = )?|(?:def|val) code = )"([a-z_]+)"', model)
     codes += re.findall(r'= "([a-z_]+)"', read_source(directory, "ext/model/src/main/scala/runtime/stream/Event.scala").partition("object Code")[2].partition("}")[0])

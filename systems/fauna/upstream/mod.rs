@@ -1,4 +1,4 @@
-//! Fauna's Python and JavaScript drivers.
+//! Compares the tables with Fauna's Python and JavaScript drivers.
 
 use derrno::Domain;
 use derrno_tests::workspace::node_modules;

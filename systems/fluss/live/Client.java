@@ -17,7 +17,7 @@ import org.apache.fluss.rpc.protocol.Errors;
 import org.apache.fluss.security.acl.*;
 import org.apache.fluss.types.DataTypes;
 
-/** Runs the requests on standard input with the Java client. clients.py describes the protocol. */
+/** Reads requests from standard input and runs them with the Java client. clients.py describes the protocol. */
 public class Client {
     private static final Map<String, Client> CLIENTS = new ConcurrentHashMap<>();
     private static String requestTimeout;

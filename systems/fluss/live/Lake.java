@@ -6,7 +6,7 @@ import org.apache.fluss.lake.source.LakeSource;
 import org.apache.fluss.lake.writer.LakeTieringFactory;
 import org.apache.fluss.metadata.*;
 
-/** A lake storage plugin that only remembers the names of its tables. It enables the servers' code for lake tables. */
+/** A lake storage plugin that stores only table names. It lets the tests reach the servers' lake table code paths. */
 public class Lake implements LakeStoragePlugin, LakeStorage, LakeCatalog {
     private final Set<TablePath> tables = new HashSet<>();
 

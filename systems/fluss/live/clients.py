@@ -1,9 +1,10 @@
-"""One interface to pyfluss, the Java client and the Rust client.
+"""A common interface to pyfluss, the Java client and the Rust client.
 
 `start(connection, operation, *arguments)` returns a future of a `Result`. The operation "connect" creates the named connection.
-The Java and Rust programs read a request per line, `id connection operation arguments...`, and write `id code text` when it ends.
-The fields are separated by tabs, and form feeds replace the newlines of the text. The code is empty for a success, and "?" for an
-exception without a code, which derrno then classifies by its text.
+The Java and Rust programs read one request per line (`id connection operation arguments...`), and write `id code text`
+when the request completes.
+The fields are separated by tabs, and form feeds replace newlines in the error text. The code is empty on success. It is
+"?" for an exception without a code, which derrno then classifies by its text.
 """
 
 import asyncio
@@ -20,15 +21,15 @@ import pyarrow
 from cluster import HERE, JAVA_OPTIONS
 from process import TIMEOUT, NotYet, child, until
 
-Result = collections.namedtuple("Result", "code text")  # the code is None for a success
+Result = collections.namedtuple("Result", "code text")  # the code is None on success
 UNLIMITED = 2**31 - 1  # the default number of retries
 SINGLE_ATTEMPT_ACKS_LEADER, SINGLE_ATTEMPT = 2, 3  # contexts
 
 
 def in_context(code, context):
     """Adds a context to a code, if that changes its effect."""
-    sharper = derrno.Code("fluss", code.native, code.context or context) if code.domain == "fluss" else code
-    return sharper if sharper.effect != code.effect else code
+    specific = derrno.Code("fluss", code.native, code.context or context) if code.domain == "fluss" else code
+    return specific if specific.effect != code.effect else code
 
 
 class Client:
@@ -71,7 +72,7 @@ class Program(Client):
 
 
 def java(classes, log=None, request_timeout="30s"):
-    """Starts Client.java, which has been compiled to `classes`."""
+    """Starts Client.java from the compiled classes in the directory `classes`."""
     return Program("Java", jvm.java("fluss-client", *JAVA_OPTIONS, "Client", request_timeout, classes=classes), log)
 
 
@@ -84,12 +85,12 @@ def path(table):
 
 
 def as_row(fields):
-    """A row is given as its fields or as one dictionary."""
+    """Returns a row from either a sequence of field values or a single dictionary."""
     return fields[0] if isinstance(fields[0], dict) else list(fields)
 
 
 class Connection:
-    """The operations of pyfluss."""
+    """Implements the operations with pyfluss."""
 
     async def connect(self, bootstrap, retries, idempotent, acks, password):
         config = fluss.Config({"bootstrap.servers": bootstrap, "writer.retries": str(retries), "writer.enable-idempotence": idempotent})
@@ -173,7 +174,7 @@ class Python(Client):
         return self.submit(lambda: getattr(self.connections[connection], operation)(*arguments))
 
     def submit(self, call):
-        """Awaits what `call` returns, in the thread of the event loop."""
+        """Runs the async function `call` on the event loop's thread, and returns a future of its `Result`."""
 
         async def run():
             try:

@@ -40,7 +40,7 @@ def is_listening(port):
 
 
 def is_serving(port):
-    """Returns whether ZooKeeper has started. It accepts connections earlier, but may never respond on them."""
+    """Returns whether ZooKeeper has started. ZooKeeper accepts connections before that, but may never respond on them."""
     with socket.create_connection(("127.0.0.1", port), timeout=2) as link:
         link.sendall(b"srvr")
         return b"Mode:" in link.makefile("rb").read()
@@ -59,11 +59,11 @@ class Node(Server):
         super().__init__(command, cluster.directory / f"{name}.log", lambda: cluster.zookeeper.exists(registration) and is_listening(self.port))
 
     def up(self):
-        """Waits longer than for other servers, because several JVMs start at once."""
+        """Waits for startup with a longer timeout than usual, because several JVMs start at once."""
         return within(4 * TIMEOUT, self.ready) or super().up()
 
     def crash(self):
-        """Kills the node and removes its registration, which saves waiting for its ZooKeeper session to expire."""
+        """Kills the node and removes its registration, to avoid waiting for its ZooKeeper session to expire."""
         self.end()
         with contextlib.suppress(NoNodeError):
             self.cluster.zookeeper.delete(self.registration)
@@ -77,7 +77,10 @@ class Node(Server):
 
 
 class Fluss:
-    """`advertise` maps a tablet server's port to the one that clients use. `plugins` is added to the class path."""
+    """A running cluster.
+
+    `advertise` maps a tablet server's port to its advertised port. `plugins` is added to the class path.
+    """
 
     def __init__(self, directory, settings, advertise=lambda port: port, plugins=None):
         self.directory, self.plugins, port = directory, plugins, free_port()
@@ -125,7 +128,7 @@ class Fluss:
         return dict(node for root in roots for node in walk(root))
 
     def table_id(self, table):
-        """Returns the ID of a table that is named like "fluss.orders"."""
+        """Returns the ID of a table, given a qualified name such as "fluss.orders"."""
         return self.read("/metadata/databases/{}/tables/{}".format(*table.split(".")))["table_id"]
 
     def bucket(self, table):
@@ -134,9 +137,9 @@ class Fluss:
             return self.read(f"/tabletservers/tables/{self.table_id(table)}/buckets/0/leader_isr")
 
     def replicas(self, table):
-        """Waits until all three replicas are in sync. Returns the leader, and then the followers in the order of election."""
+        """Waits until all three replicas are in sync. Returns the leader, followed by the followers in election order."""
 
-        def in_sync():  # a race in Replica.maybeShrinkIsr can remove a new leader itself from the set
+        def in_sync():  # a race in Replica.maybeShrinkIsr can drop a new leader from the in-sync set
             return (bucket := self.bucket(table)) and len({bucket["leader"], *bucket["isr"]} - {-1}) == 3 and bucket
 
         leader = until(f"{table} is in sync", in_sync)["leader"]

@@ -55,7 +55,7 @@ def error_texts(stage):
 
 
 def java_log(stage):
-    """Checks what derrno finds in the lines that the Java client has logged or thrown."""
+    """Checks how derrno classifies the Java client's log lines and exception messages."""
     lines = stage.java_log.read_text().splitlines() + [line for _, client, _, text in stage.errors if client is stage.java for line in text.splitlines()]
     for fragment in LOG_FRAGMENTS:
         matching = [line for line in lines if re.search(fragment, line)]

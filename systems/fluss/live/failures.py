@@ -13,7 +13,7 @@ ONCE = {"retries": 0, "idempotent": False}
 
 
 def log_size(stage, node, table):
-    """Returns the bytes in a replica's log, including those that are not committed."""
+    """Returns the size of a replica's log in bytes, including uncommitted records."""
     return sum(path.stat().st_size for path in stage.segments(node, table))
 
 
@@ -28,9 +28,9 @@ def append_until_replicated(stage, connection, table, node):
 
 
 def frozen_followers(stage):
-    """The leader appends, removes the followers from the in-sync set, and times out after the 30 s that the clients allow.
+    """The leader appends the write and removes the followers from the in-sync set. The request times out after 30 s.
 
-    A client that retries then gets 29 and reports only that, although its first attempt is stored.
+    A client that retries then gets error 29 and reports only that error, although its first attempt was stored.
     """
     leader, *followers = stage.create(table := "fluss.stalled")
     value, batch = raw.new_batch(stage)

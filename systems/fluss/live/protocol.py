@@ -8,7 +8,7 @@ from process import TIMEOUT
 
 API_VERSIONS, DROP_DATABASE, METADATA, PRODUCE_LOG, FETCH_LOG, PUT_KV, ADJUST_ISR = 1000, 1002, 1012, 1014, 1015, 1016, 1020
 LAKE_TIERING_HEARTBEAT = 1042
-OK, ERROR = 0, 1  # types of response frames
+OK, ERROR = 0, 1  # response frame types
 
 
 def varint(value):

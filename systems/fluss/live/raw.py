@@ -1,4 +1,4 @@
-"""Requests that the official clients never send. The responses go through derrno's wire decoder."""
+"""Sends requests that the official clients never send, and parses the responses with derrno's wire decoder."""
 
 import struct
 
@@ -25,7 +25,7 @@ def first_item(what, frame, context=SINGLE_ATTEMPT):
 
 
 def fetch(port, table_id, offset, projection=None):
-    """Returns the item of the first bucket."""
+    """Sends a fetch request, and returns the response item for the first bucket."""
     table = message(table_id, int(projection is not None), projection, message(None, 0, offset, 1 << 20))
     return fields(body(request(port, protocol.FETCH_LOG, message(-1, 1 << 20, table, 0, 0)))[1])[2]
 
@@ -35,7 +35,10 @@ def produce(port, table_id, batch, timeout_ms=60_000):
 
 
 def new_batch(stage):
-    """Returns a new value and a batch that contains it. pyfluss encodes the batch, and this reads it from a scratch table."""
+    """Returns a new value and a batch that contains it.
+
+    The batch is obtained by writing the value to a scratch table with pyfluss and fetching it.
+    """
     value = next(stage.values)
     stage.python.do("main", "create_table", table := f"fluss.batch{value}", 1, "table.replication.factor", "2")
     stage.python.do("main", "append", table, value)
@@ -69,7 +72,7 @@ def log_table(stage):
 
 
 def delete_key_1(stage, table, schema=1, columns=None):
-    record = struct.pack("<i", 2) + b"\x01\x01"  # the length of the key, the key, and no row
+    record = struct.pack("<i", 2) + b"\x01\x01"  # key length and key; a missing row means delete
     batch = b"\0" + checksummed(struct.pack("<hbqii", schema, 0, -1, -1, 1) + record)
     bucket = message(None, 0, struct.pack("<i", len(batch)) + batch)
     leader, *_ = stage.fluss.replicas(table)
@@ -87,7 +90,7 @@ def primary_key_table(stage):
 
 
 def in_sync_set(stage):
-    """Sends the request with which a leader changes the in-sync set."""
+    """Sends invalid AdjustIsr requests. A leader normally uses this request to change the in-sync set."""
     table = "fluss.raw"
     stage.fluss.replicas(table)
     before = stage.fluss.bucket(table)
@@ -105,7 +108,7 @@ def in_sync_set(stage):
 
 
 def lake(stage):
-    """This changes the key encoding of all tables that are created later."""
+    """Provokes lake storage errors. Enabling the lake changes the key encoding of all tables that are created later."""
     for client in stage.clients:
         client.connect("main", stage.fluss.bootstrap)
     stage.java.do("main", "configure", "datalake.format", "paimon")

@@ -1,4 +1,4 @@
-"""Requests that a healthy cluster or the client itself refuses."""
+"""Sends requests that are rejected by a healthy cluster or by the client library."""
 
 import os
 import time
@@ -46,7 +46,7 @@ def partitions(stage):
 
 
 def administration(stage):
-    """Only the Java client has all of these operations."""
+    """Provokes administration errors. Only the Java client supports all of these operations."""
     java, only = stage.java, {"by": [stage.java]}
     stage.refused("tag a missing server", "add_tag", "TEMPORARY_OFFLINE", 0, 9, **only)
     java.do("main", "add_tag", "TEMPORARY_OFFLINE", 1, 2)
@@ -130,7 +130,10 @@ def corrupt_log(stage):
 
 
 def broken_servers(stage):
-    """One tablet server fails and returns with a rack, which the others lack. The coordinator returns without an authorizer."""
+    """Crashes one tablet server and restarts it as the only server with a rack setting.
+
+    Then restarts the coordinator without an authorizer.
+    """
     stage.python.do("main", "create_table", table := "fluss.unreplicated", 1, "table.replication.factor", "1")
     node = stage.fluss.tablets[until(f"{table} has a leader", lambda: stage.fluss.bucket(table))["leader"]]
     node.crash()

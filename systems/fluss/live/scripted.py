@@ -1,6 +1,6 @@
-"""Sends pyfluss the codes that errors.py cannot get from a real cluster, and checks that it passes them on.
+"""Sends pyfluss the codes that errors.py cannot provoke on a real cluster, and checks that pyfluss reports them unchanged.
 
-The scripted server handles the connection setup. Dropping a database named like "d-1" returns the code in the name.
+The scripted server handles the connection setup. A request to drop the database "d<N>", such as "d-1", fails with code N.
 """
 
 import csv
@@ -46,7 +46,7 @@ class Responder(socketserver.StreamRequestHandler):
 
 
 def check_coverage():
-    """Checks that each code is either provoked or scripted, and that none is both."""
+    """Checks that each code is covered by either errors.py or this script, but not by both."""
     here = pathlib.Path(__file__).parent
     with open(here.parent / "codes.csv", newline="", encoding="utf-8") as table:
         known = {int(row["native"]) for row in csv.DictReader(table) if row["domain"] == "fluss" and row["kind"] != "ok"}

@@ -18,10 +18,10 @@ OPENING = threading.Lock()
 
 @functools.cache
 def connected(bootstrap, retries, idempotent, classes=None, timeout=None):
-    """Returns a client with the connection "shared". All lanes use it, so that it has several batches in flight."""
+    """Returns a client with the connection "shared". All lanes share the client, so that several batches are in flight."""
     client = clients.java(classes, request_timeout=timeout) if classes else clients.Python()
     for request in ("connect", bootstrap, retries, str(idempotent).lower(), "all", ""), ("open", TABLE):
-        while client.start("shared", *request).result().code is not None:  # the soak has the timeout
+        while client.start("shared", *request).result().code is not None:  # the soak runner enforces a timeout
             time.sleep(1)
     return client
 
@@ -32,7 +32,8 @@ def connect(**settings):
         client = connected(**settings)
 
     def write(value):
-        # A stalled write takes 30 s to fail. Most lanes of a writer without retries give up earlier, and try new values meanwhile.
+        # A stalled write takes 30 s to fail. If retries are disabled, most lanes stop waiting earlier and move on to
+        # new values.
         patience = 40 if settings["retries"] or value // VALUES_PER_LANE % 4 == 0 else 2
         try:
             code, text = client.start("shared", "append", TABLE, value).result(patience)
@@ -40,7 +41,7 @@ def connect(**settings):
             raise Failed(derrno.no_response(), "the write did not end") from None
         if code is None:
             return
-        if code.name == "TABLE_NOT_EXIST":  # pyfluss forgets its tables when it can reach no tablet server
+        if code.name == "TABLE_NOT_EXIST":  # pyfluss drops its table metadata when no tablet server is reachable
             client.call("shared", "open", TABLE)
         raise Failed(clients.in_context(code, 0 if settings["retries"] else clients.SINGLE_ATTEMPT), text)
 
@@ -86,7 +87,9 @@ class Cluster(Driver):
 
     @contextlib.contextmanager
     def stall(self, aim, seconds=10):
-        """Freezes both followers for longer than the other faults last, so that they leave the in-sync set."""
+        """Freezes both followers for longer than the other faults last, so that the followers drop out of the in-sync
+        set.
+        """
         leader = self.leader()
         with frozen_by(aim, self.pids(node for node in self.nodes if node is not leader)):
             time.sleep(seconds)
@@ -97,7 +100,7 @@ class Cluster(Driver):
         return self.stall(aim, seconds=42)
 
     def revive(self):
-        # A leader of 0.9.1 can remove itself from the in-sync set, and then never adds itself again.
+        # In Fluss 0.9.1, a leader can remove itself from the in-sync set and never rejoin it.
         bucket = self.fluss.bucket(TABLE)
         if len(bucket["isr"]) == 2 and bucket["leader"] not in (-1, *bucket["isr"]):
             self.nodes[bucket["leader"]].crash()

@@ -1,4 +1,4 @@
-"""The cluster and the clients that all scenarios share, and the checks that they apply to each error."""
+"""The cluster and the clients that all scenarios share, and the checks that are applied to each error."""
 
 import collections
 import itertools
@@ -62,18 +62,18 @@ class Stage:
         return codes
 
     def fails(self, what, *request, by=None, connection="main", context=0):
-        """Runs a request that must fail with each of the clients `by`. Returns the distinct codes."""
+        """Runs a request that must fail with each client in `by`. Returns the distinct codes."""
         results = {client: client.call(connection, *request) for client in by or self.clients}
         return list(dict.fromkeys(self.show(what, results, context).values()))
 
     def refused(self, what, *request, **options):
-        """Like `fails`, for an administrative request. It checks whether ZooKeeper's data has changed."""
+        """Like `fails`, but for an administrative request. Also checks whether the data in ZooKeeper has changed."""
         before = self.fluss.state()
         for code in self.fails(what, *request, context=SINGLE_ATTEMPT, **options):
             scenario.effect_seen(code, self.fluss.state() != before)
 
     def written(self, what, table, writes, context=0):
-        """Checks the failed writes `{client: (value, result)}` against the table."""
+        """Checks whether failed writes are stored in the table. `writes` maps each client to `(value, result)`."""
         codes, stored = self.show(what, {client: result for client, (_, result) in writes.items()}, context), self.read(table)
         for client, (value, _) in writes.items():
             scenario.effect_seen(codes[client], value in stored)
@@ -85,7 +85,9 @@ class Stage:
         return lambda: {client: (values[client], future.result(clients.TIMEOUT)) for client, future in futures.items()}
 
     def writer(self, connection, table, **settings):
-        """Connects each client and writes once, so that it has the table's metadata and a connection to the leader."""
+        """Connects each client and writes once, so that the client has cached the table's metadata and connected to the
+        leader.
+        """
         for client in self.clients:
             client.connect(connection, self.fluss.bootstrap, **settings)
             client.do(connection, "append", table, 0)

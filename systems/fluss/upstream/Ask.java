@@ -29,7 +29,7 @@ public class Ask {
         }
     }
 
-    /** The Java writer's `Sender.canRetry` makes this test. */
+    /** Applies the same test as `Sender.canRetry` in the Java writer. */
     private static String retriable(Class<?> type) {
         return RetriableException.class.isAssignableFrom(type) ? "yes" : "no";
     }

@@ -1,4 +1,4 @@
-"""Prints the upstream libraries' codes and texts; see tests/upstream/upstream.py."""
+"""Prints the upstream libraries' error codes and messages. See tests/upstream/upstream.py."""
 
 import re
 import tomllib
@@ -26,7 +26,7 @@ def source(directory):
 
 
 def check_patterns():
-    """Checks that the literal parts of each message in patterns.toml are in a class of the client or the server."""
+    """Checks that the literal parts of each message in patterns.toml occur in a class file of the client or the server."""
     elsewhere = {"no alive tablet server in cluster", "java.io.FileNotFoundException"}  # in Fluss 0.5 to 0.8, and in the JDK
     classes = b""
     for name in "fluss-client", "fluss-server":

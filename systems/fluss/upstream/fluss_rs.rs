@@ -1,9 +1,9 @@
-//! Prints what fluss-rs knows about every code. Only the file with its error enum is compiled, because the whole client
-//! takes minutes to build. The rows' numbers arrive on stdin.
+//! Prints the name, message and retriable flag of each code in fluss-rs. Only the source file that defines the error
+//! enum is compiled, because the whole client takes minutes to build. The codes to check are read from stdin.
 #![allow(dead_code, missing_docs)]
 
 mod proto {
-    /// Stands in for the protobuf message that the file converts from.
+    /// A stub for the protobuf message that the included file refers to.
     pub struct ErrorResponse {
         pub error_code: i32,
         pub error_message: Option<String>,
@@ -32,7 +32,7 @@ fn main() {
     }
 }
 
-/// `NotLeaderOrFollower` as `NOT_LEADER_OR_FOLLOWER`.
+/// Converts a name such as `NotLeaderOrFollower` to `NOT_LEADER_OR_FOLLOWER`.
 fn upper(camel: &str) -> String {
     let mut name = String::new();
     for letter in camel.chars() {

@@ -1,4 +1,4 @@
-//! The server's jar, pyfluss and fluss-rs.
+//! Compares the tables with the server's jar, pyfluss and fluss-rs.
 
 use std::path::PathBuf;
 use std::process::Command;
@@ -34,7 +34,7 @@ fn the_java_texts_of_the_log_patterns_are_in_the_jars() {
     run(&mut ask("fluss", "check_patterns"));
 }
 
-/// Returns the codes and classes of the server's jar, and those of `newer.csv`, which only later sources have.
+/// Returns the codes and classes in the server's jar, plus the entries in `newer.csv`, which come from later versions.
 fn java_facts() -> Vec<Fact> {
     let mut java = Command::new("java");
     java.arg("-cp").arg(jars("fluss-server")).arg(root("systems/fluss/upstream/Ask.java"));

@@ -30,7 +30,7 @@ def wait(what, event):
 
 
 class Hold:
-    """Pauses the handler for one key at a chosen point, and signals when it gets there."""
+    """Pauses the handler for one key at a chosen point, and signals when the handler reaches that point."""
 
     def __init__(self, where):
         self.where = where
@@ -53,12 +53,12 @@ def same(data):
     return data
 
 
-def refuses(data):
+def reject_bytes(data):
     raise ValueError("not these bytes")
 
 
 class Service(grpc.GenericRpcHandler):
-    """Every method writes one key."""
+    """A service in which every method writes one key."""
 
     def __init__(self):
         self.versions, self.holds = {}, {}
@@ -82,8 +82,8 @@ class Service(grpc.GenericRpcHandler):
             finally:
                 hold.done.set()
 
-        reads = refuses if method == "unread" else same
-        return grpc.unary_unary_rpc_method_handler(handle, reads, refuses if method == "unsent" else same)
+        reads = reject_bytes if method == "unread" else same
+        return grpc.unary_unary_rpc_method_handler(handle, reads, reject_bytes if method == "unsent" else same)
 
     def create(self, key, context):
         if key in self.versions:
@@ -214,7 +214,7 @@ def plain():
     read_back(end("deadline that has already passed", call, NOT_SENT), "i")
     for name in ("INVALID_ARGUMENT", "PERMISSION_DENIED", "OUT_OF_RANGE", "DATA_LOSS", "UNAUTHENTICATED", "UNAVAILABLE"):
         read_back(end(f"handler that refuses with {name}", start("refuses_before", name)), name)
-    unwritten = CHANNEL.unary_unary("/test/create", refuses, same)
+    unwritten = CHANNEL.unary_unary("/test/create", reject_bytes, same)
     try:
         unwritten(b"j", timeout=TIMEOUT)
         raise AssertionError("the request cannot be written")
@@ -243,14 +243,14 @@ def held(method, key, where, over=None):
 def held_in_time(method, key, where):
     """Like `held`, but with a deadline. Retries if the deadline passes before the handler is paused."""
 
-    def stands():
+    def attempt():
         name = f"{key}-{next(numbers)}"
         hold = SERVICE.holds[name] = Hold(where)
         call = start(method, name, timeout=3)
         until(f"the handler of {name} is paused {where} its write, or the deadline passes", lambda: hold.arrived.is_set() or call.done())
         return (call, hold, name) if hold.arrived.is_set() else None
 
-    return until(f"a handler of {key} is paused {where} its write", stands)
+    return until(f"a handler of {key} is paused {where} its write", attempt)
 
 
 def abandoned():

@@ -1,4 +1,4 @@
-//! A grpcio server, using grpcio and raw HTTP/2.
+//! Live tests against a grpcio server, using grpcio and raw HTTP/2.
 
 use crate::harness::{assert_output, script};
 

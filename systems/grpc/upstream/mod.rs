@@ -1,4 +1,4 @@
-//! grpcio and tonic.
+//! Compares the table with grpcio and tonic.
 
 use derrno::Domain;
 
@@ -21,7 +21,7 @@ fn matches_upstream() {
 /// The version of tonic to compare with.
 const TONIC: &str = "0.14.9";
 
-/// Parses the Rust enum variants that have a discriminant: `NotFound = 5,`.
+/// Parses the Rust enum variants that have a discriminant, such as `NotFound = 5,`.
 fn numbered(source: &str, domain: Domain) -> Vec<Fact> {
     let members = source.lines().filter_map(|line| {
         let (name, number) = line.trim().strip_suffix(',')?.split_once(" = ")?;

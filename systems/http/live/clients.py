@@ -1,6 +1,6 @@
 """Classifies exceptions from httpx, requests, aiohttp, redis-py and boto3, using only the exception.
 
-A Python server stands in for AWS. For Redis, only connection failures are covered.
+A local Python server simulates AWS. For Redis, only connection failures are covered.
 """
 
 import asyncio
@@ -134,7 +134,7 @@ with refusing() as port:
     raised("unexpected version", bucket(here).put_object, Bucket="b", Key="k")
     raised("too many requests", bucket(here).put_object, Bucket="slow", Key="k")
 
-# These clients retry internally, so a refused connection says nothing about the first attempt.
+# These clients retry internally, so a refused connection does not prove that the first attempt was not applied.
 raised("server gone after the first attempt", retrying_session().post, f"http://127.0.0.1:{taken_once()}")
 raised("server gone after the first attempt", redis.Redis(port=taken_once(), protocol=2, retry=Retry(NoBackoff(), 1)).incr, "key")
 raised("server gone after the first attempt", bucket(f"http://127.0.0.1:{taken_once()}", 2).put_object, Bucket="b", Key="k")

@@ -1,4 +1,4 @@
-//! A Python server, directly and behind nginx, using raw requests.
+//! Live tests that send raw HTTP requests to a Python server, both directly and through nginx.
 
 use derrno_tests::workspace::scratch;
 

@@ -1,4 +1,4 @@
-//! The `http` crate, Python's `http` module and nginx.
+//! Compares the table with the `http` crate, Python's `http` module and nginx.
 
 use std::process::Command;
 
@@ -39,7 +39,8 @@ fn in_macro(source: &str) -> Vec<Fact> {
     entries.collect()
 }
 
-/// Parses `number phrase` lines. They cover only some statuses, and each phrase must be a name or alias of its row.
+/// Parses `number phrase` lines. The lines need not cover every status, but each phrase must be a name or alias of its
+/// row.
 fn lines<'a>(lines: impl Iterator<Item = &'a str>) -> Vec<Fact> {
     let facts = lines.filter_map(|line| {
         let (number, phrase) = line.split_once(' ')?;

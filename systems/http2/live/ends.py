@@ -55,7 +55,10 @@ def wait(what, event):
 
 
 class Hold:
-    """Events for a paused handler: it has arrived (`arrived`), may resume (`on`), and has finished (`done`)."""
+    """The events that control a paused handler.
+
+    `arrived` is set when it pauses, `on` resumes it, and `done` is set when it finishes.
+    """
 
     def __init__(self):
         self.arrived, self.on, self.done = threading.Event(), threading.Event(), threading.Event()

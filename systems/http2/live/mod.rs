@@ -1,4 +1,4 @@
-//! nginx, using raw frames and curl.
+//! Live tests against nginx, using raw frames and curl.
 
 use derrno_tests::workspace::scratch;
 

@@ -1,4 +1,4 @@
-//! nghttp2 and the two libraries named h2.
+//! Compares the table with nghttp2, the `h2` crate and the `h2` Python package.
 
 use derrno::Domain;
 

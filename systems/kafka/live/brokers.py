@@ -1,4 +1,4 @@
-"""Runs all scenarios on one cluster. The arguments are the builds of producer.c."""
+"""Runs all scenarios on one cluster. The arguments are the executables built from producer.c."""
 
 import pathlib
 import shutil
@@ -12,7 +12,7 @@ from clients import java
 from cluster import Kafka
 from scenario import show
 
-# Parts of lines that the Java client logs during the scenarios.
+# Substrings of the lines that the Java client logs during the scenarios.
 LOGGED = [
     "=INVALID_TOPIC_EXCEPTION}",
     "=UNKNOWN_TOPIC_OR_PARTITION}",
@@ -35,7 +35,7 @@ LOGGED = [
 
 
 def java_log(path):
-    """Classifies what the Java client logged."""
+    """Classifies the Java client's log lines."""
     lines = path.read_text().splitlines()
     for part in LOGGED:
         codes = {derrno.from_error(line) for line in lines if part in line}
@@ -45,7 +45,7 @@ def java_log(path):
 
 def main():
     directory = pathlib.Path(tempfile.mkdtemp(prefix="derrno-kafka-"))  # kept if a scenario fails
-    # A frozen follower leaves the in-sync set, but is never fenced, so the leaders stay where they are.
+    # A frozen follower leaves the in-sync set, but is never fenced, so leadership does not move.
     kafka = Kafka(directory, {"replica.lag.time.max.ms": 5000, "broker.session.timeout.ms": 600_000})
     java("java.lang.System").setErr(java("java.io.PrintStream")(str(directory / "client.log")))
     for scenario in (

@@ -1,4 +1,4 @@
-"""Calls Kafka's clients in the same way, and classifies their errors as an application would.
+"""A common interface to the Kafka clients, which classifies their errors as an application would.
 
 A producer's `send` queues a record. It returns a function that waits for the result, which is a `Failure` or None.
 """
@@ -45,7 +45,7 @@ def java(name):
 
 
 def properties(settings):
-    """Converts settings for the Java client, which takes its credentials in another form than librdkafka."""
+    """Converts settings for the Java client, which expects credentials in a different format from librdkafka."""
     settings = as_texts(settings)
     if user := settings.pop("sasl.username", None):
         settings["sasl.jaas.config"] = f'{PLAIN_LOGIN} username="{user}" password="{settings.pop("sasl.password")}";'
@@ -53,7 +53,10 @@ def properties(settings):
 
 
 def java_failure(call, context=0):
-    """Classifies the exception that a Java call throws by its text and those of its causes. Returns None if it succeeds."""
+    """Runs a Java call and classifies its exception, using the messages of the whole cause chain.
+
+    Returns None on success.
+    """
     try:
         call()
     except java("java.lang.Exception") as error:
@@ -67,7 +70,7 @@ def java_failure(call, context=0):
 
 
 def confluent_failure(call):
-    """Classifies the exception that a call of confluent-kafka raises. Returns None if it succeeds."""
+    """Runs a confluent-kafka call and classifies its exception. Returns None on success."""
     try:
         call()
     except confluent_kafka.KafkaException as error:
@@ -76,7 +79,10 @@ def confluent_failure(call):
 
 
 def message(name, /, **fields):
-    """Returns one of the client's generated structures. A field `group_id` is set by `setGroupId`."""
+    """Builds one of the Java client's generated protocol messages.
+
+    Keyword arguments map to setters, such as `group_id` to `setGroupId`.
+    """
     data = java(f".common.message.{name}")()
     for field, value in fields.items():
         name = field.title().replace("_", "")
@@ -114,7 +120,7 @@ def prefer(kafka, topic, replicas):
 
 
 def elect_preferred_leaders(kafka):
-    """Asks the controller directly, because an admin client might ask a frozen broker."""
+    """Sends the election request directly to the controller, because an admin client might pick a frozen broker."""
     call(kafka.controller, 2, message("ElectLeadersRequestData", topic_partitions=None))
 
 
@@ -139,7 +145,7 @@ class Java:
 
 
 class Confluent:
-    """confluent-kafka's producer, which has its own recent librdkafka."""
+    """confluent-kafka's producer, which bundles a recent librdkafka."""
 
     name = "confluent-kafka"
 
@@ -161,11 +167,11 @@ class Confluent:
 
     def close(self):
         self.producer.purge()
-        confluent_failure(self.producer.close)  # it raises any earlier fatal error again
+        confluent_failure(self.producer.close)  # close() re-raises any earlier fatal error
 
 
 class C:
-    """producer.c, which uses the system's librdkafka. It sends one record at a time."""
+    """Runs producer.c, which uses the system's librdkafka and sends one record at a time."""
 
     name = "librdkafka"
 

@@ -46,7 +46,7 @@ SETTINGS = {
 
 
 class Node(Server):
-    """The controller if `number` is 0, and otherwise a broker.
+    """A cluster node. Node 0 is the controller, and the other nodes are brokers.
 
     A broker has three listeners: DIRECT at `port`, RELAYED behind `relay`, and SASL, where the user `guest` needs ACLs.
     """
@@ -64,7 +64,7 @@ class Node(Server):
             settings["process.roles"], settings["listeners"] = "controller", f"CONTROLLER://127.0.0.1:{port}"
         config.write_text("".join(f"{name}={value}\n" for name, value in settings.items()))
         if number:
-            data.mkdir()  # this is all that formatting does for a broker, and it saves starting a JVM
+            data.mkdir()  # equivalent to formatting the broker's storage, without starting a JVM
             (data / "meta.properties").write_text(f"version=1\ncluster.id={CLUSTER_ID}\nnode.id={number}\n")
         else:
             tool = jvm.java("kafka", "kafka.tools.StorageTool", "format", "-t", CLUSTER_ID, "-c", config)
@@ -82,7 +82,7 @@ class Node(Server):
 
 @contextlib.contextmanager
 def polling():
-    """Makes `until` keep polling after an error of confluent-kafka."""
+    """Makes `until` keep polling after a confluent-kafka error."""
     try:
         yield
     except KafkaException as error:
@@ -111,7 +111,7 @@ class Kafka:
 
     @polling()
     def metadata(self, topic=None):
-        time.sleep(0.05)  # this is polled, and each call is a request
+        time.sleep(0.05)  # limits the request rate, because callers poll this method
         return self.admin.list_topics(topic, timeout=5)
 
     def partition(self, topic):
@@ -128,7 +128,7 @@ class Kafka:
         return f"{prefix}-{next(self.numbers)}"
 
     def create(self, config=(), name=None):
-        """Creates a topic with one partition on all brokers, whose leader is broker 1, and returns its name."""
+        """Creates a single-partition topic that is replicated to all brokers and led by broker 1. Returns its name."""
         name, config = name or self.unique("topic"), {key: str(value) for key, value in dict(config).items()}
         self.admin.create_topics([NewTopic(name, 1, replica_assignment=[[1, 2, 3]], config=config)])[name].result(TIMEOUT)
         for broker in self.brokers:

@@ -1,4 +1,4 @@
-"""Provokes errors of transactions, consumers and admin clients, and reads the results back."""
+"""Provokes transaction, consumer and admin client errors, and reads the results back."""
 
 import contextlib
 
@@ -19,7 +19,7 @@ def check(what, failure):
 
 
 class Transactional:
-    """Gives the transactional calls of both producers the same names. Each returns a `Failure` or None."""
+    """A common interface to the transaction methods of both producers. Each method returns a `Failure` or None."""
 
     def __init__(self, kind, kafka, settings=()):
         settings = {"bootstrap.servers": kafka.relayed, "transactional.id": kafka.unique("producer"), **dict(settings)}
@@ -74,7 +74,7 @@ def committed(kafka, group, topic):
 
 @contextlib.contextmanager
 def consumers(kafka, group, settings=()):
-    """Yields a Java consumer and one of confluent-kafka."""
+    """Yields a Java consumer and a confluent-kafka consumer."""
     settings = {"bootstrap.servers": kafka.direct, "group.id": group, "enable.auto.commit": False, **dict(settings)}
     deserializer = java(".common.serialization.IntegerDeserializer")
     first = java(".clients.consumer.KafkaConsumer")(properties(settings | {"auto.offset.reset": "none"}), deserializer(), deserializer())
@@ -138,7 +138,7 @@ def topics(kafka):
         codes.append(check(f"creating a topic with {what} (Java)", java_failure(admin.createTopics([new]).all().get)))
         future = kafka.admin.create_topics([NewTopic(name, partitions, replicas, config=config)])[name]
         assert confluent_failure(future.result).code == codes[-1], what
-    existing = kafka.create()  # the brokers have seen every earlier change when they know this topic
+    existing = kafka.create()  # once the brokers see this topic, they have seen all earlier changes
     applied = any(name in kafka.metadata().topics for name, *_ in requests.values())
     for code in codes:
         effect_seen(code, applied)

@@ -1,7 +1,7 @@
-// Runs librdkafka against its mock cluster, which returns the errors that the scenarios with real brokers do not provoke.
+// Runs librdkafka against its mock cluster, to cover the errors that the scenarios with real brokers cannot provoke.
 //
-// This shows how librdkafka and the adapter report a code. It says nothing about what a real broker stores, so this program
-// prints no `effect` lines.
+// This shows how librdkafka and the adapter report a code. The mock does not show whether a real broker stores the
+// record, so this program prints no `effect` lines.
 #include <derrno/client/rdkafka.h>
 #include <librdkafka/rdkafka_mock.h>
 #include <stdarg.h>
@@ -50,7 +50,7 @@ static void delivered(rd_kafka_t *rk, const rd_kafka_message_t *message, void *o
     struct derrno_code read = derrno_from_rdkafka(message), reported = derrno_kafka_code_(report->err, report->status);
     must("the header", read.domain == reported.domain && read.native == reported.native && read.context.number == reported.context.number);
 #ifndef DERRNO_VENDORED // vendored source has no derrno_find()
-    // derrno must know the code by librdkafka's name, if this librdkafka version has one.
+    // If this librdkafka version has a name for the code, derrno must resolve that name to the same code.
     const char *name = rd_kafka_err2name(message->err);
     struct derrno_code code;
     must(name, strchr(name, '?') || (derrno_find(DERRNO_DOMAIN_KAFKA, name, &code) == 1 &&

@@ -1,4 +1,5 @@
-//! Kafka (three brokers), using the Java client, librdkafka, confluent-kafka and raw requests.
+//! Live tests against a three-broker Kafka cluster, using the Java client, librdkafka, confluent-kafka and raw
+//! requests.
 //!
 //! librdkafka's mock cluster returns the codes that these scenarios do not provoke.
 

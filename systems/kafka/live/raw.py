@@ -1,4 +1,4 @@
-"""Sends single requests, encoded by the Java client's classes, to provoke the codes that clients avoid or retry."""
+"""Sends raw requests, serialized with the Java client's classes, to provoke errors that clients normally avoid or retry."""
 
 import derrno
 from clients import SINGLE_ATTEMPT, SINGLE_ATTEMPT_ACKS_LEADER, Confluent, call, error_of, java, message
@@ -20,7 +20,7 @@ def produce_requests(kafka):
     def produce(records, broker=leader, partition=0, **fields):
         data = message("ProduceRequestData$PartitionProduceData", index=partition, records=records)
         data = message("ProduceRequestData$TopicProduceData", name=topic, partition_data=[data])
-        # From version 12, the broker adds the partition to the transaction itself.
+        # Use request version 11, because from version 12 the broker adds the partition to the transaction automatically.
         return error_of(call(broker, 11, message("ProduceRequestData", acks=1, timeout_ms=1000, topic_data=[data], **fields)))
 
     name = kafka.unique("producer")

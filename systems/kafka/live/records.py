@@ -1,4 +1,4 @@
-"""Provokes errors of producers, and reads their records back."""
+"""Provokes producer errors, and checks whether the failed records were stored."""
 
 import collections
 import contextlib
@@ -24,7 +24,9 @@ def guest(kafka, password="guest"):
 
 @contextlib.contextmanager
 def producers(kafka, settings=(), *, java=({}, NO_RETRIES), rdkafka=({},)):
-    """Yields a Java producer for each of the extra settings in `java`, and all librdkafka producers for each in `rdkafka`."""
+    """Yields a Java producer for each settings variant in `java`, and every librdkafka producer for each variant in
+    `rdkafka`.
+    """
     settings = {"bootstrap.servers": f"127.0.0.1:{kafka.brokers[0].relay.port}", "acks": "all", **dict(settings)}
     kinds = [Confluent, *(functools.partial(C, program) for program in PROGRAMS)]
     clients = [Java(settings | extra) for extra in java]
@@ -35,7 +37,7 @@ def producers(kafka, settings=(), *, java=({}, NO_RETRIES), rdkafka=({},)):
 
 
 def connect(clients, topic):
-    """Waits until each client has written to a topic, so that it sends its next record immediately."""
+    """Waits until each client has written to a topic, so that its next record is sent without delay."""
     for client in clients:
         until(f"{client.name} can write", lambda: not client.send(topic, "first")())
 
@@ -65,7 +67,9 @@ def results(what, sent):
 
 
 def read_back(kafka, topic, *, stored=(), absent=()):
-    """Checks that the values of the given `results` are stored or absent, and that their codes allow that."""
+    """Checks that the values in `stored` are in the topic, that the values in `absent` are not, and that each error
+    code's effect is consistent with that.
+    """
     values = kafka.stored(topic)
     for expected, failed in (True, stored), (False, absent):
         for value, code in failed:
@@ -95,7 +99,10 @@ def invalid_records(kafka):
 
 
 def unsent_records(kafka):
-    """The clients fail these records themselves. They stay open during the read-back, so they could still send them."""
+    """Provokes errors that the clients raise locally.
+
+    The clients stay open while the topic is read back, to detect a late send.
+    """
     topic, missing = kafka.create(ANY_REPLICA), kafka.unique("topic")
     with producers(kafka, java=[{"max.block.ms": 1000}], rdkafka=[{"topic.metadata.propagation.max.ms": 100}]) as clients:
         connect(clients, topic)
@@ -124,7 +131,10 @@ def permissions(kafka):
 
 
 def lost_messages(kafka):
-    """The connection breaks, or a response is late. The same code covers a record that is stored and one that is not."""
+    """The connection breaks, or a response is late.
+
+    The client reports the same code whether or not the record was stored.
+    """
     topic, leader, failed = kafka.create(ANY_REPLICA), kafka.brokers[0], {"request": [], "response": []}
     with producers(kafka, java=[NO_RETRIES], rdkafka=[{"retries": 0}]) as clients:
         for lost in failed:
@@ -148,7 +158,7 @@ def lost_messages(kafka):
 
 
 def refused_after_a_stored_attempt(kafka):
-    """The leader appends a record but has no followers to replicate it. It refuses the client's retry with 19."""
+    """The leader appends a record but has no followers to replicate it. It rejects the client's retry with error 19."""
     topic, [leader, *followers] = kafka.create(), kafka.brokers
     plain, idempotent = ({"retries": 4, "enable.idempotence": choice} for choice in (False, True))
     with producers(kafka, {"request.timeout.ms": 4000}, java=[NO_RETRIES, plain, idempotent], rdkafka=[plain, idempotent]) as clients:
@@ -164,9 +174,9 @@ def refused_after_a_stored_attempt(kafka):
 
 
 def timed_out_after_a_stored_attempt(kafka):
-    """The leader steps down after an append and responds with 6. The clients cannot reach its successor to retry.
+    """The leader steps down after an append and responds with error 6. The clients cannot reach the new leader to retry.
 
-    librdkafka reports the status "not persisted", which is the context 3.
+    librdkafka reports the status "not persisted", which maps to context 3.
     """
     topic, [_, successor, straggler] = kafka.create({"min.insync.replicas": 3}), kafka.brokers
     prefer(kafka, topic, [2, 1, 3])

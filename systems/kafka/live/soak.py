@@ -130,7 +130,7 @@ class Cluster(Driver):
 
     @contextlib.contextmanager
     def stall(self, aim):
-        """Freezes all followers for longer than the leader keeps them in the in-sync set."""
+        """Freezes all followers long enough for the leader to remove them from the in-sync set."""
         leader = self.leader()
         pids = self.pids(node for node in self.nodes if node is not leader)
         aim()

@@ -1,4 +1,4 @@
-"""Prints the upstream libraries' codes and texts; see tests/upstream/upstream.py."""
+"""Prints the upstream libraries' error codes and messages. See tests/upstream/upstream.py."""
 
 import ctypes
 import inspect
@@ -50,7 +50,7 @@ def java_version():
 
 
 def kafka_texts():
-    """Prints the class names and texts of the Java and Python clients, except for 0 (success)."""
+    """Prints the class names and error messages of the Java and Python clients, except for 0 (success)."""
     import confluent_kafka
     import kafka.errors
 

@@ -1,4 +1,4 @@
-//! The Java client, librdkafka, kafka-python and confluent-kafka.
+//! Compares the table with the Java client, librdkafka, kafka-python and confluent-kafka.
 
 use derrno::Domain;
 use derrno_codes::Client;
@@ -37,7 +37,8 @@ fn matches_upstream() {
     check("kafka", &compared, &texts);
 }
 
-/// Compares the broker's codes with the Java client's. The local codes exist only in librdkafka.
+/// Compares the broker's codes with the Java client's. Client-side codes are ignored, because they exist only in
+/// librdkafka.
 fn java_comparison(version: &str, facts: &[Fact]) -> Compared {
     let mut compared = Compared::new(Domain::KAFKA, "kafka-clients", version, facts);
     compared.differences.retain(|[name, how]| !(name.starts_with('_') && how == "derrno only"));

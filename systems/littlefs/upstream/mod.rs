@@ -1,4 +1,4 @@
-//! LittleFS's header.
+//! Compares the table with LittleFS's header.
 
 use derrno::Domain;
 

@@ -1,4 +1,4 @@
-//! lwIP's header.
+//! Compares the table with lwIP's header.
 
 use derrno::Domain;
 

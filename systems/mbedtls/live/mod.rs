@@ -1,4 +1,4 @@
-//! OpenSSL, using an mbedTLS client.
+//! Live tests of an mbedTLS client against an OpenSSL server.
 
 use derrno_tests::workspace::scratch;
 

@@ -36,7 +36,7 @@ def reset(link):
 
 
 class Server:
-    """Accepts one connection and calls `talk` with it and this server. `applied` collects the lines that were read."""
+    """Accepts one connection and calls `talk(connection, server)`. `applied` collects the lines that were read."""
 
     def __init__(self, talk, name="server", **options):
         self.context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)

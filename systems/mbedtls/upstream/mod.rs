@@ -1,4 +1,4 @@
-//! mbedTLS 2, from Debian, and mbedTLS 3, from a crate.
+//! Compares the table with Debian's mbedTLS 2 and with the mbedTLS 3 that a crate bundles.
 
 use std::path::Path;
 

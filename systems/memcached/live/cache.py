@@ -1,4 +1,4 @@
-"""memcached, using libmemcached and the wire protocols.
+"""Provokes memcached errors, using libmemcached and the wire protocols.
 
 The server runs out of memory, is frozen, and is killed during a write. Values are read back afterwards, except from the
 killed server, which loses all its data.
@@ -38,7 +38,7 @@ class Cache(process.Server):
         self.port = int(ports.read_text().split()[-1])
 
     def ask(self, *lines):
-        """Sends the lines and returns everything that the server replies before closing."""
+        """Sends the lines and returns everything that the server sends before it closes the connection."""
         with socket.create_connection(("127.0.0.1", self.port), process.TIMEOUT) as link:
             with contextlib.suppress(ConnectionError):
                 link.sendall(b"".join(line + b"\r\n" for line in (*lines, b"quit")))

@@ -1,4 +1,4 @@
-//! The headers of libmemcached and memcached, and libmemcached's texts.
+//! Compares the table with the headers of libmemcached and memcached, and with libmemcached's error messages.
 
 use derrno::Domain;
 
@@ -16,7 +16,7 @@ fn matches_upstream() {
         &header("memcached/protocol_binary.h", "memcached"),
         "PROTOCOL_BINARY_RESPONSE_SUCCESS",
     ));
-    codes.retain(|name, _| !name.contains("_MAX")); // the number of members
+    codes.retain(|name, _| !name.contains("_MAX")); // the enum's sentinel, not a code
     let compared = [Compared::new(
         Domain::MEMCACHED,
         "return.h and protocol_binary.h",

@@ -1,4 +1,4 @@
-"""Prints the upstream libraries' codes and texts; see tests/upstream/upstream.py."""
+"""Prints the upstream libraries' error codes and messages. See tests/upstream/upstream.py."""
 
 import struct
 
@@ -6,8 +6,11 @@ from upstream import SERVERS, main, writer
 
 
 def modem_texts():
-    """Extracts texts from binaries: ModemManager has arrays of relocated pointers, indexed by number, and Gammu has records of a
-    number and a 60-byte text."""
+    """Extracts error messages from the binaries.
+
+    ModemManager stores them in arrays of relocated pointers, indexed by code. Gammu stores records that consist of a
+    code and a 60-byte string.
+    """
     program = (SERVERS / "usr/sbin/ModemManager").read_bytes()
     texts = {}
     sections, count = struct.unpack_from("<Q", program, 40)[0], struct.unpack_from("<H", program, 60)[0]

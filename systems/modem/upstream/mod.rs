@@ -1,4 +1,4 @@
-//! ModemManager and Gammu.
+//! Compares the table with ModemManager and Gammu.
 
 use derrno::Domain;
 
@@ -15,8 +15,8 @@ fn matches_upstream() {
     check("modem", &compared, &texts);
 }
 
-/// Compares the `+CME ERROR:` codes and the `+CMS ERROR:` codes from 300 up. No header has the lower CMS codes, so they
-/// are compared with Gammu's texts instead.
+/// Compares the `+CME ERROR:` codes and the `+CMS ERROR:` codes from 300 up. No header defines the lower CMS codes, so
+/// they are compared with Gammu's error messages instead.
 fn modem() -> Compared {
     let text = header("ModemManager/ModemManager-errors.h", "modemmanager-dev");
     let codes = ["MM_MOBILE_EQUIPMENT_ERROR_", "MM_MESSAGE_ERROR_"].into_iter().zip(["CME_", "CMS_"]);

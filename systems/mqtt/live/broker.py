@@ -91,7 +91,7 @@ def failed(what, link):
 
 
 def delivered(message):
-    """Returns whether the subscriber received `message` before a marker that is published now."""
+    """Publishes a marker, and returns whether the subscriber received `message` before the marker."""
     last = b"last of " + message
     other = Link(4).open()
     other.publish("free/x", last)

@@ -1,4 +1,4 @@
-//! mosquitto, using raw packets and libmosquitto.
+//! Live tests against mosquitto, using raw packets and libmosquitto.
 
 use derrno_tests::workspace::scratch;
 

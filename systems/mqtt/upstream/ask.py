@@ -1,4 +1,4 @@
-"""Prints the upstream libraries' codes and texts; see tests/upstream/upstream.py."""
+"""Prints the upstream libraries' error codes and messages. See tests/upstream/upstream.py."""
 
 import ctypes
 
@@ -6,7 +6,10 @@ from upstream import main, writer
 
 
 def mqtt_texts():
-    """Prints the texts of libmosquitto and Paho. mosquitto's 14 is skipped because it returns strerror(errno)."""
+    """Prints the error messages of libmosquitto and Paho.
+
+    Skips libmosquitto's code 14, whose message is strerror(errno).
+    """
     def describe(library, function, numbers):
         call = getattr(ctypes.CDLL(library), function)
         call.restype = ctypes.c_char_p

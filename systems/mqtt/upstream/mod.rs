@@ -1,4 +1,4 @@
-//! libmosquitto, Paho and lwIP.
+//! Compares the tables with libmosquitto, Paho and lwIP.
 
 use derrno::Domain;
 

@@ -1,6 +1,7 @@
-"""Checks what is stored after a statement, transaction or session fails, and what a retry does.
+"""Checks which writes are stored after a statement, transaction or session fails, and the result of retrying.
 
-Arguments: two free ports, for a default server and for one with few connections and innodb_rollback_on_timeout.
+Arguments: two free ports. The first server has the default settings. The second has a low connection limit and enables
+innodb_rollback_on_timeout.
 """
 
 import struct
@@ -18,7 +19,7 @@ root.do("CREATE TABLE account (id INT PRIMARY KEY, amount INT) ENGINE=InnoDB", "
 root.do("CREATE USER app IDENTIFIED BY 'right'", "GRANT ALL ON test.* TO app")
 
 
-# --- A deadlock rolls back the whole transaction. The victim is the one with fewer changes.
+# --- A deadlock rolls back the whole transaction. The victim is the transaction with fewer changes.
 
 victim, n = server.begin_write()
 other = Link(server.port)
@@ -40,13 +41,13 @@ scenario.lost(code, "transaction", "retrying the transaction from BEGIN stores i
 other.do("BEGIN", "UPDATE account SET amount = 3 WHERE id = 1")
 link, n = server.begin_write()
 code = link.fails("SET innodb_lock_wait_timeout = 1", f"INSERT INTO log SELECT {n + 1000} FROM account WHERE id = 1 FOR UPDATE")
-alone = Code("mysql", code.native, STATEMENT_ONLY)
+statement_only = Code("mysql", code.native, STATEMENT_ONLY)
 server.check_stored("a lock wait timeout", n + 1000, code, False)
-scenario.effect_seen(alone, False)
+scenario.effect_seen(statement_only, False)
 other.do("ROLLBACK")
 link.do("COMMIT")
 assert server.is_stored(n), "the statement before it is stored"
-scenario.lost(alone, "nothing", "a later COMMIT stores the earlier statement")
+scenario.lost(statement_only, "nothing", "a later COMMIT stores the earlier statement")
 
 small = MariaDB(int(sys.argv[2]), innodb_rollback_on_timeout="ON", max_connections=10, max_allowed_packet=1024)
 few = Link(small.port)

@@ -27,7 +27,7 @@ link.do(
     "SELECT SETVAL(counter, 2)",
 )
 
-# The multi-row INSERTs have a valid row before the invalid one.
+# The multi-row INSERTs have a valid row before the invalid row.
 WRITES = [
     ("a duplicate key", "INSERT INTO t VALUES (8, 1, 'a', NULL, 'a'), (1, 1, 'a', NULL, 'a')"),
     ("NULL where a value belongs", "INSERT INTO t VALUES (8, 1, 'a', NULL, 'a'), (9, NULL, 'a', NULL, 'a')"),
@@ -82,7 +82,7 @@ REQUESTS = [
     ("changing the isolation level inside a transaction", "SET TRANSACTION ISOLATION LEVEL READ COMMITTED"),
     ("a missing window", "SELECT SUM(id) OVER nothing FROM t"),
 ]
-ALONE = [
+OUTSIDE_TRANSACTION = [
     ("an existing table", "CREATE TABLE t (id INT)"),
     ("a missing table", "DROP TABLE nothing"),
     ("an existing database", "CREATE DATABASE test"),
@@ -124,7 +124,7 @@ for n, (what, sql) in enumerate(WRITES, 1):
 for what, sql in REQUESTS:
     scenario.show(what, link.fails("BEGIN", sql))
     link.do("ROLLBACK")
-for what, sql in ALONE:
+for what, sql in OUTSIDE_TRANSACTION:
     scenario.show(what, link.fails(sql))
 
 # These statements keep the changes they made before the duplicate key error.
@@ -134,6 +134,6 @@ assert (code.effect, code.native, link.value("SELECT COUNT(*) FROM steps")) == (
 code = link.fails("CREATE OR REPLACE TABLE steps (id INT PRIMARY KEY) SELECT 1 id UNION ALL SELECT 1")
 assert (code.effect, code.native, link.value("SHOW TABLES LIKE 'steps'")) == ("maybe_applied", 1062, None), code
 
-# A non-transactional table keeps the rows before the invalid one.
+# A non-transactional table keeps the rows that were inserted before the invalid row.
 assert link.fails("INSERT INTO isam VALUES (1), (2), (1), (3)").name == "ER_DUP_ENTRY"
 assert link.do("SELECT id FROM isam") == ((1,), (2,))

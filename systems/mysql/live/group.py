@@ -47,17 +47,17 @@ def state(server):
 one, two = member(0), member(1)
 root = Link(one.port)
 
-# --- Both members change a row. The code depends on whether this member has already applied the other's change.
+# --- Both members update the same row. The code depends on whether the remote update has already been applied.
 
 root.do("CREATE TABLE held (n INT PRIMARY KEY)")
 until("both have the table", lambda: Link(two.port).do("SHOW TABLES LIKE 'held'"))
-for value, heard in (-1, False), (-2, True):
+for value, replicated in (-1, False), (-2, True):
     link, n = one.begin_write()
     link.do(f"UPDATE log SET n = {value - 10} WHERE n = {value + 1}")
-    if not heard:
+    if not replicated:
         root.do("LOCK TABLES held READ")  # blocks the other member's changes
     Link(two.port).do("BEGIN", f"INSERT INTO held VALUES ({value})", f"UPDATE log SET n = {value} WHERE n = {value + 1}", "COMMIT")
-    if heard:
+    if replicated:
         until("the change is replicated", lambda: one.is_stored(value))
     code = link.fails("COMMIT")
     root.do("UNLOCK TABLES")
@@ -79,7 +79,7 @@ link.do("BEGIN", insert(n), "COMMIT")
 assert one.is_stored(n)
 scenario.lost(code, "transaction", "retrying the transaction from BEGIN stores it once")
 
-# --- Without a quorum, this member reports a failure, but the other one has received the write
+# --- Without a quorum, the first member reports a failure although the second member has received the write
 
 root.do("SET GLOBAL group_replication_unreachable_majority_timeout = 1")
 n = next(numbers)

@@ -1,4 +1,6 @@
-"""Provokes the MySQL errors whose code or rollback differs from MariaDB, each in a transaction that has written.
+"""Provokes the MySQL errors whose code or rollback behaviour differs from MariaDB's.
+
+Each error occurs in a transaction that has already made a write.
 
 Arguments: the MySQL directory and a free port.
 """
@@ -39,7 +41,7 @@ link.do("BEGIN", insert(n), "UPDATE account SET amount = 2 WHERE id = 2", "COMMI
 assert server.is_stored(n)
 scenario.lost(code, "transaction", "retrying the transaction from BEGIN stores it once")
 
-# An idle connection that the server has closed. PyMySQL hides the reason.
+# The server closes an idle connection. This uses mysqlclient, because PyMySQL hides the reason.
 n = next(numbers)
 idle = MySQLdb.connect(host="127.0.0.1", port=server.port, user="root", database="test")
 for sql in "SET wait_timeout = 1", "BEGIN", insert(n):

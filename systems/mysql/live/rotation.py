@@ -1,4 +1,7 @@
-"""Makes MySQL fail to rotate its binary log, which it does after the commit. Arguments: the MySQL directory and a free port."""
+"""Makes binary log rotation fail in MySQL, which happens after the commit.
+
+Arguments: the MySQL directory and a free port.
+"""
 
 import resource
 import sys

@@ -101,10 +101,10 @@ class MariaDB(Server):
 
     def installed(self, data):
         """Initialises the data directory and returns the server command."""
-        # MariaDB refuses to run as root unless told to.
+        # MariaDB refuses to run as root without --user=root.
         options = ["--no-defaults", f"--basedir={SERVERS / 'usr'}", *(["--user=root"] if os.getuid() == 0 else [])]
         install = [*options, f"--datadir={data}", "--auth-root-authentication-method=normal", "--skip-test-db"]
-        # A starting server deletes all temporary tables in TMPDIR, so each server has its own.
+        # A starting server deletes all temporary tables in TMPDIR, so each server needs a separate TMPDIR.
         environment = os.environ | {"TMPDIR": self.home}
         subprocess.run(server("usr/bin/mariadb-install-db") + install, check=True, stdout=subprocess.DEVNULL, env=environment)
         return [*server("usr/sbin/mariadbd"), *options, "--skip-name-resolve"]
@@ -144,7 +144,7 @@ class MariaDB(Server):
 
 
 class MySQL(MariaDB):
-    """MySQL itself, from the directory that `make setup-verify` fills, which includes an initial data directory."""
+    """A MySQL server. `make setup-verify` installs it together with an initialised data directory."""
 
     def __init__(self, directory, port, **settings):
         self.directory = directory

@@ -22,10 +22,11 @@ def connect(library, port, transaction=False, contended=False):
             if not transaction:
                 return cursor.execute(f"INSERT INTO soak (n) VALUES ({value})")
             try:
-                cursor.execute("ROLLBACK")  # if the one below was cancelled, BEGIN would commit the last transaction
+                # If the ROLLBACK in the error path was killed, BEGIN would commit the failed transaction.
+                cursor.execute("ROLLBACK")
                 cursor.execute("BEGIN")
                 cursor.execute(f"INSERT INTO soak (n) VALUES ({value})")
-                if contended:  # two rows in either order, which can deadlock
+                if contended:  # update two rows in varying order to cause deadlocks
                     for row in value % 2, 1 - value % 2:
                         cursor.execute(f"UPDATE counter SET n = n + 1 WHERE id = {row}")
                 cursor.execute("COMMIT")
@@ -99,7 +100,7 @@ class Cluster(Driver):
 
         def kill():
             for session in sessions:
-                with contextlib.suppress(pymysql.OperationalError):  # it has already ended
+                with contextlib.suppress(pymysql.OperationalError):  # the session has already ended
                     admin.do(f"KILL {what} {session}")
 
         return kill
@@ -136,5 +137,5 @@ class Cluster(Driver):
         return self._between(aim, "FLUSH TABLES WITH READ LOCK", "UNLOCK TABLES")
 
     def demote(self, aim):
-        """Makes the server read-only, as a failover does with the former primary."""
+        """Makes the server read-only, like a former primary after a failover."""
         return self._between(aim, "SET GLOBAL super_read_only = ON", "SET GLOBAL read_only = OFF")

@@ -1,4 +1,5 @@
-//! MariaDB's headers, MySQL's list of errors, Connector/Python, and the texts in servers and clients.
+//! Compares the table with MariaDB's headers, MySQL's error list, Connector/Python, and the error messages in the
+//! server and client binaries.
 
 use std::path::PathBuf;
 use std::process::Command;
@@ -42,7 +43,7 @@ const NOT_CODES: &[&str] = &[
     "CR_MARIADB_LAST_",
 ];
 
-/// Returns the number, name and text of each error that MySQL sends.
+/// Returns the number, name and message of each error that MySQL sends.
 fn messages() -> Vec<(i64, String, String)> {
     let file = mysql().join("share/mysql/messages_to_clients.txt");
     let (mut number, mut all) = (0, Vec::new());
@@ -64,7 +65,7 @@ fn messages() -> Vec<(i64, String, String)> {
 /// MariaDB 11 and later and TiDB are not available as packages, so their codes were taken from the source.
 const IN_SOURCE: &[&str] = &["MariaDB/server:sql/", "pingcap/tidb:"];
 
-/// Returns the numbers whose reference is in one of these sources.
+/// Returns the numbers of the rows whose `reference` column points to one of `sources`.
 fn read_in(sources: &[&str]) -> Vec<i64> {
     let read = |line: &&_| sources.iter().any(|source| get(line, "reference").starts_with(source));
     declared(Domain::MYSQL)
@@ -91,7 +92,8 @@ fn table_matches_mysql_message_list() {
     assert!(gone.is_empty(), "MySQL has no such number: {gone:?}");
 }
 
-/// Compares MariaDB and Connector/Python. Each has codes that the other lacks, so a row need only be in one.
+/// Compares the table with MariaDB and Connector/Python. Each has codes that the other lacks, so a row only needs to
+/// appear in one of them.
 fn compare() -> Vec<Compared> {
     let mariadb: Vec<(String, i64)> = ["mariadb/mysqld_error.h", "mariadb/errmsg.h"]
         .iter()
@@ -103,7 +105,8 @@ fn compare() -> Vec<Compared> {
         .filter_map(|line| line.split_once(" = "))
         .filter_map(|(name, number)| Some((name.to_owned(), number.parse().ok()?)))
         .filter(|(name, _)| !name.starts_with("OBSOLETE_") && !name.contains("UNUSED"))
-        // The list is off by one at 3230. MariaDB gives 4002 to 5026 other meanings, except for 4031.
+        // Connector/Python's list is off by one at 3230. In MariaDB, the codes from 4002 to 5026 have different
+        // meanings, except for 4031.
         .filter(|(_, number)| {
             *number != 3230 && (*number < 4002 || *number == 4031 || (5050..6000).contains(number))
         })
@@ -141,7 +144,7 @@ fn in_backticks(format: &str) -> String {
     })
 }
 
-/// Returns whether `text` contains the pattern's literal parts in order, with the first at its start.
+/// Returns whether `text` contains the pattern's literal parts in order and starts with the first part.
 fn fits(pattern: &str, text: &str) -> bool {
     let mut parts = pattern.split('{');
     let Some(mut rest) = text.strip_prefix(parts.next().unwrap_or_default()) else { return false };
@@ -163,7 +166,7 @@ fn every_text_is_in_a_server_or_client() {
         strings.lines().filter(|text| text.contains(' ')).map(str::to_owned).collect();
     known.extend(connector("locales/eng/client_error.py").split('"').map(str::to_owned));
     known.extend(messages().into_iter().map(|(_, _, text)| text));
-    // Fill in the arguments that distinguish rows with the same number.
+    // Substitute the format arguments that distinguish rows with the same number.
     for (format, filled) in [("the %s option", "the --read-only option"), ("Got error %d", "Got error 149")] {
         let filled =
             known.iter().filter(|text| text.contains(format)).map(|text| text.replace(format, filled));
@@ -179,7 +182,7 @@ fn every_text_is_in_a_server_or_client() {
         let texts = derrno_codes::prints(&row).iter().filter(|(client, _)| *client == Client::MYSQL);
         for text in texts.map(|(_, text)| *text).chain([row.text()]).filter(|text| !text.is_empty()) {
             checked += 1;
-            let bare = text.replace("'`{x}`'", "'{x}'"); // a name may come in backticks
+            let bare = text.replace("'`{x}`'", "'{x}'"); // a name may be quoted in backticks
             let begins = bare.split('{').next().unwrap_or_default();
             let from = known.partition_point(|known| known.as_str() < begins);
             let mut near = known[from..].iter().take_while(|known| known.starts_with(begins));

@@ -36,7 +36,8 @@ def raised(what, error, code=None):
         code = derrno.Code("jetstream", error.err_code, error.code)
         assert derrno.from_error(error) == code, f"{what}: {derrno.from_error(error)}"
     found = derrno.from_error(error)
-    if found in (derrno.Code("nats_py", known.native, 1), derrno.Code("nats_status", 503)):  # the traceback rules out a write
+    # The traceback shows that nothing was written.
+    if found in (derrno.Code("nats_py", known.native, 1), derrno.Code("nats_status", 503)):
         return found
     assert found in (known, code), f"{what}: {found}"
     if code:
@@ -52,7 +53,7 @@ async def fails(what, awaitable, code=None):
     return raised(what, call.exception(), code)
 
 
-async def held():
+async def stream_states():
     """Returns the configuration and state of every stream. Ignores the consumer count, because idle consumers expire."""
     nc = await connect()
     streams = json.loads((await nc.request("$JS.API.STREAM.LIST", timeout=TIMEOUT)).data)["streams"] or []
@@ -62,9 +63,9 @@ async def held():
 
 async def writes(what, awaitable, code=None):
     """Runs a write that must fail, and checks whether it was applied."""
-    before = await held()
+    before = await stream_states()
     known = await fails(what, awaitable, code)
-    scenario.effect_seen(known, await held() != before)
+    scenario.effect_seen(known, await stream_states() != before)
 
 
 async def expect_error(what, kind):
@@ -96,10 +97,10 @@ async def basics():
     await quiet.unsubscribe()
     await fails("closed subscription", quiet.unsubscribe())
     await fails("no responders", nc.request("nobody.home"), derrno.Code("nats_status", 503))
-    held = asyncio.Event()
+    released = asyncio.Event()
 
     async def hold(_):
-        await held.wait()
+        await released.wait()
 
     await nc.subscribe("slow", cb=hold, pending_msgs_limit=1)
     for _ in range(3):
@@ -116,7 +117,7 @@ async def basics():
     drain = asyncio.create_task(nc.drain())
     await until("the connection drains", lambda: nc.is_draining)
     await fails("subscription on a draining connection", nc.subscribe("a"))
-    held.set()
+    released.set()
     await drain
 
 
@@ -196,7 +197,7 @@ async def stores():
     await fails("missing bucket", js.key_value("none"))
     await fails("bucket name with a dot", js.key_value("a.b"))
     await writes("history of 100", js.create_key_value(bucket="h", history=100))
-    if not CURRENT:  # 2.15 supports them
+    if not CURRENT:  # nats-server 2.15 supports limit markers
         await writes("markers on an old server", js.create_key_value(bucket="h", limit_marker_ttl=60))
     await js.add_stream(name="KV_odd", subjects=["odd"], storage="memory")
     await fails("stream that is not a bucket", js.key_value("odd"))

@@ -1,4 +1,4 @@
-"""Checks what each error loses, and whether the write was applied, in a three-server NATS cluster.
+"""Checks which client state each error invalidates, and whether the write was applied, in a three-server NATS cluster.
 
 See servers.py for the arguments.
 """
@@ -28,7 +28,9 @@ def port_of(nc):
 
 
 async def receives(sub, publish):
-    """Publishes until the subscription receives a message, since interest takes a moment to propagate."""
+    """Publishes until the subscription receives a message, because subscriptions take a moment to propagate between
+    servers.
+    """
 
     async def received():
         await publish()
@@ -54,8 +56,8 @@ async def link_lost():
         await receives(sub, lambda: other.publish("news"))
         home.start()
         await asyncio.to_thread(home.up)
-        expect_error = [heard.get_nowait() for _ in range(heard.qsize())]
-        return next((error for error in expect_error if type(error) is nats.errors.UnexpectedEOF), None)
+        errors = [heard.get_nowait() for _ in range(heard.qsize())]
+        return next((error for error in errors if type(error) is nats.errors.UnexpectedEOF), None)
 
     error = await until("a connection ends with EOF", ends)
     await nc.close()
@@ -255,7 +257,7 @@ def until_full(port, name):
     process.until("the server is the leader", lambda: leader(name) == port or ask(f"STREAM.LEADER.STEPDOWN.{name}") and leader(name) == port)
     link, others = Link(port, {}), [other for other in PORTS if other != port]
     size, sids = 50_000, {}
-    with frozen(*(SERVERS[other].pid for other in others)):  # commit all messages at once, with space for only some
+    with frozen(*(SERVERS[other].pid for other in others)):  # all messages then commit at once, but only some of them fit
         for number in range(100):
             inbox = link.listen()
             sids[link.sid] = subject = f"{name}.{number}"
@@ -292,7 +294,7 @@ def no_block():
     with open(messages, "w"):
         pass
     link = Link(port, {})
-    for number in range(100):  # the open file absorbs the first messages
+    for number in range(100):  # the first messages go to the block file that is already open
         response = link.ask(f"{name}.{number}", bytes(500_000))
         if response.answer == "failed":
             break
@@ -315,14 +317,14 @@ def show(what, response):
 async def main():
     await closed()
     await asyncio.to_thread(consumer_deleted, min(PORTS))
-    if not process.CURRENT:  # 2.15 checks its limit only before it proposes a message
+    if not process.CURRENT:  # nats-server 2.15 checks the storage limit only before it proposes a message
         await asyncio.to_thread(process.until, "the leader reports insufficient storage", out_of_space)
     await asyncio.to_thread(make, "kept")
     await until("a publish is lost when the leader is killed", killed_under)
     await until("a publish is applied that timed out", no_quorum)
     alone = itertools.cycle(PORTS)
     await asyncio.to_thread(process.until, "stream creation fails without a meta leader", lambda: no_meta_leader(next(alone)))
-    if not process.CURRENT:  # 2.15 does not respond after an I/O error
+    if not process.CURRENT:  # nats-server 2.15 does not respond after an I/O error
         await asyncio.to_thread(process.until, "the leader reports that it cannot create a file", no_block)
 
 

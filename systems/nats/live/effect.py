@@ -73,7 +73,10 @@ async def effect(port, stream, applied, provoke, *arguments):
 
 
 async def provoked(port, stream, applied, provoke, *arguments):
-    """Returns the code if every publish got the same one and the effect was as expected, or else None."""
+    """Returns the error code if all publishes failed with the same code and had the expected effect.
+
+    Otherwise returns None.
+    """
     subjects = [f"{stream}.{next(numbers)}" for _ in range(TIMES)]
     codes = await asyncio.gather(*(provoke(subject, *arguments) for subject in subjects), return_exceptions=True)
     nc = await connect(READER, port)
@@ -150,12 +153,12 @@ async def silent(subject, port, ways, before, options):
             setattr(proxy, way, False)
         if not before:
             await nc.publish(subject)
-        nc.options["max_outstanding_pings"] = 1  # nats-py reads it at each ping
+        nc.options["max_outstanding_pings"] = 1  # nats-py rereads this option on every ping
         await until("the connection is dropped", lambda: nc.is_closed)
         return class_code(nc.last_error)
 
 
-# An incomplete message.
+# Returns a PUB line without its payload.
 def half(subject):
     return f"PUB {subject} 9"
 
@@ -165,7 +168,7 @@ def no_pong(subject, line=lambda subject: f"PUB {subject} 0\r\n"):
 
 
 def revoke_password():
-    """Changes the password of live connections."""
+    """Changes the user's password and reloads the server, which disconnects the user's open connections."""
     before = f"password: {STORE['pass']}}}"
     STORE["pass"] += "x"
     with open(CONFIG) as file:

@@ -1,4 +1,4 @@
-"""Fills a server's disk, and checks that it keeps acknowledged messages and does not store the unacknowledged one.
+"""Fills a server's disk, and checks that the server keeps the acknowledged messages and does not store the failed one.
 
 Arguments: a directory and a port.
 """
@@ -29,7 +29,7 @@ def start():
 
 
 async def publish_until_full():
-    """Returns the numbers of the acknowledged publishes, and the exception from the one that does not fit."""
+    """Returns the numbers of the acknowledged publishes, and the exception from the publish that does not fit."""
     nc = await nats.connect(f"nats://127.0.0.1:{PORT}", connect_timeout=TIMEOUT)
     js, stored = nc.jetstream(timeout=TIMEOUT), []
     await js.add_stream(name="full", subjects=["full.*"])

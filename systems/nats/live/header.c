@@ -1,4 +1,4 @@
-// Tests derrno/nats.h against nats-server. Argument: its port.
+// Tests derrno/nats.h against nats-server. Argument: the server's port.
 #include <derrno/client/nats.h>
 #include <stdlib.h>
 

@@ -18,7 +18,7 @@ static pid_t server;
 static const char *config;
 static char password[20] = "store"; // for the user "store"; other passwords equal the user name
 static natsConnection *volatile listened; // the connection whose asynchronous errors are recorded
-static volatile natsStatus heard;          // its most recent error
+static volatile natsStatus heard;          // the most recent asynchronous error on that connection
 
 static void must(natsStatus status) {
     if (status != NATS_OK) {
@@ -214,8 +214,8 @@ static void api(void) {
 
 // --- Effects ---------------------------------------------------------------------------------
 
-// The kernel buffers data sent to a frozen server, which reads it on resuming. Connections that expect a reply are destroyed
-// first, because libnats 3.4.1 can crash if the reply arrives during destruction.
+// The kernel buffers data sent to a frozen server, and the server reads the data when it resumes. Connections that
+// expect a reply are destroyed before that, because libnats 3.4.1 can crash if the reply arrives during destruction.
 struct attempt {
     jsCtx *js;
     char subject[20];
@@ -282,8 +282,8 @@ static natsStatus no_answer(struct attempt *attempt) {
     return s;
 }
 
-// Returns the error of a connection whose pings a frozen server does not answer, or NATS_OK if the connection closed before
-// the publish was sent.
+// Freezes the server so that pings go unanswered, and returns the connection's error. Returns NATS_OK if the connection
+// closed before the publish was sent.
 static natsStatus stale_once(struct attempt *attempt) {
     natsOptions *opts = options("store");
     const char *text;
@@ -324,7 +324,7 @@ static natsStatus buffer_full(struct attempt *attempt) {
     return s;
 }
 
-// Publishes, and changes the password of the live connection.
+// Publishes a message, then changes the user's password while the connection is open.
 static natsStatus password_revoked(struct attempt *attempt) {
     char command[300];
     natsConnection *nc = connect_with(options("store"));
@@ -376,7 +376,7 @@ static natsStatus provoked(jsCtx *reader, natsStatus (*provoke)(struct attempt *
     return s;
 }
 
-// Provokes an error at least TIMES times and, if it is maybe_applied, until the message is stored.
+// Provokes an error at least TIMES times. A maybe_applied error is provoked until the message is stored.
 static void effect(jsCtx *reader, natsStatus (*provoke)(struct attempt *)) {
     int applied = 0, times = 0, seen;
     natsStatus first = provoked(reader, provoke, &applied), s = first;

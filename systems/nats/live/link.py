@@ -131,7 +131,7 @@ def refused(response):
 class Proxy:
     """A TCP proxy that drops traffic in one direction while `up` or `down` is False.
 
-    `dropped` holds the dropped bytes by direction. New connections wait until `open` is set.
+    `dropped` maps each direction to the dropped bytes. New connections wait until `open` is set.
     """
 
     def __init__(self, port):

@@ -1,4 +1,4 @@
-//! nats-server (one and three servers), using nats.c, nats-py and the wire protocol.
+//! Live tests against a single nats-server and a three-server cluster, using nats.c, nats-py and the wire protocol.
 
 use std::io::{BufRead, BufReader, Write};
 use std::net::TcpStream;
@@ -11,7 +11,7 @@ use derrno_tests::workspace::{installed, nats_server, root, run, scratch, stdout
 use crate::harness::{Server, assert_output_for, free_port, is_listening, program, programs, script, until};
 use crate::once::once;
 
-/// JetStream with small limits, an account without JetStream, and a user with few permissions.
+/// A server configuration with low JetStream limits, an account without JetStream, and a restricted user.
 const FULL: &str = r#"
 max_payload: 8192
 max_control_line: 512
@@ -29,7 +29,8 @@ accounts {
 }
 "#;
 
-/// A limit of one connection, a three-second authentication timeout, and route, leaf node and gateway ports.
+/// A server configuration with a limit of one connection, a three-second authentication timeout, and route, leaf node
+/// and gateway ports.
 const STRICT: &str = r#"
 max_connections: 1
 authorization {timeout: 3}
@@ -43,16 +44,16 @@ leafnodes {listen: "127.0.0.1:@leaf@"}
 gateway {name: strict, listen: "127.0.0.1:@gateway@"}
 "#;
 
-/// Pings every second, and disconnects a client after two unanswered pings.
+/// A server configuration that pings every second and disconnects a client after two unanswered pings.
 const IMPATIENT: &str = r#"
 ping_interval: "1s"
 ping_max: 2
 "#;
 
-/// A limit of two subscriptions.
+/// A server configuration with a limit of two subscriptions.
 const FEW: &str = "max_subscriptions: 2\n";
 
-/// Runs a scenario and compares its output with what the selected release of nats-server must produce.
+/// Runs a scenario and compares its output with the expected output for the selected nats-server release.
 fn assert_output(command: &mut Command, expected: &str) {
     let version = stdout(nats_server().arg("--version"));
     assert_output_for(version.trim().trim_start_matches("nats-server: v"), command, expected);
@@ -130,7 +131,7 @@ fn nats_effects_match_the_table() {
 }
 
 #[test]
-fn cluster_errors_lose_what_the_table_says() {
+fn cluster_errors_invalidate_the_state_listed_in_the_table() {
     let ports = [(); 6].map(|()| free_port().to_string());
     assert_output(script("nats/cluster.py").arg(scratch("nats-cluster")).args(ports), "nats/cluster.txt");
 }
@@ -258,14 +259,14 @@ fn the_nats_example_retries_only_when_it_is_safe() {
         let output = publisher.end();
         output.contains(": failed after 1 attempt: ") && output.contains("JSStreamMessageExceedsMaximumErr")
     });
-    // No responders: the publish was not applied, so it is retried even without an ID.
+    // With no responders, the publish was not applied, so it is retried even without an ID.
     scenario("a publish is retried until the stream exists", &mut |publisher, name| {
         publisher.send(&format!("{name}.x one"));
         let output = publisher.line();
         stream(port, name);
         publisher.end().contains(": done after ") && output == "attempt failed: NATS_NO_RESPONDERS\n"
     });
-    // A subscriber that never replies: the publish is in doubt, so it is retried only with an ID.
+    // If the subscriber never replies, the publish is in doubt, so it is retried only if it has an ID.
     scenario("a publish gets no reply", &mut |publisher, name| {
         let silent = exchange(port, &format!("SUB {name}.* 1\r\n"), "PONG");
         publisher.send(&format!("{name}.x one"));

@@ -25,7 +25,7 @@ async def retry_with_backoff(operation, max_retries=3, backoff_factor=2.0, excep
 
 
 def documented_loop():
-    """Returns a client that uses the documented loop, with the exceptions and timeout from its example."""
+    """Returns a client that uses the documented loop, with the exceptions and timeout from the documentation's example."""
     loop = asyncio.new_event_loop()
     stream = loop.run_until_complete(connect()).jetstream()
 
@@ -47,7 +47,9 @@ def documented_loop():
 
 
 def derrno_client(with_id):
-    """Returns a client that uses derrno.retry, with either a message ID or a guard that the subject is empty."""
+    """Returns a client that uses derrno.retry, with either a message ID or a precondition that the subject has no
+    messages.
+    """
     loop = asyncio.new_event_loop()
     stream = loop.run_until_complete(connect()).jetstream()
 
@@ -66,7 +68,7 @@ def derrno_client(with_id):
 
 
 def killed(server, first=lambda pid: None):
-    """Returns a fault that calls `first` and kills the server, and a function that restarts it."""
+    """Returns two functions. The first calls `first` and kills the server, and the second restarts the server."""
     return lambda: (first(server.pid), server.end()), lambda: back(server)
 
 

@@ -39,7 +39,7 @@ def unchanged(what, link, subject, body=None):
 
 
 def alone():
-    """Connects to the server that allows one connection, retrying until it has released the previous one."""
+    """Connects to the server that allows one connection, retrying until the previous connection has been released."""
 
     def logged_in():
         link = Link(STRICT, STORE)
@@ -49,14 +49,17 @@ def alone():
 
 
 def not_in_time():
-    """Connects to that server without authenticating. Returns the connection and its error, or None if the server was full."""
+    """Connects to the STRICT server without authenticating.
+
+    Returns the connection and its error, or None if the server was full.
+    """
     link = Link(STRICT)
     operation, response = link.until("-ERR")
     return None if operation and refused(response).name == "maximum connections exceeded" else (link, operation, response)
 
 
 def line(what, link, *lines):
-    """Sends lines that provoke an -ERR, and checks that the connection closes only if the row says so."""
+    """Sends lines that provoke an -ERR, and checks that the connection closes only if the code's row has `closes` set."""
     for each in lines:
         link.send(*each) if isinstance(each, tuple) else link.send(each)
     return expect_error(what, link, *link.until("-ERR"))
@@ -102,7 +105,7 @@ def lines():
     line("protocol 7", Link(FULL, STORE | {"protocol": 7}))
     line("no_responders without headers", Link(FULL, STORE | {"headers": False}))
     line("client on the route port", Link(ROUTE, {"lang": "raw"}))
-    if not CURRENT:  # 2.15 rejects the missing credentials first
+    if not CURRENT:  # nats-server 2.15 rejects the missing credentials first
         line("client on the leaf node port", Link(LEAF, {"lang": "raw"}))
     line("client on the gateway port", Link(GATEWAY, {}))
     unheard("subscription over the limit", Link(FEW, {}), "c", "SUB a 1", "SUB b 2", "SUB c 3")
@@ -117,7 +120,7 @@ def lines():
     pedantic = Link(FULL, PLAIN | {"pedantic": True})
     pedantic.send("SUB a.* 1")
     pedantic.send("PUB a.* 0", b"")
-    # The row says that the message is still delivered.
+    # According to the code's row, the message is delivered despite the error.
     seen = {pedantic.until("-ERR", "MSG")[0] for _ in range(2)}
     assert seen == {"-ERR", "MSG"}, seen
     line("wildcard publish in pedantic mode", pedantic, ("PUB a.* 0", b""))
@@ -193,7 +196,7 @@ def refusals(link):
         "a work queue consumer with deliver last": consumer("QUEUE", filter_subject="q.b", deliver_policy="last"),
     }.items():
         unchanged(what, link, subject, body)
-    # 2.15 has no templates, and accepts these consumers.
+    # nats-server 2.15 has no stream templates, and accepts these consumer configurations.
     only_old = {
         "a missing template": ("STREAM.TEMPLATE.DELETE.none", None),
         "max_waiting below zero": consumer(max_waiting=-2),
@@ -253,7 +256,7 @@ def publishes(link):
 
 def statuses(link):
     """Provokes status headers: no responders, failed pulls and direct gets."""
-    shown("connection refused", link.ask("nobody.home"))
+    shown("no responders", link.ask("nobody.home"))
     must_succeed(link, "STREAM.CREATE.DIRECT", {"name": "DIRECT", "subjects": ["d.>"], "allow_direct": True, "storage": "memory"})
     for what, body in {
         "direct get of a missing message": b'{"seq":9}',

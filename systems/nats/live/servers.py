@@ -1,6 +1,6 @@
-"""One JetStream server or a cluster.
+"""Runs a single JetStream server or a cluster.
 
-The arguments of a scenario are those of `start`: a directory, then the client port and route port of each server.
+Scenarios pass their arguments to `start`: a directory, then the client port and route port of each server.
 """
 
 import collections
@@ -72,7 +72,7 @@ def leader(stream):
 
 
 def make(stream, **config):
-    """Creates a stream replicated on all servers, and waits until they are current."""
+    """Creates a stream replicated on all servers, and waits until the replicas have caught up."""
     subjects = {"name": stream, "subjects": [f"{stream}.>"], "num_replicas": len(PORTS)} | config
     ask(f"STREAM.CREATE.{stream}", subjects)
     current(stream)
@@ -108,7 +108,7 @@ def stored_subjects(stream):
 
 
 def start(directory, *ports, jetstream=""):
-    """Starts the servers. `jetstream` holds further settings for that block of their configuration."""
+    """Starts the servers. `jetstream` contains extra settings for the `jetstream` configuration block."""
     PORTS.clear()
     PORTS.update(zip(map(int, ports[0::2]), map(int, ports[1::2])))
     SERVERS.clear()

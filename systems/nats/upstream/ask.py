@@ -1,4 +1,4 @@
-"""Prints the upstream libraries' codes and texts; see tests/upstream/upstream.py."""
+"""Prints the upstream libraries' error codes and messages. See tests/upstream/upstream.py."""
 
 import csv
 import functools
@@ -17,7 +17,7 @@ STRING = r'"((?:[^"\\\n]|\\.)*)"'  # a Go string literal
 
 
 def source(directory):
-    """Reads nats-server: the JetStream errors, the status headers and the -ERR lines."""
+    """Extracts the JetStream errors, status headers and -ERR lines from the nats-server source."""
     for error in json.loads(read_source(directory, "server/errors.json")):
         number = str(error["error_code"])
         print_fact("jetstream", number, "name", error["constant"])
@@ -38,7 +38,7 @@ def source(directory):
     sent = re.findall(rf'{send}(?:fmt\.Sprintf\()?(?!"%s ){STRING}', code)
     sent += re.findall(rf"errTxt :?= fmt\.Sprintf\({STRING}.*\n(?:.*\n){{0,4}}.*{send}errTxt", code)
     sent += [variables[name] for name in re.findall(rf"{send}(Err\w+)\.Error", code)]
-    # Other texts reach sendErr through variables, so only their presence can be checked.
+    # Other messages are passed to sendErr in variables, so this only checks that they occur in the source.
     present = [name for name in rows("nats_err", "name") if all(part.strip() in code for part in re.split('"?{.*?}"?', name))]
     for text in [*map(template, sent), *present]:
         print_fact("nats_err", "", "template", text)
@@ -52,7 +52,7 @@ def rows(domain, column):
 
 def nats_go_texts():
     for _, text in go_errors(["github.com/nats-io/nats.go", "github.com/nats-io/nats.go/jetstream"]):
-        # An API error prints its numbers, which identify it, before the description.
+        # Skip API errors, which are identified by the numeric codes that precede the description.
         if "err_code=" not in text:
             writer.writerow(["nats.go", "", text])
 
@@ -91,7 +91,7 @@ def nats_java_texts():
         stream = connection.jetStream(JetStreamOptions.builder().requestTimeout(Duration.ofMillis(10)).build())
         provoke(lambda: stream.publish("silent", b""))
         connection.publish("silent", b"")
-        connection.drain(patience)  # it cannot finish, because the subscription has unread messages
+        connection.drain(patience)  # the drain cannot finish, because the subscription has unread messages
         provoke(lambda: connection.subscribe("other"))
         closed = connect()
         closed.close()
@@ -132,7 +132,7 @@ def nats_rs_texts(directory):
 
 
 def library(last):
-    """natsStatus_GetText reads out of bounds above the last status."""
+    """Prints libnats's messages up to the status `last`, above which natsStatus_GetText reads out of bounds."""
     text, valid = texts("libnats.so", "natsStatus_GetText"), range(int(last) + 1)
     library_texts("nats", lambda number: number in valid and text(number), valid)
 

@@ -1,11 +1,11 @@
-// Prints client,code,text for each error of nats.js.
+// Prints a `client,code,text` line for each nats.js error.
 "use strict";
 
 const { ErrorCode, NatsError } = require("nats");
 
 const cell = (text) => (/[",\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text);
 const texts = new Set(Object.values(ErrorCode).map((code) => String(NatsError.errorForCode(code))));
-// Version 3 has error classes. Print each one's name, and its fixed message if it has one.
+// Version 3 has error classes. Print the name of each class, and its fixed message if it has one.
 const { errors } = require("@nats-io/nats-core");
 const { JetStreamStatusError, jserrors } = require("@nats-io/jetstream/internal");
 for (const Class of Object.values({ ...errors, ...jserrors, JetStreamStatusError })) {

@@ -1,8 +1,8 @@
 """Makes aioquic end QUIC and HTTP/3 streams and connections, and checks whether the requests on them were applied.
 
-Both peers run in this process and exchange datagrams directly, so there is no delay or loss. The client violates the
-protocol by hand, and the server's reaction is aioquic's own. Every error frame is decoded from its bytes. Argument: a
-directory for keys.
+Both peers run in this process and exchange datagrams directly, so there is no delay or loss. The client deliberately
+violates the protocol, and the unmodified aioquic server reacts to that. Every error frame is decoded from its bytes.
+Argument: a directory for keys.
 """
 
 import logging

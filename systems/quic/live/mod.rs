@@ -1,4 +1,4 @@
-//! aioquic as both client and server.
+//! Live tests with aioquic as both client and server.
 
 use derrno_tests::workspace::scratch;
 

@@ -1,4 +1,4 @@
-//! nghttp3, ngtcp2, aioquic and quinn.
+//! Compares the tables with nghttp3, ngtcp2, aioquic and quinn.
 
 use derrno::Domain;
 
@@ -24,7 +24,7 @@ fn matches_upstream() {
 /// The version of quinn-proto to compare with.
 const QUINN: &str = "0.11.19";
 
-/// The `#define`s of a header in `lib<library>-dev`, without a prefix.
+/// Compares the `#define`s in the header from `lib<library>-dev`, after stripping `prefix` from their names.
 fn from_defines(domain: Domain, upstream: &'static str, library: &str, prefix: &str) -> Compared {
     let package = format!("lib{library}-dev");
     let header = header(&format!("{library}/{library}.h"), &package);
@@ -36,7 +36,7 @@ fn from_defines(domain: Domain, upstream: &'static str, library: &str, prefix: &
             Domain::HTTP3 => {
                 !name.contains("_FLAG_") && (name.starts_with("H3_") || name.starts_with("QPACK_"))
             }
-            // Its other constants are sizes, versions and its own errors.
+            // ngtcp2's other constants are sizes, versions and library-internal errors.
             _ => !name.contains("_ERR_") && has_error_suffix(name),
         };
         known.then(|| Fact::name(domain, number, name))

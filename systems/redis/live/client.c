@@ -1,5 +1,5 @@
 // Tests derrno/hiredis.h against redis-server, and checks whether each failed write was applied. Arguments: the port and
-// process ID of a primary, of its future replica, and of a cluster node.
+// process ID of each of three servers (a primary, its future replica and a cluster node).
 #include <derrno/client/hiredis.h>
 #include <stdarg.h>
 
@@ -91,7 +91,7 @@ static void commands(redisContext *redis) {
     show("a missing group", ask(redis, 1, "XREADGROUP GROUP g c STREAMS s >"));
 }
 
-// Nothing is rolled back.
+// Redis does not roll back a script or transaction that fails partway through.
 static void scripts_and_transactions(redisContext *redis) {
     struct derrno_code code = ask(redis, 0, "EVAL %s 0", "redis.call('set', 'one', 1); return redis.call('lpush', 'text', 1)");
     show("a script that fails after a write", code);
@@ -161,7 +161,7 @@ static void a_long_script(redisContext *redis) {
     show("no script to stop", ask(redis, 1, "SCRIPT KILL"));
 }
 
-// Connection errors, both from redisConnect() and from a command on the failed context.
+// Provokes connection errors, both from redisConnect() and from a command on the failed context.
 static void nobody_listens(void) {
     redisContext *redis = redisConnect("127.0.0.1", 1);
     show("connection refused", derrno_from_hiredis(redis, NULL));
@@ -169,7 +169,7 @@ static void nobody_listens(void) {
     redisFree(redis);
 }
 
-// The server runs the command after it resumes.
+// The client times out, but the frozen server runs the command after it resumes.
 static void a_frozen_server(void) {
     redisContext *redis = to(0);
     struct timeval time = {0, 200000};
@@ -195,7 +195,7 @@ static void a_link_that_ends(redisContext *redis) {
     redisFree(other);
 }
 
-// The old primary rejects writes, and the new one has every acknowledged write.
+// After a failover, the old primary rejects writes and the new primary has every acknowledged write.
 static void failover(redisContext *redis) {
     redisContext *other = to(1);
     struct derrno_code code = ask(other, 0, "REPLICAOF 127.0.0.1 %d", port[0]);

@@ -1,4 +1,4 @@
-"""Runs push.c of docs/C.md against Redis. Arguments: the port of the server, the program."""
+"""Runs the push.c example from docs/C.md against Redis. Arguments: the server's port and the compiled program."""
 
 import socket
 import subprocess

@@ -1,4 +1,4 @@
-//! redis-server (standalone, with a replica, and as a cluster node), using hiredis.
+//! Live tests against redis-server (standalone, with a replica, and as a cluster node), using hiredis.
 //!
 //! The scenario includes a failover to the replica.
 

@@ -1,7 +1,7 @@
 """The soak driver for Redis, using redis-py.
 
-Replication is asynchronous, so only FAILOVER, which waits for the replica, changes the primary. A node keeps its role when
-it restarts.
+Replication is asynchronous, so the primary is changed only with FAILOVER, which waits for the replica to catch up. A
+node keeps its role when it restarts.
 """
 
 import contextlib

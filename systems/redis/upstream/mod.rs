@@ -1,4 +1,4 @@
-//! The error prefixes in redis-server, and hiredis's header.
+//! Compares the tables with the error prefixes in redis-server and with hiredis's header.
 
 use derrno::Domain;
 use derrno_tests::workspace::unpacked;

@@ -1,6 +1,6 @@
-"""Checks what is stored after a session, a COMMIT or the server fails, and what a retry does.
+"""Checks which writes are stored after a session, a COMMIT or the server fails, and the result of retrying.
 
-Arguments: two free ports, for a server that is killed and for one with few connections.
+Arguments: two free ports. The first server gets killed, and the second has a low connection limit.
 """
 
 import contextlib
@@ -95,8 +95,9 @@ def set_standby(name):
 
 
 def held(ask):
-    """Calls `ask` until its commit is stored and waiting for a standby. Returns that connection, another one, and the row's
-    key.
+    """Calls `ask` until its commit is stored locally and waits for a standby.
+
+    Returns the waiting connection, a second connection and the row's key.
 
     Retries are needed because the process that enables the wait may reload the setting after the others.
     """
@@ -255,7 +256,7 @@ first.do(rows[0])
 second.do(rows[1])
 first.ask(rows[1])
 blocked(first)
-# A backend checks after deadlock_timeout, and becomes the victim if it finds a deadlock.
+# Each backend checks for a deadlock after deadlock_timeout. The backend that detects the deadlock is aborted.
 response = second.query(rows[0])
 loser, winner, n = (second, first, m) if response.failures else (first, second, n)
 code = (response if response.failures else first.until_ready()).code
@@ -336,7 +337,7 @@ def login_failures():
 
 
 scenario.show("a login during the shutdown", until("the server rejects new connections", login_failures)[0].code)
-server.process.send_signal(signal.SIGINT)  # fast shutdown: disconnects them
+server.process.send_signal(signal.SIGINT)  # fast shutdown: disconnects the clients
 code = ended(link.until_ready())
 restart()
 check_stored("a shutdown inside a transaction", n, within(code), False)

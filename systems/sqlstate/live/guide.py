@@ -1,4 +1,4 @@
-"""Runs enqueue.c of docs/C.md against PostgreSQL. Arguments: a free port, the program."""
+"""Runs the enqueue.c example from docs/C.md against PostgreSQL. Arguments: a free port and the compiled program."""
 
 import subprocess
 import sys

@@ -1,4 +1,4 @@
-//! PostgreSQL 15, using psycopg and the wire protocol.
+//! Live tests against PostgreSQL 15, using psycopg and the wire protocol.
 
 use derrno_tests::c::guide_programs;
 use derrno_tests::workspace::scratch;

@@ -65,7 +65,7 @@ async def through_asyncpg():
 
 asyncio.run(through_asyncpg())
 
-# SQLAlchemy wraps what the driver raised.
+# SQLAlchemy wraps the driver's exception.
 server.link()
 with sqlalchemy.create_engine(f"postgresql+psycopg2://{OWNER}@127.0.0.1:{server.port}/postgres").connect() as link:
     insert = sqlalchemy.text("INSERT INTO log VALUES (1)")

@@ -98,8 +98,11 @@ class Link:
 
 
 def programs(home):
-    """The commands for initdb and postgres. Both refuse to run as root, so root runs them as `nobody`, from a copy in `home`,
-    because that user may be unable to enter the source tree."""
+    """Returns the commands for initdb and postgres.
+
+    Both programs refuse to run as root, so root runs them as `nobody`. They are first copied to `home`, because that
+    user may have no access to the source tree.
+    """
     if os.getuid() != 0:
         return server(BIN + "initdb"), server(BIN + "postgres")
     assert (SERVERS / BIN).exists(), "PostgreSQL is missing; run `make setup-verify`"
@@ -141,7 +144,7 @@ class Postgres(Server):
         return link if link.login.state else None
 
     def kill(self, pid):
-        """Kills a backend, which makes the server terminate the others and restart."""
+        """Kills a backend, which makes the server terminate the other backends and restart."""
         with open(self.log, encoding="utf-8") as log:
             self.starts = log.read().count(READY) + 1
         os.kill(pid, signal.SIGKILL)
@@ -156,7 +159,10 @@ class Postgres(Server):
         return until(f"the server answers ({self.log})", self.serves)
 
     def waits(self, link, event):
-        """Polls until a backend waits for `event` or responds. Returns whether it is waiting, and another connection."""
+        """Polls until a backend waits for `event` or responds.
+
+        Returns whether the backend is waiting, and a second connection.
+        """
         other = self.link()
         asked = f"SELECT 1 FROM pg_stat_activity WHERE pid = {link.pid} AND wait_event = '{event}'"
 

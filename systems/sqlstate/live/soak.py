@@ -27,7 +27,7 @@ def connect(port, style, options=""):
             elif style == "extended":
                 connection.execute("INSERT INTO log VALUES (%s)", (value,))
             else:
-                # Not connection.transaction(), which fails an assertion on every call after its BEGIN was cancelled.
+                # Avoid connection.transaction(). Once its BEGIN has been cancelled, every later call fails an assertion.
                 try:
                     connection.execute("INSERT INTO log VALUES (%s)", (value,))
                     if style == "contended":
@@ -43,7 +43,10 @@ def connect(port, style, options=""):
 
 @contextlib.contextmanager
 def real_ids_of(pid):
-    """Takes on the real user and group of a process. In a container, even root needs them to change its limits."""
+    """Switches to the real user and group IDs of a process.
+
+    In a container, even root must do this to change that process's resource limits.
+    """
     owner, user, group = os.stat(f"/proc/{pid}"), os.getuid(), os.getgid()
     os.setresgid(owner.st_gid, -1, -1)
     os.setresuid(owner.st_uid, -1, -1)
@@ -108,7 +111,7 @@ class Cluster(Driver):
 
     @contextlib.contextmanager
     def kill(self, aim):
-        """Kills one backend. The server then aborts all others and runs crash recovery."""
+        """Kills one backend. The server then aborts all other backends and runs crash recovery."""
         victims = self.backends()[:1]
         aim()
         send(victims, signal.SIGKILL)
@@ -119,7 +122,9 @@ class Cluster(Driver):
 
     @contextlib.contextmanager
     def fill_disk(self, aim):
-        """Limits only the backends, so that the server can recover when one of them fails to write the WAL."""
+        """Limits the file size for the backends only, so that the server can recover when one of them fails to write
+        the WAL.
+        """
         backends = self.backends()
         aim()
         with real_ids_of(self.server.pid):
@@ -141,7 +146,7 @@ class Cluster(Driver):
 
     @contextlib.contextmanager
     def lock(self, aim):
-        """Blocks the table, as a schema change does."""
+        """Locks the table, as a schema change does."""
         link = self.server.link()
         aim()
         link.do("BEGIN", "LOCK log")

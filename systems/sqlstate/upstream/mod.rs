@@ -1,4 +1,4 @@
-//! PostgreSQL's list of codes, psycopg's classes, and the texts in the server.
+//! Compares the table with PostgreSQL's list of codes, psycopg's exception classes and the server's error messages.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -24,7 +24,8 @@ fn make_sqlstate(characters: &str) -> i64 {
     characters.bytes().rev().fold(0, |number, byte| number << 6 | i64::from(byte - b'0'))
 }
 
-/// Parses errcodes.txt. A line has the SQLSTATE, E, W or S, the macro, and usually a condition name.
+/// Parses errcodes.txt. Each line has the SQLSTATE, a category (E, W or S), the macro name, and usually a condition
+/// name.
 fn errcodes() -> Vec<Fact> {
     let path = "usr/share/postgresql/15/errcodes.txt";
     let text = std::fs::read_to_string(unpacked(path)).expect("a readable file");
@@ -44,7 +45,7 @@ fn errcodes() -> Vec<Fact> {
     facts
 }
 
-/// Compares errcodes.txt and psycopg.
+/// Compares the table with errcodes.txt and psycopg.
 fn compare() -> Vec<Compared> {
     let mut psycopg = ask("sqlstate", "psycopg");
     let classes: Vec<_> = read_facts(&mut psycopg, "")

@@ -1,7 +1,7 @@
 """Provokes OpenSSL alerts and certificate errors, and checks whether the preceding request was applied.
 
-The server uses Python's ssl module, and applies and answers each line. Plaintext alerts are decoded from their bytes, and
-encrypted ones are recognised from OpenSSL's error text. Argument: a directory for keys.
+The server uses Python's ssl module, and treats each line as a request that it applies and answers. Plaintext alerts are
+decoded from their bytes, and encrypted ones are recognised from OpenSSL's error text. Argument: a directory for keys.
 """
 
 import contextlib
@@ -202,7 +202,10 @@ def closed():
 
 
 def tampered():
-    """Flips a bit in transit. The corrupt record is not applied but the previous one is, and both get the same alert."""
+    """Flips a bit in transit.
+
+    The corrupt record is not applied but the previous record is, and the client sees the same alert in both cases.
+    """
     for what, whole in (("the request itself", 0), ("the request after it", 1)):
         server = Server(context(ssl.PROTOCOL_TLS_SERVER, "server"))
         link = socket.create_connection(("127.0.0.1", server.port), timeout=TIMEOUT)

@@ -1,4 +1,4 @@
-//! OpenSSL as both client and server, using Python and raw records.
+//! Live tests with OpenSSL as both client and server, using Python and raw records.
 
 use derrno_tests::workspace::scratch;
 

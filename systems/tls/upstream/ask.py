@@ -1,4 +1,4 @@
-"""Prints the upstream libraries' codes and texts; see tests/upstream/upstream.py."""
+"""Prints the upstream libraries' error codes and messages. See tests/upstream/upstream.py."""
 
 import ctypes
 import pathlib
@@ -28,7 +28,10 @@ def openssl_verify_texts(directory):
 
 
 def mbedtls_verify_texts(directory):
-    """The texts of mbedtls_x509_crt_verify_info, which has bits and no numbers."""
+    """Prints the messages of mbedtls_x509_crt_verify_info.
+
+    They have no codes, because mbedTLS reports them as bit flags.
+    """
     source = pathlib.Path(directory, "vendor/include/mbedtls/x509_crt.h").read_text()
     body = re.search(r"define MBEDTLS_X509_CRT_ERROR_INFO_LIST(.*?)\n\n", source, re.S)[1]
     for text in re.findall(r'"(The [^"]*|Usage [^"]*|Other [^"]*)"', body):

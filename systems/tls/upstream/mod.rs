@@ -1,4 +1,4 @@
-//! OpenSSL, rustls, GnuTLS and mbedTLS: alerts and certificate errors.
+//! Compares the tables with the alerts and certificate errors of OpenSSL, rustls, GnuTLS and mbedTLS.
 
 use derrno::Domain;
 
@@ -25,7 +25,7 @@ fn matches_upstream() {
 /// The version of rustls to compare with.
 const RUSTLS: &str = "0.23.46";
 
-/// The constants of OpenSSL's headers.
+/// Compares the alert constants in OpenSSL's headers.
 fn openssl() -> Compared {
     let both = ["ssl3.h", "tls1.h"].map(|name| header(&format!("openssl/{name}"), "libssl-dev")).join("\n");
     let alerts = both.lines().filter_map(|line| {

@@ -1,4 +1,4 @@
-//! ESP-IDF's Wi-Fi disconnect reasons.
+//! Compares the table with ESP-IDF's Wi-Fi disconnect reasons.
 
 use derrno::Domain;
 

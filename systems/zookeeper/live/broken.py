@@ -79,7 +79,7 @@ def fails(result):
 
 
 def cut(way, applied):
-    """Loses either the request or the response of a create."""
+    """Drops either the request or the response of a create."""
     between = Cut(PORT)
     client = kazoo(between.listener.getsockname()[1])
     path = f"/cut-{way}"

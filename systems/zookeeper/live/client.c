@@ -31,8 +31,8 @@ static void created(int result, const char *value, const void *data) {
     completed = result;
 }
 
-// Sends a create to a frozen server, and either waits for it or closes the handle. The result differs if the handle had
-// already disconnected.
+// Sends a create to a frozen server, and either waits for the result or closes the handle. The error code is different
+// if the handle had already disconnected.
 static int freeze_under(const char *path, int closing) {
     zhandle_t *zh = handle(3000);
     int result;
@@ -63,7 +63,7 @@ static int applied_after(const char *name, int closing, int expected) {
         return 0;
     }
     zhandle_t *zh = handle(60000);
-    for (int wait = 0; wait < 20 && !seen; wait++) { // the server may not have applied it yet
+    for (int wait = 0; wait < 20 && !seen; wait++) { // the server may not have applied the create yet
         seen = zoo_exists(zh, path, 0, NULL) == ZOK;
         usleep(seen ? 0 : 100000);
     }

@@ -1,4 +1,4 @@
-"""Checks what each error loses, and whether the write was applied, in a three-server ensemble.
+"""Checks which client state each error invalidates, and whether the write was applied, in a three-server ensemble.
 
 Arguments: the handle.c program, a directory, then the client, peer and election ports of each server.
 """
@@ -147,7 +147,7 @@ def silent_under(handle, path):
 def session_expires():
     """A client is frozen past its session timeout, so another client takes its lock and its handle becomes invalid.
 
-    The servers are frozen while it reconnects, so that a create is pending when the expiry is reported.
+    The servers are frozen while the client reconnects, so that a create is pending when the expiry is reported.
     """
     handle, number = Handle(4000), next(numbers)
     lock, path, after_it = f"/lock-112-{number}", f"/write-112-{number}", f"/after-112-{number}"

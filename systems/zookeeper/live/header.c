@@ -1,4 +1,4 @@
-// Tests derrno/zookeeper.h against ZooKeeper. Argument: its address.
+// Tests derrno/zookeeper.h against ZooKeeper. Argument: the server's address.
 #include <derrno/client/zookeeper.h>
 
 #include "process.h"
@@ -36,7 +36,7 @@ int main(int count, char **arguments) {
     advise("a connection that was lost before", derrno_from_zookeeper(zh, ZCONNECTIONLOSS));
     zookeeper_close(zh);
 
-    // A request would be queued in the handle, with an unknown outcome.
+    // A handle without a connection would queue the request, which would leave the outcome unknown.
     zh = open_handle("127.0.0.1:1", NULL);
     advise("a handle without a connection", delete(zh));
     advise("a request on that handle anyway", derrno_from_zookeeper(zh, zoo_delete(zh, "/none", -1)));

@@ -1,4 +1,5 @@
-//! ZooKeeper (one and three servers), using libzookeeper, kazoo and the wire protocol.
+//! Live tests against a single ZooKeeper server and a three-server ensemble, using libzookeeper, kazoo and the wire
+//! protocol.
 
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
@@ -73,7 +74,7 @@ fn the_zookeeper_adapter_reads_the_handle_state() {
 }
 
 #[test]
-fn ensemble_errors_lose_what_the_table_says() {
+fn ensemble_errors_invalidate_the_state_listed_in_the_table() {
     let handle = program("zookeeper/handle.c", &["-DTHREADED", "-lzookeeper_mt"]);
     let ports = [(); 9].map(|()| free_port().to_string());
     let mut cluster = script("zookeeper/cluster.py");

@@ -47,7 +47,10 @@ def documented_loop(line):
 
 
 def derrno_client(line, sequence=False):
-    """Returns a client that uses derrno.retry. Its session owns nothing, so kazoo can safely replace an expired one."""
+    """Returns a client that uses derrno.retry.
+
+    The client has no ephemeral nodes, so kazoo can safely replace an expired session.
+    """
     zk = KazooClient(ensemble.names, timeout=4)
     zk.start(60)
 

@@ -108,7 +108,7 @@ def frozen_under():
             raise AssertionError(f"a frozen server returned {result.get(timeout=60)}")
         except exceptions.ConnectionLoss as error:
             lost = error
-    for _ in range(100):  # the server may not have applied it yet
+    for _ in range(100):  # the server may not have applied the create yet
         if existing := zk.exists(path):
             break
         time.sleep(0.02)

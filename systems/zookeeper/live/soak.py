@@ -1,4 +1,7 @@
-"""The soak driver for ZooKeeper, using kazoo and libzookeeper. Values are sequence nodes, so a duplicate would show."""
+"""The soak driver for ZooKeeper, using kazoo and libzookeeper.
+
+Each value is written as a sequence node, so that duplicates are detectable.
+"""
 
 import contextlib
 import ctypes
@@ -13,7 +16,7 @@ from kazoo.client import KazooClient
 from kazoo.retry import KazooRetry
 from process import free_port
 
-SEQUENCE, READ_ONLY = 2, 1  # flags of libzookeeper
+SEQUENCE, READ_ONLY = 2, 1  # libzookeeper flags
 starting, lasting = threading.Lock(), contextlib.ExitStack()
 
 
@@ -30,13 +33,19 @@ def session(hosts, read_only=False):
 
 @functools.cache
 def shared_session(hosts):
-    """Returns the client that all lanes of a writer share. It reconnects, and replaces an expired session, by itself."""
+    """Returns the client that all lanes of a writer share.
+
+    The client automatically reconnects and replaces an expired session.
+    """
     return lasting.enter_context(session(hosts))
 
 
 @contextlib.contextmanager
 def kazoo(hosts, read_only=False, multi=False):
-    """A read-only server accepts only new sessions, so with `read_only` each connection has its own."""
+    """Connects with kazoo.
+
+    With `read_only`, each connection opens a new session, because a read-only server accepts only new sessions.
+    """
 
     def write(value):
         if not multi:
@@ -104,7 +113,8 @@ class Cluster(Driver):
             Writer("kazoo", dict(client="kazoo", hosts=relayed), lanes=8, pace=0.25),
             Writer("kazoo, multi", dict(client="kazoo", hosts=direct, multi=True), lanes=8, pace=0.25),
         ]
-        # Each of these knows only one server, so it stays there when that server becomes read-only.
+        # Each of these writers is configured with a single server, so it stays connected when that server becomes
+        # read-only.
         options = dict(lanes=5, pace=0.25, pace_after_failure=0.01, patience=500, stays_after=("read_only",))
         return shared + [
             Writer(f"{client} on {port}", dict(client=client, hosts=f"127.0.0.1:{port}", read_only=True), **options)
@@ -125,7 +135,9 @@ class Cluster(Driver):
 
     @contextlib.contextmanager
     def lose_quorum(self, aim):
-        """Freezes two servers for long enough that the third notices it and, two seconds later, becomes read-only."""
+        """Freezes two servers long enough for the third to detect the loss of quorum and, two seconds later, become
+        read-only.
+        """
         with frozen_by(aim, self.pids(self.random.sample(self.nodes, 2))):
             time.sleep(7)
             yield

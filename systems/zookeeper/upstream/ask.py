@@ -1,4 +1,4 @@
-"""Prints the upstream libraries' codes and texts; see tests/upstream/upstream.py."""
+"""Prints the upstream libraries' error codes and messages. See tests/upstream/upstream.py."""
 
 import re
 
@@ -17,7 +17,7 @@ def kazoo():
         if cls:
             print_fact("zookeeper", number, "repeats", is_retried(retry, cls()))
     for cls in sorted(tree("kazoo", "kazoo"), key=path):
-        if "code" not in vars(cls):  # those are covered above, by code
+        if "code" not in vars(cls):  # classes with a code are covered by the loop above
             print_fact("kazoo", path(cls), "repeats", is_retried(retry, cls()))
 
 
@@ -53,7 +53,7 @@ def go_zookeeper_texts():
 
 
 def source(directory):
-    """Reads the codes of the Java and C clients."""
+    """Extracts the codes from the source of the Java and C clients."""
     java = read_source(directory, "zookeeper-server/src/main/java/org/apache/zookeeper/KeeperException.java")
     numbers = dict(re.findall(r"int (\w+) = (-?\d+);", java))
     for name, value in re.findall(r"^ +([A-Z_]+) ?\((-?\w+)\)[,;]", java, re.M):
@@ -63,7 +63,7 @@ def source(directory):
 
 
 def library():
-    text = texts("libzookeeper_mt.so", "zerror")  # which calls strerror for positive numbers
+    text = texts("libzookeeper_mt.so", "zerror")  # zerror calls strerror for positive numbers
     library_texts("zookeeper", lambda number: number <= 0 and text(number), range(-256, 1))
 
 

@@ -1,4 +1,4 @@
-// Prints client,code,text for each exception of node-zookeeper-client.
+// Prints a `client,code,text` line for each node-zookeeper-client exception.
 "use strict";
 
 const { Exception } = require("node-zookeeper-client");

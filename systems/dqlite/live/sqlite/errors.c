@@ -16,7 +16,7 @@ struct scenario {
     const char *operation, *ending; // the file operation to fail, and the file name suffix
     int nth;
     bool done;
-    const char *other, *release; // SQL that a second connection runs before and after
+    const char *other, *release; // SQL that a second connection runs before and after the statement
 };
 
 struct outcome {
@@ -134,7 +134,7 @@ static void child(const struct scenario *scenario, int transaction, int dies, in
     sqlite3 *db = opened(), *other = opened();
     struct outcome outcome = {0};
     must(db, scenario->setup);
-    // The second connection runs between this one's read and its write.
+    // The second connection's SQL runs between the first connection's read and its write.
     must(db, !transaction ? NULL : scenario->other ? "BEGIN; SELECT count(*) FROM t" : "BEGIN; INSERT INTO t(v) VALUES('before')");
     must(other, scenario->other);
     fault.operation = scenario->operation;
@@ -249,7 +249,7 @@ static void run_scenario(const struct scenario *scenario) {
         }
         struct outcome outcome = run_child(scenario, transaction, dies);
         int this = count_rows("this"), before = count_rows("before");
-        if (outcome.code != scenario->code) { // some happen only in a transaction, some only outside
+        if (outcome.code != scenario->code) { // some errors occur only inside, or only outside, a transaction
             continue;
         }
         met = 1;

@@ -1,4 +1,4 @@
-//! libsqlite3, with a fault-injecting VFS.
+//! Live tests against libsqlite3, using a fault-injecting VFS.
 //!
 //! The scenarios check the state of the transaction after each error.
 

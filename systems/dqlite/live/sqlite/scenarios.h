@@ -1,6 +1,6 @@
 // clang-format off
 // Fields: what, setup, statement, code, operation, ending, nth, done, other, release
-// The file system fails, with a rollback journal.
+// File system failures in rollback journal mode.
 {"the journal cannot be created", DELETE_MODE, INSERT, SQLITE_CANTOPEN, "open", "-journal", 1, 0, 0, 0},
 {"a write to the journal fails", DELETE_MODE, INSERT, SQLITE_IOERR_WRITE, "write", "-journal", 1, 0, 0, 0},
 {"a write to the journal runs out of space", DELETE_MODE, INSERT, SQLITE_FULL, "write", "-journal", 1, 0, 0, 0},
@@ -27,7 +27,7 @@
 {"the read lock fails", DELETE_MODE, INSERT, SQLITE_IOERR_RDLOCK, "shared", "db", 1, 0, 0, 0},
 {"the lock for writing fails", DELETE_MODE, INSERT, SQLITE_IOERR_LOCK, "reserved lock", "db", 1, 0, 0, 0},
 {"the lock for the commit fails", DELETE_MODE, INSERT, SQLITE_IOERR_LOCK, "exclusive", "db", 1, 0, 0, 0},
-// The file system fails, with a write-ahead log.
+// File system failures in WAL mode.
 {"a write to the log fails", WAL_MODE, INSERT, SQLITE_IOERR_WRITE, "write", "-wal", 1, 0, 0, 0},
 {"a write to the log fails after it was done", WAL_MODE, INSERT, SQLITE_IOERR_WRITE, "write", "-wal", 2, 1, 0, 0},
 {"the file system under the log fails after a write was done", WAL_MODE, INSERT, SQLITE_IOERR_CORRUPTFS, "write", "-wal", 2, 1, 0, 0},
@@ -54,7 +54,7 @@
 {"the callback of a query stops it", DELETE_MODE, "SELECT 'ENOUGH'", SQLITE_ABORT, 0, 0, 0, 0, 0, 0},
 {"a rollback during a statement, with primary codes only", DELETE_MODE NUMBERS, "SELECT act('primary codes');" "INSERT INTO t(v) SELECT iif(act('sql:ROLLBACK') IS NULL, 'this', '') FROM numbers", SQLITE_ABORT, 0, 0, 0, 0, 0, 0},
 {"a value is too large", DELETE_MODE, INSERT ", (zeroblob(2000000000))", SQLITE_TOOBIG, 0, 0, 0, 0, 0, 0},
-// Other connections.
+// Conflicts with other connections.
 {"another connection writes", DELETE_MODE, INSERT, SQLITE_BUSY, 0, 0, 0, 0, "BEGIN IMMEDIATE", "ROLLBACK"},
 {"another connection waits for this one to end", DELETE_MODE, INSERT, SQLITE_BUSY, 0, 0, 0, 0, "BEGIN IMMEDIATE; INSERT INTO t(v) VALUES('other')", "COMMIT"},
 {"another connection reads, at COMMIT", DELETE_MODE, INSERT, SQLITE_BUSY, 0, 0, 0, 0, "BEGIN; SELECT count(*) FROM t", "ROLLBACK"},
