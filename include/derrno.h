@@ -165,7 +165,7 @@
 #define DERRNO_VERDICT_PROTOCOL 0x0000a824u
 #define DERRNO_VERDICT_INTERNAL 0x0000a825u
 
-// The version of the binary interface. Within one version, functions and constants are only added.
+// The ABI version. Within one ABI version, functions and constants may be added, but are never changed or removed.
 #define DERRNO_ABI_VERSION 1
 
 // In derrno_row.flags: the peer closes the connection after this error.
@@ -183,14 +183,16 @@
 // Decoder result: more bytes are needed.
 #define DERRNO_DECODED_INCOMPLETE 2
 
-// Decoder result: the bytes are not a message of this protocol.
+// Decoder result: the input is not a valid message in this protocol.
 #define DERRNO_DECODED_MALFORMED 3
 
-// What a code means, in one word. Read it with derrno_effect(), derrno_may_retry() and the other accessors.
+// The classification of a code, packed into 32 bits. Read it with derrno_effect(), derrno_may_retry() and the other
+// accessors.
 typedef uint32_t derrno_verdict;
 
-// Where or how an error occurred, for numbers whose meaning depends on that: ETIMEDOUT from connect() sent nothing,
-// while ETIMEDOUT from read() may have. It is a struct so that passing a code instead does not compile.
+// Where or how an error occurred, which can change the meaning of an error number. For example, after ETIMEDOUT from
+// connect() no request was sent, but after ETIMEDOUT from read() the request may have been applied. This type is a
+// struct so that passing an error number in its place is a compile error.
 struct derrno_context {
     // 0 means no context.
     uint16_t number;
@@ -202,38 +204,39 @@ struct derrno_code {
     uint16_t domain;
     // Set by the adapters, or by derrno_with_context().
     struct derrno_context context;
-    // The system's own number.
+    // The error number as the system defines it.
     int32_t native;
 };
 
 // One row of a domain's table; see derrno_row_at().
 struct derrno_row {
-    // Pass it to derrno_classify(), derrno_name() and derrno_message() for the other columns.
+    // The row's code. Pass it to derrno_classify(), derrno_name() and derrno_message() to get the other columns.
     struct derrno_code code;
     // DERRNO_ROW_* flags.
     uint32_t flags;
-    // The HTTP-like status that upstream sends with the code, or 0.
+    // The HTTP-like status that accompanies the code, or 0.
     uint32_t status;
     // For an exception class, the native numbers of its parents, or 0.
     int32_t parents[2];
-    // The text that upstream sends with the code, or "". `{x}` stands for a variable part.
+    // The system's own error message for the code, or "". `{x}` is a placeholder for a variable part.
     const char *text;
 };
 
-// What a derrno_decode_*() function found in received bytes. The decoders are declared in the systems' headers and
-// return a DERRNO_DECODED_* value. Unless that is FAILED, every field except `length` is zero. Library only.
+// The output of a derrno_decode_*() function. The decoders are declared in each system's header and return a
+// DERRNO_DECODED_* value. Unless they return DERRNO_DECODED_FAILED, every field except `length` is zero. Library only.
 struct derrno_decoded {
-    // The length of the message. INCOMPLETE: the minimum number of missing bytes. MALFORMED: the first bad offset.
+    // The length of the protocol message in bytes. For DERRNO_DECODED_INCOMPLETE, this is the minimum number of
+    // missing bytes. For DERRNO_DECODED_MALFORMED, it is the offset of the first invalid byte.
     size_t length;
-    // The error.
+    // The error code.
     struct derrno_code code;
-    // The peer's error text. It points into the input and is not NUL-terminated.
+    // The peer's error message. It points into the input and is not NUL-terminated.
     const uint8_t *message;
-    // Its length in bytes.
+    // The length of `message` in bytes.
     size_t message_len;
-    // Other data that came with the error, such as header lines or the results of a multi. It points into the input.
+    // Additional error data, such as header lines or the results of a ZooKeeper multi. It points into the input.
     const uint8_t *detail;
-    // Its length in bytes.
+    // The length of `detail` in bytes.
     size_t detail_len;
     // Whether the peer closes the connection after this error.
     bool closes;
@@ -243,25 +246,26 @@ struct derrno_decoded {
 extern "C" {
 #endif // __cplusplus
 
-// Returns the verdict of a code in constant time. An unknown number or domain gets a cautious verdict for which
+// Returns the verdict of a code in constant time. An unknown number or domain gets a conservative verdict for which
 // derrno_is_unlisted() is true. A context that does not apply to the number is ignored.
 derrno_verdict derrno_classify(struct derrno_code code);
 
-// Refines a code with the `len` bytes of error text that came with it, ignoring case. Returns `code` unchanged if the
-// text is NULL or unknown. In a domain that has no numbers, such as Redis's, the text alone selects the code.
+// Refines a code using its error message, given as `len` bytes at `text`. Matching is case-insensitive. Returns `code`
+// unchanged if `text` is NULL or is not recognized. In a domain without error numbers, such as Redis, the message
+// alone determines the code.
 //
-// Texts such as "failed to connect to all addresses" mark the request as not sent. Do not pass them if your client
-// retries internally, or if a server forwarded the text of its own failed call.
+// Messages such as "failed to connect to all addresses" mark the request as not sent. Do not pass them if your client
+// retries internally, or if a server forwarded the message from a failed call of its own.
 struct derrno_code derrno_with_text(struct derrno_code code, const char *text, size_t len);
 
-// Returns a success, for clients that have no code for it. Requires the errno system.
+// Returns a success code, for clients that do not define one. Requires the errno system.
 struct derrno_code derrno_ok(void);
 
 // Returns the code for "the request was sent, but no response arrived": a timeout, an end of file or a broken
 // connection. It is never a success, and the write may have been applied. Requires the errno system.
 struct derrno_code derrno_no_response(void);
 
-// Returns upstream's name of a code, such as "SQLITE_BUSY", or "" if the code is unlisted.
+// Returns the system's own name for a code, such as "SQLITE_BUSY", or "" if the code is unlisted.
 const char *derrno_name(struct derrno_code code);
 
 // Returns a message that says what happened and what to do. An unlisted code gets a generic message.
@@ -274,10 +278,11 @@ size_t derrno_format(char *buf, size_t size, struct derrno_code code);
 // Returns the name of a domain, such as "sqlite", or "" for an unknown number.
 const char *derrno_domain_name(uint16_t domain);
 
-// Returns the name of a kind, such as "not_found". This and the next five return "unknown" for an unknown number.
+// Returns the name of a kind, such as "not_found". This function and the next five return "unknown" for an unknown
+// number.
 const char *derrno_kind_name(uint8_t kind);
 
-// Returns the name of an advice, such as "backoff".
+// Returns the name of an advice value, such as "backoff".
 const char *derrno_advice_name(uint8_t advice);
 
 // Returns the name of an effect, such as "maybe_applied".
@@ -292,17 +297,17 @@ const char *derrno_origin_name(uint8_t origin);
 // Returns the name of a DERRNO_LOST_* value, such as "session".
 const char *derrno_lost_name(uint8_t lost);
 
-// Returns the version of the linked code, such as "0.1.0". DERRNO_VERSION is the version of this header.
+// Returns the version of the linked library, such as "0.1.0". DERRNO_VERSION is the version of this header.
 const char *derrno_version(void);
 
-// Parses the output of derrno_format(), "zookeeper:-101" or "zookeeper:NONODE". Returns false for NULL and for any
-// other text. Library only.
+// Parses the output of derrno_format(), or a short form such as "zookeeper:-101" or "zookeeper:NONODE". Returns false
+// if `text` is NULL or is not a valid code. Library only.
 bool derrno_parse(const char *text, struct derrno_code *out);
 
 // Finds the code with exactly this name or alias in constant time. Returns false if there is none. Library only.
 bool derrno_find(uint16_t domain, const char *name, struct derrno_code *out);
 
-// Returns another name of a code, counting from 0, or "" after the last one. Library only.
+// Returns the code's alias at the zero-based `index`, or "" if `index` is out of range. Library only.
 const char *derrno_alias(struct derrno_code code, size_t index);
 
 // Finds the exception class that the system's client raises for a code. Returns false if there is none. Library only.
@@ -311,11 +316,12 @@ bool derrno_raised_as(struct derrno_code code, struct derrno_code *out);
 // Returns whether a code is, or is raised as, the exception class `ancestor` or a subclass of it. Library only.
 bool derrno_is_a(struct derrno_code code, struct derrno_code ancestor);
 
-// Copies a row of a domain. Rows count from 0 and are sorted by number and context. Returns false after the last row
-// and for an unknown domain. Library only.
+// Copies the row at the zero-based `index` of a domain's table to `out`. Rows are sorted by number and context.
+// Returns false if `index` is out of range or the domain is unknown. Library only.
 bool derrno_row_at(uint16_t domain, size_t index, struct derrno_row *out, size_t out_size);
 
-// Returns the closest errno value, numbered as on Linux: 0 for a success, EIO if nothing is known. Library only.
+// Returns the closest errno value, using Linux's numbering. A success maps to 0, and an unknown error to EIO.
+// Library only.
 int derrno_to_errno(struct derrno_code code);
 
 // Returns the closest gRPC status, from 0 to 16. Library only.

@@ -49,8 +49,8 @@ static inline derrno_verdict derrno_fauna_driver_classify(int32_t native) {
 extern "C" {
 #endif // __cplusplus
 
-// Decodes the HTTP status and the complete body of a Fauna response. With a status of 0, the bytes are one line of an
-// event stream or feed. Library only.
+// Decodes the HTTP status and the complete body of a Fauna response. If `status` is 0, the input is decoded as one
+// line of an event stream or feed. Library only.
 int derrno_decode_fauna(uint16_t status, const uint8_t *data, size_t len, struct derrno_decoded *out, size_t out_size);
 
 #ifdef __cplusplus

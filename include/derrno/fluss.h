@@ -139,7 +139,7 @@ static inline derrno_verdict derrno_fluss_java_classify(int32_t native) {
 }
 // END lookup
 
-// For derrno_decode_fluss(): a complete frame, including its length.
+// For derrno_decode_fluss(): a complete frame, including its length prefix.
 #define DERRNO_FLUSS_PART_FRAME 0
 
 // For derrno_decode_fluss(): the protobuf message of an item whose code is field 1.
@@ -155,12 +155,12 @@ static inline derrno_verdict derrno_fluss_java_classify(int32_t native) {
 extern "C" {
 #endif // __cplusplus
 
-// Returns the code for a libfluss `Result`. The text distinguishes the client's own failures, which all have the
-// number -2; it may be NULL.
+// Returns the code for a libfluss `Result`. All client-side errors have the number -2, so the error message in `text`
+// is used to distinguish them. `text` may be NULL.
 struct derrno_code derrno_from_fluss(int32_t error_code, const char *text, size_t len);
 
-// Decodes a response of a Fluss server.
-// `part` is a DERRNO_FLUSS_PART_* value; with any other, the bytes are malformed. Library only.
+// Decodes a response from a Fluss server.
+// `part` is a DERRNO_FLUSS_PART_* value; any other value results in DERRNO_DECODED_MALFORMED. Library only.
 int derrno_decode_fluss(int part, const uint8_t *data, size_t len, struct derrno_decoded *out, size_t out_size);
 
 #ifdef __cplusplus

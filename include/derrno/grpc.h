@@ -59,8 +59,8 @@ static inline derrno_verdict derrno_grpc_classify(int32_t native) {
 extern "C" {
 #endif // __cplusplus
 
-// Decodes the end of a gRPC call. The message remains percent-encoded.
-// `part` is a DERRNO_GRPC_PART_* value; with any other, the bytes are malformed. Library only.
+// Decodes the final status of a gRPC call. The message remains percent-encoded.
+// `part` is a DERRNO_GRPC_PART_* value; any other value results in DERRNO_DECODED_MALFORMED. Library only.
 int derrno_decode_grpc(int part, const uint8_t *data, size_t len, struct derrno_decoded *out, size_t out_size);
 
 #ifdef __cplusplus

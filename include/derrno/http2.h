@@ -51,8 +51,8 @@ extern "C" {
 #endif // __cplusplus
 
 // Decodes an HTTP/2 frame for the request on `stream`, or for the connection if `stream` is 0. RST_STREAM on this
-// stream and GOAWAY are errors, except for a graceful GOAWAY that still covers the stream. A stream above the GOAWAY's
-// last one gets DERRNO_HTTP2_CONTEXT_NOT_SENT. Library only.
+// stream and GOAWAY are errors, except for a graceful GOAWAY that still covers the stream. If `stream` is greater than
+// the GOAWAY's last stream ID, the code has the context DERRNO_HTTP2_CONTEXT_NOT_SENT. Library only.
 int derrno_decode_http2(uint32_t stream, const uint8_t *data, size_t len, struct derrno_decoded *out, size_t out_size);
 
 #ifdef __cplusplus

@@ -470,14 +470,15 @@ static inline derrno_verdict derrno_nats_micro_classify(int32_t native) {
 extern "C" {
 #endif // __cplusplus
 
-// Returns the code for a server's "-ERR" line, or for its text alone. NULL and an unknown text give an unlisted code.
+// Returns the code for a server's "-ERR" line, or for just the message in that line. Returns an unlisted code if
+// `line` is NULL or is not recognized.
 struct derrno_code derrno_from_nats_err(const char *line, size_t len);
 
 // Internal: use derrno_from_nats().
 struct derrno_code derrno_nats_code_(int32_t status, int32_t js_err_code);
 
 // Decodes data from a NATS server.
-// `part` is a DERRNO_NATS_PART_* value; with any other, the bytes are malformed. Library only.
+// `part` is a DERRNO_NATS_PART_* value; any other value results in DERRNO_DECODED_MALFORMED. Library only.
 int derrno_decode_nats(int part, const uint8_t *data, size_t len, struct derrno_decoded *out, size_t out_size);
 
 #ifdef __cplusplus

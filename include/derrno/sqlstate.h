@@ -389,19 +389,20 @@ static inline derrno_verdict derrno_sqlstate_classify(int32_t native) {
 // For derrno_decode_sqlstate(): any message.
 #define DERRNO_SQLSTATE_PART_MESSAGE 0
 
-// For derrno_decode_sqlstate(): the response to COMMIT, where the tag ROLLBACK is an error too.
+// For derrno_decode_sqlstate(): the response to COMMIT, where the command tag ROLLBACK is also an error.
 #define DERRNO_SQLSTATE_PART_COMMIT 1
 
 #ifdef __cplusplus
 extern "C" {
 #endif // __cplusplus
 
-// Returns the code for a five-character SQLSTATE. The severity (in English, such as "ERROR") and the text refine it,
-// and may be NULL. A NULL or invalid `state` gives the unlisted code -1. With libpq, use derrno_from_libpq().
+// Returns the code for a five-character SQLSTATE. `severity` (in English, such as "ERROR") and the error message in
+// `text` refine the code; both may be NULL. Returns the unlisted code -1 if `state` is NULL or invalid. With libpq,
+// use derrno_from_libpq().
 struct derrno_code derrno_from_sqlstate(const char *state, const char *severity, const char *text);
 
-// Decodes a message of a PostgreSQL server (protocol version 3).
-// `part` is a DERRNO_SQLSTATE_PART_* value; with any other, the bytes are malformed. Library only.
+// Decodes a message from a PostgreSQL server (protocol version 3).
+// `part` is a DERRNO_SQLSTATE_PART_* value; any other value results in DERRNO_DECODED_MALFORMED. Library only.
 int derrno_decode_sqlstate(int part, const uint8_t *data, size_t len, struct derrno_decoded *out, size_t out_size);
 
 #ifdef __cplusplus

@@ -107,25 +107,27 @@ static inline derrno_verdict derrno_kazoo_classify(int32_t native) {
 // For derrno_decode_zookeeper(): the reply to a multi.
 #define DERRNO_ZOOKEEPER_PART_MULTI 2
 
-// For derrno_decode_zookeeper(): the reply to a multi of reads.
+// For derrno_decode_zookeeper(): the reply to a read-only multi.
 #define DERRNO_ZOOKEEPER_PART_MULTI_READ 3
 
 #ifdef __cplusplus
 extern "C" {
 #endif // __cplusplus
 
-// Returns the code for a state of libzookeeper, from zoo_state() or a session event. An unknown state is unlisted.
+// Returns the code for a libzookeeper connection state, from zoo_state() or a session event. Returns an unlisted code
+// for an unknown state.
 struct derrno_code derrno_from_zookeeper_state(int32_t state);
 
 // Internal: use derrno_from_zookeeper().
 struct derrno_code derrno_zookeeper_code_(int32_t rc, int32_t state);
 
-// Decodes a reply of a ZooKeeper server.
-// `part` is a DERRNO_ZOOKEEPER_PART_* value; with any other, the bytes are malformed. Library only.
+// Decodes a reply from a ZooKeeper server.
+// `part` is a DERRNO_ZOOKEEPER_PART_* value; any other value results in DERRNO_DECODED_MALFORMED. Library only.
 int derrno_decode_zookeeper(int part, const uint8_t *data, size_t len, struct derrno_decoded *out, size_t out_size);
 
-// Iterates over the results of a multi. Pass the `part` that you gave derrno_decode_zookeeper() and the `detail` that
-// it found, and start with `*at` = 0. Returns false after the last result, and for invalid bytes or NULL. Library only.
+// Iterates over the results of a multi. Pass the same `part` as to derrno_decode_zookeeper(), and the `detail` field of
+// its output. Set `*at` to 0 before the first call. Returns false after the last result, if the input is malformed, or
+// if a pointer is NULL. Library only.
 bool derrno_zookeeper_result(int part, const uint8_t *detail, size_t len, size_t *at, struct derrno_code *out);
 
 #ifdef __cplusplus

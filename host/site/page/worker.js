@@ -15,7 +15,7 @@ function read(to, length) {
 }
 
 function write(text) {
-  // This may grow the memory and detach its buffer.
+  // `room` may grow the WebAssembly memory, which detaches the old buffer.
   const bytes = new TextEncoder().encode(text), to = wasm.room(bytes.length);
   new Uint8Array(wasm.memory.buffer, to, bytes.length).set(bytes);
 }

@@ -1,4 +1,4 @@
-//! Live tests against RabbitMQ, using librabbitmq and raw frames.
+//! RabbitMQ, using librabbitmq and raw frames.
 
 use std::process::Command;
 

@@ -1,4 +1,4 @@
-//! Live tests against libcoap's coap-server, using raw messages.
+//! libcoap's coap-server, using raw messages.
 
 use std::net::TcpStream;
 use std::process::Command;

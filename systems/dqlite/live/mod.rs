@@ -1,4 +1,4 @@
-//! Live tests against libdqlite with one and three nodes, using the C API and the wire protocol.
+//! libdqlite (one and three nodes), using the C API and the wire protocol.
 //!
 //! Each node runs in its own process. Failed writes are read back to see whether they were applied. pkg-config
 //! finds the library, so `PKG_CONFIG_PATH` selects another installation.

@@ -1,4 +1,4 @@
-//! Live tests against the host's kernel and C library.
+//! The host's kernel and C library.
 
 use std::process::Command;
 

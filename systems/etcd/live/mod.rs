@@ -1,4 +1,4 @@
-//! Live tests against a two-member etcd cluster, using its HTTP gateway.
+//! etcd (two members), using its HTTP gateway.
 //!
 //! One member is frozen during writes.
 

@@ -1,4 +1,4 @@
-"""Runs Fauna's Python and JavaScript drivers against a scripted server.
+"""A scripted server, using the Python and JavaScript drivers.
 
 No Fauna server is available from the package registries, so this test cannot show whether a real server applies a write.
 

@@ -137,7 +137,7 @@ class Fluss:
             return self.read(f"/tabletservers/tables/{self.table_id(table)}/buckets/0/leader_isr")
 
     def replicas(self, table):
-        """Waits until all three replicas are in sync. Returns the leader, followed by the followers in election order."""
+        """Waits until all three replicas are in sync. Returns the leader and then the followers in election order."""
 
         def in_sync():  # a race in Replica.maybeShrinkIsr can drop a new leader from the in-sync set
             return (bucket := self.bucket(table)) and len({bucket["leader"], *bucket["isr"]} - {-1}) == 3 and bucket

@@ -1,5 +1,4 @@
-//! Live tests against Fluss 0.9.1 with three tablet servers, using pyfluss, the Java and Rust clients and the wire
-//! protocol.
+//! Fluss 0.9.1 (three tablet servers), using pyfluss, the Java and Rust clients and the wire protocol.
 
 use derrno_tests::cargo::clients;
 use derrno_tests::workspace::{run, scratch, target_path};

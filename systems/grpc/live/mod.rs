@@ -1,4 +1,4 @@
-//! Live tests against a grpcio server, using grpcio and raw HTTP/2.
+//! A grpcio server, using grpcio and raw HTTP/2.
 
 use crate::harness::{assert_output, script};
 

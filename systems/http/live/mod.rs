@@ -1,4 +1,4 @@
-//! Live tests that send raw HTTP requests to a Python server, both directly and through nginx.
+//! A Python server, directly and behind nginx, using raw requests.
 
 use derrno_tests::workspace::scratch;
 

@@ -1,4 +1,4 @@
-//! Live tests against nginx, using raw frames and curl.
+//! nginx, using raw frames and curl.
 
 use derrno_tests::workspace::scratch;
 

@@ -1,5 +1,4 @@
-//! Live tests against a three-broker Kafka cluster, using the Java client, librdkafka, confluent-kafka and raw
-//! requests.
+//! Kafka (three brokers), using the Java client, librdkafka, confluent-kafka and raw requests.
 //!
 //! librdkafka's mock cluster returns the codes that these scenarios do not provoke.
 

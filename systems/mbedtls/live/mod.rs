@@ -1,4 +1,4 @@
-//! Live tests of an mbedTLS client against an OpenSSL server.
+//! OpenSSL, using an mbedTLS client.
 
 use derrno_tests::workspace::scratch;
 

@@ -1,4 +1,4 @@
-"""Provokes memcached errors, using libmemcached and the wire protocols.
+"""memcached, using libmemcached and the wire protocols.
 
 The server runs out of memory, is frozen, and is killed during a write. Values are read back afterwards, except from the
 killed server, which loses all its data.

@@ -1,4 +1,4 @@
-//! Live tests against mosquitto, using raw packets and libmosquitto.
+//! mosquitto, using raw packets and libmosquitto.
 
 use derrno_tests::workspace::scratch;
 

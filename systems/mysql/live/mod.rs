@@ -1,4 +1,4 @@
-//! Live tests against MariaDB 10.11, a Galera node and MySQL 8.4 (standalone and a two-member group), using PyMySQL,
+//! MariaDB 10.11, a Galera node and MySQL 8.4 (standalone and a two-member group), using PyMySQL,
 //! mysqlclient, Connector/Python and Connector/C.
 
 use std::path::Path;

@@ -1,4 +1,4 @@
-//! Live tests against a single nats-server and a three-server cluster, using nats.c, nats-py and the wire protocol.
+//! nats-server (one and three servers), using nats.c, nats-py and the wire protocol.
 
 use std::io::{BufRead, BufReader, Write};
 use std::net::TcpStream;

@@ -1,4 +1,4 @@
-//! Live tests with aioquic as both client and server.
+//! aioquic as both client and server.
 
 use derrno_tests::workspace::scratch;
 

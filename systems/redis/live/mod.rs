@@ -1,4 +1,4 @@
-//! Live tests against redis-server (standalone, with a replica, and as a cluster node), using hiredis.
+//! redis-server (standalone, with a replica, and as a cluster node), using hiredis.
 //!
 //! The scenario includes a failover to the replica.
 

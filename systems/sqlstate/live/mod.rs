@@ -1,4 +1,4 @@
-//! Live tests against PostgreSQL 15, using psycopg and the wire protocol.
+//! PostgreSQL 15, using psycopg and the wire protocol.
 
 use derrno_tests::c::guide_programs;
 use derrno_tests::workspace::scratch;

@@ -1,4 +1,4 @@
-//! Live tests with OpenSSL as both client and server, using Python and raw records.
+//! OpenSSL as both client and server, using Python and raw records.
 
 use derrno_tests::workspace::scratch;
 

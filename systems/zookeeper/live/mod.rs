@@ -1,5 +1,4 @@
-//! Live tests against a single ZooKeeper server and a three-server ensemble, using libzookeeper, kazoo and the wire
-//! protocol.
+//! ZooKeeper (one and three servers), using libzookeeper, kazoo and the wire protocol.
 
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;

@@ -1,4 +1,4 @@
-//! Live tests against libsqlite3, using a fault-injecting VFS.
+//! libsqlite3, with a fault-injecting VFS.
 //!
 //! The scenarios check the state of the transaction after each error.
 
