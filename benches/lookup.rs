@@ -19,7 +19,7 @@ const KEYS: usize = 262_144;
 const ROUNDS: usize = 21;
 const COLUMNS: [&str; 6] = ["derrno", "match", "phf", "HashMap", "hashbrown", "binary search"];
 /// The value that the alternatives return for a missing key.
-const MISSING: u32 = Verdict::of(Kind::UNKNOWN).unlisted().bits();
+const MISSING: u32 = Verdict::from_kind(Kind::UNKNOWN).unlisted().bits();
 
 /// Looks up every key and returns the sum of the results.
 type Pass<'a> = Box<dyn Fn() -> u32 + 'a>;

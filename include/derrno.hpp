@@ -65,12 +65,12 @@ enum class origin : std::uint8_t {
     unknown = 0, client = 1, transport = 2, server = 3, storage = 4, cluster = 5, application = 6, host = 7,
 };
 
-// The largest thing that must be replaced before the next attempt.
+// What the error invalidated, which must be replaced before the next attempt.
 enum class lost : std::uint8_t {
     nothing = 0, statement = 1, transaction = 2, link = 3, session = 4, handle = 5, node = 6,
 };
 
-// Return the name of a value, or "unknown".
+// Each overload returns the name of a value, or "unknown".
 inline const char *name(kind value) { return ::derrno_kind_name(static_cast<std::uint8_t>(value)); }
 inline const char *name(advice value) { return ::derrno_advice_name(static_cast<std::uint8_t>(value)); }
 inline const char *name(effect value) { return ::derrno_effect_name(static_cast<std::uint8_t>(value)); }
@@ -78,7 +78,7 @@ inline const char *name(severity value) { return ::derrno_severity_name(static_c
 inline const char *name(origin value) { return ::derrno_origin_name(static_cast<std::uint8_t>(value)); }
 inline const char *name(lost value) { return ::derrno_lost_name(static_cast<std::uint8_t>(value)); }
 
-// What a code means. Each member is the function of derrno.h with the same name.
+// The classification of a code. Each member function wraps the derrno.h function of the same name.
 class verdict {
 public:
     constexpr explicit verdict(::derrno_verdict bits) noexcept : bits_(bits) {}
@@ -95,7 +95,7 @@ public:
     bool may_retry(std::uint32_t flags = 0) const noexcept { return ::derrno_may_retry(bits_, flags); }
     bool may_redo(std::uint32_t flags = 0) const noexcept { return ::derrno_may_redo(bits_, flags); }
 
-    // Returns the verdict as the C functions take it.
+    // Returns the raw value, for use with the C functions.
     constexpr ::derrno_verdict bits() const noexcept { return bits_; }
 
 private:
@@ -121,8 +121,9 @@ public:
     }
 };
 
-// One domain in one context. An error_code has room only for the number, and dropping the context could turn a failure
-// into a success, so the category holds it. Categories are compared by address: each is created once and never freed.
+// The category for one combination of domain and context. An error_code only has room for the native number, and dropping
+// the context could turn a failure into a success, so the context is stored here. Categories are compared by address, so
+// each is created once and never freed.
 template <class Category, class Condition>
 class domain_category final : public Category {
 public:
@@ -147,7 +148,7 @@ public:
         }
     }
 
-    // Returns the code of a number in any category. A foreign category gives domain 0.
+    // Converts a category and a value to a code. A category from another library maps to domain 0.
     static ::derrno_code find(const Category &category, int value) noexcept {
         for (const domain_category *it = head().load(); it != nullptr; it = it->next_) {
             if (it == &category) return it->code(value);
@@ -178,10 +179,12 @@ inline std::error_code make_error_code(::derrno_code code) {
     return {code.native, detail::std_category::get(code.domain, code.context)};
 }
 
-// Converts an error_code back. One from another library keeps its number, in domain 0, where every number is unknown.
+// Converts an error_code back to a code. An error_code from another library keeps its number, in domain 0, where every
+// number is unknown.
 inline ::derrno_code to_code(const std::error_code &ec) noexcept { return detail::std_category::find(ec.category(), ec.value()); }
 
-// Returns the verdict of an error_code. std::error_code() is a success; any other from another library is unknown.
+// Returns the verdict of an error_code. std::error_code() is a success; any other error_code from another library is
+// classified as unknown.
 inline verdict classify(const std::error_code &ec) noexcept {
     return ec == std::error_code() ? verdict(DERRNO_VERDICT_OK) : classify(to_code(ec));
 }
@@ -191,7 +194,7 @@ inline std::error_condition make_error_condition(kind value) noexcept {
     return {static_cast<int>(value), detail::kind_category<std::error_category>::get()};
 }
 
-// A code as an exception. what() has the output of derrno_format() and the message.
+// An exception that carries a code. what() contains the output of derrno_format() and the message.
 class error : public std::system_error {
 public:
     explicit error(::derrno_code failure) : std::system_error(make_error_code(failure), format(failure)) {}

@@ -17,11 +17,11 @@ use crate::vocabulary::{Advice, Effect, Lost, Origin, Severity};
 ///
 /// ```ignore
 /// let verdict = derrno::zookeeper::classify(rc);
-/// derrno::by_severity!(verdict, "create failed: {} ({})", rc, verdict);
+/// derrno::log_by_severity!(verdict, "create failed: {} ({})", rc, verdict);
 /// ```
 #[macro_export]
 #[cfg_attr(docsrs, doc(cfg(feature = "defmt")))]
-macro_rules! by_severity {
+macro_rules! log_by_severity {
     ($verdict:expr, $($format:tt)+) => {
         match $crate::Verdict::severity($verdict) {
             $crate::Severity::FATAL | $crate::Severity::ERROR => ::defmt::error!($($format)+),

@@ -63,7 +63,7 @@ macro_rules! identities {
 
             /// Whether the domain's native codes are names, which derrno numbers.
             #[must_use]
-            pub const fn has_names(self) -> bool {
+            pub const fn has_symbolic_codes(self) -> bool {
                 match self.0 {
                     $($number => identities!(@$space names),)*
                     _ => false,
@@ -73,7 +73,7 @@ macro_rules! identities {
             /// Whether the domain's native codes are five characters that are packed into a number: `sqlstate:40001` is
             /// 16777220.
             #[must_use]
-            pub const fn has_characters(self) -> bool {
+            pub const fn is_sqlstate(self) -> bool {
                 match self.0 {
                     $($number => identities!(@$space characters),)*
                     _ => false,

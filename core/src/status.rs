@@ -13,7 +13,7 @@ use crate::vocabulary::{Advice, Effect};
 ///
 /// The verdict is marked unlisted, and its effect is never "not applied".
 #[must_use]
-pub const fn class_of(status: u16) -> Verdict {
+pub const fn fallback(status: u16) -> Verdict {
     match status {
         100..=399 => Verdict::OK.unlisted(),
         401 => const { guess(Kind::UNAUTHENTICATED) },
@@ -34,5 +34,5 @@ pub const fn class_of(status: u16) -> Verdict {
 
 /// A guess must not advise a change or a retry, so the advice is to stop.
 const fn guess(kind: Kind) -> Verdict {
-    Verdict::of(kind).with_effect(Effect::MAYBE_APPLIED).with_advice(Advice::STOP).unlisted()
+    Verdict::from_kind(kind).with_effect(Effect::MAYBE_APPLIED).with_advice(Advice::STOP).unlisted()
 }

@@ -29,7 +29,7 @@ impl Verdict {
 
     /// Creates a verdict with the defaults of `kind` and an unknown origin.
     #[must_use]
-    pub const fn of(kind: Kind) -> Verdict {
+    pub const fn from_kind(kind: Kind) -> Verdict {
         let (advice, effect, severity, lost) = kind.defaults();
         Verdict(kind.0 as u32).with_advice(advice).with_effect(effect).with_severity(severity).with_lost(lost)
     }
@@ -61,7 +61,7 @@ impl Verdict {
     /// Returns the verdict with this origin, unless it is a success or already has one.
     #[doc(hidden)]
     #[must_use]
-    pub const fn or_by(self, origin: Origin) -> Verdict {
+    pub const fn with_default_origin(self, origin: Origin) -> Verdict {
         if self.is_ok() || self.origin().number() != Origin::UNKNOWN.number() {
             self
         } else {

@@ -84,7 +84,7 @@ extern "C" fn classify_slowly(code: derrno_code) -> derrno_verdict {
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn derrno_with_text(code: derrno_code, text: *const c_char, len: usize) -> derrno_code {
     let domain = Domain::new(code.domain);
-    let native = (!domain.has_names()).then_some(code.native);
+    let native = (!domain.has_symbolic_codes()).then_some(code.native);
     // SAFETY: the caller guarantees what `bytes` requires.
     let text = unsafe { bytes(text.cast(), len) };
     domain.by_text(native, text).map_or(code, derrno_code::from)

@@ -70,7 +70,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the amqp domain, without a context and without a call.
+// Returns the verdict of a native number in the amqp domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_amqp_classify(int32_t native) {
     static const derrno_verdict dense[2] = {
         0x00019707u, 0x8000a801u,

@@ -28,7 +28,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the boot domain, without a context and without a call.
+// Returns the verdict of a native number in the boot domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_boot_classify(int32_t native) {
     static const derrno_verdict dense[20] = {
         0x00000000u, 0x00000000u, 0x00000000u, 0x00000000u, 0x00000000u, 0x0007a822u, 0x0007a825u, 0x0007a825u,

@@ -51,7 +51,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the coap domain, without a context and without a call.
+// Returns the verdict of a native number in the coap domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_coap_classify(int32_t native) {
     static const derrno_verdict dense[63] = {
         0x80000000u, 0x80000000u, 0x80000000u, 0x80000000u, 0x80000000u, 0x80000000u, 0x80000000u, 0x80000000u,

@@ -123,7 +123,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the curl domain, without a context and without a call.
+// Returns the verdict of a native number in the curl domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_curl_classify(int32_t native) {
     static const derrno_verdict dense[103] = {
         0x00000000u, 0x0001a707u, 0x0001a221u, 0x00019602u, 0x00019707u, 0x0002621au, 0x0002621au, 0x0002621au,

@@ -188,7 +188,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the dqlite domain, without a context and without a call.
+// Returns the verdict of a native number in the dqlite domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_dqlite_classify(int32_t native) {
     static const derrno_verdict dense[25] = {
         0x00000000u, 0x00539801u, 0x00019805u, 0x00579221u, 0x8000a801u, 0x8000a801u, 0x0064d823u, 0x8000a801u,
@@ -206,7 +206,7 @@ static inline derrno_verdict derrno_dqlite_classify(int32_t native) {
     return derrno_sparse_(&table, native);
 }
 
-// Returns the verdict of a native number in the sqlite domain, without a context and without a call.
+// Returns the verdict of a native number in the sqlite domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_sqlite_classify(int32_t native) {
     static const derrno_verdict dense[103] = {
         0x00000000u, 0x00039602u, 0x0003a825u, 0x00039709u, 0x00236511u, 0x00235210u, 0x00235210u, 0x0027a221u,
@@ -255,7 +255,7 @@ static inline derrno_verdict derrno_sqlite_classify(int32_t native) {
     return derrno_sparse_(&table, native);
 }
 
-// Returns the verdict of a native number in the raft domain, without a context and without a call.
+// Returns the verdict of a native number in the raft domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_raft_classify(int32_t native) {
     static const derrno_verdict dense[26] = {
         0x00000000u, 0x0007a221u, 0x00059602u, 0x0005560cu, 0x0005560cu, 0x00059602u, 0x0065d823u, 0x00055316u,
@@ -267,7 +267,7 @@ static inline derrno_verdict derrno_raft_classify(int32_t native) {
     return derrno_dense_(&table, native);
 }
 
-// Returns the verdict of a native number in the dqlitepy domain, without a context and without a call.
+// Returns the verdict of a native number in the dqlitepy domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_dqlitepy_classify(int32_t native) {
     static const derrno_verdict dense[22] = {
         0x0003a801u, 0x0007d707u, 0x0043a801u, 0x0053960du, 0x00035801u, 0x0001560cu, 0x0001161cu, 0x00035801u,
@@ -314,8 +314,8 @@ int derrno_decode_dqlite(struct derrno_context context,
 }  // extern "C"
 #endif  // __cplusplus
 
-// C evaluates arguments in any order. This makes sure that a call written as the first argument finishes before the
-// client's error code and message are read. It also rejects a 64-bit `rv`, which is probably the error code in the wrong place.
+// C evaluates arguments in any order. This macro ensures that a call passed as the first argument finishes before the
+// client's error code and message are read. It also rejects a 64-bit `rv`, which usually means that the arguments were swapped.
 #ifdef __GNUC__
 #define derrno_from_dqlite_client(rv, failure_code, message)              \
     __extension__({                                                       \

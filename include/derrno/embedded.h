@@ -17,7 +17,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the embedded domain, without a context and without a call.
+// Returns the verdict of a native number in the embedded domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_embedded_classify(int32_t native) {
     static const derrno_verdict dense[58] = {
         0x00026222u, 0x00026210u, 0x0002621au, 0x00036210u, 0x0002621au, 0x00076222u, 0x0002a201u, 0x00076222u,

@@ -283,7 +283,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the errno domain, without a context and without a call.
+// Returns the verdict of a native number in the errno domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_errno_lookup_(int32_t native) {
     static const derrno_verdict dense[109] = {
         0x00000000u, 0x00079709u, 0x0007660bu, 0x0007560bu, 0x0007211eu, 0x0007a822u, 0x0007560bu, 0x00079604u,
@@ -359,7 +359,7 @@ static inline derrno_verdict derrno_errno_lookup_(int32_t native) {
     return derrno_sparse_(&table, native);
 }
 
-// Returns the verdict of a native number in the gai domain, without a context and without a call.
+// Returns the verdict of a native number in the gai domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_gai_classify(int32_t native) {
     static const derrno_verdict dense[11] = {
         0x00019604u, 0x00079801u, 0x00079221u, 0x0003560bu, 0x0001560bu, 0x00019707u, 0x00019707u, 0x0003560bu,
@@ -395,7 +395,7 @@ struct derrno_code derrno_from_gai(int rc);
 #include <errno.h>
 #endif
 
-// Internal: maps a positive number of this compiler's <errno.h> to the table's number, which is that of Linux.
+// Internal: converts a positive errno value on the target platform to the Linux value, which derrno's table uses.
 static inline int32_t derrno_errno_native_(int32_t error) {
 #if !defined(ENOTCONN) || (ENOTCONN == 107 && ETIMEDOUT == 110 && EAGAIN == 11 && !defined(__NuttX__))
 #if defined(EDEADLOCK) && EDEADLOCK == 58 // PowerPC
@@ -993,20 +993,21 @@ static inline int32_t derrno_errno_native_(int32_t error) {
 #endif
 }
 
-// Returns the code for a call that failed with this errno value, or with its negative. On Windows it also accepts
-// WSAGetLastError(). A number that <errno.h> does not define is kept as an unlisted, negative code.
+// Returns the code for a call that failed with this errno value, which may be negated. On Windows, the result of
+// WSAGetLastError() is also accepted. A value that <errno.h> does not define becomes an unlisted code with a negative
+// number.
 //
 //     struct derrno_code code = fsync(fd) == 0 ? derrno_ok() : derrno_from_errno(errno);
 //
-// The result is never a success: 0 gives derrno_no_response(). -1 is unlisted rather than EPERM, because it is usually the
-// call's return value. The code describes only the call that failed, so once a request has been sent, report a failure to
-// receive its response as derrno_no_response().
+// The result is never a success: 0 maps to derrno_no_response(). -1 maps to an unlisted code rather than EPERM, because it
+// is usually the call's return value passed by mistake. The code describes only the call that failed, not the whole
+// request. Once a request has been sent, report a failure to receive its response as derrno_no_response().
 static inline struct derrno_code derrno_from_errno(int error) {
     const bool keep = error == 0 || error == -1 || error == INT32_MIN;
     return derrno_from_native(DERRNO_DOMAIN_ERRNO, keep ? error : derrno_errno_native_(error < 0 ? -error : error));
 }
 
-// Returns the verdict of derrno_from_errno(error) without a call.
+// Returns the verdict of derrno_from_errno(error), using an inline lookup.
 static inline derrno_verdict derrno_errno_classify(int error) { return derrno_errno_lookup_(derrno_from_errno(error).native); }
 
 #endif

@@ -248,7 +248,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the esp domain, without a context and without a call.
+// Returns the verdict of a native number in the esp domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_esp_classify(int32_t native) {
     static const derrno_verdict dense[2] = {
         0x0001a801u, 0x8000a801u,

@@ -98,7 +98,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the fluss domain, without a context and without a call.
+// Returns the verdict of a native number in the fluss domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_fluss_classify(int32_t native) {
     static const derrno_verdict dense[77] = {
         0x0001a801u, 0x0003a825u, 0x00000000u, 0x0032631bu, 0x0003a707u, 0x0003a223u, 0x0003560bu, 0x0003960du,
@@ -116,7 +116,7 @@ static inline derrno_verdict derrno_fluss_classify(int32_t native) {
     return derrno_dense_(&table, native);
 }
 
-// Returns the verdict of a native number in the fluss_java domain, without a context and without a call.
+// Returns the verdict of a native number in the fluss_java domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_fluss_java_classify(int32_t native) {
     static const derrno_verdict dense[105] = {
         0x0003a801u, 0x00019221u, 0x00059812u, 0x00045823u, 0x0004d823u, 0x0032631bu, 0x0003570bu, 0x0001a801u,

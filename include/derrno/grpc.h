@@ -37,7 +37,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the grpc domain, without a context and without a call.
+// Returns the verdict of a native number in the grpc domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_grpc_classify(int32_t native) {
     static const derrno_verdict dense[18] = {
         0x00000000u, 0x0003281eu, 0x0003a801u, 0x00039602u, 0x0003621du, 0x0003660bu, 0x0003660cu, 0x00039709u,

@@ -100,7 +100,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the http domain, without a context and without a call.
+// Returns the verdict of a native number in the http domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_http_classify(int32_t native) {
     static const derrno_verdict dense[501] = {
         0x00000000u, 0x00000000u, 0x00000000u, 0x00000000u, 0x00000000u, 0x80000000u, 0x80000000u, 0x80000000u,

@@ -35,7 +35,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the http2 domain, without a context and without a call.
+// Returns the verdict of a native number in the http2 domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_http2_classify(int32_t native) {
     static const derrno_verdict dense[15] = {
         0x0032241bu, 0x0032a824u, 0x0032a825u, 0x0032a824u, 0x0032641du, 0x0032a824u, 0x0032a824u, 0x0002521au,

@@ -225,7 +225,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the kafka domain, without a context and without a call.
+// Returns the verdict of a native number in the kafka domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_kafka_classify(int32_t native) {
     static const derrno_verdict dense[337] = {
         0x0001a824u, 0x00019823u, 0x0051641cu, 0x0001a801u, 0x0032641bu, 0x00079221u, 0x0001621au, 0x0001621du,

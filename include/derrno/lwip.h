@@ -38,7 +38,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the lwip domain, without a context and without a call.
+// Returns the verdict of a native number in the lwip domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_lwip_classify(int32_t native) {
     static const derrno_verdict dense[18] = {
         0x00019805u, 0x0032641bu, 0x0032641bu, 0x0032641bu, 0x0007a222u, 0x0031641cu, 0x0001560cu, 0x00012810u,

@@ -313,7 +313,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the mbedtls domain, without a context and without a call.
+// Returns the verdict of a native number in the mbedtls domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_mbedtls_classify(int32_t native) {
     static const derrno_verdict dense[224] = {
         0x0032a825u, 0x0032a421u, 0x0001100bu, 0x00329824u, 0x0032970au, 0x00329824u, 0x0001960du, 0x0002291fu,

@@ -69,7 +69,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the memcached domain, without a context and without a call.
+// Returns the verdict of a native number in the memcached domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_memcached_classify(int32_t native) {
     static const derrno_verdict dense[50] = {
         0x00000000u, 0x0001a801u, 0x0001521au, 0x0032641bu, 0x0001521au, 0x0032641bu, 0x0032641bu, 0x0032a824u,

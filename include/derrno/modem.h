@@ -205,7 +205,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the modem domain, without a context and without a call.
+// Returns the verdict of a native number in the modem domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_modem_classify(int32_t native) {
     static const derrno_verdict dense[334] = {
         0x0007a201u, 0x0007621au, 0x00075210u, 0x0007a20du, 0x00079707u, 0x00079708u, 0x00079708u, 0x00079708u,

@@ -144,7 +144,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the mqtt domain, without a context and without a call.
+// Returns the verdict of a native number in the mqtt domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_mqtt_classify(int32_t native) {
     static const derrno_verdict dense[31] = {
         0x0033a801u, 0x0033a824u, 0x0033a824u, 0x0033a801u, 0x00339707u, 0x00339602u, 0x00339708u, 0x0033a709u,
@@ -165,7 +165,7 @@ static inline derrno_verdict derrno_mqtt_classify(int32_t native) {
     return derrno_sparse_(&table, native);
 }
 
-// Returns the verdict of a native number in the mosquitto domain, without a context and without a call.
+// Returns the verdict of a native number in the mosquitto domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_mosquitto_classify(int32_t native) {
     static const derrno_verdict dense[33] = {
         0x00019720u, 0x00011010u, 0x00000000u, 0x00000000u, 0x00000000u, 0x00012910u, 0x00000000u, 0x0001a221u,
@@ -193,7 +193,7 @@ static inline derrno_verdict derrno_mosquitto_classify(int32_t native) {
     return derrno_sparse_(&table, native);
 }
 
-// Returns the verdict of a native number in the paho domain, without a context and without a call.
+// Returns the verdict of a native number in the paho domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_paho_classify(int32_t native) {
     static const derrno_verdict dense[21] = {
         0x00019805u, 0x00015210u, 0x00019805u, 0x00019805u, 0x00019805u, 0x00019805u, 0x00019707u, 0x00019221u,

@@ -2243,7 +2243,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the mysql domain, without a context and without a call.
+// Returns the verdict of a native number in the mysql domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_mysql_classify(int32_t native) {
     static const derrno_verdict dense[5137] = {
         0x00039822u, 0x0003960du, 0x00039822u, 0x0003560cu, 0x0003100bu, 0x0003a822u, 0x0003a822u, 0x0003a822u,

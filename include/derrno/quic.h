@@ -68,7 +68,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the http3 domain, without a context and without a call.
+// Returns the verdict of a native number in the http3 domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_http3_classify(int32_t native) {
     static const derrno_verdict dense[18] = {
         0x0032241bu, 0x0032a824u, 0x0032a825u, 0x0032a824u, 0x0032a824u, 0x0032a824u, 0x0032a824u, 0x0032621fu,
@@ -82,7 +82,7 @@ static inline derrno_verdict derrno_http3_classify(int32_t native) {
     return derrno_sparse_(&table, native);
 }
 
-// Returns the verdict of a native number in the quic domain, without a context and without a call.
+// Returns the verdict of a native number in the quic domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_quic_classify(int32_t native) {
     static const derrno_verdict dense[19] = {
         0x0032241bu, 0x0032a825u, 0x0032521au, 0x0032a824u, 0x0032a824u, 0x0032a824u, 0x0032a824u, 0x0032a824u,

@@ -32,7 +32,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the redis domain, without a context and without a call.
+// Returns the verdict of a native number in the redis domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_redis_classify(int32_t native) {
     static const derrno_verdict dense[36] = {
         0x0003a602u, 0x0003a602u, 0x00039708u, 0x00039708u, 0x0003a709u, 0x0003560bu, 0x0003521au, 0x00035210u,
@@ -45,7 +45,7 @@ static inline derrno_verdict derrno_redis_classify(int32_t native) {
     return derrno_dense_(&table, native);
 }
 
-// Returns the verdict of a native number in the hiredis domain, without a context and without a call.
+// Returns the verdict of a native number in the hiredis domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_hiredis_classify(int32_t native) {
     static const derrno_verdict dense[9] = {
         0x0051a801u, 0x00000000u, 0x0052641bu, 0x00519201u, 0x0052641bu, 0x0052a824u, 0x0051a421u, 0x0052641du,

@@ -302,7 +302,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the sqlstate domain, without a context and without a call.
+// Returns the verdict of a native number in the sqlstate domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_sqlstate_classify(int32_t native) {
     static const derrno_verdict dense[2] = {
         0x00000000u, 0x8000a801u,

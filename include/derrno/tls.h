@@ -163,7 +163,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the tls_alert domain, without a context and without a call.
+// Returns the verdict of a native number in the tls_alert domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_tls_alert_classify(int32_t native) {
     static const derrno_verdict dense[32] = {
         0x0032a423u, 0x0032a423u, 0x0032a824u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
@@ -184,7 +184,7 @@ static inline derrno_verdict derrno_tls_alert_classify(int32_t native) {
     return derrno_sparse_(&table, native);
 }
 
-// Returns the verdict of a native number in the x509 domain, without a context and without a call.
+// Returns the verdict of a native number in the x509 domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_x509_classify(int32_t native) {
     static const derrno_verdict dense[106] = {
         0x00000000u, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,

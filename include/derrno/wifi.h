@@ -92,7 +92,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the wifi domain, without a context and without a call.
+// Returns the verdict of a native number in the wifi domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_wifi_classify(int32_t native) {
     static const derrno_verdict dense[61] = {
         0x0032641bu, 0x0032641bu, 0x0032641bu, 0x0032641bu, 0x0002a220u, 0x0032641bu, 0x0032641bu, 0x0032641bu,

@@ -57,7 +57,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the zookeeper domain, without a context and without a call.
+// Returns the verdict of a native number in the zookeeper domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_zookeeper_classify(int32_t native) {
     static const derrno_verdict dense[129] = {
         0x0003521fu, 0x8000a801u, 0x00039720u, 0x00439708u, 0x00039707u, 0x0031641du, 0x0003560bu, 0x0003960du,
@@ -82,7 +82,7 @@ static inline derrno_verdict derrno_zookeeper_classify(int32_t native) {
     return derrno_dense_(&table, native);
 }
 
-// Returns the verdict of a native number in the kazoo domain, without a context and without a call.
+// Returns the verdict of a native number in the kazoo domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_kazoo_classify(int32_t native) {
     static const derrno_verdict dense[50] = {
         0x0001a801u, 0x0001a801u, 0x0006281eu, 0x00019602u, 0x0041541cu, 0x0032641bu, 0x0001621du, 0x00016210u,

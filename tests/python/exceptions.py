@@ -62,16 +62,16 @@ def names(domain):
     return {derrno.Code(domain, row["name"]).name for row in rows}
 
 
-def unknown(x, why, native=0):
+def unknown(x, note, native=0):
     code = from_error(x) if not isinstance(x, tuple) else from_error(*x)
     assert (code.domain, code.native, code.unlisted) == ("", native, True), (x, code)
-    assert why in code.why, code.why
+    assert note in code.note, code.note
     assert not code.may_retry(idempotent=True) and code.effect == "maybe_applied" and str(code) == "unknown"
 
 
 def known(x, text, effect):
     code = from_error(x)
-    assert (str(code), code.effect) == (text, effect), (x, code, code.effect, code.why)
+    assert (str(code), code.effect) == (text, effect), (x, code, code.effect, code.note)
 
 
 count = 0

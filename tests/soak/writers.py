@@ -74,7 +74,7 @@ class Lane:
             yield value
         except Exception as error:
             code = error.args[0] if isinstance(error, driver.Failed) else derrno.from_error(error)
-            self.record(value, time.monotonic(), [code.domain or 0, code.native, code.context], f"{error!r:.300} {code.why}")
+            self.record(value, time.monotonic(), [code.domain or 0, code.native, code.context], f"{error!r:.300} {code.note}")
             self.failures += 1
             self.must_reconnect = code.closes or (code.lost in NEW_CONNECTION and code.kind not in self.writer.stays_after)
         else:

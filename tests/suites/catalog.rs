@@ -33,7 +33,7 @@ fn transcribed_lists_and_tables_agree_in_both_directions() {
         for line in &lines {
             let at = get(line, "at");
             let row = row(domain, line).unwrap_or_else(|| panic!("{at}: codes.csv has no such row"));
-            seen.insert(row.place());
+            seen.insert(row.index());
             let yes = |set: bool| if set { "yes" } else { "" };
             for (column, ours) in [
                 ("class", row.raised_as().map_or("", |class| class.name())),
@@ -49,7 +49,7 @@ fn transcribed_lists_and_tables_agree_in_both_directions() {
         // Variants cannot be checked against a list that has only numbers and names.
         let has_variants = ["context", "text"].iter().any(|column| lines[0].contains_key(*column));
         for row in table(domain).rows().filter(|row| has_variants || row.context() == 0) {
-            assert!(seen.contains(&row.place()), "upstream/{domain}.csv has no line for {}", row.code());
+            assert!(seen.contains(&row.index()), "upstream/{domain}.csv has no line for {}", row.code());
         }
     }
 }
@@ -110,7 +110,7 @@ fn each_kind_keeps_its_defaults_and_projections() {
     assert_eq!(lines.len(), usize::from(Kind::COUNT));
     for (number, line) in (0..).zip(&lines) {
         let kind = Kind::from_number(number);
-        let verdict = Verdict::of(kind);
+        let verdict = Verdict::from_kind(kind);
         let ours = [
             number.to_string(),
             kind.name().into(),

@@ -25,7 +25,7 @@ fn every_column_agrees_with_the_rows_in_every_context() {
             let row = rows.get(&resolved).or_else(|| rows.get(&resolved.in_context(0))).copied();
             let verdict = match row {
                 Some(row) => row.verdict(),
-                None if definition.status_is_context && context != 0 => status::class_of(context),
+                None if definition.status_is_context && context != 0 => status::fallback(context),
                 None if definition.fallback(native, context) != definition.fallback(native, 0) => {
                     definition.fallback(native, context)
                 }

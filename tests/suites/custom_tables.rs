@@ -30,7 +30,7 @@ fn rows(table: &'static Table) -> Vec<(Code, Verdict, &'static str, &'static str
 #[test]
 fn variant_has_its_declared_code_and_verdict() {
     let stuck = Error::Stuck { position: 3 };
-    let verdict = Verdict::of(Kind::IO)
+    let verdict = Verdict::from_kind(Kind::IO)
         .with_advice(Advice::RECONNECT)
         .with_effect(Effect::NOT_APPLIED)
         .with_severity(Severity::FATAL)
@@ -42,7 +42,7 @@ fn variant_has_its_declared_code_and_verdict() {
 
     let timeout = Error::BusTimeout(());
     assert_eq!((timeout.code().native(), timeout.message()), (i32::MIN, "bus timeout"));
-    assert_eq!(timeout.verdict(), Verdict::of(Kind::TIMEOUT).with_origin(Origin::HOST));
+    assert_eq!(timeout.verdict(), Verdict::from_kind(Kind::TIMEOUT).with_origin(Origin::HOST));
     assert_eq!(Error::Idle.verdict(), Verdict::OK);
 
     for error in [Error::Stuck { position: 0 }, timeout, Error::Idle] {

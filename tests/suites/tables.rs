@@ -357,7 +357,7 @@ fn kind_round_trips_through_http() {
     for row in Domain::HTTP.table().expect("every system is enabled").rows().filter(|row| row.context() == 0)
     {
         let kind = row.verdict().kind();
-        let (ok, class) = (kind == Kind::OK, derrno::status::class_of(row.native() as u16).kind());
+        let (ok, class) = (kind == Kind::OK, derrno::status::fallback(row.native() as u16).kind());
         assert!(!ok || class == Kind::OK, "{}: its status class is a failure", row.code());
     }
 }
@@ -463,7 +463,7 @@ fn platform_errno_numbers_round_trip() {
     use derrno::errno::Platform;
     for (number, platform) in (1..).zip(Platform::ALL) {
         assert_eq!(
-            (platform.id(), Platform::by_number(number).map(|one| one.name())),
+            (platform.id(), Platform::from_id(number).map(|one| one.name())),
             (number, Some(platform.name()))
         );
         let mut numbers = 0;
@@ -485,8 +485,11 @@ fn platform_errno_numbers_round_trip() {
         assert_eq!(platform.number(Code::new(Domain::ZOOKEEPER, 2)), None);
         assert_eq!(platform.number(Code::new(Domain::ERRNO, 4711)), None);
     }
-    assert_eq!(Platform::by_number(0).map(|one| one.id()), None);
-    assert_eq!(Platform::HERE.code(110).map(|code| code.to_string()).as_deref(), Some("errno:110 ETIMEDOUT"));
+    assert_eq!(Platform::from_id(0).map(|one| one.id()), None);
+    assert_eq!(
+        Platform::CURRENT.code(110).map(|code| code.to_string()).as_deref(),
+        Some("errno:110 ETIMEDOUT")
+    );
 }
 
 /// librdkafka's persistence status takes precedence over the error code.

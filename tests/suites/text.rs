@@ -394,7 +394,7 @@ fn causes(found: &[Finding], line: &str) -> Vec<String> {
             let (best, row) = (best?, code.row()?);
             match derrno_codes::causes(&row).iter().find(|cause| cause.summary == best.summary) {
                 Some(cause) => cause.patterns.first().map(|pattern| (*pattern).to_owned()),
-                None => (i > 0 && best.summary == Answer::of(code).summary).then(|| code.to_string()),
+                None => (i > 0 && best.summary == Answer::for_code(code).summary).then(|| code.to_string()),
             }
         }
     };

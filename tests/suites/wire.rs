@@ -172,7 +172,7 @@ fn dqlite_failure_is_decoded_after_any_partial_result() {
 
 #[test]
 fn fluss_item_has_its_code_in_one_of_three_fields() {
-    use fluss::Numbering::{First, Second, Third};
+    use fluss::CodeField::{First, Second, Third};
     fn code(decoded: Decoded<'_>) -> Option<(i32, Vec<u8>)> {
         match decoded {
             Decoded::Failed(failure) => Some((failure.code.native(), failure.message.to_vec())),

@@ -31,8 +31,11 @@ pub(crate) struct RetryDifference {
 impl RetryDifference {
     /// Formats the number, the name and both decisions as columns of retry.csv.
     pub(crate) fn describe(&self) -> String {
-        let native =
-            if self.row.code().domain().has_names() { String::new() } else { self.row.native().to_string() };
+        let native = if self.row.code().domain().has_symbolic_codes() {
+            String::new()
+        } else {
+            self.row.native().to_string()
+        };
         format!("{native},{},{},{}", self.row.name(), self.theirs, self.ours)
     }
 }
@@ -60,7 +63,7 @@ fn template(text: &str) -> String {
 
 /// Returns the rows that are identified by a message, keyed by that message in the format of the `template` facts.
 fn templates(domain: Domain) -> BTreeMap<String, Row> {
-    let spelled = table(domain).rows().filter_map(|row| match (domain.has_names(), row.text()) {
+    let spelled = table(domain).rows().filter_map(|row| match (domain.has_symbolic_codes(), row.text()) {
         (true, _) => Some((template(row.name()), row)),
         (false, "") => None,
         (false, text) => Some((format!("{} {}", row.native(), template(text)), row)),
@@ -127,7 +130,9 @@ impl Compared {
                 continue;
             };
             // `sends` finds a numbered row by its number, so it does not confirm the row's name.
-            if matches!(fact.as_str(), "name" | "class" | "text") || fact == "sends" && domain.has_names() {
+            if matches!(fact.as_str(), "name" | "class" | "text")
+                || fact == "sends" && domain.has_symbolic_codes()
+            {
                 lists = true;
                 known.insert(row.native());
             }

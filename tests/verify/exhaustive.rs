@@ -6,7 +6,7 @@
 use derrno::{Advice, Domain, Effect, Kind, Verdict};
 use derrno_codegen::tables;
 
-const UNKNOWN: Verdict = Verdict::of(Kind::UNKNOWN).unlisted();
+const UNKNOWN: Verdict = Verdict::from_kind(Kind::UNKNOWN).unlisted();
 
 /// Returns the XOR of two verdicts, which is 0 if they are equal.
 #[inline(always)]
@@ -89,7 +89,7 @@ fn check_generic_lookup(domain: Domain, classify: impl Fn(i32) -> Verdict) {
 
 /// Returns the fallback verdict for an HTTP status class.
 fn status_class(native: i32) -> Verdict {
-    if (100..600).contains(&native) { derrno::status::class_of(native as u16) } else { UNKNOWN }
+    if (100..600).contains(&native) { derrno::status::fallback(native as u16) } else { UNKNOWN }
 }
 
 /// Returns a fallback function that yields the verdict of the primary code, marked as unlisted. For SQLite, the primary
@@ -144,12 +144,12 @@ macro_rules! fallback {
     (zookeeper) => {
         |native| {
             let kind = if (-99..0).contains(&native) { Kind::INTERNAL } else { Kind::UNKNOWN };
-            Verdict::of(kind).unlisted()
+            Verdict::from_kind(kind).unlisted()
         }
     };
     (http) => {
         |native| {
-            let redirect = Verdict::of(Kind::STALE_METADATA).with_effect(Effect::MAYBE_APPLIED);
+            let redirect = Verdict::from_kind(Kind::STALE_METADATA).with_effect(Effect::MAYBE_APPLIED);
             if native / 100 == 3 {
                 redirect.with_advice(Advice::STOP).unlisted()
             } else {
@@ -159,13 +159,13 @@ macro_rules! fallback {
     };
     (http2) => {
         |_| {
-            let verdict = Verdict::of(Kind::INTERNAL).with_origin(derrno::Origin::TRANSPORT);
+            let verdict = Verdict::from_kind(Kind::INTERNAL).with_origin(derrno::Origin::TRANSPORT);
             verdict.with_lost(derrno::Lost::LINK).unlisted()
         }
     };
     (http3) => {
         |_| {
-            let verdict = Verdict::of(Kind::CONNECTION_LOST).with_lost(derrno::Lost::LINK);
+            let verdict = Verdict::from_kind(Kind::CONNECTION_LOST).with_lost(derrno::Lost::LINK);
             verdict.with_severity(derrno::Severity::INFO).with_origin(derrno::Origin::TRANSPORT).unlisted()
         }
     };

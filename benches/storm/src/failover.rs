@@ -104,7 +104,7 @@ fn with_engine(client: &Client, cluster: &mut Cluster, random: &mut Rng) {
             Step::Wait(ms) => cluster.now += ms,
             Step::Finished(_) => return,
             _ => {
-                let verdict = Verdict::of(cluster.send());
+                let verdict = Verdict::from_kind(cluster.send());
                 request.report(&mut throttle, verdict, 0, cluster.now, random.u32(..));
             }
         }

@@ -154,7 +154,7 @@ fn errno_of(native: i32) -> Code {
 fn system(error: &io::Error) -> Option<Code> {
     use io::ErrorKind as Kind;
     if let Some(number) = error.raw_os_error() {
-        return Platform::HERE.code(number);
+        return Platform::CURRENT.code(number);
     }
     let inner = error.get_ref().and_then(|inner| find(inner));
     inner.or_else(|| {

@@ -99,7 +99,7 @@ fn verdict(row: &Row) -> TokenStream {
         let type_name = format_ident!("{}{}", key[..1].to_ascii_uppercase(), &key[1..]);
         Some(quote!(.#method(::derrno::#type_name::#value)))
     });
-    quote!(::derrno::Verdict::of(::derrno::Kind::#kind) #(#overrides)*)
+    quote!(::derrno::Verdict::from_kind(::derrno::Kind::#kind) #(#overrides)*)
 }
 
 fn csv(domain: &Domain) -> String {

@@ -2139,7 +2139,7 @@ pub(crate) static DOMAINS: [Region; 47] = [
 
 /// Calls the lookup of a domain that the combined table does not cover completely.
 #[cold]
-pub(crate) const fn ask(domain: usize, native: i32) -> crate::Verdict {
+pub(crate) const fn classify_in_domain(domain: usize, native: i32) -> crate::Verdict {
     match domain {
         3 => super::sqlite::classify(native),
         23 => super::sqlstate::classify(native),

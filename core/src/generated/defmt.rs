@@ -3,7 +3,7 @@
 
 /// The first variants are the built-in domains, by number. Each takes a native code.
 pub(crate) const DOMAINS: u16 = 47;
-/// This many custom domains follow.
+/// The number of custom-domain variants, which follow the built-in domains.
 pub(crate) const CUSTOM_DOMAINS: u16 = 256;
 /// The variant that takes a domain number and a native code.
 pub(crate) const OTHER_DOMAIN: u16 = 303;

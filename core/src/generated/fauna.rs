@@ -189,7 +189,7 @@ pub(crate) static ROW_INDEX: RowIndex = RowIndex {
 };
 #[inline]
 pub(crate) const fn unlisted_in(context: u16) -> Option<Verdict> {
-    if context == 0 { None } else { Some(status::class_of(context)) }
+    if context == 0 { None } else { Some(status::fallback(context)) }
 }
 static VARIANT_SLOTS: [Variant; 7] = [
     Variant::new(52, 440, 0x3661d), Variant::new(14, 403, 0x39709), Variant::new(17, 540, 0x5a825),

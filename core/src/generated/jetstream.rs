@@ -529,7 +529,7 @@ pub(crate) static ROW_INDEX: RowIndex = RowIndex {
 };
 #[inline]
 pub(crate) const fn unlisted_in(context: u16) -> Option<Verdict> {
-    if context == 0 { None } else { Some(status::class_of(context)) }
+    if context == 0 { None } else { Some(status::fallback(context)) }
 }
 static VARIANT_SLOTS: [Variant; 37] = [
     Variant::new(10041, 5, 0x59602), Variant::new(10041, 4, 0x5960d), Variant::new(10005, 1, 0x5621a),

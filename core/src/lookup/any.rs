@@ -17,7 +17,7 @@
 //! 0x8032cc1a, and XOR with `unlisted` (0x8000a801) gives the verdict 0x0032641b. 4711 maps to slot 103, which holds
 //! another number, so its verdict is `unlisted`.
 //!
-//! If unlisted numbers fall back to a primary code (SQLite, SQLSTATE, mbedTLS), `unlisted` is `ASK`, and a rarely taken
+//! If unlisted numbers fall back to a primary code (SQLite, SQLSTATE, mbedTLS), `unlisted` is `DELEGATE`, and a rarely taken
 //! branch calls the domain's own lookup. The same applies if a domain has so many scattered codes that a few have no
 //! slot.
 //!
@@ -70,8 +70,8 @@ domains! { lookups }
 #[cfg(all(target_pointer_width = "64", feature = "all"))]
 mod hashed {
     use super::{Domain, Verdict};
-    use crate::generated::all::{CODES, DOMAINS, ROWS, ask};
-    use crate::table::generated::{ASK, NONE, Region};
+    use crate::generated::all::{CODES, DOMAINS, ROWS, classify_in_domain};
+    use crate::table::generated::{DELEGATE, NONE, Region};
 
     /// The codes, padded to a power of two because a mask is cheaper than a bounds check.
     static SLOTS: [(i32, u32); CODES.len().next_power_of_two()] = {
@@ -88,14 +88,14 @@ mod hashed {
     pub(super) const fn classify(domain: Domain, native: i32) -> Verdict {
         let number = domain.number() as usize;
         if number >= DOMAINS.len() {
-            return ask(number, native);
+            return classify_in_domain(number, native);
         }
         let region = &DOMAINS[number];
         let (listed, word) = SLOTS[region.slot(native) & (SLOTS.len() - 1)];
         // All ones if the numbers are equal. A comparison would compile to a branch.
         let same = (((native ^ listed) as u32 as u64).wrapping_sub(1) >> 32) as u32;
         let verdict = region.unlisted ^ (word & same);
-        if verdict == ASK { ask(number, native) } else { Verdict::from_bits(verdict) }
+        if verdict == DELEGATE { classify_in_domain(number, native) } else { Verdict::from_bits(verdict) }
     }
 
     /// The index of a code's base row in the table of its domain.
@@ -105,7 +105,7 @@ mod hashed {
         let slot = region.slot(native);
         match ROWS.get(slot) {
             Some(row) if *row != NONE && SLOTS[slot & (SLOTS.len() - 1)].0 == native => Some(*row),
-            _ if region.unlisted == ASK => crate::lookup::columns::rows(domain)?.base(native),
+            _ if region.unlisted == DELEGATE => crate::lookup::columns::rows(domain)?.base(native),
             _ => None,
         }
     }
@@ -129,7 +129,7 @@ mod tests {
                 #[cfg(all(target_pointer_width = "64", feature = "all"))]
                 assert_eq!(
                     row(domain, native),
-                    domain.table().and_then(|table| table.row(native)).map(|row| row.place()),
+                    domain.table().and_then(|table| table.row(native)).map(|row| row.index()),
                     "{domain}:{native}"
                 );
             }

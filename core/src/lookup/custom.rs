@@ -54,7 +54,7 @@ impl Table {
     /// Registers a custom table for the rest of the program's life.
     ///
     /// [`Code`](crate::Code) then knows its names and verdicts, and prints and parses its codes. [`Domain::by_name`] and
-    /// [`Table::of`] find it too. [`classify`](crate::classify) is a `const fn` and only knows the built-in tables.
+    /// [`Table::for_domain`] find it too. [`classify`](crate::classify) is a `const fn` and only knows the built-in tables.
     ///
     /// # Errors
     ///

@@ -103,7 +103,7 @@ impl Table {
     /// Returns the table of a built-in or registered domain, or `None` if the domain is unknown or its cargo feature is
     /// off. This links every column of every enabled domain.
     #[must_use]
-    pub fn of(domain: Domain) -> Option<&'static Table> {
+    pub fn for_domain(domain: Domain) -> Option<&'static Table> {
         registered(domain).or(domain.table())
     }
 }

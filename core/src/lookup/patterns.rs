@@ -29,7 +29,7 @@ pub const FOREIGN_LENGTHS: &[&str] = &[
 ];
 
 /// A number only counts as a length if one of these words is in the 40 bytes before it. It could otherwise be a timestamp.
-pub const OF_LENGTH: &[&str] =
+pub const LENGTH_KEYWORDS: &[&str] =
     &["len", "size", "larger", "exceed", "max", "limit", "frame", "packet", "bytes"];
 
 impl Domain {
@@ -130,7 +130,7 @@ fn has_foreign_length(text: &[u8]) -> bool {
         let before = text.get(usize::saturating_sub(at, 40)..at).unwrap_or(&[]);
         at += digits.len() + 1;
         FOREIGN_LENGTHS.iter().any(|length| length.as_bytes() == digits)
-            && OF_LENGTH.iter().any(|word| has(before, word))
+            && LENGTH_KEYWORDS.iter().any(|word| has(before, word))
     })
 }
 

@@ -165,7 +165,7 @@ impl Request {
 
     /// Returns the step that is planned after any wait, without starting it. It is never [`Step::Wait`].
     #[must_use]
-    pub const fn planned(&self) -> Step {
+    pub const fn planned_step(&self) -> Step {
         match self.phase {
             SEND | CONTINUE => Step::Send,
             REDO => Step::Redo,
@@ -203,7 +203,7 @@ impl Request {
     /// even past the deadline.
     pub fn poll(&mut self, throttle: &mut ThrottleState, now: u32) -> Step {
         if self.is_finished() {
-            return self.planned();
+            return self.planned_step();
         }
         if self.has(IN_FLIGHT) {
             return Step::Wait(IN_FLIGHT_WAIT_MS);
@@ -220,14 +220,14 @@ impl Request {
             self.stop(StopReason::Deadline);
         }
         if self.is_finished() {
-            return self.planned();
+            return self.planned_step();
         }
         if wait > 0 {
             return Step::Wait(wait.min(self.remaining_ms(now)));
         }
         self.flags |= IN_FLIGHT;
         self.started_at = now;
-        self.planned()
+        self.planned_step()
     }
 
     /// Records the result of an attempt. Call it for successes too, with [`Verdict::OK`].
@@ -259,7 +259,8 @@ impl Request {
         now: u32,
         random: u32,
     ) {
-        let verdict = if verdict.kind() == Kind::OK { Verdict::of(Kind::UNAVAILABLE) } else { verdict };
+        let verdict =
+            if verdict.kind() == Kind::OK { Verdict::from_kind(Kind::UNAVAILABLE) } else { verdict };
         self.record(throttle, verdict.with_effect(Effect::NOT_APPLIED), retry_after_ms, now, random);
     }
 
@@ -302,7 +303,13 @@ impl Request {
         if self.phase == VERIFY {
             self.report_verification(Verification::Unknown, now, random);
         } else if self.has(IN_FLIGHT) {
-            self.record(throttle, Verdict::of(Kind::UNKNOWN).with_advice(Advice::BACKOFF), 0, now, random);
+            self.record(
+                throttle,
+                Verdict::from_kind(Kind::UNKNOWN).with_advice(Advice::BACKOFF),
+                0,
+                now,
+                random,
+            );
         }
     }
 

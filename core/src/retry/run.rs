@@ -319,7 +319,7 @@ impl<'a, C> Retry<'a, C> {
             report(request, throttle, failure.verdict, failure.retry_after_ms, now, random);
             request.delay_ms(throttle, now)
         });
-        let (request, next) = (&running.request, running.request.planned());
+        let (request, next) = (&running.request, running.request.planned_step());
         let is_retry = !matches!(next, Step::Finished(_)) && failure.verdict.advice() != Advice::CONTINUE;
         if let Some(on_retry) = self.on_retry.filter(|_| is_retry) {
             let delay = Duration::from_millis(delay_ms.into());
@@ -357,7 +357,7 @@ impl<'a> Running<'a> {
 
 impl Drop for Running<'_> {
     fn drop(&mut self) {
-        if !matches!(self.request.planned(), Step::Finished(_)) {
+        if !matches!(self.request.planned_step(), Step::Finished(_)) {
             self.step(Request::cancel);
         }
     }

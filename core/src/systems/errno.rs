@@ -4,7 +4,7 @@ use crate::{Code, Domain};
 
 /// Returns the code for a call on this platform that failed with the errno `number`, or with its negative.
 ///
-/// The number is translated with [`Platform::HERE`], so a host decodes the code correctly even if the device's C library
+/// The number is translated with [`Platform::CURRENT`], so a host decodes the code correctly even if the device's C library
 /// numbers errors differently. `Code::new(Domain::ERRNO, number)` would skip that translation.
 ///
 /// The result is never a success. A number that the platform does not define is kept as a negative, unlisted code. So is
@@ -19,7 +19,7 @@ use crate::{Code, Domain};
 #[inline(always)]
 pub fn code(number: i32) -> Code {
     // Naming the domain here lets the caller's `verdict()` link only this domain's table.
-    Code::new(Domain::ERRNO, Platform::HERE.failure(number).native())
+    Code::new(Domain::ERRNO, Platform::CURRENT.failure(number).native())
 }
 
 /// How a platform numbers the symbols of errno.
@@ -289,7 +289,7 @@ impl Platform {
 
     /// The platform that this crate is compiled for. Bare-metal targets use the numbers of newlib and picolibc. On an
     /// unknown operating system, no number has a code.
-    pub const HERE: Platform = if cfg!(any(target_os = "linux", target_os = "android", target_os = "emscripten")) {
+    pub const CURRENT: Platform = if cfg!(any(target_os = "linux", target_os = "android", target_os = "emscripten")) {
         if cfg!(any(target_arch = "mips", target_arch = "mips64", target_arch = "mips32r6", target_arch = "mips64r6")) {
             Platform::MIPS
         } else if cfg!(any(target_arch = "sparc", target_arch = "sparc64")) {
@@ -321,8 +321,8 @@ impl Platform {
 
     /// Returns the platform with this [ID](Platform::id), or `None` if there is none.
     #[must_use]
-    pub fn by_number(number: u8) -> Option<Platform> {
-        Platform::ALL.iter().copied().find(|platform| platform.number == number)
+    pub fn from_id(id: u8) -> Option<Platform> {
+        Platform::ALL.iter().copied().find(|platform| platform.number == id)
     }
 
     /// Returns the platform's ID, which starts at 1 and never changes, or 0 for an unknown platform.

@@ -25,7 +25,7 @@ const WINDOWS: &[(i32, i32)] = &[
 ///
 /// ```
 /// use derrno::{errno::Platform, gai};
-/// assert_eq!(gai::code(Platform::HERE, -2).unwrap().to_string(), "gai:-2 EAI_NONAME");
+/// assert_eq!(gai::code(Platform::CURRENT, -2).unwrap().to_string(), "gai:-2 EAI_NONAME");
 /// assert_eq!(gai::code(Platform::DARWIN, 8).unwrap().to_string(), "gai:-2 EAI_NONAME");
 /// assert_eq!(gai::code(Platform::WINSOCK, 8).unwrap().to_string(), "gai:-10 EAI_MEMORY");
 /// assert_eq!(gai::code(Platform::LINUX, 4711), None);

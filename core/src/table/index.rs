@@ -32,7 +32,7 @@ use crate::verdict::Verdict;
 pub const NONE: u16 = u16::MAX;
 
 /// The default verdict of an unlisted number.
-pub(crate) const UNKNOWN: Verdict = Verdict::of(Kind::UNKNOWN).unlisted();
+pub(crate) const UNKNOWN: Verdict = Verdict::from_kind(Kind::UNKNOWN).unlisted();
 
 /// How the numbers of a domain are looked up.
 #[derive(Clone, Copy)]
@@ -72,7 +72,7 @@ impl Index {
     #[must_use]
     pub const fn classify(&self, native: i32) -> Verdict {
         let verdict = Verdict::from_bits(self.once(native));
-        if self.asks_again() && verdict.is_unlisted() {
+        if self.has_second_lookup() && verdict.is_unlisted() {
             return Verdict::from_bits(self.once(native & self.primary)).unlisted();
         }
         verdict
@@ -80,7 +80,7 @@ impl Index {
 
     /// Whether a number without a row is looked up again by its primary code.
     #[must_use]
-    pub const fn asks_again(&self) -> bool {
+    pub const fn has_second_lookup(&self) -> bool {
         self.primary != self.mask
     }
 

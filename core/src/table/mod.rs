@@ -31,7 +31,7 @@ pub mod generated {
     pub use super::hash::{Perfect, home};
     pub use super::index::{Hash, Index, NONE, RowIndex};
     pub use super::names::{NameIndex, Slot, sum};
-    pub use super::region::{ASK, Region};
+    pub use super::region::{DELEGATE, Region};
     pub use super::strings::Strings;
     pub use super::texts::{TextRow, Texts};
     pub use super::tree::Node;

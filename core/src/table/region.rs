@@ -9,12 +9,12 @@ pub struct Region {
     pub mask: u32,
     /// The first slot.
     pub first: u32,
-    /// The verdict of all numbers that have no slot, or [`ASK`].
+    /// The verdict of all numbers that have no slot, or [`DELEGATE`].
     pub unlisted: u32,
 }
 
 /// A marker in place of a verdict: call the domain's own lookup.
-pub const ASK: u32 = u32::MAX;
+pub const DELEGATE: u32 = u32::MAX;
 
 impl Region {
     /// The only slot that can hold a number.

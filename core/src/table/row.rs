@@ -37,7 +37,7 @@ impl Row {
 
     /// The index of the row in its table. It may change between versions.
     #[must_use]
-    pub const fn place(&self) -> u16 {
+    pub const fn index(&self) -> u16 {
         self.id
     }
 

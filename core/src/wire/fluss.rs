@@ -14,7 +14,7 @@ use crate::domain::Domain;
 
 /// The protobuf field that holds the error code in an item's message. The text is in the next field.
 ///
-/// | numbering | messages |
+/// | code_field | messages |
 /// | --- | --- |
 /// | `First` | LimitScanResponse, ScanKvResponse, PbCommitLakeTableSnapshotRespForTable, PbPrepareLakeTableRespForTable, PbTableStatsRespForBucket; ErrorResponse |
 /// | `Second` | PbListOffsetsRespForBucket, PbNotifyLeaderAndIsrRespForBucket, PbStopReplicaRespForBucket, PbCreateAclRespInfo, PbDropAclsFilterResult, PbDropAclsMatchingAcl |
@@ -22,7 +22,7 @@ use crate::domain::Domain;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u8)]
 #[non_exhaustive]
-pub enum Numbering {
+pub enum CodeField {
     /// Code in field 1, text in field 2.
     First = 1,
     /// Code in field 2, text in field 3.
@@ -77,8 +77,8 @@ fn decode_frame(bytes: &[u8]) -> Result<Decoded<'_>, Decoded<'_>> {
 ///
 /// The input is exactly one message, so it is never incomplete.
 #[must_use]
-pub fn item(message: &[u8], numbering: Numbering) -> Decoded<'_> {
-    match inside(code_and_text(message, numbering as u64), 0, message.len()) {
+pub fn item(message: &[u8], code_field: CodeField) -> Decoded<'_> {
+    match inside(code_and_text(message, code_field as u64), 0, message.len()) {
         Ok((None | Some(0), _)) => Decoded::NotAnError(message.len()),
         Ok((Some(code), text)) => {
             Decoded::Failed(Failure::new(Code::new(Domain::FLUSS, code), text, message.len()))

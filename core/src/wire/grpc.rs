@@ -8,7 +8,7 @@ use crate::generated::grpc;
 
 /// Decodes the trailers of a call, or the headers of a trailers-only response, given as `name: value` lines.
 ///
-/// The text selects the variant of the code. `message` is the raw value of `grpc-message`, which [`text`]
+/// The text selects the variant of the code. `message` is the raw value of `grpc-message`, which [`percent_decode`]
 /// percent-decodes. `detail` contains all the lines; use [`header`] to find `grpc-retry-pushback-ms`, and
 /// [`retry_after::grpc`](crate::retry::retry_after::grpc) to parse it.
 ///
@@ -21,7 +21,7 @@ use crate::generated::grpc;
 /// let lines = b"grpc-status: 14\r\ngrpc-message: no 100%25\r\ngrpc-retry-pushback-ms: 250\r\n";
 /// let Decoded::Failed(failure) = grpc::trailers(lines) else { panic!() };
 /// assert_eq!(failure.code.native(), derrno::grpc::UNAVAILABLE);
-/// assert_eq!(grpc::text(failure.message).collect::<Vec<u8>>(), b"no 100%");
+/// assert_eq!(grpc::percent_decode(failure.message).collect::<Vec<u8>>(), b"no 100%");
 /// let wait = header(failure.detail, b"grpc-retry-pushback-ms").map_or(0, retry_after::grpc);
 /// assert_eq!(wait, 250);
 /// ```
@@ -79,10 +79,10 @@ fn frame(bytes: &[u8]) -> Result<Decoded<'_>, Decoded<'_>> {
 /// Percent-decodes a `grpc-message`. Anything other than `%` followed by two hexadecimal digits is left unchanged.
 ///
 /// ```
-/// use derrno::wire::grpc::text;
-/// assert_eq!(text(b"n%C3%a4h, 100% %zz%4").collect::<Vec<u8>>(), "näh, 100% %zz%4".as_bytes());
+/// use derrno::wire::grpc::percent_decode;
+/// assert_eq!(percent_decode(b"n%C3%a4h, 100% %zz%4").collect::<Vec<u8>>(), "näh, 100% %zz%4".as_bytes());
 /// ```
-pub fn text(message: &[u8]) -> impl Iterator<Item = u8> + Clone + '_ {
+pub fn percent_decode(message: &[u8]) -> impl Iterator<Item = u8> + Clone + '_ {
     let mut rest = message;
     core::iter::from_fn(move || {
         let digit = |byte: u8| char::from(byte).to_digit(16).and_then(|digit| u8::try_from(digit).ok());

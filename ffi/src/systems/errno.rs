@@ -10,5 +10,5 @@ use crate::code::derrno_code;
 /// Returns the code for the result of getaddrinfo() or getnameinfo(). An unknown number is preserved in domain 0.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_from_gai(rc: c_int) -> derrno_code {
-    gai::code(Platform::HERE, rc).unwrap_or(Code::new(Domain::new(0), rc)).into()
+    gai::code(Platform::CURRENT, rc).unwrap_or(Code::new(Domain::new(0), rc)).into()
 }

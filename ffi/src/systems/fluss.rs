@@ -3,7 +3,7 @@
 use core::ffi::{c_char, c_int};
 
 use derrno::wire::Decoded;
-use derrno::wire::fluss::{Numbering, frame, item};
+use derrno::wire::fluss::{CodeField, frame, item};
 
 use crate::code::derrno_code;
 use crate::pointer::bytes;
@@ -46,9 +46,9 @@ pub unsafe extern "C" fn derrno_decode_fluss(
     unsafe {
         decode(data, len, out, out_size, |data| match part {
             DERRNO_FLUSS_PART_FRAME => frame(data),
-            DERRNO_FLUSS_PART_ITEM_1 => item(data, Numbering::First),
-            DERRNO_FLUSS_PART_ITEM_2 => item(data, Numbering::Second),
-            DERRNO_FLUSS_PART_ITEM_3 => item(data, Numbering::Third),
+            DERRNO_FLUSS_PART_ITEM_1 => item(data, CodeField::First),
+            DERRNO_FLUSS_PART_ITEM_2 => item(data, CodeField::Second),
+            DERRNO_FLUSS_PART_ITEM_3 => item(data, CodeField::Third),
             _ => Decoded::Malformed(0),
         })
     }

@@ -16,7 +16,7 @@ use crate::model::{Details, Mentions};
 /// use derrno::{Code, Domain};
 /// use derrno_codes::{Answer, Author, Operation};
 ///
-/// let lost = Answer::of(Code::new(Domain::ZOOKEEPER, -4));
+/// let lost = Answer::for_code(Code::new(Domain::ZOOKEEPER, -4));
 /// assert!(lost.write_in_doubt);
 /// assert!(!lost.in_context(Author::Client, Operation::Read).write_in_doubt);
 /// ```
@@ -76,7 +76,7 @@ impl Answer {
 
     /// Explains any code, listed or not, on the assumption that the reader sent a write, unless no write can get the code.
     #[must_use]
-    pub fn of(code: Code) -> Answer {
+    pub fn for_code(code: Code) -> Answer {
         let row = code.row();
         let details = row.map_or(&Details::NONE, |row| details(&row));
         let mut answer = match row {
@@ -366,7 +366,7 @@ mod tests {
     #[test]
     fn no_cause_hides_that_a_write_is_in_doubt() {
         for row in rows(Effect::MAYBE_APPLIED).filter(|row| !is_between_servers(row.code())) {
-            let bare = Answer::of(row.code());
+            let bare = Answer::for_code(row.code());
             let answer = with_cause(bare.clone().in_context(Author::Client, Operation::Write));
             assert!(answer.write_in_doubt, "{}", row.code());
             assert_eq!(answer.write.is_empty(), bare.write.is_empty(), "{}: {answer}", row.code());
@@ -378,7 +378,7 @@ mod tests {
     fn no_row_warns_about_a_write_after_a_read() {
         let mut wrong = Vec::new();
         for row in rows(Effect::MAYBE_APPLIED) {
-            let answer = Answer::of(row.code()).in_context(Author::Client, Operation::Read);
+            let answer = Answer::for_code(row.code()).in_context(Author::Client, Operation::Read);
             let text = answer.to_string().to_lowercase();
             let warns = [
                 "any write",
@@ -399,7 +399,7 @@ mod tests {
     fn only_a_reviewed_row_says_that_nothing_was_written() {
         for row in rows(Effect::NOT_APPLIED) {
             let is_inferred = details(&row).evidence == Evidence::Inferred;
-            for answer in [Answer::of(row.code()), with_cause(Answer::of(row.code()))] {
+            for answer in [Answer::for_code(row.code()), with_cause(Answer::for_code(row.code()))] {
                 assert_eq!(answer.write == INFERRED, is_inferred, "{}: {answer}", row.code());
             }
         }
@@ -408,7 +408,7 @@ mod tests {
     #[test]
     fn the_statement_about_the_write_does_not_depend_on_the_wording() {
         for kind in [Kind::TIMEOUT, Kind::THROTTLED] {
-            let write = |message| Answer::new(message, Verdict::of(kind), Mentions::Nothing).write;
+            let write = |message| Answer::new(message, Verdict::from_kind(kind), Mentions::Nothing).write;
             assert_eq!(
                 write("nothing was sent and it is lost, never rolled back; read and check"),
                 write("a; b")

@@ -27,7 +27,7 @@ pub(crate) fn details(row: &Row) -> &'static Details {
     let found = match domain_index(row) {
         Some(index) => {
             let rows = DETAILS[index];
-            rows.binary_search_by_key(&row.place(), |(place, _)| *place).ok().map(|at| &rows[at].1)
+            rows.binary_search_by_key(&row.index(), |(place, _)| *place).ok().map(|at| &rows[at].1)
         }
         None => custom::details(row),
     };

@@ -78,7 +78,7 @@ fn register(file: &str, definitions: Vec<Definition>) -> Result<Vec<&'static Tab
     let mut tables = Vec::new();
     for definition in definitions {
         let table = table(&definition);
-        match (table.register(), Table::of(table.domain())) {
+        match (table.register(), Table::for_domain(table.domain())) {
             (Ok(()), _) => {
                 LOADED.write().unwrap_or_else(PoisonError::into_inner).push(Box::leak(Box::new(definition)));
                 tables.push(table);
@@ -126,7 +126,7 @@ pub fn table(definition: &Definition) -> &'static Table {
 pub(crate) fn details(row: &Row) -> Option<&'static Details> {
     let loaded = LOADED.read().unwrap_or_else(PoisonError::into_inner);
     let definition = loaded.iter().find(|definition| definition.number == row.table().domain().number())?;
-    definition.rows.get(usize::from(row.place())).map(|row| &row.details)
+    definition.rows.get(usize::from(row.index())).map(|row| &row.details)
 }
 
 fn is_same(a: &'static Table, b: &'static Table) -> bool {

@@ -66,7 +66,11 @@ impl Domain {
         let applies = |rule: &&Unlisted| {
             rule.natives.contains(&native) && rule.context.is_none_or(|only| only == context)
         };
-        self.unlisted.iter().find(applies).map_or(Verdict::of(Kind::UNKNOWN), |rule| rule.verdict).unlisted()
+        self.unlisted
+            .iter()
+            .find(applies)
+            .map_or(Verdict::from_kind(Kind::UNKNOWN), |rule| rule.verdict)
+            .unlisted()
     }
 }
 
@@ -179,7 +183,7 @@ impl RowDecl {
             native,
             context: 0,
             name,
-            verdict: Verdict::of(kind),
+            verdict: Verdict::from_kind(kind),
             message,
             text: "",
             status: 0,

@@ -61,7 +61,7 @@ fn first_step(verdict: Verdict, situation: Situation) -> String {
     let (mut request, mut throttle) = (Request::new(0, 60_000, situation), ThrottleState::new());
     request.poll(&mut throttle, 0);
     request.report(&mut throttle, verdict, 0, 1_000, LATEST);
-    let action = match (request.planned(), request.stop_reason()) {
+    let action = match (request.planned_step(), request.stop_reason()) {
         (Step::Finished(outcome), None) => return outcome.to_string(),
         (Step::Finished(outcome), Some(StopReason::SessionLost)) => {
             return format!("{outcome}, the {} is lost", request.lost());
@@ -130,8 +130,8 @@ mod tests {
 
     #[test]
     fn the_longest_wait_is_reported() {
-        for verdict in
-            [derrno::Kind::THROTTLED, derrno::Kind::NOT_LEADER, derrno::Kind::UNAVAILABLE].map(Verdict::of)
+        for verdict in [derrno::Kind::THROTTLED, derrno::Kind::NOT_LEADER, derrno::Kind::UNAVAILABLE]
+            .map(Verdict::from_kind)
         {
             let wait = |random| {
                 let mut request = Request::new(0, 60_000, Situation::IDEMPOTENT);

@@ -23,7 +23,7 @@ def from_error(x: object, code: int | str | None = None, /, *, context: int = 0,
     """Returns the code for an exception, an error message, or a domain plus an error number or name.
 
     This function never raises, so it cannot mask the original error. Unrecognized input gives a code without a
-    domain: it is `unlisted`, its `may_retry()` is False, and its `why` explains what was missing.
+    domain: it is `unlisted`, its `may_retry()` is False, and its `note` explains what was missing.
 
     With `wrapped=True`, an unrecognized exception is unwrapped through `__cause__`, SQLAlchemy's `orig`,
     tenacity's last attempt, or the members of an exception group. For a group, the result is the code of the
@@ -41,7 +41,7 @@ def from_error(x: object, code: int | str | None = None, /, *, context: int = 0,
     ... except sqlite3.Error as error:
     ...     from_error(error).kind
     'invalid_argument'
-    >>> from_error(KeyError("x")).why
+    >>> from_error(KeyError("x")).note
     'builtins.KeyError is not a known exception; to classify its text, use from_error(str(error))'
     >>> try:
     ...     raise RuntimeError("the order was not stored") from TimeoutError()
@@ -75,8 +75,8 @@ def no_response() -> Code:
     return Code("errno", "NO_RESPONSE")
 
 
-def _unknown(why: str, native: int = 0) -> Code:
-    return Code(0, native, why=why)
+def _unknown(note: str, native: int = 0) -> Code:
+    return Code(0, native, note=note)
 
 
 def _from_number(domain: object, code: int | str, context: int) -> Code:
@@ -85,13 +85,13 @@ def _from_number(domain: object, code: int | str, context: int) -> Code:
             found = Code(domain, code, context)
             # errno is often 0 after a timeout.
             return no_response() if found.domain == "errno" and code == 0 else found
-        why = "the domain and the code must each be a name or an integer"
+        note = "the domain and the code must each be a name or an integer"
     except (OverflowError, TypeError):
-        why = f"{code} does not fit in 32 bits, or the context does not fit in 16 bits"
+        note = f"{code} does not fit in 32 bits, or the context does not fit in 16 bits"
     except ValueError as error:
-        why = str(error)
+        note = str(error)
     fits = isinstance(code, int) and -(2**31) <= code < 2**31
-    return _unknown(why, int(code) if fits else 0)
+    return _unknown(note, int(code) if fits else 0)
 
 
 def _from_text(text: str | bytes | bytearray) -> Code:
@@ -104,15 +104,15 @@ def _from_text(text: str | bytes | bytearray) -> Code:
     found = recognise(line)
     if not found:
         return _unknown("the text contains no known code")
-    best, why, evidence, confidence = found[0]
+    best, note, evidence, confidence = found[0]
     if best is None:
-        return _unknown(why)
+        return _unknown(note)
     if confidence not in _CONFIDENT:
         return _unknown(f"the text may mean {best}, but other programs print the same text; specify the domain")
     for other, *rank in found[1:]:
         if other is not None and rank[1:] == [evidence, confidence] and other.verdict != best.verdict:
             return _unknown(f"the text may mean {best} or {other}; specify the domain")
-    return Code(_domain(best), best.native, best.context, why=f"recognized in a text (evidence: {evidence}, confidence: {confidence})")
+    return Code(_domain(best), best.native, best.context, note=f"recognized in a text (evidence: {evidence}, confidence: {confidence})")
 
 
 def _domain(code: Code) -> str | int:
@@ -130,8 +130,8 @@ def _from_exception(error: Any, wrapped: bool) -> Code:
                 # The traceback can show earlier attempts and steps. confluent-kafka's KafkaError has none.
                 is_refusal = code.effect == "not_applied" and hasattr(error, "__traceback__")
                 if is_refusal and (_client_retried(error) or _follows_http_request(error)):
-                    why = f"the last attempt failed with {code}, but the client made an earlier attempt that may have been applied"
-                    return Code("errno", "ECONNRESET", why=why)
+                    note = f"the last attempt failed with {code}, but the client made an earlier attempt that may have been applied"
+                    return Code("errno", "ECONNRESET", note=note)
                 if is_refusal and had_several_steps(error, code):
                     return _unknown(f"one step of the request failed with {code}, but others may have been applied", code.native)
                 # Some exceptions are events rather than failures: Kafka's _PARTITION_EOF, kazoo's RWServerAvailable.
@@ -209,7 +209,7 @@ def _kazoo(error: Any, kind: type) -> Code | None:
     code = _class("kazoo", kind)
     is_recursive = any(frame.f_code.co_name == "_delete_recursive" for frame, _ in traceback.walk_tb(error.__traceback__))
     if code is not None and code.effect == "not_applied" and is_recursive:
-        return Code("kazoo", "KazooException", why=f"a recursive delete failed with {code}, and may have deleted some nodes")
+        return Code("kazoo", "KazooException", note=f"a recursive delete failed with {code}, and may have deleted some nodes")
     return code
 
 
@@ -220,7 +220,7 @@ def _nats(error: Any, kind: type) -> Code | None:
     """Classifies by the JetStream error code and description, or else by the status, or else by exception class."""
     calls = [(frame.f_globals.get("__name__"), frame.f_code.co_name) for frame, _ in traceback.walk_tb(error.__traceback__)]
     if any(module in ("nats.js.object_store", "nats.js.kv") and callee == "purge_stream" for (module, _), (_, callee) in zip(calls, calls[1:])):
-        return Code("nats_py", "nats.js.errors.Error", why=f"the call failed while purging, and its earlier steps may have been applied: {error}")
+        return Code("nats_py", "nats.js.errors.Error", note=f"the call failed while purging, and its earlier steps may have been applied: {error}")
     number = getattr(error, "err_code", None) or getattr(error, "error_code", None)  # nats-py, nats-jetstream
     status = int(error.status) if kind.__name__ == "StatusError" else getattr(error, "code", None)  # nats-core
     text = str(getattr(error, "description", None) or "").encode()

@@ -34,7 +34,7 @@ class Code:
     Two codes are equal if all three parts are equal. `str(code)` returns, for example, "zookeeper:-101 NONODE".
     """
 
-    def __new__(cls, domain: str | int, native: int | str, context: int = 0, *, why: str = "") -> Code:
+    def __new__(cls, domain: str | int, native: int | str, context: int = 0, *, note: str = "") -> Code:
         """Creates a code. The domain and the native code may each be a name or a number.
 
         A number that is not in the table gives an unlisted code. Raises ValueError for an unknown domain or name,
@@ -60,7 +60,7 @@ class Code:
     def context(self) -> int:
         """The context that refines the code, such as Fauna's HTTP status, or 0 if there is none."""
     @property
-    def why(self) -> str:
+    def note(self) -> str:
         """How `from_error()` inferred this code, or why it could not identify the error; otherwise ""."""
     @property
     def name(self) -> str:
@@ -247,7 +247,7 @@ class Decoded:
     """The result of a decoder."""
 
     @property
-    def answer(self) -> str:
+    def status(self) -> str:
         """"not_an_error" or "failed" for a complete message, "incomplete" if more bytes are needed, or "malformed"
         if the input is invalid.
         """

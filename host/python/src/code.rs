@@ -16,7 +16,7 @@ use crate::{situation, value_error, words};
 #[derive(Clone)]
 pub(crate) struct Code {
     pub(crate) code: derrno::Code,
-    why: String,
+    note: String,
 }
 
 impl Code {
@@ -31,7 +31,7 @@ impl Code {
 
 impl From<derrno::Code> for Code {
     fn from(code: derrno::Code) -> Code {
-        Code { code, why: String::new() }
+        Code { code, note: String::new() }
     }
 }
 
@@ -92,21 +92,21 @@ pub(crate) enum Native {
 #[pymethods]
 impl Code {
     #[new]
-    #[pyo3(signature = (domain, native, context = 0, *, why = ""))]
-    fn new(domain: DomainArg, native: Native, context: u16, why: &str) -> PyResult<Code> {
+    #[pyo3(signature = (domain, native, context = 0, *, note = ""))]
+    fn new(domain: DomainArg, native: Native, context: u16, note: &str) -> PyResult<Code> {
         let domain = domain.domain()?;
         let code = match native {
             Native::Number(native) => derrno::Code::new(domain, native),
-            Native::Name(name) => match (domain.by_code_name(&name), domain.number_of(&name)) {
+            Native::Name(name) => match (domain.by_code_name(&name), domain.parse_native(&name)) {
                 (Some(code), _) => code,
                 // A valid SQLSTATE is accepted even if it is unlisted.
-                (None, Some(native)) if domain.has_characters() => derrno::Code::new(domain, native),
+                (None, Some(native)) if domain.is_sqlstate() => derrno::Code::new(domain, native),
                 _ => return value_error(format!("{domain} has no code named {name:?}")),
             },
         };
         // A name may denote a variant, which already has a context.
         let code = if context == 0 { code } else { code.in_context(context) };
-        Ok(Code { code, why: why.to_owned() })
+        Ok(Code { code, note: note.to_owned() })
     }
 
     /// Parses a code such as "zookeeper:-101", "zookeeper:NONODE", "fauna:time_out@503" or "zookeeper:-101
@@ -123,13 +123,13 @@ impl Code {
 
     fn __reduce__<'py>(slf: &Bound<'py, Code>) -> PyResult<(Bound<'py, PyAny>, Parts)> {
         let this = slf.get();
-        let parts = (this.code.domain().number(), this.code.native(), this.code.context(), this.why.clone());
+        let parts = (this.code.domain().number(), this.code.native(), this.code.context(), this.note.clone());
         Ok((slf.get_type().getattr("_restore")?, parts))
     }
 
     #[staticmethod]
-    fn _restore(domain: u16, native: i32, context: u16, why: String) -> Code {
-        Code { code: derrno::Code::new(Domain::new(domain), native).in_context(context), why }
+    fn _restore(domain: u16, native: i32, context: u16, note: String) -> Code {
+        Code { code: derrno::Code::new(Domain::new(domain), native).in_context(context), note }
     }
 
     fn __str__(&self) -> String {
@@ -160,8 +160,8 @@ impl Code {
 
     /// How `from_error()` inferred this code, or why it could not identify the error; otherwise "".
     #[getter]
-    fn why(&self) -> &str {
-        &self.why
+    fn note(&self) -> &str {
+        &self.note
     }
 
     /// The system's own name for the code, or "" for an unlisted code.
@@ -422,13 +422,13 @@ pub(crate) fn load_table(path: std::path::PathBuf) -> PyResult<Vec<&'static str>
 /// Raises ValueError for an unknown domain name.
 #[pyfunction]
 pub(crate) fn rows(domain: DomainArg) -> PyResult<Vec<Code>> {
-    let table = Table::of(domain.domain()?);
+    let table = Table::for_domain(domain.domain()?);
     Ok(table.map_or(Vec::new(), |table| table.rows().map(|row| row.code().into()).collect()))
 }
 
 #[pyfunction]
 pub(crate) fn by_text(domain: DomainArg, native: Option<i32>, text: &[u8]) -> PyResult<Option<Code>> {
-    let row = Table::of(domain.domain()?).and_then(|table| table.by_text(native, text));
+    let row = Table::for_domain(domain.domain()?).and_then(|table| table.by_text(native, text));
     Ok(row.map(|row| row.code().into()))
 }
 
@@ -452,11 +452,11 @@ pub(crate) fn from_fluss(error_code: i32, text: &[u8]) -> Code {
 #[pyfunction]
 pub(crate) fn recognise(text: &[u8]) -> Vec<(Option<Code>, &'static str, &'static str, &'static str)> {
     let found = derrno_text::recognise(text).into_iter().map(|found| {
-        let (code, why) = match found.meaning {
+        let (code, note) = match found.meaning {
             Meaning::Code(code) => (Some(code.into()), ""),
             Meaning::Notice(text) => (None, text.message),
         };
-        (code, why, found.evidence.name(), found.confidence.name())
+        (code, note, found.evidence.name(), found.confidence.name())
     });
     found.collect()
 }

@@ -135,7 +135,7 @@ impl Request {
 
     #[getter]
     fn planned(&self) -> &'static str {
-        name(lock(&self.state).planned())
+        name(lock(&self.state).planned_step())
     }
 
     fn remaining(&self, now: u32) -> Option<f64> {

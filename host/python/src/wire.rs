@@ -1,7 +1,7 @@
 //! The decoders of `derrno.wire`.
 
 use derrno::wire;
-use derrno::wire::fluss::Numbering;
+use derrno::wire::fluss::CodeField;
 use pyo3::prelude::*;
 use pyo3::types::PyBytes;
 
@@ -13,7 +13,7 @@ use crate::value_error;
 pub(crate) struct Decoded {
     /// "not_an_error" or "failed" for a complete message, "incomplete" if more bytes are needed, or "malformed"
     /// if the input is invalid.
-    answer: &'static str,
+    status: &'static str,
     /// The length of a complete message, the minimum number of missing bytes if "incomplete", or the offset of
     /// the first invalid byte if "malformed".
     length: usize,
@@ -30,7 +30,7 @@ pub(crate) struct Decoded {
 
 impl Decoded {
     fn of(py: Python<'_>, decoded: wire::Decoded<'_>) -> Decoded {
-        let (answer, length, failure) = match decoded {
+        let (status, length, failure) = match decoded {
             wire::Decoded::NotAnError(length) => ("not_an_error", length, None),
             wire::Decoded::Failed(failure) => ("failed", failure.length, Some(failure)),
             wire::Decoded::Incomplete(missing) => ("incomplete", missing, None),
@@ -40,7 +40,7 @@ impl Decoded {
         let (message, detail) =
             failure.map_or((nothing, nothing), |failure| (failure.message, failure.detail));
         Decoded {
-            answer,
+            status,
             length,
             code: failure.map(|failure| failure.code.into()),
             closes: failure.is_some_and(|failure| failure.closes),
@@ -62,9 +62,9 @@ fn unknown_part<T>(part: &str, parts: &str) -> PyResult<T> {
 pub(crate) fn fluss(py: Python<'_>, part: &str, data: &[u8]) -> PyResult<Decoded> {
     let decoded = match part {
         "frame" => wire::fluss::frame(data),
-        "item_1" => wire::fluss::item(data, Numbering::First),
-        "item_2" => wire::fluss::item(data, Numbering::Second),
-        "item_3" => wire::fluss::item(data, Numbering::Third),
+        "item_1" => wire::fluss::item(data, CodeField::First),
+        "item_2" => wire::fluss::item(data, CodeField::Second),
+        "item_3" => wire::fluss::item(data, CodeField::Third),
         _ => return unknown_part(part, "frame, item_1, item_2, item_3"),
     };
     Ok(Decoded::of(py, decoded))

@@ -12,7 +12,7 @@ use crate::frame::link;
 #[must_use]
 pub fn explain(text: &str) -> String {
     if let Ok(code) = text.parse() {
-        return full(Meaning::Code(code), &Answer::of(code)).into_string();
+        return full(Meaning::Code(code), &Answer::for_code(code)).into_string();
     }
     let mut found = recognise(text.as_bytes());
     if found.is_empty() {

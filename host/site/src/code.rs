@@ -12,7 +12,7 @@ use crate::frame::{Page, link};
 
 /// Renders the page of a code and its variants.
 pub(crate) fn page(row: Row, variants: &[Row]) -> String {
-    let (domain, answer) = (row.table().name(), Answer::of(row.code()));
+    let (domain, answer) = (row.table().name(), Answer::for_code(row.code()));
     let title = format!("{domain} {}: {}", row.name(), answer.what.trim_end_matches('.'));
     let up = "../../";
     Page { title: &title, about: &answer.to_string(), up }.with(html! {
@@ -42,7 +42,7 @@ fn anchor(row: &Row) -> Option<String> {
 /// Formats the code's number in upstream's notation. Returns an empty string if the domain has only names.
 pub(crate) fn number(code: Code) -> String {
     match code.domain() {
-        domain if domain.has_names() => String::new(),
+        domain if domain.has_symbolic_codes() => String::new(),
         // Extract the number from the formatted code, such as `57P01` from `sqlstate:57P01 admin_shutdown`.
         _ => code.to_string().split([':', ' ']).nth(1).unwrap_or_default().to_owned(),
     }
@@ -57,7 +57,7 @@ fn others(variants: &[Row]) -> Markup {
                 @for row in variants {
                     section.variant id=[anchor(row)] data-effect=(row.verdict().effect()) {
                         h3 { (prose(&words::context(row.code(), Some(*row)).unwrap_or_default())) }
-                        (sentences(&Answer::of(row.code())))
+                        (sentences(&Answer::for_code(row.code())))
                         (steps(row.verdict()))
                     }
                 }
@@ -109,7 +109,7 @@ pub(crate) fn lines(row: &Row) -> [(&'static str, String); 3] {
     let module = domain.name();
     let constant = derrno_codes::domain(module).map_or(String::new(), |one| tables::rust_constant(one, name));
     let upper = module.to_ascii_uppercase();
-    let c = if domain.has_names() {
+    let c = if domain.has_symbolic_codes() {
         format!(
             "struct derrno_code code;\nderrno_parse(\"{module}:{name}\", &code);\n\
              derrno_verdict failed = derrno_classify(code);"

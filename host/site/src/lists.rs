@@ -72,7 +72,7 @@ fn list(up: &str, rows: impl Iterator<Item = Row>, with_domain: bool) -> Markup 
                         a href=(link(up, &words::page(&row).unwrap_or_default())) { (row.name()) } " "
                         span.number { @if with_domain { (row.table().name()) " " } (number(row.code())) }
                     }
-                    span.what { (prose(&Answer::of(row.code()).what)) @if row.is_retired() { " No current release returns this code." } }
+                    span.what { (prose(&Answer::for_code(row.code()).what)) @if row.is_retired() { " No current release returns this code." } }
                 }
             }
         }

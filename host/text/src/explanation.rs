@@ -14,7 +14,7 @@ impl Meaning {
     #[must_use]
     pub fn answer(self) -> Answer {
         match self {
-            Meaning::Code(code) => Answer::of(code),
+            Meaning::Code(code) => Answer::for_code(code),
             Meaning::Notice(notice) => Answer::new(notice.message, notice.verdict, notice.mentions),
         }
     }
@@ -175,7 +175,7 @@ fn underlying_cause(code: Code) -> Option<Diagnosis> {
     let is_lasting = matches!(verdict.advice(), Advice::FIX_REQUEST | Advice::FIX_CONFIG)
         || verdict.kind() == Kind::UNAVAILABLE;
     // The summary omits "nothing was sent", which is true of this connection but not of the request.
-    let Answer { summary, then, .. } = Answer::of(code).in_context(Author::Unknown, Operation::Connect);
+    let Answer { summary, then, .. } = Answer::for_code(code).in_context(Author::Unknown, Operation::Connect);
     let fix = then.trim_end_matches('.').to_owned();
     (is_lasting && !fix.is_empty()).then_some(Diagnosis {
         summary,

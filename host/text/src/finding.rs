@@ -203,7 +203,7 @@ impl Finding {
     /// The rank, then the tie-breakers; smaller sorts first.
     pub(crate) fn sort_key(&self) -> impl Ord + use<> {
         let code = self.code();
-        let is_class = code.is_some_and(|code| code.domain().has_names());
+        let is_class = code.is_some_and(|code| code.domain().has_symbolic_codes());
         let is_variant = code.is_some_and(|code| code.context() != 0);
         (
             self.rank(),

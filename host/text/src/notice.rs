@@ -38,7 +38,7 @@ pub(crate) enum NoticeKind {
 
 impl Notice {
     pub(crate) const fn new(kind: NoticeKind, text: &'static str, message: &'static str) -> Notice {
-        let unknown = Verdict::of(Kind::UNKNOWN);
+        let unknown = Verdict::from_kind(Kind::UNKNOWN);
         let verdict = match kind {
             NoticeKind::Harmless => unknown.with_effect(Effect::NONE).with_severity(Severity::INFO),
             NoticeKind::Warning => unknown.with_effect(Effect::NONE).with_severity(Severity::WARNING),

@@ -292,5 +292,5 @@ fn state(line: &Line<'_>, at: usize, domain: Domain) -> Option<i32> {
     let fits = |b: &u8| b.is_ascii_digit() || b.is_ascii_uppercase();
     let alone = !is_word(line.before(at)) && !is_word(line.byte(at + 5));
     let characters = std::str::from_utf8(characters).ok().filter(|text| text.len() == 5)?;
-    domain.number_of(characters).filter(|_| alone && characters.bytes().all(|b| fits(&b)))
+    domain.parse_native(characters).filter(|_| alone && characters.bytes().all(|b| fits(&b)))
 }

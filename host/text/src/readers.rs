@@ -15,7 +15,7 @@ pub(crate) fn listed(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
 
 /// Accepts the code's own number, except in a domain of names, whose numbers no client prints.
 pub(crate) fn same(code: Code, number: i32) -> Option<(Code, Evidence)> {
-    (number == code.native() && !code.domain().has_names()).then_some((code, Evidence::Number))
+    (number == code.native() && !code.domain().has_symbolic_codes()).then_some((code, Evidence::Number))
 }
 
 pub(crate) fn coap_class_4(domain: Domain, detail: i32) -> Option<(Code, Evidence)> {

@@ -370,7 +370,7 @@ fn printed_code(line: &Line<'_>, lead: Range<usize>) -> Option<Finding> {
     }
     // `nats:34` may be a host and a port; a name or a minus sign makes it sure.
     let text = rest.get(..end)?;
-    let is_sure = is_known && (code.domain().has_names() || code.native() < 0 || text.contains(' '));
+    let is_sure = is_known && (code.domain().has_symbolic_codes() || code.native() < 0 || text.contains(' '));
     let confidence = if is_sure { Confidence::Sure } else { Confidence::Possible };
     Some(exact(code, lead.start..lead.start + end, Evidence::Number, confidence, false))
 }

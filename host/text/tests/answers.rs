@@ -96,7 +96,8 @@ fn a_servers_log_gets_no_advice_for_clients() {
         let (code, context, answer) = answer(line);
         assert_eq!(context.author, Author::Server, "{line}");
         assert!(!answer.write_in_doubt && answer.write.is_empty(), "{line}");
-        let for_client = Answer::of(code.expect("a code")).in_context(Author::Client, context.operation);
+        let for_client =
+            Answer::for_code(code.expect("a code")).in_context(Author::Client, context.operation);
         assert_ne!(answer.then, for_client.then, "{line}");
     }
     let quoted = "java.lang.RuntimeException: insert: org.apache.fluss.exception.TimeoutException: org.apache.fluss.server.A";
@@ -251,7 +252,7 @@ fn a_cause_of_another_platform_needs_a_sign_of_it() {
         []
     );
     for row in Domain::ALL.iter().filter_map(|domain| domain.table()).flat_map(|table| table.rows()) {
-        for cause in Answer::of(row.code()).candidates {
+        for cause in Answer::for_code(row.code()).candidates {
             let platforms = ["Windows:", "ESP-IDF:", "MicroPython:", "Zephyr:"];
             assert!(
                 !platforms.iter().any(|name| cause.summary.starts_with(name)),
@@ -288,7 +289,7 @@ fn an_error_that_a_server_can_get_implies_no_write() {
         "org.apache.fluss.exception.OutOfOrderSequenceException: Out of order batch sequence for writer 3";
     assert!(!answer(sequence).2.write_in_doubt);
     assert!(answer(&format!("failed to write the batch: {sequence}")).2.write_in_doubt);
-    let fenced = Answer::of(code("fluss:24").expect("a code"));
+    let fenced = Answer::for_code(code("fluss:24").expect("a code"));
     assert!(!fenced.write_in_doubt && fenced.write.is_empty());
     assert_eq!(
         answer("update failed: org.apache.fluss.exception.FencedLeaderEpochException: a").1.author,
@@ -312,8 +313,8 @@ fn a_json_envelope_hides_no_server_and_shows_no_write() {
 
 #[test]
 fn a_missing_file_gets_no_note_about_a_retried_delete() {
-    let of_open = Answer::of(code("errno:2@4").expect("a code")).then;
-    assert_ne!(Answer::of(code("errno:2").expect("a code")).then, of_open);
+    let of_open = Answer::for_code(code("errno:2@4").expect("a code")).then;
+    assert_ne!(Answer::for_code(code("errno:2").expect("a code")).then, of_open);
     for call in ["chdir(/a) failed", "stat /a", "access /a", "failed to read a list: open /a"] {
         assert_eq!(answer(&format!("{call}: No such file or directory")).2.then, of_open, "{call}");
     }

@@ -102,7 +102,7 @@ fn kinds() -> String {
         "| # | kind | family | gRPC | HTTP | errno | advice | effect | lost | severity |\n| --- | --- | --- | --- | --- | --- | --- | --- | --- | --- |\n",
     );
     for kind in (0..Kind::COUNT).map(Kind::from_number) {
-        let verdict = Verdict::of(kind);
+        let verdict = Verdict::from_kind(kind);
         text += &format!(
             "| {} | {kind} | {} | {} | {} | {} | {} | {} | {} | {} |\n",
             kind.number(),

@@ -28,7 +28,10 @@ pub(crate) fn files(data: &Data, problems: &mut Problems) -> Vec<(String, String
                 .to_owned()
                 + &list(domains, declare),
         ),
-        core("all", format!("//! The combined table of all domains.\n\n{}", tables::of_all(domains))),
+        core(
+            "all",
+            format!("//! The combined table of all domains.\n\n{}", tables::combined_source(domains)),
+        ),
         core(
             "defmt",
             format!("//! The enum that represents a code in defmt.\n\n{}", tables::defmt_variants(domains)),

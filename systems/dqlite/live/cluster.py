@@ -116,7 +116,7 @@ def interrupted():
     port, link = connect_to_leader()
     link.must(QUERY_SQL, word(0), text("WITH RECURSIVE endless(i) AS (VALUES (1) UNION ALL SELECT i FROM endless) SELECT zeroblob(4000) FROM endless"))
     transfer(Link(port), followers(port)[0])
-    while (failure := scenario.decode("dqlite", "wire", link.receive())).answer != "failed":
+    while (failure := scenario.decode("dqlite", "wire", link.receive())).status != "failed":
         pass
     show("the leader steps down during a query", failure)
     return True
@@ -131,7 +131,7 @@ def full_disk():
         for n in numbers:  # preallocated space absorbs the first writes
             reply = link.ask(EXEC_SQL, word(0), text(f"INSERT INTO log VALUES ({n}), (zeroblob(1000000))"))
             failure = scenario.decode("dqlite", "wire", reply)
-            if failure.answer == "failed":
+            if failure.status == "failed":
                 break
         NODES[port].end()
         applied = rows(latest(), n) > 0

@@ -35,7 +35,7 @@ def documented_loop():
         except (OSError, EOFError, NotYet):
             link = None
             raise NoLeader(DOUBT)
-        if answer.answer == "failed":
+        if answer.status == "failed":
             link = None
             raise (NoLeader if answer.code.native in (NOT_LEADER, LEADERSHIP_LOST) else NotYet)(answer.code)
 

@@ -29,7 +29,7 @@ def connect(routes, style):
             reply = scenario.decode("dqlite", "wire", link.ask(kind, *body))
         except EOFError:
             raise ConnectionResetError from None
-        if reply.answer == "failed":
+        if reply.status == "failed":
             raise Failed(reply.code, reply.message)
 
     def execute(sql):

@@ -21,7 +21,7 @@ def entry(what, n):
 def send(link, statement):
     """Sends a statement and returns its failure, or None on success."""
     answer = scenario.decode("dqlite", "wire", link.ask(EXEC_SQL, word(0), text(statement)))
-    return answer if answer.answer == "failed" else None
+    return answer if answer.status == "failed" else None
 
 
 def run(link, n):

@@ -48,7 +48,7 @@ class Link:
 
     def receive(self):
         reply = b""
-        while (answer := scenario.decode("dqlite", "wire", reply)).answer == "incomplete":
+        while (answer := scenario.decode("dqlite", "wire", reply)).status == "incomplete":
             more = self.socket.recv(answer.length)
             if not more:
                 raise EOFError
@@ -58,15 +58,15 @@ class Link:
     def fail(self, kind, *body):
         """Sends a request that must fail, and returns the decoded failure."""
         answer = scenario.decode("dqlite", "wire", self.ask(kind, *body))
-        if answer.answer != "failed":
-            raise NotYet(kind, body, answer.answer)
+        if answer.status != "failed":
+            raise NotYet(kind, body, answer.status)
         return answer
 
     def must(self, kind, *body):
         """Sends a request that must succeed, and returns the reply body."""
         reply = self.ask(kind, *body)
         answer = scenario.decode("dqlite", "wire", reply)
-        if answer.answer != "not_an_error":
+        if answer.status != "not_an_error":
             raise NotYet(kind, body, answer.code.native, answer.message)
         return reply[8:]
 

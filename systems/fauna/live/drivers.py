@@ -90,7 +90,7 @@ def code(name, status):
     assert isinstance(error, FaunaError) and error.code == name, (name, error)
     assert error.status_code == (status if status != 200 else 400), (name, error)  # events have no status
     failure = scenario.decode("fauna", 0 if status == 200 else status, body.encode())
-    assert failure.answer == "failed" and failure.message == b"m", name
+    assert failure.status == "failed" and failure.message == b"m", name
     assert failure.code.raised_as.name == js, (name, status, js)
     py = type(error).__name__
     difference = f"raises {py} not {js}"
@@ -102,7 +102,7 @@ def shape(status, body):
     """Tests a response that has no known code."""
     js, error = provoke(status, body)
     failure = scenario.decode("fauna", status, body.encode())
-    assert failure.answer == "failed" and failure.code.native == 0, body
+    assert failure.status == "failed" and failure.code.native == 0, body
     show(f"{body}: ", js, type(error).__name__, failure.code)
 
 

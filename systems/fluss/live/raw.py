@@ -13,7 +13,7 @@ ALL = -1  # acks
 def failure(what, part, data, context=0):
     """Decodes a frame or an item that must have failed."""
     decoded = scenario.decode("fluss", part, data)
-    assert decoded.answer == "failed" and decoded.length == len(data) and not decoded.closes, (what, data)
+    assert decoded.status == "failed" and decoded.length == len(data) and not decoded.closes, (what, data)
     code = in_context(decoded.code, context)
     scenario.show(what, code)
     return code

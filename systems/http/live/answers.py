@@ -197,12 +197,12 @@ def receive(link):
             return None
         data += more
         answer = wire.http(data)
-        if answer.answer != "incomplete":
+        if answer.status != "incomplete":
             return answer
 
 
 def expect_status(what, answer, status, context=0, closes=None):
-    assert answer.answer == "failed" and answer.code.native == status, f"{what}: {answer.answer} {answer.code}"
+    assert answer.status == "failed" and answer.code.native == status, f"{what}: {answer.status} {answer.code}"
     assert closes is None or answer.closes == closes, f"{what}: closes {answer.closes}"
     code = derrno.Code("http", status, context)
     scenario.show(what, code)
@@ -244,7 +244,7 @@ def proxied():
     ask("unsupported HTTP version", 505, "POST", "/once/do/l", "l", version="HTTP/3.0")
     ask("no credentials", 401, "POST", "/private/do/m", "m")
     ask("forbidden to all", 403, "POST", "/denied/do/n", "n")
-    assert receive(send("POST", "/limited/do/first")).answer == "not_an_error"
+    assert receive(send("POST", "/limited/do/first")).status == "not_an_error"
     ask("more requests than the limit", 503, "POST", "/limited/do/o", "o")
     ask("more requests than the limit, as 429", 429, "POST", "/limited429/do/p", "p")
     expect_status("range after the end of a file", receive(send("GET", "/static/file", headers="Range: bytes=50-60\r\n")), 416)

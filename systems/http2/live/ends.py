@@ -154,7 +154,7 @@ class Link:
 
     def frame(self):
         """Returns the next raw frame, or None if the connection closed."""
-        while (answer := wire.http2(0, self.data)).answer == "incomplete":
+        while (answer := wire.http2(0, self.data)).status == "incomplete":
             try:
                 more = self.socket.recv(65536)
             except ConnectionResetError:
@@ -162,7 +162,7 @@ class Link:
             if not more:
                 return None
             self.data += more
-        assert answer.answer != "malformed", self.data
+        assert answer.status != "malformed", self.data
         frame, self.data = self.data[: answer.length], self.data[answer.length :]
         if frame[3] == 4 and not frame[4] & 1:
             self.send(SettingsFrame(0, flags=["ACK"]))
@@ -172,7 +172,7 @@ class Link:
         """Returns a stream's decoded failure, "answered" after a complete response, or None if the connection closed."""
         while (frame := self.frame()) is not None:
             answer = scenario.decode("http2", stream, frame)
-            if answer.answer == "failed":
+            if answer.status == "failed":
                 return answer
             if frame[3] in (0, 1) and frame[4] & 1 and int.from_bytes(frame[5:9]) == stream:
                 return "answered"
@@ -310,7 +310,7 @@ def full():
     while frame := link.frame():
         for stream in taken, late:
             answer = scenario.decode("http2", stream, frame)
-            if answer.answer == "failed":
+            if answer.status == "failed":
                 answers[stream] = answer
             elif frame[3] in (0, 1) and frame[4] & 1 and int.from_bytes(frame[5:9]) == stream:
                 answers[stream] = "answered"
@@ -329,7 +329,7 @@ def full():
         while not frames or frames[-1][3] != 7:
             frames.append(link.frame())
         answer = scenario.decode("http2", 0, frames[-1])
-        assert scenario.decode("http2", stream, frames[-1]).answer == "not_an_error", "its response may still arrive"
+        assert scenario.decode("http2", stream, frames[-1]).status == "not_an_error", "its response may still arrive"
         code = expect_error(f"GOAWAY without an error, and then nothing, {how}", answer, 0, GOAWAY)
         nginx.kill()
         assert link.end(stream) is None, "the connection ends"

@@ -61,7 +61,7 @@ class Link:
         """Returns the next packet, or None if the connection closed."""
         while True:
             answer = wire.mqtt(self.version, self.data)
-            if answer.answer != "incomplete":
+            if answer.status != "incomplete":
                 self.data, taken = self.data[answer.length :], self.data[: answer.length]
                 return scenario.Answer(answer, taken)
             try:
@@ -73,7 +73,7 @@ class Link:
             self.data += more
 
     def open(self):
-        assert self.answer().answer == "not_an_error", "the broker accepts the connection"
+        assert self.answer().status == "not_an_error", "the broker accepts the connection"
         return self
 
     def publish(self, topic, message, qos=1, retain=0, properties=b"\0"):
@@ -85,7 +85,7 @@ class Link:
 def failed(what, link):
     """Prints and returns the broker's next packet, which must be an error."""
     answer = link.answer()
-    assert answer and answer.answer == "failed", f"{what}: {answer and answer.data}"
+    assert answer and answer.status == "failed", f"{what}: {answer and answer.data}"
     scenario.show(what, answer.code)
     return answer
 
@@ -95,7 +95,7 @@ def delivered(message):
     last = b"last of " + message
     other = Link(4).open()
     other.publish("free/x", last)
-    assert other.answer().answer == "not_an_error"
+    assert other.answer().status == "not_an_error"
     seen = b""
     while last not in seen:
         seen = READER.answer().data
@@ -132,7 +132,7 @@ def messages():
     # MQTT 3.1.1 cannot report this error, so the message is acknowledged and dropped.
     old = Link(4).open()
     old.publish("secret/x", b"two")
-    assert old.answer().answer == "not_an_error" and not delivered(b"two")
+    assert old.answer().status == "not_an_error" and not delivered(b"two")
     for what, send in (
         ("a retained message", lambda link: link.publish("free/x", b"three", retain=1)),
         ("QoS 2", lambda link: link.publish("free/x", b"three", qos=2)),

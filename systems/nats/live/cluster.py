@@ -111,13 +111,13 @@ def make_consumer():
 
 def stored(link, body):
     """Publishes until the server knows about the stream and stores the message."""
-    process.until("the stream accepts a message", lambda: link.ask("pulled", body).answer == "not_an_error")
+    process.until("the stream accepts a message", lambda: link.ask("pulled", body).status == "not_an_error")
     return True
 
 
 def served(port):
     """Returns whether a pull through this server reaches the consumer and gets a reply."""
-    return api(Link(port, {}, timeout=2), "CONSUMER.MSG.NEXT.pulled.c", {"batch": 1, "expires": 10**9}).answer == "not_an_error"
+    return api(Link(port, {}, timeout=2), "CONSUMER.MSG.NEXT.pulled.c", {"batch": 1, "expires": 10**9}).status == "not_an_error"
 
 
 def answered(link, since):
@@ -138,7 +138,7 @@ def consumer_deleted(port):
 
     def deleted():
         response = api(other, "CONSUMER.DELETE.pulled.c")
-        return response.answer == "not_an_error" or refused(response).name == "JSConsumerNotFoundErr"
+        return response.status == "not_an_error" or refused(response).name == "JSConsumerNotFoundErr"
 
     process.until("the consumer is deleted", deleted)
     code = refused(link.until("HMSG")[1])
@@ -220,7 +220,7 @@ def no_meta_leader(port):
         except (OSError, EOFError):
             link = None  # in doubt
             return None
-        return response if response.answer == "failed" and refused(response).name == "JSClusterNotAvailErr" else None
+        return response if response.status == "failed" and refused(response).name == "JSClusterNotAvailErr" else None
 
     with frozen(*(server.pid for other, server in SERVERS.items() if other != port)):
         response = process.within(20, unavailable)
@@ -266,7 +266,7 @@ def until_full(port, name):
     while True:
         operation, response = link.until("MSG", "HMSG")
         assert operation, "the server closed the connection"
-        if response.answer == "failed":
+        if response.status == "failed":
             break
     subject = sids[int(link.words[2])]
 
@@ -296,11 +296,11 @@ def no_block():
     link = Link(port, {})
     for number in range(100):  # the first messages go to the block file that is already open
         response = link.ask(f"{name}.{number}", bytes(500_000))
-        if response.answer == "failed":
+        if response.status == "failed":
             break
     ask(f"STREAM.LEADER.STEPDOWN.{name}")
     process.until("another server is the leader", lambda: leader(name) != port)
-    if response.answer != "failed" or refused(response).native != 10077:
+    if response.status != "failed" or refused(response).native != 10077:
         ask(f"STREAM.DELETE.{name}")
         return None  # the leader had already changed
     process.until("the others have the message", lambda: f"{name}.{number}" in stored_subjects(name))

@@ -25,7 +25,7 @@ def start():
         file.write(f'listen: "127.0.0.1:{PORT}"\njetstream {{store_dir: "{DIRECTORY}"}}\n')
     # A file size limit simulates a full disk.
     command = ["prlimit", f"--fsize={LIMIT}", *process.nats_server(), "-c", config]
-    return Server(command, os.path.join(DIRECTORY, "log"), lambda: api(Link(PORT, {}, timeout=1), "INFO").answer == "not_an_error")
+    return Server(command, os.path.join(DIRECTORY, "log"), lambda: api(Link(PORT, {}, timeout=1), "INFO").status == "not_an_error")
 
 
 async def publish_until_full():

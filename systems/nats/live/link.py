@@ -61,7 +61,7 @@ class Link:
         """Returns the next operation and its decoded content, or ("", None) if the server closed the connection."""
         while True:
             response = scenario.decode("nats", "line", self.bytes)
-            if response.answer != "incomplete":
+            if response.status != "incomplete":
                 break
             if not self.more():
                 return "", None
@@ -73,7 +73,7 @@ class Link:
         if operation == "HMSG":
             block, total = self.take(int(words[-1]) + 2), int(words[-1])
             response = scenario.decode("nats", "headers", block)
-            assert response.answer in ("not_an_error", "failed") and response.length == int(words[-2]) <= total
+            assert response.status in ("not_an_error", "failed") and response.length == int(words[-2]) <= total
             return operation, response
         if operation == "PING" and not self.mute:
             with contextlib.suppress(OSError):  # a closing server may still have an error to deliver
@@ -119,12 +119,12 @@ def api(link, subject, body=None):
 def must_succeed(link, subject, body=None):
     """Sends a JetStream API request that must succeed."""
     response = api(link, subject, body)
-    assert response.answer == "not_an_error", f"{subject}: {response.data}"
+    assert response.status == "not_an_error", f"{subject}: {response.data}"
 
 
 def refused(response):
     """Returns the code of a reply that must be an error."""
-    assert response.answer == "failed", f"no error ({response.answer}): {response.data}"
+    assert response.status == "failed", f"no error ({response.status}): {response.data}"
     return response.code
 
 

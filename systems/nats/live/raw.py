@@ -134,7 +134,7 @@ def refusals(link):
     must_succeed(link, "STREAM.CREATE.QUEUE", {"name": "QUEUE", "subjects": ["q.>"], "retention": "workqueue", "storage": "memory"})
     must_succeed(link, "STREAM.CREATE.MIRROR", {"name": "MIRROR", "mirror": {"name": "S"}, "storage": "memory"})
     # The listed state keeps changing until the mirror has caught up.
-    assert link.ask("s.first").answer == "not_an_error"
+    assert link.ask("s.first").status == "not_an_error"
     until("the mirror has the message of its origin", lambda: json.loads(api(link, "STREAM.INFO.MIRROR").data)["state"]["messages"] == 1)
     must_succeed(link, "CONSUMER.DURABLE.CREATE.S.pull", {"stream_name": "S", "config": pull})
     must_succeed(link, "CONSUMER.DURABLE.CREATE.S.push", {"stream_name": "S", "config": {"durable_name": "push", "ack_policy": "explicit", "deliver_subject": "d"}})
@@ -232,8 +232,8 @@ def limits(link):
 def publishes(link):
     """Checks that publishes rejected by JetStream are not stored."""
     must_succeed(link, "STREAM.CREATE.FULL", {"name": "FULL", "subjects": ["full"], "max_msgs": 1, "discard": "new", "storage": "memory"})
-    assert link.ask("s.a", b"1").answer == "not_an_error"
-    assert link.ask("full", b"1").answer == "not_an_error"
+    assert link.ask("s.a", b"1").status == "not_an_error"
+    assert link.ask("full", b"1").status == "not_an_error"
     until("the mirror has it too", lambda: json.loads(api(link, "STREAM.INFO.MIRROR").data)["state"]["messages"] == 2)
     for what, subject, body, headers in [
         ("a message over the stream's limit", "s.a", b"x" * 101, {}),
@@ -277,7 +277,7 @@ def statuses(link):
         ("pull of fewer bytes than a message", "pull", {"max_bytes": 1, "batch": 1, "expires": second}),
     ]:
         shown(what, api(link, next + consumer, body))
-    while api(link, next + "pull", {"batch": 1, "no_wait": True}).answer == "not_an_error":
+    while api(link, next + "pull", {"batch": 1, "no_wait": True}).status == "not_an_error":
         pass
     shown("no_wait pull with no messages", api(link, next + "pull", {"batch": 1, "no_wait": True}))
     shown("pull that expires", api(link, next + "pull", {"batch": 1, "expires": second // 10}))

@@ -32,7 +32,7 @@ jetstream {{store_dir: "{home}", max_mem: 64M, max_file: 256M
 """)
 
     def has_leader():
-        return api(Link(port, {}, timeout=1), "INFO").answer == "not_an_error"
+        return api(Link(port, {}, timeout=1), "INFO").status == "not_an_error"
 
     return Server([*process.nats_server(), "-c", file.name], os.path.join(home, "log"), has_leader)
 
@@ -59,7 +59,7 @@ def ask(subject, body=None):
                 response = api(Link(port, {}, timeout=2), subject, body)
             except (OSError, EOFError):
                 continue
-            if response.answer == "not_an_error":
+            if response.status == "not_an_error":
                 return json.loads(response.data)
 
     return process.until(f"the servers answer {subject}", asked)

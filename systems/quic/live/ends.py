@@ -126,7 +126,7 @@ class Pair:
 def expect_error(what, frame, expected, context=None):
     answer = wire.quic(frame)
     code = answer.code if context is None else derrno.Code(answer.code.domain, answer.code.native, context)
-    assert answer.answer == "failed" and str(code).split(" ")[0] == expected, f"{what}: {code}, not {expected}"
+    assert answer.status == "failed" and str(code).split(" ")[0] == expected, f"{what}: {code}, not {expected}"
     scenario.show(what, code)
     return code
 

@@ -60,8 +60,8 @@ class Link:
                 head = self.read(5)
                 data = head + self.read(int.from_bytes(head[1:], "big") - 4)
                 answer = scenario.decode("sqlstate", "commit" if self.commits else "message", data)
-                assert answer.answer in ("not_an_error", "failed") and answer.length == len(data), data
-                if answer.answer == "failed":
+                assert answer.status in ("not_an_error", "failed") and answer.length == len(data), data
+                if answer.status == "failed":
                     response.failures.append(answer)
                 body = data[5:]
                 if head[:1] == b"R" and body == b"\0\0\0\3":  # cleartext password request

@@ -104,7 +104,7 @@ def wait(what, event):
 def recognised(what, error, number, in_context=0):
     """Prints and returns the code recognised in OpenSSL's error text."""
     code = derrno.from_error(str(error))
-    assert code.domain == "tls_alert" and code.native == number, f"{what}: {error} is {code}: {code.why}"
+    assert code.domain == "tls_alert" and code.native == number, f"{what}: {error} is {code}: {code.note}"
     if in_context:
         code = derrno.Code("tls_alert", number, in_context)
     scenario.show(what, code)
@@ -148,10 +148,10 @@ def in_the_clear(what, server, ssl_context, number, name="x"):
             break
     link.close()
     answer = wire.tls(data)
-    while answer.answer == "not_an_error":
+    while answer.status == "not_an_error":
         data = data[answer.length :]
         answer = wire.tls(data)
-    assert answer.answer == "failed" and answer.length == 7 and answer.closes, (what, data)
+    assert answer.status == "failed" and answer.length == 7 and answer.closes, (what, data)
     assert answer.code.native == number, f"{what}: {answer.code}"
     recognised(what, response, number, NOT_SENT)
 

@@ -201,7 +201,7 @@ def configuration_without_quorum():
     before = link.ask(raw.GET, raw.get("/zookeeper/config")).data[16:]
     reply = link.ask(raw.RECONFIG, raw.text(five) + NULL + NULL + struct.pack(">q", -1))
     after = link.ask(raw.GET, raw.get("/zookeeper/config")).data[16:]
-    assert reply.answer == "failed"
+    assert reply.status == "failed"
     scenario.show("a configuration of servers that do not run", reply.code)
     scenario.effect_seen(reply.code, after != before)
     return True

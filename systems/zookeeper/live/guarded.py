@@ -11,11 +11,11 @@ from raw import *
 port = int(sys.argv[1])
 stranger = Link(port)
 reply = stranger.ask(CREATE, create("/stranger"))
-assert reply.answer == "failed" and reply.closes and stranger.closed()
+assert reply.status == "failed" and reply.closes and stranger.closed()
 scenario.show("create without required authentication", reply.code)
 
 link = Link(port)
-assert link.ask(AUTH, b"\0\0\0\0" + text("digest") + text("me:secret"), xid=-4).answer == "not_an_error"
+assert link.ask(AUTH, b"\0\0\0\0" + text("digest") + text("me:secret"), xid=-4).status == "not_an_error"
 
 
 def answer(number, body):
@@ -23,15 +23,15 @@ def answer(number, body):
 
     def asked():
         reply = link.ask(number, body)
-        return None if reply.answer == "failed" and reply.code.name == "THROTTLEDOP" else reply
+        return None if reply.status == "failed" and reply.code.name == "THROTTLEDOP" else reply
 
     return until("a request is not dropped", asked)
 
 
 def exists(path):
     reply = answer(GET, get(path))
-    assert reply.answer == "not_an_error" or reply.code.name == "NONODE", path
-    return reply.answer == "not_an_error"
+    assert reply.status == "not_an_error" or reply.code.name == "NONODE", path
+    return reply.status == "not_an_error"
 
 
 scenario.effect_seen(reply.code, exists("/stranger"))
@@ -47,7 +47,7 @@ def burst():
     for name in names:
         link.send(CREATE, create(name))
     replies = {name: link.read() for name in names}
-    dropped = {name: reply.code for name, reply in replies.items() if reply.answer == "failed"}
+    dropped = {name: reply.code for name, reply in replies.items() if reply.status == "failed"}
     assert {code.name for code in dropped.values()} <= {"THROTTLEDOP"}, dropped
     for name in names:
         assert exists(name) == (name not in dropped), f"{name}: the reply does not match whether the node exists"

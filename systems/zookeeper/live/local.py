@@ -16,14 +16,14 @@ EPHEMERAL = 1
 
 def refused(what, link, path, flags=0):
     reply = link.ask(CREATE, create(path, flags=flags))
-    assert reply.answer == "failed", path
+    assert reply.status == "failed", path
     scenario.show(what, reply.code)
     return path, reply.code
 
 
 def established(link):
     """Returns `link` if its session was established."""
-    if link.answer.answer != "not_an_error":
+    if link.answer.status != "not_an_error":
         raise ConnectionError("the server is not ready yet")
     return link
 
@@ -45,11 +45,11 @@ numbers = itertools.count()
 def read():
     """Reads the rejected paths, after a write that ensures the server is up to date."""
     reader = established(Link(port))
-    if reader.ask(CREATE, create(f"/after-{next(numbers)}")).answer != "not_an_error":
+    if reader.ask(CREATE, create(f"/after-{next(numbers)}")).status != "not_an_error":
         return None
     return [reader.ask(GET, get(path)) for path, _ in outcomes]
 
 
 for (path, code), reply in zip(outcomes, until("the ensemble serves again", read), strict=True):
-    assert reply.answer == "not_an_error" or reply.code.name == "NONODE", path
-    scenario.effect_seen(code, reply.answer == "not_an_error")
+    assert reply.status == "not_an_error" or reply.code.name == "NONODE", path
+    scenario.effect_seen(code, reply.status == "not_an_error")

@@ -46,20 +46,20 @@ class Link:
         body = struct.pack(">iqiq", 0, 0, timeout, session) + text(password) + bytes([read_only])
         self.socket.sendall(text(body))
         self.answer = self.read("connect")
-        if self.answer.answer == "not_an_error":
+        if self.answer.status == "not_an_error":
             self.session, self.password = struct.unpack_from(">q", self.answer.data, 12)[0], self.answer.data[24:40]
 
     def read(self, part="reply"):
         """Reads and decodes the next message."""
         while True:
             decoded = scenario.decode("zookeeper", part, self.bytes)
-            if decoded.answer == "incomplete":
+            if decoded.status == "incomplete":
                 more = self.socket.recv(65536)
                 if not more:
                     raise ConnectionError("the server closed the connection")
                 self.bytes += more
                 continue
-            assert decoded.answer != "malformed", self.bytes
+            assert decoded.status != "malformed", self.bytes
             self.bytes = self.bytes[decoded.length :]
             return decoded
 
@@ -73,9 +73,9 @@ class Link:
 
     def must(self, number, body=b""):
         reply = self.ask(number, body)
-        if reply.answer == "failed" and reply.code.name == "SESSIONEXPIRED":
+        if reply.status == "failed" and reply.code.name == "SESSIONEXPIRED":
             raise ConnectionError("the session has expired")
-        assert reply.answer == "not_an_error", (number, body)
+        assert reply.status == "not_an_error", (number, body)
 
     def closed(self):
         """Returns whether the server has closed the connection."""

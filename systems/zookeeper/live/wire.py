@@ -11,18 +11,18 @@ from raw import *
 
 port = int(sys.argv[1])
 link = Link(port)
-assert link.answer.answer == "not_an_error"
+assert link.answer.status == "not_an_error"
 NODES = ["/wire", "/wire/full", "/wire/new", "/wire/ephemeral", "/wire/ephemeral/new", "/wire/none/new", "/wire/locked", "/wire/quota", "/wire/quota/new"]
 
 
 def state():
     """Returns the contents of the test nodes, without the reply headers."""
-    return [(reply.answer, reply.data[20:]) for reply in (link.ask(GET, get(path)) for path in NODES)]
+    return [(reply.status, reply.data[20:]) for reply in (link.ask(GET, get(path)) for path in NODES)]
 
 
 def fails(what, number, body=b"", to=None, part="reply", xid=None):
     reply = (to or link).ask(number, body, part, xid)
-    assert reply.answer == "failed", what
+    assert reply.status == "failed", what
     scenario.show(what, reply.code)
     return reply
 
@@ -33,7 +33,7 @@ def refused(what, number, body=b"", part="reply"):
     reply = fails(what, number, body, part=part)
     for _ in range(2):
         again = link.ask(number, body, part)
-        assert (again.answer, again.code.native) == ("failed", reply.code.native), what
+        assert (again.status, again.code.native) == ("failed", reply.code.native), what
     assert reply.code.effect == "not_applied", what
     assert state() == before, f"{what}: refused, but applied"
     scenario.effect_seen(reply.code, False)
@@ -65,7 +65,7 @@ fails("remove a missing watch", 18, text("/wire") + struct.pack(">i", 3))
 other = Link(port)
 reply = fails("an operation the server does not know", 999, create("/wire/new"), to=other)
 assert reply.closes and other.closed()
-scenario.effect_seen(reply.code, link.ask(GET, get("/wire/new")).answer == "not_an_error")
+scenario.effect_seen(reply.code, link.ask(GET, get("/wire/new")).status == "not_an_error")
 before = state()
 reply = fails("a create with a truncated body", CREATE, text("/wire/new"), Link(port))
 scenario.effect_seen(reply.code, state() != before)
@@ -86,13 +86,13 @@ other.send(CREATE, create("/wire/login"))
 reply = other.read()
 scenario.show("log in with an unknown scheme", reply.code)
 assert reply.closes and other.closed()
-scenario.effect_seen(reply.code, link.ask(GET, get("/wire/login")).answer == "not_an_error")
+scenario.effect_seen(reply.code, link.ask(GET, get("/wire/login")).status == "not_an_error")
 early = Link(port)
 early.send(CREATE, create("/wire/before-login"))
 early.send(AUTH, struct.pack(">i", 0) + text("nope") + text("x"), xid=-4)
-while (failed := early.read()).answer == "not_an_error":
+while (failed := early.read()).status == "not_an_error":
     pass
-until("the create before the login is applied", lambda: link.ask(GET, get("/wire/before-login")).answer == "not_an_error")
+until("the create before the login is applied", lambda: link.ask(GET, get("/wire/before-login")).status == "not_an_error")
 scenario.effect_seen(failed.code, True)
 
 
@@ -106,10 +106,10 @@ def expires_in_flight():
     lost.must(CREATE, create(of_session, flags=1))
     lost.send(CREATE, create(in_flight))
     lost.socket.close()
-    until("the session expires", lambda: link.ask(GET, get(of_session)).answer == "failed")
+    until("the session expires", lambda: link.ask(GET, get(of_session)).status == "failed")
     back = Link(port, 1000, lost.session, lost.password)
-    assert back.answer.answer == "failed" and back.answer.closes and back.closed()
-    return back.answer.code if link.ask(GET, get(in_flight)).answer == "not_an_error" else None
+    assert back.answer.status == "failed" and back.answer.closes and back.closed()
+    return back.answer.code if link.ask(GET, get(in_flight)).status == "not_an_error" else None
 
 
 numbers = itertools.count()

@@ -31,8 +31,8 @@ pub fn check_invariants(bytes: &[u8], decoded: Decoded<'_>) {
 /// Runs the Fluss decoders.
 pub fn fluss(bytes: &[u8]) {
     check_invariants(bytes, fluss::frame(bytes));
-    for numbering in [fluss::Numbering::First, fluss::Numbering::Second, fluss::Numbering::Third] {
-        check_invariants(bytes, fluss::item(bytes, numbering));
+    for code_field in [fluss::CodeField::First, fluss::CodeField::Second, fluss::CodeField::Third] {
+        check_invariants(bytes, fluss::item(bytes, code_field));
     }
 }
 
@@ -87,7 +87,7 @@ pub fn web(bytes: &[u8]) {
     for version in [3, 4, 5, 6] {
         check_invariants(bytes, mqtt::packet(bytes, version));
     }
-    assert!(grpc::text(bytes).count() <= bytes.len());
+    assert!(grpc::percent_decode(bytes).count() <= bytes.len());
 }
 
 /// Checks that a parsed code survives being formatted and parsed again.

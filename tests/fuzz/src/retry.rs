@@ -50,11 +50,11 @@ fn verdict(next: &mut impl FnMut() -> u32) -> Verdict {
     let kind = Kind::from_number((word >> 8) as u8 % (Kind::COUNT + 1));
     match word & 7 {
         0 => Verdict::from_bits(next()),
-        1 => Verdict::of(kind).unlisted(),
-        2 => Verdict::of(kind).with_effect(Effect::from_number((word >> 16) as u8)),
-        3 => Verdict::of(kind).with_lost(Lost::from_number((word >> 16) as u8)),
-        4 => Verdict::of(kind).with_advice(Advice::from_number((word >> 16) as u8)),
-        _ => Verdict::of(kind),
+        1 => Verdict::from_kind(kind).unlisted(),
+        2 => Verdict::from_kind(kind).with_effect(Effect::from_number((word >> 16) as u8)),
+        3 => Verdict::from_kind(kind).with_lost(Lost::from_number((word >> 16) as u8)),
+        4 => Verdict::from_kind(kind).with_advice(Advice::from_number((word >> 16) as u8)),
+        _ => Verdict::from_kind(kind),
     }
 }
 
@@ -131,7 +131,7 @@ impl Caller {
     }
 
     fn is_finished(&self) -> bool {
-        matches!(self.request.planned(), Step::Finished(_))
+        matches!(self.request.planned_step(), Step::Finished(_))
     }
 
     fn is_sending(&self) -> bool {
@@ -197,14 +197,17 @@ impl Caller {
     ) {
         let report = if unsent { Request::report_unsent } else { Request::report };
         report(&mut self.request, throttle, verdict, wait, now, random);
-        let (expected, next) = (self.is_sending(), self.request.planned());
+        let (expected, next) = (self.is_sending(), self.request.planned_step());
         self.in_flight = None;
         if !expected {
             self.in_doubt = true;
             return assert!(self.is_finished(), "{self:?}");
         }
-        let verdict =
-            if unsent && verdict.kind() == Kind::OK { Verdict::of(Kind::UNAVAILABLE) } else { verdict };
+        let verdict = if unsent && verdict.kind() == Kind::OK {
+            Verdict::from_kind(Kind::UNAVAILABLE)
+        } else {
+            verdict
+        };
         self.continuing = verdict.advice() == Advice::CONTINUE && !verdict.is_unlisted();
         if self.continuing {
             return;

@@ -41,7 +41,7 @@ fn once(client: &mut dyn Client, throttle: &mut ThrottleState, line: &[&str]) ->
                 let verdict = client.write(line).err().unwrap_or(Verdict::OK);
                 request.report(throttle, verdict, 0, now(), random());
                 if !verdict.is_ok() {
-                    println!("{}, {}: {:?}", verdict.kind(), verdict.effect(), request.planned());
+                    println!("{}, {}: {:?}", verdict.kind(), verdict.effect(), request.planned_step());
                 }
             }
             Step::Verify => {
@@ -103,7 +103,7 @@ impl Link {
     fn open_to(&mut self, port: u16) -> Result<(), Verdict> {
         self.close();
         let socket = TcpStream::connect_timeout(&([127, 0, 0, 1], port).into(), TIMEOUT);
-        let socket = socket.map_err(|_| Verdict::of(Kind::UNAVAILABLE))?;
+        let socket = socket.map_err(|_| Verdict::from_kind(Kind::UNAVAILABLE))?;
         socket.set_read_timeout(Some(TIMEOUT)).expect("the timeout can be set");
         self.socket = Some(socket);
         Ok(())
@@ -132,7 +132,7 @@ impl Link {
 
     fn lost(&mut self, kind: Kind) -> Result<(), Verdict> {
         self.close();
-        Err(Verdict::of(kind))
+        Err(Verdict::from_kind(kind))
     }
 
     fn take(&mut self, length: usize) -> Result<Vec<u8>, Verdict> {
@@ -153,7 +153,7 @@ impl Link {
                     return Err(verdict);
                 }
                 Decoded::Incomplete(_) => self.fill()?,
-                Decoded::Malformed(_) => return Err(Verdict::of(Kind::PROTOCOL)),
+                Decoded::Malformed(_) => return Err(Verdict::from_kind(Kind::PROTOCOL)),
             }
         }
     }
@@ -198,7 +198,7 @@ impl Nats {
         )?;
         loop {
             let line = self.link.read(wire::nats::line)?;
-            let line = String::from_utf8(line).map_err(|_| Verdict::of(Kind::PROTOCOL))?;
+            let line = String::from_utf8(line).map_err(|_| Verdict::from_kind(Kind::PROTOCOL))?;
             let words: Vec<&str> = line.split_whitespace().collect();
             let number = |word: Option<&&str>| word.and_then(|word| word.parse().ok()).unwrap_or(0);
             match words.first().copied() {
@@ -213,7 +213,7 @@ impl Nats {
                     return match decode(&message) {
                         Decoded::NotAnError(_) => Ok(()),
                         Decoded::Failed(failure) => Err(failure.code.verdict()),
-                        _ => Err(Verdict::of(Kind::PROTOCOL)),
+                        _ => Err(Verdict::from_kind(Kind::PROTOCOL)),
                     };
                 }
                 _ => {}
@@ -366,7 +366,7 @@ impl Dqlite {
             response[8..].split(|byte| *byte == 0).next().and_then(|text| str::from_utf8(text).ok());
         let port = address.and_then(|address| address.rsplit_once(':')?.1.parse().ok());
         self.link.close();
-        self.link.open_to(port.ok_or(Verdict::of(Kind::NO_LEADER))?)?;
+        self.link.open_to(port.ok_or(Verdict::from_kind(Kind::NO_LEADER))?)?;
         self.link.send(&word(1))?;
         let database = [&padded("db")[..], &word(0), &padded("")].concat();
         self.request(Dqlite::OPEN, &database).map(|_| ())

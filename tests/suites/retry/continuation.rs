@@ -76,8 +76,8 @@ fn a_continued_operation_counts_as_one_attempt_with_the_result_of_its_last_call(
     for code in codes(CONTINUE) {
         let verdict = code.verdict();
         assert_eq!((verdict.effect(), verdict.severity()), (Effect::MAYBE_APPLIED, Severity::INFO), "{code}");
-        let read_back = Answer::new("", Verdict::of(Kind::TIMEOUT), Mentions::Nothing).write;
-        assert_ne!(Answer::of(code).write, read_back, "{code}: continuing needs no read-back");
+        let read_back = Answer::new("", Verdict::from_kind(Kind::TIMEOUT), Mentions::Nothing).write;
+        assert_ne!(Answer::for_code(code).write, read_back, "{code}: continuing needs no read-back");
         for situation in [Situation::PLAIN, Situation::IDEMPOTENT, Situation::IN_TRANSACTION] {
             let mut caller = Caller::with_timeout(60_000, situation);
             (0..500).for_each(|_| assert_eq!(caller.attempt(verdict), Step::Send, "{code}"));

@@ -28,7 +28,7 @@ fn decision(verdict: Verdict, options: u16, doubt: bool) -> char {
     if doubt {
         caller.poll();
         caller.request.abandon(&mut caller.throttle, caller.now, 0);
-        if !matches!(caller.request.planned(), Step::Send | Step::Redo) {
+        if !matches!(caller.request.planned_step(), Step::Send | Step::Redo) {
             return '-';
         }
     }

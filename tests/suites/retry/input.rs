@@ -12,7 +12,7 @@ fn any_bit_pattern_is_accepted_as_a_verdict() {
         let mut caller = Caller::new(Situation::IDEMPOTENT);
         (caller.attempt(verdict), caller.request.stop_reason())
     };
-    let busy = Verdict::of(Kind::BUSY);
+    let busy = Verdict::from_kind(Kind::BUSY);
     assert_eq!(after(busy.unlisted()), (FAILED, Some(StopReason::Unlisted)));
     for advice in (Advice::ALL.len() as u8..=15).map(Advice::from_number) {
         assert_eq!(after(busy.with_advice(advice)), (FAILED, Some(StopReason::NotRetryable)), "{advice:?}");
@@ -45,7 +45,7 @@ fn a_zero_timeout_makes_one_attempt_even_if_the_window_is_full() {
     caller.request = request;
     assert_eq!(caller.poll(), Step::Send);
     assert_eq!(caller.clone().report(Verdict::OK, 0), DONE);
-    caller.report(Verdict::of(Kind::BUSY), 0);
+    caller.report(Verdict::from_kind(Kind::BUSY), 0);
     assert_eq!(caller.stopped(), (FAILED, StopReason::Deadline));
 }
 
@@ -66,7 +66,7 @@ fn a_report_without_an_attempt_ends_in_doubt() {
         for kind in [Kind::OK, Kind::BUSY] {
             let mut caller = Caller::new(Situation::IDEMPOTENT);
             earlier.map(|kind| caller.fail(kind));
-            caller.report(Verdict::of(kind), 0);
+            caller.report(Verdict::from_kind(kind), 0);
             assert_eq!(caller.stopped(), (IN_DOUBT, StopReason::Misuse), "{earlier:?}, then {kind}");
         }
     }
@@ -85,7 +85,7 @@ fn a_verification_that_was_not_requested_is_ignored() {
 
 #[test]
 fn a_loop_without_a_deadline_never_spins() {
-    let retry_now = Verdict::of(Kind::BUSY).with_advice(Advice::RETRY_NOW);
+    let retry_now = Verdict::from_kind(Kind::BUSY).with_advice(Advice::RETRY_NOW);
     for random in 0..100 {
         let mut reporting = Caller { random, ..Caller::new(Situation::IDEMPOTENT) };
         let (mut skipping, start) = (reporting.clone(), reporting.now);
@@ -105,7 +105,7 @@ fn retry_after_is_honored_and_stops_the_request_if_it_exceeds_the_deadline() {
         let mut caller = Caller::with_timeout(60_000, Situation::PLAIN);
         let start = caller.now;
         caller.poll();
-        caller.report(Verdict::of(Kind::BUSY), retry_after);
+        caller.report(Verdict::from_kind(Kind::BUSY), retry_after);
         caller.wait();
         (caller.request.stop_reason(), caller.now - start)
     };

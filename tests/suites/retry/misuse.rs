@@ -60,7 +60,7 @@ impl Model {
         let call = calls.last_mut().expect("the task has a request");
         if std::mem::take(&mut call.in_flight) {
             let failed = self.now < self.recovers_at;
-            let verdict = Verdict::of(if failed { self.outage } else { Kind::OK });
+            let verdict = Verdict::from_kind(if failed { self.outage } else { Kind::OK });
             call.request.report(&mut self.throttle, verdict, 0, now, self.random.next());
             self.last_failure_at = if failed { self.now } else { self.last_failure_at };
         }

@@ -74,7 +74,7 @@ impl Caller {
 
     fn report(&mut self, verdict: Verdict, retry_after: u32) -> Step {
         self.request.report(&mut self.throttle, verdict, retry_after, self.now, self.random);
-        self.request.planned()
+        self.request.planned_step()
     }
 
     /// Makes the next attempt. A timeout advances the clock by one second, and any other result is immediate.
@@ -86,23 +86,23 @@ impl Caller {
     }
 
     fn fail(&mut self, kind: Kind) -> Step {
-        self.attempt(Verdict::of(kind))
+        self.attempt(Verdict::from_kind(kind))
     }
 
     fn verify(&mut self, verification: Verification) -> Step {
         assert_eq!(self.wait(), Step::Verify);
         self.request.report_verification(verification, self.now, self.random);
-        self.request.planned()
+        self.request.planned_step()
     }
 
     /// Reports "not applied" until the engine stops asking for verification.
     fn verify_not_applied(&mut self) -> Step {
         while self.verify(Verification::NotApplied) == Step::Verify {}
-        self.request.planned()
+        self.request.planned_step()
     }
 
     /// Returns the planned step and the stop reason of a request that has stopped.
     fn stopped(&self) -> (Step, StopReason) {
-        (self.request.planned(), self.request.stop_reason().expect("the request has stopped"))
+        (self.request.planned_step(), self.request.stop_reason().expect("the request has stopped"))
     }
 }

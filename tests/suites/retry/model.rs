@@ -100,19 +100,19 @@ fn run(
             run.event(run.now);
             let fate = fates.get(used).copied().unwrap_or(Fate::Refused);
             used += 1;
-            let timeout = Verdict::of(Kind::TIMEOUT);
+            let timeout = Verdict::from_kind(Kind::TIMEOUT);
             let verdict = match fate {
-                Fate::Refused => Err(Verdict::of(Kind::BUSY)),
+                Fate::Refused => Err(Verdict::from_kind(Kind::BUSY)),
                 Fate::Answered => {
                     if run.deliver(run.now) {
                         Ok(())
                     } else {
-                        Err(Verdict::of(Kind::ALREADY_EXISTS))
+                        Err(Verdict::from_kind(Kind::ALREADY_EXISTS))
                     }
                 }
                 Fate::ResponseLost => {
                     run.deliver(run.now);
-                    Err(Verdict::of(Kind::CONNECTION_LOST).with_lost(Lost::LINK))
+                    Err(Verdict::from_kind(Kind::CONNECTION_LOST).with_lost(Lost::LINK))
                 }
                 Fate::RequestLost => Err(timeout),
                 Fate::Late(events) => {

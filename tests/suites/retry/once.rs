@@ -17,7 +17,7 @@ fn a_plain_request_that_may_have_been_applied_is_not_retried() {
     assert_eq!(caller.poll(), IN_DOUBT);
     for situation in [Situation::IDEMPOTENT, Situation::GUARDED, Situation::DEDUP] {
         assert_eq!(Caller::new(situation).fail(Kind::TIMEOUT), Step::Send, "{situation:?}");
-        assert!(Verdict::of(Kind::TIMEOUT).may_retry(situation), "{situation:?}");
+        assert!(Verdict::from_kind(Kind::TIMEOUT).may_retry(situation), "{situation:?}");
     }
     assert_eq!(Caller::verifying(Situation::PLAIN).fail(Kind::TIMEOUT), Step::Verify);
 }
@@ -55,7 +55,7 @@ fn applied_is_trusted_immediately_and_not_applied_after_three_seconds() {
     caller.poll();
     caller.now += 5_000; // connecting was slow, so the request was sent just before the failure
     let failed_at = caller.now;
-    caller.report(Verdict::of(Kind::CONNECTION_LOST), 0);
+    caller.report(Verdict::from_kind(Kind::CONNECTION_LOST), 0);
     let mut applied = caller.clone();
     assert_eq!(applied.verify(APPLIED), DONE);
     assert!(applied.now - failed_at < 200);
@@ -86,7 +86,7 @@ fn an_id_is_trusted_for_two_minutes_from_its_first_attempt() {
         let mut step = caller.wait();
         while step == Step::Send {
             last = caller.now;
-            caller.report(Verdict::of(Kind::TIMEOUT), 0);
+            caller.report(Verdict::from_kind(Kind::TIMEOUT), 0);
             step = caller.wait();
         }
         assert_eq!(step, end);
@@ -97,7 +97,7 @@ fn an_id_is_trusted_for_two_minutes_from_its_first_attempt() {
 // murmur#141, nats-server#2921
 #[test]
 fn a_duplicate_after_nothing_but_rejections_is_verified() {
-    let duplicate = Verdict::of(Kind::OUT_OF_SEQUENCE).with_effect(Effect::APPLIED);
+    let duplicate = Verdict::from_kind(Kind::OUT_OF_SEQUENCE).with_effect(Effect::APPLIED);
     let mut caller = Caller::verifying(Situation::DEDUP);
     caller.fail(Kind::THROTTLED); // the server remembers the ID of a message that it rejected
     assert_eq!(caller.attempt(duplicate), Step::Verify);
@@ -114,7 +114,7 @@ fn any_failure_of_a_non_atomic_request_is_in_doubt() {
     let steps = Situation::NON_ATOMIC;
     for kind in (1..Kind::COUNT).map(Kind::from_number) {
         for effect in [Effect::NOT_APPLIED, Effect::APPLIED] {
-            let verdict = Verdict::of(kind).with_effect(effect);
+            let verdict = Verdict::from_kind(kind).with_effect(effect);
             for situation in [steps, steps | Situation::CAN_REDO, steps | Situation::CAN_WAIT] {
                 assert_eq!(Caller::new(situation).attempt(verdict), IN_DOUBT, "{verdict:?}");
                 assert!(!verdict.may_retry(situation) && !verdict.may_redo(situation), "{verdict:?}");
@@ -123,7 +123,7 @@ fn any_failure_of_a_non_atomic_request_is_in_doubt() {
     }
     assert_eq!(Caller::new(steps).attempt(Verdict::OK), DONE);
     assert_eq!(Caller::new(steps | Situation::IDEMPOTENT).fail(Kind::BUSY), Step::Send);
-    assert!(Verdict::of(Kind::BUSY).may_retry(steps | Situation::IDEMPOTENT));
+    assert!(Verdict::from_kind(Kind::BUSY).may_retry(steps | Situation::IDEMPOTENT));
 }
 
 #[test]
@@ -137,14 +137,16 @@ fn a_non_atomic_request_is_never_verified() {
 
 #[test]
 fn an_unsent_attempt_is_neither_done_nor_in_doubt() {
-    for verdict in
-        [Verdict::OK, Verdict::of(Kind::TIMEOUT), Verdict::of(Kind::BUSY).with_effect(Effect::APPLIED)]
-    {
+    for verdict in [
+        Verdict::OK,
+        Verdict::from_kind(Kind::TIMEOUT),
+        Verdict::from_kind(Kind::BUSY).with_effect(Effect::APPLIED),
+    ] {
         let mut caller = Caller::new(Situation::NON_ATOMIC);
         caller.poll();
         caller.request.report_unsent(&mut caller.throttle, verdict, 0, caller.now, 0);
         assert_eq!(
-            (caller.request.planned(), caller.request.outcome()),
+            (caller.request.planned_step(), caller.request.outcome()),
             (Step::Send, Outcome::Failed),
             "{verdict:?}"
         );
@@ -157,7 +159,7 @@ fn a_statement_is_not_retried_after_its_transaction_was_lost() {
     let redo = inside | Situation::CAN_REDO | Situation::CAN_RENEW;
     for lost in [Lost::TRANSACTION, Lost::LINK, Lost::SESSION, Lost::HANDLE, Lost::NODE] {
         for advice in [Advice::RETRY_NOW, Advice::BACKOFF, Advice::REFRESH, Advice::RECONNECT] {
-            let gone = Verdict::of(Kind::NOT_LEADER).with_advice(advice).with_lost(lost);
+            let gone = Verdict::from_kind(Kind::NOT_LEADER).with_advice(advice).with_lost(lost);
             for situation in [inside, inside | Situation::IDEMPOTENT, inside | Situation::GUARDED] {
                 let mut caller = Caller::new(situation);
                 caller.attempt(gone);
@@ -167,12 +169,12 @@ fn a_statement_is_not_retried_after_its_transaction_was_lost() {
             assert_eq!((caller.attempt(gone), caller.request.lost()), (Step::Redo, lost));
         }
     }
-    let busy = Verdict::of(Kind::BUSY).with_lost(Lost::STATEMENT);
+    let busy = Verdict::from_kind(Kind::BUSY).with_lost(Lost::STATEMENT);
     assert_eq!(Caller::new(inside).attempt(busy), Step::Send, "the transaction is still open");
 
     let mut caller = Caller::verifying(inside | Situation::GUARDED);
     caller.fail(Kind::TIMEOUT);
-    assert_eq!(caller.attempt(Verdict::of(Kind::ABORTED).with_lost(Lost::TRANSACTION)), Step::Verify);
+    assert_eq!(caller.attempt(Verdict::from_kind(Kind::ABORTED).with_lost(Lost::TRANSACTION)), Step::Verify);
     assert_eq!(caller.verify_not_applied(), FAILED, "not even after a verification");
 }
 
@@ -187,7 +189,7 @@ fn a_guard_does_not_protect_a_body_that_is_redone() {
 #[test]
 fn a_commit_in_doubt_is_verified_before_it_is_redone() {
     let redo = Situation::IN_TRANSACTION | Situation::CAN_REDO;
-    let lost = Verdict::of(Kind::LEADERSHIP_LOST).with_lost(Lost::SESSION);
+    let lost = Verdict::from_kind(Kind::LEADERSHIP_LOST).with_lost(Lost::SESSION);
     assert_eq!(Caller::new(redo).attempt(lost), IN_DOUBT);
     let mut caller = Caller::verifying(redo);
     assert_eq!((caller.attempt(lost), caller.request.lost()), (Step::Verify, Lost::SESSION));
@@ -223,7 +225,8 @@ fn an_attempt_that_is_never_reported_may_have_been_applied() {
 
 #[test]
 fn a_call_that_asks_to_be_continued_is_one_attempt() {
-    let again = Verdict::of(Kind::BUSY).with_advice(Advice::CONTINUE).with_effect(Effect::MAYBE_APPLIED);
+    let again =
+        Verdict::from_kind(Kind::BUSY).with_advice(Advice::CONTINUE).with_effect(Effect::MAYBE_APPLIED);
     let mut caller = Caller::with_timeout(60_000, Situation::PLAIN);
     let start = caller.now;
     (0..100).for_each(|_| assert_eq!(caller.attempt(again), Step::Send));
@@ -253,6 +256,6 @@ fn can_wait_retries_until_someone_else_fixes_the_problem() {
         waits.push(caller.now - before);
     }
     assert!(waits[4] < 160 && (5_000..=20_480).contains(&waits[13]), "{waits:?}");
-    assert!(Verdict::of(Kind::QUOTA_EXCEEDED).may_retry(Situation::CAN_WAIT));
-    assert!(!Verdict::of(Kind::QUOTA_EXCEEDED).may_retry(Situation::IDEMPOTENT));
+    assert!(Verdict::from_kind(Kind::QUOTA_EXCEEDED).may_retry(Situation::CAN_WAIT));
+    assert!(!Verdict::from_kind(Kind::QUOTA_EXCEEDED).may_retry(Situation::IDEMPOTENT));
 }

@@ -251,8 +251,9 @@ fn a_flag_cancels_the_loop() {
 
 #[test]
 fn a_classifier_can_override_the_verdict_and_the_wait() {
-    let busy =
-        |code: &Code| Failure { verdict: Verdict::of(Kind::BUSY), ..Failure::new(code) }.retry_after(5_000);
+    let busy = |code: &Code| {
+        Failure { verdict: Verdict::from_kind(Kind::BUSY), ..Failure::new(code) }.retry_after(5_000)
+    };
     let (clock, mut results) = (Virtual::default(), [Err(LOST), Ok(7)].into_iter());
     let retry = Retry::new(MINUTE, Situation::PLAIN).classify_with(busy);
     assert_eq!(

@@ -91,7 +91,7 @@ fn a_bus_timeout_gets_several_attempts_in_two_seconds() {
             let mut caller = Caller { random, ..Caller::with_timeout(timeout, Situation::IDEMPOTENT) };
             while caller.wait() == Step::Send {
                 caller.now += attempt_ms;
-                caller.report(Verdict::of(Kind::TIMEOUT), 0);
+                caller.report(Verdict::from_kind(Kind::TIMEOUT), 0);
             }
             let attempts = caller.request.attempts();
             assert!(
@@ -112,7 +112,7 @@ fn fleet_peak(mut random: impl FnMut(&Request, u32, u32) -> u32) -> u32 {
         let mut device = Caller { now: start, request, ..Caller::new(Situation::IDEMPOTENT) };
         while device.wait() == Step::Send && device.now.wrapping_sub(start) < OUTAGE {
             device.random = random(&device.request, serial, device.now);
-            device.report(Verdict::of(Kind::UNAVAILABLE), 0);
+            device.report(Verdict::from_kind(Kind::UNAVAILABLE), 0);
         }
         bins[(device.now.wrapping_sub(start) - OUTAGE) as usize / 100] += 1;
     }
@@ -166,7 +166,7 @@ fn a_hundred_requests_that_fail_together_are_one_failure() {
     let mut all = vec![Request::new(0, NO_TIMEOUT, Situation::IDEMPOTENT); 100];
     assert!(all.iter_mut().all(|request| request.poll(&mut throttle, 0) == Step::Send));
     for request in &mut all {
-        request.report(&mut throttle, Verdict::of(Kind::UNAVAILABLE), 0, 10, 0);
+        request.report(&mut throttle, Verdict::from_kind(Kind::UNAVAILABLE), 0, 10, 0);
     }
     let steps = all.iter_mut().map(|request| request.poll(&mut throttle, 10));
     assert_eq!(steps.filter(|step| *step == Step::Send).count(), 50);

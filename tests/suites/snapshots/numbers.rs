@@ -17,7 +17,7 @@ fn stable_numbers() -> Vec<String> {
     // Setting a field to its maximum value yields the field's mask.
     let ok = Verdict::OK;
     for (field, word) in [
-        ("kind", Verdict::of(Kind::from_number(255)).bits() & 0xff),
+        ("kind", Verdict::from_kind(Kind::from_number(255)).bits() & 0xff),
         ("advice", ok.with_advice(Advice::from_number(15)).bits()),
         ("effect", ok.with_effect(Effect::from_number(3)).bits()),
         ("severity", ok.with_severity(Severity::from_number(3)).bits()),

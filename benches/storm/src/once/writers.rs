@@ -62,7 +62,7 @@ fn of(response: Response) -> Verdict {
         ["sqlite:SQLITE_BUSY", "zookeeper:NODEEXISTS", "zookeeper:OPERATIONTIMEOUT"].map(verdict)
     });
     match response {
-        Response::Ok => Verdict::of(derrno::Kind::OK),
+        Response::Ok => Verdict::from_kind(derrno::Kind::OK),
         Response::Busy => VERDICTS[0],
         Response::Exists => VERDICTS[1],
         Response::Timeout => VERDICTS[2],

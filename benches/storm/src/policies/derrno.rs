@@ -89,7 +89,11 @@ fn report(
         request.poll(throttle, now); // in a reconnect storm, the dropped connection counts as attempt 1
     }
     request.report(throttle, verdict, 0, now, random);
-    if matches!(request.planned(), Step::Finished(_)) { Next::GiveUp } else { Next::Wait(Duration::ZERO) }
+    if matches!(request.planned_step(), Step::Finished(_)) {
+        Next::GiveUp
+    } else {
+        Next::Wait(Duration::ZERO)
+    }
 }
 
 impl Derrno {

@@ -195,7 +195,7 @@ fn describe(code: Code, style: Style) -> (String, String) {
     match message.as_deref() {
         Some("") => {}
         Some(message) => tail += &format!(": {message}"),
-        None if code.domain() >= Domain::FIRST_CUSTOM && Table::of(code.domain()).is_none() => {
+        None if code.domain() >= Domain::FIRST_CUSTOM && Table::for_domain(code.domain()).is_none() => {
             tail += ": custom code; use --elf or --table to see its name";
         }
         None => tail += ": unknown code",

@@ -103,7 +103,7 @@ mod tests {
         let code: Code = "zookeeper:-4".parse().unwrap();
         for width in [60, 80] {
             let mut out = Vec::new();
-            super::write(code, &Answer::of(code), false, width, &mut out).unwrap();
+            super::write(code, &Answer::for_code(code), false, width, &mut out).unwrap();
             let text = anstream::adapter::strip_str(&String::from_utf8(out).unwrap()).to_string();
             assert!(text.lines().count() > 9, "{text}");
             // A link is never broken.

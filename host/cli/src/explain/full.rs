@@ -18,7 +18,7 @@ pub(super) fn write(code: Code, printed_by: &str, out: &mut impl Write) -> Outco
     };
     line("text of", printed_by)?;
     line("when", &words::context(code, entry).unwrap_or_default())?;
-    let numbered = code.domain().has_names() && code.native() != 0;
+    let numbered = code.domain().has_symbolic_codes() && code.native() != 0;
     line("number", &if numbered { code.native().to_string() } else { String::new() })?;
     line("kind", &format!("{kind}, of the family {}", kind.family().name()))?;
     line("severity", &format!("{}, origin {origin}", verdict.severity()))?;
@@ -67,7 +67,7 @@ pub(super) fn unknown(text: &str, domain: Option<&str>, query: &Query<'_>) -> St
         (Some(kind), _) => {
             format!("`{kind}` is a kind, not a code\n`derrno list --kind {kind}` lists its codes")
         }
-        (None, Some(domain)) if Table::of(domain).is_some() => {
+        (None, Some(domain)) if Table::for_domain(domain).is_some() => {
             let near = nearest(&query.code, tables(Some(domain)).flat_map(names));
             format!("{domain} has no code `{}`{near}\n`derrno list {domain}` lists them", query.code)
         }

@@ -34,7 +34,7 @@ impl<'a> Query<'a> {
         let (code, name) = match text.split_once(' ') {
             Some((number, name))
                 if number.split('@').next().is_some_and(|head| {
-                    self::number(head).is_some() || domain.is_some_and(|one| one.number_of(head).is_some())
+                    self::number(head).is_some() || domain.is_some_and(|one| one.parse_native(head).is_some())
                 }) =>
             {
                 (number, name.trim())
@@ -49,8 +49,8 @@ impl<'a> Query<'a> {
 
     /// The code as a number of a domain. Domains of names or SQLSTATEs match a number only if the query names them.
     fn number(&self, domain: Domain) -> Option<i32> {
-        let numbered = self.domain.is_some() || !domain.has_names() && !domain.has_characters();
-        domain.number_of(&self.code).filter(|_| numbered)
+        let numbered = self.domain.is_some() || !domain.has_symbolic_codes() && !domain.is_sqlstate();
+        domain.parse_native(&self.code).filter(|_| numbered)
     }
 
     /// How well the code matches a row; `number` is its value in the row's domain.
@@ -89,7 +89,8 @@ impl<'a> Query<'a> {
         if self.domain.is_none() && codes.iter().any(knows) {
             codes.retain(|code| self.context.is_none() || knows(code));
         }
-        if let Some((domain, native)) = self.domain.and_then(|one| Some((one, one.number_of(&self.code)?))) {
+        if let Some((domain, native)) = self.domain.and_then(|one| Some((one, one.parse_native(&self.code)?)))
+        {
             let code = Code::new(domain, native).in_context(self.context.unwrap_or(0));
             if codes.is_empty() {
                 codes.push(code);

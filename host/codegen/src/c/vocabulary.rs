@@ -48,7 +48,7 @@ pub fn vocabulary() -> String {
 
     text += "\n// The default verdict of each kind, for errors that are not in any table.\n";
     for kind in (0..Kind::COUNT).map(Kind::from_number) {
-        let (name, bits) = (kind.name().to_ascii_uppercase(), Verdict::of(kind).bits());
+        let (name, bits) = (kind.name().to_ascii_uppercase(), Verdict::from_kind(kind).bits());
         let _ = writeln!(text, "#define DERRNO_VERDICT_{name} {bits:#010x}u");
     }
     text

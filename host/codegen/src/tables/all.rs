@@ -3,9 +3,9 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use derrno::table::generated::{ASK, NONE, Region};
+use derrno::table::generated::{DELEGATE, NONE, Region};
 
-use super::index::Answer;
+use super::index::Entry;
 
 /// The codes of one domain. An unused domain number has no codes.
 pub(super) struct Part {
@@ -14,7 +14,7 @@ pub(super) struct Part {
     /// The verdict of all numbers that are not in `codes`, or `None` if their verdicts differ.
     pub(super) unlisted: Option<u32>,
     /// The numbers that have a row, or whose verdict differs from `unlisted`.
-    pub(super) codes: Vec<(i32, Answer)>,
+    pub(super) codes: Vec<(i32, Entry)>,
 }
 
 /// The table of all domains.
@@ -30,8 +30,8 @@ pub struct All {
 impl All {
     /// Returns whether some of the domain's numbers must be resolved by the per-domain lookup.
     #[must_use]
-    pub fn asks(&self, domain: &derrno_codes::Domain) -> bool {
-        self.domains[usize::from(domain.number)].unlisted == ASK
+    pub fn delegates(&self, domain: &derrno_codes::Domain) -> bool {
+        self.domains[usize::from(domain.number)].unlisted == DELEGATE
     }
 }
 
@@ -45,7 +45,7 @@ pub(super) fn all(mut parts: Vec<Part>) -> All {
         for code in &part.codes {
             slots.entry(region.slot(code.0)).or_insert(code);
         }
-        region.unlisted = part.unlisted.filter(|_| slots.len() == part.codes.len()).unwrap_or(ASK);
+        region.unlisted = part.unlisted.filter(|_| slots.len() == part.codes.len()).unwrap_or(DELEGATE);
         // No two codes may share a slot, and a lookup must never match another domain's entry.
         let fits = |first: &u32| {
             let region = Region { first: *first, ..region };
@@ -62,10 +62,10 @@ pub(super) fn all(mut parts: Vec<Part>) -> All {
         let len = codes.len().max((region.first + region.mask) as usize + 1);
         codes.resize(len, (0, 0));
         rows.resize(len, NONE);
-        for (native, answer) in slots.into_values() {
+        for (native, entry) in slots.into_values() {
             let slot = region.slot(*native);
-            codes[slot] = (*native, answer.verdict ^ region.unlisted);
-            rows[slot] = answer.row.unwrap_or(NONE);
+            codes[slot] = (*native, entry.verdict ^ region.unlisted);
+            rows[slot] = entry.row.unwrap_or(NONE);
         }
         regions.insert(part.domain, region);
     }
@@ -74,7 +74,7 @@ pub(super) fn all(mut parts: Vec<Part>) -> All {
 
 /// Finds the smallest region that gives each code its own slot. If there is none, as with many scattered codes, returns
 /// the region with the fewest collisions.
-fn region(codes: &[(i32, Answer)]) -> Region {
+fn region(codes: &[(i32, Entry)]) -> Region {
     let mut best = (usize::MAX, Region { factor: 0, mask: 0, first: 0, unlisted: 0 });
     let mut slots = codes.len().next_power_of_two();
     while slots <= (3 * codes.len()).next_power_of_two() {
@@ -83,7 +83,7 @@ fn region(codes: &[(i32, Answer)]) -> Region {
         for more in (0..20_000_u64).map(|i| i.wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 32 >> (i % 24)) {
             let region = Region { factor: 1 << 32 | more, mask: slots as u32 - 1, ..best.1 };
             let mut taken = vec![false; slots];
-            let collides = |code: &&(i32, Answer)| std::mem::replace(&mut taken[region.slot(code.0)], true);
+            let collides = |code: &&(i32, Entry)| std::mem::replace(&mut taken[region.slot(code.0)], true);
             let collisions = codes.iter().filter(collides).take(best.0).count();
             if collisions == 0 {
                 return region;

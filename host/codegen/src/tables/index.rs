@@ -8,7 +8,7 @@ use super::perfect::{Perfect, tight};
 
 /// The verdict and the first row of a number.
 #[derive(Clone, Copy)]
-pub struct Answer {
+pub struct Entry {
     /// The verdict.
     pub verdict: u32,
     /// The row, or `None` if the verdict comes from a rule for unlisted numbers.
@@ -52,15 +52,15 @@ const MIN_SAVING: usize = 256;
 /// The maximum number of sparse entries for a simple multiplicative hash.
 const MAX_SIMPLE_HASH: usize = 128;
 
-/// Returns the smallest index that yields `answers`, and `outside` for all other numbers. If the domain has primary
+/// Returns the smallest index that yields `entries`, and `outside` for all other numbers. If the domain has primary
 /// codes, they form the dense range.
-pub(super) fn index(answers: &BTreeMap<i32, Answer>, outside: u32, primary: i32) -> Index {
-    let numbers: Vec<i32> = answers.keys().copied().collect();
+pub(super) fn index(entries: &BTreeMap<i32, Entry>, outside: u32, primary: i32) -> Index {
+    let numbers: Vec<i32> = entries.keys().copied().collect();
     let mut best: Option<(usize, Index)> = None;
     let mut offer = |low: i32, len: i64, mask: i32| {
         for block in 0..4 {
             if len <= 1 << 16 && len <= 4 * numbers.len() as i64 + 64 {
-                let index = in_range(answers, outside, (low, len as usize), (mask, primary), block);
+                let index = in_range(entries, outside, (low, len as usize), (mask, primary), block);
                 // Count only the data that `classify` uses. Counting the rows too made ZooKeeper's lookup slower.
                 let hash = match &index.hash {
                     Hash::Perfect(perfect) => 2 * perfect.displacements.len() + MIN_SAVING,
@@ -82,7 +82,7 @@ pub(super) fn index(answers: &BTreeMap<i32, Answer>, outside: u32, primary: i32)
             codes().max().expect("the domain has a primary code"),
         );
         return in_range(
-            answers,
+            entries,
             outside,
             (first + primary + 1, (last - first - primary) as usize),
             (primary, primary),
@@ -109,7 +109,7 @@ pub(super) fn index(answers: &BTreeMap<i32, Answer>, outside: u32, primary: i32)
 }
 
 fn in_range(
-    answers: &BTreeMap<i32, Answer>,
+    entries: &BTreeMap<i32, Entry>,
     outside: u32,
     (low, len): (i32, usize),
     (mask, primary): (i32, i32),
@@ -118,7 +118,7 @@ fn in_range(
     let size = 1 << block;
     let len = len.next_multiple_of(size);
     let verdict =
-        |place: usize| answers.get(&low.wrapping_add(place as i32)).map_or(outside, |answer| answer.verdict);
+        |place: usize| entries.get(&low.wrapping_add(place as i32)).map_or(outside, |entry| entry.verdict);
     // If the primary code is in the upper bits, it is the last number of its block: -0x2500 covers -0x257f to -0x2500.
     let upper = mask < -1;
     let most = |block: Vec<u32>| {
@@ -134,22 +134,22 @@ fn in_range(
         (0..len / size).map(|i| most((0..size).map(|j| verdict(i * size + j)).collect())).collect();
     dense.push(outside);
     let row = |place: usize| {
-        answers.get(&low.wrapping_add(place as i32)).and_then(|answer| answer.row).unwrap_or(NONE)
+        entries.get(&low.wrapping_add(place as i32)).and_then(|entry| entry.row).unwrap_or(NONE)
     };
     let dense_rows = match block {
         0 => (0..len).map(row).collect(),
         _ if upper => (0..len).skip(size - 1).step_by(size).map(row).collect(),
         _ => Vec::new(),
     };
-    let others: Vec<(i32, Answer)> = answers
+    let others: Vec<(i32, Entry)> = entries
         .iter()
-        .map(|(native, answer)| (*native, *answer))
-        .filter(|(native, answer)| match usize::try_from(i64::from(*native) - i64::from(low)) {
+        .map(|(native, entry)| (*native, *entry))
+        .filter(|(native, entry)| match usize::try_from(i64::from(*native) - i64::from(low)) {
             Ok(place) if place < len && upper => *native & mask != *native,
             Ok(place) if place < len => {
-                block > 0 && (answer.row.is_some() || dense[place >> block] != answer.verdict)
+                block > 0 && (entry.row.is_some() || dense[place >> block] != entry.verdict)
             }
-            _ => answer.row.is_some() || answer.verdict != outside,
+            _ => entry.row.is_some() || entry.verdict != outside,
         })
         .collect();
     let (hash, slots) = hash(&others, if upper { 0 } else { MAX_SIMPLE_HASH });
@@ -163,7 +163,7 @@ fn in_range(
 
 /// Returns a hash of the sparse entries and the entry in each slot. For up to `few` entries, the hash is a single
 /// multiplication, which is faster but needs more slots.
-fn hash(others: &[(i32, Answer)], few: usize) -> (Hash, Vec<Option<usize>>) {
+fn hash(others: &[(i32, Entry)], few: usize) -> (Hash, Vec<Option<usize>>) {
     if others.is_empty() {
         return (Hash::None, Vec::new());
     }
@@ -184,7 +184,7 @@ fn hash(others: &[(i32, Answer)], few: usize) -> (Hash, Vec<Option<usize>>) {
 }
 
 /// Finds a table size and a multiplier that give each sparse entry its own slot.
-fn factor(others: &[(i32, Answer)]) -> Option<(usize, u32)> {
+fn factor(others: &[(i32, Entry)]) -> Option<(usize, u32)> {
     if others.len() > MAX_SIMPLE_HASH {
         return None;
     }

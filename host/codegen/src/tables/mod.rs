@@ -13,37 +13,37 @@ use derrno_codes::Definition;
 
 pub use all::All;
 pub use defmt::defmt_variants;
-pub use index::{Answer, Hash, Index};
+pub use index::{Entry, Hash, Index};
 pub use perfect::Perfect;
 pub(crate) use perfect::perfect;
-pub use source::{constant, list, module, of_all, rust_constant};
+pub use source::{combined_source, constant, list, module, rust_constant};
 
 /// The default verdict of an unlisted number.
-pub const UNKNOWN: u32 = derrno::Verdict::of(derrno::Kind::UNKNOWN).unlisted().bits();
+pub const UNKNOWN: u32 = derrno::Verdict::from_kind(derrno::Kind::UNKNOWN).unlisted().bits();
 
 /// Returns the verdict and the row of each number that has a row or is in the span, and the verdict of all other
 /// numbers.
-fn answers(domain: &Definition) -> (BTreeMap<i32, Answer>, u32) {
+fn entries(domain: &Definition) -> (BTreeMap<i32, Entry>, u32) {
     let unlisted = |native| domain.fallback(native, 0).bits();
     // A number whose primary code has no row is unknown.
     let outside = if domain.primary_mask == -1 { unlisted(i32::MIN) } else { UNKNOWN };
     let span = domain.span.clone();
-    let mut answers: BTreeMap<i32, Answer> =
-        span.map(|native| (native, Answer { verdict: unlisted(native), row: None })).collect();
+    let mut entries: BTreeMap<i32, Entry> =
+        span.map(|native| (native, Entry { verdict: unlisted(native), row: None })).collect();
     for (i, row) in domain.rows.iter().enumerate().rev() {
         // A number that has only variants is unlisted when it is looked up without a context.
-        let without_base = answers.get(&row.native).map_or(outside, |answer| answer.verdict);
+        let without_base = entries.get(&row.native).map_or(outside, |entry| entry.verdict);
         let verdict = if row.context == 0 { row.verdict.bits() } else { without_base };
-        answers.insert(row.native, Answer { verdict, row: Some(i as u16) });
+        entries.insert(row.native, Entry { verdict, row: Some(i as u16) });
     }
-    (answers, outside)
+    (entries, outside)
 }
 
 /// Builds the index that maps a domain's numbers to verdicts and rows.
 #[must_use]
 pub fn index(domain: &Definition) -> Index {
-    let (answers, outside) = answers(domain);
-    index::index(&answers, outside, domain.primary_mask)
+    let (entries, outside) = entries(domain);
+    index::index(&entries, outside, domain.primary_mask)
 }
 
 /// Builds the combined table of these domains.
@@ -59,13 +59,13 @@ pub fn all(domains: &[Definition]) -> All {
 
 /// A domain's part of the combined table.
 fn part(domain: &Definition) -> all::Part {
-    let (answers, outside) = answers(domain);
+    let (entries, outside) = entries(domain);
     let unlisted = (domain.primary_mask == -1).then_some(outside);
     let is_base = |row: &u16| domain.rows[usize::from(*row)].context == 0;
-    let codes = answers
+    let codes = entries
         .iter()
-        .map(|(native, answer)| (*native, Answer { row: answer.row.filter(is_base), ..*answer }))
-        .filter(|(_, answer)| answer.row.is_some() || unlisted.is_some_and(|other| other != answer.verdict))
+        .map(|(native, entry)| (*native, Entry { row: entry.row.filter(is_base), ..*entry }))
+        .filter(|(_, entry)| entry.row.is_some() || unlisted.is_some_and(|other| other != entry.verdict))
         .collect();
     all::Part { domain: domain.number, unlisted, codes }
 }

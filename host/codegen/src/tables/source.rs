@@ -9,7 +9,7 @@ use derrno_codes::{Definition, Domain, RowDecl, Space};
 use super::index::{Hash, index};
 use super::names::{intervals, names};
 use super::perfect::{Perfect, tight};
-use super::{All, all, answers};
+use super::{All, all, entries};
 
 /// Returns the source of a domain's module: constants for its contexts and codes, its table and its lookup.
 ///
@@ -43,8 +43,8 @@ pub fn module(domain: &Definition, classes: Option<&Definition>, taken: &[&str])
 
 /// Writes `INDEX` and the parallel arrays of rows.
 fn numbers(domain: &Definition, text: &mut String) {
-    let (answers, outside) = answers(domain);
-    let index = index(&answers, outside, domain.primary_mask);
+    let (entries, outside) = entries(domain);
+    let index = index(&entries, outside, domain.primary_mask);
     *text += &array("static DENSE", "u32", index.dense.iter().map(hex));
     *text += &array("static SPARSE", "u64", index.sparse.iter().map(hex));
     let hash = match &index.hash {
@@ -215,7 +215,7 @@ fn unlisted_in(domain: &Definition) -> String {
         )
     };
     if domain.status_is_context {
-        return function("context", "if context == 0 { None } else { Some(status::class_of(context)) }");
+        return function("context", "if context == 0 { None } else { Some(status::fallback(context)) }");
     }
     let bits = |native, context| domain.fallback(native, context).bits();
     let differs =
@@ -330,7 +330,7 @@ pub fn list(domains: &[Definition]) -> String {
 
 /// Returns the source of `core/src/generated/all.rs`, the combined table of all domains.
 #[must_use]
-pub fn of_all(domains: &[Definition]) -> String {
+pub fn combined_source(domains: &[Definition]) -> String {
     let all = all(domains);
     let region = |Region { factor, mask, first, unlisted }: &Region| {
         format!("Region {{ factor: {factor:#x}, mask: {mask}, first: {first}, unlisted: {unlisted:#x} }}")
@@ -340,18 +340,18 @@ pub fn of_all(domains: &[Definition]) -> String {
         + &array("pub(crate) static CODES", "(i32, u32)", all.codes.iter().map(code))
         + &array("pub(crate) static ROWS", "u16", &all.rows)
         + &array("pub(crate) static DOMAINS", "Region", all.domains.iter().map(region))
-        + &asked(domains, &all)
+        + &delegated(domains, &all)
 }
 
-/// Generates `ask`, the fallback lookup for domains that the combined table does not cover completely.
-fn asked(domains: &[Definition], all: &All) -> String {
-    let asked = domains.iter().filter(|domain| all.asks(domain));
-    let arms: String = asked
+/// Generates `classify_in_domain`, the fallback lookup for domains that the combined table does not cover completely.
+fn delegated(domains: &[Definition], all: &All) -> String {
+    let delegated = domains.iter().filter(|domain| all.delegates(domain));
+    let arms: String = delegated
         .map(|domain| format!("        {} => super::{}::classify(native),\n", domain.number, domain.name))
         .collect();
     format!(
         "\n/// Calls the lookup of a domain that the combined table does not cover completely.\n#[cold]\n\
-         pub(crate) const fn ask(domain: usize, native: i32) -> crate::Verdict {{\n    \
+         pub(crate) const fn classify_in_domain(domain: usize, native: i32) -> crate::Verdict {{\n    \
          match domain {{\n{arms}        _ => crate::table::UNKNOWN,\n    }}\n}}\n"
     )
 }

@@ -81,7 +81,8 @@ fn check_texts(name: &str, message: &str, builtin: bool) -> Option<String> {
 pub fn verdict<'a>(base: Verdict, get: impl Fn(&str) -> &'a str) -> Result<Verdict, Vec<String>> {
     let mut errors = Vec::new();
     let kinds: Vec<Kind> = (0..Kind::COUNT).map(Kind::from_number).collect();
-    let mut verdict = word("kind", get("kind"), &kinds, Kind::name, &mut errors).map_or(base, Verdict::of);
+    let mut verdict =
+        word("kind", get("kind"), &kinds, Kind::name, &mut errors).map_or(base, Verdict::from_kind);
     macro_rules! apply {
         ($($column:literal $type:ident $with:ident;)*) => {$(
             if let Some(value) = word($column, get($column), $type::ALL, $type::name, &mut errors) {
@@ -180,9 +181,9 @@ impl<'a> Cells<'a> {
                 self.errors.push("the kind is missing; fill in the column `kind`".to_owned());
             }
         }
-        let verdict = verdict(Verdict::of(Kind::UNKNOWN), |column| self.get(column));
+        let verdict = verdict(Verdict::from_kind(Kind::UNKNOWN), |column| self.get(column));
         let verdict =
-            verdict.map_err(|errors| self.errors.extend(errors)).unwrap_or(Verdict::of(Kind::UNKNOWN));
+            verdict.map_err(|errors| self.errors.extend(errors)).unwrap_or(Verdict::from_kind(Kind::UNKNOWN));
         let errno = word("errno", self.get("errno"), Errno::ALL, Errno::name, &mut self.errors);
         let mentions =
             word("mentions", self.get("mentions"), Mentions::ALL, Mentions::name, &mut self.errors);

@@ -59,7 +59,7 @@ const DQLITE_RULES_STARTS_SEGMENT_UNATTRIBUTED: &[Rule] = &[(&[Mentions(&["mysql
 const DQLITE_RULES_NO_MORE_SPECIFIC_MESSAGE: &[Rule] = &[(&[Mentions(&["interrupted", "i/o error", "locked", "locking", "abort", "unable to open", "readonly", "is full"])], REJECT), (&[Before(&[": ", ") "])], LIKELY)];
 const ERRNO_LISTS_NUMBERS: &[&str] = &["errno={number}", "os error={number}"];
 const ERRNO_LISTS_FOREIGN_LENGTHS: &[&str] = derrno::patterns::FOREIGN_LENGTHS;
-const ERRNO_LISTS_LENGTH_ERROR_WORDS: &[&str] = derrno::patterns::OF_LENGTH;
+const ERRNO_LISTS_LENGTH_ERROR_WORDS: &[&str] = derrno::patterns::LENGTH_KEYWORDS;
 const ERRNO_LISTS_UNAMBIGUOUS_TEXTS: &[&str] = &["no space left on device", "too many open files", "read-only file system", "exec format error", "connection reset by peer", "no route to host", "address already in use", "cannot assign requested address", "device or resource busy", "invalid cross-device link"];
 const ERRNO_RULES_ZEPHYR_LOG: &[Rule] = &[(&[Not(&Between(0, 0)), Mentions(&["<err> ", "<wrn> "])], LIKELY)];
 const ERRNO_RULES_NUMBERED: &[Rule] = &[(&[Numbered, Segment, Not(&OneWord)], SURE), (&[Numbered, Segment, Prefixed], SURE)];

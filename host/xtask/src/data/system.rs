@@ -121,9 +121,10 @@ fn configure(
 ) {
     if let Some(name) = settings.origin {
         match Origin::ALL.iter().find(|origin| origin.name() == name) {
-            Some(origin) => {
-                definition.rows.iter_mut().for_each(|row| row.verdict = row.verdict.or_by(*origin))
-            }
+            Some(origin) => definition
+                .rows
+                .iter_mut()
+                .for_each(|row| row.verdict = row.verdict.with_default_origin(*origin)),
             None => report(offset, format!("unknown origin `{name}`; use one of {:?}", Origin::ALL)),
         }
     }
@@ -199,7 +200,7 @@ fn expand(rule: &Rule, domain: &Domain, domains: &[Definition]) -> Result<Vec<Un
         };
         csv::verdict(base, |name| field(name)).map_err(|errors| errors.join(". "))
     };
-    let unknown = Verdict::of(Kind::UNKNOWN);
+    let unknown = Verdict::from_kind(Kind::UNKNOWN);
     let [low, high] = match rule.native {
         None if rule.like.is_some() => {
             return Err("`like` needs a range; add `native = [low, high]`".to_owned());
@@ -217,7 +218,7 @@ fn expand(rule: &Rule, domain: &Domain, domains: &[Definition]) -> Result<Vec<Un
     for native in low..=high {
         let base = match rule.like.as_deref() {
             None => unknown,
-            Some("http_status") => status::class_of(u16::try_from(native).unwrap_or(0)),
+            Some("http_status") => status::fallback(u16::try_from(native).unwrap_or(0)),
             Some(name) => {
                 let other = domains.iter().find(|other| other.name == name);
                 let other = other.ok_or(format!(

@@ -132,8 +132,8 @@ fn decide(_: Domain, native: i32) -> Verdict {
 fn decisions(kind: u8, decide: fn(Domain, i32) -> Verdict) -> u32 {
     // SAFETY: as in `decide`.
     unsafe { STATES = INITIAL };
-    decide(Domain::SQLITE, Verdict::of(Kind::TIMEOUT).bits().cast_signed());
-    let word = Verdict::of(Kind::from_number(kind)).bits().cast_signed();
+    decide(Domain::SQLITE, Verdict::from_kind(Kind::TIMEOUT).bits().cast_signed());
+    let word = Verdict::from_kind(Kind::from_number(kind)).bits().cast_signed();
     let decide = black_box(decide);
     time(|| (0..DECISIONS).for_each(|_| _ = black_box(decide(Domain::SQLITE, black_box(word)))))
 }
@@ -157,7 +157,7 @@ fn main() -> ! {
     send(lookups((0..).flat_map(|i| all().filter_map(move |mut codes| codes.nth(i))), any));
     send(DECISIONS);
     send(decisions(0, no_lookup));
-    send(stack(decide, Verdict::of(Kind::TIMEOUT).bits().cast_signed()));
+    send(stack(decide, Verdict::from_kind(Kind::TIMEOUT).bits().cast_signed()));
     send(Kind::COUNT.into());
     (0..Kind::COUNT).for_each(|kind| send(decisions(kind, decide)));
     done()

@@ -59,7 +59,7 @@ fn write(peer: &mut Peer, throttle: &mut ThrottleState, options: u32) -> (Outcom
                     b'x' => Kind::ALREADY_EXISTS,
                     _ => Kind::TIMEOUT,
                 };
-                request.report(throttle, Verdict::of(kind), 0, peer.now, peer.random());
+                request.report(throttle, Verdict::from_kind(kind), 0, peer.now, peer.random());
             }
             Step::Verify => {
                 let verification = match peer.message(b'l', 0, 0).0 {

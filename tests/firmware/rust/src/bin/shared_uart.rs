@@ -43,7 +43,7 @@ fn main() -> ! {
         Code::new(Domain::new(0x9000), -1),
     ] {
         let verdict = black_box(code).verdict();
-        derrno::by_severity!(verdict, "{}: {}", code, verdict);
+        derrno::log_by_severity!(verdict, "{}: {}", code, verdict);
     }
     let plain = Record::new(Code::new(Domain::ERRNO, 110), 1234, []);
     let full = Record::new(plain.code, 1234, [3, 4]);
