@@ -4,11 +4,12 @@ use crate::domain::Domain;
 
 /// An error code in eight bytes: a domain, a native number, and the context in which it was received.
 ///
-/// The native number is the one that the system uses. If a system has only names, derrno gives each a stable number
-/// from 1, and 0 stands for an unknown name. The context is 0 if there is none. Each domain's module documents its
-/// contexts, such as [`crate::zookeeper::IN_MULTI`].
+/// The native number is the system's own error number. If a system identifies errors only by name, derrno assigns each
+/// name a stable number starting at 1, and uses 0 for an unknown name. The context is 0 if there is none. Each domain's
+/// module documents its contexts, such as [`crate::zookeeper::IN_MULTI`].
 ///
-/// Any number makes a code, whether it is listed or not, so the number is never lost.
+/// A code can be created from any number, even one that is not in the table, so the original number is always
+/// preserved.
 ///
 /// ```
 /// use derrno::{Code, Domain, Effect};
@@ -18,8 +19,8 @@ use crate::domain::Domain;
 /// assert_eq!(code.raised_as().and_then(|class| class.name()), Some("NoNodeError"));
 /// assert_eq!(Code::new(Domain::ZOOKEEPER, -9999).to_string(), "zookeeper:-9999");
 ///
-/// let late: Code = "fauna:time_out@503".parse().unwrap();
-/// assert_eq!(late.verdict().effect(), Effect::MAYBE_APPLIED);
+/// let timeout: Code = "fauna:time_out@503".parse().unwrap();
+/// assert_eq!(timeout.verdict().effect(), Effect::MAYBE_APPLIED);
 /// ```
 #[derive(Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 #[repr(C)]
@@ -36,33 +37,33 @@ impl Code {
         Code { domain, context: 0, native }
     }
 
-    /// Returns the same code in another context.
+    /// Returns a copy of the code with the given context.
     #[must_use]
     pub const fn in_context(self, context: u16) -> Code {
         Code { context, ..self }
     }
 
-    /// The domain.
+    /// Returns the domain.
     #[must_use]
     pub const fn domain(self) -> Domain {
         self.domain
     }
 
-    /// The native number.
+    /// Returns the native number.
     #[must_use]
     pub const fn native(self) -> i32 {
         self.native
     }
 
-    /// The context, 0 for none.
+    /// Returns the context, or 0 if there is none.
     #[must_use]
     pub const fn context(self) -> u16 {
         self.context
     }
 }
 
-/// Returns the code for "the request was sent, but no response arrived": a timeout, an end of file or a broken
-/// connection, when the client has no code of its own for it. It is never a success.
+/// Returns the code for a request that was sent but received no response. Use it for a timeout, an unexpected end of
+/// file or a broken connection when the client library provides no error code. The result is never a success.
 ///
 /// ```
 /// use derrno::{Effect, Situation, no_response};
@@ -76,7 +77,7 @@ pub const fn no_response() -> Code {
     Code::new(Domain::ERRNO, crate::errno::NO_RESPONSE)
 }
 
-/// The reason why a text could not be parsed as a [`Code`].
+/// An error returned when parsing a [`Code`] from a string fails.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum ParseCodeError {
@@ -84,13 +85,13 @@ pub enum ParseCodeError {
     NoColon,
     /// The text before the `:` is not a known domain.
     UnknownDomain,
-    /// The text after the `:` is neither a number nor a name of the domain.
+    /// The text after the `:` is neither a number nor a code name in the domain.
     UnknownName,
     /// The number does not fit in 32 bits.
     NumberTooLarge,
     /// The text after the `@` is not a number from 0 to 65535.
     BadContext,
-    /// The name after the number is not the name of that number.
+    /// The name that follows the number does not match the number.
     WrongName,
 }
 

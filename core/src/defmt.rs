@@ -70,10 +70,11 @@ impl Format for Domain {
     }
 }
 
-/// Prints a code as `Display` does: `errno:110 ETIMEDOUT`. A code with a context is followed by the row that describes
-/// it: `dqlite:5@1 (sqlite:5 SQLITE_BUSY)`. Codes that are unlisted, custom, or of a disabled system print as numbers.
-// This overrides the same two hidden methods as `#[derive(Format)]`. They allow sending an enum whose variants are
-// data, where `write!` would need a match arm in flash for each code.
+/// Prints a code as `Display` does: `errno:110 ETIMEDOUT`. A code with a context is followed by the code that it
+/// resolves to: `dqlite:5@1 (sqlite:5 SQLITE_BUSY)`. Unlisted codes, custom codes and codes from disabled systems are
+/// printed as numbers.
+// This overrides the same two hidden methods as `#[derive(Format)]`. They let a code be sent as an enum discriminant
+// computed at run time, whereas `write!` would need a match arm in flash for each code.
 impl Format for Code {
     fn format(&self, f: Formatter<'_>) {
         write!(f, "{}", self);

@@ -1,6 +1,7 @@
 //! The number, name and system of a domain. This module does not depend on the tables.
 
-/// A set of error codes that share a numbering. Each belongs to one system, or is custom (0x8000 and up).
+/// A set of error codes that share a numbering. A domain either belongs to one built-in system or is a custom domain,
+/// numbered from 0x8000.
 ///
 /// This is not an `enum`, because a record from another device may have a domain that this build does not know.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
@@ -18,7 +19,7 @@ macro_rules! identities {
         impl Domain {
             $($(#[$doc])* pub const $ident: Domain = Domain($number);)*
 
-            /// Every built-in domain, sorted by number, whichever features are enabled.
+            /// Every built-in domain, sorted by number, regardless of which features are enabled.
             pub const ALL: &'static [Domain] = &[$(Domain::$ident),*];
 
             /// The built-in domain with the highest number.
@@ -61,7 +62,8 @@ macro_rules! identities {
                 }
             }
 
-            /// Whether the domain's native codes are names, which derrno numbers.
+            /// Returns whether the system identifies its errors by name, so that the native numbers are assigned by
+            /// derrno.
             #[must_use]
             pub const fn has_symbolic_codes(self) -> bool {
                 match self.0 {
@@ -70,8 +72,8 @@ macro_rules! identities {
                 }
             }
 
-            /// Whether the domain's native codes are five characters that are packed into a number: `sqlstate:40001` is
-            /// 16777220.
+            /// Returns whether the domain's codes are five-character SQLSTATEs packed into a number. For example, the
+            /// native number of `sqlstate:40001` is 16777220.
             #[must_use]
             pub const fn is_sqlstate(self) -> bool {
                 match self.0 {
@@ -81,7 +83,7 @@ macro_rules! identities {
             }
         }
 
-        /// The names of the domains, which defmt keeps on the host.
+        /// The domain names as a defmt enum, so that the strings are stored on the host and not in flash.
         #[cfg(feature = "defmt")]
         #[derive(Clone, Copy, defmt::Format)]
         #[allow(non_camel_case_types)]
@@ -120,7 +122,7 @@ impl Domain {
     /// The first domain number that is reserved for custom codes.
     pub const FIRST_CUSTOM: Domain = Domain(0x8000);
 
-    /// Returns the domain with this number, whether this build knows it or not.
+    /// Returns the domain with this number, even if it is unknown to this build.
     #[must_use]
     pub const fn new(number: u16) -> Domain {
         Domain(number)

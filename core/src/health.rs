@@ -1,14 +1,14 @@
-//! What an error says about the server that returned it.
+//! The server health that an error indicates.
 
-/// What a response says about the health of the server; see [`Kind::health`](crate::Kind::health).
+/// The health of the server, as inferred from a response; see [`Kind::health`](crate::Kind::health).
 ///
-/// The retry engine chooses how long to back off from this.
+/// The retry engine uses this to decide how long to back off.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u8)]
 pub enum Health {
     /// The server responded normally. The request succeeded, was invalid, or conflicted with another one.
     Healthy = 0,
-    /// The error says nothing about the server.
+    /// The error carries no information about the server's health.
     NoSignal = 1,
     /// The server cannot be reached or is malfunctioning.
     Unreachable = 2,

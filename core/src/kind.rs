@@ -132,9 +132,9 @@ macro_rules! kinds {
 kinds! {
     /// The operation succeeded. This includes results such as "row", "done" and "nothing to do", and notices.
     0 OK "ok" None OK 200 OK NONE NONE INFO NOTHING Healthy;
-    /// The code only says that the operation failed, or it is not in the table.
+    /// The code is a generic failure, or is not in the table.
     ///
-    /// If a peer reports a bug of its own, the kind is [`INTERNAL`](Kind::INTERNAL).
+    /// If a peer reports an internal bug, the kind is [`INTERNAL`](Kind::INTERNAL).
     1 UNKNOWN "unknown" None UNKNOWN 500 EIO STOP MAYBE_APPLIED ERROR NOTHING NoSignal;
     /// The request or configuration is invalid, regardless of the system's state.
     ///
@@ -166,7 +166,8 @@ kinds! {
     11 NOT_FOUND "not_found" State NOT_FOUND 404 ENOENT FIX_REQUEST NOT_APPLIED WARNING NOTHING Healthy own_write;
     /// The object to create or register already exists.
     12 ALREADY_EXISTS "already_exists" State ALREADY_EXISTS 409 EEXIST FIX_REQUEST NOT_APPLIED WARNING NOTHING Healthy own_write;
-    /// The request is valid, but the system is not in the required state. Someone must change the state first.
+    /// The request is valid, but the system is not in the required state. The state must be changed before the request
+    /// can succeed.
     ///
     /// If the condition clears by itself, the kind is [`BUSY`](Kind::BUSY).
     13 FAILED_PRECONDITION "failed_precondition" State FAILED_PRECONDITION 400 ENOTEMPTY FIX_REQUEST NOT_APPLIED ERROR NOTHING Healthy own_write;
@@ -183,7 +184,7 @@ kinds! {
     18 FENCED "fenced" State FAILED_PRECONDITION 409 EOWNERDEAD STOP NOT_APPLIED ERROR NOTHING Healthy own_write;
     /// Numbered requests or messages are missing, reordered or duplicated.
     19 OUT_OF_SEQUENCE "out_of_sequence" State ABORTED 409 EILSEQ RECONNECT NOT_APPLIED ERROR NOTHING Healthy own_write;
-    /// The server no longer knows the session, cursor, writer or batch.
+    /// The server no longer recognizes the session, cursor, writer or batch.
     20 SESSION_EXPIRED "session_expired" State FAILED_PRECONDITION 410 EIDRM RECONNECT NOT_APPLIED ERROR SESSION Healthy;
     /// The caller's cached schema or routing information is out of date.
     21 STALE_METADATA "stale_metadata" State UNAVAILABLE 421 ESTALE REFRESH NOT_APPLIED WARNING NOTHING Healthy;
@@ -228,7 +229,7 @@ impl Kind {
     /// The number of kinds that this build knows. Their numbers are `0..COUNT`.
     pub const COUNT: u8 = ROWS.len() as u8;
 
-    /// Returns the kind with this number, whether this build knows it or not.
+    /// Returns the kind with this number, even if it is unknown to this build.
     #[must_use]
     pub const fn from_number(number: u8) -> Kind {
         Kind(number)
@@ -240,7 +241,7 @@ impl Kind {
         self.0
     }
 
-    /// An unknown number gets the row of [`Kind::UNKNOWN`].
+    /// Returns the properties of the kind, or those of [`Kind::UNKNOWN`] if the number is unknown.
     const fn row(self) -> &'static KindRow {
         if (self.0 as usize) < ROWS.len() { &ROWS[self.0 as usize] } else { &ROWS[1] }
     }
@@ -286,14 +287,14 @@ impl Kind {
         self.row().errno
     }
 
-    /// Returns what an error of this kind says about the server.
+    /// Returns the server health that an error of this kind indicates.
     #[must_use]
     pub const fn health(self) -> Health {
         self.retry_columns().0
     }
 
-    /// Returns whether an earlier attempt of the same request can cause this kind of error, as a create whose response was
-    /// lost causes "already exists".
+    /// Returns whether an earlier attempt of the same request can cause this kind of error. For example, retrying a
+    /// create whose response was lost fails with "already exists".
     #[must_use]
     pub const fn may_be_own_write(self) -> bool {
         self.retry_columns().1
@@ -309,7 +310,7 @@ impl Kind {
     }
 }
 
-/// Separate from the rows, so that building a verdict at run time does not link them.
+/// The defaults are stored separately from `ROWS`, so that building a verdict at run time does not link all of `ROWS`.
 const DEFAULTS: &[(Advice, Effect, Severity, Lost)] = &{
     let mut defaults = [(Advice::NONE, Effect::NONE, Severity::INFO, Lost::NOTHING); ROWS.len()];
     let mut i = 0;
@@ -320,7 +321,7 @@ const DEFAULTS: &[(Advice, Effect, Severity, Lost)] = &{
     defaults
 };
 
-/// Separate from the rows for the same reason.
+/// The fields that the retry engine reads. Like `DEFAULTS`, they are stored separately to avoid linking all of `ROWS`.
 const RETRY_COLUMNS: &[(Health, bool)] = &{
     let mut columns = [(Health::NoSignal, false); ROWS.len()];
     let mut i = 0;

@@ -1,5 +1,5 @@
 //! errno for distributed systems: every error code of NATS, ZooKeeper, dqlite, Kafka, PostgreSQL, gRPC, HTTP and more
-//! ([all of them](Domain)), and your own, in one allocation-free table.
+//! ([full list](Domain)), plus your own codes, in one allocation-free table.
 //!
 //! A lookup returns a 32-bit [`Verdict`]. It says what happened ([`Kind`]), what to do ([`Advice`]), whether a write
 //! may have been applied ([`Effect`]), how severe the error is ([`Severity`]), which component reported it
@@ -20,7 +20,7 @@
 //! | --- | --- |
 //! | a log line | the crate `derrno-text` |
 //! | a number from one system | [`zookeeper::classify`], [`sqlite::classify`], ... |
-//! | a code to name | [`zookeeper::NONODE`], [`sqlite::BUSY`], ...: each code has a constant |
+//! | a code to match on | [`zookeeper::NONODE`], [`sqlite::BUSY`], ...: there is a constant for every code |
 //! | a domain and a number | [`classify`] |
 //! | a number in a context (HTTP status, acks level, inside a multi) | [`Code::in_context`], then [`Code::verdict`] |
 //! | an errno value | [`errno::code`], or [`errno::Platform::code`] if it comes from another platform |
@@ -31,35 +31,37 @@
 //! | an mbedTLS number, which may combine two codes | [`mbedtls::classify`], [`mbedtls::parts`] |
 //! | a name | [`Domain::by_code_name`], or parse a [`Code`] |
 //! | an error of async-nats, sqlx, reqwest or another client | `derrno_clients::code_of` in the crate `derrno-clients` |
-//! | a row | [`Code::row`]: name, message, aliases, parent, the class a client raises |
+//! | a code to describe | [`Code::row`]: name, message, aliases, parent class, and the exception that the client raises |
 //! | an error enum of your own | `#[derive(ToCode)]` (feature `derive`) |
 //!
-//! Every lookup accepts any input: an unknown code keeps its number and gets its domain's fallback, marked as
+//! Every lookup accepts any input: an unknown code keeps its number and gets its domain's fallback verdict, marked as
 //! [unlisted](Verdict::is_unlisted). No lookup allocates, locks or panics.
 //!
-//! # What a program links
+//! # Binary size
 //!
-//! A function of one domain's module, such as [`zookeeper::classify`], links only that domain. A method of [`Code`] links
-//! one column of every enabled system: [`Code::verdict`] links no names, and [`Code::name`] and `Display` link no
-//! messages. [`Code::row`] and [`Table`] link everything.
+//! A function in a domain's module, such as [`zookeeper::classify`], links only that domain's data. A method of
+//! [`Code`] links one table column for every enabled system: [`Code::verdict`] links no names, and [`Code::name`] and
+//! `Display` link no messages. [`Code::row`] and [`Table`] link everything.
 //!
 //! # Cargo features
 //!
-//! Each system has a feature, such as `zookeeper`; see [`Domain::system`]. All are on by default, so firmware should turn
-//! the default features off and name its systems. On 64-bit targets, [`classify`] is fastest with `all`.
+//! Each system has a feature, such as `zookeeper`; see [`Domain::system`]. All systems are enabled by default, so
+//! firmware should disable the default features and enable only the systems that it uses. On 64-bit targets,
+//! [`classify`] is fastest with `all`.
 //!
-//! For [logging on a device](mod@log), all off by default: `logger` provides the journal and its macros, `sequential-storage` keeps
-//! records in flash, `heapless` returns frames as vectors, and `defmt` formats codes and verdicts for defmt.
+//! The remaining features are disabled by default. For [logging on a device](mod@log), `logger` provides the journal
+//! and its macros, `sequential-storage` keeps records in flash, `heapless` returns frames as vectors, and `defmt`
+//! formats codes and verdicts for defmt.
 //!
-//! For [retry](mod@retry), not on by default: `std` adds the blocking and async loops, and
-//! `embedded-hal-async` adds the async loop without `std`.
+//! For [retries](mod@retry), `std` adds the blocking and async loops, and `embedded-hal-async` adds the async loop
+//! without `std`.
 //!
-//! For custom codes, neither on by default: `derive` provides `#[derive(ToCode)]`, and `custom` lets a host program
-//! register a custom table, so that [`Code`] knows its names and verdicts.
+//! For custom codes, `derive` provides `#[derive(ToCode)]`, and `custom` lets a host program register a custom table,
+//! so that [`Code`] can look up its names and verdicts.
 //!
-//! For the error types of other crates, none on by default: `std` (`io::Error`, `io::ErrorKind`), `status-code` (of the
-//! crate `http`), `serde` (codes as text or numbers), and the features that the module [`embedded`] lists for
-//! embedded-hal, embedded-io, embedded-storage, embedded-nal and embassy-net.
+//! For interoperability with other crates, `std` adds conversions to `io::Error` and `io::ErrorKind`, `status-code`
+//! adds a conversion to `http::StatusCode`, and `serde` serializes codes as strings or numbers. The [`embedded`] module
+//! lists the features for embedded-hal, embedded-io, embedded-storage, embedded-nal and embassy-net.
 #![no_std]
 #![forbid(unsafe_code)]
 #![cfg_attr(docsrs, feature(doc_cfg))]
@@ -94,7 +96,7 @@ pub use code::no_response;
 pub use code::{Code, ParseCodeError};
 #[cfg(feature = "serde")]
 pub use convert::as_numbers;
-/// Turns an error enum into a custom domain, so that its codes are written only once.
+/// Turns an error enum into a custom domain, so that the enum is the only definition of its codes.
 ///
 /// ```
 /// use derrno::{Advice, Code, ToCode};
@@ -124,29 +126,31 @@ pub use convert::as_numbers;
 /// Each variant needs an explicit discriminant, which is its native code, and a `kind`, which is a constant of
 /// [`Kind`]. The keys `advice`, `effect`, `severity`, `origin` and `lost` override the defaults of the kind with a
 /// constant of [`Advice`], [`Effect`], [`Severity`], [`Origin`] or [`Lost`]. The first paragraph of the doc comment is
-/// the message, in at most 200 ASCII characters; the default is the variant's name in words. Variants may have
-/// fields, for which Rust requires a `#[repr]` such as `#[repr(u8)]`. Fields are not part of the code.
+/// the message, in at most 200 ASCII characters; the default is the variant's name split into lower-case words.
+/// Variants may have fields, for which Rust requires a `#[repr]` such as `#[repr(u8)]`. Fields are not part of the
+/// code.
 ///
 /// # Generated items
 ///
 /// The macro implements [`ToCode`](trait@ToCode) and `From<PumpError> for Code`. It adds the constants `DOMAIN` and
-/// `CSV`, the methods `name` and `message`, and the function `table`. A program contains the names and messages only
-/// if it uses `CSV` or calls one of these.
+/// `CSV`, the methods `name` and `message`, and the function `table`. A program contains the names and messages only if
+/// it uses `CSV` or calls one of these functions.
 ///
-/// A [`Code`] is only a number, so [`Code::verdict`] reports a custom code as unlisted unless its table is registered
-/// (`Table::register`, feature `custom`). On a device, pass the enum itself to the logger and the retry loop.
+/// A [`Code`] contains only numbers, so [`Code::verdict`] reports a custom code as unlisted unless its table is
+/// registered (`Table::register`, feature `custom`). On a device, pass the enum itself to the logger and the retry
+/// loop.
 ///
-/// # Names on the host
+/// # Decoding custom codes on the host
 ///
 /// The table is stored in the ELF section `.derrno`, which takes no flash and needs no linker script.
 /// `derrno decode --elf firmware.elf` reads it, and so does `derrno --table firmware.elf` with any other command. To
-/// decode logs without the ELF file, keep the output of `derrno --table firmware.elf export --format csv pump`.
+/// decode logs without the ELF file, save the output of `derrno --table firmware.elf export --format csv pump`.
 ///
 /// The section exists on Arm, RISC-V and x86. On other targets, such as Xtensa, write `PumpError::CSV` to a file.
 ///
 /// # Errors
 ///
-/// An invalid declaration does not compile. That includes an unknown constant:
+/// An invalid declaration is a compile error. For example, an unknown constant is rejected:
 ///
 /// ```compile_fail,E0599
 /// #[derive(derrno::ToCode)]
@@ -157,7 +161,7 @@ pub use convert::as_numbers;
 /// }
 /// ```
 ///
-/// It also includes the name of a built-in domain:
+/// The name of a built-in domain is also rejected:
 ///
 /// ```compile_fail,E0080
 /// #[derive(derrno::ToCode)]
@@ -183,7 +187,7 @@ pub use table::{Row, Table};
 pub use verdict::Verdict;
 pub use vocabulary::{Advice, Effect, Lost, Origin, Severity, Situation};
 
-/// Re-exports the module of each domain by name, so that a clash with another module is an error.
+/// Re-exports the module of each domain by name, so that a name clash with another module is a compile error.
 macro_rules! modules {
     ($($(#[$doc:meta])* $number:literal $ident:ident $module:ident $feature:literal $space:ident;)*) => {
         $(#[cfg(feature = $feature)] pub use generated::$module;)*

@@ -1,5 +1,5 @@
 //! Packs the five characters of a SQLSTATE into a number, as PostgreSQL does. Each character takes six bits and is
-//! stored as its distance from `0`. The first character is in the lowest bits.
+//! stored as its offset from the character `0`. The first character is in the lowest bits.
 //!
 //! For example, `40001` is 4 + (1 << 24), or 16777220.
 
@@ -18,7 +18,7 @@ pub const fn pack(text: &[u8]) -> Option<i32> {
     Some(packed)
 }
 
-/// Returns the SQLSTATE that a number encodes, or `None` if it encodes none.
+/// Returns the SQLSTATE that a number encodes, or `None` if the number is not a valid packed SQLSTATE.
 #[must_use]
 pub const fn unpack(native: i32) -> Option<[u8; 5]> {
     let (mut text, mut i) = ([0; 5], 0);

@@ -46,7 +46,7 @@ macro_rules! names {
                 }
             }
 
-            /// Returns the value with this number, whether this build knows it or not.
+            /// Returns the value with this number, even if it is unknown to this build.
             #[must_use]
             pub const fn from_number(number: u8) -> $type {
                 $type(number)

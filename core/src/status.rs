@@ -6,7 +6,7 @@ use crate::vocabulary::{Advice, Effect};
 
 /// Returns the verdict for an unlisted code that came with this HTTP-like status.
 ///
-/// A status from 100 to 399 gives `ok`, 4xx gives `invalid_argument`, 5xx gives `internal`, and any other number gives
+/// Statuses from 100 to 399 map to `ok`, 4xx to `invalid_argument`, 5xx to `internal`, and any other number to
 /// `unknown`. The exceptions are 401 (`unauthenticated`), 403 (`permission_denied`), 404 (`not_found`), 408, 440, 499
 /// and 504 (`timeout`), 409 (`conflict`), 412 (`failed_precondition`), 413 (`too_large`), 429 (`throttled`), 501
 /// (`unsupported`), and 502 and 503 (`unavailable`).
@@ -32,7 +32,8 @@ pub const fn fallback(status: u16) -> Verdict {
     }
 }
 
-/// A guess must not advise a change or a retry, so the advice is to stop.
+/// Returns a cautious verdict for a kind that was only inferred from the status. The advice is always to stop, because
+/// recommending a retry or a fix could be wrong.
 const fn guess(kind: Kind) -> Verdict {
     Verdict::from_kind(kind).with_effect(Effect::MAYBE_APPLIED).with_advice(Advice::STOP).unlisted()
 }

@@ -27,7 +27,7 @@ impl Verdict {
 
     const UNLISTED: u32 = 1 << 31;
 
-    /// Creates a verdict with the defaults of `kind` and an unknown origin.
+    /// Creates a verdict with the default advice, effect, severity and loss for `kind`, and an unknown origin.
     #[must_use]
     pub const fn from_kind(kind: Kind) -> Verdict {
         let (advice, effect, severity, lost) = kind.defaults();
@@ -58,7 +58,7 @@ impl Verdict {
         self.replace(16, Origin::MASK, origin.number())
     }
 
-    /// Returns the verdict with this origin, unless it is a success or already has one.
+    /// Returns the verdict with this origin, unless it is a success or already has an origin.
     #[doc(hidden)]
     #[must_use]
     pub const fn with_default_origin(self, origin: Origin) -> Verdict {
@@ -127,7 +127,7 @@ impl Verdict {
         Origin::from_number((self.0 >> 16) as u8)
     }
 
-    /// Returns what the error invalidated, which must be replaced before the next attempt.
+    /// Returns the resource that the error invalidated, which must be replaced before the next attempt.
     #[must_use]
     pub const fn lost(self) -> Lost {
         Lost::from_number((self.0 >> 20) as u8)
@@ -159,9 +159,10 @@ impl Verdict {
     ///
     /// It is also true for the advice [`CONTINUE`](Advice::CONTINUE), unless the request is `NON_ATOMIC` and unsafe to repeat.
     ///
-    /// With [`NON_ATOMIC`](Situation::NON_ATOMIC), every error counts as possibly applied. An unlisted code gives `false`.
-    /// The [retry engine](mod@crate::retry) retries what this allows. A `GUARDED` retry can fail with "already exists"
-    /// because the first attempt succeeded; verify whose write it is.
+    /// With [`NON_ATOMIC`](Situation::NON_ATOMIC), every error counts as possibly applied. Returns `false` for an
+    /// unlisted code. The [retry engine](mod@crate::retry) retries a request if this method allows it. A `GUARDED`
+    /// retry can fail with "already exists" because the first attempt succeeded; in that case, verify whether the
+    /// existing data came from your request.
     ///
     /// ```
     /// use derrno::Situation;
@@ -173,9 +174,9 @@ impl Verdict {
     #[must_use]
     pub const fn may_retry(self, situation: Situation) -> bool {
         let continues = self.advice().number() == Advice::CONTINUE.number() && !self.is_unlisted();
-        continues && (!situation.contains(Situation::NON_ATOMIC) || self.is_repeatable(situation))
-            || self.is_retriable(situation)
-                && self.is_repeatable(situation)
+        continues && (!situation.contains(Situation::NON_ATOMIC) || self.is_safe_to_resend(situation))
+            || self.is_retryable(situation)
+                && self.is_safe_to_resend(situation)
                 && !self.ends_transaction(situation)
     }
 
@@ -190,7 +191,7 @@ impl Verdict {
     ///   [`may_retry`](Verdict::may_retry). Otherwise, verify a COMMIT that may have been applied instead of redoing
     ///   it.
     ///
-    /// An unlisted code gives `false`.
+    /// Returns `false` for an unlisted code.
     ///
     /// ```
     /// use derrno::{Situation, sqlite};
@@ -201,12 +202,12 @@ impl Verdict {
     #[must_use]
     pub const fn may_redo(self, situation: Situation) -> bool {
         let redo = self.advice().number() == Advice::REDO.number() && !self.is_unlisted();
-        (redo || self.is_retriable(situation) && self.ends_transaction(situation))
-            && self.is_repeatable(situation)
+        (redo || self.is_retryable(situation) && self.ends_transaction(situation))
+            && self.is_safe_to_resend(situation)
     }
 
-    /// Returns whether the advice calls for a retry. An unlisted code gives `false`.
-    const fn is_retriable(self, situation: Situation) -> bool {
+    /// Returns whether the advice calls for a retry. Returns `false` for an unlisted code.
+    const fn is_retryable(self, situation: Situation) -> bool {
         let advice = self.advice().number();
         let waits = advice == Advice::FIX_CONFIG.number() && situation.contains(Situation::CAN_WAIT);
         let again = advice >= Advice::RETRY_NOW.number() && advice <= Advice::RECONNECT.number();
@@ -214,7 +215,7 @@ impl Verdict {
     }
 
     /// Returns whether the request was not applied or a duplicate is harmless.
-    const fn is_repeatable(self, situation: Situation) -> bool {
+    const fn is_safe_to_resend(self, situation: Situation) -> bool {
         let harmless = Situation::IDEMPOTENT.with(Situation::GUARDED).with(Situation::DEDUP);
         let rejected = self.effect().number() == Effect::NOT_APPLIED.number();
         rejected && !situation.contains(Situation::NON_ATOMIC) || situation.bits() & harmless.bits() != 0

@@ -19,7 +19,7 @@ macro_rules! vocabulary {
             /// The bits of a verdict that hold the number.
             pub(crate) const MASK: u8 = (1 << $bits) - 1;
 
-            #[doc = concat!("Returns the value with this number, known or not. Only the low ", $bits, " bits are used.")]
+            #[doc = concat!("Returns the value with this number, even if it is unknown. Only the low ", $bits, " bits are used.")]
             #[must_use]
             pub const fn from_number(number: u8) -> $type {
                 $type(number & $type::MASK)
@@ -83,7 +83,7 @@ vocabulary! {
         2 BACKOFF "backoff"
         /// Back off, look up the leader, routing or schema again, and then retry.
         3 REFRESH "refresh"
-        /// Replace only what [`Lost`] names, and then retry.
+        /// Replace only the resource that [`Lost`] identifies, and then retry.
         4 RECONNECT "reconnect"
         /// Read the current state and run the whole transaction again.
         5 REDO "redo"
@@ -93,8 +93,9 @@ vocabulary! {
         7 FIX_CONFIG "fix_config"
         /// Report the error, and do not retry.
         8 STOP "stop"
-        /// The operation is still running: call the same function with the same arguments to continue it. This repeats
-        /// nothing, so it is safe for any request. If the caller stops instead, the request is in doubt.
+        /// The operation is still running: call the same function with the same arguments to continue it. This does not
+        /// resend the request, so it is safe even if the request is not idempotent. If the caller stops instead, the
+        /// request is in doubt.
         9 CONTINUE "continue"
     }
 
@@ -153,8 +154,7 @@ vocabulary! {
     Lost 3 {
         /// Nothing was lost. The request can be retried on the same connection.
         0 NOTHING "nothing"
-        /// A prepared statement, cursor, scanner, subscription or consumer was lost. Prepare it, open it or subscribe
-        /// again.
+        /// A prepared statement, cursor, scanner, subscription or consumer was lost. Recreate it before retrying.
         1 STATEMENT "statement"
         /// The open transaction was rolled back or has a stale snapshot. Run it again from `BEGIN`.
         2 TRANSACTION "transaction"
@@ -205,14 +205,15 @@ situations! {
     1 IDEMPOTENT
     /// The request is one statement of an open transaction.
     2 IN_TRANSACTION
-    /// The server would reject a second application: a create, an expected version or sequence number, a unique key.
+    /// The server would reject a duplicate, because the request is a create or is protected by an expected version, a
+    /// sequence number or a unique key.
     4 GUARDED
-    /// The request carries an ID by which the server discards duplicates for at least two minutes.
+    /// The request carries an ID that the server uses to discard duplicates for at least two minutes.
     8 DEDUP
     /// The request has several statements or steps that are not one transaction. Any failure after sending is in doubt,
     /// because the earlier steps may have been applied.
     16 NON_ATOMIC
-    /// Each attempt runs a whole transaction, or reads again what the request depends on.
+    /// Each attempt runs a whole transaction, or rereads the data that the request depends on.
     32 CAN_REDO
     /// The caller replaces a lost session or handle before the next attempt, for example from a pool.
     64 CAN_RENEW

@@ -63,7 +63,7 @@ fn every_variant_has_its_own_code_and_every_code_has_a_variant() {
 }
 
 #[test]
-fn a_wrapper_reports_the_error_inside() {
+fn a_wrapper_has_the_code_of_its_inner_error() {
     let timeout = ErrorKind::TimedOut;
     for error in [
         &ReadExactError::Other(timeout) as &dyn ToCode,

@@ -1,6 +1,6 @@
-//! Runs the requests on standard input with fluss-rs, and prints the code of each error.
+//! Reads requests from standard input, runs them with fluss-rs, and prints the code of each error.
 //!
-//! The live tests of Fluss use this program. systems/fluss/live/clients.py describes the protocol.
+//! The Fluss live tests use this program. systems/fluss/live/clients.py describes the protocol.
 
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex};
@@ -13,7 +13,7 @@ use fluss::metadata::{DataTypes, PartitionSpec, Schema, TableDescriptor, TablePa
 use fluss::row::GenericRow;
 use fluss::rpc::message::OffsetSpec;
 
-/// A connection, and the writers that it has opened by table.
+/// A connection and its open writers, keyed by table name.
 struct Client {
     connection: FlussConnection,
     writers: Mutex<HashMap<String, Arc<fluss::client::AppendWriter>>>,

@@ -13,18 +13,18 @@
 //! assert_eq!(code.verdict().effect(), Effect::NOT_APPLIED);
 //! ```
 //!
-//! With `backon`, it takes one line: `publish.retry(backoff).when(|e| may_retry(e, Situation::DEDUP))`.
+//! With `backon`, the retry condition is one line: `publish.retry(backoff).when(|e| may_retry(e, Situation::DEDUP))`.
 //!
 //! | feature | the code is taken from |
 //! | --- | --- |
 //! | `async-nats` | JetStream's error code and description, or else the error's kind |
-//! | `fluss-rs` | the server's error code; 1 if the RPC failed, and otherwise -2 with the variant that the text selects |
+//! | `fluss-rs` | the server's error code; 1 if the RPC failed, and otherwise -2 with a variant selected by the error text |
 //! | `rdkafka` | librdkafka's error code |
 //! | `reqwest` | the status of `error_for_status`, or else the type of failure and whether the request was sent |
-//! | `rusqlite` | the extended code; `code_of_rusqlite` also detects rows that `OR FAIL` kept |
+//! | `rusqlite` | the extended code; `code_of_rusqlite` also detects partial writes left by `OR FAIL` |
 //! | `sqlx` | SQLSTATE, or the extended code of SQLite |
 //! | `tokio-postgres` | SQLSTATE, severity and text; 08006 if the connection broke, 08001 if connecting failed |
-//! | `tonic` | the status, and the text if it is more specific |
+//! | `tonic` | the status, refined by the error text where possible |
 //! | `zookeeper-client` | the error's variant |
 //! | always | `std::io::Error`: the OS error number, or else the error's kind |
 
@@ -42,12 +42,12 @@ pub fn may_retry<E: AsError + ?Sized>(error: &E, situation: Situation) -> bool {
 
 /// Returns the code of the first recognized error in the [`source`](Error::source) chain, starting with `error` itself.
 ///
-/// An unknown error, or one that carries the code of a success, gives a code in domain 0: it is unlisted, may have been
-/// applied, and is never retried. For a boxed error, write `code_of(&*boxed)`.
+/// An unknown error, or an error that carries a success code, maps to a code in domain 0. Such a code is unlisted,
+/// counts as possibly applied, and is never retried. For a boxed error, write `code_of(&*boxed)`.
 #[must_use]
 pub fn code_of<E: AsError + ?Sized>(error: &E) -> Code {
     let code = find(error.as_error()).unwrap_or(Code::new(Domain::new(0), 0));
-    // librdkafka returns events such as _PARTITION_EOF as errors, and they are not failures.
+    // librdkafka reports events such as _PARTITION_EOF as errors, although they are not failures.
     let is_event = code.domain() == Domain::KAFKA && code.native() != 0;
     if code.verdict().kind() == Kind::OK && !is_event {
         Code::new(Domain::new(0), code.native())
@@ -59,7 +59,8 @@ pub fn code_of<E: AsError + ?Sized>(error: &E) -> Code {
 /// Like [`code_of`], but also detects a constraint error that left earlier rows changed, as `OR FAIL`, `ON CONFLICT FAIL`
 /// and `RAISE(FAIL)` do. Call it before the next statement on `connection`.
 ///
-/// SQLite's change count omits what triggers wrote, so use [`Situation::NON_ATOMIC`] if a trigger writes before such a failure.
+/// SQLite's change count excludes rows written by triggers, so use [`Situation::NON_ATOMIC`] if a trigger writes before
+/// such a failure.
 ///
 /// ```
 /// let db = rusqlite::Connection::open_in_memory().unwrap();
@@ -73,7 +74,8 @@ pub fn code_of<E: AsError + ?Sized>(error: &E) -> Code {
 pub fn code_of_rusqlite(connection: &::rusqlite::Connection, error: &::rusqlite::Error) -> Code {
     use ::rusqlite::ffi::{SQLITE_CONSTRAINT, SQLITE_CONSTRAINT_COMMITHOOK, SQLITE_CONSTRAINT_FOREIGNKEY};
     let code = code_of(error);
-    // A foreign key or a commit hook never keeps rows, and can fail COMMIT, which leaves an older count in place.
+    // Foreign key and commit hook failures never leave partial writes. They can occur at COMMIT, when the change count
+    // still refers to an earlier statement.
     let can_keep_rows = code.native() & 0xff == SQLITE_CONSTRAINT
         && ![SQLITE_CONSTRAINT_FOREIGNKEY, SQLITE_CONSTRAINT_COMMITHOOK].contains(&code.native());
     if can_keep_rows && connection.changes() != 0 {
@@ -95,7 +97,7 @@ impl<E: Error + 'static> AsError for E {
     }
 }
 
-macro_rules! of_boxes {
+macro_rules! impl_as_error {
     ($($type:ty),*) => {
         $(impl AsError for $type {
             fn as_error(&self) -> &(dyn Error + 'static) {
@@ -105,12 +107,12 @@ macro_rules! of_boxes {
     };
 }
 
-of_boxes!(dyn Error, dyn Error + Send, dyn Error + Send + Sync);
+impl_as_error!(dyn Error, dyn Error + Send, dyn Error + Send + Sync);
 
 fn find(error: &(dyn Error + 'static)) -> Option<Code> {
     let mut next = Some(error);
     while let Some(error) = next {
-        let code = known(error);
+        let code = recognize(error);
         if code.is_some() {
             return code;
         }
@@ -119,9 +121,9 @@ fn find(error: &(dyn Error + 'static)) -> Option<Code> {
     None
 }
 
-/// Returns the code if the error belongs to one of the enabled clients.
-fn known(error: &(dyn Error + 'static)) -> Option<Code> {
-    macro_rules! ask {
+/// Returns the code if the error comes from one of the enabled clients.
+fn recognize(error: &(dyn Error + 'static)) -> Option<Code> {
+    macro_rules! try_downcast {
         ($($feature:literal $type:ty => $function:path;)*) => {
             $(#[cfg(feature = $feature)]
             if let Some(error) = error.downcast_ref::<$type>() {
@@ -129,7 +131,7 @@ fn known(error: &(dyn Error + 'static)) -> Option<Code> {
             })*
         };
     }
-    ask! {
+    try_downcast! {
         "fluss-rs" ::fluss::error::Error => fluss;
         "rdkafka" ::rdkafka::error::KafkaError => kafka;
         "reqwest" ::reqwest::Error => http;
@@ -140,25 +142,25 @@ fn known(error: &(dyn Error + 'static)) -> Option<Code> {
         "zookeeper-client" zookeeper_client::Error => zookeeper;
     }
     #[cfg(feature = "async-nats")]
-    if let Some(code) = nats::known(error) {
+    if let Some(code) = nats::recognize(error) {
         return Some(code);
     }
-    error.downcast_ref().and_then(system)
+    error.downcast_ref().and_then(io_error)
 }
 
-fn errno_of(native: i32) -> Code {
+fn errno_code(native: i32) -> Code {
     Code::new(Domain::ERRNO, native)
 }
 
-/// Uses the OS error number, or else the wrapped error or the kind.
-fn system(error: &io::Error) -> Option<Code> {
+/// Classifies an I/O error by its OS error number, falling back to the wrapped error and then to its kind.
+fn io_error(error: &io::Error) -> Option<Code> {
     use io::ErrorKind as Kind;
     if let Some(number) = error.raw_os_error() {
         return Platform::CURRENT.code(number);
     }
     let inner = error.get_ref().and_then(|inner| find(inner));
     inner.or_else(|| {
-        Some(errno_of(match error.kind() {
+        Some(errno_code(match error.kind() {
             Kind::ConnectionReset | Kind::UnexpectedEof => errno::ECONNRESET,
             Kind::ConnectionAborted => errno::ECONNABORTED,
             Kind::ConnectionRefused => errno::ECONNREFUSED,
@@ -191,16 +193,16 @@ fn http(error: &::reqwest::Error) -> Option<Code> {
     if let Some(status) = error.status() {
         return Some(Code::new(Domain::HTTP, status.as_u16().into()));
     }
-    let below = error.source().and_then(find);
+    let cause = error.source().and_then(find);
     if error.is_connect() {
         let native = if error.is_timeout() { errno::ETIMEDOUT } else { errno::ECONNREFUSED };
-        Some(below.unwrap_or(errno_of(native)).in_context(CONNECT))
+        Some(cause.unwrap_or(errno_code(native)).in_context(CONNECT))
     } else if error.is_timeout() {
-        Some(errno_of(errno::ETIMEDOUT))
+        Some(errno_code(errno::ETIMEDOUT))
     } else if error.is_request() || error.is_body() {
-        Some(below.unwrap_or(errno_of(errno::ECONNRESET)))
+        Some(cause.unwrap_or(errno_code(errno::ECONNRESET)))
     } else {
-        below
+        cause
     }
 }
 
@@ -231,7 +233,7 @@ fn sqlx(error: &sqlx_core::Error) -> Option<Code> {
     }
 }
 
-/// The client identifies its own failures only by their text.
+/// Client-side failures in tokio-postgres can only be distinguished by their error text.
 #[cfg(feature = "tokio-postgres")]
 fn postgres(error: &::tokio_postgres::Error) -> Option<Code> {
     if let Some(reported) = error.as_db_error() {
@@ -253,11 +255,11 @@ fn postgres(error: &::tokio_postgres::Error) -> Option<Code> {
 fn grpc(error: &::tonic::Status) -> Option<Code> {
     let native = error.code() as i32;
     let row = derrno::grpc::TABLE.by_text(Some(native), error.message().as_bytes());
-    // A text that says "not sent" may describe a call that the server itself made after applying the write.
+    // Ignore a "not sent" error text: it may describe a downstream call that the server made after applying the write.
     let code = Code::new(Domain::GRPC, native);
     Some(
         row.map(|row| row.code())
-            .filter(|told| *told != code.in_context(derrno::grpc::NOT_SENT))
+            .filter(|matched| *matched != code.in_context(derrno::grpc::NOT_SENT))
             .unwrap_or(code),
     )
 }
@@ -288,7 +290,7 @@ fn zookeeper(error: &zookeeper_client::Error) -> Option<Code> {
         E::ReconfigDisabled => -123,
         E::QuotaExceeded => -125,
         E::Throttled => -127,
-        _ => return None, // the client's own errors differ only in their text
+        _ => return None, // client-side errors differ only in their error text
     };
     Some(Code::new(Domain::ZOOKEEPER, native))
 }
@@ -304,9 +306,10 @@ mod nats {
     use async_nats::{ConnectError, ConnectErrorKind as Connect, RequestError, RequestErrorKind as Request};
     use derrno::{Code, Domain, nats as codes};
 
-    /// About thirty of the client's error types wrap a JetStream error, each in a different way, but all of them print
-    /// it as `stream not found (code 404, error code 10059)`. Errors that the client detects itself have a kind.
-    pub(crate) fn known(error: &(dyn Error + 'static)) -> Option<Code> {
+    /// About thirty of the client's error types wrap a JetStream error, each in a different way, but all of them
+    /// display it as `stream not found (code 404, error code 10059)`. Client-side errors are identified by their error
+    /// kind.
+    pub(crate) fn recognize(error: &(dyn Error + 'static)) -> Option<Code> {
         if let Some(code) = api_error(&error.to_string()) {
             return Some(code);
         }
@@ -340,7 +343,7 @@ mod nats {
                 Connect::Authentication | Connect::AuthorizationViolation => codes::CONNECTION_AUTH_FAILED,
                 Connect::Tls => codes::SSL_ERROR,
                 Connect::Configuration => codes::INVALID_CONFIG,
-                // Whatever the cause, nothing was sent.
+                // In all of these cases, the request was not sent.
                 Connect::TimedOut | Connect::MaxReconnects | Connect::Dns | Connect::Io => codes::NO_SERVER,
             }
         } else {
@@ -372,11 +375,12 @@ mod nats {
             let native = Some(native).filter(|native| *native != 0);
             derrno::jetstream::TABLE.by_text(native, text.as_bytes())
         };
-        // A wrapping type adds its own prefix. A pattern that matches any text is the least specific.
-        let mut ends = description.match_indices(": ").filter_map(|(at, _)| row(&description[at + 2..]));
+        // Wrapper error types add a prefix, so try each suffix of the description too. A catch-all pattern is used only
+        // as a last resort.
+        let mut suffixes = description.match_indices(": ").filter_map(|(at, _)| row(&description[at + 2..]));
         let known = match row(description) {
             Some(row) if !row.text().starts_with('{') => Some(row),
-            any => ends.find(|row| !row.text().starts_with('{')).or(any),
+            any => suffixes.find(|row| !row.text().starts_with('{')).or(any),
         };
         match known {
             Some(row) if row.context() != 0 || native == 0 => Some(row.code()),

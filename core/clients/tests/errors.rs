@@ -16,7 +16,7 @@ fn run<T>(what: impl Future<Output = T>) -> T {
     tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap().block_on(what)
 }
 
-/// Returns a loopback address on which nothing listens, and a UDP socket that holds the port number.
+/// Returns a loopback address on which nothing listens, and a UDP socket that reserves the port number.
 fn closed_port() -> (std::net::UdpSocket, String) {
     let claim = std::net::UdpSocket::bind("127.0.0.1:0").expect("a port");
     let address = claim.local_addr().unwrap().to_string();
@@ -45,11 +45,11 @@ fn io_error_keeps_its_os_number() {
     assert_eq!(displayed(&closed), "errno:104 ECONNRESET");
     assert!(may_retry(&closed, Situation::IDEMPOTENT) && !may_retry(&closed, Situation::PLAIN));
     let wraps = std::io::Error::other(std::io::Error::from_raw_os_error(111));
-    assert_eq!(displayed(&wraps), "errno:111 ECONNREFUSED", "the wrapped error decides");
+    assert_eq!(displayed(&wraps), "errno:111 ECONNREFUSED", "the code comes from the wrapped error");
     let boxed: Box<dyn std::error::Error + Send + Sync> = Box::new(closed);
     assert_eq!(displayed(&*boxed), "errno:104 ECONNRESET");
-    let own = std::io::Error::other("not an OS error");
-    assert!(code_of(&own).verdict().is_unlisted() && !may_retry(&own, Situation::IDEMPOTENT));
+    let unknown = std::io::Error::other("not an OS error");
+    assert!(code_of(&unknown).verdict().is_unlisted() && !may_retry(&unknown, Situation::IDEMPOTENT));
 }
 
 #[test]
@@ -71,8 +71,8 @@ fn rusqlite_error_keeps_its_extended_code() {
     assert_eq!(fails(&one, "INSERT INTO t VALUES(3)"), "sqlite:5 SQLITE_BUSY");
     two.execute_batch("COMMIT").unwrap();
     assert_eq!(fails(&one, "INSERT INTO t VALUES(3)"), "sqlite:517 SQLITE_BUSY_SNAPSHOT");
-    let own = two.query_row("SELECT v FROM t WHERE v = 9", [], |row| row.get::<_, i32>(0)).unwrap_err();
-    assert!(code_of(&own).verdict().is_unlisted(), "an empty result is not a SQLite error");
+    let unknown = two.query_row("SELECT v FROM t WHERE v = 9", [], |row| row.get::<_, i32>(0)).unwrap_err();
+    assert!(code_of(&unknown).verdict().is_unlisted(), "an empty result is not a SQLite error");
     std::fs::remove_dir_all(&directory).unwrap();
 }
 
@@ -95,7 +95,7 @@ fn jetstream_error_is_identified_by_number_and_description() {
     assert_eq!(code(r#"{"code":404,"description":"stream not found"}"#).native(), 10059, "before 2.3");
     assert!(code(r#"{"code":500,"err_code":19999,"description":"new"}"#).verdict().is_unlisted());
 
-    // Wrapping types hold the error either in their kind or as their source.
+    // Wrapper types carry the JetStream error either in their kind or as their source.
     use async_nats::jetstream::context::{
         CreateStreamError, CreateStreamErrorKind, PublishError, PublishErrorKind,
     };
@@ -122,9 +122,9 @@ fn async_nats_error_is_identified_by_its_kind() {
         displayed(&RequestError::new(RequestErrorKind::MaxPayloadExceeded)),
         "nats:21 NATS_MAX_PAYLOAD"
     );
-    let late = PublishError::new(PublishErrorKind::TimedOut);
-    assert_eq!(displayed(&late), "nats:26 NATS_TIMEOUT");
-    assert!(!may_retry(&late, Situation::PLAIN) && may_retry(&late, Situation::DEDUP));
+    let timed_out = PublishError::new(PublishErrorKind::TimedOut);
+    assert_eq!(displayed(&timed_out), "nats:26 NATS_TIMEOUT");
+    assert!(!may_retry(&timed_out, Situation::PLAIN) && may_retry(&timed_out, Situation::DEDUP));
     assert!(code_of(&PublishError::new(PublishErrorKind::Other)).verdict().is_unlisted());
 }
 
@@ -167,15 +167,15 @@ fn reqwest_distinguishes_statuses_resets_and_timeouts() {
     let silent = TcpListener::bind("127.0.0.1:0").unwrap();
     let url = format!("http://{}", silent.local_addr().unwrap());
     let client = reqwest::Client::builder().timeout(Duration::from_millis(200)).build().unwrap();
-    let late = run(async { client.get(url).send().await }).unwrap_err();
-    assert_eq!(displayed(&late), "errno:110 ETIMEDOUT", "{late:?}");
+    let timed_out = run(async { client.get(url).send().await }).unwrap_err();
+    assert_eq!(displayed(&timed_out), "errno:110 ETIMEDOUT", "{timed_out:?}");
 }
 
 /// Both clients receive the response of a PostgreSQL server that is starting up.
 #[test]
 fn postgres_error_keeps_its_sqlstate() {
-    const STARTS: &[u8] = b"E\0\0\0\x39SFATAL\0VFATAL\0C57P03\0Mthe database system starts up\0\0";
-    let address = serve(STARTS);
+    const STARTING_UP: &[u8] = b"E\0\0\0\x39SFATAL\0VFATAL\0C57P03\0Mthe database system starts up\0\0";
+    let address = serve(STARTING_UP);
     let (host, port) = address.split_once(':').unwrap();
     let config = format!("host={host} port={port} user=nobody sslmode=disable");
     let error = run(async { tokio_postgres::connect(&config, tokio_postgres::NoTls).await }).err().unwrap();
@@ -209,8 +209,8 @@ fn tonic_and_rdkafka_errors_keep_their_codes() {
         "grpc:14 UNAVAILABLE"
     );
     use rdkafka::error::{KafkaError, RDKafkaErrorCode};
-    let late = KafkaError::MessageProduction(RDKafkaErrorCode::MessageTimedOut);
-    assert_eq!(displayed(&late), "kafka:-192 _MSG_TIMED_OUT");
+    let timed_out = KafkaError::MessageProduction(RDKafkaErrorCode::MessageTimedOut);
+    assert_eq!(displayed(&timed_out), "kafka:-192 _MSG_TIMED_OUT");
     assert!(code_of(&KafkaError::Canceled).verdict().is_unlisted());
 }
 
@@ -231,7 +231,7 @@ fn may_retry_works_as_a_backon_predicate() {
     assert_eq!((end.unwrap_err().kind(), sent.get()), (PublishErrorKind::MaxPayloadExceeded, 3));
 }
 
-/// The live tests of Fluss cover the errors that need a cluster.
+/// The Fluss live tests cover the errors that need a cluster.
 #[test]
 fn fluss_rs_error_is_classified_by_its_code_or_variant() {
     use fluss::error::{ApiError, Error};
@@ -244,7 +244,7 @@ fn fluss_rs_error_is_classified_by_its_code_or_variant() {
 }
 
 #[test]
-fn no_error_is_a_success_and_a_read_timeout_is_in_doubt() {
+fn errors_with_success_codes_and_read_timeouts_are_in_doubt() {
     let socket = std::net::UdpSocket::bind("127.0.0.1:0").expect("a port");
     socket.set_read_timeout(Some(Duration::from_millis(1))).expect("a valid timeout");
     let done = rusqlite::Error::SqliteFailure(rusqlite::ffi::Error::new(rusqlite::ffi::SQLITE_DONE), None);

@@ -90,7 +90,8 @@ pub(crate) fn items(input: &DeriveInput, domain: &Domain) -> TokenStream {
     }
 }
 
-/// The constants keep their spans, so the compiler reports an unknown one at the attribute and suggests similar names.
+/// Generates the verdict expression of a variant. The identifiers keep their spans, so the compiler reports an unknown
+/// constant at the attribute and suggests similar names.
 fn verdict(row: &Row) -> TokenStream {
     let kind = &row.kind;
     let overrides = OVERRIDES.iter().zip(&row.overrides).filter_map(|(key, value)| {
@@ -123,8 +124,8 @@ fn csv(domain: &Domain) -> String {
 
 /// Appends the table and a NUL to the ELF section `.derrno`.
 ///
-/// `#[link_section]` always creates a section that is loaded, unless a linker script says otherwise. A section that the
-/// assembler declares without flags is never loaded, and linkers keep it without being asked.
+/// `#[link_section]` would create a loadable section, unless a linker script overrides it. A section declared in
+/// assembly without flags is never loaded, and linkers retain it by default.
 fn section(csv: &str) -> TokenStream {
     let escape = |byte: u8| match byte {
         b' ' | b',' | b'_' | b'0'..=b'9' | b'A'..=b'Z' | b'a'..=b'z' => char::from(byte).to_string(),
@@ -147,7 +148,8 @@ fn section(csv: &str) -> TokenStream {
         mod __derrno_section {
             ::core::arch::global_asm!(#assembly);
 
-            // Makes the linker take this module's object file from a library even if nothing else refers to it.
+            // Forces the linker to include this module's object file from a library, even if it is otherwise
+            // unreferenced.
             #[used]
             static KEEP: [u8; 0] = [];
         }

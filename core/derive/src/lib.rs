@@ -1,10 +1,10 @@
-//! The derive macro of `derrno`. Enable that crate's feature `derive` instead of depending on this one.
+//! The derive macro of `derrno`. Enable derrno's `derive` feature instead of depending on this crate directly.
 #![forbid(unsafe_code)]
 
 mod emit;
 mod parse;
 
-/// This macro is available as `derrno::ToCode` with the feature `derive`.
+/// This macro is available as `derrno::ToCode` with the `derive` feature.
 #[proc_macro_derive(ToCode, attributes(derrno))]
 pub fn derive_to_code(input: proc_macro::TokenStream) -> proc_macro::TokenStream {
     let input = syn::parse_macro_input!(input as syn::DeriveInput);

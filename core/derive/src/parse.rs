@@ -72,7 +72,7 @@ pub(crate) fn domain(input: &DeriveInput) -> Result<Domain> {
             (Err(error), None) => errors = Some(error),
         }
     }
-    // The compiler rejects duplicate discriminants itself.
+    // There is no need to check for duplicate discriminants, because the compiler rejects them.
     rows.sort_by_key(|row| row.native);
     errors.map_or(Ok(Domain { number, name, rows }), Err)
 }
@@ -151,7 +151,7 @@ fn integer(expression: &Expr) -> Option<i32> {
     wide(expression)?.try_into().ok()
 }
 
-/// The first paragraph of a doc comment, on one line and without its final full stop.
+/// Returns the first paragraph of a doc comment as a single line, without the trailing period.
 fn summary(attributes: &[Attribute]) -> Option<String> {
     let mut text = String::new();
     for attribute in attributes.iter().filter(|attribute| attribute.path().is_ident("doc")) {
@@ -166,7 +166,7 @@ fn summary(attributes: &[Attribute]) -> Option<String> {
     (!message.is_empty()).then(|| message.to_owned())
 }
 
-/// The message of an undocumented variant: `DryRun` becomes `dry run`.
+/// Derives the message of an undocumented variant from its name: `DryRun` becomes `dry run`.
 fn words(name: &str) -> String {
     let mut text = String::new();
     let mut previous = ' ';
@@ -182,7 +182,7 @@ fn words(name: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    /// The error messages for a declaration.
+    /// Returns the error messages for a declaration.
     fn errors(source: &str) -> Vec<String> {
         let input = syn::parse_str(source).expect("valid Rust");
         super::domain(&input).err().into_iter().flatten().map(|error| error.to_string()).collect()

@@ -1,11 +1,12 @@
-//! The parts of derrno's firmware logger that need `unsafe`: reading processor registers, and calling the journal that the
-//! application declares. They are separate so that `derrno` can forbid unsafe code.
+//! The parts of derrno's firmware logger that need `unsafe`: reading processor registers, and calling the journal that
+//! the application declares. They are in a separate crate so that `derrno` can forbid unsafe code.
 //!
 //! Use them through `derrno::log`. This crate has no stable API.
 #![no_std]
 
 unsafe extern "Rust" {
-    /// Logs an event to the application's journal. `place` is the domain in the low half and the context in the high half.
+    /// Logs an event to the application's journal. `place` packs the domain into its low 16 bits and the context into
+    /// its high 16 bits.
     // SAFETY: `derrno::journal!` defines this symbol as a safe function with the same signature.
     #[link_name = "derrno_journal_is_not_declared"]
     pub safe fn log(place: u32, native: i32, site: u32, severity: u8, args: &[u32]);
@@ -13,7 +14,7 @@ unsafe extern "Rust" {
 
 /// Returns the address of an instruction in the caller, or 0 on processors other than 32-bit Arm and RISC-V.
 ///
-/// `LINE` makes the assembly text of each call site different, so that the compiler cannot combine two of them.
+/// `LINE` makes the assembly text of each call site different, so that the compiler cannot merge two call sites.
 #[inline(always)]
 #[must_use]
 pub fn site<const LINE: u32>() -> u32 {
@@ -32,8 +33,8 @@ pub fn site<const LINE: u32>() -> u32 {
     address
 }
 
-/// Returns the program's `.text` section. It is empty unless the linker script defines `__stext` and `__etext`, as those of
-/// `cortex-m-rt` and `riscv-rt` do.
+/// Returns the program's `.text` section. It is empty unless the linker script defines `__stext` and `__etext`, as the
+/// `cortex-m-rt` and `riscv-rt` scripts do.
 #[must_use]
 pub fn text() -> &'static [u32] {
     #[allow(unused_mut, unused_assignments)]
@@ -48,7 +49,7 @@ pub fn text() -> &'static [u32] {
         );
     }
     #[cfg(all(target_os = "none", target_arch = "riscv32"))]
-    // SAFETY: as on Arm.
+    // SAFETY: as on Arm, the instructions only load two addresses.
     unsafe {
         core::arch::asm!(
             ".weak __stext, __etext",
@@ -63,8 +64,8 @@ pub fn text() -> &'static [u32] {
     unsafe { core::slice::from_raw_parts(start, (end.addr() - start.addr()) / 4) }
 }
 
-/// Returns the Configurable Fault Status Register and the faulting address, each 0 if the processor does not provide it.
-/// Call it from a fault handler. On an Arm processor that is not a Cortex-M, a call does not compile.
+/// Returns the Configurable Fault Status Register and the faulting address, each 0 if the processor does not provide
+/// it. Call it from a fault handler. Calling this function is a compile error on Arm processors other than Cortex-M.
 #[cfg(all(target_os = "none", target_arch = "arm"))]
 #[inline]
 #[must_use]

@@ -2,7 +2,7 @@
 
 use crate::{Code, ToCode, Verdict, embedded};
 
-/// Implements `ToCode` and `From` by a match whose arms are the constants of the module `embedded`.
+/// Implements `ToCode` and `From` with a `match` that maps each variant to a constant in the `embedded` module.
 ///
 /// A `#[non_exhaustive]` enum needs a last arm `_ => 0`, which is the unlisted code.
 macro_rules! codes {
@@ -29,7 +29,7 @@ macro_rules! codes {
     )*};
 }
 
-/// The same for an enum that has one variant of its own and wraps another error in `Other`.
+/// Like `codes!`, for an enum with one unit variant and an `Other` variant that wraps another error.
 #[cfg(any(feature = "embedded-io", feature = "embedded-nal"))]
 macro_rules! wrapper {
     ($type:ty where E: $bound:path { $variant:ident => $native:ident, Other($error:ident) => $inner:expr }) => {

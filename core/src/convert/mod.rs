@@ -117,8 +117,8 @@ impl From<Kind> for http::StatusCode {
     }
 }
 
-/// Serializes as a string in human-readable formats such as JSON (`"zookeeper:-101 NONODE"`), and as the numbers
-/// domain, context and native in binary formats such as postcard. [`as_numbers`](crate::as_numbers) uses numbers in
+/// Serializes as a string in human-readable formats such as JSON (`"zookeeper:-101 NONODE"`), and as the tuple
+/// `(domain, context, native)` in binary formats such as postcard. [`as_numbers`](crate::as_numbers) uses numbers in
 /// every format. Deserializing a string that is not a code fails.
 ///
 /// ```
@@ -165,7 +165,7 @@ impl<'de> serde::Deserialize<'de> for Code {
     }
 }
 
-/// Serializes a code as the numbers domain, context and native in every format. Use it with
+/// Serializes a code as the numeric tuple `(domain, context, native)` in every format. Use it with
 /// `#[serde(with = "derrno::as_numbers")]`.
 ///
 /// ```
@@ -188,7 +188,7 @@ pub mod as_numbers {
     /// Serializes the three numbers.
     ///
     /// # Errors
-    /// Fails if the serializer does.
+    /// Returns any error from the serializer.
     pub fn serialize<S: Serializer>(code: &Code, serializer: S) -> Result<S::Ok, S::Error> {
         (code.domain().number(), code.context(), code.native()).serialize(serializer)
     }
@@ -196,7 +196,7 @@ pub mod as_numbers {
     /// Deserializes the three numbers. The code need not be listed.
     ///
     /// # Errors
-    /// Fails if the deserializer does, or if a number is out of range.
+    /// Returns an error if the deserializer fails or a number is out of range.
     pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Code, D::Error> {
         let (domain, context, native) = Deserialize::deserialize(deserializer)?;
         Ok(Code::new(Domain::new(domain), native).in_context(context))

@@ -1,4 +1,5 @@
-//! The codes of the `boot` domain. The logger has their severities built in, so it does not link the domain's table.
+//! The codes of the `boot` domain. Their severities are hard-coded in the logger, so that it does not need to link the
+//! domain's table.
 
 use crate::code::Code;
 use crate::domain::Domain;
@@ -12,7 +13,7 @@ pub(super) const FAULT: Code = Code::new(Domain::BOOT, 17);
 pub(super) const WATCHDOG: Code = Code::new(Domain::BOOT, 18);
 pub(super) const DROPPED: Code = Code::new(Domain::BOOT, 19);
 
-/// Why the device started. Read it from the reset status register of your microcontroller.
+/// The reason for the last reset. Read it from the reset status register of your microcontroller.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[non_exhaustive]
 pub enum ResetReason {
@@ -41,7 +42,7 @@ impl ResetReason {
         Code::new(Domain::BOOT, self as i32)
     }
 
-    /// Returns the severity of that code.
+    /// Returns the severity of the reset reason.
     #[must_use]
     pub const fn severity(self) -> Severity {
         match self {

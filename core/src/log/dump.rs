@@ -47,7 +47,7 @@ fn length(slots: usize) -> usize {
     size_of::<Header>() + slots * size_of::<Slot>()
 }
 
-/// Returns a function that reads the next word, or 0 after the end.
+/// Returns a function that reads the next word, or returns 0 at the end of the input.
 fn words(mut bytes: &[u8]) -> impl FnMut() -> u32 {
     move || {
         let Some((word, rest)) = bytes.split_first_chunk() else { return 0 };
@@ -56,7 +56,7 @@ fn words(mut bytes: &[u8]) -> impl FnMut() -> u32 {
     }
 }
 
-/// Returns the number of slots if the bytes start like a journal, apart from at most one word.
+/// Returns the number of slots if the bytes start with a journal header. One corrupt word is tolerated.
 fn slot_count(bytes: &[u8]) -> Option<usize> {
     let mut next = words(bytes);
     let wrong_magic = usize::from(next() != MAGIC[0]) + usize::from(next() != MAGIC[1]);
@@ -78,7 +78,8 @@ fn read(bytes: &[u8], offset: usize, count: usize) -> Dump {
     let journal = RawJournal::new(&header, &slots);
     let corrupt = journal.repair();
     let drain = || journal.peek(Severity::INFO).filter(|record| journal.confirm(record.sequence));
-    // Besides the slots there are the outbox and a final report of dropped events. The limit stops a forged journal.
+    // A valid journal yields at most one record per slot, plus the outbox and a final report of dropped events. The
+    // limit ensures that a forged journal cannot cause an endless loop.
     let records = core::iter::from_fn(drain).take(count + 2).collect();
     let truncated = bytes.len() < length(count);
     Dump { offset, slots: count, truncated, corrupt, boot: journal.boot(), image: journal.image(), records }

@@ -1,7 +1,7 @@
 //! Frames: records with a checksum, delimited for a byte stream.
 //!
-//! The encoder does varints, CRC and COBS in one pass. Chaining the `postcard`, `crc` and `cobs` crates takes several times as many
-//! instructions; the tests check that the bytes are the same.
+//! The encoder performs varint encoding, CRC calculation and COBS framing in one pass. Chaining the `postcard`, `crc`
+//! and `cobs` crates takes several times as many instructions; the tests check that both produce the same bytes.
 
 use core::fmt;
 
@@ -17,10 +17,11 @@ pub type Frame = heapless::Vec<u8, MAX_FRAME>;
 /// The last byte before the closing delimiter.
 const TRAILER: u8 = 0xff;
 
-/// The longest frame, without its delimiters, that any format may use. A longer piece that ends in `TRAILER` may be defmt's.
-const MAX_PIECE: usize = 134;
+/// The longest frame, without its delimiters, that any format may use. A longer chunk that ends in `TRAILER` may be a
+/// defmt frame.
+const MAX_CHUNK: usize = 134;
 
-/// The CRC register before the first byte, and after a record and its correct checksum.
+/// The initial value of the CRC register, and its residue after a record with a correct checksum.
 const CRC_INITIAL: u32 = 0xffff;
 const CRC_RESIDUE: u32 = 0xf0b8;
 
@@ -43,14 +44,14 @@ fn crc_step(crc: u32, byte: u8) -> u32 {
     crc >> 8 ^ u32::from(CRC_TABLE[usize::from(crc as u8 ^ byte)])
 }
 
-/// The reason why bytes could not be decoded as a frame.
+/// An error returned when decoding a frame fails.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum FrameError {
-    /// The bytes do not end like a derrno frame. They may be text, a defmt frame or the beginning of a frame that was cut off.
+    /// The bytes do not end with derrno's frame trailer. They may be text, a defmt frame or a truncated frame.
     Foreign,
-    /// The bytes end like a derrno frame, but the checksum or the contents are wrong.
+    /// The bytes end with derrno's frame trailer, but the checksum or the contents are invalid.
     Corrupt,
-    /// The frame is intact, but its record has a newer format than this version of derrno reads.
+    /// The frame is intact, but its record has a newer format than this version of derrno supports.
     NewerVersion,
 }
 
@@ -103,12 +104,12 @@ impl Record {
     ///
     /// Returns an error if the bytes are anything other than one intact frame. An empty slice is [`FrameError::Foreign`].
     pub fn from_frame(frame: &[u8]) -> Result<Record, FrameError> {
-        let piece = frame.strip_prefix(&[0]).unwrap_or(frame);
-        let piece = piece.strip_suffix(&[0]).unwrap_or(piece);
-        let ([encoded @ .., TRAILER], ..=MAX_PIECE) = (piece, piece.len()) else {
+        let chunk = frame.strip_prefix(&[0]).unwrap_or(frame);
+        let chunk = chunk.strip_suffix(&[0]).unwrap_or(chunk);
+        let ([encoded @ .., TRAILER], ..=MAX_CHUNK) = (chunk, chunk.len()) else {
             return Err(FrameError::Foreign);
         };
-        let mut buffer = [0; MAX_PIECE];
+        let mut buffer = [0; MAX_CHUNK];
         let mut bytes = checked_payload(encoded, &mut buffer).ok_or(FrameError::Corrupt)?.iter();
         let shape = varint(&mut bytes).ok_or(FrameError::Corrupt)?;
         if shape > MAX_SHAPE {
@@ -135,8 +136,8 @@ struct Cursor<'a> {
 impl Output for Cursor<'_> {
     #[inline(always)]
     fn put(&mut self, byte: u8) {
-        if let Some(place) = self.buffer.get_mut(self.len) {
-            *place = byte;
+        if let Some(target) = self.buffer.get_mut(self.len) {
+            *target = byte;
             self.len += 1;
         }
     }
@@ -170,7 +171,8 @@ impl Output for Frame {
     }
 }
 
-/// Encodes a frame. Until the end, its first byte holds the position of the COBS byte that is waiting for the next zero.
+/// Encodes a frame. During encoding, the first byte temporarily stores the position of the pending COBS code byte,
+/// which is filled in when the next zero is reached.
 #[inline(always)]
 fn encode(record: &Record, out: &mut impl Output) {
     out.put(1);
@@ -208,7 +210,7 @@ fn put_byte(out: &mut impl Output, byte: u8) {
     out.put(byte);
 }
 
-/// Stores the distance to the next position in the waiting COBS byte, and makes that position the waiting one.
+/// Ends the current COBS block: writes its length to the pending code byte, and marks the next position as pending.
 #[inline(always)]
 fn end_run(out: &mut impl Output) {
     let (end, written) = (out.position() as u8, out.bytes());
@@ -219,14 +221,14 @@ fn end_run(out: &mut impl Output) {
     }
 }
 
-/// Undoes COBS and verifies the checksum. Returns the bytes of the record.
-fn checked_payload<'a>(encoded: &[u8], buffer: &'a mut [u8; MAX_PIECE]) -> Option<&'a [u8]> {
+/// Decodes COBS and verifies the checksum. Returns the bytes of the record.
+fn checked_payload<'a>(encoded: &[u8], buffer: &'a mut [u8; MAX_CHUNK]) -> Option<&'a [u8]> {
     let (first, rest) = encoded.split_first()?;
     let (mut until_zero, mut crc) = (first.checked_sub(1)?, CRC_INITIAL);
-    for (place, byte) in buffer.iter_mut().zip(rest) {
+    for (target, byte) in buffer.iter_mut().zip(rest) {
         let distance = byte.checked_sub(1)?;
-        (*place, until_zero) = if until_zero == 0 { (0, distance) } else { (*byte, until_zero - 1) };
-        crc = crc_step(crc, *place);
+        (*target, until_zero) = if until_zero == 0 { (0, distance) } else { (*byte, until_zero - 1) };
+        crc = crc_step(crc, *target);
     }
     buffer.get(..rest.len().checked_sub(2)?).filter(|_| until_zero == 0 && crc == CRC_RESIDUE)
 }

@@ -14,8 +14,8 @@ use crate::vocabulary::Severity;
 
 /// A journal without a lock or a clock, for bindings to other languages. Rust firmware uses `Journal` instead.
 ///
-/// Call [`recover`](Self::recover) once per boot before anything else, and never run two operations at the same time. Breaking
-/// either rule can lose records, but it is memory-safe and does not panic.
+/// Call [`recover`](Self::recover) once per boot before anything else, and never run two operations at the same time.
+/// Violating either rule can lose records, but it is memory-safe and does not panic.
 #[derive(Clone, Copy, Debug)]
 pub struct RawJournal<'a> {
     header: &'a Header,
@@ -30,26 +30,27 @@ impl<const N: usize> Memory<N> {
     }
 }
 
-/// A function rather than a closure at each use, so that `fill` is compiled once.
+/// This is a named function rather than a closure at each call site, so that `fill` is instantiated only once.
 fn zero() -> u32 {
     0
 }
 
-/// Returns the level that a slot stores for a severity. Level 0 is a free slot.
+/// Returns the level that a slot stores for a severity. Level 0 marks a free slot.
 #[inline(always)]
 fn level(severity: Severity) -> u32 {
     u32::from(severity.number()) + 1
 }
 
 impl<'a> RawJournal<'a> {
-    /// Creates a view of a journal. It can be found in a RAM dump if 1 to [`MAX_SLOTS`] slots directly follow the header.
+    /// Creates a view of a journal. The journal can be located in a RAM dump only if 1 to [`MAX_SLOTS`] slots directly
+    /// follow the header.
     #[must_use]
     pub const fn new(header: &'a Header, slots: &'a [Slot]) -> RawJournal<'a> {
         RawJournal { header, slots }
     }
 
-    /// Repairs what a reset or a corrupt word left behind, and counts a boot. Returns `false` if the memory contained no journal;
-    /// it then contains an empty one.
+    /// Repairs any damage from a reset or a corrupt word, and increments the boot count. If the memory contained no
+    /// journal, this initializes an empty journal and returns `false`.
     pub fn recover(&self) -> bool {
         let header = self.header;
         let [first, second] = &header.magic;
@@ -203,8 +204,9 @@ impl<'a> RawJournal<'a> {
         true
     }
 
-    /// Continues the numbering of a journal that was lost with the power. `boot` is that journal's last boot, and `sequence` is the
-    /// number of its next record. The call has no effect once [`peek`](Self::peek) has returned a record from this journal.
+    /// Resumes the boot and sequence numbering of a journal that was erased by a power loss. `boot` is that journal's
+    /// last boot, and `sequence` is the number of its next record. The call has no effect once [`peek`](Self::peek) has
+    /// returned a record from this journal.
     pub fn continue_from(&self, boot: u16, sequence: u32) {
         if self.header.sent.get() == 0 && self.outbox_span().is_none() {
             self.header.boot_base.set(boot.into());
@@ -239,7 +241,7 @@ impl<'a> RawJournal<'a> {
         self.header.sent.get().wrapping_add(self.header.sequence_base.get())
     }
 
-    /// Returns the current boot as both the first and the last boot of a slot.
+    /// Returns a slot's `boots` word with both the first and the last boot set to the current boot number.
     #[inline(always)]
     fn boots(&self) -> u32 {
         let boot = self.header.boot.get();
@@ -256,7 +258,7 @@ impl<'a> RawJournal<'a> {
     }
 }
 
-// Each scan is a function of its own, so that its variables fit in the registers of a Cortex-M0.
+// Each scan is a separate function, so that its variables fit in the registers of a Cortex-M0.
 
 #[inline(never)]
 fn next_with_key<'a>(slots: &mut core::slice::Iter<'a, Slot>, key: u32) -> Option<&'a Slot> {
@@ -266,7 +268,8 @@ fn next_with_key<'a>(slots: &mut core::slice::Iter<'a, Slot>, key: u32) -> Optio
     found
 }
 
-/// Returns a free slot, or else the oldest of the least severe. `now` is the order of the newest event, shifted as in `meta`.
+/// Returns a free slot if there is one, and otherwise the oldest slot with the lowest severity. `now` is the ordinal of
+/// the newest event, shifted to its position in `meta`.
 #[inline(never)]
 fn least_valuable(slots: &[Slot], now: u32) -> Option<&Slot> {
     let (mut found, mut lowest) = (slots.first()?, u32::MAX);

@@ -15,19 +15,19 @@ use crate::vocabulary::Severity;
 /// Set by the first panic or fault.
 static CRASHED: AtomicBool = AtomicBool::new(false);
 
-/// Set by the second one, which the clock may have caused while the first was being logged.
+/// Set by a second panic or fault, which the clock callback may have caused while the first crash was being logged.
 static SKIP_CLOCK: AtomicBool = AtomicBool::new(false);
 
 /// A log of recent errors in RAM. Declare it with [`journal!`](crate::journal).
 ///
-/// - A repeat of an error at the same call site is merged into the existing record, which keeps the arguments of the first event
-///   and the times of the first and the last.
+/// - A repeated error from the same call site is merged into the existing record, which keeps the arguments of the
+///   first event and the timestamps of the first and last events.
 /// - When every slot is in use, the oldest of the least severe records is dropped. The next record that is sent reports how many
 ///   events were dropped. The count is exact while fewer than 2<sup>32</sup> events are waiting.
 /// - The records survive a reset, even one in the middle of a write. A corrupt word loses at most one record.
 ///
-/// Every method may be called from any task or interrupt handler. Each one holds a [critical section] for a time that is proportional
-/// to the number of slots. The first call after a reset takes longer, because it verifies the records.
+/// Every method may be called from any task or interrupt handler. Each call holds a [critical section] for a time that
+/// is proportional to the number of slots. The first call after a reset takes longer, because it verifies the records.
 ///
 /// [critical section]: https://docs.rs/critical-section
 #[derive(Debug)]
@@ -38,9 +38,11 @@ pub struct Journal<'a> {
 }
 
 impl<'a> Journal<'a> {
-    /// Creates a journal that continues with the records in `memory`. `clock` returns the milliseconds since boot.
+    /// Creates a journal backed by `memory`, preserving any records that are already there. `clock` returns the
+    /// milliseconds since boot.
     ///
-    /// [`log!`](crate::log!) only reaches the journal that [`journal!`](crate::journal) declares. Use this function in tests.
+    /// [`log!`](crate::log!) only writes to the journal that [`journal!`](crate::journal) declares. Use this function
+    /// in tests.
     #[must_use]
     pub const fn new<const N: usize>(memory: &'a Memory<N>, clock: fn() -> u32) -> Journal<'a> {
         Journal { raw: memory.raw(), clock, recovered: AtomicBool::new(false) }
@@ -48,8 +50,8 @@ impl<'a> Journal<'a> {
 
     /// Logs the reason for the reset and the version of the firmware. Call it once at startup, as soon as the clock works.
     ///
-    /// The record also contains a hash of the program's code, with which `derrno decode` recognizes the right ELF file. Computing it
-    /// reads all the code once, with interrupts enabled.
+    /// The record also contains a hash of the program's code, which `derrno decode` uses to identify the matching ELF
+    /// file. Computing the hash reads all the code once, with interrupts enabled.
     pub fn log_boot(&self, reason: ResetReason, version: u32) {
         let hash = |hash: u32, word: &u32| (hash.rotate_left(5) ^ word).wrapping_mul(0x9e37_79b1);
         let image = derrno_rt::text().iter().fold(0, hash);
@@ -80,7 +82,8 @@ impl<'a> Journal<'a> {
         self.lock(|raw| raw.confirm(record.sequence));
     }
 
-    /// Returns the number of the current boot, counted from 1. It starts again after a power loss, unless a `Store` continues it.
+    /// Returns the number of the current boot, counted from 1. The count restarts after a power loss, unless a `Store`
+    /// restores it from flash.
     #[must_use]
     pub fn boot_count(&self) -> u16 {
         self.lock(RawJournal::boot)
@@ -155,8 +158,8 @@ pub fn log_watchdog(task: u32) {
     derrno_rt::log(place_of(boot::WATCHDOG), boot::WATCHDOG.native(), 0, Severity::FATAL.number(), &[task]);
 }
 
-// This and its callers are inline so that only a program that calls them refers to the journal's symbol. Otherwise a library that
-// merely enables the feature `logger` would not link.
+// This function and its callers are inline, so the journal's symbol is referenced only by programs that call them.
+// Otherwise a library that merely enables the `logger` feature would not link.
 #[inline]
 fn log_crash(code: Code, site: u32, args: &[u32]) {
     SKIP_CLOCK.store(CRASHED.load(Relaxed), Relaxed);
@@ -164,7 +167,7 @@ fn log_crash(code: Code, site: u32, args: &[u32]) {
     derrno_rt::log(place_of(code), code.native(), site, Severity::FATAL.number(), args);
 }
 
-/// What the macros expand to. This is not part of the API.
+/// Implementation details of the macros. This module is not part of the public API.
 pub mod private {
     pub use derrno_rt as rt;
 

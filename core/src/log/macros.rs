@@ -8,7 +8,8 @@
 /// ```
 ///
 /// - `slots` is the number of records to keep, from 1 to 255. The journal takes `164 + 52 * slots` bytes of RAM.
-/// - `clock` is a `fn() -> u32` that returns the milliseconds since boot. It is called wherever you log, including interrupt handlers.
+/// - `clock` is a `fn() -> u32` that returns the milliseconds since boot. It is called on every log call, including
+///   those in interrupt handlers.
 /// - An optional `section = ".name"` names a linker section that the startup code does not initialize. The default on bare-metal
 ///   targets is `.uninit.derrno`, which `cortex-m-rt` and `riscv-rt` provide. That section moves when the size of the program's
 ///   variables changes. To keep records across a firmware update, use a section at a fixed address.
@@ -26,8 +27,8 @@ macro_rules! journal {
     (@declare $visibility:vis $name:ident, $slots:expr, $clock:expr, $($placement:tt)+) => {
         /// The program's error log.
         $visibility static $name: $crate::log::Journal<'static> = {
-            // SAFETY: the memory consists of atomic integers, so whatever it holds after a reset is valid. `used` keeps the compiler
-            // from assuming that it holds its initializer.
+            // SAFETY: the memory consists of atomic integers, so any contents are valid after a reset. `used` prevents
+            // the compiler from assuming that the memory contains its initial value.
             #[$($placement)+]
             #[unsafe(no_mangle)]
             #[used]
@@ -47,8 +48,9 @@ macro_rules! journal {
 /// Logs an error with the current time, the call site and up to four arguments. It works in any task or interrupt handler, and
 /// never waits for I/O.
 ///
-/// The error is anything that implements [`ToCode`](crate::ToCode), and is borrowed. Each argument is converted with `as u32`. The
-/// call site is recorded on 32-bit Arm and RISC-V; elsewhere it is 0, and repeats are merged by their code alone.
+/// The error is anything that implements [`ToCode`](crate::ToCode), and is borrowed. Each argument is converted with
+/// `as u32`. The call site is recorded on 32-bit Arm and RISC-V; elsewhere it is 0, and repeated errors are merged by
+/// their code alone.
 ///
 /// ```
 /// # derrno::journal!(JOURNAL, slots = 4, clock = || 0);

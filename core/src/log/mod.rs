@@ -24,7 +24,7 @@
 //! | --- | --- | --- |
 //! | log errors, panics and faults to RAM that survives a reset | `journal!`, `log!`, `LogErr`, `crash_handlers!`, `Journal` | `logger` |
 //! | keep them across a power loss | `Store` | `sequential-storage` |
-//! | send them on a byte stream | [`Record::encode_frame`], `Record::to_frame` | `heapless` for the second |
+//! | send them on a byte stream | [`Record::encode_frame`], `Record::to_frame` | `heapless` for `to_frame` |
 //! | send them inside your own postcard messages | `Serialize` and `Deserialize` for [`Record`] | `serde` |
 //! | receive them | [`Record::from_frame`], [`Tracker`] | |
 //! | read them from a RAM dump | `dump::find` | `std` |

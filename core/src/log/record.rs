@@ -1,4 +1,4 @@
-//! Records, and the sequence of numbers that represents one.
+//! Log records, and their encoding as a sequence of integers.
 
 use core::fmt;
 use core::ops::Deref;
@@ -10,7 +10,7 @@ use crate::domain::Domain;
 /// The maximum number of arguments in a record.
 pub const MAX_ARGS: usize = 4;
 
-// The bits of the shape, which is the first field.
+// The bits of the shape: the first encoded field, which indicates which optional fields are present.
 const ARGS: u32 = 7;
 const CONTEXT: u32 = 1 << 3;
 const SITE: u32 = 1 << 4;
@@ -30,7 +30,7 @@ pub struct Record {
     pub args: Args,
     /// The address of an instruction at the call site, or 0 if it is not known.
     pub site: u32,
-    /// The time of the first event, in milliseconds since its boot.
+    /// The time of the first event, in milliseconds since the boot in which it occurred.
     pub time: u32,
     /// The boot in which the first event occurred, counted from 1.
     pub boot: u16,
@@ -40,7 +40,8 @@ pub struct Record {
     pub last_time: u32,
     /// The boot in which the last event occurred. If `count` is 1, it is not encoded and decodes as `boot`.
     pub last_boot: u16,
-    /// The number of events that earlier records account for. See [`Tracker`](super::Tracker).
+    /// The sequence number, which is the total number of events covered by earlier records. See
+    /// [`Tracker`](super::Tracker).
     pub sequence: u32,
     /// The number of events that the device discarded since the previous record.
     pub dropped: u32,
@@ -132,8 +133,8 @@ impl Record {
         }
     }
 
-    /// Reads the fields that follow `shape`. Returns `None` if one is missing or out of range, or if the encoder would have
-    /// chosen another shape.
+    /// Reads the fields that follow `shape`. Returns `None` if one is missing or out of range, or if the encoder would
+    /// have produced a different shape for this record.
     pub(super) fn from_fields(shape: u32, mut next: impl FnMut() -> Option<u32>) -> Option<Record> {
         let narrow = |field: u32| u16::try_from(field).ok();
         let (domain, zigzag) = (Domain::new(narrow(next()?)?), next()?);
@@ -172,7 +173,7 @@ pub struct Args {
 }
 
 impl Args {
-    /// Creates arguments from an array. More than [`MAX_ARGS`] do not compile.
+    /// Creates arguments from an array. An array longer than [`MAX_ARGS`] is a compile error.
     ///
     /// ```compile_fail
     /// let args = derrno::log::Args::new([1, 2, 3, 4, 5]);
@@ -197,7 +198,7 @@ impl Args {
         (args.len() <= MAX_ARGS).then_some(Args { words, len: args.len() as u8 })
     }
 
-    /// Creates arguments from words that are 0 after the first `len`.
+    /// Creates arguments from the first `len` words of a zero-padded array.
     pub(super) fn from_padded(words: [u32; MAX_ARGS], len: u32) -> Args {
         Args { words, len: len.min(MAX_ARGS as u32) as u8 }
     }

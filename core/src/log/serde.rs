@@ -1,4 +1,4 @@
-//! A record as a serde tuple, which postcard encodes to the bytes that a frame contains.
+//! Serializes a record as a tuple. With postcard, the result is identical to the payload of a frame.
 
 use core::fmt;
 

@@ -15,7 +15,8 @@ use crate::vocabulary::Severity;
 /// The length of the bookmark that starts each item: a boot number and a sequence number.
 const BOOKMARK: usize = 6;
 
-/// Room for an item of any format version, padded to the largest flash word. Some flash drivers require aligned buffers.
+/// A buffer large enough for an item of any format version, padded to the largest flash word. Some flash drivers
+/// require aligned buffers.
 #[repr(align(4))]
 struct Buffer([u8; 160]);
 
@@ -45,12 +46,14 @@ impl Buffer {
 /// # fn main() {}
 /// ```
 ///
-/// A record leaves the journal only after it is in flash, and leaves flash only when you confirm it. If the power fails or a future is
-/// cancelled in between, the record may be delivered twice, which [`Tracker`](super::Tracker) and `derrno decode` recognize. Do not
-/// also drain the journal directly: each record goes to only one of the two.
+/// A record leaves the journal only after it is in flash, and leaves flash only when you confirm it. If the power fails
+/// or a future is cancelled in between, the record may be delivered twice, which [`Tracker`](super::Tracker) and
+/// `derrno decode` recognize. Do not also drain the journal directly: a record that you remove from the journal is
+/// never saved to flash.
 ///
-/// Repeats are merged only while they are in RAM, so the interval between calls to [`save`](Self::save) determines both the flash
-/// wear and how much a power loss can take with it. A reset loses nothing either way. The firmware guide has measurements.
+/// Repeated errors are merged only while they are in RAM, so the interval between calls to [`save`](Self::save)
+/// determines both the flash wear and how many records a power loss can destroy. A reset loses no records, regardless
+/// of the interval. The firmware guide has measurements.
 ///
 /// The flash must allow a word to be written twice between erases. Most serial NOR flash and the nRF52's internal flash do; flash with
 /// error-correcting codes does not.
@@ -141,15 +144,16 @@ impl<'a, F: MultiwriteNorFlash> Store<'a, F> {
 
     /// Moves the journal's records to flash and returns how many it moved.
     ///
-    /// Stored records are never overwritten. The last quarter of the range is reserved for fatal records. A record for which there is
-    /// no room is not an error: it stays in the journal until the store has been drained.
+    /// Stored records are never overwritten. The last quarter of the range is reserved for fatal records. A full store
+    /// is not an error: a record that does not fit stays in the journal until the store has been drained.
     ///
     /// # Errors
     ///
     /// See [`StoreError`].
     pub async fn save(&mut self) -> Result<usize, StoreError<F::Error>> {
         let reserve = self.queue.flash_range().len() as u32 / 4;
-        // This many records include all that the journal holds now. Without a limit, an error storm would never let the call return.
+        // The limit covers every record that is currently in the journal. Without it, an error storm could prevent the
+        // call from returning.
         let limit = self.journal.lock(|raw| raw.capacity()) + 1;
         for saved in 0..limit {
             let minimum =

@@ -2,7 +2,7 @@
 
 use super::record::Record;
 
-/// Follows the sequence numbers of the records from one device.
+/// Tracks the sequence numbers of the records from one device.
 ///
 /// ```
 /// use derrno::{Code, Domain, log::{Arrival, Record, Tracker}};
@@ -20,16 +20,18 @@ pub struct Tracker {
 /// How a record relates to the one before it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Arrival {
-    /// Nothing is known to be missing. This is also the result for the first record and for records without a number.
+    /// Nothing is known to be missing. This is also the result for the first record and for records without a sequence
+    /// number.
     InOrder,
     /// The device sent the previous record again. Do not count it twice.
     Duplicate,
     /// Records were lost in transit.
     Gap {
-        /// The number of events that they accounted for.
+        /// The number of events in the lost records.
         missing: u32,
     },
-    /// The numbering started again, usually because the journal lost power. Whatever it held at that time is lost.
+    /// The sequence numbers restarted, usually because the device lost power. Any records in the journal at that time
+    /// are lost.
     Restart {
         /// The number of events lost in transit since the restart.
         missing: u32,
@@ -37,7 +39,7 @@ pub enum Arrival {
 }
 
 impl Tracker {
-    /// Creates a tracker that has seen no record.
+    /// Creates a tracker that has not seen any records.
     #[must_use]
     pub const fn new() -> Tracker {
         Tracker { previous: None }

@@ -6,29 +6,29 @@
 //! ```text
 //! region = domains[domain]
 //! slot   = region.first + (native number * region.factor >> 32 & region.mask)
-//! answer = region.unlisted xor (the word in the slot, if its number is the native one; otherwise 0)
+//! result = region.unlisted xor (the slot's value if the slot's number equals the native number, otherwise 0)
 //! ```
 //!
 //! Each code has a slot in the region of its domain. The slot holds the code's verdict XOR the domain's verdict for
 //! unlisted numbers. A factor near 2^32 keeps adjacent numbers in the same cache line. Regions may overlap, and the
-//! generator ensures that no number finds the code of another domain.
+//! generator ensures that a lookup never matches a code from another domain.
 //!
 //! For example, ZooKeeper's region has the factor 2^32 and the mask 127, so -4 maps to slot 124. That slot holds -4 and
 //! 0x8032cc1a, and XOR with `unlisted` (0x8000a801) gives the verdict 0x0032641b. 4711 maps to slot 103, which holds
 //! another number, so its verdict is `unlisted`.
 //!
-//! If unlisted numbers fall back to a primary code (SQLite, SQLSTATE, mbedTLS), `unlisted` is `DELEGATE`, and a rarely taken
-//! branch calls the domain's own lookup. The same applies if a domain has so many scattered codes that a few have no
-//! slot.
+//! If unlisted numbers fall back to a primary code (SQLite, SQLSTATE, mbedTLS), `unlisted` is `DELEGATE`, and a rarely
+//! taken branch calls the per-domain lookup function. The same applies if a domain has so many scattered codes that a
+//! few have no slot.
 //!
-//! Other builds call each domain's own lookup, which takes less flash.
+//! Other builds use the per-domain lookup functions, which take less flash.
 
 use crate::domain::{Domain, domains};
 use crate::verdict::Verdict;
 
 /// Returns the verdict of a native number, in constant time.
 ///
-/// An unlisted number gets its domain's fallback. A domain that is unknown, custom or disabled gives
+/// An unlisted number gets its domain's fallback verdict. For an unknown, custom or disabled domain, the kind is
 /// [`Kind::UNKNOWN`](crate::Kind::UNKNOWN). Both results are marked [unlisted](Verdict::is_unlisted).
 ///
 /// ```
@@ -51,7 +51,7 @@ pub(super) use hashed::row;
 
 macro_rules! lookups {
     ($($(#[$doc:meta])* $number:literal $ident:ident $module:ident $feature:literal $space:ident;)*) => {
-        /// Calls the domain's own lookup.
+        /// Dispatches to the per-domain lookup function.
         #[cfg(any(test, not(all(target_pointer_width = "64", feature = "all"))))]
         const fn by_domain(domain: Domain, native: i32) -> Verdict {
             match domain.number() {
@@ -92,13 +92,13 @@ mod hashed {
         }
         let region = &DOMAINS[number];
         let (listed, word) = SLOTS[region.slot(native) & (SLOTS.len() - 1)];
-        // All ones if the numbers are equal. A comparison would compile to a branch.
+        // The mask is all ones if the numbers are equal, and 0 otherwise. A comparison would compile to a branch.
         let same = (((native ^ listed) as u32 as u64).wrapping_sub(1) >> 32) as u32;
         let verdict = region.unlisted ^ (word & same);
         if verdict == DELEGATE { classify_in_domain(number, native) } else { Verdict::from_bits(verdict) }
     }
 
-    /// The index of a code's base row in the table of its domain.
+    /// Returns the index of a code's base row in its domain's table.
     #[inline(always)]
     pub(in crate::lookup) fn row(domain: Domain, native: i32) -> Option<u16> {
         let region: &Region = DOMAINS.get(domain.number() as usize)?;
@@ -115,7 +115,7 @@ mod hashed {
 mod tests {
     use super::*;
 
-    /// The combined table and the per-domain lookups are generated separately, so each checks the other.
+    /// The combined table and the per-domain lookups are generated separately, so comparing them tests both.
     #[test]
     fn combined_table_matches_domain_lookups() {
         for number in 0..=u16::MAX {

@@ -1,10 +1,10 @@
-//! Finds one column of a domain's table by the domain's number.
+//! Looks up a single column of a domain's table by domain number.
 //!
 //! The linker keeps whatever a reachable static points to, and a [`Table`](crate::Table) points to every column. Each
 //! function here refers to a single column, so a program links only the columns that it reads. The functions are always
-//! inlined, so a caller that names its domain links only that domain's column.
+//! inlined, so a caller that passes a constant domain links only that domain's column.
 //!
-//! Each returns `None` for a domain that is unknown, custom, or disabled by its cargo feature.
+//! Each function returns `None` for a domain that is unknown, custom, or disabled by its cargo feature.
 
 use crate::domain::{Domain, domains};
 use crate::table::generated::{Attributes, NameIndex, RowIndex, Strings, Texts, Variants};
@@ -23,7 +23,7 @@ macro_rules! columns {
             context_patterns CONTEXT_PATTERNS [(u16, &'static str)],
         );
 
-        /// The verdict that a context gives to all unlisted numbers of a domain, if it has one.
+        /// Returns the fallback verdict for a domain's unlisted numbers in this context, if the context defines one.
         #[inline(always)]
         pub(super) fn unlisted_in(domain: Domain, context: u16) -> Option<Verdict> {
             match (domain.number(), context) {

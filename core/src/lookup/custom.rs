@@ -18,7 +18,7 @@ pub(super) fn find(domain: Domain) -> Option<&'static Table> {
     Table::registered().find(|table| table.domain() == domain)
 }
 
-/// The reason why a table could not be registered.
+/// An error returned when registering a table fails.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum RegisterError {
@@ -27,7 +27,7 @@ pub enum RegisterError {
     /// The name is invalid or belongs to a built-in domain. A name starts with a letter and has only lower-case letters,
     /// digits and `_`.
     BadName,
-    /// The table with this name already has the number or the name.
+    /// The domain number or name is already in use. The value is the name of the conflicting table.
     Taken(&'static str),
     /// The registry already holds 64 tables.
     Full,
@@ -51,15 +51,16 @@ impl fmt::Display for RegisterError {
 impl core::error::Error for RegisterError {}
 
 impl Table {
-    /// Registers a custom table for the rest of the program's life.
+    /// Registers a custom table for the lifetime of the program.
     ///
-    /// [`Code`](crate::Code) then knows its names and verdicts, and prints and parses its codes. [`Domain::by_name`] and
-    /// [`Table::for_domain`] find it too. [`classify`](crate::classify) is a `const fn` and only knows the built-in tables.
+    /// [`Code`](crate::Code) can then look up, print and parse the table's codes. [`Domain::by_name`] and
+    /// [`Table::for_domain`] also find the table. [`classify`](crate::classify) is a `const fn` and uses only the
+    /// built-in tables.
     ///
     /// # Errors
     ///
-    /// Fails if the number or the name is invalid or taken, or if the registry is full. Registering the same table again
-    /// succeeds.
+    /// Fails if the domain number or name is invalid or already in use, or if the registry is full. Registering the
+    /// same table again succeeds.
     ///
     /// ```
     /// # #[cfg(feature = "derive")] {
@@ -89,7 +90,7 @@ impl Table {
             return Err(RegisterError::BadName);
         }
         for slot in &ALL {
-            // If another thread fills the slot first, its table stays and this one tries the next slot.
+            // If another thread fills the slot first, this thread moves on to the next slot.
             let other = slot.get_or_init(|| self);
             if core::ptr::eq(*other, self) {
                 return Ok(());
@@ -101,7 +102,7 @@ impl Table {
         Err(RegisterError::Full)
     }
 
-    /// Returns the registered tables in the order of their registration.
+    /// Returns the registered tables in registration order.
     pub fn registered() -> impl Iterator<Item = &'static Table> {
         ALL.iter().map_while(OnceLock::get).copied()
     }

@@ -20,7 +20,7 @@ use crate::verdict::Verdict;
 
 /// An error that has a [`Code`]. The logger and the retry loop accept any such error.
 ///
-/// With the feature `derive`, this trait can be derived for an error enum.
+/// With the `derive` feature, this trait can be derived for an error enum.
 pub trait ToCode {
     /// Returns the code of the error.
     fn code(&self) -> Code;
@@ -50,7 +50,7 @@ impl<T: ToCode + ?Sized> ToCode for &T {
     }
 }
 
-/// Returns the registered table of a custom domain. Without the feature `custom` there is none.
+/// Returns the registered table of a custom domain. Always returns `None` without the `custom` feature.
 #[inline(always)]
 fn registered(domain: Domain) -> Option<&'static Table> {
     #[cfg(feature = "custom")]
@@ -72,7 +72,7 @@ impl Domain {
         Domain::listed(name)
     }
 
-    /// The name of a built-in or registered domain, or `""`.
+    /// Returns the name of a built-in or registered domain, or `""` for any other domain.
     #[inline]
     fn any_name(self) -> &'static str {
         registered(self).map_or(self.name(), Table::name)
@@ -123,7 +123,7 @@ impl Code {
         self
     }
 
-    /// The domain and the index of the code's row in the built-in tables.
+    /// Returns the domain and the index of the code's row in the built-in tables.
     #[inline(always)]
     pub(crate) fn locate(self) -> Option<(Domain, u16)> {
         #[cfg(all(target_pointer_width = "64", feature = "all"))]
@@ -134,13 +134,13 @@ impl Code {
         Some((code.domain(), columns::rows(code.domain())?.find(code.native(), code.context())?))
     }
 
-    /// The row of the code in a registered table.
+    /// Returns the code's row in a registered custom table.
     #[inline(always)]
     fn custom_row(self) -> Option<Row> {
         registered(self.domain())?.row_in(self.native(), self.context())
     }
 
-    /// The code's string in a column of the built-in tables, with its NUL terminator.
+    /// Returns the code's string from one column of the built-in tables, with its NUL terminator.
     #[inline(always)]
     fn c_string(self, column: impl Fn(Domain) -> Option<&'static Strings>) -> Option<&'static str> {
         let (domain, row) = self.locate()?;
@@ -165,8 +165,8 @@ impl Code {
         }
     }
 
-    /// Returns the verdict of the code in its context, in constant time. An unlisted code gets the fallback of its
-    /// domain and context.
+    /// Returns the verdict of the code in its context, in constant time. An unlisted code gets the fallback verdict for
+    /// its domain and context.
     #[inline]
     #[must_use]
     pub fn verdict(self) -> Verdict {
@@ -187,7 +187,7 @@ impl Code {
         if base.is_unlisted() { columns::unlisted_in(domain, context).unwrap_or(base) } else { base }
     }
 
-    /// Returns upstream's name for the code, or `None` if it is unlisted.
+    /// Returns the code's name in the upstream system, or `None` if it is unlisted.
     #[inline]
     #[must_use]
     pub fn name(self) -> Option<&'static str> {
@@ -197,7 +197,7 @@ impl Code {
         }
     }
 
-    /// Returns one sentence that says what happened and what to do, or `None` if the code is unlisted.
+    /// Returns a one-sentence message that describes what happened and what to do, or `None` if the code is unlisted.
     #[inline]
     #[must_use]
     pub fn message(self) -> Option<&'static str> {
@@ -223,14 +223,14 @@ impl Code {
         self.c_string(columns::messages)
     }
 
-    /// Returns the nearest errno. For an unlisted code, that is the errno of its verdict's kind.
+    /// Returns the closest errno. For an unlisted code, that is the errno of its verdict's kind.
     #[inline]
     #[must_use]
     pub fn errno(self) -> Errno {
         self.attributes().map_or_else(|| self.verdict().kind().errno(), |attributes| attributes.errno)
     }
 
-    /// Whether the peer closes the connection with this error. Returns `false` for an unlisted code.
+    /// Returns whether the peer closes the connection after this error. Returns `false` for an unlisted code.
     #[inline]
     #[must_use]
     pub fn closes(self) -> bool {
@@ -249,8 +249,8 @@ impl Code {
         Some(self.row()?.raised_as()?.code())
     }
 
-    /// Whether this code is the class `ancestor` or a subclass of it, or is raised as such a class. Returns `false` if
-    /// either code is unlisted.
+    /// Returns whether this code is the class `ancestor` or a subclass of it, or is raised as such a class. Returns
+    /// `false` if either code is unlisted.
     ///
     /// ```
     /// use derrno::{Code, Domain};

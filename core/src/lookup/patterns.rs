@@ -1,11 +1,12 @@
-//! Selects a code by the text that came with it. The log recognizer in `derrno-text` uses the same patterns.
+//! Looks up a code by its error text. The log recognizer in `derrno-text` uses the same patterns.
 
 use super::{columns, registered};
 use crate::code::Code;
 use crate::domain::Domain;
 use crate::table::{Row, Table, pattern};
 
-/// The first four bytes of other protocols, read as a length. Such a length means a wrong port, not a limit that is too low.
+/// The values that result from reading the first four bytes of another protocol as a length prefix. Such a length in an
+/// error text indicates a connection to the wrong port, rather than a size limit that is too low.
 pub const FOREIGN_LENGTHS: &[&str] = &[
     "1213486160", // HTTP
     "1195725856", // GET and a space
@@ -17,7 +18,7 @@ pub const FOREIGN_LENGTHS: &[&str] = &[
     "1347569952", // PRI and a space, of HTTP/2
     "1129270862", // CONN
     "1397966893", // SSH-
-    "369295616",  // a TLS hello: 16 03 01 00
+    "369295616",  // a TLS handshake record: 16 03 01 00
     "369295617",
     "369295618",
     "369295619",
@@ -28,19 +29,22 @@ pub const FOREIGN_LENGTHS: &[&str] = &[
     "352518400", // 15 03 01 00
 ];
 
-/// A number only counts as a length if one of these words is in the 40 bytes before it. It could otherwise be a timestamp.
+/// A number is treated as a length only if one of these keywords appears in the preceding 40 bytes. This avoids
+/// mistaking a timestamp for a length.
 pub const LENGTH_KEYWORDS: &[&str] =
     &["len", "size", "larger", "exceed", "max", "limit", "frame", "packet", "bytes"];
 
 impl Domain {
-    /// Returns the code whose text matches what upstream sent with `native`, or with any number if `native` is `None`.
+    /// Looks up a code by matching an error text against the domain's patterns. If `native` is given, only codes with
+    /// that number are considered.
     ///
-    /// If several texts match, the one with the longest literal part wins. A text that is all variable (`{err}`) matches
-    /// only with its own number. A domain without texts matches its names instead. Case is ignored, and so is the
-    /// location that `nats_GetLastError` puts before its text, such as `(js.c:535): `.
+    /// If several patterns match, the one with the most literal characters wins. A pattern that consists only of a
+    /// placeholder (`{err}`) matches only if `native` is its code's number. If the domain has no patterns, its code
+    /// names are matched instead. Matching is case-insensitive, and ignores the source location that
+    /// `nats_GetLastError` prepends, such as `(js.c:535): `.
     ///
-    /// This takes time proportional to the number of texts. It links only the texts, and only those of one domain if
-    /// `self` is a constant.
+    /// The running time is proportional to the number of patterns. This method links only the patterns, and only one
+    /// domain's patterns if `self` is a constant.
     #[inline(always)]
     #[must_use]
     pub fn by_pattern(self, native: Option<i32>, text: &[u8]) -> Option<Code> {
@@ -51,17 +55,18 @@ impl Domain {
         Some(Code::new(self, row.native).in_context(row.context))
     }
 
-    /// Returns the code that an error text identifies, given the number `native` that came with it, if any. The first
-    /// rule that applies wins:
+    /// Identifies a code from an error text and, if available, the accompanying error number `native`. The first rule
+    /// that applies wins:
     ///
-    /// 1. A length in the text spells `HTTP`, `GET `, or the first bytes of TLS. The port is then wrong, whatever the number
-    ///    says, and the result is `errno:71@8`, or `None` without the feature `errno`.
-    /// 2. The text of a row matches; see [`Domain::by_pattern`].
-    /// 3. The text identifies a context in which the number has a variant. It may name the call that failed, for example,
-    ///    or say that nothing was sent.
+    /// 1. The text reports a length whose four bytes are `HTTP`, `GET ` or the start of a TLS record. This indicates a
+    ///    connection to the wrong port, so `native` is ignored and the result is `errno:71@8`, or `None` without the
+    ///    `errno` feature.
+    /// 2. The text matches one of the domain's patterns; see [`Domain::by_pattern`].
+    /// 3. The text identifies a context in which the number has a variant. For example, the text may name the call that
+    ///    failed, or state that the request was not sent.
     ///
-    /// Rule 3 describes a single attempt. If your client retries by itself, or a server passes on the error of its own
-    /// call, an earlier write may still have been applied. Use [`Domain::by_pattern`] in that case.
+    /// Rule 3 describes a single attempt. If your client retries internally, or a server forwards an error from a
+    /// downstream call, an earlier write may still have been applied. Use [`Domain::by_pattern`] in that case.
     ///
     /// ```
     /// # #[cfg(feature = "all")] {
@@ -130,7 +135,7 @@ fn has_foreign_length(text: &[u8]) -> bool {
         let before = text.get(usize::saturating_sub(at, 40)..at).unwrap_or(&[]);
         at += digits.len() + 1;
         FOREIGN_LENGTHS.iter().any(|length| length.as_bytes() == digits)
-            && LENGTH_KEYWORDS.iter().any(|word| has(before, word))
+            && LENGTH_KEYWORDS.iter().any(|word| contains_ignore_case(before, word))
     })
 }
 
@@ -147,18 +152,19 @@ fn wrong_port_row() -> Option<Row> {
     None
 }
 
-/// The contexts whose patterns appear in a text. The name of a call only counts directly before the last part of the
-/// text, as in `dial tcp: connect: timed out`.
+/// Returns the contexts whose patterns appear in an error text. A call name matches only if it directly precedes the
+/// last colon-separated segment, as in `dial tcp: connect: timed out`.
 fn contexts(patterns: &[(u16, &str)], text: &[u8]) -> impl Iterator<Item = u16> {
     let last = text.windows(2).rposition(|pair| pair == b": ").map_or(0, |at| at + 2);
     let appears = move |pattern: &str| match pattern.ends_with(": ") {
         true => ends_with_call(text.get(..last).unwrap_or(&[]), pattern),
-        false => has(text, pattern),
+        false => contains_ignore_case(text, pattern),
     };
     patterns.iter().filter(move |(_, pattern)| appears(pattern)).map(|(context, _)| *context)
 }
 
-/// Whether a text ends with this call, in any case. `disconnect: ` is not `connect: `.
+/// Returns whether `text` ends with the call name `call`, ignoring case. The match must start at a word boundary, so
+/// `connect: ` does not match `disconnect: `.
 #[must_use]
 pub fn ends_with_call(text: &[u8], call: &str) -> bool {
     let parts = text.len().checked_sub(call.len()).and_then(|at| text.split_at_checked(at));
@@ -167,7 +173,7 @@ pub fn ends_with_call(text: &[u8], call: &str) -> bool {
     })
 }
 
-/// Whether a text contains these words, ignoring case.
-fn has(text: &[u8], words: &str) -> bool {
-    (0..text.len()).filter_map(|at| text.get(at..)).any(|rest| pattern::starts_with(rest, words.as_bytes()))
+/// Returns whether `text` contains `phrase`, ignoring case.
+fn contains_ignore_case(text: &[u8], phrase: &str) -> bool {
+    (0..text.len()).filter_map(|at| text.get(at..)).any(|rest| pattern::starts_with(rest, phrase.as_bytes()))
 }

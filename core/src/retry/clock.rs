@@ -1,10 +1,10 @@
-//! Time and randomness for the loop.
+//! The time source and random number generator of the retry loop.
 
-/// The time, the sleep and the randomness that [`Retry::run_async`](super::Retry::run_async) uses.
+/// Provides the current time, sleeping and random numbers to [`Retry::run_async`](super::Retry::run_async).
 ///
 /// With `std`, any sleep function such as `tokio::time::sleep` is a clock that reads `std::time::Instant`. On a device,
 /// use `DelayClock`. Implement the trait yourself for simulated time, which includes tokio's paused clock. All requests
-/// that share a [`Throttle`](super::Throttle) must read the same time.
+/// that share a [`Throttle`](super::Throttle) must use the same time source.
 pub trait Clock {
     /// Returns a monotonic time in milliseconds. It may wrap at 2^32.
     fn now_ms(&mut self) -> u32;
@@ -49,7 +49,7 @@ pub struct DelayClock<D, N> {
 impl<D: embedded_hal_async::delay::DelayNs, N: FnMut() -> u64> DelayClock<D, N> {
     /// Creates a clock. `uptime_ms` must return milliseconds, not ticks.
     ///
-    /// `seed` should differ between devices, so that a fleet does not retry in step. A serial number is enough.
+    /// `seed` should differ between devices, so that a fleet does not retry in lockstep. A serial number is enough.
     pub const fn new(delay: D, uptime_ms: N, seed: u32) -> Self {
         DelayClock { delay, uptime_ms, state: seed }
     }

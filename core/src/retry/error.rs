@@ -1,13 +1,14 @@
-//! The errors that go into the loop, and the one that comes out.
+//! The error types that the retry loop accepts and returns.
 
 use core::fmt;
 
 use super::{Outcome, StopReason};
 use crate::{Code, ToCode, Verdict};
 
-/// What the loop needs to know about a failed attempt.
+/// A description of a failed attempt, as input to the retry loop.
 ///
-/// Build one in [`Retry::classify_with`](super::Retry::classify_with) if you know more than the code says:
+/// Build one in [`Retry::classify_with`](super::Retry::classify_with) if you have more information than the error code
+/// provides:
 ///
 /// ```
 /// use derrno::retry::Failure;
@@ -54,7 +55,7 @@ impl Failure {
     }
 }
 
-/// An error that the loop understands. Every [`ToCode`] type is one, and so is `std::io::Error`.
+/// An error that the retry loop can classify. It is implemented for every [`ToCode`] type and for `std::io::Error`.
 pub trait Classify {
     /// Describes the failed attempt.
     fn classify(&self) -> Failure;
@@ -77,18 +78,18 @@ impl Classify for Failure {
 impl Classify for std::io::Error {
     fn classify(&self) -> Failure {
         let wrapped = self.get_ref().and_then(|inner| inner.downcast_ref::<Code>()).copied();
-        // `last_os_error` returns 0 after a failure that did not set errno. That must not read as a success.
+        // `last_os_error` returns 0 after a failure that did not set errno. That must not be classified as a success.
         let from_os = || self.raw_os_error().filter(|number| *number != 0).map(crate::errno::code);
         Failure::new(&wrapped.or_else(from_os).unwrap_or(Code::new(crate::errno::DOMAIN, -1)))
     }
 }
 
-/// The error of a request for which no attempt returned `Ok`.
+/// The error returned by the retry loop when no attempt returned `Ok`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct RetryError<E> {
-    /// Whether the request was applied. This is [`Outcome::Done`] if the error itself says so, as "duplicate message"
-    /// does: the request was applied, but there is no value to return.
+    /// Whether the request was applied. This is [`Outcome::Done`] if the error shows that the request was applied, as
+    /// "duplicate message" does. In that case there is no value to return.
     pub outcome: Outcome,
     /// Why the loop stopped; `None` if the outcome is done.
     pub reason: Option<StopReason>,
@@ -101,7 +102,7 @@ pub struct RetryError<E> {
 }
 
 impl<E> RetryError<E> {
-    /// Returns whether the request may have been applied, whatever the last error says.
+    /// Returns whether the request may have been applied, taking all attempts into account.
     #[must_use]
     pub fn in_doubt(&self) -> bool {
         self.outcome == Outcome::InDoubt

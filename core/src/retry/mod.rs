@@ -13,20 +13,21 @@
 //! # }
 //! ```
 //!
-//! You supply a timeout and a [`Situation`](crate::Situation), which says whether the request is safe to repeat.
-//! Everything else follows from the error code. *In doubt* means that the request may have been applied: tell your user,
-//! and do not retry it without verifying.
+//! You supply a timeout and a [`Situation`](crate::Situation), which describes whether the request is safe to retry.
+//! All other decisions are based on the error code. *In doubt* means that the request may have been applied: report
+//! this to the user, and verify whether it was applied before retrying it.
 //!
-//! Doubt belongs to the request, not to the last error. If the first attempt times out and the second is rejected, the
-//! first may still have been applied, and the outcome is in doubt.
+//! The outcome takes all attempts into account, not only the last error. If the first attempt times out and the second
+//! is rejected, the first may still have been applied, and the outcome is in doubt.
 //!
-//! The loop is `Retry`. It needs the feature `std`, or `embedded-hal-async` on a device. Requests to one server should
-//! share a `Throttle`; see [`ThrottleState`] for how long they wait. `docs/RETRY.md` in the repository is the guide.
+//! `Retry` implements the retry loop. It requires the `std` feature, or `embedded-hal-async` on a device. Requests to
+//! one server should share a `Throttle`; see [`ThrottleState`] for how long they wait. For a guide, see `docs/RETRY.md`
+//! in the repository.
 //!
 //! # Without the loop
 //!
-//! The loop drives two small states, which an event loop or firmware can also use directly: a [`Request`] for each
-//! operation and a [`ThrottleState`] for each server. They use no clock, heap or lock.
+//! The loop drives two small state machines, which an event loop or firmware can also use directly: a [`Request`] for
+//! each operation and a [`ThrottleState`] for each server. They use no clock, heap or lock.
 //!
 //! ```
 //! # fn now() -> u32 { 0 }
@@ -56,16 +57,17 @@
 //!
 //! # How a result is handled
 //!
-//! 1. A code that means "call again to continue" is not a result. The same call is made again after 1 to 32 ms.
-//! 2. The throttle records what the response says about the server.
-//! 3. A success, or an error that says the request was already applied, ends it as done.
+//! 1. A code that means "the operation is still in progress" does not end the attempt. The same call is made again
+//!    after 1 to 32 ms.
+//! 2. The throttle records the server health that the response indicates.
+//! 3. A success, or an error that shows that the request was already applied, ends the request as done.
 //! 4. Any effect other than "not applied" puts the request in doubt, until it is verified or succeeds.
 //! 5. An unlisted code stops the request.
-//! 6. So does advice that rules out a retry, unless an earlier attempt may have caused the error and the caller can
-//!    verify that. A lost transaction is redone from its start or not at all.
+//! 6. Advice that rules out a retry also stops the request, unless an earlier attempt may have caused the error and the
+//!    caller can verify that. A lost transaction is redone from its start or not at all.
 //! 7. A lost session stops the request, unless the caller can renew it.
 //! 8. If the request is in doubt and a retry could apply it twice, it is verified first, or it stops.
-//! 9. If the next step would come at or after the deadline, the request stops now.
+//! 9. If the next step would come at or after the deadline, the request stops immediately.
 
 #[cfg(any(feature = "std", feature = "embedded-hal-async"))]
 mod clock;
@@ -106,10 +108,10 @@ pub const NO_TIMEOUT: u32 = u32::MAX;
 pub enum Step {
     /// Send the request, and report the result.
     Send,
-    /// Run the whole transaction from its start, and report the result. This needs
+    /// Run the whole transaction from its start, and report the result. This requires
     /// [`CAN_REDO`](crate::Situation::CAN_REDO).
     Redo,
-    /// Check whether the request was applied, and report that. This needs [`Request::with_verify`].
+    /// Check whether the request was applied, and report the result. This requires [`Request::with_verify`].
     Verify,
     /// Poll again after this many milliseconds, which is at least 1. Polling earlier is harmless.
     Wait(u32),
@@ -148,7 +150,7 @@ impl fmt::Display for Outcome {
     }
 }
 
-/// Why a request stopped without being done.
+/// The reason why a request stopped without succeeding.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "defmt", derive(defmt::Format))]
 #[non_exhaustive]
@@ -224,15 +226,16 @@ impl fmt::Display for StopReason {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "defmt", derive(defmt::Format))]
 pub enum Verification<T = ()> {
-    /// The check failed or was inconclusive. It is repeated after a backoff.
+    /// The check failed or was inconclusive. The check is retried after a backoff delay.
     Unknown,
-    /// This request, not another client's, was applied. The loop returns the value.
+    /// This request was applied, as opposed to an identical request from another client. The retry loop returns the
+    /// contained value.
     Applied(T),
     /// No part of the request was applied. The read must be authoritative: a stale replica can cause a duplicate write.
     NotApplied,
 }
 
-/// Maps `random` to a number below `n`, or to 0 if `n` is 0. It is enough for the low 15 bits to be random.
+/// Maps `random` to a number below `n`, or to 0 if `n` is 0. Only the low 15 bits of `random` need to be random.
 ///
 /// This uses two 16-bit products because a Cortex-M0 has no 64-bit multiplication.
 #[cfg_attr(not(target_pointer_width = "64"), inline(never))]

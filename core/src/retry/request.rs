@@ -1,27 +1,29 @@
 //! The state machine of one request, from its first attempt to its outcome.
 
 use super::retry_after::NEVER;
-use super::throttle::{Applicant, FAILOVER_MS, Incident, MAX_HOLD_MS, ThrottleState};
+use super::throttle::{FAILOVER_MS, Incident, MAX_HOLD_MS, SlotRequest, ThrottleState};
 use super::{NO_TIMEOUT, Outcome, Step, StopReason, Verification, jitter, until};
 use crate::health::Health;
 use crate::kind::Kind;
 use crate::verdict::Verdict;
 use crate::vocabulary::{Advice, Effect, Lost, Situation};
 
-/// The longest timeout and the longest wait: half the range of the clock, less a minute in case it steps back.
+/// The longest timeout and the longest wait: half the range of the clock, minus a minute in case the clock steps
+/// backward.
 const MAX_TIMEOUT_MS: u32 = i32::MAX as u32 - 0xffff;
-/// How long after an attempt has failed it may still reach the server and be applied.
+/// How long a failed attempt may remain in transit and still be applied by the server.
 const LATE_ARRIVAL_MS: u32 = 3_000;
 /// How long a [`Situation::DEDUP`] request may be resent: servers remember an ID for two minutes.
 const DEDUP_MS: u32 = 120_000 - LATE_ARRIVAL_MS;
-/// A timeout below this is short: waits are limited to an eighth of it.
+/// If the timeout is below this threshold, each wait is limited to an eighth of the timeout.
 const SHORT_TIMEOUT_MS: u32 = 4_000;
 /// The longest pause while a cluster that responds "not the leader" may be holding an election.
 const ELECTION_PROBE_MS: u32 = 400;
 /// The wait that `poll` returns while a result is outstanding.
 const IN_FLIGHT_WAIT_MS: u32 = 1_000;
 
-// What the request does next. These are integers, not an enum, because C owns the memory; any other value is finished.
+// What the request does next. These are integers, not an enum, because C callers own the memory. Any other value is
+// treated as finished.
 const FINISHED: u8 = 0;
 const SEND: u8 = 1;
 const REDO: u8 = 2;
@@ -35,8 +37,8 @@ const APPLIED: u8 = 1;
 const IN_DOUBT: u8 = 2;
 /// An attempt or a verification has started and has not been reported.
 const IN_FLIGHT: u8 = 4;
-/// The one retry without a wait has been used.
-const RETRIED_AT_ONCE: u8 = 8;
+/// The single immediate retry has been used.
+const RETRIED_IMMEDIATELY: u8 = 8;
 /// No other request uses the throttle.
 const UNSHARED: u8 = 16;
 /// The caller can verify whether the request was applied.
@@ -44,11 +46,11 @@ const CAN_VERIFY: u8 = 32;
 
 /// The state machine of one request. It has no clock, lock or source of randomness of its own.
 ///
-/// Call [`poll`](Self::poll) to learn what to do, and report each result exactly once. `now` is a monotonic time in
+/// Call [`poll`](Self::poll) to get the next step, and report each result exactly once. `now` is a monotonic time in
 /// milliseconds that may wrap. `random` is any random number with at least 15 random low bits; it is not used after a
 /// success. Pass the same [`ThrottleState`] to every call. See the [module documentation](super) for an example.
 ///
-/// Every bit pattern is valid, and all-zero bytes are a request that has failed.
+/// Every bit pattern is valid, and an all-zero value represents a failed request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(C)]
 pub struct Request {
@@ -73,14 +75,14 @@ pub struct Request {
     epoch: u8,
     /// How many verifications have been inconclusive.
     verifications: u8,
-    /// How often the current attempt has been continued.
+    /// How many times the current attempt has been continued after [`Advice::CONTINUE`].
     continuations: u8,
 }
 
 impl Request {
     /// Creates a request that may be retried for `timeout_ms` milliseconds, or indefinitely with [`NO_TIMEOUT`].
     ///
-    /// A timeout of 0 allows one attempt. A timeout above 24.8 days is reduced to that.
+    /// A timeout of 0 allows one attempt. Finite timeouts are capped at 24.8 days.
     #[must_use]
     pub const fn new(now: u32, timeout_ms: u32, situation: Situation) -> Request {
         let too_long = timeout_ms > MAX_TIMEOUT_MS && timeout_ms != NO_TIMEOUT;
@@ -105,7 +107,8 @@ impl Request {
 
     /// Declares that the caller can check whether the request was applied, which enables [`Step::Verify`].
     ///
-    /// It has no effect on a [`Situation::NON_ATOMIC`] request: finding one step, or not finding it, says nothing about the others.
+    /// It has no effect on a [`Situation::NON_ATOMIC`] request, because checking one step does not show whether the
+    /// other steps were applied.
     #[must_use]
     pub const fn with_verify(mut self) -> Request {
         if !self.situation.contains(Situation::NON_ATOMIC) {
@@ -116,7 +119,7 @@ impl Request {
 
     /// Declares that no other request uses the [`ThrottleState`].
     ///
-    /// Nothing can then shorten a pause, so the request stops as soon as a pause would outlast its deadline.
+    /// No other request can then shorten a pause, so the request stops as soon as a pause would outlast its deadline.
     #[must_use]
     pub const fn unshared(mut self) -> Request {
         self.flags |= UNSHARED;
@@ -147,7 +150,8 @@ impl Request {
         self.attempts
     }
 
-    /// Returns what the latest failure destroyed. The caller must replace it before the next attempt or verification.
+    /// Returns the resource that the latest failure invalidated. The caller must replace it before the next attempt or
+    /// verification.
     #[must_use]
     pub const fn lost(&self) -> Lost {
         self.lost
@@ -163,7 +167,7 @@ impl Request {
         }
     }
 
-    /// Returns the step that is planned after any wait, without starting it. It is never [`Step::Wait`].
+    /// Returns the next step after any pending wait, without starting the step. The result is never [`Step::Wait`].
     #[must_use]
     pub const fn planned_step(&self) -> Step {
         match self.phase {
@@ -174,7 +178,8 @@ impl Request {
         }
     }
 
-    /// Estimates the milliseconds until the planned step. Other requests that share the throttle can change it.
+    /// Estimates the milliseconds until the planned step. The actual delay can change if other requests share the
+    /// throttle.
     #[must_use]
     pub fn delay_ms(&self, throttle: &ThrottleState, now: u32) -> u32 {
         match self.phase {
@@ -184,11 +189,12 @@ impl Request {
         }
     }
 
-    /// Returns a value to pass as `random` that spreads a fleet of devices with consecutive serial numbers evenly.
+    /// Returns a value to pass as `random` so that devices with consecutive serial numbers retry at evenly spaced
+    /// times.
     ///
-    /// After an outage of a minute or more, each device then reconnects at its own offset within every 30 s, and the peak
-    /// is a third lower than with random jitter. Create the request when the connection is lost, with [`NO_TIMEOUT`].
-    /// Serial numbers that are not consecutive work as well as random numbers.
+    /// After an outage of a minute or more, each device then reconnects at its own offset within each 30 s cycle, and
+    /// the peak load is a third lower than with random jitter. Create the request when the connection is lost, with
+    /// [`NO_TIMEOUT`]. Serial numbers that are not consecutive work as well as random numbers.
     #[must_use]
     pub const fn spread(&self, serial: u32, now: u32) -> u32 {
         // `jitter` multiplies by 0x9e3779b1, which turns this factor into -2^32 / 29,900. That subtracts the time that has
@@ -242,15 +248,16 @@ impl Request {
         now: u32,
         random: u32,
     ) {
-        // One step's error says nothing about the steps before it.
+        // An error in one step does not show whether the earlier steps were applied.
         let partial = self.situation.contains(Situation::NON_ATOMIC) && verdict.kind() != Kind::OK;
         let verdict = if partial { verdict.with_effect(Effect::MAYBE_APPLIED) } else { verdict };
         self.record(throttle, verdict, retry_after_ms, now, random);
     }
 
-    /// Records an attempt that failed before anything was sent, for example while connecting. It was not applied.
+    /// Records an attempt that failed before anything was sent, for example while connecting. The attempt counts as not
+    /// applied.
     ///
-    /// A verdict that means success cannot explain such a failure, and is treated as [`Kind::UNAVAILABLE`].
+    /// A success verdict is not valid here, and is treated as [`Kind::UNAVAILABLE`].
     pub fn report_unsent(
         &mut self,
         throttle: &mut ThrottleState,
@@ -267,7 +274,7 @@ impl Request {
     /// Records the result of [`Step::Verify`]. It is ignored if no verification is in flight.
     ///
     /// An attempt can reach the server late, so [`Verification::NotApplied`] only counts if the verification started at
-    /// least 3 s after the attempt was reported. Otherwise another verification follows at that time.
+    /// least 3 s after the attempt was reported. Otherwise another verification is scheduled for the end of those 3 s.
     pub fn report_verification(&mut self, verification: Verification, now: u32, random: u32) {
         if self.phase != VERIFY || !self.has(IN_FLIGHT) {
             return;
@@ -297,8 +304,9 @@ impl Request {
 
     /// Gives up on the attempt or verification in flight, if there is one, without stopping the request.
     ///
-    /// The attempt counts as unanswered: it may have been applied, and a retry, if it is safe, follows after a backoff. The
-    /// throttle does not count it against the server. A blocking loop calls this when its body has not reported a result.
+    /// The attempt counts as unanswered: it may have been applied, and it is retried after a backoff delay if that is
+    /// safe. The throttle does not count it against the server. A blocking loop calls this when the loop body ends
+    /// without reporting a result.
     pub fn abandon(&mut self, throttle: &mut ThrottleState, now: u32, random: u32) {
         if self.phase == VERIFY {
             self.report_verification(Verification::Unknown, now, random);
@@ -367,14 +375,14 @@ impl Request {
         (self.phase, self.stop_reason) = (FINISHED, reason as u8);
     }
 
-    /// Starts an attempt and returns 0, or returns how long the throttle holds it back.
+    /// Starts an attempt and returns 0, or returns the number of milliseconds by which the throttle delays it.
     fn start_attempt(&mut self, throttle: &mut ThrottleState, now: u32) -> u32 {
-        let applicant = Applicant {
+        let slot_request = SlotRequest {
             first: self.attempts == 0,
             waited_ms: until(now, self.ready_at),
             max_hold_ms: MAX_HOLD_MS.min(self.timeout_ms / 4),
         };
-        let wait = throttle.acquire(&applicant, now);
+        let wait = throttle.acquire(&slot_request, now);
         if wait == 0 {
             self.attempts = self.attempts.saturating_add(1);
             (self.epoch, self.continuations) = (throttle.epoch(), 0);
@@ -406,7 +414,7 @@ impl Request {
         random: u32,
     ) {
         if !self.take_in_flight(throttle) {
-            // The caller sent something that the engine did not ask for. A late report after `cancel` changes nothing.
+            // The caller reported an attempt that `poll` did not start. A late report after `cancel` changes nothing.
             if !(self.is_finished() && self.has(IN_DOUBT)) {
                 self.flags |= IN_DOUBT;
                 self.stop(StopReason::Misuse);
@@ -438,14 +446,15 @@ impl Request {
         if retry_after_ms > 0 {
             let asked = retry_after_ms.min(MAX_TIMEOUT_MS);
             wait = (asked + jitter(random, asked / 8)).min(MAX_TIMEOUT_MS);
-        } else if verdict.advice() == Advice::RETRY_NOW && !self.has(RETRIED_AT_ONCE) {
-            self.flags |= RETRIED_AT_ONCE;
+        } else if verdict.advice() == Advice::RETRY_NOW && !self.has(RETRIED_IMMEDIATELY) {
+            self.flags |= RETRIED_IMMEDIATELY;
         } else if matches!(health, Health::Healthy | Health::NoSignal) {
-            wait = self.backoff_ms(self.attempts, random); // the throttle does not pause for these
+            wait = self.backoff_ms(self.attempts, random); // the throttle adds no pause in these cases
         }
         self.schedule(wait, now);
         if self.phase == VERIFY {
-            // A verification takes no slot. It respects the pause, but not so long that it could never run.
+            // A verification does not occupy a throttle slot. It waits for the throttle's pause, but for at most half
+            // of the remaining time, so that it can still run before the deadline.
             let pause = throttle.pause_ms(now).min(self.remaining_ms(now) / 2);
             self.ready_at = now.wrapping_add(wait.max(pause));
         }
@@ -454,7 +463,7 @@ impl Request {
     /// Plans the next call of an operation that is still running.
     fn continue_attempt(&mut self, verdict: Verdict, now: u32) {
         self.phase = CONTINUE;
-        // Running a body of several steps again would repeat the steps before the one that asked to be continued.
+        // Rerunning a multi-step request would also repeat the steps that precede the unfinished one.
         let repeats_steps =
             self.situation.contains(Situation::NON_ATOMIC) && verdict.effect() != Effect::NOT_APPLIED;
         let harmless = Situation::IDEMPOTENT | Situation::GUARDED | Situation::DEDUP;
@@ -466,7 +475,7 @@ impl Request {
         self.schedule(wait, now);
     }
 
-    /// Tells the throttle what the response says about the server, and returns that.
+    /// Derives the server's health from a verdict, records it in the throttle, and returns it.
     fn update_throttle(
         &self,
         throttle: &mut ThrottleState,
@@ -475,7 +484,8 @@ impl Request {
         random: u32,
     ) -> Health {
         let mut health = verdict.kind().health();
-        // One "not the leader" is a redirect. On a retry, it means that an election is under way.
+        // On the first attempt, "not the leader" is just a redirect. On a retry, it means that an election is under
+        // way.
         if verdict.kind() == Kind::NOT_LEADER && self.attempts > 1 {
             health = Health::Unreachable;
         }
@@ -512,7 +522,8 @@ impl Request {
             && self.situation.contains(Situation::DEDUP)
     }
 
-    /// Decides what follows a failure. `may_be_own_write` means that an earlier attempt may have caused it.
+    /// Chooses the next phase after a failure. `may_be_own_write` means that an earlier attempt may have caused the
+    /// failure.
     fn next_phase(&self, verdict: Verdict, may_be_own_write: bool) -> Result<u8, StopReason> {
         if verdict.is_unlisted() {
             return Err(StopReason::Unlisted);
@@ -546,7 +557,7 @@ impl Request {
         Ok(phase)
     }
 
-    /// Returns the limit on a wait that a short timeout imposes, or `u32::MAX`.
+    /// Returns the limit on a wait that a short timeout imposes, or `u32::MAX` if there is no limit.
     fn max_wait_ms(&self) -> u32 {
         if self.timeout_ms < SHORT_TIMEOUT_MS { (self.timeout_ms / 8).max(1) } else { u32::MAX }
     }
@@ -562,7 +573,8 @@ impl Request {
         self.check_next_attempt(wait, now);
     }
 
-    /// If a resend could apply the write twice, verifies first or stops. Also stops if `wait` reaches the deadline.
+    /// Switches to verification, or stops the request, if a resend could apply the write twice. Also stops the request
+    /// if `wait` would reach the deadline.
     fn check_next_attempt(&mut self, wait: u32, now: u32) {
         if self.is_sending() && self.has(IN_DOUBT) && !self.is_safe_to_resend(now) {
             if !self.has(CAN_VERIFY) {
@@ -579,7 +591,8 @@ impl Request {
     fn is_safe_to_resend(&self, now: u32) -> bool {
         let is = |flag| self.situation.contains(flag);
         let deduplicated = is(Situation::DEDUP) && until(now, self.first_doubt_at) < DEDUP_MS;
-        // A transaction that is redone reads new versions and gets new IDs, so neither protects it.
+        // A transaction that is redone reads new versions and gets new IDs, so neither `GUARDED` nor `DEDUP` protects
+        // it.
         is(Situation::IDEMPOTENT) || self.phase == SEND && (is(Situation::GUARDED) || deduplicated)
     }
 }

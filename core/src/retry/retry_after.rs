@@ -5,12 +5,12 @@
 /// The server asked the client not to retry.
 pub const NEVER: u32 = u32::MAX;
 
-/// The longest wait that can be asked for.
+/// The longest wait that a server can request.
 const MAX_MS: u32 = NEVER - 1;
 
 /// Parses the value of the HTTP header `Retry-After`, which is in whole seconds.
 ///
-/// A date gives 0, because interpreting it needs a wall clock. So does anything else that is not a number.
+/// Returns 0 for any value that is not a number. This includes dates, because interpreting them requires a wall clock.
 ///
 /// ```
 /// use derrno::retry::retry_after::http;
@@ -52,11 +52,13 @@ pub fn fauna(body: &[u8]) -> u32 {
     if hit.is_some() { 1_000 } else { 0 }
 }
 
-/// Converts the `pressure` field of Fluss's response to a put, given as the bits of a float from 0 to 1.
+/// Converts the `pressure` field of a Fluss put response to a wait. The argument is the bit pattern of an `f32` from 0
+/// to 1.
 ///
-/// Like Fluss's own writer, it waits 3 s times the square of the pressure.
+/// As in Fluss's own writer, the wait is 3 s times the square of the pressure.
 ///
-/// Code 72 means full pressure: `fluss(1_f32.to_bits())`, 3000. A negative value or NaN gives 0.
+/// Error code 72 implies full pressure, so use `fluss(1_f32.to_bits())`, which returns 3000. Returns 0 for a negative
+/// value or NaN.
 ///
 /// ```
 /// use derrno::retry::retry_after::fluss;
@@ -80,7 +82,7 @@ pub fn fluss(pressure: u32) -> u32 {
     (((part * part) >> 16) * 3_000) >> 16
 }
 
-/// Parses one or more decimal digits, saturating.
+/// Parses one or more decimal digits, saturating on overflow.
 fn digits(text: &[u8]) -> Option<u32> {
     if text.is_empty() {
         return None;

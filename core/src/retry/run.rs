@@ -25,10 +25,10 @@ const CANCEL_CHECK_MS: u32 = 100;
 /// assert_eq!(data.unwrap(), "data");
 /// ```
 ///
-/// This is short for `Retry::new(timeout, situation).run(send)`; see [`Retry`] for the options.
+/// This is shorthand for `Retry::new(timeout, situation).run(send)`; see [`Retry`] for the options.
 ///
 /// # Errors
-/// Returns a [`RetryError`], which says whether the request may have been applied.
+/// Returns a [`RetryError`], which indicates whether the request may have been applied.
 #[cfg(feature = "std")]
 pub fn retry<T, E: Classify>(
     timeout: Duration,
@@ -38,7 +38,7 @@ pub fn retry<T, E: Classify>(
     Retry::new(timeout, situation).run(send)
 }
 
-/// The options of a retry loop. One value can run any number of requests.
+/// The options of a retry loop. The same value can be reused for any number of requests.
 ///
 /// ```
 /// # #[cfg(feature = "std")] {
@@ -57,8 +57,8 @@ pub fn retry<T, E: Classify>(
 /// # }
 /// ```
 ///
-/// The loop does not reconnect. If the client library does not either, `send` and `verify` must open a new connection
-/// when the last one was lost.
+/// The loop does not reconnect. Unless the client library reconnects automatically, `send` and `verify` must open a new
+/// connection when the last one was lost.
 #[derive(Clone, Copy)]
 pub struct Retry<'a, C = DefaultClassifier> {
     timeout_ms: u32,
@@ -75,13 +75,13 @@ pub struct Retry<'a, C = DefaultClassifier> {
 pub struct Attempt {
     /// The number of the attempt, starting at 1.
     pub number: u32,
-    /// The code of its error.
+    /// The error code of the attempt.
     pub code: Code,
-    /// What the error destroyed, and the caller must replace.
+    /// The resource that the error invalidated, which the caller must replace.
     pub lost: Lost,
-    /// What follows: [`Step::Send`], [`Step::Redo`] or [`Step::Verify`].
+    /// The next step: [`Step::Send`], [`Step::Redo`] or [`Step::Verify`].
     pub next: Step,
-    /// The expected wait before that.
+    /// The expected delay before the next step.
     pub delay: Duration,
 }
 
@@ -107,10 +107,10 @@ impl<E, R: Classify, F: Fn(&E) -> R> Classifier<E> for F {
 }
 
 impl Retry<'_> {
-    /// Creates a loop that starts no retry after `timeout`.
+    /// Creates a retry loop that stops retrying once `timeout` has elapsed.
     ///
-    /// The timeout does not interrupt an attempt, so give each attempt a timeout of its own. Zero allows one attempt, and
-    /// `Duration::MAX` means no deadline. Any other value above 24.8 days is reduced to that.
+    /// The timeout does not interrupt an attempt, so give each attempt a timeout of its own. Zero allows one attempt,
+    /// and `Duration::MAX` means no deadline. Finite timeouts are capped at 24.8 days.
     #[must_use]
     pub fn new(timeout: Duration, situation: Situation) -> Self {
         let ms = u32::try_from(timeout.as_millis()).unwrap_or(u32::MAX).min(NO_TIMEOUT - 1);
@@ -157,7 +157,7 @@ impl<'a, C> Retry<'a, C> {
     /// Runs one request, and blocks the thread between attempts.
     ///
     /// # Errors
-    /// Returns a [`RetryError`], which says whether the request may have been applied.
+    /// Returns a [`RetryError`], which indicates whether the request may have been applied.
     #[cfg(feature = "std")]
     pub fn run<T, E>(&self, mut send: impl FnMut() -> Result<T, E>) -> Result<T, RetryError<E>>
     where
@@ -169,10 +169,10 @@ impl<'a, C> Retry<'a, C> {
     /// Like [`run`](Self::run), but calls `verify` to find out whether an attempt that is in doubt was applied.
     ///
     /// An attempt can reach the server late, so [`Verification::NotApplied`] leads to a retry only once 3 s have passed
-    /// since the attempt failed. `verify` is not called if the error rules out a retry in any case.
+    /// since the attempt failed. `verify` is not called if the error is not retryable anyway.
     ///
     /// # Errors
-    /// Returns a [`RetryError`], which says whether the request may have been applied.
+    /// Returns a [`RetryError`], which indicates whether the request may have been applied.
     #[cfg(feature = "std")]
     pub fn run_with_verify<T, E>(
         &self,
@@ -204,11 +204,11 @@ impl<'a, C> Retry<'a, C> {
     /// ```
     ///
     /// # Cancel safety
-    /// Dropping the future frees its slot in the throttle. The outcome is lost with it, so treat the request as in doubt,
-    /// or use [`cancel_on`](Self::cancel_on) instead.
+    /// Dropping the future frees its slot in the throttle. The outcome is then unavailable, so treat the request as in
+    /// doubt, or use [`cancel_on`](Self::cancel_on) instead.
     ///
     /// # Errors
-    /// Returns a [`RetryError`], which says whether the request may have been applied.
+    /// Returns a [`RetryError`], which indicates whether the request may have been applied.
     pub async fn run_async<T, E, F>(
         &self,
         clock: impl Clock,
@@ -227,7 +227,7 @@ impl<'a, C> Retry<'a, C> {
     /// `tokio::spawn` use `run_async`.
     ///
     /// # Errors
-    /// Returns a [`RetryError`], which says whether the request may have been applied.
+    /// Returns a [`RetryError`], which indicates whether the request may have been applied.
     pub async fn run_async_mut<T, E, S>(&self, clock: impl Clock, send: S) -> Result<T, RetryError<E>>
     where
         C: Classifier<E>,
@@ -240,7 +240,7 @@ impl<'a, C> Retry<'a, C> {
     /// Like [`run_async`](Self::run_async), but calls `verify` to find out whether an attempt that is in doubt was applied.
     ///
     /// # Errors
-    /// Returns a [`RetryError`], which says whether the request may have been applied.
+    /// Returns a [`RetryError`], which indicates whether the request may have been applied.
     pub async fn run_async_with_verify<T, E, F, V>(
         &self,
         clock: impl Clock,
@@ -255,8 +255,9 @@ impl<'a, C> Retry<'a, C> {
         self.drive(clock, (), |()| with_unit(send()), true, verify).await
     }
 
-    /// The loop. Each attempt takes `state` and gives it back, so that its future can borrow from it without an
-    /// `AsyncFnMut` bound here, which would keep every caller's future from being `Send`.
+    /// Implements the retry loop. Each attempt takes ownership of `state` and returns it, so that the attempt's future
+    /// can borrow from the state. The alternative, an `AsyncFnMut` bound, would prevent every caller's future from
+    /// being `Send`.
     async fn drive<T, E, S, F, V>(
         &self,
         mut clock: impl Clock,
@@ -312,7 +313,7 @@ impl<'a, C> Retry<'a, C> {
         }
     }
 
-    /// Reports a failed attempt, and then calls `on_retry` without the lock.
+    /// Reports a failed attempt, and then calls `on_retry` after releasing the throttle's lock.
     fn report(&self, running: &mut Running<'_>, failure: Failure, now: u32, random: u32) {
         let delay_ms = running.step(|request, throttle| {
             let report = if failure.unsent { Request::report_unsent } else { Request::report };
@@ -334,7 +335,8 @@ impl<'a, C> Retry<'a, C> {
     }
 }
 
-/// A request and its throttle. Dropping it, in a panic or with its future, cancels the request and frees its slot.
+/// A request and its throttle. If it is dropped because of a panic or a dropped future, it cancels the request and
+/// frees the throttle slot.
 struct Running<'a> {
     request: Request,
     shared: Option<&'a Throttle>,

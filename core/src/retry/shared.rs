@@ -18,7 +18,7 @@ pub struct Throttle {
 }
 
 impl Throttle {
-    /// Creates a throttle for a server about which nothing is known.
+    /// Creates a throttle with no failure history.
     #[must_use]
     pub const fn new() -> Throttle {
         Throttle {

@@ -1,12 +1,12 @@
-//! The state that requests to one server share.
+//! The backoff state that is shared by all requests to one server.
 
 use super::{jitter, until};
 use crate::health::Health;
 
 /// The shortest and longest pause at each backoff level, in milliseconds.
 ///
-/// The last two levels spread a fleet evenly over 30 s and then keep it spread. They stop 100 ms short to leave time for
-/// the request to reach the server.
+/// The last two levels distribute the retries of a fleet of clients evenly over 30 s, and then preserve that
+/// distribution. They are 100 ms shorter than 30 s to leave time for the request to reach the server.
 const BACKOFF: [(u16, u16); 13] = [
     (0, 25),
     (0, 50),
@@ -29,57 +29,60 @@ const OVERLOADED_LEVEL: u8 = 5;
 const NO_LEADER_LEVEL: u8 = 6;
 /// The lowest level after a [`Health::TimedOut`] that took more than 200 ms.
 const TIMED_OUT_LEVEL: u8 = 8;
-/// The level that spreads a fleet over 30 s.
+/// The level that distributes a fleet's retries over 30 s.
 const FLEET_LEVEL: u8 = 11;
 
-/// One request, in the unit of the window. A healthy response widens the window by one unit.
+/// The number of window units that one attempt occupies. A healthy response widens the window by one unit.
 const SLOT: u32 = 32;
-/// A window that grows beyond this is removed.
+/// If the window grows beyond this size, the limit on attempts in flight is lifted.
 const MAX_WINDOW: u32 = 1_000 * SLOT;
-/// The window is also removed when the throttle has not been used for this long.
+/// The limit is also lifted when the throttle has not been used for this long.
 const IDLE_MS: u32 = 60_000;
-/// Attempts in flight are counted by the period of 2^10 ms in which they started.
+/// Attempts in flight are counted in buckets by start time, with one bucket per period of 2^10 ms.
 const PERIOD_BITS: u32 = 10;
 /// The longest time that a new request is held back if nothing fails in the meantime.
 pub(super) const MAX_HOLD_MS: u32 = 800;
-/// A server that is responding and has not failed for this long has recovered.
+/// A server is considered recovered if it is responding and has not failed for this long.
 const RECOVERY_MS: u32 = 5_000;
 
 /// How long after the last success an outage may still be a failover.
 pub(super) const FAILOVER_MS: u32 = 10_000;
-/// A client is busy if its successes are at most this far apart.
+/// A client is considered busy if its successes are at most this far apart.
 const BUSY_INTERVAL_MS: u32 = 500;
-/// The lowest limit on the pause during a failover.
+/// The lower bound for the maximum pause during a failover.
 const MIN_PROBE_MS: u32 = 100;
 /// The longest interval between successes that is recorded, and the initial estimate.
 const MAX_INTERVAL_MS: u32 = 8_000;
 
-/// A request that is held back polls again within this time, plus jitter, because others may have succeeded.
+/// A request that is held back polls again within this time, plus jitter, because other requests may have succeeded in
+/// the meantime.
 const RECHECK_MS: u32 = 500;
 const RECHECK_JITTER_MS: u32 = 100;
 
-/// What a client has learned about one server. This is the state inside a `Throttle`, without the lock.
+/// A client's backoff state for one server. This is the state inside a `Throttle`, without the lock.
 ///
 /// While the server is healthy, every request is sent immediately. After a failure, the throttle limits the number of
 /// attempts in flight (the *window*, as in TCP) and can stop retries for a while (the *pause*).
 ///
 /// - A failure halves the window. Once the window is down to one attempt, each failure starts a pause: up to 25 ms at
-///   first, doubling to 30 s. Overload starts at 0.8 s, a missing leader at 1.6 s, and a timeout at 16 times the duration
-///   of the attempt, up to 6.4 s.
-/// - If the client had at least two successes per second, then for 10 s the pause is at most their usual interval, or
-///   100 ms if that is longer. A busy client thus notices the end of a failover quickly, and a crowd probes at a rate close
-///   to the one that the server was handling before. After a timeout this takes ten successes per second,
-///   and after overload it never applies.
+///   first, doubling to 30 s. The first pause is longer for some failures: up to 0.8 s for overload, up to 1.6 s for a
+///   missing leader, and up to 16 times the duration of the attempt (at most 6.4 s) for a timeout.
+/// - If the client had at least two successes per second, then for 10 s the pause is capped at the average interval
+///   between successes, or 100 ms if that is longer. A busy client thus notices the end of a failover quickly, and the
+///   combined probe rate of many clients stays close to the server's previous load. After a timeout, the cap applies
+///   only if the client had ten successes per second. It never applies after overload.
 /// - A healthy response widens the window by 1/32 of an attempt and halves the pause.
 ///
 /// A throttle cannot block a healthy server, even if attempts are nested or their results are never reported:
 ///
 /// - A new request is held back for at most 0.8 s, unless another attempt fails in that time.
-/// - Outside a pause, if no result arrives for 0.8 s, one of the other waiting requests starts even if the window is full.
+/// - Outside a pause, if no result arrives for 0.8 s, one waiting request is allowed to start even if the window is
+///   full.
 /// - An attempt stops counting as in flight after 2 to 3 s.
-/// - Once the server is responding and has not failed for 5 s, a window that holds a request back for 0.8 s is removed.
+/// - Once the server is responding and has not failed for 5 s, the window limit is lifted if it delays a request by
+///   0.8 s.
 ///
-/// All-zero bytes are the initial state, and every bit pattern is valid. All requests that share a state must use the
+/// An all-zero value is the initial state, and every bit pattern is valid. All requests that share a state must use the
 /// same clock.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[repr(C)]
@@ -90,7 +93,8 @@ pub struct ThrottleState {
     updated_at: u32,
     last_success_at: u32,
     last_failure_at: u32,
-    /// When the server last responded or failed, or a request from the backlog started although the window was full.
+    /// When the server last responded or failed, or when a backlogged request last started although the window was
+    /// full.
     last_progress_at: u32,
     /// Attempts in flight that started in the period of `updated_at`, and in each of the two periods before it.
     in_flight: [u16; 3],
@@ -110,17 +114,17 @@ pub struct ThrottleState {
     reserved: u8,
 }
 
-/// A request that asks to start an attempt.
-pub(super) struct Applicant {
-    /// Whether this is its first attempt.
+/// A request for a slot in which to start an attempt.
+pub(super) struct SlotRequest {
+    /// Whether this is the request's first attempt.
     pub(super) first: bool,
-    /// How long it has been held back.
+    /// How long the request has been delayed so far.
     pub(super) waited_ms: u32,
-    /// How long it may be held back if nothing fails: [`MAX_HOLD_MS`], or less for a short timeout.
+    /// The maximum delay if no other attempt fails: [`MAX_HOLD_MS`], or less for a short timeout.
     pub(super) max_hold_ms: u32,
 }
 
-/// An attempt whose result says that the server is not healthy.
+/// A failed attempt that indicates an unhealthy server.
 pub(super) struct Incident {
     pub(super) health: Health,
     /// The throttle's epoch when the attempt started.
@@ -131,7 +135,7 @@ pub(super) struct Incident {
 }
 
 impl ThrottleState {
-    /// Returns the state for a server about which nothing is known.
+    /// Creates the initial state, with no failure history.
     #[must_use]
     pub const fn new() -> ThrottleState {
         ThrottleState {
@@ -151,7 +155,7 @@ impl ThrottleState {
         }
     }
 
-    /// Returns the rest of the current pause in milliseconds, or 0 if there is none.
+    /// Returns the remaining time of the current pause in milliseconds, or 0 if there is none.
     #[must_use]
     pub const fn pause_ms(&self, now: u32) -> u32 {
         let left = self.paused_until.wrapping_sub(now);
@@ -162,19 +166,20 @@ impl ThrottleState {
         self.epoch
     }
 
-    /// Takes a slot and returns 0, or returns how many milliseconds to wait before asking again.
-    pub(super) fn acquire(&mut self, applicant: &Applicant, now: u32) -> u32 {
+    /// Tries to acquire a slot. Returns 0 on success, and otherwise the number of milliseconds to wait before trying
+    /// again.
+    pub(super) fn acquire(&mut self, request: &SlotRequest, now: u32) -> u32 {
         self.expire(now);
         let (pause, in_flight) = (self.pause_ms(now), self.count_in_flight());
         let has_room = self.window == 0 || in_flight < u32::from(self.window) / SLOT;
-        let is_probe = applicant.first && in_flight == 0;
+        let is_probe = request.first && in_flight == 0;
         if !(pause == 0 && has_room || is_probe) {
-            let hold = self.override_window(applicant, now);
+            let hold = self.override_window(request, now);
             if hold > 0 {
                 self.sequence = self.sequence.wrapping_add(1);
                 // The longest pauses end exactly on time, so that a fleet keeps its even spacing.
                 let exact = pause > 0 && self.level > FLEET_LEVEL;
-                let range = RECHECK_JITTER_MS.min(applicant.max_hold_ms / 4); // less for a short timeout
+                let range = RECHECK_JITTER_MS.min(request.max_hold_ms / 4); // less for a short timeout
                 let extra = if exact { 0 } else { 1 + jitter(self.sequence.into(), range) };
                 return hold.min(pause.min(RECHECK_MS) + extra);
             }
@@ -185,14 +190,15 @@ impl ThrottleState {
         0
     }
 
-    /// Returns 0 if a request may start although there is no room, or else how much longer it is held back at most.
+    /// Returns 0 if a request may start even though the window is full. Otherwise returns the maximum remaining delay.
     ///
-    /// The slots may belong to attempts that were abandoned, or that are waiting for this very request.
-    fn override_window(&mut self, applicant: &Applicant, now: u32) -> u32 {
+    /// This prevents a deadlock, because the slots may be held by abandoned attempts or by attempts that are waiting
+    /// for this request.
+    fn override_window(&mut self, request: &SlotRequest, now: u32) -> u32 {
         let since_failure = now.wrapping_sub(self.last_failure_at);
-        let hold = applicant.max_hold_ms.saturating_sub(applicant.waited_ms);
-        // A backlog is not released at once: the burst would overload a server that is just recovering.
-        let is_backlog = !applicant.first || since_failure < applicant.waited_ms && applicant.max_hold_ms > 0;
+        let hold = request.max_hold_ms.saturating_sub(request.waited_ms);
+        // A backlog is not released all at once, because the burst would overload a server that is just recovering.
+        let is_backlog = !request.first || since_failure < request.waited_ms && request.max_hold_ms > 0;
         if is_backlog && self.pause_ms(now) > 0 {
             return u32::MAX;
         }
@@ -268,10 +274,10 @@ impl ThrottleState {
         self.paused_until = now.wrapping_add(shortest + jitter(random, longest - shortest + 1));
     }
 
-    /// Returns the longest pause while the outage may be a failover, or `u32::MAX`.
+    /// Returns the longest pause while the outage may be a failover, or `u32::MAX` if there is no limit.
     fn failover_limit(&self, health: Health, now: u32) -> u32 {
-        // Probing a server that times out adds to its queue. That is only negligible for a client whose normal rate is far
-        // above one attempt at a time.
+        // Probing a server that times out adds to its queue. The extra load is negligible only if the client's normal
+        // request rate is far higher than its probe rate.
         let busy_interval = if health == Health::TimedOut { MIN_PROBE_MS } else { BUSY_INTERVAL_MS };
         let interval = u32::from(self.interval_ms);
         let was_busy =
@@ -293,7 +299,7 @@ impl ThrottleState {
         self.in_flight.get_mut(periods_between(time, self.updated_at) as usize)
     }
 
-    /// Forgets attempts that started three or more periods ago, and the window of an idle throttle.
+    /// Expires attempts that started three or more periods ago, and resets the window if the throttle has been idle.
     fn expire(&mut self, now: u32) {
         // Threads read the clock before they take the lock, so `now` can be slightly in the past.
         if self.counter(now).is_some() {

@@ -1,4 +1,4 @@
-//! Translates errno values from the numbering of a platform to that of the table, which is Linux's.
+//! Translates errno values from a platform's numbering to the Linux numbering that the table uses.
 
 use crate::{Code, Domain};
 
@@ -7,8 +7,9 @@ use crate::{Code, Domain};
 /// The number is translated with [`Platform::CURRENT`], so a host decodes the code correctly even if the device's C library
 /// numbers errors differently. `Code::new(Domain::ERRNO, number)` would skip that translation.
 ///
-/// The result is never a success. A number that the platform does not define is kept as a negative, unlisted code. So is
-/// -1, which is usually the call's return value rather than `-EPERM`. 0 gives [`no_response`](crate::no_response).
+/// The result is never a success. A number that the platform does not define is preserved as a negative, unlisted code.
+/// The same applies to -1, which is usually the call's return value rather than `-EPERM`. For 0, the result is
+/// [`no_response`](crate::no_response).
 ///
 /// ```
 /// use derrno::errno;
@@ -18,26 +19,26 @@ use crate::{Code, Domain};
 #[must_use]
 #[inline(always)]
 pub fn code(number: i32) -> Code {
-    // Naming the domain here lets the caller's `verdict()` link only this domain's table.
+    // Using a constant domain here lets the caller's `verdict()` link only this domain's table.
     Code::new(Domain::ERRNO, Platform::CURRENT.failure(number).native())
 }
 
-/// How a platform numbers the symbols of errno.
+/// A platform's errno numbering.
 ///
 /// ```
 /// use derrno::errno::Platform;
-/// let from_a_board = Platform::NEWLIB.code(116).unwrap();
-/// assert_eq!(from_a_board.to_string(), "errno:110 ETIMEDOUT"); // on Linux, 116 is ESTALE
-/// assert_eq!(Platform::DARWIN.number(from_a_board), Some(60));
+/// let from_device = Platform::NEWLIB.code(116).unwrap();
+/// assert_eq!(from_device.to_string(), "errno:110 ETIMEDOUT"); // on Linux, 116 is ESTALE
+/// assert_eq!(Platform::DARWIN.number(from_device), Some(60));
 /// assert_eq!(Platform::WASI.code(4711), None); // not defined on WASI
 /// ```
 #[derive(Clone, Copy, Debug)]
 pub struct Platform {
     number: u8,
     name: &'static str,
-    /// Below this limit, a number that is not in `numbers` is the same as the table's.
+    /// Below this limit, a number that is not in `numbers` needs no translation.
     unchanged_below: i32,
-    /// Pairs of the platform's number and the table's, sorted by the first.
+    /// Pairs of (platform number, table number), sorted by platform number.
     numbers: &'static [(u16, u16)],
 }
 
@@ -49,7 +50,7 @@ macro_rules! platforms {
                 numbers: &[$(($native, super::$symbol as u16)),*],
             };)*
 
-            /// Every platform that derrno knows, sorted by ID, starting at 1.
+            /// Every supported platform, sorted by ID, starting at 1.
             pub const ALL: &'static [Platform] = &[$(Platform::$ident),*];
         }
     };
@@ -288,7 +289,7 @@ impl Platform {
     const UNKNOWN: Platform = Platform { number: 0, name: "", unchanged_below: 0, numbers: &[] };
 
     /// The platform that this crate is compiled for. Bare-metal targets use the numbers of newlib and picolibc. On an
-    /// unknown operating system, no number has a code.
+    /// unsupported operating system, every error number is unlisted.
     pub const CURRENT: Platform = if cfg!(any(target_os = "linux", target_os = "android", target_os = "emscripten")) {
         if cfg!(any(target_arch = "mips", target_arch = "mips64", target_arch = "mips32r6", target_arch = "mips64r6")) {
             Platform::MIPS
@@ -340,15 +341,15 @@ impl Platform {
     /// Returns the code that has this number on the platform, or `None` if the platform does not define the number.
     #[must_use]
     pub fn code(&self, number: i32) -> Option<Code> {
-        let of_row = |native| Some(Code::new(Domain::ERRNO, native));
+        let to_code = |native| Some(Code::new(Domain::ERRNO, native));
         if number == 0 {
-            return of_row(0);
+            return to_code(0);
         }
         let listed = u16::try_from(number).ok();
         let listed = listed.and_then(|number| self.numbers.iter().find(|(theirs, _)| *theirs == number));
         match listed {
-            Some((_, ours)) => of_row(i32::from(*ours)),
-            None if number < self.unchanged_below && !super::classify(number).is_unlisted() => of_row(number),
+            Some((_, ours)) => to_code(i32::from(*ours)),
+            None if number < self.unchanged_below && !super::classify(number).is_unlisted() => to_code(number),
             None => None,
         }
     }
@@ -386,7 +387,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_errno_of_a_board_has_the_same_meaning_on_the_host() {
+    fn a_device_errno_has_the_same_meaning_on_the_host() {
         for (number, name) in [(116, "ETIMEDOUT"), (128, "ENOTCONN"), (5, "EIO")] {
             assert_eq!(Platform::NEWLIB.failure(number).name(), Some(name));
             assert_eq!(Platform::NEWLIB.failure(-number).name(), Some(name));

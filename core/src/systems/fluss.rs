@@ -2,10 +2,10 @@
 
 use super::*;
 
-/// Returns the code for the number and the text of an error from pyfluss (`FlussError`) or libfluss (`Result`).
+/// Returns the code for an error number and error text from pyfluss (`FlussError`) or libfluss (`Result`).
 ///
-/// A server's number is kept, and 0 means success. The client reports all its own failures as -2, so the text selects
-/// the variant; an unknown text gives `fluss:-2`.
+/// A server error number is preserved, and 0 means success. All client-side failures have the number -2, so the error
+/// text selects the variant. An unrecognized text results in `fluss:-2`.
 ///
 /// ```
 /// use derrno::{Kind, fluss};

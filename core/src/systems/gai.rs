@@ -3,7 +3,8 @@
 use super::*;
 use crate::errno::Platform;
 
-/// The numbers of BSD, macOS, Android and RTEMS, followed by those of lwIP and ESP-IDF. The two sets do not overlap.
+/// The error numbers on BSD, macOS, Android and RTEMS, followed by those on lwIP and ESP-IDF. The two sets do not
+/// overlap.
 #[rustfmt::skip]
 const POSITIVE: &[(i32, i32)] = &[
     (1, EAI_ADDRFAMILY), (2, EAI_AGAIN), (3, EAI_BADFLAGS), (4, EAI_FAIL), (5, EAI_FAMILY), (6, EAI_MEMORY),
@@ -12,16 +13,17 @@ const POSITIVE: &[(i32, i32)] = &[
     (200, EAI_NONAME), (201, EAI_SERVICE), (202, EAI_FAIL), (203, EAI_MEMORY), (204, EAI_FAMILY),
 ];
 
-/// The numbers of Windows, which are Winsock codes.
+/// The error numbers on Windows, which are Winsock codes.
 #[rustfmt::skip]
 const WINDOWS: &[(i32, i32)] = &[
     (8, EAI_MEMORY), (10022, EAI_BADFLAGS), (10044, EAI_SOCKTYPE), (10047, EAI_FAMILY), (10109, EAI_SERVICE),
     (11001, EAI_NONAME), (11002, EAI_AGAIN), (11003, EAI_FAIL), (11004, EAI_NODATA),
 ];
 
-/// Returns the code for the result of `getaddrinfo` on a platform, or `None` if the number has no meaning there.
+/// Returns the code for the result of `getaddrinfo` on a platform, or `None` if the platform does not define the
+/// number.
 ///
-/// All platforms agree on negative numbers. Windows has its own positive ones.
+/// Negative numbers are interpreted the same way on all platforms. Positive numbers have different meanings on Windows.
 ///
 /// ```
 /// use derrno::{errno::Platform, gai};

@@ -2,16 +2,17 @@
 
 use super::*;
 
-/// Returns the code for an error number, its SQLSTATE and its text. The last two may be empty.
+/// Returns the code for an error number, its SQLSTATE and its error text. The SQLSTATE and the text may be empty.
 ///
-/// The text selects the variant of a number that has several meanings. The SQLSTATE classifies an unlisted number.
+/// If the number has several meanings, the error text selects the variant. If the number is unlisted, it is classified
+/// by its SQLSTATE.
 ///
 /// ```
 /// use derrno::{Advice, mysql::failure};
 /// let failover = "The MariaDB server is running with the --read-only option so it cannot execute this statement";
 /// assert_eq!(failure(1290, "HY000", failover).verdict().advice(), Advice::REFRESH);
 /// assert_eq!(failure(1290, "HY000", "").verdict().advice(), Advice::FIX_CONFIG);
-/// assert_eq!(failure(7999, "42000", "").verdict().advice(), Advice::FIX_REQUEST); // unlisted, so the SQLSTATE decides
+/// assert_eq!(failure(7999, "42000", "").verdict().advice(), Advice::FIX_REQUEST); // unlisted, classified by SQLSTATE
 /// assert_eq!(failure(7999, "HY000", "").verdict().advice(), Advice::STOP);
 /// ```
 #[must_use]

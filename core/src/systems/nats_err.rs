@@ -2,7 +2,8 @@
 
 use super::*;
 
-/// Returns the number of a server's `-ERR` line, or of its text alone. An unknown text gives 0.
+/// Returns the native number for a server's `-ERR` line, or for just the error text from that line. Returns 0 if the
+/// text is not recognized.
 ///
 /// ```
 /// use derrno::{Advice, nats_err};
@@ -18,7 +19,7 @@ pub fn number(line: &[u8]) -> i32 {
 }
 
 /// Returns the text of an `-ERR` line without its quotes, or `None` for any other line. The text ends at the last
-/// quote, because a subject in it may contain one.
+/// quote, because it may include a subject that contains a quote.
 pub(crate) fn text(line: &[u8]) -> Option<&[u8]> {
     let (operation, rest) = line.trim_ascii().split_at_checked(4)?;
     if !operation.eq_ignore_ascii_case(b"-ERR") {

@@ -3,7 +3,8 @@
 use super::*;
 use crate::packed_sqlstate;
 
-/// Returns the code for a SQLSTATE, listed or not, or `None` if the text is not five digits or capital letters.
+/// Returns the code for a SQLSTATE, even an unlisted one. Returns `None` unless the string consists of five digits or
+/// capital letters.
 ///
 /// ```
 /// use derrno::{Advice, sqlstate};
@@ -17,11 +18,11 @@ pub fn code(characters: impl AsRef<[u8]>) -> Option<Code> {
     packed_sqlstate::pack(characters.as_ref()).map(|native| Code::new(Domain::SQLSTATE, native))
 }
 
-/// Returns the code for a server's error: its SQLSTATE, its English severity (field `V`, or empty), and its text. The
-/// severity and the text select a variant if there is one.
+/// Returns the code for a server error, given its SQLSTATE, its English severity (field `V`, or empty), and its text.
+/// The severity and the text select a variant if there is one.
 ///
-/// An invalid SQLSTATE gives `sqlstate:-1`. An error that a function raised with a success code, such as `02000`, gives
-/// P0001, whose meaning is up to the application.
+/// An invalid SQLSTATE maps to `sqlstate:-1`. If a function raised an error with a success SQLSTATE such as `02000`,
+/// the result is P0001, whose meaning is application-defined.
 ///
 /// ```
 /// use derrno::sqlstate::failure;

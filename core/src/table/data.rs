@@ -9,7 +9,7 @@ use crate::domain::Domain;
 use crate::projection::Errno;
 use crate::verdict::Verdict;
 
-/// Everything that is known about one domain.
+/// The table of all codes in one domain.
 ///
 /// Referring to a table links all its columns, including names and messages. The methods of [`Code`](crate::Code) and
 /// [`Domain`] link only the columns that they read.
@@ -37,11 +37,11 @@ pub struct Indexes {
     pub rows: &'static RowIndex,
     /// Finds a row by name.
     pub names: &'static NameIndex,
-    /// Finds a row by text.
+    /// Finds a row by error text.
     pub texts: &'static Texts,
-    /// The verdict of a number without a context.
+    /// Returns the verdict of a number without a context.
     pub classify: fn(i32) -> Verdict,
-    /// The verdict that a context gives to all unlisted numbers, if it has one.
+    /// Returns the fallback verdict for unlisted numbers in a context, if the context defines one.
     pub unlisted_in: fn(u16) -> Option<Verdict>,
 }
 
@@ -49,44 +49,44 @@ pub struct Indexes {
 pub struct Data {
     /// The domain.
     pub domain: Domain,
-    /// Its name.
+    /// The domain's name.
     pub name: &'static str,
-    /// Where the rows come from, with a NUL at the end.
+    /// A NUL-terminated description of the upstream source of the rows.
     pub source: &'static str,
     /// The lookup structures, or `None` for a custom table.
     pub indexes: Option<Indexes>,
     /// The numeric columns of each row.
     pub meta: &'static [Meta],
-    /// The hierarchy of the rows that are classes.
+    /// The inheritance hierarchy, if the rows are exception classes.
     pub nodes: &'static [Node],
     /// The strings of the rows, by column.
     pub strings: [Strings; Column::COUNT],
-    /// The table of the classes that the client raises.
+    /// The table of exception classes that the client raises.
     pub classes: Option<&'static Table>,
     /// The rows of a custom table.
     pub declared: &'static [RowDecl],
 }
 
 impl Table {
-    /// Creates a table. The generated source calls this.
+    /// Creates a table. This is called by generated code.
     #[doc(hidden)]
     #[must_use]
     pub const fn new(data: Data) -> Table {
         Table(data)
     }
 
-    /// The text rules of a built-in table.
+    /// Returns the error text patterns of a built-in table.
     pub(crate) fn texts(&self) -> Option<&'static Texts> {
         self.0.indexes.as_ref().map(|indexes| indexes.texts)
     }
 
-    /// The row with this index.
+    /// Returns the row with this index.
     #[inline(always)]
     pub(crate) const fn row_at(&'static self, id: u16) -> Row {
         Row { table: self, id }
     }
 
-    /// The strings of a column.
+    /// Returns the strings of a column.
     #[inline(always)]
     pub(super) const fn strings(&self, column: Column) -> &Strings {
         &self.0.strings[column as usize]
@@ -102,7 +102,7 @@ impl Table {
     pub(super) fn meta(&self, id: u16) -> Option<&'static Meta> {
         match self.0.meta.get(id as usize) {
             None => self.declared_meta(id),
-            of_array => of_array,
+            found => found,
         }
     }
 }
@@ -119,16 +119,16 @@ pub struct Meta {
     pub(super) flags: u8,
 }
 
-/// A flag: the peer closes the connection.
+/// The flag for an error after which the peer closes the connection.
 pub const CLOSES: u8 = 1;
-/// A flag: no current release sends the code.
+/// The flag for an obsolete code, which no current release sends.
 pub const RETIRED: u8 = 2;
 
 impl Meta {
-    /// A placeholder.
+    /// A placeholder with no meaningful values.
     pub(super) const EMPTY: Meta = Meta::new(0, 0, 0, 0, NONE, 0, 0);
 
-    /// Creates a row. The generated source calls this. `raised_as` is a row in the table of classes, or [`NONE`].
+    /// Creates a row. This is called by generated code. `raised_as` is a row in the table of classes, or [`NONE`].
     #[must_use]
     pub const fn new(
         native: i32,
@@ -152,7 +152,7 @@ pub struct Attributes {
 }
 
 impl Attributes {
-    /// Copies the attributes out of the rows, so that a program can link them alone.
+    /// Copies the attributes out of the rows, so that a program can link them without the other columns.
     #[must_use]
     pub const fn column<const N: usize>(rows: &[Meta; N]) -> [Attributes; N] {
         let mut column = [Attributes { errno: Meta::EMPTY.errno, closes: false }; N];

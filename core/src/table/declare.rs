@@ -26,36 +26,36 @@ macro_rules! setters {
 }
 
 setters! {
-    /// Overrides the errno of the kind.
+    /// Overrides the kind's default errno.
     errno(errno: Errno) |row| row.meta.errno = errno;
     /// Makes the row a variant that applies in this context only.
     context(context: u16) |row| row.meta.context = context;
-    /// Sets the text that comes with the code; see [`Table::by_pattern`].
+    /// Sets the pattern of the code's error text; see [`Table::by_pattern`].
     text(text: &'static str) |row| row.texts[Column::Text as usize] = text;
-    /// Sets the HTTP-like status that comes with the code.
+    /// Sets the HTTP-like status that accompanies the code.
     status(status: u16) |row| row.meta.status = status;
-    /// Sets the other names of the row.
+    /// Sets the row's aliases.
     aliases(names: &'static [&'static str]) |row| row.aliases = names;
-    /// Records that the peer closes the connection with this error.
+    /// Records that the peer closes the connection after this error.
     closes() |row| row.meta.flags |= CLOSES;
     /// Records that no current release sends this code.
     retired() |row| row.meta.flags |= RETIRED;
 }
 
 impl RowDecl {
-    /// Whether the row has this name or alias.
+    /// Returns whether the row has this name or alias.
     pub(super) fn is_named(&self, name: &[u8]) -> bool {
         self.texts[Column::Name as usize].as_bytes() == name
             || self.aliases.iter().any(|alias| alias.as_bytes() == name)
     }
 
-    /// The number and the context, by which rows are sorted.
+    /// Returns the sort key: the native number and the context.
     pub(super) const fn key(&self) -> (i32, u16) {
         (self.meta.native, self.meta.context)
     }
 }
 
-/// Creates a table. `source` ends with a NUL, and `rows` are sorted by number and then by context.
+/// Creates a table. `source` must end with a NUL, and `rows` must be sorted by number and then by context.
 #[must_use]
 pub const fn table(
     domain: Domain,
@@ -76,7 +76,7 @@ pub const fn table(
     })
 }
 
-/// Whether a built-in domain has this name.
+/// Returns whether a built-in domain has this name.
 #[must_use]
 pub const fn is_builtin(name: &str) -> bool {
     let mut domains = Domain::ALL;

@@ -7,18 +7,19 @@
 //! - A hash table of *sparse entries* holds the numbers that are outside the range or differ from their block. It is
 //!   read in parallel with the range, and overrides it.
 //!
-//! For example, the codes 0, 2 and 900000 give the dense range 0 to 2, with the verdicts `[of 0, unknown, of 2,
-//! unknown]`. The number 7 is clamped to index 3. So is 900000, but its sparse entry overrides the result.
+//! For example, the codes 0, 2 and 900000 give the dense range 0 to 2, with the entries
+//! `[verdict(0), unknown, verdict(2), unknown]`. The numbers 7 and 900000 are both clamped to index 3, but the sparse
+//! entry for 900000 overrides the result.
 //!
 //! | domain | dense range | sparse entries |
 //! | --- | --- | --- |
 //! | most | all codes | none |
-//! | dqlite | 0 alone | all codes, which are widely scattered |
+//! | dqlite | only 0 | all codes, which are widely scattered |
 //! | SQLite | primary codes, by the low byte | extended codes |
-//! | mbedTLS | primary codes, by all but the low seven bits: a block of 128 has the verdict of its last number | the others |
-//! | HTTP statuses | blocks of eight: the status class | the statuses that have a meaning |
+//! | mbedTLS | primary codes, by all but the low seven bits: a block of 128 has the verdict of its last number | all other codes |
+//! | HTTP statuses | blocks of eight: the status class | the assigned statuses |
 //! | JetStream, Kafka | one number | all codes, by a perfect hash |
-//! | SQLSTATE | one number | the same; a number without a row is looked up again by its class |
+//! | SQLSTATE | one number | all codes, by a perfect hash; an unlisted number is looked up again by its class |
 //!
 //! No branch depends on the number, so an unlisted number costs the same as a listed one. The exception is SQLSTATE,
 //! whose unlisted numbers are looked up twice.
@@ -28,13 +29,13 @@ use super::variants::Variants;
 use crate::kind::Kind;
 use crate::verdict::Verdict;
 
-/// No row.
+/// The row index that means "no row".
 pub const NONE: u16 = u16::MAX;
 
 /// The default verdict of an unlisted number.
 pub(crate) const UNKNOWN: Verdict = Verdict::from_kind(Kind::UNKNOWN).unlisted();
 
-/// How the numbers of a domain are looked up.
+/// The lookup structure that maps a domain's native numbers to verdicts.
 #[derive(Clone, Copy)]
 pub struct Index {
     /// The verdicts of the dense range, followed by the verdict of all numbers outside it.
@@ -50,18 +51,18 @@ pub struct Index {
     pub primary: i32,
     /// The sparse entries, each `number << 33 | verdict`; see `choose`. An empty slot is all ones.
     pub sparse: &'static [u64],
-    /// How the slot of a sparse entry is found.
+    /// The hash function that locates a sparse entry.
     pub hash: Hash,
 }
 
-/// How the slot of a sparse entry is found.
+/// The hash function that locates a sparse entry.
 #[derive(Clone, Copy)]
 pub enum Hash {
     /// There are no sparse entries.
     None,
-    /// The upper bits of a 32-bit product, given by a multiplier and a shift.
+    /// A multiplicative hash that uses the upper bits of a 32-bit product. The fields are the multiplier and the shift.
     Multiply(u32, u8),
-    /// A perfect hash, used if a single multiplication would collide.
+    /// A perfect hash, used if a multiplicative hash would have collisions.
     Perfect(Perfect),
 }
 
@@ -71,14 +72,14 @@ impl Index {
     #[inline(always)]
     #[must_use]
     pub const fn classify(&self, native: i32) -> Verdict {
-        let verdict = Verdict::from_bits(self.once(native));
+        let verdict = Verdict::from_bits(self.lookup_once(native));
         if self.has_second_lookup() && verdict.is_unlisted() {
-            return Verdict::from_bits(self.once(native & self.primary)).unlisted();
+            return Verdict::from_bits(self.lookup_once(native & self.primary)).unlisted();
         }
         verdict
     }
 
-    /// Whether a number without a row is looked up again by its primary code.
+    /// Returns whether an unlisted number is looked up again by its primary code.
     #[must_use]
     pub const fn has_second_lookup(&self) -> bool {
         self.primary != self.mask
@@ -86,7 +87,7 @@ impl Index {
 
     /// Returns the verdict of the number's sparse entry, or else its dense verdict.
     #[inline(always)]
-    const fn once(&self, native: i32) -> u32 {
+    const fn lookup_once(&self, native: i32) -> u32 {
         let dense = self.in_dense(native);
         match self.slot(native) {
             Some(slot) if slot < self.sparse.len() => choose(self.sparse[slot], native, dense),
@@ -94,20 +95,21 @@ impl Index {
         }
     }
 
-    /// The verdict in the dense range. It is marked unlisted if it belongs to the number's primary code.
+    /// Returns the verdict from the dense range. If the lookup falls back to the number's primary code, the verdict is
+    /// marked unlisted.
     #[inline(always)]
     const fn in_dense(&self, native: i32) -> u32 {
-        let place = self.place(native);
-        let verdict = if place < self.dense.len() { self.dense[place] } else { UNKNOWN.bits() };
+        let index = self.dense_index(native);
+        let verdict = if index < self.dense.len() { self.dense[index] } else { UNKNOWN.bits() };
         verdict | ((native & self.mask != native) as u32) << 31
     }
 
-    /// The index of a number in the dense range, or the last index if it is outside.
+    /// Returns the index of a number in the dense range, or the last index if the number is out of range.
     #[inline(always)]
-    const fn place(&self, native: i32) -> usize {
-        let place = (native.wrapping_sub(self.low) & self.mask) as u32 >> self.block;
+    const fn dense_index(&self, native: i32) -> usize {
+        let index = (native.wrapping_sub(self.low) & self.mask) as u32 >> self.block;
         let outside = self.dense.len() as u32 - 1;
-        (if place < outside { place } else { outside }) as usize
+        (if index < outside { index } else { outside }) as usize
     }
 
     /// Returns the only slot that can hold the number's sparse entry, or `None` if there are no sparse entries.
@@ -121,33 +123,33 @@ impl Index {
     }
 }
 
-/// Removes `native` from a sparse entry. The result is the verdict (below 2^32) if the entry has that number, and at
+/// XORs `native` out of a sparse entry. The result is the verdict (below 2^32) if the entry has that number, and at
 /// least 2^33 otherwise.
 #[inline(always)]
-const fn left(entry: u64, native: i32) -> u64 {
+const fn residue(entry: u64, native: i32) -> u64 {
     entry ^ (native as u64) << 33
 }
 
 /// Returns the verdict of a sparse entry if it has the number `native`, and `dense` otherwise. Taking a minimum avoids
 /// a branch.
 ///
-/// For example, the number 5 with the verdict 0x123 is stored as `5 << 33 | 0x123`. Removing 5 leaves 0x123, which is
-/// less than `dense` + 2^32. Removing 6 leaves `3 << 33 | 0x123`, which is greater.
+/// For example, the number 5 with the verdict 0x123 is stored as `5 << 33 | 0x123`. XORing out 5 leaves 0x123, which is
+/// less than `dense` + 2^32. XORing out 6 leaves `3 << 33 | 0x123`, which is greater.
 ///
 /// An entry has no room for the top bit of its number. The generator ensures that the number with that bit flipped maps
 /// to another slot.
 #[inline(always)]
 const fn choose(entry: u64, native: i32, dense: u32) -> u32 {
-    let (left, dense) = (left(entry, native), dense as u64 | 1 << 32);
-    (if left < dense { left } else { dense }) as u32
+    let (residue, dense) = (residue(entry, native), dense as u64 | 1 << 32);
+    (if residue < dense { residue } else { dense }) as u32
 }
 
 /// Maps a number and a context to the index of a row. Its arrays are parallel to those of an [`Index`] and of
 /// [`Variants`], and hold [`NONE`] where there is no row.
 pub struct RowIndex {
-    /// The index of the verdicts.
+    /// The index that maps numbers to verdicts.
     pub index: &'static Index,
-    /// The base row of each number in the dense range. Empty if the dense verdicts stand for blocks.
+    /// The base row of each number in the dense range. Empty if each dense verdict covers a block of numbers.
     pub dense: &'static [u16],
     /// The base row of each sparse entry.
     pub sparse: &'static [u16],
@@ -161,11 +163,11 @@ impl RowIndex {
     /// Returns the base row of a number.
     pub(crate) fn base(&self, native: i32) -> Option<u16> {
         let index = self.index;
-        let is_there =
-            |slot: &usize| index.sparse.get(*slot).is_some_and(|entry| left(*entry, native) >> 32 == 0);
-        let row = match index.slot(native).filter(is_there) {
+        let is_match =
+            |slot: &usize| index.sparse.get(*slot).is_some_and(|entry| residue(*entry, native) >> 32 == 0);
+        let row = match index.slot(native).filter(is_match) {
             Some(slot) => self.sparse.get(slot),
-            None if native & index.mask == native => self.dense.get(index.place(native)),
+            None if native & index.mask == native => self.dense.get(index.dense_index(native)),
             None => None,
         };
         row.copied().filter(|row| *row != NONE)

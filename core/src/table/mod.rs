@@ -24,7 +24,7 @@ use crate::verdict::Verdict;
 use data::RowDecl;
 pub(crate) use index::UNKNOWN;
 
-/// The items that the generated source refers to.
+/// The items that generated code refers to.
 #[doc(hidden)]
 pub mod generated {
     pub use super::data::{Attributes, CLOSES, Data, Indexes, Meta, RETIRED, Table};
@@ -46,19 +46,19 @@ impl core::fmt::Debug for Table {
 }
 
 impl Table {
-    /// The domain of the table.
+    /// Returns the table's domain.
     #[must_use]
     pub const fn domain(&self) -> Domain {
         self.0.domain
     }
 
-    /// The domain's name, such as `"zookeeper"`.
+    /// Returns the domain's name, such as `"zookeeper"`.
     #[must_use]
     pub const fn name(&self) -> &'static str {
         self.0.name
     }
 
-    /// Where the rows come from: upstream's files and versions.
+    /// Returns the upstream files and versions from which the rows were taken.
     #[must_use]
     pub fn source(&self) -> &'static str {
         strings::without_nul(self.0.source)
@@ -96,7 +96,7 @@ impl Table {
         Some(self.row_at(id))
     }
 
-    /// Returns the verdict of a native number in a context. An unlisted number gets the domain's fallback.
+    /// Returns the verdict of a native number in a context. An unlisted number gets the domain's fallback verdict.
     #[must_use]
     pub fn verdict_in(&'static self, native: i32, context: u16) -> Verdict {
         match (self.row_in(native, context), &self.0.indexes) {

@@ -6,13 +6,13 @@ use super::strings::Strings;
 
 /// A perfect hash table of the names and aliases of a domain.
 pub struct NameIndex {
-    /// How mix_samples names are sampled; see [`sum`].
+    /// How densely long names are sampled; see [`sum`].
     pub halvings: u32,
-    /// Maps the sum of a name to its slot.
+    /// Maps the [`sum`] of a name to its slot.
     pub perfect: Perfect,
-    /// The name in each slot. An unused slot repeats the name of another one.
+    /// The name in each slot. An unused slot contains a copy of another slot.
     pub slots: &'static [Slot],
-    /// The row of each alias, in the order of the aliases' strings.
+    /// The row of each alias, in the same order as `aliases`.
     pub alias_rows: &'static [u16],
     /// The names of the rows.
     pub names: Strings,
@@ -25,14 +25,14 @@ pub struct NameIndex {
 /// The location of a name or an alias, and its row.
 #[derive(Clone, Copy)]
 pub struct Slot {
-    /// The offset of the first byte, as if the aliases followed the names.
+    /// The byte offset of the string in the concatenation of `names` and `aliases`.
     start: u32,
     len: u16,
     row: u16,
 }
 
 impl Slot {
-    /// Creates a slot. The generated source calls this.
+    /// Creates a slot. This is called by generated code.
     #[must_use]
     pub const fn new(start: u32, len: u16, row: u16) -> Slot {
         Slot { start, len, row }
@@ -65,11 +65,11 @@ impl NameIndex {
     }
 }
 
-/// Reduces a name to a number that is the same on every target. It combines the length with the first, middle and last
-/// 8 bytes, or with all bytes of a shorter name.
+/// Computes a fingerprint of a name that is the same on every target. It combines the length with the first, middle and
+/// last 8 bytes, or with all bytes of a shorter name.
 ///
-/// Long names can differ only in bytes that are not sampled. The generator then increases `halvings` until the sums
-/// differ: 1 also samples 8 bytes at each quarter of the name, 2 at each eighth, and so on.
+/// Long names can differ only in bytes that are not sampled. The generator then increases `halvings` until the
+/// fingerprints differ: 1 also samples 8 bytes at each quarter of the name, 2 at each eighth, and so on.
 #[inline(always)]
 #[must_use]
 pub fn sum(name: &[u8], halvings: u32) -> u64 {
@@ -101,7 +101,7 @@ fn mix_samples(mut sum: u64, name: &[u8], halvings: u32) -> u64 {
 
 const MIX: u64 = 0x9e37_79b9_7f4a_7c15;
 
-/// The 8 bytes before `end`, which must be in range.
+/// Reads the 8 bytes before offset `end`, which must be in range.
 #[inline(always)]
 fn word_to(name: &[u8], end: usize) -> u64 {
     name.get(..end).and_then(<[u8]>::last_chunk).map_or(0, |bytes| u64::from_le_bytes(*bytes))

@@ -1,9 +1,9 @@
 //! The part of the combined table that belongs to one domain; see `lookup/any.rs`.
 
-/// Where the codes of a domain are in the table of all domains.
+/// The location of a domain's codes in the combined table.
 #[derive(Clone, Copy)]
 pub struct Region {
-    /// The multiplier of a number.
+    /// The multiplier that hashes a native number.
     pub factor: u64,
     /// The number of slots minus one.
     pub mask: u32,
@@ -13,11 +13,11 @@ pub struct Region {
     pub unlisted: u32,
 }
 
-/// A marker in place of a verdict: call the domain's own lookup.
+/// A sentinel verdict that tells the caller to use the per-domain lookup function.
 pub const DELEGATE: u32 = u32::MAX;
 
 impl Region {
-    /// The only slot that can hold a number.
+    /// Returns the only slot that can contain this number.
     #[inline(always)]
     #[must_use]
     pub const fn slot(&self, native: i32) -> usize {

@@ -14,7 +14,7 @@ impl Row {
         self.table.meta(self.id).unwrap_or(&Meta::EMPTY)
     }
 
-    /// A string of the row.
+    /// Returns the row's string in the given column.
     #[inline(always)]
     fn string(&self, column: Column) -> &'static str {
         match self.table.strings(column).get(self.id as usize) {
@@ -29,50 +29,50 @@ impl Row {
         self.table.strings(column).with_nul(self.id as usize)
     }
 
-    /// The table that contains the row.
+    /// Returns the table that contains the row.
     #[must_use]
     pub const fn table(&self) -> &'static Table {
         self.table
     }
 
-    /// The index of the row in its table. It may change between versions.
+    /// Returns the index of the row in its table. The index may change between versions.
     #[must_use]
     pub const fn index(&self) -> u16 {
         self.id
     }
 
-    /// The code: domain, native number, context.
+    /// Returns the code that the row describes.
     #[must_use]
     pub fn code(&self) -> Code {
         Code::new(self.table.0.domain, self.native()).in_context(self.context())
     }
 
-    /// The native number.
+    /// Returns the native number.
     #[must_use]
     pub fn native(&self) -> i32 {
         self.meta().native
     }
 
-    /// The context that selects this row, 0 for a base row.
+    /// Returns the context that selects this row, or 0 for a base row.
     #[must_use]
     pub fn context(&self) -> u16 {
         self.meta().context
     }
 
-    /// The verdict.
+    /// Returns the verdict.
     #[must_use]
     pub fn verdict(&self) -> Verdict {
         self.meta().verdict
     }
 
-    /// Upstream's name, spelled as upstream spells it.
+    /// Returns the code's name, exactly as the upstream system spells it.
     #[inline]
     #[must_use]
     pub fn name(&self) -> &'static str {
         self.string(Column::Name)
     }
 
-    /// One sentence that says what happened and what to do.
+    /// Returns a one-sentence message that describes what happened and what to do.
     #[inline]
     #[must_use]
     pub fn message(&self) -> &'static str {
@@ -102,13 +102,14 @@ impl Row {
         self.string_with_nul(Column::Text)
     }
 
-    /// The text that upstream sends with the code, with `{x}` for a variable part, or `""` if there is none.
+    /// Returns the upstream system's error text for the code, or `""` if there is none. Variable parts appear as
+    /// placeholders such as `{x}`.
     #[must_use]
     pub fn text(&self) -> &'static str {
         self.string(Column::Text)
     }
 
-    /// Returns the other names of the code.
+    /// Returns the alternative names of the code.
     pub fn aliases(&self) -> impl Iterator<Item = &'static str> + Clone {
         let declared = self.table.0.declared.get(self.id as usize).map_or(&[][..], |row| row.aliases);
         declared.iter().copied().chain(self.aliases_with_nul().map(super::strings::without_nul))
@@ -125,37 +126,38 @@ impl Row {
         })
     }
 
-    /// Returns the HTTP-like status that upstream sends with the code, or 0 if there is none.
+    /// Returns the HTTP-like status that the upstream system sends with the code, or 0 if there is none.
     #[must_use]
     pub fn status(&self) -> u16 {
         self.meta().status
     }
 
-    /// The nearest errno.
+    /// Returns the closest errno.
     #[must_use]
     pub fn errno(&self) -> Errno {
         self.meta().errno
     }
 
-    /// Whether the peer closes the connection with this error.
+    /// Returns whether the peer closes the connection after this error.
     #[must_use]
     pub fn closes(&self) -> bool {
         self.meta().flags & CLOSES != 0
     }
 
-    /// Whether the code is obsolete: no current release sends it.
+    /// Returns whether the code is obsolete, meaning that no current release sends it.
     #[must_use]
     pub fn is_retired(&self) -> bool {
         self.meta().flags & RETIRED != 0
     }
 
-    /// The parent class in the same domain.
+    /// Returns the parent of an exception class. The parent is in the same domain.
     #[must_use]
     pub fn parent(&self) -> Option<Row> {
         self.sibling(self.table.0.nodes.get(self.id as usize)?.parent)
     }
 
-    /// The second parent class, of this class or of the nearest ancestor that has one.
+    /// Returns the second base class of an exception class with multiple inheritance. If this class has none, the
+    /// nearest ancestor's second base class is returned.
     #[must_use]
     pub fn second_parent(&self) -> Option<Row> {
         self.sibling(self.table.0.nodes.get(self.id as usize)?.second_parent)
@@ -173,7 +175,8 @@ impl Row {
         (id != NONE).then_some(Row { table, id })
     }
 
-    /// Whether this class is `ancestor` or a subclass of it. For a code, the class that its client raises is tested.
+    /// Returns whether this class is `ancestor` or a subclass of it. If the row is an error code rather than a class,
+    /// this tests the exception class that the client raises for it.
     #[must_use]
     pub fn is_a(&self, ancestor: &Row) -> bool {
         if core::ptr::eq(self.table, ancestor.table) {

@@ -1,5 +1,5 @@
-//! A column of strings, stored as one text and the offset of each string. This needs no relocation per string. Each
-//! string is followed by a NUL, so that C can point into the text.
+//! A column of strings, stored as one concatenated string and an array of offsets. This avoids a linker relocation per
+//! string. Each string is followed by a NUL, so that it can be used as a C string.
 
 /// The string columns of a table.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -8,7 +8,7 @@ pub(crate) enum Column {
     Name,
     /// The message.
     Message,
-    /// The text upstream sends.
+    /// The upstream system's error text.
     Text,
 }
 
@@ -28,13 +28,13 @@ impl Strings {
     /// A column without strings.
     pub(super) const EMPTY: Strings = Strings::new("", &[]);
 
-    /// Creates a column. `starts` has the offset of each string, followed by the length of `text`.
+    /// Creates a column. `starts` contains the offset of each string, followed by the length of `text`.
     #[must_use]
     pub const fn new(text: &'static str, starts: &'static [u32]) -> Strings {
         Strings { text, starts }
     }
 
-    /// All the strings, each followed by a NUL.
+    /// Returns all the strings, each followed by a NUL.
     #[inline]
     pub(crate) const fn bytes(&self) -> &'static [u8] {
         self.text.as_bytes()
@@ -44,22 +44,22 @@ impl Strings {
     #[inline]
     #[must_use]
     pub(crate) fn with_nul(&self, i: usize) -> &'static str {
-        self.cut(i, 0).unwrap_or("\0")
+        self.slice(i, 0).unwrap_or("\0")
     }
 
     /// Returns a string, or `None` if `i` is out of range.
     #[inline]
     #[must_use]
     pub(crate) fn get(&self, i: usize) -> Option<&'static str> {
-        self.cut(i, 1)
+        self.slice(i, 1)
     }
 
-    /// The string and its NUL without the last `less` bytes.
+    /// Returns string `i` including its NUL terminator, with `trim` bytes removed from the end.
     #[inline(always)]
-    fn cut(&self, i: usize, less: usize) -> Option<&'static str> {
+    fn slice(&self, i: usize, trim: usize) -> Option<&'static str> {
         // Reading the later offset first lets the compiler drop the second bounds check.
         let (next, start) = (self.starts.get(i + 1)?, self.starts.get(i)?);
-        self.text.get(*start as usize..(*next as usize).wrapping_sub(less))
+        self.text.get(*start as usize..(*next as usize).wrapping_sub(trim))
     }
 }
 

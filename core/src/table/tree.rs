@@ -12,19 +12,19 @@ pub struct Node {
     pub second_parent: u16,
     /// The class's number in preorder.
     pub first: u16,
-    /// The number of its last descendant.
+    /// The preorder number of the class's last descendant.
     pub last: u16,
 }
 
 impl Node {
-    /// Creates a node. The generated source calls this.
+    /// Creates a node. This is called by generated code.
     #[must_use]
     pub const fn new(parent: u16, second_parent: u16, first: u16, last: u16) -> Node {
         Node { parent, second_parent, first, last }
     }
 }
 
-/// Whether class `i` is `ancestor` or a subclass of it.
+/// Returns whether class `i` is `ancestor` or a subclass of it.
 #[must_use]
 pub(crate) fn is_a(nodes: &[Node], i: u16, ancestor: u16) -> bool {
     if nodes.is_empty() {

@@ -3,7 +3,7 @@
 use super::hash::Perfect;
 use crate::verdict::Verdict;
 
-/// A slot of [`Variants`]. An empty slot has the context 0. Packing saves a sixth of the flash.
+/// A slot of [`Variants`]. An empty slot has the context 0. Packing reduces the size from 12 bytes to 10.
 #[derive(Clone, Copy)]
 #[repr(C, packed(2))]
 pub struct Variant {
@@ -13,13 +13,13 @@ pub struct Variant {
 }
 
 impl Variant {
-    /// Creates a slot. The generated source calls this.
+    /// Creates a slot. This is called by generated code.
     #[must_use]
     pub const fn new(native: i32, context: u16, verdict: u32) -> Variant {
         Variant { native, verdict, context }
     }
 
-    /// The key under which a number and a context are hashed.
+    /// Combines a number and a context into a hash key.
     #[must_use]
     pub const fn key(native: i32, context: u16) -> u64 {
         native as u32 as u64 | (context as u64) << 32

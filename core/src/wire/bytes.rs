@@ -55,7 +55,7 @@ impl<'a> Bytes<'a> {
         self.array().map(i64::from_be_bytes)
     }
 
-    /// A protobuf varint of at most ten bytes.
+    /// Reads a protobuf varint of at most ten bytes.
     pub(super) fn varint(&mut self) -> Result<u64, Decoded<'a>> {
         let start = self.at;
         let mut value = 0;

@@ -7,9 +7,9 @@
 //! ```
 //!
 //! If a query fails while the server is stepping through its rows, the partial result remains in front of the code. A
-//! naive reader then takes the column count for the code, so a UNIQUE violation with five columns appears as BUSY. This
-//! decoder searches from the end instead: only the last word of the text contains a NUL, and the top byte of the code
-//! is 0.
+//! naive reader then mistakes the column count for the code, so a UNIQUE violation with five columns appears as BUSY.
+//! This decoder searches from the end instead: only the last word of the text contains a NUL, and the top byte of the
+//! code is 0.
 
 use super::bytes::Bytes;
 use super::{Decoded, Failure};
@@ -49,7 +49,7 @@ fn decode(bytes: &[u8], context: u16) -> Result<Decoded<'_>, Decoded<'_>> {
         return Err(Decoded::Malformed(5));
     }
     if body.len() < 16 {
-        return Err(Decoded::Malformed(0)); // no room for a code and a text
+        return Err(Decoded::Malformed(0)); // too short for a code and an error text
     }
     // The last word belongs to the text. Walk back over the words that contain no NUL.
     let before_last = body.len().saturating_sub(8);

@@ -11,9 +11,9 @@ use crate::generated::fauna;
 /// `{"errors":[{"code":..}]}`, and GraphQL's `{"errors":[{"message":..,"extensions":{"code":..}}]}`, which comes with
 /// status 200. If there are several errors, the first is used.
 ///
-/// The code string selects the code, and the status becomes its context. An unknown or missing string gives `fauna:0`,
-/// which is classified by the status. A status of 400 or more is always an error; if its body is not JSON, the body
-/// becomes the `message`.
+/// The code string selects the code, and the status becomes its context. An unknown or missing code string results in
+/// `fauna:0`, which is classified by the status. A status of 400 or more is always an error; if its body is not JSON,
+/// the body becomes the `message`.
 ///
 /// `message` is not unescaped. `detail` is the error object, from which [`json::member`] can extract `abort`,
 /// `constraint_failures` and the code string.
@@ -91,9 +91,9 @@ fn failure(error: &[u8], status: u16, length: usize) -> Failure<'_> {
         return plain(status, text, length);
     }
     let text = |name| json::member(error, name).and_then(json::string);
-    let extended =
+    let in_extensions =
         || json::member(error, "extensions").and_then(|more| json::string(json::member(more, "code")?));
-    let name = text("code").or_else(extended).unwrap_or(&[]);
+    let name = text("code").or_else(in_extensions).unwrap_or(&[]);
     let native = fauna::DOMAIN.by_code_name(name).map_or(0, Code::native);
     let message = text("message").or_else(|| text("description")).unwrap_or(&[]);
     let code = Code::new(Domain::FAUNA, native).in_context(status);

@@ -12,9 +12,9 @@ use super::{Decoded, Failure};
 use crate::code::Code;
 use crate::domain::Domain;
 
-/// The protobuf field that holds the error code in an item's message. The text is in the next field.
+/// The protobuf field that holds the error code in an item's message. The error text is in the next field.
 ///
-/// | code_field | messages |
+/// | variant | messages |
 /// | --- | --- |
 /// | `First` | LimitScanResponse, ScanKvResponse, PbCommitLakeTableSnapshotRespForTable, PbPrepareLakeTableRespForTable, PbTableStatsRespForBucket; ErrorResponse |
 /// | `Second` | PbListOffsetsRespForBucket, PbNotifyLeaderAndIsrRespForBucket, PbStopReplicaRespForBucket, PbCreateAclRespInfo, PbDropAclsFilterResult, PbDropAclsMatchingAcl |
@@ -73,7 +73,7 @@ fn decode_frame(bytes: &[u8]) -> Result<Decoded<'_>, Decoded<'_>> {
     }
 }
 
-/// Decodes the protobuf message of one item. It is [`Decoded::NotAnError`] if its code is absent or 0.
+/// Decodes the protobuf message of one item. The result is [`Decoded::NotAnError`] if the error code is absent or 0.
 ///
 /// The input is exactly one message, so it is never incomplete.
 #[must_use]

@@ -8,8 +8,8 @@ use crate::generated::grpc;
 
 /// Decodes the trailers of a call, or the headers of a trailers-only response, given as `name: value` lines.
 ///
-/// The text selects the variant of the code. `message` is the raw value of `grpc-message`, which [`percent_decode`]
-/// percent-decodes. `detail` contains all the lines; use [`header`] to find `grpc-retry-pushback-ms`, and
+/// The error text selects the variant of the code. `message` is the raw value of `grpc-message`; use [`percent_decode`]
+/// to decode it. `detail` contains all the lines; use [`header`] to find `grpc-retry-pushback-ms`, and
 /// [`retry_after::grpc`](crate::retry::retry_after::grpc) to parse it.
 ///
 /// As in gRPC, a status that is not a number becomes 2 (UNKNOWN). Input without a status is malformed. In that case,

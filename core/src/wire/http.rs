@@ -55,9 +55,10 @@ pub fn response(bytes: &[u8]) -> Decoded<'_> {
     let mut failure = Failure::new(code, digits.get(3..).unwrap_or(&[]).trim_ascii(), length);
     failure.detail = lines;
     let connection = header(lines, b"connection").unwrap_or(&[]);
-    let says =
-        |word: &[u8]| connection.split(|b| *b == b',').any(|one| one.trim_ascii().eq_ignore_ascii_case(word));
-    failure.closes |= says(b"close") || version == b"1.0" && !says(b"keep-alive");
+    let has_option = |word: &[u8]| {
+        connection.split(|b| *b == b',').any(|option| option.trim_ascii().eq_ignore_ascii_case(word))
+    };
+    failure.closes |= has_option(b"close") || version == b"1.0" && !has_option(b"keep-alive");
     Decoded::Failed(failure)
 }
 

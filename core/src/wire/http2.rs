@@ -10,13 +10,13 @@ use crate::generated::http2::{GOAWAY, NOT_SENT, RESET};
 /// not.
 ///
 /// The context is [`RESET`] for RST_STREAM, [`NOT_SENT`] if the stream is above the last stream ID of a GOAWAY, and
-/// [`GOAWAY`] otherwise. A GOAWAY with NO_ERROR is not an error for a stream that it still covers, because the response
-/// may yet arrive. If `stream` is 0, RST_STREAM on any stream and every GOAWAY are errors.
+/// [`GOAWAY`] otherwise. A GOAWAY with NO_ERROR is not an error for a stream at or below its last stream ID, because
+/// the response may still arrive. If `stream` is 0, RST_STREAM on any stream and every GOAWAY are errors.
 ///
 /// `message` is the debug data of a GOAWAY. `detail` is the four-byte ID of the stream that was reset, or of the last
 /// stream that may be processed, from which you can determine the outcome of other streams. [`closes`](Failure::closes)
-/// is true for GOAWAY, after which you must open no more streams. An error number above 2147483647 becomes a negative,
-/// unlisted code.
+/// is true for GOAWAY, after which you must not open any more streams. An error number above 2147483647 becomes a
+/// negative, unlisted code.
 ///
 /// An HTTP/1 response (`HTTP/`) from a server that does not support HTTP/2 is malformed.
 ///
@@ -47,15 +47,15 @@ fn read(bytes: &[u8], stream: u32) -> Result<Decoded<'_>, Decoded<'_>> {
         return Err(Decoded::Malformed(0));
     }
     // The highest bit is reserved.
-    let of = u32::from_be_bytes(input.array()?) & 0x7fff_ffff;
+    let frame_stream = u32::from_be_bytes(input.array()?) & 0x7fff_ffff;
     // RST_STREAM requires a stream ID, and GOAWAY must not have one.
-    if ends && (of == 0) == (kind == RST_STREAM) {
+    if ends && (frame_stream == 0) == (kind == RST_STREAM) {
         return Err(Decoded::Malformed(5));
     }
     let body = input.take(size)?;
     let length = input.at;
     let mut body = Bytes::new(body);
-    if !ends || kind == RST_STREAM && stream != 0 && stream != of {
+    if !ends || kind == RST_STREAM && stream != 0 && stream != frame_stream {
         return Ok(Decoded::NotAnError(length));
     }
     let (context, detail) = if kind == RST_STREAM {

@@ -1,4 +1,4 @@
-//! A minimal JSON reader that validates a text and returns members as raw slices.
+//! A minimal JSON reader that validates its input and returns members as raw slices.
 //!
 //! It follows RFC 8259 strictly, and does not recurse, copy or unescape. Nesting is limited to 128 levels.
 
@@ -12,8 +12,8 @@ fn value(text: &[u8], at: usize) -> Result<usize, Decoded<'_>> {
     let mut depth = 0_u32;
     let mut objects = 0_u128; // bit 0: whether the innermost container is an object
     loop {
-        // One value, or the opening of a container.
-        scan.space();
+        // Parse one scalar value, or the opening bracket of a container.
+        scan.skip_whitespace();
         match scan.peek()? {
             open @ (b'{' | b'[') => {
                 if depth == 128 {
@@ -22,7 +22,7 @@ fn value(text: &[u8], at: usize) -> Result<usize, Decoded<'_>> {
                 depth += 1;
                 objects = objects << 1 | u128::from(open == b'{');
                 scan.at += 1;
-                scan.space();
+                scan.skip_whitespace();
                 if scan.peek()? != if open == b'{' { b'}' } else { b']' } {
                     if open == b'{' {
                         scan.key()?;
@@ -33,23 +33,23 @@ fn value(text: &[u8], at: usize) -> Result<usize, Decoded<'_>> {
             b'"' => {
                 scan.string()?;
             }
-            b't' => scan.word(b"true")?,
-            b'f' => scan.word(b"false")?,
-            b'n' => scan.word(b"null")?,
+            b't' => scan.literal(b"true")?,
+            b'f' => scan.literal(b"false")?,
+            b'n' => scan.literal(b"null")?,
             _ => scan.number()?,
         }
-        // What follows a value: the end, a comma, or closing brackets.
+        // After a value, expect the end of the input, a comma, or closing brackets.
         loop {
             if depth == 0 {
                 return Ok(scan.at);
             }
-            scan.space();
+            scan.skip_whitespace();
             let object = objects & 1 == 1;
             match scan.peek()? {
                 b',' => {
                     scan.at += 1;
                     if object {
-                        scan.space();
+                        scan.skip_whitespace();
                         scan.key()?;
                     }
                     break;
@@ -75,13 +75,13 @@ impl<'a> Scan<'a> {
         self.text.get(self.at).copied().ok_or(Decoded::Incomplete(1))
     }
 
-    fn space(&mut self) {
+    fn skip_whitespace(&mut self) {
         while matches!(self.text.get(self.at), Some(b' ' | b'\t' | b'\n' | b'\r')) {
             self.at += 1;
         }
     }
 
-    fn word(&mut self, word: &[u8]) -> Result<(), Decoded<'a>> {
+    fn literal(&mut self, word: &[u8]) -> Result<(), Decoded<'a>> {
         for byte in word {
             if self.peek()? != *byte {
                 return Err(Decoded::Malformed(self.at));
@@ -97,8 +97,8 @@ impl<'a> Scan<'a> {
             return Err(Decoded::Malformed(self.at));
         }
         let key = self.string()?;
-        self.space();
-        self.word(b":")?;
+        self.skip_whitespace();
+        self.literal(b":")?;
         Ok(key)
     }
 
@@ -173,11 +173,11 @@ impl<'a> Scan<'a> {
 /// A number at the very end of the input counts as complete.
 pub(crate) fn whole(text: &[u8]) -> Result<&[u8], Decoded<'_>> {
     let mut scan = Scan { text, at: 0 };
-    scan.space();
+    scan.skip_whitespace();
     let start = scan.at;
     scan.at = value(text, start)?;
     let end = scan.at;
-    scan.space();
+    scan.skip_whitespace();
     if scan.at < text.len() {
         return Err(Decoded::Malformed(scan.at));
     }
@@ -198,42 +198,42 @@ pub(crate) fn whole(text: &[u8]) -> Result<&[u8], Decoded<'_>> {
 #[must_use]
 pub fn member<'a>(object: &'a [u8], name: &str) -> Option<&'a [u8]> {
     let mut scan = Scan { text: object, at: 0 };
-    scan.space();
-    scan.word(b"{").ok()?;
+    scan.skip_whitespace();
+    scan.literal(b"{").ok()?;
     let mut found = None;
     loop {
-        scan.space();
+        scan.skip_whitespace();
         let Ok(key) = scan.key() else { return found };
-        scan.space();
+        scan.skip_whitespace();
         let start = scan.at;
         let Ok(end) = value(object, start) else { return found };
         if key == name.as_bytes() {
             found = object.get(start..end);
         }
         scan.at = end;
-        scan.space();
-        if scan.word(b",").is_err() {
+        scan.skip_whitespace();
+        if scan.literal(b",").is_err() {
             return found;
         }
     }
 }
 
-/// The first element of a JSON array.
+/// Returns the first element of a JSON array.
 #[cfg(feature = "fauna")]
 pub(crate) fn first_element(array: &[u8]) -> Option<&[u8]> {
     let mut scan = Scan { text: array, at: 0 };
-    scan.word(b"[").ok()?;
-    scan.space();
+    scan.literal(b"[").ok()?;
+    scan.skip_whitespace();
     let start = scan.at;
     array.get(start..value(array, start).ok()?)
 }
 
-/// The bytes between the quotes of a raw string value, still escaped.
+/// Returns the bytes between the quotes of a raw string value, without unescaping them.
 pub(super) fn string(raw: &[u8]) -> Option<&[u8]> {
     raw.strip_prefix(b"\"")?.strip_suffix(b"\"")
 }
 
-/// A raw number value as an integer.
+/// Parses a raw JSON number as an integer.
 #[cfg(feature = "nats")]
 pub(super) fn integer(raw: &[u8]) -> Option<i64> {
     core::str::from_utf8(raw).ok()?.parse().ok()

@@ -62,7 +62,7 @@ pub enum Decoded<'a> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Failure<'a> {
-    /// The code, including its context. An unknown number or name gives an unlisted code.
+    /// The code, including its context. An unknown number or name results in an unlisted code.
     pub code: Code,
     /// The peer's error text without framing or quotes. It is empty if there is none.
     pub message: &'a [u8],

@@ -8,8 +8,8 @@ use crate::generated::{http3, quic};
 
 /// Decodes one decrypted QUIC frame.
 ///
-/// A transport CONNECTION_CLOSE (0x1c) gives a `quic` code, or a `tls_alert` code if it carries an alert. An
-/// application CONNECTION_CLOSE (0x1d), RESET_STREAM (4) and STOP_SENDING (5) give an `http3` code whose context
+/// A transport CONNECTION_CLOSE (0x1c) maps to a `quic` code, or a `tls_alert` code if it carries an alert. An
+/// application CONNECTION_CLOSE (0x1d), RESET_STREAM (4) and STOP_SENDING (5) map to an `http3` code whose context
 /// identifies the frame. PADDING and PING are not errors. Any other frame is reported as malformed, because finding its
 /// length would require a full QUIC parser.
 ///

@@ -12,12 +12,13 @@ use crate::generated::sqlstate::{AT_COMMIT, IN_FAILED_SQL_TRANSACTION, failure};
 
 /// Decodes one message from the server.
 ///
-/// An ErrorResponse is an error. So is a NoticeResponse that reports a commit that no standby has confirmed, the end of
-/// the session (57P01 or 57P02), or a COMMIT outside a transaction. Other notices and messages are not errors.
+/// An ErrorResponse is an error. A NoticeResponse is an error in three cases: a commit was not confirmed by any
+/// standby, the session is ending (57P01 or 57P02), or COMMIT was issued outside a transaction. Other notices and
+/// messages are not errors.
 ///
-/// The code comes from [`failure`]. Only the caller knows whether COMMIT had been sent or the server is CockroachDB,
-/// and can add that context. The severity can also set `closes`. `message` is field `M`, and `detail` contains all the
-/// fields, for [`field`].
+/// The code comes from [`failure`]. The decoder cannot tell whether COMMIT had been sent or whether the server is
+/// CockroachDB, so the caller must add those contexts. The severity can also set `closes`. `message` is field `M`, and
+/// `detail` contains all the fields; use [`field`] to extract them.
 ///
 /// The response to an SSLRequest is a single byte, not a message, so do not pass it to this function.
 ///
@@ -44,8 +45,8 @@ pub fn message(bytes: &[u8]) -> Decoded<'_> {
 }
 
 /// Decodes the response to COMMIT. This is like [`message`], except that a CommandComplete with the tag `ROLLBACK`
-/// gives `25P02` in the context [`AT_COMMIT`]. That tag means that the transaction had already failed and was rolled
-/// back; the server sends no error code for it.
+/// results in `25P02` in the context [`AT_COMMIT`]. That tag means that the transaction had already failed and was
+/// rolled back; the server sends no error code for it.
 ///
 /// ```
 /// use derrno::{Effect, wire::{Decoded, sqlstate::commit}};
@@ -87,7 +88,7 @@ fn whole(bytes: &[u8]) -> Result<(u8, &[u8]), Decoded<'_>> {
     if !head.u8()?.is_ascii_alphanumeric() {
         return Err(Decoded::Malformed(0));
     }
-    // The server's own limit for a message.
+    // The upper bound is PostgreSQL's maximum message size.
     let length = match head.i32_be()? {
         length @ 4..=0x3fff_ffff => length.unsigned_abs() as usize - 4,
         _ => return Err(Decoded::Malformed(1)),

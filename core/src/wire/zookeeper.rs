@@ -37,8 +37,8 @@ fn code(err: i32) -> Code {
 /// Decodes the reply to any request other than a connect or a multi. Watch events and pings are not errors.
 ///
 /// The server closes the connection after an authentication failure, which has xid -4, and after an unknown operation,
-/// which gives `zookeeper:-6` with zxid -1. A disabled operation has another zxid and leaves the connection open.
-/// `detail` is whatever follows the header, and is normally empty.
+/// which is reported as `zookeeper:-6` with zxid -1. The reply to a disabled operation has a different zxid and leaves
+/// the connection open. `detail` is whatever follows the header, and is normally empty.
 ///
 /// The header of a failed multi has the code 0, so use [`multi`] for those replies.
 ///
@@ -88,8 +88,9 @@ fn header(bytes: &[u8]) -> Result<Header<'_>, Decoded<'_>> {
 
 /// Decodes the reply to a connect request, which has no error field.
 ///
-/// A timeout of 0 means that the session has expired. It gives `zookeeper:-112`, and the server closes the connection.
-/// A read-only server without local sessions sends a 16-byte reply header instead, which gives `zookeeper:-119`.
+/// A timeout of 0 means that the session has expired. The result is then `zookeeper:-112`, and the server closes the
+/// connection. A read-only server without local sessions sends a 16-byte reply header instead, which decodes to
+/// `zookeeper:-119`.
 #[must_use]
 pub fn connect(bytes: &[u8]) -> Decoded<'_> {
     decode_connect(bytes).unwrap_or_else(|stopped| stopped)
@@ -146,15 +147,15 @@ fn decode_multi(bytes: &[u8], transaction: bool) -> Result<Decoded<'_>, Decoded<
         return Ok(reply(bytes));
     }
     let mut found = None;
-    let mut walk = results(body, transaction);
-    for result in walk.by_ref() {
-        let plain = transaction && matches!(result.code.native(), OK | RUNTIME_INCONSISTENCY);
-        if result.failed && (found.is_none_or(|(_, was_plain)| was_plain && !plain)) {
-            found = Some((result.code, plain));
+    let mut iter = results(body, transaction);
+    for result in iter.by_ref() {
+        let side_effect = transaction && matches!(result.code.native(), OK | RUNTIME_INCONSISTENCY);
+        if result.failed && (found.is_none_or(|(_, was_side_effect)| was_side_effect && !side_effect)) {
+            found = Some((result.code, side_effect));
         }
     }
-    if !walk.ended {
-        return Err(Decoded::Malformed(20 + walk.input.at));
+    if !iter.ended {
+        return Err(Decoded::Malformed(20 + iter.input.at));
     }
     Ok(match found {
         None => Decoded::NotAnError(length),
@@ -172,7 +173,7 @@ fn decode_multi(bytes: &[u8], transaction: bool) -> Result<Decoded<'_>, Decoded<
 pub struct OpResult {
     /// The code, in the context [`IN_MULTI`] when the transaction failed.
     pub code: Code,
-    /// Whether it failed, was rolled back, or was not run.
+    /// Whether the operation failed, was rolled back, or was not run.
     pub failed: bool,
 }
 
@@ -222,20 +223,20 @@ impl<'a> Results<'a> {
         }
         const STAT: usize = 68;
         match op {
-            1 => text(input)?,                 // create: path
+            1 => skip_buffer(input)?,          // create: path
             2 | 13 => {}                       // delete, check
             5 => drop(input.take(STAT).ok()?), // setData: stat
             4 => {
-                text(input)?; // getData: data, stat
+                skip_buffer(input)?; // getData: data, stat
                 input.take(STAT).ok()?;
             }
             8 => {
                 for _ in 0..input.i32_be().ok()?.max(0) {
-                    text(input)?; // getChildren: list of names
+                    skip_buffer(input)?; // getChildren: list of names
                 }
             }
             15 | 19 | 21 => {
-                text(input)?; // create2, createContainer, createTTL: path, stat
+                skip_buffer(input)?; // create2, createContainer, createTTL: path, stat
                 input.take(STAT).ok()?;
             }
             _ => return None,
@@ -245,7 +246,7 @@ impl<'a> Results<'a> {
 }
 
 /// Skips a string or buffer, which has a length (-1 for null) followed by its bytes.
-fn text(input: &mut Bytes<'_>) -> Option<()> {
+fn skip_buffer(input: &mut Bytes<'_>) -> Option<()> {
     let length = input.i32_be().ok()?;
     input.take(usize::try_from(length).unwrap_or(0)).ok().map(|_| ())
 }

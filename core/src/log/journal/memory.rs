@@ -1,4 +1,4 @@
-//! The layout of a journal. WIRE.md specifies it, and it must never change.
+//! The memory layout of a journal, which is specified in WIRE.md and must never change.
 
 use core::sync::atomic::{AtomicU32, Ordering, compiler_fence};
 
@@ -13,13 +13,13 @@ pub(in crate::log) const MAGIC: [u32; 2] = [0x6e72_7264, 0x9a4c_31e7];
 
 const MULTIPLIER: u32 = 0x9e37_79b1;
 
-/// The fields of a slot's `meta` word: the level, then the number of arguments, then the position in the order of events.
+/// The fields of a slot's `meta` word: the level, then the number of arguments, then the event's ordinal.
 pub(super) const LEVEL_BITS: u32 = 3;
 pub(super) const LEVEL_MASK: u32 = (1 << LEVEL_BITS) - 1;
 pub(super) const ORDER_SHIFT: u32 = 6;
 
-/// A word of journal memory. It is atomic so that a `static` can hold it without `unsafe`; the journal's lock does the
-/// synchronization.
+/// A word of journal memory. It is atomic so that a `static` can hold it without `unsafe`; the journal's lock provides
+/// the synchronization.
 #[derive(Debug)]
 #[repr(transparent)]
 pub(super) struct Word(AtomicU32);
@@ -112,7 +112,7 @@ impl Header {
         [&self.boot, &self.logged, &self.sent, &self.boot_base, &self.sequence_base]
     }
 
-    /// Sets every word to `next()`, in the order of their addresses.
+    /// Sets every word to `next()`, in address order.
     pub(in crate::log) fn fill(&self, next: &mut impl FnMut() -> u32) {
         fill(&self.magic, next);
         fill(&self.capacity.0, next);
@@ -126,7 +126,7 @@ impl Header {
         }
     }
 
-    /// Returns the correct seal for the current contents of the outbox.
+    /// Computes the seal, which is a checksum of the outbox, its dropped count and its sequence number.
     pub(super) fn computed_seal(&self) -> u32 {
         mix(mix(self.outbox.tail.check().get(), self.dropped.get()), self.sequence.get())
     }
@@ -142,7 +142,7 @@ impl Tail {
         Tail([const { Word::new() }; 4])
     }
 
-    /// The first boot in the low half, and the last boot in the high half.
+    /// The first boot number in the low 16 bits, and the last boot number in the high 16 bits.
     pub(super) fn boots(&self) -> &Word {
         &self.0[0]
     }
@@ -195,7 +195,7 @@ impl Slot {
         }
     }
 
-    /// Sets every word to `next()`, in the order of their addresses.
+    /// Sets every word to `next()`, in address order.
     #[inline(never)]
     pub(in crate::log) fn fill(&self, next: &mut impl FnMut() -> u32) {
         self.meta.set(next());
@@ -219,7 +219,7 @@ impl Slot {
         self.tail.copy_from(&source.tail);
     }
 
-    /// Returns the correct check for the slot with the given `meta`. A change to any one word changes the result.
+    /// Computes the checksum of the slot with the given `meta` word. A change to any single word changes the result.
     #[inline(never)]
     pub(super) fn computed_check(&self, meta: u32) -> u32 {
         let ([a, b, c, d], [boots, count, last_time, _]) = (&self.args, &self.tail.0);
@@ -308,7 +308,7 @@ pub(super) fn key_of(place: u32, native: u32, site: u32) -> u32 {
     native ^ place.wrapping_add(site).wrapping_mul(MULTIPLIER)
 }
 
-/// Returns the domain and the context of a code in one word.
+/// Packs the domain and the context of a code into one word.
 #[inline(always)]
 pub(in crate::log) const fn place_of(code: Code) -> u32 {
     code.domain().number() as u32 | (code.context() as u32) << 16

@@ -1,4 +1,4 @@
-//! Resets the device before each store of each operation.
+//! Simulates a reset before each memory store of each journal operation.
 
 use std::cell::Cell;
 use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
@@ -83,7 +83,8 @@ fn after(steps: usize) -> Memory<3> {
     memory
 }
 
-/// Boots and drains. Returns the code, count and times of each record, and the number of events accounted for since the beginning.
+/// Recovers the journal and drains it. Returns the code, count and times of each record, and the number of events
+/// accounted for in total.
 fn contents(memory: &Memory<3>) -> (Vec<(i32, u32, u32, u32)>, u32) {
     let (journal, mut records) = (memory.raw(), Vec::new());
     journal.recover();
@@ -101,7 +102,7 @@ fn a_reset_during_any_write_loses_at_most_the_event_being_logged() {
     let mut resets = 0;
     for (index, step) in SCRIPT.iter().enumerate() {
         let ((old, old_total), (new, new_total)) = (contents(&after(index)), contents(&after(index + 1)));
-        // A record that the step replaces may already be gone, although its replacement is not there yet.
+        // A record that the step replaces may already have been removed before its replacement is written.
         let mut between = old.clone();
         between.retain(|record| new.iter().any(|other| other.0 == record.0));
         for stores in 0.. {
@@ -133,7 +134,8 @@ fn a_reset_during_any_write_loses_at_most_the_event_being_logged() {
     assert!(resets > 300, "only {resets} stores were interrupted");
 }
 
-/// A fault or a non-maskable interrupt can arrive inside the critical section. Its handler logs and never returns.
+/// A fault or a non-maskable interrupt can arrive inside the critical section. Its handler logs an event and never
+/// returns.
 #[test]
 fn a_crash_during_any_write_is_logged() {
     for (index, _) in SCRIPT.iter().enumerate().skip(1) {
