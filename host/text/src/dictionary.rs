@@ -1,6 +1,5 @@
 //! The index of everything that is searched for: system names, phrases, and the words that precede a code.
 
-use daachorse::{DoubleArrayAhoCorasick, DoubleArrayAhoCorasickBuilder};
 use derrno::{Domain, Table};
 
 use crate::domains::Domains;
@@ -9,13 +8,14 @@ use crate::finding::Confidence;
 use crate::form::{Condition, Rule};
 use crate::generated::patterns::{GROUPS, OTHER_SOFTWARE};
 use crate::hit::Phrase;
+use crate::literals::Literals;
 use crate::number_formats::NumberFormat;
 use crate::{groups, phrases};
 
-/// How many characters of a phrase the automaton holds. That is enough to be rare, and halves its size.
+/// The number of characters of a phrase that are indexed. A prefix of this length rarely occurs by chance.
 const PREFIX: usize = 16;
 
-/// What a match of the automaton means.
+/// The meaning of an indexed literal.
 #[derive(Clone, Copy)]
 pub(crate) enum Pattern {
     /// A word that names the domains `named`, which are built on `inside`. If `is_whole`, the word must end here.
@@ -32,20 +32,12 @@ pub(crate) enum Pattern {
     Derrno,
 }
 
-/// Finds lower-case literals. The value of a match is the index of its literal.
-pub(crate) type Automaton = DoubleArrayAhoCorasick<u32>;
-
-/// Builds an automaton from distinct lower-case literals.
-pub(crate) fn automaton(literals: impl IntoIterator<Item = impl AsRef<[u8]>>) -> Automaton {
-    // The prefilter helps only with a few literals.
-    let builder = DoubleArrayAhoCorasickBuilder::new().use_prefilter(false);
-    builder.build(literals).expect("the literals fit in an automaton")
-}
-
 pub(crate) struct Dictionary {
-    pub(crate) automaton: Automaton,
+    pub(crate) literals: Literals,
     /// The patterns of each literal. Number formats are in the order of their systems.
     pub(crate) patterns: Vec<Vec<Pattern>>,
+    /// For each literal, whether any of its patterns can start in the middle of a word.
+    pub(crate) matches_inside_word: Vec<bool>,
     pub(crate) phrases: Vec<Phrase>,
     pub(crate) numbers: Vec<NumberFormat>,
 }
@@ -67,16 +59,17 @@ impl Dictionary {
     fn index(filter: &Filter, phrases: Vec<Phrase>, numbers: Vec<NumberFormat>) -> Dictionary {
         let mut entries = Vec::new();
         each_literal(&phrases, &numbers, |literal, pattern| {
-            // An automaton needs at least one literal.
-            if entries.is_empty() || filter.may_contain(literal.as_bytes()) {
+            if filter.may_contain(literal.as_bytes()) {
                 entries.push((literal.to_ascii_lowercase(), pattern));
             }
         });
         entries.sort_by(|one, other| one.0.cmp(&other.0));
         let by_literal = || entries.chunk_by(|one, other| one.0 == other.0);
-        let automaton = automaton(by_literal().map(|same| &same[0].0));
+        let literals = Literals::new(by_literal().map(|same| same[0].0.clone()).collect());
         let patterns = by_literal().map(|same| same.iter().map(|entry| entry.1).collect()).collect();
-        Dictionary { automaton, patterns, phrases, numbers }
+        let follows_variable = |(_, pattern): &(String, Pattern)| matches!(*pattern, Pattern::Phrase(i) if phrases[i].anchor > 0 || phrases[i].open.0);
+        let matches_inside_word = by_literal().map(|same| same.iter().any(follows_variable)).collect();
+        Dictionary { literals, patterns, matches_inside_word, phrases, numbers }
     }
 
     /// Returns the literals that a scan searches for first; see `Recogniser::literals`.
@@ -123,7 +116,7 @@ fn prefix(text: &str) -> &str {
     text.char_indices().nth(PREFIX).map_or(text, |(end, _)| &text[..end])
 }
 
-/// Calls `add` with each literal of the automaton and its meaning.
+/// Calls `add` with each literal to index and its meaning.
 fn each_literal(phrases: &[Phrase], numbers: &[NumberFormat], mut add: impl FnMut(&str, Pattern)) {
     for system in GROUPS {
         let (named, inside) = (Domains::of(system.domains), Domains::of(system.inside));

@@ -1,30 +1,40 @@
-//! Finds the next occurrence of any of thousands of literals, ignoring case.
+//! Searches a text for thousands of literals at once, ignoring ASCII case.
 //!
-//! An automaton reads every byte, and its states for so many literals do not fit in the CPU cache. This search samples only every
-//! fourth position, and indexes enough groups of bytes of each literal that one of them falls on a sampled position.
+//! An Aho-Corasick automaton reads every byte, and with this many literals its states do not fit in the CPU cache. This search
+//! samples only every fourth position. It indexes several n-grams of each literal, chosen so that exactly one of them falls on
+//! a sampled position wherever the literal occurs.
 //!
-//! For example, `broken pipe` is indexed as `broken p`, `roken pi`, `oken pip` and `ken pipe`. In `write: broken pipe`, position 8
-//! has `roken pi`, which starts 1 byte into the literal. The literal may therefore start at 7, and a comparison confirms it.
+//! For example, `broken pipe` is indexed as `broken p`, `roken pi`, `oken pip` and `ken pipe`. In `write: broken pipe`, the 8-gram
+//! at position 8 is `roken pi`, which starts 1 byte into the literal. The literal may therefore start at 7, and a comparison
+//! confirms it.
+
+use std::ops::{ControlFlow, Range};
 
 /// An index of literals.
 pub(crate) struct Literals {
-    /// Groups of 8 bytes, for literals of at least 11 bytes.
-    long: Groups,
-    /// Groups of 4 bytes, for shorter literals. These are sampled at every second position.
-    short: Groups,
+    literals: Vec<String>,
+    /// The 8-grams of literals of at least 11 bytes, which are looked up at every fourth position.
+    long: Grams,
+    /// The 4-grams of literals of 5 to 10 bytes, which are looked up at every second position.
+    short: Grams,
+    /// The first 2 bytes of shorter literals. They are looked up only where the filter of `short` reports a match, so that
+    /// filter also contains every 4-gram that can cover such a literal.
+    tiny: Grams,
 }
 
-struct Groups {
-    /// A Bloom filter that rules out most positions. Each group clears its bits in one word.
-    filter: Box<[u64; WORDS]>,
-    /// Sorted by hash. `begin` has the index of the first member of each word.
-    members: Vec<Member>,
-    begin: Vec<u32>,
+/// A hash table of n-grams.
+struct Grams {
+    /// A Bloom filter that rules out most positions. Each n-gram sets a few bits in the word of its bucket.
+    filter: Box<[u64; BUCKETS]>,
+    /// For each bucket, the index in `entries` of its first entry plus one, or 0 if it is empty.
+    first: Vec<u32>,
+    /// Sorted by hash, and therefore by bucket.
+    entries: Vec<Entry>,
 }
 
-const WORDS: usize = 1 << 14;
+const BUCKETS: usize = 1 << 14;
 
-/// Words in which up to five bits are set. Loading one is faster than five shifts.
+/// Pseudo-random words in which up to five bits are set. Loading one is faster than five shifts.
 static BITS: [u64; 1024] = {
     let (mut all, mut random, mut i) = ([0; 1024], 1, 0);
     while i < 5 * all.len() {
@@ -35,69 +45,135 @@ static BITS: [u64; 1024] = {
     all
 };
 
-/// One group of a literal.
-struct Member {
+/// One n-gram of a literal.
+struct Entry {
     hash: u64,
-    /// The offset of the group in the literal; -1 if it starts with an arbitrary byte before the literal.
-    at: isize,
-    literal: &'static str,
+    /// The index of the literal.
+    literal: u32,
+    /// The offset of the n-gram in the literal.
+    offset: u32,
+    /// The length of the literal, and its [`ends`]. Many literals share an n-gram, and these rule out most of them.
+    len: u32,
+    ends: u32,
+}
+
+impl Entry {
+    fn new(bytes: &[u8], literal: u32, gram: Range<usize>) -> Entry {
+        let (offset, len) = (gram.start as u32, bytes.len() as u32);
+        Entry { hash: hash(folded(&bytes[gram])), literal, offset, len, ends: ends(bytes) }
+    }
 }
 
 impl Literals {
-    /// Each literal must be in lower case and at least 2 bytes long.
-    pub(crate) fn new(literals: impl Iterator<Item = &'static str> + Clone) -> Literals {
-        // A group that is common in the literals, such as `tion`, is also common in logs.
-        let mut frequency = vec![0_u32; WORDS];
-        for group in literals.clone().flat_map(|literal| literal.as_bytes().windows(4)) {
-            frequency[word(of_4(letters(group)))] += 1;
+    /// Builds the index. Each literal must be at least 2 bytes long.
+    pub(crate) fn new(literals: Vec<String>) -> Literals {
+        // A 4-gram that is common in the literals, such as `tion`, is also common in logs.
+        let mut counts = vec![0_u32; BUCKETS];
+        for gram in literals.iter().flat_map(|literal| literal.as_bytes().windows(4)) {
+            counts[bucket(hash_prefix(folded(gram), 4))] += 1;
         }
-        let common = |group: &[u8]| frequency[word(of_4(letters(group)))];
-        let (mut long, mut short) = (Vec::new(), Vec::new());
-        for literal in literals {
-            let bytes = literal.as_bytes();
-            let (len, step) = if bytes.len() >= 11 { (8, 4) } else { (4, 2) };
-            for first in 0..step {
-                let groups = bytes.windows(len).zip(0..).skip(first).step_by(step);
-                match groups.min_by_key(|(group, _)| group.windows(4).map(common).min()) {
-                    Some((group, at)) if len == 8 => {
-                        long.push(Member { hash: hash(letters(group)), at, literal })
-                    }
-                    rarest => {
-                        let at = rarest.map_or(-(first as isize), |(_, at)| at);
-                        short.extend(groups_of_4(bytes, at).map(|hash| Member { hash, at, literal }));
-                    }
+        let count = |gram: &[u8]| counts[bucket(hash_prefix(folded(gram), 4))];
+        let (mut long, mut short, mut tiny) = (Vec::new(), Vec::new(), Vec::new());
+        for (bytes, literal) in literals.iter().map(String::as_bytes).zip(0..) {
+            let (entries, len, step) = match bytes.len() {
+                11.. => (&mut long, 8, 4),
+                5.. => (&mut short, 4, 2),
+                _ => {
+                    tiny.push(Entry::new(bytes, literal, 0..2));
+                    continue;
                 }
+            };
+            for phase in 0..step {
+                let grams = bytes.windows(len).zip(0..).skip(phase).step_by(step);
+                let rarest = grams.min_by_key(|(gram, _)| count(&gram[..4]).min(count(&gram[len - 4..])));
+                entries.extend(rarest.map(|(_, at)| Entry::new(bytes, literal, at..at + len)));
             }
         }
-        Literals { long: Groups::new(long), short: Groups::new(short) }
+        let mut short = Grams::new(short);
+        for entry in &tiny {
+            covering_grams(literals[entry.literal as usize].as_bytes()).for_each(|hash| short.admit(hash));
+        }
+        Literals { literals, long: Grams::new(long), short, tiny: Grams::new(tiny) }
     }
 
-    /// Returns the start of the next literal at or after `from`. If two overlap, it may return the later one.
+    /// Returns the start of the next literal at or after `from`. If two literals overlap, it may return the later one.
     pub(crate) fn find(&self, text: &[u8], from: usize) -> Option<usize> {
-        let mut at = from;
-        loop {
-            at += self.skip(text.get(at..)?);
-            let [long, even, odd] = hashes(&text[at..]);
-            let found = self
-                .long
-                .literal(long, text, from, at)
-                .or_else(|| self.short.literal(even, text, from, at))
-                .or_else(|| self.short.literal(odd, text, from, at + 2));
-            if found.is_some() {
-                return found;
+        self.search(text.get(from..)?, |_, span| ControlFlow::Break(from + span.start)).break_value()
+    }
+
+    /// Returns the index and the span of every occurrence of a literal, including overlapping ones, ordered by end and then
+    /// by start.
+    pub(crate) fn find_all(&self, text: &[u8]) -> Vec<(usize, Range<usize>)> {
+        let mut all = Vec::with_capacity(32);
+        let _ = self.search(text, |literal, span| {
+            all.push((literal, span));
+            ControlFlow::<()>::Continue(())
+        });
+        all.sort_unstable_by_key(|(_, span)| (span.end, span.start));
+        all
+    }
+
+    /// Calls `each` once per occurrence of a literal, until it breaks.
+    fn search<B>(
+        &self,
+        text: &[u8],
+        mut each: impl FnMut(usize, Range<usize>) -> ControlFlow<B>,
+    ) -> ControlFlow<B> {
+        let mut at = 0;
+        while at < text.len() {
+            at += self.skip(&text[at..]);
+            let bytes = folded(&text[at..]);
+            self.verify(&self.long, hash(bytes), text, at, &mut each)?;
+            for (bytes, at) in [(bytes, at), (bytes >> 16, at + 2)] {
+                if self.short.may_contain(hash_prefix(bytes, 4)) {
+                    self.verify(&self.short, hash_prefix(bytes, 4), text, at, &mut each)?;
+                    self.verify(&self.tiny, hash_prefix(bytes, 2), text, at, &mut each)?;
+                    self.verify(&self.tiny, hash_prefix(bytes >> 8, 2), text, at + 1, &mut each)?;
+                }
             }
             at += 4;
         }
+        ControlFlow::Continue(())
     }
 
-    /// Returns the first position that passes the filters or is too close to the end. This is the hot loop of a scan; as a
-    /// separate function it has all registers to itself.
+    /// Calls `each` for the literals that occur in `text` with the n-gram of this hash at position `at`.
+    #[inline(always)]
+    fn verify<B>(
+        &self,
+        grams: &Grams,
+        hash: u64,
+        text: &[u8],
+        at: usize,
+        each: &mut impl FnMut(usize, Range<usize>) -> ControlFlow<B>,
+    ) -> ControlFlow<B> {
+        if !grams.may_contain(hash) {
+            return ControlFlow::Continue(());
+        }
+        for entry in grams.get(hash) {
+            let Some(start) = at.checked_sub(entry.offset as usize) else { continue };
+            let span = start..start + entry.len as usize;
+            let Some(found) = text.get(span.clone()).filter(|found| ends(found) == entry.ends) else {
+                continue;
+            };
+            let literal = self.literals[entry.literal as usize].as_bytes();
+            if found == literal || found.eq_ignore_ascii_case(literal) {
+                each(entry.literal as usize, span)?;
+            }
+        }
+        ControlFlow::Continue(())
+    }
+
+    /// Returns the first sampled position that passes a filter or is less than 8 bytes from the end. This is the hot loop of a
+    /// scan, and it is not inlined so that its variables stay in registers.
     #[inline(never)]
     fn skip(&self, text: &[u8]) -> usize {
         let mut rest = text;
         while let Some(here) = rest.first_chunk::<8>() {
-            let [long, even, odd] = hashes(here);
-            if self.long.may_have(long) || self.short.may_have(even) || self.short.may_have(odd) {
+            let bytes = folded(here);
+            if self.long.may_contain(hash(bytes))
+                || self.short.may_contain(hash_prefix(bytes, 4))
+                || self.short.may_contain(hash_prefix(bytes >> 16, 4))
+            {
                 break;
             }
             rest = &rest[4..];
@@ -106,72 +182,68 @@ impl Literals {
     }
 }
 
-impl Groups {
-    fn new(mut members: Vec<Member>) -> Groups {
-        members.sort_unstable_by_key(|member| member.hash);
-        let mut filter = Box::new([u64::MAX; WORDS]);
-        for Member { hash, .. } in &members {
-            filter[word(*hash)] &= !bits(*hash);
+impl Grams {
+    fn new(mut entries: Vec<Entry>) -> Grams {
+        entries.sort_unstable_by_key(|entry| entry.hash);
+        let mut grams =
+            Grams { filter: Box::new([0; BUCKETS]), first: vec![0; BUCKETS], entries: Vec::new() };
+        for (index, entry) in entries.iter().enumerate().rev() {
+            grams.admit(entry.hash);
+            grams.first[bucket(entry.hash)] = index as u32 + 1;
         }
-        let begin = |at| members.partition_point(|member| word(member.hash) < at) as u32;
-        Groups { filter, begin: (0..=WORDS).map(begin).collect(), members }
+        Grams { entries, ..grams }
+    }
+
+    /// Adds a hash to the filter.
+    fn admit(&mut self, hash: u64) {
+        self.filter[bucket(hash)] |= bits(hash);
     }
 
     #[inline(always)]
-    fn may_have(&self, hash: u64) -> bool {
-        self.filter[word(hash)] & bits(hash) == 0
+    fn may_contain(&self, hash: u64) -> bool {
+        !self.filter[bucket(hash)] & bits(hash) == 0
     }
 
-    /// Returns the start, at or after `from`, of a literal that has a group at `at`.
+    /// Returns the entries with this hash.
     #[inline(always)]
-    fn literal(&self, hash: u64, text: &[u8], from: usize, at: usize) -> Option<usize> {
-        if !self.may_have(hash) {
-            return None;
-        }
-        let [begin, end] = [0, 1].map(|next| self.begin[word(hash) + next] as usize);
-        let start = |member: &Member| {
-            let start = at.checked_add_signed(-member.at).filter(|start| *start >= from)?;
-            let there = text.get(start..start + member.literal.len())?;
-            there.iter().map(u8::to_ascii_lowercase).eq(member.literal.bytes()).then_some(start)
-        };
-        self.members[begin..end].iter().filter(|member| member.hash == hash).find_map(start)
+    fn get(&self, hash: u64) -> impl Iterator<Item = &Entry> {
+        let first = (self.first[bucket(hash)] as usize).wrapping_sub(1);
+        let entries = self.entries.get(first..).unwrap_or(&[]).iter();
+        entries.take_while(move |entry| entry.hash <= hash).filter(move |entry| entry.hash == hash)
     }
 }
 
-/// The bits that distinguish letters regardless of case.
-const LETTER: u8 = 0x5f;
+/// The bits that are the same in the upper-case and the lower-case form of an ASCII letter.
+const CASELESS: u8 = 0x5f;
 
-/// Returns the first 8 bytes with the case removed, padded with zeros.
+/// Returns the first 8 bytes, case-folded and padded with zeros.
 #[inline(always)]
-fn letters(bytes: &[u8]) -> u64 {
-    let first = bytes.first_chunk().copied().unwrap_or_else(|| {
-        let mut first = [0; 8];
-        first.iter_mut().zip(bytes).for_each(|(letter, byte)| *letter = *byte);
-        first
-    });
-    u64::from_le_bytes(first) & u64::from_le_bytes([LETTER; 8])
+fn folded(bytes: &[u8]) -> u64 {
+    let padded = || bytes.iter().rev().fold(0, |all, byte| all << 8 | u64::from(*byte));
+    bytes.first_chunk().map_or_else(padded, |first| u64::from_le_bytes(*first))
+        & u64::from_le_bytes([CASELESS; 8])
 }
 
-/// Returns the hashes of the 8-byte group here, and of the 4-byte groups here and 2 bytes later.
+/// Returns the first two and the last two bytes, case-folded.
 #[inline(always)]
-fn hashes(here: &[u8]) -> [u64; 3] {
-    let letters = letters(here);
-    [hash(letters), of_4(letters), of_4(letters >> 16)]
+fn ends(bytes: &[u8]) -> u32 {
+    let pair = |pair: Option<&[u8; 2]>| pair.map_or(0, |pair| u32::from(u16::from_le_bytes(*pair)));
+    (pair(bytes.first_chunk()) << 16 | pair(bytes.last_chunk())) & u32::from_le_bytes([CASELESS; 4])
 }
 
-/// Returns the hash of the first 4 letters.
+/// Hashes the first `len` of the folded bytes.
 #[inline(always)]
-fn of_4(letters: u64) -> u64 {
-    hash(letters & 0xffff_ffff)
+fn hash_prefix(bytes: u64, len: u32) -> u64 {
+    hash(bytes & ((1 << (8 * len)) - 1))
 }
 
 #[inline(always)]
-const fn hash(letters: u64) -> u64 {
-    letters.wrapping_mul(0x9e37_79b9_7f4a_7c15)
+const fn hash(bytes: u64) -> u64 {
+    bytes.wrapping_mul(0x9e37_79b9_7f4a_7c15)
 }
 
 #[inline(always)]
-fn word(hash: u64) -> usize {
+fn bucket(hash: u64) -> usize {
     (hash >> 50) as usize
 }
 
@@ -180,51 +252,58 @@ fn bits(hash: u64) -> u64 {
     BITS[(hash >> 40) as usize % BITS.len()]
 }
 
-/// Returns the hashes of the group at offset `at`, with every possible byte for positions outside the literal.
-fn groups_of_4(literal: &[u8], at: isize) -> impl Iterator<Item = u64> {
-    let groups = (at..at + 4).rev().fold(vec![0], |groups, at| {
-        let letter = usize::try_from(at).ok().and_then(|at| literal.get(at)).map(|byte| byte & LETTER);
-        let is_there = |any: &u8| letter.map_or(any & !LETTER == 0, |letter| letter == *any);
-        let letters: Vec<u8> = (0..=LETTER).filter(is_there).collect();
-        groups
-            .iter()
-            .flat_map(|group| letters.iter().map(move |letter| group << 8 | u64::from(*letter)))
-            .collect()
-    });
-    groups.into_iter().map(of_4)
+/// Returns the hashes of all 4-grams in which a literal of up to 4 bytes starts at the first or the second byte.
+fn covering_grams(literal: &[u8]) -> impl Iterator<Item = u64> {
+    let (bytes, known) = (folded(literal), (1_u64 << (8 * literal.len())) - 1);
+    [0, 8].into_iter().flat_map(move |shift| {
+        // Enumerates every combination of the bits outside the literal.
+        let free = folded(&[CASELESS; 4]) & !(known << shift);
+        let others = std::iter::successors(Some(free), move |bits| Some(bits.checked_sub(1)? & free));
+        others.map(move |others| hash_prefix(bytes << shift | others, 4))
+    })
 }
 
 #[cfg(test)]
 mod tests {
+    use aho_corasick::AhoCorasick;
+
     use super::*;
-    use crate::dictionary::automaton;
     use crate::recognise::Recogniser;
 
     #[test]
-    fn a_literal_is_found_where_an_automaton_finds_it() {
-        let all: Vec<&str> = Recogniser::shared().literals().collect();
-        let (literals, automaton) = (Literals::new(all.iter().copied()), automaton(&all));
-        // The literals vary in case and spacing, some are truncated, and the last one ends the text.
+    fn the_search_agrees_with_aho_corasick() {
+        let mut all: Vec<_> = Recogniser::shared().literals().map(str::to_owned).collect();
+        all.extend(["q7", "q7x", "7xq7", "q7xq7"].map(str::to_owned));
+        let literals = Literals::new(all.clone());
+        let automaton =
+            AhoCorasick::builder().ascii_case_insensitive(true).build(&all).expect("an automaton");
+        let expected = |text: &[u8]| {
+            let matches = automaton.find_overlapping_iter(text);
+            let mut found: Vec<_> =
+                matches.map(|found| (found.pattern().as_usize(), found.range())).collect();
+            found.sort_by_key(|(_, span)| (span.end, span.start));
+            found
+        };
+        // The literals vary in case and alignment, and some are truncated.
         let mut text = Vec::new();
         for (i, literal) in all.iter().enumerate() {
-            let literal = if i % 2 == 0 { literal.to_ascii_uppercase() } else { (*literal).to_owned() };
+            let literal = if i % 2 == 0 { literal.to_ascii_uppercase() } else { literal.clone() };
             text.extend_from_slice(&literal.as_bytes()[..literal.len() - usize::from(i % 7 == 3)]);
             text.extend((0..i % 11).map(|filler| b"\n .0aeQz\xff"[(i + filler) % 9]));
         }
-        text.extend_from_slice(all[0].as_bytes());
-        let (mut from, mut found) = (0, 0);
-        loop {
-            let lower = text[from..].iter().map(u8::to_ascii_lowercase);
-            let hits = automaton.find_overlapping_iter_from_iter(lower).take(20);
-            let first = hits.map(|hit| from + hit.start()..from + hit.end()).min_by_key(|hit| hit.start);
-            let at = literals.find(&text, from);
-            let (Some(first), Some(at)) = (first.clone(), at) else {
-                assert_eq!((first, at), (None, None), "from {from}");
-                break;
-            };
-            assert!(first.contains(&at), "from {from}: at {at}, not {first:?}");
-            (from, found) = (at + 1, found + 1);
+        let found = literals.find_all(&text);
+        assert!(found.len() > all.len() / 2 && found == expected(&text));
+
+        // Each literal is found at the very start and the very end of a text, at every alignment.
+        for (literal, padding) in all.iter().flat_map(|literal| (0..4).map(move |padding| (literal, padding)))
+        {
+            let text = "~".repeat(padding) + literal;
+            let text = text.as_bytes();
+            assert_eq!(literals.find_all(text), expected(text), "{literal}");
+            assert!(
+                literals.find(text, padding).is_some_and(|at| (padding..text.len()).contains(&at)),
+                "{literal}"
+            );
         }
-        assert!(found > all.len() / 2, "{found}");
     }
 }

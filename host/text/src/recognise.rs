@@ -1,7 +1,7 @@
 //! Turns a line into findings.
 //!
 //! For example, in `zk: set /a: node exists (-110)`:
-//! 1. One pass of the automaton finds `zk`, which names ZooKeeper, and `node exists`, a text of zookeeper:-110.
+//! 1. One search for all literals finds `zk`, which names ZooKeeper, and `node exists`, a text of zookeeper:-110.
 //! 2. [`place`] locates the whole text, bytes 12 to 23, and checks that it does not start or end inside a word.
 //! 3. The first rule for ZooKeeper's texts requires `Numbered`, the row's number next to the text, and `Named`. Both hold, so
 //!    the code is sure.
@@ -132,6 +132,9 @@ impl Recogniser {
     fn window(&self, bytes: &[u8]) -> Vec<Finding> {
         let line = Line::new(bytes);
         let (named, mut hits) = self.look_up(&line);
+        if hits.is_empty() {
+            return Vec::new();
+        }
         if hits.len() > MANY_HITS {
             self.drop_repeats(&mut hits);
         }
@@ -194,18 +197,25 @@ impl Recogniser {
         });
     }
 
-    /// Returns the systems that a line names, and every other match of the automaton.
+    /// Returns the systems that a line names, and all other matches of literals.
     fn look_up(&self, line: &Line<'_>) -> (Named, Vec<(Pattern, Range<usize>)>) {
-        let (mut named, mut hits) = (Named::default(), Vec::new());
-        for hit in self.dictionary.automaton.find_overlapping_iter(&line.lower) {
-            let span = hit.start()..hit.end();
+        let (mut named, mut hits) = (Named::default(), Vec::with_capacity(16));
+        for (literal, span) in self.dictionary.literals.find_all(&line.lower) {
+            // Short literals such as `ok` and `rc` usually occur inside other words.
+            let is_letter = |at: usize| line.byte(at).is_ascii_alphabetic();
+            if is_letter(span.start.wrapping_sub(1))
+                && is_letter(span.start)
+                && !self.dictionary.matches_inside_word[literal]
+            {
+                continue;
+            }
             let starts = !is_word(line.before(span.start));
             let ends = !is_word(line.byte(span.end));
             let is_torn = !starts && is_word(line.byte(span.start));
             let mut number_follows = None;
             let mut has_number =
                 || *number_follows.get_or_insert_with(|| has_number(line.slice(span.end..line.bytes.len())));
-            for pattern in self.dictionary.patterns.get(hit.value() as usize).into_iter().flatten() {
+            for pattern in &self.dictionary.patterns[literal] {
                 match *pattern {
                     Pattern::System { named: domains, inside, is_whole } => {
                         let starts = starts || line.before(span.start) == b'_';

@@ -24,7 +24,7 @@ impl Scanner {
     #[must_use]
     pub fn new() -> Scanner {
         let recogniser = Recogniser::shared();
-        Scanner { literals: Literals::new(recogniser.literals()), recogniser }
+        Scanner { literals: Literals::new(recogniser.literals().map(str::to_owned).collect()), recogniser }
     }
 
     /// Calls `each` for every event in `block` that has a sure or likely finding, with its span (without the final newline)

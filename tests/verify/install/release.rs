@@ -31,7 +31,7 @@ fn the_crates_can_be_published() {
         .args(["publish", "-q", "--dry-run", "--allow-dirty", "--target-dir"])
         .arg(&target)
         // Match the workspace's profile, so that its builds of the dependencies are reused.
-        .args(["memchr", "daachorse"].map(|name| format!("--config=profile.dev.package.{name}.opt-level=3")))
+        .arg("--config=profile.dev.package.memchr.opt-level=3")
         .env("CARGO_BUILD_BUILD_DIR", target_path(""))
         .env("CARGO_PROFILE_DEV_DEBUG", "0")
         .env("CARGO_INCREMENTAL", "0");
