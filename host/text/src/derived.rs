@@ -42,14 +42,12 @@ pub(crate) fn kafka(row: &Row) -> Texts {
     let classes = codes::prints(row).iter().filter(|(client, _)| *client == Client::KAFKA_PYTHON);
     let classes =
         classes.map(|(client, class)| (*client, format!("[Error {}] {class}", row.native()).into()));
-    let titles = codes::names(row).filter(|name| row.native() > 0 && name.contains('_')).map(|name| {
-        let title = name.replace('_', " ").to_lowercase();
-        (Client::LOG, format!("[{}] {title}", row.native()).into())
-    });
-    let ruby = codes::names(row).filter(|name| row.native() > 0 && name.contains('_'));
-    let ruby = ruby.map(|name| (Client::LOG, format!("Kafka::{}", name.replace('_', "")).into()));
-    let of_base = titles.chain(ruby).filter(|_| row.context() == 0);
-    classes.chain(of_base).collect()
+    let names =
+        || codes::names(row).filter(|name| row.context() == 0 && row.native() > 0 && name.contains('_'));
+    let go =
+        names().map(|name| format!("[{}] {}", row.native(), name.replace('_', " ").to_ascii_lowercase()));
+    let ruby = names().map(|name| ["Kafka::"].into_iter().chain(name.split('_')).collect());
+    classes.chain(go.chain(ruby).map(|text: String| (Client::LOG, text.into()))).collect()
 }
 
 /// MQTT 5 reasons as one word: `SessionTakenOver` in MQTTnet, `SESSION_TAKEN_OVER` in HiveMQ.

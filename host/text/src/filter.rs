@@ -61,28 +61,34 @@ impl Filter {
         true
     }
 
-    /// Returns `false` if the line certainly lacks two words of a pattern, or has fewer than three of them.
+    /// Returns `false` if the line certainly does not resemble a pattern. To resemble it, the line must contain all its words
+    /// if there are three or four, and otherwise at least five of them and all but one.
     pub(crate) fn may_resemble(&self, pattern: &str) -> bool {
         let Some(bits) = &self.bits else { return true };
         let pattern = pattern.as_bytes();
-        let (mut run, mut words, mut missing, mut is_variable) = (0, 0, 0, false);
+        let (mut run, mut words, mut is_variable) = (0, 0, false);
+        let mut missing_word = None;
         for (at, byte) in pattern.iter().enumerate() {
-            // Testing the start of each word is enough. `OutOfMemory` is three words.
+            // `OutOfMemory` is three words, and `HTTPError` is two.
+            let is_lower = |at: usize| pattern.get(at).is_some_and(u8::is_ascii_lowercase);
             match byte {
                 b'a'..=b'z' | b'0'..=b'9' | 0x80.. => run += 1,
-                b'A'..=b'Z' => run = 1,
+                b'A'..=b'Z' if is_lower(at + 1) || is_lower(at.wrapping_sub(1)) => run = 1,
+                b'A'..=b'Z' => run += 1,
                 b'{' | b'}' => (run, is_variable) = (0, !is_variable),
                 _ => run = 0,
             }
             words += usize::from(run == 1 && !is_variable);
-            if run == GRAM && !is_variable && !is_set(bits, &pattern[at + 1 - GRAM..=at]) {
-                missing += 1;
-                if missing == 2 {
-                    return false;
-                }
+            if run >= GRAM
+                && missing_word != Some(words)
+                && !is_variable
+                && !is_set(bits, &pattern[at + 1 - GRAM..=at])
+                && missing_word.replace(words).is_some()
+            {
+                return false;
             }
         }
-        words - missing >= 3
+        words >= if missing_word.is_some() { 6 } else { 3 }
     }
 }
 

@@ -82,8 +82,9 @@ fn spellings(
 /// Returns the other spellings of a text such as `SSL routines::wrong version number`. OpenSSL before 3.0 names a function,
 /// Python and BoringSSL print the constant, pyOpenSSL prints a tuple, and Ruby only the reason.
 fn openssl_spellings(text: &str) -> Vec<String> {
-    // `contains` is much cheaper than `split_once`, and almost every text ends here.
-    let parts = if text.contains(" routines::") { text.split_once(" routines::") } else { None };
+    // `split_once` is slow, and few texts contain `::`.
+    let is_candidate = memchr::memchr_iter(b':', text.as_bytes()).any(|at| text[at..].starts_with("::"));
+    let parts = if is_candidate { text.split_once(" routines::") } else { None };
     let Some((library, reason)) = parts else { return Vec::new() };
     let name = reason.to_uppercase().replace(' ', "_");
     vec![

@@ -482,7 +482,7 @@ fn shared(line: &Words, from: usize, parts: &[Words], mut may_lack: bool) -> Opt
 /// Finds a `strerror` or `gai_strerror` text anywhere in the line, in any known language. If there are several, the
 /// last is the root cause.
 fn strerror(line: &[u8], filter: &Filter) -> Option<(Code, Range<usize>)> {
-    let lower = line.to_ascii_lowercase();
+    let (lower, is_ascii) = (line.to_ascii_lowercase(), line.is_ascii());
     let tables = [Domain::ERRNO, Domain::GAI].into_iter().filter_map(|domain| domain.table());
     let mut found: Vec<(Code, Range<usize>)> = Vec::new();
     for row in tables
@@ -490,7 +490,8 @@ fn strerror(line: &[u8], filter: &Filter) -> Option<(Code, Range<usize>)> {
         .filter(|row| row.context() == 0 && !row.verdict().is_ok() && row.code() != errno(errno::EFAULT))
     {
         let prints = codes::prints(&row).iter().map(|(_, text)| *text).chain(codes::translations(&row));
-        let prints = prints.filter(|text| !text.is_ascii() || filter.may_contain(text.as_bytes()));
+        let prints = prints
+            .filter(|text| if text.is_ascii() { filter.may_contain(text.as_bytes()) } else { !is_ascii });
         for text in prints.filter(|text| text.split(' ').count() > 1 && text.len() > 9 && !text.contains('{'))
         {
             let text = text.to_lowercase();
