@@ -59,6 +59,10 @@ impl Cause {
 ///
 /// `unlink {}: no such` matches `unlink /a: no such file`, but not `unlink a: open /b: no such file`.
 fn match_length(pattern: &str, line: &str) -> Option<usize> {
+    // Most patterns fail this test, which is much cheaper than the search below.
+    if !line.contains(&pattern.split(['.', '{']).next()?.trim().to_ascii_lowercase()) {
+        return None;
+    }
     let (mut rest, mut length) = (line, 0);
     for part in pattern.split("...") {
         let part = part.trim().to_ascii_lowercase();

@@ -48,8 +48,8 @@ impl Finding {
     #[must_use]
     pub fn write_in_doubt(&self, event: &[u8]) -> bool {
         self.meaning.verdict().effect() == Effect::MAYBE_APPLIED
-            && operation(event, self) == Operation::Write
             && author(event, self) != Author::Server
+            && operation(event, self) == Operation::Write
     }
 }
 

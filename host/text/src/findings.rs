@@ -30,6 +30,9 @@ impl Findings {
     }
 
     pub(crate) fn ranked(self) -> Vec<Finding> {
+        if self.codes.is_empty() && self.notices.len() < 2 {
+            return self.notices;
+        }
         let mut found: Vec<Finding> = self.codes.into_values().chain(self.notices).collect();
         found.sort_by_key(Finding::sort_key);
         take_variants(&mut found);

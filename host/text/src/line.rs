@@ -1,8 +1,8 @@
 //! A line, and the text around a position in it.
 
-use std::cell::RefCell;
+use std::cell::{LazyCell, RefCell};
 use std::collections::BTreeMap;
-use std::ops::Range;
+use std::ops::{Range, RangeInclusive};
 
 /// The kind of boundary at one end of a match.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -27,13 +27,44 @@ pub(crate) struct Line<'a> {
 }
 
 pub(crate) fn is_word(byte: u8) -> bool {
-    byte.is_ascii_alphanumeric() || byte == b'_' || byte >= 0x80
+    static TABLE: [bool; 256] = byte_set(&[b'a'..=b'z', b'A'..=b'Z', b'0'..=b'9', b'_'..=b'_', 0x80..=0xff]);
+    TABLE[usize::from(byte)]
+}
+
+/// Returns a lookup table that is `true` for the bytes in the ranges.
+pub(crate) const fn byte_set(mut ranges: &[RangeInclusive<u8>]) -> [bool; 256] {
+    let mut table = [false; 256];
+    while let [range, rest @ ..] = ranges {
+        let mut byte = *range.start() as usize;
+        while byte <= *range.end() as usize {
+            table[byte] = true;
+            byte += 1;
+        }
+        ranges = rest;
+    }
+    table
+}
+
+/// Returns a word in lower case, or an empty slice if it is longer than the buffer and therefore not a keyword.
+pub(crate) fn lower_case<'a>(word: &[u8], buffer: &'a mut [u8; 16]) -> &'a [u8] {
+    let Some(lower) = buffer.get_mut(..word.len()) else { return &[] };
+    lower.iter_mut().zip(word).for_each(|(lower, byte)| *lower = byte.to_ascii_lowercase());
+    lower
 }
 
 /// Returns whether a text contains any of the words. For short texts, this is faster than building a searcher for each.
 pub(crate) fn has_any(text: &[u8], words: &[&str]) -> bool {
-    let text = std::str::from_utf8(text).map_or_else(|_| String::from_utf8_lossy(text), Into::into);
-    words.iter().any(|word| text.contains(word))
+    let string = LazyCell::new(|| {
+        std::str::from_utf8(text).map_or_else(|_| String::from_utf8_lossy(text), Into::into)
+    });
+    if words.len() < 8 {
+        return words.iter().any(|word| string.contains(word));
+    }
+    // For a long list, it pays to record which pairs of bytes occur.
+    let slot = |pair: &[u8]| (usize::from(pair[0]) << 5 ^ usize::from(pair[1])) % 2048;
+    let mut pairs = [false; 2048];
+    text.windows(2).for_each(|pair| pairs[slot(pair)] = true);
+    words.iter().any(|word| word.as_bytes().windows(2).all(|pair| pairs[slot(pair)]) && string.contains(word))
 }
 
 fn is_blank(byte: u8) -> bool {

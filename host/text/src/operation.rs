@@ -7,7 +7,7 @@ use derrno::{Code, Effect, Kind};
 use derrno_codes::Operation;
 
 use crate::finding::Finding;
-use crate::line::has_any;
+use crate::line::{byte_set, has_any, is_word, lower_case};
 
 /// How many lines of an event, and how many bytes of each, are examined.
 const MAX_LINES: usize = 24;
@@ -99,10 +99,14 @@ pub(crate) fn operation(event: &[u8], finding: &Finding) -> Operation {
 
 /// A failed connection wins over the request that needed it, a method or statement over a verb, and a write over a read.
 fn clue_in_line(line: &[u8], verbs: Verbs) -> Option<Clue> {
-    let mut words = Words { rest: frame_method(line).unwrap_or(line) }.peekable();
+    let mut words = Words::new(frame_method(line).unwrap_or(line));
     let (mut explicit, mut verb, mut previous) = (None, None, &[][..]);
     while let Some((word, following)) = words.next() {
         let before = std::mem::replace(&mut previous, word);
+        // No keyword is a number or a single letter.
+        if word.len() < 2 || word[0].is_ascii_digit() && word != b"0x0" && word != b"0X0" {
+            continue;
+        }
         explicit = explicit.or_else(|| method_or_statement(word, following));
         let mut buffer = [0; 16];
         let word = lower_case(word, &mut buffer);
@@ -201,14 +205,6 @@ fn is_one_of(word: &[u8], words: &[&str]) -> bool {
     words.iter().any(|other| word.eq_ignore_ascii_case(other.as_bytes()))
 }
 
-/// A word in lower case, or nothing if it is longer than any keyword.
-fn lower_case<'a>(word: &[u8], buffer: &'a mut [u8; 16]) -> &'a [u8] {
-    let Some(lower) = buffer.get_mut(..word.len()) else { return &[] };
-    lower.copy_from_slice(word);
-    lower.make_ascii_lowercase();
-    lower
-}
-
 /// The method of a stack frame such as `at a.B.method(B.java:1)`, or `None` for another line. The method of a frame in the
 /// runtime, the network layer or an exception class is empty.
 fn frame_method(line: &[u8]) -> Option<&[u8]> {
@@ -226,29 +222,42 @@ fn frame_method(line: &[u8]) -> Option<&[u8]> {
 #[derive(Clone)]
 struct Words<'a> {
     rest: &'a [u8],
+    may_be_json: bool,
+}
+
+impl<'a> Words<'a> {
+    fn new(text: &'a [u8]) -> Words<'a> {
+        Words { rest: text, may_be_json: memchr::memchr(b'"', text).is_some() }
+    }
 }
 
 impl<'a> Iterator for Words<'a> {
     type Item = (&'a [u8], &'a [u8]);
 
     fn next(&mut self) -> Option<Self::Item> {
+        static STARTS_WORD: [bool; 256] = byte_set(&[b'a'..=b'z', b'A'..=b'Z', b'/'..=b'9']);
+        static CONTINUES_WORD: [bool; 256] = byte_set(&[b'a'..=b'z', b'0'..=b'9']);
         loop {
-            let start = self.rest.iter().position(|byte| byte.is_ascii_alphanumeric() || *byte == b'/')?;
+            let start = self.rest.iter().position(|byte| STARTS_WORD[usize::from(*byte)])?;
             let text = &self.rest[start..];
             if text[0] == b'/' {
                 let len = text.iter().position(|byte| matches!(byte, b' ' | b'"' | b'\'' | b'\t'));
                 self.rest = &text[len.unwrap_or(text.len())..];
                 continue;
             }
-            let ends = |pair: &[u8]| {
-                !pair[1].is_ascii_alphanumeric()
-                    || pair[0].is_ascii_lowercase() && pair[1].is_ascii_uppercase()
-            };
-            let (word, rest) = text.split_at(text.windows(2).position(ends).map_or(text.len(), |at| at + 1));
+            let mut len = 1;
+            loop {
+                len += text[len..].iter().take_while(|byte| CONTINUES_WORD[usize::from(**byte)]).count();
+                if text[len - 1].is_ascii_lowercase() || !text.get(len).is_some_and(u8::is_ascii_uppercase) {
+                    break;
+                }
+                len += 1;
+            }
+            let (word, rest) = text.split_at(len);
             self.rest = rest;
             let is_qualifier = matches!(rest, [b'.' | b'-', next, ..] if next.is_ascii_alphabetic())
                 || rest.starts_with(b"/");
-            if !is_qualifier && !ends_json_key(rest) {
+            if !is_qualifier && !(self.may_be_json && ends_json_key(rest)) {
                 return Some((word, rest));
             }
         }
@@ -258,8 +267,7 @@ impl<'a> Iterator for Words<'a> {
 /// Whether a text is the rest of a JSON key. A key such as `insertId` names a field of the log, not the operation.
 fn ends_json_key(rest: &[u8]) -> bool {
     const MAX_KEY: usize = 32;
-    let name =
-        rest.iter().take(MAX_KEY).take_while(|byte| byte.is_ascii_alphanumeric() || **byte == b'_').count();
+    let name = rest.iter().take(MAX_KEY).take_while(|byte| byte.is_ascii() && is_word(**byte)).count();
     // A value must follow, because messages also quote a word before a colon: `"insert": failed`.
     matches!(rest[name..], [b'"', b':', b'"' | b'{' | b'[' | b'0'..=b'9', ..] | [b'"', b':', b' ', b'"', ..])
 }

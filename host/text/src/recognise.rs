@@ -94,7 +94,7 @@ impl Recogniser {
     /// Returns the findings of a line, best first; see [`recognise`].
     #[must_use]
     pub fn recognise(&self, line: &[u8]) -> Vec<Finding> {
-        let (raw, untrusted) = (line, std::cell::OnceCell::new());
+        let mut untrusted = Untrusted::new(line);
         let text = Unescaped::new(line);
         let line = &*text.bytes;
         let mut found = Findings::default();
@@ -103,7 +103,7 @@ impl Recogniser {
             let end = (start + WINDOW).min(line.len());
             for mut finding in self.window(line.get(start..end).unwrap_or(&[])) {
                 finding.span = finding.span.start + start..finding.span.end + start;
-                if !untrusted.get_or_init(|| Untrusted::new(raw)).taints(&text.place(finding.span.clone())) {
+                if !untrusted.taints(&text.place(finding.span.clone())) {
                     found.add(finding);
                 }
             }

@@ -1,8 +1,10 @@
 //! Parses the timestamp of a log line.
 
 use std::fmt;
+use std::sync::LazyLock;
 
 use chrono::{DateTime, Datelike, NaiveDate, NaiveTime};
+use memchr::memmem::Finder;
 
 /// How many bytes of a text line are searched for a timestamp.
 const MAX_PREFIX: usize = 128;
@@ -37,8 +39,9 @@ const MONTHS: &[&[u8]] =
     &[b"Jan", b"Feb", b"Mar", b"Apr", b"May", b"Jun", b"Jul", b"Aug", b"Sep", b"Oct", b"Nov", b"Dec"];
 
 /// The fields that hold the timestamp in JSON and logfmt.
-const KEYS: &[&[u8]] =
-    &[b"__REALTIME_TIMESTAMP\"", b"\"ts\"", b"timestamp\"", b"\"time\"", b"\"t\"", b"ts=", b"time="];
+static KEYS: LazyLock<[Finder<'static>; 7]> = LazyLock::new(|| {
+    ["__REALTIME_TIMESTAMP\"", "\"ts\"", "timestamp\"", "\"time\"", "\"t\"", "ts=", "time="].map(Finder::new)
+});
 
 /// The timestamp of a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -86,7 +89,7 @@ pub(crate) fn stamp(line: &[u8], now: i64) -> Option<(Time, usize)> {
         // Every key has one of these, and most lines of a stack trace have neither.
         memchr::memchr2(b'"', b'=', head)?;
         KEYS.iter().find_map(|key| {
-            let at = memchr::memmem::find(head, key)? + key.len();
+            let at = key.find(head)? + key.needle().len();
             let at = at + head.get(at..)?.iter().take_while(|b| matches!(b, b' ' | b'"' | b':')).count();
             let value = head.get(at..)?;
             let value = value.get(..48).unwrap_or(value);

@@ -8,77 +8,102 @@ use std::ops::Range;
 use memchr::memmem;
 
 use crate::context::strip_layout;
+use crate::line::{byte_set, lower_case};
 
 /// The longest path that is looked at, which bounds the work for a line that repeats a key.
 const MAX_PATH: usize = 4096;
 
-/// The remote-controlled parts of a text.
-pub(crate) struct Untrusted {
+/// Finds the remote-controlled parts of a text. A line is parsed when it is first asked about.
+pub(crate) struct Untrusted<'a> {
+    text: &'a [u8],
+    /// The lines that have been parsed.
+    lines: Vec<Fields>,
+}
+
+/// The remote-controlled parts of one line.
+struct Fields {
+    /// The span of the line, including its newline.
+    line: Range<usize>,
     /// Values that may contain anything, in order.
-    fields: Vec<Range<usize>>,
-    /// Paths and URLs, in order. The text of an error may begin or end in one: `/data/myid file is missing`.
+    values: Vec<Range<usize>>,
+    /// Paths and URLs, in order. An error message may begin or end in a path: `/data/myid file is missing`.
     paths: Vec<Range<usize>>,
 }
 
-impl Untrusted {
-    pub(crate) fn new(text: &[u8]) -> Untrusted {
-        let mut untrusted = Untrusted { fields: Vec::new(), paths: Vec::new() };
-        let mut offset = 0;
-        for end in memchr::memchr_iter(b'\n', text).chain([text.len()]) {
-            let line = &text[offset..end];
-            // Most lines of a long event are Java stack frames, which have no fields.
-            if !line.starts_with(b"\tat ") {
-                untrusted.add_line(line, offset);
-            }
-            offset = end + 1;
-        }
-        untrusted
+impl<'a> Untrusted<'a> {
+    pub(crate) fn new(text: &'a [u8]) -> Untrusted<'a> {
+        Untrusted { text, lines: Vec::new() }
     }
 
-    /// Whether a remote party may have written the start or the end of a span.
-    pub(crate) fn taints(&self, span: &Range<usize>) -> bool {
+    /// Returns whether a remote party may have written the start or the end of a span.
+    pub(crate) fn taints(&mut self, span: &Range<usize>) -> bool {
         let around = |ranges: &[Range<usize>], at: usize| {
             ranges
                 .get(ranges.partition_point(|range| range.end <= at))
                 .filter(|range| range.start <= at)
                 .cloned()
         };
-        around(&self.fields, span.start).is_some()
-            || around(&self.fields, span.end.saturating_sub(1)).is_some()
-            || around(&self.paths, span.start).is_some_and(|path| span.end <= path.end)
+        let (first, last) = (self.line_at(span.start), span.end.saturating_sub(1));
+        around(&first.values, span.start).is_some()
+            || around(&first.paths, span.start).is_some_and(|path| span.end <= path.end)
+            || around(&self.line_at(last).values, last).is_some()
     }
 
-    fn add_line(&mut self, line: &[u8], offset: usize) {
+    /// Returns the fields of the line that contains an offset.
+    fn line_at(&mut self, at: usize) -> &Fields {
+        let (text, at) = (self.text, at.min(self.text.len()));
+        let index = self.lines.partition_point(|fields| fields.line.end <= at);
+        if !self.lines.get(index).is_some_and(|fields| fields.line.contains(&at)) {
+            let start = memchr::memrchr(b'\n', &text[..at]).map_or(0, |newline| newline + 1);
+            let end = memchr::memchr(b'\n', &text[at..]).map_or(text.len(), |len| at + len);
+            let mut fields = Fields { line: start..end + 1, values: Vec::new(), paths: Vec::new() };
+            // A Java stack frame has no fields.
+            if !text[start..end].starts_with(b"\tat ") {
+                fields.parse(&text[start..end], start);
+            }
+            self.lines.insert(index, fields);
+        }
+        &self.lines[index]
+    }
+}
+
+impl Fields {
+    fn parse(&mut self, line: &[u8], offset: usize) {
         let shifted = |range: Range<usize>| offset + range.start..offset + range.end;
         if let Some(time) = access_log_time(line) {
-            self.fields.extend(access_log_fields(line, time).into_iter().map(shifted));
+            self.values.extend(access_log_fields(line, time).into_iter().map(shifted));
             return;
         }
         let mut at = 0;
         while let Some(skipped) = line[at..].iter().position(|byte| is_key(*byte) || *byte == b'/') {
             let start = at + skipped;
-            let len =
-                |belongs: fn(u8) -> bool| line[start..].iter().take_while(|byte| belongs(**byte)).count();
+            let rest = line[start..].iter();
             if line[start] == b'/' {
                 let is_path = matches!(line[..start], [] | [.., b' ' | b'"' | b'\'' | b'=' | b'(' | b':']);
                 at = start + 1;
                 if is_path {
-                    at = start + len(|byte| !matches!(byte, b' ' | b'"' | b'\'' | b'\\' | b'\t'));
+                    at = start
+                        + rest
+                            .take_while(|byte| !matches!(byte, b' ' | b'"' | b'\'' | b'\\' | b'\t'))
+                            .count();
                     self.paths.push(shifted(start..at));
                 }
                 continue;
             }
-            at = start + len(is_key);
-            if let Some(value) = value_of(line, start..at) {
+            at = start + rest.take_while(|byte| is_key(**byte)).count();
+            // Most words of a log line are numbers or parts of a dotted name.
+            let may_be_key = line[start].is_ascii_alphabetic() && line.get(at) != Some(&b'.');
+            if may_be_key && let Some(value) = value_of(line, start..at) {
                 at = value.end;
-                self.fields.push(shifted(value));
+                self.values.push(shifted(value));
             }
         }
     }
 }
 
 fn is_key(byte: u8) -> bool {
-    byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-')
+    static TABLE: [bool; 256] = byte_set(&[b'a'..=b'z', b'A'..=b'Z', b'0'..=b'9', b'_'..=b'_', b'-'..=b'-']);
+    TABLE[usize::from(byte)]
 }
 
 /// The remote-controlled value that the word at `key` introduces, if any.
@@ -86,11 +111,7 @@ fn value_of(line: &[u8], key: Range<usize>) -> Option<Range<usize>> {
     let (before, word, rest) = (&line[..key.start], &line[key.clone()], &line[key.end..]);
     let to_end = Some(key.end..line.len());
     let follows = |texts: &[&str]| texts.iter().any(|text| before.ends_with(text.as_bytes()));
-    let mut buffer = [0; 16];
-    let lower = buffer.get_mut(..word.len())?;
-    lower.copy_from_slice(word);
-    lower.make_ascii_lowercase();
-    match &*lower {
+    match lower_case(word, &mut [0; 16]) {
         // OpenSSH and PAM print names without quotes, so the rest of the line is suspect.
         b"user" if follows(&["nvalid ", "llegal ", "authenticating "]) && is_about_peer(rest) => to_end,
         b"for" if follows(&["Failed password ", "Failed none ", "Failed publickey "]) => to_end,
