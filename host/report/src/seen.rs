@@ -1,7 +1,7 @@
 //! What a log says about one code.
 
 use derrno::{Code, Severity};
-use derrno_codes::{Answer, Diagnosis};
+use derrno_codes::{Answer, Diagnosis, causes};
 use derrno_text::{Confidence, Finding, Meaning};
 
 use crate::tally::Tally;
@@ -58,7 +58,11 @@ impl Seen {
         self.writes_in_doubt += u64::from(is_in_doubt);
         // Explaining an event takes much longer than finding it.
         let is_sampled = (2..=32).contains(&self.tally.count) || self.tally.count.is_multiple_of(251);
-        if is_sampled || (is_in_doubt && !self.priority.0) {
+        // A cause comes from the causes of the code or from another finding.
+        let may_have_cause =
+            |code: Code| !rest.is_empty() || code.row().is_some_and(|row| !causes(&row).is_empty());
+        let may_differ = || !self.priority.1 || best.code().is_some_and(may_have_cause);
+        if (is_sampled && may_differ()) || (is_in_doubt && !self.priority.0) {
             self.merge_explanation(Seen::new(best, rest, event, is_in_doubt));
         }
     }
