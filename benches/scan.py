@@ -111,6 +111,8 @@ servers and clients of the live tests, and are repeated to {arguments.megabytes}
     table("crafted input, 1 MB", *scans)
     for name, text in crafted():
         row(name, *speeds(scans, text.encode(), 1_000_000))
+    # The last input contains thousands of distinct codes. Each is explained and printed once, whatever the size of the log.
+    row("the same, 10 MB", *speeds(scans, text.encode(), 10_000_000))
 
     table("`explain` of", *(f"{name}: {unit}" for name in tools for unit in ("million instructions", "MB")))
     for name, line in LINES.items():
