@@ -263,7 +263,7 @@ impl<'a> Counter<'a> {
             summary.events.push(Event {
                 meaning: best.meaning,
                 confidence: best.confidence,
-                context: LineContext::of(event, best),
+                context: LineContext::from_event(event, best),
                 write_in_doubt,
                 line: location.example(options),
             });

@@ -1,4 +1,4 @@
-//! Prints the literals that `derrno scan` searches for first, one per line, for a comparison with grep and ripgrep.
+//! Prints the literals of the `derrno scan` prefilter, one per line, so that benchmarks can pass them to ripgrep.
 use std::io::Write;
 
 fn main() -> std::io::Result<()> {

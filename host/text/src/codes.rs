@@ -1,4 +1,4 @@
-//! Access to the rows and to what clients print for them.
+//! Helpers for accessing table rows and their error messages.
 
 use std::sync::LazyLock;
 
@@ -8,12 +8,12 @@ pub(crate) use derrno_codes::Client;
 
 use crate::generated::translations::TRANSLATIONS;
 
-/// Returns the built-in tables and the registered custom ones.
+/// Returns the built-in tables, followed by the registered custom tables.
 pub(crate) fn tables() -> impl Iterator<Item = &'static Table> {
     Domain::ALL.iter().filter_map(|domain| domain.table()).chain(Table::registered())
 }
 
-/// Returns what each client prints for a row. `{x}` stands for a variable part.
+/// Returns each client's error messages for a row. `{x}` is a placeholder for a variable part.
 pub(crate) fn prints(row: &Row) -> &'static [(Client, &'static str)] {
     derrno_codes::prints(row)
 }
@@ -23,7 +23,7 @@ pub(crate) fn names(row: &Row) -> impl Iterator<Item = &'static str> + use<'_> {
     row.aliases().chain([row.name()])
 }
 
-/// Returns the codes that are raised as this class.
+/// Returns the codes that clients raise as the given exception class.
 pub(crate) fn raised_as(class: Code) -> Vec<Code> {
     let tables = Domain::ALL.iter().filter_map(|domain| domain.table());
     tables
@@ -34,7 +34,7 @@ pub(crate) fn raised_as(class: Code) -> Vec<Code> {
         .collect()
 }
 
-/// Returns the texts of a row in other languages.
+/// Returns the translations of a row's error message.
 pub(crate) fn translations(row: &Row) -> impl Iterator<Item = &'static str> + use<> {
     static SORTED: LazyLock<Vec<&(Code, &[&str])>> = LazyLock::new(|| {
         let mut sorted: Vec<_> = TRANSLATIONS.iter().collect();

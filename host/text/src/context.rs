@@ -1,4 +1,4 @@
-//! Who wrote a log event, which operation failed, and on which platform.
+//! Detects the context of a log event: the program that logged it, the operation that failed, and the platform.
 
 use derrno::{Code, Domain, Effect, Kind};
 use derrno_codes::{Author, Client, Operation, is_between_servers};
@@ -8,33 +8,34 @@ use crate::finding::{Finding, Meaning};
 use crate::line::has_any;
 use crate::operation::{is_request_system, operation};
 
-/// What a log event shows about the circumstances of its error.
+/// The context in which an error occurred, as inferred from its log event.
 ///
 /// ```
 /// use derrno_text::{Author, LineContext, Operation, recognise};
 ///
 /// let line = b"failed to create /orders/7: KeeperErrorCode = ConnectionLoss";
 /// let best = &recognise(line)[0];
-/// let context = LineContext::of(line, best);
+/// let context = LineContext::from_event(line, best);
 /// assert_eq!((context.author, context.operation), (Author::Client, Operation::Write));
 /// assert!(context.write_in_doubt(best.meaning));
 /// ```
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct LineContext {
-    /// The program that wrote the event.
+    /// The kind of program that logged the event.
     pub author: Author,
     /// The operation that failed.
     pub operation: Operation,
 }
 
 impl LineContext {
-    /// Examines the event in which `finding` was found.
+    /// Infers the context from the log event that contains `finding`.
     #[must_use]
-    pub fn of(event: &[u8], finding: &Finding) -> LineContext {
+    pub fn from_event(event: &[u8], finding: &Finding) -> LineContext {
         LineContext { author: author(event, finding), operation: operation(event, finding) }
     }
 
-    /// Whether the event shows a client's write, and the error leaves its outcome unknown.
+    /// Returns `true` if the failed operation is a write with an unknown outcome, and the event is not from a server's
+    /// log.
     #[must_use]
     pub fn write_in_doubt(self, meaning: Meaning) -> bool {
         meaning.verdict().effect() == Effect::MAYBE_APPLIED
@@ -44,7 +45,7 @@ impl LineContext {
 }
 
 impl Finding {
-    /// The same as [`LineContext::write_in_doubt`], but examines the event only as far as necessary.
+    /// Equivalent to [`LineContext::write_in_doubt`], but faster because it evaluates the context lazily.
     #[must_use]
     pub fn write_in_doubt(&self, event: &[u8]) -> bool {
         self.meaning.verdict().effect() == Effect::MAYBE_APPLIED
@@ -53,12 +54,12 @@ impl Finding {
     }
 }
 
-/// How many bytes at the start of an event identify its author.
-const HEADER: usize = 320;
+/// The number of bytes at the start of an event that are used to identify its author.
+const MAX_HEADER_LEN: usize = 320;
 
 /// Logger names, thread names and line formats of servers and proxies.
 #[rustfmt::skip]
-const SERVER_MARKS: &[&str] = &[
+const SERVER_MARKERS: &[&str] = &[
     // ZooKeeper
     "zookeeper.server.", "o.a.z.s.", "ZooKeeperServer", "NIOServerC", "NettyServerC", "NIOWorkerThread", "QuorumPeer",
     "QuorumCnxManager", "LearnerHandler", "RequestProcessor", "SessionTracker", "SyncThread", "[myid:1", "[myid:2",
@@ -79,31 +80,32 @@ const SERVER_MARKS: &[&str] = &[
     "sshd-session[", "ftpd[", "inetd[", "smtpd[", " dovecot: ", "wsgi.server",
 ];
 
-/// Texts that only ZooKeeper's server prints, for lines that are quoted without their header.
+/// Messages that only the ZooKeeper server logs. They identify lines that are quoted without their header.
 #[rustfmt::skip]
-const SERVER_TEXTS: &[&str] = &[
+const SERVER_MESSAGES: &[&str] = &[
     "Expiring session 0x", "additional data from client", "Cannot open channel to", "when following the leader",
     "causing close of session", "Refusing session request", "Too many connections from", "fsync-ing the write ahead log",
     "Got user-level KeeperException", "shutdown while sock still open", "ZooKeeperServer not running",
 ];
 
-/// Logger names of client libraries. They win over the marks of a server, whose exceptions a client repeats.
+/// Logger names of client libraries. They take precedence over server markers, because clients also log the server's
+/// exceptions.
 #[rustfmt::skip]
-const CLIENT_MARKS: &[&str] = &[
+const CLIENT_MARKERS: &[&str] = &[
     "ClientCnxn", "kazoo.", "curator.", "fluss.client.", "kafka.clients.", "[Producer clientId", "[Consumer clientId", "rdkafka#",
 ];
 
 fn author(event: &[u8], finding: &Finding) -> Author {
     let first_line = event.split(|byte| *byte == b'\n').next().unwrap_or(event);
-    // A client quotes the server's stack trace after the error, so only what precedes the error counts.
-    let header = &first_line[..first_line.len().min(HEADER)];
+    // A client may log the server's stack trace after the error, so server markers after the error are ignored.
+    let header = &first_line[..first_line.len().min(MAX_HEADER_LEN)];
     let before_error = &header[..header.len().min(finding.span.start)];
     let is_wrapped = finding.span.start < first_line.len() && has_any(before_error, &["Exception"]);
-    let marked = if is_wrapped && !has_any(before_error, SERVER_MARKS) { before_error } else { header };
-    if has_any(header, CLIENT_MARKS) {
+    let searched = if is_wrapped && !has_any(before_error, SERVER_MARKERS) { before_error } else { header };
+    if has_any(header, CLIENT_MARKERS) {
         Author::Client
-    } else if has_any(marked, SERVER_MARKS)
-        || has_any(header, SERVER_TEXTS)
+    } else if has_any(searched, SERVER_MARKERS)
+        || has_any(header, SERVER_MESSAGES)
         || finding.code().is_some_and(is_between_servers)
         || has_server_format(header)
         || wrapped_header(first_line, finding).is_some_and(has_server_format)
@@ -118,18 +120,19 @@ fn author(event: &[u8], finding: &Finding) -> Author {
     }
 }
 
-/// The start of the JSON string that contains the finding. A collector puts the original line in such a string.
+/// Returns the start of the JSON string that contains the finding. Log collectors wrap the original line in such a
+/// string.
 fn wrapped_header<'a>(line: &'a [u8], finding: &Finding) -> Option<&'a [u8]> {
-    let from = finding.span.start.saturating_sub(HEADER);
+    let from = finding.span.start.saturating_sub(MAX_HEADER_LEN);
     let before = line.get(from..finding.span.start)?;
     let value_start = |opening: &str| Some(memmem::rfind(before, opening.as_bytes())? + opening.len());
     let value = &line[from + value_start("\":\"").max(value_start("\": \""))?..];
-    Some(&value[..value.len().min(HEADER)])
+    Some(&value[..value.len().min(MAX_HEADER_LEN)])
 }
 
-/// Whether a line has the layout of an access log, or of the log of NATS, Redis, nginx or PostgreSQL.
+/// Returns `true` if a line has the format of an access log, or of a NATS, Redis, nginx or PostgreSQL server log.
 fn has_server_format(line: &[u8]) -> bool {
-    // `#` stands for a number.
+    // `#` matches a number.
     let starts = [
         "[#] #/#/# #:#:#",
         "#:M # ",
@@ -148,7 +151,7 @@ fn has_server_format(line: &[u8]) -> bool {
             let has = |layout| {
                 memchr::memchr_iter(b'[', prefix).any(|open| strip_layout(&prefix[open..], layout).is_some())
             };
-            // `[#-#]` numbers the lines of a session, and needs no timestamp before it.
+            // `[#-#]` contains PostgreSQL's per-session line number, and is distinctive even without a timestamp.
             (has("[#-#] ") || has("[#]") && strip_layout(prefix, "#-#-# #:#:#").is_some())
                 && !has_any(prefix, &["Exception", "rror"])
         })
@@ -158,7 +161,7 @@ fn has_server_format(line: &[u8]) -> bool {
         || is_postgres()
 }
 
-/// The rest of a text that starts with a layout, in which `#` stands for a number.
+/// Strips a prefix that matches `layout`, in which `#` matches a number. Returns `None` if there is no such prefix.
 pub(crate) fn strip_layout<'a>(text: &'a [u8], layout: &str) -> Option<&'a [u8]> {
     layout.bytes().try_fold(text, |rest, expected| match expected {
         b'#' => {
@@ -169,7 +172,7 @@ pub(crate) fn strip_layout<'a>(text: &'a [u8], layout: &str) -> Option<&'a [u8]>
     })
 }
 
-/// A platform whose errno numbers or remedies differ from those of Linux.
+/// A platform that differs from Linux in its errno numbering or in how errors are fixed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Platform {
     EspIdf,
@@ -178,8 +181,8 @@ pub(crate) enum Platform {
 }
 
 impl Platform {
-    /// The platform that an unescaped event shows, if any.
-    pub(crate) fn of(event: &[u8]) -> Option<Platform> {
+    /// Detects the platform from an unescaped log event.
+    pub(crate) fn detect(event: &[u8]) -> Option<Platform> {
         if has_esp_prefix(event) || has_any(event, &["[E][", "[W]["]) {
             Some(Platform::EspIdf)
         } else if has_any(event, &["<err> ", "<wrn> ", "<inf> "]) {
@@ -198,7 +201,7 @@ impl Platform {
         }
     }
 
-    /// Advice that replaces that of an errno code, which presumes Linux.
+    /// Returns platform-specific advice for an errno code, to be used instead of the default advice for Linux.
     pub(crate) fn advice(self, code: Code) -> Option<&'static str> {
         let is_out_of_memory = code.domain() == Domain::ERRNO
             && code.verdict().kind() == Kind::EXHAUSTED
@@ -217,7 +220,7 @@ impl Platform {
     }
 }
 
-/// Whether a text contains the prefix of ESP-IDF's log: `E (412) ` or `W (10:04:05.123) `.
+/// Returns `true` if `text` contains an ESP-IDF log prefix, such as `E (412) ` or `W (10:04:05.123) `.
 pub(crate) fn has_esp_prefix(text: &[u8]) -> bool {
     memchr::memchr_iter(b'(', text).any(|open| match text[..open] {
         [.., before, _, _] if before.is_ascii_alphanumeric() => false,

@@ -1,4 +1,4 @@
-//! The functions that `derived` names in `patterns.toml`: they compute further texts that clients print for a row.
+//! Functions that derive additional client error messages from a row. The `derived` key in `patterns.toml` selects one.
 
 use std::borrow::Cow;
 
@@ -6,7 +6,7 @@ use derrno::Domain;
 
 use crate::codes::{self, Client, Row};
 
-/// Texts, each with the client that prints it.
+/// Error messages, each paired with the client that prints it.
 pub(crate) type Texts = Vec<(Client, Cow<'static, str>)>;
 
 pub(crate) fn none(_: &Row) -> Texts {
@@ -21,7 +21,7 @@ pub(crate) fn postgres_translations(row: &Row) -> Texts {
     codes::translations(row).map(|text| (Client::POSTGRES, text.into())).collect()
 }
 
-/// amqplib: `Channel closed by server: 404 (NOT-FOUND)`
+/// amqplib prints the number and the name, as in `Channel closed by server: 404 (NOT-FOUND)`.
 pub(crate) fn amqp(row: &Row) -> Texts {
     let name = row.name().strip_prefix("AMQP_").filter(|_| row.native() > 300 && row.context() == 0);
     name.map(|name| (Client::LOG, format!("{} ({})", row.native(), name.replace('_', "-")).into()))
@@ -29,15 +29,15 @@ pub(crate) fn amqp(row: &Row) -> Texts {
         .collect()
 }
 
-/// FQL v4 has the names with a space.
+/// Fauna error names that contain a space belong to FQL v4.
 pub(crate) fn fauna(row: &Row) -> Texts {
     let is_base = row.code().domain() == Domain::FAUNA && row.context() == 0;
-    let old = codes::names(row).filter(|name| is_base && name.contains(' '));
-    old.map(|name| (Client::FQL_V4, name.into())).collect()
+    let v4_names = codes::names(row).filter(|name| is_base && name.contains(' '));
+    v4_names.map(|name| (Client::FQL_V4, name.into())).collect()
 }
 
-/// kafka-python: `[Error 6] NotLeaderForPartitionError`; kafka-go: `[6] Not Leader For Partition`; ruby-kafka:
-/// `Kafka::UnknownMemberId`
+/// Derives the formats of kafka-python (`[Error 6] NotLeaderForPartitionError`), kafka-go
+/// (`[6] Not Leader For Partition`) and ruby-kafka (`Kafka::UnknownMemberId`).
 pub(crate) fn kafka(row: &Row) -> Texts {
     let classes = codes::prints(row).iter().filter(|(client, _)| *client == Client::KAFKA_PYTHON);
     let classes =
@@ -50,39 +50,40 @@ pub(crate) fn kafka(row: &Row) -> Texts {
     classes.chain(go.chain(ruby).map(|text: String| (Client::LOG, text.into()))).collect()
 }
 
-/// MQTT 5 reasons as one word: `SessionTakenOver` in MQTTnet, `SESSION_TAKEN_OVER` in HiveMQ.
+/// Some clients print MQTT 5 reasons as identifiers: `SessionTakenOver` in MQTTnet, `SESSION_TAKEN_OVER` in HiveMQ.
 pub(crate) fn mqtt(row: &Row) -> Texts {
     let is_reason = row.code().domain() == Domain::MQTT && row.native() >= 0x80;
     let texts = codes::prints(row).iter().filter(|(_, text)| is_reason && text.contains(' '));
-    // Many libraries have a class `ProtocolError`.
+    // Skip names such as `ProtocolError`, which many unrelated libraries also use.
     let texts = texts.filter(|(_, text)| !text.ends_with("rror")).take(1);
     texts
         .flat_map(|(client, text)| {
-            ["", "_"].map(|gap| (*client, text.to_lowercase().replace(' ', gap).into()))
+            ["", "_"].map(|separator| (*client, text.to_lowercase().replace(' ', separator).into()))
         })
         .collect()
 }
 
-/// The names of `-ERR` lines are their texts.
+/// The name of a NATS `-ERR` error is also its message.
 pub(crate) fn nats(row: &Row) -> Texts {
     let is_text = row.code().domain() == Domain::NATS_ERR;
     let name = codes::names(row).last().filter(|_| is_text);
     name.map(|name| (Client::SERVER, name.into())).into_iter().collect()
 }
 
-/// redis-py leaves `ERR` out; a raw reply is the name and its text.
+/// redis-py omits the `ERR` prefix. A raw Redis reply consists of the error name followed by the message.
 pub(crate) fn redis(row: &Row) -> Texts {
     let text = row.text().strip_prefix("ERR ").filter(|_| row.context() != 0);
     let prints = |text| {
         ["{path}ResponseError", "of pipeline caused error"]
-            .map(|by| (Client::LOG, format!("{by}: {text}").into()))
+            .map(|prefix| (Client::LOG, format!("{prefix}: {text}").into()))
     };
     let bare = codes::prints(row).iter().filter(|(client, _)| *client == Client::REDIS);
     let bare = bare.map(|(client, text)| (*client, format!("{} {text}", row.name()).into()));
     text.into_iter().flat_map(prints).chain(bare).collect()
 }
 
-/// `sqlite3_errstr` of an extended code is the text of the primary one. It is used only where their kinds differ.
+/// For an extended code, `sqlite3_errstr` returns the primary code's message. That message is added to the extended
+/// code only if the two codes have different kinds.
 pub(crate) fn sqlite(row: &Row) -> Texts {
     let Some(primary) = row.table().row(row.native() & 0xff).filter(|_| row.native() > 0xff) else {
         return Vec::new();

@@ -10,16 +10,16 @@ const _: () =
     assert!(Domain::LAST.number() < 64, "`Domains` has too few bits to represent every built-in domain");
 
 impl Domains {
-    pub(crate) fn of(domains: &[Domain]) -> Domains {
+    pub(crate) fn from_slice(domains: &[Domain]) -> Domains {
         let bit = |domain: &Domain| 1_u64.checked_shl(domain.number().into()).unwrap_or(0);
         Domains(domains.iter().map(bit).fold(0, |all, one| all | one))
     }
 
-    pub(crate) fn or(self, other: Domains) -> Domains {
+    pub(crate) fn union(self, other: Domains) -> Domains {
         Domains(self.0 | other.0)
     }
 
-    pub(crate) fn meets(self, other: Domains) -> bool {
+    pub(crate) fn intersects(self, other: Domains) -> bool {
         self.0 & other.0 != 0
     }
 

@@ -7,22 +7,22 @@ use memchr::memmem::Finder;
 
 use crate::finding::{Confidence, Finding};
 use crate::line::has_any;
-use crate::time::stamp;
+use crate::time::find_timestamp;
 
-/// The size in bytes at which an event is split.
-const LONGEST: usize = 64 << 10;
+/// Events longer than this many bytes are split.
+const MAX_EVENT_LEN: usize = 64 << 10;
 
-/// The properties of a line that decide which event it belongs to.
-struct Part<'a> {
+/// The properties of a line that determine which event it belongs to.
+struct LineInfo<'a> {
     has_time: bool,
-    /// Whether it continues a trace, regardless of the previous line.
-    is_inner: bool,
+    /// Whether the line continues a stack trace, regardless of the previous line.
+    is_continuation: bool,
     /// The text without the timestamp and the prefix that syslog, journald or a container runtime adds.
     text: &'a [u8],
 }
 
-/// Prefixes of the lines that continue a trace.
-const INNER: &[&[u8]] = &[
+/// Prefixes of lines that continue a stack trace.
+const CONTINUATION_PREFIXES: &[&[u8]] = &[
     b"Caused by: ",
     b"Caused by:",
     b"Suppressed: ",
@@ -33,51 +33,56 @@ const INNER: &[&[u8]] = &[
     b"Stack backtrace:",
 ];
 
-/// Finds where the timestamps of lines end. The lines of a log share a format, so only a change of format is parsed.
+/// Finds the end of each line's timestamp. The lines of a log usually share a format, so the last format is cached and
+/// a timestamp is parsed only when the format changes.
 #[derive(Default)]
-pub(crate) struct Stamps<'a> {
+pub(crate) struct TimestampCache<'a> {
     /// The start of the last parsed line, up to and including the byte after its timestamp.
     last: &'a [u8],
 }
 
-impl<'a> Stamps<'a> {
+impl<'a> TimestampCache<'a> {
     fn end(&mut self, line: &'a [u8]) -> Option<usize> {
-        let is_alike =
+        let is_same_format =
             |(one, other): (&u8, &u8)| one == other || one.is_ascii_digit() && other.is_ascii_digit();
-        if (1..=line.len()).contains(&self.last.len()) && self.last.iter().zip(line).all(is_alike) {
+        if (1..=line.len()).contains(&self.last.len()) && self.last.iter().zip(line).all(is_same_format) {
             return Some(self.last.len() - 1);
         }
-        let (_, end) = stamp(line, 0)?;
+        let (_, end) = find_timestamp(line, 0)?;
         self.last = line.get(..=end).unwrap_or(&[]);
         Some(end)
     }
 }
 
-impl<'a> Part<'a> {
-    fn new(line: &'a [u8], stamps: &mut Stamps<'a>) -> Part<'a> {
-        let begins =
-            |text: &[u8]| INNER.iter().any(|inner| text.first() == inner.first() && text.starts_with(inner));
+impl<'a> LineInfo<'a> {
+    fn new(line: &'a [u8], timestamps: &mut TimestampCache<'a>) -> LineInfo<'a> {
+        let has_continuation_prefix = |text: &[u8]| {
+            CONTINUATION_PREFIXES
+                .iter()
+                .any(|prefix| text.first() == prefix.first() && text.starts_with(prefix))
+        };
         if line.first().is_none_or(|first| matches!(first, b' ' | b'\t' | b'\r' | b'}' | b')'))
-            || begins(line)
+            || has_continuation_prefix(line)
         {
-            return Part { has_time: false, is_inner: true, text: line };
+            return LineInfo { has_time: false, is_continuation: true, text: line };
         }
-        let Some(end) = stamps.end(line) else {
-            return Part { has_time: false, is_inner: false, text: line };
+        let Some(end) = timestamps.end(line) else {
+            return LineInfo { has_time: false, is_continuation: false, text: line };
         };
         let rest = line.get(end..).unwrap_or(&[]);
-        let near = rest.get(..80).unwrap_or(rest);
-        // Syslog and containers add `host app[7]: ` or `stderr F ` between the time and the text.
-        let prefix_end = |at: usize| match &near[at.saturating_sub(1)..] {
+        let head = rest.get(..80).unwrap_or(rest);
+        // Syslog and container runtimes insert `host app[7]: ` or `stderr F ` between the timestamp and the message.
+        let prefix_end = |at: usize| match &head[at.saturating_sub(1)..] {
             [_, b']', b':', b' ', ..] if at > 0 => Some(at + 3),
             [b']', b':', b' ', ..] if at == 0 => Some(3),
             [b' ', b'F' | b'P', b' ', ..] => Some(at + 2),
             _ => None,
         };
-        let begin = memchr::memchr3_iter(b']', b'F', b'P', near).find_map(prefix_end).unwrap_or(1);
+        let begin = memchr::memchr3_iter(b']', b'F', b'P', head).find_map(prefix_end).unwrap_or(1);
         let text = rest.get(begin..).unwrap_or(&[]);
-        let is_inner = text.starts_with(b"\t") || text.starts_with(b"    ") || begins(text);
-        Part { has_time: true, is_inner, text }
+        let is_continuation =
+            text.starts_with(b"\t") || text.starts_with(b"    ") || has_continuation_prefix(text);
+        LineInfo { has_time: true, is_continuation, text }
     }
 
     /// Returns whether the line looks like `kazoo.exceptions.ConnectionLoss: ...`, which ends a Python traceback.
@@ -85,76 +90,77 @@ impl<'a> Part<'a> {
         let name =
             self.text.iter().take_while(|b| b.is_ascii_alphanumeric() || matches!(b, b'_' | b'.')).count();
         let (name, rest) = self.text.split_at(name);
-        let has = |of: fn(&u8) -> bool| name.iter().any(of);
+        let has = |predicate: fn(&u8) -> bool| name.iter().any(predicate);
         has(u8::is_ascii_uppercase)
             && has(u8::is_ascii_lowercase)
             && matches!(rest, [] | [b'\r'] | [b':', b' ', ..])
     }
 
-    /// Returns `false` if the line starts an event whatever precedes it.
-    fn may_follow(&self) -> bool {
-        self.is_inner || !self.has_time || self.text.starts_with(b"Traceback") || self.is_exception()
+    /// Returns `false` if the line starts a new event regardless of the previous line.
+    fn may_continue_event(&self) -> bool {
+        self.is_continuation || !self.has_time || self.text.starts_with(b"Traceback") || self.is_exception()
     }
 
-    /// Whether the line belongs to the event of the line above it.
-    fn follows(&self, above: &Part<'_>) -> bool {
+    /// Returns `true` if this line belongs to the same event as the line above it.
+    fn continues_event(&self, above: &LineInfo<'_>) -> bool {
         if self.text.starts_with(b"Traceback") {
             // Consecutive tracebacks are separate events.
-            return !above.is_exception() || above.is_inner;
+            return !above.is_exception() || above.is_continuation;
         }
-        let is_python =
-            above.is_inner && above.text.starts_with(b" ") && !above.text.trim_ascii().starts_with(b"at ");
-        self.is_inner
-            || above.has_time && !above.is_inner && !self.has_time
+        let is_python = above.is_continuation
+            && above.text.starts_with(b" ")
+            && !above.text.trim_ascii().starts_with(b"at ");
+        self.is_continuation
+            || above.has_time && !above.is_continuation && !self.has_time
             || is_python && self.is_exception()
     }
 }
 
-/// Returns the span of the event that contains `line`. It starts no earlier than `from`.
-pub(crate) fn around<'a>(
+/// Returns the byte range of the event that contains `line`. The returned range starts at or after offset `from`.
+pub(crate) fn event_span<'a>(
     block: &'a [u8],
     line: Range<usize>,
     from: usize,
-    stamps: &mut Stamps<'a>,
+    timestamps: &mut TimestampCache<'a>,
 ) -> Range<usize> {
     let slice = |range: Range<usize>| block.get(range).unwrap_or(&[]);
     let (mut start, mut end) = (line.start, line.end);
-    let own = Part::new(slice(line), stamps);
-    let mut first = Part { ..own };
-    while start > from && first.may_follow() && end - start < LONGEST {
+    let current = LineInfo::new(slice(line), timestamps);
+    let mut first = LineInfo { ..current };
+    while start > from && first.may_continue_event() && end - start < MAX_EVENT_LEN {
         let above = memchr::memrchr(b'\n', slice(from..start - 1)).map_or(from, |at| from + at + 1);
-        let part = Part::new(slice(above..start - 1), stamps);
-        if !first.follows(&part) {
+        let info = LineInfo::new(slice(above..start - 1), timestamps);
+        if !first.continues_event(&info) {
             break;
         }
-        (start, first) = (above, part);
+        (start, first) = (above, info);
     }
-    let mut last = own;
-    while end + 1 < block.len() && end - start < LONGEST {
+    let mut last = current;
+    while end + 1 < block.len() && end - start < MAX_EVENT_LEN {
         let next = end + 1;
         let until = memchr::memchr(b'\n', slice(next..block.len())).map_or(block.len(), |len| next + len);
-        let part = Part::new(slice(next..until), stamps);
-        if !part.follows(&last) {
+        let info = LineInfo::new(slice(next..until), timestamps);
+        if !info.continues_event(&last) {
             break;
         }
-        (end, last) = (until, part);
+        (end, last) = (until, info);
     }
     start..end
 }
 
-/// Returns the offset of the last event in a block of whole lines, or 0 if the block is empty. Everything before it is
-/// complete, whereas the last event may continue in the next block.
+/// Returns the offset of the last event in a block of complete lines, or 0 if the block is empty. All earlier events
+/// are complete, but the last event may continue in the next block.
 #[must_use]
 pub fn last_event(block: &[u8]) -> usize {
     let end = block.len() - usize::from(block.last() == Some(&b'\n'));
     let start = memchr::memrchr(b'\n', block.get(..end).unwrap_or(&[])).map_or(0, |at| at + 1);
-    around(block, start..end, 0, &mut Stamps::default()).start
+    event_span(block, start..end, 0, &mut TimestampCache::default()).start
 }
 
-/// Among findings of equal rank, puts the root cause first: the one after Java's last `Caused by:`, or in Python's
-/// first traceback. A notice on a `WARNING` line ranks lower, because a routine startup warning does not explain an
-/// exit.
-pub(crate) fn root_first(text: &[u8], found: &mut [Finding]) {
+/// Sorts the root cause first among findings of equal rank. The root cause follows the last `Caused by:` in Java, and
+/// is in the first traceback in Python. A notice on a `WARNING` line ranks lower, because a routine startup warning
+/// does not explain why a process exited.
+pub(crate) fn sort_root_cause_first(text: &[u8], found: &mut [Finding]) {
     if found.len() < 2 || memchr::memchr(b'\n', text).is_none() {
         return;
     }
@@ -166,15 +172,15 @@ pub(crate) fn root_first(text: &[u8], found: &mut [Finding]) {
         marker.find_iter(text.get(..finding.span.start).unwrap_or(&[])).count()
     };
     found.sort_by_cached_key(|finding| {
-        let later: usize = python.iter().map(|marker| count(finding, marker)).sum();
+        let python_depth: usize = python.iter().map(|marker| count(finding, marker)).sum();
         let start = memchr::memrchr(b'\n', text.get(..finding.span.start).unwrap_or(&[])).unwrap_or(0);
-        let only_warns = finding.code().is_none()
+        let is_warning_notice = finding.code().is_none()
             && has_any(text.get(start..finding.span.start).unwrap_or(&[]), &["WARNING"]);
         (
             finding.rank().confidence == Confidence::Possible,
-            only_warns,
+            is_warning_notice,
             finding.rank(),
-            later,
+            python_depth,
             usize::MAX - count(finding, java),
         )
     });
@@ -189,7 +195,7 @@ mod tests {
         let (mut events, mut from) = (Vec::new(), 0);
         while from < log.len() {
             let end = log[from..].find('\n').map_or(log.len(), |len| from + len);
-            let event = around(log.as_bytes(), from..end, from, &mut Stamps::default());
+            let event = event_span(log.as_bytes(), from..end, from, &mut TimestampCache::default());
             let text = &log[event.clone()];
             events.push((text.split('\n').next().unwrap_or(""), text.split('\n').count()));
             from = event.end + 1;
@@ -223,7 +229,7 @@ mod tests {
     #[test]
     fn lines_without_a_timestamp_are_separate_events() {
         assert_eq!(events("a: 1\nb: 2\nc: 3").len(), 3);
-        // Only the first line after a timestamped one belongs to its event.
+        // A line without a timestamp joins the previous event only if it directly follows the timestamped line.
         assert_eq!(events("2026-11-26 00:05:35 a\nb: 2\nc: 3\nd: 4\n").len(), 3);
         assert_eq!(last_event(b"2026-11-26 00:05:35 a\n2026-11-26 00:05:36 b\nx\n\ty\n"), 22);
     }

@@ -1,4 +1,4 @@
-//! Checks the example beside each pattern in `systems/`.
+//! Tests each pattern in `systems/` against its example.
 
 use std::fs;
 use std::path::Path;
@@ -22,13 +22,14 @@ fn read(path: &Path) -> Value {
     Value::Table(text.parse::<Table>().unwrap())
 }
 
-/// Whether a finding comes from a pattern, or from a member of its list. `files` are those that may define the list.
+/// Returns `true` if a finding was produced by `pattern`, or by a member of the list that `pattern` refers to. The list
+/// is looked up in `files`.
 fn comes_from(finding: &Finding, pattern: &Value, files: [&Value; 2]) -> bool {
     let Origin::Pattern(text) = finding.origin else { return false };
     let Some(name) = string(pattern, "list") else { return string(pattern, "match") == Some(text) };
     match files.iter().find_map(|file| file.get("lists")?.get(name)) {
         Some(Value::Array(members)) => members.iter().any(|member| member.as_str() == Some(text)),
-        // The members of a list that is defined in Rust are not known here.
+        // This test cannot read a list that is defined in Rust, so it accepts any pattern.
         _ => true,
     }
 }
@@ -40,46 +41,50 @@ fn each_example_is_matched_by_its_own_pattern_first() {
     let directories = fs::read_dir(&systems).unwrap().map(|entry| entry.unwrap().path());
     let (mut count, mut failures) = (0, Vec::new());
     for directory in directories.filter(|path| path.is_dir()).chain([systems.clone()]) {
-        let mut check = |file: &str, entry: &Value, is_cause: bool, is_own: &dyn Fn(&Finding) -> bool| {
-            // The generator requires one everywhere, except for a name form that no built-in row uses.
-            let Some(example) = string(entry, "example") else { return };
-            let found = Recogniser::shared().recognise(example.as_bytes());
-            // A sample keeps the test fast.
-            if count % 8 == 0 {
-                let single = Recogniser::for_line(example.as_bytes()).recognise(example.as_bytes());
-                assert_eq!(single, found, "the index for one line differs from the full one: {example}");
-            }
-            // A cause ranks below the code that it explains, so it competes with notices only.
-            let first = found.iter().find(|one| !is_cause || one.code().is_none());
-            count += 1;
-            let is_first = first.is_some_and(is_own);
-            let is_outranked = entry.get("outranked").and_then(Value::as_bool) == Some(true);
-            // A sure code can hide an outranked notice altogether; the notice still masks shorter texts inside it.
-            let is_in_line = string(entry, "match").is_some_and(|text| example.contains(text));
-            if is_first == is_outranked || !(found.iter().any(is_own) || is_in_line) {
-                let got = first.map(|first| (first.origin, first.code()));
-                failures
-                    .push(format!("{}: `{example}` is matched by {got:?}", directory.join(file).display()));
-            }
-        };
+        let mut check =
+            |file: &str, entry: &Value, is_cause: bool, is_expected: &dyn Fn(&Finding) -> bool| {
+                // The generator requires an example for every entry, except for a name form that no built-in row uses.
+                let Some(example) = string(entry, "example") else { return };
+                let found = Recogniser::shared().recognise(example.as_bytes());
+                // Compare only every eighth example, to keep the test fast.
+                if count % 8 == 0 {
+                    let single = Recogniser::for_line(example.as_bytes()).recognise(example.as_bytes());
+                    assert_eq!(single, found, "the single-line index and the full index disagree: {example}");
+                }
+                // A cause always ranks below the code that it explains, so it is compared only with other notices.
+                let first = found.iter().find(|finding| !is_cause || finding.code().is_none());
+                count += 1;
+                let is_first = first.is_some_and(is_expected);
+                let is_outranked = entry.get("outranked").and_then(Value::as_bool) == Some(true);
+                // A sure code can suppress an outranked notice entirely. The notice is still useful, because it suppresses
+                // shorter matches within its span.
+                let is_in_line = string(entry, "match").is_some_and(|text| example.contains(text));
+                if is_first == is_outranked || !(found.iter().any(is_expected) || is_in_line) {
+                    let actual = first.map(|first| (first.origin, first.code()));
+                    failures.push(format!(
+                        "{}: `{example}` is matched by {actual:?}",
+                        directory.join(file).display()
+                    ));
+                }
+            };
         let file = read(&directory.join("patterns.toml"));
         for group in file.as_table().unwrap().values() {
             let domains: Vec<_> =
                 array(group, "domains").iter().flat_map(|name| Domain::by_name(name.as_str()?)).collect();
             for (key, origin) in [("text", Origin::Text as fn(_) -> _), ("name", Origin::Name)] {
-                // `[rules]` may have sets of these names.
+                // Skip the `[rules]` table, which may contain rule sets called `text` or `name`.
                 for (index, form) in
                     array(group, key).iter().filter(|form| form.get("rules").is_some()).enumerate()
                 {
                     check("patterns.toml", form, false, &|first| {
-                        let is_of_group = first.code().is_some_and(|code| domains.contains(&code.domain()));
-                        first.origin == origin(index) && (domains.is_empty() || is_of_group)
+                        let is_in_group = first.code().is_some_and(|code| domains.contains(&code.domain()));
+                        first.origin == origin(index) && (domains.is_empty() || is_in_group)
                     });
                 }
             }
             for entry in array(group, "form").iter().chain(array(group, "message")) {
                 let code = string(entry, "code").map(|code| {
-                    // A name can belong to a row that exists only in its context.
+                    // Some names belong to a row that exists only in a specific context.
                     let (domain, name) = code.split('@').next().unwrap().split_once(':').unwrap();
                     let named = || Domain::by_name(domain)?.table()?.rows().find(|row| row.name() == name);
                     code.parse::<Code>().ok().or_else(|| Some(named()?.code())).unwrap().in_context(0)

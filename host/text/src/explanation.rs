@@ -1,4 +1,4 @@
-//! Explains a log event, with only the statements and causes that the event supports.
+//! Explains a log event. The explanation includes only statements and causes for which the event contains evidence.
 
 use derrno::{Advice, Code, Domain, Effect, Kind};
 use derrno_codes::{Answer, Author, Cause, Client, Diagnosis, Operation, Unescaped};
@@ -6,11 +6,12 @@ use derrno_codes::{Answer, Author, Cause, Client, Diagnosis, Operation, Unescape
 use crate::context::{LineContext, Platform};
 use crate::finding::{Confidence, Evidence, Finding, Meaning, Origin};
 
-/// The domains of the layers below a connection. One of their codes can be the cause of another error.
-const UNDERLYING: &[Domain] = &[Domain::ERRNO, Domain::GAI, Domain::X509, Domain::TLS_ALERT];
+/// The domains of the operating system, DNS and TLS layers. An error in these layers can cause a higher-level error.
+const UNDERLYING_DOMAINS: &[Domain] = &[Domain::ERRNO, Domain::GAI, Domain::X509, Domain::TLS_ALERT];
 
 impl Meaning {
-    /// Explains the code or notice by itself, which always includes its effect on a write.
+    /// Explains the code or notice without a log event as context. The explanation always includes the effect on a
+    /// write.
     #[must_use]
     pub fn answer(self) -> Answer {
         match self {
@@ -21,7 +22,7 @@ impl Meaning {
 }
 
 impl Finding {
-    /// Explains the finding as far as its event supports; `others` are the other findings of that event.
+    /// Explains the finding in the context of its log event. `others` contains the remaining findings in that event.
     ///
     /// ```
     /// let line = "java.io.IOException: Packet len10350856 is out of range!";
@@ -31,11 +32,11 @@ impl Finding {
     /// ```
     #[must_use]
     pub fn answer<'a>(&self, others: impl IntoIterator<Item = &'a Finding>, event: &str) -> Answer {
-        let context = LineContext::of(event.as_bytes(), self);
-        let platform = Platform::of(&Unescaped::new(event.as_bytes()).bytes);
+        let context = LineContext::from_event(event.as_bytes(), self);
+        let platform = Platform::detect(&Unescaped::new(event.as_bytes()).bytes);
         let mut answer = self.meaning.answer().in_context(context.author, context.operation);
         let Some(code) = self.code() else { return answer };
-        // A guess promises nothing.
+        // If the code is only a guess, do not claim that the write was not applied.
         if self.confidence == Confidence::Possible && code.verdict().effect() == Effect::NOT_APPLIED {
             answer.write = "";
         }
@@ -44,7 +45,7 @@ impl Finding {
             answer.caveat.clear();
         }
         answer.note = self.note(code, platform, event);
-        // The common causes of errno codes are those of Linux.
+        // The common causes listed for errno codes apply only to Linux.
         if platform.is_some() && code.domain().system() == Domain::ERRNO.system() {
             answer.candidates.clear();
         }
@@ -53,32 +54,36 @@ impl Finding {
         self.diagnose(answer, code, &others, event)
     }
 
-    /// Adds the cause. In order of preference, it is one of the code's own that the event proves, a notice that explains the
-    /// code, one that the event suggests, or an underlying error.
+    /// Adds a cause to the answer. The candidates are, in order of preference:
+    /// 1. a known cause of the code for which the event contains conclusive evidence;
+    /// 2. a notice that explains the code;
+    /// 3. a known cause of the code that matches the event inconclusively;
+    /// 4. an underlying error.
     fn diagnose(&self, mut answer: Answer, code: Code, others: &[&Finding], event: &str) -> Answer {
         let mut matches = matching_causes(code, event);
-        // A pattern within the text that identified the code is broad. A conclusive match elsewhere says more.
+        // A cause that matches within the error message itself is unspecific, so prefer a conclusive match elsewhere in
+        // the event.
         let in_span = matching_causes(code, event.get(self.span.clone()).unwrap_or_default());
         let is_broad = matches.first().is_some_and(|best| !best.conclusive && in_span.contains(best));
         let specific = matches.iter().position(|cause| cause.conclusive && !in_span.contains(cause));
         if let Some(specific) = specific.filter(|_| is_broad) {
             matches[..=specific].rotate_right(1);
         }
-        // A cause is no more certain than its code.
+        // If the code is only a guess, its cause cannot be certain either.
         let is_guess = self.confidence == Confidence::Possible;
-        if let Some(cause) = proven(code, &matches).filter(|_| !is_guess) {
+        if let Some(cause) = confirmed_cause(code, &matches).filter(|_| !is_guess) {
             return answer.because(Diagnosis::new(cause, true), cause.harmless);
         }
         if let Some((cause, replaces_advice)) = others.iter().find_map(|other| other.as_cause_of(code)) {
             return answer.because(cause, replaces_advice);
         }
-        // An error in a certificate shows that there was a connection.
+        // A certificate error implies that the connection succeeded, so do not look for an underlying error.
         if matches.is_empty() && code.domain() != Domain::X509 {
-            for below in others.iter().filter_map(|other| other.as_error_below(self)) {
-                matches = matching_causes(below, event);
-                let cause = match proven(below, &matches) {
+            for underlying in others.iter().filter_map(|other| other.as_underlying_error(self)) {
+                matches = matching_causes(underlying, event);
+                let cause = match confirmed_cause(underlying, &matches) {
                     Some(cause) => Some(Diagnosis::new(cause, true)),
-                    None if matches.is_empty() => underlying_cause(below),
+                    None if matches.is_empty() => underlying_cause(underlying),
                     None => break,
                 };
                 if cause.is_some() {
@@ -88,7 +93,7 @@ impl Finding {
             }
         }
         let mut candidates: Vec<_> = matches.iter().map(|cause| Diagnosis::new(cause, true)).collect();
-        // Such a cause describes a particular kind of line, to which the code's common causes do not apply.
+        // A cause with `requires_match` describes a special case, to which the code's common causes do not apply.
         if !matches.first().is_some_and(|cause| cause.requires_match) {
             answer.candidates.retain(|common| matches.iter().all(|cause| cause.summary != common.summary));
             candidates.append(&mut answer.candidates);
@@ -98,11 +103,12 @@ impl Finding {
         answer
     }
 
-    /// This finding as the cause of a code, if it is a notice that explains one, and whether it replaces all advice.
+    /// If this finding is a notice that explains a code, returns it as a cause of `code`. The flag is `true` if the
+    /// cause's fix replaces the code's advice.
     fn as_cause_of(&self, code: Code) -> Option<(Diagnosis, bool)> {
         let Meaning::Notice(notice) = self.meaning else { return None };
         let (summary, fix) = notice.message.split_once("; ").filter(|_| notice.is_cause)?;
-        // Only the code can say what became of a write.
+        // The code determines the outcome of a write, so omit a summary that would contradict it.
         let may_be_written = matches!(code.verdict().effect(), Effect::MAYBE_APPLIED | Effect::APPLIED);
         let summary =
             if notice.denies_write && may_be_written { notice.to_string() } else { summary.to_owned() };
@@ -110,13 +116,14 @@ impl Finding {
         Some((cause, notice.replaces_advice))
     }
 
-    /// The code of this finding, if it is an error of the connection on which `upper` failed.
-    fn as_error_below(&self, upper: &Finding) -> Option<Code> {
-        let is_below = self.is_beside(upper) && self.tie.layer != upper.tie.layer;
-        self.code().filter(|code| is_below && UNDERLYING.contains(&code.domain()))
+    /// Returns this finding's code if it is a lower-level error that may have caused `upper`.
+    fn as_underlying_error(&self, upper: &Finding) -> Option<Code> {
+        let is_underlying = self.is_beside(upper) && self.tie.layer != upper.tie.layer;
+        self.code().filter(|code| is_underlying && UNDERLYING_DOMAINS.contains(&code.domain()))
     }
 
-    /// Returns a note if the event contains only an equivalent of the code, from another library or numbering.
+    /// Returns a note if the reported code is only the equivalent of the logged error, which comes from another library
+    /// or uses another platform's numbering.
     fn note(&self, code: Code, platform: Option<Platform>, event: &str) -> String {
         let Some(name) = code.name().filter(|name| !event.contains(name)) else { return String::new() };
         if code.domain() == Domain::ERRNO && self.evidence == Evidence::Number {
@@ -128,12 +135,14 @@ impl Finding {
             }
         }
         let is_mapped = self.client == Some(Client::LOG) && matches!(self.origin, Origin::Pattern(_));
-        let is_foreign_text = |own: &str| self.client.is_some_and(|client| client.name() != own);
+        let is_other_client =
+            |client_name: &str| self.client.is_some_and(|client| client.name() != client_name);
         match library(code) {
-            Some((library, own)) if is_foreign_text(own) => {
+            Some((library, client_name)) if is_other_client(client_name) => {
                 format!("{name} is the closest code in {library}; the line may come from another library.")
             }
-            // These patterns also cover servers and embedding programs, which do not use the client's codes.
+            // These patterns also match messages from servers and host applications, which do not use the client's
+            // codes.
             None if is_mapped && [Domain::ZOOKEEPER, Domain::FLUSS].contains(&code.domain()) => {
                 format!("The line does not contain {name}; it is the closest code for this message.")
             }
@@ -142,7 +151,8 @@ impl Finding {
     }
 }
 
-/// The client library that defines a code, and the [`Client`] under which its own texts are listed.
+/// Returns the name of the client library that defines a code, and the name of the [`Client`] that represents that
+/// library.
 fn library(code: Code) -> Option<(&'static str, &'static str)> {
     Some(match code.domain() {
         Domain::NATS => ("nats.c", "natsStatus_GetText"),
@@ -159,25 +169,26 @@ fn matching_causes(code: Code, event: &str) -> Vec<&'static Cause> {
     code.row().map_or(Vec::new(), |row| Cause::matches(derrno_codes::causes(&row), event))
 }
 
-/// The best of the matching causes, if the match proves it.
-fn proven(code: Code, matches: &[&'static Cause]) -> Option<&'static Cause> {
+/// Returns the highest-ranked cause in `matches` if the matched text is conclusive evidence of it.
+fn confirmed_cause(code: Code, matches: &[&'static Cause]) -> Option<&'static Cause> {
     let best = matches.first().filter(|cause| cause.conclusive)?;
     // Text that is part of the code's name does not distinguish between its causes.
     let row = code.row()?;
-    let has_rivals = derrno_codes::causes(&row).iter().any(|other| other != *best && !other.requires_match);
+    let has_alternatives =
+        derrno_codes::causes(&row).iter().any(|other| other != *best && !other.requires_match);
     let is_generic = !Cause::matches(std::slice::from_ref(*best), row.name()).is_empty();
-    (!(has_rivals && is_generic)).then_some(*best)
+    (!(has_alternatives && is_generic)).then_some(*best)
 }
 
-/// An underlying error as a cause, unless it is one that comes and goes, such as a reset connection.
+/// Converts an underlying error into a cause. Returns `None` for a transient error, such as a connection reset.
 fn underlying_cause(code: Code) -> Option<Diagnosis> {
     let verdict = code.verdict();
-    let is_lasting = matches!(verdict.advice(), Advice::FIX_REQUEST | Advice::FIX_CONFIG)
+    let is_persistent = matches!(verdict.advice(), Advice::FIX_REQUEST | Advice::FIX_CONFIG)
         || verdict.kind() == Kind::UNAVAILABLE;
-    // The summary omits "nothing was sent", which is true of this connection but not of the request.
+    // Omit "nothing was sent" from the summary. It is true for this connection, but not necessarily for the request.
     let Answer { summary, then, .. } = Answer::for_code(code).in_context(Author::Unknown, Operation::Connect);
     let fix = then.trim_end_matches('.').to_owned();
-    (is_lasting && !fix.is_empty()).then_some(Diagnosis {
+    (is_persistent && !fix.is_empty()).then_some(Diagnosis {
         summary,
         check: "",
         fix,

@@ -1,4 +1,5 @@
-//! Selects the phrases that can occur in one line, so that explaining a line does not have to index all of them.
+//! A prefilter that selects the phrases that may occur in a line, so that explaining one line does not require the full
+//! index.
 
 use crate::line::is_word;
 
@@ -7,9 +8,9 @@ const GRAM: usize = 3;
 /// The base-2 logarithm of the number of bits in a [`Filter`].
 const BITS: u32 = 15;
 
-/// A Bloom filter of the trigrams of a line. It never rejects a text that occurs in the line.
+/// A Bloom filter of the trigrams in a line. It has false positives, but no false negatives.
 pub(crate) struct Filter {
-    /// `None` accepts every text.
+    /// If this is `None`, the filter accepts everything.
     bits: Option<Vec<u64>>,
 }
 
@@ -24,20 +25,21 @@ impl Filter {
         Filter { bits: Some(bits) }
     }
 
-    /// Returns `false` if `text` certainly does not occur in the line. Case is ignored, and a newline equals a space.
+    /// Returns `false` if `text` definitely does not occur in the line. The comparison ignores case and treats newlines
+    /// as spaces.
     pub(crate) fn may_contain(&self, text: &[u8]) -> bool {
         let Some(bits) = &self.bits else { return true };
         text.windows(GRAM).all(|gram| is_set(bits, gram))
     }
 
-    /// Returns `false` if a pattern, which has `{x}` for its variable parts, certainly does not match the line.
+    /// Returns `false` if `pattern` definitely does not match the line. `{x}` in the pattern is a placeholder.
     pub(crate) fn may_match(&self, pattern: &str) -> bool {
         let Some(bits) = &self.bits else { return true };
         let pattern = pattern.as_bytes();
         let (mut at, mut run) = (0, 0);
         while let Some(byte) = pattern.get(at) {
             match byte {
-                // The rest can be left out, or is changed by unescaping.
+                // The rest of the pattern is optional or is changed by unescaping, so it cannot be checked.
                 b'{' if matches!(pattern[..at], [.., b':', b' '] | [.., b' ', b'"']) => return true,
                 b'\\' | b'&' | b'#' | b'^' | 0x1b | 0xc2 | 0xe2 | 0xef => return true,
                 b'[' if pattern[at + 1..].iter().find(|byte| !matches!(byte, b'0'..=b'9' | b';'))
@@ -61,8 +63,8 @@ impl Filter {
         true
     }
 
-    /// Returns `false` if the line certainly does not resemble a pattern. To resemble it, the line must contain all its words
-    /// if there are three or four, and otherwise at least five of them and all but one.
+    /// Returns `false` if the line is definitely not a fuzzy match for `pattern`. A fuzzy match requires at least three
+    /// words. One word may be missing from the line if the pattern has six or more.
     pub(crate) fn may_resemble(&self, pattern: &str) -> bool {
         let Some(bits) = &self.bits else { return true };
         let pattern = pattern.as_bytes();

@@ -1,4 +1,4 @@
-//! A code that was found in a line, with its place, its evidence and its rank.
+//! Findings: the codes detected in a line, each with its position, evidence and rank.
 
 use std::ops::Range;
 
@@ -7,26 +7,26 @@ use derrno::{Code, Verdict};
 use crate::codes::Client;
 use crate::notice::Notice;
 
-/// The kind of text that identifies a code, from the most exact to the least.
+/// The kind of evidence that identifies a code, ordered from most to least specific.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[non_exhaustive]
 pub enum Evidence {
-    /// An extended number in a form that names its system, as in `Code:5, ExtendedCode:517`.
+    /// An extended error number in a system-specific format, as in `Code:5, ExtendedCode:517`.
     ExtendedNumber,
-    /// A number in a form that names its system, or beside a text that agrees with it.
+    /// An error number in a system-specific format, or next to the corresponding error message.
     Number,
     /// The name of the code, such as `SQLITE_BUSY`.
     Name,
-    /// What a server or client prints for the code.
+    /// The error message that a server or client prints for the code.
     Text,
-    /// The class of an exception.
+    /// The name of an exception class.
     Class,
-    /// Only an HTTP-like status.
+    /// An HTTP status or a similar generic status, with nothing more specific.
     Status,
 }
 
 impl Evidence {
-    /// The name in JSON output.
+    /// Returns the name used in JSON output.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -40,19 +40,20 @@ impl Evidence {
     }
 }
 
-/// How certain it is that the line reports this code, from the most certain to the least. It says nothing about the cause.
+/// The confidence that a line reports a given code, ordered from highest to lowest. It does not apply to the cause of
+/// the error.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Confidence {
-    /// Nothing else prints this.
+    /// The matched text identifies the code unambiguously.
     Sure,
-    /// A text of the system, without further evidence that the system is meant.
+    /// The text matches one of the system's messages, but nothing else in the line confirms the system.
     Likely,
-    /// Other programs print this as well: true if the line comes from this system.
+    /// Other programs print the same text, so the code is correct only if the line comes from this system.
     Possible,
 }
 
 impl Confidence {
-    /// The name in JSON output.
+    /// Returns the name used in JSON output.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -63,17 +64,17 @@ impl Confidence {
     }
 }
 
-/// What a finding means.
+/// The code or notice that a finding represents.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Meaning {
-    /// This code.
+    /// An error code.
     Code(Code),
     /// A known message that has no code.
     Notice(&'static Notice),
 }
 
 impl Meaning {
-    /// The verdict of the code or notice.
+    /// Returns the verdict of the code or notice.
     #[must_use]
     pub fn verdict(self) -> Verdict {
         match self {
@@ -83,43 +84,43 @@ impl Meaning {
     }
 }
 
-/// The position of a system in a chain of errors: `rpc error: ... connect: connection refused` names gRPC, and
-/// errno below it. The layer closest to the application ranks first.
+/// The position of a system in an error chain. For example, `rpc error: ... connect: connection refused` contains a
+/// gRPC error that wraps an errno error. The layer closest to the application ranks first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Layer {
-    /// The peer speaks another protocol, which invalidates every other finding in the line.
+    /// The peer uses a different protocol, which invalidates every other finding in the line.
     Peer,
     /// A database or a queue.
     System,
-    /// gRPC, HTTP or TLS, which carry the responses of systems.
+    /// gRPC, HTTP or TLS, which carry a system's responses.
     Protocol,
-    /// HTTP/2 or QUIC, which carry those protocols.
+    /// HTTP/2 or QUIC, on which the `Protocol` layer runs.
     Transport,
     /// System calls.
     Kernel,
     /// A notice that explains a code in the same line.
-    Around,
+    Cause,
 }
 
 /// A code or notice that was found in a line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Finding {
-    /// What it means.
+    /// The code or notice.
     pub meaning: Meaning,
-    /// The bytes of the line that identify it.
+    /// The byte range of the matched text in the line.
     pub span: Range<usize>,
-    /// What kind of text those bytes are.
+    /// The kind of text that matched.
     pub evidence: Evidence,
     /// How certain the identification is.
     pub confidence: Confidence,
-    /// The program that prints this text, if it is one of the texts of a row.
+    /// The program that prints the matched message, or `None` if the match is not a known error message.
     pub client: Option<Client>,
     pub(crate) tie: TieBreak,
     pub(crate) origin: Origin,
 }
 
-/// The entry of `systems/` that produced a finding.
+/// The entry in `systems/` that produced a finding.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Origin {
     /// A pattern of a notice, message or code form.
@@ -128,11 +129,11 @@ pub(crate) enum Origin {
     Text(usize),
     /// A name form, by its index in the group.
     Name(usize),
-    /// None: the recogniser's own rules.
+    /// A rule that is built into the recogniser.
     BuiltIn,
 }
 
-/// The primary sort key of a finding; smaller ranks first.
+/// The primary sort key of a finding. Smaller values rank first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Rank {
     pub(crate) confidence: Confidence,
@@ -145,7 +146,7 @@ enum Tier {
     First,
     System,
     Protocol,
-    Below,
+    LowLevel,
     Last,
 }
 
@@ -153,18 +154,19 @@ enum Tier {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct TieBreak {
     pub(crate) layer: Layer,
-    /// Whether only old releases print it.
+    /// Whether only old releases use the code.
     pub(crate) is_retired: bool,
-    /// Whether the line names this system directly.
+    /// Whether the line mentions this system directly.
     pub(crate) is_named: bool,
-    /// How many bytes of the text are literal.
+    /// The number of literal bytes in the pattern.
     pub(crate) weight: usize,
-    /// Whether the text has a word of the code's own name, as `UNIQUE constraint failed` has of SQLITE_CONSTRAINT_UNIQUE.
-    pub(crate) has_name: bool,
+    /// Whether the message contains the last word of the code's name. For example, `UNIQUE constraint failed` contains
+    /// the last word of `SQLITE_CONSTRAINT_UNIQUE`.
+    pub(crate) contains_name_word: bool,
 }
 
 impl Finding {
-    /// The code, or `None` for a notice.
+    /// Returns the code, or `None` for a notice.
     #[must_use]
     pub fn code(&self) -> Option<Code> {
         match self.meaning {
@@ -173,34 +175,35 @@ impl Finding {
         }
     }
 
-    /// Whether the two findings cover different parts of the line.
+    /// Returns `true` if the spans of the two findings do not overlap.
     #[must_use]
     pub fn is_beside(&self, other: &Finding) -> bool {
         other.span.end <= self.span.start || self.span.end <= other.span.start
     }
 
-    /// The effective confidence of the finding, and how close its system is to the application.
+    /// Returns the rank, which combines the finding's effective confidence with its layer.
     pub(crate) fn rank(&self) -> Rank {
         // `Fatal error during startup` ranks below the cause that follows it.
         if matches!(self.meaning, Meaning::Notice(notice) if notice.wraps_cause) {
             return Rank { confidence: Confidence::Possible, tier: Tier::Last };
         }
         let confidence = self.confidence;
-        // A protocol carries the errors of other systems, so it must not outrank one of those that is sure.
+        // A protocol only carries the errors of other systems, so it must not outrank a sure finding from such a
+        // system.
         let at_most_likely = if confidence == Confidence::Sure { Confidence::Likely } else { confidence };
         match self.tie.layer {
             Layer::Peer => Rank { confidence, tier: Tier::First },
             Layer::System => Rank { confidence, tier: Tier::System },
             Layer::Protocol => Rank { confidence: at_most_likely, tier: Tier::Protocol },
-            Layer::Transport => Rank { confidence: at_most_likely, tier: Tier::Below },
-            // Any program prints the operating system's texts, so they are the best guess.
+            Layer::Transport => Rank { confidence: at_most_likely, tier: Tier::LowLevel },
+            // Any program can print an operating system error, so it is the best guess among low-confidence findings.
             Layer::Kernel if confidence == Confidence::Possible => Rank { confidence, tier: Tier::First },
-            Layer::Kernel => Rank { confidence, tier: Tier::Below },
-            Layer::Around => Rank { confidence, tier: Tier::Last },
+            Layer::Kernel => Rank { confidence, tier: Tier::LowLevel },
+            Layer::Cause => Rank { confidence, tier: Tier::Last },
         }
     }
 
-    /// The rank, then the tie-breakers; smaller sorts first.
+    /// Returns a key that sorts by rank and then by the tie-breakers. Smaller keys rank first.
     pub(crate) fn sort_key(&self) -> impl Ord + use<> {
         let code = self.code();
         let is_class = code.is_some_and(|code| code.domain().has_symbolic_codes());
@@ -211,7 +214,7 @@ impl Finding {
             self.tie.is_retired,
             !self.tie.is_named,
             usize::MAX - self.tie.weight,
-            !self.tie.has_name,
+            !self.tie.contains_name_word,
             is_class,
             is_variant,
             code,

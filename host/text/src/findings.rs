@@ -35,30 +35,31 @@ impl Findings {
         }
         let mut found: Vec<Finding> = self.codes.into_values().chain(self.notices).collect();
         found.sort_by_key(Finding::sort_key);
-        take_variants(&mut found);
-        drop_explained(&mut found);
-        drop_siblings(&mut found);
+        prefer_variants(&mut found);
+        drop_redundant(&mut found);
+        drop_sqlite_siblings(&mut found);
         found
     }
 }
 
-/// Replaces a code with its variant, which is more exact. The variant comes from a named call, or from the text next to a
-/// status: `code = ResourceExhausted desc = ... message larger than max`.
-fn take_variants(found: &mut Vec<Finding>) {
+/// Replaces a base code with its more specific variant if both were found. A variant is identified by the name of a
+/// call, or by the message next to a status: `code = ResourceExhausted desc = ... message larger than max`.
+fn prefer_variants(found: &mut Vec<Finding>) {
     let codes = found.iter().filter_map(Finding::code);
     let variants: Vec<Code> = codes.filter(|code| code.context() != 0).collect();
     for variant in variants {
         let is_base = |finding: &Finding| finding.code() == Some(variant.in_context(0));
         if let Some(base) = found.iter().position(is_base) {
-            let own = found.iter().position(|finding| finding.code() == Some(variant));
+            let duplicate = found.iter().position(|finding| finding.code() == Some(variant));
             found[base].meaning = Meaning::Code(variant);
-            found.remove(own.map_or(base, |own| own.max(base)));
+            found.remove(duplicate.map_or(base, |duplicate| duplicate.max(base)));
         }
     }
 }
 
-/// SQLite's extended codes share the text of their primary code. Next to `SQLITE_IOERR_SHMOPEN`, `disk I/O error` means only that code.
-fn drop_siblings(found: &mut Vec<Finding>) {
+/// Drops the other SQLite codes that share a message with a named extended code. Extended codes use the message of
+/// their primary code, so `disk I/O error` next to `SQLITE_IOERR_SHMOPEN` refers only to that extended code.
+fn drop_sqlite_siblings(found: &mut Vec<Finding>) {
     let number = |finding: &Finding, evidence| {
         let code = finding.code().filter(|code| [Domain::SQLITE, Domain::DQLITE].contains(&code.domain()))?;
         (finding.evidence == evidence).then_some(code.native())
@@ -71,9 +72,9 @@ fn drop_siblings(found: &mut Vec<Finding>) {
     }
 }
 
-/// Drops what a more exact finding explains: the rows of a text whose number is known, the class of an error whose
-/// code is known.
-fn drop_explained(found: &mut Vec<Finding>) {
+/// Drops findings that a sure error number makes redundant, such as other codes with the same message, or an unrelated
+/// exception class from the same system.
+fn drop_redundant(found: &mut Vec<Finding>) {
     let exact: Vec<(Code, Range<usize>, Evidence)> = found
         .iter()
         .filter(|finding| finding.evidence <= Evidence::Number && finding.confidence == Confidence::Sure)
@@ -85,8 +86,9 @@ fn drop_explained(found: &mut Vec<Finding>) {
     found.retain(|finding| {
         // A notice elsewhere in the line, such as a deadline that wraps the error, is kept.
         let Some(code) = finding.code() else {
-            let is_beside = |at: &Range<usize>| at.end <= finding.span.start || finding.span.end <= at.start;
-            return finding.tie.layer == Layer::Around || exact.iter().all(|(_, at, _)| is_beside(at));
+            let is_disjoint =
+                |at: &Range<usize>| at.end <= finding.span.start || finding.span.end <= at.start;
+            return finding.tie.layer == Layer::Cause || exact.iter().all(|(_, at, _)| is_disjoint(at));
         };
         let system = code.domain().system();
         let mut same_system =
@@ -94,10 +96,11 @@ fn drop_explained(found: &mut Vec<Finding>) {
         match finding.evidence {
             Evidence::ExtendedNumber => true,
             Evidence::Number => !exact.iter().any(|(other, at, evidence)| {
-                let is_more_exact = extends(*other, *evidence, code) || reinterprets(at, finding);
+                let is_more_specific =
+                    is_extended_code_of(*other, *evidence, code) || reinterprets(at, finding);
                 other.domain() == code.domain()
-                    && (is_more_exact && other.native() != code.native()
-                        || continues(at, finding) && *other != code)
+                    && (is_more_specific && other.native() != code.native()
+                        || extends_past(at, finding) && *other != code)
             }),
             Evidence::Class => same_system
                 .all(|(other, ..)| other.raised_as() == Some(code) || other.domain() == code.domain()),
@@ -106,18 +109,19 @@ fn drop_explained(found: &mut Vec<Finding>) {
     });
 }
 
-/// Whether `other` is an extended code whose low byte is `code`: 517 and 5 in SQLite.
-fn extends(other: Code, evidence: Evidence, code: Code) -> bool {
+/// Returns `true` if `other` is an extended code whose low byte is `code`, such as 517 and 5 in SQLite.
+fn is_extended_code_of(other: Code, evidence: Evidence, code: Code) -> bool {
     evidence == Evidence::ExtendedNumber && other.native() & 0xff == code.native()
 }
 
-/// Whether the sure finding at `at` covers the number of a less sure one. In `errno=60(Operation timed out)`, the text
-/// shows that the number is from macOS.
+/// Returns `true` if the sure finding at `at` covers the number of a less certain finding. For example, the message in
+/// `errno=60(Operation timed out)` shows that 60 is a macOS error number.
 fn reinterprets(at: &Range<usize>, finding: &Finding) -> bool {
     finding.confidence != Confidence::Sure && at.contains(&(finding.span.end - 1))
 }
 
-/// Whether the match at `at` contains the finding and goes on: `sqlstate:40001@3` and `sqlstate:40001`.
-fn continues(at: &Range<usize>, finding: &Finding) -> bool {
+/// Returns `true` if the match at `at` contains the finding and extends past it, as `sqlstate:40001@3` does for
+/// `sqlstate:40001`.
+fn extends_past(at: &Range<usize>, finding: &Finding) -> bool {
     at.start <= finding.span.start && at.end > finding.span.end
 }

@@ -1,4 +1,4 @@
-//! The types of the generated tables. `systems/README.md` describes the files that they come from.
+//! The types used by the generated pattern tables. `systems/README.md` describes their source files.
 
 use derrno::{Code, Domain};
 
@@ -8,27 +8,29 @@ use crate::derived::Texts;
 use crate::finding::{Confidence, Evidence, Layer};
 use crate::notice::Notice;
 
-/// A system, or a separately named part of one, with the formats that its clients print.
+/// The patterns of a system, or of a component that has a name of its own.
 pub(crate) struct Group {
-    /// The domains of its codes.
+    /// The domains of the system's codes.
     pub(crate) domains: &'static [Domain],
-    /// The domains of what it is built on. For example, a line that names dqlite may contain an SQLite code.
+    /// The domains of the system's underlying components. For example, a line that mentions dqlite may contain an
+    /// SQLite code.
     pub(crate) inside: &'static [Domain],
-    /// The lower-case words that identify it in a line. A trailing `*` matches any suffix.
+    /// Lower-case keywords that identify the system. A trailing `*` matches any suffix.
     pub(crate) words: &'static [&'static str],
-    /// Programs that embed the system. Their names make its texts likely, but not its numbers, because they have their
-    /// own.
+    /// Programs that embed the system. If a line mentions such a program, the system's error messages become likely
+    /// matches. Its error numbers do not, because the program has its own numbering.
     pub(crate) hosts: &'static [&'static str],
-    /// The client names that its texts may start with.
+    /// Prefixes that client libraries add to the system's error messages.
     pub(crate) prefixes: &'static [&'static str],
     pub(crate) layer: Layer,
-    /// Forms whose code is read from the line. If several have the same lead, the first match in system order wins.
+    /// Forms that contain a code's number or name. If several forms have the same prefix, they are tried in system
+    /// order and the first match is used.
     pub(crate) codes: &'static [CodeForm],
-    /// Forms of the row texts. Only the first applicable form is used.
+    /// Forms for the rows' error messages. Only the first applicable form is used.
     pub(crate) texts: &'static [TextForm],
-    /// Forms of the row names. Every applicable form is used.
+    /// Forms for the rows' names. Every applicable form is used.
     pub(crate) names: &'static [NameForm],
-    /// Computes the texts that clients derive from a row.
+    /// Derives additional client error messages from a row.
     pub(crate) derived: fn(&Row) -> Texts,
     /// Messages that imply a code without naming it.
     pub(crate) messages: &'static [Messages],
@@ -36,23 +38,23 @@ pub(crate) struct Group {
     pub(crate) variants: &'static [Variant],
 }
 
-/// Messages that imply a code without naming it, with `{x}` for variable parts.
+/// Log messages that imply a code without naming it. `{x}` is a placeholder for a variable part.
 pub(crate) struct Messages {
     pub(crate) code: Code,
     pub(crate) texts: &'static [&'static str],
     pub(crate) rules: Rules,
 }
 
-/// Selects the row for `context`, if the code has one and any of the conditions holds.
+/// Selects a code's variant for `context`, if that variant exists and any of the conditions holds.
 pub(crate) struct Variant {
     pub(crate) domain: Domain,
     pub(crate) context: u16,
     pub(crate) conditions: &'static [Condition],
 }
 
-/// A form whose code is read from the line, such as `rpc error: code={name}`.
+/// A message format that contains the code's number or name, such as `rpc error: code={name}`.
 ///
-/// The text before the first `{` or `=` is the lead, which is searched for. The rest may contain:
+/// The text before the first `{` or `=` is the prefix, which is added to the search index. The rest may contain:
 ///
 /// | syntax | matches |
 /// | --- | --- |
@@ -63,78 +65,78 @@ pub(crate) struct Variant {
 /// | `{status}` | three digits |
 /// | `{hex}` | three or more hexadecimal digits, without `0x` |
 /// | `{name}` | a code's name in any known spelling, or its number |
-/// | `{text}` | a row text, up to the last quote if it is quoted and otherwise to the end of the line |
+/// | `{text}` | a row's error message, up to the last quote if it is quoted and otherwise to the end of the line |
 /// | `{sentence}` | a PostgreSQL server message |
-/// | `{state}` | a five-character SQLSTATE, which may also precede the lead, separated by a space |
+/// | `{state}` | a five-character SQLSTATE, which may also precede the prefix, separated by a space |
 pub(crate) struct CodeForm {
     pub(crate) domain: Domain,
-    /// The patterns, in lower case. They share the same rules.
+    /// The patterns, in lower case. All of them use the same rules.
     pub(crate) prints: &'static [&'static str],
-    /// Maps the number to a code.
-    pub(crate) code: Reads,
+    /// Maps the parsed number to a code.
+    pub(crate) code: NumberReader,
     /// The context that this form implies, or 0.
     pub(crate) context: u16,
     pub(crate) rules: RuleList,
 }
 
 /// Maps a number in a domain to its code and the kind of evidence.
-pub(crate) type Reads = fn(Domain, i32) -> Option<(Code, Evidence)>;
+pub(crate) type NumberReader = fn(Domain, i32) -> Option<(Code, Evidence)>;
 
-/// How row texts appear in log lines.
+/// Describes how the rows' error messages appear in log lines.
 pub(crate) struct TextForm {
-    /// The domains that it applies to; empty for all domains of the system.
+    /// The domains that the form applies to, or empty for all of the system's domains.
     pub(crate) domains: &'static [Domain],
-    /// The clients whose texts it applies to; empty for all clients.
+    /// The clients that the form applies to, or empty for all clients.
     pub(crate) clients: &'static [Client],
-    /// The pattern, with `{text}` for the row text.
+    /// The pattern, in which `{text}` is a placeholder for the row's error message.
     pub(crate) prints: &'static str,
-    /// Interprets a number next to the text.
-    pub(crate) number: Agrees,
+    /// Interprets a number next to the message.
+    pub(crate) number: NumberMatcher,
     pub(crate) rules: Rules,
 }
 
-/// Which names of a row a form applies to.
+/// Selects the names of a row that a form applies to.
 #[derive(Clone, Copy)]
 pub(crate) enum Names {
-    /// Constants with one of these prefixes, which are unique to the system: `SQLITE_BUSY`.
+    /// Constants with one of these system-specific prefixes, such as `SQLITE_BUSY`.
     Prefixed(&'static [&'static str]),
-    /// Exception classes: `NoNodeError`.
+    /// Exception class names, such as `NoNodeError`.
     Classes,
     /// The first name of the row.
     First,
-    /// Constants of two or more words: `NO_ANSWER`.
+    /// Constants with two or more words, such as `NO_ANSWER`.
     TwoWords,
-    /// Names that no earlier form of the domain applies to.
+    /// Names that no other form for the domain selects, not counting `First` forms.
     Others,
     /// Every name.
     All,
 }
 
-/// How row names appear in log lines.
+/// Describes how the rows' names appear in log lines.
 pub(crate) struct NameForm {
-    /// The domains that it applies to; empty for all domains of the system.
+    /// The domains that the form applies to, or empty for all of the system's domains.
     pub(crate) domains: &'static [Domain],
     pub(crate) names: Names,
-    /// The pattern, with `{name}`, `{number}` and `{hex}` for the values of the row.
+    /// The pattern, in which `{name}`, `{number}` and `{hex}` are placeholders for the row's name and number.
     pub(crate) prints: &'static str,
-    pub(crate) number: Agrees,
-    /// Whether the number may also be an HTTP status anywhere in the line.
+    pub(crate) number: NumberMatcher,
+    /// Whether an HTTP status anywhere in the line may be used as the number.
     pub(crate) has_status: bool,
     pub(crate) evidence: Evidence,
     pub(crate) rules: Rules,
 }
 
-/// Combines the code of a text or name with an adjacent number. Returns the resulting code and the kind of evidence, or
-/// `None` if they do not agree.
-pub(crate) type Agrees = fn(Code, i32) -> Option<(Code, Evidence)>;
+/// Combines the code of a matched message or name with an adjacent number. Returns the resulting code and the kind of
+/// evidence, or `None` if the number is inconsistent with the code.
+pub(crate) type NumberMatcher = fn(Code, i32) -> Option<(Code, Evidence)>;
 
 /// The patterns of a notice.
 pub(crate) struct NoticeForm(pub(crate) &'static [&'static str], pub(crate) Rules, pub(crate) Notice);
 
-/// Rule sets that are read as one list: the first rule whose conditions all hold decides.
+/// Rule sets that are evaluated as a single list. The first rule whose conditions all hold determines the result.
 pub(crate) type RuleList = &'static [&'static [Rule]];
 
-/// The rules of a pattern, and those that are tried if these yield no finding.
+/// A pattern's primary rules, and the fallback rules that are tried if the primary rules yield no finding.
 #[derive(Clone, Copy)]
 pub(crate) struct Rules(pub(crate) RuleList, pub(crate) RuleList);
 
@@ -144,7 +146,8 @@ impl Rules {
     }
 }
 
-/// Conditions, and the confidence if they all hold; `None` rejects the match.
+/// A list of conditions, and the confidence of a match that satisfies all of them. A confidence of `None` rejects the
+/// match.
 pub(crate) type Rule = (&'static [Condition], Option<Confidence>);
 
 pub(crate) const SURE: Option<Confidence> = Some(Confidence::Sure);
@@ -152,12 +155,14 @@ pub(crate) const LIKELY: Option<Confidence> = Some(Confidence::Likely);
 pub(crate) const POSSIBLE: Option<Confidence> = Some(Confidence::Possible);
 pub(crate) const REJECT: Option<Confidence> = None;
 
-/// Returns whether a rule makes its form sure from the form's own text, or from that and what directly follows. Such a
-/// form also accepts a number that has no row.
-pub(crate) fn is_own((signs, confidence): &Rule) -> bool {
-    let of_form = |sign: &Condition| matches!(sign, Condition::Before(_) | Condition::Between(..));
-    let is_alone = |sign: &Condition| matches!(sign, Condition::Between(..));
-    *confidence == SURE && signs.iter().all(of_form) && (signs.is_empty() || !signs.iter().all(is_alone))
+/// Returns `true` if a rule yields a sure finding based only on the form's own text and the text directly after it.
+/// Such a form is unique to its system, so it also accepts numbers that are not in the table.
+pub(crate) fn is_self_identifying((conditions, confidence): &Rule) -> bool {
+    let is_local = |condition: &Condition| matches!(condition, Condition::Before(_) | Condition::Between(..));
+    let is_range = |condition: &Condition| matches!(condition, Condition::Between(..));
+    *confidence == SURE
+        && conditions.iter().all(is_local)
+        && (conditions.is_empty() || !conditions.iter().all(is_range))
 }
 
 /// A condition on a match and the line that contains it.
@@ -165,41 +170,42 @@ pub(crate) fn is_own((signs, confidence): &Rule) -> bool {
 pub(crate) enum Condition {
     Not(&'static Condition),
 
-    // The line.
-    /// It names the system, or one that is built on it.
+    // Conditions on the whole line.
+    /// The line mentions the system, or another system that is built on it.
     Named,
-    /// It names the system itself.
+    /// The line mentions the system itself.
     NamedDirectly,
-    /// The system's name introduces the match: `zk: `, `a.b.KeeperException: `.
+    /// The system name directly precedes the match, as in `zk: ` or `a.b.KeeperException: `.
     NamedBefore,
-    /// It names a program that embeds the system. The log prefix of ESP-IDF, `E (412) `, counts for `esp` and `errno`.
+    /// The line mentions a program that embeds the system. For `esp` and `errno`, an ESP-IDF log prefix such as
+    /// `E (412) ` also satisfies this condition.
     Hosted,
-    /// It names any system that derrno covers, or a program that embeds one.
+    /// The line mentions any system that derrno covers, or a program that embeds such a system.
     AnyNamed,
-    /// It names a system that derrno does not cover.
+    /// The line mentions a system that derrno does not cover.
     OtherNamed,
-    /// It contains one of these words, ignoring case.
+    /// The line contains one of these words, ignoring case.
     Mentions(&'static [&'static str]),
 
-    // The text around the match.
+    // Conditions on the text around the match.
     /// The match is a whole segment, delimited by colons, quotes, brackets or the ends of the line.
     Segment,
-    /// It starts a segment.
+    /// The match starts a segment.
     StartsSegment,
-    /// It ends a segment.
+    /// The match ends a segment.
     EndsSegment,
-    /// It is the whole line, including its variable parts, and is specific enough to count as such.
+    /// The match, including its variable parts, spans the whole line, and its pattern is not too generic.
     WholeLine,
-    /// It is the whole line, apart from quotes and a final full stop.
+    /// The match spans the whole line, apart from quotes and a final full stop.
     Alone,
-    /// It is at the start of the line.
+    /// The match is at the start of the line.
     StartsLine,
-    /// One of these directly precedes it, ignoring case. If the text starts with a variable part, the distance is
-    /// unlimited.
+    /// One of these strings directly precedes the match, ignoring case. If the pattern starts with a placeholder, the
+    /// string may occur anywhere before the match.
     After(&'static [&'static str]),
-    /// One of these directly follows it.
+    /// One of these strings directly follows the match.
     Before(&'static [&'static str]),
-    /// One of these keys occurs earlier in the line: `"errors": `.
+    /// One of these keys occurs earlier in the line, as in `"errors": `.
     AfterKey(&'static [&'static str]),
     /// This text occurs earlier in the line.
     Earlier(&'static str),
@@ -207,62 +213,63 @@ pub(crate) enum Condition {
     Later(&'static str),
     /// One of these words occurs in the preceding 40 bytes, ignoring case.
     Near(&'static [&'static str]),
-    /// It follows `"code":` or `code=`.
+    /// The match follows `"code":` or `code=`.
     AfterCode,
-    /// It follows a call as Go and `perror` print it: `read: `, `open /x: `.
+    /// The match follows a function name in the style of Go and `perror`, such as `read: ` or `open /x: `.
     AfterCall,
-    /// It follows a call as Node.js prints it: `connect `.
+    /// The match follows a function name in the style of Node.js, such as `connect `.
     AfterCallName,
     /// More words follow on the same line.
     MoreWords,
-    /// What follows explains it and does not continue the sentence: `: 10.0.0.1:80`, ` (x)`, ` key=value`.
+    /// The match is followed by details rather than by the rest of a sentence: `: 10.0.0.1:80`, ` (x)` or ` key=value`.
     DetailFollows,
-    /// A text of its row, or a call, is next to the name.
+    /// The matched name is next to its error message or to a function name.
     WithText,
 
-    // The text or name itself.
-    /// It has a word that is not a stopword.
+    // Conditions on the matched phrase, which is an error message or a name.
+    /// The phrase has at least two words, and at least one of them is not a stopword.
     Distinctive,
-    /// It has one word.
+    /// The phrase is a single word.
     OneWord,
-    /// It is one of these.
+    /// The phrase equals one of these strings.
     Is(&'static [&'static str]),
-    /// Its rare words are common to all systems that elect a leader.
+    /// Apart from stopwords, the phrase contains only words such as `leader`, which any system with leader election
+    /// uses.
     OnlyLeaderWords,
-    /// It has at least four words, at least two of which are rare.
+    /// The phrase has at least four words, and at least two of them are not stopwords.
     VeryDistinctive,
-    /// It begins with the name of the client.
+    /// The phrase starts with one of the system's client prefixes.
     Prefixed,
-    /// Its row is a variant of a code.
+    /// The phrase belongs to a variant of a code.
     OfVariant,
-    /// Its row is not an error.
+    /// The phrase belongs to a success code.
     Success,
-    /// It matches the row exactly, including case.
+    /// The matched text equals the phrase exactly, including case.
     ExactCase,
-    /// The matched text has a capital letter.
+    /// The matched text contains an upper-case letter.
     Capitals,
-    /// It is a constant of two or more words, such as `NO_NODE`.
+    /// The phrase is a constant name with two or more words, such as `NO_NODE`.
     TwoWordConstant,
-    /// It is a constant of at least six characters.
+    /// The phrase is a constant name with at least six characters.
     LongConstant,
 
-    // The path before a class name.
-    /// The path names the system.
+    // Conditions on a class name and its package path.
+    /// The package path contains the system name.
     OwnPath,
-    /// The class has a path.
+    /// The class name is qualified with a package path.
     AnyPath,
     /// The class name contains the system's name.
     HasSystem,
 
-    // The number.
-    /// The number beside it agrees.
+    // Conditions on the error number.
+    /// A number next to the match is consistent with the code.
     Numbered,
-    /// That number is an extended one.
+    /// A number next to the match is consistent with the code, and is an extended error number.
     Extended,
-    /// The number that was read, or that of the row, is in this range.
+    /// The parsed number, or the row's number for a phrase, is in this inclusive range.
     Between(i32, i32),
     /// The number is quoted.
     Quoted,
-    /// The text that was read belongs to a row.
+    /// The text that `{text}` matched is a known error message.
     KnownText,
 }

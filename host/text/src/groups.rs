@@ -10,7 +10,7 @@ use crate::generated::patterns::{CLASS_RULES, DEFAULT, GROUPS, NOTICES};
 use crate::notice::Notice;
 use crate::readers::same;
 
-/// The form of a row text that is just the name of a class.
+/// The form used for an error message that consists only of a class name.
 pub(crate) const CLASS: NameForm = NameForm {
     domains: &[],
     names: Names::All,
@@ -27,13 +27,13 @@ pub(crate) fn find(domain: Domain) -> Option<&'static Group> {
 }
 
 /// Returns the group of a domain, or the default group.
-pub(crate) fn of(domain: Domain) -> &'static Group {
+pub(crate) fn for_domain(domain: Domain) -> &'static Group {
     find(domain).unwrap_or(&DEFAULT)
 }
 
-/// Returns one notice per pattern, so that a finding reports the text that matched.
+/// Returns a separate notice for each pattern, so that a finding can report which pattern matched.
 pub(crate) fn notices() -> impl Iterator<Item = (&'static Group, Rules, &'static Notice)> {
-    static CAUSES: Group = Group { layer: Layer::Around, ..DEFAULT };
+    static CAUSES: Group = Group { layer: Layer::Cause, ..DEFAULT };
     static ALL: LazyLock<Vec<(Rules, Notice)>> = LazyLock::new(|| {
         let each = |NoticeForm(texts, rules, notice): &'static NoticeForm| {
             texts.iter().map(|text| (*rules, Notice { text, ..*notice }))

@@ -1,7 +1,7 @@
 //! Finds derrno's error codes in log lines.
 //!
-//! An error usually arrives as text: a wrapped Go error, a Java exception or a server log line. [`recognise`] finds the
-//! codes in such a line, and reports the position, evidence and confidence of each.
+//! Errors are usually available only as text, such as a wrapped Go error, a Java exception or a server log line.
+//! [`recognise`] finds the codes in such a line, and reports the position, evidence and confidence of each.
 //!
 //! ```
 //! use derrno_text::{Evidence, Confidence, recognise};
@@ -14,10 +14,10 @@
 //! assert!(recognise(b"ssh: Could not resolve hostname zk1: no such host").is_empty());
 //! ```
 //!
-//! Evidence ranks from most to least exact: extended number, number, name, text, class, status. A bare number in prose
-//! is not an error. Generic wording counts only if the line also identifies the system; [`guess`] interprets it for a
-//! human reader. Colour codes and JSON and HTML escapes do not prevent a match. Lines may have any length and may
-//! contain NULs or invalid UTF-8.
+//! Evidence is ranked from most to least specific: extended number, number, name, message text, exception class,
+//! status. A bare number in prose is not treated as an error code. A generic message matches only if the line also
+//! identifies the system; otherwise, [`guess()`] can provide a best guess for a human reader. Colour codes, JSON escapes
+//! and HTML escapes do not prevent a match. Lines may have any length and may contain NULs or invalid UTF-8.
 #![forbid(unsafe_code)]
 
 mod codes;
@@ -34,14 +34,15 @@ mod finding;
 mod findings;
 mod form;
 mod groups;
+mod guess;
 mod hit;
+mod keywords;
 mod line;
 mod literals;
 mod notice;
 mod number_formats;
 mod operation;
 mod phrases;
-mod plain;
 mod readers;
 mod recognise;
 mod scan;
@@ -61,8 +62,8 @@ pub use context::LineContext;
 pub use derrno_codes::{Author, Operation};
 pub use event::last_event;
 pub use finding::{Confidence, Evidence, Finding, Meaning};
+pub use guess::guess;
 pub use notice::Notice;
-pub use plain::guess;
 pub use recognise::{Recogniser, recognise};
 pub use scan::Scanner;
 pub use time::{Time, time};

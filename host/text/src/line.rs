@@ -1,4 +1,4 @@
-//! A line, and the text around a position in it.
+//! A log line, with helpers for inspecting the text around a match.
 
 use std::cell::{LazyCell, RefCell};
 use std::collections::BTreeMap;
@@ -6,24 +6,24 @@ use std::ops::{Range, RangeInclusive};
 
 /// The kind of boundary at one end of a match.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Edge {
+pub(crate) enum Boundary {
     /// The middle of a word or path.
-    Torn,
+    InsideToken,
     /// A word boundary.
     Word,
     /// A segment boundary, such as `: `, a quote or the end of the line.
-    Part,
+    Segment,
 }
 
-/// A line, or a window of a long one.
+/// A log line, or one window of a long line.
 pub(crate) struct Line<'a> {
     pub(crate) bytes: &'a [u8],
     /// The line in lower case, with newlines replaced by spaces because terminals and email wrap text anywhere.
     pub(crate) lower: Vec<u8>,
     /// The span of the line without surrounding whitespace, quotes and a final full stop.
     pub(crate) whole: Range<usize>,
-    /// The results of [`Line::mentions`] for a long line, by the address and length of the list.
-    mentioned: RefCell<BTreeMap<(usize, usize), bool>>,
+    /// Caches the results of [`Line::mentions`] for a long line. The key is the address and length of the word list.
+    mention_cache: RefCell<BTreeMap<(usize, usize), bool>>,
 }
 
 pub(crate) fn is_word(byte: u8) -> bool {
@@ -52,7 +52,8 @@ pub(crate) fn lower_case<'a>(word: &[u8], buffer: &'a mut [u8; 16]) -> &'a [u8] 
     lower
 }
 
-/// Returns whether a text contains any of the words. For short texts, this is faster than building a searcher for each.
+/// Returns `true` if `text` contains any of the words. For short inputs, this is faster than building a searcher for
+/// each word.
 pub(crate) fn has_any(text: &[u8], words: &[&str]) -> bool {
     let string = LazyCell::new(|| {
         std::str::from_utf8(text).map_or_else(|_| String::from_utf8_lossy(text), Into::into)
@@ -60,7 +61,7 @@ pub(crate) fn has_any(text: &[u8], words: &[&str]) -> bool {
     if words.len() < 8 {
         return words.iter().any(|word| string.contains(word));
     }
-    // For a long list, it pays to record which pairs of bytes occur.
+    // For a long word list, it is faster to prefilter the words by the byte pairs that occur in the text.
     let slot = |pair: &[u8]| (usize::from(pair[0]) << 5 ^ usize::from(pair[1])) % 2048;
     let mut pairs = [false; 2048];
     text.windows(2).for_each(|pair| pairs[slot(pair)] = true);
@@ -73,22 +74,22 @@ fn is_blank(byte: u8) -> bool {
 
 impl<'a> Line<'a> {
     pub(crate) fn new(bytes: &'a [u8]) -> Line<'a> {
-        let outer = |b: &u8| !is_blank(*b) && !matches!(b, b'"' | b'\'' | b'`');
-        let start = bytes.iter().position(outer).unwrap_or(bytes.len());
-        let end = bytes.iter().rposition(outer).map_or(start, |last| last + 1);
+        let is_content = |b: &u8| !is_blank(*b) && !matches!(b, b'"' | b'\'' | b'`');
+        let start = bytes.iter().position(is_content).unwrap_or(bytes.len());
+        let end = bytes.iter().rposition(is_content).map_or(start, |last| last + 1);
         // A final full stop is not part of the message.
         let end = if end > start + 1 && bytes.get(end - 1) == Some(&b'.') { end - 1 } else { end };
         let lower = bytes.iter().map(|b| if *b == b'\n' { b' ' } else { b.to_ascii_lowercase() }).collect();
-        Line { bytes, lower, whole: start..end, mentioned: RefCell::default() }
+        Line { bytes, lower, whole: start..end, mention_cache: RefCell::default() }
     }
 
-    /// Whether the line contains one of these lower-case words.
+    /// Returns `true` if the line contains one of these lower-case words.
     pub(crate) fn mentions(&self, words: &'static [&'static str]) -> bool {
         let search = || has_any(&self.lower, words);
         if self.bytes.len() < 512 {
             return search();
         }
-        *self.mentioned.borrow_mut().entry((words.as_ptr().addr(), words.len())).or_insert_with(search)
+        *self.mention_cache.borrow_mut().entry((words.as_ptr().addr(), words.len())).or_insert_with(search)
     }
 
     pub(crate) fn byte(&self, at: usize) -> u8 {
@@ -105,18 +106,18 @@ impl<'a> Line<'a> {
         self.bytes.get(range.start.min(end)..end).unwrap_or(&[])
     }
 
-    /// The edge before a text that starts at `at`.
-    pub(crate) fn left(&self, at: usize) -> Edge {
+    /// Classifies the boundary before a match that starts at offset `at`.
+    pub(crate) fn boundary_before(&self, at: usize) -> Boundary {
         let before = self.before(at);
-        // `Packet len1213486160`
+        // A number may directly follow a word, as in `Packet len1213486160`.
         if before.is_ascii_alphabetic() && self.byte(at).is_ascii_digit() {
-            return Edge::Word;
+            return Boundary::Word;
         }
         if is_word(before) && is_word(self.byte(at)) {
-            return Edge::Torn;
+            return Boundary::InsideToken;
         }
         if is_word(before) || matches!(before, b'.' | b'/' | b'$') {
-            return if is_word(self.byte(at)) { Edge::Torn } else { Edge::Word };
+            return if is_word(self.byte(at)) { Boundary::InsideToken } else { Boundary::Word };
         }
         let mut at = at;
         while matches!(self.before(at), b' ' | b'\t') && at > 0 {
@@ -124,41 +125,41 @@ impl<'a> Line<'a> {
         }
         match self.before(at) {
             b':' | b'=' | b'>' | b'|' | b',' | b';' | b'(' | b')' | b'[' | b']' | b'{' | b'"' | b'\''
-            | b'`' | b'\n' | b'\r' | 0 => Edge::Part,
-            b'-' if self.before(at - 1) == b' ' => Edge::Part,
-            _ => Edge::Word,
+            | b'`' | b'\n' | b'\r' | 0 => Boundary::Segment,
+            b'-' if self.before(at - 1) == b' ' => Boundary::Segment,
+            _ => Boundary::Word,
         }
     }
 
-    /// The edge after a text that ends at `at`.
-    pub(crate) fn right(&self, at: usize) -> Edge {
+    /// Classifies the boundary after a match that ends at offset `at`.
+    pub(crate) fn boundary_after(&self, at: usize) -> Boundary {
         let next = self.byte(at);
         if is_word(next) && is_word(self.before(at)) {
-            return Edge::Torn;
+            return Boundary::InsideToken;
         }
         match next {
             b'"' | b'\'' | b'`' | b')' | b']' | b'}' | b',' | b';' | b':' | b'|' | b'\n' | b'\r' | 0
-            | b'\\' | b'<' => Edge::Part,
-            b'.' if !is_word(self.byte(at + 1)) || self.is_sentence(at + 1) => Edge::Part,
+            | b'\\' | b'<' => Boundary::Segment,
+            b'.' if !is_word(self.byte(at + 1)) || self.starts_sentence(at + 1) => Boundary::Segment,
             b' ' | b'\t' => {
                 let mut at = at;
                 while matches!(self.byte(at), b' ' | b'\t') && at < self.bytes.len() {
                     at += 1;
                 }
                 match self.byte(at) {
-                    b'(' | b'[' | b'{' | b'|' | b'\n' | b'\r' => Edge::Part,
-                    b'-' | b'=' if !is_word(self.byte(at + 1)) => Edge::Part,
-                    _ => Edge::Word,
+                    b'(' | b'[' | b'{' | b'|' | b'\n' | b'\r' => Boundary::Segment,
+                    b'-' | b'=' if !is_word(self.byte(at + 1)) => Boundary::Segment,
+                    _ => Boundary::Word,
                 }
             }
-            b'.' | b'$' | b'/' | b'-' => Edge::Torn,
-            _ => Edge::Word,
+            b'.' | b'$' | b'/' | b'-' => Boundary::InsideToken,
+            _ => Boundary::Word,
         }
     }
 
-    /// Returns whether a sentence starts at `at`, which happens if a newline was lost:
+    /// Returns `true` if a new sentence starts at offset `at`. This detects a lost newline, as in
     /// `database secret.Creating an optimized build`.
-    fn is_sentence(&self, at: usize) -> bool {
+    fn starts_sentence(&self, at: usize) -> bool {
         let rest = self.slice(at + 1..self.bytes.len());
         let letters = rest.iter().take_while(|letter| letter.is_ascii_lowercase()).count();
         self.byte(at).is_ascii_uppercase() && letters > 1 && rest.get(letters) == Some(&b' ')
@@ -174,7 +175,10 @@ impl<'a> Line<'a> {
         let mut start = at;
         while start > 0 && at - start < 200 {
             let before = self.before(start);
-            if is_word(before) || matches!(before, b'.' | b'$') || before == b':' && self.is_colons(start) {
+            if is_word(before)
+                || matches!(before, b'.' | b'$')
+                || before == b':' && self.is_in_double_colon(start)
+            {
                 start -= 1;
             } else {
                 break;
@@ -198,7 +202,7 @@ impl<'a> Line<'a> {
         &self.lower[start..ends.find(|end| !matches!(self.byte(end + 1), b' ' | b'\t')).unwrap_or(until)]
     }
 
-    fn is_colons(&self, at: usize) -> bool {
+    fn is_in_double_colon(&self, at: usize) -> bool {
         self.byte(at) == b':' && self.before(at) == b':'
             || self.before(at) == b':' && self.before(at - 1) == b':'
     }
@@ -215,9 +219,9 @@ pub(crate) fn number(bytes: &[u8]) -> Option<(i32, usize)> {
         let len = rest.iter().take_while(|b| b.is_ascii_hexdigit()).count();
         let text = std::str::from_utf8(rest.get(..len)?).ok()?;
         let value = u32::from_str_radix(text, 16).ok()? as i32;
-        let goes_on = rest.get(len).is_some_and(|b| is_word(*b));
+        let continues = rest.get(len).is_some_and(|b| is_word(*b));
         let value = if sign == 0 { value } else { value.wrapping_neg() };
-        return (len > 0 && !goes_on).then_some((value, sign + 2 + len));
+        return (len > 0 && !continues).then_some((value, sign + 2 + len));
     }
     let len = digits.iter().take_while(|b| b.is_ascii_digit()).count();
     if len == 0 || digits.get(len).is_some_and(|b| is_word(*b)) {
@@ -230,41 +234,26 @@ pub(crate) fn number(bytes: &[u8]) -> Option<(i32, usize)> {
     Some((value, sign + len))
 }
 
-/// Words that may separate a text from its number.
-const GLUE: &[&str] = &[
-    "code",
-    "error",
-    "err",
-    "err_code",
-    "errcode",
-    "error_code",
-    "status",
-    "rc",
-    "retcode",
-    "number",
-    "extended",
-    "result",
-    "returned",
-    "httpstatus",
-    "errno",
-    "os",
-    "with",
-    "sqlite",
+/// Words that may appear between an error message and its number.
+#[rustfmt::skip]
+const FILLER_WORDS: &[&str] = &[
+    "code", "error", "err", "err_code", "errcode", "error_code", "status", "rc", "retcode", "number", "extended",
+    "result", "returned", "httpstatus", "errno", "os", "with", "sqlite",
 ];
 
-fn is_glue(word: &[u8]) -> bool {
-    GLUE.iter().any(|glue| word.eq_ignore_ascii_case(glue.as_bytes()))
+fn is_filler(word: &[u8]) -> bool {
+    FILLER_WORDS.iter().any(|filler| word.eq_ignore_ascii_case(filler.as_bytes()))
 }
 
-/// Returns the numbers next to a span, at most one on each side, that only punctuation and [`GLUE`] separate from it.
-/// If none follows directly, a number in parentheses at the end of the sentence counts:
-/// `unable to open database file: out of memory (14)`.
-pub(crate) fn numbers_beside(line: &Line<'_>, span: &Range<usize>) -> Vec<(i32, Range<usize>)> {
+/// Returns the numbers next to a span, at most one on each side. Only punctuation and [`FILLER_WORDS`] may separate a
+/// number from the span. If no number follows directly, a parenthesized number at the end of the sentence is used
+/// instead, as in `unable to open database file: out of memory (14)`.
+pub(crate) fn adjacent_numbers(line: &Line<'_>, span: &Range<usize>) -> Vec<(i32, Range<usize>)> {
     let mut found = Vec::new();
-    // Search forward, skipping punctuation and glue words.
+    // Search forward, skipping punctuation and filler words.
     let mut at = span.end;
-    let reach = (span.end + 32).min(line.bytes.len());
-    while at < reach {
+    let limit = (span.end + 32).min(line.bytes.len());
+    while at < limit {
         let byte = line.byte(at);
         let starts = byte.is_ascii_digit() || byte == b'-' && line.byte(at + 1).is_ascii_digit();
         if starts && !(byte == b'-' && is_word(line.before(at))) {
@@ -273,8 +262,8 @@ pub(crate) fn numbers_beside(line: &Line<'_>, span: &Range<usize>) -> Vec<(i32, 
             }
             break;
         } else if is_word(byte) {
-            let len = line.slice(at..reach).iter().take_while(|b| is_word(**b)).count();
-            if !is_glue(line.slice(at..at + len)) {
+            let len = line.slice(at..limit).iter().take_while(|b| is_word(**b)).count();
+            if !is_filler(line.slice(at..at + len)) {
                 break;
             }
             at += len;
@@ -291,11 +280,11 @@ pub(crate) fn numbers_beside(line: &Line<'_>, span: &Range<usize>) -> Vec<(i32, 
     }
     // Search backward.
     let mut at = span.start;
-    let reach = span.start.saturating_sub(32);
-    while at > reach {
+    let limit = span.start.saturating_sub(32);
+    while at > limit {
         let byte = line.before(at);
         if is_word(byte) {
-            let len = (1..=at - reach).take_while(|len| is_word(line.byte(at - len))).count();
+            let len = (1..=at - limit).take_while(|len| is_word(line.byte(at - len))).count();
             let start = at - len;
             if byte.is_ascii_digit() {
                 let signed = line.before(start) == b'-' && !is_word(line.before(start.saturating_sub(1)));
@@ -307,7 +296,7 @@ pub(crate) fn numbers_beside(line: &Line<'_>, span: &Range<usize>) -> Vec<(i32, 
                 }
                 break;
             }
-            if !is_glue(line.slice(start..at)) {
+            if !is_filler(line.slice(start..at)) {
                 break;
             }
             at = start;
@@ -335,22 +324,22 @@ fn number_at_end(line: &Line<'_>, at: usize) -> Option<(i32, Range<usize>)> {
 mod tests {
     use super::*;
 
-    fn beside(text: &str, literal: &str) -> Vec<i32> {
+    fn adjacent(text: &str, literal: &str) -> Vec<i32> {
         let at = text.find(literal).expect("the text contains the literal");
         let line = Line::new(text.as_bytes());
-        numbers_beside(&line, &(at..at + literal.len())).into_iter().map(|(number, _)| number).collect()
+        adjacent_numbers(&line, &(at..at + literal.len())).into_iter().map(|(number, _)| number).collect()
     }
 
     #[test]
-    fn numbers_next_to_a_text_are_found() {
-        assert_eq!(beside("stream not found [10059]", "stream not found"), [10059]);
-        assert_eq!(beside("database is locked (5) (SQLITE_BUSY)", "database is locked"), [5]);
-        assert_eq!(beside("SQLITE_BUSY (5): x", "SQLITE_BUSY"), [5]);
-        assert_eq!(beside("Exception: NODE_EXISTS[-110]@/x", "NODE_EXISTS"), [-110]);
-        assert_eq!(beside("Error: 5 - Connection Closed", "Connection Closed"), [5]);
-        assert_eq!(beside("(code: 517) database is locked", "database is locked"), [517]);
-        assert_eq!(beside("disk I/O error (code 4874, errno 28): , while", "disk I/O error"), [4874]);
-        assert_eq!(beside("at 10:04 not leader", "not leader"), [] as [i32; 0]);
+    fn numbers_next_to_a_message_are_found() {
+        assert_eq!(adjacent("stream not found [10059]", "stream not found"), [10059]);
+        assert_eq!(adjacent("database is locked (5) (SQLITE_BUSY)", "database is locked"), [5]);
+        assert_eq!(adjacent("SQLITE_BUSY (5): x", "SQLITE_BUSY"), [5]);
+        assert_eq!(adjacent("Exception: NODE_EXISTS[-110]@/x", "NODE_EXISTS"), [-110]);
+        assert_eq!(adjacent("Error: 5 - Connection Closed", "Connection Closed"), [5]);
+        assert_eq!(adjacent("(code: 517) database is locked", "database is locked"), [517]);
+        assert_eq!(adjacent("disk I/O error (code 4874, errno 28): , while", "disk I/O error"), [4874]);
+        assert_eq!(adjacent("at 10:04 not leader", "not leader"), [] as [i32; 0]);
     }
 
     #[test]

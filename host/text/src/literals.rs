@@ -1,4 +1,4 @@
-//! Searches a text for thousands of literals at once, ignoring ASCII case.
+//! Searches text for thousands of literals at once, ignoring ASCII case.
 //!
 //! An Aho-Corasick automaton reads every byte, and with this many literals its states do not fit in the CPU cache. This search
 //! samples only every fourth position. It indexes several n-grams of each literal, chosen so that exactly one of them falls on
@@ -34,7 +34,7 @@ struct Grams {
 
 const BUCKETS: usize = 1 << 14;
 
-/// Pseudo-random words in which up to five bits are set. Loading one is faster than five shifts.
+/// Pseudo-random bit masks with up to five bits set. Loading a mask is faster than computing five shifts.
 static BITS: [u64; 1024] = {
     let (mut all, mut random, mut i) = ([0; 1024], 1, 0);
     while i < 5 * all.len() {
@@ -52,7 +52,8 @@ struct Entry {
     literal: u32,
     /// The offset of the n-gram in the literal.
     offset: u32,
-    /// The length of the literal, and its [`ends`]. Many literals share an n-gram, and these rule out most of them.
+    /// The length of the literal, and its first and last bytes (see [`ends`]). Many literals share an n-gram, and
+    /// comparing these two fields rules out most of them.
     len: u32,
     ends: u32,
 }
@@ -91,7 +92,8 @@ impl Literals {
         }
         let mut short = Grams::new(short);
         for entry in &tiny {
-            covering_grams(literals[entry.literal as usize].as_bytes()).for_each(|hash| short.admit(hash));
+            covering_grams(literals[entry.literal as usize].as_bytes())
+                .for_each(|hash| short.add_to_filter(hash));
         }
         Literals { literals, long: Grams::new(long), short, tiny: Grams::new(tiny) }
     }
@@ -113,7 +115,7 @@ impl Literals {
         all
     }
 
-    /// Calls `each` once per occurrence of a literal, until it breaks.
+    /// Calls `each` once per occurrence of a literal, until `each` returns `Break`.
     fn search<B>(
         &self,
         text: &[u8],
@@ -188,14 +190,14 @@ impl Grams {
         let mut grams =
             Grams { filter: Box::new([0; BUCKETS]), first: vec![0; BUCKETS], entries: Vec::new() };
         for (index, entry) in entries.iter().enumerate().rev() {
-            grams.admit(entry.hash);
+            grams.add_to_filter(entry.hash);
             grams.first[bucket(entry.hash)] = index as u32 + 1;
         }
         Grams { entries, ..grams }
     }
 
     /// Adds a hash to the filter.
-    fn admit(&mut self, hash: u64) {
+    fn add_to_filter(&mut self, hash: u64) {
         self.filter[bucket(hash)] |= bits(hash);
     }
 
@@ -275,8 +277,10 @@ mod tests {
         let mut all: Vec<_> = Recogniser::shared().literals().map(str::to_owned).collect();
         all.extend(["q7", "q7x", "7xq7", "q7xq7"].map(str::to_owned));
         let literals = Literals::new(all.clone());
-        let automaton =
-            AhoCorasick::builder().ascii_case_insensitive(true).build(&all).expect("an automaton");
+        let automaton = AhoCorasick::builder()
+            .ascii_case_insensitive(true)
+            .build(&all)
+            .expect("the automaton can be built");
         let expected = |text: &[u8]| {
             let matches = automaton.find_overlapping_iter(text);
             let mut found: Vec<_> =

@@ -1,36 +1,38 @@
-//! Log messages that identify no code.
+//! Known log messages that do not correspond to an error code.
 
 use std::fmt;
 
 use derrno::{Effect, Kind, Severity, Verdict};
 use derrno_codes::Mentions;
 
-/// A log message that identifies no code: it is printed for many failures, for a setting, or for no failure at all.
+/// A known log message that does not correspond to an error code. It may be common to many different failures, refer to
+/// a configuration setting, or not indicate a failure at all.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Notice {
-    /// The pattern of what is printed.
+    /// The pattern that matches the log message.
     pub text: &'static str,
-    /// What happened; what to do.
+    /// A description of the problem and the recommended action, separated by a semicolon.
     pub message: &'static str,
-    /// Whether a write is in doubt, and the severity. Severity `info` means that it is not an error.
+    /// The effect on a write, and the severity. A severity of `info` means that the message is not an error.
     pub verdict: Verdict,
-    /// What the message already says about the write.
+    /// The information about the write that `message` already includes.
     pub(crate) mentions: Mentions,
-    /// It explains a code in the same line, and ranks below that code.
+    /// Whether the notice explains a code in the same line. Such a notice ranks below that code.
     pub(crate) is_cause: bool,
-    /// The first half of the message says that nothing happened, so it is omitted beside a write that may be applied.
+    /// Whether the description claims that nothing was changed. If so, the description is omitted when the code
+    /// indicates that the write may have been applied.
     pub(crate) denies_write: bool,
-    /// As a cause, it makes the advice of the code unnecessary, even advice to reconnect.
+    /// Whether the notice, when used as a cause, replaces all of the code's advice, including advice to reconnect.
     pub(crate) replaces_advice: bool,
-    /// It only points to a cause next to it, so it ranks last.
+    /// Whether the log message merely wraps the actual cause. Such a notice ranks last.
     pub(crate) wraps_cause: bool,
 }
 
 /// The verdicts that a notice can have.
 pub(crate) enum NoticeKind {
-    /// It looks like an error, but is not.
+    /// The message looks like an error, but is harmless.
     Harmless,
-    /// A setting or a state needs attention.
+    /// The configuration or the state of the system needs attention.
     Warning,
     /// The outcome of the current request is unknown.
     InDoubt,
@@ -57,7 +59,7 @@ impl Notice {
     }
 }
 
-/// The pattern in quotes, which serves as a title.
+/// Formats the notice as its quoted pattern, for use as a title.
 impl fmt::Display for Notice {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "\"{}\"", self.text)

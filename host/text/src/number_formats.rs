@@ -1,4 +1,4 @@
-//! Reads a code that follows a fixed text, the lead: `rpc error: code = Unavailable`, `(os error 28)`.
+//! Parses a code that follows a fixed prefix, as in `rpc error: code = Unavailable` or `(os error 28)`.
 
 use std::ops::Range;
 
@@ -6,14 +6,15 @@ use derrno::{Code, Domain, Table};
 
 use crate::filter::Filter;
 use crate::finding::Evidence;
-use crate::form::{CodeForm, is_own};
+use crate::form::{CodeForm, is_self_identifying};
 use crate::line::{Line, is_word, number};
 use crate::sentences;
 
-/// The most bytes that `{*}` matches. It must span the debug data that precedes the code of a GOAWAY.
-const REACH: usize = 160;
+/// The maximum number of bytes that `{*}` matches. This must be enough to skip the debug data before the code in a
+/// GOAWAY message.
+const MAX_WILDCARD_LEN: usize = 160;
 
-/// An element of a [`CodeForm`] pattern after its lead.
+/// An element of a [`CodeForm`] pattern after its prefix.
 enum Step {
     Literal(String),
     Separators,
@@ -24,7 +25,7 @@ enum Step {
     Status,
     Hex,
     Name,
-    /// The first code name, after any text.
+    /// Any text, followed by a code name. The first name found is used.
     LaterName,
     Text,
     Sentence,
@@ -36,29 +37,29 @@ pub(crate) struct NumberFormat {
     pub(crate) form: &'static CodeForm,
     pub(crate) pattern: &'static str,
     /// The text that precedes the code, in lower case.
-    pub(crate) lead: &'static str,
-    /// How many trailing digits of the lead belong to the number.
+    pub(crate) prefix: &'static str,
+    /// The number of trailing digits in the prefix that belong to the error number.
     digits: usize,
-    /// Whether a five-character SQLSTATE precedes the lead.
+    /// Whether a five-character SQLSTATE precedes the prefix.
     after_state: bool,
     steps: Vec<Step>,
 }
 
-/// A code that was read.
-pub(crate) struct Reading {
+/// A code that was parsed from a line.
+pub(crate) struct ParsedCode {
     pub(crate) code: Code,
     pub(crate) evidence: Evidence,
     pub(crate) number: Option<i32>,
-    /// Whether the number has a row. If not, the match counts only for a form that is unique to its system.
+    /// Whether the number is in the table. An unlisted number is accepted only if the form is unique to its system.
     pub(crate) is_listed: bool,
-    /// Whether the matched text belongs to a row.
+    /// Whether the text that `{text}` matched is a known error message.
     pub(crate) has_known_text: bool,
     /// The span of the value alone, as opposed to the whole match.
     pub(crate) value: Range<usize>,
     pub(crate) span: Range<usize>,
 }
 
-const HOLES: [(&str, Step); 9] = [
+const PLACEHOLDERS: [(&str, Step); 9] = [
     ("{words}", Step::Words),
     ("{number}", Step::Number),
     ("{status}", Step::Status),
@@ -78,62 +79,64 @@ impl NumberFormat {
     }
 
     fn new(form: &'static CodeForm, pattern: &'static str) -> NumberFormat {
-        let behind = pattern.strip_prefix("{state} ");
-        let (lead, mut rest) = cut(behind.unwrap_or(pattern));
+        let without_state = pattern.strip_prefix("{state} ");
+        let (prefix, mut rest) = split_at_placeholder(without_state.unwrap_or(pattern));
         let mut steps = Vec::new();
         while !rest.is_empty() {
             let (step, after) = if let Some(after) = rest.strip_prefix("{*}{name}") {
                 (Step::LaterName, after)
             } else if let Some(after) = rest.strip_prefix("{*}") {
-                let (literal, after) = cut(after);
+                let (literal, after) = split_at_placeholder(after);
                 (Step::UpTo(literal.to_owned()), after)
-            } else if let Some((hole, step)) = HOLES.into_iter().find(|(hole, _)| rest.starts_with(hole)) {
-                (step, &rest[hole.len()..])
+            } else if let Some((placeholder, step)) =
+                PLACEHOLDERS.into_iter().find(|(placeholder, _)| rest.starts_with(placeholder))
+            {
+                (step, &rest[placeholder.len()..])
             } else {
-                let (literal, after) = cut(rest);
+                let (literal, after) = split_at_placeholder(rest);
                 (Step::Literal(literal.to_owned()), after)
             };
             steps.push(step);
             rest = after;
         }
-        let digits = lead.len() - lead.trim_end_matches(|c: char| c.is_ascii_digit()).len();
+        let digits = prefix.len() - prefix.trim_end_matches(|c: char| c.is_ascii_digit()).len();
         let digits = if matches!(steps.first(), Some(Step::Number)) { digits } else { 0 };
-        NumberFormat { form, pattern, lead, digits, after_state: behind.is_some(), steps }
+        NumberFormat { form, pattern, prefix, digits, after_state: without_state.is_some(), steps }
     }
 
-    /// Returns whether the format requires a number after its lead and any separators, as most with the lead `error`
-    /// do.
-    pub(crate) fn wants_number(&self) -> bool {
+    /// Returns `true` if a number must follow the prefix and any separators. This is the case for most formats with the
+    /// prefix `error`.
+    pub(crate) fn requires_number(&self) -> bool {
         let first = self.steps.iter().find(|step| !matches!(step, Step::Separators));
         self.digits == 0 && matches!(first, Some(Step::Number | Step::Status))
     }
 
-    /// Reads the code after the lead at the given span.
-    pub(crate) fn read(&self, line: &Line<'_>, lead: &Range<usize>) -> Option<Reading> {
+    /// Parses the code that follows the prefix. `prefix` is the span of the prefix in the line.
+    pub(crate) fn parse(&self, line: &Line<'_>, prefix: &Range<usize>) -> Option<ParsedCode> {
         let (domain, table) = (self.form.domain, self.form.domain.table()?);
-        let mut start = lead.start;
-        let mut at = lead.end - self.digits;
+        let mut start = prefix.start;
+        let mut at = prefix.end - self.digits;
         let mut value = at..at;
         let mut found: Option<(Code, Evidence)> = None;
-        let (mut read, mut is_listed, mut has_known_text) = (None, true, false);
+        let (mut parsed_number, mut is_listed, mut has_known_text) = (None, true, false);
         if self.after_state {
-            start = lead.start.checked_sub(6).filter(|at| line.byte(at + 5) == b' ')?;
+            start = prefix.start.checked_sub(6).filter(|at| line.byte(at + 5) == b' ')?;
             value = start..start + 5;
-            found = Some((self.form.code)(domain, state(line, start, domain)?)?);
+            found = Some((self.form.code)(domain, parse_sqlstate(line, start, domain)?)?);
         }
         for step in &self.steps {
             let rest = line.slice(at..line.bytes.len());
             match step {
                 Step::Literal(literal) => {
-                    let there = rest.get(..literal.len())?;
-                    at += there.eq_ignore_ascii_case(literal.as_bytes()).then_some(literal.len())?;
+                    let actual = rest.get(..literal.len())?;
+                    at += actual.eq_ignore_ascii_case(literal.as_bytes()).then_some(literal.len())?;
                 }
                 Step::Separators => {
                     let len = rest.iter().take(8).take_while(|byte| is_separator(**byte)).count();
                     at += (len > 0).then_some(len)?;
                 }
-                Step::UpTo(literal) => at += in_reach(rest).find(literal)? + literal.len(),
-                Step::Words => at += words(rest),
+                Step::UpTo(literal) => at += wildcard_range(rest).find(literal)? + literal.len(),
+                Step::Words => at += filler_len(rest),
                 Step::Number | Step::Status => {
                     let (number, len) = number(rest)?;
                     let is_status = matches!(step, Step::Status);
@@ -142,15 +145,18 @@ impl NumberFormat {
                     }
                     let (code, evidence) = match (self.form.code)(domain, number) {
                         Some((code, evidence)) => (code, if is_status { Evidence::Status } else { evidence }),
-                        // The text that follows may be more specific, and newer numbers have no row.
+                        // Accept an unlisted number, because it may be from a newer release and the message after it
+                        // may still identify the code.
                         None if self.has_text() => (Code::new(domain, number), Evidence::Status),
-                        None if !self.form.rules.iter().copied().flatten().any(is_own) => return None,
+                        None if !self.form.rules.iter().copied().flatten().any(is_self_identifying) => {
+                            return None;
+                        }
                         None => {
                             is_listed = false;
                             (unlisted(table, number)?, Evidence::Number)
                         }
                     };
-                    (found, read, value) = (Some((code, evidence)), Some(number), at..at + len);
+                    (found, parsed_number, value) = (Some((code, evidence)), Some(number), at..at + len);
                     at += len;
                 }
                 Step::Hex => {
@@ -160,38 +166,39 @@ impl NumberFormat {
                     if len < 3 || rest.get(len).is_some_and(|b| is_word(*b)) {
                         return None;
                     }
-                    (found, read, value) =
+                    (found, parsed_number, value) =
                         (Some((self.form.code)(domain, number)?), Some(number), at..at + len);
                     at += len;
                 }
                 Step::Name => {
-                    let (code, len) = name(table, rest)?;
+                    let (code, len) = parse_name(table, rest)?;
                     (found, value) = (Some((code, Evidence::Number)), at..at + len);
                     at += len;
                 }
                 Step::LaterName => {
-                    let begins = |offset: &usize| {
+                    let starts_name = |offset: &usize| {
                         !is_word(line.before(at + offset)) && line.byte(at + offset).is_ascii_uppercase()
                     };
-                    let mut places = (0..in_reach(rest).0.len()).filter(begins);
+                    let mut offsets = (0..wildcard_range(rest).0.len()).filter(starts_name);
                     let (offset, (code, len)) =
-                        places.find_map(|offset| Some((offset, name(table, rest.get(offset..)?)?)))?;
+                        offsets.find_map(|offset| Some((offset, parse_name(table, rest.get(offset..)?)?)))?;
                     (found, value) = (Some((code, Evidence::Number)), at + offset..at + offset + len);
                     at = value.end;
                 }
                 Step::Text => {
-                    let len = text(rest, line.before(at));
+                    let len = message_len(rest, line.before(at));
                     let text = rest.get(..len)?.trim_ascii();
-                    let row = table.by_text(read, text);
+                    let row = table.by_text(parsed_number, text);
                     has_known_text = row.is_some();
-                    let evidence = match read {
+                    let evidence = match parsed_number {
                         None => Evidence::Text,
                         Some(_) if has_known_text => Evidence::Number,
                         Some(_) => Evidence::Status,
                     };
-                    let code = row.map_or(Code::new(domain, read.unwrap_or(0)), |row| row.code());
+                    let code = row.map_or(Code::new(domain, parsed_number.unwrap_or(0)), |row| row.code());
                     (found, value) = (Some((code, evidence)), at..at + len);
-                    at += if read.is_none() { len } else { 0 }; // the span ends at the number, if there is one
+                    // If there is a number, the span ends after it.
+                    at += if parsed_number.is_none() { len } else { 0 };
                 }
                 Step::Sentence => {
                     let (code, len) = sentences::find(rest)?;
@@ -199,8 +206,8 @@ impl NumberFormat {
                     at += len;
                 }
                 Step::State => {
-                    let native = state(line, at, domain)?;
-                    (found, read, value) =
+                    let native = parse_sqlstate(line, at, domain)?;
+                    (found, parsed_number, value) =
                         (Some((self.form.code)(domain, native)?), Some(native), at..at + 5);
                     at += 5;
                 }
@@ -208,7 +215,15 @@ impl NumberFormat {
         }
         let (code, evidence) = found.filter(|(code, _)| !code.verdict().is_ok())?;
         let code = if self.form.context == 0 { code } else { code.in_context(self.form.context) };
-        Some(Reading { code, evidence, number: read, is_listed, has_known_text, value, span: start..at })
+        Some(ParsedCode {
+            code,
+            evidence,
+            number: parsed_number,
+            is_listed,
+            has_known_text,
+            value,
+            span: start..at,
+        })
     }
 
     pub(crate) fn has_sentence(&self) -> bool {
@@ -229,34 +244,35 @@ fn is_separator(byte: u8) -> bool {
     matches!(byte, b' ' | b':' | b'=' | b'"' | b'\'' | b'(' | b'[')
 }
 
-/// Returns the code of a number without a row, such as a vendor's code after `+CMS ERROR:`. Zero means success.
+/// Returns the code for a number that is not in the table, such as a vendor-specific code after `+CMS ERROR:`. Returns
+/// `None` for zero, which means success.
 fn unlisted(table: &'static Table, number: i32) -> Option<Code> {
     (number != 0 && table.row(number).is_none()).then(|| Code::new(table.domain(), number))
 }
 
 /// Splits a pattern at its next placeholder or `=`.
-fn cut(pattern: &str) -> (&str, &str) {
-    let holes = HOLES.iter().map(|(hole, _)| *hole).chain(["{*}"]);
-    let end = holes.filter_map(|hole| pattern.find(hole)).min().unwrap_or(pattern.len());
+fn split_at_placeholder(pattern: &str) -> (&str, &str) {
+    let placeholders = PLACEHOLDERS.iter().map(|(placeholder, _)| *placeholder).chain(["{*}"]);
+    let end = placeholders.filter_map(|placeholder| pattern.find(placeholder)).min().unwrap_or(pattern.len());
     pattern.split_at(end)
 }
 
-/// Returns the text that `{*}` may match.
-struct Reach<'a>(&'a [u8]);
+/// The text that `{*}` may match.
+struct WildcardRange<'a>(&'a [u8]);
 
-fn in_reach(rest: &[u8]) -> Reach<'_> {
-    let rest = rest.get(..REACH).unwrap_or(rest);
-    Reach(rest.split(|b| *b == b'\n').next().unwrap_or(rest))
+fn wildcard_range(rest: &[u8]) -> WildcardRange<'_> {
+    let rest = rest.get(..MAX_WILDCARD_LEN).unwrap_or(rest);
+    WildcardRange(rest.split(|b| *b == b'\n').next().unwrap_or(rest))
 }
 
-impl Reach<'_> {
+impl WildcardRange<'_> {
     fn find(&self, literal: &str) -> Option<usize> {
         self.0.windows(literal.len().max(1)).position(|at| at.eq_ignore_ascii_case(literal.as_bytes()))
     }
 }
 
-/// Returns the length of any filler words, each preceded by a space, and of a colon after them.
-fn words(rest: &[u8]) -> usize {
+/// Returns the length of the leading filler words, including the space before each word and a trailing `:` or `=`.
+fn filler_len(rest: &[u8]) -> usize {
     const WORDS: [&str; 5] = ["error", "status", "code", "response", "client"];
     let mut at = 0;
     while let Some(word) = WORDS.iter().find(|word| {
@@ -269,7 +285,7 @@ fn words(rest: &[u8]) -> usize {
 }
 
 /// Parses a code name in any client's spelling, or a number, and returns the code and the length of the word.
-fn name(table: &'static Table, rest: &[u8]) -> Option<(Code, usize)> {
+fn parse_name(table: &'static Table, rest: &[u8]) -> Option<(Code, usize)> {
     let len = rest.iter().take(40).take_while(|b| is_word(**b)).count();
     let word = std::str::from_utf8(rest.get(..len)?).ok()?;
     let row = table.by_name(word).or_else(|| table.by_name(word.to_ascii_uppercase()));
@@ -278,19 +294,20 @@ fn name(table: &'static Table, rest: &[u8]) -> Option<(Code, usize)> {
     (!row.verdict().is_ok()).then(|| (row.code(), len))
 }
 
-/// Returns the length of a text: up to the last quote if it is quoted, and otherwise to the end of the line or string.
-fn text(rest: &[u8], before: u8) -> usize {
+/// Returns the length of an error message. A quoted message extends to the last quote, and an unquoted message to the
+/// end of the line or enclosing string.
+fn message_len(rest: &[u8], before: u8) -> usize {
     if matches!(before, b'\'' | b'"') {
         return memchr::memrchr(before, rest).unwrap_or(rest.len());
     }
     rest.iter().position(|b| matches!(b, b'\r' | b'\n' | b'"' | b'\\')).unwrap_or(rest.len())
 }
 
-/// Parses a word of five digits or capital letters as a code, in a domain that has such codes.
-fn state(line: &Line<'_>, at: usize, domain: Domain) -> Option<i32> {
+/// Parses a five-character SQLSTATE, which consists of digits and upper-case letters, into its native number.
+fn parse_sqlstate(line: &Line<'_>, at: usize, domain: Domain) -> Option<i32> {
     let characters = line.slice(at..at + 5);
-    let fits = |b: &u8| b.is_ascii_digit() || b.is_ascii_uppercase();
-    let alone = !is_word(line.before(at)) && !is_word(line.byte(at + 5));
+    let is_valid = |b: &u8| b.is_ascii_digit() || b.is_ascii_uppercase();
+    let is_whole_word = !is_word(line.before(at)) && !is_word(line.byte(at + 5));
     let characters = std::str::from_utf8(characters).ok().filter(|text| text.len() == 5)?;
-    domain.parse_native(characters).filter(|_| alone && characters.bytes().all(|b| fits(&b)))
+    domain.parse_native(characters).filter(|_| is_whole_word && characters.bytes().all(|b| is_valid(&b)))
 }

@@ -1,47 +1,50 @@
-//! Builds the phrases: the texts and names of all rows as their clients print them, and the patterns of messages and notices.
+//! Builds the phrases to search for: each row's error messages and names as clients print them, and the patterns of log
+//! messages and notices.
 
-use derrno::Domain;
+use derrno::{Code, Domain};
 use derrno_codes::Unescaped;
 
 use crate::codes::{self, Client, Row};
 use crate::domains::Domains;
 use crate::filter::Filter;
 use crate::finding::{Evidence, Layer, Meaning, Origin};
-use crate::form::{Group, NameForm, Names, Rules, TextForm};
+use crate::form::{Condition, Group, NameForm, Names, NumberMatcher, Rules, TextForm};
 use crate::generated::patterns::GROUPS;
 use crate::groups;
-use crate::hit::Phrase;
 use crate::readers::same;
 use crate::stopwords::TextStats;
 
-/// Returns the phrases that pass the filter, and possibly a few more.
+/// Returns the phrases that pass the filter. The result may include a few that do not.
 pub(crate) fn matching(filter: &Filter) -> Vec<Phrase> {
     collect(&|pattern| filter.may_match(pattern), Some(filter))
 }
 
-/// Returns the texts, but no names, for which [`Filter::may_resemble`] holds.
-pub(crate) fn resembling(filter: &Filter) -> Vec<Phrase> {
+/// Returns the error messages that pass [`Filter::may_resemble`]. Code names are not included.
+pub(crate) fn fuzzy_candidates(filter: &Filter) -> Vec<Phrase> {
     collect(
-        &|text| filter.may_resemble(text) || shortened(text).is_some_and(|text| filter.may_resemble(text)),
+        &|text| {
+            filter.may_resemble(text)
+                || strip_trailing_placeholder(text).is_some_and(|text| filter.may_resemble(text))
+        },
         None,
     )
 }
 
-/// Decides cheaply whether a pattern is worth building.
-type Wanted<'a> = &'a dyn Fn(&str) -> bool;
+/// A cheap predicate that determines whether to build the phrase for a pattern.
+type PatternFilter<'a> = &'a dyn Fn(&str) -> bool;
 
-fn collect(wanted: Wanted<'_>, wanted_names: Option<&Filter>) -> Vec<Phrase> {
+fn collect(accepts: PatternFilter<'_>, name_filter: Option<&Filter>) -> Vec<Phrase> {
     let mut phrases = Vec::new();
     for table in codes::tables() {
-        let system = groups::of(table.domain());
-        // Some forms print only the number of a row, such as `503 Server Error`.
+        let system = groups::for_domain(table.domain());
+        // Some forms contain the row's number but not its name, such as `503 Server Error`.
         let is_nameless = |form: &NameForm| !form.prints.contains("{name}");
-        let every_name = wanted_names.is_some_and(|filter| {
+        let every_name = name_filter.is_some_and(|filter| {
             system.names.iter().any(|form| is_nameless(form) && filter.may_match(form.prints))
         });
         for row in table.rows() {
-            add_texts(&row, system, wanted, &mut phrases);
-            if let Some(filter) = wanted_names.filter(|_| row.context() == 0 && !row.verdict().is_ok()) {
+            add_texts(&row, system, accepts, &mut phrases);
+            if let Some(filter) = name_filter.filter(|_| row.context() == 0 && !row.verdict().is_ok()) {
                 let names =
                     codes::names(&row).filter(|name| every_name || filter.may_contain(name.as_bytes()));
                 names.for_each(|name| add_name(&row, name, system, filter, &mut phrases));
@@ -52,37 +55,38 @@ fn collect(wanted: Wanted<'_>, wanted_names: Option<&Filter>) -> Vec<Phrase> {
         for message in system.messages {
             for text in message.texts {
                 let start = phrases.len();
-                spellings(text, Meaning::Code(message.code), system, message.rules, wanted, &mut phrases);
+                add_pattern(text, Meaning::Code(message.code), system, message.rules, accepts, &mut phrases);
                 phrases[start..].iter_mut().for_each(|phrase| phrase.client = Some(Client::LOG));
             }
         }
     }
     for (group, rules, notice) in groups::notices() {
-        spellings(notice.text, Meaning::Notice(notice), group, rules, wanted, &mut phrases);
+        add_pattern(notice.text, Meaning::Notice(notice), group, rules, accepts, &mut phrases);
     }
     phrases
 }
 
 /// Adds the phrases for one pattern of a message or notice.
-fn spellings(
+fn add_pattern(
     pattern: &'static str,
     meaning: Meaning,
     group: &'static Group,
     rules: Rules,
-    wanted: Wanted<'_>,
+    accepts: PatternFilter<'_>,
     phrases: &mut Vec<Phrase>,
 ) {
-    let others = openssl_spellings(pattern);
-    for text in [pattern].into_iter().chain(others.iter().map(String::as_str)).filter(|text| wanted(text)) {
-        let phrase = Phrase::text(text, meaning, None, group, rules);
+    let others = openssl_variants(pattern);
+    for text in [pattern].into_iter().chain(others.iter().map(String::as_str)).filter(|text| accepts(text)) {
+        let phrase = Phrase::from_pattern(text, meaning, None, group, rules);
         phrases.extend(phrase.map(|phrase| Phrase { origin: Origin::Pattern(pattern), ..phrase }));
     }
 }
 
-/// Returns the other spellings of a text such as `SSL routines::wrong version number`. OpenSSL before 3.0 names a function,
-/// Python and BoringSSL print the constant, pyOpenSSL prints a tuple, and Ruby only the reason.
-fn openssl_spellings(text: &str) -> Vec<String> {
-    // `split_once` is slow, and few texts contain `::`.
+/// Returns the alternative formats of an OpenSSL message such as `SSL routines::wrong version number`. OpenSSL before
+/// 3.0 includes a function name, Python and BoringSSL print the constant, pyOpenSSL prints a tuple, and Ruby prints
+/// only the reason.
+fn openssl_variants(text: &str) -> Vec<String> {
+    // `split_once` is slow, and few patterns contain `::`.
     let is_candidate = memchr::memchr_iter(b':', text.as_bytes()).any(|at| text[at..].starts_with("::"));
     let parts = if is_candidate { text.split_once(" routines::") } else { None };
     let Some((library, reason)) = parts else { return Vec::new() };
@@ -98,40 +102,40 @@ fn openssl_spellings(text: &str) -> Vec<String> {
     ]
 }
 
-/// Returns a text without a variable part after `: ` or in quotes at its end, which programs often leave out.
-fn shortened(text: &str) -> Option<&str> {
+/// Strips a trailing placeholder that follows `: ` or is in quotes, because programs often omit that part of a message.
+fn strip_trailing_placeholder(text: &str) -> Option<&str> {
     let (before, after) = text.split_at(memchr::memchr(b'{', text.as_bytes())?);
-    // Only the last such part is left out, and what remains must be a fixed text.
+    // Only the last such placeholder may be stripped, and the remaining pattern must be a literal.
     let quoted = || before.strip_suffix(" \"").filter(|_| !after.contains(" \"{"));
     before.strip_suffix(": ").or_else(quoted).filter(|_| !after.contains(": {"))
 }
 
-fn is_for(domains: &[Domain], row: &Row) -> bool {
+fn applies_to(domains: &[Domain], row: &Row) -> bool {
     domains.is_empty() || domains.contains(&row.code().domain())
 }
 
-fn add_texts(row: &Row, system: &'static Group, wanted: Wanted<'_>, phrases: &mut Vec<Phrase>) {
+fn add_texts(row: &Row, system: &'static Group, accepts: PatternFilter<'_>, phrases: &mut Vec<Phrase>) {
     let derived = (system.derived)(row);
     let printed = codes::prints(row).iter().copied().chain([(Client::SERVER, row.text())]);
     let all = printed.chain(derived.iter().map(|(client, text)| (*client, &**text)));
     for (client, text) in all.filter(|(_, text)| !text.is_empty()) {
         let applies = |form: &TextForm| {
-            is_for(form.domains, row) && (form.clients.is_empty() || form.clients.contains(&client))
+            applies_to(form.domains, row) && (form.clients.is_empty() || form.clients.contains(&client))
         };
         let Some(index) = system.texts.iter().position(applies) else { continue };
         let form = &system.texts[index];
         let is_plain = form.prints == "{text}";
         let text = if is_plain { text } else { &form.prints.replace("{text}", text) };
-        if !wanted(text) {
+        if !accepts(text) {
             continue;
         }
         if is_plain && is_class(text) {
-            phrases.extend(named(row, system, &groups::CLASS, Origin::Text(index), text));
+            phrases.extend(name_phrase(row, system, &groups::CLASS, Origin::Text(index), text));
             continue;
         }
-        let short = shortened(text).filter(|short| TextStats::of(short).words > 2);
+        let short = strip_trailing_placeholder(text).filter(|short| TextStats::from_pattern(short).words > 2);
         for text in [Some(text), short].into_iter().flatten() {
-            let phrase = Phrase::text(text, Meaning::Code(row.code()), Some(row), system, form.rules);
+            let phrase = Phrase::from_pattern(text, Meaning::Code(row.code()), Some(row), system, form.rules);
             phrases.extend(phrase.map(|phrase| Phrase {
                 client: Some(client),
                 origin: Origin::Text(index),
@@ -143,8 +147,8 @@ fn add_texts(row: &Row, system: &'static Group, wanted: Wanted<'_>, phrases: &mu
 }
 
 fn add_name(row: &Row, name: &str, system: &'static Group, filter: &Filter, phrases: &mut Vec<Phrase>) {
-    let forms = || system.names.iter().enumerate().filter(|(_, form)| is_for(form.domains, row));
-    let fits = |names: Names| match names {
+    let forms = || system.names.iter().enumerate().filter(|(_, form)| applies_to(form.domains, row));
+    let selects = |names: Names| match names {
         Names::All => true,
         Names::First => name == row.name(),
         Names::Prefixed(prefixes) => name.len() > 5 && prefixes.iter().any(|prefix| name.starts_with(prefix)),
@@ -152,20 +156,27 @@ fn add_name(row: &Row, name: &str, system: &'static Group, filter: &Filter, phra
         Names::TwoWords => name.contains('_') && name.bytes().all(|b| !b.is_ascii_lowercase()),
         Names::Others => false,
     };
-    let is_taken = forms().any(|(_, form)| !matches!(form.names, Names::First) && fits(form.names));
+    let is_selected = forms().any(|(_, form)| !matches!(form.names, Names::First) && selects(form.names));
     for (index, form) in
-        forms().filter(|(_, form)| fits(form.names) || matches!(form.names, Names::Others) && !is_taken)
+        forms().filter(|(_, form)| selects(form.names) || matches!(form.names, Names::Others) && !is_selected)
     {
-        // A name with a space is a text, unless it follows its number like an HTTP reason phrase.
+        // A name that contains a space is treated as a message, unless it follows its number like an HTTP reason
+        // phrase.
         let is_name = form.prints != "{name}" || !name.contains(' ') && name.len() > 2;
         if is_name && filter.may_match(form.prints) {
-            phrases.extend(named(row, system, form, Origin::Name(index), name));
+            phrases.extend(name_phrase(row, system, form, Origin::Name(index), name));
         }
     }
 }
 
-/// Returns the phrase for a name as `form` prints it.
-fn named(row: &Row, system: &'static Group, form: &NameForm, origin: Origin, name: &str) -> Option<Phrase> {
+/// Returns the phrase for a code name, formatted according to `form`.
+fn name_phrase(
+    row: &Row,
+    system: &'static Group,
+    form: &NameForm,
+    origin: Origin,
+    name: &str,
+) -> Option<Phrase> {
     let printed = form
         .prints
         .replace("{number}", &row.native().to_string())
@@ -180,25 +191,102 @@ fn named(row: &Row, system: &'static Group, form: &NameForm, origin: Origin, nam
         evidence: form.evidence,
         is_name: true,
         origin,
-        stats: TextStats::of_name(name),
+        stats: TextStats::from_name(name),
         number: form.number,
         has_status: form.has_status,
         raised: if raised.len() <= 3 { raised } else { Vec::new() },
         pattern: printed,
         parts,
-        open: (false, false),
+        variable_ends: (false, false),
         anchor: 0,
-        ..Phrase::of(Meaning::Code(row.code()), Some(row), system, form.rules)
+        ..Phrase::empty(Meaning::Code(row.code()), Some(row), system, form.rules)
     })
 }
 
+/// An error message or code name, in the form in which it appears in logs.
+#[derive(Clone)]
+pub(crate) struct Phrase {
+    pub(crate) meaning: Meaning,
+    /// A set that contains only the code's domain. It is empty for a notice.
+    pub(crate) domain: Domains,
+    pub(crate) system: &'static Group,
+    pub(crate) client: Option<Client>,
+    pub(crate) evidence: Evidence,
+    /// The original pattern, in which `{x}` is a placeholder for a variable part.
+    pub(crate) pattern: String,
+    /// The literal parts, in lower case.
+    pub(crate) parts: Vec<Vec<u8>>,
+    /// Whether the pattern starts with a placeholder, and whether it ends with one.
+    pub(crate) variable_ends: (bool, bool),
+    /// The index of the anchor, which is the literal part that is added to the search index.
+    pub(crate) anchor: usize,
+    /// Whether the phrase is a code name. A name must end at a word boundary and may follow a package path.
+    pub(crate) is_name: bool,
+    pub(crate) stats: TextStats,
+    pub(crate) number: NumberMatcher,
+    pub(crate) has_status: bool,
+    pub(crate) rules: Rules,
+    pub(crate) origin: Origin,
+    pub(crate) is_success: bool,
+    pub(crate) is_retired: bool,
+    pub(crate) contains_name_word: bool,
+    /// The codes that clients raise as this exception class. Empty if there are more than three.
+    pub(crate) raised: Vec<Code>,
+}
+
 impl Phrase {
-    /// Returns a phrase whose text is still empty.
-    fn of(meaning: Meaning, row: Option<&Row>, system: &'static Group, rules: Rules) -> Phrase {
+    pub(crate) fn code(&self) -> Option<Code> {
+        match self.meaning {
+            Meaning::Code(code) => Some(code),
+            Meaning::Notice(_) => None,
+        }
+    }
+
+    /// Returns the literal part that is added to the search index.
+    pub(crate) fn anchor(&self) -> &[u8] {
+        &self.parts[self.anchor]
+    }
+
+    /// Returns the number of literal bytes.
+    pub(crate) fn weight(&self) -> usize {
+        self.parts.iter().map(Vec::len).sum()
+    }
+
+    /// Evaluates a condition that depends only on the phrase. Returns `None` for a condition that depends on the line.
+    pub(crate) fn evaluate_static(&self, condition: Condition) -> Option<bool> {
+        let is_constant = || self.pattern.bytes().all(|b| !b.is_ascii_lowercase());
+        Some(match condition {
+            Condition::Not(condition) => !self.evaluate_static(*condition)?,
+            Condition::Distinctive => self.stats.is_distinctive(),
+            Condition::OneWord => self.stats.words < 2,
+            Condition::Is(texts) => texts.iter().any(|text| text.as_bytes() == self.parts[0]),
+            Condition::OnlyLeaderWords => self.stats.has_only_leader_words(),
+            Condition::VeryDistinctive => self.stats.rare >= 2 && self.stats.words >= 4,
+            Condition::Prefixed => {
+                let has_prefix = |prefix: &&str| self.parts[0].starts_with(prefix.as_bytes());
+                !self.variable_ends.0 && self.system.prefixes.iter().any(has_prefix)
+            }
+            Condition::OfVariant => self.code().is_some_and(|code| code.context() != 0),
+            Condition::Success => self.is_success,
+            Condition::TwoWordConstant => is_constant() && self.pattern.contains('_'),
+            Condition::LongConstant => is_constant() && self.pattern.len() > 5,
+            Condition::Between(min, max) => {
+                self.code().is_some_and(|code| (min..=max).contains(&code.native()))
+            }
+            Condition::HasSystem => self.code().is_some_and(|code| {
+                let name = self.pattern.to_ascii_lowercase();
+                name.contains(code.domain().name()) || name.contains(code.domain().system())
+            }),
+            _ => return None,
+        })
+    }
+
+    /// Returns a phrase with an empty pattern, for the caller to fill in.
+    fn empty(meaning: Meaning, row: Option<&Row>, system: &'static Group, rules: Rules) -> Phrase {
         Phrase {
             meaning,
             domain: match meaning {
-                Meaning::Code(code) => Domains::of(&[code.domain()]),
+                Meaning::Code(code) => Domains::from_slice(&[code.domain()]),
                 Meaning::Notice(_) => Domains::default(),
             },
             system,
@@ -206,7 +294,7 @@ impl Phrase {
             evidence: Evidence::Text,
             pattern: String::new(),
             parts: Vec::new(),
-            open: (false, false),
+            variable_ends: (false, false),
             anchor: 0,
             is_name: false,
             stats: TextStats::default(),
@@ -216,13 +304,14 @@ impl Phrase {
             origin: Origin::BuiltIn,
             is_success: row.is_some_and(|row| row.verdict().is_ok()),
             is_retired: row.is_some_and(Row::is_retired),
-            has_own_name: false,
+            contains_name_word: false,
             raised: Vec::new(),
         }
     }
 
-    /// Parses a text with `{x}` for its variable parts. Returns `None` if nothing is left to search for.
-    fn text(
+    /// Parses a pattern in which `{x}` is a placeholder. Returns `None` if the pattern has too little literal text to
+    /// search for.
+    fn from_pattern(
         pattern: &str,
         meaning: Meaning,
         row: Option<&Row>,
@@ -231,7 +320,7 @@ impl Phrase {
     ) -> Option<Phrase> {
         let lower = String::from_utf8_lossy(&Unescaped::new(pattern.as_bytes()).bytes).to_ascii_lowercase();
         let mut parts: Vec<Vec<u8>> = Vec::new();
-        let mut open = (lower.starts_with('{'), false);
+        let mut variable_ends = (lower.starts_with('{'), false);
         let mut rest = lower.as_str();
         while !rest.is_empty() {
             let (literal, tail) =
@@ -240,37 +329,39 @@ impl Phrase {
                 parts.push(literal.as_bytes().to_vec());
             }
             rest = tail.and_then(|tail| tail.split_once('}')).map_or("", |(_, after)| after);
-            open.1 = tail.is_some() && rest.is_empty();
+            variable_ends.1 = tail.is_some() && rest.is_empty();
         }
-        // A final full stop is often left out.
-        if let Some(last) = parts.last_mut().filter(|last| last.len() > 3 && last.ends_with(b".") && !open.1)
+        // A final full stop is often omitted.
+        if let Some(last) =
+            parts.last_mut().filter(|last| last.len() > 3 && last.ends_with(b".") && !variable_ends.1)
         {
             last.pop();
         }
         let anchor = (0..parts.len()).max_by_key(|part| parts[*part].len())?;
-        let stats = TextStats::of(pattern);
-        // `Out of memory` ranks as ENOMEM before EAI_MEMORY.
-        let own_word = row
+        let stats = TextStats::from_pattern(pattern);
+        // Exclude the kernel layer, so that `Out of memory` ranks ENOMEM above EAI_MEMORY.
+        let last_name_word = row
             .filter(|_| system.layer != Layer::Kernel)
             .and_then(|row| row.name().rsplit('_').next())
             .filter(|word| word.len() > 3);
-        let has_own_name = own_word.is_some_and(|word| lower.contains(&word.to_ascii_lowercase()));
+        let contains_name_word =
+            last_name_word.is_some_and(|word| lower.contains(&word.to_ascii_lowercase()));
         (parts[anchor].len() >= 2 && stats.words > 0).then(|| Phrase {
             pattern: pattern.to_owned(),
             parts,
-            open,
+            variable_ends,
             anchor,
             stats,
-            has_own_name,
-            ..Phrase::of(meaning, row, system, rules)
+            contains_name_word,
+            ..Phrase::empty(meaning, row, system, rules)
         })
     }
 }
 
-/// Whether a text is only the name of a class.
+/// Returns `true` if `text` looks like a bare class name.
 fn is_class(text: &str) -> bool {
-    let humps = text.chars().filter(char::is_ascii_uppercase).count();
-    humps >= 2
+    let capitals = text.chars().filter(char::is_ascii_uppercase).count();
+    capitals >= 2
         && text.chars().all(|c| c.is_ascii_alphanumeric() || c == '_')
         && text.starts_with(|c: char| c.is_ascii_uppercase())
         && text.chars().any(|c| c.is_ascii_lowercase())

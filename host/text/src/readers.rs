@@ -1,4 +1,4 @@
-//! The functions that `read` and `number` name in `patterns.toml`: they map a number in a line to a code.
+//! Functions that map a number in a log line to a code. The `read` and `number` keys in `patterns.toml` refer to them.
 
 use derrno::errno::Platform;
 use derrno::{
@@ -7,13 +7,14 @@ use derrno::{
 
 use crate::finding::Evidence;
 
-/// Accepts a number that has a row and is an error.
+/// Accepts a number that the domain's table lists as an error.
 pub(crate) fn listed(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
     let row = domain.table()?.row(number)?;
     (!row.verdict().is_ok()).then(|| (row.code(), Evidence::Number))
 }
 
-/// Accepts the code's own number, except in a domain of names, whose numbers no client prints.
+/// Accepts the code's own number. Always fails for a domain with symbolic codes, because no client prints their
+/// numbers.
 pub(crate) fn same(code: Code, number: i32) -> Option<(Code, Evidence)> {
     (number == code.native() && !code.domain().has_symbolic_codes()).then_some((code, Evidence::Number))
 }
@@ -26,7 +27,7 @@ pub(crate) fn coap_class_5(domain: Domain, detail: i32) -> Option<(Code, Evidenc
     listed(domain, 500 + detail)
 }
 
-/// The class is in the top three bits.
+/// Decodes a CoAP code byte, which has the class in its top three bits.
 pub(crate) fn coap_octet(domain: Domain, octet: i32) -> Option<(Code, Evidence)> {
     listed(domain, (octet >> 5) * 100 + (octet & 31))
 }
@@ -45,7 +46,7 @@ pub(crate) fn macos_errno(_: Domain, number: i32) -> Option<(Code, Evidence)> {
     Some((code, Evidence::Number))
 }
 
-/// Maps a `GetLastError` value to the nearest code.
+/// Maps a `GetLastError` value to the closest equivalent code.
 pub(crate) fn windows_error(_: Domain, number: i32) -> Option<(Code, Evidence)> {
     let native = match number {
         2 | 3 | 126 => errno::ENOENT,
@@ -71,7 +72,7 @@ pub(crate) fn windows_error(_: Domain, number: i32) -> Option<(Code, Evidence)> 
     Some((Code::new(Domain::ERRNO, native), Evidence::Number))
 }
 
-/// Accepts the code's number on any platform, or on Linux for a `getaddrinfo` code.
+/// Accepts the number that any platform uses for the code. For a `getaddrinfo` code, only the Linux number is accepted.
 pub(crate) fn errno_on_any_platform(code: Code, number: i32) -> Option<(Code, Evidence)> {
     let agrees = match code.domain() {
         Domain::GAI => derrno::gai::code(Platform::LINUX, number) == Some(code),
@@ -89,19 +90,19 @@ pub(crate) fn micropython_errno(domain: Domain, number: i32) -> Option<(Code, Ev
     if number == -1 {
         return None;
     }
-    // lwIP's own numbers, which getaddrinfo passes on.
+    // These are lwIP error numbers, which `getaddrinfo` passes through.
     if matches!(number, -2 | -6) {
         return listed(Domain::GAI, gai::EAI_NONAME);
     }
     newlib_errno(domain, number).or_else(|| listed(domain, number.checked_abs()?))
 }
 
-/// The reason is in the high byte; 0 means that the application disconnected.
+/// Extracts the disconnect reason from the high byte. A reason of 0 means that the application disconnected.
 pub(crate) fn wifi_state(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
     listed(domain, number >> 8 & 0xff)
 }
 
-/// Selects the row of a code by its HTTP status.
+/// Selects the variant of a code that has the given HTTP status.
 pub(crate) fn fauna_status(code: Code, number: i32) -> Option<(Code, Evidence)> {
     let status = u16::try_from(number).ok()?;
     let rows = || code.domain().table().into_iter().flat_map(|table| table.rows());
@@ -132,20 +133,20 @@ pub(crate) fn mbedtls_part(code: Code, number: i32) -> Option<(Code, Evidence)> 
     mbedtls::parts(number).contains(&code.native()).then_some((code, Evidence::Number))
 }
 
-/// A status of the binary protocol.
+/// Accepts a status code from the memcached binary protocol.
 pub(crate) fn memcached_status(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
     let code = Code::new(domain, number).in_context(memcached::BINARY);
     code.row().filter(|row| row.context() == memcached::BINARY).map(|_| (code, Evidence::Number))
 }
 
-/// Numbers below 256 have a different meaning here than after `+CME ERROR:`.
+/// Looks up an SMS error number. Numbers below 256 have different meanings after `+CMS ERROR:` and `+CME ERROR:`.
 pub(crate) fn modem_sms(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
     let row = domain.table()?.row_in(number, modem::SMS)?;
     Some((row.code(), Evidence::Number))
 }
 
-/// Maps the argument of a disconnect callback. Paho's Python client passes 1 for a lost connection (not for a lack of
-/// memory), and 16 if the broker stopped responding.
+/// Maps the argument of a disconnect callback to a code. Paho's Python client passes 1 for a lost connection (not for
+/// an out-of-memory error), and 16 if the broker stopped responding.
 pub(crate) fn paho_disconnect(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
     if number == mosquitto::MOSQ_ERR_PROXY {
         return Some((Code::new(domain, number).in_context(mosquitto::PYTHON), Evidence::Number));
@@ -164,7 +165,7 @@ pub(crate) fn paho_java(domain: Domain, number: i32) -> Option<(Code, Evidence)>
     }
 }
 
-/// A number next to its SQLSTATE, which is the less specific of the two.
+/// Accepts a MySQL error number that is printed with its SQLSTATE. The number is more specific, so it ranks higher.
 pub(crate) fn mysql_with_sqlstate(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
     listed(domain, number).map(|(code, _)| (code, Evidence::ExtendedNumber))
 }
@@ -174,7 +175,7 @@ pub(crate) fn mysql_connector_j(domain: Domain, number: i32) -> Option<(Code, Ev
     mysql_with_sqlstate(domain, if number == 0 { mysql::CR_SERVER_LOST } else { number })
 }
 
-/// The number takes precedence over the text, which newer servers may reword.
+/// The number takes precedence over the message, which newer servers may reword.
 pub(crate) fn jetstream_number(_: Code, number: i32) -> Option<(Code, Evidence)> {
     listed(Domain::JETSTREAM, number).filter(|_| (10_000..11_000).contains(&number))
 }
@@ -188,7 +189,7 @@ pub(crate) fn http3_close(domain: Domain, number: i32) -> Option<(Code, Evidence
     listed(domain, number).map(|(code, evidence)| (code.in_context(derrno::http3::CLOSE), evidence))
 }
 
-/// An extended number holds the primary one in its low byte.
+/// Numbers above 255 are extended codes, which contain the primary code in their low byte.
 fn sqlite_evidence(number: i32) -> Evidence {
     if number > 0xff { Evidence::ExtendedNumber } else { Evidence::Number }
 }
@@ -197,11 +198,11 @@ pub(crate) fn sqlite_number(domain: Domain, number: i32) -> Option<(Code, Eviden
     listed(domain, number).map(|(code, _)| (code, sqlite_evidence(number)))
 }
 
-/// Accepts the code's own number or one of its extended codes. dqlite defines some above 1000.
+/// Accepts the code's own number or one of its extended codes. dqlite defines additional extended codes above 1000.
 pub(crate) fn sqlite_extended(code: Code, number: i32) -> Option<(Code, Evidence)> {
     if number > 0xff && number & 0xff == code.native() & 0xff {
-        let dqlites = listed(Domain::DQLITE, number).filter(|_| number > 1000);
-        return dqlites
+        let dqlite_code = listed(Domain::DQLITE, number).filter(|_| number > 1000);
+        return dqlite_code
             .or_else(|| listed(Domain::SQLITE, number))
             .map(|(code, _)| (code, sqlite_evidence(number)));
     }
@@ -213,13 +214,13 @@ pub(crate) fn sqlite_after_name(code: Code, number: i32) -> Option<(Code, Eviden
     same(code, number).or_else(|| sqlite_extended(code, number))
 }
 
-/// An extended code that has its own text may be printed with its primary number.
+/// Also accepts the primary number, which may be printed next to the message of an extended code.
 pub(crate) fn sqlite_primary(code: Code, number: i32) -> Option<(Code, Evidence)> {
     let is_primary = number > 0 && number == code.native() & 0xff;
     if is_primary { Some((code, Evidence::ExtendedNumber)) } else { sqlite_extended(code, number) }
 }
 
-/// Accepts a code if it or its class has a row, which excludes classes that PostgreSQL does not use.
+/// Accepts an SQLSTATE if the table lists the code or its class. This excludes classes that PostgreSQL does not use.
 pub(crate) fn sqlstate_known_class(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
     let code = Code::new(domain, number);
     let verdict = code.verdict();
@@ -227,7 +228,7 @@ pub(crate) fn sqlstate_known_class(domain: Domain, number: i32) -> Option<(Code,
     (is_known && !verdict.is_ok()).then_some((code, Evidence::Number))
 }
 
-/// Maps any number to a failure to connect.
+/// Maps any number to a connection failure.
 pub(crate) fn sqlstate_not_connected(domain: Domain, _: i32) -> Option<(Code, Evidence)> {
     Some((Code::new(domain, sqlstate::SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION), Evidence::Status))
 }

@@ -1,11 +1,14 @@
-//! Turns a line into findings.
+//! Finds the codes and notices in a log line.
 //!
 //! For example, in `zk: set /a: node exists (-110)`:
-//! 1. One search for all literals finds `zk`, which names ZooKeeper, and `node exists`, a text of zookeeper:-110.
-//! 2. [`place`] locates the whole text, bytes 12 to 23, and checks that it does not start or end inside a word.
-//! 3. The first rule for ZooKeeper's texts requires `Numbered`, the row's number next to the text, and `Named`. Both hold, so
-//!    the code is sure.
-//! 4. [`Findings`] keeps the best finding of each code and drops those that a more exact one explains.
+//! 1. A single search for all literals finds `zk`, a keyword for ZooKeeper, and `node exists`, the message of
+//!    zookeeper:-110.
+//! 2. [`match_phrase`] locates the whole message, bytes 12 to 23, and checks that it does not start or end inside a
+//!    word.
+//! 3. The first rule for ZooKeeper messages requires the row's number next to the message (`Numbered`) and a mention of
+//!    the system (`Named`). Both conditions hold, so the confidence is `Sure`.
+//! 4. [`Findings`] keeps the best finding for each code, and drops findings that a more specific finding makes
+//!    redundant.
 
 use std::ops::Range;
 use std::sync::OnceLock;
@@ -17,30 +20,32 @@ use derrno_codes::Unescaped;
 use crate::codes::Client;
 use crate::dictionary::{Dictionary, Pattern};
 use crate::domains::Domains;
-use crate::event::root_first;
+use crate::event::sort_root_cause_first;
 use crate::filter::Filter;
 use crate::finding::{Confidence, Evidence, Finding, Layer, Meaning, Origin, TieBreak};
 use crate::findings::Findings;
-use crate::form::{Condition, is_own};
+use crate::form::{Condition, is_self_identifying};
 use crate::groups;
-use crate::hit::{Hit, Named, Phrase, What};
-use crate::line::{Edge, Line, is_word};
+use crate::hit::{Hit, Matched, NamedSystems};
+use crate::line::{Boundary, Line, is_word};
 use crate::number_formats::has_number;
+use crate::phrases::Phrase;
 use crate::untrusted::Untrusted;
 
-/// A longer line is read in windows of this size. A system's name counts only in its own window.
+/// Long lines are processed in windows of this size. A system name affects only the matches in the same window.
 const WINDOW: usize = 64 << 10;
-/// How far windows overlap, so that no text is cut in two.
+/// The overlap between consecutive windows, which prevents a message from being split.
 const OVERLAP: usize = 4 << 10;
-/// The maximum length of a variable part of a text.
-const REACH: usize = 512;
-/// In a window with more hits than this, only the first and the last [`KEPT_REPEATS`] of each pattern are evaluated.
-const MANY_HITS: usize = 512;
+/// The maximum number of bytes that a placeholder matches.
+const MAX_PLACEHOLDER_LEN: usize = 512;
+/// If a window has more hits than this, only the first and last [`KEPT_REPEATS`] hits of each pattern are evaluated.
+const MAX_HITS: usize = 512;
 const KEPT_REPEATS: u32 = 4;
-/// How many calls of [`recognise`] index only what their own line needs. Each costs about a twentieth of the full index.
-const SINGLE_CALLS: usize = 8;
+/// The number of calls to [`recognise`] that build a single-line index before the full index is built. A single-line
+/// index costs about a twentieth as much as the full index.
+const MAX_SINGLE_LINE_CALLS: usize = 8;
 
-/// Finds codes in lines, with an index of all texts and names.
+/// Finds codes in log lines, using an index of all known error messages and code names.
 pub struct Recogniser {
     dictionary: Dictionary,
     literals: OnceLock<Vec<String>>,
@@ -54,18 +59,19 @@ impl Default for Recogniser {
     }
 }
 
-/// Returns the findings of a line, best first. The result is empty if the line mentions no known code or message.
+/// Returns the findings in a line, best first. The result is empty if the line contains no known code or message.
 ///
-/// Findings of equal rank are all returned; [`Finding::confidence`] and [`Finding::evidence`] show where the first rank ends.
-/// Custom tables that were registered before the first call are recognised by `pump:7`, by their texts, and by names that are
-/// constants of two words.
+/// If several findings tie for first place, all of them are returned; compare [`Finding::confidence`] and
+/// [`Finding::evidence`] to detect a tie. Codes from custom tables that were registered before the first call are also
+/// recognised: in derrno's own format (`pump:7`), by their error message, or by a constant name with at least two
+/// words.
 ///
-/// The first few calls index only what their line needs, which suits a program that explains one line. Later calls use
-/// [`Recogniser::shared`]. The results are the same.
+/// The first few calls build a small index for just their line, which is faster for a program that explains only one
+/// line. Later calls use [`Recogniser::shared`]. The results are the same either way.
 #[must_use]
 pub fn recognise(line: &[u8]) -> Vec<Finding> {
     static CALLS: AtomicUsize = AtomicUsize::new(0);
-    if SHARED.get().is_none() && line.len() <= WINDOW && CALLS.fetch_add(1, Relaxed) < SINGLE_CALLS {
+    if SHARED.get().is_none() && line.len() <= WINDOW && CALLS.fetch_add(1, Relaxed) < MAX_SINGLE_LINE_CALLS {
         Recogniser::for_line(line).recognise(line)
     } else {
         Recogniser::shared().recognise(line)
@@ -85,13 +91,13 @@ impl Recogniser {
         Recogniser { dictionary: Dictionary::new(&filter), literals: OnceLock::new() }
     }
 
-    /// Returns a recogniser that is built at the first call and shared by the whole process.
+    /// Returns the process-wide recogniser, which is built on first use.
     #[must_use]
     pub fn shared() -> &'static Recogniser {
         SHARED.get_or_init(Recogniser::new)
     }
 
-    /// Returns the findings of a line, best first; see [`recognise`].
+    /// Returns the findings in a line, best first; see [`recognise`].
     #[must_use]
     pub fn recognise(&self, line: &[u8]) -> Vec<Finding> {
         let mut untrusted = Untrusted::new(line);
@@ -101,7 +107,7 @@ impl Recogniser {
         let mut start = 0;
         loop {
             let end = (start + WINDOW).min(line.len());
-            for mut finding in self.window(line.get(start..end).unwrap_or(&[])) {
+            for mut finding in self.recognise_window(line.get(start..end).unwrap_or(&[])) {
                 finding.span = finding.span.start + start..finding.span.end + start;
                 if !untrusted.taints(&text.place(finding.span.clone())) {
                     found.add(finding);
@@ -109,7 +115,7 @@ impl Recogniser {
             }
             if end == line.len() {
                 let mut found = found.ranked();
-                root_first(line, &mut found);
+                sort_root_cause_first(line, &mut found);
                 found.iter_mut().for_each(|finding| finding.span = text.place(finding.span.clone()));
                 return found;
             }
@@ -117,64 +123,71 @@ impl Recogniser {
         }
     }
 
-    /// Returns the lower-case literals that a scan searches for first. A line without any of them has no sure or likely
-    /// finding, except one that rests on a single common word next to a number, such as `unknown: -1`.
+    /// Returns the lower-case literals that the scanner uses as a prefilter. A line that contains none of them has no
+    /// sure or likely finding, unless the finding is based on a single common word next to a number, such as
+    /// `unknown: -1`.
     pub fn literals(&self) -> impl Iterator<Item = &str> + Clone {
         self.literals.get_or_init(|| self.dictionary.triggers()).iter().map(String::as_str)
     }
 
-    /// Returns the domains of the systems that a line names. `filter` must be that of the line.
-    pub(crate) fn named(line: &[u8], filter: &Filter) -> Domains {
-        let systems = Recogniser { dictionary: Dictionary::of_systems(filter), literals: OnceLock::new() };
+    /// Returns the domains of the systems that a line mentions. `filter` must have been built from the same line.
+    pub(crate) fn named_domains(line: &[u8], filter: &Filter) -> Domains {
+        let systems =
+            Recogniser { dictionary: Dictionary::system_names_only(filter), literals: OnceLock::new() };
         systems.look_up(&Line::new(line)).0.domains
     }
 
-    fn window(&self, bytes: &[u8]) -> Vec<Finding> {
+    fn recognise_window(&self, bytes: &[u8]) -> Vec<Finding> {
         let line = Line::new(bytes);
         let (named, mut hits) = self.look_up(&line);
         if hits.is_empty() {
             return Vec::new();
         }
-        if hits.len() > MANY_HITS {
+        if hits.len() > MAX_HITS {
             self.drop_repeats(&mut hits);
         }
         let mut texts = Vec::new();
         let mut found = Vec::new();
-        let mut read_until = (0, 0); // the span of the last lead that yielded a code
+        // The span of the last prefix that yielded a code.
+        let mut last_prefix = (0, 0);
         for (pattern, span) in hits {
             match pattern {
                 Pattern::Phrase(i) => {
                     let phrase = &self.dictionary.phrases[i];
-                    if let Some(span) = place(phrase, &line, span) {
-                        let hit = Hit::new(&line, &named, What::Phrase(phrase), span);
-                        if phrase.is_name { add(phrase, hit.finding(), &mut found) } else { texts.push(hit) }
+                    if let Some(span) = match_phrase(phrase, &line, span) {
+                        let hit = Hit::new(&line, &named, Matched::Phrase(phrase), span);
+                        if phrase.is_name {
+                            add_finding(phrase, hit.finding(), &mut found)
+                        } else {
+                            texts.push(hit)
+                        }
                     }
                 }
-                Pattern::Number(i, _) if read_until != (span.start, span.end) => {
-                    if let Some(finding) = self.number(i, &line, &named, &span) {
+                Pattern::Number(i, _) if last_prefix != (span.start, span.end) => {
+                    if let Some(finding) = self.parse_code(i, &line, &named, &span) {
                         found.extend(finding);
-                        read_until = (span.start, span.end);
+                        last_prefix = (span.start, span.end);
                     }
                 }
-                Pattern::Derrno => found.extend(printed_code(&line, span)),
+                Pattern::Derrno => found.extend(parse_derrno_code(&line, span)),
                 _ => {}
             }
         }
-        // A text inside a longer one is ignored, unless it shows that the peer speaks another protocol.
+        // A match inside a longer match is ignored, unless it indicates that the peer uses a different protocol.
         texts.sort_by_key(|hit| (hit.span.start, usize::MAX - hit.span.end));
         for (i, hit) in texts.iter().enumerate() {
-            let What::Phrase(phrase) = texts[i].what else { continue };
+            let Matched::Phrase(phrase) = texts[i].matched else { continue };
             let earlier = texts[..i].iter().rev();
             let near = earlier.take_while(|other| other.span.start + OVERLAP > hit.span.start);
             let mut longer =
                 near.filter(|other| other.span.end >= hit.span.end && other.span.len() > hit.span.len());
             let covers = |other: &Hit<'_>| {
                 other.finding().is_some_and(|other| {
-                    (other.tie.layer == Layer::Around) == (phrase.system.layer == Layer::Around)
+                    (other.tie.layer == Layer::Cause) == (phrase.system.layer == Layer::Cause)
                 })
             };
             if phrase.system.layer == Layer::Peer || !longer.any(covers) {
-                add(phrase, hit.finding(), &mut found);
+                add_finding(phrase, hit.finding(), &mut found);
             }
         }
         found
@@ -197,9 +210,9 @@ impl Recogniser {
         });
     }
 
-    /// Returns the systems that a line names, and all other matches of literals.
-    fn look_up(&self, line: &Line<'_>) -> (Named, Vec<(Pattern, Range<usize>)>) {
-        let (mut named, mut hits) = (Named::default(), Vec::with_capacity(16));
+    /// Returns the systems that a line mentions, and all other literal matches.
+    fn look_up(&self, line: &Line<'_>) -> (NamedSystems, Vec<(Pattern, Range<usize>)>) {
+        let (mut named, mut hits) = (NamedSystems::default(), Vec::with_capacity(16));
         for (literal, span) in self.dictionary.literals.find_all(&line.lower) {
             // Short literals such as `ok` and `rc` usually occur inside other words.
             let is_letter = |at: usize| line.byte(at).is_ascii_alphabetic();
@@ -211,7 +224,7 @@ impl Recogniser {
             }
             let starts = !is_word(line.before(span.start));
             let ends = !is_word(line.byte(span.end));
-            let is_torn = !starts && is_word(line.byte(span.start));
+            let splits_token = !starts && is_word(line.byte(span.start));
             let mut number_follows = None;
             let mut has_number =
                 || *number_follows.get_or_insert_with(|| has_number(line.slice(span.end..line.bytes.len())));
@@ -220,16 +233,16 @@ impl Recogniser {
                     Pattern::System { named: domains, inside, is_whole } => {
                         let starts = starts || line.before(span.start) == b'_';
                         if starts && (!is_whole || ends || line.byte(span.end) == b'_') {
-                            named.domains = named.domains.or(domains);
-                            named.inside = named.inside.or(inside);
-                            named.places.push((span.clone(), domains, inside));
+                            named.domains = named.domains.union(domains);
+                            named.inside = named.inside.union(inside);
+                            named.occurrences.push((span.clone(), domains, inside));
                         }
                     }
-                    Pattern::Host(domains) if starts && ends => named.hosted = named.hosted.or(domains),
+                    Pattern::Host(domains) if starts && ends => named.hosted = named.hosted.union(domains),
                     Pattern::Other => named.others |= starts && ends,
                     Pattern::Host(_) => {}
-                    Pattern::Number(_, wants_number) => {
-                        if !is_torn && (!wants_number || has_number()) {
+                    Pattern::Number(_, requires_number) => {
+                        if !splits_token && (!requires_number || has_number()) {
                             hits.push((*pattern, span.clone()));
                         }
                     }
@@ -247,39 +260,39 @@ impl Recogniser {
         (named, hits)
     }
 
-    /// Reads the code after a lead. Returns `None` if the format does not match, and `Some(None)` if it does but its
-    /// rules reject it.
-    fn number(
+    /// Parses the code after a prefix. Returns `None` if the format does not match or no rule applies, and `Some(None)`
+    /// if a rule rejects the match.
+    fn parse_code(
         &self,
         i: usize,
         line: &Line<'_>,
-        named: &Named,
-        lead: &Range<usize>,
+        named: &NamedSystems,
+        prefix: &Range<usize>,
     ) -> Option<Option<Finding>> {
         let format = &self.dictionary.numbers[i];
-        let domain = Domains::of(&[format.form.domain]);
+        let domain = Domains::from_slice(&[format.form.domain]);
         // Many lines contain `error: `, and looking up the message after it is expensive.
         if format.has_sentence() {
             let may_hold = |condition: &Condition| match condition {
-                Condition::Named => named.domains.or(named.inside).meets(domain),
+                Condition::Named => named.domains.union(named.inside).intersects(domain),
                 Condition::Mentions(words) => line.mentions(words),
                 _ => true,
             };
             let mut accepting = format.form.rules.iter().copied().flatten().filter(|rule| rule.1.is_some());
             accepting.find(|(conditions, _)| conditions.iter().all(may_hold))?;
         }
-        let reading = format.read(line, lead)?;
-        let hit = Hit::new(line, named, What::Reading(&reading, domain), reading.span.clone());
+        let parsed = format.parse(line, prefix)?;
+        let hit = Hit::new(line, named, Matched::Code(&parsed, domain), parsed.span.clone());
         let rule = hit.rule(format.form.rules)?;
-        if !reading.is_listed && !is_own(rule) {
+        if !parsed.is_listed && !is_self_identifying(rule) {
             return None;
         }
         Some(rule.1.map(|confidence| {
-            let is_named = named.domains.meets(Domains::of(&[reading.code.domain()]));
-            let found = exact(
-                hit.variant(reading.code),
-                reading.span.clone(),
-                reading.evidence,
+            let is_named = named.domains.intersects(Domains::from_slice(&[parsed.code.domain()]));
+            let found = code_finding(
+                hit.variant(parsed.code),
+                parsed.span.clone(),
+                parsed.evidence,
                 confidence,
                 is_named,
             );
@@ -288,8 +301,9 @@ impl Recogniser {
     }
 }
 
-/// Adds the finding of a phrase, and the codes that are raised as that class.
-fn add(phrase: &Phrase, finding: Option<Finding>, found: &mut Vec<Finding>) {
+/// Adds the finding for a phrase. If the phrase is an exception class, also adds the codes that are raised as that
+/// class.
+fn add_finding(phrase: &Phrase, finding: Option<Finding>, found: &mut Vec<Finding>) {
     let Some(finding) = finding else { return };
     found.extend(phrase.raised.iter().map(|code| Finding {
         meaning: Meaning::Code(*code),
@@ -299,17 +313,17 @@ fn add(phrase: &Phrase, finding: Option<Finding>, found: &mut Vec<Finding>) {
     found.push(finding);
 }
 
-/// Returns the finding for a code that was read from the line instead of matched by a phrase.
-pub(crate) fn exact(
+/// Returns the finding for a code that was parsed from the line rather than matched by a phrase.
+pub(crate) fn code_finding(
     code: Code,
     span: Range<usize>,
     evidence: Evidence,
     confidence: Confidence,
     is_named: bool,
 ) -> Finding {
-    let layer = groups::of(code.domain()).layer;
+    let layer = groups::for_domain(code.domain()).layer;
     let is_retired = code.row().is_some_and(|row| row.is_retired());
-    let tie = TieBreak { layer, is_retired, is_named, weight: 0, has_name: false };
+    let tie = TieBreak { layer, is_retired, is_named, weight: 0, contains_name_word: false };
     Finding {
         meaning: Meaning::Code(code),
         span,
@@ -321,21 +335,22 @@ pub(crate) fn exact(
     }
 }
 
-/// Returns the span of a phrase whose longest part is at `anchor`, from its first literal byte to its last.
-fn place(phrase: &Phrase, line: &Line<'_>, anchor: Range<usize>) -> Option<Range<usize>> {
+/// Matches the rest of a phrase around its anchor, which was found at `anchor`. Returns the range from the first
+/// literal byte to the last.
+fn match_phrase(phrase: &Phrase, line: &Line<'_>, anchor: Range<usize>) -> Option<Range<usize>> {
     if phrase.is_name {
         return (!is_word(line.before(anchor.start)) && !is_word(line.byte(anchor.end))).then_some(anchor);
     }
-    // `Table 't' already exists` is not from SQLite, which prints `table t already exists`. Patterns of other messages
-    // match with or without quotes.
-    let is_of_row = phrase.client.is_some_and(|client| client != Client::LOG);
-    let is_quoted = |at| is_of_row && matches!(line.byte(at), b'\'' | b'"' | b'`');
+    // In a row's error message, a placeholder does not match quoted text: `Table 't' already exists` is not from
+    // SQLite, which prints `table t already exists`. Other patterns match with or without quotes.
+    let is_row_message = phrase.client.is_some_and(|client| client != Client::LOG);
+    let is_quoted = |at| is_row_message && matches!(line.byte(at), b'\'' | b'"' | b'`');
     let (before, after) = phrase.parts.split_at(phrase.anchor);
     let mut start = anchor.start;
     for part in before.iter().rev() {
-        let reach = start.saturating_sub(REACH + part.len());
-        let mut places = line.lower[reach..start].windows(part.len());
-        let found = reach + places.rposition(|at| at == part)?;
+        let search_start = start.saturating_sub(MAX_PLACEHOLDER_LEN + part.len());
+        let mut windows = line.lower[search_start..start].windows(part.len());
+        let found = search_start + windows.rposition(|at| at == part)?;
         if found + part.len() >= start || is_quoted(found + part.len()) {
             return None;
         }
@@ -343,44 +358,46 @@ fn place(phrase: &Phrase, line: &Line<'_>, anchor: Range<usize>) -> Option<Range
     }
     let mut end = anchor.end;
     for part in after.get(1..).unwrap_or(&[]) {
-        let mut places = line.lower[end..].windows(part.len()).take(REACH + 1);
-        let hole = places.position(|at| at == part)?;
-        if hole == 0 || is_quoted(end) {
+        let mut windows = line.lower[end..].windows(part.len()).take(MAX_PLACEHOLDER_LEN + 1);
+        let gap = windows.position(|at| at == part)?;
+        if gap == 0 || is_quoted(end) {
             return None;
         }
-        end += hole + part.len();
+        end += gap + part.len();
     }
-    // A message may start or end in the middle of a class name or path.
-    let is_torn =
-        |edge, at| edge == Edge::Torn && (is_of_row || is_word(line.before(at)) && is_word(line.byte(at)));
-    let is_torn =
-        !phrase.open.0 && is_torn(line.left(start), start) || !phrase.open.1 && is_torn(line.right(end), end);
-    (!is_torn).then_some(start..end)
+    // Patterns other than a row's error message may start or end between the components of a class name or path.
+    let splits_token = |boundary, at| {
+        boundary == Boundary::InsideToken
+            && (is_row_message || is_word(line.before(at)) && is_word(line.byte(at)))
+    };
+    let splits_token = !phrase.variable_ends.0 && splits_token(line.boundary_before(start), start)
+        || !phrase.variable_ends.1 && splits_token(line.boundary_after(end), end);
+    (!splits_token).then_some(start..end)
 }
 
-/// Reads a code as derrno itself prints it: `zookeeper:-101 NONODE`, `fauna:time_out@503`, `nats_err:Stale Connection`,
-/// `0x8002:-14`.
-fn printed_code(line: &Line<'_>, lead: Range<usize>) -> Option<Finding> {
+/// Parses a code in derrno's own output format, such as `zookeeper:-101 NONODE`, `fauna:time_out@503`,
+/// `nats_err:Stale Connection` or `0x8002:-14`.
+fn parse_derrno_code(line: &Line<'_>, prefix: Range<usize>) -> Option<Finding> {
     // `http://` is common and never a code.
-    let follows = line.byte(lead.end);
-    if is_word(line.before(lead.start)) || !is_word(follows) && follows != b'-' {
+    let follows = line.byte(prefix.end);
+    if is_word(line.before(prefix.start)) || !is_word(follows) && follows != b'-' {
         return None;
     }
-    let rest = line.rest(lead.start);
+    let rest = line.rest(prefix.start);
     let rest = std::str::from_utf8(rest.get(..200).unwrap_or(rest))
         .or_else(|error| std::str::from_utf8(rest.get(..error.valid_up_to()).unwrap_or(&[])));
-    // A name may have spaces: use the longest text that parses.
+    // A name may contain spaces, so use the longest prefix that parses.
     let rest = rest.ok()?;
-    let ends = (lead.len() + 1..=rest.len()).rev();
-    let ends = ends.filter(|end| rest.is_char_boundary(*end) && !is_word(line.byte(lead.start + end)));
+    let ends = (prefix.len() + 1..=rest.len()).rev();
+    let ends = ends.filter(|end| rest.is_char_boundary(*end) && !is_word(line.byte(prefix.start + end)));
     let (code, end) = ends.filter_map(|end| Some((rest.get(..end)?.parse::<Code>().ok()?, end))).next()?;
     let is_known = code.row().is_some();
     if code.verdict().is_ok() || !is_known && code.domain() < Domain::FIRST_CUSTOM {
         return None;
     }
-    // `nats:34` may be a host and a port; a name or a minus sign makes it sure.
+    // `nats:34` could be a host and port, so the finding is sure only if it includes a name or a minus sign.
     let text = rest.get(..end)?;
     let is_sure = is_known && (code.domain().has_symbolic_codes() || code.native() < 0 || text.contains(' '));
     let confidence = if is_sure { Confidence::Sure } else { Confidence::Possible };
-    Some(exact(code, lead.start..lead.start + end, Evidence::Number, confidence, false))
+    Some(code_finding(code, prefix.start..prefix.start + end, Evidence::Number, confidence, false))
 }

@@ -2,12 +2,12 @@
 
 use std::ops::Range;
 
-use crate::event::{Stamps, around};
+use crate::event::{TimestampCache, event_span};
 use crate::finding::{Confidence, Finding};
 use crate::literals::Literals;
 use crate::recognise::Recogniser;
 
-/// Finds the events in a log that mention a code or a known message. Build it once and share it between threads.
+/// Finds the log events that contain a code or a known message. Build one `Scanner` and share it between threads.
 pub struct Scanner {
     literals: Literals,
     recogniser: &'static Recogniser,
@@ -27,49 +27,52 @@ impl Scanner {
         Scanner { literals: Literals::new(recogniser.literals().map(str::to_owned).collect()), recogniser }
     }
 
-    /// Calls `each` for every event in `block` that has a sure or likely finding, with its span (without the final newline)
-    /// and its findings, root cause first. An event is a line together with its stack trace and continuation lines.
+    /// Calls `each` for every event in `block` that has a sure or likely finding. The callback receives the event's
+    /// byte range, excluding the final newline, and its findings with the root cause first. An event is a line together
+    /// with its stack trace and continuation lines.
     ///
-    /// A block should end at an event boundary; see [`last_event`](crate::last_event). An event that is split counts as two.
+    /// `block` should end at an event boundary; see [`last_event`](crate::last_event). An event that is split across
+    /// blocks is treated as two events.
     pub fn scan(&self, block: &[u8], mut each: impl FnMut(Range<usize>, &[Finding])) {
-        let mut stamps = Stamps::default();
-        self.pass(block, |at, from| {
+        let mut timestamps = TimestampCache::default();
+        self.for_each_trigger(block, |at, from| {
             let start =
                 memchr::memrchr(b'\n', block.get(from..at).unwrap_or(&[])).map_or(from, |end| from + end + 1);
             let rest = block.get(at..).unwrap_or(&[]);
             let end = memchr::memchr(b'\n', rest).map_or(block.len(), |len| at + len);
-            let event = around(block, start..end.max(start), from, &mut stamps);
-            if let Some(found) = self.finds(block, event.clone()) {
+            let event = event_span(block, start..end.max(start), from, &mut timestamps);
+            if let Some(found) = self.likely_findings(block, event.clone()) {
                 each(event.clone(), &found);
             }
             event.end + 1
         });
     }
 
-    /// Like [`scan`](Self::scan) for texts that are stored back to back, as in an Arrow column. `ends` has the end offset of
-    /// each text, and `each` is called with its index.
+    /// Like [`scan`](Self::scan), but for strings that are stored contiguously, as in an Arrow column. `ends` contains
+    /// the end offset of each string. `each` receives the index of the string instead of a byte range.
     pub fn scan_column(&self, column: &[u8], ends: &[usize], mut each: impl FnMut(usize, &[Finding])) {
         let mut row = 0;
-        self.pass(column, |at, from| {
+        self.for_each_trigger(column, |at, from| {
             row += ends.get(row..).unwrap_or(&[]).partition_point(|end| *end <= at);
             let Some(end) = ends.get(row) else { return column.len() };
             let start = row.checked_sub(1).and_then(|before| ends.get(before)).map_or(from, |start| *start);
-            if let Some(found) = self.finds(column, start..*end) {
+            if let Some(found) = self.likely_findings(column, start..*end) {
                 each(row, &found);
             }
             *end
         });
     }
 
-    /// Calls `line` with the position of each literal and the start of the search. It returns where to continue.
-    fn pass(&self, block: &[u8], mut line: impl FnMut(usize, usize) -> usize) {
+    /// Calls `on_match` with the offset of each trigger literal and the offset at which that search started. The
+    /// callback returns the offset at which to resume.
+    fn for_each_trigger(&self, block: &[u8], mut on_match: impl FnMut(usize, usize) -> usize) {
         let mut from = 0;
         while let Some(at) = self.literals.find(block, from) {
-            from = line(at, from);
+            from = on_match(at, from);
         }
     }
 
-    fn finds(&self, block: &[u8], line: Range<usize>) -> Option<Vec<Finding>> {
+    fn likely_findings(&self, block: &[u8], line: Range<usize>) -> Option<Vec<Finding>> {
         let found = self.recogniser.recognise(block.get(line)?);
         found.first().is_some_and(|best| best.confidence <= Confidence::Likely).then_some(found)
     }

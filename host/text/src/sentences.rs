@@ -9,11 +9,11 @@ use derrno::Code;
 use crate::filter::Filter;
 use crate::generated::sentences::SENTENCES;
 
-/// The maximum length of a variable part.
-const REACH: usize = 200;
-const VARIABLE: &str = "{x}";
+/// The maximum number of bytes that a placeholder matches.
+const MAX_PLACEHOLDER_LEN: usize = 200;
+const PLACEHOLDER: &str = "{x}";
 
-/// Returns the code of the message at the start of `rest`, and the number of bytes that it matches.
+/// Returns the code of the message at the start of `rest`, and the length of the match in bytes.
 pub(crate) fn find(rest: &[u8]) -> Option<(Code, usize)> {
     static BY_FIRST_BYTE: LazyLock<Vec<Vec<(&str, Code)>>> = LazyLock::new(|| {
         let mut table = vec![Vec::new(); 256];
@@ -24,26 +24,26 @@ pub(crate) fn find(rest: &[u8]) -> Option<(Code, usize)> {
         }
         table
     });
-    let line = rest.get(..2 * REACH).unwrap_or(rest);
+    let line = rest.get(..2 * MAX_PLACEHOLDER_LEN).unwrap_or(rest);
     let line = memchr::memchr2(b'\n', b'\r', line).map_or(line, |end| &line[..end]);
     let first = *line.first()?;
     let (filter, line) = (Filter::new(line), String::from_utf8_lossy(line));
     let candidates = [first, b'{'].into_iter().flat_map(|first| &BY_FIRST_BYTE[usize::from(first)]);
     let matches = candidates.filter(|(text, _)| filter.may_match(text)).filter_map(|(text, code)| {
-        Some((*code, end(text, &line)?, text.split(VARIABLE).map(str::len).sum::<usize>()))
+        Some((*code, match_end(text, &line)?, text.split(PLACEHOLDER).map(str::len).sum::<usize>()))
     });
     matches.max_by_key(|(.., literal_len)| *literal_len).map(|(code, end, _)| (code, end.min(rest.len())))
 }
 
-/// Returns where the last literal part of `text` ends, if `line` starts with that message.
-fn end(text: &str, line: &str) -> Option<usize> {
-    let mut parts = text.split(VARIABLE);
+/// If `line` starts with a match for the pattern `text`, returns the end offset of the pattern's last literal part.
+fn match_end(text: &str, line: &str) -> Option<usize> {
+    let mut parts = text.split(PLACEHOLDER);
     let mut at = parts.next().filter(|first| line.starts_with(first))?.len();
     for part in parts {
-        at += line.get(at..)?.find(part).filter(|hole| *hole < REACH)? + part.len();
+        at += line.get(at..)?.find(part).filter(|gap| *gap < MAX_PLACEHOLDER_LEN)? + part.len();
     }
     let continues = line.get(at..)?.starts_with(char::is_alphanumeric);
-    (!continues || text.ends_with(VARIABLE)).then_some(at)
+    (!continues || text.ends_with(PLACEHOLDER)).then_some(at)
 }
 
 #[cfg(test)]
@@ -51,7 +51,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn server_message_has_its_code() {
+    fn server_messages_map_to_their_sqlstate() {
         for (line, code) in [
             ("\"v\" is not a table", "sqlstate:42809"),
             ("cannot drop columns from view\nSTATEMENT:  ALTER", "sqlstate:42P16"),

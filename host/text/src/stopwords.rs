@@ -1,9 +1,10 @@
-//! Words that any program prints. A text that has only such words counts only in a line that names its system.
+//! Stopwords: generic words that occur in the error messages of any program. A message that consists only of stopwords
+//! is recognised only if the line also mentions its system.
 
 use std::collections::HashSet;
 use std::sync::LazyLock;
 
-/// In alphabetical order, in lower case.
+/// The entries are in lower case and sorted alphabetically.
 #[rustfmt::skip]
 const STOPWORDS: &[&str] = &[
     "a", "abort", "aborted", "access", "account", "acknowledged", "action", "active", "address", "all",
@@ -39,10 +40,10 @@ const STOPWORDS: &[&str] = &[
     "yet", "you",
 ];
 
-/// Words that every system with a leader uses, so they do not identify one.
+/// Words that every leader-based system uses, and that therefore do not identify a particular system.
 const LEADER_WORDS: &[&str] = &["leader", "leadership"];
 
-/// Whether a word is a stopword, ignoring case.
+/// Returns `true` if `word` is a stopword, ignoring case.
 pub(crate) fn is_stopword(word: &str) -> bool {
     static ALL: LazyLock<HashSet<&str>> = LazyLock::new(|| STOPWORDS.iter().copied().collect());
     match word.bytes().any(|byte| byte.is_ascii_uppercase()) {
@@ -51,7 +52,7 @@ pub(crate) fn is_stopword(word: &str) -> bool {
     }
 }
 
-/// How many words a text has, and how many of them are distinctive.
+/// Word counts that measure how distinctive a message is.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct TextStats {
     pub(crate) words: usize,
@@ -62,8 +63,8 @@ pub(crate) struct TextStats {
 }
 
 impl TextStats {
-    /// Counts the words of a text, ignoring its `{x}` parts.
-    pub(crate) fn of(pattern: &str) -> TextStats {
+    /// Counts the words in a pattern, ignoring placeholders.
+    pub(crate) fn from_pattern(pattern: &str) -> TextStats {
         let mut stats = TextStats::default();
         let mut rest = pattern;
         loop {
@@ -72,8 +73,9 @@ impl TextStats {
             for word in literal.split(|c| !is_letter(c)).filter(|word| !word.is_empty()) {
                 stats.words += 1;
                 stats.rare += usize::from(!is_stopword(word) && word.len() > 1);
-                stats.leader_words +=
-                    usize::from(LEADER_WORDS.iter().any(|one| one.eq_ignore_ascii_case(word)));
+                stats.leader_words += usize::from(
+                    LEADER_WORDS.iter().any(|leader_word| leader_word.eq_ignore_ascii_case(word)),
+                );
             }
             match tail.split_once('}') {
                 Some((_, after)) => rest = after,
@@ -82,8 +84,8 @@ impl TextStats {
         }
     }
 
-    /// Counts the parts of a name: `NoNodeError` and `NO_NODE_ERROR` have the words no, node, error.
-    pub(crate) fn of_name(name: &str) -> TextStats {
+    /// Counts the words in an identifier. For example, `NoNodeError` and `NO_NODE_ERROR` both have three words.
+    pub(crate) fn from_name(name: &str) -> TextStats {
         let mut spaced = String::new();
         let mut before = ' ';
         for c in name.chars() {
@@ -93,16 +95,16 @@ impl TextStats {
             spaced.push(if matches!(c, '.' | '_') { ' ' } else { c });
             before = c;
         }
-        TextStats::of(&spaced)
+        TextStats::from_pattern(&spaced)
     }
 
-    /// Whether the text is distinctive enough to count in a line that does not name its system.
-    pub(crate) fn is_telling(self) -> bool {
+    /// Returns `true` if the message is distinctive enough to be recognised in a line that does not mention its system.
+    pub(crate) fn is_distinctive(self) -> bool {
         self.rare > 0 && self.words > 1
     }
 
-    /// Whether the text could come from any system with a leader.
-    pub(crate) fn is_of_any_leader(self) -> bool {
+    /// Returns `true` if the message could come from any leader-based system.
+    pub(crate) fn has_only_leader_words(self) -> bool {
         self.rare > 0 && self.rare == self.leader_words
     }
 }
@@ -112,14 +114,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn texts_of_common_words_are_not_distinctive() {
+    fn messages_of_only_stopwords_are_not_distinctive() {
         for text in ["connection closed", "{thing} already exists", "no such {thing}: {name}", "not found"] {
-            assert!(!TextStats::of(text).is_telling(), "{text}");
+            assert!(!TextStats::from_pattern(text).is_distinctive(), "{text}");
         }
         for text in ["database is locked", "not leader", "zk: node already exists", "stream not found"] {
-            assert!(TextStats::of(text).is_telling(), "{text}");
+            assert!(TextStats::from_pattern(text).is_distinctive(), "{text}");
         }
-        assert!(!TextStats::of_name("TimeoutError").is_telling());
-        assert!(TextStats::of_name("OutOfOrderSequenceException").is_telling());
+        assert!(!TextStats::from_name("TimeoutError").is_distinctive());
+        assert!(TextStats::from_name("OutOfOrderSequenceException").is_distinctive());
     }
 }

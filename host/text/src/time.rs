@@ -6,15 +6,16 @@ use std::sync::LazyLock;
 use chrono::{DateTime, Datelike, NaiveDate, NaiveTime};
 use memchr::memmem::Finder;
 
-/// How many bytes of a text line are searched for a timestamp.
+/// The number of bytes at the start of a plain-text line that are searched for a timestamp.
 const MAX_PREFIX: usize = 128;
-/// The same for a JSON object, whose fields can be in any order.
+/// The corresponding limit for a JSON object. It is larger because the fields can be in any order.
 const MAX_OBJECT: usize = 4096;
-/// A time within ten years of 1970 is an uptime or a time of day.
-const FIRST_DATE: i64 = 10 * 365 * 86_400_000;
+/// A timestamp less than ten years after the Unix epoch is treated as an uptime or a time of day.
+const MIN_DATE_MS: i64 = 10 * 365 * 86_400_000;
 
-/// The formats of a date before a time of day. `Y`, `M` and `D` are digits, `N` is a letter of the month's name, and `L` is
-/// klog's severity. `-` is any separator within a date, `_` is any separator after it, and `^` is the start of the line.
+/// The date formats that may precede a time of day. `Y`, `M` and `D` match digits, `N` matches a letter of the month
+/// name, and `L` matches klog's severity letter. `-` matches any separator within a date, `_` matches any separator
+/// after the date, and `^` matches the start of the line.
 const DATES: &[&[u8]] = &[
     b"YYYY-MM-DD_",   // ISO 8601, log4j, Go, nginx's error log
     b"DD-NNN-YYYY_",  // access logs, Tomcat, Redis
@@ -38,7 +39,7 @@ const DATES: &[&[u8]] = &[
 const MONTHS: &[&[u8]] =
     &[b"Jan", b"Feb", b"Mar", b"Apr", b"May", b"Jun", b"Jul", b"Aug", b"Sep", b"Oct", b"Nov", b"Dec"];
 
-/// The fields that hold the timestamp in JSON and logfmt.
+/// The keys of timestamp fields in JSON and logfmt.
 static KEYS: LazyLock<[Finder<'static>; 7]> = LazyLock::new(|| {
     ["__REALTIME_TIMESTAMP\"", "\"ts\"", "timestamp\"", "\"time\"", "\"t\"", "ts=", "time="].map(Finder::new)
 });
@@ -46,10 +47,10 @@ static KEYS: LazyLock<[Finder<'static>; 7]> = LazyLock::new(|| {
 /// The timestamp of a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Time {
-    /// Milliseconds since 1970 in UTC, or in the log's local time if `zone` is `None`. Without a date, these are the
-    /// milliseconds since midnight or since boot.
+    /// Milliseconds since the Unix epoch, in UTC or, if `zone` is `None`, in the log's local time. If the timestamp has
+    /// no date, this is the number of milliseconds since midnight or since boot.
     pub ms: i64,
-    /// Minutes east of UTC, or `None` if the line has no time zone or an ambiguous one such as `CST`.
+    /// The UTC offset in minutes, or `None` if the time zone is missing or ambiguous, such as `CST`.
     pub zone: Option<i16>,
 }
 
@@ -57,7 +58,7 @@ impl Time {
     /// Returns `false` for an uptime or a time of day, which cannot be compared with the times in another log.
     #[must_use]
     pub fn has_date(self) -> bool {
-        self.ms >= FIRST_DATE
+        self.ms >= MIN_DATE_MS
     }
 }
 
@@ -75,18 +76,19 @@ impl fmt::Display for Time {
 
 /// Returns the timestamp of a line; docs/TOOL.md lists the formats.
 ///
-/// A date without a year is the latest such date up to `now`, which is in milliseconds since 1970.
+/// If the timestamp has no year, the most recent matching date is assumed. `now` is the current time in milliseconds
+/// since the Unix epoch.
 #[must_use]
 pub fn time(line: &[u8], now: i64) -> Option<Time> {
-    stamp(line, now).map(|(time, _)| time)
+    find_timestamp(line, now).map(|(time, _)| time)
 }
 
-/// Returns the timestamp and the offset of its end.
-pub(crate) fn stamp(line: &[u8], now: i64) -> Option<(Time, usize)> {
+/// Returns the timestamp of a line and its end offset.
+pub(crate) fn find_timestamp(line: &[u8], now: i64) -> Option<(Time, usize)> {
     let is_object = line.first() == Some(&b'{');
     let head = line.get(..if is_object { MAX_OBJECT } else { MAX_PREFIX }).unwrap_or(line);
     let field = || {
-        // Every key has one of these, and most lines of a stack trace have neither.
+        // Every key contains `"` or `=`, and most stack trace lines contain neither.
         memchr::memchr2(b'"', b'=', head)?;
         KEYS.iter().find_map(|key| {
             let at = key.find(head)? + key.needle().len();
@@ -121,7 +123,7 @@ fn digits(text: &[u8], at: usize) -> usize {
     text.iter().skip(at).take_while(|b| b.is_ascii_digit()).count()
 }
 
-/// Parses the time since boot: `[   12.345678]` of dmesg, or `E (12345)` of ESP-IDF.
+/// Parses an uptime in the format of dmesg (`[   12.345678]`) or ESP-IDF (`E (12345)`).
 fn uptime(text: &[u8]) -> Option<(Time, usize)> {
     let start = match text {
         [0x1b, b'[', ..] => memchr::memchr(b'm', text)? + 1,
@@ -147,7 +149,7 @@ fn uptime(text: &[u8]) -> Option<(Time, usize)> {
     (text.get(end) == Some(&close)).then_some((Time { ms, zone: None }, end + 1))
 }
 
-/// Parses `261126 000535` at the start of a line.
+/// Parses an HDFS timestamp such as `261126 000535` at the start of a line.
 fn hdfs(text: &[u8]) -> Option<(Time, usize)> {
     if text.get(6) != Some(&b' ') || text.get(13) != Some(&b' ') {
         return None;
@@ -158,7 +160,8 @@ fn hdfs(text: &[u8]) -> Option<(Time, usize)> {
     Some((Time { ms, zone: None }, 13))
 }
 
-/// Parses seconds, milliseconds, microseconds or nanoseconds since 1970. The number of digits decides the unit.
+/// Parses a Unix timestamp in seconds, milliseconds, microseconds or nanoseconds. The number of digits determines the
+/// unit.
 fn unix_time(text: &[u8]) -> Option<(Time, usize)> {
     let len = digits(text, 0);
     if !matches!(len, 10 | 13 | 16 | 19)
@@ -171,7 +174,7 @@ fn unix_time(text: &[u8]) -> Option<(Time, usize)> {
     Some((Time { ms: i64::from(number(text, 0, 10)?) * 1000 + i64::from(part), zone: Some(0) }, end))
 }
 
-/// Returns the milliseconds of `.123456` or `,123` at `at`, and the offset of their end.
+/// Parses fractional seconds such as `.123456` or `,123` at offset `at`. Returns the milliseconds and the end offset.
 fn fraction(text: &[u8], at: usize) -> (u32, usize) {
     let len = if matches!(text.get(at), Some(b'.' | b',')) { digits(text, at + 1) } else { 0 };
     let digit = |i: usize| if i <= len { text.get(at + i).map_or(0, |b| u32::from(b - b'0')) } else { 0 };
@@ -226,7 +229,7 @@ fn date_and_time(text: &[u8], now: i64) -> Option<(Time, usize)> {
         let ms = match year {
             Some(year) => in_year(year)?,
             None => {
-                // The log's clock can be ahead of ours because of its zone.
+                // The log's local time can be ahead of `now` because of its time zone.
                 let tomorrow = now + 86_400_000;
                 let year = DateTime::from_timestamp_millis(tomorrow)?.year();
                 (year - 4..=year).rev().filter_map(in_year).find(|ms| *ms <= tomorrow)?
@@ -241,7 +244,8 @@ fn ends_word(after: &[u8]) -> bool {
     !after.first().is_some_and(|b| b.is_ascii_alphanumeric() || matches!(b, b'-' | b'_'))
 }
 
-/// Parses the zone after a time. Returns its minutes east of UTC, unless it is ambiguous, and its length.
+/// Parses the time zone after a time of day. Returns the UTC offset in minutes (`None` if the zone is ambiguous) and
+/// the length in bytes.
 fn zone(text: &[u8]) -> Option<(Option<i16>, usize)> {
     if text.first() == Some(&b'Z') {
         return Some((Some(0), 1));
@@ -277,15 +281,16 @@ fn zone(text: &[u8]) -> Option<(Option<i16>, usize)> {
         b"PST" | b"AKDT" => -480,
         b"AKST" => -540,
         b"HST" => -600,
-        // Central or China; India, Ireland or Israel; Atlantic or Arabia
+        // These are ambiguous: Central or China; India, Ireland or Israel; Atlantic or Arabia.
         b"CST" | b"IST" | b"AST" => return ends_word(after).then_some((None, end)),
         _ => return None,
     };
     ends_word(after).then_some((Some(minutes), end))
 }
 
-/// Parses `+01:00`, `+0100` or `+01` into minutes and a length. `is_detached` means that a space precedes it.
-fn offset(text: &[u8], is_detached: bool) -> Option<(i16, usize)> {
+/// Parses a UTC offset such as `+01:00`, `+0100` or `+01`, and returns it in minutes with its length in bytes.
+/// `after_space` is `true` if a space precedes the offset.
+fn offset(text: &[u8], after_space: bool) -> Option<(i16, usize)> {
     let sign = match text.first()? {
         b'+' => 1,
         b'-' => -1,
@@ -296,9 +301,10 @@ fn offset(text: &[u8], is_detached: bool) -> Option<(i16, usize)> {
         2 if text.get(3) == Some(&b':') && digits(text, 4) == 2 => {
             (number(text, 1, 2)?, number(text, 4, 2)?, 6)
         }
-        // A detached `-12` could be an error code, so it must be followed by the rest of PostgreSQL's prefix.
+        // After a space, `-12` could be an error code, so it is accepted only if the rest of PostgreSQL's log prefix
+        // follows.
         2 if matches!(text.get(3..)?, [b' ', b'[', ..] | [b':', ..]) => (number(text, 1, 2)?, 0, 3),
-        len @ (1 | 2) if !is_detached => (number(text, 1, len)?, 0, 1 + len),
+        len @ (1 | 2) if !after_space => (number(text, 1, len)?, 0, 1 + len),
         _ => return None,
     };
     (hours <= 14 && matches!(minutes, 0 | 30 | 45))
@@ -314,9 +320,9 @@ fn date(text: &[u8], format: &[u8]) -> Option<(Option<i32>, u32, u32)> {
     }
     let (mut year, mut month, mut day, mut name) = (None, 0, 0, [0; 3]);
     let mut letters = 0;
-    for (byte, place) in text.iter().zip(format) {
+    for (byte, symbol) in text.iter().zip(format) {
         let digit = || char::from(*byte).to_digit(10);
-        match place {
+        match symbol {
             b'Y' => year = Some(year.unwrap_or(0) * 10 + digit()?.cast_signed()),
             b'M' => month = month * 10 + digit()?,
             b'D' if *byte == b' ' && day == 0 => {} // `Nov  6`
@@ -328,7 +334,7 @@ fn date(text: &[u8], format: &[u8]) -> Option<(Option<i32>, u32, u32)> {
             b'L' if matches!(byte, b'I' | b'W' | b'E' | b'F') => {}
             b'-' if matches!(byte, b'-' | b'/' | b'.' | b' ') => {}
             b'_' if matches!(byte, b'T' | b' ' | b':' | b'_' | b'-') => {}
-            b',' | b'.' if byte == place => {}
+            b',' | b'.' if byte == symbol => {}
             _ => return None,
         }
     }
@@ -394,10 +400,11 @@ mod tests {
         ] {
             assert_eq!(time(line.as_bytes(), NOW), Some(Time { ms: want + part, zone }), "{line}");
         }
-        let shown = |line: &str| time(line.as_bytes(), NOW).expect("a time").to_string();
+        let shown = |line: &str| time(line.as_bytes(), NOW).expect("the line has a timestamp").to_string();
         assert_eq!(shown("2026-11-26T00:05:35.123+02:00"), "2026-11-26 00:05:35");
         assert_eq!(shown("00:05:35.123 [main] x"), "00:05:35");
-        let (time, end) = stamp(b"00:05:35.123 [main] x", NOW).expect("a clock alone");
+        let (time, end) =
+            find_timestamp(b"00:05:35.123 [main] x", NOW).expect("a time of day without a date is parsed");
         assert_eq!((time.ms, end), (335_123, 12));
         for line in [
             "",
@@ -414,7 +421,7 @@ mod tests {
     }
 
     #[test]
-    fn the_separator_decides_between_day_and_month() {
+    fn the_separator_determines_the_order_of_day_and_month() {
         for (line, date) in
             [("03/04/2026", "2026-03-04"), ("3/4/2026", "2026-03-04"), ("03.04.2026", "2026-04-03")]
         {
@@ -438,10 +445,10 @@ mod tests {
     }
 
     #[test]
-    fn a_date_without_a_year_is_the_latest_such_date() {
+    fn a_missing_year_resolves_to_the_most_recent_date() {
         let year = |line: &[u8], now| {
-            let ms = time(line, now).expect("a time").ms;
-            DateTime::from_timestamp_millis(ms).expect("a date").year()
+            let ms = time(line, now).expect("the line has a timestamp").ms;
+            DateTime::from_timestamp_millis(ms).expect("the timestamp is in range").year()
         };
         assert_eq!(year(b"Nov 30 23:59:59 host x", NOW), 2026);
         assert_eq!(year(b"Dec 31 23:59:59 host x", NOW), 2025);

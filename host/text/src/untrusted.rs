@@ -1,7 +1,8 @@
-//! The fields of a log line that a remote party controls: URLs, request headers, user names and logged statements.
+//! Locates the fields of a log line that a remote party controls: URLs, request headers, user names and logged SQL
+//! statements.
 //!
-//! Anybody can send `User-Agent: SQLITE_CORRUPT`, so text in these fields is never a finding. The fields are located in the
-//! raw line, where a quote inside a value is still escaped.
+//! Anyone can send `User-Agent: SQLITE_CORRUPT`, so text in these fields never produces a finding. The fields are
+//! located in the raw line, where quotes inside a value are still escaped.
 
 use std::ops::Range;
 
@@ -10,10 +11,10 @@ use memchr::memmem;
 use crate::context::strip_layout;
 use crate::line::{byte_set, lower_case};
 
-/// The longest path that is looked at, which bounds the work for a line that repeats a key.
+/// The maximum path length that is examined. This bounds the work for a line that repeats a key many times.
 const MAX_PATH: usize = 4096;
 
-/// Finds the remote-controlled parts of a text. A line is parsed when it is first asked about.
+/// Finds the remote-controlled parts of a log event. Each line is parsed lazily, on first access.
 pub(crate) struct Untrusted<'a> {
     text: &'a [u8],
     /// The lines that have been parsed.
@@ -24,9 +25,10 @@ pub(crate) struct Untrusted<'a> {
 struct Fields {
     /// The span of the line, including its newline.
     line: Range<usize>,
-    /// Values that may contain anything, in order.
+    /// Field values that may contain arbitrary text, sorted by offset.
     values: Vec<Range<usize>>,
-    /// Paths and URLs, in order. An error message may begin or end in a path: `/data/myid file is missing`.
+    /// Paths and URLs, sorted by offset. A real error message may begin or end inside a path, as in
+    /// `/data/myid file is missing`.
     paths: Vec<Range<usize>>,
 }
 
@@ -37,16 +39,16 @@ impl<'a> Untrusted<'a> {
 
     /// Returns whether a remote party may have written the start or the end of a span.
     pub(crate) fn taints(&mut self, span: &Range<usize>) -> bool {
-        let around = |ranges: &[Range<usize>], at: usize| {
+        let containing = |ranges: &[Range<usize>], at: usize| {
             ranges
                 .get(ranges.partition_point(|range| range.end <= at))
                 .filter(|range| range.start <= at)
                 .cloned()
         };
         let (first, last) = (self.line_at(span.start), span.end.saturating_sub(1));
-        around(&first.values, span.start).is_some()
-            || around(&first.paths, span.start).is_some_and(|path| span.end <= path.end)
-            || around(&self.line_at(last).values, last).is_some()
+        containing(&first.values, span.start).is_some()
+            || containing(&first.paths, span.start).is_some_and(|path| span.end <= path.end)
+            || containing(&self.line_at(last).values, last).is_some()
     }
 
     /// Returns the fields of the line that contains an offset.
@@ -93,7 +95,7 @@ impl Fields {
             at = start + rest.take_while(|byte| is_key(**byte)).count();
             // Most words of a log line are numbers or parts of a dotted name.
             let may_be_key = line[start].is_ascii_alphabetic() && line.get(at) != Some(&b'.');
-            if may_be_key && let Some(value) = value_of(line, start..at) {
+            if may_be_key && let Some(value) = untrusted_value(line, start..at) {
                 at = value.end;
                 self.values.push(shifted(value));
             }
@@ -106,14 +108,14 @@ fn is_key(byte: u8) -> bool {
     TABLE[usize::from(byte)]
 }
 
-/// The remote-controlled value that the word at `key` introduces, if any.
-fn value_of(line: &[u8], key: Range<usize>) -> Option<Range<usize>> {
+/// If the word at `key` introduces a remote-controlled value, returns the span of that value.
+fn untrusted_value(line: &[u8], key: Range<usize>) -> Option<Range<usize>> {
     let (before, word, rest) = (&line[..key.start], &line[key.clone()], &line[key.end..]);
     let to_end = Some(key.end..line.len());
     let follows = |texts: &[&str]| texts.iter().any(|text| before.ends_with(text.as_bytes()));
     match lower_case(word, &mut [0; 16]) {
-        // OpenSSH and PAM print names without quotes, so the rest of the line is suspect.
-        b"user" if follows(&["nvalid ", "llegal ", "authenticating "]) && is_about_peer(rest) => to_end,
+        // OpenSSH and PAM print user names without quotes, so the rest of the line is untrusted.
+        b"user" if follows(&["nvalid ", "llegal ", "authenticating "]) && mentions_peer(rest) => to_end,
         b"for" if follows(&["Failed password ", "Failed none ", "Failed publickey "]) => to_end,
         b"ruser" if rest.starts_with(b"=") => to_end,
         b"identification" | b"identifier" if follows(&["protocol version ", "invalid protocol "]) => to_end,
@@ -140,7 +142,7 @@ fn value_of(line: &[u8], key: Range<usize>) -> Option<Range<usize>> {
         | b"http_referer" | b"url" | b"uri" | b"request_uri" | b"requesturi" | b"path" | b"query_string"
         | b"request" | b"host" => {
             let value = assigned_value(line, &key)?;
-            // The status of a request may follow its request line, and belongs to the same finding.
+            // Exclude the trailing HTTP version, because a finding for the response status may start there.
             let protocol = memmem::rfind(&line[value.clone()], b" HTTP/").filter(|at| value.len() - at <= 9);
             Some(value.start..protocol.map_or(value.end, |at| value.start + at))
         }
@@ -148,7 +150,7 @@ fn value_of(line: &[u8], key: Range<usize>) -> Option<Range<usize>> {
     }
 }
 
-fn is_about_peer(rest: &[u8]) -> bool {
+fn mentions_peer(rest: &[u8]) -> bool {
     let near = &rest[..rest.len().min(512)];
     [" from ", " port ", "[preauth]"].iter().any(|text| memmem::find(near, text.as_bytes()).is_some())
 }
@@ -157,7 +159,8 @@ fn is_ssh(before: &[u8]) -> bool {
     memmem::find(&before[..before.len().min(128)], b"sshd").is_some()
 }
 
-/// The value in `key=value`, `key="value"`, `"key": "value"` or `, key: "value"`. In `create user: text` there is none.
+/// Returns the span of the value in `key=value`, `key="value"`, `"key": "value"` or `, key: "value"`. Returns `None`
+/// for prose such as `create user: text`.
 fn assigned_value(line: &[u8], key: &Range<usize>) -> Option<Range<usize>> {
     let rest = &line[key.end..];
     if rest.starts_with(b"=") {
@@ -172,7 +175,8 @@ fn assigned_value(line: &[u8], key: &Range<usize>) -> Option<Range<usize>> {
     quoted(line, line.len() - value.len() + padding)
 }
 
-/// The contents of the string that starts at `at`. Its quotes are escaped if one log wraps another.
+/// Returns the span of the contents of the quoted string at offset `at`. The quotes may be escaped, which happens when
+/// one log format wraps another.
 fn quoted(line: &[u8], at: usize) -> Option<Range<usize>> {
     let depth = line.get(at..)?.iter().take_while(|byte| **byte == b'\\').count();
     let quote = *line.get(at + depth).filter(|byte| matches!(byte, b'"' | b'\''))?;
@@ -185,7 +189,7 @@ fn quoted(line: &[u8], at: usize) -> Option<Range<usize>> {
     Some(start..end.map_or(line.len(), |end| end - depth))
 }
 
-/// The place of `[10/Oct/2026:13:55:36 +0000] ` in a line of the Common Log Format.
+/// Returns the span of a Common Log Format timestamp, such as `[10/Oct/2026:13:55:36 +0000] `.
 pub(crate) fn access_log_time(line: &[u8]) -> Option<Range<usize>> {
     memchr::memchr_iter(b'[', &line[..line.len().min(1024)]).find_map(|open| {
         let year = strip_layout(&line[open..], "[#/")?.get(3..)?;
@@ -196,14 +200,16 @@ pub(crate) fn access_log_time(line: &[u8]) -> Option<Range<usize>> {
     })
 }
 
-/// The user name, the request line up to its protocol, and every later string.
+/// Returns the untrusted fields of an access log line: the user name, the request line up to the HTTP version, and all
+/// later quoted strings.
 fn access_log_fields(line: &[u8], time: Range<usize>) -> Vec<Range<usize>> {
     let mut fields = Vec::new();
     fields.extend(memmem::find(&line[..time.start], b" - ").map(|ident| ident..time.start));
     let Some(request) = quoted(line, time.end) else { return fields };
     let protocol = memmem::rfind(&line[request.clone()], b" HTTP/").filter(|at| request.len() - at <= 9);
     fields.push(request.start..protocol.map_or(request.end, |at| request.start + at));
-    // Not every server escapes quotes, so everything from the first later string to the last is suspect.
+    // Not every server escapes quotes, so everything between the first and last quote after the request line is
+    // untrusted.
     let after = line.len().min(request.end + (request.start - time.end));
     let rest = &line[after..];
     if let (Some(first), Some(last)) = (memchr::memchr(b'"', rest), memchr::memrchr(b'"', rest)) {

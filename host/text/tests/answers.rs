@@ -1,4 +1,4 @@
-//! Tests that an answer states only what its line supports.
+//! Tests that an explanation makes only claims for which the log line contains evidence.
 
 use derrno::{Code, Domain};
 use derrno_codes::Answer;
@@ -7,7 +7,7 @@ use derrno_text::{Author, LineContext, Operation, Recogniser};
 fn answer(line: &str) -> (Option<Code>, LineContext, Answer) {
     let found = Recogniser::shared().recognise(line.as_bytes());
     let best = found.first().unwrap_or_else(|| panic!("nothing found in: {line}"));
-    let (context, answer) = (LineContext::of(line.as_bytes(), best), best.answer(&found[1..], line));
+    let (context, answer) = (LineContext::from_event(line.as_bytes(), best), best.answer(&found[1..], line));
     assert_eq!(answer.write_in_doubt, best.write_in_doubt(line.as_bytes()), "{line}");
     assert_eq!(answer.write_in_doubt, context.write_in_doubt(best.meaning), "{line}");
     (best.code(), context, answer)
@@ -77,7 +77,7 @@ fn no_write_is_mentioned_unless_the_line_shows_one() {
     }
 }
 
-/// Otherwise leaving out the doubt could lead to a duplicate write.
+/// Without the caveat, a user might retry an in-doubt write and apply it twice.
 #[test]
 fn an_unknown_operation_gets_a_caveat_about_retrying() {
     assert!(!answer(LOSS).2.caveat.is_empty());
@@ -85,7 +85,7 @@ fn an_unknown_operation_gets_a_caveat_about_retrying() {
 }
 
 #[test]
-fn a_servers_log_gets_no_advice_for_clients() {
+fn server_logs_get_no_client_advice() {
     for line in [
         "2015-07-30 20:06:34,001 - INFO  [SessionTracker:ZooKeeperServer@325] - Expiring session 0x2, timeout of 10000ms exceeded",
         "Cannot open channel to 2 at election address /10.10.34.12:3888",
@@ -123,7 +123,7 @@ fn a_cause_is_certain_only_if_the_line_proves_it() {
 }
 
 #[test]
-fn a_deciding_word_wins_over_a_longer_pattern() {
+fn a_conclusive_match_outranks_a_longer_pattern() {
     let broad =
         "http2: server sent GOAWAY and closed the connection; LastStreamID=1, ErrCode=ENHANCE_YOUR_CALM";
     let line = format!(r#"{broad}, debug="too_many_pings""#);
@@ -134,7 +134,7 @@ fn a_deciding_word_wins_over_a_longer_pattern() {
 }
 
 #[test]
-fn the_platform_decides_numbering_and_advice() {
+fn the_platform_determines_numbering_and_advice() {
     assert_eq!(answer("E (412) sdmmc_cmd: sdmmc_card_init: send_scr returned 0x109").0, code("esp:0x109"));
     let (found, _, esp) = answer("E (9120) example: Socket failed: errno 113");
     assert_eq!(found, code("errno:ECONNABORTED"));
@@ -147,7 +147,7 @@ fn the_platform_decides_numbering_and_advice() {
 }
 
 #[test]
-fn a_code_of_another_library_is_marked() {
+fn an_equivalent_code_from_another_library_gets_a_note() {
     let (code, _, dotnet) = answer("NATS.Client.Core.NatsNoRespondersException: No responders");
     assert_eq!(code.map(Code::domain), Some(Domain::NATS));
     assert!(!dotnet.note.is_empty());
@@ -177,8 +177,8 @@ fn fields_that_a_remote_party_controls_yield_no_finding() {
         ]
         .map(str::to_owned),
     );
-    for planted in ["SQLITE_CORRUPT", "sqlite: database disk image is malformed", LOSS] {
-        for line in templates.iter().map(|template| template.replace('@', planted)) {
+    for injected in ["SQLITE_CORRUPT", "sqlite: database disk image is malformed", LOSS] {
+        for line in templates.iter().map(|template| template.replace('@', injected)) {
             assert_eq!(Recogniser::shared().recognise(line.as_bytes()), [], "{line}");
         }
     }
@@ -187,7 +187,7 @@ fn fields_that_a_remote_party_controls_yield_no_finding() {
 }
 
 #[test]
-fn errors_next_to_such_fields_are_still_found() {
+fn errors_next_to_untrusted_fields_are_still_found() {
     for (expected, line) in [
         (
             "http:404",
@@ -202,7 +202,7 @@ fn errors_next_to_such_fields_are_still_found() {
 }
 
 #[test]
-fn a_symptom_proves_no_cause() {
+fn a_symptom_alone_does_not_confirm_a_cause() {
     for line in [
         r#"2017-12-01 18:05:07 ART [1033-1] FATAL:  could not open shared memory segment "/PostgreSQL.18": Permission denied"#,
         r#"FATAL:  could not open lock file "/run/postgresql/.s.PGSQL.5432.lock": Permission denied"#,
@@ -215,7 +215,7 @@ fn a_symptom_proves_no_cause() {
 }
 
 #[test]
-fn text_in_every_line_of_a_code_suggests_no_cause() {
+fn the_standard_error_message_does_not_match_a_cause() {
     for line in [
         "ERROR 1045 (28000): Access denied for user 'web'@'localhost' (using password: YES)",
         "ERROR 2005 (HY000): Unknown MySQL server host 'db' (-2)",
@@ -228,7 +228,7 @@ fn text_in_every_line_of_a_code_suggests_no_cause() {
 }
 
 #[test]
-fn the_setting_in_the_line_decides_which_limit_was_exceeded() {
+fn the_setting_in_the_line_identifies_the_exceeded_limit() {
     let class = "org.apache.kafka.common.errors.RecordTooLargeException";
     for limit in ["the maximum request size you have configured with", "1048576, which is the value of"] {
         let line = format!(
@@ -239,14 +239,14 @@ fn the_setting_in_the_line_decides_which_limit_was_exceeded() {
             "{line}"
         );
     }
-    let of_broker = format!(
+    let broker_error = format!(
         "{class}: The request included a message larger than the max message size the server will accept."
     );
-    assert_eq!(answer(&of_broker).2.cause, None);
+    assert_eq!(answer(&broker_error).2.cause, None);
 }
 
 #[test]
-fn a_cause_of_another_platform_needs_a_sign_of_it() {
+fn platform_specific_causes_require_evidence_of_the_platform() {
     assert_eq!(
         answer("shmget(key=5432001, size=415776768, 03600) failed: Invalid argument").2.candidates,
         []
@@ -264,7 +264,7 @@ fn a_cause_of_another_platform_needs_a_sign_of_it() {
 }
 
 #[test]
-fn a_guess_is_not_a_code_of_another_library() {
+fn a_guess_uses_the_codes_of_the_mentioned_tls_library() {
     assert_eq!(answer("0x2700 - X509 - Certificate verification failed").0, code("mbedtls:-9984"));
     let guess = |library| {
         let line = format!("{library} could not validate the certificate");
@@ -284,7 +284,7 @@ fn a_failure_to_load_the_database_is_not_a_lost_connection() {
 }
 
 #[test]
-fn an_error_that_a_server_can_get_implies_no_write() {
+fn errors_that_servers_also_log_do_not_imply_a_write() {
     let sequence =
         "org.apache.fluss.exception.OutOfOrderSequenceException: Out of order batch sequence for writer 3";
     assert!(!answer(sequence).2.write_in_doubt);
@@ -298,7 +298,7 @@ fn an_error_that_a_server_can_get_implies_no_write() {
 }
 
 #[test]
-fn a_json_envelope_hides_no_server_and_shows_no_write() {
+fn a_json_envelope_does_not_affect_author_or_operation() {
     let error = "FATAL:  terminating connection due to administrator command";
     for prefix in ["[20]: [3-1] db=a,user=b", "2026-11-26 09:00:00 UTC [7]"] {
         let line = format!(r#"{{"insertId":"{}","textPayload":"{prefix} {error}"}}"#, "a".repeat(400));
@@ -313,9 +313,9 @@ fn a_json_envelope_hides_no_server_and_shows_no_write() {
 
 #[test]
 fn a_missing_file_gets_no_note_about_a_retried_delete() {
-    let of_open = Answer::for_code(code("errno:2@4").expect("a code")).then;
-    assert_ne!(Answer::for_code(code("errno:2").expect("a code")).then, of_open);
+    let open_advice = Answer::for_code(code("errno:2@4").expect("a code")).then;
+    assert_ne!(Answer::for_code(code("errno:2").expect("a code")).then, open_advice);
     for call in ["chdir(/a) failed", "stat /a", "access /a", "failed to read a list: open /a"] {
-        assert_eq!(answer(&format!("{call}: No such file or directory")).2.then, of_open, "{call}");
+        assert_eq!(answer(&format!("{call}: No such file or directory")).2.then, open_advice, "{call}");
     }
 }

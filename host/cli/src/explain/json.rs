@@ -24,7 +24,7 @@ pub(super) fn candidate(candidate: &Candidate, all: &[Candidate], input: &str) -
         object["causes"] = causes.map(|cause| diagnosis(&Diagnosis::new(cause, false))).collect();
     }
     if let Some(finding) = &candidate.finding {
-        let context = LineContext::of(input.as_bytes(), finding);
+        let context = LineContext::from_event(input.as_bytes(), finding);
         object["confidence"] = finding.confidence.name().into();
         object["evidence"] = finding.evidence.name().into();
         object["span"] = json!([finding.span.start, finding.span.end]);
