@@ -8,11 +8,11 @@ use derrno::Severity;
 
 use crate::example::line_at;
 
-/// A level must start within this many bytes of a text line, or of a JSON object.
-const HEAD: usize = 160;
-const JSON_HEAD: usize = 4096;
+/// The number of bytes that are searched for a level in a plain-text line and in a JSON object, respectively.
+const MAX_HEADER_LEN: usize = 160;
+const MAX_JSON_LEN: usize = 4096;
 
-/// Every line at WARN or above contains one of these. A SIMD search for them skips most lines without parsing them.
+/// Every line at WARN or above contains one of these strings. A SIMD search for them skips most lines without parsing.
 #[rustfmt::skip]
 const HINTS: &[&str] = &[
     "WARN", "Warn", "warn", "WRN", "wrn", "ERR", "Err", "err", "FATA", "Fata", "fata", "FTL", "CRIT", "Crit", "crit",
@@ -26,7 +26,7 @@ const MESSAGE_KEYS: &[&str] = &["\"msg\"", "\"message\"", "\"MESSAGE\""];
 /// The level of a line, and the position of its message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Level {
-    /// [`Severity::INFO`] also stands for the levels below it.
+    /// Levels below INFO are also reported as [`Severity::INFO`].
     pub(crate) severity: Severity,
     pub(crate) message: Range<usize>,
 }
@@ -56,43 +56,43 @@ pub(crate) fn searcher<T: AsRef<[u8]>>(patterns: impl IntoIterator<Item = T>) ->
     searcher.expect("a few short patterns fit in an automaton")
 }
 
-/// Returns the level of a line. Only the first level counts, so `INFO status is ERROR` is not an error.
+/// Returns the level of a line. Only the first level name is used, so `INFO status is ERROR` is not an error.
 pub(crate) fn level(line: &[u8]) -> Option<Level> {
     let line = line.trim_ascii_end();
     match line {
-        // A frame of a stack trace.
+        // Stack frames have no level.
         [b'\t', ..] | [b' ', b' ', b' ', ..] => None,
-        [b'{', ..] => json(&line[..line.len().min(JSON_HEAD)]),
-        _ => text(line),
+        [b'{', ..] => parse_json(&line[..line.len().min(MAX_JSON_LEN)]),
+        _ => parse_text(line),
     }
 }
 
-fn json(line: &[u8]) -> Option<Level> {
-    let severity = match LEVEL_KEYS.iter().find_map(|key| value(line, key)).map(|value| &line[value]) {
+fn parse_json(line: &[u8]) -> Option<Level> {
+    let severity = match LEVEL_KEYS.iter().find_map(|key| json_value(line, key)).map(|value| &line[value]) {
         // pino and Bunyan
         Some(b"40") => Severity::WARNING,
         Some(b"50") => Severity::ERROR,
         Some(b"60") => Severity::FATAL,
-        Some(name) => named(name)?,
+        Some(name) => severity_from_name(name)?,
         // journald
-        None => match value(line, "\"PRIORITY\"").map(|value| &line[value]) {
+        None => match json_value(line, "\"PRIORITY\"").map(|value| &line[value]) {
             Some(b"0" | b"1" | b"2") => Severity::FATAL,
             Some(b"3") => Severity::ERROR,
             Some(b"4") => Severity::WARNING,
             // Docker and journald wrap a line that may have its own level.
             _ => {
-                let inner = value(line, "\"log\"").or_else(|| value(line, "\"MESSAGE\""))?;
-                let Level { severity, message } = text(&line[inner.clone()])?;
+                let inner = json_value(line, "\"log\"").or_else(|| json_value(line, "\"MESSAGE\""))?;
+                let Level { severity, message } = parse_text(&line[inner.clone()])?;
                 return Some(Level { severity, message: inner.start + message.start..inner.end });
             }
         },
     };
-    let message = MESSAGE_KEYS.iter().find_map(|key| value(line, key)).unwrap_or(0..line.len());
+    let message = MESSAGE_KEYS.iter().find_map(|key| json_value(line, key)).unwrap_or(0..line.len());
     Some(Level { severity, message })
 }
 
 /// Finds the value of a JSON key, without its quotes.
-fn value(line: &[u8], key: &str) -> Option<Range<usize>> {
+fn json_value(line: &[u8], key: &str) -> Option<Range<usize>> {
     let after_key = memchr::memmem::find(line, key.as_bytes())? + key.len();
     let rest = line[after_key..].trim_ascii_start().strip_prefix(b":")?.trim_ascii_start();
     let start = line.len() - rest.len();
@@ -103,16 +103,17 @@ fn value(line: &[u8], key: &str) -> Option<Range<usize>> {
     Some(start + 1..start + 1 + len.unwrap_or(string.len()))
 }
 
-fn text(line: &[u8]) -> Option<Level> {
-    let start = after_colour(line, 0);
-    let (severity, end) =
-        initial(&line[start..]).map(|(severity, len)| (severity, start + len)).or_else(|| word(line))?;
+fn parse_text(line: &[u8]) -> Option<Level> {
+    let start = skip_colour(line, 0);
+    let (severity, end) = parse_letter_level(&line[start..])
+        .map(|(severity, len)| (severity, start + len))
+        .or_else(|| find_level_name(line))?;
     Some(Level { severity, message: message_start(line, end)..line.len() })
 }
 
-/// Parses the one-letter level of klog (`E1126 00:05:35.1 7 x.go:1] `) and ESP-IDF (`E (12345) `), and returns the
-/// length of that header.
-fn initial(line: &[u8]) -> Option<(Severity, usize)> {
+/// Parses the one-letter level used by klog (`E1126 00:05:35.1 7 x.go:1] `) and ESP-IDF (`E (12345) `). Returns the
+/// severity and the length of the header.
+fn parse_letter_level(line: &[u8]) -> Option<(Severity, usize)> {
     let (severity, rest) = match line.split_first()? {
         (b'I' | b'D' | b'V', rest) => (Severity::INFO, rest),
         (b'W', rest) => (Severity::WARNING, rest),
@@ -125,20 +126,20 @@ fn initial(line: &[u8]) -> Option<(Severity, usize)> {
         [b'0' | b'1', b'0'..=b'9', b'0'..=b'3', b'0'..=b'9', b' ', ..] => b']',
         _ => return None,
     };
-    Some((severity, memchr::memchr(close, &line[..line.len().min(HEAD)])? + 1))
+    Some((severity, memchr::memchr(close, &line[..line.len().min(MAX_HEADER_LEN)])? + 1))
 }
 
-/// Finds the first word that is a level, and returns where it ends.
-fn word(line: &[u8]) -> Option<(Severity, usize)> {
+/// Finds the first level name in a line, and returns its severity and end offset.
+fn find_level_name(line: &[u8]) -> Option<(Severity, usize)> {
     let mut at = 0;
-    while at < line.len().min(HEAD) {
+    while at < line.len().min(MAX_HEADER_LEN) {
         if !line[at].is_ascii_alphanumeric() {
-            at = after_colour(line, at).max(at + 1);
+            at = skip_colour(line, at).max(at + 1);
             continue;
         }
         let start = at;
-        at += line[at..].iter().take(HEAD).take_while(|b| b.is_ascii_alphanumeric()).count();
-        if let Some(severity) = named(&line[start..at])
+        at += line[at..].iter().take(MAX_HEADER_LEN).take_while(|b| b.is_ascii_alphanumeric()).count();
+        if let Some(severity) = severity_from_name(&line[start..at])
             && is_level(&line[..start], &line[start..at], &line[at..])
         {
             return Some((severity, at));
@@ -147,7 +148,8 @@ fn word(line: &[u8]) -> Option<(Severity, usize)> {
     None
 }
 
-/// Whether a word such as `error` is used as a level, and is not part of a sentence, a name or a path.
+/// Returns `true` if a word such as `error` is used as a log level, rather than as part of a sentence, an identifier or
+/// a path.
 fn is_level(before: &[u8], word: &[u8], after: &[u8]) -> bool {
     if before.ends_with(b"level=") || before.ends_with(b"level=\"") || before.ends_with(b"lvl=") {
         return true;
@@ -171,7 +173,7 @@ fn is_level(before: &[u8], word: &[u8], after: &[u8]) -> bool {
 }
 
 /// Maps the name of a level to a severity, ignoring case.
-fn named(word: &[u8]) -> Option<Severity> {
+fn severity_from_name(word: &[u8]) -> Option<Severity> {
     if word.len() < 3 || !word[0].is_ascii_alphabetic() {
         return None;
     }
@@ -191,8 +193,8 @@ fn named(word: &[u8]) -> Option<Severity> {
 
 /// Skips the punctuation and the bracketed fields, such as the thread, between the level and the message.
 fn message_start(line: &[u8], mut at: usize) -> usize {
-    let head = &line[..line.len().min(at + 2 * HEAD)];
-    // Many log4j layouts end with `[thread] - `, and logfmt names its message.
+    let head = &line[..line.len().min(at + 2 * MAX_HEADER_LEN)];
+    // In many log4j layouts the message follows `[thread] - `, and in logfmt it follows `msg=`.
     for separator in [&b"] - "[..], b" msg="] {
         let mut ends =
             memchr::memchr_iter(separator[separator.len() - 2], &head[at..]).map(|end| at + end + 2);
@@ -209,7 +211,7 @@ fn message_start(line: &[u8], mut at: usize) -> usize {
             _ if depth > 0 => {}
             _ => return at,
         }
-        at = after_colour(head, at).max(at + 1);
+        at = skip_colour(head, at).max(at + 1);
         if depth == 0 {
             outside = at;
         }
@@ -218,7 +220,7 @@ fn message_start(line: &[u8], mut at: usize) -> usize {
 }
 
 /// Skips the ANSI colour sequence at `at`, if there is one.
-fn after_colour(line: &[u8], at: usize) -> usize {
+fn skip_colour(line: &[u8], at: usize) -> usize {
     match &line[at..] {
         [0x1b, b'[', rest @ ..] => {
             rest.iter().take(16).position(|b| *b == b'm').map_or(at, |len| at + len + 3)
@@ -231,7 +233,8 @@ fn after_colour(line: &[u8], at: usize) -> usize {
 mod tests {
     use super::*;
 
-    /// Returns the severity and the message. The line is not the first of its block, so it must also match a hint.
+    /// Returns the severity and the message. The line is placed second in its block, so that it must pass the `HINTS`
+    /// prefilter.
     fn parse(line: &str) -> Option<(&'static str, String)> {
         let block = format!("first\n{line}\nlast");
         let (range, level) = warnings(block.as_bytes()).next()?;

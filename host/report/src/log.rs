@@ -9,29 +9,30 @@ use crate::input::{FailedInput, decode};
 use crate::redact::printable;
 use crate::summary::{Block, Event, Summary};
 
-/// The most bytes that are buffered. A longer line is scanned in pieces of this size.
-const BLOCK: usize = 1 << 20;
-/// The most bytes that are read at once. The buffer grows by this much, so a small file needs little memory.
-const CHUNK: usize = 64 << 10;
-/// How many bytes are kept before and after the part that is scanned, to show the context of an event.
-const AROUND: usize = 8 << 10;
+/// The maximum size of the buffer. A longer line is scanned in chunks of this size.
+const MAX_BUFFER_LEN: usize = 1 << 20;
+/// The maximum size of a single read. The buffer grows in these increments, so a small file needs little memory.
+const READ_SIZE: usize = 64 << 10;
+/// The number of bytes kept before and after the scanned range, to provide context lines for events.
+const CONTEXT_BYTES: usize = 8 << 10;
 
-/// Controls what a [`Log`] keeps.
+/// Options that control which data a [`Log`] collects.
 #[derive(Clone, Debug)]
 pub struct Options {
-    /// How many events of each code to keep as examples.
+    /// The number of example events to keep for each code.
     pub examples: usize,
-    /// How many lines above and below an example to keep.
+    /// The number of context lines to keep before and after each example.
     pub context: usize,
     /// Selects only the events with this effect, advice, severity or kind.
     pub only: Option<String>,
-    /// The current time in milliseconds since 1970, which supplies the year if a timestamp has none.
+    /// The current time in milliseconds since the Unix epoch. It is used to infer the year of timestamps that have
+    /// none.
     pub now: i64,
-    /// Whether [`Log::take_events`] returns the individual events.
+    /// Whether to collect the individual events for [`Log::take_events`].
     pub events: bool,
-    /// The URL of the site with a page for each code, which the report links to, or `""`.
+    /// The URL of the reference site to which the report links each code, or `""` for no links.
     pub site: String,
-    /// Whether credentials in the lines that are kept stay unmasked.
+    /// Whether to disable the masking of credentials in collected lines.
     pub keep_credentials: bool,
 }
 
@@ -54,11 +55,11 @@ impl Default for Options {
 pub struct Log<'a> {
     scanner: &'a Scanner,
     options: Options,
-    /// The bytes up to `read` have been counted, and those up to `filled` are valid.
+    /// The bytes before offset `processed` have been processed, and the bytes before offset `filled` are valid.
     buffer: Vec<u8>,
-    read: usize,
+    processed: usize,
     filled: usize,
-    /// The number of lines before `read`.
+    /// The number of lines in the current file before offset `processed`.
     line: u64,
     files: Vec<String>,
     failures: Vec<FailedInput>,
@@ -76,7 +77,7 @@ impl<'a> Log<'a> {
             scanner,
             options,
             buffer: Vec::new(),
-            read: 0,
+            processed: 0,
             filled: 0,
             line: 0,
             files: Vec::new(),
@@ -88,9 +89,10 @@ impl<'a> Log<'a> {
         }
     }
 
-    /// Reads a whole input, which may be compressed or in UTF-16, for as long as `proceed` returns `true`.
+    /// Reads and scans a whole input, which may be compressed or encoded in UTF-16. Stops early if `proceed` returns
+    /// `false`.
     ///
-    /// An error is added to [`Log::failures`], and the lines before it are counted.
+    /// If an error occurs, it is added to [`Log::failures`]. Lines that were read before the error are still counted.
     pub fn scan(&mut self, name: &str, source: impl Read, mut proceed: impl FnMut() -> bool) {
         let result = decode(source).and_then(|mut text| {
             self.begin(name);
@@ -112,7 +114,7 @@ impl<'a> Log<'a> {
         self.failures.push(FailedInput { file: printable(name), error: printable(&error.to_string()) });
     }
 
-    /// Returns the inputs that could not be read to their end.
+    /// Returns the inputs that could not be read completely.
     #[must_use]
     pub fn failures(&self) -> &[FailedInput] {
         &self.failures
@@ -122,24 +124,24 @@ impl<'a> Log<'a> {
     pub fn begin(&mut self, name: &str) {
         self.end();
         let name = printable(name);
-        // A followed file starts again after it is truncated.
+        // A followed file is restarted when it is truncated, but must be listed only once.
         if self.files.last() != Some(&name) {
             self.files.push(name);
         }
     }
 
-    /// Adds the next bytes of the file, which must be plain text. They may end anywhere in a line.
+    /// Appends plain-text data to the current file. The data does not have to end at a line boundary.
     pub fn push(&mut self, mut bytes: &[u8]) {
         while let Ok(1..) = self.read(&mut bytes) {}
     }
 
-    /// Reads plain text from `source` once, and returns the number of bytes.
+    /// Performs a single read of plain text from `source`, and returns the number of bytes read.
     ///
     /// # Errors
     ///
-    /// Returns the error of the source.
+    /// Returns an error if reading from `source` fails.
     pub fn read(&mut self, source: &mut impl Read) -> io::Result<usize> {
-        let end = (self.filled + CHUNK).min(BLOCK);
+        let end = (self.filled + READ_SIZE).min(MAX_BUFFER_LEN);
         if self.buffer.len() < end {
             self.buffer.resize(end, 0);
         }
@@ -150,84 +152,87 @@ impl<'a> Log<'a> {
             }
         };
         self.filled += len;
-        if self.filled * 2 >= BLOCK {
-            self.count_complete();
+        if self.filled * 2 >= MAX_BUFFER_LEN {
+            self.process_complete_events();
         }
         Ok(len)
     }
 
-    /// Counts the events that are complete and are followed by enough context.
-    fn count_complete(&mut self) {
-        let fresh = &self.buffer[self.read..self.filled];
-        let end = memchr::memrchr(b'\n', &fresh[..fresh.len().saturating_sub(AROUND)]).map_or(0, |at| at + 1);
-        let end = match last_event(&fresh[..end]) {
-            0 => end, // a single event fills the buffer
+    /// Processes the buffered events that are complete and are followed by enough context.
+    fn process_complete_events(&mut self) {
+        let pending = &self.buffer[self.processed..self.filled];
+        let end = memchr::memrchr(b'\n', &pending[..pending.len().saturating_sub(CONTEXT_BYTES)])
+            .map_or(0, |at| at + 1);
+        let end = match last_event(&pending[..end]) {
+            0 => end, // A single event fills the buffer.
             last => last,
         };
-        self.count(self.read + end);
-        self.make_room();
-        if self.filled == BLOCK {
+        self.process(self.processed + end);
+        self.compact();
+        if self.filled == MAX_BUFFER_LEN {
             self.flush();
         }
-        if self.filled == BLOCK {
-            self.count_piece();
+        if self.filled == MAX_BUFFER_LEN {
+            self.process_line_chunk();
         }
     }
 
-    /// Counts a piece of a line that does not fit in the buffer. An error may lie across the end of the piece, so the
-    /// last bytes are scanned again with the next piece, unless that could count an error twice.
-    fn count_piece(&mut self) {
+    /// Processes one chunk of a line that does not fit in the buffer. An error message may cross the chunk boundary, so
+    /// the last bytes are scanned again with the next chunk, unless that could count an error twice.
+    fn process_line_chunk(&mut self) {
         let (found, lines) = (self.found, self.lines);
-        self.count(self.filled);
-        self.lines = lines; // the line is counted with its last piece
-        let overlap = if self.found == found { AROUND } else { 0 };
-        self.read -= overlap;
+        self.process(self.filled);
+        // A line that is split into chunks is counted once, at its last chunk.
+        self.lines = lines;
+        let overlap = if self.found == found { CONTEXT_BYTES } else { 0 };
+        self.processed -= overlap;
         self.bytes -= overlap as u64;
-        self.make_room();
+        self.compact();
     }
 
-    /// Discards what has been counted, except the context of the next event.
-    fn make_room(&mut self) {
-        let from = self.read.saturating_sub(AROUND);
+    /// Discards the processed bytes, except for those needed as context for the next event.
+    fn compact(&mut self) {
+        let from = self.processed.saturating_sub(CONTEXT_BYTES);
         self.buffer.copy_within(from..self.filled, 0);
         self.filled -= from;
-        self.read -= from;
+        self.processed -= from;
     }
 
-    /// Counts all complete lines without waiting for the rest of the last event. Use it on a log that is still growing.
+    /// Processes all complete lines without waiting for the rest of the last event. Use this when following a growing
+    /// log.
     pub fn flush(&mut self) {
-        if let Some(last) = memchr::memrchr(b'\n', &self.buffer[self.read..self.filled]) {
-            self.count(self.read + last + 1);
-            self.make_room();
+        if let Some(last) = memchr::memrchr(b'\n', &self.buffer[self.processed..self.filled]) {
+            self.process(self.processed + last + 1);
+            self.compact();
         }
     }
 
-    /// Ends the file, and frees the buffer.
+    /// Ends the current file and frees the buffer.
     pub fn end(&mut self) {
-        self.count(self.filled);
-        (self.read, self.filled, self.line) = (0, 0, 0);
+        self.process(self.filled);
+        (self.processed, self.filled, self.line) = (0, 0, 0);
         self.buffer = Vec::new();
     }
 
-    /// Counts the events up to an offset in the buffer.
-    fn count(&mut self, end: usize) {
+    /// Processes the buffered events up to offset `end`.
+    fn process(&mut self, end: usize) {
         let buffer = &self.buffer[..self.filled];
-        let block = Block { files: &self.files, buffer, range: self.read..end, lines_before: self.line };
+        let block = Block { files: &self.files, buffer, range: self.processed..end, lines_before: self.line };
         self.found += self.summary.count(self.scanner, &self.options, &block);
-        let text = &buffer[self.read..end];
+        let text = &buffer[self.processed..end];
         let lines = count_lines(text);
         self.line += lines;
         self.lines += lines + u64::from(text.last().is_some_and(|last| *last != b'\n'));
         self.bytes += text.len() as u64;
-        self.read = end;
+        self.processed = end;
     }
 
-    /// Returns the events since the last call, if [`Options::events`] is set.
+    /// Returns the events found since the last call. The result is empty unless [`Options::events`] is set.
     pub fn take_events(&mut self) -> Vec<Event> {
         std::mem::take(&mut self.summary.events)
     }
 
-    /// Adds the results of other files.
+    /// Merges the results of another `Log` into this one.
     pub fn add(&mut self, other: Log<'_>) {
         self.summary.merge(other.summary, self.files.len(), &self.options);
         self.files.extend(other.files);
@@ -266,13 +271,13 @@ impl<'a> Log<'a> {
         self.found
     }
 
-    /// Returns what was counted.
+    /// Returns the aggregated results.
     #[must_use]
     pub fn summary(&self) -> &Summary {
         &self.summary
     }
 
-    /// Returns the number of credentials that were masked in the lines that were kept.
+    /// Returns the number of credentials that were masked in the collected lines.
     #[must_use]
     pub fn masked(&self) -> u64 {
         self.summary.masked()

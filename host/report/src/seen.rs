@@ -1,4 +1,4 @@
-//! What a log says about one code.
+//! Aggregates the occurrences of a single code in a log.
 
 use derrno::{Code, Severity};
 use derrno_codes::{Answer, Diagnosis, causes};
@@ -6,33 +6,34 @@ use derrno_text::{Confidence, Finding, Meaning};
 
 use crate::tally::Tally;
 
-/// The number of distinct proven causes that are kept for a code.
+/// The maximum number of distinct confirmed causes that are kept for a code.
 const MAX_CAUSES: usize = 5;
 
-/// The events of one code or notice.
+/// The aggregated events for one code or notice.
 #[derive(Clone)]
 pub struct Seen {
-    /// Their counts, times and examples.
+    /// The event counts, timestamps and examples.
     pub tally: Tally,
-    /// The number of events in which the code is certain.
+    /// The number of events in which the code was identified with certainty.
     pub sure: u64,
     /// The number of events that may be a client's write with an unknown outcome.
     pub writes_in_doubt: u64,
     /// The highest level at which an event was logged, or `info` if none was logged at WARN or above.
     pub level: Severity,
-    /// The other codes that the representative event may equally mean.
+    /// Other codes that match the representative event equally well.
     pub others: Vec<Code>,
-    /// The explanation of a representative event: one with a write in doubt if there is any, and preferably one without a
-    /// proven cause, because its advice applies to the code in general.
+    /// The explanation of a representative event. An event with an in-doubt write is preferred. Next, an event without
+    /// a confirmed cause is preferred, because its advice applies to the code in general.
     pub answer: Answer,
-    /// The causes that some of the events prove. Only a sample of the events is examined.
+    /// The causes for which at least one event contains conclusive evidence. Only a sample of the events is examined.
     pub causes: Vec<Diagnosis>,
-    /// How well the event of `answer` represents the others.
+    /// The priority of the representative event: whether it has an in-doubt write, and whether it has no confirmed
+    /// cause.
     priority: (bool, bool),
 }
 
 impl Seen {
-    /// Starts from the explanation of the first event, which is not counted yet.
+    /// Creates an entry from the explanation of the first event. The event itself is not counted yet.
     pub(crate) fn new(best: &Finding, rest: &[Finding], event: &[u8], is_in_doubt: bool) -> Seen {
         let answer = best.answer(rest, &String::from_utf8_lossy(event));
         let is_tied = |other: &&Finding| {
@@ -56,9 +57,9 @@ impl Seen {
     pub(crate) fn record(&mut self, best: &Finding, rest: &[Finding], event: &[u8], is_in_doubt: bool) {
         self.sure += u64::from(best.confidence == Confidence::Sure);
         self.writes_in_doubt += u64::from(is_in_doubt);
-        // Explaining an event takes much longer than finding it.
+        // Explaining an event is much slower than detecting it, so only a sample of the events is explained.
         let is_sampled = (2..=32).contains(&self.tally.count) || self.tally.count.is_multiple_of(251);
-        // A cause comes from the causes of the code or from another finding.
+        // An event can have a cause only if the code has known causes or the event has other findings.
         let may_have_cause =
             |code: Code| !rest.is_empty() || code.row().is_some_and(|row| !causes(&row).is_empty());
         let may_differ = || !self.priority.1 || best.code().is_some_and(may_have_cause);
@@ -80,7 +81,7 @@ impl Seen {
         }
     }
 
-    /// Adds the events of another log, whose first file has the index `first_file` here.
+    /// Merges the events from another log. `first_file` is the index of that log's first file in the merged file list.
     pub(crate) fn merge(&mut self, mut other: Seen, first_file: usize, examples: usize) {
         self.sure += other.sure;
         self.writes_in_doubt += other.writes_in_doubt;
@@ -95,7 +96,7 @@ pub(crate) fn higher(a: Severity, b: Severity) -> Severity {
     if b.number() > a.number() { b } else { a }
 }
 
-/// Returns the code, or the text of a notice.
+/// Returns the display title of a code or notice.
 #[must_use]
 pub fn title(meaning: Meaning) -> String {
     match meaning {
@@ -104,7 +105,7 @@ pub fn title(meaning: Meaning) -> String {
     }
 }
 
-/// Returns what it means if a code keeps recurring, or `""`.
+/// Returns a description of what a persistently recurring code indicates, or `""` if there is none.
 #[must_use]
 pub fn if_persistent(meaning: Meaning) -> &'static str {
     match meaning {

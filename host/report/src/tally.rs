@@ -5,13 +5,14 @@ use derrno_text::Time;
 use crate::example::Example;
 use crate::timeline::Timeline;
 
-/// Each of the first files has its own lane, and all later files share the last one.
+/// The maximum number of timeline lanes. Each file gets its own lane, except that the last lane is shared by all
+/// remaining files.
 pub(crate) const LANES: usize = 16;
 
-/// Events are consecutive if they are at most this many milliseconds apart.
-const MAX_PAUSE: i64 = 60_000;
+/// The maximum gap, in milliseconds, between two events in the same run.
+const MAX_GAP_MS: i64 = 60_000;
 
-/// A range of time, including both ends.
+/// An inclusive time range.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Span {
     /// The earliest time.
@@ -31,12 +32,12 @@ impl Span {
         self.last.ms - self.first.ms
     }
 
-    /// Whether both spans have a date or neither has. Otherwise their times cannot be compared.
+    /// Returns `true` if both spans have a date or neither does. Otherwise their times cannot be compared.
     pub(crate) fn is_comparable(self, other: Span) -> bool {
         self.first.has_date() == other.first.has_date()
     }
 
-    /// Returns the span that covers both. If only one has a date, the other is ignored.
+    /// Returns the smallest span that covers both spans. If only one span has a date, the other is ignored.
     pub(crate) fn union(self, other: Span) -> Span {
         if !self.is_comparable(other) {
             return if self.first.has_date() { self } else { other };
@@ -47,7 +48,7 @@ impl Span {
         }
     }
 
-    /// Extends an optional span so that it covers this one.
+    /// Extends `span` to cover `self`, or sets it to `self` if it is `None`.
     pub(crate) fn add_to(self, span: &mut Option<Span>) {
         *span = Some(span.map_or(self, |span| span.union(self)));
     }
@@ -63,9 +64,10 @@ pub(crate) struct Lane {
 }
 
 impl Lane {
-    /// Extends the span, and returns whether those times belong on the timeline.
-    fn cover(&mut self, span: Span) -> bool {
-        if self.span.is_some_and(|own| !own.is_comparable(span)) {
+    /// Extends the lane's span to cover `span`. Returns `false` if `span` is ignored because it has no date but the
+    /// lane's span does. The first span with a date resets a timeline without dates.
+    fn extend_span(&mut self, span: Span) -> bool {
+        if self.span.is_some_and(|current| !current.is_comparable(span)) {
             if !span.first.has_date() {
                 return false;
             }
@@ -76,17 +78,17 @@ impl Lane {
     }
 }
 
-/// How often and when something was logged, with examples.
+/// The counts, timestamps and examples for a group of events.
 #[derive(Clone, Default)]
 pub struct Tally {
     /// The number of events.
     pub count: u64,
-    /// The first event, and others that are spread evenly over the log.
+    /// The first event, followed by a sample of events that are spread evenly over the log.
     pub examples: Vec<Example>,
     pub(crate) lanes: Vec<Lane>,
-    /// One event in 2 to this power becomes an example.
-    thinned: u32,
-    /// The current run of consecutive events, and the longest one.
+    /// The base-2 logarithm of the sampling interval for examples.
+    sampling_shift: u32,
+    /// The span and event count of the current run of closely spaced events.
     run: Option<(Span, u64)>,
     longest_run: Option<Span>,
 }
@@ -98,18 +100,18 @@ impl Tally {
         let lane = self.lane(file);
         lane.count += 1;
         let Some(time) = time else { return };
-        if !lane.cover(Span::at(time)) {
+        if !lane.extend_span(Span::at(time)) {
             return;
         }
         lane.timeline.add(time.ms);
         let (run, count) = match self.run {
-            Some((run, count)) if (time.ms - run.last.ms).abs() <= MAX_PAUSE => {
+            Some((run, count)) if (time.ms - run.last.ms).abs() <= MAX_GAP_MS => {
                 (run.union(Span::at(time)), count + 1)
             }
             _ => (Span::at(time), 1),
         };
         self.run = Some((run, count));
-        if count >= 5 && run.length() >= MAX_PAUSE {
+        if count >= 5 && run.length() >= MAX_GAP_MS {
             self.keep_longer_run(run);
         }
     }
@@ -135,40 +137,42 @@ impl Tally {
         self.lanes.iter().filter_map(|lane| lane.span).reduce(Span::union)
     }
 
-    /// Returns the longest period in which the event kept recurring: at least five times over at least a minute, and
-    /// never more than a minute apart. Scattered events have no such period.
+    /// Returns the longest period in which the event recurred continuously: at least five times over at least a minute,
+    /// with no gap longer than a minute. Returns `None` if there is no such period.
     #[must_use]
     pub fn persisted(&self) -> Option<Span> {
         self.longest_run
     }
 
-    /// Offers the event that was just counted as an example, of which at most `limit` are kept.
+    /// Stores the most recently counted event as an example if it falls on the sampling interval. At most `limit`
+    /// examples are kept.
     pub(crate) fn sample(&mut self, limit: usize, example: impl FnOnce() -> Example) {
         let is_wanted = match limit {
             0 | 1 => self.examples.len() < limit,
-            _ => (self.count - 1).trailing_zeros() >= self.thinned,
+            _ => (self.count - 1).trailing_zeros() >= self.sampling_shift,
         };
         if is_wanted {
             self.examples.push(example());
             if self.examples.len() > limit {
-                self.thinned += 1;
-                self.thin();
+                self.sampling_shift += 1;
+                self.halve_examples();
             }
         }
     }
 
     /// Drops every second example.
-    fn thin(&mut self) {
+    fn halve_examples(&mut self) {
         self.examples = std::mem::take(&mut self.examples).into_iter().step_by(2).collect();
     }
 
-    /// Adds another tally, whose first file has the index `first_file` here.
+    /// Merges another tally into this one. `first_file` is the index of that tally's first file in the merged file
+    /// list.
     pub(crate) fn merge(&mut self, other: Tally, first_file: usize, limit: usize) {
         self.count += other.count;
         for theirs in other.lanes {
             let ours = self.lane(first_file + theirs.index);
             ours.count += theirs.count;
-            if theirs.span.is_some_and(|span| ours.cover(span)) {
+            if theirs.span.is_some_and(|span| ours.extend_span(span)) {
                 ours.timeline.merge(theirs.timeline);
             }
         }
@@ -177,7 +181,7 @@ impl Tally {
         }
         self.examples.extend(other.examples.into_iter().take(limit));
         while self.examples.len() > limit.max(1) {
-            self.thin();
+            self.halve_examples();
         }
     }
 }

@@ -1,8 +1,10 @@
 //! Groups unrecognised lines into templates with the Drain algorithm (He et al., ICWS 2017).
 //!
-//! Lines are compared only with templates of the same level, length and first word. A line joins the most similar
-//! template, whose differing words become wildcards. The `logdrain` crate reads the system clock, which a browser does
-//! not provide, and `drain3` rejects new templates once it is full, so neither is used.
+//! A line is compared only with templates that have the same level, word count and first word. The line is assigned to
+//! the most similar template, and the words that differ become wildcards.
+//!
+//! Existing crates are unsuitable: `logdrain` reads the system clock, which is unavailable in a browser, and `drain3`
+//! rejects new templates once it is full.
 
 use std::cmp::Reverse;
 use std::collections::HashMap;
@@ -13,7 +15,7 @@ use crate::tally::Tally;
 use crate::{Options, redact};
 
 const WILDCARD: &str = "<*>";
-/// A line joins a template if at least this percentage of their words are equal.
+/// The minimum percentage of equal words for a line to match a template.
 const MIN_SIMILARITY: usize = 70;
 /// Only the start of a message is compared.
 const MAX_BYTES: usize = 512;
@@ -27,7 +29,7 @@ const MAX_EXAMPLES: usize = 4;
 pub struct Template {
     /// The level at which the lines were logged.
     pub severity: Severity,
-    /// Their counts, times and examples.
+    /// The line counts, timestamps and examples.
     pub tally: Tally,
     words: Vec<String>,
 }
@@ -46,12 +48,12 @@ pub(crate) struct Templates {
     templates: Vec<Template>,
     /// Maps the [`fingerprint`] of a message to its template, so that most lines are never split into words.
     cache: HashMap<u64, usize>,
-    /// The lines of rare templates that were dropped to bound memory.
+    /// Counts the lines whose templates were evicted to limit memory use.
     pub(crate) dropped: Tally,
 }
 
 impl Templates {
-    /// Returns how many examples each template keeps.
+    /// Returns the maximum number of examples per template.
     pub(crate) fn example_limit(options: &Options) -> usize {
         options.examples.min(MAX_EXAMPLES)
     }
@@ -60,7 +62,7 @@ impl Templates {
     pub(crate) fn tally(&mut self, severity: Severity, message: &[u8], options: &Options) -> &mut Tally {
         let key = fingerprint(severity, &message[..message.len().min(MAX_BYTES)]);
         let index = self.cache.get(&key).copied().unwrap_or_else(|| {
-            // Credentials are masked first, because a wildcard could replace the word that identifies one.
+            // Mask credentials first, because a wildcard could replace the keyword that identifies a credential.
             let (text, _) = redact(&message[..message.len().min(4 * MAX_BYTES)], options.keep_credentials);
             let text = without_package(&text[..text.floor_char_boundary(MAX_BYTES)]);
             let index =
@@ -101,7 +103,7 @@ impl Templates {
         self.templates.len() - 1
     }
 
-    /// Drops the less common half of the templates. Their lines are still counted.
+    /// Evicts the less frequent half of the templates. Their lines are still counted in `dropped`.
     fn drop_rare(&mut self) {
         self.cache.clear();
         self.templates.sort_by_key(|template| Reverse((template.tally.count, template.severity.number())));
@@ -110,7 +112,8 @@ impl Templates {
         }
     }
 
-    /// Adds the templates of another log, whose first file has the index `first_file` here.
+    /// Merges the templates from another log. `first_file` is the index of that log's first file in the merged file
+    /// list.
     pub(crate) fn merge(&mut self, other: Templates, first_file: usize, options: &Options) {
         self.dropped.merge(other.dropped, first_file, 0);
         for Template { severity, tally, words } in other.templates {
@@ -123,8 +126,8 @@ impl Templates {
         &self.templates
     }
 
-    /// Returns at most `limit` templates, the most severe first. They are the most common ones, except that a third of
-    /// the places go to the most severe, so that frequent warnings cannot hide a rare error.
+    /// Returns at most `limit` templates, the most severe first. Templates are selected by frequency, but a third of
+    /// the slots are reserved for the most severe templates, so that frequent warnings cannot hide a rare error.
     pub(crate) fn top(&self, limit: usize) -> Vec<&Template> {
         let by_severity = |template: &&Template| Reverse((template.severity.number(), template.tally.count));
         let mut top: Vec<_> = self.templates.iter().collect();

@@ -1,71 +1,72 @@
-//! A histogram over time whose size does not depend on the length of the log.
+//! A time histogram whose memory use does not depend on the length of the log.
 
-/// The narrowest step, in milliseconds. Wider steps are obtained by doubling it.
-const NARROWEST: i64 = 125;
-/// The maximum number of non-empty steps.
-const MAX_STEPS: usize = 512;
+/// The initial bucket width in milliseconds. The width doubles whenever there are too many buckets.
+const MIN_BUCKET_MS: i64 = 125;
+/// The maximum number of non-empty buckets.
+const MAX_BUCKETS: usize = 512;
 
-/// Sorted pairs of a step number and a count. Empty steps are omitted.
+/// A sparse histogram, stored as sorted pairs of a bucket index and a count.
 #[derive(Clone, Default)]
 pub(crate) struct Timeline {
-    doubled: u32,
+    doublings: u32,
     counts: Vec<(i64, u64)>,
 }
 
 impl Timeline {
-    /// Returns the length of a step in milliseconds.
+    /// Returns the bucket width in milliseconds.
     pub(crate) fn step(&self) -> i64 {
-        NARROWEST << self.doubled
+        MIN_BUCKET_MS << self.doublings
     }
 
     /// Counts an event.
     pub(crate) fn add(&mut self, ms: i64) {
         self.insert(ms.div_euclid(self.step()), 1);
-        while self.counts.len() > MAX_STEPS {
-            self.double();
+        while self.counts.len() > MAX_BUCKETS {
+            self.double_width();
         }
     }
 
-    fn insert(&mut self, step: i64, count: u64) {
-        // Logs are usually in order.
+    fn insert(&mut self, bucket: i64, count: u64) {
+        // Timestamps are usually in order, so check the last bucket first.
         match self.counts.last_mut() {
-            Some(last) if last.0 == step => last.1 += count,
-            Some(last) if last.0 > step => match self.counts.binary_search_by_key(&step, |one| one.0) {
+            Some(last) if last.0 == bucket => last.1 += count,
+            Some(last) if last.0 > bucket => match self.counts.binary_search_by_key(&bucket, |one| one.0) {
                 Ok(at) => self.counts[at].1 += count,
-                Err(at) => self.counts.insert(at, (step, count)),
+                Err(at) => self.counts.insert(at, (bucket, count)),
             },
-            _ => self.counts.push((step, count)),
+            _ => self.counts.push((bucket, count)),
         }
     }
 
-    fn double(&mut self) {
-        self.doubled += 1;
-        for (step, count) in std::mem::take(&mut self.counts) {
-            self.insert(step.div_euclid(2), count);
+    fn double_width(&mut self) {
+        self.doublings += 1;
+        for (bucket, count) in std::mem::take(&mut self.counts) {
+            self.insert(bucket.div_euclid(2), count);
         }
     }
 
-    /// Adds another timeline.
+    /// Merges another timeline into this one.
     pub(crate) fn merge(&mut self, mut other: Timeline) {
-        while self.doubled < other.doubled {
-            self.double();
+        while self.doublings < other.doublings {
+            self.double_width();
         }
-        while other.doubled < self.doubled {
-            other.double();
+        while other.doublings < self.doublings {
+            other.double_width();
         }
-        for (step, count) in other.counts {
-            self.insert(step, count);
+        for (bucket, count) in other.counts {
+            self.insert(bucket, count);
         }
-        while self.counts.len() > MAX_STEPS {
-            self.double();
+        while self.counts.len() > MAX_BUCKETS {
+            self.double_width();
         }
     }
 
-    /// Returns the start of each non-empty step and its count. `step` must be the step of this timeline or a wider one.
+    /// Returns the start time and count of each non-empty bucket, for a bucket width of `step`. `step` must be this
+    /// timeline's bucket width multiplied by a power of two.
     pub(crate) fn counts(&self, step: i64) -> Vec<(i64, u64)> {
         let mut timeline = self.clone();
         while timeline.step() < step {
-            timeline.double();
+            timeline.double_width();
         }
         timeline.counts.into_iter().map(|(at, count)| (at * step, count)).collect()
     }
@@ -76,7 +77,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_long_period_has_a_bounded_number_of_steps() {
+    fn a_long_period_has_a_bounded_number_of_buckets() {
         let (mut long, mut short) = (Timeline::default(), Timeline::default());
         // Half of the events are out of order.
         for i in 0..50_000 {
