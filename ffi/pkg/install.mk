@@ -7,9 +7,11 @@ BINDIR ?= $(PREFIX)/bin
 MANDIR ?= $(PREFIX)/share/man
 DOCDIR ?= $(PREFIX)/share/doc/derrno
 TOOL ?= $(BUILD)/release/derrno
-.PHONY: install $(BUILD)/release/derrno install-files uninstall deb
+.PHONY: install install-lib $(BUILD)/release/derrno install-files install-lib-files uninstall deb
 
-install: lib $(TOOL) install-files ## install headers, libraries, the tool and manuals under PREFIX=/usr/local; also accepts SYSTEMS
+install: lib $(TOOL) install-files ## install the C library, the tool and their manuals under PREFIX=/usr/local; also accepts SYSTEMS
+install-lib: lib install-lib-files ## like `make install`, but without the tool, which takes much longer to build
+install install-lib:
 	@test -n "$(DESTDIR)" || ldconfig 2>/dev/null || true
 
 $(BUILD)/release/derrno:
@@ -19,14 +21,13 @@ NOTICES = $(CLIB)/THIRD-PARTY-LICENSES
 $(NOTICES): Cargo.lock ffi/pkg/third-party-licenses
 	CARGO="$(CARGO)" ffi/pkg/third-party-licenses $@
 
-# Installs the files without building them. All paths in them are relative, so the installed tree can be moved.
+# These two targets install the files without building them. All paths in them are relative, so the installed tree can be moved.
 from = $(shell realpath -m --relative-to=$(1) $(2))
 FILLED = sed -e 's,@VERSION@,$(VERSION),' -e 's,@PREFIX_FROM_PC@,$(call from,$(LIBDIR)/pkgconfig,$(PREFIX)),' \
 	-e 's,@INCLUDEDIR_FROM_PC@,$(call from,$(LIBDIR)/pkgconfig,$(INCLUDEDIR)),' \
 	-e 's,@INCLUDEDIR_FROM_LIB@,$(call from,$(LIBDIR),$(INCLUDEDIR)),'
-install-files: $(NOTICES)
-	install -d $(DESTDIR)$(LIBDIR)/pkgconfig $(DESTDIR)$(LIBDIR)/cmake/derrno $(DESTDIR)$(BINDIR) \
-		$(DESTDIR)$(MANDIR)/man1 $(DESTDIR)$(MANDIR)/man3 $(DESTDIR)$(DOCDIR)
+install-lib-files:
+	install -d $(DESTDIR)$(LIBDIR)/pkgconfig $(DESTDIR)$(LIBDIR)/cmake/derrno $(DESTDIR)$(MANDIR)/man3 $(DESTDIR)$(DOCDIR)
 	while read -r header; do install -D -m 644 include/$$header $(DESTDIR)$(INCLUDEDIR)/$$header || exit; done < $(CLIB)/headers
 	install -m 644 $(CLIB)/libderrno.a $(DESTDIR)$(LIBDIR)
 	install -m 755 $(CLIB)/libderrno.so $(DESTDIR)$(LIBDIR)/libderrno.so.$(VERSION)
@@ -35,13 +36,18 @@ install-files: $(NOTICES)
 	$(FILLED) ffi/pkg/derrno.pc.in > $(DESTDIR)$(LIBDIR)/pkgconfig/derrno.pc
 	$(FILLED) ffi/pkg/derrno-config.cmake.in > $(DESTDIR)$(LIBDIR)/cmake/derrno/derrno-config.cmake
 	$(FILLED) ffi/pkg/derrno-config-version.cmake.in > $(DESTDIR)$(LIBDIR)/cmake/derrno/derrno-config-version.cmake
+	install -m 644 ffi/pkg/derrno.3 $(DESTDIR)$(MANDIR)/man3
+	install -m 644 LICENSE README.md CHANGELOG.md $(DESTDIR)$(DOCDIR)
+
+install-files: install-lib-files $(NOTICES)
+	install -d $(DESTDIR)$(BINDIR) $(DESTDIR)$(MANDIR)/man1
 	install -m 755 $(TOOL) $(DESTDIR)$(BINDIR)
 	$(TOOL) man > $(DESTDIR)$(MANDIR)/man1/derrno.1
-	install -m 644 ffi/pkg/derrno.3 $(DESTDIR)$(MANDIR)/man3
-	install -m 644 LICENSE $(NOTICES) README.md CHANGELOG.md $(DESTDIR)$(DOCDIR)
+	install -m 644 $(NOTICES) $(DESTDIR)$(DOCDIR)
 
 uninstall: ## remove what `make install` installed; use the same PREFIX and DESTDIR
-	@there=$$(mktemp -d) && $(MAKE) -s install-files DESTDIR=$$there && \
+	rm -f $(DESTDIR)$(BINDIR)/derrno $(DESTDIR)$(MANDIR)/man1/derrno.1 $(DESTDIR)$(DOCDIR)/$(notdir $(NOTICES))
+	@there=$$(mktemp -d) && $(MAKE) -s install-lib-files DESTDIR=$$there && \
 		(cd $$there && find . ! -type d) | sed 's,^\.,,' | while read -r file; do rm -f "$(DESTDIR)$$file"; done && \
 		find $(DESTDIR)$(INCLUDEDIR)/derrno $(DESTDIR)$(LIBDIR)/cmake/derrno $(DESTDIR)$(DOCDIR) -type d -empty -delete && rm -r $$there
 
