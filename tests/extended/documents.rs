@@ -37,7 +37,7 @@ fn c_guide_sqlite_programs_store_each_row_once() {
         stdout(Command::new(python()).current_dir(&out).args(["-c", script, statement]))
     };
     for (name, success, rows, second_run) in [
-        ("insert.c", "stored\n", "1\n", "not stored\n"),
+        ("insert.c", "stored\n", "1\n", "not stored: UNIQUE"),
         ("threads.c", "40 stored\n", "40\n", "40 stored\n"),
         ("insert.cpp", "done after 1 attempt\n", "1\n", "failed after 1 attempt"),
     ] {

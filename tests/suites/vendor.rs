@@ -157,13 +157,8 @@ fn a_program_switches_provider_without_changing_a_line() {
     let out = scratch("vendor-switch");
     write(&out, &[("app.c", &read("tests/c/retry_size.c"))]);
     run(Command::new("cc").current_dir(&out).args(["app.c", "-o", "linked"]).args(library()));
-    let guide = read("docs/C.md");
-    let commands = guide
-        .split("```")
-        .find(|block| block.starts_with("sh\nderrno vendor"))
-        .expect("the guide's commands");
-    let script = format!("derrno() {{ \"$0\" \"$@\"; }}{}", &commands[2..]);
-    run(Command::new("sh").current_dir(&out).args(["-ec", &script]).arg(tool()));
+    run(Command::new(tool()).current_dir(&out).args(["vendor", "dqlite", "--retry", "--out", "copy"]));
+    run(Command::new("cc").current_dir(&out).args(["-Icopy", "app.c", "copy/derrno.c", "-o", "app"]));
     for program in ["linked", "app"] {
         assert_eq!(stdout(&mut Command::new(out.join(program))), "done after 3 attempts\n");
     }

@@ -4,7 +4,8 @@ use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
 
-use derrno_tests::workspace::{library, read, root, run, stdout, target_path, tool};
+use derrno_tests::c::guide_file;
+use derrno_tests::workspace::{read, root, run, stdout, target_path, tool};
 
 use super::release::DIST_LOCK;
 use super::{C, CPP, EXPECTED_OUTPUT, write};
@@ -72,11 +73,9 @@ fn each_readme_installation_command_works_in_an_empty_directory() {
             }
             "C" => {
                 write(&temp.0, &[("c/prog.c", C)]);
-                // Reuse the library and the tool. Another row of the README's table tests building the tool.
-                let built = library().parent().expect("the target directory").display();
-                temp.shell("c", &format!("CARGO_TARGET_DIR={built} {command} TOOL={}", tool().display()));
-                let flags = "$(PKG_CONFIG_PATH=derrno/lib/pkgconfig pkg-config --cflags --libs derrno)";
-                temp.shell("c", &format!("cc prog.c {flags} -Wl,-rpath,$PWD/derrno/lib && ./a.out"))
+                temp.shell("c", command);
+                let flags = "$(PKG_CONFIG_PATH=local/lib/pkgconfig pkg-config --cflags --libs derrno)";
+                temp.shell("c", &format!("cc prog.c {flags} -Wl,-rpath,$PWD/local/lib && ./a.out"))
             }
             "C++" => {
                 write(&temp.0, &[("c/prog.cpp", CPP)]);
@@ -128,6 +127,24 @@ fn each_readme_installation_command_works_in_an_empty_directory() {
         assert_eq!(output, EXPECTED_OUTPUT, "{kind}");
     }
     assert_eq!(kinds.len(), 8, "{kinds:?}");
+    // This is part of the same test because both install the library, which relinks it.
+    follow_c_tutorial();
+}
+
+/// Runs the shell commands of docs/C.md that install the library and build `insert.c`, first with the library and then with a
+/// vendored copy.
+fn follow_c_tutorial() {
+    let temp = TempDir::new("c-tutorial");
+    guide_file(&temp.0, "insert.c");
+    let page = read("docs/C.md");
+    let blocks: Vec<&str> =
+        page.split("```sh\n").skip(1).filter_map(|rest| rest.split("```").next()).collect();
+    let [install, build, _lock, vendor] = blocks[..] else { panic!("{blocks:?}") };
+    assert!(temp.shell("", &format!("{install}{build}")).ends_with("\nstored\n"));
+
+    let tool = format!("derrno() {{ '{}' \"$@\"; }}", tool().display());
+    let script = format!("{tool}\nrm -r local insert\n{vendor}sqlite3 jobs.db 'DELETE FROM jobs'\n./insert");
+    assert_eq!(temp.shell("", &script).lines().last(), Some("stored"));
 }
 
 /// Copies an example out of the repository, runs the commands in its README, and returns their output. The build goes to a
