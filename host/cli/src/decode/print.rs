@@ -196,7 +196,7 @@ fn describe(code: Code, style: Style) -> (String, String) {
         Some("") => {}
         Some(message) => tail += &format!(": {message}"),
         None if code.domain() >= Domain::FIRST_CUSTOM && Table::for_domain(code.domain()).is_none() => {
-            tail += ": custom code; use --elf or --table to see its name";
+            tail += ": custom code; use --table, or --elf for Rust firmware, to see its name";
         }
         None => tail += ": unknown code",
     }

@@ -68,7 +68,7 @@ fn each_record_is_one_line() {
     let expected = [
         "     1.234 warning zookeeper:-101 NONODE x3 until 5.000 [7, 9] at 0x00004321: not_found, do fix_request, write not_applied: {message}",
         "     0.000 warning zookeeper:-4@7 CONNECTIONLOSS: connection_lost, do reconnect, write maybe_applied, lost link: {message}",
-        "4294967.295 error   0x8001:-7: unknown, do stop, write maybe_applied: custom code; use --elf or --table to see its name",
+        "4294967.295 error   0x8001:-7: unknown, do stop, write maybe_applied: custom code; use --table, or --elf for Rust firmware, to see its name",
         "     0.001 error   zookeeper:-9999: unknown, do stop, write maybe_applied: unknown code",
         "     0.002 info    boot:3 RESET_PIN version 7: {message}",
         "     0.003 fatal   boot:16 PANIC on line 42: {message}",

@@ -57,7 +57,7 @@ fn custom_codes_are_decoded_by_name() {
          \u{20}    0.005 error   pump:7@3 NO_ANSWER: io, do stop, write maybe_applied: the controller is broken; replace it\n\
          \u{20}    0.005 warning pump:7@4 NO_ANSWER: timeout, do backoff, write maybe_applied: the controller is silent; read the valve\n\
          \u{20}    0.005 error   pump:9: unknown, do stop, write maybe_applied: unknown code\n\
-         \u{20}    0.005 error   0x8002:7: unknown, do stop, write maybe_applied: custom code; use --elf or --table to see its name\n"
+         \u{20}    0.005 error   0x8002:7: unknown, do stop, write maybe_applied: custom code; use --table, or --elf for Rust firmware, to see its name\n"
     );
     let json = piped(&["decode", "--json", "--table", &table], &log);
     assert!(json.contains("\"code\":\"pump:7 NO_ANSWER\",\"domain\":\"pump\""), "{json}");
