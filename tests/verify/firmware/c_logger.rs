@@ -227,7 +227,18 @@ fn guide() -> [String; 2] {
 fn the_first_program_of_the_guide_runs() {
     let out = scratch("logger-guide");
     write(&out, &[("main.c", &guide()[0])]);
-    let frames = serial(&link(&out, "cortex-m3", &out.join("main.c"), "errno --log", &[]));
+    let page = read("docs/FIRMWARE.md");
+    let commands =
+        page.split("```").find_map(|block| block.strip_prefix("sh\n")).expect("the guide's commands");
+    let mut shell = Command::new("timeout");
+    shell
+        .args(["120", "sh", "-ec", &format!("derrno() {{ \"$0\" \"$@\"; }}\nexec 2>&1\n{commands}")])
+        .arg(tool());
+    let output = stdout(shell.env("DERRNO", root("")).current_dir(&out));
+    let log = &output[output.find("-- boot").expect("a decoded log")..];
+    block::check("docs/FIRMWARE.md", "c-log", &format!("```text\n{log}```\n"), |shown, now| shown == now);
+
+    let frames = std::fs::read(out.join("serial.bin")).expect("QEMU has created it");
     let [start, error] = records(&frames)[..] else { panic!("{}", decode(&frames)) };
     assert_eq!(start.code, in_boot(boot::RESET_POWER_ON));
     assert_eq!((error.code, error.count, &error.args[..]), (TIMED_OUT, 3, &[0x48][..]));

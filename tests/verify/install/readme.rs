@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use std::process::Command;
 
 use derrno_tests::c::guide_file;
-use derrno_tests::workspace::{read, root, run, stdout, target_path, tool};
+use derrno_tests::workspace::{read, root, stdout, target_path, tool};
 
 use super::release::DIST_LOCK;
 use super::{C, CPP, EXPECTED_OUTPUT, write};
@@ -147,18 +147,17 @@ fn follow_c_tutorial() {
     assert_eq!(temp.shell("", &script).lines().last(), Some("stored"));
 }
 
-/// Copies an example out of the repository, runs the commands in its README, and returns their output. The build goes to a
-/// directory under `target/`, so that earlier artifacts are reused.
+/// Runs the commands in the README of an example, which copy it out of the repository, and returns their output. The build
+/// goes to a directory under `target/`, so that earlier artifacts are reused.
 fn run_readme_commands(example: &str, program: &str, target: &str) -> String {
     let temp = TempDir::new(example);
-    run(Command::new("cp").arg("-r").arg(root(&format!("examples/{example}"))).arg(temp.0.join("mine")));
     let readme = read(&format!("examples/{example}/README.md"));
     let blocks: Vec<&str> =
         readme.split("```sh\n").skip(1).filter_map(|rest| rest.split("```").next()).collect();
     // Fail the test if the board hangs.
     let commands = blocks.concat().replace(program, &format!("timeout 600 {program}"));
     temp.shell(
-        "mine",
+        "",
         &format!(
             "alias derrno={}\nexport CARGO_TARGET_DIR={}\n{commands}",
             tool().display(),
