@@ -6,7 +6,7 @@ use derrno::{Advice, Code, Effect, Kind, Lost, Verdict};
 
 use crate::builtin::{causes, details, domain};
 use crate::cause::Cause;
-use crate::context::{Author, Operation, is_between_servers};
+use crate::context::{Author, Operation, Platform, is_between_servers};
 use crate::evidence::Evidence;
 use crate::model::{Details, Mentions};
 
@@ -40,6 +40,8 @@ pub struct Answer {
     pub cause: Option<Diagnosis>,
     /// Up to [`MAX_CANDIDATES`](Answer::MAX_CANDIDATES) possible causes, best first. Empty if the cause is known.
     pub candidates: Vec<Diagnosis>,
+    /// The platform that the log line comes from, if it is known.
+    pub platform: Option<Platform>,
     verdict: Verdict,
     mentions: Mentions,
     /// Whether the effect is an inference that nobody has verified.
@@ -77,6 +79,12 @@ impl Answer {
     /// Explains any code, listed or not, on the assumption that the reader sent a write, unless no write can get the code.
     #[must_use]
     pub fn for_code(code: Code) -> Answer {
+        Answer::on_platform(code, None)
+    }
+
+    /// Like [`Answer::for_code`], but omits the causes that cannot occur on `platform`.
+    #[must_use]
+    pub fn on_platform(code: Code, platform: Option<Platform>) -> Answer {
         let row = code.row();
         let details = row.map_or(&Details::NONE, |row| details(&row));
         let mut answer = match row {
@@ -97,7 +105,11 @@ impl Answer {
         if is_between_servers(code) {
             (answer.write, answer.write_in_doubt) = ("", false);
         }
-        let common = row.iter().flat_map(causes).filter(|cause| !cause.requires_match);
+        answer.platform = platform;
+        let common = row
+            .iter()
+            .flat_map(causes)
+            .filter(|cause| !cause.requires_match && cause.is_possible_on(platform));
         answer.candidates =
             common.take(Answer::MAX_CANDIDATES).map(|cause| Diagnosis::new(cause, false)).collect();
         answer
@@ -131,6 +143,7 @@ impl Answer {
             note: String::new(),
             cause: None,
             candidates: Vec::new(),
+            platform: None,
             verdict,
             mentions,
             is_inferred: false,

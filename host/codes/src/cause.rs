@@ -1,5 +1,6 @@
 //! Common causes of a code, and how to recognize them in a log line.
 
+use crate::context::Platform;
 use crate::unescape::Unescaped;
 
 /// One reason why a code occurs, and how to fix it.
@@ -21,6 +22,8 @@ pub struct Cause {
     pub requires_match: bool,
     /// Whether the error needs no action when this is its cause.
     pub harmless: bool,
+    /// The only platform on which the cause can occur, or `None` for all platforms.
+    pub platform: Option<Platform>,
 }
 
 /// The causes that several codes of one domain share.
@@ -34,6 +37,12 @@ pub struct CauseGroup {
 }
 
 impl Cause {
+    /// Returns `true` if the cause can occur on a platform, or if the platform is unknown.
+    #[must_use]
+    pub fn is_possible_on(&self, platform: Option<Platform>) -> bool {
+        self.platform.zip(platform).is_none_or(|(required, actual)| required.includes(actual))
+    }
+
     /// Returns the cause with the longest pattern that matches a line; of several, the first.
     #[must_use]
     pub fn best_match<'a>(causes: &'a [Cause], line: &str) -> Option<&'a Cause> {

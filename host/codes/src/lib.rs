@@ -35,7 +35,7 @@ pub use {
 
 pub use cause::{Cause, CauseGroup};
 pub use client::Client;
-pub use context::{Author, Operation, is_between_servers};
+pub use context::{Author, Operation, Platform, is_between_servers};
 pub use evidence::{Evidence, Review};
 pub use model::{Context, Definition, Details, Domain, Mentions, Range, RowDecl, Space, Unlisted};
 pub use unescape::Unescaped;

@@ -37,7 +37,9 @@ pub(crate) fn steps(verdict: Verdict) -> Markup {
 /// Renders the confirmed cause or the candidate causes. The code's other causes go in a collapsed section.
 pub(crate) fn causes(row: &Row, answer: &Answer) -> Markup {
     let shown: Vec<_> = answer.cause.iter().chain(&answer.candidates).collect();
-    let is_remaining = |cause: &&derrno_codes::Cause| shown.iter().all(|one| one.summary != cause.summary);
+    let is_remaining = |cause: &&derrno_codes::Cause| {
+        cause.is_possible_on(answer.platform) && shown.iter().all(|one| one.summary != cause.summary)
+    };
     let remaining: Vec<_> = derrno_codes::causes(row).iter().filter(is_remaining).collect();
     let if_persistent = derrno_codes::if_persistent(row);
     html! {

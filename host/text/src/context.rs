@@ -1,7 +1,7 @@
 //! Detects the context of a log event: the program that logged it, the operation that failed, and the platform.
 
 use derrno::{Code, Domain, Effect, Kind};
-use derrno_codes::{Author, Client, Operation, is_between_servers};
+use derrno_codes::{Author, Client, Operation, Platform, is_between_servers};
 use memchr::memmem;
 
 use crate::finding::{Finding, Meaning};
@@ -172,51 +172,48 @@ pub(crate) fn strip_layout<'a>(text: &'a [u8], layout: &str) -> Option<&'a [u8]>
     })
 }
 
-/// A platform that differs from Linux in its errno numbering or in how errors are fixed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Platform {
-    EspIdf,
-    Zephyr,
-    Windows,
+/// Log formats, paths and messages that identify a platform. The first platform that matches is used.
+#[rustfmt::skip]
+const PLATFORM_MARKS: &[(Platform, &[&str])] = &[
+    (Platform::EspIdf, &["[E][", "[W]["]),
+    (Platform::Zephyr, &["<err> ", "<wrn> ", "<inf> "]),
+    (Platform::Windows, &[
+        "WinError", "CreateProcess", "wsarecv", "wsasend", "connectex", "C:\\", "D:\\", "E:\\", "/C:/", ".exe:", ".exe ",
+        "No such host is known", "[Errno 1100",
+    ]),
+    (Platform::MacOs, &[
+        " /Users/", "'/Users/", "\"/Users/", "(/Users/", "/opt/homebrew/", "/private/var/", "/var/folders/", ".dylib",
+        "nodename nor servname", "[Errno 35] Resource temporarily",
+    ]),
+    (Platform::Linux, &[
+        "/proc/", "/sys/fs/", "systemd[", "-linux-gnu", "ld-linux", "ld-musl", "inotify", "shared object file",
+        "loading shared libraries", "static TLS block", "limit for number of file watchers",
+    ]),
+];
+
+/// Returns the platform that an unescaped event comes from, if the event identifies one.
+pub(crate) fn platform(event: &[u8]) -> Option<Platform> {
+    if has_esp_prefix(event) {
+        return Some(Platform::EspIdf);
+    }
+    PLATFORM_MARKS.iter().find(|(_, marks)| has_any(event, marks)).map(|(platform, _)| *platform)
 }
 
-impl Platform {
-    /// Detects the platform from an unescaped log event.
-    pub(crate) fn detect(event: &[u8]) -> Option<Platform> {
-        if has_esp_prefix(event) || has_any(event, &["[E][", "[W]["]) {
-            Some(Platform::EspIdf)
-        } else if has_any(event, &["<err> ", "<wrn> ", "<inf> "]) {
-            Some(Platform::Zephyr)
-        } else {
-            has_any(event, &["WinError", "CreateProcess", "wsarecv", "wsasend", "connectex", "C:\\"])
-                .then_some(Platform::Windows)
-        }
-    }
-
-    pub(crate) const fn name(self) -> &'static str {
-        match self {
-            Platform::EspIdf => "ESP-IDF",
-            Platform::Zephyr => "Zephyr",
-            Platform::Windows => "Windows",
-        }
-    }
-
-    /// Returns platform-specific advice for an errno code, to be used instead of the default advice for Linux.
-    pub(crate) fn advice(self, code: Code) -> Option<&'static str> {
-        let is_out_of_memory = code.domain() == Domain::ERRNO
-            && code.verdict().kind() == Kind::EXHAUSTED
-            && [derrno::errno::ENOMEM, derrno::errno::ENOBUFS].contains(&code.native());
-        match self {
-            Platform::Zephyr if is_out_of_memory => Some(
-                "Enlarge the heap or buffer pool of the module that logged this: its own Kconfig size option, or \
-                 `CONFIG_HEAP_MEM_POOL_SIZE` if it uses the system heap.",
-            ),
-            Platform::EspIdf if is_out_of_memory => Some(
-                "Check `heap_caps_get_largest_free_block()` for a leak or fragmentation. For a socket call, send more \
-                 slowly or configure more lwIP and Wi-Fi buffers.",
-            ),
-            _ => None,
-        }
+/// Returns platform-specific advice to replace that of an errno code, which assumes Linux.
+pub(crate) fn platform_advice(platform: Platform, code: Code) -> Option<&'static str> {
+    let is_out_of_memory = code.domain() == Domain::ERRNO
+        && code.verdict().kind() == Kind::EXHAUSTED
+        && [derrno::errno::ENOMEM, derrno::errno::ENOBUFS].contains(&code.native());
+    match platform {
+        Platform::Zephyr if is_out_of_memory => Some(
+            "Enlarge the heap or buffer pool of the module that logged this: its own Kconfig size option, or \
+             `CONFIG_HEAP_MEM_POOL_SIZE` if it uses the system heap.",
+        ),
+        Platform::EspIdf if is_out_of_memory => Some(
+            "Check `heap_caps_get_largest_free_block()` for a leak or fragmentation. For a socket call, send more \
+             slowly or configure more lwIP and Wi-Fi buffers.",
+        ),
+        _ => None,
     }
 }
 

@@ -1,9 +1,9 @@
 //! Explains a log event. The explanation includes only statements and causes for which the event contains evidence.
 
 use derrno::{Advice, Code, Domain, Effect, Kind};
-use derrno_codes::{Answer, Author, Cause, Client, Diagnosis, Operation, Unescaped};
+use derrno_codes::{Answer, Author, Cause, Client, Diagnosis, Operation, Platform, Unescaped};
 
-use crate::context::{LineContext, Platform};
+use crate::context::{LineContext, platform, platform_advice};
 use crate::finding::{Confidence, Evidence, Finding, Meaning, Origin};
 
 /// The domains of the operating system, DNS and TLS layers. An error in these layers can cause a higher-level error.
@@ -33,20 +33,24 @@ impl Finding {
     #[must_use]
     pub fn answer<'a>(&self, others: impl IntoIterator<Item = &'a Finding>, event: &str) -> Answer {
         let context = LineContext::from_event(event.as_bytes(), self);
-        let platform = Platform::detect(&Unescaped::new(event.as_bytes()).bytes);
-        let mut answer = self.meaning.answer().in_context(context.author, context.operation);
+        let platform = platform(&Unescaped::new(event.as_bytes()).bytes);
+        let answer =
+            self.code().map_or_else(|| self.meaning.answer(), |code| Answer::on_platform(code, platform));
+        let mut answer = answer.in_context(context.author, context.operation);
         let Some(code) = self.code() else { return answer };
         // If the code is only a guess, do not claim that the write was not applied.
         if self.confidence == Confidence::Possible && code.verdict().effect() == Effect::NOT_APPLIED {
             answer.write = "";
         }
-        if let Some(advice) = platform.and_then(|platform| platform.advice(code)) {
+        if let Some(advice) = platform.and_then(|platform| platform_advice(platform, code)) {
             advice.clone_into(&mut answer.then);
             answer.caveat.clear();
         }
         answer.note = self.note(code, platform, event);
-        // The common causes listed for errno codes apply only to Linux.
-        if platform.is_some() && code.domain().system() == Domain::ERRNO.system() {
+        // The common causes of errno codes assume a Unix system.
+        if platform.is_some_and(|platform| !Platform::Unix.includes(platform))
+            && code.domain().system() == Domain::ERRNO.system()
+        {
             answer.candidates.clear();
         }
         let others: Vec<_> =
@@ -60,10 +64,11 @@ impl Finding {
     /// 3. a known cause of the code that matches the event inconclusively;
     /// 4. an underlying error.
     fn diagnose(&self, mut answer: Answer, code: Code, others: &[&Finding], event: &str) -> Answer {
-        let mut matches = matching_causes(code, event);
+        let platform = answer.platform;
+        let mut matches = matching_causes(code, platform, event);
         // A cause that matches within the error message itself is unspecific, so prefer a conclusive match elsewhere in
         // the event.
-        let in_span = matching_causes(code, event.get(self.span.clone()).unwrap_or_default());
+        let in_span = matching_causes(code, platform, event.get(self.span.clone()).unwrap_or_default());
         let is_broad = matches.first().is_some_and(|best| !best.conclusive && in_span.contains(best));
         let specific = matches.iter().position(|cause| cause.conclusive && !in_span.contains(cause));
         if let Some(specific) = specific.filter(|_| is_broad) {
@@ -71,7 +76,7 @@ impl Finding {
         }
         // If the code is only a guess, its cause cannot be certain either.
         let is_guess = self.confidence == Confidence::Possible;
-        if let Some(cause) = confirmed_cause(code, &matches).filter(|_| !is_guess) {
+        if let Some(cause) = confirmed_cause(code, platform, &matches).filter(|_| !is_guess) {
             return answer.because(Diagnosis::new(cause, true), cause.harmless);
         }
         if let Some((cause, replaces_advice)) = others.iter().find_map(|other| other.as_cause_of(code)) {
@@ -80,8 +85,8 @@ impl Finding {
         // A certificate error implies that the connection succeeded, so do not look for an underlying error.
         if matches.is_empty() && code.domain() != Domain::X509 {
             for underlying in others.iter().filter_map(|other| other.as_underlying_error(self)) {
-                matches = matching_causes(underlying, event);
-                let cause = match confirmed_cause(underlying, &matches) {
+                matches = matching_causes(underlying, platform, event);
+                let cause = match confirmed_cause(underlying, platform, &matches) {
                     Some(cause) => Some(Diagnosis::new(cause, true)),
                     None if matches.is_empty() => underlying_cause(underlying),
                     None => break,
@@ -130,7 +135,9 @@ impl Finding {
             let text = event.get(self.span.clone()).unwrap_or_default();
             let mut numbers = text.split(|c: char| !c.is_ascii_digit());
             if numbers.all(|number| number.parse() != Ok(code.native())) {
-                let platform = platform.map_or("This platform", Platform::name);
+                let platform = platform
+                    .filter(|platform| *platform != Platform::Linux)
+                    .map_or("This platform", Platform::name);
                 return format!("{platform} numbers errors differently; {code} is the Linux equivalent.");
             }
         }
@@ -165,13 +172,22 @@ fn library(code: Code) -> Option<(&'static str, &'static str)> {
     })
 }
 
-fn matching_causes(code: Code, event: &str) -> Vec<&'static Cause> {
-    code.row().map_or(Vec::new(), |row| Cause::matches(derrno_codes::causes(&row), event))
+fn matching_causes(code: Code, platform: Option<Platform>, event: &str) -> Vec<&'static Cause> {
+    let mut matches = code.row().map_or(Vec::new(), |row| Cause::matches(derrno_codes::causes(&row), event));
+    matches.retain(|cause| cause.is_possible_on(platform));
+    matches
 }
 
 /// Returns the highest-ranked cause in `matches` if the matched text is conclusive evidence of it.
-fn confirmed_cause(code: Code, matches: &[&'static Cause]) -> Option<&'static Cause> {
-    let best = matches.first().filter(|cause| cause.conclusive)?;
+fn confirmed_cause(
+    code: Code,
+    platform: Option<Platform>,
+    matches: &[&'static Cause],
+) -> Option<&'static Cause> {
+    // A platform-specific cause is confirmed only if the platform is known.
+    let best = matches
+        .first()
+        .filter(|cause| cause.conclusive && (cause.platform.is_none() || platform.is_some()))?;
     // Text that is part of the code's name does not distinguish between its causes.
     let row = code.row()?;
     let has_alternatives =

@@ -215,7 +215,9 @@ fn frame_method(line: &[u8]) -> Option<&[u8]> {
     let method = name.rsplit(|byte| *byte == b'.').next().unwrap_or(name);
     let is_runtime = ["java.", "sun.", "jdk.", "System."].iter().any(|prefix| name.starts_with(prefix.as_bytes()))
             // `KeeperException.create` constructs the exception; it is not a write.
-        || has_any(name, &["netty", "Exception.", "Errors."]);
+        || has_any(name, &["netty", "Exception.", "Errors."])
+        // A client refreshes its metadata for reads as well as writes.
+        || has_any(name, &["MetadataUpdater."]);
     Some(if is_runtime && method != b"connect" { &[] } else { method })
 }
 

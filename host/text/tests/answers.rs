@@ -1,7 +1,7 @@
 //! Tests that an explanation makes only claims for which the log line contains evidence.
 
 use derrno::{Code, Domain};
-use derrno_codes::Answer;
+use derrno_codes::{Answer, Platform};
 use derrno_text::{Author, LineContext, Operation, Recogniser};
 
 fn answer(line: &str) -> (Option<Code>, LineContext, Answer) {
@@ -66,6 +66,10 @@ fn no_write_is_mentioned_unless_the_line_shows_one() {
             Operation::Connect,
             "Session 0x0 for server null, unexpected error, closing socket connection and attempting reconnect",
         ),
+        (
+            Operation::Unknown,
+            "org.apache.fluss.exception.TimeoutException: a\n\tat org.apache.fluss.client.metadata.MetadataUpdater.checkAndUpdatePartitionMetadata(MetadataUpdater.java:192)",
+        ),
         (Operation::Unknown, "write tcp 10.0.0.1:1->10.0.0.2:443: write: broken pipe"),
         (Operation::Unknown, &format!("Error creating bean with name 'a': {LOSS}")),
         (Operation::Unknown, "POST /orders failed: HTTP/1.1 404 Not Found"),
@@ -120,6 +124,11 @@ fn a_cause_is_certain_only_if_the_line_proves_it() {
         let answer = answer(line).2;
         assert!(answer.cause.is_none() && (1..=3).contains(&answer.candidates.len()), "{line}: {answer:?}");
     }
+}
+
+#[test]
+fn a_failure_of_the_socket_below_tls_has_several_candidate_causes() {
+    assert!(answer("mbedtls_ssl_write returned -0x4e").2.candidates.len() > 1);
 }
 
 #[test]
@@ -261,6 +270,54 @@ fn platform_specific_causes_require_evidence_of_the_platform() {
             );
         }
     }
+}
+
+#[test]
+fn a_platforms_causes_are_omitted_for_a_line_from_another_platform() {
+    let has = |line: &str, label: &str| {
+        let answer = answer(line).2;
+        answer.cause.iter().chain(&answer.candidates).any(|cause| cause.summary.starts_with(label))
+    };
+    for (label, own, foreign) in [
+        ("Linux:", "open /data/a: operation not permitted", "open /Users/ann/a: operation not permitted"),
+        (
+            "Linux:",
+            "ENOSPC: no space left on device, watch '/a'",
+            r"ENOSPC: no space left on device, watch 'D:\a'",
+        ),
+        (
+            "Unix:",
+            "EPERM: operation not permitted, chmod '/Users/a'",
+            r"EPERM: operation not permitted, chmod 'C:\a'",
+        ),
+        ("Docker:", "curl: (6) Could not resolve host: db", r"C:\> curl: (6) Could not resolve host: db"),
+        (
+            "Docker:",
+            "gaierror: [Errno -2] Name or service not known",
+            "gaierror: [Errno 8] nodename nor servname provided, or not known",
+        ),
+        (
+            "Windows:",
+            "listen tcp :10013: bind: permission denied",
+            "systemd[1]: listen tcp :10013: bind: permission denied",
+        ),
+    ] {
+        assert!(has(own, label), "{own}");
+        assert!(!has(foreign, label), "{foreign}");
+    }
+    for row in Domain::ALL.iter().filter_map(|domain| domain.table()).flat_map(|table| table.rows()) {
+        for cause in derrno_codes::causes(&row) {
+            let label = cause.summary.split_once(": ").map_or("", |(label, _)| label);
+            let is_platform = label == "Docker" || Platform::ALL.iter().any(|one| one.name() == label);
+            assert_eq!(cause.platform.is_some(), is_platform, "{}", cause.summary);
+        }
+    }
+}
+
+#[test]
+fn a_platforms_cause_is_certain_only_if_the_line_shows_the_platform() {
+    assert_eq!(answer("ENOSPC: no space left on device, watch '/a'").2.cause, None);
+    assert!(answer("inotify_add_watch /a: no space left on device").2.cause.is_some());
 }
 
 #[test]

@@ -207,11 +207,12 @@ fn host_reviews(reviews: &[Review]) -> String {
 
 fn host_causes(data: &Data) -> String {
     let cause = |cause: &Cause| {
-        let Cause { summary, check, fix, source, patterns, conclusive, requires_match, harmless } = cause;
+        let Cause { summary, check, fix, source, patterns, conclusive, requires_match, harmless, platform } =
+            cause;
         format!(
             "        Cause {{ summary: {summary:?}, check: {check:?}, fix: {fix:?}, source: {source:?}, \
              patterns: &{patterns:?}, conclusive: {conclusive}, requires_match: {requires_match}, \
-             harmless: {harmless} }},\n"
+             harmless: {harmless}, platform: {platform:?} }},\n"
         )
     };
     let group = |CauseGroup { codes, if_persistent, causes }: &CauseGroup| {
@@ -228,7 +229,7 @@ fn host_causes(data: &Data) -> String {
         )
     };
     format!(
-        "\nuse crate::cause::{{Cause, CauseGroup}};\n\n/// The causes of each domain.\n\
+        "\nuse crate::cause::{{Cause, CauseGroup}};\nuse crate::context::Platform::*;\n\n/// The causes of each domain.\n\
          pub(crate) static CAUSES: &[&[CauseGroup]] = &[\n{}];\n",
         list(&data.domains, domain)
     )

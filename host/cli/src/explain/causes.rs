@@ -20,7 +20,7 @@ pub(super) fn write(
 ) -> io::Result<()> {
     let row = code.row();
     let shown: Vec<_> = answer.cause.iter().chain(&answer.candidates).collect();
-    let all = row.iter().flat_map(derrno_codes::causes);
+    let all = row.iter().flat_map(derrno_codes::causes).filter(|cause| cause.is_possible_on(answer.platform));
     let remaining: Vec<_> = all
         .filter(|cause| shown.iter().all(|one| one.summary != cause.summary))
         .map(|cause| Diagnosis::new(cause, false))

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 
 use derrno::Effect;
 use derrno_codes::csv::printable;
-use derrno_codes::{Cause, CauseGroup, Definition};
+use derrno_codes::{Cause, CauseGroup, Definition, Platform};
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 use toml::Spanned;
@@ -42,6 +42,7 @@ struct Entry {
     conclusive: bool,
     requires_match: bool,
     harmless: bool,
+    platform: Option<String>,
     /// See [`crate::printers`].
     #[serde(rename = "printed_by")]
     _printed_by: Option<IgnoredAny>,
@@ -123,7 +124,12 @@ fn cause(entry: &'static Entry) -> Cause {
         conclusive: entry.conclusive,
         requires_match: entry.requires_match,
         harmless: entry.harmless,
+        platform: entry.platform.as_deref().and_then(platform),
     }
+}
+
+fn platform(name: &str) -> Option<Platform> {
+    Platform::ALL.iter().copied().find(|platform| platform.name() == name)
 }
 
 fn check_entry(entry: &Entry) -> Vec<String> {
@@ -136,6 +142,10 @@ fn check_entry(entry: &Entry) -> Vec<String> {
     let mut errors = Vec::new();
     if [&entry.summary, &entry.fix, &entry.source].iter().any(|text| text.is_empty()) {
         errors.push("a cause needs `summary`, `fix` and `source`; add the missing keys".to_owned());
+    }
+    if let Some(name) = entry.platform.as_deref().filter(|name| platform(name).is_none()) {
+        let names: Vec<_> = Platform::ALL.iter().map(|platform| platform.name()).collect();
+        errors.push(format!("unknown platform `{name}`; use one of {}", names.join(", ")));
     }
     // `derrno explain` prints these three fields side by side.
     errors.extend(check_text("summary", &entry.summary, 60));
