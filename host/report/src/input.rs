@@ -3,6 +3,7 @@
 use std::fmt::Display;
 use std::io::{self, BufRead, BufReader, Cursor, ErrorKind, Read};
 
+use flate2::bufread::GzDecoder;
 use ruzstd::decoding::errors::{FrameDecoderError, ReadFrameHeaderError};
 use ruzstd::decoding::{BlockDecodingStrategy, FrameDecoder};
 
@@ -57,7 +58,7 @@ impl Encoding {
     fn decoder(self, source: Source<'_>) -> Source<'_> {
         let source = BufReader::with_capacity(64 << 10, source);
         match self {
-            Encoding::Gzip => Box::new(flate2::bufread::MultiGzDecoder::new(source)),
+            Encoding::Gzip => Box::new(Gzip(Some(GzDecoder::new(source)))),
             Encoding::Zstd => Box::new(Zstd { source, frame: FrameDecoder::new(), in_frame: false }),
             Encoding::Bzip2 => Box::new(bzip2::bufread::MultiBzDecoder::new(source)),
             Encoding::Xz => Box::new(lzma_rust2::XzReader::new_mem_limit(source, true, XZ_MEMORY)),
@@ -165,6 +166,27 @@ impl<R: Read> Read for AfterHole<R> {
             }
         }
         Ok(len)
+    }
+}
+
+/// Decodes a sequence of gzip members. Unlike flate2's `MultiGzDecoder`, it skips zero padding after a member.
+struct Gzip<R>(Option<GzDecoder<R>>);
+
+impl<R: BufRead> Read for Gzip<R> {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        while let Some(member) = &mut self.0 {
+            let len = member.read(buffer)?;
+            if len > 0 || buffer.is_empty() {
+                return Ok(len);
+            }
+            let rest = member.get_mut().fill_buf()?;
+            match rest.iter().take_while(|byte| **byte == 0).count() {
+                0 if rest.is_empty() => self.0 = None,
+                0 => self.0 = self.0.take().map(|member| GzDecoder::new(member.into_inner())),
+                padding => member.get_mut().consume(padding),
+            }
+        }
+        Ok(0)
     }
 }
 

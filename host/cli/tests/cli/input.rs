@@ -75,6 +75,19 @@ fn compressed_and_utf16_logs_are_read() {
 }
 
 #[test]
+fn a_gzip_file_may_end_in_zero_padding_but_not_in_other_data() {
+    let directory = directory("input-padding");
+    for (trailer, status) in
+        [(vec![0], 0), (vec![0; 200_000], 0), ([&[0; 512][..], LINE.as_bytes()].concat(), 2)]
+    {
+        fs::write(directory.join("log.gz"), [COMPRESSED[0], &trailer].concat()).unwrap();
+        let scanned = Scanned::new(&directory, &["--json", "log.gz"]);
+        assert_eq!(scanned.status, Some(status), "{}", scanned.stderr);
+        assert_eq!(scanned.code(-4)["count"], 200);
+    }
+}
+
+#[test]
 fn binary_and_truncated_inputs_are_never_reported_as_clean() {
     let noise: Vec<u8> = (0..9000_u32).map(|i| (i.wrapping_mul(0x9e37_79b9) >> 24) as u8).collect();
     let mut inputs = vec![
