@@ -4,12 +4,11 @@ use std::ops::Range;
 
 use derrno_text::Time;
 
+use crate::redact::{MARGIN, redact_excerpt};
 use crate::{Options, redact};
 
 /// The number of characters of a line that are kept.
 const MAX_CHARS: usize = 300;
-/// The number of bytes on each side of the error that are searched for credentials before the line is shortened.
-const MARGIN: usize = 4096;
 
 /// A log line and its context. Credentials are masked and control characters are escaped.
 #[derive(Clone, Debug)]
@@ -53,8 +52,7 @@ impl Location<'_> {
         let words = self.words.start..self.words.end.min(line.end).min(self.words.start + MAX_CHARS / 2);
         let window = line.start.max(words.start.saturating_sub(MARGIN))..line.end.min(words.end + MARGIN);
         let (text, mut masked) = redact(&buffer[window], options.keep_credentials);
-        // On their own, the words might not be recognisable as a credential, so they must occur in the masked line.
-        let words = redact(&buffer[words], options.keep_credentials).0;
+        let words = redact_excerpt(buffer, words, options.keep_credentials);
         let words = if text.contains(&words) { words } else { String::new() };
 
         let mut copy = |line: Range<usize>| {

@@ -1,20 +1,41 @@
 //! Makes text from a log safe to print and to share.
 
+#[cfg(test)]
+mod tests;
+
 use std::ops::Range;
 
-/// What replaces a credential.
-const MASK: &str = "***";
+use crate::example::line_at;
 
-/// Endings of names whose value is always a credential.
-const PASSWORD_NAMES: &[&str] = &["password", "passwd", "passphrase", "pwd", "requirepass", "masterauth"];
-/// Endings of names that also occur in messages, as in `failed to refresh token: connection refused`.
+/// The replacement for a credential.
+const MASK: &str = "***";
+/// The number of bytes on each side of an excerpt that are searched for credentials.
+pub(crate) const MARGIN: usize = 4096;
+
+/// Suffixes of field names whose value is always a credential.
+const PASSWORD_NAMES: &[&str] =
+    &["password", "passwd", "passphrase", "pwd", "requirepass", "masterauth", "storepass", "keypass"];
+/// Suffixes of field names that also occur in error messages, as in `failed to refresh token: connection refused`.
 const SECRET_NAMES: &[&str] =
     &["secret", "token", "credential", "credentials", "signature", "authorization", "cookie", "jwt"];
-/// The same, but only as whole words: `db_pass`, not `bypass`.
+/// Like [`SECRET_NAMES`], but matched only as whole words: `db_pass`, not `bypass`.
 const SECRET_WORDS: &[&str] = &["pass", "auth", "sig"];
-/// Words that make a following `key` a credential and not the key of a record.
-const KEY_KINDS: &[&str] =
-    &["api", "access", "secret", "private", "account", "signing", "encryption", "license", "master", "auth"];
+/// Words that distinguish a secret key, such as `api_key`, from the key of a record.
+const KEY_KINDS: &[&str] = &[
+    "api",
+    "access",
+    "secret",
+    "private",
+    "account",
+    "signing",
+    "encryption",
+    "license",
+    "master",
+    "auth",
+    "admin",
+    "fauna",
+    "faunadb",
+];
 /// HTTP authentication schemes, which precede the credential.
 const SCHEMES: &[&str] = &["bearer ", "basic ", "token ", "negotiate ", "ntlm ", "apikey "];
 /// Values that reveal nothing. MySQL logs `(using password: YES)`, and Hadoop `(auth:SIMPLE)`.
@@ -22,6 +43,25 @@ const HARMLESS: &[&str] = &[
     "yes", "no", "true", "false", "null", "none", "nil", "<nil>", "hidden", "redacted", "simple", "kerberos",
     "token",
 ];
+/// Words that are assumed to continue an error message, as in `cannot get secret: permission denied`. Any other word in
+/// that position is masked.
+#[rustfmt::skip]
+const MESSAGE_WORDS: &[&str] = &[
+    "a", "access", "an", "auth", "authentication", "authorization", "bad", "can't", "cannot", "connection", "context", "could",
+    "couldn't", "denied", "dial", "empty", "eof", "error", "expected", "expired", "failed", "for", "forbidden", "get", "has",
+    "illegal", "in", "internal", "invalid", "is", "malformed", "missing", "must", "not", "open", "operation", "permission",
+    "post", "read", "request", "required", "rpc", "scheme", "secret", "secrets", "signature", "the", "timed", "timeout",
+    "tokens", "too", "unable", "unauthorized", "unexpected", "unknown", "unsupported", "was",
+];
+/// Programs, and the short option with which each accepts a password.
+#[rustfmt::skip]
+const PASSWORD_OPTIONS: &[(&str, &str)] = &[
+    ("mysql", "-p"), ("mysqldump", "-p"), ("mysqladmin", "-p"), ("mariadb", "-p"), ("sshpass", "-p"), ("login", "-p"),
+    ("redis-cli", "-a"), ("valkey-cli", "-a"), ("mosquitto_pub", "-P"), ("mosquitto_sub", "-P"),
+];
+/// What can separate a field name from its value. Kubernetes and Hadoop put the name and the value in separate fields.
+const SEPARATORS: &[&str] =
+    &["=>", "->", ":=", "=", ":", "%3D", "u003d", ",\"value\":", ", \"value\":", ",Value:"];
 /// The prefix and the minimum length of tokens that are recognizable without a name.
 const TOKEN_FORMATS: &[(&str, usize)] = &[
     ("eyJ", 30), // JSON Web Token
@@ -39,14 +79,14 @@ const TOKEN_FORMATS: &[(&str, usize)] = &[
     ("sk-", 32),
     ("sk_live_", 24),
     ("hvs.", 28),
-    ("fnA", 40), // Fauna
-    ("SUA", 58), // NATS user seed
+    ("fnA", 40), // Fauna key
+    ("fnE", 40), // Fauna token
 ];
 
-/// Prepares one line for output: removes colours, masks credentials unless `keep_credentials` is set, and escapes what
-/// [`printable`] escapes. Returns the text and the number of masked credentials.
+/// Prepares one line for output: removes colours, masks credentials unless `keep_credentials` is set, and applies
+/// [`printable`]. Returns the text and the number of masked credentials.
 ///
-/// Shorten the result, not the input: a credential is recognized by what precedes and follows it.
+/// Do not truncate the line first, because a credential is recognized by the text around it.
 ///
 /// ```
 /// let line = b"\x1b[31mcannot reach postgres://app:hunter2@db/shop\x1b[0m";
@@ -54,9 +94,28 @@ const TOKEN_FORMATS: &[(&str, usize)] = &[
 /// ```
 #[must_use]
 pub fn redact(line: &[u8], keep_credentials: bool) -> (String, u64) {
-    let text = without_colours(&String::from_utf8_lossy(line)).replace(['\0', '\t', '\r', '\n'], " ");
+    let text = plain(line);
     let (text, masked) = if keep_credentials { (text, 0) } else { mask_credentials(&text) };
     (printable(text.trim_end()), masked)
+}
+
+/// Like [`redact`], but returns only `range`, which must lie within one line of `buffer`. The rest of the line is searched
+/// too, so a credential is masked even if the range starts or ends inside it.
+pub(crate) fn redact_excerpt(buffer: &[u8], range: Range<usize>, keep_credentials: bool) -> String {
+    let from = range.start.saturating_sub(MARGIN);
+    let window = &buffer[from..buffer.len().min(range.end + MARGIN)];
+    let (start, end) = (range.start - from, range.end - from);
+    let line = line_at(window, start);
+    let text = plain(&window[line.start..line.end.max(end)]);
+    // An offset inside a colour sequence or a character maps only approximately, which does not affect the masking.
+    let [start, end] = [start, end].map(|at| text.floor_char_boundary(plain(&window[line.start..at]).len()));
+    let found = if keep_credentials { Vec::new() } else { find_credentials(&text) };
+    printable(mask(&text, start.min(end)..end, &found).trim_end())
+}
+
+/// Decodes a line, removes its colours, and replaces NULs, tabs and line breaks with spaces.
+fn plain(line: &[u8]) -> String {
+    without_colours(&String::from_utf8_lossy(line)).replace(['\0', '\t', '\r', '\n'], " ")
 }
 
 /// Escapes the characters that could control a terminal, reorder the text on it, or hide text from a reader.
@@ -86,44 +145,70 @@ fn without_colours(text: &str) -> String {
     plain
 }
 
-/// Replaces the credentials in one line with `***`, and returns how many there were.
+/// Replaces the credentials in one line with `***`. Returns the text and the number of masked credentials.
 ///
-/// This is a heuristic. It finds passwords in URLs, the values of names such as `password`, `token` and `api_key`, HTTP
-/// authorization headers, private keys, and tokens with a well-known prefix.
+/// This is a heuristic. It finds passwords in URLs and command lines, the values of fields such as `password`, `token`
+/// and `api_key`, HTTP authorization headers, private keys, and tokens with a well-known prefix.
 #[must_use]
 pub fn mask_credentials(line: &str) -> (String, u64) {
-    if is_pem_line(line.trim()) {
-        return (MASK.to_owned(), 1);
+    let found = find_credentials(line);
+    (mask(line, 0..line.len(), &found), found.len() as u64)
+}
+
+/// Copies a range of a line, and masks the credentials that overlap the range.
+fn mask(line: &str, range: Range<usize>, credentials: &[Range<usize>]) -> String {
+    let (mut masked, mut copied) = (String::with_capacity(range.len()), range.start);
+    for secret in credentials.iter().filter(|secret| secret.start < range.end && range.start < secret.end) {
+        masked.push_str(&line[copied..secret.start.max(copied)]);
+        masked.push_str(MASK);
+        copied = secret.end.min(range.end);
     }
-    let (mut masked, mut count) = (String::with_capacity(line.len()), 0);
-    let (mut copied, mut at) = (0, 0);
+    masked + &line[copied..range.end]
+}
+
+/// Returns the byte ranges of the credentials in a line, in order.
+fn find_credentials(line: &str) -> Vec<Range<usize>> {
+    if is_pem_line(line.trim()) {
+        return std::iter::once(0..line.len()).collect();
+    }
+    // JAAS lists accounts as `user_NAME="password"`, either after the login module or on lines of their own.
+    let is_jaas = line.contains("LoginModule")
+        || line.trim_start().starts_with("user_") && line.matches('=').count() == 1;
+    let (mut found, mut at, mut password_option) = (Vec::new(), 0, None);
     while let Some(skipped) = line[at..].find(is_word) {
         let start = at + skipped;
         at = start + prefix_len(&line[start..], is_word);
         let (before, word, rest) = (&line[..start], &line[start..at], &line[at..]);
+        let program = PASSWORD_OPTIONS.iter().find(|(program, _)| *program == word && rest.starts_with(' '));
+        password_option = program.map(|(_, option)| *option).or(password_option);
         let secret = if is_token(word) {
             Some(start..at)
         } else if before.ends_with('\\') && word.strip_prefix(['n', 'r', 't']).is_some_and(is_token) {
             Some(start + 1..at) // after an escaped newline or tab
+        } else if let Some(option) = password_option.take_if(|option| word.starts_with(*option)) {
+            Some(value_in(line, line[start + option.len()..].trim_start_matches(' ')))
+        } else if is_jaas && word.starts_with("user_") && (rest.starts_with("=\"") || rest.starts_with("=\\"))
+        {
+            Some(value_in(line, &rest[1..]))
         } else {
-            let found = url_password(word, rest).or_else(|| named_value(before, word, rest));
-            found.map(|range| at + range.start..at + range.end)
+            let range = url_password(before, word, rest)
+                .or_else(|| user_password(word, rest))
+                .or_else(|| named_value(before, word, rest));
+            range.map(|range| at + range.start..at + range.end)
         };
         if let Some(secret) = secret {
             let value = &line[secret.clone()];
-            if !value.bytes().all(|byte| byte == b'*')
-                && !HARMLESS.iter().any(|word| value.eq_ignore_ascii_case(word))
-            {
-                masked.push_str(&line[copied..secret.start]);
-                masked.push_str(MASK);
-                copied = secret.end;
-                count += 1;
+            at = at.max(secret.end);
+            if !value.bytes().all(|byte| byte == b'*') && !is_one_of(value, HARMLESS) {
+                found.push(secret);
             }
-            at = secret.end;
         }
     }
-    masked.push_str(&line[copied..]);
-    (masked, count)
+    found
+}
+
+fn is_one_of(word: &str, words: &[&str]) -> bool {
+    words.iter().any(|other| word.eq_ignore_ascii_case(other))
 }
 
 fn is_word(c: char) -> bool {
@@ -150,10 +235,14 @@ fn ends_with_any(text: &str, suffixes: &[&str]) -> bool {
 }
 
 fn is_token(word: &str) -> bool {
-    TOKEN_FORMATS.iter().any(|(prefix, len)| word.len() >= *len && word.starts_with(prefix))
+    let seed = word.trim_end_matches('.');
+    let is_nkey_seed = seed.len() == 58
+        && seed.starts_with('S')
+        && seed.bytes().all(|byte| matches!(byte, b'A'..=b'Z' | b'2'..=b'7'));
+    is_nkey_seed || TOKEN_FORMATS.iter().any(|(prefix, len)| word.len() >= *len && word.starts_with(prefix))
 }
 
-/// Returns whether a line could be part of a multi-line private key.
+/// Returns `true` if a line could be part of a multi-line private key.
 fn is_pem_line(line: &str) -> bool {
     let has = |class: fn(&u8) -> bool| line.as_bytes().iter().any(class);
     (matches!(line.len(), 64 | 70 | 76) || line.len() >= 16 && line.ends_with('='))
@@ -165,87 +254,144 @@ fn is_pem_line(line: &str) -> bool {
         && has(u8::is_ascii_lowercase)
 }
 
-/// Finds the password in `rest` if `word` is the scheme of a URL, or the user in Go's `user:password@tcp(host)`.
-fn url_password(word: &str, rest: &str) -> Option<Range<usize>> {
+/// Finds the password in `rest` if `word` is the scheme of a URL, or the user name in a connection string of Go's MySQL
+/// driver (`user:password@tcp(host)`) or Oracle's JDBC driver (`thin:user/password@host`).
+fn url_password(before: &str, word: &str, rest: &str) -> Option<Range<usize>> {
     // No password is this long, and the limit keeps the search linear.
     let rest = &rest[..rest.floor_char_boundary(512)];
-    let url = rest.strip_prefix(':')?;
+    let url = rest.strip_prefix(if before.ends_with("oracle:thin:") { '/' } else { ':' })?;
     let url = &url[..prefix_len(url, |c| !c.is_whitespace() && c != '"')];
+    if rest.starts_with('/') {
+        return Some(1..1 + url.rfind('@')?);
+    }
     let Some(slashes) = ["//", "\\/\\/"].into_iter().find(|slashes| url.starts_with(slashes)) else {
         return url.find("@tcp(").or_else(|| url.find("@unix(")).map(|at| 1..1 + at);
     };
     let (url, offset) = (&url[slashes.len()..], 1 + slashes.len());
     let url = url.split("://").next()?;
-    let authority = url.split(['/', '?']).next()?;
-    let at = authority.rfind('@').or_else(|| {
-        // A password with an unescaped `/` or `?` looks like an invalid port.
-        let port = authority.rsplit_once(':')?.1.trim_end_matches('\\');
-        url.rfind('@').filter(|_| !port.bytes().all(|byte| byte.is_ascii_digit() || byte == b']'))
-    })?;
+    let at = userinfo_end(word, url)?;
     match url[..at].find(':') {
         Some(colon) => Some(offset + colon + 1..offset + at),
-        // These schemes take a token in place of the user.
+        // These schemes accept a token in place of the user name.
         None => ends_with_any(word, &["nats", "tls", "http", "https"]).then_some(offset..offset + at),
     }
 }
 
-/// Finds the value in `rest` if `name` says that it is a credential.
+/// Returns the offset of the `@` that ends the user name and password in a URL without its scheme.
+///
+/// A password can contain an unescaped `/`, `?` or `@`, so `a:12/b@c` is ambiguous: `a` can be a user or a host. It is
+/// assumed to be a user unless there is good evidence of a host.
+fn userinfo_end(scheme: &str, url: &str) -> Option<usize> {
+    let authority = url.split(['/', '?']).next()?;
+    let Some((host, port)) = authority.rsplit_once(':') else { return authority.rfind('@') };
+    let has_port = port.trim_end_matches('\\').parse::<u16>().is_ok() || port.ends_with(']');
+    // An `@` after these is part of a query parameter or an image digest.
+    let query = url.find('?').and_then(|start| Some(start + url[start..].find('=')?));
+    let end = query.or_else(|| url.find("@sha256:")).unwrap_or(url.len());
+    let Some(at) = url[..end].rfind('@') else { return url.rfind('@').filter(|_| !has_port) };
+    let host_evidence = [
+        starts_with(scheme, "http"),
+        host.contains(['.', '[']) || host == "localhost",
+        url[..at].matches('/').count() > 1,
+    ];
+    let is_in_path =
+        has_port && at > authority.len() && host_evidence.iter().filter(|holds| **holds).count() > 1;
+    if is_in_path { authority.rfind('@') } else { Some(at) }
+}
+
+/// Finds the password in `rest` if `word` introduces `user:password`, as in `curl -u` and ZooKeeper's digest scheme.
+fn user_password(word: &str, rest: &str) -> Option<Range<usize>> {
+    if !matches!(word, "-u" | "--user" | "--proxy-user") && strip_suffix(word, "digest").is_none() {
+        return None;
+    }
+    let pair = rest.trim_start_matches([' ', ':', '=', ',', '"', '\'', '\\']);
+    let (user, text) = pair.split_at(prefix_len(pair, |c| is_word(c) || c == '@'));
+    let text = text.strip_prefix(':')?;
+    // Neither `digest: sha256:...` nor Docker's `-u 1000:1000` contains a password.
+    if starts_with(user, "sha") && user[3..].parse::<u16>().is_ok()
+        || user == "md5"
+        || user.parse::<u32>().is_ok()
+    {
+        return None;
+    }
+    let found = value_in(rest, text);
+    let len = rest[found.clone()].find('\'').unwrap_or(found.len());
+    Some(found.start..found.start + len)
+}
+
+/// Finds the value in `rest` if `name` is the name of a credential.
 fn named_value(before: &str, name: &str, rest: &str) -> Option<Range<usize>> {
-    let range = |value: &str, found: Range<usize>| {
-        let offset = rest.len() - value.len();
-        Some(offset + found.start..offset + found.end)
-    };
+    // The limit keeps the search linear.
+    let nearby = &before[before.floor_char_boundary(before.len().saturating_sub(48))..];
     if name.starts_with("KEY-----") && before.ends_with("PRIVATE ") {
-        let header = before.get(before.len().saturating_sub(32)..).unwrap_or(before);
-        return header.contains("BEGIN").then(|| 0..rest.find("-----END").unwrap_or(rest.len()));
+        return nearby.contains("BEGIN").then(|| 0..rest.find("-----END").unwrap_or(rest.len()));
     }
     if name.eq_ignore_ascii_case("bearer") {
-        let text = rest.strip_prefix(' ')?;
-        return range(text, Some(value(text)).filter(|found| !is_prose(&text[found.clone()]))?);
+        let found = value_in(rest, rest.strip_prefix(' ')?);
+        return Some(found).filter(|found| !is_prose(&rest[found.clone()]));
     }
     let is_password = ends_with_any(name, PASSWORD_NAMES)
-        || name.eq_ignore_ascii_case("by") && strip_suffix(before, "identified ").is_some();
+        || name.eq_ignore_ascii_case("by") && nearby.to_ascii_lowercase().contains("identified ");
     if !is_password && !is_secret_name(before, name) {
         return None;
     }
+    if let Some(text) =
+        rest.strip_prefix("</name><value>").or(rest.strip_prefix('>').filter(|_| before.ends_with('<')))
+    {
+        let start = rest.len() - text.len();
+        return Some(start..start + text.find('<').unwrap_or(text.len()));
+    }
     let unquoted = rest.trim_start_matches(['\\', '"', '\'']);
     let after = unquoted.trim_start_matches(' ');
-    let separator =
-        ["=>", "=", ":", "%3D", "u003d"].into_iter().find(|separator| after.starts_with(separator));
+    let separator = SEPARATORS.iter().copied().find(|separator| after.starts_with(separator));
     let text = match separator {
         Some(":") if after.starts_with("::") || before.ends_with('/') => return None, // a path
-        Some(separator @ (":" | "=>")) => after[separator.len()..].trim_start_matches(' '),
         // `password = x` has a value, and `password= user=app` has none.
-        Some(separator) if after.len() < unquoted.len() => after[separator.len()..].trim_start_matches(' '),
-        Some(separator) => &after[separator.len()..],
-        None if rest.starts_with('>') && before.ends_with('<') => return Some(1..rest.find('<')?),
-        // `--password x`, and SQL's `PASSWORD 'x'`
-        None if rest.starts_with(' ') && name.starts_with("--") && !after.starts_with('-') => after,
-        None if rest.starts_with(" '") && is_password => after,
-        None => return None,
+        Some("=") if after.len() == unquoted.len() => &after[1..],
+        Some(separator) => after[separator.len()..].trim_start_matches(' '),
+        None => value_without_separator(name, is_password, rest)?,
     };
     let text = unwrapped(text);
     if name.ends_with("PWD") && name.len() <= "OLDPWD".len() && text.starts_with('/') {
         return None; // the working directory
     }
     if strip_suffix(name, "cookie").is_some() && !text.starts_with(['"', '\'', '\\']) {
-        let len = prefix_len(text, |c| c != '"');
-        return range(text, 0..len).filter(|_| !is_prose(&text[value(text)]));
+        let start = rest.len() - text.len();
+        return (!is_prose(&text[value(text)])).then(|| start..start + prefix_len(text, |c| c != '"'));
     }
     let scheme =
         SCHEMES.iter().find(|scheme| starts_with(text, scheme) && ends_with_any(name, &["authorization"]));
     let text = &text[scheme.map_or(0, |scheme| scheme.len())..];
-    let found = value(text);
-    let is_message = separator == Some(":")
-        && rest.starts_with(": ")
-        && !is_password
-        && scheme.is_none()
-        && !name.contains(['_', '-'])
-        && is_prose(&text[..found.end]);
-    range(text, found).filter(|_| !is_message)
+    let is_message =
+        rest.starts_with(": ") && !is_password && scheme.is_none() && is_prose(&text[..value(text).end]);
+    (!is_message).then(|| value_in(rest, text))
 }
 
-/// Skips what opens a container around a value: Go prints a header as `[value]`, and Rust an option as `Some("value")`.
+/// Returns the suffix of `rest` that starts with the value, if a value follows `name` without a separator such as `=`.
+fn value_without_separator<'a>(name: &str, is_password: bool, rest: &'a str) -> Option<&'a str> {
+    let is_quoted = |text: &str| text.trim_start_matches('\\').starts_with(['"', '\'']);
+    // `--password x`, also in a list of arguments: `["--password", "x"]`
+    if name.starts_with('-') {
+        let text =
+            rest.trim_start_matches(['\\', '"', '\'']).strip_prefix([' ', ','])?.trim_start_matches(' ');
+        return Some(text).filter(|text| !text.starts_with('-'));
+    }
+    // `setPassword("x")`
+    if let Some(text) = rest.strip_prefix('(') {
+        return Some(text).filter(|text| is_password && is_quoted(text));
+    }
+    // In a sentence, the value must be quoted or contain a digit: `PASSWORD 'x'`, `the token is 4f9a7c2e`.
+    let text = rest.strip_prefix(" is ").or(rest.strip_prefix(' '))?;
+    let word = &text[..prefix_len(text, is_word)];
+    let is_setting = matches!(name, "requirepass" | "masterauth") && !is_prose(word);
+    let is_random = word.len() >= 6
+        && word.contains(|c: char| c.is_ascii_digit())
+        && word.contains(|c: char| c.is_ascii_alphabetic())
+        && !text[word.len()..].starts_with('=');
+    (is_setting || is_random || is_password && is_quoted(text)).then_some(text)
+}
+
+/// Skips the opening of a wrapper around a value: Go prints a header as `[value]`, and Rust an option as `Some("value")`.
 fn unwrapped(mut text: &str) -> &str {
     // The limit keeps the search linear.
     for _ in 0..3 {
@@ -270,99 +416,51 @@ fn is_secret_name(before: &str, name: &str) -> bool {
         })
 }
 
-/// Returns whether a value looks like the next word of an error message.
+/// Returns `true` if a value is probably the next word of an error message.
 fn is_prose(value: &str) -> bool {
-    let word = value.trim_end_matches('.');
-    value.ends_with(':') || word.len() < 16 && word.bytes().skip(1).all(|byte| byte.is_ascii_lowercase())
+    value.ends_with(':') || is_one_of(value.trim_end_matches('.'), MESSAGE_WORDS)
 }
 
-/// Returns the value at the start of `text`, without its quotes.
+/// Like [`value`], but the range is relative to `whole`, of which `suffix` is a suffix.
+fn value_in(whole: &str, suffix: &str) -> Range<usize> {
+    let (offset, found) = (whole.len() - suffix.len(), value(suffix));
+    offset + found.start..offset + found.end
+}
+
+/// Returns the range of the value at the start of `text`, without its quotes.
 fn value(text: &str) -> Range<usize> {
-    // JSON inside a JSON string has escaped quotes.
-    if let Some(quote) = ["\"", "'", "\\\""].into_iter().find(|quote| text.starts_with(quote)) {
-        let body = &text[quote.len()..];
+    // Each level of JSON inside a JSON string adds backslashes before the quotes.
+    let backslashes = prefix_len(text, |c| c == '\\');
+    if text[backslashes..].starts_with(['"', '\'']) {
+        let (quote, body) = text.split_at(backslashes + 1);
         let is_escaped =
             |at: usize| body[..at].bytes().rev().take_while(|byte| *byte == b'\\').count() % 2 == 1;
-        let len = body.match_indices(quote).map(|(at, _)| at).find(|at| !is_escaped(*at));
-        return quote.len()..quote.len() + len.unwrap_or(body.len());
+        let mut quotes = body.match_indices(quote).map(|(at, _)| at).filter(|at| !is_escaped(*at));
+        let mut end = quotes.next();
+        // SQL escapes a quote by doubling it.
+        while end.is_some_and(|at| body[at..].starts_with("''")) {
+            end = quotes.nth(1);
+        }
+        return quote.len()..quote.len() + end.unwrap_or(body.len());
     }
-    // A password can contain `&`, `;` and `,`, so they only end it before another field.
+    // ODBC and SQL Server's JDBC driver quote with braces.
+    if let Some(body) = text.strip_prefix('{').filter(|body| !body.starts_with(['"', '\'', '\\', ' ', '{']))
+        && let Some(len) = body.bytes().take(128).position(|byte| byte == b'}')
+    {
+        return 1..1 + len;
+    }
+    // A password can contain `&`, `;` and `,`, so these end the value only if another field follows.
     let starts_field = |next: &str| {
         let after_name = next.trim_start_matches(is_word);
         next.is_empty() || next.starts_with([' ', '"']) || after_name.starts_with('=')
     };
     let is_end = |(at, c): &(usize, char)| match c {
         '&' | ';' | ',' => starts_field(&text[at + 1..]),
-        _ => c.is_whitespace() || *c == '"',
+        '"' => !text[at + 1..].starts_with(is_word),
+        _ => c.is_whitespace(),
     };
     let len = text.char_indices().find(is_end).map_or(text.len(), |(at, _)| at);
     // An opening bracket alone starts an object, whose members are examined next.
     let value = text[..len].trim_end_matches([')', ']', '}', '\'', '\\', '`']);
     0..if matches!(value, "{" | "[" | "[{") { 0 } else { value.len() }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    /// The credentials are between `«` and `»`.
-    const LINES: &[&str] = &[
-        "dial postgres://app:«hunter2»@db:5432/shop failed",
-        "nats://a:«p@ss»@h1:4222,nats://b:«x»@h2:4222",
-        "amqp://app:«a/b?c»@mq/vhost",
-        "redis://:«s3cret»@cache nats://«s3cr3t»@h",
-        r#"{"url":"mysql:\/\/root:«pw»@db\/x"}"#,
-        "open root:«pw»@tcp(db:3306)/shop",
-        "jdbc:mysql://db/x?user=a&password=«a&b»&ssl=true",
-        "Server=db;Pwd=«xy»;Database=a",
-        "PGPASSWORD=«é1» psql --password «two» --verbose",
-        "ssl.key.password = «changeit»",
-        r#"{"password":"«a \" b»","api_key": "«k»","user":"app"}"#,
-        r#"{"msg":"{\"client_secret\":\"«abc»\",\"n\":1}"}"#,
-        "{'token': '«abc»'} password: «plain»",
-        "Authorization: Bearer «abc» x",
-        "authorization: Basic «dXNlcjpwYXNz»",
-        "sent bearer «Ab3dEf9h»",
-        "X-Api-Key: «abcdef» token: «9f8e7d»",
-        "Cookie: «sid=1; theme=dark»",
-        "GET /a?key=«K1»&sig=«S2» HTTP/1.1",
-        "aws_secret_access_key=«wJalr/K7MDENG+bPx» id «AKIAIOSFODNN7EXAMPLE»",
-        "got «eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiIxIn0.c2ln», expired",
-        "CREATE USER a IDENTIFIED BY '«x y»'; ALTER ROLE b PASSWORD '«z»'",
-        "<password>«x»</password>",
-        r"-----BEGIN RSA PRIVATE KEY-----«\nMIIE\n»-----END RSA PRIVATE KEY-----",
-        "«MIIEvQIBADANBgkqhkiG9w0BAQEFAASCBKcwggSjAgEAAoIBAQC7VJTUt9Us8cKj»",
-        "map[Authorization:[Bearer «abc123XYZ»]]",
-        r#"{"Authorization":["«Basic dXNlcg==»"],"X-Api-Key":["«k12345»"]}"#,
-        r#"Config { password: Some(Secret("«hunter2»")), token: None }"#,
-        r"a\n«AKIAIOSFODNN7EXAMPLE» password\u003d«hunter»",
-        // No credentials
-        "ssl.key.password = [hidden] tokens=[] secret=[]",
-        "Access denied for user 'a'@'h' (using password: YES)",
-        "FATAL:  password authentication failed for user \"app\"",
-        "failed to refresh token: context deadline exceeded",
-        "get secret: etcdserver: request timed out",
-        "open /etc/passwd: permission denied",
-        "TTY=pts/0 ; PWD=/home/a ; USER=root",
-        "http://host:8080/users/a@example.com postgres://app@db/x",
-        "key=orders/7 bypass=1 max_tokens=5 password= user=a password=*** auth::Error",
-        "missing bearer token (auth:SIMPLE)",
-    ];
-
-    #[test]
-    fn credentials_are_masked_and_nothing_else_is() {
-        for line in LINES {
-            let parts = line.split(['«', '»']).enumerate();
-            let expected: String = parts.map(|(i, part)| if i % 2 == 1 { MASK } else { part }).collect();
-            let input = line.replace(['«', '»'], "");
-            assert_eq!(redact(input.as_bytes(), false), (expected.clone(), line.matches('«').count() as u64));
-            assert_eq!(redact(expected.as_bytes(), false), (expected, 0));
-            assert_eq!(redact(input.as_bytes(), true), (input, 0));
-        }
-    }
-
-    #[test]
-    fn colours_do_not_hide_a_credential() {
-        assert_eq!(redact(b"\x1b[36mpassword\x1b[0m=x", false), ("password=***".to_owned(), 1));
-    }
 }

@@ -278,7 +278,7 @@ impl<'a> Counter<'a> {
         }
         let location = self.locate(start, level.message.clone());
         let tally =
-            self.summary.templates.tally(level.severity, &location.buffer[location.words.clone()], options);
+            self.summary.templates.tally(level.severity, location.buffer, location.words.clone(), options);
         tally.add(self.file, location.time);
         tally.sample(Templates::example_limit(options), || location.example(options));
     }

@@ -8,11 +8,13 @@
 
 use std::cmp::Reverse;
 use std::collections::HashMap;
+use std::ops::Range;
 
 use derrno::Severity;
 
+use crate::Options;
+use crate::redact::redact_excerpt;
 use crate::tally::Tally;
-use crate::{Options, redact};
 
 const WILDCARD: &str = "<*>";
 /// The minimum percentage of equal words for a line to match a template.
@@ -58,12 +60,23 @@ impl Templates {
         options.examples.min(MAX_EXAMPLES)
     }
 
-    /// Returns the tally of the template that a message belongs to.
-    pub(crate) fn tally(&mut self, severity: Severity, message: &[u8], options: &Options) -> &mut Tally {
+    /// Returns the tally of the template for the message at `range` in `buffer`.
+    pub(crate) fn tally(
+        &mut self,
+        severity: Severity,
+        buffer: &[u8],
+        range: Range<usize>,
+        options: &Options,
+    ) -> &mut Tally {
+        let message = &buffer[range.clone()];
         let key = fingerprint(severity, &message[..message.len().min(MAX_BYTES)]);
         let index = self.cache.get(&key).copied().unwrap_or_else(|| {
             // Mask credentials first, because a wildcard could replace the keyword that identifies a credential.
-            let (text, _) = redact(&message[..message.len().min(4 * MAX_BYTES)], options.keep_credentials);
+            let text = redact_excerpt(
+                buffer,
+                range.start..range.end.min(range.start + 4 * MAX_BYTES),
+                options.keep_credentials,
+            );
             let text = without_package(&text[..text.floor_char_boundary(MAX_BYTES)]);
             let index =
                 self.insert(severity, text.split_whitespace().take(MAX_WORDS).map(generalize).collect());
@@ -194,7 +207,7 @@ mod tests {
     use super::*;
 
     fn add(templates: &mut Templates, severity: Severity, message: &str) {
-        templates.tally(severity, message.as_bytes(), &Options::default()).add(0, None);
+        templates.tally(severity, message.as_bytes(), 0..message.len(), &Options::default()).add(0, None);
     }
 
     #[test]

@@ -8,6 +8,8 @@ use derrno_codes::{advice, words};
 use super::query::Query;
 use crate::show::{LABEL, Outcome, Styled, retry, tables};
 
+pub(super) const NOT_FOUND: &str = "no known error code or message was found in this line";
+
 /// Writes the verdict of a code and the other columns of its row.
 pub(super) fn write(code: Code, printed_by: &str, out: &mut impl Write) -> Outcome {
     let (entry, verdict) = (code.row(), code.verdict());
@@ -54,7 +56,7 @@ pub(super) fn unknown(text: &str, domain: Option<&str>, query: &Query<'_>) -> St
     let spellings = |row: Row| row.aliases().chain([row.name()]).collect::<Vec<_>>();
     let names = |table: &'static Table| table.rows().flat_map(spellings);
     if text.split_whitespace().nth(3).is_some() || text.len() > 200 {
-        return "no known error code or message was found in this line".to_owned();
+        return NOT_FOUND.to_owned();
     }
     // `AxiosError: Network Error` is a message, not a domain and a code.
     let names_a_domain = |name: &&str| !name.contains([' ', '"']) && !text[name.len()..].starts_with(": ");

@@ -126,7 +126,11 @@ impl Candidate {
 pub(crate) fn explain(args: Explain, out: &mut impl Write) -> Outcome {
     let args = args.with_trailing_options();
     let text = args.text()?;
-    let candidates = candidates(&text)?;
+    // The other errors quote parts of the input, in which a credential may no longer be recognizable.
+    let has_credentials = || derrno_report::redact(text.as_bytes(), false).1 > 0;
+    let candidates = candidates(&text).map_err(|failure| {
+        if has_credentials() { Failure::Unknown(full::NOT_FOUND.to_owned()) } else { failure }
+    })?;
     if args.json {
         let found: Vec<_> = candidates.iter().map(|one| json::candidate(one, &candidates, &text)).collect();
         let object = json!({ "input": derrno_report::redact(text.as_bytes(), false).0, "found": found });

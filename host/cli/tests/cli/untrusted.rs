@@ -42,9 +42,27 @@ fn credentials_are_masked_unless_the_user_keeps_them() {
             "{args:?}"
         );
     }
-    for args in [&["explain"][..], &["explain", "--json"], &["explain", "frobnicated password=hunter4"]] {
+    for args in [
+        &["explain"][..],
+        &["explain", "--json"],
+        &["explain", "frobnicated password=hunter4"],
+        &["explain", "nats://app:hunter5@host"],
+    ] {
         let output = run(&directory, args, "log");
         assert!(!output.contains("hunter"), "{args:?}: {output}");
+    }
+}
+
+#[test]
+fn a_message_that_seems_to_start_inside_a_credential_does_not_reveal_it() {
+    let directory = directory("untrusted-excerpts");
+    let log = "level=error password=\"a msg=hunter b\" the frobnicator jammed\n\
+               password='a ERROR hunter' the pump is dry\n\
+               ERROR [password='a] - hunter'] the tank burst\n";
+    fs::write(directory.join("log"), log).unwrap();
+    for args in SCANS {
+        let output = run(&directory, args, "log");
+        assert!(!output.contains("hunter") && output.contains("frobnicator"), "{args:?}: {output}");
     }
 }
 
