@@ -78,7 +78,7 @@ struct Decoder<W> {
     printer: Printer<W>,
     history: History,
     totals: Totals,
-    /// Whether unreadable bytes are reported at once, in addition to the summary.
+    /// Whether unreadable bytes are reported immediately, in addition to the summary.
     is_live: bool,
 }
 
@@ -103,7 +103,7 @@ impl<W: Write> Decoder<W> {
         }
     }
 
-    /// Prints the records of a flash image. Storage reuses its pages in a ring, so they have to be sorted.
+    /// Prints the records of a flash image. The store reuses its pages in a ring, so the records must be sorted.
     fn flash(&mut self, image: &[u8]) -> io::Result<Counts> {
         let (mut splitter, mut records) = (Splitter::for_flash(), Vec::new());
         let mut collect = |item: Item<'_>| {

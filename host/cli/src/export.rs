@@ -30,9 +30,6 @@ type Column = (&'static str, fn(&Row) -> Value);
 /// The columns. Their names and order are stable, and new ones are added at the end. A missing value is null (JSON,
 /// Parquet) or empty. Aliases are an array (JSON) or are separated by a comma and a space. `code` has the same format
 /// throughout derrno, so it can be used to join other tables.
-///
-/// What is missing is null (JSON, Parquet) or empty; further names are an array (JSON) or separated
-/// by a comma and a space. `code` is the code as all of derrno writes it: by it other tables are joined.
 const COLUMNS: &[Column] = &[
     ("domain", |row| row.table().name().into()),
     ("domain_number", |row| row.table().domain().number().into()),

@@ -1,4 +1,4 @@
-//! Opens inputs and waits for them.
+//! Opens inputs and polls them for data.
 
 use std::fs::File;
 use std::io;

@@ -36,7 +36,7 @@ pub(crate) fn list(selection: &Selection, out: &mut impl Write) -> Outcome {
     if *selection == Selection::default() { domains(out) } else { codes(selection, out) }
 }
 
-/// One line per row.
+/// Prints one line per row.
 fn codes(selection: &Selection, out: &mut impl Write) -> Outcome {
     let rows: Vec<_> = selection.rows()?.map(|row| (row.code().to_string(), row)).collect();
     // A few names have 60 bytes or more and would push the other columns off the screen.
@@ -57,7 +57,7 @@ fn codes(selection: &Selection, out: &mut impl Write) -> Outcome {
     Ok(0)
 }
 
-/// One line per domain.
+/// Prints one line per domain.
 fn domains(out: &mut impl Write) -> Outcome {
     let counted = tables(None).map(|table| {
         let numbers: BTreeSet<_> = table.rows().map(|row| row.native()).collect();

@@ -1,7 +1,7 @@
 //! `derrno` explains the error codes of distributed systems, finds them in logs, and decodes device logs.
 //!
-//! The exit status is 0 on success, 1 if a code is unknown or a device log has losses, and 2 for a usage or I/O error. A
-//! closed output (`| head`) ends the program silently with 0.
+//! The exit status is 0 on success, 1 if a code is unknown or a device log has losses, and 2 for a usage or I/O error. If
+//! standard output is closed, as with `| head`, the program exits silently with status 0.
 #![forbid(unsafe_code)]
 
 mod decode;
@@ -72,18 +72,18 @@ enum Command {
         #[command(flatten)]
         selection: Selection,
     },
-    /// Print what a device logged, from a stream, a flash image or a RAM dump
+    /// Decode a device's log from a stream, a flash image or a RAM dump
     ///
     /// Each record is one line: seconds since boot, severity, code, `xCOUNT until TIME` if it repeated, [ARGUMENTS], the
     /// call site, and then the verdict and the message. Lines that start with `--` report boots, drops and gaps. Text between
     /// the frames is printed, and defmt's frames are skipped. A summary goes to standard error. Exit status: 0 if no loss
-    /// was found, 1 if events were lost or bytes were unreadable, 2 if the input failed.
+    /// was found, 1 if events were lost or bytes were unreadable, 2 if the input could not be read.
     Decode(decode::Decode),
     /// Count the errors in logs and explain them, most severe first
     ///
-    /// An event is a log line or a stack trace. Each event counts once, under the best sure or likely match that
-    /// `derrno explain` finds for it. Codes are sorted by severity, then by whether a write is in doubt, then by count.
-    /// Exit status: 0 if all input was read, 2 if an input failed.
+    /// An event is a log line or a stack trace. Each event is counted once, under the best match that `derrno explain`
+    /// finds for it; guesses are ignored. Codes are sorted by severity, then by whether a write is in doubt, then by count.
+    /// The exit status is 0 if all input was read, and 2 if an input could not be read.
     Scan(scan::Scan),
     /// Validate a table of custom codes
     ///
@@ -93,8 +93,8 @@ enum Command {
     Table(table::Args),
     /// Write the C API as source code, for a program that does not link the library
     ///
-    /// Writes derrno.h, derrno.c and the headers in derrno/ for the given systems and those they depend on. The source is
-    /// freestanding C99 and gives the same results as the library. Using something that was left out is a compile or link
+    /// Writes derrno.h, derrno.c and the headers in derrno/ for the given systems and their dependencies. The source is
+    /// freestanding C99 and gives the same results as the library. Using an omitted system or feature is a compile or link
     /// error. Files that this command did not write are never overwritten.
     ///
     /// Example: derrno vendor dqlite errno --retry --out third_party/derrno
@@ -166,7 +166,7 @@ fn run(command: Command, tables: &[PathBuf], out: &mut impl Write) -> Outcome {
     }
 }
 
-/// The manual page: each subcommand with its help and options, as a section.
+/// Writes the manual page, with one section for each subcommand.
 fn man(out: &mut impl Write) -> io::Result<()> {
     let mut whole = Cli::command();
     whole.build();

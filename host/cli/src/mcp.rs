@@ -1,6 +1,6 @@
 //! `derrno mcp`: serves explain, scan and list over the Model Context Protocol on standard input and output.
 //!
-//! The tools print what the subcommands print. Their arguments and the logs that they read are untrusted.
+//! The tools return the output of the corresponding subcommands. Their arguments and the logs that they read are untrusted.
 
 use std::fs::{self, File};
 use std::io::{self, ErrorKind};
@@ -17,9 +17,9 @@ use rustix::fs::OFlags;
 use crate::show::{Failure, Outcome};
 use crate::{Cli, input, scan};
 
-/// The most bytes in a result, apart from the notes before it.
+/// The maximum size of a result in bytes, excluding the notices that precede it.
 const MAX_OUTPUT: usize = 32 << 10;
-/// The most bytes that `explain` accepts, which keeps it too short to need cancellation.
+/// The maximum input size of `explain` in bytes. With this limit, a call is fast enough not to need cancellation.
 const MAX_TEXT: usize = 64 << 10;
 
 /// Precedes the result of `scan`. There is no closing marker that a log could forge.
@@ -113,7 +113,7 @@ impl ServerHandler for Server {}
 
 /// Opens a regular file below one of the roots.
 fn open_below(roots: &[PathBuf], path: &Path) -> io::Result<File> {
-    // One error for all cases does not reveal which files exist outside the roots.
+    // All failures return the same error, so that a client cannot probe for files outside the roots.
     let refused = || {
         let roots: Vec<_> = roots.iter().map(|root| root.display().to_string()).collect();
         io::Error::new(ErrorKind::NotFound, format!("no such regular file below {}", roots.join(" or ")))
@@ -167,7 +167,7 @@ pub(crate) fn mcp(roots: &[PathBuf]) -> Outcome {
         service.waiting().await.map_err(|error| failed(error.to_string()))?;
         Ok(0)
     });
-    // Nobody is waiting for a scan that is still running.
+    // The client has disconnected, so do not wait for running scans.
     runtime.shutdown_background();
     outcome
 }

@@ -10,7 +10,7 @@ use tempfile::TempPath;
 
 use crate::show::Failure;
 
-/// An output that appears under its name only when it is complete. Dropping it leaves an earlier file unchanged.
+/// An output file that is written atomically. Dropping it without [`Output::commit`] leaves an existing file unchanged.
 pub(crate) struct Output {
     file: File,
     /// The temporary and the final path. Standard output, pipes and devices are written directly.
@@ -18,7 +18,7 @@ pub(crate) struct Output {
 }
 
 impl Output {
-    /// The path `-` is standard output.
+    /// Creates an output. The path `-` is standard output.
     pub(crate) fn create(path: &Path) -> io::Result<Output> {
         if path == Path::new("-") {
             return Ok(Output { file: io::stdout().as_fd().try_clone_to_owned()?.into(), rename: None });
@@ -41,7 +41,7 @@ impl Output {
         &self.file
     }
 
-    /// Gives the file its name.
+    /// Syncs the temporary file and renames it to the final path.
     pub(crate) fn commit(self) -> io::Result<()> {
         let Some((temporary, path)) = self.rename else { return Ok(()) };
         self.file.sync_all()?;
@@ -49,10 +49,10 @@ impl Output {
     }
 }
 
-/// Fails if writing to `output` would destroy one of `inputs`, or a file that does not start with `signature`, as every
-/// earlier output does. The second case catches `--html *.log`, where the shell makes the first log the output.
+/// Fails if `output` is one of `inputs`, or is an existing file that does not start with `signature` and so is not an
+/// earlier output. The second check catches `--html *.log`, where the shell makes the first log the output.
 ///
-/// The path `-` is standard output or standard input. Empty files and devices hold no data and may be written.
+/// The path `-` is standard output or standard input. Empty files and devices may always be written.
 pub(crate) fn check(output: &Path, signature: &[u8], inputs: &[PathBuf]) -> Result<(), Failure> {
     let existing = match fs::metadata(output) {
         Ok(existing) if output != Path::new("-") && existing.is_file() => existing,

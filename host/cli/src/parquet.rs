@@ -34,7 +34,7 @@ pub(crate) struct Table {
 }
 
 impl Table {
-    /// `columns` are in Parquet's schema syntax: `int64 count`, `binary code (UTF8)`. The path `-` is standard output.
+    /// Creates a table. `columns` use Parquet's schema syntax, such as `int64 count`. The path `-` is standard output.
     pub(crate) fn new(columns: &[impl AsRef<str>], path: &Path) -> Result<Table, Failure> {
         let create = Output::create(path).and_then(|output| Ok((output.file().try_clone()?, output)));
         let (out, output) = create.map_err(|error| Failure::Io(path.display().to_string(), error))?;
@@ -53,7 +53,7 @@ impl Table {
         if self.columns[0].len() < GROUP { Ok(()) } else { self.group().map_err(failed) }
     }
 
-    /// Writes the remaining rows and the footer, and gives the file its name.
+    /// Writes the remaining rows and the footer, and commits the output file.
     pub(crate) fn finish(mut self) -> io::Result<()> {
         self.group().and_then(|()| self.file.close()).map_err(failed)?;
         self.output.commit()

@@ -51,10 +51,10 @@ impl From<std::io::Error> for Failure {
     }
 }
 
-/// The exit status of a subcommand that ran to its end, or its failure.
+/// The exit status of a subcommand that completed, or the reason why it failed.
 pub(crate) type Outcome = Result<u8, Failure>;
 
-/// The style of a severity: nothing, yellow, red, bold red.
+/// Returns the colour of a severity.
 pub(crate) const fn severity_style(severity: Severity) -> Style {
     match severity {
         Severity::INFO => Style::new(),
@@ -84,7 +84,7 @@ pub(crate) fn tables(domain: Option<Domain>) -> impl Iterator<Item = &'static Ta
     all.filter(move |table| domain.is_none_or(|domain| domain == table.domain()))
 }
 
-/// Whether the domain holds the classes that a client raises for the codes of another domain.
+/// Returns `true` if the table contains the exception classes for the codes of another domain.
 pub(crate) fn holds_classes(table: &Table) -> bool {
     tables(None).filter_map(Table::classes).any(|classes| std::ptr::eq(classes, table))
 }
@@ -93,14 +93,14 @@ pub(crate) fn holds_classes(table: &Table) -> bool {
 pub(crate) fn retry(verdict: Verdict) -> &'static str {
     let redo = verdict.may_redo(Situation::IN_TRANSACTION);
     match (verdict.may_retry(Situation::PLAIN), verdict.may_retry(Situation::IDEMPOTENT)) {
-        (true, _) if redo => "yes; in a transaction run all of it again",
+        (true, _) if redo => "yes; in a transaction, rerun the whole transaction",
         (true, _) => "yes",
         (false, true) => "only if the request is idempotent",
         (false, false) if redo && verdict.lost() >= Lost::TRANSACTION => {
             "not this statement; run the whole transaction again"
         }
-        (false, false) if redo => "not as it is; read again first",
-        (false, false) => "not as it is",
+        (false, false) if redo => "not unchanged; read the current state first",
+        (false, false) => "not unchanged",
     }
 }
 

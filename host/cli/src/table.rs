@@ -16,7 +16,7 @@ pub(crate) struct Args {
     file: PathBuf,
 }
 
-/// Registers the tables in the files for every subcommand.
+/// Loads and registers the custom tables in `files`.
 pub(crate) fn load(files: &[PathBuf]) -> Result<(), Failure> {
     for file in files {
         custom::load(file).map_err(|invalid| Failure::Usage(invalid.to_string()))?;

@@ -26,13 +26,13 @@ pub struct Answer {
     pub what: String,
     /// What happened, without a full stop or any claim about the write. Use it when this failure is the cause of another.
     pub summary: String,
-    /// What became of the write. Empty if there is no write, or if `what` already says so.
+    /// The outcome of the write. Empty if there is no write, or if `what` already states the outcome.
     pub write: &'static str,
-    /// Whether the reader has a write that may have been applied.
+    /// Whether the failed operation is a write that may have been applied.
     pub write_in_doubt: bool,
     /// What to do, or `""`.
     pub then: String,
-    /// When the statement about the write does not hold, or `""`.
+    /// An exception to the statement about the write, or `""`.
     pub caveat: String,
     /// How the code relates to the log line if the line does not contain it, or `""`.
     pub note: String,
@@ -53,18 +53,18 @@ pub struct Answer {
 pub struct Diagnosis {
     /// What went wrong.
     pub summary: String,
-    /// A command or an observation that confirms it, or `""`.
+    /// A command or an observation that confirms the cause, or `""`.
     pub check: &'static str,
     /// How to fix it.
     pub fix: String,
-    /// The address of the document that describes it, or `""` if the line itself does.
+    /// The URL of a document that describes the cause, or `""` if the cause is another error in the same line.
     pub source: &'static str,
-    /// Whether text in the line points to it.
+    /// Whether the log line contains evidence of this cause.
     pub matched: bool,
 }
 
 impl Diagnosis {
-    /// Presents a cause; `matched` says whether the line points to it.
+    /// Creates a diagnosis from a cause. Set `matched` if the log line matches one of the cause's patterns.
     #[must_use]
     pub fn new(cause: &Cause, matched: bool) -> Diagnosis {
         let Cause { summary, check, fix, source, .. } = *cause;
@@ -73,10 +73,11 @@ impl Diagnosis {
 }
 
 impl Answer {
-    /// The most candidate causes that an answer lists.
+    /// The maximum number of candidate causes in an answer.
     pub const MAX_CANDIDATES: usize = 3;
 
-    /// Explains any code, listed or not, on the assumption that the reader sent a write, unless no write can get the code.
+    /// Explains any code, listed or not. The failed operation is assumed to be a write, unless the code only occurs
+    /// between servers.
     #[must_use]
     pub fn for_code(code: Code) -> Answer {
         Answer::on_platform(code, None)
@@ -152,8 +153,8 @@ impl Answer {
         answer
     }
 
-    /// Removes what a log line does not support: statements about a write unless it shows a client's write, and advice
-    /// for a client if a server wrote it.
+    /// Adapts the answer to a log line. Statements about a write are removed unless the line shows a client's write. If a
+    /// server logged the line, advice for a client is replaced with advice for the operator.
     #[must_use]
     pub fn in_context(mut self, author: Author, operation: Operation) -> Answer {
         if operation == Operation::Write && author != Author::Server {
@@ -178,7 +179,7 @@ impl Answer {
                 rest => format!("{rest}."),
             };
         }
-        // The doubt is not mentioned, so the advice must not invite a retry that could duplicate a write.
+        // The answer will not mention a write in doubt, so it must warn against a retry that could duplicate a write.
         let may_be_write = author != Author::Server && operation == Operation::Unknown;
         let invites_retry = !matches!(verdict.advice(), Advice::FIX_REQUEST | Advice::CONTINUE);
         let needs_care = self.write_in_doubt && may_be_write && invites_retry;
@@ -187,8 +188,8 @@ impl Answer {
         self
     }
 
-    /// Sets the proven cause. Its fix replaces the code's advice, except that a lost connection or transaction must be
-    /// replaced whatever the cause is, unless the cause `is_harmless`.
+    /// Sets the proven cause, whose fix replaces the code's advice. Advice to reconnect or to rerun the transaction
+    /// applies whatever the cause is, so it is kept unless `is_harmless` is set.
     #[must_use]
     pub fn because(mut self, cause: Diagnosis, is_harmless: bool) -> Answer {
         if is_harmless || !matches!(self.verdict.advice(), Advice::RECONNECT | Advice::REDO) {
@@ -202,14 +203,14 @@ impl Answer {
         Answer { cause: Some(cause), candidates: Vec::new(), ..self }
     }
 
-    /// The sentences that are not empty, in reading order. They do not include the causes.
+    /// Returns the non-empty sentences in display order, without the causes.
     pub fn sentences(&self) -> impl Iterator<Item = &str> {
         [&self.what, self.write, &self.then, &self.caveat, &self.note]
             .into_iter()
             .filter(|text| !text.is_empty())
     }
 
-    /// Says whether the write may have been applied, leaving out what the message already says.
+    /// Returns a sentence on the outcome of the write, without repeating the message.
     fn describe_write(&self) -> &'static str {
         let verdict = self.verdict;
         match (verdict.effect(), self.mentions) {
@@ -234,7 +235,7 @@ const UNLISTED: &str = "this code is not in the table of its domain";
 const UNLISTED_ADVICE: &str =
     "look it up in the documentation of your release or vendor, and verify any write before retrying";
 
-/// All sentences as one paragraph.
+/// Formats all sentences as one paragraph.
 impl fmt::Display for Answer {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         for (i, text) in self.sentences().enumerate() {
@@ -244,13 +245,13 @@ impl fmt::Display for Answer {
     }
 }
 
-/// A text without the clause that attributes the error to an earlier attempt of a write, and without what follows it.
+/// Truncates `text` before a clause that attributes the error to an earlier attempt of a write.
 fn before_earlier_attempt(text: &str) -> &str {
     let mention = ["earlier attempt", "a retried "].iter().find_map(|words| text.find(words));
     &text[..mention.and_then(|at| text[..at].rfind(", ")).unwrap_or(text.len())]
 }
 
-/// A summary without a final clause that speculates about the write, such as `, and it may have been stored`.
+/// Removes a final clause that speculates about the write, such as `, and it may have been stored`.
 fn before_doubt(summary: &str) -> &str {
     const CONJUNCTIONS: &[&str] = &[", and ", ", but ", ", so ", ", which ", ", though ", " and "];
     const GUESSES: &[&str] =
@@ -260,7 +261,7 @@ fn before_doubt(summary: &str) -> &str {
     &summary[..end.unwrap_or(summary.len())]
 }
 
-/// The clauses of an advice that precede the one on verifying the write, or `""` if there are none or it cannot be found.
+/// Truncates `advice` before the clause on verifying the write. Returns `""` if that clause is first or is not found.
 fn before_verification(advice: &str) -> &str {
     const OPENINGS: &[&str] = &["verify", "read back", "read it back", "check whether", "check what"];
     let lower = advice.to_ascii_lowercase();
@@ -268,7 +269,7 @@ fn before_verification(advice: &str) -> &str {
     advice[..start].rfind([',', ';']).map_or("", |end| &advice[..end])
 }
 
-/// Advice that follows from the verdict alone and does not presume a write.
+/// Returns advice that depends only on the verdict and does not assume a write.
 fn general_advice(verdict: Verdict) -> &'static str {
     match (verdict.advice(), verdict.lost()) {
         (Advice::RECONNECT, Lost::SESSION) => "Open a new session, and recreate what the old one owned.",
@@ -283,7 +284,7 @@ fn general_advice(verdict: Verdict) -> &'static str {
     }
 }
 
-/// Advice for the operator of a server that logged an error which its clients or peers normally recover from.
+/// Returns advice for the operator of a server, for an error from which clients and peers normally recover.
 fn operator_advice(kind: Kind) -> &'static str {
     match kind {
         Kind::SESSION_EXPIRED => {
@@ -311,16 +312,16 @@ fn operator_advice(kind: Kind) -> &'static str {
     }
 }
 
-/// Capitalizes a text and adds a full stop. A setting or a command keeps its spelling.
+/// Capitalizes `text` and adds a full stop. A leading setting or command name is not capitalized.
 fn sentence(text: &str) -> String {
     let word = text.split(' ').next().unwrap_or_default();
-    let is_typed = word.contains(['_', '.', '/', '('])
+    let is_identifier = word.contains(['_', '.', '/', '('])
         || word.contains(char::is_uppercase)
         || word.ends_with("ctl")
         || COMMANDS.contains(&word);
     let mut letters = text.chars();
     match letters.next() {
-        Some(_) if is_typed => format!("{text}."),
+        Some(_) if is_identifier => format!("{text}."),
         Some(first) => format!("{}{}.", first.to_ascii_uppercase(), letters.as_str()),
         None => String::new(),
     }
@@ -334,7 +335,7 @@ const COMMANDS: &[&str] = &[
     "openssl", "pip", "psql", "setsebool", "ss", "ssh", "sudo", "west", "yarn", "yum",
 ];
 
-/// Describes an advice in words.
+/// Returns a short description of an [`Advice`] value.
 #[must_use]
 pub const fn advice(advice: Advice) -> &'static str {
     match advice {
@@ -375,7 +376,7 @@ mod tests {
         }
     }
 
-    /// A cause that hid the doubt would lead to a lost or a duplicate write.
+    /// Omitting the warning could lead to a lost or duplicate write.
     #[test]
     fn no_cause_hides_that_a_write_is_in_doubt() {
         for row in rows(Effect::MAYBE_APPLIED).filter(|row| !is_between_servers(row.code())) {

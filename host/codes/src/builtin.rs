@@ -34,7 +34,7 @@ pub(crate) fn details(row: &Row) -> &'static Details {
     found.unwrap_or(&Details::NONE)
 }
 
-/// Returns what clients print for a row; see [`Details::prints`].
+/// Returns the error messages that clients print for a row; see [`Details::prints`].
 #[must_use]
 pub fn prints(row: &Row) -> &'static [(Client, &'static str)] {
     details(row).prints
@@ -46,7 +46,7 @@ pub fn note(row: &Row) -> &'static str {
     details(row).note
 }
 
-/// Returns what the effect of a row rests on.
+/// Returns the level of evidence for the effect of a row.
 #[must_use]
 pub fn evidence(row: &Row) -> Evidence {
     details(row).evidence
@@ -104,8 +104,8 @@ fn decl(row: Row) -> RowDecl {
 
 /// Returns the causes of a row, most frequent first. The slice is empty if none is known.
 ///
-/// A row with a context and no causes of its own has those of its base row, unless it has its own text, which makes it a
-/// different error. A class that is raised for exactly one code has the causes of that code.
+/// A row with a context and no causes inherits the causes of its base row, unless it has its own `text` and is therefore
+/// a different error. An exception class that is raised for exactly one code inherits the causes of that code.
 #[must_use]
 pub fn causes(row: &Row) -> &'static [Cause] {
     group(row).map_or(&[], |group| group.causes)

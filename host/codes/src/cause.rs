@@ -6,15 +6,15 @@ use crate::unescape::Unescaped;
 /// One reason why a code occurs, and how to fix it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Cause {
-    /// What distinguishes this cause from the others.
+    /// A short description that distinguishes this cause from the others.
     pub summary: &'static str,
     /// A command or an observation that confirms the cause, or `""`.
     pub check: &'static str,
     /// How to fix it.
     pub fix: &'static str,
-    /// The document or discussion that describes it.
+    /// The document or discussion that describes the cause.
     pub source: &'static str,
-    /// Texts that indicate the cause, matched without case. `...` stands for any text and `{}` for one word.
+    /// Case-insensitive patterns that indicate the cause. `...` matches any text and `{}` for one word.
     pub patterns: &'static [&'static str],
     /// Whether a match proves the cause. Otherwise a match only makes it the most likely one.
     pub conclusive: bool,
@@ -43,13 +43,13 @@ impl Cause {
         self.platform.zip(platform).is_none_or(|(required, actual)| required.includes(actual))
     }
 
-    /// Returns the cause with the longest pattern that matches a line; of several, the first.
+    /// Returns the cause with the longest pattern that matches a line. The first cause wins a tie.
     #[must_use]
     pub fn best_match<'a>(causes: &'a [Cause], line: &str) -> Option<&'a Cause> {
         Cause::matches(causes, line).first().copied()
     }
 
-    /// Returns the causes that match a line, the one with the longest matching pattern first.
+    /// Returns the causes that match a line, sorted by the length of the matching pattern, longest first.
     #[must_use]
     pub fn matches<'a>(causes: &'a [Cause], line: &str) -> Vec<&'a Cause> {
         let line = Unescaped::new(line.as_bytes());
@@ -64,7 +64,7 @@ impl Cause {
     }
 }
 
-/// The length of a pattern without its `...`, if it matches a lower-case line.
+/// Returns the length of a pattern, excluding `...`, if the pattern matches a lower-case line.
 ///
 /// `unlink {}: no such` matches `unlink /a: no such file`, but not `unlink a: open /b: no such file`.
 fn match_length(pattern: &str, line: &str) -> Option<usize> {
@@ -85,7 +85,7 @@ fn match_length(pattern: &str, line: &str) -> Option<usize> {
 /// The longest word that `{}` matches, in bytes.
 const MAX_WORD: usize = 256;
 
-/// The rest of a text that starts with a pattern without `...`.
+/// Matches `pattern` at the start of `text` and returns the remaining text. The pattern must not contain `...`.
 fn strip_pattern<'a>(pattern: &str, text: &'a str) -> Option<&'a str> {
     let Some((literal, others)) = pattern.split_once("{}") else {
         // `:5432` does not match `:54321`.

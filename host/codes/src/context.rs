@@ -1,8 +1,8 @@
-//! What a log line shows about the circumstances of an error.
+//! The circumstances of an error: the program that logged it, the failed operation and the platform.
 
 use derrno::{Code, Domain};
 
-/// Whether a code rejects one server's request to another, so that no client's write gets it.
+/// Returns `true` if a code only occurs in requests between servers, and never in response to a client's write.
 #[must_use]
 pub fn is_between_servers(code: Code) -> bool {
     // Fluss's responses to AdjustIsr and to the coordinator's requests.
@@ -26,7 +26,7 @@ pub enum Author {
     Client,
     /// A server or a proxy, in its own log.
     Server,
-    /// The line does not show it.
+    /// The line does not identify the program.
     #[default]
     Unknown,
 }
@@ -52,7 +52,7 @@ pub enum Operation {
     Read,
     /// An attempt to connect or to authenticate.
     Connect,
-    /// The line does not show it.
+    /// The line does not identify the operation.
     #[default]
     Unknown,
 }

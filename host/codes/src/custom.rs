@@ -47,7 +47,7 @@ fn read_elf(file: &str, elf: &[u8]) -> Result<Vec<Definition>, Invalid> {
             domains.extend(csv::read(file, text)?);
         }
     }
-    // Line numbers mean nothing in an ELF file.
+    // Line numbers of an embedded table are of no use to the reader.
     domains.iter_mut().flat_map(|domain| &mut domain.rows).for_each(|row| row.line = 0);
     Ok(domains)
 }
@@ -93,7 +93,7 @@ fn register(file: &str, definitions: Vec<Definition>) -> Result<Vec<&'static Tab
     Ok(tables)
 }
 
-/// Returns the definitions of the tables that have been loaded, in that order.
+/// Returns the definitions of the tables that have been loaded, in load order.
 #[must_use]
 pub fn definitions() -> Vec<Definition> {
     LOADED.read().unwrap_or_else(PoisonError::into_inner).iter().copied().cloned().collect()

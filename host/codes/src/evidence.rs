@@ -1,4 +1,4 @@
-//! What the effect of a row rests on.
+//! The evidence for the effect of a row.
 
 use std::fmt;
 
@@ -7,14 +7,14 @@ use std::fmt;
 pub enum Evidence {
     /// The effect follows from the kind of the error. It was not checked against the upstream source.
     Inferred,
-    /// The places where upstream raises the code were read; see [`Review`].
+    /// Every place where upstream raises the code was reviewed; see [`Review`].
     Reviewed,
     /// The row is reviewed, and a test provokes the code on the real system and reads the write back.
     Tested,
 }
 
 impl Evidence {
-    /// Every value.
+    /// All variants.
     pub const ALL: &[Evidence] = &[Evidence::Inferred, Evidence::Reviewed, Evidence::Tested];
 
     /// The name in data files and in `derrno export`.
@@ -28,22 +28,22 @@ impl Evidence {
     }
 }
 
-/// The record of reading the upstream source for a group of rows.
+/// A review of the upstream source code, covering a group of rows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Review {
     /// The system whose `reviews.toml` contains the review.
     pub system: &'static str,
-    /// The name by which the rows of that system refer to it.
+    /// The identifier that the rows of that system use in their `review` column.
     pub id: &'static str,
-    /// What was read, as `project@version`.
+    /// The reviewed source code, as `project@version`.
     pub upstream: &'static str,
     /// The places that raise the codes, each as `file: function`.
     pub sites: &'static [&'static str],
-    /// What the source shows about the effect.
+    /// The reviewer's conclusion about the effect.
     pub finding: &'static str,
 }
 
-/// The finding, followed by the version and the sites in parentheses.
+/// Formats the finding, followed by the version and the sites in parentheses.
 impl fmt::Display for Review {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} ({}; {})", self.finding, self.upstream, self.sites.join("; "))

@@ -1,4 +1,4 @@
-//! What derrno knows about each code beyond its verdict, for programs that explain errors to people.
+//! Additional information about each code, for programs that explain errors to people.
 //!
 //! The crate `derrno` has what an application needs: verdicts, names and messages. This crate adds the texts that
 //! clients print ([`Details::prints`]), common [causes](Cause), and the sentences that the command-line tool prints.

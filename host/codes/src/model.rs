@@ -7,7 +7,7 @@ use derrno::{Errno, Kind, Verdict};
 use crate::client::Client;
 use crate::evidence::Evidence;
 
-/// What holds for all codes of a domain.
+/// The properties that all codes of a domain share.
 #[derive(Clone)]
 pub struct Domain {
     /// The number that identifies the domain in log records. It never changes.
@@ -16,7 +16,7 @@ pub struct Domain {
     pub name: &'static str,
     /// The system that the domain belongs to, which is also its cargo feature. Empty for a custom domain.
     pub system: &'static str,
-    /// What a native code is.
+    /// The form of the native codes: numbers, names or characters.
     pub space: Space,
     /// A one-sentence description.
     pub summary: &'static str,
@@ -30,17 +30,17 @@ pub struct Domain {
     pub status_is_context: bool,
     /// The verdicts of numbers without a row. The first rule that applies wins; the default is `unknown`.
     pub unlisted: &'static [Unlisted],
-    /// The numbers outside of which [`unlisted`](Domain::unlisted) does not depend on the number.
+    /// The range that the lookup table covers. Outside it, [`unlisted`](Domain::unlisted) does not depend on the number.
     pub span: RangeInclusive<i32>,
     /// The bits of a number that form its primary code, or -1. A number without a row gets the verdict of its primary
-    /// code: with `0xff`, SQLite's extended codes fall back to their lowest eight bits.
+    /// code. For example, with `0xff`, SQLite's extended codes fall back to their lowest eight bits.
     pub primary_mask: i32,
     /// Messages for numbers without a row. The first range that contains the number wins.
     pub ranges: &'static [Range],
 }
 
 impl Domain {
-    /// A domain of plain numbers with no contexts and no rules for unlisted codes.
+    /// Creates a domain of plain numbers with no contexts and no rules for unlisted codes.
     #[must_use]
     pub const fn new(number: u16, name: &'static str) -> Domain {
         Domain {
@@ -60,7 +60,7 @@ impl Domain {
         }
     }
 
-    /// The verdict of a number without a row, according to [`unlisted`](Domain::unlisted).
+    /// Returns the verdict of a number without a row, according to [`unlisted`](Domain::unlisted).
     #[must_use]
     pub fn fallback(&self, native: i32, context: u16) -> Verdict {
         let applies = |rule: &&Unlisted| {
@@ -74,7 +74,7 @@ impl Domain {
     }
 }
 
-/// What the native codes of a domain are.
+/// The form of a domain's native codes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Space {
     /// Numbers that upstream assigns.
@@ -91,16 +91,16 @@ pub struct Context {
     pub name: &'static str,
     /// The number; never 0.
     pub number: u16,
-    /// A few words that say when it applies, or `""` if the text of the row says so.
+    /// A short description of when the context applies, or `""` if the row's `text` identifies it.
     pub label: &'static str,
     /// The documentation of the constant.
     pub description: &'static str,
-    /// Lower-case texts that identify the context in an error message. One that ends in `: ` names a call, as `perror`
-    /// and Go print it, and only counts directly before the text of the code.
+    /// Lower-case patterns that identify the context in an error message. A pattern that ends in `: ` is the name of a
+    /// call, as `perror` and Go print it, and matches only directly before the code's message.
     pub patterns: &'static [&'static str],
 }
 
-/// The verdict of some numbers that have no row.
+/// A rule that assigns a verdict to numbers without a row.
 #[derive(Clone)]
 pub struct Unlisted {
     /// The numbers that the rule applies to.
@@ -111,11 +111,11 @@ pub struct Unlisted {
     pub verdict: Verdict,
 }
 
-/// What is known about a range of numbers that have no row.
+/// The message for a range of numbers without a row.
 pub struct Range {
     /// The numbers.
     pub natives: RangeInclusive<i32>,
-    /// `what it is; what to do`.
+    /// The message, in the form `what it is; what to do`.
     pub message: &'static str,
     /// What the message already says about the write.
     pub mentions: Mentions,
@@ -124,7 +124,7 @@ pub struct Range {
 /// A domain with its rows: the input of the code generator. It dereferences to the [`Domain`].
 #[derive(Clone)]
 pub struct Definition {
-    /// What holds for all rows.
+    /// The properties that all rows share.
     pub domain: Domain,
     /// The rows, sorted by number and then by context.
     pub rows: Vec<RowDecl>,
@@ -149,7 +149,7 @@ pub struct RowDecl {
     pub name: &'static str,
     /// The verdict.
     pub verdict: Verdict,
-    /// `what happened; what to do`.
+    /// The message, in the form `what happened; what to do`.
     pub message: &'static str,
     /// The text that upstream sends with the code, with `{x}` for a variable part, or `""`.
     pub text: &'static str,
@@ -169,14 +169,14 @@ pub struct RowDecl {
     pub closes: bool,
     /// Whether no current release sends the code.
     pub retired: bool,
-    /// What only host programs use.
+    /// The columns that only host programs use.
     pub details: Details,
     /// The line of the CSV file, or 0.
     pub line: usize,
 }
 
 impl RowDecl {
-    /// A base row with the default verdict of its kind.
+    /// Creates a base row with the default verdict of its kind.
     #[must_use]
     pub const fn new(native: i32, name: &'static str, kind: Kind, message: &'static str) -> RowDecl {
         RowDecl {
@@ -203,9 +203,9 @@ impl RowDecl {
 /// The columns of a row that firmware and the C library do not contain.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub struct Details {
-    /// What clients print for the code, with `{x}` for a variable part.
+    /// The messages that clients print for the code, with `{x}` for a variable part.
     pub prints: &'static [(Client, &'static str)],
-    /// What else the number means, for example in an older release, or `""`.
+    /// Another meaning of the number, for example in an older release, or `""`.
     pub note: &'static str,
     /// What the row's message already says about the write.
     pub mentions: Mentions,
@@ -214,11 +214,11 @@ pub struct Details {
     pub summary: &'static str,
     /// A sentence to print after the message, or `""`.
     pub addendum: &'static str,
-    /// What the effect rests on.
+    /// The level of evidence for the effect.
     pub evidence: Evidence,
     /// The [`id`](crate::Review::id) of the review that covers the row, or `""`.
     pub review: &'static str,
-    /// When the verdict does not hold, for example in which releases, or `""`.
+    /// An exception to the verdict, such as the releases in which it is wrong, or `""`.
     pub caveat: &'static str,
 }
 
@@ -239,16 +239,16 @@ impl Details {
 /// What a message already says about the write, so that an explanation does not repeat it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Mentions {
-    /// Nothing.
+    /// The message does not mention the write.
     Nothing,
-    /// Whether the write was applied.
+    /// The message states whether the write was applied.
     Effect,
-    /// How to verify a write that is in doubt.
+    /// The message explains how to verify a write that is in doubt.
     Verification,
 }
 
 impl Mentions {
-    /// Every value.
+    /// All variants.
     pub const ALL: &[Mentions] = &[Mentions::Nothing, Mentions::Effect, Mentions::Verification];
 
     /// The name in data files.

@@ -1,10 +1,10 @@
-//! Restores a text to what its program wrote, before a terminal, a log format or a web page escaped it.
+//! Removes the colours and escapes that a terminal, a log format or a web page added to a message.
 
 use std::borrow::Cow;
 use std::cell::LazyCell;
 use std::ops::Range;
 
-/// A text without colours, and without the escapes of JSON, Python, rsyslog and HTML.
+/// Text from which colours and the escapes of JSON, Python, rsyslog and HTML have been removed.
 ///
 /// ```
 /// let logged = br#"{"log":"\u001b[31mfailed\u001b[0m\nrole \"app\" does not exist"}"#;
@@ -38,10 +38,10 @@ const WRITTEN: &[(&str, u8)] = &[
     ("\u{a0}", b' '),
 ];
 
-/// How the byte ESC before a colour appears in logs. It is often dropped.
+/// The forms in which the ESC byte of a colour sequence appears in logs. It is often missing altogether.
 const ESC: &[&str] = &["\x1b", "u001b", "u001B", "x1b", "033", "e", "#033", "^[", "\u{241b}", "\u{fffd}", ""];
 
-/// Returns `false` for most texts without an escape, much faster than [`escape`] would at each byte.
+/// A prefilter that rejects most text without escapes, much faster than calling [`escape`] at each byte.
 fn may_have_escape(text: &[u8]) -> bool {
     memchr::memchr3(b'\\', b'&', b'#', text).is_some()
         || !text.is_ascii()
@@ -98,7 +98,7 @@ impl<'a> Unescaped<'a> {
 
 /// Returns the length of the escape at the start of `text`, and the byte that it stands for (none for a colour).
 fn escape(before: &[u8], text: &[u8], is_in_string: impl Fn() -> bool) -> Option<(usize, Option<u8>)> {
-    // Most log lines have brackets, so they take a shortcut.
+    // A fast path for brackets, which most log lines contain.
     if text.starts_with(b"[") {
         return Some((colour(text)?, None));
     }
@@ -119,7 +119,7 @@ fn escape(before: &[u8], text: &[u8], is_in_string: impl Fn() -> bool) -> Option
         [b'n', b'a'..=b'z', ..] if !is_in_string() => (0, b'\\'), // `open data\new.db`
         [b'n', ..] => (1, b'\n'),
         [b'r', b'\\', ..] => (1, b'\r'),
-        // Except in a PHP name: `app\tasks`.
+        // A backslash in a PHP name, such as `app\tasks`, is not an escape.
         [b't', ..] if !before.last().is_some_and(u8::is_ascii_alphabetic) || before.ends_with(b"\\n") => {
             (1, b'\t')
         }
@@ -131,16 +131,16 @@ fn escape(before: &[u8], text: &[u8], is_in_string: impl Fn() -> bool) -> Option
     (slashes + len > 1).then_some((slashes + len, Some(byte)))
 }
 
-/// The length of the `[1;31m` that a text begins with.
+/// Returns the length of a leading colour sequence such as `[1;31m`.
 fn colour(text: &[u8]) -> Option<usize> {
     let numbers = text.strip_prefix(b"[")?;
     let len = numbers.iter().take(24).take_while(|byte| byte.is_ascii_digit() || **byte == b';').count();
-    // `[30ms]` and `[5m]` are times.
+    // `[30ms]` and `[5m]` are durations.
     let is_time = matches!(numbers.get(len + 1..), Some([b']', ..] | [b's', b']', ..]));
     (len > 0 && numbers.get(len) == Some(&b'm') && !is_time).then_some(len + 2)
 }
 
-/// Whether a text ends inside a Windows path: `C:\Program Files`.
+/// Returns `true` if the text ends inside a Windows path, such as `C:\Program Files`.
 fn is_in_path(text: &[u8]) -> bool {
     let near = &text[text.len().saturating_sub(260)..];
     let ends = |byte: &u8| matches!(byte, b':' | b'"' | b'\'' | b'\n');

@@ -20,7 +20,7 @@ pub fn effect(verdict: Verdict) -> &'static str {
     }
 }
 
-/// Describes what the effect of a row rests on, with the review if it has one.
+/// Describes the evidence for the effect of a row, including the review if there is one.
 #[must_use]
 pub fn evidence(row: &Row) -> String {
     let level = crate::evidence(row).name();
@@ -53,14 +53,14 @@ pub fn first_steps(verdict: Verdict) -> impl Iterator<Item = (&'static str, Stri
     .map(move |(request, situation)| (request, first_step(verdict, situation)))
 }
 
-/// The random bits that make the retry engine wait longest.
-const LATEST: u32 = 0xf174_d0af;
+/// The random value that yields the longest backoff delay.
+const MAX_JITTER: u32 = 0xf174_d0af;
 
-/// Describes what the retry engine does when the first attempt fails after one second, and its longest wait before that.
+/// Describes the retry engine's next step and its maximum delay, assuming that the first attempt fails after one second.
 fn first_step(verdict: Verdict, situation: Situation) -> String {
     let (mut request, mut throttle) = (Request::new(0, 60_000, situation), ThrottleState::new());
     request.poll(&mut throttle, 0);
-    request.report(&mut throttle, verdict, 0, 1_000, LATEST);
+    request.report(&mut throttle, verdict, 0, 1_000, MAX_JITTER);
     let action = match (request.planned_step(), request.stop_reason()) {
         (Step::Finished(outcome), None) => return outcome.to_string(),
         (Step::Finished(outcome), Some(StopReason::SessionLost)) => {
@@ -96,8 +96,8 @@ pub fn context(code: Code, row: Option<Row>) -> Option<String> {
     })
 }
 
-/// A class and its parents, `kazoo:NoNodeError < ZookeeperError < KazooException`, then the chain of
-/// its second parent.
+/// Formats an exception class and its ancestors, as in `kazoo:NoNodeError < ZookeeperError < KazooException`. A second
+/// parent and its ancestors follow, if there is one.
 #[must_use]
 pub fn chain(class: Row) -> String {
     let up = |class| std::iter::successors(Some(class), Row::parent);
@@ -140,7 +140,7 @@ mod tests {
                 request.report(&mut throttle, verdict, 0, 1_000, random);
                 request.delay_ms(&throttle, 1_000)
             };
-            assert_eq!((0..1 << 16).map(wait).max(), Some(wait(LATEST)), "{}", verdict.kind());
+            assert_eq!((0..1 << 16).map(wait).max(), Some(wait(MAX_JITTER)), "{}", verdict.kind());
         }
     }
 }

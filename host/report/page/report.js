@@ -75,7 +75,7 @@ function causeTable(caption, causes) {
     make("tbody", {}, causes.map((cause) => make("tr", {}, columns.map((column) => cell(cause, column))))));
 }
 
-/** Renders everything that is known about a code, notice or template. */
+/** Renders the details of a code, notice or template. */
 function rowDetails(row, format, href) {
   const page = row.page && href(row.page);
   const persistence = row.persisted
@@ -123,7 +123,7 @@ export function render(data, element, { href = (page) => data.site && `${data.si
     zoom(middle - half, middle + half);
   }
 
-  /** Creates one line of the chart. `select` returns the series that it draws. */
+  /** Creates one row of the chart. `select` returns the series to draw. */
   function chartLine(tag, label, select) {
     const plot = hasTimeline && make("span", { class: "plot" }), count = make("span", { class: "count" });
     return { head: make(tag, { class: "row" }, make("span", { class: "name" }, label), plot, count), plot, count, select };
@@ -167,7 +167,7 @@ export function render(data, element, { href = (page) => data.site && `${data.si
   function update() {
     let bar = data.step;
     while ((view.to - view.from) / bar > MAX_BARS) bar += Math.max(data.step, Math.floor(bar / data.step / 4) * data.step);
-    /** Adds up series into the bars of the visible period. */
+    /** Sums the series into the bars of the visible period. */
     const barsOf = (all) => {
       const bars = new Array(Math.ceil((view.to - view.from) / bar)).fill(0);
       for (const { times } of all) for (const [at, count] of times) if (at >= view.from && at < view.to) bars[Math.floor((at - view.from) / bar)] += count;

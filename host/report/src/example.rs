@@ -1,4 +1,4 @@
-//! Log lines that are kept for display.
+//! Example lines, which are copied from the log for display.
 
 use std::ops::Range;
 
@@ -7,7 +7,7 @@ use derrno_text::Time;
 use crate::redact::{MARGIN, redact_excerpt};
 use crate::{Options, redact};
 
-/// The number of characters of a line that are kept.
+/// The maximum length of an example line, in characters.
 const MAX_CHARS: usize = 300;
 
 /// A log line and its context. Credentials are masked and control characters are escaped.
@@ -31,7 +31,7 @@ pub struct Example {
     pub masked: u64,
 }
 
-/// The location of an event, from which an [`Example`] can be made.
+/// The location of an event, from which an [`Example`] can be created.
 #[derive(Clone)]
 pub(crate) struct Location<'a> {
     pub(crate) file: &'a str,
@@ -79,7 +79,7 @@ impl Location<'_> {
         }
         Example {
             file: self.file.to_owned(),
-            // In a later piece of a long line, the line starts before the event.
+            // If a long line was split into chunks, the line can start before the event does.
             line: self.line + count_lines(&buffer[self.start..line.start.max(self.start)]),
             text: shorten(text.trim_end(), &words, MAX_CHARS),
             words: words.trim_end().to_owned(),
@@ -102,7 +102,7 @@ pub fn shorten(line: &str, words: &str, width: usize) -> String {
     }
     let before = line.find(words).map_or(0, |at| line[..at].chars().count());
     let room = width.saturating_sub(DOTS.len());
-    // Keep some of the text before the words, if there is room for it.
+    // Keep some context before `words`, if there is room.
     let lead = room.saturating_sub(DOTS.len() + words.chars().count()) / 3;
     let skip = before.saturating_sub(lead).min(len - room);
     let (dots, room) = if skip > 0 { (DOTS, room) } else { ("", width) };

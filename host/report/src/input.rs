@@ -1,4 +1,4 @@
-//! Turns the bytes of a file into text: decompresses, converts UTF-16 and refuses binary data.
+//! Decodes an input into UTF-8 text. Compressed and UTF-16 input is converted, and other binary data is rejected.
 
 use std::fmt::Display;
 use std::io::{self, BufRead, BufReader, Cursor, ErrorKind, Read};
@@ -7,13 +7,13 @@ use flate2::bufread::GzDecoder;
 use ruzstd::decoding::errors::{FrameDecoderError, ReadFrameHeaderError};
 use ruzstd::decoding::{BlockDecodingStrategy, FrameDecoder};
 
-/// The number of bytes that decide the format.
+/// The number of leading bytes from which the format is detected.
 const SAMPLE: usize = 4096;
-/// The most encodings that are undone, one inside the other.
+/// The maximum number of nested encodings, such as UTF-16 inside gzip.
 const MAX_LAYERS: usize = 3;
-/// The most memory that an xz file may demand, in KiB. `xz -9` needs 65 MiB.
+/// The memory limit of the xz decoder, in KiB. `xz -9` needs 65 MiB.
 const XZ_MEMORY: u32 = 256 << 10;
-/// The largest zstd window, which is also the default limit of `zstd -d`. ruzstd does not limit that of the first frame.
+/// The largest zstd window, which is also the default limit of `zstd -d`. ruzstd does not check the first frame's window.
 const ZSTD_WINDOW: u64 = 128 << 20;
 
 type Source<'a> = Box<dyn Read + 'a>;
@@ -85,7 +85,7 @@ pub fn decode<'a>(source: impl Read + 'a) -> io::Result<Box<dyn Read + 'a>> {
         match source.by_ref().take(SAMPLE as u64).read_to_end(&mut head) {
             Err(error) if head.is_empty() => return Err(error),
             Err(error) => source = Box::new(Failing(Some(error))),
-            // A terminal would wait for more if it were read again.
+            // The input has ended, and reading a terminal again would block.
             Ok(len) if len < SAMPLE => source = Box::new(io::empty()),
             Ok(_) => {}
         }
@@ -103,11 +103,11 @@ pub fn decode<'a>(source: impl Read + 'a) -> io::Result<Box<dyn Read + 'a>> {
     Err(invalid("compressed too many times"))
 }
 
-/// Checks that an input that starts with `head` is text that needs no decoding.
+/// Checks that `head`, the first bytes of an input, is plain text that needs no decoding.
 ///
 /// # Errors
 ///
-/// The message says what the input is instead.
+/// Fails for any other format. The error message names the format.
 pub fn check_text(head: &[u8]) -> io::Result<()> {
     let head = &head[..head.len().min(SAMPLE)];
     Err(invalid(match Encoding::detect(head) {
@@ -138,7 +138,7 @@ fn is_binary(sample: &[u8]) -> bool {
     controls > 2 && controls * 20 > runs().count()
 }
 
-/// Reports an error that occurred while reading ahead.
+/// A reader that returns a deferred error, which occurred during format detection.
 struct Failing(Option<io::Error>);
 
 impl Read for Failing {
@@ -147,7 +147,7 @@ impl Read for Failing {
     }
 }
 
-/// Checks what follows the NULs at the start of a file, which logrotate's `copytruncate` can leave.
+/// A reader that verifies that text follows the leading NULs of a file. logrotate's `copytruncate` can leave such NULs.
 struct AfterHole<R> {
     source: R,
     is_checked: bool,

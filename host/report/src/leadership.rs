@@ -10,7 +10,7 @@ use derrno_text::Time;
 use crate::example::line_at;
 use crate::level::{level, searcher};
 
-/// What a server reports about the leader.
+/// A change of leadership, from the point of view of the server that logged it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Change {
     /// This follower lost contact with the leader.

@@ -1,4 +1,4 @@
-//! Makes text from a log safe to print and to share.
+//! Masks credentials and escapes control characters in log text.
 
 #[cfg(test)]
 mod tests;
@@ -304,6 +304,7 @@ fn user_password(word: &str, rest: &str) -> Option<Range<usize>> {
     if !matches!(word, "-u" | "--user" | "--proxy-user") && strip_suffix(word, "digest").is_none() {
         return None;
     }
+    let rest = &rest[..rest.floor_char_boundary(512)];
     let pair = rest.trim_start_matches([' ', ':', '=', ',', '"', '\'', '\\']);
     let (user, text) = pair.split_at(prefix_len(pair, |c| is_word(c) || c == '@'));
     let text = text.strip_prefix(':')?;

@@ -1,4 +1,4 @@
-//! The overview that opens every summary: what was read, and what happened.
+//! The overview at the top of every summary, which describes the input and the main events.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,7 +15,7 @@ const INCIDENT: i64 = 60_000;
 /// The number of file names that a sentence lists.
 const MAX_NAMES: usize = 3;
 
-/// One statement about what happened.
+/// One statement of the overview, such as the most severe error.
 #[derive(Clone, Debug)]
 pub struct Highlight {
     /// A stable identifier: `leader_change`, `most_severe`, `burst` or `writes_in_doubt`.
@@ -24,11 +24,11 @@ pub struct Highlight {
     pub label: &'static str,
     /// The statement.
     pub headline: String,
-    /// The evidence for it, or what to do.
+    /// The evidence for the statement, or the recommended action.
     pub detail: String,
-    /// When it happened.
+    /// The period that the statement refers to.
     pub span: Option<Span>,
-    /// The title of the code, notice or template that it is mainly about.
+    /// The title of the code, notice or template that the statement is mainly about.
     pub subject: Option<String>,
     /// The file of a leader that stopped responding.
     pub silent_file: Option<String>,
@@ -62,7 +62,7 @@ impl Row<'_> {
 }
 
 impl Log<'_> {
-    /// Returns one sentence on how many of the warnings and errors were recognised.
+    /// Returns a sentence that states how many of the warnings and errors were recognised.
     #[must_use]
     pub fn coverage(&self) -> String {
         let (known, unknown) = (self.summary().recognised(), self.summary().unrecognised());
@@ -95,7 +95,7 @@ impl Log<'_> {
         timed().filter(|(_, span)| span.first.zone.is_none()).map(|(name, _)| name.as_str()).collect()
     }
 
-    /// Returns sentences about anything that limits the summary: unreadable inputs, unknown time zones and masking.
+    /// Returns notes on the limitations of the summary: unreadable inputs, unknown time zones and masking.
     #[must_use]
     pub fn notes(&self) -> Vec<String> {
         let mut notes = Vec::new();
@@ -126,8 +126,8 @@ impl Log<'_> {
         notes
     }
 
-    /// Returns what happened: a change of leader, the most severe finding, the biggest burst, and the writes in doubt.
-    /// A topic is omitted if the logs have nothing to say about it.
+    /// Returns the overview: a change of leader, the most severe finding, the biggest burst, and the writes in doubt.
+    /// A topic is omitted if the logs contain no evidence for it.
     #[must_use]
     pub fn story(&self) -> Vec<Highlight> {
         let summary = self.summary();
@@ -198,7 +198,7 @@ impl Story<'_> {
         tally.lanes.iter().filter(|lane| lane.span.is_some_and(|span| self.is_on_timeline(span)))
     }
 
-    /// Ranks by the severity of the code or the level of its lines, whichever is higher. Harmless codes never qualify.
+    /// Finds the row with the highest severity or log level. Harmless codes are excluded.
     fn most_severe(&self) -> Option<Highlight> {
         let rows = self.rows.iter().rev().filter(|row| row.severity != Severity::INFO);
         let row = rows.max_by_key(|row| {
@@ -298,7 +298,7 @@ impl Story<'_> {
             name(elected),
             duration(at - lost_at)
         );
-        let mut headline = "The servers lost their leader and elected a leader again.";
+        let mut headline = "The servers lost their leader and held an election.";
         let mut span = self.between(lost_at, at);
         if let Some((file, silence)) = silent {
             headline = "The leader stopped responding, and the other servers elected a new one.";
@@ -333,7 +333,8 @@ fn biggest_burst(counts: &BTreeMap<i64, u64>, step: i64, length: i64) -> Option<
     let total = counts.values().sum::<u64>() as f64;
     let threshold = 1.25 * total / length as f64;
     let (first, last) = densest(counts, step, threshold)?;
-    // The average makes a long burst too narrow and a short one too wide. The rates inside and outside it give better edges.
+    // With the average rate as the threshold, a long burst comes out too narrow and a short one too wide. A second pass
+    // uses the rates inside and outside the burst.
     let (count, inside) =
         (counts.range(first..=last).map(|(_, n)| n).sum::<u64>() as f64, last - first + step);
     let background = (total - count) / (length - inside).max(step) as f64;

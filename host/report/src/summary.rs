@@ -17,7 +17,7 @@ use crate::template::{Template, Templates};
 
 /// The number of neighbouring lines that are searched for a timestamp.
 const NEARBY_LINES: usize = 8;
-/// A file that logs nothing for this many milliseconds is silent.
+/// The shortest gap between two lines, in milliseconds, that counts as a period of silence.
 const MIN_SILENCE: i64 = 3000;
 const MAX_WRITES_IN_DOUBT: usize = 50;
 const MAX_LEADERSHIP_REPORTS: usize = 1024;
@@ -25,13 +25,13 @@ const MAX_LEADERSHIP_REPORTS: usize = 1024;
 /// A single recognised event.
 #[derive(Clone, Debug)]
 pub struct Event {
-    /// Its code or notice.
+    /// The code or notice that was found.
     pub meaning: Meaning,
     /// The confidence in that meaning.
     pub confidence: Confidence,
-    /// Who logged it, and for which operation.
+    /// The program that logged the event, and the operation that failed.
     pub context: LineContext,
-    /// Whether it may be a client's write with an unknown outcome.
+    /// Whether the event may be a client's write with an unknown outcome.
     pub write_in_doubt: bool,
     /// The line that contains the error.
     pub line: Example,
@@ -46,7 +46,7 @@ pub(crate) struct FileTimes {
     last_event: Option<Time>,
 }
 
-/// Complete events in a buffer that may also hold the lines around them.
+/// A range of complete events in a buffer. The buffer may also contain the surrounding lines.
 pub(crate) struct Block<'a> {
     pub(crate) files: &'a [String],
     pub(crate) buffer: &'a [u8],
@@ -55,7 +55,7 @@ pub(crate) struct Block<'a> {
     pub(crate) lines_before: u64,
 }
 
-/// Everything that was counted in one or more logs.
+/// The counts, times and examples of the events in one or more logs.
 #[derive(Clone, Default)]
 pub struct Summary {
     seen: HashMap<Meaning, Seen>,
@@ -65,7 +65,7 @@ pub struct Summary {
     unrecognised: u64,
     /// The number of recognised events with a lower level or none.
     pub(crate) below_warning: u64,
-    /// The first line of each of the first events with a write in doubt.
+    /// The first line of each event with a write in doubt, up to [`MAX_WRITES_IN_DOUBT`].
     pub(crate) writes_in_doubt: Vec<Example>,
     pub(crate) leadership: Vec<Report>,
     /// Indexed like [`Log::files`](crate::Log::files).
@@ -85,7 +85,7 @@ impl Summary {
         let mut counter =
             Counter { summary: self, options, block, file, position: (0, block.lines_before + 1), found: 0 };
 
-        // A later piece of a very long line has no level.
+        // If a very long line was split into chunks, only its first chunk has a level.
         let is_continued = block.buffer[..block.range.start].last().is_some_and(|last| *last != b'\n');
         let mut warnings =
             level::warnings(text).filter(|(line, _)| line.start > 0 || !is_continued).peekable();
@@ -176,7 +176,7 @@ impl Summary {
         self.recognised
     }
 
-    /// Returns the number of lines at WARN or above that have neither.
+    /// Returns the number of lines at WARN or above that have no code or notice.
     #[must_use]
     pub fn unrecognised(&self) -> u64 {
         self.unrecognised
@@ -201,7 +201,7 @@ impl Summary {
         Some(span)
     }
 
-    /// Returns the number of credentials that were masked in the kept lines.
+    /// Returns the number of credentials that were masked in the example lines.
     pub(crate) fn masked(&self) -> u64 {
         let tallies = self.seen.values().map(|seen| &seen.tally);
         let tallies = tallies.chain(self.templates.all().iter().map(|template| &template.tally));
@@ -220,7 +220,7 @@ struct Counter<'a> {
     options: &'a Options,
     block: &'a Block<'a>,
     file: usize,
-    /// An offset, and the number of the line there.
+    /// The offset and the line number of the previous event.
     position: (usize, u64),
     found: u64,
 }
@@ -246,7 +246,7 @@ impl<'a> Counter<'a> {
         seen.level = higher(seen.level, level);
         seen.record(best, rest, event, write_in_doubt);
 
-        // Only a report has context, and only a report lists the writes.
+        // Only the HTML report lists these writes, and only the HTML report requests context lines.
         if write_in_doubt && options.context > 0 && summary.writes_in_doubt.len() < MAX_WRITES_IN_DOUBT {
             // The first line of a stack trace usually says what was being written.
             let first_line = line_at(event, 0);
@@ -291,7 +291,7 @@ impl<'a> Counter<'a> {
             (start, self.position.1 + count_lines(&buffer[offset + self.position.0..offset + start]));
 
         let file = &mut self.summary.files[self.file];
-        // An event without a timestamp takes that of a preceding line.
+        // An event without a timestamp inherits the timestamp of a preceding line.
         let mut times =
             lines_upwards(buffer, offset + start).take(NEARBY_LINES).filter_map(|line| time(line, now));
         if let Some(time) = times.next() {

@@ -30,7 +30,7 @@ pub(super) struct Location {
     pub(super) is_verified: bool,
 }
 
-/// The ELF file of the firmware, and which boots of the device ran it.
+/// The firmware's ELF file, and a record of which boots ran this firmware.
 pub(super) struct Firmware {
     file: object::File<'static>,
     lines: Option<Context<Reader>>,
@@ -67,7 +67,7 @@ impl Firmware {
         Ok(Firmware { file, lines, ids, boots: HashMap::new(), last_was_other: false, directory, warnings })
     }
 
-    /// Why some addresses were not resolved, or not with certainty.
+    /// Returns warnings about addresses that could not be resolved or verified.
     pub(super) fn warnings(&self) -> &[&'static str] {
         &self.warnings
     }
@@ -78,12 +78,12 @@ impl Firmware {
         }
     }
 
-    /// Forgets what is known about the boots, because their numbers start again.
+    /// Clears the recorded boots. Call this when the device restarts its boot numbering.
     pub(super) fn forget_boots(&mut self) {
         self.boots.clear();
     }
 
-    /// Takes the image ID from a record that reports a reset.
+    /// Records the image ID if `record` reports a reset.
     pub(super) fn observe(&mut self, record: &Record) {
         if let (true, [_, image, ..]) = (is_reset(record.code), &record.args[..]) {
             // A merged record can skip boots, and those may have run other firmware.
@@ -95,7 +95,7 @@ impl Firmware {
         }
     }
 
-    /// Records which firmware a boot ran. An ID of 0 is unknown.
+    /// Records which firmware a boot ran. An ID of 0 means that the firmware is unknown.
     pub(super) fn set_image(&mut self, boot: u16, image: u32) {
         if image == 0 {
             return;
@@ -181,7 +181,7 @@ fn is_library(frame: &Frame<'_, Reader>) -> bool {
         || file.contains("/library/core/src/")
 }
 
-/// The image ID of a `.text` section.
+/// Computes the image ID of a `.text` section.
 fn checksum(text: &[u8]) -> u32 {
     let words = text.as_chunks().0.iter().map(|word| u32::from_le_bytes(*word));
     words.fold(0, |sum, word| (sum.rotate_left(5) ^ word).wrapping_mul(0x9e37_79b1))
@@ -206,7 +206,7 @@ fn debug_information(file: &object::File<'static>) -> Option<Context<Reader>> {
 }
 
 /// Linkers move the lines of discarded functions to address 0. On a chip whose flash starts there, they would hide
-/// the lines of real code, so this gives them the address that DWARF reserves for discarded code.
+/// the lines of real code, so this function moves them to the address that DWARF reserves for discarded code.
 fn without_discarded_code(file: &object::File<'_>, lines: &'static [u8]) -> &'static [u8] {
     let is_function_at_0 = |symbol: object::Symbol<'_, '_>| {
         symbol.kind() == SymbolKind::Text

@@ -137,7 +137,7 @@ pub(super) fn decode(args: &Decode, path: &Path) -> Outcome {
     Ok(if failed > 0 { 2 } else { status })
 }
 
-/// Reads logs into the table. Its methods only fail if the output does.
+/// Reads logs into the table. Its methods return only output errors; input errors are reported and skipped.
 struct Fleet {
     rows: Rows,
     interrupt: Interrupt,
@@ -183,7 +183,7 @@ impl Fleet {
         error.map_or(Ok(()), |error| self.skip(path.display(), error))
     }
 
-    /// Reads lines that each have a time, the name of a device, and its bytes.
+    /// Reads lines that each contain a time, a device name and hex-encoded bytes.
     fn lines(&mut self, path: &Path) -> io::Result<()> {
         let file = match self.interrupt.open(path) {
             Ok(file) => BufReader::new(file),
@@ -194,7 +194,7 @@ impl Fleet {
                 Ok(line) => line,
                 Err(error) => return self.skip(path.display(), error),
             };
-            let Some((received, name, bytes)) = std::str::from_utf8(&line).ok().and_then(parts) else {
+            let Some((received, name, bytes)) = std::str::from_utf8(&line).ok().and_then(parse_line) else {
                 let place = format!("{}:{number}", path.display());
                 self.skip(place, "expected a time, a device name and bytes in hex")?;
                 continue;
@@ -226,8 +226,8 @@ fn name(path: &Path) -> String {
     }
 }
 
-/// Parses a line into a time in milliseconds, the name of a device, and its bytes.
-fn parts(line: &str) -> Option<(i64, &str, Vec<u8>)> {
+/// Parses a line into a time in milliseconds, a device name and the decoded bytes.
+fn parse_line(line: &str) -> Option<(i64, &str, Vec<u8>)> {
     let (time, rest) = line.trim_end_matches(['\r', '\n']).split_once(' ')?;
     let (name, hex) = rest.rsplit_once(' ')?;
     let digit = |byte: &u8| char::from(*byte).to_digit(16).map(|digit| digit as u8);

@@ -1,4 +1,4 @@
-//! Follows the records of a device to find drops, gaps and reboots, and sums them up.
+//! Tracks the records of a device to detect and count drops, gaps and reboots.
 
 use std::collections::VecDeque;
 use std::fmt::{self, Display};
@@ -8,21 +8,21 @@ use derrno::{Code, Domain, boot};
 
 use super::stream::Counts;
 
-/// A record, and what its numbering says about the events before it.
+/// A record, with the gaps and restarts that its sequence number reveals.
 pub(super) struct Entry<'a> {
     pub(super) record: &'a Record,
     /// The number of events that the device sent before this record and that did not arrive.
     pub(super) missing: u32,
     /// Whether the device lost its journal and started numbering again.
     pub(super) is_restart: bool,
-    /// Whether the record is from another boot than the previous record.
+    /// Whether the record is from a different boot than the previous record.
     pub(super) is_new_boot: bool,
 }
 
-/// The number of records that a device can resend at once and still have them recognized as duplicates.
+/// The number of recent records that are remembered, so that resent records are recognized as duplicates.
 const RESEND_WINDOW: usize = 32;
 
-/// What has been seen of one device.
+/// The tracking state of one device.
 #[derive(Default)]
 pub(super) struct History {
     tracker: Tracker,
@@ -37,13 +37,13 @@ pub(super) struct History {
 impl History {
     /// Adds a record to the totals. Returns `None` for a duplicate.
     pub(super) fn add<'a>(&mut self, record: &'a Record, totals: &mut Totals) -> Option<Entry<'a>> {
-        // Record 0 is left to the tracker, because a device that starts again may well log the same one.
+        // The tracker handles record 0, because a device that restarts its numbering often logs an identical first record.
         let is_resent = record.sequence != 0 && self.recent.contains(record);
         let arrival = if is_resent { Arrival::Duplicate } else { self.tracker.track(record) };
         let (missing, is_restart) = match arrival {
             Arrival::Duplicate => {
                 totals.duplicates += 1;
-                // A device that lost power after logging only its reset sends that same record again.
+                // If a device loses power after logging only its reset, its next reset record is identical.
                 totals.may_have_lost_journal |= record.sequence == 0 && is_reset(record.code);
                 return None;
             }
@@ -76,13 +76,14 @@ impl History {
                 (None, record.boot)
             }
         };
-        // Boot numbers wrap, and a merged record can end in a later boot than the next record starts in.
+        // Boot numbers wrap, and a merged record can end in a later boot than the one in which the next record starts.
         let later = record.last_boot.wrapping_sub(latest).cast_signed().max(0).cast_unsigned();
         totals.reboots += u64::from(later);
         let lost_power = [boot::RESET_POWER_ON, boot::RESET_BROWNOUT].contains(&record.code.native());
         totals.lost_power |= is_restart || previous.is_some() && is_reset(record.code) && lost_power;
         if is_reset(record.code) {
-            // Deep sleep can turn the RAM off, and an update can move the journal. A store then continues the numbering.
+            // Deep sleep can turn the RAM off, and an update can move the journal. A flash store keeps the sequence
+            // numbers continuous in both cases, so no gap would reveal the loss.
             let is_update = self.firmware.replace(record.args).is_some_and(|before| before != record.args);
             let is_unclear = [boot::RESET_UNKNOWN, boot::RESET_WAKE].contains(&record.code.native());
             totals.may_have_lost_journal |= previous.is_some() && (is_update || is_unclear);
@@ -98,7 +99,7 @@ pub(super) fn is_reset(code: Code) -> bool {
     code.domain() == Domain::BOOT && (boot::RESET_UNKNOWN..=boot::RESET_LOCKUP).contains(&code.native())
 }
 
-/// Sums over all input.
+/// The totals for all inputs.
 #[derive(Debug, Default)]
 pub(super) struct Totals {
     pub(super) records: u64,
@@ -131,7 +132,7 @@ impl Totals {
         ])
     }
 
-    /// Returns the lines of the summary. It only claims what the sequence numbers prove.
+    /// Returns the lines of the summary. The log is called complete only if the sequence numbers prove it.
     pub(super) fn summary(&self, counts: &Counts) -> Vec<String> {
         let mut read = vec![format!("{} in {}", Count(self.events, "event"), Count(self.records, "record"))];
         read.extend(nonzero([(self.reboots, "reboot", ""), (self.duplicates, "duplicate", " ignored")]));

@@ -13,7 +13,7 @@ use signal_hook::flag;
 
 use crate::input::{self, wait_readable};
 
-/// The most bytes that are read after a signal. A pipe can hold this much that its writer considers delivered.
+/// The maximum number of bytes that are read after a signal. A pipe can buffer this much data that is already written.
 const DRAIN: usize = 1 << 20;
 
 /// Records whether SIGINT or SIGTERM has arrived. A second signal ends the process.
@@ -39,7 +39,7 @@ impl Interrupt {
     }
 }
 
-/// A file that ends early after a signal.
+/// A reader that reports end of file once a signal has arrived and the buffered data is drained.
 pub(super) struct Interruptible {
     pub(super) file: File,
     interrupt: Interrupt,

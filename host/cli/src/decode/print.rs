@@ -13,7 +13,7 @@ use super::elf::{Firmware, Location};
 use super::history::{Count, Entry, is_reset};
 use crate::show::{Styled, severity_style};
 
-/// The most codes whose descriptions are cached. A corrupt or hostile device can send any number of them.
+/// The maximum number of cached descriptions. A corrupt or hostile device can send any number of distinct codes.
 pub(super) const MAX_CACHED: usize = 1 << 14;
 
 #[derive(Clone, Copy, PartialEq)]
@@ -30,7 +30,7 @@ pub(super) struct Printer<W> {
     /// The number of credentials that were masked in text.
     pub(super) masked: u64,
     style: Style,
-    /// The start and the end of each code's line.
+    /// The cached prefix and suffix of each code's output line.
     descriptions: HashMap<Code, (String, String)>,
 }
 
@@ -95,7 +95,7 @@ fn boot_code(record: &Record) -> Option<i32> {
     (record.code.domain() == Domain::BOOT).then_some(record.code.native())
 }
 
-/// Writes what happened between the previous record and this one.
+/// Writes the restarts, losses and reboots between the previous record and this one.
 fn write_notices(out: &mut impl Write, entry: &Entry<'_>) -> io::Result<()> {
     if entry.is_restart {
         writeln!(out, "-- the device lost its journal and started numbering again")?;

@@ -4,7 +4,7 @@ use std::io;
 
 use derrno::log::{FrameError, MAX_FRAME, Record};
 
-/// The most bytes that are buffered while waiting for a delimiter.
+/// The maximum number of bytes that are buffered while waiting for a delimiter.
 const MAX_PENDING: usize = 4096;
 
 /// The length of the shortest frame, without its delimiters.
@@ -18,7 +18,7 @@ pub(super) enum Item<'a> {
     Record(&'a Record),
     /// One or more lines. They may contain escape sequences.
     Text(&'a str),
-    /// Bytes that may have held a record, with a description of what is wrong with them.
+    /// Bytes that may have held a record, with a description of the defect.
     Unreadable {
         what: &'static str,
         offset: u64,
@@ -26,13 +26,13 @@ pub(super) enum Item<'a> {
     },
 }
 
-/// What the bytes of the input turned out to be.
+/// The byte and frame counts of the input, by category.
 #[derive(Debug, Default, PartialEq)]
 pub(super) struct Counts {
     /// Bytes of intact derrno frames, including a defmt frame that carried one, and all delimiters.
     pub(super) frame_bytes: u64,
     pub(super) text_bytes: u64,
-    /// Bytes that are valid in defmt's encoding. It has no checksum, so noise sometimes passes for it.
+    /// Bytes that are valid in defmt's encoding. It has no checksum, so noise is sometimes counted here.
     pub(super) defmt_bytes: u64,
     /// Erased bytes and the file system's own data in a flash image.
     pub(super) storage_bytes: u64,
@@ -55,7 +55,7 @@ pub(super) struct Splitter {
     is_flash: bool,
     /// The bytes since the last delimiter that have not been counted.
     pending: Vec<u8>,
-    /// How many of `pending` have already been shown as text.
+    /// The number of bytes in `pending` that have already been emitted as text.
     shown: usize,
 }
 
@@ -75,15 +75,15 @@ impl Splitter {
             for block in data.chunks(MAX_PENDING) {
                 self.pending.extend(block);
                 if self.pending.len() > MAX_PENDING {
-                    self.shed(emit)?;
+                    self.discard_front(emit)?;
                 }
             }
             if data.len() < part.len() {
-                self.end_piece(true, emit)?;
+                self.end_segment(true, emit)?;
                 self.counts.frame_bytes += 1;
             }
         }
-        // A line that a device has just printed is shown now. It stays buffered in case it is the start of a frame.
+        // A complete line of text is emitted immediately. It stays buffered in case it is the start of a frame.
         if let Some(text) = as_text(&self.pending)
             && text.ends_with('\n')
             && has_words(text)
@@ -96,10 +96,10 @@ impl Splitter {
 
     /// Ends the stream. The splitter can then read another one.
     pub(super) fn finish(&mut self, emit: &mut impl FnMut(Item<'_>) -> io::Result<()>) -> io::Result<()> {
-        self.end_piece(false, emit)
+        self.end_segment(false, emit)
     }
 
-    /// Emits the pending text up to `end`, except what has been shown already.
+    /// Emits the pending text up to `end`, except for the bytes that were already emitted.
     fn show(&mut self, end: usize, emit: &mut impl FnMut(Item<'_>) -> io::Result<()>) -> io::Result<()> {
         if end > self.shown {
             emit(Item::Text(&String::from_utf8_lossy(&self.pending[self.shown..end])))?;
@@ -108,9 +108,10 @@ impl Splitter {
         Ok(())
     }
 
-    /// Counts and discards the front of a piece that is too long to be a frame.
-    fn shed(&mut self, emit: &mut impl FnMut(Item<'_>) -> io::Result<()>) -> io::Result<()> {
-        // What remains is still too long to be mistaken for a frame.
+    /// Counts and discards the front of a segment that is too long to be a frame. A segment is the data between two
+    /// delimiters.
+    fn discard_front(&mut self, emit: &mut impl FnMut(Item<'_>) -> io::Result<()>) -> io::Result<()> {
+        // The remainder is still too long to be mistaken for a frame.
         let front = &self.pending[..self.pending.len() - 2 * MAX_FRAME];
         let line_end = front.iter().rposition(|byte| *byte == b'\n').map(|at| at + 1);
         let starts_character = |at: &usize| self.pending[*at] & 0xc0 != 0x80;
@@ -131,7 +132,7 @@ impl Splitter {
         Ok(())
     }
 
-    fn end_piece(
+    fn end_segment(
         &mut self,
         is_delimited: bool,
         emit: &mut impl FnMut(Item<'_>) -> io::Result<()>,
@@ -147,8 +148,8 @@ impl Splitter {
         is_delimited: bool,
         emit: &mut impl FnMut(Item<'_>) -> io::Result<()>,
     ) -> io::Result<()> {
-        let (piece, len) = (&self.pending[..], self.pending.len());
-        let is_corrupt = match Record::from_frame(piece) {
+        let (segment, len) = (&self.pending[..], self.pending.len());
+        let is_corrupt = match Record::from_frame(segment) {
             Ok(record) => {
                 self.counts.frame_bytes += len as u64;
                 return emit(Item::Record(&record));
@@ -158,8 +159,8 @@ impl Splitter {
                 return self.unreadable("frame in a newer format", len, emit);
             }
             // In flash, item headers and erased bytes can end like a frame.
-            Err(FrameError::Corrupt) => !self.is_flash || len >= MIN_FRAME && piece[len - 2] != TRAILER,
-            Err(_) => has_corrupt_end(piece),
+            Err(FrameError::Corrupt) => !self.is_flash || len >= MIN_FRAME && segment[len - 2] != TRAILER,
+            Err(_) => has_corrupt_end(segment),
         };
         if is_corrupt {
             self.counts.corrupt_frames += 1;
@@ -169,11 +170,11 @@ impl Splitter {
             self.counts.storage_bytes += len as u64;
             return Ok(());
         }
-        if as_text(piece).is_some_and(|text| text.ends_with('\n') || has_words(text)) {
+        if as_text(segment).is_some_and(|text| text.ends_with('\n') || has_words(text)) {
             self.counts.text_bytes += len as u64;
             return self.show(len, emit);
         }
-        let Some(payload) = decode_rzcobs(piece).filter(|_| is_delimited) else {
+        let Some(payload) = decode_rzcobs(segment).filter(|_| is_delimited) else {
             return self.unreadable("unrecognized data", len, emit);
         };
         // A frame that was logged as a byte slice is in the payload unchanged.
@@ -204,14 +205,14 @@ impl Splitter {
     }
 }
 
-/// Whether a piece is an intact frame except for its trailer or the delimiter after it.
-fn has_corrupt_end(piece: &[u8]) -> bool {
+/// Returns `true` if a segment is an intact frame except for its trailer or the delimiter after it.
+fn has_corrupt_end(segment: &[u8]) -> bool {
     let is_frame = |body: &[u8]| Record::from_frame(&[body, &[TRAILER]].concat()).is_ok();
-    (MIN_FRAME - 1..MAX_FRAME).contains(&piece.len())
-        && (0..=2).any(|extra| is_frame(&piece[..piece.len() - extra]))
+    (MIN_FRAME - 1..MAX_FRAME).contains(&segment.len())
+        && (0..=2).any(|extra| is_frame(&segment[..segment.len() - extra]))
 }
 
-/// Returns the bytes as a string if they are characters that programs print.
+/// Returns the bytes as a string if they are valid UTF-8 without unexpected control characters.
 fn as_text(bytes: &[u8]) -> Option<&str> {
     let is_printed = |c: char| !c.is_control() || matches!(c, '\t' | '\r' | '\n' | '\x1b');
     std::str::from_utf8(bytes).ok().filter(|text| text.chars().all(is_printed))
@@ -222,9 +223,9 @@ fn has_words(text: &str) -> bool {
     text.len() > MAX_FRAME || text.chars().filter(|c| c.is_alphanumeric()).count() > 3
 }
 
-/// Undoes rzCOBS, defmt's default encoding, which is read from the end. Returns `None` if the bytes are not valid.
-fn decode_rzcobs(piece: &[u8]) -> Option<Vec<u8>> {
-    let mut input = piece.iter().rev().copied();
+/// Decodes rzCOBS, defmt's default encoding, which is read from the end. Returns `None` if the bytes are not valid.
+fn decode_rzcobs(segment: &[u8]) -> Option<Vec<u8>> {
+    let mut input = segment.iter().rev().copied();
     let mut output = Vec::new();
     while let Some(marker) = input.next() {
         let literals = match marker {

@@ -1,4 +1,4 @@
-//! Decoding without starting a process. The command line is tested in tests/cli/decode.rs.
+//! Tests decoding without starting a process. The command line is tested in tests/cli/decode.rs.
 
 use derrno::log::{MAX_FRAME, Memory, Record};
 use derrno::{Code, Domain, Severity, boot};
@@ -183,7 +183,7 @@ fn a_device_cannot_control_the_terminal() {
 }
 
 #[test]
-fn any_damage_to_one_byte_of_a_frame_is_reported() {
+fn any_corrupt_byte_in_a_frame_is_reported() {
     let records = [event(1, 0), event(1, 1), event(1, 2)];
     let bytes = stream(&records);
     for at in 0..bytes.len() {
@@ -202,7 +202,7 @@ fn any_damage_to_one_byte_of_a_frame_is_reported() {
 }
 
 #[test]
-fn a_cut_capture_loses_only_the_frame_that_was_cut() {
+fn a_truncated_capture_loses_only_the_incomplete_frame() {
     let bytes = stream(&[event(1, 0), event(1, 1), event(1, 2)]);
     for at in 0..bytes.len() {
         let (head, tail) = (decode(&bytes[..at]), decode(&bytes[at..]));

@@ -70,7 +70,7 @@ fn write_cause(
     Ok(())
 }
 
-/// The width of the terminal, which is unlimited for a pipe or a file.
+/// Returns the width of the terminal, or `usize::MAX` if standard output is a pipe or a file.
 pub(crate) fn width() -> usize {
     match rustix::termios::tcgetwinsize(io::stdout()) {
         Ok(size) if size.ws_col > 0 => usize::from(size.ws_col),
@@ -78,7 +78,7 @@ pub(crate) fn width() -> usize {
     }
 }
 
-/// Wraps a text between words into lines of at most `width` bytes. An empty text has no lines.
+/// Wraps `text` at word boundaries into lines of at most `width` bytes. Empty text yields no lines.
 pub(crate) fn wrapped(text: &str, width: usize) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
     for word in text.split_whitespace() {
@@ -106,7 +106,7 @@ mod tests {
             super::write(code, &Answer::for_code(code), false, width, &mut out).unwrap();
             let text = anstream::adapter::strip_str(&String::from_utf8(out).unwrap()).to_string();
             assert!(text.lines().count() > 9, "{text}");
-            // A link is never broken.
+            // URLs are never wrapped.
             for line in text.lines().filter(|line| !line.contains("://")) {
                 assert!(line.len() <= width, "{width} columns: {line}");
             }

@@ -77,12 +77,12 @@ pub(super) fn unknown(text: &str, domain: Option<&str>, query: &Query<'_>) -> St
     }
 }
 
-/// `; did you mean ...?` with up to three similar names, the closest first.
+/// Returns `; did you mean ...?` with up to three similar names, the closest first, or `""` if there are none.
 pub(crate) fn nearest(name: &str, names: impl Iterator<Item = &'static str>) -> String {
     let name = name.to_ascii_lowercase();
     let mut near: Vec<(f64, &str)> = names
         .map(|other| (strsim::jaro_winkler(&name, &other.to_ascii_lowercase()), other))
-        .filter(|(likeness, _)| *likeness > 0.85)
+        .filter(|(similarity, _)| *similarity > 0.85)
         .collect();
     near.sort_by(|a, b| b.0.total_cmp(&a.0).then(a.1.cmp(b.1)));
     near.dedup();

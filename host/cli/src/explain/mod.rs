@@ -25,7 +25,7 @@ use crate::show::{Failure, LABEL, Outcome, Styled, page, severity_style};
 #[derive(clap::Args)]
 pub(crate) struct Explain {
     /// A number, name, error text or log line, or [DOMAIN:]CODE[@CONTEXT]; `-` reads standard input
-    #[arg(allow_hyphen_values = true, value_name = "CODE", value_parser = word)]
+    #[arg(allow_hyphen_values = true, value_name = "CODE", value_parser = parse_argument)]
     code: Vec<String>,
     /// Explain every possible meaning, not only the most likely one
     #[arg(long)]
@@ -38,8 +38,8 @@ pub(crate) struct Explain {
     json: bool,
 }
 
-/// Accepts a word of the input. It may start with `-`, like `-101` and `-ERR`, but must not look like an unknown option.
-fn word(word: &str) -> Result<String, &'static str> {
+/// Validates a positional argument. It may start with `-`, like `-101` and `-ERR`, but must not look like an unknown option.
+fn parse_argument(word: &str) -> Result<String, &'static str> {
     match word {
         "--all" | "--full" | "--json" => Ok(word.to_owned()),
         _ if word.starts_with("--table") => Err("--table FILE must precede the code"),
@@ -49,7 +49,7 @@ fn word(word: &str) -> Result<String, &'static str> {
 }
 
 impl Explain {
-    /// Applies the options that follow the first word of the input.
+    /// Applies the options that follow the first positional argument.
     fn with_trailing_options(mut self) -> Explain {
         self.code.retain(|word| {
             let option = match word.as_str() {
@@ -87,12 +87,12 @@ impl Explain {
 /// One possible meaning of the input.
 struct Candidate {
     meaning: Meaning,
-    /// How it was found in a line, or `None` for a code that was requested by number or name.
+    /// The match in the log line, or `None` for a code that was requested by number or name.
     finding: Option<Finding>,
 }
 
 impl Candidate {
-    /// Whether the two were found in different parts of the line.
+    /// Returns `true` if the two candidates were found in different parts of the line.
     fn is_beside(&self, other: &Candidate) -> bool {
         self.finding.as_ref().zip(other.finding.as_ref()).is_some_and(|(one, other)| one.is_beside(other))
     }
@@ -104,7 +104,7 @@ impl Candidate {
         finding.answer(others.filter(|other| *other != finding), line)
     }
 
-    /// Describes how certain the identification is. It does not cover the cause.
+    /// Describes the confidence in the code, which is independent of the confidence in its cause.
     fn confidence(&self) -> String {
         let Some(finding) = &self.finding else { return String::new() };
         let subject = if finding.code().is_some() { "code" } else { "known message" };
@@ -146,7 +146,7 @@ pub(crate) fn explain(args: Explain, out: &mut impl Write) -> Outcome {
         }
         write(candidate, &candidate.answer(&candidates, &text), args.full, width, out)?;
     }
-    // Another part of the line may name the cause, whereas another meaning of the same part is an alternative.
+    // A match in another part of the line may be the cause. A match in the same part is an alternative interpretation.
     let (beside, instead): (Vec<_>, Vec<_>) =
         others.iter().partition(|other| other.is_beside(&candidates[0]));
     for (title, group) in [("Also in this line", beside), ("Less likely meanings", instead)] {
@@ -171,16 +171,16 @@ fn candidates(text: &str) -> Result<Vec<Candidate>, Failure> {
     };
     let mut codes = query.meanings();
     if !query.name.is_empty() {
-        let bears = |code: &Code| {
+        let has_name = |code: &Code| {
             code.row().is_some_and(|row| row.aliases().chain([row.name()]).any(|name| name == query.name))
         };
-        codes.retain(bears);
+        codes.retain(has_name);
     }
     if !codes.is_empty() {
-        // A name of several words may also be a text that another program prints.
+        // A multi-word name may also be the error message of another program.
         let mut printed =
             if query.code.contains(' ') { found(query.domain, &query.code) } else { Vec::new() };
-        // With its domain, such a name is a bare code, whose explanation always includes the effect.
+        // If the query includes the domain, such a name is a bare code, so its explanation includes the effect.
         for one in printed.iter_mut().filter(|_| query.domain.is_some()) {
             one.finding.take_if(|finding| finding.code().is_some_and(|code| codes.contains(&code)));
         }
@@ -207,7 +207,7 @@ fn candidates(text: &str) -> Result<Vec<Candidate>, Failure> {
     if !found_here.is_empty() {
         return Ok(found_here);
     }
-    // A line may begin with a number; a name has no more than a few words.
+    // A number followed by more than three words is assumed to be a log line, not a code and its name.
     if !query.name.is_empty() && query.name.split_whitespace().nth(3).is_none() {
         return Err(wrong_name());
     }

@@ -25,7 +25,7 @@ pub(super) struct Query<'a> {
     pub(super) domain: Option<Domain>,
     pub(super) code: Cow<'a, str>,
     context: Option<u16>,
-    /// The name after a number, as `Display` of a code writes it; `""` for none.
+    /// The name that follows the number, as in `-101 NONODE`, or `""`.
     pub(super) name: &'a str,
 }
 
@@ -47,13 +47,13 @@ impl<'a> Query<'a> {
         }
     }
 
-    /// The code as a number of a domain. Domains of names or SQLSTATEs match a number only if the query names them.
+    /// Parses the code as a number in `domain`. A domain of names or SQLSTATEs matches only if the query specifies it.
     fn number(&self, domain: Domain) -> Option<i32> {
         let numbered = self.domain.is_some() || !domain.has_symbolic_codes() && !domain.is_sqlstate();
         domain.parse_native(&self.code).filter(|_| numbered)
     }
 
-    /// How well the code matches a row; `number` is its value in the row's domain.
+    /// Returns how well the code matches a row. `number` is the code's value in the row's domain.
     fn fit(&self, number: Option<i32>, row: &Row) -> Option<Fit> {
         let code = &*self.code;
         if number == Some(row.native()) || row.name() == code {
@@ -65,7 +65,7 @@ impl<'a> Query<'a> {
         aliases.chain(name).min()
     }
 
-    /// Every meaning, in the order that `derrno help explain` describes.
+    /// Returns all matching codes, in the order that `derrno help explain` describes.
     pub(super) fn meanings(&self) -> Vec<Code> {
         let mut found = BTreeMap::new();
         for table in tables(self.domain) {
@@ -84,10 +84,10 @@ impl<'a> Query<'a> {
         let mut found: Vec<_> = found.into_iter().map(|(key, fit)| (fit, key)).collect();
         found.sort();
         let mut codes: Vec<_> = found.into_iter().map(|(_, (_, _, _, code))| code).collect();
-        // If the query has no domain and some domains define the context, the others are excluded.
-        let knows = |code: &Code| code.row().map(|row| row.context()) == self.context;
-        if self.domain.is_none() && codes.iter().any(knows) {
-            codes.retain(|code| self.context.is_none() || knows(code));
+        // If the query has no domain and some domains define the context, the other domains are excluded.
+        let has_context = |code: &Code| code.row().map(|row| row.context()) == self.context;
+        if self.domain.is_none() && codes.iter().any(has_context) {
+            codes.retain(|code| self.context.is_none() || has_context(code));
         }
         if let Some((domain, native)) = self.domain.and_then(|one| Some((one, one.parse_native(&self.code)?)))
         {
@@ -95,7 +95,7 @@ impl<'a> Query<'a> {
             if codes.is_empty() {
                 codes.push(code);
             }
-            // A failure on dqlite's wire usually carries an SQLite code.
+            // A failure response of dqlite's wire protocol usually carries an SQLite code.
             let wire = code.in_context(derrno::dqlite::WIRE);
             if domain == Domain::DQLITE
                 && self.context.is_none()

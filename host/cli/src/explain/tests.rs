@@ -19,7 +19,7 @@ fn json(code: &str) -> String {
     prints(code, false, false, true)
 }
 
-/// The codes that are explained, in their order.
+/// Returns the codes that are explained, in order.
 fn titles(code: &str) -> Vec<String> {
     let text = prints(code, true, false, false);
     let blocks = text

@@ -29,7 +29,8 @@ fn cell(value: Value) -> Cell {
     }
 }
 
-/// The Parquet schema field of a column. Its type is that of the first value in any row, including rows that are not selected.
+/// Returns the Parquet schema field of a column. The type is inferred from the first non-null value among all rows,
+/// whether or not they are selected.
 fn field((name, value): &Column) -> String {
     let found = tables(None).flat_map(|table| table.rows()).map(|row| cell(value(&row)));
     match found.into_iter().find(|cell| !matches!(cell, Cell::Null)) {

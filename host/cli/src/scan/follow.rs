@@ -19,7 +19,7 @@ use crate::show::{Failure, Outcome, warn};
 const POLL: Duration = Duration::from_millis(100);
 /// How long a renamed file stays open after its last line. Its writer keeps using it until it reopens the log.
 const LINGER: Duration = Duration::from_secs(60);
-/// The most bytes that are read from one input before the others get their turn.
+/// The maximum number of bytes that are read from one input before the next input is polled.
 const CHUNK: usize = 64 << 10;
 /// How many bytes are read again to detect that a file was truncated and has grown back.
 const TAIL: usize = 1024;
@@ -33,13 +33,13 @@ struct Source<'a> {
     offset: u64,
     /// The bytes before `offset`.
     tail: Vec<u8>,
-    /// When the file was last seen with those bytes.
+    /// When `tail` was last compared with the file.
     checked: SystemTime,
 }
 
 #[derive(Clone, Copy, PartialEq)]
 enum State {
-    /// A regular file that still has its name, or that nothing has replaced yet.
+    /// A regular file whose path does not refer to another file yet.
     Current,
     /// A file that was replaced, and when it last had new data.
     Renamed(Instant),
@@ -74,7 +74,7 @@ impl<'a> Source<'a> {
             && id(fs::metadata(&self.path)).is_some_and(|named| Some(named) != id(self.file.metadata()))
     }
 
-    /// Reads one chunk, and returns whether more may be waiting.
+    /// Reads one chunk, and returns `true` if more data may be available.
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<bool> {
         let fresh = if self.state == State::Stream {
             let is_readable = wait_readable(&[&self.file], Duration::ZERO)?;
@@ -112,7 +112,7 @@ impl<'a> Source<'a> {
         Ok(has_more)
     }
 
-    /// Starts over after a truncation. logrotate's `copytruncate` leaves the unread lines in a copy, which is read first.
+    /// Rewinds the file after a truncation. The unread lines are first recovered from logrotate's copy.
     fn recover(&mut self) {
         let name = self.path.display().to_string();
         let result = match self.find_copy() {
@@ -122,7 +122,7 @@ impl<'a> Source<'a> {
                     end => break end.map(drop),
                 }
             },
-            None => Err(io::Error::other("found no copy of it")),
+            None => Err(io::Error::other("no rotated copy was found")),
         };
         if let Err(error) = result {
             warn(format_args!("{name} was truncated, and its last lines may be lost: {error}"));
@@ -133,7 +133,7 @@ impl<'a> Source<'a> {
     }
 
     /// Finds a recent file such as `app.log.1` or `app-2.log.gz` that continues where `app.log` was last read, and
-    /// returns the rest of it.
+    /// returns a reader for its unread part.
     fn find_copy(&self) -> Option<Box<dyn Read>> {
         let stem = self.path.file_stem()?.as_encoded_bytes();
         let directory = self.path.with_file_name(".");
@@ -219,7 +219,7 @@ pub(super) fn follow(args: &Scan, scanner: &Scanner, files: &[PathBuf], out: &mu
         let mut has_more = false;
         let mut replacements = Vec::new();
         for source in &mut sources {
-            // If the new file cannot be opened yet, the next round tries again.
+            // If the new file cannot be opened yet, the next iteration retries.
             if source.is_replaced()
                 && let Ok(replacement) = Source::open(&source.path, new_log())
             {

@@ -1,4 +1,4 @@
-//! `derrno scan`: counts the errors in logs, and prints a summary or writes a report. Memory does not grow with their size.
+//! `derrno scan`: counts the errors in logs, and prints a summary or writes a report. It runs in constant memory.
 
 mod follow;
 mod print;
@@ -23,7 +23,7 @@ use crate::show::{Failure, Outcome, site, warn};
 
 /// The first bytes of every HTML report.
 const REPORT_SIGNATURE: &[u8] = b"<!doctype html>\n<!-- derrno report -->";
-/// The most files whose results wait to be merged.
+/// The number of files that are scanned before their results are merged, which bounds memory use.
 const BATCH: usize = 256;
 
 /// The arguments of `derrno scan`.
@@ -41,7 +41,7 @@ pub(crate) struct Scan {
     #[arg(long, value_name = "N")]
     repeats: Option<u64>,
     /// Count only the codes with this effect, advice, severity or kind
-    #[arg(long, value_name = "WORD", value_parser = words())]
+    #[arg(long, value_name = "WORD", value_parser = filter_values())]
     only: Option<String>,
     /// Show N lines for each code [default: 1, or 8 with --html]
     #[arg(long, value_name = "N")]
@@ -74,7 +74,7 @@ fn interval(text: &str) -> Result<Duration, String> {
     }
 }
 
-fn words() -> impl TypedValueParser<Value = String> {
+fn filter_values() -> impl TypedValueParser<Value = String> {
     let kinds = (0..Kind::COUNT).map(|kind| Kind::from_number(kind).name());
     let effects = Effect::ALL.iter().map(|effect| effect.name());
     let advice = Advice::ALL.iter().map(|advice| advice.name());
@@ -114,7 +114,7 @@ pub(crate) fn scan(args: &Scan, out: &mut impl Write) -> Outcome {
     let bar = progress(&files);
     let log = read_all(args, &scanner, &files, &|path| input::open(path, OFlags::empty()), &|| true, &bar);
     bar.finish_and_clear();
-    // An empty result must not pass for a clean log, or replace an earlier report.
+    // An empty result must not be mistaken for a clean log, or replace an earlier report.
     let has_result = log.bytes() > 0 || log.failures().len() < files.len();
     let mut written = Ok(());
     if has_result {
@@ -140,7 +140,7 @@ fn write(args: &Scan, log: &Log<'_>, out: &mut impl Write) -> Result<(), Failure
     Output::create(path).and_then(save).map_err(|error| Failure::Io(path.display().to_string(), error))
 }
 
-/// Prints the text summary of files that `open` provides, for as long as `proceed` returns `true`.
+/// Opens `files` with `open` and prints their text summary. Reading stops when `proceed` returns `false`.
 #[cfg(feature = "mcp")]
 pub(crate) fn summarize(
     files: &[PathBuf],
@@ -150,7 +150,7 @@ pub(crate) fn summarize(
 ) -> Outcome {
     let (args, scanner) = (Scan::default(), Scanner::new());
     let log = read_all(&args, &scanner, files, open, proceed, &ProgressBar::hidden());
-    // These come first because a long result is truncated.
+    // Failures are printed first, because a long result is truncated.
     for input in log.failures() {
         writeln!(out, "{}: {}", input.file, input.error)?;
     }

@@ -205,7 +205,7 @@ fn json(log: &Log<'_>, out: &mut impl Write) -> Result<(), Failure> {
     json_line(&merged([totals, ends(summary.span())]), out)
 }
 
-/// The explanations that events have needed so far.
+/// A cache of the explanations of events.
 pub(super) type Messages = HashMap<(Meaning, LineContext), String>;
 
 /// Returns the JSON object of a single event. Its `message` states only what the line supports.

@@ -2,14 +2,14 @@
 
 use crate::tool::{derrno, fails, prints};
 
-/// The best meaning of the input, from `--json`.
+/// Returns the best match for the input, from `--json`.
 fn best(input: &str) -> serde_json::Value {
     let output: serde_json::Value =
         serde_json::from_str(&prints(&["explain", "--json", input])).expect("JSON");
     output["found"][0].clone()
 }
 
-/// The codes that are explained, in order.
+/// Returns the codes that are explained, in order.
 fn titles(code: &str) -> Vec<String> {
     let text = prints(&["explain", "--all", code]);
     let blocks = text
@@ -87,7 +87,7 @@ fn a_sqlstate_is_looked_up_by_its_five_characters() {
     // 12485 is the packed number of 53300, but also has five characters.
     assert_eq!(titles("sqlstate:12485"), ["sqlstate:12485"]);
     assert_eq!(titles("sqlstate:012485"), ["sqlstate:53300 too_many_connections"]);
-    // A code without a row falls back to its class. A bare 2 does not match 20000, whose packed number it is.
+    // A code without a row falls back to its class. A bare 2 does not match SQLSTATE 20000, although that packs to 2.
     let class = prints(&["explain", "--full", "sqlstate:40999"]);
     assert!(class.starts_with("sqlstate:40999\n") && class.contains("kind      aborted"), "{class}");
     assert!(titles("2").iter().all(|title| !title.starts_with("sqlstate")), "{:?}", titles("2"));
@@ -114,7 +114,7 @@ fn the_text_of_an_error_is_found() {
     assert_eq!(titles("-ERR 'Authorization Violation'"), refused);
     assert!(
         prints(&["explain", "-ERR", "Authorization Violation"]).starts_with(refused[0]),
-        "as a shell hands it over"
+        "without the quotes, as a shell passes it"
     );
     assert_eq!(titles("Exceeded MaxRequestBatch of 5"), ["nats_status:409@3 Conflict"]);
 }
@@ -194,7 +194,7 @@ fn a_log_line_is_explained_whole_and_from_standard_input() {
     let text = prints(&["explain", line]);
     assert!(text.starts_with("jetstream:10008 JSClusterNotAvailErr  "), "{text}");
     let words: Vec<&str> = ["explain"].into_iter().chain(line.split(' ')).collect();
-    assert_eq!(prints(&words), text, "in words");
+    assert_eq!(prints(&words), text, "as separate arguments");
     assert_eq!(piped(&["explain", "-"], line), text);
     assert_eq!(piped(&["explain"], &format!("{line}\n")), text);
     let trace = "Traceback (most recent call last):\n  File \"a.py\", line 3\nkazoo.exceptions.NoNodeError\n";
@@ -228,7 +228,7 @@ fn other_errors_in_the_line_are_listed_apart_from_alternatives() {
 fn generic_text_is_only_a_guess() {
     assert_eq!(best("leader of shard 7: not leader")["confidence"], "possible");
     assert_eq!(best("lxd shard 7: not leader")["confidence"], "likely");
-    // A text ranks above a name with the same words.
+    // An error message ranks above a code name with the same words.
     assert!(
         titles("permission denied")[0].starts_with("errno:13 EACCES"),
         "{:?}",
@@ -264,7 +264,7 @@ fn a_line_may_begin_with_a_number() {
 }
 
 #[test]
-fn a_deadline_is_listed_beside_what_it_waited_for() {
+fn a_deadline_error_is_listed_beside_the_underlying_error() {
     let text = prints(&[
         "explain",
         "nats: API error: code=404 err_code=10059 description=stream not found: context deadline exceeded",

@@ -1,4 +1,4 @@
-//! A build without an optional feature says how to get it.
+//! A build without an optional feature explains how to enable it.
 
 use crate::tool::fails;
 

@@ -17,7 +17,7 @@ fn append(path: &Path, names: &[&str]) {
     File::options().append(true).create(true).open(path).unwrap().write_all(lines(names).as_bytes()).unwrap();
 }
 
-/// Asserts that the next events are those of the lines with these names.
+/// Asserts that the next events come from the lines with these names.
 fn expect(follower: &Running, names: &[&str]) {
     for name in names {
         let event: Value = serde_json::from_str(&follower.line()).unwrap();

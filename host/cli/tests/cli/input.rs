@@ -145,12 +145,12 @@ fn logs_in_different_time_zones_are_ordered_by_their_actual_time() {
     assert!(!first.contains("30:00") && code["last"].as_str().unwrap().contains("30:00"), "{code}");
 }
 
-/// Lines are read in pieces of 1 MiB. logrotate's `copytruncate` produces longer ones.
+/// Lines are read in chunks of 1 MiB. logrotate's `copytruncate` produces longer ones.
 #[test]
 fn an_error_in_a_very_long_line_is_found_once() {
     const MIB: usize = 1 << 20;
     let directory = directory("input-long");
-    // The error lies before, across and after the end of the first piece.
+    // The error lies before, across and after the end of the first chunk.
     for (before, after) in [(100, 2 * MIB), (MIB - 2000, MIB), (MIB - 20, 0), (MIB, 0), (3 * MIB, MIB)] {
         let text = format!(
             "{} {} {}\nzk: node already exists\n",
@@ -197,7 +197,7 @@ fn memory_does_not_grow_with_the_number_of_files() {
     fs::write(directory.join("a"), LINE).unwrap();
     let mut scan =
         Running::start(derrno(&["scan", "--json"]).args(["a"; 10_000]).arg("-").current_dir(&directory));
-    // This is more than a pipe holds, so the write returns when the program has reached its last input.
+    // This exceeds the pipe's capacity, so the write returns when the program has reached its last input.
     scan.write("nothing\n".repeat(1 << 18));
     println!("{} MiB", peak_memory(&scan));
     assert!(peak_memory(&scan) < 150);

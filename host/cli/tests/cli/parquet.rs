@@ -131,7 +131,7 @@ fn neither_invalid_utf8_nor_ctrl_c_loses_records() {
     let hex: String = frame.iter().map(|byte| format!("{byte:02x}")).collect();
     let mut decoder = Running::start(derrno(&["decode", "--lines", "--parquet"]).arg(&table));
     decoder.write(b"1 \xff 00\n");
-    // This is more than a pipe holds, so the program is reading when the write returns.
+    // This exceeds the pipe's capacity, so the program is reading when the write returns.
     decoder.write((0..10_000).map(|device| format!("1 device-{device} {hex}\n")).collect::<String>());
     assert!(!table.exists(), "an incomplete file is visible");
     decoder.signal("INT");

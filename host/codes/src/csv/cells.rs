@@ -1,4 +1,4 @@
-//! Parsing one CSV record into a row.
+//! Parses one CSV record into a row.
 
 use derrno::{Advice, Effect, Errno, Kind, Lost, Origin, Severity, Situation, Verdict, packed_sqlstate};
 
@@ -29,7 +29,7 @@ const DERIVED: [(&str, Derive); 7] = [
     }),
 ];
 
-/// What is wrong with the header line.
+/// Validates the header line and returns the errors.
 pub(super) fn check_header(columns: &csv::StringRecord) -> Vec<String> {
     let mut errors = Vec::new();
     for (i, column) in columns.iter().enumerate() {
@@ -48,13 +48,13 @@ pub(super) fn check_header(columns: &csv::StringRecord) -> Vec<String> {
     errors
 }
 
-/// Whether a text is printable ASCII, as all strings of a table must be.
+/// Returns `true` if `text` is printable ASCII, which is required of all strings in a table.
 #[must_use]
 pub fn printable(text: &[u8]) -> bool {
     text.iter().all(|byte| matches!(byte, b' '..=b'~'))
 }
 
-/// What is wrong with the name or the message of a row. Only built-in rows must follow the house style.
+/// Validates the name and the message of a row. The format of the message is only enforced for built-in rows.
 fn check_texts(name: &str, message: &str, builtin: bool) -> Option<String> {
     let problem = if name.is_empty() {
         return Some("the name is missing; fill in the column `name`".to_owned());
@@ -100,7 +100,7 @@ pub fn verdict<'a>(base: Verdict, get: impl Fn(&str) -> &'a str) -> Result<Verdi
     if errors.is_empty() { Ok(verdict) } else { Err(errors) }
 }
 
-/// The value with this name, or `None` if the cell is empty or invalid.
+/// Parses a cell as the name of one of `all`. Returns `None` if the cell is empty or invalid.
 fn word<T: Copy>(
     column: &str,
     cell: &str,
@@ -124,13 +124,13 @@ pub(super) struct Cells<'a> {
 }
 
 impl<'a> Cells<'a> {
-    /// A cell, or `""` if the file has no such column.
+    /// Returns a cell, or `""` if the file has no such column.
     pub(super) fn get(&self, column: &str) -> &'a str {
         let at = self.columns.iter().position(|name| name == column);
         at.and_then(|at| self.record.get(at)).unwrap_or("")
     }
 
-    /// A decimal or `0x` hexadecimal number, or `None` if the cell is empty or invalid.
+    /// Parses a decimal or `0x` hexadecimal number. Returns `None` if the cell is empty or invalid.
     pub(super) fn number<T: TryFrom<i64>>(&mut self, column: &str, range: &str) -> Option<T> {
         let cell = Some(self.get(column)).filter(|cell| !cell.is_empty())?;
         let hex = |digits| u32::from_str_radix(digits, 16).ok().map(i64::from);
@@ -146,7 +146,7 @@ impl<'a> Cells<'a> {
         value
     }
 
-    /// A number, or five characters in single quotes such as `'40001'`.
+    /// Parses the native code: a number, or five characters in single quotes such as `'40001'`.
     fn native(&mut self) -> Option<i32> {
         let cell = self.get("native");
         if cell.is_empty() {
@@ -162,7 +162,7 @@ impl<'a> Cells<'a> {
         word(column, self.get(column), &[true, false], name, &mut self.errors).unwrap_or(false)
     }
 
-    /// A text that lives as long as the program, as tables require.
+    /// Validates a text cell and leaks it, because tables require `'static` strings.
     pub(super) fn text(&mut self, column: &str) -> &'static str {
         let cell = self.get(column);
         if !printable(cell.as_bytes()) {
@@ -171,7 +171,7 @@ impl<'a> Cells<'a> {
         cell.to_owned().leak()
     }
 
-    /// The row, or `None` if it has no number. A built-in row may leave both its verdict and its message empty.
+    /// Parses the row, or returns `None` if it has no number. A built-in row may omit both its verdict and its message.
     pub(super) fn row(&mut self, domain: &str, line: usize, builtin: bool) -> Option<RowDecl> {
         let (name, message) = (self.get("name"), self.get("message"));
         let inherited = ["kind", "advice", "effect", "severity", "origin", "lost", "errno", "message"];

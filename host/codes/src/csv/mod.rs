@@ -26,7 +26,7 @@ pub use cells::{printable, verdict};
 
 use crate::model::{Definition, Domain, RowDecl};
 
-/// The most rows and aliases that a domain can have, so that a 16-bit hash can find each.
+/// The maximum number of rows and aliases in a domain, which is limited by the 16-bit hash of the name index.
 const MAX_NAMES: usize = 63_000;
 
 /// One error in a file.
@@ -34,7 +34,7 @@ const MAX_NAMES: usize = 63_000;
 pub struct Problem {
     /// The line, counted from 1, or 0 if the error concerns the whole file.
     pub line: usize,
-    /// What is wrong and how to fix it.
+    /// A description of the error and how to fix it.
     pub message: String,
 }
 
@@ -43,7 +43,7 @@ pub struct Problem {
 pub struct Invalid {
     /// The name of the file.
     pub file: String,
-    /// The errors, sorted by line; at least one.
+    /// The errors, sorted by line. There is always at least one.
     pub problems: Vec<Problem>,
 }
 
@@ -81,8 +81,8 @@ pub fn read(file: &str, text: &[u8]) -> Result<Vec<Definition>, Invalid> {
 
 /// Parses the `codes.csv` of a built-in system, and returns as much as could be read along with the errors.
 ///
-/// Unlike custom domains, these have numbers below 0x8000 and may declare exception classes. A class row may leave its
-/// verdict and message empty, for the caller to fill in.
+/// Unlike custom domains, built-in domains have numbers below 0x8000 and may declare exception classes. A class
+/// row may leave its verdict and message empty, for the caller to fill in.
 #[must_use]
 pub fn read_builtin(text: &[u8]) -> (Vec<Definition>, Vec<Problem>) {
     parse(text, true)
@@ -150,7 +150,7 @@ pub fn records(
     (columns, records.map(|record| (line(record.position()), record)).collect())
 }
 
-/// Returns the domain of a record, and starts a new one if the record names one.
+/// Returns the domain of a record, creating the domain if this is its first record.
 fn select_domain<'a>(
     cells: &mut Cells<'_>,
     domains: &'a mut Vec<Definition>,
@@ -222,7 +222,7 @@ fn check_rows(rows: &[RowDecl], report: &mut impl FnMut(usize, String)) {
         if before <= MAX_NAMES && names > MAX_NAMES {
             report(row.line, format!("a domain can have at most {MAX_NAMES} rows and aliases; split it"));
         }
-        // A lookup by name finds only the first row of a number, so the others may repeat a name.
+        // A lookup by name finds only the first row of a number, so the other rows of that number may reuse a name.
         let is_first = previous.is_none_or(|previous| previous.native != row.native);
         for name in is_first.then_some(row.name).into_iter().chain(row.aliases.iter().copied()) {
             if name.len() > usize::from(u16::MAX) {
