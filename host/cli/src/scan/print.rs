@@ -99,6 +99,7 @@ impl<W: Write> Text<W> {
         let scope = if seen.tally.count == 1 { "" } else { "in at least some events, " };
         for cause in &seen.causes {
             self.field("cause", &format!("{scope}{}: {}", cause.summary, cause.fix))?;
+            self.field("source", cause.source)?;
         }
         if seen.causes.is_empty() {
             for cause in &seen.answer.candidates {

@@ -118,6 +118,28 @@ fn metrics_have_stable_names_and_labels() {
 }
 
 #[test]
+fn the_metric_for_alerts_counts_only_writes() {
+    let log = r#"10.0.0.1 - - [10/Oct/2026:13:55:36 +0000] "GET /a HTTP/1.1" 404 7 "-" "curl"
+ERROR getData: KeeperErrorCode = ConnectionLoss for /x
+ERROR setData: KeeperErrorCode = ConnectionLoss for /x
+"#;
+    let (text, _) =
+        scanned(&["scan", "--metrics", file("alert.log", log.as_bytes()).to_str().expect("text")]);
+    let series: Vec<_> =
+        text.lines().filter(|line| line.starts_with("derrno_writes_in_doubt_total")).collect();
+    assert!(matches!(series[..], [one] if one.contains("CONNECTIONLOSS") && one.ends_with(" 1")), "{text}");
+}
+
+#[test]
+fn the_summary_links_to_the_source_of_a_proven_cause() {
+    let log = file("source.log", b"ERROR java.io.IOException: Packet len10350856 is out of range!\n");
+    let log = log.to_str().expect("text");
+    let found = objects(&scanned(&["scan", "--json", log]).0);
+    let source = found[0]["causes"][0]["source"].as_str().expect("a source");
+    assert!(source.starts_with("https://") && scanned(&["scan", log]).0.contains(source));
+}
+
+#[test]
 fn an_unknown_filter_is_an_error() {
     assert!(fails(&["scan", "--only", "happy"], 2).contains("happy"));
 }
