@@ -262,7 +262,8 @@ impl<'a> Iterator for Words<'a> {
             self.rest = rest;
             let is_qualifier = matches!(rest, [b'.' | b'-', next, ..] if next.is_ascii_alphabetic())
                 || rest.starts_with(b"/");
-            if !is_qualifier && !(self.may_be_json && ends_json_key(rest)) {
+            let is_key = self.may_be_json && ends_json_key(rest);
+            if !is_qualifier && !is_key {
                 return Some((word, rest));
             }
         }
