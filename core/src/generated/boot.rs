@@ -16,7 +16,7 @@ pub const RESET_PIN: i32 = 3;
 pub const RESET_SOFTWARE: i32 = 4;
 /// `RESET_WAKE`: the device woke from deep sleep; no action is needed.
 pub const RESET_WAKE: i32 = 5;
-/// `RESET_BROWNOUT`: the device was reset because its supply voltage dropped; check the battery and the peak load.
+/// `RESET_BROWNOUT`: the device was reset because its supply voltage dropped; check the battery and the peak current draw.
 pub const RESET_BROWNOUT: i32 = 6;
 /// `RESET_WATCHDOG`: the watchdog reset the device; find the task that stopped feeding it.
 pub const RESET_WATCHDOG: i32 = 7;
@@ -113,7 +113,7 @@ the device was powered on; no action is needed\0\
 the device was reset through its reset pin; no action is needed\0\
 the firmware or a debugger reset the device; look for a preceding panic or fault if this was unexpected\0\
 the device woke from deep sleep; no action is needed\0\
-the device was reset because its supply voltage dropped; check the battery and the peak load\0\
+the device was reset because its supply voltage dropped; check the battery and the peak current draw\0\
 the watchdog reset the device; find the task that stopped feeding it\0\
 the processor faulted inside a fault handler and was reset; check for a stack overflow\0\
 the firmware panicked or failed an assertion; fix the bug at the reported location\0\
@@ -122,7 +122,7 @@ the watchdog is about to reset the device; find out why the reported task stalle
 the journal lost events; drain it more often or give it more slots\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 13] = [
-    0, 62, 109, 173, 277, 330, 423, 492, 579, 662, 733, 815, 882,
+    0, 62, 109, 173, 277, 330, 431, 500, 587, 670, 741, 823, 890,
 ];
 static NAME_SLOTS: [Slot; 14] = [
     Slot::new(39, 14, 3), Slot::new(14, 14, 1), Slot::new(80, 14, 6), Slot::new(54, 10, 4), Slot::new(120, 8, 10),

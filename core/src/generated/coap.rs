@@ -20,23 +20,23 @@ pub const ONCE: u16 = 1;
 pub const RESPONSE_CODE_CREATED: i32 = 201;
 /// `COAP_RESPONSE_CODE_DELETED`: the resource was deleted or did not exist; no action is needed.
 pub const RESPONSE_CODE_DELETED: i32 = 202;
-/// `COAP_RESPONSE_CODE_VALID`: the cached response is still valid; use it.
+/// `COAP_RESPONSE_CODE_VALID`: the cached response is still valid; continue to use the cached copy.
 pub const RESPONSE_CODE_VALID: i32 = 203;
 /// `COAP_RESPONSE_CODE_CHANGED`: the resource was changed; no action is needed.
 pub const RESPONSE_CODE_CHANGED: i32 = 204;
-/// `COAP_RESPONSE_CODE_CONTENT`: the response has the content; read it.
+/// `COAP_RESPONSE_CODE_CONTENT`: the response contains the requested content; read it from the payload.
 pub const RESPONSE_CODE_CONTENT: i32 = 205;
-/// `COAP_RESPONSE_CODE_CONTINUE`: the block was accepted; send the next one.
+/// `COAP_RESPONSE_CODE_CONTINUE`: the block was accepted; send the next block.
 pub const RESPONSE_CODE_CONTINUE: i32 = 231;
-/// `COAP_RESPONSE_CODE_BAD_REQUEST`: the request is invalid; check its options and format, and whether a gateway requires a new identity.
+/// `COAP_RESPONSE_CODE_BAD_REQUEST`: the request is invalid; check its options and format, and check whether a gateway requires a new identity.
 pub const RESPONSE_CODE_BAD_REQUEST: i32 = 400;
 /// `COAP_RESPONSE_CODE_UNAUTHORIZED`: the client is not authenticated; supply a key and identity, or a new OSCORE context.
 pub const RESPONSE_CODE_UNAUTHORIZED: i32 = 401;
 /// `COAP_RESPONSE_CODE_BAD_OPTION`: the server does not recognize a critical option; remove that option.
 pub const RESPONSE_CODE_BAD_OPTION: i32 = 402;
-/// `COAP_RESPONSE_CODE_FORBIDDEN`: the server forbids the request for any client; change its access rules.
+/// `COAP_RESPONSE_CODE_FORBIDDEN`: the server forbids the request for all clients; change its access rules.
 pub const RESPONSE_CODE_FORBIDDEN: i32 = 403;
-/// `COAP_RESPONSE_CODE_NOT_FOUND`: the resource does not exist, possibly deleted by an earlier attempt; check `/.well-known/core`.
+/// `COAP_RESPONSE_CODE_NOT_FOUND`: the resource does not exist, possibly because an earlier attempt deleted it; check `/.well-known/core`.
 pub const RESPONSE_CODE_NOT_FOUND: i32 = 404;
 /// `COAP_RESPONSE_CODE_NOT_ALLOWED`: the resource does not allow this method; use another method.
 pub const RESPONSE_CODE_NOT_ALLOWED: i32 = 405;
@@ -44,7 +44,7 @@ pub const RESPONSE_CODE_NOT_ALLOWED: i32 = 405;
 pub const RESPONSE_CODE_NOT_ACCEPTABLE: i32 = 406;
 /// `COAP_RESPONSE_CODE_INCOMPLETE`: blocks of the request are missing, and earlier ones may have been applied; verify the write, then restart from the first block.
 pub const RESPONSE_CODE_INCOMPLETE: i32 = 408;
-/// `COAP_RESPONSE_CODE_CONFLICT`: the request conflicts with the resource's state, possibly set by an earlier attempt; read it before retrying.
+/// `COAP_RESPONSE_CODE_CONFLICT`: the request conflicts with the resource's state, possibly set by an earlier attempt; read the resource before retrying.
 pub const RESPONSE_CODE_CONFLICT: i32 = 409;
 /// `COAP_RESPONSE_CODE_PRECONDITION_FAILED`: If-Match or If-None-Match failed, possibly because an earlier attempt succeeded; read the resource before retrying.
 pub const RESPONSE_CODE_PRECONDITION_FAILED: i32 = 412;
@@ -54,31 +54,31 @@ pub const RESPONSE_CODE_REQUEST_TOO_LARGE: i32 = 413;
 pub const RESPONSE_CODE_UNSUPPORTED_CONTENT_FORMAT: i32 = 415;
 /// `COAP_RESPONSE_CODE_UNPROCESSABLE`: the payload is well-formed but cannot be processed; check its contents.
 pub const RESPONSE_CODE_UNPROCESSABLE: i32 = 422;
-/// `COAP_RESPONSE_CODE_TOO_MANY_REQUESTS`: the server is rate limiting, but may have handled an earlier transmission; wait for Max-Age seconds, and verify any write before retrying.
+/// `COAP_RESPONSE_CODE_TOO_MANY_REQUESTS`: the server is rate limiting requests, but may have handled an earlier transmission; wait for Max-Age seconds, and verify any write before retrying.
 pub const RESPONSE_CODE_TOO_MANY_REQUESTS: i32 = 429;
 /// `COAP_RESPONSE_CODE_INTERNAL_ERROR`: the server failed, possibly after making changes; verify any write before retrying.
 pub const RESPONSE_CODE_INTERNAL_ERROR: i32 = 500;
 /// `COAP_RESPONSE_CODE_NOT_IMPLEMENTED`: the server does not implement this method; use another method.
 pub const RESPONSE_CODE_NOT_IMPLEMENTED: i32 = 501;
-/// `COAP_RESPONSE_CODE_BAD_GATEWAY`: the proxy got an invalid response from the device, which may have applied the request; verify any write.
+/// `COAP_RESPONSE_CODE_BAD_GATEWAY`: the proxy received an invalid response from the device, which may have applied the request; verify any write before retrying.
 pub const RESPONSE_CODE_BAD_GATEWAY: i32 = 502;
 /// `COAP_RESPONSE_CODE_SERVICE_UNAVAILABLE`: the server is unavailable, but may have handled an earlier transmission; wait for Max-Age seconds, and verify any write before retrying.
 pub const RESPONSE_CODE_SERVICE_UNAVAILABLE: i32 = 503;
-/// `COAP_RESPONSE_CODE_GATEWAY_TIMEOUT`: the proxy got no response from the device, which may have applied the request; verify any write.
+/// `COAP_RESPONSE_CODE_GATEWAY_TIMEOUT`: the proxy received no response from the device, which may have applied the request; verify any write before retrying.
 pub const RESPONSE_CODE_GATEWAY_TIMEOUT: i32 = 504;
-/// `COAP_RESPONSE_CODE_PROXYING_NOT_SUPPORTED`: the server is not a proxy and forwarded nothing; contact the device directly.
+/// `COAP_RESPONSE_CODE_PROXYING_NOT_SUPPORTED`: the server is not a proxy and did not forward the request; contact the device directly.
 pub const RESPONSE_CODE_PROXYING_NOT_SUPPORTED: i32 = 505;
-/// `COAP_RESPONSE_CODE_HOP_LIMIT_REACHED`: the request passed through too many proxies, possibly in a loop; check their addresses.
+/// `COAP_RESPONSE_CODE_HOP_LIMIT_REACHED`: the request passed through too many proxies, possibly in a loop; check the proxy addresses.
 pub const RESPONSE_CODE_HOP_LIMIT_REACHED: i32 = 508;
 /// `COAP_SIGNALING_CODE_CSM`: the TCP peer announced its capabilities; no action is needed.
 pub const SIGNALING_CODE_CSM: i32 = 701;
-/// `COAP_SIGNALING_CODE_PING`: the TCP peer sent a ping; respond with 7.03.
+/// `COAP_SIGNALING_CODE_PING`: the TCP peer sent a ping; respond with a 7.03 Pong.
 pub const SIGNALING_CODE_PING: i32 = 702;
 /// `COAP_SIGNALING_CODE_PONG`: the TCP peer responded to a ping; no action is needed.
 pub const SIGNALING_CODE_PONG: i32 = 703;
-/// `COAP_SIGNALING_CODE_RELEASE`: the peer will close the connection after responding; send new requests on a new one.
+/// `COAP_SIGNALING_CODE_RELEASE`: the peer will close the connection after responding; send new requests on a new connection.
 pub const SIGNALING_CODE_RELEASE: i32 = 704;
-/// `COAP_SIGNALING_CODE_ABORT`: the peer aborted the connection, leaving pending requests in doubt; reconnect, and verify any write.
+/// `COAP_SIGNALING_CODE_ABORT`: the peer aborted the connection, leaving pending requests in doubt; reconnect, and verify any write before retrying.
 pub const SIGNALING_CODE_ABORT: i32 = 705;
 
 /// The domain of these codes.
@@ -248,45 +248,45 @@ static ALIASES: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the resource was created; no action is needed\0\
 the resource was deleted or did not exist; no action is needed\0\
-the cached response is still valid; use it\0\
+the cached response is still valid; continue to use the cached copy\0\
 the resource was changed; no action is needed\0\
-the response has the content; read it\0\
-the block was accepted; send the next one\0\
-the request is invalid; check its options and format, and whether a gateway requires a new identity\0\
+the response contains the requested content; read it from the payload\0\
+the block was accepted; send the next block\0\
+the request is invalid; check its options and format, and check whether a gateway requires a new identity\0\
 the client is not authenticated; supply a key and identity, or a new OSCORE context\0\
 the server does not recognize a critical option; remove that option\0\
-the server forbids the request for any client; change its access rules\0\
-the resource does not exist, possibly deleted by an earlier attempt; check `/.well-known/core`\0\
+the server forbids the request for all clients; change its access rules\0\
+the resource does not exist, possibly because an earlier attempt deleted it; check `/.well-known/core`\0\
 the resource does not exist; list the resources at `/.well-known/core`\0\
 the resource does not allow this method; use another method\0\
 the content is not available in the requested format; change the Accept option\0\
 blocks of the request are missing, and earlier ones may have been applied; verify the write, then restart from the first block\0\
-the request conflicts with the resource's state, possibly set by an earlier attempt; read it before retrying\0\
+the request conflicts with the resource's state, possibly set by an earlier attempt; read the resource before retrying\0\
 the request conflicts with the resource's state; read the resource and update the request\0\
 If-Match or If-None-Match failed, possibly because an earlier attempt succeeded; read the resource before retrying\0\
 If-Match or If-None-Match failed; read the resource, then retry with its new ETag\0\
 the payload is too large; send it in blocks of the size given in the response\0\
 the server does not support this content format; use another format\0\
 the payload is well-formed but cannot be processed; check its contents\0\
-the server is rate limiting, but may have handled an earlier transmission; wait for Max-Age seconds, and verify any write before retrying\0\
-the server is rate limiting; wait for Max-Age seconds, then retry\0\
+the server is rate limiting requests, but may have handled an earlier transmission; wait for Max-Age seconds, and verify any write before retrying\0\
+the server is rate limiting requests; wait for Max-Age seconds, then retry\0\
 the server failed, possibly after making changes; verify any write before retrying\0\
 the server does not implement this method; use another method\0\
-the proxy got an invalid response from the device, which may have applied the request; verify any write\0\
+the proxy received an invalid response from the device, which may have applied the request; verify any write before retrying\0\
 the server is unavailable, but may have handled an earlier transmission; wait for Max-Age seconds, and verify any write before retrying\0\
 the server is unavailable; wait for Max-Age seconds, then retry\0\
-the proxy got no response from the device, which may have applied the request; verify any write\0\
-the server is not a proxy and forwarded nothing; contact the device directly\0\
-the request passed through too many proxies, possibly in a loop; check their addresses\0\
+the proxy received no response from the device, which may have applied the request; verify any write before retrying\0\
+the server is not a proxy and did not forward the request; contact the device directly\0\
+the request passed through too many proxies, possibly in a loop; check the proxy addresses\0\
 the TCP peer announced its capabilities; no action is needed\0\
-the TCP peer sent a ping; respond with 7.03\0\
+the TCP peer sent a ping; respond with a 7.03 Pong\0\
 the TCP peer responded to a ping; no action is needed\0\
-the peer will close the connection after responding; send new requests on a new one\0\
-the peer aborted the connection, leaving pending requests in doubt; reconnect, and verify any write\0\
+the peer will close the connection after responding; send new requests on a new connection\0\
+the peer aborted the connection, leaving pending requests in doubt; reconnect, and verify any write before retrying\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 38] = [
-    0, 46, 109, 152, 198, 236, 278, 378, 462, 530, 601, 696, 767, 827, 906, 1033, 1142, 1232, 1347, 1429, 1507, 1575,
-    1646, 1784, 1850, 1933, 1995, 2099, 2235, 2299, 2395, 2472, 2559, 2620, 2664, 2718, 2802, 2902,
+    0, 46, 109, 177, 223, 293, 337, 443, 527, 595, 667, 770, 841, 901, 980, 1107, 1226, 1316, 1431, 1513, 1591, 1659,
+    1730, 1877, 1952, 2035, 2097, 2222, 2358, 2422, 2539, 2626, 2717, 2778, 2829, 2883, 2974, 3090,
 ];
 static NAME_SLOTS: [Slot; 35] = [
     Slot::new(436, 27, 15), Slot::new(1015, 36, 31), Slot::new(492, 38, 17), Slot::new(161, 30, 6),

@@ -26,39 +26,39 @@ use crate::table::generated::*;
 pub const SINGLE_OPERATION: u16 = 1;
 /// `I2cBus`: a misplaced START or STOP condition appeared on the I2C bus; retry, and if it persists check the wiring and the pull-up resistors.
 pub const I2C_BUS: i32 = 1;
-/// `I2cArbitrationLoss`: another controller or noise took over the I2C bus; retry when the bus is free.
+/// `I2cArbitrationLoss`: I2C bus arbitration was lost to another controller or to noise; retry when the bus is free.
 pub const I2C_ARBITRATION_LOSS: i32 = 2;
 /// `I2cNoAcknowledgeAddress`: no I2C device acknowledged the address; retry if the device is busy, otherwise check the address and the power.
 pub const I2C_NO_ACKNOWLEDGE_ADDRESS: i32 = 3;
-/// `I2cNoAcknowledgeData`: the I2C device did not acknowledge a data byte; retry when it is ready, and check the command if it persists.
+/// `I2cNoAcknowledgeData`: the I2C device did not acknowledge a data byte; retry when the device is ready, and check the command if the error persists.
 pub const I2C_NO_ACKNOWLEDGE_DATA: i32 = 4;
 /// `I2cNoAcknowledgeUnknown`: the I2C device did not acknowledge its address or a data byte; retry if it is busy, otherwise check the address and the power.
 pub const I2C_NO_ACKNOWLEDGE_UNKNOWN: i32 = 5;
-/// `I2cOverrun`: the I2C receive buffer overflowed and data was lost; retry, and lower the clock rate or use DMA if it persists.
+/// `I2cOverrun`: the I2C receive buffer overflowed and data was lost; retry, and lower the clock rate or use DMA if the error persists.
 pub const I2C_OVERRUN: i32 = 6;
-/// `I2cOther`: the I2C transfer failed, possibly with a timeout; see the HAL's own error for the cause.
+/// `I2cOther`: the I2C transfer failed, possibly with a timeout; see the HAL's error value for the cause.
 pub const I2C_OTHER: i32 = 7;
-/// `SpiOverrun`: the SPI receive buffer overflowed and data was lost; retry, and lower the clock rate or use DMA if it persists.
+/// `SpiOverrun`: the SPI receive buffer overflowed and data was lost; retry, and lower the clock rate or use DMA if the error persists.
 pub const SPI_OVERRUN: i32 = 8;
-/// `SpiModeFault`: another controller drove the SPI select line; retry when the bus is free, and check the configuration of the pin.
+/// `SpiModeFault`: another controller drove the SPI select line; retry when the bus is free, and check the pin configuration.
 pub const SPI_MODE_FAULT: i32 = 9;
 /// `SpiFrameFormat`: the received SPI data does not match the configuration; check the mode and the frame format.
 pub const SPI_FRAME_FORMAT: i32 = 10;
 /// `SpiChipSelectFault`: the SPI chip select pin could not be asserted or deasserted; check the pin or its port expander.
 pub const SPI_CHIP_SELECT_FAULT: i32 = 11;
-/// `SpiOther`: the SPI transfer failed, possibly with a timeout; see the HAL's own error for the cause.
+/// `SpiOther`: the SPI transfer failed, possibly with a timeout; see the HAL's error value for the cause.
 pub const SPI_OTHER: i32 = 12;
-/// `DigitalOther`: a digital pin could not be read or set; see the HAL's own error for the cause.
+/// `DigitalOther`: a digital pin could not be read or set; see the HAL's error value for the cause.
 pub const DIGITAL_OTHER: i32 = 13;
-/// `PwmOther`: the PWM duty cycle could not be set; see the HAL's own error for the cause.
+/// `PwmOther`: the PWM duty cycle could not be set; see the HAL's error value for the cause.
 pub const PWM_OTHER: i32 = 14;
-/// `IoOther`: an I/O operation failed; see the driver's own error for the cause.
+/// `IoOther`: an I/O operation failed; see the driver's error value for the cause.
 pub const IO_OTHER: i32 = 15;
 /// `IoNotFound`: the file or other entity was not found; check its name or create it.
 pub const IO_NOT_FOUND: i32 = 16;
 /// `IoPermissionDenied`: the operation lacks the required privileges; check the permissions.
 pub const IO_PERMISSION_DENIED: i32 = 17;
-/// `IoConnectionRefused`: the server refused the connection; retry later, and check the port if it persists.
+/// `IoConnectionRefused`: the server refused the connection; retry later, and check the port if the error persists.
 pub const IO_CONNECTION_REFUSED: i32 = 18;
 /// `IoConnectionReset`: the server reset the connection; reconnect.
 pub const IO_CONNECTION_RESET: i32 = 19;
@@ -72,25 +72,25 @@ pub const IO_ADDR_IN_USE: i32 = 22;
 pub const IO_ADDR_NOT_AVAILABLE: i32 = 23;
 /// `IoBrokenPipe`: the other end closed the pipe; reconnect.
 pub const IO_BROKEN_PIPE: i32 = 24;
-/// `IoAlreadyExists`: the file or other entity already exists; use it or choose another name.
+/// `IoAlreadyExists`: the file or other entity already exists; use the existing entity or choose another name.
 pub const IO_ALREADY_EXISTS: i32 = 25;
-/// `IoInvalidInput`: an argument is invalid; check the arguments of the call.
+/// `IoInvalidInput`: an argument is invalid; check the arguments against the driver's documentation.
 pub const IO_INVALID_INPUT: i32 = 26;
 /// `IoInvalidData`: the operation encountered malformed data; check the sender and the line settings.
 pub const IO_INVALID_DATA: i32 = 27;
-/// `IoTimedOut`: the I/O operation timed out and was cancelled; retry, and increase the timeout if it persists.
+/// `IoTimedOut`: the I/O operation timed out and was cancelled; retry, and increase the timeout if the error persists.
 pub const IO_TIMED_OUT: i32 = 28;
 /// `IoInterrupted`: the I/O operation was interrupted; retry it.
 pub const IO_INTERRUPTED: i32 = 29;
-/// `IoUnsupported`: the platform does not support this operation; use another one.
+/// `IoUnsupported`: the platform does not support this operation; use a different operation.
 pub const IO_UNSUPPORTED: i32 = 30;
-/// `IoOutOfMemory`: the operation could not allocate enough memory; free some and retry.
+/// `IoOutOfMemory`: the operation could not allocate enough memory; free up memory and retry.
 pub const IO_OUT_OF_MEMORY: i32 = 31;
-/// `IoWriteZero`: the destination accepts no more data; make room or use a larger buffer.
+/// `IoWriteZero`: the destination cannot accept any more data; free up space or use a larger buffer.
 pub const IO_WRITE_ZERO: i32 = 32;
 /// `IoUnexpectedEof`: the input ended before all requested bytes were read; reconnect, or check the length of the file.
 pub const IO_UNEXPECTED_EOF: i32 = 33;
-/// `IoFmtError`: a formatting trait returned an error during a write; fix that implementation.
+/// `IoFmtError`: a formatting trait returned an error during a write; fix the trait implementation.
 pub const IO_FMT_ERROR: i32 = 34;
 /// `NorFlashNotAligned`: the offset or length is not aligned; use a multiple of the flash's read, write or erase size.
 pub const NOR_FLASH_NOT_ALIGNED: i32 = 35;
@@ -100,7 +100,7 @@ pub const NOR_FLASH_OUT_OF_BOUNDS: i32 = 36;
 pub const NOR_FLASH_OTHER: i32 = 37;
 /// `NalPipeClosed`: the TCP socket is closed in this direction; reconnect.
 pub const NAL_PIPE_CLOSED: i32 = 38;
-/// `NalOther`: a TCP operation failed; see the network stack's own error for the cause.
+/// `NalOther`: a TCP operation failed; see the network stack's error value for the cause.
 pub const NAL_OTHER: i32 = 39;
 /// `NalWouldBlock`: the non-blocking operation has not finished yet; call the same function again.
 pub const NAL_WOULD_BLOCK: i32 = 40;
@@ -108,9 +108,9 @@ pub const NAL_WOULD_BLOCK: i32 = 40;
 pub const TCP_CONNECTION_RESET: i32 = 41;
 /// `TcpConnectInvalidState`: the socket is already connected or listening; abort it before connecting again.
 pub const TCP_CONNECT_INVALID_STATE: i32 = 42;
-/// `TcpConnectConnectionReset`: the remote host rejected the connection; retry later, and check the port if it persists.
+/// `TcpConnectConnectionReset`: the remote host rejected the connection; retry later, and check the port if the error persists.
 pub const TCP_CONNECT_CONNECTION_RESET: i32 = 43;
-/// `TcpConnectTimedOut`: the remote host did not respond to the connection attempt; retry later, and check the address if it persists.
+/// `TcpConnectTimedOut`: the remote host did not respond to the connection attempt; retry later, and check the address if the error persists.
 pub const TCP_CONNECT_TIMED_OUT: i32 = 44;
 /// `TcpConnectNoRoute`: there is no route for the connection; wait until the network is configured, and check the address and the port.
 pub const TCP_CONNECT_NO_ROUTE: i32 = 45;
@@ -118,7 +118,7 @@ pub const TCP_CONNECT_NO_ROUTE: i32 = 45;
 pub const TCP_ACCEPT_INVALID_STATE: i32 = 46;
 /// `TcpAcceptInvalidPort`: the port to listen on is invalid; use a port other than 0.
 pub const TCP_ACCEPT_INVALID_PORT: i32 = 47;
-/// `TcpAcceptConnectionReset`: the remote host reset the incoming connection; accept the next one.
+/// `TcpAcceptConnectionReset`: the remote host reset the incoming connection; accept the next connection.
 pub const TCP_ACCEPT_CONNECTION_RESET: i32 = 48;
 /// `UdpBindInvalidState`: the UDP socket is already open; close it before binding it again.
 pub const UDP_BIND_INVALID_STATE: i32 = 49;
@@ -128,7 +128,7 @@ pub const UDP_BIND_NO_ROUTE: i32 = 50;
 pub const UDP_SEND_NO_ROUTE: i32 = 51;
 /// `UdpSendSocketNotBound`: the UDP socket is not bound; bind it before sending.
 pub const UDP_SEND_SOCKET_NOT_BOUND: i32 = 52;
-/// `UdpSendPacketTooLarge`: the datagram is larger than the transmit buffer; send less or enlarge the buffer.
+/// `UdpSendPacketTooLarge`: the datagram is larger than the transmit buffer; send a smaller datagram or enlarge the buffer.
 pub const UDP_SEND_PACKET_TOO_LARGE: i32 = 53;
 /// `UdpRecvTruncated`: a datagram was larger than the receive buffer and was dropped; use a larger buffer.
 pub const UDP_RECV_TRUNCATED: i32 = 54;
@@ -136,7 +136,7 @@ pub const UDP_RECV_TRUNCATED: i32 = 54;
 pub const DNS_INVALID_NAME: i32 = 55;
 /// `DnsNameTooLong`: the host name is too long; use a shorter name.
 pub const DNS_NAME_TOO_LONG: i32 = 56;
-/// `DnsFailed`: the name lookup failed; retry later, and check the name and the DNS servers if it persists.
+/// `DnsFailed`: the name lookup failed; retry later, and check the name and the DNS servers if the error persists.
 pub const DNS_FAILED: i32 = 57;
 
 /// The domain of these codes.
@@ -338,68 +338,68 @@ static NAMES_AT: [u32; 59] = [
 static ALIASES: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
 a misplaced START or STOP condition appeared on the I2C bus; retry, and if it persists check the wiring and the pull-up resistors\0\
-another controller or noise took over the I2C bus; retry when the bus is free\0\
+I2C bus arbitration was lost to another controller or to noise; retry when the bus is free\0\
 no I2C device acknowledged the address; retry if the device is busy, otherwise check the address and the power\0\
 no I2C device acknowledged the address, so no data was transferred; retry if the device is busy, otherwise check the address and the power\0\
-the I2C device did not acknowledge a data byte; retry when it is ready, and check the command if it persists\0\
+the I2C device did not acknowledge a data byte; retry when the device is ready, and check the command if the error persists\0\
 the I2C device did not acknowledge its address or a data byte; retry if it is busy, otherwise check the address and the power\0\
-the I2C receive buffer overflowed and data was lost; retry, and lower the clock rate or use DMA if it persists\0\
-the I2C transfer failed, possibly with a timeout; see the HAL's own error for the cause\0\
-the SPI receive buffer overflowed and data was lost; retry, and lower the clock rate or use DMA if it persists\0\
-another controller drove the SPI select line; retry when the bus is free, and check the configuration of the pin\0\
+the I2C receive buffer overflowed and data was lost; retry, and lower the clock rate or use DMA if the error persists\0\
+the I2C transfer failed, possibly with a timeout; see the HAL's error value for the cause\0\
+the SPI receive buffer overflowed and data was lost; retry, and lower the clock rate or use DMA if the error persists\0\
+another controller drove the SPI select line; retry when the bus is free, and check the pin configuration\0\
 the received SPI data does not match the configuration; check the mode and the frame format\0\
 the SPI chip select pin could not be asserted or deasserted; check the pin or its port expander\0\
-the SPI transfer failed, possibly with a timeout; see the HAL's own error for the cause\0\
-a digital pin could not be read or set; see the HAL's own error for the cause\0\
-the PWM duty cycle could not be set; see the HAL's own error for the cause\0\
-an I/O operation failed; see the driver's own error for the cause\0\
+the SPI transfer failed, possibly with a timeout; see the HAL's error value for the cause\0\
+a digital pin could not be read or set; see the HAL's error value for the cause\0\
+the PWM duty cycle could not be set; see the HAL's error value for the cause\0\
+an I/O operation failed; see the driver's error value for the cause\0\
 the file or other entity was not found; check its name or create it\0\
 the operation lacks the required privileges; check the permissions\0\
-the server refused the connection; retry later, and check the port if it persists\0\
+the server refused the connection; retry later, and check the port if the error persists\0\
 the server reset the connection; reconnect\0\
 the server aborted the connection; reconnect\0\
 the socket is not connected; connect it first\0\
 the local address is already in use; retry later or use another port\0\
 the interface does not exist or the address is not local; wait for the network or check the address\0\
 the other end closed the pipe; reconnect\0\
-the file or other entity already exists; use it or choose another name\0\
-an argument is invalid; check the arguments of the call\0\
+the file or other entity already exists; use the existing entity or choose another name\0\
+an argument is invalid; check the arguments against the driver's documentation\0\
 the operation encountered malformed data; check the sender and the line settings\0\
-the I/O operation timed out and was cancelled; retry, and increase the timeout if it persists\0\
+the I/O operation timed out and was cancelled; retry, and increase the timeout if the error persists\0\
 the I/O operation was interrupted; retry it\0\
-the platform does not support this operation; use another one\0\
-the operation could not allocate enough memory; free some and retry\0\
-the destination accepts no more data; make room or use a larger buffer\0\
+the platform does not support this operation; use a different operation\0\
+the operation could not allocate enough memory; free up memory and retry\0\
+the destination cannot accept any more data; free up space or use a larger buffer\0\
 the input ended before all requested bytes were read; reconnect, or check the length of the file\0\
-a formatting trait returned an error during a write; fix that implementation\0\
+a formatting trait returned an error during a write; fix the trait implementation\0\
 the offset or length is not aligned; use a multiple of the flash's read, write or erase size\0\
 the range is outside the flash; check the offset and the length against its capacity\0\
 the flash operation failed and may have changed part of the range; see the driver's own error, and read the range back\0\
 the TCP socket is closed in this direction; reconnect\0\
-a TCP operation failed; see the network stack's own error for the cause\0\
+a TCP operation failed; see the network stack's error value for the cause\0\
 the non-blocking operation has not finished yet; call the same function again\0\
 the TCP connection was reset or timed out; reconnect\0\
 the socket is already connected or listening; abort it before connecting again\0\
-the remote host rejected the connection; retry later, and check the port if it persists\0\
-the remote host did not respond to the connection attempt; retry later, and check the address if it persists\0\
+the remote host rejected the connection; retry later, and check the port if the error persists\0\
+the remote host did not respond to the connection attempt; retry later, and check the address if the error persists\0\
 there is no route for the connection; wait until the network is configured, and check the address and the port\0\
 the socket is already connected or listening; abort it before accepting again\0\
 the port to listen on is invalid; use a port other than 0\0\
-the remote host reset the incoming connection; accept the next one\0\
+the remote host reset the incoming connection; accept the next connection\0\
 the UDP socket is already open; close it before binding it again\0\
 the UDP socket cannot be bound to this endpoint; check the address and the port\0\
 there is no route for the datagram; wait until the network is configured, and check the address and the port\0\
 the UDP socket is not bound; bind it before sending\0\
-the datagram is larger than the transmit buffer; send less or enlarge the buffer\0\
+the datagram is larger than the transmit buffer; send a smaller datagram or enlarge the buffer\0\
 a datagram was larger than the receive buffer and was dropped; use a larger buffer\0\
 the host name is invalid; check it for empty or overlong labels\0\
 the host name is too long; use a shorter name\0\
-the name lookup failed; retry later, and check the name and the DNS servers if it persists\0\
+the name lookup failed; retry later, and check the name and the DNS servers if the error persists\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 59] = [
-    0, 130, 208, 319, 458, 567, 693, 804, 892, 1003, 1116, 1208, 1304, 1392, 1470, 1545, 1611, 1679, 1746, 1828, 1871,
-    1916, 1962, 2031, 2131, 2172, 2243, 2299, 2380, 2474, 2518, 2580, 2648, 2719, 2816, 2893, 2986, 3071, 3190, 3244,
-    3316, 3394, 3447, 3526, 3614, 3723, 3834, 3912, 3970, 4037, 4102, 4182, 4291, 4343, 4424, 4507, 4571, 4617, 4708,
+    0, 130, 221, 332, 471, 595, 721, 839, 929, 1047, 1153, 1245, 1341, 1431, 1511, 1588, 1656, 1724, 1791, 1880, 1923,
+    1968, 2014, 2083, 2183, 2224, 2312, 2391, 2472, 2573, 2617, 2689, 2762, 2844, 2941, 3023, 3116, 3201, 3320, 3374,
+    3448, 3526, 3579, 3658, 3753, 3869, 3980, 4058, 4116, 4190, 4255, 4335, 4444, 4496, 4591, 4674, 4738, 4784, 4882,
 ];
 static NAME_SLOTS: [Slot; 60] = [
     Slot::new(0, 6, 0), Slot::new(351, 18, 23), Slot::new(428, 10, 28), Slot::new(737, 20, 47),

@@ -16,13 +16,13 @@ use crate::table::generated::*;
 pub const SAME_CLIENT: u16 = 1;
 /// Context: the HTTP client followed no redirect, because `disable_auto_redirect` is set or the code came from `esp_http_client_open()`.
 pub const SINGLE_ATTEMPT: u16 = 2;
-/// `ESP_FAIL`: an unspecified error occurred; check the preceding log lines, and verify any write.
+/// `ESP_FAIL`: an unspecified error occurred; check the preceding log lines, and verify any write before retrying.
 pub const FAIL: i32 = -1;
 /// `ESP_OK`: the call succeeded; no action is needed.
 pub const OK: i32 = 0;
-/// `ESP_ERR_NO_MEM`: the heap has no free block of this size; free memory or request less.
+/// `ESP_ERR_NO_MEM`: the heap has no free block of this size; free up memory or request a smaller block.
 pub const ERR_NO_MEM: i32 = 257;
-/// `ESP_ERR_INVALID_ARG`: an argument is invalid; check the arguments.
+/// `ESP_ERR_INVALID_ARG`: an argument is invalid; check the arguments against the API documentation.
 pub const ERR_INVALID_ARG: i32 = 258;
 /// `ESP_ERR_INVALID_STATE`: the driver or module is in the wrong state; make sure that it is started exactly once.
 pub const ERR_INVALID_STATE: i32 = 259;
@@ -30,27 +30,27 @@ pub const ERR_INVALID_STATE: i32 = 259;
 pub const ERR_INVALID_SIZE: i32 = 260;
 /// `ESP_ERR_NOT_FOUND`: the requested resource was not found; check its name or number.
 pub const ERR_NOT_FOUND: i32 = 261;
-/// `ESP_ERR_NOT_SUPPORTED`: this chip or build does not support the feature; enable it in menuconfig, or avoid it.
+/// `ESP_ERR_NOT_SUPPORTED`: this chip or build does not support the feature; enable it in menuconfig if it is available, or do not use it.
 pub const ERR_NOT_SUPPORTED: i32 = 262;
-/// `ESP_ERR_TIMEOUT`: the operation timed out; verify any write, and check the wiring or the peer.
+/// `ESP_ERR_TIMEOUT`: the operation timed out; check the wiring or the peer, and verify any write before retrying.
 pub const ERR_TIMEOUT: i32 = 263;
-/// `ESP_ERR_INVALID_RESPONSE`: the response was invalid; verify any write, and check the device model and wiring.
+/// `ESP_ERR_INVALID_RESPONSE`: the response was invalid; check the device model and wiring, and verify any write before retrying.
 pub const ERR_INVALID_RESPONSE: i32 = 264;
-/// `ESP_ERR_INVALID_CRC`: a checksum is wrong; read again, and check the wiring or the data.
+/// `ESP_ERR_INVALID_CRC`: a checksum does not match; retry the read, and check for faulty wiring or corrupt data.
 pub const ERR_INVALID_CRC: i32 = 265;
 /// `ESP_ERR_INVALID_VERSION`: the data or chip version does not match; use compatible software.
 pub const ERR_INVALID_VERSION: i32 = 266;
-/// `ESP_ERR_INVALID_MAC`: the MAC address is invalid; set a valid one.
+/// `ESP_ERR_INVALID_MAC`: the MAC address is invalid; set a valid MAC address.
 pub const ERR_INVALID_MAC: i32 = 267;
 /// `ESP_ERR_NOT_FINISHED`: the operation has not finished; wait for it to complete.
 pub const ERR_NOT_FINISHED: i32 = 268;
-/// `ESP_ERR_NOT_ALLOWED`: the operation is not allowed; avoid it, or change the configuration.
+/// `ESP_ERR_NOT_ALLOWED`: the operation is not allowed; remove the call, or change the configuration to allow it.
 pub const ERR_NOT_ALLOWED: i32 = 269;
 /// `ESP_ERR_NVS_NOT_INITIALIZED`: NVS is not initialized; call `nvs\_flash\_init()` first.
 pub const ERR_NVS_NOT_INITIALIZED: i32 = 4353;
 /// `ESP_ERR_NVS_NOT_FOUND`: the key or namespace was never written; use a default value.
 pub const ERR_NVS_NOT_FOUND: i32 = 4354;
-/// `ESP_ERR_NVS_TYPE_MISMATCH`: the value was stored with another type; read it as that type, or erase the key.
+/// `ESP_ERR_NVS_TYPE_MISMATCH`: the value was stored as a different type; read it as that type, or erase the key.
 pub const ERR_NVS_TYPE_MISMATCH: i32 = 4355;
 /// `ESP_ERR_NVS_READ_ONLY`: the handle is read-only; open it with `NVS\_READWRITE`.
 pub const ERR_NVS_READ_ONLY: i32 = 4356;
@@ -58,27 +58,27 @@ pub const ERR_NVS_READ_ONLY: i32 = 4356;
 pub const ERR_NVS_NOT_ENOUGH_SPACE: i32 = 4357;
 /// `ESP_ERR_NVS_INVALID_NAME`: the namespace name is invalid; use 1 to 15 characters.
 pub const ERR_NVS_INVALID_NAME: i32 = 4358;
-/// `ESP_ERR_NVS_INVALID_HANDLE`: the NVS handle is closed; reopen it, and close it only once.
+/// `ESP_ERR_NVS_INVALID_HANDLE`: the NVS handle is closed; open a new handle, and make sure that each handle is closed only once.
 pub const ERR_NVS_INVALID_HANDLE: i32 = 4359;
-/// `ESP_ERR_NVS_REMOVE_FAILED`: the new value was stored, but the old one was not removed; restart, then read the value.
+/// `ESP_ERR_NVS_REMOVE_FAILED`: the new value was stored, but the old one was not removed; restart the device, then read the value back.
 pub const ERR_NVS_REMOVE_FAILED: i32 = 4360;
 /// `ESP_ERR_NVS_KEY_TOO_LONG`: the key is longer than 15 characters; shorten it.
 pub const ERR_NVS_KEY_TOO_LONG: i32 = 4361;
-/// `ESP_ERR_NVS_PAGE_FULL`: the internal NVS error "page full" leaked; report the bug.
+/// `ESP_ERR_NVS_PAGE_FULL`: the internal NVS error "page full" was returned to the application; report the bug.
 pub const ERR_NVS_PAGE_FULL: i32 = 4362;
-/// `ESP_ERR_NVS_INVALID_STATE`: an earlier error left NVS unusable; call `nvs\_flash\_init()` again, reopen the handles, and verify any write.
+/// `ESP_ERR_NVS_INVALID_STATE`: an earlier error left NVS unusable; call `nvs\_flash\_init()` again, reopen the handles, and verify any write before retrying.
 pub const ERR_NVS_INVALID_STATE: i32 = 4363;
 /// `ESP_ERR_NVS_INVALID_LENGTH`: the buffer is too small for the value; query the length first.
 pub const ERR_NVS_INVALID_LENGTH: i32 = 4364;
-/// `ESP_ERR_NVS_NO_FREE_PAGES`: the NVS partition has no free pages, as after a resize; all stored values are lost if you erase it, so call `nvs\_flash\_erase()` only if that is acceptable.
+/// `ESP_ERR_NVS_NO_FREE_PAGES`: the NVS partition has no free pages, which can happen after a resize; erasing the partition deletes all stored values, so call `nvs\_flash\_erase()` only if that is acceptable.
 pub const ERR_NVS_NO_FREE_PAGES: i32 = 4365;
 /// `ESP_ERR_NVS_VALUE_TOO_LONG`: the value is too long for NVS; store it as a blob or in a file.
 pub const ERR_NVS_VALUE_TOO_LONG: i32 = 4366;
 /// `ESP_ERR_NVS_PART_NOT_FOUND`: the partition table has no such NVS partition; add it to `partitions.csv`.
 pub const ERR_NVS_PART_NOT_FOUND: i32 = 4367;
-/// `ESP_ERR_NVS_NEW_VERSION_FOUND`: newer firmware has written to NVS; use that firmware, or accept that all stored values are lost and call `nvs\_flash\_erase()`.
+/// `ESP_ERR_NVS_NEW_VERSION_FOUND`: newer firmware has written to NVS; use that firmware, or call `nvs\_flash\_erase()` if it is acceptable that all stored values are lost.
 pub const ERR_NVS_NEW_VERSION_FOUND: i32 = 4368;
-/// `ESP_ERR_NVS_XTS_ENCR_FAILED`: a value could not be encrypted, and was not stored; check the keys.
+/// `ESP_ERR_NVS_XTS_ENCR_FAILED`: a value could not be encrypted, so it was not stored; check the encryption keys.
 pub const ERR_NVS_XTS_ENCR_FAILED: i32 = 4369;
 /// `ESP_ERR_NVS_XTS_DECR_FAILED`: a value could not be decrypted; use the keys that it was written with.
 pub const ERR_NVS_XTS_DECR_FAILED: i32 = 4370;
@@ -90,9 +90,9 @@ pub const ERR_NVS_XTS_CFG_NOT_FOUND: i32 = 4372;
 pub const ERR_NVS_ENCR_NOT_SUPPORTED: i32 = 4373;
 /// `ESP_ERR_NVS_KEYS_NOT_INITIALIZED`: the key partition is empty; call `nvs\_flash\_generate\_keys()`.
 pub const ERR_NVS_KEYS_NOT_INITIALIZED: i32 = 4374;
-/// `ESP_ERR_NVS_CORRUPT_KEY_PART`: the key partition is corrupt; restore the keys, or the stored values are lost.
+/// `ESP_ERR_NVS_CORRUPT_KEY_PART`: the key partition is corrupt; restore the keys, because the stored values cannot be recovered without them.
 pub const ERR_NVS_CORRUPT_KEY_PART: i32 = 4375;
-/// `ESP_ERR_NVS_CONTENT_DIFFERS`: an internal NVS comparison result leaked; report the bug.
+/// `ESP_ERR_NVS_CONTENT_DIFFERS`: an internal NVS comparison result was returned to the application; report the bug.
 pub const ERR_NVS_CONTENT_DIFFERS: i32 = 4376;
 /// `ESP_ERR_NVS_WRONG_ENCRYPTION`: the NVS partition is marked for flash encryption; remove its `encrypted` flag in `partitions.csv`.
 pub const ERR_NVS_WRONG_ENCRYPTION: i32 = 4377;
@@ -100,31 +100,31 @@ pub const ERR_NVS_WRONG_ENCRYPTION: i32 = 4377;
 pub const ERR_ULP_SIZE_TOO_BIG: i32 = 4609;
 /// `ESP_ERR_ULP_INVALID_LOAD_ADDR`: the ULP load address is outside reserved memory; use an address within it.
 pub const ERR_ULP_INVALID_LOAD_ADDR: i32 = 4610;
-/// `ESP_ERR_ULP_DUPLICATE_LABEL`: two ULP labels have the same number; renumber one.
+/// `ESP_ERR_ULP_DUPLICATE_LABEL`: two ULP labels have the same number; renumber one of the labels.
 pub const ERR_ULP_DUPLICATE_LABEL: i32 = 4611;
 /// `ESP_ERR_ULP_UNDEFINED_LABEL`: the ULP program jumps to an undefined label; define the label.
 pub const ERR_ULP_UNDEFINED_LABEL: i32 = 4612;
-/// `ESP_ERR_ULP_BRANCH_OUT_OF_RANGE`: a ULP branch target is out of range; use `BX`.
+/// `ESP_ERR_ULP_BRANCH_OUT_OF_RANGE`: a ULP branch target is out of range; use the `BX` instruction instead.
 pub const ERR_ULP_BRANCH_OUT_OF_RANGE: i32 = 4613;
-/// `ESP_ERR_OTA_PARTITION_CONFLICT`: the update would overwrite the running firmware; write to `esp\_ota\_get\_next\_update\_partition()`.
+/// `ESP_ERR_OTA_PARTITION_CONFLICT`: the update would overwrite the running firmware; write to the partition returned by `esp\_ota\_get\_next\_update\_partition()`.
 pub const ERR_OTA_PARTITION_CONFLICT: i32 = 5377;
 /// `ESP_ERR_OTA_SELECT_INFO_INVALID`: the otadata partition is corrupt; reflash it over the serial port.
 pub const ERR_OTA_SELECT_INFO_INVALID: i32 = 5378;
-/// `ESP_ERR_OTA_VALIDATE_FAILED`: the new firmware is corrupt or unsigned, so the old one remains; download it again, and check the key.
+/// `ESP_ERR_OTA_VALIDATE_FAILED`: the new firmware is corrupt or unsigned, so the old firmware was kept; download the image again, and check the signing key.
 pub const ERR_OTA_VALIDATE_FAILED: i32 = 5379;
-/// `ESP_ERR_OTA_SMALL_SEC_VER`: the new firmware's secure version is too low for the chip; rebuild it with a higher one.
+/// `ESP_ERR_OTA_SMALL_SEC_VER`: the new firmware's secure version is too low for the chip; rebuild the firmware with a higher secure version.
 pub const ERR_OTA_SMALL_SEC_VER: i32 = 5380;
-/// `ESP_ERR_OTA_ROLLBACK_FAILED`: there is no firmware to roll back to; keep this one, or flash another.
+/// `ESP_ERR_OTA_ROLLBACK_FAILED`: there is no firmware to roll back to; keep the current firmware, or flash a different image.
 pub const ERR_OTA_ROLLBACK_FAILED: i32 = 5381;
-/// `ESP_ERR_OTA_ROLLBACK_INVALID_STATE`: the running firmware is not confirmed yet; call `esp\_ota\_mark\_app\_valid\_cancel\_rollback()` first.
+/// `ESP_ERR_OTA_ROLLBACK_INVALID_STATE`: the running firmware has not been confirmed yet; call `esp\_ota\_mark\_app\_valid\_cancel\_rollback()` first.
 pub const ERR_OTA_ROLLBACK_INVALID_STATE: i32 = 5382;
 /// `ESP_ERR_OTA_ALREADY_IN_PROGRESS`: another update is writing to this partition; wait for it to finish.
 pub const ERR_OTA_ALREADY_IN_PROGRESS: i32 = 5383;
 /// `ESP_ERR_OTA_SPI_MODE_MISMATCH`: the new firmware uses a different SPI flash mode; rebuild it for the current mode.
 pub const ERR_OTA_SPI_MODE_MISMATCH: i32 = 5384;
-/// `ESP_OK_EFUSE_CNT`: the eFuse counter has the requested number of bits; no action is needed.
+/// `ESP_OK_EFUSE_CNT`: the eFuse counter already has the requested number of bits set; no action is needed.
 pub const OK_EFUSE_CNT: i32 = 5633;
-/// `ESP_ERR_EFUSE_CNT_IS_FULL`: all bits of this eFuse field are burned; do not burn more.
+/// `ESP_ERR_EFUSE_CNT_IS_FULL`: all bits of this eFuse field have been burned; do not write to this field again.
 pub const ERR_EFUSE_CNT_IS_FULL: i32 = 5634;
 /// `ESP_ERR_EFUSE_REPEATED_PROG`: these eFuse bits are already burned; burn only bits that are 0.
 pub const ERR_EFUSE_REPEATED_PROG: i32 = 5635;
@@ -134,7 +134,7 @@ pub const ERR_CODING: i32 = 5636;
 pub const ERR_NOT_ENOUGH_UNUSED_KEY_BLOCKS: i32 = 5637;
 /// `ESP_ERR_DAMAGED_READING`: an eFuse was burned during the read; read it again.
 pub const ERR_DAMAGED_READING: i32 = 5638;
-/// `ESP_ERR_BURN_WR_DIS`: the eFuse write protection was not burned, but the value may have been; read both back.
+/// `ESP_ERR_BURN_WR_DIS`: the eFuse write protection was not burned, but the value may have been; read back both the value and the protection bit.
 pub const ERR_BURN_WR_DIS: i32 = 5639;
 /// `ESP_ERR_IMAGE_FLASH_FAIL`: the firmware image could not be read from flash; check the flash chip and its power supply.
 pub const ERR_IMAGE_FLASH_FAIL: i32 = 8193;
@@ -150,13 +150,13 @@ pub const ERR_WIFI_NOT_STOPPED: i32 = 12291;
 pub const ERR_WIFI_IF: i32 = 12292;
 /// `ESP_ERR_WIFI_MODE`: the Wi-Fi mode does not allow this call; change it with `esp\_wifi\_set\_mode()`.
 pub const ERR_WIFI_MODE: i32 = 12293;
-/// `ESP_ERR_WIFI_STATE`: Wi-Fi is connecting or disconnecting; wait for the event, then retry.
+/// `ESP_ERR_WIFI_STATE`: Wi-Fi is connecting or disconnecting; wait for the connection or disconnection event, then retry.
 pub const ERR_WIFI_STATE: i32 = 12294;
-/// `ESP_ERR_WIFI_CONN`: Wi-Fi cannot connect, usually because it is already connecting; wait for the event, or call `esp\_wifi\_disconnect()` first.
+/// `ESP_ERR_WIFI_CONN`: Wi-Fi cannot connect, usually because it is already connecting; wait for the connection event, or call `esp\_wifi\_disconnect()` first.
 pub const ERR_WIFI_CONN: i32 = 12295;
 /// `ESP_ERR_WIFI_NVS`: Wi-Fi cannot access its settings in NVS; check that `nvs\_flash\_init()` succeeded, and verify the settings.
 pub const ERR_WIFI_NVS: i32 = 12296;
-/// `ESP_ERR_WIFI_MAC`: the Wi-Fi MAC address is invalid; use an even first byte and a different address for each interface.
+/// `ESP_ERR_WIFI_MAC`: the Wi-Fi MAC address is invalid; make sure that the first byte is even and that each interface has a different address.
 pub const ERR_WIFI_MAC: i32 = 12297;
 /// `ESP_ERR_WIFI_SSID`: the SSID is invalid; use 1 to 32 bytes.
 pub const ERR_WIFI_SSID: i32 = 12298;
@@ -168,7 +168,7 @@ pub const ERR_WIFI_TIMEOUT: i32 = 12300;
 pub const ERR_WIFI_WAKE_FAIL: i32 = 12301;
 /// `ESP_ERR_WIFI_WOULD_BLOCK`: the Wi-Fi call would block; retry shortly if a duplicate is harmless.
 pub const ERR_WIFI_WOULD_BLOCK: i32 = 12302;
-/// `ESP_ERR_WIFI_NOT_CONNECT`: the station is not connected; connect, and wait for the event.
+/// `ESP_ERR_WIFI_NOT_CONNECT`: the station is not connected; connect to an access point and wait for the connection event.
 pub const ERR_WIFI_NOT_CONNECT: i32 = 12303;
 /// `ESP_ERR_WIFI_POST`: the Wi-Fi task's queue is full; retry shortly.
 pub const ERR_WIFI_POST: i32 = 12306;
@@ -180,27 +180,27 @@ pub const ERR_WIFI_STOP_STATE: i32 = 12308;
 pub const ERR_WIFI_NOT_ASSOC: i32 = 12309;
 /// `ESP_ERR_WIFI_TX_DISALLOW`: transmission is not allowed right now; retry later.
 pub const ERR_WIFI_TX_DISALLOW: i32 = 12310;
-/// `ESP_ERR_WIFI_TWT_FULL`: all eight target wake time (TWT) flows are in use; tear one down.
+/// `ESP_ERR_WIFI_TWT_FULL`: all eight target wake time (TWT) flows are in use; tear down an existing flow.
 pub const ERR_WIFI_TWT_FULL: i32 = 12311;
 /// `ESP_ERR_WIFI_TWT_SETUP_TIMEOUT`: the TWT setup request timed out; request the agreement again.
 pub const ERR_WIFI_TWT_SETUP_TIMEOUT: i32 = 12312;
 /// `ESP_ERR_WIFI_TWT_SETUP_TXFAIL`: the transmission of a TWT setup frame failed; request the agreement again.
 pub const ERR_WIFI_TWT_SETUP_TXFAIL: i32 = 12313;
-/// `ESP_ERR_WIFI_TWT_SETUP_REJECT`: the access point rejected the TWT setup; request other times, or do not use TWT.
+/// `ESP_ERR_WIFI_TWT_SETUP_REJECT`: the access point rejected the TWT setup; request different wake times, or do not use TWT.
 pub const ERR_WIFI_TWT_SETUP_REJECT: i32 = 12314;
 /// `ESP_ERR_WIFI_DISCARD`: the Wi-Fi driver discarded the frame; retry if a duplicate is harmless.
 pub const ERR_WIFI_DISCARD: i32 = 12315;
-/// `ESP_ERR_WIFI_ROC_IN_PROGRESS`: a remain-on-channel operation is in progress; wait for its event.
+/// `ESP_ERR_WIFI_ROC_IN_PROGRESS`: a remain-on-channel operation is in progress; wait for its completion event.
 pub const ERR_WIFI_ROC_IN_PROGRESS: i32 = 12316;
 /// `ESP_ERR_WIFI_REGISTRAR`: the access point does not support WPS; enter the password manually.
 pub const ERR_WIFI_REGISTRAR: i32 = 12339;
-/// `ESP_ERR_WIFI_WPS_TYPE`: the WPS type is invalid; use push button or PIN.
+/// `ESP_ERR_WIFI_WPS_TYPE`: the WPS type is invalid; use the push-button or PIN method.
 pub const ERR_WIFI_WPS_TYPE: i32 = 12340;
 /// `ESP_ERR_WIFI_WPS_SM`: WPS is not enabled; call `esp\_wifi\_wps\_enable()` first.
 pub const ERR_WIFI_WPS_SM: i32 = 12341;
 /// `ESP_ERR_ESPNOW_NOT_INIT`: ESP-NOW is not initialized; call `esp\_now\_init()` after starting Wi-Fi.
 pub const ERR_ESPNOW_NOT_INIT: i32 = 12389;
-/// `ESP_ERR_ESPNOW_ARG`: an ESP-NOW argument is invalid, such as a payload over 250 bytes; check the arguments.
+/// `ESP_ERR_ESPNOW_ARG`: an ESP-NOW argument is invalid; check the arguments, for example for a payload larger than 250 bytes.
 pub const ERR_ESPNOW_ARG: i32 = 12390;
 /// `ESP_ERR_ESPNOW_NO_MEM`: ESP-NOW is out of buffers; wait for the send callback before sending again.
 pub const ERR_ESPNOW_NO_MEM: i32 = 12391;
@@ -208,17 +208,17 @@ pub const ERR_ESPNOW_NO_MEM: i32 = 12391;
 pub const ERR_ESPNOW_FULL: i32 = 12392;
 /// `ESP_ERR_ESPNOW_NOT_FOUND`: the ESP-NOW peer was not found; call `esp\_now\_add\_peer()` first.
 pub const ERR_ESPNOW_NOT_FOUND: i32 = 12393;
-/// `ESP_ERR_ESPNOW_INTERNAL`: ESP-NOW had an internal error; check what the peer received before resending.
+/// `ESP_ERR_ESPNOW_INTERNAL`: ESP-NOW encountered an internal error; check what the peer received before resending.
 pub const ERR_ESPNOW_INTERNAL: i32 = 12394;
-/// `ESP_ERR_ESPNOW_EXIST`: the ESP-NOW peer already exists; use it, or update it with `esp\_now\_mod\_peer()`.
+/// `ESP_ERR_ESPNOW_EXIST`: the ESP-NOW peer already exists; keep the existing entry, or update it with `esp\_now\_mod\_peer()`.
 pub const ERR_ESPNOW_EXIST: i32 = 12395;
 /// `ESP_ERR_ESPNOW_IF`: the ESP-NOW peer's Wi-Fi interface is down; set `ifidx` to the active interface.
 pub const ERR_ESPNOW_IF: i32 = 12396;
-/// `ESP_ERR_ESPNOW_CHAN`: the ESP-NOW peer's channel differs from the Wi-Fi channel; match them, or set the peer's to 0.
+/// `ESP_ERR_ESPNOW_CHAN`: the ESP-NOW peer's channel differs from the Wi-Fi channel; use the same channel for both, or set the peer's channel to 0.
 pub const ERR_ESPNOW_CHAN: i32 = 12397;
 /// `ESP_ERR_DPP_FAILURE`: Easy Connect (DPP) failed for an unspecified reason; start over with a new QR code.
 pub const ERR_DPP_FAILURE: i32 = 12439;
-/// `ESP_ERR_DPP_TX_FAILURE`: an Easy Connect (DPP) frame was not acknowledged; move closer, and start over.
+/// `ESP_ERR_DPP_TX_FAILURE`: an Easy Connect (DPP) frame was not acknowledged; move the devices closer together and start over.
 pub const ERR_DPP_TX_FAILURE: i32 = 12440;
 /// `ESP_ERR_DPP_INVALID_ATTR`: the phone sent an invalid Easy Connect (DPP) attribute; try another phone.
 pub const ERR_DPP_INVALID_ATTR: i32 = 12441;
@@ -236,21 +236,21 @@ pub const ERR_MESH_NOT_INIT: i32 = 16386;
 pub const ERR_MESH_NOT_CONFIG: i32 = 16387;
 /// `ESP_ERR_MESH_NOT_START`: the mesh is not started; call `esp\_mesh\_start()` first.
 pub const ERR_MESH_NOT_START: i32 = 16388;
-/// `ESP_ERR_MESH_NOT_SUPPORT`: the mesh does not support this feature yet; avoid it.
+/// `ESP_ERR_MESH_NOT_SUPPORT`: the mesh does not support this feature yet; do not use the feature.
 pub const ERR_MESH_NOT_SUPPORT: i32 = 16389;
-/// `ESP_ERR_MESH_NOT_ALLOWED`: this mesh node's role or state does not allow the call; use the root node, or change the state.
+/// `ESP_ERR_MESH_NOT_ALLOWED`: this mesh node's role or state does not allow the call; make the call on the root node, or change the node's state.
 pub const ERR_MESH_NOT_ALLOWED: i32 = 16390;
 /// `ESP_ERR_MESH_NO_MEMORY`: the mesh is out of memory; send less data, or send it more slowly.
 pub const ERR_MESH_NO_MEMORY: i32 = 16391;
-/// `ESP_ERR_MESH_ARGUMENT`: a mesh argument is invalid; check the arguments.
+/// `ESP_ERR_MESH_ARGUMENT`: a mesh argument is invalid; check the arguments against the ESP-WIFI-MESH documentation.
 pub const ERR_MESH_ARGUMENT: i32 = 16392;
 /// `ESP_ERR_MESH_EXCEED_MTU`: the packet exceeds `MESH\_MTU`; split it.
 pub const ERR_MESH_EXCEED_MTU: i32 = 16393;
-/// `ESP_ERR_MESH_TIMEOUT`: the packet was not forwarded in time; check whether the receiver has it.
+/// `ESP_ERR_MESH_TIMEOUT`: the packet was not forwarded in time; check whether the destination received it.
 pub const ERR_MESH_TIMEOUT: i32 = 16394;
-/// `ESP_ERR_MESH_DISCONNECTED`: the node lost its parent; wait for the mesh to find another, and verify delivery.
+/// `ESP_ERR_MESH_DISCONNECTED`: the node lost its parent; wait for the mesh to find a new parent, and verify delivery before retrying.
 pub const ERR_MESH_DISCONNECTED: i32 = 16395;
-/// `ESP_ERR_MESH_QUEUE_FAIL`: a mesh queue failed; verify delivery, and restart the mesh if this persists.
+/// `ESP_ERR_MESH_QUEUE_FAIL`: a mesh queue failed; restart the mesh if this persists, and verify delivery before retrying.
 pub const ERR_MESH_QUEUE_FAIL: i32 = 16396;
 /// `ESP_ERR_MESH_QUEUE_FULL`: the mesh queue is full; send more slowly.
 pub const ERR_MESH_QUEUE_FULL: i32 = 16397;
@@ -258,21 +258,21 @@ pub const ERR_MESH_QUEUE_FULL: i32 = 16397;
 pub const ERR_MESH_NO_PARENT_FOUND: i32 = 16398;
 /// `ESP_ERR_MESH_NO_ROUTE_FOUND`: the mesh has no route to this node; wait until the node has joined.
 pub const ERR_MESH_NO_ROUTE_FOUND: i32 = 16399;
-/// `ESP_ERR_MESH_OPTION_NULL`: the mesh packet has no option; continue without one.
+/// `ESP_ERR_MESH_OPTION_NULL`: the mesh packet contains no option; process the packet without an option.
 pub const ERR_MESH_OPTION_NULL: i32 = 16400;
 /// `ESP_ERR_MESH_OPTION_UNKNOWN`: the mesh packet option is unknown; remove it.
 pub const ERR_MESH_OPTION_UNKNOWN: i32 = 16401;
 /// `ESP_ERR_MESH_XON_NO_WINDOW`: the parent's flow control window is closed; send more slowly.
 pub const ERR_MESH_XON_NO_WINDOW: i32 = 16402;
-/// `ESP_ERR_MESH_INTERFACE`: the mesh's Wi-Fi interface failed; verify delivery, and restart the mesh if this persists.
+/// `ESP_ERR_MESH_INTERFACE`: the mesh's Wi-Fi interface failed; restart the mesh if this persists, and verify delivery before retrying.
 pub const ERR_MESH_INTERFACE: i32 = 16403;
 /// `ESP_ERR_MESH_DISCARD_DUPLICATE`: a duplicate mesh packet was discarded; no action is needed.
 pub const ERR_MESH_DISCARD_DUPLICATE: i32 = 16404;
 /// `ESP_ERR_MESH_DISCARD`: the mesh discarded the packet; retry if a duplicate is harmless.
 pub const ERR_MESH_DISCARD: i32 = 16405;
-/// `ESP_ERR_MESH_VOTING`: the mesh is electing a root; wait for the event before sending.
+/// `ESP_ERR_MESH_VOTING`: the mesh is electing a root node; wait for the election to finish before sending.
 pub const ERR_MESH_VOTING: i32 = 16406;
-/// `ESP_ERR_MESH_XMIT`: the packet was sent, but an error occurred; check whether the receiver has it.
+/// `ESP_ERR_MESH_XMIT`: the packet was sent, but an error occurred; check whether the destination received it.
 pub const ERR_MESH_XMIT: i32 = 16407;
 /// `ESP_ERR_MESH_QUEUE_READ`: a mesh queue could not be read; restart the mesh if this persists.
 pub const ERR_MESH_QUEUE_READ: i32 = 16408;
@@ -280,9 +280,9 @@ pub const ERR_MESH_QUEUE_READ: i32 = 16408;
 pub const ERR_MESH_PS: i32 = 16409;
 /// `ESP_ERR_MESH_RECV_RELEASE`: the wait in `esp\_mesh\_recv\_toDS()` was released without a packet; call it again if needed.
 pub const ERR_MESH_RECV_RELEASE: i32 = 16410;
-/// `ESP_ERR_ESP_NETIF_INVALID_PARAMS`: an esp\_netif argument is invalid; check the arguments.
+/// `ESP_ERR_ESP_NETIF_INVALID_PARAMS`: an esp\_netif argument is invalid; check the arguments against the esp\_netif documentation.
 pub const ERR_ESP_NETIF_INVALID_PARAMS: i32 = 20481;
-/// `ESP_ERR_ESP_NETIF_IF_NOT_READY`: the network interface is not up; wait for its event.
+/// `ESP_ERR_ESP_NETIF_IF_NOT_READY`: the network interface is not up; wait for the event that signals that it is up.
 pub const ERR_ESP_NETIF_IF_NOT_READY: i32 = 20482;
 /// `ESP_ERR_ESP_NETIF_DHCPC_START_FAILED`: the DHCP client failed to start; restart the interface.
 pub const ERR_ESP_NETIF_DHCPC_START_FAILED: i32 = 20483;
@@ -290,19 +290,19 @@ pub const ERR_ESP_NETIF_DHCPC_START_FAILED: i32 = 20483;
 pub const ERR_ESP_NETIF_DHCP_ALREADY_STARTED: i32 = 20484;
 /// `ESP_ERR_ESP_NETIF_DHCP_ALREADY_STOPPED`: DHCP is already stopped; no action is needed.
 pub const ERR_ESP_NETIF_DHCP_ALREADY_STOPPED: i32 = 20485;
-/// `ESP_ERR_ESP_NETIF_NO_MEM`: a network interface could not be allocated; free memory.
+/// `ESP_ERR_ESP_NETIF_NO_MEM`: a network interface could not be allocated; free up memory.
 pub const ERR_ESP_NETIF_NO_MEM: i32 = 20486;
 /// `ESP_ERR_ESP_NETIF_DHCP_NOT_STOPPED`: an address cannot be set while DHCP is running; call `esp\_netif\_dhcpc\_stop()` first.
 pub const ERR_ESP_NETIF_DHCP_NOT_STOPPED: i32 = 20487;
 /// `ESP_ERR_ESP_NETIF_DRIVER_ATTACH_FAILED`: the driver could not be attached to this interface; attach a matching driver.
 pub const ERR_ESP_NETIF_DRIVER_ATTACH_FAILED: i32 = 20488;
-/// `ESP_ERR_ESP_NETIF_INIT_FAILED`: esp\_netif failed to initialize; check the preceding log lines, and free memory.
+/// `ESP_ERR_ESP_NETIF_INIT_FAILED`: esp\_netif failed to initialize; check the preceding log lines, and make sure that enough memory is free.
 pub const ERR_ESP_NETIF_INIT_FAILED: i32 = 20489;
 /// `ESP_ERR_ESP_NETIF_DNS_NOT_CONFIGURED`: no DNS server is configured; use DHCP, or call `esp\_netif\_set\_dns\_info()`.
 pub const ERR_ESP_NETIF_DNS_NOT_CONFIGURED: i32 = 20490;
 /// `ESP_ERR_ESP_NETIF_MLD6_FAILED`: the interface could not join an IPv6 multicast group; check that IPv6 is enabled.
 pub const ERR_ESP_NETIF_MLD6_FAILED: i32 = 20491;
-/// `ESP_ERR_ESP_NETIF_IP6_ADDR_FAILED`: the IPv6 address was rejected; check it and the number of addresses.
+/// `ESP_ERR_ESP_NETIF_IP6_ADDR_FAILED`: the IPv6 address was rejected; check the address and how many addresses the interface already has.
 pub const ERR_ESP_NETIF_IP6_ADDR_FAILED: i32 = 20492;
 /// `ESP_ERR_ESP_NETIF_DHCPS_START_FAILED`: the DHCP server failed to start; set the interface's address and netmask first.
 pub const ERR_ESP_NETIF_DHCPS_START_FAILED: i32 = 20493;
@@ -322,7 +322,7 @@ pub const ERR_FLASH_UNSUPPORTED_CHIP: i32 = 24581;
 pub const ERR_FLASH_PROTECTED: i32 = 24582;
 /// `ESP_ERR_HTTP_MAX_REDIRECT`: there were too many redirects; use the final URL, or raise `max\_redirection\_count`.
 pub const ERR_HTTP_MAX_REDIRECT: i32 = 28673;
-/// `ESP_ERR_HTTP_CONNECT`: the client could not connect to the server or to the target of a redirect; check the address, port, certificate and free memory in the esp-tls log lines.
+/// `ESP_ERR_HTTP_CONNECT`: the client could not connect to the server or to the target of a redirect; check the esp-tls log lines for an address, port, certificate or memory problem.
 pub const ERR_HTTP_CONNECT: i32 = 28674;
 /// `ESP_ERR_HTTP_WRITE_DATA`: the request was not sent completely; reconnect, and verify any write before retrying.
 pub const ERR_HTTP_WRITE_DATA: i32 = 28675;
@@ -334,13 +334,13 @@ pub const ERR_HTTP_INVALID_TRANSPORT: i32 = 28677;
 pub const ERR_HTTP_CONNECTING: i32 = 28678;
 /// `ESP_ERR_HTTP_EAGAIN`: the response has not arrived yet; call `esp\_http\_client\_perform()` again on the same client, or verify any write before retrying on a new one.
 pub const ERR_HTTP_EAGAIN: i32 = 28679;
-/// `ESP_ERR_HTTP_CONNECTION_CLOSED`: the server closed the connection before the response was complete; reconnect, and verify any write.
+/// `ESP_ERR_HTTP_CONNECTION_CLOSED`: the server closed the connection before the response was complete; reconnect, and verify any write before retrying.
 pub const ERR_HTTP_CONNECTION_CLOSED: i32 = 28680;
 /// `ESP_ERR_HTTP_NOT_MODIFIED`: the resource was not modified (304); use the cached copy.
 pub const ERR_HTTP_NOT_MODIFIED: i32 = 28681;
-/// `ESP_ERR_HTTP_RANGE_NOT_SATISFIABLE`: the requested range is not satisfiable (416); restart at offset 0.
+/// `ESP_ERR_HTTP_RANGE_NOT_SATISFIABLE`: the requested range is not satisfiable (416); restart the download from offset 0.
 pub const ERR_HTTP_RANGE_NOT_SATISFIABLE: i32 = 28682;
-/// `ESP_ERR_HTTP_READ_TIMEOUT`: reading the response timed out; raise `timeout\_ms`, and verify any write.
+/// `ESP_ERR_HTTP_READ_TIMEOUT`: reading the response timed out; raise `timeout\_ms`, and verify any write before retrying.
 pub const ERR_HTTP_READ_TIMEOUT: i32 = 28683;
 /// `ESP_ERR_HTTP_INCOMPLETE_DATA`: the response was incomplete; verify any write before retrying.
 pub const ERR_HTTP_INCOMPLETE_DATA: i32 = 28684;
@@ -350,7 +350,7 @@ pub const ERR_HTTP_REDIRECT_DOWNGRADE: i32 = 28685;
 pub const ERR_HTTP_HEADER_TOO_LONG: i32 = 28686;
 /// `ESP_ERR_ESP_TLS_CANNOT_RESOLVE_HOSTNAME`: the host name could not be resolved; check the name, the network and the DNS server.
 pub const ERR_ESP_TLS_CANNOT_RESOLVE_HOSTNAME: i32 = 32769;
-/// `ESP_ERR_ESP_TLS_CANNOT_CREATE_SOCKET`: no socket is available; close some, or raise `CONFIG\_LWIP\_MAX\_SOCKETS`.
+/// `ESP_ERR_ESP_TLS_CANNOT_CREATE_SOCKET`: no socket is available; close unused sockets, or raise `CONFIG\_LWIP\_MAX\_SOCKETS`.
 pub const ERR_ESP_TLS_CANNOT_CREATE_SOCKET: i32 = 32770;
 /// `ESP_ERR_ESP_TLS_UNSUPPORTED_PROTOCOL_FAMILY`: the address family is not supported; use IPv4 or IPv6.
 pub const ERR_ESP_TLS_UNSUPPORTED_PROTOCOL_FAMILY: i32 = 32771;
@@ -360,19 +360,19 @@ pub const ERR_ESP_TLS_FAILED_CONNECT_TO_HOST: i32 = 32772;
 pub const ERR_ESP_TLS_SOCKET_SETOPT_FAILED: i32 = 32773;
 /// `ESP_ERR_ESP_TLS_CONNECTION_TIMEOUT`: the esp-tls connection attempt timed out; check the address, port and firewall, then retry.
 pub const ERR_ESP_TLS_CONNECTION_TIMEOUT: i32 = 32774;
-/// `ESP_ERR_ESP_TLS_SE_FAILED`: the secure element provided no key; check its wiring and slot.
+/// `ESP_ERR_ESP_TLS_SE_FAILED`: the secure element did not provide a key; check its wiring and the key slot.
 pub const ERR_ESP_TLS_SE_FAILED: i32 = 32775;
-/// `ESP_ERR_ESP_TLS_TCP_CLOSED_FIN`: the server closed the connection; check its log, reconnect, and verify any write.
+/// `ESP_ERR_ESP_TLS_TCP_CLOSED_FIN`: the server closed the connection; check the server's log, reconnect, and verify any write before retrying.
 pub const ERR_ESP_TLS_TCP_CLOSED_FIN: i32 = 32776;
-/// `ESP_ERR_ESP_TLS_SERVER_HANDSHAKE_TIMEOUT`: the client did not finish the TLS handshake in time; wait for it to reconnect.
+/// `ESP_ERR_ESP_TLS_SERVER_HANDSHAKE_TIMEOUT`: the client did not finish the TLS handshake in time; wait for the client to reconnect.
 pub const ERR_ESP_TLS_SERVER_HANDSHAKE_TIMEOUT: i32 = 32777;
-/// `ESP_ERR_MBEDTLS_CERT_PARTLY_OK`: some CA certificates could not be parsed; check the PEM data and free memory.
+/// `ESP_ERR_MBEDTLS_CERT_PARTLY_OK`: some CA certificates could not be parsed; check the PEM data and the amount of free memory.
 pub const ERR_MBEDTLS_CERT_PARTLY_OK: i32 = 32784;
 /// `ESP_ERR_MBEDTLS_CTR_DRBG_SEED_FAILED`: mbedTLS could not seed its random generator; check the build's entropy source.
 pub const ERR_MBEDTLS_CTR_DRBG_SEED_FAILED: i32 = 32785;
-/// `ESP_ERR_MBEDTLS_SSL_SET_HOSTNAME_FAILED`: mbedTLS could not set the host name; shorten it, or free memory.
+/// `ESP_ERR_MBEDTLS_SSL_SET_HOSTNAME_FAILED`: mbedTLS could not set the host name; shorten it, or free up memory.
 pub const ERR_MBEDTLS_SSL_SET_HOSTNAME_FAILED: i32 = 32786;
-/// `ESP_ERR_MBEDTLS_SSL_CONFIG_DEFAULTS_FAILED`: mbedTLS could not allocate its configuration; free memory.
+/// `ESP_ERR_MBEDTLS_SSL_CONFIG_DEFAULTS_FAILED`: mbedTLS could not allocate its configuration; free up memory.
 pub const ERR_MBEDTLS_SSL_CONFIG_DEFAULTS_FAILED: i32 = 32787;
 /// `ESP_ERR_MBEDTLS_SSL_CONF_ALPN_PROTOCOLS_FAILED`: an ALPN protocol name is empty or too long; fix the ALPN list.
 pub const ERR_MBEDTLS_SSL_CONF_ALPN_PROTOCOLS_FAILED: i32 = 32788;
@@ -380,19 +380,19 @@ pub const ERR_MBEDTLS_SSL_CONF_ALPN_PROTOCOLS_FAILED: i32 = 32788;
 pub const ERR_MBEDTLS_X509_CRT_PARSE_FAILED: i32 = 32789;
 /// `ESP_ERR_MBEDTLS_SSL_CONF_OWN_CERT_FAILED`: the device's certificate and key were rejected; check that they match.
 pub const ERR_MBEDTLS_SSL_CONF_OWN_CERT_FAILED: i32 = 32790;
-/// `ESP_ERR_MBEDTLS_SSL_SETUP_FAILED`: TLS setup failed for lack of a CA certificate or 40 KB of heap; check the previous log line, then set `crt\_bundle\_attach` or `cert\_pem`, or free memory.
+/// `ESP_ERR_MBEDTLS_SSL_SETUP_FAILED`: TLS setup failed because no CA certificate is set or 40 KB of heap is not available; check the previous log line, then set `crt\_bundle\_attach` or `cert\_pem`, or free up memory.
 pub const ERR_MBEDTLS_SSL_SETUP_FAILED: i32 = 32791;
-/// `ESP_ERR_MBEDTLS_SSL_WRITE_FAILED`: the TLS write did not complete; reconnect, and verify the write.
+/// `ESP_ERR_MBEDTLS_SSL_WRITE_FAILED`: the TLS write did not complete; reconnect, and verify the write before retrying.
 pub const ERR_MBEDTLS_SSL_WRITE_FAILED: i32 = 32792;
 /// `ESP_ERR_MBEDTLS_PK_PARSE_KEY_FAILED`: the device's private key could not be parsed; check its format and password.
 pub const ERR_MBEDTLS_PK_PARSE_KEY_FAILED: i32 = 32793;
 /// `ESP_ERR_MBEDTLS_SSL_HANDSHAKE_FAILED`: the TLS handshake failed; check the mbedTLS code in the previous log line for a certificate, clock or memory error.
 pub const ERR_MBEDTLS_SSL_HANDSHAKE_FAILED: i32 = 32794;
-/// `ESP_ERR_MBEDTLS_SSL_CONF_PSK_FAILED`: the pre-shared key was rejected; check the key, and that the build enables PSK.
+/// `ESP_ERR_MBEDTLS_SSL_CONF_PSK_FAILED`: the pre-shared key was rejected; check the key, and make sure that PSK is enabled in the build.
 pub const ERR_MBEDTLS_SSL_CONF_PSK_FAILED: i32 = 32795;
-/// `ESP_ERR_MBEDTLS_SSL_TICKET_SETUP_FAILED`: session tickets could not be set up; free memory, or disable them.
+/// `ESP_ERR_MBEDTLS_SSL_TICKET_SETUP_FAILED`: session tickets could not be set up; free up memory, or disable them.
 pub const ERR_MBEDTLS_SSL_TICKET_SETUP_FAILED: i32 = 32796;
-/// `ESP_ERR_MBEDTLS_SSL_READ_FAILED`: the TLS read failed; reconnect, and verify any write.
+/// `ESP_ERR_MBEDTLS_SSL_READ_FAILED`: the TLS read failed; reconnect, and verify any write before retrying.
 pub const ERR_MBEDTLS_SSL_READ_FAILED: i32 = 32797;
 /// `ESP_ERR_WOLFSSL_SSL_SET_HOSTNAME_FAILED`: wolfSSL rejected the host name; check the name. No current release sends it.
 pub const ERR_WOLFSSL_SSL_SET_HOSTNAME_FAILED: i32 = 32817;
@@ -404,39 +404,39 @@ pub const ERR_WOLFSSL_CERT_VERIFY_SETUP_FAILED: i32 = 32819;
 pub const ERR_WOLFSSL_KEY_VERIFY_SETUP_FAILED: i32 = 32820;
 /// `ESP_ERR_WOLFSSL_SSL_HANDSHAKE_FAILED`: the wolfSSL handshake failed; check the certificate, host name and clock. No current release sends it.
 pub const ERR_WOLFSSL_SSL_HANDSHAKE_FAILED: i32 = 32821;
-/// `ESP_ERR_WOLFSSL_CTX_SETUP_FAILED`: wolfSSL could not be set up; free memory. No current release sends it.
+/// `ESP_ERR_WOLFSSL_CTX_SETUP_FAILED`: wolfSSL could not be set up; free up memory. No current release sends it.
 pub const ERR_WOLFSSL_CTX_SETUP_FAILED: i32 = 32822;
-/// `ESP_ERR_WOLFSSL_SSL_SETUP_FAILED`: wolfSSL could not allocate a connection; free memory. No current release sends it.
+/// `ESP_ERR_WOLFSSL_SSL_SETUP_FAILED`: wolfSSL could not allocate a connection; free up memory. No current release sends it.
 pub const ERR_WOLFSSL_SSL_SETUP_FAILED: i32 = 32823;
-/// `ESP_ERR_WOLFSSL_SSL_WRITE_FAILED`: the wolfSSL write did not complete; reconnect, and verify the write. No current release sends it.
+/// `ESP_ERR_WOLFSSL_SSL_WRITE_FAILED`: the wolfSSL write did not complete; reconnect, and verify the write before retrying. No current release sends it.
 pub const ERR_WOLFSSL_SSL_WRITE_FAILED: i32 = 32824;
 /// `ESP_ERR_HTTPS_OTA_IN_PROGRESS`: the update is still downloading; call `esp\_https\_ota\_perform()` again.
 pub const ERR_HTTPS_OTA_IN_PROGRESS: i32 = 36865;
 /// `ESP_ERR_PING_INVALID_PARAMS`: a ping parameter is invalid; check the ping configuration. No current release sends it.
 pub const ERR_PING_INVALID_PARAMS: i32 = 40961;
-/// `ESP_ERR_PING_NO_MEM`: ping ran out of memory; free some. No current release sends it.
+/// `ESP_ERR_PING_NO_MEM`: the ping session ran out of memory; free up memory. No current release sends it.
 pub const ERR_PING_NO_MEM: i32 = 40962;
 /// `ESP_ERR_HTTPD_HANDLERS_FULL`: the web server's handler table is full; raise `max\_uri\_handlers`.
 pub const ERR_HTTPD_HANDLERS_FULL: i32 = 45057;
 /// `ESP_ERR_HTTPD_HANDLER_EXISTS`: a handler for this method and path already exists; unregister it first.
 pub const ERR_HTTPD_HANDLER_EXISTS: i32 = 45058;
-/// `ESP_ERR_HTTPD_INVALID_REQ`: the request has ended or is used outside its handler; use `httpd\_req\_async\_handler\_begin()`.
+/// `ESP_ERR_HTTPD_INVALID_REQ`: the request has ended or is being used outside its handler; use `httpd\_req\_async\_handler\_begin()`.
 pub const ERR_HTTPD_INVALID_REQ: i32 = 45059;
 /// `ESP_ERR_HTTPD_RESULT_TRUNC`: the value was truncated to fit the buffer; query its length first.
 pub const ERR_HTTPD_RESULT_TRUNC: i32 = 45060;
-/// `ESP_ERR_HTTPD_RESP_HDR`: the response headers are too long; send fewer, or raise `CONFIG\_HTTPD\_MAX\_REQ\_HDR\_LEN`.
+/// `ESP_ERR_HTTPD_RESP_HDR`: the response headers are too long; send fewer headers, or raise `CONFIG\_HTTPD\_MAX\_REQ\_HDR\_LEN`.
 pub const ERR_HTTPD_RESP_HDR: i32 = 45061;
-/// `ESP_ERR_HTTPD_RESP_SEND`: the response was not sent completely, as when the browser disconnects; no action is needed.
+/// `ESP_ERR_HTTPD_RESP_SEND`: the response was not sent completely, for example because the browser disconnected; no action is needed.
 pub const ERR_HTTPD_RESP_SEND: i32 = 45062;
-/// `ESP_ERR_HTTPD_ALLOC_MEM`: the web server ran out of memory; free some, or allow fewer sockets.
+/// `ESP_ERR_HTTPD_ALLOC_MEM`: the web server ran out of memory; free up memory, or allow fewer sockets.
 pub const ERR_HTTPD_ALLOC_MEM: i32 = 45063;
-/// `ESP_ERR_HTTPD_TASK`: the web server task failed to start; free memory, or reduce its stack size.
+/// `ESP_ERR_HTTPD_TASK`: the web server task failed to start; free up memory, or reduce its stack size.
 pub const ERR_HTTPD_TASK: i32 = 45064;
 /// `ESP_ERR_HW_CRYPTO_DS_HMAC_FAIL`: the HMAC peripheral failed, so nothing was signed; check that its key is burned.
 pub const ERR_HW_CRYPTO_DS_HMAC_FAIL: i32 = 49153;
-/// `ESP_ERR_HW_CRYPTO_DS_INVALID_KEY`: the eFuse block has no HMAC key for signing; burn one with that purpose.
+/// `ESP_ERR_HW_CRYPTO_DS_INVALID_KEY`: the eFuse block has no HMAC key for signing; burn a key with that purpose.
 pub const ERR_HW_CRYPTO_DS_INVALID_KEY: i32 = 49154;
-/// `ESP_ERR_HW_CRYPTO_DS_INVALID_DIGEST`: the encrypted private key is corrupt or for another chip; regenerate it for this chip.
+/// `ESP_ERR_HW_CRYPTO_DS_INVALID_DIGEST`: the encrypted private key is corrupt or was generated for a different chip; regenerate it for this chip.
 pub const ERR_HW_CRYPTO_DS_INVALID_DIGEST: i32 = 49156;
 /// `ESP_ERR_HW_CRYPTO_DS_INVALID_PADDING`: a signature was produced, but the key's padding is invalid; regenerate the key data.
 pub const ERR_HW_CRYPTO_DS_INVALID_PADDING: i32 = 49157;
@@ -444,13 +444,13 @@ pub const ERR_HW_CRYPTO_DS_INVALID_PADDING: i32 = 49157;
 pub const ERR_MEMPROT_MEMORY_TYPE_INVALID: i32 = 53249;
 /// `ESP_ERR_MEMPROT_SPLIT_ADDR_INVALID`: the memory protection split address is invalid; choose another address.
 pub const ERR_MEMPROT_SPLIT_ADDR_INVALID: i32 = 53250;
-/// `ESP_ERR_MEMPROT_SPLIT_ADDR_OUT_OF_RANGE`: the memory protection split address is out of range; choose one within the memory.
+/// `ESP_ERR_MEMPROT_SPLIT_ADDR_OUT_OF_RANGE`: the memory protection split address is out of range; choose an address within the memory region.
 pub const ERR_MEMPROT_SPLIT_ADDR_OUT_OF_RANGE: i32 = 53251;
 /// `ESP_ERR_MEMPROT_SPLIT_ADDR_UNALIGNED`: the memory protection split address is unaligned; align it.
 pub const ERR_MEMPROT_SPLIT_ADDR_UNALIGNED: i32 = 53252;
 /// `ESP_ERR_MEMPROT_UNIMGMT_BLOCK_INVALID`: the managed memory block is invalid; check its number.
 pub const ERR_MEMPROT_UNIMGMT_BLOCK_INVALID: i32 = 53253;
-/// `ESP_ERR_MEMPROT_WORLD_INVALID`: the memory protection world is invalid; use 0 or 1.
+/// `ESP_ERR_MEMPROT_WORLD_INVALID`: the memory protection world ID is invalid; use 0 or 1.
 pub const ERR_MEMPROT_WORLD_INVALID: i32 = 53254;
 /// `ESP_ERR_MEMPROT_AREA_INVALID`: the memory protection area is invalid; specify a valid area.
 pub const ERR_MEMPROT_AREA_INVALID: i32 = 53255;
@@ -458,13 +458,13 @@ pub const ERR_MEMPROT_AREA_INVALID: i32 = 53255;
 pub const ERR_MEMPROT_CPUID_INVALID: i32 = 53256;
 /// `ESP_ERR_TCP_TRANSPORT_CONNECTION_TIMEOUT`: the server did not respond in time; verify any write before retrying.
 pub const ERR_TCP_TRANSPORT_CONNECTION_TIMEOUT: i32 = 57345;
-/// `ESP_ERR_TCP_TRANSPORT_CONNECTION_CLOSED_BY_FIN`: the server closed the connection gracefully; reconnect, and verify any write.
+/// `ESP_ERR_TCP_TRANSPORT_CONNECTION_CLOSED_BY_FIN`: the server closed the connection gracefully; reconnect, and verify any write before retrying.
 pub const ERR_TCP_TRANSPORT_CONNECTION_CLOSED_BY_FIN: i32 = 57346;
-/// `ESP_ERR_TCP_TRANSPORT_CONNECTION_FAILED`: the connection failed; check `errno`, reconnect, and verify any write.
+/// `ESP_ERR_TCP_TRANSPORT_CONNECTION_FAILED`: the connection failed; check `errno`, reconnect, and verify any write before retrying.
 pub const ERR_TCP_TRANSPORT_CONNECTION_FAILED: i32 = 57347;
-/// `ESP_ERR_TCP_TRANSPORT_NO_MEM`: the transport ran out of memory; free some.
+/// `ESP_ERR_TCP_TRANSPORT_NO_MEM`: the transport ran out of memory; free up memory.
 pub const ERR_TCP_TRANSPORT_NO_MEM: i32 = 57348;
-/// `ESP_ERR_NVS_SEC_HMAC_KEY_NOT_FOUND`: no eFuse block holds the HMAC key for NVS encryption; burn one, or have it generated.
+/// `ESP_ERR_NVS_SEC_HMAC_KEY_NOT_FOUND`: no eFuse block holds the HMAC key for NVS encryption; burn a key, or have one generated.
 pub const ERR_NVS_SEC_HMAC_KEY_NOT_FOUND: i32 = 61441;
 /// `ESP_ERR_NVS_SEC_HMAC_KEY_BLK_ALREADY_USED`: the eFuse block for the NVS HMAC key is already in use; specify a free block.
 pub const ERR_NVS_SEC_HMAC_KEY_BLK_ALREADY_USED: i32 = 61442;
@@ -1136,66 +1136,66 @@ static NAMES_AT: [u32; 231] = [
 ];
 static ALIASES: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
-an unspecified error occurred; check the preceding log lines, and verify any write\0\
+an unspecified error occurred; check the preceding log lines, and verify any write before retrying\0\
 the call succeeded; no action is needed\0\
-the heap has no free block of this size; free memory or request less\0\
-an argument is invalid; check the arguments\0\
+the heap has no free block of this size; free up memory or request a smaller block\0\
+an argument is invalid; check the arguments against the API documentation\0\
 the driver or module is in the wrong state; make sure that it is started exactly once\0\
 a size is invalid; check the size arguments\0\
 the requested resource was not found; check its name or number\0\
-this chip or build does not support the feature; enable it in menuconfig, or avoid it\0\
-the operation timed out; verify any write, and check the wiring or the peer\0\
-the response was invalid; verify any write, and check the device model and wiring\0\
-a checksum is wrong; read again, and check the wiring or the data\0\
+this chip or build does not support the feature; enable it in menuconfig if it is available, or do not use it\0\
+the operation timed out; check the wiring or the peer, and verify any write before retrying\0\
+the response was invalid; check the device model and wiring, and verify any write before retrying\0\
+a checksum does not match; retry the read, and check for faulty wiring or corrupt data\0\
 the data or chip version does not match; use compatible software\0\
-the MAC address is invalid; set a valid one\0\
+the MAC address is invalid; set a valid MAC address\0\
 the operation has not finished; wait for it to complete\0\
-the operation is not allowed; avoid it, or change the configuration\0\
+the operation is not allowed; remove the call, or change the configuration to allow it\0\
 NVS is not initialized; call `nvs_flash_init()` first\0\
 the key or namespace was never written; use a default value\0\
-the value was stored with another type; read it as that type, or erase the key\0\
+the value was stored as a different type; read it as that type, or erase the key\0\
 the handle is read-only; open it with `NVS_READWRITE`\0\
 the NVS partition is full, and the value was not stored; erase keys, or enlarge the partition\0\
 the namespace name is invalid; use 1 to 15 characters\0\
-the NVS handle is closed; reopen it, and close it only once\0\
-the new value was stored, but the old one was not removed; restart, then read the value\0\
+the NVS handle is closed; open a new handle, and make sure that each handle is closed only once\0\
+the new value was stored, but the old one was not removed; restart the device, then read the value back\0\
 the key is longer than 15 characters; shorten it\0\
-the internal NVS error \"page full\" leaked; report the bug\0\
-an earlier error left NVS unusable; call `nvs_flash_init()` again, reopen the handles, and verify any write\0\
+the internal NVS error \"page full\" was returned to the application; report the bug\0\
+an earlier error left NVS unusable; call `nvs_flash_init()` again, reopen the handles, and verify any write before retrying\0\
 the buffer is too small for the value; query the length first\0\
-the NVS partition has no free pages, as after a resize; all stored values are lost if you erase it, so call `nvs_flash_erase()` only if that is acceptable\0\
+the NVS partition has no free pages, which can happen after a resize; erasing the partition deletes all stored values, so call `nvs_flash_erase()` only if that is acceptable\0\
 the value is too long for NVS; store it as a blob or in a file\0\
 the partition table has no such NVS partition; add it to `partitions.csv`\0\
-newer firmware has written to NVS; use that firmware, or accept that all stored values are lost and call `nvs_flash_erase()`\0\
-a value could not be encrypted, and was not stored; check the keys\0\
+newer firmware has written to NVS; use that firmware, or call `nvs_flash_erase()` if it is acceptable that all stored values are lost\0\
+a value could not be encrypted, so it was not stored; check the encryption keys\0\
 a value could not be decrypted; use the keys that it was written with\0\
 the NVS encryption keys were rejected; check the key configuration\0\
 the NVS encryption keys are missing; pass them to `nvs_flash_secure_init()`\0\
 this build does not support NVS encryption; set `CONFIG_NVS_ENCRYPTION`\0\
 the key partition is empty; call `nvs_flash_generate_keys()`\0\
-the key partition is corrupt; restore the keys, or the stored values are lost\0\
-an internal NVS comparison result leaked; report the bug\0\
+the key partition is corrupt; restore the keys, because the stored values cannot be recovered without them\0\
+an internal NVS comparison result was returned to the application; report the bug\0\
 the NVS partition is marked for flash encryption; remove its `encrypted` flag in `partitions.csv`\0\
 the ULP program does not fit; raise `CONFIG_ULP_COPROC_RESERVE_MEM`\0\
 the ULP load address is outside reserved memory; use an address within it\0\
-two ULP labels have the same number; renumber one\0\
+two ULP labels have the same number; renumber one of the labels\0\
 the ULP program jumps to an undefined label; define the label\0\
-a ULP branch target is out of range; use `BX`\0\
-the update would overwrite the running firmware; write to `esp_ota_get_next_update_partition()`\0\
+a ULP branch target is out of range; use the `BX` instruction instead\0\
+the update would overwrite the running firmware; write to the partition returned by `esp_ota_get_next_update_partition()`\0\
 the otadata partition is corrupt; reflash it over the serial port\0\
-the new firmware is corrupt or unsigned, so the old one remains; download it again, and check the key\0\
-the new firmware's secure version is too low for the chip; rebuild it with a higher one\0\
-there is no firmware to roll back to; keep this one, or flash another\0\
-the running firmware is not confirmed yet; call `esp_ota_mark_app_valid_cancel_rollback()` first\0\
+the new firmware is corrupt or unsigned, so the old firmware was kept; download the image again, and check the signing key\0\
+the new firmware's secure version is too low for the chip; rebuild the firmware with a higher secure version\0\
+there is no firmware to roll back to; keep the current firmware, or flash a different image\0\
+the running firmware has not been confirmed yet; call `esp_ota_mark_app_valid_cancel_rollback()` first\0\
 another update is writing to this partition; wait for it to finish\0\
 the new firmware uses a different SPI flash mode; rebuild it for the current mode\0\
-the eFuse counter has the requested number of bits; no action is needed\0\
-all bits of this eFuse field are burned; do not burn more\0\
+the eFuse counter already has the requested number of bits set; no action is needed\0\
+all bits of this eFuse field have been burned; do not write to this field again\0\
 these eFuse bits are already burned; burn only bits that are 0\0\
 the value does not fit the eFuse block's coding scheme; write the whole block at once\0\
 too few eFuse blocks are free for the keys; use fewer keys\0\
 an eFuse was burned during the read; read it again\0\
-the eFuse write protection was not burned, but the value may have been; read both back\0\
+the eFuse write protection was not burned, but the value may have been; read back both the value and the protection bit\0\
 the firmware image could not be read from flash; check the flash chip and its power supply\0\
 the partition has no valid firmware image; reflash it\0\
 Wi-Fi is not initialized; call `esp_wifi_init()` first\0\
@@ -1203,41 +1203,41 @@ Wi-Fi is not started; call `esp_wifi_start()` first\0\
 Wi-Fi is still running; call `esp_wifi_stop()` first\0\
 the Wi-Fi interface is unavailable in this mode; change the mode or the interface\0\
 the Wi-Fi mode does not allow this call; change it with `esp_wifi_set_mode()`\0\
-Wi-Fi is connecting or disconnecting; wait for the event, then retry\0\
-Wi-Fi cannot connect, usually because it is already connecting; wait for the event, or call `esp_wifi_disconnect()` first\0\
+Wi-Fi is connecting or disconnecting; wait for the connection or disconnection event, then retry\0\
+Wi-Fi cannot connect, usually because it is already connecting; wait for the connection event, or call `esp_wifi_disconnect()` first\0\
 Wi-Fi cannot access its settings in NVS; check that `nvs_flash_init()` succeeded, and verify the settings\0\
-the Wi-Fi MAC address is invalid; use an even first byte and a different address for each interface\0\
+the Wi-Fi MAC address is invalid; make sure that the first byte is even and that each interface has a different address\0\
 the SSID is invalid; use 1 to 32 bytes\0\
 the Wi-Fi password is invalid; use 8 to 64 characters\0\
 the Wi-Fi task did not respond in time; retry if the call is idempotent\0\
 the radio failed to wake; call `esp_wifi_force_wakeup_acquire()` first\0\
 the Wi-Fi call would block; retry shortly if a duplicate is harmless\0\
-the station is not connected; connect, and wait for the event\0\
+the station is not connected; connect to an access point and wait for the connection event\0\
 the Wi-Fi task's queue is full; retry shortly\0\
 Wi-Fi is initializing or deinitializing; wait for that call to finish\0\
 Wi-Fi is stopping; wait until it has stopped, then start it\0\
 the station is not associated with an access point; connect first\0\
 transmission is not allowed right now; retry later\0\
-all eight target wake time (TWT) flows are in use; tear one down\0\
+all eight target wake time (TWT) flows are in use; tear down an existing flow\0\
 the TWT setup request timed out; request the agreement again\0\
 the transmission of a TWT setup frame failed; request the agreement again\0\
-the access point rejected the TWT setup; request other times, or do not use TWT\0\
+the access point rejected the TWT setup; request different wake times, or do not use TWT\0\
 the Wi-Fi driver discarded the frame; retry if a duplicate is harmless\0\
-a remain-on-channel operation is in progress; wait for its event\0\
+a remain-on-channel operation is in progress; wait for its completion event\0\
 the access point does not support WPS; enter the password manually\0\
-the WPS type is invalid; use push button or PIN\0\
+the WPS type is invalid; use the push-button or PIN method\0\
 WPS is not enabled; call `esp_wifi_wps_enable()` first\0\
 ESP-NOW is not initialized; call `esp_now_init()` after starting Wi-Fi\0\
-an ESP-NOW argument is invalid, such as a payload over 250 bytes; check the arguments\0\
+an ESP-NOW argument is invalid; check the arguments, for example for a payload larger than 250 bytes\0\
 ESP-NOW is out of buffers; wait for the send callback before sending again\0\
 the ESP-NOW peer list is full (20 peers); delete a peer\0\
 the ESP-NOW peer was not found; call `esp_now_add_peer()` first\0\
-ESP-NOW had an internal error; check what the peer received before resending\0\
-the ESP-NOW peer already exists; use it, or update it with `esp_now_mod_peer()`\0\
+ESP-NOW encountered an internal error; check what the peer received before resending\0\
+the ESP-NOW peer already exists; keep the existing entry, or update it with `esp_now_mod_peer()`\0\
 the ESP-NOW peer's Wi-Fi interface is down; set `ifidx` to the active interface\0\
-the ESP-NOW peer's channel differs from the Wi-Fi channel; match them, or set the peer's to 0\0\
+the ESP-NOW peer's channel differs from the Wi-Fi channel; use the same channel for both, or set the peer's channel to 0\0\
 Easy Connect (DPP) failed for an unspecified reason; start over with a new QR code\0\
-an Easy Connect (DPP) frame was not acknowledged; move closer, and start over\0\
+an Easy Connect (DPP) frame was not acknowledged; move the devices closer together and start over\0\
 the phone sent an invalid Easy Connect (DPP) attribute; try another phone\0\
 Easy Connect (DPP) authentication timed out; start over\0\
 the Easy Connect (DPP) channel list is invalid; specify at most five channels\0\
@@ -1246,40 +1246,40 @@ the mesh requires Wi-Fi; start Wi-Fi first\0\
 the mesh is not initialized; call `esp_mesh_init()` first\0\
 the mesh is not configured; call `esp_mesh_set_config()` first\0\
 the mesh is not started; call `esp_mesh_start()` first\0\
-the mesh does not support this feature yet; avoid it\0\
-this mesh node's role or state does not allow the call; use the root node, or change the state\0\
+the mesh does not support this feature yet; do not use the feature\0\
+this mesh node's role or state does not allow the call; make the call on the root node, or change the node's state\0\
 the mesh is out of memory; send less data, or send it more slowly\0\
-a mesh argument is invalid; check the arguments\0\
+a mesh argument is invalid; check the arguments against the ESP-WIFI-MESH documentation\0\
 the packet exceeds `MESH_MTU`; split it\0\
-the packet was not forwarded in time; check whether the receiver has it\0\
-the node lost its parent; wait for the mesh to find another, and verify delivery\0\
-a mesh queue failed; verify delivery, and restart the mesh if this persists\0\
+the packet was not forwarded in time; check whether the destination received it\0\
+the node lost its parent; wait for the mesh to find a new parent, and verify delivery before retrying\0\
+a mesh queue failed; restart the mesh if this persists, and verify delivery before retrying\0\
 the mesh queue is full; send more slowly\0\
 no parent node or router is in range; check the mesh ID, channel and distance\0\
 the mesh has no route to this node; wait until the node has joined\0\
-the mesh packet has no option; continue without one\0\
+the mesh packet contains no option; process the packet without an option\0\
 the mesh packet option is unknown; remove it\0\
 the parent's flow control window is closed; send more slowly\0\
-the mesh's Wi-Fi interface failed; verify delivery, and restart the mesh if this persists\0\
+the mesh's Wi-Fi interface failed; restart the mesh if this persists, and verify delivery before retrying\0\
 a duplicate mesh packet was discarded; no action is needed\0\
 the mesh discarded the packet; retry if a duplicate is harmless\0\
-the mesh is electing a root; wait for the event before sending\0\
-the packet was sent, but an error occurred; check whether the receiver has it\0\
+the mesh is electing a root node; wait for the election to finish before sending\0\
+the packet was sent, but an error occurred; check whether the destination received it\0\
 a mesh queue could not be read; restart the mesh if this persists\0\
 mesh power saving is not configured; enable or disable it before `esp_mesh_start()`\0\
 the wait in `esp_mesh_recv_toDS()` was released without a packet; call it again if needed\0\
-an esp_netif argument is invalid; check the arguments\0\
-the network interface is not up; wait for its event\0\
+an esp_netif argument is invalid; check the arguments against the esp_netif documentation\0\
+the network interface is not up; wait for the event that signals that it is up\0\
 the DHCP client failed to start; restart the interface\0\
 DHCP is already running; no action is needed\0\
 DHCP is already stopped; no action is needed\0\
-a network interface could not be allocated; free memory\0\
+a network interface could not be allocated; free up memory\0\
 an address cannot be set while DHCP is running; call `esp_netif_dhcpc_stop()` first\0\
 the driver could not be attached to this interface; attach a matching driver\0\
-esp_netif failed to initialize; check the preceding log lines, and free memory\0\
+esp_netif failed to initialize; check the preceding log lines, and make sure that enough memory is free\0\
 no DNS server is configured; use DHCP, or call `esp_netif_set_dns_info()`\0\
 the interface could not join an IPv6 multicast group; check that IPv6 is enabled\0\
-the IPv6 address was rejected; check it and the number of addresses\0\
+the IPv6 address was rejected; check the address and how many addresses the interface already has\0\
 the DHCP server failed to start; set the interface's address and netmask first\0\
 the driver failed to send a packet; let TCP retransmit it\0\
 the flash operation failed, possibly after a partial write; read the region back\0\
@@ -1289,98 +1289,98 @@ this SPI bus does not support the flash operation; use another bus\0\
 this flash chip does not support the operation; enable its driver in menuconfig\0\
 the flash chip is write-protected; unlock it with `esp_flash_set_chip_write_protect()`\0\
 there were too many redirects; use the final URL, or raise `max_redirection_count`\0\
-the client could not connect to the server or to the target of a redirect; check the address, port, certificate and free memory in the esp-tls log lines\0\
-the client could not connect, and nothing was sent; check the address, port, certificate and free memory in the esp-tls log lines\0\
+the client could not connect to the server or to the target of a redirect; check the esp-tls log lines for an address, port, certificate or memory problem\0\
+the client could not connect, so nothing was sent; check the esp-tls log lines for an address, port, certificate or memory problem\0\
 the request was not sent completely; reconnect, and verify any write before retrying\0\
 the request was sent, but no response header arrived; raise `timeout_ms`, and verify any write before retrying\0\
 the URL scheme is not supported; use `http://` or `https://`, or enable TLS\0\
 the HTTP client is still connecting; call `esp_http_client_perform()` again on the same client\0\
 the response has not arrived yet; call `esp_http_client_perform()` again on the same client, or verify any write before retrying on a new one\0\
 the response has not arrived yet; call `esp_http_client_perform()` again on the same client\0\
-the server closed the connection before the response was complete; reconnect, and verify any write\0\
+the server closed the connection before the response was complete; reconnect, and verify any write before retrying\0\
 the resource was not modified (304); use the cached copy\0\
-the requested range is not satisfiable (416); restart at offset 0\0\
-reading the response timed out; raise `timeout_ms`, and verify any write\0\
+the requested range is not satisfiable (416); restart the download from offset 0\0\
+reading the response timed out; raise `timeout_ms`, and verify any write before retrying\0\
 the response was incomplete; verify any write before retrying\0\
 a redirect from HTTPS to HTTP was refused; use the correct URL\0\
 a request header is too long; raise `buffer_size_tx`\0\
 the host name could not be resolved; check the name, the network and the DNS server\0\
-no socket is available; close some, or raise `CONFIG_LWIP_MAX_SOCKETS`\0\
+no socket is available; close unused sockets, or raise `CONFIG_LWIP_MAX_SOCKETS`\0\
 the address family is not supported; use IPv4 or IPv6\0\
 the client could not connect to the server; check the address and port, then retry later\0\
 a socket option was rejected; remove the keep-alive, interface or timeout option\0\
 the esp-tls connection attempt timed out; check the address, port and firewall, then retry\0\
-the secure element provided no key; check its wiring and slot\0\
-the server closed the connection; check its log, reconnect, and verify any write\0\
-the client did not finish the TLS handshake in time; wait for it to reconnect\0\
-some CA certificates could not be parsed; check the PEM data and free memory\0\
+the secure element did not provide a key; check its wiring and the key slot\0\
+the server closed the connection; check the server's log, reconnect, and verify any write before retrying\0\
+the client did not finish the TLS handshake in time; wait for the client to reconnect\0\
+some CA certificates could not be parsed; check the PEM data and the amount of free memory\0\
 mbedTLS could not seed its random generator; check the build's entropy source\0\
-mbedTLS could not set the host name; shorten it, or free memory\0\
-mbedTLS could not allocate its configuration; free memory\0\
+mbedTLS could not set the host name; shorten it, or free up memory\0\
+mbedTLS could not allocate its configuration; free up memory\0\
 an ALPN protocol name is empty or too long; fix the ALPN list\0\
 an embedded certificate could not be parsed; use DER, or PEM with the final NUL included in the length\0\
 the device's certificate and key were rejected; check that they match\0\
-TLS setup failed for lack of a CA certificate or 40 KB of heap; check the previous log line, then set `crt_bundle_attach` or `cert_pem`, or free memory\0\
-the TLS write did not complete; reconnect, and verify the write\0\
+TLS setup failed because no CA certificate is set or 40 KB of heap is not available; check the previous log line, then set `crt_bundle_attach` or `cert_pem`, or free up memory\0\
+the TLS write did not complete; reconnect, and verify the write before retrying\0\
 the device's private key could not be parsed; check its format and password\0\
 the TLS handshake failed; check the mbedTLS code in the previous log line for a certificate, clock or memory error\0\
-the pre-shared key was rejected; check the key, and that the build enables PSK\0\
-session tickets could not be set up; free memory, or disable them\0\
-the TLS read failed; reconnect, and verify any write\0\
+the pre-shared key was rejected; check the key, and make sure that PSK is enabled in the build\0\
+session tickets could not be set up; free up memory, or disable them\0\
+the TLS read failed; reconnect, and verify any write before retrying\0\
 wolfSSL rejected the host name; check the name\0\
 wolfSSL rejected the ALPN list; check the protocol names\0\
 wolfSSL could not parse an embedded certificate; check its format\0\
 wolfSSL could not parse the device's private key; check its format\0\
 the wolfSSL handshake failed; check the certificate, host name and clock\0\
-wolfSSL could not be set up; free memory\0\
-wolfSSL could not allocate a connection; free memory\0\
-the wolfSSL write did not complete; reconnect, and verify the write\0\
+wolfSSL could not be set up; free up memory\0\
+wolfSSL could not allocate a connection; free up memory\0\
+the wolfSSL write did not complete; reconnect, and verify the write before retrying\0\
 the update is still downloading; call `esp_https_ota_perform()` again\0\
 a ping parameter is invalid; check the ping configuration\0\
-ping ran out of memory; free some\0\
+the ping session ran out of memory; free up memory\0\
 the web server's handler table is full; raise `max_uri_handlers`\0\
 a handler for this method and path already exists; unregister it first\0\
-the request has ended or is used outside its handler; use `httpd_req_async_handler_begin()`\0\
+the request has ended or is being used outside its handler; use `httpd_req_async_handler_begin()`\0\
 the value was truncated to fit the buffer; query its length first\0\
-the response headers are too long; send fewer, or raise `CONFIG_HTTPD_MAX_REQ_HDR_LEN`\0\
-the response was not sent completely, as when the browser disconnects; no action is needed\0\
-the web server ran out of memory; free some, or allow fewer sockets\0\
-the web server task failed to start; free memory, or reduce its stack size\0\
+the response headers are too long; send fewer headers, or raise `CONFIG_HTTPD_MAX_REQ_HDR_LEN`\0\
+the response was not sent completely, for example because the browser disconnected; no action is needed\0\
+the web server ran out of memory; free up memory, or allow fewer sockets\0\
+the web server task failed to start; free up memory, or reduce its stack size\0\
 the HMAC peripheral failed, so nothing was signed; check that its key is burned\0\
-the eFuse block has no HMAC key for signing; burn one with that purpose\0\
-the encrypted private key is corrupt or for another chip; regenerate it for this chip\0\
+the eFuse block has no HMAC key for signing; burn a key with that purpose\0\
+the encrypted private key is corrupt or was generated for a different chip; regenerate it for this chip\0\
 a signature was produced, but the key's padding is invalid; regenerate the key data\0\
 this memory type cannot be protected; specify another type\0\
 the memory protection split address is invalid; choose another address\0\
-the memory protection split address is out of range; choose one within the memory\0\
+the memory protection split address is out of range; choose an address within the memory region\0\
 the memory protection split address is unaligned; align it\0\
 the managed memory block is invalid; check its number\0\
-the memory protection world is invalid; use 0 or 1\0\
+the memory protection world ID is invalid; use 0 or 1\0\
 the memory protection area is invalid; specify a valid area\0\
 the CPU ID is invalid; specify an existing core\0\
 the server did not respond in time; verify any write before retrying\0\
-the server closed the connection gracefully; reconnect, and verify any write\0\
-the connection failed; check `errno`, reconnect, and verify any write\0\
-the transport ran out of memory; free some\0\
-no eFuse block holds the HMAC key for NVS encryption; burn one, or have it generated\0\
+the server closed the connection gracefully; reconnect, and verify any write before retrying\0\
+the connection failed; check `errno`, reconnect, and verify any write before retrying\0\
+the transport ran out of memory; free up memory\0\
+no eFuse block holds the HMAC key for NVS encryption; burn a key, or have one generated\0\
 the eFuse block for the NVS HMAC key is already in use; specify a free block\0\
 the NVS HMAC key could not be generated or burned; read the eFuse block back\0\
 the NVS encryption keys could not be derived from the HMAC key; check the key's purpose\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 231] = [
-    0, 83, 123, 192, 236, 322, 366, 429, 515, 591, 673, 739, 804, 848, 904, 972, 1026, 1086, 1165, 1219, 1313, 1367,
-    1427, 1515, 1564, 1622, 1730, 1792, 1947, 2010, 2084, 2209, 2276, 2346, 2413, 2489, 2561, 2622, 2700, 2757, 2855,
-    2923, 2997, 3047, 3109, 3155, 3251, 3317, 3419, 3507, 3577, 3674, 3741, 3823, 3895, 3953, 4016, 4102, 4161, 4212,
-    4299, 4390, 4444, 4499, 4551, 4604, 4686, 4764, 4833, 4955, 5061, 5161, 5200, 5254, 5326, 5397, 5466, 5528, 5574,
-    5644, 5704, 5770, 5821, 5886, 5947, 6021, 6101, 6172, 6237, 6304, 6352, 6407, 6478, 6564, 6639, 6695, 6759, 6836,
-    6916, 6996, 7090, 7173, 7251, 7325, 7381, 7459, 7514, 7557, 7615, 7678, 7733, 7786, 7881, 7947, 7995, 8035, 8107,
-    8188, 8264, 8305, 8383, 8450, 8502, 8547, 8608, 8698, 8757, 8821, 8884, 8962, 9028, 9112, 9202, 9256, 9308, 9363,
-    9408, 9453, 9509, 9593, 9670, 9749, 9823, 9904, 9972, 10051, 10109, 10190, 10270, 10335, 10402, 10482, 10569,
-    10652, 10805, 10935, 11020, 11131, 11207, 11302, 11444, 11536, 11635, 11692, 11758, 11831, 11893, 11956, 12009,
-    12093, 12164, 12218, 12307, 12388, 12479, 12541, 12622, 12700, 12777, 12855, 12919, 12977, 13039, 13142, 13212,
-    13364, 13428, 13504, 13619, 13698, 13764, 13817, 13864, 13921, 13987, 14054, 14127, 14168, 14221, 14289, 14359,
-    14417, 14451, 14516, 14587, 14679, 14745, 14832, 14923, 14991, 15066, 15146, 15218, 15304, 15388, 15447, 15518,
-    15600, 15659, 15713, 15764, 15824, 15872, 15941, 16018, 16088, 16131, 16216, 16293, 16370, 16458,
+    0, 99, 139, 222, 296, 382, 426, 489, 599, 691, 789, 876, 941, 993, 1049, 1136, 1190, 1250, 1331, 1385, 1479, 1533,
+    1629, 1733, 1782, 1865, 1989, 2051, 2225, 2288, 2362, 2496, 2576, 2646, 2713, 2789, 2861, 2922, 3029, 3111, 3209,
+    3277, 3351, 3415, 3477, 3547, 3669, 3735, 3858, 3967, 4059, 4162, 4229, 4311, 4395, 4475, 4538, 4624, 4683, 4734,
+    4854, 4945, 4999, 5054, 5106, 5159, 5241, 5319, 5416, 5549, 5655, 5775, 5814, 5868, 5940, 6011, 6080, 6171, 6217,
+    6287, 6347, 6413, 6464, 6542, 6603, 6677, 6766, 6837, 6913, 6980, 7039, 7094, 7165, 7266, 7341, 7397, 7461, 7546,
+    7643, 7723, 7844, 7927, 8025, 8099, 8155, 8233, 8288, 8331, 8389, 8452, 8507, 8574, 8689, 8755, 8843, 8883, 8963,
+    9065, 9157, 9198, 9276, 9343, 9416, 9461, 9522, 9628, 9687, 9751, 9832, 9918, 9984, 10068, 10158, 10248, 10327,
+    10382, 10427, 10472, 10531, 10615, 10692, 10796, 10870, 10951, 11049, 11128, 11186, 11267, 11347, 11412, 11479,
+    11559, 11646, 11729, 11884, 12015, 12100, 12211, 12287, 12382, 12524, 12616, 12731, 12788, 12869, 12958, 13020,
+    13083, 13136, 13220, 13301, 13355, 13444, 13525, 13616, 13692, 13798, 13884, 13975, 14053, 14120, 14181, 14243,
+    14346, 14416, 14592, 14672, 14748, 14863, 14958, 15027, 15096, 15143, 15200, 15266, 15333, 15406, 15450, 15506,
+    15590, 15660, 15718, 15769, 15834, 15905, 16003, 16069, 16164, 16268, 16341, 16419, 16499, 16573, 16677, 16761,
+    16820, 16891, 16987, 17046, 17100, 17154, 17214, 17262, 17331, 17424, 17510, 17558, 17646, 17723, 17800, 17888,
 ];
 static NAME_SLOTS: [Slot; 237] = [
     Slot::new(1360, 25, 54), Slot::new(1982, 21, 82), Slot::new(2423, 22, 101), Slot::new(1604, 24, 64),

@@ -23,23 +23,23 @@ pub const LFS_ERR_NOATTR: i32 = -61;
 pub const LFS_ERR_NOTEMPTY: i32 = -39;
 /// `LFS_ERR_NAMETOOLONG`: a name is longer than `name\_max`; shorten it.
 pub const LFS_ERR_NAMETOOLONG: i32 = -36;
-/// `LFS_ERR_NOSPC`: the flash is full, and the open file keeps its old contents; close it, delete other files, then rewrite it from the start.
+/// `LFS_ERR_NOSPC`: the flash is full, so the open file keeps its old contents; close the file, delete other files, then rewrite it from the start.
 pub const LFS_ERR_NOSPC: i32 = -28;
-/// `LFS_ERR_FBIG`: the file would exceed `file\_max`, and nothing was written; start a new file.
+/// `LFS_ERR_FBIG`: the file would exceed `file\_max`, so nothing was written; start a new file.
 pub const LFS_ERR_FBIG: i32 = -27;
-/// `LFS_ERR_INVAL`: an argument is invalid, or the flash was formatted with another geometry; check `block\_size` and `block\_count`.
+/// `LFS_ERR_INVAL`: an argument is invalid, or the flash was formatted with a different geometry; check `block\_size` and `block\_count`.
 pub const LFS_ERR_INVAL: i32 = -22;
 /// `LFS_ERR_ISDIR`: the path is a directory; specify a file.
 pub const LFS_ERR_ISDIR: i32 = -21;
 /// `LFS_ERR_NOTDIR`: a path component is not a directory; check the path.
 pub const LFS_ERR_NOTDIR: i32 = -20;
-/// `LFS_ERR_EXIST`: the file or directory already exists; use it or choose another name.
+/// `LFS_ERR_EXIST`: the file or directory already exists; open the existing entry or choose another name.
 pub const LFS_ERR_EXIST: i32 = -17;
 /// `LFS_ERR_NOMEM`: a buffer could not be allocated; close files, or configure static buffers.
 pub const LFS_ERR_NOMEM: i32 = -12;
 /// `LFS_ERR_BADF`: the file is not open in the required mode; check the open flags.
 pub const LFS_ERR_BADF: i32 = -9;
-/// `LFS_ERR_IO`: the flash driver failed, and the file has either its old or its new contents; close it, remount, and read it back.
+/// `LFS_ERR_IO`: the flash driver failed, and the file has either its old or its new contents; close the file, remount, and read it back.
 pub const LFS_ERR_IO: i32 = -5;
 /// `LFS_ERR_NOENT`: the file or directory does not exist; create it or check the path.
 pub const LFS_ERR_NOENT: i32 = -2;
@@ -139,20 +139,20 @@ a directory is corrupt, or the flash is not formatted; formatting erases all dat
 the attribute does not exist; treat it as absent\0\
 the directory is not empty; remove its entries first\0\
 a name is longer than `name_max`; shorten it\0\
-the flash is full, and the open file keeps its old contents; close it, delete other files, then rewrite it from the start\0\
-the file would exceed `file_max`, and nothing was written; start a new file\0\
-an argument is invalid, or the flash was formatted with another geometry; check `block_size` and `block_count`\0\
+the flash is full, so the open file keeps its old contents; close the file, delete other files, then rewrite it from the start\0\
+the file would exceed `file_max`, so nothing was written; start a new file\0\
+an argument is invalid, or the flash was formatted with a different geometry; check `block_size` and `block_count`\0\
 the path is a directory; specify a file\0\
 a path component is not a directory; check the path\0\
-the file or directory already exists; use it or choose another name\0\
+the file or directory already exists; open the existing entry or choose another name\0\
 a buffer could not be allocated; close files, or configure static buffers\0\
 the file is not open in the required mode; check the open flags\0\
-the flash driver failed, and the file has either its old or its new contents; close it, remount, and read it back\0\
+the flash driver failed, and the file has either its old or its new contents; close the file, remount, and read it back\0\
 the file or directory does not exist; create it or check the path\0\
 the call succeeded; close or sync a file to make its changes durable\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 16] = [
-    0, 148, 197, 250, 295, 417, 493, 604, 644, 696, 764, 838, 902, 1016, 1082, 1151,
+    0, 148, 197, 250, 295, 422, 497, 612, 652, 704, 789, 863, 927, 1047, 1113, 1182,
 ];
 static NAME_SLOTS: [Slot; 17] = [
     Slot::new(31, 16, 2), Slot::new(138, 13, 9), Slot::new(95, 13, 6), Slot::new(179, 10, 12), Slot::new(0, 15, 0),

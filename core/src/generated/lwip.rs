@@ -21,19 +21,19 @@ pub const CONNECT: u16 = 2;
 /// Context: `tcp_write()` or `netconn_write_partly()` returned the code, and the caller retries only that call. It does not apply
 /// to `altcp_write()` over TLS, which can fail after it has accepted part of the data.
 pub const WRITE: u16 = 3;
-/// `ERR_ARG`: an argument is invalid for this call or state; check the arguments.
+/// `ERR_ARG`: an argument is invalid for this call or state; check the arguments and the state of the connection.
 pub const ERR_ARG: i32 = -16;
-/// `ERR_CLSD`: the peer closed the connection; close your side, reconnect, and verify any write.
+/// `ERR_CLSD`: the peer closed the connection; close your side, reconnect, and verify any write before retrying.
 pub const ERR_CLSD: i32 = -15;
-/// `ERR_RST`: the peer reset or refused the connection, and the PCB was freed; reconnect with a new PCB, and verify any write.
+/// `ERR_RST`: the peer reset or refused the connection, and the PCB was freed; reconnect with a new PCB, and verify any write before retrying.
 pub const ERR_RST: i32 = -14;
-/// `ERR_ABRT`: the connection was aborted after a timeout, a lack of memory or a lost interface address; reconnect with a new PCB, and verify any write.
+/// `ERR_ABRT`: the connection was aborted because of a timeout, a lack of memory or the loss of the interface address; reconnect with a new PCB, and verify any write before retrying.
 pub const ERR_ABRT: i32 = -13;
-/// `ERR_IF`: the network interface driver failed; check that the link is up, and verify any write.
+/// `ERR_IF`: the network interface driver failed; check that the link is up, and verify any write before retrying.
 pub const ERR_IF: i32 = -12;
 /// `ERR_CONN`: the connection is not open; connect, and verify any write before retrying.
 pub const ERR_CONN: i32 = -11;
-/// `ERR_ISCONN`: the PCB is already connected; use it or create a new one.
+/// `ERR_ISCONN`: the PCB is already connected; use the existing connection or create a new PCB.
 pub const ERR_ISCONN: i32 = -10;
 /// `ERR_ALREADY`: a connection attempt is already in progress; wait for its result.
 pub const ERR_ALREADY: i32 = -9;
@@ -47,11 +47,11 @@ pub const ERR_VAL: i32 = -6;
 pub const ERR_INPROGRESS: i32 = -5;
 /// `ERR_RTE`: there is no route to this address, but queued data may be sent later; wait for the link, and verify any write before retrying.
 pub const ERR_RTE: i32 = -4;
-/// `ERR_TIMEOUT`: the call timed out, but the connection is still open; read again, and verify any write before retrying it.
+/// `ERR_TIMEOUT`: the call timed out, but the connection is still open; read again, and verify any write before retrying.
 pub const ERR_TIMEOUT: i32 = -3;
-/// `ERR_BUF`: no buffer or local port is free; free some or raise `PBUF\_POOL\_SIZE`, and verify any write before retrying.
+/// `ERR_BUF`: no buffer or local port is free; release unused buffers or ports, or raise `PBUF\_POOL\_SIZE`, and verify any write before retrying.
 pub const ERR_BUF: i32 = -2;
-/// `ERR_MEM`: memory or the send buffer is full; retry a failed `tcp\_write()` from the sent callback, but verify a whole request before resending it.
+/// `ERR_MEM`: memory is exhausted or the send buffer is full; retry a failed `tcp\_write()` from the sent callback, but verify a whole request before resending it.
 pub const ERR_MEM: i32 = -1;
 /// `ERR_OK`: the call was accepted; after `tcp\_write()`, the sent callback reports what the peer acknowledged.
 pub const ERR_OK: i32 = 0;
@@ -189,39 +189,39 @@ static NAMES_AT: [u32; 30] = [
 ];
 static ALIASES: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
-an argument is invalid for this call or state; check the arguments\0\
-the peer closed the connection; close your side, reconnect, and verify any write\0\
-the network interface driver failed (lwIP 1); check that the link is up, and verify any write\0\
-the peer reset or refused the connection, and the PCB was freed; reconnect with a new PCB, and verify any write\0\
-an argument is invalid (lwIP 1); check the arguments\0\
+an argument is invalid for this call or state; check the arguments and the state of the connection\0\
+the peer closed the connection; close your side, reconnect, and verify any write before retrying\0\
+the network interface driver failed (lwIP 1); check that the link is up, and verify any write before retrying\0\
+the peer reset or refused the connection, and the PCB was freed; reconnect with a new PCB, and verify any write before retrying\0\
+an argument is invalid (lwIP 1); check the arguments against the lwIP documentation\0\
 the connection was refused; check the address and port, then reconnect with a new PCB\0\
-the connection was aborted after a timeout, a lack of memory or a lost interface address; reconnect with a new PCB, and verify any write\0\
+the connection was aborted because of a timeout, a lack of memory or the loss of the interface address; reconnect with a new PCB, and verify any write before retrying\0\
 the connection is not open (lwIP 1); connect, and verify any write before retrying\0\
-the peer did not respond, and nothing was sent; check the address and link, then reconnect with a new PCB\0\
-the network interface driver failed; check that the link is up, and verify any write\0\
-the peer closed the connection (lwIP 1); close your side, reconnect, and verify any write\0\
+the peer did not respond, so nothing was sent; check the address and link, then reconnect with a new PCB\0\
+the network interface driver failed; check that the link is up, and verify any write before retrying\0\
+the peer closed the connection (lwIP 1); close your side, reconnect, and verify any write before retrying\0\
 the connection is not open; connect, and verify any write before retrying\0\
-the peer reset the connection (lwIP 1); reconnect with a new PCB, and verify any write\0\
-the PCB is already connected; use it or create a new one\0\
-the connection was aborted (lwIP 1); reconnect with a new PCB, and verify any write\0\
+the peer reset the connection (lwIP 1); reconnect with a new PCB, and verify any write before retrying\0\
+the PCB is already connected; use the existing connection or create a new PCB\0\
+the connection was aborted (lwIP 1); reconnect with a new PCB, and verify any write before retrying\0\
 a connection attempt is already in progress; wait for its result\0\
-the PCB is already connected (lwIP 1); use it or create a new one\0\
+the PCB is already connected (lwIP 1); use the existing connection or create a new PCB\0\
 the port is in use, possibly by a recently closed PCB; wait or use another port\0\
 the call would block; retry the call when the connection is ready, but verify a request that was already sent before resending it\0\
-the send buffer is full, and this call queued nothing; retry it when the connection is writable\0\
+the send buffer is full, so this call queued no data; retry the call when the connection is writable\0\
 a value is invalid, or a host name has no address; check the arguments\0\
 a connection attempt or DNS query has started, which is not a failure; wait for its callback\0\
 there is no route to this address, but queued data may be sent later; wait for the link, and verify any write before retrying\0\
-there is no route to this address, and nothing was sent; wait until the link is up and has an address\0\
-the call timed out, but the connection is still open; read again, and verify any write before retrying it\0\
-no buffer or local port is free; free some or raise `PBUF_POOL_SIZE`, and verify any write before retrying\0\
-memory or the send buffer is full; retry a failed `tcp_write()` from the sent callback, but verify a whole request before resending it\0\
-memory or the send buffer is full, and this call queued nothing; retry it from the sent callback\0\
+there is no route to this address, so nothing was sent; wait until the link is up and has an address\0\
+the call timed out, but the connection is still open; read again, and verify any write before retrying\0\
+no buffer or local port is free; release unused buffers or ports, or raise `PBUF_POOL_SIZE`, and verify any write before retrying\0\
+memory is exhausted or the send buffer is full; retry a failed `tcp_write()` from the sent callback, but verify a whole request before resending it\0\
+memory is exhausted or the send buffer is full, so this call queued no data; retry the call from the sent callback\0\
 the call was accepted; after `tcp_write()`, the sent callback reports what the peer acknowledged\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 30] = [
-    0, 67, 148, 242, 354, 407, 493, 630, 713, 819, 904, 994, 1068, 1155, 1212, 1296, 1361, 1427, 1507, 1637, 1733,
-    1804, 1897, 2023, 2125, 2231, 2338, 2473, 2570, 2667,
+    0, 99, 196, 306, 434, 518, 604, 771, 854, 959, 1060, 1166, 1240, 1343, 1421, 1521, 1586, 1673, 1753, 1883, 1984,
+    2055, 2148, 2274, 2375, 2478, 2608, 2756, 2871, 2968,
 ];
 static NAME_SLOTS: [Slot; 19] = [
     Slot::new(159, 14, 18), Slot::new(8, 8, 1), Slot::new(264, 6, 28), Slot::new(228, 11, 24), Slot::new(75, 6, 9),

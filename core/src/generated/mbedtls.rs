@@ -24,9 +24,9 @@ use crate::table::generated::*;
 pub const NOT_SENT: u16 = 1;
 /// Context: the code came from mbedTLS 2.28 or earlier, where the number had a different meaning.
 pub const VERSION_2: u16 = 2;
-/// `MBEDTLS_ERR_SSL_HW_ACCEL_FAILED`: the TLS hardware accelerator failed, possibly in mid-record; reconnect, and verify any write.
+/// `MBEDTLS_ERR_SSL_HW_ACCEL_FAILED`: the TLS hardware accelerator failed, possibly in the middle of a record; reconnect, and verify any write before retrying.
 pub const ERR_SSL_HW_ACCEL_FAILED: i32 = -32640;
-/// `MBEDTLS_ERR_SSL_ALLOC_FAILED`: TLS ran out of memory, possibly while reading a response; free memory, reconnect, and verify any write.
+/// `MBEDTLS_ERR_SSL_ALLOC_FAILED`: TLS ran out of memory, possibly while reading a response; free up memory, reconnect, and verify any write before retrying.
 pub const ERR_SSL_ALLOC_FAILED: i32 = -32512;
 /// `MBEDTLS_ERR_SSL_CACHE_ENTRY_NOT_FOUND`: the session is not in the cache; continue with a full handshake.
 pub const ERR_SSL_CACHE_ENTRY_NOT_FOUND: i32 = -32384;
@@ -44,45 +44,45 @@ pub const ERR_SSL_RECEIVED_EARLY_DATA: i32 = -31744;
 pub const ERR_SSL_CANNOT_READ_EARLY_DATA: i32 = -31616;
 /// `MBEDTLS_ERR_SSL_RECEIVED_NEW_SESSION_TICKET`: a session ticket has arrived, which is not a failure; call the same function again, and keep the connection.
 pub const ERR_SSL_RECEIVED_NEW_SESSION_TICKET: i32 = -31488;
-/// `MBEDTLS_ERR_SSL_BAD_HS_CERTIFICATE_REQUEST`: the CertificateRequest message was malformed; check the server's library. No current release sends it.
+/// `MBEDTLS_ERR_SSL_BAD_HS_CERTIFICATE_REQUEST`: the CertificateRequest message was malformed; check the server's TLS library. No current release sends it.
 pub const ERR_SSL_BAD_HS_CERTIFICATE_REQUEST: i32 = -31360;
-/// `MBEDTLS_ERR_SSL_BAD_CERTIFICATE`: the peer's certificate could not be parsed; inspect it with `openssl s\_client`, and reissue it in a standard form.
+/// `MBEDTLS_ERR_SSL_BAD_CERTIFICATE`: the peer's certificate could not be parsed; inspect it with `openssl s\_client`, and reissue it in a standard format.
 pub const ERR_SSL_BAD_CERTIFICATE: i32 = -31232;
-/// `MBEDTLS_ERR_SSL_BAD_HS_SERVER_HELLO`: the ServerHello was malformed or selected something not offered; check that the port serves TLS, and which version. No current release sends it.
+/// `MBEDTLS_ERR_SSL_BAD_HS_SERVER_HELLO`: the ServerHello was malformed or selected an option that was not offered; check that the port serves TLS and which TLS version it uses. No current release sends it.
 pub const ERR_SSL_BAD_HS_SERVER_HELLO: i32 = -31104;
-/// `MBEDTLS_ERR_SSL_BAD_HS_CLIENT_HELLO`: the ClientHello was malformed; check the client's library, and that it uses TLS. No current release sends it.
+/// `MBEDTLS_ERR_SSL_BAD_HS_CLIENT_HELLO`: the ClientHello was malformed; check that the client is using TLS, and check its TLS library. No current release sends it.
 pub const ERR_SSL_BAD_HS_CLIENT_HELLO: i32 = -30976;
 /// `MBEDTLS_ERR_SSL_PEER_CLOSE_NOTIFY`: the peer closed the connection gracefully; reconnect, and check the outcome of any pending request.
 pub const ERR_SSL_PEER_CLOSE_NOTIFY: i32 = -30848;
-/// `MBEDTLS_ERR_SSL_UNRECOGNIZED_NAME`: the server does not recognize the host name; set the correct one with `mbedtls\_ssl\_set\_hostname`.
+/// `MBEDTLS_ERR_SSL_UNRECOGNIZED_NAME`: the server does not recognize the host name; set the correct name with `mbedtls\_ssl\_set\_hostname`.
 pub const ERR_SSL_UNRECOGNIZED_NAME: i32 = -30720;
-/// `MBEDTLS_ERR_SSL_FATAL_ALERT_MESSAGE`: the peer sent a fatal alert; look up its number from the debug log in `tls\_alert`, and verify any write.
+/// `MBEDTLS_ERR_SSL_FATAL_ALERT_MESSAGE`: the peer sent a fatal alert; find the alert number in the debug log and look it up in `tls\_alert`, and verify any write before retrying.
 pub const ERR_SSL_FATAL_ALERT_MESSAGE: i32 = -30592;
-/// `MBEDTLS_ERR_SSL_UNEXPECTED_MESSAGE`: an unexpected message arrived; reconnect, verify any write, and check both libraries if this persists.
+/// `MBEDTLS_ERR_SSL_UNEXPECTED_MESSAGE`: an unexpected message arrived; reconnect, check the TLS library on both sides if this persists, and verify any write before retrying.
 pub const ERR_SSL_UNEXPECTED_MESSAGE: i32 = -30464;
 /// `MBEDTLS_ERR_SSL_CA_CHAIN_REQUIRED`: no trusted CA certificates are configured; call `mbedtls\_ssl\_conf\_ca\_chain`.
 pub const ERR_SSL_CA_CHAIN_REQUIRED: i32 = -30336;
-/// `MBEDTLS_ERR_SSL_PRIVATE_KEY_REQUIRED`: the private key or pre-shared key is not set; configure it with the certificate.
+/// `MBEDTLS_ERR_SSL_PRIVATE_KEY_REQUIRED`: the private key or pre-shared key is not set; configure the key along with the certificate.
 pub const ERR_SSL_PRIVATE_KEY_REQUIRED: i32 = -30208;
-/// `MBEDTLS_ERR_SSL_NO_APPLICATION_PROTOCOL`: there is no common ALPN protocol; offer one that the peer supports.
+/// `MBEDTLS_ERR_SSL_NO_APPLICATION_PROTOCOL`: there is no common ALPN protocol; offer a protocol that the peer supports.
 pub const ERR_SSL_NO_APPLICATION_PROTOCOL: i32 = -30080;
-/// `MBEDTLS_ERR_SSL_UNSUPPORTED_EXTENSION`: the peer sent an unsolicited extension; check its TLS library.
+/// `MBEDTLS_ERR_SSL_UNSUPPORTED_EXTENSION`: the peer sent an unsolicited extension; check the peer's TLS library.
 pub const ERR_SSL_UNSUPPORTED_EXTENSION: i32 = -29952;
 /// `MBEDTLS_ERR_SSL_NO_CLIENT_CERTIFICATE`: the client sent no certificate, but the server requires one; configure a client certificate and key.
 pub const ERR_SSL_NO_CLIENT_CERTIFICATE: i32 = -29824;
 /// `MBEDTLS_ERR_SSL_NO_RNG`: no random generator is set; call `mbedtls\_ssl\_conf\_rng` before the handshake.
 pub const ERR_SSL_NO_RNG: i32 = -29696;
-/// `MBEDTLS_ERR_SSL_NO_CIPHER_CHOSEN`: there is no common cipher suite; compare both lists, and check the server's key type. No current release sends it.
+/// `MBEDTLS_ERR_SSL_NO_CIPHER_CHOSEN`: there is no common cipher suite; compare the client's and the server's cipher suites, and check the server's key type. No current release sends it.
 pub const ERR_SSL_NO_CIPHER_CHOSEN: i32 = -29568;
-/// `MBEDTLS_ERR_SSL_DECODE_ERROR`: a handshake message could not be parsed; check the peer's library, and that the port serves TLS.
+/// `MBEDTLS_ERR_SSL_DECODE_ERROR`: a handshake message could not be parsed; check that the port serves TLS, and check the peer's TLS library.
 pub const ERR_SSL_DECODE_ERROR: i32 = -29440;
-/// `MBEDTLS_ERR_SSL_CONN_EOF`: the connection ended without a close notification; reconnect, and verify any pending write.
+/// `MBEDTLS_ERR_SSL_CONN_EOF`: the connection ended without a close notification; reconnect, and verify any pending write before retrying.
 pub const ERR_SSL_CONN_EOF: i32 = -29312;
-/// `MBEDTLS_ERR_SSL_INVALID_RECORD`: an invalid TLS record arrived; reconnect, verify any write, and use a 16 KB input buffer if this persists.
+/// `MBEDTLS_ERR_SSL_INVALID_RECORD`: an invalid TLS record arrived; reconnect, use a 16 KB input buffer if this persists, and verify any write before retrying.
 pub const ERR_SSL_INVALID_RECORD: i32 = -29184;
-/// `MBEDTLS_ERR_SSL_INVALID_MAC`: a record was altered in transit, or the keys differ; reconnect, and verify any write.
+/// `MBEDTLS_ERR_SSL_INVALID_MAC`: a record was altered in transit, or the keys differ; reconnect, and verify any write before retrying.
 pub const ERR_SSL_INVALID_MAC: i32 = -29056;
-/// `MBEDTLS_ERR_SSL_BAD_INPUT_DATA`: a TLS function got an invalid argument or was called too early; check the arguments and call order.
+/// `MBEDTLS_ERR_SSL_BAD_INPUT_DATA`: a TLS function received an invalid argument or was called too early; check the arguments and call order.
 pub const ERR_SSL_BAD_INPUT_DATA: i32 = -28928;
 /// `MBEDTLS_ERR_SSL_FEATURE_UNAVAILABLE`: the library was built without this TLS feature; enable it in `mbedtls\_config.h`.
 pub const ERR_SSL_FEATURE_UNAVAILABLE: i32 = -28800;
@@ -90,73 +90,73 @@ pub const ERR_SSL_FEATURE_UNAVAILABLE: i32 = -28800;
 pub const ERR_SSL_CRYPTO_IN_PROGRESS: i32 = -28672;
 /// `MBEDTLS_ERR_SSL_HW_ACCEL_FALLTHROUGH`: the accelerator fell back to software for this record; no action is needed.
 pub const ERR_SSL_HW_ACCEL_FALLTHROUGH: i32 = -28544;
-/// `MBEDTLS_ERR_SSL_COMPRESSION_FAILED`: a record could not be compressed or decompressed; disable compression, and verify any write. No current release sends it.
+/// `MBEDTLS_ERR_SSL_COMPRESSION_FAILED`: a record could not be compressed or decompressed; disable compression, and verify any write before retrying. No current release sends it.
 pub const ERR_SSL_COMPRESSION_FAILED: i32 = -28416;
-/// `MBEDTLS_ERR_SSL_BAD_PROTOCOL_VERSION`: there is no common TLS version; enable one that both sides support.
+/// `MBEDTLS_ERR_SSL_BAD_PROTOCOL_VERSION`: there is no common TLS version; enable a version that both sides support.
 pub const ERR_SSL_BAD_PROTOCOL_VERSION: i32 = -28288;
-/// `MBEDTLS_ERR_SSL_HANDSHAKE_FAILURE`: there is no common cipher suite, curve or signature algorithm; compare both configurations.
+/// `MBEDTLS_ERR_SSL_HANDSHAKE_FAILURE`: there is no common cipher suite, curve or signature algorithm; compare the client and server configurations.
 pub const ERR_SSL_HANDSHAKE_FAILURE: i32 = -28160;
 /// `MBEDTLS_ERR_SSL_SESSION_TICKET_EXPIRED`: the session ticket has expired; continue with a full handshake.
 pub const ERR_SSL_SESSION_TICKET_EXPIRED: i32 = -28032;
-/// `MBEDTLS_ERR_SSL_PK_TYPE_MISMATCH`: the key type does not match the cipher suite; enable suites for that key, or use another key.
+/// `MBEDTLS_ERR_SSL_PK_TYPE_MISMATCH`: the key type does not match the cipher suite; enable cipher suites that support this key type, or use another key.
 pub const ERR_SSL_PK_TYPE_MISMATCH: i32 = -27904;
 /// `MBEDTLS_ERR_SSL_UNKNOWN_IDENTITY`: the PSK identity is unknown; fix the identity on the client.
 pub const ERR_SSL_UNKNOWN_IDENTITY: i32 = -27776;
-/// `MBEDTLS_ERR_SSL_INTERNAL_ERROR`: an internal TLS error occurred, often a lack of memory or a missing module; check the debug log, and verify any write.
+/// `MBEDTLS_ERR_SSL_INTERNAL_ERROR`: an internal TLS error occurred, often caused by a lack of memory or a missing module; check the debug log, and verify any write before retrying.
 pub const ERR_SSL_INTERNAL_ERROR: i32 = -27648;
-/// `MBEDTLS_ERR_SSL_COUNTER_WRAPPING`: the connection reached its record limit; reconnect, and verify any write.
+/// `MBEDTLS_ERR_SSL_COUNTER_WRAPPING`: the connection reached its record limit; reconnect, and verify any write before retrying.
 pub const ERR_SSL_COUNTER_WRAPPING: i32 = -27520;
-/// `MBEDTLS_ERR_SSL_WAITING_SERVER_HELLO_RENEGO`: an internal code for a record received during renegotiation leaked; report the bug.
+/// `MBEDTLS_ERR_SSL_WAITING_SERVER_HELLO_RENEGO`: an internal code for a record received during renegotiation was returned to the application; report the bug.
 pub const ERR_SSL_WAITING_SERVER_HELLO_RENEGO: i32 = -27392;
 /// `MBEDTLS_ERR_SSL_HELLO_VERIFY_REQUIRED`: DTLS requires the client to verify its address; reset the context and wait for the next ClientHello.
 pub const ERR_SSL_HELLO_VERIFY_REQUIRED: i32 = -27264;
-/// `MBEDTLS_ERR_SSL_BUFFER_TOO_SMALL`: a message does not fit in the TLS buffer; raise the content lengths, or send fewer certificates.
+/// `MBEDTLS_ERR_SSL_BUFFER_TOO_SMALL`: a message does not fit in the TLS buffer; increase the maximum content length settings, or send fewer certificates.
 pub const ERR_SSL_BUFFER_TOO_SMALL: i32 = -27136;
 /// `MBEDTLS_ERR_SSL_NO_USABLE_CIPHERSUITE`: no common cipher suite is usable, possibly for lack of a suitable certificate; check the debug log. No current release sends it.
 pub const ERR_SSL_NO_USABLE_CIPHERSUITE: i32 = -27008;
 /// `MBEDTLS_ERR_SSL_WANT_READ`: no data has arrived yet, which is not a failure; call the same function again when the socket is readable.
 pub const ERR_SSL_WANT_READ: i32 = -26880;
-/// `MBEDTLS_ERR_SSL_WANT_WRITE`: the socket accepts no more data now, which is not a failure; call again with the same arguments when it is writable.
+/// `MBEDTLS_ERR_SSL_WANT_WRITE`: the socket cannot accept more data right now, which is not a failure; call the function again with the same arguments when the socket is writable.
 pub const ERR_SSL_WANT_WRITE: i32 = -26752;
 /// `MBEDTLS_ERR_SSL_TIMEOUT`: the read timed out; if a response was expected, reconnect and verify any write, and otherwise read again.
 pub const ERR_SSL_TIMEOUT: i32 = -26624;
-/// `MBEDTLS_ERR_SSL_CLIENT_RECONNECT`: the DTLS client reconnected from the same port; treat it as a new connection, reauthenticate it, and verify any write.
+/// `MBEDTLS_ERR_SSL_CLIENT_RECONNECT`: the DTLS client reconnected from the same port; treat it as a new connection, reauthenticate it, and verify any write before retrying.
 pub const ERR_SSL_CLIENT_RECONNECT: i32 = -26496;
-/// `MBEDTLS_ERR_SSL_UNEXPECTED_RECORD`: an internal code for a discarded, unexpected record leaked; report the bug.
+/// `MBEDTLS_ERR_SSL_UNEXPECTED_RECORD`: an internal code for a discarded, unexpected record was returned to the application; report the bug.
 pub const ERR_SSL_UNEXPECTED_RECORD: i32 = -26368;
 /// `MBEDTLS_ERR_SSL_NON_FATAL`: a non-fatal alert arrived; no action is needed.
 pub const ERR_SSL_NON_FATAL: i32 = -26240;
-/// `MBEDTLS_ERR_SSL_ILLEGAL_PARAMETER`: a handshake field is inconsistent with the others; check the peer's library.
+/// `MBEDTLS_ERR_SSL_ILLEGAL_PARAMETER`: a handshake field is inconsistent with the others; check the peer's TLS library.
 pub const ERR_SSL_ILLEGAL_PARAMETER: i32 = -26112;
 /// `MBEDTLS_ERR_SSL_CONTINUE_PROCESSING`: the library has more messages to process; call the same function again.
 pub const ERR_SSL_CONTINUE_PROCESSING: i32 = -25984;
-/// `MBEDTLS_ERR_SSL_ASYNC_IN_PROGRESS`: an asynchronous private key operation is still running; call the same function again when it is done.
+/// `MBEDTLS_ERR_SSL_ASYNC_IN_PROGRESS`: an asynchronous private key operation is still running; call the same function again when the operation has finished.
 pub const ERR_SSL_ASYNC_IN_PROGRESS: i32 = -25856;
-/// `MBEDTLS_ERR_SSL_EARLY_MESSAGE`: an internal code for a buffered, early DTLS message leaked; report the bug.
+/// `MBEDTLS_ERR_SSL_EARLY_MESSAGE`: an internal code for a DTLS message that arrived early and was buffered was returned to the application; report the bug.
 pub const ERR_SSL_EARLY_MESSAGE: i32 = -25728;
-/// `MBEDTLS_ERR_CIPHER_HW_ACCEL_FAILED`: the cipher accelerator failed; reset it, and verify any write. No current release sends it.
+/// `MBEDTLS_ERR_CIPHER_HW_ACCEL_FAILED`: the cipher accelerator failed; reset the accelerator, and verify any write before retrying. No current release sends it.
 pub const ERR_CIPHER_HW_ACCEL_FAILED: i32 = -25600;
 /// `MBEDTLS_ERR_CIPHER_INVALID_CONTEXT`: the cipher context is uninitialized or was freed; set it up first.
 pub const ERR_CIPHER_INVALID_CONTEXT: i32 = -25472;
 /// `MBEDTLS_ERR_CIPHER_AUTH_FAILED`: the authentication tag does not match; check the key, nonce and data.
 pub const ERR_CIPHER_AUTH_FAILED: i32 = -25344;
-/// `MBEDTLS_ERR_CIPHER_FULL_BLOCK_EXPECTED`: the ciphertext is not a whole number of blocks; pass all of it.
+/// `MBEDTLS_ERR_CIPHER_FULL_BLOCK_EXPECTED`: the ciphertext is not a whole number of blocks; pass the complete ciphertext.
 pub const ERR_CIPHER_FULL_BLOCK_EXPECTED: i32 = -25216;
 /// `MBEDTLS_ERR_CIPHER_INVALID_PADDING`: the decrypted data has invalid padding; check the key and the data.
 pub const ERR_CIPHER_INVALID_PADDING: i32 = -25088;
-/// `MBEDTLS_ERR_CIPHER_ALLOC_FAILED`: a cipher ran out of memory; free some.
+/// `MBEDTLS_ERR_CIPHER_ALLOC_FAILED`: a cipher ran out of memory; free up memory.
 pub const ERR_CIPHER_ALLOC_FAILED: i32 = -24960;
-/// `MBEDTLS_ERR_CIPHER_BAD_INPUT_DATA`: a cipher got an invalid argument; check the call.
+/// `MBEDTLS_ERR_CIPHER_BAD_INPUT_DATA`: an invalid argument was passed to a cipher; check the arguments against the API documentation.
 pub const ERR_CIPHER_BAD_INPUT_DATA: i32 = -24832;
-/// `MBEDTLS_ERR_CIPHER_FEATURE_UNAVAILABLE`: this cipher is not in the build; enable it in the library configuration.
+/// `MBEDTLS_ERR_CIPHER_FEATURE_UNAVAILABLE`: this cipher is not included in this build; enable it in the library configuration.
 pub const ERR_CIPHER_FEATURE_UNAVAILABLE: i32 = -24704;
 /// `MBEDTLS_ERR_SSL_UNEXPECTED_CID`: a DTLS record has an unexpected connection ID; compare the IDs on both sides.
 pub const ERR_SSL_UNEXPECTED_CID: i32 = -24576;
-/// `MBEDTLS_ERR_HKDF_BAD_INPUT_DATA`: HKDF got an invalid argument; check the lengths.
+/// `MBEDTLS_ERR_HKDF_BAD_INPUT_DATA`: an invalid argument was passed to HKDF; check the length arguments.
 pub const ERR_HKDF_BAD_INPUT_DATA: i32 = -24448;
-/// `MBEDTLS_ERR_SSL_VERSION_MISMATCH`: the saved session is from another library version or build; discard it and do a full handshake.
+/// `MBEDTLS_ERR_SSL_VERSION_MISMATCH`: the saved session is from another library version or build; discard it and perform a full handshake.
 pub const ERR_SSL_VERSION_MISMATCH: i32 = -24320;
-/// `MBEDTLS_ERR_SSL_BAD_CONFIG`: the TLS configuration is inconsistent; check it, starting with the version range.
+/// `MBEDTLS_ERR_SSL_BAD_CONFIG`: the TLS configuration is inconsistent; review the settings, starting with the version range.
 pub const ERR_SSL_BAD_CONFIG: i32 = -24192;
 /// `MBEDTLS_ERR_SSL_CERTIFICATE_VERIFICATION_WITHOUT_HOSTNAME`: no host name was set for certificate verification; call `mbedtls\_ssl\_set\_hostname` before the handshake.
 pub const ERR_SSL_CERTIFICATE_VERIFICATION_WITHOUT_HOSTNAME: i32 = -23936;
@@ -164,11 +164,11 @@ pub const ERR_SSL_CERTIFICATE_VERIFICATION_WITHOUT_HOSTNAME: i32 = -23936;
 pub const ERR_PKCS7_CERT_DATE_INVALID: i32 = -22656;
 /// `MBEDTLS_ERR_PKCS7_VERIFY_FAIL`: the PKCS #7 signature does not match; check the signer's certificate and the data.
 pub const ERR_PKCS7_VERIFY_FAIL: i32 = -22528;
-/// `MBEDTLS_ERR_PKCS7_ALLOC_FAILED`: PKCS #7 parsing ran out of memory; free some, then retry.
+/// `MBEDTLS_ERR_PKCS7_ALLOC_FAILED`: PKCS #7 parsing ran out of memory; free up memory, then retry.
 pub const ERR_PKCS7_ALLOC_FAILED: i32 = -22400;
-/// `MBEDTLS_ERR_PKCS7_BAD_INPUT_DATA`: a PKCS #7 function got an invalid argument; check the call.
+/// `MBEDTLS_ERR_PKCS7_BAD_INPUT_DATA`: an invalid argument was passed to a PKCS #7 function; check the arguments against the API documentation.
 pub const ERR_PKCS7_BAD_INPUT_DATA: i32 = -22272;
-/// `MBEDTLS_ERR_PKCS7_INVALID_SIGNER_INFO`: the PKCS #7 signer info is invalid; sign the message again in a standard form.
+/// `MBEDTLS_ERR_PKCS7_INVALID_SIGNER_INFO`: the PKCS #7 signer info is invalid; sign the message again in a standard format.
 pub const ERR_PKCS7_INVALID_SIGNER_INFO: i32 = -22144;
 /// `MBEDTLS_ERR_PKCS7_INVALID_SIGNATURE`: the PKCS #7 signature could not be parsed; sign the message again.
 pub const ERR_PKCS7_INVALID_SIGNATURE: i32 = -22016;
@@ -180,29 +180,29 @@ pub const ERR_PKCS7_INVALID_ALG: i32 = -21760;
 pub const ERR_PKCS7_INVALID_CONTENT_INFO: i32 = -21632;
 /// `MBEDTLS_ERR_PKCS7_INVALID_VERSION`: the PKCS #7 version is invalid; recreate the message as version 1.
 pub const ERR_PKCS7_INVALID_VERSION: i32 = -21504;
-/// `MBEDTLS_ERR_PKCS7_FEATURE_UNAVAILABLE`: only plain signed data is supported in PKCS #7; sign without encryption.
+/// `MBEDTLS_ERR_PKCS7_FEATURE_UNAVAILABLE`: only unencrypted PKCS #7 signed data is supported; sign the message without encryption.
 pub const ERR_PKCS7_FEATURE_UNAVAILABLE: i32 = -21376;
 /// `MBEDTLS_ERR_PKCS7_INVALID_FORMAT`: the message is not valid PKCS #7; convert it to DER.
 pub const ERR_PKCS7_INVALID_FORMAT: i32 = -21248;
-/// `MBEDTLS_ERR_MD_HW_ACCEL_FAILED`: the hash accelerator failed; reset it, and verify any write. No current release sends it.
+/// `MBEDTLS_ERR_MD_HW_ACCEL_FAILED`: the hash accelerator failed; reset the accelerator, and verify any write before retrying. No current release sends it.
 pub const ERR_MD_HW_ACCEL_FAILED: i32 = -21120;
 /// `MBEDTLS_ERR_MD_FILE_IO_ERROR`: the file to hash could not be read; check its path and permissions.
 pub const ERR_MD_FILE_IO_ERROR: i32 = -20992;
-/// `MBEDTLS_ERR_MD_ALLOC_FAILED`: a hash ran out of memory; free some.
+/// `MBEDTLS_ERR_MD_ALLOC_FAILED`: a hash operation ran out of memory; free up memory.
 pub const ERR_MD_ALLOC_FAILED: i32 = -20864;
-/// `MBEDTLS_ERR_MD_BAD_INPUT_DATA`: a hash got an invalid argument; check the call.
+/// `MBEDTLS_ERR_MD_BAD_INPUT_DATA`: an invalid argument was passed to a hash function; check the arguments against the API documentation.
 pub const ERR_MD_BAD_INPUT_DATA: i32 = -20736;
-/// `MBEDTLS_ERR_MD_FEATURE_UNAVAILABLE`: this hash is not in the build; enable it in the library configuration.
+/// `MBEDTLS_ERR_MD_FEATURE_UNAVAILABLE`: this hash algorithm is not included in this build; enable it in the library configuration.
 pub const ERR_MD_FEATURE_UNAVAILABLE: i32 = -20608;
-/// `MBEDTLS_ERR_ECP_BAD_INPUT_DATA`: an elliptic curve function got an invalid argument; check the call.
+/// `MBEDTLS_ERR_ECP_BAD_INPUT_DATA`: an invalid argument was passed to an elliptic curve function; check the arguments against the API documentation.
 pub const ERR_ECP_BAD_INPUT_DATA: i32 = -20352;
-/// `MBEDTLS_ERR_ECP_BUFFER_TOO_SMALL`: the buffer for a curve point is too small; enlarge it.
+/// `MBEDTLS_ERR_ECP_BUFFER_TOO_SMALL`: the buffer for a curve point is too small; use a larger buffer.
 pub const ERR_ECP_BUFFER_TOO_SMALL: i32 = -20224;
-/// `MBEDTLS_ERR_ECP_FEATURE_UNAVAILABLE`: this curve is not in the build; enable it, or use a key on another curve.
+/// `MBEDTLS_ERR_ECP_FEATURE_UNAVAILABLE`: this curve is not included in this build; enable it, or use a key on another curve.
 pub const ERR_ECP_FEATURE_UNAVAILABLE: i32 = -20096;
 /// `MBEDTLS_ERR_ECP_VERIFY_FAILED`: the elliptic curve signature does not match; check the key and the data.
 pub const ERR_ECP_VERIFY_FAILED: i32 = -19968;
-/// `MBEDTLS_ERR_ECP_ALLOC_FAILED`: an elliptic curve operation ran out of memory; free some.
+/// `MBEDTLS_ERR_ECP_ALLOC_FAILED`: an elliptic curve operation ran out of memory; free up memory.
 pub const ERR_ECP_ALLOC_FAILED: i32 = -19840;
 /// `MBEDTLS_ERR_ECP_RANDOM_FAILED`: a random key could not be generated; check the random generator and its seed.
 pub const ERR_ECP_RANDOM_FAILED: i32 = -19712;
@@ -210,45 +210,45 @@ pub const ERR_ECP_RANDOM_FAILED: i32 = -19712;
 pub const ERR_ECP_INVALID_KEY: i32 = -19584;
 /// `MBEDTLS_ERR_ECP_SIG_LEN_MISMATCH`: a valid elliptic curve signature has trailing bytes; pass its exact length.
 pub const ERR_ECP_SIG_LEN_MISMATCH: i32 = -19456;
-/// `MBEDTLS_ERR_ECP_HW_ACCEL_FAILED`: the elliptic curve accelerator failed; reset it, and verify any write. No current release sends it.
+/// `MBEDTLS_ERR_ECP_HW_ACCEL_FAILED`: the elliptic curve accelerator failed; reset the accelerator, and verify any write before retrying. No current release sends it.
 pub const ERR_ECP_HW_ACCEL_FAILED: i32 = -19328;
-/// `MBEDTLS_ERR_ECP_IN_PROGRESS`: a restartable elliptic curve operation is still running; call again with the same arguments.
+/// `MBEDTLS_ERR_ECP_IN_PROGRESS`: a restartable elliptic curve operation is still running; call the function again with the same arguments.
 pub const ERR_ECP_IN_PROGRESS: i32 = -19200;
-/// `MBEDTLS_ERR_RSA_HW_ACCEL_FAILED`: the RSA accelerator failed; reset it, and verify any write. No current release sends it.
+/// `MBEDTLS_ERR_RSA_HW_ACCEL_FAILED`: the RSA accelerator failed; reset the accelerator, and verify any write before retrying. No current release sends it.
 pub const ERR_RSA_HW_ACCEL_FAILED: i32 = -17792;
 /// `MBEDTLS_ERR_RSA_UNSUPPORTED_OPERATION`: this RSA implementation does not support the operation; use another operation or key. No current release sends it.
 pub const ERR_RSA_UNSUPPORTED_OPERATION: i32 = -17664;
 /// `MBEDTLS_ERR_RSA_RNG_FAILED`: RSA could not get random bytes; check the random generator and its seed.
 pub const ERR_RSA_RNG_FAILED: i32 = -17536;
-/// `MBEDTLS_ERR_RSA_OUTPUT_TOO_LARGE`: the RSA output buffer is too small; enlarge it to the key size.
+/// `MBEDTLS_ERR_RSA_OUTPUT_TOO_LARGE`: the RSA output buffer is too small; use a buffer at least as large as the key.
 pub const ERR_RSA_OUTPUT_TOO_LARGE: i32 = -17408;
 /// `MBEDTLS_ERR_RSA_VERIFY_FAILED`: the RSA signature does not match; check the key and the data.
 pub const ERR_RSA_VERIFY_FAILED: i32 = -17280;
-/// `MBEDTLS_ERR_RSA_PRIVATE_FAILED`: an RSA private key operation failed, usually for lack of memory; free some, and verify any write.
+/// `MBEDTLS_ERR_RSA_PRIVATE_FAILED`: an RSA private key operation failed, usually for lack of memory; free up memory, and verify any write before retrying.
 pub const ERR_RSA_PRIVATE_FAILED: i32 = -17152;
-/// `MBEDTLS_ERR_RSA_PUBLIC_FAILED`: an RSA public key operation failed, usually for lack of memory; free some, and verify any write.
+/// `MBEDTLS_ERR_RSA_PUBLIC_FAILED`: an RSA public key operation failed, usually for lack of memory; free up memory, and verify any write before retrying.
 pub const ERR_RSA_PUBLIC_FAILED: i32 = -17024;
 /// `MBEDTLS_ERR_RSA_KEY_CHECK_FAILED`: the RSA key is inconsistent, or the key pair does not match; use a valid key.
 pub const ERR_RSA_KEY_CHECK_FAILED: i32 = -16896;
-/// `MBEDTLS_ERR_RSA_KEY_GEN_FAILED`: RSA key generation failed; check free memory and the random generator.
+/// `MBEDTLS_ERR_RSA_KEY_GEN_FAILED`: RSA key generation failed; check the available memory and the random generator.
 pub const ERR_RSA_KEY_GEN_FAILED: i32 = -16768;
 /// `MBEDTLS_ERR_RSA_INVALID_PADDING`: the RSA padding is invalid; check the key, and use the same padding on both sides.
 pub const ERR_RSA_INVALID_PADDING: i32 = -16640;
-/// `MBEDTLS_ERR_RSA_BAD_INPUT_DATA`: RSA got an invalid argument; check the call and the data size.
+/// `MBEDTLS_ERR_RSA_BAD_INPUT_DATA`: an invalid argument was passed to an RSA function; check the arguments and the data size.
 pub const ERR_RSA_BAD_INPUT_DATA: i32 = -16512;
-/// `MBEDTLS_ERR_PK_ALLOC_FAILED`: a key could not be allocated; free memory.
+/// `MBEDTLS_ERR_PK_ALLOC_FAILED`: a key could not be allocated; free up memory.
 pub const ERR_PK_ALLOC_FAILED: i32 = -16256;
 /// `MBEDTLS_ERR_PK_TYPE_MISMATCH`: the key type does not match the operation; use a suitable key.
 pub const ERR_PK_TYPE_MISMATCH: i32 = -16128;
-/// `MBEDTLS_ERR_PK_BAD_INPUT_DATA`: a key function got an invalid argument; check the call.
+/// `MBEDTLS_ERR_PK_BAD_INPUT_DATA`: an invalid argument was passed to a key function; check the arguments against the API documentation.
 pub const ERR_PK_BAD_INPUT_DATA: i32 = -16000;
 /// `MBEDTLS_ERR_PK_FILE_IO_ERROR`: the key file could not be read; check its path and permissions.
 pub const ERR_PK_FILE_IO_ERROR: i32 = -15872;
 /// `MBEDTLS_ERR_PK_KEY_INVALID_VERSION`: the key format version is not supported; convert the key with `openssl pkey`.
 pub const ERR_PK_KEY_INVALID_VERSION: i32 = -15744;
-/// `MBEDTLS_ERR_PK_KEY_INVALID_FORMAT`: the private key could not be parsed; pass all of it, and for PEM include the final NUL in the length.
+/// `MBEDTLS_ERR_PK_KEY_INVALID_FORMAT`: the private key could not be parsed; pass the complete key and, for PEM, include the final NUL in the length.
 pub const ERR_PK_KEY_INVALID_FORMAT: i32 = -15616;
-/// `MBEDTLS_ERR_PK_UNKNOWN_PK_ALG`: the key algorithm is unknown or not in the build; use an RSA or EC key, or enable the algorithm.
+/// `MBEDTLS_ERR_PK_UNKNOWN_PK_ALG`: the key algorithm is unknown or not included in this build; use an RSA or EC key, or enable the algorithm.
 pub const ERR_PK_UNKNOWN_PK_ALG: i32 = -15488;
 /// `MBEDTLS_ERR_PK_PASSWORD_REQUIRED`: the private key is encrypted; supply its password.
 pub const ERR_PK_PASSWORD_REQUIRED: i32 = -15360;
@@ -258,95 +258,95 @@ pub const ERR_PK_PASSWORD_MISMATCH: i32 = -15232;
 pub const ERR_PK_INVALID_PUBKEY: i32 = -15104;
 /// `MBEDTLS_ERR_PK_INVALID_ALG`: the key's algorithm field is invalid; regenerate the key.
 pub const ERR_PK_INVALID_ALG: i32 = -14976;
-/// `MBEDTLS_ERR_PK_UNKNOWN_NAMED_CURVE`: the key's curve is unknown or not in the build; use a P-256 key, or enable the curve.
+/// `MBEDTLS_ERR_PK_UNKNOWN_NAMED_CURVE`: the key's curve is unknown or not included in this build; use a P-256 key, or enable the curve.
 pub const ERR_PK_UNKNOWN_NAMED_CURVE: i32 = -14848;
-/// `MBEDTLS_ERR_PK_FEATURE_UNAVAILABLE`: this key type is not in the build; enable it in the library configuration.
+/// `MBEDTLS_ERR_PK_FEATURE_UNAVAILABLE`: this key type is not included in this build; enable it in the library configuration.
 pub const ERR_PK_FEATURE_UNAVAILABLE: i32 = -14720;
 /// `MBEDTLS_ERR_PK_SIG_LEN_MISMATCH`: a valid signature has trailing bytes; pass its exact length.
 pub const ERR_PK_SIG_LEN_MISMATCH: i32 = -14592;
-/// `MBEDTLS_ERR_PK_BUFFER_TOO_SMALL`: the buffer for a signature or key is too small; enlarge it.
+/// `MBEDTLS_ERR_PK_BUFFER_TOO_SMALL`: the buffer for a signature or key is too small; use a larger buffer.
 pub const ERR_PK_BUFFER_TOO_SMALL: i32 = -14464;
-/// `MBEDTLS_ERR_DHM_SET_GROUP_FAILED`: the Diffie-Hellman group could not be set; free memory, then reconnect.
+/// `MBEDTLS_ERR_DHM_SET_GROUP_FAILED`: the Diffie-Hellman group could not be set; free up memory, then reconnect.
 pub const ERR_DHM_SET_GROUP_FAILED: i32 = -13696;
-/// `MBEDTLS_ERR_DHM_HW_ACCEL_FAILED`: the Diffie-Hellman accelerator failed; reset it, then reconnect. No current release sends it.
+/// `MBEDTLS_ERR_DHM_HW_ACCEL_FAILED`: the Diffie-Hellman accelerator failed; reset the accelerator, then reconnect. No current release sends it.
 pub const ERR_DHM_HW_ACCEL_FAILED: i32 = -13568;
 /// `MBEDTLS_ERR_DHM_FILE_IO_ERROR`: the Diffie-Hellman parameter file could not be read; check its path and permissions.
 pub const ERR_DHM_FILE_IO_ERROR: i32 = -13440;
-/// `MBEDTLS_ERR_DHM_ALLOC_FAILED`: Diffie-Hellman ran out of memory; free some, then reconnect.
+/// `MBEDTLS_ERR_DHM_ALLOC_FAILED`: Diffie-Hellman ran out of memory; free up memory, then reconnect.
 pub const ERR_DHM_ALLOC_FAILED: i32 = -13312;
 /// `MBEDTLS_ERR_DHM_INVALID_FORMAT`: the Diffie-Hellman parameters could not be parsed; regenerate them.
 pub const ERR_DHM_INVALID_FORMAT: i32 = -13184;
-/// `MBEDTLS_ERR_DHM_CALC_SECRET_FAILED`: the Diffie-Hellman secret could not be calculated; check free memory, then reconnect.
+/// `MBEDTLS_ERR_DHM_CALC_SECRET_FAILED`: the Diffie-Hellman secret could not be calculated; check the available memory, then reconnect.
 pub const ERR_DHM_CALC_SECRET_FAILED: i32 = -13056;
-/// `MBEDTLS_ERR_DHM_MAKE_PUBLIC_FAILED`: the Diffie-Hellman public value could not be generated; check free memory and the random generator.
+/// `MBEDTLS_ERR_DHM_MAKE_PUBLIC_FAILED`: the Diffie-Hellman public value could not be generated; check the available memory and the random generator.
 pub const ERR_DHM_MAKE_PUBLIC_FAILED: i32 = -12928;
-/// `MBEDTLS_ERR_DHM_READ_PUBLIC_FAILED`: the peer's Diffie-Hellman value could not be parsed; check its library.
+/// `MBEDTLS_ERR_DHM_READ_PUBLIC_FAILED`: the peer's Diffie-Hellman value could not be parsed; check the peer's TLS library.
 pub const ERR_DHM_READ_PUBLIC_FAILED: i32 = -12800;
-/// `MBEDTLS_ERR_DHM_MAKE_PARAMS_FAILED`: the Diffie-Hellman parameters could not be generated; check free memory and the random generator.
+/// `MBEDTLS_ERR_DHM_MAKE_PARAMS_FAILED`: the Diffie-Hellman parameters could not be generated; check the available memory and the random generator.
 pub const ERR_DHM_MAKE_PARAMS_FAILED: i32 = -12672;
-/// `MBEDTLS_ERR_DHM_READ_PARAMS_FAILED`: the server's Diffie-Hellman parameters could not be parsed; check its library, or use an elliptic curve.
+/// `MBEDTLS_ERR_DHM_READ_PARAMS_FAILED`: the server's Diffie-Hellman parameters could not be parsed; check the server's TLS library, or use elliptic curve key exchange.
 pub const ERR_DHM_READ_PARAMS_FAILED: i32 = -12544;
-/// `MBEDTLS_ERR_DHM_BAD_INPUT_DATA`: Diffie-Hellman got an invalid argument; check the call.
+/// `MBEDTLS_ERR_DHM_BAD_INPUT_DATA`: an invalid argument was passed to Diffie-Hellman; check the arguments against the API documentation.
 pub const ERR_DHM_BAD_INPUT_DATA: i32 = -12416;
-/// `MBEDTLS_ERR_X509_FATAL_ERROR`: certificate verification was aborted, as when the chain is too long; shorten the chain, or check the verify callback.
+/// `MBEDTLS_ERR_X509_FATAL_ERROR`: certificate verification was aborted, for example because the chain is too long; shorten the chain, or check the verify callback.
 pub const ERR_X509_FATAL_ERROR: i32 = -12288;
-/// `MBEDTLS_ERR_PKCS5_BAD_INPUT_DATA`: a PKCS #5 function got an invalid argument; check the call.
+/// `MBEDTLS_ERR_PKCS5_BAD_INPUT_DATA`: an invalid argument was passed to a PKCS #5 function; check the arguments against the API documentation.
 pub const ERR_PKCS5_BAD_INPUT_DATA: i32 = -12160;
-/// `MBEDTLS_ERR_PKCS5_INVALID_FORMAT`: the key's PKCS #5 encryption data is invalid; re-encrypt it with `openssl pkcs8`.
+/// `MBEDTLS_ERR_PKCS5_INVALID_FORMAT`: the key's PKCS #5 encryption data is invalid; re-encrypt the key with `openssl pkcs8`.
 pub const ERR_PKCS5_INVALID_FORMAT: i32 = -12032;
-/// `MBEDTLS_ERR_PKCS5_FEATURE_UNAVAILABLE`: the key's encryption cipher or hash is not in the build; enable it, or re-encrypt the key.
+/// `MBEDTLS_ERR_PKCS5_FEATURE_UNAVAILABLE`: the key's encryption cipher or hash is not included in this build; enable it, or re-encrypt the key.
 pub const ERR_PKCS5_FEATURE_UNAVAILABLE: i32 = -11904;
 /// `MBEDTLS_ERR_PKCS5_PASSWORD_MISMATCH`: PKCS #5 decryption failed; check the password.
 pub const ERR_PKCS5_PASSWORD_MISMATCH: i32 = -11776;
-/// `MBEDTLS_ERR_X509_BUFFER_TOO_SMALL`: the buffer for a name or certificate is too small; enlarge it.
+/// `MBEDTLS_ERR_X509_BUFFER_TOO_SMALL`: the buffer for a name or certificate is too small; use a larger buffer.
 pub const ERR_X509_BUFFER_TOO_SMALL: i32 = -10624;
 /// `MBEDTLS_ERR_X509_FILE_IO_ERROR`: the certificate file could not be read; check its path and permissions.
 pub const ERR_X509_FILE_IO_ERROR: i32 = -10496;
-/// `MBEDTLS_ERR_X509_ALLOC_FAILED`: a certificate could not be allocated; free memory, or trust fewer certificates.
+/// `MBEDTLS_ERR_X509_ALLOC_FAILED`: a certificate could not be allocated; free up memory, or trust fewer certificates.
 pub const ERR_X509_ALLOC_FAILED: i32 = -10368;
-/// `MBEDTLS_ERR_X509_BAD_INPUT_DATA`: an X.509 function got an invalid argument; check the call.
+/// `MBEDTLS_ERR_X509_BAD_INPUT_DATA`: an invalid argument was passed to an X.509 function; check the arguments against the API documentation.
 pub const ERR_X509_BAD_INPUT_DATA: i32 = -10240;
 /// `MBEDTLS_ERR_X509_CERT_UNKNOWN_FORMAT`: the certificate is neither PEM nor DER; check that the file is correct and complete.
 pub const ERR_X509_CERT_UNKNOWN_FORMAT: i32 = -10112;
-/// `MBEDTLS_ERR_X509_CERT_VERIFY_FAILED`: the peer's certificate failed verification; set the device clock, install the server's root CA, and connect using the name in the certificate.
+/// `MBEDTLS_ERR_X509_CERT_VERIFY_FAILED`: the peer's certificate failed verification; set the device clock, install the server's root CA, and connect using a host name listed in the certificate.
 pub const ERR_X509_CERT_VERIFY_FAILED: i32 = -9984;
-/// `MBEDTLS_ERR_X509_SIG_MISMATCH`: the certificate's signature algorithms do not match; reissue it.
+/// `MBEDTLS_ERR_X509_SIG_MISMATCH`: the certificate's signature algorithms do not match; reissue the certificate.
 pub const ERR_X509_SIG_MISMATCH: i32 = -9856;
-/// `MBEDTLS_ERR_X509_UNKNOWN_SIG_ALG`: the certificate's signature algorithm is not in the build; enable it, or have the certificate signed with SHA-256.
+/// `MBEDTLS_ERR_X509_UNKNOWN_SIG_ALG`: the certificate's signature algorithm is not included in this build; enable it, or have the certificate signed with SHA-256.
 pub const ERR_X509_UNKNOWN_SIG_ALG: i32 = -9728;
-/// `MBEDTLS_ERR_X509_UNKNOWN_VERSION`: the certificate version is unknown; reissue it as version 3.
+/// `MBEDTLS_ERR_X509_UNKNOWN_VERSION`: the certificate version is unknown; reissue the certificate as version 3.
 pub const ERR_X509_UNKNOWN_VERSION: i32 = -9600;
 /// `MBEDTLS_ERR_X509_INVALID_EXTENSIONS`: a certificate extension is invalid; see the low-level code for details, and reissue the certificate.
 pub const ERR_X509_INVALID_EXTENSIONS: i32 = -9472;
 /// `MBEDTLS_ERR_X509_INVALID_SIGNATURE`: the certificate's signature field is invalid; reissue the certificate.
 pub const ERR_X509_INVALID_SIGNATURE: i32 = -9344;
-/// `MBEDTLS_ERR_X509_INVALID_DATE`: a date in the certificate is invalid; reissue it with RFC 5280 dates.
+/// `MBEDTLS_ERR_X509_INVALID_DATE`: a date in the certificate is invalid; reissue the certificate with RFC 5280 dates.
 pub const ERR_X509_INVALID_DATE: i32 = -9216;
-/// `MBEDTLS_ERR_X509_INVALID_NAME`: a name in the certificate is invalid; reissue it with a simpler name.
+/// `MBEDTLS_ERR_X509_INVALID_NAME`: a name in the certificate is invalid; reissue the certificate with a simpler name.
 pub const ERR_X509_INVALID_NAME: i32 = -9088;
-/// `MBEDTLS_ERR_X509_INVALID_ALG`: the certificate's algorithm field is invalid; reissue it with a common algorithm.
+/// `MBEDTLS_ERR_X509_INVALID_ALG`: the certificate's algorithm field is invalid; reissue the certificate with a common algorithm.
 pub const ERR_X509_INVALID_ALG: i32 = -8960;
-/// `MBEDTLS_ERR_X509_INVALID_SERIAL`: the certificate's serial number is invalid; reissue it with a positive one.
+/// `MBEDTLS_ERR_X509_INVALID_SERIAL`: the certificate's serial number is invalid; reissue the certificate with a positive serial number.
 pub const ERR_X509_INVALID_SERIAL: i32 = -8832;
 /// `MBEDTLS_ERR_X509_INVALID_VERSION`: the certificate's version field is invalid; reissue the certificate.
 pub const ERR_X509_INVALID_VERSION: i32 = -8704;
-/// `MBEDTLS_ERR_X509_INVALID_FORMAT`: the certificate is malformed or truncated; pass all of it, and for PEM include the final NUL in the length.
+/// `MBEDTLS_ERR_X509_INVALID_FORMAT`: the certificate is malformed or truncated; pass the complete certificate and, for PEM, include the final NUL in the length.
 pub const ERR_X509_INVALID_FORMAT: i32 = -8576;
 /// `MBEDTLS_ERR_X509_UNKNOWN_OID`: the certificate has an unknown OID; reissue it without that field.
 pub const ERR_X509_UNKNOWN_OID: i32 = -8448;
-/// `MBEDTLS_ERR_X509_FEATURE_UNAVAILABLE`: the certificate needs a hash or cipher that is not in the build; enable it.
+/// `MBEDTLS_ERR_X509_FEATURE_UNAVAILABLE`: the certificate needs a hash or cipher that is not included in this build; enable that algorithm.
 pub const ERR_X509_FEATURE_UNAVAILABLE: i32 = -8320;
-/// `MBEDTLS_ERR_PKCS12_BAD_INPUT_DATA`: a PKCS #12 function got an invalid argument; check the call.
+/// `MBEDTLS_ERR_PKCS12_BAD_INPUT_DATA`: an invalid argument was passed to a PKCS #12 function; check the arguments against the API documentation.
 pub const ERR_PKCS12_BAD_INPUT_DATA: i32 = -8064;
-/// `MBEDTLS_ERR_PKCS12_FEATURE_UNAVAILABLE`: the key's PKCS #12 encryption scheme is not in the build; convert the key with `openssl pkcs8`.
+/// `MBEDTLS_ERR_PKCS12_FEATURE_UNAVAILABLE`: the key's PKCS #12 encryption scheme is not included in this build; convert the key with `openssl pkcs8`.
 pub const ERR_PKCS12_FEATURE_UNAVAILABLE: i32 = -7936;
 /// `MBEDTLS_ERR_PKCS12_PBE_INVALID_FORMAT`: the key's PKCS #12 encryption data is invalid; re-encrypt the key.
 pub const ERR_PKCS12_PBE_INVALID_FORMAT: i32 = -7808;
 /// `MBEDTLS_ERR_PKCS12_PASSWORD_MISMATCH`: PKCS #12 decryption failed; check the password.
 pub const ERR_PKCS12_PASSWORD_MISMATCH: i32 = -7680;
-/// `MBEDTLS_ERR_PEM_BAD_INPUT_DATA`: a PEM function got an invalid argument; check the call.
+/// `MBEDTLS_ERR_PEM_BAD_INPUT_DATA`: an invalid argument was passed to a PEM function; check the arguments against the API documentation.
 pub const ERR_PEM_BAD_INPUT_DATA: i32 = -5248;
-/// `MBEDTLS_ERR_PEM_FEATURE_UNAVAILABLE`: the PEM encryption scheme is not in the build; enable it, or decrypt the data first.
+/// `MBEDTLS_ERR_PEM_FEATURE_UNAVAILABLE`: the PEM encryption scheme is not included in this build; enable it, or decrypt the data first.
 pub const ERR_PEM_FEATURE_UNAVAILABLE: i32 = -5120;
 /// `MBEDTLS_ERR_PEM_PASSWORD_MISMATCH`: the PEM data could not be decrypted; check the password.
 pub const ERR_PEM_PASSWORD_MISMATCH: i32 = -4992;
@@ -356,9 +356,9 @@ pub const ERR_PEM_PASSWORD_REQUIRED: i32 = -4864;
 pub const ERR_PEM_UNKNOWN_ENC_ALG: i32 = -4736;
 /// `MBEDTLS_ERR_PEM_INVALID_ENC_IV`: the IV in the PEM header is not hexadecimal; export the key again.
 pub const ERR_PEM_INVALID_ENC_IV: i32 = -4608;
-/// `MBEDTLS_ERR_PEM_ALLOC_FAILED`: PEM parsing ran out of memory; free some, or use the smaller DER format.
+/// `MBEDTLS_ERR_PEM_ALLOC_FAILED`: PEM parsing ran out of memory; free up memory, or use the smaller DER format.
 pub const ERR_PEM_ALLOC_FAILED: i32 = -4480;
-/// `MBEDTLS_ERR_PEM_INVALID_DATA`: the PEM body is not valid Base64; copy it again, including line breaks.
+/// `MBEDTLS_ERR_PEM_INVALID_DATA`: the PEM body is not valid Base64; copy the PEM text again, including the line breaks.
 pub const ERR_PEM_INVALID_DATA: i32 = -4352;
 /// `MBEDTLS_ERR_PEM_NO_HEADER_FOOTER_PRESENT`: the PEM BEGIN or END line is missing; pass all the data, including line breaks and the final NUL.
 pub const ERR_PEM_NO_HEADER_FOOTER_PRESENT: i32 = -4224;
@@ -368,65 +368,65 @@ pub const PSA_OPERATION_INCOMPLETE: i32 = -248;
 pub const PSA_ERROR_DATA_INVALID: i32 = -153;
 /// `PSA_ERROR_DATA_CORRUPT`: stored data is corrupt; restore it, or recreate the key.
 pub const PSA_ERROR_DATA_CORRUPT: i32 = -152;
-/// `PSA_ERROR_CORRUPTION_DETECTED`: tampering or a library bug was detected; reset the device, investigate, and verify any write.
+/// `PSA_ERROR_CORRUPTION_DETECTED`: tampering or a library bug was detected; reset the device, investigate the cause, and verify any write before retrying.
 pub const PSA_ERROR_CORRUPTION_DETECTED: i32 = -151;
-/// `PSA_ERROR_INVALID_PADDING`: the PSA decryption found invalid padding; check the key and the data.
+/// `PSA_ERROR_INVALID_PADDING`: PSA decryption found invalid padding; check the key and the data.
 pub const PSA_ERROR_INVALID_PADDING: i32 = -150;
 /// `PSA_ERROR_INVALID_SIGNATURE`: a signature, MAC or tag does not match; do not trust the data, and check the key.
 pub const PSA_ERROR_INVALID_SIGNATURE: i32 = -149;
-/// `PSA_ERROR_INSUFFICIENT_ENTROPY`: there is not enough entropy; wait for the source, or seed it.
+/// `PSA_ERROR_INSUFFICIENT_ENTROPY`: there is not enough entropy; wait for the entropy source, or provide a seed.
 pub const PSA_ERROR_INSUFFICIENT_ENTROPY: i32 = -148;
-/// `PSA_ERROR_HARDWARE_FAILURE`: the cryptographic hardware failed; reset it, and verify any write.
+/// `PSA_ERROR_HARDWARE_FAILURE`: the cryptographic hardware failed; reset it, and verify any write before retrying.
 pub const PSA_ERROR_HARDWARE_FAILURE: i32 = -147;
 /// `PSA_ERROR_STORAGE_FAILURE`: the key store failed, possibly after a partial write; verify which keys are stored.
 pub const PSA_ERROR_STORAGE_FAILURE: i32 = -146;
-/// `PSA_ERROR_COMMUNICATION_FAILURE`: communication with the secure element failed, but the operation may have completed; verify it before retrying.
+/// `PSA_ERROR_COMMUNICATION_FAILURE`: communication with the secure element failed, but the operation may have completed; verify the outcome before retrying.
 pub const PSA_ERROR_COMMUNICATION_FAILURE: i32 = -145;
-/// `PSA_ERROR_SERVICE_FAILURE`: the secure service failed; check its log, and verify any write.
+/// `PSA_ERROR_SERVICE_FAILURE`: the secure service failed; check its log, and verify any write before retrying.
 pub const PSA_ERROR_SERVICE_FAILURE: i32 = -144;
-/// `PSA_ERROR_INSUFFICIENT_DATA`: less data is available than requested; request less.
+/// `PSA_ERROR_INSUFFICIENT_DATA`: less data is available than requested; request a smaller amount.
 pub const PSA_ERROR_INSUFFICIENT_DATA: i32 = -143;
 /// `PSA_ERROR_INSUFFICIENT_STORAGE`: the key store is full; destroy keys that are no longer needed.
 pub const PSA_ERROR_INSUFFICIENT_STORAGE: i32 = -142;
-/// `PSA_ERROR_INSUFFICIENT_MEMORY`: a cryptographic or TLS operation ran out of memory; free some.
+/// `PSA_ERROR_INSUFFICIENT_MEMORY`: a cryptographic or TLS operation ran out of memory; free up memory.
 pub const PSA_ERROR_INSUFFICIENT_MEMORY: i32 = -141;
 /// `PSA_ERROR_DOES_NOT_EXIST`: the key or item does not exist; create it, or check its ID.
 pub const PSA_ERROR_DOES_NOT_EXIST: i32 = -140;
-/// `PSA_ERROR_ALREADY_EXISTS`: a key or item with this ID exists, possibly from an earlier attempt; check it, or use another ID.
+/// `PSA_ERROR_ALREADY_EXISTS`: a key or item with this ID already exists, possibly from an earlier attempt; inspect the existing entry, or use another ID.
 pub const PSA_ERROR_ALREADY_EXISTS: i32 = -139;
-/// `PSA_ERROR_BUFFER_TOO_SMALL`: the output buffer is too small; enlarge it.
+/// `PSA_ERROR_BUFFER_TOO_SMALL`: the output buffer is too small; use a larger buffer.
 pub const PSA_ERROR_BUFFER_TOO_SMALL: i32 = -138;
 /// `PSA_ERROR_BAD_STATE`: the call is out of sequence, or PSA is not initialized; check the call order, starting with `psa\_crypto\_init`.
 pub const PSA_ERROR_BAD_STATE: i32 = -137;
-/// `PSA_ERROR_INVALID_HANDLE`: the key handle or ID is invalid; pass an open key.
+/// `PSA_ERROR_INVALID_HANDLE`: the key handle or ID is invalid; pass the handle or ID of an open key.
 pub const PSA_ERROR_INVALID_HANDLE: i32 = -136;
-/// `PSA_ERROR_INVALID_ARGUMENT`: an argument to PSA, or to TLS in version 4, is invalid; check the call.
+/// `PSA_ERROR_INVALID_ARGUMENT`: an invalid argument was passed to PSA or, in version 4, to a TLS function; check the arguments against the API documentation.
 pub const PSA_ERROR_INVALID_ARGUMENT: i32 = -135;
-/// `PSA_ERROR_NOT_SUPPORTED`: the operation or key is unsupported or not in the build; enable it, or use another.
+/// `PSA_ERROR_NOT_SUPPORTED`: the operation or key is unsupported or is not included in this build; enable it, or use a different operation or key.
 pub const PSA_ERROR_NOT_SUPPORTED: i32 = -134;
 /// `PSA_ERROR_NOT_PERMITTED`: the key's policy forbids this usage; import the key with that usage allowed.
 pub const PSA_ERROR_NOT_PERMITTED: i32 = -133;
-/// `PSA_ERROR_GENERIC_ERROR`: an unspecified PSA error occurred; check the driver log, and verify any write.
+/// `PSA_ERROR_GENERIC_ERROR`: an unspecified PSA error occurred; check the driver log, and verify any write before retrying.
 pub const PSA_ERROR_GENERIC_ERROR: i32 = -132;
-/// `MBEDTLS_ERR_CMAC_HW_ACCEL_FAILED`: the CMAC accelerator failed; reset it, and verify any write. No current release sends it.
+/// `MBEDTLS_ERR_CMAC_HW_ACCEL_FAILED`: the CMAC accelerator failed; reset the accelerator, and verify any write before retrying. No current release sends it.
 pub const ERR_CMAC_HW_ACCEL_FAILED: i32 = -122;
-/// `MBEDTLS_ERR_SHA3_BAD_INPUT_DATA`: SHA-3 got an invalid argument; check the call.
+/// `MBEDTLS_ERR_SHA3_BAD_INPUT_DATA`: an invalid argument was passed to SHA-3; check the arguments against the API documentation.
 pub const ERR_SHA3_BAD_INPUT_DATA: i32 = -118;
-/// `MBEDTLS_ERR_SHA512_BAD_INPUT_DATA`: SHA-512 got an invalid argument; check the call.
+/// `MBEDTLS_ERR_SHA512_BAD_INPUT_DATA`: an invalid argument was passed to SHA-512; check the arguments against the API documentation.
 pub const ERR_SHA512_BAD_INPUT_DATA: i32 = -117;
-/// `MBEDTLS_ERR_SHA256_BAD_INPUT_DATA`: SHA-256 got an invalid argument; check the call.
+/// `MBEDTLS_ERR_SHA256_BAD_INPUT_DATA`: an invalid argument was passed to SHA-256; check the arguments against the API documentation.
 pub const ERR_SHA256_BAD_INPUT_DATA: i32 = -116;
-/// `MBEDTLS_ERR_SHA1_BAD_INPUT_DATA`: SHA-1 got an invalid argument; check the call.
+/// `MBEDTLS_ERR_SHA1_BAD_INPUT_DATA`: an invalid argument was passed to SHA-1; check the arguments against the API documentation.
 pub const ERR_SHA1_BAD_INPUT_DATA: i32 = -115;
-/// `MBEDTLS_ERR_PLATFORM_FEATURE_UNSUPPORTED`: the platform does not support this feature; enable it in the build, or avoid it.
+/// `MBEDTLS_ERR_PLATFORM_FEATURE_UNSUPPORTED`: the platform does not support this feature; enable it in the build, or do not use it.
 pub const ERR_PLATFORM_FEATURE_UNSUPPORTED: i32 = -114;
-/// `MBEDTLS_ERR_PLATFORM_HW_ACCEL_FAILED`: a platform accelerator failed; reset it, and verify any write.
+/// `MBEDTLS_ERR_PLATFORM_HW_ACCEL_FAILED`: a platform accelerator failed; reset the accelerator, and verify any write before retrying.
 pub const ERR_PLATFORM_HW_ACCEL_FAILED: i32 = -112;
-/// `MBEDTLS_ERR_ERROR_CORRUPTION_DETECTED`: the library detected an inconsistent state; verify any write, and report the bug.
+/// `MBEDTLS_ERR_ERROR_CORRUPTION_DETECTED`: the library detected an inconsistent state; report the bug, and verify any write before retrying.
 pub const ERR_ERROR_CORRUPTION_DETECTED: i32 = -110;
-/// `MBEDTLS_ERR_ASN1_BUF_TOO_SMALL`: the ASN.1 output buffer is too small; enlarge it.
+/// `MBEDTLS_ERR_ASN1_BUF_TOO_SMALL`: the ASN.1 output buffer is too small; use a larger buffer.
 pub const ERR_ASN1_BUF_TOO_SMALL: i32 = -108;
-/// `MBEDTLS_ERR_ASN1_ALLOC_FAILED`: ASN.1 parsing ran out of memory; free some.
+/// `MBEDTLS_ERR_ASN1_ALLOC_FAILED`: ASN.1 parsing ran out of memory; free up memory.
 pub const ERR_ASN1_ALLOC_FAILED: i32 = -106;
 /// `MBEDTLS_ERR_ASN1_INVALID_DATA`: an ASN.1 value is invalid; regenerate the certificate or key.
 pub const ERR_ASN1_INVALID_DATA: i32 = -104;
@@ -434,49 +434,49 @@ pub const ERR_ASN1_INVALID_DATA: i32 = -104;
 pub const ERR_ASN1_LENGTH_MISMATCH: i32 = -102;
 /// `MBEDTLS_ERR_ASN1_INVALID_LENGTH`: an ASN.1 length is invalid; copy the file again.
 pub const ERR_ASN1_INVALID_LENGTH: i32 = -100;
-/// `MBEDTLS_ERR_ASN1_UNEXPECTED_TAG`: an ASN.1 tag is unexpected; check that a certificate and a key were not swapped.
+/// `MBEDTLS_ERR_ASN1_UNEXPECTED_TAG`: an unexpected ASN.1 tag was found; check that the certificate and the key were not swapped.
 pub const ERR_ASN1_UNEXPECTED_TAG: i32 = -98;
 /// `MBEDTLS_ERR_ASN1_OUT_OF_DATA`: the ASN.1 data is truncated; pass the whole certificate or key.
 pub const ERR_ASN1_OUT_OF_DATA: i32 = -96;
-/// `MBEDTLS_ERR_ARIA_INVALID_INPUT_LENGTH`: the ARIA input length is invalid; pass whole blocks.
+/// `MBEDTLS_ERR_ARIA_INVALID_INPUT_LENGTH`: the ARIA input length is invalid; pass a multiple of the block size.
 pub const ERR_ARIA_INVALID_INPUT_LENGTH: i32 = -94;
-/// `MBEDTLS_ERR_ARIA_BAD_INPUT_DATA`: ARIA got an invalid argument; check the call.
+/// `MBEDTLS_ERR_ARIA_BAD_INPUT_DATA`: an invalid argument was passed to ARIA; check the arguments against the API documentation.
 pub const ERR_ARIA_BAD_INPUT_DATA: i32 = -92;
-/// `MBEDTLS_ERR_POLY1305_HW_ACCEL_FAILED`: the Poly1305 accelerator failed; reset it, and verify any write. No current release sends it.
+/// `MBEDTLS_ERR_POLY1305_HW_ACCEL_FAILED`: the Poly1305 accelerator failed; reset the accelerator, and verify any write before retrying. No current release sends it.
 pub const ERR_POLY1305_HW_ACCEL_FAILED: i32 = -91;
-/// `MBEDTLS_ERR_ARIA_FEATURE_UNAVAILABLE`: ARIA does not support this feature, such as the key size; use another size. No current release sends it.
+/// `MBEDTLS_ERR_ARIA_FEATURE_UNAVAILABLE`: ARIA does not support this feature, such as the key size; use a supported key size. No current release sends it.
 pub const ERR_ARIA_FEATURE_UNAVAILABLE: i32 = -90;
-/// `MBEDTLS_ERR_POLY1305_FEATURE_UNAVAILABLE`: this Poly1305 feature is unavailable; enable it in the build, or avoid it. No current release sends it.
+/// `MBEDTLS_ERR_POLY1305_FEATURE_UNAVAILABLE`: this Poly1305 feature is unavailable; enable it in the build, or do not use it. No current release sends it.
 pub const ERR_POLY1305_FEATURE_UNAVAILABLE: i32 = -89;
-/// `MBEDTLS_ERR_ARIA_HW_ACCEL_FAILED`: the ARIA accelerator failed; reset it, and verify any write. No current release sends it.
+/// `MBEDTLS_ERR_ARIA_HW_ACCEL_FAILED`: the ARIA accelerator failed; reset the accelerator, and verify any write before retrying. No current release sends it.
 pub const ERR_ARIA_HW_ACCEL_FAILED: i32 = -88;
-/// `MBEDTLS_ERR_POLY1305_BAD_INPUT_DATA`: Poly1305 got an invalid argument; check the call.
+/// `MBEDTLS_ERR_POLY1305_BAD_INPUT_DATA`: an invalid argument was passed to Poly1305; check the arguments against the API documentation.
 pub const ERR_POLY1305_BAD_INPUT_DATA: i32 = -87;
 /// `MBEDTLS_ERR_CHACHAPOLY_AUTH_FAILED`: the ChaCha20-Poly1305 tag does not match; check the key, nonce and data.
 pub const ERR_CHACHAPOLY_AUTH_FAILED: i32 = -86;
-/// `MBEDTLS_ERR_CHACHA20_HW_ACCEL_FAILED`: the ChaCha20 accelerator failed; reset it, and verify any write. No current release sends it.
+/// `MBEDTLS_ERR_CHACHA20_HW_ACCEL_FAILED`: the ChaCha20 accelerator failed; reset the accelerator, and verify any write before retrying. No current release sends it.
 pub const ERR_CHACHA20_HW_ACCEL_FAILED: i32 = -85;
-/// `MBEDTLS_ERR_CHACHAPOLY_BAD_STATE`: ChaCha20-Poly1305 was called out of order; start it first.
+/// `MBEDTLS_ERR_CHACHAPOLY_BAD_STATE`: the ChaCha20-Poly1305 functions were called out of order; start the operation first.
 pub const ERR_CHACHAPOLY_BAD_STATE: i32 = -84;
-/// `MBEDTLS_ERR_CHACHA20_FEATURE_UNAVAILABLE`: this ChaCha20 feature is unavailable; enable it in the build, or avoid it. No current release sends it.
+/// `MBEDTLS_ERR_CHACHA20_FEATURE_UNAVAILABLE`: this ChaCha20 feature is unavailable; enable it in the build, or do not use it. No current release sends it.
 pub const ERR_CHACHA20_FEATURE_UNAVAILABLE: i32 = -83;
 /// `MBEDTLS_ERR_NET_UNKNOWN_HOST`: the host name could not be resolved; check the name and DNS.
 pub const ERR_NET_UNKNOWN_HOST: i32 = -82;
-/// `MBEDTLS_ERR_CHACHA20_BAD_INPUT_DATA`: ChaCha20 got an invalid argument; check the call.
+/// `MBEDTLS_ERR_CHACHA20_BAD_INPUT_DATA`: an invalid argument was passed to ChaCha20; check the arguments against the API documentation.
 pub const ERR_CHACHA20_BAD_INPUT_DATA: i32 = -81;
-/// `MBEDTLS_ERR_NET_CONN_RESET`: the peer reset the connection; reconnect, and verify any pending write.
+/// `MBEDTLS_ERR_NET_CONN_RESET`: the peer reset the connection; reconnect, and verify any pending write before retrying.
 pub const ERR_NET_CONN_RESET: i32 = -80;
-/// `MBEDTLS_ERR_NET_SEND_FAILED`: the socket send failed, but some data may have arrived; reconnect, and verify the write.
+/// `MBEDTLS_ERR_NET_SEND_FAILED`: the socket send failed, but some data may have arrived; reconnect, and verify the write before retrying.
 pub const ERR_NET_SEND_FAILED: i32 = -78;
-/// `MBEDTLS_ERR_NET_RECV_FAILED`: the socket receive failed; reconnect, and verify any write.
+/// `MBEDTLS_ERR_NET_RECV_FAILED`: the socket receive failed; reconnect, and verify any write before retrying.
 pub const ERR_NET_RECV_FAILED: i32 = -76;
-/// `MBEDTLS_ERR_NET_ACCEPT_FAILED`: a connection could not be accepted, possibly for lack of sockets; close some, then accept again.
+/// `MBEDTLS_ERR_NET_ACCEPT_FAILED`: a connection could not be accepted, possibly for lack of sockets; close unused sockets, then try to accept again.
 pub const ERR_NET_ACCEPT_FAILED: i32 = -74;
-/// `MBEDTLS_ERR_NET_BAD_INPUT_DATA`: a socket function got an invalid argument; check the call.
+/// `MBEDTLS_ERR_NET_BAD_INPUT_DATA`: an invalid argument was passed to a socket function; check the arguments against the API documentation.
 pub const ERR_NET_BAD_INPUT_DATA: i32 = -73;
 /// `MBEDTLS_ERR_NET_LISTEN_FAILED`: the socket could not listen; check whether the port is in use.
 pub const ERR_NET_LISTEN_FAILED: i32 = -72;
-/// `MBEDTLS_ERR_NET_POLL_FAILED`: polling the socket failed; check `errno`, and verify any write.
+/// `MBEDTLS_ERR_NET_POLL_FAILED`: polling the socket failed; check `errno`, and verify any write before retrying.
 pub const ERR_NET_POLL_FAILED: i32 = -71;
 /// `MBEDTLS_ERR_NET_BIND_FAILED`: the socket could not be bound, usually because the port is in use; use another port, or stop the other process.
 pub const ERR_NET_BIND_FAILED: i32 = -70;
@@ -484,9 +484,9 @@ pub const ERR_NET_BIND_FAILED: i32 = -70;
 pub const ERR_NET_INVALID_CONTEXT: i32 = -69;
 /// `MBEDTLS_ERR_NET_CONNECT_FAILED`: the connection attempt failed; check the address, port and network, then retry later.
 pub const ERR_NET_CONNECT_FAILED: i32 = -68;
-/// `MBEDTLS_ERR_NET_BUFFER_TOO_SMALL`: the buffer for an address is too small; enlarge it.
+/// `MBEDTLS_ERR_NET_BUFFER_TOO_SMALL`: the buffer for an address is too small; use a larger buffer.
 pub const ERR_NET_BUFFER_TOO_SMALL: i32 = -67;
-/// `MBEDTLS_ERR_NET_SOCKET_FAILED`: a socket could not be opened; close some, or raise the limit.
+/// `MBEDTLS_ERR_NET_SOCKET_FAILED`: a socket could not be opened; close unused sockets, or raise the socket limit.
 pub const ERR_NET_SOCKET_FAILED: i32 = -66;
 /// `MBEDTLS_ERR_ENTROPY_NO_SOURCES_DEFINED`: no entropy source is configured; add one before seeding.
 pub const ERR_ENTROPY_NO_SOURCES_DEFINED: i32 = -64;
@@ -494,119 +494,119 @@ pub const ERR_ENTROPY_NO_SOURCES_DEFINED: i32 = -64;
 pub const ERR_ENTROPY_FILE_IO_ERROR: i32 = -63;
 /// `MBEDTLS_ERR_ENTROPY_MAX_SOURCES`: the entropy source limit was reached; raise `MBEDTLS\_ENTROPY\_MAX\_SOURCES`.
 pub const ERR_ENTROPY_MAX_SOURCES: i32 = -62;
-/// `MBEDTLS_ERR_ENTROPY_NO_STRONG_SOURCE`: no strong entropy source is configured; add the hardware generator.
+/// `MBEDTLS_ERR_ENTROPY_NO_STRONG_SOURCE`: no strong entropy source is configured; add the hardware random number generator.
 pub const ERR_ENTROPY_NO_STRONG_SOURCE: i32 = -61;
-/// `MBEDTLS_ERR_ENTROPY_SOURCE_FAILED`: an entropy source failed; check the hardware generator and its clock.
+/// `MBEDTLS_ERR_ENTROPY_SOURCE_FAILED`: an entropy source failed; check the hardware random number generator and its clock.
 pub const ERR_ENTROPY_SOURCE_FAILED: i32 = -60;
-/// `MBEDTLS_ERR_CTR_DRBG_FILE_IO_ERROR`: the CTR\_DRBG seed file could not be read or written; check the file.
+/// `MBEDTLS_ERR_CTR_DRBG_FILE_IO_ERROR`: the CTR\_DRBG seed file could not be read or written; check its path and permissions.
 pub const ERR_CTR_DRBG_FILE_IO_ERROR: i32 = -58;
-/// `MBEDTLS_ERR_SHA512_HW_ACCEL_FAILED`: the SHA-512 accelerator failed; reset it, and verify any write. No current release sends it.
+/// `MBEDTLS_ERR_SHA512_HW_ACCEL_FAILED`: the SHA-512 accelerator failed; reset the accelerator, and verify any write before retrying. No current release sends it.
 pub const ERR_SHA512_HW_ACCEL_FAILED: i32 = -57;
 /// `MBEDTLS_ERR_CTR_DRBG_INPUT_TOO_BIG`: the CTR\_DRBG input is too long; pass less data.
 pub const ERR_CTR_DRBG_INPUT_TOO_BIG: i32 = -56;
-/// `MBEDTLS_ERR_SHA256_HW_ACCEL_FAILED`: the SHA-256 accelerator failed; reset it, and verify any write. No current release sends it.
+/// `MBEDTLS_ERR_SHA256_HW_ACCEL_FAILED`: the SHA-256 accelerator failed; reset the accelerator, and verify any write before retrying. No current release sends it.
 pub const ERR_SHA256_HW_ACCEL_FAILED: i32 = -55;
 /// `MBEDTLS_ERR_CTR_DRBG_REQUEST_TOO_BIG`: the CTR\_DRBG request is too large; request fewer bytes per call.
 pub const ERR_CTR_DRBG_REQUEST_TOO_BIG: i32 = -54;
-/// `MBEDTLS_ERR_SHA1_HW_ACCEL_FAILED`: the SHA-1 accelerator failed; reset it, and verify any write. No current release sends it.
+/// `MBEDTLS_ERR_SHA1_HW_ACCEL_FAILED`: the SHA-1 accelerator failed; reset the accelerator, and verify any write before retrying. No current release sends it.
 pub const ERR_SHA1_HW_ACCEL_FAILED: i32 = -53;
 /// `MBEDTLS_ERR_CTR_DRBG_ENTROPY_SOURCE_FAILED`: CTR\_DRBG could not be seeded; check the entropy source.
 pub const ERR_CTR_DRBG_ENTROPY_SOURCE_FAILED: i32 = -52;
-/// `MBEDTLS_ERR_DES_HW_ACCEL_FAILED`: the DES accelerator failed; reset it, and verify any write. No current release sends it.
+/// `MBEDTLS_ERR_DES_HW_ACCEL_FAILED`: the DES accelerator failed; reset the accelerator, and verify any write before retrying. No current release sends it.
 pub const ERR_DES_HW_ACCEL_FAILED: i32 = -51;
-/// `MBEDTLS_ERR_DES_INVALID_INPUT_LENGTH`: the DES input length is invalid; pass whole blocks.
+/// `MBEDTLS_ERR_DES_INVALID_INPUT_LENGTH`: the DES input length is invalid; pass a multiple of the block size.
 pub const ERR_DES_INVALID_INPUT_LENGTH: i32 = -50;
-/// `MBEDTLS_ERR_RIPEMD160_HW_ACCEL_FAILED`: the RIPEMD-160 accelerator failed; reset it, and verify any write. No current release sends it.
+/// `MBEDTLS_ERR_RIPEMD160_HW_ACCEL_FAILED`: the RIPEMD-160 accelerator failed; reset the accelerator, and verify any write before retrying. No current release sends it.
 pub const ERR_RIPEMD160_HW_ACCEL_FAILED: i32 = -49;
 /// `MBEDTLS_ERR_PADLOCK_DATA_MISALIGNED`: the VIA PadLock data is misaligned; align it to 16 bytes. No current release sends it.
 pub const ERR_PADLOCK_DATA_MISALIGNED: i32 = -48;
-/// `MBEDTLS_ERR_MD5_HW_ACCEL_FAILED`: the MD5 accelerator failed; reset it, and verify any write. No current release sends it.
+/// `MBEDTLS_ERR_MD5_HW_ACCEL_FAILED`: the MD5 accelerator failed; reset the accelerator, and verify any write before retrying. No current release sends it.
 pub const ERR_MD5_HW_ACCEL_FAILED: i32 = -47;
 /// `MBEDTLS_ERR_OID_NOT_FOUND`: an object identifier is unknown; use a common algorithm or field.
 pub const ERR_OID_NOT_FOUND: i32 = -46;
-/// `MBEDTLS_ERR_MD4_HW_ACCEL_FAILED`: the MD4 accelerator failed; reset it, and verify any write. No current release sends it.
+/// `MBEDTLS_ERR_MD4_HW_ACCEL_FAILED`: the MD4 accelerator failed; reset the accelerator, and verify any write before retrying. No current release sends it.
 pub const ERR_MD4_HW_ACCEL_FAILED: i32 = -45;
 /// `MBEDTLS_ERR_BASE64_INVALID_CHARACTER`: the Base64 data has an invalid character; copy the text again.
 pub const ERR_BASE64_INVALID_CHARACTER: i32 = -44;
-/// `MBEDTLS_ERR_MD2_HW_ACCEL_FAILED`: the MD2 accelerator failed; reset it, and verify any write. No current release sends it.
+/// `MBEDTLS_ERR_MD2_HW_ACCEL_FAILED`: the MD2 accelerator failed; reset the accelerator, and verify any write before retrying. No current release sends it.
 pub const ERR_MD2_HW_ACCEL_FAILED: i32 = -43;
-/// `MBEDTLS_ERR_BASE64_BUFFER_TOO_SMALL`: the Base64 buffer is too small; enlarge it.
+/// `MBEDTLS_ERR_BASE64_BUFFER_TOO_SMALL`: the Base64 buffer is too small; use a larger buffer.
 pub const ERR_BASE64_BUFFER_TOO_SMALL: i32 = -42;
-/// `MBEDTLS_ERR_XTEA_HW_ACCEL_FAILED`: the XTEA accelerator failed; reset it, and verify any write. No current release sends it.
+/// `MBEDTLS_ERR_XTEA_HW_ACCEL_FAILED`: the XTEA accelerator failed; reset the accelerator, and verify any write before retrying. No current release sends it.
 pub const ERR_XTEA_HW_ACCEL_FAILED: i32 = -41;
-/// `MBEDTLS_ERR_XTEA_INVALID_INPUT_LENGTH`: the XTEA input length is invalid; pass whole blocks. No current release sends it.
+/// `MBEDTLS_ERR_XTEA_INVALID_INPUT_LENGTH`: the XTEA input length is invalid; pass a multiple of the block size. No current release sends it.
 pub const ERR_XTEA_INVALID_INPUT_LENGTH: i32 = -40;
-/// `MBEDTLS_ERR_CAMELLIA_HW_ACCEL_FAILED`: the Camellia accelerator failed; reset it, and verify any write. No current release sends it.
+/// `MBEDTLS_ERR_CAMELLIA_HW_ACCEL_FAILED`: the Camellia accelerator failed; reset the accelerator, and verify any write before retrying. No current release sends it.
 pub const ERR_CAMELLIA_HW_ACCEL_FAILED: i32 = -39;
-/// `MBEDTLS_ERR_CAMELLIA_INVALID_INPUT_LENGTH`: the Camellia input length is invalid; pass whole blocks.
+/// `MBEDTLS_ERR_CAMELLIA_INVALID_INPUT_LENGTH`: the Camellia input length is invalid; pass a multiple of the block size.
 pub const ERR_CAMELLIA_INVALID_INPUT_LENGTH: i32 = -38;
-/// `MBEDTLS_ERR_AES_HW_ACCEL_FAILED`: the AES accelerator failed; reset it, and verify any write. No current release sends it.
+/// `MBEDTLS_ERR_AES_HW_ACCEL_FAILED`: the AES accelerator failed; reset the accelerator, and verify any write before retrying. No current release sends it.
 pub const ERR_AES_HW_ACCEL_FAILED: i32 = -37;
-/// `MBEDTLS_ERR_CAMELLIA_BAD_INPUT_DATA`: Camellia got an invalid argument; check the call.
+/// `MBEDTLS_ERR_CAMELLIA_BAD_INPUT_DATA`: an invalid argument was passed to Camellia; check the arguments against the API documentation.
 pub const ERR_CAMELLIA_BAD_INPUT_DATA: i32 = -36;
-/// `MBEDTLS_ERR_AES_FEATURE_UNAVAILABLE`: AES does not support this feature, such as the key size; use another size. No current release sends it.
+/// `MBEDTLS_ERR_AES_FEATURE_UNAVAILABLE`: AES does not support this feature, such as the key size; use a supported key size. No current release sends it.
 pub const ERR_AES_FEATURE_UNAVAILABLE: i32 = -35;
-/// `MBEDTLS_ERR_AES_INVALID_INPUT_LENGTH`: the AES input length is invalid; pass whole blocks.
+/// `MBEDTLS_ERR_AES_INVALID_INPUT_LENGTH`: the AES input length is invalid; pass a multiple of the block size.
 pub const ERR_AES_INVALID_INPUT_LENGTH: i32 = -34;
-/// `MBEDTLS_ERR_AES_BAD_INPUT_DATA`: AES got an invalid argument; check the call.
+/// `MBEDTLS_ERR_AES_BAD_INPUT_DATA`: an invalid argument was passed to AES; check the arguments against the API documentation.
 pub const ERR_AES_BAD_INPUT_DATA: i32 = -33;
 /// `MBEDTLS_ERR_AES_INVALID_KEY_LENGTH`: the AES key length is invalid; use 128, 192 or 256 bits.
 pub const ERR_AES_INVALID_KEY_LENGTH: i32 = -32;
-/// `MBEDTLS_ERR_THREADING_MUTEX_ERROR`: a mutex operation failed; check the threading setup, and verify any write.
+/// `MBEDTLS_ERR_THREADING_MUTEX_ERROR`: a mutex operation failed; check the threading setup, and verify any write before retrying.
 pub const ERR_THREADING_MUTEX_ERROR: i32 = -30;
 /// `MBEDTLS_ERR_THREADING_BAD_INPUT_DATA`: a mutex is not initialized; call `mbedtls\_threading\_set\_alt` first.
 pub const ERR_THREADING_BAD_INPUT_DATA: i32 = -28;
 /// `MBEDTLS_ERR_THREADING_FEATURE_UNAVAILABLE`: the library was built without threading; enable it in the build. No current release sends it.
 pub const ERR_THREADING_FEATURE_UNAVAILABLE: i32 = -26;
-/// `MBEDTLS_ERR_LMS_BUFFER_TOO_SMALL`: the LMS buffer is too small; enlarge it.
+/// `MBEDTLS_ERR_LMS_BUFFER_TOO_SMALL`: the LMS buffer is too small; use a larger buffer.
 pub const ERR_LMS_BUFFER_TOO_SMALL: i32 = -25;
-/// `MBEDTLS_ERR_BLOWFISH_INVALID_INPUT_LENGTH`: the Blowfish input length is invalid; pass whole blocks. No current release sends it.
+/// `MBEDTLS_ERR_BLOWFISH_INVALID_INPUT_LENGTH`: the Blowfish input length is invalid; pass a multiple of the block size. No current release sends it.
 pub const ERR_BLOWFISH_INVALID_INPUT_LENGTH: i32 = -24;
-/// `MBEDTLS_ERR_LMS_ALLOC_FAILED`: LMS ran out of memory, and signing may have used up a one-time key; free memory before calling again.
+/// `MBEDTLS_ERR_LMS_ALLOC_FAILED`: LMS ran out of memory, and signing may have used up a one-time key; free up memory before calling again.
 pub const ERR_LMS_ALLOC_FAILED: i32 = -23;
-/// `MBEDTLS_ERR_GCM_BUFFER_TOO_SMALL`: the GCM buffer is too small; enlarge it.
+/// `MBEDTLS_ERR_GCM_BUFFER_TOO_SMALL`: the GCM buffer is too small; use a larger buffer.
 pub const ERR_GCM_BUFFER_TOO_SMALL: i32 = -22;
 /// `MBEDTLS_ERR_LMS_VERIFY_FAILED`: the LMS signature does not match; check the key and the data.
 pub const ERR_LMS_VERIFY_FAILED: i32 = -21;
-/// `MBEDTLS_ERR_GCM_BAD_INPUT`: GCM got an invalid argument; check the call.
+/// `MBEDTLS_ERR_GCM_BAD_INPUT`: an invalid argument was passed to GCM; check the arguments against the API documentation.
 pub const ERR_GCM_BAD_INPUT: i32 = -20;
-/// `MBEDTLS_ERR_LMS_OUT_OF_PRIVATE_KEYS`: the LMS private key is exhausted; generate a new one.
+/// `MBEDTLS_ERR_LMS_OUT_OF_PRIVATE_KEYS`: the LMS private key is exhausted; generate a new key.
 pub const ERR_LMS_OUT_OF_PRIVATE_KEYS: i32 = -19;
 /// `MBEDTLS_ERR_GCM_AUTH_FAILED`: the GCM tag does not match; check the key, nonce and data.
 pub const ERR_GCM_AUTH_FAILED: i32 = -18;
-/// `MBEDTLS_ERR_LMS_BAD_INPUT_DATA`: LMS got an invalid argument; check the call.
+/// `MBEDTLS_ERR_LMS_BAD_INPUT_DATA`: an invalid argument was passed to LMS; check the arguments against the API documentation.
 pub const ERR_LMS_BAD_INPUT_DATA: i32 = -17;
-/// `MBEDTLS_ERR_MPI_ALLOC_FAILED`: a bignum could not be allocated; free memory.
+/// `MBEDTLS_ERR_MPI_ALLOC_FAILED`: a bignum could not be allocated; free up memory.
 pub const ERR_MPI_ALLOC_FAILED: i32 = -16;
 /// `MBEDTLS_ERR_CCM_AUTH_FAILED`: the CCM tag does not match; check the key, nonce and data.
 pub const ERR_CCM_AUTH_FAILED: i32 = -15;
-/// `MBEDTLS_ERR_MPI_NOT_ACCEPTABLE`: a bignum is unacceptable, such as a composite instead of a prime; regenerate the key.
+/// `MBEDTLS_ERR_MPI_NOT_ACCEPTABLE`: a bignum has an unacceptable value, such as a composite number where a prime is required; regenerate the key.
 pub const ERR_MPI_NOT_ACCEPTABLE: i32 = -14;
-/// `MBEDTLS_ERR_CCM_BAD_INPUT`: CCM got an invalid argument; check the call.
+/// `MBEDTLS_ERR_CCM_BAD_INPUT`: an invalid argument was passed to CCM; check the arguments against the API documentation.
 pub const ERR_CCM_BAD_INPUT: i32 = -13;
 /// `MBEDTLS_ERR_MPI_DIVISION_BY_ZERO`: a bignum was divided by zero; check the arguments and the key.
 pub const ERR_MPI_DIVISION_BY_ZERO: i32 = -12;
-/// `MBEDTLS_ERR_OID_BUF_TOO_SMALL`: the buffer for an object identifier is too small; enlarge it.
+/// `MBEDTLS_ERR_OID_BUF_TOO_SMALL`: the buffer for an object identifier is too small; use a larger buffer.
 pub const ERR_OID_BUF_TOO_SMALL: i32 = -11;
 /// `MBEDTLS_ERR_MPI_NEGATIVE_VALUE`: a bignum is unexpectedly negative; check the arguments.
 pub const ERR_MPI_NEGATIVE_VALUE: i32 = -10;
 /// `MBEDTLS_ERR_HMAC_DRBG_ENTROPY_SOURCE_FAILED`: HMAC\_DRBG could not be seeded; check the entropy source.
 pub const ERR_HMAC_DRBG_ENTROPY_SOURCE_FAILED: i32 = -9;
-/// `MBEDTLS_ERR_MPI_BUFFER_TOO_SMALL`: the bignum buffer is too small; enlarge it.
+/// `MBEDTLS_ERR_MPI_BUFFER_TOO_SMALL`: the bignum buffer is too small; use a larger buffer.
 pub const ERR_MPI_BUFFER_TOO_SMALL: i32 = -8;
-/// `MBEDTLS_ERR_HMAC_DRBG_FILE_IO_ERROR`: the HMAC\_DRBG seed file could not be read or written; check the file.
+/// `MBEDTLS_ERR_HMAC_DRBG_FILE_IO_ERROR`: the HMAC\_DRBG seed file could not be read or written; check its path and permissions.
 pub const ERR_HMAC_DRBG_FILE_IO_ERROR: i32 = -7;
 /// `MBEDTLS_ERR_MPI_INVALID_CHARACTER`: the bignum string has an invalid digit; check the string.
 pub const ERR_MPI_INVALID_CHARACTER: i32 = -6;
 /// `MBEDTLS_ERR_HMAC_DRBG_INPUT_TOO_BIG`: the HMAC\_DRBG input is too long; pass less data.
 pub const ERR_HMAC_DRBG_INPUT_TOO_BIG: i32 = -5;
-/// `MBEDTLS_ERR_MPI_BAD_INPUT_DATA`: a bignum function got an invalid argument; check the call.
+/// `MBEDTLS_ERR_MPI_BAD_INPUT_DATA`: an invalid argument was passed to a bignum function; check the arguments against the API documentation.
 pub const ERR_MPI_BAD_INPUT_DATA: i32 = -4;
 /// `MBEDTLS_ERR_HMAC_DRBG_REQUEST_TOO_BIG`: the HMAC\_DRBG request is too large; request fewer bytes per call.
 pub const ERR_HMAC_DRBG_REQUEST_TOO_BIG: i32 = -3;
 /// `MBEDTLS_ERR_MPI_FILE_IO_ERROR`: a bignum file could not be read or written; check its path and permissions.
 pub const ERR_MPI_FILE_IO_ERROR: i32 = -2;
-/// `MBEDTLS_ERR_ERROR_GENERIC_ERROR`: an unspecified error occurred, or a callback returned -1; check `errno` and the debug log, and verify any write.
+/// `MBEDTLS_ERR_ERROR_GENERIC_ERROR`: an unspecified error occurred, or a callback returned -1; check `errno` and the debug log, and verify any write before retrying.
 pub const ERR_ERROR_GENERIC_ERROR: i32 = -1;
 /// `PSA_SUCCESS`: the call succeeded; no action is needed.
 pub const PSA_SUCCESS: i32 = 0;
@@ -1554,11 +1554,11 @@ static ALIASES_AT: [u32; 28] = [
     806, 842, 882, 914, 946,
 ];
 pub(crate) static MESSAGES: Strings = Strings::new("\
-the TLS hardware accelerator failed, possibly in mid-record; reconnect, and verify any write\0\
-TLS ran out of memory, possibly while reading a response; free memory, reconnect, and verify any write\0\
-the handshake ran out of memory; free some or shrink the record buffers, then reconnect\0\
+the TLS hardware accelerator failed, possibly in the middle of a record; reconnect, and verify any write before retrying\0\
+TLS ran out of memory, possibly while reading a response; free up memory, reconnect, and verify any write before retrying\0\
+the handshake ran out of memory; free up memory or reduce the record buffer sizes, then reconnect\0\
 the session is not in the cache; continue with a full handshake\0\
-the Finished message was invalid; reconnect, and check for handshake tampering if this persists\0\
+the Finished message was invalid; reconnect, and if this persists, check whether the handshake is being tampered with\0\
 the ChangeCipherSpec message was malformed; check the peer's TLS library\0\
 the client did not prove possession of its private key; check that the key matches the certificate\0\
 no shared secret could be derived from the client's key; check the peer's key exchange\0\
@@ -1567,338 +1567,339 @@ the client's public value could not be parsed; check the peer's TLS library\0\
 early data has arrived during the handshake; read it with `mbedtls_ssl_read_early_data`, then call the same function again\0\
 the ClientKeyExchange message was malformed; check the peer's TLS library\0\
 there is no early data to read; continue the handshake\0\
-the ServerHelloDone message was malformed; check the server's library\0\
+the ServerHelloDone message was malformed; check the server's TLS library\0\
 a session ticket has arrived, which is not a failure; call the same function again, and keep the connection\0\
 the ServerKeyExchange message was malformed or had a bad signature; check the server's key and library\0\
-the CertificateRequest message was malformed; check the server's library\0\
-the peer's certificate could not be parsed; inspect it with `openssl s_client`, and reissue it in a standard form\0\
+the CertificateRequest message was malformed; check the server's TLS library\0\
+the peer's certificate could not be parsed; inspect it with `openssl s_client`, and reissue it in a standard format\0\
 the Certificate message was malformed; inspect it with `openssl s_client`\0\
-the ServerHello was malformed or selected something not offered; check that the port serves TLS, and which version\0\
-the ClientHello was malformed; check the client's library, and that it uses TLS\0\
+the ServerHello was malformed or selected an option that was not offered; check that the port serves TLS and which TLS version it uses\0\
+the ClientHello was malformed; check that the client is using TLS, and check its TLS library\0\
 the peer closed the connection gracefully; reconnect, and check the outcome of any pending request\0\
-the peer closed the connection during the handshake; check its log, then reconnect\0\
-the server does not recognize the host name; set the correct one with `mbedtls_ssl_set_hostname`\0\
+the peer closed the connection during the handshake; check the peer's log, then reconnect\0\
+the server does not recognize the host name; set the correct name with `mbedtls_ssl_set_hostname`\0\
 peer verification failed; call `mbedtls_ssl_get_verify_result` for the reason\0\
-the peer sent a fatal alert; look up its number from the debug log in `tls_alert`, and verify any write\0\
-the peer rejected the handshake with an alert; look up its number from the debug log in `tls_alert`\0\
-an unexpected message arrived; reconnect, verify any write, and check both libraries if this persists\0\
-an unexpected handshake message arrived; check the versions and cipher suites on both sides\0\
+the peer sent a fatal alert; find the alert number in the debug log and look it up in `tls_alert`, and verify any write before retrying\0\
+the peer rejected the handshake with an alert; find the alert number in the debug log and look it up in `tls_alert`\0\
+an unexpected message arrived; reconnect, check the TLS library on both sides if this persists, and verify any write before retrying\0\
+an unexpected handshake message arrived; check the TLS versions and cipher suites on both sides\0\
 no trusted CA certificates are configured; call `mbedtls_ssl_conf_ca_chain`\0\
-the private key or pre-shared key is not set; configure it with the certificate\0\
-there is no common ALPN protocol; offer one that the peer supports\0\
-the server has no certificate of its own; configure one with its key\0\
-the peer sent an unsolicited extension; check its TLS library\0\
+the private key or pre-shared key is not set; configure the key along with the certificate\0\
+there is no common ALPN protocol; offer a protocol that the peer supports\0\
+the server has no certificate of its own; configure a certificate and its private key\0\
+the peer sent an unsolicited extension; check the peer's TLS library\0\
 the local certificate chain does not fit in a record; shorten it, or raise `MBEDTLS_SSL_OUT_CONTENT_LEN`\0\
 the client sent no certificate, but the server requires one; configure a client certificate and key\0\
 no random generator is set; call `mbedtls_ssl_conf_rng` before the handshake\0\
-there is no common cipher suite; compare both lists, and check the server's key type\0\
-a handshake message could not be parsed; check the peer's library, and that the port serves TLS\0\
-the server chose an unknown cipher suite; enable one that both sides support\0\
-the connection ended without a close notification; reconnect, and verify any pending write\0\
+there is no common cipher suite; compare the client's and the server's cipher suites, and check the server's key type\0\
+a handshake message could not be parsed; check that the port serves TLS, and check the peer's TLS library\0\
+the server chose an unknown cipher suite; enable a cipher suite that both sides support\0\
+the connection ended without a close notification; reconnect, and verify any pending write before retrying\0\
 the peer closed the connection during the handshake; check that the port serves TLS, then reconnect\0\
-an invalid TLS record arrived; reconnect, verify any write, and use a 16 KB input buffer if this persists\0\
+an invalid TLS record arrived; reconnect, use a 16 KB input buffer if this persists, and verify any write before retrying\0\
 the first TLS record was invalid or too long; check that the port serves TLS, or enlarge the input buffer\0\
-a record was altered in transit, or the keys differ; reconnect, and verify any write\0\
+a record was altered in transit, or the keys differ; reconnect, and verify any write before retrying\0\
 a handshake record failed its MAC check; compare the pre-shared keys, if any, then reconnect\0\
-a TLS function got an invalid argument or was called too early; check the arguments and call order\0\
+a TLS function received an invalid argument or was called too early; check the arguments and call order\0\
 the library was built without this TLS feature; enable it in `mbedtls_config.h`\0\
 a restartable cryptographic operation is still running; call the same function again\0\
 the accelerator fell back to software for this record; no action is needed\0\
-a record could not be compressed or decompressed; disable compression, and verify any write\0\
-there is no common TLS version; enable one that both sides support\0\
-the peer's TLS version is outside the allowed range; widen the range, or upgrade the older side\0\
-there is no common cipher suite, curve or signature algorithm; compare both configurations\0\
+a record could not be compressed or decompressed; disable compression, and verify any write before retrying\0\
+there is no common TLS version; enable a version that both sides support\0\
+the peer's TLS version is outside the allowed range; widen the range, or upgrade the client or the server, whichever is older\0\
+there is no common cipher suite, curve or signature algorithm; compare the client and server configurations\0\
 the NewSessionTicket message was malformed; disable session tickets\0\
 the session ticket has expired; continue with a full handshake\0\
-the key type does not match the cipher suite; enable suites for that key, or use another key\0\
+the key type does not match the cipher suite; enable cipher suites that support this key type, or use another key\0\
 the PSK identity is unknown; fix the identity on the client\0\
-an internal TLS error occurred, often a lack of memory or a missing module; check the debug log, and verify any write\0\
-the connection reached its record limit; reconnect, and verify any write\0\
-an internal code for a record received during renegotiation leaked; report the bug\0\
+an internal TLS error occurred, often caused by a lack of memory or a missing module; check the debug log, and verify any write before retrying\0\
+the connection reached its record limit; reconnect, and verify any write before retrying\0\
+an internal code for a record received during renegotiation was returned to the application; report the bug\0\
 DTLS requires the client to verify its address; reset the context and wait for the next ClientHello\0\
-a message does not fit in the TLS buffer; raise the content lengths, or send fewer certificates\0\
+a message does not fit in the TLS buffer; increase the maximum content length settings, or send fewer certificates\0\
 no common cipher suite is usable, possibly for lack of a suitable certificate; check the debug log\0\
 no data has arrived yet, which is not a failure; call the same function again when the socket is readable\0\
-the socket accepts no more data now, which is not a failure; call again with the same arguments when it is writable\0\
+the socket cannot accept more data right now, which is not a failure; call the function again with the same arguments when the socket is writable\0\
 the read timed out; if a response was expected, reconnect and verify any write, and otherwise read again\0\
 the handshake timed out; check the address and port, then reconnect later\0\
-the DTLS client reconnected from the same port; treat it as a new connection, reauthenticate it, and verify any write\0\
-an internal code for a discarded, unexpected record leaked; report the bug\0\
+the DTLS client reconnected from the same port; treat it as a new connection, reauthenticate it, and verify any write before retrying\0\
+an internal code for a discarded, unexpected record was returned to the application; report the bug\0\
 a non-fatal alert arrived; no action is needed\0\
-a handshake field is inconsistent with the others; check the peer's library\0\
-the hash for the client's CertificateVerify is unavailable; enable it in the build\0\
+a handshake field is inconsistent with the others; check the peer's TLS library\0\
+the hash algorithm for the client's CertificateVerify is unavailable; enable it in the build\0\
 the library has more messages to process; call the same function again\0\
-an asynchronous private key operation is still running; call the same function again when it is done\0\
-an internal code for a buffered, early DTLS message leaked; report the bug\0\
-the cipher accelerator failed; reset it, and verify any write\0\
+an asynchronous private key operation is still running; call the same function again when the operation has finished\0\
+an internal code for a DTLS message that arrived early and was buffered was returned to the application; report the bug\0\
+the cipher accelerator failed; reset the accelerator, and verify any write before retrying\0\
 the cipher context is uninitialized or was freed; set it up first\0\
 the authentication tag does not match; check the key, nonce and data\0\
-the ciphertext is not a whole number of blocks; pass all of it\0\
+the ciphertext is not a whole number of blocks; pass the complete ciphertext\0\
 the decrypted data has invalid padding; check the key and the data\0\
-a cipher ran out of memory; free some\0\
-a cipher got an invalid argument; check the call\0\
-this cipher is not in the build; enable it in the library configuration\0\
+a cipher ran out of memory; free up memory\0\
+an invalid argument was passed to a cipher; check the arguments against the API documentation\0\
+this cipher is not included in this build; enable it in the library configuration\0\
 a DTLS record has an unexpected connection ID; compare the IDs on both sides\0\
-HKDF got an invalid argument; check the lengths\0\
-the saved session is from another library version or build; discard it and do a full handshake\0\
-the TLS configuration is inconsistent; check it, starting with the version range\0\
+an invalid argument was passed to HKDF; check the length arguments\0\
+the saved session is from another library version or build; discard it and perform a full handshake\0\
+the TLS configuration is inconsistent; review the settings, starting with the version range\0\
 no host name was set for certificate verification; call `mbedtls_ssl_set_hostname` before the handshake\0\
 the PKCS #7 certificate dates are invalid; check the signer's certificate and the clock\0\
 the PKCS #7 signature does not match; check the signer's certificate and the data\0\
-PKCS #7 parsing ran out of memory; free some, then retry\0\
-a PKCS #7 function got an invalid argument; check the call\0\
-the PKCS #7 signer info is invalid; sign the message again in a standard form\0\
+PKCS #7 parsing ran out of memory; free up memory, then retry\0\
+an invalid argument was passed to a PKCS #7 function; check the arguments against the API documentation\0\
+the PKCS #7 signer info is invalid; sign the message again in a standard format\0\
 the PKCS #7 signature could not be parsed; sign the message again\0\
 the PKCS #7 certificate could not be parsed; sign with another certificate\0\
 the PKCS #7 algorithm could not be parsed; sign with a common algorithm\0\
 the PKCS #7 content info is invalid; pass PKCS #7 signed data\0\
 the PKCS #7 version is invalid; recreate the message as version 1\0\
-only plain signed data is supported in PKCS #7; sign without encryption\0\
+only unencrypted PKCS #7 signed data is supported; sign the message without encryption\0\
 the message is not valid PKCS #7; convert it to DER\0\
-the hash accelerator failed; reset it, and verify any write\0\
+the hash accelerator failed; reset the accelerator, and verify any write before retrying\0\
 the file to hash could not be read; check its path and permissions\0\
-a hash ran out of memory; free some\0\
-a hash got an invalid argument; check the call\0\
-this hash is not in the build; enable it in the library configuration\0\
-an elliptic curve function got an invalid argument; check the call\0\
-the buffer for a curve point is too small; enlarge it\0\
-this curve is not in the build; enable it, or use a key on another curve\0\
+a hash operation ran out of memory; free up memory\0\
+an invalid argument was passed to a hash function; check the arguments against the API documentation\0\
+this hash algorithm is not included in this build; enable it in the library configuration\0\
+an invalid argument was passed to an elliptic curve function; check the arguments against the API documentation\0\
+the buffer for a curve point is too small; use a larger buffer\0\
+this curve is not included in this build; enable it, or use a key on another curve\0\
 the elliptic curve signature does not match; check the key and the data\0\
-an elliptic curve operation ran out of memory; free some\0\
+an elliptic curve operation ran out of memory; free up memory\0\
 a random key could not be generated; check the random generator and its seed\0\
 the key is invalid for this curve; check which curve it uses\0\
 a valid elliptic curve signature has trailing bytes; pass its exact length\0\
-the elliptic curve accelerator failed; reset it, and verify any write\0\
-a restartable elliptic curve operation is still running; call again with the same arguments\0\
-the RSA accelerator failed; reset it, and verify any write\0\
+the elliptic curve accelerator failed; reset the accelerator, and verify any write before retrying\0\
+a restartable elliptic curve operation is still running; call the function again with the same arguments\0\
+the RSA accelerator failed; reset the accelerator, and verify any write before retrying\0\
 this RSA implementation does not support the operation; use another operation or key\0\
 RSA could not get random bytes; check the random generator and its seed\0\
-the RSA output buffer is too small; enlarge it to the key size\0\
+the RSA output buffer is too small; use a buffer at least as large as the key\0\
 the RSA signature does not match; check the key and the data\0\
-an RSA private key operation failed, usually for lack of memory; free some, and verify any write\0\
-an RSA public key operation failed, usually for lack of memory; free some, and verify any write\0\
+an RSA private key operation failed, usually for lack of memory; free up memory, and verify any write before retrying\0\
+an RSA public key operation failed, usually for lack of memory; free up memory, and verify any write before retrying\0\
 the RSA key is inconsistent, or the key pair does not match; use a valid key\0\
-RSA key generation failed; check free memory and the random generator\0\
+RSA key generation failed; check the available memory and the random generator\0\
 the RSA padding is invalid; check the key, and use the same padding on both sides\0\
-RSA got an invalid argument; check the call and the data size\0\
-a key could not be allocated; free memory\0\
+an invalid argument was passed to an RSA function; check the arguments and the data size\0\
+a key could not be allocated; free up memory\0\
 the key type does not match the operation; use a suitable key\0\
-a key function got an invalid argument; check the call\0\
+an invalid argument was passed to a key function; check the arguments against the API documentation\0\
 the key file could not be read; check its path and permissions\0\
 the key format version is not supported; convert the key with `openssl pkey`\0\
-the private key could not be parsed; pass all of it, and for PEM include the final NUL in the length\0\
-the key algorithm is unknown or not in the build; use an RSA or EC key, or enable the algorithm\0\
+the private key could not be parsed; pass the complete key and, for PEM, include the final NUL in the length\0\
+the key algorithm is unknown or not included in this build; use an RSA or EC key, or enable the algorithm\0\
 the private key is encrypted; supply its password\0\
 the private key could not be decrypted; check the password\0\
 the public key could not be parsed; pass an RSA or EC key\0\
 the key's algorithm field is invalid; regenerate the key\0\
-the key's curve is unknown or not in the build; use a P-256 key, or enable the curve\0\
-this key type is not in the build; enable it in the library configuration\0\
+the key's curve is unknown or not included in this build; use a P-256 key, or enable the curve\0\
+this key type is not included in this build; enable it in the library configuration\0\
 a valid signature has trailing bytes; pass its exact length\0\
-the buffer for a signature or key is too small; enlarge it\0\
-the public key accelerator failed; reset it, and verify any write\0\
-the Diffie-Hellman group could not be set; free memory, then reconnect\0\
-the Diffie-Hellman accelerator failed; reset it, then reconnect\0\
+the buffer for a signature or key is too small; use a larger buffer\0\
+the public key accelerator failed; reset the accelerator, and verify any write before retrying\0\
+the Diffie-Hellman group could not be set; free up memory, then reconnect\0\
+the Diffie-Hellman accelerator failed; reset the accelerator, then reconnect\0\
 the Diffie-Hellman parameter file could not be read; check its path and permissions\0\
-Diffie-Hellman ran out of memory; free some, then reconnect\0\
+Diffie-Hellman ran out of memory; free up memory, then reconnect\0\
 the Diffie-Hellman parameters could not be parsed; regenerate them\0\
-the Diffie-Hellman secret could not be calculated; check free memory, then reconnect\0\
-the Diffie-Hellman public value could not be generated; check free memory and the random generator\0\
-the peer's Diffie-Hellman value could not be parsed; check its library\0\
-the Diffie-Hellman parameters could not be generated; check free memory and the random generator\0\
-the server's Diffie-Hellman parameters could not be parsed; check its library, or use an elliptic curve\0\
-Diffie-Hellman got an invalid argument; check the call\0\
-certificate verification was aborted, as when the chain is too long; shorten the chain, or check the verify callback\0\
-a PKCS #5 function got an invalid argument; check the call\0\
-the key's PKCS #5 encryption data is invalid; re-encrypt it with `openssl pkcs8`\0\
-the key's encryption cipher or hash is not in the build; enable it, or re-encrypt the key\0\
+the Diffie-Hellman secret could not be calculated; check the available memory, then reconnect\0\
+the Diffie-Hellman public value could not be generated; check the available memory and the random generator\0\
+the peer's Diffie-Hellman value could not be parsed; check the peer's TLS library\0\
+the Diffie-Hellman parameters could not be generated; check the available memory and the random generator\0\
+the server's Diffie-Hellman parameters could not be parsed; check the server's TLS library, or use elliptic curve key exchange\0\
+an invalid argument was passed to Diffie-Hellman; check the arguments against the API documentation\0\
+certificate verification was aborted, for example because the chain is too long; shorten the chain, or check the verify callback\0\
+an invalid argument was passed to a PKCS #5 function; check the arguments against the API documentation\0\
+the key's PKCS #5 encryption data is invalid; re-encrypt the key with `openssl pkcs8`\0\
+the key's encryption cipher or hash is not included in this build; enable it, or re-encrypt the key\0\
 PKCS #5 decryption failed; check the password\0\
-the buffer for a name or certificate is too small; enlarge it\0\
+the buffer for a name or certificate is too small; use a larger buffer\0\
 the certificate file could not be read; check its path and permissions\0\
-a certificate could not be allocated; free memory, or trust fewer certificates\0\
-a certificate could not be allocated, and no data was sent; free memory, or trust fewer certificates\0\
-an X.509 function got an invalid argument; check the call\0\
+a certificate could not be allocated; free up memory, or trust fewer certificates\0\
+a certificate could not be allocated, so no data was sent; free up memory, or trust fewer certificates\0\
+an invalid argument was passed to an X.509 function; check the arguments against the API documentation\0\
 the certificate is neither PEM nor DER; check that the file is correct and complete\0\
-the peer's certificate failed verification; set the device clock, install the server's root CA, and connect using the name in the certificate\0\
-the certificate's signature algorithms do not match; reissue it\0\
-the certificate's signature algorithm is not in the build; enable it, or have the certificate signed with SHA-256\0\
-the certificate version is unknown; reissue it as version 3\0\
+the peer's certificate failed verification; set the device clock, install the server's root CA, and connect using a host name listed in the certificate\0\
+the certificate's signature algorithms do not match; reissue the certificate\0\
+the certificate's signature algorithm is not included in this build; enable it, or have the certificate signed with SHA-256\0\
+the certificate version is unknown; reissue the certificate as version 3\0\
 a certificate extension is invalid; see the low-level code for details, and reissue the certificate\0\
 the certificate's signature field is invalid; reissue the certificate\0\
-a date in the certificate is invalid; reissue it with RFC 5280 dates\0\
-a name in the certificate is invalid; reissue it with a simpler name\0\
-the certificate's algorithm field is invalid; reissue it with a common algorithm\0\
-the certificate's serial number is invalid; reissue it with a positive one\0\
+a date in the certificate is invalid; reissue the certificate with RFC 5280 dates\0\
+a name in the certificate is invalid; reissue the certificate with a simpler name\0\
+the certificate's algorithm field is invalid; reissue the certificate with a common algorithm\0\
+the certificate's serial number is invalid; reissue the certificate with a positive serial number\0\
 the certificate's version field is invalid; reissue the certificate\0\
-the certificate is malformed or truncated; pass all of it, and for PEM include the final NUL in the length\0\
+the certificate is malformed or truncated; pass the complete certificate and, for PEM, include the final NUL in the length\0\
 the certificate has an unknown OID; reissue it without that field\0\
-the certificate needs a hash or cipher that is not in the build; enable it\0\
-a PKCS #12 function got an invalid argument; check the call\0\
-the key's PKCS #12 encryption scheme is not in the build; convert the key with `openssl pkcs8`\0\
+the certificate needs a hash or cipher that is not included in this build; enable that algorithm\0\
+an invalid argument was passed to a PKCS #12 function; check the arguments against the API documentation\0\
+the key's PKCS #12 encryption scheme is not included in this build; convert the key with `openssl pkcs8`\0\
 the key's PKCS #12 encryption data is invalid; re-encrypt the key\0\
 PKCS #12 decryption failed; check the password\0\
-a PEM function got an invalid argument; check the call\0\
-the PEM encryption scheme is not in the build; enable it, or decrypt the data first\0\
+an invalid argument was passed to a PEM function; check the arguments against the API documentation\0\
+the PEM encryption scheme is not included in this build; enable it, or decrypt the data first\0\
 the PEM data could not be decrypted; check the password\0\
 the PEM data is encrypted; supply its password\0\
 the PEM encryption cipher is unknown; convert the key with `openssl pkey`\0\
 the IV in the PEM header is not hexadecimal; export the key again\0\
-PEM parsing ran out of memory; free some, or use the smaller DER format\0\
-the PEM body is not valid Base64; copy it again, including line breaks\0\
+PEM parsing ran out of memory; free up memory, or use the smaller DER format\0\
+the PEM body is not valid Base64; copy the PEM text again, including the line breaks\0\
 the PEM BEGIN or END line is missing; pass all the data, including line breaks and the final NUL\0\
 an interruptible PSA operation has not finished yet; call the same function again\0\
 stored data is invalid; restore it, or recreate the key\0\
 stored data is corrupt; restore it, or recreate the key\0\
-tampering or a library bug was detected; reset the device, investigate, and verify any write\0\
-the PSA decryption found invalid padding; check the key and the data\0\
+tampering or a library bug was detected; reset the device, investigate the cause, and verify any write before retrying\0\
+PSA decryption found invalid padding; check the key and the data\0\
 a signature, MAC or tag does not match; do not trust the data, and check the key\0\
-there is not enough entropy; wait for the source, or seed it\0\
-the cryptographic hardware failed; reset it, and verify any write\0\
+there is not enough entropy; wait for the entropy source, or provide a seed\0\
+the cryptographic hardware failed; reset it, and verify any write before retrying\0\
 the key store failed, possibly after a partial write; verify which keys are stored\0\
-communication with the secure element failed, but the operation may have completed; verify it before retrying\0\
-the secure service failed; check its log, and verify any write\0\
-less data is available than requested; request less\0\
+communication with the secure element failed, but the operation may have completed; verify the outcome before retrying\0\
+the secure service failed; check its log, and verify any write before retrying\0\
+less data is available than requested; request a smaller amount\0\
 the key store is full; destroy keys that are no longer needed\0\
-a cryptographic or TLS operation ran out of memory; free some\0\
+a cryptographic or TLS operation ran out of memory; free up memory\0\
 the key or item does not exist; create it, or check its ID\0\
-a key or item with this ID exists, possibly from an earlier attempt; check it, or use another ID\0\
-the output buffer is too small; enlarge it\0\
+a key or item with this ID already exists, possibly from an earlier attempt; inspect the existing entry, or use another ID\0\
+the output buffer is too small; use a larger buffer\0\
 the call is out of sequence, or PSA is not initialized; check the call order, starting with `psa_crypto_init`\0\
-the key handle or ID is invalid; pass an open key\0\
-an argument to PSA, or to TLS in version 4, is invalid; check the call\0\
-the operation or key is unsupported or not in the build; enable it, or use another\0\
+the key handle or ID is invalid; pass the handle or ID of an open key\0\
+an invalid argument was passed to PSA or, in version 4, to a TLS function; check the arguments against the API documentation\0\
+the operation or key is unsupported or is not included in this build; enable it, or use a different operation or key\0\
 the key's policy forbids this usage; import the key with that usage allowed\0\
-an unspecified PSA error occurred; check the driver log, and verify any write\0\
-the CMAC accelerator failed; reset it, and verify any write\0\
-SHA-3 got an invalid argument; check the call\0\
-SHA-512 got an invalid argument; check the call\0\
-SHA-256 got an invalid argument; check the call\0\
-SHA-1 got an invalid argument; check the call\0\
-the platform does not support this feature; enable it in the build, or avoid it\0\
-a platform accelerator failed; reset it, and verify any write\0\
-the library detected an inconsistent state; verify any write, and report the bug\0\
-the ASN.1 output buffer is too small; enlarge it\0\
-ASN.1 parsing ran out of memory; free some\0\
+an unspecified PSA error occurred; check the driver log, and verify any write before retrying\0\
+the CMAC accelerator failed; reset the accelerator, and verify any write before retrying\0\
+an invalid argument was passed to SHA-3; check the arguments against the API documentation\0\
+an invalid argument was passed to SHA-512; check the arguments against the API documentation\0\
+an invalid argument was passed to SHA-256; check the arguments against the API documentation\0\
+an invalid argument was passed to SHA-1; check the arguments against the API documentation\0\
+the platform does not support this feature; enable it in the build, or do not use it\0\
+a platform accelerator failed; reset the accelerator, and verify any write before retrying\0\
+the library detected an inconsistent state; report the bug, and verify any write before retrying\0\
+the ASN.1 output buffer is too small; use a larger buffer\0\
+ASN.1 parsing ran out of memory; free up memory\0\
 an ASN.1 value is invalid; regenerate the certificate or key\0\
 an ASN.1 length does not match its content; copy the certificate or key again\0\
 an ASN.1 length is invalid; copy the file again\0\
-an ASN.1 tag is unexpected; check that a certificate and a key were not swapped\0\
+an unexpected ASN.1 tag was found; check that the certificate and the key were not swapped\0\
 the ASN.1 data is truncated; pass the whole certificate or key\0\
-the ARIA input length is invalid; pass whole blocks\0\
-ARIA got an invalid argument; check the call\0\
-the Poly1305 accelerator failed; reset it, and verify any write\0\
-ARIA does not support this feature, such as the key size; use another size\0\
-this Poly1305 feature is unavailable; enable it in the build, or avoid it\0\
-the ARIA accelerator failed; reset it, and verify any write\0\
-Poly1305 got an invalid argument; check the call\0\
+the ARIA input length is invalid; pass a multiple of the block size\0\
+an invalid argument was passed to ARIA; check the arguments against the API documentation\0\
+the Poly1305 accelerator failed; reset the accelerator, and verify any write before retrying\0\
+ARIA does not support this feature, such as the key size; use a supported key size\0\
+this Poly1305 feature is unavailable; enable it in the build, or do not use it\0\
+the ARIA accelerator failed; reset the accelerator, and verify any write before retrying\0\
+an invalid argument was passed to Poly1305; check the arguments against the API documentation\0\
 the ChaCha20-Poly1305 tag does not match; check the key, nonce and data\0\
-the ChaCha20 accelerator failed; reset it, and verify any write\0\
-ChaCha20-Poly1305 was called out of order; start it first\0\
-this ChaCha20 feature is unavailable; enable it in the build, or avoid it\0\
+the ChaCha20 accelerator failed; reset the accelerator, and verify any write before retrying\0\
+the ChaCha20-Poly1305 functions were called out of order; start the operation first\0\
+this ChaCha20 feature is unavailable; enable it in the build, or do not use it\0\
 the host name could not be resolved; check the name and DNS\0\
-ChaCha20 got an invalid argument; check the call\0\
-the peer reset the connection; reconnect, and verify any pending write\0\
+an invalid argument was passed to ChaCha20; check the arguments against the API documentation\0\
+the peer reset the connection; reconnect, and verify any pending write before retrying\0\
 the peer reset the connection during the handshake; check the port and the peer's log, then reconnect\0\
-the socket send failed, but some data may have arrived; reconnect, and verify the write\0\
+the socket send failed, but some data may have arrived; reconnect, and verify the write before retrying\0\
 the socket send failed during the handshake; reconnect\0\
-the socket receive failed; reconnect, and verify any write\0\
-the socket receive failed during the handshake; reconnect, and if this persists, check the signal and that the port serves TLS\0\
-a connection could not be accepted, possibly for lack of sockets; close some, then accept again\0\
-a socket function got an invalid argument; check the call\0\
+the socket receive failed; reconnect, and verify any write before retrying\0\
+the socket receive failed during the handshake; reconnect, and if this persists, check the signal strength and make sure that the port serves TLS\0\
+a connection could not be accepted, possibly for lack of sockets; close unused sockets, then try to accept again\0\
+an invalid argument was passed to a socket function; check the arguments against the API documentation\0\
 the socket could not listen; check whether the port is in use\0\
-polling the socket failed; check `errno`, and verify any write\0\
+polling the socket failed; check `errno`, and verify any write before retrying\0\
 the socket could not be bound, usually because the port is in use; use another port, or stop the other process\0\
 the socket is not open; connect, and verify any write before retrying\0\
 the connection attempt failed; check the address, port and network, then retry later\0\
-the buffer for an address is too small; enlarge it\0\
-a socket could not be opened; close some, or raise the limit\0\
+the buffer for an address is too small; use a larger buffer\0\
+a socket could not be opened; close unused sockets, or raise the socket limit\0\
 no entropy source is configured; add one before seeding\0\
 the seed file could not be read or written; check its path and permissions\0\
 the entropy source limit was reached; raise `MBEDTLS_ENTROPY_MAX_SOURCES`\0\
-no strong entropy source is configured; add the hardware generator\0\
-an entropy source failed; check the hardware generator and its clock\0\
-the CTR_DRBG seed file could not be read or written; check the file\0\
-the SHA-512 accelerator failed; reset it, and verify any write\0\
+no strong entropy source is configured; add the hardware random number generator\0\
+an entropy source failed; check the hardware random number generator and its clock\0\
+the CTR_DRBG seed file could not be read or written; check its path and permissions\0\
+the SHA-512 accelerator failed; reset the accelerator, and verify any write before retrying\0\
 the CTR_DRBG input is too long; pass less data\0\
-the SHA-256 accelerator failed; reset it, and verify any write\0\
+the SHA-256 accelerator failed; reset the accelerator, and verify any write before retrying\0\
 the CTR_DRBG request is too large; request fewer bytes per call\0\
-the SHA-1 accelerator failed; reset it, and verify any write\0\
+the SHA-1 accelerator failed; reset the accelerator, and verify any write before retrying\0\
 CTR_DRBG could not be seeded; check the entropy source\0\
-the DES accelerator failed; reset it, and verify any write\0\
-the DES input length is invalid; pass whole blocks\0\
-the RIPEMD-160 accelerator failed; reset it, and verify any write\0\
+the DES accelerator failed; reset the accelerator, and verify any write before retrying\0\
+the DES input length is invalid; pass a multiple of the block size\0\
+the RIPEMD-160 accelerator failed; reset the accelerator, and verify any write before retrying\0\
 the VIA PadLock data is misaligned; align it to 16 bytes\0\
-the MD5 accelerator failed; reset it, and verify any write\0\
+the MD5 accelerator failed; reset the accelerator, and verify any write before retrying\0\
 an object identifier is unknown; use a common algorithm or field\0\
-the MD4 accelerator failed; reset it, and verify any write\0\
+the MD4 accelerator failed; reset the accelerator, and verify any write before retrying\0\
 the Base64 data has an invalid character; copy the text again\0\
-the MD2 accelerator failed; reset it, and verify any write\0\
-the Base64 buffer is too small; enlarge it\0\
-the XTEA accelerator failed; reset it, and verify any write\0\
-the XTEA input length is invalid; pass whole blocks\0\
-the Camellia accelerator failed; reset it, and verify any write\0\
-the Camellia input length is invalid; pass whole blocks\0\
-the AES accelerator failed; reset it, and verify any write\0\
-Camellia got an invalid argument; check the call\0\
-AES does not support this feature, such as the key size; use another size\0\
-the AES input length is invalid; pass whole blocks\0\
-AES got an invalid argument; check the call\0\
+the MD2 accelerator failed; reset the accelerator, and verify any write before retrying\0\
+the Base64 buffer is too small; use a larger buffer\0\
+the XTEA accelerator failed; reset the accelerator, and verify any write before retrying\0\
+the XTEA input length is invalid; pass a multiple of the block size\0\
+the Camellia accelerator failed; reset the accelerator, and verify any write before retrying\0\
+the Camellia input length is invalid; pass a multiple of the block size\0\
+the AES accelerator failed; reset the accelerator, and verify any write before retrying\0\
+an invalid argument was passed to Camellia; check the arguments against the API documentation\0\
+AES does not support this feature, such as the key size; use a supported key size\0\
+the AES input length is invalid; pass a multiple of the block size\0\
+an invalid argument was passed to AES; check the arguments against the API documentation\0\
 the AES key length is invalid; use 128, 192 or 256 bits\0\
-a mutex operation failed; check the threading setup, and verify any write\0\
+a mutex operation failed; check the threading setup, and verify any write before retrying\0\
 a mutex is not initialized; call `mbedtls_threading_set_alt` first\0\
 the library was built without threading; enable it in the build\0\
-the LMS buffer is too small; enlarge it\0\
-the ARC4 accelerator failed; reset it, and verify any write\0\
-the Blowfish input length is invalid; pass whole blocks\0\
-LMS ran out of memory, and signing may have used up a one-time key; free memory before calling again\0\
-the Blowfish accelerator failed; reset it, and verify any write\0\
-the GCM buffer is too small; enlarge it\0\
-Blowfish got an invalid argument; check the call\0\
+the LMS buffer is too small; use a larger buffer\0\
+the ARC4 accelerator failed; reset the accelerator, and verify any write before retrying\0\
+the Blowfish input length is invalid; pass a multiple of the block size\0\
+LMS ran out of memory, and signing may have used up a one-time key; free up memory before calling again\0\
+the Blowfish accelerator failed; reset the accelerator, and verify any write before retrying\0\
+the GCM buffer is too small; use a larger buffer\0\
+an invalid argument was passed to Blowfish; check the arguments against the API documentation\0\
 the LMS signature does not match; check the key and the data\0\
-GCM got an invalid argument; check the call\0\
-the LMS private key is exhausted; generate a new one\0\
-the GCM accelerator failed; reset it, and verify any write\0\
+an invalid argument was passed to GCM; check the arguments against the API documentation\0\
+the LMS private key is exhausted; generate a new key\0\
+the GCM accelerator failed; reset the accelerator, and verify any write before retrying\0\
 the GCM tag does not match; check the key, nonce and data\0\
-LMS got an invalid argument; check the call\0\
-the CCM accelerator failed; reset it, and verify any write\0\
-a bignum could not be allocated; free memory\0\
+an invalid argument was passed to LMS; check the arguments against the API documentation\0\
+the CCM accelerator failed; reset the accelerator, and verify any write before retrying\0\
+a bignum could not be allocated; free up memory\0\
 the CCM tag does not match; check the key, nonce and data\0\
-a bignum is unacceptable, such as a composite instead of a prime; regenerate the key\0\
-CCM got an invalid argument; check the call\0\
+a bignum has an unacceptable value, such as a composite number where a prime is required; regenerate the key\0\
+an invalid argument was passed to CCM; check the arguments against the API documentation\0\
 a bignum was divided by zero; check the arguments and the key\0\
-the buffer for an object identifier is too small; enlarge it\0\
+the buffer for an object identifier is too small; use a larger buffer\0\
 a bignum is unexpectedly negative; check the arguments\0\
 HMAC_DRBG could not be seeded; check the entropy source\0\
-the bignum buffer is too small; enlarge it\0\
-the HMAC_DRBG seed file could not be read or written; check the file\0\
+the bignum buffer is too small; use a larger buffer\0\
+the HMAC_DRBG seed file could not be read or written; check its path and permissions\0\
 the bignum string has an invalid digit; check the string\0\
 the HMAC_DRBG input is too long; pass less data\0\
-a bignum function got an invalid argument; check the call\0\
+an invalid argument was passed to a bignum function; check the arguments against the API documentation\0\
 the HMAC_DRBG request is too large; request fewer bytes per call\0\
 a bignum file could not be read or written; check its path and permissions\0\
-an unspecified error occurred, or a callback returned -1; check `errno` and the debug log, and verify any write\0\
+an unspecified error occurred, or a callback returned -1; check `errno` and the debug log, and verify any write before retrying\0\
 the call succeeded; no action is needed\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 325] = [
-    0, 93, 196, 284, 348, 444, 517, 616, 703, 784, 860, 983, 1057, 1112, 1182, 1290, 1393, 1466, 1580, 1654, 1769,
-    1849, 1948, 2031, 2128, 2206, 2310, 2410, 2512, 2604, 2680, 2760, 2827, 2896, 2958, 3063, 3163, 3240, 3325, 3421,
-    3498, 3589, 3689, 3795, 3901, 3986, 4079, 4178, 4258, 4343, 4418, 4510, 4577, 4673, 4764, 4832, 4895, 4988, 5048,
-    5166, 5239, 5322, 5422, 5518, 5617, 5723, 5839, 5944, 6018, 6136, 6211, 6258, 6334, 6417, 6488, 6589, 6664, 6726,
-    6792, 6861, 6924, 6991, 7029, 7078, 7150, 7227, 7275, 7370, 7451, 7555, 7643, 7725, 7782, 7841, 7919, 7985, 8060,
-    8132, 8194, 8260, 8332, 8384, 8444, 8511, 8547, 8594, 8664, 8731, 8785, 8858, 8930, 8987, 9064, 9125, 9200, 9270,
-    9362, 9421, 9506, 9578, 9641, 9702, 9799, 9895, 9972, 10042, 10124, 10186, 10228, 10290, 10345, 10408, 10485,
-    10586, 10682, 10732, 10791, 10849, 10906, 10991, 11065, 11125, 11184, 11250, 11321, 11385, 11469, 11529, 11596,
-    11681, 11780, 11851, 11948, 12052, 12107, 12224, 12283, 12364, 12454, 12500, 12562, 12633, 12712, 12813, 12871,
-    12955, 13097, 13161, 13275, 13335, 13435, 13505, 13574, 13643, 13724, 13799, 13867, 13974, 14040, 14115, 14175,
-    14270, 14336, 14383, 14438, 14522, 14578, 14625, 14699, 14765, 14837, 14908, 15005, 15087, 15143, 15199, 15292,
-    15361, 15442, 15503, 15569, 15652, 15762, 15825, 15877, 15939, 16001, 16060, 16157, 16200, 16310, 16360, 16431,
-    16514, 16590, 16668, 16728, 16774, 16822, 16870, 16916, 16996, 17058, 17139, 17188, 17231, 17292, 17370, 17418,
-    17498, 17561, 17613, 17658, 17722, 17797, 17871, 17931, 17980, 18052, 18116, 18174, 18248, 18308, 18357, 18428,
-    18530, 18618, 18673, 18732, 18859, 18955, 19013, 19075, 19138, 19249, 19319, 19404, 19455, 19516, 19572, 19647,
-    19721, 19788, 19857, 19925, 19988, 20035, 20098, 20162, 20223, 20278, 20337, 20388, 20454, 20511, 20570, 20635,
-    20694, 20756, 20815, 20858, 20918, 20970, 21034, 21090, 21149, 21198, 21272, 21323, 21367, 21423, 21497, 21564,
-    21628, 21668, 21728, 21784, 21885, 21949, 21989, 22038, 22099, 22143, 22196, 22255, 22313, 22357, 22416, 22461,
-    22519, 22604, 22648, 22710, 22771, 22826, 22882, 22925, 22994, 23051, 23099, 23157, 23222, 23297, 23409, 23449,
+    0, 121, 243, 341, 405, 523, 596, 695, 782, 863, 939, 1062, 1136, 1191, 1265, 1373, 1476, 1553, 1669, 1743, 1878,
+    1971, 2070, 2160, 2258, 2336, 2472, 2588, 2721, 2817, 2893, 2984, 3058, 3144, 3213, 3318, 3418, 3495, 3613, 3719,
+    3807, 3914, 4014, 4136, 4242, 4343, 4436, 4540, 4620, 4705, 4780, 4888, 4961, 5087, 5195, 5263, 5326, 5440, 5500,
+    5644, 5733, 5841, 5941, 6056, 6155, 6261, 6407, 6512, 6586, 6720, 6820, 6867, 6947, 7040, 7111, 7228, 7348, 7439,
+    7505, 7574, 7651, 7718, 7761, 7855, 7937, 8014, 8081, 8181, 8273, 8377, 8465, 8547, 8609, 8713, 8793, 8859, 8934,
+    9006, 9068, 9134, 9221, 9273, 9362, 9429, 9480, 9581, 9671, 9783, 9846, 9929, 10001, 10063, 10140, 10201, 10276,
+    10375, 10480, 10568, 10653, 10725, 10803, 10864, 10982, 11099, 11176, 11255, 11337, 11426, 11471, 11533, 11633,
+    11696, 11773, 11882, 11988, 12038, 12097, 12155, 12212, 12307, 12391, 12451, 12519, 12614, 12688, 12765, 12849,
+    12914, 12981, 13075, 13183, 13265, 13371, 13498, 13598, 13727, 13831, 13917, 14017, 14063, 14134, 14205, 14287,
+    14390, 14493, 14577, 14729, 14806, 14930, 15003, 15103, 15173, 15255, 15337, 15431, 15529, 15597, 15720, 15786,
+    15883, 15988, 16093, 16159, 16206, 16306, 16400, 16456, 16503, 16577, 16643, 16720, 16805, 16902, 16984, 17040,
+    17096, 17215, 17280, 17361, 17437, 17519, 17602, 17721, 17800, 17864, 17926, 17993, 18052, 18175, 18227, 18337,
+    18407, 18532, 18649, 18725, 18819, 18908, 18999, 19092, 19185, 19276, 19361, 19452, 19549, 19607, 19655, 19716,
+    19794, 19842, 19933, 19996, 20064, 20154, 20247, 20330, 20409, 20498, 20592, 20664, 20757, 20841, 20920, 20980,
+    21074, 21161, 21263, 21367, 21422, 21497, 21643, 21756, 21859, 21921, 22000, 22111, 22181, 22266, 22326, 22404,
+    22460, 22535, 22609, 22690, 22773, 22857, 22949, 22996, 23088, 23152, 23242, 23297, 23385, 23452, 23547, 23604,
+    23692, 23757, 23845, 23907, 23995, 24047, 24136, 24204, 24297, 24369, 24457, 24551, 24633, 24700, 24789, 24845,
+    24935, 25002, 25066, 25115, 25204, 25276, 25380, 25473, 25522, 25616, 25677, 25766, 25819, 25907, 25965, 26054,
+    26142, 26190, 26248, 26357, 26446, 26508, 26578, 26633, 26689, 26741, 26826, 26883, 26931, 27034, 27099, 27174,
+    27302, 27342,
 ];
 static NAME_SLOTS: [Slot; 332] = [
     Slot::new(10644, 31, 322), Slot::new(6689, 31, 201), Slot::new(8186, 29, 249), Slot::new(8216, 30, 250),

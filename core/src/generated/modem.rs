@@ -20,13 +20,13 @@ use crate::table::generated::*;
 
 /// Context: the code followed `+CMS ERROR:`, in response to an SMS command.
 pub const SMS: u16 = 1;
-/// `CME_PHONE_FAILURE`: the modem reported an unspecified failure; retry if a duplicate is harmless, then restart it with `AT+CFUN=1,1`.
+/// `CME_PHONE_FAILURE`: the modem reported an unspecified failure; retry if a duplicate is harmless, then restart the modem with `AT+CFUN=1,1`.
 pub const CME_PHONE_FAILURE: i32 = 0;
 /// `CME_NO_CONNECTION`: the adapter has no connection to the phone; check the link between them.
 pub const CME_NO_CONNECTION: i32 = 1;
 /// `CME_LINK_RESERVED`: another application is using the link to the phone; wait until it is free.
 pub const CME_LINK_RESERVED: i32 = 2;
-/// `CME_NOT_ALLOWED`: the modem does not allow the command in this state, such as during startup; wait for the SIM and the network.
+/// `CME_NOT_ALLOWED`: the modem does not allow the command in its current state, for example during startup; wait for the SIM and the network to become ready.
 pub const CME_NOT_ALLOWED: i32 = 3;
 /// `CME_NOT_SUPPORTED`: the modem does not support this command or value; check its manual and firmware version.
 pub const CME_NOT_SUPPORTED: i32 = 4;
@@ -36,15 +36,15 @@ pub const CME_PH_SIM_PIN: i32 = 5;
 pub const CME_PH_FSIM_PIN: i32 = 6;
 /// `CME_PH_FSIM_PUK`: the first-SIM lock is blocked; ask the modem vendor for the unblocking code.
 pub const CME_PH_FSIM_PUK: i32 = 7;
-/// `CME_SIM_NOT_INSERTED`: no SIM was detected; insert one correctly, then restart the modem.
+/// `CME_SIM_NOT_INSERTED`: no SIM was detected; insert a SIM correctly, then restart the modem.
 pub const CME_SIM_NOT_INSERTED: i32 = 10;
 /// `CME_SIM_PIN`: the SIM requires its PIN; enter it with `AT+CPIN`, or disable the PIN.
 pub const CME_SIM_PIN: i32 = 11;
-/// `CME_SIM_PUK`: the SIM is blocked after three wrong PINs; enter the PUK and a new PIN, and never guess the PUK.
+/// `CME_SIM_PUK`: the SIM is blocked after three wrong PINs; enter the PUK (never guess it) and a new PIN.
 pub const CME_SIM_PUK: i32 = 12;
 /// `CME_SIM_FAILURE`: the SIM is not responding correctly; restart the modem, then check the contacts or try another SIM.
 pub const CME_SIM_FAILURE: i32 = 13;
-/// `CME_SIM_BUSY`: the SIM is busy, as after power-up; retry in a second.
+/// `CME_SIM_BUSY`: the SIM is busy, for example just after power-up; retry in a second.
 pub const CME_SIM_BUSY: i32 = 14;
 /// `CME_SIM_WRONG`: the modem or its lock does not accept this SIM; insert another SIM.
 pub const CME_SIM_WRONG: i32 = 15;
@@ -52,7 +52,7 @@ pub const CME_SIM_WRONG: i32 = 15;
 pub const CME_INCORRECT_PASSWORD: i32 = 16;
 /// `CME_SIM_PIN2`: the command requires PIN2; enter it with `AT+CPIN2` or the vendor's command.
 pub const CME_SIM_PIN2: i32 = 17;
-/// `CME_SIM_PUK2`: PIN2 is blocked; enter PUK2 and a new PIN2, and never guess PUK2.
+/// `CME_SIM_PUK2`: PIN2 is blocked; enter PUK2 (never guess it) and a new PIN2.
 pub const CME_SIM_PUK2: i32 = 18;
 /// `CME_MEMORY_FULL`: the modem or SIM memory is full; delete entries, then retry.
 pub const CME_MEMORY_FULL: i32 = 20;
@@ -60,7 +60,7 @@ pub const CME_MEMORY_FULL: i32 = 20;
 pub const CME_INVALID_INDEX: i32 = 21;
 /// `CME_NOT_FOUND`: the entry was not found; list the stored entries.
 pub const CME_NOT_FOUND: i32 = 22;
-/// `CME_MEMORY_FAILURE`: the modem or SIM memory failed; verify any write, then restart the modem.
+/// `CME_MEMORY_FAILURE`: the modem or SIM memory failed; restart the modem, and verify any write before retrying.
 pub const CME_MEMORY_FAILURE: i32 = 23;
 /// `CME_TEXT_TOO_LONG`: a text string is too long for the modem; shorten it.
 pub const CME_TEXT_TOO_LONG: i32 = 24;
@@ -72,15 +72,15 @@ pub const CME_DIAL_STRING_TOO_LONG: i32 = 26;
 pub const CME_DIAL_STRING_INVALID: i32 = 27;
 /// `CME_NO_NETWORK`: the modem has no network service; wait until `AT+CEREG?` reports 1 or 5, and check the antenna.
 pub const CME_NO_NETWORK: i32 = 30;
-/// `CME_NETWORK_TIMEOUT`: the network timed out; check the state before retrying.
+/// `CME_NETWORK_TIMEOUT`: the network timed out; check the modem's state before retrying.
 pub const CME_NETWORK_TIMEOUT: i32 = 31;
-/// `CME_NETWORK_NOT_ALLOWED`: the network allows only emergency calls from this SIM; check that it is active and may roam.
+/// `CME_NETWORK_NOT_ALLOWED`: the network allows only emergency calls from this SIM; check that the SIM is active and allowed to roam.
 pub const CME_NETWORK_NOT_ALLOWED: i32 = 32;
 /// `CME_NETWORK_PIN`: the modem is locked to one network; use a SIM from that network, or enter the unlock code.
 pub const CME_NETWORK_PIN: i32 = 40;
 /// `CME_NETWORK_PUK`: the network lock is blocked; ask the operator that sold the modem for the unblocking code.
 pub const CME_NETWORK_PUK: i32 = 41;
-/// `CME_NETWORK_SUBSET_PIN`: the modem is locked to a subset of a network's SIMs; use one of them, or enter the unlock code.
+/// `CME_NETWORK_SUBSET_PIN`: the modem is locked to a subset of a network's SIMs; use one of those SIMs, or enter the unlock code.
 pub const CME_NETWORK_SUBSET_PIN: i32 = 42;
 /// `CME_NETWORK_SUBSET_PUK`: the network subset lock is blocked; contact the modem vendor.
 pub const CME_NETWORK_SUBSET_PUK: i32 = 43;
@@ -88,11 +88,11 @@ pub const CME_NETWORK_SUBSET_PUK: i32 = 43;
 pub const CME_SERVICE_PIN: i32 = 44;
 /// `CME_SERVICE_PUK`: the service provider lock is blocked; ask the provider for the unblocking code.
 pub const CME_SERVICE_PUK: i32 = 45;
-/// `CME_CORP_PIN`: the modem is locked to a company's SIMs; use one of them, or enter the unlock code.
+/// `CME_CORP_PIN`: the modem is locked to a company's SIMs; use one of those SIMs, or enter the unlock code.
 pub const CME_CORP_PIN: i32 = 46;
 /// `CME_CORP_PUK`: the corporate lock is blocked; ask the company for the unblocking code.
 pub const CME_CORP_PUK: i32 = 47;
-/// `CME_HIDDEN_KEY_REQUIRED`: hidden phone book entries require a key; enter it, or skip those entries.
+/// `CME_HIDDEN_KEY_REQUIRED`: hidden phone book entries require a key; enter the key, or skip those entries.
 pub const CME_HIDDEN_KEY_REQUIRED: i32 = 48;
 /// `CME_EAP_METHOD_NOT_SUPPORTED`: the modem or SIM does not support this EAP method; use another method.
 pub const CME_EAP_METHOD_NOT_SUPPORTED: i32 = 49;
@@ -100,7 +100,7 @@ pub const CME_EAP_METHOD_NOT_SUPPORTED: i32 = 49;
 pub const CME_INCORRECT_PARAMETERS: i32 = 50;
 /// `CME_COMMAND_DISABLED`: the command is implemented but disabled; check the firmware settings.
 pub const CME_COMMAND_DISABLED: i32 = 51;
-/// `CME_COMMAND_ABORTED`: the command was aborted, for example by early input; wait for OK before sending the next command.
+/// `CME_COMMAND_ABORTED`: the command was aborted, for example by input that was sent too early; wait for OK before sending the next command.
 pub const CME_COMMAND_ABORTED: i32 = 52;
 /// `CME_NOT_ATTACHED_RESTRICTED`: the modem is detached because its radio is restricted; enable it with `AT+CFUN=1`.
 pub const CME_NOT_ATTACHED_RESTRICTED: i32 = 53;
@@ -110,15 +110,15 @@ pub const CME_NOT_ALLOWED_EMERGENCY_ONLY: i32 = 54;
 pub const CME_NOT_ALLOWED_RESTRICTED: i32 = 55;
 /// `CME_FIXED_DIAL_NUMBER_ONLY`: the SIM allows only fixed dialling numbers; add this number, or disable the list with PIN2.
 pub const CME_FIXED_DIAL_NUMBER_ONLY: i32 = 56;
-/// `CME_TEMPORARILY_OUT_OF_SERVICE`: the modem is busy with a conflicting operation; retry when it has finished.
+/// `CME_TEMPORARILY_OUT_OF_SERVICE`: the modem is busy with a conflicting operation; retry when that operation has finished.
 pub const CME_TEMPORARILY_OUT_OF_SERVICE: i32 = 57;
-/// `CME_LANGUAGE_OR_ALPHABET_NOT_SUPPORTED`: the modem does not support this language or alphabet; use another one.
+/// `CME_LANGUAGE_OR_ALPHABET_NOT_SUPPORTED`: the modem does not support this language or alphabet; use a different language or alphabet.
 pub const CME_LANGUAGE_OR_ALPHABET_NOT_SUPPORTED: i32 = 58;
 /// `CME_UNEXPECTED_DATA_VALUE`: the command has an unexpected value; check its parameters.
 pub const CME_UNEXPECTED_DATA_VALUE: i32 = 59;
-/// `CME_SYSTEM_FAILURE`: the modem had a system failure; verify any write, restart it, and update its firmware if this persists.
+/// `CME_SYSTEM_FAILURE`: the modem reported a system failure; restart the modem, update its firmware if this persists, and verify any write before retrying.
 pub const CME_SYSTEM_FAILURE: i32 = 60;
-/// `CME_DATA_MISSING`: the command is missing a value; add it.
+/// `CME_DATA_MISSING`: the command is missing a value; add the missing parameter.
 pub const CME_DATA_MISSING: i32 = 61;
 /// `CME_CALL_BARRED`: calls of this type are barred; check `AT+CLCK`, and contact the operator.
 pub const CME_CALL_BARRED: i32 = 62;
@@ -140,17 +140,17 @@ pub const CME_ILLEGAL_ME: i32 = 106;
 pub const CME_PS_SERVICES_NOT_ALLOWED: i32 = 107;
 /// `CME_PS_AND_NON_PS_SERVICES_NOT_ALLOWED`: this SIM is not allowed to use data or calls; contact the operator, then restart the modem.
 pub const CME_PS_AND_NON_PS_SERVICES_NOT_ALLOWED: i32 = 108;
-/// `CME_UE_IDENTITY_NOT_DERIVED_FROM_NETWORK`: the network cannot identify the device; reattach.
+/// `CME_UE_IDENTITY_NOT_DERIVED_FROM_NETWORK`: the network cannot identify the device; reattach to the network.
 pub const CME_UE_IDENTITY_NOT_DERIVED_FROM_NETWORK: i32 = 109;
-/// `CME_IMPLICITLY_DETACHED`: the network detached the modem after inactivity; reattach.
+/// `CME_IMPLICITLY_DETACHED`: the network detached the modem after inactivity; reattach to the network.
 pub const CME_IMPLICITLY_DETACHED: i32 = 110;
-/// `CME_PLMN_NOT_ALLOWED`: this SIM is not allowed on this network; select another with `AT+COPS=0`, or enable roaming.
+/// `CME_PLMN_NOT_ALLOWED`: this SIM is not allowed on this network; select another network with `AT+COPS=0`, or enable roaming.
 pub const CME_PLMN_NOT_ALLOWED: i32 = 111;
 /// `CME_AREA_NOT_ALLOWED`: this SIM is not allowed in this area; wait for another cell, or contact the operator.
 pub const CME_AREA_NOT_ALLOWED: i32 = 112;
 /// `CME_ROAMING_NOT_ALLOWED_IN_AREA`: this SIM is not allowed to roam in this area; enable roaming, or select another network.
 pub const CME_ROAMING_NOT_ALLOWED_IN_AREA: i32 = 113;
-/// `CME_PS_SERVICES_NOT_ALLOWED_IN_PLMN`: this SIM is not allowed to use data on this network; select another with `AT+COPS`, or enable roaming.
+/// `CME_PS_SERVICES_NOT_ALLOWED_IN_PLMN`: this SIM is not allowed to use data on this network; select another network with `AT+COPS`, or enable roaming.
 pub const CME_PS_SERVICES_NOT_ALLOWED_IN_PLMN: i32 = 114;
 /// `CME_NO_CELLS_IN_AREA`: there is no suitable cell in this area; wait while the modem searches.
 pub const CME_NO_CELLS_IN_AREA: i32 = 115;
@@ -160,9 +160,9 @@ pub const CME_MSC_TEMPORARILY_NOT_REACHABLE: i32 = 116;
 pub const CME_NETWORK_FAILURE_ATTACH: i32 = 117;
 /// `CME_CS_DOMAIN_UNAVAILABLE`: this network has no circuit-switched service; use VoLTE or data only.
 pub const CME_CS_DOMAIN_UNAVAILABLE: i32 = 118;
-/// `CME_ESM_FAILURE`: the attach failed because its data connection was rejected; check the APN, user name and type with `AT+CGDCONT`.
+/// `CME_ESM_FAILURE`: the attach failed because its data connection was rejected; check the APN, user name and PDP type with `AT+CGDCONT`.
 pub const CME_ESM_FAILURE: i32 = 119;
-/// `CME_CONGESTION`: the network is congested; wait a few minutes, with random jitter on each device.
+/// `CME_CONGESTION`: the network is congested; wait a few minutes before retrying, and add random jitter on each device.
 pub const CME_CONGESTION: i32 = 122;
 /// `CME_MBMS_BEARER_CAPABILITIES_INSUFFICIENT_FOR_SERVICE`: the bearer is insufficient for this broadcast service; request a more capable bearer.
 pub const CME_MBMS_BEARER_CAPABILITIES_INSUFFICIENT_FOR_SERVICE: i32 = 124;
@@ -170,33 +170,33 @@ pub const CME_MBMS_BEARER_CAPABILITIES_INSUFFICIENT_FOR_SERVICE: i32 = 124;
 pub const CME_NOT_AUTHORIZED_FOR_CSG: i32 = 125;
 /// `CME_INSUFFICIENT_RESOURCES`: the network lacks resources for this connection; retry the activation later.
 pub const CME_INSUFFICIENT_RESOURCES: i32 = 126;
-/// `CME_MISSING_OR_UNKNOWN_APN`: the APN is missing or unknown; set the subscription's APN with `AT+CGDCONT`.
+/// `CME_MISSING_OR_UNKNOWN_APN`: the APN is missing or unknown; set the APN for your subscription with `AT+CGDCONT`.
 pub const CME_MISSING_OR_UNKNOWN_APN: i32 = 127;
-/// `CME_UNKNOWN_PDP_ADDRESS_OR_TYPE`: the PDP address or type is unknown; set IP or IPV4V6 with `AT+CGDCONT`.
+/// `CME_UNKNOWN_PDP_ADDRESS_OR_TYPE`: the PDP address or type is unknown; set the type to IP or IPV4V6 with `AT+CGDCONT`.
 pub const CME_UNKNOWN_PDP_ADDRESS_OR_TYPE: i32 = 128;
 /// `CME_USER_AUTHENTICATION_FAILED`: APN authentication failed; check the user name and password.
 pub const CME_USER_AUTHENTICATION_FAILED: i32 = 129;
-/// `CME_ACTIVATION_REJECTED_BY_GGSN_OR_GW`: the gateway rejected the activation without a reason; retry later, and check the APN and credentials.
+/// `CME_ACTIVATION_REJECTED_BY_GGSN_OR_GW`: the gateway rejected the activation without giving a reason; retry later, and check the APN and credentials.
 pub const CME_ACTIVATION_REJECTED_BY_GGSN_OR_GW: i32 = 130;
-/// `CME_ACTIVATION_REJECTED_UNSPECIFIED`: the network rejected the activation without a reason; retry later, and check the APN.
+/// `CME_ACTIVATION_REJECTED_UNSPECIFIED`: the network rejected the activation without giving a reason; retry later, and check the APN.
 pub const CME_ACTIVATION_REJECTED_UNSPECIFIED: i32 = 131;
-/// `CME_SERVICE_OPTION_NOT_SUPPORTED`: the network does not support this service; avoid it, or select another network.
+/// `CME_SERVICE_OPTION_NOT_SUPPORTED`: the network does not support this service; do not request the service, or select another network.
 pub const CME_SERVICE_OPTION_NOT_SUPPORTED: i32 = 132;
 /// `CME_SERVICE_OPTION_NOT_SUBSCRIBED`: the subscription does not include this service or APN; change the subscription or the APN.
 pub const CME_SERVICE_OPTION_NOT_SUBSCRIBED: i32 = 133;
 /// `CME_SERVICE_OPTION_OUT_OF_ORDER`: the service is temporarily out of order; request it again later.
 pub const CME_SERVICE_OPTION_OUT_OF_ORDER: i32 = 134;
-/// `CME_NSAPI_OR_PTI_ALREADY_IN_USE`: an older connection still uses this identifier; deactivate it, wait, then reactivate.
+/// `CME_NSAPI_OR_PTI_ALREADY_IN_USE`: an older connection still uses this identifier; deactivate the old connection, wait, then retry the activation.
 pub const CME_NSAPI_OR_PTI_ALREADY_IN_USE: i32 = 135;
 /// `CME_REGULAR_DEACTIVATION`: the data connection was deactivated normally; reactivate it if needed.
 pub const CME_REGULAR_DEACTIVATION: i32 = 136;
 /// `CME_QOS_NOT_ACCEPTED`: the network rejected the requested QoS; lower or omit it.
 pub const CME_QOS_NOT_ACCEPTED: i32 = 137;
-/// `CME_CALL_CANNOT_BE_IDENTIFIED`: the network cannot identify the call; check with `AT+CLCC` whether it has ended.
+/// `CME_CALL_CANNOT_BE_IDENTIFIED`: the network cannot identify the call; use `AT+CLCC` to check whether the call has ended.
 pub const CME_CALL_CANNOT_BE_IDENTIFIED: i32 = 138;
 /// `CME_CS_SERVICE_TEMPORARILY_UNAVAILABLE`: calls and SMS are temporarily unavailable, although data may work; wait a few minutes.
 pub const CME_CS_SERVICE_TEMPORARILY_UNAVAILABLE: i32 = 139;
-/// `CME_FEATURE_NOT_SUPPORTED`: the network does not support this feature; avoid it.
+/// `CME_FEATURE_NOT_SUPPORTED`: the network does not support this feature; do not use the feature on this network.
 pub const CME_FEATURE_NOT_SUPPORTED: i32 = 140;
 /// `CME_SEMANTIC_ERROR_IN_TFT_OPERATION`: the traffic flow template operation has a semantic error; check `AT+CGTFT`.
 pub const CME_SEMANTIC_ERROR_IN_TFT_OPERATION: i32 = 141;
@@ -208,11 +208,11 @@ pub const CME_UNKNOWN_PDP_CONTEXT: i32 = 143;
 pub const CME_SEMANTIC_ERRORS_IN_PACKET_FILTER: i32 = 144;
 /// `CME_SYNTACTICAL_ERROR_IN_PACKET_FILTER`: a packet filter has a syntax error; check `AT+CGTFT`.
 pub const CME_SYNTACTICAL_ERROR_IN_PACKET_FILTER: i32 = 145;
-/// `CME_PDP_CONTEXT_WITHOUT_TFT_ALREADY_ACTIVATED`: a connection without a traffic filter is already active; use it, or set a filter.
+/// `CME_PDP_CONTEXT_WITHOUT_TFT_ALREADY_ACTIVATED`: a connection without a traffic filter is already active; use the existing connection, or set a filter.
 pub const CME_PDP_CONTEXT_WITHOUT_TFT_ALREADY_ACTIVATED: i32 = 146;
 /// `CME_MULTICAST_GROUP_MEMBERSHIP_TIMEOUT`: the multicast group membership timed out; rejoin the group.
 pub const CME_MULTICAST_GROUP_MEMBERSHIP_TIMEOUT: i32 = 147;
-/// `CME_GPRS_UNKNOWN`: an unspecified data connection error occurred; verify the state with `AT+CGACT?`, then reactivate.
+/// `CME_GPRS_UNKNOWN`: an unspecified data connection error occurred; verify the state with `AT+CGACT?`, then reactivate the connection.
 pub const CME_GPRS_UNKNOWN: i32 = 148;
 /// `CME_PDP_AUTH_FAILURE`: PDP authentication failed; check the user name, password and method (PAP or CHAP).
 pub const CME_PDP_AUTH_FAILURE: i32 = 149;
@@ -222,19 +222,19 @@ pub const CME_INVALID_MOBILE_CLASS: i32 = 150;
 pub const CME_LAST_PDN_DISCONNECTION_NOT_ALLOWED_LEGACY: i32 = 151;
 /// `CME_LAST_PDN_DISCONNECTION_NOT_ALLOWED`: the last LTE data connection cannot be disconnected; detach with `AT+CGATT=0`.
 pub const CME_LAST_PDN_DISCONNECTION_NOT_ALLOWED: i32 = 171;
-/// `CME_SEMANTICALLY_INCORRECT_MESSAGE`: the modem sent a semantically incorrect message; retry an idempotent command, then update the firmware.
+/// `CME_SEMANTICALLY_INCORRECT_MESSAGE`: the modem sent a semantically incorrect message; retry if the command is idempotent, and update the firmware if the error persists.
 pub const CME_SEMANTICALLY_INCORRECT_MESSAGE: i32 = 172;
-/// `CME_INVALID_MANDATORY_INFORMATION`: mandatory information is missing or invalid; retry an idempotent command, then check the APN and type.
+/// `CME_INVALID_MANDATORY_INFORMATION`: mandatory information is missing or invalid; retry if the command is idempotent, and check the APN and type if the error persists.
 pub const CME_INVALID_MANDATORY_INFORMATION: i32 = 173;
-/// `CME_MESSAGE_TYPE_NOT_IMPLEMENTED`: the network does not implement this message type; retry an idempotent command, then update the firmware.
+/// `CME_MESSAGE_TYPE_NOT_IMPLEMENTED`: the network does not implement this message type; retry if the command is idempotent, and update the firmware if the error persists.
 pub const CME_MESSAGE_TYPE_NOT_IMPLEMENTED: i32 = 174;
-/// `CME_CONDITIONAL_IE_ERROR`: an information element is missing or unexpected; retry an idempotent command, then update the firmware.
+/// `CME_CONDITIONAL_IE_ERROR`: an information element is missing or unexpected; retry if the command is idempotent, and update the firmware if the error persists.
 pub const CME_CONDITIONAL_IE_ERROR: i32 = 175;
-/// `CME_UNSPECIFIED_PROTOCOL_ERROR`: an unspecified protocol error occurred; retry an idempotent command, then restart the modem.
+/// `CME_UNSPECIFIED_PROTOCOL_ERROR`: an unspecified protocol error occurred; retry if the command is idempotent, and restart the modem if the error persists.
 pub const CME_UNSPECIFIED_PROTOCOL_ERROR: i32 = 176;
-/// `CME_OPERATOR_DETERMINED_BARRING`: the operator has barred data for this SIM; check that it is paid for, and contact the operator.
+/// `CME_OPERATOR_DETERMINED_BARRING`: the operator has barred data for this SIM; check that the account is paid up, and contact the operator.
 pub const CME_OPERATOR_DETERMINED_BARRING: i32 = 177;
-/// `CME_MAXIMUM_NUMBER_OF_BEARERS_REACHED`: the modem has reached its data connection limit; deactivate one.
+/// `CME_MAXIMUM_NUMBER_OF_BEARERS_REACHED`: the modem has reached its data connection limit; deactivate an existing connection.
 pub const CME_MAXIMUM_NUMBER_OF_BEARERS_REACHED: i32 = 178;
 /// `CME_REQUESTED_APN_NOT_SUPPORTED`: this network and radio technology do not support the APN; change the APN or the technology.
 pub const CME_REQUESTED_APN_NOT_SUPPORTED: i32 = 179;
@@ -244,7 +244,7 @@ pub const CME_REQUEST_REJECTED_BCM_VIOLATION: i32 = 180;
 pub const CME_UNSUPPORTED_QCI_OR_5QI_VALUE: i32 = 181;
 /// `CME_USER_DATA_VIA_CONTROL_PLANE_CONGESTED`: the control plane is congested with user data; retry later if a duplicate is harmless.
 pub const CME_USER_DATA_VIA_CONTROL_PLANE_CONGESTED: i32 = 182;
-/// `CME_SMS_PROVIDED_VIA_GPRS_IN_ROUTING_AREA`: SMS is provided over the packet network here; select it with `AT+CGSMS`.
+/// `CME_SMS_PROVIDED_VIA_GPRS_IN_ROUTING_AREA`: SMS is provided over the packet network on this network; select packet-domain SMS with `AT+CGSMS`.
 pub const CME_SMS_PROVIDED_VIA_GPRS_IN_ROUTING_AREA: i32 = 183;
 /// `CME_INVALID_PTI_VALUE`: the procedure transaction identity is invalid; retry if the command is idempotent.
 pub const CME_INVALID_PTI_VALUE: i32 = 184;
@@ -254,7 +254,7 @@ pub const CME_NO_BEARER_ACTIVATED: i32 = 185;
 pub const CME_MESSAGE_NOT_COMPATIBLE_WITH_PROTOCOL_STATE: i32 = 186;
 /// `CME_RECOVERY_ON_TIMER_EXPIRY`: a protocol timer expired; retry if the command is idempotent.
 pub const CME_RECOVERY_ON_TIMER_EXPIRY: i32 = 187;
-/// `CME_INVALID_TRANSACTION_ID_VALUE`: the transaction identifier is invalid; retry an idempotent command, then restart the modem.
+/// `CME_INVALID_TRANSACTION_ID_VALUE`: the transaction identifier is invalid; retry if the command is idempotent, and restart the modem if the error persists.
 pub const CME_INVALID_TRANSACTION_ID_VALUE: i32 = 188;
 /// `CME_SERVICE_OPTION_NOT_AUTHORIZED_IN_PLMN`: this SIM is not authorized for this service on this network; change the network or the subscription.
 pub const CME_SERVICE_OPTION_NOT_AUTHORIZED_IN_PLMN: i32 = 189;
@@ -268,7 +268,7 @@ pub const CME_IPV4_ONLY_ALLOWED: i32 = 192;
 pub const CME_IPV6_ONLY_ALLOWED: i32 = 193;
 /// `CME_SINGLE_ADDRESS_BEARERS_ONLY_ALLOWED`: this APN allows only one IP version per connection; use separate connections for IPv4 and IPv6.
 pub const CME_SINGLE_ADDRESS_BEARERS_ONLY_ALLOWED: i32 = 194;
-/// `CME_COLLISION_WITH_NETWORK_INITIATED_REQUEST`: the request collided with one from the network; check the connection's state before retrying.
+/// `CME_COLLISION_WITH_NETWORK_INITIATED_REQUEST`: the request collided with a request from the network; check the connection's state before retrying.
 pub const CME_COLLISION_WITH_NETWORK_INITIATED_REQUEST: i32 = 195;
 /// `CME_IPV4V6_ONLY_ALLOWED`: this APN allows only dual-stack connections; set the type to IPV4V6 with `AT+CGDCONT`.
 pub const CME_IPV4V6_ONLY_ALLOWED: i32 = 196;
@@ -276,17 +276,17 @@ pub const CME_IPV4V6_ONLY_ALLOWED: i32 = 196;
 pub const CME_NON_IP_ONLY_ALLOWED: i32 = 197;
 /// `CME_BEARER_HANDLING_UNSUPPORTED`: the network does not support this bearer operation; create a new connection.
 pub const CME_BEARER_HANDLING_UNSUPPORTED: i32 = 198;
-/// `CME_APN_RESTRICTION_INCOMPATIBLE`: this APN cannot be used together with an active one; deactivate that one first.
+/// `CME_APN_RESTRICTION_INCOMPATIBLE`: this APN cannot be used together with an APN that is already active; deactivate the other APN first.
 pub const CME_APN_RESTRICTION_INCOMPATIBLE: i32 = 199;
-/// `CME_MULTIPLE_ACCESS_TO_PDN_CONNECTION_NOT_ALLOWED`: the data connection is already open over another access network; close it there first.
+/// `CME_MULTIPLE_ACCESS_TO_PDN_CONNECTION_NOT_ALLOWED`: the data connection is already open over another access network; close the connection on that network first.
 pub const CME_MULTIPLE_ACCESS_TO_PDN_CONNECTION_NOT_ALLOWED: i32 = 200;
 /// `CME_ESM_INFORMATION_NOT_RECEIVED`: the modem did not send the APN and credentials in time; reattach.
 pub const CME_ESM_INFORMATION_NOT_RECEIVED: i32 = 201;
 /// `CME_PDN_CONNECTION_NONEXISTENT`: the data connection no longer exists; reactivate it.
 pub const CME_PDN_CONNECTION_NONEXISTENT: i32 = 202;
-/// `CME_MULTIPLE_PDN_CONNECTION_SAME_APN_NOT_ALLOWED`: only one connection to this APN is allowed; use the existing one.
+/// `CME_MULTIPLE_PDN_CONNECTION_SAME_APN_NOT_ALLOWED`: only one connection to this APN is allowed; use the existing connection.
 pub const CME_MULTIPLE_PDN_CONNECTION_SAME_APN_NOT_ALLOWED: i32 = 203;
-/// `CME_SEVERE_NETWORK_FAILURE`: the network had a severe failure; select another network, or wait a long time.
+/// `CME_SEVERE_NETWORK_FAILURE`: the network reported a severe failure; select another network, or wait for an extended period before retrying.
 pub const CME_SEVERE_NETWORK_FAILURE: i32 = 204;
 /// `CME_INSUFFICIENT_RESOURCES_FOR_SLICE_AND_DNN`: the slice lacks resources for this data network; request the session again later.
 pub const CME_INSUFFICIENT_RESOURCES_FOR_SLICE_AND_DNN: i32 = 205;
@@ -296,11 +296,11 @@ pub const CME_UNSUPPORTED_SSC_MODE: i32 = 206;
 pub const CME_INSUFFICIENT_RESOURCES_FOR_SLICE: i32 = 207;
 /// `CME_MESSAGE_TYPE_NOT_COMPATIBLE_WITH_PROTOCOL_STATE`: the message type is incompatible with the protocol state; wait, then retry if the command is idempotent.
 pub const CME_MESSAGE_TYPE_NOT_COMPATIBLE_WITH_PROTOCOL_STATE: i32 = 208;
-/// `CME_IE_NOT_IMPLEMENTED`: the network does not implement an information element; retry an idempotent command, then update the firmware.
+/// `CME_IE_NOT_IMPLEMENTED`: the network does not implement an information element; retry if the command is idempotent, and update the firmware if the error persists.
 pub const CME_IE_NOT_IMPLEMENTED: i32 = 209;
-/// `CME_N1_MODE_NOT_ALLOWED`: this SIM is not allowed on this 5G core; use LTE.
+/// `CME_N1_MODE_NOT_ALLOWED`: this SIM is not allowed on this 5G core network; use LTE.
 pub const CME_N1_MODE_NOT_ALLOWED: i32 = 210;
-/// `CME_RESTRICTED_SERVICE_AREA`: this is a restricted service area for this SIM; move elsewhere, or contact the operator.
+/// `CME_RESTRICTED_SERVICE_AREA`: service is restricted in this area for this SIM; move to another area, or contact the operator.
 pub const CME_RESTRICTED_SERVICE_AREA: i32 = 211;
 /// `CME_LADN_UNAVAILABLE`: the local area data network is unavailable here; reconnect within its service area.
 pub const CME_LADN_UNAVAILABLE: i32 = 212;
@@ -310,7 +310,7 @@ pub const CME_MISSING_OR_UNKNOWN_DNN_IN_SLICE: i32 = 213;
 pub const CME_NGKSI_ALREADY_IN_USE: i32 = 214;
 /// `CME_PAYLOAD_NOT_FORWARDED`: the network did not forward the payload; retry later if a duplicate is harmless.
 pub const CME_PAYLOAD_NOT_FORWARDED: i32 = 215;
-/// `CME_NON_3GPP_ACCESS_TO_5GCN_NOT_ALLOWED`: this SIM is not allowed non-3GPP access, such as Wi-Fi; use the cellular radio.
+/// `CME_NON_3GPP_ACCESS_TO_5GCN_NOT_ALLOWED`: this SIM is not allowed to use non-3GPP access, such as Wi-Fi; use the cellular radio.
 pub const CME_NON_3GPP_ACCESS_TO_5GCN_NOT_ALLOWED: i32 = 216;
 /// `CME_SERVING_NETWORK_NOT_AUTHORIZED`: the serving network is not authorized for this SIM; select another network.
 pub const CME_SERVING_NETWORK_NOT_AUTHORIZED: i32 = 217;
@@ -318,7 +318,7 @@ pub const CME_SERVING_NETWORK_NOT_AUTHORIZED: i32 = 217;
 pub const CME_DNN_NOT_SUPPORTED_IN_SLICE: i32 = 218;
 /// `CME_INSUFFICIENT_USER_PLANE_RESOURCES_FOR_PDU_SESSION`: the user plane lacks resources for this session; request the session again later.
 pub const CME_INSUFFICIENT_USER_PLANE_RESOURCES_FOR_PDU_SESSION: i32 = 219;
-/// `CME_OUT_OF_LADN_SERVICE_AREA`: the modem left the service area of the local data network; reconnect when it returns.
+/// `CME_OUT_OF_LADN_SERVICE_AREA`: the modem left the service area of the local data network; reconnect when the modem is back in that area.
 pub const CME_OUT_OF_LADN_SERVICE_AREA: i32 = 220;
 /// `CME_PTI_MISMATCH`: the response does not match the modem's request; retry if the command is idempotent.
 pub const CME_PTI_MISMATCH: i32 = 221;
@@ -330,15 +330,15 @@ pub const CME_SEMANTIC_ERROR_IN_QOS_OPERATION: i32 = 223;
 pub const CME_SYNTACTICAL_ERROR_IN_QOS_OPERATION: i32 = 224;
 /// `CME_INVALID_MAPPED_EPS_BEARER_IDENTITY`: the session's mapped LTE bearer identity is invalid; recreate the session.
 pub const CME_INVALID_MAPPED_EPS_BEARER_IDENTITY: i32 = 225;
-/// `CME_REDIRECTION_TO_5GCN_REQUIRED`: the network is redirecting the modem to its 5G core; wait for it to register.
+/// `CME_REDIRECTION_TO_5GCN_REQUIRED`: the network is redirecting the modem to its 5G core; wait for the modem to register.
 pub const CME_REDIRECTION_TO_5GCN_REQUIRED: i32 = 226;
-/// `CME_REDIRECTION_TO_EPC_REQUIRED`: the network is redirecting the modem to LTE; wait for it to register.
+/// `CME_REDIRECTION_TO_EPC_REQUIRED`: the network is redirecting the modem to LTE; wait for the modem to register.
 pub const CME_REDIRECTION_TO_EPC_REQUIRED: i32 = 227;
 /// `CME_TEMPORARILY_UNAUTHORIZED_FOR_SNPN`: the modem is temporarily not authorized for this private network; register again later.
 pub const CME_TEMPORARILY_UNAUTHORIZED_FOR_SNPN: i32 = 228;
 /// `CME_PERMANENTLY_UNAUTHORIZED_FOR_SNPN`: the modem is not authorized for this private network; contact its operator.
 pub const CME_PERMANENTLY_UNAUTHORIZED_FOR_SNPN: i32 = 229;
-/// `CME_ETHERNET_ONLY_ALLOWED`: this APN allows only Ethernet; set that type with `AT+CGDCONT`.
+/// `CME_ETHERNET_ONLY_ALLOWED`: this APN allows only Ethernet; set the type to Ethernet with `AT+CGDCONT`.
 pub const CME_ETHERNET_ONLY_ALLOWED: i32 = 230;
 /// `CME_UNAUTHORIZED_FOR_CAG`: the cell is for a 5G closed access group; select another cell, or join the group.
 pub const CME_UNAUTHORIZED_FOR_CAG: i32 = 231;
@@ -350,47 +350,47 @@ pub const CME_WIRELINE_ACCESS_AREA_NOT_ALLOWED: i32 = 233;
 pub const CMS_ME_FAILURE: i32 = 300;
 /// `CMS_SMS_SERVICE_RESERVED`: another application is using the modem's SMS service; wait until it is free.
 pub const CMS_SMS_SERVICE_RESERVED: i32 = 301;
-/// `CMS_NOT_ALLOWED`: the modem does not allow the SMS command in this state, such as during startup; wait for the SIM and the network.
+/// `CMS_NOT_ALLOWED`: the modem does not allow the SMS command in its current state, for example during startup; wait for the SIM and the network to become ready.
 pub const CMS_NOT_ALLOWED: i32 = 302;
 /// `CMS_NOT_SUPPORTED`: the modem does not support this SMS operation; check its manual.
 pub const CMS_NOT_SUPPORTED: i32 = 303;
-/// `CMS_INVALID_PDU_PARAMETER`: the PDU does not match its length; exclude the service centre address from the length.
+/// `CMS_INVALID_PDU_PARAMETER`: the PDU does not match the specified length; exclude the service centre address from the length.
 pub const CMS_INVALID_PDU_PARAMETER: i32 = 304;
 /// `CMS_INVALID_TEXT_PARAMETER`: a text mode parameter is invalid, or the text is too long; check `AT+CMGF`, `AT+CSMP` and `AT+CSCS`.
 pub const CMS_INVALID_TEXT_PARAMETER: i32 = 305;
-/// `CMS_SIM_NOT_INSERTED`: no SIM is inserted for SMS; insert one, then restart the modem.
+/// `CMS_SIM_NOT_INSERTED`: SMS is unavailable because no SIM is inserted; insert a SIM, then restart the modem.
 pub const CMS_SIM_NOT_INSERTED: i32 = 310;
 /// `CMS_SIM_PIN`: SMS requires the SIM PIN; enter it with `AT+CPIN`.
 pub const CMS_SIM_PIN: i32 = 311;
 /// `CMS_PH_SIM_PIN`: SMS is locked to the modem's original SIM; insert that SIM, or enter the unlock code.
 pub const CMS_PH_SIM_PIN: i32 = 312;
-/// `CMS_SIM_FAILURE`: the SIM failed while handling a message; verify any write, then restart the modem.
+/// `CMS_SIM_FAILURE`: the SIM failed while handling a message; restart the modem, and verify any write before retrying.
 pub const CMS_SIM_FAILURE: i32 = 313;
-/// `CMS_SIM_BUSY`: the SIM is not ready for SMS, as after power-up; retry in a few seconds.
+/// `CMS_SIM_BUSY`: the SIM is not ready for SMS, for example just after power-up; retry in a few seconds.
 pub const CMS_SIM_BUSY: i32 = 314;
 /// `CMS_SIM_WRONG`: the modem does not accept this SIM for SMS; insert another SIM.
 pub const CMS_SIM_WRONG: i32 = 315;
-/// `CMS_SIM_PUK`: SMS is unavailable while the SIM is blocked; enter the PUK and a new PIN, and never guess the PUK.
+/// `CMS_SIM_PUK`: SMS is unavailable while the SIM is blocked; enter the PUK (never guess it) and a new PIN.
 pub const CMS_SIM_PUK: i32 = 316;
-/// `CMS_SIM_PIN2`: this SMS operation requires PIN2; enter it.
+/// `CMS_SIM_PIN2`: this SMS operation requires PIN2; enter PIN2 first.
 pub const CMS_SIM_PIN2: i32 = 317;
-/// `CMS_SIM_PUK2`: this SMS operation requires PUK2 because PIN2 is blocked; enter PUK2, and never guess it.
+/// `CMS_SIM_PUK2`: this SMS operation requires PUK2 because PIN2 is blocked; enter PUK2, but never guess it.
 pub const CMS_SIM_PUK2: i32 = 318;
-/// `CMS_MEMORY_FAILURE`: the message storage failed; verify any write, then restart the modem.
+/// `CMS_MEMORY_FAILURE`: the message storage failed; restart the modem, and verify any write before retrying.
 pub const CMS_MEMORY_FAILURE: i32 = 320;
 /// `CMS_INVALID_INDEX`: no message has this index; list the messages with `AT+CMGL`.
 pub const CMS_INVALID_INDEX: i32 = 321;
-/// `CMS_MEMORY_FULL`: the message storage is full, so new messages cannot arrive; delete some with `AT+CMGD`.
+/// `CMS_MEMORY_FULL`: the message storage is full, so new messages cannot arrive; delete some messages with `AT+CMGD`.
 pub const CMS_MEMORY_FULL: i32 = 322;
 /// `CMS_SMSC_ADDRESS_UNKNOWN`: the service centre address is unknown; set the operator's address with `AT+CSCA`.
 pub const CMS_SMSC_ADDRESS_UNKNOWN: i32 = 330;
 /// `CMS_NO_NETWORK`: the modem has no network service for SMS; wait until `AT+CREG?` reports 1 or 5.
 pub const CMS_NO_NETWORK: i32 = 331;
-/// `CMS_NETWORK_TIMEOUT`: the network timed out, and the message may have been sent; retry later if a duplicate is harmless.
+/// `CMS_NETWORK_TIMEOUT`: the network timed out, but the message may have been sent; retry later if a duplicate is harmless.
 pub const CMS_NETWORK_TIMEOUT: i32 = 332;
 /// `CMS_NO_CNMA_ACK_EXPECTED`: no acknowledgement is expected; skip `AT+CNMA`.
 pub const CMS_NO_CNMA_ACK_EXPECTED: i32 = 340;
-/// `CMS_UNKNOWN`: an unknown error occurred, and the message may have been sent; check the credit, network and `AT+CSCA`, and verify delivery before retrying.
+/// `CMS_UNKNOWN`: an unknown error occurred, but the message may have been sent; check the SIM's credit, the network and `AT+CSCA`, and verify delivery before retrying.
 pub const CMS_UNKNOWN: i32 = 500;
 
 /// The domain of these codes.
@@ -1060,31 +1060,31 @@ static NAMES_AT: [u32; 235] = [
 ];
 static ALIASES: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
-the modem reported an unspecified failure; retry if a duplicate is harmless, then restart it with `AT+CFUN=1,1`\0\
+the modem reported an unspecified failure; retry if a duplicate is harmless, then restart the modem with `AT+CFUN=1,1`\0\
 the adapter has no connection to the phone; check the link between them\0\
 the number is unassigned; check the recipient's number\0\
 another application is using the link to the phone; wait until it is free\0\
-the modem does not allow the command in this state, such as during startup; wait for the SIM and the network\0\
+the modem does not allow the command in its current state, for example during startup; wait for the SIM and the network to become ready\0\
 the modem does not support this command or value; check its manual and firmware version\0\
 the modem is locked to its original SIM; insert that SIM, or enter the unlock code\0\
 the modem is locked to the first SIM ever inserted; insert that SIM, or enter the unlock code\0\
 the first-SIM lock is blocked; ask the modem vendor for the unblocking code\0\
-the operator has barred SMS for this SIM; check its credit, and contact the operator\0\
-no SIM was detected; insert one correctly, then restart the modem\0\
+the operator has barred SMS for this SIM; check the SIM's credit, and contact the operator\0\
+no SIM was detected; insert a SIM correctly, then restart the modem\0\
 messages to this number are barred; check `AT+CLCK`, and contact the operator\0\
 the SIM requires its PIN; enter it with `AT+CPIN`, or disable the PIN\0\
-the SIM is blocked after three wrong PINs; enter the PUK and a new PIN, and never guess the PUK\0\
+the SIM is blocked after three wrong PINs; enter the PUK (never guess it) and a new PIN\0\
 the SIM is not responding correctly; restart the modem, then check the contacts or try another SIM\0\
-the SIM is busy, as after power-up; retry in a second\0\
+the SIM is busy, for example just after power-up; retry in a second\0\
 the modem or its lock does not accept this SIM; insert another SIM\0\
 the PIN or password is wrong; do not retry, because a third wrong PIN blocks the SIM\0\
 the command requires PIN2; enter it with `AT+CPIN2` or the vendor's command\0\
-PIN2 is blocked; enter PUK2 and a new PIN2, and never guess PUK2\0\
+PIN2 is blocked; enter PUK2 (never guess it) and a new PIN2\0\
 the modem or SIM memory is full; delete entries, then retry\0\
 the memory index is invalid; query the memory size\0\
-the network rejected the message without a reason; check the credit, and the service centre with `AT+CSCA`\0\
+the network rejected the message without giving a reason; check the SIM's credit, and check the service centre address with `AT+CSCA`\0\
 the entry was not found; list the stored entries\0\
-the modem or SIM memory failed; verify any write, then restart the modem\0\
+the modem or SIM memory failed; restart the modem, and verify any write before retrying\0\
 a text string is too long for the modem; shorten it\0\
 a text string has characters outside the current character set; replace them, or change the set with `AT+CSCS`\0\
 the dial string is too long; check the number\0\
@@ -1094,43 +1094,43 @@ the network does not recognize this SIM; check that it is activated and allowed 
 the network rejected the requested facility; send a plain message\0\
 the modem has no network service; wait until `AT+CEREG?` reports 1 or 5, and check the antenna\0\
 the home network does not recognize this SIM; ask the operator whether it is active\0\
-the network timed out; check the state before retrying\0\
-the network allows only emergency calls from this SIM; check that it is active and may roam\0\
-the network failed, and the message may have been sent; retry in a few minutes if a duplicate is harmless\0\
+the network timed out; check the modem's state before retrying\0\
+the network allows only emergency calls from this SIM; check that the SIM is active and allowed to roam\0\
+the network failed, but the message may have been sent; retry in a few minutes if a duplicate is harmless\0\
 the modem is locked to one network; use a SIM from that network, or enter the unlock code\0\
 the network lock is blocked; ask the operator that sold the modem for the unblocking code\0\
-the network failed temporarily, and the message may have been sent; retry if a duplicate is harmless\0\
-the modem is locked to a subset of a network's SIMs; use one of them, or enter the unlock code\0\
+the network failed temporarily, but the message may have been sent; retry if a duplicate is harmless\0\
+the modem is locked to a subset of a network's SIMs; use one of those SIMs, or enter the unlock code\0\
 the network is congested; retry later if a duplicate is harmless\0\
 the network subset lock is blocked; contact the modem vendor\0\
 the modem is locked to a service provider; use that provider's SIM, or enter the unlock code\0\
 the service provider lock is blocked; ask the provider for the unblocking code\0\
-the modem is locked to a company's SIMs; use one of them, or enter the unlock code\0\
+the modem is locked to a company's SIMs; use one of those SIMs, or enter the unlock code\0\
 the corporate lock is blocked; ask the company for the unblocking code\0\
 the network has no resources for the message; retry later if a duplicate is harmless\0\
-hidden phone book entries require a key; enter it, or skip those entries\0\
+hidden phone book entries require a key; enter the key, or skip those entries\0\
 the modem or SIM does not support this EAP method; use another method\0\
 a command parameter is invalid; list the allowed values with `AT+...=?`\0\
 this SIM's subscription does not include SMS; change the subscription, or use data\0\
 the command is implemented but disabled; check the firmware settings\0\
-the command was aborted, for example by early input; wait for OK before sending the next command\0\
+the command was aborted, for example by input that was sent too early; wait for OK before sending the next command\0\
 the modem is detached because its radio is restricted; enable it with `AT+CFUN=1`\0\
 only emergency calls are allowed; check the SIM, PIN and subscription\0\
 the modem's functionality is restricted; set `AT+CFUN=1`, then retry\0\
 the SIM allows only fixed dialling numbers; add this number, or disable the list with PIN2\0\
-the modem is busy with a conflicting operation; retry when it has finished\0\
-the modem does not support this language or alphabet; use another one\0\
+the modem is busy with a conflicting operation; retry when that operation has finished\0\
+the modem does not support this language or alphabet; use a different language or alphabet\0\
 the command has an unexpected value; check its parameters\0\
-the modem had a system failure; verify any write, restart it, and update its firmware if this persists\0\
-the command is missing a value; add it\0\
+the modem reported a system failure; restart the modem, update its firmware if this persists, and verify any write before retrying\0\
+the command is missing a value; add the missing parameter\0\
 calls of this type are barred; check `AT+CLCK`, and contact the operator\0\
 the subscription to message waiting indications failed; subscribe again later, or poll for messages\0\
 the network does not implement this facility; send a plain message\0\
 the message reference is invalid; retry later if a duplicate is harmless\0\
 the network rejected the message as invalid; check the PDU length and encoding\0\
-a mandatory message field is invalid; check the PDU, and the service centre with `AT+CSCA`\0\
+a mandatory message field is invalid; check the PDU, and check the service centre address with `AT+CSCA`\0\
 the network does not support this message type; check the first byte of the PDU\0\
-the network received a message that its protocol state does not allow; retry later if a duplicate is harmless\0\
+the network received a message that is not allowed in its current protocol state; retry later if a duplicate is harmless\0\
 the network does not support an information element; remove it from the message\0\
 the modem reported an unknown error; query `AT+CEER`, and verify any write before retrying\0\
 the home network does not recognize this SIM; have it activated, then restart the modem\0\
@@ -1140,40 +1140,40 @@ the network rejected the IMEI; ask the operator whether it is barred or must be 
 the network rejected this modem; contact the operator, and check that the model is certified\0\
 this SIM is not allowed to use data; change the subscription, then restart the modem\0\
 this SIM is not allowed to use data or calls; contact the operator, then restart the modem\0\
-the network cannot identify the device; reattach\0\
-the network detached the modem after inactivity; reattach\0\
-this SIM is not allowed on this network; select another with `AT+COPS=0`, or enable roaming\0\
+the network cannot identify the device; reattach to the network\0\
+the network detached the modem after inactivity; reattach to the network\0\
+this SIM is not allowed on this network; select another network with `AT+COPS=0`, or enable roaming\0\
 the network reported an unspecified protocol error; check the PDU\0\
 this SIM is not allowed in this area; wait for another cell, or contact the operator\0\
 this SIM is not allowed to roam in this area; enable roaming, or select another network\0\
-this SIM is not allowed to use data on this network; select another with `AT+COPS`, or enable roaming\0\
+this SIM is not allowed to use data on this network; select another network with `AT+COPS`, or enable roaming\0\
 there is no suitable cell in this area; wait while the modem searches\0\
 the mobile switching centre is unreachable; register again later\0\
 the network failed during the attach; reattach later\0\
 this network has no circuit-switched service; use VoLTE or data only\0\
-the attach failed because its data connection was rejected; check the APN, user name and type with `AT+CGDCONT`\0\
-the network is congested; wait a few minutes, with random jitter on each device\0\
+the attach failed because its data connection was rejected; check the APN, user name and PDP type with `AT+CGDCONT`\0\
+the network is congested; wait a few minutes before retrying, and add random jitter on each device\0\
 the bearer is insufficient for this broadcast service; request a more capable bearer\0\
 the cell is for a closed subscriber group; select another cell, or join the group\0\
 the network lacks resources for this connection; retry the activation later\0\
-the APN is missing or unknown; set the subscription's APN with `AT+CGDCONT`\0\
-an intermediate network failed, and the message may have been sent; retry later if a duplicate is harmless\0\
-the PDP address or type is unknown; set IP or IPV4V6 with `AT+CGDCONT`\0\
-the service centre forwards nothing to fax or email; set the protocol identifier to 0\0\
+the APN is missing or unknown; set the APN for your subscription with `AT+CGDCONT`\0\
+an intermediate network failed, but the message may have been sent; retry later if a duplicate is harmless\0\
+the PDP address or type is unknown; set the type to IP or IPV4V6 with `AT+CGDCONT`\0\
+the service centre does not forward messages to fax or email; set the protocol identifier to 0\0\
 APN authentication failed; check the user name and password\0\
 the service centre does not support silent (type 0) messages; send a plain message\0\
-the gateway rejected the activation without a reason; retry later, and check the APN and credentials\0\
+the gateway rejected the activation without giving a reason; retry later, and check the APN and credentials\0\
 the message to replace is no longer at the service centre; send a new one\0\
-the network rejected the activation without a reason; retry later, and check the APN\0\
-the network does not support this service; avoid it, or select another network\0\
+the network rejected the activation without giving a reason; retry later, and check the APN\0\
+the network does not support this service; do not request the service, or select another network\0\
 the subscription does not include this service or APN; change the subscription or the APN\0\
 the service is temporarily out of order; request it again later\0\
-an older connection still uses this identifier; deactivate it, wait, then reactivate\0\
+an older connection still uses this identifier; deactivate the old connection, wait, then retry the activation\0\
 the data connection was deactivated normally; reactivate it if needed\0\
 the network rejected the requested QoS; lower or omit it\0\
-the network cannot identify the call; check with `AT+CLCC` whether it has ended\0\
+the network cannot identify the call; use `AT+CLCC` to check whether the call has ended\0\
 calls and SMS are temporarily unavailable, although data may work; wait a few minutes\0\
-the network does not support this feature; avoid it\0\
+the network does not support this feature; do not use the feature on this network\0\
 the traffic flow template operation has a semantic error; check `AT+CGTFT`\0\
 the traffic flow template operation has a syntax error; check `AT+CGTFT`\0\
 the network no longer has this data connection; reactivate it\0\
@@ -1182,45 +1182,45 @@ a packet filter has a semantic error; check `AT+CGTFT`\0\
 the service centre does not support this alphabet; use GSM 7-bit or UCS-2\0\
 a packet filter has a syntax error; check `AT+CGTFT`\0\
 the service centre does not support this message class; omit the class\0\
-a connection without a traffic filter is already active; use it, or set a filter\0\
+a connection without a traffic filter is already active; use the existing connection, or set a filter\0\
 the multicast group membership timed out; rejoin the group\0\
-an unspecified data connection error occurred; verify the state with `AT+CGACT?`, then reactivate\0\
+an unspecified data connection error occurred; verify the state with `AT+CGACT?`, then reactivate the connection\0\
 PDP authentication failed; check the user name, password and method (PAP or CHAP)\0\
 the mobile class is invalid; list the classes with `AT+CGCLASS=?`\0\
 the last LTE data connection cannot be disconnected (legacy code); detach with `AT+CGATT=0`\0\
 the message's data coding scheme is invalid; use a supported scheme\0\
 the service centre cannot execute the command; check whether the message was already delivered\0\
-the service centre does not support this command; avoid it\0\
+the service centre does not support this command; do not send the command to this service centre\0\
 the last LTE data connection cannot be disconnected; detach with `AT+CGATT=0`\0\
-the modem sent a semantically incorrect message; retry an idempotent command, then update the firmware\0\
-mandatory information is missing or invalid; retry an idempotent command, then check the APN and type\0\
-the network does not implement this message type; retry an idempotent command, then update the firmware\0\
-an information element is missing or unexpected; retry an idempotent command, then update the firmware\0\
-the service centre rejected the command without a reason; check the command's fields\0\
-an unspecified protocol error occurred; retry an idempotent command, then restart the modem\0\
+the modem sent a semantically incorrect message; retry if the command is idempotent, and update the firmware if the error persists\0\
+mandatory information is missing or invalid; retry if the command is idempotent, and check the APN and type if the error persists\0\
+the network does not implement this message type; retry if the command is idempotent, and update the firmware if the error persists\0\
+an information element is missing or unexpected; retry if the command is idempotent, and update the firmware if the error persists\0\
+the service centre rejected the command without giving a reason; check the command's fields\0\
+an unspecified protocol error occurred; retry if the command is idempotent, and restart the modem if the error persists\0\
 the service centre does not support this TPDU; check the PDU\0\
-the operator has barred data for this SIM; check that it is paid for, and contact the operator\0\
-the modem has reached its data connection limit; deactivate one\0\
+the operator has barred data for this SIM; check that the account is paid up, and contact the operator\0\
+the modem has reached its data connection limit; deactivate an existing connection\0\
 this network and radio technology do not support the APN; change the APN or the technology\0\
 only the network may add bearers; use the existing connection\0\
 the network does not support this QoS class; omit it\0\
 the control plane is congested with user data; retry later if a duplicate is harmless\0\
-SMS is provided over the packet network here; select it with `AT+CGSMS`\0\
+SMS is provided over the packet network on this network; select packet-domain SMS with `AT+CGSMS`\0\
 the procedure transaction identity is invalid; retry if the command is idempotent\0\
 the modem has no active data connection; activate one\0\
 the message is incompatible with the protocol state; wait, then retry if the command is idempotent\0\
 a protocol timer expired; retry if the command is idempotent\0\
-the transaction identifier is invalid; retry an idempotent command, then restart the modem\0\
+the transaction identifier is invalid; retry if the command is idempotent, and restart the modem if the error persists\0\
 this SIM is not authorized for this service on this network; change the network or the subscription\0\
 the network failed during activation; retry the activation later\0\
 the network requested reactivation of the data connection; reactivate it now\0\
 this APN allows only IPv4; set the type to IP with `AT+CGDCONT`\0\
 the service centre is busy; retry later if a duplicate is harmless\0\
 this APN allows only IPv6; set the type to IPV6 with `AT+CGDCONT`\0\
-this SIM has no subscription to this service centre; set the operator's centre with `AT+CSCA`\0\
+this SIM has no subscription to this service centre; set the operator's service centre address with `AT+CSCA`\0\
 this APN allows only one IP version per connection; use separate connections for IPv4 and IPv6\0\
 the service centre failed, but may have accepted the message; retry later if a duplicate is harmless\0\
-the request collided with one from the network; check the connection's state before retrying\0\
+the request collided with a request from the network; check the connection's state before retrying\0\
 the service centre rejected the number; use international format with a leading +\0\
 this APN allows only dual-stack connections; set the type to IPV4V6 with `AT+CGDCONT`\0\
 the destination is barred, so nothing was sent to it; contact the operator\0\
@@ -1228,23 +1228,23 @@ this APN allows only non-IP data; set the type to Non-IP with `AT+CGDCONT`, or u
 the service centre already has this message; treat it as sent\0\
 the network does not support this bearer operation; create a new connection\0\
 the service centre does not support this validity period format; use the relative format\0\
-this APN cannot be used together with an active one; deactivate that one first\0\
+this APN cannot be used together with an APN that is already active; deactivate the other APN first\0\
 the service centre does not support validity periods; omit the period\0\
-the data connection is already open over another access network; close it there first\0\
+the data connection is already open over another access network; close the connection on that network first\0\
 the modem did not send the APN and credentials in time; reattach\0\
 the data connection no longer exists; reactivate it\0\
-only one connection to this APN is allowed; use the existing one\0\
-the network had a severe failure; select another network, or wait a long time\0\
+only one connection to this APN is allowed; use the existing connection\0\
+the network reported a severe failure; select another network, or wait for an extended period before retrying\0\
 the slice lacks resources for this data network; request the session again later\0\
 the network does not support this session continuity (SSC) mode; request another mode\0\
 the slice lacks resources; request the session later, or use another slice\0\
 the message type is incompatible with the protocol state; wait, then retry if the command is idempotent\0\
-the recipient's SIM storage is full; delete messages from it\0\
-the network does not implement an information element; retry an idempotent command, then update the firmware\0\
+the recipient's SIM storage is full; delete messages from that SIM\0\
+the network does not implement an information element; retry if the command is idempotent, and update the firmware if the error persists\0\
 the recipient's SIM cannot store messages; store them on the phone\0\
-this SIM is not allowed on this 5G core; use LTE\0\
+this SIM is not allowed on this 5G core network; use LTE\0\
 the recipient's phone failed; retry later if a duplicate is harmless\0\
-this is a restricted service area for this SIM; move elsewhere, or contact the operator\0\
+service is restricted in this area for this SIM; move to another area, or contact the operator\0\
 the recipient's memory is full; retry later if a duplicate is harmless\0\
 the local area data network is unavailable here; reconnect within its service area\0\
 the recipient's SIM is busy; retry later if a duplicate is harmless\0\
@@ -1252,64 +1252,64 @@ the data network name is missing or unknown in this slice; check the APN\0\
 the recipient's SIM rejected the data download; check the data\0\
 the security key set identifier is already in use; retry if the command is idempotent\0\
 the network did not forward the payload; retry later if a duplicate is harmless\0\
-this SIM is not allowed non-3GPP access, such as Wi-Fi; use the cellular radio\0\
+this SIM is not allowed to use non-3GPP access, such as Wi-Fi; use the cellular radio\0\
 the serving network is not authorized for this SIM; select another network\0\
 the slice or subscription does not include this data network; change the slice or the subscription\0\
 the user plane lacks resources for this session; request the session again later\0\
-the modem left the service area of the local data network; reconnect when it returns\0\
+the modem left the service area of the local data network; reconnect when the modem is back in that area\0\
 the response does not match the modem's request; retry if the command is idempotent\0\
 the modem's integrity protection data rate is too low; use another slice or modem\0\
 the QoS operation has a semantic error; check the QoS rules\0\
 the QoS operation has a syntax error; check the QoS rules\0\
 the session's mapped LTE bearer identity is invalid; recreate the session\0\
-the network is redirecting the modem to its 5G core; wait for it to register\0\
-the network is redirecting the modem to LTE; wait for it to register\0\
+the network is redirecting the modem to its 5G core; wait for the modem to register\0\
+the network is redirecting the modem to LTE; wait for the modem to register\0\
 the modem is temporarily not authorized for this private network; register again later\0\
 the modem is not authorized for this private network; contact its operator\0\
-this APN allows only Ethernet; set that type with `AT+CGDCONT`\0\
+this APN allows only Ethernet; set the type to Ethernet with `AT+CGDCONT`\0\
 the cell is for a 5G closed access group; select another cell, or join the group\0\
 no network slice is available for this SIM; contact the operator\0\
 wireline access is not allowed in this area; contact the operator\0\
-an unspecified error occurred, and the message may have been sent; retry later if a duplicate is harmless\0\
+an unspecified error occurred, but the message may have been sent; retry later if a duplicate is harmless\0\
 the modem failed while handling a message; verify the stored messages, then restart the modem\0\
 another application is using the modem's SMS service; wait until it is free\0\
-the modem does not allow the SMS command in this state, such as during startup; wait for the SIM and the network\0\
+the modem does not allow the SMS command in its current state, for example during startup; wait for the SIM and the network to become ready\0\
 the modem does not support this SMS operation; check its manual\0\
-the PDU does not match its length; exclude the service centre address from the length\0\
+the PDU does not match the specified length; exclude the service centre address from the length\0\
 a text mode parameter is invalid, or the text is too long; check `AT+CMGF`, `AT+CSMP` and `AT+CSCS`\0\
-no SIM is inserted for SMS; insert one, then restart the modem\0\
+SMS is unavailable because no SIM is inserted; insert a SIM, then restart the modem\0\
 SMS requires the SIM PIN; enter it with `AT+CPIN`\0\
 SMS is locked to the modem's original SIM; insert that SIM, or enter the unlock code\0\
-the SIM failed while handling a message; verify any write, then restart the modem\0\
-the SIM is not ready for SMS, as after power-up; retry in a few seconds\0\
+the SIM failed while handling a message; restart the modem, and verify any write before retrying\0\
+the SIM is not ready for SMS, for example just after power-up; retry in a few seconds\0\
 the modem does not accept this SIM for SMS; insert another SIM\0\
-SMS is unavailable while the SIM is blocked; enter the PUK and a new PIN, and never guess the PUK\0\
-this SMS operation requires PIN2; enter it\0\
-this SMS operation requires PUK2 because PIN2 is blocked; enter PUK2, and never guess it\0\
-the message storage failed; verify any write, then restart the modem\0\
+SMS is unavailable while the SIM is blocked; enter the PUK (never guess it) and a new PIN\0\
+this SMS operation requires PIN2; enter PIN2 first\0\
+this SMS operation requires PUK2 because PIN2 is blocked; enter PUK2, but never guess it\0\
+the message storage failed; restart the modem, and verify any write before retrying\0\
 no message has this index; list the messages with `AT+CMGL`\0\
-the message storage is full, so new messages cannot arrive; delete some with `AT+CMGD`\0\
+the message storage is full, so new messages cannot arrive; delete some messages with `AT+CMGD`\0\
 the service centre address is unknown; set the operator's address with `AT+CSCA`\0\
 the modem has no network service for SMS; wait until `AT+CREG?` reports 1 or 5\0\
-the network timed out, and the message may have been sent; retry later if a duplicate is harmless\0\
+the network timed out, but the message may have been sent; retry later if a duplicate is harmless\0\
 no acknowledgement is expected; skip `AT+CNMA`\0\
-an unknown error occurred, and the message may have been sent; check the credit, network and `AT+CSCA`, and verify delivery before retrying\0\
+an unknown error occurred, but the message may have been sent; check the SIM's credit, the network and `AT+CSCA`, and verify delivery before retrying\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 235] = [
-    0, 112, 184, 239, 313, 422, 510, 593, 687, 763, 848, 914, 992, 1062, 1158, 1257, 1311, 1378, 1463, 1539, 1604,
-    1664, 1715, 1822, 1871, 1944, 1996, 2107, 2153, 2210, 2308, 2404, 2470, 2565, 2649, 2704, 2796, 2902, 2992, 3082,
-    3183, 3278, 3343, 3404, 3497, 3576, 3659, 3730, 3815, 3888, 3958, 4030, 4113, 4182, 4279, 4361, 4431, 4500, 4591,
-    4666, 4736, 4794, 4897, 4936, 5009, 5109, 5176, 5249, 5328, 5419, 5499, 5609, 5689, 5780, 5868, 5958, 6020, 6111,
-    6204, 6289, 6380, 6429, 6487, 6579, 6645, 6730, 6818, 6920, 6990, 7055, 7108, 7177, 7289, 7369, 7454, 7536, 7612,
-    7688, 7795, 7866, 7952, 8012, 8095, 8196, 8270, 8355, 8434, 8524, 8588, 8673, 8743, 8800, 8880, 8966, 9018, 9093,
-    9166, 9228, 9286, 9341, 9415, 9468, 9539, 9620, 9679, 9777, 9859, 9925, 10017, 10085, 10180, 10239, 10317, 10420,
-    10522, 10626, 10729, 10814, 10906, 10967, 11062, 11126, 11217, 11279, 11332, 11418, 11490, 11572, 11626, 11725,
-    11786, 11877, 11977, 12042, 12119, 12183, 12250, 12316, 12410, 12505, 12606, 12699, 12781, 12867, 12942, 13037,
-    13099, 13175, 13264, 13343, 13413, 13499, 13564, 13616, 13681, 13759, 13840, 13926, 14001, 14105, 14166, 14275,
-    14342, 14391, 14460, 14548, 14619, 14702, 14770, 14843, 14906, 14992, 15072, 15151, 15226, 15325, 15406, 15491,
-    15575, 15657, 15717, 15775, 15849, 15926, 15995, 16082, 16157, 16220, 16301, 16366, 16432, 16538, 16632, 16708,
-    16821, 16885, 16971, 17071, 17134, 17184, 17269, 17351, 17423, 17486, 17584, 17627, 17716, 17785, 17845, 17932,
-    18013, 18092, 18190, 18237, 18377,
+    0, 119, 191, 246, 320, 456, 544, 627, 721, 797, 888, 956, 1034, 1104, 1192, 1291, 1359, 1426, 1511, 1587, 1647,
+    1707, 1758, 1892, 1941, 2029, 2081, 2192, 2238, 2295, 2393, 2489, 2555, 2650, 2734, 2797, 2901, 3007, 3097, 3187,
+    3288, 3389, 3454, 3515, 3608, 3687, 3776, 3847, 3932, 4010, 4080, 4152, 4235, 4304, 4419, 4501, 4571, 4640, 4731,
+    4818, 4909, 4967, 5098, 5156, 5229, 5329, 5396, 5469, 5548, 5653, 5733, 5854, 5934, 6025, 6113, 6203, 6265, 6356,
+    6449, 6534, 6625, 6689, 6762, 6862, 6928, 7013, 7101, 7211, 7281, 7346, 7399, 7468, 7584, 7683, 7768, 7850, 7926,
+    8009, 8116, 8199, 8294, 8354, 8437, 8545, 8619, 8711, 8808, 8898, 8962, 9073, 9143, 9200, 9288, 9374, 9456, 9531,
+    9604, 9666, 9724, 9779, 9853, 9906, 9977, 10079, 10138, 10251, 10333, 10399, 10491, 10559, 10654, 10751, 10829,
+    10960, 11090, 11222, 11353, 11445, 11565, 11626, 11729, 11812, 11903, 11965, 12018, 12104, 12202, 12284, 12338,
+    12437, 12498, 12617, 12717, 12782, 12859, 12923, 12990, 13056, 13166, 13261, 13362, 13461, 13543, 13629, 13704,
+    13799, 13861, 13937, 14026, 14126, 14196, 14304, 14369, 14421, 14493, 14603, 14684, 14770, 14845, 14949, 15016,
+    15153, 15220, 15277, 15346, 15441, 15512, 15595, 15663, 15736, 15799, 15885, 15965, 16051, 16126, 16225, 16306,
+    16411, 16495, 16577, 16637, 16695, 16769, 16853, 16929, 17016, 17091, 17165, 17246, 17311, 17377, 17483, 17577,
+    17653, 17793, 17857, 17953, 18053, 18137, 18187, 18272, 18369, 18455, 18518, 18608, 18659, 18748, 18832, 18892,
+    18988, 19069, 19148, 19246, 19293, 19443,
 ];
 static NAME_SLOTS: [Slot; 209] = [
     Slot::new(5078, 25, 191), Slot::new(226, 11, 12), Slot::new(1044, 19, 53), Slot::new(1406, 30, 66),

@@ -9,7 +9,7 @@ use crate::table::generated::*;
 
 /// Context: the code came from the Paho Python client, where some numbers have different meanings.
 pub const PYTHON: u16 = 1;
-/// `MOSQ_ERR_QUOTA_EXCEEDED`: the plugin interface reported an exceeded broker quota; raise the quota.
+/// `MOSQ_ERR_QUOTA_EXCEEDED`: the plugin interface reported that a broker quota was exceeded; raise the quota.
 pub const MOSQ_ERR_QUOTA_EXCEEDED: i32 = -6;
 /// `MOSQ_ERR_AUTH_DELAYED`: the plugin delayed authentication, which is not a failure; wait for its decision.
 pub const MOSQ_ERR_AUTH_DELAYED: i32 = -5;
@@ -23,13 +23,13 @@ pub const MOSQ_ERR_SUB_EXISTS: i32 = -2;
 pub const MOSQ_ERR_CONN_PENDING: i32 = -1;
 /// `MOSQ_ERR_SUCCESS`: the call was accepted; for QoS 1 or 2, wait for the callback to report the outcome.
 pub const MOSQ_ERR_SUCCESS: i32 = 0;
-/// `MOSQ_ERR_NOMEM`: the client ran out of memory, and may have queued or sent the message; free memory, and verify delivery before retrying.
+/// `MOSQ_ERR_NOMEM`: the client ran out of memory, and may have queued or sent the message; free up memory, and verify delivery before retrying.
 pub const MOSQ_ERR_NOMEM: i32 = 1;
-/// `MOSQ_ERR_PROTOCOL`: the broker violated the protocol, or the call is invalid here; check the port and MQTT version, and verify delivery.
+/// `MOSQ_ERR_PROTOCOL`: the broker violated the protocol, or the call is invalid here; check the port and MQTT version, and verify delivery before retrying.
 pub const MOSQ_ERR_PROTOCOL: i32 = 2;
-/// `MOSQ_ERR_INVAL`: an argument is invalid, such as a wildcard in a publish topic; check the arguments.
+/// `MOSQ_ERR_INVAL`: an argument is invalid; check the arguments, for example for a wildcard in a publish topic.
 pub const MOSQ_ERR_INVAL: i32 = 3;
-/// `MOSQ_ERR_NO_CONN`: the client is not connected, but queues QoS 1 and 2 messages; connect, and do not republish them.
+/// `MOSQ_ERR_NO_CONN`: the client is not connected, but queues QoS 1 and 2 messages; connect to the broker, but do not republish those messages.
 pub const MOSQ_ERR_NO_CONN: i32 = 4;
 /// `MOSQ_ERR_CONN_REFUSED`: the broker refused the connection; check the reason in the connect callback and the broker log.
 pub const MOSQ_ERR_CONN_REFUSED: i32 = 5;
@@ -37,19 +37,19 @@ pub const MOSQ_ERR_CONN_REFUSED: i32 = 5;
 pub const MOSQ_ERR_NOT_FOUND: i32 = 6;
 /// `MOSQ_ERR_CONN_LOST`: the connection was lost; reconnect with the same client, which resends in-flight QoS 1 and 2 messages (a clean session may lose them).
 pub const MOSQ_ERR_CONN_LOST: i32 = 7;
-/// `MOSQ_ERR_TLS`: TLS failed during or after the handshake; check the log callback for the cause, often the CA file, and verify delivery.
+/// `MOSQ_ERR_TLS`: TLS failed during or after the handshake; check the log callback for the cause, often the CA file, and verify delivery before retrying.
 pub const MOSQ_ERR_TLS: i32 = 8;
 /// `MOSQ_ERR_PAYLOAD_SIZE`: the payload exceeds the MQTT limit of 256 MB; send a smaller message.
 pub const MOSQ_ERR_PAYLOAD_SIZE: i32 = 9;
-/// `MOSQ_ERR_NOT_SUPPORTED`: the library build or the protocol version lacks this feature; rebuild with it, or change the version.
+/// `MOSQ_ERR_NOT_SUPPORTED`: the library build or the protocol version lacks this feature; rebuild the library with the feature enabled, or change the protocol version.
 pub const MOSQ_ERR_NOT_SUPPORTED: i32 = 10;
 /// `MOSQ_ERR_AUTH`: authentication failed; check the user name and password.
 pub const MOSQ_ERR_AUTH: i32 = 11;
-/// `MOSQ_ERR_ACL_DENIED`: the broker's ACL denied access; change `acl\_file` or the role.
+/// `MOSQ_ERR_ACL_DENIED`: the broker's ACL denied access; change `acl\_file` or the client's role.
 pub const MOSQ_ERR_ACL_DENIED: i32 = 12;
-/// `MOSQ_ERR_UNKNOWN`: an unknown error occurred; check the log callback, and verify delivery.
+/// `MOSQ_ERR_UNKNOWN`: an unknown error occurred; check the log callback, and verify delivery before retrying.
 pub const MOSQ_ERR_UNKNOWN: i32 = 13;
-/// `MOSQ_ERR_ERRNO`: a system call failed; check `errno` for the cause, and verify delivery.
+/// `MOSQ_ERR_ERRNO`: a system call failed; check `errno` for the cause, and verify delivery before retrying.
 pub const MOSQ_ERR_ERRNO: i32 = 14;
 /// `MOSQ_ERR_EAI`: the broker's host name could not be resolved; check the name and DNS.
 pub const MOSQ_ERR_EAI: i32 = 15;
@@ -59,31 +59,31 @@ pub const MOSQ_ERR_PROXY: i32 = 16;
 pub const MOSQ_ERR_PLUGIN_DEFER: i32 = 17;
 /// `MOSQ_ERR_MALFORMED_UTF8`: a string is not valid UTF-8; check the topic, user name and properties.
 pub const MOSQ_ERR_MALFORMED_UTF8: i32 = 18;
-/// `MOSQ_ERR_KEEPALIVE`: the broker did not respond within the keep-alive interval; reconnect, and run the loop more often.
+/// `MOSQ_ERR_KEEPALIVE`: the broker did not respond within the keep-alive interval; reconnect, and run the network loop more often.
 pub const MOSQ_ERR_KEEPALIVE: i32 = 19;
 /// `MOSQ_ERR_LOOKUP`: the DNS SRV lookup for the broker failed; check the record, or specify the address.
 pub const MOSQ_ERR_LOOKUP: i32 = 20;
-/// `MOSQ_ERR_MALFORMED_PACKET`: a packet is malformed; check that the port serves MQTT, and verify delivery.
+/// `MOSQ_ERR_MALFORMED_PACKET`: a packet is malformed; check that the port serves MQTT, and verify delivery before retrying.
 pub const MOSQ_ERR_MALFORMED_PACKET: i32 = 21;
 /// `MOSQ_ERR_DUPLICATE_PROPERTY`: an MQTT 5 property appears twice; remove the duplicate.
 pub const MOSQ_ERR_DUPLICATE_PROPERTY: i32 = 22;
 /// `MOSQ_ERR_TLS_HANDSHAKE`: the TLS handshake failed; check the CA file, the broker's host name and the clock.
 pub const MOSQ_ERR_TLS_HANDSHAKE: i32 = 23;
-/// `MOSQ_ERR_QOS_NOT_SUPPORTED`: the broker does not support this QoS, and nothing was sent; publish with a lower QoS.
+/// `MOSQ_ERR_QOS_NOT_SUPPORTED`: the broker does not support this QoS, so nothing was sent; publish with a lower QoS.
 pub const MOSQ_ERR_QOS_NOT_SUPPORTED: i32 = 24;
-/// `MOSQ_ERR_OVERSIZE_PACKET`: the message exceeds the broker's size limit and was not sent; shrink it, or raise the broker's `max\_packet\_size`.
+/// `MOSQ_ERR_OVERSIZE_PACKET`: the message exceeds the broker's size limit and was not sent; send a smaller message, or raise the broker's `max\_packet\_size`.
 pub const MOSQ_ERR_OVERSIZE_PACKET: i32 = 25;
 /// `MOSQ_ERR_OCSP`: the OCSP check of the broker's certificate failed; enable stapling on the broker, or disable the check.
 pub const MOSQ_ERR_OCSP: i32 = 26;
 /// `MOSQ_ERR_TIMEOUT`: the operation timed out; reconnect, and verify recent publishes.
 pub const MOSQ_ERR_TIMEOUT: i32 = 27;
-/// `MOSQ_ERR_RETAIN_NOT_SUPPORTED`: the broker does not support retained messages, and nothing was sent; publish without the retain flag. No current release sends it.
+/// `MOSQ_ERR_RETAIN_NOT_SUPPORTED`: the broker does not support retained messages, so nothing was sent; publish without the retain flag. No current release sends it.
 pub const MOSQ_ERR_RETAIN_NOT_SUPPORTED: i32 = 28;
-/// `MOSQ_ERR_TOPIC_ALIAS_INVALID`: the topic alias exceeds the broker's maximum, and nothing was sent; send the full topic name. No current release sends it.
+/// `MOSQ_ERR_TOPIC_ALIAS_INVALID`: the topic alias exceeds the broker's maximum, so nothing was sent; send the full topic name. No current release sends it.
 pub const MOSQ_ERR_TOPIC_ALIAS_INVALID: i32 = 29;
-/// `MOSQ_ERR_ADMINISTRATIVE_ACTION`: an administrator closed the connection; contact them before reconnecting. No current release sends it.
+/// `MOSQ_ERR_ADMINISTRATIVE_ACTION`: an administrator closed the connection; contact the administrator before reconnecting. No current release sends it.
 pub const MOSQ_ERR_ADMINISTRATIVE_ACTION: i32 = 30;
-/// `MOSQ_ERR_ALREADY_EXISTS`: the plugin interface reported that the item already exists; use the existing one.
+/// `MOSQ_ERR_ALREADY_EXISTS`: the plugin interface reported that the item already exists; use the existing item.
 pub const MOSQ_ERR_ALREADY_EXISTS: i32 = 31;
 /// `MOSQ_ERR_PLUGIN_IGNORE`: the plugin ignored the event; no action is needed.
 pub const MOSQ_ERR_PLUGIN_IGNORE: i32 = 32;
@@ -289,7 +289,7 @@ static ALIASES_AT: [u32; 19] = [
     0, 15, 32, 47, 65, 80, 97, 119, 138, 157, 170, 192, 215, 229, 249, 266, 281, 301, 320,
 ];
 pub(crate) static MESSAGES: Strings = Strings::new("\
-the plugin interface reported an exceeded broker quota; raise the quota\0\
+the plugin interface reported that a broker quota was exceeded; raise the quota\0\
 the plugin delayed authentication, which is not a failure; wait for its decision\0\
 authentication requires another step; continue the exchange\0\
 the message has no subscribers; no action is needed\0\
@@ -297,46 +297,46 @@ the subscription already exists; no action is needed\0\
 the connection is still being established; call the loop function again\0\
 the packet has not been written yet; call the loop function again\0\
 the call was accepted; for QoS 1 or 2, wait for the callback to report the outcome\0\
-the client ran out of memory, and may have queued or sent the message; free memory, and verify delivery before retrying\0\
-the broker violated the protocol, or the call is invalid here; check the port and MQTT version, and verify delivery\0\
-an argument is invalid, such as a wildcard in a publish topic; check the arguments\0\
-the client is not connected, but queues QoS 1 and 2 messages; connect, and do not republish them\0\
+the client ran out of memory, and may have queued or sent the message; free up memory, and verify delivery before retrying\0\
+the broker violated the protocol, or the call is invalid here; check the port and MQTT version, and verify delivery before retrying\0\
+an argument is invalid; check the arguments, for example for a wildcard in a publish topic\0\
+the client is not connected, but queues QoS 1 and 2 messages; connect to the broker, but do not republish those messages\0\
 the broker refused the connection; check the reason in the connect callback and the broker log\0\
 the client has no such message or entry, and nothing was lost; no action is needed\0\
 the connection was lost; reconnect with the same client, which resends in-flight QoS 1 and 2 messages (a clean session may lose them)\0\
-TLS failed during or after the handshake; check the log callback for the cause, often the CA file, and verify delivery\0\
+TLS failed during or after the handshake; check the log callback for the cause, often the CA file, and verify delivery before retrying\0\
 the payload exceeds the MQTT limit of 256 MB; send a smaller message\0\
-the library build or the protocol version lacks this feature; rebuild with it, or change the version\0\
+the library build or the protocol version lacks this feature; rebuild the library with the feature enabled, or change the protocol version\0\
 authentication failed; check the user name and password\0\
-the broker's ACL denied access; change `acl_file` or the role\0\
-an unknown error occurred; check the log callback, and verify delivery\0\
-a system call failed; check `errno` for the cause, and verify delivery\0\
+the broker's ACL denied access; change `acl_file` or the client's role\0\
+an unknown error occurred; check the log callback, and verify delivery before retrying\0\
+a system call failed; check `errno` for the cause, and verify delivery before retrying\0\
 the broker's host name could not be resolved; check the name and DNS\0\
 the client's queue is full and the message was rejected; wait for the queue to drain\0\
 the SOCKS proxy connection failed; check the proxy address and credentials\0\
-the broker did not respond to a ping; reconnect, and run the loop more often\0\
+the broker did not respond to a ping; reconnect, and run the network loop more often\0\
 the plugin deferred the decision to other plugins; no action is needed\0\
 a string is not valid UTF-8; check the topic, user name and properties\0\
-the broker did not respond within the keep-alive interval; reconnect, and run the loop more often\0\
+the broker did not respond within the keep-alive interval; reconnect, and run the network loop more often\0\
 the DNS SRV lookup for the broker failed; check the record, or specify the address\0\
-a packet is malformed; check that the port serves MQTT, and verify delivery\0\
+a packet is malformed; check that the port serves MQTT, and verify delivery before retrying\0\
 an MQTT 5 property appears twice; remove the duplicate\0\
 the TLS handshake failed; check the CA file, the broker's host name and the clock\0\
-the broker does not support this QoS, and nothing was sent; publish with a lower QoS\0\
-the message exceeds the broker's size limit and was not sent; shrink it, or raise the broker's `max_packet_size`\0\
+the broker does not support this QoS, so nothing was sent; publish with a lower QoS\0\
+the message exceeds the broker's size limit and was not sent; send a smaller message, or raise the broker's `max_packet_size`\0\
 the OCSP check of the broker's certificate failed; enable stapling on the broker, or disable the check\0\
 the operation timed out; reconnect, and verify recent publishes\0\
-the broker does not support retained messages, and nothing was sent; publish without the retain flag\0\
-the topic alias exceeds the broker's maximum, and nothing was sent; send the full topic name\0\
-an administrator closed the connection; contact them before reconnecting\0\
-the plugin interface reported that the item already exists; use the existing one\0\
+the broker does not support retained messages, so nothing was sent; publish without the retain flag\0\
+the topic alias exceeds the broker's maximum, so nothing was sent; send the full topic name\0\
+an administrator closed the connection; contact the administrator before reconnecting\0\
+the plugin interface reported that the item already exists; use the existing item\0\
 the plugin ignored the event; no action is needed\0\
 the WebSocket origin is not allowed; allow it in the listener configuration\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 44] = [
-    0, 72, 153, 213, 265, 318, 390, 456, 539, 659, 775, 858, 955, 1050, 1133, 1267, 1386, 1455, 1556, 1612, 1674,
-    1745, 1816, 1885, 1970, 2045, 2122, 2193, 2264, 2362, 2445, 2521, 2576, 2658, 2743, 2856, 2959, 3023, 3124, 3217,
-    3290, 3371, 3421, 3497,
+    0, 80, 161, 221, 273, 326, 398, 464, 547, 670, 802, 893, 1014, 1109, 1192, 1326, 1461, 1530, 1669, 1725, 1796,
+    1883, 1970, 2039, 2124, 2199, 2284, 2355, 2426, 2532, 2615, 2707, 2762, 2844, 2928, 3054, 3157, 3221, 3321, 3413,
+    3499, 3581, 3631, 3707,
 ];
 static NAME_SLOTS: [Slot; 61] = [
     Slot::new(886, 14, 6), Slot::new(401, 14, 21), Slot::new(838, 22, 41), Slot::new(918, 14, 8),

@@ -47,7 +47,7 @@ pub const CONNACK_REFUSED_SERVER_UNAVAILABLE: i32 = 3;
 pub const CONNACK_REFUSED_BAD_USERNAME_PASSWORD: i32 = 4;
 /// `CONNACK_REFUSED_NOT_AUTHORIZED`: the client is not authorized or sent no password; supply credentials, or authorize the client.
 pub const CONNACK_REFUSED_NOT_AUTHORIZED: i32 = 5;
-/// `MQTT_RC_NO_MATCHING_SUBSCRIBERS`: the broker accepted the message, but it has no subscribers; no action is needed.
+/// `MQTT_RC_NO_MATCHING_SUBSCRIBERS`: the broker accepted the message, but the topic has no subscribers; no action is needed.
 pub const RC_NO_MATCHING_SUBSCRIBERS: i32 = 16;
 /// `MQTT_RC_NO_SUBSCRIPTION_EXISTED`: the subscription to remove did not exist; no action is needed.
 pub const RC_NO_SUBSCRIPTION_EXISTED: i32 = 17;
@@ -57,23 +57,23 @@ pub const RC_CONTINUE_AUTHENTICATION: i32 = 24;
 pub const RC_REAUTHENTICATE: i32 = 25;
 /// `MQTT_RC_UNSPECIFIED`: the broker reported an unspecified error; check its log, and verify unacknowledged messages.
 pub const RC_UNSPECIFIED: i32 = 128;
-/// `MQTT_RC_MALFORMED_PACKET`: the broker reported a malformed packet; check both MQTT libraries, and verify recent publishes.
+/// `MQTT_RC_MALFORMED_PACKET`: the broker reported a malformed packet; check the MQTT implementation on both sides, and verify recent publishes.
 pub const RC_MALFORMED_PACKET: i32 = 129;
-/// `MQTT_RC_PROTOCOL_ERROR`: the broker reported a protocol error; check both MQTT libraries, and verify recent publishes.
+/// `MQTT_RC_PROTOCOL_ERROR`: the broker reported a protocol error; check the MQTT implementation on both sides, and verify recent publishes.
 pub const RC_PROTOCOL_ERROR: i32 = 130;
 /// `MQTT_RC_IMPLEMENTATION_SPECIFIC`: the broker rejected a valid packet; check its log for the reason, and verify unacknowledged messages.
 pub const RC_IMPLEMENTATION_SPECIFIC: i32 = 131;
 /// `MQTT_RC_UNSUPPORTED_PROTOCOL_VERSION`: the broker does not support MQTT 5; connect with version 3.1.1.
 pub const RC_UNSUPPORTED_PROTOCOL_VERSION: i32 = 132;
-/// `MQTT_RC_CLIENTID_NOT_VALID`: the client ID is not allowed; choose one that meets the broker's rules.
+/// `MQTT_RC_CLIENTID_NOT_VALID`: the client ID is not allowed; choose an ID that meets the broker's rules.
 pub const RC_CLIENTID_NOT_VALID: i32 = 133;
 /// `MQTT_RC_BAD_USERNAME_OR_PASSWORD`: the broker rejected the user name or password; check the credentials, or add the user to the broker.
 pub const RC_BAD_USERNAME_OR_PASSWORD: i32 = 134;
-/// `MQTT_RC_NOT_AUTHORIZED`: the broker denied access and disconnected, leaving unacknowledged messages in doubt; update its ACL.
+/// `MQTT_RC_NOT_AUTHORIZED`: the broker denied access and closed the connection, leaving unacknowledged messages in doubt; update the broker's ACL.
 pub const RC_NOT_AUTHORIZED: i32 = 135;
 /// `MQTT_RC_SERVER_UNAVAILABLE`: the broker is unavailable; reconnect later, or use another broker.
 pub const RC_SERVER_UNAVAILABLE: i32 = 136;
-/// `MQTT_RC_SERVER_BUSY`: the broker is busy and disconnected, leaving unacknowledged messages in doubt; reconnect later.
+/// `MQTT_RC_SERVER_BUSY`: the broker is busy and closed the connection, leaving unacknowledged messages in doubt; reconnect later.
 pub const RC_SERVER_BUSY: i32 = 137;
 /// `MQTT_RC_BANNED`: this client is banned; contact the broker's administrator.
 pub const RC_BANNED: i32 = 138;
@@ -85,13 +85,13 @@ pub const RC_BAD_AUTHENTICATION_METHOD: i32 = 140;
 pub const RC_KEEP_ALIVE_TIMEOUT: i32 = 141;
 /// `MQTT_RC_SESSION_TAKEN_OVER`: another client connected with the same client ID; use unique IDs, or the clients will keep disconnecting each other.
 pub const RC_SESSION_TAKEN_OVER: i32 = 142;
-/// `MQTT_RC_TOPIC_FILTER_INVALID`: the broker rejected a topic filter and disconnected; fix the filter, then reconnect.
+/// `MQTT_RC_TOPIC_FILTER_INVALID`: the broker rejected a topic filter and closed the connection; fix the filter, then reconnect.
 pub const RC_TOPIC_FILTER_INVALID: i32 = 143;
-/// `MQTT_RC_TOPIC_NAME_INVALID`: the broker rejected a topic name and disconnected, leaving other messages in doubt; fix the topic name.
+/// `MQTT_RC_TOPIC_NAME_INVALID`: the broker rejected a topic name and closed the connection, leaving other messages in doubt; fix the topic name.
 pub const RC_TOPIC_NAME_INVALID: i32 = 144;
-/// `MQTT_RC_PACKET_ID_IN_USE`: the packet ID is still in use, so the session states differ; reconnect with a clean start, and verify delivery.
+/// `MQTT_RC_PACKET_ID_IN_USE`: the packet ID is still in use, so the session states differ; reconnect with a clean start, and verify delivery before retrying.
 pub const RC_PACKET_ID_IN_USE: i32 = 145;
-/// `MQTT_RC_PACKET_ID_NOT_FOUND`: the peer has no record of this QoS 2 message, which may have been delivered once, twice or not at all; verify delivery.
+/// `MQTT_RC_PACKET_ID_NOT_FOUND`: the peer has no record of this QoS 2 message, which may have been delivered once, twice or not at all; verify delivery before retrying.
 pub const RC_PACKET_ID_NOT_FOUND: i32 = 146;
 /// `MQTT_RC_RECEIVE_MAXIMUM_EXCEEDED`: too many messages were in flight; stay within the broker's Receive Maximum.
 pub const RC_RECEIVE_MAXIMUM_EXCEEDED: i32 = 147;
@@ -99,31 +99,31 @@ pub const RC_RECEIVE_MAXIMUM_EXCEEDED: i32 = 147;
 pub const RC_TOPIC_ALIAS_INVALID: i32 = 148;
 /// `MQTT_RC_PACKET_TOO_LARGE`: a packet exceeded the broker's size limit, leaving other messages in doubt; send smaller packets or raise the limit.
 pub const RC_PACKET_TOO_LARGE: i32 = 149;
-/// `MQTT_RC_MESSAGE_RATE_TOO_HIGH`: the message rate is too high, and unacknowledged messages are in doubt; reconnect and publish more slowly.
+/// `MQTT_RC_MESSAGE_RATE_TOO_HIGH`: the message rate is too high, leaving unacknowledged messages in doubt; reconnect and publish more slowly.
 pub const RC_MESSAGE_RATE_TOO_HIGH: i32 = 150;
-/// `MQTT_RC_QUOTA_EXCEEDED`: the broker disconnected because a quota was exceeded, leaving other messages in doubt; raise the quota.
+/// `MQTT_RC_QUOTA_EXCEEDED`: the broker closed the connection because a quota was exceeded, leaving other messages in doubt; raise the quota.
 pub const RC_QUOTA_EXCEEDED: i32 = 151;
-/// `MQTT_RC_ADMINISTRATIVE_ACTION`: an administrator closed the connection, leaving unacknowledged messages in doubt; contact them before reconnecting.
+/// `MQTT_RC_ADMINISTRATIVE_ACTION`: an administrator closed the connection, leaving unacknowledged messages in doubt; contact the administrator before reconnecting.
 pub const RC_ADMINISTRATIVE_ACTION: i32 = 152;
-/// `MQTT_RC_PAYLOAD_FORMAT_INVALID`: a payload marked as UTF-8 is invalid, and other messages are in doubt; fix its format indicator.
+/// `MQTT_RC_PAYLOAD_FORMAT_INVALID`: a payload marked as UTF-8 is invalid, leaving other messages in doubt; fix the payload format indicator.
 pub const RC_PAYLOAD_FORMAT_INVALID: i32 = 153;
-/// `MQTT_RC_RETAIN_NOT_SUPPORTED`: the broker does not support retained messages, and other messages are in doubt; publish without the retain flag.
+/// `MQTT_RC_RETAIN_NOT_SUPPORTED`: the broker closed the connection because it does not support retained messages, leaving other messages in doubt; publish without the retain flag.
 pub const RC_RETAIN_NOT_SUPPORTED: i32 = 154;
-/// `MQTT_RC_QOS_NOT_SUPPORTED`: the broker does not support this QoS, and other messages are in doubt; publish with a lower QoS.
+/// `MQTT_RC_QOS_NOT_SUPPORTED`: the broker closed the connection because it does not support this QoS, leaving other messages in doubt; publish with a lower QoS.
 pub const RC_QOS_NOT_SUPPORTED: i32 = 155;
-/// `MQTT_RC_USE_ANOTHER_SERVER`: the broker is temporarily redirecting clients; connect to the server that it names.
+/// `MQTT_RC_USE_ANOTHER_SERVER`: the broker is temporarily redirecting clients; connect to the server specified by the broker.
 pub const RC_USE_ANOTHER_SERVER: i32 = 156;
-/// `MQTT_RC_SERVER_MOVED`: the broker has moved permanently; configure the address that it names.
+/// `MQTT_RC_SERVER_MOVED`: the broker has moved permanently; configure the new address specified by the broker.
 pub const RC_SERVER_MOVED: i32 = 157;
-/// `MQTT_RC_SHARED_SUBS_NOT_SUPPORTED`: the broker does not support shared subscriptions and disconnected; subscribe without `$share`.
+/// `MQTT_RC_SHARED_SUBS_NOT_SUPPORTED`: the broker does not support shared subscriptions and closed the connection; subscribe without `$share`.
 pub const RC_SHARED_SUBS_NOT_SUPPORTED: i32 = 158;
-/// `MQTT_RC_CONNECTION_RATE_EXCEEDED`: the broker disconnected because the connection rate is too high, leaving messages in doubt; reconnect later.
+/// `MQTT_RC_CONNECTION_RATE_EXCEEDED`: the broker closed the connection because the connection rate is too high, leaving messages in doubt; reconnect later.
 pub const RC_CONNECTION_RATE_EXCEEDED: i32 = 159;
 /// `MQTT_RC_MAXIMUM_CONNECT_TIME`: the maximum connection time was reached; reconnect.
 pub const RC_MAXIMUM_CONNECT_TIME: i32 = 160;
-/// `MQTT_RC_SUBSCRIPTION_IDS_NOT_SUPPORTED`: the broker does not support subscription identifiers and disconnected; subscribe without one.
+/// `MQTT_RC_SUBSCRIPTION_IDS_NOT_SUPPORTED`: the broker does not support subscription identifiers and closed the connection; subscribe without an identifier.
 pub const RC_SUBSCRIPTION_IDS_NOT_SUPPORTED: i32 = 161;
-/// `MQTT_RC_WILDCARD_SUBS_NOT_SUPPORTED`: the broker does not support wildcards and disconnected; subscribe to each topic.
+/// `MQTT_RC_WILDCARD_SUBS_NOT_SUPPORTED`: the broker does not support wildcards and closed the connection; subscribe to each topic individually.
 pub const RC_WILDCARD_SUBS_NOT_SUPPORTED: i32 = 162;
 /// `MQTT_CONNECT_DISCONNECTED`: the lwIP client lost its connection or could not connect; reconnect, and republish unacknowledged messages if duplicates are harmless.
 pub const CONNECT_DISCONNECTED: i32 = 256;
@@ -481,31 +481,31 @@ the broker rejected the client ID; use a short, unique, alphanumeric ID\0\
 the subscription was granted with QoS 2; no action is needed\0\
 the broker is reachable but its MQTT service is unavailable; reconnect later\0\
 the user name or password is wrong; check the credentials\0\
-the client is disconnecting and wants its will published; no action is needed\0\
+the client is disconnecting and has asked for its will message to be published; no action is needed\0\
 the client is not authorized or sent no password; supply credentials, or authorize the client\0\
-the broker accepted the message, but it has no subscribers; no action is needed\0\
-nats-server does not accept a will with QoS 2; use QoS 0 or 1\0\
+the broker accepted the message, but the topic has no subscribers; no action is needed\0\
+nats-server does not accept a will message with QoS 2; use QoS 0 or 1\0\
 the subscription to remove did not exist; no action is needed\0\
 authentication requires another step; send the next AUTH packet\0\
 the client is reauthenticating; respond with an AUTH packet\0\
 the broker reported an unspecified error; check its log, and verify unacknowledged messages\0\
-the broker refused the connection without a reason; check its log\0\
-the broker rejected the message or subscription without a reason; check its log and ACL, and verify delivery if the client resent it after reconnecting\0\
-the broker reported a malformed packet; check both MQTT libraries, and verify recent publishes\0\
+the broker refused the connection without giving a reason; check its log\0\
+the broker rejected the message or subscription without giving a reason; check its log and ACL, and verify delivery if the client resent it after reconnecting\0\
+the broker reported a malformed packet; check the MQTT implementation on both sides, and verify recent publishes\0\
 the broker could not parse the CONNECT packet; check the client library\0\
-the broker reported a protocol error; check both MQTT libraries, and verify recent publishes\0\
+the broker reported a protocol error; check the MQTT implementation on both sides, and verify recent publishes\0\
 the CONNECT packet violates the protocol; check the client options\0\
 the broker rejected a valid packet; check its log for the reason, and verify unacknowledged messages\0\
 the broker rejected a valid CONNECT packet; check its log for the reason\0\
 the broker rejected a valid message or subscription; check its log, and verify delivery if the client resent it after reconnecting\0\
 the broker does not support MQTT 5; connect with version 3.1.1\0\
-the client ID is not allowed; choose one that meets the broker's rules\0\
+the client ID is not allowed; choose an ID that meets the broker's rules\0\
 the broker rejected the user name or password; check the credentials, or add the user to the broker\0\
-the broker denied access and disconnected, leaving unacknowledged messages in doubt; update its ACL\0\
+the broker denied access and closed the connection, leaving unacknowledged messages in doubt; update the broker's ACL\0\
 the client is not authorized to connect; supply credentials, or authorize the client\0\
-the broker's ACL denies this topic, and the message was dropped; change the ACL or the topic\0\
+the broker's ACL denies access to this topic, so the message was dropped; change the ACL or the topic\0\
 the broker is unavailable; reconnect later, or use another broker\0\
-the broker is busy and disconnected, leaving unacknowledged messages in doubt; reconnect later\0\
+the broker is busy and closed the connection, leaving unacknowledged messages in doubt; reconnect later\0\
 the broker is too busy to accept connections; reconnect later\0\
 this client is banned; contact the broker's administrator\0\
 the broker is shutting down, leaving unacknowledged messages in doubt; reconnect later with the same session\0\
@@ -513,51 +513,51 @@ the broker rejected a change of authentication method, leaving messages in doubt
 the broker does not support this authentication method; use another method\0\
 the broker received nothing for 1.5 keep-alive intervals; run the client loop more often, and reconnect\0\
 another client connected with the same client ID; use unique IDs, or the clients will keep disconnecting each other\0\
-the broker rejected a topic filter and disconnected; fix the filter, then reconnect\0\
+the broker rejected a topic filter and closed the connection; fix the filter, then reconnect\0\
 the broker rejected the topic filter; use a filter that it allows\0\
-the broker rejected a topic name and disconnected, leaving other messages in doubt; fix the topic name\0\
+the broker rejected a topic name and closed the connection, leaving other messages in doubt; fix the topic name\0\
 the broker rejected the will topic; use a topic that it allows\0\
-the broker rejected the topic name, and the message was dropped; fix the topic name\0\
-the packet ID is still in use, so the session states differ; reconnect with a clean start, and verify delivery\0\
-the peer has no record of this QoS 2 message, which may have been delivered once, twice or not at all; verify delivery\0\
+the broker rejected the topic name, so the message was dropped; fix the topic name\0\
+the packet ID is still in use, so the session states differ; reconnect with a clean start, and verify delivery before retrying\0\
+the peer has no record of this QoS 2 message, which may have been delivered once, twice or not at all; verify delivery before retrying\0\
 too many messages were in flight; stay within the broker's Receive Maximum\0\
 a topic alias is 0 or above the broker's maximum; send full topic names or use lower aliases\0\
 a packet exceeded the broker's size limit, leaving other messages in doubt; send smaller packets or raise the limit\0\
-the CONNECT packet exceeds the broker's size limit; shorten the will\0\
-the message rate is too high, and unacknowledged messages are in doubt; reconnect and publish more slowly\0\
-the broker disconnected because a quota was exceeded, leaving other messages in doubt; raise the quota\0\
+the CONNECT packet exceeds the broker's size limit; shorten the will message\0\
+the message rate is too high, leaving unacknowledged messages in doubt; reconnect and publish more slowly\0\
+the broker closed the connection because a quota was exceeded, leaving other messages in doubt; raise the quota\0\
 the broker has reached its client limit; raise the limit or close some connections\0\
-the message or subscription exceeds a broker quota; raise it or free space, and verify delivery if the client resent it after reconnecting\0\
-an administrator closed the connection, leaving unacknowledged messages in doubt; contact them before reconnecting\0\
-a payload marked as UTF-8 is invalid, and other messages are in doubt; fix its format indicator\0\
-the will payload is marked as UTF-8 but is invalid; fix its format indicator\0\
-the payload is marked as UTF-8 but is invalid, and was dropped; fix its format indicator\0\
-the broker does not support retained messages, and other messages are in doubt; publish without the retain flag\0\
-the broker does not support a retained will; clear the will's retain flag\0\
-the broker does not support this QoS, and other messages are in doubt; publish with a lower QoS\0\
+the message or subscription exceeds a broker quota; raise the quota or free up space, and verify delivery if the client resent it after reconnecting\0\
+an administrator closed the connection, leaving unacknowledged messages in doubt; contact the administrator before reconnecting\0\
+a payload marked as UTF-8 is invalid, leaving other messages in doubt; fix the payload format indicator\0\
+the will payload is marked as UTF-8 but is invalid; fix the payload format indicator\0\
+the payload is marked as UTF-8 but is invalid, so it was dropped; fix the payload format indicator\0\
+the broker closed the connection because it does not support retained messages, leaving other messages in doubt; publish without the retain flag\0\
+the broker does not support retained will messages; clear the will's retain flag\0\
+the broker closed the connection because it does not support this QoS, leaving other messages in doubt; publish with a lower QoS\0\
 the broker does not support the will's QoS; use a lower QoS\0\
-the broker is temporarily redirecting clients; connect to the server that it names\0\
-the broker is temporarily redirecting new connections; connect to the server that it names\0\
-the broker has moved permanently; configure the address that it names\0\
+the broker is temporarily redirecting clients; connect to the server specified by the broker\0\
+the broker is temporarily redirecting new connections; connect to the server specified by the broker\0\
+the broker has moved permanently; configure the new address specified by the broker\0\
 the broker has moved permanently and refused the connection; configure its new address\0\
-the broker does not support shared subscriptions and disconnected; subscribe without `$share`\0\
+the broker does not support shared subscriptions and closed the connection; subscribe without `$share`\0\
 the broker does not support shared subscriptions; subscribe without `$share`\0\
-the broker disconnected because the connection rate is too high, leaving messages in doubt; reconnect later\0\
+the broker closed the connection because the connection rate is too high, leaving messages in doubt; reconnect later\0\
 the connection rate is too high; reconnect later\0\
 the maximum connection time was reached; reconnect\0\
-the broker does not support subscription identifiers and disconnected; subscribe without one\0\
-the broker does not support subscription identifiers; subscribe without one\0\
-the broker does not support wildcards and disconnected; subscribe to each topic\0\
-the broker does not support wildcards; subscribe to each topic\0\
+the broker does not support subscription identifiers and closed the connection; subscribe without an identifier\0\
+the broker does not support subscription identifiers; subscribe without an identifier\0\
+the broker does not support wildcards and closed the connection; subscribe to each topic individually\0\
+the broker does not support wildcards; subscribe to each topic individually\0\
 the lwIP client lost its connection or could not connect; reconnect, and republish unacknowledged messages if duplicates are harmless\0\
 the lwIP client timed out waiting for the broker; reconnect, and republish unacknowledged messages if duplicates are harmless\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 82] = [
-    0, 91, 185, 281, 324, 369, 445, 506, 578, 639, 716, 774, 852, 946, 1026, 1088, 1150, 1214, 1274, 1366, 1432, 1584,
-    1679, 1751, 1844, 1911, 2012, 2085, 2216, 2279, 2350, 2450, 2550, 2635, 2728, 2794, 2889, 2951, 3009, 3118, 3224,
-    3299, 3403, 3519, 3603, 3669, 3772, 3835, 3919, 4030, 4149, 4224, 4317, 4433, 4502, 4608, 4711, 4794, 4933, 5048,
-    5144, 5221, 5310, 5422, 5496, 5592, 5652, 5735, 5826, 5896, 5983, 6077, 6154, 6262, 6311, 6362, 6455, 6531, 6611,
-    6674, 6808, 6934,
+    0, 91, 185, 281, 324, 369, 445, 506, 578, 639, 716, 774, 874, 968, 1055, 1125, 1187, 1251, 1311, 1403, 1476, 1635,
+    1748, 1820, 1931, 1998, 2099, 2172, 2303, 2366, 2439, 2539, 2657, 2742, 2844, 2910, 3014, 3076, 3134, 3243, 3349,
+    3424, 3528, 3644, 3737, 3803, 3915, 3978, 4061, 4188, 4323, 4398, 4491, 4607, 4684, 4790, 4902, 4985, 5134, 5262,
+    5366, 5451, 5550, 5695, 5776, 5905, 5965, 6058, 6159, 6243, 6330, 6433, 6510, 6627, 6676, 6727, 6839, 6925, 7027,
+    7103, 7237, 7363,
 ];
 static NAME_SLOTS: [Slot; 118] = [
     Slot::new(65, 17, 3), Slot::new(1437, 29, 54), Slot::new(2487, 28, 6), Slot::new(3486, 33, 41),

@@ -12,7 +12,7 @@ pub const ASYNC: u16 = 1;
 pub const MQTTASYNC_MAX_BUFFERED: i32 = -19;
 /// `MQTTASYNC_COMMAND_IGNORED`: a connect or disconnect is already in progress; wait for its callback.
 pub const MQTTASYNC_COMMAND_IGNORED: i32 = -18;
-/// `MQTTCLIENT_0_LEN_WILL_TOPIC`: the will has no topic; set one.
+/// `MQTTCLIENT_0_LEN_WILL_TOPIC`: the will message has no topic; set a will topic.
 pub const MQTTCLIENT_0_LEN_WILL_TOPIC: i32 = -17;
 /// `MQTTCLIENT_WRONG_MQTT_VERSION`: the call does not match the client's MQTT version; create the client with the matching version.
 pub const MQTTCLIENT_WRONG_MQTT_VERSION: i32 = -16;
@@ -20,13 +20,13 @@ pub const MQTTCLIENT_WRONG_MQTT_VERSION: i32 = -16;
 pub const MQTTCLIENT_BAD_MQTT_OPTION: i32 = -15;
 /// `MQTTCLIENT_BAD_PROTOCOL`: the URI scheme is not supported; use `tcp://`, `ssl://` or `ws://`.
 pub const MQTTCLIENT_BAD_PROTOCOL: i32 = -14;
-/// `MQTTASYNC_SSL_NOT_SUPPORTED`: this build of MQTTAsync lacks TLS; link `paho-mqtt3as`.
+/// `MQTTASYNC_SSL_NOT_SUPPORTED`: this build of MQTTAsync has no TLS support; link against `paho-mqtt3as`.
 pub const MQTTASYNC_SSL_NOT_SUPPORTED: i32 = -13;
 /// `MQTTASYNC_MAX_BUFFERED_MESSAGES`: the send buffer is full and the message was rejected; wait, or enlarge the buffer.
 pub const MQTTASYNC_MAX_BUFFERED_MESSAGES: i32 = -12;
 /// `MQTTCLIENT_BAD_MQTT_VERSION`: the MQTT version in the options is invalid; set it to 3, 4 or 5.
 pub const MQTTCLIENT_BAD_MQTT_VERSION: i32 = -11;
-/// `MQTTCLIENT_SSL_NOT_SUPPORTED`: this build of MQTTClient lacks TLS; link `paho-mqtt3cs`.
+/// `MQTTCLIENT_SSL_NOT_SUPPORTED`: this build of MQTTClient has no TLS support; link against `paho-mqtt3cs`.
 pub const MQTTCLIENT_SSL_NOT_SUPPORTED: i32 = -10;
 /// `MQTTCLIENT_BAD_QOS`: the QoS is invalid; use 0, 1 or 2.
 pub const MQTTCLIENT_BAD_QOS: i32 = -9;
@@ -40,11 +40,11 @@ pub const MQTTCLIENT_NULL_PARAMETER: i32 = -6;
 pub const MQTTCLIENT_BAD_UTF8_STRING: i32 = -5;
 /// `MQTTCLIENT_MAX_MESSAGES_INFLIGHT`: the in-flight limit was reached and the message was rejected; wait for an acknowledgement.
 pub const MQTTCLIENT_MAX_MESSAGES_INFLIGHT: i32 = -4;
-/// `MQTTCLIENT_DISCONNECTED`: the client is disconnected, but will send accepted messages after reconnecting; connect, and do not republish them.
+/// `MQTTCLIENT_DISCONNECTED`: the client is disconnected, but will send accepted messages after reconnecting; connect to the broker, but do not republish those messages.
 pub const MQTTCLIENT_DISCONNECTED: i32 = -3;
-/// `MQTTASYNC_PERSISTENCE_ERROR`: the persistence store failed; check its directory, and verify delivery.
+/// `MQTTASYNC_PERSISTENCE_ERROR`: the persistence store failed; check its directory, and verify delivery before retrying.
 pub const MQTTASYNC_PERSISTENCE_ERROR: i32 = -2;
-/// `MQTTCLIENT_FAILURE`: an unspecified error occurred, often an unreachable broker or a TLS failure; set `MQTT\_C\_CLIENT\_TRACE=ON`, and verify delivery.
+/// `MQTTCLIENT_FAILURE`: an unspecified error occurred, often caused by an unreachable broker or a TLS failure; set `MQTT\_C\_CLIENT\_TRACE=ON`, and verify delivery before retrying.
 pub const MQTTCLIENT_FAILURE: i32 = -1;
 /// `MQTTCLIENT_SUCCESS`: the call was accepted; for a message, use its delivery token to get the outcome.
 pub const MQTTCLIENT_SUCCESS: i32 = 0;
@@ -182,15 +182,15 @@ static ALIASES_AT: [u32; 17] = [
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the maximum number of buffered messages is negative; fix the client options\0\
 a connect or disconnect is already in progress; wait for its callback\0\
-the will has no topic; set one\0\
+the will message has no topic; set a will topic\0\
 the call does not match the client's MQTT version; create the client with the matching version\0\
 an option is invalid for this MQTT version; remove it\0\
 the URI scheme is not supported; use `tcp://`, `ssl://` or `ws://`\0\
-this build of MQTTAsync lacks TLS; link `paho-mqtt3as`\0\
+this build of MQTTAsync has no TLS support; link against `paho-mqtt3as`\0\
 the send buffer is full and the message was rejected; wait, or enlarge the buffer\0\
 the MQTT version in the options is invalid; set it to 3, 4 or 5\0\
-the operation was abandoned, as on a disconnect, but its message may have been sent; verify delivery\0\
-this build of MQTTClient lacks TLS; link `paho-mqtt3cs`\0\
+the operation was abandoned, for example on a disconnect, but its message may have been sent; verify delivery before retrying\0\
+this build of MQTTClient has no TLS support; link against `paho-mqtt3cs`\0\
 all message IDs are in use; wait for acknowledgements\0\
 the QoS is invalid; use 0, 1 or 2\0\
 a structure has an invalid ID or version; use its initializer macro\0\
@@ -198,14 +198,14 @@ the received topic contains a NUL byte; use the topic length to read it\0\
 a required argument is NULL; pass a valid pointer\0\
 a string is not valid UTF-8; check the topic, client ID and user name\0\
 the in-flight limit was reached and the message was rejected; wait for an acknowledgement\0\
-the client is disconnected, but will send accepted messages after reconnecting; connect, and do not republish them\0\
-the persistence store failed; check its directory, and verify delivery\0\
-an unspecified error occurred, often an unreachable broker or a TLS failure; set `MQTT_C_CLIENT_TRACE=ON`, and verify delivery\0\
+the client is disconnected, but will send accepted messages after reconnecting; connect to the broker, but do not republish those messages\0\
+the persistence store failed; check its directory, and verify delivery before retrying\0\
+an unspecified error occurred, often caused by an unreachable broker or a TLS failure; set `MQTT_C_CLIENT_TRACE=ON`, and verify delivery before retrying\0\
 the call was accepted; for a message, use its delivery token to get the outcome\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 23] = [
-    0, 76, 146, 177, 272, 326, 393, 448, 530, 594, 695, 751, 805, 839, 907, 979, 1029, 1099, 1189, 1304, 1375, 1502,
-    1582,
+    0, 76, 146, 194, 289, 343, 410, 482, 564, 628, 754, 827, 881, 915, 983, 1055, 1105, 1175, 1265, 1404, 1491, 1644,
+    1724,
 ];
 static NAME_SLOTS: [Slot; 39] = [
     Slot::new(186, 31, 7), Slot::new(544, 18, 20), Slot::new(277, 28, 10), Slot::new(107, 26, 4),

@@ -15,17 +15,17 @@
 
 use crate::table::generated::*;
 
-/// `WIFI_REASON_UNSPECIFIED`: the access point gave no reason; reconnect, verify any write, and check its log if this persists.
+/// `WIFI_REASON_UNSPECIFIED`: the access point gave no reason for the disconnection; reconnect, check the access point's log if this persists, and verify any write before retrying.
 pub const REASON_UNSPECIFIED: i32 = 1;
 /// `WIFI_REASON_AUTH_EXPIRE`: authentication expired, or the access point did not respond; reconnect.
 pub const REASON_AUTH_EXPIRE: i32 = 2;
-/// `WIFI_REASON_AUTH_LEAVE`: one side left, as when the access point restarts or the application disconnects; reconnect.
+/// `WIFI_REASON_AUTH_LEAVE`: one side left the network, for example because the access point restarted or the application disconnected; reconnect.
 pub const REASON_AUTH_LEAVE: i32 = 3;
 /// `WIFI_REASON_DISASSOC_DUE_TO_INACTIVITY`: the access point dropped the station for inactivity; reconnect, and send traffic periodically.
 pub const REASON_DISASSOC_DUE_TO_INACTIVITY: i32 = 4;
 /// `WIFI_REASON_ASSOC_TOOMANY`: the access point has reached its station limit; raise the limit or add an access point.
 pub const REASON_ASSOC_TOOMANY: i32 = 5;
-/// `WIFI_REASON_CLASS2_FRAME_FROM_NONAUTH_STA`: the access point considers the station unauthenticated, as after a restart; reconnect.
+/// `WIFI_REASON_CLASS2_FRAME_FROM_NONAUTH_STA`: the access point considers the station unauthenticated, for example after a restart; reconnect.
 pub const REASON_CLASS2_FRAME_FROM_NONAUTH_STA: i32 = 6;
 /// `WIFI_REASON_CLASS3_FRAME_FROM_NONASSOC_STA`: the access point considers the station unassociated; reconnect.
 pub const REASON_CLASS3_FRAME_FROM_NONASSOC_STA: i32 = 7;
@@ -33,21 +33,21 @@ pub const REASON_CLASS3_FRAME_FROM_NONASSOC_STA: i32 = 7;
 pub const REASON_ASSOC_LEAVE: i32 = 8;
 /// `WIFI_REASON_ASSOC_NOT_AUTHED`: the station tried to associate before authenticating; restart the connection.
 pub const REASON_ASSOC_NOT_AUTHED: i32 = 9;
-/// `WIFI_REASON_DISASSOC_PWRCAP_BAD`: the access point rejected the station's transmit power; set the correct country on both.
+/// `WIFI_REASON_DISASSOC_PWRCAP_BAD`: the access point rejected the station's transmit power; set the correct country code on both devices.
 pub const REASON_DISASSOC_PWRCAP_BAD: i32 = 10;
-/// `WIFI_REASON_DISASSOC_SUPCHAN_BAD`: the station does not support the network's channels; set the correct country, or change the channel.
+/// `WIFI_REASON_DISASSOC_SUPCHAN_BAD`: the station does not support the network's channels; set the correct country code, or change the channel.
 pub const REASON_DISASSOC_SUPCHAN_BAD: i32 = 11;
-/// `WIFI_REASON_BSS_TRANSITION_DISASSOC`: the access point is steering the station to a better one; reconnect to any access point of this network.
+/// `WIFI_REASON_BSS_TRANSITION_DISASSOC`: the access point is steering the station to a better access point; reconnect to any access point on this network.
 pub const REASON_BSS_TRANSITION_DISASSOC: i32 = 12;
 /// `WIFI_REASON_IE_INVALID`: a frame had an invalid information element; update the access point and the device.
 pub const REASON_IE_INVALID: i32 = 13;
-/// `WIFI_REASON_MIC_FAILURE`: frames failed the integrity check, possibly in an attack on TKIP; switch the network to WPA2 with AES.
+/// `WIFI_REASON_MIC_FAILURE`: frames failed the integrity check, possibly because of an attack on TKIP; switch the network to WPA2 with AES.
 pub const REASON_MIC_FAILURE: i32 = 14;
 /// `WIFI_REASON_4WAY_HANDSHAKE_TIMEOUT`: the 4-way handshake timed out, usually because of a wrong password; check the password, then the signal.
 pub const REASON_4WAY_HANDSHAKE_TIMEOUT: i32 = 15;
-/// `WIFI_REASON_GROUP_KEY_UPDATE_TIMEOUT`: the group key update timed out, as when the station sleeps; reconnect, and reduce power saving.
+/// `WIFI_REASON_GROUP_KEY_UPDATE_TIMEOUT`: the group key update timed out, for example because the station was asleep; reconnect, and reduce power saving.
 pub const REASON_GROUP_KEY_UPDATE_TIMEOUT: i32 = 16;
-/// `WIFI_REASON_IE_IN_4WAY_DIFFERS`: the access point's security differs from what it advertised; restart or update it, and check that it is genuine.
+/// `WIFI_REASON_IE_IN_4WAY_DIFFERS`: the access point's security settings differ from those it advertised; restart or update the access point, and check that it is genuine.
 pub const REASON_IE_IN_4WAY_DIFFERS: i32 = 17;
 /// `WIFI_REASON_GROUP_CIPHER_INVALID`: the group cipher was rejected; set the network to WPA2 with AES.
 pub const REASON_GROUP_CIPHER_INVALID: i32 = 18;
@@ -57,15 +57,15 @@ pub const REASON_PAIRWISE_CIPHER_INVALID: i32 = 19;
 pub const REASON_AKMP_INVALID: i32 = 20;
 /// `WIFI_REASON_UNSUPP_RSN_IE_VERSION`: the peer does not support this RSN (WPA2) version; update the peer.
 pub const REASON_UNSUPP_RSN_IE_VERSION: i32 = 21;
-/// `WIFI_REASON_INVALID_RSN_IE_CAP`: the WPA2 capabilities differ, such as protected management frames; make them optional.
+/// `WIFI_REASON_INVALID_RSN_IE_CAP`: the WPA2 capabilities, such as protected management frames, do not match; make those capabilities optional.
 pub const REASON_INVALID_RSN_IE_CAP: i32 = 22;
 /// `WIFI_REASON_802_1X_AUTH_FAILED`: 802.1X authentication failed; check the user name, password, certificate and RADIUS log.
 pub const REASON_802_1X_AUTH_FAILED: i32 = 23;
-/// `WIFI_REASON_CIPHER_SUITE_REJECTED`: the network's security policy rejects the cipher; allow it or use another cipher.
+/// `WIFI_REASON_CIPHER_SUITE_REJECTED`: the network's security policy rejects the cipher; allow the cipher in the policy, or use another cipher.
 pub const REASON_CIPHER_SUITE_REJECTED: i32 = 24;
-/// `WIFI_REASON_TDLS_PEER_UNREACHABLE`: the direct (TDLS) link was lost; send through the access point.
+/// `WIFI_REASON_TDLS_PEER_UNREACHABLE`: the direct (TDLS) link was lost; send traffic through the access point.
 pub const REASON_TDLS_PEER_UNREACHABLE: i32 = 25;
-/// `WIFI_REASON_TDLS_UNSPECIFIED`: the direct (TDLS) link was closed without a reason; send through the access point.
+/// `WIFI_REASON_TDLS_UNSPECIFIED`: the direct (TDLS) link was closed for an unspecified reason; send traffic through the access point.
 pub const REASON_TDLS_UNSPECIFIED: i32 = 26;
 /// `WIFI_REASON_SSP_REQUESTED_DISASSOC`: the service provider ended the session; contact the provider.
 pub const REASON_SSP_REQUESTED_DISASSOC: i32 = 27;
@@ -75,7 +75,7 @@ pub const REASON_NO_SSP_ROAMING_AGREEMENT: i32 = 28;
 pub const REASON_BAD_CIPHER_OR_AKM: i32 = 29;
 /// `WIFI_REASON_NOT_AUTHORIZED_THIS_LOCATION`: the station is not authorized at this location; contact the provider.
 pub const REASON_NOT_AUTHORIZED_THIS_LOCATION: i32 = 30;
-/// `WIFI_REASON_SERVICE_CHANGE_PERCLUDES_TS`: a service change ended a reserved traffic stream; reserve it again.
+/// `WIFI_REASON_SERVICE_CHANGE_PERCLUDES_TS`: a service change ended a reserved traffic stream; reserve the stream again.
 pub const REASON_SERVICE_CHANGE_PERCLUDES_TS: i32 = 31;
 /// `WIFI_REASON_UNSPECIFIED_QOS`: the station was disassociated for a QoS reason; reconnect.
 pub const REASON_UNSPECIFIED_QOS: i32 = 32;
@@ -89,13 +89,13 @@ pub const REASON_EXCEEDED_TXOP: i32 = 35;
 pub const REASON_STA_LEAVING: i32 = 36;
 /// `WIFI_REASON_END_BA`: the peer ended a stream or block acknowledgement; no action is needed.
 pub const REASON_END_BA: i32 = 37;
-/// `WIFI_REASON_UNKNOWN_BA`: frames arrived for a stream that was not set up; let the driver set it up again.
+/// `WIFI_REASON_UNKNOWN_BA`: frames arrived for a stream that was not set up; let the driver set the stream up again.
 pub const REASON_UNKNOWN_BA: i32 = 38;
 /// `WIFI_REASON_TIMEOUT`: the peer station did not respond in time; reconnect if needed.
 pub const REASON_TIMEOUT: i32 = 39;
 /// `WLAN_REASON_QSTA_CIPHER_NOT_SUPP`: the peer station does not support the cipher; use AES.
 pub const WLAN_REASON_QSTA_CIPHER_NOT_SUPP: i32 = 45;
-/// `WIFI_REASON_PEER_INITIATED`: the access point ended the session, as when a time or station limit is reached; reconnect later.
+/// `WIFI_REASON_PEER_INITIATED`: the access point ended the session, for example because a time or station limit was reached; reconnect later.
 pub const REASON_PEER_INITIATED: i32 = 46;
 /// `WIFI_REASON_AP_INITIATED`: an external service required the station to disconnect; reconnect later.
 pub const REASON_AP_INITIATED: i32 = 47;
@@ -123,13 +123,13 @@ pub const WLAN_REASON_MESH_CONFIRM_TIMEOUT: i32 = 57;
 pub const WLAN_REASON_MESH_INVALID_GTK: i32 = 58;
 /// `WLAN_REASON_MESH_INCONSISTENT_PARAM`: the mesh parameters are inconsistent; compare the nodes' settings.
 pub const WLAN_REASON_MESH_INCONSISTENT_PARAM: i32 = 59;
-/// `WLAN_REASON_MESH_INVALID_SECURITY`: the node lacks the security that the mesh requires; enable it.
+/// `WLAN_REASON_MESH_INVALID_SECURITY`: the node lacks the security capabilities required by the mesh; enable them on the node.
 pub const WLAN_REASON_MESH_INVALID_SECURITY: i32 = 60;
-/// `WLAN_REASON_MESH_PATH_ERROR`: the mesh has no proxy for this address; wait until one is known.
+/// `WLAN_REASON_MESH_PATH_ERROR`: the mesh has no proxy for this address; wait until a proxy is known.
 pub const WLAN_REASON_MESH_PATH_ERROR: i32 = 61;
-/// `WLAN_REASON_MESH_PATH_NOFORWARD`: the node has no route to forward the frame; wait for the mesh to find one, and verify delivery.
+/// `WLAN_REASON_MESH_PATH_NOFORWARD`: the node has no route for forwarding the frame; wait for the mesh to find a route, and verify delivery before retrying.
 pub const WLAN_REASON_MESH_PATH_NOFORWARD: i32 = 62;
-/// `WLAN_REASON_MESH_PATH_DEST_UNREACHABLE`: the next hop is unreachable; wait for the mesh to find another route, and verify delivery.
+/// `WLAN_REASON_MESH_PATH_DEST_UNREACHABLE`: the next hop is unreachable; wait for the mesh to find another route, and verify delivery before retrying.
 pub const WLAN_REASON_MESH_PATH_DEST_UNREACHABLE: i32 = 63;
 /// `WLAN_REASON_MAC_EXISTS_IN_MBSS`: another mesh node has this MAC address; change one of the addresses.
 pub const WLAN_REASON_MAC_EXISTS_IN_MBSS: i32 = 64;
@@ -143,13 +143,13 @@ pub const REASON_TRANSMISSION_LINK_ESTABLISH_FAILED: i32 = 67;
 pub const REASON_ALTERATIVE_CHANNEL_OCCUPIED: i32 = 68;
 /// `WIFI_REASON_BEACON_TIMEOUT`: beacons stopped because the access point is off, out of range or subject to interference; reconnect.
 pub const REASON_BEACON_TIMEOUT: i32 = 200;
-/// `WIFI_REASON_NO_AP_FOUND`: no network with this SSID was found on a supported band; check the SSID, 2.4 GHz support and the distance.
+/// `WIFI_REASON_NO_AP_FOUND`: no network with this SSID was found on a supported band; check the SSID, and make sure that the network is in range and offers 2.4 GHz.
 pub const REASON_NO_AP_FOUND: i32 = 201;
 /// `WIFI_REASON_AUTH_FAIL`: the access point rejected authentication; check the password and whether WPA3 is required, then reconnect.
 pub const REASON_AUTH_FAIL: i32 = 202;
 /// `WIFI_REASON_ASSOC_FAIL`: association failed after successful authentication; reconnect, and restart the access point if this persists.
 pub const REASON_ASSOC_FAIL: i32 = 203;
-/// `WIFI_REASON_HANDSHAKE_TIMEOUT`: the key handshake timed out; check the password, then the distance.
+/// `WIFI_REASON_HANDSHAKE_TIMEOUT`: the key handshake timed out; check the password, then the distance to the access point.
 pub const REASON_HANDSHAKE_TIMEOUT: i32 = 204;
 /// `WIFI_REASON_CONNECTION_FAIL`: the connection failed for an unspecified reason; reconnect.
 pub const REASON_CONNECTION_FAIL: i32 = 205;
@@ -161,11 +161,11 @@ pub const REASON_ROAMING: i32 = 207;
 pub const REASON_ASSOC_COMEBACK_TIME_TOO_LONG: i32 = 208;
 /// `WIFI_REASON_SA_QUERY_TIMEOUT`: the access point did not respond to a security association query; reconnect.
 pub const REASON_SA_QUERY_TIMEOUT: i32 = 209;
-/// `WIFI_REASON_NO_AP_FOUND_W_COMPATIBLE_SECURITY`: the network was found, but its security is incompatible; set it to WPA2, or configure a password.
+/// `WIFI_REASON_NO_AP_FOUND_W_COMPATIBLE_SECURITY`: the network was found, but its security mode is incompatible; set the network to WPA2, or configure a password.
 pub const REASON_NO_AP_FOUND_W_COMPATIBLE_SECURITY: i32 = 210;
 /// `WIFI_REASON_NO_AP_FOUND_IN_AUTHMODE_THRESHOLD`: the network is less secure than the device requires; upgrade its security, or lower `threshold.authmode`.
 pub const REASON_NO_AP_FOUND_IN_AUTHMODE_THRESHOLD: i32 = 211;
-/// `WIFI_REASON_NO_AP_FOUND_IN_RSSI_THRESHOLD`: the signal is below the threshold; move closer, or lower `threshold.rssi`.
+/// `WIFI_REASON_NO_AP_FOUND_IN_RSSI_THRESHOLD`: the signal is below the threshold; move closer to the access point, or lower `threshold.rssi`.
 pub const REASON_NO_AP_FOUND_IN_RSSI_THRESHOLD: i32 = 212;
 
 /// The domain of these codes.
@@ -448,47 +448,47 @@ static ALIASES_AT: [u32; 37] = [
     750, 779, 813, 851, 889, 926, 964, 993, 1030, 1058, 1083, 1114, 1139,
 ];
 pub(crate) static MESSAGES: Strings = Strings::new("\
-the access point gave no reason; reconnect, verify any write, and check its log if this persists\0\
+the access point gave no reason for the disconnection; reconnect, check the access point's log if this persists, and verify any write before retrying\0\
 authentication expired, or the access point did not respond; reconnect\0\
-one side left, as when the access point restarts or the application disconnects; reconnect\0\
+one side left the network, for example because the access point restarted or the application disconnected; reconnect\0\
 the access point dropped the station for inactivity; reconnect, and send traffic periodically\0\
 the access point has reached its station limit; raise the limit or add an access point\0\
-the access point considers the station unauthenticated, as after a restart; reconnect\0\
+the access point considers the station unauthenticated, for example after a restart; reconnect\0\
 the access point considers the station unassociated; reconnect\0\
 the application disconnected, or the access point disassociated the station; reconnect if needed\0\
 the station tried to associate before authenticating; restart the connection\0\
-the access point rejected the station's transmit power; set the correct country on both\0\
-the station does not support the network's channels; set the correct country, or change the channel\0\
-the access point is steering the station to a better one; reconnect to any access point of this network\0\
+the access point rejected the station's transmit power; set the correct country code on both devices\0\
+the station does not support the network's channels; set the correct country code, or change the channel\0\
+the access point is steering the station to a better access point; reconnect to any access point on this network\0\
 a frame had an invalid information element; update the access point and the device\0\
-frames failed the integrity check, possibly in an attack on TKIP; switch the network to WPA2 with AES\0\
+frames failed the integrity check, possibly because of an attack on TKIP; switch the network to WPA2 with AES\0\
 the 4-way handshake timed out, usually because of a wrong password; check the password, then the signal\0\
-the group key update timed out, as when the station sleeps; reconnect, and reduce power saving\0\
-the access point's security differs from what it advertised; restart or update it, and check that it is genuine\0\
+the group key update timed out, for example because the station was asleep; reconnect, and reduce power saving\0\
+the access point's security settings differ from those it advertised; restart or update the access point, and check that it is genuine\0\
 the group cipher was rejected; set the network to WPA2 with AES\0\
 the pairwise cipher was rejected; enable AES on both sides\0\
 the authentication method was rejected; set both sides to WPA2 or both to WPA3\0\
 the peer does not support this RSN (WPA2) version; update the peer\0\
-the WPA2 capabilities differ, such as protected management frames; make them optional\0\
+the WPA2 capabilities, such as protected management frames, do not match; make those capabilities optional\0\
 802.1X authentication failed; check the user name, password, certificate and RADIUS log\0\
-the network's security policy rejects the cipher; allow it or use another cipher\0\
-the direct (TDLS) link was lost; send through the access point\0\
-the direct (TDLS) link was closed without a reason; send through the access point\0\
+the network's security policy rejects the cipher; allow the cipher in the policy, or use another cipher\0\
+the direct (TDLS) link was lost; send traffic through the access point\0\
+the direct (TDLS) link was closed for an unspecified reason; send traffic through the access point\0\
 the service provider ended the session; contact the provider\0\
 your provider has no roaming agreement with this network; use another network\0\
 the provider does not allow this cipher or authentication method; change the security settings\0\
 the station is not authorized at this location; contact the provider\0\
-a service change ended a reserved traffic stream; reserve it again\0\
+a service change ended a reserved traffic stream; reserve the stream again\0\
 the station was disassociated for a QoS reason; reconnect\0\
 the access point lacks bandwidth for this station; reconnect later, or use another access point\0\
 too many frames were not acknowledged; move closer to the access point, or change the channel\0\
 the station transmitted for longer than allowed; update its driver, and reconnect\0\
 the peer station is leaving; reconnect when it returns\0\
 the peer ended a stream or block acknowledgement; no action is needed\0\
-frames arrived for a stream that was not set up; let the driver set it up again\0\
+frames arrived for a stream that was not set up; let the driver set the stream up again\0\
 the peer station did not respond in time; reconnect if needed\0\
 the peer station does not support the cipher; use AES\0\
-the access point ended the session, as when a time or station limit is reached; reconnect later\0\
+the access point ended the session, for example because a time or station limit was reached; reconnect later\0\
 an external service required the station to disconnect; reconnect later\0\
 fast roaming failed on an unexpected frame; reconnect, or disable 802.11r\0\
 the access point does not recognize the cached key; reconnect with the password\0\
@@ -502,34 +502,34 @@ the peer did not respond to the mesh peering request; move the nodes closer\0\
 the mesh link was not confirmed in time; wait for the automatic retry\0\
 the mesh group key is invalid; check the password on all nodes\0\
 the mesh parameters are inconsistent; compare the nodes' settings\0\
-the node lacks the security that the mesh requires; enable it\0\
-the mesh has no proxy for this address; wait until one is known\0\
-the node has no route to forward the frame; wait for the mesh to find one, and verify delivery\0\
-the next hop is unreachable; wait for the mesh to find another route, and verify delivery\0\
+the node lacks the security capabilities required by the mesh; enable them on the node\0\
+the mesh has no proxy for this address; wait until a proxy is known\0\
+the node has no route for forwarding the frame; wait for the mesh to find a route, and verify delivery before retrying\0\
+the next hop is unreachable; wait for the mesh to find another route, and verify delivery before retrying\0\
 another mesh node has this MAC address; change one of the addresses\0\
 the mesh is changing channel for regulatory reasons; wait for it to reconnect\0\
 the mesh is changing channel for an unspecified reason; wait for it to reconnect\0\
 the link could not be established on the alternative channel; reconnect\0\
 the alternative channel is occupied; reconnect later\0\
 beacons stopped because the access point is off, out of range or subject to interference; reconnect\0\
-no network with this SSID was found on a supported band; check the SSID, 2.4 GHz support and the distance\0\
+no network with this SSID was found on a supported band; check the SSID, and make sure that the network is in range and offers 2.4 GHz\0\
 the access point rejected authentication; check the password and whether WPA3 is required, then reconnect\0\
 association failed after successful authentication; reconnect, and restart the access point if this persists\0\
-the key handshake timed out; check the password, then the distance\0\
+the key handshake timed out; check the password, then the distance to the access point\0\
 the connection failed for an unspecified reason; reconnect\0\
 the access point restarted; reconnect\0\
 the station is roaming to a better access point; wait for it to reconnect automatically\0\
 the access point requested a long delay before association; reconnect after that delay\0\
 the access point did not respond to a security association query; reconnect\0\
-the network was found, but its security is incompatible; set it to WPA2, or configure a password\0\
+the network was found, but its security mode is incompatible; set the network to WPA2, or configure a password\0\
 the network is less secure than the device requires; upgrade its security, or lower `threshold.authmode`\0\
-the signal is below the threshold; move closer, or lower `threshold.rssi`\0\
+the signal is below the threshold; move closer to the access point, or lower `threshold.rssi`\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 77] = [
-    0, 97, 168, 259, 353, 440, 526, 589, 686, 763, 851, 951, 1055, 1138, 1240, 1344, 1439, 1551, 1615, 1674, 1753,
-    1820, 1906, 1994, 2075, 2138, 2220, 2281, 2359, 2454, 2523, 2590, 2648, 2744, 2838, 2920, 2975, 3045, 3125, 3187,
-    3241, 3337, 3409, 3483, 3563, 3662, 3728, 3789, 3857, 3924, 3975, 4051, 4121, 4184, 4250, 4312, 4376, 4471, 4561,
-    4629, 4707, 4788, 4860, 4913, 5013, 5119, 5225, 5334, 5401, 5460, 5498, 5586, 5673, 5749, 5846, 5951, 6025,
+    0, 150, 221, 338, 432, 519, 614, 677, 774, 851, 952, 1057, 1170, 1253, 1363, 1467, 1578, 1713, 1777, 1836, 1915,
+    1982, 2089, 2177, 2281, 2352, 2451, 2512, 2590, 2685, 2754, 2829, 2887, 2983, 3077, 3159, 3214, 3284, 3372, 3434,
+    3488, 3597, 3669, 3743, 3823, 3922, 3988, 4049, 4117, 4184, 4235, 4311, 4381, 4444, 4510, 4597, 4665, 4784, 4890,
+    4958, 5036, 5117, 5189, 5242, 5342, 5477, 5583, 5692, 5779, 5838, 5876, 5964, 6051, 6127, 6238, 6343, 6437,
 ];
 static NAME_SLOTS: [Slot; 117] = [
     Slot::new(2391, 26, 2), Slot::new(619, 33, 20), Slot::new(1056, 24, 33), Slot::new(1023, 32, 32),
