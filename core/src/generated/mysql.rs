@@ -2246,11 +2246,11 @@ pub const ER_REPLICA_CHANNEL_DOES_NOT_EXIST: i32 = 3074;
 pub const ER_SLAVE_MULTIPLE_CHANNELS_HOST_PORT: i32 = 3075;
 /// `ER_REPLICA_CHANNEL_NAME_INVALID_OR_TOO_LONG`: the channel name is empty, invalid or longer than 64 characters; choose another name.
 pub const ER_REPLICA_CHANNEL_NAME_INVALID_OR_TOO_LONG: i32 = 3076;
-/// `ER_REPLICA_NEW_CHANNEL_WRONG_REPOSITORY`: multiple channels require table repositories; set `master\_info\_repository` and `relay\_log\_info\_repository` to TABLE.
+/// `ER_REPLICA_NEW_CHANNEL_WRONG_REPOSITORY`: multiple channels require table-based repositories; set `master\_info\_repository` and `relay\_log\_info\_repository` to TABLE.
 pub const ER_REPLICA_NEW_CHANNEL_WRONG_REPOSITORY: i32 = 3077;
 /// `ER_SLAVE_CHANNEL_DELETE`: a channel's metadata could not be deleted; check the server log. No current release sends it.
 pub const ER_SLAVE_CHANNEL_DELETE: i32 = 3078;
-/// `ER_REPLICA_MULTIPLE_CHANNELS_CMD`: the replica has several channels, and the statement names none; add FOR CHANNEL.
+/// `ER_REPLICA_MULTIPLE_CHANNELS_CMD`: the replica has several channels, but the statement does not specify one; add a FOR CHANNEL clause.
 pub const ER_REPLICA_MULTIPLE_CHANNELS_CMD: i32 = 3079;
 /// `ER_REPLICA_MAX_CHANNELS_EXCEEDED`: the replica has reached its channel limit; remove a channel.
 pub const ER_REPLICA_MAX_CHANNELS_EXCEEDED: i32 = 3080;
@@ -2264,41 +2264,41 @@ pub const ER_REPLICA_CHANNEL_WAS_RUNNING: i32 = 3083;
 pub const ER_REPLICA_CHANNEL_WAS_NOT_RUNNING: i32 = 3084;
 /// `ER_REPLICA_CHANNEL_SQL_THREAD_MUST_STOP`: the channel's SQL thread is running; run `STOP REPLICA SQL\_THREAD FOR CHANNEL` first.
 pub const ER_REPLICA_CHANNEL_SQL_THREAD_MUST_STOP: i32 = 3085;
-/// `ER_REPLICA_CHANNEL_SQL_SKIP_COUNTER`: multiple channels cannot start while the skip counter is set; start one with FOR CHANNEL.
+/// `ER_REPLICA_CHANNEL_SQL_SKIP_COUNTER`: multiple channels cannot start while the skip counter is set; use FOR CHANNEL to start a single channel.
 pub const ER_REPLICA_CHANNEL_SQL_SKIP_COUNTER: i32 = 3086;
-/// `ER_WRONG_FIELD_WITH_GROUP_V2`: a selected column is not functionally dependent on GROUP BY; add it there or wrap it in ANY\_VALUE or MAX.
+/// `ER_WRONG_FIELD_WITH_GROUP_V2`: a selected column is not functionally dependent on the GROUP BY columns; add it to GROUP BY, or wrap it in ANY\_VALUE or MAX.
 pub const ER_WRONG_FIELD_WITH_GROUP_V2: i32 = 3087;
-/// `ER_MIX_OF_GROUP_FUNC_AND_FIELDS_V2`: an aggregate query without GROUP BY selects a plain column; add GROUP BY or wrap the column in ANY\_VALUE.
+/// `ER_MIX_OF_GROUP_FUNC_AND_FIELDS_V2`: an aggregate query without GROUP BY selects a non-aggregated column; add GROUP BY or wrap the column in ANY\_VALUE.
 pub const ER_MIX_OF_GROUP_FUNC_AND_FIELDS_V2: i32 = 3088;
 /// `ER_WARN_DEPRECATED_SYSVAR_UPDATE`: changing this variable at runtime is deprecated; set it in the configuration file.
 pub const ER_WARN_DEPRECATED_SYSVAR_UPDATE: i32 = 3089;
 /// `ER_WARN_DEPRECATED_SQLMODE`: an SQL mode is deprecated; remove it from `sql\_mode`.
 pub const ER_WARN_DEPRECATED_SQLMODE: i32 = 3090;
-/// `ER_CANNOT_LOG_PARTIAL_DROP_DATABASE_WITH_GTID`: the database was partly dropped and its directory remains; follow the three steps in the error text.
+/// `ER_CANNOT_LOG_PARTIAL_DROP_DATABASE_WITH_GTID`: the database was only partly dropped, and its directory still exists; follow the three steps in the error message.
 pub const ER_CANNOT_LOG_PARTIAL_DROP_DATABASE_WITH_GTID: i32 = 3091;
-/// `ER_GROUP_REPLICATION_CONFIGURATION`: the server is not configured for its group; check the error log for the setting.
+/// `ER_GROUP_REPLICATION_CONFIGURATION`: the server is not configured correctly for Group Replication; check the error log to see which setting is wrong.
 pub const ER_GROUP_REPLICATION_CONFIGURATION: i32 = 3092;
 /// `ER_GROUP_REPLICATION_RUNNING`: Group Replication is already running; no action is needed.
 pub const ER_GROUP_REPLICATION_RUNNING: i32 = 3093;
-/// `ER_GROUP_REPLICATION_APPLIER_INIT_ERROR`: the member's applier failed to start; check its error log.
+/// `ER_GROUP_REPLICATION_APPLIER_INIT_ERROR`: the member's applier failed to start; check the member's error log.
 pub const ER_GROUP_REPLICATION_APPLIER_INIT_ERROR: i32 = 3094;
-/// `ER_GROUP_REPLICATION_STOP_APPLIER_THREAD_TIMEOUT`: the member will leave once its applier finishes; wait and check `replication\_group\_members`.
+/// `ER_GROUP_REPLICATION_STOP_APPLIER_THREAD_TIMEOUT`: the member will leave the group once its applier finishes; wait and check `replication\_group\_members`.
 pub const ER_GROUP_REPLICATION_STOP_APPLIER_THREAD_TIMEOUT: i32 = 3095;
-/// `ER_GROUP_REPLICATION_COMMUNICATION_LAYER_SESSION_ERROR`: the member cannot open its group port; check its error log and `group\_replication\_local\_address`.
+/// `ER_GROUP_REPLICATION_COMMUNICATION_LAYER_SESSION_ERROR`: the member cannot open its group communication port; check its error log and `group\_replication\_local\_address`.
 pub const ER_GROUP_REPLICATION_COMMUNICATION_LAYER_SESSION_ERROR: i32 = 3096;
 /// `ER_GROUP_REPLICATION_COMMUNICATION_LAYER_JOIN_ERROR`: the member could not join its group; check its error log, `group\_replication\_group\_seeds`, the allowlist and the firewall.
 pub const ER_GROUP_REPLICATION_COMMUNICATION_LAYER_JOIN_ERROR: i32 = 3097;
-/// `ER_BEFORE_DML_VALIDATION_ERROR`: Group Replication rejects the table, usually because it has no primary key; add one.
+/// `ER_BEFORE_DML_VALIDATION_ERROR`: Group Replication rejected the table, usually because it has no primary key; add a primary key.
 pub const ER_BEFORE_DML_VALIDATION_ERROR: i32 = 3098;
-/// `ER_PREVENTS_VARIABLE_WITHOUT_RBR`: the setting needs `binlog\_format = ROW`; set that first.
+/// `ER_PREVENTS_VARIABLE_WITHOUT_RBR`: this setting requires row-based logging; set `binlog\_format = ROW` first.
 pub const ER_PREVENTS_VARIABLE_WITHOUT_RBR: i32 = 3099;
 /// `ER_RUN_HOOK_ERROR`: a plugin rejected COMMIT, often because the member lost its group, which may still commit it; wait for the group to recover and verify the write before retrying.
 pub const ER_RUN_HOOK_ERROR: i32 = 3100;
 /// `ER_TRANSACTION_ROLLBACK_DURING_COMMIT`: the transaction conflicted with another member, or this member left the group while committing; verify the write before retrying.
 pub const ER_TRANSACTION_ROLLBACK_DURING_COMMIT: i32 = 3101;
-/// `ER_GENERATED_COLUMN_FUNCTION_IS_NOT_ALLOWED_MYSQL`: a generated column uses a disallowed function, such as NOW or RAND; use a trigger or compute it in the query.
+/// `ER_GENERATED_COLUMN_FUNCTION_IS_NOT_ALLOWED_MYSQL`: a generated column uses a disallowed function, such as NOW or RAND; use a trigger, or compute the value in the query.
 pub const ER_GENERATED_COLUMN_FUNCTION_IS_NOT_ALLOWED_MYSQL: i32 = 3102;
-/// `ER_UNSUPPORTED_ALTER_INPLACE_ON_VIRTUAL_COLUMN`: virtual columns cannot be added in place together with other changes; split the ALTER.
+/// `ER_UNSUPPORTED_ALTER_INPLACE_ON_VIRTUAL_COLUMN`: virtual columns cannot be added in place together with other changes; split the ALTER TABLE into separate statements.
 pub const ER_UNSUPPORTED_ALTER_INPLACE_ON_VIRTUAL_COLUMN: i32 = 3103;
 /// `ER_WRONG_FK_OPTION_FOR_GENERATED_COLUMN_MYSQL`: a foreign key action cannot modify a generated column; remove the ON DELETE or ON UPDATE action.
 pub const ER_WRONG_FK_OPTION_FOR_GENERATED_COLUMN_MYSQL: i32 = 3104;
@@ -2306,15 +2306,15 @@ pub const ER_WRONG_FK_OPTION_FOR_GENERATED_COLUMN_MYSQL: i32 = 3104;
 pub const ER_NON_DEFAULT_VALUE_FOR_GENERATED_COLUMN: i32 = 3105;
 /// `ER_UNSUPPORTED_ACTION_ON_GENERATED_COLUMN_MYSQL`: the operation is unsupported on generated columns; drop the column and add it again.
 pub const ER_UNSUPPORTED_ACTION_ON_GENERATED_COLUMN_MYSQL: i32 = 3106;
-/// `ER_GENERATED_COLUMN_NON_PRIOR`: a generated column references a later one; reorder the columns.
+/// `ER_GENERATED_COLUMN_NON_PRIOR`: a generated column references a generated column that is defined after it; reorder the columns.
 pub const ER_GENERATED_COLUMN_NON_PRIOR: i32 = 3107;
 /// `ER_DEPENDENT_BY_GENERATED_COLUMN`: a generated column depends on this column; drop or change the generated column first.
 pub const ER_DEPENDENT_BY_GENERATED_COLUMN: i32 = 3108;
 /// `ER_GENERATED_COLUMN_REF_AUTO_INC`: a generated column cannot reference an AUTO\_INCREMENT column; use another column.
 pub const ER_GENERATED_COLUMN_REF_AUTO_INC: i32 = 3109;
-/// `ER_FEATURE_NOT_AVAILABLE`: the server was built without the feature; avoid it or install another build.
+/// `ER_FEATURE_NOT_AVAILABLE`: the server was built without this feature; avoid the feature, or install a build that includes it.
 pub const ER_FEATURE_NOT_AVAILABLE: i32 = 3110;
-/// `ER_CANT_SET_GTID_MODE`: GTID\_MODE cannot change to this value now; check the reported reason and step through OFF, OFF\_PERMISSIVE, ON\_PERMISSIVE, ON.
+/// `ER_CANT_SET_GTID_MODE`: GTID\_MODE cannot be set to this value now; check the reported reason, and change the mode one step at a time: OFF, OFF\_PERMISSIVE, ON\_PERMISSIVE, ON.
 pub const ER_CANT_SET_GTID_MODE: i32 = 3111;
 /// `ER_CANT_USE_AUTO_POSITION_WITH_GTID_MODE_OFF`: auto-positioning requires GTIDs; set `gtid\_mode = ON`.
 pub const ER_CANT_USE_AUTO_POSITION_WITH_GTID_MODE_OFF: i32 = 3112;
@@ -2322,9 +2322,9 @@ pub const ER_CANT_USE_AUTO_POSITION_WITH_GTID_MODE_OFF: i32 = 3112;
 pub const ER_CANT_REPLICATE_ANONYMOUS_WITH_AUTO_POSITION: i32 = 3113;
 /// `ER_CANT_REPLICATE_ANONYMOUS_WITH_GTID_MODE_ON`: a replica that requires GTIDs received a transaction without one; use the same `gtid\_mode` on both servers. No current release sends it.
 pub const ER_CANT_REPLICATE_ANONYMOUS_WITH_GTID_MODE_ON: i32 = 3114;
-/// `ER_CANT_REPLICATE_GTID_WITH_GTID_MODE_OFF`: a replica with GTIDs off received a transaction with a GTID; use the same `gtid\_mode` on both servers. No current release sends it.
+/// `ER_CANT_REPLICATE_GTID_WITH_GTID_MODE_OFF`: a replica with GTIDs disabled received a transaction that has a GTID; use the same `gtid\_mode` on both servers. No current release sends it.
 pub const ER_CANT_REPLICATE_GTID_WITH_GTID_MODE_OFF: i32 = 3115;
-/// `ER_CANT_ENFORCE_GTID_CONSISTENCY_WITH_ONGOING_GTID_VIOLATING_TX`: open transactions violate GTID consistency; wait until they end.
+/// `ER_CANT_ENFORCE_GTID_CONSISTENCY_WITH_ONGOING_GTID_VIOLATING_TX`: open transactions violate GTID consistency; wait for them to finish.
 pub const ER_CANT_ENFORCE_GTID_CONSISTENCY_WITH_ONGOING_GTID_VIOLATING_TX: i32 = 3116;
 /// `ER_ENFORCE_GTID_CONSISTENCY_WARN_WITH_ONGOING_GTID_VIOLATING_TX`: open transactions violate GTID consistency but are allowed; find the applications that run them.
 pub const ER_ENFORCE_GTID_CONSISTENCY_WARN_WITH_ONGOING_GTID_VIOLATING_TX: i32 = 3117;
@@ -2340,7 +2340,7 @@ pub const ER_WRONG_FILE_NAME: i32 = 3121;
 pub const ER_BOOST_GEOMETRY_INCONSISTENT_TURNS_EXCEPTION: i32 = 3122;
 /// `ER_WARN_OPTIMIZER_HINT_SYNTAX_ERROR`: a malformed optimizer hint was ignored; fix its syntax.
 pub const ER_WARN_OPTIMIZER_HINT_SYNTAX_ERROR: i32 = 3123;
-/// `ER_WARN_BAD_MAX_EXECUTION_TIME`: the MAX\_EXECUTION\_TIME value is unsupported; change it.
+/// `ER_WARN_BAD_MAX_EXECUTION_TIME`: the MAX\_EXECUTION\_TIME value is unsupported; specify a supported value.
 pub const ER_WARN_BAD_MAX_EXECUTION_TIME: i32 = 3124;
 /// `ER_WARN_UNSUPPORTED_MAX_EXECUTION_TIME`: MAX\_EXECUTION\_TIME applies only to a standalone SELECT; remove the hint.
 pub const ER_WARN_UNSUPPORTED_MAX_EXECUTION_TIME: i32 = 3125;
@@ -2350,19 +2350,19 @@ pub const ER_WARN_CONFLICTING_HINT: i32 = 3126;
 pub const ER_WARN_UNKNOWN_QB_NAME: i32 = 3127;
 /// `ER_UNRESOLVED_HINT_NAME`: a hint names an unknown table or index; fix the name.
 pub const ER_UNRESOLVED_HINT_NAME: i32 = 3128;
-/// `ER_WARN_ON_MODIFYING_GTID_EXECUTED_TABLE`: the GTID table was modified manually; let the server manage it.
+/// `ER_WARN_ON_MODIFYING_GTID_EXECUTED_TABLE`: the GTID table was modified manually; do not modify this table, because the server manages it.
 pub const ER_WARN_ON_MODIFYING_GTID_EXECUTED_TABLE: i32 = 3129;
 /// `ER_PLUGGABLE_PROTOCOL_COMMAND_NOT_SUPPORTED`: this protocol does not support the command; use port 3306.
 pub const ER_PLUGGABLE_PROTOCOL_COMMAND_NOT_SUPPORTED: i32 = 3130;
 /// `ER_LOCKING_SERVICE_WRONG_NAME`: the locking service lock name is invalid; use at most 64 characters.
 pub const ER_LOCKING_SERVICE_WRONG_NAME: i32 = 3131;
-/// `ER_LOCKING_SERVICE_DEADLOCK`: locking service locks are deadlocked; release yours, then reacquire them.
+/// `ER_LOCKING_SERVICE_DEADLOCK`: a deadlock occurred in the locking service; release your locks, then reacquire them.
 pub const ER_LOCKING_SERVICE_DEADLOCK: i32 = 3132;
-/// `ER_LOCKING_SERVICE_TIMEOUT`: a locking service lock wait timed out; request the lock again.
+/// `ER_LOCKING_SERVICE_TIMEOUT`: the wait for a locking service lock timed out; request the lock again.
 pub const ER_LOCKING_SERVICE_TIMEOUT: i32 = 3133;
 /// `ER_GIS_MAX_POINTS_IN_GEOMETRY_OVERFLOWED`: the geometry exceeds `max\_points\_in\_geometry`; use fewer points or raise the limit.
 pub const ER_GIS_MAX_POINTS_IN_GEOMETRY_OVERFLOWED: i32 = 3134;
-/// `ER_SQL_MODE_MERGED`: the zero-date modes should be used with strict mode; set both or neither.
+/// `ER_SQL_MODE_MERGED`: the zero-date SQL modes should be used together with strict mode; enable both or neither.
 pub const ER_SQL_MODE_MERGED: i32 = 3135;
 /// `ER_VTOKEN_PLUGIN_TOKEN_MISMATCH`: the version token does not match, so this may be the wrong server; look up the intended server again.
 pub const ER_VTOKEN_PLUGIN_TOKEN_MISMATCH: i32 = 3136;
@@ -2370,29 +2370,29 @@ pub const ER_VTOKEN_PLUGIN_TOKEN_MISMATCH: i32 = 3136;
 pub const ER_VTOKEN_PLUGIN_TOKEN_NOT_FOUND: i32 = 3137;
 /// `ER_CANT_SET_VARIABLE_WHEN_OWNING_GTID`: the variable cannot be set while the session owns a GTID; commit or roll back first.
 pub const ER_CANT_SET_VARIABLE_WHEN_OWNING_GTID: i32 = 3138;
-/// `ER_REPLICA_CHANNEL_OPERATION_NOT_ALLOWED`: Group Replication manages this channel; use START or STOP GROUP\_REPLICATION.
+/// `ER_REPLICA_CHANNEL_OPERATION_NOT_ALLOWED`: Group Replication manages this channel; use START GROUP\_REPLICATION or STOP GROUP\_REPLICATION instead.
 pub const ER_REPLICA_CHANNEL_OPERATION_NOT_ALLOWED: i32 = 3139;
 /// `ER_INVALID_JSON_TEXT`: the value for a JSON column is not valid JSON; fix its syntax.
 pub const ER_INVALID_JSON_TEXT: i32 = 3140;
-/// `ER_INVALID_JSON_TEXT_IN_PARAM`: an argument is not valid JSON; fix it at the reported position.
+/// `ER_INVALID_JSON_TEXT_IN_PARAM`: an argument is not valid JSON; fix the syntax at the reported position.
 pub const ER_INVALID_JSON_TEXT_IN_PARAM: i32 = 3141;
 /// `ER_INVALID_JSON_BINARY_DATA`: the JSON column contains invalid binary data; restore the row.
 pub const ER_INVALID_JSON_BINARY_DATA: i32 = 3142;
-/// `ER_INVALID_JSON_PATH`: the JSON path is invalid; use `$.name` and quote special characters.
+/// `ER_INVALID_JSON_PATH`: the JSON path is invalid; use a form such as `$.name`, and quote names that contain special characters.
 pub const ER_INVALID_JSON_PATH: i32 = 3143;
-/// `ER_INVALID_JSON_CHARSET`: JSON cannot be created from a binary string; convert it to utf8mb4.
+/// `ER_INVALID_JSON_CHARSET`: JSON cannot be created from a binary string; convert the string to utf8mb4.
 pub const ER_INVALID_JSON_CHARSET: i32 = 3144;
-/// `ER_INVALID_JSON_CHARSET_IN_FUNCTION`: the function requires JSON in utf8; convert the string to utf8mb4.
+/// `ER_INVALID_JSON_CHARSET_IN_FUNCTION`: the function requires UTF-8 encoded JSON; convert the string to utf8mb4.
 pub const ER_INVALID_JSON_CHARSET_IN_FUNCTION: i32 = 3145;
 /// `ER_INVALID_TYPE_FOR_JSON`: the argument is neither JSON nor a string; cast it to JSON.
 pub const ER_INVALID_TYPE_FOR_JSON: i32 = 3146;
 /// `ER_INVALID_CAST_TO_JSON`: the value cannot be cast to JSON; check its type.
 pub const ER_INVALID_CAST_TO_JSON: i32 = 3147;
-/// `ER_INVALID_JSON_PATH_CHARSET`: the JSON path is not in utf8; convert it to utf8mb4.
+/// `ER_INVALID_JSON_PATH_CHARSET`: the JSON path is not UTF-8 encoded; convert it to utf8mb4.
 pub const ER_INVALID_JSON_PATH_CHARSET: i32 = 3148;
 /// `ER_INVALID_JSON_PATH_WILDCARD`: the JSON path cannot contain wildcards here; specify a single element.
 pub const ER_INVALID_JSON_PATH_WILDCARD: i32 = 3149;
-/// `ER_JSON_VALUE_TOO_BIG`: the JSON is too large for its column; split it, or raise `max\_allowed\_packet`.
+/// `ER_JSON_VALUE_TOO_BIG`: the JSON document is too large for its column; split it, or raise `max\_allowed\_packet`.
 pub const ER_JSON_VALUE_TOO_BIG: i32 = 3150;
 /// `ER_JSON_KEY_TOO_BIG`: a JSON key exceeds 65535 bytes; shorten it.
 pub const ER_JSON_KEY_TOO_BIG: i32 = 3151;
@@ -2412,7 +2412,7 @@ pub const ER_JSON_DOCUMENT_TOO_DEEP: i32 = 3157;
 pub const ER_JSON_DOCUMENT_NULL_KEY: i32 = 3158;
 /// `ER_SECURE_TRANSPORT_REQUIRED`: the server requires TLS; enable it in the client.
 pub const ER_SECURE_TRANSPORT_REQUIRED: i32 = 3159;
-/// `ER_NO_SECURE_TRANSPORTS_CONFIGURED_MYSQL`: TLS cannot be required without a server certificate; set `ssl\_cert` and `ssl\_key` first.
+/// `ER_NO_SECURE_TRANSPORTS_CONFIGURED_MYSQL`: TLS cannot be made mandatory without a server certificate; set `ssl\_cert` and `ssl\_key` first.
 pub const ER_NO_SECURE_TRANSPORTS_CONFIGURED_MYSQL: i32 = 3160;
 /// `ER_DISABLED_STORAGE_ENGINE`: the storage engine is disabled; use InnoDB.
 pub const ER_DISABLED_STORAGE_ENGINE: i32 = 3161;
@@ -2420,17 +2420,17 @@ pub const ER_DISABLED_STORAGE_ENGINE: i32 = 3161;
 pub const ER_USER_DOES_NOT_EXIST: i32 = 3162;
 /// `ER_USER_ALREADY_EXISTS`: a user with this name already exists; use the existing account.
 pub const ER_USER_ALREADY_EXISTS: i32 = 3163;
-/// `ER_AUDIT_API_ABORT`: the audit plugin or firewall refused the statement; change its rules.
+/// `ER_AUDIT_API_ABORT`: the audit plugin or firewall rejected the statement; change the audit or firewall rules.
 pub const ER_AUDIT_API_ABORT: i32 = 3164;
 /// `ER_INVALID_JSON_PATH_ARRAY_CELL`: the JSON path must identify an array element; use a path such as `$.list\[0\]`.
 pub const ER_INVALID_JSON_PATH_ARRAY_CELL: i32 = 3165;
 /// `ER_BUFPOOL_RESIZE_INPROGRESS`: the buffer pool is already being resized; wait until `Innodb\_buffer\_pool\_resize\_status` shows completion.
 pub const ER_BUFPOOL_RESIZE_INPROGRESS: i32 = 3166;
-/// `ER_FEATURE_DISABLED_SEE_DOC`: the feature is disabled; read the documentation that the error text names.
+/// `ER_FEATURE_DISABLED_SEE_DOC`: the feature is disabled; see the documentation mentioned in the error message.
 pub const ER_FEATURE_DISABLED_SEE_DOC: i32 = 3167;
 /// `ER_SERVER_ISNT_AVAILABLE`: the server is not ready yet; wait for startup to finish.
 pub const ER_SERVER_ISNT_AVAILABLE: i32 = 3168;
-/// `ER_SESSION_WAS_KILLED`: the session was killed and a running statement may have completed; reconnect and verify any write.
+/// `ER_SESSION_WAS_KILLED`: the session was killed, but a running statement may have completed; reconnect, and verify any write before retrying.
 pub const ER_SESSION_WAS_KILLED: i32 = 3169;
 /// `ER_CAPACITY_EXCEEDED`: the statement exceeded its memory limit; simplify it or raise the limit.
 pub const ER_CAPACITY_EXCEEDED: i32 = 3170;
@@ -2442,23 +2442,23 @@ pub const ER_TABLE_NEEDS_UPG_PART: i32 = 3172;
 pub const ER_CANT_WAIT_FOR_EXECUTED_GTID_SET_WHILE_OWNING_A_GTID: i32 = 3173;
 /// `ER_CANNOT_ADD_FOREIGN_BASE_COL_VIRTUAL`: this foreign key is not allowed on the base column of an indexed virtual column; use ON DELETE RESTRICT or drop the index.
 pub const ER_CANNOT_ADD_FOREIGN_BASE_COL_VIRTUAL: i32 = 3174;
-/// `ER_CANNOT_CREATE_VIRTUAL_INDEX_CONSTRAINT`: a virtual column based on a foreign key column cannot be indexed; make it STORED.
+/// `ER_CANNOT_CREATE_VIRTUAL_INDEX_CONSTRAINT`: a virtual column based on a foreign key column cannot be indexed; make the column STORED.
 pub const ER_CANNOT_CREATE_VIRTUAL_INDEX_CONSTRAINT: i32 = 3175;
 /// `ER_ERROR_ON_MODIFYING_GTID_EXECUTED_TABLE`: an XA transaction cannot modify the GTID table; use a regular transaction.
 pub const ER_ERROR_ON_MODIFYING_GTID_EXECUTED_TABLE: i32 = 3176;
 /// `ER_LOCK_REFUSED_BY_ENGINE`: the storage engine temporarily refused the lock; check the result before retrying.
 pub const ER_LOCK_REFUSED_BY_ENGINE: i32 = 3177;
-/// `ER_UNSUPPORTED_ALTER_ONLINE_ON_VIRTUAL_COLUMN`: an index on a new virtual column cannot be built online; split the ALTER.
+/// `ER_UNSUPPORTED_ALTER_ONLINE_ON_VIRTUAL_COLUMN`: an index on a new virtual column cannot be built online; split the ALTER TABLE into separate statements.
 pub const ER_UNSUPPORTED_ALTER_ONLINE_ON_VIRTUAL_COLUMN: i32 = 3178;
 /// `ER_MASTER_KEY_ROTATION_NOT_SUPPORTED_BY_SE`: the storage engine does not support master key rotation; use InnoDB for encryption.
 pub const ER_MASTER_KEY_ROTATION_NOT_SUPPORTED_BY_SE: i32 = 3179;
 /// `ER_MASTER_KEY_ROTATION_ERROR_BY_SE`: the storage engine could not rotate its master key; check the server log. No current release sends it.
 pub const ER_MASTER_KEY_ROTATION_ERROR_BY_SE: i32 = 3180;
-/// `ER_MASTER_KEY_ROTATION_BINLOG_FAILED`: the master key was rotated, but this was not replicated; rotate the replicas' keys manually.
+/// `ER_MASTER_KEY_ROTATION_BINLOG_FAILED`: the master key was rotated, but the rotation was not replicated; rotate the replicas' keys manually.
 pub const ER_MASTER_KEY_ROTATION_BINLOG_FAILED: i32 = 3181;
 /// `ER_MASTER_KEY_ROTATION_SE_UNAVAILABLE`: the storage engine is unavailable for master key rotation; check the server log.
 pub const ER_MASTER_KEY_ROTATION_SE_UNAVAILABLE: i32 = 3182;
-/// `ER_TABLESPACE_CANNOT_ENCRYPT`: this tablespace cannot be encrypted; use one file per table.
+/// `ER_TABLESPACE_CANNOT_ENCRYPT`: this tablespace cannot be encrypted; use a file-per-table tablespace.
 pub const ER_TABLESPACE_CANNOT_ENCRYPT: i32 = 3183;
 /// `ER_INVALID_ENCRYPTION_OPTION`: the ENCRYPTION value is invalid; use 'Y' or 'N'.
 pub const ER_INVALID_ENCRYPTION_OPTION: i32 = 3184;
@@ -2468,17 +2468,17 @@ pub const ER_CANNOT_FIND_KEY_IN_KEYRING: i32 = 3185;
 pub const ER_CAPACITY_EXCEEDED_IN_PARSER: i32 = 3186;
 /// `ER_UNSUPPORTED_ALTER_ENCRYPTION_INPLACE`: encryption cannot be changed in place; use `ALGORITHM=COPY`.
 pub const ER_UNSUPPORTED_ALTER_ENCRYPTION_INPLACE: i32 = 3187;
-/// `ER_KEYRING_UDF_KEYRING_SERVICE_ERROR`: no keyring is working, or the key is invalid; load a keyring component and check the arguments.
+/// `ER_KEYRING_UDF_KEYRING_SERVICE_ERROR`: no working keyring is available, or the key is invalid; load a keyring component and check the arguments.
 pub const ER_KEYRING_UDF_KEYRING_SERVICE_ERROR: i32 = 3188;
 /// `ER_USER_COLUMN_OLD_LENGTH`: the system tables are from an older release; start the server with `--upgrade=FORCE`.
 pub const ER_USER_COLUMN_OLD_LENGTH: i32 = 3189;
 /// `ER_CANT_RESET_SOURCE`: the binary logs cannot be reset now; check the reported reason and stop Group Replication first.
 pub const ER_CANT_RESET_SOURCE: i32 = 3190;
-/// `ER_GROUP_REPLICATION_MAX_GROUP_SIZE`: the group has the maximum of 9 members; remove one.
+/// `ER_GROUP_REPLICATION_MAX_GROUP_SIZE`: the group already has the maximum of 9 members; remove a member first.
 pub const ER_GROUP_REPLICATION_MAX_GROUP_SIZE: i32 = 3191;
 /// `ER_CANNOT_ADD_FOREIGN_BASE_COL_STORED`: this foreign key is not allowed on the base column of a stored generated column; use ON DELETE RESTRICT.
 pub const ER_CANNOT_ADD_FOREIGN_BASE_COL_STORED: i32 = 3192;
-/// `ER_TABLE_REFERENCED`: another session is using the table; wait until it finishes.
+/// `ER_TABLE_REFERENCED`: another session is using the table; wait for that session to finish.
 pub const ER_TABLE_REFERENCED: i32 = 3193;
 /// `ER_PARTITION_ENGINE_DEPRECATED_FOR_TABLE`: the table uses the deprecated partition engine; convert it to InnoDB. No current release sends it.
 pub const ER_PARTITION_ENGINE_DEPRECATED_FOR_TABLE: i32 = 3194;
@@ -2488,23 +2488,23 @@ pub const ER_WARN_USING_GEOMFROMWKB_TO_SET_SRID_ZERO: i32 = 3195;
 pub const ER_WARN_USING_GEOMFROMWKB_TO_SET_SRID: i32 = 3196;
 /// `ER_XA_RETRY`: the storage engine cannot finish the XA branch now; check the result before retrying.
 pub const ER_XA_RETRY: i32 = 3197;
-/// `ER_KEYRING_AWS_UDF_AWS_KMS_ERROR`: AWS KMS returned an error; check the reported reason, region, permissions and network.
+/// `ER_KEYRING_AWS_UDF_AWS_KMS_ERROR`: AWS KMS returned an error; check the reported reason, then the region, permissions and network connectivity.
 pub const ER_KEYRING_AWS_UDF_AWS_KMS_ERROR: i32 = 3198;
 /// `ER_BINLOG_UNSAFE_XA`: an XA transaction may deadlock under statement-based replication; set `binlog\_format = ROW`.
 pub const ER_BINLOG_UNSAFE_XA: i32 = 3199;
-/// `ER_UDF_ERROR`: a loadable function failed; check the reported reason and verify any write.
+/// `ER_UDF_ERROR`: a loadable function failed; check the reported reason, and verify any write before retrying.
 pub const ER_UDF_ERROR: i32 = 3200;
-/// `ER_KEYRING_MIGRATION_FAILURE`: the keyring migration failed; read the error text.
+/// `ER_KEYRING_MIGRATION_FAILURE`: the keyring migration failed; see the error message for details.
 pub const ER_KEYRING_MIGRATION_FAILURE: i32 = 3201;
-/// `ER_KEYRING_ACCESS_DENIED_ERROR`: the user may not use the keyring; grant the reported privilege.
+/// `ER_KEYRING_ACCESS_DENIED_ERROR`: the user is not allowed to use the keyring; grant the reported privilege.
 pub const ER_KEYRING_ACCESS_DENIED_ERROR: i32 = 3202;
-/// `ER_KEYRING_MIGRATION_STATUS`: the keyring migration reported its status; no action is needed if it succeeded.
+/// `ER_KEYRING_MIGRATION_STATUS`: the keyring migration reported its status; no action is needed if the migration succeeded.
 pub const ER_KEYRING_MIGRATION_STATUS: i32 = 3203;
-/// `ER_PLUGIN_FAILED_TO_OPEN_TABLES`: the filter tables cannot be opened; reinstall the audit log. No current release sends it.
+/// `ER_PLUGIN_FAILED_TO_OPEN_TABLES`: the audit log filter tables cannot be opened; reinstall the audit log plugin. No current release sends it.
 pub const ER_PLUGIN_FAILED_TO_OPEN_TABLES: i32 = 3204;
 /// `ER_PLUGIN_FAILED_TO_OPEN_TABLE`: a filter table cannot be opened; check that it exists. No current release sends it.
 pub const ER_PLUGIN_FAILED_TO_OPEN_TABLE: i32 = 3205;
-/// `ER_AUDIT_LOG_NO_KEYRING_PLUGIN_INSTALLED`: the audit log has no keyring for its password; install one. No current release sends it.
+/// `ER_AUDIT_LOG_NO_KEYRING_PLUGIN_INSTALLED`: the audit log has no keyring in which to store its password; install a keyring. No current release sends it.
 pub const ER_AUDIT_LOG_NO_KEYRING_PLUGIN_INSTALLED: i32 = 3206;
 /// `ER_AUDIT_LOG_ENCRYPTION_PASSWORD_HAS_NOT_BEEN_SET`: the audit log generated its own password; retrieve it with `audit\_log\_encryption\_password\_get`. No current release sends it.
 pub const ER_AUDIT_LOG_ENCRYPTION_PASSWORD_HAS_NOT_BEEN_SET: i32 = 3207;
@@ -2514,21 +2514,21 @@ pub const ER_AUDIT_LOG_COULD_NOT_CREATE_AES_KEY: i32 = 3208;
 pub const ER_AUDIT_LOG_ENCRYPTION_PASSWORD_CANNOT_BE_FETCHED: i32 = 3209;
 /// `ER_AUDIT_LOG_JSON_FILTERING_NOT_ENABLED`: audit log filtering is not installed; run its installation script. No current release sends it.
 pub const ER_AUDIT_LOG_JSON_FILTERING_NOT_ENABLED: i32 = 3210;
-/// `ER_AUDIT_LOG_UDF_INSUFFICIENT_PRIVILEGE`: the audit log function requires AUDIT\_ADMIN; request the privilege. No current release sends it.
+/// `ER_AUDIT_LOG_UDF_INSUFFICIENT_PRIVILEGE`: the audit log function requires AUDIT\_ADMIN; ask an administrator for this privilege. No current release sends it.
 pub const ER_AUDIT_LOG_UDF_INSUFFICIENT_PRIVILEGE: i32 = 3211;
-/// `ER_AUDIT_LOG_SUPER_PRIVILEGE_REQUIRED`: the user needs AUDIT\_ADMIN for the audit log; grant it. No current release sends it.
+/// `ER_AUDIT_LOG_SUPER_PRIVILEGE_REQUIRED`: the user needs the AUDIT\_ADMIN privilege to use the audit log; grant the privilege. No current release sends it.
 pub const ER_AUDIT_LOG_SUPER_PRIVILEGE_REQUIRED: i32 = 3212;
 /// `ER_COULD_NOT_REINITIALIZE_AUDIT_LOG_FILTERS`: the audit log filters could not be reloaded; check the server log. No current release sends it.
 pub const ER_COULD_NOT_REINITIALIZE_AUDIT_LOG_FILTERS: i32 = 3213;
-/// `ER_AUDIT_LOG_UDF_INVALID_ARGUMENT_TYPE`: an audit log function argument has the wrong type; fix the call. No current release sends it.
+/// `ER_AUDIT_LOG_UDF_INVALID_ARGUMENT_TYPE`: an argument to an audit log function has the wrong type; check the function's argument types. No current release sends it.
 pub const ER_AUDIT_LOG_UDF_INVALID_ARGUMENT_TYPE: i32 = 3214;
-/// `ER_AUDIT_LOG_UDF_INVALID_ARGUMENT_COUNT`: the audit log function got the wrong number of arguments; fix the call. No current release sends it.
+/// `ER_AUDIT_LOG_UDF_INVALID_ARGUMENT_COUNT`: an audit log function was called with the wrong number of arguments; check the function's signature. No current release sends it.
 pub const ER_AUDIT_LOG_UDF_INVALID_ARGUMENT_COUNT: i32 = 3215;
-/// `ER_AUDIT_LOG_HAS_NOT_BEEN_INSTALLED`: the audit log is not installed; run `INSTALL PLUGIN`. No current release sends it.
+/// `ER_AUDIT_LOG_HAS_NOT_BEEN_INSTALLED`: the audit log plugin is not installed; run `INSTALL PLUGIN`. No current release sends it.
 pub const ER_AUDIT_LOG_HAS_NOT_BEEN_INSTALLED: i32 = 3216;
 /// `ER_AUDIT_LOG_UDF_READ_INVALID_MAX_ARRAY_LENGTH_ARG_TYPE`: `max\_array\_length` has the wrong type; pass a number. No current release sends it.
 pub const ER_AUDIT_LOG_UDF_READ_INVALID_MAX_ARRAY_LENGTH_ARG_TYPE: i32 = 3217;
-/// `ER_AUDIT_LOG_UDF_READ_INVALID_MAX_ARRAY_LENGTH_ARG_VALUE`: `max\_array\_length` is invalid; change its value.
+/// `ER_AUDIT_LOG_UDF_READ_INVALID_MAX_ARRAY_LENGTH_ARG_VALUE`: `max\_array\_length` is invalid; specify a valid array length.
 pub const ER_AUDIT_LOG_UDF_READ_INVALID_MAX_ARRAY_LENGTH_ARG_VALUE: i32 = 3218;
 /// `ER_AUDIT_LOG_JSON_FILTER_PARSING_ERROR`: the audit log filter cannot be parsed; fix its JSON. No current release sends it.
 pub const ER_AUDIT_LOG_JSON_FILTER_PARSING_ERROR: i32 = 3219;
@@ -2552,7 +2552,7 @@ pub const ER_XA_REPLICATION_FILTERS: i32 = 3227;
 pub const ER_CANT_OPEN_ERROR_LOG: i32 = 3228;
 /// `ER_GROUPING_ON_TIMESTAMP_IN_DST`: grouping by timestamp is nondeterministic across daylight saving changes; use UTC. No current release sends it.
 pub const ER_GROUPING_ON_TIMESTAMP_IN_DST: i32 = 3229;
-/// `ER_CANT_START_SERVER_NAMED_PIPE`: another server is using this named pipe; stop it or set another `socket`. No current release sends it.
+/// `ER_CANT_START_SERVER_NAMED_PIPE`: another server is using this named pipe; stop that server, or set `socket` to a different name. No current release sends it.
 pub const ER_CANT_START_SERVER_NAMED_PIPE: i32 = 3230;
 /// `ER_WRITE_SET_EXCEEDS_LIMIT`: the transaction exceeds `group\_replication\_transaction\_size\_limit`; change fewer rows at a time or raise the limit.
 pub const ER_WRITE_SET_EXCEEDS_LIMIT: i32 = 3231;
@@ -2564,9 +2564,9 @@ pub const ER_WARN_DEPRECATED_TLS_VERSION_57: i32 = 3233;
 pub const ER_WARN_WRONG_NATIVE_TABLE_STRUCTURE: i32 = 3234;
 /// `ER_AES_INVALID_KDF_NAME`: the key derivation function name is invalid; use `hkdf` or `pbkdf2\_hmac`.
 pub const ER_AES_INVALID_KDF_NAME: i32 = 3235;
-/// `ER_AES_INVALID_KDF_ITERATIONS`: the `pbkdf2\_hmac` iteration count is out of range; use 1000 to 65535.
+/// `ER_AES_INVALID_KDF_ITERATIONS`: the `pbkdf2\_hmac` iteration count is out of range; use a value from 1000 to 65535.
 pub const ER_AES_INVALID_KDF_ITERATIONS: i32 = 3236;
-/// `WARN_AES_KEY_SIZE`: the AES key has an unsuitable length; use the exact key size or `hkdf`.
+/// `WARN_AES_KEY_SIZE`: the AES key has an unsuitable length; use a key of exactly the required size, or derive one with `hkdf`.
 pub const WARN_AES_KEY_SIZE: i32 = 3237;
 /// `ER_AES_INVALID_KDF_OPTION_SIZE`: a key derivation option is too long; shorten it.
 pub const ER_AES_INVALID_KDF_OPTION_SIZE: i32 = 3238;
@@ -2578,7 +2578,7 @@ pub const ER_ACL_OPERATION_FAILED: i32 = 3501;
 pub const ER_UNSUPPORTED_INDEX_ALGORITHM: i32 = 3502;
 /// `ER_NO_SUCH_DB`: the database is not in the data dictionary; create it.
 pub const ER_NO_SUCH_DB: i32 = 3503;
-/// `ER_TOO_BIG_ENUM`: an ENUM has too many members; use a separate table.
+/// `ER_TOO_BIG_ENUM`: an ENUM has too many members; use a lookup table instead.
 pub const ER_TOO_BIG_ENUM: i32 = 3504;
 /// `ER_TOO_LONG_SET_ENUM_VALUE`: an ENUM or SET member exceeds 255 characters; shorten it.
 pub const ER_TOO_LONG_SET_ENUM_VALUE: i32 = 3505;
@@ -2598,13 +2598,13 @@ pub const ER_TOO_LONG_ROUTINE_COMMENT: i32 = 3511;
 pub const ER_SP_LOAD_FAILED: i32 = 3512;
 /// `ER_INVALID_BITWISE_OPERANDS_SIZE`: the binary operands have different lengths; make the lengths equal.
 pub const ER_INVALID_BITWISE_OPERANDS_SIZE: i32 = 3513;
-/// `ER_INVALID_BITWISE_AGGREGATE_OPERANDS_SIZE`: bitwise aggregates such as BIT\_AND accept at most 511 bytes; use SUBSTRING.
+/// `ER_INVALID_BITWISE_AGGREGATE_OPERANDS_SIZE`: bitwise aggregates such as BIT\_AND accept at most 511 bytes; shorten the argument with SUBSTRING.
 pub const ER_INVALID_BITWISE_AGGREGATE_OPERANDS_SIZE: i32 = 3514;
 /// `ER_WARN_UNSUPPORTED_HINT`: hints have no effect here; remove them.
 pub const ER_WARN_UNSUPPORTED_HINT: i32 = 3515;
-/// `ER_UNEXPECTED_GEOMETRY_TYPE`: the function does not accept this geometry type; convert the geometry.
+/// `ER_UNEXPECTED_GEOMETRY_TYPE`: the function does not accept this geometry type; convert the geometry to a supported type.
 pub const ER_UNEXPECTED_GEOMETRY_TYPE: i32 = 3516;
-/// `ER_SRS_PARSE_ERROR`: the spatial reference system definition cannot be parsed; recreate it.
+/// `ER_SRS_PARSE_ERROR`: the spatial reference system definition cannot be parsed; recreate the spatial reference system.
 pub const ER_SRS_PARSE_ERROR: i32 = 3517;
 /// `ER_SRS_PROJ_PARAMETER_MISSING`: the spatial reference system lacks a parameter; add the reported parameter.
 pub const ER_SRS_PROJ_PARAMETER_MISSING: i32 = 3518;
@@ -2614,7 +2614,7 @@ pub const ER_WARN_SRS_NOT_FOUND: i32 = 3519;
 pub const ER_SRS_NOT_CARTESIAN: i32 = 3520;
 /// `ER_SRS_NOT_CARTESIAN_UNDEFINED`: the function requires a Cartesian SRID, and this one is undefined; define it or use SRID 0.
 pub const ER_SRS_NOT_CARTESIAN_UNDEFINED: i32 = 3521;
-/// `ER_PK_INDEX_CANT_BE_INVISIBLE`: a primary key cannot be invisible; keep it visible.
+/// `ER_PK_INDEX_CANT_BE_INVISIBLE`: a primary key cannot be invisible; remove the INVISIBLE option.
 pub const ER_PK_INDEX_CANT_BE_INVISIBLE: i32 = 3522;
 /// `ER_UNKNOWN_AUTHID`: the user or role does not exist; create it.
 pub const ER_UNKNOWN_AUTHID: i32 = 3523;
@@ -2630,7 +2630,7 @@ pub const ER_COMPONENTS_NO_SCHEME: i32 = 3527;
 pub const ER_COMPONENTS_NO_SCHEME_SERVICE: i32 = 3528;
 /// `ER_COMPONENTS_CANT_LOAD`: the component cannot be loaded; check its name and that its file is in `plugin\_dir`.
 pub const ER_COMPONENTS_CANT_LOAD: i32 = 3529;
-/// `ER_ROLE_NOT_GRANTED`: the role is not granted to you; request it.
+/// `ER_ROLE_NOT_GRANTED`: the role has not been granted to you; ask an administrator to grant it.
 pub const ER_ROLE_NOT_GRANTED: i32 = 3530;
 /// `ER_FAILED_REVOKE_ROLE`: the role could not be revoked; check `SHOW GRANTS`.
 pub const ER_FAILED_REVOKE_ROLE: i32 = 3531;
@@ -2638,9 +2638,9 @@ pub const ER_FAILED_REVOKE_ROLE: i32 = 3531;
 pub const ER_RENAME_ROLE: i32 = 3532;
 /// `ER_COMPONENTS_CANT_ACQUIRE_SERVICE_IMPLEMENTATION`: a component service is unavailable; load its component first.
 pub const ER_COMPONENTS_CANT_ACQUIRE_SERVICE_IMPLEMENTATION: i32 = 3533;
-/// `ER_COMPONENTS_CANT_SATISFY_DEPENDENCY`: the component has an unmet dependency; install the reported component first.
+/// `ER_COMPONENTS_CANT_SATISFY_DEPENDENCY`: the component has an unmet dependency; install the required component first.
 pub const ER_COMPONENTS_CANT_SATISFY_DEPENDENCY: i32 = 3534;
-/// `ER_COMPONENTS_LOAD_CANT_REGISTER_SERVICE_IMPLEMENTATION`: another component already provides this service; uninstall it first.
+/// `ER_COMPONENTS_LOAD_CANT_REGISTER_SERVICE_IMPLEMENTATION`: another component already provides this service; uninstall that component first.
 pub const ER_COMPONENTS_LOAD_CANT_REGISTER_SERVICE_IMPLEMENTATION: i32 = 3535;
 /// `ER_COMPONENTS_LOAD_CANT_INITIALIZE`: the component failed to initialize; check the server log.
 pub const ER_COMPONENTS_LOAD_CANT_INITIALIZE: i32 = 3536;
@@ -2650,9 +2650,9 @@ pub const ER_COMPONENTS_UNLOAD_NOT_LOADED: i32 = 3537;
 pub const ER_COMPONENTS_UNLOAD_CANT_DEINITIALIZE: i32 = 3538;
 /// `ER_COMPONENTS_CANT_RELEASE_SERVICE`: a component service could not be released; check the server log.
 pub const ER_COMPONENTS_CANT_RELEASE_SERVICE: i32 = 3539;
-/// `ER_COMPONENTS_UNLOAD_CANT_UNREGISTER_SERVICE`: one of the component's services is in use; stop its users first.
+/// `ER_COMPONENTS_UNLOAD_CANT_UNREGISTER_SERVICE`: one of the component's services is in use; stop whatever is using the service first.
 pub const ER_COMPONENTS_UNLOAD_CANT_UNREGISTER_SERVICE: i32 = 3540;
-/// `ER_COMPONENTS_CANT_UNLOAD`: the component cannot be unloaded; uninstall its dependents first.
+/// `ER_COMPONENTS_CANT_UNLOAD`: the component cannot be unloaded; first uninstall the components that depend on it.
 pub const ER_COMPONENTS_CANT_UNLOAD: i32 = 3541;
 /// `ER_WARN_UNLOAD_THE_NOT_PERSISTED`: the component was not loaded by INSTALL COMPONENT; no action is needed.
 pub const ER_WARN_UNLOAD_THE_NOT_PERSISTED: i32 = 3542;
@@ -2662,13 +2662,13 @@ pub const ER_COMPONENT_TABLE_INCORRECT: i32 = 3543;
 pub const ER_COMPONENT_MANIPULATE_ROW_FAILED: i32 = 3544;
 /// `ER_COMPONENTS_UNLOAD_DUPLICATE_IN_GROUP`: a component is listed twice; remove the duplicate.
 pub const ER_COMPONENTS_UNLOAD_DUPLICATE_IN_GROUP: i32 = 3545;
-/// `ER_CANT_SET_GTID_PURGED_DUE_SETS_CONSTRAINTS`: GTID\_PURGED cannot be set to this value; check the reported reason, or dump with `--set-gtid-purged=OFF`.
+/// `ER_CANT_SET_GTID_PURGED_DUE_SETS_CONSTRAINTS`: GTID\_PURGED cannot be set to this value; check the reported reason, or create the dump with `--set-gtid-purged=OFF`.
 pub const ER_CANT_SET_GTID_PURGED_DUE_SETS_CONSTRAINTS: i32 = 3546;
 /// `ER_CANNOT_LOCK_USER_MANAGEMENT_CACHES`: user privileges are being changed; check the result before retrying.
 pub const ER_CANNOT_LOCK_USER_MANAGEMENT_CACHES: i32 = 3547;
 /// `ER_SRS_NOT_FOUND`: no spatial reference system has this SRID; create one or fix the SRID.
 pub const ER_SRS_NOT_FOUND: i32 = 3548;
-/// `ER_VARIABLE_NOT_PERSISTED`: the variable was set but not saved to `mysqld-auto.cnf`; check `datadir` permissions and space, then run `SET PERSIST` again.
+/// `ER_VARIABLE_NOT_PERSISTED`: the variable was set but not saved to `mysqld-auto.cnf`; check the permissions and free space in `datadir`, then run `SET PERSIST` again.
 pub const ER_VARIABLE_NOT_PERSISTED: i32 = 3549;
 /// `ER_IS_QUERY_INVALID_CLAUSE`: `information\_schema` queries do not allow this clause; remove it.
 pub const ER_IS_QUERY_INVALID_CLAUSE: i32 = 3550;
@@ -2684,11 +2684,11 @@ pub const ER_NO_SYSTEM_TABLE_ACCESS: i32 = 3554;
 pub const ER_NO_SYSTEM_TABLE_ACCESS_FOR_DICTIONARY_TABLE: i32 = 3555;
 /// `ER_NO_SYSTEM_TABLE_ACCESS_FOR_SYSTEM_TABLE`: access to the system table is denied; query `information\_schema`.
 pub const ER_NO_SYSTEM_TABLE_ACCESS_FOR_SYSTEM_TABLE: i32 = 3556;
-/// `ER_NO_SYSTEM_TABLE_ACCESS_FOR_TABLE`: access to the internal table is denied; use its views.
+/// `ER_NO_SYSTEM_TABLE_ACCESS_FOR_TABLE`: access to the internal table is denied; query the corresponding views instead.
 pub const ER_NO_SYSTEM_TABLE_ACCESS_FOR_TABLE: i32 = 3557;
 /// `ER_INVALID_OPTION_KEY`: the function has no such option; check its documentation.
 pub const ER_INVALID_OPTION_KEY: i32 = 3558;
-/// `ER_INVALID_OPTION_VALUE`: a function option has an invalid value; change the value.
+/// `ER_INVALID_OPTION_VALUE`: a function option has an invalid value; check the function's documentation for valid values.
 pub const ER_INVALID_OPTION_VALUE: i32 = 3559;
 /// `ER_INVALID_OPTION_KEY_VALUE_PAIR`: an option is malformed; use `key=value`.
 pub const ER_INVALID_OPTION_KEY_VALUE_PAIR: i32 = 3560;
@@ -2700,11 +2700,11 @@ pub const ER_INVALID_OPTION_END_CHARACTER: i32 = 3562;
 pub const ER_INVALID_OPTION_CHARACTERS: i32 = 3563;
 /// `ER_DUPLICATE_OPTION_KEY`: an option key is specified twice; remove the duplicate.
 pub const ER_DUPLICATE_OPTION_KEY: i32 = 3564;
-/// `ER_WARN_SRS_NOT_FOUND_AXIS_ORDER`: the axis order is unknown because the SRID is undefined; define the SRID.
+/// `ER_WARN_SRS_NOT_FOUND_AXIS_ORDER`: the axis order is unknown because the SRID is undefined; define a spatial reference system for this SRID.
 pub const ER_WARN_SRS_NOT_FOUND_AXIS_ORDER: i32 = 3565;
-/// `ER_NO_ACCESS_TO_NATIVE_FCT`: the function is for internal use; query the `information\_schema` views.
+/// `ER_NO_ACCESS_TO_NATIVE_FCT`: the function is for internal use only; query the `information\_schema` views.
 pub const ER_NO_ACCESS_TO_NATIVE_FCT: i32 = 3566;
-/// `ER_RESET_SOURCE_TO_VALUE_OUT_OF_RANGE`: the binary log file number is out of range; use one in the reported range.
+/// `ER_RESET_SOURCE_TO_VALUE_OUT_OF_RANGE`: the binary log file number is out of range; use a number in the reported range.
 pub const ER_RESET_SOURCE_TO_VALUE_OUT_OF_RANGE: i32 = 3567;
 /// `ER_UNRESOLVED_TABLE_LOCK`: FOR UPDATE OF names a table that is not in the query; use the table's alias.
 pub const ER_UNRESOLVED_TABLE_LOCK: i32 = 3568;
@@ -2718,25 +2718,25 @@ pub const ER_BINLOG_UNSAFE_NOWAIT: i32 = 3571;
 pub const ER_LOCK_NOWAIT: i32 = 3572;
 /// `ER_CTE_RECURSIVE_REQUIRES_UNION`: a recursive CTE requires a UNION; add one.
 pub const ER_CTE_RECURSIVE_REQUIRES_UNION: i32 = 3573;
-/// `ER_CTE_RECURSIVE_REQUIRES_NONRECURSIVE_FIRST`: a recursive CTE must start with a non-recursive SELECT; reorder its parts.
+/// `ER_CTE_RECURSIVE_REQUIRES_NONRECURSIVE_FIRST`: a recursive CTE must start with a non-recursive SELECT; put the non-recursive SELECT first.
 pub const ER_CTE_RECURSIVE_REQUIRES_NONRECURSIVE_FIRST: i32 = 3574;
 /// `ER_CTE_RECURSIVE_FORBIDS_AGGREGATION`: the recursive part of a CTE cannot use aggregates or window functions; move them to the outer query.
 pub const ER_CTE_RECURSIVE_FORBIDS_AGGREGATION: i32 = 3575;
-/// `ER_CTE_RECURSIVE_FORBIDDEN_JOIN_ORDER`: the recursive table is on the wrong side of a LEFT JOIN; put it first.
+/// `ER_CTE_RECURSIVE_FORBIDDEN_JOIN_ORDER`: the recursive table is on the wrong side of a LEFT JOIN; move it to the left side.
 pub const ER_CTE_RECURSIVE_FORBIDDEN_JOIN_ORDER: i32 = 3576;
-/// `ER_CTE_RECURSIVE_REQUIRES_SINGLE_REFERENCE`: a recursive CTE may reference itself only once, and not in a subquery; rewrite it.
+/// `ER_CTE_RECURSIVE_REQUIRES_SINGLE_REFERENCE`: a recursive CTE may reference itself only once, and not in a subquery; rewrite the CTE.
 pub const ER_CTE_RECURSIVE_REQUIRES_SINGLE_REFERENCE: i32 = 3577;
 /// `ER_SWITCH_TMP_ENGINE`: the statement requires InnoDB temporary tables; set `internal\_tmp\_disk\_storage\_engine = InnoDB`.
 pub const ER_SWITCH_TMP_ENGINE: i32 = 3578;
-/// `ER_WINDOW_NO_SUCH_WINDOW`: the window is not defined; define it with WINDOW.
+/// `ER_WINDOW_NO_SUCH_WINDOW`: the window is not defined; define it in a WINDOW clause.
 pub const ER_WINDOW_NO_SUCH_WINDOW: i32 = 3579;
-/// `ER_WINDOW_CIRCULARITY_IN_WINDOW_GRAPH`: window definitions form a cycle; make one independent.
+/// `ER_WINDOW_CIRCULARITY_IN_WINDOW_GRAPH`: the window definitions reference each other in a cycle; remove one of the references.
 pub const ER_WINDOW_CIRCULARITY_IN_WINDOW_GRAPH: i32 = 3580;
-/// `ER_WINDOW_NO_CHILD_PARTITIONING`: a window based on another cannot have PARTITION BY; move it to the base window.
+/// `ER_WINDOW_NO_CHILD_PARTITIONING`: a window that is based on another window cannot have PARTITION BY; move the clause to the base window.
 pub const ER_WINDOW_NO_CHILD_PARTITIONING: i32 = 3581;
-/// `ER_WINDOW_NO_INHERIT_FRAME`: a window with a frame cannot be a base for another; move the frame to the last window.
+/// `ER_WINDOW_NO_INHERIT_FRAME`: a window that has a frame cannot be the base of another window; move the frame to the derived window.
 pub const ER_WINDOW_NO_INHERIT_FRAME: i32 = 3582;
-/// `ER_WINDOW_NO_REDEFINE_ORDER_BY`: a window and its base both have ORDER BY; keep only one.
+/// `ER_WINDOW_NO_REDEFINE_ORDER_BY`: a window and its base window both have an ORDER BY clause; remove one of the clauses.
 pub const ER_WINDOW_NO_REDEFINE_ORDER_BY: i32 = 3583;
 /// `ER_WINDOW_FRAME_START_ILLEGAL`: a frame cannot start at UNBOUNDED FOLLOWING; use PRECEDING.
 pub const ER_WINDOW_FRAME_START_ILLEGAL: i32 = 3584;
@@ -2744,7 +2744,7 @@ pub const ER_WINDOW_FRAME_START_ILLEGAL: i32 = 3584;
 pub const ER_WINDOW_FRAME_END_ILLEGAL: i32 = 3585;
 /// `ER_WINDOW_FRAME_ILLEGAL`: a frame bound is negative, NULL or not an integer; use a non-negative integer.
 pub const ER_WINDOW_FRAME_ILLEGAL: i32 = 3586;
-/// `ER_WINDOW_RANGE_FRAME_ORDER_TYPE`: a RANGE offset requires one numeric or temporal ORDER BY expression; add it or use ROWS.
+/// `ER_WINDOW_RANGE_FRAME_ORDER_TYPE`: a RANGE offset requires one numeric or temporal ORDER BY expression; add such an expression, or use ROWS.
 pub const ER_WINDOW_RANGE_FRAME_ORDER_TYPE: i32 = 3587;
 /// `ER_WINDOW_RANGE_FRAME_TEMPORAL_TYPE`: a window ordered by time requires INTERVAL bounds; use a bound such as `INTERVAL 1 DAY`.
 pub const ER_WINDOW_RANGE_FRAME_TEMPORAL_TYPE: i32 = 3588;
@@ -2752,23 +2752,23 @@ pub const ER_WINDOW_RANGE_FRAME_TEMPORAL_TYPE: i32 = 3588;
 pub const ER_WINDOW_RANGE_FRAME_NUMERIC_TYPE: i32 = 3589;
 /// `ER_WINDOW_RANGE_BOUND_NOT_CONSTANT`: a frame bound varies between rows; use a constant.
 pub const ER_WINDOW_RANGE_BOUND_NOT_CONSTANT: i32 = 3590;
-/// `ER_WINDOW_DUPLICATE_NAME`: a window is defined twice; rename or remove one.
+/// `ER_WINDOW_DUPLICATE_NAME`: a window is defined twice; rename or remove one of the definitions.
 pub const ER_WINDOW_DUPLICATE_NAME: i32 = 3591;
 /// `ER_WINDOW_ILLEGAL_ORDER_BY`: a window cannot be ordered by column position; use the column name.
 pub const ER_WINDOW_ILLEGAL_ORDER_BY: i32 = 3592;
-/// `ER_WINDOW_INVALID_WINDOW_FUNC_USE`: a window function is not allowed here, as in WHERE; compute it in a subquery.
+/// `ER_WINDOW_INVALID_WINDOW_FUNC_USE`: a window function is not allowed here (for example, in WHERE); compute it in a subquery.
 pub const ER_WINDOW_INVALID_WINDOW_FUNC_USE: i32 = 3593;
-/// `ER_WINDOW_INVALID_WINDOW_FUNC_ALIAS_USE`: a window function's alias is not allowed here; wrap the query in an outer query.
+/// `ER_WINDOW_INVALID_WINDOW_FUNC_ALIAS_USE`: a window function's alias is not allowed here; move the window function into a subquery.
 pub const ER_WINDOW_INVALID_WINDOW_FUNC_ALIAS_USE: i32 = 3594;
-/// `ER_WINDOW_NESTED_WINDOW_FUNC_USE_IN_WINDOW_SPEC`: a window definition contains a window function; compute it in a subquery.
+/// `ER_WINDOW_NESTED_WINDOW_FUNC_USE_IN_WINDOW_SPEC`: a window definition contains a window function; compute the function in a subquery.
 pub const ER_WINDOW_NESTED_WINDOW_FUNC_USE_IN_WINDOW_SPEC: i32 = 3595;
 /// `ER_WINDOW_ROWS_INTERVAL_USE`: a ROWS frame cannot use INTERVAL; use RANGE.
 pub const ER_WINDOW_ROWS_INTERVAL_USE: i32 = 3596;
-/// `ER_WINDOW_EXPLAIN_JSON`: window details appear only in JSON plans; use EXPLAIN `FORMAT=JSON`.
+/// `ER_WINDOW_EXPLAIN_JSON`: window details appear only in JSON plans; use `EXPLAIN FORMAT=JSON`.
 pub const ER_WINDOW_EXPLAIN_JSON: i32 = 3598;
 /// `ER_WINDOW_FUNCTION_IGNORES_FRAME`: the function ignores the frame and uses the whole partition; no action is needed.
 pub const ER_WINDOW_FUNCTION_IGNORES_FRAME: i32 = 3599;
-/// `ER_INVALID_NO_OF_ARGS`: the function got too many arguments; remove some.
+/// `ER_INVALID_NO_OF_ARGS`: the function was called with too many arguments; remove the extra arguments.
 pub const ER_INVALID_NO_OF_ARGS: i32 = 3601;
 /// `ER_FIELD_IN_GROUPING_NOT_GROUP_BY`: a GROUPING argument is not in GROUP BY; use a grouped column.
 pub const ER_FIELD_IN_GROUPING_NOT_GROUP_BY: i32 = 3602;
@@ -2776,11 +2776,11 @@ pub const ER_FIELD_IN_GROUPING_NOT_GROUP_BY: i32 = 3602;
 pub const ER_TOO_LONG_TABLESPACE_COMMENT: i32 = 3603;
 /// `ER_ENGINE_CANT_DROP_TABLE`: the storage engine could not drop the table; check the server log.
 pub const ER_ENGINE_CANT_DROP_TABLE: i32 = 3604;
-/// `ER_ENGINE_CANT_DROP_MISSING_TABLE`: the table is in the data dictionary but not in the engine; run `DROP TABLE IF EXISTS`.
+/// `ER_ENGINE_CANT_DROP_MISSING_TABLE`: the table exists in the data dictionary but not in the storage engine; run `DROP TABLE IF EXISTS`.
 pub const ER_ENGINE_CANT_DROP_MISSING_TABLE: i32 = 3605;
 /// `ER_TABLESPACE_DUP_FILENAME`: another tablespace uses this file name; choose another name.
 pub const ER_TABLESPACE_DUP_FILENAME: i32 = 3606;
-/// `ER_DB_DROP_RMDIR2`: the tables were dropped, but their directory cannot be deleted; check its contents, then remove them manually.
+/// `ER_DB_DROP_RMDIR2`: the tables were dropped, but their directory cannot be deleted; check the remaining files, then remove them manually.
 pub const ER_DB_DROP_RMDIR2: i32 = 3607;
 /// `ER_IMP_NO_FILES_MATCHED`: no file matches the IMPORT TABLE pattern; check the path and whether it is under `datadir`.
 pub const ER_IMP_NO_FILES_MATCHED: i32 = 3608;
@@ -2806,7 +2806,7 @@ pub const ER_LATITUDE_OUT_OF_RANGE: i32 = 3617;
 pub const ER_NOT_IMPLEMENTED_FOR_GEOGRAPHIC_SRS: i32 = 3618;
 /// `ER_ILLEGAL_PRIVILEGE_LEVEL`: the privilege cannot be granted on a table; grant it on `\*.\*`.
 pub const ER_ILLEGAL_PRIVILEGE_LEVEL: i32 = 3619;
-/// `ER_NO_SYSTEM_VIEW_ACCESS`: the view is for internal use; use another view.
+/// `ER_NO_SYSTEM_VIEW_ACCESS`: the view is for internal use only; use another view.
 pub const ER_NO_SYSTEM_VIEW_ACCESS: i32 = 3620;
 /// `ER_COMPONENT_FILTER_FLABBERGASTED`: an error log filter cannot be parsed; fix `log\_error\_filter\_rules`.
 pub const ER_COMPONENT_FILTER_FLABBERGASTED: i32 = 3621;
@@ -2826,33 +2826,33 @@ pub const ER_UNABLE_TO_BUILD_HISTOGRAM: i32 = 3627;
 pub const ER_MANDATORY_ROLE: i32 = 3628;
 /// `ER_MISSING_TABLESPACE_FILE`: the tablespace has no such file; check `information\_schema.FILES`.
 pub const ER_MISSING_TABLESPACE_FILE: i32 = 3629;
-/// `ER_PERSIST_ONLY_ACCESS_DENIED_ERROR`: the user may not persist this variable; grant the reported privileges, such as SYSTEM\_VARIABLES\_ADMIN.
+/// `ER_PERSIST_ONLY_ACCESS_DENIED_ERROR`: the user is not allowed to persist this variable; grant the reported privileges, such as SYSTEM\_VARIABLES\_ADMIN.
 pub const ER_PERSIST_ONLY_ACCESS_DENIED_ERROR: i32 = 3630;
-/// `ER_CMD_NEED_SUPER`: the command requires SUPER; log in as a user who has it.
+/// `ER_CMD_NEED_SUPER`: the command requires the SUPER privilege; log in as a user who has it.
 pub const ER_CMD_NEED_SUPER: i32 = 3631;
 /// `ER_PATH_IN_DATADIR`: the path must not be inside `datadir`; choose another path.
 pub const ER_PATH_IN_DATADIR: i32 = 3632;
-/// `ER_CLONE_DDL_IN_PROGRESS`: cloning cannot start while DDL is running; try again when it finishes.
+/// `ER_CLONE_DDL_IN_PROGRESS`: cloning cannot start while DDL is running; try again when the DDL statement has finished.
 pub const ER_CLONE_DDL_IN_PROGRESS: i32 = 3633;
 /// `ER_CLONE_TOO_MANY_CONCURRENT_CLONES`: too many clone operations are running; wait until one finishes.
 pub const ER_CLONE_TOO_MANY_CONCURRENT_CLONES: i32 = 3634;
-/// `ER_APPLIER_LOG_EVENT_VALIDATION_ERROR`: the group rejects a table in the transaction, usually because it has no primary key; add one on the source.
+/// `ER_APPLIER_LOG_EVENT_VALIDATION_ERROR`: the group rejected a table in the transaction, usually because it has no primary key; add a primary key on the source.
 pub const ER_APPLIER_LOG_EVENT_VALIDATION_ERROR: i32 = 3635;
-/// `ER_CTE_MAX_RECURSION_DEPTH`: a recursive CTE went too deep; check that it terminates or raise `cte\_max\_recursion\_depth`.
+/// `ER_CTE_MAX_RECURSION_DEPTH`: a recursive CTE exceeded the maximum recursion depth; check that it terminates, or raise `cte\_max\_recursion\_depth`.
 pub const ER_CTE_MAX_RECURSION_DEPTH: i32 = 3636;
 /// `ER_NOT_HINT_UPDATABLE_VARIABLE`: SET\_VAR cannot change this variable; use SET SESSION.
 pub const ER_NOT_HINT_UPDATABLE_VARIABLE: i32 = 3637;
-/// `ER_CREDENTIALS_CONTRADICT_TO_HISTORY`: the password was used before; choose a new one.
+/// `ER_CREDENTIALS_CONTRADICT_TO_HISTORY`: the password has been used before; choose a new one.
 pub const ER_CREDENTIALS_CONTRADICT_TO_HISTORY: i32 = 3638;
 /// `ER_WARNING_PASSWORD_HISTORY_CLAUSES_VOID`: password history is ignored because the account's password is stored externally; no action is needed.
 pub const ER_WARNING_PASSWORD_HISTORY_CLAUSES_VOID: i32 = 3639;
-/// `ER_CLIENT_DOES_NOT_SUPPORT`: the client does not support what the statement requires; upgrade its library.
+/// `ER_CLIENT_DOES_NOT_SUPPORT`: the client does not support a feature that the statement requires; upgrade the client library.
 pub const ER_CLIENT_DOES_NOT_SUPPORT: i32 = 3640;
-/// `ER_I_S_SKIPPED_TABLESPACE`: a tablespace was omitted because it is being modified; query again later.
+/// `ER_I_S_SKIPPED_TABLESPACE`: a tablespace was omitted because it is being modified; run the query again later.
 pub const ER_I_S_SKIPPED_TABLESPACE: i32 = 3641;
 /// `ER_TABLESPACE_ENGINE_MISMATCH`: the tablespace belongs to another engine; omit ENGINE.
 pub const ER_TABLESPACE_ENGINE_MISMATCH: i32 = 3642;
-/// `ER_WRONG_SRID_FOR_COLUMN`: the geometry's SRID does not match its column; set it with ST\_SRID or `ST\_GeomFromText(..., 4326)`.
+/// `ER_WRONG_SRID_FOR_COLUMN`: the geometry's SRID does not match the column's SRID; set the SRID with ST\_SRID or `ST\_GeomFromText(..., 4326)`.
 pub const ER_WRONG_SRID_FOR_COLUMN: i32 = 3643;
 /// `ER_CANNOT_ALTER_SRID_DUE_TO_INDEX`: an index prevents changing the column's SRID; drop the SPATIAL index first.
 pub const ER_CANNOT_ALTER_SRID_DUE_TO_INDEX: i32 = 3644;
@@ -2862,11 +2862,11 @@ pub const ER_WARN_BINLOG_PARTIAL_UPDATES_DISABLED: i32 = 3645;
 pub const ER_WARN_BINLOG_V1_ROW_EVENTS_DISABLED: i32 = 3646;
 /// `ER_WARN_BINLOG_PARTIAL_UPDATES_SUGGESTS_PARTIAL_IMAGES`: partial JSON updates save less space than they could; set `binlog\_row\_image = MINIMAL`.
 pub const ER_WARN_BINLOG_PARTIAL_UPDATES_SUGGESTS_PARTIAL_IMAGES: i32 = 3647;
-/// `ER_COULD_NOT_APPLY_JSON_DIFF`: a JSON diff does not apply to the replica's document; rebuild the replica from a backup.
+/// `ER_COULD_NOT_APPLY_JSON_DIFF`: a JSON diff cannot be applied to the replica's document; rebuild the replica from a backup.
 pub const ER_COULD_NOT_APPLY_JSON_DIFF: i32 = 3648;
 /// `ER_CORRUPTED_JSON_DIFF`: a JSON diff in the binary log is corrupt; rebuild the replica from a backup.
 pub const ER_CORRUPTED_JSON_DIFF: i32 = 3649;
-/// `ER_RESOURCE_GROUP_EXISTS`: the resource group already exists; use it.
+/// `ER_RESOURCE_GROUP_EXISTS`: the resource group already exists; use the existing group or choose another name.
 pub const ER_RESOURCE_GROUP_EXISTS: i32 = 3650;
 /// `ER_RESOURCE_GROUP_NOT_EXISTS`: the resource group does not exist; create it.
 pub const ER_RESOURCE_GROUP_NOT_EXISTS: i32 = 3651;
@@ -2874,11 +2874,11 @@ pub const ER_RESOURCE_GROUP_NOT_EXISTS: i32 = 3651;
 pub const ER_INVALID_VCPU_ID: i32 = 3652;
 /// `ER_INVALID_VCPU_RANGE`: the CPU range is invalid; put the lower number first.
 pub const ER_INVALID_VCPU_RANGE: i32 = 3653;
-/// `ER_INVALID_THREAD_PRIORITY`: the priority is out of range for this group; use 0 to 19 for user groups.
+/// `ER_INVALID_THREAD_PRIORITY`: the priority is out of range for this group; use a value from 0 to 19 for user groups.
 pub const ER_INVALID_THREAD_PRIORITY: i32 = 3654;
 /// `ER_DISALLOWED_OPERATION`: the resource group belongs to the system; create your own group.
 pub const ER_DISALLOWED_OPERATION: i32 = 3655;
-/// `ER_RESOURCE_GROUP_BUSY`: the resource group has running threads; wait or drop it with FORCE.
+/// `ER_RESOURCE_GROUP_BUSY`: the resource group has running threads; wait for them to finish, or drop the group with FORCE.
 pub const ER_RESOURCE_GROUP_BUSY: i32 = 3656;
 /// `ER_RESOURCE_GROUP_DISABLED`: the resource group is disabled; enable it first.
 pub const ER_RESOURCE_GROUP_DISABLED: i32 = 3657;
@@ -2888,53 +2888,53 @@ pub const ER_FEATURE_UNSUPPORTED: i32 = 3658;
 pub const ER_ATTRIBUTE_IGNORED: i32 = 3659;
 /// `ER_INVALID_THREAD_ID`: the thread ID is invalid; check `performance\_schema.threads`.
 pub const ER_INVALID_THREAD_ID: i32 = 3660;
-/// `ER_RESOURCE_GROUP_BIND_FAILED`: the thread cannot be bound to the resource group; read the error text.
+/// `ER_RESOURCE_GROUP_BIND_FAILED`: the thread cannot be bound to the resource group; see the error message for details.
 pub const ER_RESOURCE_GROUP_BIND_FAILED: i32 = 3661;
-/// `ER_INVALID_USE_OF_FORCE_OPTION`: FORCE is only allowed with DISABLE; remove it.
+/// `ER_INVALID_USE_OF_FORCE_OPTION`: FORCE is only allowed with DISABLE; remove FORCE.
 pub const ER_INVALID_USE_OF_FORCE_OPTION: i32 = 3662;
-/// `ER_GROUP_REPLICATION_COMMAND_FAILURE`: Group Replication failed to start or stop; check the error text and the error log.
+/// `ER_GROUP_REPLICATION_COMMAND_FAILURE`: Group Replication failed to start or stop; see the error message and the error log for details.
 pub const ER_GROUP_REPLICATION_COMMAND_FAILURE: i32 = 3663;
 /// `ER_SDI_OPERATION_FAILED`: a table's SDI could not be written to its tablespace; check the server log.
 pub const ER_SDI_OPERATION_FAILED: i32 = 3664;
 /// `ER_MISSING_JSON_TABLE_VALUE`: a JSON\_TABLE column has no value; add NULL ON EMPTY.
 pub const ER_MISSING_JSON_TABLE_VALUE: i32 = 3665;
-/// `ER_WRONG_JSON_TABLE_VALUE`: a scalar JSON\_TABLE column received an array or object; declare it as JSON.
+/// `ER_WRONG_JSON_TABLE_VALUE`: a scalar JSON\_TABLE column received an array or object; declare the column as JSON.
 pub const ER_WRONG_JSON_TABLE_VALUE: i32 = 3666;
 /// `ER_TF_MUST_HAVE_ALIAS`: a table function has no alias; add one, such as `AS t`.
 pub const ER_TF_MUST_HAVE_ALIAS: i32 = 3667;
-/// `ER_TF_FORBIDDEN_JOIN_TYPE`: LATERAL requires an INNER or LEFT JOIN; change the join.
+/// `ER_TF_FORBIDDEN_JOIN_TYPE`: LATERAL requires an INNER or LEFT JOIN; change the join type.
 pub const ER_TF_FORBIDDEN_JOIN_TYPE: i32 = 3668;
 /// `ER_JT_VALUE_OUT_OF_RANGE`: a value is out of range for a JSON\_TABLE column; use a larger type.
 pub const ER_JT_VALUE_OUT_OF_RANGE: i32 = 3669;
-/// `ER_JT_MAX_NESTED_PATH`: JSON\_TABLE has too many NESTED PATH clauses; split it.
+/// `ER_JT_MAX_NESTED_PATH`: JSON\_TABLE has too many NESTED PATH clauses; split it into several JSON\_TABLE calls.
 pub const ER_JT_MAX_NESTED_PATH: i32 = 3670;
 /// `ER_PASSWORD_EXPIRATION_NOT_SUPPORTED_BY_AUTH_METHOD`: the authentication method does not support password expiration; omit PASSWORD EXPIRE.
 pub const ER_PASSWORD_EXPIRATION_NOT_SUPPORTED_BY_AUTH_METHOD: i32 = 3671;
 /// `ER_INVALID_GEOJSON_CRS_NOT_TOP_LEVEL`: `crs` is only allowed at the top level of GeoJSON; move it there.
 pub const ER_INVALID_GEOJSON_CRS_NOT_TOP_LEVEL: i32 = 3672;
-/// `ER_BAD_NULL_ERROR_NOT_IGNORED`: a NOT NULL column cannot be NULL, even with IGNORE; supply a value.
+/// `ER_BAD_NULL_ERROR_NOT_IGNORED`: a NOT NULL column cannot be set to NULL, even with IGNORE; supply a value.
 pub const ER_BAD_NULL_ERROR_NOT_IGNORED: i32 = 3673;
-/// `WARN_USELESS_SPATIAL_INDEX`: the spatial index is unused because its column has no SRID; alter the column to SRID 4326 or 0.
+/// `WARN_USELESS_SPATIAL_INDEX`: the spatial index is unused because its column has no SRID; alter the column to give it an SRID, such as 4326 or 0.
 pub const WARN_USELESS_SPATIAL_INDEX: i32 = 3674;
 /// `ER_DISK_FULL_NOWAIT`: the server's disk is full, so the file was not extended; free some space.
 pub const ER_DISK_FULL_NOWAIT: i32 = 3675;
 /// `ER_PARSE_ERROR_IN_DIGEST_FN`: the STATEMENT\_DIGEST argument cannot be parsed; fix its SQL.
 pub const ER_PARSE_ERROR_IN_DIGEST_FN: i32 = 3676;
-/// `ER_UNDISCLOSED_PARSE_ERROR_IN_DIGEST_FN`: the STATEMENT\_DIGEST argument has an undisclosed parse error; fix its SQL.
+/// `ER_UNDISCLOSED_PARSE_ERROR_IN_DIGEST_FN`: the STATEMENT\_DIGEST argument cannot be parsed, and the details are withheld; fix its SQL.
 pub const ER_UNDISCLOSED_PARSE_ERROR_IN_DIGEST_FN: i32 = 3677;
-/// `ER_SCHEMA_DIR_EXISTS`: a directory with this database's name already exists in `datadir`; check its contents and move it.
+/// `ER_SCHEMA_DIR_EXISTS`: a directory with this database's name already exists in `datadir`; check its contents, then move it elsewhere.
 pub const ER_SCHEMA_DIR_EXISTS: i32 = 3678;
 /// `ER_SCHEMA_DIR_MISSING`: the database directory is missing; restore it from a backup.
 pub const ER_SCHEMA_DIR_MISSING: i32 = 3679;
 /// `ER_SCHEMA_DIR_CREATE_FAILED`: the database directory cannot be created; check the errno, permissions, disk space and name length.
 pub const ER_SCHEMA_DIR_CREATE_FAILED: i32 = 3680;
-/// `ER_SCHEMA_DIR_UNKNOWN`: a directory in `datadir` is not a known database; check its contents, then move it.
+/// `ER_SCHEMA_DIR_UNKNOWN`: a directory in `datadir` does not belong to a known database; check its contents, then move it elsewhere.
 pub const ER_SCHEMA_DIR_UNKNOWN: i32 = 3681;
-/// `ER_ONLY_IMPLEMENTED_FOR_SRID_0_AND_4326`: the function supports only SRID 0 and 4326; convert the geometry.
+/// `ER_ONLY_IMPLEMENTED_FOR_SRID_0_AND_4326`: the function supports only SRIDs 0 and 4326; convert the geometry to one of these.
 pub const ER_ONLY_IMPLEMENTED_FOR_SRID_0_AND_4326: i32 = 3682;
 /// `ER_BINLOG_EXPIRE_LOG_DAYS_AND_SECS_USED_TOGETHER`: two binary log expiration settings conflict; keep only `binlog\_expire\_logs\_seconds`. No current release sends it.
 pub const ER_BINLOG_EXPIRE_LOG_DAYS_AND_SECS_USED_TOGETHER: i32 = 3683;
-/// `ER_REGEXP_BUFFER_OVERFLOW`: the regular expression's result is too long; search less text.
+/// `ER_REGEXP_BUFFER_OVERFLOW`: the regular expression's result is too long; use a shorter input string.
 pub const ER_REGEXP_BUFFER_OVERFLOW: i32 = 3684;
 /// `ER_REGEXP_ILLEGAL_ARGUMENT`: a regular expression argument is invalid; check the position and flags.
 pub const ER_REGEXP_ILLEGAL_ARGUMENT: i32 = 3685;
@@ -2952,11 +2952,11 @@ pub const ER_REGEXP_UNIMPLEMENTED: i32 = 3690;
 pub const ER_REGEXP_MISMATCHED_PAREN: i32 = 3691;
 /// `ER_REGEXP_BAD_INTERVAL`: the regular expression has an invalid interval; use a form such as `{1,3}`.
 pub const ER_REGEXP_BAD_INTERVAL: i32 = 3692;
-/// `ER_REGEXP_MAX_LT_MIN`: the minimum in `{min,max}` exceeds the maximum; swap them.
+/// `ER_REGEXP_MAX_LT_MIN`: the minimum in `{min,max}` exceeds the maximum; swap the two values.
 pub const ER_REGEXP_MAX_LT_MIN: i32 = 3693;
 /// `ER_REGEXP_INVALID_BACK_REF`: a back-reference names a nonexistent group; fix its number.
 pub const ER_REGEXP_INVALID_BACK_REF: i32 = 3694;
-/// `ER_REGEXP_LOOK_BEHIND_LIMIT`: a look-behind has unbounded length; add a limit.
+/// `ER_REGEXP_LOOK_BEHIND_LIMIT`: a look-behind assertion has no maximum length; limit its length.
 pub const ER_REGEXP_LOOK_BEHIND_LIMIT: i32 = 3695;
 /// `ER_REGEXP_MISSING_CLOSE_BRACKET`: the regular expression has an unclosed `\[`; close or escape it.
 pub const ER_REGEXP_MISSING_CLOSE_BRACKET: i32 = 3696;
@@ -2968,11 +2968,11 @@ pub const ER_REGEXP_STACK_OVERFLOW: i32 = 3698;
 pub const ER_REGEXP_TIME_OUT: i32 = 3699;
 /// `ER_REGEXP_PATTERN_TOO_BIG`: the regular expression is too long; shorten or split it.
 pub const ER_REGEXP_PATTERN_TOO_BIG: i32 = 3700;
-/// `ER_CANT_SET_ERROR_LOG_SERVICE`: `log\_error\_services` is invalid; check the component name and install it first.
+/// `ER_CANT_SET_ERROR_LOG_SERVICE`: `log\_error\_services` is invalid; check the component name, and install the component first.
 pub const ER_CANT_SET_ERROR_LOG_SERVICE: i32 = 3701;
 /// `ER_EMPTY_PIPELINE_FOR_ERROR_LOG_SERVICE`: the server would write no error log; set `log\_error\_services` to a non-empty value.
 pub const ER_EMPTY_PIPELINE_FOR_ERROR_LOG_SERVICE: i32 = 3702;
-/// `ER_COMPONENT_FILTER_DIAGNOSTICS`: an error log filter reported a diagnostic; read its text.
+/// `ER_COMPONENT_FILTER_DIAGNOSTICS`: an error log filter reported a diagnostic; see the message text for details.
 pub const ER_COMPONENT_FILTER_DIAGNOSTICS: i32 = 3703;
 /// `ER_NOT_IMPLEMENTED_FOR_CARTESIAN_SRS`: the function does not support Cartesian SRIDs; use SRID 4326.
 pub const ER_NOT_IMPLEMENTED_FOR_CARTESIAN_SRS: i32 = 3704;
@@ -2980,27 +2980,27 @@ pub const ER_NOT_IMPLEMENTED_FOR_CARTESIAN_SRS: i32 = 3704;
 pub const ER_NOT_IMPLEMENTED_FOR_PROJECTED_SRS: i32 = 3705;
 /// `ER_NONPOSITIVE_RADIUS`: the radius is invalid; use a positive number.
 pub const ER_NONPOSITIVE_RADIUS: i32 = 3706;
-/// `ER_RESTART_SERVER_FAILED`: RESTART failed because no supervisor manages the server; restart it with `systemctl` or manually.
+/// `ER_RESTART_SERVER_FAILED`: RESTART failed because the server is not managed by a supervisor process; restart the server with `systemctl` or manually.
 pub const ER_RESTART_SERVER_FAILED: i32 = 3707;
 /// `ER_SRS_MISSING_MANDATORY_ATTRIBUTE`: the spatial reference system lacks a mandatory attribute; add the reported attribute.
 pub const ER_SRS_MISSING_MANDATORY_ATTRIBUTE: i32 = 3708;
-/// `ER_SRS_MULTIPLE_ATTRIBUTE_DEFINITIONS`: the spatial reference system has a duplicate attribute; remove it.
+/// `ER_SRS_MULTIPLE_ATTRIBUTE_DEFINITIONS`: the spatial reference system has a duplicate attribute; remove the duplicate.
 pub const ER_SRS_MULTIPLE_ATTRIBUTE_DEFINITIONS: i32 = 3709;
-/// `ER_SRS_NAME_CANT_BE_EMPTY_OR_WHITESPACE`: the spatial reference system's name is empty or has surrounding spaces; fix the name.
+/// `ER_SRS_NAME_CANT_BE_EMPTY_OR_WHITESPACE`: the spatial reference system's name is empty or has leading or trailing spaces; fix the name.
 pub const ER_SRS_NAME_CANT_BE_EMPTY_OR_WHITESPACE: i32 = 3710;
-/// `ER_SRS_ORGANIZATION_CANT_BE_EMPTY_OR_WHITESPACE`: the spatial reference system's organization is empty or has surrounding spaces; fix the organization.
+/// `ER_SRS_ORGANIZATION_CANT_BE_EMPTY_OR_WHITESPACE`: the spatial reference system's organization is empty or has leading or trailing spaces; fix the organization name.
 pub const ER_SRS_ORGANIZATION_CANT_BE_EMPTY_OR_WHITESPACE: i32 = 3711;
-/// `ER_SRS_ID_ALREADY_EXISTS`: a spatial reference system with this SRID already exists; use it or choose another SRID.
+/// `ER_SRS_ID_ALREADY_EXISTS`: a spatial reference system with this SRID already exists; use the existing definition or choose another SRID.
 pub const ER_SRS_ID_ALREADY_EXISTS: i32 = 3712;
 /// `ER_WARN_SRS_ID_ALREADY_EXISTS`: the spatial reference system already exists; no action is needed.
 pub const ER_WARN_SRS_ID_ALREADY_EXISTS: i32 = 3713;
 /// `ER_CANT_MODIFY_SRID_0`: SRID 0 cannot be modified; use another SRID.
 pub const ER_CANT_MODIFY_SRID_0: i32 = 3714;
-/// `ER_WARN_RESERVED_SRID_RANGE`: SRIDs in this range may change in an upgrade; use one outside it.
+/// `ER_WARN_RESERVED_SRID_RANGE`: SRIDs in this range may be changed by an upgrade; use an SRID outside the range.
 pub const ER_WARN_RESERVED_SRID_RANGE: i32 = 3715;
 /// `ER_CANT_MODIFY_SRS_USED_BY_COLUMN`: a column uses the spatial reference system; alter that column first.
 pub const ER_CANT_MODIFY_SRS_USED_BY_COLUMN: i32 = 3716;
-/// `ER_SRS_INVALID_CHARACTER_IN_ATTRIBUTE`: a spatial reference system attribute has an invalid character; remove it.
+/// `ER_SRS_INVALID_CHARACTER_IN_ATTRIBUTE`: a spatial reference system attribute has an invalid character; remove the character.
 pub const ER_SRS_INVALID_CHARACTER_IN_ATTRIBUTE: i32 = 3717;
 /// `ER_SRS_ATTRIBUTE_STRING_TOO_LONG`: a spatial reference system attribute is too long; shorten it.
 pub const ER_SRS_ATTRIBUTE_STRING_TOO_LONG: i32 = 3718;
@@ -3010,11 +3010,11 @@ pub const ER_DEPRECATED_UTF8_ALIAS: i32 = 3719;
 pub const ER_DEPRECATED_NATIONAL: i32 = 3720;
 /// `ER_INVALID_DEFAULT_UTF8MB4_COLLATION`: the default collation for utf8mb4 is invalid; use `utf8mb4\_0900\_ai\_ci` or `utf8mb4\_general\_ci`.
 pub const ER_INVALID_DEFAULT_UTF8MB4_COLLATION: i32 = 3721;
-/// `ER_UNABLE_TO_COLLECT_LOG_STATUS`: a column of the log status could not be collected; read the error text.
+/// `ER_UNABLE_TO_COLLECT_LOG_STATUS`: a column of the log status could not be collected; see the error message for details.
 pub const ER_UNABLE_TO_COLLECT_LOG_STATUS: i32 = 3722;
 /// `ER_RESERVED_TABLESPACE_NAME`: the tablespace name is reserved; choose another name.
 pub const ER_RESERVED_TABLESPACE_NAME: i32 = 3723;
-/// `ER_UNABLE_TO_SET_OPTION`: the option cannot be set now; check the error text for when it can.
+/// `ER_UNABLE_TO_SET_OPTION`: the option cannot be set now; see the error message for when it can be set.
 pub const ER_UNABLE_TO_SET_OPTION: i32 = 3724;
 /// `ER_REPLICA_POSSIBLY_DIVERGED_AFTER_DDL`: a DDL statement may have had different results on the source and replica; compare their tables.
 pub const ER_REPLICA_POSSIBLY_DIVERGED_AFTER_DDL: i32 = 3725;
@@ -3026,19 +3026,19 @@ pub const ER_POLYGON_TOO_LARGE: i32 = 3727;
 pub const ER_SPATIAL_UNIQUE_INDEX: i32 = 3728;
 /// `ER_INDEX_TYPE_NOT_SUPPORTED_FOR_SPATIAL_INDEX`: a SPATIAL index cannot be BTREE or HASH; omit USING.
 pub const ER_INDEX_TYPE_NOT_SUPPORTED_FOR_SPATIAL_INDEX: i32 = 3729;
-/// `ER_FK_CANNOT_DROP_PARENT`: the table cannot be dropped while a foreign key references it; drop that key first.
+/// `ER_FK_CANNOT_DROP_PARENT`: the table cannot be dropped while a foreign key references it; drop the foreign key first.
 pub const ER_FK_CANNOT_DROP_PARENT: i32 = 3730;
 /// `ER_GEOMETRY_PARAM_LONGITUDE_OUT_OF_RANGE`: a geometry's longitude is out of range; check whether its axes are swapped.
 pub const ER_GEOMETRY_PARAM_LONGITUDE_OUT_OF_RANGE: i32 = 3731;
 /// `ER_GEOMETRY_PARAM_LATITUDE_OUT_OF_RANGE`: a geometry's latitude is out of range; if its axes are swapped, use ST\_SwapXY.
 pub const ER_GEOMETRY_PARAM_LATITUDE_OUT_OF_RANGE: i32 = 3732;
-/// `ER_FK_CANNOT_USE_VIRTUAL_COLUMN`: a foreign key cannot use a virtual column; make it STORED.
+/// `ER_FK_CANNOT_USE_VIRTUAL_COLUMN`: a foreign key cannot use a virtual column; make the column STORED.
 pub const ER_FK_CANNOT_USE_VIRTUAL_COLUMN: i32 = 3733;
 /// `ER_FK_NO_COLUMN_PARENT`: the foreign key references a nonexistent column; fix the column name.
 pub const ER_FK_NO_COLUMN_PARENT: i32 = 3734;
-/// `ER_CANT_SET_ERROR_SUPPRESSION_LIST`: the error suppression list has invalid or too many entries; use codes such as `MY-010914`.
+/// `ER_CANT_SET_ERROR_SUPPRESSION_LIST`: the error suppression list has invalid entries or too many entries; use codes such as `MY-010914`.
 pub const ER_CANT_SET_ERROR_SUPPRESSION_LIST: i32 = 3735;
-/// `ER_SRS_GEOGCS_INVALID_AXES`: the spatial reference system's axes are invalid; use one north or south axis and one east or west axis.
+/// `ER_SRS_GEOGCS_INVALID_AXES`: the spatial reference system's axes are invalid; use one axis pointing north or south and one pointing east or west.
 pub const ER_SRS_GEOGCS_INVALID_AXES: i32 = 3736;
 /// `ER_SRS_INVALID_SEMI_MAJOR_AXIS`: the semi-major axis must be positive; fix the definition.
 pub const ER_SRS_INVALID_SEMI_MAJOR_AXIS: i32 = 3737;
@@ -3046,21 +3046,21 @@ pub const ER_SRS_INVALID_SEMI_MAJOR_AXIS: i32 = 3737;
 pub const ER_SRS_INVALID_INVERSE_FLATTENING: i32 = 3738;
 /// `ER_SRS_INVALID_ANGULAR_UNIT`: the angular unit must be positive; fix the definition.
 pub const ER_SRS_INVALID_ANGULAR_UNIT: i32 = 3739;
-/// `ER_SRS_INVALID_PRIME_MERIDIAN`: the prime meridian is out of range; use -180 to 180 degrees.
+/// `ER_SRS_INVALID_PRIME_MERIDIAN`: the prime meridian is out of range; use a value from -180 to 180 degrees.
 pub const ER_SRS_INVALID_PRIME_MERIDIAN: i32 = 3740;
-/// `ER_TRANSFORM_SOURCE_SRS_NOT_SUPPORTED`: geometries cannot be transformed from this SRID; go through SRID 4326.
+/// `ER_TRANSFORM_SOURCE_SRS_NOT_SUPPORTED`: geometries cannot be transformed from this SRID; use SRID 4326 as an intermediate step.
 pub const ER_TRANSFORM_SOURCE_SRS_NOT_SUPPORTED: i32 = 3741;
 /// `ER_TRANSFORM_TARGET_SRS_NOT_SUPPORTED`: geometries cannot be transformed to this SRID; choose another SRID.
 pub const ER_TRANSFORM_TARGET_SRS_NOT_SUPPORTED: i32 = 3742;
-/// `ER_TRANSFORM_SOURCE_SRS_MISSING_TOWGS84`: the source SRID has no TOWGS84 clause; add it to the definition.
+/// `ER_TRANSFORM_SOURCE_SRS_MISSING_TOWGS84`: the source SRID has no TOWGS84 clause; add the clause to its definition.
 pub const ER_TRANSFORM_SOURCE_SRS_MISSING_TOWGS84: i32 = 3743;
-/// `ER_TRANSFORM_TARGET_SRS_MISSING_TOWGS84`: the target SRID has no TOWGS84 clause; add it to the definition.
+/// `ER_TRANSFORM_TARGET_SRS_MISSING_TOWGS84`: the target SRID has no TOWGS84 clause; add the clause to its definition.
 pub const ER_TRANSFORM_TARGET_SRS_MISSING_TOWGS84: i32 = 3744;
-/// `ER_TEMP_TABLE_PREVENTS_SWITCH_SESSION_BINLOG_FORMAT`: `binlog\_format` cannot change while the session has temporary tables; drop them first.
+/// `ER_TEMP_TABLE_PREVENTS_SWITCH_SESSION_BINLOG_FORMAT`: `binlog\_format` cannot be changed while the session has temporary tables; drop them first.
 pub const ER_TEMP_TABLE_PREVENTS_SWITCH_SESSION_BINLOG_FORMAT: i32 = 3745;
-/// `ER_TEMP_TABLE_PREVENTS_SWITCH_GLOBAL_BINLOG_FORMAT`: `binlog\_format` cannot change while replication has temporary tables open; wait until `Replica\_open\_temp\_tables` is 0.
+/// `ER_TEMP_TABLE_PREVENTS_SWITCH_GLOBAL_BINLOG_FORMAT`: `binlog\_format` cannot be changed while replication has temporary tables open; wait until `Replica\_open\_temp\_tables` is 0.
 pub const ER_TEMP_TABLE_PREVENTS_SWITCH_GLOBAL_BINLOG_FORMAT: i32 = 3746;
-/// `ER_RUNNING_APPLIER_PREVENTS_SWITCH_GLOBAL_BINLOG_FORMAT`: `binlog\_format` cannot change while the applier is running; run `STOP REPLICA SQL\_THREAD` first.
+/// `ER_RUNNING_APPLIER_PREVENTS_SWITCH_GLOBAL_BINLOG_FORMAT`: `binlog\_format` cannot be changed while the applier is running; run `STOP REPLICA SQL\_THREAD` first.
 pub const ER_RUNNING_APPLIER_PREVENTS_SWITCH_GLOBAL_BINLOG_FORMAT: i32 = 3747;
 /// `ER_CLIENT_GTID_UNSAFE_CREATE_DROP_TEMP_TABLE_IN_TRX_IN_SBR`: temporary tables cannot be created inside a transaction here; create them before BEGIN or set `binlog\_format = ROW`.
 pub const ER_CLIENT_GTID_UNSAFE_CREATE_DROP_TEMP_TABLE_IN_TRX_IN_SBR: i32 = 3748;
@@ -3076,49 +3076,49 @@ pub const ER_WARN_DATA_OUT_OF_RANGE_FUNCTIONAL_INDEX: i32 = 3752;
 pub const ER_FUNCTIONAL_INDEX_ON_JSON_OR_GEOMETRY_FUNCTION: i32 = 3753;
 /// `ER_FUNCTIONAL_INDEX_REF_AUTO_INCREMENT`: a functional index cannot reference an AUTO\_INCREMENT column; use a regular index.
 pub const ER_FUNCTIONAL_INDEX_REF_AUTO_INCREMENT: i32 = 3754;
-/// `ER_CANNOT_DROP_COLUMN_FUNCTIONAL_INDEX`: a functional index needs the column; drop the index first.
+/// `ER_CANNOT_DROP_COLUMN_FUNCTIONAL_INDEX`: a functional index depends on this column; drop the index first.
 pub const ER_CANNOT_DROP_COLUMN_FUNCTIONAL_INDEX: i32 = 3755;
-/// `ER_FUNCTIONAL_INDEX_PRIMARY_KEY`: a primary key cannot be an expression; add a stored generated column.
+/// `ER_FUNCTIONAL_INDEX_PRIMARY_KEY`: a primary key cannot be an expression; use a stored generated column instead.
 pub const ER_FUNCTIONAL_INDEX_PRIMARY_KEY: i32 = 3756;
 /// `ER_FUNCTIONAL_INDEX_ON_LOB`: the index expression returns TEXT or BLOB; cast it to a type such as `CHAR(64)`.
 pub const ER_FUNCTIONAL_INDEX_ON_LOB: i32 = 3757;
 /// `ER_FUNCTIONAL_INDEX_FUNCTION_IS_NOT_ALLOWED`: the index expression uses a disallowed function; use a deterministic one.
 pub const ER_FUNCTIONAL_INDEX_FUNCTION_IS_NOT_ALLOWED: i32 = 3758;
-/// `ER_FULLTEXT_FUNCTIONAL_INDEX`: a FULLTEXT index cannot be on an expression; add a stored generated column for it.
+/// `ER_FULLTEXT_FUNCTIONAL_INDEX`: a FULLTEXT index cannot be created on an expression; index a stored generated column instead.
 pub const ER_FULLTEXT_FUNCTIONAL_INDEX: i32 = 3759;
-/// `ER_SPATIAL_FUNCTIONAL_INDEX`: a SPATIAL index cannot be on an expression; store the geometry in a column.
+/// `ER_SPATIAL_FUNCTIONAL_INDEX`: a SPATIAL index cannot be created on an expression; store the geometry in a column.
 pub const ER_SPATIAL_FUNCTIONAL_INDEX: i32 = 3760;
 /// `ER_WRONG_KEY_COLUMN_FUNCTIONAL_INDEX`: the storage engine cannot index this expression; use InnoDB.
 pub const ER_WRONG_KEY_COLUMN_FUNCTIONAL_INDEX: i32 = 3761;
 /// `ER_FUNCTIONAL_INDEX_ON_FIELD`: the index expression is just a column; remove the inner parentheses.
 pub const ER_FUNCTIONAL_INDEX_ON_FIELD: i32 = 3762;
-/// `ER_GENERATED_COLUMN_NAMED_FUNCTION_IS_NOT_ALLOWED`: a generated column uses a disallowed function; use a trigger or compute it in the query.
+/// `ER_GENERATED_COLUMN_NAMED_FUNCTION_IS_NOT_ALLOWED`: a generated column uses a disallowed function; use a trigger, or compute the value in the query.
 pub const ER_GENERATED_COLUMN_NAMED_FUNCTION_IS_NOT_ALLOWED: i32 = 3763;
-/// `ER_GENERATED_COLUMN_ROW_VALUE`: a generated column returns a row; return a single value.
+/// `ER_GENERATED_COLUMN_ROW_VALUE`: a generated column's expression returns a row; make it return a single value.
 pub const ER_GENERATED_COLUMN_ROW_VALUE: i32 = 3764;
 /// `ER_GENERATED_COLUMN_VARIABLES`: a generated column uses a variable; use a literal.
 pub const ER_GENERATED_COLUMN_VARIABLES: i32 = 3765;
 /// `ER_DEPENDENT_BY_DEFAULT_GENERATED_VALUE`: another column's default depends on this column; change that default first.
 pub const ER_DEPENDENT_BY_DEFAULT_GENERATED_VALUE: i32 = 3766;
-/// `ER_DEFAULT_VAL_GENERATED_NON_PRIOR`: a column default references a later column; reorder the columns.
+/// `ER_DEFAULT_VAL_GENERATED_NON_PRIOR`: a column default references a column that is defined after it; reorder the columns.
 pub const ER_DEFAULT_VAL_GENERATED_NON_PRIOR: i32 = 3767;
 /// `ER_DEFAULT_VAL_GENERATED_REF_AUTO_INC`: a column default cannot reference an AUTO\_INCREMENT column; use another column.
 pub const ER_DEFAULT_VAL_GENERATED_REF_AUTO_INC: i32 = 3768;
-/// `ER_DEFAULT_VAL_GENERATED_FUNCTION_IS_NOT_ALLOWED`: a column default uses a disallowed function; set the value in the application or a trigger.
+/// `ER_DEFAULT_VAL_GENERATED_FUNCTION_IS_NOT_ALLOWED`: a column default uses a disallowed function; set the value in the application or in a trigger.
 pub const ER_DEFAULT_VAL_GENERATED_FUNCTION_IS_NOT_ALLOWED: i32 = 3769;
-/// `ER_DEFAULT_VAL_GENERATED_NAMED_FUNCTION_IS_NOT_ALLOWED`: a column default uses the reported function, which is not allowed; set the value in the application or a trigger.
+/// `ER_DEFAULT_VAL_GENERATED_NAMED_FUNCTION_IS_NOT_ALLOWED`: a column default uses the reported function, which is not allowed; set the value in the application or in a trigger.
 pub const ER_DEFAULT_VAL_GENERATED_NAMED_FUNCTION_IS_NOT_ALLOWED: i32 = 3770;
-/// `ER_DEFAULT_VAL_GENERATED_ROW_VALUE`: a column default returns a row; return a single value.
+/// `ER_DEFAULT_VAL_GENERATED_ROW_VALUE`: a column's default expression returns a row; make it return a single value.
 pub const ER_DEFAULT_VAL_GENERATED_ROW_VALUE: i32 = 3771;
 /// `ER_DEFAULT_VAL_GENERATED_VARIABLES`: a column default uses a variable; use a literal.
 pub const ER_DEFAULT_VAL_GENERATED_VARIABLES: i32 = 3772;
-/// `ER_DEFAULT_AS_VAL_GENERATED`: DEFAULT() cannot be used with an expression default; repeat the expression.
+/// `ER_DEFAULT_AS_VAL_GENERATED`: DEFAULT() cannot be used with an expression default; use the expression itself instead.
 pub const ER_DEFAULT_AS_VAL_GENERATED: i32 = 3773;
 /// `ER_UNSUPPORTED_ACTION_ON_DEFAULT_VAL_GENERATED`: the operation is unsupported with an expression default; use a literal default.
 pub const ER_UNSUPPORTED_ACTION_ON_DEFAULT_VAL_GENERATED: i32 = 3774;
-/// `ER_GTID_UNSAFE_ALTER_ADD_COL_WITH_DEFAULT_EXPRESSION`: adding a column with an expression default is unsafe with GTIDs; add it with a literal default, then change the default.
+/// `ER_GTID_UNSAFE_ALTER_ADD_COL_WITH_DEFAULT_EXPRESSION`: adding a column with an expression default is unsafe with GTIDs; add the column with a literal default, then change the default.
 pub const ER_GTID_UNSAFE_ALTER_ADD_COL_WITH_DEFAULT_EXPRESSION: i32 = 3775;
-/// `ER_FK_CANNOT_CHANGE_ENGINE`: a foreign key prevents changing the table's engine; drop the key first.
+/// `ER_FK_CANNOT_CHANGE_ENGINE`: a foreign key prevents changing the table's engine; drop the foreign key first.
 pub const ER_FK_CANNOT_CHANGE_ENGINE: i32 = 3776;
 /// `ER_WARN_DEPRECATED_USER_SET_EXPR`: setting user variables in expressions is deprecated; use SET or SELECT INTO.
 pub const ER_WARN_DEPRECATED_USER_SET_EXPR: i32 = 3777;
@@ -3126,9 +3126,9 @@ pub const ER_WARN_DEPRECATED_USER_SET_EXPR: i32 = 3777;
 pub const ER_WARN_DEPRECATED_UTF8MB3_COLLATION: i32 = 3778;
 /// `ER_WARN_DEPRECATED_NESTED_COMMENT_SYNTAX`: nested comments are deprecated; remove the inner comment.
 pub const ER_WARN_DEPRECATED_NESTED_COMMENT_SYNTAX: i32 = 3779;
-/// `ER_FK_INCOMPATIBLE_COLUMNS`: the foreign key column is incompatible with the referenced column; match their type, signedness and collation.
+/// `ER_FK_INCOMPATIBLE_COLUMNS`: the foreign key column is incompatible with the referenced column; give both columns the same type, signedness and collation.
 pub const ER_FK_INCOMPATIBLE_COLUMNS: i32 = 3780;
-/// `ER_GR_HOLD_WAIT_TIMEOUT`: the group's new primary is still applying its backlog, and the statement did not run; wait until it catches up.
+/// `ER_GR_HOLD_WAIT_TIMEOUT`: the statement did not run because the group's new primary is still applying its backlog; wait for the primary to catch up.
 pub const ER_GR_HOLD_WAIT_TIMEOUT: i32 = 3781;
 /// `ER_GR_HOLD_KILLED`: the statement was killed while waiting for the group's new primary and did not run; retry it.
 pub const ER_GR_HOLD_KILLED: i32 = 3782;
@@ -3136,11 +3136,11 @@ pub const ER_GR_HOLD_KILLED: i32 = 3782;
 pub const ER_GR_HOLD_MEMBER_STATUS_ERROR: i32 = 3783;
 /// `ER_RPL_ENCRYPTION_FAILED_TO_FETCH_KEY`: the binary log key cannot be fetched; load the keyring.
 pub const ER_RPL_ENCRYPTION_FAILED_TO_FETCH_KEY: i32 = 3784;
-/// `ER_RPL_ENCRYPTION_KEY_NOT_FOUND`: the keyring has no key for this binary log; load the keyring that wrote it.
+/// `ER_RPL_ENCRYPTION_KEY_NOT_FOUND`: the keyring has no key for this binary log; load the keyring that was in use when the log was written.
 pub const ER_RPL_ENCRYPTION_KEY_NOT_FOUND: i32 = 3785;
 /// `ER_RPL_ENCRYPTION_KEYRING_INVALID_KEY`: the binary log key in the keyring is corrupt; restore the keyring.
 pub const ER_RPL_ENCRYPTION_KEYRING_INVALID_KEY: i32 = 3786;
-/// `ER_RPL_ENCRYPTION_HEADER_ERROR`: an encrypted binary log's header cannot be read; read the error text.
+/// `ER_RPL_ENCRYPTION_HEADER_ERROR`: an encrypted binary log's header cannot be read; see the error message for details.
 pub const ER_RPL_ENCRYPTION_HEADER_ERROR: i32 = 3787;
 /// `ER_RPL_ENCRYPTION_FAILED_TO_ROTATE_LOGS`: the encryption setting changed, but some logs were not rotated; run `FLUSH BINARY LOGS`.
 pub const ER_RPL_ENCRYPTION_FAILED_TO_ROTATE_LOGS: i32 = 3788;
@@ -3152,31 +3152,31 @@ pub const ER_RPL_ENCRYPTION_FAILED_TO_GENERATE_KEY: i32 = 3790;
 pub const ER_RPL_ENCRYPTION_FAILED_TO_STORE_KEY: i32 = 3791;
 /// `ER_RPL_ENCRYPTION_FAILED_TO_REMOVE_KEY`: an old binary log key could not be removed; check that the keyring is loaded.
 pub const ER_RPL_ENCRYPTION_FAILED_TO_REMOVE_KEY: i32 = 3792;
-/// `ER_RPL_ENCRYPTION_UNABLE_TO_CHANGE_OPTION`: `binlog\_encryption` could not be changed; check the reported reason, usually the keyring.
+/// `ER_RPL_ENCRYPTION_UNABLE_TO_CHANGE_OPTION`: `binlog\_encryption` could not be changed; check the reported reason, which is usually a keyring problem.
 pub const ER_RPL_ENCRYPTION_UNABLE_TO_CHANGE_OPTION: i32 = 3793;
-/// `ER_RPL_ENCRYPTION_MASTER_KEY_RECOVERY_FAILED`: the binary log master key cannot be recovered; load the keyring, then restart.
+/// `ER_RPL_ENCRYPTION_MASTER_KEY_RECOVERY_FAILED`: the binary log master key cannot be recovered; load the keyring, then restart the server.
 pub const ER_RPL_ENCRYPTION_MASTER_KEY_RECOVERY_FAILED: i32 = 3794;
 /// `ER_SLOW_LOG_MODE_IGNORED_WHEN_NOT_LOGGING_TO_FILE`: the slow log format is ignored when logging to a table; no action is needed.
 pub const ER_SLOW_LOG_MODE_IGNORED_WHEN_NOT_LOGGING_TO_FILE: i32 = 3795;
 /// `ER_GRP_TRX_CONSISTENCY_NOT_ALLOWED`: the member is not ONLINE and cannot guarantee consistency; run the transaction on an ONLINE member.
 pub const ER_GRP_TRX_CONSISTENCY_NOT_ALLOWED: i32 = 3796;
-/// `ER_GRP_TRX_CONSISTENCY_BEFORE`: the member failed to wait for preceding transactions and ran nothing; roll back and retry the transaction.
+/// `ER_GRP_TRX_CONSISTENCY_BEFORE`: the member failed while waiting for preceding transactions, so nothing was executed; roll back and retry the transaction.
 pub const ER_GRP_TRX_CONSISTENCY_BEFORE: i32 = 3797;
-/// `ER_GRP_TRX_CONSISTENCY_AFTER_ON_TRX_BEGIN`: the member failed to wait for an earlier group transaction and ran nothing; roll back and retry the transaction.
+/// `ER_GRP_TRX_CONSISTENCY_AFTER_ON_TRX_BEGIN`: the member failed while waiting for an earlier group transaction, so nothing was executed; roll back and retry the transaction.
 pub const ER_GRP_TRX_CONSISTENCY_AFTER_ON_TRX_BEGIN: i32 = 3798;
 /// `ER_GRP_TRX_CONSISTENCY_BEGIN_NOT_ALLOWED`: the member is leaving its group and cannot start a transaction; use another member.
 pub const ER_GRP_TRX_CONSISTENCY_BEGIN_NOT_ALLOWED: i32 = 3799;
-/// `ER_FUNCTIONAL_INDEX_ROW_VALUE_IS_NOT_ALLOWED`: an index expression returns a row; return a single value.
+/// `ER_FUNCTIONAL_INDEX_ROW_VALUE_IS_NOT_ALLOWED`: an index expression returns a row; make it return a single value.
 pub const ER_FUNCTIONAL_INDEX_ROW_VALUE_IS_NOT_ALLOWED: i32 = 3800;
 /// `ER_RPL_ENCRYPTION_FAILED_TO_ENCRYPT`: the binary log could not be encrypted; check the disk and keyring.
 pub const ER_RPL_ENCRYPTION_FAILED_TO_ENCRYPT: i32 = 3801;
-/// `ER_PAGE_TRACKING_NOT_STARTED`: page tracking is not started; run `mysqlbackup\_page\_track\_set(true)` first.
+/// `ER_PAGE_TRACKING_NOT_STARTED`: page tracking has not been started; run `mysqlbackup\_page\_track\_set(true)` first.
 pub const ER_PAGE_TRACKING_NOT_STARTED: i32 = 3802;
 /// `ER_PAGE_TRACKING_RANGE_NOT_TRACKED`: pages were not tracked for this range; take a full backup.
 pub const ER_PAGE_TRACKING_RANGE_NOT_TRACKED: i32 = 3803;
-/// `ER_PAGE_TRACKING_CANNOT_PURGE`: page tracking data cannot be purged during a clone; wait until it finishes.
+/// `ER_PAGE_TRACKING_CANNOT_PURGE`: page tracking data cannot be purged during a clone operation; wait for the operation to finish.
 pub const ER_PAGE_TRACKING_CANNOT_PURGE: i32 = 3804;
-/// `ER_RPL_ENCRYPTION_CANNOT_ROTATE_BINLOG_MASTER_KEY`: the key cannot be rotated while `binlog\_encryption` is off; enable it.
+/// `ER_RPL_ENCRYPTION_CANNOT_ROTATE_BINLOG_MASTER_KEY`: the key cannot be rotated while `binlog\_encryption` is off; enable `binlog\_encryption` first.
 pub const ER_RPL_ENCRYPTION_CANNOT_ROTATE_BINLOG_MASTER_KEY: i32 = 3805;
 /// `ER_BINLOG_MASTER_KEY_RECOVERY_OUT_OF_COMBINATION`: the binary log key sequence numbers are inconsistent; restore the keyring.
 pub const ER_BINLOG_MASTER_KEY_RECOVERY_OUT_OF_COMBINATION: i32 = 3806;
@@ -3190,47 +3190,47 @@ pub const ER_BINLOG_MASTER_KEY_ROTATION_FAIL_TO_REENCRYPT_LOG: i32 = 3809;
 pub const ER_BINLOG_MASTER_KEY_ROTATION_FAIL_TO_CLEANUP_UNUSED_KEYS: i32 = 3810;
 /// `ER_BINLOG_MASTER_KEY_ROTATION_FAIL_TO_CLEANUP_AUX_KEY`: the key was rotated, but an auxiliary key remains until the next rotation or restart; no action is needed.
 pub const ER_BINLOG_MASTER_KEY_ROTATION_FAIL_TO_CLEANUP_AUX_KEY: i32 = 3811;
-/// `ER_NON_BOOLEAN_EXPR_FOR_CHECK_CONSTRAINT`: a CHECK expression must be Boolean; use a comparison.
+/// `ER_NON_BOOLEAN_EXPR_FOR_CHECK_CONSTRAINT`: a CHECK constraint must be a Boolean expression; use a comparison.
 pub const ER_NON_BOOLEAN_EXPR_FOR_CHECK_CONSTRAINT: i32 = 3812;
-/// `ER_COLUMN_CHECK_CONSTRAINT_REFERENCES_OTHER_COLUMN`: a column CHECK references another column; make it a table constraint.
+/// `ER_COLUMN_CHECK_CONSTRAINT_REFERENCES_OTHER_COLUMN`: a column-level CHECK constraint references another column; make it a table constraint.
 pub const ER_COLUMN_CHECK_CONSTRAINT_REFERENCES_OTHER_COLUMN: i32 = 3813;
-/// `ER_CHECK_CONSTRAINT_NAMED_FUNCTION_IS_NOT_ALLOWED`: a CHECK uses a disallowed function; use a trigger.
+/// `ER_CHECK_CONSTRAINT_NAMED_FUNCTION_IS_NOT_ALLOWED`: a CHECK constraint uses a disallowed function; use a trigger instead.
 pub const ER_CHECK_CONSTRAINT_NAMED_FUNCTION_IS_NOT_ALLOWED: i32 = 3814;
-/// `ER_CHECK_CONSTRAINT_FUNCTION_IS_NOT_ALLOWED`: a CHECK uses a disallowed function, such as NOW; use a trigger.
+/// `ER_CHECK_CONSTRAINT_FUNCTION_IS_NOT_ALLOWED`: a CHECK constraint uses a disallowed function, such as NOW; use a trigger instead.
 pub const ER_CHECK_CONSTRAINT_FUNCTION_IS_NOT_ALLOWED: i32 = 3815;
-/// `ER_CHECK_CONSTRAINT_VARIABLES`: a CHECK uses a variable; use a constant.
+/// `ER_CHECK_CONSTRAINT_VARIABLES`: a CHECK constraint uses a variable; use a constant instead.
 pub const ER_CHECK_CONSTRAINT_VARIABLES: i32 = 3816;
-/// `ER_CHECK_CONSTRAINT_ROW_VALUE`: a CHECK returns a row; compare a single value.
+/// `ER_CHECK_CONSTRAINT_ROW_VALUE`: a CHECK constraint's expression returns a row; compare single values instead.
 pub const ER_CHECK_CONSTRAINT_ROW_VALUE: i32 = 3817;
-/// `ER_CHECK_CONSTRAINT_REFERS_AUTO_INCREMENT_COLUMN`: a CHECK cannot reference an AUTO\_INCREMENT column; remove the reference.
+/// `ER_CHECK_CONSTRAINT_REFERS_AUTO_INCREMENT_COLUMN`: a CHECK constraint cannot reference an AUTO\_INCREMENT column; remove the reference.
 pub const ER_CHECK_CONSTRAINT_REFERS_AUTO_INCREMENT_COLUMN: i32 = 3818;
 /// `ER_CHECK_CONSTRAINT_VIOLATED`: a row violates the reported CHECK constraint; fix the row.
 pub const ER_CHECK_CONSTRAINT_VIOLATED: i32 = 3819;
-/// `ER_CHECK_CONSTRAINT_REFERS_UNKNOWN_COLUMN`: a CHECK references a nonexistent column; fix the name.
+/// `ER_CHECK_CONSTRAINT_REFERS_UNKNOWN_COLUMN`: a CHECK constraint references a nonexistent column; fix the column name.
 pub const ER_CHECK_CONSTRAINT_REFERS_UNKNOWN_COLUMN: i32 = 3820;
 /// `ER_CHECK_CONSTRAINT_NOT_FOUND`: the CHECK constraint does not exist; skip this step.
 pub const ER_CHECK_CONSTRAINT_NOT_FOUND: i32 = 3821;
 /// `ER_CHECK_CONSTRAINT_DUP_NAME`: the CHECK constraint name is already used in this database; choose another name.
 pub const ER_CHECK_CONSTRAINT_DUP_NAME: i32 = 3822;
-/// `ER_CHECK_CONSTRAINT_CLAUSE_USING_FK_REFER_ACTION_COLUMN`: a CHECK cannot use a column that a foreign key action modifies; remove CASCADE or SET NULL.
+/// `ER_CHECK_CONSTRAINT_CLAUSE_USING_FK_REFER_ACTION_COLUMN`: a CHECK constraint cannot use a column that is modified by a foreign key action; remove CASCADE or SET NULL.
 pub const ER_CHECK_CONSTRAINT_CLAUSE_USING_FK_REFER_ACTION_COLUMN: i32 = 3823;
 /// `WARN_UNENCRYPTED_TABLE_IN_ENCRYPTED_DB`: the table is unencrypted in a database that is encrypted by default; add `ENCRYPTION='Y'` if needed.
 pub const WARN_UNENCRYPTED_TABLE_IN_ENCRYPTED_DB: i32 = 3824;
-/// `ER_INVALID_ENCRYPTION_REQUEST`: the table and its tablespace differ in encryption; make ENCRYPTION match.
+/// `ER_INVALID_ENCRYPTION_REQUEST`: the table and its tablespace have different encryption settings; use the same ENCRYPTION value for both.
 pub const ER_INVALID_ENCRYPTION_REQUEST: i32 = 3825;
-/// `ER_CANNOT_SET_TABLE_ENCRYPTION`: overriding the database's encryption requires TABLE\_ENCRYPTION\_ADMIN; omit ENCRYPTION.
+/// `ER_CANNOT_SET_TABLE_ENCRYPTION`: overriding the database's encryption setting requires TABLE\_ENCRYPTION\_ADMIN; omit the ENCRYPTION clause.
 pub const ER_CANNOT_SET_TABLE_ENCRYPTION: i32 = 3826;
-/// `ER_CANNOT_SET_DATABASE_ENCRYPTION`: overriding `default\_table\_encryption` requires TABLE\_ENCRYPTION\_ADMIN; omit ENCRYPTION for the database.
+/// `ER_CANNOT_SET_DATABASE_ENCRYPTION`: overriding `default\_table\_encryption` requires TABLE\_ENCRYPTION\_ADMIN; omit the database's ENCRYPTION clause.
 pub const ER_CANNOT_SET_DATABASE_ENCRYPTION: i32 = 3827;
-/// `ER_CANNOT_SET_TABLESPACE_ENCRYPTION`: overriding a tablespace's encryption requires TABLE\_ENCRYPTION\_ADMIN; request the privilege.
+/// `ER_CANNOT_SET_TABLESPACE_ENCRYPTION`: overriding a tablespace's encryption setting requires TABLE\_ENCRYPTION\_ADMIN; ask an administrator for this privilege.
 pub const ER_CANNOT_SET_TABLESPACE_ENCRYPTION: i32 = 3828;
-/// `ER_TABLESPACE_CANNOT_BE_ENCRYPTED`: the tablespace holds tables of an unencrypted database; request TABLE\_ENCRYPTION\_ADMIN.
+/// `ER_TABLESPACE_CANNOT_BE_ENCRYPTED`: the tablespace contains tables from an unencrypted database; ask an administrator for the TABLE\_ENCRYPTION\_ADMIN privilege.
 pub const ER_TABLESPACE_CANNOT_BE_ENCRYPTED: i32 = 3829;
-/// `ER_TABLESPACE_CANNOT_BE_DECRYPTED`: the tablespace holds tables of an encrypted database; request TABLE\_ENCRYPTION\_ADMIN.
+/// `ER_TABLESPACE_CANNOT_BE_DECRYPTED`: the tablespace contains tables from an encrypted database; ask an administrator for the TABLE\_ENCRYPTION\_ADMIN privilege.
 pub const ER_TABLESPACE_CANNOT_BE_DECRYPTED: i32 = 3830;
 /// `ER_TABLESPACE_TYPE_UNKNOWN`: the tablespace type is unknown; check the tablespace name.
 pub const ER_TABLESPACE_TYPE_UNKNOWN: i32 = 3831;
-/// `ER_TARGET_TABLESPACE_UNENCRYPTED`: an encrypted table cannot move to an unencrypted tablespace; choose an encrypted one.
+/// `ER_TARGET_TABLESPACE_UNENCRYPTED`: an encrypted table cannot be moved to an unencrypted tablespace; choose an encrypted tablespace.
 pub const ER_TARGET_TABLESPACE_UNENCRYPTED: i32 = 3832;
 /// `ER_CANNOT_USE_ENCRYPTION_CLAUSE`: this tablespace does not allow ENCRYPTION; remove the clause.
 pub const ER_CANNOT_USE_ENCRYPTION_CLAUSE: i32 = 3833;
@@ -3238,7 +3238,7 @@ pub const ER_CANNOT_USE_ENCRYPTION_CLAUSE: i32 = 3833;
 pub const ER_INVALID_MULTIPLE_CLAUSES: i32 = 3834;
 /// `ER_UNSUPPORTED_USE_OF_GRANT_AS`: GRANT ... AS supports only global privileges; omit AS.
 pub const ER_UNSUPPORTED_USE_OF_GRANT_AS: i32 = 3835;
-/// `ER_UKNOWN_AUTH_ID_OR_ACCESS_DENIED_FOR_GRANT_AS`: a role after AS is invalid or you may not grant it; fix the roles or request the privilege.
+/// `ER_UKNOWN_AUTH_ID_OR_ACCESS_DENIED_FOR_GRANT_AS`: a role in the AS clause is invalid, or you are not allowed to grant it; fix the role list, or ask an administrator for the privilege.
 pub const ER_UKNOWN_AUTH_ID_OR_ACCESS_DENIED_FOR_GRANT_AS: i32 = 3836;
 /// `ER_DEPENDENT_BY_FUNCTIONAL_INDEX`: a functional index depends on this column; drop the index first.
 pub const ER_DEPENDENT_BY_FUNCTIONAL_INDEX: i32 = 3837;
@@ -3246,17 +3246,17 @@ pub const ER_DEPENDENT_BY_FUNCTIONAL_INDEX: i32 = 3837;
 pub const ER_PLUGIN_NOT_EARLY: i32 = 3838;
 /// `ER_INNODB_REDO_LOG_ARCHIVE_START_SUBDIR_PATH`: `subdir` must be a directory name, not a path; remove the slashes.
 pub const ER_INNODB_REDO_LOG_ARCHIVE_START_SUBDIR_PATH: i32 = 3839;
-/// `ER_INNODB_REDO_LOG_ARCHIVE_START_TIMEOUT`: redo log archiving did not start in time; check that the directory is writable, then start it again.
+/// `ER_INNODB_REDO_LOG_ARCHIVE_START_TIMEOUT`: redo log archiving did not start in time; check that the directory is writable, then start archiving again.
 pub const ER_INNODB_REDO_LOG_ARCHIVE_START_TIMEOUT: i32 = 3840;
 /// `ER_INNODB_REDO_LOG_ARCHIVE_DIRS_INVALID`: no redo log archive directory is configured; set `innodb\_redo\_log\_archive\_dirs`.
 pub const ER_INNODB_REDO_LOG_ARCHIVE_DIRS_INVALID: i32 = 3841;
 /// `ER_INNODB_REDO_LOG_ARCHIVE_LABEL_NOT_FOUND`: the label is not in `innodb\_redo\_log\_archive\_dirs`; fix the label.
 pub const ER_INNODB_REDO_LOG_ARCHIVE_LABEL_NOT_FOUND: i32 = 3842;
-/// `ER_INNODB_REDO_LOG_ARCHIVE_DIR_EMPTY`: a label in `innodb\_redo\_log\_archive\_dirs` has no directory; add one.
+/// `ER_INNODB_REDO_LOG_ARCHIVE_DIR_EMPTY`: a label in `innodb\_redo\_log\_archive\_dirs` has no directory; specify a directory for the label.
 pub const ER_INNODB_REDO_LOG_ARCHIVE_DIR_EMPTY: i32 = 3843;
 /// `ER_INNODB_REDO_LOG_ARCHIVE_NO_SUCH_DIR`: the redo log archive directory does not exist; create it.
 pub const ER_INNODB_REDO_LOG_ARCHIVE_NO_SUCH_DIR: i32 = 3844;
-/// `ER_INNODB_REDO_LOG_ARCHIVE_DIR_CLASH`: the redo log archive directory overlaps a server directory; choose another one.
+/// `ER_INNODB_REDO_LOG_ARCHIVE_DIR_CLASH`: the redo log archive directory overlaps a server directory; choose another directory.
 pub const ER_INNODB_REDO_LOG_ARCHIVE_DIR_CLASH: i32 = 3845;
 /// `ER_INNODB_REDO_LOG_ARCHIVE_DIR_PERMISSIONS`: the redo log archive directory is accessible to all users; run `chmod 700` on it.
 pub const ER_INNODB_REDO_LOG_ARCHIVE_DIR_PERMISSIONS: i32 = 3846;
@@ -3266,7 +3266,7 @@ pub const ER_INNODB_REDO_LOG_ARCHIVE_FILE_CREATE: i32 = 3847;
 pub const ER_INNODB_REDO_LOG_ARCHIVE_ACTIVE: i32 = 3848;
 /// `ER_INNODB_REDO_LOG_ARCHIVE_INACTIVE`: redo log archiving is not active; start it first.
 pub const ER_INNODB_REDO_LOG_ARCHIVE_INACTIVE: i32 = 3849;
-/// `ER_INNODB_REDO_LOG_ARCHIVE_FAILED`: redo log archiving failed; read the error text.
+/// `ER_INNODB_REDO_LOG_ARCHIVE_FAILED`: redo log archiving failed; see the error message for details.
 pub const ER_INNODB_REDO_LOG_ARCHIVE_FAILED: i32 = 3850;
 /// `ER_INNODB_REDO_LOG_ARCHIVE_SESSION`: another session started redo log archiving; stop it from that session.
 pub const ER_INNODB_REDO_LOG_ARCHIVE_SESSION: i32 = 3851;
@@ -3274,35 +3274,35 @@ pub const ER_INNODB_REDO_LOG_ARCHIVE_SESSION: i32 = 3851;
 pub const ER_STD_REGEX_ERROR: i32 = 3852;
 /// `ER_INVALID_JSON_TYPE`: the argument has the wrong JSON type; pass an object or array.
 pub const ER_INVALID_JSON_TYPE: i32 = 3853;
-/// `ER_CANNOT_CONVERT_STRING`: the string cannot be converted to the target character set; use utf8mb4 or remove the character.
+/// `ER_CANNOT_CONVERT_STRING`: the string cannot be converted to the target character set; use utf8mb4, or remove the offending character.
 pub const ER_CANNOT_CONVERT_STRING: i32 = 3854;
-/// `ER_DEPENDENT_BY_PARTITION_FUNC`: the partitioning depends on this column; change the partitioning first.
+/// `ER_DEPENDENT_BY_PARTITION_FUNC`: the partitioning function depends on this column; change the partitioning first.
 pub const ER_DEPENDENT_BY_PARTITION_FUNC: i32 = 3855;
 /// `ER_WARN_DEPRECATED_FLOAT_AUTO_INCREMENT`: AUTO\_INCREMENT on FLOAT or DOUBLE is deprecated; use BIGINT.
 pub const ER_WARN_DEPRECATED_FLOAT_AUTO_INCREMENT: i32 = 3856;
-/// `ER_RPL_CANT_STOP_REPLICA_WHILE_LOCKED_BACKUP`: the replica cannot stop while the instance is locked for backup; wait or run `UNLOCK INSTANCE`.
+/// `ER_RPL_CANT_STOP_REPLICA_WHILE_LOCKED_BACKUP`: the replica cannot be stopped while the instance is locked for backup; wait for the backup to finish, or run `UNLOCK INSTANCE`.
 pub const ER_RPL_CANT_STOP_REPLICA_WHILE_LOCKED_BACKUP: i32 = 3857;
 /// `ER_WARN_DEPRECATED_FLOAT_DIGITS`: FLOAT(M,D) is deprecated; use DECIMAL(M,D) or plain FLOAT.
 pub const ER_WARN_DEPRECATED_FLOAT_DIGITS: i32 = 3858;
-/// `ER_WARN_DEPRECATED_FLOAT_UNSIGNED`: UNSIGNED is deprecated for decimal and floating-point types; use a CHECK.
+/// `ER_WARN_DEPRECATED_FLOAT_UNSIGNED`: UNSIGNED is deprecated for decimal and floating-point types; use a CHECK constraint instead.
 pub const ER_WARN_DEPRECATED_FLOAT_UNSIGNED: i32 = 3859;
 /// `ER_WARN_DEPRECATED_INTEGER_DISPLAY_WIDTH`: the display width in INT(11) has no effect; use INT.
 pub const ER_WARN_DEPRECATED_INTEGER_DISPLAY_WIDTH: i32 = 3860;
 /// `ER_WARN_DEPRECATED_ZEROFILL`: ZEROFILL is deprecated; format the output with LPAD.
 pub const ER_WARN_DEPRECATED_ZEROFILL: i32 = 3861;
-/// `ER_CLONE_DONOR`: cloning failed at the donor or in the network, and this server's data may be gone; check the error text, then clone again.
+/// `ER_CLONE_DONOR`: cloning failed because of a donor or network error, and this server's data may already have been deleted; see the error message for details, then clone again.
 pub const ER_CLONE_DONOR: i32 = 3862;
 /// `ER_CLONE_PROTOCOL`: the donor sent an unexpected clone response; compare the server versions.
 pub const ER_CLONE_PROTOCOL: i32 = 3863;
-/// `ER_CLONE_DONOR_VERSION`: the donor and recipient have different versions; use the same version.
+/// `ER_CLONE_DONOR_VERSION`: the donor and recipient run different server versions; use the same version on both.
 pub const ER_CLONE_DONOR_VERSION: i32 = 3864;
 /// `ER_CLONE_OS`: the donor and recipient run different operating systems; use a dump instead.
 pub const ER_CLONE_OS: i32 = 3865;
 /// `ER_CLONE_PLATFORM`: the donor and recipient run on different platforms; use a dump instead.
 pub const ER_CLONE_PLATFORM: i32 = 3866;
-/// `ER_CLONE_CHARSET`: this server lacks one of the donor's collations; install it or upgrade.
+/// `ER_CLONE_CHARSET`: this server lacks one of the donor's collations; install the collation or upgrade the server.
 pub const ER_CLONE_CHARSET: i32 = 3867;
-/// `ER_CLONE_CONFIG`: a setting differs between the donor and recipient; make the reported setting match.
+/// `ER_CLONE_CONFIG`: a setting differs between the donor and recipient; give the reported setting the same value on both servers.
 pub const ER_CLONE_CONFIG: i32 = 3868;
 /// `ER_CLONE_SYS_CONFIG`: cloning requires a different system configuration; change the reported setting.
 pub const ER_CLONE_SYS_CONFIG: i32 = 3869;
@@ -3312,45 +3312,45 @@ pub const ER_CLONE_PLUGIN_MATCH: i32 = 3870;
 pub const ER_CLONE_LOOPBACK: i32 = 3871;
 /// `ER_CLONE_ENCRYPTION`: cloning encrypted tables requires TLS; add REQUIRE SSL.
 pub const ER_CLONE_ENCRYPTION: i32 = 3872;
-/// `ER_CLONE_DISK_SPACE`: there is not enough disk space for the clone; free space or use a larger disk.
+/// `ER_CLONE_DISK_SPACE`: there is not enough disk space for the clone; free up space or use a larger disk.
 pub const ER_CLONE_DISK_SPACE: i32 = 3873;
-/// `ER_CLONE_IN_PROGRESS`: a clone is already running; wait until it finishes.
+/// `ER_CLONE_IN_PROGRESS`: a clone operation is already running; wait for it to finish.
 pub const ER_CLONE_IN_PROGRESS: i32 = 3874;
-/// `ER_CLONE_DISALLOWED`: cloning is not allowed now; read the error text.
+/// `ER_CLONE_DISALLOWED`: cloning is not allowed now; see the error message for details.
 pub const ER_CLONE_DISALLOWED: i32 = 3875;
 /// `ER_CANNOT_GRANT_ROLES_TO_ANONYMOUS_USER`: roles cannot be granted to an anonymous user; create a named user.
 pub const ER_CANNOT_GRANT_ROLES_TO_ANONYMOUS_USER: i32 = 3876;
-/// `ER_SECONDARY_ENGINE_PLUGIN`: the secondary engine reported a message; read its text.
+/// `ER_SECONDARY_ENGINE_PLUGIN`: the secondary engine reported a message; see the message text for details.
 pub const ER_SECONDARY_ENGINE_PLUGIN: i32 = 3877;
-/// `ER_SECOND_PASSWORD_CANNOT_BE_EMPTY`: the secondary password cannot be empty; set one or omit RETAIN.
+/// `ER_SECOND_PASSWORD_CANNOT_BE_EMPTY`: the secondary password cannot be empty; set a password or omit RETAIN.
 pub const ER_SECOND_PASSWORD_CANNOT_BE_EMPTY: i32 = 3878;
-/// `ER_DB_ACCESS_DENIED`: a partial revoke denies the user access to the database; grant access.
+/// `ER_DB_ACCESS_DENIED`: a partial revoke denies the user access to the database; grant the user access to it.
 pub const ER_DB_ACCESS_DENIED: i32 = 3879;
-/// `ER_DA_AUTH_ID_WITH_SYSTEM_USER_PRIV_IN_MANDATORY_ROLES`: a mandatory role cannot have SYSTEM\_USER; revoke it or use another role.
+/// `ER_DA_AUTH_ID_WITH_SYSTEM_USER_PRIV_IN_MANDATORY_ROLES`: a mandatory role cannot have the SYSTEM\_USER privilege; revoke the privilege or use another role.
 pub const ER_DA_AUTH_ID_WITH_SYSTEM_USER_PRIV_IN_MANDATORY_ROLES: i32 = 3880;
 /// `ER_DA_RPL_GTID_TABLE_CANNOT_OPEN`: the GTID table is not ready; wait for startup to finish or check the server log.
 pub const ER_DA_RPL_GTID_TABLE_CANNOT_OPEN: i32 = 3881;
 /// `ER_GEOMETRY_IN_UNKNOWN_LENGTH_UNIT`: SRID 0 has no length unit; omit the unit or use SRID 4326.
 pub const ER_GEOMETRY_IN_UNKNOWN_LENGTH_UNIT: i32 = 3882;
-/// `ER_DA_PLUGIN_INSTALL_ERROR`: the plugin could not be installed; read the error text.
+/// `ER_DA_PLUGIN_INSTALL_ERROR`: the plugin could not be installed; see the error message for details.
 pub const ER_DA_PLUGIN_INSTALL_ERROR: i32 = 3883;
-/// `ER_NO_SESSION_TEMP`: the session could not allocate a temporary tablespace; free space in `innodb\_temp\_tablespaces\_dir`.
+/// `ER_NO_SESSION_TEMP`: the session could not allocate a temporary tablespace; free up space in `innodb\_temp\_tablespaces\_dir`.
 pub const ER_NO_SESSION_TEMP: i32 = 3884;
 /// `ER_DA_UNKNOWN_ERROR_NUMBER`: an unknown error number was reported; look it up with `perror`.
 pub const ER_DA_UNKNOWN_ERROR_NUMBER: i32 = 3885;
-/// `ER_COLUMN_CHANGE_SIZE`: the column would make an index exceed 3072 bytes; index a prefix.
+/// `ER_COLUMN_CHANGE_SIZE`: the column change would make an index exceed 3072 bytes; index only a prefix of the column.
 pub const ER_COLUMN_CHANGE_SIZE: i32 = 3886;
-/// `ER_REGEXP_INVALID_CAPTURE_GROUP_NAME`: a capture group has an invalid name; use letters and digits.
+/// `ER_REGEXP_INVALID_CAPTURE_GROUP_NAME`: a capture group has an invalid name; use only letters and digits.
 pub const ER_REGEXP_INVALID_CAPTURE_GROUP_NAME: i32 = 3887;
-/// `ER_DA_SSL_LIBRARY_ERROR`: the server could not set up TLS; check the reported reason, the certificate, the key and their permissions.
+/// `ER_DA_SSL_LIBRARY_ERROR`: the server could not set up TLS; check the reported reason, then the certificate and key files and their permissions.
 pub const ER_DA_SSL_LIBRARY_ERROR: i32 = 3888;
-/// `ER_SECONDARY_ENGINE`: the secondary engine failed; check the reported reason, or bypass it with `use\_secondary\_engine = OFF`.
+/// `ER_SECONDARY_ENGINE`: the secondary engine failed; check the reported reason, or bypass the engine with `use\_secondary\_engine = OFF`.
 pub const ER_SECONDARY_ENGINE: i32 = 3889;
-/// `ER_SECONDARY_ENGINE_DDL`: the table has a secondary engine; alter it with `SECONDARY\_ENGINE = NULL` first.
+/// `ER_SECONDARY_ENGINE_DDL`: the table has a secondary engine; first alter the table to set `SECONDARY\_ENGINE = NULL`.
 pub const ER_SECONDARY_ENGINE_DDL: i32 = 3890;
 /// `ER_INCORRECT_CURRENT_PASSWORD`: the current password is incorrect; fix the REPLACE clause.
 pub const ER_INCORRECT_CURRENT_PASSWORD: i32 = 3891;
-/// `ER_MISSING_CURRENT_PASSWORD`: the current password is required; supply it with REPLACE.
+/// `ER_MISSING_CURRENT_PASSWORD`: the current password is required; supply it in a REPLACE clause.
 pub const ER_MISSING_CURRENT_PASSWORD: i32 = 3892;
 /// `ER_CURRENT_PASSWORD_NOT_REQUIRED`: REPLACE applies only to your own password; omit it for other users.
 pub const ER_CURRENT_PASSWORD_NOT_REQUIRED: i32 = 3893;
@@ -3358,17 +3358,17 @@ pub const ER_CURRENT_PASSWORD_NOT_REQUIRED: i32 = 3893;
 pub const ER_PASSWORD_CANNOT_BE_RETAINED_ON_PLUGIN_CHANGE: i32 = 3894;
 /// `ER_CURRENT_PASSWORD_CANNOT_BE_RETAINED`: the old password cannot be retained when the new one is empty; set a non-empty password.
 pub const ER_CURRENT_PASSWORD_CANNOT_BE_RETAINED: i32 = 3895;
-/// `ER_PARTIAL_REVOKES_EXIST`: partial revokes exist; keep `partial\_revokes` ON, or grant those privileges again first.
+/// `ER_PARTIAL_REVOKES_EXIST`: partial revokes exist; leave `partial\_revokes` ON, or first grant the revoked privileges again.
 pub const ER_PARTIAL_REVOKES_EXIST: i32 = 3896;
 /// `ER_CANNOT_GRANT_SYSTEM_PRIV_TO_MANDATORY_ROLE`: the privilege cannot be granted to a mandatory role; remove the role from `mandatory\_roles`.
 pub const ER_CANNOT_GRANT_SYSTEM_PRIV_TO_MANDATORY_ROLE: i32 = 3897;
 /// `ER_XA_REPLICATION_FILTERS_MYSQL`: a replica with filters may fail on XA transactions; remove the filters.
 pub const ER_XA_REPLICATION_FILTERS_MYSQL: i32 = 3898;
-/// `ER_UNSUPPORTED_SQL_MODE`: a dump or binary log uses an unsupported SQL mode, such as NO\_AUTO\_CREATE\_USER; remove it from the dump.
+/// `ER_UNSUPPORTED_SQL_MODE`: a dump or binary log uses an unsupported SQL mode, such as NO\_AUTO\_CREATE\_USER; remove the mode from the dump.
 pub const ER_UNSUPPORTED_SQL_MODE: i32 = 3899;
 /// `ER_REGEXP_INVALID_FLAG`: a regular expression flag is invalid; use c, i, m, n or u.
 pub const ER_REGEXP_INVALID_FLAG: i32 = 3900;
-/// `ER_PARTIAL_REVOKE_AND_DB_GRANT_BOTH_EXISTS`: a privilege is both granted and revoked on the same database; run `REVOKE` and GRANT again.
+/// `ER_PARTIAL_REVOKE_AND_DB_GRANT_BOTH_EXISTS`: a privilege is both granted and revoked on the same database; run `REVOKE`, then `GRANT` again.
 pub const ER_PARTIAL_REVOKE_AND_DB_GRANT_BOTH_EXISTS: i32 = 3901;
 /// `ER_UNIT_NOT_FOUND`: the length unit is unknown; check `information\_schema.ST\_UNITS\_OF\_MEASURE`.
 pub const ER_UNIT_NOT_FOUND: i32 = 3902;
@@ -3376,43 +3376,43 @@ pub const ER_UNIT_NOT_FOUND: i32 = 3902;
 pub const ER_INVALID_JSON_VALUE_FOR_FUNC_INDEX: i32 = 3903;
 /// `ER_JSON_VALUE_OUT_OF_RANGE_FOR_FUNC_INDEX`: a JSON number is out of range for its index; fix the value.
 pub const ER_JSON_VALUE_OUT_OF_RANGE_FOR_FUNC_INDEX: i32 = 3904;
-/// `ER_EXCEEDED_MV_KEYS_NUM`: an array has too many values for its index; shorten it.
+/// `ER_EXCEEDED_MV_KEYS_NUM`: an array has too many values for its index; shorten the array.
 pub const ER_EXCEEDED_MV_KEYS_NUM: i32 = 3905;
 /// `ER_EXCEEDED_MV_KEYS_SPACE`: an array's values are too long for its index; shorten the array.
 pub const ER_EXCEEDED_MV_KEYS_SPACE: i32 = 3906;
-/// `ER_FUNCTIONAL_INDEX_DATA_IS_TOO_LONG`: the value is too long for its functional index; shorten it, or lengthen the type in the index.
+/// `ER_FUNCTIONAL_INDEX_DATA_IS_TOO_LONG`: the value is too long for its functional index; shorten the value, or use a longer type in the index.
 pub const ER_FUNCTIONAL_INDEX_DATA_IS_TOO_LONG: i32 = 3907;
 /// `ER_WRONG_MVI_VALUE`: a multi-valued index cannot store nested arrays; flatten the array.
 pub const ER_WRONG_MVI_VALUE: i32 = 3908;
 /// `ER_WARN_FUNC_INDEX_NOT_APPLICABLE`: the index is not used because the type or collation differs; use the same CAST in the comparison.
 pub const ER_WARN_FUNC_INDEX_NOT_APPLICABLE: i32 = 3909;
-/// `ER_GRP_RPL_UDF_ERROR`: a Group Replication function failed; read the error text.
+/// `ER_GRP_RPL_UDF_ERROR`: a Group Replication function failed; see the error message for details.
 pub const ER_GRP_RPL_UDF_ERROR: i32 = 3910;
-/// `ER_UPDATE_GTID_PURGED_WITH_GR`: GTID\_PURGED cannot change while Group Replication is running; run `STOP GROUP\_REPLICATION` first.
+/// `ER_UPDATE_GTID_PURGED_WITH_GR`: GTID\_PURGED cannot be changed while Group Replication is running; run `STOP GROUP\_REPLICATION` first.
 pub const ER_UPDATE_GTID_PURGED_WITH_GR: i32 = 3911;
 /// `ER_GROUPING_ON_TIMESTAMP_IN_DST_MYSQL`: grouping by timestamp is nondeterministic across daylight saving changes; set `time\_zone = '+00:00'`.
 pub const ER_GROUPING_ON_TIMESTAMP_IN_DST_MYSQL: i32 = 3912;
 /// `ER_TABLE_NAME_CAUSES_TOO_LONG_PATH`: the table's file path would be too long; shorten the database or table name.
 pub const ER_TABLE_NAME_CAUSES_TOO_LONG_PATH: i32 = 3913;
-/// `ER_AUDIT_LOG_INSUFFICIENT_PRIVILEGE`: the user lacks a role for the audit log; grant the reported role.
+/// `ER_AUDIT_LOG_INSUFFICIENT_PRIVILEGE`: the user lacks a role that the audit log requires; grant the reported role.
 pub const ER_AUDIT_LOG_INSUFFICIENT_PRIVILEGE: i32 = 3914;
 /// `ER_AUDIT_LOG_PASSWORD_HAS_BEEN_COPIED`: the audit log password was copied; no action is needed. No current release sends it.
 pub const ER_AUDIT_LOG_PASSWORD_HAS_BEEN_COPIED: i32 = 3915;
 /// `ER_DA_GRP_RPL_STARTED_AUTO_REJOIN`: the member is trying to rejoin its group; wait, and check its error log if this persists.
 pub const ER_DA_GRP_RPL_STARTED_AUTO_REJOIN: i32 = 3916;
-/// `ER_SYSVAR_CHANGE_DURING_QUERY`: a plugin was loaded or unloaded while system variables were being read; query again.
+/// `ER_SYSVAR_CHANGE_DURING_QUERY`: a plugin was loaded or unloaded while system variables were being read; run the query again.
 pub const ER_SYSVAR_CHANGE_DURING_QUERY: i32 = 3917;
-/// `ER_GLOBSTAT_CHANGE_DURING_QUERY`: a plugin was loaded or unloaded while the status was being read; query again.
+/// `ER_GLOBSTAT_CHANGE_DURING_QUERY`: a plugin was loaded or unloaded while status variables were being read; run the query again.
 pub const ER_GLOBSTAT_CHANGE_DURING_QUERY: i32 = 3918;
 /// `ER_GRP_RPL_MESSAGE_SERVICE_INIT_FAILURE`: the member cannot start its message service; check its error log.
 pub const ER_GRP_RPL_MESSAGE_SERVICE_INIT_FAILURE: i32 = 3919;
 /// `ER_CHANGE_SOURCE_WRONG_COMPRESSION_ALGORITHM_CLIENT`: SOURCE\_COMPRESSION\_ALGORITHMS is invalid; use `zstd`, `zlib` or `uncompressed`.
 pub const ER_CHANGE_SOURCE_WRONG_COMPRESSION_ALGORITHM_CLIENT: i32 = 3920;
-/// `ER_CHANGE_SOURCE_WRONG_COMPRESSION_LEVEL_CLIENT`: the replica's zstd level is out of range; use 1 to 22.
+/// `ER_CHANGE_SOURCE_WRONG_COMPRESSION_LEVEL_CLIENT`: the replica's zstd compression level is out of range; use a value from 1 to 22.
 pub const ER_CHANGE_SOURCE_WRONG_COMPRESSION_LEVEL_CLIENT: i32 = 3921;
 /// `ER_WRONG_COMPRESSION_ALGORITHM_CLIENT`: the connection compression algorithm is invalid; use `zstd`, `zlib` or `uncompressed`.
 pub const ER_WRONG_COMPRESSION_ALGORITHM_CLIENT: i32 = 3922;
-/// `ER_WRONG_COMPRESSION_LEVEL_CLIENT`: the zstd level is out of range; use 1 to 22.
+/// `ER_WRONG_COMPRESSION_LEVEL_CLIENT`: the zstd compression level is out of range; use a value from 1 to 22.
 pub const ER_WRONG_COMPRESSION_LEVEL_CLIENT: i32 = 3923;
 /// `ER_CHANGE_SOURCE_WRONG_COMPRESSION_ALGORITHM_LIST_CLIENT`: a channel allows at most three compression algorithms; shorten the list.
 pub const ER_CHANGE_SOURCE_WRONG_COMPRESSION_ALGORITHM_LIST_CLIENT: i32 = 3924;
@@ -3424,9 +3424,9 @@ pub const ER_CLIENT_PRIVILEGE_CHECKS_USER_DOES_NOT_EXIST: i32 = 3926;
 pub const ER_CLIENT_PRIVILEGE_CHECKS_USER_CORRUPT: i32 = 3927;
 /// `ER_CLIENT_PRIVILEGE_CHECKS_USER_NEEDS_RPL_APPLIER_PRIV`: the PRIVILEGE\_CHECKS\_USER account lacks a privilege; grant REPLICATION\_APPLIER.
 pub const ER_CLIENT_PRIVILEGE_CHECKS_USER_NEEDS_RPL_APPLIER_PRIV: i32 = 3928;
-/// `ER_WARN_DA_PRIVILEGE_NOT_REGISTERED`: the privilege is not registered on this server; install its component or omit it.
+/// `ER_WARN_DA_PRIVILEGE_NOT_REGISTERED`: the privilege is not registered on this server; install the component that provides it, or omit the privilege.
 pub const ER_WARN_DA_PRIVILEGE_NOT_REGISTERED: i32 = 3929;
-/// `ER_CLIENT_KEYRING_UDF_KEY_INVALID`: the keyring key is invalid; check the key.
+/// `ER_CLIENT_KEYRING_UDF_KEY_INVALID`: the keyring key is invalid; check the key that was passed to the function.
 pub const ER_CLIENT_KEYRING_UDF_KEY_INVALID: i32 = 3930;
 /// `ER_CLIENT_KEYRING_UDF_KEY_TYPE_INVALID`: the key type is invalid; use AES, RSA or DSA.
 pub const ER_CLIENT_KEYRING_UDF_KEY_TYPE_INVALID: i32 = 3931;
@@ -3434,9 +3434,9 @@ pub const ER_CLIENT_KEYRING_UDF_KEY_TYPE_INVALID: i32 = 3931;
 pub const ER_CLIENT_KEYRING_UDF_KEY_TOO_LONG: i32 = 3932;
 /// `ER_CLIENT_KEYRING_UDF_KEY_TYPE_TOO_LONG`: the key type is too long; use a valid type.
 pub const ER_CLIENT_KEYRING_UDF_KEY_TYPE_TOO_LONG: i32 = 3933;
-/// `ER_JSON_SCHEMA_VALIDATION_ERROR_WITH_DETAILED_REPORT`: the JSON document violates its schema; fix it at the reported location.
+/// `ER_JSON_SCHEMA_VALIDATION_ERROR_WITH_DETAILED_REPORT`: the JSON document does not conform to its schema; fix the document at the reported location.
 pub const ER_JSON_SCHEMA_VALIDATION_ERROR_WITH_DETAILED_REPORT: i32 = 3934;
-/// `ER_DA_UDF_INVALID_CHARSET_SPECIFIED`: the function got an invalid character set or collation; check `SHOW COLLATION`.
+/// `ER_DA_UDF_INVALID_CHARSET_SPECIFIED`: the function was given an invalid character set or collation; check `SHOW COLLATION`.
 pub const ER_DA_UDF_INVALID_CHARSET_SPECIFIED: i32 = 3935;
 /// `ER_DA_UDF_INVALID_CHARSET`: the character set is unknown; check `SHOW CHARACTER SET`.
 pub const ER_DA_UDF_INVALID_CHARSET: i32 = 3936;
@@ -3448,23 +3448,23 @@ pub const ER_DA_UDF_INVALID_EXTENSION_ARGUMENT_TYPE: i32 = 3938;
 pub const ER_MULTIPLE_CONSTRAINTS_WITH_SAME_NAME: i32 = 3939;
 /// `ER_CONSTRAINT_NOT_FOUND`: the constraint does not exist; skip this step.
 pub const ER_CONSTRAINT_NOT_FOUND: i32 = 3940;
-/// `ER_ALTER_CONSTRAINT_ENFORCEMENT_NOT_SUPPORTED`: only a CHECK can be NOT ENFORCED; drop the key instead.
+/// `ER_ALTER_CONSTRAINT_ENFORCEMENT_NOT_SUPPORTED`: only a CHECK constraint can be NOT ENFORCED; drop the key instead.
 pub const ER_ALTER_CONSTRAINT_ENFORCEMENT_NOT_SUPPORTED: i32 = 3941;
-/// `ER_TABLE_VALUE_CONSTRUCTOR_MUST_HAVE_COLUMNS`: a VALUES row has no columns; add at least one.
+/// `ER_TABLE_VALUE_CONSTRUCTOR_MUST_HAVE_COLUMNS`: a VALUES row has no columns; add at least one column.
 pub const ER_TABLE_VALUE_CONSTRUCTOR_MUST_HAVE_COLUMNS: i32 = 3942;
-/// `ER_TABLE_VALUE_CONSTRUCTOR_CANNOT_HAVE_DEFAULT`: VALUES cannot contain DEFAULT outside INSERT; specify the value.
+/// `ER_TABLE_VALUE_CONSTRUCTOR_CANNOT_HAVE_DEFAULT`: VALUES cannot contain DEFAULT outside an INSERT statement; specify the value explicitly.
 pub const ER_TABLE_VALUE_CONSTRUCTOR_CANNOT_HAVE_DEFAULT: i32 = 3943;
 /// `ER_CLIENT_QUERY_FAILURE_INVALID_NON_ROW_FORMAT`: the session accepts only row-based changes; set `require\_row\_format = OFF` or omit the statement.
 pub const ER_CLIENT_QUERY_FAILURE_INVALID_NON_ROW_FORMAT: i32 = 3944;
 /// `ER_REQUIRE_ROW_FORMAT_INVALID_VALUE`: REQUIRE\_ROW\_FORMAT is invalid; use 0 or 1.
 pub const ER_REQUIRE_ROW_FORMAT_INVALID_VALUE: i32 = 3945;
-/// `ER_FAILED_TO_DETERMINE_IF_ROLE_IS_MANDATORY`: the role could not be checked while privileges are being changed; check the result before retrying.
+/// `ER_FAILED_TO_DETERMINE_IF_ROLE_IS_MANDATORY`: the role could not be checked because privileges are being changed; check the result before retrying.
 pub const ER_FAILED_TO_DETERMINE_IF_ROLE_IS_MANDATORY: i32 = 3946;
-/// `ER_FAILED_TO_FETCH_MANDATORY_ROLE_LIST`: mandatory roles could not be read while privileges are being changed; check the result before retrying.
+/// `ER_FAILED_TO_FETCH_MANDATORY_ROLE_LIST`: the mandatory roles could not be read because privileges are being changed; check the result before retrying.
 pub const ER_FAILED_TO_FETCH_MANDATORY_ROLE_LIST: i32 = 3947;
-/// `ER_CLIENT_LOCAL_FILES_DISABLED`: MySQL has LOAD DATA LOCAL disabled; enable `local\_infile` on both server and client.
+/// `ER_CLIENT_LOCAL_FILES_DISABLED`: LOAD DATA LOCAL is disabled in MySQL; enable `local\_infile` on both the server and the client.
 pub const ER_CLIENT_LOCAL_FILES_DISABLED: i32 = 3948;
-/// `ER_IMP_INCOMPATIBLE_CFG_VERSION`: the `.cfg` file is from a newer release; export from an older one or import without the file.
+/// `ER_IMP_INCOMPATIBLE_CFG_VERSION`: the `.cfg` file is from a newer release; export from an older release, or import without the file.
 pub const ER_IMP_INCOMPATIBLE_CFG_VERSION: i32 = 3949;
 /// `ER_DA_OOM`: the server is out of memory; wait or add memory.
 pub const ER_DA_OOM: i32 = 3950;
@@ -3476,11 +3476,11 @@ pub const ER_DA_UDF_INVALID_RETURN_TYPE_TO_SET_CHARSET: i32 = 3952;
 pub const ER_MULTIPLE_INTO_CLAUSES: i32 = 3953;
 /// `ER_MISPLACED_INTO`: INTO is misplaced; move it to the end of the statement.
 pub const ER_MISPLACED_INTO: i32 = 3954;
-/// `ER_USER_ACCESS_DENIED_FOR_USER_ACCOUNT_BLOCKED_BY_PASSWORD_LOCK`: the account is locked after failed logins; wait for the reported time or unlock it.
+/// `ER_USER_ACCESS_DENIED_FOR_USER_ACCOUNT_BLOCKED_BY_PASSWORD_LOCK`: the account is locked because of repeated failed logins; wait for the reported time, or unlock the account.
 pub const ER_USER_ACCESS_DENIED_FOR_USER_ACCOUNT_BLOCKED_BY_PASSWORD_LOCK: i32 = 3955;
 /// `ER_WARN_DEPRECATED_YEAR_UNSIGNED`: UNSIGNED has no effect on YEAR; remove it.
 pub const ER_WARN_DEPRECATED_YEAR_UNSIGNED: i32 = 3956;
-/// `ER_CLONE_NETWORK_PACKET`: cloning needs a larger `max\_allowed\_packet`; set it to at least 2M on both servers.
+/// `ER_CLONE_NETWORK_PACKET`: cloning requires a larger `max\_allowed\_packet`; set it to at least 2M on both servers.
 pub const ER_CLONE_NETWORK_PACKET: i32 = 3957;
 /// `ER_SDI_OPERATION_FAILED_MISSING_RECORD`: a table's SDI is missing from its tablespace; check the server log.
 pub const ER_SDI_OPERATION_FAILED_MISSING_RECORD: i32 = 3958;
@@ -3490,7 +3490,7 @@ pub const ER_DEPENDENT_BY_CHECK_CONSTRAINT: i32 = 3959;
 pub const ER_GRP_OPERATION_NOT_ALLOWED_GR_MUST_STOP: i32 = 3960;
 /// `ER_WARN_DEPRECATED_JSON_TABLE_ON_ERROR_ON_EMPTY`: ON EMPTY should precede ON ERROR; swap the clauses.
 pub const ER_WARN_DEPRECATED_JSON_TABLE_ON_ERROR_ON_EMPTY: i32 = 3961;
-/// `ER_WARN_DEPRECATED_INNER_INTO`: INTO inside a query is deprecated; move it to the end.
+/// `ER_WARN_DEPRECATED_INNER_INTO`: INTO inside a query is deprecated; move it to the end of the statement.
 pub const ER_WARN_DEPRECATED_INNER_INTO: i32 = 3962;
 /// `ER_WARN_DEPRECATED_VALUES_FUNCTION_ALWAYS_NULL`: VALUES() returns NULL outside an INSERT; use `INSERT ... AS new` and `new.name`.
 pub const ER_WARN_DEPRECATED_VALUES_FUNCTION_ALWAYS_NULL: i32 = 3963;
@@ -3500,13 +3500,13 @@ pub const ER_WARN_DEPRECATED_SQL_CALC_FOUND_ROWS: i32 = 3964;
 pub const ER_WARN_DEPRECATED_FOUND_ROWS: i32 = 3965;
 /// `ER_MISSING_JSON_VALUE`: the JSON path matches nothing; add NULL ON EMPTY or fix the path.
 pub const ER_MISSING_JSON_VALUE: i32 = 3966;
-/// `ER_MULTIPLE_JSON_VALUES`: the JSON path matches multiple values; narrow it to one.
+/// `ER_MULTIPLE_JSON_VALUES`: the JSON path matches multiple values; make the path more specific.
 pub const ER_MULTIPLE_JSON_VALUES: i32 = 3967;
 /// `ER_HOSTNAME_TOO_LONG`: the host name exceeds 255 characters; shorten it.
 pub const ER_HOSTNAME_TOO_LONG: i32 = 3968;
 /// `ER_WARN_CLIENT_DEPRECATED_PARTITION_PREFIX_KEY`: partitioning ignores a column that is indexed by prefix; index the whole column. No current release sends it.
 pub const ER_WARN_CLIENT_DEPRECATED_PARTITION_PREFIX_KEY: i32 = 3969;
-/// `ER_GROUP_REPLICATION_USER_EMPTY_MSG`: the group recovery user is empty; specify USER.
+/// `ER_GROUP_REPLICATION_USER_EMPTY_MSG`: the user name for group recovery is empty; specify USER.
 pub const ER_GROUP_REPLICATION_USER_EMPTY_MSG: i32 = 3970;
 /// `ER_GROUP_REPLICATION_USER_MANDATORY_MSG`: a group recovery password was specified without a user; add USER.
 pub const ER_GROUP_REPLICATION_USER_MANDATORY_MSG: i32 = 3971;
@@ -3518,7 +3518,7 @@ pub const ER_SUBQUERY_TRANSFORM_REJECTED: i32 = 3973;
 pub const ER_DA_GRP_RPL_RECOVERY_ENDPOINT_FORMAT: i32 = 3974;
 /// `ER_DA_GRP_RPL_RECOVERY_ENDPOINT_INVALID`: the server is not listening on the recovery endpoint; check `bind\_address` and `port`.
 pub const ER_DA_GRP_RPL_RECOVERY_ENDPOINT_INVALID: i32 = 3975;
-/// `ER_WRONG_VALUE_FOR_VAR_PLUS_ACTIONABLE_PART`: the value is invalid for the variable; follow the advice in the error text.
+/// `ER_WRONG_VALUE_FOR_VAR_PLUS_ACTIONABLE_PART`: the value is invalid for the variable; follow the advice in the error message.
 pub const ER_WRONG_VALUE_FOR_VAR_PLUS_ACTIONABLE_PART: i32 = 3976;
 /// `ER_STATEMENT_NOT_ALLOWED_AFTER_START_TRANSACTION`: only row events may follow CREATE TABLE ... START TRANSACTION; commit or roll back first.
 pub const ER_STATEMENT_NOT_ALLOWED_AFTER_START_TRANSACTION: i32 = 3977;
@@ -3530,17 +3530,17 @@ pub const ER_NOT_ALLOWED_WITH_START_TRANSACTION: i32 = 3979;
 pub const ER_INVALID_JSON_ATTRIBUTE: i32 = 3980;
 /// `ER_ENGINE_ATTRIBUTE_NOT_SUPPORTED`: the storage engine does not support ENGINE\_ATTRIBUTE; remove it.
 pub const ER_ENGINE_ATTRIBUTE_NOT_SUPPORTED: i32 = 3981;
-/// `ER_INVALID_USER_ATTRIBUTE_JSON`: a user attribute must be a JSON object; use `'{"key": "value"}'`.
+/// `ER_INVALID_USER_ATTRIBUTE_JSON`: a user attribute must be a JSON object; use a form such as `'{"key": "value"}'`.
 pub const ER_INVALID_USER_ATTRIBUTE_JSON: i32 = 3982;
 /// `ER_INNODB_REDO_DISABLED`: the InnoDB redo log is disabled; run `ALTER INSTANCE ENABLE INNODB REDO\_LOG` first.
 pub const ER_INNODB_REDO_DISABLED: i32 = 3983;
 /// `ER_INNODB_REDO_ARCHIVING_ENABLED`: InnoDB is archiving its redo log; run `innodb\_redo\_log\_archive\_stop()` first.
 pub const ER_INNODB_REDO_ARCHIVING_ENABLED: i32 = 3984;
-/// `ER_MDL_OUT_OF_RESOURCES`: the server has no resources for more metadata locks; wait for the load to drop.
+/// `ER_MDL_OUT_OF_RESOURCES`: the server has run out of resources for metadata locks; wait for the load to drop.
 pub const ER_MDL_OUT_OF_RESOURCES: i32 = 3985;
 /// `ER_IMPLICIT_COMPARISON_FOR_JSON`: a JSON value in a Boolean context is compared with 0; use JSON\_VALUE ... RETURNING.
 pub const ER_IMPLICIT_COMPARISON_FOR_JSON: i32 = 3986;
-/// `ER_FUNCTION_DOES_NOT_SUPPORT_CHARACTER_SET`: the function does not support this character set; convert the string.
+/// `ER_FUNCTION_DOES_NOT_SUPPORT_CHARACTER_SET`: the function does not support this character set; convert the string to another character set.
 pub const ER_FUNCTION_DOES_NOT_SUPPORT_CHARACTER_SET: i32 = 3987;
 /// `ER_IMPOSSIBLE_STRING_CONVERSION`: the value cannot be converted to the column's collation; use utf8mb4 for both the value and the column.
 pub const ER_IMPOSSIBLE_STRING_CONVERSION: i32 = 3988;
@@ -3556,7 +3556,7 @@ pub const ER_DISABLE_GTID_MODE_REQUIRES_ASYNC_RECONNECT_OFF: i32 = 3992;
 pub const ER_DISABLE_AUTO_POSITION_REQUIRES_ASYNC_RECONNECT_OFF: i32 = 3993;
 /// `ER_INVALID_PARAMETER_USE`: a `?` parameter is not allowed here; use a literal.
 pub const ER_INVALID_PARAMETER_USE: i32 = 3994;
-/// `ER_CHARACTER_SET_MISMATCH`: a call mixes binary and nonbinary strings; use `CONVERT(x USING utf8mb4)` or remove BINARY.
+/// `ER_CHARACTER_SET_MISMATCH`: a function call mixes binary and nonbinary strings; use `CONVERT(x USING utf8mb4)` or remove BINARY.
 pub const ER_CHARACTER_SET_MISMATCH: i32 = 3995;
 /// `ER_WARN_VAR_VALUE_CHANGE_NOT_SUPPORTED`: the variable cannot be changed on this platform and keeps its default; no action is needed.
 pub const ER_WARN_VAR_VALUE_CHANGE_NOT_SUPPORTED: i32 = 3996;
@@ -3570,27 +3570,27 @@ pub const ER_HYPERGRAPH_NOT_SUPPORTED_YET: i32 = 3999;
 pub const ER_WARN_HYPERGRAPH_EXPERIMENTAL: i32 = 4000;
 /// `ER_DA_NO_ERROR_LOG_PARSER_CONFIGURED`: earlier error logs are not loaded into `performance\_schema.error\_log`; add `log\_sink\_json` or `log\_sink\_internal`.
 pub const ER_DA_NO_ERROR_LOG_PARSER_CONFIGURED: i32 = 4001;
-/// `ER_WITH_COL_WRONG_LIST`: in MariaDB, the WITH column list does not match its SELECT; make the counts match.
+/// `ER_WITH_COL_WRONG_LIST`: in MariaDB, the WITH column list does not match the SELECT list; use the same number of columns in both.
 pub const ER_WITH_COL_WRONG_LIST: i32 = 4002;
-/// `ER_TOO_MANY_DEFINITIONS_IN_WITH_CLAUSE`: in MariaDB, WITH has too many CTEs; split the query.
+/// `ER_TOO_MANY_DEFINITIONS_IN_WITH_CLAUSE`: in MariaDB, the WITH clause has too many CTEs; split the query.
 pub const ER_TOO_MANY_DEFINITIONS_IN_WITH_CLAUSE: i32 = 4003;
-/// `ER_DUP_QUERY_NAME`: in MariaDB, two CTEs have the same name; rename one.
+/// `ER_DUP_QUERY_NAME`: in MariaDB, two CTEs have the same name; rename one of them.
 pub const ER_DUP_QUERY_NAME: i32 = 4004;
 /// `ER_RECURSIVE_WITHOUT_ANCHORS`: in MariaDB, a recursive CTE has no anchor; add a non-recursive SELECT.
 pub const ER_RECURSIVE_WITHOUT_ANCHORS: i32 = 4005;
 /// `ER_UNACCEPTABLE_MUTUAL_RECURSION`: in MariaDB, CTEs have unsupported mutual recursion; rewrite them.
 pub const ER_UNACCEPTABLE_MUTUAL_RECURSION: i32 = 4006;
-/// `ER_REF_TO_RECURSIVE_WITH_TABLE_IN_DERIVED`: in MariaDB, a recursive CTE is used in a materialized subquery; move the reference out.
+/// `ER_REF_TO_RECURSIVE_WITH_TABLE_IN_DERIVED`: in MariaDB, a recursive CTE is used in a materialized subquery; move the reference out of the subquery.
 pub const ER_REF_TO_RECURSIVE_WITH_TABLE_IN_DERIVED: i32 = 4007;
 /// `ER_NOT_STANDARD_COMPLIANT_RECURSIVE`: in MariaDB, a recursive CTE violates the SQL standard; rewrite it or set `standard\_compliant\_cte = OFF`.
 pub const ER_NOT_STANDARD_COMPLIANT_RECURSIVE: i32 = 4008;
-/// `ER_WRONG_WINDOW_SPEC_NAME`: in MariaDB, the window is not defined; define it with WINDOW.
+/// `ER_WRONG_WINDOW_SPEC_NAME`: in MariaDB, the window is not defined; define it in a WINDOW clause.
 pub const ER_WRONG_WINDOW_SPEC_NAME: i32 = 4009;
-/// `ER_DUP_WINDOW_NAME`: in MariaDB, two windows have the same name; rename one.
+/// `ER_DUP_WINDOW_NAME`: in MariaDB, two windows have the same name; rename one of them.
 pub const ER_DUP_WINDOW_NAME: i32 = 4010;
-/// `ER_PARTITION_LIST_IN_REFERENCING_WINDOW_SPEC`: in MariaDB, a window based on another cannot have PARTITION BY; remove the clause.
+/// `ER_PARTITION_LIST_IN_REFERENCING_WINDOW_SPEC`: in MariaDB, a window that is based on another window cannot have PARTITION BY; remove the clause.
 pub const ER_PARTITION_LIST_IN_REFERENCING_WINDOW_SPEC: i32 = 4011;
-/// `ER_ORDER_LIST_IN_REFERENCING_WINDOW_SPEC`: in MariaDB, the base window already has ORDER BY; remove the second one.
+/// `ER_ORDER_LIST_IN_REFERENCING_WINDOW_SPEC`: in MariaDB, the base window already has an ORDER BY clause; remove the second ORDER BY.
 pub const ER_ORDER_LIST_IN_REFERENCING_WINDOW_SPEC: i32 = 4012;
 /// `ER_WINDOW_FRAME_IN_REFERENCED_WINDOW_SPEC`: in MariaDB, the base window has a frame; remove the frame.
 pub const ER_WINDOW_FRAME_IN_REFERENCED_WINDOW_SPEC: i32 = 4013;
@@ -3602,7 +3602,7 @@ pub const ER_WRONG_PLACEMENT_OF_WINDOW_FUNCTION: i32 = 4015;
 pub const ER_WINDOW_FUNCTION_IN_WINDOW_SPEC: i32 = 4016;
 /// `ER_NOT_ALLOWED_WINDOW_FRAME`: in MariaDB, the function does not allow a window frame; remove the frame.
 pub const ER_NOT_ALLOWED_WINDOW_FRAME: i32 = 4017;
-/// `ER_NO_ORDER_LIST_IN_WINDOW_SPEC`: the window needs ORDER BY; add it.
+/// `ER_NO_ORDER_LIST_IN_WINDOW_SPEC`: the window requires an ORDER BY clause; add one.
 pub const ER_NO_ORDER_LIST_IN_WINDOW_SPEC: i32 = 4018;
 /// `ER_RANGE_FRAME_NEEDS_SIMPLE_ORDERBY`: in MariaDB, a RANGE frame requires a single sort key; order by one column.
 pub const ER_RANGE_FRAME_NEEDS_SIMPLE_ORDERBY: i32 = 4019;
@@ -3626,7 +3626,7 @@ pub const ER_ERROR_EVALUATING_EXPRESSION: i32 = 4027;
 pub const ER_CALCULATING_DEFAULT_VALUE: i32 = 4028;
 /// `ER_EXPRESSION_REFERS_TO_UNINIT_FIELD`: in MariaDB, an expression references an uninitialized column; reorder the columns.
 pub const ER_EXPRESSION_REFERS_TO_UNINIT_FIELD: i32 = 4029;
-/// `ER_PARTITION_DEFAULT_ERROR`: in MariaDB, only one partition can be the DEFAULT; remove one.
+/// `ER_PARTITION_DEFAULT_ERROR`: in MariaDB, a table can have only one DEFAULT partition; remove the extra one.
 pub const ER_PARTITION_DEFAULT_ERROR: i32 = 4030;
 /// `ER_CLIENT_INTERACTION_TIMEOUT`: MySQL closed the idle connection and rolled back any open transaction; reconnect and retry the transaction.
 pub const ER_CLIENT_INTERACTION_TIMEOUT: i32 = 4031;
@@ -3634,15 +3634,15 @@ pub const ER_CLIENT_INTERACTION_TIMEOUT: i32 = 4031;
 pub const ER_INVALID_DEFAULT_PARAM: i32 = 4032;
 /// `ER_BINLOG_NON_SUPPORTED_BULK`: in MariaDB, bulk operations require row-based logging; set `binlog\_format = ROW` or send rows one at a time.
 pub const ER_BINLOG_NON_SUPPORTED_BULK: i32 = 4033;
-/// `ER_BINLOG_UNCOMPRESS_ERROR`: in MariaDB, a compressed binary log event is corrupt; fetch it again.
+/// `ER_BINLOG_UNCOMPRESS_ERROR`: in MariaDB, a compressed binary log event is corrupt; fetch the event again.
 pub const ER_BINLOG_UNCOMPRESS_ERROR: i32 = 4034;
-/// `ER_JSON_BAD_CHR`: in MariaDB, the JSON has a malformed character; fix the document.
+/// `ER_JSON_BAD_CHR`: in MariaDB, the JSON document contains a malformed character; fix the document.
 pub const ER_JSON_BAD_CHR: i32 = 4035;
-/// `ER_JSON_NOT_JSON_CHR`: in MariaDB, the JSON has a disallowed character; fix the document.
+/// `ER_JSON_NOT_JSON_CHR`: in MariaDB, the JSON document contains a disallowed character; fix the document.
 pub const ER_JSON_NOT_JSON_CHR: i32 = 4036;
-/// `ER_JSON_EOS`: in MariaDB, the JSON ends unexpectedly; check whether its column truncated it.
+/// `ER_JSON_EOS`: in MariaDB, the JSON document ends unexpectedly; check whether it was truncated to fit its column.
 pub const ER_JSON_EOS: i32 = 4037;
-/// `ER_JSON_SYNTAX`: the JSON has a syntax error; fix it at the reported position.
+/// `ER_JSON_SYNTAX`: the JSON document has a syntax error; fix it at the reported position.
 pub const ER_JSON_SYNTAX: i32 = 4038;
 /// `ER_JSON_ESCAPING`: in MariaDB, the JSON has an invalid escape sequence; check the backslashes.
 pub const ER_JSON_ESCAPING: i32 = 4039;
@@ -3666,13 +3666,13 @@ pub const ER_UNSUPPORTED_COMPRESSED_TABLE: i32 = 4047;
 pub const ER_GEOJSON_INCORRECT: i32 = 4048;
 /// `ER_GEOJSON_TOO_FEW_POINTS`: in MariaDB, a GeoJSON line has too few points; supply at least two.
 pub const ER_GEOJSON_TOO_FEW_POINTS: i32 = 4049;
-/// `ER_GEOJSON_NOT_CLOSED`: in MariaDB, a GeoJSON polygon is not closed; end it at its first point.
+/// `ER_GEOJSON_NOT_CLOSED`: in MariaDB, a GeoJSON polygon is not closed; make its last point the same as its first.
 pub const ER_GEOJSON_NOT_CLOSED: i32 = 4050;
 /// `ER_JSON_PATH_EMPTY`: in MariaDB, the path `$` is not allowed here; specify a part of the document.
 pub const ER_JSON_PATH_EMPTY: i32 = 4051;
-/// `ER_SLAVE_SAME_ID`: in MariaDB, another replica has the same `server\_id`; make each ID unique.
+/// `ER_SLAVE_SAME_ID`: in MariaDB, another replica has the same `server\_id`; give each replica a unique ID.
 pub const ER_SLAVE_SAME_ID: i32 = 4052;
-/// `ER_FLASHBACK_NOT_SUPPORTED`: in MariaDB, flashback does not support this; restore from a backup.
+/// `ER_FLASHBACK_NOT_SUPPORTED`: in MariaDB, flashback does not support this operation; restore from a backup.
 pub const ER_FLASHBACK_NOT_SUPPORTED: i32 = 4053;
 /// `ER_KEYS_OUT_OF_ORDER`: in MariaDB, bulk load rows are not in key order; sort them.
 pub const ER_KEYS_OUT_OF_ORDER: i32 = 4054;
@@ -3682,27 +3682,27 @@ pub const ER_OVERLAPPING_KEYS: i32 = 4055;
 pub const ER_REQUIRE_ROW_BINLOG_FORMAT: i32 = 4056;
 /// `ER_ISOLATION_MODE_NOT_SUPPORTED`: in MariaDB, MyRocks does not support this isolation level; use READ COMMITTED or REPEATABLE READ.
 pub const ER_ISOLATION_MODE_NOT_SUPPORTED: i32 = 4057;
-/// `ER_ON_DUPLICATE_DISABLED`: in MariaDB, MyRocks cannot replace rows while unique checks are off; enable them.
+/// `ER_ON_DUPLICATE_DISABLED`: in MariaDB, MyRocks cannot replace rows while unique checks are off; enable unique checks.
 pub const ER_ON_DUPLICATE_DISABLED: i32 = 4058;
-/// `ER_UPDATES_WITH_CONSISTENT_SNAPSHOT`: in MariaDB, a transaction WITH CONSISTENT SNAPSHOT cannot write here; start it without that clause.
+/// `ER_UPDATES_WITH_CONSISTENT_SNAPSHOT`: in MariaDB, a transaction started WITH CONSISTENT SNAPSHOT cannot write here; start it without that clause.
 pub const ER_UPDATES_WITH_CONSISTENT_SNAPSHOT: i32 = 4059;
-/// `ER_ROLLBACK_ONLY`: in MariaDB, the transaction was rolled back and can only be ended; run `ROLLBACK`, then retry it.
+/// `ER_ROLLBACK_ONLY`: in MariaDB, the transaction was rolled back and can only be ended; run `ROLLBACK`, then retry the transaction.
 pub const ER_ROLLBACK_ONLY: i32 = 4060;
-/// `ER_ROLLBACK_TO_SAVEPOINT`: in MariaDB, MyRocks cannot roll back to a savepoint after changes; roll back the whole transaction.
+/// `ER_ROLLBACK_TO_SAVEPOINT`: in MariaDB, MyRocks cannot roll back to a savepoint once rows have been changed; roll back the whole transaction.
 pub const ER_ROLLBACK_TO_SAVEPOINT: i32 = 4061;
 /// `ER_ISOLATION_LEVEL_WITH_CONSISTENT_SNAPSHOT`: in MariaDB, a consistent snapshot is unsupported at this isolation level; use REPEATABLE READ.
 pub const ER_ISOLATION_LEVEL_WITH_CONSISTENT_SNAPSHOT: i32 = 4062;
-/// `ER_UNSUPPORTED_COLLATION`: in MariaDB, MyRocks cannot index this collation; use a binary collation.
+/// `ER_UNSUPPORTED_COLLATION`: in MariaDB, MyRocks cannot index a column with this collation; use a binary collation.
 pub const ER_UNSUPPORTED_COLLATION: i32 = 4063;
-/// `ER_METADATA_INCONSISTENCY`: in MariaDB, MyRocks has a table that the server does not know; follow the steps in the error text.
+/// `ER_METADATA_INCONSISTENCY`: in MariaDB, MyRocks has a table that is unknown to the server; follow the steps in the error message.
 pub const ER_METADATA_INCONSISTENCY: i32 = 4064;
-/// `ER_CF_DIFFERENT`: in MariaDB, the column family already has different flags; use a new one.
+/// `ER_CF_DIFFERENT`: in MariaDB, the column family already exists with different flags; use a new column family.
 pub const ER_CF_DIFFERENT: i32 = 4065;
 /// `ER_RDB_TTL_DURATION_FORMAT`: in MariaDB, the TTL duration is invalid; use an integer.
 pub const ER_RDB_TTL_DURATION_FORMAT: i32 = 4066;
 /// `ER_RDB_STATUS_GENERAL`: in MariaDB, RocksDB returned an error status; check the server log.
 pub const ER_RDB_STATUS_GENERAL: i32 = 4067;
-/// `ER_RDB_STATUS_MSG`: in MariaDB, RocksDB failed; check the error text and the server log.
+/// `ER_RDB_STATUS_MSG`: in MariaDB, a RocksDB operation failed; see the error message and the server log for details.
 pub const ER_RDB_STATUS_MSG: i32 = 4068;
 /// `ER_RDB_TTL_UNSUPPORTED`: in MariaDB, a TTL requires a primary key; add one.
 pub const ER_RDB_TTL_UNSUPPORTED: i32 = 4069;
@@ -3716,7 +3716,7 @@ pub const ER_KEY_CREATE_DURING_ALTER: i32 = 4072;
 pub const ER_SK_POPULATE_DURING_ALTER: i32 = 4073;
 /// `ER_SUM_FUNC_WITH_WINDOW_FUNC_AS_ARG`: in MariaDB, an aggregate cannot contain a window function; use a subquery.
 pub const ER_SUM_FUNC_WITH_WINDOW_FUNC_AS_ARG: i32 = 4074;
-/// `ER_NET_OK_PACKET_TOO_LARGE`: in MariaDB, the statement ran, but the OK packet is too large; verify any write.
+/// `ER_NET_OK_PACKET_TOO_LARGE`: in MariaDB, the statement ran, but the OK packet is too large; verify any write before retrying.
 pub const ER_NET_OK_PACKET_TOO_LARGE: i32 = 4075;
 /// `ER_GEOJSON_EMPTY_COORDINATES`: in MariaDB, the GeoJSON has no coordinates; add them.
 pub const ER_GEOJSON_EMPTY_COORDINATES: i32 = 4076;
@@ -3726,13 +3726,13 @@ pub const ER_MYROCKS_CANT_NOPAD_COLLATION: i32 = 4077;
 pub const ER_ILLEGAL_PARAMETER_DATA_TYPES2_FOR_OPERATION: i32 = 4078;
 /// `ER_ILLEGAL_PARAMETER_DATA_TYPE_FOR_OPERATION`: in MariaDB, the operation does not support this type; cast the operand.
 pub const ER_ILLEGAL_PARAMETER_DATA_TYPE_FOR_OPERATION: i32 = 4079;
-/// `ER_WRONG_PARAMCOUNT_TO_CURSOR`: in MariaDB, the cursor got the wrong number of parameters; fix the OPEN statement.
+/// `ER_WRONG_PARAMCOUNT_TO_CURSOR`: in MariaDB, the cursor was opened with the wrong number of parameters; fix the OPEN statement.
 pub const ER_WRONG_PARAMCOUNT_TO_CURSOR: i32 = 4080;
-/// `ER_DA_GLOBAL_CONN_LIMIT`: MySQL closed the connection because `global\_connection\_memory\_limit` was exceeded; send less data or raise the limit, and verify any write.
+/// `ER_DA_GLOBAL_CONN_LIMIT`: MySQL closed the connection because `global\_connection\_memory\_limit` was exceeded; send less data or raise the limit, and verify any write before retrying.
 pub const ER_DA_GLOBAL_CONN_LIMIT: i32 = 4081;
-/// `ER_DA_CONN_LIMIT`: MySQL closed the connection because the statement exceeded `connection\_memory\_limit`; simplify it or raise the limit, and verify any write.
+/// `ER_DA_CONN_LIMIT`: MySQL closed the connection because the statement exceeded `connection\_memory\_limit`; simplify the statement or raise the limit, and verify any write before retrying.
 pub const ER_DA_CONN_LIMIT: i32 = 4082;
-/// `ER_END_IDENTIFIER_DOES_NOT_MATCH`: in MariaDB, the name after END does not match the opening name; make them match.
+/// `ER_END_IDENTIFIER_DOES_NOT_MATCH`: in MariaDB, the name after END does not match the opening name; use the same name in both places.
 pub const ER_END_IDENTIFIER_DOES_NOT_MATCH: i32 = 4083;
 /// `ER_SEQUENCE_RUN_OUT`: in MariaDB, the sequence is exhausted; raise its MAXVALUE or enable CYCLE.
 pub const ER_SEQUENCE_RUN_OUT: i32 = 4084;
@@ -3744,7 +3744,7 @@ pub const ER_SEQUENCE_INVALID_TABLE_STRUCTURE: i32 = 4086;
 pub const ER_SEQUENCE_ACCESS_ERROR: i32 = 4087;
 /// `ER_SEQUENCE_BINLOG_FORMAT`: in MariaDB, sequences require row-based logging; set `binlog\_format` to ROW or MIXED.
 pub const ER_SEQUENCE_BINLOG_FORMAT: i32 = 4088;
-/// `ER_NOT_SEQUENCE`: in MariaDB, the object is not a sequence; check the database and name.
+/// `ER_NOT_SEQUENCE`: in MariaDB, the object is not a sequence; check the database and object names.
 pub const ER_NOT_SEQUENCE: i32 = 4089;
 /// `ER_NOT_SEQUENCE2`: in MariaDB, the object is not a sequence; check the name.
 pub const ER_NOT_SEQUENCE2: i32 = 4090;
@@ -3752,11 +3752,11 @@ pub const ER_NOT_SEQUENCE2: i32 = 4090;
 pub const ER_UNKNOWN_SEQUENCES: i32 = 4091;
 /// `ER_UNKNOWN_VIEW`: in MariaDB, the view does not exist; create it or fix the name.
 pub const ER_UNKNOWN_VIEW: i32 = 4092;
-/// `ER_WRONG_INSERT_INTO_SEQUENCE`: an INSERT into a sequence must be one complete row; use ALTER SEQUENCE or SETVAL.
+/// `ER_WRONG_INSERT_INTO_SEQUENCE`: an INSERT into a sequence must supply exactly one complete row; use ALTER SEQUENCE or SETVAL.
 pub const ER_WRONG_INSERT_INTO_SEQUENCE: i32 = 4093;
 /// `ER_OPERATION_NOT_ALLOWED_WHILE_PRIMARY_CHANGE_IS_RUNNING`: no transaction can start while the group is changing its primary; run the whole transaction on the new primary.
 pub const ER_OPERATION_NOT_ALLOWED_WHILE_PRIMARY_CHANGE_IS_RUNNING: i32 = 4094;
-/// `ER_PACKAGE_ROUTINE_IN_SPEC_NOT_DEFINED_IN_BODY`: in MariaDB, the package body lacks a routine from its specification; define the routine.
+/// `ER_PACKAGE_ROUTINE_IN_SPEC_NOT_DEFINED_IN_BODY`: in MariaDB, the package body lacks a routine that is declared in the package specification; define the routine.
 pub const ER_PACKAGE_ROUTINE_IN_SPEC_NOT_DEFINED_IN_BODY: i32 = 4095;
 /// `ER_PACKAGE_ROUTINE_FORWARD_DECLARATION_NOT_DEFINED`: in MariaDB, a package routine is declared but not defined; define it.
 pub const ER_PACKAGE_ROUTINE_FORWARD_DECLARATION_NOT_DEFINED: i32 = 4096;
@@ -3764,7 +3764,7 @@ pub const ER_PACKAGE_ROUTINE_FORWARD_DECLARATION_NOT_DEFINED: i32 = 4096;
 pub const ER_COMPRESSED_COLUMN_USED_AS_KEY: i32 = 4097;
 /// `ER_UNKNOWN_COMPRESSION_METHOD`: in MariaDB, the compression method is unknown; use `zlib`.
 pub const ER_UNKNOWN_COMPRESSION_METHOD: i32 = 4098;
-/// `ER_WRONG_NUMBER_OF_VALUES_IN_TVC`: in MariaDB, the VALUES rows have different lengths; make them match.
+/// `ER_WRONG_NUMBER_OF_VALUES_IN_TVC`: in MariaDB, the VALUES rows have different lengths; give every row the same number of values.
 pub const ER_WRONG_NUMBER_OF_VALUES_IN_TVC: i32 = 4099;
 /// `ER_FIELD_REFERENCE_IN_TVC`: in MariaDB, VALUES cannot reference a column; use literals.
 pub const ER_FIELD_REFERENCE_IN_TVC: i32 = 4100;
@@ -3778,47 +3778,47 @@ pub const ER_ARGUMENT_OUT_OF_RANGE: i32 = 4103;
 pub const ER_WRONG_TYPE_OF_ARGUMENT: i32 = 4104;
 /// `ER_NOT_AGGREGATE_FUNCTION`: in MariaDB, FETCH GROUP NEXT ROW is only allowed in an aggregate function; remove it.
 pub const ER_NOT_AGGREGATE_FUNCTION: i32 = 4105;
-/// `ER_INVALID_AGGREGATE_FUNCTION`: in MariaDB, an aggregate function lacks FETCH GROUP NEXT ROW; add it.
+/// `ER_INVALID_AGGREGATE_FUNCTION`: in MariaDB, an aggregate function lacks FETCH GROUP NEXT ROW; add that statement to the function.
 pub const ER_INVALID_AGGREGATE_FUNCTION: i32 = 4106;
 /// `ER_INVALID_VALUE_TO_LIMIT`: in MariaDB, the LIMIT value is invalid; use an integer.
 pub const ER_INVALID_VALUE_TO_LIMIT: i32 = 4107;
-/// `ER_INVISIBLE_NOT_NULL_WITHOUT_DEFAULT`: in MariaDB, an invisible column needs a default; add one.
+/// `ER_INVISIBLE_NOT_NULL_WITHOUT_DEFAULT`: in MariaDB, an invisible column requires a default value; add one.
 pub const ER_INVISIBLE_NOT_NULL_WITHOUT_DEFAULT: i32 = 4108;
-/// `ER_GIPK_FAILED_AUTOINC_COLUMN_EXISTS`: an AUTO\_INCREMENT column prevents generating a primary key; make that column the primary key.
+/// `ER_GIPK_FAILED_AUTOINC_COLUMN_EXISTS`: an AUTO\_INCREMENT column prevents the server from generating a primary key; make that column the primary key.
 pub const ER_GIPK_FAILED_AUTOINC_COLUMN_EXISTS: i32 = 4109;
 /// `ER_VERS_FIELD_WRONG_TYPE`: in MariaDB, the versioning columns have the wrong type; use the reported type.
 pub const ER_VERS_FIELD_WRONG_TYPE: i32 = 4110;
 /// `ER_VERS_ENGINE_UNSUPPORTED`: in MariaDB, this engine does not support transaction-precise versioning; use timestamp versioning.
 pub const ER_VERS_ENGINE_UNSUPPORTED: i32 = 4111;
-/// `ER_CREATE_SELECT_WITH_GIPK_DISALLOWED_IN_SBR`: CREATE TABLE ... SELECT without a primary key may differ on replicas; set `binlog\_format = ROW`.
+/// `ER_CREATE_SELECT_WITH_GIPK_DISALLOWED_IN_SBR`: CREATE TABLE ... SELECT without a primary key may produce different results on replicas; set `binlog\_format = ROW`.
 pub const ER_CREATE_SELECT_WITH_GIPK_DISALLOWED_IN_SBR: i32 = 4112;
 /// `ER_PARTITION_WRONG_TYPE`: the partitioning type is wrong; use the reported type.
 pub const ER_PARTITION_WRONG_TYPE: i32 = 4113;
 /// `WARN_VERS_PART_FULL`: in MariaDB, the last history partition is full; add partitions.
 pub const WARN_VERS_PART_FULL: i32 = 4114;
-/// `WARN_VERS_PARAMETERS`: in MariaDB, a versioning option may be missing; read the warning text.
+/// `WARN_VERS_PARAMETERS`: in MariaDB, a versioning option may be missing; see the warning message for details.
 pub const WARN_VERS_PARAMETERS: i32 = 4115;
-/// `ER_VERS_DROP_PARTITION_INTERVAL`: in MariaDB, only the oldest history partitions can be dropped; start with those.
+/// `ER_VERS_DROP_PARTITION_INTERVAL`: in MariaDB, only the oldest history partitions can be dropped; drop the oldest partitions first.
 pub const ER_VERS_DROP_PARTITION_INTERVAL: i32 = 4116;
-/// `ER_CLIENT_FILE_PRIVILEGE_FOR_REPLICATION_CHECKS`: the replication user may not read the LOAD DATA file; set `binlog\_format = ROW` on the source.
+/// `ER_CLIENT_FILE_PRIVILEGE_FOR_REPLICATION_CHECKS`: the replication user is not allowed to read the LOAD DATA file; set `binlog\_format = ROW` on the source.
 pub const ER_CLIENT_FILE_PRIVILEGE_FOR_REPLICATION_CHECKS: i32 = 4117;
-/// `WARN_VERS_PART_NON_HISTORICAL`: in MariaDB, a partition to drop contains current rows; check whether you need them.
+/// `WARN_VERS_PART_NON_HISTORICAL`: in MariaDB, a partition being dropped contains current rows; check whether you still need those rows.
 pub const WARN_VERS_PART_NON_HISTORICAL: i32 = 4118;
 /// `ER_VERS_ALTER_NOT_ALLOWED`: in MariaDB, a system-versioned table cannot be altered; set `system\_versioning\_alter\_history = KEEP`.
 pub const ER_VERS_ALTER_NOT_ALLOWED: i32 = 4119;
-/// `ER_VERS_ALTER_ENGINE_PROHIBITED`: in MariaDB, a system-versioned table cannot change its engine this way; drop the versioning first.
+/// `ER_VERS_ALTER_ENGINE_PROHIBITED`: in MariaDB, the engine of a system-versioned table cannot be changed this way; drop system versioning first.
 pub const ER_VERS_ALTER_ENGINE_PROHIBITED: i32 = 4120;
 /// `ER_VERS_RANGE_PROHIBITED`: in MariaDB, FOR SYSTEM\_TIME is not allowed here; remove it.
 pub const ER_VERS_RANGE_PROHIBITED: i32 = 4121;
 /// `ER_CONFLICTING_FOR_SYSTEM_TIME`: in MariaDB, a recursive CTE has conflicting FOR SYSTEM\_TIME clauses; keep only one.
 pub const ER_CONFLICTING_FOR_SYSTEM_TIME: i32 = 4122;
-/// `ER_VERS_TABLE_MUST_HAVE_COLUMNS`: in MariaDB, a system-versioned table needs a versioned column; remove WITHOUT SYSTEM VERSIONING from one.
+/// `ER_VERS_TABLE_MUST_HAVE_COLUMNS`: in MariaDB, a system-versioned table needs at least one versioned column; remove WITHOUT SYSTEM VERSIONING from one of the columns.
 pub const ER_VERS_TABLE_MUST_HAVE_COLUMNS: i32 = 4123;
 /// `ER_VERS_NOT_VERSIONED`: in MariaDB, the table is not system-versioned; add SYSTEM VERSIONING or omit FOR SYSTEM\_TIME.
 pub const ER_VERS_NOT_VERSIONED: i32 = 4124;
 /// `ER_MISSING`: in MariaDB, the definition is incomplete; add the reported part.
 pub const ER_MISSING: i32 = 4125;
-/// `ER_VERS_PERIOD_COLUMNS`: in MariaDB, the PERIOD columns differ from the versioning columns; make them match.
+/// `ER_VERS_PERIOD_COLUMNS`: in MariaDB, the PERIOD columns differ from the versioning columns; use the same columns for both.
 pub const ER_VERS_PERIOD_COLUMNS: i32 = 4126;
 /// `ER_PART_WRONG_VALUE`: in MariaDB, a partitioning value is invalid; fix the reported value.
 pub const ER_PART_WRONG_VALUE: i32 = 4127;
@@ -3826,7 +3826,7 @@ pub const ER_PART_WRONG_VALUE: i32 = 4127;
 pub const ER_VERS_WRONG_PARTS: i32 = 4128;
 /// `ER_VERS_NO_TRX_ID`: in MariaDB, the transaction ID is not in the registry; query by timestamp.
 pub const ER_VERS_NO_TRX_ID: i32 = 4129;
-/// `ER_VERS_ALTER_SYSTEM_FIELD`: in MariaDB, the versioning columns cannot be changed; drop the versioning first.
+/// `ER_VERS_ALTER_SYSTEM_FIELD`: in MariaDB, the versioning columns cannot be changed; drop system versioning first.
 pub const ER_VERS_ALTER_SYSTEM_FIELD: i32 = 4130;
 /// `ER_DROP_VERSIONING_SYSTEM_TIME_PARTITION`: in MariaDB, versioning cannot be dropped from a table partitioned by SYSTEM\_TIME; remove the partitioning first.
 pub const ER_DROP_VERSIONING_SYSTEM_TIME_PARTITION: i32 = 4131;
@@ -3836,11 +3836,11 @@ pub const ER_VERS_DB_NOT_SUPPORTED: i32 = 4132;
 pub const ER_VERS_TRT_IS_DISABLED: i32 = 4133;
 /// `ER_VERS_DUPLICATE_ROW_START_END`: in MariaDB, there is a duplicate ROW START or ROW END column; remove it.
 pub const ER_VERS_DUPLICATE_ROW_START_END: i32 = 4134;
-/// `ER_VERS_ALREADY_VERSIONED`: in MariaDB, the table is already system-versioned; use it as it is.
+/// `ER_VERS_ALREADY_VERSIONED`: in MariaDB, the table is already system-versioned; no action is needed.
 pub const ER_VERS_ALREADY_VERSIONED: i32 = 4135;
-/// `ER_BULK_READER_LIBCURL_ERROR`: the bulk load cannot fetch its file; check the error text, the URL and the network.
+/// `ER_BULK_READER_LIBCURL_ERROR`: the bulk load cannot fetch its file; see the error message for details, and check the URL and the network.
 pub const ER_BULK_READER_LIBCURL_ERROR: i32 = 4136;
-/// `ER_VERS_NOT_SUPPORTED`: in MariaDB, system-versioned tables do not support the reported feature; avoid it.
+/// `ER_VERS_NOT_SUPPORTED`: in MariaDB, system-versioned tables do not support the reported feature; do not use that feature on this table.
 pub const ER_VERS_NOT_SUPPORTED: i32 = 4137;
 /// `ER_VERS_TRX_PART_HISTORIC_ROW_NOT_SUPPORTED`: in MariaDB, transaction-precise versioning does not support this partitioning; use timestamp versioning.
 pub const ER_VERS_TRX_PART_HISTORIC_ROW_NOT_SUPPORTED: i32 = 4138;
@@ -3856,35 +3856,35 @@ pub const ER_VERS_QUERY_IN_PARTITION: i32 = 4142;
 pub const ER_KEY_DOESNT_SUPPORT: i32 = 4143;
 /// `ER_ALTER_OPERATION_TABLE_OPTIONS_NEED_REBUILD`: in MariaDB, changing these options requires a table rebuild; use `ALGORITHM=COPY`.
 pub const ER_ALTER_OPERATION_TABLE_OPTIONS_NEED_REBUILD: i32 = 4144;
-/// `ER_BACKUP_LOCK_IS_ACTIVE`: in MariaDB, the session has an active BACKUP STAGE; end it first.
+/// `ER_BACKUP_LOCK_IS_ACTIVE`: in MariaDB, the session has an active BACKUP STAGE; run `BACKUP STAGE END` first.
 pub const ER_BACKUP_LOCK_IS_ACTIVE: i32 = 4145;
 /// `ER_BACKUP_NOT_RUNNING`: in MariaDB, no backup is running; run `BACKUP STAGE START` first.
 pub const ER_BACKUP_NOT_RUNNING: i32 = 4146;
-/// `ER_BACKUP_WRONG_STAGE`: in MariaDB, the backup has already reached this stage; continue with a later one.
+/// `ER_BACKUP_WRONG_STAGE`: in MariaDB, the backup has already reached this stage; continue with a later stage.
 pub const ER_BACKUP_WRONG_STAGE: i32 = 4147;
 /// `ER_BACKUP_STAGE_FAILED`: in MariaDB, a backup stage failed; end the backup and start again.
 pub const ER_BACKUP_STAGE_FAILED: i32 = 4148;
 /// `ER_BACKUP_UNKNOWN_STAGE`: in MariaDB, the backup stage is unknown; use START, FLUSH, BLOCK\_DDL, BLOCK\_COMMIT or END.
 pub const ER_BACKUP_UNKNOWN_STAGE: i32 = 4149;
-/// `ER_USER_IS_BLOCKED`: in MariaDB, the user is blocked after too many failed logins; run `FLUSH PRIVILEGES`, then find their source.
+/// `ER_USER_IS_BLOCKED`: in MariaDB, the user is blocked after too many failed logins; run `FLUSH PRIVILEGES`, then find out where the failed logins came from.
 pub const ER_USER_IS_BLOCKED: i32 = 4150;
 /// `ER_ACCOUNT_HAS_BEEN_LOCKED`: in MariaDB, the account is locked; run `ALTER USER name ACCOUNT UNLOCK`.
 pub const ER_ACCOUNT_HAS_BEEN_LOCKED: i32 = 4151;
 /// `ER_PERIOD_TEMPORARY_NOT_ALLOWED`: in MariaDB, a temporary table cannot have a PERIOD; use a permanent table.
 pub const ER_PERIOD_TEMPORARY_NOT_ALLOWED: i32 = 4152;
-/// `ER_PERIOD_TYPES_MISMATCH`: in MariaDB, the PERIOD columns have different types; make them match.
+/// `ER_PERIOD_TYPES_MISMATCH`: in MariaDB, the PERIOD columns have different types; use the same type for both columns.
 pub const ER_PERIOD_TYPES_MISMATCH: i32 = 4153;
-/// `ER_MORE_THAN_ONE_PERIOD`: in MariaDB, a table allows only one application-time PERIOD; remove the others.
+/// `ER_MORE_THAN_ONE_PERIOD`: in MariaDB, a table can have only one application-time PERIOD; remove the others.
 pub const ER_MORE_THAN_ONE_PERIOD: i32 = 4154;
 /// `ER_PERIOD_FIELD_WRONG_ATTRIBUTES`: in MariaDB, a PERIOD column has a disallowed attribute; remove the attribute.
 pub const ER_PERIOD_FIELD_WRONG_ATTRIBUTES: i32 = 4155;
 /// `ER_PERIOD_NOT_FOUND`: in MariaDB, the table has no such PERIOD; fix the name.
 pub const ER_PERIOD_NOT_FOUND: i32 = 4156;
-/// `ER_PERIOD_COLUMNS_UPDATED`: in MariaDB, UPDATE FOR PORTION cannot set the PERIOD columns; omit them.
+/// `ER_PERIOD_COLUMNS_UPDATED`: in MariaDB, UPDATE FOR PORTION cannot set the PERIOD columns; remove them from the SET clause.
 pub const ER_PERIOD_COLUMNS_UPDATED: i32 = 4157;
 /// `ER_PERIOD_CONSTRAINT_DROP`: in MariaDB, the constraint belongs to a PERIOD; use DROP PERIOD.
 pub const ER_PERIOD_CONSTRAINT_DROP: i32 = 4158;
-/// `ER_TOO_LONG_KEYPART`: in MariaDB, a column is too long for the index; index a prefix.
+/// `ER_TOO_LONG_KEYPART`: in MariaDB, a column is too long for the index; index only a prefix of the column.
 pub const ER_TOO_LONG_KEYPART: i32 = 4159;
 /// `ER_TOO_LONG_DATABASE_COMMENT`: in MariaDB, the database comment is too long; shorten it.
 pub const ER_TOO_LONG_DATABASE_COMMENT: i32 = 4160;
@@ -3898,9 +3898,9 @@ pub const ER_USER_LOCK_OVERLONG_NAME: i32 = 4163;
 pub const ER_PART_STARTS_BEYOND_INTERVAL: i32 = 4164;
 /// `ER_GALERA_REPLICATION_NOT_SUPPORTED`: in MariaDB, Galera replication is not supported in this configuration; check `wsrep\_provider`.
 pub const ER_GALERA_REPLICATION_NOT_SUPPORTED: i32 = 4165;
-/// `ER_LOAD_INFILE_CAPABILITY_DISABLED`: in MariaDB, LOAD DATA LOCAL is disabled; enable `local\_infile` on both server and client.
+/// `ER_LOAD_INFILE_CAPABILITY_DISABLED`: in MariaDB, LOAD DATA LOCAL is disabled; enable `local\_infile` on both the server and the client.
 pub const ER_LOAD_INFILE_CAPABILITY_DISABLED: i32 = 4166;
-/// `ER_NO_SECURE_TRANSPORTS_CONFIGURED`: secure transport cannot be required without a server certificate; set `ssl\_cert` and `ssl\_key` first.
+/// `ER_NO_SECURE_TRANSPORTS_CONFIGURED`: secure transport cannot be made mandatory without a server certificate; set `ssl\_cert` and `ssl\_key` first.
 pub const ER_NO_SECURE_TRANSPORTS_CONFIGURED: i32 = 4167;
 /// `ER_SLAVE_IGNORED_SHARED_TABLE`: the replica ignored a shared table; no action is needed.
 pub const ER_SLAVE_IGNORED_SHARED_TABLE: i32 = 4168;
@@ -3922,11 +3922,11 @@ pub const ER_BINLOG_UNSAFE_SKIP_LOCKED: i32 = 4175;
 pub const ER_JSON_TABLE_ERROR_ON_FIELD: i32 = 4176;
 /// `ER_JSON_TABLE_ALIAS_REQUIRED`: JSON\_TABLE has no alias; add one, such as `AS t`.
 pub const ER_JSON_TABLE_ALIAS_REQUIRED: i32 = 4177;
-/// `ER_JSON_TABLE_SCALAR_EXPECTED`: a JSON\_TABLE column expects a scalar, not an array or object; declare it as JSON.
+/// `ER_JSON_TABLE_SCALAR_EXPECTED`: a JSON\_TABLE column expects a scalar, not an array or object; declare the column as JSON.
 pub const ER_JSON_TABLE_SCALAR_EXPECTED: i32 = 4178;
-/// `ER_JSON_TABLE_MULTIPLE_MATCHES`: a JSON\_TABLE path matches multiple values; narrow it.
+/// `ER_JSON_TABLE_MULTIPLE_MATCHES`: a JSON\_TABLE path matches multiple values; make the path more specific.
 pub const ER_JSON_TABLE_MULTIPLE_MATCHES: i32 = 4179;
-/// `ER_WITH_TIES_NEEDS_ORDER`: WITH TIES needs ORDER BY; add it.
+/// `ER_WITH_TIES_NEEDS_ORDER`: WITH TIES requires an ORDER BY clause; add one.
 pub const ER_WITH_TIES_NEEDS_ORDER: i32 = 4180;
 /// `ER_REMOVED_ORPHAN_TRIGGER`: an orphaned trigger was dropped; no action is needed.
 pub const ER_REMOVED_ORPHAN_TRIGGER: i32 = 4181;
@@ -3936,7 +3936,7 @@ pub const ER_STORAGE_ENGINE_DISABLED: i32 = 4182;
 pub const WARN_SFORMAT_ERROR: i32 = 4183;
 /// `ER_PARTITION_CONVERT_SUBPARTITIONED`: a partition with subpartitions cannot be converted to a table; use EXCHANGE.
 pub const ER_PARTITION_CONVERT_SUBPARTITIONED: i32 = 4184;
-/// `ER_PROVIDER_NOT_LOADED`: the table's compression library is not loaded; install its provider.
+/// `ER_PROVIDER_NOT_LOADED`: the table's compression library is not loaded; install the corresponding provider plugin.
 pub const ER_PROVIDER_NOT_LOADED: i32 = 4185;
 /// `ER_JSON_HISTOGRAM_PARSE_FAILED`: a column's statistics are corrupt; run `ANALYZE TABLE name PERSISTENT FOR ALL`.
 pub const ER_JSON_HISTOGRAM_PARSE_FAILED: i32 = 4186;
@@ -3946,9 +3946,9 @@ pub const ER_SF_OUT_INOUT_ARG_NOT_ALLOWED: i32 = 4187;
 pub const ER_INCONSISTENT_SLAVE_TEMP_TABLE: i32 = 4188;
 /// `ER_VERS_HIST_PART_FAILED`: a history partition could not be added; check the server log.
 pub const ER_VERS_HIST_PART_FAILED: i32 = 4189;
-/// `WARN_OPTION_CHANGING`: one setting changes another; check that this is intended.
+/// `WARN_OPTION_CHANGING`: changing this setting also changes another one; check that this is intended.
 pub const WARN_OPTION_CHANGING: i32 = 4190;
-/// `ER_CM_OPTION_MISSING_REQUIREMENT`: a CHANGE MASTER option requires another option; add it.
+/// `ER_CM_OPTION_MISSING_REQUIREMENT`: a CHANGE MASTER option requires another option; add the missing option.
 pub const ER_CM_OPTION_MISSING_REQUIREMENT: i32 = 4191;
 /// `ER_SLAVE_STATEMENT_TIMEOUT`: a statement on the replica exceeded `slave\_max\_statement\_time`; raise the limit.
 pub const ER_SLAVE_STATEMENT_TIMEOUT: i32 = 4192;
@@ -3960,9 +3960,9 @@ pub const ER_JSON_SCHEMA_KEYWORD_UNSUPPORTED: i32 = 4194;
 pub const ER_JSON_NO_VARIABLE_SCHEMA: i32 = 4195;
 /// `ER_VARIABLE_IGNORED`: the variable no longer has any effect; remove it from the configuration.
 pub const ER_VARIABLE_IGNORED: i32 = 4200;
-/// `ER_INCORRECT_COLUMN_NAME_COUNT`: the subquery's column list does not match its SELECT; make the counts match.
+/// `ER_INCORRECT_COLUMN_NAME_COUNT`: the subquery's column list does not match its SELECT list; use the same number of columns in both.
 pub const ER_INCORRECT_COLUMN_NAME_COUNT: i32 = 4201;
-/// `WARN_SORTING_ON_TRUNCATED_LENGTH`: long values were sorted by their prefix only; raise `max\_sort\_length` if the rest matters.
+/// `WARN_SORTING_ON_TRUNCATED_LENGTH`: long values were sorted by their prefix only; raise `max\_sort\_length` if the rest of each value matters.
 pub const WARN_SORTING_ON_TRUNCATED_LENGTH: i32 = 4202;
 /// `ER_VECTOR_BINARY_FORMAT_INVALID`: the binary vector is invalid; build it with VEC\_FromText.
 pub const ER_VECTOR_BINARY_FORMAT_INVALID: i32 = 4203;
@@ -3970,21 +3970,21 @@ pub const ER_VECTOR_BINARY_FORMAT_INVALID: i32 = 4203;
 pub const ER_VECTOR_FORMAT_INVALID: i32 = 4204;
 /// `ER_PSEUDO_THREAD_ID_OVERWRITE`: the server manages `pseudo\_thread\_id`; do not set it.
 pub const ER_PSEUDO_THREAD_ID_OVERWRITE: i32 = 4205;
-/// `ER_VEC_DISTANCE_TYPE`: VEC\_DISTANCE has no vector index to determine the metric; add one, or use VEC\_DISTANCE\_COSINE or VEC\_DISTANCE\_EUCLIDEAN.
+/// `ER_VEC_DISTANCE_TYPE`: VEC\_DISTANCE cannot determine the distance metric without a vector index; add an index, or use VEC\_DISTANCE\_COSINE or VEC\_DISTANCE\_EUCLIDEAN.
 pub const ER_VEC_DISTANCE_TYPE: i32 = 4206;
-/// `WARN_INDEX_HINTS_IGNORED`: index hints are ignored with RETURNING; remove one or the other.
+/// `WARN_INDEX_HINTS_IGNORED`: index hints are ignored with RETURNING; remove either the hints or RETURNING.
 pub const WARN_INDEX_HINTS_IGNORED: i32 = 4207;
-/// `ER_TEMPORARY_TABLES_PREVENT_SWITCH_GTID_DOMAIN_ID`: `gtid\_domain\_id` cannot change while the session has temporary tables; drop them first.
+/// `ER_TEMPORARY_TABLES_PREVENT_SWITCH_GTID_DOMAIN_ID`: `gtid\_domain\_id` cannot be changed while the session has temporary tables; drop them first.
 pub const ER_TEMPORARY_TABLES_PREVENT_SWITCH_GTID_DOMAIN_ID: i32 = 4209;
 /// `ER_TOO_MANY_OPEN_CURSORS`: the session has too many open cursors; close unused ones.
 pub const ER_TOO_MANY_OPEN_CURSORS: i32 = 4210;
-/// `CR_EVENT_CREATE_FAILED`: in MariaDB, Connector/C cannot create an event; check the process's limits.
+/// `CR_EVENT_CREATE_FAILED`: in MariaDB, Connector/C cannot create an event; check the process's resource limits.
 pub const CR_EVENT_CREATE_FAILED: i32 = 5000;
 /// `CR_BIND_ADDR_FAILED`: in MariaDB, the client cannot bind to the local address; fix the bind address.
 pub const CR_BIND_ADDR_FAILED: i32 = 5001;
 /// `CR_ASYNC_NOT_SUPPORTED`: in MariaDB, the handle is not set up for asynchronous calls; set MYSQL\_OPT\_NONBLOCK first.
 pub const CR_ASYNC_NOT_SUPPORTED: i32 = 5002;
-/// `CR_FUNCTION_NOT_SUPPORTED`: in MariaDB, the server does not support this function; avoid it or upgrade the server.
+/// `CR_FUNCTION_NOT_SUPPORTED`: in MariaDB, the server does not support this function; avoid the function or upgrade the server.
 pub const CR_FUNCTION_NOT_SUPPORTED: i32 = 5003;
 /// `CR_FILE_NOT_FOUND`: in MariaDB, a client file was not found; fix its path.
 pub const CR_FILE_NOT_FOUND: i32 = 5004;
@@ -3994,43 +3994,43 @@ pub const CR_FILE_READ: i32 = 5005;
 pub const CR_BULK_WITHOUT_PARAMETERS: i32 = 5006;
 /// `CR_INVALID_STMT`: in MariaDB, the statement handle is invalid; create a new one.
 pub const CR_INVALID_STMT: i32 = 5007;
-/// `CR_VERSION_MISMATCH`: in MariaDB, a plugin was built for another Connector/C version; install a matching one.
+/// `CR_VERSION_MISMATCH`: in MariaDB, a plugin was built for another Connector/C version; install a matching version of the plugin.
 pub const CR_VERSION_MISMATCH: i32 = 5008;
-/// `CR_INVALID_PARAMETER`: in MariaDB, Connector/C received an invalid argument; fix the call.
+/// `CR_INVALID_PARAMETER`: in MariaDB, Connector/C received an invalid argument; check the arguments passed to the function.
 pub const CR_INVALID_PARAMETER: i32 = 5009;
-/// `CR_PLUGIN_NOT_ALLOWED`: in MariaDB, the client does not allow this plugin; add it to `restricted\_auth`.
+/// `CR_PLUGIN_NOT_ALLOWED`: in MariaDB, the client does not allow this plugin; add the plugin to `restricted\_auth`.
 pub const CR_PLUGIN_NOT_ALLOWED: i32 = 5010;
 /// `CR_CONNSTR_PARSE_ERROR`: in MariaDB, the connection string cannot be parsed; fix its syntax.
 pub const CR_CONNSTR_PARSE_ERROR: i32 = 5011;
 /// `CR_ERR_LOAD_PLUGIN`: in MariaDB, a plugin cannot be loaded; install it, or set `plugin\_dir`.
 pub const CR_ERR_LOAD_PLUGIN: i32 = 5012;
-/// `CR_ERR_NET_READ`: in MariaDB, the client could not read from the connection, and the statement may have run; reconnect and verify any write.
+/// `CR_ERR_NET_READ`: in MariaDB, the client could not read from the connection, but the statement may have run; reconnect, and verify any write before retrying.
 pub const CR_ERR_NET_READ: i32 = 5013;
-/// `CR_ERR_NET_WRITE`: in MariaDB, the client could not send the whole statement; reconnect and verify any write.
+/// `CR_ERR_NET_WRITE`: in MariaDB, the client could not send the whole statement; reconnect, and verify any write before retrying.
 pub const CR_ERR_NET_WRITE: i32 = 5014;
-/// `CR_ERR_NET_UNCOMPRESS`: in MariaDB, a response could not be decompressed, and the statement may have run; reconnect without compression and verify any write.
+/// `CR_ERR_NET_UNCOMPRESS`: in MariaDB, a response could not be decompressed, but the statement may have run; reconnect without compression, and verify any write before retrying.
 pub const CR_ERR_NET_UNCOMPRESS: i32 = 5015;
-/// `CR_ERR_STMT_PARAM_CALLBACK`: in MariaDB, the parameter callback aborted the statement, and nothing was sent; check the callback.
+/// `CR_ERR_STMT_PARAM_CALLBACK`: in MariaDB, the parameter callback aborted the statement, so nothing was sent; check the callback.
 pub const CR_ERR_STMT_PARAM_CALLBACK: i32 = 5016;
-/// `CR_ERR_BINLOG_UNCOMPRESS`: in MariaDB, a binary log event cannot be decompressed; fetch it again.
+/// `CR_ERR_BINLOG_UNCOMPRESS`: in MariaDB, a binary log event cannot be decompressed; fetch the event again.
 pub const CR_ERR_BINLOG_UNCOMPRESS: i32 = 5017;
-/// `CR_ERR_CHECKSUM_VERIFICATION_ERROR`: in MariaDB, a binary log event failed its checksum; fetch it again.
+/// `CR_ERR_CHECKSUM_VERIFICATION_ERROR`: in MariaDB, a binary log event failed checksum verification; fetch the event again.
 pub const CR_ERR_CHECKSUM_VERIFICATION_ERROR: i32 = 5018;
 /// `CR_ERR_UNSUPPORTED_BINLOG_FORMAT`: in MariaDB, Connector/C does not support this binary log format; upgrade the library.
 pub const CR_ERR_UNSUPPORTED_BINLOG_FORMAT: i32 = 5019;
-/// `CR_UNKNOWN_BINLOG_EVENT`: in MariaDB, Connector/C does not know this binary log event; upgrade the library.
+/// `CR_UNKNOWN_BINLOG_EVENT`: in MariaDB, Connector/C does not recognize this binary log event; upgrade the library.
 pub const CR_UNKNOWN_BINLOG_EVENT: i32 = 5020;
-/// `CR_BINLOG_ERROR`: in MariaDB, the binary log could not be read; check the error text.
+/// `CR_BINLOG_ERROR`: in MariaDB, the binary log could not be read; see the error message for details.
 pub const CR_BINLOG_ERROR: i32 = 5021;
 /// `CR_BINLOG_INVALID_FILE`: the file is not a binary log; check the path.
 pub const CR_BINLOG_INVALID_FILE: i32 = 5022;
-/// `CR_BINLOG_SEMI_SYNC_ERROR`: the semi-synchronous acknowledgment to the server failed; reconnect.
+/// `CR_BINLOG_SEMI_SYNC_ERROR`: the semi-synchronous acknowledgment could not be sent to the server; reconnect.
 pub const CR_BINLOG_SEMI_SYNC_ERROR: i32 = 5023;
 /// `CR_INVALID_CLIENT_FLAG`: a client flag is invalid; fix the flags.
 pub const CR_INVALID_CLIENT_FLAG: i32 = 5024;
 /// `CR_ERR_MISSING_ERROR_INFO`: the server returned an error without details; verify any write before retrying.
 pub const CR_ERR_MISSING_ERROR_INFO: i32 = 5026;
-/// `ER_X_BAD_UPDATE_DATA`: the document update has a missing or invalid path; fix the operation.
+/// `ER_X_BAD_UPDATE_DATA`: the document update has a missing or invalid path; specify a valid document path.
 pub const ER_X_BAD_UPDATE_DATA: i32 = 5050;
 /// `ER_X_BAD_TYPE_OF_UPDATE`: the update type is invalid for a document; use `set`, `unset`, `arrayInsert` or `arrayAppend`.
 pub const ER_X_BAD_TYPE_OF_UPDATE: i32 = 5051;
@@ -4038,7 +4038,7 @@ pub const ER_X_BAD_TYPE_OF_UPDATE: i32 = 5051;
 pub const ER_X_BAD_COLUMN_TO_UPDATE: i32 = 5052;
 /// `ER_X_BAD_MEMBER_TO_UPDATE`: the `\_id` field cannot be updated; remove it from the update.
 pub const ER_X_BAD_MEMBER_TO_UPDATE: i32 = 5053;
-/// `ER_X_BAD_STATEMENT_ID`: the prepared statement no longer exists, as after a reconnect, which also ends the transaction; prepare it again and retry the transaction.
+/// `ER_X_BAD_STATEMENT_ID`: the prepared statement no longer exists, for example after a reconnect, which also ends the transaction; prepare the statement again and retry the transaction.
 pub const ER_X_BAD_STATEMENT_ID: i32 = 5110;
 /// `ER_X_BAD_CURSOR_ID`: the cursor is no longer open; run the query again.
 pub const ER_X_BAD_CURSOR_ID: i32 = 5111;
@@ -4050,9 +4050,9 @@ pub const ER_X_BAD_TABLE: i32 = 5113;
 pub const ER_X_BAD_PROJECTION: i32 = 5114;
 /// `ER_X_DOC_ID_MISSING`: the document has no `\_id` and the server did not generate one; add an `\_id`.
 pub const ER_X_DOC_ID_MISSING: i32 = 5115;
-/// `ER_X_DUPLICATE_ENTRY`: a document with this value already exists, possibly from your earlier attempt; use that document or another value.
+/// `ER_X_DUPLICATE_ENTRY`: a document with this value already exists, possibly from your earlier attempt; use the existing document or choose another value.
 pub const ER_X_DUPLICATE_ENTRY: i32 = 5116;
-/// `ER_X_DOC_REQUIRED_FIELD_MISSING`: the table is not a document collection; use `getTable` or another name.
+/// `ER_X_DOC_REQUIRED_FIELD_MISSING`: the table is not a document collection; use `getTable`, or specify another name.
 pub const ER_X_DOC_REQUIRED_FIELD_MISSING: i32 = 5117;
 /// `ER_X_PROJ_BAD_KEY_NAME`: a projected field has no name; give it an alias.
 pub const ER_X_PROJ_BAD_KEY_NAME: i32 = 5120;
@@ -4066,7 +4066,7 @@ pub const ER_X_CURSOR_REACHED_EOF: i32 = 5123;
 pub const ER_X_PREPARED_STATMENT_CAN_HAVE_ONE_CURSOR: i32 = 5131;
 /// `ER_X_PREPARED_EXECUTE_ARGUMENT_NOT_SUPPORTED`: prepared statements do not support this argument type; send a scalar.
 pub const ER_X_PREPARED_EXECUTE_ARGUMENT_NOT_SUPPORTED: i32 = 5133;
-/// `ER_X_PREPARED_EXECUTE_ARGUMENT_CONSISTENCY`: the arguments do not match the prepared statement; send one for each placeholder.
+/// `ER_X_PREPARED_EXECUTE_ARGUMENT_CONSISTENCY`: the arguments do not match the prepared statement; send one argument for each placeholder.
 pub const ER_X_PREPARED_EXECUTE_ARGUMENT_CONSISTENCY: i32 = 5134;
 /// `ER_X_EXPR_BAD_OPERATOR`: the expression has an unknown operator; fix the operator.
 pub const ER_X_EXPR_BAD_OPERATOR: i32 = 5150;
@@ -4074,13 +4074,13 @@ pub const ER_X_EXPR_BAD_OPERATOR: i32 = 5150;
 pub const ER_X_EXPR_BAD_NUM_ARGS: i32 = 5151;
 /// `ER_X_EXPR_MISSING_ARG`: the expression is missing an argument; add it.
 pub const ER_X_EXPR_MISSING_ARG: i32 = 5152;
-/// `ER_X_EXPR_BAD_TYPE_VALUE`: a value in the expression has the wrong type; convert it.
+/// `ER_X_EXPR_BAD_TYPE_VALUE`: a value in the expression has the wrong type; convert the value to the expected type.
 pub const ER_X_EXPR_BAD_TYPE_VALUE: i32 = 5153;
 /// `ER_X_EXPR_BAD_VALUE`: a value in the expression is invalid; fix the value.
 pub const ER_X_EXPR_BAD_VALUE: i32 = 5154;
 /// `ER_X_INVALID_COLLECTION`: the collection does not exist; create it or fix the name.
 pub const ER_X_INVALID_COLLECTION: i32 = 5156;
-/// `ER_X_INVALID_ADMIN_COMMAND`: the X Plugin does not know this command; fix the name or upgrade the server.
+/// `ER_X_INVALID_ADMIN_COMMAND`: the X Plugin does not recognize this command; fix the command name or upgrade the server.
 pub const ER_X_INVALID_ADMIN_COMMAND: i32 = 5157;
 /// `ER_X_EXPECT_NOT_OPEN`: there is no open expectation block to close; remove the call.
 pub const ER_X_EXPECT_NOT_OPEN: i32 = 5158;
@@ -4092,7 +4092,7 @@ pub const ER_X_EXPECT_BAD_CONDITION: i32 = 5160;
 pub const ER_X_EXPECT_BAD_CONDITION_VALUE: i32 = 5161;
 /// `ER_X_INVALID_NAMESPACE`: the command namespace is unknown; use `sql` or `mysqlx`.
 pub const ER_X_INVALID_NAMESPACE: i32 = 5162;
-/// `ER_X_BAD_NOTICE`: the notice is unknown; check `list\_notices`.
+/// `ER_X_BAD_NOTICE`: the notice name is unknown; run `list\_notices` to see the valid names.
 pub const ER_X_BAD_NOTICE: i32 = 5163;
 /// `ER_X_CANNOT_DISABLE_NOTICE`: this notice cannot be disabled; leave it enabled.
 pub const ER_X_CANNOT_DISABLE_NOTICE: i32 = 5164;
@@ -4100,11 +4100,11 @@ pub const ER_X_CANNOT_DISABLE_NOTICE: i32 = 5164;
 pub const ER_X_BAD_CONFIGURATION: i32 = 5165;
 /// `ER_X_MYSQLX_ACCOUNT_MISSING_PERMISSIONS`: the `mysqlx.session` account lacks privileges; reinstall the X Plugin.
 pub const ER_X_MYSQLX_ACCOUNT_MISSING_PERMISSIONS: i32 = 5167;
-/// `ER_X_EXPECT_FIELD_EXISTS_FAILED`: the server does not know a field that the client needs; upgrade the server.
+/// `ER_X_EXPECT_FIELD_EXISTS_FAILED`: the server does not support a field that the client requires; upgrade the server.
 pub const ER_X_EXPECT_FIELD_EXISTS_FAILED: i32 = 5168;
 /// `ER_X_BAD_LOCKING`: the row lock type is unknown; use a shared or exclusive lock.
 pub const ER_X_BAD_LOCKING: i32 = 5169;
-/// `ER_X_FRAME_COMPRESSION_DISABLED`: a compressed message arrived, but compression was not negotiated; enable it when connecting.
+/// `ER_X_FRAME_COMPRESSION_DISABLED`: a compressed message arrived, but compression was not negotiated; enable compression when connecting.
 pub const ER_X_FRAME_COMPRESSION_DISABLED: i32 = 5170;
 /// `ER_X_DECOMPRESSION_FAILED`: a message cannot be decompressed; connect without compression.
 pub const ER_X_DECOMPRESSION_FAILED: i32 = 5171;
@@ -4120,19 +4120,19 @@ pub const ER_X_CAPABILITY_COMPRESSION_INVALID_CLIENT_STYLE: i32 = 5177;
 pub const ER_X_CAPABILITY_COMPRESSION_INVALID_OPTION: i32 = 5178;
 /// `ER_X_CAPABILITY_COMPRESSION_MISSING_REQUIRED_FIELDS`: the compression request lacks a required field; upgrade the client.
 pub const ER_X_CAPABILITY_COMPRESSION_MISSING_REQUIRED_FIELDS: i32 = 5179;
-/// `ER_X_DOCUMENT_DOESNT_MATCH_EXPECTED_SCHEMA`: the document violates its collection's schema; fix it at the reported location.
+/// `ER_X_DOCUMENT_DOESNT_MATCH_EXPECTED_SCHEMA`: the document does not conform to the collection's schema; fix the document at the reported location.
 pub const ER_X_DOCUMENT_DOESNT_MATCH_EXPECTED_SCHEMA: i32 = 5180;
 /// `ER_X_COLLECTION_OPTION_DOESNT_EXISTS`: the collection option is unknown; remove it.
 pub const ER_X_COLLECTION_OPTION_DOESNT_EXISTS: i32 = 5181;
 /// `ER_X_INVALID_VALIDATION_SCHEMA`: the validation schema is not a valid JSON schema; fix the schema.
 pub const ER_X_INVALID_VALIDATION_SCHEMA: i32 = 5182;
-/// `ER_LANGUAGE_COMPONENT`: a non-SQL stored program failed; read the error text.
+/// `ER_LANGUAGE_COMPONENT`: a non-SQL stored program failed; see the error message for details.
 pub const ER_LANGUAGE_COMPONENT: i32 = 6000;
 /// `ER_LANGUAGE_COMPONENT_NOT_AVAILABLE`: non-SQL stored programs are unavailable; install the language component.
 pub const ER_LANGUAGE_COMPONENT_NOT_AVAILABLE: i32 = 6001;
 /// `ER_LANGUAGE_COMPONENT_UNSUPPORTED_LANGUAGE`: the stored program language is unsupported; use SQL or JAVASCRIPT.
 pub const ER_LANGUAGE_COMPONENT_UNSUPPORTED_LANGUAGE: i32 = 6002;
-/// `ER_LANGUAGE_COMPONENT_CANNOT_UNINSTALL`: the language component cannot be uninstalled while sessions use it; end them first.
+/// `ER_LANGUAGE_COMPONENT_CANNOT_UNINSTALL`: the language component cannot be uninstalled while sessions are using it; end those sessions first.
 pub const ER_LANGUAGE_COMPONENT_CANNOT_UNINSTALL: i32 = 6003;
 /// `ER_SP_NO_ALTER_LANGUAGE`: a routine's language cannot be changed; drop and recreate the routine.
 pub const ER_SP_NO_ALTER_LANGUAGE: i32 = 6004;
@@ -4142,7 +4142,7 @@ pub const ER_EXPLAIN_INTO_ANALYZE_NOT_SUPPORTED: i32 = 6005;
 pub const ER_EXPLAIN_INTO_IMPLICIT_FORMAT_NOT_SUPPORTED: i32 = 6006;
 /// `ER_EXPLAIN_INTO_FORMAT_NOT_SUPPORTED`: EXPLAIN INTO does not support this format; use `FORMAT=JSON`.
 pub const ER_EXPLAIN_INTO_FORMAT_NOT_SUPPORTED: i32 = 6007;
-/// `ER_NULL_CANT_BE_PERSISTED_FOR_READONLY`: NULL cannot be persisted for a read-only variable; set it in `my.cnf`.
+/// `ER_NULL_CANT_BE_PERSISTED_FOR_READONLY`: NULL cannot be persisted for a read-only variable; set the variable in `my.cnf`.
 pub const ER_NULL_CANT_BE_PERSISTED_FOR_READONLY: i32 = 6008;
 /// `ER_EXPLAIN_INTO_FOR_CONNECTION_NOT_SUPPORTED`: EXPLAIN FOR CONNECTION does not support INTO; remove INTO.
 pub const ER_EXPLAIN_INTO_FOR_CONNECTION_NOT_SUPPORTED: i32 = 6009;
@@ -4152,7 +4152,7 @@ pub const ER_INNODB_IMPORT_WRONG_DROPPED_ENUM_LENGTH: i32 = 6010;
 pub const ER_INNODB_IMPORT_WRONG_NUMBER_OF_INDEXES_ZERO: i32 = 6011;
 /// `ER_INNODB_IMPORT_WRONG_NUMBER_OF_INDEXES_TOO_HIGH`: the `.cfg` file has too many indexes; export the table again.
 pub const ER_INNODB_IMPORT_WRONG_NUMBER_OF_INDEXES_TOO_HIGH: i32 = 6012;
-/// `ER_INNODB_IMPORT_DROP_COL_METADATA_MISMATCH`: an instantly dropped column does not match the `.cfg` file; create the table as it is on the source server.
+/// `ER_INNODB_IMPORT_DROP_COL_METADATA_MISMATCH`: an instantly dropped column does not match the `.cfg` file; create the table exactly as it is defined on the source server.
 pub const ER_INNODB_IMPORT_DROP_COL_METADATA_MISMATCH: i32 = 6013;
 /// `ER_INNODB_IMPORT_ENUM_NULL_TERMINATOR_MISSING`: the `.cfg` file has an unterminated ENUM member; export the table again.
 pub const ER_INNODB_IMPORT_ENUM_NULL_TERMINATOR_MISSING: i32 = 6014;
@@ -4160,57 +4160,57 @@ pub const ER_INNODB_IMPORT_ENUM_NULL_TERMINATOR_MISSING: i32 = 6014;
 pub const ER_SIMULATED_INJECTION_ERROR: i32 = 6015;
 /// `ER_WARN_DEPRECATED_DYNAMIC_PRIV_IN_GRANT`: the privilege is deprecated; grant its replacements instead.
 pub const ER_WARN_DEPRECATED_DYNAMIC_PRIV_IN_GRANT: i32 = 6016;
-/// `ER_BULK_MULTI_READER_OPEN_FILE_FAILED`: the bulk load cannot open its temporary file; check permissions and space in `tmpdir`.
+/// `ER_BULK_MULTI_READER_OPEN_FILE_FAILED`: the bulk load cannot open its temporary file; check the permissions and free space in `tmpdir`.
 pub const ER_BULK_MULTI_READER_OPEN_FILE_FAILED: i32 = 6017;
-/// `ER_BULK_MULTI_READER_READ_FILE_FAILED`: the bulk load cannot read its temporary file; check the `tmpdir` disk.
+/// `ER_BULK_MULTI_READER_READ_FILE_FAILED`: the bulk load cannot read its temporary file; check the disk that holds `tmpdir`.
 pub const ER_BULK_MULTI_READER_READ_FILE_FAILED: i32 = 6018;
-/// `ER_BULK_MERGE_INVALID_CHUNK`: the bulk load found an invalid chunk and stored nothing; load again.
+/// `ER_BULK_MERGE_INVALID_CHUNK`: the bulk load found an invalid chunk, and no data was stored; run the load again.
 pub const ER_BULK_MERGE_INVALID_CHUNK: i32 = 6019;
-/// `ER_BULK_MERGE_NOT_ALL_CHUNKS_CONSUMED`: the bulk load did not consume all chunks and stored nothing; load again.
+/// `ER_BULK_MERGE_NOT_ALL_CHUNKS_CONSUMED`: the bulk load did not consume all chunks, and no data was stored; run the load again.
 pub const ER_BULK_MERGE_NOT_ALL_CHUNKS_CONSUMED: i32 = 6020;
 /// `ER_BULK_WRITER_LIBCURL_INIT_FAILED`: the export could not initialize libcurl; check the server's libcurl installation.
 pub const ER_BULK_WRITER_LIBCURL_INIT_FAILED: i32 = 6021;
-/// `ER_BULK_WRITER_LIBCURL_ERROR`: the export cannot upload its file; check the error text and verify what was uploaded.
+/// `ER_BULK_WRITER_LIBCURL_ERROR`: the export cannot upload its file; see the error message for details, and verify what was uploaded.
 pub const ER_BULK_WRITER_LIBCURL_ERROR: i32 = 6022;
-/// `ER_BULK_SORTING_LOADER_WRITE`: the bulk load cannot write its temporary file; free space in `tmpdir`.
+/// `ER_BULK_SORTING_LOADER_WRITE`: the bulk load cannot write its temporary file; free up space in `tmpdir`.
 pub const ER_BULK_SORTING_LOADER_WRITE: i32 = 6023;
-/// `ER_BULK_SORTING_LOADER_WAIT`: the bulk load was interrupted while waiting and stored nothing; load again.
+/// `ER_BULK_SORTING_LOADER_WAIT`: the bulk load was interrupted while waiting, and no data was stored; run the load again.
 pub const ER_BULK_SORTING_LOADER_WAIT: i32 = 6024;
 /// `ER_BULK_READER_OPEN_FILE_FAILED`: the bulk load file cannot be opened; check its path and permissions.
 pub const ER_BULK_READER_OPEN_FILE_FAILED: i32 = 6025;
-/// `ER_BULK_LOAD_TABLE_HAS_INSTANT_COLS`: the table has instantly added columns; if you can afford to lose its rows, truncate it before the bulk load.
+/// `ER_BULK_LOAD_TABLE_HAS_INSTANT_COLS`: the table has columns that were added with the INSTANT algorithm; if you can afford to lose its rows, truncate it before the bulk load.
 pub const ER_BULK_LOAD_TABLE_HAS_INSTANT_COLS: i32 = 6026;
 /// `ER_BULK_LOAD_RESOURCE`: the bulk load exceeded its memory limit; raise `bulk\_loader.data\_memory\_size` or lower CONCURRENCY.
 pub const ER_BULK_LOAD_RESOURCE: i32 = 6027;
 /// `ER_BULK_LOAD_SECONDARY_ENGINE`: the table has a secondary engine; load it without `ALGORITHM=BULK`.
 pub const ER_BULK_LOAD_SECONDARY_ENGINE: i32 = 6028;
-/// `ER_BULK_READER_ERROR`: the bulk load could not read its files and stored nothing; check the error text.
+/// `ER_BULK_READER_ERROR`: the bulk load could not read its files, and no data was stored; see the error message for details.
 pub const ER_BULK_READER_ERROR: i32 = 6029;
 /// `ER_BULK_READER_FILE_DOESNT_EXIST`: the bulk load file does not exist; fix the path.
 pub const ER_BULK_READER_FILE_DOESNT_EXIST: i32 = 6030;
-/// `ER_BULK_READER_COULDNT_RESOLVE_HOST`: the bulk load cannot resolve the file's host; check the URL and the server's DNS.
+/// `ER_BULK_READER_COULDNT_RESOLVE_HOST`: the bulk load cannot resolve the file's host; check the URL and the server's DNS settings.
 pub const ER_BULK_READER_COULDNT_RESOLVE_HOST: i32 = 6031;
-/// `ER_START_REPLICA_CHANNEL_INVALID_CONFIGURATION`: the channel cannot start with its configuration; change the reported setting.
+/// `ER_START_REPLICA_CHANNEL_INVALID_CONFIGURATION`: the channel cannot start with its current configuration; change the reported setting.
 pub const ER_START_REPLICA_CHANNEL_INVALID_CONFIGURATION: i32 = 6032;
 /// `ER_CANNOT_EXECUTE_IN_PRIMARY`: the primary engine cannot run this statement; use the secondary engine.
 pub const ER_CANNOT_EXECUTE_IN_PRIMARY: i32 = 6033;
-/// `ER_TOO_MANY_GROUP_BY_MODIFIER_BRANCHES`: ROLLUP or CUBE has too many columns; group by fewer.
+/// `ER_TOO_MANY_GROUP_BY_MODIFIER_BRANCHES`: ROLLUP or CUBE has too many columns; group by fewer columns.
 pub const ER_TOO_MANY_GROUP_BY_MODIFIER_BRANCHES: i32 = 6034;
-/// `ER_WARN_DEPRECATED_ENGINE_SYNTAX_NO_REPLACEMENT`: the syntax is deprecated for this engine without a replacement; stop using it.
+/// `ER_WARN_DEPRECATED_ENGINE_SYNTAX_NO_REPLACEMENT`: the syntax is deprecated for this engine and has no replacement; stop using it.
 pub const ER_WARN_DEPRECATED_ENGINE_SYNTAX_NO_REPLACEMENT: i32 = 6035;
-/// `ER_QUALIFY_WITHOUT_WINDOW_FUNCTION`: QUALIFY needs a window function; use WHERE or HAVING.
+/// `ER_QUALIFY_WITHOUT_WINDOW_FUNCTION`: QUALIFY requires a window function; use WHERE or HAVING instead.
 pub const ER_QUALIFY_WITHOUT_WINDOW_FUNCTION: i32 = 6036;
 /// `ER_SUPPORTED_ONLY_WITH_HYPERGRAPH`: the query requires the experimental hypergraph optimizer; rewrite the query.
 pub const ER_SUPPORTED_ONLY_WITH_HYPERGRAPH: i32 = 6037;
 /// `ER_SPECIFIC_ACCESS_DENIED`: the user lacks the reported privilege; grant it.
 pub const ER_SPECIFIC_ACCESS_DENIED: i32 = 6038;
-/// `ER_CANT_SET_GTID_NEXT_TO_AUTOMATIC_TAGGED_WHEN_GTID_MODE_IS_OFF`: a GTID tag requires GTIDs; set `gtid\_mode = ON` or omit the tag.
+/// `ER_CANT_SET_GTID_NEXT_TO_AUTOMATIC_TAGGED_WHEN_GTID_MODE_IS_OFF`: a GTID tag requires GTIDs to be enabled; set `gtid\_mode = ON` or omit the tag.
 pub const ER_CANT_SET_GTID_NEXT_TO_AUTOMATIC_TAGGED_WHEN_GTID_MODE_IS_OFF: i32 = 6039;
-/// `ER_GTID_NEXT_TAG_GTID_MODE_OFF`: a tagged GTID requires GTIDs; set `gtid\_mode = ON` or omit the tag.
+/// `ER_GTID_NEXT_TAG_GTID_MODE_OFF`: a tagged GTID requires GTIDs to be enabled; set `gtid\_mode = ON` or omit the tag.
 pub const ER_GTID_NEXT_TAG_GTID_MODE_OFF: i32 = 6040;
-/// `ER_LH_COL_NOT_NULLABLE`: the file has NULL for a NOT NULL column; fix the file.
+/// `ER_LH_COL_NOT_NULLABLE`: the file contains NULL for a NOT NULL column; fix the file.
 pub const ER_LH_COL_NOT_NULLABLE: i32 = 6041;
-/// `ER_LH_WARN_COL_MISSING_NOT_NULLABLE`: a NOT NULL column is missing from the file; add the column or a DEFAULT.
+/// `ER_LH_WARN_COL_MISSING_NOT_NULLABLE`: a NOT NULL column is missing from the file; add the column to the file, or give it a DEFAULT.
 pub const ER_LH_WARN_COL_MISSING_NOT_NULLABLE: i32 = 6042;
 /// `ER_LH_COL_IS_EMPTY`: a column in the file is empty; supply a value.
 pub const ER_LH_COL_IS_EMPTY: i32 = 6043;
@@ -4220,7 +4220,7 @@ pub const ER_LH_COL_IS_EMPTY_WARN: i32 = 6044;
 pub const ER_LH_BAD_VALUE: i32 = 6045;
 /// `ER_LH_DECIMAL_UNKNOWN_ERR`: a decimal in the file cannot be parsed; fix its format.
 pub const ER_LH_DECIMAL_UNKNOWN_ERR: i32 = 6046;
-/// `ER_LH_DECIMAL_OOM_ERR`: memory ran out while reading decimals; load fewer files at a time.
+/// `ER_LH_DECIMAL_OOM_ERR`: the server ran out of memory while reading decimals; load fewer files at a time.
 pub const ER_LH_DECIMAL_OOM_ERR: i32 = 6047;
 /// `ER_LH_WARN_DECIMAL_ROUNDING`: decimals in the file were rounded; increase the column's scale if this matters.
 pub const ER_LH_WARN_DECIMAL_ROUNDING: i32 = 6048;
@@ -4250,7 +4250,7 @@ pub const ER_LH_RESOURCE_PRINCIPAL_ERR: i32 = 6059;
 pub const ER_LH_AWS_AUTH_ERR: i32 = 6060;
 /// `ER_LH_CSV_PARSING_ERR`: the CSV file cannot be parsed; fix the reported line or the separators.
 pub const ER_LH_CSV_PARSING_ERR: i32 = 6061;
-/// `ER_LH_COLUMN_MISMATCH_ERR`: the file and the table have different column counts; make them match.
+/// `ER_LH_COLUMN_MISMATCH_ERR`: the file and the table have different column counts; make sure that both have the same number of columns.
 pub const ER_LH_COLUMN_MISMATCH_ERR: i32 = 6062;
 /// `ER_LH_COLUMN_MAX_ERR`: the file has too many columns; split the table.
 pub const ER_LH_COLUMN_MAX_ERR: i32 = 6063;
@@ -4274,15 +4274,15 @@ pub const ER_LH_AVRO_SCHEMA_DEPTH_EXCEEDS_MAX: i32 = 6071;
 pub const ER_LH_AVRO_HEADER_MISMATCH: i32 = 6072;
 /// `ER_LH_AVRO_ENUM_CANNOT_CONVERT_CHARSET`: an Avro symbol cannot be converted to the column's character set; use utf8mb4.
 pub const ER_LH_AVRO_ENUM_CANNOT_CONVERT_CHARSET: i32 = 6073;
-/// `ER_LH_AVRO_ENUM_MISMATCH`: the ENUM members differ from those in the Avro file; use the same members in the same order.
+/// `ER_LH_AVRO_ENUM_MISMATCH`: the column's ENUM members differ from those in the Avro file; use the same members in the same order.
 pub const ER_LH_AVRO_ENUM_MISMATCH: i32 = 6074;
 /// `ER_LH_AVRO_TYPE_CANNOT_CONVERT`: an Avro value cannot be converted to its column's type; change the type.
 pub const ER_LH_AVRO_TYPE_CANNOT_CONVERT: i32 = 6075;
-/// `ER_LH_AVRO_FILE_ENDS_UNEXPECTEDLY`: the Avro file ends unexpectedly; copy it again.
+/// `ER_LH_AVRO_FILE_ENDS_UNEXPECTEDLY`: the Avro file ends unexpectedly; copy the file again.
 pub const ER_LH_AVRO_FILE_ENDS_UNEXPECTEDLY: i32 = 6076;
 /// `ER_LH_AVRO_FILE_DATA_CORRUPT`: the Avro file is corrupt; copy it again.
 pub const ER_LH_AVRO_FILE_DATA_CORRUPT: i32 = 6077;
-/// `ER_LH_AVRO_INVALID_UNION`: the Avro file has a union other than one type and null; remove the union.
+/// `ER_LH_AVRO_INVALID_UNION`: the Avro file has a union that does not consist of a single type and null; remove the union.
 pub const ER_LH_AVRO_INVALID_UNION: i32 = 6078;
 /// `ER_LH_AVRO_INVALID_BLOCK_SIZE`: an Avro block has an invalid size; regenerate the file.
 pub const ER_LH_AVRO_INVALID_BLOCK_SIZE: i32 = 6079;
@@ -4292,9 +4292,9 @@ pub const ER_LH_AVRO_INVALID_BLOCK_RECORD_COUNT: i32 = 6080;
 pub const ER_LH_FORMAT_HEADER_NO_MAGIC_BYTES: i32 = 6081;
 /// `ER_LH_AVRO_HEADER_METADATA_ERR`: the Avro header is corrupt; regenerate the file.
 pub const ER_LH_AVRO_HEADER_METADATA_ERR: i32 = 6082;
-/// `ER_LH_AVRO_HEADER_NO_SCHEMA`: the Avro file has no schema; regenerate it with one.
+/// `ER_LH_AVRO_HEADER_NO_SCHEMA`: the Avro file has no schema; regenerate the file with a schema.
 pub const ER_LH_AVRO_HEADER_NO_SCHEMA: i32 = 6083;
-/// `ER_LH_AVRO_NO_CODEC_IN_HEADER`: the Avro header has no codec; regenerate the file with one.
+/// `ER_LH_AVRO_NO_CODEC_IN_HEADER`: the Avro header does not specify a codec; regenerate the file with a codec.
 pub const ER_LH_AVRO_NO_CODEC_IN_HEADER: i32 = 6084;
 /// `ER_LH_AVRO_INVALID_NAME_IN_SCHEMA`: a name in the Avro schema is invalid; use letters, digits and underscores.
 pub const ER_LH_AVRO_INVALID_NAME_IN_SCHEMA: i32 = 6085;
@@ -4310,11 +4310,11 @@ pub const ER_LH_PARQUET_ROW_GROUP_SIZE_EXCEEDS_MAX: i32 = 6089;
 pub const ER_LH_PARQUET_CANNOT_LOCATE_OFFSET: i32 = 6090;
 /// `ER_LH_PARQUET_TYPE_CANNOT_CONVERT`: a Parquet column has no equivalent MySQL type; omit the column.
 pub const ER_LH_PARQUET_TYPE_CANNOT_CONVERT: i32 = 6091;
-/// `ER_LH_PARQUET_CANNOT_LOCATE_SCHEMA`: the Parquet file has no schema; regenerate it with one.
+/// `ER_LH_PARQUET_CANNOT_LOCATE_SCHEMA`: the Parquet file has no schema; regenerate the file with a schema.
 pub const ER_LH_PARQUET_CANNOT_LOCATE_SCHEMA: i32 = 6092;
 /// `ER_LH_INFER_SCHEMA_MISMATCH`: the files have different schemas; use one table per schema.
 pub const ER_LH_INFER_SCHEMA_MISMATCH: i32 = 6093;
-/// `ER_LH_OOM`: the engine ran out of memory for the load; load fewer tables or add memory.
+/// `ER_LH_OOM`: the engine ran out of memory during the load; load fewer tables or add memory.
 pub const ER_LH_OOM: i32 = 6094;
 /// `ER_LH_WARN_INFER_SKIPPED_LINES`: lines with a different column count were skipped; check whether you need them.
 pub const ER_LH_WARN_INFER_SKIPPED_LINES: i32 = 6095;
@@ -4334,37 +4334,37 @@ pub const ER_LH_PARQUET_CANNOT_READ_HEADER: i32 = 6101;
 pub const ER_LH_INFER_WARN_GOT_EXCEPTION: i32 = 6102;
 /// `ER_LH_AVRO_CANNOT_PARSE_HEADER`: the Avro header cannot be parsed; copy the file again.
 pub const ER_LH_AVRO_CANNOT_PARSE_HEADER: i32 = 6103;
-/// `ER_LH_PARQUET_CANT_OPEN_FILE`: the Parquet file cannot be opened; read the error text.
+/// `ER_LH_PARQUET_CANT_OPEN_FILE`: the Parquet file cannot be opened; see the error message for details.
 pub const ER_LH_PARQUET_CANT_OPEN_FILE: i32 = 6104;
-/// `ER_LH_TOO_LARGE_VALUE_ERR`: a value in the file is too large; read the error text.
+/// `ER_LH_TOO_LARGE_VALUE_ERR`: a value in the file is too large; see the error message for details.
 pub const ER_LH_TOO_LARGE_VALUE_ERR: i32 = 6105;
-/// `ER_LH_TOO_LARGE_ROW_ERR`: a row in the file is too large; read the error text.
+/// `ER_LH_TOO_LARGE_ROW_ERR`: a row in the file is too large; see the error message for details.
 pub const ER_LH_TOO_LARGE_ROW_ERR: i32 = 6106;
-/// `ER_TABLESAMPLE_PERCENTAGE`: the TABLESAMPLE percentage is out of range; use 0 to 100.
+/// `ER_TABLESAMPLE_PERCENTAGE`: the TABLESAMPLE percentage is out of range; use a value from 0 to 100.
 pub const ER_TABLESAMPLE_PERCENTAGE: i32 = 6107;
 /// `ER_TABLESAMPLE_ONLY_ON_BASE_TABLES`: TABLESAMPLE applies only to base tables; do not use it on views.
 pub const ER_TABLESAMPLE_ONLY_ON_BASE_TABLES: i32 = 6108;
-/// `ER_PARAMETER_INDEX_OUT_OF_RANGE`: the parameter index is out of range; fix the call. No current release sends it.
+/// `ER_PARAMETER_INDEX_OUT_OF_RANGE`: the parameter index is out of range; check the index against the number of parameters. No current release sends it.
 pub const ER_PARAMETER_INDEX_OUT_OF_RANGE: i32 = 6109;
-/// `ER_RESULT_SIZE_LIMIT_EXCEEDED`: the result exceeds the size limit; add LIMIT.
+/// `ER_RESULT_SIZE_LIMIT_EXCEEDED`: the result exceeds the size limit; add a LIMIT clause.
 pub const ER_RESULT_SIZE_LIMIT_EXCEEDED: i32 = 6110;
-/// `ER_LANGUAGE_COMPONENT_INTERNAL`: the language component had an internal error; check the error log and verify any write.
+/// `ER_LANGUAGE_COMPONENT_INTERNAL`: the language component encountered an internal error; check the error log, and verify any write before retrying.
 pub const ER_LANGUAGE_COMPONENT_INTERNAL: i32 = 6111;
 /// `ER_LANGUAGE_COMPONENT_CONCURRENCY_LIMIT`: too many stored programs are running; check the result before retrying.
 pub const ER_LANGUAGE_COMPONENT_CONCURRENCY_LIMIT: i32 = 6112;
-/// `ER_LANGUAGE_COMPONENT_RUNTIME`: a non-SQL stored program had a runtime error; read the error text.
+/// `ER_LANGUAGE_COMPONENT_RUNTIME`: a non-SQL stored program encountered a runtime error; see the error message for details.
 pub const ER_LANGUAGE_COMPONENT_RUNTIME: i32 = 6113;
 /// `ER_LANGUAGE_COMPONENT_TIMEZONE`: a stored program uses an unknown time zone; use an offset such as '+00:00'.
 pub const ER_LANGUAGE_COMPONENT_TIMEZONE: i32 = 6114;
 /// `ER_LANGUAGE_COMPONENT_KEYWORD`: an identifier in the stored program is a reserved word; rename it.
 pub const ER_LANGUAGE_COMPONENT_KEYWORD: i32 = 6115;
-/// `ER_LANGUAGE_COMPONENT_SET_SYSTEM_VARIABLE`: the variable cannot be changed while the language component is active; set it beforehand.
+/// `ER_LANGUAGE_COMPONENT_SET_SYSTEM_VARIABLE`: the variable cannot be changed while the language component is active; set the variable before the component is used.
 pub const ER_LANGUAGE_COMPONENT_SET_SYSTEM_VARIABLE: i32 = 6116;
-/// `ER_LANGUAGE_COMPONENT_UNSUPPORTED_TYPE`: a stored program argument has an unsupported type; convert the argument.
+/// `ER_LANGUAGE_COMPONENT_UNSUPPORTED_TYPE`: a stored program argument has an unsupported type; convert the argument to a supported type.
 pub const ER_LANGUAGE_COMPONENT_UNSUPPORTED_TYPE: i32 = 6117;
 /// `ER_LANGUAGE_COMPONENT_CONVERSION`: a value cannot be converted for the stored program; check its type.
 pub const ER_LANGUAGE_COMPONENT_CONVERSION: i32 = 6118;
-/// `ER_WARN_SP_STATEMENT_PARTIALLY_EXECUTED`: a stored program ended before its last row; check for missing rows.
+/// `ER_WARN_SP_STATEMENT_PARTIALLY_EXECUTED`: a stored program ended before reading its last row; check for missing rows.
 pub const ER_WARN_SP_STATEMENT_PARTIALLY_EXECUTED: i32 = 6119;
 /// `ER_STMT_EXECUTION_NOT_ALLOWED_WITHIN_SP_OR_TRG_OR_UDF`: a function or trigger cannot execute SQL this way; use a procedure.
 pub const ER_STMT_EXECUTION_NOT_ALLOWED_WITHIN_SP_OR_TRG_OR_UDF: i32 = 6120;
@@ -4374,15 +4374,15 @@ pub const ER_LH_JSON_PARSING: i32 = 6121;
 pub const ER_ENGINE_CANNOT_BE_DEFAULT: i32 = 6122;
 /// `ER_PARTITION_PREFIX_KEY_NOT_SUPPORTED`: a column prefix cannot be used for partitioning; use the whole column.
 pub const ER_PARTITION_PREFIX_KEY_NOT_SUPPORTED: i32 = 6123;
-/// `ER_WARN_DEPRECATED_NON_STANDARD_KEY`: foreign keys that reference non-unique columns are deprecated; add a unique key to the parent.
+/// `ER_WARN_DEPRECATED_NON_STANDARD_KEY`: foreign keys that reference non-unique columns are deprecated; add a unique key to the parent table.
 pub const ER_WARN_DEPRECATED_NON_STANDARD_KEY: i32 = 6124;
 /// `ER_FK_NO_UNIQUE_INDEX_PARENT`: the referenced columns are not unique; add a UNIQUE key or set `restrict\_fk\_on\_non\_standard\_key = OFF`.
 pub const ER_FK_NO_UNIQUE_INDEX_PARENT: i32 = 6125;
-/// `ER_ACCESS_DENIED_NO_PROXY_GRANT`: the user may not proxy for the other user; grant PROXY.
+/// `ER_ACCESS_DENIED_NO_PROXY_GRANT`: the user is not allowed to act as a proxy for the other user; grant the PROXY privilege.
 pub const ER_ACCESS_DENIED_NO_PROXY_GRANT: i32 = 6126;
 /// `ER_ACCESS_DENIED_NO_PROXY`: the proxied user does not exist; create the account.
 pub const ER_ACCESS_DENIED_NO_PROXY: i32 = 6127;
-/// `ER_LH_USER_DATA_ACCESS_FAILED`: the files are inaccessible; check the URL, its permissions and its expiry.
+/// `ER_LH_USER_DATA_ACCESS_FAILED`: the files are inaccessible; check the URL, its access permissions and its expiration time.
 pub const ER_LH_USER_DATA_ACCESS_FAILED: i32 = 6128;
 /// `ER_BULK_READER_ZSTD_ERROR`: the compressed file cannot be read; copy it again.
 pub const ER_BULK_READER_ZSTD_ERROR: i32 = 6129;
@@ -4390,53 +4390,53 @@ pub const ER_BULK_READER_ZSTD_ERROR: i32 = 6129;
 pub const ER_BULK_PARSER_ERROR: i32 = 6130;
 /// `ER_LH_INVALID_JSON_FILE_FORMAT_SCHEMA`: the JSON file options are invalid; fix FORMAT.
 pub const ER_LH_INVALID_JSON_FILE_FORMAT_SCHEMA: i32 = 6131;
-/// `ER_LH_INFER_JSON_INVALID_SCHEMA`: a table over JSON files must have a single JSON column; change its definition.
+/// `ER_LH_INFER_JSON_INVALID_SCHEMA`: a table that is loaded from JSON files must have a single JSON column; change the table definition.
 pub const ER_LH_INFER_JSON_INVALID_SCHEMA: i32 = 6132;
 /// `ER_LH_JSON_FILE_FORMAT_WARN_INFER_SCHEMA`: the table was given a single JSON column; no action is needed.
 pub const ER_LH_JSON_FILE_FORMAT_WARN_INFER_SCHEMA: i32 = 6133;
-/// `ER_NON_SCALAR_USED_AS_KEY`: a VECTOR cannot be a key; index another column.
+/// `ER_NON_SCALAR_USED_AS_KEY`: a VECTOR column cannot be used as a key; index another column.
 pub const ER_NON_SCALAR_USED_AS_KEY: i32 = 6134;
-/// `ER_INCOMPATIBLE_TYPE_AGG`: a column mixes VECTOR with strings or numbers; cast them to one type.
+/// `ER_INCOMPATIBLE_TYPE_AGG`: a column mixes VECTOR with strings or numbers; cast the values to a single type.
 pub const ER_INCOMPATIBLE_TYPE_AGG: i32 = 6135;
 /// `ER_DATA_INCOMPATIBLE_WITH_VECTOR`: the value is not a VECTOR; use `STRING\_TO\_VECTOR('\[1,2\]')`.
 pub const ER_DATA_INCOMPATIBLE_WITH_VECTOR: i32 = 6136;
-/// `ER_EXCEEDS_VECTOR_MAX_DIMENSIONS`: the VECTOR has more dimensions than its column; declare a larger VECTOR(n).
+/// `ER_EXCEEDS_VECTOR_MAX_DIMENSIONS`: the VECTOR value has more dimensions than its column allows; declare a larger VECTOR(n).
 pub const ER_EXCEEDS_VECTOR_MAX_DIMENSIONS: i32 = 6137;
 /// `ER_TO_VECTOR_CONVERSION`: the string is not a valid VECTOR; use a form such as '\[1,2,3\]'.
 pub const ER_TO_VECTOR_CONVERSION: i32 = 6138;
 /// `ER_EXTERNAL_UNSUPPORTED_INDEX_ALGORITHM`: the engine ignores this unsupported index; no action is needed.
 pub const ER_EXTERNAL_UNSUPPORTED_INDEX_ALGORITHM: i32 = 6139;
-/// `ER_TP_CANNOT_DISABLE_MTL_WITH_DL`: `thread\_pool\_max\_transactions\_limit` cannot be 0 with dedicated listeners; disable the listeners first.
+/// `ER_TP_CANNOT_DISABLE_MTL_WITH_DL`: `thread\_pool\_max\_transactions\_limit` cannot be 0 while dedicated listeners are enabled; disable the listeners first.
 pub const ER_TP_CANNOT_DISABLE_MTL_WITH_DL: i32 = 6140;
 /// `ErrMemExceedThreshold`: in TiDB, the statement exceeded its memory quota and was canceled; change fewer rows at a time or raise `tidb\_mem\_quota\_query`.
 pub const ERR_MEM_EXCEED_THRESHOLD: i32 = 8001;
-/// `ErrForUpdateCantRetry`: in TiDB, a transaction with SELECT FOR UPDATE had a conflict at COMMIT; verify the write before retrying the transaction.
+/// `ErrForUpdateCantRetry`: in TiDB, a transaction that used SELECT FOR UPDATE encountered a conflict at COMMIT; verify the write before retrying the transaction.
 pub const ERR_FOR_UPDATE_CANT_RETRY: i32 = 8002;
 /// `ErrAdminCheckTable`: in TiDB, a table and its indexes are inconsistent; back up both before repairing them.
 pub const ERR_ADMIN_CHECK_TABLE: i32 = 8003;
 /// `ErrTxnTooLarge`: in TiDB, the transaction is too large and nothing was committed; roll back and change fewer rows at a time.
 pub const ERR_TXN_TOO_LARGE: i32 = 8004;
-/// `ErrWriteConflictInTiDB`: in TiDB, a write conflict rolled back the transaction; retry it from BEGIN.
+/// `ErrWriteConflictInTiDB`: in TiDB, the transaction was rolled back because of a write conflict; retry it from BEGIN.
 pub const ERR_WRITE_CONFLICT_IN_TIDB: i32 = 8005;
-/// `ErrTableLocked`: in TiDB, another session has locked the table; wait until it runs UNLOCK TABLES.
+/// `ErrTableLocked`: in TiDB, another session has locked the table; wait until that session runs UNLOCK TABLES.
 pub const ERR_TABLE_LOCKED: i32 = 8020;
-/// `ErrTxnRetryable`: in TiDB, a conflict at COMMIT rolled back the transaction; retry it from BEGIN.
+/// `ErrTxnRetryable`: in TiDB, the transaction was rolled back because of a conflict at COMMIT; retry it from BEGIN.
 pub const ERR_TXN_RETRYABLE: i32 = 8022;
 /// `ErrInvalidTxn`: in TiDB, the transaction has already ended; roll back and retry the whole transaction.
 pub const ERR_INVALID_TXN: i32 = 8024;
 /// `ErrEntryTooLarge`: in TiDB, a row exceeds `txn-entry-size-limit`; make the row smaller.
 pub const ERR_ENTRY_TOO_LARGE: i32 = 8025;
-/// `ErrInfoSchemaExpired`: in TiDB, the server lost contact with its cluster and committed nothing; roll back and retry the transaction on another server.
+/// `ErrInfoSchemaExpired`: in TiDB, the server lost contact with its cluster, and nothing was committed; roll back and retry the transaction on another server.
 pub const ERR_INFO_SCHEMA_EXPIRED: i32 = 8027;
-/// `ErrInfoSchemaChanged`: in TiDB, a concurrent schema change rolled back the transaction; retry it from BEGIN.
+/// `ErrInfoSchemaChanged`: in TiDB, the transaction was rolled back because of a concurrent schema change; retry it from BEGIN.
 pub const ERR_INFO_SCHEMA_CHANGED: i32 = 8028;
 /// `ErrUnsupportedIsolationLevel`: in TiDB, the isolation level is unsupported; use REPEATABLE READ or READ COMMITTED.
 pub const ERR_UNSUPPORTED_ISOLATION_LEVEL: i32 = 8048;
-/// `ErrSnapshotTooOld`: in TiDB, the snapshot is older than the retained history; read a later one or raise `tidb\_gc\_life\_time`.
+/// `ErrSnapshotTooOld`: in TiDB, the snapshot is older than the retained history; read from a later snapshot, or raise `tidb\_gc\_life\_time`.
 pub const ERR_SNAPSHOT_TOO_OLD: i32 = 8055;
 /// `ErrSchemaChanged`: in TiDB, the prepared statement no longer matches its tables; prepare it again.
 pub const ERR_SCHEMA_CHANGED: i32 = 8113;
-/// `ErrBatchInsertFail`: in TiDB, only some of the rows were inserted; check which ones, then insert the rest.
+/// `ErrBatchInsertFail`: in TiDB, only some of the rows were inserted; check which rows were inserted, then insert the rest.
 pub const ERR_BATCH_INSERT_FAIL: i32 = 8119;
 /// `ErrGetStartTS`: in TiDB, no transaction can start because PD is not responding; wait and check that PD is running.
 pub const ERR_GET_START_TS: i32 = 8120;
@@ -4446,25 +4446,25 @@ pub const ERR_MULTI_STATEMENT_DISABLED: i32 = 8130;
 pub const ERR_ASSERTION_FAILED: i32 = 8141;
 /// `ErrNonTransactionalJobFailure`: in TiDB, a BATCH statement failed after committing its first batches; resume after the reported range.
 pub const ERR_NON_TRANSACTIONAL_JOB_FAILURE: i32 = 8143;
-/// `ErrLazyUniquenessCheckFailure`: in TiDB, a deferred uniqueness check rolled back the transaction; handle the error that it reports.
+/// `ErrLazyUniquenessCheckFailure`: in TiDB, the transaction was rolled back because a deferred uniqueness check failed; handle the reported error.
 pub const ERR_LAZY_UNIQUENESS_CHECK_FAILURE: i32 = 8147;
 /// `ErrMemoryExceedForQuery`: in TiDB, the statement exceeded `tidb\_mem\_quota\_query` and was canceled; simplify it or raise the limit.
 pub const ERR_MEMORY_EXCEED_FOR_QUERY: i32 = 8175;
-/// `ErrMemoryExceedForInstance`: in TiDB, the server ran out of memory and canceled this statement as its largest; run it later or simplify it.
+/// `ErrMemoryExceedForInstance`: in TiDB, the server ran out of memory and canceled this statement because it was using the most; run the statement later or simplify it.
 pub const ERR_MEMORY_EXCEED_FOR_INSTANCE: i32 = 8176;
-/// `ErrUnsupportedDDLOperation`: in TiDB, this DDL operation is unsupported; make the change in steps or through a new table.
+/// `ErrUnsupportedDDLOperation`: in TiDB, this DDL operation is unsupported; make the change in several steps, or migrate the data to a new table.
 pub const ERR_UNSUPPORTED_DDL_OPERATION: i32 = 8200;
 /// `ErrCancelledDDLJob`: in TiDB, the DDL job was canceled and rolled back; check `ADMIN SHOW DDL JOBS`.
 pub const ERR_CANCELLED_DDL_JOB: i32 = 8214;
 /// `ErrDataInconsistent`: in TiDB, a row and its index are inconsistent; run `ADMIN CHECK TABLE`, and take a backup before repairing.
 pub const ERR_DATA_INCONSISTENT: i32 = 8223;
-/// `ErrLockExpire`: in TiDB, the transaction was open too long and may have lost its locks; roll back and use shorter transactions.
+/// `ErrLockExpire`: in TiDB, the transaction was open for too long and may have lost its locks; roll back and use shorter transactions.
 pub const ERR_LOCK_EXPIRE: i32 = 8229;
 /// `ErrResourceGroupThrottled`: in TiDB, the resource group has exceeded its quota; check the result before retrying.
 pub const ERR_RESOURCE_GROUP_THROTTLED: i32 = 8252;
-/// `ErrResourceGroupQueryRunawayInterrupted`: in TiDB, the statement ran longer than its resource group allows; optimize it or raise QUERY\_LIMIT.
+/// `ErrResourceGroupQueryRunawayInterrupted`: in TiDB, the statement ran longer than its resource group allows; optimize the statement or raise QUERY\_LIMIT.
 pub const ERR_RESOURCE_GROUP_QUERY_RUNAWAY_INTERRUPTED: i32 = 8253;
-/// `ErrResourceGroupQueryRunawayQuarantine`: in TiDB, the statement is quarantined because a similar one ran too long; optimize it.
+/// `ErrResourceGroupQueryRunawayQuarantine`: in TiDB, the statement is quarantined because a similar one ran for too long; optimize the statement.
 pub const ERR_RESOURCE_GROUP_QUERY_RUNAWAY_QUARANTINE: i32 = 8254;
 /// `ErrPDServerTimeout`: in TiDB, PD timed out and nothing was committed; wait, then roll back and retry the transaction.
 pub const ERR_PD_SERVER_TIMEOUT: i32 = 9001;
@@ -4472,21 +4472,21 @@ pub const ERR_PD_SERVER_TIMEOUT: i32 = 9001;
 pub const ERR_TIKV_SERVER_TIMEOUT: i32 = 9002;
 /// `ErrTiKVServerBusy`: in TiDB, TiKV is overloaded and nothing was committed; wait, then roll back and retry the transaction.
 pub const ERR_TIKV_SERVER_BUSY: i32 = 9003;
-/// `ErrResolveLockTimeout`: in TiDB, resolving another transaction's locks timed out; roll back and retry the transaction.
+/// `ErrResolveLockTimeout`: in TiDB, the server timed out while resolving another transaction's locks; roll back and retry the transaction.
 pub const ERR_RESOLVE_LOCK_TIMEOUT: i32 = 9004;
 /// `ErrRegionUnavailable`: in TiDB, a region has too few replicas or no leader, and nothing was committed; wait, then roll back and retry the transaction.
 pub const ERR_REGION_UNAVAILABLE: i32 = 9005;
 /// `ErrTxnAbortedByGC`: in TiDB, the transaction exceeded `tidb\_gc\_life\_time` and was rolled back; use shorter transactions.
 pub const ERR_TXN_ABORTED_BY_GC: i32 = 9006;
-/// `ErrWriteConflict`: in TiDB, another transaction changed the same rows first and yours was rolled back; retry it from BEGIN.
+/// `ErrWriteConflict`: in TiDB, the transaction was rolled back because another transaction changed the same rows first; retry it from BEGIN.
 pub const ERR_WRITE_CONFLICT: i32 = 9007;
 /// `ErrTiKVStoreLimit`: in TiDB, a TiKV store reached its request limit and nothing was committed; wait, then roll back and retry the transaction.
 pub const ERR_TIKV_STORE_LIMIT: i32 = 9008;
 /// `ErrTiKVStaleCommand`: in TiDB, TiKV dropped a stale request and nothing was committed; wait, then roll back and retry the transaction.
 pub const ERR_TIKV_STALE_COMMAND: i32 = 9010;
-/// `ErrTiKVMaxTimestampNotSynced`: in TiDB, a region has just changed leader and is not ready; roll back and retry the transaction.
+/// `ErrTiKVMaxTimestampNotSynced`: in TiDB, a region's leader has just changed and is not ready yet; roll back and retry the transaction.
 pub const ERR_TIKV_MAX_TIMESTAMP_NOT_SYNCED: i32 = 9011;
-/// `ErrTiFlashServerTimeout`: in TiDB, a TiFlash query timed out; retry later or read from TiKV with `tidb\_isolation\_read\_engines`.
+/// `ErrTiFlashServerTimeout`: in TiDB, a TiFlash query timed out; retry later, or set `tidb\_isolation\_read\_engines` to read from TiKV.
 pub const ERR_TIFLASH_SERVER_TIMEOUT: i32 = 9012;
 /// `ErrTiFlashServerBusy`: in TiDB, TiFlash is overloaded; retry the query later.
 pub const ERR_TIFLASH_SERVER_BUSY: i32 = 9013;
@@ -14144,46 +14144,46 @@ the GeoJSON has an unsupported number of dimensions; omit the altitude\0\
 the replication channel does not exist; check `performance_schema.replication_connection_configuration`\0\
 another replication channel has this host and port; use that channel\0\
 the channel name is empty, invalid or longer than 64 characters; choose another name\0\
-multiple channels require table repositories; set `master_info_repository` and `relay_log_info_repository` to TABLE\0\
+multiple channels require table-based repositories; set `master_info_repository` and `relay_log_info_repository` to TABLE\0\
 a channel's metadata could not be deleted; check the server log\0\
-the replica has several channels, and the statement names none; add FOR CHANNEL\0\
+the replica has several channels, but the statement does not specify one; add a FOR CHANNEL clause\0\
 the replica has reached its channel limit; remove a channel\0\
 the channel is running; run `STOP REPLICA FOR CHANNEL` first\0\
 the channel is not running; configure and start it\0\
 the channel is already running; no action is needed\0\
 the channel is already stopped; no action is needed\0\
 the channel's SQL thread is running; run `STOP REPLICA SQL_THREAD FOR CHANNEL` first\0\
-multiple channels cannot start while the skip counter is set; start one with FOR CHANNEL\0\
-a selected column is not functionally dependent on GROUP BY; add it there or wrap it in ANY_VALUE or MAX\0\
-an aggregate query without GROUP BY selects a plain column; add GROUP BY or wrap the column in ANY_VALUE\0\
+multiple channels cannot start while the skip counter is set; use FOR CHANNEL to start a single channel\0\
+a selected column is not functionally dependent on the GROUP BY columns; add it to GROUP BY, or wrap it in ANY_VALUE or MAX\0\
+an aggregate query without GROUP BY selects a non-aggregated column; add GROUP BY or wrap the column in ANY_VALUE\0\
 changing this variable at runtime is deprecated; set it in the configuration file\0\
 an SQL mode is deprecated; remove it from `sql_mode`\0\
-the database was partly dropped and its directory remains; follow the three steps in the error text\0\
-the server is not configured for its group; check the error log for the setting\0\
+the database was only partly dropped, and its directory still exists; follow the three steps in the error message\0\
+the server is not configured correctly for Group Replication; check the error log to see which setting is wrong\0\
 Group Replication is already running; no action is needed\0\
-the member's applier failed to start; check its error log\0\
-the member will leave once its applier finishes; wait and check `replication_group_members`\0\
-the member cannot open its group port; check its error log and `group_replication_local_address`\0\
+the member's applier failed to start; check the member's error log\0\
+the member will leave the group once its applier finishes; wait and check `replication_group_members`\0\
+the member cannot open its group communication port; check its error log and `group_replication_local_address`\0\
 the member could not join its group; check its error log, `group_replication_group_seeds`, the allowlist and the firewall\0\
-Group Replication rejects the table, usually because it has no primary key; add one\0\
-the setting needs `binlog_format = ROW`; set that first\0\
+Group Replication rejected the table, usually because it has no primary key; add a primary key\0\
+this setting requires row-based logging; set `binlog_format = ROW` first\0\
 a plugin rejected COMMIT, often because the member lost its group, which may still commit it; wait for the group to recover and verify the write before retrying\0\
 the transaction conflicted with another member, or this member left the group while committing; verify the write before retrying\0\
-a generated column uses a disallowed function, such as NOW or RAND; use a trigger or compute it in the query\0\
-virtual columns cannot be added in place together with other changes; split the ALTER\0\
+a generated column uses a disallowed function, such as NOW or RAND; use a trigger, or compute the value in the query\0\
+virtual columns cannot be added in place together with other changes; split the ALTER TABLE into separate statements\0\
 a foreign key action cannot modify a generated column; remove the ON DELETE or ON UPDATE action\0\
 a generated column cannot be assigned a value; omit it or use DEFAULT\0\
 the operation is unsupported on generated columns; drop the column and add it again\0\
-a generated column references a later one; reorder the columns\0\
+a generated column references a generated column that is defined after it; reorder the columns\0\
 a generated column depends on this column; drop or change the generated column first\0\
 a generated column cannot reference an AUTO_INCREMENT column; use another column\0\
-the server was built without the feature; avoid it or install another build\0\
-GTID_MODE cannot change to this value now; check the reported reason and step through OFF, OFF_PERMISSIVE, ON_PERMISSIVE, ON\0\
+the server was built without this feature; avoid the feature, or install a build that includes it\0\
+GTID_MODE cannot be set to this value now; check the reported reason, and change the mode one step at a time: OFF, OFF_PERMISSIVE, ON_PERMISSIVE, ON\0\
 auto-positioning requires GTIDs; set `gtid_mode = ON`\0\
 an auto-positioning replica received a transaction without a GTID; set `gtid_mode = ON` on the primary\0\
 a replica that requires GTIDs received a transaction without one; use the same `gtid_mode` on both servers\0\
-a replica with GTIDs off received a transaction with a GTID; use the same `gtid_mode` on both servers\0\
-open transactions violate GTID consistency; wait until they end\0\
+a replica with GTIDs disabled received a transaction that has a GTID; use the same `gtid_mode` on both servers\0\
+open transactions violate GTID consistency; wait for them to finish\0\
 open transactions violate GTID consistency but are allowed; find the applications that run them\0\
 the account is locked; run `ALTER USER name ACCOUNT UNLOCK`\0\
 the tablespace name is invalid; choose another name\0\
@@ -14191,33 +14191,33 @@ the tablespace contains tables; drop or move them first\0\
 the file name is invalid; use the `.ibd` extension for InnoDB\0\
 the geometries have inconsistent intersection points; check them with ST_IsValid\0\
 a malformed optimizer hint was ignored; fix its syntax\0\
-the MAX_EXECUTION_TIME value is unsupported; change it\0\
+the MAX_EXECUTION_TIME value is unsupported; specify a supported value\0\
 MAX_EXECUTION_TIME applies only to a standalone SELECT; remove the hint\0\
 a conflicting hint was ignored; remove it\0\
 a hint names an unknown query block; fix the name\0\
 a hint names an unknown table or index; fix the name\0\
-the GTID table was modified manually; let the server manage it\0\
+the GTID table was modified manually; do not modify this table, because the server manages it\0\
 this protocol does not support the command; use port 3306\0\
 the locking service lock name is invalid; use at most 64 characters\0\
-locking service locks are deadlocked; release yours, then reacquire them\0\
-a locking service lock wait timed out; request the lock again\0\
+a deadlock occurred in the locking service; release your locks, then reacquire them\0\
+the wait for a locking service lock timed out; request the lock again\0\
 the geometry exceeds `max_points_in_geometry`; use fewer points or raise the limit\0\
-the zero-date modes should be used with strict mode; set both or neither\0\
+the zero-date SQL modes should be used together with strict mode; enable both or neither\0\
 the version token does not match, so this may be the wrong server; look up the intended server again\0\
 the version token was not found, so this may be the wrong server; look up the intended server again\0\
 the variable cannot be set while the session owns a GTID; commit or roll back first\0\
-Group Replication manages this channel; use START or STOP GROUP_REPLICATION\0\
+Group Replication manages this channel; use START GROUP_REPLICATION or STOP GROUP_REPLICATION instead\0\
 the value for a JSON column is not valid JSON; fix its syntax\0\
-an argument is not valid JSON; fix it at the reported position\0\
+an argument is not valid JSON; fix the syntax at the reported position\0\
 the JSON column contains invalid binary data; restore the row\0\
-the JSON path is invalid; use `$.name` and quote special characters\0\
-JSON cannot be created from a binary string; convert it to utf8mb4\0\
-the function requires JSON in utf8; convert the string to utf8mb4\0\
+the JSON path is invalid; use a form such as `$.name`, and quote names that contain special characters\0\
+JSON cannot be created from a binary string; convert the string to utf8mb4\0\
+the function requires UTF-8 encoded JSON; convert the string to utf8mb4\0\
 the argument is neither JSON nor a string; cast it to JSON\0\
 the value cannot be cast to JSON; check its type\0\
-the JSON path is not in utf8; convert it to utf8mb4\0\
+the JSON path is not UTF-8 encoded; convert it to utf8mb4\0\
 the JSON path cannot contain wildcards here; specify a single element\0\
-the JSON is too large for its column; split it, or raise `max_allowed_packet`\0\
+the JSON document is too large for its column; split it, or raise `max_allowed_packet`\0\
 a JSON key exceeds 65535 bytes; shorten it\0\
 a JSON column cannot be indexed directly; index a generated column or `CAST(... AS ... ARRAY)`\0\
 the path `$` is not allowed here; specify a part of the document\0\
@@ -14227,66 +14227,66 @@ the JSON value cannot be cast to this type; fix the value or the CAST\0\
 the JSON document is nested more than 100 levels deep; flatten it\0\
 a JSON key is NULL; supply a key name\0\
 the server requires TLS; enable it in the client\0\
-TLS cannot be required without a server certificate; set `ssl_cert` and `ssl_key` first\0\
+TLS cannot be made mandatory without a server certificate; set `ssl_cert` and `ssl_key` first\0\
 the storage engine is disabled; use InnoDB\0\
 the user does not exist; create the account\0\
 a user with this name already exists; use the existing account\0\
-the audit plugin or firewall refused the statement; change its rules\0\
+the audit plugin or firewall rejected the statement; change the audit or firewall rules\0\
 the JSON path must identify an array element; use a path such as `$.list[0]`\0\
 the buffer pool is already being resized; wait until `Innodb_buffer_pool_resize_status` shows completion\0\
-the feature is disabled; read the documentation that the error text names\0\
+the feature is disabled; see the documentation mentioned in the error message\0\
 the server is not ready yet; wait for startup to finish\0\
-the session was killed and a running statement may have completed; reconnect and verify any write\0\
+the session was killed, but a running statement may have completed; reconnect, and verify any write before retrying\0\
 the session was killed before COMMIT was sent; reconnect and retry the transaction\0\
 the statement exceeded its memory limit; simplify it or raise the limit\0\
 range optimization was skipped for lack of memory; raise `range_optimizer_max_mem_size`\0\
 the table uses an old partitioning format; run `ALTER TABLE name UPGRADE PARTITIONING`\0\
 the session cannot wait for a GTID that it owns; commit or roll back first\0\
 this foreign key is not allowed on the base column of an indexed virtual column; use ON DELETE RESTRICT or drop the index\0\
-a virtual column based on a foreign key column cannot be indexed; make it STORED\0\
+a virtual column based on a foreign key column cannot be indexed; make the column STORED\0\
 an XA transaction cannot modify the GTID table; use a regular transaction\0\
 the storage engine temporarily refused the lock; check the result before retrying\0\
-an index on a new virtual column cannot be built online; split the ALTER\0\
+an index on a new virtual column cannot be built online; split the ALTER TABLE into separate statements\0\
 the storage engine does not support master key rotation; use InnoDB for encryption\0\
 the storage engine could not rotate its master key; check the server log\0\
-the master key was rotated, but this was not replicated; rotate the replicas' keys manually\0\
+the master key was rotated, but the rotation was not replicated; rotate the replicas' keys manually\0\
 the storage engine is unavailable for master key rotation; check the server log\0\
-this tablespace cannot be encrypted; use one file per table\0\
+this tablespace cannot be encrypted; use a file-per-table tablespace\0\
 the ENCRYPTION value is invalid; use 'Y' or 'N'\0\
 the encrypted table's key is missing; load this server's keyring\0\
 parsing the statement exceeded `parser_max_mem_size`; send smaller statements\0\
 encryption cannot be changed in place; use `ALGORITHM=COPY`\0\
-no keyring is working, or the key is invalid; load a keyring component and check the arguments\0\
+no working keyring is available, or the key is invalid; load a keyring component and check the arguments\0\
 the system tables are from an older release; start the server with `--upgrade=FORCE`\0\
 the binary logs cannot be reset now; check the reported reason and stop Group Replication first\0\
-the group has the maximum of 9 members; remove one\0\
+the group already has the maximum of 9 members; remove a member first\0\
 this foreign key is not allowed on the base column of a stored generated column; use ON DELETE RESTRICT\0\
-another session is using the table; wait until it finishes\0\
+another session is using the table; wait for that session to finish\0\
 the table uses the deprecated partition engine; convert it to InnoDB\0\
 setting the SRID this way is deprecated; use `ST_SRID(x, 0)`\0\
 setting the SRID this way is deprecated; use `ST_SRID(x, srid)`\0\
 the storage engine cannot finish the XA branch now; check the result before retrying\0\
-AWS KMS returned an error; check the reported reason, region, permissions and network\0\
+AWS KMS returned an error; check the reported reason, then the region, permissions and network connectivity\0\
 an XA transaction may deadlock under statement-based replication; set `binlog_format = ROW`\0\
-a loadable function failed; check the reported reason and verify any write\0\
-the keyring migration failed; read the error text\0\
-the user may not use the keyring; grant the reported privilege\0\
-the keyring migration reported its status; no action is needed if it succeeded\0\
-the filter tables cannot be opened; reinstall the audit log\0\
+a loadable function failed; check the reported reason, and verify any write before retrying\0\
+the keyring migration failed; see the error message for details\0\
+the user is not allowed to use the keyring; grant the reported privilege\0\
+the keyring migration reported its status; no action is needed if the migration succeeded\0\
+the audit log filter tables cannot be opened; reinstall the audit log plugin\0\
 a filter table cannot be opened; check that it exists\0\
-the audit log has no keyring for its password; install one\0\
+the audit log has no keyring in which to store its password; install a keyring\0\
 the audit log generated its own password; retrieve it with `audit_log_encryption_password_get`\0\
 the audit log could not create its AES key; check the server log\0\
 the audit log password is not in the keyring, so the old one remains in use; check the keyring\0\
 audit log filtering is not installed; run its installation script\0\
-the audit log function requires AUDIT_ADMIN; request the privilege\0\
-the user needs AUDIT_ADMIN for the audit log; grant it\0\
+the audit log function requires AUDIT_ADMIN; ask an administrator for this privilege\0\
+the user needs the AUDIT_ADMIN privilege to use the audit log; grant the privilege\0\
 the audit log filters could not be reloaded; check the server log\0\
-an audit log function argument has the wrong type; fix the call\0\
-the audit log function got the wrong number of arguments; fix the call\0\
-the audit log is not installed; run `INSTALL PLUGIN`\0\
+an argument to an audit log function has the wrong type; check the function's argument types\0\
+an audit log function was called with the wrong number of arguments; check the function's signature\0\
+the audit log plugin is not installed; run `INSTALL PLUGIN`\0\
 `max_array_length` has the wrong type; pass a number\0\
-`max_array_length` is invalid; change its value\0\
+`max_array_length` is invalid; specify a valid array length\0\
 the audit log filter cannot be parsed; fix its JSON\0\
 the audit log filter name is empty; specify a name\0\
 the filter's user name is empty; specify a user or `%`\0\
@@ -14298,20 +14298,20 @@ the MAXDB SQL mode is deprecated; remove it\0\
 replication filters are unsupported with XA transactions; remove the filters\0\
 the error log cannot be opened; check the errno, path and permissions\0\
 grouping by timestamp is nondeterministic across daylight saving changes; use UTC\0\
-another server is using this named pipe; stop it or set another `socket`\0\
+another server is using this named pipe; stop that server, or set `socket` to a different name\0\
 the transaction exceeds `group_replication_transaction_size_limit`; change fewer rows at a time or raise the limit\0\
 a client connected with a deprecated TLS version; upgrade the client\0\
 a deprecated TLS version is enabled; remove it from `tls_version`\0\
 a Performance Schema table is missing or outdated; run `mysql_upgrade`\0\
 the key derivation function name is invalid; use `hkdf` or `pbkdf2_hmac`\0\
-the `pbkdf2_hmac` iteration count is out of range; use 1000 to 65535\0\
-the AES key has an unsuitable length; use the exact key size or `hkdf`\0\
+the `pbkdf2_hmac` iteration count is out of range; use a value from 1000 to 65535\0\
+the AES key has an unsuitable length; use a key of exactly the required size, or derive one with `hkdf`\0\
 a key derivation option is too long; shorten it\0\
 an InnoDB temporary table cannot be compressed; omit ROW_FORMAT\0\
 the storage engine rejected a user or privilege change; check the reported reason and `SHOW GRANTS` before retrying\0\
 the engine does not support this index algorithm and used its default; no action is needed\0\
 the database is not in the data dictionary; create it\0\
-an ENUM has too many members; use a separate table\0\
+an ENUM has too many members; use a lookup table instead\0\
 an ENUM or SET member exceeds 255 characters; shorten it\0\
 a data dictionary object is invalid; check the server log\0\
 a data dictionary object could not be updated; check the server log and verify the change\0\
@@ -14321,15 +14321,15 @@ the tablespace does not exist; create it or fix the name\0\
 the routine comment is too long; shorten it\0\
 the routine cannot be loaded; recreate it\0\
 the binary operands have different lengths; make the lengths equal\0\
-bitwise aggregates such as BIT_AND accept at most 511 bytes; use SUBSTRING\0\
+bitwise aggregates such as BIT_AND accept at most 511 bytes; shorten the argument with SUBSTRING\0\
 hints have no effect here; remove them\0\
-the function does not accept this geometry type; convert the geometry\0\
-the spatial reference system definition cannot be parsed; recreate it\0\
+the function does not accept this geometry type; convert the geometry to a supported type\0\
+the spatial reference system definition cannot be parsed; recreate the spatial reference system\0\
 the spatial reference system lacks a parameter; add the reported parameter\0\
 no spatial reference system has this SRID; check `st_spatial_reference_systems`\0\
 the function requires a Cartesian SRID, not a geographic one; use SRID 0 or `ST_Distance_Sphere`\0\
 the function requires a Cartesian SRID, and this one is undefined; define it or use SRID 0\0\
-a primary key cannot be invisible; keep it visible\0\
+a primary key cannot be invisible; remove the INVISIBLE option\0\
 the user or role does not exist; create it\0\
 the role could not be granted; check that both accounts exist\0\
 the privilege tables cannot be opened; start the server with `--upgrade=FORCE`\0\
@@ -14337,26 +14337,26 @@ the default roles could not be set; check that they are granted to the user\0\
 the component name has no scheme; use `file://component_name`\0\
 components cannot be loaded with this scheme; use `file://`\0\
 the component cannot be loaded; check its name and that its file is in `plugin_dir`\0\
-the role is not granted to you; request it\0\
+the role has not been granted to you; ask an administrator to grant it\0\
 the role could not be revoked; check `SHOW GRANTS`\0\
 a role cannot be renamed; create a new role\0\
 a component service is unavailable; load its component first\0\
-the component has an unmet dependency; install the reported component first\0\
-another component already provides this service; uninstall it first\0\
+the component has an unmet dependency; install the required component first\0\
+another component already provides this service; uninstall that component first\0\
 the component failed to initialize; check the server log\0\
 the component was not loaded; no action is needed\0\
 the component failed to shut down; stop whatever is using it\0\
 a component service could not be released; check the server log\0\
-one of the component's services is in use; stop its users first\0\
-the component cannot be unloaded; uninstall its dependents first\0\
+one of the component's services is in use; stop whatever is using the service first\0\
+the component cannot be unloaded; first uninstall the components that depend on it\0\
 the component was not loaded by INSTALL COMPONENT; no action is needed\0\
 `mysql.component` is missing or outdated; start the server with `--upgrade=FORCE`\0\
 the component table could not be changed; look up the reported error number\0\
 a component is listed twice; remove the duplicate\0\
-GTID_PURGED cannot be set to this value; check the reported reason, or dump with `--set-gtid-purged=OFF`\0\
+GTID_PURGED cannot be set to this value; check the reported reason, or create the dump with `--set-gtid-purged=OFF`\0\
 user privileges are being changed; check the result before retrying\0\
 no spatial reference system has this SRID; create one or fix the SRID\0\
-the variable was set but not saved to `mysqld-auto.cnf`; check `datadir` permissions and space, then run `SET PERSIST` again\0\
+the variable was set but not saved to `mysqld-auto.cnf`; check the permissions and free space in `datadir`, then run `SET PERSIST` again\0\
 `information_schema` queries do not allow this clause; remove it\0\
 the statistics could not be stored; check whether the server is read-only\0\
 access to the system schema is denied; use another database\0\
@@ -14364,55 +14364,55 @@ access to the system tablespace is denied; use another tablespace\0\
 access to a table reserved for the server is denied; query `information_schema`\0\
 access to the data dictionary table is denied; query `information_schema`\0\
 access to the system table is denied; query `information_schema`\0\
-access to the internal table is denied; use its views\0\
+access to the internal table is denied; query the corresponding views instead\0\
 the function has no such option; check its documentation\0\
-a function option has an invalid value; change the value\0\
+a function option has an invalid value; check the function's documentation for valid values\0\
 an option is malformed; use `key=value`\0\
 the option list starts with an invalid character; remove it\0\
 the option list ends with an invalid character; remove it\0\
 the option list contains invalid characters; remove them\0\
 an option key is specified twice; remove the duplicate\0\
-the axis order is unknown because the SRID is undefined; define the SRID\0\
-the function is for internal use; query the `information_schema` views\0\
-the binary log file number is out of range; use one in the reported range\0\
+the axis order is unknown because the SRID is undefined; define a spatial reference system for this SRID\0\
+the function is for internal use only; query the `information_schema` views\0\
+the binary log file number is out of range; use a number in the reported range\0\
 FOR UPDATE OF names a table that is not in the query; use the table's alias\0\
 FOR UPDATE names a table twice; remove the duplicate\0\
 SKIP LOCKED may write different rows on a replica; set `binlog_format = ROW`\0\
 NOWAIT may have a different outcome on a replica; set `binlog_format = ROW`\0\
 the rows are locked and NOWAIT is set; retry later\0\
 a recursive CTE requires a UNION; add one\0\
-a recursive CTE must start with a non-recursive SELECT; reorder its parts\0\
+a recursive CTE must start with a non-recursive SELECT; put the non-recursive SELECT first\0\
 the recursive part of a CTE cannot use aggregates or window functions; move them to the outer query\0\
-the recursive table is on the wrong side of a LEFT JOIN; put it first\0\
-a recursive CTE may reference itself only once, and not in a subquery; rewrite it\0\
+the recursive table is on the wrong side of a LEFT JOIN; move it to the left side\0\
+a recursive CTE may reference itself only once, and not in a subquery; rewrite the CTE\0\
 the statement requires InnoDB temporary tables; set `internal_tmp_disk_storage_engine = InnoDB`\0\
-the window is not defined; define it with WINDOW\0\
-window definitions form a cycle; make one independent\0\
-a window based on another cannot have PARTITION BY; move it to the base window\0\
-a window with a frame cannot be a base for another; move the frame to the last window\0\
-a window and its base both have ORDER BY; keep only one\0\
+the window is not defined; define it in a WINDOW clause\0\
+the window definitions reference each other in a cycle; remove one of the references\0\
+a window that is based on another window cannot have PARTITION BY; move the clause to the base window\0\
+a window that has a frame cannot be the base of another window; move the frame to the derived window\0\
+a window and its base window both have an ORDER BY clause; remove one of the clauses\0\
 a frame cannot start at UNBOUNDED FOLLOWING; use PRECEDING\0\
 a frame cannot end at UNBOUNDED PRECEDING; use FOLLOWING\0\
 a frame bound is negative, NULL or not an integer; use a non-negative integer\0\
-a RANGE offset requires one numeric or temporal ORDER BY expression; add it or use ROWS\0\
+a RANGE offset requires one numeric or temporal ORDER BY expression; add such an expression, or use ROWS\0\
 a window ordered by time requires INTERVAL bounds; use a bound such as `INTERVAL 1 DAY`\0\
 a window ordered by a number requires numeric bounds; remove INTERVAL\0\
 a frame bound varies between rows; use a constant\0\
-a window is defined twice; rename or remove one\0\
+a window is defined twice; rename or remove one of the definitions\0\
 a window cannot be ordered by column position; use the column name\0\
-a window function is not allowed here, as in WHERE; compute it in a subquery\0\
-a window function's alias is not allowed here; wrap the query in an outer query\0\
-a window definition contains a window function; compute it in a subquery\0\
+a window function is not allowed here (for example, in WHERE); compute it in a subquery\0\
+a window function's alias is not allowed here; move the window function into a subquery\0\
+a window definition contains a window function; compute the function in a subquery\0\
 a ROWS frame cannot use INTERVAL; use RANGE\0\
-window details appear only in JSON plans; use EXPLAIN `FORMAT=JSON`\0\
+window details appear only in JSON plans; use `EXPLAIN FORMAT=JSON`\0\
 the function ignores the frame and uses the whole partition; no action is needed\0\
-the function got too many arguments; remove some\0\
+the function was called with too many arguments; remove the extra arguments\0\
 a GROUPING argument is not in GROUP BY; use a grouped column\0\
 the tablespace comment is too long; shorten it\0\
 the storage engine could not drop the table; check the server log\0\
-the table is in the data dictionary but not in the engine; run `DROP TABLE IF EXISTS`\0\
+the table exists in the data dictionary but not in the storage engine; run `DROP TABLE IF EXISTS`\0\
 another tablespace uses this file name; choose another name\0\
-the tables were dropped, but their directory cannot be deleted; check its contents, then remove them manually\0\
+the tables were dropped, but their directory cannot be deleted; check the remaining files, then remove them manually\0\
 no file matches the IMPORT TABLE pattern; check the path and whether it is under `datadir`\0\
 the imported file's database does not exist; create it first\0\
 the table already exists; drop or rename it before the import\0\
@@ -14425,7 +14425,7 @@ a longitude is out of range; check whether longitude and latitude are swapped\0\
 a latitude is out of range; check whether the axes are swapped (SRID 4326 puts latitude first)\0\
 the function does not support geographic SRIDs; use SRID 0 or another function\0\
 the privilege cannot be granted on a table; grant it on `*.*`\0\
-the view is for internal use; use another view\0\
+the view is for internal use only; use another view\0\
 an error log filter cannot be parsed; fix `log_error_filter_rules`\0\
 the partitioning expression is too long; shorten it\0\
 the function belongs to a component; uninstall the component instead\0\
@@ -14435,61 +14435,61 @@ the column histogram could not be removed; check that it exists\0\
 the column histogram could not be built; check the warnings\0\
 the role is mandatory; remove it from `mandatory_roles` first\0\
 the tablespace has no such file; check `information_schema.FILES`\0\
-the user may not persist this variable; grant the reported privileges, such as SYSTEM_VARIABLES_ADMIN\0\
-the command requires SUPER; log in as a user who has it\0\
+the user is not allowed to persist this variable; grant the reported privileges, such as SYSTEM_VARIABLES_ADMIN\0\
+the command requires the SUPER privilege; log in as a user who has it\0\
 the path must not be inside `datadir`; choose another path\0\
-cloning cannot start while DDL is running; try again when it finishes\0\
+cloning cannot start while DDL is running; try again when the DDL statement has finished\0\
 too many clone operations are running; wait until one finishes\0\
-the group rejects a table in the transaction, usually because it has no primary key; add one on the source\0\
-a recursive CTE went too deep; check that it terminates or raise `cte_max_recursion_depth`\0\
+the group rejected a table in the transaction, usually because it has no primary key; add a primary key on the source\0\
+a recursive CTE exceeded the maximum recursion depth; check that it terminates, or raise `cte_max_recursion_depth`\0\
 SET_VAR cannot change this variable; use SET SESSION\0\
-the password was used before; choose a new one\0\
+the password has been used before; choose a new one\0\
 password history is ignored because the account's password is stored externally; no action is needed\0\
-the client does not support what the statement requires; upgrade its library\0\
-a tablespace was omitted because it is being modified; query again later\0\
+the client does not support a feature that the statement requires; upgrade the client library\0\
+a tablespace was omitted because it is being modified; run the query again later\0\
 the tablespace belongs to another engine; omit ENGINE\0\
-the geometry's SRID does not match its column; set it with ST_SRID or `ST_GeomFromText(..., 4326)`\0\
+the geometry's SRID does not match the column's SRID; set the SRID with ST_SRID or `ST_GeomFromText(..., 4326)`\0\
 an index prevents changing the column's SRID; drop the SPATIAL index first\0\
 JSON updates are logged in full; no action is needed\0\
 row events are written in the new format; no action is needed\0\
 partial JSON updates save less space than they could; set `binlog_row_image = MINIMAL`\0\
-a JSON diff does not apply to the replica's document; rebuild the replica from a backup\0\
+a JSON diff cannot be applied to the replica's document; rebuild the replica from a backup\0\
 a JSON diff in the binary log is corrupt; rebuild the replica from a backup\0\
-the resource group already exists; use it\0\
+the resource group already exists; use the existing group or choose another name\0\
 the resource group does not exist; create it\0\
 the CPU ID is invalid; check the host's CPU count\0\
 the CPU range is invalid; put the lower number first\0\
-the priority is out of range for this group; use 0 to 19 for user groups\0\
+the priority is out of range for this group; use a value from 0 to 19 for user groups\0\
 the resource group belongs to the system; create your own group\0\
-the resource group has running threads; wait or drop it with FORCE\0\
+the resource group has running threads; wait for them to finish, or drop the group with FORCE\0\
 the resource group is disabled; enable it first\0\
 resource groups are unavailable on this system; grant CAP_SYS_NICE to `mysqld` if you need them\0\
 a resource group attribute was ignored; no action is needed\0\
 the thread ID is invalid; check `performance_schema.threads`\0\
-the thread cannot be bound to the resource group; read the error text\0\
-FORCE is only allowed with DISABLE; remove it\0\
-Group Replication failed to start or stop; check the error text and the error log\0\
+the thread cannot be bound to the resource group; see the error message for details\0\
+FORCE is only allowed with DISABLE; remove FORCE\0\
+Group Replication failed to start or stop; see the error message and the error log for details\0\
 a table's SDI could not be written to its tablespace; check the server log\0\
 a JSON_TABLE column has no value; add NULL ON EMPTY\0\
-a scalar JSON_TABLE column received an array or object; declare it as JSON\0\
+a scalar JSON_TABLE column received an array or object; declare the column as JSON\0\
 a table function has no alias; add one, such as `AS t`\0\
-LATERAL requires an INNER or LEFT JOIN; change the join\0\
+LATERAL requires an INNER or LEFT JOIN; change the join type\0\
 a value is out of range for a JSON_TABLE column; use a larger type\0\
-JSON_TABLE has too many NESTED PATH clauses; split it\0\
+JSON_TABLE has too many NESTED PATH clauses; split it into several JSON_TABLE calls\0\
 the authentication method does not support password expiration; omit PASSWORD EXPIRE\0\
 `crs` is only allowed at the top level of GeoJSON; move it there\0\
-a NOT NULL column cannot be NULL, even with IGNORE; supply a value\0\
-the spatial index is unused because its column has no SRID; alter the column to SRID 4326 or 0\0\
+a NOT NULL column cannot be set to NULL, even with IGNORE; supply a value\0\
+the spatial index is unused because its column has no SRID; alter the column to give it an SRID, such as 4326 or 0\0\
 the server's disk is full, so the file was not extended; free some space\0\
 the STATEMENT_DIGEST argument cannot be parsed; fix its SQL\0\
-the STATEMENT_DIGEST argument has an undisclosed parse error; fix its SQL\0\
-a directory with this database's name already exists in `datadir`; check its contents and move it\0\
+the STATEMENT_DIGEST argument cannot be parsed, and the details are withheld; fix its SQL\0\
+a directory with this database's name already exists in `datadir`; check its contents, then move it elsewhere\0\
 the database directory is missing; restore it from a backup\0\
 the database directory cannot be created; check the errno, permissions, disk space and name length\0\
-a directory in `datadir` is not a known database; check its contents, then move it\0\
-the function supports only SRID 0 and 4326; convert the geometry\0\
+a directory in `datadir` does not belong to a known database; check its contents, then move it elsewhere\0\
+the function supports only SRIDs 0 and 4326; convert the geometry to one of these\0\
 two binary log expiration settings conflict; keep only `binlog_expire_logs_seconds`\0\
-the regular expression's result is too long; search less text\0\
+the regular expression's result is too long; use a shorter input string\0\
 a regular expression argument is invalid; check the position and flags\0\
 the search starts past the end of the string; fix the position\0\
 the regular expression library failed; simplify the expression\0\
@@ -14498,61 +14498,61 @@ the regular expression has an invalid escape sequence; use `\\\\` for a backslas
 the regular expression uses an unsupported feature; rewrite it\0\
 the regular expression has an unmatched parenthesis; close or escape it\0\
 the regular expression has an invalid interval; use a form such as `{1,3}`\0\
-the minimum in `{min,max}` exceeds the maximum; swap them\0\
+the minimum in `{min,max}` exceeds the maximum; swap the two values\0\
 a back-reference names a nonexistent group; fix its number\0\
-a look-behind has unbounded length; add a limit\0\
+a look-behind assertion has no maximum length; limit its length\0\
 the regular expression has an unclosed `[`; close or escape it\0\
 the regular expression has an invalid range; escape the hyphen\0\
 the regular expression exceeded `regexp_stack_limit`; simplify it\0\
 the regular expression timed out; simplify it or raise `regexp_time_limit`\0\
 the regular expression is too long; shorten or split it\0\
-`log_error_services` is invalid; check the component name and install it first\0\
+`log_error_services` is invalid; check the component name, and install the component first\0\
 the server would write no error log; set `log_error_services` to a non-empty value\0\
-an error log filter reported a diagnostic; read its text\0\
+an error log filter reported a diagnostic; see the message text for details\0\
 the function does not support Cartesian SRIDs; use SRID 4326\0\
 the function does not support projected SRIDs; use SRID 4326 or 0\0\
 the radius is invalid; use a positive number\0\
-RESTART failed because no supervisor manages the server; restart it with `systemctl` or manually\0\
+RESTART failed because the server is not managed by a supervisor process; restart the server with `systemctl` or manually\0\
 the spatial reference system lacks a mandatory attribute; add the reported attribute\0\
-the spatial reference system has a duplicate attribute; remove it\0\
-the spatial reference system's name is empty or has surrounding spaces; fix the name\0\
-the spatial reference system's organization is empty or has surrounding spaces; fix the organization\0\
-a spatial reference system with this SRID already exists; use it or choose another SRID\0\
+the spatial reference system has a duplicate attribute; remove the duplicate\0\
+the spatial reference system's name is empty or has leading or trailing spaces; fix the name\0\
+the spatial reference system's organization is empty or has leading or trailing spaces; fix the organization name\0\
+a spatial reference system with this SRID already exists; use the existing definition or choose another SRID\0\
 the spatial reference system already exists; no action is needed\0\
 SRID 0 cannot be modified; use another SRID\0\
-SRIDs in this range may change in an upgrade; use one outside it\0\
+SRIDs in this range may be changed by an upgrade; use an SRID outside the range\0\
 a column uses the spatial reference system; alter that column first\0\
-a spatial reference system attribute has an invalid character; remove it\0\
+a spatial reference system attribute has an invalid character; remove the character\0\
 a spatial reference system attribute is too long; shorten it\0\
 utf8 is an alias for utf8mb3 but will become utf8mb4; specify utf8mb4\0\
 NCHAR currently implies utf8mb3; use CHARACTER SET utf8mb4\0\
 the default collation for utf8mb4 is invalid; use `utf8mb4_0900_ai_ci` or `utf8mb4_general_ci`\0\
-a column of the log status could not be collected; read the error text\0\
+a column of the log status could not be collected; see the error message for details\0\
 the tablespace name is reserved; choose another name\0\
-the option cannot be set now; check the error text for when it can\0\
+the option cannot be set now; see the error message for when it can be set\0\
 a DDL statement may have had different results on the source and replica; compare their tables\0\
 the function requires geographic geometries; use SRID 4326\0\
 the polygon covers more than half the globe; check whether its points are in reverse order\0\
 a SPATIAL index cannot be unique; omit UNIQUE\0\
 a SPATIAL index cannot be BTREE or HASH; omit USING\0\
-the table cannot be dropped while a foreign key references it; drop that key first\0\
+the table cannot be dropped while a foreign key references it; drop the foreign key first\0\
 a geometry's longitude is out of range; check whether its axes are swapped\0\
 a geometry's latitude is out of range; if its axes are swapped, use ST_SwapXY\0\
-a foreign key cannot use a virtual column; make it STORED\0\
+a foreign key cannot use a virtual column; make the column STORED\0\
 the foreign key references a nonexistent column; fix the column name\0\
-the error suppression list has invalid or too many entries; use codes such as `MY-010914`\0\
-the spatial reference system's axes are invalid; use one north or south axis and one east or west axis\0\
+the error suppression list has invalid entries or too many entries; use codes such as `MY-010914`\0\
+the spatial reference system's axes are invalid; use one axis pointing north or south and one pointing east or west\0\
 the semi-major axis must be positive; fix the definition\0\
 the inverse flattening is invalid; use a value above 1, or 0 for a sphere\0\
 the angular unit must be positive; fix the definition\0\
-the prime meridian is out of range; use -180 to 180 degrees\0\
-geometries cannot be transformed from this SRID; go through SRID 4326\0\
+the prime meridian is out of range; use a value from -180 to 180 degrees\0\
+geometries cannot be transformed from this SRID; use SRID 4326 as an intermediate step\0\
 geometries cannot be transformed to this SRID; choose another SRID\0\
-the source SRID has no TOWGS84 clause; add it to the definition\0\
-the target SRID has no TOWGS84 clause; add it to the definition\0\
-`binlog_format` cannot change while the session has temporary tables; drop them first\0\
-`binlog_format` cannot change while replication has temporary tables open; wait until `Replica_open_temp_tables` is 0\0\
-`binlog_format` cannot change while the applier is running; run `STOP REPLICA SQL_THREAD` first\0\
+the source SRID has no TOWGS84 clause; add the clause to its definition\0\
+the target SRID has no TOWGS84 clause; add the clause to its definition\0\
+`binlog_format` cannot be changed while the session has temporary tables; drop them first\0\
+`binlog_format` cannot be changed while replication has temporary tables open; wait until `Replica_open_temp_tables` is 0\0\
+`binlog_format` cannot be changed while the applier is running; run `STOP REPLICA SQL_THREAD` first\0\
 temporary tables cannot be created inside a transaction here; create them before BEGIN or set `binlog_format = ROW`\0\
 a prepared XA transaction lost its locks when its client disconnected; run `XA RECOVER`, then commit or roll it back\0\
 the server requires a primary key on every table; add one or set `sql_require_primary_key = OFF`\0\
@@ -14560,239 +14560,239 @@ a value was truncated for a functional index; use a longer type in the index\0\
 a value is out of range for a functional index; fix the value or the index's type\0\
 an expression that returns JSON or a geometry cannot be indexed; use CAST or JSON_UNQUOTE\0\
 a functional index cannot reference an AUTO_INCREMENT column; use a regular index\0\
-a functional index needs the column; drop the index first\0\
-a primary key cannot be an expression; add a stored generated column\0\
+a functional index depends on this column; drop the index first\0\
+a primary key cannot be an expression; use a stored generated column instead\0\
 the index expression returns TEXT or BLOB; cast it to a type such as `CHAR(64)`\0\
 the index expression uses a disallowed function; use a deterministic one\0\
-a FULLTEXT index cannot be on an expression; add a stored generated column for it\0\
-a SPATIAL index cannot be on an expression; store the geometry in a column\0\
+a FULLTEXT index cannot be created on an expression; index a stored generated column instead\0\
+a SPATIAL index cannot be created on an expression; store the geometry in a column\0\
 the storage engine cannot index this expression; use InnoDB\0\
 the index expression is just a column; remove the inner parentheses\0\
-a generated column uses a disallowed function; use a trigger or compute it in the query\0\
-a generated column returns a row; return a single value\0\
+a generated column uses a disallowed function; use a trigger, or compute the value in the query\0\
+a generated column's expression returns a row; make it return a single value\0\
 a generated column uses a variable; use a literal\0\
 another column's default depends on this column; change that default first\0\
-a column default references a later column; reorder the columns\0\
+a column default references a column that is defined after it; reorder the columns\0\
 a column default cannot reference an AUTO_INCREMENT column; use another column\0\
-a column default uses a disallowed function; set the value in the application or a trigger\0\
-a column default uses the reported function, which is not allowed; set the value in the application or a trigger\0\
-a column default returns a row; return a single value\0\
+a column default uses a disallowed function; set the value in the application or in a trigger\0\
+a column default uses the reported function, which is not allowed; set the value in the application or in a trigger\0\
+a column's default expression returns a row; make it return a single value\0\
 a column default uses a variable; use a literal\0\
-DEFAULT() cannot be used with an expression default; repeat the expression\0\
+DEFAULT() cannot be used with an expression default; use the expression itself instead\0\
 the operation is unsupported with an expression default; use a literal default\0\
-adding a column with an expression default is unsafe with GTIDs; add it with a literal default, then change the default\0\
-a foreign key prevents changing the table's engine; drop the key first\0\
+adding a column with an expression default is unsafe with GTIDs; add the column with a literal default, then change the default\0\
+a foreign key prevents changing the table's engine; drop the foreign key first\0\
 setting user variables in expressions is deprecated; use SET or SELECT INTO\0\
 utf8mb3 collations are deprecated; use a utf8mb4 collation\0\
 nested comments are deprecated; remove the inner comment\0\
-the foreign key column is incompatible with the referenced column; match their type, signedness and collation\0\
-the group's new primary is still applying its backlog, and the statement did not run; wait until it catches up\0\
+the foreign key column is incompatible with the referenced column; give both columns the same type, signedness and collation\0\
+the statement did not run because the group's new primary is still applying its backlog; wait for the primary to catch up\0\
 the statement was killed while waiting for the group's new primary and did not run; retry it\0\
 the member left its group while the statement was waiting, and the statement did not run; retry the transaction on another member\0\
 the binary log key cannot be fetched; load the keyring\0\
-the keyring has no key for this binary log; load the keyring that wrote it\0\
+the keyring has no key for this binary log; load the keyring that was in use when the log was written\0\
 the binary log key in the keyring is corrupt; restore the keyring\0\
-an encrypted binary log's header cannot be read; read the error text\0\
+an encrypted binary log's header cannot be read; see the error message for details\0\
 the encryption setting changed, but some logs were not rotated; run `FLUSH BINARY LOGS`\0\
 the keyring unexpectedly contains a key with this name; check the server log\0\
 a binary log key could not be generated; check that the keyring is loaded\0\
 the binary log key could not be stored; check that the keyring is writable\0\
 an old binary log key could not be removed; check that the keyring is loaded\0\
-`binlog_encryption` could not be changed; check the reported reason, usually the keyring\0\
-the binary log master key cannot be recovered; load the keyring, then restart\0\
+`binlog_encryption` could not be changed; check the reported reason, which is usually a keyring problem\0\
+the binary log master key cannot be recovered; load the keyring, then restart the server\0\
 the slow log format is ignored when logging to a table; no action is needed\0\
 the member is not ONLINE and cannot guarantee consistency; run the transaction on an ONLINE member\0\
-the member failed to wait for preceding transactions and ran nothing; roll back and retry the transaction\0\
-the member failed to wait for an earlier group transaction and ran nothing; roll back and retry the transaction\0\
+the member failed while waiting for preceding transactions, so nothing was executed; roll back and retry the transaction\0\
+the member failed while waiting for an earlier group transaction, so nothing was executed; roll back and retry the transaction\0\
 the member is leaving its group and cannot start a transaction; use another member\0\
-an index expression returns a row; return a single value\0\
+an index expression returns a row; make it return a single value\0\
 the binary log could not be encrypted; check the disk and keyring\0\
-page tracking is not started; run `mysqlbackup_page_track_set(true)` first\0\
+page tracking has not been started; run `mysqlbackup_page_track_set(true)` first\0\
 pages were not tracked for this range; take a full backup\0\
-page tracking data cannot be purged during a clone; wait until it finishes\0\
-the key cannot be rotated while `binlog_encryption` is off; enable it\0\
+page tracking data cannot be purged during a clone operation; wait for the operation to finish\0\
+the key cannot be rotated while `binlog_encryption` is off; enable `binlog_encryption` first\0\
 the binary log key sequence numbers are inconsistent; restore the keyring\0\
 the keyring rejected the new binary log key, so the old one remains in use; check that the keyring is loaded\0\
 the new key is active, but some logs still use the old one; run `FLUSH BINARY LOGS` and keep both keys\0\
 the new key is active, but an old log could not be re-encrypted; keep the old key until that log is purged\0\
 the key was rotated, but old keys remain in the keyring until the next rotation; no action is needed\0\
 the key was rotated, but an auxiliary key remains until the next rotation or restart; no action is needed\0\
-a CHECK expression must be Boolean; use a comparison\0\
-a column CHECK references another column; make it a table constraint\0\
-a CHECK uses a disallowed function; use a trigger\0\
-a CHECK uses a disallowed function, such as NOW; use a trigger\0\
-a CHECK uses a variable; use a constant\0\
-a CHECK returns a row; compare a single value\0\
-a CHECK cannot reference an AUTO_INCREMENT column; remove the reference\0\
+a CHECK constraint must be a Boolean expression; use a comparison\0\
+a column-level CHECK constraint references another column; make it a table constraint\0\
+a CHECK constraint uses a disallowed function; use a trigger instead\0\
+a CHECK constraint uses a disallowed function, such as NOW; use a trigger instead\0\
+a CHECK constraint uses a variable; use a constant instead\0\
+a CHECK constraint's expression returns a row; compare single values instead\0\
+a CHECK constraint cannot reference an AUTO_INCREMENT column; remove the reference\0\
 a row violates the reported CHECK constraint; fix the row\0\
-a CHECK references a nonexistent column; fix the name\0\
+a CHECK constraint references a nonexistent column; fix the column name\0\
 the CHECK constraint does not exist; skip this step\0\
 the CHECK constraint name is already used in this database; choose another name\0\
-a CHECK cannot use a column that a foreign key action modifies; remove CASCADE or SET NULL\0\
+a CHECK constraint cannot use a column that is modified by a foreign key action; remove CASCADE or SET NULL\0\
 the table is unencrypted in a database that is encrypted by default; add `ENCRYPTION='Y'` if needed\0\
-the table and its tablespace differ in encryption; make ENCRYPTION match\0\
-overriding the database's encryption requires TABLE_ENCRYPTION_ADMIN; omit ENCRYPTION\0\
-overriding `default_table_encryption` requires TABLE_ENCRYPTION_ADMIN; omit ENCRYPTION for the database\0\
-overriding a tablespace's encryption requires TABLE_ENCRYPTION_ADMIN; request the privilege\0\
-the tablespace holds tables of an unencrypted database; request TABLE_ENCRYPTION_ADMIN\0\
-the tablespace holds tables of an encrypted database; request TABLE_ENCRYPTION_ADMIN\0\
+the table and its tablespace have different encryption settings; use the same ENCRYPTION value for both\0\
+overriding the database's encryption setting requires TABLE_ENCRYPTION_ADMIN; omit the ENCRYPTION clause\0\
+overriding `default_table_encryption` requires TABLE_ENCRYPTION_ADMIN; omit the database's ENCRYPTION clause\0\
+overriding a tablespace's encryption setting requires TABLE_ENCRYPTION_ADMIN; ask an administrator for this privilege\0\
+the tablespace contains tables from an unencrypted database; ask an administrator for the TABLE_ENCRYPTION_ADMIN privilege\0\
+the tablespace contains tables from an encrypted database; ask an administrator for the TABLE_ENCRYPTION_ADMIN privilege\0\
 the tablespace type is unknown; check the tablespace name\0\
-an encrypted table cannot move to an unencrypted tablespace; choose an encrypted one\0\
+an encrypted table cannot be moved to an unencrypted tablespace; choose an encrypted tablespace\0\
 this tablespace does not allow ENCRYPTION; remove the clause\0\
 a clause is specified more than once; remove the duplicates\0\
 GRANT ... AS supports only global privileges; omit AS\0\
-a role after AS is invalid or you may not grant it; fix the roles or request the privilege\0\
+a role in the AS clause is invalid, or you are not allowed to grant it; fix the role list, or ask an administrator for the privilege\0\
 a functional index depends on this column; drop the index first\0\
 the plugin does not support early loading; use `--plugin-load-add`\0\
 `subdir` must be a directory name, not a path; remove the slashes\0\
-redo log archiving did not start in time; check that the directory is writable, then start it again\0\
+redo log archiving did not start in time; check that the directory is writable, then start archiving again\0\
 no redo log archive directory is configured; set `innodb_redo_log_archive_dirs`\0\
 the label is not in `innodb_redo_log_archive_dirs`; fix the label\0\
-a label in `innodb_redo_log_archive_dirs` has no directory; add one\0\
+a label in `innodb_redo_log_archive_dirs` has no directory; specify a directory for the label\0\
 the redo log archive directory does not exist; create it\0\
-the redo log archive directory overlaps a server directory; choose another one\0\
+the redo log archive directory overlaps a server directory; choose another directory\0\
 the redo log archive directory is accessible to all users; run `chmod 700` on it\0\
 the redo log archive file cannot be created; check the errno\0\
 redo log archiving is already active; stop it first\0\
 redo log archiving is not active; start it first\0\
-redo log archiving failed; read the error text\0\
+redo log archiving failed; see the error message for details\0\
 another session started redo log archiving; stop it from that session\0\
 the function's regular expression is invalid; fix its syntax\0\
 the argument has the wrong JSON type; pass an object or array\0\
-the string cannot be converted to the target character set; use utf8mb4 or remove the character\0\
-the partitioning depends on this column; change the partitioning first\0\
+the string cannot be converted to the target character set; use utf8mb4, or remove the offending character\0\
+the partitioning function depends on this column; change the partitioning first\0\
 AUTO_INCREMENT on FLOAT or DOUBLE is deprecated; use BIGINT\0\
-the replica cannot stop while the instance is locked for backup; wait or run `UNLOCK INSTANCE`\0\
+the replica cannot be stopped while the instance is locked for backup; wait for the backup to finish, or run `UNLOCK INSTANCE`\0\
 FLOAT(M,D) is deprecated; use DECIMAL(M,D) or plain FLOAT\0\
-UNSIGNED is deprecated for decimal and floating-point types; use a CHECK\0\
+UNSIGNED is deprecated for decimal and floating-point types; use a CHECK constraint instead\0\
 the display width in INT(11) has no effect; use INT\0\
 ZEROFILL is deprecated; format the output with LPAD\0\
-cloning failed at the donor or in the network, and this server's data may be gone; check the error text, then clone again\0\
+cloning failed because of a donor or network error, and this server's data may already have been deleted; see the error message for details, then clone again\0\
 the donor sent an unexpected clone response; compare the server versions\0\
-the donor and recipient have different versions; use the same version\0\
+the donor and recipient run different server versions; use the same version on both\0\
 the donor and recipient run different operating systems; use a dump instead\0\
 the donor and recipient run on different platforms; use a dump instead\0\
-this server lacks one of the donor's collations; install it or upgrade\0\
-a setting differs between the donor and recipient; make the reported setting match\0\
+this server lacks one of the donor's collations; install the collation or upgrade the server\0\
+a setting differs between the donor and recipient; give the reported setting the same value on both servers\0\
 cloning requires a different system configuration; change the reported setting\0\
 this server lacks one of the donor's plugins; install it before cloning\0\
 a server cannot be cloned onto itself; specify DATA DIRECTORY\0\
 cloning encrypted tables requires TLS; add REQUIRE SSL\0\
-there is not enough disk space for the clone; free space or use a larger disk\0\
-a clone is already running; wait until it finishes\0\
-cloning is not allowed now; read the error text\0\
+there is not enough disk space for the clone; free up space or use a larger disk\0\
+a clone operation is already running; wait for it to finish\0\
+cloning is not allowed now; see the error message for details\0\
 roles cannot be granted to an anonymous user; create a named user\0\
-the secondary engine reported a message; read its text\0\
-the secondary password cannot be empty; set one or omit RETAIN\0\
-a partial revoke denies the user access to the database; grant access\0\
-a mandatory role cannot have SYSTEM_USER; revoke it or use another role\0\
+the secondary engine reported a message; see the message text for details\0\
+the secondary password cannot be empty; set a password or omit RETAIN\0\
+a partial revoke denies the user access to the database; grant the user access to it\0\
+a mandatory role cannot have the SYSTEM_USER privilege; revoke the privilege or use another role\0\
 the GTID table is not ready; wait for startup to finish or check the server log\0\
 SRID 0 has no length unit; omit the unit or use SRID 4326\0\
-the plugin could not be installed; read the error text\0\
-the session could not allocate a temporary tablespace; free space in `innodb_temp_tablespaces_dir`\0\
+the plugin could not be installed; see the error message for details\0\
+the session could not allocate a temporary tablespace; free up space in `innodb_temp_tablespaces_dir`\0\
 an unknown error number was reported; look it up with `perror`\0\
-the column would make an index exceed 3072 bytes; index a prefix\0\
-a capture group has an invalid name; use letters and digits\0\
-the server could not set up TLS; check the reported reason, the certificate, the key and their permissions\0\
-the secondary engine failed; check the reported reason, or bypass it with `use_secondary_engine = OFF`\0\
-the table has a secondary engine; alter it with `SECONDARY_ENGINE = NULL` first\0\
+the column change would make an index exceed 3072 bytes; index only a prefix of the column\0\
+a capture group has an invalid name; use only letters and digits\0\
+the server could not set up TLS; check the reported reason, then the certificate and key files and their permissions\0\
+the secondary engine failed; check the reported reason, or bypass the engine with `use_secondary_engine = OFF`\0\
+the table has a secondary engine; first alter the table to set `SECONDARY_ENGINE = NULL`\0\
 the current password is incorrect; fix the REPLACE clause\0\
-the current password is required; supply it with REPLACE\0\
+the current password is required; supply it in a REPLACE clause\0\
 REPLACE applies only to your own password; omit it for other users\0\
 the old password cannot be retained when the authentication plugin changes; omit RETAIN CURRENT PASSWORD\0\
 the old password cannot be retained when the new one is empty; set a non-empty password\0\
-partial revokes exist; keep `partial_revokes` ON, or grant those privileges again first\0\
+partial revokes exist; leave `partial_revokes` ON, or first grant the revoked privileges again\0\
 the privilege cannot be granted to a mandatory role; remove the role from `mandatory_roles`\0\
 a replica with filters may fail on XA transactions; remove the filters\0\
-a dump or binary log uses an unsupported SQL mode, such as NO_AUTO_CREATE_USER; remove it from the dump\0\
+a dump or binary log uses an unsupported SQL mode, such as NO_AUTO_CREATE_USER; remove the mode from the dump\0\
 a regular expression flag is invalid; use c, i, m, n or u\0\
-a privilege is both granted and revoked on the same database; run `REVOKE` and GRANT again\0\
+a privilege is both granted and revoked on the same database; run `REVOKE`, then `GRANT` again\0\
 the length unit is unknown; check `information_schema.ST_UNITS_OF_MEASURE`\0\
 a JSON value has the wrong type for its index; fix the value\0\
 a JSON number is out of range for its index; fix the value\0\
-an array has too many values for its index; shorten it\0\
+an array has too many values for its index; shorten the array\0\
 an array's values are too long for its index; shorten the array\0\
-the value is too long for its functional index; shorten it, or lengthen the type in the index\0\
+the value is too long for its functional index; shorten the value, or use a longer type in the index\0\
 a multi-valued index cannot store nested arrays; flatten the array\0\
 the index is not used because the type or collation differs; use the same CAST in the comparison\0\
-a Group Replication function failed; read the error text\0\
-GTID_PURGED cannot change while Group Replication is running; run `STOP GROUP_REPLICATION` first\0\
+a Group Replication function failed; see the error message for details\0\
+GTID_PURGED cannot be changed while Group Replication is running; run `STOP GROUP_REPLICATION` first\0\
 grouping by timestamp is nondeterministic across daylight saving changes; set `time_zone = '+00:00'`\0\
 the table's file path would be too long; shorten the database or table name\0\
-the user lacks a role for the audit log; grant the reported role\0\
+the user lacks a role that the audit log requires; grant the reported role\0\
 the audit log password was copied; no action is needed\0\
 the member is trying to rejoin its group; wait, and check its error log if this persists\0\
-a plugin was loaded or unloaded while system variables were being read; query again\0\
-a plugin was loaded or unloaded while the status was being read; query again\0\
+a plugin was loaded or unloaded while system variables were being read; run the query again\0\
+a plugin was loaded or unloaded while status variables were being read; run the query again\0\
 the member cannot start its message service; check its error log\0\
 SOURCE_COMPRESSION_ALGORITHMS is invalid; use `zstd`, `zlib` or `uncompressed`\0\
-the replica's zstd level is out of range; use 1 to 22\0\
+the replica's zstd compression level is out of range; use a value from 1 to 22\0\
 the connection compression algorithm is invalid; use `zstd`, `zlib` or `uncompressed`\0\
-the zstd level is out of range; use 1 to 22\0\
+the zstd compression level is out of range; use a value from 1 to 22\0\
 a channel allows at most three compression algorithms; shorten the list\0\
 PRIVILEGE_CHECKS_USER cannot be anonymous; specify a named user\0\
 the PRIVILEGE_CHECKS_USER account does not exist; create it and grant REPLICATION_APPLIER\0\
 the PRIVILEGE_CHECKS_USER setting is corrupt; set it again\0\
 the PRIVILEGE_CHECKS_USER account lacks a privilege; grant REPLICATION_APPLIER\0\
-the privilege is not registered on this server; install its component or omit it\0\
-the keyring key is invalid; check the key\0\
+the privilege is not registered on this server; install the component that provides it, or omit the privilege\0\
+the keyring key is invalid; check the key that was passed to the function\0\
 the key type is invalid; use AES, RSA or DSA\0\
 the key is too long for the keyring; use a shorter key\0\
 the key type is too long; use a valid type\0\
-the JSON document violates its schema; fix it at the reported location\0\
-the function got an invalid character set or collation; check `SHOW COLLATION`\0\
+the JSON document does not conform to its schema; fix the document at the reported location\0\
+the function was given an invalid character set or collation; check `SHOW COLLATION`\0\
 the character set is unknown; check `SHOW CHARACTER SET`\0\
 the collation is unknown; check `SHOW COLLATION`\0\
 a loadable function has an invalid extension argument; check its documentation\0\
 several constraints have this name; use DROP CHECK, DROP FOREIGN KEY or DROP INDEX\0\
 the constraint does not exist; skip this step\0\
-only a CHECK can be NOT ENFORCED; drop the key instead\0\
-a VALUES row has no columns; add at least one\0\
-VALUES cannot contain DEFAULT outside INSERT; specify the value\0\
+only a CHECK constraint can be NOT ENFORCED; drop the key instead\0\
+a VALUES row has no columns; add at least one column\0\
+VALUES cannot contain DEFAULT outside an INSERT statement; specify the value explicitly\0\
 the session accepts only row-based changes; set `require_row_format = OFF` or omit the statement\0\
 REQUIRE_ROW_FORMAT is invalid; use 0 or 1\0\
-the role could not be checked while privileges are being changed; check the result before retrying\0\
-mandatory roles could not be read while privileges are being changed; check the result before retrying\0\
-MySQL has LOAD DATA LOCAL disabled; enable `local_infile` on both server and client\0\
-the `.cfg` file is from a newer release; export from an older one or import without the file\0\
+the role could not be checked because privileges are being changed; check the result before retrying\0\
+the mandatory roles could not be read because privileges are being changed; check the result before retrying\0\
+LOAD DATA LOCAL is disabled in MySQL; enable `local_infile` on both the server and the client\0\
+the `.cfg` file is from a newer release; export from an older release, or import without the file\0\
 the server is out of memory; wait or add memory\0\
 a character set applies only to string arguments; omit it for other types\0\
 a character set applies only to a string result; omit it for other types\0\
 the query has multiple INTO clauses; keep only one\0\
 INTO is misplaced; move it to the end of the statement\0\
-the account is locked after failed logins; wait for the reported time or unlock it\0\
+the account is locked because of repeated failed logins; wait for the reported time, or unlock the account\0\
 UNSIGNED has no effect on YEAR; remove it\0\
-cloning needs a larger `max_allowed_packet`; set it to at least 2M on both servers\0\
+cloning requires a larger `max_allowed_packet`; set it to at least 2M on both servers\0\
 a table's SDI is missing from its tablespace; check the server log\0\
 a CHECK constraint depends on the column; drop the constraint first\0\
 Group Replication is running; stop it first\0\
 ON EMPTY should precede ON ERROR; swap the clauses\0\
-INTO inside a query is deprecated; move it to the end\0\
+INTO inside a query is deprecated; move it to the end of the statement\0\
 VALUES() returns NULL outside an INSERT; use `INSERT ... AS new` and `new.name`\0\
 SQL_CALC_FOUND_ROWS is deprecated; run a second query with `COUNT(*)`\0\
 FOUND_ROWS() is deprecated; use `COUNT(*)`\0\
 the JSON path matches nothing; add NULL ON EMPTY or fix the path\0\
-the JSON path matches multiple values; narrow it to one\0\
+the JSON path matches multiple values; make the path more specific\0\
 the host name exceeds 255 characters; shorten it\0\
 partitioning ignores a column that is indexed by prefix; index the whole column\0\
-the group recovery user is empty; specify USER\0\
+the user name for group recovery is empty; specify USER\0\
 a group recovery password was specified without a user; add USER\0\
 the group recovery password exceeds 32 characters; use a shorter one\0\
 the subquery cannot be transformed; set `optimizer_switch = 'subquery_to_derived=off'`\0\
 the recovery endpoints are malformed; use a comma-separated list of `IP:port`\0\
 the server is not listening on the recovery endpoint; check `bind_address` and `port`\0\
-the value is invalid for the variable; follow the advice in the error text\0\
+the value is invalid for the variable; follow the advice in the error message\0\
 only row events may follow CREATE TABLE ... START TRANSACTION; commit or roll back first\0\
 a table created with START TRANSACTION cannot have a foreign key; add the key afterwards\0\
 START TRANSACTION is not allowed with this CREATE TABLE; remove it\0\
 the attribute is not valid JSON; fix it at the reported position\0\
 the storage engine does not support ENGINE_ATTRIBUTE; remove it\0\
-a user attribute must be a JSON object; use `'{\"key\": \"value\"}'`\0\
+a user attribute must be a JSON object; use a form such as `'{\"key\": \"value\"}'`\0\
 the InnoDB redo log is disabled; run `ALTER INSTANCE ENABLE INNODB REDO_LOG` first\0\
 InnoDB is archiving its redo log; run `innodb_redo_log_archive_stop()` first\0\
-the server has no resources for more metadata locks; wait for the load to drop\0\
+the server has run out of resources for metadata locks; wait for the load to drop\0\
 a JSON value in a Boolean context is compared with 0; use JSON_VALUE ... RETURNING\0\
-the function does not support this character set; convert the string\0\
+the function does not support this character set; convert the string to another character set\0\
 the value cannot be converted to the column's collation; use utf8mb4 for both the value and the column\0\
 the database is READ ONLY; make it writable or use another database\0\
 source failover requires GTIDs; set `gtid_mode = ON` first\0\
@@ -14800,69 +14800,69 @@ source failover requires auto-positioning; set `SOURCE_AUTO_POSITION = 1`\0\
 GTIDs cannot be disabled while source failover is on; set `SOURCE_CONNECTION_AUTO_FAILOVER = 0` first\0\
 auto-positioning cannot be disabled while source failover is on; set `SOURCE_CONNECTION_AUTO_FAILOVER = 0` first\0\
 a `?` parameter is not allowed here; use a literal\0\
-a call mixes binary and nonbinary strings; use `CONVERT(x USING utf8mb4)` or remove BINARY\0\
+a function call mixes binary and nonbinary strings; use `CONVERT(x USING utf8mb4)` or remove BINARY\0\
 the variable cannot be changed on this platform and keeps its default; no action is needed\0\
 the time zone offset is invalid; use a form such as '+02:00'\0\
 the value cannot be cast to this type; fix the value or the CAST\0\
 the hypergraph optimizer does not support this yet; set `optimizer_switch = 'hypergraph_optimizer=off'`\0\
 the hypergraph optimizer is experimental; disable `hypergraph_optimizer`\0\
 earlier error logs are not loaded into `performance_schema.error_log`; add `log_sink_json` or `log_sink_internal`\0\
-in MariaDB, the WITH column list does not match its SELECT; make the counts match\0\
+in MariaDB, the WITH column list does not match the SELECT list; use the same number of columns in both\0\
 the error log is not written to `performance_schema.error_log`; add a sink that supports it, such as `log_sink_internal`\0\
-in MariaDB, WITH has too many CTEs; split the query\0\
+in MariaDB, the WITH clause has too many CTEs; split the query\0\
 multiple error log filters make it hard to tell which one drops a line; keep only one\0\
-in MariaDB, two CTEs have the same name; rename one\0\
+in MariaDB, two CTEs have the same name; rename one of them\0\
 the server cannot open its new error log; check the path and permissions\0\
 in MariaDB, a recursive CTE has no anchor; add a non-recursive SELECT\0\
-the user is the definer of views, routines or events; review them before dropping the user\0\
+the user is the definer of views, routines or events; review those objects before dropping the user\0\
 in MariaDB, CTEs have unsupported mutual recursion; rewrite them\0\
-the user cannot be changed because it is the definer of views, routines or events; give them another DEFINER first\0\
-in MariaDB, a recursive CTE is used in a materialized subquery; move the reference out\0\
-a number in the regular expression is too large; reduce it\0\
+the user cannot be changed because it is the definer of views, routines or events; assign those objects a different DEFINER first\0\
+in MariaDB, a recursive CTE is used in a materialized subquery; move the reference out of the subquery\0\
+a number in the regular expression is too large; use a smaller number\0\
 in MariaDB, a recursive CTE violates the SQL standard; rewrite it or set `standard_compliant_cte = OFF`\0\
-LIMIT requires an integer variable; declare it as INT\0\
-in MariaDB, the window is not defined; define it with WINDOW\0\
+LIMIT requires an integer variable; declare the variable as INT\0\
+in MariaDB, the window is not defined; define it in a WINDOW clause\0\
 the privilege tables are read without locks; no action is needed\0\
-in MariaDB, two windows have the same name; rename one\0\
+in MariaDB, two windows have the same name; rename one of them\0\
 the statement reads privilege tables and may behave differently on a replica; set `binlog_format = ROW`\0\
-in MariaDB, a window based on another cannot have PARTITION BY; remove the clause\0\
-the replica's monitor thread will stop after its current task; wait and check `SHOW REPLICA STATUS`\0\
-in MariaDB, the base window already has ORDER BY; remove the second one\0\
+in MariaDB, a window that is based on another window cannot have PARTITION BY; remove the clause\0\
+the replica's monitor thread will stop once it finishes its current task; wait and check `SHOW REPLICA STATUS`\0\
+in MariaDB, the base window already has an ORDER BY clause; remove the second ORDER BY\0\
 the replica cannot start its monitor thread; check its error log\0\
 in MariaDB, the base window has a frame; remove the frame\0\
-the replica cannot assign GTIDs to anonymous transactions unless GTIDs are on; set `gtid_mode = ON`, then start it\0\
+the replica cannot assign GTIDs to anonymous transactions unless GTIDs are enabled; set `gtid_mode = ON`, then start the replica\0\
 in MariaDB, a window frame ends before it starts; fix its bounds\0\
 ASSIGN_GTIDS_TO_ANONYMOUS_TRANSACTIONS and SOURCE_AUTO_POSITION are mutually exclusive; set only one\0\
 in MariaDB, a window function is not allowed here; move it to SELECT or ORDER BY\0\
-ASSIGN_GTIDS_TO_ANONYMOUS_TRANSACTIONS needs `gtid_mode = ON`; set that first\0\
+ASSIGN_GTIDS_TO_ANONYMOUS_TRANSACTIONS requires GTIDs to be enabled; set `gtid_mode = ON` first\0\
 in MariaDB, a window definition contains a window function; use a subquery\0\
-the skip counter applies only to channels that assign GTIDs; commit an empty transaction on other channels\0\
+the skip counter applies only to channels that assign GTIDs; on other channels, commit an empty transaction instead\0\
 in MariaDB, the function does not allow a window frame; remove the frame\0\
 a replica that assigns its own GTIDs cannot replace its source; enable GTIDs on the source if possible\0\
-the window needs ORDER BY; add it\0\
+the window requires an ORDER BY clause; add one\0\
 in MariaDB, a RANGE frame requires a single sort key; order by one column\0\
 START REPLICA UNTIL cannot use GTIDs on this channel; omit UNTIL\0\
 in MariaDB, a ROWS frame bound has the wrong type; use an integer\0\
-the channel's UUID for GTIDs equals the group name; choose another UUID\0\
+the UUID that the channel uses to assign GTIDs is the same as the group name; choose another UUID\0\
 in MariaDB, a RANGE frame bound has the wrong type; use a number\0\
-the UUID for GTIDs equals the group name; choose another UUID\0\
+the UUID for assigning GTIDs is the same as the group name; choose another UUID\0\
 in MariaDB, frame exclusion is not supported yet; remove EXCLUDE\0\
-the member's recovery cannot stop while it waits for a lock; end the backup or transaction that holds the lock\0\
+the member's recovery cannot be stopped while it is waiting for a lock; end the backup or transaction that holds the lock\0\
 in MariaDB, this window function cannot have a frame; remove the frame\0\
 AUTOEXTEND_SIZE is invalid; use a multiple of 4M\0\
 in MariaDB, the NTILE argument is invalid; use a positive number\0\
-the option is incompatible with a shared tablespace; remove it or use file-per-table\0\
+the option is incompatible with a shared tablespace; remove the option or use a file-per-table tablespace\0\
 in MariaDB, a row violates the reported CHECK constraint; fix the row\0\
-AUTOEXTEND_SIZE is out of range; use 4M to 4G\0\
+AUTOEXTEND_SIZE is out of range; use a value from 4M to 4G\0\
 in MariaDB, an expression in the table definition is too long; shorten it\0\
 this tablespace does not allow AUTOEXTEND_SIZE; remove the clause\0\
 in MariaDB, an expression in the table definition could not be evaluated; fix the expression\0\
-the grant would create a cycle of roles; remove one GRANT\0\
+the grant would create a cycle of roles; remove one of the grants in the cycle\0\
 in MariaDB, a column default could not be evaluated; supply a value\0\
-a table needs at least one visible column; make one VISIBLE\0\
+a table needs at least one visible column; make one of the columns VISIBLE\0\
 in MariaDB, an expression references an uninitialized column; reorder the columns\0\
 the data could not be compressed; look up the reported error number\0\
-in MariaDB, only one partition can be the DEFAULT; remove one\0\
+in MariaDB, a table can have only one DEFAULT partition; remove the extra one\0\
 the network namespace is not used yet; set it with CHANGE REPLICATION SOURCE\0\
 MySQL closed the idle connection and rolled back any open transaction; reconnect and retry the transaction\0\
 the trigger named in FOLLOWS or PRECEDES does not exist; fix its name\0\
@@ -14870,21 +14870,21 @@ in MariaDB, DEFAULT and IGNORE are not allowed for this parameter; supply a valu
 the geometry cannot be cast to this type; use another conversion\0\
 in MariaDB, bulk operations require row-based logging; set `binlog_format = ROW` or send rows one at a time\0\
 a polygon ring has the wrong direction; reverse its points\0\
-in MariaDB, a compressed binary log event is corrupt; fetch it again\0\
+in MariaDB, a compressed binary log event is corrupt; fetch the event again\0\
 the aggregated geometries have different SRIDs; convert them to the same SRID\0\
-in MariaDB, the JSON has a malformed character; fix the document\0\
+in MariaDB, the JSON document contains a malformed character; fix the document\0\
 the keyring could not be reloaded, so the old one remains in use; check the error log\0\
-in MariaDB, the JSON has a disallowed character; fix the document\0\
+in MariaDB, the JSON document contains a disallowed character; fix the document\0\
 the tablespace for the SDI request does not exist; fix its ID\0\
-in MariaDB, the JSON ends unexpectedly; check whether its column truncated it\0\
+in MariaDB, the JSON document ends unexpectedly; check whether it was truncated to fit its column\0\
 the channel's compression algorithm list is too long; list at most three\0\
-the JSON has a syntax error; fix it at the reported position\0\
+the JSON document has a syntax error; fix it at the reported position\0\
 in MariaDB, the JSON has an invalid escape sequence; check the backslashes\0\
-the UUID for GTIDs equals the group's view change UUID; choose another UUID\0\
+the UUID for assigning GTIDs is the same as the group's view change UUID; choose another UUID\0\
 in MariaDB, the JSON is nested too deeply; flatten it\0\
-the channel's UUID for GTIDs equals the group's view change UUID; change it first\0\
+the UUID that the channel uses to assign GTIDs is the same as the group's view change UUID; change the channel's UUID first\0\
 in MariaDB, the JSON path ends unexpectedly; complete it\0\
-the server cannot read `group_replication_view_change_uuid`; check its log\0\
+the server cannot read `group_replication_view_change_uuid`; check the server log\0\
 in MariaDB, the JSON path has a syntax error; use a form such as `$.name`\0\
 `audit_log_max_size` overrides `audit_log_prune_seconds`; set only one\0\
 in MariaDB, the JSON path is too deep; shorten it\0\
@@ -14894,64 +14894,64 @@ the Kerberos user has no realm; use `IDENTIFIED WITH authentication_kerberos BY 
 in MariaDB, the JSON path must end with an array index; add one, such as `[0]`\0\
 two plugins conflict; uninstall the reported plugin\0\
 in MariaDB, the argument is invalid; use 'one' or 'all'\0\
-an error log could not be reopened and may not rotate; check the path and permissions\0\
+an error log could not be reopened, so log rotation may not work; check the path and permissions\0\
 in MariaDB, tables with `ROW_FORMAT=COMPRESSED` are read-only; set `innodb_read_only_compressed = OFF` or use another format\0\
 the replica uses GTIDs and did not check for gaps; use UNTIL SQL_AFTER_GTIDS\0\
 in MariaDB, the GeoJSON is invalid; fix the document\0\
 the INSERT or UPDATE target is not assignable; specify a table column\0\
 in MariaDB, a GeoJSON line has too few points; supply at least two\0\
 the operation is not allowed on a group secondary; run it on the primary\0\
-in MariaDB, a GeoJSON polygon is not closed; end it at its first point\0\
+in MariaDB, a GeoJSON polygon is not closed; make its last point the same as its first\0\
 the source failover status was not propagated to the members; check the result before retrying\0\
 in MariaDB, the path `$` is not allowed here; specify a part of the document\0\
 audit log Unix timestamps require the JSON format; set `audit_log_format = JSON`\0\
-in MariaDB, another replica has the same `server_id`; make each ID unique\0\
+in MariaDB, another replica has the same `server_id`; give each replica a unique ID\0\
 the plugin is invalid for this authentication factor; use another plugin or factor\0\
-in MariaDB, flashback does not support this; restore from a backup\0\
+in MariaDB, flashback does not support this operation; restore from a backup\0\
 this authentication method does not use a password; omit IDENTIFIED BY\0\
 in MariaDB, bulk load rows are not in key order; sort them\0\
-this authentication plugin needs no registration; omit the registration\0\
+this authentication plugin does not require registration; skip the registration step\0\
 in MariaDB, bulk load rows overlap existing keys; load them into an empty range\0\
 the second authentication factor is not registered; run the client with `--register-factor`\0\
 in MariaDB, this engine requires row-based logging; set `binlog_format = ROW`\0\
-the user already has this authentication factor; use MODIFY or drop it first\0\
+the user already has this authentication factor; use MODIFY, or drop the factor first\0\
 in MariaDB, MyRocks does not support this isolation level; use READ COMMITTED or REPEATABLE READ\0\
 the user does not have this authentication factor; add it first\0\
-in MariaDB, MyRocks cannot replace rows while unique checks are off; enable them\0\
-the factors do not match `authentication_policy`; use the ones it specifies\0\
-in MariaDB, a transaction WITH CONSISTENT SNAPSHOT cannot write here; start it without that clause\0\
+in MariaDB, MyRocks cannot replace rows while unique checks are off; enable unique checks\0\
+the authentication factors do not match `authentication_policy`; use the factors that the policy specifies\0\
+in MariaDB, a transaction started WITH CONSISTENT SNAPSHOT cannot write here; start it without that clause\0\
 the factor is already registered; no action is needed\0\
-in MariaDB, the transaction was rolled back and can only be ended; run `ROLLBACK`, then retry it\0\
-users can register only their own factors; log in as that user\0\
-in MariaDB, MyRocks cannot roll back to a savepoint after changes; roll back the whole transaction\0\
-the device could not be registered; try again and check the log\0\
+in MariaDB, the transaction was rolled back and can only be ended; run `ROLLBACK`, then retry the transaction\0\
+users can register only their own authentication factors; log in as the user who owns the factor\0\
+in MariaDB, MyRocks cannot roll back to a savepoint once rows have been changed; roll back the whole transaction\0\
+the device could not be registered; try again, and check the server log\0\
 in MariaDB, a consistent snapshot is unsupported at this isolation level; use REPEATABLE READ\0\
 authentication factors must be added in order; add the second one first\0\
-in MariaDB, MyRocks cannot index this collation; use a binary collation\0\
+in MariaDB, MyRocks cannot index a column with this collation; use a binary collation\0\
 two authentication factors are identical; use different ones\0\
-in MariaDB, MyRocks has a table that the server does not know; follow the steps in the error text\0\
-a passwordless user's factors cannot be changed; set a password first\0\
-in MariaDB, the column family already has different flags; use a new one\0\
-GTID_ONLY needs `gtid_mode = ON`, `SOURCE_AUTO_POSITION = 1` and `REQUIRE_ROW_FORMAT = 1`; set these first\0\
+in MariaDB, MyRocks has a table that is unknown to the server; follow the steps in the error message\0\
+a passwordless user's authentication factors cannot be changed; set a password first\0\
+in MariaDB, the column family already exists with different flags; use a new column family\0\
+GTID_ONLY requires `gtid_mode = ON`, `SOURCE_AUTO_POSITION = 1` and `REQUIRE_ROW_FORMAT = 1`; set these first\0\
 in MariaDB, the TTL duration is invalid; use an integer\0\
 REQUIRE_ROW_FORMAT cannot be disabled while GTID_ONLY is on; set `GTID_ONLY = 0` first\0\
 in MariaDB, RocksDB returned an error status; check the server log\0\
 SOURCE_AUTO_POSITION cannot be disabled while GTID_ONLY is on; set `GTID_ONLY = 0` first\0\
-in MariaDB, RocksDB failed; check the error text and the server log\0\
+in MariaDB, a RocksDB operation failed; see the error message and the server log for details\0\
 disabling GTID_ONLY requires a log position; specify SOURCE_LOG_FILE and SOURCE_LOG_POS\0\
 in MariaDB, a TTL requires a primary key; add one\0\
 disabling SOURCE_AUTO_POSITION requires a log position; specify SOURCE_LOG_FILE and SOURCE_LOG_POS\0\
 in MariaDB, the TTL column is invalid; make it BIGINT UNSIGNED NOT NULL\0\
 a Group Replication channel requires GTIDs; set `gtid_mode = ON` first\0\
 in MariaDB, per-index column families are deprecated; remove them\0\
-the channel has GTID_ONLY but GTIDs are not on; set `gtid_mode = ON`, then start the replica\0\
+the channel has GTID_ONLY set, but GTIDs are not enabled; set `gtid_mode = ON`, then start the replica\0\
 in MariaDB, MyRocks could not create the new key definitions; check the server log\0\
 the channel's position may be stale; start the replica and let it apply one transaction\0\
 in MariaDB, MyRocks could not populate the new index; check the server log\0\
-FIPS mode cannot be set; check the host's OpenSSL\0\
+FIPS mode cannot be set; check the host's OpenSSL installation\0\
 in MariaDB, an aggregate cannot contain a window function; use a subquery\0\
 an out-of-range setting was adjusted; set a value within its range\0\
-in MariaDB, the statement ran, but the OK packet is too large; verify any write\0\
+in MariaDB, the statement ran, but the OK packet is too large; verify any write before retrying\0\
 MATCH cannot use ROLLUP columns; move the ROLLUP to an outer query\0\
 in MariaDB, the GeoJSON has no coordinates; add them\0\
 the regular expression library is missing its data; reinstall the ICU data files\0\
@@ -14961,43 +14961,43 @@ in MariaDB, the operation does not support these two types; cast one operand\0\
 the regular expression library is missing a file; reinstall the server with its `icudt` directory\0\
 in MariaDB, the operation does not support this type; cast the operand\0\
 the collation's character set is deprecated; use a utf8mb4 collation\0\
-in MariaDB, the cursor got the wrong number of parameters; fix the OPEN statement\0\
+in MariaDB, the cursor was opened with the wrong number of parameters; fix the OPEN statement\0\
 the same server function is already running; wait, and check the result before retrying\0\
-MySQL closed the connection because `global_connection_memory_limit` was exceeded; send less data or raise the limit, and verify any write\0\
+MySQL closed the connection because `global_connection_memory_limit` was exceeded; send less data or raise the limit, and verify any write before retrying\0\
 the structured variable is unknown; declare it\0\
-MySQL closed the connection because the statement exceeded `connection_memory_limit`; simplify it or raise the limit, and verify any write\0\
+MySQL closed the connection because the statement exceeded `connection_memory_limit`; simplify the statement or raise the limit, and verify any write before retrying\0\
 the row variable has no such field; fix the name\0\
-in MariaDB, the name after END does not match the opening name; make them match\0\
+in MariaDB, the name after END does not match the opening name; use the same name in both places\0\
 changing a column type requires a table rebuild; omit `ALGORITHM=INSTANT`\0\
 in MariaDB, the sequence is exhausted; raise its MAXVALUE or enable CYCLE\0\
-a loadable function has the same name; qualify calls to the stored function with its database\0\
+a loadable function has the same name as the stored function; qualify calls to the stored function with its database name\0\
 in MariaDB, a sequence option is out of range; fix its value\0\
 binary logs cannot be purged while the instance is locked for backup; wait until the backup finishes\0\
 in MariaDB, the sequence's table has the wrong structure; recreate it\0\
-the query has too many windows; define them once with WINDOW and reuse the names\0\
+the query has too many windows; define each one once in a WINDOW clause and refer to it by name\0\
 in MariaDB, the sequence cannot be read; check the server log\0\
-`mysqlbackup` reported a message; read its text\0\
+`mysqlbackup` reported a message; see the message text for details\0\
 in MariaDB, sequences require row-based logging; set `binlog_format` to ROW or MIXED\0\
-the comment is invalid in its character set; fix its encoding\0\
-in MariaDB, the object is not a sequence; check the database and name\0\
-the definition is invalid in its character set; fix its encoding\0\
+the comment is not valid in its character set; fix its encoding\0\
+in MariaDB, the object is not a sequence; check the database and object names\0\
+the definition is not valid in its character set; fix its encoding\0\
 in MariaDB, the object is not a sequence; check the name\0\
 the command cannot run while GTID_NEXT is assigned; set `GTID_NEXT = AUTOMATIC` first\0\
 in MariaDB, the sequence does not exist; create it or fix the name\0\
 temporary tables are not allowed in XA transactions here; set `xa_detach_on_prepare = OFF`\0\
 in MariaDB, the view does not exist; create it or fix the name\0\
 the table has reached its limit of instant changes; use `ALGORITHM=INPLACE` or COPY, or run `OPTIMIZE TABLE` first\0\
-an INSERT into a sequence must be one complete row; use ALTER SEQUENCE or SETVAL\0\
+an INSERT into a sequence must supply exactly one complete row; use ALTER SEQUENCE or SETVAL\0\
 no transaction can start while the group is changing its primary; run the whole transaction on the new primary\0\
-in MariaDB, the package body lacks a routine from its specification; define the routine\0\
+in MariaDB, the package body lacks a routine that is declared in the package specification; define the routine\0\
 a date uses a deprecated delimiter; use the format `2026-01-31 10:00:00`\0\
 in MariaDB, a package routine is declared but not defined; define it\0\
-a date has a superfluous delimiter; remove it\0\
+a date has a superfluous delimiter; remove the extra delimiter\0\
 in MariaDB, a compressed column cannot be indexed; use an uncompressed column\0\
 persisting a sensitive variable requires a keyring component; install one or use the configuration file\0\
 in MariaDB, the compression method is unknown; use `zlib`\0\
-a sensitive variable was persisted in plain text; install a keyring component and set it again\0\
-in MariaDB, the VALUES rows have different lengths; make them match\0\
+a sensitive variable was persisted in plain text; install a keyring component, then set the variable again\0\
+in MariaDB, the VALUES rows have different lengths; give every row the same number of values\0\
 the trigger already exists; no action is needed\0\
 in MariaDB, VALUES cannot reference a column; use literals\0\
 another table has a trigger with this name; choose another name\0\
@@ -15008,124 +15008,124 @@ the account's password is stored externally; use ALTER USER\0\
 the argument is out of range; use a value from 0 to 1\0\
 the argument cannot be converted to a number; pass a numeric value\0\
 in MariaDB, FETCH GROUP NEXT ROW is only allowed in an aggregate function; remove it\0\
-the latitude of origin is out of range; use -90 to 90 degrees\0\
-in MariaDB, an aggregate function lacks FETCH GROUP NEXT ROW; add it\0\
-the longitude of origin is out of range; use -180 to 180 degrees\0\
+the latitude of origin is out of range; use a value from -90 to 90 degrees\0\
+in MariaDB, an aggregate function lacks FETCH GROUP NEXT ROW; add that statement to the function\0\
+the longitude of origin is out of range; use a value from -180 to 180 degrees\0\
 in MariaDB, the LIMIT value is invalid; use an integer\0\
 the spatial reference system has a parameter that its projection does not use; remove the parameter\0\
-in MariaDB, an invisible column needs a default; add one\0\
+in MariaDB, an invisible column requires a default value; add one\0\
 a column named `my_row_id` conflicts with the generated primary key; rename the column\0\
-an AUTO_INCREMENT column prevents generating a primary key; make that column the primary key\0\
+an AUTO_INCREMENT column prevents the server from generating a primary key; make that column the primary key\0\
 in MariaDB, the versioning columns have the wrong type; use the reported type\0\
 the generated `my_row_id` column cannot be altered this way; drop it and add your own primary key\0\
 in MariaDB, this engine does not support transaction-precise versioning; use timestamp versioning\0\
 `my_row_id` belongs to the generated primary key; drop the key together with the column\0\
-CREATE TABLE ... SELECT without a primary key may differ on replicas; set `binlog_format = ROW`\0\
+CREATE TABLE ... SELECT without a primary key may produce different results on replicas; set `binlog_format = ROW`\0\
 the partitioning type is wrong; use the reported type\0\
 in MariaDB, the last history partition is full; add partitions\0\
 a recursive CTE cannot use EXCEPT or INTERSECT; use UNION\0\
-in MariaDB, a versioning option may be missing; read the warning text\0\
+in MariaDB, a versioning option may be missing; see the warning message for details\0\
 the server cannot connect internally as this user; check its error log\0\
-in MariaDB, only the oldest history partitions can be dropped; start with those\0\
-the server could not run a statement for a component; read the error text\0\
-the replication user may not read the LOAD DATA file; set `binlog_format = ROW` on the source\0\
-in MariaDB, a partition to drop contains current rows; check whether you need them\0\
+in MariaDB, only the oldest history partitions can be dropped; drop the oldest partitions first\0\
+the server could not run a statement for a component; see the error message for details\0\
+the replication user is not allowed to read the LOAD DATA file; set `binlog_format = ROW` on the source\0\
+in MariaDB, a partition being dropped contains current rows; check whether you still need those rows\0\
 `group_replication_force_members` could not be set; check the reported reason and `replication_group_members` before retrying\0\
 in MariaDB, a system-versioned table cannot be altered; set `system_versioning_alter_history = KEEP`\0\
 the name will become a reserved word; quote it with backticks\0\
-in MariaDB, a system-versioned table cannot change its engine this way; drop the versioning first\0\
+in MariaDB, the engine of a system-versioned table cannot be changed this way; drop system versioning first\0\
 INTERSECT ALL found too many duplicate rows; omit ALL\0\
 in MariaDB, FOR SYSTEM_TIME is not allowed here; remove it\0\
-the thread pool's query threads per group exceed its transaction limit; lower the thread count\0\
+the thread pool's number of query threads per group exceeds its transaction limit; lower the thread count\0\
 in MariaDB, a recursive CTE has conflicting FOR SYSTEM_TIME clauses; keep only one\0\
 the audit log timestamp is malformed; use the format `2026-01-31 10:00:00`\0\
-in MariaDB, a system-versioned table needs a versioned column; remove WITHOUT SYSTEM VERSIONING from one\0\
-the shape prediction function failed; read the error text\0\
+in MariaDB, a system-versioned table needs at least one versioned column; remove WITHOUT SYSTEM VERSIONING from one of the columns\0\
+the shape prediction function failed; see the error message for details\0\
 in MariaDB, the table is not system-versioned; add SYSTEM VERSIONING or omit FOR SYSTEM_TIME\0\
 the height is negative; use a non-negative value\0\
 in MariaDB, the definition is incomplete; add the reported part\0\
-the scaling is negative; use a non-negative value\0\
-in MariaDB, the PERIOD columns differ from the versioning columns; make them match\0\
+the scale factor is negative; use a non-negative value\0\
+in MariaDB, the PERIOD columns differ from the versioning columns; use the same columns for both\0\
 the zone width is invalid; use an integer from 1 to 60\0\
 in MariaDB, a partitioning value is invalid; fix the reported value\0\
 the latitude of origin is invalid for this projection; use 90 or -90\0\
 in MariaDB, SYSTEM_TIME partitioning needs a HISTORY partition and a final CURRENT partition; add them\0\
 the client uses the deprecated CLIENT_NO_SCHEMA flag; upgrade the client\0\
 in MariaDB, the transaction ID is not in the registry; query by timestamp\0\
-the bulk load needs an empty table; load into a new one\0\
-in MariaDB, the versioning columns cannot be changed; drop the versioning first\0\
-the bulk load needs a primary key; add one first\0\
+a bulk load requires an empty table; load the data into a new table\0\
+in MariaDB, the versioning columns cannot be changed; drop system versioning first\0\
+a bulk load requires the table to have a primary key; add one first\0\
 in MariaDB, versioning cannot be dropped from a table partitioned by SYSTEM_TIME; remove the partitioning first\0\
-the bulk load needs a file-per-table tablespace; run `ALTER TABLE name TABLESPACE innodb_file_per_table`\0\
+a bulk load requires a file-per-table tablespace; run `ALTER TABLE name TABLESPACE innodb_file_per_table`\0\
 in MariaDB, this database does not support system-versioned tables; use another database\0\
-the bulk load does not support secondary indexes; add them afterwards\0\
+bulk loading does not support secondary indexes; add them after the load\0\
 in MariaDB, the transaction registry is disabled; set `system_versioning_transaction_registry`\0\
 the rows are not sorted by primary key; sort them or omit IN PRIMARY KEY ORDER\0\
 in MariaDB, there is a duplicate ROW START or ROW END column; remove it\0\
-the bulk load failed and stored nothing; read the error text\0\
-in MariaDB, the table is already system-versioned; use it as it is\0\
+the bulk load failed, and no data was stored; see the error message for details\0\
+in MariaDB, the table is already system-versioned; no action is needed\0\
 the bulk load could not initialize libcurl; check the server's libcurl installation\0\
-the bulk load cannot fetch its file; check the error text, the URL and the network\0\
-in MariaDB, system-versioned tables do not support the reported feature; avoid it\0\
-the remote server rejected the bulk load request; check the reported status and the URL's permissions\0\
+the bulk load cannot fetch its file; see the error message for details, and check the URL and the network\0\
+in MariaDB, system-versioned tables do not support the reported feature; do not use that feature on this table\0\
+the remote server rejected the bulk load request; check the reported status and the access permissions for the URL\0\
 in MariaDB, transaction-precise versioning does not support this partitioning; use timestamp versioning\0\
-the bulk load lost contact with the remote server; check the error log, then load again\0\
+the bulk load lost contact with the remote server; check the error log, then run the load again\0\
 in MariaDB, the index file is full; convert the table to InnoDB\0\
-the storage engine aborted the bulk load and stored nothing; check the error log\0\
+the storage engine aborted the bulk load, and no data was stored; check the error log\0\
 in MariaDB, an UPDATE sets a column twice; remove one assignment\0\
 a column in the file is too long for the bulk load; split the file differently\0\
 in MariaDB, a VALUES row is empty; supply values\0\
-a bulk load component failed; read the error text\0\
+a bulk load component failed; see the error message for details\0\
 in MariaDB, individual SYSTEM_TIME partitions do not support AS OF; query the whole table\0\
-the first file has fewer lines than IGNORE skips; lower the count\0\
+the first file has fewer lines than the IGNORE clause skips; lower the IGNORE count\0\
 in MariaDB, this index type does not support the operation; use BTREE\0\
 a value in the file is not quoted; use OPTIONALLY ENCLOSED BY\0\
 in MariaDB, changing these options requires a table rebuild; use `ALGORITHM=COPY`\0\
-a row in the file is too long for the bulk load; shorten it\0\
-in MariaDB, the session has an active BACKUP STAGE; end it first\0\
-a row in the file has too many escapes for the bulk load; remove them\0\
+a row in the file is too long for the bulk load; shorten the row\0\
+in MariaDB, the session has an active BACKUP STAGE; run `BACKUP STAGE END` first\0\
+a row in the file has too many escape sequences for the bulk load; remove them\0\
 in MariaDB, no backup is running; run `BACKUP STAGE START` first\0\
-the file ends in the middle of a row; check that it is complete\0\
-in MariaDB, the backup has already reached this stage; continue with a later one\0\
+the file ends in the middle of a row; check that the file is complete\0\
+in MariaDB, the backup has already reached this stage; continue with a later stage\0\
 a row in the file has too few columns; fix the row or the separators\0\
 in MariaDB, a backup stage failed; end the backup and start again\0\
-the file has a character after a closing quote; escape the quote or fix the separators\0\
+the file has an unexpected character after a closing quote; escape the quote or fix the separators\0\
 in MariaDB, the backup stage is unknown; use START, FLUSH, BLOCK_DDL, BLOCK_COMMIT or END\0\
-the file has a character after `\\N`; remove it\0\
-in MariaDB, the user is blocked after too many failed logins; run `FLUSH PRIVILEGES`, then find their source\0\
+the file has an unexpected character after `\\N`; remove that character\0\
+in MariaDB, the user is blocked after too many failed logins; run `FLUSH PRIVILEGES`, then find out where the failed logins came from\0\
 a row in the file has too many columns; fix FIELDS TERMINATED BY\0\
 in MariaDB, the account is locked; run `ALTER USER name ACCOUNT UNLOCK`\0\
-the file ends inside an escape sequence; check that it is complete\0\
+the file ends inside an escape sequence; check that the file is complete\0\
 in MariaDB, a temporary table cannot have a PERIOD; use a permanent table\0\
-LOAD DATA with `ALGORITHM=BULK` failed and stored nothing; read the error text\0\
-in MariaDB, the PERIOD columns have different types; make them match\0\
+LOAD DATA with `ALGORITHM=BULK` failed, and no data was stored; see the error message for details\0\
+in MariaDB, the PERIOD columns have different types; use the same type for both columns\0\
 a value in the file is invalid for its column; fix the reported line\0\
-in MariaDB, a table allows only one application-time PERIOD; remove the others\0\
-the file has NULL for a NOT NULL column; check the reported row\0\
+in MariaDB, a table can have only one application-time PERIOD; remove the others\0\
+the file contains NULL for a NOT NULL column; check the reported row\0\
 in MariaDB, a PERIOD column has a disallowed attribute; remove the attribute\0\
 a Group Replication channel cannot generate primary keys; omit GENERATE\0\
 in MariaDB, the table has no such PERIOD; fix the name\0\
 the variable cannot be changed in read-only mode; set `read_only = OFF` first, but only on the primary\0\
-in MariaDB, UPDATE FOR PORTION cannot set the PERIOD columns; omit them\0\
+in MariaDB, UPDATE FOR PORTION cannot set the PERIOD columns; remove them from the SET clause\0\
 an instant change could exceed the maximum row size; use `ALGORITHM=INPLACE` or COPY\0\
 in MariaDB, the constraint belongs to a PERIOD; use DROP PERIOD\0\
 no more columns can be added instantly; use `ALGORITHM=INPLACE` or COPY\0\
-in MariaDB, a column is too long for the index; index a prefix\0\
+in MariaDB, a column is too long for the index; index only a prefix of the column\0\
 persisted variables could not be applied at startup; check `mysqld-auto.cnf` and the error log\0\
 in MariaDB, the database comment is too long; shorten it\0\
 an INSTALL COMPONENT variable cannot be NULL; specify a value\0\
 in MariaDB, the data type is unknown; use another type or upgrade the server\0\
-no component uses a variable set by INSTALL COMPONENT; fix its name\0\
+INSTALL COMPONENT sets a variable that no component uses; fix the variable name\0\
 in MariaDB, the operator does not exist; fix the expression\0\
 user-defined collations are deprecated; use a built-in collation\0\
 the GET_LOCK name exceeds 64 characters; shorten it\0\
 in MariaDB, the first history partition may exceed its interval; adjust STARTS\0\
 a version comment such as `/*!80000SELECT` lacks a space; add one after the number\0\
 in MariaDB, Galera replication is not supported in this configuration; check `wsrep_provider`\0\
-the new password is too similar to the old one; change more characters\0\
-in MariaDB, LOAD DATA LOCAL is disabled; enable `local_infile` on both server and client\0\
+the new password is too similar to the old one; change more of its characters\0\
+in MariaDB, LOAD DATA LOCAL is disabled; enable `local_infile` on both the server and the client\0\
 a feature is deprecated; use the suggested replacement\0\
-secure transport cannot be required without a server certificate; set `ssl_cert` and `ssl_key` first\0\
+secure transport cannot be made mandatory without a server certificate; set `ssl_cert` and `ssl_key` first\0\
 the replica ignored a shared table; no action is needed\0\
 an AUTO_INCREMENT column is not allowed in this unique index; use another column\0\
 the key explicitly lists the PERIOD columns; remove them\0\
@@ -15136,41 +15136,41 @@ a primary key cannot be IGNORED; remove the option\0\
 SKIP LOCKED may skip different rows on a replica; set `binlog_format = MIXED`\0\
 a JSON_TABLE column cannot be set to this value; fix the column or the data\0\
 JSON_TABLE has no alias; add one, such as `AS t`\0\
-a JSON_TABLE column expects a scalar, not an array or object; declare it as JSON\0\
-a JSON_TABLE path matches multiple values; narrow it\0\
-WITH TIES needs ORDER BY; add it\0\
+a JSON_TABLE column expects a scalar, not an array or object; declare the column as JSON\0\
+a JSON_TABLE path matches multiple values; make the path more specific\0\
+WITH TIES requires an ORDER BY clause; add one\0\
 an orphaned trigger was dropped; no action is needed\0\
 the storage engine is disabled; enable it or use another engine\0\
 SFORMAT could not apply its format; fix the format string\0\
 a partition with subpartitions cannot be converted to a table; use EXCHANGE\0\
-the table's compression library is not loaded; install its provider\0\
+the table's compression library is not loaded; install the corresponding provider plugin\0\
 a column's statistics are corrupt; run `ANALYZE TABLE name PERSISTENT FOR ALL`\0\
 a function with OUT arguments cannot be used in a query; call it with SET\0\
 the replica has a temporary table where the primary has a permanent one; drop the temporary table\0\
 a history partition could not be added; check the server log\0\
-one setting changes another; check that this is intended\0\
-a CHANGE MASTER option requires another option; add it\0\
+changing this setting also changes another one; check that this is intended\0\
+a CHANGE MASTER option requires another option; add the missing option\0\
 a statement on the replica exceeded `slave_max_statement_time`; raise the limit\0\
 a JSON schema keyword has an invalid value; fix the schema\0\
 a JSON schema keyword is unsupported; remove it\0\
 the JSON schema must be constant; use a literal\0\
 the variable no longer has any effect; remove it from the configuration\0\
-the subquery's column list does not match its SELECT; make the counts match\0\
-long values were sorted by their prefix only; raise `max_sort_length` if the rest matters\0\
+the subquery's column list does not match its SELECT list; use the same number of columns in both\0\
+long values were sorted by their prefix only; raise `max_sort_length` if the rest of each value matters\0\
 the binary vector is invalid; build it with VEC_FromText\0\
 the vector string is invalid; use a list of numbers, such as `[1,2,3]`\0\
 the server manages `pseudo_thread_id`; do not set it\0\
-VEC_DISTANCE has no vector index to determine the metric; add one, or use VEC_DISTANCE_COSINE or VEC_DISTANCE_EUCLIDEAN\0\
-index hints are ignored with RETURNING; remove one or the other\0\
-`gtid_domain_id` cannot change while the session has temporary tables; drop them first\0\
+VEC_DISTANCE cannot determine the distance metric without a vector index; add an index, or use VEC_DISTANCE_COSINE or VEC_DISTANCE_EUCLIDEAN\0\
+index hints are ignored with RETURNING; remove either the hints or RETURNING\0\
+`gtid_domain_id` cannot be changed while the session has temporary tables; drop them first\0\
 the session has too many open cursors; close unused ones\0\
-in MariaDB, Connector/C cannot create an event; check the process's limits\0\
-the X Protocol received an invalid message; check that this client should use port 33060\0\
+in MariaDB, Connector/C cannot create an event; check the process's resource limits\0\
+the server received an invalid X Protocol message; check whether this client is meant to use port 33060\0\
 in MariaDB, the client cannot bind to the local address; fix the bind address\0\
-the server cannot provide a requested capability, usually TLS; give it a certificate or disable TLS\0\
+the server cannot provide a requested capability, usually TLS; configure a server certificate or disable TLS\0\
 in MariaDB, the handle is not set up for asynchronous calls; set MYSQL_OPT_NONBLOCK first\0\
 the server lacks the requested capability; upgrade the server or omit the capability\0\
-in MariaDB, the server does not support this function; avoid it or upgrade the server\0\
+in MariaDB, the server does not support this function; avoid the function or upgrade the server\0\
 an X Protocol message has invalid fields; upgrade the client\0\
 in MariaDB, a client file was not found; fix its path\0\
 a connection attribute value is too long; shorten it\0\
@@ -15179,77 +15179,77 @@ a connection attribute name is too long; shorten it\0\
 in MariaDB, a bulk operation requires parameters; add placeholders\0\
 a connection attribute name is empty; specify a name\0\
 in MariaDB, the statement handle is invalid; create a new one\0\
-the connection attributes are too long in total; send fewer\0\
-in MariaDB, a plugin was built for another Connector/C version; install a matching one\0\
+the total length of the connection attributes is too large; send fewer attributes\0\
+in MariaDB, a plugin was built for another Connector/C version; install a matching version of the plugin\0\
 a connection attribute has the wrong type; use a string\0\
-in MariaDB, Connector/C received an invalid argument; fix the call\0\
+in MariaDB, Connector/C received an invalid argument; check the arguments passed to the function\0\
 the capability can no longer be changed; set it before authenticating\0\
-in MariaDB, the client does not allow this plugin; add it to `restricted_auth`\0\
+in MariaDB, the client does not allow this plugin; add the plugin to `restricted_auth`\0\
 the X Plugin failed; check the server's error log\0\
 in MariaDB, the connection string cannot be parsed; fix its syntax\0\
 the X Plugin could not open a session; check the server log\0\
 in MariaDB, a plugin cannot be loaded; install it, or set `plugin_dir`\0\
 a request argument is invalid; fix the reported argument\0\
-in MariaDB, the client could not read from the connection, and the statement may have run; reconnect and verify any write\0\
+in MariaDB, the client could not read from the connection, but the statement may have run; reconnect, and verify any write before retrying\0\
 a request argument is missing; add the reported argument\0\
-in MariaDB, the client could not send the whole statement; reconnect and verify any write\0\
-the rows have different numbers of values; make them match\0\
-in MariaDB, a response could not be decompressed, and the statement may have run; reconnect without compression and verify any write\0\
-the command got the wrong number of arguments; fix the call\0\
-in MariaDB, the parameter callback aborted the statement, and nothing was sent; check the callback\0\
+in MariaDB, the client could not send the whole statement; reconnect, and verify any write before retrying\0\
+the rows have different numbers of values; give every row the same number of values\0\
+in MariaDB, a response could not be decompressed, but the statement may have run; reconnect without compression, and verify any write before retrying\0\
+the command was called with the wrong number of arguments; check which arguments it expects\0\
+in MariaDB, the parameter callback aborted the statement, so nothing was sent; check the callback\0\
 a command argument has the wrong type; use the reported type\0\
-in MariaDB, a binary log event cannot be decompressed; fetch it again\0\
+in MariaDB, a binary log event cannot be decompressed; fetch the event again\0\
 a command argument has an invalid value; fix the reported argument\0\
-in MariaDB, a binary log event failed its checksum; fetch it again\0\
+in MariaDB, a binary log event failed checksum verification; fetch the event again\0\
 upsert is supported only for documents; use SQL for tables\0\
 in MariaDB, Connector/C does not support this binary log format; upgrade the library\0\
 the request lists a capability twice; remove the duplicate\0\
-in MariaDB, Connector/C does not know this binary log event; upgrade the library\0\
+in MariaDB, Connector/C does not recognize this binary log event; upgrade the library\0\
 a command argument is empty; supply a value\0\
-in MariaDB, the binary log could not be read; check the error text\0\
-the command got an unknown argument; remove it\0\
+in MariaDB, the binary log could not be read; see the error message for details\0\
+the command was called with an unknown argument; remove that argument\0\
 the file is not a binary log; check the path\0\
-the semi-synchronous acknowledgment to the server failed; reconnect\0\
+the semi-synchronous acknowledgment could not be sent to the server; reconnect\0\
 a client flag is invalid; fix the flags\0\
 the server returned an error without details; verify any write before retrying\0\
-the document update has a missing or invalid path; fix the operation\0\
+the document update has a missing or invalid path; specify a valid document path\0\
 the update type is invalid for a document; use `set`, `unset`, `arrayInsert` or `arrayAppend`\0\
 the update names an invalid column; fix its path\0\
 the `_id` field cannot be updated; remove it from the update\0\
-the prepared statement no longer exists, as after a reconnect, which also ends the transaction; prepare it again and retry the transaction\0\
+the prepared statement no longer exists, for example after a reconnect, which also ends the transaction; prepare the statement again and retry the transaction\0\
 the cursor is no longer open; run the query again\0\
 the schema name is invalid or empty; fix the name\0\
 the collection name is invalid or empty; fix the name\0\
 the projection is invalid; fix the list of fields to return\0\
 the document has no `_id` and the server did not generate one; add an `_id`\0\
-a document with this value already exists, possibly from your earlier attempt; use that document or another value\0\
-the table is not a document collection; use `getTable` or another name\0\
+a document with this value already exists, possibly from your earlier attempt; use the existing document or choose another value\0\
+the table is not a document collection; use `getTable`, or specify another name\0\
 a projected field has no name; give it an alias\0\
 the document path is invalid or empty; use a form such as `$.field`\0\
 a cursor with this ID is already open; close it first\0\
 the cursor has no more rows; close it\0\
 a prepared statement can have only one cursor; close the open one first\0\
 prepared statements do not support this argument type; send a scalar\0\
-the arguments do not match the prepared statement; send one for each placeholder\0\
+the arguments do not match the prepared statement; send one argument for each placeholder\0\
 the expression has an unknown operator; fix the operator\0\
 an operator has the wrong number of arguments; fix the expression\0\
 the expression is missing an argument; add it\0\
-a value in the expression has the wrong type; convert it\0\
+a value in the expression has the wrong type; convert the value to the expected type\0\
 a value in the expression is invalid; fix the value\0\
 the collection does not exist; create it or fix the name\0\
-the X Plugin does not know this command; fix the name or upgrade the server\0\
+the X Plugin does not recognize this command; fix the command name or upgrade the server\0\
 there is no open expectation block to close; remove the call\0\
 the statement did not run because an earlier one in the block failed; handle the earlier error\0\
 the expectation condition is unknown; remove it\0\
 the expectation condition has an invalid value; fix the value\0\
 the command namespace is unknown; use `sql` or `mysqlx`\0\
-the notice is unknown; check `list_notices`\0\
+the notice name is unknown; run `list_notices` to see the valid names\0\
 this notice cannot be disabled; leave it enabled\0\
 the X Plugin is misconfigured; check the error log\0\
 the `mysqlx.session` account lacks privileges; reinstall the X Plugin\0\
-the server does not know a field that the client needs; upgrade the server\0\
+the server does not support a field that the client requires; upgrade the server\0\
 the row lock type is unknown; use a shared or exclusive lock\0\
-a compressed message arrived, but compression was not negotiated; enable it when connecting\0\
+a compressed message arrived, but compression was not negotiated; enable compression when connecting\0\
 a message cannot be decompressed; connect without compression\0\
 a compressed frame has invalid contents; connect without compression\0\
 the server does not support this compression algorithm; choose one from `mysqlx_compression_algorithms`\0\
@@ -15257,57 +15257,57 @@ the server compression style is invalid; upgrade the client or omit the style\0\
 the client compression style is invalid; omit it\0\
 a compression option is unknown; remove it\0\
 the compression request lacks a required field; upgrade the client\0\
-the document violates its collection's schema; fix it at the reported location\0\
+the document does not conform to the collection's schema; fix the document at the reported location\0\
 the collection option is unknown; remove it\0\
 the validation schema is not a valid JSON schema; fix the schema\0\
-a non-SQL stored program failed; read the error text\0\
+a non-SQL stored program failed; see the error message for details\0\
 non-SQL stored programs are unavailable; install the language component\0\
 the stored program language is unsupported; use SQL or JAVASCRIPT\0\
-the language component cannot be uninstalled while sessions use it; end them first\0\
+the language component cannot be uninstalled while sessions are using it; end those sessions first\0\
 a routine's language cannot be changed; drop and recreate the routine\0\
 EXPLAIN ANALYZE does not support INTO; remove INTO\0\
 EXPLAIN INTO requires an explicit format; add `FORMAT=JSON`\0\
 EXPLAIN INTO does not support this format; use `FORMAT=JSON`\0\
-NULL cannot be persisted for a read-only variable; set it in `my.cnf`\0\
+NULL cannot be persisted for a read-only variable; set the variable in `my.cnf`\0\
 EXPLAIN FOR CONNECTION does not support INTO; remove INTO\0\
 the `.cfg` file has an invalid ENUM member; export the table again\0\
 the `.cfg` file has no indexes; export the table again\0\
 the `.cfg` file has too many indexes; export the table again\0\
-an instantly dropped column does not match the `.cfg` file; create the table as it is on the source server\0\
+an instantly dropped column does not match the `.cfg` file; create the table exactly as it is defined on the source server\0\
 the `.cfg` file has an unterminated ENUM member; export the table again\0\
 a test injected this failure; no action is needed\0\
 the privilege is deprecated; grant its replacements instead\0\
-the bulk load cannot open its temporary file; check permissions and space in `tmpdir`\0\
-the bulk load cannot read its temporary file; check the `tmpdir` disk\0\
-the bulk load found an invalid chunk and stored nothing; load again\0\
-the bulk load did not consume all chunks and stored nothing; load again\0\
+the bulk load cannot open its temporary file; check the permissions and free space in `tmpdir`\0\
+the bulk load cannot read its temporary file; check the disk that holds `tmpdir`\0\
+the bulk load found an invalid chunk, and no data was stored; run the load again\0\
+the bulk load did not consume all chunks, and no data was stored; run the load again\0\
 the export could not initialize libcurl; check the server's libcurl installation\0\
-the export cannot upload its file; check the error text and verify what was uploaded\0\
-the bulk load cannot write its temporary file; free space in `tmpdir`\0\
-the bulk load was interrupted while waiting and stored nothing; load again\0\
+the export cannot upload its file; see the error message for details, and verify what was uploaded\0\
+the bulk load cannot write its temporary file; free up space in `tmpdir`\0\
+the bulk load was interrupted while waiting, and no data was stored; run the load again\0\
 the bulk load file cannot be opened; check its path and permissions\0\
-the table has instantly added columns; if you can afford to lose its rows, truncate it before the bulk load\0\
+the table has columns that were added with the INSTANT algorithm; if you can afford to lose its rows, truncate it before the bulk load\0\
 the bulk load exceeded its memory limit; raise `bulk_loader.data_memory_size` or lower CONCURRENCY\0\
 the table has a secondary engine; load it without `ALGORITHM=BULK`\0\
-the bulk load could not read its files and stored nothing; check the error text\0\
+the bulk load could not read its files, and no data was stored; see the error message for details\0\
 the bulk load file does not exist; fix the path\0\
-the bulk load cannot resolve the file's host; check the URL and the server's DNS\0\
-the channel cannot start with its configuration; change the reported setting\0\
+the bulk load cannot resolve the file's host; check the URL and the server's DNS settings\0\
+the channel cannot start with its current configuration; change the reported setting\0\
 the primary engine cannot run this statement; use the secondary engine\0\
-ROLLUP or CUBE has too many columns; group by fewer\0\
-the syntax is deprecated for this engine without a replacement; stop using it\0\
-QUALIFY needs a window function; use WHERE or HAVING\0\
+ROLLUP or CUBE has too many columns; group by fewer columns\0\
+the syntax is deprecated for this engine and has no replacement; stop using it\0\
+QUALIFY requires a window function; use WHERE or HAVING instead\0\
 the query requires the experimental hypergraph optimizer; rewrite the query\0\
 the user lacks the reported privilege; grant it\0\
-a GTID tag requires GTIDs; set `gtid_mode = ON` or omit the tag\0\
-a tagged GTID requires GTIDs; set `gtid_mode = ON` or omit the tag\0\
-the file has NULL for a NOT NULL column; fix the file\0\
-a NOT NULL column is missing from the file; add the column or a DEFAULT\0\
+a GTID tag requires GTIDs to be enabled; set `gtid_mode = ON` or omit the tag\0\
+a tagged GTID requires GTIDs to be enabled; set `gtid_mode = ON` or omit the tag\0\
+the file contains NULL for a NOT NULL column; fix the file\0\
+a NOT NULL column is missing from the file; add the column to the file, or give it a DEFAULT\0\
 a column in the file is empty; supply a value\0\
 an empty column in the file was set to its default; check that this is intended\0\
 a value in the file is invalid for its type; fix the value\0\
 a decimal in the file cannot be parsed; fix its format\0\
-memory ran out while reading decimals; load fewer files at a time\0\
+the server ran out of memory while reading decimals; load fewer files at a time\0\
 decimals in the file were rounded; increase the column's scale if this matters\0\
 a decimal in the file has too many digits; use a wider DECIMAL\0\
 a number in the file is below its column's minimum; use a larger type\0\
@@ -15322,7 +15322,7 @@ a string in the file cannot be converted; fix its character set\0\
 resource principal authentication failed; check the dynamic group and policy\0\
 AWS authentication failed; check the key or role\0\
 the CSV file cannot be parsed; fix the reported line or the separators\0\
-the file and the table have different column counts; make them match\0\
+the file and the table have different column counts; make sure that both have the same number of columns\0\
 the file has too many columns; split the table\0\
 the column's character set is unsupported for loading; use utf8mb4\0\
 a decimal in the Parquet file cannot be converted; choose another DECIMAL type\0\
@@ -15334,17 +15334,17 @@ a file was listed twice and loaded once; no action is needed\0\
 the Avro schema is nested too deeply; flatten it\0\
 the Avro files have different headers; load them separately\0\
 an Avro symbol cannot be converted to the column's character set; use utf8mb4\0\
-the ENUM members differ from those in the Avro file; use the same members in the same order\0\
+the column's ENUM members differ from those in the Avro file; use the same members in the same order\0\
 an Avro value cannot be converted to its column's type; change the type\0\
-the Avro file ends unexpectedly; copy it again\0\
+the Avro file ends unexpectedly; copy the file again\0\
 the Avro file is corrupt; copy it again\0\
-the Avro file has a union other than one type and null; remove the union\0\
+the Avro file has a union that does not consist of a single type and null; remove the union\0\
 an Avro block has an invalid size; regenerate the file\0\
 an Avro block has an invalid record count; regenerate the file\0\
 the file is not in the specified format; fix FORMAT\0\
 the Avro header is corrupt; regenerate the file\0\
-the Avro file has no schema; regenerate it with one\0\
-the Avro header has no codec; regenerate the file with one\0\
+the Avro file has no schema; regenerate the file with a schema\0\
+the Avro header does not specify a codec; regenerate the file with a codec\0\
 a name in the Avro schema is invalid; use letters, digits and underscores\0\
 the Avro file cannot be decoded; check the reported location\0\
 a string in the Parquet file is not UTF-8; regenerate the file in UTF-8\0\
@@ -15352,9 +15352,9 @@ the Parquet files have different schemas; load them separately\0\
 a Parquet row group is too large; write smaller row groups\0\
 a Parquet row group offset is missing; regenerate the file\0\
 a Parquet column has no equivalent MySQL type; omit the column\0\
-the Parquet file has no schema; regenerate it with one\0\
+the Parquet file has no schema; regenerate the file with a schema\0\
 the files have different schemas; use one table per schema\0\
-the engine ran out of memory for the load; load fewer tables or add memory\0\
+the engine ran out of memory during the load; load fewer tables or add memory\0\
 lines with a different column count were skipped; check whether you need them\0\
 files with a different column count were skipped; check whether you need them\0\
 a file without data was skipped; no action is needed\0\
@@ -15364,83 +15364,83 @@ unnamed columns were given default names; no action is needed\0\
 the Parquet header cannot be read; copy the file again\0\
 a file could not be inspected; check the error log\0\
 the Avro header cannot be parsed; copy the file again\0\
-the Parquet file cannot be opened; read the error text\0\
-a value in the file is too large; read the error text\0\
-a row in the file is too large; read the error text\0\
-the TABLESAMPLE percentage is out of range; use 0 to 100\0\
+the Parquet file cannot be opened; see the error message for details\0\
+a value in the file is too large; see the error message for details\0\
+a row in the file is too large; see the error message for details\0\
+the TABLESAMPLE percentage is out of range; use a value from 0 to 100\0\
 TABLESAMPLE applies only to base tables; do not use it on views\0\
-the parameter index is out of range; fix the call\0\
-the result exceeds the size limit; add LIMIT\0\
-the language component had an internal error; check the error log and verify any write\0\
+the parameter index is out of range; check the index against the number of parameters\0\
+the result exceeds the size limit; add a LIMIT clause\0\
+the language component encountered an internal error; check the error log, and verify any write before retrying\0\
 too many stored programs are running; check the result before retrying\0\
-a non-SQL stored program had a runtime error; read the error text\0\
+a non-SQL stored program encountered a runtime error; see the error message for details\0\
 a stored program uses an unknown time zone; use an offset such as '+00:00'\0\
 an identifier in the stored program is a reserved word; rename it\0\
-the variable cannot be changed while the language component is active; set it beforehand\0\
-a stored program argument has an unsupported type; convert the argument\0\
+the variable cannot be changed while the language component is active; set the variable before the component is used\0\
+a stored program argument has an unsupported type; convert the argument to a supported type\0\
 a value cannot be converted for the stored program; check its type\0\
-a stored program ended before its last row; check for missing rows\0\
+a stored program ended before reading its last row; check for missing rows\0\
 a function or trigger cannot execute SQL this way; use a procedure\0\
 the JSON in the file cannot be parsed; fix the reported column\0\
 this engine cannot be the default; use InnoDB\0\
 a column prefix cannot be used for partitioning; use the whole column\0\
-foreign keys that reference non-unique columns are deprecated; add a unique key to the parent\0\
+foreign keys that reference non-unique columns are deprecated; add a unique key to the parent table\0\
 the referenced columns are not unique; add a UNIQUE key or set `restrict_fk_on_non_standard_key = OFF`\0\
-the user may not proxy for the other user; grant PROXY\0\
+the user is not allowed to act as a proxy for the other user; grant the PROXY privilege\0\
 the proxied user does not exist; create the account\0\
-the files are inaccessible; check the URL, its permissions and its expiry\0\
+the files are inaccessible; check the URL, its access permissions and its expiration time\0\
 the compressed file cannot be read; copy it again\0\
 the bulk load file cannot be parsed; check the reported location\0\
 the JSON file options are invalid; fix FORMAT\0\
-a table over JSON files must have a single JSON column; change its definition\0\
+a table that is loaded from JSON files must have a single JSON column; change the table definition\0\
 the table was given a single JSON column; no action is needed\0\
-a VECTOR cannot be a key; index another column\0\
-a column mixes VECTOR with strings or numbers; cast them to one type\0\
+a VECTOR column cannot be used as a key; index another column\0\
+a column mixes VECTOR with strings or numbers; cast the values to a single type\0\
 the value is not a VECTOR; use `STRING_TO_VECTOR('[1,2]')`\0\
-the VECTOR has more dimensions than its column; declare a larger VECTOR(n)\0\
+the VECTOR value has more dimensions than its column allows; declare a larger VECTOR(n)\0\
 the string is not a valid VECTOR; use a form such as '[1,2,3]'\0\
 the engine ignores this unsupported index; no action is needed\0\
-`thread_pool_max_transactions_limit` cannot be 0 with dedicated listeners; disable the listeners first\0\
+`thread_pool_max_transactions_limit` cannot be 0 while dedicated listeners are enabled; disable the listeners first\0\
 in TiDB, the statement exceeded its memory quota and was canceled; change fewer rows at a time or raise `tidb_mem_quota_query`\0\
-in TiDB, a transaction with SELECT FOR UPDATE had a conflict at COMMIT; verify the write before retrying the transaction\0\
+in TiDB, a transaction that used SELECT FOR UPDATE encountered a conflict at COMMIT; verify the write before retrying the transaction\0\
 in TiDB, a table and its indexes are inconsistent; back up both before repairing them\0\
 in TiDB, the transaction is too large and nothing was committed; roll back and change fewer rows at a time\0\
-in TiDB, a write conflict rolled back the transaction; retry it from BEGIN\0\
-in TiDB, another session has locked the table; wait until it runs UNLOCK TABLES\0\
-in TiDB, a conflict at COMMIT rolled back the transaction; retry it from BEGIN\0\
+in TiDB, the transaction was rolled back because of a write conflict; retry it from BEGIN\0\
+in TiDB, another session has locked the table; wait until that session runs UNLOCK TABLES\0\
+in TiDB, the transaction was rolled back because of a conflict at COMMIT; retry it from BEGIN\0\
 in TiDB, the transaction has already ended; roll back and retry the whole transaction\0\
 in TiDB, a row exceeds `txn-entry-size-limit`; make the row smaller\0\
-in TiDB, the server lost contact with its cluster and committed nothing; roll back and retry the transaction on another server\0\
-in TiDB, a concurrent schema change rolled back the transaction; retry it from BEGIN\0\
+in TiDB, the server lost contact with its cluster, and nothing was committed; roll back and retry the transaction on another server\0\
+in TiDB, the transaction was rolled back because of a concurrent schema change; retry it from BEGIN\0\
 in TiDB, the isolation level is unsupported; use REPEATABLE READ or READ COMMITTED\0\
-in TiDB, the snapshot is older than the retained history; read a later one or raise `tidb_gc_life_time`\0\
+in TiDB, the snapshot is older than the retained history; read from a later snapshot, or raise `tidb_gc_life_time`\0\
 in TiDB, the prepared statement no longer matches its tables; prepare it again\0\
-in TiDB, only some of the rows were inserted; check which ones, then insert the rest\0\
+in TiDB, only some of the rows were inserted; check which rows were inserted, then insert the rest\0\
 in TiDB, no transaction can start because PD is not responding; wait and check that PD is running\0\
 in TiDB, the client has not enabled multi-statement queries; enable them or send statements one at a time\0\
 in TiDB, an assertion failed at COMMIT and nothing was committed; run `ADMIN CHECK TABLE` before writing to the table again\0\
 in TiDB, a BATCH statement failed after committing its first batches; resume after the reported range\0\
-in TiDB, a deferred uniqueness check rolled back the transaction; handle the error that it reports\0\
+in TiDB, the transaction was rolled back because a deferred uniqueness check failed; handle the reported error\0\
 in TiDB, the statement exceeded `tidb_mem_quota_query` and was canceled; simplify it or raise the limit\0\
-in TiDB, the server ran out of memory and canceled this statement as its largest; run it later or simplify it\0\
-in TiDB, this DDL operation is unsupported; make the change in steps or through a new table\0\
+in TiDB, the server ran out of memory and canceled this statement because it was using the most; run the statement later or simplify it\0\
+in TiDB, this DDL operation is unsupported; make the change in several steps, or migrate the data to a new table\0\
 in TiDB, the DDL job was canceled and rolled back; check `ADMIN SHOW DDL JOBS`\0\
 in TiDB, a row and its index are inconsistent; run `ADMIN CHECK TABLE`, and take a backup before repairing\0\
-in TiDB, the transaction was open too long and may have lost its locks; roll back and use shorter transactions\0\
+in TiDB, the transaction was open for too long and may have lost its locks; roll back and use shorter transactions\0\
 in TiDB, the resource group has exceeded its quota; check the result before retrying\0\
-in TiDB, the statement ran longer than its resource group allows; optimize it or raise QUERY_LIMIT\0\
-in TiDB, the statement is quarantined because a similar one ran too long; optimize it\0\
+in TiDB, the statement ran longer than its resource group allows; optimize the statement or raise QUERY_LIMIT\0\
+in TiDB, the statement is quarantined because a similar one ran for too long; optimize the statement\0\
 in TiDB, PD timed out and nothing was committed; wait, then roll back and retry the transaction\0\
 in TiDB, TiKV timed out and nothing was committed; wait, then roll back and retry the transaction\0\
 in TiDB, TiKV is overloaded and nothing was committed; wait, then roll back and retry the transaction\0\
-in TiDB, resolving another transaction's locks timed out; roll back and retry the transaction\0\
+in TiDB, the server timed out while resolving another transaction's locks; roll back and retry the transaction\0\
 in TiDB, a region has too few replicas or no leader, and nothing was committed; wait, then roll back and retry the transaction\0\
 in TiDB, the transaction exceeded `tidb_gc_life_time` and was rolled back; use shorter transactions\0\
-in TiDB, another transaction changed the same rows first and yours was rolled back; retry it from BEGIN\0\
+in TiDB, the transaction was rolled back because another transaction changed the same rows first; retry it from BEGIN\0\
 in TiDB, a TiKV store reached its request limit and nothing was committed; wait, then roll back and retry the transaction\0\
 in TiDB, TiKV dropped a stale request and nothing was committed; wait, then roll back and retry the transaction\0\
-in TiDB, a region has just changed leader and is not ready; roll back and retry the transaction\0\
-in TiDB, a TiFlash query timed out; retry later or read from TiKV with `tidb_isolation_read_engines`\0\
+in TiDB, a region's leader has just changed and is not ready yet; roll back and retry the transaction\0\
+in TiDB, a TiFlash query timed out; retry later, or set `tidb_isolation_read_engines` to read from TiKV\0\
 in TiDB, TiFlash is overloaded; retry the query later\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 2406] = [
@@ -15511,97 +15511,97 @@ static MESSAGES_AT: [u32; 2406] = [
     73943, 74015, 74134, 74193, 74263, 74347, 74405, 74478, 74562, 74604, 74666, 74744, 74816, 74895, 74983, 75059,
     75126, 75193, 75261, 75327, 75390, 75438, 75484, 75550, 75625, 75684, 75754, 75815, 75884, 75920, 75977, 76027,
     76074, 76135, 76183, 76240, 76299, 76369, 76424, 76490, 76546, 76634, 76708, 76781, 76841, 76911, 76990, 77041,
-    77115, 77193, 77245, 77317, 77374, 77435, 77494, 77540, 77611, 77715, 77784, 77869, 77985, 78049, 78129, 78189,
-    78250, 78301, 78353, 78405, 78490, 78579, 78684, 78789, 78871, 78924, 79024, 79104, 79162, 79220, 79312, 79409,
-    79531, 79615, 79671, 79832, 79961, 80070, 80156, 80252, 80322, 80406, 80469, 80554, 80635, 80711, 80836, 80890,
-    80993, 81100, 81202, 81266, 81362, 81422, 81474, 81530, 81592, 81673, 81728, 81783, 81855, 81897, 81947, 82000,
-    82063, 82121, 82189, 82262, 82324, 82407, 82480, 82581, 82681, 82765, 82841, 82903, 82966, 83028, 83096, 83163,
-    83229, 83288, 83337, 83389, 83459, 83537, 83580, 83675, 83740, 83784, 83846, 83916, 83982, 84020, 84069, 84157,
-    84200, 84244, 84307, 84376, 84453, 84558, 84632, 84688, 84786, 84869, 84941, 85029, 85116, 85191, 85313, 85394,
-    85468, 85550, 85623, 85706, 85779, 85871, 85951, 86011, 86059, 86124, 86202, 86262, 86357, 86442, 86538, 86589,
-    86693, 86752, 86821, 86882, 86946, 87031, 87117, 87209, 87284, 87334, 87397, 87476, 87536, 87590, 87649, 87744,
-    87809, 87904, 87970, 88037, 88092, 88158, 88222, 88293, 88346, 88399, 88447, 88499, 88550, 88605, 88652, 88714,
-    88772, 88830, 88874, 88951, 89021, 89103, 89176, 89291, 89360, 89426, 89497, 89570, 89639, 89710, 89758, 89822,
-    89938, 90029, 90083, 90134, 90191, 90249, 90339, 90400, 90455, 90512, 90556, 90598, 90665, 90740, 90779, 90849,
-    90919, 90994, 91074, 91171, 91262, 91313, 91356, 91418, 91497, 91573, 91635, 91695, 91779, 91822, 91873, 91917,
-    91978, 92054, 92122, 92179, 92229, 92290, 92354, 92418, 92483, 92554, 92636, 92712, 92762, 92867, 92935, 93005,
-    93130, 93195, 93269, 93329, 93395, 93475, 93549, 93614, 93668, 93725, 93782, 93822, 93882, 93940, 93997, 94052,
-    94125, 94196, 94270, 94346, 94399, 94476, 94552, 94603, 94645, 94719, 94819, 94889, 94971, 95067, 95116, 95170,
-    95249, 95335, 95391, 95450, 95507, 95585, 95673, 95761, 95831, 95881, 95929, 95996, 96073, 96153, 96226, 96270,
-    96338, 96419, 96468, 96529, 96576, 96642, 96728, 96788, 96898, 96989, 97050, 97112, 97189, 97267, 97338, 97393,
-    97455, 97533, 97628, 97707, 97769, 97816, 97883, 97935, 98004, 98079, 98160, 98224, 98284, 98346, 98412, 98514,
-    98570, 98629, 98699, 98762, 98869, 98960, 99013, 99060, 99161, 99238, 99311, 99365, 99464, 99539, 99592, 99654,
-    99741, 99829, 99905, 99947, 99992, 100042, 100095, 100168, 100232, 100299, 100347, 100443, 100503, 100564, 100634,
-    100680, 100762, 100837, 100889, 100964, 101019, 101075, 101142, 101196, 101281, 101346, 101413, 101508, 101581,
-    101641, 101715, 101813, 101873, 101972, 102055, 102120, 102204, 102266, 102337, 102400, 102463, 102577, 102657,
-    102720, 102792, 102867, 102925, 102984, 103032, 103095, 103158, 103224, 103299, 103355, 103434, 103517, 103574,
-    103635, 103701, 103746, 103843, 103928, 103994, 104079, 104180, 104268, 104333, 104377, 104442, 104510, 104583,
-    104644, 104714, 104773, 104868, 104939, 104992, 105059, 105154, 105213, 105304, 105350, 105402, 105485, 105560,
-    105638, 105696, 105765, 105855, 105958, 106015, 106089, 106143, 106203, 106273, 106340, 106404, 106468, 106554,
-    106672, 106768, 106884, 107001, 107098, 107175, 107257, 107347, 107429, 107487, 107556, 107636, 107709, 107791,
-    107866, 107926, 107994, 108082, 108138, 108188, 108263, 108327, 108406, 108497, 108610, 108664, 108712, 108787,
-    108866, 108986, 109057, 109133, 109192, 109249, 109359, 109470, 109563, 109693, 109748, 109823, 109889, 109958,
-    110046, 110123, 110197, 110272, 110349, 110438, 110516, 110592, 110691, 110797, 110909, 110992, 111049, 111115,
-    111190, 111248, 111323, 111393, 111467, 111576, 111679, 111786, 111887, 111993, 112046, 112115, 112165, 112228,
-    112268, 112314, 112386, 112444, 112498, 112550, 112630, 112721, 112821, 112894, 112980, 113084, 113176, 113263,
-    113348, 113406, 113491, 113552, 113612, 113666, 113757, 113821, 113888, 113954, 114054, 114134, 114200, 114268,
-    114325, 114404, 114485, 114546, 114598, 114647, 114694, 114764, 114825, 114887, 114983, 115054, 115114, 115209,
-    115267, 115340, 115392, 115444, 115566, 115639, 115709, 115785, 115856, 115927, 116010, 116089, 116161, 116223,
-    116278, 116356, 116407, 116455, 116521, 116576, 116639, 116709, 116781, 116861, 116919, 116974, 117073, 117136,
-    117201, 117261, 117368, 117471, 117551, 117609, 117666, 117733, 117838, 117926, 118014, 118106, 118177, 118281,
-    118339, 118430, 118505, 118566, 118625, 118680, 118744, 118838, 118905, 119002, 119059, 119156, 119257, 119333,
-    119398, 119453, 119542, 119626, 119703, 119768, 119847, 119901, 119987, 120031, 120103, 120167, 120257, 120316,
-    120395, 120476, 120518, 120563, 120618, 120661, 120732, 120811, 120868, 120917, 120996, 121079, 121125, 121180,
-    121226, 121290, 121387, 121429, 121528, 121631, 121715, 121808, 121856, 121930, 122003, 122054, 122109, 122192,
-    122234, 122317, 122384, 122452, 122496, 122547, 122601, 122681, 122751, 122794, 122859, 122915, 122964, 123044,
-    123091, 123156, 123225, 123312, 123390, 123476, 123551, 123640, 123729, 123796, 123861, 123925, 123990, 124073,
-    124150, 124229, 124312, 124381, 124484, 124552, 124611, 124685, 124787, 124900, 124951, 125042, 125133, 125194,
-    125259, 125363, 125436, 125550, 125632, 125753, 125805, 125891, 125943, 126016, 126086, 126177, 126242, 126357,
-    126444, 126503, 126607, 126661, 126722, 126787, 126842, 126946, 127028, 127128, 127200, 127265, 127323, 127438,
-    127503, 127604, 127685, 127763, 127838, 127945, 128018, 128121, 128155, 128229, 128294, 128360, 128432, 128497,
-    128559, 128624, 128735, 128806, 128855, 128920, 129005, 129075, 129121, 129195, 129261, 129354, 129412, 129480,
-    129540, 129622, 129690, 129752, 129829, 129936, 130006, 130088, 130153, 130261, 130320, 130389, 130467, 130532,
-    130618, 130684, 130746, 130824, 130897, 130958, 131033, 131109, 131163, 131245, 131302, 131377, 131451, 131522,
-    131572, 131663, 131755, 131844, 131923, 131975, 132031, 132117, 132242, 132319, 132372, 132442, 132509, 132582,
-    132653, 132748, 132825, 132906, 132980, 133063, 133130, 133201, 133260, 133332, 133412, 133504, 133582, 133659,
-    133756, 133820, 133901, 133977, 134076, 134130, 134227, 134290, 134389, 134453, 134547, 134619, 134691, 134752,
-    134850, 134920, 134993, 135100, 135156, 135243, 135310, 135399, 135467, 135555, 135605, 135704, 135776, 135847,
-    135913, 136006, 136089, 136177, 136252, 136302, 136376, 136443, 136523, 136590, 136643, 136724, 136801, 136871,
-    136948, 137046, 137117, 137186, 137268, 137356, 137495, 137542, 137681, 137730, 137810, 137884, 137958, 138052,
-    138113, 138214, 138284, 138365, 138427, 138475, 138560, 138622, 138692, 138757, 138814, 138900, 138967, 139058,
-    139121, 139236, 139317, 139428, 139516, 139589, 139658, 139704, 139782, 139886, 139944, 140039, 140107, 140155,
-    140214, 140278, 140353, 140431, 140503, 140563, 140617, 140684, 140769, 140831, 140900, 140965, 141020, 141120,
-    141177, 141264, 141357, 141435, 141533, 141631, 141719, 141815, 141869, 141932, 141990, 142060, 142131, 142211,
-    142285, 142379, 142462, 142588, 142689, 142751, 142849, 142903, 142962, 143057, 143140, 143215, 143320, 143378,
-    143471, 143520, 143584, 143634, 143717, 143772, 143840, 143909, 144012, 144085, 144159, 144215, 144295, 144344,
-    144456, 144561, 144650, 144720, 144815, 144894, 144966, 145027, 145094, 145178, 145261, 145343, 145445, 145549,
-    145637, 145701, 145782, 145847, 145926, 145975, 146025, 146115, 146181, 146251, 146313, 146395, 146455, 146520,
-    146590, 146655, 146719, 146800, 146869, 146935, 147022, 147112, 147159, 147268, 147333, 147405, 147472, 147546,
-    147625, 147694, 147763, 147842, 147906, 147983, 148055, 148110, 148213, 148285, 148370, 148434, 148506, 148569,
-    148664, 148721, 148783, 148860, 148928, 148988, 149053, 149105, 149184, 149267, 149361, 149432, 149521, 149576,
-    149677, 149733, 149814, 149871, 149955, 150020, 150103, 150154, 150232, 150308, 150357, 150438, 150491, 150524,
-    150577, 150641, 150699, 150775, 150843, 150922, 150996, 151094, 151155, 151212, 151267, 151347, 151406, 151454,
-    151502, 151574, 151650, 151740, 151797, 151868, 151921, 152041, 152105, 152192, 152249, 152324, 152413, 152491,
-    152591, 152681, 152766, 152852, 152913, 152967, 153020, 153082, 153134, 153201, 153254, 153316, 153376, 153463,
-    153519, 153586, 153656, 153735, 153785, 153852, 153912, 153983, 154040, 154162, 154219, 154309, 154368, 154501,
-    154561, 154660, 154721, 154791, 154858, 154925, 154984, 155069, 155128, 155209, 155253, 155320, 155367, 155412,
-    155480, 155520, 155599, 155668, 155762, 155811, 155872, 156011, 156061, 156111, 156165, 156225, 156301, 156415,
-    156486, 156534, 156602, 156656, 156694, 156766, 156835, 156916, 156973, 157039, 157085, 157142, 157194, 157251,
-    157327, 157388, 157483, 157531, 157593, 157649, 157693, 157742, 157793, 157863, 157938, 157999, 158091, 158153,
-    158222, 158326, 158404, 158453, 158496, 158563, 158642, 158686, 158751, 158804, 158876, 158942, 159025, 159095,
-    159146, 159206, 159267, 159337, 159395, 159462, 159517, 159578, 159685, 159757, 159807, 159867, 159953, 160023,
-    160091, 160163, 160244, 160329, 160399, 160474, 160542, 160650, 160749, 160816, 160896, 160944, 161025, 161102,
-    161173, 161225, 161303, 161356, 161432, 161480, 161544, 161611, 161665, 161737, 161783, 161863, 161922, 161977,
-    162043, 162122, 162185, 162255, 162325, 162401, 162477, 162518, 162581, 162652, 162704, 162768, 162845, 162894,
-    162965, 163034, 163081, 163148, 163227, 163293, 163372, 163423, 163468, 163529, 163578, 163638, 163716, 163808,
-    163880, 163927, 163967, 164040, 164095, 164158, 164210, 164258, 164310, 164369, 164443, 164504, 164576, 164639,
-    164698, 164757, 164820, 164875, 164934, 165009, 165087, 165165, 165218, 165269, 165330, 165392, 165447, 165498,
-    165552, 165607, 165661, 165713, 165770, 165834, 165884, 165929, 166016, 166087, 166153, 166228, 166294, 166383,
-    166455, 166522, 166589, 166656, 166719, 166765, 166835, 166929, 167032, 167087, 167139, 167213, 167263, 167328,
-    167374, 167452, 167514, 167561, 167630, 167689, 167764, 167827, 167890, 167993, 168120, 168241, 168327, 168434,
-    168509, 168589, 168668, 168754, 168822, 168949, 169034, 169117, 169221, 169300, 169385, 169483, 169589, 169713,
-    169815, 169914, 170018, 170128, 170220, 170299, 170406, 170517, 170602, 170701, 170787, 170883, 170981, 171083,
-    171177, 171304, 171404, 171508, 171630, 171742, 171838, 171939, 171993,
+    77115, 77193, 77245, 77317, 77374, 77435, 77494, 77540, 77611, 77715, 77784, 77869, 77991, 78055, 78154, 78214,
+    78275, 78326, 78378, 78430, 78515, 78619, 78743, 78857, 78939, 78992, 79106, 79218, 79276, 79343, 79445, 79556,
+    79678, 79773, 79846, 80007, 80136, 80253, 80370, 80466, 80536, 80620, 80715, 80800, 80881, 80979, 81128, 81182,
+    81285, 81392, 81503, 81571, 81667, 81727, 81779, 81835, 81897, 81978, 82033, 82104, 82176, 82218, 82268, 82321,
+    82415, 82473, 82541, 82625, 82695, 82778, 82867, 82968, 83068, 83152, 83254, 83316, 83387, 83449, 83552, 83627,
+    83699, 83758, 83807, 83865, 83935, 84022, 84065, 84160, 84225, 84269, 84331, 84401, 84467, 84505, 84554, 84648,
+    84691, 84735, 84798, 84886, 84963, 85068, 85146, 85202, 85318, 85401, 85473, 85561, 85648, 85723, 85845, 85934,
+    86008, 86090, 86194, 86277, 86350, 86450, 86530, 86599, 86647, 86712, 86790, 86850, 86955, 87040, 87136, 87206,
+    87310, 87378, 87447, 87508, 87572, 87657, 87765, 87857, 87949, 88013, 88086, 88176, 88253, 88307, 88386, 88481,
+    88546, 88641, 88707, 88792, 88875, 88941, 89034, 89134, 89194, 89247, 89307, 89359, 89410, 89465, 89512, 89574,
+    89632, 89690, 89734, 89811, 89881, 89963, 90058, 90173, 90242, 90308, 90379, 90452, 90534, 90638, 90686, 90750,
+    90866, 90957, 91011, 91068, 91125, 91183, 91273, 91334, 91389, 91446, 91490, 91532, 91599, 91696, 91735, 91825,
+    91921, 91996, 92076, 92173, 92264, 92327, 92370, 92432, 92511, 92587, 92649, 92709, 92793, 92864, 92915, 92959,
+    93020, 93096, 93176, 93233, 93283, 93344, 93408, 93492, 93575, 93646, 93728, 93804, 93854, 93970, 94038, 94108,
+    94245, 94310, 94384, 94444, 94510, 94590, 94664, 94729, 94807, 94864, 94956, 94996, 95056, 95114, 95171, 95226,
+    95331, 95407, 95486, 95562, 95615, 95692, 95768, 95819, 95861, 95952, 96052, 96134, 96221, 96317, 96373, 96458,
+    96560, 96661, 96746, 96805, 96862, 96940, 97045, 97133, 97203, 97253, 97320, 97387, 97475, 97563, 97646, 97690,
+    97758, 97839, 97915, 97976, 98023, 98089, 98187, 98247, 98364, 98455, 98516, 98578, 98655, 98733, 98804, 98859,
+    98921, 98999, 99094, 99173, 99235, 99287, 99354, 99406, 99475, 99550, 99631, 99695, 99755, 99817, 99883, 99995,
+    100065, 100124, 100213, 100276, 100394, 100509, 100562, 100614, 100715, 100809, 100890, 100944, 101056, 101131,
+    101184, 101246, 101333, 101424, 101500, 101581, 101626, 101676, 101729, 101815, 101879, 101973, 102021, 102117,
+    102177, 102238, 102322, 102371, 102466, 102541, 102593, 102676, 102731, 102792, 102859, 102943, 103028, 103093,
+    103167, 103282, 103355, 103415, 103505, 103615, 103675, 103774, 103879, 103961, 104045, 104117, 104188, 104251,
+    104314, 104428, 104508, 104571, 104643, 104718, 104786, 104845, 104909, 104972, 105035, 105101, 105176, 105232,
+    105323, 105406, 105482, 105543, 105609, 105654, 105776, 105861, 105938, 106031, 106145, 106254, 106319, 106363,
+    106443, 106511, 106595, 106656, 106726, 106785, 106880, 106965, 107018, 107093, 107188, 107247, 107338, 107384,
+    107436, 107526, 107601, 107679, 107745, 107814, 107912, 108028, 108085, 108159, 108213, 108286, 108373, 108440,
+    108512, 108584, 108674, 108796, 108896, 109012, 109129, 109226, 109303, 109385, 109475, 109557, 109621, 109698,
+    109778, 109851, 109944, 110027, 110087, 110155, 110251, 110328, 110378, 110453, 110536, 110615, 110709, 110825,
+    110900, 110948, 111035, 111114, 111242, 111321, 111397, 111456, 111513, 111638, 111760, 111853, 111983, 112038,
+    112140, 112206, 112289, 112377, 112454, 112528, 112603, 112680, 112784, 112873, 112949, 113048, 113169, 113296,
+    113379, 113444, 113510, 113591, 113649, 113744, 113837, 113911, 114020, 114123, 114230, 114331, 114437, 114503,
+    114589, 114658, 114740, 114799, 114876, 114959, 115017, 115089, 115141, 115221, 115329, 115429, 115533, 115638,
+    115747, 115865, 115988, 116109, 116167, 116263, 116324, 116384, 116438, 116571, 116635, 116702, 116768, 116875,
+    116955, 117021, 117115, 117172, 117257, 117338, 117399, 117451, 117500, 117561, 117631, 117692, 117754, 117861,
+    117941, 118001, 118128, 118186, 118278, 118330, 118382, 118540, 118613, 118697, 118773, 118844, 118937, 119045,
+    119124, 119196, 119258, 119313, 119394, 119454, 119516, 119582, 119656, 119726, 119811, 119908, 119988, 120046,
+    120115, 120217, 120280, 120371, 120436, 120553, 120664, 120753, 120811, 120875, 120942, 121047, 121135, 121230,
+    121322, 121393, 121503, 121561, 121656, 121731, 121792, 121851, 121913, 121977, 122078, 122145, 122242, 122313,
+    122414, 122515, 122591, 122666, 122721, 122810, 122902, 122994, 123059, 123138, 123217, 123303, 123372, 123444,
+    123508, 123598, 123657, 123736, 123846, 123920, 123965, 124020, 124063, 124155, 124240, 124297, 124346, 124425,
+    124508, 124554, 124620, 124673, 124761, 124858, 124900, 125001, 125110, 125204, 125302, 125350, 125424, 125497,
+    125548, 125603, 125710, 125752, 125838, 125905, 125973, 126017, 126068, 126139, 126219, 126289, 126332, 126397,
+    126464, 126513, 126593, 126649, 126714, 126783, 126870, 126948, 127034, 127112, 127201, 127290, 127357, 127422,
+    127486, 127566, 127649, 127726, 127808, 127891, 127985, 128088, 128156, 128215, 128289, 128391, 128504, 128555,
+    128655, 128746, 128807, 128872, 128976, 129049, 129163, 129267, 129388, 129451, 129537, 129597, 129670, 129740,
+    129840, 129905, 130035, 130138, 130208, 130312, 130376, 130444, 130509, 130572, 130676, 130773, 130884, 130971,
+    131036, 131094, 131223, 131288, 131389, 131470, 131566, 131641, 131757, 131830, 131933, 131981, 132055, 132120,
+    132186, 132284, 132349, 132429, 132494, 132616, 132687, 132736, 132801, 132907, 132977, 133036, 133110, 133176,
+    133269, 133348, 133416, 133491, 133573, 133641, 133719, 133796, 133903, 133973, 134055, 134120, 134228, 134287,
+    134363, 134441, 134520, 134606, 134686, 134748, 134846, 134919, 134989, 135064, 135158, 135212, 135336, 135393,
+    135475, 135549, 135620, 135670, 135761, 135853, 135942, 136021, 136073, 136129, 136226, 136351, 136428, 136481,
+    136551, 136618, 136691, 136778, 136873, 136950, 137031, 137115, 137198, 137275, 137346, 137405, 137490, 137570,
+    137662, 137740, 137826, 137923, 137987, 138077, 138184, 138291, 138345, 138455, 138552, 138665, 138737, 138831,
+    138903, 138989, 139050, 139151, 139236, 139327, 139437, 139493, 139580, 139647, 139736, 139829, 139917, 139967,
+    140066, 140138, 140209, 140275, 140378, 140461, 140549, 140624, 140687, 140761, 140828, 140924, 140991, 141044,
+    141125, 141202, 141272, 141349, 141447, 141518, 141587, 141681, 141769, 141924, 141971, 142137, 142186, 142283,
+    142357, 142431, 142553, 142614, 142715, 142785, 142881, 142943, 143010, 143095, 143159, 143237, 143304, 143361,
+    143447, 143514, 143605, 143668, 143783, 143876, 143987, 144098, 144171, 144240, 144303, 144381, 144485, 144543,
+    144650, 144743, 144791, 144850, 144914, 144989, 145067, 145139, 145199, 145253, 145320, 145405, 145480, 145577,
+    145655, 145710, 145810, 145876, 145963, 146072, 146150, 146248, 146346, 146434, 146549, 146603, 146666, 146724,
+    146808, 146879, 146975, 147063, 147167, 147268, 147394, 147495, 147557, 147665, 147719, 147778, 147884, 147967,
+    148042, 148173, 148245, 148338, 148387, 148451, 148506, 148603, 148658, 148726, 148795, 148898, 148971, 149045,
+    149113, 149196, 149264, 149376, 149482, 149571, 149644, 149739, 149818, 149890, 149970, 150041, 150125, 150231,
+    150342, 150457, 150561, 150657, 150721, 150807, 150872, 150951, 151000, 151064, 151154, 151238, 151308, 151370,
+    151452, 151517, 151598, 151677, 151742, 151812, 151895, 151964, 152030, 152129, 152219, 152290, 152424, 152489,
+    152561, 152634, 152708, 152806, 152894, 152963, 153044, 153113, 153190, 153262, 153317, 153420, 153514, 153599,
+    153663, 153735, 153817, 153912, 153969, 154031, 154108, 154188, 154248, 154313, 154365, 154444, 154527, 154621,
+    154699, 154796, 154851, 154958, 155014, 155095, 155152, 155236, 155301, 155384, 155435, 155513, 155589, 155638,
+    155727, 155798, 155845, 155898, 155962, 156020, 156096, 156185, 156264, 156338, 156436, 156497, 156573, 156644,
+    156724, 156783, 156831, 156879, 156951, 157049, 157153, 157210, 157281, 157334, 157475, 157552, 157643, 157700,
+    157784, 157888, 157966, 158075, 158165, 158250, 158346, 158407, 158461, 158514, 158576, 158628, 158695, 158748,
+    158810, 158892, 158997, 159053, 159150, 159220, 159307, 159357, 159424, 159484, 159555, 159612, 159751, 159808,
+    159915, 159999, 160149, 160241, 160339, 160400, 160477, 160544, 160627, 160686, 160771, 160830, 160916, 160960,
+    161040, 161110, 161155, 161234, 161274, 161353, 161434, 161528, 161577, 161638, 161797, 161847, 161897, 161951,
+    162011, 162087, 162216, 162296, 162344, 162412, 162466, 162504, 162576, 162645, 162735, 162792, 162858, 162904,
+    162989, 163041, 163098, 163187, 163248, 163343, 163391, 163453, 163509, 163579, 163628, 163679, 163749, 163830,
+    163891, 163992, 164054, 164123, 164227, 164305, 164354, 164397, 164464, 164564, 164608, 164673, 164740, 164812,
+    164878, 164977, 165047, 165098, 165158, 165219, 165299, 165357, 165424, 165479, 165540, 165663, 165735, 165785,
+    165845, 165940, 166021, 166102, 166187, 166268, 166367, 166440, 166528, 166596, 166731, 166830, 166897, 166995,
+    167043, 167133, 167218, 167289, 167349, 167428, 167492, 167568, 167616, 167694, 167775, 167834, 167927, 167973,
+    168053, 168112, 168167, 168247, 168326, 168389, 168459, 168529, 168605, 168681, 168722, 168785, 168856, 168908,
+    168972, 169049, 169098, 169169, 169274, 169321, 169388, 169467, 169533, 169612, 169663, 169708, 169769, 169818,
+    169878, 169956, 170057, 170129, 170182, 170222, 170314, 170369, 170432, 170484, 170532, 170595, 170670, 170744,
+    170805, 170877, 170940, 170999, 171058, 171121, 171187, 171246, 171324, 171402, 171480, 171533, 171584, 171645,
+    171707, 171762, 171813, 171867, 171936, 172004, 172070, 172140, 172204, 172290, 172344, 172456, 172527, 172615,
+    172690, 172756, 172873, 172965, 173032, 173107, 173174, 173237, 173283, 173353, 173453, 173556, 173644, 173696,
+    173786, 173836, 173901, 173947, 174046, 174108, 174170, 174250, 174309, 174397, 174460, 174523, 174639, 174766,
+    174900, 174986, 175093, 175183, 175273, 175367, 175453, 175521, 175653, 175753, 175836, 175951, 176030, 176129,
+    176227, 176333, 176457, 176559, 176670, 176774, 176910, 177023, 177102, 177209, 177324, 177409, 177519, 177620,
+    177716, 177814, 177916, 178027, 178154, 178254, 178372, 178494, 178606, 178708, 178812, 178866,
 ];
 static NAME_SLOTS: [Slot; 2321] = [
     Slot::new(49455, 17, 1722), Slot::new(64754, 16, 2211), Slot::new(4499, 16, 213), Slot::new(22007, 50, 845),
