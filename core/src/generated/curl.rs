@@ -17,21 +17,21 @@ use crate::table::generated::*;
 pub const NOT_SENT: u16 = 1;
 /// `CURLE_OK`: a response arrived; check its status to see whether the request succeeded.
 pub const CURLE_OK: i32 = 0;
-/// `CURLE_UNSUPPORTED_PROTOCOL`: libcurl does not support the URL scheme, or the HTTP version of the response; fix the URL, and read back if a response arrived.
+/// `CURLE_UNSUPPORTED_PROTOCOL`: libcurl does not support the URL scheme, or the HTTP version of the response; fix the URL, and verify any write if a response arrived.
 pub const CURLE_UNSUPPORTED_PROTOCOL: i32 = 1;
-/// `CURLE_FAILED_INIT`: libcurl could not initialize something, usually for lack of memory; free memory, and verify any write before retrying.
+/// `CURLE_FAILED_INIT`: libcurl failed to initialize a component, usually for lack of memory; free memory, and verify any write before retrying.
 pub const CURLE_FAILED_INIT: i32 = 2;
-/// `CURLE_URL_MALFORMAT`: the URL is malformed; fix the URL, and quote it in a shell.
+/// `CURLE_URL_MALFORMAT`: the URL is malformed; fix the URL, and quote it when using a shell.
 pub const CURLE_URL_MALFORMAT: i32 = 3;
-/// `CURLE_NOT_BUILT_IN`: this libcurl build lacks the feature; use another build, or avoid the feature.
+/// `CURLE_NOT_BUILT_IN`: this libcurl build lacks the feature; use another build, or do not use the feature.
 pub const CURLE_NOT_BUILT_IN: i32 = 4;
-/// `CURLE_COULDNT_RESOLVE_PROXY`: the proxy name could not be resolved; check `http\_proxy`, `https\_proxy` and DNS, and read back after a redirect or a reused connection.
+/// `CURLE_COULDNT_RESOLVE_PROXY`: the proxy name could not be resolved; check `http\_proxy`, `https\_proxy` and DNS, and verify any write if a redirect was followed or a connection was reused.
 pub const CURLE_COULDNT_RESOLVE_PROXY: i32 = 5;
-/// `CURLE_COULDNT_RESOLVE_HOST`: the server name could not be resolved; check the name and DNS, and read back after a redirect or a reused connection.
+/// `CURLE_COULDNT_RESOLVE_HOST`: the server name could not be resolved; check the name and DNS, and verify any write if a redirect was followed or a connection was reused.
 pub const CURLE_COULDNT_RESOLVE_HOST: i32 = 6;
-/// `CURLE_COULDNT_CONNECT`: the connection to the server or proxy failed; check the service, port and firewall, and read back after a redirect or a reused connection.
+/// `CURLE_COULDNT_CONNECT`: the connection to the server or proxy failed; check the service, port and firewall, and verify any write if a redirect was followed or a connection was reused.
 pub const CURLE_COULDNT_CONNECT: i32 = 7;
-/// `CURLE_WEIRD_SERVER_REPLY`: the server's response cannot be parsed; check the port, and verify any write.
+/// `CURLE_WEIRD_SERVER_REPLY`: the server's response cannot be parsed; check the port, and verify any write before retrying.
 pub const CURLE_WEIRD_SERVER_REPLY: i32 = 8;
 /// `CURLE_REMOTE_ACCESS_DENIED`: the server denied access; check the path and its permissions.
 pub const CURLE_REMOTE_ACCESS_DENIED: i32 = 9;
@@ -57,19 +57,19 @@ pub const CURLE_PARTIAL_FILE: i32 = 18;
 pub const CURLE_FTP_COULDNT_RETR_FILE: i32 = 19;
 /// `CURLE_OBSOLETE20`: libcurl has not used code 20 since 7.19; check which program reported it. No current release sends it.
 pub const CURLE_OBSOLETE20: i32 = 20;
-/// `CURLE_QUOTE_ERROR`: the server rejected a `-Q` command after running the earlier ones; use `-v` to see which ran.
+/// `CURLE_QUOTE_ERROR`: the server rejected a `-Q` command after running the earlier ones; use `-v` to see which commands ran.
 pub const CURLE_QUOTE_ERROR: i32 = 21;
-/// `CURLE_HTTP_RETURNED_ERROR`: the server returned a status of 400 or above; check the status for the outcome and what to do.
+/// `CURLE_HTTP_RETURNED_ERROR`: the server returned a status of 400 or above; check the status code to find the outcome and what to do next.
 pub const CURLE_HTTP_RETURNED_ERROR: i32 = 22;
-/// `CURLE_WRITE_ERROR`: the server processed the request, but the response could not be written; check the disk, path or pipe, and verify any write.
+/// `CURLE_WRITE_ERROR`: the server processed the request, but the response could not be written; check the disk, path or pipe, and verify any write before retrying.
 pub const CURLE_WRITE_ERROR: i32 = 23;
 /// `CURLE_OBSOLETE24`: libcurl does not use code 24; check which program reported it. No current release sends it.
 pub const CURLE_OBSOLETE24: i32 = 24;
-/// `CURLE_UPLOAD_FAILED`: the server rejected the upload; check the remote path and permissions, and verify any write.
+/// `CURLE_UPLOAD_FAILED`: the server rejected the upload; check the remote path and permissions, and verify any write before retrying.
 pub const CURLE_UPLOAD_FAILED: i32 = 25;
-/// `CURLE_READ_ERROR`: the upload data could not be read, and part may have been sent; check the file, and verify any write.
+/// `CURLE_READ_ERROR`: the upload data could not be read, and part of it may have been sent; check the file, and verify any write before retrying.
 pub const CURLE_READ_ERROR: i32 = 26;
-/// `CURLE_OUT_OF_MEMORY`: libcurl ran out of memory, perhaps after sending the request; free memory, and verify any write.
+/// `CURLE_OUT_OF_MEMORY`: libcurl ran out of memory, perhaps after sending the request; free memory, and verify any write before retrying.
 pub const CURLE_OUT_OF_MEMORY: i32 = 27;
 /// `CURLE_OPERATION_TIMEDOUT`: the transfer timed out; raise `--max-time`, and verify any write before retrying.
 pub const CURLE_OPERATION_TIMEDOUT: i32 = 28;
@@ -85,7 +85,7 @@ pub const CURLE_OBSOLETE32: i32 = 32;
 pub const CURLE_RANGE_ERROR: i32 = 33;
 /// `CURLE_HTTP_POST_ERROR`: an old libcurl could not build the POST request; check the POST options. No current release sends it.
 pub const CURLE_HTTP_POST_ERROR: i32 = 34;
-/// `CURLE_SSL_CONNECT_ERROR`: the TLS handshake failed; see the error message for the cause, such as a non-TLS port, an old version or a proxy.
+/// `CURLE_SSL_CONNECT_ERROR`: the TLS handshake failed; see the error message for the cause, such as a non-TLS port, an old TLS version or a proxy.
 pub const CURLE_SSL_CONNECT_ERROR: i32 = 35;
 /// `CURLE_BAD_DOWNLOAD_RESUME`: the resume offset is past the end of the file; restart the download.
 pub const CURLE_BAD_DOWNLOAD_RESUME: i32 = 36;
@@ -93,15 +93,15 @@ pub const CURLE_BAD_DOWNLOAD_RESUME: i32 = 36;
 pub const CURLE_FILE_COULDNT_READ_FILE: i32 = 37;
 /// `CURLE_LDAP_CANNOT_BIND`: the LDAP bind failed; check the user name and password.
 pub const CURLE_LDAP_CANNOT_BIND: i32 = 38;
-/// `CURLE_LDAP_SEARCH_FAILED`: the LDAP search failed; check the base and filter.
+/// `CURLE_LDAP_SEARCH_FAILED`: the LDAP search failed; check the search base and filter.
 pub const CURLE_LDAP_SEARCH_FAILED: i32 = 39;
 /// `CURLE_OBSOLETE40`: libcurl does not use code 40; check which program reported it. No current release sends it.
 pub const CURLE_OBSOLETE40: i32 = 40;
 /// `CURLE_FUNCTION_NOT_FOUND`: an old libcurl could not find a library function; install that library. No current release sends it.
 pub const CURLE_FUNCTION_NOT_FOUND: i32 = 41;
-/// `CURLE_ABORTED_BY_CALLBACK`: a callback aborted the transfer, and the request may have been processed; verify any write.
+/// `CURLE_ABORTED_BY_CALLBACK`: a callback aborted the transfer, and the request may have been processed; verify any write before retrying.
 pub const CURLE_ABORTED_BY_CALLBACK: i32 = 42;
-/// `CURLE_BAD_FUNCTION_ARGUMENT`: libcurl was called with an invalid argument; fix the application.
+/// `CURLE_BAD_FUNCTION_ARGUMENT`: libcurl was called with an invalid argument; fix the bug in the application.
 pub const CURLE_BAD_FUNCTION_ARGUMENT: i32 = 43;
 /// `CURLE_OBSOLETE44`: libcurl does not use code 44; check which program reported it. No current release sends it.
 pub const CURLE_OBSOLETE44: i32 = 44;
@@ -111,13 +111,13 @@ pub const CURLE_INTERFACE_FAILED: i32 = 45;
 pub const CURLE_OBSOLETE46: i32 = 46;
 /// `CURLE_TOO_MANY_REDIRECTS`: the redirect limit was reached; trace the redirects with `-v`, or raise `--max-redirs`.
 pub const CURLE_TOO_MANY_REDIRECTS: i32 = 47;
-/// `CURLE_UNKNOWN_OPTION`: this libcurl does not know an option; upgrade libcurl, or omit the option.
+/// `CURLE_UNKNOWN_OPTION`: this version of libcurl does not recognize an option; upgrade libcurl, or omit the option.
 pub const CURLE_UNKNOWN_OPTION: i32 = 48;
 /// `CURLE_SETOPT_OPTION_SYNTAX`: an option value is malformed; check the option's syntax.
 pub const CURLE_SETOPT_OPTION_SYNTAX: i32 = 49;
 /// `CURLE_OBSOLETE50`: libcurl does not use code 50; check which program reported it. No current release sends it.
 pub const CURLE_OBSOLETE50: i32 = 50;
-/// `CURLE_OBSOLETE51`: the server's certificate does not match the host name (curl before 7.62); use a name that it lists. No current release sends it.
+/// `CURLE_OBSOLETE51`: the server's certificate does not match the host name (curl before 7.62); use a host name listed in the certificate. No current release sends it.
 pub const CURLE_OBSOLETE51: i32 = 51;
 /// `CURLE_GOT_NOTHING`: the server closed the connection without a response; check its log, and verify any write before retrying.
 pub const CURLE_GOT_NOTHING: i32 = 52;
@@ -135,7 +135,7 @@ pub const CURLE_OBSOLETE57: i32 = 57;
 pub const CURLE_SSL_CERTPROBLEM: i32 = 58;
 /// `CURLE_SSL_CIPHER`: none of the specified ciphers is usable; fix `--ciphers`.
 pub const CURLE_SSL_CIPHER: i32 = 59;
-/// `CURLE_PEER_FAILED_VERIFICATION`: the server's certificate or SSH key is not trusted; see the error message for the cause: issuer, name or date.
+/// `CURLE_PEER_FAILED_VERIFICATION`: the server's certificate or SSH key is not trusted; see the error message to find out whether the issuer, the name or the validity period is at fault.
 pub const CURLE_PEER_FAILED_VERIFICATION: i32 = 60;
 /// `CURLE_BAD_CONTENT_ENCODING`: libcurl cannot decode the response's content encoding; omit `--compressed`.
 pub const CURLE_BAD_CONTENT_ENCODING: i32 = 61;
@@ -145,7 +145,7 @@ pub const CURLE_OBSOLETE62: i32 = 62;
 pub const CURLE_FILESIZE_EXCEEDED: i32 = 63;
 /// `CURLE_USE_SSL_FAILED`: TLS is required, but the FTP or mail server does not offer it; enable TLS on the server, or use its TLS port.
 pub const CURLE_USE_SSL_FAILED: i32 = 64;
-/// `CURLE_SEND_FAIL_REWIND`: the data had to be resent, but its source cannot be rewound; upload from a file, and verify any write.
+/// `CURLE_SEND_FAIL_REWIND`: the data had to be resent, but its source cannot be rewound; upload from a file, and verify any write before retrying.
 pub const CURLE_SEND_FAIL_REWIND: i32 = 65;
 /// `CURLE_SSL_ENGINE_INITFAILED`: the OpenSSL engine failed to initialize; check its configuration and device.
 pub const CURLE_SSL_ENGINE_INITFAILED: i32 = 66;
@@ -155,11 +155,11 @@ pub const CURLE_LOGIN_DENIED: i32 = 67;
 pub const CURLE_TFTP_NOTFOUND: i32 = 68;
 /// `CURLE_TFTP_PERM`: the TFTP server denied access; make the remote file world-readable or writable.
 pub const CURLE_TFTP_PERM: i32 = 69;
-/// `CURLE_REMOTE_DISK_FULL`: the server's disk is full, and the file may be partly written; free space, then upload the file again.
+/// `CURLE_REMOTE_DISK_FULL`: the server's disk is full, and the file may have been partly written; free up space, then upload the file again.
 pub const CURLE_REMOTE_DISK_FULL: i32 = 70;
 /// `CURLE_TFTP_ILLEGAL`: the TFTP server does not support the operation; check its version.
 pub const CURLE_TFTP_ILLEGAL: i32 = 71;
-/// `CURLE_TFTP_UNKNOWNID`: the TFTP server does not know the transfer id; restart the transfer.
+/// `CURLE_TFTP_UNKNOWNID`: the TFTP server does not recognize the transfer ID; restart the transfer.
 pub const CURLE_TFTP_UNKNOWNID: i32 = 72;
 /// `CURLE_REMOTE_FILE_EXISTS`: the remote file already exists, perhaps from an earlier attempt; check the file, or use another name.
 pub const CURLE_REMOTE_FILE_EXISTS: i32 = 73;
@@ -173,7 +173,7 @@ pub const CURLE_OBSOLETE76: i32 = 76;
 pub const CURLE_SSL_CACERT_BADFILE: i32 = 77;
 /// `CURLE_REMOTE_FILE_NOT_FOUND`: the server has no such file; check the path.
 pub const CURLE_REMOTE_FILE_NOT_FOUND: i32 = 78;
-/// `CURLE_SSH`: SSH failed, and a file may be partly written; see the error message.
+/// `CURLE_SSH`: SSH failed, and a file may have been partly written; see the error message for details.
 pub const CURLE_SSH: i32 = 79;
 /// `CURLE_SSL_SHUTDOWN_FAILED`: the response is complete, and only the TLS shutdown failed; no action is needed.
 pub const CURLE_SSL_SHUTDOWN_FAILED: i32 = 80;
@@ -187,13 +187,13 @@ pub const CURLE_SSL_ISSUER_ERROR: i32 = 83;
 pub const CURLE_FTP_PRET_FAILED: i32 = 84;
 /// `CURLE_RTSP_CSEQ_ERROR`: RTSP responses arrived out of sequence; reconnect.
 pub const CURLE_RTSP_CSEQ_ERROR: i32 = 85;
-/// `CURLE_RTSP_SESSION_ERROR`: the RTSP session id does not match; start a new session.
+/// `CURLE_RTSP_SESSION_ERROR`: the RTSP session ID does not match; start a new session.
 pub const CURLE_RTSP_SESSION_ERROR: i32 = 86;
 /// `CURLE_FTP_BAD_FILE_LIST`: the FTP directory listing cannot be parsed; specify the files explicitly.
 pub const CURLE_FTP_BAD_FILE_LIST: i32 = 87;
 /// `CURLE_CHUNK_FAILED`: a chunk callback failed after earlier files were transferred; check the callback and those files.
 pub const CURLE_CHUNK_FAILED: i32 = 88;
-/// `CURLE_NO_CONNECTION_AVAILABLE`: the application's connection limit is reached; wait for a free connection.
+/// `CURLE_NO_CONNECTION_AVAILABLE`: the application's connection limit has been reached; wait for a free connection.
 pub const CURLE_NO_CONNECTION_AVAILABLE: i32 = 89;
 /// `CURLE_SSL_PINNEDPUBKEYNOTMATCH`: the server's key does not match the pinned key; pin the new key only if the change was intended.
 pub const CURLE_SSL_PINNEDPUBKEYNOTMATCH: i32 = 90;
@@ -203,17 +203,17 @@ pub const CURLE_SSL_INVALIDCERTSTATUS: i32 = 91;
 pub const CURLE_HTTP2_STREAM: i32 = 92;
 /// `CURLE_RECURSIVE_API_CALL`: libcurl was called from its own callback; make the call after the callback returns.
 pub const CURLE_RECURSIVE_API_CALL: i32 = 93;
-/// `CURLE_AUTH_ERROR`: an authentication function, such as Kerberos, failed; check the ticket.
+/// `CURLE_AUTH_ERROR`: an authentication function, such as Kerberos, failed; check the Kerberos ticket.
 pub const CURLE_AUTH_ERROR: i32 = 94;
 /// `CURLE_HTTP3`: an HTTP/3 error occurred; verify any write, and try `--http2`.
 pub const CURLE_HTTP3: i32 = 95;
-/// `CURLE_QUIC_CONNECT_ERROR`: the QUIC connection failed, perhaps because a firewall blocks UDP; try `--http2`, and read back after a redirect or a reused connection.
+/// `CURLE_QUIC_CONNECT_ERROR`: the QUIC connection failed, perhaps because a firewall blocks UDP; try `--http2`, and verify any write if a redirect was followed or a connection was reused.
 pub const CURLE_QUIC_CONNECT_ERROR: i32 = 96;
-/// `CURLE_PROXY`: the SOCKS proxy did not connect; check `CURLINFO\_PROXY\_ERROR`, and read back after a redirect or a reused connection.
+/// `CURLE_PROXY`: the SOCKS proxy could not establish the connection; check `CURLINFO\_PROXY\_ERROR`, and verify any write if a redirect was followed or a connection was reused.
 pub const CURLE_PROXY: i32 = 97;
 /// `CURLE_SSL_CLIENTCERT`: the server requires a client certificate; pass `--cert` and `--key`.
 pub const CURLE_SSL_CLIENTCERT: i32 = 98;
-/// `CURLE_UNRECOVERABLE_POLL`: `poll()` failed, and the request is in doubt; check errno, and verify any write.
+/// `CURLE_UNRECOVERABLE_POLL`: `poll()` failed, and the request is in doubt; check errno, and verify any write before retrying.
 pub const CURLE_UNRECOVERABLE_POLL: i32 = 99;
 /// `CURLE_TOO_LARGE`: a value exceeds a libcurl limit, possibly in the response; shorten the value, and verify any write before retrying.
 pub const CURLE_TOO_LARGE: i32 = 100;
@@ -595,17 +595,17 @@ static ALIASES_AT: [u32; 40] = [
 ];
 pub(crate) static MESSAGES: Strings = Strings::new("\
 a response arrived; check its status to see whether the request succeeded\0\
-libcurl does not support the URL scheme, or the HTTP version of the response; fix the URL, and read back if a response arrived\0\
-libcurl could not initialize something, usually for lack of memory; free memory, and verify any write before retrying\0\
-the URL is malformed; fix the URL, and quote it in a shell\0\
-this libcurl build lacks the feature; use another build, or avoid the feature\0\
-the proxy name could not be resolved; check `http_proxy`, `https_proxy` and DNS, and read back after a redirect or a reused connection\0\
+libcurl does not support the URL scheme, or the HTTP version of the response; fix the URL, and verify any write if a response arrived\0\
+libcurl failed to initialize a component, usually for lack of memory; free memory, and verify any write before retrying\0\
+the URL is malformed; fix the URL, and quote it when using a shell\0\
+this libcurl build lacks the feature; use another build, or do not use the feature\0\
+the proxy name could not be resolved; check `http_proxy`, `https_proxy` and DNS, and verify any write if a redirect was followed or a connection was reused\0\
 the proxy name could not be resolved; check `http_proxy`, `https_proxy` and DNS\0\
-the server name could not be resolved; check the name and DNS, and read back after a redirect or a reused connection\0\
+the server name could not be resolved; check the name and DNS, and verify any write if a redirect was followed or a connection was reused\0\
 the server name could not be resolved; check the name and DNS\0\
-the connection to the server or proxy failed; check the service, port and firewall, and read back after a redirect or a reused connection\0\
+the connection to the server or proxy failed; check the service, port and firewall, and verify any write if a redirect was followed or a connection was reused\0\
 the connection to the server or proxy failed; check the service, port and firewall\0\
-the server's response cannot be parsed; check the port, and verify any write\0\
+the server's response cannot be parsed; check the port, and verify any write before retrying\0\
 the server denied access; check the path and its permissions\0\
 the FTP server could not connect back; use passive mode, and check the remote file after an upload\0\
 the FTP server's reply to PASS is unrecognized; check that the server uses FTP\0\
@@ -614,18 +614,18 @@ the FTP server's reply to PASV is unrecognized; try active mode\0\
 the FTP server's 227 reply cannot be parsed; try EPSV\0\
 the host in the FTP server's 227 reply cannot be resolved; use `--ftp-skip-pasv-ip`\0\
 an HTTP/2 error left the request in doubt; verify any write, and try `--http1.1`\0\
-HTTP/2 could not start; try `--http1.1`\0\
+HTTP/2 could not be initialized; try `--http1.1`\0\
 the FTP server rejected the transfer type; switch between ASCII and binary\0\
 the request was processed, but the response is truncated; verify any write, or resume with `-C -`\0\
 the FTP server did not send the file; check the path and permissions\0\
 libcurl has not used code 20 since 7.19; check which program reported it\0\
-the server rejected a `-Q` command after running the earlier ones; use `-v` to see which ran\0\
-the server returned a status of 400 or above; check the status for the outcome and what to do\0\
-the server processed the request, but the response could not be written; check the disk, path or pipe, and verify any write\0\
+the server rejected a `-Q` command after running the earlier ones; use `-v` to see which commands ran\0\
+the server returned a status of 400 or above; check the status code to find the outcome and what to do next\0\
+the server processed the request, but the response could not be written; check the disk, path or pipe, and verify any write before retrying\0\
 libcurl does not use code 24; check which program reported it\0\
-the server rejected the upload; check the remote path and permissions, and verify any write\0\
-the upload data could not be read, and part may have been sent; check the file, and verify any write\0\
-libcurl ran out of memory, perhaps after sending the request; free memory, and verify any write\0\
+the server rejected the upload; check the remote path and permissions, and verify any write before retrying\0\
+the upload data could not be read, and part of it may have been sent; check the file, and verify any write before retrying\0\
+libcurl ran out of memory, perhaps after sending the request; free memory, and verify any write before retrying\0\
 the transfer timed out; raise `--max-time`, and verify any write before retrying\0\
 the connection attempt timed out; check the address and firewall, then reconnect\0\
 libcurl does not use code 29; check which program reported it\0\
@@ -634,84 +634,84 @@ the FTP server cannot resume a transfer; download the whole file\0\
 libcurl does not use code 32; check which program reported it\0\
 the server does not support range requests; download the whole file\0\
 an old libcurl could not build the POST request; check the POST options\0\
-the TLS handshake failed; see the error message for the cause, such as a non-TLS port, an old version or a proxy\0\
+the TLS handshake failed; see the error message for the cause, such as a non-TLS port, an old TLS version or a proxy\0\
 the resume offset is past the end of the file; restart the download\0\
 the file:// path cannot be opened; check the path and permissions\0\
 the LDAP bind failed; check the user name and password\0\
-the LDAP search failed; check the base and filter\0\
+the LDAP search failed; check the search base and filter\0\
 libcurl does not use code 40; check which program reported it\0\
 an old libcurl could not find a library function; install that library\0\
-a callback aborted the transfer, and the request may have been processed; verify any write\0\
-libcurl was called with an invalid argument; fix the application\0\
+a callback aborted the transfer, and the request may have been processed; verify any write before retrying\0\
+libcurl was called with an invalid argument; fix the bug in the application\0\
 libcurl does not use code 44; check which program reported it\0\
 the outgoing interface or address is unavailable; fix `--interface`\0\
 libcurl does not use code 46; check which program reported it\0\
 the redirect limit was reached; trace the redirects with `-v`, or raise `--max-redirs`\0\
-this libcurl does not know an option; upgrade libcurl, or omit the option\0\
+this version of libcurl does not recognize an option; upgrade libcurl, or omit the option\0\
 an option value is malformed; check the option's syntax\0\
 libcurl does not use code 50; check which program reported it\0\
-the server's certificate does not match the host name (curl before 7.62); use a name that it lists\0\
+the server's certificate does not match the host name (curl before 7.62); use a host name listed in the certificate\0\
 the server closed the connection without a response; check its log, and verify any write before retrying\0\
 the OpenSSL engine was not found; install the engine, or fix `--engine`\0\
 the OpenSSL engine cannot be set as the default; check its configuration\0\
 the connection failed while sending the request; verify any write before retrying\0\
 the connection failed while receiving the response; verify any write before retrying\0\
-the proxy refused to connect, or the connection failed before the request; see the proxy's status in the error message\0\
+the proxy refused to connect, or the connection failed before the request was sent; see the proxy's status in the error message\0\
 libcurl does not use code 57; check which program reported it\0\
 the client certificate or key is unusable; check that `--cert` and `--key` are valid and match\0\
 none of the specified ciphers is usable; fix `--ciphers`\0\
-the server's certificate or SSH key is not trusted; see the error message for the cause: issuer, name or date\0\
+the server's certificate or SSH key is not trusted; see the error message to find out whether the issuer, the name or the validity period is at fault\0\
 libcurl cannot decode the response's content encoding; omit `--compressed`\0\
 the LDAP URL is invalid (libcurl before 7.82); fix the URL\0\
 the response is larger than `--max-filesize`; raise the limit\0\
 TLS is required, but the FTP or mail server does not offer it; enable TLS on the server, or use its TLS port\0\
-the data had to be resent, but its source cannot be rewound; upload from a file, and verify any write\0\
+the data had to be resent, but its source cannot be rewound; upload from a file, and verify any write before retrying\0\
 the OpenSSL engine failed to initialize; check its configuration and device\0\
 the server rejected the login; check the user name and password\0\
 the TFTP server has no such file; check the name and the server's directory\0\
 the TFTP server denied access; make the remote file world-readable or writable\0\
-the server's disk is full, and the file may be partly written; free space, then upload the file again\0\
+the server's disk is full, and the file may have been partly written; free up space, then upload the file again\0\
 the TFTP server does not support the operation; check its version\0\
-the TFTP server does not know the transfer id; restart the transfer\0\
+the TFTP server does not recognize the transfer ID; restart the transfer\0\
 the remote file already exists, perhaps from an earlier attempt; check the file, or use another name\0\
 the TFTP server has no such user; check the user name\0\
 libcurl does not use code 75; check which program reported it\0\
 libcurl does not use code 76; check which program reported it\0\
 the CA certificate file cannot be read; install `ca-certificates`, or fix `--cacert`\0\
 the server has no such file; check the path\0\
-SSH failed, and a file may be partly written; see the error message\0\
+SSH failed, and a file may have been partly written; see the error message for details\0\
 the response is complete, and only the TLS shutdown failed; no action is needed\0\
 the socket is not ready, so this call transferred nothing; wait with `poll()`, then retry the call\0\
 the certificate revocation list cannot be read; fix `--crlfile`\0\
 the server's certificate is not from the required issuer; fix `CURLOPT_ISSUERCERT`, or check the server's identity\0\
 the FTP server rejected PRET; omit `--ftp-pret`\0\
 RTSP responses arrived out of sequence; reconnect\0\
-the RTSP session id does not match; start a new session\0\
+the RTSP session ID does not match; start a new session\0\
 the FTP directory listing cannot be parsed; specify the files explicitly\0\
 a chunk callback failed after earlier files were transferred; check the callback and those files\0\
-the application's connection limit is reached; wait for a free connection\0\
+the application's connection limit has been reached; wait for a free connection\0\
 the server's key does not match the pinned key; pin the new key only if the change was intended\0\
 the server sent no valid OCSP status for its certificate; enable OCSP stapling on the server\0\
 the server reset the HTTP/2 stream; see the code in parentheses, and verify any write before retrying\0\
 libcurl was called from its own callback; make the call after the callback returns\0\
-an authentication function, such as Kerberos, failed; check the ticket\0\
+an authentication function, such as Kerberos, failed; check the Kerberos ticket\0\
 an HTTP/3 error occurred; verify any write, and try `--http2`\0\
-the QUIC connection failed, perhaps because a firewall blocks UDP; try `--http2`, and read back after a redirect or a reused connection\0\
+the QUIC connection failed, perhaps because a firewall blocks UDP; try `--http2`, and verify any write if a redirect was followed or a connection was reused\0\
 the QUIC connection failed, perhaps because a firewall blocks UDP; try `--http2`\0\
-the SOCKS proxy did not connect; check `CURLINFO_PROXY_ERROR`, and read back after a redirect or a reused connection\0\
-the SOCKS proxy did not connect; check `CURLINFO_PROXY_ERROR`\0\
+the SOCKS proxy could not establish the connection; check `CURLINFO_PROXY_ERROR`, and verify any write if a redirect was followed or a connection was reused\0\
+the SOCKS proxy could not establish the connection; check `CURLINFO_PROXY_ERROR`\0\
 the server requires a client certificate; pass `--cert` and `--key`\0\
-`poll()` failed, and the request is in doubt; check errno, and verify any write\0\
+`poll()` failed, and the request is in doubt; check errno, and verify any write before retrying\0\
 a value exceeds a libcurl limit, possibly in the response; shorten the value, and verify any write before retrying\0\
 Encrypted Client Hello is required, but the server does not offer it; make ECH optional\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 111] = [
-    0, 74, 201, 319, 378, 456, 591, 671, 788, 850, 988, 1071, 1148, 1209, 1308, 1387, 1492, 1556, 1610, 1694, 1775,
-    1815, 1890, 1988, 2057, 2130, 2223, 2317, 2441, 2503, 2595, 2696, 2792, 2873, 2954, 3016, 3063, 3128, 3190, 3258,
-    3330, 3443, 3511, 3577, 3632, 3682, 3744, 3815, 3906, 3971, 4033, 4101, 4163, 4250, 4324, 4380, 4442, 4541, 4646,
-    4718, 4791, 4873, 4958, 5077, 5139, 5234, 5291, 5401, 5476, 5535, 5597, 5706, 5808, 5884, 5948, 6024, 6103, 6205,
-    6271, 6339, 6440, 6494, 6556, 6618, 6703, 6747, 6815, 6895, 6994, 7058, 7173, 7221, 7271, 7327, 7400, 7497, 7571,
-    7667, 7760, 7862, 7945, 8016, 8078, 8214, 8295, 8412, 8474, 8542, 8622, 8737, 8825,
+    0, 74, 208, 328, 395, 478, 634, 714, 852, 914, 1073, 1156, 1249, 1310, 1409, 1488, 1593, 1657, 1711, 1795, 1876,
+    1925, 2000, 2098, 2167, 2240, 2342, 2450, 2590, 2652, 2760, 2883, 2995, 3076, 3157, 3219, 3266, 3331, 3393, 3461,
+    3533, 3650, 3718, 3784, 3839, 3896, 3958, 4029, 4136, 4212, 4274, 4342, 4404, 4491, 4581, 4637, 4699, 4815, 4920,
+    4992, 5065, 5147, 5232, 5360, 5422, 5517, 5574, 5724, 5799, 5858, 5920, 6029, 6147, 6223, 6287, 6363, 6442, 6554,
+    6620, 6693, 6794, 6848, 6910, 6972, 7057, 7101, 7188, 7268, 7367, 7431, 7546, 7594, 7644, 7700, 7773, 7870, 7950,
+    8046, 8139, 8241, 8324, 8404, 8466, 8623, 8704, 8861, 8942, 9010, 9106, 9221, 9309,
 ];
 static NAME_SLOTS: [Slot; 147] = [
     Slot::new(3062, 26, 54), Slot::new(2368, 18, 109), Slot::new(2602, 28, 21), Slot::new(2220, 11, 101),

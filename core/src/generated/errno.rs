@@ -45,15 +45,15 @@ pub const WRONG_PORT: u16 = 8;
 pub const OK: i32 = 0;
 /// `EPERM`: the operation is not permitted; check privileges, ownership and the immutable flag.
 pub const EPERM: i32 = 1;
-/// `ENOENT`: the file or directory does not exist; check the path or create it, and note that a retried delete or rename (as on NFS) may already have succeeded.
+/// `ENOENT`: the file or directory does not exist; check the path or create it, but note that a retried delete or rename (as on NFS) may already have succeeded.
 pub const ENOENT: i32 = 2;
 /// `ESRCH`: the process or thread does not exist, possibly because you already signalled it; treat it as terminated.
 pub const ESRCH: i32 = 3;
-/// `EINTR`: a signal interrupted the call; retry it, but never retry `close`, and use `poll` to wait for `connect`.
+/// `EINTR`: a signal interrupted the call; retry the call unless it was `close`, and use `poll` to wait for an interrupted `connect`.
 pub const EINTR: i32 = 4;
-/// `EIO`: an I/O error occurred, possibly after a partial write; verify any write, and check the kernel log.
+/// `EIO`: an I/O error occurred, possibly after a partial write; verify any write before retrying, and check the kernel log.
 pub const EIO: i32 = 5;
-/// `ENXIO`: the device or address does not exist, or the FIFO has no reader; check the device or start the reader.
+/// `ENXIO`: the device or address does not exist, or the FIFO has no reader; check the device, or start the process that reads the FIFO.
 pub const ENXIO: i32 = 6;
 /// `E2BIG`: the argument list or structure is too long; shorten it.
 pub const E2BIG: i32 = 7;
@@ -63,11 +63,11 @@ pub const ENOEXEC: i32 = 8;
 pub const EBADF: i32 = 9;
 /// `ECHILD`: there is no child process to wait for, possibly because it was already reaped; continue without it.
 pub const ECHILD: i32 = 10;
-/// `EAGAIN`: the call would block, timed out or lacked a resource; retry the call later, but verify a request that was already sent before resending it.
+/// `EAGAIN`: the call would block, timed out, or could not obtain a resource; retry the call later, but verify the outcome of any request already sent before resending it.
 pub const EAGAIN: i32 = 11;
-/// `ENOMEM`: memory is exhausted or a mapping limit was reached; free memory and retry the call, but verify a request that was already sent before resending it.
+/// `ENOMEM`: memory is exhausted or a mapping limit was reached; free memory and retry the call, but verify the outcome of any request already sent before resending it.
 pub const ENOMEM: i32 = 12;
-/// `EACCES`: permission was denied; check which user runs the process and who owns the file, then grant access.
+/// `EACCES`: permission was denied; check which user the process runs as and who owns the file, then grant access.
 pub const EACCES: i32 = 13;
 /// `EFAULT`: a pointer argument refers to unmapped memory; fix the bug in the caller.
 pub const EFAULT: i32 = 14;
@@ -75,37 +75,37 @@ pub const EFAULT: i32 = 14;
 pub const ENOTBLK: i32 = 15;
 /// `EBUSY`: the device, mount or file is in use; retry when it is free.
 pub const EBUSY: i32 = 16;
-/// `EEXIST`: the file already exists, possibly created by an earlier attempt (as on NFS); check its contents or choose another name.
+/// `EEXIST`: the file already exists, possibly because an earlier attempt created it (as on NFS); check its contents or choose another name.
 pub const EEXIST: i32 = 17;
 /// `EXDEV`: a rename or link cannot cross file systems; copy the file, then remove the original.
 pub const EXDEV: i32 = 18;
-/// `ENODEV`: the device does not exist or does not support this operation; check the device.
+/// `ENODEV`: the device does not exist or does not support this operation; check that you specified the right device.
 pub const ENODEV: i32 = 19;
 /// `ENOTDIR`: a path component is not a directory; check the path.
 pub const ENOTDIR: i32 = 20;
 /// `EISDIR`: the path is a directory; specify a file.
 pub const EISDIR: i32 = 21;
-/// `EINVAL`: an argument or a combination of arguments is invalid; check the arguments.
+/// `EINVAL`: an argument or a combination of arguments is invalid; check the arguments against the call's documentation.
 pub const EINVAL: i32 = 22;
 /// `ENFILE`: the system has run out of file descriptors; wait for some to be closed, or raise the limit.
 pub const ENFILE: i32 = 23;
 /// `EMFILE`: the process has run out of file descriptors; close some or raise the limit, then retry.
 pub const EMFILE: i32 = 24;
-/// `ENOTTY`: the device does not support this ioctl; check the device and the request.
+/// `ENOTTY`: the device does not support this ioctl; check the device type and the ioctl request code.
 pub const ENOTTY: i32 = 25;
-/// `ETXTBSY`: the executable is running or being written; retry when it is no longer in use.
+/// `ETXTBSY`: the executable is running or being written to; retry when it is no longer in use.
 pub const ETXTBSY: i32 = 26;
-/// `EFBIG`: the file would exceed the maximum size or offset; raise the limit or split the file.
+/// `EFBIG`: the file would exceed the maximum size or offset; raise the file size limit or split the file.
 pub const EFBIG: i32 = 27;
-/// `ENOSPC`: the device is full, and an earlier write may have failed; free space, then verify the written data.
+/// `ENOSPC`: the device is full, and an earlier write may have failed; free up space, then verify the written data.
 pub const ENOSPC: i32 = 28;
 /// `ESPIPE`: a pipe, socket or terminal is not seekable; access it sequentially.
 pub const ESPIPE: i32 = 29;
 /// `EROFS`: the file system is read-only, possibly because the kernel detected corruption; check the kernel log, or remount it read-write.
 pub const EROFS: i32 = 30;
-/// `EMLINK`: the file has the maximum number of links; use another file or directory.
+/// `EMLINK`: the file already has the maximum number of links; use another file or directory.
 pub const EMLINK: i32 = 31;
-/// `EPIPE`: the peer closed its end and may not have read earlier data; reconnect, and check with the peer before retrying.
+/// `EPIPE`: the peer closed its end and may not have read earlier data; reconnect, and check what the peer received before retrying.
 pub const EPIPE: i32 = 32;
 /// `EDOM`: the argument is outside the function's domain; check its value.
 pub const EDOM: i32 = 33;
@@ -117,17 +117,17 @@ pub const EDEADLK: i32 = 35;
 pub const ENAMETOOLONG: i32 = 36;
 /// `ENOLCK`: no locks are available, or the lock service is down; retry later.
 pub const ENOLCK: i32 = 37;
-/// `ENOSYS`: the system call is not implemented or is blocked by a filter; use another call or a newer kernel.
+/// `ENOSYS`: the system call is not implemented or is blocked by a filter; use a different system call, or upgrade the kernel.
 pub const ENOSYS: i32 = 38;
 /// `ENOTEMPTY`: the directory is not empty; remove its entries first.
 pub const ENOTEMPTY: i32 = 39;
-/// `ELOOP`: the path has too many symbolic links, or one that is not allowed; check the path.
+/// `ELOOP`: the path contains too many symbolic links, or a link that is not allowed; check the path.
 pub const ELOOP: i32 = 40;
 /// `ENOMSG`: the queue has no message of this type; check again later.
 pub const ENOMSG: i32 = 42;
 /// `EIDRM`: the queue, semaphore or shared memory was removed during the call; recreate it if needed.
 pub const EIDRM: i32 = 43;
-/// `ECHRNG`: the channel number is out of range; use a valid channel.
+/// `ECHRNG`: the channel number is out of range; use a valid channel number.
 pub const ECHRNG: i32 = 44;
 /// `EL2NSYNC`: stream level 2 is not synchronized; check the driver.
 pub const EL2NSYNC: i32 = 45;
@@ -135,7 +135,7 @@ pub const EL2NSYNC: i32 = 45;
 pub const EL3HLT: i32 = 46;
 /// `EL3RST`: stream level 3 was reset; check the driver.
 pub const EL3RST: i32 = 47;
-/// `ELNRNG`: the link number is out of range; use a valid link.
+/// `ELNRNG`: the link number is out of range; use a valid link number.
 pub const ELNRNG: i32 = 48;
 /// `EUNATCH`: the protocol driver is not attached; attach it.
 pub const EUNATCH: i32 = 49;
@@ -143,15 +143,15 @@ pub const EUNATCH: i32 = 49;
 pub const ENOCSI: i32 = 50;
 /// `EL2HLT`: stream level 2 has halted; check the driver.
 pub const EL2HLT: i32 = 51;
-/// `EBADE`: the exchange is invalid; check the request to the driver.
+/// `EBADE`: the exchange is invalid; check the request sent to the driver.
 pub const EBADE: i32 = 52;
-/// `EBADR`: the request descriptor is invalid; check the request.
+/// `EBADR`: the request descriptor is invalid; check the descriptor passed in the request.
 pub const EBADR: i32 = 53;
 /// `EXFULL`: the exchange is full; read the pending data first.
 pub const EXFULL: i32 = 54;
 /// `ENOANO`: there is no anode; check the file system.
 pub const ENOANO: i32 = 55;
-/// `EBADRQC`: the request code is invalid; check the request.
+/// `EBADRQC`: the request code is invalid; check which request codes are supported.
 pub const EBADRQC: i32 = 56;
 /// `EBADSLT`: the slot is invalid; check the slot number.
 pub const EBADSLT: i32 = 57;
@@ -167,21 +167,21 @@ pub const ETIME: i32 = 62;
 pub const ENOSR: i32 = 63;
 /// `ENONET`: the machine is not on a network; connect it to one.
 pub const ENONET: i32 = 64;
-/// `ENOPKG`: a package is not installed; install it.
+/// `ENOPKG`: a required package is not installed; install the missing package.
 pub const ENOPKG: i32 = 65;
-/// `EREMOTE`: the object is remote; access it on its own host.
+/// `EREMOTE`: the object is remote; access it on the host where it resides.
 pub const EREMOTE: i32 = 66;
-/// `ENOLINK`: the link was severed, and sent data may have arrived; check the link, then verify any write.
+/// `ENOLINK`: the link was severed, but data already sent may have arrived; check the link, then verify any write before retrying.
 pub const ENOLINK: i32 = 67;
 /// `EADV`: a remote file system failed to advertise; check its configuration.
 pub const EADV: i32 = 68;
-/// `ESRMNT`: a remote machine has this resource mounted; unmount it there.
+/// `ESRMNT`: a remote machine has this resource mounted; unmount it on that machine.
 pub const ESRMNT: i32 = 69;
-/// `ECOMM`: a send failed, but the data may have arrived; check the link, then verify any write.
+/// `ECOMM`: a send failed, but the data may have arrived; check the link, then verify any write before retrying.
 pub const ECOMM: i32 = 70;
-/// `EPROTO`: the peer violated the protocol, and sent data may have arrived; check the versions, then verify any write.
+/// `EPROTO`: the peer violated the protocol, but data already sent may have arrived; check the protocol versions on both sides, then verify any write before retrying.
 pub const EPROTO: i32 = 71;
-/// `EMULTIHOP`: the path crosses more than one remote machine; access the file from its own host.
+/// `EMULTIHOP`: the path crosses more than one remote machine; access the file from the host where it resides.
 pub const EMULTIHOP: i32 = 72;
 /// `EDOTDOT`: a remote file system failed; check its configuration.
 pub const EDOTDOT: i32 = 73;
@@ -193,7 +193,7 @@ pub const EOVERFLOW: i32 = 75;
 pub const ENOTUNIQ: i32 = 76;
 /// `EBADFD`: the descriptor is in the wrong state for this call; fix the bug in the caller.
 pub const EBADFD: i32 = 77;
-/// `EREMCHG`: the remote address changed, and sent data may have arrived; reconnect manually, then verify any write.
+/// `EREMCHG`: the remote address changed, but data already sent may have arrived; reconnect manually, then verify any write before retrying.
 pub const EREMCHG: i32 = 78;
 /// `ELIBACC`: a shared library cannot be accessed; install it or fix the library path.
 pub const ELIBACC: i32 = 79;
@@ -201,29 +201,29 @@ pub const ELIBACC: i32 = 79;
 pub const ELIBBAD: i32 = 80;
 /// `ELIBSCN`: a section of the executable is corrupt; rebuild or reinstall it.
 pub const ELIBSCN: i32 = 81;
-/// `ELIBMAX`: the executable requires too many shared libraries; link fewer.
+/// `ELIBMAX`: the executable requires too many shared libraries; link against fewer libraries.
 pub const ELIBMAX: i32 = 82;
 /// `ELIBEXEC`: a shared library cannot be executed directly; run an executable instead.
 pub const ELIBEXEC: i32 = 83;
-/// `EILSEQ`: the byte sequence is invalid in this encoding; check the text and the locale.
+/// `EILSEQ`: the byte sequence is invalid in this encoding; check the text's encoding and the locale settings.
 pub const EILSEQ: i32 = 84;
-/// `ERESTART`: the call was interrupted and should be restarted; retry the call, but verify a request that was already sent before resending it.
+/// `ERESTART`: the call was interrupted and should be restarted; retry the call, but verify the outcome of any request already sent before resending it.
 pub const ERESTART: i32 = 85;
-/// `ESTRPIPE`: the stream pipe failed, as on a suspended sound device; resume or reopen it, and check what was played.
+/// `ESTRPIPE`: the stream pipe failed, for example because a sound device was suspended; resume or reopen the device, and check what was played.
 pub const ESTRPIPE: i32 = 86;
-/// `EUSERS`: there are too many users, or a similar quota is exhausted; remove some or raise the limit.
+/// `EUSERS`: there are too many users, or a similar quota is exhausted; remove some users or raise the limit.
 pub const EUSERS: i32 = 87;
 /// `ENOTSOCK`: the descriptor is not a socket; fix the bug in the caller.
 pub const ENOTSOCK: i32 = 88;
-/// `EDESTADDRREQ`: the datagram has no destination; connect first or specify an address.
+/// `EDESTADDRREQ`: the datagram has no destination; connect the socket first, or specify a destination address.
 pub const EDESTADDRREQ: i32 = 89;
 /// `EMSGSIZE`: the message is too large for the transport, and nothing was sent; send a smaller message.
 pub const EMSGSIZE: i32 = 90;
-/// `EPROTOTYPE`: the protocol does not match the socket type; change one of them.
+/// `EPROTOTYPE`: the protocol does not match the socket type; change either the protocol or the socket type.
 pub const EPROTOTYPE: i32 = 91;
-/// `ENOPROTOOPT`: the protocol does not support this option; omit it.
+/// `ENOPROTOOPT`: the protocol does not support this option; do not set the option.
 pub const ENOPROTOOPT: i32 = 92;
-/// `EPROTONOSUPPORT`: the protocol is not supported; load its module, or use another.
+/// `EPROTONOSUPPORT`: the protocol is not supported; load its module, or use a different protocol.
 pub const EPROTONOSUPPORT: i32 = 93;
 /// `ESOCKTNOSUPPORT`: the socket type is not supported; use another type.
 pub const ESOCKTNOSUPPORT: i32 = 94;
@@ -231,45 +231,45 @@ pub const ESOCKTNOSUPPORT: i32 = 94;
 pub const ENOTSUP: i32 = 95;
 /// `EPFNOSUPPORT`: the protocol family is not supported; use another family.
 pub const EPFNOSUPPORT: i32 = 96;
-/// `EAFNOSUPPORT`: the address family is not supported, as when IPv6 is disabled; use another family.
+/// `EAFNOSUPPORT`: the address family is not supported, for example because IPv6 is disabled; use another family.
 pub const EAFNOSUPPORT: i32 = 97;
 /// `EADDRINUSE`: the address or port is in use; wait until it is free, or use another port.
 pub const EADDRINUSE: i32 = 98;
-/// `EADDRNOTAVAIL`: the address is not available on this machine; to listen, bind to 0.0.0.0, and to connect, check for port exhaustion or `localhost` resolving to ::1 without IPv6.
+/// `EADDRNOTAVAIL`: the address is not available on this machine; when listening, bind to 0.0.0.0; when connecting, check for port exhaustion or `localhost` resolving to ::1 without IPv6.
 pub const EADDRNOTAVAIL: i32 = 99;
-/// `ENETDOWN`: the interface is down, and sent data may have arrived; wait for the network, then verify any write.
+/// `ENETDOWN`: the interface is down, but data already sent may have arrived; wait for the network, then verify any write before retrying.
 pub const ENETDOWN: i32 = 100;
-/// `ENETUNREACH`: the network is unreachable, and data sent earlier may have arrived; wait for a route, then verify any write.
+/// `ENETUNREACH`: the network is unreachable, but data sent earlier may have arrived; wait for a route, then verify any write before retrying.
 pub const ENETUNREACH: i32 = 101;
-/// `ENETRESET`: the network dropped the connection, and sent data may have arrived; reconnect, and verify any write before retrying.
+/// `ENETRESET`: the network dropped the connection, but data already sent may have arrived; reconnect, and verify any write before retrying.
 pub const ENETRESET: i32 = 102;
-/// `ECONNABORTED`: the connection was aborted locally, or the peer left before `accept`; reconnect or accept again, and verify any write before retrying.
+/// `ECONNABORTED`: the connection was aborted locally, or the peer disconnected before `accept`; reconnect or accept again, and verify any write before retrying.
 pub const ECONNABORTED: i32 = 103;
-/// `ECONNRESET`: the peer reset the connection, and sent data may have arrived; reconnect, and verify any write before retrying.
+/// `ECONNRESET`: the peer reset the connection, but data already sent may have arrived; reconnect, and verify any write before retrying.
 pub const ECONNRESET: i32 = 104;
-/// `ENOBUFS`: no buffer space is available; retry the call later, but verify a request that was already sent before resending it.
+/// `ENOBUFS`: no buffer space is available; retry the call later, but verify the outcome of any request already sent before resending it.
 pub const ENOBUFS: i32 = 105;
 /// `EISCONN`: the socket is already connected and nothing was sent; omit the address or use another socket.
 pub const EISCONN: i32 = 106;
-/// `ENOTCONN`: the socket is not connected; reconnect, and verify a request that was already sent before resending it.
+/// `ENOTCONN`: the socket is not connected; reconnect, and verify the outcome of any request already sent before resending it.
 pub const ENOTCONN: i32 = 107;
-/// `ESHUTDOWN`: the socket or device was shut down; reconnect, and verify a request that was already sent before resending it.
+/// `ESHUTDOWN`: the socket or device was shut down; reconnect, and verify the outcome of any request already sent before resending it.
 pub const ESHUTDOWN: i32 = 108;
-/// `ETOOMANYREFS`: too many descriptors are in flight over sockets; receive some first.
+/// `ETOOMANYREFS`: too many descriptors are in flight over sockets; receive some of them before sending more.
 pub const ETOOMANYREFS: i32 = 109;
-/// `ETIMEDOUT`: the operation timed out, and sent data may have arrived; reconnect, and verify any write before retrying.
+/// `ETIMEDOUT`: the operation timed out, but data already sent may have arrived; reconnect, and verify any write before retrying.
 pub const ETIMEDOUT: i32 = 110;
 /// `ECONNREFUSED`: the connection was refused, so nothing was processed; start the server, or check the address and port.
 pub const ECONNREFUSED: i32 = 111;
-/// `EHOSTDOWN`: the host is down, and data sent earlier may have arrived; wait for the host, then verify any write.
+/// `EHOSTDOWN`: the host is down, but data sent earlier may have arrived; wait for the host, then verify any write before retrying.
 pub const EHOSTDOWN: i32 = 112;
-/// `EHOSTUNREACH`: the host is unreachable, and data sent earlier may have arrived; wait for a route, then verify any write.
+/// `EHOSTUNREACH`: the host is unreachable, but data sent earlier may have arrived; wait for a route, then verify any write before retrying.
 pub const EHOSTUNREACH: i32 = 113;
 /// `EALREADY`: an earlier operation is still in progress; wait for its result.
 pub const EALREADY: i32 = 114;
-/// `EINPROGRESS`: the operation is in progress, which is not a failure; poll for writability, then read `SO\_ERROR`.
+/// `EINPROGRESS`: the operation is still in progress and has not failed; poll for writability, then read `SO\_ERROR`.
 pub const EINPROGRESS: i32 = 115;
-/// `ESTALE`: the file handle is stale, and an earlier write may have been stored; reopen the file, then verify any write.
+/// `ESTALE`: the file handle is stale, and an earlier write may have been stored; reopen the file, then verify any write before retrying.
 pub const ESTALE: i32 = 116;
 /// `EUCLEAN`: the file system is corrupt; unmount and repair it.
 pub const EUCLEAN: i32 = 117;
@@ -279,15 +279,15 @@ pub const ENOTNAM: i32 = 118;
 pub const ENAVAIL: i32 = 119;
 /// `EISNAM`: the file is a XENIX named type file; specify another file.
 pub const EISNAM: i32 = 120;
-/// `EREMOTEIO`: a device on a bus failed, possibly partway through the operation; read back its state.
+/// `EREMOTEIO`: a device on a bus failed, possibly partway through the operation; read back the device's state.
 pub const EREMOTEIO: i32 = 121;
-/// `EDQUOT`: the disk quota is exceeded, and an earlier write may have failed; free space, then verify the written data.
+/// `EDQUOT`: the disk quota is exceeded, and an earlier write may have failed; free up space, then verify the written data.
 pub const EDQUOT: i32 = 122;
 /// `ENOMEDIUM`: there is no medium in the drive; insert one.
 pub const ENOMEDIUM: i32 = 123;
-/// `EMEDIUMTYPE`: the drive cannot use this medium; insert another.
+/// `EMEDIUMTYPE`: the drive cannot use this medium; insert a different one.
 pub const EMEDIUMTYPE: i32 = 124;
-/// `ECANCELED`: the operation was cancelled, but a write in progress may have completed; verify any write.
+/// `ECANCELED`: the operation was cancelled, but a write in progress may have completed; verify any write before retrying.
 pub const ECANCELED: i32 = 125;
 /// `ENOKEY`: the required key is missing; add it to the keyring.
 pub const ENOKEY: i32 = 126;
@@ -299,21 +299,21 @@ pub const EKEYREVOKED: i32 = 128;
 pub const EKEYREJECTED: i32 = 129;
 /// `EOWNERDEAD`: you now hold a mutex whose previous owner died; repair the protected data, then call `pthread\_mutex\_consistent`.
 pub const EOWNERDEAD: i32 = 130;
-/// `ENOTRECOVERABLE`: the mutex was unlocked without being made consistent; destroy it, repair the data, and create a new one.
+/// `ENOTRECOVERABLE`: the mutex was unlocked without being made consistent; destroy the mutex, repair the data, and create a new mutex.
 pub const ENOTRECOVERABLE: i32 = 131;
 /// `ERFKILL`: the radio is disabled; enable it.
 pub const ERFKILL: i32 = 132;
 /// `EHWPOISON`: a memory page has a hardware error; treat its contents as lost, and replace the memory.
 pub const EHWPOISON: i32 = 133;
-/// `ERESTARTSYS`: a kernel-internal code for restarting an interrupted call leaked; treat it as EINTR, and report the bug.
+/// `ERESTARTSYS`: the kernel leaked its internal code for restarting an interrupted call; treat it as EINTR, and report the bug.
 pub const ERESTARTSYS: i32 = 512;
-/// `ERESTARTNOINTR`: a kernel-internal code for always restarting an interrupted call leaked; report the bug.
+/// `ERESTARTNOINTR`: the kernel leaked its internal code for unconditionally restarting an interrupted call; report the bug.
 pub const ERESTARTNOINTR: i32 = 513;
-/// `ERESTARTNOHAND`: a kernel-internal code for restarting a call if no signal handler ran leaked; report the bug.
+/// `ERESTARTNOHAND`: the kernel leaked its internal code for restarting a call when no signal handler ran; report the bug.
 pub const ERESTARTNOHAND: i32 = 514;
-/// `ENOIOCTLCMD`: the driver does not support this ioctl and should have returned ENOTTY; check the request.
+/// `ENOIOCTLCMD`: the driver does not support this ioctl and should have returned ENOTTY; check the ioctl request code.
 pub const ENOIOCTLCMD: i32 = 515;
-/// `ERESTART_RESTARTBLOCK`: a kernel-internal code for resuming a call through `restart\_syscall` leaked; report the bug.
+/// `ERESTART_RESTARTBLOCK`: the kernel leaked its internal code for resuming a call through `restart\_syscall`; report the bug.
 pub const ERESTART_RESTARTBLOCK: i32 = 516;
 /// `EPROBE_DEFER`: a driver is waiting for another driver, which is common during boot; no action is needed.
 pub const EPROBE_DEFER: i32 = 517;
@@ -331,7 +331,7 @@ pub const EBADCOOKIE: i32 = 523;
 pub const ENOTSUPP: i32 = 524;
 /// `ETOOSMALL`: an NFS buffer or request is too small; increase its size.
 pub const ETOOSMALL: i32 = 525;
-/// `ESERVERFAULT`: the NFS server had an unspecified error; verify any write, and check the server log.
+/// `ESERVERFAULT`: the NFS server reported an unspecified error; verify any write before retrying, and check the server log.
 pub const ESERVERFAULT: i32 = 526;
 /// `EBADTYPE`: the NFS server does not support this object type; use another type.
 pub const EBADTYPE: i32 = 527;
@@ -341,41 +341,41 @@ pub const EJUKEBOX: i32 = 528;
 pub const EIOCBQUEUED: i32 = 529;
 /// `ERECALLCONFLICT`: the request conflicts with state that the NFS server is recalling; report the leak of this kernel-internal code.
 pub const ERECALLCONFLICT: i32 = 530;
-/// `ENOGRACE`: the NFS grace period is over, so the lock cannot be reclaimed; treat it as lost and acquire it again.
+/// `ENOGRACE`: the NFS grace period is over, so the lock cannot be reclaimed; treat the lock as lost and acquire it again.
 pub const ENOGRACE: i32 = 531;
-/// `WSA_OPERATION_ABORTED`: the overlapped operation was aborted, as when its socket is closed, but may have completed; verify any write.
+/// `WSA_OPERATION_ABORTED`: the overlapped operation was aborted, for example because its socket was closed, but it may have completed; verify any write before retrying.
 pub const WSA_OPERATION_ABORTED: i32 = 995;
 /// `WSA_IO_INCOMPLETE`: the overlapped operation has not completed yet; call `WSAGetOverlappedResult()` again.
 pub const WSA_IO_INCOMPLETE: i32 = 996;
-/// `WSA_IO_PENDING`: the overlapped operation has started, which is not a failure; wait for its completion.
+/// `WSA_IO_PENDING`: the overlapped operation has started and is still pending; wait for it to complete.
 pub const WSA_IO_PENDING: i32 = 997;
 /// `EAUTH`: authentication failed; check the credentials.
 pub const EAUTH: i32 = 1001;
-/// `EBADARCH`: the executable is for another CPU architecture; rebuild it for this one.
+/// `EBADARCH`: the executable was built for a different CPU architecture; rebuild it for this machine.
 pub const EBADARCH: i32 = 1002;
 /// `EBADEXEC`: the executable or library is corrupt; reinstall it.
 pub const EBADEXEC: i32 = 1003;
 /// `EBADMACHO`: the Mach-O file is malformed; rebuild or reinstall it.
 pub const EBADMACHO: i32 = 1004;
-/// `EBADRPC`: an RPC structure is malformed, but the call may have completed; verify any write.
+/// `EBADRPC`: an RPC structure is malformed, but the call may have completed; verify any write before retrying.
 pub const EBADRPC: i32 = 1005;
 /// `ECAPMODE`: the operation is not permitted in capability mode; perform it before entering that mode.
 pub const ECAPMODE: i32 = 1006;
 /// `ECASECLASH`: a file name that differs only in case already exists; choose another name.
 pub const ECASECLASH: i32 = 1007;
-/// `EDEVERR`: the device failed, possibly partway through, as when a printer runs out of paper; check the device and what it completed.
+/// `EDEVERR`: the device failed, possibly partway through, as when a printer runs out of paper; check the device, and find out how much of the operation completed.
 pub const EDEVERR: i32 = 1008;
 /// `EDOOFUS`: the kernel detected a programming error; fix the bug in the caller.
 pub const EDOOFUS: i32 = 1009;
 /// `EFTYPE`: the file has the wrong type or format; specify another file.
 pub const EFTYPE: i32 = 1010;
-/// `EINIT`: the error number is reserved by IRIX; report which call returned it.
+/// `EINIT`: the error number is reserved by IRIX; report the call that returned it.
 pub const EINIT: i32 = 1011;
 /// `EINTEGRITY`: stored data failed an integrity check; restore it from a backup.
 pub const EINTEGRITY: i32 = 1012;
 /// `EIPSEC`: IPsec could not process the packet; check the policy and keys.
 pub const EIPSEC: i32 = 1013;
-/// `ELBIN`: the inode is remote; access the file on its own host.
+/// `ELBIN`: the inode is remote; access the file on the host where it resides.
 pub const ELBIN: i32 = 1014;
 /// `ENEEDAUTH`: an authenticator is required; authenticate first.
 pub const ENEEDAUTH: i32 = 1015;
@@ -387,15 +387,15 @@ pub const ENOATTR: i32 = 1017;
 pub const ENOPOLICY: i32 = 1018;
 /// `ENOSHARE`: the host or share does not exist; check its name.
 pub const ENOSHARE: i32 = 1019;
-/// `ENOSYM`: the symbol is not in the executable; check the executable's version.
+/// `ENOSYM`: the symbol was not found in the executable; check the executable's version.
 pub const ENOSYM: i32 = 1020;
 /// `ENOTCAPABLE`: the descriptor lacks the required capabilities; open it with those capabilities.
 pub const ENOTCAPABLE: i32 = 1021;
 /// `EPROCLIM`: the user's process limit was reached; wait or raise the limit, and verify any write before retrying.
 pub const EPROCLIM: i32 = 1022;
-/// `EPROCUNAVAIL`: the RPC program does not have this procedure; use another version.
+/// `EPROCUNAVAIL`: the RPC program does not have this procedure; use a different version of the program.
 pub const EPROCUNAVAIL: i32 = 1023;
-/// `EPROGMISMATCH`: the RPC program version does not match; use the server's version.
+/// `EPROGMISMATCH`: the RPC program version does not match; use the version that the server supports.
 pub const EPROGMISMATCH: i32 = 1024;
 /// `EPROGUNAVAIL`: the RPC program is unavailable; start it or use another host.
 pub const EPROGUNAVAIL: i32 = 1025;
@@ -403,13 +403,13 @@ pub const EPROGUNAVAIL: i32 = 1025;
 pub const EPWROFF: i32 = 1026;
 /// `EQFULL`: the interface's output queue is full; wait, and verify any write before retrying.
 pub const EQFULL: i32 = 1027;
-/// `EREMDEV`: the device is remote; access it on its own host.
+/// `EREMDEV`: the device is remote; access it on the host that it is attached to.
 pub const EREMDEV: i32 = 1028;
-/// `EREMOTERELEASE`: the peer released the connection, and sent data may have arrived; reconnect, then check what arrived.
+/// `EREMOTERELEASE`: the peer released the connection, but data already sent may have arrived; reconnect, then check which data arrived.
 pub const EREMOTERELEASE: i32 = 1029;
 /// `ERPCMISMATCH`: the RPC versions do not match; use the same version on both sides.
 pub const ERPCMISMATCH: i32 = 1030;
-/// `ERREMOTE`: the object is remote (SunOS); access it on its own host.
+/// `ERREMOTE`: the object is remote (SunOS); access it on the host where it resides.
 pub const ERREMOTE: i32 = 1031;
 /// `ESHLIBVERS`: the shared library version does not match; install the required version.
 pub const ESHLIBVERS: i32 = 1032;
@@ -421,9 +421,9 @@ pub const WSASYSNOTREADY: i32 = 10091;
 pub const WSAVERNOTSUPPORTED: i32 = 10092;
 /// `WSANOTINITIALISED`: Winsock is not initialized in this process; call `WSAStartup` first.
 pub const WSANOTINITIALISED: i32 = 10093;
-/// `WSAEDISCON`: the peer is shutting down gracefully and may not have read sent data; reconnect, then check what is missing.
+/// `WSAEDISCON`: the peer is shutting down gracefully and may not have read the data that was sent; reconnect, then check which data is missing.
 pub const WSAEDISCON: i32 = 10101;
-/// `WSAENOMORE`: the service lookup has no more results; treat it as complete.
+/// `WSAENOMORE`: the service lookup has no more results; treat the lookup as complete.
 pub const WSAENOMORE: i32 = 10102;
 /// `WSAECANCELLED`: the service lookup was cancelled; restart it if needed.
 pub const WSAECANCELLED: i32 = 10103;
@@ -433,37 +433,37 @@ pub const WSAEINVALIDPROCTABLE: i32 = 10104;
 pub const WSAEINVALIDPROVIDER: i32 = 10105;
 /// `WSAEPROVIDERFAILEDINIT`: the service provider failed to initialize; check its installation.
 pub const WSAEPROVIDERFAILEDINIT: i32 = 10106;
-/// `WSASYSCALLFAILURE`: a system call failed unexpectedly and may have partly completed; verify any write.
+/// `WSASYSCALLFAILURE`: a system call failed unexpectedly and may have partly completed; verify any write before retrying.
 pub const WSASYSCALLFAILURE: i32 = 10107;
 /// `WSASERVICE_NOT_FOUND`: the service does not exist in this namespace; check its name.
 pub const WSASERVICE_NOT_FOUND: i32 = 10108;
 /// `WSATYPE_NOT_FOUND`: the service class or type does not exist; check its identifier.
 pub const WSATYPE_NOT_FOUND: i32 = 10109;
-/// `WSA_E_NO_MORE`: the lookup has no more results; treat it as complete.
+/// `WSA_E_NO_MORE`: the lookup has no more results; treat the lookup as complete.
 pub const WSA_E_NO_MORE: i32 = 10110;
 /// `WSA_E_CANCELLED`: the lookup was cancelled by another call; restart it if needed.
 pub const WSA_E_CANCELLED: i32 = 10111;
 /// `WSAEREFUSED`: the database query was refused; use another server.
 pub const WSAEREFUSED: i32 = 10112;
-/// `WSAHOST_NOT_FOUND`: the host was not found; check its name.
+/// `WSAHOST_NOT_FOUND`: the host was not found; check the host name.
 pub const WSAHOST_NOT_FOUND: i32 = 11001;
 /// `WSATRY_AGAIN`: the name server did not respond; retry later.
 pub const WSATRY_AGAIN: i32 = 11002;
-/// `WSANO_RECOVERY`: the name server failed permanently; check it or use another server.
+/// `WSANO_RECOVERY`: the name server failed permanently; check the name server, or use a different one.
 pub const WSANO_RECOVERY: i32 = 11003;
-/// `WSANO_DATA`: the name has no record of the requested type; query another type.
+/// `WSANO_DATA`: the name has no record of the requested type; query a different record type.
 pub const WSANO_DATA: i32 = 11004;
 /// `WSA_QOS_RECEIVERS`: at least one QoS receiver is present; no action is needed.
 pub const WSA_QOS_RECEIVERS: i32 = 11005;
 /// `WSA_QOS_SENDERS`: at least one QoS sender is present; no action is needed.
 pub const WSA_QOS_SENDERS: i32 = 11006;
-/// `WSA_QOS_NO_SENDERS`: there are no QoS senders; start one.
+/// `WSA_QOS_NO_SENDERS`: there are no QoS senders; start a sender.
 pub const WSA_QOS_NO_SENDERS: i32 = 11007;
-/// `WSA_QOS_NO_RECEIVERS`: there are no QoS receivers; start one.
+/// `WSA_QOS_NO_RECEIVERS`: there are no QoS receivers; start a receiver.
 pub const WSA_QOS_NO_RECEIVERS: i32 = 11008;
 /// `WSA_QOS_REQUEST_CONFIRMED`: the reservation is confirmed; no action is needed.
 pub const WSA_QOS_REQUEST_CONFIRMED: i32 = 11009;
-/// `WSA_QOS_ADMISSION_FAILURE`: the network lacks resources for the reservation; request less.
+/// `WSA_QOS_ADMISSION_FAILURE`: the network lacks resources for the reservation; request a smaller reservation.
 pub const WSA_QOS_ADMISSION_FAILURE: i32 = 11010;
 /// `WSA_QOS_POLICY_FAILURE`: the policy rejected the reservation; change the policy.
 pub const WSA_QOS_POLICY_FAILURE: i32 = 11011;
@@ -473,7 +473,7 @@ pub const WSA_QOS_BAD_STYLE: i32 = 11012;
 pub const WSA_QOS_BAD_OBJECT: i32 = 11013;
 /// `WSA_QOS_TRAFFIC_CTRL_ERROR`: traffic control failed; check its log.
 pub const WSA_QOS_TRAFFIC_CTRL_ERROR: i32 = 11014;
-/// `WSA_QOS_GENERIC_ERROR`: an unspecified QoS error occurred; send without QoS.
+/// `WSA_QOS_GENERIC_ERROR`: an unspecified QoS error occurred; send the data without QoS.
 pub const WSA_QOS_GENERIC_ERROR: i32 = 11015;
 /// `WSA_QOS_ESERVICETYPE`: the service type is invalid; check the flow specification.
 pub const WSA_QOS_ESERVICETYPE: i32 = 11016;
@@ -485,11 +485,11 @@ pub const WSA_QOS_EPROVSPECBUF: i32 = 11018;
 pub const WSA_QOS_EFILTERSTYLE: i32 = 11019;
 /// `WSA_QOS_EFILTERTYPE`: the filter type is invalid; use a supported type.
 pub const WSA_QOS_EFILTERTYPE: i32 = 11020;
-/// `WSA_QOS_EFILTERCOUNT`: the filter count is wrong; match it to the filter list.
+/// `WSA_QOS_EFILTERCOUNT`: the filter count is wrong; set it to the number of filters in the list.
 pub const WSA_QOS_EFILTERCOUNT: i32 = 11021;
-/// `WSA_QOS_EOBJLENGTH`: an object length is wrong; match it to the object's size.
+/// `WSA_QOS_EOBJLENGTH`: an object length is wrong; set it to the object's actual size.
 pub const WSA_QOS_EOBJLENGTH: i32 = 11022;
-/// `WSA_QOS_EFLOWCOUNT`: the flow count is wrong; match it to the flow list.
+/// `WSA_QOS_EFLOWCOUNT`: the flow count is wrong; set it to the number of flows in the list.
 pub const WSA_QOS_EFLOWCOUNT: i32 = 11023;
 /// `WSA_QOS_EUNKNOWNPSOBJ`: a provider-specific object is unknown; remove it.
 pub const WSA_QOS_EUNKNOWNPSOBJ: i32 = 11024;
@@ -1478,223 +1478,223 @@ static ALIASES_AT: [u32; 55] = [
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the call succeeded; no action is needed\0\
 the operation is not permitted; check privileges, ownership and the immutable flag\0\
-the file or directory does not exist; check the path or create it, and note that a retried delete or rename (as on NFS) may already have succeeded\0\
+the file or directory does not exist; check the path or create it, but note that a retried delete or rename (as on NFS) may already have succeeded\0\
 the file or directory does not exist; check the path or create it\0\
 the process or thread does not exist, possibly because you already signalled it; treat it as terminated\0\
-a signal interrupted the call; retry it, but never retry `close`, and use `poll` to wait for `connect`\0\
+a signal interrupted the call; retry the call unless it was `close`, and use `poll` to wait for an interrupted `connect`\0\
 a signal interrupted `connect`, which continues in the background; poll for writability, then read `SO_ERROR`\0\
-`close` failed with EINTR and earlier writes may be lost; verify them, and do not close the descriptor again\0\
-`fsync` failed with EINTR and earlier writes may be lost even if a retry succeeds; rewrite them from their source\0\
+`close` failed with EINTR, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`fsync` failed with EINTR, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
 a signal interrupted the call before it had any effect; retry it\0\
-a signal interrupted the call before any data was transferred; retry the call, but verify a request that was already sent before resending it\0\
-an I/O error occurred, possibly after a partial write; verify any write, and check the kernel log\0\
-`close` released the descriptor but reported that an earlier write was lost; rewrite all the data from its source\0\
-written data was lost, although a second `fsync` would succeed; rewrite all the data from its source, or recover it from a log\0\
-the device or address does not exist, or the FIFO has no reader; check the device or start the reader\0\
+a signal interrupted the call before any data was transferred; retry the call, but verify the outcome of any request already sent before resending it\0\
+an I/O error occurred, possibly after a partial write; verify any write before retrying, and check the kernel log\0\
+`close` released the descriptor but reported that an earlier write was lost; rewrite all the data from its original source\0\
+written data was lost, although a second `fsync` would succeed; rewrite all the data from its original source, or recover it from a log\0\
+the device or address does not exist, or the FIFO has no reader; check the device, or start the process that reads the FIFO\0\
 the argument list or structure is too long; shorten it\0\
 the file is not a valid executable for this machine; check its format\0\
 the descriptor is closed or not open for this operation; check for a double close\0\
 there is no child process to wait for, possibly because it was already reaped; continue without it\0\
-the call would block, timed out or lacked a resource; retry the call later, but verify a request that was already sent before resending it\0\
+the call would block, timed out, or could not obtain a resource; retry the call later, but verify the outcome of any request already sent before resending it\0\
 no connection is available right now and nothing was sent; reconnect later\0\
-`close` failed with EAGAIN and earlier writes may be lost; verify them, and do not close the descriptor again\0\
-`fsync` failed with EAGAIN and earlier writes may be lost even if a retry succeeds; rewrite them from their source\0\
-memory is exhausted or a mapping limit was reached; free memory and retry the call, but verify a request that was already sent before resending it\0\
-`close` failed with ENOMEM and earlier writes may be lost; verify them, and do not close the descriptor again\0\
-`fsync` failed with ENOMEM and earlier writes may be lost even if a retry succeeds; rewrite them from their source\0\
-permission was denied; check which user runs the process and who owns the file, then grant access\0\
-the port is privileged, such as one below 1024; use another port or grant `CAP_NET_BIND_SERVICE`\0\
+`close` failed with EAGAIN, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`fsync` failed with EAGAIN, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
+memory is exhausted or a mapping limit was reached; free memory and retry the call, but verify the outcome of any request already sent before resending it\0\
+`close` failed with ENOMEM, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`fsync` failed with ENOMEM, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
+permission was denied; check which user the process runs as and who owns the file, then grant access\0\
+the port is privileged (for example, below 1024); use another port or grant `CAP_NET_BIND_SERVICE`\0\
 a pointer argument refers to unmapped memory; fix the bug in the caller\0\
 the file is not a block device; specify a block device\0\
 the device, mount or file is in use; retry when it is free\0\
-`close` failed with EBUSY and earlier writes may be lost; verify them, and do not close the descriptor again\0\
-`fsync` failed with EBUSY and earlier writes may be lost even if a retry succeeds; rewrite them from their source\0\
-the file already exists, possibly created by an earlier attempt (as on NFS); check its contents or choose another name\0\
-the file already exists; use it or choose another name\0\
+`close` failed with EBUSY, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`fsync` failed with EBUSY, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
+the file already exists, possibly because an earlier attempt created it (as on NFS); check its contents or choose another name\0\
+the file already exists; use the existing file or choose another name\0\
 a rename or link cannot cross file systems; copy the file, then remove the original\0\
-the device does not exist or does not support this operation; check the device\0\
+the device does not exist or does not support this operation; check that you specified the right device\0\
 a path component is not a directory; check the path\0\
 the path is a directory; specify a file\0\
-an argument or a combination of arguments is invalid; check the arguments\0\
+an argument or a combination of arguments is invalid; check the arguments against the call's documentation\0\
 the system has run out of file descriptors; wait for some to be closed, or raise the limit\0\
-`close` failed with ENFILE and earlier writes may be lost; verify them, and do not close the descriptor again\0\
-`fsync` failed with ENFILE and earlier writes may be lost even if a retry succeeds; rewrite them from their source\0\
+`close` failed with ENFILE, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`fsync` failed with ENFILE, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
 the process has run out of file descriptors; close some or raise the limit, then retry\0\
-`close` failed with EMFILE and earlier writes may be lost; verify them, and do not close the descriptor again\0\
-`fsync` failed with EMFILE and earlier writes may be lost even if a retry succeeds; rewrite them from their source\0\
+`close` failed with EMFILE, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`fsync` failed with EMFILE, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
 the inotify instance limit was reached; raise `fs.inotify.max_user_instances` or stop a file watcher\0\
-the device does not support this ioctl; check the device and the request\0\
-the executable is running or being written; retry when it is no longer in use\0\
-`close` failed with ETXTBSY and earlier writes may be lost; verify them, and do not close the descriptor again\0\
-`fsync` failed with ETXTBSY and earlier writes may be lost even if a retry succeeds; rewrite them from their source\0\
-the file would exceed the maximum size or offset; raise the limit or split the file\0\
-the device is full, and an earlier write may have failed; free space, then verify the written data\0\
-`close` released the descriptor, but the device is full and an earlier write was lost; free space, then rewrite all the data\0\
-the device is full and written data was lost, although a second `fsync` would succeed; free space, then rewrite all the data\0\
-the device is full and this call wrote nothing; free space, then retry\0\
+the device does not support this ioctl; check the device type and the ioctl request code\0\
+the executable is running or being written to; retry when it is no longer in use\0\
+`close` failed with ETXTBSY, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`fsync` failed with ETXTBSY, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
+the file would exceed the maximum size or offset; raise the file size limit or split the file\0\
+the device is full, and an earlier write may have failed; free up space, then verify the written data\0\
+`close` released the descriptor, but the device is full and an earlier write was lost; free up space, then rewrite all the data\0\
+the device is full and written data was lost, although a second `fsync` would succeed; free up space, then rewrite all the data\0\
+the device is full and this call wrote nothing; free up space, then retry\0\
 the inotify watch limit was reached (the disk is not full); raise `fs.inotify.max_user_watches`\0\
 a pipe, socket or terminal is not seekable; access it sequentially\0\
 the file system is read-only, possibly because the kernel detected corruption; check the kernel log, or remount it read-write\0\
-the file has the maximum number of links; use another file or directory\0\
-the peer closed its end and may not have read earlier data; reconnect, and check with the peer before retrying\0\
-`close` failed with EPIPE and earlier writes may be lost; verify them, and do not close the descriptor again\0\
-`fsync` failed with EPIPE and earlier writes may be lost even if a retry succeeds; rewrite them from their source\0\
+the file already has the maximum number of links; use another file or directory\0\
+the peer closed its end and may not have read earlier data; reconnect, and check what the peer received before retrying\0\
+`close` failed with EPIPE, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`fsync` failed with EPIPE, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
 the argument is outside the function's domain; check its value\0\
 the result is out of range or the buffer is too small; use a larger type or buffer\0\
 acquiring the lock would deadlock; release all held locks, then start over\0\
 the name or path is too long; shorten it\0\
 no locks are available, or the lock service is down; retry later\0\
-`close` failed with ENOLCK and earlier writes may be lost; verify them, and do not close the descriptor again\0\
-`fsync` failed with ENOLCK and earlier writes may be lost even if a retry succeeds; rewrite them from their source\0\
-the system call is not implemented or is blocked by a filter; use another call or a newer kernel\0\
+`close` failed with ENOLCK, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`fsync` failed with ENOLCK, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
+the system call is not implemented or is blocked by a filter; use a different system call, or upgrade the kernel\0\
 the directory is not empty; remove its entries first\0\
-the path has too many symbolic links, or one that is not allowed; check the path\0\
+the path contains too many symbolic links, or a link that is not allowed; check the path\0\
 the queue has no message of this type; check again later\0\
 the queue, semaphore or shared memory was removed during the call; recreate it if needed\0\
-the channel number is out of range; use a valid channel\0\
+the channel number is out of range; use a valid channel number\0\
 stream level 2 is not synchronized; check the driver\0\
 stream level 3 has halted; check the driver\0\
 stream level 3 was reset; check the driver\0\
-the link number is out of range; use a valid link\0\
+the link number is out of range; use a valid link number\0\
 the protocol driver is not attached; attach it\0\
 no CSI structure is available; check the driver\0\
 stream level 2 has halted; check the driver\0\
-the exchange is invalid; check the request to the driver\0\
-the request descriptor is invalid; check the request\0\
+the exchange is invalid; check the request sent to the driver\0\
+the request descriptor is invalid; check the descriptor passed in the request\0\
 the exchange is full; read the pending data first\0\
 there is no anode; check the file system\0\
-the request code is invalid; check the request\0\
+the request code is invalid; check which request codes are supported\0\
 the slot is invalid; check the slot number\0\
 the font file is corrupt; reinstall it\0\
 the device is not a stream; use a different call\0\
 no data is available, or the extended attribute does not exist; treat it as absent\0\
 a timer expired, but the request may still complete; check its outcome\0\
 STREAMS resources are exhausted; wait, and verify any write before retrying\0\
-`close` failed with ENOSR and earlier writes may be lost; verify them, and do not close the descriptor again\0\
-`fsync` failed with ENOSR and earlier writes may be lost even if a retry succeeds; rewrite them from their source\0\
+`close` failed with ENOSR, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`fsync` failed with ENOSR, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
 the machine is not on a network; connect it to one\0\
-a package is not installed; install it\0\
-the object is remote; access it on its own host\0\
-the link was severed, and sent data may have arrived; check the link, then verify any write\0\
+a required package is not installed; install the missing package\0\
+the object is remote; access it on the host where it resides\0\
+the link was severed, but data already sent may have arrived; check the link, then verify any write before retrying\0\
 a remote file system failed to advertise; check its configuration\0\
-a remote machine has this resource mounted; unmount it there\0\
-a send failed, but the data may have arrived; check the link, then verify any write\0\
-the peer violated the protocol, and sent data may have arrived; check the versions, then verify any write\0\
+a remote machine has this resource mounted; unmount it on that machine\0\
+a send failed, but the data may have arrived; check the link, then verify any write before retrying\0\
+the peer violated the protocol, but data already sent may have arrived; check the protocol versions on both sides, then verify any write before retrying\0\
 the peer uses a different protocol and processed nothing; check the port and the TLS setting\0\
-the path crosses more than one remote machine; access the file from its own host\0\
+the path crosses more than one remote machine; access the file from the host where it resides\0\
 a remote file system failed; check its configuration\0\
 a message or block failed its integrity check; check the device, and restore from a backup\0\
 a value, such as a file size, is too large for its type; use the 64-bit interface\0\
 the name is not unique on the network; choose another\0\
 the descriptor is in the wrong state for this call; fix the bug in the caller\0\
-the remote address changed, and sent data may have arrived; reconnect manually, then verify any write\0\
+the remote address changed, but data already sent may have arrived; reconnect manually, then verify any write before retrying\0\
 a shared library cannot be accessed; install it or fix the library path\0\
 a shared library is corrupt; reinstall it\0\
 a section of the executable is corrupt; rebuild or reinstall it\0\
-the executable requires too many shared libraries; link fewer\0\
+the executable requires too many shared libraries; link against fewer libraries\0\
 a shared library cannot be executed directly; run an executable instead\0\
-the byte sequence is invalid in this encoding; check the text and the locale\0\
-the call was interrupted and should be restarted; retry the call, but verify a request that was already sent before resending it\0\
-`close` failed with ERESTART and earlier writes may be lost; verify them, and do not close the descriptor again\0\
-`fsync` failed with ERESTART and earlier writes may be lost even if a retry succeeds; rewrite them from their source\0\
-the stream pipe failed, as on a suspended sound device; resume or reopen it, and check what was played\0\
-there are too many users, or a similar quota is exhausted; remove some or raise the limit\0\
+the byte sequence is invalid in this encoding; check the text's encoding and the locale settings\0\
+the call was interrupted and should be restarted; retry the call, but verify the outcome of any request already sent before resending it\0\
+`close` failed with ERESTART, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`fsync` failed with ERESTART, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
+the stream pipe failed, for example because a sound device was suspended; resume or reopen the device, and check what was played\0\
+there are too many users, or a similar quota is exhausted; remove some users or raise the limit\0\
 the descriptor is not a socket; fix the bug in the caller\0\
-the datagram has no destination; connect first or specify an address\0\
+the datagram has no destination; connect the socket first, or specify a destination address\0\
 the message is too large for the transport, and nothing was sent; send a smaller message\0\
-the protocol does not match the socket type; change one of them\0\
-the protocol does not support this option; omit it\0\
-the protocol is not supported; load its module, or use another\0\
+the protocol does not match the socket type; change either the protocol or the socket type\0\
+the protocol does not support this option; do not set the option\0\
+the protocol is not supported; load its module, or use a different protocol\0\
 the socket type is not supported; use another type\0\
 the socket or file does not support this operation; use another call or option\0\
 the protocol family is not supported; use another family\0\
-the address family is not supported, as when IPv6 is disabled; use another family\0\
+the address family is not supported, for example because IPv6 is disabled; use another family\0\
 the address or port is in use; wait until it is free, or use another port\0\
 no local port is available for this address, and nothing was sent; reuse connections, or reconnect later\0\
-`close` failed with EADDRINUSE and earlier writes may be lost; verify them, and do not close the descriptor again\0\
-`fsync` failed with EADDRINUSE and earlier writes may be lost even if a retry succeeds; rewrite them from their source\0\
+`close` failed with EADDRINUSE, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`fsync` failed with EADDRINUSE, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
 the port is in use, possibly by a previous instance; stop that process or use another port\0\
-the address is not available on this machine; to listen, bind to 0.0.0.0, and to connect, check for port exhaustion or `localhost` resolving to ::1 without IPv6\0\
+the address is not available on this machine; when listening, bind to 0.0.0.0; when connecting, check for port exhaustion or `localhost` resolving to ::1 without IPv6\0\
 the local address or port is not available, and nothing was sent; close some connections, then reconnect\0\
-the interface is down, and sent data may have arrived; wait for the network, then verify any write\0\
+the interface is down, but data already sent may have arrived; wait for the network, then verify any write before retrying\0\
 the interface is down and nothing was sent; reconnect later\0\
-`close` failed with ENETDOWN and earlier writes may be lost; verify them, and do not close the descriptor again\0\
-`fsync` failed with ENETDOWN and earlier writes may be lost even if a retry succeeds; rewrite them from their source\0\
-the network is unreachable, and data sent earlier may have arrived; wait for a route, then verify any write\0\
+`close` failed with ENETDOWN, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`fsync` failed with ENETDOWN, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
+the network is unreachable, but data sent earlier may have arrived; wait for a route, then verify any write before retrying\0\
 the network is unreachable and nothing was sent; reconnect later, or check the address\0\
-`close` failed with ENETUNREACH and earlier writes may be lost; verify them, and do not close the descriptor again\0\
-`fsync` failed with ENETUNREACH and earlier writes may be lost even if a retry succeeds; rewrite them from their source\0\
-the network dropped the connection, and sent data may have arrived; reconnect, and verify any write before retrying\0\
+`close` failed with ENETUNREACH, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`fsync` failed with ENETUNREACH, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
+the network dropped the connection, but data already sent may have arrived; reconnect, and verify any write before retrying\0\
 the network dropped the connection attempt and nothing was sent; reconnect later\0\
-`close` failed with ENETRESET and earlier writes may be lost; verify them, and do not close the descriptor again\0\
-`fsync` failed with ENETRESET and earlier writes may be lost even if a retry succeeds; rewrite them from their source\0\
-the connection was aborted locally, or the peer left before `accept`; reconnect or accept again, and verify any write before retrying\0\
+`close` failed with ENETRESET, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`fsync` failed with ENETRESET, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
+the connection was aborted locally, or the peer disconnected before `accept`; reconnect or accept again, and verify any write before retrying\0\
 the connection attempt was aborted and nothing was sent; reconnect later\0\
-`close` failed with ECONNABORTED and earlier writes may be lost; verify them, and do not close the descriptor again\0\
-`fsync` failed with ECONNABORTED and earlier writes may be lost even if a retry succeeds; rewrite them from their source\0\
-the peer reset the connection, and sent data may have arrived; reconnect, and verify any write before retrying\0\
+`close` failed with ECONNABORTED, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`fsync` failed with ECONNABORTED, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
+the peer reset the connection, but data already sent may have arrived; reconnect, and verify any write before retrying\0\
 the peer reset the connection attempt and nothing was sent; reconnect later\0\
-`close` failed with ECONNRESET and earlier writes may be lost; verify them, and do not close the descriptor again\0\
-`fsync` failed with ECONNRESET and earlier writes may be lost even if a retry succeeds; rewrite them from their source\0\
-no buffer space is available; retry the call later, but verify a request that was already sent before resending it\0\
-`close` failed with ENOBUFS and earlier writes may be lost; verify them, and do not close the descriptor again\0\
-`fsync` failed with ENOBUFS and earlier writes may be lost even if a retry succeeds; rewrite them from their source\0\
+`close` failed with ECONNRESET, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`fsync` failed with ECONNRESET, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
+no buffer space is available; retry the call later, but verify the outcome of any request already sent before resending it\0\
+`close` failed with ENOBUFS, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`fsync` failed with ENOBUFS, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
 the socket is already connected and nothing was sent; omit the address or use another socket\0\
-an earlier `connect` on this socket succeeded; use the connection\0\
-the socket is not connected; reconnect, and verify a request that was already sent before resending it\0\
+an earlier `connect` on this socket succeeded; continue with the existing connection\0\
+the socket is not connected; reconnect, and verify the outcome of any request already sent before resending it\0\
 there is no connection yet and nothing was sent; connect, then retry\0\
-`close` failed with ENOTCONN and earlier writes may be lost; verify them, and do not close the descriptor again\0\
-`fsync` failed with ENOTCONN and earlier writes may be lost even if a retry succeeds; rewrite them from their source\0\
-the socket or device was shut down; reconnect, and verify a request that was already sent before resending it\0\
-`close` failed with ESHUTDOWN and earlier writes may be lost; verify them, and do not close the descriptor again\0\
-`fsync` failed with ESHUTDOWN and earlier writes may be lost even if a retry succeeds; rewrite them from their source\0\
-too many descriptors are in flight over sockets; receive some first\0\
-the operation timed out, and sent data may have arrived; reconnect, and verify any write before retrying\0\
+`close` failed with ENOTCONN, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`fsync` failed with ENOTCONN, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
+the socket or device was shut down; reconnect, and verify the outcome of any request already sent before resending it\0\
+`close` failed with ESHUTDOWN, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`fsync` failed with ESHUTDOWN, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
+too many descriptors are in flight over sockets; receive some of them before sending more\0\
+the operation timed out, but data already sent may have arrived; reconnect, and verify any write before retrying\0\
 the connection attempt timed out and nothing was sent; reconnect later\0\
-`close` failed with ETIMEDOUT and earlier writes may be lost; verify them, and do not close the descriptor again\0\
-`fsync` failed with ETIMEDOUT and earlier writes may be lost even if a retry succeeds; rewrite them from their source\0\
+`close` failed with ETIMEDOUT, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`fsync` failed with ETIMEDOUT, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
 the connection was refused, so nothing was processed; start the server, or check the address and port\0\
-`close` failed with ECONNREFUSED and earlier writes may be lost; verify them, and do not close the descriptor again\0\
-`fsync` failed with ECONNREFUSED and earlier writes may be lost even if a retry succeeds; rewrite them from their source\0\
+`close` failed with ECONNREFUSED, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`fsync` failed with ECONNREFUSED, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
 a packet was refused, possibly an earlier one; check that the server is running, and verify any write before retrying\0\
-the host is down, and data sent earlier may have arrived; wait for the host, then verify any write\0\
+the host is down, but data sent earlier may have arrived; wait for the host, then verify any write before retrying\0\
 the host is down and nothing was sent; reconnect later\0\
-`close` failed with EHOSTDOWN and earlier writes may be lost; verify them, and do not close the descriptor again\0\
-`fsync` failed with EHOSTDOWN and earlier writes may be lost even if a retry succeeds; rewrite them from their source\0\
-the host is unreachable, and data sent earlier may have arrived; wait for a route, then verify any write\0\
+`close` failed with EHOSTDOWN, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`fsync` failed with EHOSTDOWN, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
+the host is unreachable, but data sent earlier may have arrived; wait for a route, then verify any write before retrying\0\
 the host is unreachable and nothing was sent; reconnect later, or check the address\0\
-`close` failed with EHOSTUNREACH and earlier writes may be lost; verify them, and do not close the descriptor again\0\
-`fsync` failed with EHOSTUNREACH and earlier writes may be lost even if a retry succeeds; rewrite them from their source\0\
+`close` failed with EHOSTUNREACH, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`fsync` failed with EHOSTUNREACH, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
 an earlier operation is still in progress; wait for its result\0\
-the operation is in progress, which is not a failure; poll for writability, then read `SO_ERROR`\0\
-the file handle is stale, and an earlier write may have been stored; reopen the file, then verify any write\0\
-`close` failed with ESTALE and earlier writes may be lost; verify them, and do not close the descriptor again\0\
-`fsync` failed with ESTALE and earlier writes may be lost even if a retry succeeds; rewrite them from their source\0\
+the operation is still in progress and has not failed; poll for writability, then read `SO_ERROR`\0\
+the file handle is stale, and an earlier write may have been stored; reopen the file, then verify any write before retrying\0\
+`close` failed with ESTALE, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`fsync` failed with ESTALE, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
 the file system is corrupt; unmount and repair it\0\
 the file is not a XENIX named type file; specify another file\0\
 no XENIX semaphores are available; use another kind of semaphore\0\
 the file is a XENIX named type file; specify another file\0\
-a device on a bus failed, possibly partway through the operation; read back its state\0\
-the disk quota is exceeded, and an earlier write may have failed; free space, then verify the written data\0\
-`close` released the descriptor, but the disk quota is exceeded and an earlier write was lost; free space, then rewrite all the data\0\
-the disk quota is exceeded and written data was lost, although a second `fsync` would succeed; free space, then rewrite all the data\0\
-the disk quota is exceeded and this call wrote nothing; free space, then retry\0\
+a device on a bus failed, possibly partway through the operation; read back the device's state\0\
+the disk quota is exceeded, and an earlier write may have failed; free up space, then verify the written data\0\
+`close` released the descriptor, but the disk quota is exceeded and an earlier write was lost; free up space, then rewrite all the data\0\
+the disk quota is exceeded and written data was lost, although a second `fsync` would succeed; free up space, then rewrite all the data\0\
+the disk quota is exceeded and this call wrote nothing; free up space, then retry\0\
 there is no medium in the drive; insert one\0\
-the drive cannot use this medium; insert another\0\
-the operation was cancelled, but a write in progress may have completed; verify any write\0\
+the drive cannot use this medium; insert a different one\0\
+the operation was cancelled, but a write in progress may have completed; verify any write before retrying\0\
 the required key is missing; add it to the keyring\0\
 the key has expired; renew it\0\
 the key was revoked; add a new key\0\
 the key was rejected; check its signature and permitted usage\0\
 you now hold a mutex whose previous owner died; repair the protected data, then call `pthread_mutex_consistent`\0\
-the mutex was unlocked without being made consistent; destroy it, repair the data, and create a new one\0\
+the mutex was unlocked without being made consistent; destroy the mutex, repair the data, and create a new mutex\0\
 the radio is disabled; enable it\0\
 a memory page has a hardware error; treat its contents as lost, and replace the memory\0\
-a kernel-internal code for restarting an interrupted call leaked; treat it as EINTR, and report the bug\0\
-a kernel-internal code for always restarting an interrupted call leaked; report the bug\0\
-a kernel-internal code for restarting a call if no signal handler ran leaked; report the bug\0\
-the driver does not support this ioctl and should have returned ENOTTY; check the request\0\
-a kernel-internal code for resuming a call through `restart_syscall` leaked; report the bug\0\
+the kernel leaked its internal code for restarting an interrupted call; treat it as EINTR, and report the bug\0\
+the kernel leaked its internal code for unconditionally restarting an interrupted call; report the bug\0\
+the kernel leaked its internal code for restarting a call when no signal handler ran; report the bug\0\
+the driver does not support this ioctl and should have returned ENOTTY; check the ioctl request code\0\
+the kernel leaked its internal code for resuming a call through `restart_syscall`; report the bug\0\
 a driver is waiting for another driver, which is common during boot; no action is needed\0\
 `open` found a stale directory entry; report the leak of this kernel-internal code\0\
 the mount option is not supported; remove it\0\
@@ -1703,86 +1703,86 @@ the attributes of an NFS file changed after they were read; reread them before r
 the directory cookie is stale; restart the listing\0\
 the kernel does not support this operation and leaked an internal code; treat it as ENOTSUP\0\
 an NFS buffer or request is too small; increase its size\0\
-the NFS server had an unspecified error; verify any write, and check the server log\0\
+the NFS server reported an unspecified error; verify any write before retrying, and check the server log\0\
 the NFS server does not support this object type; use another type\0\
 the NFS server started the request but will not finish in time; wait while the kernel retries\0\
 the request is queued; wait for its completion event\0\
 the request conflicts with state that the NFS server is recalling; report the leak of this kernel-internal code\0\
-the NFS grace period is over, so the lock cannot be reclaimed; treat it as lost and acquire it again\0\
-the overlapped operation was aborted, as when its socket is closed, but may have completed; verify any write\0\
+the NFS grace period is over, so the lock cannot be reclaimed; treat the lock as lost and acquire it again\0\
+the overlapped operation was aborted, for example because its socket was closed, but it may have completed; verify any write before retrying\0\
 the overlapped operation has not completed yet; call `WSAGetOverlappedResult()` again\0\
-the overlapped operation has started, which is not a failure; wait for its completion\0\
+the overlapped operation has started and is still pending; wait for it to complete\0\
 authentication failed; check the credentials\0\
-the executable is for another CPU architecture; rebuild it for this one\0\
+the executable was built for a different CPU architecture; rebuild it for this machine\0\
 the executable or library is corrupt; reinstall it\0\
 the Mach-O file is malformed; rebuild or reinstall it\0\
-an RPC structure is malformed, but the call may have completed; verify any write\0\
+an RPC structure is malformed, but the call may have completed; verify any write before retrying\0\
 the operation is not permitted in capability mode; perform it before entering that mode\0\
 a file name that differs only in case already exists; choose another name\0\
-the device failed, possibly partway through, as when a printer runs out of paper; check the device and what it completed\0\
+the device failed, possibly partway through, as when a printer runs out of paper; check the device, and find out how much of the operation completed\0\
 the kernel detected a programming error; fix the bug in the caller\0\
 the file has the wrong type or format; specify another file\0\
-the error number is reserved by IRIX; report which call returned it\0\
+the error number is reserved by IRIX; report the call that returned it\0\
 stored data failed an integrity check; restore it from a backup\0\
 IPsec could not process the packet; check the policy and keys\0\
-the inode is remote; access the file on its own host\0\
+the inode is remote; access the file on the host where it resides\0\
 an authenticator is required; authenticate first\0\
 there are no more files; treat the listing as complete\0\
 the extended attribute does not exist; treat it as absent\0\
 the policy does not exist; check its name\0\
 the host or share does not exist; check its name\0\
-the symbol is not in the executable; check the executable's version\0\
+the symbol was not found in the executable; check the executable's version\0\
 the descriptor lacks the required capabilities; open it with those capabilities\0\
 the user's process limit was reached; wait or raise the limit, and verify any write before retrying\0\
-the RPC program does not have this procedure; use another version\0\
-the RPC program version does not match; use the server's version\0\
+the RPC program does not have this procedure; use a different version of the program\0\
+the RPC program version does not match; use the version that the server supports\0\
 the RPC program is unavailable; start it or use another host\0\
 the device is powered off; turn it on\0\
 the interface's output queue is full; wait, and verify any write before retrying\0\
-the device is remote; access it on its own host\0\
-the peer released the connection, and sent data may have arrived; reconnect, then check what arrived\0\
+the device is remote; access it on the host that it is attached to\0\
+the peer released the connection, but data already sent may have arrived; reconnect, then check which data arrived\0\
 the RPC versions do not match; use the same version on both sides\0\
-the object is remote (SunOS); access it on its own host\0\
+the object is remote (SunOS); access it on the host where it resides\0\
 the shared library version does not match; install the required version\0\
 the request was sent but no response arrived, so it may have been applied; reconnect, and verify any write before retrying\0\
 the Windows network subsystem is not ready; wait, and verify any write before retrying\0\
 this Winsock version is not supported; request version 2.2\0\
 Winsock is not initialized in this process; call `WSAStartup` first\0\
-the peer is shutting down gracefully and may not have read sent data; reconnect, then check what is missing\0\
-the service lookup has no more results; treat it as complete\0\
+the peer is shutting down gracefully and may not have read the data that was sent; reconnect, then check which data is missing\0\
+the service lookup has no more results; treat the lookup as complete\0\
 the service lookup was cancelled; restart it if needed\0\
 the service provider's procedure table is invalid; reinstall the provider\0\
 the service provider has the wrong version; reinstall it\0\
 the service provider failed to initialize; check its installation\0\
-a system call failed unexpectedly and may have partly completed; verify any write\0\
+a system call failed unexpectedly and may have partly completed; verify any write before retrying\0\
 the service does not exist in this namespace; check its name\0\
 the service class or type does not exist; check its identifier\0\
-the lookup has no more results; treat it as complete\0\
+the lookup has no more results; treat the lookup as complete\0\
 the lookup was cancelled by another call; restart it if needed\0\
 the database query was refused; use another server\0\
-the host was not found; check its name\0\
+the host was not found; check the host name\0\
 the name server did not respond; retry later\0\
-the name server failed permanently; check it or use another server\0\
-the name has no record of the requested type; query another type\0\
+the name server failed permanently; check the name server, or use a different one\0\
+the name has no record of the requested type; query a different record type\0\
 at least one QoS receiver is present; no action is needed\0\
 at least one QoS sender is present; no action is needed\0\
-there are no QoS senders; start one\0\
-there are no QoS receivers; start one\0\
+there are no QoS senders; start a sender\0\
+there are no QoS receivers; start a receiver\0\
 the reservation is confirmed; no action is needed\0\
-the network lacks resources for the reservation; request less\0\
+the network lacks resources for the reservation; request a smaller reservation\0\
 the policy rejected the reservation; change the policy\0\
 the reservation style is unknown or conflicting; use another style\0\
 the filter or the provider-specific buffer is invalid; check both\0\
 traffic control failed; check its log\0\
-an unspecified QoS error occurred; send without QoS\0\
+an unspecified QoS error occurred; send the data without QoS\0\
 the service type is invalid; check the flow specification\0\
 the flow specification is invalid; check its fields\0\
 the provider-specific buffer is invalid; check its contents\0\
 the filter style is invalid; use a supported style\0\
 the filter type is invalid; use a supported type\0\
-the filter count is wrong; match it to the filter list\0\
-an object length is wrong; match it to the object's size\0\
-the flow count is wrong; match it to the flow list\0\
+the filter count is wrong; set it to the number of filters in the list\0\
+an object length is wrong; set it to the object's actual size\0\
+the flow count is wrong; set it to the number of flows in the list\0\
 a provider-specific object is unknown; remove it\0\
 the policy object is invalid; check its fields\0\
 the flow descriptor list is invalid; check its entries\0\
@@ -1793,25 +1793,25 @@ the shaping rate object is invalid; check its fields\0\
 the policy element has a reserved type; use another type\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 316] = [
-    0, 40, 123, 270, 336, 440, 543, 653, 762, 876, 941, 1083, 1181, 1295, 1422, 1524, 1579, 1649, 1731, 1830, 1969,
-    2044, 2154, 2269, 2416, 2526, 2641, 2739, 2836, 2908, 2963, 3022, 3131, 3245, 3364, 3419, 3503, 3582, 3634, 3674,
-    3748, 3839, 3949, 4064, 4151, 4261, 4376, 4477, 4550, 4628, 4739, 4855, 4939, 5038, 5163, 5288, 5359, 5455, 5522,
-    5648, 5720, 5831, 5940, 6054, 6117, 6200, 6275, 6316, 6381, 6491, 6606, 6703, 6756, 6837, 6894, 6983, 7039, 7092,
-    7136, 7179, 7229, 7276, 7324, 7368, 7425, 7478, 7528, 7569, 7616, 7659, 7698, 7747, 7830, 7901, 7977, 8086, 8200,
-    8251, 8290, 8338, 8430, 8496, 8557, 8641, 8747, 8840, 8921, 8974, 9065, 9147, 9201, 9279, 9381, 9453, 9495, 9559,
-    9621, 9693, 9770, 9899, 10011, 10128, 10231, 10321, 10379, 10448, 10537, 10601, 10652, 10715, 10766, 10845, 10902,
-    10984, 11058, 11163, 11277, 11396, 11487, 11648, 11753, 11852, 11912, 12024, 12141, 12249, 12336, 12451, 12571,
-    12687, 12768, 12881, 12999, 13133, 13206, 13322, 13443, 13554, 13630, 13744, 13863, 13978, 14089, 14205, 14298,
-    14364, 14467, 14536, 14648, 14765, 14875, 14988, 15106, 15174, 15279, 15350, 15463, 15581, 15683, 15799, 15920,
-    16038, 16137, 16192, 16305, 16423, 16528, 16612, 16728, 16849, 16912, 17009, 17117, 17227, 17342, 17392, 17454,
-    17519, 17577, 17663, 17770, 17903, 18036, 18115, 18159, 18208, 18298, 18349, 18379, 18414, 18476, 18588, 18692,
-    18725, 18812, 18916, 19004, 19097, 19187, 19279, 19368, 19451, 19496, 19552, 19651, 19702, 19794, 19851, 19935,
-    20002, 20096, 20149, 20261, 20362, 20471, 20557, 20643, 20688, 20760, 20811, 20865, 20946, 21034, 21108, 21229,
-    21296, 21356, 21424, 21488, 21550, 21603, 21652, 21707, 21765, 21807, 21856, 21924, 22004, 22104, 22170, 22235,
-    22296, 22334, 22415, 22463, 22564, 22630, 22686, 22758, 22881, 22968, 23027, 23095, 23203, 23264, 23319, 23393,
-    23450, 23516, 23598, 23659, 23722, 23775, 23838, 23889, 23928, 23973, 24040, 24105, 24163, 24219, 24255, 24293,
-    24343, 24405, 24460, 24527, 24593, 24631, 24683, 24741, 24793, 24853, 24904, 24953, 25008, 25065, 25116, 25165,
-    25212, 25267, 25337, 25395, 25448, 25501, 25558,
+    0, 40, 123, 270, 336, 440, 561, 671, 800, 926, 991, 1141, 1255, 1378, 1514, 1638, 1693, 1763, 1845, 1944, 2102,
+    2177, 2307, 2434, 2589, 2719, 2846, 2947, 3046, 3118, 3173, 3232, 3361, 3487, 3614, 3684, 3768, 3872, 3924, 3964,
+    4071, 4162, 4292, 4419, 4506, 4636, 4763, 4864, 4953, 5034, 5165, 5293, 5387, 5489, 5617, 5745, 5819, 5915, 5982,
+    6108, 6188, 6308, 6437, 6563, 6626, 6709, 6784, 6825, 6890, 7020, 7147, 7260, 7313, 7402, 7459, 7548, 7611, 7664,
+    7708, 7751, 7808, 7855, 7903, 7947, 8009, 8087, 8137, 8178, 8247, 8290, 8329, 8378, 8461, 8532, 8608, 8737, 8863,
+    8914, 8979, 9040, 9156, 9222, 9293, 9393, 9546, 9639, 9733, 9786, 9877, 9959, 10013, 10091, 10217, 10289, 10331,
+    10395, 10475, 10547, 10644, 10781, 10913, 11042, 11171, 11267, 11325, 11417, 11506, 11597, 11662, 11738, 11789,
+    11868, 11925, 12019, 12093, 12198, 12332, 12463, 12554, 12721, 12826, 12949, 13009, 13141, 13270, 13394, 13481,
+    13616, 13748, 13872, 13953, 14086, 14216, 14358, 14431, 14567, 14700, 14819, 14895, 15029, 15160, 15283, 15414,
+    15542, 15635, 15720, 15831, 15900, 16032, 16161, 16279, 16412, 16542, 16632, 16745, 16816, 16949, 17079, 17181,
+    17317, 17450, 17568, 17683, 17738, 17871, 18001, 18122, 18206, 18342, 18475, 18538, 18636, 18760, 18890, 19017,
+    19067, 19129, 19194, 19252, 19347, 19457, 19593, 19729, 19811, 19855, 19912, 20018, 20069, 20099, 20134, 20196,
+    20308, 20421, 20454, 20541, 20651, 20754, 20855, 20956, 21054, 21143, 21226, 21271, 21327, 21426, 21477, 21569,
+    21626, 21731, 21798, 21892, 21945, 22057, 22164, 22305, 22391, 22474, 22519, 22606, 22657, 22711, 22808, 22896,
+    22970, 23119, 23186, 23246, 23317, 23381, 23443, 23509, 23558, 23613, 23671, 23713, 23762, 23837, 23917, 24017,
+    24102, 24183, 24244, 24282, 24363, 24430, 24545, 24611, 24680, 24752, 24875, 24962, 25021, 25089, 25216, 25285,
+    25340, 25414, 25471, 25537, 25635, 25696, 25759, 25820, 25883, 25934, 25978, 26023, 26105, 26181, 26239, 26295,
+    26336, 26381, 26431, 26510, 26565, 26632, 26698, 26736, 26797, 26855, 26907, 26967, 27018, 27067, 27138, 27200,
+    27267, 27316, 27363, 27418, 27488, 27546, 27599, 27652, 27709,
 ];
 static NAME_SLOTS: [Slot; 297] = [
     Slot::new(3509, 11, 123), Slot::new(3238, 21, 313), Slot::new(23, 5, 4), Slot::new(2271, 11, 256),

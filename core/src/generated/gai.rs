@@ -13,9 +13,9 @@ pub use client::*;
 
 use crate::table::generated::*;
 
-/// `EAI_IDN_ENCODE`: the name cannot be encoded as an internationalized domain name; check its characters.
+/// `EAI_IDN_ENCODE`: the name cannot be encoded as an internationalized domain name; check it for invalid characters.
 pub const EAI_IDN_ENCODE: i32 = -105;
-/// `EAI_INTR`: a signal interrupted the wait for lookups; wait again.
+/// `EAI_INTR`: a signal interrupted the wait for lookups; resume waiting.
 pub const EAI_INTR: i32 = -104;
 /// `EAI_ALLDONE`: all lookups have completed; no action is needed.
 pub const EAI_ALLDONE: i32 = -103;
@@ -29,7 +29,7 @@ pub const EAI_INPROGRESS: i32 = -100;
 pub const EAI_OVERFLOW: i32 = -12;
 /// `EAI_SYSTEM`: a system call failed; check `errno` for the cause.
 pub const EAI_SYSTEM: i32 = -11;
-/// `EAI_MEMORY`: the lookup ran out of memory; free some, then retry.
+/// `EAI_MEMORY`: the lookup ran out of memory; free some memory, then retry.
 pub const EAI_MEMORY: i32 = -10;
 /// `EAI_ADDRFAMILY`: the name has no address in the requested family; use `AF\_UNSPEC`.
 pub const EAI_ADDRFAMILY: i32 = -9;
@@ -41,11 +41,11 @@ pub const EAI_SOCKTYPE: i32 = -7;
 pub const EAI_FAMILY: i32 = -6;
 /// `EAI_NODATA`: the name has no address, or the phone is offline; check the name, its DNS records and the network.
 pub const EAI_NODATA: i32 = -5;
-/// `EAI_FAIL`: the name server refused the query or failed permanently; check it or use another server.
+/// `EAI_FAIL`: the name server refused the query or failed permanently; check the name server, or use a different one.
 pub const EAI_FAIL: i32 = -4;
-/// `EAI_AGAIN`: no name server responded, as when the network is not up yet; retry later, and if it persists, check `/etc/resolv.conf` or start the Docker container of that name.
+/// `EAI_AGAIN`: no name server responded, perhaps because the network is not up yet; retry later, and if the error persists, check `/etc/resolv.conf` or start the Docker container with that name.
 pub const EAI_AGAIN: i32 = -3;
-/// `EAI_NONAME`: the host name is unknown; check the spelling, the network and VPN, or that the container of that name is on the same network.
+/// `EAI_NONAME`: the host name is unknown; check the spelling and the network or VPN connection; for a container name, check that both containers are on the same network.
 pub const EAI_NONAME: i32 = -2;
 /// `EAI_BADFLAGS`: the flags are invalid; check `ai\_flags`.
 pub const EAI_BADFLAGS: i32 = -1;
@@ -159,30 +159,30 @@ static NAMES_AT: [u32; 22] = [
 ];
 static ALIASES: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
-the name cannot be encoded as an internationalized domain name; check its characters\0\
-a signal interrupted the wait for lookups; wait again\0\
+the name cannot be encoded as an internationalized domain name; check it for invalid characters\0\
+a signal interrupted the wait for lookups; resume waiting\0\
 all lookups have completed; no action is needed\0\
 the lookup could not be cancelled; wait for it to finish\0\
 the lookup was cancelled; restart it if needed\0\
 the lookup has not finished yet; call `gai_error()` again\0\
 the name buffer is too small; pass a larger one\0\
 a system call failed; check `errno` for the cause\0\
-the lookup ran out of memory; free some, then retry\0\
+the lookup ran out of memory; free some memory, then retry\0\
 the name has no address in the requested family; use `AF_UNSPEC`\0\
 the service is unknown for this socket type; specify a numeric port\0\
 the socket type is not supported; use another type\0\
 the address family is not supported; use another family\0\
 the name has no address, or the phone is offline; check the name, its DNS records and the network\0\
-the name server refused the query or failed permanently; check it or use another server\0\
-no name server responded, as when the network is not up yet; retry later, and if it persists, check `/etc/resolv.conf` or start the Docker container of that name\0\
-the host name is unknown; check the spelling, the network and VPN, or that the container of that name is on the same network\0\
+the name server refused the query or failed permanently; check the name server, or use a different one\0\
+no name server responded, perhaps because the network is not up yet; retry later, and if the error persists, check `/etc/resolv.conf` or start the Docker container with that name\0\
+the host name is unknown; check the spelling and the network or VPN connection; for a container name, check that both containers are on the same network\0\
 the flags are invalid; check `ai_flags`\0\
 the lookup succeeded; no action is needed\0\
 the hints are invalid; check their fields\0\
 the resolved protocol is unknown; request another protocol\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 22] = [
-    0, 85, 139, 187, 244, 291, 349, 397, 447, 499, 564, 632, 683, 739, 837, 925, 1087, 1212, 1252, 1294, 1336, 1395,
+    0, 96, 154, 202, 259, 306, 364, 412, 462, 521, 586, 654, 705, 761, 859, 962, 1141, 1294, 1334, 1376, 1418, 1477,
 ];
 static NAME_SLOTS: [Slot; 23] = [
     Slot::new(236, 12, 20), Slot::new(93, 10, 7), Slot::new(196, 10, 16), Slot::new(15, 8, 1), Slot::new(115, 14, 9),

@@ -36,7 +36,7 @@ use crate::table::generated::*;
 /// Context: the status came from an origin server that follows RFC 9110, and the request was sent once. No proxy or load
 /// balancer responded in its place, and no intermediary or library retried.
 pub const FROM_ORIGIN: u16 = 2;
-/// `Continue`: the server is ready for the body; send the body.
+/// `Continue`: the server is ready to receive the request body; continue sending the request.
 pub const CONTINUE: i32 = 100;
 /// `Switching Protocols`: the server is switching protocols; use the new protocol.
 pub const SWITCHING_PROTOCOLS: i32 = 101;
@@ -60,75 +60,75 @@ pub const NO_CONTENT: i32 = 204;
 pub const RESET_CONTENT: i32 = 205;
 /// `Partial Content`: the response contains the requested range; no action is needed.
 pub const PARTIAL_CONTENT: i32 = 206;
-/// `Multi-Status`: the response has a status for each part; check every status.
+/// `Multi-Status`: the response has a status for each part; check the status of every part.
 pub const MULTI_STATUS: i32 = 207;
 /// `Already Reported`: this member was already listed; no action is needed.
 pub const ALREADY_REPORTED: i32 = 208;
-/// `IM Used`: the response is a delta from an earlier one; apply the delta.
+/// `IM Used`: the response is a delta against an earlier response; apply the delta.
 pub const IM_USED: i32 = 226;
-/// `Multiple Choices`: there are several representations; choose one of them.
+/// `Multiple Choices`: the resource has several representations; choose one of them.
 pub const MULTIPLE_CHOICES: i32 = 300;
 /// `Moved Permanently`: the URL has changed, and a write may have been applied or dropped; verify any write at the new URL.
 pub const MOVED_PERMANENTLY: i32 = 301;
 /// `Found`: the server redirected to a result or a login page; verify any write at the new URL.
 pub const FOUND: i32 = 302;
-/// `See Other`: the result or a login page is at another URL; GET that URL to verify any write.
+/// `See Other`: the result or a login page is at another URL; GET that URL to verify any write before retrying.
 pub const SEE_OTHER: i32 = 303;
 /// `Not Modified`: the cached copy is current; use the cached copy.
 pub const NOT_MODIFIED: i32 = 304;
-/// `Use Proxy`: the server asks for a proxy (deprecated); contact its operator. No current release sends it.
+/// `Use Proxy`: the server requires the use of a proxy (a deprecated status); contact the server's operator. No current release sends it.
 pub const USE_PROXY: i32 = 305;
-/// `Unused`: the status is reserved; report it to the operator. No current release sends it.
+/// `Unused`: this status code is reserved; report it to the server's operator. No current release sends it.
 pub const UNUSED: i32 = 306;
 /// `Temporary Redirect`: the resource moved temporarily; retry at the new URL.
 pub const TEMPORARY_REDIRECT: i32 = 307;
-/// `Permanent Redirect`: the resource moved permanently; retry at the new URL, and keep it.
+/// `Permanent Redirect`: the resource moved permanently; retry at the new URL, and use that URL from now on.
 pub const PERMANENT_REDIRECT: i32 = 308;
 /// `Bad Request`: the request is invalid; see the response body for what to fix.
 pub const BAD_REQUEST: i32 = 400;
-/// `Unauthorized`: credentials are missing or were rejected; check that the key or token is set, unexpired and for the right account.
+/// `Unauthorized`: credentials are missing or were rejected; check that the key or token is set, has not expired, and belongs to the right account.
 pub const UNAUTHORIZED: i32 = 401;
-/// `Payment Required`: the account is unpaid or over budget; pay, or raise the budget.
+/// `Payment Required`: the account is unpaid or over budget; pay the outstanding balance, or raise the budget.
 pub const PAYMENT_REQUIRED: i32 = 402;
-/// `Forbidden`: a permission is missing, or a filter blocks this client; see the response body, then grant access or contact the owner.
+/// `Forbidden`: the client lacks a permission or is blocked by a filter; see the response body, then grant access or contact the owner.
 pub const FORBIDDEN: i32 = 403;
-/// `Not Found`: the resource was not found; check the path, name and version, but verify a DELETE first, since a proxy or library may have sent it twice.
+/// `Not Found`: the resource was not found; check the path, name and version, but verify the outcome of a DELETE first, since a proxy or library may have sent it twice.
 pub const NOT_FOUND: i32 = 404;
-/// `Method Not Allowed`: the method is not allowed; use one from the `Allow` header, or add yours to the route.
+/// `Method Not Allowed`: the method is not allowed; use a method listed in the `Allow` header, or add this method to the route.
 pub const METHOD_NOT_ALLOWED: i32 = 405;
-/// `Not Acceptable`: no response format matches `Accept`, and the handler may have run; fix `Accept`, and verify any write.
+/// `Not Acceptable`: no response format matches `Accept`, but the handler may have run; fix the `Accept` header, and verify any write before retrying.
 pub const NOT_ACCEPTABLE: i32 = 406;
-/// `Proxy Authentication Required`: the proxy requires credentials; put them in its URL: `http://USER:PASSWORDbefore this request was processedROXY:PORT`.
+/// `Proxy Authentication Required`: the proxy requires credentials; put them in the proxy URL: `http://USER:PASSWORD@PROXY:PORT`.
 pub const PROXY_AUTHENTICATION_REQUIRED: i32 = 407;
 /// `Request Timeout`: the request arrived too slowly, or its handler timed out; verify any write before retrying on a new connection.
 pub const REQUEST_TIMEOUT: i32 = 408;
-/// `Conflict`: the resource exists or has changed, perhaps by your own duplicate request; read it, then use it or choose another name.
+/// `Conflict`: the resource exists or has changed, perhaps because your own request was duplicated; read the resource, then either reuse it or choose another name.
 pub const CONFLICT: i32 = 409;
-/// `Gone`: the resource is gone, perhaps after a duplicate of your DELETE; treat it as deleted.
+/// `Gone`: the resource is gone, perhaps because your DELETE was sent twice; treat it as deleted.
 pub const GONE: i32 = 410;
 /// `Length Required`: the server requires `Content-Length`; add the header.
 pub const LENGTH_REQUIRED: i32 = 411;
-/// `Precondition Failed`: the version has changed, perhaps by a duplicate of your request; read the resource before changing it.
+/// `Precondition Failed`: the version has changed, perhaps because your request was sent twice; read the resource before changing it.
 pub const PRECONDITION_FAILED: i32 = 412;
-/// `Content Too Large`: the body is too large; send less data, or raise the limit.
+/// `Content Too Large`: the request body is too large; send less data, or raise the server's limit.
 pub const CONTENT_TOO_LARGE: i32 = 413;
 /// `URI Too Long`: the URL is too long; move the parameters into the body.
 pub const URI_TOO_LONG: i32 = 414;
-/// `Unsupported Media Type`: the format is unsupported; send the expected `Content-Type`, usually `application/json`, and a matching body.
+/// `Unsupported Media Type`: the body's format is not supported; send the expected `Content-Type`, usually `application/json`, and a matching body.
 pub const UNSUPPORTED_MEDIA_TYPE: i32 = 415;
 /// `Range Not Satisfiable`: the range is outside the resource; request a smaller range.
 pub const RANGE_NOT_SATISFIABLE: i32 = 416;
-/// `Expectation Failed`: the server cannot meet the `Expect` header; retry without the header.
+/// `Expectation Failed`: the server cannot satisfy the `Expect` header; retry without the header.
 pub const EXPECTATION_FAILED: i32 = 417;
-/// `I'm a teapot`: a joke status, or a filter took you for a bot; contact the operator.
+/// `I'm a teapot`: this is a joke status, or a filter identified the client as a bot; contact the server's operator.
 pub const I_M_A_TEAPOT: i32 = 418;
-/// `Misdirected Request`: the connection leads to a server for other host names; retry on a separate connection.
+/// `Misdirected Request`: the connection goes to a server that does not serve this host name; retry on a separate connection.
 pub const MISDIRECTED_REQUEST: i32 = 421;
 /// `Unprocessable Content`: the body is well-formed but its content is invalid; fix the field named in the response.
 pub const UNPROCESSABLE_CONTENT: i32 = 422;
 /// `Locked`: the resource is locked; wait until the lock is released.
 pub const LOCKED: i32 = 423;
-/// `Failed Dependency`: a prerequisite failed; fix that failure, then retry both.
+/// `Failed Dependency`: an action that this request depends on failed; fix that failure, then retry both.
 pub const FAILED_DEPENDENCY: i32 = 424;
 /// `Too Early`: the server does not accept this request as early data; retry after the handshake.
 pub const TOO_EARLY: i32 = 425;
@@ -144,37 +144,37 @@ pub const REQUEST_HEADER_FIELDS_TOO_LARGE: i32 = 431;
 pub const LOGIN_TIME_OUT: i32 = 440;
 /// `No Response`: nginx closed the connection without a response; verify any write before retrying.
 pub const NO_RESPONSE: i32 = 444;
-/// `Unavailable For Legal Reasons`: the resource is legally blocked; contact the named party.
+/// `Unavailable For Legal Reasons`: the resource is blocked for legal reasons; contact the party named in the response.
 pub const UNAVAILABLE_FOR_LEGAL_REASONS: i32 = 451;
-/// `Client Closed Connection`: the client left the load balancer before the response; verify any write, which may have been applied.
+/// `Client Closed Connection`: the client disconnected from the load balancer before the response was sent; verify whether any write was applied.
 pub const CLIENT_CLOSED_CONNECTION: i32 = 460;
 /// `Request Header Too Large`: the headers exceed nginx's limit; send smaller headers.
 pub const REQUEST_HEADER_TOO_LARGE: i32 = 494;
 /// `SSL Certificate Error`: nginx rejected the client certificate; use a valid certificate.
 pub const SSL_CERTIFICATE_ERROR: i32 = 495;
-/// `SSL Certificate Required`: nginx requires a client certificate; configure a certificate.
+/// `SSL Certificate Required`: nginx requires a client certificate; configure one in the client.
 pub const SSL_CERTIFICATE_REQUIRED: i32 = 496;
 /// `HTTP Request Sent to HTTPS Port`: plain HTTP was sent to an HTTPS port; use `https://`.
 pub const REQUEST_SENT_TO_HTTPS_PORT: i32 = 497;
-/// `Client Closed Request`: the client disconnected before the response; verify any write before retrying.
+/// `Client Closed Request`: the client disconnected before the response was sent; verify any write before retrying.
 pub const CLIENT_CLOSED_REQUEST: i32 = 499;
-/// `Internal Server Error`: the server failed, perhaps after partial work; check its log, and verify any write before retrying.
+/// `Internal Server Error`: the server failed, perhaps after doing part of the work; check its log, and verify any write before retrying.
 pub const INTERNAL_SERVER_ERROR: i32 = 500;
 /// `Not Implemented`: the method or feature is not implemented; use another method.
 pub const NOT_IMPLEMENTED: i32 = 501;
-/// `Bad Gateway`: the service behind a proxy is down or failed, perhaps mid-request; check the service and the proxy's log, and verify any write before retrying.
+/// `Bad Gateway`: the service behind a proxy is down or has failed, perhaps mid-request; check the service and the proxy's log, and verify any write before retrying.
 pub const BAD_GATEWAY: i32 = 502;
-/// `Service Unavailable`: the server is overloaded, down, or failed mid-request behind a proxy; wait, and verify any write before retrying.
+/// `Service Unavailable`: the server is overloaded or down, or it failed mid-request behind a proxy; wait, and verify any write before retrying.
 pub const SERVICE_UNAVAILABLE: i32 = 503;
-/// `Gateway Timeout`: a proxy timed out, and the server may still apply the request; verify any write before retrying, and raise the proxy's timeout or respond faster.
+/// `Gateway Timeout`: a proxy timed out, but the server may still apply the request; verify any write before retrying, and raise the proxy's timeout or make the server respond faster.
 pub const GATEWAY_TIMEOUT: i32 = 504;
 /// `HTTP Version Not Supported`: the HTTP version is unsupported; use another version.
 pub const VERSION_NOT_SUPPORTED: i32 = 505;
-/// `Variant Also Negotiates`: content negotiation is circular; report it to the operator.
+/// `Variant Also Negotiates`: content negotiation is circular; report it to the server's operator.
 pub const VARIANT_ALSO_NEGOTIATES: i32 = 506;
-/// `Insufficient Storage`: the server is out of storage; free space, then retry.
+/// `Insufficient Storage`: the server is out of storage; free up space, then retry.
 pub const INSUFFICIENT_STORAGE: i32 = 507;
-/// `Loop Detected`: the server found a loop in a collection, and the request may be partly applied; remove the loop.
+/// `Loop Detected`: the server found a loop in a collection, and the request may have been partly applied; remove the loop.
 pub const LOOP_DETECTED: i32 = 508;
 /// `Not Extended`: the server requires an obsolete extension; use another URL. No current release sends it.
 pub const NOT_EXTENDED: i32 = 510;
@@ -184,11 +184,11 @@ pub const NETWORK_AUTHENTICATION_REQUIRED: i32 = 511;
 pub const WEB_SERVER_RETURNED_AN_UNKNOWN_ERROR: i32 = 520;
 /// `Web Server Is Down`: the server refused Cloudflare's connection; wait until it is up, and verify any write before retrying.
 pub const WEB_SERVER_IS_DOWN: i32 = 521;
-/// `Connection Timed Out`: Cloudflare timed out connecting to the origin or awaiting its acknowledgement; verify any write before retrying.
+/// `Connection Timed Out`: Cloudflare timed out connecting to the origin or waiting for its acknowledgement; verify any write before retrying.
 pub const CONNECTION_TIMED_OUT: i32 = 522;
-/// `Origin Is Unreachable`: Cloudflare cannot reach the server; wait or fix its address, and verify any write before retrying.
+/// `Origin Is Unreachable`: Cloudflare cannot reach the server; wait or fix the server's address, and verify any write before retrying.
 pub const ORIGIN_IS_UNREACHABLE: i32 = 523;
-/// `A Timeout Occurred`: Cloudflare timed out awaiting the origin's response; verify any write before retrying, and run long tasks in the background.
+/// `A Timeout Occurred`: Cloudflare timed out waiting for the origin's response; verify any write before retrying, and run long tasks in the background.
 pub const A_TIMEOUT_OCCURRED: i32 = 524;
 /// `SSL Handshake Failed`: Cloudflare's TLS handshake failed; fix the origin's TLS settings.
 pub const SSL_HANDSHAKE_FAILED: i32 = 525;
@@ -196,7 +196,7 @@ pub const SSL_HANDSHAKE_FAILED: i32 = 525;
 pub const INVALID_SSL_CERTIFICATE: i32 = 526;
 /// `Site Is Overloaded`: the service is overloaded; wait, and verify any write before retrying.
 pub const SITE_IS_OVERLOADED: i32 = 529;
-/// `Origin Error`: Cloudflare reported an additional error code; see the response body, and verify any write.
+/// `Origin Error`: Cloudflare reported an additional error code; see the response body, and verify any write before retrying.
 pub const ORIGIN_ERROR: i32 = 530;
 
 /// The domain of these codes.
@@ -556,7 +556,7 @@ static ALIASES_AT: [u32; 16] = [
     0, 30, 48, 60, 77, 95, 120, 141, 163, 195, 208, 229, 264, 296, 313, 339,
 ];
 pub(crate) static MESSAGES: Strings = Strings::new("\
-the server is ready for the body; send the body\0\
+the server is ready to receive the request body; continue sending the request\0\
 the server is switching protocols; use the new protocol\0\
 the server is processing the request; wait for the final status\0\
 the server sent early headers; wait for the final status\0\
@@ -568,45 +568,45 @@ a proxy modified a successful response; no action is needed\0\
 the request succeeded with no content; no action is needed\0\
 the request succeeded; clear the form\0\
 the response contains the requested range; no action is needed\0\
-the response has a status for each part; check every status\0\
+the response has a status for each part; check the status of every part\0\
 this member was already listed; no action is needed\0\
-the response is a delta from an earlier one; apply the delta\0\
-there are several representations; choose one of them\0\
+the response is a delta against an earlier response; apply the delta\0\
+the resource has several representations; choose one of them\0\
 the URL has changed, and a write may have been applied or dropped; verify any write at the new URL\0\
 the server redirected to a result or a login page; verify any write at the new URL\0\
-the result or a login page is at another URL; GET that URL to verify any write\0\
+the result or a login page is at another URL; GET that URL to verify any write before retrying\0\
 the cached copy is current; use the cached copy\0\
-the server asks for a proxy (deprecated); contact its operator\0\
-the status is reserved; report it to the operator\0\
+the server requires the use of a proxy (a deprecated status); contact the server's operator\0\
+this status code is reserved; report it to the server's operator\0\
 the resource moved temporarily; retry at the new URL\0\
-the resource moved permanently; retry at the new URL, and keep it\0\
+the resource moved permanently; retry at the new URL, and use that URL from now on\0\
 the request is invalid; see the response body for what to fix\0\
-credentials are missing or were rejected; check that the key or token is set, unexpired and for the right account\0\
-the account is unpaid or over budget; pay, or raise the budget\0\
-a permission is missing, or a filter blocks this client; see the response body, then grant access or contact the owner\0\
-the resource was not found; check the path, name and version, but verify a DELETE first, since a proxy or library may have sent it twice\0\
+credentials are missing or were rejected; check that the key or token is set, has not expired, and belongs to the right account\0\
+the account is unpaid or over budget; pay the outstanding balance, or raise the budget\0\
+the client lacks a permission or is blocked by a filter; see the response body, then grant access or contact the owner\0\
+the resource was not found; check the path, name and version, but verify the outcome of a DELETE first, since a proxy or library may have sent it twice\0\
 the resource was not found; fix the URL, or create the resource first\0\
-the method is not allowed; use one from the `Allow` header, or add yours to the route\0\
-no response format matches `Accept`, and the handler may have run; fix `Accept`, and verify any write\0\
-the proxy requires credentials; put them in its URL: `http://USER:PASSWORDbefore this request was processedROXY:PORT`\0\
+the method is not allowed; use a method listed in the `Allow` header, or add this method to the route\0\
+no response format matches `Accept`, but the handler may have run; fix the `Accept` header, and verify any write before retrying\0\
+the proxy requires credentials; put them in the proxy URL: `http://USER:PASSWORD@PROXY:PORT`\0\
 the request arrived too slowly, or its handler timed out; verify any write before retrying on a new connection\0\
-the resource exists or has changed, perhaps by your own duplicate request; read it, then use it or choose another name\0\
+the resource exists or has changed, perhaps because your own request was duplicated; read the resource, then either reuse it or choose another name\0\
 the request conflicts with the resource's state; read the resource, then change the request\0\
-the resource is gone, perhaps after a duplicate of your DELETE; treat it as deleted\0\
+the resource is gone, perhaps because your DELETE was sent twice; treat it as deleted\0\
 the resource is permanently gone; stop requesting it\0\
 the server requires `Content-Length`; add the header\0\
-the version has changed, perhaps by a duplicate of your request; read the resource before changing it\0\
+the version has changed, perhaps because your request was sent twice; read the resource before changing it\0\
 the resource has changed since it was read; read the resource, then reapply the change\0\
-the body is too large; send less data, or raise the limit\0\
+the request body is too large; send less data, or raise the server's limit\0\
 the URL is too long; move the parameters into the body\0\
-the format is unsupported; send the expected `Content-Type`, usually `application/json`, and a matching body\0\
+the body's format is not supported; send the expected `Content-Type`, usually `application/json`, and a matching body\0\
 the range is outside the resource; request a smaller range\0\
-the server cannot meet the `Expect` header; retry without the header\0\
-a joke status, or a filter took you for a bot; contact the operator\0\
-the connection leads to a server for other host names; retry on a separate connection\0\
+the server cannot satisfy the `Expect` header; retry without the header\0\
+this is a joke status, or a filter identified the client as a bot; contact the server's operator\0\
+the connection goes to a server that does not serve this host name; retry on a separate connection\0\
 the body is well-formed but its content is invalid; fix the field named in the response\0\
 the resource is locked; wait until the lock is released\0\
-a prerequisite failed; fix that failure, then retry both\0\
+an action that this request depends on failed; fix that failure, then retry both\0\
 the server does not accept this request as early data; retry after the handshake\0\
 the server requires another protocol; see the `Upgrade` header\0\
 the server requires `If-Match`; read the resource, then add the header\0\
@@ -614,41 +614,41 @@ the rate limit was exceeded; honor `Retry-After` or back off, and reduce concurr
 the headers are too large, usually because of cookies; send fewer headers, or raise the server's limit\0\
 the IIS login has expired; log in again, and verify any write before retrying\0\
 nginx closed the connection without a response; verify any write before retrying\0\
-the resource is legally blocked; contact the named party\0\
-the client left the load balancer before the response; verify any write, which may have been applied\0\
+the resource is blocked for legal reasons; contact the party named in the response\0\
+the client disconnected from the load balancer before the response was sent; verify whether any write was applied\0\
 the headers exceed nginx's limit; send smaller headers\0\
 nginx rejected the client certificate; use a valid certificate\0\
-nginx requires a client certificate; configure a certificate\0\
+nginx requires a client certificate; configure one in the client\0\
 plain HTTP was sent to an HTTPS port; use `https://`\0\
-the client disconnected before the response; verify any write before retrying\0\
-the server failed, perhaps after partial work; check its log, and verify any write before retrying\0\
+the client disconnected before the response was sent; verify any write before retrying\0\
+the server failed, perhaps after doing part of the work; check its log, and verify any write before retrying\0\
 the method or feature is not implemented; use another method\0\
-the service behind a proxy is down or failed, perhaps mid-request; check the service and the proxy's log, and verify any write before retrying\0\
-the server is overloaded, down, or failed mid-request behind a proxy; wait, and verify any write before retrying\0\
+the service behind a proxy is down or has failed, perhaps mid-request; check the service and the proxy's log, and verify any write before retrying\0\
+the server is overloaded or down, or it failed mid-request behind a proxy; wait, and verify any write before retrying\0\
 the server is unavailable and did not process the request; honor `Retry-After`\0\
-a proxy timed out, and the server may still apply the request; verify any write before retrying, and raise the proxy's timeout or respond faster\0\
+a proxy timed out, but the server may still apply the request; verify any write before retrying, and raise the proxy's timeout or make the server respond faster\0\
 the HTTP version is unsupported; use another version\0\
-content negotiation is circular; report it to the operator\0\
-the server is out of storage; free space, then retry\0\
-the server found a loop in a collection, and the request may be partly applied; remove the loop\0\
+content negotiation is circular; report it to the server's operator\0\
+the server is out of storage; free up space, then retry\0\
+the server found a loop in a collection, and the request may have been partly applied; remove the loop\0\
 the server requires an obsolete extension; use another URL\0\
 the network requires a login, and the request did not reach the server; log in to the network\0\
 the origin sent Cloudflare an empty or invalid response; verify any write before retrying\0\
 the server refused Cloudflare's connection; wait until it is up, and verify any write before retrying\0\
-Cloudflare timed out connecting to the origin or awaiting its acknowledgement; verify any write before retrying\0\
-Cloudflare cannot reach the server; wait or fix its address, and verify any write before retrying\0\
-Cloudflare timed out awaiting the origin's response; verify any write before retrying, and run long tasks in the background\0\
+Cloudflare timed out connecting to the origin or waiting for its acknowledgement; verify any write before retrying\0\
+Cloudflare cannot reach the server; wait or fix the server's address, and verify any write before retrying\0\
+Cloudflare timed out waiting for the origin's response; verify any write before retrying, and run long tasks in the background\0\
 Cloudflare's TLS handshake failed; fix the origin's TLS settings\0\
 Cloudflare does not trust the origin's certificate; renew the certificate\0\
 the service is overloaded; wait, and verify any write before retrying\0\
-Cloudflare reported an additional error code; see the response body, and verify any write\0\
+Cloudflare reported an additional error code; see the response body, and verify any write before retrying\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 87] = [
-    0, 48, 104, 168, 225, 283, 326, 372, 440, 500, 559, 597, 660, 720, 772, 833, 887, 986, 1069, 1148, 1196, 1259,
-    1309, 1362, 1428, 1490, 1604, 1667, 1786, 1923, 1993, 2079, 2181, 2299, 2410, 2529, 2621, 2705, 2758, 2811, 2913,
-    3000, 3058, 3113, 3222, 3281, 3350, 3418, 3504, 3592, 3648, 3705, 3786, 3849, 3920, 4005, 4108, 4186, 4267, 4324,
-    4425, 4480, 4543, 4604, 4657, 4735, 4834, 4895, 5038, 5151, 5230, 5375, 5428, 5487, 5540, 5636, 5695, 5789, 5879,
-    5981, 6093, 6191, 6315, 6380, 6454, 6524, 6614,
+    0, 78, 134, 198, 255, 313, 356, 402, 470, 530, 589, 627, 690, 762, 814, 883, 944, 1043, 1126, 1221, 1269, 1361,
+    1426, 1479, 1562, 1624, 1752, 1839, 1958, 2110, 2180, 2282, 2411, 2504, 2615, 2763, 2855, 2941, 2994, 3047, 3154,
+    3241, 3316, 3371, 3489, 3548, 3620, 3717, 3816, 3904, 3960, 4041, 4122, 4185, 4256, 4341, 4444, 4522, 4603, 4686,
+    4800, 4855, 4918, 4983, 5036, 5123, 5232, 5293, 5440, 5558, 5637, 5798, 5851, 5919, 5975, 6078, 6137, 6231, 6321,
+    6423, 6538, 6645, 6772, 6837, 6911, 6981, 7087,
 ];
 static NAME_SLOTS: [Slot; 101] = [
     Slot::new(1707, 34, 57), Slot::new(130, 10, 9), Slot::new(1573, 24, 41), Slot::new(672, 19, 47),

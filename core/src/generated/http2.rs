@@ -34,33 +34,33 @@ pub const NOT_SENT: u16 = 1;
 pub const RESET: u16 = 2;
 /// Context: the code arrived in a GOAWAY whose last stream id is not below this stream's. The connection ends.
 pub const GOAWAY: u16 = 3;
-/// `NO_ERROR`: the connection accepts no more requests; wait for pending responses, and verify any unanswered write.
+/// `NO_ERROR`: the connection is no longer accepting requests; wait for pending responses, and verify any write that received no response.
 pub const NO_ERROR: i32 = 0;
-/// `PROTOCOL_ERROR`: the protocol was violated; check both libraries and any proxies, and verify any write.
+/// `PROTOCOL_ERROR`: the protocol was violated; check the client and server libraries and any proxies, and verify any write before retrying.
 pub const PROTOCOL_ERROR: i32 = 1;
-/// `INTERNAL_ERROR`: the peer closed the connection after an internal error; check its log, and verify any write.
+/// `INTERNAL_ERROR`: the peer closed the connection after an internal error; check its log, and verify any write before retrying.
 pub const INTERNAL_ERROR: i32 = 2;
-/// `FLOW_CONTROL_ERROR`: a flow control window was exceeded; check both libraries, and verify any write.
+/// `FLOW_CONTROL_ERROR`: a flow control window was exceeded; check the client and server libraries, and verify any write before retrying.
 pub const FLOW_CONTROL_ERROR: i32 = 3;
-/// `SETTINGS_TIMEOUT`: SETTINGS was not acknowledged in time; reconnect, and verify in-flight writes.
+/// `SETTINGS_TIMEOUT`: the SETTINGS frame was not acknowledged in time; reconnect, and verify any in-flight write before retrying.
 pub const SETTINGS_TIMEOUT: i32 = 4;
-/// `STREAM_CLOSED`: a frame arrived on a closed stream; check both libraries, and verify any write.
+/// `STREAM_CLOSED`: a frame arrived on a closed stream; check the client and server libraries, and verify any write before retrying.
 pub const STREAM_CLOSED: i32 = 5;
-/// `FRAME_SIZE_ERROR`: a frame has an invalid size; check the header sizes and that both sides use HTTP/2, and verify any write.
+/// `FRAME_SIZE_ERROR`: a frame has an invalid size; check the header sizes, make sure that both sides use HTTP/2, and verify any write before retrying.
 pub const FRAME_SIZE_ERROR: i32 = 6;
 /// `REFUSED_STREAM`: the peer refused the stream before processing it; wait, then retry.
 pub const REFUSED_STREAM: i32 = 7;
 /// `CANCEL`: the stream was cancelled, perhaps after it was processed; verify any write before retrying.
 pub const CANCEL: i32 = 8;
-/// `COMPRESSION_ERROR`: headers could not be decompressed; check HPACK in both libraries, and verify any write.
+/// `COMPRESSION_ERROR`: headers could not be decompressed; check HPACK support in the client and server libraries, and verify any write before retrying.
 pub const COMPRESSION_ERROR: i32 = 9;
-/// `CONNECT_ERROR`: the connection behind a CONNECT tunnel failed; open a new tunnel, and verify writes sent through the old one.
+/// `CONNECT_ERROR`: the connection behind a CONNECT tunnel failed; open a new tunnel, and verify any write sent through the old tunnel.
 pub const CONNECT_ERROR: i32 = 10;
-/// `ENHANCE_YOUR_CALM`: the peer detected excessive load, such as pings, resets or headers; send fewer, wait, and verify any write.
+/// `ENHANCE_YOUR_CALM`: the peer detected excessive load, such as too many pings, resets or headers; send fewer of them, wait, and verify any write before retrying.
 pub const ENHANCE_YOUR_CALM: i32 = 11;
-/// `INADEQUATE_SECURITY`: the TLS version or cipher is too weak for the peer; enable stronger TLS settings, and verify any write.
+/// `INADEQUATE_SECURITY`: the TLS version or cipher is too weak for the peer; enable stronger TLS settings, and verify any write before retrying.
 pub const INADEQUATE_SECURITY: i32 = 12;
-/// `HTTP_1_1_REQUIRED`: the server requires HTTP/1.1 and may have started processing; verify any write before retrying over HTTP/1.1.
+/// `HTTP_1_1_REQUIRED`: the server requires HTTP/1.1 and may have started processing the request; verify any write before retrying over HTTP/1.1.
 pub const HTTP_1_1_REQUIRED: i32 = 13;
 
 /// The domain of these codes.
@@ -240,49 +240,49 @@ static ALIASES_AT: [u32; 15] = [
     0, 17, 40, 63, 90, 115, 137, 162, 185, 200, 226, 248, 274, 302, 328,
 ];
 pub(crate) static MESSAGES: Strings = Strings::new("\
-the connection accepts no more requests; wait for pending responses, and verify any unanswered write\0\
+the connection is no longer accepting requests; wait for pending responses, and verify any write that received no response\0\
 the connection is closing and did not accept this request; retry on a new connection\0\
-the peer does not need the rest of the request; use the response, or verify any write if there is none\0\
-the protocol was violated; check both libraries and any proxies, and verify any write\0\
-a protocol error closed the connection before this request was processed; retry on a new connection, with few attempts\0\
-a stream violated the protocol; check its headers and length, and verify any write\0\
-the peer closed the connection after an internal error; check its log, and verify any write\0\
+the peer does not need the rest of the request; use the response if one arrived; otherwise, verify any write before retrying\0\
+the protocol was violated; check the client and server libraries and any proxies, and verify any write before retrying\0\
+a protocol error closed the connection before this request was processed; retry on a new connection, but limit the number of attempts\0\
+a stream violated the protocol; check its headers and length, and verify any write before retrying\0\
+the peer closed the connection after an internal error; check its log, and verify any write before retrying\0\
 the peer had an internal error and did not process this request; retry on a new connection\0\
-the peer had an internal error, perhaps partway through this request; check its log, and verify any write\0\
-a flow control window was exceeded; check both libraries, and verify any write\0\
+the peer had an internal error, perhaps partway through this request; check its log, and verify any write before retrying\0\
+a flow control window was exceeded; check the client and server libraries, and verify any write before retrying\0\
 a flow control error closed the connection before this request was processed; retry on a new connection\0\
-a stream's flow control window was exceeded; check both libraries, and verify any write\0\
-SETTINGS was not acknowledged in time; reconnect, and verify in-flight writes\0\
-SETTINGS was not acknowledged in time and this request was not processed; retry on a new connection\0\
-a frame arrived on a closed stream; check both libraries, and verify any write\0\
+a stream's flow control window was exceeded; check the client and server libraries, and verify any write before retrying\0\
+the SETTINGS frame was not acknowledged in time; reconnect, and verify any in-flight write before retrying\0\
+the SETTINGS frame was not acknowledged in time, and this request was not processed; retry on a new connection\0\
+a frame arrived on a closed stream; check the client and server libraries, and verify any write before retrying\0\
 a frame on a closed stream ended the connection before this request was processed; retry on a new connection\0\
 the peer received a frame after this stream was closed; verify any write before retrying\0\
-a frame has an invalid size; check the header sizes and that both sides use HTTP/2, and verify any write\0\
+a frame has an invalid size; check the header sizes, make sure that both sides use HTTP/2, and verify any write before retrying\0\
 an invalid frame size closed the connection before this request was processed; retry on a new connection\0\
-a frame on this stream has an invalid size, or its headers are too large; reduce the headers, and verify any write\0\
+a frame on this stream has an invalid size, or its headers are too large; send smaller headers, and verify any write before retrying\0\
 the peer refused the stream before processing it; wait, then retry\0\
 the connection is closing and refused the stream without processing it; retry on a new connection\0\
-the connection closed with a stream error code, and this request may have been processed; verify any write\0\
+the connection closed with a stream error code, but this request may have been processed; verify any write before retrying\0\
 the stream was cancelled, perhaps after it was processed; verify any write before retrying\0\
 the connection was cancelled before this request was processed; retry on a new connection if needed\0\
-the peer cancelled the connection, perhaps after processing the request; verify any write\0\
-headers could not be decompressed; check HPACK in both libraries, and verify any write\0\
+the peer cancelled the connection, perhaps after processing the request; verify any write before retrying\0\
+headers could not be decompressed; check HPACK support in the client and server libraries, and verify any write before retrying\0\
 headers could not be decompressed and this request was not processed; retry on a new connection\0\
-the connection behind a CONNECT tunnel failed; open a new tunnel, and verify writes sent through the old one\0\
+the connection behind a CONNECT tunnel failed; open a new tunnel, and verify any write sent through the old tunnel\0\
 the connection closed before the tunnel was opened; retry on a new connection\0\
-the connection closed along with its tunnels; reconnect, and verify any write\0\
-the peer detected excessive load, such as pings, resets or headers; send fewer, wait, and verify any write\0\
+the connection closed along with its tunnels; reconnect, and verify any write before retrying\0\
+the peer detected excessive load, such as too many pings, resets or headers; send fewer of them, wait, and verify any write before retrying\0\
 the peer detected excessive load and did not process this request; wait, then retry on a new connection\0\
 the peer detected excessive load on this stream; wait, and verify any write before retrying\0\
-the TLS version or cipher is too weak for the peer; enable stronger TLS settings, and verify any write\0\
+the TLS version or cipher is too weak for the peer; enable stronger TLS settings, and verify any write before retrying\0\
 the TLS version or cipher is too weak, and nothing was processed; enable stronger TLS settings\0\
-the server requires HTTP/1.1 and may have started processing; verify any write before retrying over HTTP/1.1\0\
+the server requires HTTP/1.1 and may have started processing the request; verify any write before retrying over HTTP/1.1\0\
 the server requires HTTP/1.1 and did not process the request; retry over HTTP/1.1\0\
 the server requires HTTP/1.1 for this request; verify any write before retrying over HTTP/1.1\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 40] = [
-    0, 101, 186, 289, 375, 494, 577, 669, 760, 866, 945, 1049, 1137, 1215, 1315, 1394, 1503, 1592, 1697, 1802, 1917,
-    1984, 2082, 2189, 2280, 2380, 2470, 2557, 2653, 2762, 2840, 2918, 3025, 3129, 3221, 3324, 3419, 3528, 3610, 3704,
+    0, 123, 208, 333, 452, 586, 685, 793, 884, 1006, 1118, 1222, 1343, 1450, 1561, 1673, 1782, 1871, 1999, 2104, 2237,
+    2304, 2402, 2525, 2616, 2716, 2822, 2950, 3046, 3161, 3239, 3333, 3473, 3577, 3669, 3788, 3883, 4004, 4086, 4180,
 ];
 static NAME_SLOTS: [Slot; 30] = [
     Slot::new(633, 22, 6), Slot::new(27, 14, 3), Slot::new(841, 25, 31), Slot::new(250, 16, 17),

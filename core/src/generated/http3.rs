@@ -28,47 +28,47 @@ pub const NOT_SENT: u16 = 1;
 pub const RESET: u16 = 2;
 /// Context: CONNECTION_CLOSE, for a request that is not covered by a GOAWAY. The connection ends.
 pub const CLOSE: u16 = 3;
-/// `H3_DATAGRAM_ERROR`: a datagram is malformed; check datagram support in both libraries, and verify any write.
+/// `H3_DATAGRAM_ERROR`: a datagram is malformed; check that both endpoints support datagrams, and verify any write before retrying.
 pub const H3_DATAGRAM_ERROR: i32 = 51;
-/// `H3_NO_ERROR`: the connection closed normally; reconnect, and verify any unanswered write.
+/// `H3_NO_ERROR`: the connection closed normally; reconnect, and verify any write that received no response.
 pub const H3_NO_ERROR: i32 = 256;
-/// `H3_GENERAL_PROTOCOL_ERROR`: the protocol was violated; check both libraries and any proxies, and verify any write.
+/// `H3_GENERAL_PROTOCOL_ERROR`: the protocol was violated; check the client and server libraries and any proxies, and verify any write before retrying.
 pub const H3_GENERAL_PROTOCOL_ERROR: i32 = 257;
-/// `H3_INTERNAL_ERROR`: the peer closed the connection after an internal error; check its log, and verify any write.
+/// `H3_INTERNAL_ERROR`: the peer closed the connection after an internal error; check its log, and verify any write before retrying.
 pub const H3_INTERNAL_ERROR: i32 = 258;
-/// `H3_STREAM_CREATION_ERROR`: the peer rejected a new stream; check the extensions in both libraries, and verify any write.
+/// `H3_STREAM_CREATION_ERROR`: the peer rejected a new stream; check which extensions both endpoints use, and verify any write before retrying.
 pub const H3_STREAM_CREATION_ERROR: i32 = 259;
-/// `H3_CLOSED_CRITICAL_STREAM`: a critical stream was closed; check control streams in both libraries, and verify any write.
+/// `H3_CLOSED_CRITICAL_STREAM`: a critical stream was closed; check how both endpoints handle control streams, and verify any write before retrying.
 pub const H3_CLOSED_CRITICAL_STREAM: i32 = 260;
-/// `H3_FRAME_UNEXPECTED`: an unexpected frame arrived; check the frame order in both libraries, and verify any write.
+/// `H3_FRAME_UNEXPECTED`: an unexpected frame arrived; check the order in which both endpoints send frames, and verify any write before retrying.
 pub const H3_FRAME_UNEXPECTED: i32 = 261;
-/// `H3_FRAME_ERROR`: a frame is malformed or has an invalid size; check both libraries, and verify any write.
+/// `H3_FRAME_ERROR`: a frame is malformed or has an invalid size; check the client and server libraries, and verify any write before retrying.
 pub const H3_FRAME_ERROR: i32 = 262;
-/// `H3_EXCESSIVE_LOAD`: the peer detected excessive load, such as pings, resets or headers; send fewer, wait, and verify any write.
+/// `H3_EXCESSIVE_LOAD`: the peer detected excessive load, such as too many pings, resets or headers; send fewer of them, wait, and verify any write before retrying.
 pub const H3_EXCESSIVE_LOAD: i32 = 263;
-/// `H3_ID_ERROR`: a stream or push id is invalid or over its limit; check both libraries, and verify any write.
+/// `H3_ID_ERROR`: a stream or push ID is invalid or exceeds its limit; check the client and server libraries, and verify any write before retrying.
 pub const H3_ID_ERROR: i32 = 264;
-/// `H3_SETTINGS_ERROR`: the SETTINGS frame is invalid; check the settings of both libraries, and verify any write.
+/// `H3_SETTINGS_ERROR`: the SETTINGS frame is invalid; check the settings on both endpoints, and verify any write before retrying.
 pub const H3_SETTINGS_ERROR: i32 = 265;
-/// `H3_MISSING_SETTINGS`: the first frame was not SETTINGS; check both libraries, and verify any write.
+/// `H3_MISSING_SETTINGS`: the first frame was not SETTINGS; check the client and server libraries, and verify any write before retrying.
 pub const H3_MISSING_SETTINGS: i32 = 266;
 /// `H3_REQUEST_REJECTED`: the server rejected the request before processing it; wait, then retry.
 pub const H3_REQUEST_REJECTED: i32 = 267;
-/// `H3_REQUEST_CANCELLED`: the request or response was cancelled, perhaps after processing; verify any write before retrying.
+/// `H3_REQUEST_CANCELLED`: the request or response was cancelled, perhaps after the request was processed; verify any write before retrying.
 pub const H3_REQUEST_CANCELLED: i32 = 268;
 /// `H3_REQUEST_INCOMPLETE`: the stream ended before the request was complete; find the cause, and check for a partial write.
 pub const H3_REQUEST_INCOMPLETE: i32 = 269;
-/// `H3_MESSAGE_ERROR`: a request or response has malformed headers, length or content; check libraries and proxies, and verify any write.
+/// `H3_MESSAGE_ERROR`: a request or response has malformed headers or content, or an invalid length; check the client and server libraries and any proxies, and verify any write before retrying.
 pub const H3_MESSAGE_ERROR: i32 = 270;
-/// `H3_CONNECT_ERROR`: the connection behind a CONNECT tunnel failed; open a new tunnel, and verify writes sent through the old one.
+/// `H3_CONNECT_ERROR`: the connection behind a CONNECT tunnel failed; open a new tunnel, and verify any write sent through the old tunnel.
 pub const H3_CONNECT_ERROR: i32 = 271;
 /// `H3_VERSION_FALLBACK`: the server requires HTTP/1.1 for this request; verify any write before retrying over HTTP/1.1.
 pub const H3_VERSION_FALLBACK: i32 = 272;
-/// `QPACK_DECOMPRESSION_FAILED`: headers could not be decompressed; check QPACK in both libraries, and verify any write.
+/// `QPACK_DECOMPRESSION_FAILED`: headers could not be decompressed; check QPACK support in the client and server libraries, and verify any write before retrying.
 pub const QPACK_DECOMPRESSION_FAILED: i32 = 512;
-/// `QPACK_ENCODER_STREAM_ERROR`: the QPACK encoder stream is invalid; check QPACK in both libraries, and verify any write.
+/// `QPACK_ENCODER_STREAM_ERROR`: the QPACK encoder stream is invalid; check QPACK support in the client and server libraries, and verify any write before retrying.
 pub const QPACK_ENCODER_STREAM_ERROR: i32 = 513;
-/// `QPACK_DECODER_STREAM_ERROR`: the QPACK decoder stream is invalid; check QPACK in both libraries, and verify any write.
+/// `QPACK_DECODER_STREAM_ERROR`: the QPACK decoder stream is invalid; check QPACK support in the client and server libraries, and verify any write before retrying.
 pub const QPACK_DECODER_STREAM_ERROR: i32 = 514;
 
 /// The domain of these codes.
@@ -275,64 +275,64 @@ static ALIASES_AT: [u32; 2] = [
     0, 22,
 ];
 pub(crate) static MESSAGES: Strings = Strings::new("\
-a datagram is malformed; check datagram support in both libraries, and verify any write\0\
+a datagram is malformed; check that both endpoints support datagrams, and verify any write before retrying\0\
 a datagram error closed the connection before this request was processed; retry on a new connection\0\
-the connection closed normally; reconnect, and verify any unanswered write\0\
+the connection closed normally; reconnect, and verify any write that received no response\0\
 the connection closed normally without accepting this request; retry on a new connection\0\
-the peer does not need the rest of the request; use the response, or verify any write if there is none\0\
-the protocol was violated; check both libraries and any proxies, and verify any write\0\
-a protocol error closed the connection before this request was processed; retry on a new connection, with few attempts\0\
-a stream violated the protocol; check its contents, and verify any write\0\
-the peer closed the connection after an internal error; check its log, and verify any write\0\
+the peer does not need the rest of the request; use the response if one arrived; otherwise, verify any write before retrying\0\
+the protocol was violated; check the client and server libraries and any proxies, and verify any write before retrying\0\
+a protocol error closed the connection before this request was processed; retry on a new connection, but limit the number of attempts\0\
+a stream violated the protocol; check its contents, and verify any write before retrying\0\
+the peer closed the connection after an internal error; check its log, and verify any write before retrying\0\
 the peer had an internal error and did not process this request; retry on a new connection\0\
-the peer had an internal error, perhaps partway through this request; check its log, and verify any write\0\
-the peer rejected a new stream; check the extensions in both libraries, and verify any write\0\
+the peer had an internal error, perhaps partway through this request; check its log, and verify any write before retrying\0\
+the peer rejected a new stream; check which extensions both endpoints use, and verify any write before retrying\0\
 a rejected stream closed the connection before this request was processed; retry on a new connection\0\
-the peer does not accept this stream type; disable the extension, and verify any write\0\
-a critical stream was closed; check control streams in both libraries, and verify any write\0\
+the peer does not accept this stream type; disable the extension, and verify any write before retrying\0\
+a critical stream was closed; check how both endpoints handle control streams, and verify any write before retrying\0\
 a critical stream was closed before this request was processed; retry on a new connection\0\
-an unexpected frame arrived; check the frame order in both libraries, and verify any write\0\
+an unexpected frame arrived; check the order in which both endpoints send frames, and verify any write before retrying\0\
 an unexpected frame closed the connection before this request was processed; retry on a new connection\0\
-a frame is malformed or has an invalid size; check both libraries, and verify any write\0\
+a frame is malformed or has an invalid size; check the client and server libraries, and verify any write before retrying\0\
 a malformed frame closed the connection before this request was processed; retry on a new connection\0\
-the peer detected excessive load, such as pings, resets or headers; send fewer, wait, and verify any write\0\
+the peer detected excessive load, such as too many pings, resets or headers; send fewer of them, wait, and verify any write before retrying\0\
 the peer detected excessive load and did not process this request; wait, then retry on a new connection\0\
 the peer detected excessive load on this stream; wait, and verify any write before retrying\0\
-a stream or push id is invalid or over its limit; check both libraries, and verify any write\0\
-an invalid id closed the connection before this request was processed; retry on a new connection\0\
-the SETTINGS frame is invalid; check the settings of both libraries, and verify any write\0\
-invalid settings closed the connection before this request was processed; retry on a new connection, with few attempts\0\
-the first frame was not SETTINGS; check both libraries, and verify any write\0\
-missing settings closed the connection before this request was processed; retry on a new connection, with few attempts\0\
+a stream or push ID is invalid or exceeds its limit; check the client and server libraries, and verify any write before retrying\0\
+an invalid stream or push ID closed the connection before this request was processed; retry on a new connection\0\
+the SETTINGS frame is invalid; check the settings on both endpoints, and verify any write before retrying\0\
+invalid settings closed the connection before this request was processed; retry on a new connection, but limit the number of attempts\0\
+the first frame was not SETTINGS; check the client and server libraries, and verify any write before retrying\0\
+missing settings closed the connection before this request was processed; retry on a new connection, but limit the number of attempts\0\
 the server rejected the request before processing it; wait, then retry\0\
 the connection is closing and rejected the request without processing it; retry on a new connection\0\
-the connection closed with a request error code, and this request may have been processed; verify any write\0\
-the request or response was cancelled, perhaps after processing; verify any write before retrying\0\
+the connection closed with a request error code, but this request may have been processed; verify any write before retrying\0\
+the request or response was cancelled, perhaps after the request was processed; verify any write before retrying\0\
 the request was cancelled before it was processed; retry on a new connection if needed\0\
-the peer cancelled the connection, perhaps after processing the request; verify any write\0\
+the peer cancelled the connection, perhaps after processing the request; verify any write before retrying\0\
 the stream ended before the request was complete; find the cause, and check for a partial write\0\
 the request did not arrive and was not processed; retry on a new connection\0\
-an incomplete request closed the connection; reconnect, and verify any write\0\
-a request or response has malformed headers, length or content; check libraries and proxies, and verify any write\0\
-a malformed message closed the connection before this request was processed; retry on a new connection, with few attempts\0\
-a malformed message closed the connection; check both libraries, and verify any write\0\
-the connection behind a CONNECT tunnel failed; open a new tunnel, and verify writes sent through the old one\0\
+an incomplete request closed the connection; reconnect, and verify any write before retrying\0\
+a request or response has malformed headers or content, or an invalid length; check the client and server libraries and any proxies, and verify any write before retrying\0\
+a malformed message closed the connection before this request was processed; retry on a new connection, but limit the number of attempts\0\
+a malformed message closed the connection; check the client and server libraries, and verify any write before retrying\0\
+the connection behind a CONNECT tunnel failed; open a new tunnel, and verify any write sent through the old tunnel\0\
 the connection closed before the tunnel was opened; retry on a new connection\0\
-the connection closed along with its tunnels; reconnect, and verify any write\0\
+the connection closed along with its tunnels; reconnect, and verify any write before retrying\0\
 the server requires HTTP/1.1 for this request; verify any write before retrying over HTTP/1.1\0\
 the server requires HTTP/1.1 and did not process the request; retry over HTTP/1.1\0\
-the server closed the connection and requires HTTP/1.1; switch to HTTP/1.1, and verify any write\0\
-headers could not be decompressed; check QPACK in both libraries, and verify any write\0\
+the server closed the connection and requires HTTP/1.1; switch to HTTP/1.1, and verify any write before retrying\0\
+headers could not be decompressed; check QPACK support in the client and server libraries, and verify any write before retrying\0\
 headers could not be decompressed and this request was not processed; retry on a new connection\0\
-the QPACK encoder stream is invalid; check QPACK in both libraries, and verify any write\0\
+the QPACK encoder stream is invalid; check QPACK support in the client and server libraries, and verify any write before retrying\0\
 a QPACK encoder error closed the connection before this request was processed; retry on a new connection\0\
-the QPACK decoder stream is invalid; check QPACK in both libraries, and verify any write\0\
+the QPACK decoder stream is invalid; check QPACK support in the client and server libraries, and verify any write before retrying\0\
 a QPACK decoder error closed the connection before this request was processed; retry on a new connection\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 54] = [
-    0, 88, 188, 263, 352, 455, 541, 660, 733, 825, 916, 1022, 1115, 1216, 1303, 1395, 1485, 1576, 1679, 1767, 1868,
-    1975, 2079, 2171, 2264, 2361, 2451, 2570, 2647, 2766, 2837, 2937, 3045, 3143, 3230, 3320, 3416, 3492, 3569, 3683,
-    3805, 3891, 4000, 4078, 4156, 4250, 4332, 4429, 4516, 4612, 4701, 4806, 4895, 5000,
+    0, 107, 207, 297, 386, 511, 630, 764, 853, 961, 1052, 1174, 1286, 1387, 1490, 1606, 1696, 1815, 1918, 2039, 2140,
+    2280, 2384, 2476, 2605, 2717, 2823, 2957, 3067, 3201, 3272, 3372, 3496, 3609, 3696, 3802, 3898, 3974, 4067, 4237,
+    4374, 4493, 4608, 4686, 4780, 4874, 4956, 5069, 5197, 5293, 5423, 5528, 5658, 5763,
 ];
 static NAME_SLOTS: [Slot; 24] = [
     Slot::new(279, 25, 14), Slot::new(744, 16, 38), Slot::new(795, 16, 41), Slot::new(401, 17, 20),

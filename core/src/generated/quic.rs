@@ -25,43 +25,43 @@ use crate::table::generated::*;
 
 /// Context: no application data was sent, not even early data, as when the handshake fails.
 pub const NOT_SENT: u16 = 1;
-/// `NO_ERROR`: the connection closed normally; reconnect, and verify any unanswered write.
+/// `NO_ERROR`: the connection closed normally; reconnect, and verify any write that received no response.
 pub const NO_ERROR: i32 = 0;
-/// `INTERNAL_ERROR`: the peer had an internal error; check its log, and verify any write.
+/// `INTERNAL_ERROR`: the peer had an internal error; check its log, and verify any write before retrying.
 pub const INTERNAL_ERROR: i32 = 1;
 /// `CONNECTION_REFUSED`: the server is not accepting connections; wait, then reconnect.
 pub const CONNECTION_REFUSED: i32 = 2;
-/// `FLOW_CONTROL_ERROR`: a flow control limit was exceeded; check both libraries, and verify any write.
+/// `FLOW_CONTROL_ERROR`: a flow control limit was exceeded; check the client and server libraries, and verify any write before retrying.
 pub const FLOW_CONTROL_ERROR: i32 = 3;
-/// `STREAM_LIMIT_ERROR`: the stream limit was exceeded; check both libraries, and verify any write.
+/// `STREAM_LIMIT_ERROR`: the stream limit was exceeded; check the client and server libraries, and verify any write before retrying.
 pub const STREAM_LIMIT_ERROR: i32 = 4;
-/// `STREAM_STATE_ERROR`: a frame is invalid in its stream's state; check both libraries, and verify any write.
+/// `STREAM_STATE_ERROR`: a frame is not valid in the stream's current state; check the client and server libraries, and verify any write before retrying.
 pub const STREAM_STATE_ERROR: i32 = 5;
-/// `FINAL_SIZE_ERROR`: a stream's final size changed or was exceeded; check both libraries, and verify any write.
+/// `FINAL_SIZE_ERROR`: a stream's final size changed or was exceeded; check the client and server libraries, and verify any write before retrying.
 pub const FINAL_SIZE_ERROR: i32 = 6;
-/// `FRAME_ENCODING_ERROR`: a frame is malformed; check both libraries, and verify any write.
+/// `FRAME_ENCODING_ERROR`: a frame is malformed; check the client and server libraries, and verify any write before retrying.
 pub const FRAME_ENCODING_ERROR: i32 = 7;
-/// `TRANSPORT_PARAMETER_ERROR`: a transport parameter was rejected, perhaps after early data; check both libraries, and verify any write.
+/// `TRANSPORT_PARAMETER_ERROR`: a transport parameter was rejected, perhaps after early data; check the client and server libraries, and verify any write before retrying.
 pub const TRANSPORT_PARAMETER_ERROR: i32 = 8;
-/// `CONNECTION_ID_LIMIT_ERROR`: the connection id limit was exceeded; check both libraries, and verify any write.
+/// `CONNECTION_ID_LIMIT_ERROR`: the connection ID limit was exceeded; check the client and server libraries, and verify any write before retrying.
 pub const CONNECTION_ID_LIMIT_ERROR: i32 = 9;
-/// `PROTOCOL_VIOLATION`: the protocol was violated; check both libraries and any middlebox, and verify any write.
+/// `PROTOCOL_VIOLATION`: the protocol was violated; check the client and server libraries and any middlebox, and verify any write before retrying.
 pub const PROTOCOL_VIOLATION: i32 = 10;
 /// `INVALID_TOKEN`: the token in the Initial packet is invalid; reconnect without the token.
 pub const INVALID_TOKEN: i32 = 11;
-/// `APPLICATION_ERROR`: the application closed the connection during the handshake, perhaps after early data; find the cause, and verify any write.
+/// `APPLICATION_ERROR`: the application closed the connection during the handshake, perhaps after early data; find out why it did so, and verify any write before retrying.
 pub const APPLICATION_ERROR: i32 = 12;
-/// `CRYPTO_BUFFER_EXCEEDED`: a TLS message was too large for the peer, perhaps after early data; send fewer certificates, and verify any write.
+/// `CRYPTO_BUFFER_EXCEEDED`: a TLS message was too large for the peer, perhaps after early data; send fewer certificates, and verify any write before retrying.
 pub const CRYPTO_BUFFER_EXCEEDED: i32 = 13;
-/// `KEY_UPDATE_ERROR`: a key update failed; check both libraries, and verify any write.
+/// `KEY_UPDATE_ERROR`: a key update failed; check the client and server libraries, and verify any write before retrying.
 pub const KEY_UPDATE_ERROR: i32 = 14;
-/// `AEAD_LIMIT_REACHED`: the connection's keys reached their usage limit; reconnect, and verify any unanswered write.
+/// `AEAD_LIMIT_REACHED`: the connection's keys reached their usage limit; reconnect, and verify any write that received no response.
 pub const AEAD_LIMIT_REACHED: i32 = 15;
-/// `NO_VIABLE_PATH`: no network path can carry the connection; reconnect, and verify any unanswered write.
+/// `NO_VIABLE_PATH`: no network path can carry the connection; reconnect, and verify any write that received no response.
 pub const NO_VIABLE_PATH: i32 = 16;
-/// `VERSION_NEGOTIATION_ERROR`: version negotiation failed, perhaps after early data; enable a common version, and verify any write.
+/// `VERSION_NEGOTIATION_ERROR`: version negotiation failed, perhaps after early data; enable a version that both sides support, and verify any write before retrying.
 pub const VERSION_NEGOTIATION_ERROR: i32 = 17;
-/// `CRYPTO_ERROR`: a TLS alert closed the connection; subtract 0x100 to look up the alert, and verify any write.
+/// `CRYPTO_ERROR`: a TLS alert closed the connection; subtract 0x100 from the code to look up the alert, and verify any write before retrying.
 pub const CRYPTO_ERROR: i32 = 256;
 
 /// The domain of these codes.
@@ -238,46 +238,46 @@ static ALIASES_AT: [u32; 19] = [
     0, 16, 38, 64, 90, 116, 142, 166, 194, 227, 260, 286, 307, 332, 362, 386, 412, 434, 454,
 ];
 pub(crate) static MESSAGES: Strings = Strings::new("\
-the connection closed normally; reconnect, and verify any unanswered write\0\
-the connection closed normally before any request; reconnect\0\
-the peer had an internal error; check its log, and verify any write\0\
-the peer had an internal error before any request; check its log\0\
+the connection closed normally; reconnect, and verify any write that received no response\0\
+the connection closed normally before any request was sent; reconnect\0\
+the peer had an internal error; check its log, and verify any write before retrying\0\
+the peer had an internal error before any request was sent; check its log\0\
 the server is not accepting connections; wait, then reconnect\0\
-a flow control limit was exceeded; check both libraries, and verify any write\0\
-a flow control limit was exceeded before any request; check both libraries\0\
-the stream limit was exceeded; check both libraries, and verify any write\0\
-the stream limit was exceeded before any request; open fewer streams\0\
-a frame is invalid in its stream's state; check both libraries, and verify any write\0\
-a frame was invalid in its stream's state before any request; check both libraries\0\
-a stream's final size changed or was exceeded; check both libraries, and verify any write\0\
-a stream's final size changed before any request; check both libraries\0\
-a frame is malformed; check both libraries, and verify any write\0\
-a handshake frame is malformed; check both libraries\0\
-a transport parameter was rejected, perhaps after early data; check both libraries, and verify any write\0\
-a transport parameter was rejected before any request; check both libraries\0\
-the connection id limit was exceeded; check both libraries, and verify any write\0\
-the connection id limit was exceeded before any request; check both libraries\0\
-the protocol was violated; check both libraries and any middlebox, and verify any write\0\
-the handshake violated the protocol; check both libraries and any middlebox\0\
+a flow control limit was exceeded; check the client and server libraries, and verify any write before retrying\0\
+a flow control limit was exceeded before any request was sent; check the client and server libraries\0\
+the stream limit was exceeded; check the client and server libraries, and verify any write before retrying\0\
+the stream limit was exceeded before any request was sent; open fewer streams\0\
+a frame is not valid in the stream's current state; check the client and server libraries, and verify any write before retrying\0\
+a frame was not valid in the stream's current state, and no request had been sent; check the client and server libraries\0\
+a stream's final size changed or was exceeded; check the client and server libraries, and verify any write before retrying\0\
+a stream's final size changed before any request was sent; check the client and server libraries\0\
+a frame is malformed; check the client and server libraries, and verify any write before retrying\0\
+a handshake frame is malformed; check the client and server libraries\0\
+a transport parameter was rejected, perhaps after early data; check the client and server libraries, and verify any write before retrying\0\
+a transport parameter was rejected before any request was sent; check the client and server libraries\0\
+the connection ID limit was exceeded; check the client and server libraries, and verify any write before retrying\0\
+the connection ID limit was exceeded before any request was sent; check the client and server libraries\0\
+the protocol was violated; check the client and server libraries and any middlebox, and verify any write before retrying\0\
+the handshake violated the protocol; check the client and server libraries and any middlebox\0\
 the token in the Initial packet is invalid; reconnect without the token\0\
-the application closed the connection during the handshake, perhaps after early data; find the cause, and verify any write\0\
-the application closed the connection before any request; find the cause\0\
-a TLS message was too large for the peer, perhaps after early data; send fewer certificates, and verify any write\0\
-a TLS message was too large for the peer before any request; send fewer certificates\0\
-a key update failed; check both libraries, and verify any write\0\
-a key update failed before any request; check both libraries\0\
-the connection's keys reached their usage limit; reconnect, and verify any unanswered write\0\
-the connection's keys reached their usage limit before any request; reconnect\0\
-no network path can carry the connection; reconnect, and verify any unanswered write\0\
+the application closed the connection during the handshake, perhaps after early data; find out why it did so, and verify any write before retrying\0\
+the application closed the connection before any request was sent; find out why it did so\0\
+a TLS message was too large for the peer, perhaps after early data; send fewer certificates, and verify any write before retrying\0\
+a TLS message was too large for the peer before any request was sent; send fewer certificates\0\
+a key update failed; check the client and server libraries, and verify any write before retrying\0\
+a key update failed before any request was sent; check the client and server libraries\0\
+the connection's keys reached their usage limit; reconnect, and verify any write that received no response\0\
+the connection's keys reached their usage limit before any request was sent; reconnect\0\
+no network path can carry the connection; reconnect, and verify any write that received no response\0\
 no network path can carry the connection; reconnect\0\
-version negotiation failed, perhaps after early data; enable a common version, and verify any write\0\
-version negotiation failed before any request; enable a common version\0\
-a TLS alert closed the connection; subtract 0x100 to look up the alert, and verify any write\0\
-a TLS alert ended the handshake; subtract 0x100 to look up the alert\0\
+version negotiation failed, perhaps after early data; enable a version that both sides support, and verify any write before retrying\0\
+version negotiation failed before any request was sent; enable a version that both sides support\0\
+a TLS alert closed the connection; subtract 0x100 from the code to look up the alert, and verify any write before retrying\0\
+a TLS alert ended the handshake; subtract 0x100 from the code to look up the alert\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 37] = [
-    0, 75, 136, 204, 269, 331, 409, 484, 558, 627, 712, 795, 885, 956, 1021, 1074, 1179, 1255, 1336, 1414, 1502, 1578,
-    1650, 1773, 1846, 1960, 2045, 2109, 2170, 2262, 2340, 2425, 2477, 2577, 2648, 2741, 2810,
+    0, 90, 160, 244, 318, 380, 491, 592, 699, 777, 905, 1026, 1149, 1246, 1344, 1414, 1552, 1654, 1768, 1872, 1993,
+    2086, 2158, 2305, 2395, 2525, 2619, 2716, 2803, 2910, 2997, 3097, 3149, 3282, 3379, 3502, 3585,
 ];
 static NAME_SLOTS: [Slot; 40] = [
     Slot::new(361, 18, 19), Slot::new(567, 14, 30), Slot::new(143, 18, 9), Slot::new(0, 8, 0), Slot::new(257, 25, 15),

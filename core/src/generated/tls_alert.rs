@@ -31,73 +31,73 @@ use crate::table::generated::*;
 pub const NOT_SENT: u16 = 1;
 /// `close_notify`: the peer is closing the connection; reconnect, and check the outcome of unanswered requests.
 pub const CLOSE_NOTIFY: i32 = 0;
-/// `unexpected_message`: an unexpected message arrived; check both libraries, and verify any write.
+/// `unexpected_message`: an unexpected message arrived; check the client and server libraries, and verify any write before retrying.
 pub const UNEXPECTED_MESSAGE: i32 = 10;
-/// `bad_record_mac`: a record was altered in transit, or the keys differ; reconnect, and verify any write.
+/// `bad_record_mac`: a record was altered in transit, or the keys differ; reconnect, and verify any write before retrying.
 pub const BAD_RECORD_MAC: i32 = 20;
-/// `decryption_failed`: an old library could not decrypt a record; reconnect, and verify any write. No current release sends it.
+/// `decryption_failed`: an old library could not decrypt a record; reconnect, and verify any write before retrying. No current release sends it.
 pub const DECRYPTION_FAILED: i32 = 21;
-/// `record_overflow`: a record is too long; check both libraries and that the port uses TLS, and verify any write.
+/// `record_overflow`: a record is too long; check that the port uses TLS, then check the client and server libraries, and verify any write before retrying.
 pub const RECORD_OVERFLOW: i32 = 22;
-/// `decompression_failure`: an old library could not decompress a record; disable compression, and verify any write. No current release sends it.
+/// `decompression_failure`: an old library could not decompress a record; disable compression, and verify any write before retrying. No current release sends it.
 pub const DECOMPRESSION_FAILURE: i32 = 30;
-/// `handshake_failure`: the peers share no cipher or key exchange, or a certificate is missing; compare their settings.
+/// `handshake_failure`: the peers have no cipher or key exchange method in common, or a certificate is missing; compare the TLS settings on both sides.
 pub const HANDSHAKE_FAILURE: i32 = 40;
-/// `no_certificate`: the SSL 3 client has no certificate; use TLS. No current release sends it.
+/// `no_certificate`: the SSL 3 client has no certificate; use TLS instead of SSL 3. No current release sends it.
 pub const NO_CERTIFICATE: i32 = 41;
-/// `bad_certificate`: the certificate is for another name, untrusted or malformed; fix the name, or trust the issuer.
+/// `bad_certificate`: the certificate is untrusted, malformed, or issued for a different name; fix the host name, or trust the issuer.
 pub const BAD_CERTIFICATE: i32 = 42;
 /// `unsupported_certificate`: your certificate's type or purpose is unsupported; use another certificate.
 pub const UNSUPPORTED_CERTIFICATE: i32 = 43;
 /// `certificate_revoked`: your certificate was revoked; get a new certificate.
 pub const CERTIFICATE_REVOKED: i32 = 44;
-/// `certificate_expired`: your certificate has expired or is not yet valid, or a clock is wrong; renew the certificate, or set the clock.
+/// `certificate_expired`: your certificate has expired or is not yet valid, or a clock is wrong; renew the certificate, or correct the clock.
 pub const CERTIFICATE_EXPIRED: i32 = 45;
-/// `certificate_unknown`: your certificate was rejected for an unspecified reason; ask the peer's operator.
+/// `certificate_unknown`: your certificate was rejected for an unspecified reason; contact the peer's operator.
 pub const CERTIFICATE_UNKNOWN: i32 = 46;
-/// `illegal_parameter`: a message field is out of range; check both libraries, and verify any write.
+/// `illegal_parameter`: a message field is out of range; check the client and server libraries, and verify any write before retrying.
 pub const ILLEGAL_PARAMETER: i32 = 47;
 /// `unknown_ca`: your certificate's issuer is untrusted, or its chain is incomplete; send the full chain, or trust the issuer.
 pub const UNKNOWN_CA: i32 = 48;
-/// `access_denied`: your certificate is valid but access was denied, perhaps after a request was sent; grant access.
+/// `access_denied`: your certificate is valid but access was denied, perhaps after a request was sent; grant this identity access on the peer.
 pub const ACCESS_DENIED: i32 = 49;
-/// `decode_error`: a message cannot be decoded; check both libraries, and verify any write.
+/// `decode_error`: a message cannot be decoded; check the client and server libraries, and verify any write before retrying.
 pub const DECODE_ERROR: i32 = 50;
 /// `decrypt_error`: a handshake signature or check failed, perhaps after early data; check that the key matches the certificate.
 pub const DECRYPT_ERROR: i32 = 51;
-/// `too_many_cids_requested`: too many DTLS connection ids were requested; request fewer ids.
+/// `too_many_cids_requested`: too many DTLS connection IDs were requested; request fewer IDs.
 pub const TOO_MANY_CIDS_REQUESTED: i32 = 52;
-/// `export_restriction`: the key is too long for an obsolete export restriction; use a current library. No current release sends it.
+/// `export_restriction`: the key is too long for an obsolete export restriction; upgrade the TLS library. No current release sends it.
 pub const EXPORT_RESTRICTION: i32 = 60;
-/// `protocol_version`: the peers share no TLS version; enable a newer version.
+/// `protocol_version`: the peers have no TLS version in common; enable a newer version.
 pub const PROTOCOL_VERSION: i32 = 70;
 /// `insufficient_security`: the offered ciphers are too weak for the peer; enable stronger ciphers.
 pub const INSUFFICIENT_SECURITY: i32 = 71;
-/// `internal_error`: the peer had an internal error; check its log, and verify any write.
+/// `internal_error`: the peer had an internal error; check its log, and verify any write before retrying.
 pub const INTERNAL_ERROR: i32 = 80;
 /// `inappropriate_fallback`: the client fell back to an older version than the peer supports; disable the fallback.
 pub const INAPPROPRIATE_FALLBACK: i32 = 86;
-/// `user_canceled`: the peer cancelled, or is a Java peer that is closing; check the outcome of unanswered requests.
+/// `user_canceled`: the peer cancelled the operation, or a Java peer is closing the connection; check the outcome of unanswered requests.
 pub const USER_CANCELED: i32 = 90;
-/// `no_renegotiation`: the peer refused to renegotiate, and the connection stays open; avoid renegotiation, and verify any write.
+/// `no_renegotiation`: the peer refused to renegotiate, but the connection remains open; avoid renegotiation, and verify any write before retrying.
 pub const NO_RENEGOTIATION: i32 = 100;
-/// `missing_extension`: a required handshake extension is missing; check both libraries.
+/// `missing_extension`: a required handshake extension is missing; check the client and server libraries.
 pub const MISSING_EXTENSION: i32 = 109;
-/// `unsupported_extension`: an unrequested extension arrived; check both libraries.
+/// `unsupported_extension`: an extension was received that had not been requested; check the client and server libraries.
 pub const UNSUPPORTED_EXTENSION: i32 = 110;
 /// `certificate_unobtainable`: the peer could not fetch your certificate from its URL; send the certificate itself. No current release sends it.
 pub const CERTIFICATE_UNOBTAINABLE: i32 = 111;
-/// `unrecognized_name`: no server at this address has that name; fix the server name.
+/// `unrecognized_name`: no server at this address has the requested name; correct the server name (SNI).
 pub const UNRECOGNIZED_NAME: i32 = 112;
 /// `bad_certificate_status_response`: the stapled OCSP response is invalid; refresh the response on the server.
 pub const BAD_CERTIFICATE_STATUS_RESPONSE: i32 = 113;
 /// `bad_certificate_hash_value`: a certificate does not match its hash; send the matching certificate. No current release sends it.
 pub const BAD_CERTIFICATE_HASH_VALUE: i32 = 114;
-/// `unknown_psk_identity`: the pre-shared key identity is unknown; check the identity.
+/// `unknown_psk_identity`: the pre-shared key identity is unknown; check the identity configured on both sides.
 pub const UNKNOWN_PSK_IDENTITY: i32 = 115;
-/// `certificate_required`: the server requires a client certificate; configure a certificate.
+/// `certificate_required`: the server requires a client certificate; configure one in the client.
 pub const CERTIFICATE_REQUIRED: i32 = 116;
-/// `no_application_protocol`: the peers share no ALPN protocol; offer another protocol.
+/// `no_application_protocol`: the peers have no ALPN protocol in common; offer another protocol.
 pub const NO_APPLICATION_PROTOCOL: i32 = 120;
 /// `ech_required`: the Encrypted Client Hello was not accepted; use the server's current ECH key, then reconnect.
 pub const ECH_REQUIRED: i32 = 121;
@@ -360,56 +360,56 @@ static ALIASES_AT: [u32; 70] = [
 ];
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the peer is closing the connection; reconnect, and check the outcome of unanswered requests\0\
-the peer closed the connection before any request; reconnect\0\
-an unexpected message arrived; check both libraries, and verify any write\0\
-an unexpected handshake message arrived; check both libraries, and that the port uses TLS\0\
-a record was altered in transit, or the keys differ; reconnect, and verify any write\0\
+the peer closed the connection before any request was sent; reconnect\0\
+an unexpected message arrived; check the client and server libraries, and verify any write before retrying\0\
+an unexpected handshake message arrived; check that the port uses TLS, then check the client and server libraries\0\
+a record was altered in transit, or the keys differ; reconnect, and verify any write before retrying\0\
 a handshake record was altered in transit, or the keys differ; reconnect\0\
-an old library could not decrypt a record; reconnect, and verify any write\0\
-a record is too long; check both libraries and that the port uses TLS, and verify any write\0\
+an old library could not decrypt a record; reconnect, and verify any write before retrying\0\
+a record is too long; check that the port uses TLS, then check the client and server libraries, and verify any write before retrying\0\
 a handshake record is too long; check that both sides use TLS\0\
-an old library could not decompress a record; disable compression, and verify any write\0\
-the peers share no cipher or key exchange, or a certificate is missing; compare their settings\0\
-the SSL 3 client has no certificate; use TLS\0\
-the certificate is for another name, untrusted or malformed; fix the name, or trust the issuer\0\
+an old library could not decompress a record; disable compression, and verify any write before retrying\0\
+the peers have no cipher or key exchange method in common, or a certificate is missing; compare the TLS settings on both sides\0\
+the SSL 3 client has no certificate; use TLS instead of SSL 3\0\
+the certificate is untrusted, malformed, or issued for a different name; fix the host name, or trust the issuer\0\
 your certificate's type or purpose is unsupported; use another certificate\0\
 your certificate was revoked; get a new certificate\0\
-your certificate has expired or is not yet valid, or a clock is wrong; renew the certificate, or set the clock\0\
-your certificate was rejected for an unspecified reason; ask the peer's operator\0\
-a message field is out of range; check both libraries, and verify any write\0\
-a handshake field is out of range; check both libraries\0\
+your certificate has expired or is not yet valid, or a clock is wrong; renew the certificate, or correct the clock\0\
+your certificate was rejected for an unspecified reason; contact the peer's operator\0\
+a message field is out of range; check the client and server libraries, and verify any write before retrying\0\
+a handshake field is out of range; check the client and server libraries\0\
 your certificate's issuer is untrusted, or its chain is incomplete; send the full chain, or trust the issuer\0\
-your certificate is valid but access was denied, perhaps after a request was sent; grant access\0\
-access was denied before any request; grant access\0\
-a message cannot be decoded; check both libraries, and verify any write\0\
-a handshake message cannot be decoded; check both libraries and any middlebox\0\
+your certificate is valid but access was denied, perhaps after a request was sent; grant this identity access on the peer\0\
+access was denied before any request was sent; grant this identity access on the peer\0\
+a message cannot be decoded; check the client and server libraries, and verify any write before retrying\0\
+a handshake message cannot be decoded; check the client and server libraries and any middlebox\0\
 a handshake signature or check failed, perhaps after early data; check that the key matches the certificate\0\
 a handshake signature is invalid; check that the key matches the certificate\0\
-too many DTLS connection ids were requested; request fewer ids\0\
-the key is too long for an obsolete export restriction; use a current library\0\
-the peers share no TLS version; enable a newer version\0\
+too many DTLS connection IDs were requested; request fewer IDs\0\
+the key is too long for an obsolete export restriction; upgrade the TLS library\0\
+the peers have no TLS version in common; enable a newer version\0\
 the offered ciphers are too weak for the peer; enable stronger ciphers\0\
-the peer had an internal error; check its log, and verify any write\0\
-the peer had an internal error in the handshake, perhaps a missing certificate; check its log\0\
+the peer had an internal error; check its log, and verify any write before retrying\0\
+the peer had an internal error during the handshake, perhaps because of a missing certificate; check its log\0\
 the client fell back to an older version than the peer supports; disable the fallback\0\
-the peer cancelled, or is a Java peer that is closing; check the outcome of unanswered requests\0\
+the peer cancelled the operation, or a Java peer is closing the connection; check the outcome of unanswered requests\0\
 the peer cancelled the handshake; reconnect if needed\0\
-the peer refused to renegotiate, and the connection stays open; avoid renegotiation, and verify any write\0\
-a required handshake extension is missing; check both libraries\0\
-an unrequested extension arrived; check both libraries\0\
+the peer refused to renegotiate, but the connection remains open; avoid renegotiation, and verify any write before retrying\0\
+a required handshake extension is missing; check the client and server libraries\0\
+an extension was received that had not been requested; check the client and server libraries\0\
 the peer could not fetch your certificate from its URL; send the certificate itself\0\
-no server at this address has that name; fix the server name\0\
+no server at this address has the requested name; correct the server name (SNI)\0\
 the stapled OCSP response is invalid; refresh the response on the server\0\
 a certificate does not match its hash; send the matching certificate\0\
-the pre-shared key identity is unknown; check the identity\0\
-the server requires a client certificate; configure a certificate\0\
-the peers share no ALPN protocol; offer another protocol\0\
+the pre-shared key identity is unknown; check the identity configured on both sides\0\
+the server requires a client certificate; configure one in the client\0\
+the peers have no ALPN protocol in common; offer another protocol\0\
 the Encrypted Client Hello was not accepted; use the server's current ECH key, then reconnect\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 47] = [
-    0, 92, 153, 227, 317, 402, 475, 550, 642, 704, 792, 887, 932, 1027, 1102, 1154, 1265, 1346, 1422, 1478, 1587,
-    1683, 1734, 1806, 1884, 1992, 2069, 2132, 2210, 2265, 2336, 2404, 2498, 2584, 2680, 2734, 2840, 2904, 2959, 3043,
-    3104, 3177, 3246, 3305, 3371, 3428, 3522,
+    0, 92, 162, 269, 383, 484, 557, 648, 781, 843, 947, 1074, 1136, 1248, 1323, 1375, 1490, 1575, 1684, 1757, 1866,
+    1988, 2074, 2179, 2274, 2382, 2459, 2522, 2602, 2666, 2737, 2821, 2930, 3016, 3133, 3187, 3311, 3392, 3485, 3569,
+    3649, 3722, 3791, 3875, 3945, 4011, 4105,
 ];
 static NAME_SLOTS: [Slot; 110] = [
     Slot::new(510, 14, 30), Slot::new(1142, 13, 11), Slot::new(26, 18, 2), Slot::new(239, 19, 14),

@@ -17,7 +17,7 @@ use crate::table::generated::*;
 pub const V_OK: i32 = 0;
 /// `X509_V_ERR_UNSPECIFIED`: the certificate was rejected for an unspecified reason; check it with `openssl verify`.
 pub const V_ERR_UNSPECIFIED: i32 = 1;
-/// `X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT`: an issuer higher in the chain is missing; add it to the trust store, or send the full chain.
+/// `X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT`: an issuer higher up in the chain is missing; add it to the trust store, or send the full chain.
 pub const V_ERR_UNABLE_TO_GET_ISSUER_CERT: i32 = 2;
 /// `X509_V_ERR_UNABLE_TO_GET_CRL`: the issuer's revocation list is missing; load the current list, or disable the check.
 pub const V_ERR_UNABLE_TO_GET_CRL: i32 = 3;
@@ -31,11 +31,11 @@ pub const V_ERR_UNABLE_TO_DECODE_ISSUER_PUBLIC_KEY: i32 = 6;
 pub const V_ERR_CERT_SIGNATURE_FAILURE: i32 = 7;
 /// `X509_V_ERR_CRL_SIGNATURE_FAILURE`: the revocation list's signature is invalid; download the list again from its issuer.
 pub const V_ERR_CRL_SIGNATURE_FAILURE: i32 = 8;
-/// `X509_V_ERR_CERT_NOT_YET_VALID`: the certificate is not yet valid, or the local clock is behind; set the clock before using TLS.
+/// `X509_V_ERR_CERT_NOT_YET_VALID`: the certificate is not yet valid, or the local clock is behind; correct the clock before using TLS.
 pub const V_ERR_CERT_NOT_YET_VALID: i32 = 9;
-/// `X509_V_ERR_CERT_HAS_EXPIRED`: the certificate has expired, or the local clock is ahead; renew the certificate and reload the server, or set the clock.
+/// `X509_V_ERR_CERT_HAS_EXPIRED`: the certificate has expired, or the local clock is ahead; renew the certificate and reload the server, or correct the clock.
 pub const V_ERR_CERT_HAS_EXPIRED: i32 = 10;
-/// `X509_V_ERR_CRL_NOT_YET_VALID`: the revocation list is not valid yet; set the clock.
+/// `X509_V_ERR_CRL_NOT_YET_VALID`: the revocation list is not yet valid; correct the system clock.
 pub const V_ERR_CRL_NOT_YET_VALID: i32 = 11;
 /// `X509_V_ERR_CRL_HAS_EXPIRED`: the revocation list has expired; load a current list.
 pub const V_ERR_CRL_HAS_EXPIRED: i32 = 12;
@@ -49,7 +49,7 @@ pub const V_ERR_ERROR_IN_CRL_LAST_UPDATE_FIELD: i32 = 15;
 pub const V_ERR_ERROR_IN_CRL_NEXT_UPDATE_FIELD: i32 = 16;
 /// `X509_V_ERR_OUT_OF_MEM`: memory ran out during certificate verification; free memory, then reconnect.
 pub const V_ERR_OUT_OF_MEM: i32 = 17;
-/// `X509_V_ERR_DEPTH_ZERO_SELF_SIGNED_CERT`: the certificate is self-signed; add it to the trust store, or get one from a trusted CA.
+/// `X509_V_ERR_DEPTH_ZERO_SELF_SIGNED_CERT`: the certificate is self-signed; add it to the trust store, or get a certificate from a trusted CA.
 pub const V_ERR_DEPTH_ZERO_SELF_SIGNED_CERT: i32 = 18;
 /// `X509_V_ERR_SELF_SIGNED_CERT_IN_CHAIN`: the chain ends in an untrusted root, such as a corporate or proxy CA; add that root to the trust store.
 pub const V_ERR_SELF_SIGNED_CERT_IN_CHAIN: i32 = 19;
@@ -77,17 +77,17 @@ pub const V_ERR_SUBJECT_ISSUER_MISMATCH: i32 = 29;
 pub const V_ERR_AKID_SKID_MISMATCH: i32 = 30;
 /// `X509_V_ERR_AKID_ISSUER_SERIAL_MISMATCH`: the issuer's serial number does not match the certificate; add the matching issuer certificate.
 pub const V_ERR_AKID_ISSUER_SERIAL_MISMATCH: i32 = 31;
-/// `X509_V_ERR_KEYUSAGE_NO_CERTSIGN`: the issuer may not sign certificates; reissue its certificate with keyCertSign.
+/// `X509_V_ERR_KEYUSAGE_NO_CERTSIGN`: the issuer is not allowed to sign certificates; reissue its certificate with keyCertSign.
 pub const V_ERR_KEYUSAGE_NO_CERTSIGN: i32 = 32;
 /// `X509_V_ERR_UNABLE_TO_GET_CRL_ISSUER`: the revocation list's issuer is missing; add the issuer's certificate.
 pub const V_ERR_UNABLE_TO_GET_CRL_ISSUER: i32 = 33;
-/// `X509_V_ERR_UNHANDLED_CRITICAL_EXTENSION`: the certificate has an unknown critical extension; upgrade the library, or reissue without the extension.
+/// `X509_V_ERR_UNHANDLED_CRITICAL_EXTENSION`: the certificate has an unknown critical extension; upgrade the library, or reissue the certificate without the extension.
 pub const V_ERR_UNHANDLED_CRITICAL_EXTENSION: i32 = 34;
-/// `X509_V_ERR_KEYUSAGE_NO_CRL_SIGN`: the issuer may not sign revocation lists; reissue its certificate with cRLSign.
+/// `X509_V_ERR_KEYUSAGE_NO_CRL_SIGN`: the issuer is not allowed to sign revocation lists; reissue its certificate with cRLSign.
 pub const V_ERR_KEYUSAGE_NO_CRL_SIGN: i32 = 35;
 /// `X509_V_ERR_UNHANDLED_CRITICAL_CRL_EXTENSION`: the revocation list has an unknown critical extension; upgrade the library.
 pub const V_ERR_UNHANDLED_CRITICAL_CRL_EXTENSION: i32 = 36;
-/// `X509_V_ERR_INVALID_NON_CA`: a non-CA certificate has CA markings; reissue the certificate.
+/// `X509_V_ERR_INVALID_NON_CA`: a non-CA certificate has attributes that mark it as a CA; reissue the certificate.
 pub const V_ERR_INVALID_NON_CA: i32 = 37;
 /// `X509_V_ERR_PROXY_PATH_LENGTH_EXCEEDED`: the proxy path length constraint is exceeded; issue the proxy certificate closer to the user's certificate.
 pub const V_ERR_PROXY_PATH_LENGTH_EXCEEDED: i32 = 38;
@@ -99,21 +99,21 @@ pub const V_ERR_PROXY_CERTIFICATES_NOT_ALLOWED: i32 = 40;
 pub const V_ERR_INVALID_EXTENSION: i32 = 41;
 /// `X509_V_ERR_INVALID_POLICY_EXTENSION`: the policy extension is invalid; reissue the certificate with a valid policy.
 pub const V_ERR_INVALID_POLICY_EXTENSION: i32 = 42;
-/// `X509_V_ERR_NO_EXPLICIT_POLICY`: the chain satisfies no required policy; drop the requirement, or use a certificate with the policy.
+/// `X509_V_ERR_NO_EXPLICIT_POLICY`: the chain does not satisfy any of the required policies; drop the requirement, or use a certificate that has a required policy.
 pub const V_ERR_NO_EXPLICIT_POLICY: i32 = 43;
 /// `X509_V_ERR_DIFFERENT_CRL_SCOPE`: the revocation list has a different scope; load the list that covers this certificate.
 pub const V_ERR_DIFFERENT_CRL_SCOPE: i32 = 44;
-/// `X509_V_ERR_UNSUPPORTED_EXTENSION_FEATURE`: an extension uses an unsupported feature; upgrade the library, or reissue without the feature.
+/// `X509_V_ERR_UNSUPPORTED_EXTENSION_FEATURE`: an extension uses an unsupported feature; upgrade the library, or reissue the certificate without the feature.
 pub const V_ERR_UNSUPPORTED_EXTENSION_FEATURE: i32 = 45;
 /// `X509_V_ERR_UNNESTED_RESOURCE`: the certificate's address ranges are not within its issuer's; reissue the certificate with narrower ranges.
 pub const V_ERR_UNNESTED_RESOURCE: i32 = 46;
-/// `X509_V_ERR_PERMITTED_VIOLATION`: the name is outside the CA's permitted names; use a CA that may issue for this name.
+/// `X509_V_ERR_PERMITTED_VIOLATION`: the name is outside the CA's permitted names; use a CA that is allowed to issue certificates for this name.
 pub const V_ERR_PERMITTED_VIOLATION: i32 = 47;
 /// `X509_V_ERR_EXCLUDED_VIOLATION`: the name is among the CA's excluded names; use another CA.
 pub const V_ERR_EXCLUDED_VIOLATION: i32 = 48;
 /// `X509_V_ERR_SUBTREE_MINMAX`: the CA's name constraints use an unsupported minimum or maximum; reissue the CA certificate without those fields.
 pub const V_ERR_SUBTREE_MINMAX: i32 = 49;
-/// `X509_V_ERR_APPLICATION_VERIFICATION`: the application's own check rejected the certificate; see what that check requires.
+/// `X509_V_ERR_APPLICATION_VERIFICATION`: the application's own check rejected the certificate; review the requirements of that check.
 pub const V_ERR_APPLICATION_VERIFICATION: i32 = 50;
 /// `X509_V_ERR_UNSUPPORTED_CONSTRAINT_TYPE`: the CA uses an unsupported name constraint type; upgrade the library, or use another CA.
 pub const V_ERR_UNSUPPORTED_CONSTRAINT_TYPE: i32 = 51;
@@ -131,29 +131,29 @@ pub const V_ERR_SUITE_B_INVALID_VERSION: i32 = 56;
 pub const V_ERR_SUITE_B_INVALID_ALGORITHM: i32 = 57;
 /// `X509_V_ERR_SUITE_B_INVALID_CURVE`: Suite B does not allow this curve; use P-256 or P-384.
 pub const V_ERR_SUITE_B_INVALID_CURVE: i32 = 58;
-/// `X509_V_ERR_SUITE_B_INVALID_SIGNATURE_ALGORITHM`: Suite B does not allow this signature; sign with ECDSA and SHA-2.
+/// `X509_V_ERR_SUITE_B_INVALID_SIGNATURE_ALGORITHM`: Suite B does not allow this signature algorithm; sign with ECDSA and SHA-2.
 pub const V_ERR_SUITE_B_INVALID_SIGNATURE_ALGORITHM: i32 = 59;
-/// `X509_V_ERR_SUITE_B_LOS_NOT_ALLOWED`: Suite B does not allow this curve at the requested level; use P-384, or lower the level.
+/// `X509_V_ERR_SUITE_B_LOS_NOT_ALLOWED`: Suite B does not allow this curve at the requested security level; use P-384, or lower the level.
 pub const V_ERR_SUITE_B_LOS_NOT_ALLOWED: i32 = 60;
-/// `X509_V_ERR_SUITE_B_CANNOT_SIGN_P_384_WITH_P_256`: Suite B does not allow a P-256 key to sign a P-384 key; sign with P-384.
+/// `X509_V_ERR_SUITE_B_CANNOT_SIGN_P_384_WITH_P_256`: Suite B does not allow a P-256 key to sign a P-384 key; sign with a P-384 key.
 pub const V_ERR_SUITE_B_CANNOT_SIGN_P_384_WITH_P_256: i32 = 61;
-/// `X509_V_ERR_HOSTNAME_MISMATCH`: the certificate does not match the host name; connect with a name that it lists, or reissue it for this name.
+/// `X509_V_ERR_HOSTNAME_MISMATCH`: the certificate does not match the host name; connect using a host name listed in the certificate, or reissue the certificate for this name.
 pub const V_ERR_HOSTNAME_MISMATCH: i32 = 62;
 /// `X509_V_ERR_EMAIL_MISMATCH`: the certificate does not match the email address; reissue it for this address.
 pub const V_ERR_EMAIL_MISMATCH: i32 = 63;
-/// `X509_V_ERR_IP_ADDRESS_MISMATCH`: the certificate does not match the IP address; connect by name, or reissue it with the address as an IP SAN.
+/// `X509_V_ERR_IP_ADDRESS_MISMATCH`: the certificate does not match the IP address; connect by host name, or reissue the certificate with the address as an IP SAN.
 pub const V_ERR_IP_ADDRESS_MISMATCH: i32 = 64;
-/// `X509_V_ERR_DANE_NO_MATCH`: no DNS TLSA record matches the certificate; update the record together with the certificate.
+/// `X509_V_ERR_DANE_NO_MATCH`: no DNS TLSA record matches the certificate; update the TLSA record whenever the certificate changes.
 pub const V_ERR_DANE_NO_MATCH: i32 = 65;
-/// `X509_V_ERR_EE_KEY_TOO_SMALL`: the certificate's key is too small for the security level; use 2048-bit RSA or an elliptic curve key.
+/// `X509_V_ERR_EE_KEY_TOO_SMALL`: the certificate's key is too small for the security level; use a 2048-bit RSA key or an elliptic curve key.
 pub const V_ERR_EE_KEY_TOO_SMALL: i32 = 66;
 /// `X509_V_ERR_CA_KEY_TOO_SMALL`: a CA key in the chain is too small for the security level; use a certificate from another CA.
 pub const V_ERR_CA_KEY_TOO_SMALL: i32 = 67;
 /// `X509_V_ERR_CA_MD_TOO_WEAK`: the chain is signed with a weak hash, such as SHA-1; reissue the certificates with SHA-256.
 pub const V_ERR_CA_MD_TOO_WEAK: i32 = 68;
-/// `X509_V_ERR_INVALID_CALL`: verification was called without a certificate; fix the application.
+/// `X509_V_ERR_INVALID_CALL`: verification was called without a certificate; fix the bug in the application.
 pub const V_ERR_INVALID_CALL: i32 = 69;
-/// `X509_V_ERR_STORE_LOOKUP`: the trust store lookup failed; check its files and permissions.
+/// `X509_V_ERR_STORE_LOOKUP`: the trust store lookup failed; check the trust store's files and their permissions.
 pub const V_ERR_STORE_LOOKUP: i32 = 70;
 /// `X509_V_ERR_NO_VALID_SCTS`: the required Certificate Transparency timestamps are missing; use a CA that logs its certificates.
 pub const V_ERR_NO_VALID_SCTS: i32 = 71;
@@ -163,19 +163,19 @@ pub const V_ERR_PROXY_SUBJECT_NAME_VIOLATION: i32 = 72;
 pub const V_ERR_OCSP_VERIFY_NEEDED: i32 = 73;
 /// `X509_V_ERR_OCSP_VERIFY_FAILED`: the OCSP revocation check failed; check that the responder is reachable.
 pub const V_ERR_OCSP_VERIFY_FAILED: i32 = 74;
-/// `X509_V_ERR_OCSP_CERT_UNKNOWN`: the OCSP responder does not know the certificate; contact the CA.
+/// `X509_V_ERR_OCSP_CERT_UNKNOWN`: the OCSP responder does not recognize the certificate; contact the CA.
 pub const V_ERR_OCSP_CERT_UNKNOWN: i32 = 75;
-/// `X509_V_ERR_UNSUPPORTED_SIGNATURE_ALGORITHM`: the signature algorithm is unsupported; upgrade the library, or reissue with another algorithm.
+/// `X509_V_ERR_UNSUPPORTED_SIGNATURE_ALGORITHM`: the signature algorithm is unsupported; upgrade the library, or reissue the certificate with a different algorithm.
 pub const V_ERR_UNSUPPORTED_SIGNATURE_ALGORITHM: i32 = 76;
-/// `X509_V_ERR_SIGNATURE_ALGORITHM_MISMATCH`: the issuer's key type does not match the signature algorithm; add the correct issuer.
+/// `X509_V_ERR_SIGNATURE_ALGORITHM_MISMATCH`: the issuer's key type does not match the signature algorithm; add the correct issuer certificate.
 pub const V_ERR_SIGNATURE_ALGORITHM_MISMATCH: i32 = 77;
 /// `X509_V_ERR_SIGNATURE_ALGORITHM_INCONSISTENCY`: the certificate lists two different signature algorithms; reissue the certificate.
 pub const V_ERR_SIGNATURE_ALGORITHM_INCONSISTENCY: i32 = 78;
-/// `X509_V_ERR_INVALID_CA`: a non-CA certificate in the chain signed another; reissue the chain from a CA with CA:TRUE.
+/// `X509_V_ERR_INVALID_CA`: a non-CA certificate in the chain signed another certificate; reissue the chain from a CA with CA:TRUE.
 pub const V_ERR_INVALID_CA: i32 = 79;
-/// `X509_V_ERR_PATHLEN_INVALID_FOR_NON_CA`: a non-CA certificate has a path length; reissue the certificate without a path length.
+/// `X509_V_ERR_PATHLEN_INVALID_FOR_NON_CA`: a non-CA certificate has a path length constraint; reissue the certificate without the constraint.
 pub const V_ERR_PATHLEN_INVALID_FOR_NON_CA: i32 = 80;
-/// `X509_V_ERR_PATHLEN_WITHOUT_KU_KEY_CERT_SIGN`: a CA with a path length lacks keyCertSign; reissue the CA certificate with that key usage.
+/// `X509_V_ERR_PATHLEN_WITHOUT_KU_KEY_CERT_SIGN`: a CA with a path length constraint lacks keyCertSign; reissue the CA certificate with that key usage.
 pub const V_ERR_PATHLEN_WITHOUT_KU_KEY_CERT_SIGN: i32 = 81;
 /// `X509_V_ERR_KU_KEY_CERT_SIGN_INVALID_FOR_NON_CA`: a non-CA certificate has keyCertSign; reissue the certificate without that key usage.
 pub const V_ERR_KU_KEY_CERT_SIGN_INVALID_FOR_NON_CA: i32 = 82;
@@ -187,29 +187,29 @@ pub const V_ERR_SUBJECT_NAME_EMPTY: i32 = 84;
 pub const V_ERR_MISSING_AUTHORITY_KEY_IDENTIFIER: i32 = 85;
 /// `X509_V_ERR_MISSING_SUBJECT_KEY_IDENTIFIER`: the CA has no subject key identifier; reissue its certificate with that extension.
 pub const V_ERR_MISSING_SUBJECT_KEY_IDENTIFIER: i32 = 86;
-/// `X509_V_ERR_EMPTY_SUBJECT_ALT_NAME`: the subject alternative name extension is empty; reissue the certificate with a name.
+/// `X509_V_ERR_EMPTY_SUBJECT_ALT_NAME`: the subject alternative name extension is empty; reissue the certificate with at least one alternative name.
 pub const V_ERR_EMPTY_SUBJECT_ALT_NAME: i32 = 87;
-/// `X509_V_ERR_EMPTY_SUBJECT_SAN_NOT_CRITICAL`: the subject is empty and the SAN extension is not critical; mark the extension as critical.
+/// `X509_V_ERR_EMPTY_SUBJECT_SAN_NOT_CRITICAL`: the subject is empty and the SAN extension is not marked as critical; mark the extension as critical.
 pub const V_ERR_EMPTY_SUBJECT_SAN_NOT_CRITICAL: i32 = 88;
-/// `X509_V_ERR_CA_BCONS_NOT_CRITICAL`: the CA's basic constraints are not critical; reissue its certificate with critical basic constraints.
+/// `X509_V_ERR_CA_BCONS_NOT_CRITICAL`: the CA's basic constraints are not marked as critical; reissue its certificate with critical basic constraints.
 pub const V_ERR_CA_BCONS_NOT_CRITICAL: i32 = 89;
 /// `X509_V_ERR_AUTHORITY_KEY_IDENTIFIER_CRITICAL`: the authority key identifier must not be critical; reissue the certificate without the critical flag.
 pub const V_ERR_AUTHORITY_KEY_IDENTIFIER_CRITICAL: i32 = 90;
 /// `X509_V_ERR_SUBJECT_KEY_IDENTIFIER_CRITICAL`: the subject key identifier must not be critical; reissue the certificate without the critical flag.
 pub const V_ERR_SUBJECT_KEY_IDENTIFIER_CRITICAL: i32 = 91;
-/// `X509_V_ERR_CA_CERT_MISSING_KEY_USAGE`: the CA has no key usage, which strict checks such as Python 3.13's require; reissue the CA with keyCertSign and cRLSign.
+/// `X509_V_ERR_CA_CERT_MISSING_KEY_USAGE`: the CA certificate lacks the key usage extension, which strict verification (as in Python 3.13) requires; reissue it with keyCertSign and cRLSign.
 pub const V_ERR_CA_CERT_MISSING_KEY_USAGE: i32 = 92;
 /// `X509_V_ERR_EXTENSIONS_REQUIRE_VERSION_3`: a certificate with extensions is not version 3; reissue the certificate as version 3.
 pub const V_ERR_EXTENSIONS_REQUIRE_VERSION_3: i32 = 93;
 /// `X509_V_ERR_EC_KEY_EXPLICIT_PARAMS`: the key uses explicit curve parameters; generate a key with a named curve.
 pub const V_ERR_EC_KEY_EXPLICIT_PARAMS: i32 = 94;
-/// `X509_V_ERR_RPK_UNTRUSTED`: the peer's raw public key is not trusted; trust that key, or use certificates.
+/// `X509_V_ERR_RPK_UNTRUSTED`: the peer's raw public key is not trusted; add that key to the trusted keys, or use certificates.
 pub const V_ERR_RPK_UNTRUSTED: i32 = 95;
 /// `X509_V_ERR_OCSP_RESP_INVALID`: an OCSP response is invalid; get a new response from the responder.
 pub const V_ERR_OCSP_RESP_INVALID: i32 = 96;
 /// `X509_V_ERR_OCSP_SIGNATURE_FAILURE`: an OCSP response has an invalid signature; check the CA's responder.
 pub const V_ERR_OCSP_SIGNATURE_FAILURE: i32 = 97;
-/// `X509_V_ERR_OCSP_NOT_YET_VALID`: an OCSP response is not yet valid; set the clock.
+/// `X509_V_ERR_OCSP_NOT_YET_VALID`: an OCSP response is not yet valid; correct the system clock.
 pub const V_ERR_OCSP_NOT_YET_VALID: i32 = 98;
 /// `X509_V_ERR_OCSP_HAS_EXPIRED`: an OCSP response has expired; make the server fetch a new response.
 pub const V_ERR_OCSP_HAS_EXPIRED: i32 = 99;
@@ -219,7 +219,7 @@ pub const V_ERR_OCSP_NO_RESPONSE: i32 = 100;
 pub const V_ERR_CRL_VERIFY_FAILED: i32 = 101;
 /// `X509_V_ERR_EMPTY_AUTHORITY_KEY_IDENTIFIER`: the authority key identifier is empty; reissue the certificate with a key identifier.
 pub const V_ERR_EMPTY_AUTHORITY_KEY_IDENTIFIER: i32 = 102;
-/// `X509_V_ERR_AKID_ISSUER_SERIAL_NOT_PAIRED`: the authority key identifier has only one of issuer and serial number; reissue the certificate with both.
+/// `X509_V_ERR_AKID_ISSUER_SERIAL_NOT_PAIRED`: the authority key identifier contains an issuer or a serial number, but not both; reissue the certificate with both.
 pub const V_ERR_AKID_ISSUER_SERIAL_NOT_PAIRED: i32 = 103;
 /// `X509_V_ERR_DUPLICATE_EXTENSION`: the certificate has a duplicate extension; reissue the certificate without the duplicate.
 pub const V_ERR_DUPLICATE_EXTENSION: i32 = 104;
@@ -562,23 +562,23 @@ static ALIASES_AT: [u32; 29] = [
 pub(crate) static MESSAGES: Strings = Strings::new("\
 verification succeeded; no action is needed\0\
 the certificate was rejected for an unspecified reason; check it with `openssl verify`\0\
-an issuer higher in the chain is missing; add it to the trust store, or send the full chain\0\
+an issuer higher up in the chain is missing; add it to the trust store, or send the full chain\0\
 the issuer's revocation list is missing; load the current list, or disable the check\0\
 the certificate's signature cannot be decrypted; reissue the certificate\0\
 the revocation list's signature cannot be decrypted; download the list again\0\
 the issuer's public key cannot be decoded; reinstall the issuer's certificate\0\
 the certificate's signature does not match its issuer; check the peer's identity and which issuer certificate is trusted\0\
 the revocation list's signature is invalid; download the list again from its issuer\0\
-the certificate is not yet valid, or the local clock is behind; set the clock before using TLS\0\
-the certificate has expired, or the local clock is ahead; renew the certificate and reload the server, or set the clock\0\
-the revocation list is not valid yet; set the clock\0\
+the certificate is not yet valid, or the local clock is behind; correct the clock before using TLS\0\
+the certificate has expired, or the local clock is ahead; renew the certificate and reload the server, or correct the clock\0\
+the revocation list is not yet valid; correct the system clock\0\
 the revocation list has expired; load a current list\0\
 the certificate's notBefore field is malformed; reissue the certificate\0\
 the certificate's notAfter field is malformed; reissue the certificate\0\
 the revocation list's lastUpdate field is malformed; download the list again\0\
 the revocation list's nextUpdate field is malformed; download the list again\0\
 memory ran out during certificate verification; free memory, then reconnect\0\
-the certificate is self-signed; add it to the trust store, or get one from a trusted CA\0\
+the certificate is self-signed; add it to the trust store, or get a certificate from a trusted CA\0\
 the chain ends in an untrusted root, such as a corporate or proxy CA; add that root to the trust store\0\
 the certificate's issuer is unknown; add its CA to the trust store, or make the server send the full chain\0\
 the chain has only one certificate, which cannot be verified; make the server send the full chain\0\
@@ -592,25 +592,25 @@ the root is marked as rejected for this purpose; use a certificate from another 
 the issuer certificate's subject does not match the issuer name; add the correct issuer certificate\0\
 the issuer's key identifier does not match the certificate; add the issuer's current certificate\0\
 the issuer's serial number does not match the certificate; add the matching issuer certificate\0\
-the issuer may not sign certificates; reissue its certificate with keyCertSign\0\
+the issuer is not allowed to sign certificates; reissue its certificate with keyCertSign\0\
 the revocation list's issuer is missing; add the issuer's certificate\0\
-the certificate has an unknown critical extension; upgrade the library, or reissue without the extension\0\
-the issuer may not sign revocation lists; reissue its certificate with cRLSign\0\
+the certificate has an unknown critical extension; upgrade the library, or reissue the certificate without the extension\0\
+the issuer is not allowed to sign revocation lists; reissue its certificate with cRLSign\0\
 the revocation list has an unknown critical extension; upgrade the library\0\
-a non-CA certificate has CA markings; reissue the certificate\0\
+a non-CA certificate has attributes that mark it as a CA; reissue the certificate\0\
 the proxy path length constraint is exceeded; issue the proxy certificate closer to the user's certificate\0\
 the key usage lacks digitalSignature, which proxy certificates require; reissue the certificate with that usage\0\
 proxy certificates are not allowed; enable proxy certificates, or use an ordinary certificate\0\
 a certificate extension is invalid or inconsistent; reissue the certificate\0\
 the policy extension is invalid; reissue the certificate with a valid policy\0\
-the chain satisfies no required policy; drop the requirement, or use a certificate with the policy\0\
+the chain does not satisfy any of the required policies; drop the requirement, or use a certificate that has a required policy\0\
 the revocation list has a different scope; load the list that covers this certificate\0\
-an extension uses an unsupported feature; upgrade the library, or reissue without the feature\0\
+an extension uses an unsupported feature; upgrade the library, or reissue the certificate without the feature\0\
 the certificate's address ranges are not within its issuer's; reissue the certificate with narrower ranges\0\
-the name is outside the CA's permitted names; use a CA that may issue for this name\0\
+the name is outside the CA's permitted names; use a CA that is allowed to issue certificates for this name\0\
 the name is among the CA's excluded names; use another CA\0\
 the CA's name constraints use an unsupported minimum or maximum; reissue the CA certificate without those fields\0\
-the application's own check rejected the certificate; see what that check requires\0\
+the application's own check rejected the certificate; review the requirements of that check\0\
 the CA uses an unsupported name constraint type; upgrade the library, or use another CA\0\
 the CA's name constraints are malformed; reissue the CA certificate\0\
 a name in the certificate has unsupported syntax; reissue the certificate with valid names\0\
@@ -619,60 +619,60 @@ the certificate chain contains a loop; remove one of its certificates from the t
 Suite B requires a version 3 certificate; reissue the certificate as version 3\0\
 Suite B does not allow this key type; use an elliptic curve key\0\
 Suite B does not allow this curve; use P-256 or P-384\0\
-Suite B does not allow this signature; sign with ECDSA and SHA-2\0\
-Suite B does not allow this curve at the requested level; use P-384, or lower the level\0\
-Suite B does not allow a P-256 key to sign a P-384 key; sign with P-384\0\
-the certificate does not match the host name; connect with a name that it lists, or reissue it for this name\0\
+Suite B does not allow this signature algorithm; sign with ECDSA and SHA-2\0\
+Suite B does not allow this curve at the requested security level; use P-384, or lower the level\0\
+Suite B does not allow a P-256 key to sign a P-384 key; sign with a P-384 key\0\
+the certificate does not match the host name; connect using a host name listed in the certificate, or reissue the certificate for this name\0\
 the certificate does not match the email address; reissue it for this address\0\
-the certificate does not match the IP address; connect by name, or reissue it with the address as an IP SAN\0\
-no DNS TLSA record matches the certificate; update the record together with the certificate\0\
-the certificate's key is too small for the security level; use 2048-bit RSA or an elliptic curve key\0\
+the certificate does not match the IP address; connect by host name, or reissue the certificate with the address as an IP SAN\0\
+no DNS TLSA record matches the certificate; update the TLSA record whenever the certificate changes\0\
+the certificate's key is too small for the security level; use a 2048-bit RSA key or an elliptic curve key\0\
 a CA key in the chain is too small for the security level; use a certificate from another CA\0\
 the chain is signed with a weak hash, such as SHA-1; reissue the certificates with SHA-256\0\
-verification was called without a certificate; fix the application\0\
-the trust store lookup failed; check its files and permissions\0\
+verification was called without a certificate; fix the bug in the application\0\
+the trust store lookup failed; check the trust store's files and their permissions\0\
 the required Certificate Transparency timestamps are missing; use a CA that logs its certificates\0\
 a proxy certificate's subject does not match its user; recreate the proxy certificate\0\
 an OCSP revocation check is required; make the application query the responder\0\
 the OCSP revocation check failed; check that the responder is reachable\0\
-the OCSP responder does not know the certificate; contact the CA\0\
-the signature algorithm is unsupported; upgrade the library, or reissue with another algorithm\0\
-the issuer's key type does not match the signature algorithm; add the correct issuer\0\
+the OCSP responder does not recognize the certificate; contact the CA\0\
+the signature algorithm is unsupported; upgrade the library, or reissue the certificate with a different algorithm\0\
+the issuer's key type does not match the signature algorithm; add the correct issuer certificate\0\
 the certificate lists two different signature algorithms; reissue the certificate\0\
-a non-CA certificate in the chain signed another; reissue the chain from a CA with CA:TRUE\0\
-a non-CA certificate has a path length; reissue the certificate without a path length\0\
-a CA with a path length lacks keyCertSign; reissue the CA certificate with that key usage\0\
+a non-CA certificate in the chain signed another certificate; reissue the chain from a CA with CA:TRUE\0\
+a non-CA certificate has a path length constraint; reissue the certificate without the constraint\0\
+a CA with a path length constraint lacks keyCertSign; reissue the CA certificate with that key usage\0\
 a non-CA certificate has keyCertSign; reissue the certificate without that key usage\0\
 the issuer name is empty; reissue the certificate with an issuer name\0\
 a CA's subject name is empty; reissue its certificate with a subject name\0\
 the authority key identifier is missing; reissue the certificate with that extension\0\
 the CA has no subject key identifier; reissue its certificate with that extension\0\
-the subject alternative name extension is empty; reissue the certificate with a name\0\
-the subject is empty and the SAN extension is not critical; mark the extension as critical\0\
-the CA's basic constraints are not critical; reissue its certificate with critical basic constraints\0\
+the subject alternative name extension is empty; reissue the certificate with at least one alternative name\0\
+the subject is empty and the SAN extension is not marked as critical; mark the extension as critical\0\
+the CA's basic constraints are not marked as critical; reissue its certificate with critical basic constraints\0\
 the authority key identifier must not be critical; reissue the certificate without the critical flag\0\
 the subject key identifier must not be critical; reissue the certificate without the critical flag\0\
-the CA has no key usage, which strict checks such as Python 3.13's require; reissue the CA with keyCertSign and cRLSign\0\
+the CA certificate lacks the key usage extension, which strict verification (as in Python 3.13) requires; reissue it with keyCertSign and cRLSign\0\
 a certificate with extensions is not version 3; reissue the certificate as version 3\0\
 the key uses explicit curve parameters; generate a key with a named curve\0\
-the peer's raw public key is not trusted; trust that key, or use certificates\0\
+the peer's raw public key is not trusted; add that key to the trusted keys, or use certificates\0\
 an OCSP response is invalid; get a new response from the responder\0\
 an OCSP response has an invalid signature; check the CA's responder\0\
-an OCSP response is not yet valid; set the clock\0\
+an OCSP response is not yet valid; correct the system clock\0\
 an OCSP response has expired; make the server fetch a new response\0\
 there is no OCSP response for the certificate; enable OCSP stapling on the server\0\
 the revocation list failed verification; get a current list from the CA\0\
 the authority key identifier is empty; reissue the certificate with a key identifier\0\
-the authority key identifier has only one of issuer and serial number; reissue the certificate with both\0\
+the authority key identifier contains an issuer or a serial number, but not both; reissue the certificate with both\0\
 the certificate has a duplicate extension; reissue the certificate without the duplicate\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 106] = [
-    0, 44, 131, 223, 308, 381, 458, 536, 657, 741, 836, 956, 1008, 1061, 1133, 1204, 1281, 1358, 1434, 1522, 1625,
-    1732, 1830, 1904, 1974, 2043, 2135, 2258, 2333, 2416, 2516, 2613, 2708, 2787, 2857, 2962, 3041, 3116, 3178, 3285,
-    3397, 3491, 3567, 3644, 3743, 3829, 3923, 4030, 4114, 4172, 4285, 4368, 4456, 4524, 4615, 4684, 4775, 4854, 4918,
-    4972, 5037, 5125, 5197, 5306, 5384, 5492, 5584, 5685, 5778, 5869, 5936, 5999, 6097, 6183, 6262, 6334, 6399, 6494,
-    6579, 6661, 6752, 6838, 6928, 7013, 7083, 7157, 7242, 7324, 7409, 7500, 7601, 7702, 7801, 7921, 8006, 8080, 8158,
-    8225, 8293, 8342, 8409, 8491, 8563, 8648, 8753, 8842,
+    0, 44, 131, 226, 311, 384, 461, 539, 660, 744, 843, 967, 1030, 1083, 1155, 1226, 1303, 1380, 1456, 1554, 1657,
+    1764, 1862, 1936, 2006, 2075, 2167, 2290, 2365, 2448, 2548, 2645, 2740, 2829, 2899, 3020, 3109, 3184, 3266, 3373,
+    3485, 3579, 3655, 3732, 3859, 3945, 4055, 4162, 4269, 4327, 4440, 4532, 4620, 4688, 4779, 4848, 4939, 5018, 5082,
+    5136, 5211, 5308, 5386, 5526, 5604, 5730, 5830, 5937, 6030, 6121, 6199, 6282, 6380, 6466, 6545, 6617, 6687, 6802,
+    6899, 6981, 7084, 7182, 7283, 7368, 7438, 7512, 7597, 7679, 7787, 7888, 7999, 8100, 8199, 8345, 8430, 8504, 8600,
+    8667, 8735, 8795, 8862, 8944, 9016, 9101, 9217, 9306,
 ];
 static NAME_SLOTS: [Slot; 139] = [
     Slot::new(2563, 39, 77), Slot::new(3736, 21, 8), Slot::new(33, 36, 2), Slot::new(912, 25, 27),
