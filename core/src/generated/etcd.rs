@@ -18,35 +18,35 @@ use crate::table::generated::*;
 
 /// `ErrEmptyKey`: the request has no key; specify one.
 pub const ERR_EMPTY_KEY: i32 = 1;
-/// `ErrKeyNotFound`: the key does not exist, so its value or lease cannot be kept; put it with an explicit value and lease.
+/// `ErrKeyNotFound`: the key does not exist, so its value or lease cannot be kept; put the key with an explicit value and lease.
 pub const ERR_KEY_NOT_FOUND: i32 = 2;
-/// `ErrValueProvided`: the request both keeps the old value and provides a new one; do only one.
+/// `ErrValueProvided`: the request asks to keep the old value but also provides a new one; specify only one of the two.
 pub const ERR_VALUE_PROVIDED: i32 = 3;
-/// `ErrLeaseProvided`: the request both keeps the old lease and provides a new one; do only one.
+/// `ErrLeaseProvided`: the request asks to keep the old lease but also provides a new one; specify only one of the two.
 pub const ERR_LEASE_PROVIDED: i32 = 4;
 /// `ErrTooManyOps`: the transaction has too many operations; split it, or raise `--max-txn-ops` (default 128).
 pub const ERR_TOO_MANY_OPS: i32 = 5;
-/// `ErrDuplicateKey`: the transaction writes a key twice; write it only once.
+/// `ErrDuplicateKey`: the transaction writes a key twice; write each key only once per transaction.
 pub const ERR_DUPLICATE_KEY: i32 = 6;
-/// `ErrCompacted`: the revision has been compacted; read the current state, and watch from its revision.
+/// `ErrCompacted`: the revision has been compacted; read the current state, and watch from the revision returned.
 pub const ERR_COMPACTED: i32 = 7;
-/// `ErrFutureRev`: the revision does not exist yet, for example after a restore; read the current state and continue from its revision.
+/// `ErrFutureRev`: the revision does not exist yet, for example after a restore; read the current state and continue from the revision returned.
 pub const ERR_FUTURE_REV: i32 = 8;
-/// `ErrNoSpace`: the database has reached its quota, but the write may still be applied; compact, defragment, then run `etcdctl alarm disarm`.
+/// `ErrNoSpace`: the database has reached its quota, but the write may still be applied; compact and defragment the database, then run `etcdctl alarm disarm`.
 pub const ERR_NO_SPACE: i32 = 9;
-/// `ErrLeaseNotFound`: the lease expired or was revoked, and its keys were deleted; grant a new lease and put them again.
+/// `ErrLeaseNotFound`: the lease expired or was revoked, and its keys were deleted; grant a new lease and put the keys again.
 pub const ERR_LEASE_NOT_FOUND: i32 = 10;
 /// `ErrLeaseExist`: the lease ID already exists, possibly from an earlier attempt; let the server choose the ID.
 pub const ERR_LEASE_EXIST: i32 = 11;
-/// `ErrLeaseTTLTooLarge`: the lease TTL exceeds 9000000000 seconds; shorten it.
+/// `ErrLeaseTTLTooLarge`: the lease TTL exceeds 9000000000 seconds; use a shorter TTL.
 pub const ERR_LEASE_TTL_TOO_LARGE: i32 = 12;
-/// `ErrWatchCanceled`: the server canceled the watch; watch again from the revision after the last one received.
+/// `ErrWatchCanceled`: the server canceled the watch; start a new watch from the revision after the last one received.
 pub const ERR_WATCH_CANCELED: i32 = 13;
 /// `ErrMemberExist`: the member already exists, possibly from an earlier attempt; check `etcdctl member list`.
 pub const ERR_MEMBER_EXIST: i32 = 14;
 /// `ErrPeerURLExist`: a member already has this peer URL, possibly from an earlier attempt; check `etcdctl member list`.
 pub const ERR_PEER_URL_EXIST: i32 = 15;
-/// `ErrMemberNotEnoughStarted`: the change would leave too few running members; start the others first, or remove a dead one.
+/// `ErrMemberNotEnoughStarted`: the change would leave too few running members; start the other members first, or remove a failed member.
 pub const ERR_MEMBER_NOT_ENOUGH_STARTED: i32 = 16;
 /// `ErrMemberBadURLs`: a member URL is malformed; use the form `http://10.0.0.1:2380`.
 pub const ERR_MEMBER_BAD_UR_LS: i32 = 17;
@@ -66,13 +66,13 @@ pub const ERR_TOO_MANY_REQUESTS: i32 = 23;
 pub const ERR_ROOT_USER_NOT_EXIST: i32 = 24;
 /// `ErrRootRoleNotExist`: authentication requires the `root` user to have the `root` role; grant the role first.
 pub const ERR_ROOT_ROLE_NOT_EXIST: i32 = 25;
-/// `ErrUserAlreadyExist`: the user already exists, possibly from an earlier attempt; use it or choose another name.
+/// `ErrUserAlreadyExist`: the user already exists, possibly from an earlier attempt; use the existing user or choose another name.
 pub const ERR_USER_ALREADY_EXIST: i32 = 26;
 /// `ErrUserEmpty`: the user name is empty; specify a name.
 pub const ERR_USER_EMPTY: i32 = 27;
 /// `ErrUserNotFound`: the user does not exist; add it or check the name.
 pub const ERR_USER_NOT_FOUND: i32 = 28;
-/// `ErrRoleAlreadyExist`: the role already exists, possibly from an earlier attempt; use it or choose another name.
+/// `ErrRoleAlreadyExist`: the role already exists, possibly from an earlier attempt; use the existing role or choose another name.
 pub const ERR_ROLE_ALREADY_EXIST: i32 = 29;
 /// `ErrRoleNotFound`: the role does not exist; add it or check the name.
 pub const ERR_ROLE_NOT_FOUND: i32 = 30;
@@ -80,17 +80,17 @@ pub const ERR_ROLE_NOT_FOUND: i32 = 30;
 pub const ERR_ROLE_EMPTY: i32 = 31;
 /// `ErrAuthFailed`: the user name or password is wrong; check the credentials.
 pub const ERR_AUTH_FAILED: i32 = 32;
-/// `ErrPermissionDenied`: the user lacks permission for this key; grant it to one of the user's roles.
+/// `ErrPermissionDenied`: the user lacks permission for this key; grant the permission to one of the user's roles.
 pub const ERR_PERMISSION_DENIED: i32 = 33;
-/// `ErrRoleNotGranted`: the user does not have the role to revoke; check `etcdctl user get`.
+/// `ErrRoleNotGranted`: the user does not have the role being revoked; check `etcdctl user get`.
 pub const ERR_ROLE_NOT_GRANTED: i32 = 34;
-/// `ErrPermissionNotGranted`: the role does not have the permission to revoke; check `etcdctl role get`.
+/// `ErrPermissionNotGranted`: the role does not have the permission being revoked; check `etcdctl role get`.
 pub const ERR_PERMISSION_NOT_GRANTED: i32 = 35;
 /// `ErrAuthNotEnabled`: the client tried to log in, but authentication is disabled; omit the credentials, or enable authentication.
 pub const ERR_AUTH_NOT_ENABLED: i32 = 36;
 /// `ErrInvalidAuthToken`: the token expired, or the member that issued it restarted; authenticate again and retry.
 pub const ERR_INVALID_AUTH_TOKEN: i32 = 37;
-/// `ErrInvalidAuthMgmt`: the `root` user and role are required while authentication is enabled; disable it first.
+/// `ErrInvalidAuthMgmt`: the `root` user and role are required while authentication is enabled; disable authentication first.
 pub const ERR_INVALID_AUTH_MGMT: i32 = 38;
 /// `ErrAuthOldRevision`: users or roles changed after the token was issued; authenticate again and retry.
 pub const ERR_AUTH_OLD_REVISION: i32 = 39;
@@ -100,23 +100,23 @@ pub const ERR_NO_LEADER: i32 = 40;
 pub const ERR_NOT_LEADER: i32 = 41;
 /// `ErrLeaderChanged`: the leader changed during a read; retry the read.
 pub const ERR_LEADER_CHANGED: i32 = 42;
-/// `ErrNotCapable`: a member is too old for this request, or the cluster has just started; wait briefly, and upgrade all members if it persists.
+/// `ErrNotCapable`: a member is too old for this request, or the cluster has just started; wait briefly, and upgrade all members if the error persists.
 pub const ERR_NOT_CAPABLE: i32 = 43;
-/// `ErrStopped`: the member is stopping, and the others may still apply the write; verify it on another member.
+/// `ErrStopped`: the member is stopping, but the other members may still apply the write; verify the write on another member.
 pub const ERR_STOPPED: i32 = 44;
-/// `ErrTimeout`: too few members responded in time, and the write may still be applied; verify the write before retrying.
+/// `ErrTimeout`: too few members responded in time, but the write may still be applied; verify the write before retrying.
 pub const ERR_TIMEOUT: i32 = 45;
 /// `ErrTimeoutDueToLeaderFail`: the leader changed during the write, which may have been applied; verify the write before retrying.
 pub const ERR_TIMEOUT_DUE_TO_LEADER_FAIL: i32 = 46;
-/// `ErrTimeoutDueToConnectionLost`: the member lost contact with its peers, and the write may have been applied; verify it on another member.
+/// `ErrTimeoutDueToConnectionLost`: the member lost contact with its peers, but the write may have been applied; verify the write on another member.
 pub const ERR_TIMEOUT_DUE_TO_CONNECTION_LOST: i32 = 47;
 /// `ErrTimeoutWaitAppliedIndex`: the member did not catch up in time for this read; retry, or use another member.
 pub const ERR_TIMEOUT_WAIT_APPLIED_INDEX: i32 = 48;
 /// `ErrUnhealthy`: a member is unreachable, so the cluster rejects membership changes; restore the member, then retry.
 pub const ERR_UNHEALTHY: i32 = 49;
-/// `ErrCorrupt`: the members' data is inconsistent, so they reject requests; find the corrupt member and replace it.
+/// `ErrCorrupt`: the members' data is inconsistent, so the cluster rejects requests; find the corrupt member and replace it.
 pub const ERR_CORRUPT: i32 = 50;
-/// `ErrNotSupportedForLearner`: a learner does not serve this request; use a voting member.
+/// `ErrNotSupportedForLearner`: a learner cannot serve this request; send it to a voting member.
 pub const ERR_NOT_SUPPORTED_FOR_LEARNER: i32 = 51;
 /// `ErrBadLeaderTransferee`: the target of the leadership transfer is not a voter; choose a voting member.
 pub const ERR_BAD_LEADER_TRANSFEREE: i32 = 52;
@@ -130,7 +130,7 @@ pub const ERR_CLUSTER_ID_MISMATCH: i32 = 55;
 pub const ERR_CLUSTER_VERSION_UNAVAILABLE: i32 = 56;
 /// `ErrWrongDowngradeVersionFormat`: the downgrade target version is malformed; use the form `3.5`.
 pub const ERR_WRONG_DOWNGRADE_VERSION_FORMAT: i32 = 57;
-/// `ErrInvalidDowngradeTargetVersion`: a downgrade can go back only one minor version; specify the previous one.
+/// `ErrInvalidDowngradeTargetVersion`: a downgrade can go back only one minor version; specify the previous minor version.
 pub const ERR_INVALID_DOWNGRADE_TARGET_VERSION: i32 = 58;
 /// `ErrDowngradeInProcess`: a downgrade is in progress; wait for it to finish, or cancel it.
 pub const ERR_DOWNGRADE_IN_PROCESS: i32 = 59;
@@ -138,29 +138,29 @@ pub const ERR_DOWNGRADE_IN_PROCESS: i32 = 59;
 pub const ERR_NO_INFLIGHT_DOWNGRADE: i32 = 60;
 /// `ErrInvalidClientAPIVersion`: the client sent an invalid API version; fix the call's metadata.
 pub const ERR_INVALID_CLIENT_API_VERSION: i32 = 61;
-/// `ErrInvalidSortOption`: the sort order or target is unknown; use a supported one.
+/// `ErrInvalidSortOption`: the sort order or target is unknown; use a supported value.
 pub const ERR_INVALID_SORT_OPTION: i32 = 62;
 /// `ErrPermissionNotGiven`: the grant request contains no permission; specify the key and permission type.
 pub const ERR_PERMISSION_NOT_GIVEN: i32 = 63;
 /// `ErrNoAvailableEndpoints`: the client has no endpoints; configure at least one.
 pub const ERR_NO_AVAILABLE_ENDPOINTS: i32 = 64;
-/// `ErrOldCluster`: the cluster is too old for this client; upgrade it, or use an older client.
+/// `ErrOldCluster`: the cluster is too old for this client; upgrade the cluster, or use an older client.
 pub const ERR_OLD_CLUSTER: i32 = 65;
-/// `ErrKeepAliveHalted`: the client stopped renewing leases, so their keys will expire; close it, create a new client, and put the keys again.
+/// `ErrKeepAliveHalted`: the client stopped renewing leases, so their keys will expire; close the client, create a new one, and put the keys again.
 pub const ERR_KEEP_ALIVE_HALTED: i32 = 66;
 /// `ErrNoGreaterRev`: the responding members are behind a revision read earlier, and a transaction may have run; wait, and verify any write before retrying.
 pub const ERR_NO_GREATER_REV: i32 = 67;
 /// `ErrLocked`: another session holds the lock; retry later, or wait for it with `Lock`.
 pub const ERR_LOCKED: i32 = 68;
-/// `ErrSessionExpired`: the lock's lease expired, and another client may hold the lock; verify your writes, then lock again in a new session.
+/// `ErrSessionExpired`: the lock's lease expired, and another client may hold the lock; verify your writes, then acquire the lock again in a new session.
 pub const ERR_SESSION_EXPIRED: i32 = 69;
-/// `ErrLockReleased`: the lock was already released; unlock it only once.
+/// `ErrLockReleased`: the lock was already released; release each lock only once.
 pub const ERR_LOCK_RELEASED: i32 = 70;
-/// `ErrElectionNotLeader`: this client is not, or no longer, the elected leader; stop leader-only work, then campaign again.
+/// `ErrElectionNotLeader`: this client is not, or is no longer, the elected leader; stop leader-only work, then campaign again.
 pub const ERR_ELECTION_NOT_LEADER: i32 = 71;
-/// `ErrElectionNoLeader`: no leader has been elected yet; retry later, or campaign.
+/// `ErrElectionNoLeader`: no leader has been elected yet; retry later, or campaign for leadership.
 pub const ERR_ELECTION_NO_LEADER: i32 = 72;
-/// `ErrProposalDropped`: raft dropped the write, usually during a leadership transfer or an election; wait briefly and retry.
+/// `ErrProposalDropped`: Raft dropped the write, usually during a leadership transfer or an election; wait briefly and retry.
 pub const ERR_PROPOSAL_DROPPED: i32 = 73;
 /// `ErrMutuallyExclusiveCfg`: the client is configured with both a token and a user name or password; set only one of them.
 pub const ERR_MUTUALLY_EXCLUSIVE_CFG: i32 = 74;
@@ -474,21 +474,21 @@ static NAMES_AT: [u32; 75] = [
 static ALIASES: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the request has no key; specify one\0\
-the key does not exist, so its value or lease cannot be kept; put it with an explicit value and lease\0\
-the request both keeps the old value and provides a new one; do only one\0\
-the request both keeps the old lease and provides a new one; do only one\0\
+the key does not exist, so its value or lease cannot be kept; put the key with an explicit value and lease\0\
+the request asks to keep the old value but also provides a new one; specify only one of the two\0\
+the request asks to keep the old lease but also provides a new one; specify only one of the two\0\
 the transaction has too many operations; split it, or raise `--max-txn-ops` (default 128)\0\
-the transaction writes a key twice; write it only once\0\
-the revision has been compacted; read the current state, and watch from its revision\0\
-the revision does not exist yet, for example after a restore; read the current state and continue from its revision\0\
-the database has reached its quota, but the write may still be applied; compact, defragment, then run `etcdctl alarm disarm`\0\
-the lease expired or was revoked, and its keys were deleted; grant a new lease and put them again\0\
+the transaction writes a key twice; write each key only once per transaction\0\
+the revision has been compacted; read the current state, and watch from the revision returned\0\
+the revision does not exist yet, for example after a restore; read the current state and continue from the revision returned\0\
+the database has reached its quota, but the write may still be applied; compact and defragment the database, then run `etcdctl alarm disarm`\0\
+the lease expired or was revoked, and its keys were deleted; grant a new lease and put the keys again\0\
 the lease ID already exists, possibly from an earlier attempt; let the server choose the ID\0\
-the lease TTL exceeds 9000000000 seconds; shorten it\0\
-the server canceled the watch; watch again from the revision after the last one received\0\
+the lease TTL exceeds 9000000000 seconds; use a shorter TTL\0\
+the server canceled the watch; start a new watch from the revision after the last one received\0\
 the member already exists, possibly from an earlier attempt; check `etcdctl member list`\0\
 a member already has this peer URL, possibly from an earlier attempt; check `etcdctl member list`\0\
-the change would leave too few running members; start the others first, or remove a dead one\0\
+the change would leave too few running members; start the other members first, or remove a failed member\0\
 a member URL is malformed; use the form `http://10.0.0.1:2380`\0\
 the member does not exist, or an earlier attempt removed it; check `etcdctl member list`\0\
 the member is already a voter, possibly because of this request; check `etcdctl member list`\0\
@@ -498,61 +498,61 @@ the request is too large; make it smaller, or raise `--max-request-bytes` (defau
 too many writes are pending, usually because of a slow disk; slow down and retry later\0\
 authentication requires a `root` user; add that user first\0\
 authentication requires the `root` user to have the `root` role; grant the role first\0\
-the user already exists, possibly from an earlier attempt; use it or choose another name\0\
+the user already exists, possibly from an earlier attempt; use the existing user or choose another name\0\
 the user name is empty; specify a name\0\
 the user does not exist; add it or check the name\0\
-the role already exists, possibly from an earlier attempt; use it or choose another name\0\
+the role already exists, possibly from an earlier attempt; use the existing role or choose another name\0\
 the role does not exist; add it or check the name\0\
 the role name is empty; specify a name\0\
 the user name or password is wrong; check the credentials\0\
-the user lacks permission for this key; grant it to one of the user's roles\0\
-the user does not have the role to revoke; check `etcdctl user get`\0\
-the role does not have the permission to revoke; check `etcdctl role get`\0\
+the user lacks permission for this key; grant the permission to one of the user's roles\0\
+the user does not have the role being revoked; check `etcdctl user get`\0\
+the role does not have the permission being revoked; check `etcdctl role get`\0\
 the client tried to log in, but authentication is disabled; omit the credentials, or enable authentication\0\
 the token expired, or the member that issued it restarted; authenticate again and retry\0\
-the `root` user and role are required while authentication is enabled; disable it first\0\
+the `root` user and role are required while authentication is enabled; disable authentication first\0\
 users or roles changed after the token was issued; authenticate again and retry\0\
 the member has no leader; wait or use another member, and verify a promotion or lease operation before retrying\0\
 this member is not the leader; find the leader with `etcdctl endpoint status` and retry there\0\
 the leader changed during a read; retry the read\0\
-a member is too old for this request, or the cluster has just started; wait briefly, and upgrade all members if it persists\0\
-the member is stopping, and the others may still apply the write; verify it on another member\0\
-too few members responded in time, and the write may still be applied; verify the write before retrying\0\
+a member is too old for this request, or the cluster has just started; wait briefly, and upgrade all members if the error persists\0\
+the member is stopping, but the other members may still apply the write; verify the write on another member\0\
+too few members responded in time, but the write may still be applied; verify the write before retrying\0\
 the leader changed during the write, which may have been applied; verify the write before retrying\0\
-the member lost contact with its peers, and the write may have been applied; verify it on another member\0\
+the member lost contact with its peers, but the write may have been applied; verify the write on another member\0\
 the member did not catch up in time for this read; retry, or use another member\0\
 a member is unreachable, so the cluster rejects membership changes; restore the member, then retry\0\
-the members' data is inconsistent, so they reject requests; find the corrupt member and replace it\0\
-a learner does not serve this request; use a voting member\0\
+the members' data is inconsistent, so the cluster rejects requests; find the corrupt member and replace it\0\
+a learner cannot serve this request; send it to a voting member\0\
 the target of the leadership transfer is not a voter; choose a voting member\0\
 the caller canceled the request, but a write may still be applied; verify any write before retrying\0\
 the caller's deadline passed, but a write may still be applied; verify any write before retrying\0\
 the request is for a different cluster, possibly an earlier one at this address; check the address and the data directory\0\
 the cluster has not agreed on its version yet; retry shortly\0\
 the downgrade target version is malformed; use the form `3.5`\0\
-a downgrade can go back only one minor version; specify the previous one\0\
+a downgrade can go back only one minor version; specify the previous minor version\0\
 a downgrade is in progress; wait for it to finish, or cancel it\0\
 there is no downgrade to cancel; no action is needed\0\
 the client sent an invalid API version; fix the call's metadata\0\
-the sort order or target is unknown; use a supported one\0\
+the sort order or target is unknown; use a supported value\0\
 the grant request contains no permission; specify the key and permission type\0\
 the client has no endpoints; configure at least one\0\
-the cluster is too old for this client; upgrade it, or use an older client\0\
-the client stopped renewing leases, so their keys will expire; close it, create a new client, and put the keys again\0\
+the cluster is too old for this client; upgrade the cluster, or use an older client\0\
+the client stopped renewing leases, so their keys will expire; close the client, create a new one, and put the keys again\0\
 the responding members are behind a revision read earlier, and a transaction may have run; wait, and verify any write before retrying\0\
 another session holds the lock; retry later, or wait for it with `Lock`\0\
-the lock's lease expired, and another client may hold the lock; verify your writes, then lock again in a new session\0\
-the lock was already released; unlock it only once\0\
-this client is not, or no longer, the elected leader; stop leader-only work, then campaign again\0\
-no leader has been elected yet; retry later, or campaign\0\
-raft dropped the write, usually during a leadership transfer or an election; wait briefly and retry\0\
+the lock's lease expired, and another client may hold the lock; verify your writes, then acquire the lock again in a new session\0\
+the lock was already released; release each lock only once\0\
+this client is not, or is no longer, the elected leader; stop leader-only work, then campaign again\0\
+no leader has been elected yet; retry later, or campaign for leadership\0\
+Raft dropped the write, usually during a leadership transfer or an election; wait briefly and retry\0\
 the client is configured with both a token and a user name or password; set only one of them\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 75] = [
-    0, 36, 138, 211, 284, 374, 429, 514, 630, 755, 853, 945, 998, 1087, 1176, 1274, 1367, 1430, 1519, 1612, 1709,
-    1786, 1878, 1965, 2024, 2110, 2199, 2238, 2288, 2377, 2427, 2466, 2524, 2600, 2668, 2742, 2849, 2937, 3025, 3105,
-    3217, 3311, 3360, 3484, 3578, 3682, 3781, 3886, 3966, 4065, 4164, 4223, 4300, 4400, 4497, 4619, 4680, 4742, 4815,
-    4879, 4932, 4996, 5053, 5131, 5183, 5258, 5375, 5509, 5581, 5698, 5749, 5846, 5903, 6003, 6096,
+    0, 36, 143, 239, 335, 425, 502, 596, 721, 862, 964, 1056, 1116, 1211, 1300, 1398, 1503, 1566, 1655, 1748, 1845,
+    1922, 2014, 2101, 2160, 2246, 2350, 2389, 2439, 2543, 2593, 2632, 2690, 2778, 2850, 2928, 3035, 3123, 3223, 3303,
+    3415, 3509, 3558, 3689, 3797, 3901, 4000, 4112, 4192, 4291, 4398, 4462, 4539, 4639, 4736, 4858, 4919, 4981, 5064,
+    5128, 5181, 5245, 5304, 5382, 5434, 5518, 5640, 5774, 5846, 5975, 6034, 6134, 6206, 6306, 6399,
 ];
 static NAME_SLOTS: [Slot; 78] = [
     Slot::new(499, 15, 29), Slot::new(814, 26, 47), Slot::new(117, 10, 8), Slot::new(270, 17, 17),

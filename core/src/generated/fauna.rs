@@ -19,7 +19,7 @@ use crate::table::generated::*;
 pub const ABORT: i32 = 1;
 /// `bad_gateway`: the edge router could not reach the back end; wait, and verify any write before retrying.
 pub const BAD_GATEWAY: i32 = 2;
-/// `conflict`: a concurrent change came first; read the current state and retry. No current release sends it.
+/// `conflict`: the request conflicted with a concurrent change; read the current state and retry. No current release sends it.
 pub const CONFLICT: i32 = 3;
 /// `constraint_failure`: the write violates a check, unique or delete constraint; read `constraint\_failures` and fix the data.
 pub const CONSTRAINT_FAILURE: i32 = 4;
@@ -27,11 +27,11 @@ pub const CONSTRAINT_FAILURE: i32 = 4;
 pub const CONSTRAINT_VIOLATION: i32 = 5;
 /// `contended_transaction`: the transaction conflicted with others, and the server's last attempt may have committed; verify the write, and retry with backoff if it was not applied.
 pub const CONTENDED_TRANSACTION: i32 = 6;
-/// `disabled_feature`: the feature is disabled for this account; avoid it or have it enabled.
+/// `disabled_feature`: the feature is disabled for this account; avoid the feature, or ask for it to be enabled.
 pub const DISABLED_FEATURE: i32 = 7;
 /// `divide_by_zero`: the query divided an integer by zero; check the divisor.
 pub const DIVIDE_BY_ZERO: i32 = 8;
-/// `document_already_exists`: a document with this ID already exists (legacy code); use it or choose another ID. No current release sends it.
+/// `document_already_exists`: a document with this ID already exists (legacy code); use the existing document or choose another ID. No current release sends it.
 pub const DOCUMENT_ALREADY_EXISTS: i32 = 9;
 /// `document_deleted`: the document was deleted; check that it exists before using it. No current release sends it.
 pub const DOCUMENT_DELETED: i32 = 10;
@@ -39,21 +39,21 @@ pub const DOCUMENT_DELETED: i32 = 10;
 pub const DOCUMENT_ID_EXISTS: i32 = 11;
 /// `document_not_found`: the document or its collection does not exist; create it or check the ID.
 pub const DOCUMENT_NOT_FOUND: i32 = 12;
-/// `eval_error`: a nested FQL v4 expression failed; fix what the error messages name.
+/// `eval_error`: a nested FQL v4 expression failed; fix the problems described in the error messages.
 pub const EVAL_ERROR: i32 = 13;
-/// `forbidden`: the secret lacks permission, or the feature is disabled for the account; check the status, then change the role or account.
+/// `forbidden`: the secret lacks permission, or the feature is disabled for the account; check the HTTP status, then change the role or the account settings.
 pub const FORBIDDEN: i32 = 14;
 /// `gateway_timeout`: the edge router got no response from the back end; wait, and verify any write before retrying.
 pub const GATEWAY_TIMEOUT: i32 = 15;
 /// `index_out_of_bounds`: an array or string index is out of bounds; check the length first.
 pub const INDEX_OUT_OF_BOUNDS: i32 = 16;
-/// `internal_error`: the service failed without details; verify any write before retrying.
+/// `internal_error`: the service failed without giving a reason; verify any write before retrying.
 pub const INTERNAL_ERROR: i32 = 17;
 /// `internal_failure`: the query runtime failed internally and committed nothing; report the error. No current release sends it.
 pub const INTERNAL_FAILURE: i32 = 18;
-/// `invalid_argument`: the value, type or number of arguments is wrong; fix the call that the summary names.
+/// `invalid_argument`: an argument has the wrong value or type, or the number of arguments is wrong; fix the call shown in the error summary.
 pub const INVALID_ARGUMENT: i32 = 19;
-/// `invalid_bounds`: an argument is out of bounds; use a value in its range.
+/// `invalid_bounds`: an argument is out of bounds; use a value within the allowed range.
 pub const INVALID_BOUNDS: i32 = 20;
 /// `invalid_computed_field_access`: a computed field was read where it is not allowed, such as in an index; use a stored field.
 pub const INVALID_COMPUTED_FIELD_ACCESS: i32 = 21;
@@ -61,29 +61,29 @@ pub const INVALID_COMPUTED_FIELD_ACCESS: i32 = 21;
 pub const INVALID_CURSOR: i32 = 22;
 /// `invalid_date`: the string is not a valid date; use the format YYYY-MM-DD.
 pub const INVALID_DATE: i32 = 23;
-/// `invalid_document_id`: the ID is invalid for a new document; choose another or let the service assign one.
+/// `invalid_document_id`: the ID is invalid for a new document; choose another ID or let the service assign one.
 pub const INVALID_DOCUMENT_ID: i32 = 24;
-/// `invalid_effect`: a read or write is not allowed in this context; move it elsewhere in the query.
+/// `invalid_effect`: a read or write is not allowed in this context; move the operation to another part of the query.
 pub const INVALID_EFFECT: i32 = 25;
-/// `invalid_function_invocation`: the function is unknown, not callable, or has the wrong number of arguments; fix the call.
+/// `invalid_function_invocation`: the function is unknown, is not callable, or was given the wrong number of arguments; check the function's name and arguments.
 pub const INVALID_FUNCTION_INVOCATION: i32 = 26;
-/// `invalid_id`: the string is not a valid ID; pass the ID as the service returned it.
+/// `invalid_id`: the string is not a valid ID; pass the ID exactly as the service returned it.
 pub const INVALID_ID: i32 = 27;
 /// `invalid_index_invocation`: the index is still being built; retry when its status is `complete`.
 pub const INVALID_INDEX_INVOCATION: i32 = 28;
-/// `invalid_null_access`: a field was read on null; test for null or use optional chaining.
+/// `invalid_null_access`: the query accessed a field of a null value; check for null or use optional chaining.
 pub const INVALID_NULL_ACCESS: i32 = 29;
-/// `invalid_query`: the query failed to parse or type-check and did not run; fix what the summary names.
+/// `invalid_query`: the query failed to parse or type-check and did not run; fix the problem described in the error summary.
 pub const INVALID_QUERY: i32 = 30;
-/// `invalid_receiver`: the method cannot be called on this value, such as streaming a reversed set; call it on a supported value.
+/// `invalid_receiver`: the method cannot be called on this value (for example, a reversed set cannot be streamed); call the method on a supported value.
 pub const INVALID_RECEIVER: i32 = 31;
 /// `invalid_regex`: the regular expression is invalid; check its syntax.
 pub const INVALID_REGEX: i32 = 32;
-/// `invalid_request`: the request has an invalid body, header or timestamp, or exceeds a size limit; fix what the error message names.
+/// `invalid_request`: the request has an invalid body, header or timestamp, or exceeds a size limit; fix the problem described in the error message.
 pub const INVALID_REQUEST: i32 = 33;
-/// `invalid_schema`: the schema change fails type checking; fix the schema.
+/// `invalid_schema`: the schema change fails type checking; fix the type errors in the schema.
 pub const INVALID_SCHEMA: i32 = 34;
-/// `invalid_secret`: the password in a login call is wrong; ask the user for it again.
+/// `invalid_secret`: the password in a login call is wrong; ask the user to re-enter the password.
 pub const INVALID_SECRET: i32 = 35;
 /// `invalid_stream_start_time`: the stream's start time is before the retained history; create a new event source and reread the set.
 pub const INVALID_STREAM_START_TIME: i32 = 36;
@@ -95,7 +95,7 @@ pub const INVALID_TIMESTAMP_FIELD_ACCESS: i32 = 38;
 pub const INVALID_TYPE: i32 = 39;
 /// `invalid_unit`: the time or date unit is unknown; use a unit such as days or seconds.
 pub const INVALID_UNIT: i32 = 40;
-/// `invalid_write`: the query writes at a past snapshot, or changes a collection and its documents at once; split the query.
+/// `invalid_write`: the query writes at a past snapshot, or changes a collection and its documents at the same time; split the query.
 pub const INVALID_WRITE: i32 = 41;
 /// `limit_exceeded`: a limit on throughput, pending requests or index builds was reached; back off and retry.
 pub const LIMIT_EXCEEDED: i32 = 42;
@@ -103,15 +103,15 @@ pub const LIMIT_EXCEEDED: i32 = 42;
 pub const METHOD_NOT_ALLOWED: i32 = 43;
 /// `not_found`: the route does not exist; check the URL.
 pub const NOT_FOUND: i32 = 44;
-/// `null_value`: a required value is null; test for null first.
+/// `null_value`: a required value is null; check for null before using the value.
 pub const NULL_VALUE: i32 = 45;
-/// `permission_denied`: the role lacks a privilege, so the query was rolled back; grant the privilege.
+/// `permission_denied`: the role lacks a privilege, so the query was rolled back; grant the missing privilege.
 pub const PERMISSION_DENIED: i32 = 46;
-/// `permission_loss`: the secret became invalid, which ended the stream; reopen it with a valid secret.
+/// `permission_loss`: the secret became invalid, which ended the stream; reopen the stream with a valid secret.
 pub const PERMISSION_LOSS: i32 = 47;
-/// `request_size_exceeded`: the HTTP body is too large and was not run; send less at once.
+/// `request_size_exceeded`: the HTTP body is too large, so the query was not run; send less data in each request.
 pub const REQUEST_SIZE_EXCEEDED: i32 = 48;
-/// `stack_overflow`: the query's call stack overflowed; reduce the recursion.
+/// `stack_overflow`: the query's call stack overflowed; reduce the recursion depth.
 pub const STACK_OVERFLOW: i32 = 49;
 /// `stream_overflow`: the subscriber is too slow and its event queue overflowed; reopen the stream from the last cursor and read faster.
 pub const STREAM_OVERFLOW: i32 = 50;
@@ -121,29 +121,29 @@ pub const STREAM_REPLAY_VOLUME_EXCEEDED: i32 = 51;
 pub const TIME_OUT: i32 = 52;
 /// `tmp_write_failed`: the ID space for new documents is exhausted; assign IDs yourself.
 pub const TMP_WRITE_FAILED: i32 = 53;
-/// `type_mismatch`: a value has the wrong type for the operation; convert the value.
+/// `type_mismatch`: a value has the wrong type for the operation; convert the value to the expected type.
 pub const TYPE_MISMATCH: i32 = 54;
-/// `unauthorized`: the secret is missing or wrong and nothing was run; pass a valid secret.
+/// `unauthorized`: the secret is missing or wrong, so nothing was run; pass a valid secret.
 pub const UNAUTHORIZED: i32 = 55;
 /// `unbound_variable`: a name in the query is not defined; define it or pass it as an argument.
 pub const UNBOUND_VARIABLE: i32 = 56;
-/// `value_too_large`: an array, string or range is over its limit; make it smaller.
+/// `value_too_large`: an array, string or range exceeds its size limit; reduce its size.
 pub const VALUE_TOO_LARGE: i32 = 57;
 /// `missing identity`: the query needs an identity, but its secret is a key; use a login token.
 pub const MISSING_IDENTITY: i32 = 58;
-/// `invalid token`: the token in the query or request is invalid; log in again for a new token.
+/// `invalid token`: the token in the query or request is invalid; log in again to get a new token.
 pub const INVALID_TOKEN: i32 = 59;
 /// `invalid scope`: the JWT's scope names an unknown database; fix the scope.
 pub const INVALID_SCOPE: i32 = 60;
-/// `invalid object in container`: the object cannot be imported into its container; fix the object.
+/// `invalid object in container`: the object cannot be imported into its container; check the object's definition.
 pub const INVALID_OBJECT_IN_CONTAINER: i32 = 61;
-/// `move database error`: the database cannot be moved there; read the description and fix the source or target.
+/// `move database error`: the database cannot be moved to that location; see the error description, and correct the source or target.
 pub const MOVE_DATABASE_ERROR: i32 = 62;
-/// `validation failed`: the data is invalid for this type of document; fix the field that `failures` names.
+/// `validation failed`: the data is invalid for this type of document; fix the field listed in `failures`.
 pub const VALIDATION_FAILED: i32 = 63;
 /// `too many requests`: an FQL v4 query hit a rate limit, possibly after it committed; back off, and verify any write before retrying.
 pub const TOO_MANY_REQUESTS: i32 = 64;
-/// `bad request`: an FQL v4 request is invalid, or exceeded a limit while running or rendering its response; fix what the description names.
+/// `bad request`: an FQL v4 request is invalid, or exceeded a limit while running or rendering its response; fix the problem given in the error description.
 pub const BAD_REQUEST: i32 = 65;
 /// `request timeout`: the request or the opening of a stream timed out; back off, and verify any write before retrying.
 pub const REQUEST_TIMEOUT: i32 = 66;
@@ -428,85 +428,85 @@ static ALIASES_AT: [u32; 27] = [
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the query called `abort()` and was rolled back; handle the abort value\0\
 the edge router could not reach the back end; wait, and verify any write before retrying\0\
-a concurrent change came first; read the current state and retry\0\
+the request conflicted with a concurrent change; read the current state and retry\0\
 the write violates a check, unique or delete constraint; read `constraint_failures` and fix the data\0\
 the write violates a constraint (legacy code); fix the data\0\
 the transaction conflicted with others, and the server's last attempt may have committed; verify the write, and retry with backoff if it was not applied\0\
-the feature is disabled for this account; avoid it or have it enabled\0\
+the feature is disabled for this account; avoid the feature, or ask for it to be enabled\0\
 the query divided an integer by zero; check the divisor\0\
-a document with this ID already exists (legacy code); use it or choose another ID\0\
+a document with this ID already exists (legacy code); use the existing document or choose another ID\0\
 the document was deleted; check that it exists before using it\0\
 the ID already exists in the collection; use that document or choose another ID\0\
 the document or its collection does not exist; create it or check the ID\0\
-a nested FQL v4 expression failed; fix what the error messages name\0\
-the secret lacks permission, or the feature is disabled for the account; check the status, then change the role or account\0\
+a nested FQL v4 expression failed; fix the problems described in the error messages\0\
+the secret lacks permission, or the feature is disabled for the account; check the HTTP status, then change the role or the account settings\0\
 the secret lacks permission; use another secret or grant the privilege to its role\0\
-the account, its shell or its index builds are disabled; have them enabled\0\
+the account, its shell or its index builds are disabled; ask for them to be enabled\0\
 the edge router got no response from the back end; wait, and verify any write before retrying\0\
 an array or string index is out of bounds; check the length first\0\
-the service failed without details; verify any write before retrying\0\
+the service failed without giving a reason; verify any write before retrying\0\
 the service hit an unexpected error; verify any write before retrying, and report the error if it persists\0\
-the cluster had a topology error; wait, and verify any write before retrying\0\
+the cluster encountered a topology error; wait, and verify any write before retrying\0\
 the query runtime failed internally and committed nothing; report the error\0\
-the value, type or number of arguments is wrong; fix the call that the summary names\0\
-an argument is out of bounds; use a value in its range\0\
+an argument has the wrong value or type, or the number of arguments is wrong; fix the call shown in the error summary\0\
+an argument is out of bounds; use a value within the allowed range\0\
 a computed field was read where it is not allowed, such as in an index; use a stored field\0\
 the pagination cursor is invalid or expired; restart from the first page\0\
 the string is not a valid date; use the format YYYY-MM-DD\0\
-the ID is invalid for a new document; choose another or let the service assign one\0\
-a read or write is not allowed in this context; move it elsewhere in the query\0\
-the function is unknown, not callable, or has the wrong number of arguments; fix the call\0\
-the string is not a valid ID; pass the ID as the service returned it\0\
+the ID is invalid for a new document; choose another ID or let the service assign one\0\
+a read or write is not allowed in this context; move the operation to another part of the query\0\
+the function is unknown, is not callable, or was given the wrong number of arguments; check the function's name and arguments\0\
+the string is not a valid ID; pass the ID exactly as the service returned it\0\
 the index is still being built; retry when its status is `complete`\0\
-a field was read on null; test for null or use optional chaining\0\
-the query failed to parse or type-check and did not run; fix what the summary names\0\
-the method cannot be called on this value, such as streaming a reversed set; call it on a supported value\0\
+the query accessed a field of a null value; check for null or use optional chaining\0\
+the query failed to parse or type-check and did not run; fix the problem described in the error summary\0\
+the method cannot be called on this value (for example, a reversed set cannot be streamed); call the method on a supported value\0\
 the regular expression is invalid; check its syntax\0\
-the request has an invalid body, header or timestamp, or exceeds a size limit; fix what the error message names\0\
-the schema change fails type checking; fix the schema\0\
-the password in a login call is wrong; ask the user for it again\0\
+the request has an invalid body, header or timestamp, or exceeds a size limit; fix the problem described in the error message\0\
+the schema change fails type checking; fix the type errors in the schema\0\
+the password in a login call is wrong; ask the user to re-enter the password\0\
 the stream's start time is before the retained history; create a new event source and reread the set\0\
 the time is malformed or out of range; pass a valid time\0\
 the `ts` field cannot be read here; read it after the document is stored\0\
 a value of this type, such as a function, cannot be stored; store plain data\0\
 the time or date unit is unknown; use a unit such as days or seconds\0\
-the query writes at a past snapshot, or changes a collection and its documents at once; split the query\0\
+the query writes at a past snapshot, or changes a collection and its documents at the same time; split the query\0\
 a limit on throughput, pending requests or index builds was reached; back off and retry\0\
 the route does not accept this HTTP method; use POST\0\
 the route does not exist; check the URL\0\
-a required value is null; test for null first\0\
-the role lacks a privilege, so the query was rolled back; grant the privilege\0\
-the secret became invalid, which ended the stream; reopen it with a valid secret\0\
-the HTTP body is too large and was not run; send less at once\0\
-the query's call stack overflowed; reduce the recursion\0\
+a required value is null; check for null before using the value\0\
+the role lacks a privilege, so the query was rolled back; grant the missing privilege\0\
+the secret became invalid, which ended the stream; reopen the stream with a valid secret\0\
+the HTTP body is too large, so the query was not run; send less data in each request\0\
+the query's call stack overflowed; reduce the recursion depth\0\
 the subscriber is too slow and its event queue overflowed; reopen the stream from the last cursor and read faster\0\
 there is too much history to replay from this cursor; create a new event source and reread the set\0\
 the query timed out; verify any write before retrying\0\
-the query exceeded its own timeout; increase it, and verify any write before retrying\0\
+the query exceeded its own timeout; increase the timeout, and verify any write before retrying\0\
 the service timed out or is shutting down; back off, and verify any write before retrying\0\
 the ID space for new documents is exhausted; assign IDs yourself\0\
-a value has the wrong type for the operation; convert the value\0\
-the secret is missing or wrong and nothing was run; pass a valid secret\0\
+a value has the wrong type for the operation; convert the value to the expected type\0\
+the secret is missing or wrong, so nothing was run; pass a valid secret\0\
 a name in the query is not defined; define it or pass it as an argument\0\
-an array, string or range is over its limit; make it smaller\0\
+an array, string or range exceeds its size limit; reduce its size\0\
 the query needs an identity, but its secret is a key; use a login token\0\
-the token in the query or request is invalid; log in again for a new token\0\
+the token in the query or request is invalid; log in again to get a new token\0\
 the JWT's scope names an unknown database; fix the scope\0\
-the object cannot be imported into its container; fix the object\0\
-the database cannot be moved there; read the description and fix the source or target\0\
-the data is invalid for this type of document; fix the field that `failures` names\0\
+the object cannot be imported into its container; check the object's definition\0\
+the database cannot be moved to that location; see the error description, and correct the source or target\0\
+the data is invalid for this type of document; fix the field listed in `failures`\0\
 an FQL v4 query hit a rate limit, possibly after it committed; back off, and verify any write before retrying\0\
-an FQL v4 request is invalid, or exceeded a limit while running or rendering its response; fix what the description names\0\
+an FQL v4 request is invalid, or exceeded a limit while running or rendering its response; fix the problem given in the error description\0\
 the request or the opening of a stream timed out; back off, and verify any write before retrying\0\
 the node is not part of a cluster; initialize a cluster or join one\0\
 the node timed out while joining the cluster; check the seed address and the cluster status before retrying\0\
 the replica topology changed during an update; check the topology before updating it again\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 76] = [
-    0, 71, 160, 225, 326, 386, 539, 609, 665, 747, 810, 890, 963, 1031, 1154, 1237, 1312, 1406, 1472, 1541, 1648,
-    1725, 1801, 1886, 1941, 2032, 2105, 2163, 2246, 2325, 2415, 2484, 2552, 2617, 2701, 2807, 2859, 2971, 3025, 3090,
-    3191, 3248, 3321, 3398, 3467, 3571, 3659, 3712, 3752, 3798, 3876, 3957, 4019, 4075, 4189, 4288, 4342, 4428, 4518,
-    4583, 4647, 4719, 4791, 4852, 4924, 4999, 5056, 5121, 5207, 5290, 5400, 5522, 5619, 5687, 5795, 5886,
+    0, 71, 160, 242, 343, 403, 556, 645, 701, 802, 865, 945, 1018, 1102, 1243, 1326, 1410, 1504, 1570, 1647, 1754,
+    1839, 1915, 2033, 2100, 2191, 2264, 2322, 2408, 2504, 2630, 2707, 2775, 2859, 2963, 3092, 3144, 3270, 3343, 3420,
+    3521, 3578, 3651, 3728, 3797, 3910, 3998, 4051, 4091, 4155, 4241, 4330, 4415, 4477, 4591, 4690, 4744, 4839, 4929,
+    4994, 5079, 5151, 5223, 5289, 5361, 5439, 5496, 5576, 5683, 5765, 5875, 6013, 6110, 6178, 6286, 6377,
 ];
 static NAME_SLOTS: [Slot; 99] = [
     Slot::new(1218, 19, 74), Slot::new(1042, 13, 64), Slot::new(1572, 18, 44), Slot::new(1525, 24, 37),

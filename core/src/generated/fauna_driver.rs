@@ -7,49 +7,49 @@
 
 use crate::table::generated::*;
 
-/// `FaunaError`: the driver or the service failed; check the subclass, and verify any write.
+/// `FaunaError`: the driver or the service failed; check the exception subclass, and verify any write before retrying.
 pub const FAUNA_ERROR: i32 = 1;
-/// `ServiceError`: the service returned an error; check its code and status, and verify any write.
+/// `ServiceError`: the service returned an error; check the error code and HTTP status, and verify any write before retrying.
 pub const SERVICE_ERROR: i32 = 2;
 /// `AbortError`: the query called `abort()` and was rolled back; handle the abort value.
 pub const ABORT_ERROR: i32 = 3;
-/// `AuthenticationError`: the secret is missing or wrong and nothing was run; pass a valid secret.
+/// `AuthenticationError`: the secret is missing or wrong, so nothing was run; pass a valid secret.
 pub const AUTHENTICATION_ERROR: i32 = 4;
-/// `AuthorizationError`: the secret lacks permission, or the feature is disabled for the account; check the status, then change the role or account.
+/// `AuthorizationError`: the secret lacks permission, or the feature is disabled for the account; check the HTTP status, then change the role or the account settings.
 pub const AUTHORIZATION_ERROR: i32 = 5;
 /// `ConstraintFailureError`: the write violates a check, unique or delete constraint; read `constraint\_failures` and fix the data.
 pub const CONSTRAINT_FAILURE_ERROR: i32 = 6;
 /// `ContendedTransactionError`: the transaction conflicted with others, and the server's last attempt may have committed; verify the write, and retry with backoff if it was not applied.
 pub const CONTENDED_TRANSACTION_ERROR: i32 = 7;
-/// `InvalidRequestError`: the request has an invalid body, header or timestamp, or exceeds a size limit; fix what the error message names.
+/// `InvalidRequestError`: the request has an invalid body, header or timestamp, or exceeds a size limit; fix the problem described in the error message.
 pub const INVALID_REQUEST_ERROR: i32 = 8;
-/// `QueryCheckError`: the query failed to parse or type-check and did not run; fix what the summary names.
+/// `QueryCheckError`: the query failed to parse or type-check and did not run; fix the problem described in the error summary.
 pub const QUERY_CHECK_ERROR: i32 = 9;
-/// `QueryRuntimeError`: the query failed with a code that has no specific class; check the code, and verify any write.
+/// `QueryRuntimeError`: the query failed with an error code that has no specific exception class; check the error code, and verify any write before retrying.
 pub const QUERY_RUNTIME_ERROR: i32 = 10;
 /// `QueryTimeoutError`: the query timed out; verify any write before retrying.
 pub const QUERY_TIMEOUT_ERROR: i32 = 11;
-/// `ServiceInternalError`: the service failed without details; verify any write before retrying.
+/// `ServiceInternalError`: the service failed without giving a reason; verify any write before retrying.
 pub const SERVICE_INTERNAL_ERROR: i32 = 12;
 /// `ThrottlingError`: a limit on throughput, pending requests or index builds was reached; back off and retry.
 pub const THROTTLING_ERROR: i32 = 13;
-/// `ClientError`: the driver failed before sending or, in Python, could not read the response; check the call.
+/// `ClientError`: the driver failed before sending the request or, in Python, could not read the response; see the error message for details.
 pub const CLIENT_ERROR: i32 = 14;
 /// `ClientClosedError`: the client is closed, so nothing was sent; create a new client.
 pub const CLIENT_CLOSED_ERROR: i32 = 15;
 /// `NetworkError`: the connection failed, possibly after the query ran; verify any write before retrying.
 pub const NETWORK_ERROR: i32 = 16;
-/// `ProtocolError`: the response is not in Fauna's format and may be from a proxy; inspect it, and verify any write.
+/// `ProtocolError`: the response is not in Fauna's format and may be from a proxy; inspect the response, and verify any write before retrying.
 pub const PROTOCOL_ERROR: i32 = 17;
 /// `ClientRequestException`: the JVM driver could not build the request; check the arguments.
 pub const CLIENT_REQUEST_EXCEPTION: i32 = 18;
-/// `ClientResponseException`: the JVM driver could not parse the response; upgrade the driver, and verify any write.
+/// `ClientResponseException`: the JVM driver could not parse the response; upgrade the driver, and verify any write before retrying.
 pub const CLIENT_RESPONSE_EXCEPTION: i32 = 19;
-/// `CodecException`: a value could not be converted, and the query ran if it came from a response; fix the value's type.
+/// `CodecException`: a value could not be converted (if the value came from a response, the query has already run); check the value's type.
 pub const CODEC_EXCEPTION: i32 = 20;
-/// `EventException`: a stream or feed ended with an error event; check its code and reopen it.
+/// `EventException`: a stream or feed ended with an error event; check the event's error code, then reopen the stream or feed.
 pub const EVENT_EXCEPTION: i32 = 21;
-/// `NullDocumentException`: the document does not exist; test for null first.
+/// `NullDocumentException`: the document does not exist; check for null before using the document.
 pub const NULL_DOCUMENT_EXCEPTION: i32 = 22;
 /// `RetryableFaunaException`: the driver marks the failure as retryable; back off, and verify any write before retrying.
 pub const RETRYABLE_FAUNA_EXCEPTION: i32 = 23;
@@ -213,35 +213,35 @@ static ALIASES_AT: [u32; 33] = [
     449, 466, 477, 495, 518, 527, 546, 566, 584,
 ];
 pub(crate) static MESSAGES: Strings = Strings::new("\
-the driver or the service failed; check the subclass, and verify any write\0\
-the service returned an error; check its code and status, and verify any write\0\
+the driver or the service failed; check the exception subclass, and verify any write before retrying\0\
+the service returned an error; check the error code and HTTP status, and verify any write before retrying\0\
 the query called `abort()` and was rolled back; handle the abort value\0\
-the secret is missing or wrong and nothing was run; pass a valid secret\0\
-the secret lacks permission, or the feature is disabled for the account; check the status, then change the role or account\0\
+the secret is missing or wrong, so nothing was run; pass a valid secret\0\
+the secret lacks permission, or the feature is disabled for the account; check the HTTP status, then change the role or the account settings\0\
 the write violates a check, unique or delete constraint; read `constraint_failures` and fix the data\0\
 the transaction conflicted with others, and the server's last attempt may have committed; verify the write, and retry with backoff if it was not applied\0\
-the request has an invalid body, header or timestamp, or exceeds a size limit; fix what the error message names\0\
-the query failed to parse or type-check and did not run; fix what the summary names\0\
-the query failed with a code that has no specific class; check the code, and verify any write\0\
+the request has an invalid body, header or timestamp, or exceeds a size limit; fix the problem described in the error message\0\
+the query failed to parse or type-check and did not run; fix the problem described in the error summary\0\
+the query failed with an error code that has no specific exception class; check the error code, and verify any write before retrying\0\
 the query timed out; verify any write before retrying\0\
-the service failed without details; verify any write before retrying\0\
+the service failed without giving a reason; verify any write before retrying\0\
 a limit on throughput, pending requests or index builds was reached; back off and retry\0\
-the driver failed before sending or, in Python, could not read the response; check the call\0\
+the driver failed before sending the request or, in Python, could not read the response; see the error message for details\0\
 the client is closed, so nothing was sent; create a new client\0\
 the connection failed, possibly after the query ran; verify any write before retrying\0\
-the response is not in Fauna's format and may be from a proxy; inspect it, and verify any write\0\
+the response is not in Fauna's format and may be from a proxy; inspect the response, and verify any write before retrying\0\
 the JVM driver could not build the request; check the arguments\0\
-the JVM driver could not parse the response; upgrade the driver, and verify any write\0\
-a value could not be converted, and the query ran if it came from a response; fix the value's type\0\
-a stream or feed ended with an error event; check its code and reopen it\0\
-the document does not exist; test for null first\0\
+the JVM driver could not parse the response; upgrade the driver, and verify any write before retrying\0\
+a value could not be converted (if the value came from a response, the query has already run); check the value's type\0\
+a stream or feed ended with an error event; check the event's error code, then reopen the stream or feed\0\
+the document does not exist; check for null before using the document\0\
 the driver marks the failure as retryable; back off, and verify any write before retrying\0\
 the service returned status 503; back off, and verify any write before retrying\0\
 the query timed out (.NET base class); increase the timeout, and verify any write before retrying\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 26] = [
-    0, 75, 154, 225, 297, 420, 521, 674, 786, 870, 964, 1018, 1087, 1175, 1267, 1330, 1416, 1512, 1576, 1662, 1761,
-    1834, 1883, 1973, 2053, 2151,
+    0, 101, 207, 278, 350, 491, 592, 745, 871, 975, 1108, 1162, 1239, 1327, 1450, 1513, 1599, 1721, 1785, 1887, 2005,
+    2110, 2180, 2270, 2350, 2448,
 ];
 static NAME_SLOTS: [Slot; 60] = [
     Slot::new(813, 15, 10), Slot::new(490, 14, 2), Slot::new(97, 25, 6), Slot::new(753, 21, 9), Slot::new(556, 22, 4),

@@ -22,45 +22,45 @@ pub const ACKS_ALL: u16 = 1;
 pub const SINGLE_ATTEMPT_ACKS_LEADER: u16 = 2;
 /// Context: the client made at most one attempt. docs/EVIDENCE.md lists the settings that ensure this.
 pub const SINGLE_ATTEMPT: u16 = 3;
-/// `CLIENT_ERROR`: the client failed on an argument, a row conversion or local I/O; read the error text, and verify any write.
+/// `CLIENT_ERROR`: the client failed because of an argument, a row conversion or local I/O; see the error message for details, and verify any write before retrying.
 pub const CLIENT_ERROR: i32 = -2;
-/// `UNKNOWN_SERVER_ERROR`: the server failed without a specific code; read the error text, and verify any write before retrying.
+/// `UNKNOWN_SERVER_ERROR`: the server failed without a specific error code; see the error message for details, and verify any write before retrying.
 pub const UNKNOWN_SERVER_ERROR: i32 = -1;
 /// `NONE`: the request succeeded; no action is needed.
 pub const NONE: i32 = 0;
-/// `NETWORK_EXCEPTION`: the connection was lost before the response; refresh metadata, and verify any write before retrying.
+/// `NETWORK_EXCEPTION`: the connection was lost before the response arrived; refresh metadata, and verify any write before retrying.
 pub const NETWORK_EXCEPTION: i32 = 1;
-/// `UNSUPPORTED_VERSION`: the peer does not support this API or version; upgrade the older side.
+/// `UNSUPPORTED_VERSION`: the peer does not support this API or version; upgrade the client or the server, whichever is older.
 pub const UNSUPPORTED_VERSION: i32 = 2;
-/// `CORRUPT_MESSAGE`: a batch or response is corrupt, and a write may have been stored; verify any write before retrying, and check the network if it persists.
+/// `CORRUPT_MESSAGE`: a batch or response is corrupt, and a write may have been stored; verify any write before retrying, and check the network if the error persists.
 pub const CORRUPT_MESSAGE: i32 = 3;
 /// `DATABASE_NOT_EXIST`: the database does not exist; create it or check the name.
 pub const DATABASE_NOT_EXIST: i32 = 4;
 /// `DATABASE_NOT_EMPTY`: the database still contains tables; drop them first.
 pub const DATABASE_NOT_EMPTY: i32 = 5;
-/// `DATABASE_ALREADY_EXIST`: the database already exists, possibly created by this request; use it or choose another name.
+/// `DATABASE_ALREADY_EXIST`: the database already exists, possibly created by this request; use the existing database or choose another name.
 pub const DATABASE_ALREADY_EXIST: i32 = 6;
 /// `TABLE_NOT_EXIST`: the table does not exist; create it or check the name.
 pub const TABLE_NOT_EXIST: i32 = 7;
-/// `TABLE_ALREADY_EXIST`: the table already exists; use it or choose another name.
+/// `TABLE_ALREADY_EXIST`: the table already exists; use the existing table or choose another name.
 pub const TABLE_ALREADY_EXIST: i32 = 8;
-/// `SCHEMA_NOT_EXIST`: the server does not know the schema yet, and an earlier attempt may have been stored; refresh metadata, and verify any write before retrying.
+/// `SCHEMA_NOT_EXIST`: the server does not have the schema yet, and an earlier attempt may have been stored; refresh metadata, and verify any write before retrying.
 pub const SCHEMA_NOT_EXIST: i32 = 9;
 /// `LOG_STORAGE_EXCEPTION`: the server's log store failed; refresh metadata, and verify any write before retrying.
 pub const LOG_STORAGE_EXCEPTION: i32 = 10;
 /// `KV_STORAGE_EXCEPTION`: the server's key-value store failed or is overloaded; back off, and verify any write before retrying.
 pub const KV_STORAGE_EXCEPTION: i32 = 11;
-/// `NOT_LEADER_OR_FOLLOWER`: the server is not, or no longer, the bucket's leader; refresh metadata, and verify any write with `acks=all`.
+/// `NOT_LEADER_OR_FOLLOWER`: the server is not, or is no longer, the bucket's leader; refresh metadata, and verify any write sent with `acks=all`.
 pub const NOT_LEADER_OR_FOLLOWER: i32 = 12;
-/// `RECORD_TOO_LARGE_EXCEPTION`: one record exceeds the size limit; split or shrink it.
+/// `RECORD_TOO_LARGE_EXCEPTION`: a record exceeds the size limit; split the record or reduce its size.
 pub const RECORD_TOO_LARGE_EXCEPTION: i32 = 13;
-/// `CORRUPT_RECORD_EXCEPTION`: a batch arrived corrupt, and an earlier attempt may have been stored; verify the write before retrying, and check the network if it persists.
+/// `CORRUPT_RECORD_EXCEPTION`: a batch was corrupt on arrival, and an earlier attempt may have been stored; verify the write before retrying, and check the network if the error persists.
 pub const CORRUPT_RECORD_EXCEPTION: i32 = 14;
-/// `INVALID_TABLE_EXCEPTION`: the table's name, descriptor or type is invalid for this call; fix the request.
+/// `INVALID_TABLE_EXCEPTION`: the table's name, descriptor or type is invalid for this call; check the table name and definition.
 pub const INVALID_TABLE_EXCEPTION: i32 = 15;
 /// `INVALID_DATABASE_EXCEPTION`: the database name is invalid; choose another name.
 pub const INVALID_DATABASE_EXCEPTION: i32 = 16;
-/// `INVALID_REPLICATION_FACTOR`: the replication factor is zero or above the number of live tablet servers; lower it or add servers.
+/// `INVALID_REPLICATION_FACTOR`: the replication factor is zero or exceeds the number of live tablet servers; lower the replication factor or add servers.
 pub const INVALID_REPLICATION_FACTOR: i32 = 17;
 /// `INVALID_REQUIRED_ACKS`: the `acks` value is invalid; set a supported value.
 pub const INVALID_REQUIRED_ACKS: i32 = 18;
@@ -68,29 +68,29 @@ pub const INVALID_REQUIRED_ACKS: i32 = 18;
 pub const LOG_OFFSET_OUT_OF_RANGE_EXCEPTION: i32 = 19;
 /// `NON_PRIMARY_KEY_TABLE_EXCEPTION`: a key-value call was made on a log table; use a table with a primary key.
 pub const NON_PRIMARY_KEY_TABLE_EXCEPTION: i32 = 20;
-/// `UNKNOWN_TABLE_OR_BUCKET_EXCEPTION`: the server does not know the table ID or bucket; refresh metadata, stop if the table was dropped, and verify any write with `acks=all`.
+/// `UNKNOWN_TABLE_OR_BUCKET_EXCEPTION`: the server does not recognize the table ID or bucket; refresh metadata, stop if the table was dropped, and verify any write sent with `acks=all`.
 pub const UNKNOWN_TABLE_OR_BUCKET_EXCEPTION: i32 = 21;
-/// `INVALID_UPDATE_VERSION_EXCEPTION`: a change of the in-sync set has an outdated bucket epoch, perhaps because an earlier attempt succeeded; read the current state before proposing it again.
+/// `INVALID_UPDATE_VERSION_EXCEPTION`: a change to the in-sync replica set has an outdated bucket epoch, perhaps because an earlier attempt succeeded; read the current state before proposing the change again.
 pub const INVALID_UPDATE_VERSION_EXCEPTION: i32 = 22;
-/// `INVALID_COORDINATOR_EXCEPTION`: the coordinator in the request has lost its role; stop acting as coordinator.
+/// `INVALID_COORDINATOR_EXCEPTION`: the coordinator named in the request is no longer active; stop acting as coordinator.
 pub const INVALID_COORDINATOR_EXCEPTION: i32 = 23;
 /// `FENCED_LEADER_EPOCH_EXCEPTION`: the request has an outdated leader epoch; refresh metadata.
 pub const FENCED_LEADER_EPOCH_EXCEPTION: i32 = 24;
-/// `REQUEST_TIME_OUT`: the request timed out, possibly after the leader appended it; back off, and verify any write before retrying.
+/// `REQUEST_TIME_OUT`: the request timed out, possibly after the leader appended the records; back off, and verify any write before retrying.
 pub const REQUEST_TIME_OUT: i32 = 25;
-/// `STORAGE_EXCEPTION`: the replica or its disk is offline; refresh metadata, and verify any write with `acks=all`.
+/// `STORAGE_EXCEPTION`: the replica or its disk is offline; refresh metadata, and verify any write sent with `acks=all`.
 pub const STORAGE_EXCEPTION: i32 = 26;
 /// `OPERATION_NOT_ATTEMPTED_EXCEPTION`: this item of the batch was not attempted; fix the item that failed, then retry.
 pub const OPERATION_NOT_ATTEMPTED_EXCEPTION: i32 = 27;
-/// `NOT_ENOUGH_REPLICAS_AFTER_APPEND_EXCEPTION`: the leader appended the write, but too few replicas have it; treat it as written, and resend only with idempotence.
+/// `NOT_ENOUGH_REPLICAS_AFTER_APPEND_EXCEPTION`: the leader appended the write, but too few replicas have it; treat the write as applied, and resend it only if idempotence is enabled.
 pub const NOT_ENOUGH_REPLICAS_AFTER_APPEND_EXCEPTION: i32 = 28;
 /// `NOT_ENOUGH_REPLICAS_EXCEPTION`: too few replicas are in sync, and an earlier attempt may have been stored; wait for the replicas, then verify the write before retrying.
 pub const NOT_ENOUGH_REPLICAS_EXCEPTION: i32 = 29;
-/// `SECURITY_TOKEN_EXCEPTION`: the server could not obtain a file-system token for the client; check its credentials for the remote storage.
+/// `SECURITY_TOKEN_EXCEPTION`: the server could not obtain a file-system token for the client; check the server's credentials for remote storage.
 pub const SECURITY_TOKEN_EXCEPTION: i32 = 30;
 /// `OUT_OF_ORDER_SEQUENCE_EXCEPTION`: the batch is out of sequence, possibly because an earlier attempt was stored; get a new writer ID, and verify the write before retrying.
 pub const OUT_OF_ORDER_SEQUENCE_EXCEPTION: i32 = 31;
-/// `DUPLICATE_SEQUENCE_EXCEPTION`: a batch with this sequence number is already stored; treat it as written.
+/// `DUPLICATE_SEQUENCE_EXCEPTION`: a batch with this sequence number is already stored; treat the batch as written.
 pub const DUPLICATE_SEQUENCE_EXCEPTION: i32 = 32;
 /// `UNKNOWN_WRITER_ID_EXCEPTION`: the writer ID was reset after an attempt with an unknown outcome; verify the write before retrying.
 pub const UNKNOWN_WRITER_ID_EXCEPTION: i32 = 33;
@@ -104,25 +104,25 @@ pub const PARTITION_NOT_EXISTS: i32 = 36;
 pub const TABLE_NOT_PARTITIONED_EXCEPTION: i32 = 37;
 /// `INVALID_TIMESTAMP_EXCEPTION`: the timestamp is later than the newest known one; use an earlier timestamp.
 pub const INVALID_TIMESTAMP_EXCEPTION: i32 = 38;
-/// `INVALID_CONFIG_EXCEPTION`: a table or client option has an invalid value; fix the option.
+/// `INVALID_CONFIG_EXCEPTION`: a table or client option has an invalid value; check which values the option accepts.
 pub const INVALID_CONFIG_EXCEPTION: i32 = 39;
-/// `LAKE_STORAGE_NOT_CONFIGURED_EXCEPTION`: the cluster has no lake storage; configure one before using lake tables.
+/// `LAKE_STORAGE_NOT_CONFIGURED_EXCEPTION`: the cluster has no lake storage; configure it before using lake tables.
 pub const LAKE_STORAGE_NOT_CONFIGURED_EXCEPTION: i32 = 40;
-/// `KV_SNAPSHOT_NOT_EXIST`: the key-value snapshot does not exist or cannot be read; request a current one.
+/// `KV_SNAPSHOT_NOT_EXIST`: the key-value snapshot does not exist or cannot be read; request a current snapshot.
 pub const KV_SNAPSHOT_NOT_EXIST: i32 = 41;
 /// `PARTITION_ALREADY_EXISTS`: the partition already exists, possibly created by this request; use the existing partition.
 pub const PARTITION_ALREADY_EXISTS: i32 = 42;
-/// `PARTITION_SPEC_INVALID_EXCEPTION`: the partition spec does not match the partition keys; fix the spec.
+/// `PARTITION_SPEC_INVALID_EXCEPTION`: the partition spec does not match the partition keys; compare the spec with the table's partition keys.
 pub const PARTITION_SPEC_INVALID_EXCEPTION: i32 = 43;
-/// `LEADER_NOT_AVAILABLE_EXCEPTION`: the client knows no leader for the bucket; refresh metadata, and verify any write that it attempted earlier.
+/// `LEADER_NOT_AVAILABLE_EXCEPTION`: the bucket has no known leader; refresh metadata, and verify any write that the client attempted earlier.
 pub const LEADER_NOT_AVAILABLE_EXCEPTION: i32 = 44;
 /// `PARTITION_MAX_NUM_EXCEPTION`: the table would exceed its partition limit; raise the limit, or drop partitions whose data is not needed.
 pub const PARTITION_MAX_NUM_EXCEPTION: i32 = 45;
-/// `AUTHENTICATE_EXCEPTION`: authentication failed, or a request arrived before it completed; check the credentials and the protocol.
+/// `AUTHENTICATE_EXCEPTION`: authentication failed, or a request arrived before authentication completed; check the credentials and the protocol.
 pub const AUTHENTICATE_EXCEPTION: i32 = 46;
 /// `SECURITY_DISABLED_EXCEPTION`: the cluster has no authorizer, so ACLs cannot be managed; enable an authorizer.
 pub const SECURITY_DISABLED_EXCEPTION: i32 = 47;
-/// `AUTHORIZATION_EXCEPTION`: the principal lacks permission for this resource; grant it.
+/// `AUTHORIZATION_EXCEPTION`: the principal lacks permission for this resource; grant the required permission.
 pub const AUTHORIZATION_EXCEPTION: i32 = 48;
 /// `BUCKET_MAX_NUM_EXCEPTION`: the table would exceed the bucket limit; use fewer buckets or raise the limit.
 pub const BUCKET_MAX_NUM_EXCEPTION: i32 = 49;
@@ -130,17 +130,17 @@ pub const BUCKET_MAX_NUM_EXCEPTION: i32 = 49;
 pub const FENCED_TIERING_EPOCH_EXCEPTION: i32 = 50;
 /// `RETRIABLE_AUTHENTICATE_EXCEPTION`: authentication failed temporarily; retry with backoff.
 pub const RETRIABLE_AUTHENTICATE_EXCEPTION: i32 = 51;
-/// `INVALID_SERVER_RACK_INFO_EXCEPTION`: a tablet server's rack setting is invalid; fix its configuration.
+/// `INVALID_SERVER_RACK_INFO_EXCEPTION`: a tablet server's rack setting is invalid; correct the setting in that server's configuration.
 pub const INVALID_SERVER_RACK_INFO_EXCEPTION: i32 = 52;
-/// `LAKE_SNAPSHOT_NOT_EXIST`: the table has no such lake snapshot; request a current one.
+/// `LAKE_SNAPSHOT_NOT_EXIST`: the table has no such lake snapshot; request a current snapshot.
 pub const LAKE_SNAPSHOT_NOT_EXIST: i32 = 53;
-/// `LAKE_TABLE_ALREADY_EXIST`: the lake table already exists, possibly left empty by a failed create; choose another name, or check its contents before dropping it.
+/// `LAKE_TABLE_ALREADY_EXIST`: the lake table already exists, possibly left empty by a failed attempt to create it; choose another name, or check its contents before dropping it.
 pub const LAKE_TABLE_ALREADY_EXIST: i32 = 54;
-/// `INELIGIBLE_REPLICA_EXCEPTION`: the proposed in-sync set contains an ineligible replica; propose it without that replica.
+/// `INELIGIBLE_REPLICA_EXCEPTION`: the proposed in-sync replica set contains an ineligible replica; remove that replica from the proposal.
 pub const INELIGIBLE_REPLICA_EXCEPTION: i32 = 55;
 /// `INVALID_ALTER_TABLE_EXCEPTION`: the table change is unsupported or contradictory; fix the ALTER request.
 pub const INVALID_ALTER_TABLE_EXCEPTION: i32 = 56;
-/// `DELETION_DISABLED_EXCEPTION`: deletes are disabled for the table; change `table.delete.behavior`, or do not delete.
+/// `DELETION_DISABLED_EXCEPTION`: deletes are disabled for the table; change `table.delete.behavior`, or avoid deleting rows.
 pub const DELETION_DISABLED_EXCEPTION: i32 = 57;
 /// `SERVER_NOT_EXIST_EXCEPTION`: no server with this ID is registered; check the ID.
 pub const SERVER_NOT_EXIST_EXCEPTION: i32 = 58;
@@ -148,13 +148,13 @@ pub const SERVER_NOT_EXIST_EXCEPTION: i32 = 58;
 pub const SEVER_TAG_ALREADY_EXIST_EXCEPTION: i32 = 59;
 /// `SEVER_TAG_NOT_EXIST_EXCEPTION`: the server does not have this tag; check the tag and the server.
 pub const SEVER_TAG_NOT_EXIST_EXCEPTION: i32 = 60;
-/// `REBALANCE_FAILURE_EXCEPTION`: a rebalance is running, or a plan failed to build or start and may be registered; list the rebalances, then wait or change the goals.
+/// `REBALANCE_FAILURE_EXCEPTION`: a rebalance is running, or a plan failed to build or start, but may still be registered; list the rebalances, then wait or change the rebalance goals.
 pub const REBALANCE_FAILURE_EXCEPTION: i32 = 61;
 /// `NO_REBALANCE_IN_PROGRESS_EXCEPTION`: no rebalance with this ID is running; look up the current ID.
 pub const NO_REBALANCE_IN_PROGRESS_EXCEPTION: i32 = 62;
 /// `INVALID_PRODUCER_ID_EXCEPTION`: the producer ID is empty or has invalid characters; choose another ID.
 pub const INVALID_PRODUCER_ID_EXCEPTION: i32 = 63;
-/// `CONFIG_EXCEPTION`: a cluster configuration change was rejected; fix the setting that the error text names.
+/// `CONFIG_EXCEPTION`: a cluster configuration change was rejected; fix the setting named in the error message.
 pub const CONFIG_EXCEPTION: i32 = 64;
 /// `NOT_COORDINATOR_LEADER_EXCEPTION`: the coordinator is a standby; retry on the active coordinator.
 pub const NOT_COORDINATOR_LEADER_EXCEPTION: i32 = 65;
@@ -162,15 +162,15 @@ pub const NOT_COORDINATOR_LEADER_EXCEPTION: i32 = 65;
 pub const SCANNER_EXPIRED: i32 = 66;
 /// `UNKNOWN_SCANNER_ID`: the scan session is unknown after a restart or leader change; restart the scan from the beginning.
 pub const UNKNOWN_SCANNER_ID: i32 = 67;
-/// `INVALID_SCAN_REQUEST`: the scan request has contradictory fields; fix the request.
+/// `INVALID_SCAN_REQUEST`: the scan request has contradictory fields; remove the conflicting fields.
 pub const INVALID_SCAN_REQUEST: i32 = 68;
-/// `TOO_MANY_SCANNERS`: too many scans are open on the bucket or server; close some or retry later.
+/// `TOO_MANY_SCANNERS`: too many scans are open on the bucket or server; close some of them or retry later.
 pub const TOO_MANY_SCANNERS: i32 = 69;
-/// `DISK_WRITE_LOCKED`: the tablet server's disk is over its limit, and an earlier attempt may have been stored; free space, and verify the write before retrying.
+/// `DISK_WRITE_LOCKED`: the tablet server's disk usage is over the limit, and an earlier attempt may have been stored; free up disk space, and verify the write before retrying.
 pub const DISK_WRITE_LOCKED: i32 = 70;
-/// `INSUFFICIENT_KV_LEADER_REPLICA_CAPACITY`: the cluster cannot hold more key-value leaders; add tablet servers, or drop tables that are not needed.
+/// `INSUFFICIENT_KV_LEADER_REPLICA_CAPACITY`: the cluster cannot host any more key-value leaders; add tablet servers, or drop tables that are not needed.
 pub const INSUFFICIENT_KV_LEADER_REPLICA_CAPACITY: i32 = 71;
-/// `STORAGE_BACKPRESSURE_EXCEPTION`: the store is close to stalling, and an earlier attempt may have been stored; wait up to 3 s, and verify the write before retrying.
+/// `STORAGE_BACKPRESSURE_EXCEPTION`: the key-value store is close to a write stall, and an earlier attempt may have been stored; wait up to 3 s, and verify the write before retrying.
 pub const STORAGE_BACKPRESSURE_EXCEPTION: i32 = 72;
 /// `HISTORICAL_PARTITION_THROTTLED`: too many lookups in historical partitions are in flight; retry after at least 100 ms.
 pub const HISTORICAL_PARTITION_THROTTLED: i32 = 73;
@@ -598,121 +598,121 @@ static ALIASES_AT: [u32; 3] = [
     0, 35, 66,
 ];
 pub(crate) static MESSAGES: Strings = Strings::new("\
-the client failed on an argument, a row conversion or local I/O; read the error text, and verify any write\0\
+the client failed because of an argument, a row conversion or local I/O; see the error message for details, and verify any write before retrying\0\
 the writer is closed and did not accept the record; create a new writer\0\
-the write buffer stayed full, so the record was not accepted; slow down or enlarge the buffer\0\
-an argument was rejected before anything was sent; check the arguments\0\
-a row does not match the schema; fix the row\0\
-the application woke a blocking poll; poll again if needed\0\
-the client does not support this operation on this table; use another operation\0\
-the client and server have no API version in common, so the request was not sent; upgrade the older one\0\
+the write buffer stayed full, so the record was not accepted; reduce the write rate or increase the buffer size\0\
+an argument was rejected before anything was sent; check the values passed to the client\0\
+a row does not match the schema; compare the row with the table's columns and types\0\
+the application interrupted a blocking poll with a wakeup; poll again if needed\0\
+the client does not support this operation on this table; use an operation that this type of table supports\0\
+the client and server have no API version in common, so the request was not sent; upgrade the client or the server, whichever is older\0\
 the address belongs to the wrong type of server; refresh metadata or fix the address\0\
 the RPC failed, possibly after the server received it; refresh metadata, and verify any write before retrying\0\
-the offset is outside the retained log; subscribe at another offset\0\
-a row has a field that is not in the schema; fix the row\0\
-a row has the wrong number of fields; fix the row\0\
-a value does not match the type of its column; fix the row\0\
-a row lacks a column that cannot be null; fix the row\0\
-the server failed without a specific code; read the error text, and verify any write before retrying\0\
+the offset is outside the retained log; subscribe from an offset that is still in the log\0\
+a row has a field that is not in the schema; remove the field or correct its name\0\
+a row has the wrong number of fields; supply one field for each column\0\
+a value does not match the type of its column; convert the value to the column's type\0\
+a row has no value for a non-nullable column; supply a value for that column\0\
+the server failed without a specific error code; see the error message for details, and verify any write before retrying\0\
 the request succeeded; no action is needed\0\
-the connection was lost before the response; refresh metadata, and verify any write before retrying\0\
-the peer does not support this API or version; upgrade the older side\0\
-the peer does not support this API or version and did not run the request; upgrade the older side\0\
-a batch or response is corrupt, and a write may have been stored; verify any write before retrying, and check the network if it persists\0\
+the connection was lost before the response arrived; refresh metadata, and verify any write before retrying\0\
+the peer does not support this API or version; upgrade the client or the server, whichever is older\0\
+the peer does not support this API or version and did not run the request; upgrade the client or the server, whichever is older\0\
+a batch or response is corrupt, and a write may have been stored; verify any write before retrying, and check the network if the error persists\0\
 the database does not exist; create it or check the name\0\
 the database still contains tables; drop them first\0\
-the database already exists, possibly created by this request; use it or choose another name\0\
+the database already exists, possibly created by this request; use the existing database or choose another name\0\
 the table does not exist; create it or check the name\0\
 the table does not exist and the request was rejected; create the table or check the name\0\
-the table already exists; use it or choose another name\0\
-the server does not know the schema yet, and an earlier attempt may have been stored; refresh metadata, and verify any write before retrying\0\
-the server does not know the schema yet and refused the request; refresh metadata and retry\0\
+the table already exists; use the existing table or choose another name\0\
+the server does not have the schema yet, and an earlier attempt may have been stored; refresh metadata, and verify any write before retrying\0\
+the server does not have the schema yet, so it rejected the request; refresh metadata and retry\0\
 the server's log store failed; refresh metadata, and verify any write before retrying\0\
 the server's key-value store failed or is overloaded; back off, and verify any write before retrying\0\
-the server is not, or no longer, the bucket's leader; refresh metadata, and verify any write with `acks=all`\0\
+the server is not, or is no longer, the bucket's leader; refresh metadata, and verify any write sent with `acks=all`\0\
 the leader stepped down while waiting for followers; refresh metadata, and verify the write before retrying\0\
 the server is not the bucket's leader and rejected the write; refresh metadata and retry\0\
-one record exceeds the size limit; split or shrink it\0\
-a batch arrived corrupt, and an earlier attempt may have been stored; verify the write before retrying, and check the network if it persists\0\
-a batch arrived corrupt and was not appended; retry, and check the network if it persists\0\
-the table's name, descriptor or type is invalid for this call; fix the request\0\
+a record exceeds the size limit; split the record or reduce its size\0\
+a batch was corrupt on arrival, and an earlier attempt may have been stored; verify the write before retrying, and check the network if the error persists\0\
+a batch was corrupt on arrival and was not appended; retry, and check the network if the error persists\0\
+the table's name, descriptor or type is invalid for this call; check the table name and definition\0\
 the database name is invalid; choose another name\0\
-the replication factor is zero or above the number of live tablet servers; lower it or add servers\0\
+the replication factor is zero or exceeds the number of live tablet servers; lower the replication factor or add servers\0\
 the `acks` value is invalid; set a supported value\0\
 the offset is outside the retained log; choose a new start offset\0\
 a key-value call was made on a log table; use a table with a primary key\0\
-the server does not know the table ID or bucket; refresh metadata, stop if the table was dropped, and verify any write with `acks=all`\0\
-the bucket left this server while waiting for followers; refresh metadata, stop if the table was dropped, and verify the write\0\
-the server does not know the table ID or bucket and rejected the write; refresh metadata and retry, unless the table was dropped\0\
-a change of the in-sync set has an outdated bucket epoch, perhaps because an earlier attempt succeeded; read the current state before proposing it again\0\
-the coordinator in the request has lost its role; stop acting as coordinator\0\
+the server does not recognize the table ID or bucket; refresh metadata, stop if the table was dropped, and verify any write sent with `acks=all`\0\
+the bucket was removed from this server while the write was waiting for followers; refresh metadata, stop if the table was dropped, and verify the write before retrying\0\
+the server does not recognize the table ID or bucket and rejected the write; refresh metadata and retry, unless the table was dropped\0\
+a change to the in-sync replica set has an outdated bucket epoch, perhaps because an earlier attempt succeeded; read the current state before proposing the change again\0\
+the coordinator named in the request is no longer active; stop acting as coordinator\0\
 the request has an outdated leader epoch; refresh metadata\0\
-the request timed out, possibly after the leader appended it; back off, and verify any write before retrying\0\
-the replica or its disk is offline; refresh metadata, and verify any write with `acks=all`\0\
-the replica went offline while waiting for followers; refresh metadata, and verify the write before retrying\0\
-the replica or its disk is offline and refused the write; refresh metadata and retry\0\
+the request timed out, possibly after the leader appended the records; back off, and verify any write before retrying\0\
+the replica or its disk is offline; refresh metadata, and verify any write sent with `acks=all`\0\
+the replica went offline while the write was waiting for followers; refresh metadata, and verify the write before retrying\0\
+the replica or its disk is offline, so the write was rejected; refresh metadata and retry\0\
 this item of the batch was not attempted; fix the item that failed, then retry\0\
-the leader appended the write, but too few replicas have it; treat it as written, and resend only with idempotence\0\
+the leader appended the write, but too few replicas have it; treat the write as applied, and resend it only if idempotence is enabled\0\
 too few replicas are in sync, and an earlier attempt may have been stored; wait for the replicas, then verify the write before retrying\0\
-too few replicas are in sync and the write was refused; wait for the replicas, then retry\0\
-the server could not obtain a file-system token for the client; check its credentials for the remote storage\0\
+too few replicas are in sync, so the write was rejected; wait for the replicas, then retry\0\
+the server could not obtain a file-system token for the client; check the server's credentials for remote storage\0\
 the batch is out of sequence, possibly because an earlier attempt was stored; get a new writer ID, and verify the write before retrying\0\
-a batch with this sequence number is already stored; treat it as written\0\
+a batch with this sequence number is already stored; treat the batch as written\0\
 the writer ID was reset after an attempt with an unknown outcome; verify the write before retrying\0\
 the projected columns are empty, unordered, duplicated or out of range; fix the projection\0\
 a partial update omits the key or includes an auto-increment column; fix the target columns\0\
 the partition does not exist, or the client's metadata is stale; refresh metadata once, then create the partition\0\
 the table is not partitioned; remove the partition from the call\0\
 the timestamp is later than the newest known one; use an earlier timestamp\0\
-a table or client option has an invalid value; fix the option\0\
-the cluster has no lake storage; configure one before using lake tables\0\
-the key-value snapshot does not exist or cannot be read; request a current one\0\
+a table or client option has an invalid value; check which values the option accepts\0\
+the cluster has no lake storage; configure it before using lake tables\0\
+the key-value snapshot does not exist or cannot be read; request a current snapshot\0\
 the partition already exists, possibly created by this request; use the existing partition\0\
-the partition spec does not match the partition keys; fix the spec\0\
-the client knows no leader for the bucket; refresh metadata, and verify any write that it attempted earlier\0\
-the client knows no leader for the bucket and did not send the request; refresh metadata and retry\0\
+the partition spec does not match the partition keys; compare the spec with the table's partition keys\0\
+the bucket has no known leader; refresh metadata, and verify any write that the client attempted earlier\0\
+the bucket has no known leader, so the client did not send the request; refresh metadata and retry\0\
 the table would exceed its partition limit; raise the limit, or drop partitions whose data is not needed\0\
-authentication failed, or a request arrived before it completed; check the credentials and the protocol\0\
+authentication failed, or a request arrived before authentication completed; check the credentials and the protocol\0\
 authentication failed, so the request did not run; check the credentials and the protocol\0\
 the cluster has no authorizer, so ACLs cannot be managed; enable an authorizer\0\
-the principal lacks permission for this resource; grant it\0\
-the principal lacks permission and the request was refused; grant the permission\0\
+the principal lacks permission for this resource; grant the required permission\0\
+the principal lacks permission, so the request was rejected; grant the required permission\0\
 the table would exceed the bucket limit; use fewer buckets or raise the limit\0\
 the tiering epoch is outdated because a newer job is running; stop this tiering job\0\
 authentication failed temporarily; retry with backoff\0\
-a tablet server's rack setting is invalid; fix its configuration\0\
-the table has no such lake snapshot; request a current one\0\
-the lake table already exists, possibly left empty by a failed create; choose another name, or check its contents before dropping it\0\
-the proposed in-sync set contains an ineligible replica; propose it without that replica\0\
+a tablet server's rack setting is invalid; correct the setting in that server's configuration\0\
+the table has no such lake snapshot; request a current snapshot\0\
+the lake table already exists, possibly left empty by a failed attempt to create it; choose another name, or check its contents before dropping it\0\
+the proposed in-sync replica set contains an ineligible replica; remove that replica from the proposal\0\
 the table change is unsupported or contradictory; fix the ALTER request\0\
-deletes are disabled for the table; change `table.delete.behavior`, or do not delete\0\
-the table refused a batch that contains a delete; change `table.delete.behavior`, or do not delete\0\
+deletes are disabled for the table; change `table.delete.behavior`, or avoid deleting rows\0\
+the table refused a batch that contains a delete; change `table.delete.behavior`, or avoid deleting rows\0\
 no server with this ID is registered; check the ID\0\
 the server already has a different tag; remove that tag first\0\
 the server does not have this tag; check the tag and the server\0\
-a rebalance is running, or a plan failed to build or start and may be registered; list the rebalances, then wait or change the goals\0\
+a rebalance is running, or a plan failed to build or start, but may still be registered; list the rebalances, then wait or change the rebalance goals\0\
 no rebalance with this ID is running; look up the current ID\0\
 the producer ID is empty or has invalid characters; choose another ID\0\
-a cluster configuration change was rejected; fix the setting that the error text names\0\
+a cluster configuration change was rejected; fix the setting named in the error message\0\
 the coordinator is a standby; retry on the active coordinator\0\
 the scan session expired on the server; restart the scan from the beginning\0\
 the scan session is unknown after a restart or leader change; restart the scan from the beginning\0\
-the scan request has contradictory fields; fix the request\0\
-too many scans are open on the bucket or server; close some or retry later\0\
-the tablet server's disk is over its limit, and an earlier attempt may have been stored; free space, and verify the write before retrying\0\
-the tablet server's disk is over its limit and the write was refused; free space, or wait and retry\0\
-the cluster cannot hold more key-value leaders; add tablet servers, or drop tables that are not needed\0\
-the store is close to stalling, and an earlier attempt may have been stored; wait up to 3 s, and verify the write before retrying\0\
-the store is close to stalling and refused the write; wait up to 3 s, then retry\0\
+the scan request has contradictory fields; remove the conflicting fields\0\
+too many scans are open on the bucket or server; close some of them or retry later\0\
+the tablet server's disk usage is over the limit, and an earlier attempt may have been stored; free up disk space, and verify the write before retrying\0\
+the tablet server's disk usage is over the limit, so the write was rejected; free up disk space, or wait and retry\0\
+the cluster cannot host any more key-value leaders; add tablet servers, or drop tables that are not needed\0\
+the key-value store is close to a write stall, and an earlier attempt may have been stored; wait up to 3 s, and verify the write before retrying\0\
+the key-value store is close to a write stall, so it rejected the write; wait up to 3 s, then retry\0\
 too many lookups in historical partitions are in flight; retry after at least 100 ms\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 108] = [
-    0, 107, 179, 273, 344, 389, 448, 528, 632, 717, 827, 895, 952, 1002, 1061, 1115, 1216, 1259, 1359, 1429, 1527,
-    1664, 1721, 1773, 1866, 1920, 2010, 2066, 2207, 2299, 2385, 2486, 2595, 2703, 2792, 2846, 2987, 3077, 3156, 3206,
-    3305, 3356, 3422, 3495, 3630, 3757, 3886, 4039, 4116, 4175, 4284, 4375, 4484, 4569, 4648, 4763, 4899, 4989, 5098,
-    5234, 5307, 5406, 5497, 5589, 5703, 5768, 5843, 5905, 5977, 6056, 6147, 6214, 6322, 6421, 6526, 6630, 6720, 6799,
-    6858, 6939, 7017, 7101, 7155, 7220, 7279, 7412, 7501, 7573, 7658, 7757, 7808, 7870, 7934, 8067, 8128, 8198, 8285,
-    8347, 8423, 8521, 8580, 8655, 8793, 8893, 8996, 9126, 9207, 9292,
+    0, 145, 217, 329, 418, 502, 582, 690, 825, 910, 1020, 1110, 1192, 1263, 1349, 1426, 1547, 1590, 1698, 1798, 1926,
+    2070, 2127, 2179, 2291, 2345, 2435, 2507, 2648, 2744, 2830, 2931, 3048, 3156, 3245, 3314, 3469, 3573, 3672, 3722,
+    3843, 3894, 3960, 4033, 4178, 4347, 4481, 4650, 4735, 4794, 4912, 5008, 5131, 5221, 5300, 5434, 5570, 5661, 5775,
+    5911, 5991, 6090, 6181, 6273, 6387, 6452, 6527, 6612, 6683, 6767, 6858, 6961, 7066, 7165, 7270, 7386, 7476, 7555,
+    7635, 7726, 7804, 7888, 7942, 8036, 8100, 8247, 8350, 8422, 8513, 8618, 8669, 8731, 8795, 8945, 9006, 9076, 9164,
+    9226, 9302, 9400, 9473, 9556, 9708, 9823, 9930, 10075, 10175, 10260,
 ];
 static NAME_SLOTS: [Slot; 82] = [
     Slot::new(1443, 24, 66), Slot::new(239, 19, 18), Slot::new(1362, 20, 63), Slot::new(485, 22, 31),

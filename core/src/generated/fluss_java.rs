@@ -7,101 +7,101 @@
 
 use crate::table::generated::*;
 
-/// `ApiException`: an API call failed; check the subclass or the code, and verify any write.
+/// `ApiException`: an API call failed; check the exception subclass or the error code, and verify any write before retrying.
 pub const API_EXCEPTION: i32 = 1;
-/// `BufferExhaustedException`: the write buffer stayed full, so nothing was sent; slow down or enlarge the buffer.
+/// `BufferExhaustedException`: the write buffer stayed full, so nothing was sent; reduce the write rate or increase the buffer size.
 pub const BUFFER_EXHAUSTED_EXCEPTION: i32 = 2;
 /// `CoordinatorEpochFencedException`: the coordinator found a newer epoch than its own; stop acting as coordinator.
 pub const COORDINATOR_EPOCH_FENCED_EXCEPTION: i32 = 3;
-/// `CorruptIndexException`: a log index is invalid, which is expected after an unclean shutdown; let the server rebuild it, and check the disk if this happens at other times.
+/// `CorruptIndexException`: a log index is invalid, which is expected after an unclean shutdown; let the server rebuild the index, and check the disk if this happens at other times.
 pub const CORRUPT_INDEX_EXCEPTION: i32 = 4;
-/// `CorruptSnapshotException`: a key-value snapshot is corrupt; restore from an older one.
+/// `CorruptSnapshotException`: a key-value snapshot is corrupt; restore from an older snapshot.
 pub const CORRUPT_SNAPSHOT_EXCEPTION: i32 = 5;
 /// `DisconnectException`: the connection closed during a call; refresh metadata, and verify any write before retrying.
 pub const DISCONNECT_EXCEPTION: i32 = 6;
 /// `EndpointNotAvailableException`: the server has no listener with that name; fix the listener configuration.
 pub const ENDPOINT_NOT_AVAILABLE_EXCEPTION: i32 = 7;
-/// `FetchException`: a log fetch failed; check the wrapped cause, and verify any write.
+/// `FetchException`: a log fetch failed; check the underlying exception, and verify any write before retrying.
 pub const FETCH_EXCEPTION: i32 = 8;
-/// `FlussException`: Fluss threw a checked exception; check the subclass, and verify any write.
+/// `FlussException`: Fluss threw a checked exception; check the exception subclass, and verify any write before retrying.
 pub const FLUSS_EXCEPTION: i32 = 9;
 /// `FlussParseException`: the command line could not be parsed; check its syntax.
 pub const FLUSS_PARSE_EXCEPTION: i32 = 10;
-/// `FlussRuntimeException`: Fluss threw an unchecked exception; check the subclass, and verify any write.
+/// `FlussRuntimeException`: Fluss threw an unchecked exception; check the exception subclass, and verify any write before retrying.
 pub const FLUSS_RUNTIME_EXCEPTION: i32 = 11;
 /// `IllegalConfigurationException`: the local configuration is invalid; check its settings.
 pub const ILLEGAL_CONFIGURATION_EXCEPTION: i32 = 12;
-/// `IndexOffsetOverflowException`: an index offset overflowed, so the segment must be rolled; report it if it persists.
+/// `IndexOffsetOverflowException`: an index offset overflowed, so the segment must be rolled; report the error if it persists.
 pub const INDEX_OFFSET_OVERFLOW_EXCEPTION: i32 = 13;
 /// `InvalidBucketsException`: the bucket layout is invalid; fix the bucket count or keys.
 pub const INVALID_BUCKETS_EXCEPTION: i32 = 14;
 /// `InvalidMetadataException`: the cached cluster metadata is stale; refresh it, and verify any write before retrying.
 pub const INVALID_METADATA_EXCEPTION: i32 = 15;
-/// `InvalidOffsetException`: an offset is undefined or outside the log; use another offset.
+/// `InvalidOffsetException`: an offset is undefined or outside the log; use an offset within the log.
 pub const INVALID_OFFSET_EXCEPTION: i32 = 16;
-/// `InvalidRecordException`: a record is invalid; fix its content.
+/// `InvalidRecordException`: a record is invalid; check the record's contents.
 pub const INVALID_RECORD_EXCEPTION: i32 = 17;
-/// `InvalidServerTypeException`: the call went to the wrong type of server; refresh metadata and retry.
+/// `InvalidServerTypeException`: the call was sent to the wrong type of server; refresh metadata and retry.
 pub const INVALID_SERVER_TYPE_EXCEPTION: i32 = 18;
 /// `KvBuildingException`: the key-value store could not be opened; check the server's log and disk.
 pub const KV_BUILDING_EXCEPTION: i32 = 19;
 /// `LogRecordAppendFailedException`: the append to the local log failed; verify the write before retrying.
 pub const LOG_RECORD_APPEND_FAILED_EXCEPTION: i32 = 20;
-/// `LogSegmentOffsetOverflowException`: an offset does not fit in the log segment; report it if it persists.
+/// `LogSegmentOffsetOverflowException`: an offset does not fit in the log segment; report the error if it persists.
 pub const LOG_SEGMENT_OFFSET_OVERFLOW_EXCEPTION: i32 = 21;
-/// `RemoteResourceNotFoundException`: an object is missing in the remote tier; check the remote storage.
+/// `RemoteResourceNotFoundException`: an object is missing from the remote tier; check the remote storage.
 pub const REMOTE_RESOURCE_NOT_FOUND_EXCEPTION: i32 = 22;
-/// `RemoteStorageException`: the remote storage failed; check it, and verify any write before retrying.
+/// `RemoteStorageException`: the remote storage failed; check the storage service, and verify any write before retrying.
 pub const REMOTE_STORAGE_EXCEPTION: i32 = 23;
 /// `RetriableException`: a possibly transient failure occurred; back off, and verify any write before retrying.
 pub const RETRIABLE_EXCEPTION: i32 = 24;
-/// `SchemaChangeException`: the schema change failed; check the error text and the current schema.
+/// `SchemaChangeException`: the schema change failed; check the error message and the current schema.
 pub const SCHEMA_CHANGE_EXCEPTION: i32 = 25;
 /// `SequenceOverflowException`: an auto-increment column overflowed; use a wider column.
 pub const SEQUENCE_OVERFLOW_EXCEPTION: i32 = 26;
-/// `StaleMetadataException`: the client's metadata is unusable; start again from the bootstrap servers.
+/// `StaleMetadataException`: the client's metadata is unusable; reconnect through the bootstrap servers.
 pub const STALE_METADATA_EXCEPTION: i32 = 27;
-/// `TabletServerNotAvailableException`: no tablet server is available; retry when one is up.
+/// `TabletServerNotAvailableException`: no tablet server is available; retry once a tablet server is running.
 pub const TABLET_SERVER_NOT_AVAILABLE_EXCEPTION: i32 = 28;
 /// `TraversableOnceException`: an iterator was traversed twice; traverse it only once.
 pub const TRAVERSABLE_ONCE_EXCEPTION: i32 = 29;
-/// `WakeupException`: a blocking poll was woken deliberately; poll again if needed.
+/// `WakeupException`: a blocking poll was deliberately interrupted by a wakeup; poll again if needed.
 pub const WAKEUP_EXCEPTION: i32 = 30;
-/// `UnknownServerException`: the server failed without a specific code; read the error text, and verify any write before retrying.
+/// `UnknownServerException`: the server failed without a specific error code; see the error message for details, and verify any write before retrying.
 pub const UNKNOWN_SERVER_EXCEPTION: i32 = 31;
-/// `NetworkException`: the connection was lost before the response; refresh metadata, and verify any write before retrying.
+/// `NetworkException`: the connection was lost before the response arrived; refresh metadata, and verify any write before retrying.
 pub const NETWORK_EXCEPTION: i32 = 32;
-/// `UnsupportedVersionException`: the peer does not support this API or version; upgrade the older side.
+/// `UnsupportedVersionException`: the peer does not support this API or version; upgrade the client or the server, whichever is older.
 pub const UNSUPPORTED_VERSION_EXCEPTION: i32 = 33;
-/// `CorruptMessageException`: a batch or response is corrupt, and a write may have been stored; verify any write before retrying, and check the network if it persists.
+/// `CorruptMessageException`: a batch or response is corrupt, and a write may have been stored; verify any write before retrying, and check the network if the error persists.
 pub const CORRUPT_MESSAGE_EXCEPTION: i32 = 34;
 /// `DatabaseNotExistException`: the database does not exist; create it or check the name.
 pub const DATABASE_NOT_EXIST_EXCEPTION: i32 = 35;
 /// `DatabaseNotEmptyException`: the database still contains tables; drop them first.
 pub const DATABASE_NOT_EMPTY_EXCEPTION: i32 = 36;
-/// `DatabaseAlreadyExistException`: the database already exists, possibly created by this request; use it or choose another name.
+/// `DatabaseAlreadyExistException`: the database already exists, possibly created by this request; use the existing database or choose another name.
 pub const DATABASE_ALREADY_EXIST_EXCEPTION: i32 = 37;
 /// `TableNotExistException`: the table does not exist; create it or check the name.
 pub const TABLE_NOT_EXIST_EXCEPTION: i32 = 38;
-/// `TableAlreadyExistException`: the table already exists; use it or choose another name.
+/// `TableAlreadyExistException`: the table already exists; use the existing table or choose another name.
 pub const TABLE_ALREADY_EXIST_EXCEPTION: i32 = 39;
-/// `SchemaNotExistException`: the server does not know the schema yet, and an earlier attempt may have been stored; refresh metadata, and verify any write before retrying.
+/// `SchemaNotExistException`: the server does not have the schema yet, and an earlier attempt may have been stored; refresh metadata, and verify any write before retrying.
 pub const SCHEMA_NOT_EXIST_EXCEPTION: i32 = 40;
 /// `LogStorageException`: the server's log store failed; refresh metadata, and verify any write before retrying.
 pub const LOG_STORAGE_EXCEPTION: i32 = 41;
 /// `KvStorageException`: the server's key-value store failed or is overloaded; back off, and verify any write before retrying.
 pub const KV_STORAGE_EXCEPTION: i32 = 42;
-/// `NotLeaderOrFollowerException`: the server is not, or no longer, the bucket's leader; refresh metadata, and verify any write with `acks=all`.
+/// `NotLeaderOrFollowerException`: the server is not, or is no longer, the bucket's leader; refresh metadata, and verify any write sent with `acks=all`.
 pub const NOT_LEADER_OR_FOLLOWER_EXCEPTION: i32 = 43;
-/// `RecordTooLargeException`: one record exceeds the size limit; split or shrink it.
+/// `RecordTooLargeException`: a record exceeds the size limit; split the record or reduce its size.
 pub const RECORD_TOO_LARGE_EXCEPTION: i32 = 44;
-/// `CorruptRecordException`: a batch arrived corrupt, and an earlier attempt may have been stored; verify the write before retrying, and check the network if it persists.
+/// `CorruptRecordException`: a batch was corrupt on arrival, and an earlier attempt may have been stored; verify the write before retrying, and check the network if the error persists.
 pub const CORRUPT_RECORD_EXCEPTION: i32 = 45;
-/// `InvalidTableException`: the table's name, descriptor or type is invalid for this call; fix the request.
+/// `InvalidTableException`: the table's name, descriptor or type is invalid for this call; check the table name and definition.
 pub const INVALID_TABLE_EXCEPTION: i32 = 46;
 /// `InvalidDatabaseException`: the database name is invalid; choose another name.
 pub const INVALID_DATABASE_EXCEPTION: i32 = 47;
-/// `InvalidReplicationFactorException`: the replication factor is zero or above the number of live tablet servers; lower it or add servers.
+/// `InvalidReplicationFactorException`: the replication factor is zero or exceeds the number of live tablet servers; lower the replication factor or add servers.
 pub const INVALID_REPLICATION_FACTOR_EXCEPTION: i32 = 48;
 /// `InvalidRequiredAcksException`: the `acks` value is invalid; set a supported value.
 pub const INVALID_REQUIRED_ACKS_EXCEPTION: i32 = 49;
@@ -109,29 +109,29 @@ pub const INVALID_REQUIRED_ACKS_EXCEPTION: i32 = 49;
 pub const LOG_OFFSET_OUT_OF_RANGE_EXCEPTION: i32 = 50;
 /// `NonPrimaryKeyTableException`: a key-value call was made on a log table; use a table with a primary key.
 pub const NON_PRIMARY_KEY_TABLE_EXCEPTION: i32 = 51;
-/// `UnknownTableOrBucketException`: the server does not know the table ID or bucket; refresh metadata, stop if the table was dropped, and verify any write with `acks=all`.
+/// `UnknownTableOrBucketException`: the server does not recognize the table ID or bucket; refresh metadata, stop if the table was dropped, and verify any write sent with `acks=all`.
 pub const UNKNOWN_TABLE_OR_BUCKET_EXCEPTION: i32 = 52;
-/// `InvalidUpdateVersionException`: a change of the in-sync set has an outdated bucket epoch, perhaps because an earlier attempt succeeded; read the current state before proposing it again.
+/// `InvalidUpdateVersionException`: a change to the in-sync replica set has an outdated bucket epoch, perhaps because an earlier attempt succeeded; read the current state before proposing the change again.
 pub const INVALID_UPDATE_VERSION_EXCEPTION: i32 = 53;
-/// `InvalidCoordinatorException`: the coordinator in the request has lost its role; stop acting as coordinator.
+/// `InvalidCoordinatorException`: the coordinator named in the request is no longer active; stop acting as coordinator.
 pub const INVALID_COORDINATOR_EXCEPTION: i32 = 54;
 /// `FencedLeaderEpochException`: the request has an outdated leader epoch; refresh metadata.
 pub const FENCED_LEADER_EPOCH_EXCEPTION: i32 = 55;
-/// `TimeoutException`: the request timed out, possibly after the leader appended it; back off, and verify any write before retrying.
+/// `TimeoutException`: the request timed out, possibly after the leader appended the records; back off, and verify any write before retrying.
 pub const TIMEOUT_EXCEPTION: i32 = 56;
-/// `StorageException`: the replica or its disk is offline; refresh metadata, and verify any write with `acks=all`.
+/// `StorageException`: the replica or its disk is offline; refresh metadata, and verify any write sent with `acks=all`.
 pub const STORAGE_EXCEPTION: i32 = 57;
 /// `OperationNotAttemptedException`: this item of the batch was not attempted; fix the item that failed, then retry.
 pub const OPERATION_NOT_ATTEMPTED_EXCEPTION: i32 = 58;
-/// `NotEnoughReplicasAfterAppendException`: the leader appended the write, but too few replicas have it; treat it as written, and resend only with idempotence.
+/// `NotEnoughReplicasAfterAppendException`: the leader appended the write, but too few replicas have it; treat the write as applied, and resend it only if idempotence is enabled.
 pub const NOT_ENOUGH_REPLICAS_AFTER_APPEND_EXCEPTION: i32 = 59;
 /// `NotEnoughReplicasException`: too few replicas are in sync, and an earlier attempt may have been stored; wait for the replicas, then verify the write before retrying.
 pub const NOT_ENOUGH_REPLICAS_EXCEPTION: i32 = 60;
-/// `SecurityTokenException`: the server could not obtain a file-system token for the client; check its credentials for the remote storage.
+/// `SecurityTokenException`: the server could not obtain a file-system token for the client; check the server's credentials for remote storage.
 pub const SECURITY_TOKEN_EXCEPTION: i32 = 61;
 /// `OutOfOrderSequenceException`: the batch is out of sequence, possibly because an earlier attempt was stored; get a new writer ID, and verify the write before retrying.
 pub const OUT_OF_ORDER_SEQUENCE_EXCEPTION: i32 = 62;
-/// `DuplicateSequenceException`: a batch with this sequence number is already stored; treat it as written.
+/// `DuplicateSequenceException`: a batch with this sequence number is already stored; treat the batch as written.
 pub const DUPLICATE_SEQUENCE_EXCEPTION: i32 = 63;
 /// `UnknownWriterIdException`: the writer ID was reset after an attempt with an unknown outcome; verify the write before retrying.
 pub const UNKNOWN_WRITER_ID_EXCEPTION: i32 = 64;
@@ -145,25 +145,25 @@ pub const PARTITION_NOT_EXIST_EXCEPTION: i32 = 67;
 pub const TABLE_NOT_PARTITIONED_EXCEPTION: i32 = 68;
 /// `InvalidTimestampException`: the timestamp is later than the newest known one; use an earlier timestamp.
 pub const INVALID_TIMESTAMP_EXCEPTION: i32 = 69;
-/// `InvalidConfigException`: a table or client option has an invalid value; fix the option.
+/// `InvalidConfigException`: a table or client option has an invalid value; check which values the option accepts.
 pub const INVALID_CONFIG_EXCEPTION: i32 = 70;
-/// `LakeStorageNotConfiguredException`: the cluster has no lake storage; configure one before using lake tables.
+/// `LakeStorageNotConfiguredException`: the cluster has no lake storage; configure it before using lake tables.
 pub const LAKE_STORAGE_NOT_CONFIGURED_EXCEPTION: i32 = 71;
-/// `KvSnapshotNotExistException`: the key-value snapshot does not exist or cannot be read; request a current one.
+/// `KvSnapshotNotExistException`: the key-value snapshot does not exist or cannot be read; request a current snapshot.
 pub const KV_SNAPSHOT_NOT_EXIST_EXCEPTION: i32 = 72;
 /// `PartitionAlreadyExistsException`: the partition already exists, possibly created by this request; use the existing partition.
 pub const PARTITION_ALREADY_EXISTS_EXCEPTION: i32 = 73;
-/// `InvalidPartitionException`: the partition spec does not match the partition keys; fix the spec.
+/// `InvalidPartitionException`: the partition spec does not match the partition keys; compare the spec with the table's partition keys.
 pub const INVALID_PARTITION_EXCEPTION: i32 = 74;
-/// `LeaderNotAvailableException`: the client knows no leader for the bucket; refresh metadata, and verify any write that it attempted earlier.
+/// `LeaderNotAvailableException`: the bucket has no known leader; refresh metadata, and verify any write that the client attempted earlier.
 pub const LEADER_NOT_AVAILABLE_EXCEPTION: i32 = 75;
 /// `TooManyPartitionsException`: the table would exceed its partition limit; raise the limit, or drop partitions whose data is not needed.
 pub const TOO_MANY_PARTITIONS_EXCEPTION: i32 = 76;
-/// `AuthenticationException`: authentication failed, or a request arrived before it completed; check the credentials and the protocol.
+/// `AuthenticationException`: authentication failed, or a request arrived before authentication completed; check the credentials and the protocol.
 pub const AUTHENTICATION_EXCEPTION: i32 = 77;
 /// `SecurityDisabledException`: the cluster has no authorizer, so ACLs cannot be managed; enable an authorizer.
 pub const SECURITY_DISABLED_EXCEPTION: i32 = 78;
-/// `AuthorizationException`: the principal lacks permission for this resource; grant it.
+/// `AuthorizationException`: the principal lacks permission for this resource; grant the required permission.
 pub const AUTHORIZATION_EXCEPTION: i32 = 79;
 /// `TooManyBucketsException`: the table would exceed the bucket limit; use fewer buckets or raise the limit.
 pub const TOO_MANY_BUCKETS_EXCEPTION: i32 = 80;
@@ -171,17 +171,17 @@ pub const TOO_MANY_BUCKETS_EXCEPTION: i32 = 80;
 pub const FENCED_TIERING_EPOCH_EXCEPTION: i32 = 81;
 /// `RetriableAuthenticationException`: authentication failed temporarily; retry with backoff.
 pub const RETRIABLE_AUTHENTICATION_EXCEPTION: i32 = 82;
-/// `InvalidServerRackInfoException`: a tablet server's rack setting is invalid; fix its configuration.
+/// `InvalidServerRackInfoException`: a tablet server's rack setting is invalid; correct the setting in that server's configuration.
 pub const INVALID_SERVER_RACK_INFO_EXCEPTION: i32 = 83;
-/// `LakeTableSnapshotNotExistException`: the table has no such lake snapshot; request a current one.
+/// `LakeTableSnapshotNotExistException`: the table has no such lake snapshot; request a current snapshot.
 pub const LAKE_TABLE_SNAPSHOT_NOT_EXIST_EXCEPTION: i32 = 84;
-/// `LakeTableAlreadyExistException`: the lake table already exists, possibly left empty by a failed create; choose another name, or check its contents before dropping it.
+/// `LakeTableAlreadyExistException`: the lake table already exists, possibly left empty by a failed attempt to create it; choose another name, or check its contents before dropping it.
 pub const LAKE_TABLE_ALREADY_EXIST_EXCEPTION: i32 = 85;
-/// `IneligibleReplicaException`: the proposed in-sync set contains an ineligible replica; propose it without that replica.
+/// `IneligibleReplicaException`: the proposed in-sync replica set contains an ineligible replica; remove that replica from the proposal.
 pub const INELIGIBLE_REPLICA_EXCEPTION: i32 = 86;
 /// `InvalidAlterTableException`: the table change is unsupported or contradictory; fix the ALTER request.
 pub const INVALID_ALTER_TABLE_EXCEPTION: i32 = 87;
-/// `DeletionDisabledException`: deletes are disabled for the table; change `table.delete.behavior`, or do not delete.
+/// `DeletionDisabledException`: deletes are disabled for the table; change `table.delete.behavior`, or avoid deleting rows.
 pub const DELETION_DISABLED_EXCEPTION: i32 = 88;
 /// `ServerNotExistException`: no server with this ID is registered; check the ID.
 pub const SERVER_NOT_EXIST_EXCEPTION: i32 = 89;
@@ -189,13 +189,13 @@ pub const SERVER_NOT_EXIST_EXCEPTION: i32 = 89;
 pub const SERVER_TAG_ALREADY_EXIST_EXCEPTION: i32 = 90;
 /// `ServerTagNotExistException`: the server does not have this tag; check the tag and the server.
 pub const SERVER_TAG_NOT_EXIST_EXCEPTION: i32 = 91;
-/// `RebalanceFailureException`: a rebalance is running, or a plan failed to build or start and may be registered; list the rebalances, then wait or change the goals.
+/// `RebalanceFailureException`: a rebalance is running, or a plan failed to build or start, but may still be registered; list the rebalances, then wait or change the rebalance goals.
 pub const REBALANCE_FAILURE_EXCEPTION: i32 = 92;
 /// `NoRebalanceInProgressException`: no rebalance with this ID is running; look up the current ID.
 pub const NO_REBALANCE_IN_PROGRESS_EXCEPTION: i32 = 93;
 /// `InvalidProducerIdException`: the producer ID is empty or has invalid characters; choose another ID.
 pub const INVALID_PRODUCER_ID_EXCEPTION: i32 = 94;
-/// `ConfigException`: a cluster configuration change was rejected; fix the setting that the error text names.
+/// `ConfigException`: a cluster configuration change was rejected; fix the setting named in the error message.
 pub const CONFIG_EXCEPTION: i32 = 95;
 /// `NotCoordinatorLeaderException`: the coordinator is a standby; retry on the active coordinator.
 pub const NOT_COORDINATOR_LEADER_EXCEPTION: i32 = 96;
@@ -203,15 +203,15 @@ pub const NOT_COORDINATOR_LEADER_EXCEPTION: i32 = 96;
 pub const SCANNER_EXPIRED_EXCEPTION: i32 = 97;
 /// `UnknownScannerIdException`: the scan session is unknown after a restart or leader change; restart the scan from the beginning.
 pub const UNKNOWN_SCANNER_ID_EXCEPTION: i32 = 98;
-/// `InvalidScanRequestException`: the scan request has contradictory fields; fix the request.
+/// `InvalidScanRequestException`: the scan request has contradictory fields; remove the conflicting fields.
 pub const INVALID_SCAN_REQUEST_EXCEPTION: i32 = 99;
-/// `TooManyScannersException`: too many scans are open on the bucket or server; close some or retry later.
+/// `TooManyScannersException`: too many scans are open on the bucket or server; close some of them or retry later.
 pub const TOO_MANY_SCANNERS_EXCEPTION: i32 = 100;
-/// `DiskWriteLockedException`: the tablet server's disk is over its limit, and an earlier attempt may have been stored; free space, and verify the write before retrying.
+/// `DiskWriteLockedException`: the tablet server's disk usage is over the limit, and an earlier attempt may have been stored; free up disk space, and verify the write before retrying.
 pub const DISK_WRITE_LOCKED_EXCEPTION: i32 = 101;
-/// `InsufficientKvLeaderReplicaCapacityException`: the cluster cannot hold more key-value leaders; add tablet servers, or drop tables that are not needed.
+/// `InsufficientKvLeaderReplicaCapacityException`: the cluster cannot host any more key-value leaders; add tablet servers, or drop tables that are not needed.
 pub const INSUFFICIENT_KV_LEADER_REPLICA_CAPACITY_EXCEPTION: i32 = 102;
-/// `StorageBackpressureException`: the store is close to stalling, and an earlier attempt may have been stored; wait up to 3 s, and verify the write before retrying.
+/// `StorageBackpressureException`: the key-value store is close to a write stall, and an earlier attempt may have been stored; wait up to 3 s, and verify the write before retrying.
 pub const STORAGE_BACKPRESSURE_EXCEPTION: i32 = 103;
 /// `HistoricalPartitionThrottledException`: too many lookups in historical partitions are in flight; retry after at least 100 ms.
 pub const HISTORICAL_PARTITION_THROTTLED_EXCEPTION: i32 = 104;
@@ -551,118 +551,118 @@ static NAMES_AT: [u32; 105] = [
 ];
 static ALIASES: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
-an API call failed; check the subclass or the code, and verify any write\0\
-the write buffer stayed full, so nothing was sent; slow down or enlarge the buffer\0\
+an API call failed; check the exception subclass or the error code, and verify any write before retrying\0\
+the write buffer stayed full, so nothing was sent; reduce the write rate or increase the buffer size\0\
 the coordinator found a newer epoch than its own; stop acting as coordinator\0\
-a log index is invalid, which is expected after an unclean shutdown; let the server rebuild it, and check the disk if this happens at other times\0\
-a key-value snapshot is corrupt; restore from an older one\0\
+a log index is invalid, which is expected after an unclean shutdown; let the server rebuild the index, and check the disk if this happens at other times\0\
+a key-value snapshot is corrupt; restore from an older snapshot\0\
 the connection closed during a call; refresh metadata, and verify any write before retrying\0\
 the server has no listener with that name; fix the listener configuration\0\
-a log fetch failed; check the wrapped cause, and verify any write\0\
-Fluss threw a checked exception; check the subclass, and verify any write\0\
+a log fetch failed; check the underlying exception, and verify any write before retrying\0\
+Fluss threw a checked exception; check the exception subclass, and verify any write before retrying\0\
 the command line could not be parsed; check its syntax\0\
-Fluss threw an unchecked exception; check the subclass, and verify any write\0\
+Fluss threw an unchecked exception; check the exception subclass, and verify any write before retrying\0\
 the local configuration is invalid; check its settings\0\
-an index offset overflowed, so the segment must be rolled; report it if it persists\0\
+an index offset overflowed, so the segment must be rolled; report the error if it persists\0\
 the bucket layout is invalid; fix the bucket count or keys\0\
 the cached cluster metadata is stale; refresh it, and verify any write before retrying\0\
-an offset is undefined or outside the log; use another offset\0\
-a record is invalid; fix its content\0\
-the call went to the wrong type of server; refresh metadata and retry\0\
+an offset is undefined or outside the log; use an offset within the log\0\
+a record is invalid; check the record's contents\0\
+the call was sent to the wrong type of server; refresh metadata and retry\0\
 the key-value store could not be opened; check the server's log and disk\0\
 the append to the local log failed; verify the write before retrying\0\
-an offset does not fit in the log segment; report it if it persists\0\
-an object is missing in the remote tier; check the remote storage\0\
-the remote storage failed; check it, and verify any write before retrying\0\
+an offset does not fit in the log segment; report the error if it persists\0\
+an object is missing from the remote tier; check the remote storage\0\
+the remote storage failed; check the storage service, and verify any write before retrying\0\
 a possibly transient failure occurred; back off, and verify any write before retrying\0\
-the schema change failed; check the error text and the current schema\0\
+the schema change failed; check the error message and the current schema\0\
 an auto-increment column overflowed; use a wider column\0\
-the client's metadata is unusable; start again from the bootstrap servers\0\
-no tablet server is available; retry when one is up\0\
+the client's metadata is unusable; reconnect through the bootstrap servers\0\
+no tablet server is available; retry once a tablet server is running\0\
 an iterator was traversed twice; traverse it only once\0\
-a blocking poll was woken deliberately; poll again if needed\0\
-the server failed without a specific code; read the error text, and verify any write before retrying\0\
-the connection was lost before the response; refresh metadata, and verify any write before retrying\0\
-the peer does not support this API or version; upgrade the older side\0\
-a batch or response is corrupt, and a write may have been stored; verify any write before retrying, and check the network if it persists\0\
+a blocking poll was deliberately interrupted by a wakeup; poll again if needed\0\
+the server failed without a specific error code; see the error message for details, and verify any write before retrying\0\
+the connection was lost before the response arrived; refresh metadata, and verify any write before retrying\0\
+the peer does not support this API or version; upgrade the client or the server, whichever is older\0\
+a batch or response is corrupt, and a write may have been stored; verify any write before retrying, and check the network if the error persists\0\
 the database does not exist; create it or check the name\0\
 the database still contains tables; drop them first\0\
-the database already exists, possibly created by this request; use it or choose another name\0\
+the database already exists, possibly created by this request; use the existing database or choose another name\0\
 the table does not exist; create it or check the name\0\
-the table already exists; use it or choose another name\0\
-the server does not know the schema yet, and an earlier attempt may have been stored; refresh metadata, and verify any write before retrying\0\
+the table already exists; use the existing table or choose another name\0\
+the server does not have the schema yet, and an earlier attempt may have been stored; refresh metadata, and verify any write before retrying\0\
 the server's log store failed; refresh metadata, and verify any write before retrying\0\
 the server's key-value store failed or is overloaded; back off, and verify any write before retrying\0\
-the server is not, or no longer, the bucket's leader; refresh metadata, and verify any write with `acks=all`\0\
-one record exceeds the size limit; split or shrink it\0\
-a batch arrived corrupt, and an earlier attempt may have been stored; verify the write before retrying, and check the network if it persists\0\
-the table's name, descriptor or type is invalid for this call; fix the request\0\
+the server is not, or is no longer, the bucket's leader; refresh metadata, and verify any write sent with `acks=all`\0\
+a record exceeds the size limit; split the record or reduce its size\0\
+a batch was corrupt on arrival, and an earlier attempt may have been stored; verify the write before retrying, and check the network if the error persists\0\
+the table's name, descriptor or type is invalid for this call; check the table name and definition\0\
 the database name is invalid; choose another name\0\
-the replication factor is zero or above the number of live tablet servers; lower it or add servers\0\
+the replication factor is zero or exceeds the number of live tablet servers; lower the replication factor or add servers\0\
 the `acks` value is invalid; set a supported value\0\
 the offset is outside the retained log; choose a new start offset\0\
 a key-value call was made on a log table; use a table with a primary key\0\
-the server does not know the table ID or bucket; refresh metadata, stop if the table was dropped, and verify any write with `acks=all`\0\
-a change of the in-sync set has an outdated bucket epoch, perhaps because an earlier attempt succeeded; read the current state before proposing it again\0\
-the coordinator in the request has lost its role; stop acting as coordinator\0\
+the server does not recognize the table ID or bucket; refresh metadata, stop if the table was dropped, and verify any write sent with `acks=all`\0\
+a change to the in-sync replica set has an outdated bucket epoch, perhaps because an earlier attempt succeeded; read the current state before proposing the change again\0\
+the coordinator named in the request is no longer active; stop acting as coordinator\0\
 the request has an outdated leader epoch; refresh metadata\0\
-the request timed out, possibly after the leader appended it; back off, and verify any write before retrying\0\
-the replica or its disk is offline; refresh metadata, and verify any write with `acks=all`\0\
+the request timed out, possibly after the leader appended the records; back off, and verify any write before retrying\0\
+the replica or its disk is offline; refresh metadata, and verify any write sent with `acks=all`\0\
 this item of the batch was not attempted; fix the item that failed, then retry\0\
-the leader appended the write, but too few replicas have it; treat it as written, and resend only with idempotence\0\
+the leader appended the write, but too few replicas have it; treat the write as applied, and resend it only if idempotence is enabled\0\
 too few replicas are in sync, and an earlier attempt may have been stored; wait for the replicas, then verify the write before retrying\0\
-the server could not obtain a file-system token for the client; check its credentials for the remote storage\0\
+the server could not obtain a file-system token for the client; check the server's credentials for remote storage\0\
 the batch is out of sequence, possibly because an earlier attempt was stored; get a new writer ID, and verify the write before retrying\0\
-a batch with this sequence number is already stored; treat it as written\0\
+a batch with this sequence number is already stored; treat the batch as written\0\
 the writer ID was reset after an attempt with an unknown outcome; verify the write before retrying\0\
 the projected columns are empty, unordered, duplicated or out of range; fix the projection\0\
 a partial update omits the key or includes an auto-increment column; fix the target columns\0\
 the partition does not exist, or the client's metadata is stale; refresh metadata once, then create the partition\0\
 the table is not partitioned; remove the partition from the call\0\
 the timestamp is later than the newest known one; use an earlier timestamp\0\
-a table or client option has an invalid value; fix the option\0\
-the cluster has no lake storage; configure one before using lake tables\0\
-the key-value snapshot does not exist or cannot be read; request a current one\0\
+a table or client option has an invalid value; check which values the option accepts\0\
+the cluster has no lake storage; configure it before using lake tables\0\
+the key-value snapshot does not exist or cannot be read; request a current snapshot\0\
 the partition already exists, possibly created by this request; use the existing partition\0\
-the partition spec does not match the partition keys; fix the spec\0\
-the client knows no leader for the bucket; refresh metadata, and verify any write that it attempted earlier\0\
+the partition spec does not match the partition keys; compare the spec with the table's partition keys\0\
+the bucket has no known leader; refresh metadata, and verify any write that the client attempted earlier\0\
 the table would exceed its partition limit; raise the limit, or drop partitions whose data is not needed\0\
-authentication failed, or a request arrived before it completed; check the credentials and the protocol\0\
+authentication failed, or a request arrived before authentication completed; check the credentials and the protocol\0\
 the cluster has no authorizer, so ACLs cannot be managed; enable an authorizer\0\
-the principal lacks permission for this resource; grant it\0\
+the principal lacks permission for this resource; grant the required permission\0\
 the table would exceed the bucket limit; use fewer buckets or raise the limit\0\
 the tiering epoch is outdated because a newer job is running; stop this tiering job\0\
 authentication failed temporarily; retry with backoff\0\
-a tablet server's rack setting is invalid; fix its configuration\0\
-the table has no such lake snapshot; request a current one\0\
-the lake table already exists, possibly left empty by a failed create; choose another name, or check its contents before dropping it\0\
-the proposed in-sync set contains an ineligible replica; propose it without that replica\0\
+a tablet server's rack setting is invalid; correct the setting in that server's configuration\0\
+the table has no such lake snapshot; request a current snapshot\0\
+the lake table already exists, possibly left empty by a failed attempt to create it; choose another name, or check its contents before dropping it\0\
+the proposed in-sync replica set contains an ineligible replica; remove that replica from the proposal\0\
 the table change is unsupported or contradictory; fix the ALTER request\0\
-deletes are disabled for the table; change `table.delete.behavior`, or do not delete\0\
+deletes are disabled for the table; change `table.delete.behavior`, or avoid deleting rows\0\
 no server with this ID is registered; check the ID\0\
 the server already has a different tag; remove that tag first\0\
 the server does not have this tag; check the tag and the server\0\
-a rebalance is running, or a plan failed to build or start and may be registered; list the rebalances, then wait or change the goals\0\
+a rebalance is running, or a plan failed to build or start, but may still be registered; list the rebalances, then wait or change the rebalance goals\0\
 no rebalance with this ID is running; look up the current ID\0\
 the producer ID is empty or has invalid characters; choose another ID\0\
-a cluster configuration change was rejected; fix the setting that the error text names\0\
+a cluster configuration change was rejected; fix the setting named in the error message\0\
 the coordinator is a standby; retry on the active coordinator\0\
 the scan session expired on the server; restart the scan from the beginning\0\
 the scan session is unknown after a restart or leader change; restart the scan from the beginning\0\
-the scan request has contradictory fields; fix the request\0\
-too many scans are open on the bucket or server; close some or retry later\0\
-the tablet server's disk is over its limit, and an earlier attempt may have been stored; free space, and verify the write before retrying\0\
-the cluster cannot hold more key-value leaders; add tablet servers, or drop tables that are not needed\0\
-the store is close to stalling, and an earlier attempt may have been stored; wait up to 3 s, and verify the write before retrying\0\
+the scan request has contradictory fields; remove the conflicting fields\0\
+too many scans are open on the bucket or server; close some of them or retry later\0\
+the tablet server's disk usage is over the limit, and an earlier attempt may have been stored; free up disk space, and verify the write before retrying\0\
+the cluster cannot host any more key-value leaders; add tablet servers, or drop tables that are not needed\0\
+the key-value store is close to a write stall, and an earlier attempt may have been stored; wait up to 3 s, and verify the write before retrying\0\
 too many lookups in historical partitions are in flight; retry after at least 100 ms\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 105] = [
-    0, 73, 156, 233, 379, 438, 530, 604, 670, 744, 799, 876, 931, 1015, 1074, 1161, 1223, 1260, 1330, 1403, 1472,
-    1540, 1606, 1680, 1766, 1836, 1892, 1966, 2018, 2073, 2134, 2235, 2335, 2405, 2542, 2599, 2651, 2744, 2798, 2854,
-    2995, 3081, 3182, 3291, 3345, 3486, 3565, 3615, 3714, 3765, 3831, 3904, 4039, 4192, 4269, 4328, 4437, 4528, 4607,
-    4722, 4858, 4967, 5103, 5176, 5275, 5366, 5458, 5572, 5637, 5712, 5774, 5846, 5925, 6016, 6083, 6191, 6296, 6400,
-    6479, 6538, 6616, 6700, 6754, 6819, 6878, 7011, 7100, 7172, 7257, 7308, 7370, 7434, 7567, 7628, 7698, 7785, 7847,
-    7923, 8021, 8080, 8155, 8293, 8396, 8526, 8611,
+    0, 105, 206, 283, 436, 500, 592, 666, 755, 855, 910, 1013, 1068, 1159, 1218, 1305, 1377, 1426, 1500, 1573, 1642,
+    1717, 1785, 1876, 1962, 2035, 2091, 2166, 2235, 2290, 2369, 2490, 2598, 2698, 2842, 2899, 2951, 3063, 3117, 3189,
+    3330, 3416, 3517, 3634, 3703, 3858, 3957, 4007, 4128, 4179, 4245, 4318, 4463, 4632, 4717, 4776, 4894, 4990, 5069,
+    5203, 5339, 5453, 5589, 5669, 5768, 5859, 5951, 6065, 6130, 6205, 6290, 6361, 6445, 6536, 6639, 6744, 6849, 6965,
+    7044, 7124, 7202, 7286, 7340, 7434, 7498, 7645, 7748, 7820, 7911, 7962, 8024, 8088, 8238, 8299, 8369, 8457, 8519,
+    8595, 8693, 8766, 8849, 9001, 9108, 9253, 9338,
 ];
 static NAME_SLOTS: [Slot; 109] = [
     Slot::new(843, 25, 35), Slot::new(117, 19, 5), Slot::new(993, 18, 41), Slot::new(269, 28, 12),

@@ -43,35 +43,35 @@ pub const NOT_SENT: u16 = 1;
 pub const FROM_ORIGIN: u16 = 2;
 /// `OK`: the call succeeded; no action is needed.
 pub const OK: i32 = 0;
-/// `CANCELLED`: the call was cancelled, and the handler may have completed; verify any write before retrying.
+/// `CANCELLED`: the call was cancelled, but the handler may have completed; verify any write before retrying.
 pub const CANCELLED: i32 = 1;
-/// `UNKNOWN`: the handler threw, the connection failed, or the status is from another system; see the message, and verify any write before retrying.
+/// `UNKNOWN`: the handler threw an exception, the connection failed, or the status came from another system; see the status message for details, and verify any write before retrying.
 pub const UNKNOWN: i32 = 2;
-/// `INVALID_ARGUMENT`: an argument is invalid in any state; fix the argument.
+/// `INVALID_ARGUMENT`: an argument is invalid regardless of the system's state; correct the argument before retrying.
 pub const INVALID_ARGUMENT: i32 = 3;
-/// `DEADLINE_EXCEEDED`: the deadline expired, and the handler may still complete; verify any write before retrying, and raise the deadline or, if every call fails, check the address.
+/// `DEADLINE_EXCEEDED`: the deadline expired, but the handler may still complete; verify any write before retrying, and raise the deadline or, if every call fails, check the address.
 pub const DEADLINE_EXCEEDED: i32 = 4;
-/// `NOT_FOUND`: the resource was not found; fix the name or create it, but verify a delete first, since a library or mesh may have sent it twice.
+/// `NOT_FOUND`: the resource was not found; fix the name or create the resource, but verify a delete first, since a library or service mesh may have sent the call twice.
 pub const NOT_FOUND: i32 = 5;
-/// `ALREADY_EXISTS`: the resource already exists, perhaps because a library or mesh retried your call; check its contents.
+/// `ALREADY_EXISTS`: the resource already exists, perhaps because a library or service mesh retried your call; check the resource's contents.
 pub const ALREADY_EXISTS: i32 = 6;
-/// `PERMISSION_DENIED`: the caller lacks permission; grant the permission.
+/// `PERMISSION_DENIED`: the caller lacks permission; grant the required permission.
 pub const PERMISSION_DENIED: i32 = 7;
-/// `RESOURCE_EXHAUSTED`: a quota or resource is exhausted, or the response was too large; see the message, verify any write, then wait or request less.
+/// `RESOURCE_EXHAUSTED`: a quota or resource is exhausted, or the response was too large; see the status message, verify any write, then wait or request less data.
 pub const RESOURCE_EXHAUSTED: i32 = 8;
-/// `FAILED_PRECONDITION`: a precondition failed, perhaps because your call was sent twice; verify any write, then meet the condition in the status message.
+/// `FAILED_PRECONDITION`: a precondition failed, perhaps because your call was sent twice; verify any write, then satisfy the condition described in the status message.
 pub const FAILED_PRECONDITION: i32 = 9;
-/// `ABORTED`: the call lost to a concurrent change, perhaps its own retry by a library or mesh; read the current state, then start over.
+/// `ABORTED`: the call conflicted with a concurrent change, perhaps a retry of the same call by a library or service mesh; read the current state, then start over.
 pub const ABORTED: i32 = 10;
-/// `OUT_OF_RANGE`: a position is out of range, or a response exceeded tonic's size limit; verify any write, then fix the cause in the status message.
+/// `OUT_OF_RANGE`: a position is out of range, or a response exceeded tonic's size limit; verify any write, then fix the problem described in the status message.
 pub const OUT_OF_RANGE: i32 = 11;
-/// `UNIMPLEMENTED`: the method or compression is unsupported, or the response was not exactly one message; check the service version, and verify any write.
+/// `UNIMPLEMENTED`: the method or compression algorithm is unsupported, or the response did not contain exactly one message; check the service version, and verify any write before retrying.
 pub const UNIMPLEMENTED: i32 = 12;
-/// `INTERNAL`: the handler or a library failed, perhaps after a write; check the message or server log, and verify any write before retrying.
+/// `INTERNAL`: the handler or a library failed, perhaps after a write; check the status message or the server's log, and verify any write before retrying.
 pub const INTERNAL: i32 = 13;
-/// `UNAVAILABLE`: the connection is down or failed, and the handler may have run; wait, and verify any write before retrying.
+/// `UNAVAILABLE`: the connection is down or has failed, but the handler may have run; wait, and verify any write before retrying.
 pub const UNAVAILABLE: i32 = 14;
-/// `DATA_LOSS`: data is permanently lost or corrupt; restore the data, and verify any write.
+/// `DATA_LOSS`: data is permanently lost or corrupt; restore the data, and verify any write before retrying.
 pub const DATA_LOSS: i32 = 15;
 /// `UNAUTHENTICATED`: the credentials are missing, invalid or expired; supply valid credentials.
 pub const UNAUTHENTICATED: i32 = 16;
@@ -296,40 +296,40 @@ static ALIASES_AT: [u32; 36] = [
 ];
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the call succeeded; no action is needed\0\
-the call was cancelled, and the handler may have completed; verify any write before retrying\0\
+the call was cancelled, but the handler may have completed; verify any write before retrying\0\
 the call was cancelled before it was sent; retry if needed\0\
-the handler threw, the connection failed, or the status is from another system; see the message, and verify any write before retrying\0\
-an argument is invalid in any state; fix the argument\0\
-the deadline expired, and the handler may still complete; verify any write before retrying, and raise the deadline or, if every call fails, check the address\0\
+the handler threw an exception, the connection failed, or the status came from another system; see the status message for details, and verify any write before retrying\0\
+an argument is invalid regardless of the system's state; correct the argument before retrying\0\
+the deadline expired, but the handler may still complete; verify any write before retrying, and raise the deadline or, if every call fails, check the address\0\
 the deadline expired before the call was sent; raise the deadline\0\
-the resource was not found; fix the name or create it, but verify a delete first, since a library or mesh may have sent it twice\0\
+the resource was not found; fix the name or create the resource, but verify a delete first, since a library or service mesh may have sent the call twice\0\
 the resource was not found; create the resource, or fix the name\0\
-the resource already exists, perhaps because a library or mesh retried your call; check its contents\0\
-the resource already exists; use that resource, or choose another name\0\
-the caller lacks permission; grant the permission\0\
-a quota or resource is exhausted, or the response was too large; see the message, verify any write, then wait or request less\0\
+the resource already exists, perhaps because a library or service mesh retried your call; check the resource's contents\0\
+the resource already exists; use the existing resource, or choose another name\0\
+the caller lacks permission; grant the required permission\0\
+a quota or resource is exhausted, or the response was too large; see the status message, verify any write, then wait or request less data\0\
 the request exceeds the client's size limit and was not sent; raise the limit, or split the request\0\
 a request or response exceeds a size limit, and the handler may have run; raise the limit, or split the message\0\
 a message, perhaps the handler's response, exceeds grpc-java's size limit; raise the limit, or split the message\0\
-a precondition failed, perhaps because your call was sent twice; verify any write, then meet the condition in the status message\0\
-a precondition failed; fix the system's state, then retry\0\
-the call lost to a concurrent change, perhaps its own retry by a library or mesh; read the current state, then start over\0\
-the call lost to a concurrent change; read again, then retry the whole transaction\0\
-a position is out of range, or a response exceeded tonic's size limit; verify any write, then fix the cause in the status message\0\
+a precondition failed, perhaps because your call was sent twice; verify any write, then satisfy the condition described in the status message\0\
+a precondition failed; bring the system into the required state, then retry\0\
+the call conflicted with a concurrent change, perhaps a retry of the same call by a library or service mesh; read the current state, then start over\0\
+the call conflicted with a concurrent change; read the current state, then retry the whole transaction\0\
+a position is out of range, or a response exceeded tonic's size limit; verify any write, then fix the problem described in the status message\0\
 a position is out of range; request a smaller range\0\
 a message, perhaps the handler's response, exceeds tonic's size limit; raise the limit, or split the message\0\
-the method or compression is unsupported, or the response was not exactly one message; check the service version, and verify any write\0\
+the method or compression algorithm is unsupported, or the response did not contain exactly one message; check the service version, and verify any write before retrying\0\
 the method is not implemented or is disabled; use another method\0\
-the handler or a library failed, perhaps after a write; check the message or server log, and verify any write before retrying\0\
-the library could not serialize the request; fix the application\0\
-the connection is down or failed, and the handler may have run; wait, and verify any write before retrying\0\
-there was no connection to send the request on; wait, then retry\0\
-data is permanently lost or corrupt; restore the data, and verify any write\0\
+the handler or a library failed, perhaps after a write; check the status message or the server's log, and verify any write before retrying\0\
+the library could not serialize the request; check how the application builds the request\0\
+the connection is down or has failed, but the handler may have run; wait, and verify any write before retrying\0\
+the request was not sent because no connection was available; wait, then retry\0\
+data is permanently lost or corrupt; restore the data, and verify any write before retrying\0\
 the credentials are missing, invalid or expired; supply valid credentials\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 32] = [
-    0, 40, 133, 192, 326, 380, 538, 604, 733, 798, 899, 970, 1020, 1146, 1246, 1358, 1471, 1600, 1658, 1780, 1863,
-    1993, 2045, 2154, 2289, 2354, 2480, 2545, 2652, 2717, 2793, 2867,
+    0, 40, 133, 192, 360, 454, 612, 678, 831, 896, 1016, 1095, 1154, 1292, 1392, 1504, 1617, 1759, 1835, 1984, 2087,
+    2229, 2281, 2390, 2559, 2624, 2763, 2853, 2964, 3043, 3135, 3209,
 ];
 static NAME_SLOTS: [Slot; 55] = [
     Slot::new(434, 2, 0), Slot::new(845, 24, 20), Slot::new(717, 30, 12), Slot::new(403, 15, 30),

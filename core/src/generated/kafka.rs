@@ -38,41 +38,41 @@ pub const POSSIBLY_PERSISTED: u16 = 4;
 pub const CONNECT: u16 = 5;
 /// Context: the client made at most one attempt. docs/EVIDENCE.md lists the settings that ensure this.
 pub const SINGLE_ATTEMPT: u16 = 6;
-/// `_BAD_MSG`: the broker's response is malformed, and the request may have been applied; check the versions, and verify any write before retrying.
+/// `_BAD_MSG`: the broker's response is malformed, and the request may have been applied; check the client and broker versions, and verify any write before retrying.
 pub const BAD_MSG: i32 = -199;
-/// `_BAD_COMPRESSION`: a fetched batch cannot be decompressed; check that its codec is built in, then inspect the batch on the broker.
+/// `_BAD_COMPRESSION`: a fetched batch cannot be decompressed; check that the client was built with the batch's codec, then inspect the batch on the broker.
 pub const BAD_COMPRESSION: i32 = -198;
-/// `_DESTROY`: the client was destroyed with the request queued or in flight; create a new client, and verify in-flight writes.
+/// `_DESTROY`: the client was destroyed while the request was queued or in flight; create a new client, and verify in-flight writes.
 pub const DESTROY: i32 = -197;
-/// `_FAIL`: the client failed without a specific reason; check its log, and verify any write before retrying.
+/// `_FAIL`: the client failed without a specific reason; check the client's log, and verify any write before retrying.
 pub const FAIL: i32 = -196;
-/// `_TRANSPORT`: a broker connection failed or could not be opened; keep the client, which reconnects, and verify in-flight writes.
+/// `_TRANSPORT`: a broker connection failed or could not be opened; let the client reconnect automatically, and verify in-flight writes.
 pub const TRANSPORT: i32 = -195;
-/// `_CRIT_SYS_RESOURCE`: the client ran out of threads, memory or file descriptors; free resources, then recreate the client.
+/// `_CRIT_SYS_RESOURCE`: the client ran out of threads, memory or file descriptors; free up resources, then recreate the client.
 pub const CRIT_SYS_RESOURCE: i32 = -194;
-/// `_RESOLVE`: the name of a broker cannot be resolved, and the client keeps trying; check `bootstrap.servers` and DNS.
+/// `_RESOLVE`: a broker's host name cannot be resolved, but the client will keep trying; check `bootstrap.servers` and DNS.
 pub const RESOLVE: i32 = -193;
-/// `_MSG_TIMED_OUT`: the message was not acknowledged in time, and may have been stored; verify any write before retrying.
+/// `_MSG_TIMED_OUT`: the message was not acknowledged in time, but it may have been stored; verify any write before retrying.
 pub const MSG_TIMED_OUT: i32 = -192;
 /// `_PARTITION_EOF`: the consumer reached the current end of the partition; keep polling.
 pub const PARTITION_EOF: i32 = -191;
 /// `_UNKNOWN_PARTITION`: the partition does not exist; fix the partition number or add the partition.
 pub const UNKNOWN_PARTITION: i32 = -190;
-/// `_FS`: the client could not read or write a file, such as a key or offset file; check the path and disk space, and verify any write.
+/// `_FS`: the client could not read or write a file, such as a key or offset file; check the path and disk space, and verify any write before retrying.
 pub const FS: i32 = -189;
 /// `_UNKNOWN_TOPIC`: the topic does not exist; create the topic or fix its name.
 pub const UNKNOWN_TOPIC: i32 = -188;
-/// `_ALL_BROKERS_DOWN`: all brokers are unreachable, and the client keeps trying; keep the client, and wait for the delivery reports.
+/// `_ALL_BROKERS_DOWN`: all brokers are unreachable, but the client will keep trying; keep the client running, and wait for the delivery reports.
 pub const ALL_BROKERS_DOWN: i32 = -187;
 /// `_INVALID_ARG`: an argument or setting is invalid; check the arguments and configuration.
 pub const INVALID_ARG: i32 = -186;
-/// `_TIMED_OUT`: the call timed out and may still be applied; retry the same call, and do not abort a commit that timed out.
+/// `_TIMED_OUT`: the call timed out, but it may still be applied; retry the same call, and never abort a commit that timed out.
 pub const TIMED_OUT: i32 = -185;
-/// `_QUEUE_FULL`: the local queue is full and rejected the message; poll to drain the queue, then produce the message again.
+/// `_QUEUE_FULL`: the local queue is full, so the message was rejected; poll to drain the queue, then produce the message again.
 pub const QUEUE_FULL: i32 = -184;
 /// `_ISR_INSUFF`: too few replicas are in sync for the requested `acks`; wait for the replicas, then retry. No current release sends it.
 pub const ISR_INSUFF: i32 = -183;
-/// `_NODE_UPDATE`: a broker's id changed; no action is needed. No current release sends it.
+/// `_NODE_UPDATE`: a broker's ID changed; no action is needed. No current release sends it.
 pub const NODE_UPDATE: i32 = -182;
 /// `_SSL`: TLS failed, perhaps with requests in flight; check certificates and TLS versions, and verify in-flight writes.
 pub const SSL: i32 = -181;
@@ -82,7 +82,7 @@ pub const WAIT_COORD: i32 = -180;
 pub const UNKNOWN_GROUP: i32 = -179;
 /// `_IN_PROGRESS`: the same operation is already in progress, perhaps from your earlier call; wait for its result.
 pub const IN_PROGRESS: i32 = -178;
-/// `_PREV_IN_PROGRESS`: a previous operation, such as a commit, is still in progress; retry that operation until it finishes, then this one.
+/// `_PREV_IN_PROGRESS`: a previous operation, such as a commit, is still in progress; retry that operation until it finishes, then retry this one.
 pub const PREV_IN_PROGRESS: i32 = -177;
 /// `_EXISTING_SUBSCRIPTION`: the consumer has a conflicting subscription; unsubscribe first. No current release sends it.
 pub const EXISTING_SUBSCRIPTION: i32 = -176;
@@ -90,15 +90,15 @@ pub const EXISTING_SUBSCRIPTION: i32 = -176;
 pub const ASSIGN_PARTITIONS: i32 = -175;
 /// `_REVOKE_PARTITIONS`: partitions are being revoked; commit, then call `rd\_kafka\_assign` with NULL.
 pub const REVOKE_PARTITIONS: i32 = -174;
-/// `_CONFLICT`: two settings or calls conflict; change one of the two.
+/// `_CONFLICT`: two settings or calls conflict; change one of them.
 pub const CONFLICT: i32 = -173;
-/// `_STATE`: the call is invalid in the client's state, such as outside a transaction; check the order of the calls.
+/// `_STATE`: the call is invalid in the client's current state, for example outside a transaction; check the order of the calls.
 pub const STATE: i32 = -172;
-/// `_UNKNOWN_PROTOCOL`: the client does not know the group protocol; choose another assignor, or upgrade.
+/// `_UNKNOWN_PROTOCOL`: the client does not recognize the group protocol; choose another assignor, or upgrade the client.
 pub const UNKNOWN_PROTOCOL: i32 = -171;
-/// `_NOT_IMPLEMENTED`: this build of the client lacks the feature; use another build.
+/// `_NOT_IMPLEMENTED`: this build of the client lacks the feature; use a build that includes it.
 pub const NOT_IMPLEMENTED: i32 = -170;
-/// `_AUTHENTICATION`: authentication with a broker failed, and the client keeps trying; fix the credentials.
+/// `_AUTHENTICATION`: authentication with a broker failed, but the client will keep trying; fix the credentials.
 pub const AUTHENTICATION: i32 = -169;
 /// `_NO_OFFSET`: no offset is stored, so there was nothing to commit; no action is needed.
 pub const NO_OFFSET: i32 = -168;
@@ -112,9 +112,9 @@ pub const UNSUPPORTED_FEATURE: i32 = -165;
 pub const WAIT_CACHE: i32 = -164;
 /// `_INTR`: the call was interrupted by `rd\_kafka\_yield`; retry.
 pub const INTR: i32 = -163;
-/// `_KEY_SERIALIZATION`: the key could not be serialized and nothing was sent; fix the key or its serializer.
+/// `_KEY_SERIALIZATION`: the key could not be serialized, so nothing was sent; fix the key or its serializer.
 pub const KEY_SERIALIZATION: i32 = -162;
-/// `_VALUE_SERIALIZATION`: the value could not be serialized and nothing was sent; fix the value or its serializer.
+/// `_VALUE_SERIALIZATION`: the value could not be serialized, so nothing was sent; fix the value or its serializer.
 pub const VALUE_SERIALIZATION: i32 = -161;
 /// `_KEY_DESERIALIZATION`: a record's key cannot be deserialized; fix the deserializer, or seek past the record.
 pub const KEY_DESERIALIZATION: i32 = -160;
@@ -126,15 +126,15 @@ pub const PARTIAL: i32 = -158;
 pub const READ_ONLY: i32 = -157;
 /// `_NOENT`: the client has no such entry; check the name.
 pub const NOENT: i32 = -156;
-/// `_UNDERFLOW`: the broker's response is truncated; check the versions, and verify any write before retrying.
+/// `_UNDERFLOW`: the broker's response is truncated; check the client and broker versions, and verify any write before retrying.
 pub const UNDERFLOW: i32 = -155;
 /// `_INVALID_TYPE`: the value has the wrong type; pass the expected type.
 pub const INVALID_TYPE: i32 = -154;
-/// `_RETRY`: the client took the request back from its queue to resend it; wait for the result, or verify any write before retrying.
+/// `_RETRY`: the client removed the request from its queue in order to resend it; wait for the result, or verify any write before retrying.
 pub const RETRY: i32 = -153;
-/// `_PURGE_QUEUE`: the message was purged from the queue, perhaps while waiting for a retry; read back before producing it again.
+/// `_PURGE_QUEUE`: the message was purged from the queue, perhaps while waiting for a retry; check whether the message was stored before producing it again.
 pub const PURGE_QUEUE: i32 = -152;
-/// `_PURGE_INFLIGHT`: the application purged the message in flight, and it may have been stored; verify the write before retrying.
+/// `_PURGE_INFLIGHT`: the application purged the message while it was in flight, so it may have been stored; verify the write before retrying.
 pub const PURGE_INFLIGHT: i32 = -151;
 /// `_FATAL`: the client hit a fatal error and is unusable; call `rd\_kafka\_fatal\_error`, and verify in-flight writes before replacing the client.
 pub const FATAL: i32 = -150;
@@ -144,43 +144,43 @@ pub const INCONSISTENT: i32 = -149;
 pub const GAPLESS_GUARANTEE: i32 = -148;
 /// `_MAX_POLL_EXCEEDED`: the consumer exceeded `max.poll.interval.ms` and left the group; poll to rejoin, and continue from the committed offsets.
 pub const MAX_POLL_EXCEEDED: i32 = -147;
-/// `_UNKNOWN_BROKER`: the broker is not in the metadata; refresh metadata.
+/// `_UNKNOWN_BROKER`: the broker is not in the client's metadata; refresh metadata.
 pub const UNKNOWN_BROKER: i32 = -146;
 /// `_NOT_CONFIGURED`: a required setting, such as `transactional.id`, is missing; add it to the configuration.
 pub const NOT_CONFIGURED: i32 = -145;
-/// `_FENCED`: this producer was fenced by a newer one with the same `transactional.id`, which determines the outcome of pending writes; stop this producer, and do not recreate it.
+/// `_FENCED`: this producer was fenced by a newer producer with the same `transactional.id`, which now determines the outcome of pending writes; stop this producer, and do not recreate it.
 pub const FENCED: i32 = -144;
-/// `_APPLICATION`: the application reported a failure, such as in a token refresh; check its callbacks, and verify any write.
+/// `_APPLICATION`: the application reported a failure, for example during a token refresh; check the application's callbacks, and verify any write before retrying.
 pub const APPLICATION: i32 = -143;
 /// `_ASSIGNMENT_LOST`: the partitions were lost and may belong to other consumers; do not commit, and continue from the committed offsets of the next assignment.
 pub const ASSIGNMENT_LOST: i32 = -142;
-/// `_NOOP`: the operation had no work to do; no action is needed.
+/// `_NOOP`: the operation had nothing to do; no action is needed.
 pub const NOOP: i32 = -141;
 /// `_AUTO_OFFSET_RESET`: there is no starting offset, and `auto.offset.reset` is `error`; seek to a valid offset.
 pub const AUTO_OFFSET_RESET: i32 = -140;
-/// `_LOG_TRUNCATION`: an unclean election truncated the log, removing records that were already consumed; reconcile what was derived from those records, then seek.
+/// `_LOG_TRUNCATION`: an unclean leader election truncated the log, removing records that were already consumed; reconcile any data derived from those records, then seek to a valid offset.
 pub const LOG_TRUNCATION: i32 = -139;
 /// `_INVALID_DIFFERENT_RECORD`: another record in the batch was refused, and an earlier attempt by the client may have been stored; verify any write before retrying.
 pub const INVALID_DIFFERENT_RECORD: i32 = -138;
-/// `_DESTROY_BROKER`: the client dropped a broker, perhaps with the request in flight; refresh metadata, and verify any write before retrying.
+/// `_DESTROY_BROKER`: the client removed a broker, perhaps with the request still in flight; refresh metadata, and verify any write before retrying.
 pub const DESTROY_BROKER: i32 = -137;
-/// `UNKNOWN_SERVER_ERROR`: the broker hit an unexpected error, or the client does not know the code; check the broker's log, and verify any write before retrying.
+/// `UNKNOWN_SERVER_ERROR`: the broker hit an unexpected error, or the client does not recognize the error code; check the broker's log, and verify any write before retrying.
 pub const UNKNOWN_SERVER_ERROR: i32 = -1;
 /// `NONE`: the request succeeded; no action is needed.
 pub const NONE: i32 = 0;
-/// `OFFSET_OUT_OF_RANGE`: the offset is no longer, or not yet, in the partition; seek to a valid offset.
+/// `OFFSET_OUT_OF_RANGE`: the offset is outside the partition's current range; seek to a valid offset.
 pub const OFFSET_OUT_OF_RANGE: i32 = 1;
-/// `CORRUPT_MESSAGE`: the batch failed a checksum or format check, and an earlier attempt by the client may have been stored; verify any write before retrying, and check the network if it persists.
+/// `CORRUPT_MESSAGE`: the batch failed a checksum or format check, and an earlier attempt by the client may have been stored; verify any write before retrying, and check the network if the error persists.
 pub const CORRUPT_MESSAGE: i32 = 2;
-/// `UNKNOWN_TOPIC_OR_PARTITION`: the broker does not have the partition, or hides it; refresh metadata, check the name if the error persists, and verify any write with `acks=all`.
+/// `UNKNOWN_TOPIC_OR_PARTITION`: the broker does not have the partition, or is hiding it; refresh metadata, check the topic name if the error persists, and verify any write sent with `acks=all`.
 pub const UNKNOWN_TOPIC_OR_PARTITION: i32 = 3;
 /// `INVALID_FETCH_SIZE`: the fetch size is invalid; check the fetch size settings.
 pub const INVALID_FETCH_SIZE: i32 = 4;
-/// `LEADER_NOT_AVAILABLE`: the partition has no leader at the moment; wait for the election.
+/// `LEADER_NOT_AVAILABLE`: the partition has no leader at the moment; wait for the leader election.
 pub const LEADER_NOT_AVAILABLE: i32 = 5;
-/// `NOT_LEADER_OR_FOLLOWER`: the broker is not, or is no longer, the partition leader; refresh metadata, and verify any write with `acks=all`.
+/// `NOT_LEADER_OR_FOLLOWER`: the broker is not, or is no longer, the partition leader; refresh metadata, and verify any write sent with `acks=all`.
 pub const NOT_LEADER_OR_FOLLOWER: i32 = 6;
-/// `REQUEST_TIMED_OUT`: the request timed out, and a record that was sent may have been stored; verify any write before retrying.
+/// `REQUEST_TIMED_OUT`: the request timed out, but a record that was already sent may have been stored; verify any write before retrying.
 pub const REQUEST_TIMED_OUT: i32 = 7;
 /// `BROKER_NOT_AVAILABLE`: the broker is not available; refresh metadata.
 pub const BROKER_NOT_AVAILABLE: i32 = 8;
@@ -196,9 +196,9 @@ pub const OFFSET_METADATA_TOO_LARGE: i32 = 12;
 pub const NETWORK_EXCEPTION: i32 = 13;
 /// `COORDINATOR_LOAD_IN_PROGRESS`: the coordinator is still loading its log; wait, then retry the same commit.
 pub const COORDINATOR_LOAD_IN_PROGRESS: i32 = 14;
-/// `COORDINATOR_NOT_AVAILABLE`: no coordinator is available, and a commit may be in its log; find the coordinator, then retry only the same commit.
+/// `COORDINATOR_NOT_AVAILABLE`: no coordinator is available, but a commit may already be in the coordinator's log; find the coordinator, then retry only the same commit.
 pub const COORDINATOR_NOT_AVAILABLE: i32 = 15;
-/// `NOT_COORDINATOR`: the broker is not, or is no longer, the coordinator, and a commit may be in its log; find the coordinator, then retry the same commit.
+/// `NOT_COORDINATOR`: the broker is not, or is no longer, the coordinator, but a commit may already be in its log; find the coordinator, then retry the same commit.
 pub const NOT_COORDINATOR: i32 = 16;
 /// `INVALID_TOPIC_EXCEPTION`: the topic name is invalid, or the topic is internal; use another name.
 pub const INVALID_TOPIC_EXCEPTION: i32 = 17;
@@ -206,49 +206,49 @@ pub const INVALID_TOPIC_EXCEPTION: i32 = 17;
 pub const RECORD_LIST_TOO_LARGE: i32 = 18;
 /// `NOT_ENOUGH_REPLICAS`: fewer replicas are in sync than `min.insync.replicas`, and an earlier attempt by the client may have been stored; wait for the replicas, then verify any write before retrying.
 pub const NOT_ENOUGH_REPLICAS: i32 = 19;
-/// `NOT_ENOUGH_REPLICAS_AFTER_APPEND`: the leader stored the record, but too few replicas have it and it may still be lost; wait for the replicas, then verify the write before retrying.
+/// `NOT_ENOUGH_REPLICAS_AFTER_APPEND`: the leader stored the record, but too few replicas have it, so it may still be lost; wait for the replicas, then verify the write before retrying.
 pub const NOT_ENOUGH_REPLICAS_AFTER_APPEND: i32 = 20;
 /// `INVALID_REQUIRED_ACKS`: `acks` is invalid; set `acks` to -1, 0 or 1.
 pub const INVALID_REQUIRED_ACKS: i32 = 21;
 /// `ILLEGAL_GENERATION`: the group has rebalanced without this member; rejoin, and continue from the committed offsets.
 pub const ILLEGAL_GENERATION: i32 = 22;
-/// `INCONSISTENT_GROUP_PROTOCOL`: the member has no assignor in common with its group; configure a common assignor.
+/// `INCONSISTENT_GROUP_PROTOCOL`: the member has no assignor in common with the rest of its group; configure a common assignor.
 pub const INCONSISTENT_GROUP_PROTOCOL: i32 = 23;
-/// `INVALID_GROUP_ID`: the group id is empty or invalid; set a valid `group.id`.
+/// `INVALID_GROUP_ID`: the group ID is empty or invalid; set a valid `group.id`.
 pub const INVALID_GROUP_ID: i32 = 24;
-/// `UNKNOWN_MEMBER_ID`: the coordinator has dropped this member; rejoin with a new id, and continue from the committed offsets.
+/// `UNKNOWN_MEMBER_ID`: the coordinator has removed this member from the group; rejoin with a new member ID, and continue from the committed offsets.
 pub const UNKNOWN_MEMBER_ID: i32 = 25;
 /// `INVALID_SESSION_TIMEOUT`: `session.timeout.ms` is outside the broker's limits; use a value in the allowed range.
 pub const INVALID_SESSION_TIMEOUT: i32 = 26;
-/// `REBALANCE_IN_PROGRESS`: the group is rebalancing; poll to rejoin, then commit the partitions that are still assigned.
+/// `REBALANCE_IN_PROGRESS`: the group is rebalancing; poll to rejoin, then commit offsets for the partitions that are still assigned.
 pub const REBALANCE_IN_PROGRESS: i32 = 27;
-/// `INVALID_COMMIT_OFFSET_SIZE`: the commit is too large for the coordinator's log; commit fewer partitions or less metadata.
+/// `INVALID_COMMIT_OFFSET_SIZE`: the commit is too large for the coordinator's log; include fewer partitions or less metadata in each commit.
 pub const INVALID_COMMIT_OFFSET_SIZE: i32 = 28;
-/// `TOPIC_AUTHORIZATION_FAILED`: the principal is not authorized for the topic; grant the permission.
+/// `TOPIC_AUTHORIZATION_FAILED`: the principal is not authorized to access the topic; grant the required permission.
 pub const TOPIC_AUTHORIZATION_FAILED: i32 = 29;
-/// `GROUP_AUTHORIZATION_FAILED`: the principal is not authorized for the group; grant the permission.
+/// `GROUP_AUTHORIZATION_FAILED`: the principal is not authorized to access the group; grant the required permission.
 pub const GROUP_AUTHORIZATION_FAILED: i32 = 30;
-/// `CLUSTER_AUTHORIZATION_FAILED`: the principal is not authorized for the cluster; grant the permission.
+/// `CLUSTER_AUTHORIZATION_FAILED`: the principal is not authorized to perform this cluster operation; grant the required permission.
 pub const CLUSTER_AUTHORIZATION_FAILED: i32 = 31;
 /// `INVALID_TIMESTAMP`: a record's timestamp is outside the range that the topic accepts; fix the clock or the record.
 pub const INVALID_TIMESTAMP: i32 = 32;
-/// `UNSUPPORTED_SASL_MECHANISM`: the broker does not support this SASL mechanism and closes the connection; use a supported mechanism.
+/// `UNSUPPORTED_SASL_MECHANISM`: the broker does not support this SASL mechanism and will close the connection; use a supported mechanism.
 pub const UNSUPPORTED_SASL_MECHANISM: i32 = 33;
-/// `ILLEGAL_SASL_STATE`: the request is invalid in the current SASL state, and the broker closes the connection; authenticate first, as the broker expects.
+/// `ILLEGAL_SASL_STATE`: the request is invalid in the current SASL state, so the broker will close the connection; complete the authentication that the broker expects first.
 pub const ILLEGAL_SASL_STATE: i32 = 34;
-/// `UNSUPPORTED_VERSION`: the broker does not support this API or API version; upgrade the older side.
+/// `UNSUPPORTED_VERSION`: the broker does not support this API or API version; upgrade the client or the broker, whichever is older.
 pub const UNSUPPORTED_VERSION: i32 = 35;
-/// `TOPIC_ALREADY_EXISTS`: the topic already exists, perhaps because an earlier attempt created it; use the topic, or choose another name.
+/// `TOPIC_ALREADY_EXISTS`: the topic already exists, perhaps because an earlier attempt created it; use the existing topic, or choose another name.
 pub const TOPIC_ALREADY_EXISTS: i32 = 36;
-/// `INVALID_PARTITIONS`: the number of partitions is below 1 or is not an increase, perhaps because an earlier attempt succeeded; describe the topic, and correct the number.
+/// `INVALID_PARTITIONS`: the number of partitions is below 1 or is not an increase, perhaps because an earlier attempt succeeded; describe the topic, and correct the partition count.
 pub const INVALID_PARTITIONS: i32 = 37;
-/// `INVALID_REPLICATION_FACTOR`: the replication factor is below 1 or above the number of brokers; change the factor, or add brokers.
+/// `INVALID_REPLICATION_FACTOR`: the replication factor is below 1 or above the number of brokers; change the replication factor, or add brokers.
 pub const INVALID_REPLICATION_FACTOR: i32 = 38;
 /// `INVALID_REPLICA_ASSIGNMENT`: the replica assignment is invalid; check the list of replicas.
 pub const INVALID_REPLICA_ASSIGNMENT: i32 = 39;
 /// `INVALID_CONFIG`: a setting is invalid; check its name and value.
 pub const INVALID_CONFIG: i32 = 40;
-/// `NOT_CONTROLLER`: the node is not, or is no longer, the active controller, and the change may be in its log; find the controller, and verify the change before retrying.
+/// `NOT_CONTROLLER`: the node is not, or is no longer, the active controller, but the change may already be in its log; find the controller, and verify the change before retrying.
 pub const NOT_CONTROLLER: i32 = 41;
 /// `INVALID_REQUEST`: the request is malformed or inconsistent; check its fields and the client version.
 pub const INVALID_REQUEST: i32 = 42;
@@ -260,11 +260,11 @@ pub const POLICY_VIOLATION: i32 = 44;
 pub const OUT_OF_ORDER_SEQUENCE_NUMBER: i32 = 45;
 /// `DUPLICATE_SEQUENCE_NUMBER`: an earlier attempt already stored the batch; treat the batch as written.
 pub const DUPLICATE_SEQUENCE_NUMBER: i32 = 46;
-/// `INVALID_PRODUCER_EPOCH`: the producer epoch is stale, because of another instance or a transaction timeout; abort, check for another instance, and verify the writes.
+/// `INVALID_PRODUCER_EPOCH`: the producer epoch is stale, because of another instance or a transaction timeout; abort the transaction, check for another instance, and verify the writes.
 pub const INVALID_PRODUCER_EPOCH: i32 = 47;
-/// `INVALID_TXN_STATE`: the transaction is in an unexpected state, and a commit in doubt may have succeeded; stop, and read back with `read\_committed`.
+/// `INVALID_TXN_STATE`: the transaction is in an unexpected state, and a commit with an unknown outcome may have succeeded; stop the producer, and read back the records with `read\_committed`.
 pub const INVALID_TXN_STATE: i32 = 48;
-/// `INVALID_PRODUCER_ID_MAPPING`: the coordinator has forgotten the transactional id or assigned it another producer id; read back with `read\_committed`, and initialize the producer again.
+/// `INVALID_PRODUCER_ID_MAPPING`: the coordinator no longer has the transactional ID or has assigned it another producer ID; read back the records with `read\_committed`, and initialize the producer again.
 pub const INVALID_PRODUCER_ID_MAPPING: i32 = 49;
 /// `INVALID_TRANSACTION_TIMEOUT`: `transaction.timeout.ms` exceeds the broker's limit; lower the timeout.
 pub const INVALID_TRANSACTION_TIMEOUT: i32 = 50;
@@ -272,23 +272,23 @@ pub const INVALID_TRANSACTION_TIMEOUT: i32 = 50;
 pub const CONCURRENT_TRANSACTIONS: i32 = 51;
 /// `TRANSACTION_COORDINATOR_FENCED`: another coordinator took over, and some transaction markers may have been written; leave the transaction to the new coordinator.
 pub const TRANSACTION_COORDINATOR_FENCED: i32 = 52;
-/// `TRANSACTIONAL_ID_AUTHORIZATION_FAILED`: the principal is not authorized for the transactional id; grant the permission.
+/// `TRANSACTIONAL_ID_AUTHORIZATION_FAILED`: the principal is not authorized to use the transactional ID; grant the required permission.
 pub const TRANSACTIONAL_ID_AUTHORIZATION_FAILED: i32 = 53;
 /// `SECURITY_DISABLED`: the cluster has no authorizer, so ACLs are unavailable; configure an authorizer.
 pub const SECURITY_DISABLED: i32 = 54;
-/// `OPERATION_NOT_ATTEMPTED`: this part was skipped because another part of the request failed; fix that part first.
+/// `OPERATION_NOT_ATTEMPTED`: this part of the request was skipped because another part failed; fix the failed part first.
 pub const OPERATION_NOT_ATTEMPTED: i32 = 55;
 /// `KAFKA_STORAGE_ERROR`: the leader's disk failed, and with `acks=all` the record may have been stored; refresh metadata, and verify any write before retrying.
 pub const STORAGE_ERROR: i32 = 56;
 /// `LOG_DIR_NOT_FOUND`: the broker has no such log directory; check the path.
 pub const LOG_DIR_NOT_FOUND: i32 = 57;
-/// `SASL_AUTHENTICATION_FAILED`: SASL authentication failed, and the broker closes the connection; fix the credentials.
+/// `SASL_AUTHENTICATION_FAILED`: SASL authentication failed, so the broker will close the connection; fix the credentials.
 pub const SASL_AUTHENTICATION_FAILED: i32 = 58;
 /// `UNKNOWN_PRODUCER_ID`: the broker has lost this producer's state, and an earlier attempt may have been stored; verify the write, then use a new producer.
 pub const UNKNOWN_PRODUCER_ID: i32 = 59;
 /// `REASSIGNMENT_IN_PROGRESS`: the partition is being reassigned; wait for the reassignment to finish, or cancel it.
 pub const REASSIGNMENT_IN_PROGRESS: i32 = 60;
-/// `DELEGATION_TOKEN_AUTH_DISABLED`: delegation tokens are disabled; enable tokens on the brokers.
+/// `DELEGATION_TOKEN_AUTH_DISABLED`: delegation tokens are disabled; enable them on the brokers.
 pub const DELEGATION_TOKEN_AUTH_DISABLED: i32 = 61;
 /// `DELEGATION_TOKEN_NOT_FOUND`: the token was not found, perhaps because an earlier attempt expired it; get a new token.
 pub const DELEGATION_TOKEN_NOT_FOUND: i32 = 62;
@@ -296,7 +296,7 @@ pub const DELEGATION_TOKEN_NOT_FOUND: i32 = 62;
 pub const DELEGATION_TOKEN_OWNER_MISMATCH: i32 = 63;
 /// `DELEGATION_TOKEN_REQUEST_NOT_ALLOWED`: token requests require a fully authenticated connection; authenticate with SASL or a certificate.
 pub const DELEGATION_TOKEN_REQUEST_NOT_ALLOWED: i32 = 64;
-/// `DELEGATION_TOKEN_AUTHORIZATION_FAILED`: the principal is not authorized for this token operation; grant the permission.
+/// `DELEGATION_TOKEN_AUTHORIZATION_FAILED`: the principal is not authorized to perform this token operation; grant the required permission.
 pub const DELEGATION_TOKEN_AUTHORIZATION_FAILED: i32 = 65;
 /// `DELEGATION_TOKEN_EXPIRED`: the delegation token has expired; get a new token.
 pub const DELEGATION_TOKEN_EXPIRED: i32 = 66;
@@ -304,11 +304,11 @@ pub const DELEGATION_TOKEN_EXPIRED: i32 = 66;
 pub const INVALID_PRINCIPAL_TYPE: i32 = 67;
 /// `NON_EMPTY_GROUP`: the group still has members; stop its consumers first.
 pub const NON_EMPTY_GROUP: i32 = 68;
-/// `GROUP_ID_NOT_FOUND`: the group does not exist, perhaps because an earlier attempt deleted it; check the id, or treat the group as deleted.
+/// `GROUP_ID_NOT_FOUND`: the group does not exist, perhaps because an earlier attempt deleted it; check the group ID, or treat the group as deleted.
 pub const GROUP_ID_NOT_FOUND: i32 = 69;
-/// `FETCH_SESSION_ID_NOT_FOUND`: the broker dropped the fetch session; start a new session, which loses no data.
+/// `FETCH_SESSION_ID_NOT_FOUND`: the broker dropped the fetch session, but no data was lost; start a new session.
 pub const FETCH_SESSION_ID_NOT_FOUND: i32 = 70;
-/// `INVALID_FETCH_SESSION_EPOCH`: the fetch session epoch is invalid; start a new session, which loses no data.
+/// `INVALID_FETCH_SESSION_EPOCH`: the fetch session epoch is invalid, but no data was lost; start a new session.
 pub const INVALID_FETCH_SESSION_EPOCH: i32 = 71;
 /// `LISTENER_NOT_FOUND`: the leader lacks the listener that the client used; wait, or fix the listeners on all brokers.
 pub const LISTENER_NOT_FOUND: i32 = 72;
@@ -318,35 +318,35 @@ pub const TOPIC_DELETION_DISABLED: i32 = 73;
 pub const FENCED_LEADER_EPOCH: i32 = 74;
 /// `UNKNOWN_LEADER_EPOCH`: the client's leader epoch is newer than the broker's; wait until the broker catches up.
 pub const UNKNOWN_LEADER_EPOCH: i32 = 75;
-/// `UNSUPPORTED_COMPRESSION_TYPE`: the client is too old for the compression of the topic; upgrade it, or choose another codec.
+/// `UNSUPPORTED_COMPRESSION_TYPE`: the client is too old for the topic's compression codec; upgrade the client, or choose another codec.
 pub const UNSUPPORTED_COMPRESSION_TYPE: i32 = 76;
-/// `STALE_BROKER_EPOCH`: the broker has registered again since sending the request; stop using the old epoch.
+/// `STALE_BROKER_EPOCH`: the broker has re-registered since sending the request; stop using the old epoch.
 pub const STALE_BROKER_EPOCH: i32 = 77;
 /// `OFFSET_NOT_AVAILABLE`: the new leader's high watermark has not caught up yet; retry shortly.
 pub const OFFSET_NOT_AVAILABLE: i32 = 78;
-/// `MEMBER_ID_REQUIRED`: the coordinator assigned a member id; rejoin with that id.
+/// `MEMBER_ID_REQUIRED`: the coordinator assigned a member ID; rejoin with that ID.
 pub const MEMBER_ID_REQUIRED: i32 = 79;
 /// `PREFERRED_LEADER_NOT_AVAILABLE`: the preferred leader is offline; start that broker, then retry the election.
 pub const PREFERRED_LEADER_NOT_AVAILABLE: i32 = 80;
 /// `GROUP_MAX_SIZE_REACHED`: the group has reached its maximum size; stop some members, or raise `group.max.size`.
 pub const GROUP_MAX_SIZE_REACHED: i32 = 81;
-/// `FENCED_INSTANCE_ID`: another consumer took over this `group.instance.id` and its partitions; stop this consumer, and use unique ids.
+/// `FENCED_INSTANCE_ID`: another consumer took over this `group.instance.id` and its partitions; stop this consumer, and give each consumer a unique instance ID.
 pub const FENCED_INSTANCE_ID: i32 = 82;
 /// `ELIGIBLE_LEADERS_NOT_AVAILABLE`: no eligible leader is online; start an eligible replica, then retry.
 pub const ELIGIBLE_LEADERS_NOT_AVAILABLE: i32 = 83;
 /// `ELECTION_NOT_NEEDED`: the requested replica is already the leader; no action is needed.
 pub const ELECTION_NOT_NEEDED: i32 = 84;
-/// `NO_REASSIGNMENT_IN_PROGRESS`: no reassignment is in progress, perhaps because an earlier attempt cancelled it; treat the reassignment as ended.
+/// `NO_REASSIGNMENT_IN_PROGRESS`: no reassignment is in progress, perhaps because an earlier attempt cancelled it; treat the reassignment as no longer running.
 pub const NO_REASSIGNMENT_IN_PROGRESS: i32 = 85;
-/// `GROUP_SUBSCRIBED_TO_TOPIC`: the group is subscribed to the topic, so its offsets cannot be deleted; stop its members first.
+/// `GROUP_SUBSCRIBED_TO_TOPIC`: the group is subscribed to the topic, so its offsets cannot be deleted; stop the group's members first.
 pub const GROUP_SUBSCRIBED_TO_TOPIC: i32 = 86;
 /// `INVALID_RECORD`: a record failed validation on the broker, for example because it has no key; correct that record.
 pub const INVALID_RECORD: i32 = 87;
 /// `UNSTABLE_OFFSET_COMMIT`: the offsets belong to a pending transaction; retry shortly.
 pub const UNSTABLE_OFFSET_COMMIT: i32 = 88;
-/// `THROTTLING_QUOTA_EXCEEDED`: the mutation quota is exceeded; wait for the throttle time in the response.
+/// `THROTTLING_QUOTA_EXCEEDED`: the mutation quota was exceeded; wait for the throttle time given in the response.
 pub const THROTTLING_QUOTA_EXCEEDED: i32 = 89;
-/// `PRODUCER_FENCED`: a newer producer with the same `transactional.id` took over and determines the outcome of pending writes; stop this producer, and do not recreate it.
+/// `PRODUCER_FENCED`: a newer producer with the same `transactional.id` has taken over and now determines the outcome of pending writes; stop this producer, and do not recreate it.
 pub const PRODUCER_FENCED: i32 = 90;
 /// `RESOURCE_NOT_FOUND`: the resource does not exist, perhaps because an earlier attempt deleted it; create it or correct its name.
 pub const RESOURCE_NOT_FOUND: i32 = 91;
@@ -354,61 +354,61 @@ pub const RESOURCE_NOT_FOUND: i32 = 91;
 pub const DUPLICATE_RESOURCE: i32 = 92;
 /// `UNACCEPTABLE_CREDENTIAL`: the new credential does not meet the requirements; choose another credential.
 pub const UNACCEPTABLE_CREDENTIAL: i32 = 93;
-/// `INCONSISTENT_VOTER_SET`: the two nodes disagree on the voter set; compare their voter lists.
+/// `INCONSISTENT_VOTER_SET`: the two nodes disagree on the set of voters; compare their voter lists.
 pub const INCONSISTENT_VOTER_SET: i32 = 94;
 /// `INVALID_UPDATE_VERSION`: the change is based on an old version of the state, perhaps because an earlier attempt succeeded; read the current state first.
 pub const INVALID_UPDATE_VERSION: i32 = 95;
-/// `FEATURE_UPDATE_FAILED`: the feature update failed and may be partly applied; describe the features before retrying.
+/// `FEATURE_UPDATE_FAILED`: the feature update failed and may have been partly applied; check the current feature levels before retrying.
 pub const FEATURE_UPDATE_FAILED: i32 = 96;
-/// `PRINCIPAL_DESERIALIZATION_FAILURE`: the controller cannot deserialize the forwarded request's principal and refused it; use the same principal builder on all brokers.
+/// `PRINCIPAL_DESERIALIZATION_FAILURE`: the controller rejected a forwarded request because it could not deserialize the principal; use the same principal builder on all brokers.
 pub const PRINCIPAL_DESERIALIZATION_FAILURE: i32 = 97;
 /// `SNAPSHOT_NOT_FOUND`: the snapshot no longer exists; request a newer snapshot.
 pub const SNAPSHOT_NOT_FOUND: i32 = 98;
 /// `POSITION_OUT_OF_RANGE`: the position is outside the snapshot; fetch the snapshot from the start.
 pub const POSITION_OUT_OF_RANGE: i32 = 99;
-/// `UNKNOWN_TOPIC_ID`: the broker does not know this topic id; refresh metadata, and treat the topic as deleted if the error persists.
+/// `UNKNOWN_TOPIC_ID`: the broker does not recognize this topic ID; refresh metadata, and treat the topic as deleted if the error persists.
 pub const UNKNOWN_TOPIC_ID: i32 = 100;
-/// `DUPLICATE_BROKER_REGISTRATION`: another live broker has this id; assign each broker a unique id.
+/// `DUPLICATE_BROKER_REGISTRATION`: another live broker has this ID; assign each broker a unique ID.
 pub const DUPLICATE_BROKER_REGISTRATION: i32 = 101;
-/// `BROKER_ID_NOT_REGISTERED`: no broker is registered with this id; register the broker first.
+/// `BROKER_ID_NOT_REGISTERED`: no broker is registered with this ID; register the broker first.
 pub const BROKER_ID_NOT_REGISTERED: i32 = 102;
-/// `INCONSISTENT_TOPIC_ID`: the topic was recreated with another id; refresh metadata, and use the new id.
+/// `INCONSISTENT_TOPIC_ID`: the topic was recreated with a different ID; refresh metadata, and use the new ID.
 pub const INCONSISTENT_TOPIC_ID: i32 = 103;
-/// `INCONSISTENT_CLUSTER_ID`: the cluster id does not match; check the addresses.
+/// `INCONSISTENT_CLUSTER_ID`: the cluster ID does not match; check that the addresses point to the right cluster.
 pub const INCONSISTENT_CLUSTER_ID: i32 = 104;
-/// `TRANSACTIONAL_ID_NOT_FOUND`: the transactional id was not found; check the id.
+/// `TRANSACTIONAL_ID_NOT_FOUND`: the transactional ID was not found; check that the ID is correct.
 pub const TRANSACTIONAL_ID_NOT_FOUND: i32 = 105;
-/// `FETCH_SESSION_TOPIC_ID_ERROR`: the fetch session mixes topic names and ids; start a new session, which loses no data.
+/// `FETCH_SESSION_TOPIC_ID_ERROR`: the fetch session mixes topic names and IDs, but no data was lost; start a new session.
 pub const FETCH_SESSION_TOPIC_ID_ERROR: i32 = 106;
-/// `INELIGIBLE_REPLICA`: a replica is not eligible for the in-sync set; retry once the replica is eligible.
+/// `INELIGIBLE_REPLICA`: a replica is not eligible for the in-sync replica set; retry once the replica is eligible.
 pub const INELIGIBLE_REPLICA: i32 = 107;
-/// `NEW_LEADER_ELECTED`: the change was applied and elected another leader; refresh metadata, and stop acting as leader.
+/// `NEW_LEADER_ELECTED`: the change was applied and caused a new leader to be elected; refresh metadata, and stop acting as leader.
 pub const NEW_LEADER_ELECTED: i32 = 108;
 /// `OFFSET_MOVED_TO_TIERED_STORAGE`: the offset has moved to tiered storage; fetch from remote storage.
 pub const OFFSET_MOVED_TO_TIERED_STORAGE: i32 = 109;
 /// `FENCED_MEMBER_EPOCH`: the coordinator fenced this member; abandon all partitions, rejoin, and continue from the committed offsets.
 pub const FENCED_MEMBER_EPOCH: i32 = 110;
-/// `UNRELEASED_INSTANCE_ID`: another member still holds this instance id; wait until that member leaves, or use unique ids.
+/// `UNRELEASED_INSTANCE_ID`: another member still holds this instance ID; wait until that member leaves, or give each member a unique ID.
 pub const UNRELEASED_INSTANCE_ID: i32 = 111;
 /// `UNSUPPORTED_ASSIGNOR`: the group does not support this assignor; use one that the broker supports.
 pub const UNSUPPORTED_ASSIGNOR: i32 = 112;
-/// `STALE_MEMBER_EPOCH`: the member has not received its latest assignment; wait for the next heartbeat, then commit the partitions that are still assigned.
+/// `STALE_MEMBER_EPOCH`: the member has not received its latest assignment; wait for the next heartbeat, then commit offsets for the partitions that are still assigned.
 pub const STALE_MEMBER_EPOCH: i32 = 113;
-/// `MISMATCHED_ENDPOINT_TYPE`: the request was sent to a broker instead of a controller, or the reverse; use the other endpoint.
+/// `MISMATCHED_ENDPOINT_TYPE`: the request was sent to a broker instead of a controller, or vice versa; send the request to the correct type of endpoint.
 pub const MISMATCHED_ENDPOINT_TYPE: i32 = 114;
 /// `UNSUPPORTED_ENDPOINT_TYPE`: this endpoint type is not supported yet; use another endpoint.
 pub const UNSUPPORTED_ENDPOINT_TYPE: i32 = 115;
-/// `UNKNOWN_CONTROLLER_ID`: the controller id is not known; refresh metadata.
+/// `UNKNOWN_CONTROLLER_ID`: the controller ID is not known; refresh metadata.
 pub const UNKNOWN_CONTROLLER_ID: i32 = 116;
-/// `UNKNOWN_SUBSCRIPTION_ID`: the client metrics subscription is outdated; get a new subscription, then push again.
+/// `UNKNOWN_SUBSCRIPTION_ID`: the client metrics subscription is outdated; get a new subscription, then push the metrics again.
 pub const UNKNOWN_SUBSCRIPTION_ID: i32 = 117;
 /// `TELEMETRY_TOO_LARGE`: the client metrics exceed the broker's size limit; push fewer metrics.
 pub const TELEMETRY_TOO_LARGE: i32 = 118;
-/// `INVALID_REGISTRATION`: the controller rejected the broker's registration; check its listeners and features.
+/// `INVALID_REGISTRATION`: the controller rejected the broker's registration; check the broker's listeners and supported features.
 pub const INVALID_REGISTRATION: i32 = 119;
-/// `TRANSACTION_ABORTABLE`: the transaction can no longer be committed; abort, then retry the transaction with the same producer.
+/// `TRANSACTION_ABORTABLE`: the transaction can no longer be committed; abort the transaction, then retry it with the same producer.
 pub const TRANSACTION_ABORTABLE: i32 = 120;
-/// `INVALID_RECORD_STATE`: the record's lock expired, or it was already acknowledged; expect a possible redelivery.
+/// `INVALID_RECORD_STATE`: the record's lock expired, or the record was already acknowledged; be prepared for the record to be redelivered.
 pub const INVALID_RECORD_STATE: i32 = 121;
 /// `SHARE_SESSION_NOT_FOUND`: the broker dropped the share session and released its records; start a new session, and expect redeliveries.
 pub const SHARE_SESSION_NOT_FOUND: i32 = 122;
@@ -416,7 +416,7 @@ pub const SHARE_SESSION_NOT_FOUND: i32 = 122;
 pub const INVALID_SHARE_SESSION_EPOCH: i32 = 123;
 /// `FENCED_STATE_EPOCH`: the share group state has a newer epoch; stop using the old epoch.
 pub const FENCED_STATE_EPOCH: i32 = 124;
-/// `INVALID_VOTER_KEY`: the voter key does not match the replica; check the directory id.
+/// `INVALID_VOTER_KEY`: the voter key does not match the replica; check the directory ID.
 pub const INVALID_VOTER_KEY: i32 = 125;
 /// `DUPLICATE_VOTER`: the voter is already in the set, perhaps because an earlier attempt added it; treat the voter as added.
 pub const DUPLICATE_VOTER: i32 = 126;
@@ -424,9 +424,9 @@ pub const DUPLICATE_VOTER: i32 = 126;
 pub const VOTER_NOT_FOUND: i32 = 127;
 /// `INVALID_REGULAR_EXPRESSION`: the regular expression is invalid; use RE2 syntax.
 pub const INVALID_REGULAR_EXPRESSION: i32 = 128;
-/// `REBOOTSTRAP_REQUIRED`: the client's metadata is too old; start again from `bootstrap.servers`.
+/// `REBOOTSTRAP_REQUIRED`: the client's metadata is too old; reconnect through `bootstrap.servers`.
 pub const REBOOTSTRAP_REQUIRED: i32 = 129;
-/// `STREAMS_INVALID_TOPOLOGY`: the Streams topology is invalid; fix the topology.
+/// `STREAMS_INVALID_TOPOLOGY`: the Streams topology is invalid; check the topology definition.
 pub const STREAMS_INVALID_TOPOLOGY: i32 = 130;
 /// `STREAMS_INVALID_TOPOLOGY_EPOCH`: another topology has the same epoch; increase the epoch with each new topology.
 pub const STREAMS_INVALID_TOPOLOGY_EPOCH: i32 = 131;
@@ -434,11 +434,11 @@ pub const STREAMS_INVALID_TOPOLOGY_EPOCH: i32 = 131;
 pub const STREAMS_TOPOLOGY_FENCED: i32 = 132;
 /// `SHARE_SESSION_LIMIT_REACHED`: the broker has reached its share session limit; wait for sessions to end, or raise the limit.
 pub const SHARE_SESSION_LIMIT_REACHED: i32 = 133;
-/// `GROUP_DELETION_FAILED`: the group was not deleted; resolve the cause in the error message, then retry.
+/// `GROUP_DELETION_FAILED`: the group was not deleted; fix the problem described in the error message, then retry.
 pub const GROUP_DELETION_FAILED: i32 = 134;
 /// `STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED`: the broker could not store the topology description; check the error message, and describe the group before retrying.
 pub const STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED: i32 = 135;
-/// `CONTROLLER_ID_NOT_REGISTERED`: no controller has this id, perhaps because an earlier attempt unregistered it; treat the controller as removed, or check the id.
+/// `CONTROLLER_ID_NOT_REGISTERED`: no controller has this ID, perhaps because an earlier attempt unregistered it; treat the controller as removed, or check the ID.
 pub const CONTROLLER_ID_NOT_REGISTERED: i32 = 136;
 
 /// The domain of these codes.
@@ -1133,90 +1133,90 @@ static ALIASES_AT: [u32; 33] = [
     464, 489, 508, 525, 548, 580, 606, 622, 642,
 ];
 pub(crate) static MESSAGES: Strings = Strings::new("\
-the broker's response is malformed, and the request may have been applied; check the versions, and verify any write before retrying\0\
-a fetched batch cannot be decompressed; check that its codec is built in, then inspect the batch on the broker\0\
-the client was destroyed with the request queued or in flight; create a new client, and verify in-flight writes\0\
-the client failed without a specific reason; check its log, and verify any write before retrying\0\
-a broker connection failed or could not be opened; keep the client, which reconnects, and verify in-flight writes\0\
+the broker's response is malformed, and the request may have been applied; check the client and broker versions, and verify any write before retrying\0\
+a fetched batch cannot be decompressed; check that the client was built with the batch's codec, then inspect the batch on the broker\0\
+the client was destroyed while the request was queued or in flight; create a new client, and verify in-flight writes\0\
+the client failed without a specific reason; check the client's log, and verify any write before retrying\0\
+a broker connection failed or could not be opened; let the client reconnect automatically, and verify in-flight writes\0\
 the connection failed, and an earlier attempt may have been stored although librdkafka reports it as not persisted; verify any write before retrying\0\
-the client ran out of threads, memory or file descriptors; free resources, then recreate the client\0\
-the name of a broker cannot be resolved, and the client keeps trying; check `bootstrap.servers` and DNS\0\
-the message was not acknowledged in time, and may have been stored; verify any write before retrying\0\
+the client ran out of threads, memory or file descriptors; free up resources, then recreate the client\0\
+a broker's host name cannot be resolved, but the client will keep trying; check `bootstrap.servers` and DNS\0\
+the message was not acknowledged in time, but it may have been stored; verify any write before retrying\0\
 the message timed out, and an earlier attempt may have been stored although librdkafka reports it as not persisted; verify any write before retrying\0\
 the consumer reached the current end of the partition; keep polling\0\
 the partition does not exist; fix the partition number or add the partition\0\
-the partition does not exist and the message was not sent; fix the partition number or add the partition\0\
-the client could not read or write a file, such as a key or offset file; check the path and disk space, and verify any write\0\
+the partition does not exist, so the message was not sent; fix the partition number or add the partition\0\
+the client could not read or write a file, such as a key or offset file; check the path and disk space, and verify any write before retrying\0\
 the topic does not exist; create the topic or fix its name\0\
-the topic does not exist and the message was not sent; create the topic or fix its name\0\
-all brokers are unreachable, and the client keeps trying; keep the client, and wait for the delivery reports\0\
-no broker responded at client startup, and nothing was sent; check the addresses, then restart the client\0\
+the topic does not exist, so the message was not sent; create the topic or fix its name\0\
+all brokers are unreachable, but the client will keep trying; keep the client running, and wait for the delivery reports\0\
+no broker responded at client startup, so nothing was sent; check the broker addresses, then restart the client\0\
 an argument or setting is invalid; check the arguments and configuration\0\
-the last attempt failed with _INVALID_ARG, and an earlier one may have been stored; verify any write before retrying\0\
-the call timed out and may still be applied; retry the same call, and do not abort a commit that timed out\0\
-the local queue is full and rejected the message; poll to drain the queue, then produce the message again\0\
+the last attempt failed with _INVALID_ARG, but an earlier one may have been stored; verify any write before retrying\0\
+the call timed out, but it may still be applied; retry the same call, and never abort a commit that timed out\0\
+the local queue is full, so the message was rejected; poll to drain the queue, then produce the message again\0\
 too few replicas are in sync for the requested `acks`; wait for the replicas, then retry\0\
-a broker's id changed; no action is needed\0\
+a broker's ID changed; no action is needed\0\
 TLS failed, perhaps with requests in flight; check certificates and TLS versions, and verify in-flight writes\0\
-the TLS handshake failed, and nothing was sent on this connection; check certificates and TLS versions\0\
+the TLS handshake failed, so nothing was sent on this connection; check certificates and TLS versions\0\
 the coordinator is not known yet; wait, then retry the same commit\0\
 the call requires a consumer group; set `group.id`\0\
 the same operation is already in progress, perhaps from your earlier call; wait for its result\0\
-a previous operation, such as a commit, is still in progress; retry that operation until it finishes, then this one\0\
+a previous operation, such as a commit, is still in progress; retry that operation until it finishes, then retry this one\0\
 the consumer has a conflicting subscription; unsubscribe first\0\
 partitions were assigned; call `rd_kafka_assign`\0\
 partitions are being revoked; commit, then call `rd_kafka_assign` with NULL\0\
-two settings or calls conflict; change one of the two\0\
-the call is invalid in the client's state, such as outside a transaction; check the order of the calls\0\
-the client does not know the group protocol; choose another assignor, or upgrade\0\
-this build of the client lacks the feature; use another build\0\
-authentication with a broker failed, and the client keeps trying; fix the credentials\0\
+two settings or calls conflict; change one of them\0\
+the call is invalid in the client's current state, for example outside a transaction; check the order of the calls\0\
+the client does not recognize the group protocol; choose another assignor, or upgrade the client\0\
+this build of the client lacks the feature; use a build that includes it\0\
+authentication with a broker failed, but the client will keep trying; fix the credentials\0\
 no offset is stored, so there was nothing to commit; no action is needed\0\
 the result belongs to an earlier assignment or transaction and was dropped; check the current state\0\
 the request timed out in a local queue, perhaps while waiting for a retry; verify any write before retrying\0\
 the broker lacks the required API or version; upgrade the broker, or avoid the feature\0\
 the metadata has not arrived yet; wait, then retry\0\
 the call was interrupted by `rd_kafka_yield`; retry\0\
-the key could not be serialized and nothing was sent; fix the key or its serializer\0\
-the value could not be serialized and nothing was sent; fix the value or its serializer\0\
+the key could not be serialized, so nothing was sent; fix the key or its serializer\0\
+the value could not be serialized, so nothing was sent; fix the value or its serializer\0\
 a record's key cannot be deserialized; fix the deserializer, or seek past the record\0\
 a record's value cannot be deserialized; fix the deserializer, or seek past the record\0\
 the broker's response is incomplete; verify any write before retrying\0\
 the object is read-only; modify a copy instead\0\
 the client has no such entry; check the name\0\
-the broker's response is truncated; check the versions, and verify any write before retrying\0\
+the broker's response is truncated; check the client and broker versions, and verify any write before retrying\0\
 the value has the wrong type; pass the expected type\0\
-the client took the request back from its queue to resend it; wait for the result, or verify any write before retrying\0\
-the message was purged from the queue, perhaps while waiting for a retry; read back before producing it again\0\
-the application purged the message in flight, and it may have been stored; verify the write before retrying\0\
+the client removed the request from its queue in order to resend it; wait for the result, or verify any write before retrying\0\
+the message was purged from the queue, perhaps while waiting for a retry; check whether the message was stored before producing it again\0\
+the application purged the message while it was in flight, so it may have been stored; verify the write before retrying\0\
 the client hit a fatal error and is unusable; call `rd_kafka_fatal_error`, and verify in-flight writes before replacing the client\0\
 the idempotent producer and the broker disagree on what was sent; verify the writes, then create a new producer\0\
 the producer stopped to avoid a gap in the message order; verify the writes, then create a new producer\0\
 the consumer exceeded `max.poll.interval.ms` and left the group; poll to rejoin, and continue from the committed offsets\0\
-the broker is not in the metadata; refresh metadata\0\
+the broker is not in the client's metadata; refresh metadata\0\
 a required setting, such as `transactional.id`, is missing; add it to the configuration\0\
-this producer was fenced by a newer one with the same `transactional.id`, which determines the outcome of pending writes; stop this producer, and do not recreate it\0\
-the application reported a failure, such as in a token refresh; check its callbacks, and verify any write\0\
+this producer was fenced by a newer producer with the same `transactional.id`, which now determines the outcome of pending writes; stop this producer, and do not recreate it\0\
+the application reported a failure, for example during a token refresh; check the application's callbacks, and verify any write before retrying\0\
 the partitions were lost and may belong to other consumers; do not commit, and continue from the committed offsets of the next assignment\0\
-the operation had no work to do; no action is needed\0\
+the operation had nothing to do; no action is needed\0\
 there is no starting offset, and `auto.offset.reset` is `error`; seek to a valid offset\0\
-an unclean election truncated the log, removing records that were already consumed; reconcile what was derived from those records, then seek\0\
+an unclean leader election truncated the log, removing records that were already consumed; reconcile any data derived from those records, then seek to a valid offset\0\
 another record in the batch was refused, and an earlier attempt by the client may have been stored; verify any write before retrying\0\
-the client dropped a broker, perhaps with the request in flight; refresh metadata, and verify any write before retrying\0\
-the broker hit an unexpected error, or the client does not know the code; check the broker's log, and verify any write before retrying\0\
+the client removed a broker, perhaps with the request still in flight; refresh metadata, and verify any write before retrying\0\
+the broker hit an unexpected error, or the client does not recognize the error code; check the broker's log, and verify any write before retrying\0\
 the request succeeded; no action is needed\0\
-the offset is no longer, or not yet, in the partition; seek to a valid offset\0\
-the batch failed a checksum or format check, and an earlier attempt by the client may have been stored; verify any write before retrying, and check the network if it persists\0\
-the batch failed a checksum or format check and was not stored; retry, and check the network if it persists\0\
-the broker does not have the partition, or hides it; refresh metadata, check the name if the error persists, and verify any write with `acks=all`\0\
-the partition left this broker during the wait for followers; refresh metadata, stop if the topic was deleted, and verify the write\0\
-the broker does not have the partition and refused the write; refresh metadata and retry, and check the name if it persists\0\
+the offset is outside the partition's current range; seek to a valid offset\0\
+the batch failed a checksum or format check, and an earlier attempt by the client may have been stored; verify any write before retrying, and check the network if the error persists\0\
+the batch failed a checksum or format check and was not stored; retry, and check the network if the error persists\0\
+the broker does not have the partition, or is hiding it; refresh metadata, check the topic name if the error persists, and verify any write sent with `acks=all`\0\
+the partition was removed from this broker while the write was waiting for followers; refresh metadata, stop if the topic was deleted, and verify the write before retrying\0\
+the broker does not have the partition, so it rejected the write; refresh metadata and retry, and check the topic name if the error persists\0\
 the fetch size is invalid; check the fetch size settings\0\
-the partition has no leader at the moment; wait for the election\0\
-the broker is not, or is no longer, the partition leader; refresh metadata, and verify any write with `acks=all`\0\
-the leader stepped down while waiting for followers, and the record may survive; refresh metadata, and verify the write before retrying\0\
+the partition has no leader at the moment; wait for the leader election\0\
+the broker is not, or is no longer, the partition leader; refresh metadata, and verify any write sent with `acks=all`\0\
+the leader stepped down while waiting for followers, but the record may have been kept; refresh metadata, and verify the write before retrying\0\
 the broker is not the partition leader and refused the write; refresh metadata, and retry on the leader\0\
-the request timed out, and a record that was sent may have been stored; verify any write before retrying\0\
+the request timed out, but a record that was already sent may have been stored; verify any write before retrying\0\
 the broker is not available; refresh metadata\0\
 the broker has no replica of the partition at the moment; refresh metadata\0\
 a record or batch exceeds the client's, broker's or topic's size limit; send less data, or raise that limit\0\
@@ -1226,162 +1226,162 @@ the metadata of a committed offset is too long; shorten the metadata\0\
 the connection was lost before the response arrived; refresh metadata, and verify any write before retrying\0\
 the coordinator is still loading its log; wait, then retry the same commit\0\
 the coordinator is still loading its log and refused the request; wait, then retry\0\
-no coordinator is available, and a commit may be in its log; find the coordinator, then retry only the same commit\0\
-the broker is not, or is no longer, the coordinator, and a commit may be in its log; find the coordinator, then retry the same commit\0\
+no coordinator is available, but a commit may already be in the coordinator's log; find the coordinator, then retry only the same commit\0\
+the broker is not, or is no longer, the coordinator, but a commit may already be in its log; find the coordinator, then retry the same commit\0\
 the topic name is invalid, or the topic is internal; use another name\0\
-the last attempt failed with INVALID_TOPIC_EXCEPTION, and an earlier one may have been stored; verify any write before retrying\0\
+the last attempt failed with INVALID_TOPIC_EXCEPTION, but an earlier one may have been stored; verify any write before retrying\0\
 the batch is larger than a log segment; send smaller batches\0\
 the batch is larger than a log segment and was not stored; send smaller batches\0\
 fewer replicas are in sync than `min.insync.replicas`, and an earlier attempt by the client may have been stored; wait for the replicas, then verify any write before retrying\0\
-fewer replicas are in sync than `min.insync.replicas` and the write was refused; wait for the replicas, then retry\0\
-the leader stored the record, but too few replicas have it and it may still be lost; wait for the replicas, then verify the write before retrying\0\
+fewer replicas are in sync than `min.insync.replicas`, so the write was rejected; wait for the replicas, then retry\0\
+the leader stored the record, but too few replicas have it, so it may still be lost; wait for the replicas, then verify the write before retrying\0\
 `acks` is invalid; set `acks` to -1, 0 or 1\0\
-the last attempt failed with INVALID_REQUIRED_ACKS, and an earlier one may have been stored; verify any write before retrying\0\
+the last attempt failed with INVALID_REQUIRED_ACKS, but an earlier one may have been stored; verify any write before retrying\0\
 the group has rebalanced without this member; rejoin, and continue from the committed offsets\0\
 the group has rebalanced without this member and refused the commit; rejoin, and continue from the committed offsets\0\
-the member has no assignor in common with its group; configure a common assignor\0\
-the group id is empty or invalid; set a valid `group.id`\0\
-the coordinator has dropped this member; rejoin with a new id, and continue from the committed offsets\0\
-the coordinator has dropped this member and refused the commit; rejoin with a new id, and continue from the committed offsets\0\
+the member has no assignor in common with the rest of its group; configure a common assignor\0\
+the group ID is empty or invalid; set a valid `group.id`\0\
+the coordinator has removed this member from the group; rejoin with a new member ID, and continue from the committed offsets\0\
+the coordinator removed this member from the group and rejected the commit; rejoin with a new member ID, and continue from the committed offsets\0\
 `session.timeout.ms` is outside the broker's limits; use a value in the allowed range\0\
-the group is rebalancing; poll to rejoin, then commit the partitions that are still assigned\0\
-the group is rebalancing and refused the commit; poll to rejoin, then commit the partitions that are still assigned\0\
-the commit is too large for the coordinator's log; commit fewer partitions or less metadata\0\
-the principal is not authorized for the topic; grant the permission\0\
-the principal is not authorized for the topic and the request was refused; grant the permission\0\
-the principal is not authorized for the group; grant the permission\0\
-the principal is not authorized for the cluster; grant the permission\0\
+the group is rebalancing; poll to rejoin, then commit offsets for the partitions that are still assigned\0\
+the group is rebalancing, so the commit was rejected; poll to rejoin, then commit offsets for the partitions that are still assigned\0\
+the commit is too large for the coordinator's log; include fewer partitions or less metadata in each commit\0\
+the principal is not authorized to access the topic; grant the required permission\0\
+the principal is not authorized to access the topic, so the request was rejected; grant the required permission\0\
+the principal is not authorized to access the group; grant the required permission\0\
+the principal is not authorized to perform this cluster operation; grant the required permission\0\
 a record's timestamp is outside the range that the topic accepts; fix the clock or the record\0\
-a record's timestamp is outside the range that the topic accepts, and its batch was not stored; correct the clock or the record\0\
-the broker does not support this SASL mechanism and closes the connection; use a supported mechanism\0\
-the request is invalid in the current SASL state, and the broker closes the connection; authenticate first, as the broker expects\0\
-the broker does not support this API or API version; upgrade the older side\0\
-the topic already exists, perhaps because an earlier attempt created it; use the topic, or choose another name\0\
-the number of partitions is below 1 or is not an increase, perhaps because an earlier attempt succeeded; describe the topic, and correct the number\0\
-the replication factor is below 1 or above the number of brokers; change the factor, or add brokers\0\
+a record's timestamp is outside the range that the topic accepts, so its batch was not stored; correct the clock or the record\0\
+the broker does not support this SASL mechanism and will close the connection; use a supported mechanism\0\
+the request is invalid in the current SASL state, so the broker will close the connection; complete the authentication that the broker expects first\0\
+the broker does not support this API or API version; upgrade the client or the broker, whichever is older\0\
+the topic already exists, perhaps because an earlier attempt created it; use the existing topic, or choose another name\0\
+the number of partitions is below 1 or is not an increase, perhaps because an earlier attempt succeeded; describe the topic, and correct the partition count\0\
+the replication factor is below 1 or above the number of brokers; change the replication factor, or add brokers\0\
 the replica assignment is invalid; check the list of replicas\0\
 a setting is invalid; check its name and value\0\
-the node is not, or is no longer, the active controller, and the change may be in its log; find the controller, and verify the change before retrying\0\
+the node is not, or is no longer, the active controller, but the change may already be in its log; find the controller, and verify the change before retrying\0\
 the request is malformed or inconsistent; check its fields and the client version\0\
-the last attempt failed with INVALID_REQUEST, and an earlier one may have been stored; verify any write before retrying\0\
+the last attempt failed with INVALID_REQUEST, but an earlier one may have been stored; verify any write before retrying\0\
 the topic's message format is too old for this request; upgrade the message format\0\
-the last attempt failed with UNSUPPORTED_FOR_MESSAGE_FORMAT, and an earlier one may have been stored; verify any write before retrying\0\
+the last attempt failed with UNSUPPORTED_FOR_MESSAGE_FORMAT, but an earlier one may have been stored; verify any write before retrying\0\
 the request violates a cluster policy; change the request or the policy\0\
-the last attempt failed with POLICY_VIOLATION, and an earlier one may have been stored; verify any write before retrying\0\
+the last attempt failed with POLICY_VIOLATION, but an earlier one may have been stored; verify any write before retrying\0\
 the batch is out of sequence, perhaps because an earlier attempt was stored or forgotten; verify the write, then use a new producer\0\
 an earlier attempt already stored the batch; treat the batch as written\0\
-the producer epoch is stale, because of another instance or a transaction timeout; abort, check for another instance, and verify the writes\0\
-the transaction is in an unexpected state, and a commit in doubt may have succeeded; stop, and read back with `read_committed`\0\
-the coordinator has forgotten the transactional id or assigned it another producer id; read back with `read_committed`, and initialize the producer again\0\
+the producer epoch is stale, because of another instance or a transaction timeout; abort the transaction, check for another instance, and verify the writes\0\
+the transaction is in an unexpected state, and a commit with an unknown outcome may have succeeded; stop the producer, and read back the records with `read_committed`\0\
+the coordinator no longer has the transactional ID or has assigned it another producer ID; read back the records with `read_committed`, and initialize the producer again\0\
 `transaction.timeout.ms` exceeds the broker's limit; lower the timeout\0\
 another operation on the transaction, perhaps its commit, is in progress; retry only the same call\0\
 another coordinator took over, and some transaction markers may have been written; leave the transaction to the new coordinator\0\
-the principal is not authorized for the transactional id; grant the permission\0\
+the principal is not authorized to use the transactional ID; grant the required permission\0\
 the cluster has no authorizer, so ACLs are unavailable; configure an authorizer\0\
-the last attempt failed with SECURITY_DISABLED, and an earlier one may have been stored; verify any write before retrying\0\
-this part was skipped because another part of the request failed; fix that part first\0\
+the last attempt failed with SECURITY_DISABLED, but an earlier one may have been stored; verify any write before retrying\0\
+this part of the request was skipped because another part failed; fix the failed part first\0\
 the leader's disk failed, and with `acks=all` the record may have been stored; refresh metadata, and verify any write before retrying\0\
-the leader's disk failed during the append or the wait for followers; refresh metadata, and verify the write before retrying\0\
+the leader's disk failed during the append or while waiting for followers; refresh metadata, and verify the write before retrying\0\
 the broker has no such log directory; check the path\0\
-SASL authentication failed, and the broker closes the connection; fix the credentials\0\
+SASL authentication failed, so the broker will close the connection; fix the credentials\0\
 the broker has lost this producer's state, and an earlier attempt may have been stored; verify the write, then use a new producer\0\
 the partition is being reassigned; wait for the reassignment to finish, or cancel it\0\
-delegation tokens are disabled; enable tokens on the brokers\0\
+delegation tokens are disabled; enable them on the brokers\0\
 the token was not found, perhaps because an earlier attempt expired it; get a new token\0\
 the principal is not the token's owner or renewer; authenticate as the owner or a renewer\0\
 token requests require a fully authenticated connection; authenticate with SASL or a certificate\0\
-the principal is not authorized for this token operation; grant the permission\0\
+the principal is not authorized to perform this token operation; grant the required permission\0\
 the delegation token has expired; get a new token\0\
 the principal type is unsupported; use `User`\0\
 the group still has members; stop its consumers first\0\
-the group does not exist, perhaps because an earlier attempt deleted it; check the id, or treat the group as deleted\0\
-the broker dropped the fetch session; start a new session, which loses no data\0\
-the fetch session epoch is invalid; start a new session, which loses no data\0\
+the group does not exist, perhaps because an earlier attempt deleted it; check the group ID, or treat the group as deleted\0\
+the broker dropped the fetch session, but no data was lost; start a new session\0\
+the fetch session epoch is invalid, but no data was lost; start a new session\0\
 the leader lacks the listener that the client used; wait, or fix the listeners on all brokers\0\
 topic deletion is disabled; set `delete.topic.enable`\0\
 the client's leader epoch is older than the broker's; refresh metadata\0\
 the client's leader epoch is newer than the broker's; wait until the broker catches up\0\
-the client is too old for the compression of the topic; upgrade it, or choose another codec\0\
-the last attempt failed with UNSUPPORTED_COMPRESSION_TYPE, and an earlier one may have been stored; verify any write before retrying\0\
-the broker has registered again since sending the request; stop using the old epoch\0\
+the client is too old for the topic's compression codec; upgrade the client, or choose another codec\0\
+the last attempt failed with UNSUPPORTED_COMPRESSION_TYPE, but an earlier one may have been stored; verify any write before retrying\0\
+the broker has re-registered since sending the request; stop using the old epoch\0\
 the new leader's high watermark has not caught up yet; retry shortly\0\
-the coordinator assigned a member id; rejoin with that id\0\
+the coordinator assigned a member ID; rejoin with that ID\0\
 the preferred leader is offline; start that broker, then retry the election\0\
 the group has reached its maximum size; stop some members, or raise `group.max.size`\0\
-another consumer took over this `group.instance.id` and its partitions; stop this consumer, and use unique ids\0\
+another consumer took over this `group.instance.id` and its partitions; stop this consumer, and give each consumer a unique instance ID\0\
 no eligible leader is online; start an eligible replica, then retry\0\
 the requested replica is already the leader; no action is needed\0\
-no reassignment is in progress, perhaps because an earlier attempt cancelled it; treat the reassignment as ended\0\
-the group is subscribed to the topic, so its offsets cannot be deleted; stop its members first\0\
+no reassignment is in progress, perhaps because an earlier attempt cancelled it; treat the reassignment as no longer running\0\
+the group is subscribed to the topic, so its offsets cannot be deleted; stop the group's members first\0\
 a record failed validation on the broker, for example because it has no key; correct that record\0\
-a record failed validation on the broker and its batch was not stored; correct that record\0\
+a record failed validation on the broker, so its batch was not stored; correct that record\0\
 the offsets belong to a pending transaction; retry shortly\0\
-the mutation quota is exceeded; wait for the throttle time in the response\0\
-a newer producer with the same `transactional.id` took over and determines the outcome of pending writes; stop this producer, and do not recreate it\0\
+the mutation quota was exceeded; wait for the throttle time given in the response\0\
+a newer producer with the same `transactional.id` has taken over and now determines the outcome of pending writes; stop this producer, and do not recreate it\0\
 the resource does not exist, perhaps because an earlier attempt deleted it; create it or correct its name\0\
 the request lists a resource twice; remove the duplicate\0\
 the new credential does not meet the requirements; choose another credential\0\
-the two nodes disagree on the voter set; compare their voter lists\0\
+the two nodes disagree on the set of voters; compare their voter lists\0\
 the change is based on an old version of the state, perhaps because an earlier attempt succeeded; read the current state first\0\
-the feature update failed and may be partly applied; describe the features before retrying\0\
-the controller cannot deserialize the forwarded request's principal and refused it; use the same principal builder on all brokers\0\
+the feature update failed and may have been partly applied; check the current feature levels before retrying\0\
+the controller rejected a forwarded request because it could not deserialize the principal; use the same principal builder on all brokers\0\
 the snapshot no longer exists; request a newer snapshot\0\
 the position is outside the snapshot; fetch the snapshot from the start\0\
-the broker does not know this topic id; refresh metadata, and treat the topic as deleted if the error persists\0\
-another live broker has this id; assign each broker a unique id\0\
-no broker is registered with this id; register the broker first\0\
-the topic was recreated with another id; refresh metadata, and use the new id\0\
-the cluster id does not match; check the addresses\0\
-the transactional id was not found; check the id\0\
-the fetch session mixes topic names and ids; start a new session, which loses no data\0\
-a replica is not eligible for the in-sync set; retry once the replica is eligible\0\
-the change was applied and elected another leader; refresh metadata, and stop acting as leader\0\
+the broker does not recognize this topic ID; refresh metadata, and treat the topic as deleted if the error persists\0\
+another live broker has this ID; assign each broker a unique ID\0\
+no broker is registered with this ID; register the broker first\0\
+the topic was recreated with a different ID; refresh metadata, and use the new ID\0\
+the cluster ID does not match; check that the addresses point to the right cluster\0\
+the transactional ID was not found; check that the ID is correct\0\
+the fetch session mixes topic names and IDs, but no data was lost; start a new session\0\
+a replica is not eligible for the in-sync replica set; retry once the replica is eligible\0\
+the change was applied and caused a new leader to be elected; refresh metadata, and stop acting as leader\0\
 the offset has moved to tiered storage; fetch from remote storage\0\
 the coordinator fenced this member; abandon all partitions, rejoin, and continue from the committed offsets\0\
-another member still holds this instance id; wait until that member leaves, or use unique ids\0\
+another member still holds this instance ID; wait until that member leaves, or give each member a unique ID\0\
 the group does not support this assignor; use one that the broker supports\0\
-the member has not received its latest assignment; wait for the next heartbeat, then commit the partitions that are still assigned\0\
-the member has not received its latest assignment and the commit was refused; wait for the next heartbeat, then commit the partitions that are still assigned\0\
-the request was sent to a broker instead of a controller, or the reverse; use the other endpoint\0\
+the member has not received its latest assignment; wait for the next heartbeat, then commit offsets for the partitions that are still assigned\0\
+the member has not received its latest assignment, so the commit was rejected; wait for the next heartbeat, then commit offsets for the partitions that are still assigned\0\
+the request was sent to a broker instead of a controller, or vice versa; send the request to the correct type of endpoint\0\
 this endpoint type is not supported yet; use another endpoint\0\
-the controller id is not known; refresh metadata\0\
-the client metrics subscription is outdated; get a new subscription, then push again\0\
+the controller ID is not known; refresh metadata\0\
+the client metrics subscription is outdated; get a new subscription, then push the metrics again\0\
 the client metrics exceed the broker's size limit; push fewer metrics\0\
-the controller rejected the broker's registration; check its listeners and features\0\
-the transaction can no longer be committed; abort, then retry the transaction with the same producer\0\
-the last attempt failed with TRANSACTION_ABORTABLE, and an earlier one may have been stored; verify any write before retrying\0\
-the record's lock expired, or it was already acknowledged; expect a possible redelivery\0\
+the controller rejected the broker's registration; check the broker's listeners and supported features\0\
+the transaction can no longer be committed; abort the transaction, then retry it with the same producer\0\
+the last attempt failed with TRANSACTION_ABORTABLE, but an earlier one may have been stored; verify any write before retrying\0\
+the record's lock expired, or the record was already acknowledged; be prepared for the record to be redelivered\0\
 the broker dropped the share session and released its records; start a new session, and expect redeliveries\0\
 the share session epoch is invalid, perhaps because an earlier attempt was applied; start a new session, and expect redeliveries\0\
 the share group state has a newer epoch; stop using the old epoch\0\
-the voter key does not match the replica; check the directory id\0\
+the voter key does not match the replica; check the directory ID\0\
 the voter is already in the set, perhaps because an earlier attempt added it; treat the voter as added\0\
 the voter is not in the set, perhaps because an earlier attempt removed it; treat the voter as removed, or check its key\0\
 the regular expression is invalid; use RE2 syntax\0\
-the client's metadata is too old; start again from `bootstrap.servers`\0\
-the Streams topology is invalid; fix the topology\0\
+the client's metadata is too old; reconnect through `bootstrap.servers`\0\
+the Streams topology is invalid; check the topology definition\0\
 another topology has the same epoch; increase the epoch with each new topology\0\
 the group has a newer topology; upgrade this member\0\
 the broker has reached its share session limit; wait for sessions to end, or raise the limit\0\
-the group was not deleted; resolve the cause in the error message, then retry\0\
+the group was not deleted; fix the problem described in the error message, then retry\0\
 the broker could not store the topology description; check the error message, and describe the group before retrying\0\
-no controller has this id, perhaps because an earlier attempt unregistered it; treat the controller as removed, or check the id\0\
+no controller has this ID, perhaps because an earlier attempt unregistered it; treat the controller as removed, or check the ID\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 234] = [
-    0, 132, 243, 355, 452, 566, 715, 815, 919, 1020, 1169, 1237, 1313, 1418, 1543, 1602, 1690, 1799, 1905, 1978, 2095,
-    2202, 2308, 2397, 2440, 2550, 2653, 2720, 2771, 2866, 2982, 3045, 3094, 3170, 3224, 3327, 3408, 3470, 3556, 3629,
-    3729, 3837, 3924, 3975, 4027, 4111, 4199, 4284, 4371, 4441, 4488, 4533, 4626, 4679, 4798, 4908, 5016, 5147, 5259,
-    5363, 5484, 5536, 5624, 5789, 5895, 6033, 6086, 6174, 6315, 6448, 6568, 6703, 6746, 6824, 6999, 7107, 7253, 7385,
-    7509, 7566, 7631, 7744, 7880, 7984, 8089, 8135, 8210, 8318, 8424, 8485, 8554, 8662, 8737, 8820, 8935, 9069, 9139,
-    9267, 9328, 9408, 9583, 9698, 9844, 9888, 10014, 10108, 10225, 10306, 10363, 10466, 10592, 10678, 10771, 10887,
-    10979, 11047, 11143, 11211, 11281, 11375, 11503, 11604, 11734, 11810, 11921, 12069, 12169, 12231, 12278, 12428,
-    12510, 12630, 12713, 12848, 12920, 13041, 13173, 13245, 13385, 13512, 13666, 13737, 13836, 13964, 14043, 14123,
-    14245, 14331, 14465, 14590, 14643, 14729, 14859, 14944, 15005, 15093, 15183, 15280, 15359, 15409, 15455, 15509,
-    15626, 15705, 15782, 15876, 15930, 16001, 16088, 16180, 16313, 16397, 16466, 16524, 16600, 16685, 16796, 16864,
-    16929, 17042, 17137, 17234, 17325, 17384, 17459, 17608, 17714, 17771, 17848, 17915, 18042, 18133, 18263, 18319,
-    18391, 18502, 18566, 18630, 18708, 18759, 18808, 18894, 18976, 19071, 19137, 19245, 19339, 19414, 19545, 19703,
-    19800, 19862, 19911, 19996, 20066, 20150, 20251, 20377, 20465, 20573, 20702, 20768, 20833, 20936, 21057, 21107,
-    21178, 21228, 21307, 21359, 21452, 21530, 21647, 21775,
+    0, 150, 283, 400, 506, 625, 774, 877, 985, 1089, 1238, 1306, 1382, 1487, 1628, 1687, 1775, 1896, 2008, 2081, 2198,
+    2308, 2418, 2507, 2550, 2660, 2762, 2829, 2880, 2975, 3097, 3160, 3209, 3285, 3336, 3451, 3548, 3621, 3711, 3784,
+    3884, 3992, 4079, 4130, 4182, 4266, 4354, 4439, 4526, 4596, 4643, 4688, 4799, 4852, 4978, 5115, 5235, 5366, 5478,
+    5582, 5703, 5764, 5852, 6026, 6170, 6308, 6361, 6449, 6615, 6748, 6874, 7020, 7063, 7139, 7321, 7436, 7597, 7769,
+    7910, 7967, 8039, 8157, 8300, 8404, 8517, 8563, 8638, 8746, 8852, 8913, 8982, 9090, 9165, 9248, 9385, 9527, 9597,
+    9725, 9786, 9866, 10041, 10157, 10303, 10347, 10473, 10567, 10684, 10777, 10834, 10959, 11104, 11190, 11295,
+    11428, 11536, 11619, 11731, 11814, 11911, 12005, 12132, 12237, 12386, 12492, 12612, 12769, 12881, 12943, 12990,
+    13148, 13230, 13350, 13433, 13568, 13640, 13761, 13893, 13965, 14121, 14288, 14458, 14529, 14628, 14756, 14847,
+    14927, 15049, 15141, 15275, 15405, 15458, 15547, 15677, 15762, 15821, 15909, 15999, 16096, 16191, 16241, 16287,
+    16341, 16464, 16544, 16622, 16716, 16770, 16841, 16928, 17029, 17162, 17243, 17312, 17370, 17446, 17531, 17667,
+    17735, 17800, 17925, 18028, 18125, 18216, 18275, 18357, 18515, 18621, 18678, 18755, 18826, 18953, 19062, 19200,
+    19256, 19328, 19444, 19508, 19572, 19654, 19737, 19802, 19889, 19979, 20085, 20151, 20259, 20367, 20442, 20585,
+    20756, 20878, 20940, 20989, 21086, 21156, 21259, 21363, 21489, 21601, 21709, 21838, 21904, 21969, 22072, 22193,
+    22243, 22315, 22378, 22457, 22509, 22602, 22688, 22805, 22933,
 ];
 static NAME_SLOTS: [Slot; 242] = [
     Slot::new(2519, 27, 140), Slot::new(4254, 19, 213), Slot::new(1717, 18, 104), Slot::new(3059, 18, 161),
