@@ -72,15 +72,15 @@ pub const ER_CANT_CREATE_FILE: i32 = 1004;
 pub const ER_CANT_CREATE_TABLE: i32 = 1005;
 /// `ER_CANT_CREATE_DB`: the database directory cannot be created; check `datadir` permissions and disk space.
 pub const ER_CANT_CREATE_DB: i32 = 1006;
-/// `ER_DB_CREATE_EXISTS`: the database already exists; use it.
+/// `ER_DB_CREATE_EXISTS`: the database already exists; use the existing database, or add IF NOT EXISTS.
 pub const ER_DB_CREATE_EXISTS: i32 = 1007;
 /// `ER_DB_DROP_EXISTS`: the database to drop does not exist; no action is needed.
 pub const ER_DB_DROP_EXISTS: i32 = 1008;
-/// `ER_DB_DROP_DELETE`: the database directory was partly deleted; check which tables remain, then delete them.
+/// `ER_DB_DROP_DELETE`: the database directory was only partly deleted; check which tables remain, then delete them.
 pub const ER_DB_DROP_DELETE: i32 = 1009;
-/// `ER_DB_DROP_RMDIR`: the tables were dropped, but the database directory is not empty; remove the unrelated files from it.
+/// `ER_DB_DROP_RMDIR`: the tables were dropped, but the database directory is not empty; remove the remaining files from the directory.
 pub const ER_DB_DROP_RMDIR: i32 = 1010;
-/// `ER_CANT_DELETE_FILE`: a file could not be deleted; check the errno and whether the table still exists.
+/// `ER_CANT_DELETE_FILE`: a file could not be deleted; check the errno, then check whether the table still exists.
 pub const ER_CANT_DELETE_FILE: i32 = 1011;
 /// `ER_CANT_FIND_SYSTEM_REC`: a system table row cannot be read; run `mariadb-upgrade` or restore the table.
 pub const ER_CANT_FIND_SYSTEM_REC: i32 = 1012;
@@ -88,9 +88,9 @@ pub const ER_CANT_FIND_SYSTEM_REC: i32 = 1012;
 pub const ER_CANT_GET_STAT: i32 = 1013;
 /// `ER_CANT_GET_WD`: the server cannot find its working directory; check whether `datadir` was moved or deleted.
 pub const ER_CANT_GET_WD: i32 = 1014;
-/// `ER_CANT_LOCK`: a file cannot be locked; check the errno and whether another server uses this `datadir`.
+/// `ER_CANT_LOCK`: a file cannot be locked; check the errno, and make sure that no other server is using this `datadir`.
 pub const ER_CANT_LOCK: i32 = 1015;
-/// `ER_CANT_OPEN_FILE`: a table or log file cannot be opened; check `open\_files\_limit` (errno 24) or permissions (errno 13), and verify any write.
+/// `ER_CANT_OPEN_FILE`: a table or log file cannot be opened; check `open\_files\_limit` (errno 24) or the file permissions (errno 13), and verify any write before retrying.
 pub const ER_CANT_OPEN_FILE: i32 = 1016;
 /// `ER_FILE_NOT_FOUND`: a table file is missing; check the server log, then restore the table.
 pub const ER_FILE_NOT_FOUND: i32 = 1017;
@@ -98,25 +98,25 @@ pub const ER_FILE_NOT_FOUND: i32 = 1017;
 pub const ER_CANT_READ_DIR: i32 = 1018;
 /// `ER_CANT_SET_WD`: the server cannot change to a directory; check the path and permissions.
 pub const ER_CANT_SET_WD: i32 = 1019;
-/// `ER_CHECKREAD`: another transaction changed a row that yours had read, and yours was rolled back; retry it from BEGIN.
+/// `ER_CHECKREAD`: this transaction was rolled back because another transaction changed a row that it had read; retry the transaction from BEGIN.
 pub const ER_CHECKREAD: i32 = 1020;
-/// `ER_DISK_FULL`: the disk is full and the server is waiting for space; free some, then verify the write.
+/// `ER_DISK_FULL`: the disk is full and the server is waiting for space; free up disk space, then verify the write.
 pub const ER_DISK_FULL: i32 = 1021;
-/// `ER_DUP_KEY`: the write would duplicate a key; use another value or the existing row.
+/// `ER_DUP_KEY`: the write would create a duplicate key; use a different key value, or use the existing row.
 pub const ER_DUP_KEY: i32 = 1022;
-/// `ER_ERROR_ON_CLOSE`: a file could not be closed and its last write may be lost; check the server log.
+/// `ER_ERROR_ON_CLOSE`: a file could not be closed, so the last write to it may be lost; check the server log.
 pub const ER_ERROR_ON_CLOSE: i32 = 1023;
 /// `ER_ERROR_ON_READ`: a file could not be read; check the server log and the disk.
 pub const ER_ERROR_ON_READ: i32 = 1024;
-/// `ER_ERROR_ON_RENAME`: a table could not be renamed, for example by ALTER; check foreign keys if the errno is 150 or 152.
+/// `ER_ERROR_ON_RENAME`: a table could not be renamed, for example during ALTER TABLE; if the errno is 150 or 152, check the foreign keys.
 pub const ER_ERROR_ON_RENAME: i32 = 1025;
 /// `ER_ERROR_ON_WRITE`: a file could not be written; check the errno and disk space.
 pub const ER_ERROR_ON_WRITE: i32 = 1026;
-/// `ER_FILE_USED`: the table is locked against changes; wait or find the lock holder.
+/// `ER_FILE_USED`: the table is locked against changes; wait, or find out which session holds the lock.
 pub const ER_FILE_USED: i32 = 1027;
-/// `ER_FILSORT_ABORT`: the sort was aborted by KILL or lack of space; check the server log.
+/// `ER_FILSORT_ABORT`: the sort was killed or ran out of space; check the server log.
 pub const ER_FILSORT_ABORT: i32 = 1028;
-/// `ER_FORM_NOT_FOUND`: the view does not exist for this table; check its name.
+/// `ER_FORM_NOT_FOUND`: the view does not exist for this table; check the view name.
 pub const ER_FORM_NOT_FOUND: i32 = 1029;
 /// `ER_GET_ERRNO`: the storage engine failed; look up the errno with `perror` (28 means a full disk).
 pub const ER_GET_ERRNO: i32 = 1030;
@@ -124,93 +124,93 @@ pub const ER_GET_ERRNO: i32 = 1030;
 pub const ER_ILLEGAL_HA: i32 = 1031;
 /// `ER_KEY_NOT_FOUND`: the row was not found; on a replica, compare the data with the primary.
 pub const ER_KEY_NOT_FOUND: i32 = 1032;
-/// `ER_NOT_FORM_FILE`: the table definition file is invalid; restore the table or revert changed InnoDB settings.
+/// `ER_NOT_FORM_FILE`: the table definition file is invalid; restore the table, or revert any changes to the InnoDB settings.
 pub const ER_NOT_FORM_FILE: i32 = 1033;
 /// `ER_NOT_KEYFILE`: the table's index is corrupt; run `REPAIR TABLE`.
 pub const ER_NOT_KEYFILE: i32 = 1034;
-/// `ER_OLD_KEYFILE`: the index has an old format; run `REPAIR TABLE`.
+/// `ER_OLD_KEYFILE`: the index uses an old format; run `REPAIR TABLE`.
 pub const ER_OLD_KEYFILE: i32 = 1035;
 /// `ER_OPEN_AS_READONLY`: the table is read-only, often because of file permissions; `chown` its files to the server's user.
 pub const ER_OPEN_AS_READONLY: i32 = 1036;
-/// `ER_OUTOFMEMORY`: the server is out of memory; wait or add memory, and verify any write before retrying.
+/// `ER_OUTOFMEMORY`: the server is out of memory; wait or add more memory, and verify any write before retrying.
 pub const ER_OUTOFMEMORY: i32 = 1037;
 /// `ER_OUT_OF_SORTMEMORY`: the rows do not fit in the sort buffer; raise `sort\_buffer\_size` or sort less data.
 pub const ER_OUT_OF_SORTMEMORY: i32 = 1038;
 /// `ER_UNEXPECTED_EOF`: a file ended unexpectedly; check the server log, then restore the table.
 pub const ER_UNEXPECTED_EOF: i32 = 1039;
-/// `ER_CON_COUNT_ERROR`: the server has reached `max\_connections`; close unused connections and connect later.
+/// `ER_CON_COUNT_ERROR`: the server has reached `max\_connections`; close unused connections and try again later.
 pub const ER_CON_COUNT_ERROR: i32 = 1040;
-/// `ER_OUT_OF_RESOURCES`: the server or its host is out of memory; wait or add memory, and verify any write before retrying.
+/// `ER_OUT_OF_RESOURCES`: the server or its host is out of memory; wait or add more memory, and verify any write before retrying.
 pub const ER_OUT_OF_RESOURCES: i32 = 1041;
-/// `ER_BAD_HOST_ERROR`: the server cannot resolve your address and closed the connection; fix its DNS or set `skip\_name\_resolve`.
+/// `ER_BAD_HOST_ERROR`: the server closed the connection because it cannot resolve the client's address; fix the DNS configuration, or set `skip\_name\_resolve`.
 pub const ER_BAD_HOST_ERROR: i32 = 1042;
-/// `ER_HANDSHAKE_ERROR`: the server closed the connection after a bad handshake; check that the client is a MySQL client.
+/// `ER_HANDSHAKE_ERROR`: the server closed the connection after a bad handshake; check that the client speaks the MySQL protocol.
 pub const ER_HANDSHAKE_ERROR: i32 = 1043;
-/// `ER_DBACCESS_DENIED_ERROR`: the user has no privileges on the database; grant them.
+/// `ER_DBACCESS_DENIED_ERROR`: the user has no privileges on the database; grant the required privileges.
 pub const ER_DBACCESS_DENIED_ERROR: i32 = 1044;
 /// `ER_ACCESS_DENIED_ERROR`: the credentials are wrong or not allowed from this host; check the user, password and host.
 pub const ER_ACCESS_DENIED_ERROR: i32 = 1045;
-/// `ER_NO_DB_ERROR`: no database is selected, as after a reconnect; run `USE` or qualify the table name.
+/// `ER_NO_DB_ERROR`: no database is selected, which can happen after a reconnect; run `USE` or qualify the table name.
 pub const ER_NO_DB_ERROR: i32 = 1046;
-/// `ER_UNKNOWN_COM_ERROR`: the node has no quorum or is still joining, and ran nothing; wait, or roll back and retry the transaction on another node.
+/// `ER_UNKNOWN_COM_ERROR`: the node did not run the statement because it has no quorum or is still joining the cluster; wait, or roll back and retry the transaction on another node.
 pub const ER_UNKNOWN_COM_ERROR: i32 = 1047;
-/// `ER_BAD_NULL_ERROR`: a NOT NULL column received NULL; supply a value.
+/// `ER_BAD_NULL_ERROR`: a NOT NULL column was set to NULL; supply a non-NULL value.
 pub const ER_BAD_NULL_ERROR: i32 = 1048;
 /// `ER_BAD_DB_ERROR`: the database does not exist; create it or fix the name.
 pub const ER_BAD_DB_ERROR: i32 = 1049;
-/// `ER_TABLE_EXISTS_ERROR`: the table already exists; use it, or add IF NOT EXISTS.
+/// `ER_TABLE_EXISTS_ERROR`: the table already exists; use the existing table, or add IF NOT EXISTS.
 pub const ER_TABLE_EXISTS_ERROR: i32 = 1050;
-/// `ER_BAD_TABLE_ERROR`: a table to drop does not exist, but the other listed tables were dropped; use IF EXISTS.
+/// `ER_BAD_TABLE_ERROR`: one of the tables to be dropped does not exist, but the others were dropped; use IF EXISTS.
 pub const ER_BAD_TABLE_ERROR: i32 = 1051;
-/// `ER_NON_UNIQ_ERROR`: a column name is ambiguous; qualify it with its table.
+/// `ER_NON_UNIQ_ERROR`: a column name is ambiguous; qualify it with the table name.
 pub const ER_NON_UNIQ_ERROR: i32 = 1052;
-/// `ER_SERVER_SHUTDOWN`: the server is shutting down and a commit in progress may have succeeded; reconnect and verify any write.
+/// `ER_SERVER_SHUTDOWN`: the server is shutting down, but a commit in progress may have succeeded; reconnect, and verify any write before retrying.
 pub const ER_SERVER_SHUTDOWN: i32 = 1053;
 /// `ER_BAD_FIELD_ERROR`: the column does not exist; fix the name or run the missing migration.
 pub const ER_BAD_FIELD_ERROR: i32 = 1054;
 /// `ER_WRONG_FIELD_WITH_GROUP`: a selected column is neither grouped nor aggregated; add it to GROUP BY or wrap it in ANY\_VALUE or MAX.
 pub const ER_WRONG_FIELD_WITH_GROUP: i32 = 1055;
-/// `ER_WRONG_GROUP_FIELD`: the statement groups by an aggregate; group by a column.
+/// `ER_WRONG_GROUP_FIELD`: the GROUP BY clause refers to an aggregate; group by a column instead.
 pub const ER_WRONG_GROUP_FIELD: i32 = 1056;
 /// `ER_WRONG_SUM_SELECT`: the statement mixes aggregates and plain columns; add GROUP BY.
 pub const ER_WRONG_SUM_SELECT: i32 = 1057;
-/// `ER_WRONG_VALUE_COUNT`: the value count does not match the column count; supply one value per column.
+/// `ER_WRONG_VALUE_COUNT`: the number of values does not match the number of columns; supply one value per column.
 pub const ER_WRONG_VALUE_COUNT: i32 = 1058;
 /// `ER_TOO_LONG_IDENT`: an identifier is longer than 64 characters; shorten it.
 pub const ER_TOO_LONG_IDENT: i32 = 1059;
-/// `ER_DUP_FIELDNAME`: the column already exists, as after a repeated migration; use the existing column.
+/// `ER_DUP_FIELDNAME`: the column already exists, for example because a migration ran twice; use the existing column.
 pub const ER_DUP_FIELDNAME: i32 = 1060;
-/// `ER_DUP_KEYNAME`: the index already exists, as after a repeated migration; use the existing index.
+/// `ER_DUP_KEYNAME`: the index already exists, for example because a migration ran twice; use the existing index.
 pub const ER_DUP_KEYNAME: i32 = 1061;
-/// `ER_DUP_ENTRY`: a row with this key already exists, possibly from your earlier attempt; use that row or another value.
+/// `ER_DUP_ENTRY`: a row with this key already exists, possibly from your earlier attempt; use the existing row or a different key value.
 pub const ER_DUP_ENTRY: i32 = 1062;
 /// `ER_WRONG_FIELD_SPEC`: AUTO\_INCREMENT or another option is invalid for the column type; fix the column definition.
 pub const ER_WRONG_FIELD_SPEC: i32 = 1063;
-/// `ER_PARSE_ERROR`: the statement has a syntax error; check near the reported position, including for reserved words.
+/// `ER_PARSE_ERROR`: the statement has a syntax error; check the SQL near the reported position, and look for unquoted reserved words.
 pub const ER_PARSE_ERROR: i32 = 1064;
 /// `ER_EMPTY_QUERY`: the query was empty; send a statement.
 pub const ER_EMPTY_QUERY: i32 = 1065;
-/// `ER_NONUNIQ_TABLE`: two tables in the statement have the same name; give one an alias.
+/// `ER_NONUNIQ_TABLE`: two tables in the statement have the same name; give one of them an alias.
 pub const ER_NONUNIQ_TABLE: i32 = 1066;
-/// `ER_INVALID_DEFAULT`: the column's default is invalid, possibly a zero date; change the default or `sql\_mode`.
+/// `ER_INVALID_DEFAULT`: the column's default value is invalid (for example, a zero date); change the default value or `sql\_mode`.
 pub const ER_INVALID_DEFAULT: i32 = 1067;
 /// `ER_MULTIPLE_PRI_KEY`: more than one primary key is defined; keep only one.
 pub const ER_MULTIPLE_PRI_KEY: i32 = 1068;
-/// `ER_TOO_MANY_KEYS`: the table has too many indexes; remove some.
+/// `ER_TOO_MANY_KEYS`: the table has too many indexes; remove some of them.
 pub const ER_TOO_MANY_KEYS: i32 = 1069;
-/// `ER_TOO_MANY_KEY_PARTS`: the index has too many columns; remove some.
+/// `ER_TOO_MANY_KEY_PARTS`: the index has too many columns; use fewer columns.
 pub const ER_TOO_MANY_KEY_PARTS: i32 = 1070;
 /// `ER_TOO_LONG_KEY`: the index key is too long; index a prefix, as in `name(191)`, or use `ROW\_FORMAT=DYNAMIC`.
 pub const ER_TOO_LONG_KEY: i32 = 1071;
 /// `ER_KEY_COLUMN_DOES_NOT_EXIST`: an indexed column does not exist; fix the column name.
 pub const ER_KEY_COLUMN_DOES_NOT_EXIST: i32 = 1072;
-/// `ER_BLOB_USED_AS_KEY`: this engine cannot index a BLOB; index another column.
+/// `ER_BLOB_USED_AS_KEY`: this storage engine cannot index a BLOB column; index a different column.
 pub const ER_BLOB_USED_AS_KEY: i32 = 1073;
 /// `ER_TOO_BIG_FIELDLENGTH`: the column length is too large; use TEXT or BLOB.
 pub const ER_TOO_BIG_FIELDLENGTH: i32 = 1074;
-/// `ER_WRONG_AUTO_KEY`: a table allows one AUTO\_INCREMENT column, which must be indexed; add a key for that column.
+/// `ER_WRONG_AUTO_KEY`: a table can have only one AUTO\_INCREMENT column, and that column must be indexed; add an index on the column.
 pub const ER_WRONG_AUTO_KEY: i32 = 1075;
-/// `ER_BINLOG_CANT_DELETE_GTID_DOMAIN`: the GTID domain cannot be deleted; check the reported reason and first purge the logs that contain it.
+/// `ER_BINLOG_CANT_DELETE_GTID_DOMAIN`: the GTID domain cannot be deleted; check the reported reason, and purge the binary logs that contain the domain first.
 pub const ER_BINLOG_CANT_DELETE_GTID_DOMAIN: i32 = 1076;
 /// `ER_NORMAL_SHUTDOWN`: the server shut down normally; no action is needed.
 pub const ER_NORMAL_SHUTDOWN: i32 = 1077;
@@ -218,9 +218,9 @@ pub const ER_NORMAL_SHUTDOWN: i32 = 1077;
 pub const ER_GOT_SIGNAL: i32 = 1078;
 /// `ER_SHUTDOWN_COMPLETE`: shutdown is complete; no action is needed.
 pub const ER_SHUTDOWN_COMPLETE: i32 = 1079;
-/// `ER_FORCING_CLOSE`: the server closed the connection during shutdown; reconnect and verify any write.
+/// `ER_FORCING_CLOSE`: the server closed the connection during shutdown; reconnect, and verify any write before retrying.
 pub const ER_FORCING_CLOSE: i32 = 1080;
-/// `ER_IPSOCK_ERROR`: the server cannot open its port; check which process is using it.
+/// `ER_IPSOCK_ERROR`: the server cannot listen on its port; check which process is using the port.
 pub const ER_IPSOCK_ERROR: i32 = 1081;
 /// `ER_NO_SUCH_INDEX`: the table has no such index; recreate the table.
 pub const ER_NO_SUCH_INDEX: i32 = 1082;
@@ -228,29 +228,29 @@ pub const ER_NO_SUCH_INDEX: i32 = 1082;
 pub const ER_WRONG_FIELD_TERMINATORS: i32 = 1083;
 /// `ER_BLOBS_AND_NO_TERMINATED`: fixed-length rows cannot hold a BLOB; use FIELDS TERMINATED BY.
 pub const ER_BLOBS_AND_NO_TERMINATED: i32 = 1084;
-/// `ER_TEXTFILE_NOT_READABLE`: the server is not allowed to read the file; move it to the `secure\_file\_priv` directory or load it with LOCAL.
+/// `ER_TEXTFILE_NOT_READABLE`: the server is not allowed to read the file; move the file to the `secure\_file\_priv` directory, or use LOAD DATA LOCAL.
 pub const ER_TEXTFILE_NOT_READABLE: i32 = 1085;
-/// `ER_FILE_EXISTS_ERROR`: the output file already exists and was not overwritten; use another name.
+/// `ER_FILE_EXISTS_ERROR`: the output file already exists and was not overwritten; choose a different file name.
 pub const ER_FILE_EXISTS_ERROR: i32 = 1086;
-/// `ER_WRONG_SUB_KEY`: the index prefix is longer than the column or unsupported by the engine; shorten or remove the prefix.
+/// `ER_WRONG_SUB_KEY`: the index prefix is longer than the column, or the storage engine does not support it; shorten or remove the prefix.
 pub const ER_WRONG_SUB_KEY: i32 = 1089;
 /// `ER_CANT_REMOVE_ALL_FIELDS`: a table needs at least one column; use DROP TABLE instead.
 pub const ER_CANT_REMOVE_ALL_FIELDS: i32 = 1090;
-/// `ER_CANT_DROP_FIELD_OR_KEY`: the column or index to drop does not exist, as after a repeated migration; skip this step.
+/// `ER_CANT_DROP_FIELD_OR_KEY`: the column or index to be dropped does not exist, for example because a migration ran twice; skip this step.
 pub const ER_CANT_DROP_FIELD_OR_KEY: i32 = 1091;
 /// `ER_UPDATE_TABLE_USED`: the statement modifies a table that it also reads; read from a derived table, as in `(SELECT \* FROM t) AS x`.
 pub const ER_UPDATE_TABLE_USED: i32 = 1093;
-/// `ER_NO_SUCH_THREAD`: the connection to kill does not exist; no action is needed.
+/// `ER_NO_SUCH_THREAD`: the connection to be killed does not exist; no action is needed.
 pub const ER_NO_SUCH_THREAD: i32 = 1094;
-/// `ER_KILL_DENIED_ERROR`: the connection to kill belongs to another user; request CONNECTION ADMIN or SUPER.
+/// `ER_KILL_DENIED_ERROR`: the connection to be killed belongs to another user; request the CONNECTION ADMIN or SUPER privilege.
 pub const ER_KILL_DENIED_ERROR: i32 = 1095;
-/// `ER_NO_TABLES_USED`: the statement names no table; add FROM.
+/// `ER_NO_TABLES_USED`: the statement does not specify a table; add a FROM clause.
 pub const ER_NO_TABLES_USED: i32 = 1096;
-/// `ER_TOO_BIG_SET`: a SET has too many members; use a separate table.
+/// `ER_TOO_BIG_SET`: a SET column has too many members; store the values in a separate table.
 pub const ER_TOO_BIG_SET: i32 = 1097;
-/// `ER_NO_UNIQUE_LOGFILE`: no new log file could be named, possibly after the commit; verify the write, then check `open\_files\_limit` or delete old logs.
+/// `ER_NO_UNIQUE_LOGFILE`: the server could not generate a name for a new log file, possibly after the commit; verify the write, then check `open\_files\_limit` or delete old logs.
 pub const ER_NO_UNIQUE_LOGFILE: i32 = 1098;
-/// `ER_TABLE_NOT_LOCKED_FOR_WRITE`: this session has locked the table for reading only; lock it with WRITE.
+/// `ER_TABLE_NOT_LOCKED_FOR_WRITE`: this session has locked the table for reading only; acquire a WRITE lock on the table.
 pub const ER_TABLE_NOT_LOCKED_FOR_WRITE: i32 = 1099;
 /// `ER_TABLE_NOT_LOCKED`: the session has locked other tables but not this one; add the table and any alias to LOCK TABLES.
 pub const ER_TABLE_NOT_LOCKED: i32 = 1100;
@@ -260,33 +260,33 @@ pub const ER_BLOB_CANT_HAVE_DEFAULT: i32 = 1101;
 pub const ER_WRONG_DB_NAME: i32 = 1102;
 /// `ER_WRONG_TABLE_NAME`: the table name is invalid; choose another name.
 pub const ER_WRONG_TABLE_NAME: i32 = 1103;
-/// `ER_TOO_BIG_SELECT`: the query would read more than `max\_join\_size` rows; narrow it with WHERE.
+/// `ER_TOO_BIG_SELECT`: the query would read more than `max\_join\_size` rows; add a more selective WHERE clause.
 pub const ER_TOO_BIG_SELECT: i32 = 1104;
-/// `ER_UNKNOWN_ERROR`: an unspecified error occurred, often in a proxy; read the error text.
+/// `ER_UNKNOWN_ERROR`: an unspecified error occurred, often in a proxy; see the error message for details.
 pub const ER_UNKNOWN_ERROR: i32 = 1105;
 /// `ER_UNKNOWN_PROCEDURE`: the PROCEDURE clause names an unknown procedure; remove the clause.
 pub const ER_UNKNOWN_PROCEDURE: i32 = 1106;
-/// `ER_WRONG_PARAMCOUNT_TO_PROCEDURE`: the PROCEDURE clause has the wrong argument count; fix the call.
+/// `ER_WRONG_PARAMCOUNT_TO_PROCEDURE`: the PROCEDURE clause has the wrong number of arguments; check how many the procedure expects.
 pub const ER_WRONG_PARAMCOUNT_TO_PROCEDURE: i32 = 1107;
-/// `ER_WRONG_PARAMETERS_TO_PROCEDURE`: the PROCEDURE clause has invalid arguments; fix the call.
+/// `ER_WRONG_PARAMETERS_TO_PROCEDURE`: the PROCEDURE clause has invalid arguments; check which arguments the procedure accepts.
 pub const ER_WRONG_PARAMETERS_TO_PROCEDURE: i32 = 1108;
-/// `ER_UNKNOWN_TABLE`: a referenced table is not listed in FROM; add it or fix the name.
+/// `ER_UNKNOWN_TABLE`: a referenced table is not listed in the FROM clause; add the table or fix its name.
 pub const ER_UNKNOWN_TABLE: i32 = 1109;
 /// `ER_FIELD_SPECIFIED_TWICE`: a column is specified twice; remove the duplicate.
 pub const ER_FIELD_SPECIFIED_TWICE: i32 = 1110;
-/// `ER_INVALID_GROUP_FUNC_USE`: an aggregate is not allowed here, as in WHERE; move it to HAVING.
+/// `ER_INVALID_GROUP_FUNC_USE`: an aggregate function is not allowed here (for example, in WHERE); move it to the HAVING clause.
 pub const ER_INVALID_GROUP_FUNC_USE: i32 = 1111;
-/// `ER_UNSUPPORTED_EXTENSION`: the table uses an extension that this version lacks; upgrade the server.
+/// `ER_UNSUPPORTED_EXTENSION`: the table uses an extension that this server version does not support; upgrade the server.
 pub const ER_UNSUPPORTED_EXTENSION: i32 = 1112;
 /// `ER_TABLE_MUST_HAVE_COLUMNS`: the table has no columns; define at least one.
 pub const ER_TABLE_MUST_HAVE_COLUMNS: i32 = 1113;
-/// `ER_RECORD_FILE_FULL`: the table or its disk is full; free space, raise `tmp\_table\_size` or extend the tablespace.
+/// `ER_RECORD_FILE_FULL`: the table or its disk is full; free up disk space, raise `tmp\_table\_size` or extend the tablespace.
 pub const ER_RECORD_FILE_FULL: i32 = 1114;
 /// `ER_UNKNOWN_CHARACTER_SET`: the character set is unknown; use utf8mb4 or upgrade the server.
 pub const ER_UNKNOWN_CHARACTER_SET: i32 = 1115;
-/// `ER_TOO_MANY_TABLES`: the query joins too many tables; split it.
+/// `ER_TOO_MANY_TABLES`: the query joins too many tables; split it into smaller queries.
 pub const ER_TOO_MANY_TABLES: i32 = 1116;
-/// `ER_TOO_MANY_FIELDS`: the table has too many columns; split it.
+/// `ER_TOO_MANY_FIELDS`: the table has too many columns; split it into several tables.
 pub const ER_TOO_MANY_FIELDS: i32 = 1117;
 /// `ER_TOO_BIG_ROWSIZE`: the row size is too large; change long VARCHAR columns to TEXT.
 pub const ER_TOO_BIG_ROWSIZE: i32 = 1118;
@@ -294,7 +294,7 @@ pub const ER_TOO_BIG_ROWSIZE: i32 = 1118;
 pub const ER_STACK_OVERRUN: i32 = 1119;
 /// `ER_WRONG_OUTER_JOIN`: two outer joins depend on each other; rewrite the ON conditions.
 pub const ER_WRONG_OUTER_JOIN: i32 = 1120;
-/// `ER_NULL_COLUMN_IN_INDEX`: a nullable column cannot be in this index; declare it NOT NULL.
+/// `ER_NULL_COLUMN_IN_INDEX`: this index cannot include a nullable column; declare the column NOT NULL.
 pub const ER_NULL_COLUMN_IN_INDEX: i32 = 1121;
 /// `ER_CANT_FIND_UDF`: the function cannot be loaded; reinstall its library in `plugin\_dir`.
 pub const ER_CANT_FIND_UDF: i32 = 1122;
@@ -302,37 +302,37 @@ pub const ER_CANT_FIND_UDF: i32 = 1122;
 pub const ER_CANT_INITIALIZE_UDF: i32 = 1123;
 /// `ER_UDF_NO_PATHS`: the function's library was specified with a path; use only the file name.
 pub const ER_UDF_NO_PATHS: i32 = 1124;
-/// `ER_UDF_EXISTS`: the function already exists; use it.
+/// `ER_UDF_EXISTS`: the function already exists; use the existing function.
 pub const ER_UDF_EXISTS: i32 = 1125;
-/// `ER_CANT_OPEN_LIBRARY`: the shared library cannot be opened; put a build for this version and platform in `plugin\_dir`.
+/// `ER_CANT_OPEN_LIBRARY`: the shared library cannot be opened; install a build for this server version and platform in `plugin\_dir`.
 pub const ER_CANT_OPEN_LIBRARY: i32 = 1126;
-/// `ER_CANT_FIND_DL_ENTRY`: the library lacks a symbol; use the build for this version.
+/// `ER_CANT_FIND_DL_ENTRY`: a symbol is missing from the shared library; use a build that matches this server version.
 pub const ER_CANT_FIND_DL_ENTRY: i32 = 1127;
 /// `ER_FUNCTION_NOT_DEFINED`: the function is not defined; create it or fix the name.
 pub const ER_FUNCTION_NOT_DEFINED: i32 = 1128;
-/// `ER_HOST_IS_BLOCKED`: the host is blocked after too many connection errors; run `FLUSH HOSTS`, then find their cause.
+/// `ER_HOST_IS_BLOCKED`: the host is blocked after too many connection errors; run `FLUSH HOSTS`, then find the cause of the errors.
 pub const ER_HOST_IS_BLOCKED: i32 = 1129;
-/// `ER_HOST_NOT_PRIVILEGED`: no account may connect from this host; create one, such as `'user'@'%'`.
+/// `ER_HOST_NOT_PRIVILEGED`: no account is allowed to connect from this host; create a matching account, such as `'user'@'%'`.
 pub const ER_HOST_NOT_PRIVILEGED: i32 = 1130;
 /// `ER_PASSWORD_ANONYMOUS_USER`: anonymous users cannot change passwords; log in as a named user.
 pub const ER_PASSWORD_ANONYMOUS_USER: i32 = 1131;
-/// `ER_PASSWORD_NOT_ALLOWED`: you may not change other users' passwords; log in as an administrator.
+/// `ER_PASSWORD_NOT_ALLOWED`: you are not allowed to change other users' passwords; log in as an administrator.
 pub const ER_PASSWORD_NOT_ALLOWED: i32 = 1132;
-/// `ER_PASSWORD_NO_MATCH`: no account matches this user and host; create it or fix the host.
+/// `ER_PASSWORD_NO_MATCH`: no account matches this user and host; create the account or fix the host name.
 pub const ER_PASSWORD_NO_MATCH: i32 = 1133;
 /// `ER_CANT_CREATE_THREAD`: the server cannot create a thread; raise its process limit or add memory.
 pub const ER_CANT_CREATE_THREAD: i32 = 1135;
-/// `ER_WRONG_VALUE_COUNT_ON_ROW`: a row's value count does not match the column count; supply one value per column.
+/// `ER_WRONG_VALUE_COUNT_ON_ROW`: the number of values in a row does not match the number of columns; supply one value per column.
 pub const ER_WRONG_VALUE_COUNT_ON_ROW: i32 = 1136;
-/// `ER_CANT_REOPEN_TABLE`: a temporary table cannot appear twice in a statement; use a copy.
+/// `ER_CANT_REOPEN_TABLE`: a temporary table cannot appear twice in a statement; use a copy of the table for the second reference.
 pub const ER_CANT_REOPEN_TABLE: i32 = 1137;
-/// `ER_INVALID_USE_OF_NULL`: NULL is not allowed here; supply a value.
+/// `ER_INVALID_USE_OF_NULL`: NULL is not allowed here; supply a non-NULL value.
 pub const ER_INVALID_USE_OF_NULL: i32 = 1138;
 /// `ER_REGEXP_ERROR`: the regular expression is invalid; fix its syntax.
 pub const ER_REGEXP_ERROR: i32 = 1139;
 /// `ER_MIX_OF_GROUP_FUNC_AND_FIELDS`: aggregates and plain columns are mixed without grouping; add GROUP BY.
 pub const ER_MIX_OF_GROUP_FUNC_AND_FIELDS: i32 = 1140;
-/// `ER_NONEXISTING_GRANT`: the grant to revoke does not exist; skip this step.
+/// `ER_NONEXISTING_GRANT`: the grant to be revoked does not exist; skip this step.
 pub const ER_NONEXISTING_GRANT: i32 = 1141;
 /// `ER_TABLEACCESS_DENIED_ERROR`: the user lacks a privilege on the table; grant the reported privilege.
 pub const ER_TABLEACCESS_DENIED_ERROR: i32 = 1142;
@@ -344,35 +344,35 @@ pub const ER_ILLEGAL_GRANT_FOR_TABLE: i32 = 1144;
 pub const ER_GRANT_WRONG_HOST_OR_USER: i32 = 1145;
 /// `ER_NO_SUCH_TABLE`: the table does not exist; create it, run the missing migration or fix the name.
 pub const ER_NO_SUCH_TABLE: i32 = 1146;
-/// `ER_NONEXISTING_TABLE_GRANT`: the table grant to revoke does not exist; skip this step.
+/// `ER_NONEXISTING_TABLE_GRANT`: the table grant to be revoked does not exist; skip this step.
 pub const ER_NONEXISTING_TABLE_GRANT: i32 = 1147;
-/// `ER_NOT_ALLOWED_COMMAND`: the command is not allowed, usually LOAD DATA LOCAL; enable `local\_infile` on both server and client.
+/// `ER_NOT_ALLOWED_COMMAND`: the command (usually LOAD DATA LOCAL) is not allowed; enable `local\_infile` on both the server and the client.
 pub const ER_NOT_ALLOWED_COMMAND: i32 = 1148;
 /// `ER_SYNTAX_ERROR`: the statement cannot be parsed; fix its syntax.
 pub const ER_SYNTAX_ERROR: i32 = 1149;
-/// `ER_DELAYED_CANT_CHANGE_LOCK`: the INSERT DELAYED thread could not get its lock; verify the write and use a plain INSERT.
+/// `ER_DELAYED_CANT_CHANGE_LOCK`: the INSERT DELAYED thread could not acquire its lock; verify the write, and use a plain INSERT instead.
 pub const ER_DELAYED_CANT_CHANGE_LOCK: i32 = 1150;
 /// `ER_TOO_MANY_DELAYED_THREADS`: too many INSERT DELAYED threads are running; use a plain INSERT.
 pub const ER_TOO_MANY_DELAYED_THREADS: i32 = 1151;
-/// `ER_ABORTING_CONNECTION`: the server aborted a client connection; check its log for the reason and verify any write.
+/// `ER_ABORTING_CONNECTION`: the server aborted a client connection; check the server log for the reason, and verify any write before retrying.
 pub const ER_ABORTING_CONNECTION: i32 = 1152;
-/// `ER_NET_PACKET_TOO_LARGE`: the statement exceeds `max\_allowed\_packet` and the server closed the connection; raise the server's limit or send less data.
+/// `ER_NET_PACKET_TOO_LARGE`: the server closed the connection because the statement exceeds `max\_allowed\_packet`; raise the server's limit or send less data.
 pub const ER_NET_PACKET_TOO_LARGE: i32 = 1153;
-/// `ER_NET_READ_ERROR_FROM_PIPE`: the server could not read from a pipe; reconnect and verify any write.
+/// `ER_NET_READ_ERROR_FROM_PIPE`: the server could not read from a pipe; reconnect, and verify any write before retrying.
 pub const ER_NET_READ_ERROR_FROM_PIPE: i32 = 1154;
-/// `ER_NET_FCNTL_ERROR`: the server could not set a socket option; reconnect and verify any write.
+/// `ER_NET_FCNTL_ERROR`: the server could not set a socket option; reconnect, and verify any write before retrying.
 pub const ER_NET_FCNTL_ERROR: i32 = 1155;
-/// `ER_NET_PACKETS_OUT_OF_ORDER`: packets arrived out of order, as when threads share a connection; use one connection per thread and verify any write.
+/// `ER_NET_PACKETS_OUT_OF_ORDER`: packets arrived out of order, which can happen when threads share a connection; use one connection per thread, and verify any write before retrying.
 pub const ER_NET_PACKETS_OUT_OF_ORDER: i32 = 1156;
-/// `ER_NET_UNCOMPRESS_ERROR`: a packet could not be decompressed; reconnect without compression and verify any write.
+/// `ER_NET_UNCOMPRESS_ERROR`: a packet could not be decompressed; reconnect without compression, and verify any write before retrying.
 pub const ER_NET_UNCOMPRESS_ERROR: i32 = 1157;
-/// `ER_NET_READ_ERROR`: the server could not read the rest of a request; reconnect and verify any write.
+/// `ER_NET_READ_ERROR`: the server could not read the rest of a request; reconnect, and verify any write before retrying.
 pub const ER_NET_READ_ERROR: i32 = 1158;
-/// `ER_NET_READ_INTERRUPTED`: the client sent nothing within `net\_read\_timeout`; reconnect and verify any write.
+/// `ER_NET_READ_INTERRUPTED`: the client sent nothing within `net\_read\_timeout`; reconnect, and verify any write before retrying.
 pub const ER_NET_READ_INTERRUPTED: i32 = 1159;
-/// `ER_NET_ERROR_ON_WRITE`: the server ran the statement but could not send the response; reconnect and verify any write.
+/// `ER_NET_ERROR_ON_WRITE`: the server ran the statement but could not send the response; reconnect, and verify any write before retrying.
 pub const ER_NET_ERROR_ON_WRITE: i32 = 1160;
-/// `ER_NET_WRITE_INTERRUPTED`: the client did not read the response within `net\_write\_timeout`, and the statement may have run; reconnect and verify any write.
+/// `ER_NET_WRITE_INTERRUPTED`: the client did not read the response within `net\_write\_timeout`, but the statement may have run; reconnect, and verify any write before retrying.
 pub const ER_NET_WRITE_INTERRUPTED: i32 = 1161;
 /// `ER_TOO_LONG_STRING`: a function result exceeds `max\_allowed\_packet`; raise the limit or return less data.
 pub const ER_TOO_LONG_STRING: i32 = 1162;
@@ -386,11 +386,11 @@ pub const ER_DELAYED_INSERT_TABLE_LOCKED: i32 = 1165;
 pub const ER_WRONG_COLUMN_NAME: i32 = 1166;
 /// `ER_WRONG_KEY_COLUMN`: the storage engine cannot index the column; use another engine or column.
 pub const ER_WRONG_KEY_COLUMN: i32 = 1167;
-/// `ER_WRONG_MRG_TABLE`: the tables of a MERGE table differ or are not all MyISAM; make them identical.
+/// `ER_WRONG_MRG_TABLE`: the underlying tables of a MERGE table are defined differently or are not all MyISAM; give them identical definitions.
 pub const ER_WRONG_MRG_TABLE: i32 = 1168;
-/// `ER_DUP_UNIQUE`: the write violates a unique constraint; use another value or the existing row.
+/// `ER_DUP_UNIQUE`: the write violates a unique constraint; use a different value, or use the existing row.
 pub const ER_DUP_UNIQUE: i32 = 1169;
-/// `ER_BLOB_KEY_WITHOUT_LENGTH`: an index on BLOB or TEXT needs a prefix length; add one, as in `name(100)`.
+/// `ER_BLOB_KEY_WITHOUT_LENGTH`: an index on a BLOB or TEXT column requires a prefix length; specify a length, as in `name(100)`.
 pub const ER_BLOB_KEY_WITHOUT_LENGTH: i32 = 1170;
 /// `ER_PRIMARY_CANT_HAVE_NULL`: a primary key column is nullable; declare it NOT NULL.
 pub const ER_PRIMARY_CANT_HAVE_NULL: i32 = 1171;
@@ -400,25 +400,25 @@ pub const ER_TOO_MANY_ROWS: i32 = 1172;
 pub const ER_REQUIRES_PRIMARY_KEY: i32 = 1173;
 /// `ER_NO_RAID_COMPILED`: this version does not support RAID tables; remove the option.
 pub const ER_NO_RAID_COMPILED: i32 = 1174;
-/// `ER_UPDATE_WITHOUT_KEY_IN_SAFE_MODE`: safe update mode requires a key in WHERE; add one or set `sql\_safe\_updates = 0`.
+/// `ER_UPDATE_WITHOUT_KEY_IN_SAFE_MODE`: safe update mode requires a key column in the WHERE clause; add one or set `sql\_safe\_updates = 0`.
 pub const ER_UPDATE_WITHOUT_KEY_IN_SAFE_MODE: i32 = 1175;
 /// `ER_KEY_DOES_NOT_EXISTS`: the index does not exist in the table; fix the index hint.
 pub const ER_KEY_DOES_NOT_EXISTS: i32 = 1176;
-/// `ER_CHECK_NO_SUCH_TABLE`: the table cannot be opened for CHECK or REPAIR; check its name.
+/// `ER_CHECK_NO_SUCH_TABLE`: the table cannot be opened for CHECK or REPAIR; check the table name.
 pub const ER_CHECK_NO_SUCH_TABLE: i32 = 1177;
-/// `ER_CHECK_NOT_IMPLEMENTED`: the storage engine does not support this table operation; use the engine's alternative.
+/// `ER_CHECK_NOT_IMPLEMENTED`: the storage engine does not support this table operation; use an equivalent operation that the engine supports.
 pub const ER_CHECK_NOT_IMPLEMENTED: i32 = 1178;
 /// `ER_CANT_DO_THIS_DURING_AN_TRANSACTION`: the command is not allowed inside a transaction; commit first.
 pub const ER_CANT_DO_THIS_DURING_AN_TRANSACTION: i32 = 1179;
-/// `ER_ERROR_DURING_COMMIT`: COMMIT reported an error but may have succeeded; roll back and verify the write before retrying.
+/// `ER_ERROR_DURING_COMMIT`: COMMIT reported an error but may have succeeded; roll back, and verify the write before retrying.
 pub const ER_ERROR_DURING_COMMIT: i32 = 1180;
-/// `ER_ERROR_DURING_ROLLBACK`: ROLLBACK failed; close the connection, which also rolls back.
+/// `ER_ERROR_DURING_ROLLBACK`: ROLLBACK failed; close the connection, which also rolls back the transaction.
 pub const ER_ERROR_DURING_ROLLBACK: i32 = 1181;
 /// `ER_ERROR_DURING_FLUSH_LOGS`: the logs could not be flushed; check the server log and disk.
 pub const ER_ERROR_DURING_FLUSH_LOGS: i32 = 1182;
 /// `ER_ERROR_DURING_CHECKPOINT`: a checkpoint failed; check the server log and disk.
 pub const ER_ERROR_DURING_CHECKPOINT: i32 = 1183;
-/// `ER_NEW_ABORTING_CONNECTION`: a connection was aborted, possibly during login; check the reason at the end of the line and verify any write.
+/// `ER_NEW_ABORTING_CONNECTION`: a connection was aborted, possibly during login; check the reason at the end of the log line, and verify any write before retrying.
 pub const ER_NEW_ABORTING_CONNECTION: i32 = 1184;
 /// `ER_DUMP_NOT_IMPLEMENTED`: the storage engine cannot dump the table; use `mysqldump`. No current release sends it.
 pub const ER_DUMP_NOT_IMPLEMENTED: i32 = 1185;
@@ -426,23 +426,23 @@ pub const ER_DUMP_NOT_IMPLEMENTED: i32 = 1185;
 pub const ER_FLUSH_MASTER_BINLOG_CLOSED: i32 = 1186;
 /// `ER_INDEX_REBUILD`: an index could not be rebuilt; run `REPAIR TABLE`.
 pub const ER_INDEX_REBUILD: i32 = 1187;
-/// `ER_MASTER`: the primary returned an error to the replica; read the error text.
+/// `ER_MASTER`: the primary returned an error to the replica; see the error message for details.
 pub const ER_MASTER: i32 = 1188;
-/// `ER_MASTER_NET_READ`: the replica could not read from its primary; let it reconnect automatically.
+/// `ER_MASTER_NET_READ`: the replica could not read from its primary; wait for the replica to reconnect automatically.
 pub const ER_MASTER_NET_READ: i32 = 1189;
-/// `ER_MASTER_NET_WRITE`: the replica could not write to its primary; let it reconnect automatically.
+/// `ER_MASTER_NET_WRITE`: the replica could not write to its primary; wait for the replica to reconnect automatically.
 pub const ER_MASTER_NET_WRITE: i32 = 1190;
-/// `ER_FT_MATCHING_KEY_NOT_FOUND`: no FULLTEXT index matches the column list; create one or match an existing index.
+/// `ER_FT_MATCHING_KEY_NOT_FOUND`: no FULLTEXT index matches the column list; create one, or list the columns of an existing index.
 pub const ER_FT_MATCHING_KEY_NOT_FOUND: i32 = 1191;
 /// `ER_LOCK_OR_ACTIVE_TRANSACTION`: the session has locked tables or an open transaction; unlock the tables or end the transaction first.
 pub const ER_LOCK_OR_ACTIVE_TRANSACTION: i32 = 1192;
-/// `ER_UNKNOWN_SYSTEM_VARIABLE`: the system variable is unknown; fix the name or omit it for this version.
+/// `ER_UNKNOWN_SYSTEM_VARIABLE`: the system variable is unknown; fix the name, or omit the variable on this server version.
 pub const ER_UNKNOWN_SYSTEM_VARIABLE: i32 = 1193;
 /// `ER_CRASHED_ON_USAGE`: the table is marked as crashed; run `REPAIR TABLE`.
 pub const ER_CRASHED_ON_USAGE: i32 = 1194;
-/// `ER_CRASHED_ON_REPAIR`: the table crashed and its repair failed; restore it from a backup.
+/// `ER_CRASHED_ON_REPAIR`: the table is marked as crashed, and the last repair failed; restore the table from a backup.
 pub const ER_CRASHED_ON_REPAIR: i32 = 1195;
-/// `ER_WARNING_NOT_COMPLETE_ROLLBACK`: ROLLBACK could not undo changes to non-transactional tables; undo them manually and convert the tables to InnoDB.
+/// `ER_WARNING_NOT_COMPLETE_ROLLBACK`: ROLLBACK could not undo changes to non-transactional tables; undo the changes manually, and convert the tables to InnoDB.
 pub const ER_WARNING_NOT_COMPLETE_ROLLBACK: i32 = 1196;
 /// `ER_TRANS_CACHE_FULL`: the transaction exceeds `max\_binlog\_cache\_size`; commit more often or raise the limit.
 pub const ER_TRANS_CACHE_FULL: i32 = 1197;
@@ -452,17 +452,17 @@ pub const ER_SLAVE_MUST_STOP: i32 = 1198;
 pub const ER_SLAVE_NOT_RUNNING: i32 = 1199;
 /// `ER_BAD_SLAVE`: the server is not configured as a replica; set `server\_id` and run `CHANGE MASTER TO`.
 pub const ER_BAD_SLAVE: i32 = 1200;
-/// `ER_MASTER_INFO`: the replica's state cannot be read; check its log, then run `RESET SLAVE ALL` and reconfigure it.
+/// `ER_MASTER_INFO`: the replica's state cannot be read; check the replica's log, then run `RESET SLAVE ALL` and reconfigure replication.
 pub const ER_MASTER_INFO: i32 = 1201;
-/// `ER_SLAVE_THREAD`: a replication thread could not be started; check `SHOW REPLICA STATUS` and the process and memory limits.
+/// `ER_SLAVE_THREAD`: a replication thread could not be started; check `SHOW REPLICA STATUS`, then check the process and memory limits.
 pub const ER_SLAVE_THREAD: i32 = 1202;
-/// `ER_TOO_MANY_USER_CONNECTIONS`: the user has reached `max\_user\_connections`; close unused connections and connect later.
+/// `ER_TOO_MANY_USER_CONNECTIONS`: the user has reached `max\_user\_connections`; close unused connections and try again later.
 pub const ER_TOO_MANY_USER_CONNECTIONS: i32 = 1203;
 /// `ER_SET_CONSTANTS_ONLY`: only constant expressions are allowed here; compute the value first.
 pub const ER_SET_CONSTANTS_ONLY: i32 = 1204;
 /// `ER_LOCK_WAIT_TIMEOUT`: a lock wait exceeded `innodb\_lock\_wait\_timeout`; roll back and retry the whole transaction.
 pub const ER_LOCK_WAIT_TIMEOUT: i32 = 1205;
-/// `ER_LOCK_TABLE_FULL`: the transaction's locks did not fit in memory and it was rolled back; change fewer rows at a time.
+/// `ER_LOCK_TABLE_FULL`: the transaction was rolled back because its locks did not fit in memory; change fewer rows at a time.
 pub const ER_LOCK_TABLE_FULL: i32 = 1206;
 /// `ER_READ_ONLY_TRANSACTION`: a READ UNCOMMITTED transaction cannot take update locks; use another isolation level.
 pub const ER_READ_ONLY_TRANSACTION: i32 = 1207;
@@ -470,13 +470,13 @@ pub const ER_READ_ONLY_TRANSACTION: i32 = 1207;
 pub const ER_DROP_DB_WITH_READ_LOCK: i32 = 1208;
 /// `ER_CREATE_DB_WITH_READ_LOCK`: the session holds the global read lock and cannot create a database; run `UNLOCK TABLES` first.
 pub const ER_CREATE_DB_WITH_READ_LOCK: i32 = 1209;
-/// `ER_WRONG_ARGUMENTS`: the function or statement has invalid arguments; fix the call.
+/// `ER_WRONG_ARGUMENTS`: the function or statement has invalid arguments; check which arguments it accepts.
 pub const ER_WRONG_ARGUMENTS: i32 = 1210;
-/// `ER_NO_PERMISSION_TO_CREATE_USER`: you may not create users; request the CREATE USER privilege.
+/// `ER_NO_PERMISSION_TO_CREATE_USER`: you are not allowed to create users; request the CREATE USER privilege.
 pub const ER_NO_PERMISSION_TO_CREATE_USER: i32 = 1211;
-/// `ER_UNION_TABLES_IN_DIFFERENT_DIR`: the tables of a MERGE table are in different databases; move them to one database.
+/// `ER_UNION_TABLES_IN_DIFFERENT_DIR`: the underlying tables of a MERGE table are in different databases; move them into the same database.
 pub const ER_UNION_TABLES_IN_DIFFERENT_DIR: i32 = 1212;
-/// `ER_LOCK_DEADLOCK`: a deadlock or a conflict between nodes rolled back the whole transaction; retry it from BEGIN.
+/// `ER_LOCK_DEADLOCK`: the whole transaction was rolled back because of a deadlock or a conflict between nodes; retry it from BEGIN.
 pub const ER_LOCK_DEADLOCK: i32 = 1213;
 /// `ER_TABLE_CANT_HANDLE_FT`: the storage engine does not support FULLTEXT indexes; use InnoDB.
 pub const ER_TABLE_CANT_HANDLE_FT: i32 = 1214;
@@ -486,15 +486,15 @@ pub const ER_CANNOT_ADD_FOREIGN: i32 = 1215;
 pub const ER_NO_REFERENCED_ROW: i32 = 1216;
 /// `ER_ROW_IS_REFERENCED`: other rows reference this row; delete them first.
 pub const ER_ROW_IS_REFERENCED: i32 = 1217;
-/// `ER_CONNECT_TO_MASTER`: the replica cannot reach its primary; let it retry automatically.
+/// `ER_CONNECT_TO_MASTER`: the replica cannot reach its primary; wait for the replica to retry automatically.
 pub const ER_CONNECT_TO_MASTER: i32 = 1218;
-/// `ER_QUERY_ON_MASTER`: a query from the replica failed on the primary; read the error text.
+/// `ER_QUERY_ON_MASTER`: a query from the replica failed on the primary; see the error message for details.
 pub const ER_QUERY_ON_MASTER: i32 = 1219;
-/// `ER_ERROR_WHEN_EXECUTING_COMMAND`: a command failed on the other server; read the error text.
+/// `ER_ERROR_WHEN_EXECUTING_COMMAND`: a command failed on the other server; see the error message for details.
 pub const ER_ERROR_WHEN_EXECUTING_COMMAND: i32 = 1220;
-/// `ER_WRONG_USAGE`: two clauses are incompatible; remove one.
+/// `ER_WRONG_USAGE`: two clauses are incompatible; remove one of them.
 pub const ER_WRONG_USAGE: i32 = 1221;
-/// `ER_WRONG_NUMBER_OF_COLUMNS_IN_SELECT`: the parts of a UNION have different column counts; make them match.
+/// `ER_WRONG_NUMBER_OF_COLUMNS_IN_SELECT`: the SELECT statements in a UNION have different numbers of columns; select the same number of columns in each.
 pub const ER_WRONG_NUMBER_OF_COLUMNS_IN_SELECT: i32 = 1222;
 /// `ER_CANT_UPDATE_WITH_READLOCK`: the session holds a conflicting read lock; run `UNLOCK TABLES` first.
 pub const ER_CANT_UPDATE_WITH_READLOCK: i32 = 1223;
@@ -502,7 +502,7 @@ pub const ER_CANT_UPDATE_WITH_READLOCK: i32 = 1223;
 pub const ER_MIXING_NOT_ALLOWED: i32 = 1224;
 /// `ER_DUP_ARGUMENT`: an option is specified twice; remove the duplicate.
 pub const ER_DUP_ARGUMENT: i32 = 1225;
-/// `ER_USER_LIMIT_REACHED`: the user has reached an account resource limit; close connections, wait for the next hour or raise the limit.
+/// `ER_USER_LIMIT_REACHED`: the user has reached an account resource limit; close some connections, wait until the next hour or raise the limit.
 pub const ER_USER_LIMIT_REACHED: i32 = 1226;
 /// `ER_SPECIFIC_ACCESS_DENIED_ERROR`: the user lacks the reported privilege; grant it or log in as a user who has it.
 pub const ER_SPECIFIC_ACCESS_DENIED_ERROR: i32 = 1227;
@@ -512,57 +512,57 @@ pub const ER_LOCAL_VARIABLE: i32 = 1228;
 pub const ER_GLOBAL_VARIABLE: i32 = 1229;
 /// `ER_NO_DEFAULT`: the variable has no default; specify a value.
 pub const ER_NO_DEFAULT: i32 = 1230;
-/// `ER_WRONG_VALUE_FOR_VAR`: the value is invalid for the variable; change it, or omit any mode that this version removed.
+/// `ER_WRONG_VALUE_FOR_VAR`: the value is invalid for the variable; change the value, or omit any mode that was removed in this version.
 pub const ER_WRONG_VALUE_FOR_VAR: i32 = 1231;
 /// `ER_WRONG_TYPE_FOR_VAR`: the value has the wrong type for the variable; add or remove the quotes.
 pub const ER_WRONG_TYPE_FOR_VAR: i32 = 1232;
-/// `ER_VAR_CANT_BE_READ`: the variable can only be set; do not read it.
+/// `ER_VAR_CANT_BE_READ`: the variable can be set but not read; remove the expression that reads it.
 pub const ER_VAR_CANT_BE_READ: i32 = 1233;
 /// `ER_CANT_USE_OPTION_HERE`: an option is not allowed here; move or remove it.
 pub const ER_CANT_USE_OPTION_HERE: i32 = 1234;
 /// `ER_NOT_SUPPORTED_YET`: this version does not support the feature; avoid it or upgrade the server.
 pub const ER_NOT_SUPPORTED_YET: i32 = 1235;
-/// `ER_MASTER_FATAL_ERROR_READING_BINLOG`: the replica cannot resume, often because the primary purged the log; rebuild the replica from a backup.
+/// `ER_MASTER_FATAL_ERROR_READING_BINLOG`: the replica cannot resume, often because the primary has purged the binary log it needs; rebuild the replica from a backup.
 pub const ER_MASTER_FATAL_ERROR_READING_BINLOG: i32 = 1236;
-/// `ER_SLAVE_IGNORED_TABLE`: the replica's filter rules skipped a query; no action is needed.
+/// `ER_SLAVE_IGNORED_TABLE`: a query was skipped because of the replica's filter rules; no action is needed.
 pub const ER_SLAVE_IGNORED_TABLE: i32 = 1237;
 /// `ER_INCORRECT_GLOBAL_LOCAL_VAR`: the variable cannot be changed this way; set it in the configuration file and restart.
 pub const ER_INCORRECT_GLOBAL_LOCAL_VAR: i32 = 1238;
 /// `ER_WRONG_FK_DEF`: the foreign key columns do not match the parent's; fix the key definition.
 pub const ER_WRONG_FK_DEF: i32 = 1239;
-/// `ER_KEY_REF_DO_NOT_MATCH_TABLE_REF`: the foreign key and the referenced key have different column counts; make them match.
+/// `ER_KEY_REF_DO_NOT_MATCH_TABLE_REF`: the foreign key and the referenced key have different numbers of columns; list the same number of columns in both.
 pub const ER_KEY_REF_DO_NOT_MATCH_TABLE_REF: i32 = 1240;
 /// `ER_OPERAND_COLUMNS`: an operand has the wrong number of columns; check the parentheses.
 pub const ER_OPERAND_COLUMNS: i32 = 1241;
 /// `ER_SUBQUERY_NO_1_ROW`: a subquery returned more than one row; add LIMIT 1 or use IN.
 pub const ER_SUBQUERY_NO_1_ROW: i32 = 1242;
-/// `ER_UNKNOWN_STMT_HANDLER`: the prepared statement is unknown, as after a reconnect, which also ends the transaction; prepare it again and retry the transaction.
+/// `ER_UNKNOWN_STMT_HANDLER`: the prepared statement is unknown, for example after a reconnect, which also ends the transaction; prepare the statement again and retry the transaction.
 pub const ER_UNKNOWN_STMT_HANDLER: i32 = 1243;
 /// `ER_CORRUPT_HELP_DB`: the HELP tables are missing; load `fill\_help\_tables.sql`.
 pub const ER_CORRUPT_HELP_DB: i32 = 1244;
 /// `ER_CYCLIC_REFERENCE`: two subqueries refer to each other; rewrite the query.
 pub const ER_CYCLIC_REFERENCE: i32 = 1245;
-/// `ER_AUTO_CONVERT`: a column was converted to another type; check that the type is acceptable.
+/// `ER_AUTO_CONVERT`: a column was converted to another type; check that the new type is acceptable.
 pub const ER_AUTO_CONVERT: i32 = 1246;
-/// `ER_ILLEGAL_REFERENCE`: an alias cannot be used there; repeat its expression.
+/// `ER_ILLEGAL_REFERENCE`: an alias cannot be referenced here; repeat the aliased expression instead.
 pub const ER_ILLEGAL_REFERENCE: i32 = 1247;
 /// `ER_DERIVED_MUST_HAVE_ALIAS`: a subquery in FROM has no alias; add one, such as `AS t`.
 pub const ER_DERIVED_MUST_HAVE_ALIAS: i32 = 1248;
 /// `ER_SELECT_REDUCED`: the optimizer eliminated a SELECT; no action is needed.
 pub const ER_SELECT_REDUCED: i32 = 1249;
-/// `ER_TABLENAME_NOT_ALLOWED_HERE`: the ORDER BY of a UNION names a table; use the unqualified column name.
+/// `ER_TABLENAME_NOT_ALLOWED_HERE`: the ORDER BY clause of a UNION refers to a table by name; use the unqualified column name.
 pub const ER_TABLENAME_NOT_ALLOWED_HERE: i32 = 1250;
-/// `ER_NOT_SUPPORTED_AUTH_MODE`: the client is too old for the account's authentication method; upgrade it or switch the account to `mysql\_native\_password`.
+/// `ER_NOT_SUPPORTED_AUTH_MODE`: the client is too old for the account's authentication method; upgrade the client, or switch the account to `mysql\_native\_password`.
 pub const ER_NOT_SUPPORTED_AUTH_MODE: i32 = 1251;
 /// `ER_SPATIAL_CANT_HAVE_NULL`: a SPATIAL index column is nullable; declare it NOT NULL.
 pub const ER_SPATIAL_CANT_HAVE_NULL: i32 = 1252;
-/// `ER_COLLATION_CHARSET_MISMATCH`: the collation belongs to another character set; use one that starts with the character set's name.
+/// `ER_COLLATION_CHARSET_MISMATCH`: the collation belongs to a different character set; use a collation whose name starts with the name of the character set.
 pub const ER_COLLATION_CHARSET_MISMATCH: i32 = 1253;
 /// `ER_SLAVE_WAS_RUNNING`: the replica is already running; no action is needed.
 pub const ER_SLAVE_WAS_RUNNING: i32 = 1254;
 /// `ER_SLAVE_WAS_NOT_RUNNING`: the replica is already stopped; no action is needed.
 pub const ER_SLAVE_WAS_NOT_RUNNING: i32 = 1255;
-/// `ER_TOO_BIG_FOR_UNCOMPRESS`: the compressed data declares an excessive size and is corrupt; reload it.
+/// `ER_TOO_BIG_FOR_UNCOMPRESS`: the compressed data is corrupt because its declared size is too large; reload the data.
 pub const ER_TOO_BIG_FOR_UNCOMPRESS: i32 = 1256;
 /// `ER_ZLIB_Z_MEM_ERROR`: zlib ran out of memory; send less data.
 pub const ER_ZLIB_Z_MEM_ERROR: i32 = 1257;
@@ -576,31 +576,31 @@ pub const ER_CUT_VALUE_GROUP_CONCAT: i32 = 1260;
 pub const ER_WARN_TOO_FEW_RECORDS: i32 = 1261;
 /// `ER_WARN_TOO_MANY_RECORDS`: a line in the file has too many fields; fix the line or the separators.
 pub const ER_WARN_TOO_MANY_RECORDS: i32 = 1262;
-/// `ER_WARN_NULL_TO_NOTNULL`: a NOT NULL column received NULL and would use its default; supply a value.
+/// `ER_WARN_NULL_TO_NOTNULL`: a NOT NULL column was set to NULL, so its default would be used; supply a non-NULL value.
 pub const ER_WARN_NULL_TO_NOTNULL: i32 = 1263;
 /// `ER_WARN_DATA_OUT_OF_RANGE`: a number is out of range for its column; fix the value or widen the column.
 pub const ER_WARN_DATA_OUT_OF_RANGE: i32 = 1264;
-/// `WARN_DATA_TRUNCATED`: a value does not fit its column, such as an unlisted ENUM value; fix the value.
+/// `WARN_DATA_TRUNCATED`: a value is not valid for its column (for example, it is not in the ENUM list); fix the value.
 pub const WARN_DATA_TRUNCATED: i32 = 1265;
-/// `ER_WARN_USING_OTHER_HANDLER`: the table was created with another storage engine; check that the requested engine is available.
+/// `ER_WARN_USING_OTHER_HANDLER`: the table was created with a different storage engine than requested; check that the requested engine is available.
 pub const ER_WARN_USING_OTHER_HANDLER: i32 = 1266;
-/// `ER_CANT_AGGREGATE_2COLLATIONS`: two strings with different collations are compared; add COLLATE or convert one table.
+/// `ER_CANT_AGGREGATE_2COLLATIONS`: the statement compares two strings with different collations; add a COLLATE clause, or convert one of the tables.
 pub const ER_CANT_AGGREGATE_2COLLATIONS: i32 = 1267;
-/// `ER_DROP_USER`: a user to drop does not exist; check whether the other users were dropped.
+/// `ER_DROP_USER`: one of the users to be dropped does not exist; check whether the other users were dropped.
 pub const ER_DROP_USER: i32 = 1268;
 /// `ER_REVOKE_GRANTS`: privileges could not be revoked from one of the users; check `SHOW GRANTS`.
 pub const ER_REVOKE_GRANTS: i32 = 1269;
-/// `ER_CANT_AGGREGATE_3COLLATIONS`: three strings with different collations are compared; add COLLATE.
+/// `ER_CANT_AGGREGATE_3COLLATIONS`: the statement compares three strings with different collations; add a COLLATE clause.
 pub const ER_CANT_AGGREGATE_3COLLATIONS: i32 = 1270;
-/// `ER_CANT_AGGREGATE_NCOLLATIONS`: several strings with different collations are compared; add COLLATE.
+/// `ER_CANT_AGGREGATE_NCOLLATIONS`: the statement compares several strings with different collations; add a COLLATE clause.
 pub const ER_CANT_AGGREGATE_NCOLLATIONS: i32 = 1271;
-/// `ER_VARIABLE_IS_NOT_STRUCT`: the variable is not structured; remove the dotted qualifier.
+/// `ER_VARIABLE_IS_NOT_STRUCT`: the variable is not a structured variable; remove the dotted qualifier.
 pub const ER_VARIABLE_IS_NOT_STRUCT: i32 = 1272;
-/// `ER_UNKNOWN_COLLATION`: the collation is unknown, such as MySQL 8's `utf8mb4\_0900\_ai\_ci`; replace it in the dump.
+/// `ER_UNKNOWN_COLLATION`: the server does not recognize the collation (for example, MySQL 8's `utf8mb4\_0900\_ai\_ci`); replace the collation in the dump file.
 pub const ER_UNKNOWN_COLLATION: i32 = 1273;
-/// `ER_SLAVE_IGNORED_SSL_PARAMS`: the replica was built without TLS and ignores the TLS options; install a build with TLS.
+/// `ER_SLAVE_IGNORED_SSL_PARAMS`: the replica ignores the TLS options because it was built without TLS; install a build with TLS support.
 pub const ER_SLAVE_IGNORED_SSL_PARAMS: i32 = 1274;
-/// `ER_SERVER_IS_IN_SECURE_AUTH_MODE`: the password is stored in the old format; set it again.
+/// `ER_SERVER_IS_IN_SECURE_AUTH_MODE`: the password is stored in the old format; set the password again.
 pub const ER_SERVER_IS_IN_SECURE_AUTH_MODE: i32 = 1275;
 /// `ER_WARN_FIELD_RESOLVED`: a name was resolved in an outer query; check that this is intended.
 pub const ER_WARN_FIELD_RESOLVED: i32 = 1276;
@@ -620,7 +620,7 @@ pub const ER_WARN_QC_RESIZE: i32 = 1282;
 pub const ER_BAD_FT_COLUMN: i32 = 1283;
 /// `ER_UNKNOWN_KEY_CACHE`: the key cache does not exist; set its size first.
 pub const ER_UNKNOWN_KEY_CACHE: i32 = 1284;
-/// `ER_WARN_HOSTNAME_WONT_WORK`: host names have no effect with `skip\_name\_resolve`; grant to an IP address.
+/// `ER_WARN_HOSTNAME_WONT_WORK`: host names in grants have no effect when `skip\_name\_resolve` is set; use an IP address instead.
 pub const ER_WARN_HOSTNAME_WONT_WORK: i32 = 1285;
 /// `ER_UNKNOWN_STORAGE_ENGINE`: the storage engine is unknown; install its plugin or use InnoDB.
 pub const ER_UNKNOWN_STORAGE_ENGINE: i32 = 1286;
@@ -628,7 +628,7 @@ pub const ER_UNKNOWN_STORAGE_ENGINE: i32 = 1286;
 pub const ER_WARN_DEPRECATED_SYNTAX: i32 = 1287;
 /// `ER_NON_UPDATABLE_TABLE`: the view or derived table is not updatable; modify its base table.
 pub const ER_NON_UPDATABLE_TABLE: i32 = 1288;
-/// `ER_FEATURE_DISABLED`: this build lacks the feature; install a build that has it.
+/// `ER_FEATURE_DISABLED`: this build does not include the feature; install a build that does.
 pub const ER_FEATURE_DISABLED: i32 = 1289;
 /// `ER_OPTION_PREVENTS_STATEMENT`: a server option forbids this statement; change the reported option or avoid the statement.
 pub const ER_OPTION_PREVENTS_STATEMENT: i32 = 1290;
@@ -636,29 +636,29 @@ pub const ER_OPTION_PREVENTS_STATEMENT: i32 = 1290;
 pub const ER_DUPLICATED_VALUE_IN_TYPE: i32 = 1291;
 /// `ER_TRUNCATED_WRONG_VALUE`: a string is not a valid number, date or time; fix the value or the type it is compared with.
 pub const ER_TRUNCATED_WRONG_VALUE: i32 = 1292;
-/// `ER_TOO_MUCH_AUTO_TIMESTAMP_COLS`: only one column may use CURRENT\_TIMESTAMP here; use a trigger or upgrade the server.
+/// `ER_TOO_MUCH_AUTO_TIMESTAMP_COLS`: only one column can use CURRENT\_TIMESTAMP here; use a trigger or upgrade the server.
 pub const ER_TOO_MUCH_AUTO_TIMESTAMP_COLS: i32 = 1293;
 /// `ER_INVALID_ON_UPDATE`: ON UPDATE is invalid for this column; use it only with TIMESTAMP or DATETIME.
 pub const ER_INVALID_ON_UPDATE: i32 = 1294;
-/// `ER_UNSUPPORTED_PS`: this statement cannot be prepared; send it as text.
+/// `ER_UNSUPPORTED_PS`: this statement cannot be prepared; send it as a plain text query.
 pub const ER_UNSUPPORTED_PS: i32 = 1295;
 /// `ER_GET_ERRMSG`: the storage engine failed; look up the engine's error number.
 pub const ER_GET_ERRMSG: i32 = 1296;
-/// `ER_GET_TEMPORARY_ERRMSG`: the storage engine reported a temporary error; roll back and verify any write before retrying the transaction.
+/// `ER_GET_TEMPORARY_ERRMSG`: the storage engine reported a temporary error; roll back, and verify any write before retrying the transaction.
 pub const ER_GET_TEMPORARY_ERRMSG: i32 = 1297;
-/// `ER_UNKNOWN_TIME_ZONE`: the time zone is unknown; load the zones with `mariadb-tzinfo-to-sql` or use an offset.
+/// `ER_UNKNOWN_TIME_ZONE`: the time zone is unknown; load the time zone tables with `mariadb-tzinfo-to-sql`, or use a UTC offset.
 pub const ER_UNKNOWN_TIME_ZONE: i32 = 1298;
-/// `ER_WARN_INVALID_TIMESTAMP`: the time does not exist, as in a daylight saving gap; use UTC.
+/// `ER_WARN_INVALID_TIMESTAMP`: the time does not exist, for example because it falls in a daylight saving time gap; use UTC.
 pub const ER_WARN_INVALID_TIMESTAMP: i32 = 1299;
 /// `ER_INVALID_CHARACTER_STRING`: the string is invalid in this character set; encode it in the connection's character set.
 pub const ER_INVALID_CHARACTER_STRING: i32 = 1300;
-/// `ER_WARN_ALLOWED_PACKET_OVERFLOWED`: a function result exceeded `max\_allowed\_packet` and became NULL; raise the limit.
+/// `ER_WARN_ALLOWED_PACKET_OVERFLOWED`: a function returned NULL because its result exceeded `max\_allowed\_packet`; raise the limit.
 pub const ER_WARN_ALLOWED_PACKET_OVERFLOWED: i32 = 1301;
-/// `ER_CONFLICTING_DECLARATIONS`: two declarations contradict each other; remove one.
+/// `ER_CONFLICTING_DECLARATIONS`: two declarations conflict; remove one of them.
 pub const ER_CONFLICTING_DECLARATIONS: i32 = 1302;
 /// `ER_SP_NO_RECURSIVE_CREATE`: a routine cannot create another routine; create it separately.
 pub const ER_SP_NO_RECURSIVE_CREATE: i32 = 1303;
-/// `ER_SP_ALREADY_EXISTS`: the routine already exists; use it, or use CREATE OR REPLACE.
+/// `ER_SP_ALREADY_EXISTS`: the routine already exists; use the existing routine, or use CREATE OR REPLACE.
 pub const ER_SP_ALREADY_EXISTS: i32 = 1304;
 /// `ER_SP_DOES_NOT_EXIST`: the routine or savepoint does not exist; create it or fix the name.
 pub const ER_SP_DOES_NOT_EXIST: i32 = 1305;
@@ -670,11 +670,11 @@ pub const ER_SP_STORE_FAILED: i32 = 1307;
 pub const ER_SP_LILABEL_MISMATCH: i32 = 1308;
 /// `ER_SP_LABEL_REDEFINE`: the label is already defined; choose another name.
 pub const ER_SP_LABEL_REDEFINE: i32 = 1309;
-/// `ER_SP_LABEL_MISMATCH`: the end label has no matching begin label; make them match.
+/// `ER_SP_LABEL_MISMATCH`: the end label has no matching begin label; use the same label at both ends of the block.
 pub const ER_SP_LABEL_MISMATCH: i32 = 1310;
 /// `ER_SP_UNINIT_VAR`: a variable was read before it was set; initialize it.
 pub const ER_SP_UNINIT_VAR: i32 = 1311;
-/// `ER_SP_BADSELECT`: the procedure cannot return a result set here; use CALL from a client that supports multiple results.
+/// `ER_SP_BADSELECT`: the procedure cannot return a result set here; call it from a client that supports multiple result sets.
 pub const ER_SP_BADSELECT: i32 = 1312;
 /// `ER_SP_BADRETURN`: RETURN is only allowed in a function; use LEAVE.
 pub const ER_SP_BADRETURN: i32 = 1313;
@@ -684,19 +684,19 @@ pub const ER_SP_BADSTATEMENT: i32 = 1314;
 pub const ER_UPDATE_LOG_DEPRECATED_IGNORED: i32 = 1315;
 /// `ER_UPDATE_LOG_DEPRECATED_TRANSLATED`: the update log was removed and SQL\_LOG\_BIN was set instead; set SQL\_LOG\_BIN directly.
 pub const ER_UPDATE_LOG_DEPRECATED_TRANSLATED: i32 = 1316;
-/// `ER_QUERY_INTERRUPTED`: KILL QUERY or a time limit interrupted the statement, which InnoDB rolls back; verify the result after CALL or DDL.
+/// `ER_QUERY_INTERRUPTED`: the statement was interrupted by KILL QUERY or a time limit, and InnoDB rolls it back; verify the result if it was a CALL or DDL statement.
 pub const ER_QUERY_INTERRUPTED: i32 = 1317;
-/// `ER_SP_WRONG_NO_OF_ARGS`: the routine got the wrong number of arguments; fix the call.
+/// `ER_SP_WRONG_NO_OF_ARGS`: the routine was called with the wrong number of arguments; check the call against the routine's definition.
 pub const ER_SP_WRONG_NO_OF_ARGS: i32 = 1318;
 /// `ER_SP_COND_MISMATCH`: the condition is undefined; declare it.
 pub const ER_SP_COND_MISMATCH: i32 = 1319;
-/// `ER_SP_NORETURN`: the function has no RETURN; add one.
+/// `ER_SP_NORETURN`: the function has no RETURN statement; add one.
 pub const ER_SP_NORETURN: i32 = 1320;
-/// `ER_SP_NORETURNEND`: the function ended without RETURN; add one to every path.
+/// `ER_SP_NORETURNEND`: the function ended without a RETURN statement; add one to every code path.
 pub const ER_SP_NORETURNEND: i32 = 1321;
 /// `ER_SP_BAD_CURSOR_QUERY`: a cursor requires a SELECT; fix its declaration.
 pub const ER_SP_BAD_CURSOR_QUERY: i32 = 1322;
-/// `ER_SP_BAD_CURSOR_SELECT`: a cursor's SELECT cannot have INTO; move INTO to the FETCH.
+/// `ER_SP_BAD_CURSOR_SELECT`: a cursor's SELECT cannot have an INTO clause; move the clause to the FETCH statement.
 pub const ER_SP_BAD_CURSOR_SELECT: i32 = 1323;
 /// `ER_SP_CURSOR_MISMATCH`: the cursor is undefined; declare it.
 pub const ER_SP_CURSOR_MISMATCH: i32 = 1324;
@@ -706,65 +706,65 @@ pub const ER_SP_CURSOR_ALREADY_OPEN: i32 = 1325;
 pub const ER_SP_CURSOR_NOT_OPEN: i32 = 1326;
 /// `ER_SP_UNDECLARED_VAR`: the variable is not declared; declare it or prefix it with `@`.
 pub const ER_SP_UNDECLARED_VAR: i32 = 1327;
-/// `ER_SP_WRONG_NO_OF_FETCH_ARGS`: the FETCH variable count does not match the cursor's columns; make them match.
+/// `ER_SP_WRONG_NO_OF_FETCH_ARGS`: the number of FETCH variables does not match the number of cursor columns; supply one variable per column.
 pub const ER_SP_WRONG_NO_OF_FETCH_ARGS: i32 = 1328;
-/// `ER_SP_FETCH_NO_DATA`: no rows are left; stop fetching.
+/// `ER_SP_FETCH_NO_DATA`: there are no more rows to fetch; stop fetching.
 pub const ER_SP_FETCH_NO_DATA: i32 = 1329;
-/// `ER_SP_DUP_PARAM`: a parameter is declared twice; rename one.
+/// `ER_SP_DUP_PARAM`: a parameter is declared twice; rename one of the parameters.
 pub const ER_SP_DUP_PARAM: i32 = 1330;
-/// `ER_SP_DUP_VAR`: a variable is declared twice; rename one.
+/// `ER_SP_DUP_VAR`: a variable is declared twice; rename one of the variables.
 pub const ER_SP_DUP_VAR: i32 = 1331;
-/// `ER_SP_DUP_COND`: a condition is declared twice; rename one.
+/// `ER_SP_DUP_COND`: a condition is declared twice; rename one of the conditions.
 pub const ER_SP_DUP_COND: i32 = 1332;
-/// `ER_SP_DUP_CURS`: a cursor is declared twice; rename one.
+/// `ER_SP_DUP_CURS`: a cursor is declared twice; rename one of the cursors.
 pub const ER_SP_DUP_CURS: i32 = 1333;
 /// `ER_SP_CANT_ALTER`: the routine could not be altered; check the server log.
 pub const ER_SP_CANT_ALTER: i32 = 1334;
-/// `ER_SP_SUBSELECT_NYI`: a subquery is not allowed here; assign it to a variable first.
+/// `ER_SP_SUBSELECT_NYI`: a subquery is not allowed here; assign its result to a variable first.
 pub const ER_SP_SUBSELECT_NYI: i32 = 1335;
 /// `ER_STMT_NOT_ALLOWED_IN_SF_OR_TRG`: the statement is not allowed in a function or trigger, for example because it commits; move it to the caller.
 pub const ER_STMT_NOT_ALLOWED_IN_SF_OR_TRG: i32 = 1336;
-/// `ER_SP_VARCOND_AFTER_CURSHNDLR`: variables must be declared before cursors and handlers; move them up.
+/// `ER_SP_VARCOND_AFTER_CURSHNDLR`: variables must be declared before cursors and handlers; move the variable declarations up.
 pub const ER_SP_VARCOND_AFTER_CURSHNDLR: i32 = 1337;
-/// `ER_SP_CURSOR_AFTER_HANDLER`: cursors must be declared before handlers; move them up.
+/// `ER_SP_CURSOR_AFTER_HANDLER`: cursors must be declared before handlers; move the cursor declarations up.
 pub const ER_SP_CURSOR_AFTER_HANDLER: i32 = 1338;
-/// `ER_SP_CASE_NOT_FOUND`: no CASE branch matches; add ELSE.
+/// `ER_SP_CASE_NOT_FOUND`: no CASE branch matches; add an ELSE branch.
 pub const ER_SP_CASE_NOT_FOUND: i32 = 1339;
-/// `ER_FPARSER_TOO_BIG_FILE`: a definition file is too large; restore it.
+/// `ER_FPARSER_TOO_BIG_FILE`: a definition file is too large; restore the file from a backup.
 pub const ER_FPARSER_TOO_BIG_FILE: i32 = 1340;
-/// `ER_FPARSER_BAD_HEADER`: a definition file has a malformed header; restore it.
+/// `ER_FPARSER_BAD_HEADER`: a definition file has a malformed header; restore the file from a backup.
 pub const ER_FPARSER_BAD_HEADER: i32 = 1341;
-/// `ER_FPARSER_EOF_IN_COMMENT`: a definition file ends within a comment; restore it.
+/// `ER_FPARSER_EOF_IN_COMMENT`: a definition file ends in the middle of a comment; restore the file from a backup.
 pub const ER_FPARSER_EOF_IN_COMMENT: i32 = 1342;
-/// `ER_FPARSER_ERROR_IN_PARAMETER`: a definition file has an invalid value; restore it.
+/// `ER_FPARSER_ERROR_IN_PARAMETER`: a definition file contains an invalid value; restore the file from a backup.
 pub const ER_FPARSER_ERROR_IN_PARAMETER: i32 = 1343;
-/// `ER_FPARSER_EOF_IN_UNKNOWN_PARAMETER`: a definition file ends inside an unknown parameter; restore it.
+/// `ER_FPARSER_EOF_IN_UNKNOWN_PARAMETER`: a definition file ends in the middle of an unknown parameter; restore the file from a backup.
 pub const ER_FPARSER_EOF_IN_UNKNOWN_PARAMETER: i32 = 1344;
-/// `ER_VIEW_NO_EXPLAIN`: EXPLAIN on a view requires privileges on its tables; request them.
+/// `ER_VIEW_NO_EXPLAIN`: EXPLAIN on a view requires privileges on the underlying tables; request those privileges.
 pub const ER_VIEW_NO_EXPLAIN: i32 = 1345;
-/// `ER_FRM_UNKNOWN_TYPE`: a definition file has an unknown type; restore it or upgrade the server.
+/// `ER_FRM_UNKNOWN_TYPE`: a definition file has an unknown type; restore the file or upgrade the server.
 pub const ER_FRM_UNKNOWN_TYPE: i32 = 1346;
 /// `ER_WRONG_OBJECT`: the object has the wrong type, such as a view instead of a table; fix the statement.
 pub const ER_WRONG_OBJECT: i32 = 1347;
 /// `ER_NONUPDATEABLE_COLUMN`: the column is computed and cannot be set; omit it.
 pub const ER_NONUPDATEABLE_COLUMN: i32 = 1348;
-/// `ER_VIEW_SELECT_DERIVED`: this version allows no subquery in a view's FROM; make the subquery a separate view.
+/// `ER_VIEW_SELECT_DERIVED`: this version does not allow a subquery in a view's FROM clause; make the subquery a separate view.
 pub const ER_VIEW_SELECT_DERIVED: i32 = 1349;
-/// `ER_VIEW_SELECT_CLAUSE`: the view's SELECT has a disallowed clause; remove the clause.
+/// `ER_VIEW_SELECT_CLAUSE`: the view's SELECT contains a clause that is not allowed; remove the clause.
 pub const ER_VIEW_SELECT_CLAUSE: i32 = 1350;
 /// `ER_VIEW_SELECT_VARIABLE`: a view cannot use a variable or parameter; use a literal.
 pub const ER_VIEW_SELECT_VARIABLE: i32 = 1351;
 /// `ER_VIEW_SELECT_TMPTABLE`: a view cannot use a temporary table; use a permanent table.
 pub const ER_VIEW_SELECT_TMPTABLE: i32 = 1352;
-/// `ER_VIEW_WRONG_LIST`: the view's column list does not match its SELECT; make the counts match.
+/// `ER_VIEW_WRONG_LIST`: the view's column list does not match its SELECT list; use the same number of columns in both.
 pub const ER_VIEW_WRONG_LIST: i32 = 1353;
 /// `ER_WARN_VIEW_MERGE`: the view is not merged into the query, which may be slow; no action is needed.
 pub const ER_WARN_VIEW_MERGE: i32 = 1354;
 /// `ER_WARN_VIEW_WITHOUT_KEY`: the view does not include the whole key; check whether more rows changed than intended.
 pub const ER_WARN_VIEW_WITHOUT_KEY: i32 = 1355;
-/// `ER_VIEW_INVALID`: the view references a missing table, column or function, or its definer lacks privileges; recreate it.
+/// `ER_VIEW_INVALID`: the view references a missing table, column or function, or its definer lacks privileges; recreate the view.
 pub const ER_VIEW_INVALID: i32 = 1356;
-/// `ER_SP_NO_DROP_SP`: a routine cannot drop or alter another; move the statement to the caller.
+/// `ER_SP_NO_DROP_SP`: a routine cannot drop or alter another routine; move the statement to the caller.
 pub const ER_SP_NO_DROP_SP: i32 = 1357;
 /// `ER_SP_GOTO_IN_HNDLR`: GOTO is not allowed in a handler; rewrite the handler.
 pub const ER_SP_GOTO_IN_HNDLR: i32 = 1358;
@@ -772,17 +772,17 @@ pub const ER_SP_GOTO_IN_HNDLR: i32 = 1358;
 pub const ER_TRG_ALREADY_EXISTS: i32 = 1359;
 /// `ER_TRG_DOES_NOT_EXIST`: the trigger does not exist; skip this step.
 pub const ER_TRG_DOES_NOT_EXIST: i32 = 1360;
-/// `ER_TRG_ON_VIEW_OR_TEMP_TABLE`: a trigger cannot be on a view or temporary table; use a base table.
+/// `ER_TRG_ON_VIEW_OR_TEMP_TABLE`: a trigger cannot be defined on a view or temporary table; use a base table.
 pub const ER_TRG_ON_VIEW_OR_TEMP_TABLE: i32 = 1361;
 /// `ER_TRG_CANT_CHANGE_ROW`: the trigger cannot change this row; set NEW in a BEFORE trigger.
 pub const ER_TRG_CANT_CHANGE_ROW: i32 = 1362;
 /// `ER_TRG_NO_SUCH_ROW_IN_TRG`: INSERT has no OLD row and DELETE has no NEW row; fix the trigger.
 pub const ER_TRG_NO_SUCH_ROW_IN_TRG: i32 = 1363;
-/// `ER_NO_DEFAULT_FOR_FIELD`: a column without a default received no value; supply one or add a default.
+/// `ER_NO_DEFAULT_FOR_FIELD`: no value was supplied for a column that has no default; supply a value or add a default.
 pub const ER_NO_DEFAULT_FOR_FIELD: i32 = 1364;
 /// `ER_DIVISION_BY_ZERO`: a division by zero occurred; check the divisor.
 pub const ER_DIVISION_BY_ZERO: i32 = 1365;
-/// `ER_TRUNCATED_WRONG_VALUE_FOR_FIELD`: a value is invalid for its column, such as an emoji in utf8mb3 or '' for a number; fix the value or use utf8mb4.
+/// `ER_TRUNCATED_WRONG_VALUE_FOR_FIELD`: a value is invalid for its column, such as an emoji in utf8mb3 or '' for a number; fix the value, or use utf8mb4 for such characters.
 pub const ER_TRUNCATED_WRONG_VALUE_FOR_FIELD: i32 = 1366;
 /// `ER_ILLEGAL_VALUE_FOR_TYPE`: a number in the statement cannot be parsed; fix the literal.
 pub const ER_ILLEGAL_VALUE_FOR_TYPE: i32 = 1367;
@@ -790,7 +790,7 @@ pub const ER_ILLEGAL_VALUE_FOR_TYPE: i32 = 1367;
 pub const ER_VIEW_NONUPD_CHECK: i32 = 1368;
 /// `ER_VIEW_CHECK_FAILED`: the row violates the view's CHECK OPTION; fix the row.
 pub const ER_VIEW_CHECK_FAILED: i32 = 1369;
-/// `ER_PROCACCESS_DENIED_ERROR`: the user may not run or alter the routine; grant EXECUTE.
+/// `ER_PROCACCESS_DENIED_ERROR`: the user is not allowed to run or alter the routine; grant the EXECUTE privilege.
 pub const ER_PROCACCESS_DENIED_ERROR: i32 = 1370;
 /// `ER_RELAY_LOG_FAIL`: old relay logs could not be deleted; check the replica's log.
 pub const ER_RELAY_LOG_FAIL: i32 = 1371;
@@ -806,7 +806,7 @@ pub const ER_BINLOG_PURGE_PROHIBITED: i32 = 1375;
 pub const ER_FSEEK_FAIL: i32 = 1376;
 /// `ER_BINLOG_PURGE_FATAL_ERR`: the binary logs were only partly purged; check the server log.
 pub const ER_BINLOG_PURGE_FATAL_ERR: i32 = 1377;
-/// `ER_LOG_IN_USE`: a replica is still reading the binary log to purge; wait until it finishes.
+/// `ER_LOG_IN_USE`: a replica is still reading the binary log to be purged; wait until the replica has finished.
 pub const ER_LOG_IN_USE: i32 = 1378;
 /// `ER_LOG_PURGE_UNKNOWN_ERR`: purging the binary logs failed; check the server log.
 pub const ER_LOG_PURGE_UNKNOWN_ERR: i32 = 1379;
@@ -822,13 +822,13 @@ pub const ER_WSAS_FAILED: i32 = 1383;
 pub const ER_DIFF_GROUPS_PROC: i32 = 1384;
 /// `ER_NO_GROUP_FOR_PROC`: the SELECT needs a group for its PROCEDURE; add GROUP BY.
 pub const ER_NO_GROUP_FOR_PROC: i32 = 1385;
-/// `ER_ORDER_WITH_PROC`: ORDER BY cannot be combined with PROCEDURE; remove one.
+/// `ER_ORDER_WITH_PROC`: ORDER BY cannot be combined with PROCEDURE; remove one of the clauses.
 pub const ER_ORDER_WITH_PROC: i32 = 1386;
 /// `ER_LOGGING_PROHIBIT_CHANGING_OF`: replication prevents this change to the server's settings; stop replication first.
 pub const ER_LOGGING_PROHIBIT_CHANGING_OF: i32 = 1387;
 /// `ER_NO_FILE_MAPPING`: a file cannot be mapped; check the errno.
 pub const ER_NO_FILE_MAPPING: i32 = 1388;
-/// `ER_WRONG_MAGIC`: a file has the wrong magic number; restore it.
+/// `ER_WRONG_MAGIC`: a file has the wrong magic number; restore the file from a backup.
 pub const ER_WRONG_MAGIC: i32 = 1389;
 /// `ER_PS_MANY_PARAM`: the statement has more than 65,535 placeholders; send fewer rows at a time.
 pub const ER_PS_MANY_PARAM: i32 = 1390;
@@ -836,7 +836,7 @@ pub const ER_PS_MANY_PARAM: i32 = 1390;
 pub const ER_KEY_PART_0: i32 = 1391;
 /// `ER_VIEW_CHECKSUM`: the view's text does not match its checksum; recreate the view.
 pub const ER_VIEW_CHECKSUM: i32 = 1392;
-/// `ER_VIEW_MULTIUPDATE`: an update through a join view modifies two tables; use two statements.
+/// `ER_VIEW_MULTIUPDATE`: an update through a join view would modify more than one table; use a separate statement for each table.
 pub const ER_VIEW_MULTIUPDATE: i32 = 1393;
 /// `ER_VIEW_NO_INSERT_FIELD_LIST`: an INSERT into a join view needs a column list; add one.
 pub const ER_VIEW_NO_INSERT_FIELD_LIST: i32 = 1394;
@@ -844,57 +844,57 @@ pub const ER_VIEW_NO_INSERT_FIELD_LIST: i32 = 1394;
 pub const ER_VIEW_DELETE_MERGE_VIEW: i32 = 1395;
 /// `ER_CANNOT_USER`: the user already exists or does not exist, but the other listed users were processed; use IF EXISTS or IF NOT EXISTS.
 pub const ER_CANNOT_USER: i32 = 1396;
-/// `ER_XAER_NOTA`: the XID is unknown because it was committed, rolled back or is still held by its session; run `XA RECOVER` and verify the write.
+/// `ER_XAER_NOTA`: the XID is unknown because the branch was committed, was rolled back or is still held by its session; run `XA RECOVER`, and verify the write.
 pub const ER_XAER_NOTA: i32 = 1397;
-/// `ER_XAER_INVAL`: the XA statement has invalid arguments; fix them.
+/// `ER_XAER_INVAL`: the XA statement has invalid arguments; check the XID and the options.
 pub const ER_XAER_INVAL: i32 = 1398;
-/// `ER_XAER_RMFAIL`: the XA branch is in the wrong state for this command; run the XA steps in order.
+/// `ER_XAER_RMFAIL`: the XA branch is in the wrong state for this command; run the XA statements in the correct order.
 pub const ER_XAER_RMFAIL: i32 = 1399;
-/// `ER_XAER_OUTSIDE`: the session has a local transaction; end it before XA START.
+/// `ER_XAER_OUTSIDE`: the session has an open local transaction; commit or roll back before XA START.
 pub const ER_XAER_OUTSIDE: i32 = 1400;
-/// `ER_XAER_RMERR`: the XA branch failed fatally; compare the data on all members.
+/// `ER_XAER_RMERR`: a fatal error occurred in the XA branch; compare the data on all members.
 pub const ER_XAER_RMERR: i32 = 1401;
 /// `ER_XA_RBROLLBACK`: the XA branch was rolled back; retry the whole transaction.
 pub const ER_XA_RBROLLBACK: i32 = 1402;
-/// `ER_NONEXISTING_PROC_GRANT`: the routine grant to revoke does not exist; skip this step.
+/// `ER_NONEXISTING_PROC_GRANT`: the routine grant to be revoked does not exist; skip this step.
 pub const ER_NONEXISTING_PROC_GRANT: i32 = 1403;
 /// `ER_PROC_AUTO_GRANT_FAIL`: the routine's creator was not granted privileges on it; grant EXECUTE and ALTER ROUTINE.
 pub const ER_PROC_AUTO_GRANT_FAIL: i32 = 1404;
-/// `ER_PROC_AUTO_REVOKE_FAIL`: privileges on the dropped routine remain; revoke them.
+/// `ER_PROC_AUTO_REVOKE_FAIL`: privileges on the dropped routine were not revoked; revoke them manually.
 pub const ER_PROC_AUTO_REVOKE_FAIL: i32 = 1405;
-/// `ER_DATA_TOO_LONG`: a value is too long for its column; shorten it or widen the column.
+/// `ER_DATA_TOO_LONG`: a value is too long for its column; shorten the value or widen the column.
 pub const ER_DATA_TOO_LONG: i32 = 1406;
 /// `ER_SP_BAD_SQLSTATE`: the SQLSTATE is invalid; use five digits or capital letters.
 pub const ER_SP_BAD_SQLSTATE: i32 = 1407;
-/// `ER_LOAD_FROM_FIXED_SIZE_ROWS_TO_VAR`: fixed-size fields cannot be loaded into a variable; use separators.
+/// `ER_LOAD_FROM_FIXED_SIZE_ROWS_TO_VAR`: fixed-size fields cannot be loaded into a variable; use field separators.
 pub const ER_LOAD_FROM_FIXED_SIZE_ROWS_TO_VAR: i32 = 1409;
 /// `ER_CANT_CREATE_USER_WITH_GRANT`: GRANT cannot create a user here; run `CREATE USER` first.
 pub const ER_CANT_CREATE_USER_WITH_GRANT: i32 = 1410;
-/// `ER_WRONG_VALUE_FOR_TYPE`: a string does not match its format, as in STR\_TO\_DATE; fix the string or the format.
+/// `ER_WRONG_VALUE_FOR_TYPE`: a string does not match the expected format, for example in STR\_TO\_DATE; fix the string or the format.
 pub const ER_WRONG_VALUE_FOR_TYPE: i32 = 1411;
 /// `ER_TABLE_DEF_CHANGED`: the table was altered after the transaction began; retry the transaction from BEGIN.
 pub const ER_TABLE_DEF_CHANGED: i32 = 1412;
 /// `ER_SP_DUP_HANDLER`: a block declares a duplicate handler; remove it.
 pub const ER_SP_DUP_HANDLER: i32 = 1413;
-/// `ER_SP_NOT_VAR_ARG`: an OUT or INOUT argument must be a variable; pass `@name`.
+/// `ER_SP_NOT_VAR_ARG`: an OUT or INOUT argument must be a variable; pass a variable such as `@name`.
 pub const ER_SP_NOT_VAR_ARG: i32 = 1414;
-/// `ER_SP_NO_RETSET`: a function or trigger cannot return rows; select INTO a variable.
+/// `ER_SP_NO_RETSET`: a function or trigger cannot return a result set; use SELECT INTO to store the result in a variable.
 pub const ER_SP_NO_RETSET: i32 = 1415;
 /// `ER_CANT_CREATE_GEOMETRY_OBJECT`: the value is not a geometry; build it with ST\_GeomFromText.
 pub const ER_CANT_CREATE_GEOMETRY_OBJECT: i32 = 1416;
-/// `ER_FAILED_ROUTINE_BREAK_BINLOG`: a function failed after writing, so replicas may differ; compare them with the primary.
+/// `ER_FAILED_ROUTINE_BREAK_BINLOG`: a function failed after modifying data, so replicas may have diverged; compare their data with the primary's.
 pub const ER_FAILED_ROUTINE_BREAK_BINLOG: i32 = 1417;
 /// `ER_BINLOG_UNSAFE_ROUTINE`: binary logging requires the function to declare its behavior; add DETERMINISTIC or READS SQL DATA, or set `log\_bin\_trust\_function\_creators`.
 pub const ER_BINLOG_UNSAFE_ROUTINE: i32 = 1418;
-/// `ER_BINLOG_CREATE_ROUTINE_NEED_SUPER`: functions and triggers need SUPER while the binary log is on; set `log\_bin\_trust\_function\_creators`.
+/// `ER_BINLOG_CREATE_ROUTINE_NEED_SUPER`: creating a function or trigger requires the SUPER privilege while binary logging is enabled; set `log\_bin\_trust\_function\_creators`.
 pub const ER_BINLOG_CREATE_ROUTINE_NEED_SUPER: i32 = 1419;
-/// `ER_EXEC_STMT_WITH_OPEN_CURSOR`: the prepared statement has an open cursor; reset it first.
+/// `ER_EXEC_STMT_WITH_OPEN_CURSOR`: the prepared statement has an open cursor; reset the statement first.
 pub const ER_EXEC_STMT_WITH_OPEN_CURSOR: i32 = 1420;
-/// `ER_STMT_HAS_NO_OPEN_CURSOR`: the prepared statement has no open cursor; execute it first.
+/// `ER_STMT_HAS_NO_OPEN_CURSOR`: the prepared statement has no open cursor; execute the statement first.
 pub const ER_STMT_HAS_NO_OPEN_CURSOR: i32 = 1421;
-/// `ER_COMMIT_NOT_ALLOWED_IN_SF_OR_TRG`: a function or trigger cannot commit, even through DDL; commit in the caller.
+/// `ER_COMMIT_NOT_ALLOWED_IN_SF_OR_TRG`: a function or trigger cannot commit, even implicitly through DDL; commit in the caller.
 pub const ER_COMMIT_NOT_ALLOWED_IN_SF_OR_TRG: i32 = 1422;
-/// `ER_NO_DEFAULT_FOR_VIEW_FIELD`: a column of the view's table has no default and received no value; supply one.
+/// `ER_NO_DEFAULT_FOR_VIEW_FIELD`: no value was supplied for a column of the view's base table that has no default; supply a value.
 pub const ER_NO_DEFAULT_FOR_VIEW_FIELD: i32 = 1423;
 /// `ER_SP_NO_RECURSION`: functions and triggers cannot call themselves; use a procedure.
 pub const ER_SP_NO_RECURSION: i32 = 1424;
@@ -904,13 +904,13 @@ pub const ER_TOO_BIG_SCALE: i32 = 1425;
 pub const ER_TOO_BIG_PRECISION: i32 = 1426;
 /// `ER_M_BIGGER_THAN_D`: a column's scale exceeds its precision; make M at least D in (M,D).
 pub const ER_M_BIGGER_THAN_D: i32 = 1427;
-/// `ER_WRONG_LOCK_OF_SYSTEM_TABLE`: system tables cannot be locked with other tables; lock them separately.
+/// `ER_WRONG_LOCK_OF_SYSTEM_TABLE`: system tables cannot be locked together with other tables; lock them separately.
 pub const ER_WRONG_LOCK_OF_SYSTEM_TABLE: i32 = 1428;
-/// `ER_CONNECT_TO_FOREIGN_DATA_SOURCE`: the FEDERATED table's server is unreachable; check that it is running, and verify any write before retrying.
+/// `ER_CONNECT_TO_FOREIGN_DATA_SOURCE`: the remote server of the FEDERATED table is unreachable; check that it is running, and verify any write before retrying.
 pub const ER_CONNECT_TO_FOREIGN_DATA_SOURCE: i32 = 1429;
-/// `ER_QUERY_ON_FOREIGN_DATA_SOURCE`: a query failed on the FEDERATED table's server; read the error text.
+/// `ER_QUERY_ON_FOREIGN_DATA_SOURCE`: a query failed on the FEDERATED table's server; see the error message for details.
 pub const ER_QUERY_ON_FOREIGN_DATA_SOURCE: i32 = 1430;
-/// `ER_FOREIGN_DATA_SOURCE_DOESNT_EXIST`: the remote table of a FEDERATED table does not exist; fix CONNECTION.
+/// `ER_FOREIGN_DATA_SOURCE_DOESNT_EXIST`: the remote table of a FEDERATED table does not exist; fix the CONNECTION string.
 pub const ER_FOREIGN_DATA_SOURCE_DOESNT_EXIST: i32 = 1431;
 /// `ER_FOREIGN_DATA_STRING_INVALID_CANT_CREATE`: the FEDERATED table was not created because CONNECTION is malformed; fix the connection string.
 pub const ER_FOREIGN_DATA_STRING_INVALID_CANT_CREATE: i32 = 1432;
@@ -918,11 +918,11 @@ pub const ER_FOREIGN_DATA_STRING_INVALID_CANT_CREATE: i32 = 1432;
 pub const ER_FOREIGN_DATA_STRING_INVALID: i32 = 1433;
 /// `ER_CANT_CREATE_FEDERATED_TABLE`: the FEDERATED table cannot be created; fix the reported problem on the remote server.
 pub const ER_CANT_CREATE_FEDERATED_TABLE: i32 = 1434;
-/// `ER_TRG_IN_WRONG_SCHEMA`: a trigger must be in its table's database; create it there.
+/// `ER_TRG_IN_WRONG_SCHEMA`: a trigger must be in the same database as its table; create the trigger in that database.
 pub const ER_TRG_IN_WRONG_SCHEMA: i32 = 1435;
 /// `ER_STACK_OVERRUN_NEED_MORE`: the operation would overrun the server's thread stack; raise `thread\_stack`.
 pub const ER_STACK_OVERRUN_NEED_MORE: i32 = 1436;
-/// `ER_TOO_LONG_BODY`: the routine body is too long; split it.
+/// `ER_TOO_LONG_BODY`: the routine body is too long; split it into smaller routines.
 pub const ER_TOO_LONG_BODY: i32 = 1437;
 /// `ER_WARN_CANT_DROP_DEFAULT_KEYCACHE`: the default key cache cannot be dropped; no action is needed.
 pub const ER_WARN_CANT_DROP_DEFAULT_KEYCACHE: i32 = 1438;
@@ -932,7 +932,7 @@ pub const ER_TOO_BIG_DISPLAYWIDTH: i32 = 1439;
 pub const ER_XAER_DUPID: i32 = 1440;
 /// `ER_DATETIME_FUNCTION_OVERFLOW`: a date calculation overflowed; keep the result in the supported range.
 pub const ER_DATETIME_FUNCTION_OVERFLOW: i32 = 1441;
-/// `ER_CANT_UPDATE_USED_TABLE_IN_SF_OR_TRG`: a trigger or function modifies the table of its calling statement; set NEW instead, or move the change to the caller.
+/// `ER_CANT_UPDATE_USED_TABLE_IN_SF_OR_TRG`: a trigger or function modifies a table used by the statement that invoked it; set NEW instead, or move the change to the caller.
 pub const ER_CANT_UPDATE_USED_TABLE_IN_SF_OR_TRG: i32 = 1442;
 /// `ER_VIEW_PREVENT_UPDATE`: the view reads the table that the statement modifies; rewrite the statement.
 pub const ER_VIEW_PREVENT_UPDATE: i32 = 1443;
@@ -940,25 +940,25 @@ pub const ER_VIEW_PREVENT_UPDATE: i32 = 1443;
 pub const ER_PS_NO_RECURSION: i32 = 1444;
 /// `ER_SP_CANT_SET_AUTOCOMMIT`: a function or trigger cannot set autocommit; set it in the caller.
 pub const ER_SP_CANT_SET_AUTOCOMMIT: i32 = 1445;
-/// `ER_MALFORMED_DEFINER`: the definer is malformed; use `name@host`.
+/// `ER_MALFORMED_DEFINER`: the definer is malformed; use the form `name@host`.
 pub const ER_MALFORMED_DEFINER: i32 = 1446;
 /// `ER_VIEW_FRM_NO_USER`: the view has no definer, so the current user is used; recreate the view.
 pub const ER_VIEW_FRM_NO_USER: i32 = 1447;
-/// `ER_VIEW_OTHER_USER`: you may not create a view for another definer; omit DEFINER or request SET USER.
+/// `ER_VIEW_OTHER_USER`: you are not allowed to create a view with another user as its definer; omit DEFINER, or request the SET USER privilege.
 pub const ER_VIEW_OTHER_USER: i32 = 1448;
 /// `ER_NO_SUCH_USER`: the definer of a view, routine or trigger does not exist; create the user or recreate the object with another DEFINER.
 pub const ER_NO_SUCH_USER: i32 = 1449;
-/// `ER_FORBID_SCHEMA_CHANGE`: a view or trigger cannot move to another database; create it there.
+/// `ER_FORBID_SCHEMA_CHANGE`: a view or trigger cannot be moved to another database; recreate it in the target database.
 pub const ER_FORBID_SCHEMA_CHANGE: i32 = 1450;
-/// `ER_ROW_IS_REFERENCED_2`: rows in another table reference this row; keep it, or delete those rows first if they are not needed.
+/// `ER_ROW_IS_REFERENCED_2`: rows in another table reference this row; keep this row, or delete the referencing rows first if they are not needed.
 pub const ER_ROW_IS_REFERENCED_2: i32 = 1451;
 /// `ER_NO_REFERENCED_ROW_2`: the referenced parent row does not exist or is not yet committed; insert it first.
 pub const ER_NO_REFERENCED_ROW_2: i32 = 1452;
 /// `ER_SP_BAD_VAR_SHADOW`: a variable name is also an SQL keyword; quote it with backticks.
 pub const ER_SP_BAD_VAR_SHADOW: i32 = 1453;
-/// `ER_TRG_NO_DEFINER`: the trigger has no definer and runs with the invoker's privileges; recreate it.
+/// `ER_TRG_NO_DEFINER`: the trigger has no definer and runs with the invoker's privileges; recreate the trigger.
 pub const ER_TRG_NO_DEFINER: i32 = 1454;
-/// `ER_OLD_FILE_FORMAT`: the object has an old format; recreate it.
+/// `ER_OLD_FILE_FORMAT`: the object is stored in an old format; recreate the object.
 pub const ER_OLD_FILE_FORMAT: i32 = 1455;
 /// `ER_SP_RECURSION_LIMIT`: the procedure exceeded `max\_sp\_recursion\_depth`; raise the limit.
 pub const ER_SP_RECURSION_LIMIT: i32 = 1456;
@@ -974,7 +974,7 @@ pub const ER_SP_NO_AGGREGATE: i32 = 1460;
 pub const ER_MAX_PREPARED_STMT_COUNT_REACHED: i32 = 1461;
 /// `ER_VIEW_RECURSIVE`: a view references itself; remove the recursion.
 pub const ER_VIEW_RECURSIVE: i32 = 1462;
-/// `ER_NON_GROUPING_FIELD_USED`: HAVING names a column that is not grouped; add it to GROUP BY.
+/// `ER_NON_GROUPING_FIELD_USED`: the HAVING clause refers to a column that is not grouped; add it to GROUP BY.
 pub const ER_NON_GROUPING_FIELD_USED: i32 = 1463;
 /// `ER_TABLE_CANT_HANDLE_SPKEYS`: the storage engine does not support SPATIAL indexes; use InnoDB.
 pub const ER_TABLE_CANT_HANDLE_SPKEYS: i32 = 1464;
@@ -988,15 +988,15 @@ pub const ER_AUTOINC_READ_FAILED: i32 = 1467;
 pub const ER_WRONG_STRING_LENGTH: i32 = 1470;
 /// `ER_NON_INSERTABLE_TABLE`: the view is not insertable; insert into its base table.
 pub const ER_NON_INSERTABLE_TABLE: i32 = 1471;
-/// `ER_ADMIN_WRONG_MRG_TABLE`: a table of a MERGE table differs or is missing; make the tables identical.
+/// `ER_ADMIN_WRONG_MRG_TABLE`: an underlying table of a MERGE table is missing or defined differently; give the underlying tables identical definitions.
 pub const ER_ADMIN_WRONG_MRG_TABLE: i32 = 1472;
 /// `ER_TOO_HIGH_LEVEL_OF_NESTING_FOR_SELECT`: SELECTs are nested too deeply; flatten the query.
 pub const ER_TOO_HIGH_LEVEL_OF_NESTING_FOR_SELECT: i32 = 1473;
 /// `ER_NAME_BECOMES_EMPTY`: a name consists only of spaces; choose another name.
 pub const ER_NAME_BECOMES_EMPTY: i32 = 1474;
-/// `ER_AMBIGUOUS_FIELD_TERM`: the field separator is ambiguous; use another separator and ENCLOSED BY.
+/// `ER_AMBIGUOUS_FIELD_TERM`: the field separator is ambiguous; use a different separator together with ENCLOSED BY.
 pub const ER_AMBIGUOUS_FIELD_TERM: i32 = 1475;
-/// `ER_FOREIGN_SERVER_EXISTS`: the foreign server already exists; use it.
+/// `ER_FOREIGN_SERVER_EXISTS`: the foreign server already exists; use the existing server definition.
 pub const ER_FOREIGN_SERVER_EXISTS: i32 = 1476;
 /// `ER_FOREIGN_SERVER_DOESNT_EXIST`: the foreign server does not exist; run `CREATE SERVER`.
 pub const ER_FOREIGN_SERVER_DOESNT_EXIST: i32 = 1477;
@@ -1010,13 +1010,13 @@ pub const ER_PARTITION_WRONG_VALUES_ERROR: i32 = 1480;
 pub const ER_PARTITION_MAXVALUE_ERROR: i32 = 1481;
 /// `ER_PARTITION_SUBPARTITION_ERROR`: the subpartition type is invalid; use HASH or KEY.
 pub const ER_PARTITION_SUBPARTITION_ERROR: i32 = 1482;
-/// `ER_PARTITION_SUBPART_MIX_ERROR`: only some partitions have subpartitions; define them for all.
+/// `ER_PARTITION_SUBPART_MIX_ERROR`: only some partitions have subpartitions; define subpartitions for every partition.
 pub const ER_PARTITION_SUBPART_MIX_ERROR: i32 = 1483;
-/// `ER_PARTITION_WRONG_NO_PART_ERROR`: the partition count does not match the definitions; fix the count.
+/// `ER_PARTITION_WRONG_NO_PART_ERROR`: the partition count does not match the number of partition definitions; fix the count.
 pub const ER_PARTITION_WRONG_NO_PART_ERROR: i32 = 1484;
-/// `ER_PARTITION_WRONG_NO_SUBPART_ERROR`: the subpartition count does not match the definitions; fix the count.
+/// `ER_PARTITION_WRONG_NO_SUBPART_ERROR`: the subpartition count does not match the number of subpartition definitions; fix the count.
 pub const ER_PARTITION_WRONG_NO_SUBPART_ERROR: i32 = 1485;
-/// `ER_WRONG_EXPR_IN_PARTITION_FUNC_ERROR`: the partitioning expression is constant or nondeterministic; use a column.
+/// `ER_WRONG_EXPR_IN_PARTITION_FUNC_ERROR`: the partitioning expression is constant or nondeterministic; base the expression on a column.
 pub const ER_WRONG_EXPR_IN_PARTITION_FUNC_ERROR: i32 = 1486;
 /// `ER_NOT_CONSTANT_EXPRESSION`: the expression must be constant; use a literal.
 pub const ER_NOT_CONSTANT_EXPRESSION: i32 = 1487;
@@ -1030,17 +1030,17 @@ pub const ER_INCONSISTENT_PARTITION_INFO_ERROR: i32 = 1490;
 pub const ER_PARTITION_FUNC_NOT_ALLOWED_ERROR: i32 = 1491;
 /// `ER_PARTITIONS_MUST_BE_DEFINED_ERROR`: this partition type requires partition definitions; list the partitions.
 pub const ER_PARTITIONS_MUST_BE_DEFINED_ERROR: i32 = 1492;
-/// `ER_RANGE_NOT_INCREASING_ERROR`: the partition bounds are not increasing; sort them.
+/// `ER_RANGE_NOT_INCREASING_ERROR`: the partition bounds are not increasing; list the partitions in ascending order.
 pub const ER_RANGE_NOT_INCREASING_ERROR: i32 = 1493;
-/// `ER_INCONSISTENT_TYPE_OF_FUNCTIONS_ERROR`: VALUES and the partitioning function have different types; make them match.
+/// `ER_INCONSISTENT_TYPE_OF_FUNCTIONS_ERROR`: the partition values and the partitioning function have different types; use values of the type that the function returns.
 pub const ER_INCONSISTENT_TYPE_OF_FUNCTIONS_ERROR: i32 = 1494;
-/// `ER_MULTIPLE_DEF_CONST_IN_LIST_PART_ERROR`: a value appears in two partitions; remove it from one.
+/// `ER_MULTIPLE_DEF_CONST_IN_LIST_PART_ERROR`: a value appears in two partitions; remove it from one of them.
 pub const ER_MULTIPLE_DEF_CONST_IN_LIST_PART_ERROR: i32 = 1495;
 /// `ER_PARTITION_ENTRY_ERROR`: partitioning is not allowed in this statement; remove the clause.
 pub const ER_PARTITION_ENTRY_ERROR: i32 = 1496;
-/// `ER_MIX_HANDLER_ERROR`: the partitions use different storage engines; use one engine.
+/// `ER_MIX_HANDLER_ERROR`: the partitions use different storage engines; use the same engine for all partitions.
 pub const ER_MIX_HANDLER_ERROR: i32 = 1497;
-/// `ER_PARTITION_NOT_DEFINED_ERROR`: the engine requires more partition definitions; add the reported ones.
+/// `ER_PARTITION_NOT_DEFINED_ERROR`: the storage engine requires more partition definitions; add the definitions named in the error message.
 pub const ER_PARTITION_NOT_DEFINED_ERROR: i32 = 1498;
 /// `ER_TOO_MANY_PARTITIONS_ERROR`: the table has too many partitions; use fewer.
 pub const ER_TOO_MANY_PARTITIONS_ERROR: i32 = 1499;
@@ -1048,43 +1048,43 @@ pub const ER_TOO_MANY_PARTITIONS_ERROR: i32 = 1499;
 pub const ER_SUBPARTITION_ERROR: i32 = 1500;
 /// `ER_CANT_CREATE_HANDLER_FILE`: a partition file cannot be created; check the disk.
 pub const ER_CANT_CREATE_HANDLER_FILE: i32 = 1501;
-/// `ER_BLOB_FIELD_IN_PART_FUNC_ERROR`: a table cannot be partitioned by a BLOB; use another column.
+/// `ER_BLOB_FIELD_IN_PART_FUNC_ERROR`: a table cannot be partitioned by a BLOB column; use another column.
 pub const ER_BLOB_FIELD_IN_PART_FUNC_ERROR: i32 = 1502;
 /// `ER_UNIQUE_KEY_NEED_ALL_FIELDS_IN_PF`: every primary or unique key must include the partitioning columns; add them to the key.
 pub const ER_UNIQUE_KEY_NEED_ALL_FIELDS_IN_PF: i32 = 1503;
-/// `ER_NO_PARTS_ERROR`: at least one partition is required; fix the count.
+/// `ER_NO_PARTS_ERROR`: at least one partition is required; specify a partition count of 1 or more.
 pub const ER_NO_PARTS_ERROR: i32 = 1504;
 /// `ER_PARTITION_MGMT_ON_NONPARTITIONED`: the table is not partitioned; remove the partition clause.
 pub const ER_PARTITION_MGMT_ON_NONPARTITIONED: i32 = 1505;
-/// `ER_FEATURE_NOT_SUPPORTED_WITH_PARTITIONING`: partitioned tables do not support this feature, such as foreign keys; remove the feature or the partitioning.
+/// `ER_FEATURE_NOT_SUPPORTED_WITH_PARTITIONING`: partitioned tables do not support this feature (for example, foreign keys); remove the feature or the partitioning.
 pub const ER_FEATURE_NOT_SUPPORTED_WITH_PARTITIONING: i32 = 1506;
 /// `ER_PARTITION_DOES_NOT_EXIST`: the partition does not exist; check `information\_schema.PARTITIONS`.
 pub const ER_PARTITION_DOES_NOT_EXIST: i32 = 1507;
-/// `ER_DROP_LAST_PARTITION`: the last partition cannot be dropped; drop the table.
+/// `ER_DROP_LAST_PARTITION`: the last partition cannot be dropped; drop the table instead.
 pub const ER_DROP_LAST_PARTITION: i32 = 1508;
 /// `ER_COALESCE_ONLY_ON_HASH_PARTITION`: COALESCE PARTITION requires HASH or KEY partitions; use DROP PARTITION.
 pub const ER_COALESCE_ONLY_ON_HASH_PARTITION: i32 = 1509;
-/// `ER_REORG_HASH_ONLY_ON_SAME_NO`: REORGANIZE cannot change the count of these partitions; use ADD or COALESCE.
+/// `ER_REORG_HASH_ONLY_ON_SAME_NO`: REORGANIZE cannot change the number of partitions of this type; use ADD PARTITION or COALESCE PARTITION.
 pub const ER_REORG_HASH_ONLY_ON_SAME_NO: i32 = 1510;
 /// `ER_REORG_NO_PARAM_ERROR`: REORGANIZE PARTITION requires partition names here; add them.
 pub const ER_REORG_NO_PARAM_ERROR: i32 = 1511;
 /// `ER_ONLY_ON_RANGE_LIST_PARTITION`: the operation requires RANGE or LIST partitions; use COALESCE PARTITION.
 pub const ER_ONLY_ON_RANGE_LIST_PARTITION: i32 = 1512;
-/// `ER_ADD_PARTITION_SUBPART_ERROR`: the new partitions have a different subpartition count; make the counts match.
+/// `ER_ADD_PARTITION_SUBPART_ERROR`: the new partitions have a different number of subpartitions; use the same number as the existing partitions.
 pub const ER_ADD_PARTITION_SUBPART_ERROR: i32 = 1513;
-/// `ER_ADD_PARTITION_NO_NEW_PARTITION`: ADD PARTITION specifies no partition; add at least one.
+/// `ER_ADD_PARTITION_NO_NEW_PARTITION`: ADD PARTITION does not specify any partitions; add at least one.
 pub const ER_ADD_PARTITION_NO_NEW_PARTITION: i32 = 1514;
 /// `ER_COALESCE_PARTITION_NO_PARTITION`: COALESCE PARTITION has an invalid count; specify at least 1.
 pub const ER_COALESCE_PARTITION_NO_PARTITION: i32 = 1515;
-/// `ER_REORG_PARTITION_NOT_EXIST`: more partitions are listed to reorganize than exist; fix the list.
+/// `ER_REORG_PARTITION_NOT_EXIST`: the statement tries to reorganize more partitions than the table has; fix the partition list.
 pub const ER_REORG_PARTITION_NOT_EXIST: i32 = 1516;
-/// `ER_SAME_NAME_PARTITION`: two partitions have the same name; rename one.
+/// `ER_SAME_NAME_PARTITION`: two partitions have the same name; rename one of them.
 pub const ER_SAME_NAME_PARTITION: i32 = 1517;
 /// `ER_NO_BINLOG_ERROR`: binary logging cannot be disabled here; remove NO\_WRITE\_TO\_BINLOG.
 pub const ER_NO_BINLOG_ERROR: i32 = 1518;
-/// `ER_CONSECUTIVE_REORG_PARTITIONS`: partitions to reorganize must be consecutive; list them in order.
+/// `ER_CONSECUTIVE_REORG_PARTITIONS`: the partitions to be reorganized must be consecutive; list them in order.
 pub const ER_CONSECUTIVE_REORG_PARTITIONS: i32 = 1519;
-/// `ER_REORG_OUTSIDE_RANGE`: REORGANIZE cannot change the total range; keep the outer bounds.
+/// `ER_REORG_OUTSIDE_RANGE`: REORGANIZE cannot change the overall range of the partitions; keep the outer bounds unchanged.
 pub const ER_REORG_OUTSIDE_RANGE: i32 = 1520;
 /// `ER_PARTITION_FUNCTION_FAILURE`: the engine does not support this partitioning function; use another function.
 pub const ER_PARTITION_FUNCTION_FAILURE: i32 = 1521;
@@ -1092,11 +1092,11 @@ pub const ER_PARTITION_FUNCTION_FAILURE: i32 = 1521;
 pub const ER_PART_STATE_ERROR: i32 = 1522;
 /// `ER_LIMITED_PART_RANGE`: the engine supports only 32-bit integers in VALUES; use smaller values.
 pub const ER_LIMITED_PART_RANGE: i32 = 1523;
-/// `ER_PLUGIN_IS_NOT_LOADED`: a plugin is not loaded, such as `mysql\_native\_password` in MySQL 8.4; install it or change the account's authentication method.
+/// `ER_PLUGIN_IS_NOT_LOADED`: a required plugin is not loaded (for example, `mysql\_native\_password` in MySQL 8.4); install the plugin, or change the account's authentication method.
 pub const ER_PLUGIN_IS_NOT_LOADED: i32 = 1524;
 /// `ER_WRONG_VALUE`: the value is invalid for its type; fix the value.
 pub const ER_WRONG_VALUE: i32 = 1525;
-/// `ER_NO_PARTITION_FOR_GIVEN_VALUE`: no partition accepts the value; add a partition for it.
+/// `ER_NO_PARTITION_FOR_GIVEN_VALUE`: the value does not fall into any partition; add a partition that covers it.
 pub const ER_NO_PARTITION_FOR_GIVEN_VALUE: i32 = 1526;
 /// `ER_FILEGROUP_OPTION_ONLY_ONCE`: a tablespace option is specified twice; remove the duplicate.
 pub const ER_FILEGROUP_OPTION_ONLY_ONCE: i32 = 1527;
@@ -1106,19 +1106,19 @@ pub const ER_CREATE_FILEGROUP_FAILED: i32 = 1528;
 pub const ER_DROP_FILEGROUP_FAILED: i32 = 1529;
 /// `ER_TABLESPACE_AUTO_EXTEND_ERROR`: the engine cannot autoextend this tablespace; extend it manually.
 pub const ER_TABLESPACE_AUTO_EXTEND_ERROR: i32 = 1530;
-/// `ER_WRONG_SIZE_NUMBER`: a size is malformed; use a number or a form such as `10M`.
+/// `ER_WRONG_SIZE_NUMBER`: a size value is malformed; use a plain number or a number with a suffix, such as `10M`.
 pub const ER_WRONG_SIZE_NUMBER: i32 = 1531;
 /// `ER_SIZE_OVERFLOW_ERROR`: a size exceeds two billion; use an M or G suffix.
 pub const ER_SIZE_OVERFLOW_ERROR: i32 = 1532;
 /// `ER_ALTER_FILEGROUP_FAILED`: the tablespace cannot be altered; check the server log.
 pub const ER_ALTER_FILEGROUP_FAILED: i32 = 1533;
-/// `ER_BINLOG_ROW_LOGGING_FAILED`: a row could not be written to the binary log, so replicas may lack it; check the disk and compare the replicas.
+/// `ER_BINLOG_ROW_LOGGING_FAILED`: a row could not be written to the binary log, so it may be missing on replicas; check the disk, and compare the replicas with the primary.
 pub const ER_BINLOG_ROW_LOGGING_FAILED: i32 = 1534;
-/// `ER_BINLOG_ROW_WRONG_TABLE_DEF`: the replica's table definition differs from the primary's; make them match.
+/// `ER_BINLOG_ROW_WRONG_TABLE_DEF`: the replica's table definition differs from the primary's; use the same definition on both servers.
 pub const ER_BINLOG_ROW_WRONG_TABLE_DEF: i32 = 1535;
-/// `ER_BINLOG_ROW_RBR_TO_SBR`: the replica must log rows because its primary does; set `binlog\_format = ROW`.
+/// `ER_BINLOG_ROW_RBR_TO_SBR`: the replica must use row-based logging because its primary does; set `binlog\_format = ROW`.
 pub const ER_BINLOG_ROW_RBR_TO_SBR: i32 = 1536;
-/// `ER_EVENT_ALREADY_EXISTS`: the event already exists; use it.
+/// `ER_EVENT_ALREADY_EXISTS`: the event already exists; use the existing event.
 pub const ER_EVENT_ALREADY_EXISTS: i32 = 1537;
 /// `ER_EVENT_STORE_FAILED`: the event cannot be stored; run `mariadb-upgrade`.
 pub const ER_EVENT_STORE_FAILED: i32 = 1538;
@@ -1130,15 +1130,15 @@ pub const ER_EVENT_CANT_ALTER: i32 = 1540;
 pub const ER_EVENT_DROP_FAILED: i32 = 1541;
 /// `ER_EVENT_INTERVAL_NOT_POSITIVE_OR_TOO_BIG`: the event interval is not positive or is too large; fix the interval.
 pub const ER_EVENT_INTERVAL_NOT_POSITIVE_OR_TOO_BIG: i32 = 1542;
-/// `ER_EVENT_ENDS_BEFORE_STARTS`: the event ends before it starts; fix ENDS.
+/// `ER_EVENT_ENDS_BEFORE_STARTS`: the event ends before it starts; set ENDS to a time after STARTS.
 pub const ER_EVENT_ENDS_BEFORE_STARTS: i32 = 1543;
-/// `ER_EVENT_EXEC_TIME_IN_THE_PAST`: the event's time is in the past, so it was disabled; reschedule it.
+/// `ER_EVENT_EXEC_TIME_IN_THE_PAST`: the event was disabled because its execution time is in the past; reschedule it.
 pub const ER_EVENT_EXEC_TIME_IN_THE_PAST: i32 = 1544;
 /// `ER_EVENT_OPEN_TABLE_FAILED`: the table `mysql.event` cannot be opened; run `mariadb-upgrade`.
 pub const ER_EVENT_OPEN_TABLE_FAILED: i32 = 1545;
-/// `ER_EVENT_NEITHER_M_EXPR_NOR_M_AT`: the event has no schedule; add AT or EVERY.
+/// `ER_EVENT_NEITHER_M_EXPR_NOR_M_AT`: the event has no schedule; add an AT or EVERY clause.
 pub const ER_EVENT_NEITHER_M_EXPR_NOR_M_AT: i32 = 1546;
-/// `ER_COL_COUNT_DOESNT_MATCH_CORRUPTED`: a system table has the wrong column count; run `mysql\_upgrade`. No current release sends it.
+/// `ER_COL_COUNT_DOESNT_MATCH_CORRUPTED`: a system table has the wrong number of columns; run `mysql\_upgrade`. No current release sends it.
 pub const ER_COL_COUNT_DOESNT_MATCH_CORRUPTED: i32 = 1547;
 /// `ER_CANNOT_LOAD_FROM_TABLE`: a system table cannot be read; run `mysql\_upgrade` or restore the table. No current release sends it.
 pub const ER_CANNOT_LOAD_FROM_TABLE: i32 = 1548;
@@ -1146,21 +1146,21 @@ pub const ER_CANNOT_LOAD_FROM_TABLE: i32 = 1548;
 pub const ER_EVENT_CANNOT_DELETE: i32 = 1549;
 /// `ER_EVENT_COMPILE_ERROR`: the event body cannot be compiled; fix its syntax.
 pub const ER_EVENT_COMPILE_ERROR: i32 = 1550;
-/// `ER_EVENT_SAME_NAME`: the event already has this name; choose another name.
+/// `ER_EVENT_SAME_NAME`: the new event name is the same as the old one; choose another name.
 pub const ER_EVENT_SAME_NAME: i32 = 1551;
 /// `ER_EVENT_DATA_TOO_LONG`: a value in the event is too long; shorten it.
 pub const ER_EVENT_DATA_TOO_LONG: i32 = 1552;
-/// `ER_DROP_INDEX_FK`: a foreign key needs this index; drop the foreign key first, or create another index for it.
+/// `ER_DROP_INDEX_FK`: a foreign key needs this index; drop the foreign key first, or create another index that it can use.
 pub const ER_DROP_INDEX_FK: i32 = 1553;
-/// `ER_WARN_DEPRECATED_SYNTAX_WITH_VER`: the syntax is deprecated; replace it before the version that removes it.
+/// `ER_WARN_DEPRECATED_SYNTAX_WITH_VER`: the syntax is deprecated; replace it before upgrading to the version that removes it.
 pub const ER_WARN_DEPRECATED_SYNTAX_WITH_VER: i32 = 1554;
 /// `ER_CANT_WRITE_LOCK_LOG_TABLE`: a log table cannot be write-locked; omit the lock.
 pub const ER_CANT_WRITE_LOCK_LOG_TABLE: i32 = 1555;
 /// `ER_CANT_LOCK_LOG_TABLE`: a log table cannot be locked; omit the lock.
 pub const ER_CANT_LOCK_LOG_TABLE: i32 = 1556;
-/// `ER_COL_COUNT_DOESNT_MATCH_PLEASE_UPDATE`: a system table has columns from another version; run `mariadb-upgrade`.
+/// `ER_COL_COUNT_DOESNT_MATCH_PLEASE_UPDATE`: a system table has the column layout of a different server version; run `mariadb-upgrade`.
 pub const ER_COL_COUNT_DOESNT_MATCH_PLEASE_UPDATE: i32 = 1558;
-/// `ER_TEMP_TABLE_PREVENTS_SWITCH_OUT_OF_RBR`: the session cannot leave row-based logging while it has temporary tables; drop them first.
+/// `ER_TEMP_TABLE_PREVENTS_SWITCH_OUT_OF_RBR`: the session cannot leave row-based logging while it has temporary tables; drop the temporary tables first.
 pub const ER_TEMP_TABLE_PREVENTS_SWITCH_OUT_OF_RBR: i32 = 1559;
 /// `ER_STORED_FUNCTION_PREVENTS_SWITCH_BINLOG_FORMAT`: a function or trigger cannot change `binlog\_format`; set it in the caller.
 pub const ER_STORED_FUNCTION_PREVENTS_SWITCH_BINLOG_FORMAT: i32 = 1560;
@@ -1172,19 +1172,19 @@ pub const ER_PARTITION_NO_TEMPORARY: i32 = 1562;
 pub const ER_PARTITION_CONST_DOMAIN_ERROR: i32 = 1563;
 /// `ER_PARTITION_FUNCTION_IS_NOT_ALLOWED`: the partitioning function is not allowed; use another function.
 pub const ER_PARTITION_FUNCTION_IS_NOT_ALLOWED: i32 = 1564;
-/// `ER_DDL_LOG_ERROR`: the DDL log failed; check the server log.
+/// `ER_DDL_LOG_ERROR`: an error occurred in the DDL log; check the server log.
 pub const ER_DDL_LOG_ERROR: i32 = 1565;
 /// `ER_NULL_IN_VALUES_LESS_THAN`: VALUES LESS THAN cannot be NULL; specify a value.
 pub const ER_NULL_IN_VALUES_LESS_THAN: i32 = 1566;
 /// `ER_WRONG_PARTITION_NAME`: the partition name is invalid; choose another name.
 pub const ER_WRONG_PARTITION_NAME: i32 = 1567;
-/// `ER_CANT_CHANGE_TX_CHARACTERISTICS`: the isolation level cannot change inside a transaction; set it before BEGIN.
+/// `ER_CANT_CHANGE_TX_CHARACTERISTICS`: the isolation level cannot be changed inside a transaction; set it before BEGIN.
 pub const ER_CANT_CHANGE_TX_CHARACTERISTICS: i32 = 1568;
 /// `ER_DUP_ENTRY_AUTOINCREMENT_CASE`: renumbering the rows would create a duplicate key; remove zeros from the column first.
 pub const ER_DUP_ENTRY_AUTOINCREMENT_CASE: i32 = 1569;
 /// `ER_EVENT_MODIFY_QUEUE_ERROR`: the event scheduler failed; check the server log.
 pub const ER_EVENT_MODIFY_QUEUE_ERROR: i32 = 1570;
-/// `ER_EVENT_SET_VAR_ERROR`: the event scheduler cannot start or stop; check the server log.
+/// `ER_EVENT_SET_VAR_ERROR`: the event scheduler cannot be started or stopped; check the server log.
 pub const ER_EVENT_SET_VAR_ERROR: i32 = 1571;
 /// `ER_PARTITION_MERGE_ERROR`: the engine cannot be used in partitioned tables; use InnoDB.
 pub const ER_PARTITION_MERGE_ERROR: i32 = 1572;
@@ -1198,49 +1198,49 @@ pub const ER_BASE64_DECODE_ERROR: i32 = 1575;
 pub const ER_EVENT_RECURSION_FORBIDDEN: i32 = 1576;
 /// `ER_EVENTS_DB_ERROR`: the event scheduler is disabled; set `event\_scheduler = ON`.
 pub const ER_EVENTS_DB_ERROR: i32 = 1577;
-/// `ER_ONLY_INTEGERS_ALLOWED`: the number is not an integer; use an integer.
+/// `ER_ONLY_INTEGERS_ALLOWED`: only integers are allowed here; specify a whole number.
 pub const ER_ONLY_INTEGERS_ALLOWED: i32 = 1578;
 /// `ER_UNSUPORTED_LOG_ENGINE`: the engine cannot store log tables; use CSV or MyISAM.
 pub const ER_UNSUPORTED_LOG_ENGINE: i32 = 1579;
 /// `ER_BAD_LOG_STATEMENT`: the log table cannot be changed while logging is enabled; disable logging first.
 pub const ER_BAD_LOG_STATEMENT: i32 = 1580;
-/// `ER_CANT_RENAME_LOG_TABLE`: an active log table requires two renames in one statement; also rename its replacement.
+/// `ER_CANT_RENAME_LOG_TABLE`: renaming an active log table requires two renames in one statement; rename a replacement table to the original name in the same statement.
 pub const ER_CANT_RENAME_LOG_TABLE: i32 = 1581;
-/// `ER_WRONG_PARAMCOUNT_TO_NATIVE_FCT`: the built-in function got the wrong number of arguments; fix the call.
+/// `ER_WRONG_PARAMCOUNT_TO_NATIVE_FCT`: the built-in function was called with the wrong number of arguments; check the function's signature.
 pub const ER_WRONG_PARAMCOUNT_TO_NATIVE_FCT: i32 = 1582;
-/// `ER_WRONG_PARAMETERS_TO_NATIVE_FCT`: the built-in function got invalid arguments; fix the call.
+/// `ER_WRONG_PARAMETERS_TO_NATIVE_FCT`: the built-in function was called with invalid arguments; check the function's signature.
 pub const ER_WRONG_PARAMETERS_TO_NATIVE_FCT: i32 = 1583;
-/// `ER_WRONG_PARAMETERS_TO_STORED_FCT`: the stored function got invalid arguments; fix the call.
+/// `ER_WRONG_PARAMETERS_TO_STORED_FCT`: the stored function was called with invalid arguments; check the call against the function's definition.
 pub const ER_WRONG_PARAMETERS_TO_STORED_FCT: i32 = 1584;
-/// `ER_NATIVE_FCT_NAME_COLLISION`: the function has the same name as a built-in function; qualify calls with its database.
+/// `ER_NATIVE_FCT_NAME_COLLISION`: the function has the same name as a built-in function; qualify calls to it with the database name.
 pub const ER_NATIVE_FCT_NAME_COLLISION: i32 = 1585;
-/// `ER_DUP_ENTRY_WITH_KEY_NAME`: a row with this value for the named key already exists; use that row or another value.
+/// `ER_DUP_ENTRY_WITH_KEY_NAME`: a row with the same value for the named key already exists; use the existing row or a different key value.
 pub const ER_DUP_ENTRY_WITH_KEY_NAME: i32 = 1586;
-/// `ER_BINLOG_PURGE_EMFILE`: the server has too many open files to purge logs; check the result before retrying, or raise `open\_files\_limit`.
+/// `ER_BINLOG_PURGE_EMFILE`: the server cannot purge logs because too many files are open; check the result before retrying, or raise `open\_files\_limit`.
 pub const ER_BINLOG_PURGE_EMFILE: i32 = 1587;
-/// `ER_EVENT_CANNOT_CREATE_IN_THE_PAST`: the event's time is in the past, so it was dropped immediately; specify a later time.
+/// `ER_EVENT_CANNOT_CREATE_IN_THE_PAST`: the event was dropped immediately because its execution time is in the past; specify a later time.
 pub const ER_EVENT_CANNOT_CREATE_IN_THE_PAST: i32 = 1588;
-/// `ER_EVENT_CANNOT_ALTER_IN_THE_PAST`: the event's time is in the past, so it was not changed; specify a later time.
+/// `ER_EVENT_CANNOT_ALTER_IN_THE_PAST`: the event was not changed because the new execution time is in the past; specify a later time.
 pub const ER_EVENT_CANNOT_ALTER_IN_THE_PAST: i32 = 1589;
-/// `ER_SLAVE_INCIDENT`: an incident occurred on the primary and replicas may differ; compare them, then skip the event.
+/// `ER_SLAVE_INCIDENT`: an incident occurred on the primary, so replicas may have diverged; compare their data with the primary's, then skip the event.
 pub const ER_SLAVE_INCIDENT: i32 = 1590;
-/// `ER_NO_PARTITION_FOR_GIVEN_VALUE_SILENT`: some rows would have no partition; add one for them.
+/// `ER_NO_PARTITION_FOR_GIVEN_VALUE_SILENT`: some existing rows would not fall into any partition; add a partition that covers them.
 pub const ER_NO_PARTITION_FOR_GIVEN_VALUE_SILENT: i32 = 1591;
 /// `ER_BINLOG_UNSAFE_STATEMENT`: the statement may have a different result on a replica; set `binlog\_format = ROW`.
 pub const ER_BINLOG_UNSAFE_STATEMENT: i32 = 1592;
-/// `ER_SLAVE_FATAL_ERROR`: the replica stopped with a fatal error; read the error text.
+/// `ER_SLAVE_FATAL_ERROR`: the replica stopped with a fatal error; see the error message for details.
 pub const ER_SLAVE_FATAL_ERROR: i32 = 1593;
 /// `ER_SLAVE_RELAY_LOG_READ_FAILURE`: the relay log cannot be read; reset the replica to its position in the primary's log.
 pub const ER_SLAVE_RELAY_LOG_READ_FAILURE: i32 = 1594;
 /// `ER_SLAVE_RELAY_LOG_WRITE_FAILURE`: the relay log cannot be written; check the replica's disk.
 pub const ER_SLAVE_RELAY_LOG_WRITE_FAILURE: i32 = 1595;
-/// `ER_SLAVE_CREATE_EVENT_FAILURE`: the replica cannot create an event; check its memory.
+/// `ER_SLAVE_CREATE_EVENT_FAILURE`: the replica cannot create an event; check the available memory on the replica.
 pub const ER_SLAVE_CREATE_EVENT_FAILURE: i32 = 1596;
-/// `ER_SLAVE_MASTER_COM_FAILURE`: a command from the replica failed on the primary; read the error text.
+/// `ER_SLAVE_MASTER_COM_FAILURE`: a command from the replica failed on the primary; see the error message for details.
 pub const ER_SLAVE_MASTER_COM_FAILURE: i32 = 1597;
 /// `ER_BINLOG_LOGGING_IMPOSSIBLE`: the statement cannot be written to the binary log, or the log failed after the commit; verify the write, and check the reported reason (READ COMMITTED often needs `binlog\_format = ROW`).
 pub const ER_BINLOG_LOGGING_IMPOSSIBLE: i32 = 1598;
-/// `ER_VIEW_NO_CREATION_CTX`: the view has no recorded character set; recreate it.
+/// `ER_VIEW_NO_CREATION_CTX`: the view has no recorded character set; recreate the view.
 pub const ER_VIEW_NO_CREATION_CTX: i32 = 1599;
 /// `ER_VIEW_INVALID_CREATION_CTX`: the view's character set is invalid; recreate the view.
 pub const ER_VIEW_INVALID_CREATION_CTX: i32 = 1600;
@@ -1248,7 +1248,7 @@ pub const ER_VIEW_INVALID_CREATION_CTX: i32 = 1600;
 pub const ER_SR_INVALID_CREATION_CTX: i32 = 1601;
 /// `ER_TRG_CORRUPTED_FILE`: the trigger file is corrupt; recreate the triggers.
 pub const ER_TRG_CORRUPTED_FILE: i32 = 1602;
-/// `ER_TRG_NO_CREATION_CTX`: the triggers have no recorded character set; recreate them.
+/// `ER_TRG_NO_CREATION_CTX`: the triggers have no recorded character set; recreate the triggers.
 pub const ER_TRG_NO_CREATION_CTX: i32 = 1603;
 /// `ER_TRG_INVALID_CREATION_CTX`: the triggers' character set is invalid; recreate the triggers.
 pub const ER_TRG_INVALID_CREATION_CTX: i32 = 1604;
@@ -1258,21 +1258,21 @@ pub const ER_EVENT_INVALID_CREATION_CTX: i32 = 1605;
 pub const ER_TRG_CANT_OPEN_TABLE: i32 = 1606;
 /// `ER_CANT_CREATE_SROUTINE`: the routine cannot be created; check `SHOW WARNINGS`.
 pub const ER_CANT_CREATE_SROUTINE: i32 = 1607;
-/// `ER_NEVER_USED`: two replica modes conflict; set only one. No current release sends it.
+/// `ER_NEVER_USED`: two replica modes conflict; set only one of them. No current release sends it.
 pub const ER_NEVER_USED: i32 = 1608;
 /// `ER_NO_FORMAT_DESCRIPTION_EVENT_BEFORE_BINLOG_STATEMENT`: a BINLOG statement has no preceding format description; replay the log from the start.
 pub const ER_NO_FORMAT_DESCRIPTION_EVENT_BEFORE_BINLOG_STATEMENT: i32 = 1609;
 /// `ER_SLAVE_CORRUPT_EVENT`: a replication event is corrupt; fetch the log from the primary again.
 pub const ER_SLAVE_CORRUPT_EVENT: i32 = 1610;
-/// `ER_LOAD_DATA_INVALID_COLUMN`: LOAD DATA names a column that cannot be set; fix the column list.
+/// `ER_LOAD_DATA_INVALID_COLUMN`: LOAD DATA refers to a column that cannot be set; fix the column list.
 pub const ER_LOAD_DATA_INVALID_COLUMN: i32 = 1611;
-/// `ER_LOG_PURGE_NO_FILE`: a log to purge is missing; fix the log index file.
+/// `ER_LOG_PURGE_NO_FILE`: a log file to be purged is missing; fix the log index file.
 pub const ER_LOG_PURGE_NO_FILE: i32 = 1612;
 /// `ER_XA_RBTIMEOUT`: the XA branch timed out and was rolled back; retry the whole transaction.
 pub const ER_XA_RBTIMEOUT: i32 = 1613;
 /// `ER_XA_RBDEADLOCK`: a deadlock rolled back the XA branch; retry the whole transaction.
 pub const ER_XA_RBDEADLOCK: i32 = 1614;
-/// `ER_NEED_REPREPARE`: the prepared statement no longer matches its tables; prepare it again.
+/// `ER_NEED_REPREPARE`: the prepared statement no longer matches the definitions of its tables; prepare the statement again.
 pub const ER_NEED_REPREPARE: i32 = 1615;
 /// `ER_DELAYED_NOT_SUPPORTED`: the table does not support INSERT DELAYED; use a plain INSERT.
 pub const ER_DELAYED_NOT_SUPPORTED: i32 = 1616;
@@ -1284,41 +1284,41 @@ pub const WARN_OPTION_IGNORED: i32 = 1618;
 pub const ER_PLUGIN_DELETE_BUILTIN: i32 = 1619;
 /// `WARN_PLUGIN_BUSY`: the plugin is busy and will be uninstalled at shutdown; no action is needed.
 pub const WARN_PLUGIN_BUSY: i32 = 1620;
-/// `ER_VARIABLE_IS_READONLY`: the variable is read-only in this scope; set it as the error text describes.
+/// `ER_VARIABLE_IS_READONLY`: the variable is read-only in this scope; set it as described in the error message.
 pub const ER_VARIABLE_IS_READONLY: i32 = 1621;
-/// `ER_WARN_ENGINE_TRANSACTION_ROLLBACK`: the storage engine cannot roll back this statement and the transaction has ended; verify the write before retrying.
+/// `ER_WARN_ENGINE_TRANSACTION_ROLLBACK`: the storage engine cannot roll back this statement, and the transaction has ended; verify the write before retrying.
 pub const ER_WARN_ENGINE_TRANSACTION_ROLLBACK: i32 = 1622;
 /// `ER_SLAVE_HEARTBEAT_FAILURE`: the primary's heartbeat is invalid; reconnect the replica.
 pub const ER_SLAVE_HEARTBEAT_FAILURE: i32 = 1623;
 /// `ER_SLAVE_HEARTBEAT_VALUE_OUT_OF_RANGE`: the heartbeat period is too long; reduce it.
 pub const ER_SLAVE_HEARTBEAT_VALUE_OUT_OF_RANGE: i32 = 1624;
-/// `ER_NDB_REPLICATION_SCHEMA_ERROR`: `mysql.ndb\_replication` has the wrong schema; create it as the manual describes.
+/// `ER_NDB_REPLICATION_SCHEMA_ERROR`: `mysql.ndb\_replication` has the wrong schema; create the table as described in the manual.
 pub const ER_NDB_REPLICATION_SCHEMA_ERROR: i32 = 1625;
 /// `ER_CONFLICT_FN_PARSE_ERROR`: the conflict function cannot be parsed; fix its syntax.
 pub const ER_CONFLICT_FN_PARSE_ERROR: i32 = 1626;
-/// `ER_EXCEPTIONS_WRITE_ERROR`: the exceptions table cannot be written; read the error text.
+/// `ER_EXCEPTIONS_WRITE_ERROR`: the exceptions table cannot be written; see the error message for details.
 pub const ER_EXCEPTIONS_WRITE_ERROR: i32 = 1627;
 /// `ER_TOO_LONG_TABLE_COMMENT`: the table comment is too long; shorten it.
 pub const ER_TOO_LONG_TABLE_COMMENT: i32 = 1628;
 /// `ER_TOO_LONG_FIELD_COMMENT`: the column comment is too long; shorten it.
 pub const ER_TOO_LONG_FIELD_COMMENT: i32 = 1629;
-/// `ER_FUNC_INEXISTENT_NAME_COLLISION`: the function does not exist, or a space precedes its parenthesis; fix the call.
+/// `ER_FUNC_INEXISTENT_NAME_COLLISION`: the function does not exist, or there is a space before the opening parenthesis; check the function name and remove any such space.
 pub const ER_FUNC_INEXISTENT_NAME_COLLISION: i32 = 1630;
-/// `ER_TOO_MANY_CONCURRENT_TRXS`: too many transactions are open; commit some, then retry.
+/// `ER_TOO_MANY_CONCURRENT_TRXS`: too many transactions are open; commit some of them, then retry.
 pub const ER_TOO_MANY_CONCURRENT_TRXS: i32 = 1637;
 /// `WARN_NON_ASCII_SEPARATOR_NOT_IMPLEMENTED`: non-ASCII separators are not fully supported; use ASCII separators.
 pub const WARN_NON_ASCII_SEPARATOR_NOT_IMPLEMENTED: i32 = 1638;
 /// `ER_DUP_SIGNAL_SET`: a SIGNAL item is specified twice; remove the duplicate.
 pub const ER_DUP_SIGNAL_SET: i32 = 1641;
-/// `ER_SIGNAL_WARN`: a stored program raised a custom warning; read its text.
+/// `ER_SIGNAL_WARN`: a stored program raised a custom warning; see the warning message for details.
 pub const ER_SIGNAL_WARN: i32 = 1642;
-/// `ER_SIGNAL_NOT_FOUND`: a stored program signaled that it found nothing; read its text.
+/// `ER_SIGNAL_NOT_FOUND`: a stored program signaled a NOT FOUND condition; see the error message for details.
 pub const ER_SIGNAL_NOT_FOUND: i32 = 1643;
-/// `ER_SIGNAL_EXCEPTION`: a stored program raised a custom error; read its text.
+/// `ER_SIGNAL_EXCEPTION`: a stored program raised a custom error; see the error message for details.
 pub const ER_SIGNAL_EXCEPTION: i32 = 1644;
 /// `ER_RESIGNAL_WITHOUT_ACTIVE_HANDLER`: RESIGNAL is only allowed in a handler; use SIGNAL.
 pub const ER_RESIGNAL_WITHOUT_ACTIVE_HANDLER: i32 = 1645;
-/// `ER_SIGNAL_BAD_CONDITION_TYPE`: SIGNAL requires a condition with a SQLSTATE; declare it with one.
+/// `ER_SIGNAL_BAD_CONDITION_TYPE`: SIGNAL requires a condition that is defined with a SQLSTATE; declare the condition with a SQLSTATE value.
 pub const ER_SIGNAL_BAD_CONDITION_TYPE: i32 = 1646;
 /// `WARN_COND_ITEM_TRUNCATED`: a SIGNAL item was truncated; shorten it.
 pub const WARN_COND_ITEM_TRUNCATED: i32 = 1647;
@@ -1332,7 +1332,7 @@ pub const ER_SLAVE_IGNORE_SERVER_IDS: i32 = 1650;
 pub const ER_QUERY_CACHE_DISABLED: i32 = 1651;
 /// `ER_SAME_NAME_PARTITION_FIELD`: a partitioning column is listed twice; remove the duplicate.
 pub const ER_SAME_NAME_PARTITION_FIELD: i32 = 1652;
-/// `ER_PARTITION_COLUMN_LIST_ERROR`: a partition's value count does not match its columns; make them match.
+/// `ER_PARTITION_COLUMN_LIST_ERROR`: the number of partition values does not match the number of partitioning columns; supply one value per column.
 pub const ER_PARTITION_COLUMN_LIST_ERROR: i32 = 1653;
 /// `ER_WRONG_TYPE_COLUMN_VALUE_ERROR`: a partition value has the wrong type for its column; fix the value.
 pub const ER_WRONG_TYPE_COLUMN_VALUE_ERROR: i32 = 1654;
@@ -1340,29 +1340,29 @@ pub const ER_WRONG_TYPE_COLUMN_VALUE_ERROR: i32 = 1654;
 pub const ER_TOO_MANY_PARTITION_FUNC_FIELDS_ERROR: i32 = 1655;
 /// `ER_MAXVALUE_IN_VALUES_IN`: VALUES IN cannot contain MAXVALUE; use RANGE partitioning.
 pub const ER_MAXVALUE_IN_VALUES_IN: i32 = 1656;
-/// `ER_TOO_MANY_VALUES_ERROR`: this partition type allows only one value; use COLUMNS for more.
+/// `ER_TOO_MANY_VALUES_ERROR`: this partition type allows only one value; use COLUMNS partitioning for multiple values.
 pub const ER_TOO_MANY_VALUES_ERROR: i32 = 1657;
 /// `ER_ROW_SINGLE_PARTITION_FIELD_ERROR`: row values in VALUES IN require multi-column partitioning; use scalar values.
 pub const ER_ROW_SINGLE_PARTITION_FIELD_ERROR: i32 = 1658;
-/// `ER_FIELD_TYPE_NOT_ALLOWED_AS_PARTITION_FIELD`: this column type cannot be used for partitioning; use a number or date.
+/// `ER_FIELD_TYPE_NOT_ALLOWED_AS_PARTITION_FIELD`: this column type cannot be used for partitioning; use a numeric or date column.
 pub const ER_FIELD_TYPE_NOT_ALLOWED_AS_PARTITION_FIELD: i32 = 1659;
-/// `ER_PARTITION_FIELDS_TOO_LONG`: the partitioning columns are too long in total; use fewer.
+/// `ER_PARTITION_FIELDS_TOO_LONG`: the combined length of the partitioning columns is too large; use fewer columns.
 pub const ER_PARTITION_FIELDS_TOO_LONG: i32 = 1660;
-/// `ER_BINLOG_ROW_ENGINE_AND_STMT_ENGINE`: the tables' engines require different binary log formats; use two statements.
+/// `ER_BINLOG_ROW_ENGINE_AND_STMT_ENGINE`: the tables' storage engines require different binary log formats; modify the tables in separate statements.
 pub const ER_BINLOG_ROW_ENGINE_AND_STMT_ENGINE: i32 = 1661;
-/// `ER_BINLOG_ROW_MODE_AND_STMT_ENGINE`: an engine cannot log rows, and `binlog\_format` is ROW; set it to MIXED.
+/// `ER_BINLOG_ROW_MODE_AND_STMT_ENGINE`: `binlog\_format` is ROW, but a storage engine does not support row-based logging; set `binlog\_format = MIXED`.
 pub const ER_BINLOG_ROW_MODE_AND_STMT_ENGINE: i32 = 1662;
-/// `ER_BINLOG_UNSAFE_AND_STMT_ENGINE`: the statement is unsafe for replication and its engine cannot log rows; convert the table to InnoDB.
+/// `ER_BINLOG_UNSAFE_AND_STMT_ENGINE`: the statement is unsafe for replication, and the storage engine does not support row-based logging; convert the table to InnoDB.
 pub const ER_BINLOG_UNSAFE_AND_STMT_ENGINE: i32 = 1663;
 /// `ER_BINLOG_ROW_INJECTION_AND_STMT_ENGINE`: a row event cannot be logged for this engine; convert the table to InnoDB.
 pub const ER_BINLOG_ROW_INJECTION_AND_STMT_ENGINE: i32 = 1664;
-/// `ER_BINLOG_STMT_MODE_AND_ROW_ENGINE`: InnoDB at READ COMMITTED cannot be logged as statements; set `binlog\_format = ROW` or MIXED.
+/// `ER_BINLOG_STMT_MODE_AND_ROW_ENGINE`: InnoDB does not support statement-based logging at READ COMMITTED; set `binlog\_format` to ROW or MIXED.
 pub const ER_BINLOG_STMT_MODE_AND_ROW_ENGINE: i32 = 1665;
-/// `ER_BINLOG_ROW_INJECTION_AND_STMT_MODE`: a row event reached a server that logs statements; set `binlog\_format = ROW`.
+/// `ER_BINLOG_ROW_INJECTION_AND_STMT_MODE`: a row event was sent to a server that uses statement-based logging; set `binlog\_format = ROW`.
 pub const ER_BINLOG_ROW_INJECTION_AND_STMT_MODE: i32 = 1666;
-/// `ER_BINLOG_MULTIPLE_ENGINES_AND_SELF_LOGGING_ENGINE`: a self-logging engine cannot be modified together with others; use two statements.
+/// `ER_BINLOG_MULTIPLE_ENGINES_AND_SELF_LOGGING_ENGINE`: one statement cannot modify tables in both a self-logging engine and another engine; use separate statements.
 pub const ER_BINLOG_MULTIPLE_ENGINES_AND_SELF_LOGGING_ENGINE: i32 = 1667;
-/// `ER_BINLOG_UNSAFE_LIMIT`: LIMIT without a total order may select different rows on a replica; order by a key.
+/// `ER_BINLOG_UNSAFE_LIMIT`: LIMIT without a deterministic order may select different rows on a replica; order by a unique key.
 pub const ER_BINLOG_UNSAFE_LIMIT: i32 = 1668;
 /// `ER_BINLOG_UNSAFE_INSERT_DELAYED`: INSERT DELAYED may run at a different time on a replica; use a plain INSERT.
 pub const ER_BINLOG_UNSAFE_INSERT_DELAYED: i32 = 1669;
@@ -1376,25 +1376,25 @@ pub const ER_BINLOG_UNSAFE_UDF: i32 = 1672;
 pub const ER_BINLOG_UNSAFE_SYSTEM_VARIABLE: i32 = 1673;
 /// `ER_BINLOG_UNSAFE_SYSTEM_FUNCTION`: the result of a function such as UUID differs on a replica; set `binlog\_format = MIXED`.
 pub const ER_BINLOG_UNSAFE_SYSTEM_FUNCTION: i32 = 1674;
-/// `ER_BINLOG_UNSAFE_NONTRANS_AFTER_TRANS`: a non-transactional table was modified after a transactional one, so a replica may differ; modify the non-transactional table first.
+/// `ER_BINLOG_UNSAFE_NONTRANS_AFTER_TRANS`: a non-transactional table was modified after a transactional one, so replicas may diverge; modify the non-transactional table first.
 pub const ER_BINLOG_UNSAFE_NONTRANS_AFTER_TRANS: i32 = 1675;
-/// `ER_SLAVE_CONVERSION_FAILED`: the replica's column has a different type; make the types match or set `slave\_type\_conversions`.
+/// `ER_SLAVE_CONVERSION_FAILED`: the column has a different type on the replica; use the same type on both servers, or set `slave\_type\_conversions`.
 pub const ER_SLAVE_CONVERSION_FAILED: i32 = 1677;
-/// `ER_SLAVE_CANT_CREATE_CONVERSION`: the replica cannot create its conversion table; check its memory.
+/// `ER_SLAVE_CANT_CREATE_CONVERSION`: the replica cannot create its conversion table; check the available memory on the replica.
 pub const ER_SLAVE_CANT_CREATE_CONVERSION: i32 = 1678;
-/// `ER_INSIDE_TRANSACTION_PREVENTS_SWITCH_BINLOG_FORMAT`: `binlog\_format` cannot change inside a transaction; set it before BEGIN.
+/// `ER_INSIDE_TRANSACTION_PREVENTS_SWITCH_BINLOG_FORMAT`: `binlog\_format` cannot be changed inside a transaction; set it before BEGIN.
 pub const ER_INSIDE_TRANSACTION_PREVENTS_SWITCH_BINLOG_FORMAT: i32 = 1679;
 /// `ER_PATH_LENGTH`: the path is too long; shorten it.
 pub const ER_PATH_LENGTH: i32 = 1680;
-/// `ER_WARN_DEPRECATED_SYNTAX_NO_REPLACEMENT`: the syntax is deprecated without a replacement; stop using it.
+/// `ER_WARN_DEPRECATED_SYNTAX_NO_REPLACEMENT`: the syntax is deprecated and has no replacement; stop using it.
 pub const ER_WARN_DEPRECATED_SYNTAX_NO_REPLACEMENT: i32 = 1681;
-/// `ER_WRONG_NATIVE_TABLE_STRUCTURE`: a `performance\_schema` table has columns from another version; run `mariadb-upgrade`.
+/// `ER_WRONG_NATIVE_TABLE_STRUCTURE`: a `performance\_schema` table has the column layout of a different server version; run `mariadb-upgrade`.
 pub const ER_WRONG_NATIVE_TABLE_STRUCTURE: i32 = 1682;
 /// `ER_WRONG_PERFSCHEMA_USAGE`: `performance\_schema` cannot be used this way; fix the statement.
 pub const ER_WRONG_PERFSCHEMA_USAGE: i32 = 1683;
-/// `ER_WARN_I_S_SKIPPED_TABLE`: a table was omitted from the list because it is being altered; query again later.
+/// `ER_WARN_I_S_SKIPPED_TABLE`: a table was omitted from the list because it is being altered; run the query again later.
 pub const ER_WARN_I_S_SKIPPED_TABLE: i32 = 1684;
-/// `ER_INSIDE_TRANSACTION_PREVENTS_SWITCH_BINLOG_DIRECT`: `binlog\_direct\_non\_transactional\_updates` cannot change inside a transaction; set it before BEGIN.
+/// `ER_INSIDE_TRANSACTION_PREVENTS_SWITCH_BINLOG_DIRECT`: `binlog\_direct\_non\_transactional\_updates` cannot be changed inside a transaction; set it before BEGIN.
 pub const ER_INSIDE_TRANSACTION_PREVENTS_SWITCH_BINLOG_DIRECT: i32 = 1685;
 /// `ER_STORED_FUNCTION_PREVENTS_SWITCH_BINLOG_DIRECT`: a function or trigger cannot change `binlog\_direct\_non\_transactional\_updates`; set it in the caller.
 pub const ER_STORED_FUNCTION_PREVENTS_SWITCH_BINLOG_DIRECT: i32 = 1686;
@@ -1404,15 +1404,15 @@ pub const ER_SPATIAL_MUST_HAVE_GEOM_COL: i32 = 1687;
 pub const ER_TOO_LONG_INDEX_COMMENT: i32 = 1688;
 /// `ER_LOCK_ABORTED`: the lock wait was aborted because another session needs an exclusive lock; retry the statement.
 pub const ER_LOCK_ABORTED: i32 = 1689;
-/// `ER_DATA_OUT_OF_RANGE`: the result is out of range for its type, such as unsigned 1 - 2; cast it to SIGNED.
+/// `ER_DATA_OUT_OF_RANGE`: the result is out of range for its type (for example, 1 - 2 with unsigned operands); cast the operands to SIGNED.
 pub const ER_DATA_OUT_OF_RANGE: i32 = 1690;
 /// `ER_WRONG_SPVAR_TYPE_IN_LIMIT`: LIMIT requires an integer; declare the variable with an integer type.
 pub const ER_WRONG_SPVAR_TYPE_IN_LIMIT: i32 = 1691;
-/// `ER_BINLOG_UNSAFE_MULTIPLE_ENGINES_AND_SELF_LOGGING_ENGINE`: a self-logging engine is mixed with others, so a replica may differ; use two statements.
+/// `ER_BINLOG_UNSAFE_MULTIPLE_ENGINES_AND_SELF_LOGGING_ENGINE`: the statement mixes a self-logging engine with other engines, so replicas may diverge; use separate statements.
 pub const ER_BINLOG_UNSAFE_MULTIPLE_ENGINES_AND_SELF_LOGGING_ENGINE: i32 = 1692;
-/// `ER_BINLOG_UNSAFE_MIXED_STATEMENT`: transactional and non-transactional tables are mixed, so a replica may differ; use two statements.
+/// `ER_BINLOG_UNSAFE_MIXED_STATEMENT`: the statement mixes transactional and non-transactional tables, so replicas may diverge; use separate statements.
 pub const ER_BINLOG_UNSAFE_MIXED_STATEMENT: i32 = 1693;
-/// `ER_INSIDE_TRANSACTION_PREVENTS_SWITCH_SQL_LOG_BIN`: `sql\_log\_bin` cannot change inside a transaction; set it before BEGIN.
+/// `ER_INSIDE_TRANSACTION_PREVENTS_SWITCH_SQL_LOG_BIN`: `sql\_log\_bin` cannot be changed inside a transaction; set it before BEGIN.
 pub const ER_INSIDE_TRANSACTION_PREVENTS_SWITCH_SQL_LOG_BIN: i32 = 1694;
 /// `ER_STORED_FUNCTION_PREVENTS_SWITCH_SQL_LOG_BIN`: a function or trigger cannot change `sql\_log\_bin`; set it in the caller.
 pub const ER_STORED_FUNCTION_PREVENTS_SWITCH_SQL_LOG_BIN: i32 = 1695;
@@ -1420,13 +1420,13 @@ pub const ER_STORED_FUNCTION_PREVENTS_SWITCH_SQL_LOG_BIN: i32 = 1695;
 pub const ER_FAILED_READ_FROM_PAR_FILE: i32 = 1696;
 /// `ER_VALUES_IS_NOT_INT_TYPE_ERROR`: the partition value is not an integer; use an integer in VALUES.
 pub const ER_VALUES_IS_NOT_INT_TYPE_ERROR: i32 = 1697;
-/// `ER_ACCESS_DENIED_NO_PASSWORD_ERROR`: the account authenticates by operating system user, not by password; use `sudo` or set a password for the account.
+/// `ER_ACCESS_DENIED_NO_PASSWORD_ERROR`: the account is authenticated by its operating system user rather than by a password; connect using `sudo`, or set a password for the account.
 pub const ER_ACCESS_DENIED_NO_PASSWORD_ERROR: i32 = 1698;
-/// `ER_SET_PASSWORD_AUTH_PLUGIN`: the account's password is stored externally; change it there or use another plugin.
+/// `ER_SET_PASSWORD_AUTH_PLUGIN`: the account's password is stored externally; change it in the external system, or use another authentication plugin.
 pub const ER_SET_PASSWORD_AUTH_PLUGIN: i32 = 1699;
-/// `ER_GRANT_PLUGIN_USER_EXISTS`: GRANT cannot change the authentication of an existing user; use ALTER USER.
+/// `ER_GRANT_PLUGIN_USER_EXISTS`: GRANT cannot change the authentication method of an existing user; use ALTER USER.
 pub const ER_GRANT_PLUGIN_USER_EXISTS: i32 = 1700;
-/// `ER_TRUNCATE_ILLEGAL_FK`: TRUNCATE is not allowed on a table that a foreign key references; use DELETE or drop the key first.
+/// `ER_TRUNCATE_ILLEGAL_FK`: TRUNCATE is not allowed on a table referenced by a foreign key; use DELETE, or drop the foreign key first.
 pub const ER_TRUNCATE_ILLEGAL_FK: i32 = 1701;
 /// `ER_PLUGIN_IS_PERMANENT`: the plugin cannot be unloaded at runtime; change the configuration and restart.
 pub const ER_PLUGIN_IS_PERMANENT: i32 = 1702;
@@ -1434,19 +1434,19 @@ pub const ER_PLUGIN_IS_PERMANENT: i32 = 1702;
 pub const ER_SLAVE_HEARTBEAT_VALUE_OUT_OF_RANGE_MIN: i32 = 1703;
 /// `ER_SLAVE_HEARTBEAT_VALUE_OUT_OF_RANGE_MAX`: the heartbeat period exceeds `slave\_net\_timeout`; reduce the period.
 pub const ER_SLAVE_HEARTBEAT_VALUE_OUT_OF_RANGE_MAX: i32 = 1704;
-/// `ER_STMT_CACHE_FULL`: the rows exceed `max\_binlog\_stmt\_cache\_size` and non-transactional tables keep some of them; verify the write, then raise the limit.
+/// `ER_STMT_CACHE_FULL`: the rows exceed `max\_binlog\_stmt\_cache\_size`, but some of them remain in non-transactional tables; verify the write, then raise the limit.
 pub const ER_STMT_CACHE_FULL: i32 = 1705;
 /// `ER_MULTI_UPDATE_KEY_CONFLICT`: an update modifies a key through two aliases of one table; use two statements.
 pub const ER_MULTI_UPDATE_KEY_CONFLICT: i32 = 1706;
 /// `ER_TABLE_NEEDS_REBUILD`: the table is from an older version; run `ALTER TABLE name FORCE`.
 pub const ER_TABLE_NEEDS_REBUILD: i32 = 1707;
-/// `WARN_OPTION_BELOW_LIMIT`: a setting is lower than another that it should exceed; adjust one of them.
+/// `WARN_OPTION_BELOW_LIMIT`: a setting is lower than another setting that it should exceed; adjust one of them.
 pub const WARN_OPTION_BELOW_LIMIT: i32 = 1708;
 /// `ER_INDEX_COLUMN_TOO_LONG`: an index column is too long; index a prefix, as in `name(191)`, or use `ROW\_FORMAT=DYNAMIC`.
 pub const ER_INDEX_COLUMN_TOO_LONG: i32 = 1709;
 /// `ER_ERROR_IN_TRIGGER_BODY`: this version cannot parse a trigger's body; drop and recreate the trigger.
 pub const ER_ERROR_IN_TRIGGER_BODY: i32 = 1710;
-/// `ER_ERROR_IN_UNKNOWN_TRIGGER_BODY`: this version cannot parse an unidentified trigger; drop the table's triggers.
+/// `ER_ERROR_IN_UNKNOWN_TRIGGER_BODY`: this version cannot parse the body of an unidentified trigger; drop the table's triggers.
 pub const ER_ERROR_IN_UNKNOWN_TRIGGER_BODY: i32 = 1711;
 /// `ER_INDEX_CORRUPT`: an index is corrupt; recreate it, or dump and reload the table.
 pub const ER_INDEX_CORRUPT: i32 = 1712;
@@ -1474,9 +1474,9 @@ pub const ER_BINLOG_UNSAFE_WRITE_AUTOINC_SELECT: i32 = 1722;
 pub const ER_BINLOG_UNSAFE_CREATE_SELECT_AUTOINC: i32 = 1723;
 /// `ER_BINLOG_UNSAFE_INSERT_TWO_KEYS`: ON DUPLICATE KEY with two unique keys may update a different row on a replica; set `binlog\_format = MIXED`.
 pub const ER_BINLOG_UNSAFE_INSERT_TWO_KEYS: i32 = 1724;
-/// `ER_TABLE_IN_FK_CHECK`: a foreign key of the table is being checked; check the result before retrying.
+/// `ER_TABLE_IN_FK_CHECK`: a foreign key check is running on the table; check the result before retrying.
 pub const ER_TABLE_IN_FK_CHECK: i32 = 1725;
-/// `ER_VERS_NOT_ALLOWED`: a system-versioned table does not allow this operation; avoid it or drop the versioning.
+/// `ER_VERS_NOT_ALLOWED`: this operation is not allowed on a system-versioned table; avoid the operation, or drop system versioning from the table.
 pub const ER_VERS_NOT_ALLOWED: i32 = 1726;
 /// `ER_BINLOG_UNSAFE_AUTOINC_NOT_FIRST`: AUTO\_INCREMENT values may differ on a replica if the column is not first in its key; set `binlog\_format = MIXED`.
 pub const ER_BINLOG_UNSAFE_AUTOINC_NOT_FIRST: i32 = 1727;
@@ -1486,41 +1486,41 @@ pub const ER_CANNOT_LOAD_FROM_TABLE_V2: i32 = 1728;
 pub const ER_MASTER_DELAY_VALUE_OUT_OF_RANGE: i32 = 1729;
 /// `ER_ONLY_FD_AND_RBR_EVENTS_ALLOWED_IN_BINLOG_STATEMENT`: the BINLOG statement accepts only row events; replay a row-based log.
 pub const ER_ONLY_FD_AND_RBR_EVENTS_ALLOWED_IN_BINLOG_STATEMENT: i32 = 1730;
-/// `ER_PARTITION_EXCHANGE_DIFFERENT_OPTION`: the partition and the table to exchange differ in an option; make them match.
+/// `ER_PARTITION_EXCHANGE_DIFFERENT_OPTION`: the partition and the table being exchanged have different table options; use the same options for both.
 pub const ER_PARTITION_EXCHANGE_DIFFERENT_OPTION: i32 = 1731;
-/// `ER_PARTITION_EXCHANGE_PART_TABLE`: the table to exchange is partitioned; use an unpartitioned table.
+/// `ER_PARTITION_EXCHANGE_PART_TABLE`: the table being exchanged is partitioned; use an unpartitioned table.
 pub const ER_PARTITION_EXCHANGE_PART_TABLE: i32 = 1732;
-/// `ER_PARTITION_EXCHANGE_TEMP_TABLE`: the table to exchange is temporary; use a permanent table.
+/// `ER_PARTITION_EXCHANGE_TEMP_TABLE`: the table being exchanged is temporary; use a permanent table.
 pub const ER_PARTITION_EXCHANGE_TEMP_TABLE: i32 = 1733;
 /// `ER_PARTITION_INSTEAD_OF_SUBPARTITION`: the table is subpartitioned; specify a subpartition.
 pub const ER_PARTITION_INSTEAD_OF_SUBPARTITION: i32 = 1734;
-/// `ER_UNKNOWN_PARTITION`: the partition does not exist; check `information\_schema.PARTITIONS` or create it.
+/// `ER_UNKNOWN_PARTITION`: the partition does not exist; check `information\_schema.PARTITIONS`, or create the partition.
 pub const ER_UNKNOWN_PARTITION: i32 = 1735;
-/// `ER_TABLES_DIFFERENT_METADATA`: the tables have different columns or indexes; make them match.
+/// `ER_TABLES_DIFFERENT_METADATA`: the tables have different columns or indexes; give both tables the same definition.
 pub const ER_TABLES_DIFFERENT_METADATA: i32 = 1736;
-/// `ER_ROW_DOES_NOT_MATCH_PARTITION`: a row does not belong in the partition; move it first.
+/// `ER_ROW_DOES_NOT_MATCH_PARTITION`: a row does not belong in the partition; move the row elsewhere first.
 pub const ER_ROW_DOES_NOT_MATCH_PARTITION: i32 = 1737;
-/// `ER_BINLOG_CACHE_SIZE_GREATER_THAN_MAX`: `binlog\_cache\_size` was reduced to its maximum; adjust the settings.
+/// `ER_BINLOG_CACHE_SIZE_GREATER_THAN_MAX`: `binlog\_cache\_size` was reduced to `max\_binlog\_cache\_size`; lower the cache size or raise the maximum.
 pub const ER_BINLOG_CACHE_SIZE_GREATER_THAN_MAX: i32 = 1738;
-/// `ER_WARN_INDEX_NOT_APPLICABLE`: the index is not used because types or collations differ; make them match.
+/// `ER_WARN_INDEX_NOT_APPLICABLE`: the index cannot be used because the types or collations differ; use the same type and collation on both sides of the comparison.
 pub const ER_WARN_INDEX_NOT_APPLICABLE: i32 = 1739;
-/// `ER_PARTITION_EXCHANGE_FOREIGN_KEY`: the table to exchange has foreign keys; drop them first.
+/// `ER_PARTITION_EXCHANGE_FOREIGN_KEY`: the table being exchanged has foreign keys; drop them first.
 pub const ER_PARTITION_EXCHANGE_FOREIGN_KEY: i32 = 1740;
 /// `ER_NO_SUCH_KEY_VALUE`: the key value was not found; check the value.
 pub const ER_NO_SUCH_KEY_VALUE: i32 = 1741;
 /// `ER_VALUE_TOO_LONG`: a value is too long; shorten it.
 pub const ER_VALUE_TOO_LONG: i32 = 1742;
-/// `ER_NETWORK_READ_EVENT_CHECKSUM_FAILURE`: a replication event failed its checksum in transit; let the replica fetch it again.
+/// `ER_NETWORK_READ_EVENT_CHECKSUM_FAILURE`: a replication event failed checksum verification after it was received over the network; let the replica fetch it again.
 pub const ER_NETWORK_READ_EVENT_CHECKSUM_FAILURE: i32 = 1743;
-/// `ER_BINLOG_READ_EVENT_CHECKSUM_FAILURE`: an event in a log file failed its checksum; fetch the log from the primary again.
+/// `ER_BINLOG_READ_EVENT_CHECKSUM_FAILURE`: an event in a log file failed checksum verification; fetch the log from the primary again.
 pub const ER_BINLOG_READ_EVENT_CHECKSUM_FAILURE: i32 = 1744;
-/// `ER_BINLOG_STMT_CACHE_SIZE_GREATER_THAN_MAX`: `binlog\_stmt\_cache\_size` was reduced to its maximum; adjust the settings.
+/// `ER_BINLOG_STMT_CACHE_SIZE_GREATER_THAN_MAX`: `binlog\_stmt\_cache\_size` was reduced to `max\_binlog\_stmt\_cache\_size`; lower the cache size or raise the maximum.
 pub const ER_BINLOG_STMT_CACHE_SIZE_GREATER_THAN_MAX: i32 = 1745;
 /// `ER_CANT_UPDATE_TABLE_IN_CREATE_TABLE_SELECT`: the statement cannot modify one table while creating another; use two statements.
 pub const ER_CANT_UPDATE_TABLE_IN_CREATE_TABLE_SELECT: i32 = 1746;
 /// `ER_PARTITION_CLAUSE_ON_NONPARTITIONED`: the table is not partitioned; remove the PARTITION clause.
 pub const ER_PARTITION_CLAUSE_ON_NONPARTITIONED: i32 = 1747;
-/// `ER_ROW_DOES_NOT_MATCH_GIVEN_PARTITION_SET`: a row does not belong to the listed partitions; list its partition or omit the list.
+/// `ER_ROW_DOES_NOT_MATCH_GIVEN_PARTITION_SET`: a row does not belong to the listed partitions; add the row's partition to the list, or omit the list.
 pub const ER_ROW_DOES_NOT_MATCH_GIVEN_PARTITION_SET: i32 = 1748;
 /// `ER_NO_SUCH_PARTITION`: the partition does not exist; check `SHOW CREATE TABLE`. No current release sends it.
 pub const ER_NO_SUCH_PARTITION: i32 = 1749;
@@ -1530,17 +1530,17 @@ pub const ER_CHANGE_RPL_INFO_REPOSITORY_FAILURE: i32 = 1750;
 pub const ER_WARNING_NOT_COMPLETE_ROLLBACK_WITH_CREATED_TEMP_TABLE: i32 = 1751;
 /// `ER_WARNING_NOT_COMPLETE_ROLLBACK_WITH_DROPPED_TEMP_TABLE`: ROLLBACK did not restore a dropped temporary table; recreate it.
 pub const ER_WARNING_NOT_COMPLETE_ROLLBACK_WITH_DROPPED_TEMP_TABLE: i32 = 1752;
-/// `ER_MTS_FEATURE_IS_NOT_SUPPORTED`: a multithreaded replica does not support this; use a single thread.
+/// `ER_MTS_FEATURE_IS_NOT_SUPPORTED`: a multithreaded replica does not support this feature; use a single thread.
 pub const ER_MTS_FEATURE_IS_NOT_SUPPORTED: i32 = 1753;
-/// `ER_MTS_UPDATED_DBS_GREATER_MAX`: the statement modifies too many databases to list for the replica; no action is needed.
+/// `ER_MTS_UPDATED_DBS_GREATER_MAX`: the statement modifies too many databases for their names to be listed in the replication event; no action is needed.
 pub const ER_MTS_UPDATED_DBS_GREATER_MAX: i32 = 1754;
 /// `ER_MTS_CANT_PARALLEL`: the event cannot be applied in parallel; use a single replica thread until it is applied.
 pub const ER_MTS_CANT_PARALLEL: i32 = 1755;
-/// `ER_MTS_INCONSISTENT_DATA`: the replica's threads stopped and left gaps; follow the steps in the error text.
+/// `ER_MTS_INCONSISTENT_DATA`: the replica's threads stopped and left gaps in the applied transactions; follow the steps in the error message.
 pub const ER_MTS_INCONSISTENT_DATA: i32 = 1756;
 /// `ER_FULLTEXT_NOT_SUPPORTED_WITH_PARTITIONING`: partitioned tables do not support FULLTEXT indexes; remove the index or the partitioning.
 pub const ER_FULLTEXT_NOT_SUPPORTED_WITH_PARTITIONING: i32 = 1757;
-/// `ER_DA_INVALID_CONDITION_NUMBER`: the condition number is out of range; read NUMBER first.
+/// `ER_DA_INVALID_CONDITION_NUMBER`: the condition number is out of range; get the NUMBER item first to find out how many conditions there are.
 pub const ER_DA_INVALID_CONDITION_NUMBER: i32 = 1758;
 /// `ER_INSECURE_PLAIN_TEXT`: a password is being sent in plain text; connect with TLS.
 pub const ER_INSECURE_PLAIN_TEXT: i32 = 1759;
@@ -1550,7 +1550,7 @@ pub const ER_INSECURE_CHANGE_MASTER: i32 = 1760;
 pub const ER_FOREIGN_DUPLICATE_KEY_WITH_CHILD_INFO: i32 = 1761;
 /// `ER_FOREIGN_DUPLICATE_KEY_WITHOUT_CHILD_INFO`: the foreign key would cause a duplicate key in an unnamed child table; check the child tables.
 pub const ER_FOREIGN_DUPLICATE_KEY_WITHOUT_CHILD_INFO: i32 = 1762;
-/// `ER_SQLTHREAD_WITH_SECURE_SLAVE`: the SQL thread needs no credentials; omit USER and PASSWORD.
+/// `ER_SQLTHREAD_WITH_SECURE_SLAVE`: the SQL thread does not use credentials; omit USER and PASSWORD.
 pub const ER_SQLTHREAD_WITH_SECURE_SLAVE: i32 = 1763;
 /// `ER_TABLE_HAS_NO_FT`: no FULLTEXT index matches the query; create one on its columns.
 pub const ER_TABLE_HAS_NO_FT: i32 = 1764;
@@ -1560,11 +1560,11 @@ pub const ER_VARIABLE_NOT_SETTABLE_IN_SF_OR_TRIGGER: i32 = 1765;
 pub const ER_VARIABLE_NOT_SETTABLE_IN_TRANSACTION: i32 = 1766;
 /// `ER_GTID_NEXT_IS_NOT_IN_GTID_NEXT_LIST`: GTID\_NEXT is not in GTID\_NEXT\_LIST; fix the list.
 pub const ER_GTID_NEXT_IS_NOT_IN_GTID_NEXT_LIST: i32 = 1767;
-/// `ER_CANT_CHANGE_GTID_NEXT_IN_TRANSACTION_WHEN_GTID_NEXT_LIST_IS_NULL`: GTID\_NEXT cannot change inside a transaction; commit first.
+/// `ER_CANT_CHANGE_GTID_NEXT_IN_TRANSACTION_WHEN_GTID_NEXT_LIST_IS_NULL`: GTID\_NEXT cannot be changed inside a transaction; commit first.
 pub const ER_CANT_CHANGE_GTID_NEXT_IN_TRANSACTION_WHEN_GTID_NEXT_LIST_IS_NULL: i32 = 1768;
-/// `ER_SET_STATEMENT_CANNOT_INVOKE_FUNCTION`: this SET cannot call a function; store the result in a variable first.
+/// `ER_SET_STATEMENT_CANNOT_INVOKE_FUNCTION`: this SET statement cannot call a function; store the result in a variable first.
 pub const ER_SET_STATEMENT_CANNOT_INVOKE_FUNCTION: i32 = 1769;
-/// `ER_GTID_NEXT_CANT_BE_AUTOMATIC_IF_GTID_NEXT_LIST_IS_NON_NULL`: GTID\_NEXT cannot be AUTOMATIC while there is a list; clear the list.
+/// `ER_GTID_NEXT_CANT_BE_AUTOMATIC_IF_GTID_NEXT_LIST_IS_NON_NULL`: GTID\_NEXT cannot be AUTOMATIC while GTID\_NEXT\_LIST is set; clear the list.
 pub const ER_GTID_NEXT_CANT_BE_AUTOMATIC_IF_GTID_NEXT_LIST_IS_NON_NULL: i32 = 1770;
 /// `ER_SKIPPING_LOGGED_TRANSACTION`: the transaction was skipped because it was already applied; no action is needed.
 pub const ER_SKIPPING_LOGGED_TRANSACTION: i32 = 1771;
@@ -1572,57 +1572,57 @@ pub const ER_SKIPPING_LOGGED_TRANSACTION: i32 = 1771;
 pub const ER_MALFORMED_GTID_SET_SPECIFICATION: i32 = 1772;
 /// `ER_MALFORMED_GTID_SET_ENCODING`: the encoded GTID set is corrupt; fetch it again.
 pub const ER_MALFORMED_GTID_SET_ENCODING: i32 = 1773;
-/// `ER_MALFORMED_GTID_SPECIFICATION`: the GTID is malformed; use `UUID:NUMBER`.
+/// `ER_MALFORMED_GTID_SPECIFICATION`: the GTID is malformed; use the form `UUID:NUMBER`.
 pub const ER_MALFORMED_GTID_SPECIFICATION: i32 = 1774;
-/// `ER_GNO_EXHAUSTED`: the GTID numbers are exhausted; give the server a new `server\_uuid`.
+/// `ER_GNO_EXHAUSTED`: the server has run out of GTID numbers; give the server a new `server\_uuid`.
 pub const ER_GNO_EXHAUSTED: i32 = 1775;
-/// `ER_BAD_SLAVE_AUTO_POSITION`: a log position cannot be combined with MASTER\_AUTO\_POSITION; remove one.
+/// `ER_BAD_SLAVE_AUTO_POSITION`: a log position cannot be combined with MASTER\_AUTO\_POSITION; specify only one of them.
 pub const ER_BAD_SLAVE_AUTO_POSITION: i32 = 1776;
-/// `ER_AUTO_POSITION_REQUIRES_GTID_MODE_ON`: MASTER\_AUTO\_POSITION needs `GTID\_MODE = ON`; set it first.
+/// `ER_AUTO_POSITION_REQUIRES_GTID_MODE_ON`: MASTER\_AUTO\_POSITION requires `GTID\_MODE = ON`; enable GTIDs first.
 pub const ER_AUTO_POSITION_REQUIRES_GTID_MODE_ON: i32 = 1777;
 /// `ER_CANT_DO_IMPLICIT_COMMIT_IN_TRX_WHEN_GTID_NEXT_IS_SET`: an implicit commit is not allowed while GTID\_NEXT is assigned; set `GTID\_NEXT = AUTOMATIC`.
 pub const ER_CANT_DO_IMPLICIT_COMMIT_IN_TRX_WHEN_GTID_NEXT_IS_SET: i32 = 1778;
-/// `ER_GTID_MODE_2_OR_3_REQUIRES_ENFORCE_GTID_CONSISTENCY_ON`: `GTID\_MODE = ON` needs ENFORCE\_GTID\_CONSISTENCY; set it first.
+/// `ER_GTID_MODE_2_OR_3_REQUIRES_ENFORCE_GTID_CONSISTENCY_ON`: `GTID\_MODE = ON` requires ENFORCE\_GTID\_CONSISTENCY; enable that setting first.
 pub const ER_GTID_MODE_2_OR_3_REQUIRES_ENFORCE_GTID_CONSISTENCY_ON: i32 = 1779;
-/// `ER_GTID_MODE_REQUIRES_BINLOG`: GTID\_MODE needs the binary log; set `log\_bin` and `log\_slave\_updates`.
+/// `ER_GTID_MODE_REQUIRES_BINLOG`: GTID\_MODE requires binary logging; set `log\_bin` and `log\_slave\_updates`.
 pub const ER_GTID_MODE_REQUIRES_BINLOG: i32 = 1780;
 /// `ER_CANT_SET_GTID_NEXT_TO_GTID_WHEN_GTID_MODE_IS_OFF`: GTID\_NEXT cannot be a GTID while GTID\_MODE is OFF; enable GTIDs or remove them from the dump.
 pub const ER_CANT_SET_GTID_NEXT_TO_GTID_WHEN_GTID_MODE_IS_OFF: i32 = 1781;
-/// `ER_CANT_SET_GTID_NEXT_TO_ANONYMOUS_WHEN_GTID_MODE_IS_ON`: GTID\_NEXT cannot be ANONYMOUS while GTID\_MODE is ON; set AUTOMATIC.
+/// `ER_CANT_SET_GTID_NEXT_TO_ANONYMOUS_WHEN_GTID_MODE_IS_ON`: GTID\_NEXT cannot be ANONYMOUS while GTID\_MODE is ON; set it to AUTOMATIC.
 pub const ER_CANT_SET_GTID_NEXT_TO_ANONYMOUS_WHEN_GTID_MODE_IS_ON: i32 = 1782;
 /// `ER_CANT_SET_GTID_NEXT_LIST_TO_NON_NULL_WHEN_GTID_MODE_IS_OFF`: GTID\_NEXT\_LIST cannot be set while GTID\_MODE is OFF; enable GTIDs.
 pub const ER_CANT_SET_GTID_NEXT_LIST_TO_NON_NULL_WHEN_GTID_MODE_IS_OFF: i32 = 1783;
 /// `ER_FOUND_GTID_EVENT_WHEN_GTID_MODE_IS_OFF`: a GTID event arrived while GTID\_MODE is OFF; enable GTIDs.
 pub const ER_FOUND_GTID_EVENT_WHEN_GTID_MODE_IS_OFF: i32 = 1784;
-/// `ER_GTID_UNSAFE_NON_TRANSACTIONAL_TABLE`: updating a non-transactional table here violates GTID consistency; update it separately or convert it to InnoDB.
+/// `ER_GTID_UNSAFE_NON_TRANSACTIONAL_TABLE`: updating a non-transactional table here violates GTID consistency; update the table separately, or convert it to InnoDB.
 pub const ER_GTID_UNSAFE_NON_TRANSACTIONAL_TABLE: i32 = 1785;
 /// `ER_GTID_UNSAFE_CREATE_SELECT`: CREATE TABLE SELECT violates GTID consistency; create the table, then use INSERT SELECT.
 pub const ER_GTID_UNSAFE_CREATE_SELECT: i32 = 1786;
-/// `ER_GTID_UNSAFE_CREATE_DROP_TEMPORARY_TABLE_IN_TRANSACTION`: with GTIDs, a temporary table cannot be created or dropped in a transaction; do that before BEGIN.
+/// `ER_GTID_UNSAFE_CREATE_DROP_TEMPORARY_TABLE_IN_TRANSACTION`: a temporary table cannot be created or dropped inside a transaction when GTIDs are in use; create or drop it outside the transaction.
 pub const ER_GTID_UNSAFE_CREATE_DROP_TEMPORARY_TABLE_IN_TRANSACTION: i32 = 1787;
-/// `ER_GTID_MODE_CAN_ONLY_CHANGE_ONE_STEP_AT_A_TIME`: GTID\_MODE can change only one step at a time; set the adjacent mode.
+/// `ER_GTID_MODE_CAN_ONLY_CHANGE_ONE_STEP_AT_A_TIME`: GTID\_MODE can only be changed one step at a time; go through each intermediate mode in turn.
 pub const ER_GTID_MODE_CAN_ONLY_CHANGE_ONE_STEP_AT_A_TIME: i32 = 1788;
 /// `ER_MASTER_HAS_PURGED_REQUIRED_GTIDS`: the primary has purged logs that the replica needs; rebuild the replica from a backup.
 pub const ER_MASTER_HAS_PURGED_REQUIRED_GTIDS: i32 = 1789;
-/// `ER_CANT_SET_GTID_NEXT_WHEN_OWNING_GTID`: GTID\_NEXT cannot change while the session owns a GTID; commit or roll back first.
+/// `ER_CANT_SET_GTID_NEXT_WHEN_OWNING_GTID`: GTID\_NEXT cannot be changed while the session owns a GTID; commit or roll back first.
 pub const ER_CANT_SET_GTID_NEXT_WHEN_OWNING_GTID: i32 = 1790;
 /// `ER_UNKNOWN_EXPLAIN_FORMAT`: the EXPLAIN format is unknown; use JSON or omit the format.
 pub const ER_UNKNOWN_EXPLAIN_FORMAT: i32 = 1791;
-/// `ER_CANT_EXECUTE_IN_READ_ONLY_TRANSACTION`: a READ ONLY transaction cannot write; start it as READ WRITE.
+/// `ER_CANT_EXECUTE_IN_READ_ONLY_TRANSACTION`: a READ ONLY transaction cannot write; start the transaction as READ WRITE.
 pub const ER_CANT_EXECUTE_IN_READ_ONLY_TRANSACTION: i32 = 1792;
 /// `ER_TOO_LONG_TABLE_PARTITION_COMMENT`: the partition comment is too long; shorten it.
 pub const ER_TOO_LONG_TABLE_PARTITION_COMMENT: i32 = 1793;
 /// `ER_SLAVE_CONFIGURATION`: the server is not configured as a replica; set `server\_id`, then run `CHANGE MASTER TO`.
 pub const ER_SLAVE_CONFIGURATION: i32 = 1794;
-/// `ER_INNODB_FT_LIMIT`: only one FULLTEXT index can be built at a time; send one statement for each.
+/// `ER_INNODB_FT_LIMIT`: only one FULLTEXT index can be built at a time; create each index in a separate statement.
 pub const ER_INNODB_FT_LIMIT: i32 = 1795;
 /// `ER_INNODB_NO_FT_TEMP_TABLE`: a temporary InnoDB table cannot have a FULLTEXT index; use a permanent table.
 pub const ER_INNODB_NO_FT_TEMP_TABLE: i32 = 1796;
 /// `ER_INNODB_FT_WRONG_DOCID_COLUMN`: the column FTS\_DOC\_ID has the wrong type; make it BIGINT UNSIGNED NOT NULL.
 pub const ER_INNODB_FT_WRONG_DOCID_COLUMN: i32 = 1797;
-/// `ER_INNODB_FT_WRONG_DOCID_INDEX`: the index FTS\_DOC\_ID\_INDEX is wrong; make it UNIQUE on FTS\_DOC\_ID.
+/// `ER_INNODB_FT_WRONG_DOCID_INDEX`: the FTS\_DOC\_ID\_INDEX index is defined incorrectly; define it as a UNIQUE index on FTS\_DOC\_ID.
 pub const ER_INNODB_FT_WRONG_DOCID_INDEX: i32 = 1798;
-/// `ER_INNODB_ONLINE_LOG_TOO_BIG`: the index build was rolled back after too many concurrent changes; retry under less write load or raise `innodb\_online\_alter\_log\_max\_size`.
+/// `ER_INNODB_ONLINE_LOG_TOO_BIG`: the index build was rolled back after too many concurrent changes; retry when the write load is lower, or raise `innodb\_online\_alter\_log\_max\_size`.
 pub const ER_INNODB_ONLINE_LOG_TOO_BIG: i32 = 1799;
 /// `ER_UNKNOWN_ALTER_ALGORITHM`: the ALGORITHM is unknown; use INPLACE or COPY, or omit it.
 pub const ER_UNKNOWN_ALTER_ALGORITHM: i32 = 1800;
@@ -1632,15 +1632,15 @@ pub const ER_UNKNOWN_ALTER_LOCK: i32 = 1801;
 pub const ER_MTS_CHANGE_MASTER_CANT_RUN_WITH_GAPS: i32 = 1802;
 /// `ER_MTS_RECOVERY_FAILURE`: the multithreaded replica cannot recover its position; check its log.
 pub const ER_MTS_RECOVERY_FAILURE: i32 = 1803;
-/// `ER_MTS_RESET_WORKERS`: the replica's worker tables cannot be cleared; check its log.
+/// `ER_MTS_RESET_WORKERS`: the replica's worker tables cannot be cleared; check the replica's log.
 pub const ER_MTS_RESET_WORKERS: i32 = 1804;
-/// `ER_COL_COUNT_DOESNT_MATCH_CORRUPTED_V2`: a system table has the wrong column count; run `mariadb-upgrade`.
+/// `ER_COL_COUNT_DOESNT_MATCH_CORRUPTED_V2`: a system table has the wrong number of columns; run `mariadb-upgrade`.
 pub const ER_COL_COUNT_DOESNT_MATCH_CORRUPTED_V2: i32 = 1805;
 /// `ER_SLAVE_SILENT_RETRY_TRANSACTION`: the replica is retrying the transaction automatically; no action is needed.
 pub const ER_SLAVE_SILENT_RETRY_TRANSACTION: i32 = 1806;
 /// `ER_DISCARD_FK_CHECKS_RUNNING`: the tablespace cannot be discarded during a foreign key check; check the result before retrying.
 pub const ER_DISCARD_FK_CHECKS_RUNNING: i32 = 1807;
-/// `ER_TABLE_SCHEMA_MISMATCH`: the file to import does not match the table; create the table with its original definition.
+/// `ER_TABLE_SCHEMA_MISMATCH`: the file being imported does not match the table definition; create the table with its original definition.
 pub const ER_TABLE_SCHEMA_MISMATCH: i32 = 1808;
 /// `ER_TABLE_IN_SYSTEM_TABLESPACE`: the table is in the system tablespace; enable `innodb\_file\_per\_table` and run `ALTER TABLE name FORCE`.
 pub const ER_TABLE_IN_SYSTEM_TABLESPACE: i32 = 1809;
@@ -1652,19 +1652,19 @@ pub const ER_IO_WRITE_ERROR: i32 = 1811;
 pub const ER_TABLESPACE_MISSING: i32 = 1812;
 /// `ER_TABLESPACE_EXISTS`: the table's tablespace already exists; discard or move it first.
 pub const ER_TABLESPACE_EXISTS: i32 = 1813;
-/// `ER_TABLESPACE_DISCARDED`: the table's tablespace was discarded; import one.
+/// `ER_TABLESPACE_DISCARDED`: the table's tablespace was discarded; import a tablespace.
 pub const ER_TABLESPACE_DISCARDED: i32 = 1814;
-/// `ER_INTERNAL_ERROR`: the server had an internal error; check its log and verify any write.
+/// `ER_INTERNAL_ERROR`: the server encountered an internal error; check the server log, and verify any write before retrying.
 pub const ER_INTERNAL_ERROR: i32 = 1815;
-/// `ER_INNODB_IMPORT_ERROR`: the tablespace could not be imported; read the error text.
+/// `ER_INNODB_IMPORT_ERROR`: the tablespace could not be imported; see the error message for details.
 pub const ER_INNODB_IMPORT_ERROR: i32 = 1816;
 /// `ER_INNODB_INDEX_CORRUPT`: an imported index is corrupt; copy the file again.
 pub const ER_INNODB_INDEX_CORRUPT: i32 = 1817;
 /// `ER_INVALID_YEAR_COLUMN_LENGTH`: YEAR now always has four digits; omit the length.
 pub const ER_INVALID_YEAR_COLUMN_LENGTH: i32 = 1818;
-/// `ER_NOT_VALID_PASSWORD`: the password does not meet the policy; use a longer one with more character types.
+/// `ER_NOT_VALID_PASSWORD`: the password does not satisfy the password policy; use a longer password with more types of characters.
 pub const ER_NOT_VALID_PASSWORD: i32 = 1819;
-/// `ER_MUST_CHANGE_PASSWORD`: the password must be changed first; run `ALTER USER USER() IDENTIFIED BY` with a new one.
+/// `ER_MUST_CHANGE_PASSWORD`: the password must be changed first; run `ALTER USER USER() IDENTIFIED BY` with a new password.
 pub const ER_MUST_CHANGE_PASSWORD: i32 = 1820;
 /// `ER_FK_NO_INDEX_CHILD`: the foreign key columns have no index; add one.
 pub const ER_FK_NO_INDEX_CHILD: i32 = 1821;
@@ -1674,39 +1674,39 @@ pub const ER_FK_NO_INDEX_PARENT: i32 = 1822;
 pub const ER_FK_FAIL_ADD_SYSTEM: i32 = 1823;
 /// `ER_FK_CANNOT_OPEN_PARENT`: the referenced table does not exist; create it first.
 pub const ER_FK_CANNOT_OPEN_PARENT: i32 = 1824;
-/// `ER_FK_INCORRECT_OPTION`: the foreign key options conflict with its columns, such as SET NULL with NOT NULL; fix the options.
+/// `ER_FK_INCORRECT_OPTION`: the foreign key options conflict with the column definitions (for example, SET NULL on a NOT NULL column); fix the options.
 pub const ER_FK_INCORRECT_OPTION: i32 = 1825;
 /// `ER_DUP_CONSTRAINT_NAME`: the constraint name is already in use; choose another name.
 pub const ER_DUP_CONSTRAINT_NAME: i32 = 1826;
-/// `ER_PASSWORD_FORMAT`: the password hash has the wrong format for its plugin; specify the password itself.
+/// `ER_PASSWORD_FORMAT`: the password hash has the wrong format for the authentication plugin; specify the password itself.
 pub const ER_PASSWORD_FORMAT: i32 = 1827;
-/// `ER_FK_COLUMN_CANNOT_DROP`: a foreign key needs the column; drop the key first.
+/// `ER_FK_COLUMN_CANNOT_DROP`: the column is used in a foreign key; drop the foreign key first.
 pub const ER_FK_COLUMN_CANNOT_DROP: i32 = 1828;
-/// `ER_FK_COLUMN_CANNOT_DROP_CHILD`: a foreign key of another table needs the column; drop that key first.
+/// `ER_FK_COLUMN_CANNOT_DROP_CHILD`: the column is referenced by a foreign key in another table; drop that foreign key first.
 pub const ER_FK_COLUMN_CANNOT_DROP_CHILD: i32 = 1829;
-/// `ER_FK_COLUMN_NOT_NULL`: a foreign key may set the column to NULL, so it cannot be NOT NULL; change the key first.
+/// `ER_FK_COLUMN_NOT_NULL`: the column cannot be NOT NULL because a foreign key can set it to NULL; change the foreign key first.
 pub const ER_FK_COLUMN_NOT_NULL: i32 = 1830;
-/// `ER_DUP_INDEX`: the table has duplicate indexes; drop one.
+/// `ER_DUP_INDEX`: the table has duplicate indexes; drop one of them.
 pub const ER_DUP_INDEX: i32 = 1831;
-/// `ER_FK_COLUMN_CANNOT_CHANGE`: a foreign key prevents changing the column; drop the key, change both columns and add it again.
+/// `ER_FK_COLUMN_CANNOT_CHANGE`: the column cannot be changed because it is used in a foreign key; drop the foreign key, change both columns, then recreate the key.
 pub const ER_FK_COLUMN_CANNOT_CHANGE: i32 = 1832;
-/// `ER_FK_COLUMN_CANNOT_CHANGE_CHILD`: another table's foreign key prevents changing the column; drop that key, change both columns and add it again.
+/// `ER_FK_COLUMN_CANNOT_CHANGE_CHILD`: the column cannot be changed because a foreign key in another table references it; drop that foreign key, change both columns, then recreate the key.
 pub const ER_FK_COLUMN_CANNOT_CHANGE_CHILD: i32 = 1833;
 /// `ER_FK_CANNOT_DELETE_PARENT`: child rows reference this table; delete them first.
 pub const ER_FK_CANNOT_DELETE_PARENT: i32 = 1834;
 /// `ER_MALFORMED_PACKET`: the server received a malformed packet; check the client and proxy versions.
 pub const ER_MALFORMED_PACKET: i32 = 1835;
-/// `ER_READ_ONLY_MODE`: the server is read-only, like a cluster's reader; retry the whole transaction on the writer.
+/// `ER_READ_ONLY_MODE`: the server is read-only, for example because it is a reader instance in a cluster; retry the whole transaction on the writer.
 pub const ER_READ_ONLY_MODE: i32 = 1836;
 /// `ER_GTID_NEXT_TYPE_UNDEFINED_GROUP`: GTID\_NEXT must be set again after a commit; set it to a GTID or AUTOMATIC.
 pub const ER_GTID_NEXT_TYPE_UNDEFINED_GROUP: i32 = 1837;
 /// `ER_VARIABLE_NOT_SETTABLE_IN_SP`: a procedure cannot set this variable; set it in the caller.
 pub const ER_VARIABLE_NOT_SETTABLE_IN_SP: i32 = 1838;
-/// `ER_CANT_SET_GTID_PURGED_WHEN_GTID_MODE_IS_OFF`: GTID\_PURGED needs `GTID\_MODE = ON`; enable GTIDs or remove GTID\_PURGED from the dump.
+/// `ER_CANT_SET_GTID_PURGED_WHEN_GTID_MODE_IS_OFF`: GTID\_PURGED can only be set when `GTID\_MODE = ON`; enable GTIDs or remove GTID\_PURGED from the dump.
 pub const ER_CANT_SET_GTID_PURGED_WHEN_GTID_MODE_IS_OFF: i32 = 1839;
-/// `ER_CANT_SET_GTID_PURGED_WHEN_GTID_EXECUTED_IS_NOT_EMPTY`: GTID\_PURGED needs an empty GTID\_EXECUTED; dump with `--set-gtid-purged=OFF`, or reset the new server.
+/// `ER_CANT_SET_GTID_PURGED_WHEN_GTID_EXECUTED_IS_NOT_EMPTY`: GTID\_PURGED can only be set when GTID\_EXECUTED is empty; create the dump with `--set-gtid-purged=OFF`, or reset the new server.
 pub const ER_CANT_SET_GTID_PURGED_WHEN_GTID_EXECUTED_IS_NOT_EMPTY: i32 = 1840;
-/// `ER_CANT_SET_GTID_PURGED_WHEN_OWNED_GTIDS_IS_NOT_EMPTY`: GTID\_PURGED cannot change while transactions are open; wait until they end.
+/// `ER_CANT_SET_GTID_PURGED_WHEN_OWNED_GTIDS_IS_NOT_EMPTY`: GTID\_PURGED cannot be changed while transactions are open; wait for them to finish.
 pub const ER_CANT_SET_GTID_PURGED_WHEN_OWNED_GTIDS_IS_NOT_EMPTY: i32 = 1841;
 /// `ER_GTID_PURGED_WAS_CHANGED`: GTID\_PURGED was changed; no action is needed.
 pub const ER_GTID_PURGED_WAS_CHANGED: i32 = 1842;
@@ -1714,23 +1714,23 @@ pub const ER_GTID_PURGED_WAS_CHANGED: i32 = 1842;
 pub const ER_GTID_EXECUTED_WAS_CHANGED: i32 = 1843;
 /// `ER_BINLOG_STMT_MODE_AND_NO_REPL_TABLES`: one statement modifies both replicated and non-replicated tables; set `binlog\_format = ROW`.
 pub const ER_BINLOG_STMT_MODE_AND_NO_REPL_TABLES: i32 = 1844;
-/// `ER_ALTER_OPERATION_NOT_SUPPORTED`: this ALTER requires a copy or a lock; use the option that the error text suggests.
+/// `ER_ALTER_OPERATION_NOT_SUPPORTED`: this ALTER operation requires a table copy or a lock; use the option suggested in the error message.
 pub const ER_ALTER_OPERATION_NOT_SUPPORTED: i32 = 1845;
-/// `ER_ALTER_OPERATION_NOT_SUPPORTED_REASON`: this ALTER method is unsupported for the reported reason; use the suggested option.
+/// `ER_ALTER_OPERATION_NOT_SUPPORTED_REASON`: the requested ALTER method is not supported for the reason given in the error message; use the suggested option.
 pub const ER_ALTER_OPERATION_NOT_SUPPORTED_REASON: i32 = 1846;
 /// `ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_COPY`: copying the table requires a lock; omit `LOCK=NONE`.
 pub const ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_COPY: i32 = 1847;
 /// `ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_PARTITION`: partition operations do not support ALGORITHM or LOCK; omit them.
 pub const ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_PARTITION: i32 = 1848;
-/// `ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_FK_RENAME`: renaming a foreign key column requires a copy; use `ALGORITHM=COPY`.
+/// `ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_FK_RENAME`: renaming a foreign key column requires a table copy; use `ALGORITHM=COPY`.
 pub const ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_FK_RENAME: i32 = 1849;
-/// `ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_COLUMN_TYPE`: changing a column type requires a copy; use `ALGORITHM=COPY`.
+/// `ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_COLUMN_TYPE`: changing a column type requires a table copy; use `ALGORITHM=COPY`.
 pub const ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_COLUMN_TYPE: i32 = 1850;
 /// `ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_FK_CHECK`: a foreign key can be added in place only without validation; set `foreign\_key\_checks = OFF` for the statement.
 pub const ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_FK_CHECK: i32 = 1851;
-/// `ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_IGNORE`: a unique index that removes duplicate rows requires a copy; use `ALGORITHM=COPY`.
+/// `ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_IGNORE`: creating a unique index that removes duplicate rows requires a table copy; use `ALGORITHM=COPY`.
 pub const ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_IGNORE: i32 = 1852;
-/// `ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_NOPK`: the primary key cannot be dropped without a replacement; add one in the same statement.
+/// `ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_NOPK`: the primary key cannot be dropped without a replacement; add a new primary key in the same statement.
 pub const ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_NOPK: i32 = 1853;
 /// `ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_AUTOINC`: adding an AUTO\_INCREMENT column requires a lock; use `LOCK=SHARED`.
 pub const ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_AUTOINC: i32 = 1854;
@@ -1740,25 +1740,25 @@ pub const ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_HIDDEN_FTS: i32 = 1855;
 pub const ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_CHANGE_FTS: i32 = 1856;
 /// `ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_FTS`: building a FULLTEXT index requires a lock; use `LOCK=SHARED`.
 pub const ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_FTS: i32 = 1857;
-/// `ER_SQL_SLAVE_SKIP_COUNTER_NOT_SETTABLE_IN_GTID_MODE`: events cannot be skipped by count with GTIDs; commit an empty transaction with that GTID.
+/// `ER_SQL_SLAVE_SKIP_COUNTER_NOT_SETTABLE_IN_GTID_MODE`: events cannot be skipped by count when GTIDs are in use; commit an empty transaction with the GTID that you want to skip.
 pub const ER_SQL_SLAVE_SKIP_COUNTER_NOT_SETTABLE_IN_GTID_MODE: i32 = 1858;
 /// `ER_DUP_UNKNOWN_IN_INDEX`: the index cannot be built because of a duplicate value; remove the duplicate rows.
 pub const ER_DUP_UNKNOWN_IN_INDEX: i32 = 1859;
-/// `ER_IDENT_CAUSES_TOO_LONG_PATH`: the database and table names make the path too long; shorten one.
+/// `ER_IDENT_CAUSES_TOO_LONG_PATH`: the database and table names make the path too long; shorten one of the names.
 pub const ER_IDENT_CAUSES_TOO_LONG_PATH: i32 = 1860;
-/// `ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_NOT_NULL`: converting NULL to a non-constant default requires a copy; use `ALGORITHM=COPY`.
+/// `ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_NOT_NULL`: converting NULL to a non-constant default requires a table copy; use `ALGORITHM=COPY`.
 pub const ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_NOT_NULL: i32 = 1861;
-/// `ER_MUST_CHANGE_PASSWORD_LOGIN`: the password has expired and this client cannot change it; change it with the `mariadb` client.
+/// `ER_MUST_CHANGE_PASSWORD_LOGIN`: the password has expired and this client cannot change it; change the password with the `mariadb` client.
 pub const ER_MUST_CHANGE_PASSWORD_LOGIN: i32 = 1862;
 /// `ER_ROW_IN_WRONG_PARTITION`: a row is in the wrong partition; run `ALTER TABLE name REBUILD PARTITION`.
 pub const ER_ROW_IN_WRONG_PARTITION: i32 = 1863;
-/// `ER_MTS_EVENT_BIGGER_PENDING_JOBS_SIZE_MAX`: an event is larger than `slave\_pending\_jobs\_size\_max`; raise it on the replica.
+/// `ER_MTS_EVENT_BIGGER_PENDING_JOBS_SIZE_MAX`: an event is larger than `slave\_pending\_jobs\_size\_max`; raise the limit on the replica.
 pub const ER_MTS_EVENT_BIGGER_PENDING_JOBS_SIZE_MAX: i32 = 1864;
 /// `ER_INNODB_NO_FT_USES_PARSER`: InnoDB does not support FULLTEXT parsers; omit WITH PARSER.
 pub const ER_INNODB_NO_FT_USES_PARSER: i32 = 1865;
 /// `ER_BINLOG_LOGICAL_CORRUPTION`: the binary log is logically corrupt; rebuild the replica from a backup.
 pub const ER_BINLOG_LOGICAL_CORRUPTION: i32 = 1866;
-/// `ER_WARN_PURGE_LOG_IN_USE`: a log was not purged because a replica is reading it; purge it later.
+/// `ER_WARN_PURGE_LOG_IN_USE`: a log was not purged because a replica is reading it; purge the log later.
 pub const ER_WARN_PURGE_LOG_IN_USE: i32 = 1867;
 /// `ER_WARN_PURGE_LOG_IS_ACTIVE`: a log was not purged because it is active; flush the logs first.
 pub const ER_WARN_PURGE_LOG_IS_ACTIVE: i32 = 1868;
@@ -1766,13 +1766,13 @@ pub const ER_WARN_PURGE_LOG_IS_ACTIVE: i32 = 1868;
 pub const ER_AUTO_INCREMENT_CONFLICT: i32 = 1869;
 /// `WARN_ON_BLOCKHOLE_IN_RBR`: changes to a BLACKHOLE table are not logged as rows; no action is needed.
 pub const WARN_ON_BLOCKHOLE_IN_RBR: i32 = 1870;
-/// `ER_SLAVE_MI_INIT_REPOSITORY`: the replica's state cannot be read from its repository; check its log.
+/// `ER_SLAVE_MI_INIT_REPOSITORY`: the replica's state cannot be read from its repository; check the replica's log.
 pub const ER_SLAVE_MI_INIT_REPOSITORY: i32 = 1871;
-/// `ER_SLAVE_RLI_INIT_REPOSITORY`: the replica's relay log position cannot be read; check its log.
+/// `ER_SLAVE_RLI_INIT_REPOSITORY`: the replica's relay log position cannot be read; check the replica's log.
 pub const ER_SLAVE_RLI_INIT_REPOSITORY: i32 = 1872;
-/// `ER_ACCESS_DENIED_CHANGE_USER_ERROR`: changing the user failed and the connection was closed; check the credentials.
+/// `ER_ACCESS_DENIED_CHANGE_USER_ERROR`: the connection was closed because the attempt to change users failed; check the credentials.
 pub const ER_ACCESS_DENIED_CHANGE_USER_ERROR: i32 = 1873;
-/// `ER_INNODB_READ_ONLY`: InnoDB is read-only, as with `innodb\_force\_recovery`; repair the data, then restart without that option.
+/// `ER_INNODB_READ_ONLY`: InnoDB is in read-only mode, for example because `innodb\_force\_recovery` is set; repair the data, then restart without that option.
 pub const ER_INNODB_READ_ONLY: i32 = 1874;
 /// `ER_STOP_SLAVE_SQL_THREAD_TIMEOUT`: the replica will stop when its transaction finishes; wait and check `SHOW SLAVE STATUS`.
 pub const ER_STOP_SLAVE_SQL_THREAD_TIMEOUT: i32 = 1875;
@@ -1780,35 +1780,35 @@ pub const ER_STOP_SLAVE_SQL_THREAD_TIMEOUT: i32 = 1875;
 pub const ER_STOP_SLAVE_IO_THREAD_TIMEOUT: i32 = 1876;
 /// `ER_TABLE_CORRUPT`: the table is missing or corrupt; restore it or consider `innodb\_force\_recovery`.
 pub const ER_TABLE_CORRUPT: i32 = 1877;
-/// `ER_TEMP_FILE_WRITE_FAILURE`: a temporary file could not be written; free space in `tmpdir`.
+/// `ER_TEMP_FILE_WRITE_FAILURE`: a temporary file could not be written; free up space in `tmpdir`.
 pub const ER_TEMP_FILE_WRITE_FAILURE: i32 = 1878;
 /// `ER_INNODB_FT_AUX_NOT_HEX_ID`: an old FULLTEXT index cannot be renamed in place; use `ALGORITHM=COPY`.
 pub const ER_INNODB_FT_AUX_NOT_HEX_ID: i32 = 1879;
 /// `ER_OLD_TEMPORALS_UPGRADED`: temporal columns in the old format were upgraded; no action is needed.
 pub const ER_OLD_TEMPORALS_UPGRADED: i32 = 1880;
-/// `ER_INNODB_FORCED_RECOVERY`: the operation is not allowed with `innodb\_force\_recovery`; restart the server without that option.
+/// `ER_INNODB_FORCED_RECOVERY`: the operation is not allowed while `innodb\_force\_recovery` is set; restart the server without that option.
 pub const ER_INNODB_FORCED_RECOVERY: i32 = 1881;
 /// `ER_AES_INVALID_IV`: the AES initialization vector is too short; supply 16 bytes.
 pub const ER_AES_INVALID_IV: i32 = 1882;
 /// `ER_PLUGIN_CANNOT_BE_UNINSTALLED`: the plugin is in use and cannot be uninstalled; stop using it first.
 pub const ER_PLUGIN_CANNOT_BE_UNINSTALLED: i32 = 1883;
-/// `ER_GTID_UNSAFE_BINLOG_SPLITTABLE_STATEMENT_AND_ASSIGNED_GTID`: the statement would be logged as several, which cannot share a GTID; set `GTID\_NEXT = AUTOMATIC`.
+/// `ER_GTID_UNSAFE_BINLOG_SPLITTABLE_STATEMENT_AND_ASSIGNED_GTID`: the statement would be logged as several statements, which cannot share a GTID; set `GTID\_NEXT = AUTOMATIC`.
 pub const ER_GTID_UNSAFE_BINLOG_SPLITTABLE_STATEMENT_AND_ASSIGNED_GTID: i32 = 1884;
-/// `ER_SLAVE_HAS_MORE_GTIDS_THAN_MASTER`: the replica has transactions that its primary lacks; compare them, then rebuild the replica.
+/// `ER_SLAVE_HAS_MORE_GTIDS_THAN_MASTER`: the replica has transactions that its primary does not; compare the two servers, then rebuild the replica.
 pub const ER_SLAVE_HAS_MORE_GTIDS_THAN_MASTER: i32 = 1885;
 /// `ER_MISSING_KEY`: the decryption key is missing; install it in the keyring.
 pub const ER_MISSING_KEY: i32 = 1886;
 /// `WARN_NAMED_PIPE_ACCESS_EVERYONE`: everyone has access to the named pipe; choose a more restricted Windows group.
 pub const WARN_NAMED_PIPE_ACCESS_EVERYONE: i32 = 1887;
-/// `ER_GENERATED_COLUMN_FUNCTION_IS_NOT_ALLOWED`: a generated column, default or check uses a disallowed function; replace the function.
+/// `ER_GENERATED_COLUMN_FUNCTION_IS_NOT_ALLOWED`: a generated column, default value or CHECK constraint uses a function that is not allowed; replace the function.
 pub const ER_GENERATED_COLUMN_FUNCTION_IS_NOT_ALLOWED: i32 = 1901;
 /// `ER_PRIMARY_KEY_BASED_ON_GENERATED_COLUMN`: a generated column cannot be the primary key; use a regular column.
 pub const ER_PRIMARY_KEY_BASED_ON_GENERATED_COLUMN: i32 = 1903;
-/// `ER_KEY_BASED_ON_GENERATED_VIRTUAL_COLUMN`: this engine cannot index a virtual column; make it PERSISTENT.
+/// `ER_KEY_BASED_ON_GENERATED_VIRTUAL_COLUMN`: this storage engine cannot index a virtual column; make the column PERSISTENT.
 pub const ER_KEY_BASED_ON_GENERATED_VIRTUAL_COLUMN: i32 = 1904;
 /// `ER_WRONG_FK_OPTION_FOR_GENERATED_COLUMN`: a foreign key action cannot modify a generated column; remove the action.
 pub const ER_WRONG_FK_OPTION_FOR_GENERATED_COLUMN: i32 = 1905;
-/// `ER_WARNING_NON_DEFAULT_VALUE_FOR_GENERATED_COLUMN`: a value for a generated column was ignored; omit it.
+/// `ER_WARNING_NON_DEFAULT_VALUE_FOR_GENERATED_COLUMN`: the value supplied for a generated column was ignored; omit it.
 pub const ER_WARNING_NON_DEFAULT_VALUE_FOR_GENERATED_COLUMN: i32 = 1906;
 /// `ER_UNSUPPORTED_ACTION_ON_GENERATED_COLUMN`: the operation is unsupported on generated columns; use a regular column.
 pub const ER_UNSUPPORTED_ACTION_ON_GENERATED_COLUMN: i32 = 1907;
@@ -1826,31 +1826,31 @@ pub const ER_DATA_TRUNCATED: i32 = 1917;
 pub const ER_BAD_DATA: i32 = 1918;
 /// `ER_DYN_COL_WRONG_FORMAT`: the value is not a dynamic column; build it with COLUMN\_CREATE.
 pub const ER_DYN_COL_WRONG_FORMAT: i32 = 1919;
-/// `ER_DYN_COL_IMPLEMENTATION_LIMIT`: a dynamic column is too large; split it.
+/// `ER_DYN_COL_IMPLEMENTATION_LIMIT`: a dynamic column is too large; split it into several columns.
 pub const ER_DYN_COL_IMPLEMENTATION_LIMIT: i32 = 1920;
-/// `ER_DYN_COL_DATA`: a dynamic column argument is invalid; fix the call.
+/// `ER_DYN_COL_DATA`: an argument to a dynamic column function is invalid; check the arguments.
 pub const ER_DYN_COL_DATA: i32 = 1921;
 /// `ER_DYN_COL_WRONG_CHARSET`: a dynamic column has an unknown character set; rewrite the column.
 pub const ER_DYN_COL_WRONG_CHARSET: i32 = 1922;
-/// `ER_ILLEGAL_SUBQUERY_OPTIMIZER_SWITCHES`: one of two optimizer switches must be on; enable one.
+/// `ER_ILLEGAL_SUBQUERY_OPTIMIZER_SWITCHES`: at least one of two optimizer switches must be on; enable either of the switches named in the error message.
 pub const ER_ILLEGAL_SUBQUERY_OPTIMIZER_SWITCHES: i32 = 1923;
-/// `ER_QUERY_CACHE_IS_DISABLED`: the query cache is being changed; retry shortly.
+/// `ER_QUERY_CACHE_IS_DISABLED`: the query cache is being reconfigured; retry shortly.
 pub const ER_QUERY_CACHE_IS_DISABLED: i32 = 1924;
 /// `ER_QUERY_CACHE_IS_GLOBALY_DISABLED`: the query cache is disabled globally; enable it globally if you need it.
 pub const ER_QUERY_CACHE_IS_GLOBALY_DISABLED: i32 = 1925;
 /// `ER_VIEW_ORDERBY_IGNORED`: the view's ORDER BY was ignored; no action is needed.
 pub const ER_VIEW_ORDERBY_IGNORED: i32 = 1926;
-/// `ER_CONNECTION_KILLED`: the connection was killed and a running statement may have completed; reconnect and verify any write.
+/// `ER_CONNECTION_KILLED`: the connection was killed, but a running statement may have completed; reconnect, and verify any write before retrying.
 pub const ER_CONNECTION_KILLED: i32 = 1927;
-/// `ER_INSIDE_TRANSACTION_PREVENTS_SWITCH_SKIP_REPLICATION`: `skip\_replication` cannot change inside a transaction; set it before BEGIN.
+/// `ER_INSIDE_TRANSACTION_PREVENTS_SWITCH_SKIP_REPLICATION`: `skip\_replication` cannot be changed inside a transaction; set it before BEGIN.
 pub const ER_INSIDE_TRANSACTION_PREVENTS_SWITCH_SKIP_REPLICATION: i32 = 1929;
 /// `ER_STORED_FUNCTION_PREVENTS_SWITCH_SKIP_REPLICATION`: a function or trigger cannot change `skip\_replication`; set it in the caller.
 pub const ER_STORED_FUNCTION_PREVENTS_SWITCH_SKIP_REPLICATION: i32 = 1930;
-/// `ER_QUERY_RESULT_INCOMPLETE`: the query reached its row limit and the result may be incomplete; raise LIMIT ROWS EXAMINED.
+/// `ER_QUERY_RESULT_INCOMPLETE`: the query reached its row limit, so the result may be incomplete; raise LIMIT ROWS EXAMINED.
 pub const ER_QUERY_RESULT_INCOMPLETE: i32 = 1931;
-/// `ER_NO_SUCH_TABLE_IN_ENGINE`: the table does not exist in the storage engine; restore its files, or drop and reload it.
+/// `ER_NO_SUCH_TABLE_IN_ENGINE`: the table does not exist in the storage engine; restore the table's files, or drop and reload the table.
 pub const ER_NO_SUCH_TABLE_IN_ENGINE: i32 = 1932;
-/// `ER_TARGET_NOT_EXPLAINABLE`: the target connection is not running an explainable statement; choose one that is running a SELECT.
+/// `ER_TARGET_NOT_EXPLAINABLE`: the target connection is not running a statement that can be explained; choose a connection that is running a SELECT.
 pub const ER_TARGET_NOT_EXPLAINABLE: i32 = 1933;
 /// `ER_CONNECTION_ALREADY_EXISTS`: the replication connection name is already in use; choose another name.
 pub const ER_CONNECTION_ALREADY_EXISTS: i32 = 1934;
@@ -1860,7 +1860,7 @@ pub const ER_CANT_START_STOP_SLAVE: i32 = 1936;
 pub const ER_SLAVE_STARTED: i32 = 1937;
 /// `ER_SLAVE_STOPPED`: a replication connection was stopped; no action is needed.
 pub const ER_SLAVE_STOPPED: i32 = 1938;
-/// `ER_SQL_DISCOVER_ERROR`: the storage engine cannot discover the table's columns; specify them.
+/// `ER_SQL_DISCOVER_ERROR`: the storage engine cannot discover the table's columns; specify the columns explicitly.
 pub const ER_SQL_DISCOVER_ERROR: i32 = 1939;
 /// `ER_FAILED_GTID_STATE_INIT`: the GTID state cannot be loaded; check the server log.
 pub const ER_FAILED_GTID_STATE_INIT: i32 = 1940;
@@ -1868,59 +1868,59 @@ pub const ER_FAILED_GTID_STATE_INIT: i32 = 1940;
 pub const ER_INCORRECT_GTID_STATE: i32 = 1941;
 /// `ER_CANNOT_UPDATE_GTID_STATE`: the replica's position cannot be saved; check `mysql.gtid\_slave\_pos`.
 pub const ER_CANNOT_UPDATE_GTID_STATE: i32 = 1942;
-/// `ER_DUPLICATE_GTID_DOMAIN`: two GTIDs in the list have the same domain; remove one.
+/// `ER_DUPLICATE_GTID_DOMAIN`: two GTIDs in the list have the same domain; remove one of them.
 pub const ER_DUPLICATE_GTID_DOMAIN: i32 = 1943;
 /// `ER_GTID_OPEN_TABLE_FAILED`: the replica's position table cannot be opened; run `mariadb-upgrade`.
 pub const ER_GTID_OPEN_TABLE_FAILED: i32 = 1944;
-/// `ER_GTID_POSITION_NOT_FOUND_IN_BINLOG`: the primary does not have the replica's GTID position; compare them or rebuild the replica from a backup.
+/// `ER_GTID_POSITION_NOT_FOUND_IN_BINLOG`: the replica's GTID position is not in the primary's binary log; compare the two servers, or rebuild the replica from a backup.
 pub const ER_GTID_POSITION_NOT_FOUND_IN_BINLOG: i32 = 1945;
 /// `ER_CANNOT_LOAD_SLAVE_GTID_STATE`: the replica's position cannot be loaded; check `mysql.gtid\_slave\_pos`.
 pub const ER_CANNOT_LOAD_SLAVE_GTID_STATE: i32 = 1946;
-/// `ER_MASTER_GTID_POS_CONFLICTS_WITH_BINLOG`: the binary log has a later GTID than the one specified; set `gtid\_slave\_pos` as the error text describes.
+/// `ER_MASTER_GTID_POS_CONFLICTS_WITH_BINLOG`: the binary log has a later GTID than the one specified; set `gtid\_slave\_pos` as described in the error message.
 pub const ER_MASTER_GTID_POS_CONFLICTS_WITH_BINLOG: i32 = 1947;
-/// `ER_MASTER_GTID_POS_MISSING_DOMAIN`: the binary log has a domain that `gtid\_slave\_pos` lacks; add it.
+/// `ER_MASTER_GTID_POS_MISSING_DOMAIN`: the binary log contains a domain that is missing from `gtid\_slave\_pos`; add the domain to `gtid\_slave\_pos`.
 pub const ER_MASTER_GTID_POS_MISSING_DOMAIN: i32 = 1948;
-/// `ER_UNTIL_REQUIRES_USING_GTID`: UNTIL with a GTID needs a replica that uses GTIDs; set MASTER\_USE\_GTID first.
+/// `ER_UNTIL_REQUIRES_USING_GTID`: UNTIL with a GTID position requires GTID-based replication; set MASTER\_USE\_GTID first.
 pub const ER_UNTIL_REQUIRES_USING_GTID: i32 = 1949;
-/// `ER_GTID_STRICT_OUT_OF_ORDER`: a GTID is out of order under `gtid\_strict\_mode`; find what is writing to the replica.
+/// `ER_GTID_STRICT_OUT_OF_ORDER`: a GTID is out of order, which `gtid\_strict\_mode` does not allow; find out what is writing to the replica.
 pub const ER_GTID_STRICT_OUT_OF_ORDER: i32 = 1950;
 /// `ER_GTID_START_FROM_BINLOG_HOLE`: the primary's log has a gap at the replica's position; rebuild the replica from a backup.
 pub const ER_GTID_START_FROM_BINLOG_HOLE: i32 = 1951;
 /// `ER_SLAVE_UNEXPECTED_MASTER_SWITCH`: the primary changed while the replica was disconnected; run `STOP SLAVE` and `START SLAVE`.
 pub const ER_SLAVE_UNEXPECTED_MASTER_SWITCH: i32 = 1952;
-/// `ER_INSIDE_TRANSACTION_PREVENTS_SWITCH_GTID_DOMAIN_ID_SEQ_NO`: the GTID domain or sequence number cannot change inside a transaction; set it before BEGIN.
+/// `ER_INSIDE_TRANSACTION_PREVENTS_SWITCH_GTID_DOMAIN_ID_SEQ_NO`: the GTID domain or sequence number cannot be changed inside a transaction; set it before BEGIN.
 pub const ER_INSIDE_TRANSACTION_PREVENTS_SWITCH_GTID_DOMAIN_ID_SEQ_NO: i32 = 1953;
 /// `ER_STORED_FUNCTION_PREVENTS_SWITCH_GTID_DOMAIN_ID_SEQ_NO`: a function or trigger cannot change the GTID domain or sequence number; set it in the caller.
 pub const ER_STORED_FUNCTION_PREVENTS_SWITCH_GTID_DOMAIN_ID_SEQ_NO: i32 = 1954;
-/// `ER_GTID_POSITION_NOT_FOUND_IN_BINLOG2`: the replica's GTID is outside the primary's log; compare them or rebuild the replica from a backup.
+/// `ER_GTID_POSITION_NOT_FOUND_IN_BINLOG2`: the replica's GTID is not in the primary's binary log; compare the two servers, or rebuild the replica from a backup.
 pub const ER_GTID_POSITION_NOT_FOUND_IN_BINLOG2: i32 = 1955;
 /// `ER_BINLOG_MUST_BE_EMPTY`: the binary log already contains GTIDs; if you can afford to delete the log, run `RESET MASTER` first.
 pub const ER_BINLOG_MUST_BE_EMPTY: i32 = 1956;
-/// `ER_NO_SUCH_QUERY`: the query to kill does not exist; no action is needed.
+/// `ER_NO_SUCH_QUERY`: the query to be killed does not exist; no action is needed.
 pub const ER_NO_SUCH_QUERY: i32 = 1957;
 /// `ER_BAD_BASE64_DATA`: the string has an invalid base64 character; check its encoding.
 pub const ER_BAD_BASE64_DATA: i32 = 1958;
-/// `ER_INVALID_ROLE`: the role does not exist or is not granted to you; grant it.
+/// `ER_INVALID_ROLE`: the role does not exist or has not been granted to you; check the role name, or have the role granted to you.
 pub const ER_INVALID_ROLE: i32 = 1959;
 /// `ER_INVALID_CURRENT_USER`: the session's user no longer exists; log in again.
 pub const ER_INVALID_CURRENT_USER: i32 = 1960;
-/// `ER_CANNOT_GRANT_ROLE`: the role could not be granted; check who may grant it.
+/// `ER_CANNOT_GRANT_ROLE`: the role could not be granted; check who is allowed to grant it.
 pub const ER_CANNOT_GRANT_ROLE: i32 = 1961;
-/// `ER_CANNOT_REVOKE_ROLE`: the role could not be revoked; check who holds it.
+/// `ER_CANNOT_REVOKE_ROLE`: the role could not be revoked; check who it has been granted to.
 pub const ER_CANNOT_REVOKE_ROLE: i32 = 1962;
 /// `ER_CHANGE_SLAVE_PARALLEL_THREADS_ACTIVE`: the replica's thread count is being changed; check the result before retrying.
 pub const ER_CHANGE_SLAVE_PARALLEL_THREADS_ACTIVE: i32 = 1963;
 /// `ER_PRIOR_COMMIT_FAILED`: the commit failed because a prior commit that it depends on failed; retry the transaction.
 pub const ER_PRIOR_COMMIT_FAILED: i32 = 1964;
-/// `ER_IT_IS_A_VIEW`: the object is a view; specify a table.
+/// `ER_IT_IS_A_VIEW`: the object is a view; specify a table instead.
 pub const ER_IT_IS_A_VIEW: i32 = 1965;
-/// `ER_SLAVE_SKIP_NOT_IN_GTID`: events cannot be skipped by count with several domains; set `gtid\_slave\_pos` past them.
+/// `ER_SLAVE_SKIP_NOT_IN_GTID`: events cannot be skipped by count when there are several replication domains; set `gtid\_slave\_pos` to a position after the events.
 pub const ER_SLAVE_SKIP_NOT_IN_GTID: i32 = 1966;
 /// `ER_TABLE_DEFINITION_TOO_BIG`: the table definition is too large; shorten it.
 pub const ER_TABLE_DEFINITION_TOO_BIG: i32 = 1967;
-/// `ER_PLUGIN_INSTALLED`: the plugin is already installed; use it.
+/// `ER_PLUGIN_INSTALLED`: the plugin is already installed; no action is needed.
 pub const ER_PLUGIN_INSTALLED: i32 = 1968;
-/// `ER_STATEMENT_TIMEOUT`: the statement exceeded `max\_statement\_time`, and InnoDB rolls it back; optimize it or raise the limit.
+/// `ER_STATEMENT_TIMEOUT`: the statement exceeded `max\_statement\_time`, and InnoDB rolls it back; optimize the statement or raise the limit.
 pub const ER_STATEMENT_TIMEOUT: i32 = 1969;
 /// `ER_SUBQUERIES_NOT_SUPPORTED`: subqueries and stored functions are not allowed here; assign the value to a variable first.
 pub const ER_SUBQUERIES_NOT_SUPPORTED: i32 = 1970;
@@ -1928,17 +1928,17 @@ pub const ER_SUBQUERIES_NOT_SUPPORTED: i32 = 1970;
 pub const ER_SET_STATEMENT_NOT_SUPPORTED: i32 = 1971;
 /// `ER_USER_CREATE_EXISTS`: the user already exists; use the existing account.
 pub const ER_USER_CREATE_EXISTS: i32 = 1973;
-/// `ER_USER_DROP_EXISTS`: the user to drop does not exist; skip this step.
+/// `ER_USER_DROP_EXISTS`: the user to be dropped does not exist; skip this step.
 pub const ER_USER_DROP_EXISTS: i32 = 1974;
-/// `ER_ROLE_CREATE_EXISTS`: the role already exists; use it.
+/// `ER_ROLE_CREATE_EXISTS`: the role already exists; use the existing role.
 pub const ER_ROLE_CREATE_EXISTS: i32 = 1975;
-/// `ER_ROLE_DROP_EXISTS`: the role to drop does not exist; skip this step.
+/// `ER_ROLE_DROP_EXISTS`: the role to be dropped does not exist; skip this step.
 pub const ER_ROLE_DROP_EXISTS: i32 = 1976;
 /// `ER_CANNOT_CONVERT_CHARACTER`: a character does not exist in the target character set; use utf8mb4.
 pub const ER_CANNOT_CONVERT_CHARACTER: i32 = 1977;
 /// `ER_INVALID_DEFAULT_VALUE_FOR_FIELD`: the default is invalid for the column type; change the default.
 pub const ER_INVALID_DEFAULT_VALUE_FOR_FIELD: i32 = 1978;
-/// `ER_KILL_QUERY_DENIED_ERROR`: the query to kill belongs to another user; request CONNECTION ADMIN.
+/// `ER_KILL_QUERY_DENIED_ERROR`: the query to be killed belongs to another user; request the CONNECTION ADMIN privilege.
 pub const ER_KILL_QUERY_DENIED_ERROR: i32 = 1979;
 /// `ER_NO_EIS_FOR_FIELD`: statistics are not collected for this column; no action is needed.
 pub const ER_NO_EIS_FOR_FIELD: i32 = 1980;
@@ -1950,21 +1950,21 @@ pub const WARN_INNODB_PARTITION_OPTION_IGNORED: i32 = 1982;
 pub const CR_UNKNOWN_ERROR: i32 = 2000;
 /// `CR_SOCKET_CREATE_ERROR`: the socket cannot be created; check the process's limits and permissions.
 pub const CR_SOCKET_CREATE_ERROR: i32 = 2001;
-/// `CR_CONNECTION_ERROR`: the server is unreachable at this socket file or address, and nothing was sent; start it, or use `-h 127.0.0.1` if it runs in a container.
+/// `CR_CONNECTION_ERROR`: the server is unreachable at this socket file or address, and nothing was sent; start the server, or use `-h 127.0.0.1` if it runs in a container.
 pub const CR_CONNECTION_ERROR: i32 = 2002;
-/// `CR_CONN_HOST_ERROR`: the server is unreachable at this address, and nothing was sent; start it or check the host, port and firewall.
+/// `CR_CONN_HOST_ERROR`: the server is unreachable at this address, and nothing was sent; start the server, or check the host, port and firewall.
 pub const CR_CONN_HOST_ERROR: i32 = 2003;
 /// `CR_IPSOCK_ERROR`: a TCP socket cannot be created; check the process's limits.
 pub const CR_IPSOCK_ERROR: i32 = 2004;
-/// `CR_UNKNOWN_HOST`: the server's host name is unknown, and nothing was sent; check the name and DNS.
+/// `CR_UNKNOWN_HOST`: the server's host name could not be resolved, and nothing was sent; check the host name and the DNS configuration.
 pub const CR_UNKNOWN_HOST: i32 = 2005;
-/// `CR_SERVER_GONE_ERROR`: the connection closed before or while the statement was sent; reconnect and verify any write.
+/// `CR_SERVER_GONE_ERROR`: the connection was closed before or while the statement was being sent; reconnect, and verify any write before retrying.
 pub const CR_SERVER_GONE_ERROR: i32 = 2006;
-/// `CR_VERSION_ERROR`: the client and server have no protocol version in common; upgrade the older one.
+/// `CR_VERSION_ERROR`: the client and server have no protocol version in common; upgrade the client or the server, whichever is older.
 pub const CR_VERSION_ERROR: i32 = 2007;
-/// `CR_OUT_OF_MEMORY`: the client ran out of memory for the result, and the statement may have run; stream rows with `mysql\_use\_result`.
+/// `CR_OUT_OF_MEMORY`: the client ran out of memory while reading the result, but the statement may have run; stream the rows with `mysql\_use\_result`.
 pub const CR_OUT_OF_MEMORY: i32 = 2008;
-/// `CR_WRONG_HOST_INFO`: the client library received invalid host information; fix the host.
+/// `CR_WRONG_HOST_INFO`: the client library received invalid host information; check the host parameter.
 pub const CR_WRONG_HOST_INFO: i32 = 2009;
 /// `CR_LOCALHOST_CONNECTION`: the connection uses a Unix socket; no action is needed.
 pub const CR_LOCALHOST_CONNECTION: i32 = 2010;
@@ -1972,7 +1972,7 @@ pub const CR_LOCALHOST_CONNECTION: i32 = 2010;
 pub const CR_TCP_CONNECTION: i32 = 2011;
 /// `CR_SERVER_HANDSHAKE_ERR`: the handshake failed, and nothing was sent; check that a MySQL server is listening at this address.
 pub const CR_SERVER_HANDSHAKE_ERR: i32 = 2012;
-/// `CR_SERVER_LOST`: the connection was lost while waiting for the response, and the statement may have run; reconnect and verify any write.
+/// `CR_SERVER_LOST`: the connection was lost while the client was waiting for the response, but the statement may have run; reconnect, and verify any write before retrying.
 pub const CR_SERVER_LOST: i32 = 2013;
 /// `CR_COMMANDS_OUT_OF_SYNC`: an earlier result was not fully read, or threads share the connection; read all results and use one connection per thread.
 pub const CR_COMMANDS_OUT_OF_SYNC: i32 = 2014;
@@ -1984,27 +1984,27 @@ pub const CR_NAMEDPIPEWAIT_ERROR: i32 = 2016;
 pub const CR_NAMEDPIPEOPEN_ERROR: i32 = 2017;
 /// `CR_NAMEDPIPESETSTATE_ERROR`: the named pipe cannot be configured; look up the reported error number.
 pub const CR_NAMEDPIPESETSTATE_ERROR: i32 = 2018;
-/// `CR_CANT_READ_CHARSET`: the client does not know the character set; fix its name or reinstall the library.
+/// `CR_CANT_READ_CHARSET`: the client does not recognize the character set; fix the character set name, or reinstall the client library.
 pub const CR_CANT_READ_CHARSET: i32 = 2019;
-/// `CR_NET_PACKET_TOO_LARGE`: the response exceeds the client's `max\_allowed\_packet`, and the statement may have run; raise the limit and verify any write.
+/// `CR_NET_PACKET_TOO_LARGE`: the response exceeds the client's `max\_allowed\_packet`, but the statement may have run; raise the limit, and verify any write before retrying.
 pub const CR_NET_PACKET_TOO_LARGE: i32 = 2020;
 /// `CR_EMBEDDED_CONNECTION`: the server is embedded in this program; no action is needed.
 pub const CR_EMBEDDED_CONNECTION: i32 = 2021;
-/// `CR_PROBE_SLAVE_STATUS`: the replica's status could not be queried; read the error text.
+/// `CR_PROBE_SLAVE_STATUS`: the replica's status could not be queried; see the error message for details.
 pub const CR_PROBE_SLAVE_STATUS: i32 = 2022;
-/// `CR_PROBE_SLAVE_HOSTS`: the list of replicas could not be queried; read the error text.
+/// `CR_PROBE_SLAVE_HOSTS`: the list of replicas could not be queried; see the error message for details.
 pub const CR_PROBE_SLAVE_HOSTS: i32 = 2023;
-/// `CR_PROBE_SLAVE_CONNECT`: a replica could not be reached; read the error text.
+/// `CR_PROBE_SLAVE_CONNECT`: a replica could not be reached; see the error message for details.
 pub const CR_PROBE_SLAVE_CONNECT: i32 = 2024;
-/// `CR_PROBE_MASTER_CONNECT`: the primary could not be reached; read the error text.
+/// `CR_PROBE_MASTER_CONNECT`: the primary could not be reached; see the error message for details.
 pub const CR_PROBE_MASTER_CONNECT: i32 = 2025;
-/// `CR_SSL_CONNECTION_ERROR`: TLS failed, and on an established connection a statement may have run; check certificates and TLS versions, and verify any write.
+/// `CR_SSL_CONNECTION_ERROR`: a TLS error occurred, but a statement on an established connection may have run; check the certificates and TLS versions, and verify any write before retrying.
 pub const CR_SSL_CONNECTION_ERROR: i32 = 2026;
-/// `CR_MALFORMED_PACKET`: the client received a malformed packet, and the statement may have run; check any proxy in between and verify any write.
+/// `CR_MALFORMED_PACKET`: the client received a malformed packet, but the statement may have run; check any proxy between the client and the server, and verify any write before retrying.
 pub const CR_MALFORMED_PACKET: i32 = 2027;
 /// `CR_WRONG_LICENSE`: the client library is not licensed for this server; use another library.
 pub const CR_WRONG_LICENSE: i32 = 2028;
-/// `CR_NULL_POINTER`: the client library received a null pointer; fix the call.
+/// `CR_NULL_POINTER`: the client library received a null pointer; check the arguments passed to the library.
 pub const CR_NULL_POINTER: i32 = 2029;
 /// `CR_NO_PREPARE_STMT`: the statement was not prepared; call `mysql\_stmt\_prepare` first.
 pub const CR_NO_PREPARE_STMT: i32 = 2030;
@@ -2024,7 +2024,7 @@ pub const CR_UNSUPPORTED_PARAM_TYPE: i32 = 2036;
 pub const CR_SHARED_MEMORY_CONNECTION: i32 = 2037;
 /// `CR_SHARED_MEMORY_CONNECT_REQUEST_ERROR`: the shared memory request event could not be created; connect over TCP.
 pub const CR_SHARED_MEMORY_CONNECT_REQUEST_ERROR: i32 = 2038;
-/// `CR_SHARED_MEMORY_CONNECT_ANSWER_ERROR`: the shared memory connection got no response; connect over TCP.
+/// `CR_SHARED_MEMORY_CONNECT_ANSWER_ERROR`: the shared memory connection request received no response; connect over TCP.
 pub const CR_SHARED_MEMORY_CONNECT_ANSWER_ERROR: i32 = 2039;
 /// `CR_SHARED_MEMORY_CONNECT_FILE_MAP_ERROR`: the server has no shared memory file mapping; connect over TCP.
 pub const CR_SHARED_MEMORY_CONNECT_FILE_MAP_ERROR: i32 = 2040;
@@ -2046,7 +2046,7 @@ pub const CR_CONN_UNKNOW_PROTOCOL: i32 = 2047;
 pub const CR_INVALID_CONN_HANDLE: i32 = 2048;
 /// `CR_SECURE_AUTH`: the client refuses the pre-4.1 authentication that the server requested; set the password again.
 pub const CR_SECURE_AUTH: i32 = 2049;
-/// `CR_FETCH_CANCELED`: another call closed the statement while its rows were being read; fetch from one place only.
+/// `CR_FETCH_CANCELED`: another call closed the statement while its rows were being read; fetch the rows from only one place in the code.
 pub const CR_FETCH_CANCELED: i32 = 2050;
 /// `CR_NO_DATA`: a column was read before a row was fetched; fetch the row first.
 pub const CR_NO_DATA: i32 = 2051;
@@ -2056,15 +2056,15 @@ pub const CR_NO_STMT_METADATA: i32 = 2052;
 pub const CR_NO_RESULT_SET: i32 = 2053;
 /// `CR_NOT_IMPLEMENTED`: the client library does not implement this function; avoid it or upgrade the library.
 pub const CR_NOT_IMPLEMENTED: i32 = 2054;
-/// `CR_SERVER_LOST_EXTENDED`: the connection was lost at the reported step, and a statement may have run; reconnect and verify any write.
+/// `CR_SERVER_LOST_EXTENDED`: the connection was lost at the reported stage, but a statement may have run; reconnect, and verify any write before retrying.
 pub const CR_SERVER_LOST_EXTENDED: i32 = 2055;
-/// `CR_STMT_CLOSED`: another call closed the prepared statement, such as a reconnect, which also ends the transaction; prepare it again and retry the transaction.
+/// `CR_STMT_CLOSED`: the prepared statement was closed by another call, such as a reconnect, which also ends the transaction; prepare the statement again and retry the transaction.
 pub const CR_STMT_CLOSED: i32 = 2056;
-/// `CR_NEW_STMT_METADATA`: the statement ran, but its result columns changed because the table was altered; rebind them and verify any write.
+/// `CR_NEW_STMT_METADATA`: the statement ran, but its result columns changed because the table was altered; rebind the columns, and verify the result of any write.
 pub const CR_NEW_STMT_METADATA: i32 = 2057;
 /// `CR_ALREADY_CONNECTED`: the handle is already connected; use one handle per connection.
 pub const CR_ALREADY_CONNECTED: i32 = 2058;
-/// `CR_AUTH_PLUGIN_CANNOT_LOAD`: the client lacks the authentication plugin, such as `caching\_sha2\_password`; upgrade the client or install the plugin.
+/// `CR_AUTH_PLUGIN_CANNOT_LOAD`: the client does not have the required authentication plugin (for example, `caching\_sha2\_password`); upgrade the client or install the plugin.
 pub const CR_AUTH_PLUGIN_CANNOT_LOAD: i32 = 2059;
 /// `CR_DUPLICATE_CONNECTION_ATTR`: a connection attribute is specified twice; remove the duplicate.
 pub const CR_DUPLICATE_CONNECTION_ATTR: i32 = 2060;
@@ -2074,29 +2074,29 @@ pub const CR_AUTH_PLUGIN_ERR: i32 = 2061;
 pub const CR_INSECURE_API_ERR: i32 = 2062;
 /// `CR_FILE_NAME_TOO_LONG`: a file name is too long; shorten the path.
 pub const CR_FILE_NAME_TOO_LONG: i32 = 2063;
-/// `CR_SSL_FIPS_MODE_ERR`: the TLS library does not support FIPS mode; install one that does, or disable the mode.
+/// `CR_SSL_FIPS_MODE_ERR`: the TLS library does not support FIPS mode; install a library that does, or disable FIPS mode.
 pub const CR_SSL_FIPS_MODE_ERR: i32 = 2064;
-/// `CR_DEPRECATED_COMPRESSION_NOT_SUPPORTED`: asynchronous calls do not support this compression option; specify the algorithms instead.
+/// `CR_DEPRECATED_COMPRESSION_NOT_SUPPORTED`: asynchronous calls do not support this compression option; specify the compression algorithms instead.
 pub const CR_DEPRECATED_COMPRESSION_NOT_SUPPORTED: i32 = 2065;
 /// `CR_COMPRESSION_WRONGLY_CONFIGURED`: the client and server have no compression algorithm in common; fix the algorithm list.
 pub const CR_COMPRESSION_WRONGLY_CONFIGURED: i32 = 2066;
 /// `CR_KERBEROS_USER_NOT_FOUND`: no Kerberos ticket was found; run `kinit`.
 pub const CR_KERBEROS_USER_NOT_FOUND: i32 = 2067;
-/// `CR_LOAD_DATA_LOCAL_INFILE_REJECTED`: the client refuses to send the file; allow its directory or enable `local-infile`.
+/// `CR_LOAD_DATA_LOCAL_INFILE_REJECTED`: the client refuses to send the file; allow access to the file's directory, or enable `local-infile`.
 pub const CR_LOAD_DATA_LOCAL_INFILE_REJECTED: i32 = 2068;
-/// `CR_LOAD_DATA_LOCAL_INFILE_REALPATH_FAIL`: the file to send does not exist; fix its path.
+/// `CR_LOAD_DATA_LOCAL_INFILE_REALPATH_FAIL`: the file to be sent does not exist; fix its path.
 pub const CR_LOAD_DATA_LOCAL_INFILE_REALPATH_FAIL: i32 = 2069;
-/// `CR_DNS_SRV_LOOKUP_FAILED`: the DNS SRV lookup failed; check the name.
+/// `CR_DNS_SRV_LOOKUP_FAILED`: the DNS SRV lookup failed; check the SRV record name.
 pub const CR_DNS_SRV_LOOKUP_FAILED: i32 = 2070;
 /// `CR_MANDATORY_TRACKER_NOT_FOUND`: the server requires a newer client; upgrade the client.
 pub const CR_MANDATORY_TRACKER_NOT_FOUND: i32 = 2071;
 /// `CR_INVALID_FACTOR_NO`: a password was supplied for an invalid authentication factor; use a factor from 1 to 3.
 pub const CR_INVALID_FACTOR_NO: i32 = 2072;
-/// `ER_FILE_CORRUPT`: a server file is corrupt; restore it.
+/// `ER_FILE_CORRUPT`: a server file is corrupt; restore it from a backup.
 pub const ER_FILE_CORRUPT: i32 = 3000;
-/// `ER_ERROR_ON_MASTER`: the statement partly completed on the primary, so replicas may differ; compare them, then skip the event.
+/// `ER_ERROR_ON_MASTER`: the statement only partly completed on the primary, so replicas may have diverged; compare their data with the primary's, then skip the event.
 pub const ER_ERROR_ON_MASTER: i32 = 3001;
-/// `ER_INCONSISTENT_ERROR`: the statement had different errors on the replica and the primary; compare their data.
+/// `ER_INCONSISTENT_ERROR`: the statement produced different errors on the replica and the primary; compare the data on the two servers.
 pub const ER_INCONSISTENT_ERROR: i32 = 3002;
 /// `ER_STORAGE_ENGINE_NOT_LOADED`: the table's storage engine is not loaded; install its plugin.
 pub const ER_STORAGE_ENGINE_NOT_LOADED: i32 = 3003;
@@ -2116,13 +2116,13 @@ pub const ER_COL_COUNT_DOESNT_MATCH_PLEASE_UPDATE_V2: i32 = 3009;
 pub const ER_WARN_TRIGGER_DOESNT_HAVE_CREATED: i32 = 3010;
 /// `ER_REFERENCED_TRG_DOES_NOT_EXIST_MYSQL`: the referenced trigger does not exist; fix its name.
 pub const ER_REFERENCED_TRG_DOES_NOT_EXIST_MYSQL: i32 = 3011;
-/// `ER_EXPLAIN_NOT_SUPPORTED`: EXPLAIN FOR CONNECTION does not support the running statement; wait for a SELECT.
+/// `ER_EXPLAIN_NOT_SUPPORTED`: EXPLAIN FOR CONNECTION does not support the running statement; try again when the connection is running a SELECT.
 pub const ER_EXPLAIN_NOT_SUPPORTED: i32 = 3012;
 /// `ER_INVALID_FIELD_SIZE`: a column size is invalid; change the size.
 pub const ER_INVALID_FIELD_SIZE: i32 = 3013;
 /// `ER_MISSING_HA_CREATE_OPTION`: an option that the storage engine requires is missing; add it.
 pub const ER_MISSING_HA_CREATE_OPTION: i32 = 3014;
-/// `ER_ENGINE_OUT_OF_MEMORY`: the storage engine is out of memory; wait or add memory.
+/// `ER_ENGINE_OUT_OF_MEMORY`: the storage engine is out of memory; wait or add more memory.
 pub const ER_ENGINE_OUT_OF_MEMORY: i32 = 3015;
 /// `ER_PASSWORD_EXPIRE_ANONYMOUS_USER`: an anonymous user's password cannot expire; drop that user.
 pub const ER_PASSWORD_EXPIRE_ANONYMOUS_USER: i32 = 3016;
@@ -2136,11 +2136,11 @@ pub const ER_INNODB_UNDO_LOG_FULL: i32 = 3019;
 pub const ER_INVALID_ARGUMENT_FOR_LOGARITHM: i32 = 3020;
 /// `ER_SLAVE_CHANNEL_IO_THREAD_MUST_STOP`: the replica's I/O thread is running; run `STOP SLAVE IO\_THREAD` first.
 pub const ER_SLAVE_CHANNEL_IO_THREAD_MUST_STOP: i32 = 3021;
-/// `ER_WARN_OPEN_TEMP_TABLES_MUST_BE_ZERO`: the replica has open temporary tables that may be lost; wait until they are dropped.
+/// `ER_WARN_OPEN_TEMP_TABLES_MUST_BE_ZERO`: the replica has open temporary tables that may be lost; wait until the tables have been dropped.
 pub const ER_WARN_OPEN_TEMP_TABLES_MUST_BE_ZERO: i32 = 3022;
 /// `ER_WARN_ONLY_MASTER_LOG_FILE_NO_POS`: a log file was specified without a position; specify both.
 pub const ER_WARN_ONLY_MASTER_LOG_FILE_NO_POS: i32 = 3023;
-/// `ER_QUERY_TIMEOUT`: the SELECT exceeded `max\_execution\_time`; optimize it or raise the limit.
+/// `ER_QUERY_TIMEOUT`: the SELECT exceeded `max\_execution\_time`; optimize the query or raise the limit.
 pub const ER_QUERY_TIMEOUT: i32 = 3024;
 /// `ER_NON_RO_SELECT_DISABLE_TIMER`: the time limit is disabled because the SELECT is not read-only; no action is needed.
 pub const ER_NON_RO_SELECT_DISABLE_TIMER: i32 = 3025;
@@ -2148,15 +2148,15 @@ pub const ER_NON_RO_SELECT_DISABLE_TIMER: i32 = 3025;
 pub const ER_DUP_LIST_ENTRY: i32 = 3026;
 /// `ER_SQL_MODE_NO_EFFECT`: an SQL mode no longer has any effect; set STRICT\_TRANS\_TABLES.
 pub const ER_SQL_MODE_NO_EFFECT: i32 = 3027;
-/// `ER_AGGREGATE_ORDER_FOR_UNION`: the ORDER BY of a UNION contains an aggregate; move the UNION into a subquery.
+/// `ER_AGGREGATE_ORDER_FOR_UNION`: the ORDER BY clause of a UNION contains an aggregate; move the UNION into a subquery.
 pub const ER_AGGREGATE_ORDER_FOR_UNION: i32 = 3028;
-/// `ER_AGGREGATE_ORDER_NON_AGG_QUERY`: ORDER BY has an aggregate but the query is not aggregated; add GROUP BY.
+/// `ER_AGGREGATE_ORDER_NON_AGG_QUERY`: ORDER BY contains an aggregate, but the query is not an aggregate query; add GROUP BY.
 pub const ER_AGGREGATE_ORDER_NON_AGG_QUERY: i32 = 3029;
-/// `ER_SLAVE_WORKER_STOPPED_PREVIOUS_THD_ERROR`: a replica worker stopped because another one failed; check that worker's error.
+/// `ER_SLAVE_WORKER_STOPPED_PREVIOUS_THD_ERROR`: a replica worker stopped because another one failed; check the error reported by the failed worker.
 pub const ER_SLAVE_WORKER_STOPPED_PREVIOUS_THD_ERROR: i32 = 3030;
 /// `ER_DONT_SUPPORT_SLAVE_PRESERVE_COMMIT_ORDER`: the replica cannot preserve commit order in this configuration; set `log\_slave\_updates`.
 pub const ER_DONT_SUPPORT_SLAVE_PRESERVE_COMMIT_ORDER: i32 = 3031;
-/// `ER_SERVER_OFFLINE_MODE`: the server is offline except for administrators; wait or use another server.
+/// `ER_SERVER_OFFLINE_MODE`: the server is in offline mode and accepts only administrators; wait or use another server.
 pub const ER_SERVER_OFFLINE_MODE: i32 = 3032;
 /// `ER_GIS_DIFFERENT_SRIDS`: two geometries have different SRIDs; convert them to the same SRID.
 pub const ER_GIS_DIFFERENT_SRIDS: i32 = 3033;
@@ -2172,9 +2172,9 @@ pub const ER_GIS_INVALID_DATA: i32 = 3037;
 pub const ER_BOOST_GEOMETRY_EMPTY_INPUT_EXCEPTION: i32 = 3038;
 /// `ER_BOOST_GEOMETRY_CENTROID_EXCEPTION`: an empty geometry has no centroid; exclude it.
 pub const ER_BOOST_GEOMETRY_CENTROID_EXCEPTION: i32 = 3039;
-/// `ER_BOOST_GEOMETRY_OVERLAY_INVALID_INPUT_EXCEPTION`: an overlay input is invalid; check the geometries with ST\_IsValid.
+/// `ER_BOOST_GEOMETRY_OVERLAY_INVALID_INPUT_EXCEPTION`: an input to an overlay operation is invalid; check the geometries with ST\_IsValid.
 pub const ER_BOOST_GEOMETRY_OVERLAY_INVALID_INPUT_EXCEPTION: i32 = 3040;
-/// `ER_BOOST_GEOMETRY_TURN_INFO_EXCEPTION`: the turns of the geometries cannot be computed; check them with ST\_IsValid.
+/// `ER_BOOST_GEOMETRY_TURN_INFO_EXCEPTION`: the turn points of the geometries cannot be computed; check the geometries with ST\_IsValid.
 pub const ER_BOOST_GEOMETRY_TURN_INFO_EXCEPTION: i32 = 3041;
 /// `ER_BOOST_GEOMETRY_SELF_INTERSECTION_POINT_EXCEPTION`: a geometry intersects itself; remove the self-intersection.
 pub const ER_BOOST_GEOMETRY_SELF_INTERSECTION_POINT_EXCEPTION: i32 = 3042;
@@ -2186,7 +2186,7 @@ pub const ER_STD_BAD_ALLOC_ERROR: i32 = 3044;
 pub const ER_STD_DOMAIN_ERROR: i32 = 3045;
 /// `ER_STD_LENGTH_ERROR`: a geometry is too long; simplify it.
 pub const ER_STD_LENGTH_ERROR: i32 = 3046;
-/// `ER_STD_INVALID_ARGUMENT`: a spatial function got an invalid argument; fix the call.
+/// `ER_STD_INVALID_ARGUMENT`: a spatial function received an invalid argument; check the arguments.
 pub const ER_STD_INVALID_ARGUMENT: i32 = 3047;
 /// `ER_STD_OUT_OF_RANGE_ERROR`: a position is outside the geometry; fix the index.
 pub const ER_STD_OUT_OF_RANGE_ERROR: i32 = 3048;
@@ -2196,21 +2196,21 @@ pub const ER_STD_OVERFLOW_ERROR: i32 = 3049;
 pub const ER_STD_RANGE_ERROR: i32 = 3050;
 /// `ER_STD_UNDERFLOW_ERROR`: a spatial function underflowed; scale the input.
 pub const ER_STD_UNDERFLOW_ERROR: i32 = 3051;
-/// `ER_STD_LOGIC_ERROR`: a spatial function had a logic error; check the geometry.
+/// `ER_STD_LOGIC_ERROR`: a logic error occurred in a spatial function; check the geometry.
 pub const ER_STD_LOGIC_ERROR: i32 = 3052;
-/// `ER_STD_RUNTIME_ERROR`: a spatial function had a runtime error; check the geometry.
+/// `ER_STD_RUNTIME_ERROR`: a runtime error occurred in a spatial function; check the geometry.
 pub const ER_STD_RUNTIME_ERROR: i32 = 3053;
 /// `ER_STD_UNKNOWN_EXCEPTION`: a spatial function threw an unknown C++ exception; check the geometry.
 pub const ER_STD_UNKNOWN_EXCEPTION: i32 = 3054;
-/// `ER_GIS_DATA_WRONG_ENDIANESS`: a geometry has the wrong byte order; use little-endian.
+/// `ER_GIS_DATA_WRONG_ENDIANESS`: a geometry has the wrong byte order; use little-endian byte order.
 pub const ER_GIS_DATA_WRONG_ENDIANESS: i32 = 3055;
 /// `ER_CHANGE_MASTER_PASSWORD_LENGTH`: the replication password exceeds 32 characters; use a shorter one.
 pub const ER_CHANGE_MASTER_PASSWORD_LENGTH: i32 = 3056;
 /// `ER_USER_LOCK_WRONG_NAME`: the GET\_LOCK name is invalid; use at most 64 characters.
 pub const ER_USER_LOCK_WRONG_NAME: i32 = 3057;
-/// `ER_USER_LOCK_DEADLOCK`: GET\_LOCK locks are deadlocked; release yours, then reacquire them in a consistent order.
+/// `ER_USER_LOCK_DEADLOCK`: a deadlock occurred between GET\_LOCK locks; release your locks, then reacquire them in a consistent order.
 pub const ER_USER_LOCK_DEADLOCK: i32 = 3058;
-/// `ER_REPLACE_INACCESSIBLE_ROWS`: REPLACE would delete rows that the view does not show; use the base table.
+/// `ER_REPLACE_INACCESSIBLE_ROWS`: REPLACE would delete rows that are not visible through the view; use the base table.
 pub const ER_REPLACE_INACCESSIBLE_ROWS: i32 = 3059;
 /// `ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_GIS`: altering a table with a SPATIAL index requires a lock; use `LOCK=SHARED`.
 pub const ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_GIS: i32 = 3060;
@@ -2222,13 +2222,13 @@ pub const ER_GTID_MODE_OFF: i32 = 3062;
 pub const ER_UNSUPPORTED_BY_REPLICATION_THREAD: i32 = 3063;
 /// `ER_INCORRECT_TYPE`: a function argument has the wrong type; convert it.
 pub const ER_INCORRECT_TYPE: i32 = 3064;
-/// `ER_FIELD_IN_ORDER_NOT_SELECT`: ORDER BY uses a column that is not in the DISTINCT list; add it to SELECT.
+/// `ER_FIELD_IN_ORDER_NOT_SELECT`: ORDER BY uses a column that is not in the DISTINCT list; add the column to the SELECT list.
 pub const ER_FIELD_IN_ORDER_NOT_SELECT: i32 = 3065;
-/// `ER_AGGREGATE_IN_ORDER_NOT_SELECT`: ORDER BY uses an aggregate that is not in the DISTINCT list; add it to SELECT.
+/// `ER_AGGREGATE_IN_ORDER_NOT_SELECT`: ORDER BY uses an aggregate that is not in the DISTINCT list; add the aggregate to the SELECT list.
 pub const ER_AGGREGATE_IN_ORDER_NOT_SELECT: i32 = 3066;
-/// `ER_INVALID_RPL_WILD_TABLE_FILTER_PATTERN`: a filter pattern is malformed; use `database.table`.
+/// `ER_INVALID_RPL_WILD_TABLE_FILTER_PATTERN`: a filter pattern is malformed; use the form `database.table`.
 pub const ER_INVALID_RPL_WILD_TABLE_FILTER_PATTERN: i32 = 3067;
-/// `ER_NET_OK_PACKET_TOO_LARGE_MYSQL`: the statement ran, but MySQL's OK packet is too large; verify any write.
+/// `ER_NET_OK_PACKET_TOO_LARGE_MYSQL`: the statement ran, but MySQL's OK packet is too large; verify any write before retrying.
 pub const ER_NET_OK_PACKET_TOO_LARGE_MYSQL: i32 = 3068;
 /// `ER_INVALID_JSON_DATA`: the function received invalid JSON data; check the value.
 pub const ER_INVALID_JSON_DATA: i32 = 3069;
@@ -13041,279 +13041,279 @@ the call succeeded; no action is needed\0\
 the server cannot create a file; check the errno, directory permissions and disk space\0\
 the table cannot be created; check the errno (150 means an invalid foreign key)\0\
 the database directory cannot be created; check `datadir` permissions and disk space\0\
-the database already exists; use it\0\
+the database already exists; use the existing database, or add IF NOT EXISTS\0\
 the database to drop does not exist; no action is needed\0\
-the database directory was partly deleted; check which tables remain, then delete them\0\
-the tables were dropped, but the database directory is not empty; remove the unrelated files from it\0\
-a file could not be deleted; check the errno and whether the table still exists\0\
+the database directory was only partly deleted; check which tables remain, then delete them\0\
+the tables were dropped, but the database directory is not empty; remove the remaining files from the directory\0\
+a file could not be deleted; check the errno, then check whether the table still exists\0\
 a system table row cannot be read; run `mariadb-upgrade` or restore the table\0\
 the server cannot stat a file; fix the `datadir` permissions\0\
 the server cannot find its working directory; check whether `datadir` was moved or deleted\0\
-a file cannot be locked; check the errno and whether another server uses this `datadir`\0\
-a table or log file cannot be opened; check `open_files_limit` (errno 24) or permissions (errno 13), and verify any write\0\
+a file cannot be locked; check the errno, and make sure that no other server is using this `datadir`\0\
+a table or log file cannot be opened; check `open_files_limit` (errno 24) or the file permissions (errno 13), and verify any write before retrying\0\
 a table file is missing; check the server log, then restore the table\0\
 a directory cannot be read; fix its permissions\0\
 the server cannot change to a directory; check the path and permissions\0\
-another transaction changed a row that yours had read, and yours was rolled back; retry it from BEGIN\0\
-the disk is full and the server is waiting for space; free some, then verify the write\0\
-the write would duplicate a key; use another value or the existing row\0\
-a file could not be closed and its last write may be lost; check the server log\0\
+this transaction was rolled back because another transaction changed a row that it had read; retry the transaction from BEGIN\0\
+the disk is full and the server is waiting for space; free up disk space, then verify the write\0\
+the write would create a duplicate key; use a different key value, or use the existing row\0\
+a file could not be closed, so the last write to it may be lost; check the server log\0\
 a file could not be read; check the server log and the disk\0\
-a table could not be renamed, for example by ALTER; check foreign keys if the errno is 150 or 152\0\
+a table could not be renamed, for example during ALTER TABLE; if the errno is 150 or 152, check the foreign keys\0\
 a file could not be written; check the errno and disk space\0\
-the table is locked against changes; wait or find the lock holder\0\
-the sort was aborted by KILL or lack of space; check the server log\0\
-the view does not exist for this table; check its name\0\
+the table is locked against changes; wait, or find out which session holds the lock\0\
+the sort was killed or ran out of space; check the server log\0\
+the view does not exist for this table; check the view name\0\
 the storage engine failed; look up the errno with `perror` (28 means a full disk)\0\
 the table's storage engine does not support this operation; use another engine\0\
 the row was not found; on a replica, compare the data with the primary\0\
-the table definition file is invalid; restore the table or revert changed InnoDB settings\0\
+the table definition file is invalid; restore the table, or revert any changes to the InnoDB settings\0\
 the table's index is corrupt; run `REPAIR TABLE`\0\
-the index has an old format; run `REPAIR TABLE`\0\
+the index uses an old format; run `REPAIR TABLE`\0\
 the table is read-only, often because of file permissions; `chown` its files to the server's user\0\
-the server is out of memory; wait or add memory, and verify any write before retrying\0\
+the server is out of memory; wait or add more memory, and verify any write before retrying\0\
 the rows do not fit in the sort buffer; raise `sort_buffer_size` or sort less data\0\
 a file ended unexpectedly; check the server log, then restore the table\0\
-the server has reached `max_connections`; close unused connections and connect later\0\
-the server or its host is out of memory; wait or add memory, and verify any write before retrying\0\
-the server cannot resolve your address and closed the connection; fix its DNS or set `skip_name_resolve`\0\
-the server closed the connection after a bad handshake; check that the client is a MySQL client\0\
-the user has no privileges on the database; grant them\0\
-the user has no privileges on the database, but the session stays open; grant them\0\
+the server has reached `max_connections`; close unused connections and try again later\0\
+the server or its host is out of memory; wait or add more memory, and verify any write before retrying\0\
+the server closed the connection because it cannot resolve the client's address; fix the DNS configuration, or set `skip_name_resolve`\0\
+the server closed the connection after a bad handshake; check that the client speaks the MySQL protocol\0\
+the user has no privileges on the database; grant the required privileges\0\
+the user has no privileges on the database, but the session stays open; grant the required privileges\0\
 the credentials are wrong or not allowed from this host; check the user, password and host\0\
-no database is selected, as after a reconnect; run `USE` or qualify the table name\0\
-the node has no quorum or is still joining, and ran nothing; wait, or roll back and retry the transaction on another node\0\
-the server does not know this protocol command; check the client and proxy versions\0\
-a NOT NULL column received NULL; supply a value\0\
+no database is selected, which can happen after a reconnect; run `USE` or qualify the table name\0\
+the node did not run the statement because it has no quorum or is still joining the cluster; wait, or roll back and retry the transaction on another node\0\
+the server does not recognize this protocol command; check the client and proxy versions\0\
+a NOT NULL column was set to NULL; supply a non-NULL value\0\
 the database does not exist; create it or fix the name\0\
 the database does not exist, but the session stays open; create it or fix the name\0\
-the table already exists; use it, or add IF NOT EXISTS\0\
-a table to drop does not exist, but the other listed tables were dropped; use IF EXISTS\0\
-a column name is ambiguous; qualify it with its table\0\
-the server is shutting down and a commit in progress may have succeeded; reconnect and verify any write\0\
+the table already exists; use the existing table, or add IF NOT EXISTS\0\
+one of the tables to be dropped does not exist, but the others were dropped; use IF EXISTS\0\
+a column name is ambiguous; qualify it with the table name\0\
+the server is shutting down, but a commit in progress may have succeeded; reconnect, and verify any write before retrying\0\
 the server shut down before COMMIT was sent; reconnect and retry the transaction\0\
 the column does not exist; fix the name or run the missing migration\0\
 a selected column is neither grouped nor aggregated; add it to GROUP BY or wrap it in ANY_VALUE or MAX\0\
-the statement groups by an aggregate; group by a column\0\
+the GROUP BY clause refers to an aggregate; group by a column instead\0\
 the statement mixes aggregates and plain columns; add GROUP BY\0\
-the value count does not match the column count; supply one value per column\0\
+the number of values does not match the number of columns; supply one value per column\0\
 an identifier is longer than 64 characters; shorten it\0\
-the column already exists, as after a repeated migration; use the existing column\0\
-the index already exists, as after a repeated migration; use the existing index\0\
-a row with this key already exists, possibly from your earlier attempt; use that row or another value\0\
+the column already exists, for example because a migration ran twice; use the existing column\0\
+the index already exists, for example because a migration ran twice; use the existing index\0\
+a row with this key already exists, possibly from your earlier attempt; use the existing row or a different key value\0\
 AUTO_INCREMENT or another option is invalid for the column type; fix the column definition\0\
-the statement has a syntax error; check near the reported position, including for reserved words\0\
+the statement has a syntax error; check the SQL near the reported position, and look for unquoted reserved words\0\
 the query was empty; send a statement\0\
-two tables in the statement have the same name; give one an alias\0\
-the column's default is invalid, possibly a zero date; change the default or `sql_mode`\0\
+two tables in the statement have the same name; give one of them an alias\0\
+the column's default value is invalid (for example, a zero date); change the default value or `sql_mode`\0\
 more than one primary key is defined; keep only one\0\
-the table has too many indexes; remove some\0\
-the index has too many columns; remove some\0\
+the table has too many indexes; remove some of them\0\
+the index has too many columns; use fewer columns\0\
 the index key is too long; index a prefix, as in `name(191)`, or use `ROW_FORMAT=DYNAMIC`\0\
 an indexed column does not exist; fix the column name\0\
-this engine cannot index a BLOB; index another column\0\
+this storage engine cannot index a BLOB column; index a different column\0\
 the column length is too large; use TEXT or BLOB\0\
-a table allows one AUTO_INCREMENT column, which must be indexed; add a key for that column\0\
-the GTID domain cannot be deleted; check the reported reason and first purge the logs that contain it\0\
+a table can have only one AUTO_INCREMENT column, and that column must be indexed; add an index on the column\0\
+the GTID domain cannot be deleted; check the reported reason, and purge the binary logs that contain the domain first\0\
 the server shut down normally; no action is needed\0\
 the server received a signal and is exiting; find out what sent the signal\0\
 shutdown is complete; no action is needed\0\
-the server closed the connection during shutdown; reconnect and verify any write\0\
-the server cannot open its port; check which process is using it\0\
+the server closed the connection during shutdown; reconnect, and verify any write before retrying\0\
+the server cannot listen on its port; check which process is using the port\0\
 the table has no such index; recreate the table\0\
 the field separators are invalid; fix FIELDS TERMINATED BY\0\
 fixed-length rows cannot hold a BLOB; use FIELDS TERMINATED BY\0\
-the server is not allowed to read the file; move it to the `secure_file_priv` directory or load it with LOCAL\0\
-the output file already exists and was not overwritten; use another name\0\
-the index prefix is longer than the column or unsupported by the engine; shorten or remove the prefix\0\
+the server is not allowed to read the file; move the file to the `secure_file_priv` directory, or use LOAD DATA LOCAL\0\
+the output file already exists and was not overwritten; choose a different file name\0\
+the index prefix is longer than the column, or the storage engine does not support it; shorten or remove the prefix\0\
 a table needs at least one column; use DROP TABLE instead\0\
-the column or index to drop does not exist, as after a repeated migration; skip this step\0\
+the column or index to be dropped does not exist, for example because a migration ran twice; skip this step\0\
 the statement modifies a table that it also reads; read from a derived table, as in `(SELECT * FROM t) AS x`\0\
-the connection to kill does not exist; no action is needed\0\
-the connection to kill belongs to another user; request CONNECTION ADMIN or SUPER\0\
-the statement names no table; add FROM\0\
-a SET has too many members; use a separate table\0\
-no new log file could be named, possibly after the commit; verify the write, then check `open_files_limit` or delete old logs\0\
-this session has locked the table for reading only; lock it with WRITE\0\
+the connection to be killed does not exist; no action is needed\0\
+the connection to be killed belongs to another user; request the CONNECTION ADMIN or SUPER privilege\0\
+the statement does not specify a table; add a FROM clause\0\
+a SET column has too many members; store the values in a separate table\0\
+the server could not generate a name for a new log file, possibly after the commit; verify the write, then check `open_files_limit` or delete old logs\0\
+this session has locked the table for reading only; acquire a WRITE lock on the table\0\
 the session has locked other tables but not this one; add the table and any alias to LOCK TABLES\0\
 a BLOB, TEXT or JSON column cannot have a literal default; remove the default\0\
 the database name is invalid; choose another name\0\
 the table name is invalid; choose another name\0\
-the query would read more than `max_join_size` rows; narrow it with WHERE\0\
-an unspecified error occurred, often in a proxy; read the error text\0\
-in TiDB, TiKV aborted the transaction, usually on a conflict; roll back and verify the write before retrying\0\
+the query would read more than `max_join_size` rows; add a more selective WHERE clause\0\
+an unspecified error occurred, often in a proxy; see the error message for details\0\
+TiKV (TiDB's storage layer) aborted the transaction, usually because of a conflict; roll back, and verify the write before retrying\0\
 the PROCEDURE clause names an unknown procedure; remove the clause\0\
-the PROCEDURE clause has the wrong argument count; fix the call\0\
-the PROCEDURE clause has invalid arguments; fix the call\0\
-a referenced table is not listed in FROM; add it or fix the name\0\
+the PROCEDURE clause has the wrong number of arguments; check how many the procedure expects\0\
+the PROCEDURE clause has invalid arguments; check which arguments the procedure accepts\0\
+a referenced table is not listed in the FROM clause; add the table or fix its name\0\
 a column is specified twice; remove the duplicate\0\
-an aggregate is not allowed here, as in WHERE; move it to HAVING\0\
-the table uses an extension that this version lacks; upgrade the server\0\
+an aggregate function is not allowed here (for example, in WHERE); move it to the HAVING clause\0\
+the table uses an extension that this server version does not support; upgrade the server\0\
 the table has no columns; define at least one\0\
-the table or its disk is full; free space, raise `tmp_table_size` or extend the tablespace\0\
+the table or its disk is full; free up disk space, raise `tmp_table_size` or extend the tablespace\0\
 the character set is unknown; use utf8mb4 or upgrade the server\0\
-the query joins too many tables; split it\0\
-the table has too many columns; split it\0\
+the query joins too many tables; split it into smaller queries\0\
+the table has too many columns; split it into several tables\0\
 the row size is too large; change long VARCHAR columns to TEXT\0\
 the server's thread stack is too small; raise `thread_stack`\0\
 two outer joins depend on each other; rewrite the ON conditions\0\
-a nullable column cannot be in this index; declare it NOT NULL\0\
+this index cannot include a nullable column; declare the column NOT NULL\0\
 the function cannot be loaded; reinstall its library in `plugin_dir`\0\
 the loadable function failed to initialize; check the reported reason and the arguments\0\
 the function's library was specified with a path; use only the file name\0\
-the function already exists; use it\0\
-the shared library cannot be opened; put a build for this version and platform in `plugin_dir`\0\
-the library lacks a symbol; use the build for this version\0\
+the function already exists; use the existing function\0\
+the shared library cannot be opened; install a build for this server version and platform in `plugin_dir`\0\
+a symbol is missing from the shared library; use a build that matches this server version\0\
 the function is not defined; create it or fix the name\0\
-the host is blocked after too many connection errors; run `FLUSH HOSTS`, then find their cause\0\
-no account may connect from this host; create one, such as `'user'@'%'`\0\
+the host is blocked after too many connection errors; run `FLUSH HOSTS`, then find the cause of the errors\0\
+no account is allowed to connect from this host; create a matching account, such as `'user'@'%'`\0\
 anonymous users cannot change passwords; log in as a named user\0\
-you may not change other users' passwords; log in as an administrator\0\
-no account matches this user and host; create it or fix the host\0\
+you are not allowed to change other users' passwords; log in as an administrator\0\
+no account matches this user and host; create the account or fix the host name\0\
 the server cannot create a thread; raise its process limit or add memory\0\
-a row's value count does not match the column count; supply one value per column\0\
-a temporary table cannot appear twice in a statement; use a copy\0\
-NULL is not allowed here; supply a value\0\
+the number of values in a row does not match the number of columns; supply one value per column\0\
+a temporary table cannot appear twice in a statement; use a copy of the table for the second reference\0\
+NULL is not allowed here; supply a non-NULL value\0\
 the regular expression is invalid; fix its syntax\0\
 aggregates and plain columns are mixed without grouping; add GROUP BY\0\
-the grant to revoke does not exist; skip this step\0\
+the grant to be revoked does not exist; skip this step\0\
 the user lacks a privilege on the table; grant the reported privilege\0\
 the user lacks a privilege on the column; grant the reported privilege\0\
 the privilege cannot be granted at this level; grant it on `*.*`\0\
 the user or host name is too long; shorten it\0\
 the table does not exist; create it, run the missing migration or fix the name\0\
-the table grant to revoke does not exist; skip this step\0\
-the command is not allowed, usually LOAD DATA LOCAL; enable `local_infile` on both server and client\0\
+the table grant to be revoked does not exist; skip this step\0\
+the command (usually LOAD DATA LOCAL) is not allowed; enable `local_infile` on both the server and the client\0\
 the statement cannot be parsed; fix its syntax\0\
-the INSERT DELAYED thread could not get its lock; verify the write and use a plain INSERT\0\
+the INSERT DELAYED thread could not acquire its lock; verify the write, and use a plain INSERT instead\0\
 too many INSERT DELAYED threads are running; use a plain INSERT\0\
-the server aborted a client connection; check its log for the reason and verify any write\0\
-the statement exceeds `max_allowed_packet` and the server closed the connection; raise the server's limit or send less data\0\
-the server could not read from a pipe; reconnect and verify any write\0\
-the server could not set a socket option; reconnect and verify any write\0\
-packets arrived out of order, as when threads share a connection; use one connection per thread and verify any write\0\
-a packet could not be decompressed; reconnect without compression and verify any write\0\
-the server could not read the rest of a request; reconnect and verify any write\0\
-the client sent nothing within `net_read_timeout`; reconnect and verify any write\0\
-the server ran the statement but could not send the response; reconnect and verify any write\0\
-the client did not read the response within `net_write_timeout`, and the statement may have run; reconnect and verify any write\0\
+the server aborted a client connection; check the server log for the reason, and verify any write before retrying\0\
+the server closed the connection because the statement exceeds `max_allowed_packet`; raise the server's limit or send less data\0\
+the server could not read from a pipe; reconnect, and verify any write before retrying\0\
+the server could not set a socket option; reconnect, and verify any write before retrying\0\
+packets arrived out of order, which can happen when threads share a connection; use one connection per thread, and verify any write before retrying\0\
+a packet could not be decompressed; reconnect without compression, and verify any write before retrying\0\
+the server could not read the rest of a request; reconnect, and verify any write before retrying\0\
+the client sent nothing within `net_read_timeout`; reconnect, and verify any write before retrying\0\
+the server ran the statement but could not send the response; reconnect, and verify any write before retrying\0\
+the client did not read the response within `net_write_timeout`, but the statement may have run; reconnect, and verify any write before retrying\0\
 a function result exceeds `max_allowed_packet`; raise the limit or return less data\0\
 the storage engine does not support BLOB or TEXT; use VARCHAR or another engine\0\
 the storage engine does not support AUTO_INCREMENT; use another engine\0\
 INSERT DELAYED cannot write to a locked table; use a plain INSERT\0\
 the column name is invalid; choose another name\0\
 the storage engine cannot index the column; use another engine or column\0\
-the tables of a MERGE table differ or are not all MyISAM; make them identical\0\
-the write violates a unique constraint; use another value or the existing row\0\
-an index on BLOB or TEXT needs a prefix length; add one, as in `name(100)`\0\
+the underlying tables of a MERGE table are defined differently or are not all MyISAM; give them identical definitions\0\
+the write violates a unique constraint; use a different value, or use the existing row\0\
+an index on a BLOB or TEXT column requires a prefix length; specify a length, as in `name(100)`\0\
 a primary key column is nullable; declare it NOT NULL\0\
 SELECT INTO returned more than one row; add LIMIT 1 or narrow the query\0\
 this kind of table needs a primary key; add one\0\
 this version does not support RAID tables; remove the option\0\
-safe update mode requires a key in WHERE; add one or set `sql_safe_updates = 0`\0\
+safe update mode requires a key column in the WHERE clause; add one or set `sql_safe_updates = 0`\0\
 the index does not exist in the table; fix the index hint\0\
-the table cannot be opened for CHECK or REPAIR; check its name\0\
-the storage engine does not support this table operation; use the engine's alternative\0\
+the table cannot be opened for CHECK or REPAIR; check the table name\0\
+the storage engine does not support this table operation; use an equivalent operation that the engine supports\0\
 the command is not allowed inside a transaction; commit first\0\
-COMMIT reported an error but may have succeeded; roll back and verify the write before retrying\0\
-another node changed the same rows and the transaction was rolled back; retry it from BEGIN\0\
-ROLLBACK failed; close the connection, which also rolls back\0\
+COMMIT reported an error but may have succeeded; roll back, and verify the write before retrying\0\
+the transaction was rolled back because another node changed the same rows; retry the transaction from BEGIN\0\
+ROLLBACK failed; close the connection, which also rolls back the transaction\0\
 the logs could not be flushed; check the server log and disk\0\
 a checkpoint failed; check the server log and disk\0\
-a connection was aborted, possibly during login; check the reason at the end of the line and verify any write\0\
+a connection was aborted, possibly during login; check the reason at the end of the log line, and verify any write before retrying\0\
 the storage engine cannot dump the table; use `mysqldump`\0\
 the binary log is closed and cannot be reset; set `log_bin`\0\
 an index could not be rebuilt; run `REPAIR TABLE`\0\
-the primary returned an error to the replica; read the error text\0\
-the replica could not read from its primary; let it reconnect automatically\0\
-the replica could not write to its primary; let it reconnect automatically\0\
-no FULLTEXT index matches the column list; create one or match an existing index\0\
+the primary returned an error to the replica; see the error message for details\0\
+the replica could not read from its primary; wait for the replica to reconnect automatically\0\
+the replica could not write to its primary; wait for the replica to reconnect automatically\0\
+no FULLTEXT index matches the column list; create one, or list the columns of an existing index\0\
 the session has locked tables or an open transaction; unlock the tables or end the transaction first\0\
-the system variable is unknown; fix the name or omit it for this version\0\
+the system variable is unknown; fix the name, or omit the variable on this server version\0\
 the table is marked as crashed; run `REPAIR TABLE`\0\
-the table crashed and its repair failed; restore it from a backup\0\
-ROLLBACK could not undo changes to non-transactional tables; undo them manually and convert the tables to InnoDB\0\
+the table is marked as crashed, and the last repair failed; restore the table from a backup\0\
+ROLLBACK could not undo changes to non-transactional tables; undo the changes manually, and convert the tables to InnoDB\0\
 the transaction exceeds `max_binlog_cache_size`; commit more often or raise the limit\0\
 the replica is running; run `STOP SLAVE` first\0\
 the replica is not running; run `START SLAVE` first\0\
 the server is not configured as a replica; set `server_id` and run `CHANGE MASTER TO`\0\
-the replica's state cannot be read; check its log, then run `RESET SLAVE ALL` and reconfigure it\0\
-a replication thread could not be started; check `SHOW REPLICA STATUS` and the process and memory limits\0\
-the user has reached `max_user_connections`; close unused connections and connect later\0\
+the replica's state cannot be read; check the replica's log, then run `RESET SLAVE ALL` and reconfigure replication\0\
+a replication thread could not be started; check `SHOW REPLICA STATUS`, then check the process and memory limits\0\
+the user has reached `max_user_connections`; close unused connections and try again later\0\
 only constant expressions are allowed here; compute the value first\0\
 a lock wait exceeded `innodb_lock_wait_timeout`; roll back and retry the whole transaction\0\
-a lock wait timed out and only the statement was rolled back; retry it, or release your locks with ROLLBACK\0\
-the transaction's locks did not fit in memory and it was rolled back; change fewer rows at a time\0\
+a lock wait timed out and only the statement was rolled back; retry the statement, or release your locks with ROLLBACK\0\
+the transaction was rolled back because its locks did not fit in memory; change fewer rows at a time\0\
 a READ UNCOMMITTED transaction cannot take update locks; use another isolation level\0\
 the session holds the global read lock and cannot drop a database; run `UNLOCK TABLES` first\0\
 the session holds the global read lock and cannot create a database; run `UNLOCK TABLES` first\0\
-the function or statement has invalid arguments; fix the call\0\
-you may not create users; request the CREATE USER privilege\0\
-the tables of a MERGE table are in different databases; move them to one database\0\
-a deadlock or a conflict between nodes rolled back the whole transaction; retry it from BEGIN\0\
+the function or statement has invalid arguments; check which arguments it accepts\0\
+you are not allowed to create users; request the CREATE USER privilege\0\
+the underlying tables of a MERGE table are in different databases; move them into the same database\0\
+the whole transaction was rolled back because of a deadlock or a conflict between nodes; retry it from BEGIN\0\
 the storage engine does not support FULLTEXT indexes; use InnoDB\0\
 the foreign key does not match the referenced key; use the same column types and index the referenced column\0\
 the referenced parent row does not exist; insert it first\0\
 other rows reference this row; delete them first\0\
-the replica cannot reach its primary; let it retry automatically\0\
-a query from the replica failed on the primary; read the error text\0\
-a command failed on the other server; read the error text\0\
-two clauses are incompatible; remove one\0\
-the parts of a UNION have different column counts; make them match\0\
+the replica cannot reach its primary; wait for the replica to retry automatically\0\
+a query from the replica failed on the primary; see the error message for details\0\
+a command failed on the other server; see the error message for details\0\
+two clauses are incompatible; remove one of them\0\
+the SELECT statements in a UNION have different numbers of columns; select the same number of columns in each\0\
 the session holds a conflicting read lock; run `UNLOCK TABLES` first\0\
 transactional and non-transactional tables cannot be mixed here; use only one kind\0\
 an option is specified twice; remove the duplicate\0\
-the user has reached an account resource limit; close connections, wait for the next hour or raise the limit\0\
+the user has reached an account resource limit; close some connections, wait until the next hour or raise the limit\0\
 the user has reached the hourly statement limit, but the session stays open; wait or raise the limit\0\
 the user lacks the reported privilege; grant it or log in as a user who has it\0\
 the variable is a session variable; omit GLOBAL\0\
 the variable is global; use SET GLOBAL\0\
 the variable has no default; specify a value\0\
-the value is invalid for the variable; change it, or omit any mode that this version removed\0\
+the value is invalid for the variable; change the value, or omit any mode that was removed in this version\0\
 the value has the wrong type for the variable; add or remove the quotes\0\
-the variable can only be set; do not read it\0\
+the variable can be set but not read; remove the expression that reads it\0\
 an option is not allowed here; move or remove it\0\
 this version does not support the feature; avoid it or upgrade the server\0\
-the replica cannot resume, often because the primary purged the log; rebuild the replica from a backup\0\
-the replica's filter rules skipped a query; no action is needed\0\
+the replica cannot resume, often because the primary has purged the binary log it needs; rebuild the replica from a backup\0\
+a query was skipped because of the replica's filter rules; no action is needed\0\
 the variable cannot be changed this way; set it in the configuration file and restart\0\
 the foreign key columns do not match the parent's; fix the key definition\0\
-the foreign key and the referenced key have different column counts; make them match\0\
+the foreign key and the referenced key have different numbers of columns; list the same number of columns in both\0\
 an operand has the wrong number of columns; check the parentheses\0\
 a subquery returned more than one row; add LIMIT 1 or use IN\0\
-the prepared statement is unknown, as after a reconnect, which also ends the transaction; prepare it again and retry the transaction\0\
+the prepared statement is unknown, for example after a reconnect, which also ends the transaction; prepare the statement again and retry the transaction\0\
 the HELP tables are missing; load `fill_help_tables.sql`\0\
 two subqueries refer to each other; rewrite the query\0\
-a column was converted to another type; check that the type is acceptable\0\
-an alias cannot be used there; repeat its expression\0\
+a column was converted to another type; check that the new type is acceptable\0\
+an alias cannot be referenced here; repeat the aliased expression instead\0\
 a subquery in FROM has no alias; add one, such as `AS t`\0\
 the optimizer eliminated a SELECT; no action is needed\0\
-the ORDER BY of a UNION names a table; use the unqualified column name\0\
-the client is too old for the account's authentication method; upgrade it or switch the account to `mysql_native_password`\0\
+the ORDER BY clause of a UNION refers to a table by name; use the unqualified column name\0\
+the client is too old for the account's authentication method; upgrade the client, or switch the account to `mysql_native_password`\0\
 a SPATIAL index column is nullable; declare it NOT NULL\0\
-the collation belongs to another character set; use one that starts with the character set's name\0\
+the collation belongs to a different character set; use a collation whose name starts with the name of the character set\0\
 the replica is already running; no action is needed\0\
 the replica is already stopped; no action is needed\0\
-the compressed data declares an excessive size and is corrupt; reload it\0\
+the compressed data is corrupt because its declared size is too large; reload the data\0\
 zlib ran out of memory; send less data\0\
 the compressed data does not match its declared length; reload it\0\
 the compressed data is corrupt; restore it from a backup\0\
 GROUP_CONCAT truncated its result; raise `group_concat_max_len`\0\
 a line in the file has too few fields; fix the line or the separators\0\
 a line in the file has too many fields; fix the line or the separators\0\
-a NOT NULL column received NULL and would use its default; supply a value\0\
+a NOT NULL column was set to NULL, so its default would be used; supply a non-NULL value\0\
 a number is out of range for its column; fix the value or widen the column\0\
-a value does not fit its column, such as an unlisted ENUM value; fix the value\0\
-the table was created with another storage engine; check that the requested engine is available\0\
-two strings with different collations are compared; add COLLATE or convert one table\0\
-a user to drop does not exist; check whether the other users were dropped\0\
+a value is not valid for its column (for example, it is not in the ENUM list); fix the value\0\
+the table was created with a different storage engine than requested; check that the requested engine is available\0\
+the statement compares two strings with different collations; add a COLLATE clause, or convert one of the tables\0\
+one of the users to be dropped does not exist; check whether the other users were dropped\0\
 privileges could not be revoked from one of the users; check `SHOW GRANTS`\0\
-three strings with different collations are compared; add COLLATE\0\
-several strings with different collations are compared; add COLLATE\0\
-the variable is not structured; remove the dotted qualifier\0\
-the collation is unknown, such as MySQL 8's `utf8mb4_0900_ai_ci`; replace it in the dump\0\
-the replica was built without TLS and ignores the TLS options; install a build with TLS\0\
-the password is stored in the old format; set it again\0\
+the statement compares three strings with different collations; add a COLLATE clause\0\
+the statement compares several strings with different collations; add a COLLATE clause\0\
+the variable is not a structured variable; remove the dotted qualifier\0\
+the server does not recognize the collation (for example, MySQL 8's `utf8mb4_0900_ai_ci`); replace the collation in the dump file\0\
+the replica ignores the TLS options because it was built without TLS; install a build with TLS support\0\
+the password is stored in the old format; set the password again\0\
 a name was resolved in an outer query; check that this is intended\0\
 the START SLAVE UNTIL conditions are incompatible; fix the UNTIL clause\0\
 the replica may start automatically after a crash; set `skip_slave_start`\0\
@@ -13323,93 +13323,93 @@ the catalog name is invalid; use `def`\0\
 the query cache size differs from the requested size; no action is needed\0\
 a column cannot be part of a FULLTEXT index; use a text column\0\
 the key cache does not exist; set its size first\0\
-host names have no effect with `skip_name_resolve`; grant to an IP address\0\
+host names in grants have no effect when `skip_name_resolve` is set; use an IP address instead\0\
 the storage engine is unknown; install its plugin or use InnoDB\0\
 the statement uses deprecated syntax; replace it before the next major release\0\
 the view or derived table is not updatable; modify its base table\0\
-this build lacks the feature; install a build that has it\0\
+this build does not include the feature; install a build that does\0\
 a server option forbids this statement; change the reported option or avoid the statement\0\
-the server is read-only, like a replica after a failover; retry the whole transaction on the primary\0\
+the server is read-only, for example because it became a replica after a failover; retry the whole transaction on the primary\0\
 an ENUM or SET has a duplicate member; remove it\0\
 a string is not a valid number, date or time; fix the value or the type it is compared with\0\
-only one column may use CURRENT_TIMESTAMP here; use a trigger or upgrade the server\0\
+only one column can use CURRENT_TIMESTAMP here; use a trigger or upgrade the server\0\
 ON UPDATE is invalid for this column; use it only with TIMESTAMP or DATETIME\0\
-this statement cannot be prepared; send it as text\0\
+this statement cannot be prepared; send it as a plain text query\0\
 the storage engine failed; look up the engine's error number\0\
-the storage engine reported a temporary error; roll back and verify any write before retrying the transaction\0\
-the time zone is unknown; load the zones with `mariadb-tzinfo-to-sql` or use an offset\0\
-the time does not exist, as in a daylight saving gap; use UTC\0\
+the storage engine reported a temporary error; roll back, and verify any write before retrying the transaction\0\
+the time zone is unknown; load the time zone tables with `mariadb-tzinfo-to-sql`, or use a UTC offset\0\
+the time does not exist, for example because it falls in a daylight saving time gap; use UTC\0\
 the string is invalid in this character set; encode it in the connection's character set\0\
-a function result exceeded `max_allowed_packet` and became NULL; raise the limit\0\
-two declarations contradict each other; remove one\0\
+a function returned NULL because its result exceeded `max_allowed_packet`; raise the limit\0\
+two declarations conflict; remove one of them\0\
 a routine cannot create another routine; create it separately\0\
-the routine already exists; use it, or use CREATE OR REPLACE\0\
+the routine already exists; use the existing routine, or use CREATE OR REPLACE\0\
 the routine or savepoint does not exist; create it or fix the name\0\
 the routine could not be dropped; check the server log\0\
 the routine could not be stored; run `mariadb-upgrade`\0\
 LEAVE or ITERATE has no matching label; fix the label\0\
 the label is already defined; choose another name\0\
-the end label has no matching begin label; make them match\0\
+the end label has no matching begin label; use the same label at both ends of the block\0\
 a variable was read before it was set; initialize it\0\
-the procedure cannot return a result set here; use CALL from a client that supports multiple results\0\
+the procedure cannot return a result set here; call it from a client that supports multiple result sets\0\
 RETURN is only allowed in a function; use LEAVE\0\
 the statement is not allowed in a routine; run it outside the routine\0\
 the update log was removed; use the binary log\0\
 the update log was removed and SQL_LOG_BIN was set instead; set SQL_LOG_BIN directly\0\
-KILL QUERY or a time limit interrupted the statement, which InnoDB rolls back; verify the result after CALL or DDL\0\
-the routine got the wrong number of arguments; fix the call\0\
+the statement was interrupted by KILL QUERY or a time limit, and InnoDB rolls it back; verify the result if it was a CALL or DDL statement\0\
+the routine was called with the wrong number of arguments; check the call against the routine's definition\0\
 the condition is undefined; declare it\0\
-the function has no RETURN; add one\0\
-the function ended without RETURN; add one to every path\0\
+the function has no RETURN statement; add one\0\
+the function ended without a RETURN statement; add one to every code path\0\
 a cursor requires a SELECT; fix its declaration\0\
-a cursor's SELECT cannot have INTO; move INTO to the FETCH\0\
+a cursor's SELECT cannot have an INTO clause; move the clause to the FETCH statement\0\
 the cursor is undefined; declare it\0\
 the cursor is already open; close it first\0\
 the cursor is not open; open it first\0\
 the variable is not declared; declare it or prefix it with `@`\0\
-the FETCH variable count does not match the cursor's columns; make them match\0\
-no rows are left; stop fetching\0\
-a parameter is declared twice; rename one\0\
-a variable is declared twice; rename one\0\
-a condition is declared twice; rename one\0\
-a cursor is declared twice; rename one\0\
+the number of FETCH variables does not match the number of cursor columns; supply one variable per column\0\
+there are no more rows to fetch; stop fetching\0\
+a parameter is declared twice; rename one of the parameters\0\
+a variable is declared twice; rename one of the variables\0\
+a condition is declared twice; rename one of the conditions\0\
+a cursor is declared twice; rename one of the cursors\0\
 the routine could not be altered; check the server log\0\
-a subquery is not allowed here; assign it to a variable first\0\
+a subquery is not allowed here; assign its result to a variable first\0\
 the statement is not allowed in a function or trigger, for example because it commits; move it to the caller\0\
-variables must be declared before cursors and handlers; move them up\0\
-cursors must be declared before handlers; move them up\0\
-no CASE branch matches; add ELSE\0\
-a definition file is too large; restore it\0\
-a definition file has a malformed header; restore it\0\
-a definition file ends within a comment; restore it\0\
-a definition file has an invalid value; restore it\0\
-a definition file ends inside an unknown parameter; restore it\0\
-EXPLAIN on a view requires privileges on its tables; request them\0\
-a definition file has an unknown type; restore it or upgrade the server\0\
+variables must be declared before cursors and handlers; move the variable declarations up\0\
+cursors must be declared before handlers; move the cursor declarations up\0\
+no CASE branch matches; add an ELSE branch\0\
+a definition file is too large; restore the file from a backup\0\
+a definition file has a malformed header; restore the file from a backup\0\
+a definition file ends in the middle of a comment; restore the file from a backup\0\
+a definition file contains an invalid value; restore the file from a backup\0\
+a definition file ends in the middle of an unknown parameter; restore the file from a backup\0\
+EXPLAIN on a view requires privileges on the underlying tables; request those privileges\0\
+a definition file has an unknown type; restore the file or upgrade the server\0\
 the object has the wrong type, such as a view instead of a table; fix the statement\0\
 the column is computed and cannot be set; omit it\0\
-this version allows no subquery in a view's FROM; make the subquery a separate view\0\
-the view's SELECT has a disallowed clause; remove the clause\0\
+this version does not allow a subquery in a view's FROM clause; make the subquery a separate view\0\
+the view's SELECT contains a clause that is not allowed; remove the clause\0\
 a view cannot use a variable or parameter; use a literal\0\
 a view cannot use a temporary table; use a permanent table\0\
-the view's column list does not match its SELECT; make the counts match\0\
+the view's column list does not match its SELECT list; use the same number of columns in both\0\
 the view is not merged into the query, which may be slow; no action is needed\0\
 the view does not include the whole key; check whether more rows changed than intended\0\
-the view references a missing table, column or function, or its definer lacks privileges; recreate it\0\
-a routine cannot drop or alter another; move the statement to the caller\0\
+the view references a missing table, column or function, or its definer lacks privileges; recreate the view\0\
+a routine cannot drop or alter another routine; move the statement to the caller\0\
 GOTO is not allowed in a handler; rewrite the handler\0\
 the trigger already exists; drop it first\0\
 the trigger does not exist; skip this step\0\
-a trigger cannot be on a view or temporary table; use a base table\0\
+a trigger cannot be defined on a view or temporary table; use a base table\0\
 the trigger cannot change this row; set NEW in a BEFORE trigger\0\
 INSERT has no OLD row and DELETE has no NEW row; fix the trigger\0\
-a column without a default received no value; supply one or add a default\0\
+no value was supplied for a column that has no default; supply a value or add a default\0\
 a division by zero occurred; check the divisor\0\
-a value is invalid for its column, such as an emoji in utf8mb3 or '' for a number; fix the value or use utf8mb4\0\
+a value is invalid for its column, such as an emoji in utf8mb3 or '' for a number; fix the value, or use utf8mb4 for such characters\0\
 a number in the statement cannot be parsed; fix the literal\0\
 CHECK OPTION requires an updatable view; remove the option\0\
 the row violates the view's CHECK OPTION; fix the row\0\
-the user may not run or alter the routine; grant EXECUTE\0\
+the user is not allowed to run or alter the routine; grant the EXECUTE privilege\0\
 old relay logs could not be deleted; check the replica's log\0\
 the password hash is invalid; use a 41-character hash or the password itself\0\
 the binary log does not exist; check `SHOW BINARY LOGS`\0\
@@ -13417,7 +13417,7 @@ the binary log index cannot be read; check the server log\0\
 the configuration prohibits purging binary logs; change the configuration\0\
 a file seek failed; check the server log\0\
 the binary logs were only partly purged; check the server log\0\
-a replica is still reading the binary log to purge; wait until it finishes\0\
+a replica is still reading the binary log to be purged; wait until the replica has finished\0\
 purging the binary logs failed; check the server log\0\
 the relay log position cannot be found; set up the replica again\0\
 binary logging is disabled; set `log_bin` and restart\0\
@@ -13425,75 +13425,75 @@ the name is reserved for the server; choose another name\0\
 Windows Sockets failed to start; restart the machine\0\
 procedures with different groups are unsupported; remove PROCEDURE\0\
 the SELECT needs a group for its PROCEDURE; add GROUP BY\0\
-ORDER BY cannot be combined with PROCEDURE; remove one\0\
+ORDER BY cannot be combined with PROCEDURE; remove one of the clauses\0\
 replication prevents this change to the server's settings; stop replication first\0\
 a file cannot be mapped; check the errno\0\
-a file has the wrong magic number; restore it\0\
+a file has the wrong magic number; restore the file from a backup\0\
 the statement has more than 65,535 placeholders; send fewer rows at a time\0\
 an index prefix has length 0; specify a positive length\0\
 the view's text does not match its checksum; recreate the view\0\
-an update through a join view modifies two tables; use two statements\0\
+an update through a join view would modify more than one table; use a separate statement for each table\0\
 an INSERT into a join view needs a column list; add one\0\
 rows cannot be deleted from a join view; delete from its base table\0\
 the user already exists or does not exist, but the other listed users were processed; use IF EXISTS or IF NOT EXISTS\0\
-the XID is unknown because it was committed, rolled back or is still held by its session; run `XA RECOVER` and verify the write\0\
-the XA statement has invalid arguments; fix them\0\
-the XA branch is in the wrong state for this command; run the XA steps in order\0\
-the session has a local transaction; end it before XA START\0\
-the XA branch failed fatally; compare the data on all members\0\
+the XID is unknown because the branch was committed, was rolled back or is still held by its session; run `XA RECOVER`, and verify the write\0\
+the XA statement has invalid arguments; check the XID and the options\0\
+the XA branch is in the wrong state for this command; run the XA statements in the correct order\0\
+the session has an open local transaction; commit or roll back before XA START\0\
+a fatal error occurred in the XA branch; compare the data on all members\0\
 the XA branch was rolled back; retry the whole transaction\0\
-the routine grant to revoke does not exist; skip this step\0\
+the routine grant to be revoked does not exist; skip this step\0\
 the routine's creator was not granted privileges on it; grant EXECUTE and ALTER ROUTINE\0\
-privileges on the dropped routine remain; revoke them\0\
-a value is too long for its column; shorten it or widen the column\0\
+privileges on the dropped routine were not revoked; revoke them manually\0\
+a value is too long for its column; shorten the value or widen the column\0\
 the SQLSTATE is invalid; use five digits or capital letters\0\
-fixed-size fields cannot be loaded into a variable; use separators\0\
+fixed-size fields cannot be loaded into a variable; use field separators\0\
 GRANT cannot create a user here; run `CREATE USER` first\0\
-a string does not match its format, as in STR_TO_DATE; fix the string or the format\0\
+a string does not match the expected format, for example in STR_TO_DATE; fix the string or the format\0\
 the table was altered after the transaction began; retry the transaction from BEGIN\0\
 a block declares a duplicate handler; remove it\0\
-an OUT or INOUT argument must be a variable; pass `@name`\0\
-a function or trigger cannot return rows; select INTO a variable\0\
+an OUT or INOUT argument must be a variable; pass a variable such as `@name`\0\
+a function or trigger cannot return a result set; use SELECT INTO to store the result in a variable\0\
 the value is not a geometry; build it with ST_GeomFromText\0\
-a function failed after writing, so replicas may differ; compare them with the primary\0\
+a function failed after modifying data, so replicas may have diverged; compare their data with the primary's\0\
 binary logging requires the function to declare its behavior; add DETERMINISTIC or READS SQL DATA, or set `log_bin_trust_function_creators`\0\
-functions and triggers need SUPER while the binary log is on; set `log_bin_trust_function_creators`\0\
-the prepared statement has an open cursor; reset it first\0\
-the prepared statement has no open cursor; execute it first\0\
-a function or trigger cannot commit, even through DDL; commit in the caller\0\
-a column of the view's table has no default and received no value; supply one\0\
+creating a function or trigger requires the SUPER privilege while binary logging is enabled; set `log_bin_trust_function_creators`\0\
+the prepared statement has an open cursor; reset the statement first\0\
+the prepared statement has no open cursor; execute the statement first\0\
+a function or trigger cannot commit, even implicitly through DDL; commit in the caller\0\
+no value was supplied for a column of the view's base table that has no default; supply a value\0\
 functions and triggers cannot call themselves; use a procedure\0\
 a column's scale is too large; reduce it\0\
 a column's precision is too large; reduce it\0\
 a column's scale exceeds its precision; make M at least D in (M,D)\0\
-system tables cannot be locked with other tables; lock them separately\0\
-the FEDERATED table's server is unreachable; check that it is running, and verify any write before retrying\0\
-a query failed on the FEDERATED table's server; read the error text\0\
-the remote table of a FEDERATED table does not exist; fix CONNECTION\0\
+system tables cannot be locked together with other tables; lock them separately\0\
+the remote server of the FEDERATED table is unreachable; check that it is running, and verify any write before retrying\0\
+a query failed on the FEDERATED table's server; see the error message for details\0\
+the remote table of a FEDERATED table does not exist; fix the CONNECTION string\0\
 the FEDERATED table was not created because CONNECTION is malformed; fix the connection string\0\
 the connection string is malformed; use `scheme://user@host/database/table`\0\
 the FEDERATED table cannot be created; fix the reported problem on the remote server\0\
-a trigger must be in its table's database; create it there\0\
+a trigger must be in the same database as its table; create the trigger in that database\0\
 the operation would overrun the server's thread stack; raise `thread_stack`\0\
-the routine body is too long; split it\0\
+the routine body is too long; split it into smaller routines\0\
 the default key cache cannot be dropped; no action is needed\0\
 the column's display width is too large; omit it\0\
 the XID already exists; use a new one or finish the existing branch\0\
 a date calculation overflowed; keep the result in the supported range\0\
-a trigger or function modifies the table of its calling statement; set NEW instead, or move the change to the caller\0\
+a trigger or function modifies a table used by the statement that invoked it; set NEW instead, or move the change to the caller\0\
 the view reads the table that the statement modifies; rewrite the statement\0\
 a prepared statement cannot execute itself; remove the recursion\0\
 a function or trigger cannot set autocommit; set it in the caller\0\
-the definer is malformed; use `name@host`\0\
+the definer is malformed; use the form `name@host`\0\
 the view has no definer, so the current user is used; recreate the view\0\
-you may not create a view for another definer; omit DEFINER or request SET USER\0\
+you are not allowed to create a view with another user as its definer; omit DEFINER, or request the SET USER privilege\0\
 the definer of a view, routine or trigger does not exist; create the user or recreate the object with another DEFINER\0\
-a view or trigger cannot move to another database; create it there\0\
-rows in another table reference this row; keep it, or delete those rows first if they are not needed\0\
+a view or trigger cannot be moved to another database; recreate it in the target database\0\
+rows in another table reference this row; keep this row, or delete the referencing rows first if they are not needed\0\
 the referenced parent row does not exist or is not yet committed; insert it first\0\
 a variable name is also an SQL keyword; quote it with backticks\0\
-the trigger has no definer and runs with the invoker's privileges; recreate it\0\
-the object has an old format; recreate it\0\
+the trigger has no definer and runs with the invoker's privileges; recreate the trigger\0\
+the object is stored in an old format; recreate the object\0\
 the procedure exceeded `max_sp_recursion_depth`; raise the limit\0\
 the routine cannot be loaded because `mysql.proc` is corrupt; run `mariadb-upgrade`\0\
 the routine name is invalid; choose another name\0\
@@ -13501,243 +13501,243 @@ the table is from an older version; run `mariadb-upgrade` or `REPAIR TABLE`\0\
 a stored function cannot be AGGREGATE here; use a loadable function\0\
 the server has reached `max_prepared_stmt_count`; close unused statements or raise the limit\0\
 a view references itself; remove the recursion\0\
-HAVING names a column that is not grouped; add it to GROUP BY\0\
+the HAVING clause refers to a column that is not grouped; add it to GROUP BY\0\
 the storage engine does not support SPATIAL indexes; use InnoDB\0\
 system tables cannot have triggers; use the binary log or the audit plugin\0\
 leading spaces were removed from a name; no action is needed\0\
 the next AUTO_INCREMENT value is unavailable; widen the column to BIGINT\0\
 a string exceeds the server's length limit; shorten it\0\
 the view is not insertable; insert into its base table\0\
-a table of a MERGE table differs or is missing; make the tables identical\0\
+an underlying table of a MERGE table is missing or defined differently; give the underlying tables identical definitions\0\
 SELECTs are nested too deeply; flatten the query\0\
 a name consists only of spaces; choose another name\0\
-the field separator is ambiguous; use another separator and ENCLOSED BY\0\
-the foreign server already exists; use it\0\
+the field separator is ambiguous; use a different separator together with ENCLOSED BY\0\
+the foreign server already exists; use the existing server definition\0\
 the foreign server does not exist; run `CREATE SERVER`\0\
 the storage engine does not support a table option, such as ROW_FORMAT; remove it or set `innodb_strict_mode = OFF`\0\
 RANGE and LIST partitions require VALUES; add the clause\0\
 the VALUES clause is invalid for this partition type; fix the clause\0\
 MAXVALUE is only allowed in the last partition; move it there\0\
 the subpartition type is invalid; use HASH or KEY\0\
-only some partitions have subpartitions; define them for all\0\
-the partition count does not match the definitions; fix the count\0\
-the subpartition count does not match the definitions; fix the count\0\
-the partitioning expression is constant or nondeterministic; use a column\0\
+only some partitions have subpartitions; define subpartitions for every partition\0\
+the partition count does not match the number of partition definitions; fix the count\0\
+the subpartition count does not match the number of subpartition definitions; fix the count\0\
+the partitioning expression is constant or nondeterministic; base the expression on a column\0\
 the expression must be constant; use a literal\0\
 a partitioning column does not exist; fix the name\0\
 a column list is only allowed for KEY partitions; use an expression\0\
 the table's partition metadata is inconsistent; restore the table\0\
 the partitioning function must return an integer; change the function\0\
 this partition type requires partition definitions; list the partitions\0\
-the partition bounds are not increasing; sort them\0\
-VALUES and the partitioning function have different types; make them match\0\
-a value appears in two partitions; remove it from one\0\
+the partition bounds are not increasing; list the partitions in ascending order\0\
+the partition values and the partitioning function have different types; use values of the type that the function returns\0\
+a value appears in two partitions; remove it from one of them\0\
 partitioning is not allowed in this statement; remove the clause\0\
-the partitions use different storage engines; use one engine\0\
-the engine requires more partition definitions; add the reported ones\0\
+the partitions use different storage engines; use the same engine for all partitions\0\
+the storage engine requires more partition definitions; add the definitions named in the error message\0\
 the table has too many partitions; use fewer\0\
 only RANGE and LIST partitions can have subpartitions; change the partition type\0\
 a partition file cannot be created; check the disk\0\
-a table cannot be partitioned by a BLOB; use another column\0\
+a table cannot be partitioned by a BLOB column; use another column\0\
 every primary or unique key must include the partitioning columns; add them to the key\0\
-at least one partition is required; fix the count\0\
+at least one partition is required; specify a partition count of 1 or more\0\
 the table is not partitioned; remove the partition clause\0\
-partitioned tables do not support this feature, such as foreign keys; remove the feature or the partitioning\0\
+partitioned tables do not support this feature (for example, foreign keys); remove the feature or the partitioning\0\
 the partition does not exist; check `information_schema.PARTITIONS`\0\
-the last partition cannot be dropped; drop the table\0\
+the last partition cannot be dropped; drop the table instead\0\
 COALESCE PARTITION requires HASH or KEY partitions; use DROP PARTITION\0\
-REORGANIZE cannot change the count of these partitions; use ADD or COALESCE\0\
+REORGANIZE cannot change the number of partitions of this type; use ADD PARTITION or COALESCE PARTITION\0\
 REORGANIZE PARTITION requires partition names here; add them\0\
 the operation requires RANGE or LIST partitions; use COALESCE PARTITION\0\
-the new partitions have a different subpartition count; make the counts match\0\
-ADD PARTITION specifies no partition; add at least one\0\
+the new partitions have a different number of subpartitions; use the same number as the existing partitions\0\
+ADD PARTITION does not specify any partitions; add at least one\0\
 COALESCE PARTITION has an invalid count; specify at least 1\0\
-more partitions are listed to reorganize than exist; fix the list\0\
-two partitions have the same name; rename one\0\
+the statement tries to reorganize more partitions than the table has; fix the partition list\0\
+two partitions have the same name; rename one of them\0\
 binary logging cannot be disabled here; remove NO_WRITE_TO_BINLOG\0\
-partitions to reorganize must be consecutive; list them in order\0\
-REORGANIZE cannot change the total range; keep the outer bounds\0\
+the partitions to be reorganized must be consecutive; list them in order\0\
+REORGANIZE cannot change the overall range of the partitions; keep the outer bounds unchanged\0\
 the engine does not support this partitioning function; use another function\0\
 a partition state cannot be specified; remove it\0\
 the engine supports only 32-bit integers in VALUES; use smaller values\0\
-a plugin is not loaded, such as `mysql_native_password` in MySQL 8.4; install it or change the account's authentication method\0\
+a required plugin is not loaded (for example, `mysql_native_password` in MySQL 8.4); install the plugin, or change the account's authentication method\0\
 the value is invalid for its type; fix the value\0\
-no partition accepts the value; add a partition for it\0\
+the value does not fall into any partition; add a partition that covers it\0\
 a tablespace option is specified twice; remove the duplicate\0\
 the tablespace cannot be created; check the server log\0\
 the tablespace cannot be dropped; check the server log\0\
 the engine cannot autoextend this tablespace; extend it manually\0\
-a size is malformed; use a number or a form such as `10M`\0\
+a size value is malformed; use a plain number or a number with a suffix, such as `10M`\0\
 a size exceeds two billion; use an M or G suffix\0\
 the tablespace cannot be altered; check the server log\0\
-a row could not be written to the binary log, so replicas may lack it; check the disk and compare the replicas\0\
-the replica's table definition differs from the primary's; make them match\0\
-the replica must log rows because its primary does; set `binlog_format = ROW`\0\
-the event already exists; use it\0\
+a row could not be written to the binary log, so it may be missing on replicas; check the disk, and compare the replicas with the primary\0\
+the replica's table definition differs from the primary's; use the same definition on both servers\0\
+the replica must use row-based logging because its primary does; set `binlog_format = ROW`\0\
+the event already exists; use the existing event\0\
 the event cannot be stored; run `mariadb-upgrade`\0\
 the event does not exist; skip this step\0\
 the event cannot be altered; run `mariadb-upgrade`\0\
 the event cannot be dropped; run `mariadb-upgrade`\0\
 the event interval is not positive or is too large; fix the interval\0\
-the event ends before it starts; fix ENDS\0\
-the event's time is in the past, so it was disabled; reschedule it\0\
+the event ends before it starts; set ENDS to a time after STARTS\0\
+the event was disabled because its execution time is in the past; reschedule it\0\
 the table `mysql.event` cannot be opened; run `mariadb-upgrade`\0\
-the event has no schedule; add AT or EVERY\0\
-a system table has the wrong column count; run `mysql_upgrade`\0\
+the event has no schedule; add an AT or EVERY clause\0\
+a system table has the wrong number of columns; run `mysql_upgrade`\0\
 a system table cannot be read; run `mysql_upgrade` or restore the table\0\
 the event cannot be deleted from `mysql.event`; run `mariadb-upgrade`\0\
 the event body cannot be compiled; fix its syntax\0\
-the event already has this name; choose another name\0\
+the new event name is the same as the old one; choose another name\0\
 a value in the event is too long; shorten it\0\
-a foreign key needs this index; drop the foreign key first, or create another index for it\0\
-the syntax is deprecated; replace it before the version that removes it\0\
+a foreign key needs this index; drop the foreign key first, or create another index that it can use\0\
+the syntax is deprecated; replace it before upgrading to the version that removes it\0\
 a log table cannot be write-locked; omit the lock\0\
 a log table cannot be locked; omit the lock\0\
-a system table has columns from another version; run `mariadb-upgrade`\0\
-the session cannot leave row-based logging while it has temporary tables; drop them first\0\
+a system table has the column layout of a different server version; run `mariadb-upgrade`\0\
+the session cannot leave row-based logging while it has temporary tables; drop the temporary tables first\0\
 a function or trigger cannot change `binlog_format`; set it in the caller\0\
 NDB cannot change `binlog_format` at runtime; set it at startup\0\
 a temporary table cannot be partitioned; remove the partitioning\0\
 a partition value is outside the range of the partitioning function; fix the value\0\
 the partitioning function is not allowed; use another function\0\
-the DDL log failed; check the server log\0\
+an error occurred in the DDL log; check the server log\0\
 VALUES LESS THAN cannot be NULL; specify a value\0\
 the partition name is invalid; choose another name\0\
-the isolation level cannot change inside a transaction; set it before BEGIN\0\
+the isolation level cannot be changed inside a transaction; set it before BEGIN\0\
 renumbering the rows would create a duplicate key; remove zeros from the column first\0\
 the event scheduler failed; check the server log\0\
-the event scheduler cannot start or stop; check the server log\0\
+the event scheduler cannot be started or stopped; check the server log\0\
 the engine cannot be used in partitioned tables; use InnoDB\0\
 the log cannot be enabled; check its file permissions\0\
 the server was built without row-based logging; install another build\0\
 the string is not valid base64; check its encoding\0\
 an event cannot define another event; define it separately\0\
 the event scheduler is disabled; set `event_scheduler = ON`\0\
-the number is not an integer; use an integer\0\
+only integers are allowed here; specify a whole number\0\
 the engine cannot store log tables; use CSV or MyISAM\0\
 the log table cannot be changed while logging is enabled; disable logging first\0\
-an active log table requires two renames in one statement; also rename its replacement\0\
-the built-in function got the wrong number of arguments; fix the call\0\
-the built-in function got invalid arguments; fix the call\0\
-the stored function got invalid arguments; fix the call\0\
-the function has the same name as a built-in function; qualify calls with its database\0\
-a row with this value for the named key already exists; use that row or another value\0\
-the server has too many open files to purge logs; check the result before retrying, or raise `open_files_limit`\0\
-the event's time is in the past, so it was dropped immediately; specify a later time\0\
-the event's time is in the past, so it was not changed; specify a later time\0\
-an incident occurred on the primary and replicas may differ; compare them, then skip the event\0\
-some rows would have no partition; add one for them\0\
+renaming an active log table requires two renames in one statement; rename a replacement table to the original name in the same statement\0\
+the built-in function was called with the wrong number of arguments; check the function's signature\0\
+the built-in function was called with invalid arguments; check the function's signature\0\
+the stored function was called with invalid arguments; check the call against the function's definition\0\
+the function has the same name as a built-in function; qualify calls to it with the database name\0\
+a row with the same value for the named key already exists; use the existing row or a different key value\0\
+the server cannot purge logs because too many files are open; check the result before retrying, or raise `open_files_limit`\0\
+the event was dropped immediately because its execution time is in the past; specify a later time\0\
+the event was not changed because the new execution time is in the past; specify a later time\0\
+an incident occurred on the primary, so replicas may have diverged; compare their data with the primary's, then skip the event\0\
+some existing rows would not fall into any partition; add a partition that covers them\0\
 the statement may have a different result on a replica; set `binlog_format = ROW`\0\
-the replica stopped with a fatal error; read the error text\0\
+the replica stopped with a fatal error; see the error message for details\0\
 the relay log cannot be read; reset the replica to its position in the primary's log\0\
 the relay log cannot be written; check the replica's disk\0\
-the replica cannot create an event; check its memory\0\
-a command from the replica failed on the primary; read the error text\0\
+the replica cannot create an event; check the available memory on the replica\0\
+a command from the replica failed on the primary; see the error message for details\0\
 the statement cannot be written to the binary log, or the log failed after the commit; verify the write, and check the reported reason (READ COMMITTED often needs `binlog_format = ROW`)\0\
-the view has no recorded character set; recreate it\0\
+the view has no recorded character set; recreate the view\0\
 the view's character set is invalid; recreate the view\0\
 the routine's character set is invalid; recreate the routine\0\
 the trigger file is corrupt; recreate the triggers\0\
-the triggers have no recorded character set; recreate them\0\
+the triggers have no recorded character set; recreate the triggers\0\
 the triggers' character set is invalid; recreate the triggers\0\
 the event's character set is invalid; recreate the event\0\
 the trigger's table cannot be opened; drop the trigger\0\
 the routine cannot be created; check `SHOW WARNINGS`\0\
-two replica modes conflict; set only one\0\
+two replica modes conflict; set only one of them\0\
 a BINLOG statement has no preceding format description; replay the log from the start\0\
 a replication event is corrupt; fetch the log from the primary again\0\
-LOAD DATA names a column that cannot be set; fix the column list\0\
-a log to purge is missing; fix the log index file\0\
+LOAD DATA refers to a column that cannot be set; fix the column list\0\
+a log file to be purged is missing; fix the log index file\0\
 the XA branch timed out and was rolled back; retry the whole transaction\0\
 a deadlock rolled back the XA branch; retry the whole transaction\0\
-the prepared statement no longer matches its tables; prepare it again\0\
+the prepared statement no longer matches the definitions of its tables; prepare the statement again\0\
 the table does not support INSERT DELAYED; use a plain INSERT\0\
 the replication connection does not exist; check `SHOW ALL SLAVES STATUS`\0\
 an option was ignored; remove it\0\
 a built-in plugin cannot be uninstalled; disable it in the configuration\0\
 the plugin is busy and will be uninstalled at shutdown; no action is needed\0\
-the variable is read-only in this scope; set it as the error text describes\0\
-the storage engine cannot roll back this statement and the transaction has ended; verify the write before retrying\0\
+the variable is read-only in this scope; set it as described in the error message\0\
+the storage engine cannot roll back this statement, and the transaction has ended; verify the write before retrying\0\
 the primary's heartbeat is invalid; reconnect the replica\0\
 the heartbeat period is too long; reduce it\0\
-`mysql.ndb_replication` has the wrong schema; create it as the manual describes\0\
+`mysql.ndb_replication` has the wrong schema; create the table as described in the manual\0\
 the conflict function cannot be parsed; fix its syntax\0\
-the exceptions table cannot be written; read the error text\0\
+the exceptions table cannot be written; see the error message for details\0\
 the table comment is too long; shorten it\0\
 the column comment is too long; shorten it\0\
-the function does not exist, or a space precedes its parenthesis; fix the call\0\
-too many transactions are open; commit some, then retry\0\
+the function does not exist, or there is a space before the opening parenthesis; check the function name and remove any such space\0\
+too many transactions are open; commit some of them, then retry\0\
 non-ASCII separators are not fully supported; use ASCII separators\0\
 a SIGNAL item is specified twice; remove the duplicate\0\
-a stored program raised a custom warning; read its text\0\
-a stored program signaled that it found nothing; read its text\0\
-a stored program raised a custom error; read its text\0\
+a stored program raised a custom warning; see the warning message for details\0\
+a stored program signaled a NOT FOUND condition; see the error message for details\0\
+a stored program raised a custom error; see the error message for details\0\
 RESIGNAL is only allowed in a handler; use SIGNAL\0\
-SIGNAL requires a condition with a SQLSTATE; declare it with one\0\
+SIGNAL requires a condition that is defined with a SQLSTATE; declare the condition with a SQLSTATE value\0\
 a SIGNAL item was truncated; shorten it\0\
 a SIGNAL item is too long; shorten it\0\
 the locale is unknown; use a name such as `en_US`\0\
 two servers would have the same `server_id`; make each ID unique\0\
 the query cache is disabled; set `query_cache_type` if you need it\0\
 a partitioning column is listed twice; remove the duplicate\0\
-a partition's value count does not match its columns; make them match\0\
+the number of partition values does not match the number of partitioning columns; supply one value per column\0\
 a partition value has the wrong type for its column; fix the value\0\
 there are too many partitioning columns; use fewer\0\
 VALUES IN cannot contain MAXVALUE; use RANGE partitioning\0\
-this partition type allows only one value; use COLUMNS for more\0\
+this partition type allows only one value; use COLUMNS partitioning for multiple values\0\
 row values in VALUES IN require multi-column partitioning; use scalar values\0\
-this column type cannot be used for partitioning; use a number or date\0\
-the partitioning columns are too long in total; use fewer\0\
-the tables' engines require different binary log formats; use two statements\0\
-an engine cannot log rows, and `binlog_format` is ROW; set it to MIXED\0\
-the statement is unsafe for replication and its engine cannot log rows; convert the table to InnoDB\0\
+this column type cannot be used for partitioning; use a numeric or date column\0\
+the combined length of the partitioning columns is too large; use fewer columns\0\
+the tables' storage engines require different binary log formats; modify the tables in separate statements\0\
+`binlog_format` is ROW, but a storage engine does not support row-based logging; set `binlog_format = MIXED`\0\
+the statement is unsafe for replication, and the storage engine does not support row-based logging; convert the table to InnoDB\0\
 a row event cannot be logged for this engine; convert the table to InnoDB\0\
-InnoDB at READ COMMITTED cannot be logged as statements; set `binlog_format = ROW` or MIXED\0\
-a row event reached a server that logs statements; set `binlog_format = ROW`\0\
-a self-logging engine cannot be modified together with others; use two statements\0\
-LIMIT without a total order may select different rows on a replica; order by a key\0\
+InnoDB does not support statement-based logging at READ COMMITTED; set `binlog_format` to ROW or MIXED\0\
+a row event was sent to a server that uses statement-based logging; set `binlog_format = ROW`\0\
+one statement cannot modify tables in both a self-logging engine and another engine; use separate statements\0\
+LIMIT without a deterministic order may select different rows on a replica; order by a unique key\0\
 INSERT DELAYED may run at a different time on a replica; use a plain INSERT\0\
 log and `performance_schema` tables differ on a replica; set `binlog_format = MIXED`\0\
 AUTO_INCREMENT values from a trigger or function may differ on a replica; set `binlog_format = MIXED`\0\
 a loadable function's result may differ on a replica; set `binlog_format = MIXED`\0\
 a system variable may differ on a replica; set `binlog_format = MIXED`\0\
 the result of a function such as UUID differs on a replica; set `binlog_format = MIXED`\0\
-a non-transactional table was modified after a transactional one, so a replica may differ; modify the non-transactional table first\0\
-the replica's column has a different type; make the types match or set `slave_type_conversions`\0\
-the replica cannot create its conversion table; check its memory\0\
-`binlog_format` cannot change inside a transaction; set it before BEGIN\0\
+a non-transactional table was modified after a transactional one, so replicas may diverge; modify the non-transactional table first\0\
+the column has a different type on the replica; use the same type on both servers, or set `slave_type_conversions`\0\
+the replica cannot create its conversion table; check the available memory on the replica\0\
+`binlog_format` cannot be changed inside a transaction; set it before BEGIN\0\
 the path is too long; shorten it\0\
-the syntax is deprecated without a replacement; stop using it\0\
-a `performance_schema` table has columns from another version; run `mariadb-upgrade`\0\
+the syntax is deprecated and has no replacement; stop using it\0\
+a `performance_schema` table has the column layout of a different server version; run `mariadb-upgrade`\0\
 `performance_schema` cannot be used this way; fix the statement\0\
-a table was omitted from the list because it is being altered; query again later\0\
-`binlog_direct_non_transactional_updates` cannot change inside a transaction; set it before BEGIN\0\
+a table was omitted from the list because it is being altered; run the query again later\0\
+`binlog_direct_non_transactional_updates` cannot be changed inside a transaction; set it before BEGIN\0\
 a function or trigger cannot change `binlog_direct_non_transactional_updates`; set it in the caller\0\
 a SPATIAL index requires a geometry column; use another index type\0\
 the index comment is too long; shorten it\0\
 the lock wait was aborted because another session needs an exclusive lock; retry the statement\0\
-the result is out of range for its type, such as unsigned 1 - 2; cast it to SIGNED\0\
+the result is out of range for its type (for example, 1 - 2 with unsigned operands); cast the operands to SIGNED\0\
 LIMIT requires an integer; declare the variable with an integer type\0\
-a self-logging engine is mixed with others, so a replica may differ; use two statements\0\
-transactional and non-transactional tables are mixed, so a replica may differ; use two statements\0\
-`sql_log_bin` cannot change inside a transaction; set it before BEGIN\0\
+the statement mixes a self-logging engine with other engines, so replicas may diverge; use separate statements\0\
+the statement mixes transactional and non-transactional tables, so replicas may diverge; use separate statements\0\
+`sql_log_bin` cannot be changed inside a transaction; set it before BEGIN\0\
 a function or trigger cannot change `sql_log_bin`; set it in the caller\0\
 the partition file cannot be read; restore the table\0\
 the partition value is not an integer; use an integer in VALUES\0\
-the account authenticates by operating system user, not by password; use `sudo` or set a password for the account\0\
-the account's password is stored externally; change it there or use another plugin\0\
-GRANT cannot change the authentication of an existing user; use ALTER USER\0\
-TRUNCATE is not allowed on a table that a foreign key references; use DELETE or drop the key first\0\
+the account is authenticated by its operating system user rather than by a password; connect using `sudo`, or set a password for the account\0\
+the account's password is stored externally; change it in the external system, or use another authentication plugin\0\
+GRANT cannot change the authentication method of an existing user; use ALTER USER\0\
+TRUNCATE is not allowed on a table referenced by a foreign key; use DELETE, or drop the foreign key first\0\
 the plugin cannot be unloaded at runtime; change the configuration and restart\0\
 heartbeats are disabled because the period is below 1 ms; increase it\0\
 the heartbeat period exceeds `slave_net_timeout`; reduce the period\0\
-the rows exceed `max_binlog_stmt_cache_size` and non-transactional tables keep some of them; verify the write, then raise the limit\0\
+the rows exceed `max_binlog_stmt_cache_size`, but some of them remain in non-transactional tables; verify the write, then raise the limit\0\
 an update modifies a key through two aliases of one table; use two statements\0\
 the table is from an older version; run `ALTER TABLE name FORCE`\0\
-a setting is lower than another that it should exceed; adjust one of them\0\
+a setting is lower than another setting that it should exceed; adjust one of them\0\
 an index column is too long; index a prefix, as in `name(191)`, or use `ROW_FORMAT=DYNAMIC`\0\
 this version cannot parse a trigger's body; drop and recreate the trigger\0\
-this version cannot parse an unidentified trigger; drop the table's triggers\0\
+this version cannot parse the body of an unidentified trigger; drop the table's triggers\0\
 an index is corrupt; recreate it, or dump and reload the table\0\
 a row's changes are too large for the undo log; change fewer long columns at a time\0\
 INSERT IGNORE SELECT may skip different rows on a replica; add ORDER BY\0\
@@ -13751,174 +13751,174 @@ the plugin cannot be installed at runtime; add it to the configuration and resta
 AUTO_INCREMENT values assigned in SELECT order may differ on a replica; add ORDER BY\0\
 CREATE SELECT may assign different AUTO_INCREMENT values on a replica; create the table first\0\
 ON DUPLICATE KEY with two unique keys may update a different row on a replica; set `binlog_format = MIXED`\0\
-a foreign key of the table is being checked; check the result before retrying\0\
-a system-versioned table does not allow this operation; avoid it or drop the versioning\0\
+a foreign key check is running on the table; check the result before retrying\0\
+this operation is not allowed on a system-versioned table; avoid the operation, or drop system versioning from the table\0\
 AUTO_INCREMENT values may differ on a replica if the column is not first in its key; set `binlog_format = MIXED`\0\
 a system table cannot be read; run `mariadb-upgrade` or restore the table\0\
 the replication delay is too long; reduce it\0\
 the BINLOG statement accepts only row events; replay a row-based log\0\
-the partition and the table to exchange differ in an option; make them match\0\
-the table to exchange is partitioned; use an unpartitioned table\0\
-the table to exchange is temporary; use a permanent table\0\
+the partition and the table being exchanged have different table options; use the same options for both\0\
+the table being exchanged is partitioned; use an unpartitioned table\0\
+the table being exchanged is temporary; use a permanent table\0\
 the table is subpartitioned; specify a subpartition\0\
-the partition does not exist; check `information_schema.PARTITIONS` or create it\0\
-the tables have different columns or indexes; make them match\0\
-a row does not belong in the partition; move it first\0\
-`binlog_cache_size` was reduced to its maximum; adjust the settings\0\
-the index is not used because types or collations differ; make them match\0\
-the table to exchange has foreign keys; drop them first\0\
+the partition does not exist; check `information_schema.PARTITIONS`, or create the partition\0\
+the tables have different columns or indexes; give both tables the same definition\0\
+a row does not belong in the partition; move the row elsewhere first\0\
+`binlog_cache_size` was reduced to `max_binlog_cache_size`; lower the cache size or raise the maximum\0\
+the index cannot be used because the types or collations differ; use the same type and collation on both sides of the comparison\0\
+the table being exchanged has foreign keys; drop them first\0\
 the key value was not found; check the value\0\
 a value is too long; shorten it\0\
-a replication event failed its checksum in transit; let the replica fetch it again\0\
-an event in a log file failed its checksum; fetch the log from the primary again\0\
-`binlog_stmt_cache_size` was reduced to its maximum; adjust the settings\0\
+a replication event failed checksum verification after it was received over the network; let the replica fetch it again\0\
+an event in a log file failed checksum verification; fetch the log from the primary again\0\
+`binlog_stmt_cache_size` was reduced to `max_binlog_stmt_cache_size`; lower the cache size or raise the maximum\0\
 the statement cannot modify one table while creating another; use two statements\0\
 the table is not partitioned; remove the PARTITION clause\0\
-a row does not belong to the listed partitions; list its partition or omit the list\0\
+a row does not belong to the listed partitions; add the row's partition to the list, or omit the list\0\
 the partition does not exist; check `SHOW CREATE TABLE`\0\
 the replica's metadata repository cannot be changed; check the server log\0\
 ROLLBACK did not undo the creation of a temporary table; drop the table\0\
 ROLLBACK did not restore a dropped temporary table; recreate it\0\
-a multithreaded replica does not support this; use a single thread\0\
-the statement modifies too many databases to list for the replica; no action is needed\0\
+a multithreaded replica does not support this feature; use a single thread\0\
+the statement modifies too many databases for their names to be listed in the replication event; no action is needed\0\
 the event cannot be applied in parallel; use a single replica thread until it is applied\0\
-the replica's threads stopped and left gaps; follow the steps in the error text\0\
+the replica's threads stopped and left gaps in the applied transactions; follow the steps in the error message\0\
 partitioned tables do not support FULLTEXT indexes; remove the index or the partitioning\0\
-the condition number is out of range; read NUMBER first\0\
+the condition number is out of range; get the NUMBER item first to find out how many conditions there are\0\
 a password is being sent in plain text; connect with TLS\0\
 the replication password is stored in plain text; pass it to START SLAVE instead\0\
 the foreign key would cause a duplicate key in a child table; fix the conflicting row first\0\
 the foreign key would cause a duplicate key in an unnamed child table; check the child tables\0\
-the SQL thread needs no credentials; omit USER and PASSWORD\0\
+the SQL thread does not use credentials; omit USER and PASSWORD\0\
 no FULLTEXT index matches the query; create one on its columns\0\
 a function or trigger cannot set this variable; set it in the caller\0\
 the variable cannot be set inside a transaction; set it before BEGIN\0\
 GTID_NEXT is not in GTID_NEXT_LIST; fix the list\0\
-GTID_NEXT cannot change inside a transaction; commit first\0\
-this SET cannot call a function; store the result in a variable first\0\
-GTID_NEXT cannot be AUTOMATIC while there is a list; clear the list\0\
+GTID_NEXT cannot be changed inside a transaction; commit first\0\
+this SET statement cannot call a function; store the result in a variable first\0\
+GTID_NEXT cannot be AUTOMATIC while GTID_NEXT_LIST is set; clear the list\0\
 the transaction was skipped because it was already applied; no action is needed\0\
 the GTID set is malformed; fix its syntax\0\
 the encoded GTID set is corrupt; fetch it again\0\
-the GTID is malformed; use `UUID:NUMBER`\0\
-the GTID numbers are exhausted; give the server a new `server_uuid`\0\
-a log position cannot be combined with MASTER_AUTO_POSITION; remove one\0\
-MASTER_AUTO_POSITION needs `GTID_MODE = ON`; set it first\0\
+the GTID is malformed; use the form `UUID:NUMBER`\0\
+the server has run out of GTID numbers; give the server a new `server_uuid`\0\
+a log position cannot be combined with MASTER_AUTO_POSITION; specify only one of them\0\
+MASTER_AUTO_POSITION requires `GTID_MODE = ON`; enable GTIDs first\0\
 an implicit commit is not allowed while GTID_NEXT is assigned; set `GTID_NEXT = AUTOMATIC`\0\
-`GTID_MODE = ON` needs ENFORCE_GTID_CONSISTENCY; set it first\0\
-GTID_MODE needs the binary log; set `log_bin` and `log_slave_updates`\0\
+`GTID_MODE = ON` requires ENFORCE_GTID_CONSISTENCY; enable that setting first\0\
+GTID_MODE requires binary logging; set `log_bin` and `log_slave_updates`\0\
 GTID_NEXT cannot be a GTID while GTID_MODE is OFF; enable GTIDs or remove them from the dump\0\
-GTID_NEXT cannot be ANONYMOUS while GTID_MODE is ON; set AUTOMATIC\0\
+GTID_NEXT cannot be ANONYMOUS while GTID_MODE is ON; set it to AUTOMATIC\0\
 GTID_NEXT_LIST cannot be set while GTID_MODE is OFF; enable GTIDs\0\
 a GTID event arrived while GTID_MODE is OFF; enable GTIDs\0\
-updating a non-transactional table here violates GTID consistency; update it separately or convert it to InnoDB\0\
+updating a non-transactional table here violates GTID consistency; update the table separately, or convert it to InnoDB\0\
 CREATE TABLE SELECT violates GTID consistency; create the table, then use INSERT SELECT\0\
-with GTIDs, a temporary table cannot be created or dropped in a transaction; do that before BEGIN\0\
-GTID_MODE can change only one step at a time; set the adjacent mode\0\
+a temporary table cannot be created or dropped inside a transaction when GTIDs are in use; create or drop it outside the transaction\0\
+GTID_MODE can only be changed one step at a time; go through each intermediate mode in turn\0\
 the primary has purged logs that the replica needs; rebuild the replica from a backup\0\
-GTID_NEXT cannot change while the session owns a GTID; commit or roll back first\0\
+GTID_NEXT cannot be changed while the session owns a GTID; commit or roll back first\0\
 the EXPLAIN format is unknown; use JSON or omit the format\0\
-a READ ONLY transaction cannot write; start it as READ WRITE\0\
+a READ ONLY transaction cannot write; start the transaction as READ WRITE\0\
 the partition comment is too long; shorten it\0\
 the server is not configured as a replica; set `server_id`, then run `CHANGE MASTER TO`\0\
-only one FULLTEXT index can be built at a time; send one statement for each\0\
+only one FULLTEXT index can be built at a time; create each index in a separate statement\0\
 a temporary InnoDB table cannot have a FULLTEXT index; use a permanent table\0\
 the column FTS_DOC_ID has the wrong type; make it BIGINT UNSIGNED NOT NULL\0\
-the index FTS_DOC_ID_INDEX is wrong; make it UNIQUE on FTS_DOC_ID\0\
-the index build was rolled back after too many concurrent changes; retry under less write load or raise `innodb_online_alter_log_max_size`\0\
+the FTS_DOC_ID_INDEX index is defined incorrectly; define it as a UNIQUE index on FTS_DOC_ID\0\
+the index build was rolled back after too many concurrent changes; retry when the write load is lower, or raise `innodb_online_alter_log_max_size`\0\
 the ALGORITHM is unknown; use INPLACE or COPY, or omit it\0\
 the LOCK type is unknown; use NONE, SHARED or EXCLUSIVE, or omit it\0\
 the replica stopped with gaps in the applied transactions; run `START SLAVE UNTIL SQL_AFTER_MTS_GAPS` first\0\
 the multithreaded replica cannot recover its position; check its log\0\
-the replica's worker tables cannot be cleared; check its log\0\
-a system table has the wrong column count; run `mariadb-upgrade`\0\
+the replica's worker tables cannot be cleared; check the replica's log\0\
+a system table has the wrong number of columns; run `mariadb-upgrade`\0\
 the replica is retrying the transaction automatically; no action is needed\0\
 the tablespace cannot be discarded during a foreign key check; check the result before retrying\0\
-the file to import does not match the table; create the table with its original definition\0\
+the file being imported does not match the table definition; create the table with its original definition\0\
 the table is in the system tablespace; enable `innodb_file_per_table` and run `ALTER TABLE name FORCE`\0\
 the tablespace could not be read; check the server log and disk\0\
 the tablespace could not be written; check the server log and disk\0\
 the table's tablespace is missing; restore or import it\0\
 the table's tablespace already exists; discard or move it first\0\
-the table's tablespace was discarded; import one\0\
-the server had an internal error; check its log and verify any write\0\
-the tablespace could not be imported; read the error text\0\
+the table's tablespace was discarded; import a tablespace\0\
+the server encountered an internal error; check the server log, and verify any write before retrying\0\
+the tablespace could not be imported; see the error message for details\0\
 an imported index is corrupt; copy the file again\0\
 YEAR now always has four digits; omit the length\0\
-the password does not meet the policy; use a longer one with more character types\0\
-the password must be changed first; run `ALTER USER USER() IDENTIFIED BY` with a new one\0\
+the password does not satisfy the password policy; use a longer password with more types of characters\0\
+the password must be changed first; run `ALTER USER USER() IDENTIFIED BY` with a new password\0\
 the foreign key columns have no index; add one\0\
 the referenced columns have no index; add one to the parent table\0\
 the foreign key could not be added to the system tables; check the server log\0\
 the referenced table does not exist; create it first\0\
-the foreign key options conflict with its columns, such as SET NULL with NOT NULL; fix the options\0\
+the foreign key options conflict with the column definitions (for example, SET NULL on a NOT NULL column); fix the options\0\
 the constraint name is already in use; choose another name\0\
-the password hash has the wrong format for its plugin; specify the password itself\0\
-a foreign key needs the column; drop the key first\0\
-a foreign key of another table needs the column; drop that key first\0\
-a foreign key may set the column to NULL, so it cannot be NOT NULL; change the key first\0\
-the table has duplicate indexes; drop one\0\
-a foreign key prevents changing the column; drop the key, change both columns and add it again\0\
-another table's foreign key prevents changing the column; drop that key, change both columns and add it again\0\
+the password hash has the wrong format for the authentication plugin; specify the password itself\0\
+the column is used in a foreign key; drop the foreign key first\0\
+the column is referenced by a foreign key in another table; drop that foreign key first\0\
+the column cannot be NOT NULL because a foreign key can set it to NULL; change the foreign key first\0\
+the table has duplicate indexes; drop one of them\0\
+the column cannot be changed because it is used in a foreign key; drop the foreign key, change both columns, then recreate the key\0\
+the column cannot be changed because a foreign key in another table references it; drop that foreign key, change both columns, then recreate the key\0\
 child rows reference this table; delete them first\0\
 the server received a malformed packet; check the client and proxy versions\0\
-the server is read-only, like a cluster's reader; retry the whole transaction on the writer\0\
+the server is read-only, for example because it is a reader instance in a cluster; retry the whole transaction on the writer\0\
 GTID_NEXT must be set again after a commit; set it to a GTID or AUTOMATIC\0\
 a procedure cannot set this variable; set it in the caller\0\
-GTID_PURGED needs `GTID_MODE = ON`; enable GTIDs or remove GTID_PURGED from the dump\0\
-GTID_PURGED needs an empty GTID_EXECUTED; dump with `--set-gtid-purged=OFF`, or reset the new server\0\
-GTID_PURGED cannot change while transactions are open; wait until they end\0\
+GTID_PURGED can only be set when `GTID_MODE = ON`; enable GTIDs or remove GTID_PURGED from the dump\0\
+GTID_PURGED can only be set when GTID_EXECUTED is empty; create the dump with `--set-gtid-purged=OFF`, or reset the new server\0\
+GTID_PURGED cannot be changed while transactions are open; wait for them to finish\0\
 GTID_PURGED was changed; no action is needed\0\
 GTID_EXECUTED was changed; no action is needed\0\
 one statement modifies both replicated and non-replicated tables; set `binlog_format = ROW`\0\
-this ALTER requires a copy or a lock; use the option that the error text suggests\0\
-this ALTER method is unsupported for the reported reason; use the suggested option\0\
+this ALTER operation requires a table copy or a lock; use the option suggested in the error message\0\
+the requested ALTER method is not supported for the reason given in the error message; use the suggested option\0\
 copying the table requires a lock; omit `LOCK=NONE`\0\
 partition operations do not support ALGORITHM or LOCK; omit them\0\
-renaming a foreign key column requires a copy; use `ALGORITHM=COPY`\0\
-changing a column type requires a copy; use `ALGORITHM=COPY`\0\
+renaming a foreign key column requires a table copy; use `ALGORITHM=COPY`\0\
+changing a column type requires a table copy; use `ALGORITHM=COPY`\0\
 a foreign key can be added in place only without validation; set `foreign_key_checks = OFF` for the statement\0\
-a unique index that removes duplicate rows requires a copy; use `ALGORITHM=COPY`\0\
-the primary key cannot be dropped without a replacement; add one in the same statement\0\
+creating a unique index that removes duplicate rows requires a table copy; use `ALGORITHM=COPY`\0\
+the primary key cannot be dropped without a replacement; add a new primary key in the same statement\0\
 adding an AUTO_INCREMENT column requires a lock; use `LOCK=SHARED`\0\
 the hidden FTS_DOC_ID cannot be replaced in place; use `ALGORITHM=COPY`\0\
 the column FTS_DOC_ID cannot be changed in place; drop the FULLTEXT indexes first\0\
 building a FULLTEXT index requires a lock; use `LOCK=SHARED`\0\
-events cannot be skipped by count with GTIDs; commit an empty transaction with that GTID\0\
+events cannot be skipped by count when GTIDs are in use; commit an empty transaction with the GTID that you want to skip\0\
 the index cannot be built because of a duplicate value; remove the duplicate rows\0\
-the database and table names make the path too long; shorten one\0\
-converting NULL to a non-constant default requires a copy; use `ALGORITHM=COPY`\0\
-the password has expired and this client cannot change it; change it with the `mariadb` client\0\
+the database and table names make the path too long; shorten one of the names\0\
+converting NULL to a non-constant default requires a table copy; use `ALGORITHM=COPY`\0\
+the password has expired and this client cannot change it; change the password with the `mariadb` client\0\
 a row is in the wrong partition; run `ALTER TABLE name REBUILD PARTITION`\0\
-an event is larger than `slave_pending_jobs_size_max`; raise it on the replica\0\
+an event is larger than `slave_pending_jobs_size_max`; raise the limit on the replica\0\
 InnoDB does not support FULLTEXT parsers; omit WITH PARSER\0\
 the binary log is logically corrupt; rebuild the replica from a backup\0\
-a log was not purged because a replica is reading it; purge it later\0\
+a log was not purged because a replica is reading it; purge the log later\0\
 a log was not purged because it is active; flush the logs first\0\
 an UPDATE value conflicts with a generated AUTO_INCREMENT value; use another value\0\
 changes to a BLACKHOLE table are not logged as rows; no action is needed\0\
-the replica's state cannot be read from its repository; check its log\0\
-the replica's relay log position cannot be read; check its log\0\
-changing the user failed and the connection was closed; check the credentials\0\
-InnoDB is read-only, as with `innodb_force_recovery`; repair the data, then restart without that option\0\
+the replica's state cannot be read from its repository; check the replica's log\0\
+the replica's relay log position cannot be read; check the replica's log\0\
+the connection was closed because the attempt to change users failed; check the credentials\0\
+InnoDB is in read-only mode, for example because `innodb_force_recovery` is set; repair the data, then restart without that option\0\
 the replica will stop when its transaction finishes; wait and check `SHOW SLAVE STATUS`\0\
 the replica will stop reading after the current packet; wait and check `SHOW SLAVE STATUS`\0\
 the table is missing or corrupt; restore it or consider `innodb_force_recovery`\0\
-a temporary file could not be written; free space in `tmpdir`\0\
+a temporary file could not be written; free up space in `tmpdir`\0\
 an old FULLTEXT index cannot be renamed in place; use `ALGORITHM=COPY`\0\
 temporal columns in the old format were upgraded; no action is needed\0\
-the operation is not allowed with `innodb_force_recovery`; restart the server without that option\0\
+the operation is not allowed while `innodb_force_recovery` is set; restart the server without that option\0\
 the AES initialization vector is too short; supply 16 bytes\0\
 the plugin is in use and cannot be uninstalled; stop using it first\0\
-the statement would be logged as several, which cannot share a GTID; set `GTID_NEXT = AUTOMATIC`\0\
-the replica has transactions that its primary lacks; compare them, then rebuild the replica\0\
+the statement would be logged as several statements, which cannot share a GTID; set `GTID_NEXT = AUTOMATIC`\0\
+the replica has transactions that its primary does not; compare the two servers, then rebuild the replica\0\
 the decryption key is missing; install it in the keyring\0\
 everyone has access to the named pipe; choose a more restricted Windows group\0\
-a generated column, default or check uses a disallowed function; replace the function\0\
+a generated column, default value or CHECK constraint uses a function that is not allowed; replace the function\0\
 a generated column cannot be the primary key; use a regular column\0\
-this engine cannot index a virtual column; make it PERSISTENT\0\
+this storage engine cannot index a virtual column; make the column PERSISTENT\0\
 a foreign key action cannot modify a generated column; remove the action\0\
-a value for a generated column was ignored; omit it\0\
+the value supplied for a generated column was ignored; omit it\0\
 the operation is unsupported on generated columns; use a regular column\0\
 the storage engine does not support generated columns; use InnoDB\0\
 the option is unknown; fix its name or remove it\0\
@@ -13927,82 +13927,82 @@ a number overflows its new type; use a wider type\0\
 a value was truncated when converted to its new type; fix the value\0\
 a value cannot be converted to the type; fix the value\0\
 the value is not a dynamic column; build it with COLUMN_CREATE\0\
-a dynamic column is too large; split it\0\
-a dynamic column argument is invalid; fix the call\0\
+a dynamic column is too large; split it into several columns\0\
+an argument to a dynamic column function is invalid; check the arguments\0\
 a dynamic column has an unknown character set; rewrite the column\0\
-one of two optimizer switches must be on; enable one\0\
-the query cache is being changed; retry shortly\0\
+at least one of two optimizer switches must be on; enable either of the switches named in the error message\0\
+the query cache is being reconfigured; retry shortly\0\
 the query cache is disabled globally; enable it globally if you need it\0\
 the view's ORDER BY was ignored; no action is needed\0\
-the connection was killed and a running statement may have completed; reconnect and verify any write\0\
+the connection was killed, but a running statement may have completed; reconnect, and verify any write before retrying\0\
 the connection was killed before COMMIT was sent; reconnect and retry the transaction\0\
-`skip_replication` cannot change inside a transaction; set it before BEGIN\0\
+`skip_replication` cannot be changed inside a transaction; set it before BEGIN\0\
 a function or trigger cannot change `skip_replication`; set it in the caller\0\
-the query reached its row limit and the result may be incomplete; raise LIMIT ROWS EXAMINED\0\
-the table does not exist in the storage engine; restore its files, or drop and reload it\0\
-the target connection is not running an explainable statement; choose one that is running a SELECT\0\
+the query reached its row limit, so the result may be incomplete; raise LIMIT ROWS EXAMINED\0\
+the table does not exist in the storage engine; restore the table's files, or drop and reload the table\0\
+the target connection is not running a statement that can be explained; choose a connection that is running a SELECT\0\
 the replication connection name is already in use; choose another name\0\
 a replication connection cannot be started or stopped; check `SHOW WARNINGS`\0\
 a replication connection was started; no action is needed\0\
 a replication connection was stopped; no action is needed\0\
-the storage engine cannot discover the table's columns; specify them\0\
+the storage engine cannot discover the table's columns; specify the columns explicitly\0\
 the GTID state cannot be loaded; check the server log\0\
 the GTID list is malformed; use a form such as `0-1-100`\0\
 the replica's position cannot be saved; check `mysql.gtid_slave_pos`\0\
-two GTIDs in the list have the same domain; remove one\0\
+two GTIDs in the list have the same domain; remove one of them\0\
 the replica's position table cannot be opened; run `mariadb-upgrade`\0\
-the primary does not have the replica's GTID position; compare them or rebuild the replica from a backup\0\
+the replica's GTID position is not in the primary's binary log; compare the two servers, or rebuild the replica from a backup\0\
 the replica's position cannot be loaded; check `mysql.gtid_slave_pos`\0\
-the binary log has a later GTID than the one specified; set `gtid_slave_pos` as the error text describes\0\
-the binary log has a domain that `gtid_slave_pos` lacks; add it\0\
-UNTIL with a GTID needs a replica that uses GTIDs; set MASTER_USE_GTID first\0\
-a GTID is out of order under `gtid_strict_mode`; find what is writing to the replica\0\
+the binary log has a later GTID than the one specified; set `gtid_slave_pos` as described in the error message\0\
+the binary log contains a domain that is missing from `gtid_slave_pos`; add the domain to `gtid_slave_pos`\0\
+UNTIL with a GTID position requires GTID-based replication; set MASTER_USE_GTID first\0\
+a GTID is out of order, which `gtid_strict_mode` does not allow; find out what is writing to the replica\0\
 the primary's log has a gap at the replica's position; rebuild the replica from a backup\0\
 the primary changed while the replica was disconnected; run `STOP SLAVE` and `START SLAVE`\0\
-the GTID domain or sequence number cannot change inside a transaction; set it before BEGIN\0\
+the GTID domain or sequence number cannot be changed inside a transaction; set it before BEGIN\0\
 a function or trigger cannot change the GTID domain or sequence number; set it in the caller\0\
-the replica's GTID is outside the primary's log; compare them or rebuild the replica from a backup\0\
+the replica's GTID is not in the primary's binary log; compare the two servers, or rebuild the replica from a backup\0\
 the binary log already contains GTIDs; if you can afford to delete the log, run `RESET MASTER` first\0\
-the query to kill does not exist; no action is needed\0\
+the query to be killed does not exist; no action is needed\0\
 the string has an invalid base64 character; check its encoding\0\
-the role does not exist or is not granted to you; grant it\0\
+the role does not exist or has not been granted to you; check the role name, or have the role granted to you\0\
 the session's user no longer exists; log in again\0\
-the role could not be granted; check who may grant it\0\
-the role could not be revoked; check who holds it\0\
+the role could not be granted; check who is allowed to grant it\0\
+the role could not be revoked; check who it has been granted to\0\
 the replica's thread count is being changed; check the result before retrying\0\
 the commit failed because a prior commit that it depends on failed; retry the transaction\0\
-the object is a view; specify a table\0\
-events cannot be skipped by count with several domains; set `gtid_slave_pos` past them\0\
+the object is a view; specify a table instead\0\
+events cannot be skipped by count when there are several replication domains; set `gtid_slave_pos` to a position after the events\0\
 the table definition is too large; shorten it\0\
-the plugin is already installed; use it\0\
-the statement exceeded `max_statement_time`, and InnoDB rolls it back; optimize it or raise the limit\0\
+the plugin is already installed; no action is needed\0\
+the statement exceeded `max_statement_time`, and InnoDB rolls it back; optimize the statement or raise the limit\0\
 subqueries and stored functions are not allowed here; assign the value to a variable first\0\
 SET STATEMENT cannot set this variable; set it for the session\0\
 the user already exists; use the existing account\0\
-the user to drop does not exist; skip this step\0\
-the role already exists; use it\0\
-the role to drop does not exist; skip this step\0\
+the user to be dropped does not exist; skip this step\0\
+the role already exists; use the existing role\0\
+the role to be dropped does not exist; skip this step\0\
 a character does not exist in the target character set; use utf8mb4\0\
 the default is invalid for the column type; change the default\0\
-the query to kill belongs to another user; request CONNECTION ADMIN\0\
+the query to be killed belongs to another user; request the CONNECTION ADMIN privilege\0\
 statistics are not collected for this column; no action is needed\0\
 an aggregate belongs to an outer query; check that this is intended\0\
 InnoDB ignores a partition option; remove it\0\
 the client library reported an unknown error; verify any write before retrying\0\
 the socket cannot be created; check the process's limits and permissions\0\
-the server is unreachable at this socket file or address, and nothing was sent; start it, or use `-h 127.0.0.1` if it runs in a container\0\
-the server is unreachable at this address, and nothing was sent; start it or check the host, port and firewall\0\
+the server is unreachable at this socket file or address, and nothing was sent; start the server, or use `-h 127.0.0.1` if it runs in a container\0\
+the server is unreachable at this address, and nothing was sent; start the server, or check the host, port and firewall\0\
 a TCP socket cannot be created; check the process's limits\0\
-the server's host name is unknown, and nothing was sent; check the name and DNS\0\
-the connection closed before or while the statement was sent; reconnect and verify any write\0\
-the connection closed before COMMIT was sent; reconnect and retry the transaction\0\
-the client and server have no protocol version in common; upgrade the older one\0\
-the client ran out of memory for the result, and the statement may have run; stream rows with `mysql_use_result`\0\
-the client library received invalid host information; fix the host\0\
+the server's host name could not be resolved, and nothing was sent; check the host name and the DNS configuration\0\
+the connection was closed before or while the statement was being sent; reconnect, and verify any write before retrying\0\
+the connection was closed before COMMIT was sent; reconnect and retry the transaction\0\
+the client and server have no protocol version in common; upgrade the client or the server, whichever is older\0\
+the client ran out of memory while reading the result, but the statement may have run; stream the rows with `mysql_use_result`\0\
+the client library received invalid host information; check the host parameter\0\
 the connection uses a Unix socket; no action is needed\0\
 the connection uses TCP; no action is needed\0\
 the handshake failed, and nothing was sent; check that a MySQL server is listening at this address\0\
-the connection was lost while waiting for the response, and the statement may have run; reconnect and verify any write\0\
+the connection was lost while the client was waiting for the response, but the statement may have run; reconnect, and verify any write before retrying\0\
 the connection was lost before COMMIT was sent; reconnect and retry the transaction\0\
 the connection was lost during login, and nothing was sent; wait, then reconnect\0\
 an earlier result was not fully read, or threads share the connection; read all results and use one connection per thread\0\
@@ -14010,19 +14010,19 @@ the connection uses a named pipe; no action is needed\0\
 the named pipe was busy; try again later\0\
 the named pipe cannot be opened; check that the server provides one\0\
 the named pipe cannot be configured; look up the reported error number\0\
-the client does not know the character set; fix its name or reinstall the library\0\
-the response exceeds the client's `max_allowed_packet`, and the statement may have run; raise the limit and verify any write\0\
+the client does not recognize the character set; fix the character set name, or reinstall the client library\0\
+the response exceeds the client's `max_allowed_packet`, but the statement may have run; raise the limit, and verify any write before retrying\0\
 the server is embedded in this program; no action is needed\0\
-the replica's status could not be queried; read the error text\0\
-the list of replicas could not be queried; read the error text\0\
-a replica could not be reached; read the error text\0\
-the primary could not be reached; read the error text\0\
-TLS failed, and on an established connection a statement may have run; check certificates and TLS versions, and verify any write\0\
-TLS failed before login, and nothing was sent; check certificates, TLS versions and `ssl-mode`\0\
-the client received a malformed packet, and the statement may have run; check any proxy in between and verify any write\0\
+the replica's status could not be queried; see the error message for details\0\
+the list of replicas could not be queried; see the error message for details\0\
+a replica could not be reached; see the error message for details\0\
+the primary could not be reached; see the error message for details\0\
+a TLS error occurred, but a statement on an established connection may have run; check the certificates and TLS versions, and verify any write before retrying\0\
+a TLS error occurred before login, and nothing was sent; check the certificates, TLS versions and `ssl-mode`\0\
+the client received a malformed packet, but the statement may have run; check any proxy between the client and the server, and verify any write before retrying\0\
 the server's greeting is malformed, and nothing was sent; check that a MySQL server is listening at this address\0\
 the client library is not licensed for this server; use another library\0\
-the client library received a null pointer; fix the call\0\
+the client library received a null pointer; check the arguments passed to the library\0\
 the statement was not prepared; call `mysql_stmt_prepare` first\0\
 a placeholder has no value; bind all parameters\0\
 a value was truncated to fit its buffer; fetch the column again with a larger buffer\0\
@@ -14032,7 +14032,7 @@ long data can be sent only for string or binary parameters; bind the value inste
 a bound buffer has an unsupported type; fix `buffer_type`\0\
 the connection uses shared memory; no action is needed\0\
 the shared memory request event could not be created; connect over TCP\0\
-the shared memory connection got no response; connect over TCP\0\
+the shared memory connection request received no response; connect over TCP\0\
 the server has no shared memory file mapping; connect over TCP\0\
 the server's shared memory mapping has no address; connect over TCP\0\
 the client has no shared memory file mapping; connect over TCP\0\
@@ -14043,33 +14043,33 @@ the shared memory request could not be sent; connect over TCP\0\
 the connection protocol is unknown; use TCP or SOCKET\0\
 the handle has no connection; connect first\0\
 the client refuses the pre-4.1 authentication that the server requested; set the password again\0\
-another call closed the statement while its rows were being read; fetch from one place only\0\
+another call closed the statement while its rows were being read; fetch the rows from only one place in the code\0\
 a column was read before a row was fetched; fetch the row first\0\
 the statement has no result metadata; do not request its columns\0\
 the statement has no result set; do not fetch rows\0\
 the client library does not implement this function; avoid it or upgrade the library\0\
-the connection was lost at the reported step, and a statement may have run; reconnect and verify any write\0\
-the connection was lost at the reported login step, and nothing was sent; wait, then reconnect\0\
-another call closed the prepared statement, such as a reconnect, which also ends the transaction; prepare it again and retry the transaction\0\
-the statement ran, but its result columns changed because the table was altered; rebind them and verify any write\0\
+the connection was lost at the reported stage, but a statement may have run; reconnect, and verify any write before retrying\0\
+the connection was lost at the reported stage of login, and nothing was sent; wait, then reconnect\0\
+the prepared statement was closed by another call, such as a reconnect, which also ends the transaction; prepare the statement again and retry the transaction\0\
+the statement ran, but its result columns changed because the table was altered; rebind the columns, and verify the result of any write\0\
 the handle is already connected; use one handle per connection\0\
-the client lacks the authentication plugin, such as `caching_sha2_password`; upgrade the client or install the plugin\0\
+the client does not have the required authentication plugin (for example, `caching_sha2_password`); upgrade the client or install the plugin\0\
 a connection attribute is specified twice; remove the duplicate\0\
 the authentication plugin failed; check the reported reason (`caching_sha2_password` requires TLS or the server's public key)\0\
 a library function is insecure; call the suggested replacement\0\
 a file name is too long; shorten the path\0\
-the TLS library does not support FIPS mode; install one that does, or disable the mode\0\
-asynchronous calls do not support this compression option; specify the algorithms instead\0\
+the TLS library does not support FIPS mode; install a library that does, or disable FIPS mode\0\
+asynchronous calls do not support this compression option; specify the compression algorithms instead\0\
 the client and server have no compression algorithm in common; fix the algorithm list\0\
 no Kerberos ticket was found; run `kinit`\0\
-the client refuses to send the file; allow its directory or enable `local-infile`\0\
-the file to send does not exist; fix its path\0\
-the DNS SRV lookup failed; check the name\0\
+the client refuses to send the file; allow access to the file's directory, or enable `local-infile`\0\
+the file to be sent does not exist; fix its path\0\
+the DNS SRV lookup failed; check the SRV record name\0\
 the server requires a newer client; upgrade the client\0\
 a password was supplied for an invalid authentication factor; use a factor from 1 to 3\0\
-a server file is corrupt; restore it\0\
-the statement partly completed on the primary, so replicas may differ; compare them, then skip the event\0\
-the statement had different errors on the replica and the primary; compare their data\0\
+a server file is corrupt; restore it from a backup\0\
+the statement only partly completed on the primary, so replicas may have diverged; compare their data with the primary's, then skip the event\0\
+the statement produced different errors on the replica and the primary; compare the data on the two servers\0\
 the table's storage engine is not loaded; install its plugin\0\
 GET STACKED DIAGNOSTICS is only allowed in a handler; move it into one\0\
 legacy syntax was converted; use the new syntax\0\
@@ -14079,27 +14079,27 @@ a foreign key cascade is too deep; delete the child rows first\0\
 a system table is from another server version; run `mariadb-upgrade`\0\
 a trigger has no creation time; recreate it\0\
 the referenced trigger does not exist; fix its name\0\
-EXPLAIN FOR CONNECTION does not support the running statement; wait for a SELECT\0\
+EXPLAIN FOR CONNECTION does not support the running statement; try again when the connection is running a SELECT\0\
 a column size is invalid; change the size\0\
 an option that the storage engine requires is missing; add it\0\
-the storage engine is out of memory; wait or add memory\0\
+the storage engine is out of memory; wait or add more memory\0\
 an anonymous user's password cannot expire; drop that user\0\
 the replica's SQL thread is running; run `STOP SLAVE SQL_THREAD` first\0\
 a materialized subquery cannot have a FULLTEXT index; rewrite the query\0\
 the undo log is full, often because of a long transaction; end that transaction, then check the result before retrying\0\
 a logarithm requires a positive number; check the argument\0\
 the replica's I/O thread is running; run `STOP SLAVE IO_THREAD` first\0\
-the replica has open temporary tables that may be lost; wait until they are dropped\0\
+the replica has open temporary tables that may be lost; wait until the tables have been dropped\0\
 a log file was specified without a position; specify both\0\
-the SELECT exceeded `max_execution_time`; optimize it or raise the limit\0\
+the SELECT exceeded `max_execution_time`; optimize the query or raise the limit\0\
 the time limit is disabled because the SELECT is not read-only; no action is needed\0\
 the list has a duplicate entry; remove it\0\
 an SQL mode no longer has any effect; set STRICT_TRANS_TABLES\0\
-the ORDER BY of a UNION contains an aggregate; move the UNION into a subquery\0\
-ORDER BY has an aggregate but the query is not aggregated; add GROUP BY\0\
-a replica worker stopped because another one failed; check that worker's error\0\
+the ORDER BY clause of a UNION contains an aggregate; move the UNION into a subquery\0\
+ORDER BY contains an aggregate, but the query is not an aggregate query; add GROUP BY\0\
+a replica worker stopped because another one failed; check the error reported by the failed worker\0\
 the replica cannot preserve commit order in this configuration; set `log_slave_updates`\0\
-the server is offline except for administrators; wait or use another server\0\
+the server is in offline mode and accepts only administrators; wait or use another server\0\
 two geometries have different SRIDs; convert them to the same SRID\0\
 the function does not support this geometry type; use another type\0\
 a spatial function failed with an unknown error; check the geometry\0\
@@ -14107,35 +14107,35 @@ a spatial function threw an unknown exception; check the geometry\0\
 the argument is not a valid geometry; check it with ST_IsValid\0\
 the geometry is empty; check it with ST_IsEmpty\0\
 an empty geometry has no centroid; exclude it\0\
-an overlay input is invalid; check the geometries with ST_IsValid\0\
-the turns of the geometries cannot be computed; check them with ST_IsValid\0\
+an input to an overlay operation is invalid; check the geometries with ST_IsValid\0\
+the turn points of the geometries cannot be computed; check the geometries with ST_IsValid\0\
 a geometry intersects itself; remove the self-intersection\0\
 the geometry library threw an unknown exception; check the geometries\0\
 a spatial function ran out of memory; send less data or wait\0\
 an argument is outside a spatial function's domain; fix the argument\0\
 a geometry is too long; simplify it\0\
-a spatial function got an invalid argument; fix the call\0\
+a spatial function received an invalid argument; check the arguments\0\
 a position is outside the geometry; fix the index\0\
 a spatial function overflowed; scale the input\0\
 a spatial function's result is out of range; scale the input\0\
 a spatial function underflowed; scale the input\0\
-a spatial function had a logic error; check the geometry\0\
-a spatial function had a runtime error; check the geometry\0\
+a logic error occurred in a spatial function; check the geometry\0\
+a runtime error occurred in a spatial function; check the geometry\0\
 a spatial function threw an unknown C++ exception; check the geometry\0\
-a geometry has the wrong byte order; use little-endian\0\
+a geometry has the wrong byte order; use little-endian byte order\0\
 the replication password exceeds 32 characters; use a shorter one\0\
 the GET_LOCK name is invalid; use at most 64 characters\0\
-GET_LOCK locks are deadlocked; release yours, then reacquire them in a consistent order\0\
-REPLACE would delete rows that the view does not show; use the base table\0\
+a deadlock occurred between GET_LOCK locks; release your locks, then reacquire them in a consistent order\0\
+REPLACE would delete rows that are not visible through the view; use the base table\0\
 altering a table with a SPATIAL index requires a lock; use `LOCK=SHARED`\0\
 a user variable name is too long; use at most 64 characters\0\
 the operation requires GTIDs but GTID_MODE is OFF; enable GTIDs first\0\
 a replication thread cannot perform this operation; run it in a client session\0\
 a function argument has the wrong type; convert it\0\
-ORDER BY uses a column that is not in the DISTINCT list; add it to SELECT\0\
-ORDER BY uses an aggregate that is not in the DISTINCT list; add it to SELECT\0\
-a filter pattern is malformed; use `database.table`\0\
-the statement ran, but MySQL's OK packet is too large; verify any write\0\
+ORDER BY uses a column that is not in the DISTINCT list; add the column to the SELECT list\0\
+ORDER BY uses an aggregate that is not in the DISTINCT list; add the aggregate to the SELECT list\0\
+a filter pattern is malformed; use the form `database.table`\0\
+the statement ran, but MySQL's OK packet is too large; verify any write before retrying\0\
 the function received invalid JSON data; check the value\0\
 the GeoJSON lacks a required member; add the reported member\0\
 a GeoJSON member has the wrong type; use the reported type\0\
@@ -15444,164 +15444,166 @@ in TiDB, a TiFlash query timed out; retry later, or set `tidb_isolation_read_eng
 in TiDB, TiFlash is overloaded; retry the query later\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 2406] = [
-    0, 40, 127, 207, 292, 328, 385, 472, 573, 653, 731, 792, 883, 971, 1093, 1163, 1211, 1283, 1385, 1472, 1543, 1623,
-    1683, 1781, 1841, 1907, 1975, 2030, 2112, 2191, 2262, 2352, 2401, 2449, 2547, 2633, 2716, 2788, 2873, 2971, 3076,
-    3172, 3227, 3310, 3401, 3484, 3606, 3690, 3738, 3793, 3876, 3931, 4019, 4073, 4177, 4258, 4327, 4430, 4486, 4549,
-    4626, 4681, 4763, 4843, 4945, 5036, 5133, 5171, 5237, 5325, 5377, 5421, 5465, 5555, 5609, 5663, 5712, 5803, 5905,
-    5956, 6031, 6073, 6154, 6219, 6267, 6326, 6389, 6499, 6572, 6674, 6732, 6822, 6931, 6990, 7072, 7111, 7160, 7286,
-    7357, 7454, 7532, 7582, 7629, 7703, 7772, 7881, 7948, 8012, 8069, 8134, 8184, 8249, 8321, 8367, 8458, 8522, 8564,
-    8605, 8668, 8729, 8793, 8856, 8925, 9013, 9086, 9122, 9217, 9276, 9331, 9426, 9498, 9562, 9632, 9697, 9770, 9851,
-    9916, 9957, 10007, 10077, 10128, 10198, 10269, 10334, 10380, 10459, 10516, 10617, 10664, 10754, 10818, 10908,
-    11032, 11102, 11175, 11292, 11379, 11459, 11541, 11634, 11762, 11846, 11926, 11997, 12063, 12111, 12184, 12262,
-    12340, 12415, 12469, 12541, 12589, 12650, 12730, 12788, 12851, 12938, 13000, 13096, 13188, 13249, 13310, 13361,
-    13471, 13529, 13589, 13639, 13705, 13781, 13856, 13937, 14038, 14111, 14162, 14228, 14341, 14427, 14474, 14526,
-    14612, 14709, 14814, 14902, 14970, 15061, 15169, 15267, 15352, 15445, 15540, 15602, 15662, 15744, 15838, 15903,
-    16012, 16070, 16119, 16184, 16252, 16310, 16351, 16418, 16487, 16570, 16621, 16730, 16831, 16910, 16958, 16997,
-    17042, 17135, 17207, 17252, 17301, 17375, 17478, 17542, 17628, 17702, 17787, 17853, 17914, 18047, 18104, 18158,
-    18232, 18285, 18342, 18397, 18468, 18591, 18647, 18745, 18797, 18849, 18922, 18961, 19027, 19084, 19148, 19218,
-    19289, 19363, 19438, 19517, 19613, 19698, 19772, 19847, 19913, 19981, 20041, 20130, 20218, 20273, 20340, 20412,
-    20486, 20569, 20616, 20655, 20729, 20792, 20841, 20916, 20980, 21059, 21125, 21183, 21273, 21374, 21423, 21515,
-    21599, 21676, 21727, 21788, 21898, 21985, 22047, 22136, 22217, 22268, 22330, 22391, 22458, 22513, 22568, 22622,
-    22672, 22731, 22784, 22885, 22933, 23003, 23050, 23135, 23250, 23310, 23349, 23385, 23442, 23490, 23549, 23585,
-    23628, 23666, 23729, 23807, 23839, 23881, 23922, 23964, 24003, 24058, 24120, 24229, 24298, 24353, 24386, 24429,
-    24482, 24534, 24585, 24648, 24714, 24786, 24870, 24920, 25004, 25065, 25122, 25181, 25253, 25331, 25418, 25520,
-    25593, 25647, 25689, 25732, 25799, 25863, 25928, 26002, 26049, 26161, 26221, 26280, 26334, 26391, 26452, 26529,
-    26585, 26643, 26717, 26758, 26820, 26895, 26948, 27013, 27067, 27124, 27177, 27244, 27301, 27356, 27438, 27479,
-    27525, 27600, 27656, 27719, 27789, 27845, 27913, 28030, 28158, 28207, 28287, 28347, 28409, 28468, 28527, 28615,
-    28669, 28736, 28796, 28863, 28920, 29004, 29088, 29136, 29194, 29259, 29318, 29405, 29545, 29645, 29703, 29763,
-    29839, 29917, 29980, 30021, 30066, 30133, 30204, 30312, 30380, 30449, 30544, 30620, 30705, 30764, 30840, 30879,
-    30940, 30989, 31057, 31127, 31244, 31320, 31385, 31451, 31493, 31565, 31645, 31763, 31830, 31931, 32013, 32077,
-    32156, 32198, 32263, 32347, 32396, 32472, 32540, 32633, 32680, 32742, 32806, 32881, 32942, 33015, 33070, 33125,
-    33199, 33248, 33300, 33372, 33414, 33469, 33585, 33642, 33711, 33773, 33823, 33884, 33950, 34019, 34093, 34140,
-    34191, 34259, 34325, 34395, 34467, 34518, 34593, 34647, 34712, 34773, 34843, 34888, 34969, 35020, 35080, 35167,
-    35217, 35275, 35384, 35452, 35505, 35576, 35652, 35713, 35785, 35863, 35918, 35978, 36044, 36090, 36156, 36221,
-    36285, 36362, 36411, 36482, 36609, 36658, 36713, 36774, 36829, 36884, 36949, 37007, 37056, 37111, 37222, 37297,
-    37375, 37408, 37458, 37499, 37550, 37601, 37670, 37712, 37779, 37843, 37886, 37949, 38021, 38091, 38141, 38194,
-    38239, 38330, 38402, 38452, 38496, 38567, 38657, 38731, 38795, 38860, 38943, 39006, 39047, 39096, 39147, 39223,
-    39309, 39358, 39421, 39481, 39535, 39605, 39656, 39715, 39775, 39820, 39874, 39954, 40041, 40111, 40169, 40225,
-    40312, 40398, 40510, 40595, 40672, 40767, 40819, 40901, 40961, 41046, 41104, 41157, 41227, 41413, 41465, 41520,
-    41581, 41632, 41691, 41753, 41810, 41865, 41918, 41959, 42045, 42114, 42179, 42229, 42302, 42368, 42438, 42500,
-    42574, 42607, 42680, 42756, 42832, 42947, 43005, 43049, 43129, 43184, 43244, 43286, 43329, 43408, 43464, 43531,
-    43586, 43642, 43705, 43759, 43809, 43874, 43914, 43952, 44002, 44067, 44134, 44194, 44264, 44331, 44382, 44440,
-    44504, 44581, 44652, 44710, 44787, 44858, 44958, 45032, 45124, 45201, 45283, 45366, 45442, 45527, 45629, 45711,
-    45782, 45870, 46002, 46098, 46163, 46235, 46268, 46330, 46415, 46479, 46560, 46658, 46758, 46825, 46867, 46962,
-    47045, 47114, 47202, 47300, 47370, 47442, 47495, 47559, 47673, 47756, 47831, 47930, 48009, 48079, 48147, 48279,
-    48357, 48422, 48496, 48588, 48662, 48739, 48802, 48886, 48958, 49042, 49111, 49183, 49259, 49324, 49406, 49489,
-    49574, 49668, 49775, 49853, 49941, 50054, 50128, 50173, 50242, 50319, 50384, 50442, 50494, 50575, 50637, 50691,
-    50759, 50833, 50889, 50934, 50966, 51049, 51130, 51203, 51284, 51342, 51426, 51482, 51556, 51628, 51692, 51759,
-    51846, 51935, 52015, 52104, 52160, 52217, 52298, 52390, 52484, 52544, 52607, 52676, 52745, 52794, 52853, 52923,
-    52991, 53071, 53113, 53161, 53202, 53270, 53342, 53400, 53491, 53553, 53623, 53716, 53783, 53849, 53907, 54019,
-    54107, 54205, 54273, 54359, 54440, 54499, 54560, 54606, 54694, 54770, 54847, 54922, 54988, 55127, 55185, 55253,
-    55361, 55430, 55491, 55556, 55631, 55727, 55818, 55921, 55985, 56052, 56108, 56172, 56221, 56290, 56348, 56398,
-    56447, 56529, 56618, 56665, 56731, 56809, 56862, 56961, 57020, 57103, 57154, 57223, 57312, 57354, 57449, 57559,
-    57610, 57686, 57778, 57852, 57911, 57996, 58097, 58172, 58217, 58264, 58356, 58438, 58521, 58573, 58638, 58706,
-    58767, 58877, 58958, 59045, 59112, 59184, 59266, 59327, 59416, 59498, 59563, 59643, 59738, 59812, 59891, 59950,
-    60021, 60090, 60154, 60237, 60310, 60380, 60443, 60521, 60625, 60713, 60804, 60884, 60946, 61017, 61087, 61185,
-    61245, 61313, 61410, 61502, 61559, 61637, 61723, 61790, 61852, 61925, 61977, 62049, 62115, 62164, 62212, 62262,
-    62330, 62385, 62448, 62488, 62539, 62605, 62658, 62706, 62778, 62831, 62932, 63018, 63093, 63170, 63262, 63351,
-    63450, 63521, 63598, 63656, 63714, 63783, 63837, 63894, 63963, 64018, 64087, 64192, 64262, 64367, 64431, 64508,
-    64593, 64682, 64773, 64864, 64957, 65056, 65157, 65211, 65274, 65333, 65383, 65437, 65487, 65565, 65655, 65693,
-    65780, 65826, 65866, 65968, 66059, 66122, 66172, 66220, 66252, 66300, 66368, 66431, 66499, 66565, 66633, 66678,
-    66757, 66830, 66968, 67079, 67138, 67218, 67311, 67393, 67473, 67586, 67653, 67708, 67753, 67852, 67971, 68055,
-    68136, 68258, 68312, 68353, 68421, 68492, 68574, 68699, 68759, 68822, 68885, 68937, 68991, 69120, 69215, 69335,
-    69448, 69520, 69577, 69641, 69689, 69774, 69832, 69899, 69982, 70040, 70095, 70166, 70229, 70292, 70360, 70423,
-    70491, 70552, 70620, 70682, 70736, 70780, 70876, 70968, 71032, 71097, 71148, 71233, 71340, 71435, 71576, 71690,
-    71753, 71871, 71935, 72061, 72124, 72166, 72253, 72343, 72429, 72471, 72553, 72599, 72641, 72696, 72783, 72820,
-    72925, 73011, 73072, 73143, 73191, 73274, 73344, 73407, 73476, 73520, 73572, 73653, 73695, 73757, 73813, 73872,
-    73943, 74015, 74134, 74193, 74263, 74347, 74405, 74478, 74562, 74604, 74666, 74744, 74816, 74895, 74983, 75059,
-    75126, 75193, 75261, 75327, 75390, 75438, 75484, 75550, 75625, 75684, 75754, 75815, 75884, 75920, 75977, 76027,
-    76074, 76135, 76183, 76240, 76299, 76369, 76424, 76490, 76546, 76634, 76708, 76781, 76841, 76911, 76990, 77041,
-    77115, 77193, 77245, 77317, 77374, 77435, 77494, 77540, 77611, 77715, 77784, 77869, 77991, 78055, 78154, 78214,
-    78275, 78326, 78378, 78430, 78515, 78619, 78743, 78857, 78939, 78992, 79106, 79218, 79276, 79343, 79445, 79556,
-    79678, 79773, 79846, 80007, 80136, 80253, 80370, 80466, 80536, 80620, 80715, 80800, 80881, 80979, 81128, 81182,
-    81285, 81392, 81503, 81571, 81667, 81727, 81779, 81835, 81897, 81978, 82033, 82104, 82176, 82218, 82268, 82321,
-    82415, 82473, 82541, 82625, 82695, 82778, 82867, 82968, 83068, 83152, 83254, 83316, 83387, 83449, 83552, 83627,
-    83699, 83758, 83807, 83865, 83935, 84022, 84065, 84160, 84225, 84269, 84331, 84401, 84467, 84505, 84554, 84648,
-    84691, 84735, 84798, 84886, 84963, 85068, 85146, 85202, 85318, 85401, 85473, 85561, 85648, 85723, 85845, 85934,
-    86008, 86090, 86194, 86277, 86350, 86450, 86530, 86599, 86647, 86712, 86790, 86850, 86955, 87040, 87136, 87206,
-    87310, 87378, 87447, 87508, 87572, 87657, 87765, 87857, 87949, 88013, 88086, 88176, 88253, 88307, 88386, 88481,
-    88546, 88641, 88707, 88792, 88875, 88941, 89034, 89134, 89194, 89247, 89307, 89359, 89410, 89465, 89512, 89574,
-    89632, 89690, 89734, 89811, 89881, 89963, 90058, 90173, 90242, 90308, 90379, 90452, 90534, 90638, 90686, 90750,
-    90866, 90957, 91011, 91068, 91125, 91183, 91273, 91334, 91389, 91446, 91490, 91532, 91599, 91696, 91735, 91825,
-    91921, 91996, 92076, 92173, 92264, 92327, 92370, 92432, 92511, 92587, 92649, 92709, 92793, 92864, 92915, 92959,
-    93020, 93096, 93176, 93233, 93283, 93344, 93408, 93492, 93575, 93646, 93728, 93804, 93854, 93970, 94038, 94108,
-    94245, 94310, 94384, 94444, 94510, 94590, 94664, 94729, 94807, 94864, 94956, 94996, 95056, 95114, 95171, 95226,
-    95331, 95407, 95486, 95562, 95615, 95692, 95768, 95819, 95861, 95952, 96052, 96134, 96221, 96317, 96373, 96458,
-    96560, 96661, 96746, 96805, 96862, 96940, 97045, 97133, 97203, 97253, 97320, 97387, 97475, 97563, 97646, 97690,
-    97758, 97839, 97915, 97976, 98023, 98089, 98187, 98247, 98364, 98455, 98516, 98578, 98655, 98733, 98804, 98859,
-    98921, 98999, 99094, 99173, 99235, 99287, 99354, 99406, 99475, 99550, 99631, 99695, 99755, 99817, 99883, 99995,
-    100065, 100124, 100213, 100276, 100394, 100509, 100562, 100614, 100715, 100809, 100890, 100944, 101056, 101131,
-    101184, 101246, 101333, 101424, 101500, 101581, 101626, 101676, 101729, 101815, 101879, 101973, 102021, 102117,
-    102177, 102238, 102322, 102371, 102466, 102541, 102593, 102676, 102731, 102792, 102859, 102943, 103028, 103093,
-    103167, 103282, 103355, 103415, 103505, 103615, 103675, 103774, 103879, 103961, 104045, 104117, 104188, 104251,
-    104314, 104428, 104508, 104571, 104643, 104718, 104786, 104845, 104909, 104972, 105035, 105101, 105176, 105232,
-    105323, 105406, 105482, 105543, 105609, 105654, 105776, 105861, 105938, 106031, 106145, 106254, 106319, 106363,
-    106443, 106511, 106595, 106656, 106726, 106785, 106880, 106965, 107018, 107093, 107188, 107247, 107338, 107384,
-    107436, 107526, 107601, 107679, 107745, 107814, 107912, 108028, 108085, 108159, 108213, 108286, 108373, 108440,
-    108512, 108584, 108674, 108796, 108896, 109012, 109129, 109226, 109303, 109385, 109475, 109557, 109621, 109698,
-    109778, 109851, 109944, 110027, 110087, 110155, 110251, 110328, 110378, 110453, 110536, 110615, 110709, 110825,
-    110900, 110948, 111035, 111114, 111242, 111321, 111397, 111456, 111513, 111638, 111760, 111853, 111983, 112038,
-    112140, 112206, 112289, 112377, 112454, 112528, 112603, 112680, 112784, 112873, 112949, 113048, 113169, 113296,
-    113379, 113444, 113510, 113591, 113649, 113744, 113837, 113911, 114020, 114123, 114230, 114331, 114437, 114503,
-    114589, 114658, 114740, 114799, 114876, 114959, 115017, 115089, 115141, 115221, 115329, 115429, 115533, 115638,
-    115747, 115865, 115988, 116109, 116167, 116263, 116324, 116384, 116438, 116571, 116635, 116702, 116768, 116875,
-    116955, 117021, 117115, 117172, 117257, 117338, 117399, 117451, 117500, 117561, 117631, 117692, 117754, 117861,
-    117941, 118001, 118128, 118186, 118278, 118330, 118382, 118540, 118613, 118697, 118773, 118844, 118937, 119045,
-    119124, 119196, 119258, 119313, 119394, 119454, 119516, 119582, 119656, 119726, 119811, 119908, 119988, 120046,
-    120115, 120217, 120280, 120371, 120436, 120553, 120664, 120753, 120811, 120875, 120942, 121047, 121135, 121230,
-    121322, 121393, 121503, 121561, 121656, 121731, 121792, 121851, 121913, 121977, 122078, 122145, 122242, 122313,
-    122414, 122515, 122591, 122666, 122721, 122810, 122902, 122994, 123059, 123138, 123217, 123303, 123372, 123444,
-    123508, 123598, 123657, 123736, 123846, 123920, 123965, 124020, 124063, 124155, 124240, 124297, 124346, 124425,
-    124508, 124554, 124620, 124673, 124761, 124858, 124900, 125001, 125110, 125204, 125302, 125350, 125424, 125497,
-    125548, 125603, 125710, 125752, 125838, 125905, 125973, 126017, 126068, 126139, 126219, 126289, 126332, 126397,
-    126464, 126513, 126593, 126649, 126714, 126783, 126870, 126948, 127034, 127112, 127201, 127290, 127357, 127422,
-    127486, 127566, 127649, 127726, 127808, 127891, 127985, 128088, 128156, 128215, 128289, 128391, 128504, 128555,
-    128655, 128746, 128807, 128872, 128976, 129049, 129163, 129267, 129388, 129451, 129537, 129597, 129670, 129740,
-    129840, 129905, 130035, 130138, 130208, 130312, 130376, 130444, 130509, 130572, 130676, 130773, 130884, 130971,
-    131036, 131094, 131223, 131288, 131389, 131470, 131566, 131641, 131757, 131830, 131933, 131981, 132055, 132120,
-    132186, 132284, 132349, 132429, 132494, 132616, 132687, 132736, 132801, 132907, 132977, 133036, 133110, 133176,
-    133269, 133348, 133416, 133491, 133573, 133641, 133719, 133796, 133903, 133973, 134055, 134120, 134228, 134287,
-    134363, 134441, 134520, 134606, 134686, 134748, 134846, 134919, 134989, 135064, 135158, 135212, 135336, 135393,
-    135475, 135549, 135620, 135670, 135761, 135853, 135942, 136021, 136073, 136129, 136226, 136351, 136428, 136481,
-    136551, 136618, 136691, 136778, 136873, 136950, 137031, 137115, 137198, 137275, 137346, 137405, 137490, 137570,
-    137662, 137740, 137826, 137923, 137987, 138077, 138184, 138291, 138345, 138455, 138552, 138665, 138737, 138831,
-    138903, 138989, 139050, 139151, 139236, 139327, 139437, 139493, 139580, 139647, 139736, 139829, 139917, 139967,
-    140066, 140138, 140209, 140275, 140378, 140461, 140549, 140624, 140687, 140761, 140828, 140924, 140991, 141044,
-    141125, 141202, 141272, 141349, 141447, 141518, 141587, 141681, 141769, 141924, 141971, 142137, 142186, 142283,
-    142357, 142431, 142553, 142614, 142715, 142785, 142881, 142943, 143010, 143095, 143159, 143237, 143304, 143361,
-    143447, 143514, 143605, 143668, 143783, 143876, 143987, 144098, 144171, 144240, 144303, 144381, 144485, 144543,
-    144650, 144743, 144791, 144850, 144914, 144989, 145067, 145139, 145199, 145253, 145320, 145405, 145480, 145577,
-    145655, 145710, 145810, 145876, 145963, 146072, 146150, 146248, 146346, 146434, 146549, 146603, 146666, 146724,
-    146808, 146879, 146975, 147063, 147167, 147268, 147394, 147495, 147557, 147665, 147719, 147778, 147884, 147967,
-    148042, 148173, 148245, 148338, 148387, 148451, 148506, 148603, 148658, 148726, 148795, 148898, 148971, 149045,
-    149113, 149196, 149264, 149376, 149482, 149571, 149644, 149739, 149818, 149890, 149970, 150041, 150125, 150231,
-    150342, 150457, 150561, 150657, 150721, 150807, 150872, 150951, 151000, 151064, 151154, 151238, 151308, 151370,
-    151452, 151517, 151598, 151677, 151742, 151812, 151895, 151964, 152030, 152129, 152219, 152290, 152424, 152489,
-    152561, 152634, 152708, 152806, 152894, 152963, 153044, 153113, 153190, 153262, 153317, 153420, 153514, 153599,
-    153663, 153735, 153817, 153912, 153969, 154031, 154108, 154188, 154248, 154313, 154365, 154444, 154527, 154621,
-    154699, 154796, 154851, 154958, 155014, 155095, 155152, 155236, 155301, 155384, 155435, 155513, 155589, 155638,
-    155727, 155798, 155845, 155898, 155962, 156020, 156096, 156185, 156264, 156338, 156436, 156497, 156573, 156644,
-    156724, 156783, 156831, 156879, 156951, 157049, 157153, 157210, 157281, 157334, 157475, 157552, 157643, 157700,
-    157784, 157888, 157966, 158075, 158165, 158250, 158346, 158407, 158461, 158514, 158576, 158628, 158695, 158748,
-    158810, 158892, 158997, 159053, 159150, 159220, 159307, 159357, 159424, 159484, 159555, 159612, 159751, 159808,
-    159915, 159999, 160149, 160241, 160339, 160400, 160477, 160544, 160627, 160686, 160771, 160830, 160916, 160960,
-    161040, 161110, 161155, 161234, 161274, 161353, 161434, 161528, 161577, 161638, 161797, 161847, 161897, 161951,
-    162011, 162087, 162216, 162296, 162344, 162412, 162466, 162504, 162576, 162645, 162735, 162792, 162858, 162904,
-    162989, 163041, 163098, 163187, 163248, 163343, 163391, 163453, 163509, 163579, 163628, 163679, 163749, 163830,
-    163891, 163992, 164054, 164123, 164227, 164305, 164354, 164397, 164464, 164564, 164608, 164673, 164740, 164812,
-    164878, 164977, 165047, 165098, 165158, 165219, 165299, 165357, 165424, 165479, 165540, 165663, 165735, 165785,
-    165845, 165940, 166021, 166102, 166187, 166268, 166367, 166440, 166528, 166596, 166731, 166830, 166897, 166995,
-    167043, 167133, 167218, 167289, 167349, 167428, 167492, 167568, 167616, 167694, 167775, 167834, 167927, 167973,
-    168053, 168112, 168167, 168247, 168326, 168389, 168459, 168529, 168605, 168681, 168722, 168785, 168856, 168908,
-    168972, 169049, 169098, 169169, 169274, 169321, 169388, 169467, 169533, 169612, 169663, 169708, 169769, 169818,
-    169878, 169956, 170057, 170129, 170182, 170222, 170314, 170369, 170432, 170484, 170532, 170595, 170670, 170744,
-    170805, 170877, 170940, 170999, 171058, 171121, 171187, 171246, 171324, 171402, 171480, 171533, 171584, 171645,
-    171707, 171762, 171813, 171867, 171936, 172004, 172070, 172140, 172204, 172290, 172344, 172456, 172527, 172615,
-    172690, 172756, 172873, 172965, 173032, 173107, 173174, 173237, 173283, 173353, 173453, 173556, 173644, 173696,
-    173786, 173836, 173901, 173947, 174046, 174108, 174170, 174250, 174309, 174397, 174460, 174523, 174639, 174766,
-    174900, 174986, 175093, 175183, 175273, 175367, 175453, 175521, 175653, 175753, 175836, 175951, 176030, 176129,
-    176227, 176333, 176457, 176559, 176670, 176774, 176910, 177023, 177102, 177209, 177324, 177409, 177519, 177620,
-    177716, 177814, 177916, 178027, 178154, 178254, 178372, 178494, 178606, 178708, 178812, 178866,
+    0, 40, 127, 207, 292, 369, 426, 518, 630, 718, 796, 857, 948, 1049, 1196, 1266, 1314, 1386, 1512, 1608, 1699,
+    1785, 1845, 1958, 2018, 2102, 2164, 2224, 2306, 2385, 2456, 2558, 2607, 2656, 2754, 2845, 2928, 3000, 3087, 3190,
+    3325, 3429, 3503, 3605, 3696, 3793, 3947, 4036, 4095, 4150, 4233, 4304, 4395, 4454, 4576, 4657, 4726, 4829, 4899,
+    4962, 5049, 5104, 5198, 5290, 5408, 5499, 5612, 5650, 5724, 5829, 5881, 5933, 5983, 6073, 6127, 6200, 6249, 6358,
+    6476, 6527, 6602, 6644, 6742, 6818, 6866, 6925, 6988, 7106, 7191, 7307, 7365, 7473, 7582, 7646, 7747, 7805, 7877,
+    8028, 8114, 8211, 8289, 8339, 8386, 8473, 8556, 8688, 8755, 8848, 8936, 9019, 9069, 9165, 9255, 9301, 9400, 9464,
+    9527, 9588, 9651, 9712, 9776, 9849, 9918, 10006, 10079, 10134, 10240, 10330, 10385, 10492, 10589, 10653, 10734,
+    10813, 10886, 10982, 11085, 11135, 11185, 11255, 11310, 11380, 11451, 11516, 11562, 11641, 11702, 11812, 11859,
+    11962, 12026, 12140, 12268, 12355, 12445, 12593, 12697, 12794, 12893, 13003, 13148, 13232, 13312, 13383, 13449,
+    13497, 13570, 13688, 13775, 13871, 13925, 13997, 14045, 14106, 14204, 14262, 14331, 14442, 14504, 14601, 14710,
+    14787, 14848, 14899, 15030, 15088, 15148, 15198, 15278, 15371, 15463, 15559, 15660, 15750, 15801, 15893, 16014,
+    16100, 16147, 16199, 16285, 16401, 16514, 16604, 16672, 16763, 16882, 16983, 17068, 17161, 17256, 17338, 17409,
+    17509, 17618, 17683, 17792, 17850, 17899, 17981, 18063, 18135, 18184, 18294, 18363, 18446, 18497, 18613, 18714,
+    18793, 18841, 18880, 18925, 19032, 19104, 19178, 19227, 19301, 19424, 19503, 19589, 19663, 19777, 19843, 19904,
+    20057, 20114, 20168, 20246, 20320, 20377, 20432, 20522, 20654, 20710, 20831, 20883, 20935, 21022, 21061, 21127,
+    21184, 21248, 21318, 21389, 21478, 21553, 21646, 21761, 21874, 21964, 22039, 22124, 22211, 22282, 22412, 22515,
+    22580, 22647, 22719, 22793, 22876, 22923, 22962, 23036, 23099, 23148, 23243, 23307, 23386, 23452, 23519, 23609,
+    23735, 23784, 23876, 23960, 24037, 24102, 24163, 24274, 24376, 24469, 24558, 24649, 24695, 24757, 24836, 24903,
+    24958, 25013, 25067, 25117, 25205, 25258, 25362, 25410, 25480, 25527, 25612, 25751, 25858, 25897, 25943, 26017,
+    26065, 26150, 26186, 26229, 26267, 26330, 26436, 26483, 26543, 26601, 26661, 26715, 26770, 26840, 26949, 27039,
+    27113, 27156, 27219, 27292, 27374, 27450, 27543, 27632, 27710, 27794, 27844, 27942, 28017, 28074, 28133, 28227,
+    28305, 28392, 28500, 28581, 28635, 28677, 28720, 28795, 28859, 28924, 29012, 29059, 29192, 29252, 29311, 29365,
+    29446, 29507, 29584, 29640, 29698, 29772, 29813, 29875, 29967, 30020, 30085, 30139, 30196, 30249, 30316, 30373,
+    30443, 30525, 30566, 30632, 30707, 30763, 30826, 30930, 30986, 31054, 31171, 31312, 31382, 31479, 31558, 31631,
+    31690, 31753, 31841, 31914, 31988, 32048, 32121, 32178, 32280, 32364, 32412, 32489, 32589, 32648, 32757, 32897,
+    33028, 33097, 33168, 33255, 33351, 33414, 33455, 33500, 33567, 33647, 33767, 33849, 33929, 34024, 34100, 34185,
+    34274, 34350, 34411, 34472, 34521, 34589, 34659, 34787, 34863, 34928, 34994, 35045, 35117, 35236, 35354, 35444,
+    35561, 35643, 35707, 35795, 35854, 35919, 36003, 36052, 36128, 36196, 36289, 36336, 36413, 36477, 36552, 36613,
+    36686, 36741, 36796, 36917, 36966, 37018, 37104, 37174, 37229, 37345, 37402, 37471, 37533, 37583, 37665, 37751,
+    37843, 37936, 37983, 38034, 38102, 38168, 38238, 38310, 38390, 38512, 38574, 38639, 38724, 38827, 38872, 38953,
+    39004, 39071, 39158, 39233, 39291, 39406, 39474, 39535, 39606, 39710, 39771, 39843, 39951, 40015, 40075, 40168,
+    40222, 40288, 40361, 40455, 40532, 40581, 40652, 40803, 40852, 40927, 40988, 41043, 41098, 41163, 41250, 41299,
+    41354, 41492, 41591, 41682, 41731, 41781, 41822, 41873, 41924, 41993, 42058, 42138, 42202, 42255, 42323, 42395,
+    42465, 42515, 42582, 42627, 42727, 42812, 42862, 42906, 42996, 43102, 43176, 43240, 43305, 43388, 43451, 43506,
+    43555, 43606, 43686, 43772, 43821, 43892, 43952, 44006, 44076, 44127, 44186, 44246, 44301, 44355, 44435, 44573,
+    44673, 44761, 44865, 44963, 45069, 45193, 45291, 45385, 45512, 45599, 45681, 45755, 45840, 45898, 45976, 46060,
+    46246, 46304, 46359, 46420, 46471, 46538, 46600, 46657, 46712, 46765, 46814, 46900, 46969, 47038, 47097, 47170,
+    47236, 47336, 47398, 47472, 47505, 47578, 47654, 47736, 47852, 47910, 47954, 48044, 48099, 48173, 48215, 48258,
+    48389, 48453, 48520, 48575, 48653, 48736, 48810, 48860, 48965, 49005, 49043, 49093, 49158, 49225, 49285, 49395,
+    49462, 49513, 49571, 49659, 49736, 49815, 49895, 50002, 50111, 50239, 50313, 50416, 50510, 50619, 50717, 50793,
+    50878, 50980, 51062, 51133, 51221, 51353, 51468, 51558, 51634, 51667, 51730, 51834, 51898, 51987, 52089, 52189,
+    52256, 52298, 52393, 52506, 52575, 52686, 52799, 52873, 52945, 52998, 53062, 53203, 53319, 53401, 53507, 53586,
+    53656, 53724, 53862, 53940, 54005, 54087, 54179, 54253, 54342, 54405, 54489, 54561, 54645, 54714, 54786, 54862,
+    54927, 55009, 55092, 55177, 55271, 55378, 55456, 55577, 55690, 55764, 55809, 55878, 55982, 56051, 56113, 56165,
+    56258, 56341, 56410, 56512, 56641, 56701, 56746, 56778, 56898, 56988, 57100, 57181, 57239, 57341, 57397, 57471,
+    57543, 57607, 57682, 57799, 57888, 57999, 58088, 58194, 58251, 58332, 58424, 58518, 58582, 58645, 58714, 58783,
+    58832, 58895, 58975, 59049, 59129, 59171, 59219, 59269, 59345, 59431, 59498, 59589, 59667, 59740, 59833, 59906,
+    59972, 60030, 60150, 60238, 60371, 60463, 60549, 60634, 60693, 60767, 60813, 60901, 60991, 61068, 61143, 61236,
+    61383, 61441, 61509, 61617, 61686, 61757, 61827, 61902, 61998, 62105, 62208, 62272, 62339, 62395, 62459, 62517,
+    62618, 62690, 62740, 62789, 62892, 62986, 63033, 63099, 63177, 63230, 63353, 63412, 63510, 63574, 63662, 63763,
+    63813, 63944, 64093, 64144, 64220, 64345, 64419, 64478, 64578, 64705, 64788, 64833, 64880, 64972, 65072, 65184,
+    65236, 65301, 65375, 65442, 65552, 65648, 65749, 65816, 65888, 65970, 66031, 66152, 66234, 66312, 66398, 66503,
+    66577, 66663, 66722, 66793, 66867, 66931, 67014, 67087, 67167, 67240, 67332, 67463, 67551, 67642, 67722, 67787,
+    67858, 67928, 68034, 68094, 68162, 68270, 68376, 68433, 68511, 68623, 68690, 68768, 68841, 68904, 68976, 69042,
+    69091, 69139, 69189, 69257, 69312, 69375, 69436, 69509, 69575, 69683, 69736, 69808, 69861, 69980, 70066, 70145,
+    70222, 70314, 70418, 70535, 70606, 70683, 70741, 70799, 70886, 70940, 70997, 71066, 71129, 71198, 71324, 71394,
+    71505, 71612, 71698, 71803, 71892, 71983, 72078, 72171, 72288, 72389, 72448, 72511, 72620, 72670, 72734, 72798,
+    72876, 72966, 73012, 73142, 73188, 73241, 73354, 73445, 73508, 73558, 73612, 73659, 73713, 73781, 73844, 73931,
+    73997, 74065, 74110, 74189, 74262, 74408, 74528, 74587, 74701, 74821, 74907, 75018, 75145, 75224, 75279, 75324,
+    75423, 75574, 75658, 75739, 75861, 75915, 75956, 76024, 76095, 76204, 76346, 76406, 76483, 76560, 76626, 76694,
+    76853, 76962, 77122, 77235, 77307, 77393, 77457, 77505, 77590, 77648, 77715, 77798, 77856, 77911, 77982, 78058,
+    78121, 78189, 78252, 78320, 78381, 78449, 78511, 78565, 78609, 78705, 78818, 78882, 78947, 78998, 79083, 79208,
+    79307, 79466, 79602, 79665, 79806, 79870, 79996, 80059, 80101, 80195, 80297, 80383, 80425, 80525, 80574, 80627,
+    80682, 80769, 80820, 80962, 81070, 81131, 81202, 81250, 81333, 81403, 81466, 81535, 81579, 81631, 81744, 81786,
+    81848, 81909, 81968, 82039, 82111, 82230, 82289, 82359, 82455, 82513, 82593, 82677, 82719, 82781, 82866, 82952,
+    83051, 83139, 83229, 83296, 83363, 83431, 83497, 83560, 83608, 83654, 83736, 83827, 83886, 83956, 84017, 84086,
+    84122, 84191, 84241, 84288, 84349, 84397, 84462, 84529, 84599, 84665, 84731, 84787, 84893, 84977, 85050, 85110,
+    85180, 85259, 85310, 85401, 85499, 85560, 85648, 85705, 85766, 85825, 85871, 85942, 86046, 86115, 86200, 86322,
+    86386, 86485, 86545, 86606, 86657, 86709, 86761, 86846, 86950, 87074, 87188, 87270, 87323, 87437, 87549, 87607,
+    87674, 87776, 87887, 88009, 88104, 88177, 88338, 88467, 88584, 88701, 88797, 88867, 88951, 89046, 89131, 89212,
+    89310, 89459, 89513, 89616, 89723, 89834, 89902, 89998, 90058, 90110, 90166, 90228, 90309, 90364, 90435, 90507,
+    90549, 90599, 90652, 90746, 90804, 90872, 90956, 91026, 91109, 91198, 91299, 91399, 91483, 91585, 91647, 91718,
+    91780, 91883, 91958, 92030, 92089, 92138, 92196, 92266, 92353, 92396, 92491, 92556, 92600, 92662, 92732, 92798,
+    92836, 92885, 92979, 93022, 93066, 93129, 93217, 93294, 93399, 93477, 93533, 93649, 93732, 93804, 93892, 93979,
+    94054, 94176, 94265, 94339, 94421, 94525, 94608, 94681, 94781, 94861, 94930, 94978, 95043, 95121, 95181, 95286,
+    95371, 95467, 95537, 95641, 95709, 95778, 95839, 95903, 95988, 96096, 96188, 96280, 96344, 96417, 96507, 96584,
+    96638, 96717, 96812, 96877, 96972, 97038, 97123, 97206, 97272, 97365, 97465, 97525, 97578, 97638, 97690, 97741,
+    97796, 97843, 97905, 97963, 98021, 98065, 98142, 98212, 98294, 98389, 98504, 98573, 98639, 98710, 98783, 98865,
+    98969, 99017, 99081, 99197, 99288, 99342, 99399, 99456, 99514, 99604, 99665, 99720, 99777, 99821, 99863, 99930,
+    100027, 100066, 100156, 100252, 100327, 100407, 100504, 100595, 100658, 100701, 100763, 100842, 100918, 100980,
+    101040, 101124, 101195, 101246, 101290, 101351, 101427, 101507, 101564, 101614, 101675, 101739, 101823, 101906,
+    101977, 102059, 102135, 102185, 102301, 102369, 102439, 102576, 102641, 102715, 102775, 102841, 102921, 102995,
+    103060, 103138, 103195, 103287, 103327, 103387, 103445, 103502, 103557, 103662, 103738, 103817, 103893, 103946,
+    104023, 104099, 104150, 104192, 104283, 104383, 104465, 104552, 104648, 104704, 104789, 104891, 104992, 105077,
+    105136, 105193, 105271, 105376, 105464, 105534, 105584, 105651, 105718, 105806, 105894, 105977, 106021, 106089,
+    106170, 106246, 106307, 106354, 106420, 106518, 106578, 106695, 106786, 106847, 106909, 106986, 107064, 107135,
+    107190, 107252, 107330, 107425, 107504, 107566, 107618, 107685, 107737, 107806, 107881, 107962, 108026, 108086,
+    108148, 108214, 108326, 108396, 108455, 108544, 108607, 108725, 108840, 108893, 108945, 109046, 109140, 109221,
+    109275, 109387, 109462, 109515, 109577, 109664, 109755, 109831, 109912, 109957, 110007, 110060, 110146, 110210,
+    110304, 110352, 110448, 110508, 110569, 110653, 110702, 110797, 110872, 110924, 111007, 111062, 111123, 111190,
+    111274, 111359, 111424, 111498, 111613, 111686, 111746, 111836, 111946, 112006, 112105, 112210, 112292, 112376,
+    112448, 112519, 112582, 112645, 112759, 112839, 112902, 112974, 113049, 113117, 113176, 113240, 113303, 113366,
+    113432, 113507, 113563, 113654, 113737, 113813, 113874, 113940, 113985, 114107, 114192, 114269, 114362, 114476,
+    114585, 114650, 114694, 114774, 114842, 114926, 114987, 115057, 115116, 115211, 115296, 115349, 115424, 115519,
+    115578, 115669, 115715, 115767, 115857, 115932, 116010, 116076, 116145, 116243, 116359, 116416, 116490, 116544,
+    116617, 116704, 116771, 116843, 116915, 117005, 117127, 117227, 117343, 117460, 117557, 117634, 117716, 117806,
+    117888, 117952, 118029, 118109, 118182, 118275, 118358, 118418, 118486, 118582, 118659, 118709, 118784, 118867,
+    118946, 119040, 119156, 119231, 119279, 119366, 119445, 119573, 119652, 119728, 119787, 119844, 119969, 120091,
+    120184, 120314, 120369, 120471, 120537, 120620, 120708, 120785, 120859, 120934, 121011, 121115, 121204, 121280,
+    121379, 121500, 121627, 121710, 121775, 121841, 121922, 121980, 122075, 122168, 122242, 122351, 122454, 122561,
+    122662, 122768, 122834, 122920, 122989, 123071, 123130, 123207, 123290, 123348, 123420, 123472, 123552, 123660,
+    123760, 123864, 123969, 124078, 124196, 124319, 124440, 124498, 124594, 124655, 124715, 124769, 124902, 124966,
+    125033, 125099, 125206, 125286, 125352, 125446, 125503, 125588, 125669, 125730, 125782, 125831, 125892, 125962,
+    126023, 126085, 126192, 126272, 126332, 126459, 126517, 126609, 126661, 126713, 126871, 126944, 127028, 127104,
+    127175, 127268, 127376, 127455, 127527, 127589, 127644, 127725, 127785, 127847, 127913, 127987, 128057, 128142,
+    128239, 128319, 128377, 128446, 128548, 128611, 128702, 128767, 128884, 128995, 129084, 129142, 129206, 129273,
+    129378, 129466, 129561, 129653, 129724, 129834, 129892, 129987, 130062, 130123, 130182, 130244, 130308, 130409,
+    130476, 130573, 130644, 130745, 130846, 130922, 130997, 131052, 131141, 131233, 131325, 131390, 131469, 131548,
+    131634, 131703, 131775, 131839, 131929, 131988, 132067, 132177, 132251, 132296, 132351, 132394, 132486, 132571,
+    132628, 132677, 132756, 132839, 132885, 132951, 133004, 133092, 133189, 133231, 133332, 133441, 133535, 133633,
+    133681, 133755, 133828, 133879, 133934, 134041, 134083, 134169, 134236, 134304, 134348, 134399, 134470, 134550,
+    134620, 134663, 134728, 134795, 134844, 134924, 134980, 135045, 135114, 135201, 135279, 135365, 135443, 135532,
+    135621, 135688, 135753, 135817, 135897, 135980, 136057, 136139, 136222, 136316, 136419, 136487, 136546, 136620,
+    136722, 136835, 136886, 136986, 137077, 137138, 137203, 137307, 137380, 137494, 137598, 137719, 137782, 137868,
+    137928, 138001, 138071, 138171, 138236, 138366, 138469, 138539, 138643, 138707, 138775, 138840, 138903, 139007,
+    139104, 139215, 139302, 139367, 139425, 139554, 139619, 139720, 139801, 139897, 139972, 140088, 140161, 140264,
+    140312, 140386, 140451, 140517, 140615, 140680, 140760, 140825, 140947, 141018, 141067, 141132, 141238, 141308,
+    141367, 141441, 141507, 141600, 141679, 141747, 141822, 141904, 141972, 142050, 142127, 142234, 142304, 142386,
+    142451, 142559, 142618, 142694, 142772, 142851, 142937, 143017, 143079, 143177, 143250, 143320, 143395, 143489,
+    143543, 143667, 143724, 143806, 143880, 143951, 144001, 144092, 144184, 144273, 144352, 144404, 144460, 144557,
+    144682, 144759, 144812, 144882, 144949, 145022, 145109, 145204, 145281, 145362, 145446, 145529, 145606, 145677,
+    145736, 145821, 145901, 145993, 146071, 146157, 146254, 146318, 146408, 146515, 146622, 146676, 146786, 146883,
+    146996, 147068, 147162, 147234, 147320, 147381, 147482, 147567, 147658, 147768, 147824, 147911, 147978, 148067,
+    148160, 148248, 148298, 148397, 148469, 148540, 148606, 148709, 148792, 148880, 148955, 149018, 149092, 149159,
+    149255, 149322, 149375, 149456, 149533, 149603, 149680, 149778, 149849, 149918, 150012, 150100, 150255, 150302,
+    150468, 150517, 150614, 150688, 150762, 150884, 150945, 151046, 151116, 151212, 151274, 151341, 151426, 151490,
+    151568, 151635, 151692, 151778, 151845, 151936, 151999, 152114, 152207, 152318, 152429, 152502, 152571, 152634,
+    152712, 152816, 152874, 152981, 153074, 153122, 153181, 153245, 153320, 153398, 153470, 153530, 153584, 153651,
+    153736, 153811, 153908, 153986, 154041, 154141, 154207, 154294, 154403, 154481, 154579, 154677, 154765, 154880,
+    154934, 154997, 155055, 155139, 155210, 155306, 155394, 155498, 155599, 155725, 155826, 155888, 155996, 156050,
+    156109, 156215, 156298, 156373, 156504, 156576, 156669, 156718, 156782, 156837, 156934, 156989, 157057, 157126,
+    157229, 157302, 157376, 157444, 157527, 157595, 157707, 157813, 157902, 157975, 158070, 158149, 158221, 158301,
+    158372, 158456, 158562, 158673, 158788, 158892, 158988, 159052, 159138, 159203, 159282, 159331, 159395, 159485,
+    159569, 159639, 159701, 159783, 159848, 159929, 160008, 160073, 160143, 160226, 160295, 160361, 160460, 160550,
+    160621, 160755, 160820, 160892, 160965, 161039, 161137, 161225, 161294, 161375, 161444, 161521, 161593, 161648,
+    161751, 161845, 161930, 161994, 162066, 162148, 162243, 162300, 162362, 162439, 162519, 162579, 162644, 162696,
+    162775, 162858, 162952, 163030, 163127, 163182, 163289, 163345, 163426, 163483, 163567, 163632, 163715, 163766,
+    163844, 163920, 163969, 164058, 164129, 164176, 164229, 164293, 164351, 164427, 164516, 164595, 164669, 164767,
+    164828, 164904, 164975, 165055, 165114, 165162, 165210, 165282, 165380, 165484, 165541, 165612, 165665, 165806,
+    165883, 165974, 166031, 166115, 166219, 166297, 166406, 166496, 166581, 166677, 166738, 166792, 166845, 166907,
+    166959, 167026, 167079, 167141, 167223, 167328, 167384, 167481, 167551, 167638, 167688, 167755, 167815, 167886,
+    167943, 168082, 168139, 168246, 168330, 168480, 168572, 168670, 168731, 168808, 168875, 168958, 169017, 169102,
+    169161, 169247, 169291, 169371, 169441, 169486, 169565, 169605, 169684, 169765, 169859, 169908, 169969, 170128,
+    170178, 170228, 170282, 170342, 170418, 170547, 170627, 170675, 170743, 170797, 170835, 170907, 170976, 171066,
+    171123, 171189, 171235, 171320, 171372, 171429, 171518, 171579, 171674, 171722, 171784, 171840, 171910, 171959,
+    172010, 172080, 172161, 172222, 172323, 172385, 172454, 172558, 172636, 172685, 172728, 172795, 172895, 172939,
+    173004, 173071, 173143, 173209, 173308, 173378, 173429, 173489, 173550, 173630, 173688, 173755, 173810, 173871,
+    173994, 174066, 174116, 174176, 174271, 174352, 174433, 174518, 174599, 174698, 174771, 174859, 174927, 175062,
+    175161, 175228, 175326, 175374, 175464, 175549, 175620, 175680, 175759, 175823, 175899, 175947, 176025, 176106,
+    176165, 176258, 176304, 176384, 176443, 176498, 176578, 176657, 176720, 176790, 176860, 176936, 177012, 177053,
+    177116, 177187, 177239, 177303, 177380, 177429, 177500, 177605, 177652, 177719, 177798, 177864, 177943, 177994,
+    178039, 178100, 178149, 178209, 178287, 178388, 178460, 178513, 178553, 178645, 178700, 178763, 178815, 178863,
+    178926, 179001, 179075, 179136, 179208, 179271, 179330, 179389, 179452, 179518, 179577, 179655, 179733, 179811,
+    179864, 179915, 179976, 180038, 180093, 180144, 180198, 180267, 180335, 180401, 180471, 180535, 180621, 180675,
+    180787, 180858, 180946, 181021, 181087, 181204, 181296, 181363, 181438, 181505, 181568, 181614, 181684, 181784,
+    181887, 181975, 182027, 182117, 182167, 182232, 182278, 182377, 182439, 182501, 182581, 182640, 182728, 182791,
+    182854, 182970, 183097, 183231, 183317, 183424, 183514, 183604, 183698, 183784, 183852, 183984, 184084, 184167,
+    184282, 184361, 184460, 184558, 184664, 184788, 184890, 185001, 185105, 185241, 185354, 185433, 185540, 185655,
+    185740, 185850, 185951, 186047, 186145, 186247, 186358, 186485, 186585, 186703, 186825, 186937, 187039, 187143,
+    187197,
 ];
 static NAME_SLOTS: [Slot; 2321] = [
     Slot::new(49455, 17, 1722), Slot::new(64754, 16, 2211), Slot::new(4499, 16, 213), Slot::new(22007, 50, 845),
