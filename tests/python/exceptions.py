@@ -356,7 +356,7 @@ unknown("database is locked", "the text may mean sqlite:5 SQLITE_BUSY or sqlite:
 unknown("timeout", "other programs print the same")
 unknown("hello", "no known code")
 unknown("5:7", "no known code")
-unknown("driver: bad connection", "hides the cause")
+unknown("driver: bad connection", "without reporting the cause")
 
 # Invalid input yields an unknown code with an explanation.
 unknown(("zookeper", -4), "unknown domain", -4)

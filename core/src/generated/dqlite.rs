@@ -40,21 +40,21 @@ pub const OTHER_TEXT: u16 = 3;
 pub const RAFT: u16 = 256;
 /// `DQLITE_OK`: the call succeeded; no action is needed.
 pub const OK: i32 = 0;
-/// `DQLITE_ERROR`: a node call failed because of its address, directory, lock or raft; read `dqlite\_node\_errmsg`, then destroy and recreate the node unless it is running, as after a failed handover.
+/// `DQLITE_ERROR`: a node call failed because of an address, directory, lock or Raft error; see `dqlite\_node\_errmsg`, then destroy and recreate the node unless it is still running, as it is after a failed handover.
 pub const ERROR: i32 = 1;
-/// `DQLITE_MISUSE`: the API was misused, such as a setter on a running node or a value out of range; fix the calling code.
+/// `DQLITE_MISUSE`: the API was misused, for example by calling a setter on a running node or passing an out-of-range value; fix the calling code.
 pub const MISUSE: i32 = 2;
 /// `DQLITE_NOMEM`: the library ran out of memory; free memory, then recreate the node.
 pub const NOMEM: i32 = 3;
-/// `RAFT_MALFORMED`: the raft metadata in the data directory is malformed; copy the directory, then restore it from another node, or from a backup if this is the only node. No current release sends it.
+/// `RAFT_MALFORMED`: the raft metadata in the data directory is malformed; back up the directory, then restore it from another node, or from a backup if this is the only node. No current release sends it.
 pub const RAFT_MALFORMED: i32 = 6;
-/// `EBADF`: the node was already stopped; stop it only once. No current release sends it.
+/// `EBADF`: the node was already stopped; stop each node only once. No current release sends it.
 pub const EBADF: i32 = 9;
 /// `RAFT_NOTFOUND`: the data directory does not exist; create it before creating the node. No current release sends it.
 pub const RAFT_NOTFOUND: i32 = 19;
 /// `RAFT_INVALID`: the data directory path is a file; specify a directory. No current release sends it.
 pub const RAFT_INVALID: i32 = 20;
-/// `DQLITE_PROTO`: a raft command or snapshot is malformed; check the versions of the nodes.
+/// `DQLITE_PROTO`: a raft command or snapshot is malformed; check which version each node is running.
 pub const PROTO: i32 = 1001;
 /// `DQLITE_NOTFOUND`: the node has never opened this database; check the name.
 pub const NOTFOUND: i32 = 1002;
@@ -391,66 +391,66 @@ static NAMES_AT: [u32; 71] = [
 static ALIASES: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the call succeeded; no action is needed\0\
-the server reported a failure without a code; read the error text, and verify any write before retrying\0\
+the server reported a failure without a code; see the error message for details, and verify any write before retrying\0\
 the statement was empty or only a comment, so nothing ran; send an SQL statement\0\
-a node call failed because of its address, directory, lock or raft; read `dqlite_node_errmsg`, then destroy and recreate the node unless it is running, as after a failed handover\0\
-nothing ran because the SQL has several statements, or a RETURNING statement could not get a lock; send one statement at a time, or retry a single one later\0\
+a node call failed because of an address, directory, lock or Raft error; see `dqlite_node_errmsg`, then destroy and recreate the node unless it is still running, as it is after a failed handover\0\
+nothing ran because the SQL contains several statements, or a RETURNING statement could not acquire a lock; send one statement at a time or, if you sent only one, retry it later\0\
 the request's schema version is too new for the server; fall back to version 0\0\
 the parameters could not be decoded or bound; check their number and types\0\
-EXEC ran a statement that returns rows, and an open transaction may contain its write; roll back, then use QUERY\0\
+EXEC ran a statement that returns rows, and its changes may remain in an open transaction; roll back, then use QUERY\0\
 the leadership transfer timed out, but the target may still take over; check which node is the leader before retrying\0\
-the node to remove or promote is not a (voting) member, or an earlier attempt removed it; check its ID in the member list\0\
-the ID is already in the cluster, possibly from an earlier attempt; compare the member's address, or use another ID\0\
-the address is already in the cluster, possibly from an earlier attempt; compare the member's ID, or use another address\0\
+the node to remove or promote is not a (voting) member, or an earlier attempt removed it; check the node's ID against the member list\0\
+the ID is already in the cluster, possibly from an earlier attempt; check whether the existing member has the same address, or use a different ID\0\
+the address is already in the cluster, possibly from an earlier attempt; check whether the existing member has the same ID, or use a different address\0\
 the node already has that role; no action is needed\0\
-the node to promote did not catch up within about 50 s; check that it is running and reachable\0\
+the node being promoted did not catch up within about 50 s; check that it is running and reachable\0\
 the node is unknown, or there is no other voter to transfer leadership to; check the member list\0\
 the node shut down during the membership change; find the leader and check the member list\0\
 the membership change failed for an unknown reason and may still be applied; check the ID and role in the member list\0\
 a transaction is already open on this connection; roll it back before BEGIN\0\
 no transaction is open, possibly because the server rolled it back or an earlier COMMIT succeeded; check the data before starting again\0\
 the table does not exist; create it or check the name\0\
-the SQL has a syntax error; fix it near the token in the error text\0\
-the barrier failed, so the query did not run; find the leader and retry\0\
+the SQL has a syntax error; check the SQL near the token quoted in the error message\0\
+the Raft barrier failed, so the query did not run; find the leader and retry\0\
 a column, function or other object does not exist; create it or check the name\0\
 the table has no such column; check the column name\0\
-the table, index, view or trigger already exists, possibly from an earlier attempt; inspect it, or use another name\0\
-a table or index already has this name; use another name\0\
+the table, index, view or trigger already exists, possibly from an earlier attempt; inspect the existing object, or use a different name\0\
+a table or index already has this name; choose a different name\0\
 raft rejected the statement before replicating it; find the leader and retry\0\
-the API was misused, such as a setter on a running node or a value out of range; fix the calling code\0\
+the API was misused, for example by calling a setter on a running node or passing an out-of-range value; fix the calling code\0\
 the library ran out of memory; free memory, then recreate the node\0\
 the server ran out of memory while encoding the member list; retry later\0\
 the server ran out of memory while dumping the database; retry later\0\
 the server ran out of memory while dumping the WAL; retry later\0\
 the node shut down during the write, which may still commit; connect to another node and verify the write before retrying\0\
-another connection holds the write lock; wait and retry, but roll back and rerun an open transaction\0\
+another connection holds the write lock; wait and retry, but if a transaction is open, roll it back and rerun it\0\
 a WAL checkpoint is in progress; retry shortly\0\
 OPEN was sent twice on this connection; use a separate connection\0\
 another membership change is in progress, which can take 50 s; retry when it finishes\0\
-the raft metadata in the data directory is malformed; copy the directory, then restore it from another node, or from a backup if this is the only node\0\
+the raft metadata in the data directory is malformed; back up the directory, then restore it from another node, or from a backup if this is the only node\0\
 the server could not store the prepared statement; finalize unused statements and retry\0\
 the node is not the leader (raw raft code); connect to the leader and retry\0\
-the node was already stopped; stop it only once\0\
+the node was already stopped; stop each node only once\0\
 the leader stepped down during the statement, or the client interrupted it; find the leader and verify any write before retrying\0\
 the leader failed internally, possibly after accepting the write; verify the write before retrying\0\
 raft failed during the write and reported a disk error; verify the write before retrying\0\
 the connection has no open database, possibly after a leader change; reconnect to the leader and open the database\0\
 the prepared statement is unknown, possibly after a leader change; restart the transaction and prepare the statement again\0\
-the server does not support this DESCRIBE format; use format 0\0\
+the server does not support the requested DESCRIBE format; use format 0\0\
 the data directory does not exist; create it before creating the node\0\
 the data directory path is a file; specify a directory\0\
-dqlite forbids ATTACH of a file and several PRAGMAs; remove the statement\0\
-there are more parameters than placeholders, so nothing ran; pass one for each placeholder\0\
-EXEC on an old server ran a statement that returns rows, and an open transaction contains its write; roll back, then use QUERY\0\
-EXEC on an old server ran a statement that returns rows, and an open transaction may contain its write; roll back, then use QUERY\0\
+dqlite does not allow attaching a file or running certain PRAGMAs; remove the statement\0\
+there are more parameters than placeholders, so nothing ran; pass one parameter for each placeholder\0\
+an older server ran a row-returning statement through EXEC, and its changes remain in an open transaction; roll back, then use QUERY\0\
+an older server ran a row-returning statement through EXEC, and its changes may remain in an open transaction; roll back, then use QUERY\0\
 a read transaction tried to write after another connection committed; roll back and retry the transaction\0\
 the leader's disk filled up during the write; free space or transfer leadership, then verify the write\0\
-a raft command or snapshot is malformed; check the versions of the nodes\0\
+a raft command or snapshot is malformed; check which version each node is running\0\
 the node has never opened this database; check the name\0\
 the server does not recognize the request or part of it, such as a parameter type; use an older request format\0\
 a parameter has an unknown type code, so nothing ran; use a supported type\0\
-the server does not support this request type; use an older one\0\
-the server does not support the request's schema version; use an older one\0\
+the server does not support this request type; use an older request type\0\
+the server does not support the request's schema version; use an older schema version\0\
 the server does not support this cluster format; use format 0 or 1\0\
 the node is not the leader (legacy code); connect to the leader and retry\0\
 the leader stepped down during the write (legacy code); find the new leader and verify the write before retrying\0\
@@ -462,10 +462,10 @@ leadership was lost during a membership change; check the member list on the new
 leadership was lost before the query ran; retry on the new leader\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 71] = [
-    0, 40, 144, 225, 404, 561, 640, 715, 828, 946, 1068, 1184, 1305, 1357, 1452, 1549, 1640, 1758, 1834, 1970, 2024,
-    2092, 2164, 2243, 2295, 2411, 2468, 2545, 2647, 2714, 2787, 2856, 2920, 3042, 3143, 3190, 3256, 3342, 3493, 3581,
-    3657, 3705, 3834, 3933, 4022, 4137, 4260, 4323, 4393, 4448, 4522, 4613, 4740, 4870, 4976, 5079, 5152, 5208, 5319,
-    5394, 5458, 5533, 5600, 5674, 5787, 5854, 5991, 6121, 6246, 6334, 6400,
+    0, 40, 158, 239, 434, 612, 691, 766, 883, 1001, 1135, 1281, 1432, 1484, 1583, 1680, 1771, 1889, 1965, 2101, 2155,
+    2240, 2317, 2396, 2448, 2585, 2649, 2726, 2852, 2919, 2992, 3061, 3125, 3247, 3360, 3407, 3473, 3559, 3713, 3801,
+    3877, 3932, 4061, 4160, 4249, 4364, 4487, 4559, 4629, 4684, 4772, 4873, 5006, 5143, 5249, 5352, 5434, 5490, 5601,
+    5676, 5749, 5835, 5902, 5976, 6089, 6156, 6293, 6423, 6548, 6636, 6702,
 ];
 static NAME_SLOTS: [Slot; 28] = [
     Slot::new(342, 13, 27), Slot::new(752, 12, 57), Slot::new(0, 9, 0), Slot::new(636, 11, 49),

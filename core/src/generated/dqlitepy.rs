@@ -6,11 +6,11 @@
 
 use crate::table::generated::*;
 
-/// `DqliteError`: dqlitepy failed; check the native code and the message, and verify any write.
+/// `DqliteError`: dqlitepy failed; check the native code and the message, and verify any write before retrying.
 pub const DQLITE_ERROR: i32 = 1;
 /// `DqliteLibraryNotFound`: the native shim was not found and is not included in the wheel; install it or set its path.
 pub const DQLITE_LIBRARY_NOT_FOUND: i32 = 2;
-/// `NodeError`: a node call or a statement run through it failed; check the native code, and verify any write.
+/// `NodeError`: a call to the node, or a statement run through the node, failed; check the native code, and verify any write before retrying.
 pub const NODE_ERROR: i32 = 3;
 /// `NodeStartError`: the node failed to start; check its port, directory, files and permissions, then create a new node.
 pub const NODE_START_ERROR: i32 = 4;
@@ -18,17 +18,17 @@ pub const NODE_START_ERROR: i32 = 4;
 pub const NODE_STOP_ERROR: i32 = 5;
 /// `NodeAlreadyRunningError`: the node is already running; no action is needed.
 pub const NODE_ALREADY_RUNNING_ERROR: i32 = 6;
-/// `NodeNotRunningError`: the node was not started, so nothing was done; start it first.
+/// `NodeNotRunningError`: the node was not started, so nothing was done; start the node first.
 pub const NODE_NOT_RUNNING_ERROR: i32 = 7;
 /// `NodeShutdownError`: cleanup failed during shutdown; check that the process has exited.
 pub const NODE_SHUTDOWN_ERROR: i32 = 8;
-/// `NodeAssertionError`: an assertion failed in the native library; restart the process and verify any write.
+/// `NodeAssertionError`: an assertion failed in the native library; restart the process, and verify any write before retrying.
 pub const NODE_ASSERTION_ERROR: i32 = 9;
 /// `ClientError`: a client call failed; check the native code, and check the member list after a membership change.
 pub const CLIENT_ERROR: i32 = 10;
 /// `ClientConnectionError`: the cluster is unreachable, so nothing was sent; check the addresses and retry.
 pub const CLIENT_CONNECTION_ERROR: i32 = 11;
-/// `ClientClosedError`: the client was closed, so nothing was sent; open a new one.
+/// `ClientClosedError`: the client was closed, so nothing was sent; open a new client.
 pub const CLIENT_CLOSED_ERROR: i32 = 12;
 /// `NoLeaderError`: no leader is available; wait 1 to 5 s, and check the member list before retrying a membership change.
 pub const NO_LEADER_ERROR: i32 = 13;
@@ -38,15 +38,15 @@ pub const CLUSTER_ERROR: i32 = 14;
 pub const CLUSTER_JOIN_ERROR: i32 = 15;
 /// `ClusterConfigurationError`: the cluster configuration is invalid; check its settings.
 pub const CLUSTER_CONFIGURATION_ERROR: i32 = 16;
-/// `ClusterQuorumLostError`: the cluster has lost quorum; bring nodes back, then verify any writes in flight.
+/// `ClusterQuorumLostError`: the cluster has lost quorum; bring the failed nodes back online, then verify any in-flight writes.
 pub const CLUSTER_QUORUM_LOST_ERROR: i32 = 17;
-/// `ResourceError`: the process ran out of a resource; check the subclass, and verify any write before retrying.
+/// `ResourceError`: the process ran out of a resource; check the exception's subclass, and verify any write before retrying.
 pub const RESOURCE_ERROR: i32 = 18;
 /// `ResourceLeakWarning`: a resource may have leaked; close all nodes and clients.
 pub const RESOURCE_LEAK_WARNING: i32 = 19;
-/// `MemoryError`: dqlitepy reported native code 1 as out of memory; read the message, and verify any write.
+/// `MemoryError`: dqlitepy reported native code 1 as out of memory; see the error message for details, and verify any write before retrying.
 pub const MEMORY_ERROR: i32 = 20;
-/// `SegmentationFault`: the native library crashed; restart the process and verify any write.
+/// `SegmentationFault`: the native library crashed; restart the process, and verify any write before retrying.
 pub const SEGMENTATION_FAULT: i32 = 21;
 
 /// The domain of these codes.
@@ -154,31 +154,31 @@ static NAMES_AT: [u32; 22] = [
 ];
 static ALIASES: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
-dqlitepy failed; check the native code and the message, and verify any write\0\
+dqlitepy failed; check the native code and the message, and verify any write before retrying\0\
 the native shim was not found and is not included in the wheel; install it or set its path\0\
-a node call or a statement run through it failed; check the native code, and verify any write\0\
+a call to the node, or a statement run through the node, failed; check the native code, and verify any write before retrying\0\
 the node failed to start; check its port, directory, files and permissions, then create a new node\0\
 the node reported a failure while stopping; check that its process has exited\0\
 the node is already running; no action is needed\0\
-the node was not started, so nothing was done; start it first\0\
+the node was not started, so nothing was done; start the node first\0\
 cleanup failed during shutdown; check that the process has exited\0\
-an assertion failed in the native library; restart the process and verify any write\0\
+an assertion failed in the native library; restart the process, and verify any write before retrying\0\
 a client call failed; check the native code, and check the member list after a membership change\0\
 the cluster is unreachable, so nothing was sent; check the addresses and retry\0\
-the client was closed, so nothing was sent; open a new one\0\
+the client was closed, so nothing was sent; open a new client\0\
 no leader is available; wait 1 to 5 s, and check the member list before retrying a membership change\0\
 a cluster operation failed; check the member list before retrying\0\
 the node could not join; check the member list before retrying\0\
 the cluster configuration is invalid; check its settings\0\
-the cluster has lost quorum; bring nodes back, then verify any writes in flight\0\
-the process ran out of a resource; check the subclass, and verify any write before retrying\0\
+the cluster has lost quorum; bring the failed nodes back online, then verify any in-flight writes\0\
+the process ran out of a resource; check the exception's subclass, and verify any write before retrying\0\
 a resource may have leaked; close all nodes and clients\0\
-dqlitepy reported native code 1 as out of memory; read the message, and verify any write\0\
-the native library crashed; restart the process and verify any write\0\
+dqlitepy reported native code 1 as out of memory; see the error message for details, and verify any write before retrying\0\
+the native library crashed; restart the process, and verify any write before retrying\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 22] = [
-    0, 77, 168, 262, 361, 439, 488, 550, 616, 700, 797, 876, 935, 1036, 1102, 1165, 1222, 1302, 1394, 1450, 1539,
-    1608,
+    0, 93, 184, 309, 408, 486, 535, 603, 669, 770, 867, 946, 1008, 1109, 1175, 1238, 1295, 1393, 1497, 1553, 1675,
+    1761,
 ];
 static NAME_SLOTS: [Slot; 23] = [
     Slot::new(206, 13, 12), Slot::new(34, 9, 2), Slot::new(188, 17, 11), Slot::new(299, 13, 17), Slot::new(97, 19, 6),

@@ -19,19 +19,19 @@ use crate::table::generated::*;
 /// Context: the stream has one replica, so no other server can have stored a message that this one refused. Only the
 /// caller knows this. It applies to 10070, 10071, 10164, 10167, 10176, 10210 and 10211.
 pub const SINGLE_REPLICA: u16 = 99;
-/// `JSAccountResourcesExceededErr`: the account's storage or stream limit is reached; free space or raise the limit, and verify the write on a cluster before 2.10.8.
+/// `JSAccountResourcesExceededErr`: the account's storage or stream limit has been reached; free space or raise the limit, and verify the write if the cluster is older than 2.10.8.
 pub const ACCOUNT_RESOURCES_EXCEEDED_ERR: i32 = 10002;
 /// `JSBadRequestErr`: the request is malformed or incomplete; check its fields.
 pub const BAD_REQUEST_ERR: i32 = 10003;
 /// `JSClusterIncompleteErr`: the listing is incomplete because some servers did not respond; retry the request. No current release sends it.
 pub const CLUSTER_INCOMPLETE_ERR: i32 = 10004;
-/// `JSClusterNoPeersErrF`: too few peers match the placement or replica count; add peers or relax the placement.
+/// `JSClusterNoPeersErrF`: too few peers match the placement or replica count; add peers or relax the placement constraints.
 pub const CLUSTER_NO_PEERS_ERR_F: i32 = 10005;
-/// `JSClusterNotActiveErr`: the operation requires a cluster, but the server is standalone; use a cluster.
+/// `JSClusterNotActiveErr`: the operation requires a cluster, but the server is standalone; run the server as part of a cluster.
 pub const CLUSTER_NOT_ACTIVE_ERR: i32 = 10006;
-/// `JSClusterNotAssignedErr`: the responding server is not assigned this stream or consumer; verify any write on the current leader.
+/// `JSClusterNotAssignedErr`: this stream or consumer is not assigned to the responding server; verify any write on the current leader.
 pub const CLUSTER_NOT_ASSIGNED_ERR: i32 = 10007;
-/// `JSClusterNotAvailErr`: the cluster, stream or consumer has no leader; wait for the election, then verify any write.
+/// `JSClusterNotAvailErr`: the cluster, stream or consumer has no leader; wait for the election, then verify any write before retrying.
 pub const CLUSTER_NOT_AVAIL_ERR: i32 = 10008;
 /// `JSClusterNotLeaderErr`: the responding server is not the leader, which may have received the request too; verify any write before retrying.
 pub const CLUSTER_NOT_LEADER_ERR: i32 = 10009;
@@ -39,23 +39,23 @@ pub const CLUSTER_NOT_LEADER_ERR: i32 = 10009;
 pub const CLUSTER_REQUIRED_ERR: i32 = 10010;
 /// `JSClusterTagsErr`: the operation does not accept placement tags; remove them. No current release sends it.
 pub const CLUSTER_TAGS_ERR: i32 = 10011;
-/// `JSConsumerCreateErrF`: the consumer could not be created or updated; read the error text, and check the consumer before retrying.
+/// `JSConsumerCreateErrF`: the consumer could not be created or updated; see the error message for details, and check the consumer before retrying.
 pub const CONSUMER_CREATE_ERR_F: i32 = 10012;
-/// `JSConsumerNameExistErr`: a consumer with this name has different settings; use it or choose another name.
+/// `JSConsumerNameExistErr`: a consumer with this name has different settings; use the existing consumer or choose another name.
 pub const CONSUMER_NAME_EXIST_ERR: i32 = 10013;
-/// `JSConsumerNotFoundErr`: the stream has no such consumer, or a cluster has just deleted it as requested; create it or check the name.
+/// `JSConsumerNotFoundErr`: the stream has no such consumer, or a cluster has just deleted it as requested; create the consumer or check the name.
 pub const CONSUMER_NOT_FOUND_ERR: i32 = 10014;
 /// `JSSnapshotDeliverSubjectInvalidErr`: the snapshot's delivery subject is invalid; choose another subject.
 pub const SNAPSHOT_DELIVER_SUBJECT_INVALID_ERR: i32 = 10015;
-/// `JSConsumerDurableNameNotInSubjectErr`: the durable API subject lacks the durable name; add it to the subject.
+/// `JSConsumerDurableNameNotInSubjectErr`: the durable API subject lacks the durable name; add the name to the subject.
 pub const CONSUMER_DURABLE_NAME_NOT_IN_SUBJECT_ERR: i32 = 10016;
-/// `JSConsumerDurableNameNotMatchSubjectErr`: the subject and body have different durable names; make them match.
+/// `JSConsumerDurableNameNotMatchSubjectErr`: the subject and body have different durable names; use the same durable name in both.
 pub const CONSUMER_DURABLE_NAME_NOT_MATCH_SUBJECT_ERR: i32 = 10017;
 /// `JSConsumerDurableNameNotSetErr`: the request body lacks a durable name; set `durable\_name`.
 pub const CONSUMER_DURABLE_NAME_NOT_SET_ERR: i32 = 10018;
-/// `JSConsumerEphemeralWithDurableInSubjectErr`: an ephemeral consumer was requested on a durable API subject; use the ephemeral one. No current release sends it.
+/// `JSConsumerEphemeralWithDurableInSubjectErr`: an ephemeral consumer was requested on a durable API subject; use the ephemeral API subject. No current release sends it.
 pub const CONSUMER_EPHEMERAL_WITH_DURABLE_IN_SUBJECT_ERR: i32 = 10019;
-/// `JSConsumerEphemeralWithDurableNameErr`: an ephemeral consumer has a durable name; remove it or use the durable API.
+/// `JSConsumerEphemeralWithDurableNameErr`: an ephemeral consumer has a durable name; remove the name or use the durable API.
 pub const CONSUMER_EPHEMERAL_WITH_DURABLE_NAME_ERR: i32 = 10020;
 /// `JSStreamExternalApiOverlapErrF`: the external API prefix overlaps a subject; choose another prefix.
 pub const STREAM_EXTERNAL_API_OVERLAP_ERR_F: i32 = 10021;
@@ -65,13 +65,13 @@ pub const STREAM_EXTERNAL_DEL_PREFIX_OVERLAPS_ERR_F: i32 = 10022;
 pub const INSUFFICIENT_RESOURCES_ERR: i32 = 10023;
 /// `JSStreamInvalidExternalDeliverySubjErrF`: the external delivery prefix contains wildcards; remove them.
 pub const STREAM_INVALID_EXTERNAL_DELIVERY_SUBJ_ERR_F: i32 = 10024;
-/// `JSInvalidJSONErr`: the body is not valid JSON for this call; check its syntax and fields.
+/// `JSInvalidJSONErr`: the request body is not valid JSON for this call; check its syntax and fields.
 pub const INVALID_JSON_ERR: i32 = 10025;
-/// `JSMaximumConsumersLimitErr`: the consumer limit is reached; raise it or delete unused consumers.
+/// `JSMaximumConsumersLimitErr`: the consumer limit has been reached; raise the limit or delete unused consumers.
 pub const MAXIMUM_CONSUMERS_LIMIT_ERR: i32 = 10026;
-/// `JSMaximumStreamsLimitErr`: the stream limit is reached; raise it or delete unused streams.
+/// `JSMaximumStreamsLimitErr`: the stream limit has been reached; raise the limit or delete unused streams.
 pub const MAXIMUM_STREAMS_LIMIT_ERR: i32 = 10027;
-/// `JSMemoryResourcesExceededErr`: the memory storage limit is reached; raise it or free storage.
+/// `JSMemoryResourcesExceededErr`: the memory storage limit has been reached; raise the limit or free up storage.
 pub const MEMORY_RESOURCES_EXCEEDED_ERR: i32 = 10028;
 /// `JSMirrorConsumerSetupFailedErrF`: the stream exists, but its mirror could not create its internal consumer; check the origin stream.
 pub const MIRROR_CONSUMER_SETUP_FAILED_ERR_F: i32 = 10029;
@@ -85,61 +85,61 @@ pub const MIRROR_WITH_START_SEQ_AND_TIME_ERR: i32 = 10032;
 pub const MIRROR_WITH_SUBJECT_FILTERS_ERR: i32 = 10033;
 /// `JSMirrorWithSubjectsErr`: a mirror cannot have its own subjects; remove them.
 pub const MIRROR_WITH_SUBJECTS_ERR: i32 = 10034;
-/// `JSNoAccountErr`: the server does not know the account; check the credentials and account configuration.
+/// `JSNoAccountErr`: the server does not recognize the account; check the credentials and account configuration.
 pub const NO_ACCOUNT_ERR: i32 = 10035;
-/// `JSClusterUnSupportFeatureErr`: the feature is not supported in a cluster; avoid using it. No current release sends it.
+/// `JSClusterUnSupportFeatureErr`: the feature is not supported in a cluster; do not use this feature with clustered servers. No current release sends it.
 pub const CLUSTER_UN_SUPPORT_FEATURE_ERR: i32 = 10036;
-/// `JSNoMessageFoundErr`: there is no message for that sequence or subject; treat it as absent.
+/// `JSNoMessageFoundErr`: there is no message for that sequence or subject; treat the message as missing.
 pub const NO_MESSAGE_FOUND_ERR: i32 = 10037;
 /// `JSNotEmptyRequestErr`: the call does not accept a body; send an empty request.
 pub const NOT_EMPTY_REQUEST_ERR: i32 = 10038;
 /// `JSNotEnabledForAccountErr`: JetStream is not enabled for the account; have an operator enable it.
 pub const NOT_ENABLED_FOR_ACCOUNT_ERR: i32 = 10039;
-/// `JSClusterPeerNotMemberErr`: the named peer is not in the group; check its name.
+/// `JSClusterPeerNotMemberErr`: the named peer is not in the group; check the peer name.
 pub const CLUSTER_PEER_NOT_MEMBER_ERR: i32 = 10040;
-/// `JSRaftGeneralErrF`: the Raft layer failed; read the error text, and check the current state before retrying.
+/// `JSRaftGeneralErrF`: the Raft layer failed; see the error message for details, and check the current state before retrying.
 pub const RAFT_GENERAL_ERR_F: i32 = 10041;
 /// `JSRestoreSubscribeFailedErrF`: the restore could not subscribe to its subject; check whether the stream exists before retrying.
 pub const RESTORE_SUBSCRIBE_FAILED_ERR_F: i32 = 10042;
 /// `JSSequenceNotFoundErrF`: the sequence is not in the stream; treat the message as deleted.
 pub const SEQUENCE_NOT_FOUND_ERR_F: i32 = 10043;
-/// `JSClusterServerNotMemberErr`: the named server is not in the cluster; check its name.
+/// `JSClusterServerNotMemberErr`: the named server is not in the cluster; check the server name.
 pub const CLUSTER_SERVER_NOT_MEMBER_ERR: i32 = 10044;
 /// `JSSourceConsumerSetupFailedErrF`: the stream exists, but a source could not create its internal consumer; check the source stream.
 pub const SOURCE_CONSUMER_SETUP_FAILED_ERR_F: i32 = 10045;
-/// `JSSourceMaxMessageSizeTooBigErr`: the stream's maximum message size is below a source's; raise `max\_msg\_size`.
+/// `JSSourceMaxMessageSizeTooBigErr`: the stream's maximum message size is below that of one of its sources; raise `max\_msg\_size`.
 pub const SOURCE_MAX_MESSAGE_SIZE_TOO_BIG_ERR: i32 = 10046;
-/// `JSStorageResourcesExceededErr`: the file storage limit is reached; raise it or free storage.
+/// `JSStorageResourcesExceededErr`: the file storage limit has been reached; raise the limit or free up storage.
 pub const STORAGE_RESOURCES_EXCEEDED_ERR: i32 = 10047;
-/// `JSStreamAssignmentErrF`: the stream could not be assigned; read the error text, and check the stream before retrying.
+/// `JSStreamAssignmentErrF`: the stream could not be assigned; see the error message for details, and check the stream before retrying.
 pub const STREAM_ASSIGNMENT_ERR_F: i32 = 10048;
-/// `JSStreamCreateErrF`: the stream could not be created, on old servers possibly because subjects overlap; read the error text, and check the stream before retrying.
+/// `JSStreamCreateErrF`: the stream could not be created, which on older servers can mean that its subjects overlap; see the error message for details, and check the stream before retrying.
 pub const STREAM_CREATE_ERR_F: i32 = 10049;
-/// `JSStreamDeleteErrF`: the stream deletion failed and may be partial; check whether the stream still exists.
+/// `JSStreamDeleteErrF`: the stream deletion failed and may be incomplete; check whether the stream still exists.
 pub const STREAM_DELETE_ERR_F: i32 = 10050;
-/// `JSStreamGeneralErrorF`: the stream operation failed; read the error text, and check the stream before retrying.
+/// `JSStreamGeneralErrorF`: the stream operation failed; see the error message for details, and check the stream before retrying.
 pub const STREAM_GENERAL_ERROR_F: i32 = 10051;
-/// `JSStreamInvalidConfigF`: a stream or consumer setting is invalid; fix the one that the error text names.
+/// `JSStreamInvalidConfigF`: a stream or consumer setting is invalid; correct the setting named in the error message.
 pub const STREAM_INVALID_CONFIG_F: i32 = 10052;
-/// `JSStreamLimitsErrF`: the stream would exceed a limit that the error text names; request less or raise the limit.
+/// `JSStreamLimitsErrF`: the stream would exceed the limit named in the error message; request fewer resources or raise the limit.
 pub const STREAM_LIMITS_ERR_F: i32 = 10053;
-/// `JSStreamMessageExceedsMaximumErr`: the message exceeds the stream's maximum size; send a smaller one or raise the limit.
+/// `JSStreamMessageExceedsMaximumErr`: the message exceeds the stream's maximum size; send a smaller message or raise the limit.
 pub const STREAM_MESSAGE_EXCEEDS_MAXIMUM_ERR: i32 = 10054;
-/// `JSStreamMirrorNotUpdatableErr`: mirror settings cannot change after creation; create another stream.
+/// `JSStreamMirrorNotUpdatableErr`: mirror settings cannot be changed after creation; create another stream.
 pub const STREAM_MIRROR_NOT_UPDATABLE_ERR: i32 = 10055;
-/// `JSStreamMismatchErr`: the subject and body have different stream names; make them match.
+/// `JSStreamMismatchErr`: the subject and body have different stream names; use the same stream name in both.
 pub const STREAM_MISMATCH_ERR: i32 = 10056;
-/// `JSStreamMsgDeleteFailedF`: the message could not be deleted, or is absent or protected; check whether it still exists.
+/// `JSStreamMsgDeleteFailedF`: the message could not be deleted, or is missing or protected; check whether it still exists.
 pub const STREAM_MSG_DELETE_FAILED_F: i32 = 10057;
-/// `JSStreamNameExistErr`: a stream with this name has different settings; use or update it, or choose another name.
+/// `JSStreamNameExistErr`: a stream with this name has different settings; use or update the existing stream, or choose another name.
 pub const STREAM_NAME_EXIST_ERR: i32 = 10058;
-/// `JSStreamNotFoundErr`: there is no such stream on the server that responded; create it, or check the name, account and domain.
+/// `JSStreamNotFoundErr`: there is no such stream on the server that responded; create the stream, or check the name, account and domain.
 pub const STREAM_NOT_FOUND_ERR: i32 = 10059;
-/// `JSStreamNotMatchErr`: the subject belongs to a different stream than expected; check which stream owns it.
+/// `JSStreamNotMatchErr`: the subject belongs to a different stream than expected; check which stream owns the subject.
 pub const STREAM_NOT_MATCH_ERR: i32 = 10060;
 /// `JSStreamReplicasNotUpdatableErr`: the replica count cannot be changed by this update; keep the current count. No current release sends it.
 pub const STREAM_REPLICAS_NOT_UPDATABLE_ERR: i32 = 10061;
-/// `JSStreamRestoreErrF`: the restore failed and the stream's state is uncertain; inspect it before restoring again.
+/// `JSStreamRestoreErrF`: the restore failed and the stream's state is uncertain; inspect the stream before restoring again.
 pub const STREAM_RESTORE_ERR_F: i32 = 10062;
 /// `JSStreamSequenceNotMatchErr`: the leader's sequence does not match the replicated log, and other replicas may have the message; verify the write before retrying.
 pub const STREAM_SEQUENCE_NOT_MATCH_ERR: i32 = 10063;
@@ -151,9 +151,9 @@ pub const STREAM_SUBJECT_OVERLAP_ERR: i32 = 10065;
 pub const STREAM_TEMPLATE_CREATE_ERR_F: i32 = 10066;
 /// `JSStreamTemplateDeleteErrF`: the stream template could not be deleted; check whether it still exists. No current release sends it.
 pub const STREAM_TEMPLATE_DELETE_ERR_F: i32 = 10067;
-/// `JSStreamTemplateNotFoundErr`: there is no such stream template; check its name. No current release sends it.
+/// `JSStreamTemplateNotFoundErr`: there is no such stream template; check the template name. No current release sends it.
 pub const STREAM_TEMPLATE_NOT_FOUND_ERR: i32 = 10068;
-/// `JSStreamUpdateErrF`: the stream could not be updated; read the error text, and check its configuration before retrying.
+/// `JSStreamUpdateErrF`: the stream could not be updated; see the error message for details, and check its configuration before retrying.
 pub const STREAM_UPDATE_ERR_F: i32 = 10069;
 /// `JSStreamWrongLastMsgIDErrF`: the last message ID is not the expected one; check whether your message was stored, then reread the stream and retry.
 pub const STREAM_WRONG_LAST_MSG_ID_ERR_F: i32 = 10070;
@@ -161,17 +161,17 @@ pub const STREAM_WRONG_LAST_MSG_ID_ERR_F: i32 = 10070;
 pub const STREAM_WRONG_LAST_SEQUENCE_ERR_F: i32 = 10071;
 /// `JSTempStorageFailedErr`: there is no temporary storage for the restore; free space, and check whether the stream exists before retrying. No current release sends it.
 pub const TEMP_STORAGE_FAILED_ERR: i32 = 10072;
-/// `JSTemplateNameNotMatchSubjectErr`: the subject and body have different template names; make them match. No current release sends it.
+/// `JSTemplateNameNotMatchSubjectErr`: the subject and body have different template names; use the same template name in both. No current release sends it.
 pub const TEMPLATE_NAME_NOT_MATCH_SUBJECT_ERR: i32 = 10073;
-/// `JSStreamReplicasNotSupportedErr`: a standalone server supports only one replica; request one, or use a cluster.
+/// `JSStreamReplicasNotSupportedErr`: a standalone server supports only one replica; request a single replica, or use a cluster.
 pub const STREAM_REPLICAS_NOT_SUPPORTED_ERR: i32 = 10074;
 /// `JSPeerRemapErr`: no other peer can take over, or the change was only partly proposed; check what changed, and add peers if needed.
 pub const PEER_REMAP_ERR: i32 = 10075;
-/// `JSNotEnabledErr`: JetStream is disabled, or nothing responded (nats.c and nats.js report any 503 this way); check that it is enabled and the stream exists.
+/// `JSNotEnabledErr`: JetStream is disabled, or nothing responded (nats.c and nats.js report any 503 this way); check that JetStream is enabled and that the stream exists.
 pub const NOT_ENABLED_ERR: i32 = 10076;
-/// `JSStreamStoreFailedF`: the stream is full, or its store failed during the write; read the error text, and verify the write before retrying.
+/// `JSStreamStoreFailedF`: the stream is full, or its store failed during the write; see the error message for details, and verify the write before retrying.
 pub const STREAM_STORE_FAILED_F: i32 = 10077;
-/// `JSConsumerConfigRequiredErr`: the request has no consumer configuration; add one.
+/// `JSConsumerConfigRequiredErr`: the request has no consumer configuration; include a consumer configuration in the request.
 pub const CONSUMER_CONFIG_REQUIRED_ERR: i32 = 10078;
 /// `JSConsumerDeliverToWildcardsErr`: the push consumer's delivery subject contains wildcards; remove them.
 pub const CONSUMER_DELIVER_TO_WILDCARDS_ERR: i32 = 10079;
@@ -179,13 +179,13 @@ pub const CONSUMER_DELIVER_TO_WILDCARDS_ERR: i32 = 10079;
 pub const CONSUMER_PUSH_MAX_WAITING_ERR: i32 = 10080;
 /// `JSConsumerDeliverCycleErr`: the delivery subject feeds back into the stream; choose another subject.
 pub const CONSUMER_DELIVER_CYCLE_ERR: i32 = 10081;
-/// `JSConsumerMaxPendingAckPolicyRequiredErr`: `max\_ack\_pending` requires an ack policy; set one.
+/// `JSConsumerMaxPendingAckPolicyRequiredErr`: `max\_ack\_pending` requires an ack policy; set `ack\_policy`.
 pub const CONSUMER_MAX_PENDING_ACK_POLICY_REQUIRED_ERR: i32 = 10082;
 /// `JSConsumerSmallHeartbeatErr`: the idle heartbeat is below 100 ms; increase it.
 pub const CONSUMER_SMALL_HEARTBEAT_ERR: i32 = 10083;
 /// `JSConsumerPullRequiresAckErr`: a pull consumer on a work queue requires explicit acks; set `ack\_policy` to `explicit`.
 pub const CONSUMER_PULL_REQUIRES_ACK_ERR: i32 = 10084;
-/// `JSConsumerPullNotDurableErr`: the pull consumer has no durable name; set one. No current release sends it.
+/// `JSConsumerPullNotDurableErr`: the pull consumer has no durable name; set `durable\_name`. No current release sends it.
 pub const CONSUMER_PULL_NOT_DURABLE_ERR: i32 = 10085;
 /// `JSConsumerPullWithRateLimitErr`: a pull consumer cannot have a rate limit; remove the limit.
 pub const CONSUMER_PULL_WITH_RATE_LIMIT_ERR: i32 = 10086;
@@ -201,15 +201,15 @@ pub const CONSUMER_DIRECT_REQUIRES_PUSH_ERR: i32 = 10090;
 pub const CONSUMER_DIRECT_REQUIRES_EPHEMERAL_ERR: i32 = 10091;
 /// `JSConsumerOnMappedErr`: a direct consumer was requested on a mapped subject; use the original subject. No current release sends it.
 pub const CONSUMER_ON_MAPPED_ERR: i32 = 10092;
-/// `JSConsumerFilterNotSubsetErr`: the filter is outside the stream's subjects; use a subset of them. No current release sends it.
+/// `JSConsumerFilterNotSubsetErr`: the filter subject is not covered by the stream's subjects; use a filter that matches a subset of them. No current release sends it.
 pub const CONSUMER_FILTER_NOT_SUBSET_ERR: i32 = 10093;
-/// `JSConsumerInvalidPolicyErrF`: the delivery policy conflicts with the start options; fix what the error text names.
+/// `JSConsumerInvalidPolicyErrF`: the delivery policy conflicts with the start options; see the error message for details.
 pub const CONSUMER_INVALID_POLICY_ERR_F: i32 = 10094;
 /// `JSConsumerInvalidSamplingErrF`: the ack sampling frequency is invalid; specify a percentage.
 pub const CONSUMER_INVALID_SAMPLING_ERR_F: i32 = 10095;
 /// `JSStreamInvalidErr`: the stream is closing or no longer valid; look the stream up again, and check whether the consumer exists.
 pub const STREAM_INVALID_ERR: i32 = 10096;
-/// `JSStreamHeaderExceedsMaximumErr`: the message headers exceed 64 KiB; make them smaller.
+/// `JSStreamHeaderExceedsMaximumErr`: the message headers exceed 64 KiB; reduce their size.
 pub const STREAM_HEADER_EXCEEDS_MAXIMUM_ERR: i32 = 10097;
 /// `JSConsumerWQRequiresExplicitAckErr`: a work queue requires explicit acks; set `ack\_policy` to `explicit`.
 pub const CONSUMER_WQ_REQUIRES_EXPLICIT_ACK_ERR: i32 = 10098;
@@ -223,11 +223,11 @@ pub const CONSUMER_WQ_CONSUMER_NOT_DELIVER_ALL_ERR: i32 = 10101;
 pub const CONSUMER_NAME_TOO_LONG_ERR_F: i32 = 10102;
 /// `JSConsumerBadDurableNameErr`: the durable name contains `.`, `\*` or `\>`; choose another name.
 pub const CONSUMER_BAD_DURABLE_NAME_ERR: i32 = 10103;
-/// `JSConsumerStoreFailedErrF`: the server could not open storage for the consumer; have an operator check its disk.
+/// `JSConsumerStoreFailedErrF`: the server could not open storage for the consumer; have an operator check that server's disk.
 pub const CONSUMER_STORE_FAILED_ERR_F: i32 = 10104;
-/// `JSConsumerExistingActiveErr`: the consumer has an active subscriber; wait until it leaves, or bind to another consumer.
+/// `JSConsumerExistingActiveErr`: the consumer has an active subscriber; wait for that subscriber to unsubscribe, or bind to another consumer.
 pub const CONSUMER_EXISTING_ACTIVE_ERR: i32 = 10105;
-/// `JSConsumerReplacementWithDifferentNameErr`: the existing durable consumer differs in immutable fields; use another name, or accept losing its position and recreate it.
+/// `JSConsumerReplacementWithDifferentNameErr`: the existing durable consumer differs in immutable fields; use a different name, or recreate the consumer if you can accept losing its position.
 pub const CONSUMER_REPLACEMENT_WITH_DIFFERENT_NAME_ERR: i32 = 10106;
 /// `JSConsumerDescriptionTooLongErrF`: the consumer description is too long; shorten it.
 pub const CONSUMER_DESCRIPTION_TOO_LONG_ERR_F: i32 = 10107;
@@ -235,7 +235,7 @@ pub const CONSUMER_DESCRIPTION_TOO_LONG_ERR_F: i32 = 10107;
 pub const CONSUMER_WITH_FLOW_CONTROL_NEEDS_HEARTBEATS: i32 = 10108;
 /// `JSStreamSealedErr`: the stream is permanently sealed; write to another stream.
 pub const STREAM_SEALED_ERR: i32 = 10109;
-/// `JSStreamPurgeFailedF`: the purge was denied, or failed and may be partial; check the message count.
+/// `JSStreamPurgeFailedF`: the purge was denied, or failed and may be incomplete; check the message count.
 pub const STREAM_PURGE_FAILED_F: i32 = 10110;
 /// `JSStreamRollupFailedF`: the stream does not allow rollups, or the header is invalid; fix the header or the stream's configuration.
 pub const STREAM_ROLLUP_FAILED_F: i32 = 10111;
@@ -249,7 +249,7 @@ pub const CONSUMER_MAX_REQUEST_BATCH_NEGATIVE_ERR: i32 = 10114;
 pub const CONSUMER_MAX_REQUEST_EXPIRES_TOO_SMALL: i32 = 10115;
 /// `JSConsumerMaxDeliverBackoffErr`: `max\_deliver` must exceed the number of backoff steps; raise it or remove steps.
 pub const CONSUMER_MAX_DELIVER_BACKOFF_ERR: i32 = 10116;
-/// `JSStreamInfoMaxSubjectsErr`: the subject list is too long; request it in pages. No current release sends it.
+/// `JSStreamInfoMaxSubjectsErr`: the subject list is too long; request the list one page at a time. No current release sends it.
 pub const STREAM_INFO_MAX_SUBJECTS_ERR: i32 = 10117;
 /// `JSStreamOfflineErr`: the stream is offline on this server; wait for a leader or repair the stream.
 pub const STREAM_OFFLINE_ERR: i32 = 10118;
@@ -257,17 +257,17 @@ pub const STREAM_OFFLINE_ERR: i32 = 10118;
 pub const CONSUMER_OFFLINE_ERR: i32 = 10119;
 /// `JSNoLimitsErr`: the account or tier has no JetStream limits; have an operator set them.
 pub const NO_LIMITS_ERR: i32 = 10120;
-/// `JSConsumerMaxPendingAckExcessErrF`: `max\_ack\_pending` exceeds the system limit; lower it.
+/// `JSConsumerMaxPendingAckExcessErrF`: `max\_ack\_pending` exceeds the system limit; lower the value.
 pub const CONSUMER_MAX_PENDING_ACK_EXCESS_ERR_F: i32 = 10121;
-/// `JSStreamMaxStreamBytesExceeded`: the stream's `max\_bytes` exceeds the account's limit; lower it.
+/// `JSStreamMaxStreamBytesExceeded`: the stream's `max\_bytes` exceeds the account's limit; lower the value.
 pub const STREAM_MAX_STREAM_BYTES_EXCEEDED: i32 = 10122;
-/// `JSStreamMoveAndScaleErr`: one update cannot both move and scale a stream; use two updates.
+/// `JSStreamMoveAndScaleErr`: a single update cannot both move and scale a stream; use two updates.
 pub const STREAM_MOVE_AND_SCALE_ERR: i32 = 10123;
 /// `JSStreamMoveInProgressErr`: the stream is being moved; wait for the move to finish.
 pub const STREAM_MOVE_IN_PROGRESS_ERR: i32 = 10124;
-/// `JSConsumerMaxRequestBatchExceededF`: the consumer's `max\_batch` exceeds the server's limit; lower it.
+/// `JSConsumerMaxRequestBatchExceededF`: the consumer's `max\_batch` exceeds the server's limit; lower the value.
 pub const CONSUMER_MAX_REQUEST_BATCH_EXCEEDED_F: i32 = 10125;
-/// `JSConsumerReplicasExceedsStream`: the consumer has more replicas than its stream; request fewer.
+/// `JSConsumerReplicasExceedsStream`: the consumer has more replicas than its stream; request fewer replicas.
 pub const CONSUMER_REPLICAS_EXCEEDS_STREAM: i32 = 10126;
 /// `JSConsumerNameContainsPathSeparatorsErr`: the consumer name contains a path separator; choose another name.
 pub const CONSUMER_NAME_CONTAINS_PATH_SEPARATORS_ERR: i32 = 10127;
@@ -275,21 +275,21 @@ pub const CONSUMER_NAME_CONTAINS_PATH_SEPARATORS_ERR: i32 = 10127;
 pub const STREAM_NAME_CONTAINS_PATH_SEPARATORS_ERR: i32 = 10128;
 /// `JSStreamReconfigureNotInProgressErr`: there is no stream reconfiguration to cancel; check the stream's state.
 pub const STREAM_RECONFIGURE_NOT_IN_PROGRESS_ERR: i32 = 10129;
-/// `JSStreamNameExistRestoreFailedErr`: a stream with the name to restore exists; choose another name, or accept losing its messages and delete it first.
+/// `JSStreamNameExistRestoreFailedErr`: a stream with the same name as the one being restored already exists; choose a different name, or delete the existing stream first if you can accept losing its messages.
 pub const STREAM_NAME_EXIST_RESTORE_FAILED_ERR: i32 = 10130;
-/// `JSConsumerCreateFilterSubjectMismatchErr`: the subject and body have different filters; make them match.
+/// `JSConsumerCreateFilterSubjectMismatchErr`: the subject and body have different filters; use the same filter in both.
 pub const CONSUMER_CREATE_FILTER_SUBJECT_MISMATCH_ERR: i32 = 10131;
-/// `JSConsumerCreateDurableAndNameMismatch`: `name` and `durable\_name` differ; make them match or set only one.
+/// `JSConsumerCreateDurableAndNameMismatch`: `name` and `durable\_name` differ; use the same value for both, or set only one.
 pub const CONSUMER_CREATE_DURABLE_AND_NAME_MISMATCH: i32 = 10132;
 /// `JSReplicasCountCannotBeNegative`: the replica count is negative; set a positive value.
 pub const REPLICAS_COUNT_CANNOT_BE_NEGATIVE: i32 = 10133;
-/// `JSConsumerReplicasShouldMatchStream`: a consumer of an interest stream has a different replica count; use the stream's count.
+/// `JSConsumerReplicasShouldMatchStream`: the consumer's replica count differs from that of its interest-based stream; use the stream's replica count.
 pub const CONSUMER_REPLICAS_SHOULD_MATCH_STREAM: i32 = 10134;
-/// `JSConsumerMetadataLengthErrF`: the consumer's metadata is too large; reduce it.
+/// `JSConsumerMetadataLengthErrF`: the consumer's metadata is too large; reduce its size.
 pub const CONSUMER_METADATA_LENGTH_ERR_F: i32 = 10135;
 /// `JSConsumerDuplicateFilterSubjects`: both `filter\_subject` and `filter\_subjects` are set; set only one.
 pub const CONSUMER_DUPLICATE_FILTER_SUBJECTS: i32 = 10136;
-/// `JSConsumerMultipleFiltersNotAllowed`: multiple filters cannot be used with the subject-based API; send them only in the body.
+/// `JSConsumerMultipleFiltersNotAllowed`: multiple filters cannot be used with the subject-based API; send the filters only in the request body.
 pub const CONSUMER_MULTIPLE_FILTERS_NOT_ALLOWED: i32 = 10137;
 /// `JSConsumerOverlappingSubjectFilters`: the consumer's filters overlap; use distinct filters.
 pub const CONSUMER_OVERLAPPING_SUBJECT_FILTERS: i32 = 10138;
@@ -311,9 +311,9 @@ pub const SOURCE_INVALID_SUBJECT_FILTER: i32 = 10145;
 pub const SOURCE_INVALID_TRANSFORM_DESTINATION: i32 = 10146;
 /// `JSSourceOverlappingSubjectFilters`: a source's filters overlap; use distinct filters.
 pub const SOURCE_OVERLAPPING_SUBJECT_FILTERS: i32 = 10147;
-/// `JSConsumerAlreadyExists`: the consumer already exists with different settings; update it instead.
+/// `JSConsumerAlreadyExists`: the consumer already exists with different settings; update the consumer instead.
 pub const CONSUMER_ALREADY_EXISTS: i32 = 10148;
-/// `JSConsumerDoesNotExist`: the consumer to update does not exist; create it instead.
+/// `JSConsumerDoesNotExist`: the consumer being updated does not exist; create it instead.
 pub const CONSUMER_DOES_NOT_EXIST: i32 = 10149;
 /// `JSMirrorMultipleFiltersNotAllowed`: the mirror has both transforms and a single filter; set only one.
 pub const MIRROR_MULTIPLE_FILTERS_NOT_ALLOWED: i32 = 10150;
@@ -321,7 +321,7 @@ pub const MIRROR_MULTIPLE_FILTERS_NOT_ALLOWED: i32 = 10150;
 pub const MIRROR_INVALID_SUBJECT_FILTER: i32 = 10151;
 /// `JSMirrorOverlappingSubjectFilters`: the mirror's filters overlap; use distinct filters.
 pub const MIRROR_OVERLAPPING_SUBJECT_FILTERS: i32 = 10152;
-/// `JSConsumerInactiveThresholdExcess`: `inactive\_threshold` exceeds the system limit; lower it.
+/// `JSConsumerInactiveThresholdExcess`: `inactive\_threshold` exceeds the system limit; lower the value.
 pub const CONSUMER_INACTIVE_THRESHOLD_EXCESS: i32 = 10153;
 /// `JSMirrorInvalidTransformDestination`: the mirror's transform has an invalid destination; fix `dest`.
 pub const MIRROR_INVALID_TRANSFORM_DESTINATION: i32 = 10154;
@@ -329,17 +329,17 @@ pub const MIRROR_INVALID_TRANSFORM_DESTINATION: i32 = 10154;
 pub const STREAM_TRANSFORM_INVALID_SOURCE: i32 = 10155;
 /// `JSStreamTransformInvalidDestination`: the stream's transform has an invalid destination; fix `dest`.
 pub const STREAM_TRANSFORM_INVALID_DESTINATION: i32 = 10156;
-/// `JSPedanticErrF`: pedantic mode does not adjust settings; set the value that the error text requires.
+/// `JSPedanticErrF`: pedantic mode does not adjust settings; set the value requested in the error message.
 pub const PEDANTIC_ERR_F: i32 = 10157;
 /// `JSStreamDuplicateMessageConflict`: a message with this ID is still being stored; retry with the same ID to learn the outcome.
 pub const STREAM_DUPLICATE_MESSAGE_CONFLICT: i32 = 10158;
-/// `JSConsumerPriorityPolicyWithoutGroup`: the priority policy requires a priority group; add one.
+/// `JSConsumerPriorityPolicyWithoutGroup`: the priority policy requires a priority group; add at least one group.
 pub const CONSUMER_PRIORITY_POLICY_WITHOUT_GROUP: i32 = 10159;
-/// `JSConsumerInvalidPriorityGroupErr`: the consumer has no such priority group; check the name.
+/// `JSConsumerInvalidPriorityGroupErr`: the consumer has no such priority group; check the group name.
 pub const CONSUMER_INVALID_PRIORITY_GROUP_ERR: i32 = 10160;
 /// `JSConsumerEmptyGroupName`: the priority group name is empty; set a name.
 pub const CONSUMER_EMPTY_GROUP_NAME: i32 = 10161;
-/// `JSConsumerInvalidGroupNameErr`: the priority group name is invalid; use the characters that the error text lists.
+/// `JSConsumerInvalidGroupNameErr`: the priority group name is invalid; use only the characters listed in the error message.
 pub const CONSUMER_INVALID_GROUP_NAME_ERR: i32 = 10162;
 /// `JSStreamExpectedLastSeqPerSubjectNotReady`: the subject's last sequence cannot be checked yet; check whether the message was stored before retrying. No current release sends it.
 pub const STREAM_EXPECTED_LAST_SEQ_PER_SUBJECT_NOT_READY: i32 = 10163;
@@ -355,7 +355,7 @@ pub const STREAM_TOO_MANY_REQUESTS: i32 = 10167;
 pub const MESSAGE_INCR_DISABLED_ERR: i32 = 10168;
 /// `JSMessageIncrMissingErr`: a message to a counter stream has no increment; add the header.
 pub const MESSAGE_INCR_MISSING_ERR: i32 = 10169;
-/// `JSMessageIncrPayloadErr`: a counter message has a payload; send it empty.
+/// `JSMessageIncrPayloadErr`: a counter message has a payload; send the message with an empty payload.
 pub const MESSAGE_INCR_PAYLOAD_ERR: i32 = 10170;
 /// `JSMessageIncrInvalidErr`: the increment is invalid or conflicts with other headers; fix the headers.
 pub const MESSAGE_INCR_INVALID_ERR: i32 = 10171;
@@ -365,15 +365,15 @@ pub const MESSAGE_COUNTER_BROKEN_ERR: i32 = 10172;
 pub const MIRROR_WITH_COUNTERS_ERR: i32 = 10173;
 /// `JSAtomicPublishDisabledErr`: the stream does not allow atomic batches; enable them or publish individually.
 pub const ATOMIC_PUBLISH_DISABLED_ERR: i32 = 10174;
-/// `JSAtomicPublishMissingSeqErr`: a message lacks its batch sequence, so the whole batch was dropped; number the messages and resend the batch.
+/// `JSAtomicPublishMissingSeqErr`: a message has no batch sequence number, so the whole batch was dropped; number the messages and resend the batch.
 pub const ATOMIC_PUBLISH_MISSING_SEQ_ERR: i32 = 10175;
-/// `JSAtomicPublishIncompleteBatchErr`: the atomic batch had a gap, is unknown or timed out; check whether it was stored before resending it.
+/// `JSAtomicPublishIncompleteBatchErr`: the atomic batch has a gap, is unknown or has timed out; check whether it was stored before resending it.
 pub const ATOMIC_PUBLISH_INCOMPLETE_BATCH_ERR: i32 = 10176;
 /// `JSAtomicPublishUnsupportedHeaderBatchErr`: the batch used an unsupported header and was dropped; remove the header.
 pub const ATOMIC_PUBLISH_UNSUPPORTED_HEADER_BATCH_ERR: i32 = 10177;
 /// `JSConsumerPushWithPriorityGroupErr`: a push consumer cannot have priority groups; use a pull consumer.
 pub const CONSUMER_PUSH_WITH_PRIORITY_GROUP_ERR: i32 = 10178;
-/// `JSAtomicPublishInvalidBatchIDErr`: the atomic batch ID is empty or over 64 characters; choose another ID.
+/// `JSAtomicPublishInvalidBatchIDErr`: the atomic batch ID is empty or longer than 64 characters; choose another ID.
 pub const ATOMIC_PUBLISH_INVALID_BATCH_ID_ERR: i32 = 10179;
 /// `JSStreamMinLastSeqErr`: the replica has not reached the requested sequence; retry later. No current release sends it.
 pub const STREAM_MIN_LAST_SEQ_ERR: i32 = 10180;
@@ -395,35 +395,35 @@ pub const SOURCE_WITH_MSG_SCHEDULES_ERR: i32 = 10187;
 pub const MESSAGE_SCHEDULES_DISABLED_ERR: i32 = 10188;
 /// `JSMessageSchedulesPatternInvalidErr`: the schedule pattern is invalid; check its syntax.
 pub const MESSAGE_SCHEDULES_PATTERN_INVALID_ERR: i32 = 10189;
-/// `JSMessageSchedulesTargetInvalidErr`: the schedule's target subject is invalid; fix its header.
+/// `JSMessageSchedulesTargetInvalidErr`: the schedule's target subject is invalid; correct the corresponding header.
 pub const MESSAGE_SCHEDULES_TARGET_INVALID_ERR: i32 = 10190;
-/// `JSMessageSchedulesTTLInvalidErr`: the scheduled message's TTL is invalid; fix its header.
+/// `JSMessageSchedulesTTLInvalidErr`: the scheduled message's TTL is invalid; correct the corresponding header.
 pub const MESSAGE_SCHEDULES_TTL_INVALID_ERR: i32 = 10191;
-/// `JSMessageSchedulesRollupInvalidErr`: the scheduled message's rollup is invalid; fix its header.
+/// `JSMessageSchedulesRollupInvalidErr`: the scheduled message's rollup is invalid; correct the corresponding header.
 pub const MESSAGE_SCHEDULES_ROLLUP_INVALID_ERR: i32 = 10192;
-/// `JSStreamExpectedLastSeqPerSubjectInvalid`: the expected last sequence has a subject but no number; add the sequence header.
+/// `JSStreamExpectedLastSeqPerSubjectInvalid`: the expected last sequence specifies a subject but no sequence number; add the sequence header.
 pub const STREAM_EXPECTED_LAST_SEQ_PER_SUBJECT_INVALID: i32 = 10193;
-/// `JSStreamOfflineReasonErrF`: the stream is offline, often because a newer server created it; read the error text, then upgrade the server or repair the stream.
+/// `JSStreamOfflineReasonErrF`: the stream is offline, often because a newer server created it; see the error message for details, then upgrade the server or repair the stream.
 pub const STREAM_OFFLINE_REASON_ERR_F: i32 = 10194;
-/// `JSConsumerOfflineReasonErrF`: the consumer is offline, often because a newer server created it; read the error text, then upgrade the server or repair the consumer.
+/// `JSConsumerOfflineReasonErrF`: the consumer is offline, often because a newer server created it; see the error message for details, then upgrade the server or repair the consumer.
 pub const CONSUMER_OFFLINE_REASON_ERR_F: i32 = 10195;
-/// `JSConsumerPriorityGroupWithPolicyNone`: priority groups require a priority policy; set one.
+/// `JSConsumerPriorityGroupWithPolicyNone`: priority groups require a priority policy; set a policy.
 pub const CONSUMER_PRIORITY_GROUP_WITH_POLICY_NONE: i32 = 10196;
 /// `JSConsumerPinnedTTLWithoutPriorityPolicyNone`: a pin TTL requires the pinned priority policy; set that policy.
 pub const CONSUMER_PINNED_TTL_WITHOUT_PRIORITY_POLICY_NONE: i32 = 10197;
 /// `JSMirrorWithAtomicPublishErr`: a mirror cannot enable atomic publishing; remove the setting.
 pub const MIRROR_WITH_ATOMIC_PUBLISH_ERR: i32 = 10198;
-/// `JSAtomicPublishTooLargeBatchErrF`: the atomic batch is too large and none of it was stored; split it.
+/// `JSAtomicPublishTooLargeBatchErrF`: the atomic batch is too large and none of it was stored; split it into smaller batches.
 pub const ATOMIC_PUBLISH_TOO_LARGE_BATCH_ERR_F: i32 = 10199;
 /// `JSAtomicPublishInvalidBatchCommitErr`: the atomic batch has an invalid commit header and none of it was stored; fix the header and resend the batch.
 pub const ATOMIC_PUBLISH_INVALID_BATCH_COMMIT_ERR: i32 = 10200;
 /// `JSAtomicPublishContainsDuplicateMessageErr`: the atomic batch contains a duplicate message ID and none of it was stored; remove that message.
 pub const ATOMIC_PUBLISH_CONTAINS_DUPLICATE_MESSAGE_ERR: i32 = 10201;
-/// `JSClusterServerMemberChangeInflightErr`: another membership change is in progress; wait for it to finish, then check whether yours is still needed.
+/// `JSClusterServerMemberChangeInflightErr`: another membership change is in progress; wait for it to finish, then check whether your change is still needed.
 pub const CLUSTER_SERVER_MEMBER_CHANGE_INFLIGHT_ERR: i32 = 10202;
-/// `JSMessageSchedulesSourceInvalidErr`: the schedule's source is invalid; fix its header.
+/// `JSMessageSchedulesSourceInvalidErr`: the schedule's source is invalid; correct the corresponding header.
 pub const MESSAGE_SCHEDULES_SOURCE_INVALID_ERR: i32 = 10203;
-/// `JSConsumerInvalidResetErr`: the delivery policy does not allow this reset, or the consumer closed after it; check the consumer's position.
+/// `JSConsumerInvalidResetErr`: the delivery policy does not allow this reset, or the consumer closed after the reset; check the consumer's position.
 pub const CONSUMER_INVALID_RESET_ERR: i32 = 10204;
 /// `JSBatchPublishDisabledErr`: fast batches are disabled on the stream, possibly mid-batch; check what was stored, then enable them or publish individually.
 pub const BATCH_PUBLISH_DISABLED_ERR: i32 = 10205;
@@ -461,17 +461,17 @@ pub const CONSUMER_ACK_FC_REQUIRES_MAX_ACK_PENDING_ERR: i32 = 10220;
 pub const CONSUMER_ACK_FC_REQUIRES_NO_ACK_WAIT_ERR: i32 = 10221;
 /// `JSConsumerAckFCRequiresNoMaxDeliverErr`: the flow-control ack policy does not allow `max\_deliver`; remove the setting.
 pub const CONSUMER_ACK_FC_REQUIRES_NO_MAX_DELIVER_ERR: i32 = 10222;
-/// `JSMessageSchedulesTimeZoneInvalidErr`: the schedule's time zone is invalid; fix its header.
+/// `JSMessageSchedulesTimeZoneInvalidErr`: the schedule's time zone is invalid; correct the corresponding header.
 pub const MESSAGE_SCHEDULES_TIME_ZONE_INVALID_ERR: i32 = 10223;
-/// `JSClusterRescueErr`: the cluster rescue was not applied; check the error text and the cluster's state.
+/// `JSClusterRescueErr`: the cluster rescue was not applied; see the error message for details, and check the cluster's state.
 pub const CLUSTER_RESCUE_ERR: i32 = 10224;
-/// `JSConsumerStreamIdentityMismatchF`: the consumer belongs to an earlier stream with this name; look up both and bind again.
+/// `JSConsumerStreamIdentityMismatchF`: the consumer belongs to an earlier stream with this name; look up the stream and the consumer, then bind again.
 pub const CONSUMER_STREAM_IDENTITY_MISMATCH_F: i32 = 10225;
-/// `JSStreamReconfigureInProgressErr`: a reconfiguration of the stream is in progress; wait for it to finish, then check whether yours is still needed.
+/// `JSStreamReconfigureInProgressErr`: a reconfiguration of the stream is in progress; wait for it to finish, then check whether your change is still needed.
 pub const STREAM_RECONFIGURE_IN_PROGRESS_ERR: i32 = 10226;
 /// `JSMessageSourceHdrNotAllowedErr`: the message has a header reserved for sources; remove the header.
 pub const MESSAGE_SOURCE_HDR_NOT_ALLOWED_ERR: i32 = 10227;
-/// `JSSourceConsumerFlowControlStalledErr`: flow control replies do not reach the consumer of a source or mirror; the stream exists, so check the route to its origin.
+/// `JSSourceConsumerFlowControlStalledErr`: flow control replies are not reaching the consumer of a source or mirror; the stream exists, so check the route to its origin.
 pub const SOURCE_CONSUMER_FLOW_CONTROL_STALLED_ERR: i32 = 10228;
 
 /// The domain of these codes.
@@ -1555,118 +1555,118 @@ static ALIASES_AT: [u32; 81] = [
     1865, 1904, 1938, 1977, 1991, 2027, 2067, 2095, 2140, 2167, 2195, 2228, 2256, 2291, 2318, 2356, 2392,
 ];
 pub(crate) static MESSAGES: Strings = Strings::new("\
-the account's storage or stream limit is reached; free space or raise the limit, and verify the write on a cluster before 2.10.8\0\
+the account's storage or stream limit has been reached; free space or raise the limit, and verify the write if the cluster is older than 2.10.8\0\
 the request is malformed or incomplete; check its fields\0\
 the listing is incomplete because some servers did not respond; retry the request\0\
-too few peers match the placement or replica count; add peers or relax the placement\0\
-no other peer of the group is connected; wait for a peer, and check whether the leader changed before retrying\0\
+too few peers match the placement or replica count; add peers or relax the placement constraints\0\
+no other peer in the group is connected; wait for a peer, and check whether the leader changed before retrying\0\
 the preferred server is already the leader; no action is needed\0\
-the preferred server is not in the group; check its name\0\
+the preferred server is not in the group; check the server name\0\
 a peer required by the placement is offline; wait for it, or add peers\0\
-the operation requires a cluster, but the server is standalone; use a cluster\0\
-the responding server is not assigned this stream or consumer; verify any write on the current leader\0\
-the cluster, stream or consumer has no leader; wait for the election, then verify any write\0\
+the operation requires a cluster, but the server is standalone; run the server as part of a cluster\0\
+this stream or consumer is not assigned to the responding server; verify any write on the current leader\0\
+the cluster, stream or consumer has no leader; wait for the election, then verify any write before retrying\0\
 the responding server is not the leader, which may have received the request too; verify any write before retrying\0\
 the operation requires a cluster; send it to a clustered server\0\
 the operation does not accept placement tags; remove them\0\
-the consumer could not be created or updated; read the error text, and check the consumer before retrying\0\
-the consumer exists with a different value for an immutable setting; use the existing value, or another name\0\
-an existing consumer cannot switch between push and pull; use another name\0\
-a server could not create storage for the consumer; have an operator check its disk\0\
-a consumer with this name has different settings; use it or choose another name\0\
-the stream has no such consumer, or a cluster has just deleted it as requested; create it or check the name\0\
+the consumer could not be created or updated; see the error message for details, and check the consumer before retrying\0\
+the consumer exists with a different value for an immutable setting; use the existing value, or choose a different consumer name\0\
+an existing consumer cannot switch between push and pull; choose a different consumer name\0\
+a server could not create storage for the consumer; have an operator check that server's disk\0\
+a consumer with this name has different settings; use the existing consumer or choose another name\0\
+the stream has no such consumer, or a cluster has just deleted it as requested; create the consumer or check the name\0\
 the snapshot's delivery subject is invalid; choose another subject\0\
-the durable API subject lacks the durable name; add it to the subject\0\
-the subject and body have different durable names; make them match\0\
+the durable API subject lacks the durable name; add the name to the subject\0\
+the subject and body have different durable names; use the same durable name in both\0\
 the request body lacks a durable name; set `durable_name`\0\
-an ephemeral consumer was requested on a durable API subject; use the ephemeral one\0\
-an ephemeral consumer has a durable name; remove it or use the durable API\0\
+an ephemeral consumer was requested on a durable API subject; use the ephemeral API subject\0\
+an ephemeral consumer has a durable name; remove the name or use the durable API\0\
 the external API prefix overlaps a subject; choose another prefix\0\
 the external delivery prefix overlaps a stream subject; choose another prefix\0\
 the server is out of memory or disk for JetStream; wait for space or a new leader, and verify any write before retrying\0\
 the external delivery prefix contains wildcards; remove them\0\
-the body is not valid JSON for this call; check its syntax and fields\0\
-the consumer limit is reached; raise it or delete unused consumers\0\
-the stream limit is reached; raise it or delete unused streams\0\
-the memory storage limit is reached; raise it or free storage\0\
+the request body is not valid JSON for this call; check its syntax and fields\0\
+the consumer limit has been reached; raise the limit or delete unused consumers\0\
+the stream limit has been reached; raise the limit or delete unused streams\0\
+the memory storage limit has been reached; raise the limit or free up storage\0\
 the stream exists, but its mirror could not create its internal consumer; check the origin stream\0\
 the mirror's maximum message size is below the origin's; raise `max_msg_size`\0\
 the stream has both a mirror and sources; remove one of the two\0\
 the mirror has both a start sequence and a start time; set only one\0\
 the mirror has a subject filter; remove the filter\0\
 a mirror cannot have its own subjects; remove them\0\
-the server does not know the account; check the credentials and account configuration\0\
-the feature is not supported in a cluster; avoid using it\0\
-there is no message for that sequence or subject; treat it as absent\0\
+the server does not recognize the account; check the credentials and account configuration\0\
+the feature is not supported in a cluster; do not use this feature with clustered servers\0\
+there is no message for that sequence or subject; treat the message as missing\0\
 the call does not accept a body; send an empty request\0\
 JetStream is not enabled for the account; have an operator enable it\0\
-the named peer is not in the group; check its name\0\
-the Raft layer failed; read the error text, and check the current state before retrying\0\
+the named peer is not in the group; check the peer name\0\
+the Raft layer failed; see the error message for details, and check the current state before retrying\0\
 the server is no longer the group's leader, and the new one may have received the request; verify any write before retrying\0\
-another membership change of the Raft group is in progress; wait for it to finish, then check whether yours is still needed\0\
-the peer to remove is not in the group; check its name\0\
-the last peer of a group cannot be removed; add another first\0\
-the step-down names several preferred leaders; name at most one\0\
+another membership change is in progress in the Raft group; wait for it to finish, then check whether your change is still needed\0\
+the peer being removed is not in the group; check the peer name\0\
+the last peer in a group cannot be removed; add another peer first\0\
+the step-down request specifies several preferred leaders; specify at most one\0\
 the restore could not subscribe to its subject; check whether the stream exists before retrying\0\
 the sequence is not in the stream; treat the message as deleted\0\
-the named server is not in the cluster; check its name\0\
+the named server is not in the cluster; check the server name\0\
 the stream exists, but a source could not create its internal consumer; check the source stream\0\
-the stream's maximum message size is below a source's; raise `max_msg_size`\0\
-the file storage limit is reached; raise it or free storage\0\
-the stream could not be assigned; read the error text, and check the stream before retrying\0\
-the stream could not be created, on old servers possibly because subjects overlap; read the error text, and check the stream before retrying\0\
+the stream's maximum message size is below that of one of its sources; raise `max_msg_size`\0\
+the file storage limit has been reached; raise the limit or free up storage\0\
+the stream could not be assigned; see the error message for details, and check the stream before retrying\0\
+the stream could not be created, which on older servers can mean that its subjects overlap; see the error message for details, and check the stream before retrying\0\
 the stream could not be created because its subjects overlap those of another stream; change the subjects\0\
-a server could not create storage for the stream; have an operator check its disk\0\
-the stream deletion failed and may be partial; check whether the stream still exists\0\
-the stream operation failed; read the error text, and check the stream before retrying\0\
-the name of the account to purge contains a path separator; remove the separator\0\
-a sealed stream cannot be purged; keep it, or delete the whole stream\0\
-a stream or consumer setting is invalid; fix the one that the error text names\0\
-the stream would exceed a limit that the error text names; request less or raise the limit\0\
-the message exceeds the stream's maximum size; send a smaller one or raise the limit\0\
-mirror settings cannot change after creation; create another stream\0\
-the subject and body have different stream names; make them match\0\
-the message could not be deleted, or is absent or protected; check whether it still exists\0\
-the stream denies message deletion; leave the message in place\0\
-the stream has no message with this sequence; treat it as deleted\0\
-the message to delete is not in the store; treat it as deleted\0\
+a server could not create storage for the stream; have an operator check that server's disk\0\
+the stream deletion failed and may be incomplete; check whether the stream still exists\0\
+the stream operation failed; see the error message for details, and check the stream before retrying\0\
+the name of the account being purged contains a path separator; remove the separator\0\
+a sealed stream cannot be purged; keep its messages, or delete the whole stream\0\
+a stream or consumer setting is invalid; correct the setting named in the error message\0\
+the stream would exceed the limit named in the error message; request fewer resources or raise the limit\0\
+the message exceeds the stream's maximum size; send a smaller message or raise the limit\0\
+mirror settings cannot be changed after creation; create another stream\0\
+the subject and body have different stream names; use the same stream name in both\0\
+the message could not be deleted, or is missing or protected; check whether it still exists\0\
+the stream does not allow message deletion; leave the message in place\0\
+the stream has no message with this sequence number; treat the message as deleted\0\
+the message being deleted is not in the store; treat it as already deleted\0\
 the message was already deleted; no action is needed\0\
-a stream with this name has different settings; use or update it, or choose another name\0\
-there is no such stream on the server that responded; create it, or check the name, account and domain\0\
-the subject belongs to a different stream than expected; check which stream owns it\0\
+a stream with this name has different settings; use or update the existing stream, or choose another name\0\
+there is no such stream on the server that responded; create the stream, or check the name, account and domain\0\
+the subject belongs to a different stream than expected; check which stream owns the subject\0\
 the replica count cannot be changed by this update; keep the current count\0\
-the restore failed and the stream's state is uncertain; inspect it before restoring again\0\
+the restore failed and the stream's state is uncertain; inspect the stream before restoring again\0\
 the leader's sequence does not match the replicated log, and other replicas may have the message; verify the write before retrying\0\
 the snapshot failed and the stream is unchanged; retry the snapshot\0\
 the subjects overlap those of another stream; change the subjects\0\
 the stream template could not be created; check whether it exists\0\
 the stream template could not be deleted; check whether it still exists\0\
-there is no such stream template; check its name\0\
-the stream could not be updated; read the error text, and check its configuration before retrying\0\
-the new limits are below the settings of some consumers; first update those that the error text names\0\
+there is no such stream template; check the template name\0\
+the stream could not be updated; see the error message for details, and check its configuration before retrying\0\
+the new limits are lower than the settings of some consumers; first update the consumers listed in the error message\0\
 the last message ID is not the expected one; check whether your message was stored, then reread the stream and retry\0\
 the last message ID is not the expected one; reread the stream and retry\0\
 the last sequence is not the expected one; check whether your message was stored, then reread the stream and retry\0\
 the last sequence is not the expected one because another write came first; reread the stream and retry\0\
 there is no temporary storage for the restore; free space, and check whether the stream exists before retrying\0\
-the subject and body have different template names; make them match\0\
-a standalone server supports only one replica; request one, or use a cluster\0\
+the subject and body have different template names; use the same template name in both\0\
+a standalone server supports only one replica; request a single replica, or use a cluster\0\
 no other peer can take over, or the change was only partly proposed; check what changed, and add peers if needed\0\
-JetStream is disabled, or nothing responded (nats.c and nats.js report any 503 this way); check that it is enabled and the stream exists\0\
-the stream is full, or its store failed during the write; read the error text, and verify the write before retrying\0\
-the stream has reached `max_msgs` and rejects new messages; raise the limit or delete unneeded messages, since consuming them frees nothing under `limits` retention\0\
-the stream has reached `max_bytes` and rejects new messages; raise the limit or delete unneeded messages, since consuming them frees nothing under `limits` retention\0\
+JetStream is disabled, or nothing responded (nats.c and nats.js report any 503 this way); check that JetStream is enabled and that the stream exists\0\
+the stream is full, or its store failed during the write; see the error message for details, and verify the write before retrying\0\
+the stream has reached `max_msgs` and rejects new messages; raise the limit or delete unneeded messages, since consuming them does not free space under `limits` retention\0\
+the stream has reached `max_bytes` and rejects new messages; raise the limit or delete unneeded messages, since consuming them does not free space under `limits` retention\0\
 the subject has reached `max_msgs_per_subject` and rejects new messages; raise the limit or delete unneeded messages\0\
-the message does not fit in the store; send a smaller one\0\
+the message does not fit in the store; send a smaller message\0\
 the leader's store failed during the write, and replicas may have the message; verify the write before retrying\0\
-the request has no consumer configuration; add one\0\
+the request has no consumer configuration; include a consumer configuration in the request\0\
 the push consumer's delivery subject contains wildcards; remove them\0\
 a push consumer cannot set `max_waiting`; remove the setting\0\
 the delivery subject feeds back into the stream; choose another subject\0\
-`max_ack_pending` requires an ack policy; set one\0\
+`max_ack_pending` requires an ack policy; set `ack_policy`\0\
 the idle heartbeat is below 100 ms; increase it\0\
 a pull consumer on a work queue requires explicit acks; set `ack_policy` to `explicit`\0\
-the pull consumer has no durable name; set one\0\
+the pull consumer has no durable name; set `durable_name`\0\
 a pull consumer cannot have a rate limit; remove the limit\0\
 `max_waiting` is negative; set a positive value\0\
 an idle heartbeat requires a push consumer; remove the heartbeat\0\
@@ -1674,25 +1674,25 @@ flow control requires a push consumer; disable flow control\0\
 a direct consumer must be a push consumer; set a delivery subject\0\
 a direct consumer must be ephemeral; remove the durable name\0\
 a direct consumer was requested on a mapped subject; use the original subject\0\
-the filter is outside the stream's subjects; use a subset of them\0\
-the delivery policy conflicts with the start options; fix what the error text names\0\
+the filter subject is not covered by the stream's subjects; use a filter that matches a subset of them\0\
+the delivery policy conflicts with the start options; see the error message for details\0\
 the ack sampling frequency is invalid; specify a percentage\0\
 the stream is closing or no longer valid; look the stream up again, and check whether the consumer exists\0\
-the message headers exceed 64 KiB; make them smaller\0\
+the message headers exceed 64 KiB; reduce their size\0\
 a work queue requires explicit acks; set `ack_policy` to `explicit`\0\
 a work queue allows only one unfiltered consumer; add a filter or use the existing consumer\0\
 the filter overlaps that of another consumer on the work queue; use distinct filters, or bind to the existing consumer\0\
 a work queue consumer must start from the beginning; set `deliver_policy` to `all`\0\
 the consumer name is too long; use a shorter name\0\
 the durable name contains `.`, `*` or `>`; choose another name\0\
-the server could not open storage for the consumer; have an operator check its disk\0\
-the consumer has an active subscriber; wait until it leaves, or bind to another consumer\0\
-the existing durable consumer differs in immutable fields; use another name, or accept losing its position and recreate it\0\
+the server could not open storage for the consumer; have an operator check that server's disk\0\
+the consumer has an active subscriber; wait for that subscriber to unsubscribe, or bind to another consumer\0\
+the existing durable consumer differs in immutable fields; use a different name, or recreate the consumer if you can accept losing its position\0\
 the consumer description is too long; shorten it\0\
 flow control requires heartbeats; set `idle_heartbeat`\0\
 the stream is permanently sealed; write to another stream\0\
-the purge was denied, or failed and may be partial; check the message count\0\
-the stream denies purges; leave its messages in place\0\
+the purge was denied, or failed and may be incomplete; check the message count\0\
+the stream does not allow purging; leave its messages in place\0\
 the stream does not allow rollups, or the header is invalid; fix the header or the stream's configuration\0\
 the stream does not allow rollups; enable them, or remove the header\0\
 the push consumer's delivery subject is invalid; use a valid subject\0\
@@ -1700,27 +1700,27 @@ the account requires a byte limit on streams; set `max_bytes`\0\
 the consumer's `max_batch` is not positive; set a positive value\0\
 the consumer's `max_expires` is below 1 ms; increase it\0\
 `max_deliver` must exceed the number of backoff steps; raise it or remove steps\0\
-the subject list is too long; request it in pages\0\
+the subject list is too long; request the list one page at a time\0\
 the stream is offline on this server; wait for a leader or repair the stream\0\
 the consumer is offline on this server; wait for a leader or repair the consumer\0\
 the account or tier has no JetStream limits; have an operator set them\0\
-`max_ack_pending` exceeds the system limit; lower it\0\
-the stream's `max_bytes` exceeds the account's limit; lower it\0\
-one update cannot both move and scale a stream; use two updates\0\
+`max_ack_pending` exceeds the system limit; lower the value\0\
+the stream's `max_bytes` exceeds the account's limit; lower the value\0\
+a single update cannot both move and scale a stream; use two updates\0\
 the stream is being moved; wait for the move to finish\0\
-the consumer's `max_batch` exceeds the server's limit; lower it\0\
-the consumer has more replicas than its stream; request fewer\0\
+the consumer's `max_batch` exceeds the server's limit; lower the value\0\
+the consumer has more replicas than its stream; request fewer replicas\0\
 the consumer name contains a path separator; choose another name\0\
 the stream name contains a path separator; choose another name\0\
 there is no stream reconfiguration to cancel; check the stream's state\0\
-a stream with the name to restore exists; choose another name, or accept losing its messages and delete it first\0\
-the subject and body have different filters; make them match\0\
-`name` and `durable_name` differ; make them match or set only one\0\
+a stream with the same name as the one being restored already exists; choose a different name, or delete the existing stream first if you can accept losing its messages\0\
+the subject and body have different filters; use the same filter in both\0\
+`name` and `durable_name` differ; use the same value for both, or set only one\0\
 the replica count is negative; set a positive value\0\
-a consumer of an interest stream has a different replica count; use the stream's count\0\
-the consumer's metadata is too large; reduce it\0\
+the consumer's replica count differs from that of its interest-based stream; use the stream's replica count\0\
+the consumer's metadata is too large; reduce its size\0\
 both `filter_subject` and `filter_subjects` are set; set only one\0\
-multiple filters cannot be used with the subject-based API; send them only in the body\0\
+multiple filters cannot be used with the subject-based API; send the filters only in the request body\0\
 the consumer's filters overlap; use distinct filters\0\
 one of the filters is empty; remove it\0\
 the same source is listed twice; remove the duplicate\0\
@@ -1731,21 +1731,21 @@ a source has both transforms and a single filter; set only one\0\
 a source's transform has an invalid source subject; fix `src`\0\
 a source's transform has an invalid destination; fix `dest`\0\
 a source's filters overlap; use distinct filters\0\
-the consumer already exists with different settings; update it instead\0\
-the consumer to update does not exist; create it instead\0\
+the consumer already exists with different settings; update the consumer instead\0\
+the consumer being updated does not exist; create it instead\0\
 the mirror has both transforms and a single filter; set only one\0\
 the mirror's transform has an invalid source subject; fix `src`\0\
 the mirror's filters overlap; use distinct filters\0\
-`inactive_threshold` exceeds the system limit; lower it\0\
+`inactive_threshold` exceeds the system limit; lower the value\0\
 the mirror's transform has an invalid destination; fix `dest`\0\
 the stream's transform has an invalid source subject; fix `src`\0\
 the stream's transform has an invalid destination; fix `dest`\0\
-pedantic mode does not adjust settings; set the value that the error text requires\0\
+pedantic mode does not adjust settings; set the value requested in the error message\0\
 a message with this ID is still being stored; retry with the same ID to learn the outcome\0\
-the priority policy requires a priority group; add one\0\
-the consumer has no such priority group; check the name\0\
+the priority policy requires a priority group; add at least one group\0\
+the consumer has no such priority group; check the group name\0\
 the priority group name is empty; set a name\0\
-the priority group name is invalid; use the characters that the error text lists\0\
+the priority group name is invalid; use only the characters listed in the error message\0\
 the subject's last sequence cannot be checked yet; check whether the message was stored before retrying\0\
 another write to the subject is in flight; check whether your message was stored, then reread the stream and retry\0\
 another write to the subject is in flight; reread the stream and retry\0\
@@ -1755,17 +1755,17 @@ the stream's inbound queue is full; slow down, and retry with the same `Nats-Msg
 the stream's inbound queue is full and the message was dropped; slow down and retry\0\
 counters are disabled on the stream; enable them or remove the increment header\0\
 a message to a counter stream has no increment; add the header\0\
-a counter message has a payload; send it empty\0\
+a counter message has a payload; send the message with an empty payload\0\
 the increment is invalid or conflicts with other headers; fix the headers\0\
 the stored counter value is corrupt; repair the subject manually\0\
 a mirror cannot enable counters; remove the setting\0\
 the stream does not allow atomic batches; enable them or publish individually\0\
-a message lacks its batch sequence, so the whole batch was dropped; number the messages and resend the batch\0\
-the atomic batch had a gap, is unknown or timed out; check whether it was stored before resending it\0\
-the atomic batch had a gap, is unknown or timed out; resend the whole batch\0\
+a message has no batch sequence number, so the whole batch was dropped; number the messages and resend the batch\0\
+the atomic batch has a gap, is unknown or has timed out; check whether it was stored before resending it\0\
+the atomic batch has a gap, is unknown or has timed out; resend the whole batch\0\
 the batch used an unsupported header and was dropped; remove the header\0\
 a push consumer cannot have priority groups; use a pull consumer\0\
-the atomic batch ID is empty or over 64 characters; choose another ID\0\
+the atomic batch ID is empty or longer than 64 characters; choose another ID\0\
 the replica has not reached the requested sequence; retry later\0\
 the ack policy is unknown; set a valid `ack_policy`\0\
 the replay policy is unknown; set a valid `replay_policy`\0\
@@ -1776,30 +1776,30 @@ a mirror cannot enable message schedules; remove the setting\0\
 a stream with sources cannot enable message schedules; remove the setting\0\
 the stream does not allow scheduled messages; enable them or remove the schedule\0\
 the schedule pattern is invalid; check its syntax\0\
-the schedule's target subject is invalid; fix its header\0\
-the scheduled message's TTL is invalid; fix its header\0\
-the scheduled message's rollup is invalid; fix its header\0\
-the expected last sequence has a subject but no number; add the sequence header\0\
-the stream is offline, often because a newer server created it; read the error text, then upgrade the server or repair the stream\0\
-the consumer is offline, often because a newer server created it; read the error text, then upgrade the server or repair the consumer\0\
-priority groups require a priority policy; set one\0\
+the schedule's target subject is invalid; correct the corresponding header\0\
+the scheduled message's TTL is invalid; correct the corresponding header\0\
+the scheduled message's rollup is invalid; correct the corresponding header\0\
+the expected last sequence specifies a subject but no sequence number; add the sequence header\0\
+the stream is offline, often because a newer server created it; see the error message for details, then upgrade the server or repair the stream\0\
+the consumer is offline, often because a newer server created it; see the error message for details, then upgrade the server or repair the consumer\0\
+priority groups require a priority policy; set a policy\0\
 a pin TTL requires the pinned priority policy; set that policy\0\
 a mirror cannot enable atomic publishing; remove the setting\0\
-the atomic batch is too large and none of it was stored; split it\0\
+the atomic batch is too large and none of it was stored; split it into smaller batches\0\
 the atomic batch has an invalid commit header and none of it was stored; fix the header and resend the batch\0\
 the atomic batch contains a duplicate message ID and none of it was stored; remove that message\0\
-another membership change is in progress; wait for it to finish, then check whether yours is still needed\0\
-the schedule's source is invalid; fix its header\0\
-the delivery policy does not allow this reset, or the consumer closed after it; check the consumer's position\0\
+another membership change is in progress; wait for it to finish, then check whether your change is still needed\0\
+the schedule's source is invalid; correct the corresponding header\0\
+the delivery policy does not allow this reset, or the consumer closed after the reset; check the consumer's position\0\
 fast batches are disabled on the stream, possibly mid-batch; check what was stored, then enable them or publish individually\0\
 the reply subject of a fast batch message is malformed; check what was stored, and fix the subject\0\
 the fast batch ID is invalid; choose another ID\0\
 the fast batch is unknown or expired, or the leader changed; check what was stored before sending the rest\0\
 a mirror cannot enable fast batches; remove the setting\0\
 too many atomic batches are open; wait, and check whether the batch was stored before resending it\0\
-too many atomic batches are open, so this one did not start; wait and resend it\0\
+too many atomic batches are open, so this one did not start; wait and resend the batch\0\
 too many fast batches are open; wait, and check what was stored before resending the batch\0\
-too many fast batches are open, so this one did not start; wait and resend it\0\
+too many fast batches are open, so this one did not start; wait and resend the batch\0\
 the scheduler header is invalid; fix its value\0\
 the mirror's consumer configuration is invalid; check its settings\0\
 a mirror's consumer requires the flow-control ack policy; set that policy\0\
@@ -1811,30 +1811,30 @@ the flow-control ack policy requires flow control; enable `flow_control`\0\
 the flow-control ack policy requires `max_ack_pending`; set a limit\0\
 the flow-control ack policy does not allow `ack_wait`; remove the setting\0\
 the flow-control ack policy does not allow `max_deliver`; remove the setting\0\
-the schedule's time zone is invalid; fix its header\0\
-the cluster rescue was not applied; check the error text and the cluster's state\0\
-the consumer belongs to an earlier stream with this name; look up both and bind again\0\
-a reconfiguration of the stream is in progress; wait for it to finish, then check whether yours is still needed\0\
+the schedule's time zone is invalid; correct the corresponding header\0\
+the cluster rescue was not applied; see the error message for details, and check the cluster's state\0\
+the consumer belongs to an earlier stream with this name; look up the stream and the consumer, then bind again\0\
+a reconfiguration of the stream is in progress; wait for it to finish, then check whether your change is still needed\0\
 the message has a header reserved for sources; remove the header\0\
-flow control replies do not reach the consumer of a source or mirror; the stream exists, so check the route to its origin\0\
+flow control replies are not reaching the consumer of a source or mirror; the stream exists, so check the route to its origin\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 263] = [
-    0, 129, 186, 268, 353, 464, 528, 585, 656, 734, 836, 928, 1043, 1107, 1165, 1271, 1380, 1455, 1539, 1619, 1727,
-    1794, 1864, 1931, 1989, 2073, 2148, 2214, 2292, 2412, 2473, 2543, 2610, 2673, 2735, 2833, 2911, 2975, 3043, 3094,
-    3145, 3231, 3289, 3358, 3413, 3482, 3533, 3621, 3745, 3869, 3924, 3986, 4050, 4146, 4210, 4265, 4361, 4437, 4497,
-    4589, 4730, 4836, 4918, 5003, 5090, 5171, 5241, 5320, 5411, 5496, 5564, 5630, 5721, 5784, 5850, 5913, 5966, 6055,
-    6158, 6242, 6317, 6407, 6538, 6606, 6672, 6738, 6810, 6859, 6957, 7059, 7176, 7249, 7364, 7468, 7579, 7647, 7724,
-    7837, 7974, 8090, 8255, 8421, 8538, 8596, 8708, 8759, 8828, 8889, 8961, 9011, 9059, 9146, 9193, 9252, 9300, 9365,
-    9425, 9491, 9552, 9630, 9696, 9780, 9840, 9946, 9999, 10067, 10159, 10278, 10361, 10411, 10474, 10558, 10647,
-    10770, 10819, 10874, 10932, 11008, 11062, 11168, 11237, 11306, 11368, 11433, 11489, 11569, 11619, 11696, 11777,
-    11848, 11901, 11964, 12028, 12083, 12147, 12209, 12274, 12337, 12408, 12521, 12582, 12648, 12700, 12787, 12835,
-    12901, 12988, 13041, 13080, 13134, 13186, 13240, 13297, 13360, 13422, 13482, 13531, 13602, 13659, 13724, 13788,
-    13839, 13895, 13957, 14021, 14083, 14166, 14256, 14311, 14367, 14412, 14493, 14597, 14712, 14783, 14839, 14916,
-    15001, 15085, 15165, 15228, 15275, 15349, 15414, 15466, 15544, 15653, 15754, 15830, 15902, 15967, 16037, 16101,
-    16153, 16211, 16256, 16305, 16390, 16451, 16525, 16606, 16656, 16713, 16768, 16826, 16906, 17036, 17170, 17221,
-    17284, 17345, 17411, 17520, 17616, 17722, 17771, 17881, 18006, 18105, 18153, 18260, 18316, 18415, 18495, 18586,
-    18664, 18711, 18778, 18852, 18917, 18980, 19054, 19131, 19204, 19272, 19346, 19423, 19475, 19556, 19642, 19754,
-    19819, 19941,
+    0, 144, 201, 283, 380, 491, 555, 619, 690, 790, 895, 1003, 1118, 1182, 1240, 1360, 1489, 1580, 1674, 1773, 1891,
+    1958, 2034, 2119, 2177, 2269, 2350, 2416, 2494, 2614, 2675, 2753, 2833, 2909, 2987, 3085, 3163, 3227, 3295, 3346,
+    3397, 3488, 3578, 3657, 3712, 3781, 3837, 3939, 4063, 4193, 4257, 4324, 4403, 4499, 4563, 4625, 4721, 4813, 4889,
+    4995, 5159, 5265, 5357, 5445, 5546, 5631, 5711, 5799, 5904, 5993, 6065, 6148, 6240, 6311, 6393, 6468, 6521, 6627,
+    6738, 6831, 6906, 7004, 7135, 7203, 7269, 7335, 7407, 7465, 7577, 7694, 7811, 7884, 7999, 8103, 8214, 8301, 8391,
+    8504, 8653, 8783, 8954, 9126, 9243, 9305, 9417, 9508, 9577, 9638, 9710, 9769, 9817, 9904, 9962, 10021, 10069,
+    10134, 10194, 10260, 10321, 10399, 10502, 10590, 10650, 10756, 10809, 10877, 10969, 11088, 11171, 11221, 11284,
+    11378, 11486, 11630, 11679, 11734, 11792, 11871, 11934, 12040, 12109, 12178, 12240, 12305, 12361, 12441, 12507,
+    12584, 12665, 12736, 12796, 12866, 12935, 12990, 13061, 13132, 13197, 13260, 13331, 13500, 13573, 13652, 13704,
+    13812, 13866, 13932, 14034, 14087, 14126, 14180, 14232, 14286, 14343, 14406, 14468, 14528, 14577, 14658, 14719,
+    14784, 14848, 14899, 14962, 15024, 15088, 15150, 15235, 15325, 15395, 15457, 15502, 15590, 15694, 15809, 15880,
+    15936, 16013, 16098, 16182, 16262, 16325, 16397, 16471, 16536, 16588, 16666, 16779, 16884, 16964, 17036, 17101,
+    17178, 17242, 17294, 17352, 17397, 17446, 17531, 17592, 17666, 17747, 17797, 17872, 17945, 18021, 18116, 18260,
+    18408, 18464, 18527, 18588, 18675, 18784, 18880, 18992, 19059, 19176, 19301, 19400, 19448, 19555, 19611, 19710,
+    19797, 19888, 19973, 20020, 20087, 20161, 20226, 20289, 20363, 20440, 20513, 20581, 20655, 20732, 20802, 20903,
+    21014, 21132, 21197, 21323,
 ];
 static NAME_SLOTS: [Slot; 318] = [
     Slot::new(7068, 30, 251), Slot::new(9463, 39, 187), Slot::new(2256, 29, 91), Slot::new(1915, 19, 77),

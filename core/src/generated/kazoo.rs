@@ -6,67 +6,67 @@
 
 use crate::table::generated::*;
 
-/// `KazooException`: kazoo failed; check the subclass, and verify any write.
+/// `KazooException`: a kazoo operation failed; check the exception's subclass, and verify any write before retrying.
 pub const KAZOO_EXCEPTION: i32 = 1;
-/// `ZookeeperError`: a ZooKeeper call failed; check the subclass or the code, and verify any write.
+/// `ZookeeperError`: a ZooKeeper call failed; check the exception's subclass or error code, and verify any write before retrying.
 pub const ZOOKEEPER_ERROR: i32 = 2;
-/// `CancelledError`: the wait for a lock or semaphore was cancelled, but its contender node may remain; acquire again with the same object, or delete the node.
+/// `CancelledError`: the wait for a lock or semaphore was cancelled, but its contender node may remain; try to acquire it again using the same object, or delete the node.
 pub const CANCELLED_ERROR: i32 = 3;
-/// `ConfigurationError`: a client option is invalid, or the chroot was changed while running; fix the option.
+/// `ConfigurationError`: a client option is invalid, or the chroot was changed while the client was running; check the client's options.
 pub const CONFIGURATION_ERROR: i32 = 4;
 /// `ZookeeperStoppedError`: the client is stopped (unused in current releases); start it again. No current release sends it.
 pub const ZOOKEEPER_STOPPED_ERROR: i32 = 5;
-/// `ConnectionDropped`: the socket loop lost its connection, and callers see ConnectionLoss; verify pending writes.
+/// `ConnectionDropped`: the socket loop lost its connection, and callers see ConnectionLoss; verify any pending writes.
 pub const CONNECTION_DROPPED: i32 = 6;
 /// `LockTimeout`: the lock was not acquired in time, but its contender node may remain queued; retry with the same object, which reuses the node.
 pub const LOCK_TIMEOUT: i32 = 7;
-/// `WriterNotClosedException`: the connection thread did not stop in time and may still send queued requests; wait before reusing the client, and verify any write.
+/// `WriterNotClosedException`: the connection thread did not stop in time and may still send queued requests; wait before reusing the client, and verify any write before retrying.
 pub const WRITER_NOT_CLOSED_EXCEPTION: i32 = 8;
-/// `SASLException`: SASL failed on the client because of a missing library or a mechanism error; check the SASL setup.
+/// `SASLException`: SASL failed on the client because of a missing library or a mechanism error; check the SASL configuration.
 pub const SASL_EXCEPTION: i32 = 9;
-/// `ConnectionClosedError`: the client was stopped or closed, possibly just after sending the request; restart or recreate it, then verify any write.
+/// `ConnectionClosedError`: the client was stopped or closed, possibly just after sending the request; restart or recreate the client, then verify any write before retrying.
 pub const CONNECTION_CLOSED_ERROR: i32 = 10;
 /// `ForceRetryError`: a recipe requested another attempt; run it inside `KazooRetry`.
 pub const FORCE_RETRY_ERROR: i32 = 11;
-/// `RetryFailedError`: KazooRetry gave up, and an attempt may have been applied; check the chained cause, treat the session and its locks as lost, and verify any write.
+/// `RetryFailedError`: KazooRetry gave up, and an attempt may have been applied; check the chained cause, treat the session and its locks as lost, and verify any write before retrying.
 pub const RETRY_FAILED_ERROR: i32 = 12;
-/// `InterruptedError`: the interrupt callback ended the retries, and an attempt may have been applied; treat the session and its locks as lost, and verify any write.
+/// `InterruptedError`: the interrupt callback ended the retries, and an attempt may have been applied; treat the session and its locks as lost, and verify any write before retrying.
 pub const INTERRUPTED_ERROR: i32 = 13;
-/// `KazooTimeoutError`: the wait for a connection or result timed out, and the request is still in flight; verify any write before retrying.
+/// `KazooTimeoutError`: the client timed out waiting for a connection or result, and the request is still in flight; verify any write before retrying.
 pub const KAZOO_TIMEOUT_ERROR: i32 = 14;
 /// `TimeoutError`: the eventlet handler timed out, and the request may still be applied; verify any write before retrying.
 pub const TIMEOUT_ERROR: i32 = 15;
-/// `SequentialGeventHandler.timeout_exception`: the gevent handler timed out, which `except Exception` does not catch; catch it by name, and verify any write before retrying.
+/// `SequentialGeventHandler.timeout_exception`: the gevent handler raised a timeout, which `except Exception` does not catch; catch the exception by name, and verify any write before retrying.
 pub const SEQUENTIAL_GEVENT_HANDLER_TIMEOUT_EXCEPTION: i32 = 16;
 /// `RWServerAvailable`: the client found a read-write server and is switching to it; no action is needed.
 pub const RW_SERVER_AVAILABLE: i32 = 17;
-/// `RolledBackError`: this operation was rolled back because a later one in the multi failed; fix that one, then retry the multi.
+/// `RolledBackError`: this operation was rolled back because a later one in the multi failed; fix the failed operation, then retry the multi.
 pub const ROLLED_BACK_ERROR: i32 = 18;
-/// `SystemZookeeperError`: the client ran out of memory or a system call failed; check errno and the host, and verify pending writes.
+/// `SystemZookeeperError`: the client ran out of memory or a system call failed; check errno and the host, and verify any pending writes.
 pub const SYSTEM_ZOOKEEPER_ERROR: i32 = 19;
-/// `RuntimeInconsistency`: replies arrived out of order and the connection was closed; keep the handle, which reconnects, and verify any write before retrying.
+/// `RuntimeInconsistency`: replies arrived out of order and the connection was closed; keep using the handle, which reconnects automatically, and verify any write before retrying.
 pub const RUNTIME_INCONSISTENCY: i32 = 20;
 /// `DataInconsistency`: the server's data is inconsistent; stop writing and check the server's snapshots and logs. No current release sends it.
 pub const DATA_INCONSISTENCY: i32 = 21;
-/// `ConnectionLoss`: the connection was lost or no server responded; keep the handle, and verify any write before retrying.
+/// `ConnectionLoss`: the connection was lost or no server responded; keep using the same handle, and verify any write before retrying.
 pub const CONNECTION_LOSS: i32 = 22;
-/// `MarshallingError`: the request or reply could not be encoded or decoded; check that the versions match, and verify any write.
+/// `MarshallingError`: the request or reply could not be encoded or decoded; check that the client and server versions match, and verify any write before retrying.
 pub const MARSHALLING_ERROR: i32 = 23;
 /// `UnimplementedError`: the operation is unsupported or disabled on the server; upgrade the server or enable the operation.
 pub const UNIMPLEMENTED_ERROR: i32 = 24;
-/// `OperationTimeoutError`: the server did not respond within the read timeout; keep the handle, which reconnects, and verify any write before retrying.
+/// `OperationTimeoutError`: the server did not respond within the read timeout; keep using the handle, which reconnects automatically, and verify any write before retrying.
 pub const OPERATION_TIMEOUT_ERROR: i32 = 25;
 /// `BadArgumentsError`: a path, flag, TTL or configuration string is invalid; check the arguments.
 pub const BAD_ARGUMENTS_ERROR: i32 = 26;
-/// `UnknownSessionError`: the server does not know the session ID; open a new session.
+/// `UnknownSessionError`: the server does not recognize the session ID; open a new session.
 pub const UNKNOWN_SESSION_ERROR: i32 = 27;
-/// `NewConfigNoQuorumError`: too few servers of the new ensemble are connected and in sync; start them, then retry.
+/// `NewConfigNoQuorumError`: too few servers in the new ensemble are connected and in sync; start the remaining servers, then retry.
 pub const NEW_CONFIG_NO_QUORUM_ERROR: i32 = 28;
 /// `ReconfigInProcessError`: another reconfiguration is in progress; retry when it finishes.
 pub const RECONFIG_IN_PROCESS_ERROR: i32 = 29;
 /// `APIError`: this code is a range marker that no server sends; treat the outcome as unknown.
 pub const API_ERROR: i32 = 30;
-/// `NoNodeError`: the node or its parent does not exist, or an earlier attempt deleted it; treat a delete as done, otherwise create the node or check the path.
+/// `NoNodeError`: the node or its parent does not exist, or an earlier attempt deleted it; if you were deleting the node, treat this as success; otherwise, create the node or check the path.
 pub const NO_NODE_ERROR: i32 = 31;
 /// `NoAuthError`: the node's ACL denies the operation; add credentials or change the ACL.
 pub const NO_AUTH_ERROR: i32 = 32;
@@ -74,17 +74,17 @@ pub const NO_AUTH_ERROR: i32 = 32;
 pub const BAD_VERSION_ERROR: i32 = 33;
 /// `NoChildrenForEphemeralsError`: an ephemeral node cannot have children; create the child under another parent.
 pub const NO_CHILDREN_FOR_EPHEMERALS_ERROR: i32 = 34;
-/// `NodeExistsError`: the node already exists, possibly from an earlier attempt or as an ephemeral node of your old session; check its data and owner, or wait for the old session to expire.
+/// `NodeExistsError`: the node already exists, possibly from an earlier attempt or as an ephemeral node of your old session; check the node's data and owner, or wait for the old session to expire.
 pub const NODE_EXISTS_ERROR: i32 = 35;
 /// `NotEmptyError`: the node still has children; delete them first.
 pub const NOT_EMPTY_ERROR: i32 = 36;
-/// `SessionExpiredError`: the session expired, with its ephemeral nodes and watches; open a new session and verify any writes in flight.
+/// `SessionExpiredError`: the session expired, so its ephemeral nodes and watches are gone; open a new session, and verify any in-flight writes.
 pub const SESSION_EXPIRED_ERROR: i32 = 37;
-/// `InvalidCallbackError`: a callback is invalid (unused in current releases); check the call. No current release sends it.
+/// `InvalidCallbackError`: a callback is invalid (unused in current releases); check the callback passed to the call. No current release sends it.
 pub const INVALID_CALLBACK_ERROR: i32 = 38;
-/// `InvalidACLError`: the ACL is empty, has an unknown scheme, or uses `auth` without authentication; fix the ACL.
+/// `InvalidACLError`: the ACL is empty, has an unknown scheme, or uses `auth` without authentication; check the scheme of each ACL entry.
 pub const INVALID_ACL_ERROR: i32 = 39;
-/// `AuthFailedError`: authentication failed and the connection was closed; open a new handle with valid credentials, and verify pending writes.
+/// `AuthFailedError`: authentication failed and the connection was closed; open a new handle with valid credentials, and verify any pending writes.
 pub const AUTH_FAILED_ERROR: i32 = 40;
 /// `SessionMovedError`: the session moved to another server and the request was ignored; retry on the new connection.
 pub const SESSION_MOVED_ERROR: i32 = 41;
@@ -92,15 +92,15 @@ pub const SESSION_MOVED_ERROR: i32 = 41;
 pub const NOT_READ_ONLY_CALL_ERROR: i32 = 42;
 /// `EphemeralOnLocalSessionError`: a local session cannot own an ephemeral node; use a global session or enable session upgrading.
 pub const EPHEMERAL_ON_LOCAL_SESSION_ERROR: i32 = 43;
-/// `NoWatcherError`: the watch to remove is not registered; check the path and watch type.
+/// `NoWatcherError`: the watch being removed is not registered; check the path and watch type.
 pub const NO_WATCHER_ERROR: i32 = 44;
-/// `RequestTimeoutError`: the client's request timeout expired; keep the handle, which reconnects, and verify any write before retrying.
+/// `RequestTimeoutError`: the client's request timeout expired; keep using the handle, which reconnects automatically, and verify any write before retrying.
 pub const REQUEST_TIMEOUT_ERROR: i32 = 45;
 /// `ReconfigDisabledError`: dynamic reconfiguration is disabled; set `reconfigEnabled` on the servers.
 pub const RECONFIG_DISABLED_ERROR: i32 = 46;
-/// `SessionClosedRequireSaslError`: the server requires authentication and closed the session; authenticate with a scheme that it enforces.
+/// `SessionClosedRequireSaslError`: the server requires authentication and closed the session; authenticate using one of the schemes that the server requires.
 pub const SESSION_CLOSED_REQUIRE_SASL_ERROR: i32 = 47;
-/// `QuotaExceededError`: a hard quota on bytes or node count is reached; raise the quota or delete unneeded nodes.
+/// `QuotaExceededError`: a hard quota on bytes or node count has been reached; raise the quota or delete unneeded nodes.
 pub const QUOTA_EXCEEDED_ERROR: i32 = 48;
 /// `ThrottledOpError`: the server is overloaded and dropped the operation without running it; slow down and retry.
 pub const THROTTLED_OP_ERROR: i32 = 49;
@@ -312,60 +312,60 @@ static ALIASES_AT: [u32; 20] = [
     0, 21, 51, 78, 102, 128, 151, 177, 199, 217, 233, 249, 269, 302, 322, 340, 364, 389, 409, 429,
 ];
 pub(crate) static MESSAGES: Strings = Strings::new("\
-kazoo failed; check the subclass, and verify any write\0\
-a ZooKeeper call failed; check the subclass or the code, and verify any write\0\
-the wait for a lock or semaphore was cancelled, but its contender node may remain; acquire again with the same object, or delete the node\0\
-a client option is invalid, or the chroot was changed while running; fix the option\0\
+a kazoo operation failed; check the exception's subclass, and verify any write before retrying\0\
+a ZooKeeper call failed; check the exception's subclass or error code, and verify any write before retrying\0\
+the wait for a lock or semaphore was cancelled, but its contender node may remain; try to acquire it again using the same object, or delete the node\0\
+a client option is invalid, or the chroot was changed while the client was running; check the client's options\0\
 the client is stopped (unused in current releases); start it again\0\
-the socket loop lost its connection, and callers see ConnectionLoss; verify pending writes\0\
+the socket loop lost its connection, and callers see ConnectionLoss; verify any pending writes\0\
 the lock was not acquired in time, but its contender node may remain queued; retry with the same object, which reuses the node\0\
-the connection thread did not stop in time and may still send queued requests; wait before reusing the client, and verify any write\0\
-SASL failed on the client because of a missing library or a mechanism error; check the SASL setup\0\
-the client was stopped or closed, possibly just after sending the request; restart or recreate it, then verify any write\0\
+the connection thread did not stop in time and may still send queued requests; wait before reusing the client, and verify any write before retrying\0\
+SASL failed on the client because of a missing library or a mechanism error; check the SASL configuration\0\
+the client was stopped or closed, possibly just after sending the request; restart or recreate the client, then verify any write before retrying\0\
 a recipe requested another attempt; run it inside `KazooRetry`\0\
-KazooRetry gave up, and an attempt may have been applied; check the chained cause, treat the session and its locks as lost, and verify any write\0\
-the interrupt callback ended the retries, and an attempt may have been applied; treat the session and its locks as lost, and verify any write\0\
-the wait for a connection or result timed out, and the request is still in flight; verify any write before retrying\0\
+KazooRetry gave up, and an attempt may have been applied; check the chained cause, treat the session and its locks as lost, and verify any write before retrying\0\
+the interrupt callback ended the retries, and an attempt may have been applied; treat the session and its locks as lost, and verify any write before retrying\0\
+the client timed out waiting for a connection or result, and the request is still in flight; verify any write before retrying\0\
 the eventlet handler timed out, and the request may still be applied; verify any write before retrying\0\
-the gevent handler timed out, which `except Exception` does not catch; catch it by name, and verify any write before retrying\0\
+the gevent handler raised a timeout, which `except Exception` does not catch; catch the exception by name, and verify any write before retrying\0\
 the client found a read-write server and is switching to it; no action is needed\0\
-this operation was rolled back because a later one in the multi failed; fix that one, then retry the multi\0\
-the client ran out of memory or a system call failed; check errno and the host, and verify pending writes\0\
-replies arrived out of order and the connection was closed; keep the handle, which reconnects, and verify any write before retrying\0\
+this operation was rolled back because a later one in the multi failed; fix the failed operation, then retry the multi\0\
+the client ran out of memory or a system call failed; check errno and the host, and verify any pending writes\0\
+replies arrived out of order and the connection was closed; keep using the handle, which reconnects automatically, and verify any write before retrying\0\
 the server's data is inconsistent; stop writing and check the server's snapshots and logs\0\
-the connection was lost or no server responded; keep the handle, and verify any write before retrying\0\
-the request or reply could not be encoded or decoded; check that the versions match, and verify any write\0\
+the connection was lost or no server responded; keep using the same handle, and verify any write before retrying\0\
+the request or reply could not be encoded or decoded; check that the client and server versions match, and verify any write before retrying\0\
 the operation is unsupported or disabled on the server; upgrade the server or enable the operation\0\
-the server did not respond within the read timeout; keep the handle, which reconnects, and verify any write before retrying\0\
+the server did not respond within the read timeout; keep using the handle, which reconnects automatically, and verify any write before retrying\0\
 a path, flag, TTL or configuration string is invalid; check the arguments\0\
-the server does not know the session ID; open a new session\0\
-too few servers of the new ensemble are connected and in sync; start them, then retry\0\
+the server does not recognize the session ID; open a new session\0\
+too few servers in the new ensemble are connected and in sync; start the remaining servers, then retry\0\
 another reconfiguration is in progress; retry when it finishes\0\
 this code is a range marker that no server sends; treat the outcome as unknown\0\
-the node or its parent does not exist, or an earlier attempt deleted it; treat a delete as done, otherwise create the node or check the path\0\
+the node or its parent does not exist, or an earlier attempt deleted it; if you were deleting the node, treat this as success; otherwise, create the node or check the path\0\
 the node's ACL denies the operation; add credentials or change the ACL\0\
 the version does not match because another write came first, possibly an earlier attempt; read the node again before retrying\0\
 an ephemeral node cannot have children; create the child under another parent\0\
-the node already exists, possibly from an earlier attempt or as an ephemeral node of your old session; check its data and owner, or wait for the old session to expire\0\
+the node already exists, possibly from an earlier attempt or as an ephemeral node of your old session; check the node's data and owner, or wait for the old session to expire\0\
 the node still has children; delete them first\0\
-the session expired, with its ephemeral nodes and watches; open a new session and verify any writes in flight\0\
-a callback is invalid (unused in current releases); check the call\0\
-the ACL is empty, has an unknown scheme, or uses `auth` without authentication; fix the ACL\0\
-authentication failed and the connection was closed; open a new handle with valid credentials, and verify pending writes\0\
+the session expired, so its ephemeral nodes and watches are gone; open a new session, and verify any in-flight writes\0\
+a callback is invalid (unused in current releases); check the callback passed to the call\0\
+the ACL is empty, has an unknown scheme, or uses `auth` without authentication; check the scheme of each ACL entry\0\
+authentication failed and the connection was closed; open a new handle with valid credentials, and verify any pending writes\0\
 the session moved to another server and the request was ignored; retry on the new connection\0\
 the server is in read-only mode; retry on a read-write server\0\
 a local session cannot own an ephemeral node; use a global session or enable session upgrading\0\
-the watch to remove is not registered; check the path and watch type\0\
-the client's request timeout expired; keep the handle, which reconnects, and verify any write before retrying\0\
+the watch being removed is not registered; check the path and watch type\0\
+the client's request timeout expired; keep using the handle, which reconnects automatically, and verify any write before retrying\0\
 dynamic reconfiguration is disabled; set `reconfigEnabled` on the servers\0\
-the server requires authentication and closed the session; authenticate with a scheme that it enforces\0\
-a hard quota on bytes or node count is reached; raise the quota or delete unneeded nodes\0\
+the server requires authentication and closed the session; authenticate using one of the schemes that the server requires\0\
+a hard quota on bytes or node count has been reached; raise the quota or delete unneeded nodes\0\
 the server is overloaded and dropped the operation without running it; slow down and retry\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 50] = [
-    0, 55, 133, 271, 355, 422, 513, 640, 772, 870, 991, 1054, 1199, 1341, 1457, 1560, 1686, 1767, 1874, 1980, 2112,
-    2202, 2304, 2410, 2509, 2633, 2707, 2767, 2853, 2916, 2995, 3136, 3207, 3333, 3411, 3578, 3625, 3735, 3802, 3894,
-    4015, 4108, 4170, 4265, 4334, 4444, 4518, 4621, 4710, 4801,
+    0, 95, 203, 352, 463, 530, 625, 752, 900, 1006, 1151, 1214, 1375, 1533, 1659, 1762, 1906, 1987, 2106, 2216, 2368,
+    2458, 2571, 2711, 2810, 2954, 3028, 3093, 3196, 3259, 3338, 3510, 3581, 3707, 3785, 3959, 4006, 4124, 4214, 4329,
+    4454, 4547, 4609, 4704, 4777, 4907, 4981, 5103, 5198, 5289,
 ];
 static NAME_SLOTS: [Slot; 72] = [
     Slot::new(645, 13, 35), Slot::new(104, 11, 6), Slot::new(1051, 22, 23), Slot::new(700, 15, 38),

@@ -16,37 +16,37 @@ use crate::table::generated::*;
 
 /// `NATS_OK`: the call succeeded; no action is needed.
 pub const OK: i32 = 0;
-/// `NATS_ERR`: the call failed; for JetStream check the `jsErrCode`, and verify any write.
+/// `NATS_ERR`: the call failed; for JetStream calls, check the `jsErrCode`, and verify any write before retrying.
 pub const ERR: i32 = 1;
-/// `NATS_PROTOCOL_ERROR`: server data or a header could not be parsed; reconnect, and verify requests in flight.
+/// `NATS_PROTOCOL_ERROR`: a header or other data from the server could not be parsed; reconnect, and verify the outcome of any in-flight requests.
 pub const PROTOCOL_ERROR: i32 = 2;
-/// `NATS_IO_ERROR`: the socket failed and requests may have been handled; reconnect, and verify them before retrying.
+/// `NATS_IO_ERROR`: the socket failed, but requests may have been handled; reconnect, and verify their outcome before retrying.
 pub const IO_ERROR: i32 = 3;
-/// `NATS_LINE_TOO_LONG`: connecting failed because a line from the server does not fit the read buffer; enlarge the buffer.
+/// `NATS_LINE_TOO_LONG`: the connection failed because a line from the server does not fit in the read buffer; enlarge the buffer.
 pub const LINE_TOO_LONG: i32 = 4;
-/// `NATS_CONNECTION_CLOSED`: the connection is permanently closed, possibly with a request pending; open a new one, and verify any write before retrying.
+/// `NATS_CONNECTION_CLOSED`: the connection is permanently closed, possibly with a request pending; open a new connection, and verify any write before retrying.
 pub const CONNECTION_CLOSED: i32 = 5;
 /// `NATS_NO_SERVER`: no server could be reached and the library gave up; check the addresses and network, then open a new connection.
 pub const NO_SERVER: i32 = 6;
-/// `NATS_STALE_CONNECTION`: pings went unanswered and the library is reconnecting; verify requests in flight.
+/// `NATS_STALE_CONNECTION`: pings went unanswered and the library is reconnecting; verify the outcome of any in-flight requests.
 pub const STALE_CONNECTION: i32 = 7;
 /// `NATS_SECURE_CONNECTION_WANTED`: the client requires TLS but the server does not offer it; enable TLS on the server, or disable it in the client.
 pub const SECURE_CONNECTION_WANTED: i32 = 8;
 /// `NATS_SECURE_CONNECTION_REQUIRED`: the server requires TLS; enable it in the client.
 pub const SECURE_CONNECTION_REQUIRED: i32 = 9;
-/// `NATS_CONNECTION_DISCONNECTED`: the connection was lost while waiting for a reply; wait for the reconnect, and verify any write before retrying.
+/// `NATS_CONNECTION_DISCONNECTED`: the connection was lost while waiting for a reply; wait for the client to reconnect, and verify any write before retrying.
 pub const CONNECTION_DISCONNECTED: i32 = 10;
-/// `NATS_CONNECTION_AUTH_FAILED`: the server rejected or revoked the credentials; renew or fix them, and verify requests in flight.
+/// `NATS_CONNECTION_AUTH_FAILED`: the server rejected or revoked the credentials; renew or correct the credentials, and verify the outcome of any in-flight requests.
 pub const CONNECTION_AUTH_FAILED: i32 = 11;
-/// `NATS_NOT_PERMITTED`: a publish was dropped or a subscription denied; grant the permission.
+/// `NATS_NOT_PERMITTED`: a publish was dropped or a subscription was denied; grant the user the required permission.
 pub const NOT_PERMITTED: i32 = 12;
-/// `NATS_NOT_FOUND`: the stream, consumer, message, key or header does not exist; check the `jsErrCode` to see which.
+/// `NATS_NOT_FOUND`: the stream, consumer, message, key or header does not exist; check the `jsErrCode` to find out which one.
 pub const NOT_FOUND: i32 = 13;
-/// `NATS_ADDRESS_MISSING`: the URL has no host; add one.
+/// `NATS_ADDRESS_MISSING`: the URL has no host; add a host name to the URL.
 pub const ADDRESS_MISSING: i32 = 14;
 /// `NATS_INVALID_SUBJECT`: the subject is empty or malformed, so nothing was sent; use a valid subject.
 pub const INVALID_SUBJECT: i32 = 15;
-/// `NATS_INVALID_ARG`: an argument is invalid, or a pull got status 400; check the arguments.
+/// `NATS_INVALID_ARG`: an argument is invalid, or a pull request returned status 400; check the arguments.
 pub const INVALID_ARG: i32 = 16;
 /// `NATS_INVALID_SUBSCRIPTION`: the subscription is closed or of the wrong type; subscribe again.
 pub const INVALID_SUBSCRIPTION: i32 = 17;
@@ -56,15 +56,15 @@ pub const INVALID_TIMEOUT: i32 = 18;
 pub const ILLEGAL_STATE: i32 = 19;
 /// `NATS_SLOW_CONSUMER`: the local queue is full and messages were dropped; process them faster or raise the pending limits.
 pub const SLOW_CONSUMER: i32 = 20;
-/// `NATS_MAX_PAYLOAD`: the payload exceeds the server's limit, so it was not sent; split it.
+/// `NATS_MAX_PAYLOAD`: the payload exceeds the server's limit, so it was not sent; split the payload into smaller messages.
 pub const MAX_PAYLOAD: i32 = 21;
-/// `NATS_MAX_DELIVERED_MSGS`: the subscription delivered the requested number of messages; finish, or subscribe again.
+/// `NATS_MAX_DELIVERED_MSGS`: the subscription delivered the requested number of messages; stop reading, or subscribe again.
 pub const MAX_DELIVERED_MSGS: i32 = 22;
 /// `NATS_INSUFFICIENT_BUFFER`: the reconnect buffer is full or a destination buffer is too small, so nothing was sent; wait, or enlarge the buffer.
 pub const INSUFFICIENT_BUFFER: i32 = 23;
 /// `NATS_NO_MEMORY`: memory ran out, possibly after the request was sent; free memory, and verify any write before retrying.
 pub const NO_MEMORY: i32 = 24;
-/// `NATS_SYS_ERROR`: a system call such as a name lookup failed, so nothing was sent; check the last error text.
+/// `NATS_SYS_ERROR`: a system call such as a name lookup failed, so nothing was sent; check the last error message.
 pub const SYS_ERROR: i32 = 25;
 /// `NATS_TIMEOUT`: no response arrived in time, but the request may have been handled; verify any write before retrying.
 pub const TIMEOUT: i32 = 26;
@@ -76,9 +76,9 @@ pub const NOT_INITIALIZED: i32 = 28;
 pub const SSL_ERROR: i32 = 29;
 /// `NATS_NO_SERVER_SUPPORT`: the server lacks a feature, such as headers, so nothing was sent; upgrade the server.
 pub const NO_SERVER_SUPPORT: i32 = 30;
-/// `NATS_NOT_YET_CONNECTED`: the initial connection is still being established; wait for the callback.
+/// `NATS_NOT_YET_CONNECTED`: the initial connection is still being established; wait for the connection callback.
 pub const NOT_YET_CONNECTED: i32 = 31;
-/// `NATS_DRAINING`: the connection or subscription is draining and rejected the call; use another one.
+/// `NATS_DRAINING`: the connection or subscription is draining and rejected the call; use a different connection or subscription.
 pub const DRAINING: i32 = 32;
 /// `NATS_INVALID_QUEUE_NAME`: the queue name is empty or malformed; use a valid name.
 pub const INVALID_QUEUE_NAME: i32 = 33;
@@ -88,7 +88,7 @@ pub const NO_RESPONDERS: i32 = 34;
 pub const MISMATCH: i32 = 35;
 /// `NATS_MISSED_HEARTBEAT`: the expected heartbeats did not arrive; check the consumer, then pull again.
 pub const MISSED_HEARTBEAT: i32 = 36;
-/// `NATS_LIMIT_REACHED`: a pull got status 409; read the error text to distinguish a limit from a deleted consumer.
+/// `NATS_LIMIT_REACHED`: a pull request returned status 409; see the error message to find out whether a limit was reached or the consumer was deleted.
 pub const LIMIT_REACHED: i32 = 37;
 /// `NATS_PIN_ID_MISMATCH`: another client is pinned to the priority group; pull again without the pin ID.
 pub const PIN_ID_MISMATCH: i32 = 38;
@@ -245,51 +245,51 @@ static NAMES_AT: [u32; 42] = [
 static ALIASES: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the call succeeded; no action is needed\0\
-the call failed; for JetStream check the `jsErrCode`, and verify any write\0\
-server data or a header could not be parsed; reconnect, and verify requests in flight\0\
-the socket failed and requests may have been handled; reconnect, and verify them before retrying\0\
-connecting failed because a line from the server does not fit the read buffer; enlarge the buffer\0\
-the connection is permanently closed, possibly with a request pending; open a new one, and verify any write before retrying\0\
+the call failed; for JetStream calls, check the `jsErrCode`, and verify any write before retrying\0\
+a header or other data from the server could not be parsed; reconnect, and verify the outcome of any in-flight requests\0\
+the socket failed, but requests may have been handled; reconnect, and verify their outcome before retrying\0\
+the connection failed because a line from the server does not fit in the read buffer; enlarge the buffer\0\
+the connection is permanently closed, possibly with a request pending; open a new connection, and verify any write before retrying\0\
 no server could be reached and the library gave up; check the addresses and network, then open a new connection\0\
-pings went unanswered and the library is reconnecting; verify requests in flight\0\
+pings went unanswered and the library is reconnecting; verify the outcome of any in-flight requests\0\
 the client requires TLS but the server does not offer it; enable TLS on the server, or disable it in the client\0\
 the server requires TLS; enable it in the client\0\
-the connection was lost while waiting for a reply; wait for the reconnect, and verify any write before retrying\0\
-the server rejected or revoked the credentials; renew or fix them, and verify requests in flight\0\
-a publish was dropped or a subscription denied; grant the permission\0\
-the stream, consumer, message, key or header does not exist; check the `jsErrCode` to see which\0\
-the URL has no host; add one\0\
+the connection was lost while waiting for a reply; wait for the client to reconnect, and verify any write before retrying\0\
+the server rejected or revoked the credentials; renew or correct the credentials, and verify the outcome of any in-flight requests\0\
+a publish was dropped or a subscription was denied; grant the user the required permission\0\
+the stream, consumer, message, key or header does not exist; check the `jsErrCode` to find out which one\0\
+the URL has no host; add a host name to the URL\0\
 the subject is empty or malformed, so nothing was sent; use a valid subject\0\
-an argument is invalid, or a pull got status 400; check the arguments\0\
+an argument is invalid, or a pull request returned status 400; check the arguments\0\
 the subscription is closed or of the wrong type; subscribe again\0\
 the timeout is not positive; pass a positive value\0\
 the call is not allowed in this mode or state; fix the calling code\0\
 the local queue is full and messages were dropped; process them faster or raise the pending limits\0\
-the payload exceeds the server's limit, so it was not sent; split it\0\
-the subscription delivered the requested number of messages; finish, or subscribe again\0\
+the payload exceeds the server's limit, so it was not sent; split the payload into smaller messages\0\
+the subscription delivered the requested number of messages; stop reading, or subscribe again\0\
 the reconnect buffer is full or a destination buffer is too small, so nothing was sent; wait, or enlarge the buffer\0\
 memory ran out, possibly after the request was sent; free memory, and verify any write before retrying\0\
-a system call such as a name lookup failed, so nothing was sent; check the last error text\0\
+a system call such as a name lookup failed, so nothing was sent; check the last error message\0\
 no response arrived in time, but the request may have been handled; verify any write before retrying\0\
 the library failed to initialize, so nothing was sent; check the process's memory and thread limits\0\
 the library is not initialized; call `nats_Open` first\0\
 TLS setup or certificate verification failed; check the certificates\0\
 the server lacks a feature, such as headers, so nothing was sent; upgrade the server\0\
-the initial connection is still being established; wait for the callback\0\
-the connection or subscription is draining and rejected the call; use another one\0\
+the initial connection is still being established; wait for the connection callback\0\
+the connection or subscription is draining and rejected the call; use a different connection or subscription\0\
 the queue name is empty or malformed; use a valid name\0\
 the subject has no subscribers, so the request was not handled; wait for the service or check the subject\0\
 the consumer's sequence has a gap; recreate the consumer from the last good sequence\0\
 the expected heartbeats did not arrive; check the consumer, then pull again\0\
-a pull got status 409; read the error text to distinguish a limit from a deleted consumer\0\
+a pull request returned status 409; see the error message to find out whether a limit was reached or the consumer was deleted\0\
 another client is pinned to the priority group; pull again without the pin ID\0\
 the configuration is invalid for this call; check its settings\0\
 this value marks the end of the enum and changes between releases; never compare against it\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 42] = [
-    0, 40, 115, 201, 298, 396, 520, 632, 713, 825, 874, 986, 1083, 1152, 1248, 1277, 1353, 1423, 1488, 1539, 1607,
-    1706, 1775, 1863, 1979, 2082, 2173, 2274, 2374, 2429, 2498, 2583, 2656, 2738, 2793, 2899, 2984, 3060, 3150, 3228,
-    3291, 3383,
+    0, 40, 138, 258, 365, 470, 601, 713, 813, 925, 974, 1096, 1227, 1318, 1423, 1471, 1547, 1630, 1695, 1746, 1814,
+    1913, 2013, 2107, 2223, 2326, 2420, 2521, 2621, 2676, 2745, 2830, 2914, 3023, 3078, 3184, 3269, 3345, 3471, 3549,
+    3612, 3704,
 ];
 static NAME_SLOTS: [Slot; 44] = [
     Slot::new(389, 18, 19), Slot::new(444, 23, 22), Slot::new(283, 20, 14), Slot::new(221, 27, 11),

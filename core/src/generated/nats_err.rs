@@ -15,35 +15,35 @@ pub use client::*;
 
 use crate::table::generated::*;
 
-/// `Authorization Violation`: the server rejected or revoked the credentials; fix them, and verify requests in flight.
+/// `Authorization Violation`: the server rejected or revoked the credentials; correct the credentials, and verify the outcome of any in-flight requests.
 pub const AUTHORIZATION_VIOLATION: i32 = 1;
 /// `Authentication Timeout`: the client did not authenticate in time; reconnect and authenticate immediately.
 pub const AUTHENTICATION_TIMEOUT: i32 = 2;
-/// `User Authentication Expired`: the user's credentials expired; reconnect once with new ones, stop if they expire again, and verify requests in flight.
+/// `User Authentication Expired`: the user's credentials expired; reconnect once with new credentials, stop if they expire again, and verify the outcome of any in-flight requests.
 pub const USER_AUTHENTICATION_EXPIRED: i32 = 3;
-/// `Account Authentication Expired`: the account's credentials expired; have an operator renew them, and verify requests in flight.
+/// `Account Authentication Expired`: the account's credentials expired; have an operator renew them, and verify the outcome of any in-flight requests.
 pub const ACCOUNT_AUTHENTICATION_EXPIRED: i32 = 4;
-/// `User Authentication Revoked`: the user's credentials were revoked; obtain new ones, and verify requests in flight.
+/// `User Authentication Revoked`: the user's credentials were revoked; obtain new credentials, and verify the outcome of any in-flight requests.
 pub const USER_AUTHENTICATION_REVOKED: i32 = 5;
-/// `maximum connections exceeded`: the server has reached `max\_connections`; connect later or to another server, and verify requests in flight.
+/// `maximum connections exceeded`: the server has reached `max\_connections`; retry later or connect to another server, and verify the outcome of any in-flight requests.
 pub const MAXIMUM_CONNECTIONS_EXCEEDED: i32 = 6;
-/// `maximum account active connections exceeded`: the account has reached its connection limit; connect later or raise the limit, and verify requests in flight.
+/// `maximum account active connections exceeded`: the account has reached its connection limit; retry later or raise the limit, and verify the outcome of any in-flight requests.
 pub const MAXIMUM_ACCOUNT_ACTIVE_CONNECTIONS_EXCEEDED: i32 = 7;
-/// `Connection throttling is active. Please try again later.`: too many TLS handshakes are in progress; connect later.
+/// `Connection throttling is active. Please try again later.`: too many TLS handshakes are in progress; try connecting again later.
 pub const CONNECTION_THROTTLING_IS_ACTIVE_PLEASE_TRY_AGAIN_LATER: i32 = 8;
 /// `Failed Account Registration`: the server could not bind the client to its account; have an operator check the account.
 pub const FAILED_ACCOUNT_REGISTRATION: i32 = 9;
-/// `Secure Connection - TLS Required`: the server requires TLS and closes the connection, often before this line arrives; enable TLS.
+/// `Secure Connection - TLS Required`: the server requires TLS and closes the connection, often before the client receives this error; enable TLS.
 pub const SECURE_CONNECTION_TLS_REQUIRED: i32 = 10;
-/// `Stale Connection`: the client left too many pings unanswered; reconnect, and verify requests in flight.
+/// `Stale Connection`: the client failed to answer too many pings; reconnect, and verify the outcome of any in-flight requests.
 pub const STALE_CONNECTION: i32 = 11;
 /// `maximum subscriptions exceeded`: the connection has reached its subscription limit; unsubscribe from other subjects or raise the limit.
 pub const MAXIMUM_SUBSCRIPTIONS_EXCEEDED: i32 = 12;
-/// `Maximum Payload Violation`: the message exceeds `max\_payload` and was not delivered; split or shrink it.
+/// `Maximum Payload Violation`: the message exceeds `max\_payload` and was not delivered; split the message or reduce its size.
 pub const MAXIMUM_PAYLOAD_VIOLATION: i32 = 13;
 /// `maximum control line exceeded`: the protocol line is too long and was rejected; use shorter subjects.
 pub const MAXIMUM_CONTROL_LINE_EXCEEDED: i32 = 14;
-/// `Unknown Protocol Operation`: the server could not parse the line and rejected it; fix the client.
+/// `Unknown Protocol Operation`: the server could not parse the line and rejected it; check the client's protocol implementation.
 pub const UNKNOWN_PROTOCOL_OPERATION: i32 = 15;
 /// `invalid client protocol`: the server does not support the protocol version in CONNECT; fix the client or upgrade the server.
 pub const INVALID_CLIENT_PROTOCOL: i32 = 16;
@@ -53,7 +53,7 @@ pub const NO_RESPONDERS_REQUIRES_HEADERS_SUPPORT: i32 = 17;
 pub const INVALID_SUBJECT: i32 = 18;
 /// `Invalid Publish Subject`: the publish subject is malformed, but the message was still processed; use a valid subject.
 pub const INVALID_PUBLISH_SUBJECT: i32 = 19;
-/// `Permissions Violation for Publish to "{subject}"`: the publish was denied and dropped, so a request only times out; grant publish permission.
+/// `Permissions Violation for Publish to "{subject}"`: the publish was denied and dropped, so a request will simply time out; grant publish permission.
 pub const PERMISSIONS_VIOLATION_FOR_PUBLISH_TO_SUBJECT: i32 = 20;
 /// `Permissions Violation for Publish with Reply of "{reply}"`: the reply subject is not allowed, so the message was dropped; grant permission or use another inbox.
 pub const PERMISSIONS_VIOLATION_FOR_PUBLISH_WITH_REPLY_OF_REPLY: i32 = 21;
@@ -73,17 +73,17 @@ pub const ATTEMPTED_TO_CONNECT_TO_ROUTE_PORT: i32 = 27;
 pub const ATTEMPTED_TO_CONNECT_TO_LEAF_NODE_PORT: i32 = 28;
 /// `attempted to connect to gateway port`: a client or route connected to the gateway port; use the client or cluster port.
 pub const ATTEMPTED_TO_CONNECT_TO_GATEWAY_PORT: i32 = 29;
-/// `Invalid Subscription`: a route or leaf subscription could not be added; check both servers.
+/// `Invalid Subscription`: a route or leaf node subscription could not be added; check the servers at both ends.
 pub const INVALID_SUBSCRIPTION: i32 = 30;
 /// `cluster name cannot contain spaces`: a leaf node's cluster name contains a space; rename the cluster.
 pub const CLUSTER_NAME_CANNOT_CONTAIN_SPACES: i32 = 31;
-/// `remote leafnode has same cluster name`: both sides of a leaf connection have the same cluster name; rename one.
+/// `remote leafnode has same cluster name`: both sides of a leaf node connection have the same cluster name; rename one of the clusters.
 pub const REMOTE_LEAFNODE_HAS_SAME_CLUSTER_NAME: i32 = 32;
-/// `Duplicate Remote LeafNode Connection`: another leaf connection with the same server name replaced this one; use a unique `server\_name`, or remove the duplicate remote.
+/// `Duplicate Remote LeafNode Connection`: another leaf node connection with the same server name replaced this one; use a unique `server\_name`, or remove the duplicate remote.
 pub const DUPLICATE_REMOTE_LEAF_NODE_CONNECTION: i32 = 33;
-/// `connection rejected since minimum version required is "{version}"`: the leaf server is older than the minimum version; upgrade it.
+/// `connection rejected since minimum version required is "{version}"`: the leaf node server is older than the minimum required version; upgrade that server.
 pub const CONNECTION_REJECTED_SINCE_MINIMUM_VERSION_REQUIRED_IS_VERSION: i32 = 34;
-/// `Loop detected for leafnode account="{account}". Delaying attempt to reconnect for {duration}`: the leaf connections form a loop, so reconnecting is delayed; break the loop.
+/// `Loop detected for leafnode account="{account}". Delaying attempt to reconnect for {duration}`: the leaf node connections form a loop, so reconnecting is delayed; break the loop.
 pub const LOOP_DETECTED_FOR_LEAFNODE_ACCOUNT_ACCOUNT_DELAYING_ATTEMPT_TO_RECONNECT_FOR_DURATION: i32 = 35;
 /// `Rejecting connection from gateway "{name}" on the leafnode port`: a gateway connected to the leaf node port; use the gateway port.
 pub const REJECTING_CONNECTION_FROM_GATEWAY_NAME_ON_THE_LEAFNODE_PORT: i32 = 36;
@@ -91,15 +91,15 @@ pub const REJECTING_CONNECTION_FROM_GATEWAY_NAME_ON_THE_LEAFNODE_PORT: i32 = 36;
 pub const REJECTING_CONNECTION_FROM_GATEWAY_NAME_ON_THE_ROUTE_PORT: i32 = 37;
 /// `Rejecting connection, cluster name "{name}" does not match "{name}"`: two servers have different cluster names; configure the same name.
 pub const REJECTING_CONNECTION_CLUSTER_NAME_NAME_DOES_NOT_MATCH_NAME: i32 = 38;
-/// `Unable to lookup account "{account}": {err}`: the server cannot look up an account that a route names; check the account and its resolver.
+/// `Unable to lookup account "{account}": {err}`: the server cannot look up an account named by a route; check the account and its resolver.
 pub const UNABLE_TO_LOOKUP_ACCOUNT_ACCOUNT_ERR: i32 = 39;
-/// `No route for account "{account}"`: this server has no route for the account; configure one.
+/// `No route for account "{account}"`: this server has no route for the account; configure a route for it.
 pub const NO_ROUTE_FOR_ACCOUNT_ACCOUNT: i32 = 40;
 /// `Route pool index should not be set but is set to {index}`: the peer set an unexpected route pool index; use matching versions and pool settings.
 pub const ROUTE_POOL_INDEX_SHOULD_NOT_BE_SET_BUT_IS_SET_TO_INDEX: i32 = 41;
 /// `Invalid route pool index: {index} - pool size is {size}`: the peer's route pool index is out of range; set the same pool size on both servers.
 pub const INVALID_ROUTE_POOL_INDEX_INDEX_POOL_SIZE_IS_SIZE: i32 = 42;
-/// `unsupported route compression mode "{mode}"`: the peer requested an unknown compression mode; use matching versions.
+/// `unsupported route compression mode "{mode}"`: the peer requested an unknown compression mode; run the same version on both servers.
 pub const UNSUPPORTED_ROUTE_COMPRESSION_MODE_MODE: i32 = 43;
 /// `Connection to gateway "{name}" rejected`: the gateway is not in the configured list; add it to the configuration.
 pub const CONNECTION_TO_GATEWAY_NAME_REJECTED: i32 = 44;
@@ -107,15 +107,15 @@ pub const CONNECTION_TO_GATEWAY_NAME_REJECTED: i32 = 44;
 pub const ATTEMPT_TO_CONNECT_TO_GATEWAY_NAME_USING_WRONG_PORT: i32 = 45;
 /// `Connection from "{name}" rejected, wanted to connect to "{name}", this is "{name}"`: a gateway connected to the wrong cluster; fix its address.
 pub const CONNECTION_FROM_NAME_REJECTED_WANTED_TO_CONNECT_TO_NAME_THIS_IS_NAME: i32 = 46;
-/// `Account absent from receive-all-subscriptions-{cmd} command`: a gateway command has no account; use matching versions.
+/// `Account absent from receive-all-subscriptions-{cmd} command`: a gateway command has no account; run the same version on both servers.
 pub const ACCOUNT_ABSENT_FROM_RECEIVE_ALL_SUBSCRIPTIONS_CMD_COMMAND: i32 = 47;
-/// `Stale Leaf Node Connection - Closing`: a leaf node's handshake stalled; wait for the remote to reconnect.
+/// `Stale Leaf Node Connection - Closing`: a leaf node's handshake stalled; wait for the remote server to reconnect.
 pub const STALE_LEAF_NODE_CONNECTION_CLOSING: i32 = 48;
-/// `Parser Error`: an old server could not parse the line and rejected it; fix the client. No current release sends it.
+/// `Parser Error`: an older server could not parse the line and rejected it; check the client's protocol implementation. No current release sends it.
 pub const PARSER_ERROR: i32 = 49;
-/// `Authorization Timeout`: the client did not authenticate in time (old server); reconnect and authenticate immediately. No current release sends it.
+/// `Authorization Timeout`: the client did not authenticate in time (reported by older servers); reconnect and authenticate immediately. No current release sends it.
 pub const AUTHORIZATION_TIMEOUT: i32 = 50;
-/// `Slow Consumer`: the client read too slowly and lost messages (current servers just disconnect); read faster, and verify requests in flight. No current release sends it.
+/// `Slow Consumer`: the client read too slowly and lost messages (current servers just disconnect); process messages faster, and verify the outcome of any in-flight requests. No current release sends it.
 pub const SLOW_CONSUMER: i32 = 51;
 /// `cluster name is reserved`: a leaf node's cluster name is reserved for internal use; rename the cluster.
 pub const CLUSTER_NAME_IS_RESERVED: i32 = 52;
@@ -324,26 +324,26 @@ static ALIASES_AT: [u32; 23] = [
     0, 18, 33, 60, 95, 122, 144, 173, 190, 205, 223, 253, 274, 305, 326, 356, 389, 428, 452, 482, 516, 546, 569,
 ];
 pub(crate) static MESSAGES: Strings = Strings::new("\
-the server rejected or revoked the credentials; fix them, and verify requests in flight\0\
+the server rejected or revoked the credentials; correct the credentials, and verify the outcome of any in-flight requests\0\
 the client did not authenticate in time; reconnect and authenticate immediately\0\
-the user's credentials expired; reconnect once with new ones, stop if they expire again, and verify requests in flight\0\
-the account's credentials expired; have an operator renew them, and verify requests in flight\0\
-the user's credentials were revoked; obtain new ones, and verify requests in flight\0\
-the server has reached `max_connections`; connect later or to another server, and verify requests in flight\0\
-the account has reached its connection limit; connect later or raise the limit, and verify requests in flight\0\
-too many TLS handshakes are in progress; connect later\0\
+the user's credentials expired; reconnect once with new credentials, stop if they expire again, and verify the outcome of any in-flight requests\0\
+the account's credentials expired; have an operator renew them, and verify the outcome of any in-flight requests\0\
+the user's credentials were revoked; obtain new credentials, and verify the outcome of any in-flight requests\0\
+the server has reached `max_connections`; retry later or connect to another server, and verify the outcome of any in-flight requests\0\
+the account has reached its connection limit; retry later or raise the limit, and verify the outcome of any in-flight requests\0\
+too many TLS handshakes are in progress; try connecting again later\0\
 the server could not bind the client to its account; have an operator check the account\0\
-the server requires TLS and closes the connection, often before this line arrives; enable TLS\0\
-the client left too many pings unanswered; reconnect, and verify requests in flight\0\
+the server requires TLS and closes the connection, often before the client receives this error; enable TLS\0\
+the client failed to answer too many pings; reconnect, and verify the outcome of any in-flight requests\0\
 the connection has reached its subscription limit; unsubscribe from other subjects or raise the limit\0\
-the message exceeds `max_payload` and was not delivered; split or shrink it\0\
+the message exceeds `max_payload` and was not delivered; split the message or reduce its size\0\
 the protocol line is too long and was rejected; use shorter subjects\0\
-the server could not parse the line and rejected it; fix the client\0\
+the server could not parse the line and rejected it; check the client's protocol implementation\0\
 the server does not support the protocol version in CONNECT; fix the client or upgrade the server\0\
 CONNECT sets `no_responders` without `headers`; enable headers\0\
 the subscription's subject is malformed; use a valid subject\0\
 the publish subject is malformed, but the message was still processed; use a valid subject\0\
-the publish was denied and dropped, so a request only times out; grant publish permission\0\
+the publish was denied and dropped, so a request will simply time out; grant publish permission\0\
 the reply subject is not allowed, so the message was dropped; grant permission or use another inbox\0\
 the subscription was denied; grant permission, then subscribe again\0\
 the queue subscription was denied; grant permission for the subject and queue\0\
@@ -353,35 +353,35 @@ an active queue subscription lost its permission and was removed; restore the pe
 the client connected to the cluster port; use the client port\0\
 the client connected to the leaf node port; use the client port\0\
 a client or route connected to the gateway port; use the client or cluster port\0\
-a route or leaf subscription could not be added; check both servers\0\
+a route or leaf node subscription could not be added; check the servers at both ends\0\
 a leaf node's cluster name contains a space; rename the cluster\0\
-both sides of a leaf connection have the same cluster name; rename one\0\
-another leaf connection with the same server name replaced this one; use a unique `server_name`, or remove the duplicate remote\0\
-the leaf server is older than the minimum version; upgrade it\0\
-the leaf connections form a loop, so reconnecting is delayed; break the loop\0\
+both sides of a leaf node connection have the same cluster name; rename one of the clusters\0\
+another leaf node connection with the same server name replaced this one; use a unique `server_name`, or remove the duplicate remote\0\
+the leaf node server is older than the minimum required version; upgrade that server\0\
+the leaf node connections form a loop, so reconnecting is delayed; break the loop\0\
 a gateway connected to the leaf node port; use the gateway port\0\
 a gateway connected to the route port; use the gateway port\0\
 two servers have different cluster names; configure the same name\0\
-the server cannot look up an account that a route names; check the account and its resolver\0\
-this server has no route for the account; configure one\0\
+the server cannot look up an account named by a route; check the account and its resolver\0\
+this server has no route for the account; configure a route for it\0\
 the peer set an unexpected route pool index; use matching versions and pool settings\0\
 the peer's route pool index is out of range; set the same pool size on both servers\0\
-the peer requested an unknown compression mode; use matching versions\0\
+the peer requested an unknown compression mode; run the same version on both servers\0\
 the gateway is not in the configured list; add it to the configuration\0\
 an outbound gateway connected to the wrong port; use the gateway port\0\
 a gateway connected to the wrong cluster; fix its address\0\
-a gateway command has no account; use matching versions\0\
-a leaf node's handshake stalled; wait for the remote to reconnect\0\
-an old server could not parse the line and rejected it; fix the client\0\
-the client did not authenticate in time (old server); reconnect and authenticate immediately\0\
-the client read too slowly and lost messages (current servers just disconnect); read faster, and verify requests in flight\0\
+a gateway command has no account; run the same version on both servers\0\
+a leaf node's handshake stalled; wait for the remote server to reconnect\0\
+an older server could not parse the line and rejected it; check the client's protocol implementation\0\
+the client did not authenticate in time (reported by older servers); reconnect and authenticate immediately\0\
+the client read too slowly and lost messages (current servers just disconnect); process messages faster, and verify the outcome of any in-flight requests\0\
 a leaf node's cluster name is reserved for internal use; rename the cluster\0\
 the other server's cluster name is reserved for internal use; rename its cluster\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 54] = [
-    0, 88, 168, 287, 381, 465, 573, 683, 738, 826, 920, 1004, 1106, 1182, 1251, 1319, 1417, 1480, 1541, 1632, 1722,
-    1822, 1890, 1968, 2059, 2164, 2275, 2337, 2401, 2481, 2549, 2613, 2684, 2812, 2874, 2951, 3015, 3075, 3141, 3233,
-    3289, 3374, 3458, 3528, 3599, 3669, 3727, 3783, 3849, 3920, 4013, 4136, 4212, 4293,
+    0, 122, 202, 347, 460, 570, 703, 830, 898, 986, 1093, 1197, 1299, 1393, 1462, 1558, 1656, 1719, 1780, 1871, 1967,
+    2067, 2135, 2213, 2304, 2409, 2520, 2582, 2646, 2726, 2811, 2875, 2967, 3100, 3185, 3267, 3331, 3391, 3457, 3547,
+    3614, 3699, 3783, 3868, 3939, 4009, 4067, 4138, 4211, 4312, 4420, 4574, 4650, 4731,
 ];
 static NAME_SLOTS: [Slot; 79] = [
     Slot::new(2203, 55, 52), Slot::new(2432, 16, 10), Slot::new(1619, 43, 38), Slot::new(1192, 37, 31),

@@ -12,19 +12,19 @@
 
 use crate::table::generated::*;
 
-/// `VALIDATION_ERROR`: the service rejected the input; fix what the error text names.
+/// `VALIDATION_ERROR`: the service rejected the input; see the error message for details.
 pub const VALIDATION_ERROR: i32 = 1;
 /// `UNAUTHORIZED`: the service requires authentication; pass credentials.
 pub const UNAUTHORIZED: i32 = 2;
-/// `RATE_LIMITED`: the service is rate limiting requests; slow down, and verify any write.
+/// `RATE_LIMITED`: the service is rate limiting requests; slow down, and verify any write before retrying.
 pub const RATE_LIMITED: i32 = 3;
-/// `INTERNAL_ERROR`: the handler failed and may have had effects; verify any write before retrying.
+/// `INTERNAL_ERROR`: the handler failed and may have had side effects; verify any write before retrying.
 pub const INTERNAL_ERROR: i32 = 4;
-/// `BUSINESS_LOGIC_ERROR`: the handler rejected the request under its own rules; read the error text, and verify any write.
+/// `BUSINESS_LOGIC_ERROR`: the handler rejected the request because of a business rule; see the error message for details, and verify any write before retrying.
 pub const BUSINESS_LOGIC_ERROR: i32 = 5;
-/// `ErrRespond`: the service could not send its reply, though the work may be done; expect its caller to time out.
+/// `ErrRespond`: the service could not send its reply, though the work may have completed; expect the caller to time out.
 pub const ERR_RESPOND: i32 = 6;
-/// `ErrMarshalResponse`: the service could not encode its reply, so its caller times out; fix the handler.
+/// `ErrMarshalResponse`: the service could not encode its reply, so the caller will time out; make the handler return a value that can be encoded.
 pub const ERR_MARSHAL_RESPONSE: i32 = 7;
 /// `ErrArgRequired`: the error reply has no code or description, so it was not sent; set both in the handler.
 pub const ERR_ARG_REQUIRED: i32 = 8;
@@ -38,47 +38,47 @@ pub const ERR_SERVICE_NAME_REQUIRED: i32 = 11;
 pub const MICRO_ERROR_OUT_OF_MEMORY: i32 = 12;
 /// `micro_ErrorInvalidArg`: an argument to the service library is invalid; check the arguments.
 pub const MICRO_ERROR_INVALID_ARG: i32 = 13;
-/// `400`: the service returned 400 (bad request in HTTP); see its documentation, and verify any write.
+/// `400`: the service returned 400 (HTTP Bad Request); see the service's documentation, and verify any write before retrying.
 pub const CODE_400: i32 = 400;
-/// `401`: the service returned 401 (unauthorized in HTTP); see its documentation, and verify any write.
+/// `401`: the service returned 401 (HTTP Unauthorized); see the service's documentation, and verify any write before retrying.
 pub const CODE_401: i32 = 401;
-/// `403`: the service returned 403 (forbidden in HTTP); see its documentation, and verify any write.
+/// `403`: the service returned 403 (HTTP Forbidden); see the service's documentation, and verify any write before retrying.
 pub const CODE_403: i32 = 403;
-/// `404`: the service returned 404 (not found in HTTP); see its documentation, and verify any write.
+/// `404`: the service returned 404 (HTTP Not Found); see the service's documentation, and verify any write before retrying.
 pub const CODE_404: i32 = 404;
-/// `405`: the service returned 405 (method not allowed in HTTP); see its documentation, and verify any write.
+/// `405`: the service returned 405 (HTTP Method Not Allowed); see the service's documentation, and verify any write before retrying.
 pub const CODE_405: i32 = 405;
-/// `406`: the service returned 406 (not acceptable in HTTP); see its documentation, and verify any write.
+/// `406`: the service returned 406 (HTTP Not Acceptable); see the service's documentation, and verify any write before retrying.
 pub const CODE_406: i32 = 406;
-/// `408`: the service returned 408 (request timeout in HTTP); read the error text, and verify any write before retrying.
+/// `408`: the service returned 408 (HTTP Request Timeout); see the error message for details, and verify any write before retrying.
 pub const CODE_408: i32 = 408;
-/// `409`: the service returned 409 (conflict in HTTP); read the error text, and check the current state.
+/// `409`: the service returned 409 (HTTP Conflict); see the error message for details, and check the current state.
 pub const CODE_409: i32 = 409;
-/// `410`: the service returned 410 (gone in HTTP); see its documentation, and verify any write.
+/// `410`: the service returned 410 (HTTP Gone); see the service's documentation, and verify any write before retrying.
 pub const CODE_410: i32 = 410;
-/// `412`: the service returned 412 (precondition failed in HTTP); read the error text, and check the current state.
+/// `412`: the service returned 412 (HTTP Precondition Failed); see the error message for details, and check the current state.
 pub const CODE_412: i32 = 412;
-/// `413`: the service returned 413 (content too large in HTTP); see its documentation, and verify any write.
+/// `413`: the service returned 413 (HTTP Content Too Large); see the service's documentation, and verify any write before retrying.
 pub const CODE_413: i32 = 413;
-/// `415`: the service returned 415 (unsupported media type in HTTP); see its documentation, and verify any write.
+/// `415`: the service returned 415 (HTTP Unsupported Media Type); see the service's documentation, and verify any write before retrying.
 pub const CODE_415: i32 = 415;
-/// `422`: the service returned 422 (unprocessable content in HTTP); see its documentation, and verify any write.
+/// `422`: the service returned 422 (HTTP Unprocessable Content); see the service's documentation, and verify any write before retrying.
 pub const CODE_422: i32 = 422;
-/// `423`: the service returned 423 (locked in HTTP); read the error text, and verify any write before retrying.
+/// `423`: the service returned 423 (HTTP Locked); see the error message for details, and verify any write before retrying.
 pub const CODE_423: i32 = 423;
-/// `429`: the service returned 429 (too many requests in HTTP); slow down, and verify any write before retrying.
+/// `429`: the service returned 429 (HTTP Too Many Requests); slow down, and verify any write before retrying.
 pub const CODE_429: i32 = 429;
-/// `500`: the handler threw an exception and may have had effects; verify any write before retrying.
+/// `500`: the handler threw an exception and may have had side effects; verify any write before retrying.
 pub const CODE_500: i32 = 500;
-/// `501`: the service returned 501 (not implemented in HTTP); see its documentation, and verify any write.
+/// `501`: the service returned 501 (HTTP Not Implemented); see the service's documentation, and verify any write before retrying.
 pub const CODE_501: i32 = 501;
-/// `502`: the service returned 502 (bad gateway in HTTP); wait, and verify any write before retrying.
+/// `502`: the service returned 502 (HTTP Bad Gateway); wait, and verify any write before retrying.
 pub const CODE_502: i32 = 502;
-/// `503`: the service returned 503 (unavailable in HTTP); wait, and verify any write before retrying.
+/// `503`: the service returned 503 (HTTP Service Unavailable); wait, and verify any write before retrying.
 pub const CODE_503: i32 = 503;
-/// `504`: the service returned 504 (gateway timeout in HTTP); wait, and verify any write before retrying.
+/// `504`: the service returned 504 (HTTP Gateway Timeout); wait, and verify any write before retrying.
 pub const CODE_504: i32 = 504;
-/// `507`: the service returned 507 (insufficient storage in HTTP); read the error text, and verify any write before retrying.
+/// `507`: the service returned 507 (HTTP Insufficient Storage); see the error message for details, and verify any write before retrying.
 pub const CODE_507: i32 = 507;
 
 /// The domain of these codes.
@@ -230,44 +230,44 @@ static NAMES_AT: [u32; 35] = [
 ];
 static ALIASES: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
-the service rejected the input; fix what the error text names\0\
+the service rejected the input; see the error message for details\0\
 the service requires authentication; pass credentials\0\
-the service is rate limiting requests; slow down, and verify any write\0\
-the handler failed and may have had effects; verify any write before retrying\0\
-the handler rejected the request under its own rules; read the error text, and verify any write\0\
-the service could not send its reply, though the work may be done; expect its caller to time out\0\
-the service could not encode its reply, so its caller times out; fix the handler\0\
+the service is rate limiting requests; slow down, and verify any write before retrying\0\
+the handler failed and may have had side effects; verify any write before retrying\0\
+the handler rejected the request because of a business rule; see the error message for details, and verify any write before retrying\0\
+the service could not send its reply, though the work may have completed; expect the caller to time out\0\
+the service could not encode its reply, so the caller will time out; make the handler return a value that can be encoded\0\
 the error reply has no code or description, so it was not sent; set both in the handler\0\
 the service did not start because its name, version, subject or queue is invalid; fix its configuration\0\
 the control verb is unknown; use PING, INFO or STATS\0\
 a service ID was specified without a name; add the name\0\
 the service library ran out of memory; free memory, and check what the handler did\0\
 an argument to the service library is invalid; check the arguments\0\
-the service returned 400 (bad request in HTTP); see its documentation, and verify any write\0\
-the service returned 401 (unauthorized in HTTP); see its documentation, and verify any write\0\
-the service returned 403 (forbidden in HTTP); see its documentation, and verify any write\0\
-the service returned 404 (not found in HTTP); see its documentation, and verify any write\0\
-the service returned 405 (method not allowed in HTTP); see its documentation, and verify any write\0\
-the service returned 406 (not acceptable in HTTP); see its documentation, and verify any write\0\
-the service returned 408 (request timeout in HTTP); read the error text, and verify any write before retrying\0\
-the service returned 409 (conflict in HTTP); read the error text, and check the current state\0\
-the service returned 410 (gone in HTTP); see its documentation, and verify any write\0\
-the service returned 412 (precondition failed in HTTP); read the error text, and check the current state\0\
-the service returned 413 (content too large in HTTP); see its documentation, and verify any write\0\
-the service returned 415 (unsupported media type in HTTP); see its documentation, and verify any write\0\
-the service returned 422 (unprocessable content in HTTP); see its documentation, and verify any write\0\
-the service returned 423 (locked in HTTP); read the error text, and verify any write before retrying\0\
-the service returned 429 (too many requests in HTTP); slow down, and verify any write before retrying\0\
-the handler threw an exception and may have had effects; verify any write before retrying\0\
-the service returned 501 (not implemented in HTTP); see its documentation, and verify any write\0\
-the service returned 502 (bad gateway in HTTP); wait, and verify any write before retrying\0\
-the service returned 503 (unavailable in HTTP); wait, and verify any write before retrying\0\
-the service returned 504 (gateway timeout in HTTP); wait, and verify any write before retrying\0\
-the service returned 507 (insufficient storage in HTTP); read the error text, and verify any write before retrying\0\
+the service returned 400 (HTTP Bad Request); see the service's documentation, and verify any write before retrying\0\
+the service returned 401 (HTTP Unauthorized); see the service's documentation, and verify any write before retrying\0\
+the service returned 403 (HTTP Forbidden); see the service's documentation, and verify any write before retrying\0\
+the service returned 404 (HTTP Not Found); see the service's documentation, and verify any write before retrying\0\
+the service returned 405 (HTTP Method Not Allowed); see the service's documentation, and verify any write before retrying\0\
+the service returned 406 (HTTP Not Acceptable); see the service's documentation, and verify any write before retrying\0\
+the service returned 408 (HTTP Request Timeout); see the error message for details, and verify any write before retrying\0\
+the service returned 409 (HTTP Conflict); see the error message for details, and check the current state\0\
+the service returned 410 (HTTP Gone); see the service's documentation, and verify any write before retrying\0\
+the service returned 412 (HTTP Precondition Failed); see the error message for details, and check the current state\0\
+the service returned 413 (HTTP Content Too Large); see the service's documentation, and verify any write before retrying\0\
+the service returned 415 (HTTP Unsupported Media Type); see the service's documentation, and verify any write before retrying\0\
+the service returned 422 (HTTP Unprocessable Content); see the service's documentation, and verify any write before retrying\0\
+the service returned 423 (HTTP Locked); see the error message for details, and verify any write before retrying\0\
+the service returned 429 (HTTP Too Many Requests); slow down, and verify any write before retrying\0\
+the handler threw an exception and may have had side effects; verify any write before retrying\0\
+the service returned 501 (HTTP Not Implemented); see the service's documentation, and verify any write before retrying\0\
+the service returned 502 (HTTP Bad Gateway); wait, and verify any write before retrying\0\
+the service returned 503 (HTTP Service Unavailable); wait, and verify any write before retrying\0\
+the service returned 504 (HTTP Gateway Timeout); wait, and verify any write before retrying\0\
+the service returned 507 (HTTP Insufficient Storage); see the error message for details, and verify any write before retrying\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 35] = [
-    0, 62, 116, 187, 265, 361, 458, 539, 627, 731, 784, 840, 923, 990, 1082, 1175, 1265, 1355, 1454, 1549, 1659, 1753,
-    1838, 1943, 2041, 2144, 2246, 2347, 2449, 2539, 2635, 2726, 2817, 2912, 3027,
+    0, 66, 120, 207, 290, 423, 527, 648, 736, 840, 893, 949, 1032, 1099, 1214, 1330, 1443, 1556, 1678, 1796, 1917,
+    2022, 2130, 2246, 2367, 2493, 2618, 2730, 2829, 2924, 3043, 3131, 3227, 3319, 3445,
 ];
 static NAME_SLOTS: [Slot; 37] = [
     Slot::new(296, 3, 29), Slot::new(0, 16, 0), Slot::new(288, 3, 27), Slot::new(260, 3, 20), Slot::new(79, 10, 5),

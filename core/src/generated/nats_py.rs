@@ -16,17 +16,17 @@ use crate::table::generated::*;
 /// Context: `publish` or `request` raised the exception before it buffered the message. The Python adapter sets it from
 /// the traceback.
 pub const NOT_SENT: u16 = 1;
-/// `Error`: the client or the server failed; read the error text, and verify any write.
+/// `Error`: the client or the server reported an error; see the error message for details, and verify any write before retrying.
 pub const ERROR: i32 = 1;
 /// `TimeoutError`: no response arrived in time, but the request may have been handled; verify any write before retrying.
 pub const TIMEOUT_ERROR: i32 = 2;
 /// `NoRespondersError`: the subject has no subscribers, so the request was not handled; wait for the service or check the subject.
 pub const NO_RESPONDERS_ERROR: i32 = 3;
-/// `StaleConnectionError`: pings went unanswered and the client is reconnecting; verify recent publishes.
+/// `StaleConnectionError`: pings went unanswered and the client is reconnecting; verify that recently published messages arrived.
 pub const STALE_CONNECTION_ERROR: i32 = 4;
-/// `OutboundBufferLimitError`: the reconnect buffer is full, so the message was not sent; wait for the reconnect.
+/// `OutboundBufferLimitError`: the reconnect buffer is full, so the message was not sent; wait for the client to reconnect.
 pub const OUTBOUND_BUFFER_LIMIT_ERROR: i32 = 5;
-/// `UnexpectedEOF`: the server closed the socket, and requests in flight may have been handled; verify them before retrying.
+/// `UnexpectedEOF`: the server closed the socket, but in-flight requests may have been handled; verify their outcome before retrying.
 pub const UNEXPECTED_EOF: i32 = 6;
 /// `FlushTimeoutError`: the flush timed out, but earlier publishes may have arrived; verify them before retrying.
 pub const FLUSH_TIMEOUT_ERROR: i32 = 7;
@@ -44,55 +44,55 @@ pub const BAD_SUBSCRIPTION_ERROR: i32 = 12;
 pub const BAD_SUBJECT_ERROR: i32 = 13;
 /// `BadHeaderError`: a header name or value is malformed, so nothing was sent; fix the header.
 pub const BAD_HEADER_ERROR: i32 = 14;
-/// `SlowConsumerError`: a subscription's queue is full and messages were dropped; process them faster or raise its pending limits.
+/// `SlowConsumerError`: a subscription's queue is full and messages were dropped; process messages faster or raise the subscription's pending limits.
 pub const SLOW_CONSUMER_ERROR: i32 = 15;
 /// `BadTimeoutError`: the timeout is not positive; pass a positive value.
 pub const BAD_TIMEOUT_ERROR: i32 = 16;
-/// `AuthorizationError`: the server rejected or revoked the credentials; fix them, and verify requests in flight.
+/// `AuthorizationError`: the server rejected or revoked the credentials; correct the credentials, and verify the outcome of any in-flight requests.
 pub const AUTHORIZATION_ERROR: i32 = 17;
 /// `NoServersError`: every server in the pool was unreachable or rejected the credentials; check the addresses, network and credentials.
 pub const NO_SERVERS_ERROR: i32 = 18;
 /// `JsonParseError`: the server's greeting is not JSON; check that the port belongs to a NATS server.
 pub const JSON_PARSE_ERROR: i32 = 19;
-/// `MaxPayloadError`: the payload exceeds the server's limit, so it was not sent; split or shrink it.
+/// `MaxPayloadError`: the payload exceeds the server's limit, so it was not sent; split the payload or reduce its size.
 pub const MAX_PAYLOAD_ERROR: i32 = 20;
-/// `DrainTimeoutError`: the drain timed out and pending messages may be lost; check what was handled.
+/// `DrainTimeoutError`: the drain timed out and pending messages may be lost; check which messages were handled.
 pub const DRAIN_TIMEOUT_ERROR: i32 = 21;
-/// `ConnectionDrainingError`: the connection is draining; use another one, and check whether earlier requests were handled.
+/// `ConnectionDrainingError`: the connection is draining; use a different connection, and check whether earlier requests were handled.
 pub const CONNECTION_DRAINING_ERROR: i32 = 22;
-/// `ConnectionReconnectingError`: the client cannot drain while reconnecting; wait for the connection.
+/// `ConnectionReconnectingError`: the client cannot drain while reconnecting; wait until it has reconnected.
 pub const CONNECTION_RECONNECTING_ERROR: i32 = 23;
-/// `InvalidUserCredentialsError`: the credentials file cannot be read; check its path and content.
+/// `InvalidUserCredentialsError`: the credentials file cannot be read; check its path and contents.
 pub const INVALID_USER_CREDENTIALS_ERROR: i32 = 24;
 /// `InvalidCallbackTypeError`: the callback is not a coroutine function; declare it with `async def`.
 pub const INVALID_CALLBACK_TYPE_ERROR: i32 = 25;
-/// `ProtocolError`: server data could not be parsed and the client is reconnecting; verify requests in flight.
+/// `ProtocolError`: data from the server could not be parsed and the client is reconnecting; verify the outcome of any in-flight requests.
 pub const PROTOCOL_ERROR: i32 = 26;
-/// `ServerNotInPoolError`: the reconnect handler chose a server outside the pool, so the default was used; fix the handler.
+/// `ServerNotInPoolError`: the reconnect handler chose a server outside the pool, so the default was used; make the handler return a server from the pool.
 pub const SERVER_NOT_IN_POOL_ERROR: i32 = 27;
 /// `NotJSMessageError`: the message is not from JetStream; use acks and metadata only on JetStream messages.
 pub const NOT_JS_MESSAGE_ERROR: i32 = 28;
-/// `MsgAlreadyAckdError`: the message was already acknowledged; acknowledge it only once.
+/// `MsgAlreadyAckdError`: the message was already acknowledged; acknowledge each message only once.
 pub const MSG_ALREADY_ACKD_ERROR: i32 = 29;
-/// `nats.js.errors.Error`: JetStream or its client failed; check the subclass, and verify any write.
+/// `nats.js.errors.Error`: JetStream or its client failed; check the exception's subclass, and verify any write before retrying.
 pub const NATS_JS_ERRORS_ERROR: i32 = 30;
 /// `APIError`: the JetStream API returned an error; check its `err\_code`.
 pub const API_ERROR: i32 = 31;
 /// `ServiceUnavailableError`: JetStream is unavailable or could not store the message; use the `err\_code`, or check whether the write was applied.
 pub const SERVICE_UNAVAILABLE_ERROR: i32 = 32;
-/// `ServerError`: JetStream returned status 500, which includes configuration errors; check the `err\_code`, and verify any write.
+/// `ServerError`: JetStream returned status 500, which includes configuration errors; check the `err\_code`, and verify any write before retrying.
 pub const SERVER_ERROR: i32 = 33;
-/// `NotFoundError`: the stream, consumer or message does not exist; see the `err\_code` for which, then create it or check the name.
+/// `NotFoundError`: the stream, consumer or message does not exist; check the `err\_code` to find out which one, then create it or check the name.
 pub const NOT_FOUND_ERROR: i32 = 34;
-/// `BadRequestError`: JetStream rejected the request, for example a failed compare-and-set; check the `err\_code`.
+/// `BadRequestError`: JetStream rejected the request, for example because a compare-and-set failed; check the `err\_code`.
 pub const BAD_REQUEST_ERROR: i32 = 35;
-/// `ConsumerInvalidResetError`: the delivery policy does not allow this reset, or the consumer closed after it; check the consumer's position.
+/// `ConsumerInvalidResetError`: the delivery policy does not allow this reset, or the consumer closed after the reset; check the consumer's position.
 pub const CONSUMER_INVALID_RESET_ERROR: i32 = 36;
-/// `NoStreamResponseError`: no stream accepted the publish, so it was not stored; check the stream, or wait for its election.
+/// `NoStreamResponseError`: no stream accepted the publish, so it was not stored; check the stream, or wait for it to elect a leader.
 pub const NO_STREAM_RESPONSE_ERROR: i32 = 37;
-/// `TooManyStalledMsgsError`: too many async publishes are awaiting acks, so this one was not sent; await some first.
+/// `TooManyStalledMsgsError`: too many async publishes are awaiting acks, so this one was not sent; wait for some of the acks first.
 pub const TOO_MANY_STALLED_MSGS_ERROR: i32 = 38;
-/// `FetchTimeoutError`: the fetch received heartbeats but no message in time; fetch again.
+/// `FetchTimeoutError`: the fetch received heartbeats but timed out without receiving a message; fetch again.
 pub const FETCH_TIMEOUT_ERROR: i32 = 39;
 /// `ConsumerSequenceMismatchError`: a heartbeat shows that messages were missed; recreate the consumer from the reported sequence.
 pub const CONSUMER_SEQUENCE_MISMATCH_ERROR: i32 = 40;
@@ -100,17 +100,17 @@ pub const CONSUMER_SEQUENCE_MISMATCH_ERROR: i32 = 40;
 pub const BUCKET_NOT_FOUND_ERROR: i32 = 41;
 /// `BadBucketError`: the stream exists but is not a bucket; use another name.
 pub const BAD_BUCKET_ERROR: i32 = 42;
-/// `KeyValueError`: a key-value operation failed; check the subclass, and verify any write.
+/// `KeyValueError`: a key-value operation failed; check the exception's subclass, and verify any write before retrying.
 pub const KEY_VALUE_ERROR: i32 = 43;
 /// `KeyDeletedError`: the key's latest entry is a delete marker; treat the key as absent.
 pub const KEY_DELETED_ERROR: i32 = 44;
-/// `KeyNotFoundError`: the key is absent or deleted; create it or use a default.
+/// `KeyNotFoundError`: the key does not exist or was deleted; create it or use a default.
 pub const KEY_NOT_FOUND_ERROR: i32 = 45;
 /// `KeyWrongLastSequenceError`: the key is not at the expected revision; check whether your value was stored, then reread the key and retry.
 pub const KEY_WRONG_LAST_SEQUENCE_ERROR: i32 = 46;
-/// `NoKeysError`: the bucket has no matching keys; treat it as empty.
+/// `NoKeysError`: the bucket has no matching keys; treat the result as empty.
 pub const NO_KEYS_ERROR: i32 = 47;
-/// `KeyHistoryTooLargeError`: the bucket's `history` is above 64; lower it.
+/// `KeyHistoryTooLargeError`: the bucket's `history` is greater than 64; set it to 64 or less.
 pub const KEY_HISTORY_TOO_LARGE_ERROR: i32 = 48;
 /// `InvalidKeyError`: the key has invalid characters, so nothing was sent; use a valid key.
 pub const INVALID_KEY_ERROR: i32 = 49;
@@ -118,27 +118,27 @@ pub const INVALID_KEY_ERROR: i32 = 49;
 pub const INVALID_BUCKET_NAME_ERROR: i32 = 50;
 /// `InvalidObjectNameError`: the object name is invalid; use a valid name.
 pub const INVALID_OBJECT_NAME_ERROR: i32 = 51;
-/// `BadObjectMetaError`: the metadata of the object or its link is invalid; put the object again.
+/// `BadObjectMetaError`: the metadata of the object or its link is invalid; upload the object again.
 pub const BAD_OBJECT_META_ERROR: i32 = 52;
 /// `LinkIsABucketError`: the name links to a whole bucket; open that bucket.
 pub const LINK_IS_A_BUCKET_ERROR: i32 = 53;
-/// `DigestMismatchError`: the data does not match its digest; discard it and read again.
+/// `DigestMismatchError`: the data does not match its digest; discard the data and read the object again.
 pub const DIGEST_MISMATCH_ERROR: i32 = 54;
-/// `ObjectNotFoundError`: the object is absent or deleted; check the name.
+/// `ObjectNotFoundError`: the object does not exist or was deleted; check the name.
 pub const OBJECT_NOT_FOUND_ERROR: i32 = 55;
-/// `ObjectDeletedError`: the object to update was deleted; put it again.
+/// `ObjectDeletedError`: the object being updated was deleted; upload it again.
 pub const OBJECT_DELETED_ERROR: i32 = 56;
 /// `ObjectAlreadyExists`: an object with the new name already exists; choose another name.
 pub const OBJECT_ALREADY_EXISTS: i32 = 57;
 /// `KeyValueLimitMarkerTTLNotSupportedError`: servers before 2.11 do not support marker TTLs; upgrade the server or remove the setting.
 pub const KEY_VALUE_LIMIT_MARKER_TTL_NOT_SUPPORTED_ERROR: i32 = 58;
-/// `ServiceError`: a service handler returned an error and may have had effects; check its code.
+/// `ServiceError`: a service handler returned an error and may have had side effects; check the error code.
 pub const SERVICE_ERROR: i32 = 59;
 /// `NatsError`: this is the deprecated base class; catch `Error` instead. No current release sends it.
 pub const NATS_ERROR: i32 = 60;
 /// `ErrConnectionClosed`: the client is permanently closed; catch ConnectionClosedError and open a new connection. No current release sends it.
 pub const ERR_CONNECTION_CLOSED: i32 = 61;
-/// `ErrDrainTimeout`: the drain timed out; catch DrainTimeoutError and check what was handled. No current release sends it.
+/// `ErrDrainTimeout`: the drain timed out; catch DrainTimeoutError and check which messages were handled. No current release sends it.
 pub const ERR_DRAIN_TIMEOUT: i32 = 62;
 /// `ErrInvalidUserCredentials`: the credentials file cannot be read; check its path, and catch this class, which nats-py still raises.
 pub const ERR_INVALID_USER_CREDENTIALS: i32 = 63;
@@ -150,13 +150,13 @@ pub const ERR_CONNECTION_RECONNECTING: i32 = 65;
 pub const ERR_CONNECTION_DRAINING: i32 = 66;
 /// `ErrMaxPayload`: the payload exceeds the limit; catch MaxPayloadError and split the payload. No current release sends it.
 pub const ERR_MAX_PAYLOAD: i32 = 67;
-/// `ErrStaleConnection`: pings went unanswered; catch StaleConnectionError and verify recent publishes.
+/// `ErrStaleConnection`: pings went unanswered; catch StaleConnectionError and verify that recently published messages arrived.
 pub const ERR_STALE_CONNECTION: i32 = 68;
 /// `ErrJsonParse`: the greeting is not JSON; catch JsonParseError and check the port. No current release sends it.
 pub const ERR_JSON_PARSE: i32 = 69;
 /// `ErrSecureConnRequired`: the server requires TLS; catch SecureConnRequiredError and pass a TLS context. No current release sends it.
 pub const ERR_SECURE_CONN_REQUIRED: i32 = 70;
-/// `ErrSecureConnWanted`: the server does not offer TLS; catch SecureConnWantedError and match the TLS settings. No current release sends it.
+/// `ErrSecureConnWanted`: the server does not offer TLS; catch SecureConnWantedError and use matching TLS settings on the client and the server. No current release sends it.
 pub const ERR_SECURE_CONN_WANTED: i32 = 71;
 /// `ErrSecureConnFailed`: TLS setup failed; catch SecureConnFailedError and check the certificates. No current release sends it.
 pub const ERR_SECURE_CONN_FAILED: i32 = 72;
@@ -170,29 +170,29 @@ pub const ERR_SLOW_CONSUMER: i32 = 75;
 pub const ERR_TIMEOUT: i32 = 76;
 /// `ErrBadTimeout`: the timeout is not positive; catch BadTimeoutError and pass a positive value. No current release sends it.
 pub const ERR_BAD_TIMEOUT: i32 = 77;
-/// `ErrAuthorization`: the credentials were rejected; catch AuthorizationError and fix them. No current release sends it.
+/// `ErrAuthorization`: the credentials were rejected; catch AuthorizationError and correct the credentials. No current release sends it.
 pub const ERR_AUTHORIZATION: i32 = 78;
 /// `ErrNoServers`: no server could be reached; catch NoServersError and check the addresses. No current release sends it.
 pub const ERR_NO_SERVERS: i32 = 79;
-/// `ErrProtocol`: server data could not be parsed; catch ProtocolError and verify requests in flight. No current release sends it.
+/// `ErrProtocol`: data from the server could not be parsed; catch ProtocolError and verify the outcome of any in-flight requests. No current release sends it.
 pub const ERR_PROTOCOL: i32 = 80;
-/// `AuthenticationExpiredError`: the credentials expired and the client is reconnecting; renew them, and verify requests in flight.
+/// `AuthenticationExpiredError`: the credentials expired and the client is reconnecting; renew the credentials, and verify the outcome of any in-flight requests.
 pub const AUTHENTICATION_EXPIRED_ERROR: i32 = 81;
 /// `FetchDisconnectedError`: the connection was lost during a fetch; fetch again after the client reconnects.
 pub const FETCH_DISCONNECTED_ERROR: i32 = 82;
 /// `PinIdMismatchError`: another client is pinned to the priority group; fetch again without the pin ID.
 pub const PIN_ID_MISMATCH_ERROR: i32 = 83;
-/// `SecureConnectionRequiredError`: the client requires TLS and the server does not offer it; enable TLS on the server.
+/// `SecureConnectionRequiredError`: the client requires TLS but the server does not offer it; enable TLS on the server.
 pub const SECURE_CONNECTION_REQUIRED_ERROR: i32 = 84;
-/// `nats.client.errors.StatusError`: the response has an error status; use its `status` and `description`.
+/// `nats.client.errors.StatusError`: the response has an error status; check its `status` and `description`.
 pub const NATS_CLIENT_ERRORS_STATUS_ERROR: i32 = 85;
-/// `nats.client.protocol.message.ParseError`: server data could not be parsed; reconnect, and verify requests in flight.
+/// `nats.client.protocol.message.ParseError`: data from the server could not be parsed; reconnect, and verify the outcome of any in-flight requests.
 pub const NATS_CLIENT_PROTOCOL_MESSAGE_PARSE_ERROR: i32 = 86;
-/// `JetStreamError`: a JetStream operation failed; use its `error\_code`.
+/// `JetStreamError`: a JetStream operation failed; check the exception's `error\_code`.
 pub const JET_STREAM_ERROR: i32 = 87;
-/// `StreamNotFoundError`: there is no such stream on the server that responded; create it, or check the name, account and domain.
+/// `StreamNotFoundError`: there is no such stream on the server that responded; create the stream, or check the name, account and domain.
 pub const STREAM_NOT_FOUND_ERROR: i32 = 88;
-/// `StreamNameAlreadyInUseError`: a stream with this name has a different configuration; update it or choose another name.
+/// `StreamNameAlreadyInUseError`: a stream with this name has a different configuration; update that stream or choose another name.
 pub const STREAM_NAME_ALREADY_IN_USE_ERROR: i32 = 89;
 /// `ConsumerNotFoundError`: the stream has no such consumer; create it or check the name.
 pub const CONSUMER_NOT_FOUND_ERROR: i32 = 90;
@@ -202,19 +202,19 @@ pub const JET_STREAM_NOT_ENABLED_ERROR: i32 = 91;
 pub const JET_STREAM_NOT_ENABLED_FOR_ACCOUNT_ERROR: i32 = 92;
 /// `ConsumerDeletedError`: the consumer was deleted; recreate it.
 pub const CONSUMER_DELETED_ERROR: i32 = 93;
-/// `MaximumConsumersLimitError`: the consumer limit is reached; delete some consumers or raise the limit.
+/// `MaximumConsumersLimitError`: the consumer limit has been reached; delete some consumers or raise the limit.
 pub const MAXIMUM_CONSUMERS_LIMIT_ERROR: i32 = 94;
-/// `MessageNotFoundError`: there is no message for that sequence or subject; treat it as absent.
+/// `MessageNotFoundError`: there is no message for that sequence or subject; treat the message as missing.
 pub const MESSAGE_NOT_FOUND_ERROR: i32 = 95;
-/// `OrderedConsumerClosedError`: the ordered consumer is closed or not active; create another.
+/// `OrderedConsumerClosedError`: the ordered consumer is closed or not active; create a new one.
 pub const ORDERED_CONSUMER_CLOSED_ERROR: i32 = 96;
-/// `OrderedConsumerResetError`: the ordered consumer could not be recreated within `max\_reset\_attempts`; check the stream, then create another.
+/// `OrderedConsumerResetError`: the ordered consumer could not be recreated within `max\_reset\_attempts`; check the stream, then create a new consumer.
 pub const ORDERED_CONSUMER_RESET_ERROR: i32 = 97;
 /// `KeyExistsError`: the key exists or is not at the expected revision; check whether your value was stored, then reread the key and retry.
 pub const KEY_EXISTS_ERROR: i32 = 98;
-/// `BucketExistsError`: a bucket with this name has a different configuration; open or update it, or choose another name.
+/// `BucketExistsError`: a bucket with this name has a different configuration; open or update that bucket, or choose another name.
 pub const BUCKET_EXISTS_ERROR: i32 = 99;
-/// `HistoryTooLargeError`: `history` is above 64; lower it.
+/// `HistoryTooLargeError`: `history` is greater than 64; set it to 64 or less.
 pub const HISTORY_TOO_LARGE_ERROR: i32 = 100;
 
 /// The domain of these codes.
@@ -640,12 +640,12 @@ static ALIASES_AT: [u32; 78] = [
     2078, 2115, 2157, 2207, 2251, 2298, 2355, 2398, 2447, 2490, 2539, 2587, 2624, 2664, 2707,
 ];
 pub(crate) static MESSAGES: Strings = Strings::new("\
-the client or the server failed; read the error text, and verify any write\0\
+the client or the server reported an error; see the error message for details, and verify any write before retrying\0\
 no response arrived in time, but the request may have been handled; verify any write before retrying\0\
 the subject has no subscribers, so the request was not handled; wait for the service or check the subject\0\
-pings went unanswered and the client is reconnecting; verify recent publishes\0\
-the reconnect buffer is full, so the message was not sent; wait for the reconnect\0\
-the server closed the socket, and requests in flight may have been handled; verify them before retrying\0\
+pings went unanswered and the client is reconnecting; verify that recently published messages arrived\0\
+the reconnect buffer is full, so the message was not sent; wait for the client to reconnect\0\
+the server closed the socket, but in-flight requests may have been handled; verify their outcome before retrying\0\
 the flush timed out, but earlier publishes may have arrived; verify them before retrying\0\
 the client is closed; open a new connection, and check whether earlier requests were handled\0\
 the client is closed, so nothing was sent; open a new connection\0\
@@ -655,101 +655,101 @@ TLS setup failed; check the certificates\0\
 the subscription is closed or invalid; subscribe again\0\
 the subject is empty or malformed, so nothing was sent; use a valid subject\0\
 a header name or value is malformed, so nothing was sent; fix the header\0\
-a subscription's queue is full and messages were dropped; process them faster or raise its pending limits\0\
+a subscription's queue is full and messages were dropped; process messages faster or raise the subscription's pending limits\0\
 the timeout is not positive; pass a positive value\0\
-the server rejected or revoked the credentials; fix them, and verify requests in flight\0\
+the server rejected or revoked the credentials; correct the credentials, and verify the outcome of any in-flight requests\0\
 every server in the pool was unreachable or rejected the credentials; check the addresses, network and credentials\0\
 the server's greeting is not JSON; check that the port belongs to a NATS server\0\
-the payload exceeds the server's limit, so it was not sent; split or shrink it\0\
-the drain timed out and pending messages may be lost; check what was handled\0\
-the connection is draining; use another one, and check whether earlier requests were handled\0\
+the payload exceeds the server's limit, so it was not sent; split the payload or reduce its size\0\
+the drain timed out and pending messages may be lost; check which messages were handled\0\
+the connection is draining; use a different connection, and check whether earlier requests were handled\0\
 the connection is draining, so nothing was sent; use another connection\0\
-the client cannot drain while reconnecting; wait for the connection\0\
-the credentials file cannot be read; check its path and content\0\
+the client cannot drain while reconnecting; wait until it has reconnected\0\
+the credentials file cannot be read; check its path and contents\0\
 the callback is not a coroutine function; declare it with `async def`\0\
-server data could not be parsed and the client is reconnecting; verify requests in flight\0\
-the reconnect handler chose a server outside the pool, so the default was used; fix the handler\0\
+data from the server could not be parsed and the client is reconnecting; verify the outcome of any in-flight requests\0\
+the reconnect handler chose a server outside the pool, so the default was used; make the handler return a server from the pool\0\
 the message is not from JetStream; use acks and metadata only on JetStream messages\0\
-the message was already acknowledged; acknowledge it only once\0\
-JetStream or its client failed; check the subclass, and verify any write\0\
+the message was already acknowledged; acknowledge each message only once\0\
+JetStream or its client failed; check the exception's subclass, and verify any write before retrying\0\
 the JetStream API returned an error; check its `err_code`\0\
 JetStream is unavailable or could not store the message; use the `err_code`, or check whether the write was applied\0\
-JetStream returned status 500, which includes configuration errors; check the `err_code`, and verify any write\0\
-the stream, consumer or message does not exist; see the `err_code` for which, then create it or check the name\0\
-JetStream rejected the request, for example a failed compare-and-set; check the `err_code`\0\
-the delivery policy does not allow this reset, or the consumer closed after it; check the consumer's position\0\
-no stream accepted the publish, so it was not stored; check the stream, or wait for its election\0\
-too many async publishes are awaiting acks, so this one was not sent; await some first\0\
-the fetch received heartbeats but no message in time; fetch again\0\
+JetStream returned status 500, which includes configuration errors; check the `err_code`, and verify any write before retrying\0\
+the stream, consumer or message does not exist; check the `err_code` to find out which one, then create it or check the name\0\
+JetStream rejected the request, for example because a compare-and-set failed; check the `err_code`\0\
+the delivery policy does not allow this reset, or the consumer closed after the reset; check the consumer's position\0\
+no stream accepted the publish, so it was not stored; check the stream, or wait for it to elect a leader\0\
+too many async publishes are awaiting acks, so this one was not sent; wait for some of the acks first\0\
+the fetch received heartbeats but timed out without receiving a message; fetch again\0\
 a heartbeat shows that messages were missed; recreate the consumer from the reported sequence\0\
 the bucket does not exist; create it or check the name\0\
 the stream exists but is not a bucket; use another name\0\
-a key-value operation failed; check the subclass, and verify any write\0\
+a key-value operation failed; check the exception's subclass, and verify any write before retrying\0\
 the key's latest entry is a delete marker; treat the key as absent\0\
-the key is absent or deleted; create it or use a default\0\
+the key does not exist or was deleted; create it or use a default\0\
 the key is not at the expected revision; check whether your value was stored, then reread the key and retry\0\
-the bucket has no matching keys; treat it as empty\0\
-the bucket's `history` is above 64; lower it\0\
+the bucket has no matching keys; treat the result as empty\0\
+the bucket's `history` is greater than 64; set it to 64 or less\0\
 the key has invalid characters, so nothing was sent; use a valid key\0\
 the bucket name has invalid characters, so nothing was sent; use a valid name\0\
 the object name is invalid; use a valid name\0\
-the metadata of the object or its link is invalid; put the object again\0\
+the metadata of the object or its link is invalid; upload the object again\0\
 the name links to a whole bucket; open that bucket\0\
-the data does not match its digest; discard it and read again\0\
-the object is absent or deleted; check the name\0\
-the object to update was deleted; put it again\0\
+the data does not match its digest; discard the data and read the object again\0\
+the object does not exist or was deleted; check the name\0\
+the object being updated was deleted; upload it again\0\
 an object with the new name already exists; choose another name\0\
 servers before 2.11 do not support marker TTLs; upgrade the server or remove the setting\0\
-a service handler returned an error and may have had effects; check its code\0\
+a service handler returned an error and may have had side effects; check the error code\0\
 this is the deprecated base class; catch `Error` instead\0\
 the client is permanently closed; catch ConnectionClosedError and open a new connection\0\
-the drain timed out; catch DrainTimeoutError and check what was handled\0\
+the drain timed out; catch DrainTimeoutError and check which messages were handled\0\
 the credentials file cannot be read; check its path, and catch this class, which nats-py still raises\0\
 the callback is not a coroutine function; catch InvalidCallbackTypeError and use `async def`\0\
 the client cannot drain while reconnecting; catch ConnectionReconnectingError and wait\0\
 the connection is draining; catch ConnectionDrainingError and use another connection\0\
 the payload exceeds the limit; catch MaxPayloadError and split the payload\0\
-pings went unanswered; catch StaleConnectionError and verify recent publishes\0\
+pings went unanswered; catch StaleConnectionError and verify that recently published messages arrived\0\
 the greeting is not JSON; catch JsonParseError and check the port\0\
 the server requires TLS; catch SecureConnRequiredError and pass a TLS context\0\
-the server does not offer TLS; catch SecureConnWantedError and match the TLS settings\0\
+the server does not offer TLS; catch SecureConnWantedError and use matching TLS settings on the client and the server\0\
 TLS setup failed; catch SecureConnFailedError and check the certificates\0\
 the subscription is closed; catch BadSubscriptionError and subscribe again\0\
 the subject is malformed; catch BadSubjectError and use a valid subject\0\
 a subscription dropped messages; catch SlowConsumerError and process messages faster\0\
 no response arrived in time; catch TimeoutError and verify any write before retrying\0\
 the timeout is not positive; catch BadTimeoutError and pass a positive value\0\
-the credentials were rejected; catch AuthorizationError and fix them\0\
+the credentials were rejected; catch AuthorizationError and correct the credentials\0\
 no server could be reached; catch NoServersError and check the addresses\0\
-server data could not be parsed; catch ProtocolError and verify requests in flight\0\
-the credentials expired and the client is reconnecting; renew them, and verify requests in flight\0\
+data from the server could not be parsed; catch ProtocolError and verify the outcome of any in-flight requests\0\
+the credentials expired and the client is reconnecting; renew the credentials, and verify the outcome of any in-flight requests\0\
 the connection was lost during a fetch; fetch again after the client reconnects\0\
 another client is pinned to the priority group; fetch again without the pin ID\0\
-the client requires TLS and the server does not offer it; enable TLS on the server\0\
-the response has an error status; use its `status` and `description`\0\
-server data could not be parsed; reconnect, and verify requests in flight\0\
-a JetStream operation failed; use its `error_code`\0\
-there is no such stream on the server that responded; create it, or check the name, account and domain\0\
-a stream with this name has a different configuration; update it or choose another name\0\
+the client requires TLS but the server does not offer it; enable TLS on the server\0\
+the response has an error status; check its `status` and `description`\0\
+data from the server could not be parsed; reconnect, and verify the outcome of any in-flight requests\0\
+a JetStream operation failed; check the exception's `error_code`\0\
+there is no such stream on the server that responded; create the stream, or check the name, account and domain\0\
+a stream with this name has a different configuration; update that stream or choose another name\0\
 the stream has no such consumer; create it or check the name\0\
 no server responded to a JetStream request; start the server with `-js`\0\
 JetStream is not enabled for the account; have an operator enable it\0\
 the consumer was deleted; recreate it\0\
-the consumer limit is reached; delete some consumers or raise the limit\0\
-there is no message for that sequence or subject; treat it as absent\0\
-the ordered consumer is closed or not active; create another\0\
-the ordered consumer could not be recreated within `max_reset_attempts`; check the stream, then create another\0\
+the consumer limit has been reached; delete some consumers or raise the limit\0\
+there is no message for that sequence or subject; treat the message as missing\0\
+the ordered consumer is closed or not active; create a new one\0\
+the ordered consumer could not be recreated within `max_reset_attempts`; check the stream, then create a new consumer\0\
 the key exists or is not at the expected revision; check whether your value was stored, then reread the key and retry\0\
-a bucket with this name has a different configuration; open or update it, or choose another name\0\
-`history` is above 64; lower it\0\
+a bucket with this name has a different configuration; open or update that bucket, or choose another name\0\
+`history` is greater than 64; set it to 64 or less\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 103] = [
-    0, 75, 176, 282, 360, 442, 546, 635, 728, 793, 837, 949, 990, 1045, 1121, 1194, 1300, 1351, 1439, 1554, 1634,
-    1713, 1790, 1883, 1955, 2023, 2087, 2157, 2247, 2343, 2427, 2490, 2563, 2621, 2737, 2848, 2959, 3050, 3160, 3257,
-    3344, 3410, 3504, 3559, 3615, 3686, 3753, 3810, 3918, 3969, 4014, 4083, 4161, 4206, 4278, 4329, 4391, 4439, 4486,
-    4550, 4639, 4716, 4773, 4861, 4933, 5035, 5128, 5215, 5300, 5375, 5453, 5519, 5597, 5683, 5756, 5831, 5903, 5988,
-    6073, 6150, 6219, 6292, 6375, 6473, 6553, 6632, 6715, 6784, 6858, 6909, 7012, 7100, 7161, 7233, 7302, 7340, 7412,
-    7481, 7542, 7653, 7771, 7868, 7900,
+    0, 116, 217, 323, 425, 517, 630, 719, 812, 877, 921, 1033, 1074, 1129, 1205, 1278, 1403, 1454, 1576, 1691, 1771,
+    1868, 1956, 2060, 2132, 2206, 2271, 2341, 2459, 2586, 2670, 2743, 2844, 2902, 3018, 3145, 3270, 3369, 3486, 3591,
+    3693, 3778, 3872, 3927, 3983, 4082, 4149, 4215, 4323, 4382, 4446, 4515, 4593, 4638, 4713, 4764, 4843, 4900, 4954,
+    5018, 5107, 5195, 5252, 5340, 5423, 5525, 5618, 5705, 5790, 5865, 5967, 6033, 6111, 6229, 6302, 6377, 6449, 6534,
+    6619, 6696, 6780, 6853, 6964, 7092, 7172, 7251, 7334, 7405, 7507, 7572, 7683, 7780, 7841, 7913, 7982, 8020, 8098,
+    8177, 8240, 8358, 8476, 8582, 8633,
 ];
 static NAME_SLOTS: [Slot; 184] = [
     Slot::new(694, 25, 37), Slot::new(3740, 34, 55), Slot::new(1474, 15, 76), Slot::new(2886, 29, 29),

@@ -18,15 +18,15 @@ pub const CONTROL_MESSAGE: i32 = 100;
 pub const NO_CONTENT: i32 = 204;
 /// `Bad Request`: the pull request is invalid; check its fields.
 pub const BAD_REQUEST: i32 = 400;
-/// `Not Found`: there is no message to deliver; treat it as absent.
+/// `Not Found`: there is no message to deliver; treat the message as missing.
 pub const NOT_FOUND: i32 = 404;
-/// `Request Timeout`: the pull expired, or a direct get is malformed; read the status description.
+/// `Request Timeout`: the pull request expired, or a direct get request is malformed; see the status description for details.
 pub const REQUEST_TIMEOUT: i32 = 408;
-/// `Conflict`: the pull ended; read the status description to see whether the cause is permanent.
+/// `Conflict`: the pull request ended; check the status description to see whether the cause is permanent.
 pub const CONFLICT: i32 = 409;
-/// `Precondition Failed`: the request requires something that the server lacks; upgrade the server or remove the requirement.
+/// `Precondition Failed`: the request requires a feature that the server does not support; upgrade the server or remove the requirement.
 pub const PRECONDITION_FAILED: i32 = 412;
-/// `Content Too Large`: the request matches too many results; narrow it.
+/// `Content Too Large`: the request matches too many results; narrow the request.
 pub const CONTENT_TOO_LARGE: i32 = 413;
 /// `Locked`: another client is pinned to the priority group; pull again without the pin ID.
 pub const LOCKED: i32 = 423;
@@ -310,47 +310,47 @@ the server sent a flow control request; respond on the reply subject\0\
 the snapshot is complete; no action is needed\0\
 the batched direct get has ended; check the headers for remaining messages\0\
 the pull request is invalid; check its fields\0\
-the pull request could not be parsed; fix what the error text names\0\
-the consumer has no such priority group; check the group in the pull\0\
-the pull has overflow fields, but the consumer has another policy; remove the fields\0\
-the pull has a pin ID, but the consumer does not use pinning; remove the ID\0\
-the consumer requires a priority group; specify one in the pull\0\
-the pull's priority is out of range; use 0 to 9\0\
-there is no message to deliver; treat it as absent\0\
+the pull request could not be parsed; see the error message for details\0\
+the consumer has no such priority group; check the group name in the pull request\0\
+the pull request has overflow fields, but the consumer uses a different priority policy; remove those fields\0\
+the pull request has a pin ID, but the consumer does not use pinning; remove the ID\0\
+the consumer requires a priority group; specify one in the pull request\0\
+the pull request's priority is out of range; use a value from 0 to 9\0\
+there is no message to deliver; treat the message as missing\0\
 the no-wait pull found no messages; pull again later\0\
-the direct get found no such message, possibly on a lagging replica; treat it as absent\0\
-the batched direct get matched nothing; treat it as empty\0\
-the pull expired, or a direct get is malformed; read the status description\0\
+the direct get found no such message, possibly because the replica is lagging; treat the message as missing\0\
+the batched direct get matched nothing; treat the result as empty\0\
+the pull request expired, or a direct get request is malformed; see the status description for details\0\
 the pull request expired; pull again\0\
-other pulls are queued ahead of this no-wait pull; pull again later\0\
-the pull's inbox has no subscriber; subscribe to it and pull again\0\
-the direct get has conflicting options; remove one of them\0\
-the direct get has no body; send one\0\
-the direct get's body could not be parsed; check its syntax\0\
-the snapshot's receiver went away; restart the snapshot\0\
-the snapshot's receiver stopped acknowledging; restart the snapshot and acknowledge in time\0\
-the server dropped the pull; pull again\0\
-the next message exceeds the pull's `max_bytes`; raise the limit\0\
-the pull ended; read the status description to see whether the cause is permanent\0\
-a pull was sent to a push consumer; subscribe to it instead\0\
-the consumer was deleted during the pull; recreate it\0\
-the pull requests more messages than the consumer allows; use a smaller batch\0\
-the pull's expiry is longer than the consumer allows; shorten it\0\
-the pull requests more bytes than the consumer allows; lower `max_bytes`\0\
-too many pulls are waiting on the consumer, so this one was rejected; wait for one to finish\0\
-the next message exceeds the pull's `max_bytes`; raise the limit and pull again\0\
+other pull requests are queued ahead of this no-wait request; pull again later\0\
+the pull request's inbox has no subscriber; subscribe to the inbox and pull again\0\
+the direct get request has conflicting options; remove one of them\0\
+the direct get request has no body; include a request body\0\
+the body of the direct get request could not be parsed; check its syntax\0\
+the snapshot's receiver is no longer listening; restart the snapshot\0\
+the snapshot's receiver stopped sending acknowledgments; restart the snapshot and acknowledge its data promptly\0\
+the server dropped the pull request; pull again\0\
+the next message exceeds the pull request's `max_bytes`; raise the limit\0\
+the pull request ended; check the status description to see whether the cause is permanent\0\
+a pull request was sent to a push consumer; subscribe to the consumer instead\0\
+the consumer was deleted while the pull request was pending; recreate the consumer\0\
+the pull request asks for more messages than the consumer allows; use a smaller batch\0\
+the pull request's expiry is longer than the consumer allows; use a shorter expiry\0\
+the pull request asks for more bytes than the consumer allows; lower `max_bytes`\0\
+too many pull requests are waiting on the consumer, so this one was rejected; wait for a pending request to finish\0\
+the next message exceeds the pull request's `max_bytes`; raise the limit and pull again\0\
 the batch completed before reaching its byte limit; pull again\0\
-the consumer's leader changed, which ends pending pulls; pull again\0\
-the server handling the pull is shutting down; pull again after reconnecting\0\
+the consumer's leader changed, which ends any pending pull requests; pull again\0\
+the server handling the pull request is shutting down; pull again after reconnecting\0\
 the consumer moved to another server; pull again\0\
-too many messages are unacknowledged; acknowledge some, then pull again\0\
-the request requires something that the server lacks; upgrade the server or remove the requirement\0\
+too many messages are unacknowledged; acknowledge some of them, then pull again\0\
+the request requires a feature that the server does not support; upgrade the server or remove the requirement\0\
 the request requires a newer API level; upgrade the server or remove the requirement\0\
-the request matches too many results; narrow it\0\
+the request matches too many results; narrow the request\0\
 the batched direct get matches too many subjects; narrow the filter\0\
 another client is pinned to the priority group; pull again without the pin ID\0\
-the pull has an outdated pin ID; pull again without it\0\
-the pending pull lost its pin to another client; pull again without the pin ID\0\
+the pull request has an outdated pin ID; pull again without the pin ID\0\
+the pending pull request lost its pin to another client; pull again without the pin ID\0\
 the server is overloaded; slow down, and retry with the same `Nats-Msg-Id`\0\
 the stream's inbound queue is full (JetStream 10167); slow down, and retry with the same `Nats-Msg-Id`\0\
 the server failed while serving a read; check the status description, then retry or use another server\0\
@@ -359,9 +359,9 @@ the subject has no subscribers, so the request was not handled; wait for the ser
 the JetStream API is overloaded and did not run the request; retry later\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 54] = [
-    0, 68, 139, 208, 254, 329, 375, 443, 512, 597, 673, 737, 785, 836, 889, 977, 1035, 1111, 1148, 1216, 1283, 1342,
-    1379, 1439, 1495, 1587, 1627, 1692, 1774, 1834, 1888, 1966, 2031, 2104, 2197, 2277, 2340, 2408, 2485, 2534, 2606,
-    2705, 2790, 2838, 2906, 2984, 3039, 3118, 3193, 3296, 3399, 3495, 3612, 3685,
+    0, 68, 139, 208, 254, 329, 375, 447, 529, 638, 722, 794, 863, 924, 977, 1085, 1151, 1254, 1291, 1370, 1452, 1519,
+    1578, 1651, 1720, 1832, 1880, 1953, 2044, 2122, 2205, 2291, 2374, 2455, 2570, 2658, 2721, 2801, 2886, 2935, 3015,
+    3125, 3210, 3267, 3335, 3413, 3484, 3571, 3646, 3749, 3852, 3948, 4065, 4138,
 ];
 static NAME_SLOTS: [Slot; 14] = [
     Slot::new(0, 15, 0), Slot::new(194, 15, 16), Slot::new(48, 10, 3), Slot::new(584, 17, 47), Slot::new(664, 13, 51),

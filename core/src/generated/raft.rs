@@ -15,19 +15,19 @@ use crate::table::generated::*;
 
 /// `RAFT_OK`: the call succeeded; no action is needed.
 pub const OK: i32 = 0;
-/// `RAFT_NOMEM`: raft ran out of memory, possibly while replicating an entry; free memory, then verify any write.
+/// `RAFT_NOMEM`: raft ran out of memory, possibly while replicating an entry; free memory, then verify any write before retrying.
 pub const NOMEM: i32 = 1;
 /// `RAFT_BADID`: the server ID is zero or unknown, or is not a voter where one is required; check the ID.
 pub const BADID: i32 = 2;
-/// `RAFT_DUPLICATEID`: the server ID is already in the cluster, possibly from an earlier attempt; compare the member's address, or use another ID.
+/// `RAFT_DUPLICATEID`: the server ID is already in the cluster, possibly from an earlier attempt; check whether the existing member has the same address, or use a different ID.
 pub const DUPLICATEID: i32 = 3;
-/// `RAFT_DUPLICATEADDRESS`: the address is already in the cluster, possibly from an earlier attempt; compare the member's ID, or use another address.
+/// `RAFT_DUPLICATEADDRESS`: the address is already in the cluster, possibly from an earlier attempt; check whether the existing member has the same ID, or use a different address.
 pub const DUPLICATEADDRESS: i32 = 4;
 /// `RAFT_BADROLE`: the role is unknown, or the server already has it; check the member list.
 pub const BADROLE: i32 = 5;
 /// `RAFT_MALFORMED`: data on disk or from a peer is malformed; check the disk and the peer's version.
 pub const MALFORMED: i32 = 6;
-/// `RAFT_NOTLEADER`: this server is not the leader, or is transferring leadership; find the leader and retry there.
+/// `RAFT_NOTLEADER`: this server is not the leader, or is transferring leadership; find the leader and send the request to it.
 pub const NOTLEADER: i32 = 7;
 /// `RAFT_LEADERSHIPLOST`: leadership was lost after the entry was accepted; verify the write on the new leader before retrying.
 pub const LEADERSHIPLOST: i32 = 8;
@@ -37,31 +37,31 @@ pub const SHUTDOWN: i32 = 9;
 pub const CANTBOOTSTRAP: i32 = 10;
 /// `RAFT_CANTCHANGE`: another membership change is in progress; retry when it finishes.
 pub const CANTCHANGE: i32 = 11;
-/// `RAFT_CORRUPT`: a log or snapshot on disk is corrupt; copy the directory, then restore it from another server, or from a backup if this is the only server.
+/// `RAFT_CORRUPT`: a log or snapshot on disk is corrupt; back up the directory, then restore it from another server, or from a backup if this is the only server.
 pub const CORRUPT: i32 = 12;
 /// `RAFT_CANCELED`: the request was canceled, but a submitted entry may still commit; verify the write before retrying.
 pub const CANCELED: i32 = 13;
-/// `RAFT_NAMETOOLONG`: the path of the data directory is too long; use a shorter one.
+/// `RAFT_NAMETOOLONG`: the data directory path is too long; use a shorter path.
 pub const NAMETOOLONG: i32 = 14;
-/// `RAFT_TOOBIG`: the data exceeds a raft limit and was not logged; send less at once.
+/// `RAFT_TOOBIG`: the data exceeds a raft limit and was not logged; send less data per request.
 pub const TOOBIG: i32 = 15;
 /// `RAFT_NOCONNECTION`: the other server is unreachable, and raft keeps retrying; check its address and the network.
 pub const NOCONNECTION: i32 = 16;
-/// `RAFT_BUSY`: the call is not possible now, or a write exceeded the busy timeout; retry later.
+/// `RAFT_BUSY`: the call cannot be made at this time, or a write exceeded the busy timeout; retry later.
 pub const BUSY: i32 = 17;
 /// `RAFT_IOERR`: a disk or network call failed, and peers may have the entry; verify the write before retrying.
 pub const IOERR: i32 = 18;
 /// `RAFT_NOTFOUND`: the directory, file or server ID does not exist; create it or check the name.
 pub const NOTFOUND: i32 = 19;
-/// `RAFT_INVALID`: an argument is invalid, such as a data directory that is a file; check the arguments.
+/// `RAFT_INVALID`: an argument is invalid, such as a data directory path that refers to a file; check the arguments.
 pub const INVALID: i32 = 20;
 /// `RAFT_UNAUTHORIZED`: access to the data directory was denied; check its owner and permissions.
 pub const UNAUTHORIZED: i32 = 21;
-/// `RAFT_NOSPACE`: the disk is full, and an entry in flight may still commit; free space, then verify the write.
+/// `RAFT_NOSPACE`: the disk is full, and an in-flight entry may still commit; free space, then verify the write.
 pub const NOSPACE: i32 = 22;
-/// `RAFT_TOOMANY`: a limit such as the number of AIO contexts was reached, possibly during replication; raise the limit and verify any write.
+/// `RAFT_TOOMANY`: a limit such as the number of AIO contexts was reached, possibly during replication; raise the limit, and verify any write before retrying.
 pub const TOOMANY: i32 = 23;
-/// `RAFT_ERROR`: dqlite or raft failed without a specific code; check the log and the SQLite connection's error, and verify any write.
+/// `RAFT_ERROR`: dqlite or raft failed without a specific code; check the log and the SQLite connection's error, and verify any write before retrying.
 pub const ERROR: i32 = 24;
 
 /// The domain of these codes.
@@ -203,34 +203,34 @@ static NAMES_AT: [u32; 26] = [
 static ALIASES: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the call succeeded; no action is needed\0\
-raft ran out of memory, possibly while replicating an entry; free memory, then verify any write\0\
+raft ran out of memory, possibly while replicating an entry; free memory, then verify any write before retrying\0\
 the server ID is zero or unknown, or is not a voter where one is required; check the ID\0\
-the server ID is already in the cluster, possibly from an earlier attempt; compare the member's address, or use another ID\0\
-the address is already in the cluster, possibly from an earlier attempt; compare the member's ID, or use another address\0\
+the server ID is already in the cluster, possibly from an earlier attempt; check whether the existing member has the same address, or use a different ID\0\
+the address is already in the cluster, possibly from an earlier attempt; check whether the existing member has the same ID, or use a different address\0\
 the role is unknown, or the server already has it; check the member list\0\
 data on disk or from a peer is malformed; check the disk and the peer's version\0\
-this server is not the leader, or is transferring leadership; find the leader and retry there\0\
+this server is not the leader, or is transferring leadership; find the leader and send the request to it\0\
 leadership was lost after the entry was accepted; verify the write on the new leader before retrying\0\
 raft is shutting down, and an accepted request may still commit; verify the write on another server\0\
 the data directory already contains a cluster; start without bootstrapping\0\
 another membership change is in progress; retry when it finishes\0\
-a log or snapshot on disk is corrupt; copy the directory, then restore it from another server, or from a backup if this is the only server\0\
+a log or snapshot on disk is corrupt; back up the directory, then restore it from another server, or from a backup if this is the only server\0\
 the request was canceled, but a submitted entry may still commit; verify the write before retrying\0\
-the path of the data directory is too long; use a shorter one\0\
-the data exceeds a raft limit and was not logged; send less at once\0\
+the data directory path is too long; use a shorter path\0\
+the data exceeds a raft limit and was not logged; send less data per request\0\
 the other server is unreachable, and raft keeps retrying; check its address and the network\0\
-the call is not possible now, or a write exceeded the busy timeout; retry later\0\
+the call cannot be made at this time, or a write exceeded the busy timeout; retry later\0\
 a disk or network call failed, and peers may have the entry; verify the write before retrying\0\
 the directory, file or server ID does not exist; create it or check the name\0\
-an argument is invalid, such as a data directory that is a file; check the arguments\0\
+an argument is invalid, such as a data directory path that refers to a file; check the arguments\0\
 access to the data directory was denied; check its owner and permissions\0\
-the disk is full, and an entry in flight may still commit; free space, then verify the write\0\
-a limit such as the number of AIO contexts was reached, possibly during replication; raise the limit and verify any write\0\
-dqlite or raft failed without a specific code; check the log and the SQLite connection's error, and verify any write\0\
+the disk is full, and an in-flight entry may still commit; free space, then verify the write\0\
+a limit such as the number of AIO contexts was reached, possibly during replication; raise the limit, and verify any write before retrying\0\
+dqlite or raft failed without a specific code; check the log and the SQLite connection's error, and verify any write before retrying\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 26] = [
-    0, 40, 136, 224, 347, 468, 541, 621, 715, 816, 916, 991, 1056, 1195, 1294, 1356, 1424, 1516, 1596, 1690, 1767,
-    1852, 1925, 2018, 2140, 2257,
+    0, 40, 152, 240, 393, 544, 617, 697, 802, 903, 1003, 1078, 1143, 1285, 1384, 1440, 1517, 1609, 1697, 1791, 1868,
+    1965, 2038, 2131, 2270, 2403,
 ];
 static NAME_SLOTS: [Slot; 27] = [
     Slot::new(19, 10, 2), Slot::new(237, 17, 16), Slot::new(0, 7, 0), Slot::new(255, 9, 17), Slot::new(276, 13, 19),

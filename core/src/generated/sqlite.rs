@@ -28,7 +28,7 @@ pub const ROWS_KEPT: u16 = 2;
 pub const UNCOMMITTED: u16 = 3;
 /// `SQLITE_OK`: the call succeeded; no action is needed.
 pub const OK: i32 = 0;
-/// `SQLITE_ERROR`: the SQL has a syntax error, an unknown name, or a misplaced BEGIN or COMMIT; fix what the error text names.
+/// `SQLITE_ERROR`: the SQL has a syntax error, an unknown name, or a misplaced BEGIN or COMMIT; see the error message for details.
 pub const ERROR: i32 = 1;
 /// `SQLITE_INTERNAL`: a bug in SQLite or a VFS ended the statement, possibly during its commit; report the bug, and verify any write before retrying.
 pub const INTERNAL: i32 = 2;
@@ -36,15 +36,15 @@ pub const INTERNAL: i32 = 2;
 pub const PERM: i32 = 3;
 /// `SQLITE_ABORT`: a callback aborted the call, possibly after its write, or the transaction was rolled back; verify any write before retrying.
 pub const ABORT: i32 = 4;
-/// `SQLITE_BUSY`: another connection holds the lock; wait and retry, but roll back and rerun an open transaction.
+/// `SQLITE_BUSY`: another connection holds the lock; wait and retry, but if a transaction is open, roll it back and rerun it.
 pub const BUSY: i32 = 5;
-/// `SQLITE_LOCKED`: a statement on the same connection or cache has locked the table; finish it and retry, or roll back and retry the transaction.
+/// `SQLITE_LOCKED`: a statement on the same connection or shared cache has locked the table; finish that statement and retry, or roll back and retry the transaction.
 pub const LOCKED: i32 = 6;
-/// `SQLITE_NOMEM`: memory ran out and the transaction may be rolled back, but crash recovery can restore its commit; free memory, then verify any write.
+/// `SQLITE_NOMEM`: memory ran out and the transaction may be rolled back, but crash recovery can restore its commit; free memory, then verify any write before retrying.
 pub const NOMEM: i32 = 7;
-/// `SQLITE_READONLY`: the file or its directory is not writable, or was opened read-only; check the permissions, the mount and the open flags.
+/// `SQLITE_READONLY`: the file or its directory is not writable, or the database was opened read-only; check the permissions, the mount and the open flags.
 pub const READONLY: i32 = 8;
-/// `SQLITE_INTERRUPT`: the statement was interrupted and its transaction rolled back, unless a progress handler stopped it just after the commit; verify any write before retrying.
+/// `SQLITE_INTERRUPT`: the statement was interrupted and its transaction rolled back, unless a progress handler stopped the statement just after the commit; verify any write before retrying.
 pub const INTERRUPT: i32 = 9;
 /// `SQLITE_IOERR`: the file could not be read or written; verify any write before retrying.
 pub const IOERR: i32 = 10;
@@ -52,21 +52,21 @@ pub const IOERR: i32 = 10;
 pub const CORRUPT: i32 = 11;
 /// `SQLITE_NOTFOUND`: the file control or table function is unknown; check its name.
 pub const NOTFOUND: i32 = 12;
-/// `SQLITE_FULL`: the disk or the database is full; free space and retry the transaction, but verify it first if the process has since crashed.
+/// `SQLITE_FULL`: the disk or the database is full; free space and retry the transaction, but verify the write first if the process has crashed since the error.
 pub const FULL: i32 = 13;
 /// `SQLITE_CANTOPEN`: a file could not be opened, so nothing ran; check its path and permissions.
 pub const CANTOPEN: i32 = 14;
-/// `SQLITE_PROTOCOL`: the WAL lock could not be acquired after many attempts; retry later and check the log if this persists.
+/// `SQLITE_PROTOCOL`: the WAL lock could not be acquired after many attempts; retry later, and check the log if this persists.
 pub const PROTOCOL: i32 = 15;
 /// `SQLITE_EMPTY`: SQLite does not use this code; treat the outcome as unknown. No current release sends it.
 pub const EMPTY: i32 = 16;
-/// `SQLITE_SCHEMA`: the schema changed repeatedly after the statement was prepared; prepare it again.
+/// `SQLITE_SCHEMA`: the schema changed repeatedly after the statement was prepared; prepare the statement again.
 pub const SCHEMA: i32 = 17;
-/// `SQLITE_TOOBIG`: a value or statement exceeds a length limit; make it smaller.
+/// `SQLITE_TOOBIG`: a value or statement exceeds a length limit; shorten the value or statement.
 pub const TOOBIG: i32 = 18;
 /// `SQLITE_CONSTRAINT`: a constraint was violated; change the data before retrying.
 pub const CONSTRAINT: i32 = 19;
-/// `SQLITE_MISMATCH`: the value has the wrong type, usually a non-integer rowid; convert it to the column's type.
+/// `SQLITE_MISMATCH`: the value has the wrong type, usually a non-integer rowid; convert the value to the column's type.
 pub const MISMATCH: i32 = 20;
 /// `SQLITE_MISUSE`: the API was used incorrectly; fix the calling code.
 pub const MISUSE: i32 = 21;
@@ -82,9 +82,9 @@ pub const RANGE: i32 = 25;
 pub const NOTADB: i32 = 26;
 /// `SQLITE_NOTICE`: SQLite logged a notice; no action is needed.
 pub const NOTICE: i32 = 27;
-/// `SQLITE_WARNING`: SQLite logged a warning; review it when tuning.
+/// `SQLITE_WARNING`: SQLite logged a warning; review the warning when tuning the database.
 pub const WARNING: i32 = 28;
-/// `SQLITE_ROW`: a row is ready; read it.
+/// `SQLITE_ROW`: a row is ready; read its column values.
 pub const ROW: i32 = 100;
 /// `SQLITE_DONE`: the statement has finished; reset or finalize it.
 pub const DONE: i32 = 101;
@@ -94,19 +94,19 @@ pub const OK_LOAD_PERMANENTLY: i32 = 256;
 pub const ERROR_MISSING_COLLSEQ: i32 = 257;
 /// `SQLITE_BUSY_RECOVERY`: another process is recovering the WAL; wait and retry.
 pub const BUSY_RECOVERY: i32 = 261;
-/// `SQLITE_LOCKED_SHAREDCACHE`: another connection to the shared cache has locked the table; wait and retry, but roll back and rerun an open transaction.
+/// `SQLITE_LOCKED_SHAREDCACHE`: another connection to the shared cache has locked the table; wait and retry, but if a transaction is open, roll it back and rerun it.
 pub const LOCKED_SHAREDCACHE: i32 = 262;
-/// `SQLITE_READONLY_RECOVERY`: the WAL needs recovery but the database is read-only; open it once for writing.
+/// `SQLITE_READONLY_RECOVERY`: the WAL needs recovery but the database is read-only; open the database once with write access.
 pub const READONLY_RECOVERY: i32 = 264;
 /// `SQLITE_IOERR_READ`: a disk read failed and the statement was rolled back; check the disk.
 pub const IOERR_READ: i32 = 266;
 /// `SQLITE_CORRUPT_VTAB`: a virtual table is corrupt; rebuild it.
 pub const CORRUPT_VTAB: i32 = 267;
-/// `SQLITE_CANTOPEN_NOTEMPDIR`: no temporary directory was found; configure one. No current release sends it.
+/// `SQLITE_CANTOPEN_NOTEMPDIR`: no temporary directory was found; configure a temporary directory. No current release sends it.
 pub const CANTOPEN_NOTEMPDIR: i32 = 270;
 /// `SQLITE_CONSTRAINT_CHECK`: the row violates a CHECK constraint; fix the data.
 pub const CONSTRAINT_CHECK: i32 = 275;
-/// `SQLITE_AUTH_USER`: the user lacks permission; grant it or log in as another user.
+/// `SQLITE_AUTH_USER`: the user does not have the required permission; grant the permission or log in as a different user.
 pub const AUTH_USER: i32 = 279;
 /// `SQLITE_NOTICE_RECOVER_WAL`: a WAL was recovered after a crash; no action is needed.
 pub const NOTICE_RECOVER_WAL: i32 = 283;
@@ -114,7 +114,7 @@ pub const NOTICE_RECOVER_WAL: i32 = 283;
 pub const WARNING_AUTOINDEX: i32 = 284;
 /// `SQLITE_OK_SYMLINK`: the path is a symbolic link (internal code); no action is needed.
 pub const OK_SYMLINK: i32 = 512;
-/// `SQLITE_ERROR_RETRY`: preparing the statement hit a transient condition; prepare it again.
+/// `SQLITE_ERROR_RETRY`: a transient error occurred while preparing the statement; prepare the statement again.
 pub const ERROR_RETRY: i32 = 513;
 /// `SQLITE_ABORT_ROLLBACK`: the transaction was rolled back while a statement was running; retry the transaction.
 pub const ABORT_ROLLBACK: i32 = 516;
@@ -134,23 +134,23 @@ pub const CANTOPEN_ISDIR: i32 = 526;
 pub const CONSTRAINT_COMMITHOOK: i32 = 531;
 /// `SQLITE_NOTICE_RECOVER_ROLLBACK`: a hot journal was rolled back after a crash; no action is needed.
 pub const NOTICE_RECOVER_ROLLBACK: i32 = 539;
-/// `SQLITE_ERROR_SNAPSHOT`: the historical snapshot no longer exists; open a newer one.
+/// `SQLITE_ERROR_SNAPSHOT`: the historical snapshot no longer exists; open a newer snapshot.
 pub const ERROR_SNAPSHOT: i32 = 769;
-/// `SQLITE_BUSY_TIMEOUT`: the wait for the lock timed out; retry later, but roll back and rerun an open transaction.
+/// `SQLITE_BUSY_TIMEOUT`: the statement timed out waiting for a lock; retry later, but if a transaction is open, roll it back and rerun it.
 pub const BUSY_TIMEOUT: i32 = 773;
-/// `SQLITE_READONLY_ROLLBACK`: a hot journal must be rolled back but the database is read-only; copy both files and open the copy for writing.
+/// `SQLITE_READONLY_ROLLBACK`: a hot journal must be rolled back but the database is read-only; copy the database and its journal, then open the copy for writing.
 pub const READONLY_ROLLBACK: i32 = 776;
-/// `SQLITE_IOERR_WRITE`: a disk write failed, in dqlite possibly after the entry was logged; free space and verify the write before retrying.
+/// `SQLITE_IOERR_WRITE`: a disk write failed, which in dqlite can happen after the entry has been logged; free space and verify the write before retrying.
 pub const IOERR_WRITE: i32 = 778;
-/// `SQLITE_CORRUPT_INDEX`: an index does not match its table; rebuild it with `REINDEX`.
+/// `SQLITE_CORRUPT_INDEX`: an index does not match its table; rebuild the index with `REINDEX`.
 pub const CORRUPT_INDEX: i32 = 779;
 /// `SQLITE_CANTOPEN_FULLPATH`: the file's full path could not be determined; use an absolute path.
 pub const CANTOPEN_FULLPATH: i32 = 782;
-/// `SQLITE_CONSTRAINT_FOREIGNKEY`: a foreign key has no parent row, or a parent still has children; fix the data or the order of writes.
+/// `SQLITE_CONSTRAINT_FOREIGNKEY`: a foreign key refers to a missing parent row, or a parent row still has child rows; fix the data or change the order of the writes.
 pub const CONSTRAINT_FOREIGNKEY: i32 = 787;
 /// `SQLITE_NOTICE_RBU`: the RBU extension logged a notice; no action is needed.
 pub const NOTICE_RBU: i32 = 795;
-/// `SQLITE_ERROR_RESERVESIZE`: an SQL error concerns the reserved bytes per page; read the error text.
+/// `SQLITE_ERROR_RESERVESIZE`: SQLite reported an error related to the number of reserved bytes per page; see the error message for details.
 pub const ERROR_RESERVESIZE: i32 = 1025;
 /// `SQLITE_READONLY_DBMOVED`: the database file was moved or deleted while open; close it and open the correct file.
 pub const READONLY_DBMOVED: i32 = 1032;
@@ -160,83 +160,83 @@ pub const IOERR_FSYNC: i32 = 1034;
 pub const CANTOPEN_CONVPATH: i32 = 1038;
 /// `SQLITE_CONSTRAINT_FUNCTION`: an extension function rejected the row; check the function's requirements.
 pub const CONSTRAINT_FUNCTION: i32 = 1043;
-/// `SQLITE_ERROR_KEY`: an SQL error concerns a key; read the error text.
+/// `SQLITE_ERROR_KEY`: SQLite reported a key-related error; see the error message for details.
 pub const ERROR_KEY: i32 = 1281;
 /// `SQLITE_READONLY_CANTINIT`: shared memory could not be initialized without write permission; make the directory writable by this user.
 pub const READONLY_CANTINIT: i32 = 1288;
 /// `SQLITE_IOERR_DIR_FSYNC`: a directory could not be synced, so a crash may lose a new file; check the disk and verify the write.
 pub const IOERR_DIR_FSYNC: i32 = 1290;
-/// `SQLITE_CANTOPEN_DIRTYWAL`: a WAL that needs recovery cannot be opened; open the database for writing once. No current release sends it.
+/// `SQLITE_CANTOPEN_DIRTYWAL`: a WAL that needs recovery cannot be opened; open the database once with write access. No current release sends it.
 pub const CANTOPEN_DIRTYWAL: i32 = 1294;
 /// `SQLITE_CONSTRAINT_NOTNULL`: a NOT NULL column was set to NULL; provide a value.
 pub const CONSTRAINT_NOTNULL: i32 = 1299;
-/// `SQLITE_ERROR_UNABLE`: SQLite was unable to perform the operation; read the error text.
+/// `SQLITE_ERROR_UNABLE`: SQLite was unable to perform the operation; see the error message for details.
 pub const ERROR_UNABLE: i32 = 1537;
 /// `SQLITE_READONLY_DIRECTORY`: the journal cannot be created in a read-only directory; make the directory writable.
 pub const READONLY_DIRECTORY: i32 = 1544;
-/// `SQLITE_IOERR_TRUNCATE`: a file could not be truncated, possibly the journal at commit; check the disk and verify any write.
+/// `SQLITE_IOERR_TRUNCATE`: a file could not be truncated, possibly the journal during a commit; check the disk, and verify any write before retrying.
 pub const IOERR_TRUNCATE: i32 = 1546;
 /// `SQLITE_CANTOPEN_SYMLINK`: the path is a symbolic link, which is not allowed; use the real path.
 pub const CANTOPEN_SYMLINK: i32 = 1550;
-/// `SQLITE_CONSTRAINT_PRIMARYKEY`: the primary key already exists, possibly from an earlier attempt; compare the row, then update it or use another key.
+/// `SQLITE_CONSTRAINT_PRIMARYKEY`: the primary key already exists, possibly from an earlier attempt; check the existing row, then update it or use a different key.
 pub const CONSTRAINT_PRIMARYKEY: i32 = 1555;
-/// `SQLITE_IOERR_FSTAT`: a file's metadata could not be read; check the disk and verify any write.
+/// `SQLITE_IOERR_FSTAT`: a file's metadata could not be read; check the disk, and verify any write before retrying.
 pub const IOERR_FSTAT: i32 = 1802;
-/// `SQLITE_CONSTRAINT_TRIGGER`: a trigger raised an error; read its error text and fix the data.
+/// `SQLITE_CONSTRAINT_TRIGGER`: a trigger raised an error; see the trigger's error message, and fix the data.
 pub const CONSTRAINT_TRIGGER: i32 = 1811;
-/// `SQLITE_IOERR_UNLOCK`: a lock could not be released, possibly after the commit; check the file system and verify any write.
+/// `SQLITE_IOERR_UNLOCK`: a lock could not be released, possibly after the commit; check the file system, and verify any write before retrying.
 pub const IOERR_UNLOCK: i32 = 2058;
-/// `SQLITE_CONSTRAINT_UNIQUE`: the unique value already exists, possibly from an earlier attempt; compare the row, then update it or use another value.
+/// `SQLITE_CONSTRAINT_UNIQUE`: the value already exists in a unique column, possibly from an earlier attempt; check the existing row, then update it or use a different value.
 pub const CONSTRAINT_UNIQUE: i32 = 2067;
-/// `SQLITE_IOERR_RDLOCK`: a read lock could not be acquired, or downgrading a lock failed after the commit; check the file system and verify any write.
+/// `SQLITE_IOERR_RDLOCK`: a read lock could not be acquired, or downgrading a lock failed after the commit; check the file system, and verify any write before retrying.
 pub const IOERR_RDLOCK: i32 = 2314;
-/// `SQLITE_CONSTRAINT_VTAB`: a virtual table rejected the row; check its module's requirements.
+/// `SQLITE_CONSTRAINT_VTAB`: a virtual table rejected the row; check the requirements of the virtual table module.
 pub const CONSTRAINT_VTAB: i32 = 2323;
-/// `SQLITE_IOERR_DELETE`: a file could not be deleted, possibly the journal at commit; check the directory and verify any write.
+/// `SQLITE_IOERR_DELETE`: a file could not be deleted, possibly the journal during a commit; check the directory, and verify any write before retrying.
 pub const IOERR_DELETE: i32 = 2570;
-/// `SQLITE_CONSTRAINT_ROWID`: the rowid already exists, possibly from an earlier attempt; compare the row, then update it or let SQLite assign the rowid.
+/// `SQLITE_CONSTRAINT_ROWID`: the rowid already exists, possibly from an earlier attempt; check the existing row, then update it or let SQLite assign the rowid.
 pub const CONSTRAINT_ROWID: i32 = 2579;
-/// `SQLITE_IOERR_BLOCKED`: SQLite does not use this I/O error; treat the outcome as unknown. No current release sends it.
+/// `SQLITE_IOERR_BLOCKED`: SQLite does not use this I/O error code; treat the outcome as unknown. No current release sends it.
 pub const IOERR_BLOCKED: i32 = 2826;
 /// `SQLITE_CONSTRAINT_PINNED`: an UPDATE trigger tried to delete the row being updated; change the trigger.
 pub const CONSTRAINT_PINNED: i32 = 2835;
-/// `SQLITE_IOERR_NOMEM`: memory ran out during I/O and the transaction was rolled back, but crash recovery can restore its commit; free memory, then verify any write.
+/// `SQLITE_IOERR_NOMEM`: memory ran out during I/O and the transaction was rolled back, but crash recovery can restore its commit; free memory, then verify any write before retrying.
 pub const IOERR_NOMEM: i32 = 3082;
-/// `SQLITE_CONSTRAINT_DATATYPE`: a value has the wrong type for a STRICT table; convert it to the column's type.
+/// `SQLITE_CONSTRAINT_DATATYPE`: a value has the wrong type for a STRICT table; convert the value to the column's type.
 pub const CONSTRAINT_DATATYPE: i32 = 3091;
-/// `SQLITE_IOERR_ACCESS`: a file's existence or permissions could not be checked; check the directory and verify any write.
+/// `SQLITE_IOERR_ACCESS`: a file's existence or permissions could not be checked; check the directory, and verify any write before retrying.
 pub const IOERR_ACCESS: i32 = 3338;
 /// `SQLITE_IOERR_CHECKRESERVEDLOCK`: the check for a reserved lock failed, so nothing ran; check that the file system supports locking.
 pub const IOERR_CHECKRESERVEDLOCK: i32 = 3594;
 /// `SQLITE_IOERR_LOCK`: a locking call failed, so nothing ran; check that the file system supports locking.
 pub const IOERR_LOCK: i32 = 3850;
-/// `SQLITE_IOERR_CLOSE`: a file could not be closed, which can indicate a delayed write error; check the disk and verify any write.
+/// `SQLITE_IOERR_CLOSE`: a file could not be closed, which can indicate a delayed write error; check the disk, and verify any write before retrying.
 pub const IOERR_CLOSE: i32 = 4106;
 /// `SQLITE_IOERR_DIR_CLOSE`: a directory could not be closed (unused code); treat the outcome as unknown. No current release sends it.
 pub const IOERR_DIR_CLOSE: i32 = 4362;
 /// `SQLITE_IOERR_SHMOPEN`: the shared-memory index could not be opened, so nothing ran; check the `-shm` file and its directory.
 pub const IOERR_SHMOPEN: i32 = 4618;
-/// `SQLITE_IOERR_SHMSIZE`: the shared-memory index could not grow, possibly because the disk is full; free space and verify any write.
+/// `SQLITE_IOERR_SHMSIZE`: the shared-memory index could not grow, possibly because the disk is full; free space, and verify any write before retrying.
 pub const IOERR_SHMSIZE: i32 = 4874;
 /// `SQLITE_IOERR_SHMLOCK`: a shared-memory lock failed (unused code); treat the outcome as unknown. No current release sends it.
 pub const IOERR_SHMLOCK: i32 = 5130;
-/// `SQLITE_IOERR_SHMMAP`: the shared-memory index could not be mapped; check memory limits and verify any write.
+/// `SQLITE_IOERR_SHMMAP`: the shared-memory index could not be mapped; check memory limits, and verify any write before retrying.
 pub const IOERR_SHMMAP: i32 = 5386;
-/// `SQLITE_IOERR_SEEK`: a file seek failed; check the disk and verify any write.
+/// `SQLITE_IOERR_SEEK`: a file seek failed; check the disk, and verify any write before retrying.
 pub const IOERR_SEEK: i32 = 5642;
-/// `SQLITE_IOERR_DELETE_NOENT`: the file to delete was already gone; check whether another process deleted it, and verify any write.
+/// `SQLITE_IOERR_DELETE_NOENT`: the file to be deleted no longer exists; check whether another process deleted it, and verify any write before retrying.
 pub const IOERR_DELETE_NOENT: i32 = 5898;
-/// `SQLITE_IOERR_MMAP`: memory-mapped I/O failed; check the disk and verify any write.
+/// `SQLITE_IOERR_MMAP`: memory-mapped I/O failed; check the disk, and verify any write before retrying.
 pub const IOERR_MMAP: i32 = 6154;
 /// `SQLITE_IOERR_GETTEMPPATH`: no usable temporary directory was found; set one, for example with `SQLITE\_TMPDIR`.
 pub const IOERR_GETTEMPPATH: i32 = 6410;
-/// `SQLITE_IOERR_CONVPATH`: a path could not be converted for Cygwin; use another path, and verify any write.
+/// `SQLITE_IOERR_CONVPATH`: a path could not be converted for Cygwin; use another path, and verify any write before retrying.
 pub const IOERR_CONVPATH: i32 = 6666;
-/// `SQLITE_IOERR_VNODE`: an extension reported a vnode error; see its documentation, and verify any write.
+/// `SQLITE_IOERR_VNODE`: an extension reported a vnode error; see the extension's documentation, and verify any write before retrying.
 pub const IOERR_VNODE: i32 = 6922;
-/// `SQLITE_IOERR_AUTH`: an extension reported a file authorization error; see its documentation, and verify any write.
+/// `SQLITE_IOERR_AUTH`: an extension reported a file authorization error; see the extension's documentation, and verify any write before retrying.
 pub const IOERR_AUTH: i32 = 7178;
-/// `SQLITE_IOERR_BEGIN_ATOMIC`: a batch-atomic write could not start, so SQLite falls back to the journal; check the file system if it persists.
+/// `SQLITE_IOERR_BEGIN_ATOMIC`: a batch-atomic write could not start, so SQLite falls back to the journal; check the file system if this persists.
 pub const IOERR_BEGIN_ATOMIC: i32 = 7434;
 /// `SQLITE_IOERR_COMMIT_ATOMIC`: a batch-atomic write could not be committed; verify the write before retrying.
 pub const IOERR_COMMIT_ATOMIC: i32 = 7690;
@@ -244,13 +244,13 @@ pub const IOERR_COMMIT_ATOMIC: i32 = 7690;
 pub const IOERR_ROLLBACK_ATOMIC: i32 = 7946;
 /// `SQLITE_IOERR_DATA`: a page checksum is wrong; restore the database, and do not trust the disk.
 pub const IOERR_DATA: i32 = 8202;
-/// `SQLITE_IOERR_CORRUPTFS`: the file system is corrupt; stop, repair it, and verify any write.
+/// `SQLITE_IOERR_CORRUPTFS`: the file system is corrupt; stop, repair it, and verify any write before retrying.
 pub const IOERR_CORRUPTFS: i32 = 8458;
-/// `SQLITE_IOERR_IN_PAGE`: a memory-mapped page could not be accessed; check the disk or network drive, and verify any write.
+/// `SQLITE_IOERR_IN_PAGE`: a memory-mapped page could not be accessed; check the disk or network drive, and verify any write before retrying.
 pub const IOERR_IN_PAGE: i32 = 8714;
-/// `SQLITE_IOERR_BADKEY`: an I/O error concerns a bad key; read the error text, and verify any write.
+/// `SQLITE_IOERR_BADKEY`: SQLite reported an I/O error related to a bad key; see the error message for details, and verify any write before retrying.
 pub const IOERR_BADKEY: i32 = 8970;
-/// `SQLITE_IOERR_CODEC`: an I/O error concerns a codec; read the error text, and verify any write.
+/// `SQLITE_IOERR_CODEC`: SQLite reported an I/O error related to a codec; see the error message for details, and verify any write before retrying.
 pub const IOERR_CODEC: i32 = 9226;
 /// `SQLITE_IOERR_NOT_LEADER`: the dqlite node is not the leader; connect to the leader and retry.
 pub const IOERR_NOT_LEADER: i32 = 10250;
@@ -643,29 +643,29 @@ static NAMES_AT: [u32; 121] = [
 static ALIASES: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the call succeeded; no action is needed\0\
-nothing is committed until an unfinished write statement on this connection ends; step it to the end and check that result\0\
-the SQL has a syntax error, an unknown name, or a misplaced BEGIN or COMMIT; fix what the error text names\0\
+nothing is committed until an unfinished write statement on this connection ends; step that statement to completion and check its result\0\
+the SQL has a syntax error, an unknown name, or a misplaced BEGIN or COMMIT; see the error message for details\0\
 a bug in SQLite or a VFS ended the statement, possibly during its commit; report the bug, and verify any write before retrying\0\
 the requested access mode for a new database file was denied; check the directory's permissions\0\
 a callback aborted the call, possibly after its write, or the transaction was rolled back; verify any write before retrying\0\
-another connection holds the lock; wait and retry, but roll back and rerun an open transaction\0\
+another connection holds the lock; wait and retry, but if a transaction is open, roll it back and rerun it\0\
 another connection is still reading, and the transaction remains open; wait, then retry only the COMMIT\0\
-a statement on the same connection or cache has locked the table; finish it and retry, or roll back and retry the transaction\0\
-memory ran out and the transaction may be rolled back, but crash recovery can restore its commit; free memory, then verify any write\0\
-the file or its directory is not writable, or was opened read-only; check the permissions, the mount and the open flags\0\
-the statement was interrupted and its transaction rolled back, unless a progress handler stopped it just after the commit; verify any write before retrying\0\
+a statement on the same connection or shared cache has locked the table; finish that statement and retry, or roll back and retry the transaction\0\
+memory ran out and the transaction may be rolled back, but crash recovery can restore its commit; free memory, then verify any write before retrying\0\
+the file or its directory is not writable, or the database was opened read-only; check the permissions, the mount and the open flags\0\
+the statement was interrupted and its transaction rolled back, unless a progress handler stopped the statement just after the commit; verify any write before retrying\0\
 the file could not be read or written; verify any write before retrying\0\
 the database is corrupt; stop writing, restore or recover it, and verify the last write\0\
 the file control or table function is unknown; check its name\0\
-the disk or the database is full; free space and retry the transaction, but verify it first if the process has since crashed\0\
+the disk or the database is full; free space and retry the transaction, but verify the write first if the process has crashed since the error\0\
 a file could not be opened, so nothing ran; check its path and permissions\0\
-the WAL lock could not be acquired after many attempts; retry later and check the log if this persists\0\
+the WAL lock could not be acquired after many attempts; retry later, and check the log if this persists\0\
 SQLite does not use this code; treat the outcome as unknown\0\
-the schema changed repeatedly after the statement was prepared; prepare it again\0\
-a value or statement exceeds a length limit; make it smaller\0\
+the schema changed repeatedly after the statement was prepared; prepare the statement again\0\
+a value or statement exceeds a length limit; shorten the value or statement\0\
 a constraint was violated; change the data before retrying\0\
-a constraint was violated, and the rows that the statement changed before that may remain; check them or roll back before retrying\0\
-the value has the wrong type, usually a non-integer rowid; convert it to the column's type\0\
+a constraint was violated, and the statement's earlier changes may remain; check the affected rows or roll back before retrying\0\
+the value has the wrong type, usually a non-integer rowid; convert the value to the column's type\0\
 the API was used incorrectly; fix the calling code\0\
 the file is too large for the host; use a host with large file support\0\
 the authorizer denied the statement, or the system denied access to the file; remove the statement or grant permission\0\
@@ -673,25 +673,25 @@ current SQLite releases do not use this code; treat the outcome as unknown\0\
 the parameter or column index is out of range; use a valid index\0\
 the file is not a SQLite database; check the path, or restore the file\0\
 SQLite logged a notice; no action is needed\0\
-SQLite logged a warning; review it when tuning\0\
-a row is ready; read it\0\
-a row was returned, but nothing is committed until an unfinished write statement on this connection ends; step it to the end and check that result\0\
+SQLite logged a warning; review the warning when tuning the database\0\
+a row is ready; read its column values\0\
+a row was returned, but nothing is committed until an unfinished write statement on this connection ends; step that statement to completion and check its result\0\
 the statement has finished; reset or finalize it\0\
-this statement finished, but nothing is committed until an unfinished write statement on this connection ends; step that one to the end and check its result\0\
+this statement finished, but nothing is committed until an unfinished write statement on this connection ends; step the write statement to completion and check its result\0\
 the extension was loaded permanently; no action is needed\0\
 the collation is not registered; register it or use another one\0\
 another process is recovering the WAL; wait and retry\0\
-another connection to the shared cache has locked the table; wait and retry, but roll back and rerun an open transaction\0\
-the WAL needs recovery but the database is read-only; open it once for writing\0\
+another connection to the shared cache has locked the table; wait and retry, but if a transaction is open, roll it back and rerun it\0\
+the WAL needs recovery but the database is read-only; open the database once with write access\0\
 a disk read failed and the statement was rolled back; check the disk\0\
 a virtual table is corrupt; rebuild it\0\
-no temporary directory was found; configure one\0\
+no temporary directory was found; configure a temporary directory\0\
 the row violates a CHECK constraint; fix the data\0\
-the user lacks permission; grant it or log in as another user\0\
+the user does not have the required permission; grant the permission or log in as a different user\0\
 a WAL was recovered after a crash; no action is needed\0\
 an automatic index was built for a query; consider creating a permanent index\0\
 the path is a symbolic link (internal code); no action is needed\0\
-preparing the statement hit a transient condition; prepare it again\0\
+a transient error occurred while preparing the statement; prepare the statement again\0\
 the transaction was rolled back while a statement was running; retry the transaction\0\
 a read transaction tried to write after another connection committed; roll back and retry the whole transaction\0\
 a virtual table is locked; retry when the lock is released\0\
@@ -701,76 +701,76 @@ the `sqlite_sequence` table is corrupt; restore or rebuild it\0\
 the path is a directory; specify a file\0\
 a commit hook rejected the commit and the transaction was rolled back; check the hook's conditions\0\
 a hot journal was rolled back after a crash; no action is needed\0\
-the historical snapshot no longer exists; open a newer one\0\
-the wait for the lock timed out; retry later, but roll back and rerun an open transaction\0\
-a hot journal must be rolled back but the database is read-only; copy both files and open the copy for writing\0\
-a disk write failed, in dqlite possibly after the entry was logged; free space and verify the write before retrying\0\
-an index does not match its table; rebuild it with `REINDEX`\0\
+the historical snapshot no longer exists; open a newer snapshot\0\
+the statement timed out waiting for a lock; retry later, but if a transaction is open, roll it back and rerun it\0\
+a hot journal must be rolled back but the database is read-only; copy the database and its journal, then open the copy for writing\0\
+a disk write failed, which in dqlite can happen after the entry has been logged; free space and verify the write before retrying\0\
+an index does not match its table; rebuild the index with `REINDEX`\0\
 the file's full path could not be determined; use an absolute path\0\
-a foreign key has no parent row, or a parent still has children; fix the data or the order of writes\0\
+a foreign key refers to a missing parent row, or a parent row still has child rows; fix the data or change the order of the writes\0\
 the RBU extension logged a notice; no action is needed\0\
-an SQL error concerns the reserved bytes per page; read the error text\0\
+SQLite reported an error related to the number of reserved bytes per page; see the error message for details\0\
 the database file was moved or deleted while open; close it and open the correct file\0\
 a file could not be synced, so the last commit may not be durable; check the disk and verify the write\0\
 the path could not be converted for Cygwin; use another path\0\
 an extension function rejected the row; check the function's requirements\0\
-an SQL error concerns a key; read the error text\0\
+SQLite reported a key-related error; see the error message for details\0\
 shared memory could not be initialized without write permission; make the directory writable by this user\0\
 a directory could not be synced, so a crash may lose a new file; check the disk and verify the write\0\
-a WAL that needs recovery cannot be opened; open the database for writing once\0\
+a WAL that needs recovery cannot be opened; open the database once with write access\0\
 a NOT NULL column was set to NULL; provide a value\0\
-SQLite was unable to perform the operation; read the error text\0\
+SQLite was unable to perform the operation; see the error message for details\0\
 the journal cannot be created in a read-only directory; make the directory writable\0\
-a file could not be truncated, possibly the journal at commit; check the disk and verify any write\0\
+a file could not be truncated, possibly the journal during a commit; check the disk, and verify any write before retrying\0\
 the path is a symbolic link, which is not allowed; use the real path\0\
-the primary key already exists, possibly from an earlier attempt; compare the row, then update it or use another key\0\
-a file's metadata could not be read; check the disk and verify any write\0\
-a trigger raised an error; read its error text and fix the data\0\
-a lock could not be released, possibly after the commit; check the file system and verify any write\0\
-the unique value already exists, possibly from an earlier attempt; compare the row, then update it or use another value\0\
-a read lock could not be acquired, or downgrading a lock failed after the commit; check the file system and verify any write\0\
-a virtual table rejected the row; check its module's requirements\0\
-a file could not be deleted, possibly the journal at commit; check the directory and verify any write\0\
-the rowid already exists, possibly from an earlier attempt; compare the row, then update it or let SQLite assign the rowid\0\
-SQLite does not use this I/O error; treat the outcome as unknown\0\
+the primary key already exists, possibly from an earlier attempt; check the existing row, then update it or use a different key\0\
+a file's metadata could not be read; check the disk, and verify any write before retrying\0\
+a trigger raised an error; see the trigger's error message, and fix the data\0\
+a lock could not be released, possibly after the commit; check the file system, and verify any write before retrying\0\
+the value already exists in a unique column, possibly from an earlier attempt; check the existing row, then update it or use a different value\0\
+a read lock could not be acquired, or downgrading a lock failed after the commit; check the file system, and verify any write before retrying\0\
+a virtual table rejected the row; check the requirements of the virtual table module\0\
+a file could not be deleted, possibly the journal during a commit; check the directory, and verify any write before retrying\0\
+the rowid already exists, possibly from an earlier attempt; check the existing row, then update it or let SQLite assign the rowid\0\
+SQLite does not use this I/O error code; treat the outcome as unknown\0\
 an UPDATE trigger tried to delete the row being updated; change the trigger\0\
-memory ran out during I/O and the transaction was rolled back, but crash recovery can restore its commit; free memory, then verify any write\0\
-a value has the wrong type for a STRICT table; convert it to the column's type\0\
-a file's existence or permissions could not be checked; check the directory and verify any write\0\
+memory ran out during I/O and the transaction was rolled back, but crash recovery can restore its commit; free memory, then verify any write before retrying\0\
+a value has the wrong type for a STRICT table; convert the value to the column's type\0\
+a file's existence or permissions could not be checked; check the directory, and verify any write before retrying\0\
 the check for a reserved lock failed, so nothing ran; check that the file system supports locking\0\
 a locking call failed, so nothing ran; check that the file system supports locking\0\
-a file could not be closed, which can indicate a delayed write error; check the disk and verify any write\0\
+a file could not be closed, which can indicate a delayed write error; check the disk, and verify any write before retrying\0\
 a directory could not be closed (unused code); treat the outcome as unknown\0\
 the shared-memory index could not be opened, so nothing ran; check the `-shm` file and its directory\0\
-the shared-memory index could not grow, possibly because the disk is full; free space and verify any write\0\
+the shared-memory index could not grow, possibly because the disk is full; free space, and verify any write before retrying\0\
 a shared-memory lock failed (unused code); treat the outcome as unknown\0\
-the shared-memory index could not be mapped; check memory limits and verify any write\0\
-a file seek failed; check the disk and verify any write\0\
-the file to delete was already gone; check whether another process deleted it, and verify any write\0\
-memory-mapped I/O failed; check the disk and verify any write\0\
+the shared-memory index could not be mapped; check memory limits, and verify any write before retrying\0\
+a file seek failed; check the disk, and verify any write before retrying\0\
+the file to be deleted no longer exists; check whether another process deleted it, and verify any write before retrying\0\
+memory-mapped I/O failed; check the disk, and verify any write before retrying\0\
 no usable temporary directory was found; set one, for example with `SQLITE_TMPDIR`\0\
-a path could not be converted for Cygwin; use another path, and verify any write\0\
-an extension reported a vnode error; see its documentation, and verify any write\0\
-an extension reported a file authorization error; see its documentation, and verify any write\0\
-a batch-atomic write could not start, so SQLite falls back to the journal; check the file system if it persists\0\
+a path could not be converted for Cygwin; use another path, and verify any write before retrying\0\
+an extension reported a vnode error; see the extension's documentation, and verify any write before retrying\0\
+an extension reported a file authorization error; see the extension's documentation, and verify any write before retrying\0\
+a batch-atomic write could not start, so SQLite falls back to the journal; check the file system if this persists\0\
 a batch-atomic write could not be committed; verify the write before retrying\0\
 a batch-atomic write could not be rolled back; verify the write before retrying\0\
 a page checksum is wrong; restore the database, and do not trust the disk\0\
-the file system is corrupt; stop, repair it, and verify any write\0\
-a memory-mapped page could not be accessed; check the disk or network drive, and verify any write\0\
-an I/O error concerns a bad key; read the error text, and verify any write\0\
-an I/O error concerns a codec; read the error text, and verify any write\0\
+the file system is corrupt; stop, repair it, and verify any write before retrying\0\
+a memory-mapped page could not be accessed; check the disk or network drive, and verify any write before retrying\0\
+SQLite reported an I/O error related to a bad key; see the error message for details, and verify any write before retrying\0\
+SQLite reported an I/O error related to a codec; see the error message for details, and verify any write before retrying\0\
 the dqlite node is not the leader; connect to the leader and retry\0\
 the dqlite leader stepped down during the write, which may still commit; find the new leader and verify the write before retrying\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 121] = [
-    0, 40, 163, 270, 397, 493, 617, 712, 816, 942, 1075, 1195, 1351, 1423, 1511, 1573, 1698, 1773, 1876, 1936, 2017,
-    2078, 2137, 2268, 2359, 2410, 2481, 2600, 2675, 2740, 2811, 2855, 2902, 2926, 3073, 3122, 3279, 3337, 3401, 3455,
-    3576, 3655, 3724, 3763, 3811, 3861, 3923, 3978, 4056, 4121, 4189, 4274, 4386, 4445, 4516, 4583, 4645, 4685, 4784,
-    4849, 4908, 4998, 5109, 5225, 5286, 5353, 5454, 5509, 5580, 5666, 5769, 5830, 5904, 5953, 6059, 6160, 6239, 6290,
-    6354, 6438, 6537, 6606, 6723, 6796, 6860, 6960, 7080, 7205, 7271, 7373, 7496, 7561, 7637, 7778, 7857, 7954, 8052,
-    8135, 8241, 8317, 8418, 8525, 8597, 8683, 8739, 8839, 8901, 8984, 9065, 9146, 9240, 9352, 9430, 9510, 9584, 9650,
-    9748, 9823, 9896, 9963, 10093,
+    0, 40, 177, 288, 415, 511, 635, 742, 846, 991, 1140, 1273, 1440, 1512, 1600, 1662, 1804, 1879, 1983, 2043, 2135,
+    2211, 2270, 2398, 2496, 2547, 2618, 2737, 2812, 2877, 2948, 2992, 3061, 3100, 3261, 3310, 3481, 3539, 3603, 3657,
+    3790, 3885, 3954, 3993, 4059, 4109, 4208, 4263, 4341, 4406, 4492, 4577, 4689, 4748, 4819, 4886, 4948, 4988, 5087,
+    5152, 5216, 5329, 5460, 5589, 5657, 5724, 5855, 5910, 6019, 6105, 6208, 6269, 6343, 6414, 6520, 6621, 6706, 6757,
+    6835, 6919, 7041, 7110, 7238, 7328, 7405, 7522, 7665, 7807, 7892, 8017, 8147, 8217, 8293, 8450, 8536, 8650, 8748,
+    8831, 8954, 9030, 9131, 9255, 9327, 9430, 9503, 9623, 9702, 9785, 9882, 9991, 10113, 10227, 10305, 10385, 10459,
+    10541, 10655, 10778, 10899, 10966, 11096,
 ];
 static NAME_SLOTS: [Slot; 120] = [
     Slot::new(158, 12, 12), Slot::new(1745, 20, 90), Slot::new(1613, 19, 84), Slot::new(405, 13, 29),

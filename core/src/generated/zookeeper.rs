@@ -21,15 +21,15 @@ use crate::table::generated::*;
 pub const IN_MULTI: u16 = 1;
 /// `THROTTLEDOP`: the server is overloaded and dropped the operation without running it; slow down and retry.
 pub const THROTTLEDOP: i32 = -127;
-/// `QUOTAEXCEEDED`: a hard quota on bytes or node count is reached; raise the quota or delete unneeded nodes.
+/// `QUOTAEXCEEDED`: a hard quota on bytes or node count has been reached; raise the quota or delete unneeded nodes.
 pub const QUOTAEXCEEDED: i32 = -125;
-/// `SESSIONCLOSEDREQUIRESASLAUTH`: the server requires authentication and closed the session; authenticate with a scheme that it enforces.
+/// `SESSIONCLOSEDREQUIRESASLAUTH`: the server requires authentication and closed the session; authenticate using one of the schemes that the server requires.
 pub const SESSIONCLOSEDREQUIRESASLAUTH: i32 = -124;
 /// `RECONFIGDISABLED`: dynamic reconfiguration is disabled; set `reconfigEnabled` on the servers.
 pub const RECONFIGDISABLED: i32 = -123;
-/// `REQUESTTIMEOUT`: the client's request timeout expired; keep the handle, which reconnects, and verify any write before retrying.
+/// `REQUESTTIMEOUT`: the client's request timeout expired; keep using the handle, which reconnects automatically, and verify any write before retrying.
 pub const REQUESTTIMEOUT: i32 = -122;
-/// `NOWATCHER`: the watch to remove is not registered; check the path and watch type.
+/// `NOWATCHER`: the watch being removed is not registered; check the path and watch type.
 pub const NOWATCHER: i32 = -121;
 /// `EPHEMERALONLOCALSESSION`: a local session cannot own an ephemeral node; use a global session or enable session upgrading.
 pub const EPHEMERALONLOCALSESSION: i32 = -120;
@@ -39,19 +39,19 @@ pub const NOTREADONLY: i32 = -119;
 pub const SESSIONMOVED: i32 = -118;
 /// `NOTHING`: there was no reply to process; poll again.
 pub const NOTHING: i32 = -117;
-/// `CLOSING`: the handle was closed while the call was pending; open a new one and verify any write before retrying.
+/// `CLOSING`: the handle was closed while the call was pending; open a new handle, and verify any write before retrying.
 pub const CLOSING: i32 = -116;
-/// `AUTHFAILED`: authentication failed and the connection was closed; open a new handle with valid credentials, and verify pending writes.
+/// `AUTHFAILED`: authentication failed and the connection was closed; open a new handle with valid credentials, and verify any pending writes.
 pub const AUTHFAILED: i32 = -115;
-/// `INVALIDACL`: the ACL is empty, has an unknown scheme, or uses `auth` without authentication; fix the ACL.
+/// `INVALIDACL`: the ACL is empty, has an unknown scheme, or uses `auth` without authentication; check the scheme of each ACL entry.
 pub const INVALIDACL: i32 = -114;
-/// `INVALIDCALLBACK`: a callback is invalid (unused in current releases); check the call. No current release sends it.
+/// `INVALIDCALLBACK`: a callback is invalid (unused in current releases); check the callback passed to the call. No current release sends it.
 pub const INVALIDCALLBACK: i32 = -113;
-/// `SESSIONEXPIRED`: the session expired, with its ephemeral nodes and watches; open a new session and verify any writes in flight.
+/// `SESSIONEXPIRED`: the session expired, so its ephemeral nodes and watches are gone; open a new session, and verify any in-flight writes.
 pub const SESSIONEXPIRED: i32 = -112;
 /// `NOTEMPTY`: the node still has children; delete them first.
 pub const NOTEMPTY: i32 = -111;
-/// `NODEEXISTS`: the node already exists, possibly from an earlier attempt or as an ephemeral node of your old session; check its data and owner, or wait for the old session to expire.
+/// `NODEEXISTS`: the node already exists, possibly from an earlier attempt or as an ephemeral node of your old session; check the node's data and owner, or wait for the old session to expire.
 pub const NODEEXISTS: i32 = -110;
 /// `NOCHILDRENFOREPHEMERALS`: an ephemeral node cannot have children; create the child under another parent.
 pub const NOCHILDRENFOREPHEMERALS: i32 = -108;
@@ -59,35 +59,35 @@ pub const NOCHILDRENFOREPHEMERALS: i32 = -108;
 pub const BADVERSION: i32 = -103;
 /// `NOAUTH`: the node's ACL denies the operation; add credentials or change the ACL.
 pub const NOAUTH: i32 = -102;
-/// `NONODE`: the node or its parent does not exist, or an earlier attempt deleted it; treat a delete as done, otherwise create the node or check the path.
+/// `NONODE`: the node or its parent does not exist, or an earlier attempt deleted it; if you were deleting the node, treat this as success; otherwise, create the node or check the path.
 pub const NONODE: i32 = -101;
 /// `APIERROR`: this code is a range marker that no server sends; treat the outcome as unknown.
 pub const APIERROR: i32 = -100;
-/// `SSLCONNECTIONERROR`: the TLS handshake failed, which also fails requests sent earlier; check the certificates and secure port, and verify pending writes.
+/// `SSLCONNECTIONERROR`: the TLS handshake failed, causing earlier requests to fail too; check the certificates and the secure port, and verify any pending writes.
 pub const SSLCONNECTIONERROR: i32 = -15;
 /// `RECONFIGINPROGRESS`: another reconfiguration is in progress; retry when it finishes.
 pub const RECONFIGINPROGRESS: i32 = -14;
-/// `NEWCONFIGNOQUORUM`: too few servers of the new ensemble are connected and in sync; start them, then retry.
+/// `NEWCONFIGNOQUORUM`: too few servers in the new ensemble are connected and in sync; start the remaining servers, then retry.
 pub const NEWCONFIGNOQUORUM: i32 = -13;
-/// `UNKNOWNSESSION`: the server does not know the session ID; open a new session.
+/// `UNKNOWNSESSION`: the server does not recognize the session ID; open a new session.
 pub const UNKNOWNSESSION: i32 = -12;
-/// `INVALIDSTATE`: the handle has expired, failed authentication or is closing, so nothing was sent; open a new handle.
+/// `INVALIDSTATE`: the handle has expired, has failed authentication or is closing, so nothing was sent; open a new handle.
 pub const INVALIDSTATE: i32 = -9;
 /// `BADARGUMENTS`: a path, flag, TTL or configuration string is invalid; check the arguments.
 pub const BADARGUMENTS: i32 = -8;
-/// `OPERATIONTIMEOUT`: the server did not respond within the read timeout; keep the handle, which reconnects, and verify any write before retrying.
+/// `OPERATIONTIMEOUT`: the server did not respond within the read timeout; keep using the handle, which reconnects automatically, and verify any write before retrying.
 pub const OPERATIONTIMEOUT: i32 = -7;
 /// `UNIMPLEMENTED`: the operation is unsupported or disabled on the server; upgrade the server or enable the operation.
 pub const UNIMPLEMENTED: i32 = -6;
-/// `MARSHALLINGERROR`: the request or reply could not be encoded or decoded; check that the versions match, and verify any write.
+/// `MARSHALLINGERROR`: the request or reply could not be encoded or decoded; check that the client and server versions match, and verify any write before retrying.
 pub const MARSHALLINGERROR: i32 = -5;
-/// `CONNECTIONLOSS`: the connection was lost or no server responded; keep the handle, and verify any write before retrying.
+/// `CONNECTIONLOSS`: the connection was lost or no server responded; keep using the same handle, and verify any write before retrying.
 pub const CONNECTIONLOSS: i32 = -4;
 /// `DATAINCONSISTENCY`: the server's data is inconsistent; stop writing and check the server's snapshots and logs. No current release sends it.
 pub const DATAINCONSISTENCY: i32 = -3;
-/// `RUNTIMEINCONSISTENCY`: replies arrived out of order and the connection was closed; keep the handle, which reconnects, and verify any write before retrying.
+/// `RUNTIMEINCONSISTENCY`: replies arrived out of order and the connection was closed; keep using the handle, which reconnects automatically, and verify any write before retrying.
 pub const RUNTIMEINCONSISTENCY: i32 = -2;
-/// `SYSTEMERROR`: the client ran out of memory or a system call failed; check errno and the host, and verify pending writes.
+/// `SYSTEMERROR`: the client ran out of memory or a system call failed; check errno and the host, and verify any pending writes.
 pub const SYSTEMERROR: i32 = -1;
 /// `OK`: the operation succeeded; for a multi, also check each result.
 pub const OK: i32 = 0;
@@ -298,47 +298,47 @@ static ALIASES_AT: [u32; 35] = [
 ];
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the server is overloaded and dropped the operation without running it; slow down and retry\0\
-a hard quota on bytes or node count is reached; raise the quota or delete unneeded nodes\0\
-the server requires authentication and closed the session; authenticate with a scheme that it enforces\0\
+a hard quota on bytes or node count has been reached; raise the quota or delete unneeded nodes\0\
+the server requires authentication and closed the session; authenticate using one of the schemes that the server requires\0\
 dynamic reconfiguration is disabled; set `reconfigEnabled` on the servers\0\
-the client's request timeout expired; keep the handle, which reconnects, and verify any write before retrying\0\
-the watch to remove is not registered; check the path and watch type\0\
+the client's request timeout expired; keep using the handle, which reconnects automatically, and verify any write before retrying\0\
+the watch being removed is not registered; check the path and watch type\0\
 a local session cannot own an ephemeral node; use a global session or enable session upgrading\0\
 the server is in read-only mode; retry on a read-write server\0\
 the session moved to another server and the request was ignored; retry on the new connection\0\
 there was no reply to process; poll again\0\
-the handle was closed while the call was pending; open a new one and verify any write before retrying\0\
-authentication failed and the connection was closed; open a new handle with valid credentials, and verify pending writes\0\
-the ACL is empty, has an unknown scheme, or uses `auth` without authentication; fix the ACL\0\
-a callback is invalid (unused in current releases); check the call\0\
-the session expired, with its ephemeral nodes and watches; open a new session and verify any writes in flight\0\
+the handle was closed while the call was pending; open a new handle, and verify any write before retrying\0\
+authentication failed and the connection was closed; open a new handle with valid credentials, and verify any pending writes\0\
+the ACL is empty, has an unknown scheme, or uses `auth` without authentication; check the scheme of each ACL entry\0\
+a callback is invalid (unused in current releases); check the callback passed to the call\0\
+the session expired, so its ephemeral nodes and watches are gone; open a new session, and verify any in-flight writes\0\
 the node still has children; delete them first\0\
-the node already exists, possibly from an earlier attempt or as an ephemeral node of your old session; check its data and owner, or wait for the old session to expire\0\
+the node already exists, possibly from an earlier attempt or as an ephemeral node of your old session; check the node's data and owner, or wait for the old session to expire\0\
 an ephemeral node cannot have children; create the child under another parent\0\
 the version does not match because another write came first, possibly an earlier attempt; read the node again before retrying\0\
 the node's ACL denies the operation; add credentials or change the ACL\0\
-the node or its parent does not exist, or an earlier attempt deleted it; treat a delete as done, otherwise create the node or check the path\0\
+the node or its parent does not exist, or an earlier attempt deleted it; if you were deleting the node, treat this as success; otherwise, create the node or check the path\0\
 this code is a range marker that no server sends; treat the outcome as unknown\0\
-the TLS handshake failed, which also fails requests sent earlier; check the certificates and secure port, and verify pending writes\0\
+the TLS handshake failed, causing earlier requests to fail too; check the certificates and the secure port, and verify any pending writes\0\
 another reconfiguration is in progress; retry when it finishes\0\
-too few servers of the new ensemble are connected and in sync; start them, then retry\0\
-the server does not know the session ID; open a new session\0\
-the handle has expired, failed authentication or is closing, so nothing was sent; open a new handle\0\
+too few servers in the new ensemble are connected and in sync; start the remaining servers, then retry\0\
+the server does not recognize the session ID; open a new session\0\
+the handle has expired, has failed authentication or is closing, so nothing was sent; open a new handle\0\
 a path, flag, TTL or configuration string is invalid; check the arguments\0\
-the server did not respond within the read timeout; keep the handle, which reconnects, and verify any write before retrying\0\
+the server did not respond within the read timeout; keep using the handle, which reconnects automatically, and verify any write before retrying\0\
 the operation is unsupported or disabled on the server; upgrade the server or enable the operation\0\
-the request or reply could not be encoded or decoded; check that the versions match, and verify any write\0\
-the connection was lost or no server responded; keep the handle, and verify any write before retrying\0\
+the request or reply could not be encoded or decoded; check that the client and server versions match, and verify any write before retrying\0\
+the connection was lost or no server responded; keep using the same handle, and verify any write before retrying\0\
 the server's data is inconsistent; stop writing and check the server's snapshots and logs\0\
-replies arrived out of order and the connection was closed; keep the handle, which reconnects, and verify any write before retrying\0\
-this operation did not run because an earlier one in the multi failed; fix that one, then retry the multi\0\
-the client ran out of memory or a system call failed; check errno and the host, and verify pending writes\0\
+replies arrived out of order and the connection was closed; keep using the handle, which reconnects automatically, and verify any write before retrying\0\
+this operation did not run because an earlier one in the multi failed; fix the failed operation, then retry the multi\0\
+the client ran out of memory or a system call failed; check errno and the host, and verify any pending writes\0\
 the operation succeeded; for a multi, also check each result\0\
-this operation was rolled back because a later one in the multi failed; fix that one, then retry the multi\0\
+this operation was rolled back because a later one in the multi failed; fix the failed operation, then retry the multi\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 39] = [
-    0, 91, 180, 283, 357, 467, 536, 631, 693, 786, 828, 930, 1051, 1143, 1210, 1320, 1367, 1534, 1612, 1738, 1809,
-    1950, 2029, 2161, 2224, 2310, 2370, 2470, 2544, 2668, 2767, 2873, 2975, 3065, 3197, 3303, 3409, 3470, 3577,
+    0, 91, 186, 308, 382, 512, 585, 680, 742, 835, 877, 983, 1108, 1223, 1313, 1431, 1478, 1652, 1730, 1856, 1927,
+    2099, 2178, 2316, 2379, 2482, 2547, 2651, 2725, 2869, 2968, 3108, 3221, 3311, 3463, 3581, 3691, 3752, 3871,
 ];
 static NAME_SLOTS: [Slot; 74] = [
     Slot::new(1044, 12, 35), Slot::new(1022, 21, 33), Slot::new(831, 7, 20), Slot::new(675, 13, 8),
