@@ -29,19 +29,19 @@ pub const CONSUME: u16 = 3;
 pub const STATUS_SSL_UNIMPLEMENTED: i32 = -517;
 /// `AMQP_STATUS_SSL_SET_ENGINE_FAILED`: OpenSSL rejected the engine; check that the engine is installed.
 pub const STATUS_SSL_SET_ENGINE_FAILED: i32 = -516;
-/// `AMQP_STATUS_SSL_CONNECTION_FAILED`: the TLS handshake failed; check the certificates, and that the port is the TLS port (5671).
+/// `AMQP_STATUS_SSL_CONNECTION_FAILED`: the TLS handshake failed; check the certificates, and make sure that you are connecting to the TLS port (5671).
 pub const STATUS_SSL_CONNECTION_FAILED: i32 = -515;
-/// `AMQP_STATUS_SSL_PEER_VERIFY_FAILED`: the server's certificate is not trusted; set its CA with `amqp\_ssl\_socket\_set\_cacert()`.
+/// `AMQP_STATUS_SSL_PEER_VERIFY_FAILED`: the server's certificate is not trusted; configure its CA certificate with `amqp\_ssl\_socket\_set\_cacert()`.
 pub const STATUS_SSL_PEER_VERIFY_FAILED: i32 = -514;
-/// `AMQP_STATUS_SSL_HOSTNAME_VERIFY_FAILED`: the certificate does not match the host name; connect with a name that it lists.
+/// `AMQP_STATUS_SSL_HOSTNAME_VERIFY_FAILED`: the certificate does not match the host name; connect using a host name listed in the certificate.
 pub const STATUS_SSL_HOSTNAME_VERIFY_FAILED: i32 = -513;
 /// `AMQP_STATUS_SSL_ERROR`: TLS failed on the connection; reconnect, and republish unconfirmed messages.
 pub const STATUS_SSL_ERROR: i32 = -512;
-/// `AMQP_STATUS_TCP_SOCKETLIB_INIT_ERROR`: Windows Sockets could not be initialized; check `WSAStartup`.
+/// `AMQP_STATUS_TCP_SOCKETLIB_INIT_ERROR`: Windows Sockets could not be initialized; check the result of `WSAStartup`.
 pub const STATUS_TCP_SOCKETLIB_INIT_ERROR: i32 = -257;
 /// `AMQP_STATUS_TCP_ERROR`: the TCP connection failed; check errno, reconnect, and republish unconfirmed messages.
 pub const STATUS_TCP_ERROR: i32 = -256;
-/// `AMQP_STATUS_UNSUPPORTED`: this library version does not support the value; use another value, or upgrade the library.
+/// `AMQP_STATUS_UNSUPPORTED`: this library version does not support the value; use a different value, or upgrade the library.
 pub const STATUS_UNSUPPORTED: i32 = -20;
 /// `AMQP_STATUS_BROKER_UNSUPPORTED_SASL_METHOD`: the server does not offer this SASL mechanism; use PLAIN, or enable the mechanism on the server.
 pub const STATUS_BROKER_UNSUPPORTED_SASL_METHOD: i32 = -19;
@@ -49,27 +49,27 @@ pub const STATUS_BROKER_UNSUPPORTED_SASL_METHOD: i32 = -19;
 pub const STATUS_SOCKET_INUSE: i32 = -18;
 /// `AMQP_STATUS_SOCKET_CLOSED`: the connection was closed by the server or after an earlier error; reconnect, and republish unconfirmed messages.
 pub const STATUS_SOCKET_CLOSED: i32 = -17;
-/// `AMQP_STATUS_UNEXPECTED_STATE`: an unexpected frame arrived, perhaps because threads share the connection; reconnect, with one connection per thread.
+/// `AMQP_STATUS_UNEXPECTED_STATE`: an unexpected frame arrived, perhaps because threads share the connection; reconnect, and use one connection per thread.
 pub const STATUS_UNEXPECTED_STATE: i32 = -16;
 /// `AMQP_STATUS_HEARTBEAT_TIMEOUT`: the peer missed two heartbeats; reconnect, and republish unconfirmed messages.
 pub const STATUS_HEARTBEAT_TIMEOUT: i32 = -15;
 /// `AMQP_STATUS_TIMER_FAILURE`: the system clock could not be read; reconnect.
 pub const STATUS_TIMER_FAILURE: i32 = -14;
-/// `AMQP_STATUS_TIMEOUT`: the response timed out, and the library closed the connection; reconnect, and verify any write.
+/// `AMQP_STATUS_TIMEOUT`: the response timed out, and the library closed the connection; reconnect, and verify any write before retrying.
 pub const STATUS_TIMEOUT: i32 = -13;
-/// `AMQP_STATUS_WRONG_METHOD`: an unexpected method arrived, perhaps a channel close; read its reason with `amqp\_simple\_wait\_frame()`, and verify any write.
+/// `AMQP_STATUS_WRONG_METHOD`: an unexpected method arrived, perhaps a channel close; read the reason with `amqp\_simple\_wait\_frame()`, and verify any write before retrying.
 pub const STATUS_WRONG_METHOD: i32 = -12;
-/// `AMQP_STATUS_TABLE_TOO_BIG`: the headers or arguments do not fit in a frame; shorten the table, or raise `frame\_max`.
+/// `AMQP_STATUS_TABLE_TOO_BIG`: the headers or arguments do not fit in a frame; reduce their size, or raise `frame\_max`.
 pub const STATUS_TABLE_TOO_BIG: i32 = -11;
-/// `AMQP_STATUS_INVALID_PARAMETER`: an argument is invalid; fix the call.
+/// `AMQP_STATUS_INVALID_PARAMETER`: an argument is invalid; check the arguments passed to the function.
 pub const STATUS_INVALID_PARAMETER: i32 = -10;
 /// `AMQP_STATUS_SOCKET_ERROR`: the socket failed; check errno, reconnect, and republish unconfirmed messages.
 pub const STATUS_SOCKET_ERROR: i32 = -9;
-/// `AMQP_STATUS_BAD_URL`: the URL is malformed; use `amqp://user:password@host:5672/vhost`, with %2f for a slash.
+/// `AMQP_STATUS_BAD_URL`: the URL is malformed; use `amqp://user:password@host:5672/vhost`, and encode a slash as %2f.
 pub const STATUS_BAD_URL: i32 = -8;
 /// `AMQP_STATUS_CONNECTION_CLOSED`: the server closed the connection; check its log, reconnect, and republish unconfirmed messages.
 pub const STATUS_CONNECTION_CLOSED: i32 = -7;
-/// `AMQP_STATUS_INCOMPATIBLE_AMQP_VERSION`: the server uses another AMQP version; check that the port serves AMQP 0-9-1.
+/// `AMQP_STATUS_INCOMPATIBLE_AMQP_VERSION`: the server uses a different AMQP version; check that the port serves AMQP 0-9-1.
 pub const STATUS_INCOMPATIBLE_AMQP_VERSION: i32 = -6;
 /// `AMQP_STATUS_HOSTNAME_RESOLUTION_FAILED`: the host name could not be resolved; fix the name, or reconnect later.
 pub const STATUS_HOSTNAME_RESOLUTION_FAILED: i32 = -5;
@@ -77,11 +77,11 @@ pub const STATUS_HOSTNAME_RESOLUTION_FAILED: i32 = -5;
 pub const STATUS_UNKNOWN_METHOD: i32 = -4;
 /// `AMQP_STATUS_UNKNOWN_CLASS`: the server sent an unknown class; upgrade the library, and reconnect.
 pub const STATUS_UNKNOWN_CLASS: i32 = -3;
-/// `AMQP_STATUS_BAD_AMQP_DATA`: the received data is not valid AMQP; check the port and that threads do not share the connection, and verify any write.
+/// `AMQP_STATUS_BAD_AMQP_DATA`: the received data is not valid AMQP; check the port, make sure that threads do not share the connection, and verify any write before retrying.
 pub const STATUS_BAD_AMQP_DATA: i32 = -2;
 /// `AMQP_STATUS_NO_MEMORY`: the library ran out of memory; free memory, for example with `amqp\_maybe\_release\_buffers()`, then reconnect.
 pub const STATUS_NO_MEMORY: i32 = -1;
-/// `AMQP_STATUS_OK`: the call succeeded, which for a publish means only that it was sent; no action is needed.
+/// `AMQP_STATUS_OK`: the call succeeded, which for a publish means only that the message was sent; no action is needed.
 pub const STATUS_OK: i32 = 0;
 /// `AMQP_REPLY_SUCCESS`: the channel or connection was closed normally; no action is needed.
 pub const REPLY_SUCCESS: i32 = 200;
@@ -89,7 +89,7 @@ pub const REPLY_SUCCESS: i32 = 200;
 pub const CONTENT_TOO_LARGE: i32 = 311;
 /// `AMQP_NO_ROUTE`: the message matched no queue and was returned; bind a queue, or fix the exchange and routing key.
 pub const NO_ROUTE: i32 = 312;
-/// `AMQP_NO_CONSUMERS`: the message was returned because there are no consumers; publish later, or without `immediate`.
+/// `AMQP_NO_CONSUMERS`: the message was returned because there are no consumers; publish later, or publish without `immediate`.
 pub const NO_CONSUMERS: i32 = 313;
 /// `AMQP_CONNECTION_FORCED`: the server is shutting down, or an operator closed the connection; reconnect, and republish unconfirmed messages.
 pub const CONNECTION_FORCED: i32 = 320;
@@ -97,25 +97,25 @@ pub const CONNECTION_FORCED: i32 = 320;
 pub const INVALID_PATH: i32 = 402;
 /// `AMQP_ACCESS_REFUSED`: access to the exchange or queue was refused, and the channel is closed; grant access with `rabbitmqctl set\_permissions`.
 pub const ACCESS_REFUSED: i32 = 403;
-/// `AMQP_NOT_FOUND`: the exchange or queue does not exist, and later publishes were dropped; declare what is missing, then open a new channel.
+/// `AMQP_NOT_FOUND`: the exchange or queue does not exist, and later publishes were dropped; declare the missing exchange or queue, then open a new channel.
 pub const NOT_FOUND: i32 = 404;
 /// `AMQP_RESOURCE_LOCKED`: the queue is exclusive to another connection, perhaps your previous one; wait until that connection closes.
 pub const RESOURCE_LOCKED: i32 = 405;
-/// `AMQP_PRECONDITION_FAILED`: a precondition failed, and the channel is closed; fix the cause in the reply text, then open a new channel.
+/// `AMQP_PRECONDITION_FAILED`: a precondition failed, and the channel is closed; fix the problem described in the reply text, then open a new channel.
 pub const PRECONDITION_FAILED: i32 = 406;
 /// `AMQP_FRAME_ERROR`: the server cannot parse a frame, perhaps because it is too large or threads share the connection; reconnect.
 pub const FRAME_ERROR: i32 = 501;
-/// `AMQP_SYNTAX_ERROR`: a frame field has an invalid value; check the last frame sent, reconnect, and verify any write.
+/// `AMQP_SYNTAX_ERROR`: a frame field has an invalid value; check the last frame sent, reconnect, and verify any write before retrying.
 pub const SYNTAX_ERROR: i32 = 502;
-/// `AMQP_COMMAND_INVALID`: the command is not allowed here; see the reply text, and fix the application.
+/// `AMQP_COMMAND_INVALID`: the command is not allowed here; see the reply text for details, and fix the application.
 pub const COMMAND_INVALID: i32 = 503;
-/// `AMQP_CHANNEL_ERROR`: a channel was used while closed, or opened twice; reconnect with one channel per thread, and verify any write.
+/// `AMQP_CHANNEL_ERROR`: a channel was used while closed, or opened twice; reconnect with one channel per thread, and verify any write before retrying.
 pub const CHANNEL_ERROR: i32 = 504;
-/// `AMQP_UNEXPECTED_FRAME`: frames of two commands were interleaved, perhaps by threads sharing a channel; reconnect with one channel per thread, and verify any write.
+/// `AMQP_UNEXPECTED_FRAME`: frames of two commands were interleaved, perhaps by threads sharing a channel; reconnect with one channel per thread, and verify any write before retrying.
 pub const UNEXPECTED_FRAME: i32 = 505;
-/// `AMQP_RESOURCE_ERROR`: the server is out of resources; check its memory, disk and file limits, reconnect later, and verify any write.
+/// `AMQP_RESOURCE_ERROR`: the server is out of resources; check its memory, disk and file limits, reconnect later, and verify any write before retrying.
 pub const RESOURCE_ERROR: i32 = 506;
-/// `AMQP_NOT_ALLOWED`: the operation is not allowed, such as over a limit or with a name in use; fix the cause in the reply text, and reconnect.
+/// `AMQP_NOT_ALLOWED`: the operation is not allowed, for example because it exceeds a limit or a name is already in use; fix the problem described in the reply text, and reconnect.
 pub const NOT_ALLOWED: i32 = 530;
 /// `AMQP_NOT_IMPLEMENTED`: the server does not implement this feature, such as the `immediate` flag; avoid the feature.
 pub const NOT_IMPLEMENTED: i32 = 540;
@@ -455,76 +455,76 @@ static ALIASES_AT: [u32; 20] = [
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the library was built without this TLS feature; rebuild the library, or avoid the feature\0\
 OpenSSL rejected the engine; check that the engine is installed\0\
-the TLS handshake failed; check the certificates, and that the port is the TLS port (5671)\0\
-the server's certificate is not trusted; set its CA with `amqp_ssl_socket_set_cacert()`\0\
-the certificate does not match the host name; connect with a name that it lists\0\
+the TLS handshake failed; check the certificates, and make sure that you are connecting to the TLS port (5671)\0\
+the server's certificate is not trusted; configure its CA certificate with `amqp_ssl_socket_set_cacert()`\0\
+the certificate does not match the host name; connect using a host name listed in the certificate\0\
 TLS failed on the connection; reconnect, and republish unconfirmed messages\0\
-Windows Sockets could not be initialized; check `WSAStartup`\0\
+Windows Sockets could not be initialized; check the result of `WSAStartup`\0\
 the TCP connection failed; check errno, reconnect, and republish unconfirmed messages\0\
-this library version does not support the value; use another value, or upgrade the library\0\
+this library version does not support the value; use a different value, or upgrade the library\0\
 the server does not offer this SASL mechanism; use PLAIN, or enable the mechanism on the server\0\
 the socket is already connected; create a new socket for each connection\0\
 the connection was closed by the server or after an earlier error; reconnect, and republish unconfirmed messages\0\
-an unexpected frame arrived, perhaps because threads share the connection; reconnect, with one connection per thread\0\
+an unexpected frame arrived, perhaps because threads share the connection; reconnect, and use one connection per thread\0\
 the peer missed two heartbeats; reconnect, and republish unconfirmed messages\0\
 the system clock could not be read; reconnect\0\
-the response timed out, and the library closed the connection; reconnect, and verify any write\0\
+the response timed out, and the library closed the connection; reconnect, and verify any write before retrying\0\
 no message arrived before the timeout, which is not a failure; keep waiting\0\
-an unexpected method arrived, perhaps a channel close; read its reason with `amqp_simple_wait_frame()`, and verify any write\0\
-the headers or arguments do not fit in a frame; shorten the table, or raise `frame_max`\0\
-an argument is invalid; fix the call\0\
+an unexpected method arrived, perhaps a channel close; read the reason with `amqp_simple_wait_frame()`, and verify any write before retrying\0\
+the headers or arguments do not fit in a frame; reduce their size, or raise `frame_max`\0\
+an argument is invalid; check the arguments passed to the function\0\
 the socket failed; check errno, reconnect, and republish unconfirmed messages\0\
-the server is unreachable, and nothing was sent; reconnect later, or fix the host and port\0\
-the URL is malformed; use `amqp://user:password@host:5672/vhost`, with %2f for a slash\0\
+the server is unreachable, so nothing was sent; reconnect later, or fix the host and port\0\
+the URL is malformed; use `amqp://user:password@host:5672/vhost`, and encode a slash as %2f\0\
 the server closed the connection; check its log, reconnect, and republish unconfirmed messages\0\
-the server uses another AMQP version; check that the port serves AMQP 0-9-1\0\
+the server uses a different AMQP version; check that the port serves AMQP 0-9-1\0\
 the host name could not be resolved; fix the name, or reconnect later\0\
 the server sent an unknown method; upgrade the library, and reconnect\0\
 the server sent an unknown class; upgrade the library, and reconnect\0\
-the received data is not valid AMQP; check the port and that threads do not share the connection, and verify any write\0\
+the received data is not valid AMQP; check the port, make sure that threads do not share the connection, and verify any write before retrying\0\
 the library ran out of memory; free memory, for example with `amqp_maybe_release_buffers()`, then reconnect\0\
-the call succeeded, which for a publish means only that it was sent; no action is needed\0\
+the call succeeded, which for a publish means only that the message was sent; no action is needed\0\
 the channel or connection was closed normally; no action is needed\0\
 the message is too large for this server; split the message, or store the data elsewhere\0\
 the message matched no queue and was returned; bind a queue, or fix the exchange and routing key\0\
-the message was returned because there are no consumers; publish later, or without `immediate`\0\
+the message was returned because there are no consumers; publish later, or publish without `immediate`\0\
 the server is shutting down, or an operator closed the connection; reconnect, and republish unconfirmed messages\0\
 the virtual host path is unknown; check the virtual host name\0\
 access to the exchange or queue was refused, and the channel is closed; grant access with `rabbitmqctl set_permissions`\0\
 the user lacks permission; grant access with `rabbitmqctl set_permissions`, and open a new channel\0\
-the server rejected the credentials, or a remote login as guest; check the credentials and the server log\0\
-the queue has an exclusive consumer; wait until that consumer leaves, or consume without `exclusive`\0\
-the exchange or queue does not exist, and later publishes were dropped; declare what is missing, then open a new channel\0\
-the exchange or queue does not exist; declare what is missing, then open a new channel\0\
-the queue exists, but its node is down; wait until the node is back, check the queue's state, and do not declare it elsewhere\0\
+the server rejected the credentials or a remote login by the `guest` user; check the credentials and the server log\0\
+the queue has an exclusive consumer; wait until that consumer is cancelled, or consume without `exclusive`\0\
+the exchange or queue does not exist, and later publishes were dropped; declare the missing exchange or queue, then open a new channel\0\
+the exchange or queue does not exist; declare the missing exchange or queue, then open a new channel\0\
+the queue exists, but its node is down; wait until the node is back, check the queue's state, and do not declare the queue on another node\0\
 the queue did not respond in time; open a new channel, and retry later\0\
 the queue is exclusive to another connection, perhaps your previous one; wait until that connection closes\0\
 the queue is exclusive to another connection, perhaps your previous one; open a new channel, and retry later\0\
-a precondition failed, and the channel is closed; fix the cause in the reply text, then open a new channel\0\
-a precondition of this command failed; fix the cause in the reply text, then open a new channel\0\
-the queue or exchange exists with different arguments; declare it with the existing arguments, or lose its messages by deleting it first\0\
+a precondition failed, and the channel is closed; fix the problem described in the reply text, then open a new channel\0\
+a precondition of this command failed; fix the problem described in the reply text, then open a new channel\0\
+the queue or exchange exists with different arguments; declare it with the existing arguments, or, if you can afford to lose its messages, delete it first\0\
 a message was acked twice or on the wrong channel; fix the consumer, and expect unacked messages to be redelivered\0\
-a consumer did not ack in time, and the message will be redelivered; consume again, and ack sooner or raise `consumer_timeout`\0\
+a consumer did not ack in time, and the message will be redelivered; restart the consumer, and ack sooner or raise `consumer_timeout`\0\
 the message is larger than `max_message_size`; split the message, or raise the limit\0\
 the server cannot parse a frame, perhaps because it is too large or threads share the connection; reconnect\0\
-a frame field has an invalid value; check the last frame sent, reconnect, and verify any write\0\
-the command is not allowed here; see the reply text, and fix the application\0\
-the exchange type is unknown; enable its plugin, or use another type\0\
-a channel was used while closed, or opened twice; reconnect with one channel per thread, and verify any write\0\
-frames of two commands were interleaved, perhaps by threads sharing a channel; reconnect with one channel per thread, and verify any write\0\
-the server is out of resources; check its memory, disk and file limits, reconnect later, and verify any write\0\
-the operation is not allowed, such as over a limit or with a name in use; fix the cause in the reply text, and reconnect\0\
+a frame field has an invalid value; check the last frame sent, reconnect, and verify any write before retrying\0\
+the command is not allowed here; see the reply text for details, and fix the application\0\
+the exchange type is unknown; enable its plugin, or use a different type\0\
+a channel was used while closed, or opened twice; reconnect with one channel per thread, and verify any write before retrying\0\
+frames of two commands were interleaved, perhaps by threads sharing a channel; reconnect with one channel per thread, and verify any write before retrying\0\
+the server is out of resources; check its memory, disk and file limits, reconnect later, and verify any write before retrying\0\
+the operation is not allowed, for example because it exceeds a limit or a name is already in use; fix the problem described in the reply text, and reconnect\0\
 the virtual host does not exist, or the user lacks access; create the virtual host, or run `rabbitmqctl set_permissions`\0\
 the virtual host is down on this node; connect to another node, or retry later\0\
-the connection limit is reached; close some connections, raise the limit, or retry later\0\
+the connection limit has been reached; close some connections, raise the limit, or retry later\0\
 the server does not implement this feature, such as the `immediate` flag; avoid the feature\0\
 the server had an internal error; check its log, reconnect, and verify unconfirmed messages before republishing\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 67] = [
-    0, 90, 154, 245, 333, 413, 489, 550, 636, 727, 823, 896, 1009, 1126, 1204, 1250, 1345, 1421, 1546, 1634, 1671,
-    1749, 1840, 1927, 2022, 2098, 2168, 2238, 2307, 2426, 2534, 2623, 2690, 2779, 2876, 2971, 3084, 3146, 3266, 3365,
-    3471, 3572, 3693, 3780, 3906, 3977, 4084, 4193, 4300, 4396, 4533, 4648, 4775, 4860, 4968, 5063, 5140, 5209, 5319,
-    5458, 5568, 5689, 5810, 5889, 5978, 6070, 6182,
+    0, 90, 154, 265, 371, 469, 545, 620, 706, 801, 897, 970, 1083, 1203, 1281, 1327, 1438, 1514, 1655, 1743, 1810,
+    1888, 1978, 2070, 2165, 2245, 2315, 2385, 2454, 2596, 2704, 2802, 2869, 2958, 3055, 3158, 3271, 3333, 3453, 3552,
+    3668, 3775, 3910, 4011, 4150, 4221, 4328, 4437, 4556, 4664, 4819, 4934, 5068, 5153, 5261, 5372, 5461, 5534, 5660,
+    5815, 5941, 6098, 6219, 6298, 6393, 6485, 6597,
 ];
 static NAME_SLOTS: [Slot; 71] = [
     Slot::new(400, 29, 13), Slot::new(1825, 14, 65), Slot::new(345, 25, 11), Slot::new(1664, 9, 41),

@@ -9,21 +9,21 @@ use crate::table::generated::*;
 
 /// Context: the error came from `redisConnect`, or from a command on a context that failed to connect. Nothing was sent.
 pub const CONNECT: u16 = 1;
-/// `REDIS_ERR`: the call failed; check the context's `err` field, and verify any write.
+/// `REDIS_ERR`: the call failed; check the context's `err` field, and verify any write before retrying.
 pub const REDIS_ERR: i32 = -1;
 /// `REDIS_OK`: the call succeeded; check the reply type for the command's result.
 pub const REDIS_OK: i32 = 0;
-/// `REDIS_ERR_IO`: the connection failed; check errno, free the context, reconnect, and verify any write.
+/// `REDIS_ERR_IO`: the connection failed; check errno, free the context, reconnect, and verify any write before retrying.
 pub const REDIS_ERR_IO: i32 = 1;
-/// `REDIS_ERR_OTHER`: hiredis failed, usually to resolve the host name; fix the cause given in `errstr`.
+/// `REDIS_ERR_OTHER`: hiredis failed, usually because it could not resolve the host name; fix the problem described in `errstr`.
 pub const REDIS_ERR_OTHER: i32 = 2;
-/// `REDIS_ERR_EOF`: the server closed the connection; check its log, free the context, reconnect, and verify any write.
+/// `REDIS_ERR_EOF`: the server closed the connection; check its log, free the context, reconnect, and verify any write before retrying.
 pub const REDIS_ERR_EOF: i32 = 3;
-/// `REDIS_ERR_PROTOCOL`: the reply cannot be parsed; check that the port belongs to Redis, free the context, and verify any write.
+/// `REDIS_ERR_PROTOCOL`: the reply cannot be parsed; check that the port belongs to Redis, free the context, and verify any write before retrying.
 pub const REDIS_ERR_PROTOCOL: i32 = 4;
-/// `REDIS_ERR_OOM`: there is no memory for the reply; free memory, reconnect, and verify any write.
+/// `REDIS_ERR_OOM`: there is not enough memory for the reply; free up memory, reconnect, and verify any write before retrying.
 pub const REDIS_ERR_OOM: i32 = 5;
-/// `REDIS_ERR_TIMEOUT`: the reply timed out; free the context, reconnect, and verify any write.
+/// `REDIS_ERR_TIMEOUT`: the reply timed out; free the context, reconnect, and verify any write before retrying.
 pub const REDIS_ERR_TIMEOUT: i32 = 6;
 
 /// The domain of these codes.
@@ -109,19 +109,19 @@ static NAMES_AT: [u32; 11] = [
 ];
 static ALIASES: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
-the call failed; check the context's `err` field, and verify any write\0\
+the call failed; check the context's `err` field, and verify any write before retrying\0\
 the call succeeded; check the reply type for the command's result\0\
-the connection failed; check errno, free the context, reconnect, and verify any write\0\
-the server is unreachable, and nothing was sent; free the context and reconnect later, or fix the address\0\
-hiredis failed, usually to resolve the host name; fix the cause given in `errstr`\0\
-the server closed the connection; check its log, free the context, reconnect, and verify any write\0\
-the reply cannot be parsed; check that the port belongs to Redis, free the context, and verify any write\0\
-there is no memory for the reply; free memory, reconnect, and verify any write\0\
-the reply timed out; free the context, reconnect, and verify any write\0\
-the connection attempt timed out, and nothing was sent; free the context, and reconnect later\0\
+the connection failed; check errno, free the context, reconnect, and verify any write before retrying\0\
+the server is unreachable, so nothing was sent; free the context and reconnect later, or fix the address\0\
+hiredis failed, usually because it could not resolve the host name; fix the problem described in `errstr`\0\
+the server closed the connection; check its log, free the context, reconnect, and verify any write before retrying\0\
+the reply cannot be parsed; check that the port belongs to Redis, free the context, and verify any write before retrying\0\
+there is not enough memory for the reply; free up memory, reconnect, and verify any write before retrying\0\
+the reply timed out; free the context, reconnect, and verify any write before retrying\0\
+the connection attempt timed out, so nothing was sent; free the context, and reconnect later\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 11] = [
-    0, 71, 137, 223, 329, 411, 510, 615, 694, 765, 859,
+    0, 87, 153, 255, 360, 466, 581, 702, 808, 895, 988,
 ];
 static NAME_SLOTS: [Slot; 10] = [
     Slot::new(10, 8, 1), Slot::new(45, 15, 4), Slot::new(61, 13, 5), Slot::new(94, 13, 7), Slot::new(19, 12, 2),

@@ -20,25 +20,25 @@ pub const BINARY: u16 = 1;
 pub const CONNECT: u16 = 2;
 /// `MEMCACHED_SUCCESS`: the call succeeded; no action is needed.
 pub const SUCCESS: i32 = 0;
-/// `MEMCACHED_FAILURE`: the call failed; check `memcached\_last\_error\_message()`, and verify any write.
+/// `MEMCACHED_FAILURE`: the call failed; check `memcached\_last\_error\_message()`, and verify any write before retrying.
 pub const FAILURE: i32 = 1;
 /// `MEMCACHED_HOST_LOOKUP_FAILURE`: the server name could not be resolved; check the name and DNS, then retry.
 pub const HOST_LOOKUP_FAILURE: i32 = 2;
 /// `MEMCACHED_CONNECTION_FAILURE`: the server closed the connection or is down; check whether it restarted, and verify any increment or append before retrying.
 pub const CONNECTION_FAILURE: i32 = 3;
-/// `MEMCACHED_CONNECTION_BIND_FAILURE`: the local address could not be bound; check this machine's addresses. No current release sends it.
+/// `MEMCACHED_CONNECTION_BIND_FAILURE`: the local address could not be bound; check that the address belongs to this machine. No current release sends it.
 pub const CONNECTION_BIND_FAILURE: i32 = 4;
 /// `MEMCACHED_WRITE_FAILURE`: the request was not sent completely; verify any increment or append before retrying.
 pub const WRITE_FAILURE: i32 = 5;
 /// `MEMCACHED_READ_FAILURE`: the response could not be read; verify any increment or append before retrying.
 pub const READ_FAILURE: i32 = 6;
-/// `MEMCACHED_UNKNOWN_READ_FAILURE`: the response is unrecognized; check the key, the value and that the port belongs to memcached, and verify any write.
+/// `MEMCACHED_UNKNOWN_READ_FAILURE`: the response is unrecognized; check the key and value, make sure that the port belongs to memcached, and verify any write before retrying.
 pub const UNKNOWN_READ_FAILURE: i32 = 7;
-/// `MEMCACHED_PROTOCOL_ERROR`: the response violates the protocol; check that both sides use text or both use binary, and verify any write.
+/// `MEMCACHED_PROTOCOL_ERROR`: the response violates the protocol; check that both sides use the same protocol (text or binary), and verify any write before retrying.
 pub const PROTOCOL_ERROR: i32 = 8;
-/// `MEMCACHED_CLIENT_ERROR`: the server rejected the command and reads any value after it as a command; close the connection with `memcached\_quit()`, then fix the key: no spaces, at most 250 bytes.
+/// `MEMCACHED_CLIENT_ERROR`: the server rejected the command and will read the value that follows as a command; close the connection with `memcached\_quit()`, then use a key of at most 250 bytes with no spaces.
 pub const CLIENT_ERROR: i32 = 9;
-/// `MEMCACHED_SERVER_ERROR`: the server failed; see the error message, and verify any write.
+/// `MEMCACHED_SERVER_ERROR`: the server failed; see the error message for details, and verify any write before retrying.
 pub const SERVER_ERROR: i32 = 10;
 /// `MEMCACHED_ERROR`: the command is unknown, or an earlier value was read as a command; close the connection, and check the server version.
 pub const ERROR: i32 = 11;
@@ -46,17 +46,17 @@ pub const ERROR: i32 = 11;
 pub const DATA_EXISTS: i32 = 12;
 /// `MEMCACHED_DATA_DOES_NOT_EXIST`: the value does not exist; store the value first.
 pub const DATA_DOES_NOT_EXIST: i32 = 13;
-/// `MEMCACHED_NOTSTORED`: `add` found a value, or `replace`, `append` or `prepend` found none; treat this as the result: a lock taken with `add` was not acquired.
+/// `MEMCACHED_NOTSTORED`: `add` found a value, or `replace`, `append` or `prepend` found none; treat this as a normal result, which for a lock based on `add` means that the lock was not acquired.
 pub const NOTSTORED: i32 = 14;
 /// `MEMCACHED_STORED`: the value was stored; no action is needed.
 pub const STORED: i32 = 15;
 /// `MEMCACHED_NOTFOUND`: the key is not in the cache; compute the value and store it.
 pub const NOTFOUND: i32 = 16;
-/// `MEMCACHED_MEMORY_ALLOCATION_FAILURE`: the client, or the server in the binary protocol, ran out of memory; free memory, and retry later.
+/// `MEMCACHED_MEMORY_ALLOCATION_FAILURE`: the client ran out of memory, or the server did if the binary protocol is in use; free up memory, and retry later.
 pub const MEMORY_ALLOCATION_FAILURE: i32 = 17;
 /// `MEMCACHED_PARTIAL_READ`: the response is truncated; retry the read.
 pub const PARTIAL_READ: i32 = 18;
-/// `MEMCACHED_SOME_ERRORS`: some keys or servers failed; treat missing keys as cache misses, and verify any write.
+/// `MEMCACHED_SOME_ERRORS`: some keys or servers failed; treat missing keys as cache misses, and verify any write before retrying.
 pub const SOME_ERRORS: i32 = 19;
 /// `MEMCACHED_NO_SERVERS`: the client has no servers; add a server before the first request.
 pub const NO_SERVERS: i32 = 20;
@@ -84,7 +84,7 @@ pub const FETCH_NOTFINISHED: i32 = 30;
 pub const TIMEOUT: i32 = 31;
 /// `MEMCACHED_BUFFERED`: the request is buffered in the client and may still fail; call `memcached\_flush\_buffers()` to send it.
 pub const BUFFERED: i32 = 32;
-/// `MEMCACHED_BAD_KEY_PROVIDED`: the key is empty, over 250 bytes, or contains a space or control character; hash the key.
+/// `MEMCACHED_BAD_KEY_PROVIDED`: the key is empty, is longer than 250 bytes, or contains a space or control character; hash the key.
 pub const BAD_KEY_PROVIDED: i32 = 33;
 /// `MEMCACHED_INVALID_HOST_PROTOCOL`: the client mixes UDP and TCP servers; use one client per protocol.
 pub const INVALID_HOST_PROTOCOL: i32 = 34;
@@ -92,11 +92,11 @@ pub const INVALID_HOST_PROTOCOL: i32 = 34;
 pub const SERVER_MARKED_DEAD: i32 = 35;
 /// `MEMCACHED_UNKNOWN_STAT_KEY`: the statistic is unknown; check its name.
 pub const UNKNOWN_STAT_KEY: i32 = 36;
-/// `MEMCACHED_E2BIG`: the value exceeds the limit, 1 MB by default, and the old value was deleted; store a smaller value, or raise the server's `-I`.
+/// `MEMCACHED_E2BIG`: the value exceeds the size limit (1 MB by default), and the old value was deleted; store a smaller value, or raise the server's limit with `-I`.
 pub const E2BIG: i32 = 37;
-/// `MEMCACHED_INVALID_ARGUMENTS`: an argument is invalid; fix the call.
+/// `MEMCACHED_INVALID_ARGUMENTS`: an argument is invalid; check the arguments passed to the function.
 pub const INVALID_ARGUMENTS: i32 = 38;
-/// `MEMCACHED_KEY_TOO_BIG`: the server sent a key that is too long; check that the port belongs to memcached, and verify any write.
+/// `MEMCACHED_KEY_TOO_BIG`: the server sent a key that is too long; check that the port belongs to memcached, and verify any write before retrying.
 pub const KEY_TOO_BIG: i32 = 39;
 /// `MEMCACHED_AUTH_PROBLEM`: authentication could not start, usually because no mechanism is available; install the libsasl2 modules, and use the binary protocol.
 pub const AUTH_PROBLEM: i32 = 40;
@@ -110,11 +110,11 @@ pub const PARSE_ERROR: i32 = 43;
 pub const PARSE_USER_ERROR: i32 = 44;
 /// `MEMCACHED_DEPRECATED`: the library no longer supports this function; use the replacement named in its manual.
 pub const DEPRECATED: i32 = 45;
-/// `MEMCACHED_IN_PROGRESS`: the value arrived incomplete; retry the read.
+/// `MEMCACHED_IN_PROGRESS`: only part of the value was received; retry the read.
 pub const IN_PROGRESS: i32 = 46;
 /// `MEMCACHED_SERVER_TEMPORARILY_DISABLED`: the server failed recently and is skipped for `retry\_timeout` (2 s); continue without the cache, and find the cause of the first failure.
 pub const SERVER_TEMPORARILY_DISABLED: i32 = 47;
-/// `MEMCACHED_SERVER_MEMORY_ALLOCATION_FAILURE`: the server is out of memory, and the old value was deleted; retry later, or raise the server's `-m`.
+/// `MEMCACHED_SERVER_MEMORY_ALLOCATION_FAILURE`: the server is out of memory, and the old value was deleted; retry later, or raise the server's memory limit (`-m`).
 pub const SERVER_MEMORY_ALLOCATION_FAILURE: i32 = 48;
 
 /// The domain of these codes.
@@ -417,36 +417,36 @@ static ALIASES_AT: [u32; 11] = [
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the call succeeded; no action is needed\0\
 the request succeeded; no action is needed\0\
-the call failed; check `memcached_last_error_message()`, and verify any write\0\
+the call failed; check `memcached_last_error_message()`, and verify any write before retrying\0\
 the key does not exist; store the value again\0\
 the server name could not be resolved; check the name and DNS, then retry\0\
-the key exists, or changed since it was read; read the key again first\0\
+the key exists, or has changed since it was read; read the key again before retrying\0\
 the server closed the connection or is down; check whether it restarted, and verify any increment or append before retrying\0\
-the value is too large, and the old value was deleted; store a smaller value, or raise the server's `-I`\0\
+the value is too large, and the old value was deleted; store a smaller value, or raise the server's item size limit (`-I`)\0\
 the server is not listening; start the server, or fix its address\0\
-the local address could not be bound; check this machine's addresses\0\
+the local address could not be bound; check that the address belongs to this machine\0\
 the request is malformed, and the server may close the connection; fix the key, lengths and extras\0\
 the request was not sent completely; verify any increment or append before retrying\0\
 append or prepend found no value; store a value with `add` first\0\
 the response could not be read; verify any increment or append before retrying\0\
 the value is not numeric; store the value as digits, without a serializer\0\
-the response is unrecognized; check the key, the value and that the port belongs to memcached, and verify any write\0\
-the response violates the protocol; check that both sides use text or both use binary, and verify any write\0\
-the server rejected the command and reads any value after it as a command; close the connection with `memcached_quit()`, then fix the key: no spaces, at most 250 bytes\0\
+the response is unrecognized; check the key and value, make sure that the port belongs to memcached, and verify any write before retrying\0\
+the response violates the protocol; check that both sides use the same protocol (text or binary), and verify any write before retrying\0\
+the server rejected the command and will read the value that follows as a command; close the connection with `memcached_quit()`, then use a key of at most 250 bytes with no spaces\0\
 the value is not numeric and was not changed; store the value as digits, without a serializer\0\
 the server requires authentication; first send a `set` whose value is a user name and password from the `-Y` file\0\
-the user name or password is not in the server's file; check the credentials\0\
-the server failed; see the error message, and verify any write\0\
+the user name or password is not in the server's authentication file; check the credentials\0\
+the server failed; see the error message for details, and verify any write before retrying\0\
 the command is unknown, or an earlier value was read as a command; close the connection, and check the server version\0\
-the server has reached its connection limit; use fewer connections, or raise the server's `-c`\0\
+the server has reached its connection limit; use fewer connections, or raise the limit with `-c`\0\
 another client changed the value since it was read; get the value and its CAS token again, then retry\0\
 the value does not exist; store the value first\0\
-`add` found a value, or `replace`, `append` or `prepend` found none; treat this as the result: a lock taken with `add` was not acquired\0\
+`add` found a value, or `replace`, `append` or `prepend` found none; treat this as a normal result, which for a lock based on `add` means that the lock was not acquired\0\
 the value was stored; no action is needed\0\
 the key is not in the cache; compute the value and store it\0\
-the client, or the server in the binary protocol, ran out of memory; free memory, and retry later\0\
+the client ran out of memory, or the server did if the binary protocol is in use; free up memory, and retry later\0\
 the response is truncated; retry the read\0\
-some keys or servers failed; treat missing keys as cache misses, and verify any write\0\
+some keys or servers failed; treat missing keys as cache misses, and verify any write before retrying\0\
 the client has no servers; add a server before the first request\0\
 there are no more values; no action is needed\0\
 the value was deleted; no action is needed\0\
@@ -461,31 +461,31 @@ an earlier request has unfetched values; fetch all remaining values first\0\
 the request timed out and may still be applied; verify any increment or append before retrying\0\
 the request is buffered in the client and may still fail; call `memcached_flush_buffers()` to send it\0\
 authentication failed; check the user name, password and mechanism\0\
-the key is empty, over 250 bytes, or contains a space or control character; hash the key\0\
+the key is empty, is longer than 250 bytes, or contains a space or control character; hash the key\0\
 authentication requires another step; continue the exchange\0\
 the client mixes UDP and TCP servers; use one client per protocol\0\
 the client temporarily excluded the server after repeated failures; find the cause of the first failure\0\
 the statistic is unknown; check its name\0\
-the value exceeds the limit, 1 MB by default, and the old value was deleted; store a smaller value, or raise the server's `-I`\0\
-an argument is invalid; fix the call\0\
-the server sent a key that is too long; check that the port belongs to memcached, and verify any write\0\
+the value exceeds the size limit (1 MB by default), and the old value was deleted; store a smaller value, or raise the server's limit with `-I`\0\
+an argument is invalid; check the arguments passed to the function\0\
+the server sent a key that is too long; check that the port belongs to memcached, and verify any write before retrying\0\
 authentication could not start, usually because no mechanism is available; install the libsasl2 modules, and use the binary protocol\0\
 the user name or password is wrong; check the credentials\0\
 authentication requires another step, which the library performs; no action is needed\0\
 the configuration string cannot be parsed; use the form `--SERVER=host:port`\0\
 the configuration string contains ERROR, which stops parsing; remove the keyword\0\
 the library no longer supports this function; use the replacement named in its manual\0\
-the value arrived incomplete; retry the read\0\
+only part of the value was received; retry the read\0\
 the server failed recently and is skipped for `retry_timeout` (2 s); continue without the cache, and find the cause of the first failure\0\
-the server is out of memory, and the old value was deleted; retry later, or raise the server's `-m`\0\
-the server does not know the command or lacks SASL; check its version, and whether it runs with `-S`\0\
-the server could not allocate memory for the item, and the old value was deleted; retry later, or raise the server's `-m`\0\
+the server is out of memory, and the old value was deleted; retry later, or raise the server's memory limit (`-m`)\0\
+the server does not recognize the command or lacks SASL support; check the server's version and whether it was started with `-S`\0\
+the server could not allocate memory for the item, and the old value was deleted; retry later, or raise the server's memory limit (`-m`)\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 66] = [
-    0, 40, 83, 161, 207, 281, 352, 476, 581, 647, 716, 815, 899, 964, 1043, 1117, 1233, 1341, 1509, 1603, 1717, 1794,
-    1857, 1975, 2070, 2172, 2220, 2356, 2398, 2458, 2556, 2598, 2684, 2749, 2795, 2838, 2870, 2917, 2948, 3072, 3120,
-    3216, 3248, 3322, 3417, 3519, 3586, 3675, 3735, 3801, 3905, 3946, 4073, 4110, 4213, 4346, 4404, 4490, 4567, 4648,
-    4734, 4779, 4916, 5016, 5117, 5239,
+    0, 40, 83, 177, 223, 297, 382, 506, 629, 695, 780, 879, 963, 1028, 1107, 1181, 1319, 1454, 1634, 1728, 1842, 1934,
+    2025, 2143, 2240, 2342, 2390, 2559, 2601, 2661, 2775, 2817, 2919, 2984, 3030, 3073, 3105, 3152, 3183, 3307, 3355,
+    3451, 3483, 3557, 3652, 3754, 3821, 3920, 3980, 4046, 4150, 4191, 4335, 4402, 4521, 4654, 4712, 4798, 4875, 4956,
+    5042, 5094, 5231, 5346, 5475, 5612,
 ];
 static NAME_SLOTS: [Slot; 64] = [
     Slot::new(0, 17, 0), Slot::new(1596, 40, 63), Slot::new(955, 26, 39), Slot::new(1078, 18, 44),

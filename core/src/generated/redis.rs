@@ -19,65 +19,65 @@ use crate::table::generated::*;
 
 /// Context: the error came from a single command, not from a script, `EXEC` or `MIGRATE`.
 pub const COMMAND: u16 = 1;
-/// `ERR`: the server rejected the command, and a script keeps its earlier writes; see the text after ERR.
+/// `ERR`: the server rejected the command, but any earlier writes by a script remain; see the text after ERR for details.
 pub const ERR: i32 = 1;
-/// `WRONGTYPE`: the key holds another type, and a script keeps its earlier writes; use another key, or a command for that type.
+/// `WRONGTYPE`: the key holds a different type, but any earlier writes by a script remain; use a different key, or use a command that supports that type.
 pub const WRONGTYPE: i32 = 2;
 /// `NOAUTH`: the server requires authentication; set the password in the client.
 pub const NOAUTH: i32 = 3;
 /// `WRONGPASS`: the user name or password is wrong, or the user is disabled; check the credentials.
 pub const WRONGPASS: i32 = 4;
-/// `NOPERM`: the user may not access this command or key, and a script keeps its earlier writes; grant access with `ACL SETUSER`.
+/// `NOPERM`: the user has no permission for this command or key, but any earlier writes by a script remain; grant access with `ACL SETUSER`.
 pub const NOPERM: i32 = 5;
-/// `NOSCRIPT`: the script is not cached, such as after a restart, and nothing ran; send the script with EVAL.
+/// `NOSCRIPT`: the script is not cached, such as after a restart, so nothing ran; send the script with EVAL.
 pub const NOSCRIPT: i32 = 6;
 /// `LOADING`: the server is loading its dataset; wait, then retry.
 pub const LOADING: i32 = 7;
 /// `BUSY`: a long-running script is blocking the server; wait, or stop the script with `SCRIPT KILL`.
 pub const BUSY: i32 = 8;
-/// `UNKILLABLE`: the script has already written and cannot be killed; wait, or lose unsaved data by running `SHUTDOWN NOSAVE`.
+/// `UNKILLABLE`: the script has already written data and cannot be killed; wait for it to finish, or, if you can afford to lose unsaved data, run `SHUTDOWN NOSAVE`.
 pub const UNKILLABLE: i32 = 9;
 /// `NOTBUSY`: no script is running; no action is needed.
 pub const NOTBUSY: i32 = 10;
-/// `MASTERDOWN`: the replica lost its primary and refused the command to avoid stale data; query the primary, or wait.
+/// `MASTERDOWN`: the replica lost its connection to the primary and refused the command to avoid serving stale data; query the primary, or wait.
 pub const MASTERDOWN: i32 = 11;
-/// `MISCONF`: the server cannot save to disk and rejects writes; check its log, disk space and directory permissions, and verify any write.
+/// `MISCONF`: the server cannot save to disk and is rejecting writes; check its log, disk space and directory permissions, and verify any write before retrying.
 pub const MISCONF: i32 = 12;
 /// `READONLY`: the server is a replica, such as after a failover, and refused the write; find the primary, and verify earlier writes.
 pub const READONLY: i32 = 13;
 /// `OOM`: the server reached `maxmemory` and cannot evict keys; delete keys, raise `maxmemory`, or set `maxmemory-policy`.
 pub const OOM: i32 = 14;
-/// `EXECABORT`: a command was rejected while being queued, and none of the transaction ran; fix that command, then retry the transaction.
+/// `EXECABORT`: a command was rejected while being queued, so no command in the transaction ran; fix that command, then retry the transaction.
 pub const EXECABORT: i32 = 15;
-/// `NOREPLICAS`: fewer replicas are available than `min-replicas-to-write`, and the write was refused; wait, or restore the replicas.
+/// `NOREPLICAS`: fewer replicas are available than `min-replicas-to-write` requires, so the write was refused; wait, or restore the replicas.
 pub const NOREPLICAS: i32 = 16;
 /// `BUSYKEY`: the target key already exists, perhaps from an earlier attempt; compare its value, or use REPLACE.
 pub const BUSYKEY: i32 = 17;
 /// `BUSYGROUP`: the consumer group already exists; use the existing group.
 pub const BUSYGROUP: i32 = 18;
-/// `NOGROUP`: the stream or consumer group does not exist, and a script keeps its earlier writes; run `XGROUP CREATE key group $ MKSTREAM`.
+/// `NOGROUP`: the stream or consumer group does not exist, but any earlier writes by a script remain; run `XGROUP CREATE key group $ MKSTREAM`.
 pub const NOGROUP: i32 = 19;
 /// `UNBLOCKED`: CLIENT UNBLOCK or demotion to replica ended a blocking command, which consumed nothing; retry the command.
 pub const UNBLOCKED: i32 = 20;
 /// `NOPROTO`: the server does not support this protocol version; connect with RESP2.
 pub const NOPROTO: i32 = 21;
-/// `DENIED`: protected mode allows only local connections; set a password or `bind`, and `protected-mode no`.
+/// `DENIED`: protected mode allows only local connections; set a password or `bind`, and then set `protected-mode no`.
 pub const DENIED: i32 = 22;
 /// `IOERR`: the connection to the target failed during MIGRATE, and the key may be on both servers; check both servers before retrying.
 pub const IOERR: i32 = 23;
-/// `NOMASTERLINK`: the replica is not connected to a primary and cannot sync others; wait until the replica reconnects.
+/// `NOMASTERLINK`: the replica is not connected to a primary and cannot synchronize other replicas; wait until the replica reconnects.
 pub const NOMASTERLINK: i32 = 24;
 /// `CLUSTERDOWN`: the cluster cannot serve this key because too many nodes are down; wait, then check `CLUSTER INFO`.
 pub const CLUSTERDOWN: i32 = 25;
 /// `MOVED`: the key is on the node named in the reply; refresh the slot map, and retry on that node.
 pub const MOVED: i32 = 26;
-/// `ASK`: the key is being migrated; send ASKING and this one command to the node named in the reply.
+/// `ASK`: the key is being migrated; send ASKING and only this command to the node named in the reply.
 pub const ASK: i32 = 27;
 /// `TRYAGAIN`: the command's keys are split between two nodes during a migration; retry shortly.
 pub const TRYAGAIN: i32 = 28;
 /// `CROSSSLOT`: the command's keys are in different slots; use a common hash tag in braces, or send one key at a time.
 pub const CROSSSLOT: i32 = 29;
-/// `INVALIDOBJ`: the HyperLogLog is corrupt, and a script keeps its earlier writes; delete the key and count again.
+/// `INVALIDOBJ`: the HyperLogLog is corrupt, but any earlier writes by a script remain; delete the key and add the elements again.
 pub const INVALIDOBJ: i32 = 30;
 /// `INPROG`: a Sentinel failover is already in progress; wait for the failover to finish.
 pub const INPROG: i32 = 31;
@@ -421,72 +421,72 @@ static ALIASES_AT: [u32; 14] = [
     0, 20, 38, 52, 69, 85, 99, 116, 131, 148, 159, 168, 182, 204,
 ];
 pub(crate) static MESSAGES: Strings = Strings::new("\
-the server rejected the command, and a script keeps its earlier writes; see the text after ERR\0\
-the server rejected the command; fix the cause given after ERR\0\
+the server rejected the command, but any earlier writes by a script remain; see the text after ERR for details\0\
+the server rejected the command; fix the problem described after ERR\0\
 the server has reached its client limit; connect later, close unused connections, or raise `maxclients`\0\
-the server could not parse the request and closed the connection; check the client and port, and verify any write\0\
+the server could not parse the request and closed the connection; check the client and port, and verify any write before retrying\0\
 the command is unknown or was renamed; check the spelling and the server version\0\
-the subcommand is unknown; check the command's HELP and the server version\0\
+the subcommand is unknown; check the command's HELP output and the server version\0\
 the command has the wrong number of arguments; check its syntax\0\
 a command option is invalid or misplaced; check the command's syntax\0\
-the argument or stored value is not a valid integer; check both values\0\
-the argument or stored value is not a valid float; check both values\0\
-the counter would overflow and is unchanged; start a new counter\0\
+the argument or stored value is not a valid integer; check both the argument and the stored value\0\
+the argument or stored value is not a valid float; check both the argument and the stored value\0\
+the counter would overflow, so it was not changed; start a new counter\0\
 the key does not exist or has expired; create the key, or continue without it\0\
 the list index is out of range; check the list's length\0\
 the database index is out of range; use a lower index, or raise `databases`\0\
 the value would be too large; split the value, or raise `proto-max-bulk-len`\0\
-the expiry time is zero, negative or too large; use a valid time\0\
+the expiry time is zero, negative or too large; specify a positive expiry time within range\0\
 a transaction is already open; send EXEC first\0\
-no transaction is open, as after a reconnect, so the commands before EXEC ran one by one; read back before retrying them\0\
+no transaction is open, such as after a reconnect, so the commands before EXEC ran individually; read back the data before retrying them\0\
 there is no transaction to discard; no action is needed\0\
 WATCH is not allowed inside MULTI; send WATCH before MULTI\0\
 a background save is in progress; wait for the save to finish\0\
 the append-only file is being rewritten; wait for the rewrite to finish\0\
-the script failed, and its earlier writes remain; fix the script, and verify any write\0\
+the script failed, but its earlier writes remain; fix the script, and verify any write before retrying\0\
 the script was killed before its first write; find out why the script was slow\0\
 the RESTORE payload is corrupt or from a newer server; dump the key again\0\
 a failover is in progress; wait for the failover to finish\0\
-the target refused a key, and other keys may have moved; read back on both servers, and see the text for the reason\0\
-a password was sent, but the server has none; omit the password, or set `requirepass`\0\
-a password was sent, but the older server has none; omit the password, or set `requirepass`\0\
+the target refused a key, but other keys may have moved; read back the keys on both servers, and see the error message for the reason\0\
+a password was sent, but the server has no password configured; omit the password, or set `requirepass`\0\
+a password was sent, but this older server has no password configured; omit the password, or set `requirepass`\0\
 the password is wrong (servers before Redis 6); check the password\0\
 cluster support is disabled; use a non-cluster client, or set `cluster-enabled`\0\
-the key holds another type, and a script keeps its earlier writes; use another key, or a command for that type\0\
-the key holds another type and is unchanged; use another key, or a command for that type\0\
+the key holds a different type, but any earlier writes by a script remain; use a different key, or use a command that supports that type\0\
+the key holds a different type and was not changed; use a different key, or use a command that supports that type\0\
 the server requires authentication; set the password in the client\0\
 the user name or password is wrong, or the user is disabled; check the credentials\0\
-the user may not access this command or key, and a script keeps its earlier writes; grant access with `ACL SETUSER`\0\
-the user may not access this command or key, so the command did not run; grant access with `ACL SETUSER`\0\
-the script is not cached, such as after a restart, and nothing ran; send the script with EVAL\0\
+the user has no permission for this command or key, but any earlier writes by a script remain; grant access with `ACL SETUSER`\0\
+the user has no permission for this command or key, so the command did not run; grant access with `ACL SETUSER`\0\
+the script is not cached, such as after a restart, so nothing ran; send the script with EVAL\0\
 the server is loading its dataset; wait, then retry\0\
 a long-running script is blocking the server; wait, or stop the script with `SCRIPT KILL`\0\
-the script has already written and cannot be killed; wait, or lose unsaved data by running `SHUTDOWN NOSAVE`\0\
+the script has already written data and cannot be killed; wait for it to finish, or, if you can afford to lose unsaved data, run `SHUTDOWN NOSAVE`\0\
 no script is running; no action is needed\0\
-the replica lost its primary and refused the command to avoid stale data; query the primary, or wait\0\
-the server cannot save to disk and rejects writes; check its log, disk space and directory permissions, and verify any write\0\
-the server cannot save to disk and refused the write; free disk space or fix the directory permissions\0\
+the replica lost its connection to the primary and refused the command to avoid serving stale data; query the primary, or wait\0\
+the server cannot save to disk and is rejecting writes; check its log, disk space and directory permissions, and verify any write before retrying\0\
+the server cannot save to disk and refused the write; free up disk space or fix the directory permissions\0\
 the server is a replica, such as after a failover, and refused the write; find the primary, and verify earlier writes\0\
 the server reached `maxmemory` and cannot evict keys; delete keys, raise `maxmemory`, or set `maxmemory-policy`\0\
 the server reached `maxmemory` and refused the write; delete keys, raise `maxmemory`, or set `maxmemory-policy`\0\
-a command was rejected while being queued, and none of the transaction ran; fix that command, then retry the transaction\0\
-fewer replicas are available than `min-replicas-to-write`, and the write was refused; wait, or restore the replicas\0\
+a command was rejected while being queued, so no command in the transaction ran; fix that command, then retry the transaction\0\
+fewer replicas are available than `min-replicas-to-write` requires, so the write was refused; wait, or restore the replicas\0\
 the target key already exists, perhaps from an earlier attempt; compare its value, or use REPLACE\0\
 the consumer group already exists; use the existing group\0\
-the stream or consumer group does not exist, and a script keeps its earlier writes; run `XGROUP CREATE key group $ MKSTREAM`\0\
+the stream or consumer group does not exist, but any earlier writes by a script remain; run `XGROUP CREATE key group $ MKSTREAM`\0\
 the stream or consumer group does not exist; run `XGROUP CREATE key group $ MKSTREAM`\0\
 CLIENT UNBLOCK or demotion to replica ended a blocking command, which consumed nothing; retry the command\0\
 the server does not support this protocol version; connect with RESP2\0\
-protected mode allows only local connections; set a password or `bind`, and `protected-mode no`\0\
+protected mode allows only local connections; set a password or `bind`, and then set `protected-mode no`\0\
 the connection to the target failed during MIGRATE, and the key may be on both servers; check both servers before retrying\0\
-the replica is not connected to a primary and cannot sync others; wait until the replica reconnects\0\
+the replica is not connected to a primary and cannot synchronize other replicas; wait until the replica reconnects\0\
 the cluster cannot serve this key because too many nodes are down; wait, then check `CLUSTER INFO`\0\
 the key is on the node named in the reply; refresh the slot map, and retry on that node\0\
-the key is being migrated; send ASKING and this one command to the node named in the reply\0\
+the key is being migrated; send ASKING and only this command to the node named in the reply\0\
 the command's keys are split between two nodes during a migration; retry shortly\0\
 the command's keys are in different slots; use a common hash tag in braces, or send one key at a time\0\
-the HyperLogLog is corrupt, and a script keeps its earlier writes; delete the key and count again\0\
-the HyperLogLog is corrupt; delete the key and count again\0\
+the HyperLogLog is corrupt, but any earlier writes by a script remain; delete the key and add the elements again\0\
+the HyperLogLog is corrupt; delete the key and add the elements again\0\
 a Sentinel failover is already in progress; wait for the failover to finish\0\
 Sentinel found no replica to promote; restore a replica\0\
 too few Sentinels are available to authorize a failover; restore the Sentinels\0\
@@ -494,10 +494,10 @@ Valkey redirected the command to the primary; retry on the primary\0\
 this Valkey command requires a subscription; subscribe first\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 72] = [
-    0, 95, 158, 262, 376, 457, 532, 596, 665, 736, 805, 870, 948, 1004, 1080, 1157, 1222, 1269, 1390, 1446, 1505,
-    1567, 1639, 1726, 1805, 1879, 1938, 2054, 2140, 2232, 2299, 2379, 2490, 2579, 2646, 2729, 2845, 2950, 3044, 3096,
-    3186, 3295, 3337, 3438, 3563, 3666, 3784, 3896, 4008, 4129, 4245, 4343, 4401, 4526, 4612, 4718, 4788, 4884, 5007,
-    5107, 5206, 5294, 5385, 5466, 5568, 5666, 5725, 5801, 5857, 5936, 6003, 6064,
+    0, 111, 180, 284, 414, 495, 577, 641, 710, 808, 904, 975, 1053, 1109, 1185, 1262, 1354, 1401, 1538, 1594, 1653,
+    1715, 1787, 1890, 1969, 2043, 2102, 2236, 2340, 2451, 2518, 2598, 2735, 2849, 2916, 2999, 3126, 3238, 3331, 3383,
+    3473, 3620, 3662, 3789, 3935, 4041, 4159, 4271, 4383, 4509, 4633, 4731, 4789, 4918, 5004, 5110, 5180, 5285, 5408,
+    5523, 5622, 5710, 5802, 5883, 5985, 6098, 6168, 6244, 6300, 6379, 6446, 6507,
 ];
 static NAME_SLOTS: [Slot; 51] = [
     Slot::new(333, 6, 56), Slot::new(175, 8, 37), Slot::new(459, 5, 70), Slot::new(390, 9, 63),

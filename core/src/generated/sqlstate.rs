@@ -60,25 +60,25 @@ pub const STANDBY: u16 = 7;
 pub const TIMED_OUT: u16 = 8;
 /// Context: statement_timeout ended a statement inside a transaction block, before COMMIT or PREPARE TRANSACTION was sent.
 pub const TIMED_OUT_IN_BLOCK: u16 = 9;
-/// `successful_completion`: the statement succeeded, but a COMMIT with the tag ROLLBACK stored nothing; check the command tag.
+/// `successful_completion`: the statement succeeded, but a COMMIT that returns the tag ROLLBACK has stored nothing; check the command tag.
 pub const SUCCESSFUL_COMPLETION: i32 = 0;
 /// `case_not_found`: no CASE branch in a function matched; add an ELSE branch.
 pub const CASE_NOT_FOUND: i32 = 2;
 /// `transaction_rollback`: the server rolled back the transaction; retry the transaction from BEGIN.
 pub const TRANSACTION_ROLLBACK: i32 = 4;
-/// `config_file_error`: a server configuration file is invalid; fix the file.
+/// `config_file_error`: a server configuration file is invalid; correct the invalid entry in the file.
 pub const CONFIG_FILE_ERROR: i32 = 22;
-/// `plpgsql_error`: a PL/pgSQL function failed; see the error message.
+/// `plpgsql_error`: a PL/pgSQL function failed; see the error message for details.
 pub const PLPGSQL_ERROR: i32 = 32;
-/// `warning`: the statement succeeded with a warning; read the warning.
+/// `warning`: the statement succeeded with a warning; see the warning message for details.
 pub const WARNING: i32 = 64;
 /// `cardinality_violation`: several rows were found where one was expected, or ON CONFLICT hit a row twice; narrow the query.
 pub const CARDINALITY_VIOLATION: i32 = 66;
-/// `no_data`: no row was found or affected, or no rows remain; continue without a row.
+/// `no_data`: no row was found or affected, or no rows remain; handle the empty result.
 pub const NO_DATA: i32 = 128;
 /// `data_exception`: a value is invalid for the operation; check the input values.
 pub const DATA_EXCEPTION: i32 = 130;
-/// `syntax_error_or_access_rule_violation`: the statement violates a syntax or access rule; fix the statement.
+/// `syntax_error_or_access_rule_violation`: the statement violates a syntax or access rule; check the statement's syntax and the role's privileges.
 pub const SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION: i32 = 132;
 /// `snapshot_too_old`: the snapshot is too old; retry the transaction with a new snapshot. No current release sends it.
 pub const SNAPSHOT_TOO_OLD: i32 = 135;
@@ -86,77 +86,77 @@ pub const SNAPSHOT_TOO_OLD: i32 = 135;
 pub const SQL_STATEMENT_NOT_YET_COMPLETE: i32 = 192;
 /// `integrity_constraint_violation`: a constraint was violated; check the named constraint and fix the data.
 pub const INTEGRITY_CONSTRAINT_VIOLATION: i32 = 194;
-/// `insufficient_resources`: the server is short of a resource, such as file descriptors; wait, and verify any write before retrying.
+/// `insufficient_resources`: the server is running low on a resource, such as file descriptors; wait, and verify any write before retrying.
 pub const INSUFFICIENT_RESOURCES: i32 = 197;
 /// `invalid_cursor_state`: the cursor state is invalid for this operation; open the cursor or fetch first.
 pub const INVALID_CURSOR_STATE: i32 = 258;
 /// `invalid_cursor_name`: the cursor does not exist, perhaps because its transaction ended; reopen the cursor.
 pub const INVALID_CURSOR_NAME: i32 = 259;
-/// `with_check_option_violation`: the row would not be visible in the view; write rows that match the view.
+/// `with_check_option_violation`: the row would not be visible in the view; write only rows that satisfy the view's condition.
 pub const WITH_CHECK_OPTION_VIOLATION: i32 = 260;
-/// `program_limit_exceeded`: a built-in limit, such as the index row size, was exceeded; reduce the size.
+/// `program_limit_exceeded`: a built-in limit, such as the index row size, was exceeded; reduce the size of the value or statement.
 pub const PROGRAM_LIMIT_EXCEEDED: i32 = 261;
-/// `invalid_transaction_state`: the transaction state does not allow this; start a new transaction.
+/// `invalid_transaction_state`: the operation is not allowed in the current transaction state; start a new transaction.
 pub const INVALID_TRANSACTION_STATE: i32 = 322;
-/// `object_not_in_prerequisite_state`: the object is not in the required state; change its state first.
+/// `object_not_in_prerequisite_state`: the object is not in the required state; bring the object into that state first.
 pub const OBJECT_NOT_IN_PREREQUISITE_STATE: i32 = 325;
 /// `invalid_sql_statement_name`: the prepared statement does not exist, perhaps because a pooler switched sessions; prepare the statement again.
 pub const INVALID_SQL_STATEMENT_NAME: i32 = 386;
-/// `triggered_data_change_violation`: a trigger of the same statement modified the row; use an AFTER trigger.
+/// `triggered_data_change_violation`: a trigger fired by the same statement modified the row; use an AFTER trigger.
 pub const TRIGGERED_DATA_CHANGE_VIOLATION: i32 = 450;
-/// `operator_intervention`: an operator intervened; see the error message, and verify any write.
+/// `operator_intervention`: an operator intervened; see the error message for details, and verify any write before retrying.
 pub const OPERATOR_INTERVENTION: i32 = 453;
-/// `connection_exception`: the connection failed, and a commit in progress may have succeeded; reconnect, and verify any write.
+/// `connection_exception`: the connection failed, but a commit in progress may have succeeded; reconnect, and verify any write before retrying.
 pub const CONNECTION_EXCEPTION: i32 = 512;
-/// `invalid_authorization_specification`: this user, database and address are not allowed to connect; fix `pg\_hba.conf` or the user.
+/// `invalid_authorization_specification`: connections are not allowed for this user, database and address; fix `pg\_hba.conf` or the user name.
 pub const INVALID_AUTHORIZATION_SPECIFICATION: i32 = 514;
-/// `external_routine_exception`: an external routine failed, and its external effects remain; see the error message, and verify those effects.
+/// `external_routine_exception`: an external routine failed, and its external effects remain; see the error message for details, and verify those effects.
 pub const EXTERNAL_ROUTINE_EXCEPTION: i32 = 515;
-/// `system_error`: a system error occurred outside the server; check the server log, and verify any write.
+/// `system_error`: a system error occurred outside the server; check the server log, and verify any write before retrying.
 pub const SYSTEM_ERROR: i32 = 517;
-/// `triggered_action_exception`: a trigger failed; see the error message and fix the request.
+/// `triggered_action_exception`: a trigger failed; see the error message for details, and fix the request.
 pub const TRIGGERED_ACTION_EXCEPTION: i32 = 576;
-/// `external_routine_invocation_exception`: an external routine was called incorrectly; fix the call.
+/// `external_routine_invocation_exception`: an external routine was called incorrectly; check how the routine is declared and called.
 pub const EXTERNAL_ROUTINE_INVOCATION_EXCEPTION: i32 = 579;
-/// `feature_not_supported`: the feature is unsupported, or a cached plan no longer matches its table; prepare again, or avoid the feature.
+/// `feature_not_supported`: the feature is unsupported, or a cached plan no longer matches its table; prepare the statement again, or avoid the feature.
 pub const FEATURE_NOT_SUPPORTED: i32 = 1088;
-/// `invalid_transaction_initiation`: a transaction cannot start here, such as in recovery or another transaction; finish that first.
+/// `invalid_transaction_initiation`: a transaction cannot start here, such as during recovery or inside another transaction; let the recovery or transaction finish first.
 pub const INVALID_TRANSACTION_INITIATION: i32 = 1152;
-/// `dependent_privilege_descriptors_still_exist`: dependent privileges exist; revoke those first, or use CASCADE.
+/// `dependent_privilege_descriptors_still_exist`: dependent privileges exist; revoke those privileges first, or use CASCADE.
 pub const DEPENDENT_PRIVILEGE_DESCRIPTORS_STILL_EXIST: i32 = 1154;
 /// `savepoint_exception`: a savepoint cannot be used here; roll back the transaction.
 pub const SAVEPOINT_EXCEPTION: i32 = 1155;
-/// `invalid_transaction_termination`: COMMIT or ROLLBACK is not allowed here, such as in a function; move it to the caller.
+/// `invalid_transaction_termination`: COMMIT or ROLLBACK is not allowed here, such as in a function; move the command to the caller.
 pub const INVALID_TRANSACTION_TERMINATION: i32 = 1282;
 /// `invalid_catalog_name`: the database does not exist; create the database or fix the name.
 pub const INVALID_CATALOG_NAME: i32 = 1283;
 /// `locator_exception`: a large object locator is invalid; obtain a new locator.
 pub const LOCATOR_EXCEPTION: i32 = 1408;
-/// `sql_routine_exception`: a routine failed; see the error message.
+/// `sql_routine_exception`: a routine failed; see the error message for details.
 pub const SQL_ROUTINE_EXCEPTION: i32 = 1410;
 /// `invalid_schema_name`: the schema does not exist; create the schema or fix `search\_path`.
 pub const INVALID_SCHEMA_NAME: i32 = 1411;
-/// `invalid_grantor`: the grantor cannot grant this privilege; grant as another role.
+/// `invalid_grantor`: the grantor cannot grant this privilege; run GRANT as a different role.
 pub const INVALID_GRANTOR: i32 = 1792;
 /// `invalid_role_specification`: the role is not valid here; check the role name.
 pub const INVALID_ROLE_SPECIFICATION: i32 = 2048;
-/// `fdw_error`: a foreign server or its wrapper failed, perhaps after partial work; see the error message, and verify any write there.
+/// `fdw_error`: a foreign server or its wrapper failed, perhaps after partial work; see the error message for details, and verify any write on the foreign server.
 pub const FDW_ERROR: i32 = 2456;
-/// `internal_error`: an internal error occurred, perhaps after a partial write; check the server log, and verify any write.
+/// `internal_error`: an internal error occurred, perhaps after a partial write; check the server log, and verify any write before retrying.
 pub const INTERNAL_ERROR: i32 = 2600;
-/// `diagnostics_exception`: GET DIAGNOSTICS failed; fix the function.
+/// `diagnostics_exception`: GET DIAGNOSTICS failed; check how the function uses it.
 pub const DIAGNOSTICS_EXCEPTION: i32 = 2688;
-/// `disk_full`: the disk is full, and a failed WAL write restarts the server with a commit in doubt; free space, then verify any write.
+/// `disk_full`: the disk is full, and a failed WAL write restarts the server with a commit in doubt; free up disk space, then verify any write before retrying.
 pub const DISK_FULL: i32 = 4293;
-/// `out_of_memory`: memory or the lock table is full; wait or use less, and verify any write before retrying.
+/// `out_of_memory`: the server is out of memory or the lock table is full; wait or use less memory and fewer locks, and verify any write before retrying.
 pub const OUT_OF_MEMORY: i32 = 8389;
-/// `too_many_connections`: the server has too many connections, so nothing was sent; wait and reconnect, and use a connection pool.
+/// `too_many_connections`: the server has too many connections, so nothing was sent; reconnect after a delay, and use a connection pool.
 pub const TOO_MANY_CONNECTIONS: i32 = 12485;
-/// `configuration_limit_exceeded`: a configured limit, such as `temp\_file\_limit`, was exceeded; raise the limit or request less.
+/// `configuration_limit_exceeded`: a configured limit, such as `temp\_file\_limit`, was exceeded; raise the limit or reduce the query's resource usage.
 pub const CONFIGURATION_LIMIT_EXCEEDED: i32 = 16581;
 /// `TransactionCommittedWithSchemaChangeFailure`: the rows were committed, but a schema change failed; repair the schema, and do not retry.
 pub const TRANSACTION_COMMITTED_WITH_SCHEMA_CHANGE_FAILURE: i32 = 72232;
-/// `RangeUnavailable`: a CockroachDB range has lost its replicas; wait for the nodes to return, then verify any write.
+/// `RangeUnavailable`: a CockroachDB range has lost its replicas; wait for the nodes to return, then verify any write before retrying.
 pub const RANGE_UNAVAILABLE: i32 = 78341;
 /// `invalid_indicator_parameter_value`: an indicator value is invalid; follow the ECPG rules for indicators.
 pub const INVALID_INDICATOR_PARAMETER_VALUE: i32 = 262274;
@@ -170,17 +170,17 @@ pub const INVALID_COLUMN_REFERENCE: i32 = 393348;
 pub const WINDOWING_ERROR: i32 = 655492;
 /// `duplicate_json_object_key_value`: a JSON object has a duplicate key; make the keys unique.
 pub const DUPLICATE_JSON_OBJECT_KEY_VALUE: i32 = 786562;
-/// `io_error`: server I/O failed, and a WAL failure leaves a commit in doubt; check the disk, and verify any write.
+/// `io_error`: server I/O failed, and a WAL failure leaves a commit in doubt; check the disk, and verify any write before retrying.
 pub const IO_ERROR: i32 = 786949;
-/// `invalid_foreign_key`: a foreign key matches no unique key in the referenced table; make exactly those columns UNIQUE.
+/// `invalid_foreign_key`: the referenced table has no unique key that matches the foreign key; add a UNIQUE constraint on exactly those columns.
 pub const INVALID_FOREIGN_KEY: i32 = 819332;
-/// `fdw_invalid_string_length_or_buffer_length`: the foreign data wrapper got an invalid string or buffer length; fix the length.
+/// `fdw_invalid_string_length_or_buffer_length`: the foreign data wrapper received an invalid string or buffer length; check the length that was passed.
 pub const FDW_INVALID_STRING_LENGTH_OR_BUFFER_LENGTH: i32 = 2361752;
-/// `serialization_failure`: the transaction conflicted with another and was rolled back; retry from BEGIN, including the reads.
+/// `serialization_failure`: the transaction conflicted with another transaction and was rolled back; retry from BEGIN, including the reads.
 pub const SERIALIZATION_FAILURE: i32 = 16777220;
 /// `lock_file_exists`: another server holds the data directory's lock file; find that server, and never remove the file while it runs.
 pub const LOCK_FILE_EXISTS: i32 = 16777238;
-/// `raise_exception`: a function raised an application exception; see the error message for what to do.
+/// `raise_exception`: a function raised an application exception; see the error message for details.
 pub const RAISE_EXCEPTION: i32 = 16777248;
 /// `no_additional_dynamic_result_sets_returned`: there are no more result sets; stop reading.
 pub const NO_ADDITIONAL_DYNAMIC_RESULT_SETS_RETURNED: i32 = 16777344;
@@ -194,25 +194,25 @@ pub const STATEMENT_TOO_COMPLEX: i32 = 16777477;
 pub const ACTIVE_SQL_TRANSACTION: i32 = 16777538;
 /// `sqlclient_unable_to_establish_sqlconnection`: no connection was available, so nothing was sent; retry after a delay, and check the server and pool if the error persists.
 pub const SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION: i32 = 16777728;
-/// `containing_sql_not_permitted`: an external routine may not use SQL; change its declaration or the routine.
+/// `containing_sql_not_permitted`: an external routine is not allowed to use SQL; change the routine or its declaration.
 pub const CONTAINING_SQL_NOT_PERMITTED: i32 = 16777731;
-/// `invalid_sqlstate_returned`: a routine raised an invalid SQLSTATE; use five digits or capital letters.
+/// `invalid_sqlstate_returned`: a routine raised an invalid SQLSTATE; use a five-character code made of digits and uppercase letters.
 pub const INVALID_SQLSTATE_RETURNED: i32 = 16777795;
 /// `invalid_savepoint_specification`: the savepoint does not exist; roll back the transaction, or fix the name.
 pub const INVALID_SAVEPOINT_SPECIFICATION: i32 = 16778371;
 /// `invalid_locator_specification`: a locator is invalid; obtain a valid locator.
 pub const INVALID_LOCATOR_SPECIFICATION: i32 = 16778624;
-/// `fdw_out_of_memory`: the foreign data wrapper ran out of memory; wait, or request less data at once.
+/// `fdw_out_of_memory`: the foreign data wrapper ran out of memory; wait, or request less data at a time.
 pub const FDW_OUT_OF_MEMORY: i32 = 16779672;
-/// `data_corrupted`: stored data is corrupt; stop writing, copy the files, and restore.
+/// `data_corrupted`: stored data is corrupt; stop writing, copy the data files, and restore from a backup.
 pub const DATA_CORRUPTED: i32 = 16779816;
-/// `insufficient_privilege`: the role lacks a privilege on the object; grant the privilege, or use another role.
+/// `insufficient_privilege`: the role lacks a privilege on the object; grant the privilege, or use a different role.
 pub const INSUFFICIENT_PRIVILEGE: i32 = 16797828;
 /// `syntax_error`: the statement has a syntax error; fix the SQL at the reported position.
 pub const SYNTAX_ERROR: i32 = 16801924;
 /// `duplicate_column`: the column already exists or is listed twice; remove the duplicate.
 pub const DUPLICATE_COLUMN: i32 = 16806020;
-/// `ScalarOperationCannotRunWithoutFullSessionContext`: a CockroachDB function requires a full session context; compute its value beforehand.
+/// `ScalarOperationCannotRunWithoutFullSessionContext`: a CockroachDB function requires a full session context; compute the function's value beforehand.
 pub const SCALAR_OPERATION_CANNOT_RUN_WITHOUT_FULL_SESSION_CONTEXT: i32 = 16855170;
 /// `SchemaChangeOccurred`: a table's schema changed during a CockroachDB changefeed; restart the changefeed.
 pub const SCHEMA_CHANGE_OCCURRED: i32 = 16855365;
@@ -220,21 +220,21 @@ pub const SCHEMA_CHANGE_OCCURRED: i32 = 16855365;
 pub const INTERNAL_CONNECTION_FAILURE: i32 = 16855557;
 /// `CCLRequired`: the feature requires the licensed CockroachDB build; install that build or avoid the feature.
 pub const CCL_REQUIRED: i32 = 16857640;
-/// `deadlock_detected`: the transaction was aborted to resolve a deadlock; retry the whole transaction, and take locks in a consistent order.
+/// `deadlock_detected`: the transaction was aborted to resolve a deadlock; retry the whole transaction, and acquire locks in a consistent order.
 pub const DEADLOCK_DETECTED: i32 = 16908292;
 /// `deprecated_feature`: the statement uses a deprecated feature; replace the feature before the next major release.
 pub const DEPRECATED_FEATURE: i32 = 16908352;
-/// `floating_point_exception`: a floating-point operation failed; check its arguments.
+/// `floating_point_exception`: a floating-point operation failed; check the operands.
 pub const FLOATING_POINT_EXCEPTION: i32 = 16908418;
 /// `undefined_table`: the table does not exist or is not in `search\_path`; create the table or fix the name.
 pub const UNDEFINED_TABLE: i32 = 16908420;
-/// `exclusion_violation`: an exclusion constraint was violated, perhaps by your row from an earlier attempt; check the conflicting row.
+/// `exclusion_violation`: an exclusion constraint was violated, perhaps by a row that an earlier attempt inserted; check the conflicting row.
 pub const EXCLUSION_VIOLATION: i32 = 16908482;
-/// `no_active_sql_transaction`: the statement needs an open transaction; send BEGIN first.
+/// `no_active_sql_transaction`: the statement requires an open transaction; send BEGIN first.
 pub const NO_ACTIVE_SQL_TRANSACTION: i32 = 16908610;
-/// `admin_shutdown`: a shutdown or an administrator ended the session, and a commit in progress may have succeeded; reconnect, and verify any write.
+/// `admin_shutdown`: a shutdown or an administrator ended the session, but a commit in progress may have succeeded; reconnect, and verify any write before retrying.
 pub const ADMIN_SHUTDOWN: i32 = 16908741;
-/// `protocol_violation`: a message violated the protocol, and earlier ones may have been applied; fix the client, and verify any write.
+/// `protocol_violation`: a message violated the protocol, but earlier messages may have been applied; fix the client, and verify any write before retrying.
 pub const PROTOCOL_VIOLATION: i32 = 16908800;
 /// `invalid_password`: password authentication failed; check the password.
 pub const INVALID_PASSWORD: i32 = 16908802;
@@ -242,29 +242,29 @@ pub const INVALID_PASSWORD: i32 = 16908802;
 pub const UNDEFINED_FILE: i32 = 16908805;
 /// `trigger_protocol_violated`: a trigger function violated the trigger protocol; check how it is called and what it returns.
 pub const TRIGGER_PROTOCOL_VIOLATED: i32 = 16908867;
-/// `dependent_objects_still_exist`: other objects depend on this one; review the list in DETAIL first, because CASCADE drops them too.
+/// `dependent_objects_still_exist`: other objects depend on this one; review the list in DETAIL first, because CASCADE also drops those objects.
 pub const DEPENDENT_OBJECTS_STILL_EXIST: i32 = 16909442;
-/// `invalid_grant_operation`: the GRANT is invalid, such as a grant option to PUBLIC or a role to itself; fix the statement.
+/// `invalid_grant_operation`: the GRANT is invalid, for example because it gives PUBLIC a grant option or grants a role to itself; fix the statement.
 pub const INVALID_GRANT_OPERATION: i32 = 16910080;
-/// `substring_error`: the substring length is negative; fix the arguments.
+/// `substring_error`: the substring length is negative; pass a length of zero or more.
 pub const SUBSTRING_ERROR: i32 = 17039490;
 /// `too_many_columns`: a table or row has too many columns; use fewer columns.
 pub const TOO_MANY_COLUMNS: i32 = 17039621;
-/// `invalid_column_definition`: a column definition is invalid; fix the definition.
+/// `invalid_column_definition`: a column definition is invalid; check the column's type and options.
 pub const INVALID_COLUMN_DEFINITION: i32 = 17064068;
 /// `invalid_cursor_definition`: the cursor definition is invalid; remove the conflicting options.
 pub const INVALID_CURSOR_DEFINITION: i32 = 17170564;
 /// `character_not_in_repertoire`: the bytes are invalid in this encoding or contain a NUL; check `client\_encoding`.
 pub const CHARACTER_NOT_IN_REPERTOIRE: i32 = 17301634;
-/// `fdw_inconsistent_descriptor_information`: the foreign data wrapper has inconsistent descriptors; fix the foreign table.
+/// `fdw_inconsistent_descriptor_information`: the foreign data wrapper has inconsistent descriptors; check the foreign table's definition.
 pub const FDW_INCONSISTENT_DESCRIPTOR_INFORMATION: i32 = 17303960;
 /// `collation_mismatch`: two collations conflict; add a COLLATE clause.
 pub const COLLATION_MISMATCH: i32 = 17432708;
 /// `invalid_argument_for_sql_json_datetime_function`: a JSON datetime value is malformed; fix its format or template.
 pub const INVALID_ARGUMENT_FOR_SQL_JSON_DATETIME_FUNCTION: i32 = 17563778;
-/// `fdw_invalid_descriptor_field_identifier`: the foreign data wrapper has no such descriptor field; use another field.
+/// `fdw_invalid_descriptor_field_identifier`: the foreign data wrapper has no such descriptor field; use a field that the wrapper supports.
 pub const FDW_INVALID_DESCRIPTOR_FIELD_IDENTIFIER: i32 = 19138968;
-/// `transaction_integrity_constraint_violation`: a deferred constraint failed at COMMIT, and the transaction was rolled back; fix the data.
+/// `transaction_integrity_constraint_violation`: a deferred constraint failed at COMMIT, and the transaction was rolled back; correct the rows that violate the constraint.
 pub const TRANSACTION_INTEGRITY_CONSTRAINT_VIOLATION: i32 = 33554436;
 /// `no_data_found`: a query that must return a row returned none; insert the row or omit STRICT.
 pub const NO_DATA_FOUND: i32 = 33554464;
@@ -272,21 +272,21 @@ pub const NO_DATA_FOUND: i32 = 33554464;
 pub const NULL_VALUE_NO_INDICATOR_PARAMETER: i32 = 33554562;
 /// `branch_transaction_already_active`: a branch transaction is already active; use the active branch.
 pub const BRANCH_TRANSACTION_ALREADY_ACTIVE: i32 = 33554754;
-/// `e_r_e_modifying_sql_data_not_permitted`: an external routine tried to write without permission; declare that the routine modifies data.
+/// `e_r_e_modifying_sql_data_not_permitted`: an external routine tried to modify data without permission; declare that the routine modifies data.
 pub const E_R_E_MODIFYING_SQL_DATA_NOT_PERMITTED: i32 = 33554947;
-/// `modifying_sql_data_not_permitted`: a routine tried to write without permission; change its declaration.
+/// `modifying_sql_data_not_permitted`: a routine tried to modify data without permission; change the routine's declaration.
 pub const MODIFYING_SQL_DATA_NOT_PERMITTED: i32 = 33555842;
-/// `fdw_dynamic_parameter_value_needed`: the foreign data wrapper needs a dynamic parameter; pass its value.
+/// `fdw_dynamic_parameter_value_needed`: the foreign data wrapper requires a dynamic parameter; supply a value for the parameter.
 pub const FDW_DYNAMIC_PARAMETER_VALUE_NEEDED: i32 = 33556888;
-/// `index_corrupted`: an index is corrupt and may hide rows; stop, run REINDEX, and check results that used the index.
+/// `index_corrupted`: an index is corrupt and may hide rows; stop, run REINDEX, and check the results of queries that used the index.
 pub const INDEX_CORRUPTED: i32 = 33557032;
 /// `stacked_diagnostics_accessed_without_active_handler`: GET STACKED DIAGNOSTICS was used outside an exception handler; move it into a handler.
 pub const STACKED_DIAGNOSTICS_ACCESSED_WITHOUT_ACTIVE_HANDLER: i32 = 33557120;
-/// `not_null_violation`: a NOT NULL column received a null; supply a value.
+/// `not_null_violation`: a NOT NULL column received a null value; supply a value.
 pub const NOT_NULL_VIOLATION: i32 = 33575106;
-/// `invalid_name`: a name is invalid; quote the name or choose another.
+/// `invalid_name`: a name is invalid; quote the name or choose a different one.
 pub const INVALID_NAME: i32 = 33579140;
-/// `ambiguous_column`: a column name is ambiguous; qualify the column with its table.
+/// `ambiguous_column`: a column name is ambiguous; qualify the column with its table name.
 pub const AMBIGUOUS_COLUMN: i32 = 33583236;
 /// `NoPrimaryKey`: the CockroachDB table has no primary key; add a primary key.
 pub const NO_PRIMARY_KEY: i32 = 33632581;
@@ -298,21 +298,21 @@ pub const INVALID_TEXT_REPRESENTATION: i32 = 33685634;
 pub const UNDEFINED_PARAMETER: i32 = 33685636;
 /// `in_failed_sql_transaction`: an earlier statement failed, so all commands are rejected until ROLLBACK; roll back, and handle the first error.
 pub const IN_FAILED_SQL_TRANSACTION: i32 = 33685826;
-/// `cant_change_runtime_param`: the setting cannot be changed at run time; edit the configuration file and restart.
+/// `cant_change_runtime_param`: the setting cannot be changed at run time; edit the configuration file and restart the server.
 pub const CANT_CHANGE_RUNTIME_PARAM: i32 = 33685829;
-/// `crash_shutdown`: the server is restarting after a backend crash, and a commit may have succeeded despite the error text; verify any write.
+/// `crash_shutdown`: the server is restarting after a backend crash, and a commit may have succeeded despite the error text; verify any write before retrying.
 pub const CRASH_SHUTDOWN: i32 = 33685957;
 /// `duplicate_file`: a file that the server needs to create already exists; check the server log before removing the file.
 pub const DUPLICATE_FILE: i32 = 33686021;
-/// `srf_protocol_violated`: a set-returning function violated its protocol; fix the function.
+/// `srf_protocol_violated`: a set-returning function violated its protocol; check how the function returns its rows.
 pub const SRF_PROTOCOL_VIOLATED: i32 = 33686083;
-/// `division_by_zero`: a value was divided by zero; check the divisor.
+/// `division_by_zero`: a division by zero was attempted; check the divisor.
 pub const DIVISION_BY_ZERO: i32 = 33816706;
 /// `duplicate_alias`: an alias is used twice; use distinct aliases.
 pub const DUPLICATE_ALIAS: i32 = 33845380;
 /// `invalid_database_definition`: the database definition is invalid; fix the template, encoding or locale.
 pub const INVALID_DATABASE_DEFINITION: i32 = 33947780;
-/// `indicator_overflow`: a length does not fit its indicator; use a wider indicator.
+/// `indicator_overflow`: a length does not fit in its indicator variable; use a wider type for the indicator.
 pub const INDICATOR_OVERFLOW: i32 = 34078850;
 /// `name_too_long`: a name is longer than 63 bytes; use a shorter name.
 pub const NAME_TOO_LONG: i32 = 34103428;
@@ -328,7 +328,7 @@ pub const TOO_MANY_ROWS: i32 = 50331680;
 pub const NULL_VALUE_ELIMINATED_IN_SET_FUNCTION: i32 = 50331712;
 /// `numeric_value_out_of_range`: a number is out of range for its type; use a smaller value or a wider type.
 pub const NUMERIC_VALUE_OUT_OF_RANGE: i32 = 50331778;
-/// `inappropriate_access_mode_for_branch_transaction`: the access mode is invalid for a branch transaction; set the mode on the root transaction.
+/// `inappropriate_access_mode_for_branch_transaction`: the access mode is invalid for a branch transaction; set the access mode on the root transaction.
 pub const INAPPROPRIATE_ACCESS_MODE_FOR_BRANCH_TRANSACTION: i32 = 50331970;
 /// `connection_does_not_exist`: the connection is not open, so nothing was sent; reconnect.
 pub const CONNECTION_DOES_NOT_EXIST: i32 = 50332160;
@@ -336,15 +336,15 @@ pub const CONNECTION_DOES_NOT_EXIST: i32 = 50332160;
 pub const E_R_E_PROHIBITED_SQL_STATEMENT_ATTEMPTED: i32 = 50332163;
 /// `prohibited_sql_statement_attempted`: a routine used a prohibited statement; remove the statement.
 pub const PROHIBITED_SQL_STATEMENT_ATTEMPTED: i32 = 50333058;
-/// `foreign_key_violation`: the referenced row is missing, or other rows still reference this row; reorder the writes.
+/// `foreign_key_violation`: the referenced row is missing, or other rows still reference this row; change the order of the writes.
 pub const FOREIGN_KEY_VIOLATION: i32 = 50352322;
 /// `undefined_column`: the column does not exist, perhaps because the schema is outdated; fix the name or migrate the schema.
 pub const UNDEFINED_COLUMN: i32 = 50360452;
-/// `grouping_error`: a column is neither grouped nor aggregated; add the column to GROUP BY.
+/// `grouping_error`: a column is neither listed in GROUP BY nor used in an aggregate; add the column to GROUP BY.
 pub const GROUPING_ERROR: i32 = 50364548;
 /// `invalid_binary_representation`: a binary parameter does not match its type; check the type that the client declares.
 pub const INVALID_BINARY_REPRESENTATION: i32 = 50462850;
-/// `duplicate_cursor`: a cursor with this name is already open; close that cursor or use another name.
+/// `duplicate_cursor`: a cursor with this name is already open; close that cursor or use a different name.
 pub const DUPLICATE_CURSOR: i32 = 50462852;
 /// `idle_in_transaction_session_timeout`: the session timed out while idle in a transaction, which was rolled back; reconnect and retry the transaction.
 pub const IDLE_IN_TRANSACTION_SESSION_TIMEOUT: i32 = 50463042;
@@ -352,23 +352,23 @@ pub const IDLE_IN_TRANSACTION_SESSION_TIMEOUT: i32 = 50463042;
 pub const LOCK_NOT_AVAILABLE: i32 = 50463045;
 /// `cannot_connect_now`: the server is starting, stopping or recovering, so nothing was sent; wait, then reconnect.
 pub const CANNOT_CONNECT_NOW: i32 = 50463173;
-/// `file_name_too_long`: a file name is too long; use a shorter name.
+/// `file_name_too_long`: a file name is too long; use a shorter file name.
 pub const FILE_NAME_TOO_LONG: i32 = 50463237;
 /// `event_trigger_protocol_violated`: an event trigger function was called outside an event trigger; attach the function to an event trigger.
 pub const EVENT_TRIGGER_PROTOCOL_VIOLATED: i32 = 50463299;
-/// `invalid_preceding_or_following_size`: a window frame offset is null or negative; use zero or more.
+/// `invalid_preceding_or_following_size`: a window frame offset is null or negative; specify an offset of zero or more.
 pub const INVALID_PRECEDING_OR_FOLLOWING_SIZE: i32 = 50593922;
-/// `invalid_function_definition`: the function definition is invalid; fix its declaration.
+/// `invalid_function_definition`: the function definition is invalid; check the function's declaration.
 pub const INVALID_FUNCTION_DEFINITION: i32 = 50724996;
 /// `invalid_parameter_value`: a parameter or setting has an invalid value; check the allowed values.
 pub const INVALID_PARAMETER_VALUE: i32 = 50856066;
-/// `too_many_arguments`: a function has too many arguments; pass an array.
+/// `too_many_arguments`: a function has too many arguments; pass the values in an array.
 pub const TOO_MANY_ARGUMENTS: i32 = 50856197;
 /// `duplicate_function`: a function with these argument types already exists; use CREATE OR REPLACE.
 pub const DUPLICATE_FUNCTION: i32 = 50884740;
 /// `invalid_sql_json_subscript`: a JSON path subscript is out of bounds; fix the subscript or use lax mode.
 pub const INVALID_SQL_JSON_SUBSCRIPT: i32 = 51118210;
-/// `undefined_function`: no function or operator matches these types; cast the arguments or create the function.
+/// `undefined_function`: no function or operator matches these argument types; cast the arguments or create the function.
 pub const UNDEFINED_FUNCTION: i32 = 52461700;
 /// `assert_failure`: an ASSERT failed in a function; report the bug to the function's authors.
 pub const ASSERT_FAILURE: i32 = 67108896;
@@ -376,17 +376,17 @@ pub const ASSERT_FAILURE: i32 = 67108896;
 pub const WARNING_STRING_DATA_RIGHT_TRUNCATION: i32 = 67108928;
 /// `null_value_not_allowed`: a null value is not allowed here; supply a value.
 pub const NULL_VALUE_NOT_ALLOWED: i32 = 67108994;
-/// `inappropriate_isolation_level_for_branch_transaction`: the isolation level is invalid for a branch transaction; use the root transaction's level.
+/// `inappropriate_isolation_level_for_branch_transaction`: the isolation level is invalid for a branch transaction; use the root transaction's isolation level.
 pub const INAPPROPRIATE_ISOLATION_LEVEL_FOR_BRANCH_TRANSACTION: i32 = 67109186;
-/// `sqlserver_rejected_establishment_of_sqlconnection`: the server rejected the connection; check the user, database and limits, or wait and reconnect.
+/// `sqlserver_rejected_establishment_of_sqlconnection`: the server rejected the connection; check the user name, database name and connection limits, or wait and reconnect.
 pub const SQLSERVER_REJECTED_ESTABLISHMENT_OF_SQLCONNECTION: i32 = 67109376;
-/// `e_r_e_reading_sql_data_not_permitted`: an external routine tried to read without permission; declare that the routine reads data.
+/// `e_r_e_reading_sql_data_not_permitted`: an external routine tried to read data without permission; declare that the routine reads data.
 pub const E_R_E_READING_SQL_DATA_NOT_PERMITTED: i32 = 67109379;
-/// `e_r_i_e_null_value_not_allowed`: a routine does not accept null; declare the routine STRICT or supply a value.
+/// `e_r_i_e_null_value_not_allowed`: a routine does not accept null arguments; declare the routine STRICT or supply a value.
 pub const E_R_I_E_NULL_VALUE_NOT_ALLOWED: i32 = 67109443;
-/// `reading_sql_data_not_permitted`: a routine tried to read without permission; change its declaration.
+/// `reading_sql_data_not_permitted`: a routine tried to read data without permission; change the routine's declaration.
 pub const READING_SQL_DATA_NOT_PERMITTED: i32 = 67110274;
-/// `fdw_invalid_data_type`: the foreign data wrapper does not support the type; map the column to another type.
+/// `fdw_invalid_data_type`: the foreign data wrapper does not support the data type; map the column to a supported type.
 pub const FDW_INVALID_DATA_TYPE: i32 = 67111320;
 /// `undefined_object`: the object, such as a type, role or setting, does not exist; create the object or fix the name.
 pub const UNDEFINED_OBJECT: i32 = 67137668;
@@ -394,31 +394,31 @@ pub const UNDEFINED_OBJECT: i32 = 67137668;
 pub const DATATYPE_MISMATCH: i32 = 67141764;
 /// `bad_copy_file_format`: the COPY data is malformed, and the whole COPY was rolled back; fix the reported line.
 pub const BAD_COPY_FILE_FORMAT: i32 = 67240066;
-/// `duplicate_database`: the database already exists; use that database or choose another name.
+/// `duplicate_database`: the database already exists; use the existing database or choose a different name.
 pub const DUPLICATE_DATABASE: i32 = 67240068;
 /// `transaction_timeout`: the transaction exceeded `transaction\_timeout`, possibly while committing; reconnect, and verify any write before retrying.
 pub const TRANSACTION_TIMEOUT: i32 = 67240258;
-/// `unsafe_new_enum_value_usage`: the enum label was added in this transaction; commit before using the label.
+/// `unsafe_new_enum_value_usage`: the enum label was added in this transaction; commit the transaction before using the label.
 pub const UNSAFE_NEW_ENUM_VALUE_USAGE: i32 = 67240261;
-/// `database_dropped`: the session's database was dropped; find out why, and verify any write.
+/// `database_dropped`: the session's database was dropped; find out why it was dropped, and verify any write before retrying.
 pub const DATABASE_DROPPED: i32 = 67240389;
-/// `invalid_argument_for_ntile_function`: the argument of `ntile` is not positive; use 1 or more.
+/// `invalid_argument_for_ntile_function`: the argument of `ntile` is not positive; pass a value of at least 1.
 pub const INVALID_ARGUMENT_FOR_NTILE_FUNCTION: i32 = 67371138;
 /// `query_canceled`: the statement was cancelled by a user or a timeout, possibly after it committed; find out who cancelled it, and verify any write before retrying.
 pub const QUERY_CANCELED: i32 = 67371461;
-/// `fdw_too_many_handles`: the foreign data wrapper has too many handles; close some, and read back from the foreign server.
+/// `fdw_too_many_handles`: the foreign data wrapper has too many open handles; close unused handles, and read back the data from the foreign server.
 pub const FDW_TOO_MANY_HANDLES: i32 = 67373464;
-/// `check_violation`: a check constraint was violated; fix the value.
+/// `check_violation`: a check constraint was violated; supply a value that satisfies the constraint.
 pub const CHECK_VIOLATION: i32 = 67391682;
 /// `invalid_prepared_statement_definition`: the prepared statement is invalid; send one command at a time.
 pub const INVALID_PREPARED_STATEMENT_DEFINITION: i32 = 67502212;
-/// `unterminated_c_string`: a C string is unterminated; add the terminator.
+/// `unterminated_c_string`: a C string is not terminated; add the terminating NUL.
 pub const UNTERMINATED_C_STRING: i32 = 67633282;
-/// `fdw_invalid_attribute_value`: the foreign data wrapper has an invalid attribute value; fix the value.
+/// `fdw_invalid_attribute_value`: the foreign data wrapper received an invalid attribute value; check the attribute's allowed values.
 pub const FDW_INVALID_ATTRIBUTE_VALUE: i32 = 67635608;
-/// `more_than_one_sql_json_item`: a JSON path returned several items instead of one; narrow the path.
+/// `more_than_one_sql_json_item`: a JSON path returned several items instead of one; make the path more specific.
 pub const MORE_THAN_ONE_SQL_JSON_ITEM: i32 = 67895426;
-/// `error_in_assignment`: a value cannot be assigned to its target; cast the value or change the target.
+/// `error_in_assignment`: a value cannot be assigned to its target; cast the value or change the target's type.
 pub const ERROR_IN_ASSIGNMENT: i32 = 83886210;
 /// `no_active_sql_transaction_for_branch_transaction`: the branch has no active transaction; begin a transaction.
 pub const NO_ACTIVE_SQL_TRANSACTION_FOR_BRANCH_TRANSACTION: i32 = 83886402;
@@ -426,11 +426,11 @@ pub const NO_ACTIVE_SQL_TRANSACTION_FOR_BRANCH_TRANSACTION: i32 = 83886402;
 pub const FUNCTION_EXECUTED_NO_RETURN_STATEMENT: i32 = 83887490;
 /// `fdw_column_name_not_found`: the foreign table has no such column; fix the `column\_name` option.
 pub const FDW_COLUMN_NAME_NOT_FOUND: i32 = 83888536;
-/// `unique_violation`: the key already exists, perhaps from your own earlier attempt; read the row before choosing another key.
+/// `unique_violation`: the key already exists, perhaps from your own earlier attempt; read the existing row before choosing a different key.
 pub const UNIQUE_VIOLATION: i32 = 83906754;
 /// `untranslatable_character`: a character has no equivalent in the target encoding; use UTF8 on both sides.
 pub const UNTRANSLATABLE_CHARACTER: i32 = 84017282;
-/// `duplicate_prepared_statement`: the prepared statement already exists, perhaps from another client of the pooler; use another name.
+/// `duplicate_prepared_statement`: the prepared statement already exists, perhaps because another client of the pooler created it; use a different name.
 pub const DUPLICATE_PREPARED_STATEMENT: i32 = 84017284;
 /// `idle_session_timeout`: the session timed out while idle outside a transaction; reconnect.
 pub const IDLE_SESSION_TIMEOUT: i32 = 84017605;
@@ -438,79 +438,79 @@ pub const IDLE_SESSION_TIMEOUT: i32 = 84017605;
 pub const INTERVAL_FIELD_OVERFLOW: i32 = 84148354;
 /// `invalid_schema_definition`: the schema definition is invalid; check the names in the definition.
 pub const INVALID_SCHEMA_DEFINITION: i32 = 84279428;
-/// `invalid_escape_sequence`: an escape sequence is incomplete at the end of a pattern; complete the sequence.
+/// `invalid_escape_sequence`: a pattern ends with an incomplete escape sequence; complete the sequence.
 pub const INVALID_ESCAPE_SEQUENCE: i32 = 84410498;
 /// `ambiguous_function`: the function call is ambiguous; cast the arguments.
 pub const AMBIGUOUS_FUNCTION: i32 = 84439172;
-/// `no_sql_json_item`: a JSON path returned no item; test with EXISTS, or specify a default.
+/// `no_sql_json_item`: a JSON path returned no item; test for the item with EXISTS, or specify a default.
 pub const NO_SQL_JSON_ITEM: i32 = 84672642;
 /// `privilege_not_revoked`: REVOKE removed no privileges; check who granted the privilege.
 pub const PRIVILEGE_NOT_REVOKED: i32 = 100663360;
 /// `read_only_sql_transaction`: a write reached a standby or a read-only transaction; retry on the primary, or allow writes.
 pub const READ_ONLY_SQL_TRANSACTION: i32 = 100663618;
-/// `object_in_use`: other sessions are using the object; wait until they finish, then check its state and retry.
+/// `object_in_use`: other sessions are using the object; wait until they finish, then check the object's state and retry.
 pub const OBJECT_IN_USE: i32 = 100663621;
-/// `connection_failure`: the connection failed, and a commit in progress may have succeeded; reconnect, then check `txid\_status` or read back.
+/// `connection_failure`: the connection failed, but a commit in progress may have succeeded; reconnect, then check `txid\_status` or read back the data.
 pub const CONNECTION_FAILURE: i32 = 100663808;
-/// `fdw_invalid_data_type_descriptors`: the foreign data wrapper got invalid type descriptors; fix the column types.
+/// `fdw_invalid_data_type_descriptors`: the foreign data wrapper received invalid type descriptors; fix the column types.
 pub const FDW_INVALID_DATA_TYPE_DESCRIPTORS: i32 = 100665752;
 /// `nonstandard_use_of_escape_character`: an ordinary string literal contains a backslash escape; use the `E'...'` syntax.
 pub const NONSTANDARD_USE_OF_ESCAPE_CHARACTER: i32 = 100794498;
-/// `duplicate_schema`: the schema already exists; use that schema or add IF NOT EXISTS.
+/// `duplicate_schema`: the schema already exists; use the existing schema or add IF NOT EXISTS.
 pub const DUPLICATE_SCHEMA: i32 = 100794500;
-/// `invalid_argument_for_nth_value_function`: the argument of `nth\_value` is not positive; use 1 or more.
+/// `invalid_argument_for_nth_value_function`: the argument of `nth\_value` is not positive; pass a value of at least 1.
 pub const INVALID_ARGUMENT_FOR_NTH_VALUE_FUNCTION: i32 = 100925570;
 /// `invalid_table_definition`: the table definition is invalid; fix its columns and keys.
 pub const INVALID_TABLE_DEFINITION: i32 = 101056644;
 /// `string_data_length_mismatch`: a string or bit string has the wrong length for its type; use the declared length.
 pub const STRING_DATA_LENGTH_MISMATCH: i32 = 101187714;
-/// `non_numeric_sql_json_item`: a JSON path does arithmetic on a non-numeric item; fix the path.
+/// `non_numeric_sql_json_item`: a JSON path performs arithmetic on a non-numeric item; make the path select a number.
 pub const NON_NUMERIC_SQL_JSON_ITEM: i32 = 101449858;
 /// `cannot_coerce`: there is no cast between these types; use a conversion function.
 pub const CANNOT_COERCE: i32 = 101744772;
 /// `privilege_not_granted`: GRANT did not grant all requested privileges; check who may grant them.
 pub const PRIVILEGE_NOT_GRANTED: i32 = 117440576;
-/// `invalid_datetime_format`: a date or time is malformed; fix its format.
+/// `invalid_datetime_format`: a date or time is malformed; check the format of the value.
 pub const INVALID_DATETIME_FORMAT: i32 = 117440642;
 /// `schema_and_data_statement_mixing_not_supported`: schema and data statements cannot be mixed here; run them separately.
 pub const SCHEMA_AND_DATA_STATEMENT_MIXING_NOT_SUPPORTED: i32 = 117440834;
-/// `transaction_resolution_unknown`: COMMIT was sent and its outcome is unknown; check `txid\_status` or read back before retrying.
+/// `transaction_resolution_unknown`: COMMIT was sent and its outcome is unknown; check `txid\_status` or read back the data before retrying.
 pub const TRANSACTION_RESOLUTION_UNKNOWN: i32 = 117441024;
 /// `fdw_invalid_column_name`: the column name is invalid for the foreign data wrapper; rename the column.
 pub const FDW_INVALID_COLUMN_NAME: i32 = 117442968;
-/// `datum_version_mismatch`: a stored value uses another version's format; rebuild the object that contains it.
+/// `datum_version_mismatch`: a stored value uses the format of a different version; rebuild the object that contains the value.
 pub const DATUM_VERSION_MISMATCH: i32 = 117571714;
 /// `duplicate_table`: the table, index or view already exists, perhaps from an earlier attempt; check its definition.
 pub const DUPLICATE_TABLE: i32 = 117571716;
-/// `invalid_object_definition`: the object definition is invalid; fix its expression.
+/// `invalid_object_definition`: the object definition is invalid; check the expression in the definition.
 pub const INVALID_OBJECT_DEFINITION: i32 = 117833860;
 /// `trim_error`: the trim character is not a single character; specify exactly one character.
 pub const TRIM_ERROR: i32 = 117964930;
 /// `non_unique_keys_in_a_json_object`: a JSON object has duplicate keys; remove the duplicates.
 pub const NON_UNIQUE_KEYS_IN_A_JSON_OBJECT: i32 = 118227074;
-/// `implicit_zero_bit_padding`: a bit string was padded with zeros; supply the full length.
+/// `implicit_zero_bit_padding`: a bit string was padded with zeros; supply a bit string of the full length.
 pub const IMPLICIT_ZERO_BIT_PADDING: i32 = 134217792;
-/// `datetime_field_overflow`: a date or time is out of range; fix the value.
+/// `datetime_field_overflow`: a date or time is out of range; check each field of the value.
 pub const DATETIME_FIELD_OVERFLOW: i32 = 134217858;
 /// `held_cursor_requires_same_isolation_level`: a held cursor requires its original isolation level; restore that level.
 pub const HELD_CURSOR_REQUIRES_SAME_ISOLATION_LEVEL: i32 = 134218050;
-/// `fdw_invalid_column_number`: the column number is invalid for the foreign data wrapper; fix the number.
+/// `fdw_invalid_column_number`: the column number is invalid for the foreign data wrapper; check the number of columns.
 pub const FDW_INVALID_COLUMN_NUMBER: i32 = 134220184;
-/// `invalid_argument_for_xquery`: an XQuery argument is invalid; fix the argument.
+/// `invalid_argument_for_xquery`: an XQuery argument is invalid; check the value passed to the query.
 pub const INVALID_ARGUMENT_FOR_XQUERY: i32 = 134242305;
 /// `ambiguous_parameter`: a parameter's type is ambiguous; add a cast.
 pub const AMBIGUOUS_PARAMETER: i32 = 134348932;
-/// `invalid_character_value_for_cast`: a character value is invalid for the cast; fix the input.
+/// `invalid_character_value_for_cast`: a character value is invalid for the cast; supply a value that is valid for the target type.
 pub const INVALID_CHARACTER_VALUE_FOR_CAST: i32 = 134480002;
 /// `indeterminate_datatype`: a parameter's type cannot be determined; add a cast.
 pub const INDETERMINATE_DATATYPE: i32 = 134611076;
 /// `singleton_sql_json_item_required`: a JSON path requires a single item here; narrow the preceding expression.
 pub const SINGLETON_SQL_JSON_ITEM_REQUIRED: i32 = 135004290;
-/// `invalid_time_zone_displacement_value`: the time zone offset is out of range; fix the offset.
+/// `invalid_time_zone_displacement_value`: the time zone offset is out of range; specify a valid offset.
 pub const INVALID_TIME_ZONE_DISPLACEMENT_VALUE: i32 = 150995074;
-/// `fdw_invalid_use_of_null_pointer`: the foreign data wrapper received a null pointer; report the bug to its authors.
+/// `fdw_invalid_use_of_null_pointer`: the foreign data wrapper received a null pointer; report the bug to the wrapper's authors.
 pub const FDW_INVALID_USE_OF_NULL_POINTER: i32 = 150997400;
-/// `wrong_object_type`: the object is of the wrong type; use the statement for that object type.
+/// `wrong_object_type`: the object is of the wrong type; use the statement that applies to this type of object.
 pub const WRONG_OBJECT_TYPE: i32 = 151027844;
 /// `ambiguous_alias`: an alias is ambiguous; qualify the reference.
 pub const AMBIGUOUS_ALIAS: i32 = 151126148;
@@ -524,19 +524,19 @@ pub const SQL_JSON_ARRAY_NOT_FOUND: i32 = 151781506;
 pub const RESERVED_NAME: i32 = 151818372;
 /// `generated_always`: the column is always generated; omit the column or use DEFAULT.
 pub const GENERATED_ALWAYS: i32 = 156008580;
-/// `fdw_invalid_string_format`: a string is malformed for the foreign data wrapper; fix its format.
+/// `fdw_invalid_string_format`: the foreign data wrapper received a malformed string; check the string's format.
 pub const FDW_INVALID_STRING_FORMAT: i32 = 285215128;
 /// `sql_json_member_not_found`: the JSON object has no such member; use lax mode or specify a default.
 pub const SQL_JSON_MEMBER_NOT_FOUND: i32 = 285999234;
-/// `escape_character_conflict`: the escape character has a conflicting meaning; choose another character.
+/// `escape_character_conflict`: the escape character has a conflicting meaning; choose a different escape character.
 pub const ESCAPE_CHARACTER_CONFLICT: i32 = 301990018;
-/// `fdw_invalid_handle`: the foreign data wrapper received an invalid handle; report the bug.
+/// `fdw_invalid_handle`: the foreign data wrapper received an invalid handle; report the bug to the wrapper's authors.
 pub const FDW_INVALID_HANDLE: i32 = 301992344;
 /// `invalid_regular_expression`: the regular expression is invalid; fix its syntax.
 pub const INVALID_REGULAR_EXPRESSION: i32 = 302252162;
-/// `sql_json_number_not_found`: a JSON path requires a number here; fix the value.
+/// `sql_json_number_not_found`: a JSON path requires a number here; supply a numeric value.
 pub const SQL_JSON_NUMBER_NOT_FOUND: i32 = 302776450;
-/// `dynamic_result_sets_returned`: the procedure returned result sets; read the result sets.
+/// `dynamic_result_sets_returned`: the procedure returned result sets; fetch the returned results.
 pub const DYNAMIC_RESULT_SETS_RETURNED: i32 = 318767168;
 /// `invalid_use_of_escape_character`: an escape character precedes a character that needs no escaping; fix the pattern.
 pub const INVALID_USE_OF_ESCAPE_CHARACTER: i32 = 318767234;
@@ -544,13 +544,13 @@ pub const INVALID_USE_OF_ESCAPE_CHARACTER: i32 = 318767234;
 pub const FDW_INVALID_OPTION_INDEX: i32 = 318769560;
 /// `sql_json_object_not_found`: a JSON path requires an object here; use lax mode or supply an object.
 pub const SQL_JSON_OBJECT_NOT_FOUND: i32 = 319553666;
-/// `invalid_escape_octet`: an escape octet is invalid; fix the byte string.
+/// `invalid_escape_octet`: an escape octet is invalid; check the escapes in the byte string.
 pub const INVALID_ESCAPE_OCTET: i32 = 335544450;
-/// `fdw_invalid_option_name`: the foreign data wrapper has no such option; check the spelling.
+/// `fdw_invalid_option_name`: the foreign data wrapper has no such option; check the spelling of the option name.
 pub const FDW_INVALID_OPTION_NAME: i32 = 335546776;
 /// `too_many_json_array_elements`: a JSON array has too many elements; split the array.
 pub const TOO_MANY_JSON_ARRAY_ELEMENTS: i32 = 336330882;
-/// `invalid_argument_for_logarithm`: the argument of a logarithm is zero or negative; check the argument.
+/// `invalid_argument_for_logarithm`: the argument of a logarithm is zero or negative; pass a positive value.
 pub const INVALID_ARGUMENT_FOR_LOGARITHM: i32 = 352583810;
 /// `array_subscript_error`: an array subscript or dimension is invalid; check the array bounds.
 pub const ARRAY_SUBSCRIPT_ERROR: i32 = 352845954;
@@ -558,15 +558,15 @@ pub const ARRAY_SUBSCRIPT_ERROR: i32 = 352845954;
 pub const TOO_MANY_JSON_OBJECT_MEMBERS: i32 = 353108098;
 /// `zero_length_character_string`: an empty string is not allowed here; supply a non-empty string.
 pub const ZERO_LENGTH_CHARACTER_STRING: i32 = 369098882;
-/// `invalid_argument_for_power_function`: the power is undefined for these arguments; check the base and exponent.
+/// `invalid_argument_for_power_function`: exponentiation is undefined for these arguments; check the base and exponent.
 pub const INVALID_ARGUMENT_FOR_POWER_FUNCTION: i32 = 369361026;
 /// `sql_json_scalar_required`: a JSON path requires a scalar here; extract the value from its array or object.
 pub const SQL_JSON_SCALAR_REQUIRED: i32 = 369885314;
-/// `ExperimentalFeature`: the experimental CockroachDB feature is disabled; enable or avoid the feature.
+/// `ExperimentalFeature`: the experimental CockroachDB feature is disabled; enable the feature or avoid using it.
 pub const EXPERIMENTAL_FEATURE: i32 = 379671784;
 /// `most_specific_type_mismatch`: a value does not have the most specific type; add a cast.
 pub const MOST_SPECIFIC_TYPE_MISMATCH: i32 = 385876098;
-/// `invalid_argument_for_width_bucket_function`: the arguments of `width\_bucket` are invalid; fix the count or bounds.
+/// `invalid_argument_for_width_bucket_function`: the arguments of `width\_bucket` are invalid; check the bucket count and the bounds.
 pub const INVALID_ARGUMENT_FOR_WIDTH_BUCKET_FUNCTION: i32 = 386138242;
 /// `invalid_tablesample_repeat`: the TABLESAMPLE REPEATABLE seed is null; specify a number.
 pub const INVALID_TABLESAMPLE_REPEAT: i32 = 386400386;
@@ -578,19 +578,19 @@ pub const SEQUENCE_GENERATOR_LIMIT_EXCEEDED: i32 = 402653314;
 pub const INVALID_TABLESAMPLE_ARGUMENT: i32 = 403177602;
 /// `fdw_option_name_not_found`: a required foreign data wrapper option is missing; set the option.
 pub const FDW_OPTION_NAME_NOT_FOUND: i32 = 436210072;
-/// `fdw_reply_handle`: the foreign data wrapper has an invalid reply handle; report the bug.
+/// `fdw_reply_handle`: the foreign data wrapper has an invalid reply handle; report the bug to the wrapper's authors.
 pub const FDW_REPLY_HANDLE: i32 = 452987288;
 /// `not_an_xml_document`: the input is not a complete XML document; add a root element.
 pub const NOT_AN_XML_DOCUMENT: i32 = 469762178;
-/// `fdw_unable_to_create_execution`: the foreign data wrapper could not start an execution; see the error message.
+/// `fdw_unable_to_create_execution`: the foreign data wrapper could not start an execution; see the error message for details.
 pub const FDW_UNABLE_TO_CREATE_EXECUTION: i32 = 469764504;
-/// `invalid_xml_document`: the XML document is not well-formed; fix the document.
+/// `invalid_xml_document`: the XML document is not well-formed; check the XML syntax.
 pub const INVALID_XML_DOCUMENT: i32 = 486539394;
-/// `fdw_unable_to_create_reply`: the foreign data wrapper could not create a reply, and the foreign server may have applied its part; verify any write there.
+/// `fdw_unable_to_create_reply`: the foreign data wrapper could not create a reply, but the foreign server may have applied its changes; verify any write on the foreign server.
 pub const FDW_UNABLE_TO_CREATE_REPLY: i32 = 486541720;
-/// `invalid_xml_content`: the XML content is not well-formed; correct the fragment.
+/// `invalid_xml_content`: the XML content is not well-formed; check the syntax of the XML fragment.
 pub const INVALID_XML_CONTENT: i32 = 503316610;
-/// `fdw_unable_to_establish_connection`: the foreign server cannot be reached; wait, and read back from it before retrying a write.
+/// `fdw_unable_to_establish_connection`: the foreign server cannot be reached; wait, and read back the data from that server before retrying a write.
 pub const FDW_UNABLE_TO_ESTABLISH_CONNECTION: i32 = 503318936;
 /// `fdw_no_schemas`: the foreign server has no schemas; use a server that has schemas.
 pub const FDW_NO_SCHEMAS: i32 = 536873368;
@@ -600,15 +600,15 @@ pub const FDW_SCHEMA_NOT_FOUND: i32 = 553650584;
 pub const FDW_TABLE_NOT_FOUND: i32 = 570427800;
 /// `invalid_xml_comment`: an XML comment contains `--` or ends with `-`; remove the hyphens.
 pub const INVALID_XML_COMMENT: i32 = 587202690;
-/// `UnsatisfiableBoundedStaleness`: no replica can serve a read this fresh; allow more staleness, or read from the leaseholder.
+/// `UnsatisfiableBoundedStaleness`: no replica can serve a read at such a recent timestamp; allow more staleness, or read from the leaseholder.
 pub const UNSATISFIABLE_BOUNDED_STALENESS: i32 = 592073960;
 /// `invalid_xml_processing_instruction`: an XML processing instruction is invalid; fix its target or content.
 pub const INVALID_XML_PROCESSING_INSTRUCTION: i32 = 603979906;
-/// `Uncategorized`: CockroachDB reported an uncategorized error; see the error message, and verify any write.
+/// `Uncategorized`: CockroachDB reported an uncategorized error; see the error message for details, and verify any write before retrying.
 pub const UNCATEGORIZED: i32 = 630610472;
-/// `invalid_row_count_in_limit_clause`: LIMIT is negative; use zero or more.
+/// `invalid_row_count_in_limit_clause`: LIMIT is negative; specify a value of zero or more.
 pub const INVALID_ROW_COUNT_IN_LIMIT_CLAUSE: i32 = 654573698;
-/// `invalid_row_count_in_result_offset_clause`: OFFSET is negative; use zero or more.
+/// `invalid_row_count_in_result_offset_clause`: OFFSET is negative; specify a value of zero or more.
 pub const INVALID_ROW_COUNT_IN_RESULT_OFFSET_CLAUSE: i32 = 671350914;
 
 /// The domain of these codes.
@@ -2548,152 +2548,152 @@ static ALIASES_AT: [u32; 800] = [
     16189, 16232, 16238, 16244, 16273, 16315, 16321, 16357, 16407,
 ];
 pub(crate) static MESSAGES: Strings = Strings::new("\
-the statement succeeded, but a COMMIT with the tag ROLLBACK stored nothing; check the command tag\0\
+the statement succeeded, but a COMMIT that returns the tag ROLLBACK has stored nothing; check the command tag\0\
 no CASE branch in a function matched; add an ELSE branch\0\
 the server rolled back the transaction; retry the transaction from BEGIN\0\
-a server configuration file is invalid; fix the file\0\
-a PL/pgSQL function failed; see the error message\0\
-the statement succeeded with a warning; read the warning\0\
-the commit is stored locally, but the wait was cancelled and a standby may lack it; do not retry\0\
+a server configuration file is invalid; correct the invalid entry in the file\0\
+a PL/pgSQL function failed; see the error message for details\0\
+the statement succeeded with a warning; see the warning message for details\0\
+the commit is stored locally, but the wait was cancelled and a standby may not have received it; do not retry\0\
 several rows were found where one was expected, or ON CONFLICT hit a row twice; narrow the query\0\
-no row was found or affected, or no rows remain; continue without a row\0\
+no row was found or affected, or no rows remain; handle the empty result\0\
 a value is invalid for the operation; check the input values\0\
-the statement violates a syntax or access rule; fix the statement\0\
+the statement violates a syntax or access rule; check the statement's syntax and the role's privileges\0\
 the snapshot is too old; retry the transaction with a new snapshot\0\
 an earlier statement has not finished; read its result first\0\
 a constraint was violated; check the named constraint and fix the data\0\
-the server is short of a resource, such as file descriptors; wait, and verify any write before retrying\0\
+the server is running low on a resource, such as file descriptors; wait, and verify any write before retrying\0\
 the cursor state is invalid for this operation; open the cursor or fetch first\0\
 the cursor does not exist, perhaps because its transaction ended; reopen the cursor\0\
-the row would not be visible in the view; write rows that match the view\0\
-a built-in limit, such as the index row size, was exceeded; reduce the size\0\
-the transaction state does not allow this; start a new transaction\0\
-the object is not in the required state; change its state first\0\
+the row would not be visible in the view; write only rows that satisfy the view's condition\0\
+a built-in limit, such as the index row size, was exceeded; reduce the size of the value or statement\0\
+the operation is not allowed in the current transaction state; start a new transaction\0\
+the object is not in the required state; bring the object into that state first\0\
 the prepared statement does not exist, perhaps because a pooler switched sessions; prepare the statement again\0\
-a trigger of the same statement modified the row; use an AFTER trigger\0\
-an operator intervened; see the error message, and verify any write\0\
-the connection failed, and a commit in progress may have succeeded; reconnect, and verify any write\0\
+a trigger fired by the same statement modified the row; use an AFTER trigger\0\
+an operator intervened; see the error message for details, and verify any write before retrying\0\
+the connection failed, but a commit in progress may have succeeded; reconnect, and verify any write before retrying\0\
 the connection failed before COMMIT was sent; reconnect and retry the whole transaction\0\
-this user, database and address are not allowed to connect; fix `pg_hba.conf` or the user\0\
-an external routine failed, and its external effects remain; see the error message, and verify those effects\0\
-a system error occurred outside the server; check the server log, and verify any write\0\
-a trigger failed; see the error message and fix the request\0\
-an external routine was called incorrectly; fix the call\0\
-the feature is unsupported, or a cached plan no longer matches its table; prepare again, or avoid the feature\0\
+connections are not allowed for this user, database and address; fix `pg_hba.conf` or the user name\0\
+an external routine failed, and its external effects remain; see the error message for details, and verify those effects\0\
+a system error occurred outside the server; check the server log, and verify any write before retrying\0\
+a trigger failed; see the error message for details, and fix the request\0\
+an external routine was called incorrectly; check how the routine is declared and called\0\
+the feature is unsupported, or a cached plan no longer matches its table; prepare the statement again, or avoid the feature\0\
 the server rejected the protocol version or a connection option; change the client or its settings\0\
-a transaction cannot start here, such as in recovery or another transaction; finish that first\0\
-dependent privileges exist; revoke those first, or use CASCADE\0\
+a transaction cannot start here, such as during recovery or inside another transaction; let the recovery or transaction finish first\0\
+dependent privileges exist; revoke those privileges first, or use CASCADE\0\
 a savepoint cannot be used here; roll back the transaction\0\
-COMMIT or ROLLBACK is not allowed here, such as in a function; move it to the caller\0\
+COMMIT or ROLLBACK is not allowed here, such as in a function; move the command to the caller\0\
 the database does not exist; create the database or fix the name\0\
 the database does not exist; fix the connection settings, or create the database\0\
 a large object locator is invalid; obtain a new locator\0\
-a routine failed; see the error message\0\
+a routine failed; see the error message for details\0\
 the schema does not exist; create the schema or fix `search_path`\0\
-the grantor cannot grant this privilege; grant as another role\0\
+the grantor cannot grant this privilege; run GRANT as a different role\0\
 the role is not valid here; check the role name\0\
-a foreign server or its wrapper failed, perhaps after partial work; see the error message, and verify any write there\0\
-an internal error occurred, perhaps after a partial write; check the server log, and verify any write\0\
-an internal error occurred and the statement was rolled back; report the error with the server log\0\
-GET DIAGNOSTICS failed; fix the function\0\
-the disk is full, and a failed WAL write restarts the server with a commit in doubt; free space, then verify any write\0\
-the disk is full and the statement was rolled back; free space, then retry the transaction\0\
-memory or the lock table is full; wait or use less, and verify any write before retrying\0\
+a foreign server or its wrapper failed, perhaps after partial work; see the error message for details, and verify any write on the foreign server\0\
+an internal error occurred, perhaps after a partial write; check the server log, and verify any write before retrying\0\
+an internal error occurred and the statement was rolled back; report the error and include the server log\0\
+GET DIAGNOSTICS failed; check how the function uses it\0\
+the disk is full, and a failed WAL write restarts the server with a commit in doubt; free up disk space, then verify any write before retrying\0\
+the disk is full and the statement was rolled back; free up disk space, then retry the transaction\0\
+the server is out of memory or the lock table is full; wait or use less memory and fewer locks, and verify any write before retrying\0\
 the server ran out of memory and ended the session; wait, reconnect, and verify any write before retrying\0\
-the server has too many connections, so nothing was sent; wait and reconnect, and use a connection pool\0\
-a configured limit, such as `temp_file_limit`, was exceeded; raise the limit or request less\0\
+the server has too many connections, so nothing was sent; reconnect after a delay, and use a connection pool\0\
+a configured limit, such as `temp_file_limit`, was exceeded; raise the limit or reduce the query's resource usage\0\
 the rows were committed, but a schema change failed; repair the schema, and do not retry\0\
-a CockroachDB range has lost its replicas; wait for the nodes to return, then verify any write\0\
+a CockroachDB range has lost its replicas; wait for the nodes to return, then verify any write before retrying\0\
 an indicator value is invalid; follow the ECPG rules for indicators\0\
 foreign data wrapper functions were called out of order; report the bug to the wrapper's authors\0\
 the object already exists, perhaps from an earlier attempt; check its definition\0\
 a column reference is invalid, or ON CONFLICT matches no unique index; fix the column list\0\
 a window function is not allowed here; move the call into a subquery\0\
 a JSON object has a duplicate key; make the keys unique\0\
-server I/O failed, and a WAL failure leaves a commit in doubt; check the disk, and verify any write\0\
+server I/O failed, and a WAL failure leaves a commit in doubt; check the disk, and verify any write before retrying\0\
 server I/O failed and the statement was rolled back; check the disk\0\
-a foreign key matches no unique key in the referenced table; make exactly those columns UNIQUE\0\
-the foreign data wrapper got an invalid string or buffer length; fix the length\0\
-the transaction conflicted with another and was rolled back; retry from BEGIN, including the reads\0\
+the referenced table has no unique key that matches the foreign key; add a UNIQUE constraint on exactly those columns\0\
+the foreign data wrapper received an invalid string or buffer length; check the length that was passed\0\
+the transaction conflicted with another transaction and was rolled back; retry from BEGIN, including the reads\0\
 a standby ended the session because of a recovery conflict; reconnect and retry the queries\0\
 the transaction must restart; run `ROLLBACK TO SAVEPOINT cockroach_restart` or `ROLLBACK`, and retry all statements\0\
 another server holds the data directory's lock file; find that server, and never remove the file while it runs\0\
-a function raised an application exception; see the error message for what to do\0\
+a function raised an application exception; see the error message for details\0\
 there are no more result sets; stop reading\0\
 a string is too long for its column; shorten the string\0\
 other rows still reference this row; delete the referencing rows first\0\
 the statement is nested too deeply; simplify the statement or raise `max_stack_depth`\0\
 the statement cannot run inside a transaction; run it outside a transaction block\0\
-BEGIN inside a transaction had no effect, and the next COMMIT ends the whole transaction; fix the application\0\
+BEGIN inside a transaction had no effect, and the next COMMIT ends the whole transaction; remove the nested BEGIN from the application\0\
 no connection was available, so nothing was sent; retry after a delay, and check the server and pool if the error persists\0\
 a foreign server is unreachable, and the statement was rolled back; wait, then retry the transaction\0\
-an external routine may not use SQL; change its declaration or the routine\0\
-a routine raised an invalid SQLSTATE; use five digits or capital letters\0\
+an external routine is not allowed to use SQL; change the routine or its declaration\0\
+a routine raised an invalid SQLSTATE; use a five-character code made of digits and uppercase letters\0\
 the savepoint does not exist; roll back the transaction, or fix the name\0\
 a locator is invalid; obtain a valid locator\0\
-the foreign data wrapper ran out of memory; wait, or request less data at once\0\
-stored data is corrupt; stop writing, copy the files, and restore\0\
-the role lacks a privilege on the object; grant the privilege, or use another role\0\
+the foreign data wrapper ran out of memory; wait, or request less data at a time\0\
+stored data is corrupt; stop writing, copy the data files, and restore from a backup\0\
+the role lacks a privilege on the object; grant the privilege, or use a different role\0\
 the role cannot access the database, or the server cannot access its file; grant CONNECT, or fix the file's owner\0\
 the statement has a syntax error; fix the SQL at the reported position\0\
 the column already exists or is listed twice; remove the duplicate\0\
-a CockroachDB function requires a full session context; compute its value beforehand\0\
+a CockroachDB function requires a full session context; compute the function's value beforehand\0\
 a table's schema changed during a CockroachDB changefeed; restart the changefeed\0\
 a connection between CockroachDB nodes failed, and the outcome may be unknown; verify any write before retrying\0\
 the feature requires the licensed CockroachDB build; install that build or avoid the feature\0\
-the transaction was aborted to resolve a deadlock; retry the whole transaction, and take locks in a consistent order\0\
+the transaction was aborted to resolve a deadlock; retry the whole transaction, and acquire locks in a consistent order\0\
 the statement uses a deprecated feature; replace the feature before the next major release\0\
-a floating-point operation failed; check its arguments\0\
+a floating-point operation failed; check the operands\0\
 the table does not exist or is not in `search_path`; create the table or fix the name\0\
-an exclusion constraint was violated, perhaps by your row from an earlier attempt; check the conflicting row\0\
-the statement needs an open transaction; send BEGIN first\0\
+an exclusion constraint was violated, perhaps by a row that an earlier attempt inserted; check the conflicting row\0\
+the statement requires an open transaction; send BEGIN first\0\
 COMMIT or ROLLBACK ran outside a transaction, so earlier statements were committed individually; do not retry them blindly\0\
-a shutdown or an administrator ended the session, and a commit in progress may have succeeded; reconnect, and verify any write\0\
+a shutdown or an administrator ended the session, but a commit in progress may have succeeded; reconnect, and verify any write before retrying\0\
 a shutdown or an administrator ended the session before COMMIT was sent; reconnect and retry the transaction\0\
-the session ended with the commit stored locally, but a standby may lack it; reconnect, and do not retry\0\
-a message violated the protocol, and earlier ones may have been applied; fix the client, and verify any write\0\
+the session ended after the commit was stored locally, but a standby may not have received it; reconnect, and do not retry\0\
+a message violated the protocol, but earlier messages may have been applied; fix the client, and verify any write before retrying\0\
 a message violated the protocol and was rejected; fix the client\0\
 password authentication failed; check the password\0\
 a file that the server needs is missing; check the server log\0\
 a trigger function violated the trigger protocol; check how it is called and what it returns\0\
-other objects depend on this one; review the list in DETAIL first, because CASCADE drops them too\0\
-the GRANT is invalid, such as a grant option to PUBLIC or a role to itself; fix the statement\0\
-the substring length is negative; fix the arguments\0\
+other objects depend on this one; review the list in DETAIL first, because CASCADE also drops those objects\0\
+the GRANT is invalid, for example because it gives PUBLIC a grant option or grants a role to itself; fix the statement\0\
+the substring length is negative; pass a length of zero or more\0\
 a table or row has too many columns; use fewer columns\0\
-a column definition is invalid; fix the definition\0\
+a column definition is invalid; check the column's type and options\0\
 the cursor definition is invalid; remove the conflicting options\0\
 the bytes are invalid in this encoding or contain a NUL; check `client_encoding`\0\
-the foreign data wrapper has inconsistent descriptors; fix the foreign table\0\
+the foreign data wrapper has inconsistent descriptors; check the foreign table's definition\0\
 two collations conflict; add a COLLATE clause\0\
 a JSON datetime value is malformed; fix its format or template\0\
-the foreign data wrapper has no such descriptor field; use another field\0\
-a deferred constraint failed at COMMIT, and the transaction was rolled back; fix the data\0\
+the foreign data wrapper has no such descriptor field; use a field that the wrapper supports\0\
+a deferred constraint failed at COMMIT, and the transaction was rolled back; correct the rows that violate the constraint\0\
 a query that must return a row returned none; insert the row or omit STRICT\0\
 a null value has no indicator; add an indicator variable\0\
 a branch transaction is already active; use the active branch\0\
-an external routine tried to write without permission; declare that the routine modifies data\0\
-a routine tried to write without permission; change its declaration\0\
-the foreign data wrapper needs a dynamic parameter; pass its value\0\
-an index is corrupt and may hide rows; stop, run REINDEX, and check results that used the index\0\
+an external routine tried to modify data without permission; declare that the routine modifies data\0\
+a routine tried to modify data without permission; change the routine's declaration\0\
+the foreign data wrapper requires a dynamic parameter; supply a value for the parameter\0\
+an index is corrupt and may hide rows; stop, run REINDEX, and check the results of queries that used the index\0\
 GET STACKED DIAGNOSTICS was used outside an exception handler; move it into a handler\0\
-a NOT NULL column received a null; supply a value\0\
-a name is invalid; quote the name or choose another\0\
-a column name is ambiguous; qualify the column with its table\0\
+a NOT NULL column received a null value; supply a value\0\
+a name is invalid; quote the name or choose a different one\0\
+a column name is ambiguous; qualify the column with its table name\0\
 the CockroachDB table has no primary key; add a primary key\0\
 the feature requires a valid CockroachDB license; install a license\0\
 the input is invalid for its type, such as a malformed UUID, number or enum label; fix the input\0\
 there is no such parameter; number the parameters from $1\0\
 an earlier statement failed, so all commands are rejected until ROLLBACK; roll back, and handle the first error\0\
 COMMIT of a failed transaction returned ROLLBACK, so nothing was stored; handle the first error\0\
-the setting cannot be changed at run time; edit the configuration file and restart\0\
-the server is restarting after a backend crash, and a commit may have succeeded despite the error text; verify any write\0\
+the setting cannot be changed at run time; edit the configuration file and restart the server\0\
+the server is restarting after a backend crash, and a commit may have succeeded despite the error text; verify any write before retrying\0\
 another backend crashed before COMMIT was sent; wait, reconnect and retry the transaction\0\
 a file that the server needs to create already exists; check the server log before removing the file\0\
-a set-returning function violated its protocol; fix the function\0\
-a value was divided by zero; check the divisor\0\
+a set-returning function violated its protocol; check how the function returns its rows\0\
+a division by zero was attempted; check the divisor\0\
 an alias is used twice; use distinct aliases\0\
 the database definition is invalid; fix the template, encoding or locale\0\
-a length does not fit its indicator; use a wider indicator\0\
+a length does not fit in its indicator variable; use a wider type for the indicator\0\
 a name is longer than 63 bytes; use a shorter name\0\
 the collation cannot be determined; add a COLLATE clause\0\
 the input is not valid JSON; fix the JSON syntax\0\
@@ -2702,175 +2702,175 @@ the result is ambiguous, so the commit may have succeeded; verify the write, or 
 a query that must return one row returned several; narrow the query\0\
 an aggregate ignored null values; no action is needed if that was intended\0\
 a number is out of range for its type; use a smaller value or a wider type\0\
-the access mode is invalid for a branch transaction; set the mode on the root transaction\0\
+the access mode is invalid for a branch transaction; set the access mode on the root transaction\0\
 the connection is not open, so nothing was sent; reconnect\0\
 an external routine used a prohibited statement; remove the statement\0\
 a routine used a prohibited statement; remove the statement\0\
-the referenced row is missing, or other rows still reference this row; reorder the writes\0\
+the referenced row is missing, or other rows still reference this row; change the order of the writes\0\
 the column does not exist, perhaps because the schema is outdated; fix the name or migrate the schema\0\
-a column is neither grouped nor aggregated; add the column to GROUP BY\0\
+a column is neither listed in GROUP BY nor used in an aggregate; add the column to GROUP BY\0\
 a binary parameter does not match its type; check the type that the client declares\0\
-a cursor with this name is already open; close that cursor or use another name\0\
+a cursor with this name is already open; close that cursor or use a different name\0\
 the session timed out while idle in a transaction, which was rolled back; reconnect and retry the transaction\0\
 a lock was not available in time, and `lock_timeout` can be reported after the commit; roll back, and verify any write before retrying\0\
 a lock was not available before COMMIT was sent; roll back, wait, and run the transaction again\0\
 the row is locked and NOWAIT was specified; roll back, wait, and run the transaction again\0\
 the server is starting, stopping or recovering, so nothing was sent; wait, then reconnect\0\
-a file name is too long; use a shorter name\0\
+a file name is too long; use a shorter file name\0\
 an event trigger function was called outside an event trigger; attach the function to an event trigger\0\
-a window frame offset is null or negative; use zero or more\0\
-the function definition is invalid; fix its declaration\0\
+a window frame offset is null or negative; specify an offset of zero or more\0\
+the function definition is invalid; check the function's declaration\0\
 a parameter or setting has an invalid value; check the allowed values\0\
-a function has too many arguments; pass an array\0\
+a function has too many arguments; pass the values in an array\0\
 a function with these argument types already exists; use CREATE OR REPLACE\0\
 a JSON path subscript is out of bounds; fix the subscript or use lax mode\0\
-no function or operator matches these types; cast the arguments or create the function\0\
+no function or operator matches these argument types; cast the arguments or create the function\0\
 an ASSERT failed in a function; report the bug to the function's authors\0\
 a string was truncated and stored; use a shorter string if that was unintended\0\
 a null value is not allowed here; supply a value\0\
-the isolation level is invalid for a branch transaction; use the root transaction's level\0\
-the server rejected the connection; check the user, database and limits, or wait and reconnect\0\
-an external routine tried to read without permission; declare that the routine reads data\0\
-a routine does not accept null; declare the routine STRICT or supply a value\0\
-a routine tried to read without permission; change its declaration\0\
-the foreign data wrapper does not support the type; map the column to another type\0\
+the isolation level is invalid for a branch transaction; use the root transaction's isolation level\0\
+the server rejected the connection; check the user name, database name and connection limits, or wait and reconnect\0\
+an external routine tried to read data without permission; declare that the routine reads data\0\
+a routine does not accept null arguments; declare the routine STRICT or supply a value\0\
+a routine tried to read data without permission; change the routine's declaration\0\
+the foreign data wrapper does not support the data type; map the column to a supported type\0\
 the object, such as a type, role or setting, does not exist; create the object or fix the name\0\
 the data types do not match; add a cast\0\
 the COPY data is malformed, and the whole COPY was rolled back; fix the reported line\0\
-the database already exists; use that database or choose another name\0\
+the database already exists; use the existing database or choose a different name\0\
 the transaction exceeded `transaction_timeout`, possibly while committing; reconnect, and verify any write before retrying\0\
 the transaction exceeded `transaction_timeout` before COMMIT was sent; reconnect, and run a shorter transaction\0\
-the enum label was added in this transaction; commit before using the label\0\
-the session's database was dropped; find out why, and verify any write\0\
-the argument of `ntile` is not positive; use 1 or more\0\
+the enum label was added in this transaction; commit the transaction before using the label\0\
+the session's database was dropped; find out why it was dropped, and verify any write before retrying\0\
+the argument of `ntile` is not positive; pass a value of at least 1\0\
 the statement was cancelled by a user or a timeout, possibly after it committed; find out who cancelled it, and verify any write before retrying\0\
 the statement was cancelled before COMMIT was sent; roll back, and find out who cancelled it\0\
 the statement exceeded `statement_timeout`, possibly after it committed; verify any write before retrying\0\
 the statement exceeded `statement_timeout` before COMMIT was sent; roll back, wait, and retry the transaction\0\
-the foreign data wrapper has too many handles; close some, and read back from the foreign server\0\
-a check constraint was violated; fix the value\0\
+the foreign data wrapper has too many open handles; close unused handles, and read back the data from the foreign server\0\
+a check constraint was violated; supply a value that satisfies the constraint\0\
 the prepared statement is invalid; send one command at a time\0\
-a C string is unterminated; add the terminator\0\
-the foreign data wrapper has an invalid attribute value; fix the value\0\
-a JSON path returned several items instead of one; narrow the path\0\
-a value cannot be assigned to its target; cast the value or change the target\0\
+a C string is not terminated; add the terminating NUL\0\
+the foreign data wrapper received an invalid attribute value; check the attribute's allowed values\0\
+a JSON path returned several items instead of one; make the path more specific\0\
+a value cannot be assigned to its target; cast the value or change the target's type\0\
 the branch has no active transaction; begin a transaction\0\
 a function ended without RETURN; add a RETURN statement\0\
 the foreign table has no such column; fix the `column_name` option\0\
-the key already exists, perhaps from your own earlier attempt; read the row before choosing another key\0\
+the key already exists, perhaps from your own earlier attempt; read the existing row before choosing a different key\0\
 a character has no equivalent in the target encoding; use UTF8 on both sides\0\
-the prepared statement already exists, perhaps from another client of the pooler; use another name\0\
+the prepared statement already exists, perhaps because another client of the pooler created it; use a different name\0\
 the session timed out while idle outside a transaction; reconnect\0\
 an interval field is out of range; use a smaller interval\0\
 the schema definition is invalid; check the names in the definition\0\
-an escape sequence is incomplete at the end of a pattern; complete the sequence\0\
+a pattern ends with an incomplete escape sequence; complete the sequence\0\
 the function call is ambiguous; cast the arguments\0\
-a JSON path returned no item; test with EXISTS, or specify a default\0\
+a JSON path returned no item; test for the item with EXISTS, or specify a default\0\
 REVOKE removed no privileges; check who granted the privilege\0\
 a write reached a standby or a read-only transaction; retry on the primary, or allow writes\0\
-other sessions are using the object; wait until they finish, then check its state and retry\0\
-the connection failed, and a commit in progress may have succeeded; reconnect, then check `txid_status` or read back\0\
-the connection to a foreign server failed, and it may have applied its part; verify any write there before retrying\0\
+other sessions are using the object; wait until they finish, then check the object's state and retry\0\
+the connection failed, but a commit in progress may have succeeded; reconnect, then check `txid_status` or read back the data\0\
+the connection to a foreign server failed, but that server may have applied its changes; verify any write on the foreign server before retrying\0\
 the connection failed before COMMIT was sent; reconnect and retry the transaction\0\
-the foreign data wrapper got invalid type descriptors; fix the column types\0\
+the foreign data wrapper received invalid type descriptors; fix the column types\0\
 an ordinary string literal contains a backslash escape; use the `E'...'` syntax\0\
-the schema already exists; use that schema or add IF NOT EXISTS\0\
-the argument of `nth_value` is not positive; use 1 or more\0\
+the schema already exists; use the existing schema or add IF NOT EXISTS\0\
+the argument of `nth_value` is not positive; pass a value of at least 1\0\
 the table definition is invalid; fix its columns and keys\0\
 a string or bit string has the wrong length for its type; use the declared length\0\
-a JSON path does arithmetic on a non-numeric item; fix the path\0\
+a JSON path performs arithmetic on a non-numeric item; make the path select a number\0\
 there is no cast between these types; use a conversion function\0\
 GRANT did not grant all requested privileges; check who may grant them\0\
-a date or time is malformed; fix its format\0\
+a date or time is malformed; check the format of the value\0\
 schema and data statements cannot be mixed here; run them separately\0\
-COMMIT was sent and its outcome is unknown; check `txid_status` or read back before retrying\0\
+COMMIT was sent and its outcome is unknown; check `txid_status` or read back the data before retrying\0\
 the column name is invalid for the foreign data wrapper; rename the column\0\
-a stored value uses another version's format; rebuild the object that contains it\0\
+a stored value uses the format of a different version; rebuild the object that contains the value\0\
 the table, index or view already exists, perhaps from an earlier attempt; check its definition\0\
-the object definition is invalid; fix its expression\0\
+the object definition is invalid; check the expression in the definition\0\
 the trim character is not a single character; specify exactly one character\0\
 a JSON object has duplicate keys; remove the duplicates\0\
-a bit string was padded with zeros; supply the full length\0\
-a date or time is out of range; fix the value\0\
+a bit string was padded with zeros; supply a bit string of the full length\0\
+a date or time is out of range; check each field of the value\0\
 a held cursor requires its original isolation level; restore that level\0\
-the column number is invalid for the foreign data wrapper; fix the number\0\
-an XQuery argument is invalid; fix the argument\0\
+the column number is invalid for the foreign data wrapper; check the number of columns\0\
+an XQuery argument is invalid; check the value passed to the query\0\
 a parameter's type is ambiguous; add a cast\0\
-a character value is invalid for the cast; fix the input\0\
+a character value is invalid for the cast; supply a value that is valid for the target type\0\
 a parameter's type cannot be determined; add a cast\0\
 a JSON path requires a single item here; narrow the preceding expression\0\
-the time zone offset is out of range; fix the offset\0\
-the foreign data wrapper received a null pointer; report the bug to its authors\0\
-the object is of the wrong type; use the statement for that object type\0\
+the time zone offset is out of range; specify a valid offset\0\
+the foreign data wrapper received a null pointer; report the bug to the wrapper's authors\0\
+the object is of the wrong type; use the statement that applies to this type of object\0\
 an alias is ambiguous; qualify the reference\0\
 the escape character is invalid; specify a single character\0\
 a recursive query has an invalid self-reference; fix its recursive term\0\
 a JSON path requires an array here; use lax mode or supply an array\0\
 the name is reserved; use a name without the `pg_` prefix\0\
 the column is always generated; omit the column or use DEFAULT\0\
-a string is malformed for the foreign data wrapper; fix its format\0\
+the foreign data wrapper received a malformed string; check the string's format\0\
 the JSON object has no such member; use lax mode or specify a default\0\
-the escape character has a conflicting meaning; choose another character\0\
-the foreign data wrapper received an invalid handle; report the bug\0\
+the escape character has a conflicting meaning; choose a different escape character\0\
+the foreign data wrapper received an invalid handle; report the bug to the wrapper's authors\0\
 the regular expression is invalid; fix its syntax\0\
-a JSON path requires a number here; fix the value\0\
-the procedure returned result sets; read the result sets\0\
+a JSON path requires a number here; supply a numeric value\0\
+the procedure returned result sets; fetch the returned results\0\
 an escape character precedes a character that needs no escaping; fix the pattern\0\
 the option index is invalid for the foreign data wrapper; check the number of options\0\
 a JSON path requires an object here; use lax mode or supply an object\0\
-an escape octet is invalid; fix the byte string\0\
-the foreign data wrapper has no such option; check the spelling\0\
+an escape octet is invalid; check the escapes in the byte string\0\
+the foreign data wrapper has no such option; check the spelling of the option name\0\
 a JSON array has too many elements; split the array\0\
-the argument of a logarithm is zero or negative; check the argument\0\
+the argument of a logarithm is zero or negative; pass a positive value\0\
 an array subscript or dimension is invalid; check the array bounds\0\
 a JSON object has too many members; split the object\0\
 an empty string is not allowed here; supply a non-empty string\0\
-the power is undefined for these arguments; check the base and exponent\0\
+exponentiation is undefined for these arguments; check the base and exponent\0\
 a JSON path requires a scalar here; extract the value from its array or object\0\
-the experimental CockroachDB feature is disabled; enable or avoid the feature\0\
+the experimental CockroachDB feature is disabled; enable the feature or avoid using it\0\
 a value does not have the most specific type; add a cast\0\
-the arguments of `width_bucket` are invalid; fix the count or bounds\0\
+the arguments of `width_bucket` are invalid; check the bucket count and the bounds\0\
 the TABLESAMPLE REPEATABLE seed is null; specify a number\0\
 a JSON item cannot be cast to the target type; change the type or the value\0\
 a sequence has reached its limit; raise its MAXVALUE, or change the sequence and its column to bigint\0\
 the sample size is invalid; use a percentage from 0 to 100\0\
 a required foreign data wrapper option is missing; set the option\0\
-the foreign data wrapper has an invalid reply handle; report the bug\0\
+the foreign data wrapper has an invalid reply handle; report the bug to the wrapper's authors\0\
 the input is not a complete XML document; add a root element\0\
-the foreign data wrapper could not start an execution; see the error message\0\
-the XML document is not well-formed; fix the document\0\
-the foreign data wrapper could not create a reply, and the foreign server may have applied its part; verify any write there\0\
-the XML content is not well-formed; correct the fragment\0\
-the foreign server cannot be reached; wait, and read back from it before retrying a write\0\
+the foreign data wrapper could not start an execution; see the error message for details\0\
+the XML document is not well-formed; check the XML syntax\0\
+the foreign data wrapper could not create a reply, but the foreign server may have applied its changes; verify any write on the foreign server\0\
+the XML content is not well-formed; check the syntax of the XML fragment\0\
+the foreign server cannot be reached; wait, and read back the data from that server before retrying a write\0\
 the foreign server has no schemas; use a server that has schemas\0\
 the foreign server has no such schema; fix the schema name\0\
 the foreign server has no such table; fix the `table_name` option\0\
 an XML comment contains `--` or ends with `-`; remove the hyphens\0\
-no replica can serve a read this fresh; allow more staleness, or read from the leaseholder\0\
+no replica can serve a read at such a recent timestamp; allow more staleness, or read from the leaseholder\0\
 an XML processing instruction is invalid; fix its target or content\0\
-CockroachDB reported an uncategorized error; see the error message, and verify any write\0\
-LIMIT is negative; use zero or more\0\
-OFFSET is negative; use zero or more\0\
+CockroachDB reported an uncategorized error; see the error message for details, and verify any write before retrying\0\
+LIMIT is negative; specify a value of zero or more\0\
+OFFSET is negative; specify a value of zero or more\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 304] = [
-    0, 98, 155, 228, 281, 331, 388, 485, 582, 654, 715, 781, 848, 909, 980, 1084, 1163, 1247, 1320, 1396, 1463, 1527,
-    1638, 1709, 1777, 1877, 1965, 2055, 2164, 2251, 2311, 2368, 2478, 2577, 2672, 2735, 2794, 2879, 2944, 3025, 3081,
-    3121, 3187, 3250, 3298, 3416, 3518, 3617, 3658, 3777, 3868, 3957, 4063, 4167, 4260, 4349, 4444, 4512, 4609, 4690,
-    4781, 4850, 4906, 5006, 5074, 5169, 5249, 5348, 5440, 5556, 5667, 5748, 5792, 5848, 5919, 6005, 6087, 6197, 6320,
-    6421, 6496, 6569, 6642, 6687, 6766, 6832, 6915, 7029, 7100, 7167, 7252, 7333, 7445, 7538, 7655, 7746, 7801, 7887,
-    7996, 8054, 8177, 8304, 8413, 8518, 8628, 8693, 8744, 8806, 8899, 8997, 9091, 9143, 9198, 9249, 9314, 9395, 9472,
-    9518, 9581, 9654, 9744, 9820, 9877, 9939, 10033, 10101, 10168, 10264, 10350, 10400, 10452, 10514, 10574, 10642,
-    10739, 10797, 10909, 11005, 11088, 11209, 11299, 11400, 11465, 11512, 11557, 11630, 11689, 11740, 11797, 11846,
-    11930, 12041, 12109, 12184, 12259, 12349, 12408, 12478, 12538, 12628, 12730, 12801, 12885, 12964, 13074, 13209,
-    13305, 13396, 13486, 13530, 13633, 13693, 13749, 13819, 13868, 13943, 14017, 14104, 14177, 14256, 14305, 14395,
-    14490, 14580, 14657, 14724, 14807, 14902, 14942, 15028, 15098, 15221, 15333, 15409, 15480, 15535, 15680, 15773,
-    15879, 15989, 16086, 16133, 16195, 16242, 16313, 16380, 16458, 16516, 16572, 16639, 16743, 16820, 16919, 16985,
-    17043, 17111, 17191, 17242, 17311, 17373, 17465, 17557, 17674, 17790, 17872, 17948, 18028, 18092, 18151, 18209,
-    18291, 18355, 18419, 18490, 18534, 18603, 18696, 18771, 18853, 18948, 19001, 19077, 19133, 19192, 19238, 19310,
-    19384, 19432, 19476, 19533, 19585, 19658, 19711, 19791, 19863, 19908, 19968, 20040, 20108, 20166, 20229, 20296,
-    20366, 20439, 20507, 20557, 20607, 20664, 20745, 20831, 20901, 20949, 21013, 21065, 21133, 21200, 21253, 21316,
-    21388, 21467, 21545, 21602, 21671, 21729, 21805, 21907, 21966, 22032, 22101, 22162, 22239, 22293, 22417, 22474,
-    22564, 22629, 22688, 22754, 22820, 22911, 22979, 23068, 23104, 23141,
+    0, 110, 167, 240, 318, 380, 456, 566, 663, 736, 797, 900, 967, 1028, 1099, 1209, 1288, 1372, 1464, 1566, 1653,
+    1733, 1844, 1921, 2017, 2133, 2221, 2321, 2442, 2545, 2618, 2707, 2831, 2930, 3063, 3137, 3196, 3290, 3355, 3436,
+    3492, 3544, 3610, 3681, 3729, 3875, 3993, 4099, 4154, 4297, 4396, 4529, 4635, 4744, 4858, 4947, 5058, 5126, 5223,
+    5304, 5395, 5464, 5520, 5636, 5704, 5822, 5925, 6036, 6128, 6244, 6355, 6433, 6477, 6533, 6604, 6690, 6772, 6907,
+    7030, 7131, 7216, 7317, 7390, 7435, 7516, 7601, 7688, 7802, 7873, 7940, 8036, 8117, 8229, 8322, 8442, 8533, 8587,
+    8673, 8788, 8849, 8972, 9115, 9224, 9347, 9477, 9542, 9593, 9655, 9748, 9856, 9975, 10039, 10094, 10162, 10227,
+    10308, 10400, 10446, 10509, 10602, 10724, 10800, 10857, 10919, 11019, 11103, 11191, 11302, 11388, 11444, 11504,
+    11571, 11631, 11699, 11796, 11854, 11966, 12062, 12156, 12293, 12383, 12484, 12572, 12624, 12669, 12742, 12826,
+    12877, 12934, 12983, 13067, 13178, 13246, 13321, 13396, 13493, 13552, 13622, 13682, 13784, 13886, 13978, 14062,
+    14145, 14255, 14390, 14486, 14577, 14667, 14716, 14819, 14896, 14965, 15035, 15098, 15173, 15247, 15343, 15416,
+    15495, 15544, 15644, 15760, 15855, 15942, 16024, 16116, 16211, 16251, 16337, 16419, 16542, 16654, 16746, 16848,
+    16916, 17061, 17154, 17260, 17370, 17491, 17569, 17631, 17685, 17784, 17863, 17948, 18006, 18062, 18129, 18246,
+    18323, 18440, 18506, 18564, 18632, 18705, 18756, 18838, 18900, 18992, 19093, 19219, 19363, 19445, 19526, 19606,
+    19678, 19750, 19808, 19890, 19975, 20039, 20110, 20169, 20238, 20340, 20415, 20513, 20608, 20681, 20757, 20813,
+    20888, 20950, 21022, 21109, 21176, 21220, 21312, 21364, 21437, 21498, 21588, 21675, 21720, 21780, 21852, 21920,
+    21978, 22041, 22121, 22191, 22275, 22368, 22418, 22477, 22540, 22621, 22707, 22777, 22842, 22925, 22977, 23048,
+    23115, 23168, 23231, 23308, 23387, 23474, 23531, 23614, 23672, 23748, 23850, 23909, 23975, 24069, 24130, 24219,
+    24277, 24420, 24493, 24601, 24666, 24725, 24791, 24857, 24964, 25032, 25149, 25200, 25252,
 ];
 static NAME_SLOTS: [Slot; 1109] = [
     Slot::new(10918, 5, 70), Slot::new(8423, 5, 19), Slot::new(18460, 28, 212), Slot::new(16197, 31, 172),
