@@ -147,10 +147,10 @@ fn check_entry(entry: &Entry) -> Vec<String> {
         let names: Vec<_> = Platform::ALL.iter().map(|platform| platform.name()).collect();
         errors.push(format!("unknown platform `{name}`; use one of {}", names.join(", ")));
     }
-    // `derrno explain` prints these three fields side by side.
-    errors.extend(check_text("summary", &entry.summary, 60));
-    errors.extend(check_text("check", &entry.check, 60));
-    errors.extend(check_text("fix", &entry.fix, 100));
+    // `derrno explain` prints up to three causes, so each field must be short.
+    errors.extend(check_text("summary", &entry.summary, 80));
+    errors.extend(check_text("check", &entry.check, 80));
+    errors.extend(check_text("fix", &entry.fix, 130));
     errors.extend(
         destroys(&entry.fix).map(|words| format!("the fix advises `{words}`; add a warning about the risk")),
     );
