@@ -2,7 +2,7 @@
 
 use crate::domain::Domain;
 
-/// An error code in eight bytes: a domain, a native number, and the context in which it was received.
+/// An eight-byte error code, consisting of a domain, a native number, and the context in which it was received.
 ///
 /// The native number is the system's own error number. If a system identifies errors only by name, derrno assigns each
 /// name a stable number starting at 1, and uses 0 for an unknown name. The context is 0 if there is none. Each domain's
@@ -81,7 +81,7 @@ pub const fn no_response() -> Code {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum ParseCodeError {
-    /// There is no `:` between domain and code.
+    /// There is no `:` between the domain and the code.
     NoColon,
     /// The text before the `:` is not a known domain.
     UnknownDomain,

@@ -1,4 +1,5 @@
-//! Feature `defmt`: formats codes, verdicts and records. Their names stay in the ELF file and take no flash.
+//! Formats codes, verdicts and records when the `defmt` feature is enabled. Their names are stored only in the ELF file
+//! and use no flash.
 
 use defmt::{Format, Formatter, Str, export, write};
 
@@ -12,8 +13,8 @@ use crate::log::Record;
 use crate::verdict::Verdict;
 use crate::vocabulary::{Advice, Effect, Lost, Origin, Severity};
 
-/// Logs through defmt at the level of a verdict's severity: `error!` for fatal and error, `warn!` for warning, and
-/// `info!` for info. The calling crate must depend on `defmt`.
+/// Logs through defmt at the level that matches a verdict's severity: `error!` for fatal and error, `warn!` for
+/// warning, and `info!` for info. The calling crate must depend on `defmt`.
 ///
 /// ```ignore
 /// let verdict = derrno::zookeeper::classify(rc);
@@ -73,8 +74,8 @@ impl Format for Domain {
 /// Prints a code as `Display` does: `errno:110 ETIMEDOUT`. A code with a context is followed by the code that it
 /// resolves to: `dqlite:5@1 (sqlite:5 SQLITE_BUSY)`. Unlisted codes, custom codes and codes from disabled systems are
 /// printed as numbers.
-// This overrides the same two hidden methods as `#[derive(Format)]`. They let a code be sent as an enum discriminant
-// computed at run time, whereas `write!` would need a match arm in flash for each code.
+// This overrides the same two hidden methods as `#[derive(Format)]`. Doing so lets a code be sent as an enum
+// discriminant computed at run time, whereas `write!` would need a match arm in flash for each code.
 impl Format for Code {
     fn format(&self, f: Formatter<'_>) {
         write!(f, "{}", self);

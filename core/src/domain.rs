@@ -1,9 +1,9 @@
-//! The number, name and system of a domain. This module does not depend on the tables.
+//! Domain numbers, names and systems. This module does not depend on the tables.
 
-/// A set of error codes that share a numbering. A domain either belongs to one built-in system or is a custom domain,
-/// numbered from 0x8000.
+/// A set of error codes that share a numbering scheme. A domain either belongs to one built-in system or is a custom
+/// domain. Custom domain numbers start at 0x8000.
 ///
-/// This is not an `enum`, because a record from another device may have a domain that this build does not know.
+/// This is not an `enum`, because a record from another device may have a domain that is unknown to this build.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 #[repr(transparent)]
 pub struct Domain(u16);
@@ -52,8 +52,8 @@ macro_rules! identities {
                 }
             }
 
-            /// Returns the system that the domain belongs to, which is also its cargo feature: `"dqlite"` for SQLite's
-            /// codes, for example. Returns `""` for an unknown or custom domain.
+            /// Returns the system that the domain belongs to, which is also the name of its Cargo feature: `"dqlite"`
+            /// for SQLite's codes, for example. Returns `""` for an unknown or custom domain.
             #[must_use]
             pub const fn system(self) -> &'static str {
                 match self.0 {
@@ -62,8 +62,8 @@ macro_rules! identities {
                 }
             }
 
-            /// Returns whether the system identifies its errors by name, so that the native numbers are assigned by
-            /// derrno.
+            /// Returns whether the system identifies its errors by name, in which case the native numbers are assigned
+            /// by derrno.
             #[must_use]
             pub const fn has_symbolic_codes(self) -> bool {
                 match self.0 {
@@ -73,7 +73,7 @@ macro_rules! identities {
             }
 
             /// Returns whether the domain's codes are five-character SQLSTATEs packed into a number. For example, the
-            /// native number of `sqlstate:40001` is 16777220.
+            /// native number for `sqlstate:40001` is 16777220.
             #[must_use]
             pub const fn is_sqlstate(self) -> bool {
                 match self.0 {

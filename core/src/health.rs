@@ -1,4 +1,4 @@
-//! The server health that an error indicates.
+//! Server health, as indicated by an error.
 
 /// The health of the server, as inferred from a response; see [`Kind::health`](crate::Kind::health).
 ///
@@ -6,7 +6,7 @@
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u8)]
 pub enum Health {
-    /// The server responded normally. The request succeeded, was invalid, or conflicted with another one.
+    /// The server responded normally. The request succeeded, was invalid, or conflicted with another request.
     Healthy = 0,
     /// The error carries no information about the server's health.
     NoSignal = 1,

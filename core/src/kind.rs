@@ -1,4 +1,4 @@
-//! The kinds of error, their families, and the defaults of each kind.
+//! Error kinds, their families, and the defaults for each kind.
 
 use crate::health::Health;
 use crate::projection::{Errno, Grpc};
@@ -23,7 +23,7 @@ pub enum Family {
     Cluster = 4,
     /// The server could not be reached, or the request was interrupted.
     Link = 5,
-    /// A rate limit, quota or resource is exhausted.
+    /// A rate limit or quota was exceeded, or a resource is exhausted.
     Capacity = 6,
     /// Storage, data or software is faulty.
     Fault = 7,
@@ -63,8 +63,8 @@ impl Family {
 
 /// What happened, in terms that are the same for every system.
 ///
-/// This is not an `enum`, because a verdict from a newer device may have a kind that this build does not know. Its
-/// number is preserved. Match on the constants:
+/// This is not an `enum`, because a verdict from a newer device may have a kind that is unknown to this build. The
+/// number of such a kind is preserved. Match on the constants:
 ///
 /// ```
 /// use derrno::Kind;
@@ -100,7 +100,7 @@ macro_rules! kinds {
         impl Kind {
             $($(#[$doc])* pub const $ident: Kind = Kind($number);)*
 
-            /// Returns the name as an interned defmt string, which takes no flash.
+            /// Returns the name as an interned defmt string, which uses no flash.
             #[cfg(feature = "defmt")]
             pub(crate) fn interned(self) -> defmt::Str {
                 match self.0 {
@@ -130,7 +130,7 @@ macro_rules! kinds {
 
 #[rustfmt::skip]
 kinds! {
-    /// The operation succeeded. This includes results such as "row", "done" and "nothing to do", and notices.
+    /// The operation succeeded. This includes notices, and results such as "row", "done" and "nothing to do".
     0 OK "ok" None OK 200 OK NONE NONE INFO NOTHING Healthy;
     /// The code is a generic failure, or is not in the table.
     ///
@@ -152,30 +152,30 @@ kinds! {
     5 MISUSE "misuse" Request FAILED_PRECONDITION 500 EPERM STOP NOT_APPLIED ERROR NOTHING NoSignal;
     /// The write violates a constraint, such as a unique key, a check or a foreign key.
     6 CONSTRAINT "constraint" Request FAILED_PRECONDITION 422 EDOM FIX_REQUEST NOT_APPLIED WARNING NOTHING Healthy own_write;
-    /// The feature is not implemented, is disabled, or requires another version.
+    /// The feature is not implemented, is disabled, or requires a different version.
     7 UNSUPPORTED "unsupported" Request UNIMPLEMENTED 501 ENOTSUP FIX_CONFIG NOT_APPLIED ERROR NOTHING Healthy;
-    /// The credentials are missing, invalid or unobtainable.
+    /// The credentials are missing or invalid, or could not be obtained.
     ///
     /// If the caller is authenticated but not authorized, the kind is [`PERMISSION_DENIED`](Kind::PERMISSION_DENIED).
     8 UNAUTHENTICATED "unauthenticated" Access UNAUTHENTICATED 401 EACCES FIX_CONFIG NOT_APPLIED ERROR NOTHING Healthy;
     /// The caller is authenticated, but is not allowed to perform the operation.
     9 PERMISSION_DENIED "permission_denied" Access PERMISSION_DENIED 403 EPERM FIX_CONFIG NOT_APPLIED ERROR NOTHING Healthy;
-    /// A secure connection is required, is unavailable, or could not be established.
+    /// A secure connection is required, is not available, or could not be established.
     10 TLS "tls" Access UNAVAILABLE 502 ECONNABORTED FIX_CONFIG NOT_APPLIED ERROR NOTHING NoSignal;
     /// The requested object does not exist or was deleted.
     11 NOT_FOUND "not_found" State NOT_FOUND 404 ENOENT FIX_REQUEST NOT_APPLIED WARNING NOTHING Healthy own_write;
-    /// The object to create or register already exists.
+    /// The object being created or registered already exists.
     12 ALREADY_EXISTS "already_exists" State ALREADY_EXISTS 409 EEXIST FIX_REQUEST NOT_APPLIED WARNING NOTHING Healthy own_write;
     /// The request is valid, but the system is not in the required state. The state must be changed before the request
     /// can succeed.
     ///
-    /// If the condition clears by itself, the kind is [`BUSY`](Kind::BUSY).
+    /// If the condition will clear on its own, the kind is [`BUSY`](Kind::BUSY).
     13 FAILED_PRECONDITION "failed_precondition" State FAILED_PRECONDITION 400 ENOTEMPTY FIX_REQUEST NOT_APPLIED ERROR NOTHING Healthy own_write;
     /// The target of a write is read-only.
     14 READ_ONLY "read_only" State FAILED_PRECONDITION 405 EROFS FIX_CONFIG NOT_APPLIED ERROR NOTHING Healthy;
     /// A concurrent change caused a compare-and-set, snapshot or serialization conflict.
     15 CONFLICT "conflict" State ABORTED 409 ESTALE REDO NOT_APPLIED WARNING NOTHING Healthy own_write;
-    /// A lock or another running operation blocks the request. The same request can succeed later.
+    /// A lock or another running operation is blocking the request. The same request can succeed later.
     16 BUSY "busy" State UNAVAILABLE 423 EBUSY BACKOFF NOT_APPLIED WARNING NOTHING Healthy;
     /// The operation was rolled back or skipped, because another part of the request failed or the application aborted
     /// it.
@@ -197,7 +197,7 @@ kinds! {
     /// The next leader may still apply the request. If the node rejected the request without processing it, the kind is
     /// [`NOT_LEADER`](Kind::NOT_LEADER).
     24 LEADERSHIP_LOST "leadership_lost" Cluster UNAVAILABLE 503 EOWNERDEAD REFRESH MAYBE_APPLIED ERROR NOTHING NoLeader;
-    /// Too few replicas or peers are alive or in sync.
+    /// Too few replicas or peers are available or in sync.
     25 NO_QUORUM "no_quorum" Cluster UNAVAILABLE 503 EAGAIN BACKOFF NOT_APPLIED ERROR NOTHING NoLeader;
     /// No server is reachable, or the server is starting, draining, offline or shutting down.
     26 UNAVAILABLE "unavailable" Link UNAVAILABLE 503 ECONNREFUSED BACKOFF NOT_APPLIED WARNING NOTHING Unreachable;
@@ -209,7 +209,7 @@ kinds! {
     29 TIMEOUT "timeout" Link DEADLINE_EXCEEDED 504 ETIMEDOUT BACKOFF MAYBE_APPLIED WARNING NOTHING TimedOut;
     /// The operation was cancelled.
     30 CANCELLED "cancelled" Link CANCELLED 499 ECANCELED STOP MAYBE_APPLIED INFO NOTHING NoSignal;
-    /// The request rate or the amount of work in flight is too high. The condition clears by itself.
+    /// The request rate or the amount of work in flight is too high. The condition is temporary.
     31 THROTTLED "throttled" Capacity RESOURCE_EXHAUSTED 429 EAGAIN BACKOFF NOT_APPLIED WARNING NOTHING Overloaded;
     /// A configured limit on a count or a size was reached. The condition persists until someone intervenes.
     32 QUOTA_EXCEEDED "quota_exceeded" Capacity RESOURCE_EXHAUSTED 429 EDQUOT FIX_CONFIG NOT_APPLIED ERROR NOTHING Healthy;
@@ -221,12 +221,12 @@ kinds! {
     35 CORRUPT "corrupt" Fault DATA_LOSS 500 EBADMSG STOP NOT_APPLIED FATAL NOTHING NoSignal;
     /// The peer's framing or encoding is invalid.
     36 PROTOCOL "protocol" Fault INTERNAL 502 EPROTO STOP MAYBE_APPLIED ERROR NOTHING Unreachable;
-    /// The peer or a library had an internal error, like HTTP status 500.
+    /// The peer or a library encountered an internal error, comparable to HTTP status 500.
     37 INTERNAL "internal" Fault INTERNAL 500 ENOTRECOVERABLE STOP MAYBE_APPLIED ERROR NOTHING Unreachable;
 }
 
 impl Kind {
-    /// The number of kinds that this build knows. Their numbers are `0..COUNT`.
+    /// The number of kinds known to this build. They are numbered `0..COUNT`.
     pub const COUNT: u8 = ROWS.len() as u8;
 
     /// Returns the kind with this number, even if it is unknown to this build.
@@ -241,12 +241,12 @@ impl Kind {
         self.0
     }
 
-    /// Returns the properties of the kind, or those of [`Kind::UNKNOWN`] if the number is unknown.
+    /// Returns the properties of the kind, or the properties of [`Kind::UNKNOWN`] if the number is unknown.
     const fn row(self) -> &'static KindRow {
         if (self.0 as usize) < ROWS.len() { &ROWS[self.0 as usize] } else { &ROWS[1] }
     }
 
-    /// Returns the name in snake case, such as `"not_found"`, or `"unknown"` if this build does not know the kind.
+    /// Returns the name in snake case, such as `"not_found"`, or `"unknown"` if the kind is unknown to this build.
     #[must_use]
     pub const fn name(self) -> &'static str {
         let number = self.0 as usize;
@@ -287,14 +287,14 @@ impl Kind {
         self.row().errno
     }
 
-    /// Returns the server health that an error of this kind indicates.
+    /// Returns the server health indicated by an error of this kind.
     #[must_use]
     pub const fn health(self) -> Health {
         self.retry_columns().0
     }
 
     /// Returns whether an earlier attempt of the same request can cause this kind of error. For example, retrying a
-    /// create whose response was lost fails with "already exists".
+    /// create request whose response was lost fails with "already exists".
     #[must_use]
     pub const fn may_be_own_write(self) -> bool {
         self.retry_columns().1

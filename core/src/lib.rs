@@ -18,24 +18,24 @@
 //!
 //! | if you have | use |
 //! | --- | --- |
-//! | a log line | the crate `derrno-text` |
+//! | a log line | the `derrno-text` crate |
 //! | a number from one system | [`zookeeper::classify`], [`sqlite::classify`], ... |
 //! | a code to match on | [`zookeeper::NONODE`], [`sqlite::BUSY`], ...: there is a constant for every code |
 //! | a domain and a number | [`classify`] |
 //! | a number in a context (HTTP status, acks level, inside a multi) | [`Code::in_context`], then [`Code::verdict`] |
 //! | an errno value | [`errno::code`], or [`errno::Platform::code`] if it comes from another platform |
 //! | a PostgreSQL error | [`sqlstate::failure`] |
-//! | a gRPC status for a request that was never sent | [`grpc::NOT_SENT`], a context |
-//! | an HTTP status that passed through no proxy | [`http::FROM_ORIGIN`], a context |
+//! | a gRPC status for a request that was never sent | the [`grpc::NOT_SENT`] context |
+//! | an HTTP status that did not pass through a proxy | the [`http::FROM_ORIGIN`] context |
 //! | an HTTP/2 or QUIC frame | [`wire::http2`], [`wire::quic`] |
 //! | an mbedTLS number, which may combine two codes | [`mbedtls::classify`], [`mbedtls::parts`] |
 //! | a name | [`Domain::by_code_name`], or parse a [`Code`] |
-//! | an error of async-nats, sqlx, reqwest or another client | `derrno_clients::code_of` in the crate `derrno-clients` |
+//! | an error from async-nats, sqlx, reqwest or another client | `derrno_clients::code_of` in the `derrno-clients` crate |
 //! | a code to describe | [`Code::row`]: name, message, aliases, parent class, and the exception that the client raises |
 //! | an error enum of your own | `#[derive(ToCode)]` (feature `derive`) |
 //!
-//! Every lookup accepts any input: an unknown code keeps its number and gets its domain's fallback verdict, marked as
-//! [unlisted](Verdict::is_unlisted). No lookup allocates, locks or panics.
+//! Every lookup accepts any input: an unknown code keeps its number and is given its domain's fallback verdict, marked
+//! as [unlisted](Verdict::is_unlisted). No lookup allocates, locks or panics.
 //!
 //! # Binary size
 //!
@@ -45,12 +45,12 @@
 //!
 //! # Cargo features
 //!
-//! Each system has a feature, such as `zookeeper`; see [`Domain::system`]. All systems are enabled by default, so
+//! Each system has its own feature, such as `zookeeper`; see [`Domain::system`]. All systems are enabled by default, so
 //! firmware should disable the default features and enable only the systems that it uses. On 64-bit targets,
-//! [`classify`] is fastest with `all`.
+//! [`classify`] is fastest with the `all` feature.
 //!
 //! The remaining features are disabled by default. For [logging on a device](mod@log), `logger` provides the journal
-//! and its macros, `sequential-storage` keeps records in flash, `heapless` returns frames as vectors, and `defmt`
+//! and its macros, `sequential-storage` stores records in flash, `heapless` returns frames as vectors, and `defmt`
 //! formats codes and verdicts for defmt.
 //!
 //! For [retries](mod@retry), `std` adds the blocking and async loops, and `embedded-hal-async` adds the async loop
@@ -96,7 +96,7 @@ pub use code::no_response;
 pub use code::{Code, ParseCodeError};
 #[cfg(feature = "serde")]
 pub use convert::as_numbers;
-/// Turns an error enum into a custom domain, so that the enum is the only definition of its codes.
+/// Turns an error enum into a custom domain, so that the enum is the single source of truth for its codes.
 ///
 /// ```
 /// use derrno::{Advice, Code, ToCode};
@@ -120,15 +120,15 @@ pub use convert::as_numbers;
 ///
 /// # Attributes
 ///
-/// The enum needs a `domain` number from 0x8000 to 0xffff that no other enum in the program has, and a lower-case
-/// `name`. It may set a default `origin`.
+/// The enum needs a `domain` number from 0x8000 to 0xffff that is unique within the program, and a lower-case `name`.
+/// It may also set a default `origin`.
 ///
-/// Each variant needs an explicit discriminant, which is its native code, and a `kind`, which is a constant of
-/// [`Kind`]. The keys `advice`, `effect`, `severity`, `origin` and `lost` override the defaults of the kind with a
-/// constant of [`Advice`], [`Effect`], [`Severity`], [`Origin`] or [`Lost`]. The first paragraph of the doc comment is
-/// the message, in at most 200 ASCII characters; the default is the variant's name split into lower-case words.
-/// Variants may have fields, for which Rust requires a `#[repr]` such as `#[repr(u8)]`. Fields are not part of the
-/// code.
+/// Each variant needs an explicit discriminant, which is its native code, and a `kind`, which names a [`Kind`]
+/// constant. The keys `advice`, `effect`, `severity`, `origin` and `lost` override the kind's defaults with an
+/// [`Advice`], [`Effect`], [`Severity`], [`Origin`] or [`Lost`] constant. The first paragraph of the doc comment
+/// becomes the message, which is limited to 200 ASCII characters. Without a doc comment, the message is the variant's
+/// name split into lower-case words. Variants may have fields, in which case Rust requires a `#[repr]` such as
+/// `#[repr(u8)]`. Fields are not part of the code.
 ///
 /// # Generated items
 ///
@@ -142,11 +142,12 @@ pub use convert::as_numbers;
 ///
 /// # Decoding custom codes on the host
 ///
-/// The table is stored in the ELF section `.derrno`, which takes no flash and needs no linker script.
-/// `derrno decode --elf firmware.elf` reads it, and so does `derrno --table firmware.elf` with any other command. To
-/// decode logs without the ELF file, save the output of `derrno --table firmware.elf export --format csv pump`.
+/// The table is stored in the ELF section `.derrno`, which uses no flash and needs no linker script.
+/// `derrno decode --elf firmware.elf` reads the table from that section, and other commands do so when run as
+/// `derrno --table firmware.elf`. To decode logs without the ELF file, save the output of
+/// `derrno --table firmware.elf export --format csv pump`.
 ///
-/// The section exists on Arm, RISC-V and x86. On other targets, such as Xtensa, write `PumpError::CSV` to a file.
+/// The section is emitted on Arm, RISC-V and x86. On other targets, such as Xtensa, write `PumpError::CSV` to a file.
 ///
 /// # Errors
 ///
@@ -187,7 +188,7 @@ pub use table::{Row, Table};
 pub use verdict::Verdict;
 pub use vocabulary::{Advice, Effect, Lost, Origin, Severity, Situation};
 
-/// Re-exports the module of each domain by name, so that a name clash with another module is a compile error.
+/// Re-exports each domain's module by name, so that a name clash with another module is a compile error.
 macro_rules! modules {
     ($($(#[$doc:meta])* $number:literal $ident:ident $module:ident $feature:literal $space:ident;)*) => {
         $(#[cfg(feature = $feature)] pub use generated::$module;)*

@@ -3,7 +3,7 @@
 //!
 //! For example, `40001` is 4 + (1 << 24), or 16777220.
 
-/// Returns the number of a SQLSTATE, or `None` if `text` is not five digits or capital letters.
+/// Returns the packed number for a SQLSTATE, or `None` if `text` is not five digits or upper-case letters.
 #[must_use]
 pub const fn pack(text: &[u8]) -> Option<i32> {
     let &[a, b, c, d, e] = text else { return None };

@@ -1,10 +1,10 @@
-//! The fallback verdict for an unlisted code that comes with an HTTP-like status.
+//! The fallback verdict for an unlisted code that is accompanied by an HTTP-like status.
 
 use crate::kind::Kind;
 use crate::verdict::Verdict;
 use crate::vocabulary::{Advice, Effect};
 
-/// Returns the verdict for an unlisted code that came with this HTTP-like status.
+/// Returns the verdict for an unlisted code that was accompanied by this HTTP-like status.
 ///
 /// Statuses from 100 to 399 map to `ok`, 4xx to `invalid_argument`, 5xx to `internal`, and any other number to
 /// `unknown`. The exceptions are 401 (`unauthenticated`), 403 (`permission_denied`), 404 (`not_found`), 408, 440, 499
@@ -32,7 +32,7 @@ pub const fn fallback(status: u16) -> Verdict {
     }
 }
 
-/// Returns a cautious verdict for a kind that was only inferred from the status. The advice is always to stop, because
+/// Returns a cautious verdict for a kind that was inferred from the status alone. The advice is always to stop, because
 /// recommending a retry or a fix could be wrong.
 const fn guess(kind: Kind) -> Verdict {
     Verdict::from_kind(kind).with_effect(Effect::MAYBE_APPLIED).with_advice(Advice::STOP).unlisted()

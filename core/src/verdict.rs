@@ -3,7 +3,7 @@
 use crate::kind::Kind;
 use crate::vocabulary::{Advice, Effect, Lost, Origin, Severity, Situation};
 
-/// The classification of a code, packed into 32 bits. All bits zero means success.
+/// The classification of a code, packed into 32 bits. An all-zero value means success.
 ///
 /// | bits | field |
 /// | --- | --- |
@@ -14,7 +14,7 @@ use crate::vocabulary::{Advice, Effect, Lost, Origin, Severity, Situation};
 /// | 16..19 | [`Origin`] |
 /// | 20..22 | [`Lost`] |
 /// | 23..30 | reserved, 0 |
-/// | 31 | unlisted: the code is not in the table, and the other fields are the domain's fallback |
+/// | 31 | unlisted: the code is not in the table, and the other fields hold the domain's fallback values |
 ///
 /// The layout and the numbers are part of the ABI and the wire format, and never change.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
@@ -22,12 +22,12 @@ use crate::vocabulary::{Advice, Effect, Lost, Origin, Severity, Situation};
 pub struct Verdict(u32);
 
 impl Verdict {
-    /// The verdict of a success, with all bits zero.
+    /// The verdict for success, with all bits zero.
     pub const OK: Verdict = Verdict(0);
 
     const UNLISTED: u32 = 1 << 31;
 
-    /// Creates a verdict with the default advice, effect, severity and loss for `kind`, and an unknown origin.
+    /// Creates a verdict with the default advice, effect, severity and lost resource for `kind`, and an unknown origin.
     #[must_use]
     pub const fn from_kind(kind: Kind) -> Verdict {
         let (advice, effect, severity, lost) = kind.defaults();
@@ -58,7 +58,7 @@ impl Verdict {
         self.replace(16, Origin::MASK, origin.number())
     }
 
-    /// Returns the verdict with this origin, unless it is a success or already has an origin.
+    /// Returns the verdict with this origin, unless the verdict is a success or already has an origin.
     #[doc(hidden)]
     #[must_use]
     pub const fn with_default_origin(self, origin: Origin) -> Verdict {
@@ -133,7 +133,7 @@ impl Verdict {
         Lost::from_number((self.0 >> 20) as u8)
     }
 
-    /// Returns whether the code is missing from the table. The other fields are then the domain's fallback.
+    /// Returns whether the code is missing from the table. If so, the other fields hold the domain's fallback values.
     #[must_use]
     pub const fn is_unlisted(self) -> bool {
         self.0 & Verdict::UNLISTED != 0
@@ -151,15 +151,16 @@ impl Verdict {
     ///
     /// - The advice is `retry_now`, `backoff`, `refresh` or `reconnect`, or it is `fix_config` and the caller
     ///   [can wait](Situation::CAN_WAIT).
-    /// - The request was certainly not applied, or a duplicate is harmless because the request is
+    /// - The request was definitely not applied, or a duplicate is harmless because the request is
     ///   [`IDEMPOTENT`](Situation::IDEMPOTENT), [`GUARDED`](Situation::GUARDED) or [`DEDUP`](Situation::DEDUP).
     /// - The request is not [`IN_TRANSACTION`](Situation::IN_TRANSACTION), or its transaction survived (`lost` is less
     ///   than `transaction`). Retrying one statement of a lost transaction would commit it without the earlier ones;
     ///   see [`may_redo`](Verdict::may_redo) instead.
     ///
-    /// It is also true for the advice [`CONTINUE`](Advice::CONTINUE), unless the request is `NON_ATOMIC` and unsafe to repeat.
+    /// The result is also true if the advice is [`CONTINUE`](Advice::CONTINUE), unless the request is `NON_ATOMIC` and
+    /// unsafe to retry.
     ///
-    /// With [`NON_ATOMIC`](Situation::NON_ATOMIC), every error counts as possibly applied. Returns `false` for an
+    /// With [`NON_ATOMIC`](Situation::NON_ATOMIC), every error is treated as possibly applied. Returns `false` for an
     /// unlisted code. The [retry engine](mod@crate::retry) retries a request if this method allows it. A `GUARDED`
     /// retry can fail with "already exists" because the first attempt succeeded; in that case, verify whether the
     /// existing data came from your request.
@@ -187,9 +188,9 @@ impl Verdict {
     /// - The advice is `redo`. Alternatively, the request was [`IN_TRANSACTION`](Situation::IN_TRANSACTION), the
     ///   transaction was lost (`lost` is `transaction` or greater), and the advice is one that
     ///   [`may_retry`](Verdict::may_retry) accepts.
-    /// - The request was certainly not applied, or running the transaction twice is harmless, as defined for
-    ///   [`may_retry`](Verdict::may_retry). Otherwise, verify a COMMIT that may have been applied instead of redoing
-    ///   it.
+    /// - The request was definitely not applied, or running the transaction twice is harmless, as defined for
+    ///   [`may_retry`](Verdict::may_retry). Otherwise, if a COMMIT may have been applied, verify its outcome instead of
+    ///   rerunning the transaction.
     ///
     /// Returns `false` for an unlisted code.
     ///

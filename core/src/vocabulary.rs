@@ -4,8 +4,8 @@ macro_rules! vocabulary {
     ($($(#[$doc:meta])* $type:ident $bits:literal { $($(#[$item:meta])* $number:literal $ident:ident $name:literal)* })*) => { $(
         $(#[$doc])*
         ///
-        /// This is not an `enum`, because a verdict from a newer device may have a value that this build does not know.
-        /// Its number is preserved.
+        /// This is not an `enum`, because a verdict from a newer device may have a value that is unknown to this build.
+        /// The number of such a value is preserved.
         #[derive(Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
         #[repr(transparent)]
         pub struct $type(u8);
@@ -13,7 +13,7 @@ macro_rules! vocabulary {
         impl $type {
             $($(#[$item])* pub const $ident: $type = $type($number);)*
 
-            /// Every value that this build knows, sorted by number.
+            /// Every value known to this build, sorted by number.
             pub const ALL: &'static [$type] = &[$($type::$ident),*];
 
             /// The bits of a verdict that hold the number.
@@ -31,7 +31,7 @@ macro_rules! vocabulary {
                 self.0
             }
 
-            /// Returns the name in snake case, or `"unknown"` if this build does not know the value.
+            /// Returns the name in snake case, or `"unknown"` if the value is unknown to this build.
             #[must_use]
             pub const fn name(self) -> &'static str {
                 match self.0 {
@@ -101,14 +101,15 @@ vocabulary! {
 
     /// Whether a write was applied.
     ///
-    /// The effect assumes that the request was a write, and reflects the worst case among all the ways in which the
-    /// code can arise. Only the caller knows whether the request was a read or was idempotent; see [`Situation`].
+    /// The effect assumes that the request was a write, and reflects the worst case across all situations in which the
+    /// code can occur. Only the caller knows whether the request was a read or was idempotent; see [`Situation`].
     Effect 2 {
         /// Not applicable, because nothing failed.
         0 NONE "none"
-        /// The request was certainly not applied.
+        /// The request was definitely not applied.
         1 NOT_APPLIED "not_applied"
-        /// The request may have been applied. Unless it is idempotent, verify that before retrying.
+        /// The request may have been applied. Unless the request is idempotent, check whether it was applied before
+        /// retrying.
         2 MAYBE_APPLIED "maybe_applied"
         /// The request was applied. Treat the error as a success or as a duplicate.
         3 APPLIED "applied"
@@ -148,9 +149,9 @@ vocabulary! {
 
     /// The largest resource that an error invalidated. The caller must replace it before the next attempt.
     ///
-    /// Do not replace anything larger. For example, ZooKeeper's -4 loses only the *link*: the handle reconnects by
-    /// itself and keeps its session, including its ephemeral nodes and locks. An application that closes the handle and
-    /// opens another one releases those locks.
+    /// Do not replace anything larger. For example, ZooKeeper's error -4 means that only the *link* was lost: the
+    /// handle reconnects by itself and keeps its session, including its ephemeral nodes and locks. An application that
+    /// closes the handle and opens another one releases those locks.
     Lost 3 {
         /// Nothing was lost. The request can be retried on the same connection.
         0 NOTHING "nothing"
@@ -160,8 +161,8 @@ vocabulary! {
         2 TRANSACTION "transaction"
         /// The connection was lost, but the client's state on the server survives. Reconnect with the *same* handle.
         3 LINK "link"
-        /// The session was lost, with everything that it owned: ephemeral nodes, watches, locks, open transactions,
-        /// prepared statements and writer IDs. Open a new session and recreate them.
+        /// The session was lost, along with everything that it owned: ephemeral nodes, watches, locks, open
+        /// transactions, prepared statements and writer IDs. Open a new session and recreate them.
         4 SESSION "session"
         /// The client object is unusable. Close it and create a new one.
         5 HANDLE "handle"
@@ -194,7 +195,7 @@ macro_rules! situations {
 
             $($(#[$doc])* pub const $ident: Situation = Situation($bits);)*
 
-            /// Every flag that this build knows, with its name.
+            /// Every flag known to this build, with its name.
             pub const ALL: &'static [(Situation, &'static str)] = &[$((Situation::$ident, stringify!($ident))),*];
         }
     };
@@ -205,17 +206,18 @@ situations! {
     1 IDEMPOTENT
     /// The request is one statement of an open transaction.
     2 IN_TRANSACTION
-    /// The server would reject a duplicate, because the request is a create or is protected by an expected version, a
-    /// sequence number or a unique key.
+    /// The server would reject a duplicate, because the request is a create operation or is protected by an expected
+    /// version, a sequence number or a unique key.
     4 GUARDED
     /// The request carries an ID that the server uses to discard duplicates for at least two minutes.
     8 DEDUP
-    /// The request has several statements or steps that are not one transaction. Any failure after sending is in doubt,
-    /// because the earlier steps may have been applied.
+    /// The request has several statements or steps that do not form a single transaction. Any failure after sending is
+    /// in doubt, because the earlier steps may have been applied.
     16 NON_ATOMIC
     /// Each attempt runs a whole transaction, or rereads the data that the request depends on.
     32 CAN_REDO
-    /// The caller replaces a lost session or handle before the next attempt, for example from a pool.
+    /// The caller replaces a lost session or handle before the next attempt, for example by taking a new one from a
+    /// pool.
     64 CAN_RENEW
     /// The caller can wait for someone else to fix the problem, such as a full queue or a missing permission.
     128 CAN_WAIT

@@ -1,4 +1,4 @@
-//! Converts every error of the embedded Rust crates. `make test` runs this with all features.
+//! Converts every error from the embedded Rust crates. `make test` runs this test with all features enabled.
 #![cfg(all(
     feature = "embedded-hal",
     feature = "embedded-io",

@@ -1,6 +1,6 @@
-//! Maps the errors of client libraries to codes, and decides whether to retry.
+//! Maps client library errors to codes, and decides whether to retry.
 //!
-//! Each client has a feature that is named after its crate. None is enabled by default.
+//! Each client has a feature named after its crate. No features are enabled by default.
 //!
 //! ```
 //! use derrno::{Effect, Situation};
@@ -20,9 +20,9 @@
 //! | `async-nats` | JetStream's error code and description, or else the error's kind |
 //! | `fluss-rs` | the server's error code; 1 if the RPC failed, and otherwise -2 with a variant selected by the error text |
 //! | `rdkafka` | librdkafka's error code |
-//! | `reqwest` | the status of `error_for_status`, or else the type of failure and whether the request was sent |
+//! | `reqwest` | the status reported by `error_for_status`, or else the type of failure and whether the request was sent |
 //! | `rusqlite` | the extended code; `code_of_rusqlite` also detects partial writes left by `OR FAIL` |
-//! | `sqlx` | SQLSTATE, or the extended code of SQLite |
+//! | `sqlx` | SQLSTATE, or SQLite's extended code |
 //! | `tokio-postgres` | SQLSTATE, severity and text; 08006 if the connection broke, 08001 if connecting failed |
 //! | `tonic` | the status, refined by the error text where possible |
 //! | `zookeeper-client` | the error's variant |
@@ -42,8 +42,8 @@ pub fn may_retry<E: AsError + ?Sized>(error: &E, situation: Situation) -> bool {
 
 /// Returns the code of the first recognized error in the [`source`](Error::source) chain, starting with `error` itself.
 ///
-/// An unknown error, or an error that carries a success code, maps to a code in domain 0. Such a code is unlisted,
-/// counts as possibly applied, and is never retried. For a boxed error, write `code_of(&*boxed)`.
+/// An unknown error, or an error that carries a success code, maps to a code in domain 0. Such a code is unlisted, is
+/// treated as possibly applied, and is never retried. For a boxed error, write `code_of(&*boxed)`.
 #[must_use]
 pub fn code_of<E: AsError + ?Sized>(error: &E) -> Code {
     let code = find(error.as_error()).unwrap_or(Code::new(Domain::new(0), 0));
@@ -56,8 +56,8 @@ pub fn code_of<E: AsError + ?Sized>(error: &E) -> Code {
     }
 }
 
-/// Like [`code_of`], but also detects a constraint error that left earlier rows changed, as `OR FAIL`, `ON CONFLICT FAIL`
-/// and `RAISE(FAIL)` do. Call it before the next statement on `connection`.
+/// Like [`code_of`], but also detects a constraint error that left changes to earlier rows in place, as `OR FAIL`,
+/// `ON CONFLICT FAIL` and `RAISE(FAIL)` do. Call it before the next statement on `connection`.
 ///
 /// SQLite's change count excludes rows written by triggers, so use [`Situation::NON_ATOMIC`] if a trigger writes before
 /// such a failure.
@@ -85,7 +85,8 @@ pub fn code_of_rusqlite(connection: &::rusqlite::Connection, error: &::rusqlite:
     }
 }
 
-/// The argument of [`code_of`]. It is implemented for every error type and for the `dyn Error` trait objects.
+/// The argument type of [`code_of`]. This trait is implemented for every error type and for the `dyn Error` trait
+/// objects.
 pub trait AsError {
     /// Returns the error as a trait object.
     fn as_error(&self) -> &(dyn Error + 'static);
@@ -255,7 +256,8 @@ fn postgres(error: &::tokio_postgres::Error) -> Option<Code> {
 fn grpc(error: &::tonic::Status) -> Option<Code> {
     let native = error.code() as i32;
     let row = derrno::grpc::TABLE.by_text(Some(native), error.message().as_bytes());
-    // Ignore a "not sent" error text: it may describe a downstream call that the server made after applying the write.
+    // Ignore error text that says "not sent", because it may describe a downstream call that the server made after
+    // applying the write.
     let code = Code::new(Domain::GRPC, native);
     Some(
         row.map(|row| row.code())
@@ -274,7 +276,7 @@ fn zookeeper(error: &zookeeper_client::Error) -> Option<Code> {
         E::Unimplemented => -6,
         E::RuntimeInconsistent => -2,
         E::NoHosts | E::ConnectionLoss => -4,
-        // The client treats its session as expired after each of these, and the handle becomes unusable.
+        // The client treats its session as expired after any of these errors, and the handle becomes unusable.
         E::Timeout | E::SessionMoved | E::SessionExpired => -112,
         E::ClientClosed => -116,
         E::NoNode => -101,
@@ -307,8 +309,8 @@ mod nats {
     use derrno::{Code, Domain, nats as codes};
 
     /// About thirty of the client's error types wrap a JetStream error, each in a different way, but all of them
-    /// display it as `stream not found (code 404, error code 10059)`. Client-side errors are identified by their error
-    /// kind.
+    /// display it in the form `stream not found (code 404, error code 10059)`. Client-side errors are identified by
+    /// their error kind.
     pub(crate) fn recognize(error: &(dyn Error + 'static)) -> Option<Code> {
         if let Some(code) = api_error(&error.to_string()) {
             return Some(code);
@@ -366,7 +368,7 @@ mod nats {
         Some(Code::new(Domain::NATS, native))
     }
 
-    /// Parses the error number, and selects the variant by the description.
+    /// Parses the error number, and uses the description to select the variant.
     fn api_error(reported: &str) -> Option<Code> {
         let (before, number) = reported.rsplit_once(", error code ")?;
         let native = number.strip_suffix(')')?.parse().ok()?;

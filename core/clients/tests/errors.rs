@@ -1,4 +1,4 @@
-//! Checks the codes of errors that real clients return.
+//! Checks the codes assigned to errors from real clients.
 
 use std::future::Future;
 use std::io::{Read, Write};
@@ -16,7 +16,7 @@ fn run<T>(what: impl Future<Output = T>) -> T {
     tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap().block_on(what)
 }
 
-/// Returns a loopback address on which nothing listens, and a UDP socket that reserves the port number.
+/// Returns a loopback address with no listener, and a UDP socket that reserves the port number.
 fn closed_port() -> (std::net::UdpSocket, String) {
     let claim = std::net::UdpSocket::bind("127.0.0.1:0").expect("a port");
     let address = claim.local_addr().unwrap().to_string();
@@ -171,7 +171,7 @@ fn reqwest_distinguishes_statuses_resets_and_timeouts() {
     assert_eq!(displayed(&timed_out), "errno:110 ETIMEDOUT", "{timed_out:?}");
 }
 
-/// Both clients receive the response of a PostgreSQL server that is starting up.
+/// Both clients receive the response from a PostgreSQL server that is starting up.
 #[test]
 fn postgres_error_keeps_its_sqlstate() {
     const STARTING_UP: &[u8] = b"E\0\0\0\x39SFATAL\0VFATAL\0C57P03\0Mthe database system starts up\0\0";

@@ -35,23 +35,24 @@ pub(crate) fn items(input: &DeriveInput, domain: &Domain) -> TokenStream {
 
             #[allow(dead_code)]
             impl #generics #ident #arguments #bounds {
-                /// The domain of these codes.
+                /// The domain that these codes belong to.
                 pub const DOMAIN: ::derrno::Domain = ::derrno::Domain::new(#number);
 
                 /// The table of these codes in the CSV format that `derrno --table` reads.
                 pub const CSV: &'static str = #csv;
 
-                /// Returns the name of the variant. Calling this links all the names.
+                /// Returns the name of the variant. Calling this method links all names into the program.
                 pub const fn name(&self) -> &'static str {
                     match *self { #(Self::#variants { .. } => #names,)* }
                 }
 
-                /// Returns the message of the variant. Calling this links all the messages.
+                /// Returns the message for the variant. Calling this method links all messages into the program.
                 pub const fn message(&self) -> &'static str {
                     match *self { #(Self::#variants { .. } => #messages,)* }
                 }
 
-                /// Returns the table of these codes. Calling this links all names and messages.
+                /// Returns the table of these codes. Calling this function links all names and messages into the
+                /// program.
                 pub fn table() -> &'static ::derrno::Table {
                     static TABLE: ::derrno::Table = ::derrno::table::declare::table(
                         ::derrno::Domain::new(#number),
@@ -90,7 +91,7 @@ pub(crate) fn items(input: &DeriveInput, domain: &Domain) -> TokenStream {
     }
 }
 
-/// Generates the verdict expression of a variant. The identifiers keep their spans, so the compiler reports an unknown
+/// Generates the verdict expression for a variant. The identifiers keep their spans, so the compiler reports an unknown
 /// constant at the attribute and suggests similar names.
 fn verdict(row: &Row) -> TokenStream {
     let kind = &row.kind;
@@ -124,7 +125,7 @@ fn csv(domain: &Domain) -> String {
 
 /// Appends the table and a NUL to the ELF section `.derrno`.
 ///
-/// `#[link_section]` would create a loadable section, unless a linker script overrides it. A section declared in
+/// `#[link_section]` would create a loadable section, unless a linker script says otherwise. A section declared in
 /// assembly without flags is never loaded, and linkers retain it by default.
 fn section(csv: &str) -> TokenStream {
     let escape = |byte: u8| match byte {

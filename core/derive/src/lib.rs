@@ -1,4 +1,4 @@
-//! The derive macro of `derrno`. Enable derrno's `derive` feature instead of depending on this crate directly.
+//! The derive macro for `derrno`. Enable derrno's `derive` feature instead of depending on this crate directly.
 #![forbid(unsafe_code)]
 
 mod emit;

@@ -1,4 +1,4 @@
-//! Reads and validates the declaration of a domain.
+//! Reads and validates a domain declaration.
 
 use syn::ext::IdentExt;
 use syn::meta::ParseNestedMeta;
@@ -7,10 +7,10 @@ use syn::{
     Attribute, Data, DeriveInput, Error, Expr, ExprLit, Ident, Lit, LitInt, LitStr, Result, UnOp, Variant,
 };
 
-/// The keys that override the defaults of a kind. They are also columns of the CSV format.
+/// The keys that override a kind's defaults. They are also column names in the CSV format.
 pub(crate) const OVERRIDES: [&str; 5] = ["advice", "effect", "severity", "origin", "lost"];
 
-/// The longest message that the CSV format accepts, in bytes.
+/// The maximum message length in the CSV format, in bytes.
 const MAX_MESSAGE: usize = 200;
 
 pub(crate) struct Domain {
@@ -26,7 +26,7 @@ pub(crate) struct Row {
     pub(crate) name: String,
     pub(crate) message: String,
     pub(crate) kind: Ident,
-    /// In the order of [`OVERRIDES`].
+    /// In the same order as [`OVERRIDES`].
     pub(crate) overrides: [Option<Ident>; OVERRIDES.len()],
 }
 
@@ -117,7 +117,7 @@ fn row(variant: &Variant, default_origin: Option<&Ident>) -> Result<Row> {
     Ok(Row { variant: variant.ident.clone(), native, name, message, kind, overrides })
 }
 
-/// Calls `visit` for each key of the `#[derrno(...)]` attributes.
+/// Calls `visit` for each key in the `#[derrno(...)]` attributes.
 fn each_key(
     attributes: &[Attribute],
     mut visit: impl FnMut(&str, &ParseNestedMeta<'_>) -> Result<()>,

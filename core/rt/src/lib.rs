@@ -5,8 +5,8 @@
 #![no_std]
 
 unsafe extern "Rust" {
-    /// Logs an event to the application's journal. `place` packs the domain into its low 16 bits and the context into
-    /// its high 16 bits.
+    /// Logs an event to the application's journal. `place` holds the domain in its low 16 bits and the context in its
+    /// high 16 bits.
     // SAFETY: `derrno::journal!` defines this symbol as a safe function with the same signature.
     #[link_name = "derrno_journal_is_not_declared"]
     pub safe fn log(place: u32, native: i32, site: u32, severity: u8, args: &[u32]);
@@ -33,14 +33,14 @@ pub fn site<const LINE: u32>() -> u32 {
     address
 }
 
-/// Returns the program's `.text` section. It is empty unless the linker script defines `__stext` and `__etext`, as the
-/// `cortex-m-rt` and `riscv-rt` scripts do.
+/// Returns the program's `.text` section. The slice is empty unless the linker script defines `__stext` and `__etext`,
+/// as the `cortex-m-rt` and `riscv-rt` scripts do.
 #[must_use]
 pub fn text() -> &'static [u32] {
     #[allow(unused_mut, unused_assignments)]
     let (mut start, mut end) = (core::ptr::null::<u32>(), core::ptr::null::<u32>());
     #[cfg(all(target_os = "none", target_arch = "arm"))]
-    // SAFETY: the instructions only load two addresses. A weak symbol that is not defined has the address 0.
+    // SAFETY: the instructions only load two addresses. An undefined weak symbol has address 0.
     unsafe {
         core::arch::asm!(
             ".weak __stext, __etext", "ldr {0}, 2f", "ldr {1}, 3f", "b 4f",
@@ -64,8 +64,9 @@ pub fn text() -> &'static [u32] {
     unsafe { core::slice::from_raw_parts(start, (end.addr() - start.addr()) / 4) }
 }
 
-/// Returns the Configurable Fault Status Register and the faulting address, each 0 if the processor does not provide
-/// it. Call it from a fault handler. Calling this function is a compile error on Arm processors other than Cortex-M.
+/// Returns the Configurable Fault Status Register and the faulting address. Either value is 0 if the processor does not
+/// provide it. Call this function from a fault handler. Calling it is a compile error on Arm processors other than
+/// Cortex-M.
 #[cfg(all(target_os = "none", target_arch = "arm"))]
 #[inline]
 #[must_use]
@@ -79,7 +80,8 @@ pub fn fault() -> (u32, u32) {
     if cfg!(not(target_has_atomic = "32")) {
         return (0, 0);
     }
-    // SAFETY: reading IPSR has no side effects. Only a Cortex-M has that register, so the assembler rejects other processors.
+    // SAFETY: reading IPSR has no side effects. Only Cortex-M has that register, so the assembler rejects the
+    // instruction on other processors.
     unsafe { core::arch::asm!("mrs {}, IPSR", out(reg) _, options(nomem, nostack, preserves_flags)) };
     // SAFETY: these are registers of the Cortex-M System Control Block, and reading them has no side effects.
     let read = |register: usize| unsafe { (register as *const u32).read_volatile() };

@@ -1,10 +1,10 @@
-//! Codes for the errors of the embedded Rust crates. Their verdicts are in `systems/embedded/codes.csv`.
+//! Codes for errors from the embedded Rust crates. Their verdicts are defined in `systems/embedded/codes.csv`.
 
 use crate::{Code, ToCode, Verdict, embedded};
 
 /// Implements `ToCode` and `From` with a `match` that maps each variant to a constant in the `embedded` module.
 ///
-/// A `#[non_exhaustive]` enum needs a last arm `_ => 0`, which is the unlisted code.
+/// A `#[non_exhaustive]` enum needs a final `_ => 0` arm, which maps unknown variants to the unlisted code.
 macro_rules! codes {
     ($($type:ty { $($pattern:pat => $native:expr,)* })*) => {$(
         impl ToCode for $type {

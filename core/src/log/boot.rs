@@ -1,5 +1,5 @@
-//! The codes of the `boot` domain. Their severities are hard-coded in the logger, so that it does not need to link the
-//! domain's table.
+//! The codes of the `boot` domain. Their severities are hard-coded in the logger, so that the logger does not need to
+//! link the domain's table.
 
 use crate::code::Code;
 use crate::domain::Domain;
@@ -13,7 +13,7 @@ pub(super) const FAULT: Code = Code::new(Domain::BOOT, 17);
 pub(super) const WATCHDOG: Code = Code::new(Domain::BOOT, 18);
 pub(super) const DROPPED: Code = Code::new(Domain::BOOT, 19);
 
-/// The reason for the last reset. Read it from the reset status register of your microcontroller.
+/// The reason for the last reset. Read it from your microcontroller's reset status register.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[non_exhaustive]
 pub enum ResetReason {

@@ -1,4 +1,4 @@
-//! Finds journals in a dump of a device's RAM.
+//! Finds journals in a device's RAM dump.
 
 use std::vec::Vec;
 
@@ -15,7 +15,7 @@ pub struct Dump {
     pub offset: usize,
     /// The number of slots.
     pub slots: usize,
-    /// Whether the dump ends inside the journal. The events in the missing slots are reported as dropped.
+    /// Whether the dump ends partway through the journal. The events in the missing slots are reported as dropped.
     pub truncated: bool,
     /// The number of corrupt slots. Their events are reported as dropped.
     pub corrupt: usize,
@@ -27,7 +27,8 @@ pub struct Dump {
     pub records: Vec<Record>,
 }
 
-/// Returns the journals in a dump of a little-endian device. The dump may start at any address and contain anything.
+/// Returns the journals in a RAM dump from a little-endian device. The dump may start at any address and contain
+/// arbitrary data.
 #[must_use]
 pub fn find(bytes: &[u8]) -> Vec<Dump> {
     let (mut dumps, mut offset) = (Vec::new(), 0);

@@ -1,7 +1,8 @@
 //! Frames: records with a checksum, delimited for a byte stream.
 //!
 //! The encoder performs varint encoding, CRC calculation and COBS framing in one pass. Chaining the `postcard`, `crc`
-//! and `cobs` crates takes several times as many instructions; the tests check that both produce the same bytes.
+//! and `cobs` crates would take several times as many instructions; the tests check that both approaches produce the
+//! same bytes.
 
 use core::fmt;
 
@@ -17,7 +18,7 @@ pub type Frame = heapless::Vec<u8, MAX_FRAME>;
 /// The last byte before the closing delimiter.
 const TRAILER: u8 = 0xff;
 
-/// The longest frame, without its delimiters, that any format may use. A longer chunk that ends in `TRAILER` may be a
+/// The maximum frame length in any format version, excluding delimiters. A longer chunk that ends in `TRAILER` may be a
 /// defmt frame.
 const MAX_CHUNK: usize = 134;
 
@@ -51,7 +52,7 @@ pub enum FrameError {
     Foreign,
     /// The bytes end with derrno's frame trailer, but the checksum or the contents are invalid.
     Corrupt,
-    /// The frame is intact, but its record has a newer format than this version of derrno supports.
+    /// The frame is intact, but its record uses a newer format than this version of derrno supports.
     NewerVersion,
 }
 
@@ -172,7 +173,7 @@ impl Output for Frame {
 }
 
 /// Encodes a frame. During encoding, the first byte temporarily stores the position of the pending COBS code byte,
-/// which is filled in when the next zero is reached.
+/// which is filled in when the next zero byte is reached.
 #[inline(always)]
 fn encode(record: &Record, out: &mut impl Output) {
     out.put(1);

@@ -1,4 +1,4 @@
-//! The operations on a journal. WIRE.md specifies each of them, including the order of its stores.
+//! Journal operations. WIRE.md specifies each operation, including the order of its memory writes.
 
 pub(super) mod memory;
 #[cfg(test)]
@@ -14,8 +14,8 @@ use crate::vocabulary::Severity;
 
 /// A journal without a lock or a clock, for bindings to other languages. Rust firmware uses `Journal` instead.
 ///
-/// Call [`recover`](Self::recover) once per boot before anything else, and never run two operations at the same time.
-/// Violating either rule can lose records, but it is memory-safe and does not panic.
+/// Call [`recover`](Self::recover) once per boot before any other method, and never run two operations at the same
+/// time. Violating either rule can lose records, but it is memory-safe and does not panic.
 #[derive(Clone, Copy, Debug)]
 pub struct RawJournal<'a> {
     header: &'a Header,
@@ -23,7 +23,7 @@ pub struct RawJournal<'a> {
 }
 
 impl<const N: usize> Memory<N> {
-    /// Returns the journal in this memory.
+    /// Returns a view of the journal stored in this memory.
     #[must_use]
     pub const fn raw(&self) -> RawJournal<'_> {
         RawJournal::new(&self.header, &self.slots)
@@ -42,15 +42,15 @@ fn level(severity: Severity) -> u32 {
 }
 
 impl<'a> RawJournal<'a> {
-    /// Creates a view of a journal. The journal can be located in a RAM dump only if 1 to [`MAX_SLOTS`] slots directly
-    /// follow the header.
+    /// Creates a view of a journal. The journal can be found in a RAM dump only if the header is immediately followed
+    /// by 1 to [`MAX_SLOTS`] slots.
     #[must_use]
     pub const fn new(header: &'a Header, slots: &'a [Slot]) -> RawJournal<'a> {
         RawJournal { header, slots }
     }
 
-    /// Repairs any damage from a reset or a corrupt word, and increments the boot count. If the memory contained no
-    /// journal, this initializes an empty journal and returns `false`.
+    /// Repairs any damage caused by a reset or a corrupt word, and increments the boot count. If the memory contained
+    /// no journal, this initializes an empty journal and returns `false`.
     pub fn recover(&self) -> bool {
         let header = self.header;
         let [first, second] = &header.magic;
@@ -102,8 +102,8 @@ impl<'a> RawJournal<'a> {
     /// Logs an event. `site` is a code address or 0, and `time` is in milliseconds. Arguments after the first [`MAX_ARGS`] are
     /// ignored.
     ///
-    /// The event is merged into a record with the same code and site if there is one. Otherwise it takes a free slot, or replaces
-    /// the oldest of the least severe records. It is dropped if every record is more severe.
+    /// The event is merged into a record with the same code and site if there is one. Otherwise it takes a free slot,
+    /// or replaces the oldest of the least severe records. The event is dropped if every stored record is more severe.
     #[inline]
     pub fn log(&self, code: Code, severity: Severity, site: u32, time: u32, args: &[u32]) {
         let header = self.header;
@@ -115,7 +115,8 @@ impl<'a> RawJournal<'a> {
         let arg = |index: usize| args.get(index).copied().unwrap_or(0);
         let mut rest = self.slots.iter();
         while let Some(slot) = next_with_key(&mut rest, key) {
-            // Resets of different firmware versions, and panics on different lines, differ only in their arguments.
+            // Reset events from different firmware versions, and panics on different lines, differ only in their
+            // arguments.
             let same_args = || slot.args[0].get() == arg(0) && slot.args[1].get() == arg(1);
             if slot.place.get() == place
                 && slot.site.get() == site
@@ -155,7 +156,7 @@ impl<'a> RawJournal<'a> {
 
     /// Returns the record to send next, which is the oldest one whose severity is at least `minimum`.
     ///
-    /// Until it is [confirmed](Self::confirm), that record does not change, cannot be dropped, and is returned by every call.
+    /// Until it is [confirmed](Self::confirm), that record cannot change or be dropped, and every call returns it.
     pub fn peek(&self, minimum: Severity) -> Option<Record> {
         let header = self.header;
         if self.outbox_span().is_none() {
@@ -205,8 +206,8 @@ impl<'a> RawJournal<'a> {
     }
 
     /// Resumes the boot and sequence numbering of a journal that was erased by a power loss. `boot` is that journal's
-    /// last boot, and `sequence` is the number of its next record. The call has no effect once [`peek`](Self::peek) has
-    /// returned a record from this journal.
+    /// last boot number, and `sequence` is the sequence number of its next record. The call has no effect once
+    /// [`peek`](Self::peek) has returned a record from this journal.
     pub fn continue_from(&self, boot: u16, sequence: u32) {
         if self.header.sent.get() == 0 && self.outbox_span().is_none() {
             self.header.boot_base.set(boot.into());
@@ -214,13 +215,13 @@ impl<'a> RawJournal<'a> {
         }
     }
 
-    /// Returns the number of the current boot, counted from 1 and wrapping after 65,535.
+    /// Returns the current boot number, which starts at 1 and wraps around after 65,535.
     #[must_use]
     pub fn boot(&self) -> u16 {
         self.header.boot.get().wrapping_add(self.header.boot_base.get()) as u16
     }
 
-    /// Stores the image ID of the running firmware, for readers of a RAM dump.
+    /// Stores the image ID of the running firmware, for use by tools that read a RAM dump.
     pub fn set_image(&self, image: u32) {
         self.header.image.set(image);
     }
@@ -248,7 +249,7 @@ impl<'a> RawJournal<'a> {
         boot << 16 | boot & 0xffff
     }
 
-    /// Returns the number of events that the record in the outbox accounts for, or `None` if the outbox is not occupied.
+    /// Returns the number of events that the record in the outbox accounts for, or `None` if the outbox is empty.
     fn outbox_span(&self) -> Option<u32> {
         let header = self.header;
         let occupied = header.sequence.get() == header.sent.get()
@@ -283,7 +284,7 @@ fn least_valuable(slots: &[Slot], now: u32) -> Option<&Slot> {
     Some(found)
 }
 
-/// Returns the oldest slot of at least the given severity, and the number of events in all slots.
+/// Returns the oldest slot whose severity is at least `minimum`, and the total number of events in all slots.
 #[inline(never)]
 fn oldest(slots: &[Slot], logged: u32, minimum: Severity) -> (Option<&Slot>, u32) {
     let now = logged << ORDER_SHIFT | ((1 << ORDER_SHIFT) - 1);

@@ -1,4 +1,4 @@
-//! The journal that tasks and interrupt handlers share.
+//! The journal shared by tasks and interrupt handlers.
 
 use core::panic::PanicInfo;
 use core::sync::atomic::AtomicBool;
@@ -22,9 +22,10 @@ static SKIP_CLOCK: AtomicBool = AtomicBool::new(false);
 ///
 /// - A repeated error from the same call site is merged into the existing record, which keeps the arguments of the
 ///   first event and the timestamps of the first and last events.
-/// - When every slot is in use, the oldest of the least severe records is dropped. The next record that is sent reports how many
-///   events were dropped. The count is exact while fewer than 2<sup>32</sup> events are waiting.
-/// - The records survive a reset, even one in the middle of a write. A corrupt word loses at most one record.
+/// - When every slot is in use, the oldest of the least severe records is dropped. The next record that is sent reports
+///   how many events were dropped. The count is exact while fewer than 2<sup>32</sup> events are waiting to be sent.
+/// - The records survive a reset, even one in the middle of a write. A corrupt word causes the loss of at most one
+///   record.
 ///
 /// Every method may be called from any task or interrupt handler. Each call holds a [critical section] for a time that
 /// is proportional to the number of slots. The first call after a reset takes longer, because it verifies the records.
@@ -38,17 +39,17 @@ pub struct Journal<'a> {
 }
 
 impl<'a> Journal<'a> {
-    /// Creates a journal backed by `memory`, preserving any records that are already there. `clock` returns the
-    /// milliseconds since boot.
+    /// Creates a journal backed by `memory`, preserving any records that are already there. `clock` returns the number
+    /// of milliseconds since boot.
     ///
-    /// [`log!`](crate::log!) only writes to the journal that [`journal!`](crate::journal) declares. Use this function
-    /// in tests.
+    /// [`log!`](crate::log!) only writes to the journal that [`journal!`](crate::journal) declares. This function is
+    /// intended for tests.
     #[must_use]
     pub const fn new<const N: usize>(memory: &'a Memory<N>, clock: fn() -> u32) -> Journal<'a> {
         Journal { raw: memory.raw(), clock, recovered: AtomicBool::new(false) }
     }
 
-    /// Logs the reason for the reset and the version of the firmware. Call it once at startup, as soon as the clock works.
+    /// Logs the reset reason and the firmware version. Call it once at startup, as soon as the clock is running.
     ///
     /// The record also contains a hash of the program's code, which `derrno decode` uses to identify the matching ELF
     /// file. Computing the hash reads all the code once, with interrupts enabled.
@@ -70,20 +71,21 @@ impl<'a> Journal<'a> {
 
     /// Returns the oldest record without removing it, or `None` if there is nothing to send.
     ///
-    /// Every call returns the same record until you [`confirm`](Self::confirm) it, so a send that fails, is cancelled or is
-    /// interrupted by a reset loses nothing. Later events go into a new record.
+    /// Every call returns the same record until you [`confirm`](Self::confirm) it, so nothing is lost if a send fails,
+    /// is cancelled or is interrupted by a reset. Later events go into a new record.
     #[must_use]
     pub fn peek(&self) -> Option<Record> {
         self.lock(|raw| raw.peek(Severity::INFO))
     }
 
-    /// Removes a record that [`peek`](Self::peek) returned, after it has been sent. Does nothing if it was already removed.
+    /// Removes a record that [`peek`](Self::peek) returned, after it has been sent. Does nothing if the record was
+    /// already removed.
     pub fn confirm(&self, record: &Record) {
         self.lock(|raw| raw.confirm(record.sequence));
     }
 
-    /// Returns the number of the current boot, counted from 1. The count restarts after a power loss, unless a `Store`
-    /// restores it from flash.
+    /// Returns the current boot number, starting at 1. The count restarts after a power loss, unless a `Store` restores
+    /// it from flash.
     #[must_use]
     pub fn boot_count(&self) -> u16 {
         self.lock(RawJournal::boot)
@@ -109,7 +111,7 @@ impl<'a> Journal<'a> {
 
 /// Adds [`log_err`](LogErr::log_err) to `Result`.
 pub trait LogErr: Sized {
-    /// Logs the error, if there is one, with this call site. Returns the result unchanged.
+    /// Logs the error, if there is one, along with the current call site. Returns the result unchanged.
     ///
     /// ```
     /// use derrno::log::LogErr;
@@ -144,22 +146,22 @@ pub fn log_panic(info: &PanicInfo<'_>) {
 
 /// Logs a processor fault. [`crash_handlers!`](crate::crash_handlers) calls this for you.
 ///
-/// `pc` is the faulting instruction, `lr` the return address, `status` the CFSR on Cortex-M or `mcause` on RISC-V, and `address` the
-/// address that was accessed. Pass 0 for anything that is not known.
+/// `pc` is the address of the faulting instruction, `lr` the return address, `status` the CFSR on Cortex-M or `mcause`
+/// on RISC-V, and `address` the address that was accessed. Pass 0 for any value that is not known.
 #[inline]
 pub fn log_fault(pc: u32, lr: u32, status: u32, address: u32) {
     log_crash(boot::FAULT, pc, &[lr, status, address]);
 }
 
-/// Logs that the watchdog is about to reset the device. Call it from the watchdog's early-warning interrupt, or from a supervisor
-/// task. `task` is any number that identifies what stalled.
+/// Logs that the watchdog is about to reset the device. Call it from the watchdog's early-warning interrupt, or from a
+/// supervisor task. `task` is any number that identifies the stalled task.
 #[inline]
 pub fn log_watchdog(task: u32) {
     derrno_rt::log(place_of(boot::WATCHDOG), boot::WATCHDOG.native(), 0, Severity::FATAL.number(), &[task]);
 }
 
-// This function and its callers are inline, so the journal's symbol is referenced only by programs that call them.
-// Otherwise a library that merely enables the `logger` feature would not link.
+// This function and its callers are marked inline, so the journal's symbol is referenced only by programs that call
+// them. Otherwise a library that merely enables the `logger` feature would fail to link.
 #[inline]
 fn log_crash(code: Code, site: u32, args: &[u32]) {
     SKIP_CLOCK.store(CRASHED.load(Relaxed), Relaxed);

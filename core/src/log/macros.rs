@@ -7,15 +7,16 @@
 /// derrno::journal!(JOURNAL, slots = 16, clock = now_ms);
 /// ```
 ///
-/// - `slots` is the number of records to keep, from 1 to 255. The journal takes `164 + 52 * slots` bytes of RAM.
-/// - `clock` is a `fn() -> u32` that returns the milliseconds since boot. It is called on every log call, including
-///   those in interrupt handlers.
+/// - `slots` is the number of records to keep, from 1 to 255. The journal uses `164 + 52 * slots` bytes of RAM.
+/// - `clock` is a `fn() -> u32` that returns the number of milliseconds since boot. It is called on every log call,
+///   including those in interrupt handlers.
 /// - An optional `section = ".name"` names a linker section that the startup code does not initialize. The default on bare-metal
 ///   targets is `.uninit.derrno`, which `cortex-m-rt` and `riscv-rt` provide. That section moves when the size of the program's
 ///   variables changes. To keep records across a firmware update, use a section at a fixed address.
 ///
-/// The program must provide a `critical-section` implementation, and must use this macro exactly once. Otherwise linking fails with
-/// an undefined or duplicate symbol `derrno_journal_is_not_declared`. A debugger finds the memory at the symbol `DERRNO_JOURNAL`.
+/// The program must provide a `critical-section` implementation, and must use this macro exactly once. Otherwise
+/// linking fails with an undefined or duplicate symbol error for `derrno_journal_is_not_declared`. In a debugger, the
+/// journal's memory is available under the symbol `DERRNO_JOURNAL`.
 #[macro_export]
 macro_rules! journal {
     ($visibility:vis $name:ident, slots = $slots:expr, clock = $clock:expr $(,)?) => {
@@ -34,7 +35,7 @@ macro_rules! journal {
             #[used]
             static DERRNO_JOURNAL: $crate::log::Memory<{ $slots }> = $crate::log::Memory::new();
 
-            // SAFETY: the signature is the one that `derrno-rt` declares.
+            // SAFETY: the signature matches the declaration in `derrno-rt`.
             #[unsafe(no_mangle)]
             fn derrno_journal_is_not_declared(place: u32, native: i32, site: u32, severity: u8, args: &[u32]) {
                 $crate::log::__private::dispatch(&$name, place, native, site, severity, args);
@@ -45,12 +46,12 @@ macro_rules! journal {
     };
 }
 
-/// Logs an error with the current time, the call site and up to four arguments. It works in any task or interrupt handler, and
-/// never waits for I/O.
+/// Logs an error with the current time, the call site and up to four arguments. It can be used in any task or interrupt
+/// handler, and never waits for I/O.
 ///
-/// The error is anything that implements [`ToCode`](crate::ToCode), and is borrowed. Each argument is converted with
-/// `as u32`. The call site is recorded on 32-bit Arm and RISC-V; elsewhere it is 0, and repeated errors are merged by
-/// their code alone.
+/// The error can be any value that implements [`ToCode`](crate::ToCode); the macro only borrows it. Each argument is
+/// converted with `as u32`. The call site is recorded on 32-bit Arm and RISC-V; elsewhere it is 0, and repeated errors
+/// are merged based on their code alone.
 ///
 /// ```
 /// # derrno::journal!(JOURNAL, slots = 4, clock = || 0);
@@ -80,9 +81,9 @@ macro_rules! log {
 /// derrno::crash_handlers!(cortex_m::peripheral::SCB::sys_reset);
 /// ```
 ///
-/// The fault handler is `HardFault` on Cortex-M, which requires `cortex-m-rt`, and `ExceptionHandler` on RISC-V, which requires
-/// `riscv-rt`. With another runtime, or to do more before the reset, write your own handlers and call
-/// [`log_panic`](crate::log::log_panic) and [`log_fault`](crate::log::log_fault).
+/// The fault handler is `HardFault` on Cortex-M, which requires `cortex-m-rt`, and `ExceptionHandler` on RISC-V, which
+/// requires `riscv-rt`. If you use another runtime, or need to do more work before the reset, write your own handlers
+/// and call [`log_panic`](crate::log::log_panic) and [`log_fault`](crate::log::log_fault).
 #[macro_export]
 macro_rules! crash_handlers {
     ($reset:expr $(,)?) => {

@@ -20,7 +20,7 @@
 //! # }
 //! ```
 //!
-//! | task | items | cargo feature |
+//! | task | items | Cargo feature |
 //! | --- | --- | --- |
 //! | log errors, panics and faults to RAM that survives a reset | `journal!`, `log!`, `LogErr`, `crash_handlers!`, `Journal` | `logger` |
 //! | keep them across a power loss | `Store` | `sequential-storage` |

@@ -10,7 +10,7 @@ use crate::domain::Domain;
 /// The maximum number of arguments in a record.
 pub const MAX_ARGS: usize = 4;
 
-// The bits of the shape: the first encoded field, which indicates which optional fields are present.
+// The bits of the shape field. The shape is encoded first, and indicates which optional fields are present.
 const ARGS: u32 = 7;
 const CONTEXT: u32 = 1 << 3;
 const SITE: u32 = 1 << 4;
@@ -32,18 +32,18 @@ pub struct Record {
     pub site: u32,
     /// The time of the first event, in milliseconds since the boot in which it occurred.
     pub time: u32,
-    /// The boot in which the first event occurred, counted from 1.
+    /// The boot in which the first event occurred, starting at 1.
     pub boot: u16,
-    /// The number of events. It is 0 in a record that only reports `dropped`.
+    /// The number of events. The count is 0 in a record that only reports `dropped`.
     pub count: u32,
-    /// The time of the last event. If `count` is 1, it is not encoded and decodes as `time`.
+    /// The time of the last event. If `count` is 1, this field is not encoded, and is decoded as `time`.
     pub last_time: u32,
-    /// The boot in which the last event occurred. If `count` is 1, it is not encoded and decodes as `boot`.
+    /// The boot in which the last event occurred. If `count` is 1, this field is not encoded, and is decoded as `boot`.
     pub last_boot: u16,
     /// The sequence number, which is the total number of events covered by earlier records. See
     /// [`Tracker`](super::Tracker).
     pub sequence: u32,
-    /// The number of events that the device discarded since the previous record.
+    /// The number of events that the device has discarded since the previous record.
     pub dropped: u32,
 }
 
@@ -73,7 +73,7 @@ impl Record {
         }
     }
 
-    /// Returns whether the record came from a journal, so that `sequence` and `boot` are meaningful.
+    /// Returns whether the record came from a journal, in which case `sequence` and `boot` are meaningful.
     #[must_use]
     pub const fn is_numbered(&self) -> bool {
         self.sequence | self.boot as u32 != 0
@@ -102,7 +102,7 @@ impl Record {
         shape
     }
 
-    /// Passes each field to `put`, in the order of encoding.
+    /// Passes each field to `put`, in encoding order.
     #[inline(always)]
     pub(super) fn for_each_field(&self, mut put: impl FnMut(u32)) {
         let (shape, native) = (self.shape(), self.code.native());
@@ -133,8 +133,8 @@ impl Record {
         }
     }
 
-    /// Reads the fields that follow `shape`. Returns `None` if one is missing or out of range, or if the encoder would
-    /// have produced a different shape for this record.
+    /// Reads the fields that follow `shape`. Returns `None` if a field is missing or out of range, or if the encoder
+    /// would have produced a different shape for this record.
     pub(super) fn from_fields(shape: u32, mut next: impl FnMut() -> Option<u32>) -> Option<Record> {
         let narrow = |field: u32| u16::try_from(field).ok();
         let (domain, zigzag) = (Domain::new(narrow(next()?)?), next()?);
@@ -164,7 +164,8 @@ impl Record {
     }
 }
 
-/// Up to [`MAX_ARGS`] numbers that describe an event, such as a bus address or a length. It dereferences to a slice.
+/// Up to [`MAX_ARGS`] numbers that describe an event, such as a bus address or a length. This type dereferences to a
+/// slice.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Hash)]
 pub struct Args {
     /// The words after the first `len` are 0.
@@ -173,7 +174,7 @@ pub struct Args {
 }
 
 impl Args {
-    /// Creates arguments from an array. An array longer than [`MAX_ARGS`] is a compile error.
+    /// Creates arguments from an array. Passing an array longer than [`MAX_ARGS`] is a compile error.
     ///
     /// ```compile_fail
     /// let args = derrno::log::Args::new([1, 2, 3, 4, 5]);
@@ -190,7 +191,7 @@ impl Args {
         Args { words, len: N as u8 }
     }
 
-    /// Creates arguments from a slice, or returns `None` if it is longer than [`MAX_ARGS`].
+    /// Creates arguments from a slice, or returns `None` if the slice is longer than [`MAX_ARGS`].
     #[must_use]
     pub fn from_slice(args: &[u32]) -> Option<Args> {
         let mut words = [0; MAX_ARGS];

@@ -1,4 +1,4 @@
-//! Keeps records in NOR flash, so that they survive a power loss.
+//! Stores records in NOR flash, so that they survive a power loss.
 
 use core::fmt;
 use core::ops::Range;
@@ -12,10 +12,10 @@ use super::logger::Journal;
 use super::record::Record;
 use crate::vocabulary::Severity;
 
-/// The length of the bookmark that starts each item: a boot number and a sequence number.
+/// The length of the bookmark at the start of each item. A bookmark consists of a boot number and a sequence number.
 const BOOKMARK: usize = 6;
 
-/// A buffer large enough for an item of any format version, padded to the largest flash word. Some flash drivers
+/// A buffer large enough for an item of any format version, padded to the largest flash word size. Some flash drivers
 /// require aligned buffers.
 #[repr(align(4))]
 struct Buffer([u8; 160]);
@@ -26,7 +26,7 @@ impl Buffer {
     }
 }
 
-/// A queue of records in flash, between a [`Journal`] and the link to the host.
+/// A queue of records in flash, which sits between a [`Journal`] and the link to the host.
 ///
 /// ```
 /// # use derrno::log::{Store, StoreError};
@@ -47,16 +47,16 @@ impl Buffer {
 /// ```
 ///
 /// A record leaves the journal only after it is in flash, and leaves flash only when you confirm it. If the power fails
-/// or a future is cancelled in between, the record may be delivered twice, which [`Tracker`](super::Tracker) and
-/// `derrno decode` recognize. Do not also drain the journal directly: a record that you remove from the journal is
-/// never saved to flash.
+/// or a future is cancelled in between, the record may be delivered twice; [`Tracker`](super::Tracker) and
+/// `derrno decode` detect such duplicates. Do not also drain the journal directly: a record that you remove from the
+/// journal is never saved to flash.
 ///
 /// Repeated errors are merged only while they are in RAM, so the interval between calls to [`save`](Self::save)
-/// determines both the flash wear and how many records a power loss can destroy. A reset loses no records, regardless
-/// of the interval. The firmware guide has measurements.
+/// determines both the flash wear and how many records can be lost in a power failure. No records are lost on a reset,
+/// regardless of the interval. See the firmware guide for measurements.
 ///
-/// The flash must allow a word to be written twice between erases. Most serial NOR flash and the nRF52's internal flash do; flash with
-/// error-correcting codes does not.
+/// The flash must allow a word to be written twice between erases. Most serial NOR flash and the nRF52's internal flash
+/// allow this, but flash with error-correcting codes does not.
 pub struct Store<'a, F: MultiwriteNorFlash> {
     queue: QueueStorage<F, Cache<Uncached, Uncached, Uncached>>,
     journal: &'a Journal<'a>,
@@ -69,7 +69,8 @@ pub struct Store<'a, F: MultiwriteNorFlash> {
 pub enum StoreError<E> {
     /// The flash driver failed.
     Flash(E),
-    /// The range is not at least two whole erase pages inside the flash, or `sequential-storage` does not support the flash's geometry.
+    /// The range does not consist of at least two whole erase pages within the flash, or `sequential-storage` does not
+    /// support the flash's geometry.
     InvalidRange,
     /// The range contains other data, or is too corrupt to repair. [`Store::erase`] makes it usable again.
     Corrupt,
@@ -98,12 +99,13 @@ impl<E: fmt::Debug> fmt::Display for StoreError<E> {
 impl<E: fmt::Debug> core::error::Error for StoreError<E> {}
 
 impl<'a, F: MultiwriteNorFlash> Store<'a, F> {
-    /// Opens the store in a range of flash offsets, which must be erased before its first use. After a power loss, this also makes
-    /// the journal continue the boot count and the sequence numbers of the last record that was saved.
+    /// Opens the store in a range of flash offsets. The range must be erased before its first use. After a power loss,
+    /// this also restores the journal's boot count and sequence numbering from the last saved record.
     ///
     /// # Errors
     ///
-    /// See [`StoreError`]. A corrupt range is reported by the other methods, so that you have a store to [`erase`](Self::erase).
+    /// See [`StoreError`]. A corrupt range is reported by the other methods instead, so that you can still open the
+    /// store and [`erase`](Self::erase) it.
     pub async fn open(
         flash: F,
         range: Range<u32>,
@@ -133,7 +135,7 @@ impl<'a, F: MultiwriteNorFlash> Store<'a, F> {
         Ok(())
     }
 
-    /// Deletes every stored record by erasing the range. This recovers from [`StoreError::Corrupt`].
+    /// Deletes every stored record by erasing the range. Use this to recover from [`StoreError::Corrupt`].
     ///
     /// # Errors
     ///
@@ -142,7 +144,7 @@ impl<'a, F: MultiwriteNorFlash> Store<'a, F> {
         Ok(self.queue.erase_all().await?)
     }
 
-    /// Moves the journal's records to flash and returns how many it moved.
+    /// Moves the journal's records to flash and returns the number of records moved.
     ///
     /// Stored records are never overwritten. The last quarter of the range is reserved for fatal records. A full store
     /// is not an error: a record that does not fit stays in the journal until the store has been drained.
@@ -190,7 +192,8 @@ impl<'a, F: MultiwriteNorFlash> Store<'a, F> {
         Ok(None)
     }
 
-    /// Removes a record that [`peek`](Self::peek) returned, after it has been sent. Does nothing if it was already removed.
+    /// Removes a record that [`peek`](Self::peek) returned, after it has been sent. Does nothing if the record was
+    /// already removed.
     ///
     /// # Errors
     ///

@@ -20,8 +20,8 @@ pub struct Tracker {
 /// How a record relates to the one before it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Arrival {
-    /// Nothing is known to be missing. This is also the result for the first record and for records without a sequence
-    /// number.
+    /// No records are known to be missing. This is also the result for the first record and for records without a
+    /// sequence number.
     InOrder,
     /// The device sent the previous record again. Do not count it twice.
     Duplicate,
@@ -45,7 +45,7 @@ impl Tracker {
         Tracker { previous: None }
     }
 
-    /// Compares a record with the previous one. Call it for every record, in the order of arrival.
+    /// Compares a record with the previous one. Call it for every record, in the order received.
     pub fn track(&mut self, record: &Record) -> Arrival {
         if !record.is_numbered() {
             return Arrival::InOrder;

@@ -4,7 +4,7 @@
 //! function here refers to a single column, so a program links only the columns that it reads. The functions are always
 //! inlined, so a caller that passes a constant domain links only that domain's column.
 //!
-//! Each function returns `None` for a domain that is unknown, custom, or disabled by its cargo feature.
+//! Each function returns `None` for a domain that is unknown, custom, or disabled by its Cargo feature.
 
 use crate::domain::{Domain, domains};
 use crate::table::generated::{Attributes, NameIndex, RowIndex, Strings, Texts, Variants};

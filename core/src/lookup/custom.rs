@@ -6,13 +6,13 @@ use std::sync::OnceLock;
 use crate::domain::Domain;
 use crate::table::Table;
 
-/// The number of tables that can be registered.
+/// The maximum number of tables that can be registered.
 const CAPACITY: usize = 64;
 
 /// Slots are filled in order and never change, so readers need no lock.
 static ALL: [OnceLock<&Table>; CAPACITY] = [const { OnceLock::new() }; CAPACITY];
 
-/// Returns the registered table of a domain.
+/// Returns the registered table for a domain.
 #[cold]
 pub(super) fn find(domain: Domain) -> Option<&'static Table> {
     Table::registered().find(|table| table.domain() == domain)
@@ -22,10 +22,10 @@ pub(super) fn find(domain: Domain) -> Option<&'static Table> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum RegisterError {
-    /// The domain number is below 0x8000, which is reserved for built-in domains.
+    /// The domain number is below 0x8000. That range is reserved for built-in domains.
     Reserved,
-    /// The name is invalid or belongs to a built-in domain. A name starts with a letter and has only lower-case letters,
-    /// digits and `_`.
+    /// The name is invalid or belongs to a built-in domain. A name must start with a letter and contain only lower-case
+    /// letters, digits and `_`.
     BadName,
     /// The domain number or name is already in use. The value is the name of the conflicting table.
     Taken(&'static str),

@@ -25,7 +25,7 @@ pub trait ToCode {
     /// Returns the code of the error.
     fn code(&self) -> Code;
 
-    /// Returns the verdict of the error.
+    /// Returns the verdict for the error.
     ///
     /// Prefer this to `code().verdict()`. An implementation can override it to link only its own domain, and to
     /// classify custom codes without registering their table.
@@ -50,7 +50,7 @@ impl<T: ToCode + ?Sized> ToCode for &T {
     }
 }
 
-/// Returns the registered table of a custom domain. Always returns `None` without the `custom` feature.
+/// Returns the registered table for a custom domain. Always returns `None` without the `custom` feature.
 #[inline(always)]
 fn registered(domain: Domain) -> Option<&'static Table> {
     #[cfg(feature = "custom")]
@@ -100,8 +100,8 @@ impl Domain {
 }
 
 impl Table {
-    /// Returns the table of a built-in or registered domain, or `None` if the domain is unknown or its cargo feature is
-    /// off. This links every column of every enabled domain.
+    /// Returns the table for a built-in or registered domain, or `None` if the domain is unknown or its Cargo feature
+    /// is disabled. This links every column of every enabled domain.
     #[must_use]
     pub fn for_domain(domain: Domain) -> Option<&'static Table> {
         registered(domain).or(domain.table())
@@ -111,8 +111,8 @@ impl Table {
 /// Each method links only the columns that it reads: [`verdict`](Code::verdict) links no names, and
 /// [`name`](Code::name) links no messages. [`row`](Code::row) and the methods for exception classes link everything.
 impl Code {
-    /// Returns the code whose row describes this one. That is the code itself, except for a dqlite failure that carries
-    /// a SQLite or raft code.
+    /// Returns the code whose row describes this code. The result is the code itself, except for a dqlite failure that
+    /// carries a SQLite or raft code.
     #[inline]
     #[must_use]
     pub fn resolve(self) -> Code {
@@ -165,8 +165,8 @@ impl Code {
         }
     }
 
-    /// Returns the verdict of the code in its context, in constant time. An unlisted code gets the fallback verdict for
-    /// its domain and context.
+    /// Returns the verdict for the code in its context, in constant time. An unlisted code gets the fallback verdict
+    /// for its domain and context.
     #[inline]
     #[must_use]
     pub fn verdict(self) -> Verdict {
@@ -187,7 +187,7 @@ impl Code {
         if base.is_unlisted() { columns::unlisted_in(domain, context).unwrap_or(base) } else { base }
     }
 
-    /// Returns the code's name in the upstream system, or `None` if it is unlisted.
+    /// Returns the code's name in the upstream system, or `None` if the code is unlisted.
     #[inline]
     #[must_use]
     pub fn name(self) -> Option<&'static str> {
@@ -223,7 +223,7 @@ impl Code {
         self.c_string(columns::messages)
     }
 
-    /// Returns the closest errno. For an unlisted code, that is the errno of its verdict's kind.
+    /// Returns the closest errno. For an unlisted code, the errno is derived from the kind of its verdict.
     #[inline]
     #[must_use]
     pub fn errno(self) -> Errno {

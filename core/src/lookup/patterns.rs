@@ -6,7 +6,7 @@ use crate::domain::Domain;
 use crate::table::{Row, Table, pattern};
 
 /// The values that result from reading the first four bytes of another protocol as a length prefix. Such a length in an
-/// error text indicates a connection to the wrong port, rather than a size limit that is too low.
+/// error message indicates a connection to the wrong port, rather than a size limit that is too low.
 pub const FOREIGN_LENGTHS: &[&str] = &[
     "1213486160", // HTTP
     "1195725856", // GET and a space
@@ -15,7 +15,7 @@ pub const FOREIGN_LENGTHS: &[&str] = &[
     "1212498244", // HEAD
     "1145392197", // DELE
     "1330664521", // OPTI
-    "1347569952", // PRI and a space, of HTTP/2
+    "1347569952", // PRI and a space (the HTTP/2 preface)
     "1129270862", // CONN
     "1397966893", // SSH-
     "369295616",  // a TLS handshake record: 16 03 01 00
@@ -35,12 +35,12 @@ pub const LENGTH_KEYWORDS: &[&str] =
     &["len", "size", "larger", "exceed", "max", "limit", "frame", "packet", "bytes"];
 
 impl Domain {
-    /// Looks up a code by matching an error text against the domain's patterns. If `native` is given, only codes with
-    /// that number are considered.
+    /// Looks up a code by matching error text against the domain's patterns. If `native` is given, only codes with that
+    /// number are considered.
     ///
     /// If several patterns match, the one with the most literal characters wins. A pattern that consists only of a
-    /// placeholder (`{err}`) matches only if `native` is its code's number. If the domain has no patterns, its code
-    /// names are matched instead. Matching is case-insensitive, and ignores the source location that
+    /// placeholder (`{err}`) matches only if `native` is the number of that pattern's code. If the domain has no
+    /// patterns, its code names are matched instead. Matching is case-insensitive, and ignores the source location that
     /// `nats_GetLastError` prepends, such as `(js.c:535): `.
     ///
     /// The running time is proportional to the number of patterns. This method links only the patterns, and only one
@@ -55,15 +55,15 @@ impl Domain {
         Some(Code::new(self, row.native).in_context(row.context))
     }
 
-    /// Identifies a code from an error text and, if available, the accompanying error number `native`. The first rule
+    /// Identifies a code from its error text and, if available, the accompanying error number `native`. The first rule
     /// that applies wins:
     ///
     /// 1. The text reports a length whose four bytes are `HTTP`, `GET ` or the start of a TLS record. This indicates a
     ///    connection to the wrong port, so `native` is ignored and the result is `errno:71@8`, or `None` without the
     ///    `errno` feature.
     /// 2. The text matches one of the domain's patterns; see [`Domain::by_pattern`].
-    /// 3. The text identifies a context in which the number has a variant. For example, the text may name the call that
-    ///    failed, or state that the request was not sent.
+    /// 3. The text indicates a context for which the error number has a variant. For example, the text may name the
+    ///    call that failed, or state that the request was not sent.
     ///
     /// Rule 3 describes a single attempt. If your client retries internally, or a server forwards an error from a
     /// downstream call, an earlier write may still have been applied. Use [`Domain::by_pattern`] in that case.
@@ -103,7 +103,7 @@ impl Domain {
 }
 
 impl Table {
-    /// Returns the row of the code that [`Domain::by_pattern`] finds. The table need not be registered.
+    /// Returns the row of the code that [`Domain::by_pattern`] would find. The table need not be registered.
     #[must_use]
     pub fn by_pattern(&'static self, native: Option<i32>, text: &[u8]) -> Option<Row> {
         match self.texts() {
@@ -115,8 +115,8 @@ impl Table {
         }
     }
 
-    /// Returns the row of the code that [`Domain::by_text`] finds, which may be in another table. This table need not
-    /// be registered.
+    /// Returns the row of the code that [`Domain::by_text`] would find. The row may belong to another table. This table
+    /// need not be registered.
     #[must_use]
     pub fn by_text(&'static self, native: Option<i32>, text: &[u8]) -> Option<Row> {
         if has_foreign_length(text) {
@@ -152,7 +152,7 @@ fn wrong_port_row() -> Option<Row> {
     None
 }
 
-/// Returns the contexts whose patterns appear in an error text. A call name matches only if it directly precedes the
+/// Returns the contexts whose patterns appear in the error text. A call name matches only if it directly precedes the
 /// last colon-separated segment, as in `dial tcp: connect: timed out`.
 fn contexts(patterns: &[(u16, &str)], text: &[u8]) -> impl Iterator<Item = u16> {
     let last = text.windows(2).rposition(|pair| pair == b": ").map_or(0, |at| at + 2);

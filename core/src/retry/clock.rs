@@ -1,15 +1,16 @@
-//! The time source and random number generator of the retry loop.
+//! The time source and random number generator used by the retry loop.
 
-/// Provides the current time, sleeping and random numbers to [`Retry::run_async`](super::Retry::run_async).
+/// Provides the current time, a sleep function and random numbers to [`Retry::run_async`](super::Retry::run_async).
 ///
-/// With `std`, any sleep function such as `tokio::time::sleep` is a clock that reads `std::time::Instant`. On a device,
-/// use `DelayClock`. Implement the trait yourself for simulated time, which includes tokio's paused clock. All requests
-/// that share a [`Throttle`](super::Throttle) must use the same time source.
+/// With `std`, any sleep function such as `tokio::time::sleep` can be used as a clock, with the time taken from
+/// `std::time::Instant`. On a device, use `DelayClock`. Implement the trait yourself for simulated time, including
+/// tokio's paused clock. All requests that share a [`Throttle`](super::Throttle) must use the same time source.
 pub trait Clock {
     /// Returns a monotonic time in milliseconds. It may wrap at 2^32.
     fn now_ms(&mut self) -> u32;
 
-    /// Sleeps for `ms` milliseconds, which is at least 1. It must round up to a timer tick, not down to zero.
+    /// Sleeps for `ms` milliseconds; `ms` is at least 1. Implementations must round the duration up to a timer tick,
+    /// never down to zero.
     fn sleep_ms(&mut self, ms: u32) -> impl Future<Output = ()>;
 
     /// Returns a random number for jitter. It is only called after a failure.
@@ -34,7 +35,7 @@ impl<F: FnMut(core::time::Duration) -> S, S: Future<Output = ()>> Clock for F {
     }
 }
 
-/// A [`Clock`] for a device, made from an `embedded-hal-async` delay and a function that returns the uptime.
+/// A [`Clock`] for a device, built from an `embedded-hal-async` delay and a function that returns the uptime.
 ///
 /// With embassy: `DelayClock::new(Delay, || Instant::now().as_millis(), serial_number)`.
 #[cfg(feature = "embedded-hal-async")]
@@ -49,7 +50,7 @@ pub struct DelayClock<D, N> {
 impl<D: embedded_hal_async::delay::DelayNs, N: FnMut() -> u64> DelayClock<D, N> {
     /// Creates a clock. `uptime_ms` must return milliseconds, not ticks.
     ///
-    /// `seed` should differ between devices, so that a fleet does not retry in lockstep. A serial number is enough.
+    /// `seed` should differ between devices, so that a fleet does not retry in lockstep. A serial number is sufficient.
     pub const fn new(delay: D, uptime_ms: N, seed: u32) -> Self {
         DelayClock { delay, uptime_ms, state: seed }
     }

@@ -5,7 +5,7 @@ use core::fmt;
 use super::{Outcome, StopReason};
 use crate::{Code, ToCode, Verdict};
 
-/// A description of a failed attempt, as input to the retry loop.
+/// A description of a failed attempt, used as input to the retry loop.
 ///
 /// Build one in [`Retry::classify_with`](super::Retry::classify_with) if you have more information than the error code
 /// provides:
@@ -29,9 +29,9 @@ pub struct Failure {
     pub code: Code,
     /// The verdict to act on.
     pub verdict: Verdict,
-    /// How long the server asked the client to wait, or 0; see [`retry_after`](super::retry_after).
+    /// How long the server asked the client to wait, or 0 if it did not; see [`retry_after`](super::retry_after).
     pub retry_after_ms: u32,
-    /// Whether the attempt failed before anything was sent, so that it cannot have been applied.
+    /// Whether the attempt failed before anything was sent, in which case it cannot have been applied.
     pub unsent: bool,
 }
 
@@ -78,7 +78,8 @@ impl Classify for Failure {
 impl Classify for std::io::Error {
     fn classify(&self) -> Failure {
         let wrapped = self.get_ref().and_then(|inner| inner.downcast_ref::<Code>()).copied();
-        // `last_os_error` returns 0 after a failure that did not set errno. That must not be classified as a success.
+        // `last_os_error` returns 0 after a failure that did not set errno. That value must not be classified as a
+        // success.
         let from_os = || self.raw_os_error().filter(|number| *number != 0).map(crate::errno::code);
         Failure::new(&wrapped.or_else(from_os).unwrap_or(Code::new(crate::errno::DOMAIN, -1)))
     }
@@ -88,10 +89,10 @@ impl Classify for std::io::Error {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct RetryError<E> {
-    /// Whether the request was applied. This is [`Outcome::Done`] if the error shows that the request was applied, as
-    /// "duplicate message" does. In that case there is no value to return.
+    /// Whether the request was applied. This is [`Outcome::Done`] if the error shows that the request was applied, as a
+    /// "duplicate message" error does. In that case there is no value to return.
     pub outcome: Outcome,
-    /// Why the loop stopped; `None` if the outcome is done.
+    /// Why the loop stopped; `None` if the outcome is [`Outcome::Done`].
     pub reason: Option<StopReason>,
     /// The number of attempts.
     pub attempts: u32,

@@ -15,19 +15,19 @@
 //!
 //! You supply a timeout and a [`Situation`](crate::Situation), which describes whether the request is safe to retry.
 //! All other decisions are based on the error code. *In doubt* means that the request may have been applied: report
-//! this to the user, and verify whether it was applied before retrying it.
+//! this to the user, and check whether the request was applied before you retry it.
 //!
 //! The outcome takes all attempts into account, not only the last error. If the first attempt times out and the second
 //! is rejected, the first may still have been applied, and the outcome is in doubt.
 //!
 //! `Retry` implements the retry loop. It requires the `std` feature, or `embedded-hal-async` on a device. Requests to
-//! one server should share a `Throttle`; see [`ThrottleState`] for how long they wait. For a guide, see `docs/RETRY.md`
-//! in the repository.
+//! one server should share a `Throttle`; see [`ThrottleState`] for details of how long they wait. For a guide, see
+//! `docs/RETRY.md` in the repository.
 //!
 //! # Without the loop
 //!
 //! The loop drives two small state machines, which an event loop or firmware can also use directly: a [`Request`] for
-//! each operation and a [`ThrottleState`] for each server. They use no clock, heap or lock.
+//! each operation and a [`ThrottleState`] for each server. Neither uses a clock, heap or lock.
 //!
 //! ```
 //! # fn now() -> u32 { 0 }
@@ -61,13 +61,14 @@
 //!    after 1 to 32 ms.
 //! 2. The throttle records the server health that the response indicates.
 //! 3. A success, or an error that shows that the request was already applied, ends the request as done.
-//! 4. Any effect other than "not applied" puts the request in doubt, until it is verified or succeeds.
+//! 4. Any effect other than "not applied" puts the request in doubt until it is verified or an attempt succeeds.
 //! 5. An unlisted code stops the request.
 //! 6. Advice that rules out a retry also stops the request, unless an earlier attempt may have caused the error and the
-//!    caller can verify that. A lost transaction is redone from its start or not at all.
-//! 7. A lost session stops the request, unless the caller can renew it.
-//! 8. If the request is in doubt and a retry could apply it twice, it is verified first, or it stops.
-//! 9. If the next step would come at or after the deadline, the request stops immediately.
+//!    caller can verify whether it did. A lost transaction is only ever retried from the beginning.
+//! 7. A lost session stops the request, unless the caller can renew the session.
+//! 8. If the request is in doubt and a retry could apply it twice, the request is verified first. If verification is
+//!    not possible, the request stops.
+//! 9. If the next step would start at or after the deadline, the request stops immediately.
 
 #[cfg(any(feature = "std", feature = "embedded-hal-async"))]
 mod clock;
@@ -99,7 +100,7 @@ pub use {
 
 pub use crate::health::Health;
 
-/// The timeout of a [`Request`] that has no deadline.
+/// The timeout value for a [`Request`] that has no deadline.
 pub const NO_TIMEOUT: u32 = u32::MAX;
 
 /// What the caller should do next; see [`Request::poll`].
@@ -108,12 +109,12 @@ pub const NO_TIMEOUT: u32 = u32::MAX;
 pub enum Step {
     /// Send the request, and report the result.
     Send,
-    /// Run the whole transaction from its start, and report the result. This requires
+    /// Run the whole transaction from the beginning, and report the result. This requires
     /// [`CAN_REDO`](crate::Situation::CAN_REDO).
     Redo,
     /// Check whether the request was applied, and report the result. This requires [`Request::with_verify`].
     Verify,
-    /// Poll again after this many milliseconds, which is at least 1. Polling earlier is harmless.
+    /// Poll again after this many milliseconds (at least 1). Polling earlier is harmless.
     Wait(u32),
     /// The request has finished.
     Finished(Outcome),
@@ -126,7 +127,7 @@ pub enum Step {
 pub enum Outcome {
     /// The request was applied.
     Done = 1,
-    /// The request was certainly not applied.
+    /// The request was definitely not applied.
     Failed = 2,
     /// The request may have been applied.
     InDoubt = 3,
@@ -150,7 +151,7 @@ impl fmt::Display for Outcome {
     }
 }
 
-/// The reason why a request stopped without succeeding.
+/// The reason that a request stopped without succeeding.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "defmt", derive(defmt::Format))]
 #[non_exhaustive]
@@ -222,7 +223,7 @@ impl fmt::Display for StopReason {
     }
 }
 
-/// The result of checking whether a request that is in doubt was applied.
+/// The result of checking whether an in-doubt request was applied.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "defmt", derive(defmt::Format))]
 pub enum Verification<T = ()> {

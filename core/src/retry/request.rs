@@ -1,4 +1,4 @@
-//! The state machine of one request, from its first attempt to its outcome.
+//! The state machine for a single request, from its first attempt to its outcome.
 
 use super::retry_after::NEVER;
 use super::throttle::{FAILOVER_MS, Incident, MAX_HOLD_MS, SlotRequest, ThrottleState};
@@ -8,18 +8,18 @@ use crate::kind::Kind;
 use crate::verdict::Verdict;
 use crate::vocabulary::{Advice, Effect, Lost, Situation};
 
-/// The longest timeout and the longest wait: half the range of the clock, minus a minute in case the clock steps
+/// The maximum timeout and the maximum wait: half the range of the clock, minus a minute in case the clock steps
 /// backward.
 const MAX_TIMEOUT_MS: u32 = i32::MAX as u32 - 0xffff;
 /// How long a failed attempt may remain in transit and still be applied by the server.
 const LATE_ARRIVAL_MS: u32 = 3_000;
-/// How long a [`Situation::DEDUP`] request may be resent: servers remember an ID for two minutes.
+/// How long a [`Situation::DEDUP`] request may be resent, given that servers remember an ID for two minutes.
 const DEDUP_MS: u32 = 120_000 - LATE_ARRIVAL_MS;
 /// If the timeout is below this threshold, each wait is limited to an eighth of the timeout.
 const SHORT_TIMEOUT_MS: u32 = 4_000;
-/// The longest pause while a cluster that responds "not the leader" may be holding an election.
+/// The maximum pause after a "not the leader" response, while the cluster may be holding an election.
 const ELECTION_PROBE_MS: u32 = 400;
-/// The wait that `poll` returns while a result is outstanding.
+/// The delay that `poll` returns while a result is outstanding.
 const IN_FLIGHT_WAIT_MS: u32 = 1_000;
 
 // What the request does next. These are integers, not an enum, because C callers own the memory. Any other value is
@@ -31,11 +31,11 @@ const VERIFY: u8 = 3;
 const CONTINUE: u8 = 4;
 
 // Flags.
-/// The request is known to be applied.
+/// The request is known to have been applied.
 const APPLIED: u8 = 1;
 /// A completed attempt may have been applied.
 const IN_DOUBT: u8 = 2;
-/// An attempt or a verification has started and has not been reported.
+/// An attempt or a verification has started but its result has not been reported.
 const IN_FLIGHT: u8 = 4;
 /// The single immediate retry has been used.
 const RETRIED_IMMEDIATELY: u8 = 8;
@@ -44,10 +44,10 @@ const UNSHARED: u8 = 16;
 /// The caller can verify whether the request was applied.
 const CAN_VERIFY: u8 = 32;
 
-/// The state machine of one request. It has no clock, lock or source of randomness of its own.
+/// The state machine for a single request. It has no clock, lock or source of randomness of its own.
 ///
 /// Call [`poll`](Self::poll) to get the next step, and report each result exactly once. `now` is a monotonic time in
-/// milliseconds that may wrap. `random` is any random number with at least 15 random low bits; it is not used after a
+/// milliseconds and may wrap around. `random` is any number whose low 15 bits are random; it is not used after a
 /// success. Pass the same [`ThrottleState`] to every call. See the [module documentation](super) for an example.
 ///
 /// Every bit pattern is valid, and an all-zero value represents a failed request.
@@ -56,13 +56,13 @@ const CAN_VERIFY: u8 = 32;
 pub struct Request {
     created_at: u32,
     timeout_ms: u32,
-    /// The earliest time for the next step.
+    /// The earliest time at which the next step may start.
     ready_at: u32,
     /// When the latest attempt or verification started.
     started_at: u32,
     /// When the first attempt that is still in doubt started.
     first_doubt_at: u32,
-    /// When the latest attempt that is in doubt was reported.
+    /// When the latest in-doubt attempt was reported.
     last_doubt_at: u32,
     attempts: u32,
     phase: u8,
@@ -107,7 +107,7 @@ impl Request {
 
     /// Declares that the caller can check whether the request was applied, which enables [`Step::Verify`].
     ///
-    /// It has no effect on a [`Situation::NON_ATOMIC`] request, because checking one step does not show whether the
+    /// This has no effect on a [`Situation::NON_ATOMIC`] request, because checking one step does not show whether the
     /// other steps were applied.
     #[must_use]
     pub const fn with_verify(mut self) -> Request {
@@ -126,7 +126,8 @@ impl Request {
         self
     }
 
-    /// Returns the outcome if the request were to stop now. An attempt that has not been reported is in doubt.
+    /// Returns the outcome that the request would have if it stopped now. An attempt that has not been reported is in
+    /// doubt.
     #[must_use]
     pub const fn outcome(&self) -> Outcome {
         if self.has(IN_DOUBT | IN_FLIGHT) || self.phase == CONTINUE {
@@ -138,13 +139,13 @@ impl Request {
         }
     }
 
-    /// Returns why the request stopped, or `None` if it is still running or is done.
+    /// Returns why the request stopped, or `None` if it is still running or has succeeded.
     #[must_use]
     pub const fn stop_reason(&self) -> Option<StopReason> {
         StopReason::from_number(self.stop_reason)
     }
 
-    /// Returns the number of attempts that have been started. Continuing an attempt does not count as another one.
+    /// Returns the number of attempts that have been started. Continuing an attempt does not count as a new attempt.
     #[must_use]
     pub const fn attempts(&self) -> u32 {
         self.attempts
@@ -157,7 +158,7 @@ impl Request {
         self.lost
     }
 
-    /// Returns the milliseconds until the deadline, or [`NO_TIMEOUT`].
+    /// Returns the number of milliseconds until the deadline, or [`NO_TIMEOUT`].
     #[must_use]
     pub const fn remaining_ms(&self, now: u32) -> u32 {
         if self.timeout_ms == NO_TIMEOUT {
@@ -178,8 +179,8 @@ impl Request {
         }
     }
 
-    /// Estimates the milliseconds until the planned step. The actual delay can change if other requests share the
-    /// throttle.
+    /// Estimates the number of milliseconds until the planned step. The actual delay can change if other requests share
+    /// the throttle.
     #[must_use]
     pub fn delay_ms(&self, throttle: &ThrottleState, now: u32) -> u32 {
         match self.phase {
@@ -194,19 +195,19 @@ impl Request {
     ///
     /// After an outage of a minute or more, each device then reconnects at its own offset within each 30 s cycle, and
     /// the peak load is a third lower than with random jitter. Create the request when the connection is lost, with
-    /// [`NO_TIMEOUT`]. Serial numbers that are not consecutive work as well as random numbers.
+    /// [`NO_TIMEOUT`]. Non-consecutive serial numbers work as well as random numbers.
     #[must_use]
     pub const fn spread(&self, serial: u32, now: u32) -> u32 {
-        // `jitter` multiplies by 0x9e3779b1, which turns this factor into -2^32 / 29,900. That subtracts the time that has
-        // already passed in the current 29.9 s cycle from the pause.
+        // `jitter` multiplies by 0x9e3779b1, which turns this factor into -2^32 / 29,900. As a result, the pause is
+        // shortened by the time already elapsed in the current 29.9 s cycle.
         const PER_MS: u32 = 0x6616_5224;
         serial.wrapping_add(PER_MS.wrapping_mul(now.wrapping_sub(self.created_at)))
     }
 
-    /// Returns what to do now.
+    /// Returns the next step for the caller to perform.
     ///
-    /// After [`Step::Send`], [`Step::Redo`] or [`Step::Verify`], it returns [`Step::Wait`] until the result is reported,
-    /// even past the deadline.
+    /// After [`Step::Send`], [`Step::Redo`] or [`Step::Verify`], this method returns [`Step::Wait`] until the result is
+    /// reported, even past the deadline.
     pub fn poll(&mut self, throttle: &mut ThrottleState, now: u32) -> Step {
         if self.is_finished() {
             return self.planned_step();
@@ -238,8 +239,9 @@ impl Request {
 
     /// Records the result of an attempt. Call it for successes too, with [`Verdict::OK`].
     ///
-    /// `retry_after_ms` is how long the server asked the client to wait: 0 if it did not, or [`NEVER`]. A report when no
-    /// attempt is in flight ends the request in doubt, with [`StopReason::Misuse`].
+    /// `retry_after_ms` is how long the server asked the client to wait. Pass 0 if the server requested no delay, or
+    /// [`NEVER`] if it asked the client not to retry. Reporting a result when no attempt is in flight ends the request
+    /// in doubt, with [`StopReason::Misuse`].
     pub fn report(
         &mut self,
         throttle: &mut ThrottleState,
@@ -271,10 +273,11 @@ impl Request {
         self.record(throttle, verdict.with_effect(Effect::NOT_APPLIED), retry_after_ms, now, random);
     }
 
-    /// Records the result of [`Step::Verify`]. It is ignored if no verification is in flight.
+    /// Records the result of [`Step::Verify`]. The call is ignored if no verification is in flight.
     ///
-    /// An attempt can reach the server late, so [`Verification::NotApplied`] only counts if the verification started at
-    /// least 3 s after the attempt was reported. Otherwise another verification is scheduled for the end of those 3 s.
+    /// An attempt can reach the server late, so [`Verification::NotApplied`] is trusted only if the verification
+    /// started at least 3 s after the attempt was reported. Otherwise another verification is scheduled for the end of
+    /// those 3 s.
     pub fn report_verification(&mut self, verification: Verification, now: u32, random: u32) {
         if self.phase != VERIFY || !self.has(IN_FLIGHT) {
             return;
@@ -304,9 +307,9 @@ impl Request {
 
     /// Gives up on the attempt or verification in flight, if there is one, without stopping the request.
     ///
-    /// The attempt counts as unanswered: it may have been applied, and it is retried after a backoff delay if that is
-    /// safe. The throttle does not count it against the server. A blocking loop calls this when the loop body ends
-    /// without reporting a result.
+    /// The attempt is treated as having received no response: it may have been applied, and it is retried after a
+    /// backoff delay if that is safe. The throttle does not count it as a server failure. A blocking loop calls this
+    /// when the loop body ends without reporting a result.
     pub fn abandon(&mut self, throttle: &mut ThrottleState, now: u32, random: u32) {
         if self.phase == VERIFY {
             self.report_verification(Verification::Unknown, now, random);
@@ -321,7 +324,8 @@ impl Request {
         }
     }
 
-    /// Stops the request with [`StopReason::Cancelled`], unless it has finished. An attempt in flight is in doubt.
+    /// Stops the request with [`StopReason::Cancelled`], unless it has already finished. Any attempt in flight is
+    /// considered in doubt.
     pub fn cancel(&mut self, throttle: &mut ThrottleState) {
         if !self.is_finished() {
             if self.take_in_flight(throttle) {
@@ -331,7 +335,7 @@ impl Request {
         }
     }
 
-    /// Returns the state as it is laid out in memory, for comparison with the C implementation.
+    /// Returns the state in its in-memory layout, for comparison with the C implementation.
     #[doc(hidden)]
     #[must_use]
     pub fn to_bytes(&self) -> [u8; 36] {
@@ -460,7 +464,7 @@ impl Request {
         }
     }
 
-    /// Plans the next call of an operation that is still running.
+    /// Schedules the next call for an operation that is still running.
     fn continue_attempt(&mut self, verdict: Verdict, now: u32) {
         self.phase = CONTINUE;
         // Rerunning a multi-step request would also repeat the steps that precede the unfinished one.
@@ -513,8 +517,8 @@ impl Request {
         health
     }
 
-    /// Returns whether a "duplicate" response needs verifying. If every earlier attempt was rejected, the server may have
-    /// remembered the ID of a message that it did not store.
+    /// Returns whether a "duplicate" response needs to be verified. If every earlier attempt was rejected, the server
+    /// may have remembered the ID of a message that it did not store.
     fn duplicate_is_suspect(&self) -> bool {
         self.attempts > 1
             && !self.has(IN_DOUBT)
@@ -557,12 +561,13 @@ impl Request {
         Ok(phase)
     }
 
-    /// Returns the limit on a wait that a short timeout imposes, or `u32::MAX` if there is no limit.
+    /// Returns the maximum wait allowed by a short timeout, or `u32::MAX` if there is no limit.
     fn max_wait_ms(&self) -> u32 {
         if self.timeout_ms < SHORT_TIMEOUT_MS { (self.timeout_ms / 8).max(1) } else { u32::MAX }
     }
 
-    /// Returns a wait of up to 10 ms after the first failure, doubling to 1.28 s, or to 20.48 s for a caller that can wait.
+    /// Returns the backoff delay. Its upper bound is 10 ms after the first failure, and doubles with each failure up to
+    /// 1.28 s, or up to 20.48 s if the caller can wait.
     fn backoff_ms(&self, failures: u32, random: u32) -> u32 {
         let max_doublings = if self.situation.contains(Situation::CAN_WAIT) { 12 } else { 8 };
         1 + jitter(random, self.max_wait_ms().min(5 << failures.min(max_doublings)))

@@ -1,14 +1,14 @@
-//! Parses how long a server asked the client to wait, as milliseconds for [`Request::report`](super::Request::report).
+//! Parses server-requested retry delays into milliseconds, for use with [`Request::report`](super::Request::report).
 //!
-//! Every function accepts any input. A result of 0 means that the server did not ask for a wait.
+//! Every function accepts any input. A result of 0 means that the server did not request a delay.
 
 /// The server asked the client not to retry.
 pub const NEVER: u32 = u32::MAX;
 
-/// The longest wait that a server can request.
+/// The longest delay that a server can request.
 const MAX_MS: u32 = NEVER - 1;
 
-/// Parses the value of the HTTP header `Retry-After`, which is in whole seconds.
+/// Parses the value of the `Retry-After` HTTP header, which is specified in whole seconds.
 ///
 /// Returns 0 for any value that is not a number. This includes dates, because interpreting them requires a wall clock.
 ///
@@ -52,10 +52,10 @@ pub fn fauna(body: &[u8]) -> u32 {
     if hit.is_some() { 1_000 } else { 0 }
 }
 
-/// Converts the `pressure` field of a Fluss put response to a wait. The argument is the bit pattern of an `f32` from 0
+/// Converts the `pressure` field of a Fluss put response to a delay. The argument is the bit pattern of an `f32` from 0
 /// to 1.
 ///
-/// As in Fluss's own writer, the wait is 3 s times the square of the pressure.
+/// As in Fluss's own writer, the delay is 3 s times the square of the pressure.
 ///
 /// Error code 72 implies full pressure, so use `fluss(1_f32.to_bits())`, which returns 3000. Returns 0 for a negative
 /// value or NaN.

@@ -1,4 +1,4 @@
-//! The retry loop. There is one implementation, which is async; the blocking functions poll it.
+//! The retry loop. There is a single implementation, which is async; the blocking functions poll it.
 
 use core::future::ready;
 use core::sync::atomic::{AtomicBool, Ordering};
@@ -9,7 +9,7 @@ use super::{
 };
 use crate::{Advice, Code, Lost, Situation, Verdict};
 
-/// How often a sleeping loop checks the flag of [`Retry::cancel_on`].
+/// How often a sleeping loop checks the flag passed to [`Retry::cancel_on`].
 const CANCEL_CHECK_MS: u32 = 100;
 
 /// Calls `send` until it succeeds, a retry is pointless or unsafe, or the timeout expires.
@@ -38,7 +38,7 @@ pub fn retry<T, E: Classify>(
     Retry::new(timeout, situation).run(send)
 }
 
-/// The options of a retry loop. The same value can be reused for any number of requests.
+/// The options for a retry loop. The same value can be reused for any number of requests.
 ///
 /// ```
 /// # #[cfg(feature = "std")] {
@@ -58,7 +58,7 @@ pub fn retry<T, E: Classify>(
 /// ```
 ///
 /// The loop does not reconnect. Unless the client library reconnects automatically, `send` and `verify` must open a new
-/// connection when the last one was lost.
+/// connection when the previous connection has been lost.
 #[derive(Clone, Copy)]
 pub struct Retry<'a, C = DefaultClassifier> {
     timeout_ms: u32,
@@ -89,7 +89,7 @@ pub struct Attempt {
 #[derive(Clone, Copy, Debug)]
 pub struct DefaultClassifier;
 
-/// Either [`DefaultClassifier`] or the function given to [`Retry::classify_with`].
+/// Either [`DefaultClassifier`] or the function passed to [`Retry::classify_with`].
 pub trait Classifier<E> {
     fn failure(&self, error: &E) -> Failure;
 }
@@ -109,8 +109,8 @@ impl<E, R: Classify, F: Fn(&E) -> R> Classifier<E> for F {
 impl Retry<'_> {
     /// Creates a retry loop that stops retrying once `timeout` has elapsed.
     ///
-    /// The timeout does not interrupt an attempt, so give each attempt a timeout of its own. Zero allows one attempt,
-    /// and `Duration::MAX` means no deadline. Finite timeouts are capped at 24.8 days.
+    /// The timeout does not interrupt an attempt, so give each attempt a timeout of its own. A zero timeout allows one
+    /// attempt, and `Duration::MAX` means no deadline. Finite timeouts are capped at 24.8 days.
     #[must_use]
     pub fn new(timeout: Duration, situation: Situation) -> Self {
         let ms = u32::try_from(timeout.as_millis()).unwrap_or(u32::MAX).min(NO_TIMEOUT - 1);
@@ -134,7 +134,7 @@ impl<'a, C> Retry<'a, C> {
         Retry { timeout_ms, situation, classifier, throttle, on_retry, cancel_on }
     }
 
-    /// Sets the throttle that all requests to this server share.
+    /// Sets the throttle shared by all requests to this server.
     #[must_use]
     pub fn throttle(self, throttle: &'a Throttle) -> Self {
         Retry { throttle: Some(throttle), ..self }
@@ -166,10 +166,10 @@ impl<'a, C> Retry<'a, C> {
         block_on(self.run_async(sleep, || ready(send())))
     }
 
-    /// Like [`run`](Self::run), but calls `verify` to find out whether an attempt that is in doubt was applied.
+    /// Like [`run`](Self::run), but calls `verify` to find out whether an in-doubt attempt was applied.
     ///
     /// An attempt can reach the server late, so [`Verification::NotApplied`] leads to a retry only once 3 s have passed
-    /// since the attempt failed. `verify` is not called if the error is not retryable anyway.
+    /// since the attempt failed. `verify` is not called if the error is not retryable in the first place.
     ///
     /// # Errors
     /// Returns a [`RetryError`], which indicates whether the request may have been applied.
@@ -221,10 +221,10 @@ impl<'a, C> Retry<'a, C> {
         self.drive(clock, (), |()| with_unit(send()), false, || ready(Verification::Unknown)).await
     }
 
-    /// Like [`run_async`](Self::run_async), for an async closure that borrows something mutably, such as a bus.
+    /// Like [`run_async`](Self::run_async), but takes an async closure that borrows something mutably, such as a bus.
     ///
-    /// The compiler usually cannot prove that this future is `Send`. That does not matter to embassy, but for
-    /// `tokio::spawn` use `run_async`.
+    /// The compiler usually cannot prove that this future is `Send`. This is not a problem with embassy, but use
+    /// `run_async` with `tokio::spawn`.
     ///
     /// # Errors
     /// Returns a [`RetryError`], which indicates whether the request may have been applied.
@@ -237,7 +237,7 @@ impl<'a, C> Retry<'a, C> {
         self.drive(clock, send, attempt, false, || ready(Verification::Unknown)).await
     }
 
-    /// Like [`run_async`](Self::run_async), but calls `verify` to find out whether an attempt that is in doubt was applied.
+    /// Like [`run_async`](Self::run_async), but calls `verify` to find out whether an in-doubt attempt was applied.
     ///
     /// # Errors
     /// Returns a [`RetryError`], which indicates whether the request may have been applied.
@@ -335,8 +335,8 @@ impl<'a, C> Retry<'a, C> {
     }
 }
 
-/// A request and its throttle. If it is dropped because of a panic or a dropped future, it cancels the request and
-/// frees the throttle slot.
+/// A request and its throttle. If this guard is dropped because of a panic or a cancelled future, it cancels the
+/// request and frees the throttle slot.
 struct Running<'a> {
     request: Request,
     shared: Option<&'a Throttle>,

@@ -4,11 +4,11 @@ use super::ThrottleState;
 
 /// Coordinates the requests to one server, so that they back off together. Create one per server.
 ///
-/// Without a throttle each request backs off on its own, and thousands of them can keep a server from recovering.
-/// [`ThrottleState`] describes the algorithm.
+/// Without a throttle, each request backs off on its own, and thousands of such requests can keep a server from
+/// recovering. [`ThrottleState`] describes the algorithm.
 ///
-/// The lock is a `std::sync::Mutex`, or a critical section without `std`. It is held for one step of the state machine,
-/// and never while sleeping, sending or running a callback.
+/// The lock is a `std::sync::Mutex`, or a critical section without `std`. The lock is held for one step of the state
+/// machine, and never while sleeping, sending or running a callback.
 #[derive(Debug)]
 pub struct Throttle {
     #[cfg(feature = "std")]
@@ -31,7 +31,7 @@ impl Throttle {
 
     #[cfg(feature = "std")]
     pub(super) fn with<R>(&self, step: impl FnOnce(&mut ThrottleState) -> R) -> R {
-        // Every state is valid, so poisoning does not matter.
+        // Every state is valid, so lock poisoning can be ignored.
         step(&mut self.state.lock().unwrap_or_else(std::sync::PoisonError::into_inner))
     }
 

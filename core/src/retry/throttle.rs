@@ -6,7 +6,7 @@ use crate::health::Health;
 /// The shortest and longest pause at each backoff level, in milliseconds.
 ///
 /// The last two levels distribute the retries of a fleet of clients evenly over 30 s, and then preserve that
-/// distribution. They are 100 ms shorter than 30 s to leave time for the request to reach the server.
+/// distribution. Their pauses are 100 ms shorter than 30 s to leave time for the request to reach the server.
 const BACKOFF: [(u16, u16); 13] = [
     (0, 25),
     (0, 50),
@@ -23,11 +23,11 @@ const BACKOFF: [(u16, u16); 13] = [
     (29_900, 29_900),
 ];
 const MAX_PAUSE_MS: u32 = 29_900;
-/// The lowest level after [`Health::Overloaded`].
+/// The minimum backoff level after [`Health::Overloaded`].
 const OVERLOADED_LEVEL: u8 = 5;
-/// The lowest level after [`Health::NoLeader`].
+/// The minimum backoff level after [`Health::NoLeader`].
 const NO_LEADER_LEVEL: u8 = 6;
-/// The lowest level after a [`Health::TimedOut`] that took more than 200 ms.
+/// The minimum backoff level after a [`Health::TimedOut`] that took more than 200 ms.
 const TIMED_OUT_LEVEL: u8 = 8;
 /// The level that distributes a fleet's retries over 30 s.
 const FLEET_LEVEL: u8 = 11;
@@ -38,20 +38,20 @@ const SLOT: u32 = 32;
 const MAX_WINDOW: u32 = 1_000 * SLOT;
 /// The limit is also lifted when the throttle has not been used for this long.
 const IDLE_MS: u32 = 60_000;
-/// Attempts in flight are counted in buckets by start time, with one bucket per period of 2^10 ms.
+/// Attempts in flight are counted in buckets by start time, with one bucket per 2^10 ms period.
 const PERIOD_BITS: u32 = 10;
 /// The longest time that a new request is held back if nothing fails in the meantime.
 pub(super) const MAX_HOLD_MS: u32 = 800;
 /// A server is considered recovered if it is responding and has not failed for this long.
 const RECOVERY_MS: u32 = 5_000;
 
-/// How long after the last success an outage may still be a failover.
+/// How long after the last success an outage may still be due to a failover.
 pub(super) const FAILOVER_MS: u32 = 10_000;
 /// A client is considered busy if its successes are at most this far apart.
 const BUSY_INTERVAL_MS: u32 = 500;
 /// The lower bound for the maximum pause during a failover.
 const MIN_PROBE_MS: u32 = 100;
-/// The longest interval between successes that is recorded, and the initial estimate.
+/// The longest interval between successes that is recorded. This is also the initial estimate.
 const MAX_INTERVAL_MS: u32 = 8_000;
 
 /// A request that is held back polls again within this time, plus jitter, because other requests may have succeeded in
@@ -62,15 +62,16 @@ const RECHECK_JITTER_MS: u32 = 100;
 /// A client's backoff state for one server. This is the state inside a `Throttle`, without the lock.
 ///
 /// While the server is healthy, every request is sent immediately. After a failure, the throttle limits the number of
-/// attempts in flight (the *window*, as in TCP) and can stop retries for a while (the *pause*).
+/// attempts in flight (the *window*, as in TCP) and can suspend retries for a while (the *pause*).
 ///
 /// - A failure halves the window. Once the window is down to one attempt, each failure starts a pause: up to 25 ms at
-///   first, doubling to 30 s. The first pause is longer for some failures: up to 0.8 s for overload, up to 1.6 s for a
-///   missing leader, and up to 16 times the duration of the attempt (at most 6.4 s) for a timeout.
-/// - If the client had at least two successes per second, then for 10 s the pause is capped at the average interval
-///   between successes, or 100 ms if that is longer. A busy client thus notices the end of a failover quickly, and the
-///   combined probe rate of many clients stays close to the server's previous load. After a timeout, the cap applies
-///   only if the client had ten successes per second. It never applies after overload.
+///   first, doubling up to a maximum of 30 s. The first pause is longer for some failures: up to 0.8 s for overload, up
+///   to 1.6 s for a missing leader, and up to 16 times the duration of the attempt (at most 6.4 s) for a timeout.
+/// - If the client was completing at least two requests per second successfully, then for 10 s after the last success
+///   the pause is capped at the average interval between successes, or 100 ms if that is longer. A busy client thus
+///   notices the end of a failover quickly, and the combined probe rate of many clients stays close to the server's
+///   previous load. After a timeout, the cap applies only if the client had at least ten successes per second. The cap
+///   never applies after an overload response.
 /// - A healthy response widens the window by 1/32 of an attempt and halves the pause.
 ///
 /// A throttle cannot block a healthy server, even if attempts are nested or their results are never reported:
@@ -78,7 +79,7 @@ const RECHECK_JITTER_MS: u32 = 100;
 /// - A new request is held back for at most 0.8 s, unless another attempt fails in that time.
 /// - Outside a pause, if no result arrives for 0.8 s, one waiting request is allowed to start even if the window is
 ///   full.
-/// - An attempt stops counting as in flight after 2 to 3 s.
+/// - An attempt is no longer counted as in flight after 2 to 3 s.
 /// - Once the server is responding and has not failed for 5 s, the window limit is lifted if it delays a request by
 ///   0.8 s.
 ///
@@ -93,14 +94,14 @@ pub struct ThrottleState {
     updated_at: u32,
     last_success_at: u32,
     last_failure_at: u32,
-    /// When the server last responded or failed, or when a backlogged request last started although the window was
+    /// When the server last responded or failed, or when a backlogged request last started even though the window was
     /// full.
     last_progress_at: u32,
     /// Attempts in flight that started in the period of `updated_at`, and in each of the two periods before it.
     in_flight: [u16; 3],
     /// The limit on attempts in flight, in units of 1/[`SLOT`]; 0 means no limit.
     window: u16,
-    /// The moving average of the time between successes; 0 before the first one.
+    /// The moving average of the time between successes; 0 before the first success.
     interval_ms: u16,
     /// The source of jitter for requests that are held back. Each failure reseeds it.
     sequence: u16,
@@ -130,7 +131,7 @@ pub(super) struct Incident {
     /// The throttle's epoch when the attempt started.
     pub(super) epoch: u8,
     pub(super) duration_ms: u32,
-    /// The request's own limit on the pause.
+    /// The request's own upper limit on the pause.
     pub(super) max_pause_ms: u32,
 }
 
@@ -177,7 +178,7 @@ impl ThrottleState {
             let hold = self.override_window(request, now);
             if hold > 0 {
                 self.sequence = self.sequence.wrapping_add(1);
-                // The longest pauses end exactly on time, so that a fleet keeps its even spacing.
+                // The longest pauses end exactly on time, so that a fleet's retries stay evenly spaced.
                 let exact = pause > 0 && self.level > FLEET_LEVEL;
                 let range = RECHECK_JITTER_MS.min(request.max_hold_ms / 4); // less for a short timeout
                 let extra = if exact { 0 } else { 1 + jitter(self.sequence.into(), range) };
@@ -216,7 +217,7 @@ impl ThrottleState {
         0
     }
 
-    /// Frees the slot of an attempt that started at `started_at`, unless it has expired.
+    /// Frees the slot of an attempt that started at `started_at`, unless the slot has expired.
     pub(super) fn release(&mut self, started_at: u32) {
         if let Some(count) = self.counter(started_at) {
             *count = count.saturating_sub(1);
@@ -233,7 +234,7 @@ impl ThrottleState {
         self.level = self.level.saturating_sub(1);
     }
 
-    /// Records a success, in addition to [`on_healthy`](Self::on_healthy).
+    /// Records a success. Call this in addition to [`on_healthy`](Self::on_healthy).
     pub(super) fn on_success(&mut self, now: u32) {
         let interval = until(now, self.last_success_at).clamp(1, MAX_INTERVAL_MS);
         let average = if self.interval_ms == 0 {
@@ -274,10 +275,10 @@ impl ThrottleState {
         self.paused_until = now.wrapping_add(shortest + jitter(random, longest - shortest + 1));
     }
 
-    /// Returns the longest pause while the outage may be a failover, or `u32::MAX` if there is no limit.
+    /// Returns the longest pause while the outage may be due to a failover, or `u32::MAX` if there is no limit.
     fn failover_limit(&self, health: Health, now: u32) -> u32 {
-        // Probing a server that times out adds to its queue. The extra load is negligible only if the client's normal
-        // request rate is far higher than its probe rate.
+        // Probing a server that is timing out adds to its queue. The extra load is negligible only if the client's
+        // normal request rate is far higher than its probe rate.
         let busy_interval = if health == Health::TimedOut { MIN_PROBE_MS } else { BUSY_INTERVAL_MS };
         let interval = u32::from(self.interval_ms);
         let was_busy =
@@ -317,7 +318,7 @@ impl ThrottleState {
         self.updated_at = now;
     }
 
-    /// Returns the state as it is laid out in memory, for comparison with the C implementation.
+    /// Returns the state in its in-memory layout, for comparison with the C implementation.
     #[doc(hidden)]
     #[must_use]
     pub fn to_bytes(&self) -> [u8; 36] {

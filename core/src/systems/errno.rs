@@ -2,14 +2,14 @@
 
 use crate::{Code, Domain};
 
-/// Returns the code for a call on this platform that failed with the errno `number`, or with its negative.
+/// Returns the code for a call that failed on the current platform with errno `number`. The number may also be negated.
 ///
 /// The number is translated with [`Platform::CURRENT`], so a host decodes the code correctly even if the device's C library
 /// numbers errors differently. `Code::new(Domain::ERRNO, number)` would skip that translation.
 ///
 /// The result is never a success. A number that the platform does not define is preserved as a negative, unlisted code.
-/// The same applies to -1, which is usually the call's return value rather than `-EPERM`. For 0, the result is
-/// [`no_response`](crate::no_response).
+/// The same applies to -1, which is usually the call's return value rather than `-EPERM`. If `number` is 0, the result
+/// is [`no_response`](crate::no_response).
 ///
 /// ```
 /// use derrno::errno;
@@ -36,7 +36,7 @@ pub fn code(number: i32) -> Code {
 pub struct Platform {
     number: u8,
     name: &'static str,
-    /// Below this limit, a number that is not in `numbers` needs no translation.
+    /// Numbers below this limit that are not in `numbers` need no translation.
     unchanged_below: i32,
     /// Pairs of (platform number, table number), sorted by platform number.
     numbers: &'static [(u16, u16)],
@@ -50,7 +50,7 @@ macro_rules! platforms {
                 numbers: &[$(($native, super::$symbol as u16)),*],
             };)*
 
-            /// Every supported platform, sorted by ID, starting at 1.
+            /// Every supported platform, sorted by ID. IDs start at 1.
             pub const ALL: &'static [Platform] = &[$(Platform::$ident),*];
         }
     };
@@ -58,7 +58,7 @@ macro_rules! platforms {
 
 #[rustfmt::skip]
 platforms! {
-    /// Linux on x86, Arm, RISC-V, s390 and LoongArch, and lwIP. The table uses these numbers.
+    /// Linux on x86, Arm, RISC-V, s390 and LoongArch, as well as lwIP. The table uses these numbers.
     1 LINUX "linux" 600 [];
     /// Linux on MIPS.
     2 MIPS "mips" 0 [
@@ -144,7 +144,7 @@ platforms! {
     7 NUTTX "nuttx" 134 [
         134 ELBIN 135 EFTYPE 136 ENMFILE 137 EPROCLIM 138 ENOTSUP 139 ENOSHARE 140 ECASECLASH
     ];
-    /// newlib and picolibc, which covers RTEMS, ESP-IDF, Cygwin and Zephyr with any C library.
+    /// newlib and picolibc. This covers RTEMS, ESP-IDF, Cygwin and Zephyr with any C library.
     8 NEWLIB "newlib" 0 [
         1 EPERM 2 ENOENT 3 ESRCH 4 EINTR 5 EIO 6 ENXIO 7 E2BIG 8 ENOEXEC 9 EBADF 10 ECHILD 11 EAGAIN 12 ENOMEM
         13 EACCES 14 EFAULT 15 ENOTBLK 16 EBUSY 17 EEXIST 18 EXDEV 19 ENODEV 20 ENOTDIR 21 EISDIR 22 EINVAL
@@ -285,7 +285,7 @@ platforms! {
 }
 
 impl Platform {
-    /// A platform whose numbers derrno does not know.
+    /// A platform whose error numbers are unknown to derrno.
     const UNKNOWN: Platform = Platform { number: 0, name: "", unchanged_below: 0, numbers: &[] };
 
     /// The platform that this crate is compiled for. Bare-metal targets use the numbers of newlib and picolibc. On an
@@ -354,7 +354,7 @@ impl Platform {
         }
     }
 
-    /// [`code`] for this platform. Inlining lets the linker keep only this platform's numbers.
+    /// Implements [`code`] for this platform. Inlining lets the linker keep only this platform's numbers.
     #[inline]
     fn failure(&self, number: i32) -> Code {
         match number {
@@ -364,8 +364,8 @@ impl Platform {
         }
     }
 
-    /// Returns the platform's number for a code, or the lowest if there are several. Returns `None` if the platform has
-    /// no such error or the code is from another domain.
+    /// Returns the platform's number for a code, or the lowest number if there are several. Returns `None` if the
+    /// platform has no such error or the code is from another domain.
     #[must_use]
     pub fn number(&self, code: Code) -> Option<i32> {
         if code.domain() != Domain::ERRNO || super::classify(code.native()).is_unlisted() {

@@ -1,11 +1,11 @@
-//! Converts the results of a Fluss client to codes.
+//! Converts Fluss client results to codes.
 
 use super::*;
 
 /// Returns the code for an error number and error text from pyfluss (`FlussError`) or libfluss (`Result`).
 ///
 /// A server error number is preserved, and 0 means success. All client-side failures have the number -2, so the error
-/// text selects the variant. An unrecognized text results in `fluss:-2`.
+/// text selects the variant. Unrecognized text results in `fluss:-2`.
 ///
 /// ```
 /// use derrno::{Kind, fluss};

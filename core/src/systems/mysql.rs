@@ -1,4 +1,4 @@
-//! Converts the results of a MySQL client to codes.
+//! Converts MySQL client results to codes.
 
 use super::*;
 

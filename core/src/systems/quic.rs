@@ -2,7 +2,7 @@
 
 use super::*;
 
-/// Returns the TLS alert in a code from 0x100 to 0x1ff, or `None` for any other code.
+/// Returns the TLS alert encoded in a code from 0x100 to 0x1ff, or `None` for any other code.
 ///
 /// ```
 /// let alert = derrno::quic::alert(0x178).unwrap();

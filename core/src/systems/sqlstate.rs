@@ -1,10 +1,10 @@
-//! Converts the results of a PostgreSQL client to codes.
+//! Converts PostgreSQL client results to codes.
 
 use super::*;
 use crate::packed_sqlstate;
 
 /// Returns the code for a SQLSTATE, even an unlisted one. Returns `None` unless the string consists of five digits or
-/// capital letters.
+/// upper-case letters.
 ///
 /// ```
 /// use derrno::{Advice, sqlstate};
@@ -22,7 +22,7 @@ pub fn code(characters: impl AsRef<[u8]>) -> Option<Code> {
 /// The severity and the text select a variant if there is one.
 ///
 /// An invalid SQLSTATE maps to `sqlstate:-1`. If a function raised an error with a success SQLSTATE such as `02000`,
-/// the result is P0001, whose meaning is application-defined.
+/// the result is P0001, the meaning of which is application-defined.
 ///
 /// ```
 /// use derrno::sqlstate::failure;

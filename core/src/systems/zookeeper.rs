@@ -1,19 +1,19 @@
-//! Converts the results of libzookeeper to codes.
+//! Converts libzookeeper results to codes.
 
 use super::*;
 
 /// Returns the code for the result of a libzookeeper call or completion, given the state of its handle.
 ///
-/// A negative `rc` is a ZooKeeper code, and 0 is success. A positive `rc` is an errno, which `zookeeper_init` and
-/// `zoo_set_servers` report before they send anything. `state` is the result of `zoo_state`, or 0 if it is unknown. A
-/// dead handle takes precedence: if the connection was lost and the session has since expired, the result is the
-/// session expiry.
+/// A negative `rc` is a ZooKeeper code, and 0 means success. A positive `rc` is an errno, which `zookeeper_init` and
+/// `zoo_set_servers` report before they send anything. `state` is the result of `zoo_state`, or 0 if it is unknown. The
+/// state of a dead handle takes precedence over `rc`: if the connection was lost and the session has since expired, the
+/// result is the code for an expired session.
 ///
 /// ```
 /// use derrno::zookeeper::code;
 /// assert_eq!(code(-4, 3).to_string(), "zookeeper:-4 CONNECTIONLOSS");
 /// assert_eq!(code(-4, -112).to_string(), "zookeeper:-112 SESSIONEXPIRED");
-/// assert_eq!(code(-4, -113).to_string(), "zookeeper:-115 AUTHFAILED"); // the state -113, not the code
+/// assert_eq!(code(-4, -113).to_string(), "zookeeper:-115 AUTHFAILED"); // -113 is a state here, not a code
 /// assert_eq!(code(2, 0).domain().number(), 17); // ENOENT
 /// ```
 #[must_use]
@@ -54,6 +54,6 @@ pub const fn state(state: i32) -> Code {
     Code::new(DOMAIN, native)
 }
 
-/// `ZOO_EXPIRED_SESSION_STATE` and `ZOO_AUTH_FAILED_STATE`, which are states and not codes.
+/// `ZOO_EXPIRED_SESSION_STATE` and `ZOO_AUTH_FAILED_STATE`, which are states rather than codes.
 const EXPIRED: i32 = -112;
 const AUTH_FAILED: i32 = -113;

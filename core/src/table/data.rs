@@ -1,4 +1,4 @@
-//! The data structures of a table.
+//! The data structures that make up a table.
 
 use super::index::{NONE, RowIndex};
 use super::names::NameIndex;
@@ -39,19 +39,19 @@ pub struct Indexes {
     pub names: &'static NameIndex,
     /// Finds a row by error text.
     pub texts: &'static Texts,
-    /// Returns the verdict of a number without a context.
+    /// Returns the verdict for a number without a context.
     pub classify: fn(i32) -> Verdict,
     /// Returns the fallback verdict for unlisted numbers in a context, if the context defines one.
     pub unlisted_in: fn(u16) -> Option<Verdict>,
 }
 
-/// The contents of a table. A built-in table has generated arrays, and a custom table has only `declared` rows.
+/// The contents of a table. A built-in table has generated arrays, whereas a custom table has only `declared` rows.
 pub struct Data {
     /// The domain.
     pub domain: Domain,
     /// The domain's name.
     pub name: &'static str,
-    /// A NUL-terminated description of the upstream source of the rows.
+    /// A NUL-terminated description of the rows' upstream source.
     pub source: &'static str,
     /// The lookup structures, or `None` for a custom table.
     pub indexes: Option<Indexes>,
@@ -128,7 +128,8 @@ impl Meta {
     /// A placeholder with no meaningful values.
     pub(super) const EMPTY: Meta = Meta::new(0, 0, 0, 0, NONE, 0, 0);
 
-    /// Creates a row. This is called by generated code. `raised_as` is a row in the table of classes, or [`NONE`].
+    /// Creates a row. This is called by generated code. `raised_as` is a row index in the exception class table, or
+    /// [`NONE`].
     #[must_use]
     pub const fn new(
         native: i32,

@@ -1,4 +1,5 @@
-//! Builds the table of a custom domain. `#[derive(ToCode)]` and the CSV reader call this after validating their input.
+//! Builds the table for a custom domain. `#[derive(ToCode)]` and the CSV reader use this module after validating their
+//! input.
 
 use super::data::{CLOSES, Data, Meta, RETIRED, RowDecl, Table};
 use super::strings::{Column, Strings};
@@ -30,7 +31,7 @@ setters! {
     errno(errno: Errno) |row| row.meta.errno = errno;
     /// Makes the row a variant that applies in this context only.
     context(context: u16) |row| row.meta.context = context;
-    /// Sets the pattern of the code's error text; see [`Table::by_pattern`].
+    /// Sets the pattern for the code's error text; see [`Table::by_pattern`].
     text(text: &'static str) |row| row.texts[Column::Text as usize] = text;
     /// Sets the HTTP-like status that accompanies the code.
     status(status: u16) |row| row.meta.status = status;

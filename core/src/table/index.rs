@@ -3,9 +3,9 @@
 //! Every domain uses the same two structures:
 //!
 //! - A *dense range* has a verdict for each number, or for each block of 2, 4 or 8 numbers, followed by one verdict for
-//!   all numbers outside it. A lookup subtracts, clamps and loads.
-//! - A hash table of *sparse entries* holds the numbers that are outside the range or differ from their block. It is
-//!   read in parallel with the range, and overrides it.
+//!   all numbers outside it. A lookup consists of a subtraction, a clamp and a load.
+//! - A hash table of *sparse entries* holds the numbers that are outside the range, and those whose verdict differs
+//!   from that of their block. The hash table is read in parallel with the range, and takes precedence over it.
 //!
 //! For example, the codes 0, 2 and 900000 give the dense range 0 to 2, with the entries
 //! `[verdict(0), unknown, verdict(2), unknown]`. The numbers 7 and 900000 are both clamped to index 3, but the sparse
@@ -21,8 +21,8 @@
 //! | JetStream, Kafka | one number | all codes, by a perfect hash |
 //! | SQLSTATE | one number | all codes, by a perfect hash; an unlisted number is looked up again by its class |
 //!
-//! No branch depends on the number, so an unlisted number costs the same as a listed one. The exception is SQLSTATE,
-//! whose unlisted numbers are looked up twice.
+//! No branch depends on the number, so an unlisted number takes the same time to look up as a listed one. The exception
+//! is SQLSTATE, whose unlisted numbers are looked up twice.
 
 use super::hash::Perfect;
 use super::variants::Variants;
@@ -32,24 +32,25 @@ use crate::verdict::Verdict;
 /// The row index that means "no row".
 pub const NONE: u16 = u16::MAX;
 
-/// The default verdict of an unlisted number.
+/// The default verdict for an unlisted number.
 pub(crate) const UNKNOWN: Verdict = Verdict::from_kind(Kind::UNKNOWN).unlisted();
 
 /// The lookup structure that maps a domain's native numbers to verdicts.
 #[derive(Clone, Copy)]
 pub struct Index {
-    /// The verdicts of the dense range, followed by the verdict of all numbers outside it.
+    /// The verdicts for the dense range, followed by the verdict for all numbers outside it.
     pub dense: &'static [u32],
     /// The first number of the dense range.
     pub low: i32,
     /// Each dense verdict covers `1 << block` numbers.
     pub block: u8,
-    /// The bits of a number, relative to `low`, that index the dense range: all of them, or those of the primary code.
+    /// The bits of a number, relative to `low`, that index the dense range: either all bits, or only those of the
+    /// primary code.
     pub mask: i32,
     /// The bits of a number that form its primary code, or -1 if the domain has no primary codes. Unless the dense
     /// range holds the primary codes, an unlisted number is looked up a second time by its primary code.
     pub primary: i32,
-    /// The sparse entries, each `number << 33 | verdict`; see `choose`. An empty slot is all ones.
+    /// The sparse entries, each encoded as `number << 33 | verdict`; see `choose`. An empty slot is all ones.
     pub sparse: &'static [u64],
     /// The hash function that locates a sparse entry.
     pub hash: Hash,
@@ -67,8 +68,7 @@ pub enum Hash {
 }
 
 impl Index {
-    /// Returns the verdict of a number. The index is a constant, so the compiler removes the steps that it does not
-    /// need.
+    /// Returns the verdict for a number. The index is a constant, so the compiler can optimize away unnecessary steps.
     #[inline(always)]
     #[must_use]
     pub const fn classify(&self, native: i32) -> Verdict {
@@ -123,15 +123,15 @@ impl Index {
     }
 }
 
-/// XORs `native` out of a sparse entry. The result is the verdict (below 2^32) if the entry has that number, and at
+/// XORs `native` out of a sparse entry. The result is the verdict (below 2^32) if the entry is for that number, and at
 /// least 2^33 otherwise.
 #[inline(always)]
 const fn residue(entry: u64, native: i32) -> u64 {
     entry ^ (native as u64) << 33
 }
 
-/// Returns the verdict of a sparse entry if it has the number `native`, and `dense` otherwise. Taking a minimum avoids
-/// a branch.
+/// Returns the verdict of a sparse entry if the entry is for `native`, and `dense` otherwise. Taking a minimum avoids a
+/// branch.
 ///
 /// For example, the number 5 with the verdict 0x123 is stored as `5 << 33 | 0x123`. XORing out 5 leaves 0x123, which is
 /// less than `dense` + 2^32. XORing out 6 leaves `3 << 33 | 0x123`, which is greater.
@@ -145,7 +145,7 @@ const fn choose(entry: u64, native: i32, dense: u32) -> u32 {
 }
 
 /// Maps a number and a context to the index of a row. Its arrays are parallel to those of an [`Index`] and of
-/// [`Variants`], and hold [`NONE`] where there is no row.
+/// [`Variants`], and contain [`NONE`] where there is no row.
 pub struct RowIndex {
     /// The index that maps numbers to verdicts.
     pub index: &'static Index,

@@ -58,7 +58,7 @@ impl Table {
         self.0.name
     }
 
-    /// Returns the upstream files and versions from which the rows were taken.
+    /// Returns the upstream files and versions that the rows were taken from.
     #[must_use]
     pub fn source(&self) -> &'static str {
         strings::without_nul(self.0.source)
@@ -70,7 +70,7 @@ impl Table {
         self.0.source
     }
 
-    /// Returns the table of the exception classes that this domain's client raises, if there is one.
+    /// Returns the table of exception classes raised by this domain's client, if there is one.
     #[must_use]
     pub const fn classes(&self) -> Option<&'static Table> {
         self.0.classes
@@ -96,7 +96,7 @@ impl Table {
         Some(self.row_at(id))
     }
 
-    /// Returns the verdict of a native number in a context. An unlisted number gets the domain's fallback verdict.
+    /// Returns the verdict for a native number in a context. An unlisted number gets the domain's fallback verdict.
     #[must_use]
     pub fn verdict_in(&'static self, native: i32, context: u16) -> Verdict {
         match (self.row_in(native, context), &self.0.indexes) {

@@ -4,7 +4,7 @@ use super::data::Meta;
 use super::hash::Perfect;
 use super::strings::Strings;
 
-/// A perfect hash table of the names and aliases of a domain.
+/// A perfect hash table of a domain's names and aliases.
 pub struct NameIndex {
     /// How densely long names are sampled; see [`sum`].
     pub halvings: u32,
@@ -16,7 +16,7 @@ pub struct NameIndex {
     pub alias_rows: &'static [u16],
     /// The names of the rows.
     pub names: Strings,
-    /// The aliases. They are separate so that printing a name does not link them.
+    /// The aliases. They are stored separately so that printing a name does not link them.
     pub aliases: Strings,
     /// The rows.
     pub meta: &'static [Meta],
@@ -44,7 +44,7 @@ impl NameIndex {
     #[inline(always)]
     pub(crate) fn find(&self, name: &[u8]) -> Option<(u16, &'static Meta)> {
         let slot = self.perfect.slot(sum(name, self.halvings));
-        // An unknown name may hash past the end. Clamping avoids a branch that would be mispredicted.
+        // An unknown name may hash past the end of the table. Clamping avoids a branch that would be mispredicted.
         let slot = self.slots.get(slot.min(self.slots.len().checked_sub(1)?))?;
         if usize::from(slot.len) != name.len() {
             return None;
@@ -65,11 +65,12 @@ impl NameIndex {
     }
 }
 
-/// Computes a fingerprint of a name that is the same on every target. It combines the length with the first, middle and
-/// last 8 bytes, or with all bytes of a shorter name.
+/// Computes a fingerprint of a name. The fingerprint is the same on every target, and combines the length with the
+/// first, middle and last 8 bytes, or with all bytes of a shorter name.
 ///
-/// Long names can differ only in bytes that are not sampled. The generator then increases `halvings` until the
-/// fingerprints differ: 1 also samples 8 bytes at each quarter of the name, 2 at each eighth, and so on.
+/// Two long names may differ only in bytes that are not sampled. The generator then increases `halvings` until the
+/// fingerprints differ: a value of 1 also samples 8 bytes at each quarter of the name, a value of 2 does so at each
+/// eighth, and so on.
 #[inline(always)]
 #[must_use]
 pub fn sum(name: &[u8], halvings: u32) -> u64 {

@@ -9,7 +9,7 @@ pub struct Region {
     pub mask: u32,
     /// The first slot.
     pub first: u32,
-    /// The verdict of all numbers that have no slot, or [`DELEGATE`].
+    /// The verdict for all numbers that have no slot, or [`DELEGATE`].
     pub unlisted: u32,
 }
 

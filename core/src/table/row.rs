@@ -1,4 +1,4 @@
-//! The accessors of a row.
+//! Row accessors.
 
 use super::data::{CLOSES, Meta, RETIRED, Row, Table};
 use super::index::NONE;
@@ -23,7 +23,8 @@ impl Row {
         }
     }
 
-    /// Like `string`, with a NUL terminator for C. Returns `"\0"` for a custom table, whose strings are not terminated.
+    /// Like `string`, but with a NUL terminator for C. Returns `"\0"` for a custom table, whose strings are not
+    /// NUL-terminated.
     #[inline(always)]
     fn string_with_nul(&self, column: Column) -> &'static str {
         self.table.strings(column).with_nul(self.id as usize)

@@ -1,4 +1,4 @@
-//! The error text patterns of a domain, which are used to look up a row by its error text.
+//! A domain's error text patterns, which are used to look up a row by its error text.
 
 use super::pattern;
 
@@ -19,7 +19,7 @@ impl TextRow {
     }
 }
 
-/// The rows of a domain that have an error text pattern.
+/// The rows in a domain that have an error text pattern.
 pub struct Texts {
     /// The rows, sorted by number and then by context.
     pub rows: &'static [TextRow],

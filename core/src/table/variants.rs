@@ -3,7 +3,7 @@
 use super::hash::Perfect;
 use crate::verdict::Verdict;
 
-/// A slot of [`Variants`]. An empty slot has the context 0. Packing reduces the size from 12 bytes to 10.
+/// A slot of [`Variants`]. An empty slot has context 0. Packing reduces the size from 12 bytes to 10.
 #[derive(Clone, Copy)]
 #[repr(C, packed(2))]
 pub struct Variant {
@@ -26,7 +26,7 @@ impl Variant {
     }
 }
 
-/// A perfect hash table from a number and a context to a verdict.
+/// A perfect hash table that maps a number and a context to a verdict.
 pub struct Variants {
     /// Maps a [key](Variant::key) to its slot.
     pub perfect: Perfect,
@@ -35,7 +35,7 @@ pub struct Variants {
 }
 
 impl Variants {
-    /// The table of a domain that has no variants.
+    /// The table for a domain that has no variants.
     pub const EMPTY: Variants = Variants { perfect: Perfect::EMPTY, slots: &[] };
 
     /// Returns the slot and the verdict of the variant with exactly this number and context.

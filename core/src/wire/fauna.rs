@@ -7,8 +7,8 @@ use crate::generated::fauna;
 
 /// Decodes a response from its HTTP status and its complete body.
 ///
-/// It accepts `{"error":{"code":..}}`, `{"error":"text"}`, `{"code":..,"message":..}`, FQL v4's
-/// `{"errors":[{"code":..}]}`, and GraphQL's `{"errors":[{"message":..,"extensions":{"code":..}}]}`, which comes with
+/// This function accepts `{"error":{"code":..}}`, `{"error":"text"}`, `{"code":..,"message":..}`, FQL v4's
+/// `{"errors":[{"code":..}]}`, and GraphQL's `{"errors":[{"message":..,"extensions":{"code":..}}]}`, which is sent with
 /// status 200. If there are several errors, the first is used.
 ///
 /// The code string selects the code, and the status becomes its context. An unknown or missing code string results in
@@ -53,8 +53,8 @@ pub fn response(status: u16, body: &[u8]) -> Decoded<'_> {
 
 /// Decodes one event of a stream or feed, which is a JSON object followed by CR LF.
 ///
-/// An event whose type is not `error` is [`Decoded::NotAnError`]. The result is [`Decoded::Incomplete`] until the end
-/// of the line has arrived.
+/// An event whose type is not `error` yields [`Decoded::NotAnError`]. The result is [`Decoded::Incomplete`] until the
+/// end of the line has arrived.
 #[must_use]
 pub fn event(bytes: &[u8]) -> Decoded<'_> {
     let Some(end) = bytes.iter().position(|b| *b == b'\n') else {

@@ -5,7 +5,8 @@
 //! length u32 BE | type u8 |                     protobuf    type 2: the server closes the connection
 //! ```
 //!
-//! Most read and write errors are reported per bucket or item *inside* a success frame. Decode those with [`item`].
+//! Most read and write errors are reported per bucket or item *inside* a success frame. Decode those errors with
+//! [`item`].
 
 use super::bytes::{Bytes, inside};
 use super::{Decoded, Failure};
@@ -63,7 +64,7 @@ fn decode_frame(bytes: &[u8]) -> Result<Decoded<'_>, Decoded<'_>> {
     let body = rest.get(header as usize - 1..).unwrap_or(&[]);
     let start = input.at - body.len();
     match inside(code_and_text(body, 1), start, body.len())? {
-        // An error frame must have a code other than 0.
+        // An error frame must have a nonzero code.
         (None | Some(0), _) => Err(Decoded::Malformed(start)),
         (Some(code), message) => {
             let mut failure = Failure::new(Code::new(Domain::FLUSS, code), message, input.at);

@@ -12,8 +12,8 @@ use crate::generated::grpc;
 /// to decode it. `detail` contains all the lines; use [`header`] to find `grpc-retry-pushback-ms`, and
 /// [`retry_after::grpc`](crate::retry::retry_after::grpc) to parse it.
 ///
-/// As in gRPC, a status that is not a number becomes 2 (UNKNOWN). Input without a status is malformed. In that case,
-/// classify the HTTP status or the stream reset instead; see [`derrno::grpc`](crate::grpc).
+/// As in gRPC, a status that is not a number becomes 2 (UNKNOWN). Input without a status is reported as malformed. In
+/// that case, classify the HTTP status or the stream reset instead; see [`derrno::grpc`](crate::grpc).
 ///
 /// ```
 /// use derrno::retry::retry_after;
@@ -43,7 +43,7 @@ pub fn trailers(lines: &[u8]) -> Decoded<'_> {
 }
 
 /// Decodes a gRPC-Web frame, which has a flags byte, a four-byte length, and either a message or [`trailers`]. A
-/// message is [`Decoded::NotAnError`]. Compressed trailers are malformed.
+/// message yields [`Decoded::NotAnError`]. Compressed trailers are reported as malformed.
 ///
 /// ```
 /// use derrno::wire::{Decoded, grpc};

@@ -7,9 +7,9 @@ use crate::domain::Domain;
 /// Decodes the head of a response: the status line, the headers and the empty line. The caller must read or skip the
 /// body.
 ///
-/// A successful or informational (1xx) status is [`Decoded::NotAnError`]. `message` is the reason phrase. `detail`
+/// A successful or informational (1xx) status yields [`Decoded::NotAnError`]. `message` is the reason phrase. `detail`
 /// contains the header lines; use [`header`] to find `Retry-After`, and
-/// [`retry_after::http`](crate::retry::retry_after::http) to parse it. [`closes`](Failure::closes) follows the
+/// [`retry_after::http`](crate::retry::retry_after::http) to parse it. [`closes`](Failure::closes) is determined by the
 /// `Connection` header, and defaults to `true` for HTTP/1.0.
 ///
 /// A line may end with a bare LF, as RFC 9112 allows. A status line such as `HTTP/2 503`, which curl prints, is
@@ -62,7 +62,7 @@ pub fn response(bytes: &[u8]) -> Decoded<'_> {
     Decoded::Failed(failure)
 }
 
-/// Returns the length of the head, and its header lines.
+/// Returns the head's length and its header lines.
 fn head(bytes: &[u8]) -> Option<(usize, &[u8])> {
     let mut lines = None;
     let mut start = 0;

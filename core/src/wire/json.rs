@@ -4,9 +4,9 @@
 
 use super::Decoded;
 
-/// Skips the JSON value that starts at `at`, and returns the offset after it.
+/// Skips the JSON value that starts at `at`, and returns the offset just past its end.
 ///
-/// A truncated value is `Incomplete`, and an unexpected byte is `Malformed`.
+/// A truncated value yields `Incomplete`, and an unexpected byte yields `Malformed`.
 fn value(text: &[u8], at: usize) -> Result<usize, Decoded<'_>> {
     let mut scan = Scan { text, at };
     let mut depth = 0_u32;
@@ -102,7 +102,7 @@ impl<'a> Scan<'a> {
         Ok(key)
     }
 
-    /// Reads a string from its opening quote, and returns the bytes between the quotes.
+    /// Reads a string starting at its opening quote, and returns the bytes between the quotes.
     fn string(&mut self) -> Result<&'a [u8], Decoded<'a>> {
         self.at += 1;
         let start = self.at;
@@ -186,9 +186,9 @@ pub(crate) fn whole(text: &[u8]) -> Result<&[u8], Decoded<'_>> {
 
 /// Returns the raw value of a member of a JSON object, or `None` if there is no such member.
 ///
-/// `object` must be one valid JSON object, such as the [`Failure::detail`](super::Failure::detail) of a JSON decoder. A
-/// string value includes its quotes and escapes. Names are compared without unescaping, and the last of several members
-/// with the same name is used.
+/// `object` must be one valid JSON object, such as the [`Failure::detail`](super::Failure::detail) returned by a JSON
+/// decoder. A string value includes its quotes and escapes. Names are compared without unescaping, and if several
+/// members have the same name, the last one is used.
 ///
 /// ```
 /// use derrno::wire::json::member;

@@ -1,4 +1,4 @@
-//! Decoders that find the error, if there is one, in the bytes that a client has received.
+//! Decoders that extract the error, if any, from the bytes received by a client.
 //!
 //! A decoder accepts any input, and never allocates, copies or panics. It returns one of four results:
 //!
@@ -9,8 +9,8 @@
 //! | [`Decoded::Incomplete`] | the input is valid so far, but more bytes are needed |
 //! | [`Decoded::Malformed`] | the input is invalid at the given offset |
 //!
-//! The returned slices borrow from the input. A peer's text may be truncated or invalid UTF-8, and must never be used
-//! as a format string.
+//! The returned slices borrow from the input. A peer's text may be truncated or contain invalid UTF-8, and must never
+//! be used as a format string.
 
 // Which methods are used depends on the enabled decoders.
 #[allow(dead_code)]
@@ -44,7 +44,7 @@ pub mod zookeeper;
 
 use crate::code::Code;
 
-/// The result of a decoder.
+/// The result of decoding a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Decoded<'a> {
     /// A complete message that is not an error. The value is its length in bytes.
@@ -70,12 +70,12 @@ pub struct Failure<'a> {
     pub detail: &'a [u8],
     /// Whether the peer closes the connection after this error.
     pub closes: bool,
-    /// The length of the whole message in bytes, which is also the offset of the next one.
+    /// The length of the whole message in bytes, which is also the offset of the next message.
     pub length: usize,
 }
 
 impl<'a> Failure<'a> {
-    /// Creates a failure. `closes` is taken from the code's row.
+    /// Creates a failure. `closes` is taken from the code's table row.
     #[inline]
     #[must_use]
     pub fn new(code: Code, message: &'a [u8], length: usize) -> Failure<'a> {

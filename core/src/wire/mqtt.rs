@@ -9,9 +9,9 @@ use crate::generated::mqtt::{ACK, CONNACK};
 /// Decodes one packet from a broker. `version` is 5 for MQTT 5, or 4 for MQTT 3.1.1.
 ///
 /// A negative CONNACK, PUBACK, PUBREC, PUBREL, PUBCOMP, SUBACK or UNSUBACK is an error, and so is a DISCONNECT with an
-/// error reason. The packet type selects the context, such as [`CONNACK`] or [`ACK`]. For a SUBACK, the code is that of
-/// the first rejected topic filter, and `detail` has one byte for each filter. `message` is MQTT 5's reason string. A
-/// 3.1.1 broker's response to a version 5 CONNECT is also accepted.
+/// error reason. The packet type selects the context, such as [`CONNACK`] or [`ACK`]. For a SUBACK, the code is the
+/// reason code for the first rejected topic filter, and `detail` has one byte for each filter. `message` is MQTT 5's
+/// reason string. A 3.1.1 broker's response to a version 5 CONNECT is also accepted.
 ///
 /// In MQTT 3.1.1 a PUBACK cannot report an error, so the broker may have silently dropped an unauthorized message.
 ///
@@ -34,7 +34,7 @@ fn read(bytes: &[u8], version: u8) -> Result<Decoded<'_>, Decoded<'_>> {
     let first = input.u8()?;
     let kind = first >> 4;
     // The flags must be 2 for PUBREL and 0 for all other types except PUBLISH, which may have any flags. Type 0 is
-    // reserved, and only clients send CONNECT, SUBSCRIBE, UNSUBSCRIBE and PINGREQ.
+    // reserved, and only clients send CONNECT, SUBSCRIBE, UNSUBSCRIBE and PINGREQ packets.
     let flags = first & 15;
     let flags_are_valid = if kind == 6 { flags == 2 } else { kind == 3 || flags == 0 };
     if !flags_are_valid || matches!(kind, 0 | 1 | 8 | 10 | 12) {

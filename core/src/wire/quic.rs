@@ -14,8 +14,8 @@ use crate::generated::{http3, quic};
 /// length would require a full QUIC parser.
 ///
 /// `message` is the reason phrase of a CONNECTION_CLOSE. `detail` is the encoded stream ID, or the type of the frame
-/// that caused the error. [`closes`](Failure::closes) is true for CONNECTION_CLOSE. Peers deliberately send numbers
-/// above 2147483647; these are clamped to that value, which is unlisted.
+/// that caused the error. [`closes`](Failure::closes) is true for CONNECTION_CLOSE. Peers deliberately send error codes
+/// above 2147483647; such codes are clamped to that value, which is unlisted.
 ///
 /// ```
 /// use derrno::wire::{Decoded, quic::frame};

@@ -1,8 +1,8 @@
 //! Decodes the backend messages of PostgreSQL protocol version 3, which CockroachDB and connection poolers also use.
 //!
-//! A message has a type byte, a four-byte length that includes itself, and a body. The body of `E` and `N` is a
-//! NUL-terminated list of fields, each with a type byte and a NUL-terminated string. Field `C` is the SQLSTATE, `V` is
-//! the severity in English, and `M` is the message.
+//! A message has a type byte, a four-byte length that includes itself, and a body. The body of an `E` or `N` message is
+//! a NUL-terminated list of fields, each with a type byte and a NUL-terminated string. Field `C` is the SQLSTATE, `V`
+//! is the severity in English, and `M` is the message.
 
 use super::bytes::{Bytes, inside};
 use super::{Decoded, Failure};
@@ -17,8 +17,8 @@ use crate::generated::sqlstate::{AT_COMMIT, IN_FAILED_SQL_TRANSACTION, failure};
 /// messages are not errors.
 ///
 /// The code comes from [`failure`]. The decoder cannot tell whether COMMIT had been sent or whether the server is
-/// CockroachDB, so the caller must add those contexts. The severity can also set `closes`. `message` is field `M`, and
-/// `detail` contains all the fields; use [`field`] to extract them.
+/// CockroachDB, so the caller must add those contexts. The severity can also cause `closes` to be set. `message` is
+/// field `M`, and `detail` contains all the fields; use [`field`] to extract them.
 ///
 /// The response to an SSLRequest is a single byte, not a message, so do not pass it to this function.
 ///
@@ -65,8 +65,8 @@ pub fn commit(bytes: &[u8]) -> Decoded<'_> {
     }
 }
 
-/// Returns the first field of an ErrorResponse or NoticeResponse with this type, such as `V` (severity), `D` (detail),
-/// `H` (hint) or `n` (constraint), or `None` if there is none.
+/// Returns the first field of the given type in an ErrorResponse or NoticeResponse, or `None` if there is none. Field
+/// types include `V` (severity), `D` (detail), `H` (hint) and `n` (constraint).
 #[must_use]
 pub fn field(fields: &[u8], letter: u8) -> Option<&[u8]> {
     let mut rest = fields;
@@ -79,7 +79,7 @@ pub fn field(fields: &[u8], letter: u8) -> Option<&[u8]> {
     }
 }
 
-/// The size of the type byte and the length.
+/// The combined size of the type byte and the length field.
 const HEAD: usize = 5;
 
 /// Returns the type and the body of a complete message.
@@ -112,7 +112,7 @@ fn response(notice: bool, body: &[u8]) -> Result<Decoded<'_>, Decoded<'_>> {
     }
     let length = HEAD + body.len();
     let text = |letter| field(body, letter).unwrap_or(&[]);
-    // Servers before 9.6 send no field V. Field S has the localized severity.
+    // Servers older than 9.6 do not send field V. Field S contains the localized severity.
     let severity = match field(body, b'V').unwrap_or(text(b'S')) {
         _ if notice => b"WARNING",
         fatal @ (b"FATAL" | b"PANIC") => fatal,

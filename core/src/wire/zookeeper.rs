@@ -34,13 +34,13 @@ fn code(err: i32) -> Code {
     Code::new(Domain::ZOOKEEPER, err)
 }
 
-/// Decodes the reply to any request other than a connect or a multi. Watch events and pings are not errors.
+/// Decodes the reply to any request other than connect or multi. Watch events and pings are not errors.
 ///
 /// The server closes the connection after an authentication failure, which has xid -4, and after an unknown operation,
 /// which is reported as `zookeeper:-6` with zxid -1. The reply to a disabled operation has a different zxid and leaves
 /// the connection open. `detail` is whatever follows the header, and is normally empty.
 ///
-/// The header of a failed multi has the code 0, so use [`multi`] for those replies.
+/// The header of a failed multi has error code 0, so use [`multi`] for those replies.
 ///
 /// ```
 /// use derrno::wire::{Decoded, zookeeper::reply};
@@ -125,8 +125,8 @@ fn decode_connect(bytes: &[u8]) -> Result<Decoded<'_>, Decoded<'_>> {
 
 /// Decodes the reply to a multi (transaction).
 ///
-/// Like `zoo_multi`, this returns the code of the operation that failed, which is the first that is neither 0 (rolled
-/// back) nor -2 (not run). `detail` is the list of results; iterate over it with [`results`].
+/// Like `zoo_multi`, this returns the code of the operation that failed, which is the first code that is neither 0
+/// (rolled back) nor -2 (not run). `detail` is the list of results; iterate over it with [`results`].
 #[must_use]
 pub fn multi(bytes: &[u8]) -> Decoded<'_> {
     decode_multi(bytes, true).unwrap_or_else(|stopped| stopped)
@@ -245,7 +245,7 @@ impl<'a> Results<'a> {
     }
 }
 
-/// Skips a string or buffer, which has a length (-1 for null) followed by its bytes.
+/// Skips a string or buffer, which consists of a length (-1 for null) followed by its bytes.
 fn skip_buffer(input: &mut Bytes<'_>) -> Option<()> {
     let length = input.i32_be().ok()?;
     input.take(usize::try_from(length).unwrap_or(0)).ok().map(|_| ())

@@ -34,7 +34,7 @@ impl Word {
         self.0.load(Ordering::Relaxed)
     }
 
-    /// Stores a value. The stores happen in program order, which recovery after a reset relies on.
+    /// Stores a value. The stores happen in program order, because recovery after a reset depends on that order.
     #[inline(always)]
     pub(super) fn set(&self, value: u32) {
         #[cfg(test)]
@@ -44,7 +44,7 @@ impl Word {
     }
 }
 
-/// A number that is stored three times. It survives one corrupt copy, or a reset during an update.
+/// A number that is stored three times, so that it survives one corrupt copy, or a reset during an update.
 #[derive(Debug)]
 #[repr(transparent)]
 pub(super) struct Counter([Word; 3]);
@@ -265,7 +265,7 @@ impl Slot {
     }
 }
 
-/// The memory of a journal with `N` slots, where `N` is 1 to [`MAX_SLOTS`]. It takes `164 + 52 * N` bytes.
+/// The memory of a journal with `N` slots, where `N` is 1 to [`MAX_SLOTS`]. It occupies `164 + 52 * N` bytes.
 ///
 /// `journal!` declares one for you. Every bit pattern is valid, so it can be placed in RAM that the startup code does not initialize.
 #[derive(Debug)]

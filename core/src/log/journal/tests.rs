@@ -1,4 +1,4 @@
-//! Simulates a reset before each memory store of each journal operation.
+//! Simulates a reset before each memory write in every journal operation.
 
 use std::cell::Cell;
 use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
@@ -18,7 +18,7 @@ pub(super) fn before_store() {
     }
 }
 
-/// Runs an operation until it has made `stores` stores. Returns whether it finished.
+/// Runs an operation until it has performed `stores` memory writes. Returns whether it finished.
 fn reset_after(stores: u32, operation: impl FnOnce()) -> bool {
     STORES_LEFT.set(stores);
     let finished = catch_unwind(AssertUnwindSafe(operation)).is_ok();
@@ -83,8 +83,8 @@ fn after(steps: usize) -> Memory<3> {
     memory
 }
 
-/// Recovers the journal and drains it. Returns the code, count and times of each record, and the number of events
-/// accounted for in total.
+/// Recovers the journal and drains it. Returns the code, count and timestamps of each record, and the total number of
+/// events accounted for.
 fn contents(memory: &Memory<3>) -> (Vec<(i32, u32, u32, u32)>, u32) {
     let (journal, mut records) = (memory.raw(), Vec::new());
     journal.recover();
@@ -112,7 +112,7 @@ fn a_reset_during_any_write_loses_at_most_the_event_being_logged() {
             }) {
                 break;
             }
-            // The device may be reset again while it recovers.
+            // The device may be reset again during recovery.
             for recovery_stores in 0..40 {
                 let memory = after(index);
                 reset_after(stores, || run(memory.raw(), index));
