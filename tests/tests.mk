@@ -1,8 +1,8 @@
 # The test tiers and their setup; see README.md in this directory.
 .PHONY: test verify soak setup-test setup-verify compare wheel kazoo fuzz picture
 
-# `make test` runs these test targets and the live scenarios of these systems. `make verify` runs all the others,
-# and reruns the NATS and ZooKeeper scenarios with their current releases.
+# `make test` runs these test targets and the live scenarios for these systems. `make verify` runs all the others, and
+# reruns the NATS and ZooKeeper scenarios against the current server releases.
 TEST_SUITES = extended
 TEST_SYSTEMS = dqlite nats zookeeper
 VERIFY_SUITES = $(CARGO) metadata --no-deps --format-version 1 | python3 -c 'import json, sys; print(*( \
@@ -105,7 +105,7 @@ $(BUILD)/mysql/done:
 	rm $(@D)/data/auto.cnf
 	touch $@
 
-# These tools are installed as binaries, because they would take minutes to compile.
+# These tools are installed as prebuilt binaries, because they would take minutes to compile.
 $(BUILD)/conda/done:
 	@command -v micromamba > /dev/null || \
 		{ echo "mdBook and the linters come from conda-forge: install micromamba (see mamba.readthedocs.io) and put it on the PATH" >&2; exit 1; }
@@ -136,7 +136,8 @@ kazoo: setup-test ## run kazoo's test suite with kazoo's retry logic and with de
 		$(BUILD)/kazoo/bin/python -m pytest -q -p no:cacheprovider -p $$retry --disable-warnings --tb=short \
 		--pyargs $(KAZOO_TESTS:%=kazoo.tests.test_%) || exit 1; done
 
-# Fuzzes each decoder for FUZZ_SECONDS, and the Rust and C retry engines together for FUZZ_STEPS (at least 1000 per run).
+# Fuzzes each decoder for FUZZ_SECONDS, and the Rust and C retry engines together for FUZZ_STEPS steps (at least 1000 per
+# run).
 FUZZ = $(BUILD)/fuzz
 FUZZ_SECONDS ?= 20
 FUZZ_STEPS ?= 100000000

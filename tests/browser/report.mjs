@@ -1,11 +1,11 @@
-// Tests the report of `derrno scan --html`: its contents, its filters and keyboard navigation.
+// Tests the report produced by `derrno scan --html`: contents, filters and keyboard navigation.
 import assert from "node:assert/strict";
 import { axe, close, open } from "./browser.mjs";
 
 const [file] = process.argv.slice(2);
 const LOSS = "zookeeper:-4 CONNECTIONLOSS";
 
-// With everything expanded, the page is accessible and fits the window, and no example line has its error clipped.
+// With everything expanded, the page is accessible and fits the window. The error is not clipped in any example line.
 for (const window of [{ width: 390, height: 800 }, { dark: true }]) {
   const page = await open(file, window);
   await page.locator("details").evaluateAll((all) => all.forEach((details) => (details.open = true)));
@@ -37,13 +37,14 @@ assert.ok((await page.locator(".unrecognised .finding:visible").count()) > 0);
 assert.ok((await page.locator(".harmless .finding").count()) > 0);
 assert.equal(await page.locator(".harmless .finding:visible").count(), 0);
 
-// Rows share a scale, so the total is drawn identically in all of them, and a rare error's curve is lower than the total.
+// All rows use the same scale, so the curve for the total is identical in every row, and the curve for a rare error is
+// lower.
 const outlines = await page.locator("path.all").evaluateAll((paths) => paths.map((path) => path.getAttribute("d")));
 assert.equal(new Set(outlines).size, 1);
 const height = (path) => row("kazoo:ConnectionLoss").locator(path).evaluate((element) => element.getBBox().height);
 assert.ok((await height("path.own")) < (await height("path.all")) / 4);
 
-// The per-file counts add up to the total, and each file can be shown alone.
+// The per-file counts add up to the total, and each file can be viewed on its own.
 const byFile = (await page.locator(".files .count").allInnerTexts()).map(Number);
 assert.equal(byFile.reduce((a, b) => a + b), events);
 await page.getByLabel("File", { exact: true }).selectOption("zookeeper-3.log");
@@ -57,14 +58,14 @@ await reset();
 await page.getByLabel("Search").fill("EPIPE");
 assert.deepEqual(await titles(), ["errno:32 EPIPE"]);
 
-// Open a row and the context of an example with the keyboard.
+// Use the keyboard to expand a row and the context around an example line.
 await row("errno:32 EPIPE").locator("summary").first().focus();
 for (const key of ["Enter", "Tab"]) await page.keyboard.press(key);
 await row("errno:32 EPIPE").locator(".lines summary").first().press("Enter");
 assert.match(await row("errno:32 EPIPE").locator("pre:visible mark").innerText(), /Broken pipe/);
 await reset();
 
-// Zoom by dragging over the end of the timeline, where only the servers log errors, and then with the buttons.
+// Zoom by dragging over the end of the timeline, where only the servers log errors, and then zoom using the buttons.
 const plot = page.locator(".plot").first();
 await plot.scrollIntoViewIfNeeded();
 const box = await plot.boundingBox();

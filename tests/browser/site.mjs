@@ -1,4 +1,5 @@
-// Tests the site that `make site` builds: search by line and by name, links, keyboard navigation and a 100 MB log.
+// Tests the site that `make site` builds: searching by log line and by name, following links, keyboard navigation and
+// scanning a 100 MB log.
 import assert from "node:assert/strict";
 import { createReadStream, existsSync, mkdtempSync, openSync, closeSync, writeSync, rmSync } from "node:fs";
 import { createServer } from "node:http";
@@ -24,7 +25,7 @@ try {
   const page = await open(at);
   const answer = page.locator("#answer");
 
-  // Enter a log line and open the page of its code, using only the keyboard.
+  // Enter a log line and open the page for its error code, using only the keyboard.
   await page.keyboard.type("2026-12-01 create failed: KeeperErrorCode = ConnectionLoss for /app/lock");
   await answer.getByText("Your write may have been applied.").waitFor();
   assert.match(await answer.innerText(), /CONNECTIONLOSS/);
@@ -37,7 +38,7 @@ try {
   await page.keyboard.type("40001");
   await page.keyboard.press("Enter");
   await page.waitForURL(/below\/(index.html)?\?q=40001/);
-  // An exact match is explained and removed from the list. A partial name stays in the list.
+  // An exact match is explained and removed from the list. A partial match stays in the list.
   await answer.getByText("serialization_failure").first().waitFor();
   await page.locator("#line").fill("serialization_fail");
   await page.getByRole("navigation", { name: "Codes by name" }).getByRole("link", { name: /sqlstate 40001/ }).click();
@@ -87,7 +88,7 @@ try {
   const standalone = await open(await saved.path());
   await standalone.getByText("CONNECTIONLOSS").first().waitFor();
 
-  // The site also works from the file system.
+  // The site also works when opened directly from the file system.
   const local = await open(join(site, "index.html"));
   await local.locator("#line").fill("KeeperErrorCode = NoNode for /x");
   await local.locator("#answer").getByText("NONODE").waitFor();

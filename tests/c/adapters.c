@@ -1,6 +1,6 @@
-// Checks that the adapters never report a failure as a success, or an in-doubt request as definite, for plausible but
-// unusual arguments: NULL, 0, stale state, and a return value that contradicts the handle. more_adapters.c covers the
-// clients that only `make verify` installs.
+// Checks that the adapters never report a failure as a success, or an in-doubt request as having a definite outcome,
+// when given plausible but unusual arguments: NULL, 0, stale state, and a return value that contradicts the handle.
+// more_adapters.c covers the clients that only `make verify` installs.
 #include <derrno/client/nats.h>
 #include <derrno/client/sqlite.h>
 #include <derrno/client/zookeeper.h>
@@ -22,13 +22,13 @@ static void any_client(void) {
 }
 
 static void errno_values(void) {
-    CHECK_CODE(derrno_from_errno(0), "errno:1100 NO_RESPONSE"); // a timeout sets no errno
+    CHECK_CODE(derrno_from_errno(0), "errno:1100 NO_RESPONSE"); // a timeout does not set errno
     CHECK_CODE(derrno_from_native(DERRNO_DOMAIN_ERRNO, 0), "errno:1100 NO_RESPONSE");
     CHECK(!derrno_is_ok(derrno_errno_classify(0)));
-    CHECK_IN_DOUBT(derrno_from_errno(-1)); // the return value instead of errno
+    CHECK_IN_DOUBT(derrno_from_errno(-1)); // the return value, passed instead of errno
     CHECK_IN_DOUBT(derrno_from_errno(EAGAIN)); // recv() after SO_RCVTIMEO
     CHECK_IN_DOUBT(derrno_from_errno(INT_MIN));
-    CHECK_IN_DOUBT(derrno_from_errno(1030)); // a byte count, which is also one of derrno's own numbers
+    CHECK_IN_DOUBT(derrno_from_errno(1030)); // a byte count, which happens to equal one of derrno's own codes
     CHECK_CODE(derrno_from_errno(-ECONNRESET), "errno:104 ECONNRESET");
     for (int error = -70000; error <= 70000; error++) CHECK(!ok(derrno_from_errno(error)));
 }
@@ -38,7 +38,7 @@ static struct {
     const char *errmsg;
 } client;
 
-// Stores a FAILURE as dqlite's clientRecvResult() does.
+// Stores a FAILURE response in the same way as dqlite's clientRecvResult() does.
 static int receive(uint64_t code, const char *message) {
     client.errcode = code;
     client.errmsg = message;
@@ -52,9 +52,9 @@ static void dqlite_client(void) {
     const int broken[] = {2, 3, 4, -1, INT_MIN};
     for (size_t i = 0; i < sizeof broken / sizeof *broken; i++) {
         CHECK_CODE(derrno_from_dqlite_client(broken[i], 10250, "not leader"), "errno:1100 NO_RESPONSE");
-        CHECK_IN_DOUBT(derrno_from_dqlite_client(broken[i], 0, (const char *)1)); // a failed clientOpen() sets no errmsg
+        CHECK_IN_DOUBT(derrno_from_dqlite_client(broken[i], 0, (const char *)1)); // a failed clientOpen() does not set errmsg
     }
-    // The client returns 1 without a FAILURE if it cannot read the body of a response.
+    // The client returns 1 without storing a FAILURE if it cannot read the body of a response.
     CHECK_CODE(derrno_from_dqlite_client(1, 0, NULL), "errno:1100 NO_RESPONSE");
     CHECK_CODE(derrno_from_dqlite_client(1, 5, NULL), "errno:1100 NO_RESPONSE");
     CHECK_CODE(derrno_from_dqlite_client(1, 0, "database is locked"), "errno:1100 NO_RESPONSE");
@@ -62,7 +62,7 @@ static void dqlite_client(void) {
     CHECK_IN_DOUBT(derrno_from_dqlite_client(1, UINT64_C(1) << 32 | 5, "database is locked"));
     for (uint64_t code = 0; code < 70000; code++) CHECK(!ok(derrno_from_dqlite_client(1, code, "")));
 
-    // GCC evaluates the arguments of a function from right to left.
+    // GCC evaluates function arguments from right to left.
     receive(10250, "not leader");
     CHECK_IN_DOUBT(derrno_from_dqlite_client(receive(10506, "leadership lost"), client.errcode, client.errmsg));
 }
@@ -74,7 +74,7 @@ static void sqlite(void) {
     const int rc = sqlite3_exec(db, "CREATE TABLE t (v UNIQUE); INSERT INTO t VALUES (1), (1)", NULL, NULL, NULL);
     CHECK_CODE(derrno_from_sqlite(db, rc), "sqlite:2067 SQLITE_CONSTRAINT_UNIQUE");
     CHECK_CODE(derrno_from_sqlite(NULL, rc), "sqlite:19 SQLITE_CONSTRAINT");
-    CHECK_IN_DOUBT(derrno_from_sqlite(db, SQLITE_IOERR)); // the handle has an older error
+    CHECK_IN_DOUBT(derrno_from_sqlite(db, SQLITE_IOERR)); // the handle still holds an earlier error
     CHECK(ok(derrno_from_sqlite(db, SQLITE_OK)) && !ok(derrno_from_sqlite(db, -1)) && !ok(derrno_from_sqlite(db, -256)));
     sqlite3_close(db);
 }

@@ -1,5 +1,5 @@
-// Calls every function of derrno.h and the system headers with valid and invalid input. Compiles as C99, C11, C2x and C++17.
-#include <derrno.h> // first, because a header must not depend on another
+// Calls every function in derrno.h and the system headers with valid and invalid input. Compiles as C99, C11, C2x and C++17.
+#include <derrno.h> // included first, to check that the header is self-contained
 #include <derrno.h>
 #include <derrno/dqlite.h>
 #include <derrno/fauna.h>
@@ -174,7 +174,7 @@ static void rows_are_copied(void) {
     CHECK(derrno_row_at(DERRNO_DOMAIN_NATS_ERR, 0, &row, sizeof row) && row.flags == DERRNO_ROW_CLOSES);
     CHECK(derrno_row_at(DERRNO_DOMAIN_KAZOO, 1, &row, sizeof row) && row.parents[0] == 1 && row.parents[1] == 0);
 
-    // Simulate callers that were compiled with a smaller and with a larger struct.
+    // Simulate callers that were compiled with smaller and larger versions of the struct.
     struct {
         struct derrno_row row;
         uint64_t added;

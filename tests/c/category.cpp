@@ -48,7 +48,7 @@ void conditions() {
     CHECK(verdict.advice() == derrno::advice::fix_request && verdict.effect() == derrno::effect::not_applied);
     CHECK(!verdict.may_retry() && !verdict.is_ok() && !verdict.is_unlisted());
 
-    // Without their contexts, these codes would be classified as a success and as a definite failure.
+    // Without their contexts, these codes would be misclassified as a success and a definite failure.
     CHECK(!derrno::classify(derrno::make_error_code(derrno_from_dqlite_client(1, 0, "empty statement"))).is_ok());
     ec = derrno::make_error_code(derrno_from_dqlite_client(1, 1, "I/O error"));
     CHECK(derrno::classify(ec).effect() == derrno::effect::maybe_applied);

@@ -26,7 +26,7 @@ static int checks, failures;
         }                                                                   \
     } while (0)
 
-// Compares a code with the text that derrno_format() must produce.
+// Checks that derrno_format() produces the expected text for a code.
 #define CHECK_CODE(code, expected)                                          \
     do {                                                                    \
         char formatted[128];                                                \

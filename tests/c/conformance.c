@@ -1,7 +1,8 @@
 // The C side of the conformance suite, tests/src/conformance.rs. It is built unchanged against each provider.
 //
-// Reads calls from standard input and prints one line for each. A call is four int64_t (the operation and three
-// numbers) and three strings, each an int64_t length (-1 for NULL) and that many bytes.
+// Reads calls from standard input and prints one line for each. A call consists of four int64_t values (the operation
+// and three numbers) and three strings. Each string is encoded as an int64_t length (-1 for NULL) followed by that many
+// bytes.
 #include "conformance_domains.h" // includes the systems under test, and defines DOMAINS(X)
 
 #include <inttypes.h>
@@ -10,7 +11,7 @@
 #include <string.h>
 
 struct string {
-    char *bytes; // without a NUL, so that AddressSanitizer sees a read past the end
+    char *bytes; // not NUL-terminated, so that AddressSanitizer detects a read past the end
     char *terminated;
     size_t len;
 };

@@ -1,4 +1,4 @@
-// Checks that derrno_from_errno() accepts the values of this platform's <errno.h>.
+// Checks that derrno_from_errno() accepts the values defined in this platform's <errno.h>.
 #include <derrno/errno.h>
 #include <stdio.h>
 

@@ -1,8 +1,8 @@
 // Calls the inline lookup of every domain. The test writes domains.h, which defines FOR_EACH_DOMAIN(X) as X(number, lookup)...
 //
-// By default, the program compares the lookups with the library for the numbers around every row. With -DEXHAUSTIVE, it
-// compares all 2^32 numbers of the domain that the argument names. With -DCHECKSUMS, it needs no library and prints lines
-// that are the same on every machine.
+// By default, the program compares the lookups with the library for the numbers close to each listed code. With -DEXHAUSTIVE,
+// it compares all 2^32 numbers of the domain named on the command line. With -DCHECKSUMS, it does not need the library, and
+// its output is the same on every machine.
 #include <stdlib.h>
 
 #include "check.h"
@@ -21,8 +21,8 @@ static derrno_verdict expected(uint16_t domain, int32_t native) {
 }
 
 #ifdef EXHAUSTIVE
-// Most listed codes are close to 0. Outside that range, the verdict of an unlisted number depends only on its low 12 bits,
-// so the library is called once per 12-bit pattern. tests/verify/exhaustive.rs checks the library for all numbers.
+// Most listed codes are close to 0. Far from 0, the verdict for an unlisted number depends only on its low 12 bits, so the
+// library is called once per 12-bit pattern. tests/verify/exhaustive.rs checks the library for all numbers.
 #define NEAR 0x20000
 // Inlining lets Clang see that most lookups are constant for large numbers, and eliminate the loop.
 #define INLINED static inline __attribute__((always_inline))

@@ -1,5 +1,5 @@
-// Compares the accessors that a program finds with dlsym() with the inline accessors in the header, for every row's verdict
-// and for arbitrary bit patterns, with every combination of flags.
+// Compares the accessors loaded with dlsym() with the inline accessors in the header, for every row's verdict and for
+// arbitrary bit patterns, with every combination of flags.
 #include <derrno.h>
 #include <dlfcn.h>
 
@@ -7,7 +7,7 @@
 
 static void *library;
 
-// dlsym() returns a data pointer, which ISO C does not allow to be cast to a function pointer.
+// dlsym() returns a data pointer, which ISO C does not allow a program to cast to a function pointer.
 static void find(const char *name, void *function) {
     void *found = dlsym(library, name);
     CHECK(found != NULL);
@@ -51,7 +51,7 @@ int main(int argc, char **argv) {
         fprintf(stderr, "%s\n", argc == 2 ? dlerror() : "usage: loaded LIBRARY");
         return 1;
     }
-    // Every combination of the eight flags, and unknown flags.
+    // Every combination of the eight flags, plus some unknown flags.
     uint32_t situations[258];
     for (uint32_t i = 0; i < 256; i++) situations[i] = i;
     situations[256] = 0xffffffffu;

@@ -1,8 +1,8 @@
-// Runs the same operations on two journals, one with ffi/vendor/log.c and one with the Rust functions of ffi/src/log.rs, and
-// aborts unless their memory and their frames stay identical.
+// Runs the same operations on two journals, one using ffi/vendor/log.c and the other using the Rust functions in
+// ffi/src/log.rs. Aborts if their memory contents or frames ever differ.
 //
-// Some operations on the C journal are interrupted by a simulated reset at one of their memory writes. Until a word is
-// corrupted on purpose, every event must still be either received or reported as dropped.
+// Some operations on the C journal are interrupted by a simulated reset during a memory write. Until a word is deliberately
+// corrupted, every event must still be either received or reported as dropped.
 //
 // The fuzz target `log_c` compiles this file with FUZZING defined, and calls compare_loggers() itself.
 #include <setjmp.h>
@@ -41,15 +41,15 @@ static const uint8_t *input, *input_end;
 static uint32_t *in_c, *in_rust;
 static size_t slots, bytes;
 static struct events {
-    uint32_t completed, begun; // calls to log
-    uint32_t confirmed;        // events that confirmed frames account for
+    uint32_t completed, begun; // number of logging calls
+    uint32_t confirmed;        // events accounted for by confirmed frames
     bool corrupted;
 } events;
 static unsigned long operations, resets, frames;
 
 static uint8_t next_byte(void) { return input < input_end ? *input++ : 0; }
 
-// Usually returns a small number, so that events repeat, and otherwise a number of any bit length.
+// Usually returns a small number, so that events repeat. Otherwise returns a number of any bit length.
 static uint32_t next_number(void) {
     const uint8_t choice = next_byte();
     uint32_t number = 0;
@@ -87,7 +87,7 @@ static bool send(uint32_t min_severity, bool confirm) {
     CHECK(c.sequence_ == rust.sequence_ && memcmp(&c.bookmark, &rust.bookmark, sizeof c.bookmark) == 0);
     frames++;
 
-    // A receiver counts a frame when it arrives, and ignores a duplicate of it.
+    // A receiver counts a frame when it arrives, and ignores any duplicates.
     const uint32_t sequence = records[0].sequence - log_get(in_c + LOG_SEQUENCE_BASE), span = records[0].dropped + records[0].count;
     CHECK(events.corrupted || sequence == events.confirmed || sequence + span == events.confirmed);
     events.confirmed = sequence + span;
@@ -132,7 +132,7 @@ static void operate_until_reset(uint8_t choice) {
     const uint8_t *const start = input;
     uint32_t *const saved = memcpy(malloc(bytes), in_c, bytes);
 
-    // Do a trial run to find the journal's state if the operation completes.
+    // Do a trial run to find out what state the journal would be in if the operation completed.
     const struct events events_before = events;
     kept_before = kept();
     operate(choice);
@@ -152,7 +152,7 @@ static void operate_until_reset(uint8_t choice) {
     resets++;
     memcpy(in_rust, in_c, bytes);
     recover();
-    // A new record evicts an old record before the new record is fully written, so one event may be missing.
+    // The old record is evicted before the new one is fully written, so one event may be missing.
     CHECK(events.corrupted || kept() == kept_before || kept() == kept_if_completed || kept() + 1 == kept_if_completed);
 }
 

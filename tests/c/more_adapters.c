@@ -1,4 +1,5 @@
-// Like adapters.c, for the clients that only `make verify` installs. The cases that need a real server are in systems/*/live.
+// Like adapters.c, but for the clients that only `make verify` installs. The cases that need a real server are in
+// systems/*/live.
 #include <arpa/inet.h>
 #include <derrno/client/curl.h>
 #include <derrno/client/hiredis.h>
@@ -14,7 +15,8 @@
 static bool ok(struct derrno_code code) { return derrno_is_ok(derrno_classify(code)); }
 static uint8_t effect(struct derrno_code code) { return derrno_effect(derrno_classify(code)); }
 
-// A scripted HTTP server that accepts one connection and reads one request for each response. "" closes the connection.
+// A scripted HTTP server that accepts one connection and reads one request for each response. An empty response closes the
+// connection.
 struct server {
     int listener;
     const char *responses[3];
@@ -32,7 +34,7 @@ static void *serve(void *arg) {
     return NULL;
 }
 
-// Sends the requests that the scripted server expects, and returns the code of the last request.
+// Sends the requests that the scripted server expects, and returns the code for the last request.
 static struct derrno_code post(struct server server) {
     struct sockaddr_in address = {.sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
     socklen_t size = sizeof address;
@@ -64,9 +66,9 @@ static void curl(void) {
     CHECK_IN_DOUBT(derrno_from_curl(NULL, CURLE_OK));
     const char *done = "HTTP/1.1 204 No Content\r\n\r\n";
     CHECK(ok(post((struct server){.responses = {done}})));
-    // The server dies after reading a request on a reused connection. libcurl silently retries, and cannot connect.
+    // The server dies after reading a request on a reused connection. libcurl silently retries, but cannot reconnect.
     CHECK_IN_DOUBT(post((struct server){.responses = {done, ""}}));
-    // The server applies the request and redirects to a result that cannot be reached.
+    // The server applies the request and redirects to an unreachable result URL.
     CHECK_IN_DOUBT(post((struct server){.responses = {"HTTP/1.1 303 See Other\r\nLocation: /result\r\nConnection: close\r\nContent-Length: 0\r\n\r\n"}}));
     // The server applies the request and redirects, but the request for the result is throttled.
     const char *throttled = "HTTP/1.1 429 Too Many Requests\r\nContent-Length: 0\r\n\r\n";
@@ -117,7 +119,7 @@ static void libpq(void) {
 static void mysql(void) {
     MYSQL *mysql = mysql_init(NULL);
     CHECK(ok(derrno_from_mysql(mysql, 0)));
-    CHECK_IN_DOUBT(derrno_from_mysql(mysql, 1)); // the error is on a statement, or a later call has cleared it
+    CHECK_IN_DOUBT(derrno_from_mysql(mysql, 1)); // the error is on a statement handle, or a later call has cleared it
     CHECK_IN_DOUBT(derrno_from_mysql_before_commit(mysql, 1));
     CHECK(mysql_real_connect(mysql, "127.0.0.1", "root", NULL, NULL, 1, NULL, 0) == NULL);
     CHECK(effect(derrno_from_mysql(mysql, 1)) == DERRNO_EFFECT_NOT_APPLIED);

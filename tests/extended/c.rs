@@ -1,5 +1,5 @@
-//! Tests every function and every row of the shipped C library, linked statically and dynamically, and under valgrind and
-//! the sanitizers. Also checks the library's symbols and dependencies.
+//! Tests every function and every row of the shipped C library, with both static and dynamic linking. The tests also run
+//! under valgrind and the sanitizers. The library's symbols and dependencies are checked as well.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -52,7 +52,8 @@ fn adapters_never_turn_a_failure_into_a_success() {
     }
 }
 
-/// Links a program whose `main` has this body against libderrno.a, and returns the executable's contents.
+/// Builds a program with `body` as its `main` function, links it against libderrno.a, and returns the executable's
+/// contents.
 fn linked(out: &Path, body: &str) -> Vec<u8> {
     let source =
         format!("#include <derrno/dqlite.h>\nint main(int n, char **args) {{ (void)args; {body} }}\n");
@@ -98,7 +99,7 @@ fn a_shared_library_that_embeds_the_archive_exports_none_of_its_symbols() {
     assert_eq!(defined_symbols("-D", &plugin), BTreeSet::from(["plugin".to_owned()]));
 }
 
-/// Copies the shared library to its soname, as an installer would, and returns the new path.
+/// Copies the shared library to a file named after its soname, as an installer would, and returns the new path.
 fn soname_link(out: &Path, library: &Path) -> PathBuf {
     let link = out.join("libderrno.so.0");
     std::fs::copy(library, &link).expect("the library can be copied");
@@ -157,7 +158,8 @@ fn sanitizers_report_no_errors() {
     }
 }
 
-/// Returns the functions that the library must define: the non-inline functions of the headers, and the verdict accessors.
+/// Returns the functions that the library must define: the non-inline functions declared in the headers, and the verdict
+/// accessors.
 fn declared() -> BTreeSet<String> {
     let by_log_define = ["derrno_log_lock_", "derrno_log_unlock_", "derrno_log_at_", "derrno_log_here_"];
     let linked = functions().into_iter().filter(|(_, is_inline)| !is_inline).map(|(name, _)| name);

@@ -22,7 +22,7 @@ fn c_guide_programs_print_the_documented_output() {
         assert_eq!(stdout(&mut Command::new(program)), output, "{source}");
         count += 1;
     }
-    // These programs are run by the next test, or against real servers by the live tests of `sqlstate` and `redis`.
+    // These programs are run by the next test, or against real servers by the live tests for `sqlstate` and `redis`.
     let named = ["insert.c", "threads.c", "insert.cpp", "enqueue.c", "push.c"];
     let programs = blocks.iter().filter(|(language, _)| matches!(*language, "c" | "cpp")).count();
     assert_eq!(programs, count + named.len(), "a program in docs/C.md is not run by any test");
@@ -52,7 +52,8 @@ fn c_guide_sqlite_programs_store_each_row_once() {
     }
 }
 
-/// Inserts the block of docs/RETRY.md that starts with `prefix` into a template from tests/readme, and returns the path.
+/// Inserts the code block in docs/RETRY.md that starts with `prefix` into a template from tests/readme, and returns the
+/// path of the resulting file.
 fn with_loop(out: &Path, name: &str, prefix: &str) -> PathBuf {
     let page = read("docs/RETRY.md");
     let block = page.split("```").find(|block| block.starts_with(prefix)).expect("the page has the block");
@@ -89,8 +90,8 @@ fn the_demo_and_the_tour_run_against_real_dqlite_nodes() {
             Command::new("make").current_dir(root("")).arg("-s").args(arguments).env("CARGO", env!("CARGO")),
         )
     };
-    // The demo itself fails if a loop with derrno duplicates or loses a write. This test also checks that the faults
-    // interrupted some writes.
+    // The demo itself fails if a loop that uses derrno duplicates or loses a write. This test also checks that the
+    // faults interrupted some writes.
     let table = make(&["demo", "FAULTS=4"]);
     let in_doubt = |row: &str| -> u32 {
         let line = table.lines().find(|line| line.starts_with(row)).unwrap_or_else(|| panic!("{table}"));

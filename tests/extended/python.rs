@@ -12,7 +12,7 @@ fn program(name: &str) -> Command {
     command
 }
 
-/// Returns the Python code blocks of a Markdown page.
+/// Returns the Python code blocks in a Markdown page.
 fn blocks(page: &str) -> Vec<&str> {
     page.split("```python\n").skip(1).filter_map(|rest| Some(rest.split_once("```")?.0)).collect()
 }

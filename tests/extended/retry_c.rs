@@ -12,12 +12,12 @@ fn source(name: &str) -> PathBuf {
     root("tests/c/retry").join(name)
 }
 
-/// Runs a program that is linked with libderrno, and returns its output.
+/// Runs a program linked against libderrno, and returns its output.
 fn with_library(out: &Path, name: &str, compiler: &str, flags: &[&str]) -> String {
     stdout(&mut Command::new(compile(out, &source(name), "library", compiler, flags, &archive())))
 }
 
-/// Runs a C program that is built with a vendored copy and nothing from `include/`, and returns its output.
+/// Builds a C program against a vendored copy, without using `include/`, runs it, and returns its output.
 fn with_vendored(out: &Path, name: &str, flags: &[&str]) -> String {
     let (copy, program) = (vendor(out, "errno --retry --names"), out.join("program"));
     let mut gcc = Command::new("gcc");
@@ -67,7 +67,7 @@ fn the_cpp_loop_verifies_and_survives_exceptions() {
     }
 }
 
-/// Each case has a correct line, which must compile, and a mistake, which must not.
+/// Each case has a correct line, which must compile, and an incorrect line, which must not.
 #[test]
 fn mistakes_do_not_compile() {
     let out = scratch("retry-mistakes");

@@ -1,4 +1,4 @@
-//! Tests when the setup scripts install packages, and which toolchain they choose.
+//! Tests when the setup scripts install packages, and which toolchain the scripts choose.
 
 use std::process::Command;
 

@@ -34,7 +34,7 @@ def use_certificate(name):
 
 
 def expect_line(line):
-    """Waits until the board prints this line, searching from the end of the previous match."""
+    """Waits until the board prints the given line, searching from the end of the previous match."""
     global offset
 
     def printed():

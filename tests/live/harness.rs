@@ -24,7 +24,8 @@ pub(crate) struct Server {
 }
 
 impl Server {
-    /// Starts a server and waits until `ready` holds. Panics with the server's log if the server exits or 60 seconds pass.
+    /// Starts a server and waits until `ready` returns `true`. Panics with the server's log if the server exits or is not
+    /// ready within 60 seconds.
     pub(crate) fn start(command: &mut Command, log: &Path, ready: impl Fn() -> bool) -> Server {
         let output = std::fs::File::create(log).expect("the log can be created");
         let errors = output.try_clone().expect("the log can be shared");
@@ -78,8 +79,8 @@ impl Drop for Server {
 
 /// Reserves a loopback TCP port until this process exits.
 ///
-/// The port is below the ephemeral range if possible. Binding the UDP port with the same number serves as a
-/// lock between test processes, and the kernel releases it on exit.
+/// The port is below the ephemeral range if possible. Binding the UDP port with the same number serves as a lock between
+/// test processes, and the kernel releases that lock on exit.
 pub(crate) fn free_port() -> u16 {
     static CLAIMS: Mutex<Vec<UdpSocket>> = Mutex::new(Vec::new());
     let outgoing = std::fs::read_to_string("/proc/sys/net/ipv4/ip_local_port_range").expect("Linux");
@@ -154,7 +155,7 @@ pub(crate) fn assert_output(command: &mut Command, expected: &str) {
     assert_text(&stdout(command), expected);
 }
 
-/// Compares a text with the file `expected`, or rewrites the file if `DERRNO_LIVE=write` is set.
+/// Compares a string with the file `expected`, or rewrites the file if `DERRNO_LIVE=write` is set.
 pub(crate) fn assert_text(output: &str, expected: &str) {
     let path = locate(expected);
     if std::env::var("DERRNO_LIVE").is_ok_and(|value| value == "write") {
@@ -163,10 +164,10 @@ pub(crate) fn assert_text(output: &str, expected: &str) {
     assert_lines(output, &read(&path), &path);
 }
 
-/// Like [`assert_output`], for a file whose contents depend on the server's `version`. Such a file is never rewritten.
+/// Like [`assert_output`], but for a file whose contents depend on the server's `version`. Such a file is never rewritten.
 ///
-/// The lines after `#if 2.9` apply to the 2.9 series, and those after an optional `#else` to any other. `#endif` ends
-/// the block.
+/// The lines after `#if 2.9` apply to the 2.9 series, and those after an optional `#else` to any other version. `#endif`
+/// ends the block.
 pub(crate) fn assert_output_for(version: &str, command: &mut Command, expected: &str) {
     let path = locate(expected);
     let (mut selected, mut applies) = (String::new(), true);

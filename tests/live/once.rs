@@ -1,5 +1,5 @@
-//! Writes through the retry engine from Rust, C and Python while real servers fail. Each write must be stored
-//! at most once, and the outcome reported to the client must be correct.
+//! Performs writes through the retry engine from Rust, C and Python while faults are injected into real servers. Each
+//! write must be stored at most once, and the outcome reported to the client must be correct.
 //!
 //! `DERRNO_FAULTS` sets the number of faults (default 3).
 

@@ -1,7 +1,7 @@
 // Helpers that freeze and resume a server.
 //
 // A multithreaded process keeps running for a moment after kill() returns, so each helper waits for its signal to take
-// effect, and exits with a message on timeout.
+// effect. On timeout, the helper exits with an error message.
 #include <dirent.h>
 #include <signal.h>
 #include <stdio.h>

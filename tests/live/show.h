@@ -24,5 +24,5 @@ static inline void advise_in(const char *what, struct derrno_code code, uint32_t
     fflush(stdout);
 }
 
-// Like advise_in(), for a single request with no flags.
+// Like advise_in(), but for a single request with no flags.
 static inline void advise(const char *what, struct derrno_code code) { advise_in(what, code, 0); }

@@ -1,4 +1,6 @@
-"""Tests the ClickHouse server files with chdb's embedded engine, which expects the XML file to be named udf_config.xml."""
+"""Tests the ClickHouse server configuration files with chdb's embedded engine, which expects the XML file to be named
+udf_config.xml.
+"""
 
 import pathlib
 import shutil

@@ -1,4 +1,4 @@
-"""Validates the dashboard with Grafana's SDK, and runs each of its queries in Prometheus against the output of `scan`."""
+"""Validates the dashboard with Grafana's SDK, and runs each of its queries in Prometheus against the metrics from `scan`."""
 
 import http.server
 import json

@@ -1,4 +1,5 @@
-"""Tests `derrno.from_error` with exceptions, text and invalid input. Prints the number of client classes it recognises.
+"""Tests `derrno.from_error` with exceptions, text and invalid input. Prints the number of client exception classes that are
+recognised.
 
 The live scenarios cover exceptions caused by real servers.
 """
@@ -76,10 +77,10 @@ def known(x, text, effect):
 
 count = 0
 for package, domain, absent in [
-    # Of the two absent classes, one comes from a handler whose library is not installed, and the other is a name from the C
-    # client.
+    # Of the two missing classes, one comes from a handler whose library is not installed, and the other is a name from the
+    # C client.
     (kazoo, "kazoo", {"TimeoutError", "SequentialGeventHandler.timeout_exception"}),
-    # These classes belong to a newer nats-py or to the other nats.py packages.
+    # These classes belong to a newer version of nats-py or to the other nats.py packages.
     (nats, "nats_py", {row.name for row in derrno.rows("nats_py") if row.native > 80}),
     (dqlitepy, "dqlitepy", set()),
 ]:
@@ -102,7 +103,7 @@ known(kazoo.exceptions.NoNodeError(), "kazoo:NoNodeError", "not_applied")
 
 
 def kazoo_effect(call, *errors):
-    """Returns the effect of the exception that `call` raises when its requests fail with `errors` in turn."""
+    """Returns the `effect` for the exception that `call` raises when its requests fail with `errors` in turn."""
     remaining = list(errors)
 
     def request(*args):
@@ -121,7 +122,7 @@ def delete_tree(request):
     kazoo.client.KazooClient.delete(client, "/a", recursive=True)
 
 
-# Even if the last request was rejected, an earlier attempt of KazooRetry or an earlier step of a recursive delete may have
+# Even if the last request was rejected, an earlier attempt by KazooRetry or an earlier step of a recursive delete may have
 # been applied.
 kazoo_retry = kazoo.retry.KazooRetry(max_tries=3, delay=0)
 assert kazoo_effect(kazoo_retry, kazoo.exceptions.NodeExistsError) == "not_applied"
@@ -135,7 +136,7 @@ known(full, "jetstream:10077@1 JSStreamStoreFailedF", "maybe_applied")  # the te
 known(nats.js.errors.APIError(code=408, description="Requests Pending"), "nats_status:408@2 Request Timeout", "not_applied")
 known(nats.js.errors.ServiceUnavailableError(code=503, description="raft: not leader"), "nats_py:ServiceUnavailableError", "maybe_applied")
 known(nats.errors.ConnectionClosedError(), "nats_py:ConnectionClosedError", "maybe_applied")
-# nats-jetstream calls the code `error_code`, and nats-core has the status as a string.
+# nats-jetstream calls the code `error_code`, and nats-core stores the status as a string.
 jetstream_error = type("JetStreamError", (Exception,), {"__module__": "nats.jetstream.errors", "code": 503, "error_code": 10008})
 known(jetstream_error(), "jetstream:10008@503 JSClusterNotAvailErr", "maybe_applied")
 status_error = type("StatusError", (Exception,), {"__module__": "nats.client.errors", "status": "404", "description": "No Results"})
@@ -194,7 +195,7 @@ known(
     "sqlstate:08006 connection_failure",
     "maybe_applied",
 )
-# If the database is unreachable, psycopg raises an exception without a code.
+# If the database is unreachable, psycopg raises an exception without a SQLSTATE.
 full = socket.create_server(("127.0.0.1", 0), backlog=0)  # never accepts, so one connection fills the backlog
 waiting = socket.create_connection(full.getsockname())
 nowhere = f"host=127.0.0.1 port={full.getsockname()[1]} connect_timeout=2"
@@ -210,7 +211,7 @@ for late in "the connection is closed", "connection already closed":
 unknown(psycopg.InterfaceError("m"), "psycopg.InterfaceError is not a known exception")
 assert derrno.Code("sqlstate", "23999").kind == "constraint"  # unlisted, so it falls back to its class
 
-# redis-py: each exception maps to the code of the Redis error line, even in versions before 8, which do not record the
+# redis-py: each exception maps to the code for the Redis error reply, even in versions before 8, which do not record the
 # stripped error prefix.
 with open(SYSTEMS / "redis/upstream/redis.csv", newline="", encoding="utf-8") as text:
     lines = [row["text"] for row in csv.DictReader(text) if row["text"]]
@@ -260,7 +261,7 @@ known(redis.exceptions.MaxConnectionsError("Too many connections"), "errno:11@1 
 known(redis.exceptions.DataError("Invalid input"), "errno:22 EINVAL", "not_applied")
 known(redis.exceptions.InvalidResponse("Protocol Error"), "errno:71 EPROTO", "maybe_applied")
 
-# dqlitepy: its numbers differ from dqlite.h, so only the class is used.
+# dqlitepy: its numbers differ from those in dqlite.h, so only the exception class is used.
 known(dqlitepy.exceptions.NodeError(1, "dqlitepy_node_exec"), "dqlitepy:NodeError", "maybe_applied")
 # fauna: the HTTP status determines the verdict.
 known(fauna.errors.ServiceTimeoutError(503, "time_out", "m"), "fauna:time_out@503", "maybe_applied")
@@ -330,7 +331,7 @@ def sqlite(*statements):
 known(sqlite("CREATE TABLE t (a UNIQUE)", "INSERT INTO t VALUES (1)", "INSERT INTO t VALUES (1)"), "sqlite:2067 SQLITE_CONSTRAINT_UNIQUE", "not_applied")
 unknown(sqlite3.ProgrammingError("Cannot operate on a closed database."), "no code")
 
-# OSError: mapped by its symbolic errno name. The errno and gai domains may be absent.
+# OSError: the symbolic errno name selects the code. The errno and gai domains may be absent.
 refused = socket.socket()
 refused.bind(("127.0.0.1", 0))
 try:
@@ -349,7 +350,7 @@ else:
     unknown(gai, "no domain gai", socket.EAI_NONAME)
 unknown(ssl.SSLError(1, "its number is not an errno"), "ssl.SSLError is not a known exception")
 
-# Texts.
+# Error messages.
 known("exec: database is locked (code 517)", "sqlite:517 SQLITE_BUSY_SNAPSHOT", "not_applied")
 known(b"zookeeper:-4", "zookeeper:-4 CONNECTIONLOSS", "maybe_applied")
 unknown("database is locked", "the text may mean sqlite:5 SQLITE_BUSY or sqlite:517")
@@ -397,7 +398,7 @@ if hasattr(__builtins__, "ExceptionGroup"):  # Python 3.11 and later; the most r
 unknown(KeyError("m"), "its text")
 assert from_error(KeyError("m"), wrapped=True).unlisted
 
-# The docstrings that help() shows must match the stubs that editors show.
+# The docstrings shown by help() must match those in the stubs, which editors display.
 def documented(ours, stub):
     for each in stub.body:
         reported = ast.get_docstring(each) if isinstance(each, (ast.ClassDef, ast.FunctionDef)) else None
@@ -423,7 +424,7 @@ class Broken(nats.js.errors.APIError):
 unknown(Broken(), "Broken could not be read: ZeroDivisionError")
 assert from_error("zookeeper", -9999).native == -9999 and from_error("zookeeper", -9999).unlisted  # the number is preserved
 
-# No argument may cause a failure to be reported as a success, or an in-doubt request as definite.
+# No argument may cause a failure to be reported as a success, or an in-doubt request as having a definite outcome.
 assert from_error("errno", 0) == derrno.no_response() and from_error(BlockingIOError(11, "timed out")).effect == "maybe_applied"
 done = sqlite3.OperationalError("no more rows available")
 done.sqlite_errorcode = 101
@@ -435,7 +436,9 @@ assert from_error(done).native == 101
 
 
 def tls_failure(after_request):
-    """Returns the exception from requests if the server sends plain text during the handshake or after the request."""
+    """Returns the exception that `requests` raises when the server sends plain text during the handshake or after the
+    request.
+    """
     with tempfile.TemporaryDirectory() as directory, socket.create_server(("127.0.0.1", 0)) as listener:
         pem = f"{directory}/server.pem"
         subprocess.run(["openssl", "req", "-x509", "-newkey", "ed25519", "-nodes", "-subj", "/CN=test", "-addext",

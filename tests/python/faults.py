@@ -1,4 +1,4 @@
-"""Compares derrno's retry engine with the retry loops from client documentation while faults are injected.
+"""Compares derrno's retry engine with the retry loops from the clients' documentation while faults are injected.
 
 DERRNO_FAULTS is the number of faults. DERRNO_ONCE and DERRNO_ONCE_C are the paths of the Rust and C clients.
 """
@@ -14,7 +14,7 @@ from process import child
 
 FAULTS = int(os.environ["DERRNO_FAULTS"])
 RUST, C = os.environ["DERRNO_ONCE"], os.environ["DERRNO_ONCE_C"]
-WRITES = 10  # per client between two faults
+WRITES = 10  # writes per client between consecutive faults
 COLUMNS = "faults", "writes", "lost", "duplicated", "misreported", "in doubt"
 
 
@@ -67,8 +67,8 @@ def engine(write, *, failure, run=lambda done: done, **said):
 def run_faults(scenario, clients, faults, read_stored, pace=0.01, settled=lambda: None):
     """Injects the faults in turn while the clients write, then checks every outcome.
 
-    `clients` is a list of (description, write function) pairs. `read_stored` returns how often each name is stored.
-    `settled` is called with writes paused, and waits until the servers have recovered.
+    `clients` is a list of (description, write function) pairs. `read_stored` returns how many times each name was stored.
+    `settled` is called with writes paused and must wait until the servers have recovered.
     """
     writes = History([write for _, write in clients], pace)
     writes.await_writes("no fault yet", WRITES)
@@ -85,8 +85,8 @@ def run_faults(scenario, clients, faults, read_stored, pace=0.01, settled=lambda
         figures = [FAULTS, sum(len(writes.outcomes[at]) for at in of_kind), *map(len, anomalies)]
         print("|", " | ".join([scenario, kind, *(f"{count} {what}" for count, what in zip(figures, COLUMNS))]), "|", flush=True)
         *wrong, doubt = anomalies
-        # Reporting every write as in doubt would be correct but useless, so allow one per client and fault. Plain writes are
-        # exempt because they have no way to resolve the doubt.
+        # Reporting every write as in doubt would be correct but useless, so allow only one in-doubt write per client per
+        # fault. Plain writes are exempt because they have no way to resolve the doubt.
         if kind.startswith("derrno") and (any(wrong) or len(doubt) > FAULTS * len(of_kind) and not kind.endswith("plain")):
             failed = True
             for name in sum(anomalies, []):

@@ -13,8 +13,8 @@ REFUSED = "not applied, without a code"
 class History:
     """Runs clients that write until they are stopped.
 
-    A client is a function that writes a name and returns None on success, or else a code, DOUBT or REFUSED. A client that
-    retries internally counts its failed attempts in its `failures` attribute.
+    A client is a function that writes a name and returns None on success, or a code, DOUBT or REFUSED on failure. A client
+    that retries internally counts its failed attempts in its `failures` attribute.
     """
 
     def __init__(self, clients, pace=0.01):
@@ -51,7 +51,8 @@ class History:
         return [count + getattr(client, "failures", 0) for count, client in zip(self.failures, self.clients)]
 
     def inject_for_all(self, what, fault, heal, writes):
-        """Injects a fault and heals it once every client has failed or completed two writes (one response may be in flight).
+        """Injects a fault and heals it once every client has either seen a failure or completed two writes. One write is not
+        enough, because its response may already be in flight.
 
         Returns after every client has completed `writes` more writes.
         """

@@ -1,4 +1,4 @@
-"""Commands that run Java programs with the jars of tests/setup/java/pom.xml."""
+"""Commands that run Java programs with the jars listed in tests/setup/java/pom.xml."""
 
 import subprocess
 import sys
@@ -18,9 +18,10 @@ def jars(name):
 
 
 def java(name, *arguments, heap="512m", classes=None):
-    """Returns a command with a set of jars, and optionally the directory `classes`, on its class path.
+    """Returns a Java command whose class path contains a set of jars and, optionally, the `classes` directory.
 
-    `arguments` are any further JVM options, then a main class or a single source file, then the program's arguments.
+    `arguments` consists of any additional JVM options, followed by a main class or a single source file, followed by the
+    program's arguments.
     """
     path = f"{jars(name)}/*" + (f":{classes}" if classes else "")
     return ["java", f"-Xmx{heap}", *OPTIONS, "-cp", path, *map(str, arguments)]

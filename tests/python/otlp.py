@@ -1,4 +1,6 @@
-"""Exports the attributes shown in the guide with the OpenTelemetry SDK, and checks the log record that a receiver gets."""
+"""Exports the attributes shown in the guide with the OpenTelemetry SDK, and checks the log record that arrives at the
+receiver.
+"""
 
 import http.server
 import pathlib

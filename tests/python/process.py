@@ -1,7 +1,7 @@
 """Helpers for starting, freezing and polling processes and sockets.
 
-A multithreaded process keeps running for a moment after kill() returns, so each helper waits for its signal to take effect,
-and exits with a message on timeout.
+A multithreaded process keeps running for a moment after kill() returns, so each helper waits for its signal to take effect.
+On timeout, the helper exits with an error message.
 """
 
 import atexit
@@ -28,7 +28,7 @@ def server(program):
 
 
 def go_program(name):
-    """Returns the path of a program that tests/setup/servers.mk has built with Go."""
+    """Returns the path of a program that tests/setup/servers.mk builds with Go."""
     path = SERVERS.parent / "go/bin" / name
     if not path.exists():
         sys.exit(f"{path} is missing; run `make setup-verify`")
@@ -84,7 +84,7 @@ def states(pid):
 
 
 def freeze(*pids):
-    """Stops every thread of the processes."""
+    """Stops every thread of the given processes."""
     for pid in pids:
         os.kill(pid, signal.SIGSTOP)
     for pid in pids:
@@ -92,7 +92,7 @@ def freeze(*pids):
 
 
 def thaw(*pids):
-    """Resumes every thread of the processes."""
+    """Resumes every thread of the given processes."""
     for pid in pids:
         os.kill(pid, signal.SIGCONT)
     for pid in pids:
@@ -133,7 +133,7 @@ _CLAIMS = []
 
 
 def free_port():
-    """Reserves a loopback port until this program exits, with the same lock as `free_port` in tests/live/harness.rs."""
+    """Reserves a loopback port until this program exits, using the same lock as `free_port` in tests/live/harness.rs."""
     first = int(pathlib.Path("/proc/sys/net/ipv4/ip_local_port_range").read_text().split()[0])
     for port in range(10_000, first if first > 11_000 else 65_535):
         claim = socket.socket(type=socket.SOCK_DGRAM)

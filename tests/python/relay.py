@@ -1,4 +1,4 @@
-"""A TCP relay that delays or loses requests and responses."""
+"""A TCP relay that delays or drops requests and responses."""
 
 import contextlib
 import socket
@@ -23,7 +23,7 @@ class Relay:
 
     @contextlib.contextmanager
     def delaying(self):
-        """Holds back all responses, and delivers them on exit."""
+        """Holds back all responses, and delivers them when the context exits."""
         self.flowing.clear()
         try:
             yield
@@ -40,7 +40,9 @@ class Relay:
             self.dropping = False
 
     def lose_once(self, what, marker):
-        """Closes the next connection that sends `marker`, losing that "request", its "response", or "nothing"."""
+        """Closes the next connection that sends `marker`, dropping the "request", its "response", or "nothing",
+        according to `what`.
+        """
         self.loss = None if what == "nothing" else (what, marker)
 
     def _accept(self):

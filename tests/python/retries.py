@@ -1,4 +1,4 @@
-"""Tests derrno.retry on a virtual clock, so no test sleeps."""
+"""Tests derrno.retry on a virtual clock, so that no test has to sleep."""
 
 import asyncio
 import math
@@ -378,7 +378,7 @@ class Coroutines(Clock):
 
 
 class Misuse(Clock):
-    """However a loop is nested or left, the throttle must not block a healthy server."""
+    """No matter how a loop is nested or exited, the throttle must not block requests to a healthy server."""
 
     def after_one_reset(self):
         """Returns a decorator whose throttle has room for one attempt."""

@@ -1,4 +1,5 @@
-"""Runs the Python blocks of a page in docs/systems, and compares what each prints with the text block that follows it.
+"""Runs the Python code blocks on a page in docs/systems, and compares each block's output with the text block that
+follows it.
 
 Arguments: the name of the system, and an empty directory for its server. Each page states which server or mock
 its examples use.
@@ -23,7 +24,9 @@ from process import ROOT, TIMEOUT, Server, free_port, nats_server, refusing
 
 
 def losing(error):
-    """Returns the pages' `lose_response`, which makes the next call of a method raise `error` after it has succeeded."""
+    """Returns the `lose_response` helper used by the pages, which makes the next call to a method succeed and then raise
+    `error`.
+    """
 
     def lose_response(client, method):
         original = getattr(client, method)

@@ -1,4 +1,4 @@
-# The current releases of the servers that Debian lacks or has only in an old version. jars.sha256 and go.sum pin every download.
+# Current releases of the servers that are missing or outdated in Debian. jars.sha256 and go.sum pin every download.
 .PHONY: setup-servers
 
 JARS = $(BUILD)/jars
@@ -7,7 +7,7 @@ GO = $(BUILD)/go
 
 setup-servers: $(JARS)/done $(GO)/done
 
-# After changing pom.xml, run this with DERRNO_GENERATE=write to record the new checksums.
+# After changing pom.xml, run this target with DERRNO_GENERATE=write to record the new checksums.
 $(JARS)/done: tests/setup/java/pom.xml tests/setup/java/jars.sha256
 	@$(SETUP) java
 	for set in $(JAR_SETS); do rm -rf $(JARS)/$$set; \

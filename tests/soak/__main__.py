@@ -73,7 +73,7 @@ def read_back(cluster, writes):
 
 
 def run_round(module, options, seed):
-    """Starts a cluster, injects faults, and checks the history. Keeps the directory if anything goes wrong."""
+    """Starts a cluster, injects faults, and checks the history. Keeps the working directory if anything goes wrong."""
     directory = pathlib.Path(tempfile.mkdtemp(prefix=f"derrno-soak-{options.system}-"))
     print(f"seed {seed}: logs are in {directory}", flush=True)
     schedule = random.Random(f"schedule {seed}")

@@ -14,7 +14,7 @@ class Fault:
     kind: str
     aimed: float = 0  # when the injection began
     injected: float = 0
-    healed: float = 0  # when the healing began
+    healed: float = 0  # when healing began
 
     def hit(self, write):
         """Returns whether the write was in flight during the injection, and then failed or stalled until healing began."""
@@ -23,7 +23,7 @@ class Fault:
 
 
 def check(cluster, writes, faults, stored, assumed):
-    """Returns the counts of one round and a description of each violation.
+    """Returns the counts for one round and a description of each violation.
 
     `stored` maps each stored value to its number of copies.
     The codes in `assumed` are treated as `not_applied` in every context.
@@ -67,7 +67,7 @@ def add(result, more):
 
 
 def recorded(system):
-    """Returns a system's recorded results, by server name and version."""
+    """Returns a system's recorded results, keyed by server name and version."""
     path = ROOT / "systems" / system / "live/soak.json"
     return json.loads(path.read_text()) if path.exists() else {}
 
@@ -101,7 +101,7 @@ COLUMNS = {
 
 
 def details(result):
-    """Describes the faults and the codes of one result."""
+    """Describes the faults and codes in one result."""
     faults = (f"{kind.replace('_', ' ')} {count['injected']} ({count['hit']})" for kind, count in sorted(result["faults"].items()))
     codes = sorted((key.split("|") + [count["writes"], count["stored"]] for key, count in result["codes"].items()), key=lambda row: (row[1], -row[2]))
     table = markdown(["code", "outcome", "writes", "stored"], [[f"`{code}`", *rest] for code, *rest in codes])

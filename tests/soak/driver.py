@@ -3,8 +3,8 @@
 A system's driver is `systems/<system>/live/soak.py`. It defines:
 
 - `Cluster`, a subclass of `Driver`.
-- `connect(**settings)`, a context manager that yields a function `write(value)`. It runs in a writer's process. If it is an
-  asynchronous context manager, `write` must be a coroutine function.
+- `connect(**settings)`, a context manager that yields a function `write(value)`. It runs in a writer process. If
+  `connect` is an asynchronous context manager, `write` must be a coroutine function.
 
 `write` stores an integer with a single client call. The soak test passes any exception to `derrno.from_error`.
 """
@@ -33,17 +33,17 @@ def load(system):
 
 
 class Failed(Exception):
-    """Carries a code that a decoder or a program in another language produced: `raise Failed(code, text)`."""
+    """Carries a code produced by a decoder or by a program in another language: `raise Failed(code, text)`."""
 
 
 @dataclasses.dataclass
 class Writer:
-    """One client configuration. It runs in its own process, so a client that hangs blocks no other."""
+    """One client configuration. It runs in its own process, so a client that hangs does not block the others."""
 
     name: str
     settings: dict  # the arguments of `connect`
     lanes: int = 4  # the number of concurrent write sequences (lanes); each lane calls `connect`
-    pace: float = 0.1  # mean seconds between two writes of a lane
+    pace: float = 0.1  # mean interval between a lane's writes, in seconds
     pace_after_failure: float = 0.02
     patience: int = 50  # a lane reconnects after this many consecutive failures, or when the verdict requires it
     stays_after: tuple = ()  # error kinds after which a lane ignores `lost`, like a client without derrno
@@ -53,15 +53,15 @@ class Writer:
 class Driver:
     """A cluster that exists for one round. The constructor starts it, with settings drawn from `self.random`.
 
-    A fault is a context manager method. The method selects its target and calls `aim()`, which returns when many writes
-    are in flight. It then injects the fault immediately and yields, and heals the fault on exit.
+    A fault is a context manager method. The method selects its target and calls `aim()`, which returns when many writes are
+    in flight. The method then immediately injects the fault and yields. It heals the fault on exit.
     """
 
     name = ""  # shown in RESULTS.md
     version = ""
     faults = ("kill", "restart", "freeze", "delay_replies", "drop_replies", "fill_disk")
     faults_per_round = 40
-    duration = (0.2, 1.5)  # the range of seconds for which a fault lasts
+    duration = (0.2, 1.5)  # the minimum and maximum duration of a fault, in seconds
 
     def __init__(self, directory, random):
         self.directory, self.random = directory, random
@@ -74,7 +74,9 @@ class Driver:
         raise NotImplementedError
 
     def read(self):
-        """Returns all stored values, including duplicates. The call is retried if it raises. Values below 1 are ignored."""
+        """Returns all stored values, including duplicates. The call is retried if it raises an exception. Values below 1
+        are ignored.
+        """
         raise NotImplementedError
 
     def leader(self):
@@ -86,7 +88,7 @@ class Driver:
         return False
 
     def relay(self, port):
-        """Returns a port that forwards to `port`, and on which replies can be delayed and dropped."""
+        """Returns a port that forwards to `port` through a relay that can delay and drop replies."""
         self.relays.append(Relay(port))
         return self.relays[-1].port
 
@@ -97,7 +99,7 @@ class Driver:
                 node.start()
 
     def settle(self):
-        """Waits until the cluster is ready for the next fault. Writes already succeed when this is called."""
+        """Waits until the cluster is ready for the next fault. Writes are already succeeding by the time this is called."""
         for node in self.nodes:
             if not process.within(process.TIMEOUT, lambda: self.revive() or node.ready()):
                 print(f"restarting a node that hangs ({node.log})", flush=True)
@@ -161,7 +163,8 @@ class Driver:
 
     @contextlib.contextmanager
     def fill_disk(self, aim):
-        """Makes file writes fail by setting a file size limit, which needs no privileges. The error is EFBIG, not ENOSPC.
+        """Makes file writes fail by setting a file size limit, which does not require privileges. The error is EFBIG, not
+        ENOSPC.
 
         The nodes are restarted afterwards, because many servers do not recover from a failed write by themselves.
         """

@@ -6,7 +6,7 @@ use std::sync::Mutex;
 
 use derrno_tests::workspace::{python, root, run};
 
-/// The exit status of a soak that found a violation.
+/// The exit status of a soak test that found a violation.
 const VIOLATION: i32 = 3;
 
 fn short_soak(system: &str) -> Command {
@@ -31,8 +31,8 @@ fn assert_exposed(system: &str, code: &str) {
     panic!("no seed exposed {code}");
 }
 
-/// Asserts that a short soak completes without a violation. A server sometimes fails to recover from a fault, which is not
-/// derrno's fault, so such a round is reported and rerun with another seed. A violation is never retried.
+/// Asserts that a short soak test completes without a violation. A server sometimes fails to recover from a fault. derrno
+/// is not responsible for that, so such a round is reported and rerun with another seed. A violation is never retried.
 fn assert_no_violation(system: &str) {
     for seed in 1..=3 {
         let output = short_soak(system).args(["--seed", &seed.to_string()]).output().expect("Python");

@@ -12,7 +12,7 @@ REFUSED, IN_DOUBT = derrno.Code("zookeeper", "NOTREADONLY"), derrno.no_response(
 
 
 def totals(code, copies, began=0, ended=1, **writer):
-    """Checks a history with one write, and one fault that is injected from 10 to 11 and healed at 20."""
+    """Checks a history with one write and one fault, which is injected between times 10 and 11 and healed at time 20."""
     write = Write(1, Writer("writer", {}, **writer), began, ended, code)
     return check(Driver(None, None), [write], [Fault("kill", 10, 11, 20)], collections.Counter({1: copies}), [])[0]["total"]
 

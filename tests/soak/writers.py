@@ -18,7 +18,7 @@ import derrno
 import driver
 
 SPAWN = multiprocessing.get_context("spawn")  # client libraries with threads do not survive a fork
-WINDOW = 0.05  # seconds after `aim` returns within which a fault must be injected
+WINDOW = 0.05  # a fault must be injected within this many seconds after `aim` returns
 VALUES_PER_LANE = 1_000_000
 NEW_CONNECTION = ("link", "session", "handle", "node")  # the values of `lost` that require a new connection
 
@@ -29,7 +29,7 @@ class Write:
     writer: driver.Writer
     began: float
     ended: float = float("inf")
-    code: derrno.Code | None = dataclasses.field(default_factory=derrno.no_response)  # None if it was acknowledged
+    code: derrno.Code | None = dataclasses.field(default_factory=derrno.no_response)  # None if acknowledged
     text: str = "the call did not return"
 
 
@@ -38,7 +38,7 @@ class Shared:
 
     def __init__(self, lanes):
         self.stop = SPAWN.RawValue("b")
-        self.burst = SPAWN.RawArray("d", 2)  # the times between which lanes write without pausing
+        self.burst = SPAWN.RawArray("d", 2)  # the start and end of the period in which lanes write without pausing
         self.busy = SPAWN.RawArray("b", lanes)
         self.succeeded = SPAWN.RawArray("d", lanes)  # when each lane began its last successful write
 
@@ -84,7 +84,7 @@ class Lane:
 
     @contextlib.contextmanager
     def connecting(self):
-        """Logs a failure to connect. It is not a failed write, because no value was passed to the client."""
+        """Logs a connection failure. This does not count as a failed write, because no value was passed to the client."""
         try:
             yield
         except Exception as error:
@@ -152,7 +152,9 @@ class Writers:
         return [w.name for w, lanes in zip(self.writers, self.lanes) if all(self.shared.succeeded[n] < since for n in lanes)]
 
     def burst(self, lead):
-        """Makes all lanes write at once and without pausing. Returns `lead` seconds later, once half of them are busy."""
+        """Makes all lanes write concurrently without pausing. Returns `lead` seconds into the burst, once half of the
+        lanes are busy.
+        """
         start = time.monotonic() + 1.5 * max(writer.pace for writer in self.writers)
         self.shared.burst[:] = start, start + lead + 2 * WINDOW
         time.sleep(max(0, start + lead - time.monotonic()))

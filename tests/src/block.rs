@@ -1,5 +1,5 @@
-//! Generated blocks in the documentation. A test compares the text between two markers with its own results, or rewrites
-//! the text if `DERRNO_GENERATE=write` is set.
+//! Checks the generated blocks in the documentation. A test compares the text between two markers with its own results,
+//! or rewrites the text if `DERRNO_GENERATE=write` is set.
 
 use std::sync::{Mutex, PoisonError};
 

@@ -46,7 +46,7 @@ const TIMEOUT: Duration = Duration::from_secs(120);
 
 /// The output of a program.
 pub struct BoardOutput {
-    /// The semihosting output: text or defmt frames.
+    /// The semihosting output: either text or defmt frames.
     pub host: Vec<u8>,
     /// The serial port output.
     pub serial: Vec<u8>,
@@ -93,7 +93,7 @@ pub fn records(frames: &[u8]) -> Vec<Record> {
 /// The directory with the startup code and the linker script for C programs.
 pub const C_BOARD: &str = "examples/firmware-freertos";
 
-/// Returns a command that links a C program for mps2-an385. A Cortex-M0 build also runs on the microbit.
+/// Returns a command that links a C program for mps2-an385. A Cortex-M0 build also runs on the micro:bit.
 pub fn c_compiler(cpu: &str) -> Command {
     let flags = "-mthumb -std=c11 -Os -g -Wall -Wextra -Werror -ffunction-sections -fdata-sections --specs=nano.specs \
                  -nostartfiles -Wl,--gc-sections,--build-id,-z,noexecstack";
@@ -117,7 +117,7 @@ pub fn target() -> PathBuf {
     std::env::var_os("CARGO_TARGET_DIR").map_or_else(|| root("target"), PathBuf::from)
 }
 
-/// Returns a cargo command for another target, with the settings of examples/firmware.mk.
+/// Returns a cargo command for another target, with the settings from examples/firmware.mk.
 pub fn cross_cargo(triple: &str, subcommand: &str) -> Command {
     let mut cargo = Command::new(root("tests/setup/cross-cargo"));
     cargo.args([triple, subcommand, "--locked"]).env("CARGO_TARGET_DIR", target().join("firmware"));
@@ -136,7 +136,7 @@ pub fn cross_library(triple: &str) -> PathBuf {
 }
 
 impl Board {
-    /// Builds the programs in tests/firmware/rust on the first call, and returns their directory.
+    /// Builds the programs in tests/firmware/rust on the first call, and returns the directory that contains them.
     pub fn build(&self) -> PathBuf {
         static BUILT: Mutex<Vec<&str>> = Mutex::new(Vec::new());
         let mut built = BUILT.lock().unwrap_or_else(std::sync::PoisonError::into_inner);
@@ -172,7 +172,7 @@ impl Board {
         let mut child = qemu.spawn().unwrap_or_else(|error| missing(&qemu, &error));
         let (finished, is_finished) = std::sync::mpsc::channel::<()>();
         let id = child.id().to_string();
-        // Kill a board that hangs. This closes its pipes, which unblocks `peer`.
+        // Kill the board if it hangs. This closes its pipes, which unblocks `peer`.
         let watchdog = std::thread::spawn(move || {
             if is_finished.recv_timeout(TIMEOUT) == Err(std::sync::mpsc::RecvTimeoutError::Timeout) {
                 run(Command::new("kill").arg(&id));
@@ -248,7 +248,8 @@ pub fn assert_expected_output(board: &Board, directory: &str, name: &str, progra
 }
 
 /// Checks that a program links no panic, formatting or heap code. A program without defmt must also have no writable
-/// statics. defmt's encoder needs such statics, so a program with defmt is checked for kind names in flash instead.
+/// statics. defmt's encoder needs such statics, so for a program that uses defmt, the function checks for kind names in
+/// flash instead.
 pub fn assert_no_panic_heap_or_state(name: &str, program: &Path) {
     let elf = Elf::read(program);
     // The panic handler is linked only if something calls it. `4core3fmt` is the mangled form of `core::fmt`.

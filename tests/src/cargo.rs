@@ -10,7 +10,7 @@ use crate::workspace::{root, run, target_path};
 pub fn build() -> &'static Path {
     static BUILT: OnceLock<PathBuf> = OnceLock::new();
     BUILT.get_or_init(|| {
-        // `--examples` enables the features of dev-dependencies, so the artifacts of `cargo test` are reused.
+        // `--examples` enables the features of dev-dependencies, so the artifacts from `cargo test` are reused.
         let mut cargo = Command::new(env!("CARGO"));
         cargo.current_dir(root("")).args(["build", "-q", "--lib", "--bins", "--examples", "--target-dir"]);
         run(cargo.arg(target_path("")));
@@ -18,7 +18,7 @@ pub fn build() -> &'static Path {
     })
 }
 
-/// Returns the C compiler arguments for linking against the shared library that [`build`] produces.
+/// Returns the C compiler arguments for linking against the shared library produced by [`build`].
 #[must_use]
 pub fn link_args() -> [String; 3] {
     let directory = build().display();

@@ -31,7 +31,7 @@ pub fn file(path: &str) -> Vec<Line> {
     reader.records().map(read).collect()
 }
 
-/// Returns the lines of `upstream/<name>.csv` of every system that has this file.
+/// Returns the lines of `upstream/<name>.csv` from every system that has such a file.
 #[must_use]
 pub fn upstream(name: &str) -> Vec<Line> {
     let systems = std::fs::read_dir(root("systems")).expect("systems/").flatten();
@@ -42,7 +42,7 @@ pub fn upstream(name: &str) -> Vec<Line> {
     paths.iter().flat_map(|path| file(path)).collect()
 }
 
-/// Returns the lines of a domain in its `codes.csv`. An empty `reference` is filled in from `system.toml`.
+/// Returns a domain's lines from its `codes.csv`. An empty `reference` is filled in from `system.toml`.
 #[must_use]
 pub fn declared(domain: Domain) -> Vec<Line> {
     let directory = format!("systems/{}", domain.system());

@@ -1,8 +1,8 @@
-//! The conformance suite of the C API: a list of calls for which both providers (the library and the vendored source) must
+//! The conformance suite for the C API: a list of calls for which both providers (the library and the vendored source) must
 //! return the same results.
 //!
 //! `tests/c/conformance.c` makes the calls. Lookups and text rules are compared with the Rust API. libderrno's adapters are
-//! the Rust implementation, so adapters are checked by comparing the providers with each other.
+//! themselves the Rust implementation, so adapters are checked by comparing the providers with each other.
 
 use std::collections::BTreeSet;
 use std::fs::File;
@@ -21,7 +21,7 @@ type Text = Option<String>;
 
 #[derive(Debug)]
 struct Call {
-    /// Selects a `case` of `call()` in the C program.
+    /// Selects a `case` in `call()` in the C program.
     operation: char,
     numbers: [i64; 3],
     strings: [Text; 3],
@@ -78,7 +78,8 @@ impl Suite {
         suite
     }
 
-    /// Builds the C program with `arguments`, which select the provider, and checks its output against the Rust API.
+    /// Builds the C program with `arguments`, which select the provider, and checks the program's output against the Rust
+    /// API.
     #[must_use]
     pub fn run(&self, provider: &str, arguments: &[String]) -> String {
         let program = self.directory.join(provider);
@@ -138,7 +139,8 @@ impl Suite {
 
         let mut random = Random(domain.number.into());
         let contexts: Vec<u16> = contexts.into_iter().collect();
-        // Try adjacent numbers, extended codes of a primary code, and numbers that equal a listed one in their low 16 bits.
+        // Try adjacent numbers, extended codes of a primary code, and numbers that have the same low 16 bits as a listed
+        // number.
         let near =
             listed.iter().flat_map(|native| [1, -1, -127, 0x7f00, 0x10000].map(|by| native.wrapping_add(by)));
         let far: Vec<i32> = (0..200).map(|_| random.next().cast_signed() >> random.below(32)).collect();
@@ -279,7 +281,7 @@ fn natives(domain: &Definition) -> BTreeSet<i32> {
     domain.rows.iter().map(|row| row.native).collect()
 }
 
-/// Returns test cases as pairs of a number and a text. For each row, the texts are NULL, the row's text or name with its
+/// Returns test cases as (number, text) pairs. For each row, the texts are NULL, the row's text or name with its
 /// placeholders filled in, and near misses of that text.
 fn texts(domain: &Definition) -> Vec<(i32, Text)> {
     let mut cases = vec![(12_345, Some("unknown".to_owned())), (0, Some(String::new())), (0, None)];

@@ -13,7 +13,7 @@ impl Elf {
     /// Reads and parses a file.
     pub fn read(path: &Path) -> Elf {
         let bytes = std::fs::read(path).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
-        // The tests read only a few dozen programs, so leaking is simpler than a lifetime parameter.
+        // The tests read only a few dozen programs, so leaking the memory is simpler than adding a lifetime parameter.
         let bytes: &'static [u8] = bytes.leak();
         Elf(object::read::elf::ElfFile32::parse(bytes).expect("a 32-bit ELF file"))
     }
@@ -51,7 +51,7 @@ impl Elf {
         self.0.symbols().filter_map(|symbol| symbol.name().ok())
     }
 
-    /// Returns a software division routine, if one is linked. A Cortex-M0 has no divide instruction.
+    /// Returns the name of a software division routine, if one is linked. A Cortex-M0 has no divide instruction.
     pub fn division_routine(&self) -> Option<&str> {
         self.symbols().find(|symbol| ["idiv", "divsi", "divdi"].iter().any(|part| symbol.contains(part)))
     }

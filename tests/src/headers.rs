@@ -27,7 +27,7 @@ pub fn includes(filter: impl Fn(&str) -> bool) -> String {
 
 /// Returns every function that a C header declares or defines, and whether it is inline.
 ///
-/// A declaration is recognised by its return type starting in the first column.
+/// A declaration is recognised by a return type that starts in the first column.
 #[must_use]
 pub fn functions() -> BTreeMap<String, bool> {
     let mut functions = BTreeMap::new();

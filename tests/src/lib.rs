@@ -1,4 +1,4 @@
-//! Helpers that the tests share: access to data files, protocol samples, and ways to build and run programs.
+//! Shared test helpers: data file readers, protocol samples, and functions that build and run programs.
 
 pub mod block;
 pub mod board;
@@ -14,17 +14,17 @@ pub mod samples;
 pub mod trace;
 pub mod workspace;
 
-/// The Rust programs of the retry guide, run as doc tests.
+/// The Rust programs in the retry guide, run as doc tests.
 #[cfg(doctest)]
 #[doc = include_str!("../../docs/RETRY.md")]
 struct RetryGuide;
 
-/// The Rust example of the README, run as a doc test.
+/// The Rust example in the README, run as a doc test.
 #[cfg(doctest)]
 #[doc = include_str!("../../README.md")]
 pub mod readme {}
 
-/// An enum that no program uses. Its table must still reach the ELF file of a program that links this library.
+/// An enum that no program uses. Its table must still end up in the ELF file of any program that links this library.
 #[derive(derrno::ToCode)]
 #[derrno(domain = 0xfff0, name = "in_library")]
 pub enum InLibrary {

@@ -1,4 +1,4 @@
-//! Checks of the Rust firmware logger that run on a board.
+//! On-board checks for the Rust firmware logger.
 
 use derrno::log::{Arrival, Record, Tracker};
 use derrno::{Code, Domain, boot};
@@ -11,7 +11,7 @@ fn records(serial: &[u8]) -> Vec<Record> {
     serial.split(|byte| *byte == 0).flat_map(Record::from_frame).collect()
 }
 
-/// Runs the program `stress`, and checks that each of its events was received or reported as dropped.
+/// Runs the `stress` program, and checks that each of its events was received or reported as dropped.
 pub fn accounts_for_every_event(board: &Board) {
     let (mut tracker, mut received, mut dropped, mut duplicates) = (Tracker::new(), [0; 2], 0, 0);
     for record in records(&board.run(&board.build().join("stress")).serial) {
@@ -38,7 +38,7 @@ pub fn accounts_for_every_event(board: &Board) {
     );
 }
 
-/// Runs the program `crash`, and checks that its resets, panics, fault and call sites are all reported.
+/// Runs the `crash` program, and checks that its resets, panics, fault and call sites are all reported.
 pub fn reports_every_crash(board: &Board) {
     let program = board.build().join("crash");
     let (elf, records) = (Elf::read(&program), records(&board.run(&program).serial));

@@ -1,4 +1,4 @@
-//! Protocol messages and their expected decodings. The decoder tests use them, and they seed the fuzzer.
+//! Protocol messages and their expected decodings. They are used by the decoder tests and as seeds for the fuzzer.
 
 use derrno::wire::{
     Decoded, dqlite, fauna, fluss, grpc, http, http2, mqtt, nats, quic, sqlstate, tls, zookeeper,
@@ -123,7 +123,7 @@ fn fluss_samples() -> Vec<Sample> {
     ]
 }
 
-/// Well-formed and misframed dqlite messages, as observed on 1.11.1 and 1.18.6.
+/// Well-formed and misframed dqlite messages, as observed with versions 1.11.1 and 1.18.6.
 fn dqlite_samples() -> Vec<Sample> {
     let names = [5, word("a"), word("b"), word("c"), word("d"), word("e")];
     let rows = [2, word("jj"), word("kk"), 0x11, word("x"), 2, 0x11, word("y"), 2];
@@ -155,7 +155,7 @@ fn dqlite_samples() -> Vec<Sample> {
     ]
 }
 
-/// ZooKeeper replies, as observed on 3.8.0.
+/// ZooKeeper replies, as observed with version 3.8.0.
 fn zookeeper_samples() -> Vec<Sample> {
     let reply = |bytes: &str| framed(&hex(bytes));
     let password = "00000010 00000000000000000000000000000000 00";
@@ -187,7 +187,7 @@ fn zookeeper_samples() -> Vec<Sample> {
     ]
 }
 
-/// NATS messages, as observed on 2.9.10 and 2.14.5.
+/// NATS messages, as observed with versions 2.9.10 and 2.14.5.
 fn nats_samples() -> Vec<Sample> {
     let js = r#"{"type":"io.nats.jetstream.api.v1.stream_info_response","error":{"code":404,"err_code":10059,"description":"stream not found","new":[{}]}}"#;
     vec![
@@ -396,7 +396,7 @@ fn sqlstate_samples() -> Vec<Sample> {
             "sqlstate:40P01",
             "Verklemmung",
         ),
-        // Servers before 9.6 do not send the V field.
+        // Servers before version 9.6 do not send the V field.
         sample(message, postgres(b'E', &["SFATAL", "C57P01", "Mend"]), "sqlstate:57P01", "end").closing(),
         sample(
             message,

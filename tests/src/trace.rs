@@ -1,4 +1,4 @@
-//! Counts the instructions that a Cortex-M0 executes, from QEMU's execution trace.
+//! Counts the instructions that a Cortex-M0 executes, using QEMU's execution trace.
 //!
 //! For each measurement, the program prints a line with its name over semihosting, and then calls `bench_start()`, does the work and
 //! calls `bench_stop()`. The first measurement must do nothing, because its count is the overhead that is subtracted from
@@ -21,7 +21,7 @@ pub struct Cost {
     pub masked: u64,
 }
 
-/// Runs a benchmark on the micro:bit and returns its costs by name.
+/// Runs a benchmark on the micro:bit and returns its costs, keyed by name.
 pub fn costs(program: &Path) -> BTreeMap<String, Cost> {
     let name = program.file_name().expect("a name").to_string_lossy();
     let trace = scratch(&format!("trace-{name}")).join("trace");

@@ -37,8 +37,8 @@ fn scratch_root() -> PathBuf {
     target.join("scratch")
 }
 
-/// Returns a path below `target/` that a make target prepares, or panics with the name of that make target if the path is
-/// missing.
+/// Returns a path under `target/` that is created by a make target. Panics with the name of that make target if the path
+/// is missing.
 #[must_use]
 pub fn prepared(path: &str, make_target: &str) -> PathBuf {
     let path = target_path(path);
@@ -83,8 +83,8 @@ pub fn installed(out: &Path) -> Vec<String> {
     flags.split_whitespace().map(String::from).chain([rpath]).collect()
 }
 
-/// Returns a Python interpreter that has derrno and the packages in tests/setup/requirements.txt and
-/// requirements-verify.txt.
+/// Returns the interpreter of a Python environment that contains derrno and the packages in tests/setup/requirements.txt
+/// and requirements-verify.txt.
 pub fn python() -> &'static Path {
     static FOUND: OnceLock<PathBuf> = OnceLock::new();
     FOUND.get_or_init(|| prepared("python/bin/python", "setup-test"))
@@ -102,7 +102,7 @@ pub fn wheel() -> PathBuf {
     wheel.unwrap_or_else(|| panic!("{}: no wheel", wheels.display()))
 }
 
-/// Returns the `NODE_PATH` with the packages of tests/setup/package.json.
+/// Returns the `NODE_PATH` for the packages listed in tests/setup/package.json.
 pub fn node_modules() -> &'static Path {
     static FOUND: OnceLock<PathBuf> = OnceLock::new();
     FOUND.get_or_init(|| prepared("node/node_modules", "setup-verify"))
@@ -126,13 +126,13 @@ pub fn site() -> &'static Path {
     FOUND.get_or_init(|| prepared("site", "site"))
 }
 
-/// Returns a Python interpreter that has derrno and the query engines of examples/fleet.
+/// Returns the interpreter of a Python environment that contains derrno and the query engines used by examples/fleet.
 pub fn fleet_python() -> &'static Path {
     static FOUND: OnceLock<PathBuf> = OnceLock::new();
     FOUND.get_or_init(|| prepared("fleet/bin/python", "setup-verify"))
 }
 
-/// Returns the directory of the tools that validate the ESP-IDF, PlatformIO and Zephyr manifests.
+/// Returns the directory containing the tools that validate the ESP-IDF, PlatformIO and Zephyr manifests.
 pub fn embedded_tools() -> &'static Path {
     static FOUND: OnceLock<PathBuf> = OnceLock::new();
     FOUND.get_or_init(|| prepared("embedded/bin", "setup-verify"))
@@ -152,7 +152,7 @@ pub fn server(program: &str) -> Command {
     command
 }
 
-/// Returns the path of a program that tests/setup/servers.mk has built with Go.
+/// Returns the path of a program that tests/setup/servers.mk builds with Go.
 #[must_use]
 pub fn go_program(name: &str) -> PathBuf {
     prepared(&format!("go/bin/{name}"), "setup-verify")
@@ -170,7 +170,7 @@ pub fn nats_server() -> Command {
 
 const SETUP_HINT: &str = "run `make setup-test` or, for the tests of `make verify`, `make setup-verify`";
 
-/// Panics with a setup hint because a program could not be started.
+/// Panics with a setup hint when a program could not be started.
 pub fn missing(command: &Command, error: &std::io::Error) -> ! {
     panic!("{}: {error}; {SETUP_HINT}", command.get_program().display())
 }

@@ -1,4 +1,4 @@
-//! Checks the size of the C API, and that its types reject common mistakes at compile time.
+//! Checks the size of the C API. Also checks that its types reject common mistakes at compile time.
 
 use std::process::Command;
 

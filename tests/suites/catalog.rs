@@ -8,7 +8,7 @@ use derrno_tests::catalog::{
     Line, declared, file, get, matches_name, parents, retry_decision, table, upstream,
 };
 
-/// Returns the row that a line of a transcribed list describes.
+/// Returns the row described by a line in a transcribed list.
 fn row(domain: Domain, line: &Line) -> Option<Row> {
     let (table, name, text) = (table(domain), get(line, "name"), get(line, "text"));
     let native = match get(line, "native") {
@@ -64,7 +64,7 @@ fn a_name_that_is_left_out_has_no_row() {
 
 #[test]
 fn each_retry_difference_from_upstream_has_a_reason() {
-    // The `upstream` target checks the lines that name a client in `by`, by running that client.
+    // Lines that name a client in the `by` column are checked by the `upstream` target, which runs that client.
     let reasons: Vec<Line> =
         upstream("retry").into_iter().filter(|line| get(line, "by").is_empty()).collect();
     let (mut used, mut unexplained) = (BTreeSet::new(), Vec::new());

@@ -41,7 +41,7 @@ fn drain(journal: RawJournal<'_>) -> Vec<Record> {
     std::iter::from_fn(next).collect()
 }
 
-/// Returns the native code, the count and the dropped events of each record.
+/// Returns the native code, the repeat count and the number of dropped events for each record.
 fn summary(records: &[Record]) -> Vec<(i32, u32, u32)> {
     records.iter().map(|record| (record.code.native(), record.count, record.dropped)).collect()
 }
@@ -201,7 +201,7 @@ fn one_corrupt_word_loses_at_most_one_record_and_its_events_are_reported() {
                 let case = format!("word {at} = {value:#x}: {records:#?}");
                 let missing = expected.iter().filter(|a| !records.iter().any(|b| same(a, b))).count();
                 assert!(missing <= 1, "{case}");
-                // A merged record may be rolled back to its state before its last event.
+                // A merged record may be rolled back to the state it was in before its last event.
                 let invented = |a: &Record| {
                     !expected.iter().any(|b| same(a, b) || a.code == b.code && a.count + 1 == b.count)
                 };

@@ -1,4 +1,4 @@
-//! Compares the encoding of records and frames with the crates `postcard`, `cobs` and `crc`.
+//! Compares the encoding of records and frames with the output of the `postcard`, `cobs` and `crc` crates.
 
 use derrno::log::{Arrival, FrameError, MAX_FRAME, Record, ResetReason, Tracker};
 use derrno::{Code, Domain, Severity, boot};
@@ -88,10 +88,10 @@ fn bit_flip_or_truncation_never_yields_another_record() {
 fn a_malformed_record_is_rejected_even_with_a_correct_checksum() {
     let cases: [(&[u8], FrameError); 9] = [
         (&[], FrameError::Corrupt),
-        (&[0, 9, 1], FrameError::Corrupt),                   // no time
+        (&[0, 9, 1], FrameError::Corrupt),                   // no timestamp
         (&[5, 9, 1, 1, 1, 2, 3, 4, 5], FrameError::Corrupt), // five arguments
         (&[0, 0x80, 0x80, 4, 1, 1], FrameError::Corrupt),    // a 17-bit domain
-        (&[0, 9, 1, 0xff, 0xff, 0xff, 0xff, 0x10], FrameError::Corrupt), // a 33-bit time
+        (&[0, 9, 1, 0xff, 0xff, 0xff, 0xff, 0x10], FrameError::Corrupt), // a 33-bit timestamp
         (&[0, 9, 1, 0x80, 0x80, 0x80, 0x80, 0x80, 0], FrameError::Corrupt),
         (&[0x40, 9, 1, 1, 1, 2, 3], FrameError::Corrupt), // a merged record with a count of 1
         (&[0x80, 2, 9, 1, 1], FrameError::NewerVersion),

@@ -10,7 +10,7 @@ use derrno_codegen::tables::{self, UNKNOWN};
 use derrno_codes::{Definition, Domain, RowDecl};
 use derrno_tests::workspace::{root, run, scratch};
 
-/// Returns a domain with these numbers, in which neighbouring codes have different verdicts.
+/// Returns a domain with the given numbers, in which neighbouring codes have different verdicts.
 fn domain(name: &'static str, natives: impl IntoIterator<Item = i32>, primary: i32) -> Definition {
     let mut natives: Vec<i32> = natives.into_iter().collect();
     natives.sort_unstable();
@@ -62,7 +62,7 @@ fn index(domain: &Definition) -> Index {
     Index { dense: dense.leak(), low, block: block as u8, mask, primary, sparse: sparse.leak(), hash }
 }
 
-/// Returns the verdict of a number, found by a linear search of the rows.
+/// Returns the verdict for a number, found by a linear search of the rows.
 fn expected(domain: &Definition, native: i32) -> u32 {
     let of = |native: i32| domain.rows.iter().find(|row| row.native == native).map(|row| row.verdict);
     let primary =

@@ -1,4 +1,4 @@
-//! Tests the flash store on a simulated NOR flash whose power can be cut during any write or erase.
+//! Tests the flash store on a simulated NOR flash chip whose power can be cut during any write or erase.
 
 use std::pin::pin;
 use std::task::{Context, Poll, Waker};
@@ -101,7 +101,7 @@ fn drain(
     Ok(())
 }
 
-/// Removes duplicates, and checks that the numbering has no gap or restart.
+/// Removes duplicates, and checks that the sequence numbers have no gaps and never restart.
 fn in_order(mut records: Vec<Record>, case: &str) -> Vec<Record> {
     let mut tracker = Tracker::new();
     records.retain(|record| match tracker.track(record) {

@@ -288,7 +288,7 @@ fn text_selects_the_variant() {
     assert_eq!(line("no such text"), None);
 }
 
-/// The `errno` column, which every code has, must be consistent with the `errno` domain.
+/// Every code has an `errno` column, which must be consistent with the `errno` domain.
 #[test]
 fn errno_code_maps_to_itself() {
     use derrno::Errno;
@@ -299,7 +299,7 @@ fn errno_code_maps_to_itself() {
         assert!(table.rows().filter(|one| one.native() == row.native()).all(|one| one.errno() == *errno));
     }
     // Mapping a kind to an errno and back gives a kind with the same errno, except for the errno values listed here. Each
-    // of them is the closest match for some kind, but has a different meaning as an error code.
+    // of these values is the closest match for some kind, but has a different meaning as an error code.
     let exceptions = ["EDOM", "EACCES", "ECONNABORTED", "EILSEQ", "EIDRM", "EOWNERDEAD"];
     for kind in (0..Kind::COUNT).map(Kind::from_number) {
         let back = derrno::errno::classify(kind.errno().number().into()).kind();
@@ -353,7 +353,7 @@ fn kind_round_trips_through_http() {
             ),
         }
     }
-    // A row must not be a success if its status class is a failure.
+    // A row must not be classified as a success if its status class indicates a failure.
     for row in Domain::HTTP.table().expect("every system is enabled").rows().filter(|row| row.context() == 0)
     {
         let kind = row.verdict().kind();
@@ -390,7 +390,7 @@ fn handshake_alert_is_not_applied() {
     }
 }
 
-/// A request that was sent is classified as not applied only if the standard guarantees that. A request that was never sent
+/// A request that was sent is classified as not applied only if the standard guarantees this. A request that was never sent
 /// or processed is always classified as not applied. This also holds for unlisted codes, although they do not permit a
 /// retry.
 #[test]
@@ -436,8 +436,8 @@ fn unsent_grpc_request_is_not_applied() {
             assert_eq!(row.verdict().effect(), Effect::NOT_APPLIED, "{}", row.code());
         }
     }
-    // The statuses that the library itself generates according to gRPC's doc/statuscodes.md, except UNKNOWN, which comes
-    // from the server.
+    // The statuses that the library itself generates according to gRPC's doc/statuscodes.md. UNKNOWN is excluded because it
+    // comes from the server.
     for native in [1, 4, 8, 13, 14, 16] {
         let code = Code::new(Domain::GRPC, native).in_context(NOT_SENT);
         assert_eq!(code.verdict().effect(), Effect::NOT_APPLIED, "{code}");
@@ -511,7 +511,7 @@ fn possibly_persisted_kafka_message_is_never_reported_as_not_applied() {
     }
 }
 
-/// A commit in doubt is retried but never redone. A consumer that has lost its partitions does not resend an old commit. A
+/// An in-doubt commit is retried but never redone. A consumer that has lost its partitions does not resend an old commit. A
 /// fenced client stops.
 #[test]
 fn kafka_retry_decisions_are_safe() {

@@ -1,4 +1,5 @@
-//! Tests the recogniser on typical log lines, on every client's texts in that client's formats, and on binary input.
+//! Tests the recogniser on typical log lines, on each client's error messages in that client's output formats, and on binary
+//! input.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -48,7 +49,7 @@ fn sample_lines_get_their_expected_codes() {
     assert!(wrong.is_empty(), "{} of {lines} lines:\n{}", wrong.len(), wrong.join("\n"));
 }
 
-/// Arrow stores a column's strings without separators, and a match must not span two of them.
+/// Arrow stores a column's strings without separators, but a match must not span two strings.
 #[test]
 fn scanning_a_column_matches_scanning_each_line() {
     let mut reader = csv::Reader::from_path(root("tests/text/lines.csv")).expect("tests/text/lines.csv");
@@ -109,7 +110,7 @@ fn cause_without_its_code_number_is_not_certain() {
     assert_eq!(numbered[0].confidence, Confidence::Sure, "{numbered:?}");
 }
 
-/// Fills in the placeholders of a text.
+/// Fills in the placeholders in a text.
 fn expanded(pattern: &str) -> String {
     let mut text = String::new();
     let mut rest = pattern;
@@ -121,12 +122,12 @@ fn expanded(pattern: &str) -> String {
     text + rest
 }
 
-/// Returns the lines in which a client prints a row's text, each with the name of its format.
+/// Returns the log lines that a client can print for a row's text, each paired with the name of its format.
 fn forms(row: &Row, client: Client, text: &str) -> Vec<(&'static str, String)> {
     let text = expanded(text);
     let (native, status) = (row.native(), row.status());
-    // Test only the bare text if it is not an error, is a single word, or ends with a placeholder that would absorb a
-    // number.
+    // If the text is not an error, is a single word, or ends with a placeholder that would absorb a number, test only the
+    // bare text.
     let open = client == Client::SQLITE3_ERRMSG && text.ends_with("x7");
     if row.verdict().is_ok() || open || text == "interrupted" {
         return vec![("", text)];
@@ -238,7 +239,7 @@ fn forms(row: &Row, client: Client, text: &str) -> Vec<(&'static str, String)> {
             ("psql", format!("psql: error: {text}")),
             ("psycopg", format!("psycopg.OperationalError: consuming input failed: {text}")),
         ],
-        // These texts are generic, and match only next to the name of their library.
+        // These texts are generic, so they match only when they appear next to the name of their library.
         (Client::ESPHOME, _) => {
             vec![("its log", format!("[W][wifi:557]: Event: Disconnected ssid='x' reason='{text}'"))]
         }
@@ -306,7 +307,7 @@ fn every_client_text_is_recognised_in_each_format() {
     for ((client, form), [hits, all]) in &counts {
         println!("{:24} {form:24} {hits} of {all}", client.name());
     }
-    // For some clients, most texts match only next to the name of the system.
+    // For some clients, most texts match only when they appear next to the name of the system.
     let needs_no_system_name =
         |client: &Client| counts.get(&(*client, "")).is_none_or(|[hits, all]| 2 * hits > *all);
     missed.retain(|(client, is_named, _)| !is_named || needs_no_system_name(client));
@@ -382,7 +383,8 @@ fn code_at_the_end_of_a_long_line_has_the_right_span() {
     assert_eq!(best.confidence, Confidence::Sure);
 }
 
-/// Returns an identifier for each cause or notice that an answer uses: its first pattern, or the code of an underlying error.
+/// Returns an identifier for each cause or notice that an answer uses: either its first pattern or the code of an underlying
+/// error.
 fn causes(found: &[Finding], line: &str) -> Vec<String> {
     let answer = found[0].answer(&found[1..], line);
     let best = answer.cause.as_ref().or(answer.candidates.first()).filter(|cause| cause.matched);
@@ -401,8 +403,8 @@ fn causes(found: &[Finding], line: &str) -> Vec<String> {
     found.iter().enumerate().filter_map(identify).collect()
 }
 
-/// Expands each line of kinds.csv with different names and numbers, and wraps it in several log formats. Every variation
-/// must get the same code and, if the `cause` column is not empty, that cause.
+/// Expands each line of kinds.csv with different names and numbers, and wraps it in several log formats. Every variation must
+/// yield the same code. If the `cause` column is not empty, every variation must also yield that cause.
 #[test]
 fn variations_of_a_line_get_the_same_code_and_cause() {
     let mut reader = csv::Reader::from_path(root("tests/text/kinds.csv")).expect("tests/text/kinds.csv");

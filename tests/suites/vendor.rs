@@ -26,7 +26,8 @@ fn both_providers_conform() {
     suite.compare(&suite.run("library", &library()), &suite.run("copy", &copy));
 }
 
-/// CSV cells that try to break out of a C string or comment. Each `#error` would stop the compiler if it became code.
+/// CSV cells that try to break out of a C string or comment. Each `#error` would fail the build if it were treated as
+/// code.
 const HOSTILE: [&str; 6] =
     ["*/ #error", "/* \"; #error \\", "??/", "a ??) \\\" {x} %s\\0", "{a}{b} }{", "\\"];
 
@@ -103,7 +104,7 @@ fn build(out: &Path, includes: &[&str], expression: &str, arguments: &[String]) 
 #[test]
 fn using_an_omitted_feature_fails_to_build() {
     let out = scratch("vendor-omissions");
-    // Headers of an earlier, larger copy must not survive.
+    // Headers from an earlier, larger copy must not be left behind.
     vendor(&out, "lwip zookeeper --names --messages --retry");
     let directory = vendor(&out, "lwip");
     run(Command::new("cc").current_dir(&directory).args(["-c", "-fPIC", "-I.", "derrno.c"]));

@@ -1,4 +1,4 @@
-//! Tests the decoders on sample messages, on every prefix of them, and on corrupt and random input.
+//! Tests the decoders on sample messages, on every prefix of those messages, and on corrupt and random input.
 
 use derrno::wire::{Decoded, fluss, json, nats, zookeeper};
 use derrno::{Code, Domain};
@@ -81,7 +81,7 @@ fn mutated_samples_satisfy_the_invariants() {
                 _ => bytes.insert(at.min(bytes.len()), random.roll(256) as u8),
             }
         }
-        // Run the sample's own decoder, and then those of a random system.
+        // Run the sample's own decoder, and then the decoders of a randomly chosen system.
         fuzz::check_invariants(&bytes, (sample.decode)(&bytes));
         let all =
             [fuzz::fluss, fuzz::dqlite, fuzz::zookeeper, fuzz::nats, fuzz::fauna, fuzz::web, fuzz::sqlstate];
@@ -113,7 +113,7 @@ fn invalid_tls_record_or_unreadable_alert_is_malformed() {
         ("485454502f", 0),            // "HTTP/" on a TLS port
         ("15 0203 0002 02 28", 1),    // SSL 2
         ("15 0303 001a 00000000", 3), // encrypted
-        ("17 0303 ffff 00", 3),       // longer than a record can be
+        ("17 0303 ffff 00", 3),       // exceeds the maximum record length
         ("15 0303 0002 00 28", 5),    // no level
     ] {
         assert_eq!(tls::record(&hex(bytes)), Decoded::Malformed(at), "{bytes}");

@@ -13,7 +13,8 @@ use crate::texts::{self, Text};
 const UNCHECKED_DOMAINS: &str = "tests/upstream/unchecked-domains.csv";
 const UNCHECKED_CLIENTS: &str = "tests/upstream/unchecked-clients.csv";
 
-/// Reads the first `N` columns of a CSV file whose next column is a reason. A missing file has no lines.
+/// Reads the first `N` columns of a CSV file in which the following column holds a reason. A missing file is treated as
+/// empty.
 fn exceptions<const N: usize>(path: &str) -> BTreeSet<[String; N]> {
     let mut keys = BTreeSet::new();
     let Ok(mut reader) = csv::Reader::from_path(root(path)) else { return keys };
@@ -28,7 +29,7 @@ fn exceptions<const N: usize>(path: &str) -> BTreeSet<[String; N]> {
     keys
 }
 
-/// Returns the differences in a system's codes that have a recorded reason.
+/// Returns a system's code differences for which a reason has been recorded.
 pub(crate) fn allowed(system: &str) -> BTreeSet<[String; 4]> {
     exceptions(&format!("systems/{system}/upstream/allowed.csv"))
 }
@@ -43,7 +44,7 @@ fn explains(line: &Line, compared: &Compared, difference: &RetryDifference) -> b
         && (get(line, "by").is_empty() || get(line, "by").split(';').any(|by| by == compared.upstream))
 }
 
-/// Fails with every unexplained difference of a system and every reason that no longer applies.
+/// Fails if a system has unexplained differences or recorded reasons that no longer apply, and lists all of them.
 pub(crate) fn check(system: &str, compared: &[Compared], texts: &[Text]) {
     let domains: Vec<Domain> =
         Domain::ALL.iter().copied().filter(|domain| domain.system() == system).collect();
@@ -60,7 +61,7 @@ pub(crate) fn check(system: &str, compared: &[Compared], texts: &[Text]) {
     {
         let path = format!("systems/{system}/upstream/{file}");
         let mut allowed = exceptions::<4>(&path);
-        // If no package has the source, the reasons for source differences are used only by `make compare`.
+        // If no package contains the source, the reasons for source differences are used only by `make compare`.
         allowed.retain(|[by, ..]| by != SOURCE || compared.iter().any(|one| one.upstream == SOURCE));
         problems
             .extend(found.difference(&allowed).map(|key| format!("{path}: add {},<reason>", key.join(","))));

@@ -13,7 +13,7 @@ use derrno_tests::workspace::{missing, node_modules, prepared, python, root, run
 use crate::fact::{Compared, Fact};
 
 /// Returns a domain's codes as the `domain,code` lines that the query programs read. A code includes its status if the
-/// client's behaviour depends on it.
+/// client's behaviour depends on the status.
 pub(crate) fn code_list(domain: Domain) -> String {
     let codes: BTreeSet<String> = table(domain)
         .rows()
@@ -35,7 +35,7 @@ pub(crate) fn code_list(domain: Domain) -> String {
 pub(crate) fn read_facts(command: &mut Command, input: &str) -> Vec<Fact> {
     command.stdin(Stdio::piped()).stdout(Stdio::piped());
     let mut child = command.spawn().unwrap_or_else(|error| missing(command, &error));
-    // This cannot deadlock: the programs either read all input first or print little.
+    // This cannot deadlock: the programs either read all input first or produce little output.
     child
         .stdin
         .take()
@@ -55,7 +55,7 @@ pub(crate) fn read_facts(command: &mut Command, input: &str) -> Vec<Fact> {
         .collect()
 }
 
-/// Returns a command that calls a function of `systems/<system>/upstream/ask.py`.
+/// Returns a command that calls a function in `systems/<system>/upstream/ask.py`.
 pub(crate) fn ask(system: &str, function: &str) -> Command {
     let mut command = Command::new(python());
     command.arg(root(&format!("systems/{system}/upstream/ask.py"))).arg(function);
@@ -66,7 +66,7 @@ pub(crate) fn ask(system: &str, function: &str) -> Command {
     command
 }
 
-/// Returns a command that runs a script of `systems/<system>/upstream/` in Node.js.
+/// Returns a command that runs a script from `systems/<system>/upstream/` with Node.js.
 pub(crate) fn node(system: &str, script: &str) -> Command {
     let mut command = Command::new("node");
     command.arg(root(&format!("systems/{system}/upstream/{script}"))).env("NODE_PATH", node_modules());
@@ -110,7 +110,7 @@ pub(crate) fn python_version(package: &str) -> String {
     stdout(Command::new(python()).args(["-c", &script])).trim().into()
 }
 
-/// Returns the source directory of a module that tests/setup/go/go.mod pins.
+/// Returns the source directory of a module pinned in tests/setup/go/go.mod.
 pub(crate) fn go_module(path: &str) -> PathBuf {
     let pins = derrno_tests::workspace::read("tests/setup/go/go.mod");
     let version =
@@ -131,7 +131,7 @@ pub(crate) fn crate_source(name: &str, version: &str) -> PathBuf {
     })
 }
 
-/// Returns a crate's directory in cargo's cache, if it is there.
+/// Returns a crate's directory in cargo's cache, if the crate is cached.
 fn cached_source(package: &str) -> Option<PathBuf> {
     let home = std::env::var_os("CARGO_HOME").map(PathBuf::from);
     let home = home.or_else(|| Some(PathBuf::from(std::env::var_os("HOME")?).join(".cargo")))?;

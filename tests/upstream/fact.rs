@@ -1,4 +1,4 @@
-//! Compares upstream's facts about a code with its row.
+//! Compares upstream's facts about a code with the code's row.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -50,7 +50,7 @@ pub(crate) struct Compared {
     /// Each difference: the row's name (or upstream's, if there is no row) and a description.
     pub(crate) differences: BTreeSet<[String; 2]>,
     pub(crate) retry_differences: Vec<RetryDifference>,
-    /// Maps each name that only upstream defines to its number, if any, and to the row with the same number or text.
+    /// Maps each name that only upstream defines to its number (if any) and to the row with the same number or text.
     pub(crate) unknown: BTreeMap<String, (Option<i32>, Option<Row>)>,
 }
 
@@ -71,7 +71,7 @@ fn templates(domain: Domain) -> BTreeMap<String, Row> {
     spelled.collect()
 }
 
-/// Finds the row of `path.to.module.Class` by the longest suffix that is a known name.
+/// Finds the row for `path.to.module.Class`, using the longest suffix that is a known name.
 fn class(domain: Domain, path: &str) -> Option<Row> {
     let starts = std::iter::once(0).chain(path.match_indices('.').map(|(dot, _)| dot + 1));
     starts.filter_map(|start| path.get(start..)).find_map(|name| table(domain).by_name(name))
@@ -112,7 +112,7 @@ impl Compared {
             compared.check_templates(&codes);
         }
         let mut known = BTreeSet::new();
-        let mut lists = false; // whether upstream lists its own codes, or only describes ours
+        let mut lists = false; // whether upstream lists its own codes, rather than only describing ours
         for Fact { code, fact, value, .. } in facts {
             let found = if fact == "name" { table(domain).by_name(value) } else { row(domain, code) };
             codes.insert(
@@ -206,7 +206,7 @@ impl Compared {
         self.differences.insert([name.into(), how]);
     }
 
-    /// Describes the differences that are not `allowed` as new, removed, renamed and changed codes.
+    /// Describes each difference that is not in `allowed` as a new, removed, renamed or changed code.
     pub(crate) fn changes(&self, allowed: &BTreeSet<[String; 4]>) -> Vec<String> {
         let domain = self.domain;
         let is_gone = |row: &Row| self.differences.contains(&[row.name(), "derrno only"].map(String::from));

@@ -9,7 +9,7 @@ use derrno_tests::workspace::{stdout, target_path};
 
 use crate::fact::{Compared, Fact};
 
-/// The constants of a header, by name.
+/// The constants in a header, keyed by name.
 pub(crate) type Codes = BTreeMap<String, i64>;
 
 /// Returns a header without its comments. A relative path is resolved against `/usr/include`. A copy under `target/servers`
@@ -72,8 +72,8 @@ pub(crate) fn defines(header: &str, prefix: &str) -> Vec<(String, i64)> {
     codes
 }
 
-/// Returns the C or Rust constants that have one of the prefixes. A value may be a number, a sum or another constant,
-/// optionally wrapped in a cast or a macro.
+/// Returns the C or Rust constants whose names start with one of the prefixes. A value may be a number, a sum or another
+/// constant, optionally wrapped in a cast or a macro.
 pub(crate) fn symbols(text: &str, prefixes: &[&str]) -> BTreeMap<String, i64> {
     let mut values: BTreeMap<String, String> = BTreeMap::new();
     for line in text.lines() {
@@ -123,7 +123,7 @@ pub(crate) fn version(package: &str) -> String {
     version.split_once(':').map_or(version, |(_, version)| version).to_owned()
 }
 
-/// Converts pairs of a name and a number to `name` facts.
+/// Converts (name, number) pairs to `name` facts.
 pub(crate) fn named(domain: Domain, codes: impl IntoIterator<Item = (String, i64)>) -> Vec<Fact> {
     codes.into_iter().map(|(name, number)| Fact::name(domain, number, &name)).collect()
 }

@@ -1,4 +1,6 @@
-"""Downloads and reads the packages of systems/packages.toml. `make setup-verify` runs this file to download them."""
+"""Downloads and reads the packages listed in systems/packages.toml. `make setup-verify` runs this file to download
+them.
+"""
 
 import glob
 import gzip
@@ -81,7 +83,8 @@ def pypi(pins, into):
     return [wheels[pin.lower().replace("-", "_")] for pin in pins]
 
 
-# Each function downloads the pins into a directory, and returns their archives or directories in the same order.
+# Each function downloads the pinned packages into a directory, and returns their archives or directories in the same
+# order.
 REGISTRIES = {registry.__name__: registry for registry in (conda, debian, go, maven, npm, pypi)}
 
 
@@ -100,7 +103,7 @@ def download(registry):
 
 
 def expand(data):
-    """Yields the contents of a file, or of the files that it contains."""
+    """Yields the contents of a file, or of each member if the file is an archive."""
     escript = data.find(b"\nPK\3\4", 0, 500) if data.startswith(b"#!") else -1
     if data.startswith(b"PK\3\4") or escript > 0:
         with zipfile.ZipFile(io.BytesIO(data[escript + 1 :])) as members:
@@ -144,7 +147,7 @@ def local_files(pattern):
 
 
 def contents(source, checkouts):
-    """Returns the contents of the files of one source."""
+    """Returns the contents of the files in one source."""
     kind, _, pin = source.partition(":")
     if kind == "github":
         return commit_files(pin, checkouts)

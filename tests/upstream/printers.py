@@ -1,9 +1,9 @@
-"""Finds the texts and settings of every cause and notice in the packages that its `printed_by` names.
+"""Searches for each cause's and notice's texts and settings in the packages listed in its `printed_by` field.
 
 Usage: printers.py [--checkouts DIRECTORY] [FILE...]
 
-Packages that are pinned to a commit are searched only if DIRECTORY is given. It must contain a clone of each repository,
-named OWNER+NAME. The default files are the causes.toml and notices.toml of all systems.
+Packages that are pinned to a commit are searched only if DIRECTORY is given. That directory must contain a clone of each
+repository, named OWNER+NAME. By default, every system's causes.toml and notices.toml are checked.
 """
 
 import argparse
@@ -49,13 +49,13 @@ def settings(entry):
         return entry["settings"]
     prose = " ".join(entry.get(key, "") for key in ("message", "summary", "check", "fix"))
     names = [match[1] for span in re.findall("`([^`]+)`", prose) if (match := SETTING.fullmatch(span))]
-    # The manual pages write a sysctl as a path, and Kconfig files omit the prefix.
+    # The manual pages write a sysctl name as a path, and Kconfig files omit the prefix.
     names = [SYSCTL.sub("", name).removeprefix("CONFIG_") for name in names if COMPOUND.search(name)]
     return [name for name in names if not FILE_NAME.search(name)]
 
 
 def is_value(pattern):
-    """Returns whether a cause's pattern matches only a value in the message, such as a port or a part of the user's SQL."""
+    """Returns whether a cause's pattern matches only a value in the message, such as a port or part of the user's SQL."""
     return "pattern" in pattern and pattern.get("fragments") == []
 
 

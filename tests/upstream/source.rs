@@ -1,4 +1,4 @@
-//! Compares a system's tables with its source tree, which the `source` function of its `ask.py` reads.
+//! Compares a system's tables with its source tree, as read by `source()` in the system's `ask.py`.
 
 use std::collections::BTreeSet;
 use std::path::Path;

@@ -10,7 +10,7 @@ use derrno_tests::workspace::stdout;
 
 use crate::fact::Fact;
 
-/// A text that upstream prints: the client, the code (empty if upstream does not provide one) and the text.
+/// A message printed by upstream: the client, the code (empty if upstream does not provide one) and the text.
 pub(crate) type Text = [String; 3];
 
 /// A code and its text.
@@ -88,7 +88,7 @@ fn ours(clients: &BTreeSet<Client>) -> BTreeMap<Client, BTreeSet<Print>> {
             }
         }
     }
-    // Ignore KeeperException's fallback text for codes that it does not know.
+    // Ignore KeeperException's fallback text for unknown codes.
     if let Some(texts) = all.get_mut(&Client::KEEPER) {
         texts.retain(|(_, text)| !text.starts_with("Unknown error "));
     }

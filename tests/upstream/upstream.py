@@ -1,4 +1,4 @@
-"""Helpers for systems/*/upstream/ask.py, whose arguments are a function name and that function's arguments.
+"""Helpers for systems/*/upstream/ask.py. Each script takes a function name, followed by that function's arguments.
 
 A function prints either facts (domain,code,fact,value) or, if its name ends in `_texts`, the texts that a client prints
 (client,code,text). The codes to query are read from stdin as domain,code lines.
@@ -30,7 +30,7 @@ def main(functions):
 
 
 def input_codes(domain):
-    """Returns the codes of a domain that were passed on stdin."""
+    """Returns the codes passed on stdin that belong to a domain."""
     return [code for name, code in csv.reader(sys.stdin) if name == domain]
 
 
@@ -73,7 +73,7 @@ def is_retried(retry, error):
 
 
 def modules(package, without):
-    """Yields every module of a package, or its source if it cannot be imported."""
+    """Yields every module in a package. If a module cannot be imported, its source is yielded instead."""
     package = importlib.import_module(package)
     yield package, None
     for found in pkgutil.walk_packages(package.__path__, package.__name__ + "."):
@@ -141,7 +141,7 @@ def displayed(directory, files="src/**/*.rs"):
 
 
 def read_source(directory, pattern):
-    """Returns the concatenated files of a source tree that match a glob pattern, without Go tests and comments."""
+    """Concatenates the files in a source tree that match a glob pattern, omitting comments and Go tests."""
     files = [file for file in sorted(pathlib.Path(directory).glob(pattern)) if not file.name.endswith("_test.go")]
     if not files:
         sys.exit(f"{directory} has no {pattern}")
@@ -158,14 +158,14 @@ def c_enum(source, first):
 
 
 def go(*arguments):
-    """Runs Go with the modules, build cache and flags of tests/setup/servers.mk, so that no package is compiled again."""
+    """Runs Go with the modules, build cache and flags from tests/setup/servers.mk, so that no package is recompiled."""
     home = (SERVERS.parent / "go").resolve()
     flags = {"GOMODCACHE": home / "modules", "GOCACHE": home / "cache", "CGO_ENABLED": "0", "GOFLAGS": "-gcflags=all=-dwarf=false"}
     return subprocess.check_output(["go", *arguments], cwd=ROOT / "tests/setup/go", env=os.environ | flags, text=True)
 
 
 def go_errors(packages, more=()):
-    """Returns the name and printed text of every exported `Err*` variable of some Go packages.
+    """Returns the name and printed text of every exported `Err*` variable in the given Go packages.
 
     `more` lists additional errors as (package, name, expression), where the expression starts with a name in that package.
     """
@@ -182,14 +182,14 @@ def go_errors(packages, more=()):
 
 
 def texts(library, function):
-    """Wraps a C function that maps a number to a text."""
+    """Wraps a C function that maps a number to a message."""
     call = getattr(ctypes.CDLL(library), function)
     call.restype = ctypes.c_char_p
     return lambda number: (call(number) or b"").decode()
 
 
 def strerror(function, *libraries):
-    """Prints a C function's texts, except its fallback text.
+    """Prints the messages returned by a C function, except for its fallback message.
 
     The number is passed twice, because some of these functions take an unused handle as their first argument.
     """

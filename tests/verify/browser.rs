@@ -15,7 +15,7 @@ fn script(name: &str) -> Command {
 fn report_can_be_filtered_and_navigated_by_keyboard() {
     let out = scratch("browser-report");
     let page = out.join("report.html");
-    // The report must escape HTML that occurs in a log.
+    // The report must escape any HTML that appears in a log.
     let hostile = out.join("hostile.log");
     let line = "KeeperErrorCode = ConnectionLoss for </script><script>document.body.remove()</script><!--\n";
     std::fs::write(&hostile, line).expect("the file can be written");

@@ -49,7 +49,7 @@ fn client_headers_compile_alone_in_every_standard() {
     }
 }
 
-/// Covers the errno values of Linux and of newlib.
+/// Covers the errno values of both Linux and newlib.
 #[test]
 fn errno_is_translated_from_the_numbers_of_the_c_library() {
     let out = scratch("c-errno");

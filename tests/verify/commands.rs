@@ -5,7 +5,7 @@ use std::process::Command;
 
 use derrno_tests::workspace::{root, run, scratch, stdout};
 
-/// Returns a directory that contains the toolchains and the basic utilities that the tests use, and nothing else.
+/// Returns a directory that contains only the toolchains and the basic utilities that the tests use.
 fn minimal_path() -> PathBuf {
     let directory = scratch("minimal-path");
     let rust = Path::new(env!("CARGO")).parent().expect("the directory of the toolchain").to_owned();

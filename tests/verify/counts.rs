@@ -1,7 +1,7 @@
-//! Counts the instructions of each operation with callgrind, which gives exact results even on a busy machine.
+//! Counts the instructions executed by each operation with callgrind, which gives exact results even on a busy machine.
 //!
-//! The Rust and C programs in benches/counts run each operation on the same codes. Each operation is a function, and its
-//! count includes its callees and the return.
+//! The Rust and C programs in benches/counts run each operation on the same codes. Each operation is a function, and the
+//! count includes the function's callees and its return instruction.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -37,7 +37,7 @@ const COLUMNS: [(&str, &str, &str); 4] = [
     ("libderrno.so", "call_", "so"),
 ];
 
-/// Returns every listed code with its name, without variants.
+/// Returns every listed code with its name, excluding variants.
 fn listed() -> Vec<(Code, String)> {
     let tables = Domain::ALL.iter().map(|domain| domain.table().expect("every system is enabled"));
     let rows = tables.flat_map(|table| table.rows()).filter(|row| row.context() == 0);

@@ -1,4 +1,5 @@
-//! Checks that all 2^32 numbers of every domain have a verdict, which is unlisted exactly when there is no row.
+//! Checks that all 2^32 numbers in every domain have a verdict, and that the verdict is marked as unlisted if and only if
+//! the number has no row.
 //!
 //! The expected verdicts are computed independently of the lookup, from the rows and from a copy of each domain's fallback
 //! rule. The generic `classify` is then compared with each domain's lookup.
@@ -14,7 +15,7 @@ fn difference(verdict: Verdict, other: Verdict) -> u64 {
     u64::from(verdict.bits() ^ other.bits())
 }
 
-/// Checks a domain's lookup for every number. `fallback` returns the expected verdict of a number without a row.
+/// Checks a domain's lookup for every number. `fallback` returns the expected verdict for a number without a row.
 ///
 /// The function sums the differences between the lookup and the fallback. No difference is negative, so if the total equals
 /// the sum over the rows alone, every other number must have the fallback verdict.
@@ -67,9 +68,9 @@ fn sum(first: i32, last: i32, step: i32, verdict: Verdict, classify: impl Fn(i32
 
 /// Compares the generic `classify` with a domain's own lookup.
 ///
-/// Checking every number would take minutes and is unnecessary. A number that is not in the combined table gets
-/// either the domain's constant fallback or the result of the domain's own lookup. It is therefore enough to check the
-/// numbers in that table, from all domains. Numbers near 0 and a sample of the whole range are checked as well.
+/// Checking every number would take minutes and is unnecessary. A number that is not in the combined table gets either the
+/// domain's constant fallback or the result of the domain's own lookup. It is therefore enough to check the numbers that any
+/// domain has in that table. Numbers near 0 and a sample of the whole range are checked as well.
 fn check_generic_lookup(domain: Domain, classify: impl Fn(i32) -> Verdict) {
     let check = |native: i32| {
         assert_eq!(
@@ -201,7 +202,7 @@ macro_rules! every_number {
 mod list;
 list::domains! { every_number }
 
-/// Domain 0 is unassigned, and all domains above the last one share the same code path.
+/// Domain 0 is unassigned, and all domains above the last assigned one share the same code path.
 #[test]
 fn every_number_of_an_unknown_domain_is_unknown() {
     for domain in [0, Domain::LAST.number() + 1] {

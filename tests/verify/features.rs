@@ -1,10 +1,10 @@
-//! Checks that the core and the C library build with each Cargo feature alone, and with no features.
+//! Checks that the core and the C library build with each Cargo feature on its own, and with no features enabled.
 
 use std::process::Command;
 
 use derrno_tests::workspace::{read, root, run, target_path};
 
-/// Returns the features of a manifest, without `default`.
+/// Returns the features declared in a manifest, excluding `default`.
 fn features(manifest: &str) -> Vec<String> {
     let text = read(manifest);
     let (_, section) = text.split_once("[features]\n").expect("a section of features");
@@ -14,8 +14,8 @@ fn features(manifest: &str) -> Vec<String> {
     names.map(|(name, _)| name.to_owned()).filter(|name| name != "default").collect()
 }
 
-/// The builds run on two threads with separate target directories, because Cargo locks the directory. They use the profile
-/// of the shipped C library, which can be built without `std`.
+/// The builds run on two threads with separate target directories, because Cargo locks the directory. Both builds use the
+/// profile of the shipped C library, which can be built without `std`.
 #[test]
 fn each_feature_of_the_core_and_of_the_c_library_builds_alone() {
     let mut builds = Vec::new();

@@ -24,7 +24,7 @@ fn every_engine_returns_the_same_results() {
         let mut python = Command::new(fleet_python());
         python.arg(root("examples/fleet/fleet.py")).arg("--data").arg(&data).args(args);
         // The jobs are short, so limit JIT compilation.
-        python.env("DERRNO", workspace::prepared("tools/bin/derrno", "setup-verify")); // the build with Parquet
+        python.env("DERRNO", workspace::prepared("tools/bin/derrno", "setup-verify")); // the build with Parquet support
         python.env("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
         python
     };
@@ -70,7 +70,7 @@ fn grafana_dashboard_is_valid_and_prometheus_answers_its_queries() {
     run(python.arg(scratch("fleet-dashboard")));
 }
 
-/// Returns the command that docs/TOOL.md documents for a program, with its paths replaced.
+/// Returns the command given in docs/TOOL.md for a program, with its paths replaced.
 fn documented_command(program: &str, paths: &[(&str, &str)]) -> String {
     let page = read("docs/TOOL.md");
     let line = page.lines().find(|line| line.starts_with(&format!("| {program} | `")));
@@ -101,7 +101,7 @@ fn journald_lines_are_scanned() {
         let mut remote = workspace::server("usr/lib/systemd/systemd-journal-remote");
         remote.arg("-o").arg(&journal).arg("-").stdin(Stdio::piped()).stderr(Stdio::null());
         let mut remote = remote.spawn().expect("systemd-journal-remote runs");
-        // Use the current time, because journald rotates a file that has entries in the future.
+        // Use the current time, because journald rotates a file that has entries with future timestamps.
         let now = SystemTime::UNIX_EPOCH.elapsed().expect("after 1970").as_micros();
         let entry = format!(
             "__REALTIME_TIMESTAMP={now}\n__MONOTONIC_TIMESTAMP={number}\n_BOOT_ID={:032}\nMESSAGE={LOST}{number}\n\n",

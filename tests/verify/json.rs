@@ -16,7 +16,7 @@ fn json_reader_conforms_to_the_corpus() {
     let (mut accepted, mut rejected, mut unspecified) = (0, 0, 0);
     for line in corpus.lines() {
         let (name, text) = line.split_once(' ').expect("a name and a text");
-        // The reader is private, so pass the text to a decoder as an object member.
+        // The reader is private, so pass the text to a decoder as a member of a JSON object.
         let text = [b"{\"value\":", &hex(text)[..], b"}"].concat();
         let is_valid = matches!(nats::jetstream(&text), Decoded::NotAnError(length) if length == text.len());
         match name.as_bytes()[0] {

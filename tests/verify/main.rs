@@ -1,4 +1,4 @@
-//! The tests that `make verify` adds: every board and platform, packaging, and the exhaustive lookups.
+//! The tests that `make verify` adds: they cover every board and platform, packaging, and the exhaustive lookups.
 
 mod browser;
 mod c;

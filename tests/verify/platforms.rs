@@ -27,7 +27,7 @@ fn inline_lookups_agree_across_platforms() {
         assert_eq!(*expected.get_or_insert_with(|| output.clone()), output, "{compiler}");
         println!("{compiler}: {} lines match", output.lines().count());
     }
-    // Check the headers for the MSVC target, as far as Clang can without Microsoft's C library.
+    // Check the headers for the MSVC target, as far as Clang can do so without Microsoft's C library.
     let mut clang = Command::new("clang");
     clang.args([
         "--target=x86_64-pc-windows-msvc",
@@ -45,7 +45,7 @@ fn inline_lookups_agree_across_platforms() {
     println!("clang, x86_64-pc-windows-msvc: compiled");
 }
 
-/// A Wine prefix. It uses half a gigabyte of disk space, so the test deletes it.
+/// A Wine prefix. It uses half a gigabyte of disk space, so the test deletes it afterwards.
 struct Windows(PathBuf);
 
 impl Windows {

@@ -6,8 +6,8 @@ use derrno::Domain;
 use derrno_codes::Client;
 use derrno_tests::workspace::{read, unpacked};
 
-/// Client texts and notes are for the host tools only. The C library must not contain such a text unless it is also a name,
-/// a message or a protocol text.
+/// Client texts and notes are for the host tools only. The C library must not contain such a text unless the text is also a
+/// name, a message or a protocol text.
 #[test]
 fn c_library_contains_no_client_texts_or_notes() {
     let library =
@@ -76,7 +76,7 @@ fn translations_match_the_catalogues() {
                     derrno_codes::prints(&row).iter().filter(|(client, _)| clients.contains(client))
                 {
                     let english = normalize_placeholders(text);
-                    // A single word is too generic to match.
+                    // A single word is too generic to be matched.
                     let translated = catalogue.get(&english).filter(|text| **text != english);
                     if let Some(text) = translated.filter(|text| text.contains(' ') || !text.is_ascii()) {
                         let code = row.code().to_string();
@@ -88,7 +88,8 @@ fn translations_match_the_catalogues() {
             }
         }
     }
-    // A text that upstream has reworded stays in the file, below this comment, because older servers still print it.
+    // When upstream rewords a message, the old text stays in the file under "Earlier releases", because older servers still
+    // print it.
     let current = |path| read(path).split("# Earlier releases").next().unwrap_or_default().to_owned();
     let files = current("systems/errno/translations.tsv") + &current("systems/sqlstate/translations.tsv");
     let listed: BTreeSet<_> =
@@ -106,7 +107,7 @@ fn translations_match_the_catalogues() {
 #[test]
 fn postgresql_texts_match_its_catalogues() {
     let of = |name: &str| catalogue(&format!("usr/share/locale/de/LC_MESSAGES/{name}.mo")).into_keys();
-    // An entry with a plural contains both forms, separated by a NUL.
+    // An entry with a plural form contains both forms, separated by a NUL.
     let singular = |text: String| text.split('\0').next().unwrap_or_default().to_owned();
     let known: BTreeSet<_> = of("postgres-15").chain(of("plpgsql-15")).map(singular).collect();
     let table = read("systems/sqlstate/sentences.tsv");

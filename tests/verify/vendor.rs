@@ -143,7 +143,7 @@ fn firmware_links_only_the_columns_that_it_uses() {
             rows.len()
         );
         assert!(verdicts <= 400 + 11 * rows.len() && verdicts <= 9 * 1024, "{systems}: verdicts");
-        // In addition to the rows, each string needs space for its characters and an offset.
+        // On top of the space for the rows, each string needs space for its characters and an offset.
         assert!((name_bytes..=verdicts + name_bytes + 3 * rows.len()).contains(&names), "{systems}: names");
         assert!(
             (message_bytes..=verdicts + message_bytes + 5 * rows.len() + 100).contains(&messages),
@@ -159,7 +159,8 @@ fn firmware_links_only_the_columns_that_it_uses() {
     assert!(one <= 200 + 11 * rows, "the lookup of one domain links no other table");
 }
 
-/// Returns the bytes that tests/c/retry_size.c adds to an empty program: without dqlite's client adapter, and with it.
+/// Returns the number of bytes that tests/c/retry_size.c adds to an empty program, first without and then with dqlite's
+/// client adapter.
 fn retry_loop(out: &Path, provider: &[String]) -> [usize; 2] {
     write(out, &[("empty.c", "#include <stdio.h>\nint main(void) { return printf(\"%d\", 1); }\n")]);
     let size = |source: &Path, flag: &str, provider: &[String]| {
@@ -184,7 +185,7 @@ fn the_retry_loop_is_small_with_either_provider() {
         .args(["-s", "lib", "SYSTEMS=dqlite errno"])
         .env("CARGO_TARGET_DIR", &target));
     // The size goal for dqlite and errno was 16 KB. The loop needs 8 KB of code and the verdicts need 6 KB of data. The
-    // adapter's text rules exceed the remaining space, but writes would be misclassified without them.
+    // adapter's text rules do not fit in the remaining space, but writes would be misclassified without them.
     let results = [
         ("the full library", linked(&archive()[0]), [250_000, 250_000]),
         ("the library with dqlite and errno", linked(&target.join("clib/libderrno.a")), [17_500, 22_000]),

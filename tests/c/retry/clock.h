@@ -1,18 +1,18 @@
-// A port with a virtual clock, which is about to wrap. With -DBOARD the port also supplies the lock, as firmware does, and
-// checks that the lock is not held during a sleep or a callback.
+// A port with a virtual clock, which is about to wrap. With -DBOARD, the port also supplies the lock, as firmware does,
+// and checks that the lock is not held during a sleep or a callback.
 #include <stdbool.h>
 #include <stdint.h>
 
 #include "../check.h"
 
-// These common names are deliberate: the local variables in retry.h must not shadow them.
+// These names are deliberately generic: the local variables in retry.h must not shadow them.
 static uint32_t now = UINT32_MAX - 2000, sleeps, locks, draws;
 static bool locked;
 
 static uint32_t draw(void) {
     static uint32_t state = 7;
     state = state * 1664525u + 1013904223u;
-    return state >> 17; // 15 bits, like the weakest rand()
+    return state >> 17; // 15 bits, like the weakest rand() implementations
 }
 
 static void virtual_sleep(uint32_t ms) {

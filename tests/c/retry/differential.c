@@ -10,7 +10,7 @@
     X(derrno_request_abandon_) X(derrno_request_cancel_) X(derrno_request_outcome_) X(derrno_request_remaining_ms_)        \
     X(derrno_request_spread_) X(derrno_retry_after_http) X(derrno_retry_after_grpc) X(derrno_retry_after_fluss)
 
-// Keep pointers to the Rust functions, and compile the C ones under other names.
+// Keep pointers to the Rust functions, and compile the C functions under different names.
 #define KEEP(name) static __typeof__(name) *const rust_##name = name, c_##name;
 FUNCTIONS(KEEP)
 #define derrno_request_init_ c_derrno_request_init_
@@ -103,7 +103,7 @@ static bool parsers_agree(void) {
            rust_derrno_retry_after_fluss(bits) == c_derrno_retry_after_fluss(bits);
 }
 
-// Makes one call, usually the one that the request is waiting for. Returns whether both implementations agree.
+// Makes one call, usually the one that the request is waiting for. Returns whether the two implementations agree.
 static bool step(void) {
     const uint32_t choice = word(), i = choice % REQUESTS, random = word(), ms = number();
     const uint32_t leap = choice >> 24;
@@ -155,7 +155,7 @@ static bool step(void) {
     return same;
 }
 
-// Makes at least `steps` calls, which are chosen by `bytes` until the input is exhausted.
+// Makes at least `steps` calls, using `bytes` to select each one until the input runs out.
 bool derrno_retry_agrees(const uint8_t *bytes, size_t length, uint32_t steps) {
     memset(&rust, 0, sizeof rust);
     c = rust;

@@ -1,5 +1,5 @@
-// Tests the POSIX port on the real clock, with threads, fork(), signals and system calls. Built with and without
-// ThreadSanitizer.
+// Tests the POSIX port on the real clock, with threads, fork(), signals and system calls. This program is built both with
+// and without ThreadSanitizer.
 #define _GNU_SOURCE
 #include <derrno/errno.h>
 #include <derrno/retry.h>
@@ -86,7 +86,7 @@ static bool child_succeeds(bool (*test)(void)) {
     return waitpid(child, &status, 0) == child && status == 0;
 }
 
-// Simulates the state after fork() if another thread was holding the throttle's lock.
+// Simulates the state after a fork() that happened while another thread was holding the throttle's lock.
 static bool uses_a_throttle_that_nobody_will_unlock(void) {
     throttle.lock_ = 1;
     return succeeds(&throttle, true) && throttle.lock_ == 0;
@@ -113,7 +113,7 @@ static void on_signal(int number) {
     stop = ++signals >= cancel_after;
 }
 
-// Waits for `retry_after_ms` while a signal arrives every millisecond, and returns whether another attempt follows.
+// Waits for `retry_after_ms` while a signal arrives every millisecond, and returns whether the request is then retried.
 static bool waits(uint32_t retry_after_ms, int signals_until_cancel) {
     const struct itimerval on = {{0, 1000}, {0, 1000}}, off = {{0, 0}, {0, 0}};
     struct derrno_retry retry;

@@ -16,7 +16,7 @@ static enum derrno_verification fixed_result(void *arg) {
     return (enum derrno_verification)(*(const int *)arg);
 }
 
-// Runs the loop: the first attempt ends with `first`, and every later attempt with `rest`.
+// Runs the loop: the first attempt returns `first`, and every later attempt returns `rest`.
 static void run(struct derrno_code first, struct derrno_code rest) {
     verifications = 0;
     while (derrno_retry_next(&retry)) {
@@ -51,7 +51,7 @@ static void outcomes(void) {
     ENDED(DONE, NONE, 2);
 
     const uint32_t start = now;
-    START(.timeout_ms = 5000, .flags = DERRNO_IDEMPOTENT), run(LOST, REFUSED); // later refusals do not remove the doubt
+    START(.timeout_ms = 5000, .flags = DERRNO_IDEMPOTENT), run(LOST, REFUSED); // later refusals leave the request in doubt
     CHECK(derrno_retry_outcome(&retry) == DERRNO_IN_DOUBT && derrno_retry_stop_reason(&retry) == DERRNO_STOP_DEADLINE);
     CHECK(now - start <= 5000 && derrno_retry_remaining_ms(&retry) == 5000 - (now - start));
 }
@@ -205,7 +205,7 @@ static void event_loop(void) {
     verifications = 0;
     derrno_retry_report(&retry, LOST);
     CHECK(advance() == DERRNO_WAIT && derrno_retry_poll(&retry).action == DERRNO_WAIT && verifications == 1);
-    now += 5000; // this read started too early to prove anything, however late it completes
+    now += 5000; // this read started too early to prove anything, no matter when it completes
     derrno_retry_report_verification(&retry, DERRNO_VERIFY_NOT_APPLIED);
     CHECK(advance() == DERRNO_WAIT && verifications == 2);
     derrno_retry_report_verification(&retry, DERRNO_VERIFY_APPLIED);

@@ -1,5 +1,6 @@
-// Generates programs that leave, nest and misuse retry loops on one shared throttle, and checks each outcome against a simulated
-// server. The test prints a checksum of all timings and outcomes, which must not depend on the provider or the platform.
+// Generates programs that abandon, nest and misuse retry loops sharing a single throttle, and checks each outcome against a
+// simulated server. The test prints a checksum of all timings and outcomes, which must not depend on the provider or the
+// platform.
 #include "clock.h"
 
 // The simulated server's record of one request.
@@ -53,7 +54,7 @@ static enum derrno_verification read_back(void *arg) {
     return truth->applied > 0 ? DERRNO_VERIFY_APPLIED : DERRNO_VERIFY_NOT_APPLIED;
 }
 
-// Runs one loop body. Returns false to leave the loop.
+// Runs the loop body once. Returns false to exit the loop.
 static bool body(struct derrno_retry *retry, struct truth *truth) {
     maybe_nest(truth);
     if (one_in(12)) { // `break` or `continue` before sending
@@ -65,7 +66,7 @@ static bool body(struct derrno_retry *retry, struct truth *truth) {
     case 1: return true;  // `continue`
     case 2: derrno_retry_cancel(retry); break;
     case 3: CHECK(derrno_retry_poll(retry).action == DERRNO_WAIT); break;
-    case 4: derrno_retry_report(retry, one_in(2) ? OK : REFUSED); break; // a wrong report before the real one
+    case 4: derrno_retry_report(retry, one_in(2) ? OK : REFUSED); break; // a spurious report before the real one
     default: break;
     }
     derrno_retry_report(retry, code);

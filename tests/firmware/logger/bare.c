@@ -41,7 +41,7 @@ int main(void) {
     struct derrno_frame frame;
     switch (board_resets()) {
     case 0:
-        log_either(first); // before derrno_log_boot(), into uninitialized memory
+        log_either(first); // logs to uninitialized memory, before derrno_log_boot()
         log_either(!first);
         DERRNO_LOG(derrno_from_errno(-ENOTCONN), __LINE__);
         check_clock();

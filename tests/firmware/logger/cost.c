@@ -1,4 +1,5 @@
-// The C part of the logger benchmark. It measures the same event as ../rust/src/bin/log_cost.rs, in the same way.
+// The C part of the logger benchmark. It uses the same event and the same measurement method as
+// ../rust/src/bin/log_cost.rs.
 #include <derrno/port/cortex_m.h>
 
 #include <derrno/log.h>

@@ -1,5 +1,6 @@
-// Runs the example's store on the real LittleFS over a simulated NOR flash, and cuts the power before, halfway through and
-// after every program and erase operation. Each cut happens in a forked process, which then boots again with empty RAM.
+// Runs the example's log store using the real LittleFS on simulated NOR flash. The power is cut before, halfway through
+// and after every program and erase operation. Each cut happens in a forked process, which then boots again with empty
+// RAM.
 #include <setjmp.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -23,7 +24,7 @@ static unsigned long cuts, erases, programmed;
 static bool cutting;
 static jmp_buf power_on;
 
-// Writes a range of flash: `bytes` is NULL for an erase.
+// Writes to a range of flash memory, or erases the range if `bytes` is NULL.
 static int write_flash(uint8_t *at, const uint8_t *bytes, size_t size) {
     size_t written = size;
     bool cut = false;
@@ -104,7 +105,7 @@ static void start_with_empty_flash(void) {
     erases = programmed = expected_size = confirmed_size = received_size = repeatable_size = confirmed_records = 0;
 }
 
-// Logs a record of a typical size, with a call site.
+// Logs a record of typical size, with a call site.
 static void log_one(uint32_t argument) {
     derrno_log_at_(derrno_from_native(DERRNO_DOMAIN_ERRNO, 110), (const uint32_t[]){1, argument}, 0x8001234);
 }

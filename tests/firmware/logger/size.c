@@ -1,5 +1,5 @@
-// Uses every part of the logger, for measuring its size. The test defines HEADER (a system's header) and CODE (one of its
-// codes).
+// Uses every part of the logger, so that its code size can be measured. The test defines HEADER (a system's header) and
+// CODE (one of its codes).
 #include <derrno/port/cortex_m.h>
 
 #include <derrno/log.h>

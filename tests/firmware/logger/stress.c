@@ -1,4 +1,5 @@
-// Three FreeRTOS tasks and an interrupt log 100,000 events, while a fourth task sends frames on the serial port.
+// Three FreeRTOS tasks and an interrupt handler log 100,000 events, while a fourth task sends frames on the serial
+// port.
 #include <derrno/port/freertos.h>
 
 #include <derrno/errno.h>
@@ -11,7 +12,7 @@ DERRNO_LOG_DEFINE(16);
 enum { SOURCES = 4, EVENTS = 25000 };
 static volatile uint32_t logged[SOURCES];
 
-// The host checks the relation between the code and the arguments, which a torn record would break.
+// The host checks the relationship between the code and the arguments, which a torn record would break.
 static void log_next(uint32_t source) {
     const uint32_t n = logged[source], native = 1 + 8 * source + n / 3 % 8;
     DERRNO_LOG(derrno_from_native(DERRNO_DOMAIN_ERRNO, native), source, n, ~n, native);

@@ -1,5 +1,5 @@
-// Compares the FreeRTOS port's clock with a hardware timer. The tick count overflows shortly after the start. A failed check
-// sends a panic record with its line.
+// Compares the FreeRTOS port's clock with a hardware timer. The tick count overflows shortly after startup. A failed check
+// sends a panic record with its line number.
 #include <derrno/port/freertos.h>
 
 #include <derrno/errno.h>
@@ -24,7 +24,7 @@ static void task(void *unused) {
     const uint32_t start = DERRNO_NOW_MS();
 
     for (uint32_t ms = 1; ms < 40; ms++) {
-        vTaskDelay(1); // start on a tick
+        vTaskDelay(1); // start on a tick boundary
         const uint32_t before = real_ms();
         DERRNO_SLEEP_MS(ms);
         const uint32_t slept = real_ms() - before;
@@ -38,7 +38,7 @@ static void task(void *unused) {
     DERRNO_SLEEP_MS(1);
     configASSERT(xTaskGetTickCount() != tick);
 
-    // A deadline of 2 s takes 2 s, and allows several attempts.
+    // A request with a 2 s deadline runs for about 2 s and makes several attempts.
     struct derrno_retry retry;
     const uint32_t before = real_ms();
     derrno_retry_init(&retry, (struct derrno_retry_options){.timeout_ms = 2000, .flags = DERRNO_IDEMPOTENT});

@@ -1,4 +1,4 @@
-//! Selects the linker scripts of the board that corresponds to the target.
+//! Selects the linker scripts for the board that corresponds to the target.
 
 use std::{env, fs, path::PathBuf};
 

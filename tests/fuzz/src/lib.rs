@@ -90,7 +90,7 @@ pub fn web(bytes: &[u8]) {
     assert!(grpc::percent_decode(bytes).count() <= bytes.len());
 }
 
-/// Checks that a parsed code survives being formatted and parsed again.
+/// Checks that a parsed code round-trips through formatting and parsing.
 pub fn text(bytes: &[u8]) {
     for domain in Domain::ALL {
         let table = domain.table().expect("every system is enabled");
@@ -105,7 +105,8 @@ pub fn text(bytes: &[u8]) {
     assert_eq!(&buffer[..length], printed.as_bytes());
 }
 
-/// Checks that reading frames and RAM dumps never panics, and that each record survives being encoded and decoded.
+/// Checks that reading frames and RAM dumps never panics, and that each record round-trips through encoding and
+/// decoding.
 pub fn log(bytes: &[u8]) {
     let round_trip = |record: &Record| Record::from_frame(record.encode_frame(&mut [0; MAX_FRAME]));
     for record in bytes.split(|byte| *byte == 0).flat_map(Record::from_frame) {

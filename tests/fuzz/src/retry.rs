@@ -23,7 +23,7 @@ struct Caller {
     request: Request,
     situation: Situation,
     can_verify: bool,
-    /// The step that has started and has not been reported.
+    /// The step that has started but whose result has not been reported yet.
     in_flight: Option<Step>,
     continuing: bool,
     in_doubt: bool,
@@ -58,7 +58,7 @@ fn verdict(next: &mut impl FnMut() -> u32) -> Verdict {
     }
 }
 
-/// Returns the time from `from` to `to`, which is negative if the clock has stepped back.
+/// Returns the time from `from` to `to`, which is negative if the clock has gone backwards.
 fn elapsed(from: u32, to: u32) -> i32 {
     to.wrapping_sub(from) as i32
 }
@@ -252,7 +252,7 @@ impl Caller {
     }
 }
 
-/// Makes calls chosen by `bytes`, and then pseudorandom ones until at least `least` calls have been made.
+/// Makes calls chosen by `bytes`, and then pseudorandom calls until the total reaches `least`.
 pub fn walk(bytes: &[u8], least: u64) {
     let mut words =
         bytes.chunks(4).map(|chunk| chunk.iter().fold(0, |word, byte| word << 8 | u32::from(*byte)));

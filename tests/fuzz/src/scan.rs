@@ -8,9 +8,9 @@ use serde_json::Value;
 
 static SCANNER: LazyLock<Scanner> = LazyLock::new(Scanner::new);
 
-/// Checks that scanning never panics, that every byte is counted once, and that a report has only printable text.
+/// Checks that scanning never panics, that every byte is counted once, and that a report contains only printable text.
 ///
-/// The first three bytes select padding that makes a very long line, and the size of the reads.
+/// The first three bytes select the read size and the padding, which creates a very long line.
 pub(crate) fn scan(bytes: &[u8]) {
     let [mode, shift, piece, bytes @ ..] = bytes else { return };
     // The padding moves the input across the end of the first or second 1 MiB buffer.
@@ -24,7 +24,7 @@ pub(crate) fn scan(bytes: &[u8]) {
     let input = [&vec![filler; padding], bytes].concat();
     let options = Options { events: true, ..Options::default() };
 
-    // Scan the input as a file, which may be compressed. The limit stops a decompression bomb.
+    // Scan the input as a file, which may be compressed. The limit guards against a decompression bomb.
     let mut file = Log::new(&SCANNER, options.clone());
     let mut reads = 0..100;
     file.scan("fuzz", &input[..], || reads.next().is_some());

@@ -70,7 +70,7 @@ fn random() -> u32 {
     RandomState::new().hash_one(0) as u32
 }
 
-/// A connection to one of the servers. It is opened on demand, and each reconnect uses the next server.
+/// A connection to one of the servers. The connection is opened on demand, and each reconnect uses the next server.
 struct Link {
     ports: Vec<u16>,
     next: usize,
@@ -142,7 +142,7 @@ impl Link {
         Ok(self.bytes.drain(..length).collect())
     }
 
-    /// Returns the next complete message, or the verdict of the error that it contains.
+    /// Returns the next complete message, or, if the message is an error, the verdict for that error.
     fn read(&mut self, decode: impl Fn(&[u8]) -> Decoded<'_>) -> Result<Vec<u8>, Verdict> {
         loop {
             match decode(&self.bytes) {
@@ -159,7 +159,7 @@ impl Link {
     }
 }
 
-/// Marks a failure that occurred before the request was sent as not applied.
+/// Marks a failure as not applied, because it occurred before the request was sent.
 fn unsent(verdict: Verdict) -> Verdict {
     verdict.with_effect(Effect::NOT_APPLIED)
 }
@@ -322,8 +322,8 @@ impl Client for ZooKeeper {
         self.call(ZooKeeper::CREATE, &node).map(|_| ())
     }
 
-    /// This connection was opened after the attempt in doubt, and a session can write through only one connection. No
-    /// delayed write can therefore arrive after the sync.
+    /// This connection was opened after the in-doubt attempt, and a session can write through only one connection.
+    /// Therefore, no delayed write can arrive after the sync.
     fn verify(&mut self, line: &[&str]) -> Result<bool, Verdict> {
         let (path, value) = (line[0].as_bytes(), line[1].as_bytes());
         let (parent, name) = line[0].rsplit_once('/').expect("a path");
@@ -357,7 +357,7 @@ impl Dqlite {
     const EXEC_SQL: u8 = 8;
     const QUERY_SQL: u8 = 9;
 
-    /// Asks the next server for the leader, and connects to the leader.
+    /// Asks the next server which node is the leader, and connects to that node.
     fn handshake(&mut self) -> Result<(), Verdict> {
         self.link.open()?;
         self.link.send(&word(1))?;

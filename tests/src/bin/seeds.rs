@@ -1,4 +1,5 @@
-//! Writes the fuzzer's seed corpus to the given directory: the decoder samples, and every code as text, as a log line and as a frame.
+//! Writes the fuzzer's seed corpus to the given directory: the decoder samples, plus every code in three forms (text, log line and
+//! frame).
 
 use std::path::Path;
 

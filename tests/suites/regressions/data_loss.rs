@@ -43,7 +43,7 @@ fn a_refusal_that_can_follow_a_hidden_retry_is_definite_only_after_a_single_atte
         assert_eq!(code.verdict().effect(), Effect::MAYBE_APPLIED, "{code}");
         assert!(code.in_context(single_attempt).verdict().may_retry(Situation::PLAIN), "{code}");
     }
-    // The server can return these codes after appending the record, even if there was only one attempt.
+    // The server can return these codes after appending the record, even if the client made only one attempt.
     let after_append = [
         Code::new(fluss::DOMAIN, 12).in_context(fluss::SINGLE_ATTEMPT),
         Code::new(kafka::DOMAIN, 6).in_context(kafka::SINGLE_ATTEMPT),
@@ -88,7 +88,8 @@ fn lines_that_can_accompany_lost_data_or_lost_security_are_not_harmless() {
     }
 }
 
-/// A gap in the zxids must not be mistaken for the first proposal after an election, which reports `expected 0x1`.
+/// A gap in the zxid sequence must not be mistaken for the first proposal after an election, which reports
+/// `expected 0x1`.
 #[test]
 fn a_zxid_gap_is_not_harmless() {
     assert!(is_harmless("WARN Got zxid 0x100000009 expected 0x1"));

@@ -20,7 +20,7 @@ fn response(http: u16, err_code: i32, description: &str) -> Code {
 
 #[test]
 fn a_failed_store_is_in_doubt_since_a_replica_may_hold_the_message() {
-    // On a three-server cluster, the message turned out to be stored after the leader stepped down.
+    // On a three-server cluster, the message turned out to have been stored after the leader stepped down.
     in_doubt(response(503, 10077, "Error creating msg block file: no space left on device"), Kind::IO);
     in_doubt(response(503, 10077, "store is closed"), Kind::IO);
     in_doubt(response(503, 10077, ""), Kind::QUOTA_EXCEEDED);
@@ -60,7 +60,7 @@ fn wrapper_code_is_refined_by_the_text_of_its_cause() {
     for (http, err_code, text, kind, advice) in causes {
         refused(response(http, err_code, text), kind, advice);
     }
-    // With an unknown cause, the same codes are in doubt.
+    // If the cause is unknown, the same codes are in doubt.
     for err_code in [10012, 10041, 10048, 10049, 10050, 10051, 10057, 10069, 10110] {
         in_doubt(response(500, err_code, "something new"), Kind::INTERNAL);
     }
@@ -80,7 +80,7 @@ fn body_without_err_code_is_identified_by_its_description() {
     assert_eq!(old(503, "JetStream not enabled for account").native(), 10039);
     refused(old(503, "message too large"), Kind::TOO_LARGE, Advice::FIX_REQUEST);
     assert_eq!(body(r#"{"error":"stream not found"}"#).native(), 10059, "an error that is a string");
-    // An unknown description falls back to the class of the status.
+    // An unknown description falls back to the status class.
     let unknown = old(404, "no such thing");
     assert_eq!((unknown.native(), unknown.verdict().kind()), (0, Kind::NOT_FOUND));
     assert!(unknown.verdict().is_unlisted());
@@ -114,7 +114,7 @@ fn request_rejected_by_one_cluster_member_may_be_stored_by_another() {
 
 #[test]
 fn a_former_leader_can_refuse_a_message_that_its_successor_stores() {
-    // This was observed with code 10071 on a three-server cluster running 2.15.3.
+    // This was observed with code 10071 on a three-server cluster running version 2.15.3.
     for err_code in [10070, 10071, 10164] {
         in_doubt(response(400, err_code, "wrong last sequence: 7"), Kind::CONFLICT);
         let single_replica =

@@ -30,8 +30,8 @@ const CONTINUE: [&str; 17] = [
 /// Codes for a call that had no effect, so calling again is an ordinary retry.
 const NOT_STARTED: [&str; 3] = ["errno:EAGAIN@1", "curl:CURLE_AGAIN", "lwip:ERR_WOULDBLOCK@3"];
 
-/// Codes for an operation that is in progress, where calling again would start a second operation or is not known to resume
-/// the first.
+/// Codes for an in-progress operation for which calling again would start a second operation or is not known to resume the
+/// first one.
 const WAIT_ELSEWHERE: [&str; 11] = [
     "errno:EAGAIN", // also returned when a blocking `recv` times out
     "errno:EINPROGRESS",

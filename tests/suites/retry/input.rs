@@ -98,7 +98,7 @@ fn a_loop_without_a_deadline_never_spins() {
     }
 }
 
-// aws-sdk-go-v2 and others ignore the retry delay that the server requests.
+// aws-sdk-go-v2 and other clients ignore the retry delay requested by the server.
 #[test]
 fn retry_after_is_honored_and_stops_the_request_if_it_exceeds_the_deadline() {
     let after = |retry_after| {

@@ -1,5 +1,5 @@
 //! A model of careless callers that share a throttle. They break out of loops, drop futures, skip reports and nest
-//! requests, in random order and mixed with ordinary traffic, before and after an outage.
+//! requests. These mistakes occur in random order, mixed with ordinary traffic, both before and after an outage.
 
 use derrno::retry::{NO_TIMEOUT, Request, Step, ThrottleState};
 use derrno::{Kind, Situation, Verdict};
@@ -37,7 +37,7 @@ struct Model {
     seed: u64,
     random: Random,
     throttle: ThrottleState,
-    /// The bodies to choose from.
+    /// The loop bodies to choose from.
     bodies: Vec<Body>,
     max_latency: u32,
     now: u64,

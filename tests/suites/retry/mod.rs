@@ -77,7 +77,7 @@ impl Caller {
         self.request.planned_step()
     }
 
-    /// Makes the next attempt. A timeout advances the clock by one second, and any other result is immediate.
+    /// Makes the next attempt. A timeout advances the clock by one second; any other result is immediate.
     fn attempt(&mut self, verdict: Verdict) -> Step {
         let step = self.wait();
         assert!(matches!(step, Step::Send | Step::Redo), "{step:?}");

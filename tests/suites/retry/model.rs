@@ -1,4 +1,4 @@
-//! Enumerates all schedules of up to four attempts between one client and one server, over a lossy network.
+//! Enumerates all schedules of up to four attempts between one client and one server over a lossy network.
 //!
 //! Each attempt is answered, rejected, lost, left without a response, or delayed by one to three later events. In every
 //! schedule the write must be applied at most once, and the outcome must be either correct or in doubt.
@@ -6,14 +6,14 @@
 use derrno::retry::{Outcome, Request, Step, ThrottleState, Verification};
 use derrno::{Kind, Lost, Situation, Verdict};
 
-/// The network's or the server's treatment of an attempt.
+/// What the network or the server does with an attempt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Fate {
     Answered,
     Refused,
     RequestLost,
     ResponseLost,
-    /// The request arrives after this many later events.
+    /// The request arrives after this many further events.
     Late(u8),
 }
 
@@ -36,7 +36,8 @@ enum Server {
     Id,
 }
 
-/// The maximum delay of a request. It is just below the 3 s after which the engine trusts a "not applied" verification.
+/// The maximum delay of a request. This is just below the 3 s threshold after which the engine trusts a "not applied"
+/// verification.
 const LATE_MS: u32 = 2_900;
 
 struct Run {
@@ -144,7 +145,7 @@ fn run(
     (outcome, run.effects, used)
 }
 
-/// Runs every schedule. Returns the number of schedules, and how many ended in doubt.
+/// Runs every schedule. Returns the number of schedules and the number that ended in doubt.
 fn all(server: Server, situation: Situation, verify: bool) -> (u32, u32) {
     let (mut schedules, mut doubts) = (0, 0);
     for inconclusive in 0..3 {

@@ -53,8 +53,8 @@ fn poll_once<T>(future: impl Future<Output = T>) -> Option<T> {
     }
 }
 
-/// Starts a server that stores one line per connection. Out of every three connections, the server closes one before
-/// storing the line and another before responding. The request "?LINE" asks whether a line is stored.
+/// Starts a server that stores one line per connection. In every group of three connections, the server closes one
+/// before storing the line and another before responding. The request "?LINE" asks whether a line is stored.
 fn server() -> (SocketAddr, Arc<Mutex<Vec<String>>>) {
     let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).expect("a free port");
     let (address, written) = (listener.local_addr().expect("bound"), Arc::new(Mutex::new(Vec::new())));

@@ -6,7 +6,7 @@ use derrno_tests::random::Random;
 
 use super::{Caller, IN_DOUBT};
 
-/// Returns the longest pause, over many jitter values, after each of `count` consecutive failures.
+/// Returns the longest pause observed after each of `count` consecutive failures, sampled over many jitter values.
 fn longest_pauses(caller: &Caller, kind: Kind, count: usize) -> Vec<u32> {
     let mut longest = vec![0; count];
     for random in 0..5_000 {
@@ -19,7 +19,7 @@ fn longest_pauses(caller: &Caller, kind: Kind, count: usize) -> Vec<u32> {
     longest
 }
 
-/// Returns a caller that has had a success every `interval` milliseconds.
+/// Returns a caller whose requests have been succeeding every `interval` milliseconds.
 fn busy(interval: u32) -> Caller {
     let mut caller = Caller::new(Situation::IDEMPOTENT);
     for _ in 0..50 {
@@ -102,7 +102,7 @@ fn a_bus_timeout_gets_several_attempts_in_two_seconds() {
     }
 }
 
-/// Returns the peak number of reconnects in 100 ms, for 10,000 devices after a five-minute outage.
+/// Returns the peak number of reconnects in any 100 ms interval when 10,000 devices reconnect after a five-minute outage.
 fn fleet_peak(mut random: impl FnMut(&Request, u32, u32) -> u32) -> u32 {
     const OUTAGE: u32 = 300_000;
     let mut bins = vec![0; 301];
@@ -142,7 +142,7 @@ fn one_new_request_probes_during_a_pause_and_its_success_halves_it() {
     assert_eq!(caller.throttle.pause_ms(caller.now), before / 2);
 }
 
-// sglang#25811, vllm-router#60, circuitbox#45: client errors open the breaker
+// sglang#25811, vllm-router#60, circuitbox#45: client errors open the circuit breaker
 #[test]
 fn client_errors_do_not_count_against_the_server() {
     for kind in [Kind::INVALID_ARGUMENT, Kind::NOT_FOUND, Kind::PERMISSION_DENIED, Kind::CONFLICT, Kind::BUSY]
@@ -172,7 +172,7 @@ fn a_hundred_requests_that_fail_together_are_one_failure() {
     assert_eq!(steps.filter(|step| *step == Step::Send).count(), 50);
 }
 
-// erpc#1118, resilience4j#544: a probe that never returns keeps the breaker open
+// erpc#1118, resilience4j#544: a probe that never returns keeps the circuit breaker open
 #[test]
 fn leaked_slots_expire_and_cancelled_ones_are_freed_immediately() {
     let mut caller = Caller::new(Situation::IDEMPOTENT);

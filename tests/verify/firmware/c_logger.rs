@@ -25,7 +25,7 @@ fn make(goal: &str) -> String {
     stdout(&mut make)
 }
 
-/// Returns a path below the directory into which the example has unpacked FreeRTOS and LittleFS.
+/// Returns a path under the directory where the example unpacked FreeRTOS and LittleFS.
 fn upstream(path: &str) -> PathBuf {
     static UNPACKED: OnceLock<PathBuf> = OnceLock::new();
     let directory = UNPACKED.get_or_init(|| {
@@ -76,7 +76,7 @@ fn serial(elf: &Path) -> Vec<u8> {
     std::fs::read(elf.with_file_name("serial.bin")).expect("QEMU has created it")
 }
 
-/// Returns the source line number of an address.
+/// Returns the source line number for an address.
 fn line_at(elf: &Path, address: u32) -> u32 {
     let location =
         stdout(Command::new("arm-none-eabi-addr2line").arg("-e").arg(elf).arg(format!("{address:#x}")));

@@ -11,7 +11,7 @@ use object::{Object, ObjectSection};
 
 const SOURCE: &str = "examples/firmware-embassy/src/main.rs";
 
-/// The directory in which `make firmware` left the capture and the flash image.
+/// The directory in which `make firmware` wrote the serial capture and the flash image.
 static RUN: LazyLock<PathBuf> = LazyLock::new(|| {
     let mut make = Command::new("make");
     make.current_dir(root("")).args(["-s", "firmware"]).arg(format!("DERRNO={}", tool().display()));
@@ -36,7 +36,7 @@ fn decode(options: &[&str], elf: Option<&Path>, input: &Path) -> String {
     text
 }
 
-/// Returns the location of the line of main.rs that contains `text`, as `derrno decode` prints it.
+/// Returns the location of the line in main.rs that contains `text`, as `derrno decode` prints it.
 fn line_of(text: &str) -> String {
     let line = read(SOURCE).lines().position(|line| line.contains(text)).expect(text);
     format!(" at src/main.rs:{}:", line + 1)
@@ -72,7 +72,7 @@ fn serial_capture_shows_a_panic_a_reset_and_a_power_cut() {
     let output = decode(&[], Some(&program()), &RUN.join("serial"));
     assert_lines(&output, &expected_lines());
     assert!(output.contains("2 reboots") && output.contains("lost power"), "{output}");
-    // Times and counts depend on the compiler.
+    // Timestamps and counts depend on the compiler.
     let words = |text: &str| text.replace(|c: char| c.is_ascii_digit() || c == ' ', "");
     let shown = format!("```text\n{output}```\n");
     block::check("docs/FIRMWARE.md", "story", &shown, |shown, now| words(shown) == words(now));
@@ -106,7 +106,7 @@ fn no_line_is_shown_without_the_right_elf_file() {
 fn the_ram_of_a_board_that_stopped_after_its_panic_holds_the_cause() {
     let directory = scratch("embassy-ram");
     let mut qemu = Command::new("timeout");
-    // With these options, the reset that follows the panic stops the processor instead.
+    // With these options, the reset that follows the panic stops the processor instead of restarting it.
     let options = "60 qemu-system-arm -M mps2-an385 -display none -serial none -icount shift=6,sleep=off \
                    -semihosting-config enable=on,target=native -S -no-reboot -no-shutdown -qmp stdio -kernel";
     qemu.args(options.split_whitespace()).arg(program()).current_dir(&directory);

@@ -32,7 +32,7 @@ fn every_rust_program_is_free_of_panics_heap_and_state() {
     }
 }
 
-/// Division is excluded because a Cortex-M0 would need a software routine for it.
+/// Division is not allowed because a Cortex-M0 would need a software routine for it.
 #[test]
 fn the_retry_engine_is_free_of_panics_heap_state_and_divisions() {
     for board in &BOARDS {

@@ -110,7 +110,7 @@ impl Peer {
         self.respond(letter, number);
     }
 
-    /// Delivers all delayed requests, and then checks the outcome that the board reported.
+    /// Delivers all delayed requests, and then checks the outcome reported by the board.
     fn check_outcome(&mut self, outcome: u32, attempts: u32) {
         self.advance(2 * MAX_DELAY);
         let count = &mut self.count;
@@ -125,7 +125,7 @@ impl Peer {
         }
     }
 
-    /// Sends the situation of the next write, or tells the board to exit.
+    /// Sends the situation flags for the next write, or tells the board to exit.
     fn next(&mut self) {
         let situations = [
             (Situation::PLAIN, true),

@@ -1,4 +1,5 @@
-//! Measures flash size, instruction counts and stack usage, and checks them against docs/FIRMWARE.md and their limits.
+//! Measures flash size, instruction counts and stack usage, and checks them against their limits and the figures in
+//! docs/FIRMWARE.md.
 
 use std::process::Command;
 
@@ -60,7 +61,7 @@ fn table(sizes: &[[u64; BOARDS.len()]]) -> String {
     text + "\n"
 }
 
-/// Compares a block of docs/FIRMWARE.md with the measurements, allowing for small differences between compiler releases.
+/// Compares a block in docs/FIRMWARE.md with the measurements, allowing for small differences between compiler releases.
 fn check_guide_block(name: &str, table: &str) {
     println!("{table}");
     block::check(
@@ -78,9 +79,9 @@ const LOOKUPS: [&str; 10] =
 /// The results of the `cost` program on one board, in instructions and bytes.
 struct Cost {
     stack: u64,
-    /// For each lookup, the average number of instructions executed and the number in its disassembly.
+    /// For each lookup, the average number of instructions executed and the number of instructions in its disassembly.
     lookups: Vec<(u64, u64)>,
-    /// For a retry decision, the average and maximum instructions over all kinds, and the bytes of stack.
+    /// For a retry decision, the average and maximum instruction counts over all kinds, and the stack usage in bytes.
     decision: [u64; 3],
 }
 
@@ -217,7 +218,7 @@ fn stack_usage(graph: &str, function: &str) -> u64 {
     bytes.parse::<u64>().expect("a number") + called.max().unwrap_or(0)
 }
 
-/// Measures ffi/vendor/retry.c as gcc builds it for a Cortex-M0.
+/// Measures ffi/vendor/retry.c as built by GCC for a Cortex-M0.
 #[test]
 fn c_retry_engine_size_matches_the_guide_and_is_within_limits() {
     let out = scratch("firmware-engine-c");

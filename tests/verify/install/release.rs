@@ -30,7 +30,7 @@ fn the_crates_can_be_published() {
         .current_dir(root(""))
         .args(["publish", "-q", "--dry-run", "--allow-dirty", "--target-dir"])
         .arg(&target)
-        // Match the workspace's profile, so that its builds of the dependencies are reused.
+        // Match the workspace's profile, so that the dependencies it has already built are reused.
         .arg("--config=profile.dev.package.memchr.opt-level=3")
         .env("CARGO_BUILD_BUILD_DIR", target_path(""))
         .env("CARGO_PROFILE_DEV_DEBUG", "0")
@@ -52,7 +52,7 @@ fn the_crates_can_be_published() {
         assert!(files.lines().any(|file| file == "LICENSE"), "{name} has no LICENSE:\n{files}");
     }
 
-    // The documentation must have no broken links with the default features either.
+    // The documentation must also be free of broken links when built with the default features.
     let mut doc = Command::new(env!("CARGO"));
     doc.current_dir(root("")).args(["doc", "-q", "-p", "derrno", "--no-deps", "--target-dir"]).arg(&target);
     run(doc.env("RUSTDOCFLAGS", "-D warnings"));
@@ -88,7 +88,7 @@ fn remove_unpacked_crates(crates: &[&str]) {
 /// Serializes the tests that build the firmware archive or the wheel, because they share an output directory.
 pub(crate) static DIST_LOCK: Mutex<()> = Mutex::new(());
 
-/// Builds the firmware archive under `out`, and returns the directory with its contents.
+/// Builds the firmware archive under `out`, and returns the directory that holds the archive's contents.
 fn firmware_archive(out: &Path) -> PathBuf {
     let mut make = Command::new("make");
     make.current_dir(root("")).args(["-s", "dist-embedded"]).env("CARGO_TARGET_DIR", out);
@@ -138,7 +138,7 @@ fn the_embedded_component_links_only_the_names_of_the_chosen_system() {
     }
 }
 
-/// Validates the ESP-IDF, PlatformIO and Zephyr manifests with their own tools, without contacting a registry.
+/// Validates the ESP-IDF, PlatformIO and Zephyr manifests with each platform's own tool, without contacting a registry.
 #[test]
 fn embedded_manifests_are_accepted_by_their_tools() {
     let out = scratch("adopt-registries");

@@ -1,4 +1,4 @@
-//! Classifies a code of any domain, which links every table.
+//! Classifies a code from any domain, which causes every table to be linked.
 #![no_std]
 #![no_main]
 derrno_firmware::measured!(|native| {

@@ -1,4 +1,4 @@
-//! Applies the text rules of dqlite, with every system enabled.
+//! Applies dqlite's text rules, with every system enabled.
 #![no_std]
 #![no_main]
 use derrno::dqlite;

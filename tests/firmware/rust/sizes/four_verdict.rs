@@ -1,4 +1,4 @@
-//! Looks up the verdict of any code, with only lwIP, mbedTLS, MQTT and ESP-IDF enabled.
+//! Looks up the verdict for any code, with only lwIP, mbedTLS, MQTT and ESP-IDF enabled.
 #![no_std]
 #![no_main]
 use derrno_firmware::any_code;

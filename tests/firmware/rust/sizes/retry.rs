@@ -39,7 +39,7 @@ fn report_verification(request: &mut Request, verification: Verification, now: u
 }
 
 derrno_firmware::measured!(|native| {
-    // Hide every argument, and the state between calls, from the optimizer.
+    // Prevent the optimizer from seeing the arguments or the state kept between calls.
     let any = || black_box(native as u32);
     let mut throttle = black_box(ThrottleState::new());
     let mut request = new(any(), any(), Situation::from_bits(any() as u8));

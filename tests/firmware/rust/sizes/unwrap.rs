@@ -1,4 +1,4 @@
-//! Formats any code with `Debug`, as `unwrap` does for a panic handler that prints.
+//! Formats any code with `Debug`, as `unwrap` does when the panic handler prints the message.
 #![no_std]
 #![no_main]
 use core::fmt::Write;

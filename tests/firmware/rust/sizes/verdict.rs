@@ -1,4 +1,4 @@
-//! Looks up the verdict of any code, in any context.
+//! Looks up the verdict for any code, in any context.
 #![no_std]
 #![no_main]
 use derrno_firmware::any_code;

@@ -14,7 +14,7 @@ pub fn receive() -> u8 {
     uart::get()
 }
 
-/// Nordic's UART on the micro:bit.
+/// The micro:bit's Nordic UART.
 #[cfg(board = "microbit")]
 mod uart {
     const UART: usize = 0x4000_2000;
@@ -59,7 +59,7 @@ mod uart {
     }
 }
 
-/// The 16550 of the RISC-V board.
+/// The RISC-V board's 16550 UART.
 #[cfg(board = "virt")]
 mod uart {
     const UART: *mut u8 = 0x1000_0000 as *mut u8;
@@ -67,7 +67,7 @@ mod uart {
     pub(super) fn start() {}
 
     pub(super) fn put(byte: u8) {
-        // SAFETY: this is the address of the board's 16550, whose registers are one byte wide.
+        // SAFETY: this is the address of the board's 16550 UART, whose registers are one byte wide.
         unsafe {
             while UART.add(5).read_volatile() & 1 << 5 == 0 {} // LSR, transmitter empty
             UART.write_volatile(byte);
@@ -85,7 +85,7 @@ mod uart {
 
 #[cfg(target_arch = "arm")]
 fn write(address: usize, value: u32) {
-    // SAFETY: called with addresses of the board's registers only, which are 32 bits wide.
+    // SAFETY: this is only called with addresses of the board's registers, which are 32 bits wide.
     unsafe { (address as *mut u32).write_volatile(value) }
 }
 

@@ -1,4 +1,5 @@
-//! A defmt logger on the serial port. Programs include it by path, because only they link defmt's sections.
+//! A defmt logger that writes to the serial port. Programs that use it include this file by path, because only those
+//! programs link defmt's sections.
 
 use derrno_firmware::board::send;
 

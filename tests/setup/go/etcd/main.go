@@ -1,4 +1,4 @@
-// Command etcd runs the etcd server. Its module has a replace directive, so `go install` cannot build it directly.
+// Command etcd runs the etcd server. The etcd module has a replace directive, so `go install` cannot build it directly.
 package main
 
 import (

@@ -44,14 +44,14 @@ fn time(work: impl FnOnce()) -> u32 {
     ticks().wrapping_sub(start)
 }
 
-/// Returns [`CALLS`] codes of a domain, alternating between listed and unlisted ones.
+/// Returns [`CALLS`] codes from a domain, alternating between listed and unlisted ones.
 fn codes(domain: Domain) -> impl Iterator<Item = Code> {
     let natives = domain.table().into_iter().flat_map(|table| table.rows()).map(|row| row.native());
     let both = natives.flat_map(|native| [native, native ^ 1 << 20]);
     both.cycle().take(CALLS as usize).map(move |native| Code::new(domain, native))
 }
 
-/// Returns the total ticks for looking up each code once.
+/// Returns the total number of ticks taken to look up each code once.
 fn lookups(codes: impl Iterator<Item = Code>, classify: fn(Domain, i32) -> Verdict) -> u32 {
     let mut all = [Code::new(Domain::SQLITE, 0); CALLS as usize];
     all.iter_mut().zip(codes).for_each(|(slot, code)| *slot = code);
@@ -79,7 +79,7 @@ domains!(zookeeper jetstream nats fluss raft nats_status dqlite sqlite);
 /// A table that is opaque to the optimizer, because `main` passes it to `black_box`.
 static WORDS: [AtomicU32; 256] = [const { AtomicU32::new(0) }; 256];
 
-/// The lower bound for a lookup: a clamped load from an array.
+/// The lower bound for a lookup: an array load with a clamped index.
 #[inline(never)]
 fn floor(_: Domain, native: i32) -> Verdict {
     Verdict::from_bits(WORDS[native.cast_unsigned().min(255) as usize].load(Relaxed))

@@ -1,4 +1,4 @@
-//! Crashes in a different way in each boot, and finally sends the journal. tests/src/logger.rs checks the received records.
+//! Crashes in a different way on each boot, and then sends the journal. tests/src/logger.rs checks the received records.
 
 #![no_std]
 #![no_main]

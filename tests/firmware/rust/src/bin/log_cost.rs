@@ -99,7 +99,7 @@ fn encoders() {
     measure("defmt", &mut || {
         defmt::error!("zookeeper {=i32} {=u32}", black_box(NATIVE), black_box(ARGUMENT))
     });
-    // mbedTLS has a perfect hash, whose 64-bit multiplication is a function call on a Cortex-M0.
+    // The mbedTLS table uses a perfect hash, whose 64-bit multiplication is a function call on a Cortex-M0.
     for (name, code) in [
         ("code through defmt", Code::new(Domain::ZOOKEEPER, NATIVE)),
         ("hashed code through defmt", Code::new(Domain::MBEDTLS, -0x7780)),

@@ -1,9 +1,9 @@
 //! Uses the retry engine to send writes over the serial port to a peer that rejects, loses and delays messages. The peer is
 //! tests/verify/firmware/peer.rs, which also controls the clock.
 //!
-//! Each message is nine bytes: a letter and two 32-bit numbers. The board sends `p` (a write, with its attempt number), `l`
-//! (verify), `s` (sleep, with milliseconds) or `d` (done, with the outcome and the number of attempts). The peer responds
-//! with a letter, the current time and, for `p`, the attempt number.
+//! Each message is nine bytes: a letter and two 32-bit numbers. The board sends `p` (write, with the attempt number), `l`
+//! (verify), `s` (sleep, with the duration in milliseconds) or `d` (done, with the outcome and the number of attempts). The
+//! peer responds with a letter, the current time and, for `p`, the attempt number.
 
 #![no_std]
 #![no_main]
@@ -13,7 +13,7 @@ use derrno::{Kind, Situation, Verdict};
 use derrno_firmware::board::{receive, send};
 use derrno_firmware::{done, entry};
 
-/// The timeout of each request, in milliseconds.
+/// The timeout for each request, in milliseconds.
 const TIMEOUT: u32 = 60_000;
 
 struct Peer {
@@ -41,7 +41,7 @@ impl Peer {
     }
 }
 
-/// The low byte of `options` is the situation, and bit 8 enables verification.
+/// The low byte of `options` holds the situation flags, and bit 8 enables verification.
 fn write(peer: &mut Peer, throttle: &mut ThrottleState, options: u32) -> (Outcome, u32) {
     let request = Request::new(peer.now, TIMEOUT, Situation::from_bits(options as u8));
     let mut request = if options & 0x100 == 0 { request } else { request.with_verify() };

@@ -1,4 +1,4 @@
-//! Sends defmt frames and derrno frames over one serial port. tests/verify/firmware/defmt.rs reads both.
+//! Sends defmt frames and derrno frames over one serial port. tests/verify/firmware/defmt.rs reads both kinds.
 
 #![no_std]
 #![no_main]
@@ -15,7 +15,7 @@ use derrno_firmware::{done, entry};
 
 defmt::timestamp!("{=u32}", 100_000);
 
-/// Logs a sample of each domain's listed codes, through defmt and as a frame.
+/// Logs a sample of each domain's listed codes, both through defmt and as derrno frames.
 fn listed_codes() -> u32 {
     let mut sequence = 0;
     for domain in Domain::ALL.iter().filter(|domain| **domain != Domain::BOOT) {

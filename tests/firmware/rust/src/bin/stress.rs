@@ -1,5 +1,5 @@
-//! Logs 100,000 events from thread mode and from a timer interrupt, while draining over a link that stalls and fails.
-//! tests/src/logger.rs checks that every event is accounted for.
+//! Logs 100,000 events from thread mode and from a timer interrupt, while draining the journal over a link that stalls
+//! and fails. tests/src/logger.rs checks that every event is accounted for.
 
 #![no_std]
 #![no_main]
@@ -37,7 +37,7 @@ fn SysTick() {
     }
 }
 
-/// Tries to send one record, and returns whether there was one.
+/// Tries to send one record, and returns whether a record was available.
 fn drain(attempt: u32) -> bool {
     let Some(record) = JOURNAL.peek() else { return false };
     let frame = record.to_frame();
@@ -58,7 +58,7 @@ fn main() -> ! {
     let mut attempts = 0;
     for n in 0..FROM_THREAD {
         log(0, n);
-        // The link is down for three quarters of the time.
+        // The link is down three quarters of the time.
         if n % 256 < 64 && n % 2 == 0 {
             attempts += 1;
             drain(attempts);
