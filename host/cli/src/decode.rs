@@ -29,23 +29,25 @@ use history::{History, Totals};
 use print::{Printer, Style};
 use stream::{Counts, Item, Splitter};
 
-/// The largest RAM dump, flash image or ELF file. These are read into memory; streams are not.
+/// The maximum size of a RAM dump, flash image or ELF file. Unlike streams, these files are read entirely into memory.
 const MAX_IMAGE: u64 = 1 << 30;
 
 /// The arguments of `derrno decode`.
 #[derive(clap::Args)]
 pub(crate) struct Decode {
-    /// A file or a serial device; standard input if it is omitted or `-`. With --parquet, any number of files and directories
+    /// The file or serial device to read; if omitted or `-`, standard input is read. With --parquet, any number of
+    /// files and directories may be given
     files: Vec<PathBuf>,
-    /// The firmware's ELF file, for the source lines of call sites and the names of custom codes
+    /// The firmware's ELF file, used to look up the source lines of call sites and the names of custom codes
     ///
-    /// Lines are only shown for boots whose image ID matches the file. If a boot reported no ID, they end in `?`.
+    /// Source lines are shown only for boots whose image ID matches the ELF file. If a boot did not report an image ID,
+    /// its source lines are marked with a trailing `?`.
     #[arg(long, value_name = "FILE")]
     elf: Option<PathBuf>,
-    /// The input is a dump of the device's RAM; print the records that its journal has not sent
+    /// Treat the input as a dump of the device's RAM, and print the records that the journal has not yet sent
     #[arg(long, conflicts_with_all = ["flash", "follow", "baud"])]
     ram: bool,
-    /// The input is an image of the device's flash; print the records in it, oldest first
+    /// Treat the input as an image of the device's flash, and print its records, oldest first
     #[arg(long, conflicts_with_all = ["follow", "baud"])]
     flash: bool,
     /// Wait for more input at the end of a file, and report unreadable bytes as they arrive
@@ -54,21 +56,22 @@ pub(crate) struct Decode {
     /// Print one JSON object per line
     #[arg(long)]
     json: bool,
-    /// Do not mask passwords, tokens and keys in the text between the records
+    /// Do not mask passwords, tokens and keys in the text between records
     #[arg(long)]
     keep_credentials: bool,
-    /// Set the speed of a serial device; by default it is left unchanged
+    /// Set the baud rate of the serial device; by default it is left unchanged
     #[arg(long)]
     baud: Option<u32>,
-    /// Write the records of many devices to a Parquet file, or to standard output with `-`
+    /// Write the records from multiple devices to a Parquet file, or to standard output with `-`
     ///
-    /// Each input file is the log of one device and is named after it: `pump-7.log` belongs to `pump-7`. The columns are
-    /// device, received (when the file was written), time, count and args; code, kind, advice, effect, severity and lost
-    /// as in `derrno export`; and boot, last_time, last_boot, sequence, dropped, missing and site as with --json. Requires
-    /// a build with `--features parquet`.
+    /// Each input file is the log of one device and is named after that device: `pump-7.log` belongs to `pump-7`. The
+    /// columns are device, received (the time at which the file was written), time, count and args; code, kind, advice,
+    /// effect, severity and lost as in `derrno export`; and boot, last_time, last_boot, sequence, dropped, missing and
+    /// site as with --json. Requires a build with `--features parquet`.
     #[arg(long, value_name = "FILE", conflicts_with_all = ["follow", "json", "baud", "ram", "flash"])]
     parquet: Option<PathBuf>,
-    /// With --parquet: each input line has a Unix time, a device name and bytes in hex, as `mosquitto_sub -F '%U %t %x'` prints them
+    /// With --parquet: read input lines that each contain a Unix timestamp, a device name and hex-encoded bytes, as
+    /// printed by `mosquitto_sub -F '%U %t %x'`
     #[arg(long, requires = "parquet")]
     lines: bool,
 }
@@ -78,7 +81,7 @@ struct Decoder<W> {
     printer: Printer<W>,
     history: History,
     totals: Totals,
-    /// Whether unreadable bytes are reported immediately, in addition to the summary.
+    /// Whether unreadable bytes are reported immediately, as well as in the summary.
     is_live: bool,
 }
 
@@ -103,7 +106,8 @@ impl<W: Write> Decoder<W> {
         }
     }
 
-    /// Prints the records of a flash image. The store reuses its pages in a ring, so the records must be sorted.
+    /// Prints the records of a flash image. The flash store uses its pages as a ring buffer, so the records must be
+    /// sorted.
     fn flash(&mut self, image: &[u8]) -> io::Result<Counts> {
         let (mut splitter, mut records) = (Splitter::for_flash(), Vec::new());
         let mut collect = |item: Item<'_>| {
@@ -120,7 +124,7 @@ impl<W: Write> Decoder<W> {
         Ok(splitter.counts)
     }
 
-    /// Prints the journals in a RAM dump, and returns how many there are.
+    /// Prints the journals in a RAM dump and returns the number of journals found.
     fn ram(&mut self, image: &[u8]) -> io::Result<usize> {
         let journals = dump::find(image);
         for journal in &journals {
@@ -248,7 +252,7 @@ fn read_stream(
     Ok(splitter.counts)
 }
 
-/// Opens the input and returns its length, if it is a regular file. A serial device is switched to raw mode.
+/// Opens the input and returns its length if it is a regular file. A serial device is switched to raw mode.
 fn open(args: &Decode) -> io::Result<(File, Option<u64>)> {
     let path = args.files.first().map_or(Path::new("-"), PathBuf::as_path);
     let file = input::open(path, OFlags::empty())?;
@@ -272,7 +276,7 @@ fn raw(device: &impl rustix::fd::AsFd, baud: Option<u32>) -> io::Result<()> {
     Ok(tcsetattr(device, OptionalActions::Now, &settings)?)
 }
 
-/// Returns a progress bar for a large file, unless the records go to the same terminal.
+/// Returns a progress bar for a large file, unless the records are printed to the same terminal.
 fn progress(len: Option<u64>) -> ProgressBar {
     match len {
         Some(len) if len > 16 << 20 && !stdout().is_terminal() => {

@@ -1,4 +1,4 @@
-//! `derrno export`: the rows with all their columns, as JSON, CSV, Parquet or Markdown.
+//! `derrno export`: exports the rows with all their columns, as JSON, CSV, Parquet or Markdown.
 
 #[cfg(feature = "parquet")]
 mod parquet;
@@ -19,7 +19,8 @@ pub(crate) enum Format {
     Json,
     /// Comma-separated values with a header line
     Csv,
-    /// For DuckDB, ClickHouse, Polars, Spark and the like; requires a build with `--features parquet`
+    /// Apache Parquet, for tools such as DuckDB, ClickHouse, Polars and Spark; requires a build with
+    /// `--features parquet`
     Parquet,
     /// A Markdown table
     Markdown,
@@ -29,7 +30,7 @@ type Column = (&'static str, fn(&Row) -> Value);
 
 /// The columns. Their names and order are stable, and new ones are added at the end. A missing value is null (JSON,
 /// Parquet) or empty. Aliases are an array (JSON) or are separated by a comma and a space. `code` has the same format
-/// throughout derrno, so it can be used to join other tables.
+/// throughout derrno, so it can be used to join with other tables.
 const COLUMNS: &[Column] = &[
     ("domain", |row| row.table().name().into()),
     ("domain_number", |row| row.table().domain().number().into()),
@@ -114,7 +115,7 @@ impl Serialize for Object {
     }
 }
 
-/// Formats a value for an untyped format.
+/// Formats a value as text, for output formats without types.
 fn text(value: Value) -> String {
     match value {
         Value::Null => String::new(),

@@ -39,7 +39,7 @@ pub(crate) fn list(selection: &Selection, out: &mut impl Write) -> Outcome {
 /// Prints one line per row.
 fn codes(selection: &Selection, out: &mut impl Write) -> Outcome {
     let rows: Vec<_> = selection.rows()?.map(|row| (row.code().to_string(), row)).collect();
-    // A few names have 60 bytes or more and would push the other columns off the screen.
+    // A few names are 60 bytes or longer and would push the other columns off the screen.
     let code = rows.iter().map(|(code, _)| code.len()).max().unwrap_or(0).min(48);
     for (name, row) in &rows {
         let verdict = row.verdict();

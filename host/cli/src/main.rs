@@ -1,7 +1,7 @@
 //! `derrno` explains the error codes of distributed systems, finds them in logs, and decodes device logs.
 //!
-//! The exit status is 0 on success, 1 if a code is unknown or a device log has losses, and 2 for a usage or I/O error. If
-//! standard output is closed, as with `| head`, the program exits silently with status 0.
+//! The exit status is 0 on success, 1 if a code is unknown or a device log shows data loss, and 2 for a usage or I/O
+//! error. If standard output is closed, as with `| head`, the program exits silently with status 0.
 #![forbid(unsafe_code)]
 
 mod decode;
@@ -37,7 +37,8 @@ use show::{Failure, Outcome};
     after_help = "Exit status: 0 on success, 1 for an unknown code or losses in a device log, 2 for a usage or I/O error."
 )]
 struct Cli {
-    /// Custom codes: a CSV file with the columns of `derrno export`, or an ELF file that uses `#[derive(ToCode)]` (repeatable)
+    /// Load custom codes from a CSV file with the same columns as `derrno export`, or from an ELF file that uses
+    /// `#[derive(ToCode)]` (may be repeated)
     #[arg(long, value_name = "FILE", global = true)]
     table: Vec<PathBuf>,
     #[command(subcommand)]
@@ -46,23 +47,23 @@ struct Cli {
 
 #[derive(Subcommand)]
 enum Command {
-    /// Explain a number, a name, an error text or a log line
+    /// Explain a number, a name, an error message or a log line
     ///
-    /// CODE is a number (-101, 4294967195, 0xffffff9b) or a name in any case (NONODE), optionally with a
-    /// domain and a context (zookeeper:-101, fauna:time_out@503). It can also be an exception, a log line
-    /// or a response (KeeperErrorCode = NoNode for /x); several arguments are joined with spaces. For
-    /// such a text, a write is reported as in doubt only if the text shows one.
+    /// CODE is a number (-101, 4294967195, 0xffffff9b) or a case-insensitive name (NONODE), optionally with a domain
+    /// and a context (zookeeper:-101, fauna:time_out@503). It can also be an exception, a log line or a response
+    /// (KeeperErrorCode = NoNode for /x); multiple arguments are joined with spaces. For this kind of input, a write is
+    /// reported as in doubt only if the text shows that the operation was a write.
     ///
-    /// The most likely meaning is explained in full, and the others get one line each. Exact names and
-    /// numbers come first, then aliases, then both ignoring case, then texts. Within each group, server
-    /// codes precede client classes, current codes precede retired ones, base rows precede those for one
-    /// context, and domains are ordered by number.
+    /// The most likely meaning is explained in full, and the others get one line each. Exact matches of a name or
+    /// number come first, followed by aliases, case-insensitive matches of names and aliases, and finally error
+    /// messages. Within each group, server codes precede client exception classes, current codes precede retired ones,
+    /// base rows precede context-specific rows, and domains are ordered by number.
     Explain(explain::Explain),
     /// List the domains, or the codes that match a filter
     ///
     /// Without arguments, prints one line per domain: number, name, codes, variants, source. With a domain or a filter,
     /// prints one line per code: code, kind, advice, effect, severity, message. `derrno export` prints every code in a
-    /// format for programs.
+    /// machine-readable format.
     List(Selection),
     /// Print codes with all their columns
     Export {
@@ -74,10 +75,11 @@ enum Command {
     },
     /// Decode a device's log from a stream, a flash image or a RAM dump
     ///
-    /// Each record is one line: seconds since boot, severity, code, `xCOUNT until TIME` if it repeated, [ARGUMENTS], the
-    /// call site, and then the verdict and the message. Lines that start with `--` report boots, drops and gaps. Text between
-    /// the frames is printed, and defmt's frames are skipped. A summary goes to standard error. Exit status: 0 if no loss
-    /// was found, 1 if events were lost or bytes were unreadable, 2 if the input could not be read.
+    /// Each record is printed on one line: seconds since boot, severity, code, `xCOUNT until TIME` if the event was
+    /// repeated, [ARGUMENTS], the call site, and then the verdict and the message. Lines that start with `--` report
+    /// boots, drops and gaps. Text between frames is printed, and defmt frames are skipped. A summary is written to
+    /// standard error. Exit status: 0 if no data loss was detected, 1 if events were lost or bytes were unreadable, 2
+    /// if the input could not be read.
     Decode(decode::Decode),
     /// Count the errors in logs and explain them, most severe first
     ///
@@ -87,51 +89,52 @@ enum Command {
     Scan(scan::Scan),
     /// Validate a table of custom codes
     ///
-    /// The file is CSV with the columns of `derrno export`. The required ones are domain, domain_number (0x8000 and up),
-    /// native, name, kind and message. An empty domain repeats the one above, and other empty cells default to the values
-    /// of the kind. Use `--table FILE` to load the codes in another subcommand.
+    /// The table is a CSV file with the same columns as `derrno export`. The required columns are domain,
+    /// domain_number (0x8000 and up), native, name, kind and message. An empty domain cell inherits the value from the
+    /// row above. Other empty cells take the default values for the row's kind. Use `--table FILE` to load the codes in
+    /// another subcommand.
     Table(table::Args),
-    /// Write the C API as source code, for a program that does not link the library
+    /// Write the C API as source code, for programs that do not link against the library
     ///
     /// Writes derrno.h, derrno.c and the headers in derrno/ for the given systems and their dependencies. The source is
-    /// freestanding C99 and gives the same results as the library. Using an omitted system or feature is a compile or link
-    /// error. Files that this command did not write are never overwritten.
+    /// freestanding C99 and gives the same results as the library. Using an omitted system or feature causes a
+    /// compile-time or link-time error. Files that this command did not write are never overwritten.
     ///
     /// Example: derrno vendor dqlite errno --retry --out third_party/derrno
     Vendor(vendor::Args),
-    /// Serve explain, scan and list to an assistant over the Model Context Protocol
+    /// Expose the explain, scan and list commands to an AI assistant over the Model Context Protocol
     ///
-    /// The server uses standard input and output. Requires a build with `--features mcp`.
+    /// The server communicates over standard input and output. Requires a build with `--features mcp`.
     Mcp {
-        /// Allow scan to read the regular files below this directory (repeatable); by default it reads nothing
+        /// Allow scan to read regular files under this directory (may be repeated); by default, no files can be read
         #[arg(long, value_name = "DIR")]
         root: Vec<PathBuf>,
     },
     /// Print a shell completion script
     Completions {
-        /// The shell
+        /// The shell to generate completions for
         shell: clap_complete::Shell,
     },
-    /// Print the manual page derrno(1)
+    /// Print the derrno(1) manual page
     Man,
 }
 
-/// A filter on codes.
+/// A filter that selects codes.
 #[derive(Args, Default, PartialEq)]
 struct Selection {
-    /// Only this domain
+    /// Show only codes in this domain
     #[arg(value_parser = table::DomainName)]
     domain: Option<String>,
-    /// Only this kind: what happened
+    /// Show only codes of this kind (what happened)
     #[arg(long, value_parser = names((0..Kind::COUNT).map(|kind| Kind::from_number(kind).name())))]
     kind: Option<String>,
-    /// Only this advice: what to do
+    /// Show only codes with this advice (what to do)
     #[arg(long, value_parser = names(Advice::ALL.iter().map(|advice| advice.name())))]
     advice: Option<String>,
-    /// Only this effect: whether a write was applied
+    /// Show only codes with this effect (whether a write was applied)
     #[arg(long, value_parser = names(Effect::ALL.iter().map(|effect| effect.name())))]
     effect: Option<String>,
-    /// Only this severity
+    /// Show only codes with this severity
     #[arg(long, value_parser = names(Severity::ALL.iter().map(|severity| severity.name())))]
     severity: Option<String>,
 }
@@ -185,7 +188,7 @@ fn man(out: &mut impl Write) -> io::Result<()> {
 
 fn parse_arguments() -> Result<Cli, Failure> {
     Cli::try_parse().map_err(|error| {
-        // clap quotes an invalid argument verbatim, and a glob can supply any file name as one.
+        // clap quotes an invalid argument verbatim, and a glob can turn any file name into an argument.
         let is_safe = |argument: &str| derrno_report::redact(argument.as_bytes(), false).0 == argument;
         if !error.use_stderr() || std::env::args_os().all(|argument| is_safe(&argument.to_string_lossy())) {
             error.exit();

@@ -1,4 +1,4 @@
-//! Writes output files without destroying data.
+//! Writes output files without destroying existing data.
 
 use std::fs::{self, File, Metadata, Permissions};
 use std::io::{self, Read};
@@ -13,7 +13,7 @@ use crate::show::Failure;
 /// An output file that is written atomically. Dropping it without [`Output::commit`] leaves an existing file unchanged.
 pub(crate) struct Output {
     file: File,
-    /// The temporary and the final path. Standard output, pipes and devices are written directly.
+    /// The temporary and final paths. Standard output, pipes and devices are written directly.
     rename: Option<(TempPath, PathBuf)>,
 }
 
@@ -27,7 +27,7 @@ impl Output {
         if existing.as_ref().is_some_and(|existing| !existing.is_file()) {
             return Ok(Output { file: File::create(path)?, rename: None });
         }
-        // A symbolic link is kept, and its target is replaced.
+        // If the path is a symbolic link, the link is preserved and its target is replaced.
         let path = fs::canonicalize(path).or_else(|_| std::path::absolute(path))?;
         let permissions = existing.map_or(Permissions::from_mode(0o666), |existing| existing.permissions());
         let directory = path.parent().unwrap_or(&path);
@@ -49,10 +49,11 @@ impl Output {
     }
 }
 
-/// Fails if `output` is one of `inputs`, or is an existing file that does not start with `signature` and so is not an
-/// earlier output. The second check catches `--html *.log`, where the shell makes the first log the output.
+/// Fails if `output` is one of `inputs`, or is an existing file that does not start with `signature` and is therefore
+/// not the output of an earlier run. The second check catches `--html *.log`, where glob expansion turns the first log
+/// into the output file.
 ///
-/// The path `-` is standard output or standard input. Empty files and devices may always be written.
+/// The path `-` is standard output or standard input. Empty files and devices may always be written to.
 pub(crate) fn check(output: &Path, signature: &[u8], inputs: &[PathBuf]) -> Result<(), Failure> {
     let existing = match fs::metadata(output) {
         Ok(existing) if output != Path::new("-") && existing.is_file() => existing,
@@ -74,7 +75,7 @@ pub(crate) fn check(output: &Path, signature: &[u8], inputs: &[PathBuf]) -> Resu
     Ok(())
 }
 
-/// Returns whether `input` is the given file, under any name. The path `-` is standard input.
+/// Returns whether `input` refers to the given file, even under a different name. The path `-` is standard input.
 pub(crate) fn is_same_file(input: &Path, file: &Metadata) -> bool {
     let input = if input == Path::new("-") {
         io::stdin().as_fd().try_clone_to_owned().and_then(|stdin| File::from(stdin).metadata())

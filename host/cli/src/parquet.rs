@@ -17,7 +17,7 @@ use crate::show::Failure;
 /// The number of rows in a row group, which is buffered in memory.
 const GROUP: usize = 1 << 16;
 
-/// A value. All values of a column have the same type or are null.
+/// A cell value. All values in a column have the same type or are null.
 #[derive(Clone, Debug)]
 pub(crate) enum Cell {
     Null,
@@ -26,7 +26,7 @@ pub(crate) enum Cell {
     Flag(bool),
 }
 
-/// A table that is being written. Memory does not grow with the number of rows.
+/// A table that is being written. Memory use does not grow with the number of rows.
 pub(crate) struct Table {
     file: SerializedFileWriter<File>,
     pub(crate) output: Output,

@@ -1,4 +1,4 @@
-//! `--table` and `derrno table`: custom codes from a file.
+//! `--table` and `derrno table`: load custom codes from a file.
 
 use std::io::Write;
 use std::path::PathBuf;
@@ -12,7 +12,7 @@ use crate::show::{Failure, Outcome};
 /// The arguments of `derrno table`.
 #[derive(clap::Args)]
 pub(crate) struct Args {
-    /// A CSV file with the columns of `derrno export`, or an ELF file that uses `#[derive(ToCode)]`
+    /// A CSV file with the same columns as `derrno export`, or an ELF file that uses `#[derive(ToCode)]`
     file: PathBuf,
 }
 

@@ -1,4 +1,4 @@
-//! `derrno vendor`: the C API as source code.
+//! `derrno vendor`: writes the C API as source code.
 
 use std::path::PathBuf;
 
@@ -8,28 +8,29 @@ use derrno_codes::{ALL, custom, definitions};
 use crate::explain::nearest;
 use crate::show::{Failure, Outcome};
 
-/// The path in the repository and the contents of each C file; see `build.rs`.
+/// The repository path and contents of each C file; see `build.rs`.
 const SOURCES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/c_sources.rs"));
 
 /// The arguments of `derrno vendor`.
 #[derive(clap::Args)]
 pub(crate) struct Args {
-    /// Systems such as dqlite or errno, domains of `--table`, or `all` for every built-in system
+    /// The systems to include, such as dqlite or errno, or domains loaded with `--table`; use `all` for every built-in
+    /// system
     #[arg(required = true, value_name = "SYSTEM")]
     systems: Vec<String>,
     /// The directory to write to; it is created if necessary
     #[arg(long, value_name = "DIR")]
     out: PathBuf,
-    /// Include derrno_name(), derrno_format(), derrno_kind_name() and the other names
+    /// Include derrno_name(), derrno_format(), derrno_kind_name() and the other name functions
     #[arg(long)]
     names: bool,
     /// Include derrno_message()
     #[arg(long)]
     messages: bool,
-    /// Include the retry loop, derrno/retry.h
+    /// Include the retry loop (derrno/retry.h)
     #[arg(long)]
     retry: bool,
-    /// Include the logger, derrno/log.h
+    /// Include the logger (derrno/log.h)
     #[arg(long)]
     log: bool,
 }

@@ -1,4 +1,4 @@
-//! `--elf`: resolves code addresses to source lines, unless the records come from other firmware.
+//! `--elf`: resolves code addresses to source lines, unless the records come from different firmware.
 
 #[cfg(all(test, target_os = "linux"))]
 mod tests;
@@ -14,10 +14,10 @@ use object::{Object, ObjectSection, ObjectSymbol, SymbolKind};
 
 use super::history::is_reset;
 
-/// addr2line recurses into nested entries, so deeper debug information could overflow the stack.
+/// addr2line recurses into nested entries, so debug information nested more deeply than this could overflow the stack.
 const MAX_DEPTH: isize = 200;
 
-/// The longest file name that is read from the firmware for a panic.
+/// The maximum length of a panic's source file name that is read from the firmware.
 const MAX_FILE_NAME: u32 = 1024;
 
 type Reader = EndianSlice<'static, RunTimeEndian>;
@@ -26,7 +26,7 @@ type Reader = EndianSlice<'static, RunTimeEndian>;
 pub(super) struct Location {
     pub(super) file: String,
     pub(super) line: u32,
-    /// Whether the device's image ID confirmed that the ELF file is its firmware.
+    /// Whether the device's image ID confirmed that the device was running this ELF file.
     pub(super) is_verified: bool,
 }
 
@@ -36,9 +36,9 @@ pub(super) struct Firmware {
     lines: Option<Context<Reader>>,
     /// The image IDs that identify this file; see WIRE.md.
     ids: Vec<u32>,
-    /// Whether each boot that reported an image ID ran this file.
+    /// For each boot that reported an image ID, whether the device was running this ELF file.
     boots: HashMap<u16, bool>,
-    /// Whether the last image ID belonged to other firmware.
+    /// Whether the last image ID belonged to different firmware.
     last_was_other: bool,
     /// Paths are shown relative to this directory.
     directory: PathBuf,
@@ -86,7 +86,7 @@ impl Firmware {
     /// Records the image ID if `record` reports a reset.
     pub(super) fn observe(&mut self, record: &Record) {
         if let (true, [_, image, ..]) = (is_reset(record.code), &record.args[..]) {
-            // A merged record can skip boots, and those may have run other firmware.
+            // A merged record can skip boots, which may have run different firmware.
             let later = record.last_boot.wrapping_sub(record.boot);
             let between = if u32::from(later) + 1 == record.count { 1..later.min(256) } else { 0..0 };
             for offset in between.chain([0, later]) {
@@ -95,7 +95,7 @@ impl Firmware {
         }
     }
 
-    /// Records which firmware a boot ran. An ID of 0 means that the firmware is unknown.
+    /// Records which firmware was running during a boot. An ID of 0 means that the firmware is unknown.
     pub(super) fn set_image(&mut self, boot: u16, image: u32) {
         if image == 0 {
             return;
@@ -115,7 +115,7 @@ impl Firmware {
         self.resolve(boot, |firmware| firmware.find_line(address.into()))
     }
 
-    /// Returns the location of a Rust panic, whose file name is in the firmware's flash.
+    /// Returns the location of a Rust panic, whose file name is stored in the firmware's flash.
     pub(super) fn locate_panic(&mut self, boot: u16, line: u32, name: u32, len: u32) -> Option<Location> {
         self.resolve(boot, |firmware| {
             let sections = firmware.file.sections();
@@ -168,12 +168,12 @@ impl Firmware {
     }
 }
 
-/// Whether an inlined frame belongs to derrno's logger or to Rust's standard library, and not to their caller.
+/// Whether an inlined frame belongs to derrno's logger or to Rust's standard library rather than to the calling code.
 fn is_library(frame: &Frame<'_, Reader>) -> bool {
     let name = frame.function.as_ref().and_then(|function| function.raw_name().ok()).unwrap_or_default();
     let file =
         frame.location.as_ref().and_then(|location| location.file).unwrap_or_default().replace('\\', "/");
-    // With `debug = "line-tables-only"`, a name does not include its crate.
+    // With `debug = "line-tables-only"`, function names do not include the crate name.
     name.contains("9derrno_rt")
         || name.contains("6derrno3log")
         || name.starts_with("site<") && file.ends_with("/src/lib.rs")
@@ -205,8 +205,8 @@ fn debug_information(file: &object::File<'static>) -> Option<Context<Reader>> {
     Context::from_dwarf(dwarf).ok()
 }
 
-/// Linkers move the lines of discarded functions to address 0. On a chip whose flash starts there, they would hide
-/// the lines of real code, so this function moves them to the address that DWARF reserves for discarded code.
+/// Linkers move the line entries of discarded functions to address 0. On a chip whose flash starts there, these entries
+/// would shadow those of real code, so this function moves them to the address that DWARF reserves for discarded code.
 fn without_discarded_code(file: &object::File<'_>, lines: &'static [u8]) -> &'static [u8] {
     let is_function_at_0 = |symbol: object::Symbol<'_, '_>| {
         symbol.kind() == SymbolKind::Text

@@ -1,4 +1,4 @@
-//! `--parquet`: writes the records of many devices as one table.
+//! `--parquet`: writes the records from multiple devices to a single table.
 
 use std::collections::HashMap;
 use std::fmt::Display;
@@ -40,7 +40,7 @@ const COLUMNS: [&str; 18] = [
     "int64 site",
 ];
 
-/// The table, and the cells that its next rows share.
+/// The output table, and the cell values shared by the rows that are written next.
 struct Rows {
     table: Table,
     device: Cell,
@@ -110,7 +110,7 @@ pub(super) fn decode(args: &Decode, path: &Path) -> Outcome {
         logs: 0,
         failed: 0,
     };
-    // The output may be inside an input directory.
+    // The output file may be inside an input directory.
     let written = [std::fs::metadata(path), fleet.rows.table.output.file().metadata()];
     let is_output = |input: &Path| {
         written.iter().flatten().any(|file| file.is_file() && output::is_same_file(input, file))
@@ -142,7 +142,7 @@ struct Fleet {
     rows: Rows,
     interrupt: Interrupt,
     splitter: Splitter,
-    /// With `--lines`, the messages of many devices are interleaved.
+    /// With `--lines`, the messages from different devices are interleaved.
     histories: HashMap<String, History>,
     buffer: Vec<u8>,
     logs: u64,
@@ -157,7 +157,7 @@ impl Fleet {
         Ok(())
     }
 
-    /// Reads the log of the device that the file is named after.
+    /// Reads one device's log file. The device name is taken from the file name.
     fn file(&mut self, path: &Path) -> io::Result<()> {
         let open = || {
             let file = self.interrupt.open(path)?;
@@ -215,7 +215,7 @@ impl Fleet {
     }
 }
 
-/// Returns a file's name without an extension such as `.log`. A name such as `10.0.0.7` is kept whole.
+/// Returns a file's name without an extension such as `.log`. A name such as `10.0.0.7` is left intact.
 fn name(path: &Path) -> String {
     let name = path.file_name().unwrap_or_default().to_string_lossy();
     match name.rsplit_once('.') {

@@ -11,15 +11,15 @@ use super::stream::Counts;
 /// A record, with the gaps and restarts that its sequence number reveals.
 pub(super) struct Entry<'a> {
     pub(super) record: &'a Record,
-    /// The number of events that the device sent before this record and that did not arrive.
+    /// The number of events before this record that the device sent but that never arrived.
     pub(super) missing: u32,
-    /// Whether the device lost its journal and started numbering again.
+    /// Whether the device lost its journal and restarted its sequence numbers.
     pub(super) is_restart: bool,
     /// Whether the record is from a different boot than the previous record.
     pub(super) is_new_boot: bool,
 }
 
-/// The number of recent records that are remembered, so that resent records are recognized as duplicates.
+/// The number of recent records to remember, so that resent records can be recognized as duplicates.
 const RESEND_WINDOW: usize = 32;
 
 /// The tracking state of one device.
@@ -30,14 +30,15 @@ pub(super) struct History {
     recent: VecDeque<Record>,
     /// The boot of the previous numbered record, and the latest boot that any record mentioned.
     boots: Option<(u16, u16)>,
-    /// The version and the image ID in the latest reset record.
+    /// The firmware version and image ID from the latest reset record.
     firmware: Option<Args>,
 }
 
 impl History {
     /// Adds a record to the totals. Returns `None` for a duplicate.
     pub(super) fn add<'a>(&mut self, record: &'a Record, totals: &mut Totals) -> Option<Entry<'a>> {
-        // The tracker handles record 0, because a device that restarts its numbering often logs an identical first record.
+        // Record 0 is left to the tracker, because a device that restarts its numbering often logs an identical first
+        // record.
         let is_resent = record.sequence != 0 && self.recent.contains(record);
         let arrival = if is_resent { Arrival::Duplicate } else { self.tracker.track(record) };
         let (missing, is_restart) = match arrival {
@@ -76,14 +77,15 @@ impl History {
                 (None, record.boot)
             }
         };
-        // Boot numbers wrap, and a merged record can end in a later boot than the one in which the next record starts.
+        // Boot numbers wrap around, and a merged record can end in a later boot than the one in which the next record
+        // starts.
         let later = record.last_boot.wrapping_sub(latest).cast_signed().max(0).cast_unsigned();
         totals.reboots += u64::from(later);
         let lost_power = [boot::RESET_POWER_ON, boot::RESET_BROWNOUT].contains(&record.code.native());
         totals.lost_power |= is_restart || previous.is_some() && is_reset(record.code) && lost_power;
         if is_reset(record.code) {
-            // Deep sleep can turn the RAM off, and an update can move the journal. A flash store keeps the sequence
-            // numbers continuous in both cases, so no gap would reveal the loss.
+            // Deep sleep can power down the RAM, and a firmware update can move the journal. A flash store keeps the
+            // sequence numbers continuous in both cases, so no gap would reveal the loss.
             let is_update = self.firmware.replace(record.args).is_some_and(|before| before != record.args);
             let is_unclear = [boot::RESET_UNKNOWN, boot::RESET_WAKE].contains(&record.code.native());
             totals.may_have_lost_journal |= previous.is_some() && (is_update || is_unclear);
@@ -94,7 +96,7 @@ impl History {
     }
 }
 
-/// Whether a code reports a reset. Its arguments are the firmware version and the image ID.
+/// Whether a code reports a reset. The arguments of a reset record are the firmware version and the image ID.
 pub(super) fn is_reset(code: Code) -> bool {
     code.domain() == Domain::BOOT && (boot::RESET_UNKNOWN..=boot::RESET_LOCKUP).contains(&code.native())
 }
@@ -112,7 +114,7 @@ pub(super) struct Totals {
     duplicates: u64,
     reboots: u64,
     unnumbered: u64,
-    /// The events that precede the first record.
+    /// The number of events that precede the first record.
     earlier: u64,
     lost_power: bool,
     may_have_lost_journal: bool,
@@ -132,7 +134,7 @@ impl Totals {
         ])
     }
 
-    /// Returns the lines of the summary. The log is called complete only if the sequence numbers prove it.
+    /// Returns the lines of the summary. The log is reported as complete only if the sequence numbers prove it.
     pub(super) fn summary(&self, counts: &Counts) -> Vec<String> {
         let mut read = vec![format!("{} in {}", Count(self.events, "event"), Count(self.records, "record"))];
         read.extend(nonzero([(self.reboots, "reboot", ""), (self.duplicates, "duplicate", " ignored")]));
@@ -173,7 +175,7 @@ fn nonzero<const N: usize>(counts: [(u64, &str, &str); N]) -> Vec<String> {
     counts.map(|(count, noun, rest)| format!("{}{rest}", Count(count, noun))).collect()
 }
 
-/// A number followed by a noun in the singular or plural.
+/// A number followed by a noun, which is pluralized as needed.
 pub(super) struct Count<'a>(pub(super) u64, pub(super) &'a str);
 
 impl Display for Count<'_> {

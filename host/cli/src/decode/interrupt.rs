@@ -1,4 +1,4 @@
-//! Turns Ctrl-C into the end of the input, so that the output can be completed.
+//! Treats Ctrl-C as end of input, so that the output can be finalized.
 
 use std::fs::File;
 use std::io::{self, Read};
@@ -13,10 +13,10 @@ use signal_hook::flag;
 
 use crate::input::{self, wait_readable};
 
-/// The maximum number of bytes that are read after a signal. A pipe can buffer this much data that is already written.
+/// The maximum number of bytes to read after a signal. A pipe can hold this much data that has already been written.
 const DRAIN: usize = 1 << 20;
 
-/// Records whether SIGINT or SIGTERM has arrived. A second signal ends the process.
+/// Records whether SIGINT or SIGTERM has arrived. A second signal terminates the process.
 #[derive(Clone)]
 pub(super) struct Interrupt(Arc<AtomicBool>);
 

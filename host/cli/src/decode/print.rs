@@ -27,7 +27,7 @@ pub(super) struct Printer<W> {
     pub(super) out: W,
     pub(super) firmware: Option<Firmware>,
     pub(super) keep_credentials: bool,
-    /// The number of credentials that were masked in text.
+    /// The number of credentials masked in text between frames.
     pub(super) masked: u64,
     style: Style,
     /// The cached prefix and suffix of each code's output line.
@@ -95,7 +95,7 @@ fn boot_code(record: &Record) -> Option<i32> {
     (record.code.domain() == Domain::BOOT).then_some(record.code.native())
 }
 
-/// Writes the restarts, losses and reboots between the previous record and this one.
+/// Writes the restarts, losses and reboots that occurred between the previous record and this one.
 fn write_notices(out: &mut impl Write, entry: &Entry<'_>) -> io::Result<()> {
     if entry.is_restart {
         writeln!(out, "-- the device lost its journal and started numbering again")?;
@@ -112,7 +112,7 @@ fn write_notices(out: &mut impl Write, entry: &Entry<'_>) -> io::Result<()> {
     Ok(())
 }
 
-/// Writes the arguments and the call site. The arguments of the `boot` domain have fixed meanings.
+/// Writes the arguments and the call site. In the `boot` domain, the arguments have fixed meanings.
 fn write_details(
     out: &mut impl Write,
     record: &Record,
@@ -213,7 +213,7 @@ impl Display for Seconds {
     }
 }
 
-/// A code address, shown as its source line if that is known.
+/// A code address, shown as a source line when the line is known.
 struct Address(u32, Option<Location>);
 
 impl Display for Address {

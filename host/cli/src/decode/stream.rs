@@ -4,7 +4,7 @@ use std::io;
 
 use derrno::log::{FrameError, MAX_FRAME, Record};
 
-/// The maximum number of bytes that are buffered while waiting for a delimiter.
+/// The maximum number of bytes to buffer while waiting for a delimiter.
 const MAX_PENDING: usize = 4096;
 
 /// The length of the shortest frame, without its delimiters.
@@ -18,7 +18,7 @@ pub(super) enum Item<'a> {
     Record(&'a Record),
     /// One or more lines. They may contain escape sequences.
     Text(&'a str),
-    /// Bytes that may have held a record, with a description of the defect.
+    /// Bytes that may have contained a record, with a description of the defect.
     Unreadable {
         what: &'static str,
         offset: u64,
@@ -29,12 +29,12 @@ pub(super) enum Item<'a> {
 /// The byte and frame counts of the input, by category.
 #[derive(Debug, Default, PartialEq)]
 pub(super) struct Counts {
-    /// Bytes of intact derrno frames, including a defmt frame that carried one, and all delimiters.
+    /// Bytes of intact derrno frames, including any enclosing defmt frames, and all delimiters.
     pub(super) frame_bytes: u64,
     pub(super) text_bytes: u64,
-    /// Bytes that are valid in defmt's encoding. It has no checksum, so noise is sometimes counted here.
+    /// Bytes that are valid in defmt's encoding. That encoding has no checksum, so noise is sometimes counted here.
     pub(super) defmt_bytes: u64,
-    /// Erased bytes and the file system's own data in a flash image.
+    /// Erased bytes and file system metadata in a flash image.
     pub(super) storage_bytes: u64,
     pub(super) unreadable_bytes: u64,
     pub(super) corrupt_frames: u64,
@@ -53,7 +53,7 @@ pub(super) struct Splitter {
     pub(super) counts: Counts,
     /// Whether the input is a flash image, in which bytes outside frames are expected.
     is_flash: bool,
-    /// The bytes since the last delimiter that have not been counted.
+    /// The bytes since the last delimiter that have not yet been counted.
     pending: Vec<u8>,
     /// The number of bytes in `pending` that have already been emitted as text.
     shown: usize,
@@ -94,7 +94,7 @@ impl Splitter {
         Ok(())
     }
 
-    /// Ends the stream. The splitter can then read another one.
+    /// Ends the stream. The splitter can then be reused for another stream.
     pub(super) fn finish(&mut self, emit: &mut impl FnMut(Item<'_>) -> io::Result<()>) -> io::Result<()> {
         self.end_segment(false, emit)
     }
@@ -108,7 +108,7 @@ impl Splitter {
         Ok(())
     }
 
-    /// Counts and discards the front of a segment that is too long to be a frame. A segment is the data between two
+    /// Counts and discards the beginning of a segment that is too long to be a frame. A segment is the data between two
     /// delimiters.
     fn discard_front(&mut self, emit: &mut impl FnMut(Item<'_>) -> io::Result<()>) -> io::Result<()> {
         // The remainder is still too long to be mistaken for a frame.
@@ -158,7 +158,7 @@ impl Splitter {
                 self.counts.newer_frames += 1;
                 return self.unreadable("frame in a newer format", len, emit);
             }
-            // In flash, item headers and erased bytes can end like a frame.
+            // In flash, item headers and erased bytes can look like the end of a frame.
             Err(FrameError::Corrupt) => !self.is_flash || len >= MIN_FRAME && segment[len - 2] != TRAILER,
             Err(_) => has_corrupt_end(segment),
         };
@@ -177,7 +177,7 @@ impl Splitter {
         let Some(payload) = decode_rzcobs(segment).filter(|_| is_delimited) else {
             return self.unreadable("unrecognized data", len, emit);
         };
-        // A frame that was logged as a byte slice is in the payload unchanged.
+        // A frame that was logged as a byte slice appears unchanged in the payload.
         let mut has_record = false;
         for inner in payload.split(|byte| *byte == 0) {
             match Record::from_frame(inner) {
@@ -223,7 +223,7 @@ fn has_words(text: &str) -> bool {
     text.len() > MAX_FRAME || text.chars().filter(|c| c.is_alphanumeric()).count() > 3
 }
 
-/// Decodes rzCOBS, defmt's default encoding, which is read from the end. Returns `None` if the bytes are not valid.
+/// Decodes rzCOBS, defmt's default encoding, which is decoded back to front. Returns `None` if the bytes are not valid.
 fn decode_rzcobs(segment: &[u8]) -> Option<Vec<u8>> {
     let mut input = segment.iter().rev().copied();
     let mut output = Vec::new();

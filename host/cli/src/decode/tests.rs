@@ -10,7 +10,7 @@ use super::{Decoder, Firmware};
 
 const TIMEOUT: Code = Code::new(Domain::ERRNO, 110);
 
-/// A frame that defmt encoded: the index 3 and the `u32` 1000.
+/// A defmt-encoded frame containing the index 3 and the `u32` value 1000.
 const DEFMT: &[u8] = b"\x03\xe8\x03\x72\0";
 
 pub(super) fn frame(record: &Record) -> Vec<u8> {
@@ -214,7 +214,7 @@ fn a_truncated_capture_loses_only_the_incomplete_frame() {
 #[test]
 fn a_flash_image_is_sorted_and_its_bookkeeping_is_not_a_loss() {
     let page = |sequences: std::ops::Range<u32>| {
-        // An item of sequential-storage has a CRC, a length, its CRC, and then a bookmark.
+        // A sequential-storage item consists of a CRC, a length, a CRC of the length, and then a bookmark.
         let item = |n: u32| {
             [b"\x91\x82\x73\xff\x15\0\x33\xff\x01\0", &n.to_le_bytes()[..], &frame(&event(1, n))].concat()
         };

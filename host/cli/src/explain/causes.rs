@@ -1,4 +1,4 @@
-//! Prints the causes of a code.
+//! Prints the possible causes of an error code.
 
 use std::io::{self, Write};
 
@@ -7,10 +7,10 @@ use derrno_codes::{Answer, Diagnosis};
 
 use crate::show::{LABEL, Styled};
 
-/// The width of the labels of a cause, with their indentation.
+/// The width of a cause's labels, including their indentation.
 const INDENT: usize = 12;
 
-/// Writes the proven cause or the candidates, and with `full` the remaining causes of the code.
+/// Writes the confirmed cause or the candidate causes. If `full` is set, also writes the code's remaining causes.
 pub(super) fn write(
     code: Code,
     answer: &Answer,

@@ -1,4 +1,4 @@
-//! The fields that `--full` prints, and the message for input that is not recognized.
+//! The fields that `--full` prints, and the message for unrecognized input.
 
 use std::io::Write;
 
@@ -51,7 +51,7 @@ pub(super) fn write(code: Code, printed_by: &str, out: &mut impl Write) -> Outco
     Ok(0)
 }
 
-/// Returns the message for input that is not recognized, with suggestions.
+/// Returns the message for unrecognized input, with suggestions.
 pub(super) fn unknown(text: &str, domain: Option<&str>, query: &Query<'_>) -> String {
     let spellings = |row: Row| row.aliases().chain([row.name()]).collect::<Vec<_>>();
     let names = |table: &'static Table| table.rows().flat_map(spellings);
@@ -77,7 +77,7 @@ pub(super) fn unknown(text: &str, domain: Option<&str>, query: &Query<'_>) -> St
     }
 }
 
-/// Returns `; did you mean ...?` with up to three similar names, the closest first, or `""` if there are none.
+/// Returns `; did you mean ...?` with up to three similar names, closest first, or `""` if there are none.
 pub(crate) fn nearest(name: &str, names: impl Iterator<Item = &'static str>) -> String {
     let name = name.to_ascii_lowercase();
     let mut near: Vec<(f64, &str)> = names

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use super::Candidate;
 use crate::export;
 
-/// Describes a candidate; `all` are the candidates of the same input.
+/// Describes a candidate. `all` contains all candidates for the same input.
 pub(super) fn candidate(candidate: &Candidate, all: &[Candidate], input: &str) -> Value {
     let mut object = match candidate.meaning {
         Meaning::Code(code) => export::object(code),

@@ -1,4 +1,4 @@
-//! `derrno explain`: looks up a number, a name, an error text or a log line.
+//! `derrno explain`: looks up a number, a name, an error message or a log line.
 
 mod causes;
 mod full;
@@ -24,10 +24,10 @@ use crate::show::{Failure, LABEL, Outcome, Styled, page, severity_style};
 /// The arguments of `derrno explain`.
 #[derive(clap::Args)]
 pub(crate) struct Explain {
-    /// A number, name, error text or log line, or [DOMAIN:]CODE[@CONTEXT]; `-` reads standard input
+    /// A number, name, error message or log line, or [DOMAIN:]CODE[@CONTEXT]; `-` reads from standard input
     #[arg(allow_hyphen_values = true, value_name = "CODE", value_parser = parse_argument)]
     code: Vec<String>,
-    /// Explain every possible meaning, not only the most likely one
+    /// Explain every possible meaning, not just the most likely one
     #[arg(long)]
     all: bool,
     /// Also print every known cause, the verdict, the retry engine's first step, aliases and sources
@@ -38,7 +38,8 @@ pub(crate) struct Explain {
     json: bool,
 }
 
-/// Validates a positional argument. It may start with `-`, like `-101` and `-ERR`, but must not look like an unknown option.
+/// Validates a positional argument. The argument may start with `-`, like `-101` and `-ERR`, but must not look like an
+/// unknown option.
 fn parse_argument(word: &str) -> Result<String, &'static str> {
     match word {
         "--all" | "--full" | "--json" => Ok(word.to_owned()),
@@ -49,7 +50,7 @@ fn parse_argument(word: &str) -> Result<String, &'static str> {
 }
 
 impl Explain {
-    /// Applies the options that follow the first positional argument.
+    /// Applies any options that follow the first positional argument.
     fn with_trailing_options(mut self) -> Explain {
         self.code.retain(|word| {
             let option = match word.as_str() {
@@ -64,7 +65,7 @@ impl Explain {
         self
     }
 
-    /// Returns the input, from the arguments or from standard input.
+    /// Reads the input from the arguments or from standard input.
     fn text(&self) -> Result<String, Failure> {
         let mut stdin = std::io::stdin();
         let text = match self.code.as_slice() {
@@ -97,7 +98,7 @@ impl Candidate {
         self.finding.as_ref().zip(other.finding.as_ref()).is_some_and(|(one, other)| one.is_beside(other))
     }
 
-    /// Explains the candidate; `all` are the candidates of the same line.
+    /// Explains the candidate. `all` contains all candidates for the same line.
     fn answer(&self, all: &[Candidate], line: &str) -> Answer {
         let Some(finding) = &self.finding else { return self.meaning.answer() };
         let others = all.iter().filter_map(|other| other.finding.as_ref());
@@ -115,7 +116,7 @@ impl Candidate {
         }
     }
 
-    /// Names the program whose text was matched, or returns `""`.
+    /// Returns the name of the program whose message was matched, or `""`.
     fn printed_by(&self) -> &'static str {
         let client = self.finding.as_ref().and_then(|finding| finding.client);
         client.filter(|client| *client != Client::LOG).map_or("", Client::name)
@@ -160,7 +161,7 @@ pub(crate) fn explain(args: Explain, out: &mut impl Write) -> Outcome {
     Ok(0)
 }
 
-/// Looks the input up as a number or name, or else as a log line. The result is never empty.
+/// Looks up the input as a number or name, and falls back to treating it as a log line. The result is never empty.
 fn candidates(text: &str) -> Result<Vec<Candidate>, Failure> {
     let (before, query) = match text.split_once(':') {
         Some((before, code)) => match domain(before) {
@@ -194,7 +195,7 @@ fn candidates(text: &str) -> Result<Vec<Candidate>, Failure> {
             query.name, query.code
         ))
     };
-    // `10:04 not leader` begins with a time, and not with a domain.
+    // `10:04 not leader` begins with a time, not a domain.
     let by_name = text.split_once(':').is_some_and(|(before, _)| Domain::by_name(before).is_some());
     if !query.name.is_empty() && by_name {
         return Err(wrong_name());
@@ -211,13 +212,13 @@ fn candidates(text: &str) -> Result<Vec<Candidate>, Failure> {
     if !query.name.is_empty() && query.name.split_whitespace().nth(3).is_none() {
         return Err(wrong_name());
     }
-    // A single word is more likely a mistyped name.
+    // A single word is more likely to be a mistyped name.
     let guessed = guess(text.as_bytes()).filter(|_| text.contains(' '));
     let Some(finding) = guessed else { return Err(Failure::Unknown(full::unknown(text, before, &query))) };
     Ok(vec![Candidate { meaning: finding.meaning, finding: Some(finding) }])
 }
 
-/// Returns the findings of a line, optionally limited to one domain.
+/// Returns the findings in a line, optionally limited to one domain.
 fn found(domain: Option<Domain>, text: &str) -> Vec<Candidate> {
     // The shell removes the quotes from `-ERR 'Stale Connection'`.
     let quoted = match text.strip_prefix("-ERR ") {
@@ -259,7 +260,7 @@ fn title(candidate: &Candidate) -> (String, Style) {
     }
 }
 
-/// Writes the title of a candidate and what happened.
+/// Writes the title of a candidate and a description of what happened.
 fn write_briefly(candidate: &Candidate, width: usize, out: &mut impl Write) -> Outcome {
     const MIN_WIDTH: usize = 28;
     let (title, style) = title(candidate);

@@ -14,9 +14,9 @@ pub(super) enum Fit {
     Exact,
     /// An alias.
     Alias,
-    /// The name, ignoring case.
+    /// The name, compared case-insensitively.
     NameWithoutCase,
-    /// An alias, ignoring case.
+    /// An alias, compared case-insensitively.
     AliasWithoutCase,
 }
 
@@ -47,7 +47,8 @@ impl<'a> Query<'a> {
         }
     }
 
-    /// Parses the code as a number in `domain`. A domain of names or SQLSTATEs matches only if the query specifies it.
+    /// Parses the code as a number in `domain`. A domain whose codes are names or SQLSTATEs matches only if the query
+    /// names that domain.
     fn number(&self, domain: Domain) -> Option<i32> {
         let numbered = self.domain.is_some() || !domain.has_symbolic_codes() && !domain.is_sqlstate();
         domain.parse_native(&self.code).filter(|_| numbered)
@@ -65,7 +66,7 @@ impl<'a> Query<'a> {
         aliases.chain(name).min()
     }
 
-    /// Returns all matching codes, in the order that `derrno help explain` describes.
+    /// Returns all matching codes, in the order described in `derrno help explain`.
     pub(super) fn meanings(&self) -> Vec<Code> {
         let mut found = BTreeMap::new();
         for table in tables(self.domain) {
@@ -95,7 +96,7 @@ impl<'a> Query<'a> {
             if codes.is_empty() {
                 codes.push(code);
             }
-            // A failure response of dqlite's wire protocol usually carries an SQLite code.
+            // A failure response in dqlite's wire protocol usually carries an SQLite code.
             let wire = code.in_context(derrno::dqlite::WIRE);
             if domain == Domain::DQLITE
                 && self.context.is_none()

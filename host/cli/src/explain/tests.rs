@@ -1,4 +1,4 @@
-//! Tests of every row, which run in this process for speed.
+//! Tests that cover every row. They run in-process for speed.
 
 use derrno::{Domain, Row};
 
@@ -38,7 +38,7 @@ fn rows() -> impl Iterator<Item = Row> {
 fn every_row_is_explained_by_its_code() {
     for row in rows() {
         let code = row.code().to_string();
-        // Query a variant by number, because its name may be a prefix of another.
+        // Query a variant by number, because its name may be a prefix of another name.
         assert_eq!(titles(&code)[0], row.code().to_string(), "derrno explain '{code}'");
         let text = full(&code);
         for word in [row.verdict().kind().name(), row.table().source()]

@@ -29,7 +29,7 @@ fn cell(value: Value) -> Cell {
     }
 }
 
-/// Returns the Parquet schema field of a column. The type is inferred from the first non-null value among all rows,
+/// Returns the Parquet schema field for a column. The type is inferred from the first non-null value among all rows,
 /// whether or not they are selected.
 fn field((name, value): &Column) -> String {
     let found = tables(None).flat_map(|table| table.rows()).map(|row| cell(value(&row)));

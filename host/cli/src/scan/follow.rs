@@ -1,4 +1,4 @@
-//! `--follow`: prints each event as it is logged, and the counts at intervals.
+//! `--follow`: prints each event as it is logged, and prints the counts periodically.
 
 use std::collections::HashMap;
 use std::fs::{self, File, Metadata};
@@ -17,11 +17,12 @@ use crate::show::{Failure, Outcome, warn};
 
 /// How often files are checked for new lines.
 const POLL: Duration = Duration::from_millis(100);
-/// How long a renamed file stays open after its last line. Its writer keeps using it until it reopens the log.
+/// How long a renamed file stays open after its last line. The logging process keeps writing to the renamed file until
+/// the process reopens its log.
 const LINGER: Duration = Duration::from_secs(60);
-/// The maximum number of bytes that are read from one input before the next input is polled.
+/// The maximum number of bytes to read from one input before the next input is polled.
 const CHUNK: usize = 64 << 10;
-/// How many bytes are read again to detect that a file was truncated and has grown back.
+/// The number of bytes that are re-read to detect that a file was truncated and has since grown again.
 const TAIL: usize = 1024;
 
 /// An open input.
@@ -39,11 +40,11 @@ struct Source<'a> {
 
 #[derive(Clone, Copy, PartialEq)]
 enum State {
-    /// A regular file whose path does not refer to another file yet.
+    /// A regular file whose path still refers to the same file.
     Current,
-    /// A file that was replaced, and when it last had new data.
+    /// A file that was replaced, and the time at which it last had new data.
     Renamed(Instant),
-    /// Standard input, a pipe or a device. It is read until it ends.
+    /// Standard input, a pipe or a device. It is read until end of file.
     Stream,
     Closed,
 }
@@ -65,7 +66,7 @@ impl<'a> Source<'a> {
         })
     }
 
-    /// Returns whether the path now names another file.
+    /// Returns whether the path now refers to a different file.
     fn is_replaced(&self) -> bool {
         let id = |file: io::Result<Metadata>| {
             file.ok().filter(Metadata::is_file).map(|file| (file.dev(), file.ino()))
@@ -84,7 +85,7 @@ impl<'a> Source<'a> {
             }
             0..len
         } else {
-            // One call reads both the old and the new bytes, so a truncation cannot fall between them.
+            // A single call reads both the old and the new bytes, so a truncation cannot occur between the two.
             let len = self.file.read_at(buffer, self.offset - self.tail.len() as u64)?;
             if !buffer[..len].starts_with(&self.tail) {
                 self.recover();
@@ -112,7 +113,7 @@ impl<'a> Source<'a> {
         Ok(has_more)
     }
 
-    /// Rewinds the file after a truncation. The unread lines are first recovered from logrotate's copy.
+    /// Rewinds the file after a truncation. Any unread lines are first recovered from logrotate's copy.
     fn recover(&mut self) {
         let name = self.path.display().to_string();
         let result = match self.find_copy() {
@@ -132,12 +133,12 @@ impl<'a> Source<'a> {
         self.tail.clear();
     }
 
-    /// Finds a recent file such as `app.log.1` or `app-2.log.gz` that continues where `app.log` was last read, and
-    /// returns a reader for its unread part.
+    /// Finds a recent file such as `app.log.1` or `app-2.log.gz` that continues from the last position read in
+    /// `app.log`, and returns a reader for its unread part.
     fn find_copy(&self) -> Option<Box<dyn Read>> {
         let stem = self.path.file_stem()?.as_encoded_bytes();
         let directory = self.path.with_file_name(".");
-        // A file system's timestamps can be coarse.
+        // File system timestamps can have a coarse resolution.
         let since = self.checked - Duration::from_secs(2);
         let mut copies = Vec::new();
         for entry in fs::read_dir(directory).ok()?.flatten() {
@@ -163,7 +164,7 @@ impl<'a> Source<'a> {
     }
 }
 
-/// Prints events, and limits how many of each code are printed between two summaries.
+/// Prints events, and limits how many are printed for each code between summaries.
 struct Printer<'a> {
     args: &'a Scan,
     printed: HashMap<Meaning, u64>,
@@ -197,7 +198,7 @@ impl Printer<'_> {
     }
 }
 
-/// Follows regular files forever, and other inputs until they end.
+/// Follows regular files indefinitely, and other inputs until they end.
 pub(super) fn follow(args: &Scan, scanner: &Scanner, files: &[PathBuf], out: &mut impl Write) -> Outcome {
     let new_log = || Log::new(scanner, args.options());
     let fail = |log: &mut Log<'_>, path: &Path, error: &io::Error| {

@@ -29,30 +29,31 @@ const BATCH: usize = 256;
 /// The arguments of `derrno scan`.
 #[derive(clap::Args, Default)]
 pub(crate) struct Scan {
-    /// Text or JSON logs in UTF-8 or UTF-16, optionally compressed with gzip, zstd, bzip2 or xz; standard input if omitted or `-`
+    /// Text or JSON log files in UTF-8 or UTF-16, optionally compressed with gzip, zstd, bzip2 or xz; if omitted or
+    /// `-`, standard input is read
     files: Vec<PathBuf>,
-    /// Wait for more lines at the end of the files, also across log rotation, and print each event as it is found
+    /// Keep reading as the files grow, even across log rotation, and print each event as it is found
     #[arg(long)]
     follow: bool,
-    /// With --follow: print the counts so far at this interval, such as 30s, 1m or 2h
+    /// With --follow: print the running totals at this interval, such as 30s, 1m or 2h
     #[arg(long, value_name = "TIME", value_parser = interval, requires = "follow")]
     every: Option<Duration>,
-    /// With --follow: print at most N lines per code and interval [default: 10, or all with --json]
+    /// With --follow: print at most N lines per code in each interval [default: 10, or all with --json]
     #[arg(long, value_name = "N")]
     repeats: Option<u64>,
     /// Count only the codes with this effect, advice, severity or kind
     #[arg(long, value_name = "WORD", value_parser = filter_values())]
     only: Option<String>,
-    /// Show N lines for each code [default: 1, or 8 with --html]
+    /// Show N example lines for each code [default: 1, or 8 with --html]
     #[arg(long, value_name = "N")]
     examples: Option<usize>,
-    /// Write a self-contained HTML report instead of the summary; `-` is standard output
+    /// Write a self-contained HTML report instead of the summary; use `-` for standard output
     #[arg(long, value_name = "FILE", conflicts_with_all = ["follow", "json", "metrics"])]
     html: Option<PathBuf>,
     /// Print one JSON object per code, or per event with --follow
     #[arg(long, conflicts_with = "metrics")]
     json: bool,
-    /// Print the counts as OpenMetrics text
+    /// Print the counts in the OpenMetrics text format
     #[arg(long)]
     metrics: bool,
     /// Do not mask passwords, tokens and keys in the lines that are shown
@@ -150,7 +151,7 @@ pub(crate) fn summarize(
 ) -> Outcome {
     let (args, scanner) = (Scan::default(), Scanner::new());
     let log = read_all(&args, &scanner, files, open, proceed, &ProgressBar::hidden());
-    // Failures are printed first, because a long result is truncated.
+    // Failures are printed first, because a long result may be truncated.
     for input in log.failures() {
         writeln!(out, "{}: {}", input.file, input.error)?;
     }

@@ -16,9 +16,9 @@ use crate::show::{Failure, LABEL, Styled, severity_style};
 
 /// The indentation of the text below a count.
 const INDENT: usize = 10;
-/// The width of a label, including the space after it.
+/// The width of a label, including its trailing space.
 const LABEL_WIDTH: usize = 10;
-/// The number of templates of unrecognised lines that are printed as text and as JSON.
+/// The maximum number of unrecognised-line templates to print in text and JSON output, respectively.
 const TEXT_TEMPLATES: usize = 10;
 const JSON_TEMPLATES: usize = 100;
 
@@ -33,7 +33,7 @@ pub(super) fn summary(args: &Scan, log: &Log<'_>, out: &mut impl Write) -> Resul
     }
 }
 
-/// Writes text that fits a terminal.
+/// Writes text that is sized to fit the terminal.
 struct Text<W> {
     out: W,
     width: usize,
@@ -134,7 +134,7 @@ impl<W: Write> Text<W> {
     fn examples(&mut self, examples: &[Example]) -> io::Result<()> {
         for Example { file, line, text, words, .. } in examples {
             let place = format!("{file}:{line}: ");
-            // With a long path, the line wraps instead of losing the error.
+            // If the path is long, let the line wrap rather than cut off the error.
             let room = self.width.saturating_sub(INDENT + LABEL_WIDTH + place.chars().count()).max(60);
             let label = Styled(LABEL, format!("{:LABEL_WIDTH$}", "example"));
             writeln!(self.out, "{:INDENT$}{label}{place}{}", "", shorten(text, words, room))?;
@@ -147,7 +147,7 @@ impl<W: Write> Text<W> {
         lines.iter().try_for_each(|line| writeln!(self.out, "{:indent$}{line}", ""))
     }
 
-    /// Prints a labelled text, unless it is empty.
+    /// Prints a label and its text, unless the text is empty.
     fn field(&mut self, mut label: &str, text: &str) -> io::Result<()> {
         for line in wrapped(text, self.width.saturating_sub(INDENT + LABEL_WIDTH)) {
             writeln!(self.out, "{:INDENT$}{}{line}", "", Styled(LABEL, format!("{label:LABEL_WIDTH$}")))?;
@@ -157,7 +157,7 @@ impl<W: Write> Text<W> {
     }
 }
 
-/// Formats a time range, with the time zone of its start if that is known.
+/// Formats a time range, including the time zone of the start time if known.
 fn range(mut span: Span) -> String {
     span.last.zone = span.first.zone;
     let zone = match span.first.zone {
@@ -173,7 +173,7 @@ fn range(mut span: Span) -> String {
     }
 }
 
-/// Prints one object per code, one per template, and one for the whole scan. The key `type` distinguishes them.
+/// Prints one object per code, one per template, and one for the whole scan. The `type` key distinguishes them.
 fn json(log: &Log<'_>, out: &mut impl Write) -> Result<(), Failure> {
     let summary = log.summary();
     for (meaning, seen) in summary.worst_first() {
@@ -206,10 +206,10 @@ fn json(log: &Log<'_>, out: &mut impl Write) -> Result<(), Failure> {
     json_line(&merged([totals, ends(summary.span())]), out)
 }
 
-/// A cache of the explanations of events.
+/// A cache of event explanations.
 pub(super) type Messages = HashMap<(Meaning, LineContext), String>;
 
-/// Returns the JSON object of a single event. Its `message` states only what the line supports.
+/// Returns the JSON object for a single event. Its `message` makes only claims for which the line contains evidence.
 pub(super) fn event(event: &Event, messages: &mut Messages) -> Value {
     let LineContext { author, operation } = event.context;
     let message = messages
@@ -262,7 +262,7 @@ pub(super) fn json_line(object: &Value, out: &mut impl Write) -> Result<(), Fail
     Ok(writeln!(out)?)
 }
 
-/// Prints OpenMetrics text. The names of the metrics and labels are stable.
+/// Prints OpenMetrics text. The metric and label names are stable.
 fn metrics(log: &Log<'_>, out: &mut impl Write) -> io::Result<()> {
     let summary = log.summary();
     let codes = summary.worst_first();

@@ -1,4 +1,4 @@
-//! `derrno decode` on the command line. Corrupt input and ELF files are tested in src/decode.
+//! Tests `derrno decode` on the command line. Corrupt input and ELF files are tested in src/decode.
 
 use std::io::{BufRead, BufReader, Read, Write};
 use std::path::PathBuf;
@@ -15,7 +15,7 @@ pub(crate) fn push(record: &Record, capture: &mut Vec<u8>) {
     capture.extend(record.encode_frame(&mut [0; MAX_FRAME]));
 }
 
-/// Feeds bytes through standard input.
+/// Runs `derrno decode` with the given bytes on standard input.
 pub(crate) fn decode(args: &[&str], bytes: &[u8]) -> Output {
     let mut command = derrno(&[&["decode"], args].concat());
     let mut child = command
@@ -148,7 +148,7 @@ fn input_that_cannot_be_read_is_an_error() {
     assert!(fails(&["decode", "--ram", manifest], 1).contains("no journal"));
 }
 
-/// Decodes 64 MB without a delimiter in 64 MB of address space.
+/// Decodes 64 MB of input that has no delimiter, with the address space limited to 64 MB.
 #[test]
 fn endless_garbage_is_decoded_in_bounded_memory() {
     let tool = env!("CARGO_BIN_EXE_derrno");
@@ -191,7 +191,7 @@ fn a_growing_file_is_followed() {
     child.wait().expect("derrno ends");
 }
 
-/// Returns the controlling side of a new pseudo terminal, and the path of the other side.
+/// Returns the controlling side of a new pseudo-terminal, and the path of the other side.
 fn pseudo_terminal() -> (std::os::fd::OwnedFd, String) {
     let device =
         openpt(OpenptFlags::RDWR | OpenptFlags::NOCTTY | OpenptFlags::CLOEXEC).expect("a pseudo terminal");

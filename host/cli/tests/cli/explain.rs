@@ -1,8 +1,8 @@
-//! `derrno explain` on the command line.
+//! Tests `derrno explain` on the command line.
 
 use crate::tool::{derrno, fails, prints};
 
-/// Returns the best match for the input, from `--json`.
+/// Returns the best match for the input, as reported by `--json`.
 fn best(input: &str) -> serde_json::Value {
     let output: serde_json::Value =
         serde_json::from_str(&prints(&["explain", "--json", input])).expect("JSON");
@@ -15,7 +15,7 @@ fn titles(code: &str) -> Vec<String> {
     let blocks = text
         .split("\n\n")
         .filter(|block| !block.starts_with("Possible causes") && !block.starts_with("Cause"));
-    // The confidence is to the right of the title.
+    // The confidence is printed to the right of the title.
     blocks
         .map(|block| block.lines().next().unwrap_or_default().split("  ").next().unwrap().to_owned())
         .collect()
@@ -84,10 +84,11 @@ fn a_sqlstate_is_looked_up_by_its_five_characters() {
         assert_eq!(titles(code), all, "{code}");
     }
     assert_eq!(titles("sqlstate:40P01 deadlock_detected"), ["sqlstate:40P01 deadlock_detected"]);
-    // 12485 is the packed number of 53300, but also has five characters.
+    // 12485 is the packed value of 53300, but is also five characters long.
     assert_eq!(titles("sqlstate:12485"), ["sqlstate:12485"]);
     assert_eq!(titles("sqlstate:012485"), ["sqlstate:53300 too_many_connections"]);
-    // A code without a row falls back to its class. A bare 2 does not match SQLSTATE 20000, although that packs to 2.
+    // A code without a row falls back to its class. A bare 2 does not match SQLSTATE 20000, even though that SQLSTATE
+    // packs to 2.
     let class = prints(&["explain", "--full", "sqlstate:40999"]);
     assert!(class.starts_with("sqlstate:40999\n") && class.contains("kind      aborted"), "{class}");
     assert!(titles("2").iter().all(|title| !title.starts_with("sqlstate")), "{:?}", titles("2"));

@@ -1,4 +1,4 @@
-//! A build without an optional feature explains how to enable it.
+//! Tests that a build without an optional feature explains how to enable the feature.
 
 use crate::tool::fails;
 

@@ -34,7 +34,7 @@ fn follow(name: &str) -> (Running, PathBuf) {
     (follower, log)
 }
 
-/// Rotates the log between two of the follower's polls.
+/// Rotates the log between two consecutive polls by the follower.
 fn while_stopped(follower: &Running, rotate: impl FnOnce()) {
     follower.signal("STOP");
     wait_until("derrno stops", || follower.status("State") == "T");
@@ -60,7 +60,7 @@ fn no_line_is_lost_when_the_log_is_renamed() {
 #[test]
 fn no_line_is_lost_when_the_log_is_copied_and_truncated() {
     let (follower, log) = follow("follow-truncate");
-    // The new contents are longer than the old offset, and then shorter.
+    // The new contents are longer than the old offset in the first case, and shorter in the second.
     for new in [&["a", "b", "c"][..], &["d"]] {
         while_stopped(&follower, || {
             append(&log, &["before"]);

@@ -1,4 +1,4 @@
-//! `derrno scan` reads what it can, and reports what it cannot read.
+//! Tests that `derrno scan` reads as much as it can and reports any unreadable input.
 
 use std::fs;
 use std::path::Path;
@@ -42,7 +42,7 @@ impl Scanned {
     }
 }
 
-/// Writes each input to a file that is named after its index, and returns the names.
+/// Writes each input to a file named after its index, and returns the names.
 fn write_all(directory: &Path, inputs: &[Vec<u8>]) -> Vec<String> {
     let write =
         |(i, bytes)| fs::write(directory.join(format!("input-{i}.")), bytes).map(|()| format!("input-{i}."));
@@ -54,12 +54,13 @@ fn compressed_and_utf16_logs_are_read() {
     let text = LINE.replace("/a", "/\u{1f600}").repeat(400);
     let utf16 =
         |text: &str, bytes: fn(u16) -> [u8; 2]| text.encode_utf16().flat_map(bytes).collect::<Vec<u8>>();
-    // Each compressed file has two streams, as `cat a.gz b.gz` produces.
+    // Each compressed file contains two streams, like the output of `cat a.gz b.gz`.
     let mut inputs = COMPRESSED.map(|bytes| bytes.repeat(2)).to_vec();
     for text in [format!("\u{feff}{text}"), text.clone()] {
         inputs.extend([utf16(&text, u16::to_le_bytes), utf16(&text, u16::to_be_bytes), text.into_bytes()]);
     }
-    // NULs from `copytruncate` and from a crash, Latin-1, and control characters as separators are still text.
+    // Input still counts as text if it contains NULs left by `copytruncate` or a crash, Latin-1 characters, or control
+    // characters used as separators.
     let half = LINE.repeat(200).into_bytes();
     inputs.push([&[0; 100_000][..], &half, &half].concat());
     inputs.push([&b"caf\xe9\n"[..], &[0; 2000], &half, &half].concat());
@@ -145,12 +146,12 @@ fn logs_in_different_time_zones_are_ordered_by_their_actual_time() {
     assert!(!first.contains("30:00") && code["last"].as_str().unwrap().contains("30:00"), "{code}");
 }
 
-/// Lines are read in chunks of 1 MiB. logrotate's `copytruncate` produces longer ones.
+/// Lines are read in chunks of 1 MiB. logrotate's `copytruncate` produces longer lines.
 #[test]
 fn an_error_in_a_very_long_line_is_found_once() {
     const MIB: usize = 1 << 20;
     let directory = directory("input-long");
-    // The error lies before, across and after the end of the first chunk.
+    // Place the error before, across and after the end of the first chunk.
     for (before, after) in [(100, 2 * MIB), (MIB - 2000, MIB), (MIB - 20, 0), (MIB, 0), (3 * MIB, MIB)] {
         let text = format!(
             "{} {} {}\nzk: node already exists\n",
@@ -175,7 +176,8 @@ fn an_error_in_a_very_long_line_is_found_once() {
     }
 }
 
-/// Returns the program's peak memory in MiB, while it is still waiting for the end of its standard input.
+/// Returns the program's peak memory use in MiB, measured while the program is still waiting for the end of its
+/// standard input.
 fn peak_memory(scan: &Running) -> u64 {
     scan.status("VmHWM").parse::<u64>().unwrap() >> 10
 }
@@ -197,7 +199,7 @@ fn memory_does_not_grow_with_the_number_of_files() {
     fs::write(directory.join("a"), LINE).unwrap();
     let mut scan =
         Running::start(derrno(&["scan", "--json"]).args(["a"; 10_000]).arg("-").current_dir(&directory));
-    // This exceeds the pipe's capacity, so the write returns when the program has reached its last input.
+    // This exceeds the pipe's capacity, so the write returns only after the program has reached its last input.
     scan.write("nothing\n".repeat(1 << 18));
     println!("{} MiB", peak_memory(&scan));
     assert!(peak_memory(&scan) < 150);
@@ -205,7 +207,7 @@ fn memory_does_not_grow_with_the_number_of_files() {
     assert_eq!(serde_json::from_str::<Value>(&scan.line()).unwrap()["count"], 10_000);
 }
 
-/// Returns a mix of random bytes and of text that the parsers look for.
+/// Returns a mix of random bytes and text that the parsers look for.
 fn log() -> impl Strategy<Value = Vec<u8>> {
     const PARTS: &[&str] = &[
         LINE,

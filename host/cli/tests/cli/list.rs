@@ -1,4 +1,4 @@
-//! `derrno list`, `export` and `completions`, and the examples in docs/TOOL.md.
+//! Tests `derrno list`, `export` and `completions`, and the examples in docs/TOOL.md.
 
 use std::collections::HashMap;
 use std::io::Read;
@@ -137,7 +137,7 @@ fn an_export_of_no_rows_is_still_well_formed() {
 
 #[test]
 fn completions_include_subcommands_and_values() {
-    // For fish, clap completes the values of options only.
+    // For fish, clap completes only option values.
     for (shell, words) in [
         ("bash", &["explain", "decode", "not_found", "fauna_driver"][..]),
         ("zsh", &["explain", "decode", "not_found", "fauna_driver"]),

@@ -1,4 +1,4 @@
-//! `derrno mcp`, over JSON-RPC on standard input and output.
+//! Tests `derrno mcp` using JSON-RPC on standard input and output.
 
 use std::fs::{self, File};
 use std::path::Path;

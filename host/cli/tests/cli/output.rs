@@ -1,4 +1,4 @@
-//! Options that write a file never destroy an input or an unrelated file.
+//! Tests that options that write a file never destroy an input or an unrelated file.
 
 use std::fs;
 use std::path::Path;
@@ -26,22 +26,22 @@ fn assert_refused(directory: &Path, line: &str, file: &str) {
     assert_eq!(status, Some(2), "derrno {line}");
 }
 
-/// Checks a command that is followed by the output file and then by the input files.
+/// Tests a command whose remaining arguments are the output file followed by the input files.
 fn assert_protects_files(name: &str, command: &str) {
     let directory = directory(name);
     fs::write(directory.join("a.log"), LOG).unwrap();
     fs::write(directory.join("b.log"), LOG).unwrap();
-    // With `*.log`, the shell makes the first log the output.
+    // With `*.log`, glob expansion turns the first log into the output file.
     assert_refused(&directory, &format!("{command} a.log b.log"), "a.log");
     assert_refused(&directory, &format!("{command} a.log a.log"), "a.log");
 
-    // A new file, an earlier output, an empty file and a device may all be written.
+    // A new file, the output of an earlier run, an empty file and a device may all be written to.
     fs::write(directory.join("empty"), "").unwrap();
     for output in ["out", "out", "empty", "/dev/null"] {
         assert_eq!(run(&directory, &format!("{command} {output} a.log")), Some(0), "{output}");
     }
 
-    // An earlier output is protected too when it is an input, under any name.
+    // The output of an earlier run is also protected if it is used as an input, even under a different name.
     std::os::unix::fs::symlink("out", directory.join("symlink")).unwrap();
     fs::hard_link(directory.join("out"), directory.join("hardlink")).unwrap();
     for args in ["out b.log ./out", "symlink out", "out symlink", "hardlink out", "out < out", "out - < out"]
@@ -80,7 +80,7 @@ fn a_failed_write_leaves_the_earlier_report_and_no_other_file() {
     fs::write(directory.join("a.log"), LOG).unwrap();
     assert_eq!(run(&directory, "scan --html out a.log"), Some(0));
     let before = fs::read(directory.join("out")).unwrap();
-    // The size limit acts like a full disk.
+    // The file size limit simulates a full disk.
     let script = "trap '' XFSZ; ulimit -f 1; exec \"$0\" scan --html out a.log";
     let mut limited = std::process::Command::new("sh");
     let output =

@@ -13,7 +13,7 @@ use crate::tool::{Running, derrno, directory, fails, prints};
 
 type Rows = Vec<Vec<(String, Option<String>)>>;
 
-/// Returns the rows of a Parquet file as strings by column, with `None` for a null cell.
+/// Returns the rows of a Parquet file as strings keyed by column, with `None` for a null cell.
 fn read(file: &Path) -> Rows {
     let reader = SerializedFileReader::new(File::open(file).expect("the file")).expect("a Parquet file");
     let text = |field: &Field| match field {
@@ -57,7 +57,8 @@ fn an_output_that_cannot_be_created_is_an_error() {
     assert!(fails(&["decode", "--parquet", "/no/such/file"], 2).contains("/no/such/file"));
 }
 
-/// Device logs become one table, whether they are files or lines of a stream. Unreadable input does not stop the rest.
+/// Device logs are combined into one table, whether they come from files or from the lines of a stream. An unreadable
+/// input does not prevent the others from being read.
 #[test]
 fn a_fleet_becomes_one_table() {
     let home = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join("fleet");
@@ -131,7 +132,7 @@ fn neither_invalid_utf8_nor_ctrl_c_loses_records() {
     let hex: String = frame.iter().map(|byte| format!("{byte:02x}")).collect();
     let mut decoder = Running::start(derrno(&["decode", "--lines", "--parquet"]).arg(&table));
     decoder.write(b"1 \xff 00\n");
-    // This exceeds the pipe's capacity, so the program is reading when the write returns.
+    // This exceeds the pipe's capacity, so the program has started reading by the time the write returns.
     decoder.write((0..10_000).map(|device| format!("1 device-{device} {hex}\n")).collect::<String>());
     assert!(!table.exists(), "an incomplete file is visible");
     decoder.signal("INT");

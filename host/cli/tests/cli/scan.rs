@@ -1,4 +1,4 @@
-//! `derrno scan` on the command line.
+//! Tests `derrno scan` on the command line.
 
 use std::path::PathBuf;
 
@@ -19,7 +19,7 @@ fn file(name: &str, bytes: &[u8]) -> PathBuf {
     path
 }
 
-/// Parses the objects of codes and events.
+/// Parses the JSON objects for codes and events.
 fn objects(text: &str) -> Vec<serde_json::Value> {
     text.lines()
         .map(|line| serde_json::from_str(line).unwrap_or_else(|error| panic!("{line}: {error}")))
@@ -66,7 +66,7 @@ fn a_cause_is_stated_only_if_a_line_proves_it() {
     assert_eq!(causes(&(plain.repeat(300) + &proof.repeat(300))), 1);
 }
 
-/// The stack traces of two clients each span many lines and contain several codes.
+/// Stack traces from two clients. Each spans many lines and contains several codes.
 const TRACES: &str = r#"2026-11-26 00:05:35,123 ERROR sink: not written
 org.apache.kafka.connect.errors.ConnectException: Unrecoverable exception from producer send callback
 	at org.apache.kafka.connect.runtime.WorkerSourceTask.maybeThrowProducerSendException(WorkerSourceTask.java:283)

@@ -14,7 +14,7 @@ fn file(name: &str, text: &str) -> PathBuf {
     path
 }
 
-/// Formats a line that was logged this many seconds after midnight on 1 November.
+/// Formats a line that was logged the given number of seconds after midnight on 1 November.
 fn line(seconds: u32, text: &str) -> String {
     let (day, hour, minute) = (1 + seconds / 86_400, seconds / 3600 % 24, seconds / 60 % 60);
     format!("2026-11-{day:02} {hour:02}:{minute:02}:{:02} {text}\n", seconds % 60)
@@ -150,7 +150,8 @@ fn a_frozen_leader_is_identified() {
     assert_eq!(scan.highlight("leader_change").expect("an election")["silent_file"], json!(files[3]));
     assert!(scan.highlight("writes_in_doubt").is_some());
 
-    // Without the old leader's log, nothing shows that it was frozen. The servers' logs put no write in doubt.
+    // Without the old leader's log, nothing shows that the leader was frozen. The server logs do not show any in-doubt
+    // writes.
     let scan = Scan::new(&[], &files[1..3]);
     assert_eq!(scan.highlight("leader_change").expect("an election")["silent_file"], Value::Null);
     assert_eq!(scan.highlight("writes_in_doubt"), None);

@@ -1,4 +1,4 @@
-//! `--table` and `derrno table`: custom codes in every subcommand.
+//! Tests `--table` and `derrno table`, which make custom codes available in every subcommand.
 
 use std::io::Write;
 use std::path::PathBuf;
@@ -9,7 +9,7 @@ use derrno::{Code, Domain};
 
 use crate::tool::{derrno, fails, prints};
 
-/// Writes a file in the temporary directory of the tests.
+/// Writes a file in the tests' temporary directory.
 fn file(name: &str, text: &[u8]) -> String {
     let path = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(name);
     std::fs::write(&path, text).expect("written");
@@ -81,7 +81,7 @@ fn every_subcommand_knows_the_codes_of_a_table() {
     let counted = piped(&["scan", "--table", &table], log);
     assert!(counted.contains("       3  pump:7 NO_ANSWER  warning\n"), "{counted}");
     assert!(!piped(&["scan"], log).contains("pump"), "the codes are unknown without the table");
-    // The export is itself a valid table.
+    // The exported file is itself a valid table.
     let exported = prints(&["export", "--table", &table, "--format", "csv", "pump"]);
     let again = file("again.csv", exported.as_bytes());
     assert_eq!(prints(&["export", "--table", &again, "--format", "csv", "pump"]), exported);

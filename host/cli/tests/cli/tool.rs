@@ -40,7 +40,7 @@ pub(crate) fn directory(name: &str) -> PathBuf {
     directory
 }
 
-/// How long a test waits for the program before it fails.
+/// How long a test waits for the program before failing.
 const TIMEOUT: Duration = Duration::from_secs(120);
 
 /// Polls until `condition` holds.
@@ -52,7 +52,7 @@ pub(crate) fn wait_until(what: &str, mut condition: impl FnMut() -> bool) {
     }
 }
 
-/// A running program whose standard input and output are pipes. It is killed when it is dropped.
+/// A running program whose standard input and output are pipes. The process is killed on drop.
 pub(crate) struct Running {
     pub(crate) child: Child,
     lines: Receiver<String>,
@@ -90,7 +90,7 @@ impl Running {
         value.expect(field).to_owned()
     }
 
-    /// Waits for the program to end, without closing its input.
+    /// Waits for the program to exit, without closing its input.
     pub(crate) fn exit_code(&mut self) -> Option<i32> {
         wait_until("derrno exits", || self.child.try_wait().unwrap().is_some());
         self.child.wait().unwrap().code()

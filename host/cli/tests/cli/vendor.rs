@@ -1,4 +1,4 @@
-//! `derrno vendor` as a command. tests/suites/vendor.rs compiles what it writes.
+//! Tests the `derrno vendor` command. tests/suites/vendor.rs compiles the generated source.
 
 use std::fs;
 use std::path::{Path, PathBuf};

@@ -1,4 +1,4 @@
-//! `--elf` with a C program for the host. The firmware tests cover Rust and Arm.
+//! Tests `--elf` with a C program compiled for the host. The firmware tests cover Rust and Arm.
 
 use std::io::Write;
 use std::process::{Command, Stdio};
@@ -14,7 +14,7 @@ use crate::decode::print::Style;
 use crate::decode::stream::Counts;
 use crate::decode::tests::{Decoded, records};
 
-/// Links a program at a low address, where the lines of its large discarded function overlap those of real code.
+/// Links a program at a low address, where the line entries of its large discarded function overlap those of real code.
 fn compile(name: &str, flags: &str, body: &str) -> &'static [u8] {
     let unused = "v++;\n".repeat(200);
     let assembly = r#"__asm__(".pushsection .text.raw,\"ax\"; .globl raw; raw: .long 0; .popsection");"#;
@@ -59,7 +59,8 @@ fn decode(style: Style, firmware: Firmware, records: &[Record]) -> Decoded {
     })
 }
 
-/// Numbers the records, and returns the call site that is printed for the last one and the number of warnings.
+/// Assigns sequence numbers to the records. Returns the call site printed for the last record, and the number of
+/// warnings.
 fn site(program: &'static [u8], records: &[Record]) -> (String, usize) {
     let mut next = 0;
     let number = |record: &Record| {
@@ -96,7 +97,7 @@ fn a_line_is_certain_only_if_the_image_id_matches() {
 #[test]
 fn an_address_without_a_line_stays_an_address() {
     let resolve = |program, address| site(program, &[reset(1, BUILD_ID), error(1, address)]);
-    // Only the discarded function has lines for these two addresses.
+    // Only the discarded function has line entries for these two addresses.
     for address in [0x10, address_of(&PROGRAM, "raw")] {
         assert_eq!(resolve(*PROGRAM, address), (format!("{address:#010x}"), 1));
     }
