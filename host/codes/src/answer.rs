@@ -10,7 +10,7 @@ use crate::context::{Author, Operation, Platform, is_between_servers};
 use crate::evidence::Evidence;
 use crate::model::{Details, Mentions};
 
-/// The explanation of a failure, as `derrno explain`, `derrno scan`, the report and the site print it.
+/// The explanation of a failure, as printed by `derrno explain`, `derrno scan`, the report and the site.
 ///
 /// ```
 /// use derrno::{Code, Domain};
@@ -24,7 +24,8 @@ use crate::model::{Details, Mentions};
 pub struct Answer {
     /// What happened.
     pub what: String,
-    /// What happened, without a full stop or any claim about the write. Use it when this failure is the cause of another.
+    /// What happened, without a full stop or any claim about the write. Use it when this failure is the cause of
+    /// another failure.
     pub summary: String,
     /// The outcome of the write. Empty if there is no write, or if `what` already states the outcome.
     pub write: &'static str,
@@ -34,9 +35,9 @@ pub struct Answer {
     pub then: String,
     /// An exception to the statement about the write, or `""`.
     pub caveat: String,
-    /// How the code relates to the log line if the line does not contain it, or `""`.
+    /// A note on how the code relates to the log line when the line does not contain the code itself, or `""`.
     pub note: String,
-    /// The cause, if the log line proves it.
+    /// The cause, if the log line contains conclusive evidence of it.
     pub cause: Option<Diagnosis>,
     /// Up to [`MAX_CANDIDATES`](Answer::MAX_CANDIDATES) possible causes, best first. Empty if the cause is known.
     pub candidates: Vec<Diagnosis>,
@@ -44,18 +45,18 @@ pub struct Answer {
     pub platform: Option<Platform>,
     verdict: Verdict,
     mentions: Mentions,
-    /// Whether the effect is an inference that nobody has verified.
+    /// Whether the effect is inferred and has not been verified.
     is_inferred: bool,
 }
 
-/// A cause as an [`Answer`] presents it: an entry of `causes.toml`, or another error in the same line.
+/// A cause as presented in an [`Answer`]: either an entry in `causes.toml`, or another error in the same line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Diagnosis {
     /// What went wrong.
     pub summary: String,
     /// A command or an observation that confirms the cause, or `""`.
     pub check: &'static str,
-    /// How to fix it.
+    /// How to fix the problem.
     pub fix: String,
     /// The URL of a document that describes the cause, or `""` if the cause is another error in the same line.
     pub source: &'static str,
@@ -76,8 +77,8 @@ impl Answer {
     /// The maximum number of candidate causes in an answer.
     pub const MAX_CANDIDATES: usize = 3;
 
-    /// Explains any code, listed or not. The failed operation is assumed to be a write, unless the code only occurs
-    /// between servers.
+    /// Explains any code, whether or not it is listed. The failed operation is assumed to be a write, unless the code
+    /// only occurs between servers.
     #[must_use]
     pub fn for_code(code: Code) -> Answer {
         Answer::on_platform(code, None)
@@ -179,7 +180,7 @@ impl Answer {
                 rest => format!("{rest}."),
             };
         }
-        // The answer will not mention a write in doubt, so it must warn against a retry that could duplicate a write.
+        // The answer will not mention an in-doubt write, so it must warn against a retry that could duplicate a write.
         let may_be_write = author != Author::Server && operation == Operation::Unknown;
         let invites_retry = !matches!(verdict.advice(), Advice::FIX_REQUEST | Advice::CONTINUE);
         let needs_care = self.write_in_doubt && may_be_write && invites_retry;
@@ -188,8 +189,8 @@ impl Answer {
         self
     }
 
-    /// Sets the proven cause, whose fix replaces the code's advice. Advice to reconnect or to rerun the transaction
-    /// applies whatever the cause is, so it is kept unless `is_harmless` is set.
+    /// Sets the confirmed cause, whose fix replaces the code's advice. Advice to reconnect or to rerun the transaction
+    /// applies regardless of the cause, so it is kept unless `is_harmless` is set.
     #[must_use]
     pub fn because(mut self, cause: Diagnosis, is_harmless: bool) -> Answer {
         if is_harmless || !matches!(self.verdict.advice(), Advice::RECONNECT | Advice::REDO) {
@@ -210,7 +211,7 @@ impl Answer {
             .filter(|text| !text.is_empty())
     }
 
-    /// Returns a sentence on the outcome of the write, without repeating the message.
+    /// Returns a sentence about the outcome of the write, without repeating the message.
     fn describe_write(&self) -> &'static str {
         let verdict = self.verdict;
         match (verdict.effect(), self.mentions) {
@@ -245,7 +246,7 @@ impl fmt::Display for Answer {
     }
 }
 
-/// Truncates `text` before a clause that attributes the error to an earlier attempt of a write.
+/// Truncates `text` before a clause that attributes the error to an earlier write attempt.
 fn before_earlier_attempt(text: &str) -> &str {
     let mention = ["earlier attempt", "a retried "].iter().find_map(|words| text.find(words));
     &text[..mention.and_then(|at| text[..at].rfind(", ")).unwrap_or(text.len())]
@@ -261,7 +262,8 @@ fn before_doubt(summary: &str) -> &str {
     &summary[..end.unwrap_or(summary.len())]
 }
 
-/// Truncates `advice` before the clause on verifying the write. Returns `""` if that clause is first or is not found.
+/// Truncates `advice` before the clause about verifying the write. Returns `""` if that clause comes first or is not
+/// found.
 fn before_verification(advice: &str) -> &str {
     const OPENINGS: &[&str] = &["verify", "read back", "read it back", "check whether", "check what"];
     let lower = advice.to_ascii_lowercase();
@@ -284,7 +286,7 @@ fn general_advice(verdict: Verdict) -> &'static str {
     }
 }
 
-/// Returns advice for the operator of a server, for an error from which clients and peers normally recover.
+/// Returns advice for a server operator about an error from which clients and peers normally recover.
 fn operator_advice(kind: Kind) -> &'static str {
     match kind {
         Kind::SESSION_EXPIRED => {

@@ -22,7 +22,7 @@ fn domain_index(row: &Row) -> Option<usize> {
     ALL.binary_search_by_key(&row.table().domain().number(), |domain| domain.number).ok()
 }
 
-/// Returns the host-only columns of a row. A custom row has them only if [`custom::load`] read it.
+/// Returns the host-only columns of a row. A custom row has these columns only if it was loaded by [`custom::load`].
 pub(crate) fn details(row: &Row) -> &'static Details {
     let found = match domain_index(row) {
         Some(index) => {
@@ -46,7 +46,7 @@ pub fn note(row: &Row) -> &'static str {
     details(row).note
 }
 
-/// Returns the level of evidence for the effect of a row.
+/// Returns the level of evidence for a row's effect.
 #[must_use]
 pub fn evidence(row: &Row) -> Evidence {
     details(row).evidence
@@ -102,7 +102,7 @@ fn decl(row: Row) -> RowDecl {
     }
 }
 
-/// Returns the causes of a row, most frequent first. The slice is empty if none is known.
+/// Returns the causes of a row, most frequent first. The slice is empty if no causes are known.
 ///
 /// A row with a context and no causes inherits the causes of its base row, unless it has its own `text` and is therefore
 /// a different error. An exception class that is raised for exactly one code inherits the causes of that code.
@@ -111,7 +111,7 @@ pub fn causes(row: &Row) -> &'static [Cause] {
     group(row).map_or(&[], |group| group.causes)
 }
 
-/// Returns the cause of a row that a log line indicates.
+/// Returns the cause that a log line indicates for the given row.
 ///
 /// ```
 /// let lost: derrno::Code = "zookeeper:-4".parse().unwrap();
@@ -123,7 +123,7 @@ pub fn cause_in(row: &Row, line: &str) -> Option<&'static Cause> {
     Cause::best_match(causes(row), line)
 }
 
-/// Returns what it means if the code persists for minutes, or `""`.
+/// Returns a description of what the error indicates if it persists for minutes, or `""`.
 #[must_use]
 pub fn if_persistent(row: &Row) -> &'static str {
     group(row).map_or("", |group| group.if_persistent)
@@ -138,7 +138,8 @@ fn group(row: &Row) -> Option<&'static CauseGroup> {
         let raisers = ALL.iter().filter(|domain| domain.classes == row.table().name());
         let mut codes = raisers.flat_map(rows).filter(|code| code.raised_as() == Some(*row));
         let code = codes.next()?;
-        // A class shares the causes of its only code, however many contexts that code has.
+        // An exception class that is raised for only one code shares that code's causes, regardless of how many
+        // contexts the code has.
         codes.all(|other| other.code().in_context(0) == code.code().in_context(0)).then(|| group(&code))?
     })
 }

@@ -3,34 +3,34 @@
 use crate::context::Platform;
 use crate::unescape::Unescaped;
 
-/// One reason why a code occurs, and how to fix it.
+/// One reason why a code occurs, and how to fix the problem.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Cause {
     /// A short description that distinguishes this cause from the others.
     pub summary: &'static str,
     /// A command or an observation that confirms the cause, or `""`.
     pub check: &'static str,
-    /// How to fix it.
+    /// How to fix the problem.
     pub fix: &'static str,
     /// The document or discussion that describes the cause.
     pub source: &'static str,
-    /// Case-insensitive patterns that indicate the cause. `...` matches any text and `{}` for one word.
+    /// Case-insensitive patterns that indicate the cause. `...` matches any text and `{}` matches one word.
     pub patterns: &'static [&'static str],
-    /// Whether a match proves the cause. Otherwise a match only makes it the most likely one.
+    /// Whether a match proves the cause. If not, a match only makes this the most likely cause.
     pub conclusive: bool,
-    /// Whether a line that matches none of the patterns rules the cause out.
+    /// Whether the cause is ruled out if the line matches none of the patterns.
     pub requires_match: bool,
-    /// Whether the error needs no action when this is its cause.
+    /// Whether the error requires no action when it has this cause.
     pub harmless: bool,
     /// The only platform on which the cause can occur, or `None` for all platforms.
     pub platform: Option<Platform>,
 }
 
-/// The causes that several codes of one domain share.
+/// The causes shared by several codes in a domain.
 pub struct CauseGroup {
-    /// The codes, as `(name, context)`. An empty name stands for all other rows of that context.
+    /// The codes, as `(name, context)`. An empty name matches all other rows with that context.
     pub codes: &'static [(&'static str, u16)],
-    /// What it means if the code persists for minutes, or `""`.
+    /// What the error indicates if it persists for minutes, or `""`.
     pub if_persistent: &'static str,
     /// The causes, most frequent first.
     pub causes: &'static [Cause],
@@ -43,7 +43,7 @@ impl Cause {
         self.platform.zip(platform).is_none_or(|(required, actual)| required.includes(actual))
     }
 
-    /// Returns the cause with the longest pattern that matches a line. The first cause wins a tie.
+    /// Returns the cause with the longest pattern that matches a line. In a tie, the first cause is chosen.
     #[must_use]
     pub fn best_match<'a>(causes: &'a [Cause], line: &str) -> Option<&'a Cause> {
         Cause::matches(causes, line).first().copied()
@@ -82,7 +82,7 @@ fn match_length(pattern: &str, line: &str) -> Option<usize> {
     (length > 0).then_some(length)
 }
 
-/// The longest word that `{}` matches, in bytes.
+/// The maximum length of a word that `{}` matches, in bytes.
 const MAX_WORD: usize = 256;
 
 /// Matches `pattern` at the start of `text` and returns the remaining text. The pattern must not contain `...`.

@@ -32,7 +32,7 @@ pub enum Author {
 }
 
 impl Author {
-    /// The name in JSON output.
+    /// Returns the name used in JSON output.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -58,7 +58,7 @@ pub enum Operation {
 }
 
 impl Operation {
-    /// The name in JSON output.
+    /// Returns the name used in JSON output.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -98,7 +98,7 @@ impl Platform {
         Platform::Zephyr,
     ];
 
-    /// The name in messages and data files.
+    /// Returns the name used in messages and data files.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {

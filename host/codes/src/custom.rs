@@ -17,12 +17,12 @@ fn invalid(file: &str, line: usize, message: String) -> Invalid {
     Invalid { file: file.to_owned(), problems: vec![Problem { line, message }] }
 }
 
-/// Returns the domains in the contents of a [CSV file](csv) or an ELF file, without registering them. `file` is used in
-/// error messages.
+/// Parses the contents of a [CSV file](csv) or an ELF file and returns the domains without registering them. `file` is
+/// used in error messages.
 ///
 /// # Errors
 ///
-/// Fails if the contents are invalid or have no custom codes.
+/// Fails if the contents are invalid or contain no custom codes.
 pub fn read(file: &str, contents: &[u8]) -> Result<Vec<Definition>, Invalid> {
     if !contents.starts_with(&object::elf::ELFMAG) {
         return csv::read(file, contents);
@@ -36,7 +36,7 @@ pub fn read(file: &str, contents: &[u8]) -> Result<Vec<Definition>, Invalid> {
     Ok(domains)
 }
 
-/// `#[derive(ToCode)]` appends one NUL-terminated CSV file for each enum to the section `.derrno`.
+/// `#[derive(ToCode)]` appends one NUL-terminated CSV file for each enum to the `.derrno` section.
 fn read_elf(file: &str, elf: &[u8]) -> Result<Vec<Definition>, Invalid> {
     let corrupt = |error: object::Error| invalid(file, 0, format!("cannot read the ELF file: {error}"));
     let elf = object::File::parse(elf).map_err(corrupt)?;
@@ -47,7 +47,7 @@ fn read_elf(file: &str, elf: &[u8]) -> Result<Vec<Definition>, Invalid> {
             domains.extend(csv::read(file, text)?);
         }
     }
-    // Line numbers of an embedded table are of no use to the reader.
+    // Line numbers within an embedded table are meaningless to the user.
     domains.iter_mut().flat_map(|domain| &mut domain.rows).for_each(|row| row.line = 0);
     Ok(domains)
 }
@@ -58,18 +58,20 @@ fn read_elf(file: &str, elf: &[u8]) -> Result<Vec<Definition>, Invalid> {
 ///
 /// # Errors
 ///
-/// Fails if the file cannot be [read], or if a different table already has the number or the name of one of its domains.
+/// Fails if the file cannot be [read], or if a different table already uses the number or name of one of the file's
+/// domains.
 pub fn load(path: &Path) -> Result<Vec<&'static Table>, Invalid> {
     let file = path.display().to_string();
     let contents = std::fs::read(path).map_err(|error| invalid(&file, 0, error.to_string()))?;
     register(&file, read(&file, &contents)?)
 }
 
-/// Registers the tables in the contents of an ELF file, which need not have any. `file` is used in error messages.
+/// Registers any tables that are embedded in an ELF file. A file without tables is not an error. `file` is used in
+/// error messages.
 ///
 /// # Errors
 ///
-/// Fails if the contents are corrupt, or if a different table already has the number or the name of one of the domains.
+/// Fails if the contents are corrupt, or if a different table already uses the number or name of one of the domains.
 pub fn load_elf(file: &str, elf: &[u8]) -> Result<Vec<&'static Table>, Invalid> {
     register(file, read_elf(file, elf)?)
 }
@@ -122,7 +124,7 @@ pub fn table(definition: &Definition) -> &'static Table {
     )))
 }
 
-/// The host-only columns of a row of a loaded table.
+/// Returns the host-only columns of a row in a loaded table.
 pub(crate) fn details(row: &Row) -> Option<&'static Details> {
     let loaded = LOADED.read().unwrap_or_else(PoisonError::into_inner);
     let definition = loaded.iter().find(|definition| definition.number == row.table().domain().number())?;

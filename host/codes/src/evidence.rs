@@ -2,14 +2,14 @@
 
 use std::fmt;
 
-/// How well the effect of a row was checked. The variants are ordered from weakest to strongest.
+/// How thoroughly a row's effect has been verified. The variants are ordered from weakest to strongest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Evidence {
-    /// The effect follows from the kind of the error. It was not checked against the upstream source.
+    /// The effect is inferred from the error kind. It has not been checked against the upstream source.
     Inferred,
     /// Every place where upstream raises the code was reviewed; see [`Review`].
     Reviewed,
-    /// The row is reviewed, and a test provokes the code on the real system and reads the write back.
+    /// The row has been reviewed, and a test triggers the error on the real system and reads the data back.
     Tested,
 }
 
@@ -17,7 +17,7 @@ impl Evidence {
     /// All variants.
     pub const ALL: &[Evidence] = &[Evidence::Inferred, Evidence::Reviewed, Evidence::Tested];
 
-    /// The name in data files and in `derrno export`.
+    /// Returns the name used in data files and in `derrno export`.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -37,7 +37,7 @@ pub struct Review {
     pub id: &'static str,
     /// The reviewed source code, as `project@version`.
     pub upstream: &'static str,
-    /// The places that raise the codes, each as `file: function`.
+    /// The source locations that raise the codes, each as `file: function`.
     pub sites: &'static [&'static str],
     /// The reviewer's conclusion about the effect.
     pub finding: &'static str,

@@ -7,14 +7,14 @@ use derrno::{Errno, Kind, Verdict};
 use crate::client::Client;
 use crate::evidence::Evidence;
 
-/// The properties that all codes of a domain share.
+/// The properties shared by all codes in a domain.
 #[derive(Clone)]
 pub struct Domain {
     /// The number that identifies the domain in log records. It never changes.
     pub number: u16,
     /// The name, such as `"zookeeper"`.
     pub name: &'static str,
-    /// The system that the domain belongs to, which is also its cargo feature. Empty for a custom domain.
+    /// The system that the domain belongs to. This is also the name of its Cargo feature. Empty for a custom domain.
     pub system: &'static str,
     /// The form of the native codes: numbers, names or characters.
     pub space: Space,
@@ -26,11 +26,12 @@ pub struct Domain {
     pub classes: &'static str,
     /// The named contexts.
     pub contexts: &'static [Context],
-    /// Whether the context of a code is the HTTP-like status that came with it.
+    /// Whether a code's context is the HTTP-like status that accompanies the code.
     pub status_is_context: bool,
-    /// The verdicts of numbers without a row. The first rule that applies wins; the default is `unknown`.
+    /// The verdicts for numbers that have no row. The first rule that applies wins; the default is `unknown`.
     pub unlisted: &'static [Unlisted],
-    /// The range that the lookup table covers. Outside it, [`unlisted`](Domain::unlisted) does not depend on the number.
+    /// The range that the lookup table covers. Outside this range, [`unlisted`](Domain::unlisted) does not depend on
+    /// the number.
     pub span: RangeInclusive<i32>,
     /// The bits of a number that form its primary code, or -1. A number without a row gets the verdict of its primary
     /// code. For example, with `0xff`, SQLite's extended codes fall back to their lowest eight bits.
@@ -85,18 +86,18 @@ pub enum Space {
     Characters,
 }
 
-/// A circumstance that changes what a number means, such as "inside a failed multi".
+/// A circumstance that changes what a number means, such as "inside a failed multi operation".
 pub struct Context {
     /// The name of the constant, such as `IN_MULTI`.
     pub name: &'static str,
-    /// The number; never 0.
+    /// The context number, which is never 0.
     pub number: u16,
-    /// A short description of when the context applies, or `""` if the row's `text` identifies it.
+    /// A short description of when the context applies, or `""` if the row's `text` identifies the context.
     pub label: &'static str,
-    /// The documentation of the constant.
+    /// The documentation for the constant.
     pub description: &'static str,
     /// Lower-case patterns that identify the context in an error message. A pattern that ends in `: ` is the name of a
-    /// call, as `perror` and Go print it, and matches only directly before the code's message.
+    /// call, as printed by `perror` and Go, and matches only directly before the code's message.
     pub patterns: &'static [&'static str],
 }
 
@@ -105,7 +106,7 @@ pub struct Context {
 pub struct Unlisted {
     /// The numbers that the rule applies to.
     pub natives: RangeInclusive<i32>,
-    /// The context that the rule applies to, or `None` for any.
+    /// The context that the rule applies to, or `None` for any context.
     pub context: Option<u16>,
     /// The verdict.
     pub verdict: Verdict,
@@ -113,7 +114,7 @@ pub struct Unlisted {
 
 /// The message for a range of numbers without a row.
 pub struct Range {
-    /// The numbers.
+    /// The numbers that the message applies to.
     pub natives: RangeInclusive<i32>,
     /// The message, in the form `what it is; what to do`.
     pub message: &'static str,
@@ -121,10 +122,10 @@ pub struct Range {
     pub mentions: Mentions,
 }
 
-/// A domain with its rows: the input of the code generator. It dereferences to the [`Domain`].
+/// A domain and its rows, which are the input to the code generator. It dereferences to the [`Domain`].
 #[derive(Clone)]
 pub struct Definition {
-    /// The properties that all rows share.
+    /// The properties shared by all rows.
     pub domain: Domain,
     /// The rows, sorted by number and then by context.
     pub rows: Vec<RowDecl>,
@@ -143,7 +144,7 @@ impl Deref for Definition {
 pub struct RowDecl {
     /// The native number.
     pub native: i32,
-    /// The context that the row applies to, or 0 for the base row of the number.
+    /// The context that the row applies to, or 0 for the number's base row.
     pub context: u16,
     /// The name, spelled as upstream spells it.
     pub name: &'static str,
@@ -151,32 +152,32 @@ pub struct RowDecl {
     pub verdict: Verdict,
     /// The message, in the form `what happened; what to do`.
     pub message: &'static str,
-    /// The text that upstream sends with the code, with `{x}` for a variable part, or `""`.
+    /// The text that upstream sends with the code, with `{x}` as a placeholder for a variable part, or `""`.
     pub text: &'static str,
     /// The HTTP-like status that upstream sends with the code, or 0.
     pub status: u16,
-    /// The nearest errno.
+    /// The closest equivalent errno value.
     pub errno: Errno,
     /// The name of the parent class, or `""`.
     pub parent: &'static str,
     /// The name of the second parent class, or `""`.
     pub second_parent: &'static str,
-    /// The class that the system's client raises for the code, or `""`.
+    /// The exception class that the system's client raises for the code, or `""`.
     pub raised_as: &'static str,
-    /// Other names of the code.
+    /// Other names for the code.
     pub aliases: &'static [&'static str],
-    /// Whether the peer closes the connection with this error.
+    /// Whether the peer closes the connection when it sends this error.
     pub closes: bool,
-    /// Whether no current release sends the code.
+    /// Whether the code is no longer sent by any current release.
     pub retired: bool,
     /// The columns that only host programs use.
     pub details: Details,
-    /// The line of the CSV file, or 0.
+    /// The line number in the CSV file, or 0.
     pub line: usize,
 }
 
 impl RowDecl {
-    /// Creates a base row with the default verdict of its kind.
+    /// Creates a base row with the default verdict for its kind.
     #[must_use]
     pub const fn new(native: i32, name: &'static str, kind: Kind, message: &'static str) -> RowDecl {
         RowDecl {
@@ -200,17 +201,17 @@ impl RowDecl {
     }
 }
 
-/// The columns of a row that firmware and the C library do not contain.
+/// The columns of a row that are omitted from firmware and the C library.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub struct Details {
-    /// The messages that clients print for the code, with `{x}` for a variable part.
+    /// The messages that clients print for the code, with `{x}` as a placeholder for a variable part.
     pub prints: &'static [(Client, &'static str)],
     /// Another meaning of the number, for example in an older release, or `""`.
     pub note: &'static str,
     /// What the row's message already says about the write.
     pub mentions: Mentions,
     /// What happened, without the message's claim about the write, or `""` if the message makes none. It is shown when
-    /// this code is the cause of another one.
+    /// this code is the cause of another error.
     pub summary: &'static str,
     /// A sentence to print after the message, or `""`.
     pub addendum: &'static str,
@@ -223,7 +224,7 @@ pub struct Details {
 }
 
 impl Details {
-    /// No details.
+    /// An empty set of details.
     pub const NONE: Details = Details {
         prints: &[],
         note: "",
@@ -251,7 +252,7 @@ impl Mentions {
     /// All variants.
     pub const ALL: &[Mentions] = &[Mentions::Nothing, Mentions::Effect, Mentions::Verification];
 
-    /// The name in data files.
+    /// Returns the name used in data files.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {

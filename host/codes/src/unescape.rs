@@ -1,10 +1,10 @@
-//! Removes the colours and escapes that a terminal, a log format or a web page added to a message.
+//! Removes the colour codes and escape sequences that a terminal, a log format or a web page added to a message.
 
 use std::borrow::Cow;
 use std::cell::LazyCell;
 use std::ops::Range;
 
-/// Text from which colours and the escapes of JSON, Python, rsyslog and HTML have been removed.
+/// Text from which colour codes and JSON, Python, rsyslog and HTML escapes have been removed.
 ///
 /// ```
 /// let logged = br#"{"log":"\u001b[31mfailed\u001b[0m\nrole \"app\" does not exist"}"#;
@@ -15,11 +15,11 @@ use std::ops::Range;
 pub struct Unescaped<'a> {
     /// The text, borrowed if nothing was escaped.
     pub bytes: Cow<'a, [u8]>,
-    /// For each escape: the span of its replacement in `bytes`, and where it ends in the input.
+    /// For each escape: the span of its replacement in `bytes`, and the escape's end offset in the input.
     escapes: Vec<(Range<usize>, usize)>,
 }
 
-/// Escapes without a backslash, and the characters that they stand for.
+/// Escapes without a backslash, and the characters that they represent.
 const WRITTEN: &[(&str, u8)] = &[
     ("&quot;", b'"'),
     ("&#34;", b'"'),
@@ -41,7 +41,7 @@ const WRITTEN: &[(&str, u8)] = &[
 /// The forms in which the ESC byte of a colour sequence appears in logs. It is often missing altogether.
 const ESC: &[&str] = &["\x1b", "u001b", "u001B", "x1b", "033", "e", "#033", "^[", "\u{241b}", "\u{fffd}", ""];
 
-/// A prefilter that rejects most text without escapes, much faster than calling [`escape`] at each byte.
+/// A prefilter that rejects most text without escapes. It is much faster than calling [`escape`] at each byte.
 fn may_have_escape(text: &[u8]) -> bool {
     memchr::memchr3(b'\\', b'&', b'#', text).is_some()
         || !text.is_ascii()
@@ -96,7 +96,7 @@ impl<'a> Unescaped<'a> {
     }
 }
 
-/// Returns the length of the escape at the start of `text`, and the byte that it stands for (none for a colour).
+/// Returns the length of the escape at the start of `text`, and the byte that it represents (none for a colour code).
 fn escape(before: &[u8], text: &[u8], is_in_string: impl Fn() -> bool) -> Option<(usize, Option<u8>)> {
     // A fast path for brackets, which most log lines contain.
     if text.starts_with(b"[") {

@@ -1,12 +1,12 @@
-//! Descriptions of the fields of a code, as `derrno explain --full` and the site print them.
+//! Descriptions of the fields of a code, as printed by `derrno explain --full` and the site.
 
 use derrno::retry::{Request, Step, StopReason, ThrottleState};
 use derrno::{Code, Effect, Lost, Row, Situation, Verdict};
 
 use crate::builtin::domain;
 
-/// Describes an effect. It refers to this attempt only, because a retry can fail with "already exists" after an earlier
-/// attempt succeeded.
+/// Describes an effect. The description refers to this attempt only, because a retry can fail with "already exists"
+/// after an earlier attempt succeeded.
 #[must_use]
 pub fn effect(verdict: Verdict) -> &'static str {
     match verdict.effect() {
@@ -42,7 +42,7 @@ pub const fn lost(lost: Lost) -> &'static str {
     }
 }
 
-/// Returns the retry engine's first step after a failure, with a label, for each of the three kinds of request.
+/// Returns a label and the retry engine's first step after a failure for each of the three kinds of request.
 pub fn first_steps(verdict: Verdict) -> impl Iterator<Item = (&'static str, String)> {
     [
         ("a plain request", Situation::PLAIN),
@@ -77,7 +77,7 @@ fn first_step(verdict: Verdict, situation: Situation) -> String {
     }
 }
 
-/// Describes when the context of a code applies. Returns `None` if it has no context.
+/// Describes when the context of a code applies. Returns `None` if the code has no context.
 #[must_use]
 pub fn context(code: Code, row: Option<Row>) -> Option<String> {
     let context = code.context();
@@ -96,8 +96,8 @@ pub fn context(code: Code, row: Option<Row>) -> Option<String> {
     })
 }
 
-/// Formats an exception class and its ancestors, as in `kazoo:NoNodeError < ZookeeperError < KazooException`. A second
-/// parent and its ancestors follow, if there is one.
+/// Formats an exception class and its ancestors, as in `kazoo:NoNodeError < ZookeeperError < KazooException`. If there
+/// is a second parent, it is appended along with its ancestors.
 #[must_use]
 pub fn chain(class: Row) -> String {
     let up = |class| std::iter::successors(Some(class), Row::parent);

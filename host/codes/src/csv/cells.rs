@@ -15,7 +15,8 @@ const OPTIONAL: [&str; 26] = [
 
 type Derive = fn(&str, &RowDecl) -> String;
 
-/// The columns of `derrno export` that are derived from the others. A file may contain them if they are consistent.
+/// The columns of `derrno export` that are derived from other columns. A file may include them as long as their values
+/// are consistent with those columns.
 const DERIVED: [(&str, Derive); 7] = [
     ("family", |_, row| row.verdict.kind().family().name().to_owned()),
     ("verdict", |_, row| row.verdict.bits().to_string()),
@@ -72,8 +73,8 @@ fn check_texts(name: &str, message: &str, builtin: bool) -> Option<String> {
     Some(format!("`{name}` {problem}"))
 }
 
-/// Builds a verdict from the named fields that `get` returns. An empty field keeps the default of the kind, and an
-/// empty `kind` keeps `base`.
+/// Builds a verdict from the named fields that `get` returns. An empty field takes the default value for the kind, and
+/// an empty `kind` keeps `base`.
 ///
 /// # Errors
 ///
@@ -100,7 +101,7 @@ pub fn verdict<'a>(base: Verdict, get: impl Fn(&str) -> &'a str) -> Result<Verdi
     if errors.is_empty() { Ok(verdict) } else { Err(errors) }
 }
 
-/// Parses a cell as the name of one of `all`. Returns `None` if the cell is empty or invalid.
+/// Parses a cell as the name of one of the values in `all`. Returns `None` if the cell is empty or invalid.
 fn word<T: Copy>(
     column: &str,
     cell: &str,
@@ -171,7 +172,8 @@ impl<'a> Cells<'a> {
         cell.to_owned().leak()
     }
 
-    /// Parses the row, or returns `None` if it has no number. A built-in row may omit both its verdict and its message.
+    /// Parses the row, or returns `None` if the row has no number. A built-in row may omit both its verdict and its
+    /// message.
     pub(super) fn row(&mut self, domain: &str, line: usize, builtin: bool) -> Option<RowDecl> {
         let (name, message) = (self.get("name"), self.get("message"));
         let inherited = ["kind", "advice", "effect", "severity", "origin", "lost", "errno", "message"];

@@ -1,8 +1,8 @@
-//! The CSV format for rows. Custom tables and derrno's built-in tables use the same one.
+//! The CSV format for rows. Custom tables and derrno's built-in tables use the same format.
 //!
-//! The first line names the columns, in any order. `domain`, `domain_number`, `native`, `name`, `kind` and `message` are
-//! required; `systems/README.md` in the repository describes all of them. An empty cell in `domain`, `domain_number` or
-//! `source` repeats the cell above. The rows of a domain must be adjacent, and may be in any order.
+//! The first line names the columns, in any order. `domain`, `domain_number`, `native`, `name`, `kind` and `message`
+//! are required; `systems/README.md` in the repository describes all of them. An empty `domain`, `domain_number` or
+//! `source` cell inherits the value from the row above. The rows of a domain must be adjacent, but may be in any order.
 //!
 //! ```
 //! let file = b"domain,domain_number,native,name,kind,message,effect\n\
@@ -32,13 +32,13 @@ const MAX_NAMES: usize = 63_000;
 /// One error in a file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Problem {
-    /// The line, counted from 1, or 0 if the error concerns the whole file.
+    /// The line number, starting at 1, or 0 if the error concerns the whole file.
     pub line: usize,
     /// A description of the error and how to fix it.
     pub message: String,
 }
 
-/// All errors in a file. It displays as one `file:line: message` per line.
+/// All errors in a file. Each error is displayed on its own line as `file:line: message`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Invalid {
     /// The name of the file.
@@ -63,7 +63,7 @@ impl fmt::Display for Invalid {
 impl std::error::Error for Invalid {}
 
 /// Parses a file of custom codes and returns its domains in file order. `file` is used in error messages and as the
-/// default `source`. The strings of the rows are never freed.
+/// default `source`. The rows' strings are never freed.
 ///
 /// # Errors
 ///
@@ -79,7 +79,7 @@ pub fn read(file: &str, text: &[u8]) -> Result<Vec<Definition>, Invalid> {
     Ok(domains)
 }
 
-/// Parses the `codes.csv` of a built-in system, and returns as much as could be read along with the errors.
+/// Parses the `codes.csv` of a built-in system, and returns whatever could be parsed, together with the errors.
 ///
 /// Unlike custom domains, built-in domains have numbers below 0x8000 and may declare exception classes. A class
 /// row may leave its verdict and message empty, for the caller to fill in.
@@ -125,7 +125,7 @@ pub fn records(
     text: &[u8],
     report: &mut impl FnMut(usize, String),
 ) -> (csv::StringRecord, Vec<(usize, csv::StringRecord)>) {
-    // The csv crate's own line numbers are wrong after blank lines and with CR LF.
+    // The csv crate's own line numbers are wrong after blank lines and with CRLF line endings.
     let newlines: Vec<usize> = (0..text.len()).filter(|at| text[*at] == b'\n').collect();
     let line = |position: Option<&csv::Position>| {
         let from = position.and_then(|position| usize::try_from(position.byte()).ok()).unwrap_or(0);
@@ -150,7 +150,7 @@ pub fn records(
     (columns, records.map(|record| (line(record.position()), record)).collect())
 }
 
-/// Returns the domain of a record, creating the domain if this is its first record.
+/// Returns the domain of a record, creating the domain if this is the domain's first record.
 fn select_domain<'a>(
     cells: &mut Cells<'_>,
     domains: &'a mut Vec<Definition>,
@@ -222,7 +222,7 @@ fn check_rows(rows: &[RowDecl], report: &mut impl FnMut(usize, String)) {
         if before <= MAX_NAMES && names > MAX_NAMES {
             report(row.line, format!("a domain can have at most {MAX_NAMES} rows and aliases; split it"));
         }
-        // A lookup by name finds only the first row of a number, so the other rows of that number may reuse a name.
+        // A lookup by name finds only the first row for each number, so other rows with that number may reuse a name.
         let is_first = previous.is_none_or(|previous| previous.native != row.native);
         for name in is_first.then_some(row.name).into_iter().chain(row.aliases.iter().copied()) {
             if name.len() > usize::from(u16::MAX) {
