@@ -1,4 +1,5 @@
-// Renders the data of `Log::json`. Log text is untrusted, so it only ever becomes text nodes, never HTML.
+// Renders the data produced by `Log::json`. Log text is untrusted, so it is always inserted as text nodes, never as
+// HTML.
 
 const SEVERITIES = ["fatal", "error", "warning", "info"];
 const SECOND = 1000, MINUTE = 60 * SECOND, HOUR = 60 * MINUTE, DAY = 24 * HOUR;
@@ -28,7 +29,7 @@ const button = (text, onclick, attributes) => make("button", { type: "button", o
 /** Renders text in backticks as code. */
 const prose = (text) => text.split("`").map((part, i) => (i % 2 ? make("code", {}, part) : part));
 
-// Times are already on the log's own clock, so they are formatted as UTC.
+// Times are already in the log's local time, so they are formatted as UTC.
 const clock = (ms) => new Date(ms).toISOString().slice(-13, -5);
 const date = (ms) => new Date(ms).toISOString().slice(0, -14);
 
@@ -96,7 +97,7 @@ function rowDetails(row, format, href) {
 export function render(data, element, { href = (page) => data.site && `${data.site}/${page}` } = {}) {
   const format = timeFormat(data);
   const hasTimeline = data.span != null && data.span[1] > data.span[0];
-  // The whole timeline consists of complete steps. Steps are aligned in UTC.
+  // The timeline spans a whole number of steps, which are aligned in UTC.
   const origin = (data.zone ?? 0) * MINUTE;
   const stepStart = (ms) => origin + Math.floor((ms - origin) / data.step) * data.step;
   const [start, end] = hasTimeline ? [stepStart(data.span[0]), stepStart(data.span[1]) + data.step] : [0, data.step];
@@ -173,7 +174,7 @@ export function render(data, element, { href = (page) => data.site && `${data.si
       for (const { times } of all) for (const [at, count] of times) if (at >= view.from && at < view.to) bars[Math.floor((at - view.from) / bar)] += count;
       return bars;
     };
-    // All rows share the scale of the total.
+    // All rows use the same scale as the total.
     const all = barsOf(total.select()), unknown = barsOf(seriesOf(unrecognised)), peak = Math.max(...all, 1);
     const unit = (PLOT.width * bar) / (view.to - view.from), width = (unit * 0.85).toFixed(1);
     const path = (name, bars) => make("svg:path", { class: name, d: bars.map((count, i) =>
@@ -271,7 +272,7 @@ export function render(data, element, { href = (page) => data.site && `${data.si
     hasTimeline && make("span", { class: "zoom" }, [["←", "Earlier", 1, -0.5], ["+", "Zoom in", 0.5, 0], ["−", "Zoom out", 2, 0], ["→", "Later", 1, 0.5]]
       .map(([sign, label, factor, shift]) => button(sign, () => move(factor, shift), { "aria-label": label, title: label }))),
     resetButton, status);
-  // A click on a plot may end a drag, so it must not expand the row.
+  // A click on a plot may be the end of a drag, so it must not expand the row.
   const chart = make("div", { class: hasTimeline ? "chart" : "chart untimed", onpointerdown: drag, onclick: (event) => event.target.closest(".plot") && event.preventDefault() },
     hasTimeline && make("p", { class: "legend" }, make("span", { class: "key all" }, "all events"), make("span", { class: "key unknown" }, "not recognised"), scale),
     make("div", { class: "row headings" }, make("span", {}, "Error"), hasTimeline && ticks, make("span", { class: "count" }, "Events")),

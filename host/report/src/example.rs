@@ -92,7 +92,7 @@ impl Location<'_> {
 }
 
 /// Shortens a line to `width` characters, keeping `words` visible. The start of the line is removed first, because it
-/// is usually a timestamp and a thread name.
+/// usually contains a timestamp and a thread name.
 #[must_use]
 pub fn shorten(line: &str, words: &str, width: usize) -> String {
     const DOTS: &str = "...";

@@ -7,18 +7,19 @@ use flate2::bufread::GzDecoder;
 use ruzstd::decoding::errors::{FrameDecoderError, ReadFrameHeaderError};
 use ruzstd::decoding::{BlockDecodingStrategy, FrameDecoder};
 
-/// The number of leading bytes from which the format is detected.
+/// The number of leading bytes used to detect the format.
 const SAMPLE: usize = 4096;
 /// The maximum number of nested encodings, such as UTF-16 inside gzip.
 const MAX_LAYERS: usize = 3;
 /// The memory limit of the xz decoder, in KiB. `xz -9` needs 65 MiB.
 const XZ_MEMORY: u32 = 256 << 10;
-/// The largest zstd window, which is also the default limit of `zstd -d`. ruzstd does not check the first frame's window.
+/// The maximum zstd window size, which is also the default limit of `zstd -d`. ruzstd does not check the first frame's
+/// window.
 const ZSTD_WINDOW: u64 = 128 << 20;
 
 type Source<'a> = Box<dyn Read + 'a>;
 
-/// An input that could not be read to its end. The lines before the error were counted.
+/// An input that could not be read completely. Lines read before the error are still counted.
 #[derive(Clone, Debug)]
 pub struct FailedInput {
     /// The name of the input, safe to print.
@@ -45,7 +46,7 @@ impl Encoding {
         };
         match head {
             [0x1f, 0x8b, ..] => Some(Encoding::Gzip),
-            // pzstd starts with a skippable frame.
+            // Files written by pzstd start with a skippable frame.
             [0x28, 0xb5, 0x2f, 0xfd, ..] | [0x50..=0x5f, 0x2a, 0x4d, 0x18, ..] => Some(Encoding::Zstd),
             [b'B', b'Z', b'h', b'1'..=b'9', 0x31 | 0x17, ..] => Some(Encoding::Bzip2),
             [0xfd, b'7', b'z', b'X', b'Z', 0, ..] => Some(Encoding::Xz),
@@ -85,7 +86,7 @@ pub fn decode<'a>(source: impl Read + 'a) -> io::Result<Box<dyn Read + 'a>> {
         match source.by_ref().take(SAMPLE as u64).read_to_end(&mut head) {
             Err(error) if head.is_empty() => return Err(error),
             Err(error) => source = Box::new(Failing(Some(error))),
-            // The input has ended, and reading a terminal again would block.
+            // The input has ended, and reading from a terminal again would block.
             Ok(len) if len < SAMPLE => source = Box::new(io::empty()),
             Ok(_) => {}
         }
@@ -126,7 +127,7 @@ pub fn check_text(head: &[u8]) -> io::Result<()> {
     }))
 }
 
-/// Returns whether more than 5 % of the bytes are control characters. Random data has 10 %.
+/// Returns whether more than 5 % of the bytes are control characters. In random data, the proportion is 10 %.
 fn is_binary(sample: &[u8]) -> bool {
     // Some text formats separate their fields with control characters.
     if !sample.contains(&0) && !std::str::from_utf8(sample).is_err_and(|error| error.error_len().is_some()) {
@@ -147,7 +148,8 @@ impl Read for Failing {
     }
 }
 
-/// A reader that verifies that text follows the leading NULs of a file. logrotate's `copytruncate` can leave such NULs.
+/// A reader that checks that a file's leading NULs are followed by text. logrotate's `copytruncate` can leave such
+/// NULs.
 struct AfterHole<R> {
     source: R,
     is_checked: bool,
@@ -207,7 +209,7 @@ impl<R: BufRead> Read for Zstd<R> {
                     [0x28, _, _, _, flags, window, ..] if flags & 0x20 == 0 => {
                         Some(1 << (10 + (window >> 3)))
                     }
-                    // A frame with a single segment is held in memory as a whole.
+                    // A single-segment frame is held entirely in memory.
                     [0x28, _, _, _, _, _, ..] => None,
                     _ => Some(0),
                 };

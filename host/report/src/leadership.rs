@@ -1,5 +1,5 @@
-//! Finds the lines in which a server reports a change of leader. They are often logged at INFO and carry no error
-//! code, but they explain the errors around them.
+//! Finds the lines in which a server reports a change of leader. These lines are often logged at INFO and carry no
+//! error code, but they explain the errors around them.
 
 use std::ops::Range;
 use std::sync::LazyLock;
@@ -17,7 +17,7 @@ pub(crate) enum Change {
     Lost,
     /// This server became the leader.
     Elected,
-    /// This server was the leader, and found that it has no quorum.
+    /// This server was the leader but found that it no longer had a quorum.
     SteppedDown,
 }
 
@@ -35,7 +35,7 @@ const MESSAGES: &[(&str, Change)] = &[
     ("Self is new JetStream cluster metadata leader", Change::Elected),
 ];
 
-/// A change that was reported in the file with the index `file`.
+/// A change that was reported in the file with index `file`.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Report {
     pub(crate) change: Change,
@@ -43,7 +43,8 @@ pub(crate) struct Report {
     pub(crate) time: Time,
 }
 
-/// Returns the lines of a block that report a change. A line must have a level, which excludes access logs.
+/// Returns the lines in a block that report a leadership change. Only lines with a log level are considered, which
+/// excludes access logs.
 pub(crate) fn changes(block: &[u8]) -> impl Iterator<Item = (Range<usize>, Change)> {
     static SEARCH: LazyLock<AhoCorasick> = LazyLock::new(|| searcher(MESSAGES.iter().map(|(text, _)| text)));
     let mut from = 0;

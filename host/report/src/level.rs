@@ -31,7 +31,7 @@ pub(crate) struct Level {
     pub(crate) message: Range<usize>,
 }
 
-/// Returns the lines of a block that were logged at WARN or above. All ranges are relative to the block.
+/// Returns the lines in a block that were logged at WARN or above. All ranges are relative to the block.
 pub(crate) fn warnings(block: &[u8]) -> impl Iterator<Item = (Range<usize>, Level)> {
     static SEARCH: LazyLock<AhoCorasick> = LazyLock::new(|| searcher(HINTS));
     // The hints for klog include the preceding newline, so the first line is always parsed.
@@ -50,7 +50,7 @@ pub(crate) fn warnings(block: &[u8]) -> impl Iterator<Item = (Range<usize>, Leve
     })
 }
 
-/// Builds a searcher. The leftmost match kind enables its SIMD prefilter.
+/// Builds a searcher. Leftmost matching enables its SIMD prefilter.
 pub(crate) fn searcher<T: AsRef<[u8]>>(patterns: impl IntoIterator<Item = T>) -> AhoCorasick {
     let searcher = AhoCorasick::builder().match_kind(MatchKind::LeftmostFirst).build(patterns);
     searcher.expect("a few short patterns fit in an automaton")

@@ -30,7 +30,7 @@ pub struct Options {
     pub now: i64,
     /// Whether to collect the individual events for [`Log::take_events`].
     pub events: bool,
-    /// The URL of the reference site to which the report links each code, or `""` for no links.
+    /// The URL of the reference site that the report links to for each code, or `""` for no links.
     pub site: String,
     /// Whether to disable the masking of credentials in collected lines.
     pub keep_credentials: bool,
@@ -124,7 +124,7 @@ impl<'a> Log<'a> {
     pub fn begin(&mut self, name: &str) {
         self.end();
         let name = printable(name);
-        // A followed file is restarted when it is truncated, but must be listed only once.
+        // A followed file is restarted when it is truncated, but it must be listed only once.
         if self.files.last() != Some(&name) {
             self.files.push(name);
         }

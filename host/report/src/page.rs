@@ -12,14 +12,15 @@ const PAGE: &str = include_str!("../page/report.html");
 const STYLE: &str = include_str!("../page/report.css");
 const SCRIPT: &str = include_str!("../page/report.js");
 
-/// The number of templates that get their own row. The others share one.
+/// The number of templates that get their own row. The remaining templates share a single row.
 const MAX_TEMPLATES: usize = 30;
 
 impl Log<'_> {
     /// Returns the data for `render` in `page/report.js`.
     ///
-    /// Times are milliseconds since 1970 on the log's clock, which is `zone` minutes east of UTC. Each row has a series
-    /// for each of the `lanes` in which it occurs, with the start and the count of every non-empty `step`.
+    /// Times are milliseconds since the Unix epoch in the log's local time, which is `zone` minutes east of UTC. Each
+    /// row has a series for each of the `lanes` in which it occurs, with the start time and count of every non-empty
+    /// `step`.
     #[must_use]
     pub fn json(&self) -> String {
         let summary = self.summary();
@@ -73,7 +74,8 @@ impl Log<'_> {
             [one, rest @ ..] => format!("{one} and {} more", rest.len()),
         };
         let title = title.replace('&', "&amp;").replace('<', "&lt;");
-        // Script elements have no escaping, so log text must not be able to close one.
+        // The contents of a script element are not HTML-escaped, so log text must be prevented from closing the
+        // element.
         let data = self.json().replace('<', "\\u003c");
         let parts = [("TITLE", title.as_str()), ("STYLE", STYLE), ("SCRIPT", SCRIPT), ("DATA", &data)];
         let mut page = String::new();
@@ -104,7 +106,7 @@ impl Axis {
         ms + i64::from(self.zone().unwrap_or(0)) * 60_000
     }
 
-    /// Returns both ends in local time, or `None` if they are not on this axis.
+    /// Returns both ends of the span in local time, or `None` if they are not on this axis.
     fn span(&self, span: Option<Span>) -> Option<[i64; 2]> {
         let span = span.filter(|span| self.span.is_some_and(|all| all.is_comparable(*span)))?;
         Some([self.local(span.first.ms), self.local(span.last.ms)])

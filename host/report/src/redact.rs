@@ -20,7 +20,7 @@ const SECRET_NAMES: &[&str] =
     &["secret", "token", "credential", "credentials", "signature", "authorization", "cookie", "jwt"];
 /// Like [`SECRET_NAMES`], but matched only as whole words: `db_pass`, not `bypass`.
 const SECRET_WORDS: &[&str] = &["pass", "auth", "sig"];
-/// Words that distinguish a secret key, such as `api_key`, from the key of a record.
+/// Words that distinguish a secret key, such as `api_key`, from a record key.
 const KEY_KINDS: &[&str] = &[
     "api",
     "access",
@@ -38,7 +38,7 @@ const KEY_KINDS: &[&str] = &[
 ];
 /// HTTP authentication schemes, which precede the credential.
 const SCHEMES: &[&str] = &["bearer ", "basic ", "token ", "negotiate ", "ntlm ", "apikey "];
-/// Values that reveal nothing. MySQL logs `(using password: YES)`, and Hadoop `(auth:SIMPLE)`.
+/// Values that are not secret. MySQL logs `(using password: YES)`, and Hadoop logs `(auth:SIMPLE)`.
 const HARMLESS: &[&str] = &[
     "yes", "no", "true", "false", "null", "none", "nil", "<nil>", "hidden", "redacted", "simple", "kerberos",
     "token",
@@ -53,16 +53,17 @@ const MESSAGE_WORDS: &[&str] = &[
     "post", "read", "request", "required", "rpc", "scheme", "secret", "secrets", "signature", "the", "timed", "timeout",
     "tokens", "too", "unable", "unauthorized", "unexpected", "unknown", "unsupported", "was",
 ];
-/// Programs, and the short option with which each accepts a password.
+/// Programs that accept a password on the command line, each with its short option.
 #[rustfmt::skip]
 const PASSWORD_OPTIONS: &[(&str, &str)] = &[
     ("mysql", "-p"), ("mysqldump", "-p"), ("mysqladmin", "-p"), ("mariadb", "-p"), ("sshpass", "-p"), ("login", "-p"),
     ("redis-cli", "-a"), ("valkey-cli", "-a"), ("mosquitto_pub", "-P"), ("mosquitto_sub", "-P"),
 ];
-/// What can separate a field name from its value. Kubernetes and Hadoop put the name and the value in separate fields.
+/// Strings that can separate a field name from its value. Kubernetes and Hadoop put the name and the value in separate
+/// fields.
 const SEPARATORS: &[&str] =
     &["=>", "->", ":=", "=", ":", "%3D", "u003d", ",\"value\":", ", \"value\":", ",Value:"];
-/// The prefix and the minimum length of tokens that are recognizable without a name.
+/// The prefix and the minimum length of tokens that are recognizable without a field name.
 const TOKEN_FORMATS: &[(&str, usize)] = &[
     ("eyJ", 30), // JSON Web Token
     ("AKIA", 20),
@@ -107,18 +108,19 @@ pub(crate) fn redact_excerpt(buffer: &[u8], range: Range<usize>, keep_credential
     let (start, end) = (range.start - from, range.end - from);
     let line = line_at(window, start);
     let text = plain(&window[line.start..line.end.max(end)]);
-    // An offset inside a colour sequence or a character maps only approximately, which does not affect the masking.
+    // An offset inside a colour sequence or a multi-byte character is mapped only approximately, but this does not
+    // affect masking.
     let [start, end] = [start, end].map(|at| text.floor_char_boundary(plain(&window[line.start..at]).len()));
     let found = if keep_credentials { Vec::new() } else { find_credentials(&text) };
     printable(mask(&text, start.min(end)..end, &found).trim_end())
 }
 
-/// Decodes a line, removes its colours, and replaces NULs, tabs and line breaks with spaces.
+/// Decodes a line, removes its colour codes, and replaces NULs, tabs and line breaks with spaces.
 fn plain(line: &[u8]) -> String {
     without_colours(&String::from_utf8_lossy(line)).replace(['\0', '\t', '\r', '\n'], " ")
 }
 
-/// Escapes the characters that could control a terminal, reorder the text on it, or hide text from a reader.
+/// Escapes the characters that could control a terminal, reorder displayed text, or hide text from a reader.
 #[must_use]
 pub fn printable(text: &str) -> String {
     let mut escaped = String::with_capacity(text.len());
@@ -155,7 +157,7 @@ pub fn mask_credentials(line: &str) -> (String, u64) {
     (mask(line, 0..line.len(), &found), found.len() as u64)
 }
 
-/// Copies a range of a line, and masks the credentials that overlap the range.
+/// Copies a range of a line and masks any credentials that overlap that range.
 fn mask(line: &str, range: Range<usize>, credentials: &[Range<usize>]) -> String {
     let (mut masked, mut copied) = (String::with_capacity(range.len()), range.start);
     for secret in credentials.iter().filter(|secret| secret.start < range.end && range.start < secret.end) {
@@ -254,8 +256,8 @@ fn is_pem_line(line: &str) -> bool {
         && has(u8::is_ascii_lowercase)
 }
 
-/// Finds the password in `rest` if `word` is the scheme of a URL, or the user name in a connection string of Go's MySQL
-/// driver (`user:password@tcp(host)`) or Oracle's JDBC driver (`thin:user/password@host`).
+/// Finds the password in `rest` if `word` is the scheme of a URL, or the user name in a connection string for Go's
+/// MySQL driver (`user:password@tcp(host)`) or Oracle's JDBC driver (`thin:user/password@host`).
 fn url_password(before: &str, word: &str, rest: &str) -> Option<Range<usize>> {
     // No password is this long, and the limit keeps the search linear.
     let rest = &rest[..rest.floor_char_boundary(512)];
@@ -277,7 +279,7 @@ fn url_password(before: &str, word: &str, rest: &str) -> Option<Range<usize>> {
     }
 }
 
-/// Returns the offset of the `@` that ends the user name and password in a URL without its scheme.
+/// Returns the offset of the `@` that ends the user name and password in a URL whose scheme has been removed.
 ///
 /// A password can contain an unescaped `/`, `?` or `@`, so `a:12/b@c` is ambiguous: `a` can be a user or a host. It is
 /// assumed to be a user unless there is good evidence of a host.
@@ -285,7 +287,7 @@ fn userinfo_end(scheme: &str, url: &str) -> Option<usize> {
     let authority = url.split(['/', '?']).next()?;
     let Some((host, port)) = authority.rsplit_once(':') else { return authority.rfind('@') };
     let has_port = port.trim_end_matches('\\').parse::<u16>().is_ok() || port.ends_with(']');
-    // An `@` after these is part of a query parameter or an image digest.
+    // An `@` after these positions is part of a query parameter or an image digest.
     let query = url.find('?').and_then(|start| Some(start + url[start..].find('=')?));
     let end = query.or_else(|| url.find("@sha256:")).unwrap_or(url.len());
     let Some(at) = url[..end].rfind('@') else { return url.rfind('@').filter(|_| !has_port) };
@@ -392,7 +394,8 @@ fn value_without_separator<'a>(name: &str, is_password: bool, rest: &'a str) -> 
     (is_setting || is_random || is_password && is_quoted(text)).then_some(text)
 }
 
-/// Skips the opening of a wrapper around a value: Go prints a header as `[value]`, and Rust an option as `Some("value")`.
+/// Skips the opening part of a wrapper around a value: Go prints a header as `[value]`, and Rust prints an option as
+/// `Some("value")`.
 fn unwrapped(mut text: &str) -> &str {
     // The limit keeps the search linear.
     for _ in 0..3 {
@@ -444,7 +447,7 @@ fn value(text: &str) -> Range<usize> {
         }
         return quote.len()..quote.len() + end.unwrap_or(body.len());
     }
-    // ODBC and SQL Server's JDBC driver quote with braces.
+    // ODBC and SQL Server's JDBC driver use braces for quoting.
     if let Some(body) = text.strip_prefix('{').filter(|body| !body.starts_with(['"', '\'', '\\', ' ', '{']))
         && let Some(len) = body.bytes().take(128).position(|byte| byte == b'}')
     {
@@ -461,7 +464,7 @@ fn value(text: &str) -> Range<usize> {
         _ => c.is_whitespace(),
     };
     let len = text.char_indices().find(is_end).map_or(text.len(), |(at, _)| at);
-    // An opening bracket alone starts an object, whose members are examined next.
+    // A lone opening bracket starts an object, whose members are examined next.
     let value = text[..len].trim_end_matches([')', ']', '}', '\'', '\\', '`']);
     0..if matches!(value, "{" | "[" | "[{") { 0 } else { value.len() }
 }

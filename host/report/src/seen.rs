@@ -27,7 +27,7 @@ pub struct Seen {
     pub answer: Answer,
     /// The causes for which at least one event contains conclusive evidence. Only a sample of the events is examined.
     pub causes: Vec<Diagnosis>,
-    /// The priority of the representative event: whether it has an in-doubt write, and whether it has no confirmed
+    /// The priority of the representative event: whether it involves an in-doubt write, and whether it has no confirmed
     /// cause.
     priority: (bool, bool),
 }

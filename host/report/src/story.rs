@@ -10,12 +10,12 @@ use crate::seen::{higher, title};
 use crate::tally::{Lane, Span, Tally};
 use crate::{Log, shorten};
 
-/// Reports about the leader belong to the same incident if they are at most this many milliseconds apart.
+/// Leadership reports belong to the same incident if they are at most this many milliseconds apart.
 const INCIDENT: i64 = 60_000;
-/// The number of file names that a sentence lists.
+/// The maximum number of file names listed in a sentence.
 const MAX_NAMES: usize = 3;
 
-/// One statement of the overview, such as the most severe error.
+/// One statement in the overview, such as the most severe error.
 #[derive(Clone, Debug)]
 pub struct Highlight {
     /// A stable identifier: `leader_change`, `most_severe`, `burst` or `writes_in_doubt`.
@@ -30,7 +30,7 @@ pub struct Highlight {
     pub span: Option<Span>,
     /// The title of the code, notice or template that the statement is mainly about.
     pub subject: Option<String>,
-    /// The file of a leader that stopped responding.
+    /// The log file of a leader that stopped responding.
     pub silent_file: Option<String>,
 }
 
@@ -62,7 +62,7 @@ impl Row<'_> {
 }
 
 impl Log<'_> {
-    /// Returns a sentence that states how many of the warnings and errors were recognised.
+    /// Returns a sentence stating how many of the warnings and errors were recognised.
     #[must_use]
     pub fn coverage(&self) -> String {
         let (known, unknown) = (self.summary().recognised(), self.summary().unrecognised());
@@ -82,8 +82,8 @@ impl Log<'_> {
         }
     }
 
-    /// Returns the files whose times cannot be compared reliably with those of the other files, because they have no
-    /// time zone or no date.
+    /// Returns the files whose times cannot be compared reliably with those of the other files, because their
+    /// timestamps have no time zone or no date.
     #[must_use]
     pub fn files_without_zone(&self) -> Vec<&str> {
         let timed = || {
@@ -126,8 +126,8 @@ impl Log<'_> {
         notes
     }
 
-    /// Returns the overview: a change of leader, the most severe finding, the biggest burst, and the writes in doubt.
-    /// A topic is omitted if the logs contain no evidence for it.
+    /// Returns the overview: a change of leader, the most severe finding, the biggest burst, and the in-doubt writes. A
+    /// topic is omitted if the logs contain no evidence for it.
     #[must_use]
     pub fn story(&self) -> Vec<Highlight> {
         let summary = self.summary();
@@ -162,7 +162,7 @@ struct Story<'a> {
 }
 
 impl Story<'_> {
-    /// Converts milliseconds to a time in the zone of the summary.
+    /// Converts milliseconds to a time in the summary's time zone.
     fn time(&self, ms: i64) -> Time {
         Time { ms, zone: self.span.and_then(|span| span.first.zone) }
     }
@@ -333,8 +333,8 @@ fn biggest_burst(counts: &BTreeMap<i64, u64>, step: i64, length: i64) -> Option<
     let total = counts.values().sum::<u64>() as f64;
     let threshold = 1.25 * total / length as f64;
     let (first, last) = densest(counts, step, threshold)?;
-    // With the average rate as the threshold, a long burst comes out too narrow and a short one too wide. A second pass
-    // uses the rates inside and outside the burst.
+    // With the average rate as the threshold, a long burst is estimated as too short, and a short burst as too long. A
+    // second pass uses the rates inside and outside the burst.
     let (count, inside) =
         (counts.range(first..=last).map(|(_, n)| n).sum::<u64>() as f64, last - first + step);
     let background = (total - count) / (length - inside).max(step) as f64;

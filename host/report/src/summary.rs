@@ -41,7 +41,7 @@ pub struct Event {
 #[derive(Clone, Default)]
 pub(crate) struct FileTimes {
     pub(crate) span: Option<Span>,
-    /// The longest gap between two lines that is directly followed by an event.
+    /// The longest gap in the log that directly precedes an event.
     pub(crate) silence: Option<Span>,
     last_event: Option<Time>,
 }
@@ -63,18 +63,19 @@ pub struct Summary {
     /// The numbers of events at WARN or above, whether or not [`Options::only`] selects them.
     recognised: u64,
     unrecognised: u64,
-    /// The number of recognised events with a lower level or none.
+    /// The number of recognised events with a lower log level or no level at all.
     pub(crate) below_warning: u64,
-    /// The first line of each event with a write in doubt, up to [`MAX_WRITES_IN_DOUBT`].
+    /// The first line of each event with an in-doubt write, up to [`MAX_WRITES_IN_DOUBT`].
     pub(crate) writes_in_doubt: Vec<Example>,
     pub(crate) leadership: Vec<Report>,
-    /// Indexed like [`Log::files`](crate::Log::files).
+    /// One entry per file, in the same order as [`Log::files`](crate::Log::files).
     pub(crate) files: Vec<FileTimes>,
     pub(crate) events: Vec<Event>,
 }
 
 impl Summary {
-    /// Counts the events of a block of the last file. Returns how many were recognised and selected.
+    /// Counts the events in a block from the most recent file. Returns the number of events that were recognised and
+    /// selected.
     pub(crate) fn count(&mut self, scanner: &Scanner, options: &Options, block: &Block<'_>) -> u64 {
         let text = &block.buffer[block.range.clone()];
         if text.is_empty() {
@@ -109,7 +110,8 @@ impl Summary {
                 self.leadership.push(Report { change, file, time });
             }
         }
-        // Parsing every timestamp would be slow, so the range comes from the ends of each block and from the events.
+        // Parsing every timestamp would be slow, so the time range is derived from the first and last lines of each
+        // block and from the events.
         let parse = |line| time(line, options.now);
         let first = text.split(|b| *b == b'\n').take(NEARBY_LINES).find_map(parse);
         let last = text.rsplit(|b| *b == b'\n').take(NEARBY_LINES).find_map(parse);
@@ -119,7 +121,8 @@ impl Summary {
         found
     }
 
-    /// Adds another summary, whose first file has the index `first_file` here.
+    /// Merges another summary into this one. `first_file` is the index of that summary's first file in the merged file
+    /// list.
     pub(crate) fn merge(&mut self, other: Summary, first_file: usize, options: &Options) {
         for (meaning, mut theirs) in other.seen {
             if let Some(ours) = self.seen.get_mut(&meaning) {
@@ -156,14 +159,14 @@ impl Summary {
         all
     }
 
-    /// Returns at most `limit` templates of unrecognised lines: the most common and the most severe ones.
+    /// Returns at most `limit` templates of unrecognised lines: the most common and the most severe.
     #[must_use]
     pub fn templates(&self, limit: usize) -> Vec<&Template> {
         self.templates.top(limit)
     }
 
-    /// Returns the number of lines in all templates. It is less than [`Summary::unrecognised`] only with
-    /// [`Options::only`].
+    /// Returns the number of lines in all templates. This is less than [`Summary::unrecognised`] only if
+    /// [`Options::only`] is set.
     #[must_use]
     pub fn lines_in_templates(&self) -> u64 {
         self.templates.all().iter().map(|template| template.tally.count).sum::<u64>()
@@ -188,7 +191,7 @@ impl Summary {
         self.seen.values().map(|seen| seen.writes_in_doubt).sum()
     }
 
-    /// Returns the time range of the logs. It is in their time zone if they all have the same, and otherwise in UTC.
+    /// Returns the time range of the logs. The range uses the logs' time zone if they all share one, and UTC otherwise.
     #[must_use]
     pub fn span(&self) -> Option<Span> {
         let spans = || self.files.iter().filter_map(|file| file.span);
@@ -205,7 +208,7 @@ impl Summary {
     pub(crate) fn masked(&self) -> u64 {
         let tallies = self.seen.values().map(|seen| &seen.tally);
         let tallies = tallies.chain(self.templates.all().iter().map(|template| &template.tally));
-        // A line that is listed as a write in doubt may also be an example of its code.
+        // A line that is listed as an in-doubt write may also be an example line for its code.
         let mut lines = HashMap::new();
         for example in tallies.flat_map(|tally| &tally.examples).chain(&self.writes_in_doubt) {
             lines.entry((&example.file, example.line)).or_insert(example.masked);
@@ -316,7 +319,7 @@ impl<'a> Counter<'a> {
     }
 }
 
-/// Returns the line that contains the offset, and then the preceding lines.
+/// Returns the line that contains the offset, followed by the preceding lines.
 fn lines_upwards(buffer: &[u8], at: usize) -> impl Iterator<Item = &[u8]> {
     let mut next = Some(at);
     std::iter::from_fn(move || {

@@ -65,7 +65,7 @@ pub(crate) struct Lane {
 
 impl Lane {
     /// Extends the lane's span to cover `span`. Returns `false` if `span` is ignored because it has no date but the
-    /// lane's span does. The first span with a date resets a timeline without dates.
+    /// lane's span does. If the timeline has no dates so far, the first span with a date resets it.
     fn extend_span(&mut self, span: Span) -> bool {
         if self.span.is_some_and(|current| !current.is_comparable(span)) {
             if !span.first.has_date() {

@@ -17,7 +17,7 @@ use crate::redact::redact_excerpt;
 use crate::tally::Tally;
 
 const WILDCARD: &str = "<*>";
-/// The minimum percentage of equal words for a line to match a template.
+/// The minimum percentage of identical words required for a line to match a template.
 const MIN_SIMILARITY: usize = 70;
 /// Only the start of a message is compared.
 const MAX_BYTES: usize = 512;
@@ -139,8 +139,8 @@ impl Templates {
         &self.templates
     }
 
-    /// Returns at most `limit` templates, the most severe first. Templates are selected by frequency, but a third of
-    /// the slots are reserved for the most severe templates, so that frequent warnings cannot hide a rare error.
+    /// Returns at most `limit` templates, most severe first. Templates are selected by frequency, but a third of the
+    /// slots are reserved for the most severe templates, so that frequent warnings cannot hide a rare error.
     pub(crate) fn top(&self, limit: usize) -> Vec<&Template> {
         let by_severity = |template: &&Template| Reverse((template.severity.number(), template.tally.count));
         let mut top: Vec<_> = self.templates.iter().collect();
@@ -168,7 +168,7 @@ fn fingerprint(severity: Severity, message: &[u8]) -> u64 {
     if has_digit { before_run } else { hash }
 }
 
-/// Removes the package from a leading Java class: `org.x.Client: text` becomes `Client: text`.
+/// Removes the package from a leading Java class name: `org.x.Client: text` becomes `Client: text`.
 fn without_package(message: &str) -> &str {
     let name = message.split_once(": ").map_or("", |(name, _)| name);
     match name.rsplit_once('.') {
