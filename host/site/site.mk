@@ -1,4 +1,5 @@
-# The catalogue as a static site: pages generated from the code tables, and the log recognizer compiled to WebAssembly.
+# Builds the catalogue as a static site: pages generated from the code tables, and the log recognizer compiled to
+# WebAssembly.
 WASM = wasm32-unknown-unknown
 .PHONY: site
 site: $(BUILD)/conda/done ## build the code catalogue and the book as a static site in target/site

@@ -4,7 +4,7 @@ const $ = (id) => document.getElementById(id);
 const [line, answer, names] = ["line", "answer", "names"].map($);
 const all = codes.split("\n").map((text) => ({ text: text.toLowerCase(), fields: text.split("\t") }));
 
-// Finds the codes whose name, number or alias contains the text. Exact matches come first, then prefixes.
+// Finds the codes whose name, number or alias contains the text. Exact matches come first, followed by prefix matches.
 function search(text) {
   const wanted = text.trim().toLowerCase().replace(/^(\w+):(?=\S)/, "$1/");
   if (!wanted || /\s/.test(wanted)) return [];

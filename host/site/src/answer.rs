@@ -1,10 +1,10 @@
-//! Renders the explanation of a code, for its page and for a log line.
+//! Renders the explanation of a code, either for the code's reference page or for a log line.
 
 use derrno::{Row, Verdict};
 use derrno_codes::{Answer, Diagnosis, words};
 use maud::{Markup, html};
 
-/// Renders text in which backticks mark code.
+/// Renders text in which backticks delimit code spans.
 pub(crate) fn prose(text: &str) -> Markup {
     html! { @for (i, part) in text.split('`').enumerate() { @if i % 2 == 1 { code { (part) } } @else { (part) } } }
 }
@@ -19,7 +19,7 @@ pub(crate) fn sentences(answer: &Answer) -> Markup {
     }
 }
 
-/// Renders the next step for each kind of request, or a single line if they are all the same.
+/// Renders the next step for each kind of request, or a single line if all the steps are the same.
 pub(crate) fn steps(verdict: Verdict) -> Markup {
     let steps: Vec<_> = words::first_steps(verdict).collect();
     html! {

@@ -70,13 +70,13 @@ mod worker {
     use derrno_report::{Log, Options};
     use derrno_text::Scanner;
 
-    // SAFETY: `read` of page/worker.js writes at most `length` bytes to `to`, and returns the number written.
+    // SAFETY: `read` in page/worker.js writes at most `length` bytes to `to`, and returns the number written.
     #[link(wasm_import_module = "env")]
     unsafe extern "C" {
         safe fn read(to: *mut u8, length: usize) -> usize;
     }
 
-    /// The file that the worker reads.
+    /// The file being read by the worker.
     struct File;
 
     impl Read for File {

@@ -89,7 +89,7 @@ fn printed(row: &Row) -> Markup {
     }
 }
 
-/// Renders code samples that decide whether to retry.
+/// Renders code samples that show how to decide whether to retry.
 fn programs(row: &Row) -> Markup {
     html! {
         section.programs {

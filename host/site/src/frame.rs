@@ -10,7 +10,7 @@ const ICON: &str = "data:image/svg+xml,%3Csvg xmlns='http://www.w3.org/2000/svg'
                     height='16' rx='4' fill='%231f5fbf'/%3E%3Cpath d='M5 5l3 3-3 3M9 11h3' fill='none' stroke='%23fff' \
                     stroke-width='1.6'/%3E%3C/svg%3E";
 
-/// A page. `up` is its relative path to the site's root: "" for the start page, `../../` for a code.
+/// A page. `up` is its relative path to the site's root: "" for the start page, `../../` for a code's page.
 pub(crate) struct Page<'a> {
     pub(crate) title: &'a str,
     /// The description for search engines.

@@ -17,7 +17,7 @@ fn tables() -> impl Iterator<Item = &'static Table> {
     Domain::ALL.iter().filter_map(|domain| domain.table())
 }
 
-/// Groups the rows by number. Each group is one page, and consists of the first row and its context variants.
+/// Groups the rows by number. Each group becomes one page and consists of the first row and its context variants.
 fn codes(table: &'static Table) -> impl Iterator<Item = (Row, Vec<Row>)> {
     let mut codes: BTreeMap<i32, Vec<Row>> = BTreeMap::new();
     for row in table.rows() {

@@ -34,7 +34,7 @@ fn main() -> Result<(), Box<dyn Error>> {
         "site.css",
         format!("{}\n{}", include_str!("../page/site.css"), include_str!("../../report/page/report.css")),
     )?;
-    // A page cannot load modules without a server, so the report's module is inlined.
+    // A page cannot load modules unless it is served by a web server, so the report's module is inlined.
     let report = include_str!("../../report/page/report.js").replace("export ", "");
     write(
         "start.js",

@@ -62,7 +62,7 @@ pub(crate) fn page() -> String {
     })
 }
 
-/// Returns the search index, with one line for each code: its page, number and names.
+/// Returns the search index, with one line for each code: the code's page, number and names.
 pub(crate) fn names() -> String {
     let mut text = String::new();
     for (row, _) in tables().flat_map(codes) {
