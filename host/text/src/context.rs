@@ -54,7 +54,7 @@ impl Finding {
     }
 }
 
-/// The number of bytes at the start of an event that are used to identify its author.
+/// The number of bytes at the start of an event that are used to identify the program that logged it.
 const MAX_HEADER_LEN: usize = 320;
 
 /// Logger names, thread names and line formats of servers and proxies.
@@ -88,7 +88,7 @@ const SERVER_MESSAGES: &[&str] = &[
     "Got user-level KeeperException", "shutdown while sock still open", "ZooKeeperServer not running",
 ];
 
-/// Logger names of client libraries. They take precedence over server markers, because clients also log the server's
+/// Logger names of client libraries. These take precedence over server markers, because clients also log the server's
 /// exceptions.
 #[rustfmt::skip]
 const CLIENT_MARKERS: &[&str] = &[
@@ -199,7 +199,7 @@ pub(crate) fn platform(event: &[u8]) -> Option<Platform> {
     PLATFORM_MARKS.iter().find(|(_, marks)| has_any(event, marks)).map(|(platform, _)| *platform)
 }
 
-/// Returns platform-specific advice to replace that of an errno code, which assumes Linux.
+/// Returns platform-specific advice for an errno code, to replace the default advice, which assumes Linux.
 pub(crate) fn platform_advice(platform: Platform, code: Code) -> Option<&'static str> {
     let is_out_of_memory = code.domain() == Domain::ERRNO
         && code.verdict().kind() == Kind::EXHAUSTED

@@ -1,4 +1,5 @@
-//! Functions that derive additional client error messages from a row. The `derived` key in `patterns.toml` selects one.
+//! Functions that derive additional client error messages from a row. The `derived` key in `patterns.toml` selects one
+//! of these functions.
 
 use std::borrow::Cow;
 
@@ -63,7 +64,7 @@ pub(crate) fn mqtt(row: &Row) -> Texts {
         .collect()
 }
 
-/// The name of a NATS `-ERR` error is also its message.
+/// The name of a NATS `-ERR` error is also its error message.
 pub(crate) fn nats(row: &Row) -> Texts {
     let is_text = row.code().domain() == Domain::NATS_ERR;
     let name = codes::names(row).last().filter(|_| is_text);

@@ -18,8 +18,8 @@ const PREFIX_LEN: usize = 16;
 /// The meaning of an indexed literal.
 #[derive(Clone, Copy)]
 pub(crate) enum Pattern {
-    /// A system name. `named` contains the system's domains, and `inside` those of its underlying components. If
-    /// `is_whole` is `false`, the name also matches as the prefix of a longer word.
+    /// A system name. `named` contains the system's domains, and `inside` contains those of its underlying components.
+    /// If `is_whole` is `false`, the name also matches as the prefix of a longer word.
     System { named: Domains, inside: Domains, is_whole: bool },
     /// The name of a program that embeds these domains.
     Host(Domains),
@@ -35,7 +35,7 @@ pub(crate) enum Pattern {
 
 pub(crate) struct Dictionary {
     pub(crate) literals: Literals,
-    /// The patterns of each literal. Number formats are ordered by system.
+    /// The patterns for each literal. Number formats are ordered by system.
     pub(crate) patterns: Vec<Vec<Pattern>>,
     /// For each literal, whether any of its patterns can start in the middle of a word.
     pub(crate) matches_inside_word: Vec<bool>,
@@ -156,7 +156,7 @@ fn for_each_literal(phrases: &[Phrase], numbers: &[NumberFormat], mut add: impl 
 }
 
 /// Returns `true` if a rule can yield a likely or sure finding in a line that does not mention the system. Other rules
-/// need no trigger, because the system name already is one.
+/// need no trigger, because the system name already acts as a trigger.
 fn is_sufficient((conditions, confidence): &Rule) -> bool {
     use Condition::{Mentions, Named, NamedBefore, NamedDirectly, OwnPath};
     let needs_name = |condition: &Condition| {

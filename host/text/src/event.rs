@@ -157,8 +157,8 @@ pub fn last_event(block: &[u8]) -> usize {
     event_span(block, start..end, 0, &mut TimestampCache::default()).start
 }
 
-/// Sorts the root cause first among findings of equal rank. The root cause follows the last `Caused by:` in Java, and
-/// is in the first traceback in Python. A notice on a `WARNING` line ranks lower, because a routine startup warning
+/// Sorts the root cause first among findings of equal rank. In Java, the root cause follows the last `Caused by:`; in
+/// Python, it is in the first traceback. A notice on a `WARNING` line ranks lower, because a routine startup warning
 /// does not explain why a process exited.
 pub(crate) fn sort_root_cause_first(text: &[u8], found: &mut [Finding]) {
     if found.len() < 2 || memchr::memchr(b'\n', text).is_none() {

@@ -43,7 +43,7 @@ fn each_example_is_matched_by_its_own_pattern_first() {
     for directory in directories.filter(|path| path.is_dir()).chain([systems.clone()]) {
         let mut check =
             |file: &str, entry: &Value, is_cause: bool, is_expected: &dyn Fn(&Finding) -> bool| {
-                // The generator requires an example for every entry, except for a name form that no built-in row uses.
+                // The generator requires an example for every entry, except for name forms that no built-in row uses.
                 let Some(example) = string(entry, "example") else { return };
                 let found = Recogniser::shared().recognise(example.as_bytes());
                 // Compare only every eighth example, to keep the test fast.
@@ -56,8 +56,8 @@ fn each_example_is_matched_by_its_own_pattern_first() {
                 count += 1;
                 let is_first = first.is_some_and(is_expected);
                 let is_outranked = entry.get("outranked").and_then(Value::as_bool) == Some(true);
-                // A sure code can suppress an outranked notice entirely. The notice is still useful, because it suppresses
-                // shorter matches within its span.
+                // A code with `Sure` confidence can suppress an outranked notice entirely. The notice is still useful,
+                // because it suppresses shorter matches within its span.
                 let is_in_line = string(entry, "match").is_some_and(|text| example.contains(text));
                 if is_first == is_outranked || !(found.iter().any(is_expected) || is_in_line) {
                     let actual = first.map(|first| (first.origin, first.code()));
@@ -84,7 +84,7 @@ fn each_example_is_matched_by_its_own_pattern_first() {
             }
             for entry in array(group, "form").iter().chain(array(group, "message")) {
                 let code = string(entry, "code").map(|code| {
-                    // Some names belong to a row that exists only in a specific context.
+                    // Some names belong to rows that exist only in a specific context.
                     let (domain, name) = code.split('@').next().unwrap().split_once(':').unwrap();
                     let named = || Domain::by_name(domain)?.table()?.rows().find(|row| row.name() == name);
                     code.parse::<Code>().ok().or_else(|| Some(named()?.code())).unwrap().in_context(0)

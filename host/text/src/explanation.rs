@@ -66,8 +66,8 @@ impl Finding {
     fn diagnose(&self, mut answer: Answer, code: Code, others: &[&Finding], event: &str) -> Answer {
         let platform = answer.platform;
         let mut matches = matching_causes(code, platform, event);
-        // A cause that matches within the error message itself is unspecific, so prefer a conclusive match elsewhere in
-        // the event.
+        // A cause that matches within the error message itself is not specific enough, so prefer a conclusive match
+        // elsewhere in the event.
         let in_span = matching_causes(code, platform, event.get(self.span.clone()).unwrap_or_default());
         let is_broad = matches.first().is_some_and(|best| !best.conclusive && in_span.contains(best));
         let specific = matches.iter().position(|cause| cause.conclusive && !in_span.contains(cause));
@@ -113,7 +113,7 @@ impl Finding {
     fn as_cause_of(&self, code: Code) -> Option<(Diagnosis, bool)> {
         let Meaning::Notice(notice) = self.meaning else { return None };
         let (summary, fix) = notice.message.split_once("; ").filter(|_| notice.is_cause)?;
-        // The code determines the outcome of a write, so omit a summary that would contradict it.
+        // The code determines the outcome of a write, so omit a summary that would contradict that outcome.
         let may_be_written = matches!(code.verdict().effect(), Effect::MAYBE_APPLIED | Effect::APPLIED);
         let summary =
             if notice.denies_write && may_be_written { notice.to_string() } else { summary.to_owned() };
@@ -127,8 +127,8 @@ impl Finding {
         self.code().filter(|code| is_underlying && UNDERLYING_DOMAINS.contains(&code.domain()))
     }
 
-    /// Returns a note if the reported code is only the equivalent of the logged error, which comes from another library
-    /// or uses another platform's numbering.
+    /// Returns a note if the reported code is merely equivalent to the logged error, because that error comes from
+    /// another library or uses another platform's numbering.
     fn note(&self, code: Code, platform: Option<Platform>, event: &str) -> String {
         let Some(name) = code.name().filter(|name| !event.contains(name)) else { return String::new() };
         if code.domain() == Domain::ERRNO && self.evidence == Evidence::Number {

@@ -39,7 +39,7 @@ impl Filter {
         let (mut at, mut run) = (0, 0);
         while let Some(byte) = pattern.get(at) {
             match byte {
-                // The rest of the pattern is optional or is changed by unescaping, so it cannot be checked.
+                // The rest of the pattern is optional or may be changed by unescaping, so it cannot be checked.
                 b'{' if matches!(pattern[..at], [.., b':', b' '] | [.., b' ', b'"']) => return true,
                 b'\\' | b'&' | b'#' | b'^' | 0x1b | 0xc2 | 0xe2 | 0xef => return true,
                 b'[' if pattern[at + 1..].iter().find(|byte| !matches!(byte, b'0'..=b'9' | b';'))
@@ -64,14 +64,14 @@ impl Filter {
     }
 
     /// Returns `false` if the line is definitely not a fuzzy match for `pattern`. A fuzzy match requires at least three
-    /// words. One word may be missing from the line if the pattern has six or more.
+    /// words. One word may be missing from the line if the pattern has six or more words.
     pub(crate) fn may_resemble(&self, pattern: &str) -> bool {
         let Some(bits) = &self.bits else { return true };
         let pattern = pattern.as_bytes();
         let (mut run, mut words, mut is_variable) = (0, 0, false);
         let mut missing_word = None;
         for (at, byte) in pattern.iter().enumerate() {
-            // `OutOfMemory` is three words, and `HTTPError` is two.
+            // `OutOfMemory` counts as three words, and `HTTPError` as two.
             let is_lower = |at: usize| pattern.get(at).is_some_and(u8::is_ascii_lowercase);
             match byte {
                 b'a'..=b'z' | b'0'..=b'9' | 0x80.. => run += 1,

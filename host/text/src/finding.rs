@@ -40,8 +40,8 @@ impl Evidence {
     }
 }
 
-/// The confidence that a line reports a given code, ordered from highest to lowest. It does not apply to the cause of
-/// the error.
+/// The confidence that a line reports a given code, ordered from highest to lowest. This says nothing about the
+/// confidence in the error's cause.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Confidence {
     /// The matched text identifies the code unambiguously.
@@ -123,13 +123,13 @@ pub struct Finding {
 /// The entry in `systems/` that produced a finding.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Origin {
-    /// A pattern of a notice, message or code form.
+    /// A pattern for a notice, message or code form.
     Pattern(&'static str),
     /// A text form, by its index in the group.
     Text(usize),
     /// A name form, by its index in the group.
     Name(usize),
-    /// A rule that is built into the recogniser.
+    /// A rule built into the recogniser.
     BuiltIn,
 }
 
@@ -140,7 +140,7 @@ pub(crate) struct Rank {
     tier: Tier,
 }
 
-/// The order of findings with equal confidence.
+/// Determines the order of findings with equal confidence.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Tier {
     First,
@@ -154,7 +154,7 @@ enum Tier {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct TieBreak {
     pub(crate) layer: Layer,
-    /// Whether only old releases use the code.
+    /// Whether the code is used only by old releases.
     pub(crate) is_retired: bool,
     /// Whether the line mentions this system directly.
     pub(crate) is_named: bool,
@@ -196,7 +196,8 @@ impl Finding {
             Layer::System => Rank { confidence, tier: Tier::System },
             Layer::Protocol => Rank { confidence: at_most_likely, tier: Tier::Protocol },
             Layer::Transport => Rank { confidence: at_most_likely, tier: Tier::LowLevel },
-            // Any program can print an operating system error, so it is the best guess among low-confidence findings.
+            // Any program can print an operating system error, so such an error is the best guess among low-confidence
+            // findings.
             Layer::Kernel if confidence == Confidence::Possible => Rank { confidence, tier: Tier::First },
             Layer::Kernel => Rank { confidence, tier: Tier::LowLevel },
             Layer::Cause => Rank { confidence, tier: Tier::Last },

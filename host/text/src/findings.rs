@@ -1,4 +1,4 @@
-//! Collects and ranks the findings of a line.
+//! Collects and ranks the findings in a line.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -42,8 +42,8 @@ impl Findings {
     }
 }
 
-/// Replaces a base code with its more specific variant if both were found. A variant is identified by the name of a
-/// call, or by the message next to a status: `code = ResourceExhausted desc = ... message larger than max`.
+/// Replaces a base code with its more specific variant if both were found. A variant is identified by a function name,
+/// or by the message next to a status: `code = ResourceExhausted desc = ... message larger than max`.
 fn prefer_variants(found: &mut Vec<Finding>) {
     let codes = found.iter().filter_map(Finding::code);
     let variants: Vec<Code> = codes.filter(|code| code.context() != 0).collect();
@@ -72,8 +72,8 @@ fn drop_sqlite_siblings(found: &mut Vec<Finding>) {
     }
 }
 
-/// Drops findings that a sure error number makes redundant, such as other codes with the same message, or an unrelated
-/// exception class from the same system.
+/// Drops findings made redundant by an error number with `Sure` confidence, such as other codes with the same message,
+/// or an unrelated exception class from the same system.
 fn drop_redundant(found: &mut Vec<Finding>) {
     let exact: Vec<(Code, Range<usize>, Evidence)> = found
         .iter()

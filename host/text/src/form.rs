@@ -8,7 +8,7 @@ use crate::derived::Texts;
 use crate::finding::{Confidence, Evidence, Layer};
 use crate::notice::Notice;
 
-/// The patterns of a system, or of a component that has a name of its own.
+/// The patterns for a system, or for a separately named component.
 pub(crate) struct Group {
     /// The domains of the system's codes.
     pub(crate) domains: &'static [Domain],
@@ -18,7 +18,7 @@ pub(crate) struct Group {
     /// Lower-case keywords that identify the system. A trailing `*` matches any suffix.
     pub(crate) words: &'static [&'static str],
     /// Programs that embed the system. If a line mentions such a program, the system's error messages become likely
-    /// matches. Its error numbers do not, because the program has its own numbering.
+    /// matches. Its error numbers do not, because each program has its own numbering.
     pub(crate) hosts: &'static [&'static str],
     /// Prefixes that client libraries add to the system's error messages.
     pub(crate) prefixes: &'static [&'static str],
@@ -34,7 +34,7 @@ pub(crate) struct Group {
     pub(crate) derived: fn(&Row) -> Texts,
     /// Messages that imply a code without naming it.
     pub(crate) messages: &'static [Messages],
-    /// Conditions that select a variant of a code, in addition to the patterns of its contexts.
+    /// Conditions that select a variant of a code, in addition to the patterns defined by the code's contexts.
     pub(crate) variants: &'static [Variant],
 }
 
@@ -84,9 +84,9 @@ pub(crate) type NumberReader = fn(Domain, i32) -> Option<(Code, Evidence)>;
 
 /// Describes how the rows' error messages appear in log lines.
 pub(crate) struct TextForm {
-    /// The domains that the form applies to, or empty for all of the system's domains.
+    /// The domains that the form applies to, or empty if it applies to all of the system's domains.
     pub(crate) domains: &'static [Domain],
-    /// The clients that the form applies to, or empty for all clients.
+    /// The clients that the form applies to, or empty if it applies to all clients.
     pub(crate) clients: &'static [Client],
     /// The pattern, in which `{text}` is a placeholder for the row's error message.
     pub(crate) prints: &'static str,
@@ -95,18 +95,18 @@ pub(crate) struct TextForm {
     pub(crate) rules: Rules,
 }
 
-/// Selects the names of a row that a form applies to.
+/// Selects which of a row's names a form applies to.
 #[derive(Clone, Copy)]
 pub(crate) enum Names {
     /// Constants with one of these system-specific prefixes, such as `SQLITE_BUSY`.
     Prefixed(&'static [&'static str]),
     /// Exception class names, such as `NoNodeError`.
     Classes,
-    /// The first name of the row.
+    /// The row's first name.
     First,
     /// Constants with two or more words, such as `NO_ANSWER`.
     TwoWords,
-    /// Names that no other form for the domain selects, not counting `First` forms.
+    /// Names that are not selected by any other form for the domain, not counting `First` forms.
     Others,
     /// Every name.
     All,
@@ -114,7 +114,7 @@ pub(crate) enum Names {
 
 /// Describes how the rows' names appear in log lines.
 pub(crate) struct NameForm {
-    /// The domains that the form applies to, or empty for all of the system's domains.
+    /// The domains that the form applies to, or empty if it applies to all of the system's domains.
     pub(crate) domains: &'static [Domain],
     pub(crate) names: Names,
     /// The pattern, in which `{name}`, `{number}` and `{hex}` are placeholders for the row's name and number.
@@ -130,7 +130,7 @@ pub(crate) struct NameForm {
 /// evidence, or `None` if the number is inconsistent with the code.
 pub(crate) type NumberMatcher = fn(Code, i32) -> Option<(Code, Evidence)>;
 
-/// The patterns of a notice.
+/// The patterns for a notice.
 pub(crate) struct NoticeForm(pub(crate) &'static [&'static str], pub(crate) Rules, pub(crate) Notice);
 
 /// Rule sets that are evaluated as a single list. The first rule whose conditions all hold determines the result.
@@ -175,7 +175,7 @@ pub(crate) enum Condition {
     Named,
     /// The line mentions the system itself.
     NamedDirectly,
-    /// The system name directly precedes the match, as in `zk: ` or `a.b.KeeperException: `.
+    /// The system's name directly precedes the match, as in `zk: ` or `a.b.KeeperException: `.
     NamedBefore,
     /// The line mentions a program that embeds the system. For `esp` and `errno`, an ESP-IDF log prefix such as
     /// `E (412) ` also satisfies this condition.
@@ -223,7 +223,7 @@ pub(crate) enum Condition {
     MoreWords,
     /// The match is followed by details rather than by the rest of a sentence: `: 10.0.0.1:80`, ` (x)` or ` key=value`.
     DetailFollows,
-    /// The matched name is next to its error message or to a function name.
+    /// The matched name appears next to its error message or to a function name.
     WithText,
 
     // Conditions on the matched phrase, which is an error message or a name.
@@ -233,8 +233,8 @@ pub(crate) enum Condition {
     OneWord,
     /// The phrase equals one of these strings.
     Is(&'static [&'static str]),
-    /// Apart from stopwords, the phrase contains only words such as `leader`, which any system with leader election
-    /// uses.
+    /// Apart from stopwords, the phrase contains only words such as `leader`, which are common to all systems with
+    /// leader election.
     OnlyLeaderWords,
     /// The phrase has at least four words, and at least two of them are not stopwords.
     VeryDistinctive,

@@ -10,7 +10,7 @@ use crate::generated::patterns::{CLASS_RULES, DEFAULT, GROUPS, NOTICES};
 use crate::notice::Notice;
 use crate::readers::same;
 
-/// The form used for an error message that consists only of a class name.
+/// The name form used for an error message that consists only of a class name.
 pub(crate) const CLASS: NameForm = NameForm {
     domains: &[],
     names: Names::All,

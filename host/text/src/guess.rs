@@ -1,8 +1,8 @@
 //! Guesses the meaning of a line that matches no known client format.
 //!
-//! Every program has its own wording for a refused connection or a lack of memory: `Bail: Too many files open`,
-//! `ConnectTimeoutException`, `replied with status code 431`. The rules therefore match keywords that occur near each
-//! other, in any order.
+//! Every program has its own wording for a refused connection or an out-of-memory condition:
+//! `Bail: Too many files open`, `ConnectTimeoutException`, `replied with status code 431`. The rules therefore match
+//! keywords that occur near each other, in any order.
 //!
 //! For example, in `sync[7]: The certificate of db-1 seems to have expired`:
 //! 1. [`Words`] splits the line, including identifiers such as `OutOfMemoryError`, into lower-case words.
@@ -144,8 +144,8 @@ impl Words {
         (0..self.0.len()).filter(matches_at).map(move |at| at..at + len)
     }
 
-    /// Finds a keyword from the first group that has a keyword from every other group nearby. Returns the span that
-    /// covers all of them.
+    /// Finds a keyword from the first group that appears near a keyword from each of the other groups. Returns the span
+    /// that covers all of them.
     fn match_groups(&self, groups: &[&[&'static str]], max_distance: usize) -> Option<Range<usize>> {
         let (first, others) = groups.split_first()?;
         let mut occurrences: Vec<_> = first.iter().flat_map(|keyword| self.occurrences(keyword)).collect();
@@ -173,7 +173,7 @@ const STATUS_LABELS: &[&str] = &[
     "received", "answered",
 ];
 const FILLER_WORDS: &[&str] = &["with", "a", "an", "was", "is", "of", "by", "the", "unexpected"];
-/// Units that show that a number is not a status, as in `took 500 ms`.
+/// Units indicating that a number is not a status, as in `took 500 ms`.
 const UNITS: &[&str] = &[
     "ms", "s", "sec", "seconds", "minutes", "bytes", "kb", "mb", "times", "rows", "items", "pages", "files",
 ];
@@ -192,7 +192,8 @@ fn find_http_status(words: &Words) -> Option<(Code, Range<usize>)> {
     })
 }
 
-/// Finds a PostgreSQL server message in which a web page has collapsed the two spaces after `ERROR:` into one.
+/// Finds a PostgreSQL server message in which the two spaces after `ERROR:` have been collapsed into one, as happens on
+/// web pages.
 fn find_postgres_message(line: &[u8]) -> Option<(Code, Range<usize>)> {
     let mut prefixes =
         ["ERROR: ", "FATAL: "].into_iter().flat_map(|word| memchr::memmem::find_iter(line, word));
@@ -267,7 +268,7 @@ fn fuzzy_match(line: &Words, filter: &Filter) -> Option<(usize, Meaning, Range<u
     let is_failure = |phrase: &&Phrase| {
         !phrase.is_name && phrase.meaning.verdict().severity().number() > Severity::INFO.number()
     };
-    // "Unable to connect" is a CoAP error only in a line that mentions CoAP.
+    // "Unable to connect" is treated as a CoAP error only in a line that mentions CoAP.
     let needs_context = |phrase: &&Phrase| {
         phrase.rules.iter().all(|(conditions, _)| {
             conditions.iter().any(|condition| matches!(condition, Condition::Mentions(_)))
@@ -281,7 +282,8 @@ fn fuzzy_match(line: &Words, filter: &Filter) -> Option<(usize, Meaning, Range<u
         let parts: Vec<Words> = literal.map(|part| Words::new(part.as_bytes())).collect();
         let mut missing =
             parts.iter().flat_map(|part| &part.0).filter(|(word, _)| !line_words.contains(word));
-        // Reject the message if the line lacks a number or a proper name from it, or lacks more than one of its words.
+        // Reject the message if the line lacks one of the message's numbers or proper names, or more than one of its
+        // words.
         let is_significant = |(word, _): &(String, _)| {
             let is_name = phrase
                 .pattern
@@ -342,7 +344,7 @@ fn match_words(
 }
 
 /// Finds a `strerror` or `gai_strerror` message anywhere in the line, in any known language. If there are several,
-/// returns the last, which is the root cause.
+/// returns the last one, which is the root cause.
 fn find_strerror(line: &[u8], filter: &Filter) -> Option<(Code, Range<usize>)> {
     let (lower, is_ascii) = (line.to_ascii_lowercase(), line.is_ascii());
     let tables = [Domain::ERRNO, Domain::GAI].into_iter().filter_map(|domain| domain.table());
@@ -401,7 +403,7 @@ mod tests {
             ("pump: vacuum: database or disk is full", "sqlite:13"),
             ("it says database is locked when the pump starts", "sqlite:5"),
             ("ERROR: cannot drop columns from view", "sqlstate:42P16"),
-            // A code from a system that the line mentions.
+            // A code from a system mentioned in the line.
             ("pump: mqtt says QuotaExceeded", "mqtt:151"),
             ("pump: kafka has no login for us: password rejected", "kafka:-169"),
             // The cause is unclear, so there is no code.

@@ -14,7 +14,7 @@ use crate::line::{Boundary, Line, adjacent_numbers, has_any, is_word};
 use crate::number_formats::ParsedCode;
 use crate::phrases::Phrase;
 
-/// The systems that a line mentions.
+/// The systems mentioned in a line.
 #[derive(Default)]
 pub(crate) struct NamedSystems {
     /// The domains of the mentioned systems.
@@ -98,7 +98,7 @@ impl<'a> Hit<'a> {
         let tie = TieBreak {
             layer: phrase.system.layer,
             is_retired: phrase.is_retired,
-            // A sure notice implies which program logged it, so it is treated like a mention of that program.
+            // A sure notice identifies the program that logged it, so it is treated like a mention of that program.
             is_named: self.holds(Condition::NamedDirectly)
                 || phrase.code().is_none() && confidence == Confidence::Sure,
             weight: phrase.weight(),
@@ -115,7 +115,7 @@ impl<'a> Hit<'a> {
         })
     }
 
-    /// Returns the variant of a code that the line indicates, or the code itself if no such variant has a row.
+    /// Returns the variant of a code indicated by the line, or the code itself if no such variant has a row.
     pub(crate) fn variant(&self, code: Code) -> Code {
         if code.context() != 0 {
             return code;
@@ -383,7 +383,7 @@ const CALLS: &[&str] = &[
     "write", "writev", "wsarecv", "wsasend",
 ];
 
-/// Returns `true` if a phrase is specific enough to be accepted when it spans the whole line.
+/// Returns `true` if a phrase is specific enough to be accepted as a match for the whole line.
 fn is_specific_enough(phrase: &Phrase) -> bool {
     let is_fixed = phrase.parts.len() == 1 && !phrase.variable_ends.0 && !phrase.variable_ends.1;
     let is_long = !phrase.variable_ends.0 && (phrase.stats.words > 2 || phrase.parts[0].len() >= 12);
@@ -415,7 +415,7 @@ fn is_after_key(before: &[u8], key: &str) -> bool {
     })
 }
 
-/// Returns `true` if `rest` starts with details rather than the rest of a sentence. Details are an address after a
+/// Returns `true` if `rest` starts with details rather than the rest of a sentence. Details can be an address after a
 /// colon, text in parentheses, a closing quote or `key=value`.
 fn is_detail(rest: &[u8]) -> bool {
     let pair = |rest: &[u8]| {

@@ -39,7 +39,7 @@ const CONNECT_FAILED: &[&str] = &[
     "connection fail*", "to connect",
 ];
 
-/// Rules for TLS failures, which occur before any request is sent. An example is `The handshake operation timed out`.
+/// Rules for TLS failures, which occur before any request is sent. One example is `The handshake operation timed out`.
 #[rustfmt::skip]
 pub(crate) const TLS_RULES: &[Rule] = &[
     Rule(x509(x509::V_ERR_CERT_HAS_EXPIRED), &[CERTIFICATE, &["expired", "out of date", "no longer valid"]]),

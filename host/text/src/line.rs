@@ -18,7 +18,8 @@ pub(crate) enum Boundary {
 /// A log line, or one window of a long line.
 pub(crate) struct Line<'a> {
     pub(crate) bytes: &'a [u8],
-    /// The line in lower case, with newlines replaced by spaces because terminals and email wrap text anywhere.
+    /// The line in lower case, with newlines replaced by spaces because terminals and email clients can wrap text
+    /// anywhere.
     pub(crate) lower: Vec<u8>,
     /// The span of the line without surrounding whitespace, quotes and a final full stop.
     pub(crate) whole: Range<usize>,
@@ -31,7 +32,7 @@ pub(crate) fn is_word(byte: u8) -> bool {
     TABLE[usize::from(byte)]
 }
 
-/// Returns a lookup table that is `true` for the bytes in the ranges.
+/// Returns a lookup table that is `true` for every byte in the given ranges.
 pub(crate) const fn byte_set(mut ranges: &[RangeInclusive<u8>]) -> [bool; 256] {
     let mut table = [false; 256];
     while let [range, rest @ ..] = ranges {
@@ -96,7 +97,7 @@ impl<'a> Line<'a> {
         self.bytes.get(at).copied().unwrap_or(b'\n')
     }
 
-    /// Returns the byte before `at`, or a newline at the start.
+    /// Returns the byte before `at`, or a newline if `at` is the start of the line.
     pub(crate) fn before(&self, at: usize) -> u8 {
         at.checked_sub(1).map_or(b'\n', |at| self.byte(at))
     }
@@ -229,7 +230,7 @@ pub(crate) fn number(bytes: &[u8]) -> Option<(i32, usize)> {
     }
     let text = std::str::from_utf8(bytes.get(..sign + len)?).ok()?;
     let value: i64 = text.parse().ok()?;
-    // A negative 32-bit number may be printed as unsigned.
+    // A negative 32-bit number may be printed as an unsigned value.
     let value = i32::try_from(value).ok().or_else(|| u32::try_from(value).ok().map(|value| value as i32))?;
     Some((value, sign + len))
 }

@@ -1,12 +1,12 @@
-//! Searches text for thousands of literals at once, ignoring ASCII case.
+//! Searches text for thousands of literals simultaneously, ignoring ASCII case.
 //!
-//! An Aho-Corasick automaton reads every byte, and with this many literals its states do not fit in the CPU cache. This search
-//! samples only every fourth position. It indexes several n-grams of each literal, chosen so that exactly one of them falls on
-//! a sampled position wherever the literal occurs.
+//! An Aho-Corasick automaton reads every byte, and with this many literals its states do not fit in the CPU cache. This
+//! implementation instead samples only every fourth position. It indexes several n-grams of each literal, chosen so
+//! that exactly one of them falls on a sampled position wherever the literal occurs.
 //!
-//! For example, `broken pipe` is indexed as `broken p`, `roken pi`, `oken pip` and `ken pipe`. In `write: broken pipe`, the 8-gram
-//! at position 8 is `roken pi`, which starts 1 byte into the literal. The literal may therefore start at 7, and a comparison
-//! confirms it.
+//! For example, `broken pipe` is indexed as `broken p`, `roken pi`, `oken pip` and `ken pipe`. In `write: broken pipe`,
+//! the 8-gram at position 8 is `roken pi`, which starts 1 byte into the literal. The literal may therefore start at
+//! position 7, which a full comparison then confirms.
 
 use std::ops::{ControlFlow, Range};
 
@@ -17,16 +17,16 @@ pub(crate) struct Literals {
     long: Grams,
     /// The 4-grams of literals of 5 to 10 bytes, which are looked up at every second position.
     short: Grams,
-    /// The first 2 bytes of shorter literals. They are looked up only where the filter of `short` reports a match, so that
-    /// filter also contains every 4-gram that can cover such a literal.
+    /// The first 2 bytes of shorter literals. They are looked up only where the filter for `short` reports a match, so
+    /// that filter also contains every 4-gram that can cover such a literal.
     tiny: Grams,
 }
 
 /// A hash table of n-grams.
 struct Grams {
-    /// A Bloom filter that rules out most positions. Each n-gram sets a few bits in the word of its bucket.
+    /// A Bloom filter that rules out most positions. Each n-gram sets a few bits in its bucket's word.
     filter: Box<[u64; BUCKETS]>,
-    /// For each bucket, the index in `entries` of its first entry plus one, or 0 if it is empty.
+    /// For each bucket, one plus the index of its first entry in `entries`, or 0 if the bucket is empty.
     first: Vec<u32>,
     /// Sorted by hash, and therefore by bucket.
     entries: Vec<Entry>,
@@ -98,13 +98,14 @@ impl Literals {
         Literals { literals, long: Grams::new(long), short, tiny: Grams::new(tiny) }
     }
 
-    /// Returns the start of the next literal at or after `from`. If two literals overlap, it may return the later one.
+    /// Returns the start of the next literal at or after `from`. If two literals overlap, the later one may be
+    /// returned.
     pub(crate) fn find(&self, text: &[u8], from: usize) -> Option<usize> {
         self.search(text.get(from..)?, |_, span| ControlFlow::Break(from + span.start)).break_value()
     }
 
-    /// Returns the index and the span of every occurrence of a literal, including overlapping ones, ordered by end and then
-    /// by start.
+    /// Returns the index and the span of every occurrence of a literal, including overlapping ones, ordered by end
+    /// offset and then by start offset.
     pub(crate) fn find_all(&self, text: &[u8]) -> Vec<(usize, Range<usize>)> {
         let mut all = Vec::with_capacity(32);
         let _ = self.search(text, |literal, span| {
@@ -138,7 +139,7 @@ impl Literals {
         ControlFlow::Continue(())
     }
 
-    /// Calls `each` for the literals that occur in `text` with the n-gram of this hash at position `at`.
+    /// Calls `each` for every literal that occurs in `text` and whose n-gram at position `at` has this hash.
     #[inline(always)]
     fn verify<B>(
         &self,
@@ -165,8 +166,8 @@ impl Literals {
         ControlFlow::Continue(())
     }
 
-    /// Returns the first sampled position that passes a filter or is less than 8 bytes from the end. This is the hot loop of a
-    /// scan, and it is not inlined so that its variables stay in registers.
+    /// Returns the first sampled position that passes a filter or is less than 8 bytes from the end. This is the hot
+    /// loop of a scan. It is not inlined so that its variables stay in registers.
     #[inline(never)]
     fn skip(&self, text: &[u8]) -> usize {
         let mut rest = text;
@@ -215,7 +216,7 @@ impl Grams {
     }
 }
 
-/// The bits that are the same in the upper-case and the lower-case form of an ASCII letter.
+/// The bits that are the same in the upper-case and lower-case forms of an ASCII letter.
 const CASELESS: u8 = 0x5f;
 
 /// Returns the first 8 bytes, case-folded and padded with zeros.
@@ -233,7 +234,7 @@ fn ends(bytes: &[u8]) -> u32 {
     (pair(bytes.first_chunk()) << 16 | pair(bytes.last_chunk())) & u32::from_le_bytes([CASELESS; 4])
 }
 
-/// Hashes the first `len` of the folded bytes.
+/// Hashes the first `len` case-folded bytes.
 #[inline(always)]
 fn hash_prefix(bytes: u64, len: u32) -> u64 {
     hash(bytes & ((1 << (8 * len)) - 1))
@@ -298,7 +299,7 @@ mod tests {
         let found = literals.find_all(&text);
         assert!(found.len() > all.len() / 2 && found == expected(&text));
 
-        // Each literal is found at the very start and the very end of a text, at every alignment.
+        // Each literal is found at the very start and the very end of the input, at every alignment.
         for (literal, padding) in all.iter().flat_map(|literal| (0..4).map(move |padding| (literal, padding)))
         {
             let text = "~".repeat(padding) + literal;

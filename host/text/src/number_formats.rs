@@ -72,7 +72,7 @@ const PLACEHOLDERS: [(&str, Step); 9] = [
 ];
 
 impl NumberFormat {
-    /// Returns a format for each pattern of a form that passes the filter.
+    /// Returns a format for each pattern of a form, keeping only the patterns that pass the filter.
     pub(crate) fn matching(form: &'static CodeForm, filter: &Filter) -> impl Iterator<Item = NumberFormat> {
         let patterns = form.prints.iter().filter(|pattern| filter.may_match(pattern));
         patterns.map(move |pattern| NumberFormat::new(form, pattern))
@@ -197,7 +197,7 @@ impl NumberFormat {
                     };
                     let code = row.map_or(Code::new(domain, parsed_number.unwrap_or(0)), |row| row.code());
                     (found, value) = (Some((code, evidence)), at..at + len);
-                    // If there is a number, the span ends after it.
+                    // If there is a number, the span ends after the number.
                     at += if parsed_number.is_none() { len } else { 0 };
                 }
                 Step::Sentence => {
@@ -257,7 +257,7 @@ fn split_at_placeholder(pattern: &str) -> (&str, &str) {
     pattern.split_at(end)
 }
 
-/// The text that `{*}` may match.
+/// The range of text that `{*}` may match.
 struct WildcardRange<'a>(&'a [u8]);
 
 fn wildcard_range(rest: &[u8]) -> WildcardRange<'_> {
@@ -284,7 +284,7 @@ fn filler_len(rest: &[u8]) -> usize {
     at + usize::from(matches!(rest.get(at), Some(b':' | b'=')))
 }
 
-/// Parses a code name in any client's spelling, or a number, and returns the code and the length of the word.
+/// Parses a code name in any client's spelling, or a number. Returns the code and the length of the word.
 fn parse_name(table: &'static Table, rest: &[u8]) -> Option<(Code, usize)> {
     let len = rest.iter().take(40).take_while(|b| is_word(**b)).count();
     let word = std::str::from_utf8(rest.get(..len)?).ok()?;

@@ -46,12 +46,12 @@ enum Hint {
     Read,
 }
 
-/// The set of verbs that are accepted as evidence, which depends on the error.
+/// The set of verbs that are accepted as evidence. The set depends on the error.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Verbs {
     /// All verbs. This is used when a database or a queue reported the error.
     Request,
-    /// Unambiguous verbs, and verbs for modifying a file.
+    /// Unambiguous verbs, and verbs that describe modifying a file.
     File,
     /// Only unambiguous verbs, such as `insert`.
     Transport,
@@ -188,13 +188,13 @@ fn method_or_statement(word: &[u8], following: &[u8]) -> Option<Hint> {
     }
 }
 
-/// Words between a verb and its object.
+/// Words that may appear between a verb and its object.
 const FILLERS: &[&str] = &["a", "an", "the", "new", "to", "from", "on", "up"];
 
 /// Objects that make `get` a read operation.
 const DATA_OBJECTS: &[&str] = &["data", "children", "acl"];
 
-/// Objects that indicate that a verb refers to the connection or the program itself, rather than to stored data.
+/// Objects indicating that a verb refers to the connection or the program itself, rather than to stored data.
 #[rustfmt::skip]
 const NON_DATA_OBJECTS: &[&str] = &[
     "additional", "admin", "ahead", "bean", "buffer", "channel", "client", "command", "communication", "conn", "connection",

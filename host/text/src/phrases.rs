@@ -14,7 +14,7 @@ use crate::groups;
 use crate::readers::same;
 use crate::stopwords::TextStats;
 
-/// Returns the phrases that pass the filter. The result may include a few that do not.
+/// Returns the phrases that pass the filter. The result may include a few false positives.
 pub(crate) fn matching(filter: &Filter) -> Vec<Phrase> {
     collect(&|pattern| filter.may_match(pattern), Some(filter))
 }
@@ -105,7 +105,7 @@ fn openssl_variants(text: &str) -> Vec<String> {
 /// Strips a trailing placeholder that follows `: ` or is in quotes, because programs often omit that part of a message.
 fn strip_trailing_placeholder(text: &str) -> Option<&str> {
     let (before, after) = text.split_at(memchr::memchr(b'{', text.as_bytes())?);
-    // Only the last such placeholder may be stripped, and the remaining pattern must be a literal.
+    // Only the last such placeholder may be stripped, and the remaining pattern must be a plain literal.
     let quoted = || before.strip_suffix(" \"").filter(|_| !after.contains(" \"{"));
     before.strip_suffix(": ").or_else(quoted).filter(|_| !after.contains(": {"))
 }
@@ -230,7 +230,7 @@ pub(crate) struct Phrase {
     pub(crate) is_success: bool,
     pub(crate) is_retired: bool,
     pub(crate) contains_name_word: bool,
-    /// The codes that clients raise as this exception class. Empty if there are more than three.
+    /// The codes that clients raise as this exception class. Empty if there are more than three such codes.
     pub(crate) raised: Vec<Code>,
 }
 

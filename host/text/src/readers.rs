@@ -1,4 +1,5 @@
-//! Functions that map a number in a log line to a code. The `read` and `number` keys in `patterns.toml` refer to them.
+//! Functions that map a number in a log line to a code. The `read` and `number` keys in `patterns.toml` refer to these
+//! functions.
 
 use derrno::errno::Platform;
 use derrno::{
@@ -13,8 +14,8 @@ pub(crate) fn listed(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
     (!row.verdict().is_ok()).then(|| (row.code(), Evidence::Number))
 }
 
-/// Accepts the code's own number. Always fails for a domain with symbolic codes, because no client prints their
-/// numbers.
+/// Accepts the code's own number. Always fails for a domain with symbolic codes, because no client prints numbers for
+/// such codes.
 pub(crate) fn same(code: Code, number: i32) -> Option<(Code, Evidence)> {
     (number == code.native() && !code.domain().has_symbolic_codes()).then_some((code, Evidence::Number))
 }
@@ -27,7 +28,7 @@ pub(crate) fn coap_class_5(domain: Domain, detail: i32) -> Option<(Code, Evidenc
     listed(domain, 500 + detail)
 }
 
-/// Decodes a CoAP code byte, which has the class in its top three bits.
+/// Decodes a CoAP code byte, whose top three bits hold the class.
 pub(crate) fn coap_octet(domain: Domain, octet: i32) -> Option<(Code, Evidence)> {
     listed(domain, (octet >> 5) * 100 + (octet & 31))
 }
@@ -72,7 +73,7 @@ pub(crate) fn windows_error(_: Domain, number: i32) -> Option<(Code, Evidence)> 
     Some((Code::new(Domain::ERRNO, native), Evidence::Number))
 }
 
-/// Accepts the number that any platform uses for the code. For a `getaddrinfo` code, only the Linux number is accepted.
+/// Accepts the code's number on any platform. For a `getaddrinfo` code, only the Linux number is accepted.
 pub(crate) fn errno_on_any_platform(code: Code, number: i32) -> Option<(Code, Evidence)> {
     let agrees = match code.domain() {
         Domain::GAI => derrno::gai::code(Platform::LINUX, number) == Some(code),
@@ -84,7 +85,7 @@ pub(crate) fn errno_on_any_platform(code: Code, number: i32) -> Option<(Code, Ev
     agrees.then_some((code, Evidence::Number))
 }
 
-/// Uses newlib's numbering, and falls back to Linux's.
+/// Looks up the number using newlib's numbering, and falls back to Linux's numbering.
 pub(crate) fn micropython_errno(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
     // Drivers return -1 for any failure.
     if number == -1 {
@@ -102,7 +103,7 @@ pub(crate) fn wifi_state(domain: Domain, number: i32) -> Option<(Code, Evidence)
     listed(domain, number >> 8 & 0xff)
 }
 
-/// Selects the variant of a code that has the given HTTP status.
+/// Selects the variant of a code with the given HTTP status.
 pub(crate) fn fauna_status(code: Code, number: i32) -> Option<(Code, Evidence)> {
     let status = u16::try_from(number).ok()?;
     let rows = || code.domain().table().into_iter().flat_map(|table| table.rows());
@@ -128,7 +129,7 @@ pub(crate) fn mbedtls_low_half(domain: Domain, digits: i32) -> Option<(Code, Evi
     mbedtls_either_sign(domain, (digits | !0xffff).wrapping_neg())
 }
 
-/// Accepts a combined error that has the code as one of its parts.
+/// Accepts a combined error that includes the code as one of its parts.
 pub(crate) fn mbedtls_part(code: Code, number: i32) -> Option<(Code, Evidence)> {
     mbedtls::parts(number).contains(&code.native()).then_some((code, Evidence::Number))
 }
@@ -175,7 +176,7 @@ pub(crate) fn mysql_connector_j(domain: Domain, number: i32) -> Option<(Code, Ev
     mysql_with_sqlstate(domain, if number == 0 { mysql::CR_SERVER_LOST } else { number })
 }
 
-/// The number takes precedence over the message, which newer servers may reword.
+/// The number takes precedence over the message, because newer servers may reword the message.
 pub(crate) fn jetstream_number(_: Code, number: i32) -> Option<(Code, Evidence)> {
     listed(Domain::JETSTREAM, number).filter(|_| (10_000..11_000).contains(&number))
 }
@@ -220,7 +221,8 @@ pub(crate) fn sqlite_primary(code: Code, number: i32) -> Option<(Code, Evidence)
     if is_primary { Some((code, Evidence::ExtendedNumber)) } else { sqlite_extended(code, number) }
 }
 
-/// Accepts an SQLSTATE if the table lists the code or its class. This excludes classes that PostgreSQL does not use.
+/// Accepts an SQLSTATE if the code or its class is listed in the table. This excludes classes that PostgreSQL does not
+/// use.
 pub(crate) fn sqlstate_known_class(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
     let code = Code::new(domain, number);
     let verdict = code.verdict();

@@ -38,11 +38,12 @@ const WINDOW: usize = 64 << 10;
 const OVERLAP: usize = 4 << 10;
 /// The maximum number of bytes that a placeholder matches.
 const MAX_PLACEHOLDER_LEN: usize = 512;
-/// If a window has more hits than this, only the first and last [`KEPT_REPEATS`] hits of each pattern are evaluated.
+/// If a window has more hits than this limit, only the first and last [`KEPT_REPEATS`] hits of each pattern are
+/// evaluated.
 const MAX_HITS: usize = 512;
 const KEPT_REPEATS: u32 = 4;
-/// The number of calls to [`recognise`] that build a single-line index before the full index is built. A single-line
-/// index costs about a twentieth as much as the full index.
+/// The number of calls to [`recognise`] that use a single-line index before the full index is built. Building a
+/// single-line index costs about a twentieth as much as building the full index.
 const MAX_SINGLE_LINE_CALLS: usize = 8;
 
 /// Finds codes in log lines, using an index of all known error messages and code names.
@@ -66,8 +67,8 @@ impl Default for Recogniser {
 /// recognised: in derrno's own format (`pump:7`), by their error message, or by a constant name with at least two
 /// words.
 ///
-/// The first few calls build a small index for just their line, which is faster for a program that explains only one
-/// line. Later calls use [`Recogniser::shared`]. The results are the same either way.
+/// The first few calls build a small index for just the given line, which is faster for a program that explains only
+/// one line. Later calls use [`Recogniser::shared`]. The results are the same either way.
 #[must_use]
 pub fn recognise(line: &[u8]) -> Vec<Finding> {
     static CALLS: AtomicUsize = AtomicUsize::new(0);
@@ -130,7 +131,7 @@ impl Recogniser {
         self.literals.get_or_init(|| self.dictionary.triggers()).iter().map(String::as_str)
     }
 
-    /// Returns the domains of the systems that a line mentions. `filter` must have been built from the same line.
+    /// Returns the domains of the systems mentioned in a line. `filter` must have been built from the same line.
     pub(crate) fn named_domains(line: &[u8], filter: &Filter) -> Domains {
         let systems =
             Recogniser { dictionary: Dictionary::system_names_only(filter), literals: OnceLock::new() };
@@ -193,7 +194,7 @@ impl Recogniser {
         found
     }
 
-    /// Keeps only the first and the last few hits of each pattern, which bounds the work for a repetitive line.
+    /// Keeps only the first few and the last few hits of each pattern, which bounds the work for a repetitive line.
     fn drop_repeats(&self, hits: &mut Vec<(Pattern, Range<usize>)>) {
         let Dictionary { phrases, numbers, .. } = &self.dictionary;
         let index = |pattern: &Pattern| match pattern {
@@ -210,7 +211,7 @@ impl Recogniser {
         });
     }
 
-    /// Returns the systems that a line mentions, and all other literal matches.
+    /// Returns the systems mentioned in a line, and all other literal matches.
     fn look_up(&self, line: &Line<'_>) -> (NamedSystems, Vec<(Pattern, Range<usize>)>) {
         let (mut named, mut hits) = (NamedSystems::default(), Vec::with_capacity(16));
         for (literal, span) in self.dictionary.literals.find_all(&line.lower) {

@@ -28,8 +28,8 @@ impl Scanner {
     }
 
     /// Calls `each` for every event in `block` that has a sure or likely finding. The callback receives the event's
-    /// byte range, excluding the final newline, and its findings with the root cause first. An event is a line together
-    /// with its stack trace and continuation lines.
+    /// byte range, excluding the final newline, and its findings, with the root cause first. An event is a line
+    /// together with its stack trace and continuation lines.
     ///
     /// `block` should end at an event boundary; see [`last_event`](crate::last_event). An event that is split across
     /// blocks is treated as two events.

@@ -1,6 +1,6 @@
-//! Finds the SQLSTATE of a PostgreSQL message that is printed without one, such as `ERROR:  "v" is not a table`.
+//! Finds the SQLSTATE of a PostgreSQL message that is printed without its code, such as `ERROR:  "v" is not a table`.
 //!
-//! `systems/sqlstate/sentences.tsv` lists the messages in the server's source with their SQLSTATEs.
+//! `systems/sqlstate/sentences.tsv` lists the messages in the server's source code along with their SQLSTATEs.
 
 use std::sync::LazyLock;
 

@@ -1,5 +1,5 @@
 //! Stopwords: generic words that occur in the error messages of any program. A message that consists only of stopwords
-//! is recognised only if the line also mentions its system.
+//! is recognised only if the line also mentions the message's system.
 
 use std::collections::HashSet;
 use std::sync::LazyLock;
@@ -40,7 +40,7 @@ const STOPWORDS: &[&str] = &[
     "yet", "you",
 ];
 
-/// Words that every leader-based system uses, and that therefore do not identify a particular system.
+/// Words that are common to all leader-based systems and therefore do not identify a particular system.
 const LEADER_WORDS: &[&str] = &["leader", "leadership"];
 
 /// Returns `true` if `word` is a stopword, ignoring case.

@@ -62,7 +62,7 @@ impl Time {
     }
 }
 
-/// Formats the time as `2026-11-26 00:05:35` in the log's own zone, or as `00:05:35` if it has no date.
+/// Formats the time as `2026-11-26 00:05:35` in the log's own time zone, or as `00:05:35` if it has no date.
 impl fmt::Display for Time {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let seconds = self.ms.div_euclid(1000) + i64::from(self.zone.unwrap_or(0)) * 60;
@@ -74,7 +74,7 @@ impl fmt::Display for Time {
     }
 }
 
-/// Returns the timestamp of a line; docs/TOOL.md lists the formats.
+/// Returns the timestamp of a line; docs/TOOL.md lists the supported formats.
 ///
 /// If the timestamp has no year, the most recent matching date is assumed. `now` is the current time in milliseconds
 /// since the Unix epoch.
@@ -83,7 +83,7 @@ pub fn time(line: &[u8], now: i64) -> Option<Time> {
     find_timestamp(line, now).map(|(time, _)| time)
 }
 
-/// Returns the timestamp of a line and its end offset.
+/// Returns a line's timestamp and the offset at which the timestamp ends.
 pub(crate) fn find_timestamp(line: &[u8], now: i64) -> Option<(Time, usize)> {
     let is_object = line.first() == Some(&b'{');
     let head = line.get(..if is_object { MAX_OBJECT } else { MAX_PREFIX }).unwrap_or(line);
@@ -123,7 +123,7 @@ fn digits(text: &[u8], at: usize) -> usize {
     text.iter().skip(at).take_while(|b| b.is_ascii_digit()).count()
 }
 
-/// Parses an uptime in the format of dmesg (`[   12.345678]`) or ESP-IDF (`E (12345)`).
+/// Parses an uptime as printed by dmesg (`[   12.345678]`) or ESP-IDF (`E (12345)`).
 fn uptime(text: &[u8]) -> Option<(Time, usize)> {
     let start = match text {
         [0x1b, b'[', ..] => memchr::memchr(b'm', text)? + 1,
@@ -189,7 +189,7 @@ fn date_and_time(text: &[u8], now: i64) -> Option<(Time, usize)> {
             return None;
         }
         let (minute, second) = (number(text, colon + 1, 2)?, number(text, colon + 4, 2)?);
-        // MariaDB pads a one-digit hour with a space, and Java does not pad it.
+        // MariaDB pads a one-digit hour with a space, whereas Java does not pad it.
         let (before, mut hour) = match text.get(..colon)? {
             [before @ .., b'0'..=b'9', b'0'..=b'9'] => (before, number(text, colon - 2, 2)?),
             [.., b' ', b' ', _] => (text.get(..colon - 2)?, number(text, colon - 1, 1)?),
@@ -210,7 +210,7 @@ fn date_and_time(text: &[u8], now: i64) -> Option<(Time, usize)> {
             let starts_line = matches!(before, [] | [b'['] | [b'E' | b'W' | b'I' | b'D' | b'V', b' ', b'(']);
             return starts_line.then_some((Time { ms, zone: None }, end));
         };
-        // ctime and date(1) print the year last, before or after the zone.
+        // ctime and date(1) print the year at the end, either before or after the time zone.
         let mut trailing_year = |end: usize| match rest(end) {
             [b' ', b'2', _, _, _, after @ ..] if year.is_none() && ends_word(after) => {
                 year = number(text, end + 1, 4).map(u32::cast_signed);
@@ -281,15 +281,15 @@ fn zone(text: &[u8]) -> Option<(Option<i16>, usize)> {
         b"PST" | b"AKDT" => -480,
         b"AKST" => -540,
         b"HST" => -600,
-        // These are ambiguous: Central or China; India, Ireland or Israel; Atlantic or Arabia.
+        // These abbreviations are ambiguous: Central or China; India, Ireland or Israel; Atlantic or Arabia.
         b"CST" | b"IST" | b"AST" => return ends_word(after).then_some((None, end)),
         _ => return None,
     };
     ends_word(after).then_some((Some(minutes), end))
 }
 
-/// Parses a UTC offset such as `+01:00`, `+0100` or `+01`, and returns it in minutes with its length in bytes.
-/// `after_space` is `true` if a space precedes the offset.
+/// Parses a UTC offset such as `+01:00`, `+0100` or `+01`, and returns the offset in minutes and the parsed length in
+/// bytes. `after_space` is `true` if a space precedes the offset.
 fn offset(text: &[u8], after_space: bool) -> Option<(i16, usize)> {
     let sign = match text.first()? {
         b'+' => 1,

@@ -11,7 +11,7 @@ use memchr::memmem;
 use crate::context::strip_layout;
 use crate::line::{byte_set, lower_case};
 
-/// The maximum path length that is examined. This bounds the work for a line that repeats a key many times.
+/// The maximum path length to examine. This bounds the work for a line that repeats a key many times.
 const MAX_PATH: usize = 4096;
 
 /// Finds the remote-controlled parts of a log event. Each line is parsed lazily, on first access.
@@ -93,7 +93,7 @@ impl Fields {
                 continue;
             }
             at = start + rest.take_while(|byte| is_key(**byte)).count();
-            // Most words of a log line are numbers or parts of a dotted name.
+            // Most words in a log line are numbers or parts of a dotted name.
             let may_be_key = line[start].is_ascii_alphabetic() && line.get(at) != Some(&b'.');
             if may_be_key && let Some(value) = untrusted_value(line, start..at) {
                 at = value.end;
@@ -120,7 +120,7 @@ fn untrusted_value(line: &[u8], key: Range<usize>) -> Option<Range<usize>> {
         b"ruser" if rest.starts_with(b"=") => to_end,
         b"identification" | b"identifier" if follows(&["protocol version ", "invalid protocol "]) => to_end,
         b"disconnect" if follows(&["Received "]) && rest.starts_with(b" from ") && is_ssh(before) => to_end,
-        // Apache's and nginx's error logs
+        // Apache and nginx error logs
         b"exist" if follows(&["File does not "]) && rest.starts_with(b": /") => to_end,
         b"open" | b"stat" if rest.starts_with(b"() \"") => Some(
             key.end + 4
@@ -175,7 +175,7 @@ fn assigned_value(line: &[u8], key: &Range<usize>) -> Option<Range<usize>> {
     quoted(line, line.len() - value.len() + padding)
 }
 
-/// Returns the span of the contents of the quoted string at offset `at`. The quotes may be escaped, which happens when
+/// Returns the span of the text inside the quoted string at offset `at`. The quotes may be escaped, which happens when
 /// one log format wraps another.
 fn quoted(line: &[u8], at: usize) -> Option<Range<usize>> {
     let depth = line.get(at..)?.iter().take_while(|byte| **byte == b'\\').count();

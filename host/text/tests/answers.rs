@@ -1,4 +1,4 @@
-//! Tests that an explanation makes only claims for which the log line contains evidence.
+//! Tests that an explanation only makes claims that are supported by the log line.
 
 use derrno::{Code, Domain};
 use derrno_codes::{Answer, Platform};
