@@ -12,7 +12,8 @@
 //     struct derrno_frame frame;                                 // in the task that sends or stores the log
 //     while (derrno_log_peek(&frame) && send(frame.bytes, frame.size)) derrno_log_confirm(&frame);
 //
-// Each function acquires the port's lock internally. None of them blocks, allocates or fails. See docs/FIRMWARE.md for a guide.
+// Each function acquires the port's lock internally. The functions never block, allocate memory or fail. See docs/FIRMWARE.md for
+// a guide.
 #ifndef DERRNO_LOG_H
 #define DERRNO_LOG_H
 
@@ -29,7 +30,8 @@ extern "C" {
 // The size of the longest frame, in bytes.
 #define DERRNO_MAX_FRAME 75
 
-// The boot count and the sequence number. Save the bookmark in persistent storage so that both continue after a power loss.
+// The boot count and the sequence number. Save the bookmark in persistent storage so that both counters resume after a power
+// loss.
 struct derrno_bookmark {
     uint8_t bytes[6];
 };
@@ -47,30 +49,30 @@ struct derrno_frame {
 // uint32_t. Every argument is evaluated once.
 //
 // If the journal already has a record with the same code and call site, the event is merged into that record. A merged record
-// stores the first event's arguments, a count, and the first and last timestamps. When the journal is full, it evicts the oldest
-// record of the lowest severity, or discards the new event if its severity is even lower. The next frame reports how many events
-// were discarded.
+// stores the first event's arguments, a count, and the first and last timestamps. When the journal is full, the oldest record
+// with the lowest severity is evicted. If the new event's severity is lower still, the new event is discarded instead. The next
+// frame reports how many events were discarded.
 //
 // Call sites are recorded on 32-bit targets with GCC and Clang. Elsewhere, all events with the same code are merged.
 #define DERRNO_LOG(...) DERRNO_LOG_SELECT_(__VA_ARGS__)
 
-// Logs boot:PANIC with the line and the call site. Use it where an assertion fails, and then reset the processor.
+// Logs boot:PANIC with the line number and the call site. Use this macro when an assertion fails, and then reset the processor.
 #define DERRNO_LOG_PANIC() DERRNO_LOG(derrno_from_native(DERRNO_DOMAIN_BOOT, DERRNO_BOOT_PANIC), __LINE__)
 
 // Logs the start of the firmware. `reason` is one of the DERRNO_BOOT_RESET_* constants; any other number is logged as
 // DERRNO_BOOT_RESET_UNKNOWN. `version` is the application's version number. `build_id` points to the GNU build ID, or is NULL.
-// The first four bytes of the ID are logged, so that `derrno decode --elf` can reject the wrong ELF file.
+// The first four bytes of the ID are logged, so that `derrno decode --elf` can reject a mismatched ELF file.
 static inline void derrno_log_boot(int32_t reason, uint32_t version, const uint8_t *build_id);
 
-// Logs boot:FAULT with the faulting instruction, the return address, a status register and the address that was accessed. Pass 0
-// for any unknown value. The ports provide fault handlers that call this function.
+// Logs boot:FAULT with the address of the faulting instruction, the return address, a status register and the address that was
+// accessed. Pass 0 for any unknown value. The ports provide fault handlers that call this function.
 static inline void derrno_log_fault(uint32_t pc, uint32_t lr, uint32_t status, uint32_t address);
 
-// Logs boot:WATCHDOG with the address at which the firmware hung and a task identifier. Either may be 0.
+// Logs boot:WATCHDOG with the address at which the firmware hung and the task's identifier. Either argument may be 0.
 static inline void derrno_log_watchdog(uint32_t pc, uint32_t task);
 
 // Encodes the oldest record. Returns false, and sets `frame->size` to 0, if there is nothing to report. Until the frame is
-// confirmed, its record can be neither changed nor discarded, and every call returns it again, even after a reset.
+// confirmed, its record can be neither changed nor discarded, and every call returns the same frame, even after a reset.
 static inline bool derrno_log_peek(struct derrno_frame *frame);
 
 // Like derrno_log_peek(), but returns only fatal records. Use it when storage is nearly full. Other records stay in the journal.
@@ -80,7 +82,7 @@ static inline bool derrno_log_peek_fatal(struct derrno_frame *frame);
 // Removes the record of a frame that has been sent or stored. Does nothing if the frame is empty or was already confirmed.
 static inline void derrno_log_confirm(const struct derrno_frame *frame);
 
-// Continues the boot count and the sequence numbers from the bookmark of the last frame that was stored. Call it at every boot,
+// Restores the boot count and the sequence number from the bookmark of the last stored frame. Call this function at every boot,
 // before the first derrno_log_peek(). It does nothing if the journal survived a reset with its numbering intact.
 static inline void derrno_log_continue(const struct derrno_bookmark *bookmark);
 
@@ -95,7 +97,7 @@ static inline void derrno_log_continue(const struct derrno_bookmark *bookmark);
 #endif
 
 // Defines the journal, `derrno_journal`, with room for 1 to 255 records. It occupies 164 bytes of RAM, plus 52 for each record.
-// Use this once, at file scope, after including a port. Other source files can log without including a port.
+// Use this macro once, at file scope, after including a port. Other source files can log without including a port.
 #define DERRNO_LOG_DEFINE(slots)                                                                      \
     DERRNO_NOINIT uint32_t derrno_journal[DERRNO_JOURNAL_WORDS_(slots)];                              \
     const size_t derrno_log_slots_ = (slots);                                                         \
@@ -170,9 +172,10 @@ void derrno_log_here_(struct derrno_code code, const uint32_t *args);
 #else
 #define DERRNO_RETURN_ADDRESS_() ((uintptr_t)__builtin_return_address(0))
 #endif
-// An even address inside the call instruction.
+// Yields an even address that lies within the call instruction.
 #define DERRNO_CALL_SITE_() ((DERRNO_RETURN_ADDRESS_() - 2u) & ~1u)
-// Follows each call, so that the compiler can neither turn it into a tail call nor merge it with a call on another line.
+// Placed after each call, so that the compiler can neither turn the call into a tail call nor merge it with a call on another
+// line.
 #define DERRNO_KEEP_CALL_SITE_() __asm__ volatile("" : : "i"(__LINE__))
 #else
 #define DERRNO_NOINLINE_

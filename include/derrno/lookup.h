@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// Internal: the code behind the inline derrno_<domain>_classify() functions. Include a system's header instead.
+// Internal: the implementation of the inline derrno_<domain>_classify() functions. Include a system's header instead.
 #ifndef DERRNO_LOOKUP_H
 #define DERRNO_LOOKUP_H
 
 #include <derrno.h>
 
-// A domain's lookup table. `dense` has one verdict per block of (1 << block) numbers, starting at `low`, followed by the
-// verdict for all other numbers. Only the bits in `mask` select the entry. A number whose verdict differs from its dense
-// entry has an entry in `sparse`.
+// A domain's lookup table. `dense` has one verdict per block of (1 << block) numbers, starting at `low`, followed by the verdict
+// for all other numbers. Only the bits in `mask` select the entry. If a number's verdict differs from its entry in `dense`, the
+// verdict is stored in `sparse`.
 struct derrno_index_ {
     const derrno_verdict *dense;
     const uint64_t *sparse; // a hash table of number << 33 | verdict

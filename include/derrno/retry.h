@@ -15,7 +15,7 @@
 //     }
 //
 // See docs/C.md for a guide. The loop does not allocate and needs no cleanup. Firmware must supply a port: see <derrno/port.h>.
-// Use a struct derrno_retry from one thread at a time. No pointer argument may be NULL unless its description says so.
+// Only one thread at a time may use a struct derrno_retry. No pointer argument may be NULL unless its description says so.
 #ifndef DERRNO_RETRY_H
 #define DERRNO_RETRY_H
 
@@ -31,7 +31,7 @@
 #include <string.h>
 #endif
 
-// Whether a request was applied. Compare it with one of these constants; none of them is zero.
+// Whether a request was applied. Always compare an outcome with one of these constants, because none of them is zero.
 #ifdef __cplusplus
 enum class derrno_outcome { done = 1, failed, in_doubt };
 constexpr derrno_outcome DERRNO_DONE = derrno_outcome::done;
@@ -64,20 +64,20 @@ struct derrno_throttle {
     } shared_;
 };
 
-// The retry options for one request. Every member is optional. Objects that the members point to must outlive the loop.
+// The retry options for one request. All members are optional. Any objects that they point to must outlive the loop.
 struct derrno_retry_options {
-    // How long to keep retrying, or DERRNO_NO_TIMEOUT. Zero allows one attempt. The timeout does not interrupt an attempt, so
-    // set a timeout in your client too.
+    // How long to keep retrying, or DERRNO_NO_TIMEOUT. A timeout of zero allows a single attempt. The timeout does not interrupt
+    // an attempt, so set a timeout in your client too.
     uint32_t timeout_ms;
-    // Properties of the request: DERRNO_IDEMPOTENT and the other request flags in <derrno.h>. Without flags, a request is
-    // retried only if it was certainly not applied. If an undefined bit is set, the request fails with DERRNO_STOP_MISUSE before
+    // Properties of the request: DERRNO_IDEMPOTENT and the other request flags in <derrno.h>. Without flags, a request is retried
+    // only if it is known not to have been applied. If an undefined bit is set, the request fails with DERRNO_STOP_MISUSE before
     // anything is sent.
     uint32_t flags;
     // The throttle shared by all requests to the same server.
     struct derrno_throttle *throttle;
     // A callback that checks whether an in-doubt attempt was applied, usually by reading the data back. It receives `arg`, and
-    // may be called several times. A request can reach the server late, so "not applied" is only trusted 3 s after the attempt
-    // was reported. The callback is never called for a DERRNO_NON_ATOMIC request.
+    // may be called several times. A request can reach the server late, so a "not applied" result is not trusted until 3 s after
+    // the attempt was reported. The callback is never called for a DERRNO_NON_ATOMIC request.
     enum derrno_verification (*verify)(void *arg);
     void *arg;
     // A cancellation flag. When it becomes nonzero, the request is cancelled within 100 ms, or as soon as the attempt in flight
@@ -126,9 +126,9 @@ static inline void derrno_port_unlock_(uint32_t derrno_state_) {
 }
 
 #ifdef DERRNO_HOSTED_LOCK_
-// fork() can copy a throttle while another thread holds its lock, in which case the child's copy of the lock is never released.
-// A lock that remains held for 100 ms is therefore stolen. If its holder was merely slow, one update is lost, which the throttle
-// tolerates. The state is copied in and out with atomic accesses, so even that case has no data race.
+// fork() can copy a throttle while another thread holds its lock, in which case the child's copy of the lock is never released. A
+// lock that remains held for 100 ms is therefore stolen. If its holder was merely slow, one update is lost, which the throttle
+// tolerates. The state is copied in and out with atomic accesses, so there is no data race even in that case.
 static inline struct derrno_throttle_state_ *derrno_retry_lock_(struct derrno_retry *retry, uint32_t *lock_state) {
     struct derrno_throttle *throttle = retry->options_.throttle;
     *lock_state = 0;
@@ -217,7 +217,7 @@ static inline uint32_t derrno_retry_advance_(struct derrno_retry *retry) {
     return next;
 }
 
-// If an attempt or verification was never reported, for example after `continue`, records that it got no response.
+// Records "no response" for an attempt or verification that was never reported, for example because of a `continue` statement.
 static inline void derrno_retry_abandon_(struct derrno_retry *retry) {
     if (retry->awaiting_report_) {
         const uint32_t now = derrno_port_now_(), jitter = derrno_retry_random_(retry, now);
@@ -242,7 +242,7 @@ static inline size_t derrno_retry_append_(char *buffer, size_t size, size_t leng
 
 // --- Starting a request and reporting results --------------------------------------------------------------------------
 
-// Starts a request; its timeout starts now. `retry` need not be initialized, and may be reused.
+// Starts a request and its timeout. `retry` need not be initialized, and may be reused.
 static inline void derrno_retry_init(struct derrno_retry *retry, struct derrno_retry_options options) {
 #ifdef __cplusplus
     *retry = derrno_retry();
@@ -264,8 +264,8 @@ static inline void derrno_retry_report(struct derrno_retry *retry, struct derrno
     derrno_retry_record_(retry, code, derrno_classify(code), true, 0);
 }
 
-// Like derrno_retry_report(), for an attempt that failed before the request was sent, for example while connecting. The attempt
-// is treated as not applied, regardless of the code.
+// Like derrno_retry_report(), but for an attempt that failed before the request was sent, for example while connecting. The
+// attempt is treated as not applied, regardless of the code.
 static inline void derrno_retry_report_unsent(struct derrno_retry *retry, struct derrno_code code) {
     derrno_retry_record_(retry, code, derrno_classify(code), false, 0);
 }
@@ -287,8 +287,8 @@ static inline void derrno_retry_report_verification(struct derrno_retry *retry, 
 }
 
 // Stops a request that has not finished. If an attempt is in flight, the outcome is in doubt, even if the attempt is reported
-// later. It is safe to leave a loop without this call, but an unreported attempt then occupies a slot in the throttle for up to
-// 3 s.
+// later. It is safe to leave a loop without calling this function, but an unreported attempt then occupies a slot in the throttle
+// for up to 3 s.
 static inline void derrno_retry_cancel(struct derrno_retry *retry) {
     uint32_t lock_state;
     struct derrno_throttle_state_ *throttle = derrno_retry_lock_(retry, &lock_state);
@@ -325,11 +325,11 @@ static inline struct derrno_retry_step derrno_retry_poll(struct derrno_retry *re
 // Sleeps until the next attempt is due and returns true, which always means "send the request". Returns false when the request
 // has finished. Calls `verify` when a verification is due. If the previous attempt was not reported, it is treated as in doubt.
 //
-// After this function has returned false, call derrno_retry_init() before the next loop. Otherwise nothing is sent, and the
-// outcome becomes in doubt, with DERRNO_STOP_MISUSE. This prevents the previous request's success from being attributed to the
-// new request.
+// After this function has returned false, call derrno_retry_init() before the next loop. Otherwise, nothing is sent, and the
+// request stops with DERRNO_STOP_MISUSE and an in-doubt outcome. This prevents the previous request's success from being
+// attributed to the new request.
 //
-// Do not call it from an event loop or from a client's callback thread; use derrno_retry_poll() there.
+// Do not call this function from an event loop or from a client's callback thread; use derrno_retry_poll() there.
 static inline bool derrno_retry_next(struct derrno_retry *retry) {
     if (retry->loop_ended_) { // the state machine treats this as a stray report
         derrno_request_report_(&retry->request_, &retry->throttle_, DERRNO_VERDICT_UNKNOWN, true, 0, 0, 0);
@@ -351,8 +351,8 @@ static inline bool derrno_retry_next(struct derrno_retry *retry) {
 
 // --- Reading the result ------------------------------------------------------------------------------------------------
 
-// Returns whether the request was applied. The result is valid at any time, including after `break`: an attempt that has not
-// been reported is in doubt, and a request that was never sent has failed.
+// Returns whether the request was applied. The result is valid at any time, including after `break`: an unreported attempt counts
+// as in doubt, and a request that was never sent counts as failed.
 static inline enum derrno_outcome derrno_retry_outcome(const struct derrno_retry *retry) {
     return DERRNO_CAST(enum derrno_outcome, derrno_request_outcome_(&retry->request_));
 }
@@ -361,7 +361,7 @@ static inline enum derrno_outcome derrno_retry_outcome(const struct derrno_retry
 #define derrno_retry_outcome(retry) ((enum derrno_outcome)(1u * derrno_retry_outcome(retry))) // compare it with DERRNO_DONE
 #endif
 
-// Returns why the request stopped without success.
+// Returns the reason why the request stopped without succeeding.
 static inline enum derrno_stop_reason derrno_retry_stop_reason(const struct derrno_retry *retry) {
     return DERRNO_CAST(enum derrno_stop_reason, retry->request_.stop_reason);
 }
@@ -378,11 +378,11 @@ static inline uint32_t derrno_retry_remaining_ms(const struct derrno_retry *retr
     return derrno_request_remaining_ms_(&retry->request_, derrno_port_now_());
 }
 
-// Describes the outcome for a log, for example "done after 2 attempts" or
-// "in doubt after 1 attempt: a retry could apply the request twice (zookeeper:-4 CONNECTIONLOSS)".
+// Formats the outcome for use in a log message, for example "done after 2 attempts" or "in doubt after 1 attempt: a retry could
+// apply the request twice (zookeeper:-4 CONNECTIONLOSS)".
 //
-// Like snprintf(), it truncates to `size` bytes including the NUL and returns the full length. `buffer` may be NULL if `size`
-// is 0. Using this function links in the names of all codes, so a vendored copy must be generated with --names.
+// Like snprintf(), this function truncates its output to `size` bytes including the NUL and returns the full length. `buffer` may
+// be NULL if `size` is 0. Using this function links in the names of all codes, so a vendored copy must be generated with --names.
 static inline size_t derrno_retry_format(char *buffer, size_t size, const struct derrno_retry *retry) {
     static const char *const reasons[] = {
         "",

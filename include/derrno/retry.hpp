@@ -21,14 +21,14 @@
 
 namespace derrno {
 
-// Tracks the health of one server for all requests to it. Threads may share a throttle.
+// Tracks the health of one server across all requests to that server. Threads may share a throttle.
 class throttle {
 public:
     throttle() = default;
     throttle(const throttle &) = delete;
     throttle &operator=(const throttle &) = delete;
 
-    // Returns the C throttle, to share it with C code or an event loop.
+    // Returns the C throttle, so that it can be shared with C code or an event loop.
     ::derrno_throttle *get() noexcept { return &throttle_; }
 
 private:
@@ -46,7 +46,7 @@ public:
         options_.flags = flags;
     }
 
-    // As above, with a throttle shared by all requests to the same server.
+    // As above, but with a throttle shared by all requests to the same server.
     template <class Rep, class Period>
     retry_options(std::chrono::duration<Rep, Period> timeout, std::uint32_t flags, throttle &shared) noexcept
         : retry_options(timeout, flags) {
@@ -94,7 +94,7 @@ private:
     bool sent_ = true;
 };
 
-// The final result of a request. The member functions correspond to the derrno_retry_ functions of the same names.
+// The final result of a request. Each member function corresponds to the derrno_retry_ function of the same name.
 class DERRNO_NODISCARD_ retry_result {
 public:
     explicit retry_result(const ::derrno_retry &state) noexcept : state_(state) {}
@@ -133,10 +133,11 @@ retry_result run(::derrno_retry_options options, Request &request) {
 
 } // namespace detail
 
-// Calls `request` until it succeeds, a retry is useless or unsafe, or the timeout expires. `request` returns a derrno_code or a
-// derrno::attempt, for successes too. derrno::to_code() in <derrno.hpp> converts a std::error_code.
+// Calls `request` until it succeeds, a retry would be pointless or unsafe, or the timeout expires. `request` must return a
+// derrno_code or a derrno::attempt, even on success. derrno::to_code() in <derrno.hpp> converts a std::error_code to a
+// derrno_code.
 //
-// An exception propagates without another attempt. The request may have been applied in that case.
+// If `request` throws, the exception propagates and no further attempt is made. In that case, the request may have been applied.
 template <class Request>
 retry_result retry(const retry_options &options, Request &&request) {
     return detail::run(options.get(), request);

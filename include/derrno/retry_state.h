@@ -16,24 +16,24 @@ extern "C" {
 
 // The reason why a request stopped without succeeding.
 enum derrno_stop_reason {
-    DERRNO_STOP_NONE,           // The request is done, or the loop has not finished.
+    DERRNO_STOP_NONE,           // The request succeeded, or the loop has not finished.
     DERRNO_STOP_NOT_RETRYABLE,  // Retrying would not help.
-    DERRNO_STOP_UNLISTED,       // derrno does not know the code.
+    DERRNO_STOP_UNLISTED,       // The code is not in derrno's tables.
     DERRNO_STOP_NOT_IDEMPOTENT, // The request may have been applied, and a retry could apply it twice.
     DERRNO_STOP_DEADLINE,       // The timeout has expired, or would expire before the next attempt.
     DERRNO_STOP_PUSHBACK,       // The server asked the client not to retry.
     DERRNO_STOP_SESSION_LOST,   // A session or handle must be replaced, and DERRNO_CAN_RENEW is not set.
     DERRNO_STOP_CANCELLED,      // The application cancelled the request.
-    DERRNO_STOP_MISUSE          // A report with no attempt in flight, a second loop without init, or an undefined flag.
+    DERRNO_STOP_MISUSE          // The caller reported with no attempt in flight, skipped init, or set an undefined flag.
 };
 
 // --- Retry delays requested by the server ------------------------------------------------------------------------------
-// Each function returns the `retry_after_ms` for derrno_retry_report_as(). NULL is treated as an empty string.
+// Each function returns the `retry_after_ms` argument for derrno_retry_report_as(). NULL is treated as an empty string.
 
 // The server asked the client not to retry.
 #define DERRNO_RETRY_AFTER_NEVER UINT32_MAX
 
-// Parses the value of the HTTP header Retry-After. Returns 0 for a date, or any other value that is not an integer.
+// Parses the value of the HTTP Retry-After header. Returns 0 for a date, or any other value that is not an integer.
 uint32_t derrno_retry_after_http(const char *value, size_t len);
 
 // Parses the value of grpc-retry-pushback-ms. Returns DERRNO_RETRY_AFTER_NEVER if it is negative or not a number.
@@ -43,7 +43,7 @@ uint32_t derrno_retry_after_grpc(const char *value, size_t len);
 // 0 if the pressure is negative or NaN.
 uint32_t derrno_retry_after_fluss(uint32_t pressure);
 
-// Returns 1000 if the body of a Fauna 429 response names a per-second limit, and otherwise 0. Library only.
+// Returns 1000 if the body of a Fauna 429 response mentions a per-second rate limit, and otherwise 0. Library only.
 uint32_t derrno_retry_after_fauna(const char *body, size_t len);
 
 // --- Private -----------------------------------------------------------------------------------------------------------
@@ -88,7 +88,7 @@ struct derrno_throttle_state_ {
 #define DERRNO_POLL_SEND_ 0xffffffffu
 #define DERRNO_POLL_VERIFY_ 0xfffffffeu
 
-// The results of derrno_request_outcome_(), with the values of enum derrno_outcome.
+// The results of derrno_request_outcome_(), which have the same values as enum derrno_outcome.
 enum { DERRNO_OUTCOME_DONE_ = 1, DERRNO_OUTCOME_FAILED_, DERRNO_OUTCOME_IN_DOUBT_ };
 
 void derrno_request_init_(struct derrno_request_ *request, uint32_t now, uint32_t timeout_ms, uint8_t situation,

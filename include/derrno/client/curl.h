@@ -12,8 +12,8 @@
 #include <curl/curl.h>
 #endif
 
-// Returns the code for a transfer: the HTTP status if a complete response arrived, and otherwise libcurl's code. Call it
-// before you reset or reuse the handle. With a NULL handle, it never reports that a request was not sent.
+// Returns the code for a transfer: the HTTP status if a complete response arrived, and otherwise libcurl's code. Call this
+// function before you reset or reuse the handle. If the handle is NULL, the code never indicates that the request was not sent.
 //
 // After a redirect, an earlier request may have been applied, so every failure is in doubt. libcurl also resends a request
 // if a reused connection closes without a response. The HTTP status does not reveal such a resend; set
@@ -21,7 +21,7 @@
 static inline struct derrno_code derrno_from_curl(CURL *curl, CURLcode rc) {
     const struct derrno_code code = derrno_from_native(DERRNO_DOMAIN_CURL, DERRNO_CAST(int32_t, rc));
     long status = 0, request_bytes = 0, redirects = 0;
-    double started = 0; // when libcurl began to send, or 0
+    double started = 0; // the time at which libcurl started sending, or 0
     const bool known = curl != DERRNO_NULL_ && curl_easy_getinfo(curl, CURLINFO_RESPONSE_CODE, &status) == CURLE_OK &&
                        curl_easy_getinfo(curl, CURLINFO_REQUEST_SIZE, &request_bytes) == CURLE_OK &&
                        curl_easy_getinfo(curl, CURLINFO_REDIRECT_COUNT, &redirects) == CURLE_OK &&

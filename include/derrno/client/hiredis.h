@@ -13,15 +13,15 @@
 #include <hiredis/hiredis.h>
 #endif
 
-// Returns the code for a reply. For an array, such as the reply to EXEC, the first error in the array is used. A NULL reply
-// is never a success. Free the redisContext after a NULL reply, or a late reply will be mistaken for the reply to the next
-// command. A nil reply is a success, so check for it yourself after EXEC with WATCH, where it means that the transaction
-// was aborted.
+// Returns the code for a reply. For an array, such as the reply to EXEC, the first error in the array is used. A NULL reply is
+// never a success. Free the redisContext after a NULL reply; otherwise, a late reply will be mistaken for the reply to the next
+// command. A nil reply counts as a success. If you use WATCH, check for a nil reply to EXEC yourself, because it means that the
+// transaction was aborted.
 //
-// A script or transaction does not roll back the writes that it made before an error, so some errors are "maybe applied".
-// If you sent a single command, use derrno_with_context(code, DERRNO_REDIS_CONTEXT_COMMAND). Use DERRNO_NON_ATOMIC for a
-// pipeline, and for a script that returns errors itself, such as the result of redis.pcall(): such errors are
-// indistinguishable from the errors of a single command.
+// A script or transaction does not roll back the writes that it made before an error, so some errors are classified as "maybe
+// applied". If you sent a single command, use derrno_with_context(code, DERRNO_REDIS_CONTEXT_COMMAND). Use DERRNO_NON_ATOMIC for
+// a pipeline, and for a script that returns errors itself, such as the result of redis.pcall(): such errors are indistinguishable
+// from the errors of a single command.
 static inline struct derrno_code derrno_from_hiredis(const redisContext *redis, const redisReply *reply) {
     struct derrno_code code = derrno_from_native(DERRNO_DOMAIN_HIREDIS, 0);
     size_t i;
@@ -31,7 +31,7 @@ static inline struct derrno_code derrno_from_hiredis(const redisContext *redis, 
         return redis->flags & REDIS_CONNECTED ? code : derrno_with_context(code, DERRNO_HIREDIS_CONTEXT_CONNECT);
     }
     if (reply->type == REDIS_REPLY_ERROR) {
-        code.domain = DERRNO_DOMAIN_REDIS; // where 0 is an unknown error
+        code.domain = DERRNO_DOMAIN_REDIS; // in this domain, 0 is an unknown error
         return derrno_failure_(derrno_with_text(code, reply->str, DERRNO_CAST(size_t, reply->len)));
     }
     for (i = 0; reply->type == REDIS_REPLY_ARRAY && i < reply->elements; i++) {

@@ -6,14 +6,14 @@
 //     struct derrno_code code = derrno_from_libpq(conn, result);
 //     PQclear(result);
 //
-// A whole transaction can be treated as one request, optionally with the flag DERRNO_CAN_REDO:
+// A whole transaction can be treated as one request, optionally with the DERRNO_CAN_REDO flag:
 //
 //     PGresult *result = derrno_libpq_ready(conn, &retry) ? PQexec(conn, "BEGIN; UPDATE ...; UPDATE ...") : NULL;
 //     struct derrno_code code = derrno_libpq_end(conn, result);
 //     PQclear(result);
 //
-// If you send COMMIT yourself, use derrno_from_libpq_commit() for it and derrno_from_libpq_before_commit() for the
-// statements before it.
+// If you send COMMIT yourself, use derrno_from_libpq_commit() for the COMMIT and derrno_from_libpq_before_commit() for the
+// preceding statements.
 #ifndef DERRNO_CLIENT_LIBPQ_H
 #define DERRNO_CLIENT_LIBPQ_H
 
@@ -67,7 +67,8 @@ static inline struct derrno_code derrno_libpq_not_committed_(void) {
 // A transaction that ended with the command tag ROLLBACK maps to 25P02, because the server also responds with that tag to a
 // COMMIT of a failed transaction.
 //
-// The result that starts a COPY, and a row in single-row mode, are in doubt. Pass the statement's final result instead.
+// Intermediate results (the start of a COPY, or a row in single-row mode) are classified as in doubt. Pass the statement's final
+// result instead.
 //
 // If `result` is NULL, the code describes the state of the connection, so call this function before using `conn` again. The
 // code is then a success only if the connection is open, has no error and has no query in progress.
@@ -100,8 +101,8 @@ static inline struct derrno_code derrno_from_libpq_commit(const PGconn *conn, PG
     return result == DERRNO_NULL_ ? derrno_failure_(code) : code;
 }
 
-// Returns the code for a statement after BEGIN, when neither COMMIT nor PREPARE TRANSACTION has been sent. If the
-// connection broke or the statement was cancelled or timed out, the code reports that the transaction was not applied.
+// Returns the code for a statement that was sent after BEGIN but before any COMMIT or PREPARE TRANSACTION. If the connection
+// broke or the statement was cancelled or timed out, the code reports that the transaction was not applied.
 static inline struct derrno_code derrno_from_libpq_before_commit(const PGconn *conn, PGresult *result) {
     const struct derrno_code code = derrno_from_libpq(conn, result);
     const struct derrno_code in_block = derrno_with_context(code, DERRNO_SQLSTATE_CONTEXT_IN_BLOCK);
@@ -121,12 +122,12 @@ static inline bool derrno_libpq_ready_(PGconn *conn, uint32_t flags) {
     return PQstatus(conn) == CONNECTION_OK;
 }
 
-// Reconnects if necessary, and returns whether the connection is open. A new session has none of the old one's settings,
-// LISTENs and prepared statements. If the result is false, derrno_from_libpq(conn, NULL) returns the reason.
+// Reconnects if necessary, and returns whether the connection is open. A new session does not inherit the old session's settings,
+// LISTEN registrations or prepared statements. If the result is false, derrno_from_libpq(conn, NULL) returns the reason.
 //
-// `retry` points to the request's struct derrno_retry. If the request has the flag DERRNO_IN_TRANSACTION, the macro never
-// reconnects, because the statement would then run outside its transaction. This is a macro so that the rest of this header
-// works without <derrno/retry.h>.
+// `retry` points to the request's struct derrno_retry. If the request has the DERRNO_IN_TRANSACTION flag, the macro never
+// reconnects, because the statement would then run outside its transaction. This is a macro so that the rest of this header works
+// without <derrno/retry.h>.
 #define derrno_libpq_ready(conn, retry) derrno_libpq_ready_(conn, (retry)->options_.flags)
 
 // Ends a transaction, given the `result` of its last statement. Sends COMMIT if that statement succeeded, and ROLLBACK

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The adapter for the C libraries of MariaDB and MySQL.
+// The adapter for the MariaDB and MySQL C client libraries.
 //
 //     struct derrno_code code = derrno_from_mysql(mysql, mysql_query(mysql, "UPDATE ..."));
 //
-// Most errors roll back only their own statement, and BEGIN commits an open transaction. Send ROLLBACK before you retry a
-// transaction.
+// Most errors roll back only the failed statement, and BEGIN implicitly commits any open transaction, so send ROLLBACK before you
+// retry a transaction.
 //
 // The client does not report that a request was partially applied. Use DERRNO_NON_ATOMIC for CALL, multi-statement queries,
 // CREATE OR REPLACE TABLE, and writes to non-transactional tables (MyISAM, Aria, MEMORY).
@@ -31,13 +31,13 @@ static inline struct derrno_code derrno_from_mysql(MYSQL *mysql, int rc) {
     return derrno_mysql_result_(rc, mysql_errno(mysql), mysql_sqlstate(mysql), mysql_error(mysql));
 }
 
-// Like derrno_from_mysql(), for the last call on a prepared statement.
+// Like derrno_from_mysql(), but for the last call on a prepared statement.
 static inline struct derrno_code derrno_from_mysql_stmt(MYSQL_STMT *stmt, int rc) {
     if (stmt == DERRNO_NULL_) return derrno_from_native(0, rc);
     return derrno_mysql_result_(rc, mysql_stmt_errno(stmt), mysql_stmt_sqlstate(stmt), mysql_stmt_error(stmt));
 }
 
-// Like derrno_from_mysql(), for a statement after BEGIN when COMMIT has not been sent. If the connection broke, the
+// Like derrno_from_mysql(), but for a statement that was sent after BEGIN and before COMMIT. If the connection broke, the
 // transaction was not applied and can be retried as a whole.
 static inline struct derrno_code derrno_from_mysql_before_commit(MYSQL *mysql, int rc) {
     const struct derrno_code code = derrno_from_mysql(mysql, rc);

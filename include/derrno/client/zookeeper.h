@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The adapter for libzookeeper. If your zookeeper.h is not <zookeeper/zookeeper.h>, include it first.
+// The adapter for libzookeeper. If zookeeper.h is not installed as <zookeeper/zookeeper.h>, include it before this header.
 //
 //     struct derrno_code code = DERRNO_ZOOKEEPER_CALL(zh, zoo_delete(zh, path, -1));
 #ifndef DERRNO_CLIENT_ZOOKEEPER_H
@@ -22,7 +22,7 @@ static inline int derrno_zookeeper_ready(zhandle_t *zh) {
     return derrno_is_ok(derrno_classify(derrno_from_zookeeper_state(state))) ? ZOK : ENOTCONN;
 }
 
-// Returns the code for the result of a call or a completion: ZOK, a ZooKeeper error, or a positive errno value. If the
+// Returns the code for the result of a call or a completion callback: ZOK, a ZooKeeper error, or a positive errno value. If the
 // session has expired in the meantime, the code reports the expiry. `zh` may be NULL.
 static inline struct derrno_code derrno_from_zookeeper(zhandle_t *zh, int rc) {
     if (rc == ENOTCONN && derrno_zookeeper_ready(zh) == ZINVALIDSTATE) rc = ZINVALIDSTATE;
@@ -30,7 +30,7 @@ static inline struct derrno_code derrno_from_zookeeper(zhandle_t *zh, int rc) {
     return rc > 0 ? derrno_from_errno(rc) : derrno_zookeeper_code_(rc, zh == DERRNO_NULL_ ? 0 : zoo_state(zh));
 }
 
-// Makes the call only if the handle is connected, and returns its code. A request on a disconnected handle can keep
+// Makes the call only if the handle is connected, and returns the resulting code. A request on a disconnected handle can keep
 // libzookeeper from connecting for many seconds. `zh` is evaluated more than once.
 #define DERRNO_ZOOKEEPER_CALL(zh, call) derrno_from_zookeeper(zh, derrno_zookeeper_ready(zh) == ZOK ? (call) : ENOTCONN)
 

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The port for a single-core Cortex-M without an operating system, with GCC or Clang. Include it before any other derrno header.
+// The port for a single-core Cortex-M without an operating system. It requires GCC or Clang. Include it before any other derrno
+// header.
 //
-// The lock masks interrupts with PRIMASK, so it works in privileged thread mode and in every interrupt. It cannot mask NMI and
-// HardFault; those handlers may log only if they then reset the processor, as the handlers below do.
+// The lock masks interrupts with PRIMASK, so it works in privileged thread mode and in every interrupt handler. It cannot mask
+// NMI or HardFault; those handlers may log only if they then reset the processor, as the handlers below do.
 #ifndef DERRNO_PORT_CORTEX_M_H
 #define DERRNO_PORT_CORTEX_M_H
 
@@ -33,14 +34,15 @@ static inline void derrno_restore_interrupts_(uint32_t primask) {
 #define DERRNO_UNLOCK(state) derrno_restore_interrupts_(state)
 #endif
 
-// If the firmware already has a millisecond clock, define DERRNO_NOW_MS() before this header, for example as HAL_GetTick().
-// Otherwise use DERRNO_TICK_HANDLER once; the program does not link without it.
+// If the firmware already has a millisecond clock, define DERRNO_NOW_MS() before including this header, for example as
+// HAL_GetTick(). Otherwise use DERRNO_TICK_HANDLER once; the program does not link without it.
 #ifndef DERRNO_NOW_MS
 extern volatile uint32_t derrno_tick_handler_ms_;
 #define DERRNO_NOW_MS() derrno_tick_handler_ms_
 
-// Defines the clock, and `void name(void)`, which advances it. Install that function as the handler of a timer that fires `hz`
-// times a second, or call it from that handler. `hz` is any constant from 1 to 2^31; the clock does not drift at any rate.
+// Defines the clock and a function, `void name(void)`, that advances it. Install that function as the handler of a timer that
+// fires `hz` times a second, or call it from that handler. `hz` is any constant from 1 to 2^31; the clock does not drift at any
+// rate.
 #define DERRNO_TICK_HANDLER(name, hz)                            \
     DERRNO_HANDLER_LINKAGE_ void name(void);                     \
     void name(void) {                                            \
@@ -56,7 +58,7 @@ extern volatile uint32_t derrno_tick_handler_ms_;
     volatile uint32_t derrno_tick_handler_ms_
 #endif
 
-// Sleeping depends on the timer interrupt, so do not retry in a handler or while interrupts are masked.
+// Sleeping depends on the timer interrupt, so do not run a retry loop in an interrupt handler or while interrupts are masked.
 #ifndef DERRNO_SLEEP_MS
 static inline void derrno_wait_for_ms_(uint32_t ms) {
     const uint32_t start = DERRNO_NOW_MS();
@@ -66,8 +68,8 @@ static inline void derrno_wait_for_ms_(uint32_t ms) {
 #define DERRNO_SLEEP_MS(ms) derrno_wait_for_ms_(ms)
 #endif
 
-// The default hashes the uptime and the SysTick counter. Devices that boot together and fail in the same cycle get the same
-// jitter, so define DERRNO_RANDOM() if the chip has a random number generator.
+// The default implementation hashes the uptime and the SysTick counter. Devices that boot together and fail in the same cycle get
+// the same jitter, so define DERRNO_RANDOM() if the chip has a random number generator.
 #ifndef DERRNO_RANDOM
 #define DERRNO_RANDOM() ((DERRNO_NOW_MS() * 0x85ebca6bu + DERRNO_REGISTER_(0xe000e018u)) * 0x9e3779b1u >> 16)
 #endif
@@ -89,8 +91,8 @@ static inline void derrno_wait_for_ms_(uint32_t ms) {
         derrno_log_fault(stacked ? frame[6] : 0, stacked ? frame[5] : 0, status, address);     \
     })
 
-// Defines the handler `name` for a watchdog's early-warning interrupt. It logs the instruction that was interrupted, which shows
-// where the firmware hung, and then resets the processor. Requires <derrno/log.h>.
+// Defines the handler `name` for a watchdog's early-warning interrupt. It logs the address of the interrupted instruction, which
+// shows where the firmware hung, and then resets the processor. Requires <derrno/log.h>.
 #define DERRNO_WATCHDOG_HANDLER(name) DERRNO_EXCEPTION_HANDLER_(name, { derrno_log_watchdog(frame[6], 0); })
 
 // Internals.

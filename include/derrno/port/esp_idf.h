@@ -2,8 +2,8 @@
 //
 // The port for ESP-IDF 5 and later. Include it before any other derrno header. It uses the esp_timer component.
 //
-// The lock is a critical section that covers both cores. Tasks and interrupts may log, except handlers that were registered with
-// ESP_INTR_FLAG_IRAM: they run while the flash cache is disabled, and the logger is in flash.
+// The lock is a critical section that covers both cores. Tasks and interrupt handlers may log, except for handlers registered
+// with ESP_INTR_FLAG_IRAM: those handlers run while the flash cache is disabled, and the logger is in flash.
 #ifndef DERRNO_PORT_ESP_IDF_H
 #define DERRNO_PORT_ESP_IDF_H
 
@@ -14,7 +14,7 @@
 #include <freertos/task.h>
 
 #ifndef DERRNO_LOCK
-// Weak, so that all source files share one lock.
+// This is a weak symbol, so that all source files share one lock.
 __attribute__((weak)) portMUX_TYPE derrno_esp_mux_ = portMUX_INITIALIZER_UNLOCKED;
 
 static inline uint32_t derrno_esp_lock_(void) {
@@ -36,7 +36,7 @@ static inline void derrno_esp_unlock_(uint32_t state) {
 #endif
 
 #ifndef DERRNO_SLEEP_MS
-// Unlike pdMS_TO_TICKS(), this rounds up: at the default 100 Hz, 1 to 9 ms would not sleep at all.
+// Unlike pdMS_TO_TICKS(), this rounds up. Otherwise, at the default 100 Hz, a delay of 1 to 9 ms would not sleep at all.
 #define DERRNO_SLEEP_MS(ms) vTaskDelay(DERRNO_CAST(TickType_t, (DERRNO_CAST(uint64_t, ms) * configTICK_RATE_HZ + 999u) / 1000u))
 #endif
 
@@ -50,7 +50,7 @@ static inline void derrno_esp_unlock_(uint32_t state) {
 #include <esp_task_wdt.h>
 
 // Returns the reason for the last reset, for derrno_log_boot(). ESP-IDF's panic handler has no public hook, so after a panic or
-// an exception this function also logs boot:FAULT, without an address. Call it once per boot.
+// an exception this function also logs boot:FAULT, without an address. Call this function once per boot.
 static inline int32_t derrno_reset_reason(void) {
     const esp_reset_reason_t reason = esp_reset_reason();
     if (reason == ESP_RST_PANIC) derrno_log_fault(0, 0, 0, 0);

@@ -3,12 +3,12 @@
 // The port for FreeRTOS 10 and later. Include it before any other derrno header. On ESP-IDF, use <derrno/port/esp_idf.h>.
 //
 // The clock and the lock work in tasks, in interrupts, and before the scheduler starts. The clock is exact at any tick rate and
-// tick width, and across the overflow of the tick count. With an MPU port, only privileged tasks may use them.
+// tick width, and across the overflow of the tick count. With an MPU port, only privileged tasks may use the clock and the lock.
 //
 // On a single-core Cortex-M, this header adds the lock and the fault handlers of <derrno/port/cortex_m.h>, so even interrupts
 // above configMAX_SYSCALL_INTERRUPT_PRIORITY may log. On other targets, or to leave those interrupts unmasked, define
-// DERRNO_IN_ISR(), for example as xPortIsInsideInterrupt(). The lock is then the kernel's critical section, and only interrupts
-// that may call the kernel may log.
+// DERRNO_IN_ISR(), for example as xPortIsInsideInterrupt(). The lock is then the kernel's critical section, so logging is
+// restricted to interrupts that are allowed to call the kernel.
 #ifndef DERRNO_PORT_FREERTOS_H
 #define DERRNO_PORT_FREERTOS_H
 
@@ -61,8 +61,8 @@ static inline void derrno_freertos_sleep_ms_(uint32_t ms) {
 #include <derrno/port/cortex_m.h>
 #endif
 
-// The default hashes the uptime. Devices that boot together and fail in the same tick get the same jitter, so define
-// DERRNO_RANDOM() if the chip has a random number generator.
+// The default implementation hashes the uptime. Devices that boot together and fail in the same tick get the same jitter, so
+// define DERRNO_RANDOM() if the chip has a random number generator.
 #ifndef DERRNO_RANDOM
 #define DERRNO_RANDOM() (DERRNO_NOW_MS() * 0x9e3779b1u >> 16)
 #endif

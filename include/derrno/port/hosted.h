@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The common part of posix.h and windows.h, which include it after they define the derrno_os_ functions.
+// Code shared by posix.h and windows.h, which include this file after defining the derrno_os_ functions.
 #ifndef DERRNO_PORT_HOSTED_H
 #define DERRNO_PORT_HOSTED_H
 
@@ -42,7 +42,7 @@ static inline bool derrno_hosted_try_lock_(uint32_t *lock, int sleeps) {
 #endif
 
 #ifndef DERRNO_LOCK
-// A global lock, one per executable or shared library. It is not async-signal-safe. Each throttle has a separate lock.
+// Each executable or shared library has one global lock, which is not async-signal-safe. Each throttle has a separate lock.
 #ifdef __cplusplus
 extern "C" {
 #endif

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The port for POSIX systems, with GCC, Clang or a compatible compiler. <derrno/port.h> selects it by default.
+// The port for POSIX systems, which <derrno/port.h> selects by default. It requires GCC, Clang or a compatible compiler.
 #ifndef DERRNO_PORT_POSIX_H
 #define DERRNO_PORT_POSIX_H
 
@@ -11,8 +11,8 @@
 #if defined CLOCK_MONOTONIC
 #define DERRNO_OS_CLOCK_ CLOCK_MONOTONIC
 #elif defined __linux__
-// Strict modes such as -std=c99 hide clock_gettime(), and a header cannot change that. Declare it here, so that files compiled
-// in different modes read the same clock.
+// Strict modes such as -std=c99 hide clock_gettime(), and a header cannot change that. Declare the function here, so that files
+// compiled in different modes read the same clock.
 #include <sched.h> // struct timespec
 #define DERRNO_OS_CLOCK_ 1
 #if (defined __USE_TIME_BITS64 && __TIMESIZE == 32) || (defined _REDIR_TIME64 && _REDIR_TIME64)
@@ -49,7 +49,7 @@ static inline uint32_t derrno_os_exchange_(uint32_t *word, uint32_t value) {
     return __atomic_exchange_n(word, value, __ATOMIC_ACQUIRE);
 }
 
-// A variable that every source file defines and the linker merges.
+// Marks a variable that is defined in every source file and merged by the linker.
 #define DERRNO_OS_SINGLETON_ __attribute__((weak, visibility("hidden")))
 
 #include <derrno/port/hosted.h>

@@ -6,7 +6,7 @@
 
 #include <derrno.h>
 
-// Declared here because <windows.h> would add thousands of macros to the application, and must follow <winsock2.h>.
+// Declared here because <windows.h> would add thousands of macros to the application, and must be included after <winsock2.h>.
 #ifdef __cplusplus
 extern "C" {
 #endif
@@ -38,7 +38,7 @@ static inline uint32_t derrno_os_exchange_(uint32_t *word, uint32_t value) {
 static inline void derrno_os_store_(uint32_t *word, uint32_t value) { derrno_os_exchange_(word, value); }
 #endif
 
-// A variable that every source file defines and the linker merges.
+// Marks a variable that is defined in every source file and merged by the linker.
 #define DERRNO_OS_SINGLETON_ __declspec(selectany)
 
 #include <derrno/port/hosted.h>

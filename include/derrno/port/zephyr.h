@@ -20,12 +20,12 @@
 #endif
 
 #ifndef DERRNO_SLEEP_MS
-// k_msleep() rounds up to a tick. The limit of an hour keeps the tick count within 32 bits.
+// k_msleep() rounds up to a tick. The one-hour limit keeps the tick count within 32 bits.
 #define DERRNO_SLEEP_MS(ms) k_msleep(DERRNO_CAST(int32_t, MIN(ms, 3600000u)))
 #endif
 
-// The default hashes the cycle counter. Devices that boot together and fail in the same cycle get the same jitter, so define
-// DERRNO_RANDOM() as sys_rand32_get() if the board has an entropy source.
+// The default implementation hashes the cycle counter. Devices that boot together and fail in the same cycle get the same jitter,
+// so define DERRNO_RANDOM() as sys_rand32_get() if the board has an entropy source.
 #ifndef DERRNO_RANDOM
 #define DERRNO_RANDOM() (k_cycle_get_32() * 0x9e3779b1u >> 16)
 #endif
@@ -36,7 +36,7 @@
 #include <zephyr/sys/reboot.h>
 
 // Returns the reason for the last reset, for derrno_log_boot(), and clears the hardware's flags. The reason is
-// DERRNO_BOOT_RESET_UNKNOWN without CONFIG_HWINFO or if the driver does not report one.
+// DERRNO_BOOT_RESET_UNKNOWN if CONFIG_HWINFO is not set or the driver does not report a reason.
 static inline int32_t derrno_reset_reason(void) {
     uint32_t cause = 0;
 #ifdef CONFIG_HWINFO
@@ -77,7 +77,7 @@ static inline void derrno_zephyr_fatal_(unsigned int reason, const DERRNO_ZEPHYR
     (void)esf;
 #endif
     if (reason == K_ERR_KERNEL_PANIC || reason == K_ERR_KERNEL_OOPS) {
-        // These trap into the kernel, so pc is the instruction after the call site.
+        // These calls trap into the kernel, so pc points to the instruction after the call site.
         const uint32_t no_args[] = {0};
         derrno_log_at_(derrno_from_native(DERRNO_DOMAIN_BOOT, DERRNO_BOOT_PANIC), no_args, pc ? pc - 2 : 0);
     } else {
