@@ -21,7 +21,8 @@ NOTICES = $(CLIB)/THIRD-PARTY-LICENSES
 $(NOTICES): Cargo.lock ffi/pkg/third-party-licenses
 	CARGO="$(CARGO)" ffi/pkg/third-party-licenses $@
 
-# These two targets install the files without building them. All paths in them are relative, so the installed tree can be moved.
+# These two targets install the files without building them. The installed files contain only relative paths, so the installed
+# tree can be moved.
 from = $(shell realpath -m --relative-to=$(1) $(2))
 FILLED = sed -e 's,@VERSION@,$(VERSION),' -e 's,@PREFIX_FROM_PC@,$(call from,$(LIBDIR)/pkgconfig,$(PREFIX)),' \
 	-e 's,@INCLUDEDIR_FROM_PC@,$(call from,$(LIBDIR)/pkgconfig,$(INCLUDEDIR)),' \

@@ -9,8 +9,8 @@ dist-embedded:
 	sed -i 's/@VERSION@/$(VERSION)/' $(EMBEDDED)/idf_component.yml $(EMBEDDED)/library.json
 	$(VENDOR) errno lwip mbedtls mqtt --log --retry --out $(EMBEDDED)/src
 
-# Builds all release artifacts in one directory. The archives are reproducible: entries are sorted, owned by root, and
-# dated by the commit. The wheel is reproducible with the same compiler and build path.
+# Builds all release artifacts in one directory. The archives are reproducible: their entries are sorted, are owned by
+# root, and carry the commit's timestamp. The wheel is reproducible with the same compiler and build path.
 DIST ?= $(BUILD)/dist
 CRATES = derrno-derive derrno-rt derrno derrno-codes derrno-codegen derrno-text derrno-report derrno-cli
 EPOCH = $(shell git log -1 --format=%ct)
@@ -29,8 +29,9 @@ dist: dist-embedded $(NOTICES) $(PYTHON)/done $(BUILD)/zig/done ## build the sou
 	cp $(NOTICES) $(DIST)
 	cd $(DIST) && sha256sum * > SHA256SUMS
 
-# Checks the crates for breaking changes since BASE, which defaults to the last release. The tool takes minutes to
-# build, so `make test` does not run it. It is pinned to a version that reads the rustdoc output of Rust 1.95.
+# Checks the crates for breaking changes since BASE, which defaults to the last release. The checker takes several
+# minutes to build, so `make test` does not run it. The checker is pinned to a version that reads the rustdoc output of
+# Rust 1.95.
 BASE ?= $(shell git describe --tags --abbrev=0 2>/dev/null)
 semver: $(TOOLS)/bin/cargo-semver-checks ## check the crates for breaking changes since the last release, or since BASE=revision
 	@test -n "$(BASE)" || { echo "make semver: there is no release yet; name a revision, as in make semver BASE=main"; exit 1; }

@@ -1,4 +1,5 @@
-//! Searching and listing the tables, and converting to other error schemes. Vendored source omits these functions.
+//! Functions that search and list the tables, and that convert codes to other error schemes. Vendored source omits
+//! these functions.
 
 use core::ffi::{c_char, c_int};
 
@@ -22,7 +23,7 @@ pub struct derrno_row {
     pub flags: u32,
     /// The HTTP-like status that accompanies the code, or 0.
     pub status: u32,
-    /// For an exception class, the native numbers of its parents, or 0.
+    /// For an exception class, the native numbers of its parent classes, or 0.
     pub parents: [i32; 2],
     /// The system's own error message for the code, or "". `{x}` is a placeholder for a variable part.
     pub text: *const c_char,
@@ -34,7 +35,7 @@ pub struct derrno_row {
 /// `out` is NULL or points to a writable code.
 unsafe fn store(code: Option<Code>, out: *mut derrno_code) -> bool {
     if let Some(code) = code {
-        // SAFETY: the caller guarantees what `write` requires.
+        // SAFETY: the caller upholds the safety contract of `write`.
         unsafe { write(out, code.into()) }
     }
     code.is_some()
@@ -47,17 +48,17 @@ unsafe fn store(code: Option<Code>, out: *mut derrno_code) -> bool {
 /// `text` is NULL or a NUL-terminated string; `out` is NULL or points to a writable code.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn derrno_parse(text: *const c_char, out: *mut derrno_code) -> bool {
-    // SAFETY: the caller guarantees what `text` and `store` require.
+    // SAFETY: the caller upholds the safety contracts of `text` and `store`.
     unsafe { store(self::text(text).and_then(|text| text.parse().ok()), out) }
 }
 
-/// Finds the code with exactly this name or alias in constant time. Returns false if there is none. Library only.
+/// Looks up a code by its exact name or alias, in constant time. Returns false if there is none. Library only.
 ///
 /// # Safety
 /// `name` is NULL or a NUL-terminated string; `out` is NULL or points to a writable code.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn derrno_find(domain: u16, name: *const c_char, out: *mut derrno_code) -> bool {
-    // SAFETY: the caller guarantees what `string_bytes` and `store` require.
+    // SAFETY: the caller upholds the safety contracts of `string_bytes` and `store`.
     unsafe { store(Domain::new(domain).by_code_name(string_bytes(name)), out) }
 }
 
@@ -73,11 +74,12 @@ pub extern "C" fn derrno_alias(code: derrno_code, index: usize) -> *const c_char
 /// `out` is NULL or points to a writable code.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn derrno_raised_as(code: derrno_code, out: *mut derrno_code) -> bool {
-    // SAFETY: the caller guarantees what `store` requires.
+    // SAFETY: the caller upholds the safety contract of `store`.
     unsafe { store(Code::from(code).raised_as(), out) }
 }
 
-/// Returns whether a code is, or is raised as, the exception class `ancestor` or a subclass of it. Library only.
+/// Returns whether a code, or the exception class raised for it, is `ancestor` or a subclass of `ancestor`. Library
+/// only.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_is_a(code: derrno_code, ancestor: derrno_code) -> bool {
     Code::from(code).is_a(ancestor.into())
@@ -107,7 +109,7 @@ pub unsafe extern "C" fn derrno_row_at(
             .map(|row: Option<Row>| row.map_or(0, |row| row.native())),
         text: c_str(row.text_with_nul()),
     };
-    // SAFETY: the caller guarantees what `write_sized` requires.
+    // SAFETY: the caller upholds the safety contract of `write_sized`.
     unsafe { write_sized(out, row, out_size) };
     true
 }

@@ -6,8 +6,8 @@ use derrno::{Code, Domain};
 
 use crate::pointer::bytes;
 
-/// The classification of a code, packed into 32 bits. Read it with derrno_effect(), derrno_may_retry() and the other
-/// accessors.
+/// The classification of a code, packed into 32 bits. Read its fields with derrno_effect(), derrno_may_retry() and the
+/// other accessors.
 pub type derrno_verdict = u32;
 
 /// Where or how an error occurred, which can change the meaning of an error number. For example, after ETIMEDOUT from
@@ -20,7 +20,8 @@ pub struct derrno_context {
     pub number: u16,
 }
 
-/// The result of an operation. Get one from a derrno_from_*() function. A zeroed code is unknown, never a success.
+/// The result of an operation. Codes are created by the derrno_from_*() functions. A zeroed code is classified as
+/// unknown, never as a success.
 #[repr(C)]
 #[derive(Clone, Copy)]
 pub struct derrno_code {
@@ -28,7 +29,7 @@ pub struct derrno_code {
     pub domain: u16,
     /// Set by the adapters, or by derrno_with_context().
     pub context: derrno_context,
-    /// The error number as the system defines it.
+    /// The error number as defined by the system.
     pub native: i32,
 }
 
@@ -47,7 +48,7 @@ impl From<derrno_code> for Code {
     }
 }
 
-/// Returns the verdict of a code in constant time. An unknown number or domain gets a conservative verdict for which
+/// Returns the verdict for a code in constant time. An unknown number or domain gets a conservative verdict for which
 /// derrno_is_unlisted() is true. A context that does not apply to the number is ignored.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_classify(code: derrno_code) -> derrno_verdict {
@@ -76,8 +77,8 @@ extern "C" fn classify_slowly(code: derrno_code) -> derrno_verdict {
 /// unchanged if `text` is NULL or is not recognized. In a domain without error numbers, such as Redis, the message
 /// alone determines the code.
 ///
-/// Messages such as "failed to connect to all addresses" mark the request as not sent. Do not pass them if your client
-/// retries internally, or if a server forwarded the message from a failed call of its own.
+/// Messages such as "failed to connect to all addresses" mark the request as not sent. Do not pass such messages if
+/// your client retries internally, or if a server forwarded the message from one of its own failed calls.
 ///
 /// # Safety
 /// `text` is NULL or points to `len` bytes.
@@ -85,7 +86,7 @@ extern "C" fn classify_slowly(code: derrno_code) -> derrno_verdict {
 pub unsafe extern "C" fn derrno_with_text(code: derrno_code, text: *const c_char, len: usize) -> derrno_code {
     let domain = Domain::new(code.domain);
     let native = (!domain.has_symbolic_codes()).then_some(code.native);
-    // SAFETY: the caller guarantees what `bytes` requires.
+    // SAFETY: the caller upholds the safety contract of `bytes`.
     let text = unsafe { bytes(text.cast(), len) };
     domain.by_text(native, text).map_or(code, derrno_code::from)
 }

@@ -4,7 +4,7 @@
 //! from [`systems`]. The doc comments become the headers' comments, so they are written for C programmers.
 
 #![no_std]
-#![allow(non_camel_case_types)] // the types have their C names
+#![allow(non_camel_case_types)] // the types use their C names
 
 pub mod catalog;
 pub mod code;
@@ -27,7 +27,7 @@ extern crate std;
 #[cfg(not(any(feature = "std", panic = "abort")))]
 compile_error!("without the `std` feature, libderrno requires `panic = \"abort\"`: use `--profile clib`");
 
-/// Never called: the core has no code path that panics.
+/// This handler is never called, because no code path in the core crate panics.
 #[cfg(all(feature = "panic-handler", not(feature = "std")))]
 #[panic_handler]
 fn never(_: &::core::panic::PanicInfo) -> ! {

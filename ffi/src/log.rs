@@ -2,8 +2,8 @@
 //! functions in C.
 //!
 //! # Safety
-//! Only the header calls these functions. It passes a journal of `41 + 13 * slots` words, holds the lock that guards it, and
-//! passes valid pointers to the structures below.
+//! Only the header calls these functions. It passes a journal of `41 + 13 * slots` words, holds the journal's lock, and passes
+//! valid pointers to the structures below.
 
 use core::mem::MaybeUninit;
 use core::slice;
@@ -11,7 +11,7 @@ use core::slice;
 use derrno::log::{Args, Header, MAX_ARGS, MAX_FRAME, RawJournal, Record};
 use derrno::{Code, Domain, Severity};
 
-/// `struct derrno_code`, duplicated here so that the fuzz target can compile this file alone.
+/// `struct derrno_code`, duplicated here so that the fuzz target can compile this file on its own.
 #[derive(Clone, Copy)]
 #[repr(C)]
 struct PlainCode {
@@ -69,8 +69,8 @@ struct Frame {
 /// See the module documentation.
 unsafe fn open<'a>(words: *mut u32, slots: usize) -> RawJournal<'a> {
     let header = words.cast::<Header>();
-    // SAFETY: a header and `slots` slots are exactly the words that the caller provides. Both consist of `AtomicU32`s, so they have
-    // the alignment of a word, any contents are valid, and they may be changed through shared references.
+    // SAFETY: the caller provides exactly enough words for a header and `slots` slots. Both types consist of `AtomicU32`s, so
+    // they are word-aligned, any contents are valid, and they may be changed through shared references.
     unsafe { RawJournal::new(&*header, slice::from_raw_parts(header.add(1).cast(), slots)) }
 }
 
@@ -82,7 +82,7 @@ unsafe extern "C" fn derrno_journal_recover_(words: *mut u32, slots: usize) {
 
 #[unsafe(no_mangle)]
 unsafe extern "C" fn derrno_journal_log_(words: *mut u32, slots: usize, event: &Event) {
-    // SAFETY: the caller upholds the module's safety contract; `args` points to a length that is followed by that many words.
+    // SAFETY: the caller upholds the module's safety contract; `args` points to a length followed by that many words.
     let (journal, args) =
         unsafe { (open(words, slots), slice::from_raw_parts(event.args.add(1), *event.args as usize)) };
     journal.log(event.code.code(), Severity::from_number(event.severity as u8), event.site, event.time, args);

@@ -24,14 +24,14 @@ pub extern "C" fn derrno_message(code: derrno_code) -> *const c_char {
     c_str(Code::from(code).message_with_nul().unwrap_or(UNLISTED))
 }
 
-/// Formats a code, for example as "zookeeper:-101 NONODE" or "fauna:time_out@503". Like snprintf(), it writes at most
-/// `size` bytes including the NUL, and returns the length of the complete text. `buf` may be NULL.
+/// Formats a code, for example as "zookeeper:-101 NONODE" or "fauna:time_out@503". Like snprintf(), this function
+/// writes at most `size` bytes including the NUL, and returns the length of the complete text. `buf` may be NULL.
 ///
 /// # Safety
 /// `buf` is NULL or points to `size` writable bytes.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn derrno_format(buf: *mut c_char, size: usize, code: derrno_code) -> usize {
-    // SAFETY: the caller guarantees what `buffer` requires.
+    // SAFETY: the caller upholds the safety contract of `buffer`.
     let buf = unsafe { buffer(buf, size) };
     let room = buf.len().saturating_sub(1);
     let length = Code::from(code).write(buf.get_mut(..room).unwrap_or_default());

@@ -10,9 +10,9 @@ pub(crate) unsafe fn string<'a>(string: *const c_char) -> Option<&'a CStr> {
     if string.is_null() {
         return None;
     }
-    // SAFETY: `CStr::from_ptr` requires a non-NULL pointer to a NUL-terminated string that lives and
-    // stays unchanged as long as the result is used:
-    // - it is not NULL, checked above;
+    // SAFETY: `CStr::from_ptr` requires a non-NULL pointer to a NUL-terminated string that remains valid and unchanged
+    // for as long as the result is used:
+    // - the pointer was checked for NULL above;
     // - the caller guarantees the rest for the duration of the call, and no result outlives a call.
     Some(unsafe { CStr::from_ptr(string) })
 }
@@ -22,7 +22,7 @@ pub(crate) unsafe fn string<'a>(string: *const c_char) -> Option<&'a CStr> {
 /// # Safety
 /// See [`string`].
 pub(crate) unsafe fn text<'a>(text: *const c_char) -> Option<&'a str> {
-    // SAFETY: the caller guarantees what `string` requires.
+    // SAFETY: the caller upholds the safety contract of `string`.
     unsafe { string(text) }?.to_str().ok()
 }
 
@@ -31,11 +31,11 @@ pub(crate) unsafe fn text<'a>(text: *const c_char) -> Option<&'a str> {
 /// # Safety
 /// See [`string`].
 pub(crate) unsafe fn string_bytes<'a>(text: *const c_char) -> &'a [u8] {
-    // SAFETY: the caller guarantees what `string` requires.
+    // SAFETY: the caller upholds the safety contract of `string`.
     unsafe { string(text) }.map_or(&[], CStr::to_bytes)
 }
 
-/// Returns `len` bytes for reading, or an empty slice for NULL.
+/// Returns a shared slice of `len` bytes, or an empty slice for NULL.
 ///
 /// # Safety
 /// `bytes` is NULL or points to `len` bytes that are not modified during the call.
@@ -43,14 +43,14 @@ pub(crate) unsafe fn bytes<'a>(bytes: *const u8, len: usize) -> &'a [u8] {
     if bytes.is_null() || len > isize::MAX as usize {
         return &[];
     }
-    // SAFETY: `from_raw_parts` requires a non-NULL, aligned pointer to `len` initialised bytes of one
-    // object that stay unchanged, and a length of at most `isize::MAX`:
-    // - NULL and the length are checked above, and bytes have no alignment;
+    // SAFETY: `from_raw_parts` requires a non-NULL, aligned pointer to `len` initialised bytes that lie within a single
+    // allocation and are not modified, and a length of at most `isize::MAX`:
+    // - the pointer and the length are checked above, and `u8` has no alignment requirement;
     // - the caller guarantees the rest for the duration of the call.
     unsafe { core::slice::from_raw_parts(bytes, len) }
 }
 
-/// Returns `len` bytes for writing, or an empty slice for NULL.
+/// Returns a mutable slice of `len` bytes, or an empty slice for NULL.
 ///
 /// # Safety
 /// `buffer` is NULL or points to `len` writable bytes that nothing else accesses during the call.
@@ -58,8 +58,8 @@ pub(crate) unsafe fn buffer<'a>(buffer: *mut c_char, len: usize) -> &'a mut [u8]
     if buffer.is_null() || len > isize::MAX as usize {
         return &mut [];
     }
-    // SAFETY: `from_raw_parts_mut` requires the same as `from_raw_parts`, and exclusive access:
-    // - NULL and the length are checked above, and bytes have no alignment;
+    // SAFETY: `from_raw_parts_mut` has the same requirements as `from_raw_parts`, plus exclusive access:
+    // - the pointer and the length are checked above, and `u8` has no alignment requirement;
     // - the caller guarantees exclusive access to `len` writable bytes; C bytes may be
     //   uninitialised, but this library only writes to them, and every bit pattern is a valid `u8`.
     unsafe { core::slice::from_raw_parts_mut(buffer.cast(), len) }
@@ -90,10 +90,10 @@ pub(crate) unsafe fn write_sized<T: Copy>(out: *mut T, value: T, size: usize) {
         return;
     }
     let known = size_of::<T>().min(size);
-    // SAFETY: the caller guarantees `size` writable bytes, and bytes have no alignment:
-    // - `copy_nonoverlapping` reads `known` bytes of a local value and writes as many; a local and the caller's
-    //   memory do not overlap;
-    // - `write_bytes` zeroes the `size - known` bytes after them, still within the buffer.
+    // SAFETY: the caller guarantees `size` writable bytes, and `u8` has no alignment requirement:
+    // - `copy_nonoverlapping` reads `known` bytes of a local value and writes the same number of bytes; a local
+    //   variable cannot overlap the caller's memory;
+    // - `write_bytes` zeroes the remaining `size - known` bytes, which are still within the buffer.
     unsafe {
         core::ptr::copy_nonoverlapping((&raw const value).cast::<u8>(), out.cast::<u8>(), known);
         out.cast::<u8>().add(known).write_bytes(0, size - known);

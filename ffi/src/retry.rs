@@ -1,8 +1,9 @@
 //! The retry state machine for C. `include/derrno/retry_state.h` declares these functions and mirrors the two state types;
 //! `ffi/vendor/retry.c` is the equivalent C implementation.
 //!
-//! Only the inline functions of `include/derrno/retry.h` call the `derrno_request_` functions. They pass pointers to distinct
-//! members that they have exclusive access to, and every bit pattern of both types is valid, so references are sound here.
+//! Only the inline functions of `include/derrno/retry.h` call the `derrno_request_` functions. The callers pass pointers to
+//! distinct struct members to which they have exclusive access. Every bit pattern is valid for both types, so it is sound to
+//! use references here.
 
 use core::ffi::c_char;
 

@@ -1,4 +1,4 @@
-//! The accessors of a verdict as exported functions, for programs that load the library at run time.
+//! Exported versions of the verdict accessors, for programs that load the library at run time.
 //!
 //! derrno.h defines each of them as a `static inline` function of the same name (host/xtask/src/header/inline.h).
 
@@ -36,7 +36,7 @@ accessors! { derrno_verdict as Verdict:
     derrno_is_ok -> bool { Verdict::is_ok }
 }
 
-/// Converts C's flags, ignoring unknown bits.
+/// Converts C request flags to a `Situation`, ignoring unknown bits.
 fn situation(flags: u32) -> Situation {
     Situation::from_bits(flags as u8)
 }

@@ -1,4 +1,4 @@
-//! The result of the decoders in [`crate::systems`].
+//! The result types shared by the decoders in [`crate::systems`].
 
 use core::ffi::c_int;
 
@@ -31,7 +31,8 @@ pub struct derrno_decoded {
     pub message: *const u8,
     /// The length of `message` in bytes.
     pub message_len: usize,
-    /// Additional error data, such as header lines or the results of a ZooKeeper multi. It points into the input.
+    /// Additional error data, such as header lines or the results of a ZooKeeper multi request. It points into the
+    /// input.
     pub detail: *const u8,
     /// The length of `detail` in bytes.
     pub detail_len: usize,
@@ -51,7 +52,7 @@ pub(crate) unsafe fn decode(
     out_size: usize,
     decoder: impl FnOnce(&[u8]) -> Decoded<'_>,
 ) -> c_int {
-    // SAFETY: the caller guarantees what `bytes` requires.
+    // SAFETY: the caller upholds the safety contract of `bytes`.
     let decoded = decoder(unsafe { bytes(data, len) });
     let no_error = |length| derrno_decoded {
         length,
@@ -79,7 +80,7 @@ pub(crate) unsafe fn decode(
             (DERRNO_DECODED_FAILED, value)
         }
     };
-    // SAFETY: the caller guarantees what `write_sized` requires.
+    // SAFETY: the caller upholds the safety contract of `write_sized`.
     unsafe { write_sized(out, value, out_size) };
     result
 }

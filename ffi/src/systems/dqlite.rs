@@ -15,12 +15,12 @@ use crate::wire::{decode, derrno_decoded};
 ///   if (rv == 0) rv = clientRecvResult(&client, &id, &changes, &context);
 ///   struct derrno_code code = derrno_from_dqlite_client(rv, client.errcode, client.errmsg);
 ///
-/// `rv` is 0 for a success, and 1 if the server sent a FAILURE with `failure_code` and `message`. For any other `rv`,
-/// those two arguments are ignored and the result is derrno_no_response(). The result is also derrno_no_response() if
-/// `rv` is 1 but `message` is NULL or `failure_code` is 0 (except for the server's "empty statement" error).
+/// `rv` is 0 on success, and 1 if the server sent a FAILURE response with `failure_code` and `message`. For any other
+/// `rv`, those two arguments are ignored and the result is derrno_no_response(). The result is also derrno_no_response()
+/// if `rv` is 1 but `message` is NULL or `failure_code` is 0 (except for the server's "empty statement" error).
 ///
 /// Clear `errcode` before each request, as above. The client also returns 1 when the connection breaks in the middle of a
-/// response, and then leaves the previous FAILURE in place.
+/// response, in which case the previous FAILURE's code and message are left in place.
 ///
 /// # Safety
 /// If `rv` is 1, `message` is NULL or a NUL-terminated string.
@@ -32,13 +32,13 @@ pub unsafe extern "C" fn derrno_from_dqlite_client(
 ) -> derrno_code {
     // After any other result the message may be uninitialized or freed, so it must not be read.
     let message = if rv == 1 { message } else { core::ptr::null() };
-    // SAFETY: the caller guarantees what `string` requires.
+    // SAFETY: the caller upholds the safety contract of `string`.
     let message = unsafe { string(message) }.map(|message| message.to_bytes());
     dqlite::from_client(rv, failure_code, message).into()
 }
 
 /// Returns the code for the result of a dqlite_node_*() function. In old dqlite releases, these functions can also return
-/// raft error codes. Do not pass a result of the C client, whose numbers have different meanings.
+/// raft error codes. Do not pass a return value from the C client, because its numbers have different meanings.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_from_dqlite_node(rc: c_int) -> derrno_code {
     dqlite::code(rc).into()
@@ -57,6 +57,6 @@ pub unsafe extern "C" fn derrno_decode_dqlite(
     out: *mut derrno_decoded,
     out_size: usize,
 ) -> c_int {
-    // SAFETY: the caller guarantees what `decode` requires.
+    // SAFETY: the caller upholds the safety contract of `decode`.
     unsafe { decode(data, len, out, out_size, |data| wire::dqlite::message(data, context.number)) }
 }

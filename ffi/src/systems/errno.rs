@@ -7,7 +7,8 @@ use derrno::{Code, Domain, gai};
 
 use crate::code::derrno_code;
 
-/// Returns the code for the result of getaddrinfo() or getnameinfo(). An unknown number is preserved in domain 0.
+/// Returns the code for the result of getaddrinfo() or getnameinfo(). An unknown number is returned unchanged, in
+/// domain 0.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_from_gai(rc: c_int) -> derrno_code {
     gai::code(Platform::CURRENT, rc).unwrap_or(Code::new(Domain::new(0), rc)).into()

@@ -19,7 +19,7 @@ pub unsafe extern "C" fn derrno_decode_fauna(
     out: *mut derrno_decoded,
     out_size: usize,
 ) -> c_int {
-    // SAFETY: the caller guarantees what `decode` requires.
+    // SAFETY: the caller upholds the safety contract of `decode`.
     unsafe {
         decode(
             data,

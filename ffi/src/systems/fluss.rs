@@ -16,7 +16,7 @@ use crate::wire::{decode, derrno_decoded};
 /// `text` is NULL or points to `len` bytes.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn derrno_from_fluss(error_code: i32, text: *const c_char, len: usize) -> derrno_code {
-    // SAFETY: the caller guarantees what `bytes` requires.
+    // SAFETY: the caller upholds the safety contract of `bytes`.
     derrno::fluss::code(error_code, unsafe { bytes(text.cast(), len) }).into()
 }
 
@@ -42,7 +42,7 @@ pub unsafe extern "C" fn derrno_decode_fluss(
     out: *mut derrno_decoded,
     out_size: usize,
 ) -> c_int {
-    // SAFETY: the caller guarantees what `decode` requires.
+    // SAFETY: the caller upholds the safety contract of `decode`.
     unsafe {
         decode(data, len, out, out_size, |data| match part {
             DERRNO_FLUSS_PART_FRAME => frame(data),

@@ -25,7 +25,7 @@ pub unsafe extern "C" fn derrno_decode_grpc(
     out: *mut derrno_decoded,
     out_size: usize,
 ) -> c_int {
-    // SAFETY: the caller guarantees what `decode` requires.
+    // SAFETY: the caller upholds the safety contract of `decode`.
     unsafe {
         decode(data, len, out, out_size, |data| match part {
             DERRNO_GRPC_PART_TRAILERS => trailers(data),

@@ -15,6 +15,6 @@ pub unsafe extern "C" fn derrno_decode_http(
     out: *mut derrno_decoded,
     out_size: usize,
 ) -> c_int {
-    // SAFETY: the caller guarantees what `decode` requires.
+    // SAFETY: the caller upholds the safety contract of `decode`.
     unsafe { decode(data, len, out, out_size, derrno::wire::http::response) }
 }

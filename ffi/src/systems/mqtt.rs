@@ -4,8 +4,8 @@ use core::ffi::c_int;
 
 use crate::wire::{decode, derrno_decoded};
 
-/// Decodes a packet from an MQTT broker. `version` is 5, or 4 for MQTT 3.1.1. A negative acknowledgement and a DISCONNECT
-/// with an error reason are errors. Library only.
+/// Decodes a packet from an MQTT broker. `version` is 5, or 4 for MQTT 3.1.1. Negative acknowledgements, and DISCONNECT
+/// packets with an error reason code, are treated as errors. Library only.
 ///
 /// # Safety
 /// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.
@@ -17,6 +17,6 @@ pub unsafe extern "C" fn derrno_decode_mqtt(
     out: *mut derrno_decoded,
     out_size: usize,
 ) -> c_int {
-    // SAFETY: the caller guarantees what `decode` requires.
+    // SAFETY: the caller upholds the safety contract of `decode`.
     unsafe { decode(data, len, out, out_size, |data| derrno::wire::mqtt::packet(data, version)) }
 }

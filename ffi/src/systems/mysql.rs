@@ -15,7 +15,7 @@ pub unsafe extern "C" fn derrno_mysql_code_(
     state: *const c_char,
     text: *const c_char,
 ) -> derrno_code {
-    // SAFETY: the caller guarantees what `string_bytes` requires.
+    // SAFETY: the caller upholds the safety contract of `string_bytes`.
     let (state, text) = unsafe { (string_bytes(state), string_bytes(text)) };
     derrno::mysql::failure(number, state, text).into()
 }

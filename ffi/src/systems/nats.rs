@@ -17,7 +17,7 @@ use crate::wire::{decode, derrno_decoded};
 /// `line` is NULL or points to `len` bytes.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn derrno_from_nats_err(line: *const c_char, len: usize) -> derrno_code {
-    // SAFETY: the caller guarantees what `bytes` requires.
+    // SAFETY: the caller upholds the safety contract of `bytes`.
     Code::new(nats_err::DOMAIN, nats_err::number(unsafe { bytes(line.cast(), len) })).into()
 }
 
@@ -47,7 +47,7 @@ pub unsafe extern "C" fn derrno_decode_nats(
     out: *mut derrno_decoded,
     out_size: usize,
 ) -> c_int {
-    // SAFETY: the caller guarantees what `decode` requires.
+    // SAFETY: the caller upholds the safety contract of `decode`.
     unsafe {
         decode(data, len, out, out_size, |data| match part {
             DERRNO_NATS_PART_LINE => line(data),

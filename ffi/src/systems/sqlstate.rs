@@ -21,7 +21,7 @@ pub unsafe extern "C" fn derrno_from_sqlstate(
     severity: *const c_char,
     text: *const c_char,
 ) -> derrno_code {
-    // SAFETY: the caller guarantees what `string_bytes` requires.
+    // SAFETY: the caller upholds the safety contract of `string_bytes`.
     let (state, severity, text) =
         unsafe { (string_bytes(state), string_bytes(severity), string_bytes(text)) };
     derrno::sqlstate::failure(state, severity, text).into()
@@ -45,7 +45,7 @@ pub unsafe extern "C" fn derrno_decode_sqlstate(
     out: *mut derrno_decoded,
     out_size: usize,
 ) -> c_int {
-    // SAFETY: the caller guarantees what `decode` requires.
+    // SAFETY: the caller upholds the safety contract of `decode`.
     unsafe {
         decode(data, len, out, out_size, |data| match part {
             DERRNO_SQLSTATE_PART_MESSAGE => message(data),

@@ -4,7 +4,7 @@ use core::ffi::c_int;
 
 use crate::wire::{decode, derrno_decoded};
 
-/// Decodes a TLS record. Only an unencrypted alert is an error. Library only.
+/// Decodes a TLS record. Only unencrypted alerts are treated as errors. Library only.
 ///
 /// # Safety
 /// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.
@@ -15,6 +15,6 @@ pub unsafe extern "C" fn derrno_decode_tls(
     out: *mut derrno_decoded,
     out_size: usize,
 ) -> c_int {
-    // SAFETY: the caller guarantees what `decode` requires.
+    // SAFETY: the caller upholds the safety contract of `decode`.
     unsafe { decode(data, len, out, out_size, derrno::wire::tls::record) }
 }

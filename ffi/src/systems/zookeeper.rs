@@ -26,9 +26,9 @@ pub extern "C" fn derrno_zookeeper_code_(rc: i32, state: i32) -> derrno_code {
 pub const DERRNO_ZOOKEEPER_PART_REPLY: c_int = 0;
 /// For derrno_decode_zookeeper(): the reply to a connect request.
 pub const DERRNO_ZOOKEEPER_PART_CONNECT: c_int = 1;
-/// For derrno_decode_zookeeper(): the reply to a multi.
+/// For derrno_decode_zookeeper(): the reply to a multi request.
 pub const DERRNO_ZOOKEEPER_PART_MULTI: c_int = 2;
-/// For derrno_decode_zookeeper(): the reply to a read-only multi.
+/// For derrno_decode_zookeeper(): the reply to a read-only multi request.
 pub const DERRNO_ZOOKEEPER_PART_MULTI_READ: c_int = 3;
 
 /// Decodes a reply from a ZooKeeper server.
@@ -44,7 +44,7 @@ pub unsafe extern "C" fn derrno_decode_zookeeper(
     out: *mut derrno_decoded,
     out_size: usize,
 ) -> c_int {
-    // SAFETY: the caller guarantees what `decode` requires.
+    // SAFETY: the caller upholds the safety contract of `decode`.
     unsafe {
         decode(data, len, out, out_size, |data| match part {
             DERRNO_ZOOKEEPER_PART_REPLY => reply(data),
@@ -56,9 +56,9 @@ pub unsafe extern "C" fn derrno_decode_zookeeper(
     }
 }
 
-/// Iterates over the results of a multi. Pass the same `part` as to derrno_decode_zookeeper(), and the `detail` field of
-/// its output. Set `*at` to 0 before the first call. Returns false after the last result, if the input is malformed, or
-/// if a pointer is NULL. Library only.
+/// Iterates over the results of a multi request. Pass the same `part` that you passed to derrno_decode_zookeeper(),
+/// along with the `detail` field of that function's output. Set `*at` to 0 before the first call. Returns false after
+/// the last result, if the input is malformed, or if a pointer is NULL. Library only.
 ///
 /// # Safety
 /// `detail` is NULL or points to `len` bytes; `at` and `out` are NULL or point to a writable value.
@@ -76,11 +76,12 @@ pub unsafe extern "C" fn derrno_zookeeper_result(
     {
         return false;
     }
-    // SAFETY: `at` is not NULL, so the caller guarantees that it is readable, as well as what `bytes` requires.
+    // SAFETY: `at` is not NULL, so the caller guarantees that it is readable. The caller also upholds the safety
+    // contract of `bytes`.
     let (start, detail) = unsafe { (at.read(), bytes(detail, len)) };
     let mut walk = results(detail.get(start..).unwrap_or(&[]), part == DERRNO_ZOOKEEPER_PART_MULTI);
     let Some(result) = walk.next() else { return false };
-    // SAFETY: the caller guarantees what `write` requires.
+    // SAFETY: the caller upholds the safety contract of `write`.
     unsafe {
         write(at, detail.len() - walk.rest().len());
         write(out, result.code.into());
