@@ -22,8 +22,9 @@ _CONFIDENT = {"sure", "likely"}
 def from_error(x: object, code: int | str | None = None, /, *, context: int = 0, wrapped: bool = False) -> Code:
     """Returns the code for an exception, an error message, or a domain plus an error number or name.
 
-    This function never raises, so it cannot mask the original error. Unrecognized input gives a code without a
-    domain: it is `unlisted`, its `may_retry()` is False, and its `note` explains what was missing.
+    This function never raises an exception, so it cannot mask the original error. For unrecognized input, it returns
+    a code without a domain: the code is `unlisted`, its `may_retry()` method returns False, and its `note` explains
+    what was missing.
 
     With `wrapped=True`, an unrecognized exception is unwrapped through `__cause__`, SQLAlchemy's `orig`,
     tenacity's last attempt, or the members of an exception group. For a group, the result is the code of the
@@ -127,7 +128,7 @@ def _from_exception(error: Any, wrapped: bool) -> Code:
         for reader in _READERS.get(kind.__module__.partition(".")[0], ()):
             code = reader(error, kind)
             if code is not None:
-                # The traceback can show earlier attempts and steps. confluent-kafka's KafkaError has none.
+                # The traceback can reveal earlier attempts and steps. confluent-kafka's KafkaError has no traceback.
                 is_refusal = code.effect == "not_applied" and hasattr(error, "__traceback__")
                 if is_refusal and (_client_retried(error) or _follows_http_request(error)):
                     note = f"the last attempt failed with {code}, but the client made an earlier attempt that may have been applied"
@@ -165,7 +166,7 @@ def _client_retried(error: Any) -> bool:
         for frame, _ in traceback.walk_tb(getattr(each, "__traceback__", None)):
             module, function, local = frame.f_globals.get("__name__"), frame.f_code.co_name, frame.f_locals
             if module in ("redis.cluster", "redis.asyncio.cluster") and is_connection_error:
-                return True  # it retries on other nodes without reporting the number of attempts
+                return True  # this client retries on other nodes without reporting the number of attempts
             if module in ("redis.connection", "redis.asyncio.connection") and function == "get_connection":
                 return False  # not connected yet, so nothing was sent
             if module in ("redis.retry", "redis.asyncio.retry") and "failures" in local:
@@ -200,7 +201,9 @@ def _class(domain: str, kind: type) -> Code | None:
 
 
 def _derrno(error: Any, kind: type) -> Code:
-    """Treats a RetryError as unknown, because its last code could make an outer loop retry the whole request."""
+    """Treats a RetryError as unknown, because the code of its last error could make an outer loop retry the whole
+    request.
+    """
     return _unknown(f"the retry loop has already stopped ({error}); its last code is in error.code")
 
 
@@ -217,7 +220,9 @@ _NATS_BEFORE_SENDING = {("nats.aio.client", function) for function in ("publish"
 
 
 def _nats(error: Any, kind: type) -> Code | None:
-    """Classifies by the JetStream error code and description, or else by the status, or else by exception class."""
+    """Classifies by the JetStream error code and description, falling back to the status and then to the exception
+    class.
+    """
     calls = [(frame.f_globals.get("__name__"), frame.f_code.co_name) for frame, _ in traceback.walk_tb(error.__traceback__)]
     if any(module in ("nats.js.object_store", "nats.js.kv") and callee == "purge_stream" for (module, _), (_, callee) in zip(calls, calls[1:])):
         return Code("nats_py", "nats.js.errors.Error", note=f"the call failed while purging, and its earlier steps may have been applied: {error}")
@@ -271,7 +276,7 @@ def _kafka(error: Any, kind: type) -> Code | None:
 
 
 def _confluent_kafka(error: Any, kind: type) -> Code | None:
-    """Reads a KafkaError, which is not a Python exception, or a KafkaException that wraps one."""
+    """Classifies a KafkaError, which is not a Python exception, or a KafkaException that wraps one."""
     held = error.args[0] if isinstance(error, BaseException) and error.args else error
     is_client_error = type(held).__module__ == "confluent_kafka.cimpl" and type(held).__name__ == "KafkaError"
     return Code("kafka", held.code()) if is_client_error else None
@@ -339,11 +344,11 @@ def _driver(frame: FrameType) -> bool:
     return str(frame.f_globals.get("__name__")).startswith(("pymysql.connections", "aiomysql.connection", "asyncmy.connection", "mysql.connector"))
 
 
-_CONNECTION_ERRORS = (2013, 2026, 2027, 2055)  # connection errors that have a variant for the login
+_CONNECTION_ERRORS = (2013, 2026, 2027, 2055)  # connection errors that have a login variant
 
 
 def _http(error: Any, kind: type) -> Code | None:
-    """Classifies by HTTP status, or else by exception class, which shows whether the request was sent."""
+    """Classifies by HTTP status, falling back to the exception class, which shows whether the request was sent."""
     response = getattr(error, "response", None)
     if isinstance(response, dict):  # botocore, whose services may report throttling as 400
         throttled = _THROTTLED.search(str(response.get("Error", {}).get("Code")))
@@ -367,7 +372,9 @@ def _http(error: Any, kind: type) -> Code | None:
 
 
 def _in_handshake(error: BaseException | None) -> bool:
-    """Returns whether a TLS error occurred before anything was sent. The same exception is raised while reading a response."""
+    """Returns whether a TLS error occurred before anything was sent. The same exception can also be raised while reading a
+    response.
+    """
     while error is not None:
         if isinstance(error, ssl.SSLError):
             return any(frame.f_code.co_name == "do_handshake" for frame, _ in traceback.walk_tb(error.__traceback__))

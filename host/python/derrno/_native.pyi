@@ -16,7 +16,7 @@ class Cause:
         """A short description that distinguishes this cause from the others."""
     @property
     def check(self) -> str:
-        """The command or check that confirms the cause, or "" if none is needed."""
+        """A command or check that can confirm the cause, or "" if none is needed."""
     @property
     def fix(self) -> str:
         """How to fix the problem, such as which setting to change."""
@@ -37,9 +37,9 @@ class Code:
     def __new__(cls, domain: str | int, native: int | str, context: int = 0, *, note: str = "") -> Code:
         """Creates a code. The domain and the native code may each be a name or a number.
 
-        A number that is not in the table gives an unlisted code. Raises ValueError for an unknown domain or name,
-        and TypeError or OverflowError if the number exceeds 32 bits or the context exceeds 16. `from_error()`
-        accepts a domain and a code too, and never raises.
+        A number that is not in the table produces an unlisted code. Raises ValueError for an unknown domain or
+        name, and TypeError or OverflowError if the number exceeds 32 bits or the context exceeds 16 bits.
+        `from_error()` also accepts a domain and a code, but never raises an exception.
         """
 
     @classmethod
@@ -61,7 +61,7 @@ class Code:
         """The context that refines the code, such as Fauna's HTTP status, or 0 if there is none."""
     @property
     def note(self) -> str:
-        """How `from_error()` inferred this code, or why it could not identify the error; otherwise ""."""
+        """Explains how `from_error()` inferred this code or why it could not identify the error. May be ""."""
     @property
     def name(self) -> str:
         """The system's own name for the code, or "" for an unlisted code."""
@@ -70,10 +70,10 @@ class Code:
         """A message that says what happened and what to do. An unlisted code has a generic message."""
     @property
     def evidence(self) -> str:
-        """The evidence for `effect`: "inferred", "reviewed" or "tested". An unlisted code is "inferred"."""
+        """The evidence level for `effect`: "inferred", "reviewed" or "tested" ("inferred" if unlisted)."""
     @property
     def caveat(self) -> str | None:
-        """A description of the cases in which the verdict is wrong, such as certain releases, or None."""
+        """Describes when the verdict is wrong (for example, in certain releases). None if there is no caveat."""
     @property
     def causes(self) -> list[Cause]:
         """The known causes of the error, most common first. The list may be empty."""
@@ -84,16 +84,16 @@ class Code:
         """The system's own error message for the code, or "" if there is none."""
     @property
     def aliases(self) -> list[str]:
-        """The other names of the code."""
+        """Alternative names for the code."""
     @property
     def verdict(self) -> int:
-        """The 32-bit verdict, which packs kind, advice, effect, severity, origin, lost and unlisted."""
+        """The 32-bit verdict, which packs the kind, advice, effect, severity, origin, lost and unlisted fields."""
     @property
     def kind(self) -> Kind:
         """What happened."""
     @property
     def family(self) -> Family:
-        """The family of the kind; "none" for ok and unknown."""
+        """The family that the kind belongs to, or "none" for the "ok" and "unknown" kinds."""
     @property
     def advice(self) -> Advice:
         """What to do."""
@@ -108,7 +108,7 @@ class Code:
         """Which component reported the error."""
     @property
     def lost(self) -> Lost:
-        """The largest resource that the error invalidated, which must be replaced before the next attempt."""
+        """The largest resource invalidated by the error. It must be replaced before the next attempt."""
     @property
     def unlisted(self) -> bool:
         """Whether the code is missing from the table. The verdict is then the domain's fallback."""
@@ -140,8 +140,8 @@ class Code:
     def raised_as(self) -> Code | None:
         """The exception class that the system's client raises for this code, or None."""
     def is_a(self, ancestor: Code) -> bool:
-        """Whether the code is, or is raised as, the class `ancestor` or a subclass of it. False for an unlisted
-        code.
+        """Whether this code, or the exception class raised for it, is `ancestor` or a subclass of `ancestor`. Always
+        False for an unlisted code.
         """
     def may_retry(
         self,
@@ -152,7 +152,7 @@ class Code:
         in_transaction: bool = False,
         non_atomic: bool = False,
     ) -> bool:
-        """Whether a retry can help and is safe. False for an unlisted code. See `retry` for the flags."""
+        """Whether a retry is safe and could succeed. False for an unlisted code. See `retry` for the flags."""
     def may_redo(
         self,
         *,
@@ -184,7 +184,7 @@ def load_table(path: str | os.PathLike[str]) -> list[str]:
     """
 
 def rows(domain: str | int) -> list[Code]:
-    """Returns every code of a domain, including its variants. An unknown domain number gives an empty list.
+    """Returns every code in a domain, including variants. The list is empty for an unknown domain number.
 
     Raises ValueError for an unknown domain name.
     """
@@ -199,7 +199,7 @@ def vocabulary() -> list[tuple[str, list[str]]]: ...
 def now() -> int: ...
 @final
 class Throttle:
-    """Coordinates the requests to one server, so that they back off together. It is thread-safe."""
+    """Coordinates the requests to one server, so that they back off together. This class is thread-safe."""
 
     def __new__(cls) -> Throttle: ...
     @property
@@ -267,8 +267,8 @@ class Decoded:
         """If "failed", the peer's error message as raw bytes, which may not be valid UTF-8."""
     @property
     def detail(self) -> bytes:
-        """If "failed", any additional data: the rows before a mis-framed FAILURE, the results of a multi, header
-        lines, a service's error code, or the JSON error object.
+        """If "failed", any additional data: the rows before a mis-framed FAILURE, the results of a multi request,
+        header lines, a service's error code, or the JSON error object.
         """
 
 def fluss(part: str, data: bytes) -> Decoded:
@@ -291,7 +291,7 @@ def zookeeper(part: str, data: bytes) -> Decoded:
     """
 
 def zookeeper_results(part: str, detail: bytes) -> list[Code]:
-    """Returns the code of each operation in the `detail` of a failed multi.
+    """Returns the code for each operation in the `detail` of a failed multi request.
 
     `part` is "multi" or "multi_read". Any other value raises ValueError.
     """
@@ -320,22 +320,23 @@ def sqlstate(part: str, data: bytes) -> Decoded:
     """
 
 def tls(data: bytes) -> Decoded:
-    """Decodes one TLS record. Only an unencrypted alert is an error."""
+    """Decodes one TLS record. Only unencrypted alerts are treated as errors."""
 
 def http2(stream: int, data: bytes) -> Decoded:
     """Decodes one HTTP/2 frame for the request on `stream`, or for the connection if `stream` is 0.
 
-    RST_STREAM on this stream and GOAWAY are errors, except for a graceful GOAWAY that still covers the stream.
+    GOAWAY frames, and RST_STREAM frames on this stream, are treated as errors, except for a graceful GOAWAY
+    that still covers the stream.
     """
 
 def mqtt(version: int, data: bytes) -> Decoded:
     """Decodes one packet from an MQTT broker. `version` is 5, or 4 for MQTT 3.1.1.
 
-    A negative acknowledgement and a DISCONNECT with an error reason are errors.
+    Negative acknowledgements, and DISCONNECT packets with an error reason code, are treated as errors.
     """
 
 def quic(data: bytes) -> Decoded:
-    """Decodes one decrypted QUIC frame. CONNECTION_CLOSE, RESET_STREAM and STOP_SENDING are errors."""
+    """Decodes one decrypted QUIC frame. CONNECTION_CLOSE, RESET_STREAM and STOP_SENDING count as errors."""
 
 def fauna(status: int, data: bytes) -> Decoded:
     """Decodes the HTTP status and complete body of a Fauna response, or one line of an event stream if `status` is

@@ -28,7 +28,7 @@ _CANCEL_CHECK = 0.1  # how often a sleeping loop checks `cancel_on`, in seconds
 
 
 class Applied(Generic[T_co]):
-    """Returned by `verify` if the request was applied. The retried call returns `result`."""
+    """Returned by `verify` if the request was applied. The decorated call then returns `result`."""
 
     __slots__ = ("result",)
 
@@ -54,10 +54,10 @@ Verification: TypeAlias = Applied[Any] | NotApplied | None
 
 
 class RetryError(Exception):
-    """The request stopped without succeeding. The last attempt's exception, if there is one, is the `__cause__`.
+    """Raised when a request stops without succeeding. The last attempt's exception, if there is one, is the `__cause__`.
 
-    `outcome` is "failed" or "in_doubt", `reason` says why the loop stopped, `attempts` counts the attempts, and `code` is
-    the code of the last error.
+    `outcome` is "failed" or "in_doubt", `reason` says why the loop stopped, `attempts` is the number of attempts made,
+    and `code` is the code of the last error.
     """
 
     def __init__(self, message: str, outcome: Outcome, reason: StopReason, attempts: int, code: Code | None) -> None:
@@ -74,7 +74,7 @@ class RetryError(Exception):
 
 
 class Attempt:
-    """One attempt. Put the request in a `with attempt:` block, which catches its exception.
+    """One attempt. Put the request in a `with attempt:` block, which catches any exception that the request raises.
 
     `number` starts at 1. After a failure, `code` is the code of the error and `delay` is the expected wait in seconds.
     """
@@ -89,7 +89,9 @@ class Attempt:
 
     @property
     def remaining(self) -> float | None:
-        """The seconds until the deadline, or None if there is none. Use it as the request's own timeout."""
+        """The number of seconds until the deadline, or None if there is no deadline. Use it as the request's own
+        timeout.
+        """
         return self._run.request.remaining(self._run.now())
 
     def __enter__(self) -> Attempt:
@@ -111,7 +113,7 @@ class Attempt:
 
 
 class retry:
-    """Retries a request as long as a retry can help and is safe. Use it as a decorator or as a loop.
+    """Retries a request as long as retrying is safe and could succeed. Use it as a decorator or as a loop.
 
     ```
     @derrno.retry(30, idempotent=True)
@@ -125,10 +127,11 @@ class retry:
     With asyncio, decorate an `async def` or use `async for`. `verify`, `reconnect` and `sleep` may then be coroutine
     functions.
 
-    No retry starts after `timeout` seconds. Zero or less allows one attempt, and None means no deadline. The timeout does
-    not interrupt an attempt, so give each attempt a timeout of its own.
+    No retry is started once `timeout` seconds have passed. A timeout of zero or less allows a single attempt, and None
+    means no deadline. The timeout does not interrupt an attempt, so give each attempt a timeout of its own.
 
-    By default, a request is retried only if it was certainly not applied. These flags describe it further:
+    By default, a request is retried only if it is known not to have been applied. The following flags describe the
+    request:
 
     - `idempotent`: applying the request several times has the same effect as applying it once. Reads are idempotent.
     - `guarded`: the server rejects a duplicate, as with a create, an expected version or a unique key.
@@ -141,23 +144,27 @@ class retry:
     The other options are:
 
     - `verify`: checks whether an in-doubt request was applied. It returns `Applied(result)` or `NOT_APPLIED`; None or
-      an exception means unknown. It receives the arguments of the decorated call, and none in a loop.
+      an exception means unknown. It receives the arguments of the decorated call, or no arguments when `retry` is used
+      as a loop.
     - `reconnect`: called with the lost resource, such as "link" or "session", before the next attempt or verification.
-      Without it, a lost session or handle stops the request. If it raises, that counts as an attempt that was not sent.
-    - `throttle`: a `Throttle` to share with other requests to the same server. By default, the calls through this object
-      share one.
+      Without this callback, a lost session or handle stops the request. An exception from the callback counts as an
+      unsent attempt.
+    - `throttle`: a `Throttle` to share with other requests to the same server. By default, all calls made through this
+      object share one throttle.
     - `on_retry`: called with the `Attempt` after each failure that will be followed by a retry or a verification. The
       "derrno" logger reports the same events at level INFO.
     - `cancel_on`: an event that stops the loop. It is checked before each step and every 0.1 s while waiting.
-    - `reraise`: raises the client's last exception instead of `RetryError`, with an added attribute `in_doubt`.
-    - `retry_after`: maps an exception to the server's requested delay in seconds: 0 for none, `math.inf` for never.
+    - `reraise`: raises the client's last exception instead of `RetryError`, with an added `in_doubt` attribute.
+    - `retry_after`: maps an exception to the server's requested delay in seconds: 0 for no delay, or `math.inf` for no
+      retry.
     - `classify_with`: maps an exception to its code. The default is `from_error`.
-    - `sleep`: replaces `time.sleep` or `asyncio.sleep`, and may raise to stop the request. The wait counts as elapsed when
-      it returns, so a test can pass `sleep=lambda seconds: None`.
+    - `sleep`: replaces `time.sleep` or `asyncio.sleep`, and may raise an exception to stop the request. The delay is
+      considered to have elapsed when the function returns, so a test can pass `sleep=lambda seconds: None`.
 
-    An unknown exception, and an error that was certainly not applied and is not retryable, propagate unchanged unless an
-    earlier attempt is in doubt. Any other failure raises `RetryError`. If the request turns out to have been applied, the
-    call returns the result from `verify`, or None if the error itself showed that the request was applied.
+    Unless an earlier attempt is in doubt, two kinds of exception propagate unchanged: unknown exceptions, and
+    non-retryable errors after which the request is known not to have been applied. Any other failure raises
+    `RetryError`. If the request turns out to have been applied, the call returns the result from `verify`, or None if
+    the error itself showed that the request was applied.
 
     `KeyboardInterrupt` and task cancellation propagate immediately; treat the request as in doubt.
     """
@@ -235,7 +242,7 @@ class retry:
         return _Run(self).attempts_async()
 
 
-# A step is an attempt to make, a number of seconds to sleep, or a callback whose result is sent back to the generator.
+# A step is an attempt to run, a number of seconds to sleep, or a callback whose result is sent back to the generator.
 _Step: TypeAlias = Attempt | float | Callable[[], Any]
 
 
@@ -251,7 +258,7 @@ class _Run:
 
     def __init__(self, options: retry, args: tuple[Any, ...] = (), kwargs: dict[str, Any] | None = None) -> None:
         self.options, self.args, self.kwargs = options, args, kwargs or {}
-        self.skipped_ms = 0  # the time that a custom `sleep` did not really wait
+        self.skipped_ms = 0  # the waiting time that a custom `sleep` skipped
         self.request = Request(self.now(), options._timeout, options._throttle, **options._flags)
         self.error: Exception | None = None
         self.code: Code | None = None
@@ -288,7 +295,9 @@ class _Run:
         self.request.report_verification(applied, self.now(), _random())
 
     def steps(self) -> Generator[_Step, Any, None]:
-        """Runs the retry loop without doing any I/O. The request's throttle slot is released however the loop exits."""
+        """Runs the retry loop without doing any I/O. The request's throttle slot is released no matter how the loop
+        exits.
+        """
         options, request = self.options, self.request
         to_replace: Lost = "nothing"
         try:

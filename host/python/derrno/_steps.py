@@ -19,7 +19,7 @@ _ERR_BEFORE_WRITE = (16, 37)  # too many clients; killed before its first write
 
 
 def had_several_steps(error: Any, code: Code) -> bool:
-    """Returns whether an earlier step of the request may have been applied, although `code` says "not applied"."""
+    """Returns whether an earlier step of the request may have been applied, even though `code` says "not applied"."""
     frames = [frame for frame, _ in traceback.walk_tb(getattr(error, "__traceback__", None))]
     for frame in frames:
         package, function = str(frame.f_globals.get("__name__")).partition(".")[0], frame.f_code.co_name

@@ -1,4 +1,4 @@
-//! The `Code` class, and the functions that return codes.
+//! The `Code` class and the functions that return codes.
 
 use std::hash::{Hash, Hasher};
 
@@ -79,7 +79,7 @@ impl DomainArg {
     }
 }
 
-/// The arguments from which pickle restores a code.
+/// The arguments that pickle uses to restore a code.
 type Parts = (u16, i32, u16, String);
 
 /// A native number, or a name.
@@ -158,7 +158,7 @@ impl Code {
         self.code.context()
     }
 
-    /// How `from_error()` inferred this code, or why it could not identify the error; otherwise "".
+    /// Explains how `from_error()` inferred this code or why it could not identify the error. May be "".
     #[getter]
     fn note(&self) -> &str {
         &self.note
@@ -178,13 +178,13 @@ impl Code {
             .unwrap_or("derrno does not know this code; treat the outcome as unknown and look it up upstream")
     }
 
-    /// The evidence for `effect`: "inferred", "reviewed" or "tested". An unlisted code is "inferred".
+    /// The evidence level for `effect`: "inferred", "reviewed" or "tested" ("inferred" if unlisted).
     #[getter]
     fn evidence(&self) -> &'static str {
         self.row().map_or(derrno_codes::Evidence::Inferred, |row| derrno_codes::evidence(&row)).name()
     }
 
-    /// A description of the cases in which the verdict is wrong, such as certain releases, or None.
+    /// Describes when the verdict is wrong (for example, in certain releases). None if there is no caveat.
     #[getter]
     fn caveat(&self) -> Option<&'static str> {
         self.row().map(|row| derrno_codes::caveat(&row)).filter(|caveat| !caveat.is_empty())
@@ -208,13 +208,13 @@ impl Code {
         self.row().map_or("", |row| row.text())
     }
 
-    /// The other names of the code.
+    /// Alternative names for the code.
     #[getter]
     fn aliases(&self) -> Vec<&'static str> {
         self.row().map_or(Vec::new(), |row| row.aliases().collect())
     }
 
-    /// The 32-bit verdict, which packs kind, advice, effect, severity, origin, lost and unlisted.
+    /// The 32-bit verdict, which packs the kind, advice, effect, severity, origin, lost and unlisted fields.
     #[getter]
     #[pyo3(name = "verdict")]
     fn word(&self) -> u32 {
@@ -227,7 +227,7 @@ impl Code {
         self.verdict().kind().name()
     }
 
-    /// The family of the kind; "none" for ok and unknown.
+    /// The family that the kind belongs to, or "none" for the "ok" and "unknown" kinds.
     #[getter]
     fn family(&self) -> &'static str {
         self.verdict().kind().family().name()
@@ -257,7 +257,7 @@ impl Code {
         self.verdict().origin().name()
     }
 
-    /// The largest resource that the error invalidated, which must be replaced before the next attempt.
+    /// The largest resource invalidated by the error. It must be replaced before the next attempt.
     #[getter]
     fn lost(&self) -> &'static str {
         self.verdict().lost().name()
@@ -325,13 +325,13 @@ impl Code {
         self.code.raised_as().map(Code::from)
     }
 
-    /// Whether the code is, or is raised as, the class `ancestor` or a subclass of it. False for an unlisted
-    /// code.
+    /// Whether this code, or the exception class raised for it, is `ancestor` or a subclass of `ancestor`. Always
+    /// False for an unlisted code.
     fn is_a(&self, ancestor: &Code) -> bool {
         self.code.is_a(ancestor.code)
     }
 
-    /// Whether a retry can help and is safe. False for an unlisted code. See `retry` for the flags.
+    /// Whether a retry is safe and could succeed. False for an unlisted code. See `retry` for the flags.
     #[pyo3(signature = (*, idempotent = false, guarded = false, dedup = false, in_transaction = false, non_atomic = false))]
     fn may_retry(
         &self,
@@ -363,7 +363,7 @@ impl Code {
 pub(crate) struct Cause {
     /// A short description that distinguishes this cause from the others.
     summary: &'static str,
-    /// The command or check that confirms the cause, or "" if none is needed.
+    /// A command or check that can confirm the cause, or "" if none is needed.
     check: &'static str,
     /// How to fix the problem, such as which setting to change.
     fix: &'static str,
@@ -417,7 +417,7 @@ pub(crate) fn load_table(path: std::path::PathBuf) -> PyResult<Vec<&'static str>
     }
 }
 
-/// Returns every code of a domain, including its variants. An unknown domain number gives an empty list.
+/// Returns every code in a domain, including variants. The list is empty for an unknown domain number.
 ///
 /// Raises ValueError for an unknown domain name.
 #[pyfunction]

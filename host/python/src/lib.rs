@@ -44,7 +44,7 @@ macro_rules! words {
 
 pub(crate) use words;
 
-/// The flags of a request, from keyword arguments.
+/// Builds the request flags from keyword arguments.
 pub(crate) fn situation(flags: &[(bool, derrno::Situation)]) -> derrno::Situation {
     flags.iter().filter(|(set, _)| *set).fold(derrno::Situation::PLAIN, |all, (_, flag)| all | *flag)
 }

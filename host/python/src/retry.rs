@@ -10,12 +10,12 @@ use pyo3::prelude::*;
 use crate::code::Code;
 use crate::{situation, value_error};
 
-/// Locks a state. Every state is valid, so poisoning does not matter. No Python code runs while a lock is held.
+/// Locks a mutex, ignoring poisoning because every state is valid. No Python code runs while a lock is held.
 fn lock<T>(state: &Mutex<T>) -> MutexGuard<'_, T> {
     state.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-/// Converts seconds to milliseconds, rounding up and saturating. A negative value or NaN gives 0.
+/// Converts seconds to milliseconds, rounding up and saturating. Returns 0 for a negative value or NaN.
 fn ms(seconds: f64) -> u32 {
     (seconds * 1000.0).ceil() as u32
 }
@@ -31,7 +31,7 @@ pub(crate) fn now() -> u32 {
     START.elapsed().as_millis() as u32
 }
 
-/// Coordinates the requests to one server, so that they back off together. It is thread-safe.
+/// Coordinates the requests to one server, so that they back off together. This class is thread-safe.
 #[pyclass(frozen, module = "derrno")]
 pub(crate) struct Throttle(Mutex<ThrottleState>);
 
@@ -147,7 +147,7 @@ impl Request {
         seconds(self.step(|request, throttle| request.delay_ms(throttle, now)))
     }
 
-    /// Returns the name of the next step, and the seconds to wait if it is "wait".
+    /// Returns the name of the next step, and the delay in seconds if the step is "wait".
     fn poll(&self, now: u32) -> (&'static str, f64) {
         let step = self.step(|request, throttle| request.poll(throttle, now));
         (name(step), if let Step::Wait(ms) = step { seconds(ms) } else { 0.0 })

@@ -23,8 +23,8 @@ pub(crate) struct Decoded {
     closes: bool,
     /// If "failed", the peer's error message as raw bytes, which may not be valid UTF-8.
     message: Py<PyBytes>,
-    /// If "failed", any additional data: the rows before a mis-framed FAILURE, the results of a multi, header
-    /// lines, a service's error code, or the JSON error object.
+    /// If "failed", any additional data: the rows before a mis-framed FAILURE, the results of a multi request,
+    /// header lines, a service's error code, or the JSON error object.
     detail: Py<PyBytes>,
 }
 
@@ -98,7 +98,7 @@ pub(crate) fn zookeeper(py: Python<'_>, part: &str, data: &[u8]) -> PyResult<Dec
     Ok(Decoded::of(py, decoded))
 }
 
-/// Returns the code of each operation in the `detail` of a failed multi.
+/// Returns the code for each operation in the `detail` of a failed multi request.
 ///
 /// `part` is "multi" or "multi_read". Any other value raises ValueError.
 #[pyfunction]
@@ -167,7 +167,7 @@ pub(crate) fn fauna(py: Python<'_>, status: u16, data: &[u8]) -> Decoded {
     Decoded::of(py, if status == 0 { wire::fauna::event(data) } else { wire::fauna::response(status, data) })
 }
 
-/// Decodes one TLS record. Only an unencrypted alert is an error.
+/// Decodes one TLS record. Only unencrypted alerts are treated as errors.
 #[pyfunction]
 pub(crate) fn tls(py: Python<'_>, data: &[u8]) -> Decoded {
     Decoded::of(py, wire::tls::record(data))
@@ -175,7 +175,8 @@ pub(crate) fn tls(py: Python<'_>, data: &[u8]) -> Decoded {
 
 /// Decodes one HTTP/2 frame for the request on `stream`, or for the connection if `stream` is 0.
 ///
-/// RST_STREAM on this stream and GOAWAY are errors, except for a graceful GOAWAY that still covers the stream.
+/// GOAWAY frames, and RST_STREAM frames on this stream, are treated as errors, except for a graceful GOAWAY
+/// that still covers the stream.
 #[pyfunction]
 pub(crate) fn http2(py: Python<'_>, stream: u32, data: &[u8]) -> Decoded {
     Decoded::of(py, wire::http2::frame(data, stream))
@@ -183,13 +184,13 @@ pub(crate) fn http2(py: Python<'_>, stream: u32, data: &[u8]) -> Decoded {
 
 /// Decodes one packet from an MQTT broker. `version` is 5, or 4 for MQTT 3.1.1.
 ///
-/// A negative acknowledgement and a DISCONNECT with an error reason are errors.
+/// Negative acknowledgements, and DISCONNECT packets with an error reason code, are treated as errors.
 #[pyfunction]
 pub(crate) fn mqtt(py: Python<'_>, version: u8, data: &[u8]) -> Decoded {
     Decoded::of(py, wire::mqtt::packet(data, version))
 }
 
-/// Decodes one decrypted QUIC frame. CONNECTION_CLOSE, RESET_STREAM and STOP_SENDING are errors.
+/// Decodes one decrypted QUIC frame. CONNECTION_CLOSE, RESET_STREAM and STOP_SENDING count as errors.
 #[pyfunction]
 pub(crate) fn quic(py: Python<'_>, data: &[u8]) -> Decoded {
     Decoded::of(py, wire::quic::frame(data))
