@@ -2,19 +2,19 @@
 
 use std::fmt::Write;
 
-/// Returns a string literal. Escapes are octal, because a hexadecimal one would consume the digits after it.
+/// Returns a string literal. Escapes are octal, because a hexadecimal escape would consume any digits that follow it.
 pub(crate) fn string(text: &str) -> String {
     format!("\"{}\"", escape(text, "\\\""))
 }
 
-/// Returns a `//` comment of exactly one line.
+/// Returns a single-line `//` comment.
 pub(crate) fn comment(text: &str) -> String {
     let text = escape(text.trim_end(), "");
     // A backslash at the end would continue the comment on the next line.
     if text.ends_with('\\') { format!("// {text}.") } else { format!("// {text}") }
 }
 
-/// Escapes `special`, every byte that is not printable ASCII, and trigraphs: `??/` is a backslash in C99.
+/// Escapes `special`, every byte that is not printable ASCII, and trigraphs, because `??/` is a backslash in C99.
 fn escape(text: &str, special: &str) -> String {
     let mut escaped = String::new();
     for byte in text.bytes() {

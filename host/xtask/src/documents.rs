@@ -43,7 +43,7 @@ fn with_block(path: &str, text: &str, name: &str, table: &str) -> String {
     format!("{before}{open}{table}{close}{after}")
 }
 
-/// Lists each system with its number of codes, seven per line.
+/// Lists the systems and the number of codes in each, seven systems per line.
 fn systems(all: &[Definition]) -> String {
     let mut systems = BTreeMap::<&str, usize>::new();
     for domain in all {
@@ -84,7 +84,8 @@ fn notes(all: &[Definition]) -> String {
     text
 }
 
-/// Formats a code like `derrno::Code`, whose `Display` would need the compiled tables.
+/// Formats a code in the same way as `derrno::Code`, whose `Display` implementation cannot be used here because it
+/// needs the compiled tables.
 fn code(domain: &Definition, row: &RowDecl) -> String {
     let context = if row.context == 0 { String::new() } else { format!("@{}", row.context) };
     let characters =
@@ -119,7 +120,7 @@ fn kinds() -> String {
     text
 }
 
-/// The subdirectories of a directory, by name. Empty if the directory does not exist.
+/// Returns a directory's subdirectories, keyed by name. The map is empty if the directory does not exist.
 fn subdirectories(directory: &Path) -> BTreeMap<String, PathBuf> {
     let paths = std::fs::read_dir(directory)
         .into_iter()
@@ -141,7 +142,8 @@ fn modules(suite: &str) -> String {
     text
 }
 
-/// The directories of live scenarios, by name: `live/` of a system, or a subdirectory of it that is named after a domain.
+/// Returns the live scenario directories, keyed by name. Each is either a system's `live/` directory or a subdirectory of
+/// `live/` named after a domain.
 fn scenarios() -> BTreeMap<String, PathBuf> {
     let mut scenarios = BTreeMap::new();
     for (system, directory) in subdirectories(&root("systems")) {
@@ -202,7 +204,7 @@ pub(crate) fn read_back(system: &Path) -> Vec<String> {
     scenarios.flat_map(|scenario| observations(&scenario)).map(|(code, _)| code).collect()
 }
 
-/// The number of `not_applied` rows of each system, by evidence.
+/// Counts each system's `not_applied` rows by evidence level.
 fn evidence(all: &[Definition]) -> String {
     let mut systems: BTreeMap<&str, [usize; 3]> = BTreeMap::new();
     for domain in all {

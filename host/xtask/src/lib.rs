@@ -1,4 +1,4 @@
-//! The generator: turns the data in `systems/` and the crate `ffi` into Rust tables, C headers and documentation tables.
+//! The generator: turns the data in `systems/` and the `ffi` crate into Rust tables, C headers and documentation tables.
 //!
 //! It is built without the tables that it writes, so it still runs when they are stale or missing.
 
@@ -22,14 +22,14 @@ use source::Problems;
 const GENERATED: [&str; 4] =
     ["core/src/generated", "host/codes/src/generated", "host/text/src/generated", "tests/generated"];
 
-/// The contents of the generated files, by their path in the repository.
+/// The contents of the generated files, keyed by repository path.
 pub struct Files(BTreeMap<String, String>);
 
 /// Generates all files in memory from the data in `root/systems`.
 ///
 /// # Errors
 ///
-/// Returns every problem in the data.
+/// If the data is invalid, returns all the problems found.
 pub fn generate(root: &Path) -> Result<Files, Problems> {
     let mut problems = Problems::default();
     let data = data::load(root, &mut problems);
@@ -62,11 +62,11 @@ impl Files {
             .collect()
     }
 
-    /// Updates the [stale](Files::stale) files below `root`, and does not touch the others.
+    /// Updates the [stale](Files::stale) files below `root`, leaving the other files untouched.
     ///
     /// # Errors
     ///
-    /// Fails at the first file that cannot be written or deleted.
+    /// Fails on the first file that cannot be written or deleted.
     pub fn write(&self, root: &Path) -> io::Result<()> {
         for path in self.stale(root) {
             let file = root.join(&path);

@@ -1,4 +1,4 @@
-//! Validates `printed_by` and `fragments` in causes and notices. They are not compiled into the programs; only
+//! Validates `printed_by` and `fragments` in causes and notices. These keys are not compiled into the programs; only
 //! `tests/upstream/printers.py` uses them.
 
 use std::collections::BTreeMap;

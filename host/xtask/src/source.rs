@@ -1,4 +1,4 @@
-//! Reading the data files, and reporting what is wrong with them.
+//! Reads the data files and reports errors in them.
 
 use std::fmt::{self, Display};
 use std::io::ErrorKind;
@@ -6,12 +6,12 @@ use std::path::{Path, PathBuf};
 
 use serde::de::DeserializeOwned;
 
-/// Everything that is wrong with the data. Generation stops before it writes anything if there is a problem.
+/// The problems found in the data. If there are any, the generator stops without writing anything.
 #[derive(Debug, Default)]
 pub struct Problems(Vec<(String, usize, String)>);
 
 impl Problems {
-    /// Records a problem at a 1-based line of a file. The message says what is wrong and how to fix it.
+    /// Records a problem at the given 1-based line number in a file. The message says what is wrong and how to fix it.
     pub fn add(&mut self, path: &str, line: usize, message: impl Display) {
         self.0.push((path.to_owned(), line, message.to_string()));
     }
@@ -23,7 +23,7 @@ impl Problems {
     }
 }
 
-/// One `file:line: message` per line, sorted by file and line.
+/// Prints one `file:line: message` entry per line, sorted by file and line.
 impl Display for Problems {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut sorted: Vec<_> = self.0.iter().collect();
@@ -42,7 +42,8 @@ pub struct Source {
 }
 
 impl Source {
-    /// Reads a file below `root`. Returns `None` if it does not exist, or after recording why it cannot be read.
+    /// Reads a file below `root`. Returns `None` if the file does not exist. If the file cannot be read, records the
+    /// error and returns `None`.
     pub fn read(root: &Path, path: &str, problems: &mut Problems) -> Option<Source> {
         match std::fs::read_to_string(root.join(path)) {
             Ok(text) => Some(Source { path: path.to_owned(), text }),
@@ -54,18 +55,18 @@ impl Source {
         }
     }
 
-    /// The 1-based line of a byte offset, such as the start of a [`toml::Spanned`] value.
+    /// Returns the 1-based line number for a byte offset, such as the start of a [`toml::Spanned`] value.
     #[must_use]
     pub fn line(&self, offset: usize) -> usize {
         1 + self.text.bytes().take(offset).filter(|byte| *byte == b'\n').count()
     }
 
-    /// Records a problem at a byte offset of this file.
+    /// Records a problem at a byte offset in this file.
     pub fn report(&self, offset: usize, message: impl Display, problems: &mut Problems) {
         problems.add(&self.path, self.line(offset), message);
     }
 
-    /// Parses the file as TOML. Returns `None` after recording the error.
+    /// Parses the file as TOML. On failure, records the error and returns `None`.
     pub fn toml<T: DeserializeOwned>(&self, problems: &mut Problems) -> Option<T> {
         let report = |error: toml::de::Error| {
             self.report(error.span().map_or(0, |span| span.start), error.message(), problems);
@@ -93,7 +94,8 @@ pub(crate) fn read(path: &str) -> String {
 /// Returns the absolute path of a file in this repository.
 #[must_use]
 pub fn root(path: &str) -> PathBuf {
-    // `cargo run` sets the variable too, which stays correct if the repository was moved after the build.
+    // `cargo run` also sets this variable at run time, and that value is correct even if the repository was moved after
+    // the build.
     let manifest =
         std::env::var_os("CARGO_MANIFEST_DIR").unwrap_or_else(|| env!("CARGO_MANIFEST_DIR").into());
     Path::new(&manifest).join("../..").join(path)

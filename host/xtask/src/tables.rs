@@ -67,7 +67,8 @@ pub(crate) fn files(data: &Data, problems: &mut Problems) -> Vec<(String, String
     files
 }
 
-/// The module of a domain in `derrno`. It includes the hand-written `core/src/systems/<domain>.rs`, if there is one.
+/// Generates a domain's module for the `derrno` crate. The module includes the hand-written
+/// `core/src/systems/<domain>.rs`, if there is one.
 fn module(data: &Data, domain: &Definition) -> Result<String, String> {
     let docs = list(data.descriptions[domain.name].lines(), |line| {
         format!("//! {line}").trim_end().to_owned() + "\n"

@@ -1,4 +1,4 @@
-//! Finds advice that destroys data or weakens TLS without a warning.
+//! Finds advice that could destroy data or weaken TLS but does not include a warning.
 
 /// Commands and steps that cannot be undone.
 const DESTROYS: &[&str] = &[
@@ -38,7 +38,7 @@ const DESTROYS: &[&str] = &[
     "remove its data",
 ];
 
-/// Phrases that warn of the loss, or prevent it.
+/// Phrases that either warn about data loss or explain how to prevent it.
 const WARNS: &[&str] = &[
     "lose",
     "lost",

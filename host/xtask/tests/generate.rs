@@ -1,4 +1,4 @@
-//! The committed files are up to date, and bad data is reported completely.
+//! Checks that the committed files are up to date and that every error in invalid data is reported.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -12,7 +12,7 @@ fn no_committed_file_is_stale() {
     assert!(stale.is_empty(), "{stale:#?} are stale; run `cargo xtask generate`");
 }
 
-/// A copy of the data files in `systems/`.
+/// Makes a copy of the data files in `systems/`.
 fn copy_of_data(name: &str) -> PathBuf {
     fn copy(from: &Path, to: &Path) {
         fs::create_dir_all(to).unwrap();
@@ -27,7 +27,7 @@ fn copy_of_data(name: &str) -> PathBuf {
     let directory = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
     let _ = fs::remove_dir_all(&directory);
     copy(&root("systems"), &directory.join("systems"));
-    // The patterns name functions in these sources.
+    // The patterns refer to functions in these source files.
     copy(&root("host/text/src"), &directory.join("host/text/src"));
     directory
 }
@@ -39,7 +39,7 @@ fn add_valve(directory: &Path, files: &[(&str, &str)]) {
     }
 }
 
-/// The first fenced block of this language in `systems/README.md`.
+/// Returns the first fenced code block for the given language in `systems/README.md`.
 fn documented(language: &str) -> String {
     let page = fs::read_to_string(root("systems/README.md")).unwrap();
     let (_, rest) = page.split_once(&format!("```{language}\n")).unwrap();

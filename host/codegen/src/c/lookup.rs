@@ -1,4 +1,5 @@
-//! A domain's inline lookup. It has the same arrays as the Rust lookup, and `include/derrno/lookup.h` reads them.
+//! A domain's inline lookup. It uses the same arrays as the Rust lookup, and relies on `include/derrno/lookup.h` to
+//! read them.
 
 use std::fmt::{LowerHex, Write};
 
@@ -8,7 +9,8 @@ use crate::tables::{Hash, index};
 
 /// Returns the name of the function that maps a domain's native numbers to verdicts.
 ///
-/// `derrno_errno_classify` takes the C library's numbers, so it is a wrapper around errno's function.
+/// `derrno_errno_classify` takes the C library's errno values, so it is a wrapper around the errno domain's lookup
+/// function.
 #[must_use]
 pub fn lookup_name(domain: &Definition) -> String {
     match domain.name {
@@ -17,8 +19,8 @@ pub fn lookup_name(domain: &Definition) -> String {
     }
 }
 
-/// Returns the definition of the function [`lookup_name`]. The arrays are local, so an unused lookup adds nothing to
-/// the binary.
+/// Returns the definition of the function named by [`lookup_name`]. The arrays are local, so an unused lookup adds
+/// nothing to the binary.
 #[must_use]
 pub fn lookup(domain: &Definition) -> String {
     let index = index(domain);
@@ -64,7 +66,7 @@ pub fn lookup(domain: &Definition) -> String {
         )
     };
     format!(
-        "\n// Returns the verdict of a native number in the {} domain, with no context, using an inline lookup.\n\
+        "\n// Returns the verdict for a native number in the {} domain, with no context, using an inline lookup.\n\
          static inline derrno_verdict {}(int32_t native) {{\n{body}    {result}\n}}\n",
         domain.name,
         lookup_name(domain)

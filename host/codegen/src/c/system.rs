@@ -15,7 +15,8 @@ pub fn systems(domains: &[Definition]) -> BTreeSet<&'static str> {
     domains.iter().map(|domain| domain.system).collect()
 }
 
-/// Returns the other systems whose codes a system's C functions can return. The system's header includes their headers.
+/// Returns the other systems whose codes a system's C functions can return. The system's header includes the headers of
+/// those systems.
 #[must_use]
 pub fn required_systems(system: &str) -> &'static [&'static str] {
     match system {
@@ -40,7 +41,7 @@ pub fn system_header(
 ) -> Result<String, String> {
     let guard = format!("DERRNO_SYSTEM_{}_H", system.to_ascii_uppercase());
     let mut text = format!(
-        "// SPDX-License-Identifier: {}\n//\n// The error codes of {system}. Generated from its table; do not edit.\n\
+        "// SPDX-License-Identifier: {}\n//\n// Error codes for {system}. Generated from its table; do not edit.\n\
          #ifndef {guard}\n#define {guard}\n\n#include <derrno.h>\n",
         env!("CARGO_PKG_LICENSE")
     );
@@ -62,7 +63,7 @@ pub fn system_header(
     }
     text.extend(domains.iter().map(|domain| contexts(domain)));
     text += &codes(domains.iter().copied())?;
-    // The declarations come last because inline functions among them use the constants and the lookups.
+    // The declarations come last because they include inline functions that use the constants and the lookups.
     let _ = write!(text, "\n// BEGIN lookup\n{lookups}// END lookup\n{declarations}\n#endif\n");
     Ok(text)
 }
@@ -81,7 +82,8 @@ fn contexts(domain: &Definition) -> String {
     if domain.contexts.is_empty() {
         return String::new();
     }
-    let mut text = format!("\n// Contexts of {}, for derrno_with_context().\n", domain.name);
+    let mut text =
+        format!("\n// Contexts in the {} domain, for use with derrno_with_context().\n", domain.name);
     for context in domain.contexts {
         let (upper, name) = (domain.name.to_ascii_uppercase(), context.name);
         let _ = write!(text, "#define DERRNO_{upper}_CONTEXT_{name} DERRNO_CONTEXT({})", context.number);
@@ -91,7 +93,7 @@ fn contexts(domain: &Definition) -> String {
     text
 }
 
-/// Returns a constant for each code of the domains whose codes are numbers.
+/// Returns a constant for each code in the domains that use numeric codes.
 ///
 /// # Errors
 ///

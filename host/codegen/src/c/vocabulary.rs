@@ -23,7 +23,7 @@ pub fn vocabulary() -> String {
     section!("Severity.", "SEVERITY", Severity::ALL);
     section!("Origin: which component reported the error.", "ORIGIN", Origin::ALL);
     section!(
-        "Lost: what the error invalidated, which must be replaced before the next attempt.",
+        "Lost: the resource that the error invalidated. It must be replaced before the next attempt.",
         "LOST",
         Lost::ALL
     );

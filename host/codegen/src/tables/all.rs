@@ -1,4 +1,4 @@
-//! Builds the combined table of all domains, which `core/src/lookup/any.rs` describes.
+//! Builds the combined table of all domains, as described in `core/src/lookup/any.rs`.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -11,7 +11,7 @@ use super::index::Entry;
 pub(super) struct Part {
     /// The domain's number.
     pub(super) domain: u16,
-    /// The verdict of all numbers that are not in `codes`, or `None` if their verdicts differ.
+    /// The verdict for all numbers that are not in `codes`, or `None` if their verdicts differ.
     pub(super) unlisted: Option<u32>,
     /// The numbers that have a row, or whose verdict differs from `unlisted`.
     pub(super) codes: Vec<(i32, Entry)>,
@@ -19,7 +19,7 @@ pub(super) struct Part {
 
 /// The table of all domains.
 pub struct All {
-    /// Each slot holds a number, and its verdict XOR the domain's unlisted verdict. An empty slot holds 0.
+    /// Each slot holds a number and its verdict, XORed with the domain's unlisted verdict. An empty slot holds 0.
     pub codes: Vec<(i32, u32)>,
     /// The row in each slot.
     pub rows: Vec<u16>,
@@ -72,8 +72,8 @@ pub(super) fn all(mut parts: Vec<Part>) -> All {
     All { codes, rows, domains: regions.into_values().collect() }
 }
 
-/// Finds the smallest region that gives each code its own slot. If there is none, as with many scattered codes, returns
-/// the region with the fewest collisions.
+/// Finds the smallest region that gives each code its own slot. If there is no such region, for example because the
+/// codes are numerous and scattered, returns the region with the fewest collisions.
 fn region(codes: &[(i32, Entry)]) -> Region {
     let mut best = (usize::MAX, Region { factor: 0, mask: 0, first: 0, unlisted: 0 });
     let mut slots = codes.len().next_power_of_two();

@@ -6,7 +6,7 @@
 use derrno::packed_sqlstate;
 use derrno_codes::{Definition, RowDecl, Space};
 
-/// The number of custom domains, counted from 0x8000, that have a variant of their own.
+/// The number of custom domains, counted from 0x8000, that each have their own variant.
 const CUSTOM_DOMAINS: u16 = 256;
 
 /// Returns the source of `core/src/generated/defmt.rs`.

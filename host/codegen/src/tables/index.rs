@@ -1,4 +1,4 @@
-//! Chooses the dense range and the hash table of a domain, which `core/src/table/index.rs` describes.
+//! Chooses the dense range and the hash table for a domain, as described in `core/src/table/index.rs`.
 
 use std::collections::BTreeMap;
 
@@ -15,9 +15,9 @@ pub struct Entry {
     pub row: Option<u16>,
 }
 
-/// How the numbers of a domain are looked up. The fields are those of `derrno::table::generated::Index`.
+/// The lookup structure for a domain's numbers. The fields mirror `derrno::table::generated::Index`.
 pub struct Index {
-    /// The verdicts of the dense range, followed by the verdict of all numbers outside it.
+    /// The verdicts of the dense range, followed by the verdict for all numbers outside that range.
     pub dense: Vec<u32>,
     /// The first number of the range.
     pub low: i32,
@@ -27,9 +27,9 @@ pub struct Index {
     pub mask: i32,
     /// The bits of a number that form its primary code, or -1 if the domain has no primary codes.
     pub primary: i32,
-    /// The sparse entries, by slot.
+    /// The sparse entries, indexed by slot.
     pub sparse: Vec<u64>,
-    /// How the slot of a sparse entry is found.
+    /// The hash function that maps a sparse entry to its slot.
     pub hash: Hash,
     /// The first row of each number in the range.
     pub dense_rows: Vec<u16>,
@@ -37,7 +37,7 @@ pub struct Index {
     pub sparse_rows: Vec<u16>,
 }
 
-/// How the slot of a sparse entry is found.
+/// The hash function that maps a sparse entry to its slot.
 pub enum Hash {
     /// There are no sparse entries.
     None,
@@ -47,13 +47,13 @@ pub enum Hash {
     Perfect(Perfect),
 }
 
-/// The bytes that a perfect hash must save to justify its two dependent loads.
+/// The number of bytes that a perfect hash must save to justify its two dependent loads.
 const MIN_SAVING: usize = 256;
 /// The maximum number of sparse entries for a simple multiplicative hash.
 const MAX_SIMPLE_HASH: usize = 128;
 
-/// Returns the smallest index that yields `entries`, and `outside` for all other numbers. If the domain has primary
-/// codes, they form the dense range.
+/// Returns the smallest index that maps the numbers in `entries` to their entries and all other numbers to `outside`.
+/// If the domain has primary codes, they form the dense range.
 pub(super) fn index(entries: &BTreeMap<i32, Entry>, outside: u32, primary: i32) -> Index {
     let numbers: Vec<i32> = entries.keys().copied().collect();
     let mut best: Option<(usize, Index)> = None;
@@ -91,7 +91,8 @@ pub(super) fn index(entries: &BTreeMap<i32, Entry>, outside: u32, primary: i32) 
     } else if primary != -1 {
         offer(0, i64::from(numbers.iter().map(|native| native & primary).max().unwrap_or(0)) + 1, primary);
     } else {
-        // Leave outliers at either end to the hash table. Estimate the sizes first, because finding a hash is slow.
+        // Move outliers at either end of the range into the hash table. Estimate the sizes first, because finding a
+        // hash is slow.
         let mut ranges = Vec::new();
         for first in 0..numbers.len().min(MAX_SIMPLE_HASH) {
             for last in (first..numbers.len()).rev().take(MAX_SIMPLE_HASH - first) {
@@ -161,8 +162,8 @@ fn in_range(
     Index { dense, low, block, mask, primary, sparse, hash, dense_rows, sparse_rows }
 }
 
-/// Returns a hash of the sparse entries and the entry in each slot. For up to `few` entries, the hash is a single
-/// multiplication, which is faster but needs more slots.
+/// Returns a hash function for the sparse entries, together with the entry assigned to each slot. For up to `few`
+/// entries, the hash is a single multiplication, which is faster but needs more slots.
 fn hash(others: &[(i32, Entry)], few: usize) -> (Hash, Vec<Option<usize>>) {
     if others.is_empty() {
         return (Hash::None, Vec::new());

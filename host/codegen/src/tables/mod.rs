@@ -18,11 +18,11 @@ pub use perfect::Perfect;
 pub(crate) use perfect::perfect;
 pub use source::{combined_source, constant, list, module, rust_constant};
 
-/// The default verdict of an unlisted number.
+/// The default verdict for an unlisted number.
 pub const UNKNOWN: u32 = derrno::Verdict::from_kind(derrno::Kind::UNKNOWN).unlisted().bits();
 
-/// Returns the verdict and the row of each number that has a row or is in the span, and the verdict of all other
-/// numbers.
+/// Returns an entry for each number that has a row or lies within the domain's span, together with the verdict for all
+/// other numbers.
 fn entries(domain: &Definition) -> (BTreeMap<i32, Entry>, u32) {
     let unlisted = |native| domain.fallback(native, 0).bits();
     // A number whose primary code has no row is unknown.

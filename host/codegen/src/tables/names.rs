@@ -8,7 +8,7 @@ use super::perfect::{Perfect, tight};
 
 /// A perfect hash table of names.
 pub(super) struct Names {
-    /// How finely names are sampled, see `core/src/table/names.rs`.
+    /// Controls how finely names are sampled; see `core/src/table/names.rs`.
     pub(super) halvings: u32,
     /// Maps a name's checksum to its slot.
     pub(super) perfect: Perfect,
@@ -20,7 +20,7 @@ pub(super) struct Names {
 ///
 /// # Panics
 ///
-/// Panics if no hash is found, which has never been observed.
+/// Panics if no perfect hash is found, which has never been observed.
 pub(super) fn names(names: &[&str]) -> Names {
     for halvings in 0..16 {
         let sums: Vec<u64> = names.iter().map(|name| sum(name.as_bytes(), halvings)).collect();
@@ -35,8 +35,8 @@ pub(super) fn names(names: &[&str]) -> Names {
     panic!("no perfect hash was found for these names; please report this bug");
 }
 
-/// Numbers the classes in preorder, and returns for each class the interval of numbers that covers it and its
-/// descendants. A class whose parents form a cycle gets `None`.
+/// Numbers the classes in preorder, and returns one interval per class, covering the class and its descendants. A class
+/// whose parents form a cycle gets `None`.
 pub(super) fn intervals(parents: &[Option<usize>]) -> Vec<Option<(u16, u16)>> {
     fn walk(
         class: Option<usize>,

@@ -1,8 +1,8 @@
-//! Finds perfect hashes, which `core/src/table/hash.rs` describes.
+//! Finds perfect hash functions, as described in `core/src/table/hash.rs`.
 
 use derrno::table::generated::home;
 
-/// The first multiplier to try. The following ones are its powers.
+/// The first multiplier to try. Subsequent candidates are powers of this value.
 const FACTOR: u64 = 0x9e37_79b9_7f4a_7c15;
 
 /// A hash without collisions: `slot = (home of the key + displacement of its bucket) & wrap`.
@@ -29,7 +29,7 @@ impl Perfect {
         home(hash, self.homes()).wrapping_add(by).into()
     }
 
-    /// Returns the mask that extracts a key's home from its hash.
+    /// Returns the mask that extracts a key's home slot from its hash.
     #[must_use]
     pub fn homes(&self) -> u16 {
         homes(self.slots.len())
@@ -38,7 +38,7 @@ impl Perfect {
 
 /// Finds a displacement for each bucket, largest bucket first, so that each key has its own slot. `hash` returns a
 /// key's bucket and home slot for a given multiplier. Candidates that the `good` predicate rejects are skipped. Returns
-/// `None` if there is no such hash, as with duplicate keys.
+/// `None` if there is no such hash, for example because of duplicate keys.
 pub(crate) fn perfect(
     keys: usize,
     buckets: usize,
@@ -82,10 +82,11 @@ pub(crate) fn perfect(
     None
 }
 
-/// Like [`perfect`], for 64-bit keys and a single multiplication, with barely more slots than keys.
+/// Like [`perfect`], but hashes 64-bit keys with a single multiplication and uses only slightly more slots than there
+/// are keys.
 pub(super) fn tight(keys: &[u64], good: impl Fn(&Perfect) -> bool) -> Option<Perfect> {
     let slots = keys.len() + keys.len() / 32 + 2;
-    // With more than about 1,200 keys, a suitable multiplier is too rare unless the buckets are half as full.
+    // With more than about 1,200 keys, suitable multipliers are too rare unless the buckets are half as full.
     let thirds = if keys.len() > 1200 { 4 } else { 2 };
     let buckets = (keys.len() * thirds / 3 + 2).next_power_of_two();
     let (shift, homes) = (shift(buckets), homes(slots));

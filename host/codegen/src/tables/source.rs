@@ -13,7 +13,8 @@ use super::{All, all, entries};
 
 /// Returns the source of a domain's module: constants for its contexts and codes, its table and its lookup.
 ///
-/// `classes` is the domain of its exception classes. `taken` lists the constants of the hand-written part of the module.
+/// `classes` is the domain that contains the corresponding exception classes. `taken` lists the constants defined in the
+/// hand-written part of the module.
 ///
 /// # Errors
 /// Fails if two codes would have the same constant.
@@ -31,7 +32,7 @@ pub fn module(domain: &Definition, classes: Option<&Definition>, taken: &[&str])
 
     let number = format!("Domain::{}", name.to_ascii_uppercase());
     text += &format!("\n/// The domain of these codes.\npub const DOMAIN: Domain = {number};\n");
-    text += "\n/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.\n#[inline]\n\
+    text += "\n/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.\n#[inline]\n\
              #[must_use]\npub const fn classify(native: i32) -> Verdict {\n    INDEX.classify(native)\n}\n\n";
     numbers(domain, &mut text);
     text += &unlisted_in(domain);
@@ -56,7 +57,7 @@ fn numbers(domain: &Definition, text: &mut String) {
         }
     };
     *text += &format!(
-        "// A constant, because the compiler cannot see the contents of a static from another crate.\nconst INDEX: Index = Index {{\n    dense: &DENSE, low: {}, block: {}, mask: {}, primary: {}, sparse: &SPARSE,\n    \
+        "// This is a constant because the compiler cannot see the contents of a static from another crate.\nconst INDEX: Index = Index {{\n    dense: &DENSE, low: {}, block: {}, mask: {}, primary: {}, sparse: &SPARSE,\n    \
          hash: {hash},\n}};\n",
         index.low, index.block, index.mask, index.primary
     );
@@ -70,7 +71,7 @@ fn numbers(domain: &Definition, text: &mut String) {
               index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,\n};\n";
 }
 
-/// Returns the source of `VARIANTS`, the hash table of the rows that have a context, and of its row indexes.
+/// Returns the source of `VARIANTS` (the hash table of rows that have a context) and the accompanying row indexes.
 fn variants(domain: &Definition) -> String {
     let rows: Vec<_> = domain.rows.iter().enumerate().filter(|(_, row)| row.context != 0).collect();
     if rows.is_empty() {
@@ -152,7 +153,7 @@ fn table(domain: &Definition, classes: Option<&Definition>) -> String {
         .iter()
         .map(|row| Some(place(rows, row.parent)).filter(|at| *at != NONE).map(usize::from))
         .collect();
-    // The class's own second parent, or that of the nearest ancestor that has one.
+    // The class's second parent or, if it has none, the second parent of the nearest ancestor that does.
     let second = |i: usize| {
         let up = std::iter::successors(Some(i), |i| parents[*i]);
         up.map(|i| place(rows, rows[i].second_parent)).find(|at| *at != NONE).unwrap_or(NONE)
@@ -179,7 +180,7 @@ fn table(domain: &Definition, classes: Option<&Definition>) -> String {
 
     let starts: Vec<usize> =
         all.iter().scan(0, |end, (name, _)| Some(std::mem::replace(end, *end + name.len() + 1))).collect();
-    // A variant is found by the name of its base row.
+    // A variant is looked up by the name of its base row.
     let is_first = |i: &usize| *i == 0 || *i >= rows.len() || rows[*i].native != rows[*i - 1].native;
     let found_by: Vec<usize> = (0..all.len()).filter(is_first).collect();
     let hash = names(&found_by.iter().map(|i| all[*i].0).collect::<Vec<_>>());
@@ -238,7 +239,7 @@ fn unlisted_in(domain: &Definition) -> String {
     }
 }
 
-/// The upper-case items that every module has.
+/// The upper-case items defined in every module.
 const ITEMS: &str = "ALIASES ALIASES_AT ALIAS_ROWS
     ATTRIBUTES CONTEXT_PATTERNS DENSE DENSE_ROWS DISPLACEMENTS DOMAIN INDEX MESSAGES MESSAGES_AT
     META NAMES NAMES_AT NAME_DISPLACEMENTS NAME_INDEX NAME_SLOTS NODES ROW_INDEX SPARSE SPARSE_ROWS TABLE TEXTS TEXTS_AT

@@ -63,7 +63,7 @@ struct Pattern {
     _fragments: Option<IgnoredAny>,
 }
 
-/// Parses the `causes.toml` of a system and adds its groups to `all`, by domain.
+/// Parses a system's `causes.toml` and adds its groups to `all`, keyed by domain.
 pub(super) fn read(
     source: &Source,
     domains: &[Definition],
@@ -190,8 +190,8 @@ fn check_group(group: &CauseGroup, domain: &Definition) -> Vec<String> {
     errors
 }
 
-/// Checks that each example matches its pattern, and that its cause is the best match in at least one group that
-/// contains the cause.
+/// Checks that each example matches its pattern, and that its cause is the best match in at least one of the groups
+/// containing that cause.
 fn check_examples(entry: &'static Entry, lists: &[&[Cause]], report: &mut impl FnMut(usize, String)) {
     let own = cause(entry);
     let rivals: Vec<_> = lists.iter().filter(|causes| causes.contains(&own)).collect();

@@ -12,20 +12,20 @@ use derrno_codes::{CauseGroup, Definition, Review};
 
 use crate::source::{Problems, Source, systems};
 
-/// Everything that the tables are generated from.
+/// All the input data from which the tables are generated.
 #[derive(Default)]
 pub(crate) struct Data {
     /// The domains, sorted by number.
     pub(crate) domains: Vec<Definition>,
-    /// The module documentation of each domain, by its name.
+    /// The module documentation of each domain, keyed by domain name.
     pub(crate) descriptions: BTreeMap<&'static str, String>,
-    /// The causes of each domain, by its name.
+    /// The causes of each domain, keyed by domain name.
     pub(crate) causes: BTreeMap<&'static str, Vec<CauseGroup>>,
     /// The reviews of all systems.
     pub(crate) reviews: Vec<Review>,
 }
 
-/// Loads all valid data, and records a problem for everything that is invalid.
+/// Loads all valid data, and records a problem for each invalid entry.
 pub(crate) fn load(root: &Path, problems: &mut Problems) -> Data {
     let mut data = Data::default();
     for name in systems(root) {

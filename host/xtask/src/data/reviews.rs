@@ -1,4 +1,4 @@
-//! `reviews.toml`, and the rules about which verdicts need evidence.
+//! Parses `reviews.toml` and enforces the rules about which verdicts need evidence.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,7 +17,7 @@ struct Entry {
     finding: String,
 }
 
-/// Parses the reviews of a system, and reports those that are incomplete or that no row uses.
+/// Parses a system's reviews, and reports any that are incomplete or unused.
 pub(super) fn read(source: &Source, domains: &[Definition], problems: &mut Problems) -> Vec<Review> {
     let entries: BTreeMap<Spanned<String>, Entry> = source.toml(problems).unwrap_or_default();
     let mut reviews = Vec::new();
@@ -55,7 +55,7 @@ pub(super) fn check(
     let tested: BTreeSet<_> = read_back.iter().filter_map(|code| line_of(code, domains)).collect();
     for row in domains.iter().flat_map(|domain| &domain.rows) {
         let (evidence, review) = (row.details.evidence, row.details.review);
-        // A class without a verdict of its own shares the review of its code.
+        // An exception class with no verdict of its own shares the review of the corresponding code.
         let is_tested =
             || tested.contains(&row.line) || raisers(row, domains).any(|code| tested.contains(&code.line));
         let message = if evidence == Evidence::Inferred && permits_retry(row) {

@@ -1,4 +1,4 @@
-//! `codes.csv` and `texts.csv`.
+//! Parses `codes.csv` and `texts.csv`.
 
 use std::collections::BTreeMap;
 
@@ -8,7 +8,7 @@ use derrno_codes::{Client, Definition, Details, RowDecl, csv};
 use crate::source::{Problems, Source};
 use crate::warnings::destroys;
 
-/// Parses the `codes.csv` of a system.
+/// Parses a system's `codes.csv`.
 pub(super) fn read(source: &Source, system: &'static str, problems: &mut Problems) -> Vec<Definition> {
     let (mut domains, errors) = csv::read_builtin(source.text.as_bytes());
     for error in errors {
@@ -78,7 +78,7 @@ pub(super) fn split_code(code: &str) -> (&str, u16) {
     parts.unwrap_or((code, 0))
 }
 
-/// Adds the lines of `texts.csv` to their rows.
+/// Attaches each entry in `texts.csv` to the corresponding row.
 pub(super) fn add_texts(source: &Source, domains: &mut [Definition], problems: &mut Problems) {
     let mut report = |line, message| problems.add(&source.path, line, message);
     let (columns, records) = csv::records(source.text.as_bytes(), &mut report);

@@ -72,7 +72,7 @@ struct RangeEntry {
     mentions: Option<String>,
 }
 
-/// Applies the settings of a system to the domains of its `codes.csv`.
+/// Applies a system's settings to the domains defined in its `codes.csv`.
 pub(super) fn apply(
     source: &Source,
     domains: &mut [Definition],
@@ -100,7 +100,7 @@ pub(super) fn apply(
         rules.push((at, std::mem::take(&mut settings.unlisted)));
         configure(&mut domains[at], settings, offset, &mut report);
     }
-    // A rule may copy the verdicts of another domain, so all rows must have their origins by now.
+    // A rule may copy the verdicts of another domain, so every row's origin must be set by this point.
     for (at, rules) in rules {
         let mut unlisted = Vec::new();
         for rule in rules {
@@ -182,7 +182,7 @@ fn configure(
     };
 }
 
-/// Turns a rule into ranges of numbers that have one verdict each.
+/// Expands a rule into number ranges, each with a single verdict.
 fn expand(rule: &Rule, domain: &Domain, domains: &[Definition]) -> Result<Vec<Unlisted>, String> {
     let context = rule.context.as_ref().map(|name| {
         let found = domain.contexts.iter().find(|context| context.name == name);

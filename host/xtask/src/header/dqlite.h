@@ -1,5 +1,5 @@
 
-// C evaluates arguments in any order. This macro ensures that a call passed as the first argument finishes before the
+// C evaluates arguments in an unspecified order. This macro ensures that a call passed as the first argument finishes before the
 // client's error code and message are read. It also rejects a 64-bit `rv`, which usually means that the arguments were swapped.
 #ifdef __GNUC__
 #define derrno_from_dqlite_client(rv, failure_code, message)              \

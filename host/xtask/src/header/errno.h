@@ -27,13 +27,13 @@ static inline int32_t derrno_errno_native_(int32_t error) {
 //
 //     struct derrno_code code = fsync(fd) == 0 ? derrno_ok() : derrno_from_errno(errno);
 //
-// The result is never a success: 0 maps to derrno_no_response(). -1 maps to an unlisted code rather than EPERM, because it
-// is usually the call's return value passed by mistake. The code describes only the call that failed, not the whole
-// request. Once a request has been sent, report a failure to receive its response as derrno_no_response().
+// The result is never a success: 0 maps to derrno_no_response(). The value -1 maps to an unlisted code rather than EPERM, because
+// it is usually the call's return value passed by mistake. The code describes only the call that failed, not the whole request.
+// Once a request has been sent, report a failure to receive its response as derrno_no_response().
 static inline struct derrno_code derrno_from_errno(int error) {
     const bool keep = error == 0 || error == -1 || error == INT32_MIN;
     return derrno_from_native(DERRNO_DOMAIN_ERRNO, keep ? error : derrno_errno_native_(error < 0 ? -error : error));
 }
 
-// Returns the verdict of derrno_from_errno(error), using an inline lookup.
+// Returns the verdict for derrno_from_errno(error), using an inline lookup.
 static inline derrno_verdict derrno_errno_classify(int error) { return derrno_errno_lookup_(derrno_from_errno(error).native); }

@@ -1,4 +1,4 @@
-//! The entries of `patterns.toml` and `notices.toml`. `systems/README.md` describes them.
+//! The schema of `patterns.toml` and `notices.toml`, as described in `systems/README.md`.
 
 use std::fmt;
 use std::marker::PhantomData;
@@ -12,13 +12,13 @@ pub(super) type Name = Spanned<String>;
 pub(super) type Words = Spanned<NameOr<Vec<String>>>;
 pub(super) type Rules = Vec<Spanned<NameOr<Rule>>>;
 
-/// A reference by name, or the value itself.
+/// Either an inline value or a reference to a named value.
 pub(super) enum NameOr<T> {
     Name(String),
     Value(T),
 }
 
-/// Unlike `#[serde(untagged)]`, this keeps the errors and positions inside the value.
+/// Unlike `#[serde(untagged)]`, this preserves error messages and source positions from within the value.
 impl<'de, T: Deserialize<'de>> Deserialize<'de> for NameOr<T> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         struct Visitor<T>(PhantomData<T>);
@@ -41,7 +41,8 @@ impl<'de, T: Deserialize<'de>> Deserialize<'de> for NameOr<T> {
     }
 }
 
-/// Declares enums whose variants are written in snake case, and named like those of `derrno-text`.
+/// Declares enums whose variants are written in snake case in TOML and have the same names as their counterparts in
+/// `derrno-text`.
 macro_rules! keywords {
     ($($name:ident { $($variants:tt)* })*) => {$(
         #[derive(Debug, Deserialize)]

@@ -1,4 +1,4 @@
-//! Resolves the names in one data file to Rust expressions, and reports those that are unknown.
+//! Resolves the names in one data file to Rust expressions, and reports any unknown names.
 
 use std::collections::BTreeMap;
 use std::fmt::Display;
@@ -15,13 +15,14 @@ use crate::source::{Problems, Source};
 /// The lists and rule sets that a file may refer to.
 #[derive(Clone, Default)]
 pub(super) struct Names {
-    /// The Rust constant of each list.
+    /// The name of the Rust constant for each list.
     lists: BTreeMap<String, String>,
-    /// The Rust constant of each rule set, and its rules.
+    /// The name of the Rust constant for each rule set, together with the set's rules.
     rules: BTreeMap<String, (String, Vec<String>)>,
 }
 
-/// A file that is being translated. After a problem, methods return a placeholder so that the rest is checked too.
+/// A file that is being translated. After reporting a problem, the methods return a placeholder so that the rest of the
+/// file can still be checked.
 pub(super) struct Scope<'a> {
     pub root: &'a Path,
     pub domains: &'a [Definition],
@@ -197,7 +198,7 @@ impl<'a> Scope<'a> {
         format!("Domain::{}", name.get_ref().to_uppercase())
     }
 
-    /// The number of a context, which is given by name or by number.
+    /// Resolves a context, given by name or by number, to its number.
     pub(super) fn context<T>(&mut self, domain: &str, context: &str, at: &Spanned<T>) -> u16 {
         let mut contexts =
             self.domains.iter().filter(|known| known.name == domain).flat_map(|known| known.contexts);
