@@ -188,8 +188,8 @@
 // Decoder result: the input is not a valid message in this protocol.
 #define DERRNO_DECODED_MALFORMED 3
 
-// The classification of a code, packed into 32 bits. Read it with derrno_effect(), derrno_may_retry() and the other
-// accessors.
+// The classification of a code, packed into 32 bits. Read its fields with derrno_effect(), derrno_may_retry() and the
+// other accessors.
 typedef uint32_t derrno_verdict;
 
 // Where or how an error occurred, which can change the meaning of an error number. For example, after ETIMEDOUT from
@@ -200,13 +200,14 @@ struct derrno_context {
     uint16_t number;
 };
 
-// The result of an operation. Get one from a derrno_from_*() function. A zeroed code is unknown, never a success.
+// The result of an operation. Codes are created by the derrno_from_*() functions. A zeroed code is classified as
+// unknown, never as a success.
 struct derrno_code {
     // The set of codes that `native` belongs to, such as DERRNO_DOMAIN_SQLITE.
     uint16_t domain;
     // Set by the adapters, or by derrno_with_context().
     struct derrno_context context;
-    // The error number as the system defines it.
+    // The error number as defined by the system.
     int32_t native;
 };
 
@@ -218,7 +219,7 @@ struct derrno_row {
     uint32_t flags;
     // The HTTP-like status that accompanies the code, or 0.
     uint32_t status;
-    // For an exception class, the native numbers of its parents, or 0.
+    // For an exception class, the native numbers of its parent classes, or 0.
     int32_t parents[2];
     // The system's own error message for the code, or "". `{x}` is a placeholder for a variable part.
     const char *text;
@@ -236,7 +237,8 @@ struct derrno_decoded {
     const uint8_t *message;
     // The length of `message` in bytes.
     size_t message_len;
-    // Additional error data, such as header lines or the results of a ZooKeeper multi. It points into the input.
+    // Additional error data, such as header lines or the results of a ZooKeeper multi request. It points into the
+    // input.
     const uint8_t *detail;
     // The length of `detail` in bytes.
     size_t detail_len;
@@ -248,7 +250,7 @@ struct derrno_decoded {
 extern "C" {
 #endif // __cplusplus
 
-// Returns the verdict of a code in constant time. An unknown number or domain gets a conservative verdict for which
+// Returns the verdict for a code in constant time. An unknown number or domain gets a conservative verdict for which
 // derrno_is_unlisted() is true. A context that does not apply to the number is ignored.
 derrno_verdict derrno_classify(struct derrno_code code);
 
@@ -256,8 +258,8 @@ derrno_verdict derrno_classify(struct derrno_code code);
 // unchanged if `text` is NULL or is not recognized. In a domain without error numbers, such as Redis, the message
 // alone determines the code.
 //
-// Messages such as "failed to connect to all addresses" mark the request as not sent. Do not pass them if your client
-// retries internally, or if a server forwarded the message from a failed call of its own.
+// Messages such as "failed to connect to all addresses" mark the request as not sent. Do not pass such messages if
+// your client retries internally, or if a server forwarded the message from one of its own failed calls.
 struct derrno_code derrno_with_text(struct derrno_code code, const char *text, size_t len);
 
 // Returns a success code, for clients that do not define one. Requires the errno system.
@@ -273,8 +275,8 @@ const char *derrno_name(struct derrno_code code);
 // Returns a message that says what happened and what to do. An unlisted code gets a generic message.
 const char *derrno_message(struct derrno_code code);
 
-// Formats a code, for example as "zookeeper:-101 NONODE" or "fauna:time_out@503". Like snprintf(), it writes at most
-// `size` bytes including the NUL, and returns the length of the complete text. `buf` may be NULL.
+// Formats a code, for example as "zookeeper:-101 NONODE" or "fauna:time_out@503". Like snprintf(), this function
+// writes at most `size` bytes including the NUL, and returns the length of the complete text. `buf` may be NULL.
 size_t derrno_format(char *buf, size_t size, struct derrno_code code);
 
 // Returns the name of a domain, such as "sqlite", or "" for an unknown number.
@@ -306,7 +308,7 @@ const char *derrno_version(void);
 // if `text` is NULL or is not a valid code. Library only.
 bool derrno_parse(const char *text, struct derrno_code *out);
 
-// Finds the code with exactly this name or alias in constant time. Returns false if there is none. Library only.
+// Looks up a code by its exact name or alias, in constant time. Returns false if there is none. Library only.
 bool derrno_find(uint16_t domain, const char *name, struct derrno_code *out);
 
 // Returns the code's alias at the zero-based `index`, or "" if `index` is out of range. Library only.
@@ -315,7 +317,8 @@ const char *derrno_alias(struct derrno_code code, size_t index);
 // Finds the exception class that the system's client raises for a code. Returns false if there is none. Library only.
 bool derrno_raised_as(struct derrno_code code, struct derrno_code *out);
 
-// Returns whether a code is, or is raised as, the exception class `ancestor` or a subclass of it. Library only.
+// Returns whether a code, or the exception class raised for it, is `ancestor` or a subclass of `ancestor`. Library
+// only.
 bool derrno_is_a(struct derrno_code code, struct derrno_code ancestor);
 
 // Copies the row at the zero-based `index` of a domain's table to `out`. Rows are sorted by number and context.

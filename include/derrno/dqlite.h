@@ -290,16 +290,16 @@ extern "C" {
 //   if (rv == 0) rv = clientRecvResult(&client, &id, &changes, &context);
 //   struct derrno_code code = derrno_from_dqlite_client(rv, client.errcode, client.errmsg);
 //
-// `rv` is 0 for a success, and 1 if the server sent a FAILURE with `failure_code` and `message`. For any other `rv`,
-// those two arguments are ignored and the result is derrno_no_response(). The result is also derrno_no_response() if
-// `rv` is 1 but `message` is NULL or `failure_code` is 0 (except for the server's "empty statement" error).
+// `rv` is 0 on success, and 1 if the server sent a FAILURE response with `failure_code` and `message`. For any other
+// `rv`, those two arguments are ignored and the result is derrno_no_response(). The result is also derrno_no_response()
+// if `rv` is 1 but `message` is NULL or `failure_code` is 0 (except for the server's "empty statement" error).
 //
 // Clear `errcode` before each request, as above. The client also returns 1 when the connection breaks in the middle of a
-// response, and then leaves the previous FAILURE in place.
+// response, in which case the previous FAILURE's code and message are left in place.
 struct derrno_code derrno_from_dqlite_client(int rv, uint64_t failure_code, const char *message);
 
 // Returns the code for the result of a dqlite_node_*() function. In old dqlite releases, these functions can also return
-// raft error codes. Do not pass a result of the C client, whose numbers have different meanings.
+// raft error codes. Do not pass a return value from the C client, because its numbers have different meanings.
 struct derrno_code derrno_from_dqlite_node(int rc);
 
 // Decodes a response from a dqlite server. `context` is DERRNO_DQLITE_CONTEXT_WIRE, or DERRNO_DQLITE_CONTEXT_LEGACY

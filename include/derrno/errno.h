@@ -380,7 +380,8 @@ static inline derrno_verdict derrno_gai_classify(int32_t native) {
 extern "C" {
 #endif // __cplusplus
 
-// Returns the code for the result of getaddrinfo() or getnameinfo(). An unknown number is preserved in domain 0.
+// Returns the code for the result of getaddrinfo() or getnameinfo(). An unknown number is returned unchanged, in
+// domain 0.
 struct derrno_code derrno_from_gai(int rc);
 
 #ifdef __cplusplus

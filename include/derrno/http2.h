@@ -50,9 +50,10 @@ static inline derrno_verdict derrno_http2_classify(int32_t native) {
 extern "C" {
 #endif // __cplusplus
 
-// Decodes an HTTP/2 frame for the request on `stream`, or for the connection if `stream` is 0. RST_STREAM on this
-// stream and GOAWAY are errors, except for a graceful GOAWAY that still covers the stream. If `stream` is greater than
-// the GOAWAY's last stream ID, the code has the context DERRNO_HTTP2_CONTEXT_NOT_SENT. Library only.
+// Decodes an HTTP/2 frame for the request on `stream`, or for the connection if `stream` is 0. GOAWAY frames, and
+// RST_STREAM frames on this stream, are treated as errors, except for a graceful GOAWAY that still covers the stream.
+// If `stream` is greater than the GOAWAY's last stream ID, the code has the context DERRNO_HTTP2_CONTEXT_NOT_SENT.
+// Library only.
 int derrno_decode_http2(uint32_t stream, const uint8_t *data, size_t len, struct derrno_decoded *out, size_t out_size);
 
 #ifdef __cplusplus

@@ -209,8 +209,8 @@ static inline derrno_verdict derrno_paho_classify(int32_t native) {
 extern "C" {
 #endif // __cplusplus
 
-// Decodes a packet from an MQTT broker. `version` is 5, or 4 for MQTT 3.1.1. A negative acknowledgement and a DISCONNECT
-// with an error reason are errors. Library only.
+// Decodes a packet from an MQTT broker. `version` is 5, or 4 for MQTT 3.1.1. Negative acknowledgements, and DISCONNECT
+// packets with an error reason code, are treated as errors. Library only.
 int derrno_decode_mqtt(uint8_t version, const uint8_t *data, size_t len, struct derrno_decoded *out, size_t out_size);
 
 #ifdef __cplusplus

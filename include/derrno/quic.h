@@ -101,8 +101,8 @@ static inline derrno_verdict derrno_quic_classify(int32_t native) {
 extern "C" {
 #endif // __cplusplus
 
-// Decodes a decrypted QUIC frame. CONNECTION_CLOSE, RESET_STREAM and STOP_SENDING are errors, in the QUIC, TLS alert or
-// HTTP/3 domain. Library only.
+// Decodes a decrypted QUIC frame. CONNECTION_CLOSE, RESET_STREAM and STOP_SENDING frames are treated as errors. Their
+// codes belong to the QUIC, TLS alert or HTTP/3 domain. Library only.
 int derrno_decode_quic(const uint8_t *data, size_t len, struct derrno_decoded *out, size_t out_size);
 
 #ifdef __cplusplus

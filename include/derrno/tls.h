@@ -211,7 +211,7 @@ static inline derrno_verdict derrno_x509_classify(int32_t native) {
 extern "C" {
 #endif // __cplusplus
 
-// Decodes a TLS record. Only an unencrypted alert is an error. Library only.
+// Decodes a TLS record. Only unencrypted alerts are treated as errors. Library only.
 int derrno_decode_tls(const uint8_t *data, size_t len, struct derrno_decoded *out, size_t out_size);
 
 #ifdef __cplusplus

@@ -104,10 +104,10 @@ static inline derrno_verdict derrno_kazoo_classify(int32_t native) {
 // For derrno_decode_zookeeper(): the reply to a connect request.
 #define DERRNO_ZOOKEEPER_PART_CONNECT 1
 
-// For derrno_decode_zookeeper(): the reply to a multi.
+// For derrno_decode_zookeeper(): the reply to a multi request.
 #define DERRNO_ZOOKEEPER_PART_MULTI 2
 
-// For derrno_decode_zookeeper(): the reply to a read-only multi.
+// For derrno_decode_zookeeper(): the reply to a read-only multi request.
 #define DERRNO_ZOOKEEPER_PART_MULTI_READ 3
 
 #ifdef __cplusplus
@@ -125,9 +125,9 @@ struct derrno_code derrno_zookeeper_code_(int32_t rc, int32_t state);
 // `part` is a DERRNO_ZOOKEEPER_PART_* value; any other value results in DERRNO_DECODED_MALFORMED. Library only.
 int derrno_decode_zookeeper(int part, const uint8_t *data, size_t len, struct derrno_decoded *out, size_t out_size);
 
-// Iterates over the results of a multi. Pass the same `part` as to derrno_decode_zookeeper(), and the `detail` field of
-// its output. Set `*at` to 0 before the first call. Returns false after the last result, if the input is malformed, or
-// if a pointer is NULL. Library only.
+// Iterates over the results of a multi request. Pass the same `part` that you passed to derrno_decode_zookeeper(),
+// along with the `detail` field of that function's output. Set `*at` to 0 before the first call. Returns false after
+// the last result, if the input is malformed, or if a pointer is NULL. Library only.
 bool derrno_zookeeper_result(int part, const uint8_t *detail, size_t len, size_t *at, struct derrno_code *out);
 
 #ifdef __cplusplus
