@@ -1,4 +1,4 @@
-// Measures lookups of ZooKeeper codes from C, against bsearch() and libzookeeper's zerror(): `make bench-c`.
+// Benchmarks ZooKeeper code lookups from C against bsearch() and libzookeeper's zerror(). Run it with `make bench-c`.
 #include <derrno/zookeeper.h>
 #include <stdio.h>
 #include <stdlib.h>

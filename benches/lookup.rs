@@ -135,7 +135,7 @@ fn one_domain(
     }
 }
 
-/// Benchmarks `classify(domain, native)`, with every domain equally likely.
+/// Benchmarks `classify(domain, native)`, choosing each domain with equal probability.
 fn any_domain(name: &str) {
     let codes = |domain: &Domain| rows(*domain).map(|row| (*domain, row.native())).collect();
     let codes: Vec<Vec<_>> = Domain::ALL.iter().map(codes).collect();

@@ -111,7 +111,8 @@ servers and clients in the live tests, and each is repeated to fill {arguments.m
     table("crafted input, 1 MB", *scans)
     for name, text in crafted():
         row(name, *speeds(scans, text.encode(), 1_000_000))
-    # The last input contains thousands of distinct codes. Explaining and printing them is a fixed cost, regardless of log size.
+    # The last input contains thousands of distinct codes. Explaining and printing them has a fixed cost, regardless of
+    # log size.
     row("the same, 10 MB", *speeds(scans, text.encode(), 10_000_000))
 
     table("input to `explain`", *(f"{name}: {unit}" for name in tools for unit in ("million instructions", "MB")))

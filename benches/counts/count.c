@@ -43,8 +43,8 @@ MEASURED const char *call_message(struct derrno_code code) { return derrno_messa
 MEASURED bool call_by_name(uint16_t domain, const char *name, struct derrno_code *out) { return derrno_find(domain, name, out); }
 MEASURED size_t call_format(char *buffer, size_t size, struct derrno_code code) { return derrno_format(buffer, size, code); }
 
-// Returns the combined length of a code's name and message. Returns 0 for an unlisted code, which has a message in C
-// but not in Rust, so that both programs print the same checksum.
+// Returns the combined length of a code's name and message. An unlisted code has a message in C but not in Rust, so
+// this returns 0 for it to make both programs print the same checksum.
 static uint32_t bytes(const char *name, const char *message) {
     return *name ? (uint32_t)(strlen(name) + strlen(message)) : 0;
 }

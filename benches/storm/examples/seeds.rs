@@ -1,5 +1,5 @@
-//! Runs the report's random scenarios with other seeds: `cargo run --release -p derrno-storm --example seeds --
-//! 7000000`
+//! Runs the report's random scenarios with different seeds:
+//! `cargo run --release -p derrno-storm --example seeds -- 7000000`
 
 use derrno_storm::heldout::{COUNT, Summary, run};
 use derrno_storm::policies::{DERRNO, NONE};

@@ -1,5 +1,5 @@
-//! Randomly generated scenarios. Use other seeds when tuning the engine, so that these scenarios remain a held-out test
-//! set.
+//! Randomly generated scenarios. Use different seeds when tuning the engine, so that these scenarios remain a
+//! held-out test set.
 
 use fastrand::Rng;
 
@@ -19,8 +19,8 @@ const FAULTS: u64 = 5;
 /// The time allowed for recovery after the last fault.
 const AFTER: Time = 60 * SECOND;
 
-/// Generates a scenario with 5 to 20,000 clients, a load of 0.4 to 0.9, five faults of 1 to 20 s, a queue of 0.2 to 4
-/// s, a rejection cost of 2 to 50 % of a request, and a timeout of 0.3 to 2 s.
+/// Generates a scenario with 5 to 20,000 clients, a load of 0.4 to 0.9, five faults of 1 to 20 s, a queue of 0.2 to
+/// 4 s, a rejection cost of 2 to 50 % of the cost of a request, and a timeout of 0.3 to 2 s.
 #[must_use]
 pub fn scenario(seed: u64) -> Scenario {
     let mut rng = Rng::with_seed(seed);
@@ -64,11 +64,11 @@ pub fn scenario(seed: u64) -> Scenario {
 /// The result of one policy in one scenario.
 #[derive(Clone, Debug)]
 pub struct Result {
-    /// The recovery time after each fault in seconds, capped at the time until the next fault.
+    /// The recovery time in seconds after each fault, capped at the time until the next fault.
     pub recoveries: Vec<f64>,
     /// Whether the system recovered from the last fault.
     pub back: bool,
-    /// The percentage of requests served during faults, and overall.
+    /// The percentage of requests served, both during faults and overall.
     pub served: [f64; 2],
     /// Attempts per request.
     pub sends: f64,
@@ -109,11 +109,11 @@ fn capped(outcome: &Outcome, from: Time, end: Time) -> f64 {
 /// The results of one policy over all scenarios, compared with "no retry".
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Summary {
-    /// The number of scenarios that never recovered.
+    /// The number of scenarios in which the system never recovered.
     pub never: u32,
-    /// The mean and the worst extra recovery time over "no retry", in seconds.
+    /// The mean and maximum increase in recovery time relative to "no retry", in seconds.
     pub slower: [f64; 2],
-    /// The percentage of requests served during faults, and overall.
+    /// The percentage of requests served, both during faults and overall.
     pub served: [f64; 2],
     /// Attempts per request.
     pub sends: f64,

@@ -11,7 +11,7 @@ const DOWN: Time = 5 * SECOND;
 const BROKER_DOWN: Time = 300 * SECOND;
 /// Handshakes per second.
 const RATE: f64 = 500.0;
-/// When the simulation stops.
+/// The time at which the simulation stops.
 const UNTIL: Time = 1_200 * SECOND;
 
 /// The ideal time in seconds to reconnect all clients, assuming that no handshake is wasted and the server is never
@@ -23,16 +23,16 @@ pub const REFUSALS: [u32; 2] = [100, 10];
 /// The result of a reconnect storm.
 #[derive(Clone, Copy, Debug)]
 pub struct Storm {
-    /// Seconds until the last client connected, or infinity if that took over 20 minutes.
+    /// The time in seconds until the last client connected, or infinity if that took over 20 minutes.
     pub connected: f64,
     /// Attempts per client.
     pub sends: f64,
-    /// The peak number of attempts in 0.1 s while the server was up.
+    /// The peak number of attempts in any 0.1 s interval while the server was up.
     pub peak: u32,
 }
 
-/// Simulates a fleet whose broker is down for 5 minutes. Returns the peak number of attempts in 0.1 s and the longest
-/// wait in seconds, both measured after the broker restarts.
+/// Simulates a fleet whose broker is down for 5 minutes. Returns the peak number of attempts in any 0.1 s interval
+/// and the longest wait in seconds, both measured after the broker restarts.
 #[must_use]
 pub fn fleet(policy: &dyn DynPolicy, seed: u64) -> (u32, f64) {
     let scenario = Scenario {

@@ -19,7 +19,7 @@ pub type Row = Vec<[Figures; CLIENT_COUNTS.len()]>;
 
 /// The measurements for a set of policies. The first policy is the "no retry" baseline.
 pub struct Measured {
-    /// The policies that ran under load.
+    /// The policies that were measured under load.
     pub policies: Vec<&'static dyn DynPolicy>,
     /// The results of the single-fault scenarios, by policy.
     pub scenarios: Vec<Row>,
@@ -33,7 +33,7 @@ pub struct Measured {
     pub storms: Vec<[Storm; herd::REFUSALS.len()]>,
     /// The results of [`herd::fleet`], by reconnect policy.
     pub fleets: Vec<(f64, f64)>,
-    /// The outcomes of writes, by writer.
+    /// The write outcomes for each writer.
     pub once: Vec<(&'static Writer, Count)>,
 }
 

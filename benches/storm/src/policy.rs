@@ -21,7 +21,7 @@ pub enum Failure {
     Lost,
 }
 
-/// What a client does after a failure.
+/// The action that a client takes after a failure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Next {
     /// Retry after this delay.
@@ -35,7 +35,7 @@ pub enum Next {
 pub enum Admit {
     /// Send the attempt now.
     Go,
-    /// Ask again after this delay.
+    /// Check again after this delay.
     Wait(Duration),
     /// Fail the request without sending it.
     Refuse,
@@ -52,7 +52,7 @@ pub struct Moment<'a> {
 }
 
 impl Moment<'_> {
-    /// Returns a uniformly random fraction of a duration.
+    /// Returns a fraction of the given duration, chosen uniformly at random.
     pub fn jitter(&mut self, of: Duration) -> Duration {
         of.mul_f64(self.random.f64())
     }
@@ -81,9 +81,9 @@ pub trait Policy: Sync {
     fn failed(&self, _: &mut Self::Client, _: &mut Self::Request, _: Failure, _: Moment) -> Next {
         Next::GiveUp
     }
-    /// Called when a request ends in success.
+    /// Called when a request succeeds.
     fn succeeded(&self, _: &mut Self::Client, _: &mut Self::Request, _: Moment) {}
-    /// Called when a request ends in "not found", which many libraries count as a failure.
+    /// Called when a request fails with "not found", which many libraries count as a failure.
     fn missed(&self, client: &mut Self::Client, request: &mut Self::Request, at: Moment) {
         self.succeeded(client, request, at);
     }

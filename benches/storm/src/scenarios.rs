@@ -13,9 +13,10 @@ pub const SEEDS: [u64; 3] = [1, 2, 3];
 pub const CAPACITY: f64 = 2_000.0;
 /// The offered load in requests per second.
 pub const LOAD: f64 = 0.5 * CAPACITY;
-/// The higher load used in scenarios D, E and I. In D and E, a server at half speed could still keep up with `LOAD`.
+/// The higher load used in scenarios D, E and I. D and E need it because a server running at half speed could still
+/// keep up with `LOAD`.
 pub const HIGH_LOAD: f64 = 0.7 * CAPACITY;
-/// The start time of the fault. It leaves time for retry budgets and sliding windows to fill.
+/// The start time of the fault. It is late enough for retry budgets and sliding windows to fill up first.
 pub const FROM: Time = 20 * SECOND;
 /// The time allowed for recovery after the fault.
 const AFTER: Time = 30 * SECOND;
@@ -104,7 +105,7 @@ pub const CASES: [Case; 8] = [
 ];
 
 impl Case {
-    /// Returns the scenario for this number of clients.
+    /// Returns the scenario for the given number of clients.
     #[must_use]
     pub fn scenario(&self, clients: u32) -> Scenario {
         let mut servers = vec![Vec::new(); self.servers];
@@ -143,9 +144,9 @@ impl Case {
 /// The results of a scenario.
 #[derive(Clone, Copy, Debug)]
 pub struct Figures {
-    /// Attempts sent during the fault, divided by the number of requests started during it.
+    /// The number of attempts sent during the fault, divided by the number of requests started in the same period.
     pub sends: f64,
-    /// Attempts per request that started during the fault, including later attempts.
+    /// The average number of attempts for requests started during the fault, including attempts made after it.
     pub attempts: f64,
     /// The percentage of requests started during the fault that succeeded.
     pub served: f64,
@@ -155,8 +156,8 @@ pub struct Figures {
     pub recovery: f64,
 }
 
-/// Returns the seconds from `from` until at least 95 % of new requests are served in every remaining second, or
-/// infinity if that does not happen before `until`.
+/// Returns the number of seconds from `from` until at least 95 % of new requests are served in every remaining
+/// second, or infinity if that does not happen before `until`.
 #[must_use]
 pub fn recovery(outcome: &Outcome, from: Time, until: Time) -> f64 {
     let healthy = |at: &Time| {

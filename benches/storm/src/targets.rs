@@ -61,7 +61,7 @@ pub fn targets(measured: &Measured) -> Vec<Target> {
         }
     }
     let below = cells('E').iter().map(|(own, none)| none.served - own.served).reduce(f64::max);
-    // Backing off has a cost here, because it leaves a server that sheds load early partly idle.
+    // Backing off has a cost here, because it leaves the server partly idle if the server sheds load early.
     all.push(most("E: percentage points served below no retry", 6.5, below.unwrap_or(f64::NAN), 1));
     all.push(least(
         "F: percent served in an election of 3 s",

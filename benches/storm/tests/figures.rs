@@ -1,4 +1,4 @@
-//! Checks the results of derrno and "no retry" against the targets and benches/storm/README.md, and checks that the
+//! Checks the results of derrno and "no retry" against the targets and benches/storm/README.md. Also checks that the
 //! simulation distinguishes good retry policies from bad ones.
 
 use std::path::Path;
@@ -14,7 +14,7 @@ use derrno_storm::targets::targets;
 fn measured() -> &'static Measured {
     static MEASURED: OnceLock<Measured> = OnceLock::new();
     MEASURED.get_or_init(|| {
-        // derrno, and the writers that the tests below need.
+        // Measure only derrno and the writers that the tests below need.
         let bad = |name| ["retry all", "verify immediately"].contains(&name);
         let writers =
             WRITERS.iter().filter(|one| one.has_targets || one.target != Target::Id && bad(one.name));

@@ -5,11 +5,11 @@ use fastrand::Rng;
 /// The kind of write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Target {
-    /// An append that can be read back. A duplicate request appends a second copy.
+    /// An append that can be read back. A duplicate request appends a second copy of the data.
     Append,
     /// A write with an ID, which the server deduplicates for 2 minutes.
     Id,
-    /// The creation of a unique item. In one case out of 20, another client has already created it.
+    /// The creation of a unique item. In 5 % of cases, another client has already created the item.
     Create,
 }
 
@@ -19,14 +19,14 @@ pub(super) enum Response {
     Ok,
     /// The write was rejected and definitely not applied.
     Busy,
-    /// The item exists. The response does not say who created it.
+    /// The item already exists. The response does not indicate which client created it.
     Exists,
     Timeout,
 }
 
-/// The timeout of an attempt, in milliseconds.
+/// The per-attempt timeout, in milliseconds.
 const TIMEOUT: u32 = 300;
-/// The longest delay of a request, in milliseconds.
+/// The maximum request delay, in milliseconds.
 const MAX_DELAY: u32 = 2_500;
 /// The deduplication window that `Situation::DEDUP` assumes, in milliseconds.
 pub(super) const DEDUP_WINDOW: u32 = 120_000;
@@ -41,7 +41,7 @@ pub(super) struct Server {
     /// The arrival times of delayed requests.
     late: Vec<u32>,
     applied: u32,
-    /// When the ID was stored.
+    /// The time at which the ID was stored.
     stored: Option<u32>,
     others: bool,
 }
@@ -86,7 +86,7 @@ impl Server {
         }
     }
 
-    /// Returns whether this client's write is stored. One read in 20 fails and returns `None`.
+    /// Returns whether this client's write was stored. One read in 20 fails and returns `None`.
     pub(super) fn verify(&mut self) -> Option<bool> {
         self.asked += 1;
         self.now += 2;
@@ -105,7 +105,7 @@ impl Server {
         Response::Timeout
     }
 
-    /// Delivers a request, after the delayed requests that are due by `time`.
+    /// Delivers any delayed requests that are due by `time`, and then this request.
     fn arrive(&mut self, time: u32) -> Response {
         self.catch_up(time);
         self.apply(time)

@@ -25,11 +25,11 @@ pub struct Writer {
 }
 
 enum Strategy {
-    /// Retries every failure, and reports the last response.
+    /// Retries on every failure and reports the last response.
     All,
     /// Retries if the verdict of the latest failure allows it.
     MayRetry(Situation),
-    /// Verifies immediately after a timeout, and retries if the write is absent.
+    /// Verifies immediately after a timeout, and retries if the write is not found.
     VerifyImmediately,
     /// The engine, with or without verification.
     Engine { situation: Situation, verify: bool },

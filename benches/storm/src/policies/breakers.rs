@@ -7,7 +7,7 @@ use crate::policy::{Admit, Basis, Failure, Moment, Next, Policy};
 
 /// A circuit breaker.
 pub(super) trait Breaker {
-    /// Returns the breaker's generation if the attempt is admitted.
+    /// Returns the breaker's generation number if the attempt is admitted.
     fn admit(&mut self, now: Duration) -> Option<u64>;
     /// Records the result of an attempt.
     fn ended(&mut self, generation: u64, good: bool, now: Duration);
@@ -18,7 +18,7 @@ pub(super) struct Guarded<B> {
     pub(super) name: &'static str,
     pub(super) basis: Basis,
     pub(super) breaker: fn() -> B,
-    /// Returns the delay before the given retry, counted from 0, or `None` to give up.
+    /// Returns the delay before the given retry (numbered from 0), or `None` to give up.
     pub(super) wait: fn(u32, &mut Moment) -> Option<Duration>,
     /// Whether the loop retries when the breaker rejects an attempt.
     pub(super) loops_when_open: bool,
@@ -116,7 +116,7 @@ enum State {
     HalfOpen,
 }
 
-/// Opens after `limit` failures in a row.
+/// Opens after `limit` consecutive failures.
 pub(super) struct Consecutive {
     limit: u32,
     open: Duration,

@@ -73,12 +73,13 @@ impl Policy for Aws {
     }
 }
 
-/// gRPC, configured as in its proposal: 4 attempts, a backoff of 100 ms to 1 s, and 10 tokens. A failure costs one
-/// token, a success refunds a tenth, and retries stop at 5 tokens. In this simulation, timeouts are retried too.
+/// gRPC, configured as in the gRPC retry proposal: 4 attempts, a backoff of 100 ms to 1 s, and 10 tokens. A failure
+/// costs one token, a success refunds a tenth of a token, and retries stop when 5 tokens are left. In this
+/// simulation, timeouts are retried too.
 pub(super) struct Grpc;
 
 impl Policy for Grpc {
-    /// Tenths of a token.
+    /// The token balance, in tenths of a token.
     type Client = u32;
     type Request = u32;
 
@@ -113,8 +114,9 @@ impl Policy for Grpc {
     }
 }
 
-/// MongoDB's drivers retry a failure once, immediately. They retry an overload error up to 4 more times with a backoff
-/// of 100 ms to 10 s. Each such retry costs one of 1000 tokens, and a success refunds a tenth.
+/// MongoDB's drivers retry a failed operation once, without delay. They retry an overload error up to 4 more times
+/// with a backoff of 100 ms to 10 s. Each such retry costs one of 1000 tokens, and a success refunds a tenth of a
+/// token.
 pub(super) struct Mongo;
 
 #[derive(Default)]
@@ -124,7 +126,7 @@ pub(super) struct MongoRequest {
 }
 
 impl Policy for Mongo {
-    /// Tenths of a token.
+    /// The token balance, in tenths of a token.
     type Client = u32;
     type Request = MongoRequest;
 

@@ -1,4 +1,4 @@
-//! derrno's retry engine, driven with the verdicts of real codes.
+//! derrno's retry engine, driven by the verdicts of real codes.
 
 use std::sync::LazyLock;
 use std::time::Duration;
@@ -8,7 +8,7 @@ use derrno::{Effect, Kind, Situation, Verdict};
 
 use crate::policy::{Admit, Basis, Failure, Moment, Next, Policy};
 
-/// The initial tick. The clock wraps around 30 s later, so wraparound is tested too.
+/// The initial tick count. The clock wraps around 30 s later, so wraparound is also tested.
 const START: u32 = u32::MAX - 30_000;
 
 /// The retry engine with one throttle per client.
@@ -58,7 +58,7 @@ fn tick(now: Duration) -> u32 {
     START.wrapping_add(now.as_millis() as u32)
 }
 
-/// A request with its unshared throttle.
+/// A request together with its own private throttle.
 pub(super) type Unshared = (Request, ThrottleState);
 
 fn begin(deadline: Option<Duration>, at: &Moment) -> Request {

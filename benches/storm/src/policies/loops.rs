@@ -9,7 +9,7 @@ use fastrand::Rng;
 use crate::policy::{Basis, Failure, Moment, Next, Policy};
 
 type Waits = Box<dyn Iterator<Item = Duration>>;
-/// Creates the delays for one request, using the generator for jitter.
+/// Creates the sequence of delays for one request, using the random number generator for jitter.
 pub(super) type Begin = fn(Rng) -> Waits;
 
 /// A retry loop, defined by its sequence of delays.
@@ -47,7 +47,7 @@ impl Policy for Loop {
     }
 }
 
-/// Most loops retry every failure.
+/// Most loops retry on every failure.
 fn all(_: Failure) -> bool {
     true
 }
@@ -102,7 +102,7 @@ pub(super) fn kazoo(mut rng: Rng, delay: Duration) -> impl Iterator<Item = Durat
     })
 }
 
-/// backon's defaults (3 retries, doubling from 1 s up to 60 s), with jitter as its documentation shows.
+/// backon's defaults (3 retries, doubling from 1 s up to 60 s), with jitter enabled as shown in its documentation.
 pub(super) const BACKON: Loop = Loop {
     name: "backon, with jitter",
     basis: Basis::Crate("backon: ExponentialBuilder"),

@@ -1,4 +1,4 @@
-//! The retry policies that are compared.
+//! The retry policies being compared.
 
 mod breakers;
 mod buckets;

@@ -59,7 +59,7 @@ pub(super) const KAZOO: Loop =
         Box::new(loops::kazoo(rng, SECOND / 10))
     });
 
-/// The delays are 100, 200, 400 and 800 ms and then 1 s, without jitter.
+/// The delays are 100, 200, 400 and 800 ms, and 1 s from then on, without jitter.
 pub(super) const GO_DQLITE: Loop = reconnect(
     "go-dqlite",
     Basis::Documented("go-dqlite: ConnectionBackoffFactor 100 ms, ConnectionBackoffCap 1 s"),

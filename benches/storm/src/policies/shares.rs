@@ -9,7 +9,7 @@ use super::clock;
 use crate::policy::{Admit, Basis, Failure, Moment, Next, Policy};
 
 /// tower's default budget: 20 % of the successes in the last 10 s, plus 10 retries per second. The surrounding loop
-/// makes 3 retries with a backoff of 50 ms to 1 s.
+/// retries 3 times with a backoff of 50 ms to 1 s.
 pub(super) struct Tower;
 
 impl Policy for Tower {
@@ -77,7 +77,7 @@ impl Balance {
 
 impl Policy for Finagle {
     type Client = Balance;
-    /// The remaining retries.
+    /// The number of retries remaining.
     type Request = i64;
 
     fn name(&self) -> &'static str {
@@ -108,8 +108,8 @@ impl Policy for Finagle {
     }
 }
 
-/// Envoy makes 3 retries with a backoff of 25 to 250 ms. Concurrent retries are limited to 20 % of the active requests,
-/// or 3 if that is more.
+/// Envoy retries 3 times with a backoff of 25 to 250 ms. Concurrent retries are limited to 20 % of the active
+/// requests, or 3, whichever is greater.
 pub(super) struct Envoy;
 
 #[derive(Default)]

@@ -53,7 +53,7 @@ fn row<const N: usize>(cells: [&str; N]) -> Vec<String> {
     cells.map(str::to_owned).to_vec()
 }
 
-/// Formats the table of targets.
+/// Formats the table that lists the targets.
 #[must_use]
 pub fn target_table(targets: &[Target]) -> String {
     let mut grid = vec![row(["target", "limit", "measured", ""])];
@@ -217,7 +217,7 @@ fn basis(measured: &Measured) -> String {
     markdown(&grid)
 }
 
-/// The policies in the summary and the timeline.
+/// The policies shown in the summary and the timeline.
 const SHOWN: [&str; 7] =
     ["no retry", "nats-py page, retry_with_backoff", "kazoo", "AWS standard 2.1", "gRPC", "Envoy", "derrno"];
 

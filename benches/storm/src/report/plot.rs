@@ -34,7 +34,7 @@ fn words(class: &str, x: f64, y: f64, text: &str) -> String {
     format!("<text class=\"{class}\" x=\"{x:.1}\" y=\"{y:.1}\">{text}</text>\n")
 }
 
-/// Plots the share of requests served, by the second in which they start, for scenario C with 10,000 clients.
+/// Plots the fraction of requests served against their start time in seconds, for scenario C with 10,000 clients.
 #[must_use]
 pub fn freeze(policies: &[&dyn DynPolicy]) -> String {
     const LEFT: f64 = 48.0;
@@ -84,7 +84,7 @@ pub fn freeze(policies: &[&dyn DynPolicy]) -> String {
     page(TOP + HEIGHT + 34.0, "Requests served during and after a server freeze", &body)
 }
 
-/// Plots two bar charts: scenarios without recovery, and the time until all clients have reconnected.
+/// Plots two bar charts: the number of scenarios that never recover, and the time until all clients have reconnected.
 #[must_use]
 pub fn policies(measured: &Measured) -> String {
     let names =

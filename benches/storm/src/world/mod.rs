@@ -27,12 +27,12 @@ pub enum Workload {
     Open {
         /// The total number of requests per second.
         rate: f64,
-        /// When arrivals stop.
+        /// The time at which requests stop arriving.
         until: Time,
     },
     /// Every client loses its connection at time 0 and tries to reconnect.
     Herd {
-        /// When the simulation stops.
+        /// The time at which the simulation stops.
         until: Time,
     },
 }
@@ -48,13 +48,13 @@ pub struct Scenario {
     pub build: ServerConfig,
     /// The faults of each server. Each attempt goes to a random server, as with a load balancer.
     pub servers: Vec<Vec<Phase>>,
-    /// The timeout of an attempt.
+    /// The per-attempt timeout.
     pub timeout: Time,
-    /// The timeout of a whole request, if any.
+    /// The overall timeout for a request, if any.
     pub deadline: Option<Time>,
 }
 
-/// The counters for one interval of 0.1 s.
+/// The counters for one 0.1 s interval.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Bin {
     /// Requests that started in this interval.
@@ -118,7 +118,8 @@ struct World<'a, R: Policy> {
     servers: Vec<Server>,
     queue: Queue,
     outcome: Outcome,
-    /// Servers and clients use separate random number generators, so that neither affects the request arrival times.
+    /// Servers and clients use separate random number generators, so that neither of them affects the request arrival
+    /// times.
     server_rng: Rng,
     client_rng: Rng,
 }

@@ -7,7 +7,7 @@ use fastrand::Rng;
 use super::{SECOND, Time};
 use crate::policy::Failure;
 
-/// A temporary fault of a server.
+/// A temporary server fault.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Fault {
     /// The server refuses connections but finishes the queued requests, as in a graceful shutdown.
@@ -47,7 +47,7 @@ pub struct ServerConfig {
     pub rate: f64,
     /// The queue's capacity, as the time needed to drain it at full speed.
     pub queue: Time,
-    /// The cost of a rejection, in thousandths of a request.
+    /// The cost of rejecting a request, in thousandths of the cost of serving one.
     pub refusal: u32,
     /// The failure that clients see when the queue is full.
     pub full: Failure,
@@ -66,7 +66,7 @@ pub(crate) enum Reply {
 /// The network round-trip time.
 const ROUND_TRIP: Time = 1_000;
 
-/// An interval of constant speed. Work is measured in nanoseconds at full speed.
+/// An interval during which the server's speed is constant.
 struct Interval {
     from: Time,
     done: u64,
@@ -85,7 +85,7 @@ pub(crate) struct Server {
     /// The queue's capacity, and the cumulative work at which each queued request completes.
     room: usize,
     queue: VecDeque<u64>,
-    /// The cumulative work accepted.
+    /// The total amount of work accepted so far.
     taken: u64,
 }
 
