@@ -1,5 +1,5 @@
-"""Increments a kazoo counter 40 times while every fifth write loses its response, first with kazoo's retries, then with
-derrno's.
+"""Increments a kazoo counter 40 times while the response to every fifth write is dropped, first using kazoo's retry
+logic and then using derrno's.
 
 The argument is a ZooKeeper address, such as 127.0.0.1:2181. Prints the reported outcomes and the stored values.
 """
@@ -21,7 +21,9 @@ async def frame(stream):
 
 
 async def lossy(server):
-    """Starts a proxy that drops the connection instead of forwarding every fifth write's response. Returns its address."""
+    """Starts a proxy that drops the connection instead of forwarding the response to every fifth write. Returns the
+    proxy's address.
+    """
     writes = 0
 
     async def link(client_in, client_out):
@@ -55,7 +57,9 @@ async def lossy(server):
 
 
 def count(zk, path):
-    """Increments a counter 40 times. Returns the numbers of successful and in-doubt increments, and the stored value."""
+    """Increments a counter 40 times. Returns the number of successful increments, the number of in-doubt increments,
+    and the stored value.
+    """
     connected = threading.Semaphore(0)
     zk.start()
     zk.add_listener(lambda state: state == KazooState.CONNECTED and connected.release())

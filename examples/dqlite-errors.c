@@ -1,7 +1,7 @@
-// A tour of the errors of a real dqlite node.
+// A tour of the errors that a real dqlite node returns.
 //
-// It starts a node in a child process on loopback, provokes errors, and prints derrno's verdict for each. dqlite reports
-// errors in two ways:
+// This program starts a node on the loopback interface in a child process, provokes errors, and prints derrno's verdict
+// for each one. dqlite reports errors in two ways:
 //
 // - A dqlite_node_*() function returns a number, which derrno_from_dqlite_node() maps.
 // - The server sends a FAILURE with a code and a message. derrno_decode_dqlite() finds both, even after the column names
@@ -67,7 +67,8 @@ static void show(const char *what, struct derrno_code code, const char *message,
 
 // --- The C API -------------------------------------------------------------------------------
 
-// Shows the result of a dqlite_node_*() call. `before` and `since` are the expected results before and since version 1.12.
+// Shows the result of a dqlite_node_*() call. `before` and `since` are the expected results before version 1.12 and
+// from 1.12 onwards, respectively.
 static void api(const char *what, int result, int before, int since, const char *errmsg) {
     show(what, derrno_from_dqlite_node(result), errmsg, strlen(errmsg), result == before || result == since);
 }
@@ -76,7 +77,7 @@ static void create_in(const char *what, const char *dir, int before, int since) 
     dqlite_node *node = NULL;
     int result = dqlite_node_create(1, "127.0.0.1:1", dir, &node);
     api(what, result, before, since, node ? dqlite_node_errmsg(node) : "");
-    if (node) { // up to 1.11.1 a failed create frees the node itself
+    if (node) { // in 1.11.1 and earlier, a failed create call frees the node itself
         dqlite_node_destroy(node);
     }
 }
@@ -106,7 +107,7 @@ static void show_api_errors(const char *address) {
     dqlite_node_destroy(node);
 }
 
-// Runs a node until SIGTERM. Calls a setter on the running node, and writes its result to `ready`.
+// Runs a node until SIGTERM. Once the node is running, calls a setter on it and writes the return value to `ready`.
 static void run_node(const char *address, const char *dir, int ready) {
     dqlite_node *node;
     mkdir(dir, 0700);
@@ -128,7 +129,7 @@ static void run_node(const char *address, const char *dir, int ready) {
     _exit(0);
 }
 
-// --- The wire --------------------------------------------------------------------------------
+// --- The wire protocol -----------------------------------------------------------------------
 
 enum { OPEN = 3, EXEC = 5, EXEC_SQL = 8, QUERY_SQL = 9 };
 
@@ -157,7 +158,7 @@ static int request(struct connection *conn, uint8_t type, uint8_t statement, con
     message[12] = statement;
     if (text) {
         memcpy(message + length, text, strlen(text));
-        length += (strlen(text) / 8 + 1) * 8; // a NUL, and padding to a whole word
+        length += (strlen(text) / 8 + 1) * 8; // a NUL terminator, padded to a word boundary
     }
     if (type == OPEN) {
         length += 16; // flags and an empty VFS name
@@ -168,7 +169,7 @@ static int request(struct connection *conn, uint8_t type, uint8_t statement, con
         die("write");
     }
     conn->length = 0;
-    for (;;) { // the decoder says how many bytes are missing
+    for (;;) { // the decoder reports how many more bytes it needs
         int result = derrno_decode_dqlite(DERRNO_DQLITE_CONTEXT_WIRE, conn->reply, conn->length, out, sizeof *out);
         if (result == DERRNO_DECODED_NOT_AN_ERROR || result == DERRNO_DECODED_FAILED) {
             return result;
@@ -281,7 +282,7 @@ int main(void) {
     setvbuf(stdout, NULL, _IOLBF, 0);
     sigemptyset(&term);
     sigaddset(&term, SIGTERM);
-    sigprocmask(SIG_BLOCK, &term, NULL); // for the node, which waits for it
+    sigprocmask(SIG_BLOCK, &term, NULL); // the node process waits for this signal
     snprintf(home, sizeof home, "%s/derrno-demo-XXXXXX", getenv("TMPDIR") ? getenv("TMPDIR") : P_tmpdir);
     if (mkdtemp(home) == NULL || pipe(ready) != 0) {
         die("start");

@@ -1,4 +1,4 @@
-"""Writes orders to Fluss across a leader failure, without losing or duplicating any.
+"""Writes orders to Fluss during a leader failure without losing or duplicating any of them.
 
 Usage: seq 1000 | python fluss_orders.py 127.0.0.1:9123
 
@@ -18,7 +18,8 @@ ORDERS = fluss.TablePath("fluss", "orders")
 
 
 async def open_writer(bootstrap):
-    # By default the writer retries forever. Without its retries, the application sees each failure and can set a deadline.
+    # By default the writer retries forever. With these retries disabled, the application sees each failure and can set
+    # a deadline.
     config = fluss.Config({"bootstrap.servers": bootstrap, "writer.retries": "0", "writer.enable-idempotence": "false"})
     connection = await fluss.FlussConnection.create(config)
     schema = fluss.Schema(pyarrow.schema([("id", pyarrow.int64()), ("item", pyarrow.string())]), primary_keys=["id"])
@@ -41,7 +42,7 @@ async def main(bootstrap):
         except Exception as error:
             code = derrno.from_error(error)
             print(f"order {order}: {code} ({code.effect})", flush=True)
-            writer = None  # a writer of pyfluss 1.0.0 can stall permanently after a leader failure
+            writer = None  # in pyfluss 1.0.0, a writer can stall permanently after a leader failure
             raise
 
     while line := await asyncio.to_thread(sys.stdin.readline):

@@ -1,14 +1,14 @@
-"""Import this module to make kazoo retry through derrno: `client.retry`, the recipes, and the connection itself."""
+"""Import this module to make kazoo use derrno's retries for `client.retry`, the recipes, and the connection itself."""
 
 import derrno
 from kazoo.retry import InterruptedError, KazooRetry, RetryFailedError
 
-# Reads, and recipes that check for their own earlier writes, are idempotent.
+# Reads are idempotent, as are recipes that check for their own earlier writes.
 IDEMPOTENT = "get get_children exists sync ensure_path _connect_loop _inner_acquire _inner_release _inner_join _inner_leave _inner_enter"
 
 
 def call(self, function, *args, **kwargs):
-    def retry_after(error):  # follows the delay and backoff that KazooRetry was given
+    def retry_after(error):  # uses the delay and backoff configured in KazooRetry
         self._attempts += 1
         if derrno.from_error(error).kind == "closed":  # the application has stopped the client
             raise error

@@ -1,7 +1,7 @@
 // A NATS JetStream publisher that stores each message at most once, whatever happens to the server.
 //
-// Each input line has a subject, a payload and optionally a message ID. A publish that is in doubt is retried only if it has an
-// ID, because the stream then drops the duplicate.
+// Each input line contains a subject, a payload and optionally a message ID. A publish that is in doubt is retried only
+// if it has an ID, because the stream then drops the duplicate.
 //
 //     cc nats.c $(pkg-config --cflags --libs derrno) -lnats
 //     echo "orders.new message id" | ./a.out nats://127.0.0.1:4222
@@ -16,7 +16,7 @@ static struct derrno_retry_options options_for(uint32_t flags) {
     return (struct derrno_retry_options){.timeout_ms = 30000, .flags = flags, .throttle = &throttle};
 }
 
-// Only the first connection needs a loop: after that, nats.c reconnects by itself.
+// Only the first connection needs a retry loop. After that, nats.c reconnects automatically.
 static natsConnection *connect_to(const char *url) {
     natsConnection *nc = NULL;
     struct derrno_retry retry;

@@ -1,6 +1,6 @@
 // Creates ZooKeeper nodes, and finds out whether a create was applied when its response is lost.
 //
-// Each input line has a path and a value.
+// Each input line contains a path and a value.
 //
 //     cc -DTHREADED zookeeper.c $(pkg-config --cflags --libs derrno) -lzookeeper_mt
 //     echo /path value | ./a.out 127.0.0.1:2181
@@ -17,7 +17,7 @@ static struct derrno_throttle throttle;
 static const char *servers;
 static zhandle_t *zh;
 
-// libzookeeper reconnects by itself, but an expired session needs a new handle.
+// libzookeeper reconnects automatically, but an expired session requires a new handle.
 static void renew_session(void) {
     if (zh != NULL && is_unrecoverable(zh) != ZOK) {
         zookeeper_close(zh);
@@ -38,7 +38,7 @@ static enum derrno_verification has_our_value(void *arg) {
     if (derrno_zookeeper_ready(zh) != ZOK) {
         return DERRNO_VERIFY_UNKNOWN;
     }
-    zoo_async(zh, node->path, ignore, NULL); // a sync, so that the read sees every committed write
+    zoo_async(zh, node->path, ignore, NULL); // sync first, so that the read sees every committed write
     const int result = zoo_get(zh, node->path, 0, found, &length, NULL);
     if (result != ZOK && result != ZNONODE) {
         return DERRNO_VERIFY_UNKNOWN;

@@ -8,8 +8,8 @@
 #include <sys/time.h>
 #include <unistd.h>
 
-enum { LEADER = 0, OPEN = 3, EXEC_SQL = 8, QUERY_SQL = 9, ADD = 12, ASSIGN = 13 }; // requests
-enum { FAILURE = 0 };                                                             // a response
+enum { LEADER = 0, OPEN = 3, EXEC_SQL = 8, QUERY_SQL = 9, ADD = 12, ASSIGN = 13 }; // request types
+enum { FAILURE = 0 };                                                             // response type
 enum { CONNECT_TIMEOUT_MS = 200, REQUEST_TIMEOUT_MS = 1000 };
 
 void client_close(struct client *client) {
@@ -59,7 +59,7 @@ static int request(struct client *client, uint8_t type, uint64_t word, const cha
 
 static size_t words_of(const char *text) { return strlen(text) / 8 + 1; }
 
-// Connects to a node, and succeeds if that node reports itself as the leader.
+// Connects to a node, and succeeds only if that node reports itself as the leader.
 static int connect_if_leader(struct client *client, int node) {
     const struct sockaddr_in address = {
         .sin_family = AF_INET, .sin_port = htons((uint16_t)client->port), .sin_addr = {htonl(0x7f000100 + (uint32_t)node)}};
@@ -105,7 +105,7 @@ int client_query(struct client *client, const char *sql, int64_t *result) {
 int client_add_voter(struct client *client, int node) {
     char address[32];
     snprintf(address, sizeof address, "127.0.1.%d:%d", node, client->port);
-    request(client, ADD, (uint64_t)node, address, 1, 1 + words_of(address)); // fails if an earlier call added the node
+    request(client, ADD, (uint64_t)node, address, 1, 1 + words_of(address)); // fails if an earlier call already added the node
     const int rv = client_connect(client);
     return rv != CLIENT_OK ? rv : request(client, ASSIGN, (uint64_t)node, "", 0, 2); // role 0 is voter
 }

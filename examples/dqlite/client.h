@@ -1,5 +1,5 @@
-// A minimal blocking dqlite client. libdqlite does not install its own client's header (src/client/protocol.h), so this
-// client replaces it and returns the same values.
+// A minimal blocking dqlite client. libdqlite does not install the header for its own client (src/client/protocol.h),
+// so this one is used instead and has the same return values.
 #ifndef CLIENT_H
 #define CLIENT_H
 
@@ -12,19 +12,20 @@ struct client {
     int port;             // node i (1 to NODES) listens on 127.0.1.i, at this port
     const char *database; // opened by client_connect()
     int fd;               // -1 while disconnected
-    int node;             // the node that was last connected
+    int node;             // the most recently connected node
     uint64_t errcode;     // the code and the message of the last FAILURE response
     char errmsg[128];
     uint8_t response[256];
 };
 
-// Connects to the leader and opens the database. Does nothing if the client is connected.
+// Connects to the leader and opens the database. Does nothing if the client is already connected.
 int client_connect(struct client *client);
 void client_close(struct client *client);
 
-// These functions close the connection on any error, so that a late response is never mistaken for the next one.
+// These functions close the connection on any error, so that a late response is never mistaken for the response to the
+// next request.
 int client_exec(struct client *client, const char *sql);
-int client_query(struct client *client, const char *sql, int64_t *result); // for a query that yields one integer
+int client_query(struct client *client, const char *sql, int64_t *result); // for queries that return a single integer
 int client_add_voter(struct client *client, int node);
 
 #endif

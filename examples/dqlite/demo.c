@@ -66,7 +66,7 @@ static void start_node(int node) {
     snprintf(data, sizeof data, "%s/%d", directory, node);
     nodes[node] = fork();
     if (nodes[node] == 0) {
-        prctl(PR_SET_PDEATHSIG, SIGKILL); // no node outlives the demo, not even a frozen one
+        prctl(PR_SET_PDEATHSIG, SIGKILL); // ensures that no node outlives the demo, even if it is frozen
         execl("/proc/self/exe", "demo", "--node", id, address, data, (char *)NULL);
         _exit(2);
     }
@@ -107,7 +107,7 @@ static int query(struct client *client, const char *sql) {
 
 static struct client open_database(const char *name) {
     struct client client = {.port = port, .database = name, .fd = -1};
-    exec(&client, "CREATE TABLE IF NOT EXISTS orders (id)"); // without a unique key, so that duplicates are visible
+    exec(&client, "CREATE TABLE IF NOT EXISTS orders (id)"); // no unique key, so that duplicates are visible
     exec(&client, "CREATE TABLE IF NOT EXISTS fence AS SELECT 0 AS n");
     return client;
 }
@@ -170,7 +170,7 @@ static void *write_rows(void *arg) {
     return NULL;
 }
 
-// Waits until every writer has completed some more writes.
+// Waits until every writer has completed several more writes.
 static void wait_for_progress(void) {
     for (int i = 0; i < WRITERS; i++) {
         const int before = writers[i].done;

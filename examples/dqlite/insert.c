@@ -1,10 +1,10 @@
-// An INSERT that is not idempotent, retried through leader failures without ever being applied twice.
+// Retries a non-idempotent INSERT across leader failures without ever applying it twice.
 #include "insert.h"
 
 #include <derrno/dqlite.h>
 #include <stdio.h>
 
-// Lets all requests to the cluster back off and recover together.
+// A shared throttle lets all requests to the cluster back off and recover together.
 static struct derrno_throttle throttle;
 
 static enum derrno_outcome insert_with(struct client *client, int id, struct derrno_retry_options options) {
@@ -14,7 +14,7 @@ static enum derrno_outcome insert_with(struct client *client, int id, struct der
     struct derrno_retry retry;
     options.timeout_ms = 30000;
     options.throttle = &throttle;
-    options.flags = DERRNO_CAN_RENEW; // the body of the loop reconnects
+    options.flags = DERRNO_CAN_RENEW; // the loop body reconnects
     derrno_retry_init(&retry, options);
     while (derrno_retry_next(&retry)) {
         if (client_connect(client) != CLIENT_OK) {

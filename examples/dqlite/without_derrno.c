@@ -7,7 +7,7 @@
 
 enum { PAUSE_US = 50000, SQLITE_BUSY = 5, SQLITE_IOERR_NOT_LEADER = 10250 };
 
-// Retries every error.
+// Retries on every error.
 enum derrno_outcome insert_naively(struct client *client, int id) {
     char sql[64];
     snprintf(sql, sizeof sql, "INSERT INTO orders VALUES (%d)", id);
@@ -19,7 +19,7 @@ enum derrno_outcome insert_naively(struct client *client, int id) {
     return DERRNO_FAILED;
 }
 
-// Retries only the two codes that its author knows to be safe.
+// Retries only on the two codes that its author knows are safe to retry.
 enum derrno_outcome insert_carefully(struct client *client, int id) {
     char sql[64];
     snprintf(sql, sizeof sql, "INSERT INTO orders VALUES (%d)", id);

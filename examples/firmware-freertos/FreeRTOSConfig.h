@@ -4,7 +4,7 @@
 #include "board.h"
 #include <derrno/log.h>
 
-// A failed assertion, in the kernel or in the application, is logged before the reset.
+// A failed assertion in the kernel or the application is logged before the device resets.
 #define configASSERT(condition) \
     do {                        \
         if (!(condition)) {     \

@@ -10,7 +10,7 @@ enum { TIMER_IRQ = 8, POWERED = 0x600db007 };
 int main(void);
 extern uint32_t data_start[], data_end[], data_load[], bss_start[], bss_end[], stack_top[];
 
-// A real chip has a register with the reset reason. QEMU's board does not, so it is emulated in RAM.
+// A real chip has a reset-reason register. QEMU's board does not, so the register is emulated in RAM.
 __attribute__((section(".noinit"))) static uint32_t powered, resets;
 
 void Reset_Handler(void) {
@@ -51,12 +51,12 @@ bool board_send(const void *bytes, size_t size) {
 
 void board_start_systick(uint32_t hz) {
     REGISTER(0xe000e014u) = BOARD_CLOCK_HZ / hz - 1; // RVR
-    REGISTER(0xe000e010u) = 7;                       // CSR: enable, with the interrupt, from the processor's clock
+    REGISTER(0xe000e010u) = 7;                       // CSR: enable the counter and its interrupt, using the processor clock
 }
 
 void board_start_timer(uint32_t hz, uint8_t priority) {
     TIMER(0x08) = BOARD_CLOCK_HZ / hz - 1;        // RELOAD
-    TIMER(0x00) = 9;                              // CTRL: enable, with the interrupt
+    TIMER(0x00) = 9;                              // CTRL: enable the timer and its interrupt
     REGISTER(0xe000e400u + TIMER_IRQ) = priority; // NVIC_IPR
     REGISTER(0xe000e100u) = 1u << TIMER_IRQ;      // NVIC_ISER
 }

@@ -1,4 +1,4 @@
-// The mps2-an385 board, as QEMU emulates it. Interrupt handlers have their CMSIS names.
+// The mps2-an385 board as emulated by QEMU. Interrupt handlers use their CMSIS names.
 #ifndef BOARD_H
 #define BOARD_H
 
@@ -17,14 +17,14 @@ bool board_send(const void *bytes, size_t size);
 // Calls SysTick_Handler() `hz` times a second. FreeRTOS does this itself.
 void board_start_systick(uint32_t hz);
 
-// Calls TIMER0_Handler() `hz` times a second, at an NVIC priority; 0 is the highest. The handler must clear the interrupt.
+// Calls TIMER0_Handler() `hz` times a second, at the given NVIC priority (0 is highest). The handler must clear the interrupt.
 void board_start_timer(uint32_t hz, uint8_t priority);
 void board_clear_timer(void);
 
 // Starts or restarts the watchdog, which calls NMI_Handler() after `ms` milliseconds.
 void board_feed_watchdog(uint32_t ms);
 
-// Returns the number of resets since power was applied.
+// Returns the number of resets since power-on.
 uint32_t board_resets(void);
 
 __attribute__((noreturn)) void board_reset(void);

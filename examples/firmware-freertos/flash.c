@@ -1,4 +1,4 @@
-// QEMU's board has no flash that can be programmed, so the host's file flash.bin stands in for it, through semihosting.
+// QEMU's board has no programmable flash, so it is emulated with the file flash.bin on the host, using semihosting.
 #include "flash.h"
 
 #include "board.h"

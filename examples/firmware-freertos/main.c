@@ -1,5 +1,5 @@
 // A FreeRTOS device in which two tasks and an interrupt log errors, and a third task saves them to LittleFS. The device fails
-// an assertion, faults, hangs, and finally loses power. When power returns, it uploads its log.
+// an assertion, faults, hangs, and finally loses power. Once power is restored, the device uploads its log.
 #include <derrno/port/freertos.h>
 
 #include <derrno/errno.h>
@@ -18,7 +18,7 @@ DERRNO_LOG_DEFINE(16);
 DERRNO_FAULT_HANDLER(HardFault_Handler);
 DERRNO_WATCHDOG_HANDLER(NMI_Handler);
 
-// Stub drivers that return a negative errno. The network is reachable only if the command line is "online".
+// Stub drivers that return a negative errno value. The network is reachable only if the command line is "online".
 static int read_sensor(int address) { return address == SENSOR_ADDRESS ? -ETIMEDOUT : 0; }
 
 static int connect_to_server(void) {

@@ -26,7 +26,7 @@ static int find_files(void) {
     int rc = lfs_dir_open(fs, &directory, "errors");
     if (rc < 0) return rc;
     first = last = last_size = 0;
-    while ((rc = lfs_dir_read(fs, &directory, &info)) > 0) { // in the order of the names
+    while ((rc = lfs_dir_read(fs, &directory, &info)) > 0) { // entries are sorted by name
         if (info.type != LFS_TYPE_REG) continue;
         if (found && info.size == 0) continue; // power failed after the file was created, so it has no bookmark
         last = strtoul(info.name, NULL, 16);
@@ -57,7 +57,7 @@ static int append(unsigned long number, struct derrno_frame *frame) {
     const int opened = lfs_file_opencfg(fs, &file, path(number), LFS_O_WRONLY | LFS_O_CREAT | LFS_O_APPEND, &config);
     if (opened < 0) return opened;
     const int written = lfs_file_write(fs, &file, frame->bytes, frame->size);
-    const int closed = lfs_file_close(fs, &file); // commits, unless the write failed
+    const int closed = lfs_file_close(fs, &file); // commits the data unless the write failed
     return written < 0 ? written : closed;
 }
 
@@ -85,7 +85,7 @@ static int upload_first(bool (*send)(const void *bytes, size_t size)) {
     while ((rc = lfs_file_read(fs, &file, bytes, sizeof bytes)) > 0 && send(bytes, rc)) {
     }
     const bool sent = rc == 0;
-    if (sent && first == last) rc = lfs_file_truncate(fs, &file, 0); // keep the last file for its bookmark
+    if (sent && first == last) rc = lfs_file_truncate(fs, &file, 0); // keep the last file, because it holds the bookmark
     const int closed = lfs_file_close(fs, &file);
     if (rc >= 0) rc = closed;
     if (rc >= 0 && sent && first != last) rc = lfs_remove(fs, path(first));

@@ -8,12 +8,12 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-// The size of each file. Set LittleFS's cache_size to this value: LittleFS then stores the files inline in their directory,
-// and does not erase a block for every record.
+// The size of each file. Set LittleFS's cache_size to this value, so that LittleFS stores the files inline in their
+// directory instead of erasing a block for every record.
 #define STORE_FILE_SIZE 256
 
-// Opens the directory `errors` of a mounted file system, and continues the journal's numbering. It must succeed before the
-// other functions are called.
+// Opens the `errors` directory on a mounted file system, and resumes the journal's sequence numbering. This call must
+// succeed before any of the other functions is called.
 int store_open(lfs_t *lfs);
 
 // Moves records from the journal to flash. A record leaves the journal only after LittleFS has committed it. Nothing is ever

@@ -54,7 +54,7 @@ static int has_link(void) {
 static err_t send(struct netif *unused, struct pbuf *packet) {
     (void)unused;
     pbuf_copy_partial(packet, frame, sizeof frame, 0);
-    LAN(TX_DATA) = 0x3000 | packet->tot_len; // both the first and the last segment
+    LAN(TX_DATA) = 0x3000 | packet->tot_len; // the packet is both the first and the last segment
     LAN(TX_DATA) = packet->tot_len;
     for (int i = 0; i < packet->tot_len; i += 4) LAN(TX_DATA) = frame[i / 4];
     return ERR_OK;
@@ -65,7 +65,7 @@ static void receive(void) {
         const int length = LAN(RX_STATUS) >> 16 & 0x3fff; // including a 4-byte checksum
         for (int i = 0; i < length; i += 4) frame[i / 4] = LAN(RX_DATA);
         struct pbuf *packet = pbuf_alloc(PBUF_RAW, length - 4, PBUF_POOL);
-        if (packet == NULL) continue; // TCP will retransmit it
+        if (packet == NULL) continue; // TCP will retransmit the packet
         pbuf_take(packet, frame, length - 4);
         network.input(packet, &network);
     }
@@ -85,7 +85,7 @@ void board_start(void) {
     unsigned seed;
     size_t got;
     mbedtls_hardware_poll(NULL, (unsigned char *)&seed, sizeof seed, &got);
-    srand(seed); // differs between boards
+    srand(seed); // the seed differs between boards
     REGISTER(0xe000e014) = 25000 - 1; // SysTick: 1 ms at 25 MHz
     REGISTER(0xe000e010) = 7;
     LAN(TX_CFG) = 6;
@@ -111,7 +111,7 @@ void board_run(uint32_t ms) {
     } while (now - start < ms);
 }
 
-// This board has no random number generator, so this uses the host's.
+// This board has no random number generator, so the host's generator is used instead.
 int mbedtls_hardware_poll(void *unused, unsigned char *bytes, size_t length, size_t *got) {
     (void)unused;
     const int file = open("/dev/urandom", O_RDONLY);

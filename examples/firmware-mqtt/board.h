@@ -7,7 +7,7 @@
 // Starts the clock and the network.
 void board_start(void);
 
-// Runs the network stack, and its callbacks, for `ms` milliseconds.
+// Runs the network stack and its callbacks for `ms` milliseconds.
 void board_run(uint32_t ms);
 
 #endif

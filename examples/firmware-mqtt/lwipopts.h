@@ -1,4 +1,4 @@
-// The configuration of lwIP and mbedTLS.
+// Configuration for lwIP and mbedTLS.
 #ifndef LWIPOPTS_H
 #define LWIPOPTS_H
 

@@ -1,6 +1,6 @@
-// An MQTT client over TLS, with lwIP and mbedTLS. In the demo, the network link goes down, the broker stops, and the
-// broker's certificate becomes invalid. The client reconnects each time. It logs why each connection ended, and publishes
-// the log once it is connected again.
+// An MQTT client over TLS, using lwIP and mbedTLS. In the demo, the network link goes down, the broker stops, and the
+// broker's certificate becomes invalid. The client reconnects each time. It logs why each connection ended, and
+// publishes the log once it is connected again.
 #include "board.h"
 
 #include <lwip/altcp_tls.h>
@@ -28,7 +28,7 @@ static mqtt_client_t client;
 static enum { CONNECTING, CONNECTED, ENDED } state;
 static struct derrno_code cause; // why the connection ended
 
-// Keeps the first error. It comes from the lowest layer, and so is the most specific.
+// Keeps only the first error, because it comes from the lowest layer and is therefore the most specific.
 static void set_cause(struct derrno_code code) {
     if (cause.domain == 0) cause = code;
 }
@@ -49,7 +49,7 @@ int __wrap_mbedtls_ssl_handshake(mbedtls_ssl_context *tls) {
     return error;
 }
 
-// lwIP's MQTT client discards TCP's error, so this callback runs before the client's own.
+// lwIP's MQTT client discards the TCP error, so this callback is run before the client's own callback.
 static altcp_err_fn mqtt_on_tcp_error;
 static void on_tcp_error(void *arg, err_t error) {
     const struct derrno_code code = derrno_from_native(DERRNO_DOMAIN_LWIP, error);
@@ -98,7 +98,7 @@ static bool publish(const struct derrno_frame *frame) {
     return result == ERR_OK;
 }
 
-// The arguments are the broker's port and the file with its CA's certificate.
+// The arguments are the broker's port and the path of its CA certificate file.
 int main(int argc, char **argv) {
     static unsigned char ca[2000];
     FILE *file = argc == 3 ? fopen(argv[2], "r") : NULL;
@@ -122,6 +122,6 @@ int main(int argc, char **argv) {
         puts("connected");
         while (state == CONNECTED) board_run(1);
         log_cause();
-        board_run(rand() % 1000); // jitter, because all devices disconnect at once when the broker stops
+        board_run(rand() % 1000); // add jitter, because all devices disconnect together when the broker stops
     }
 }

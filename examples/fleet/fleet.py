@@ -25,8 +25,8 @@ QUERIES = {file.stem: file.read_text() for file in sorted(HERE.glob("*.sql"))}
 BATCH = 1 << 20
 START = np.datetime64("2026-11-26T00:00", "ms")
 DAY = 86_400_000
-# The ZooKeeper leader freezes at 22:17, and its sessions expire at 22:20. LINES has each line's weight in the three
-# phases.
+# The ZooKeeper leader freezes at 22:17, and its sessions expire at 22:20. LINES gives the weight of each line in each
+# of the three phases.
 PHASES = [0, 22 * 60 + 17, 22 * 60 + 20]
 LINES = {
     "INFO request {} served in {} ms": (9500, 9500, 9500),
@@ -42,7 +42,7 @@ SERVICES = ["basket", "orders", "payments", "search", "stock"]
 
 
 def logs(records: int, seed: int = 1):
-    """Yields a day of log lines in chronological order, in tables of about a million rows."""
+    """Yields one day's worth of log lines in chronological order, in tables of about a million rows."""
     text_rng = random.Random(seed)
     lines = pa.array([form.format(text_rng.randrange(10**6), text_rng.randrange(900)) for form in LINES for _ in range(1000)])
     services, hosts = pa.array(SERVICES), pa.array([f"host-{i}" for i in range(1000)])
@@ -76,7 +76,7 @@ def frame(domain: int, native: int, millis: int) -> bytes:
 
 
 def devices(count: int, directory: pathlib.Path, seed: int = 1) -> None:
-    """Writes a small log file for each device, 1,000 per directory."""
+    """Writes a small log file for each device, with 1,000 files per directory."""
     rng = random.Random(seed)
     codes = [derrno.from_error("zookeeper", native) for native in (-4, -101, -112)] + [derrno.from_error("mqtt", 142), derrno.from_error("errno", 110)]
     numbers = {name: number for number, name in enumerate(derrno.domains(), 1)}
@@ -163,7 +163,7 @@ def clickhouse(tables):
 def spark(tables):
     from pyspark.sql import SparkSession
 
-    os.environ["PYSPARK_PYTHON"] = sys.executable  # otherwise its workers use any python3
+    os.environ["PYSPARK_PYTHON"] = sys.executable  # otherwise Spark's workers use whichever python3 they find
     options = {"spark.sql.session.timeZone": "UTC", "spark.ui.enabled": "false", "spark.log.level": "ERROR"}
     session = SparkSession.builder.config(map=options).getOrCreate()
     for name, files in tables.items():

@@ -24,11 +24,11 @@ const TIMER_IRQ: usize = 8;
 
 #[derive(Clone, Copy, PartialEq)]
 enum Scenario {
-    /// The flash is new. The sensor stops responding while the motor stalls, and later returns an impossible value.
+    /// The flash is blank. The sensor stops responding while the motor stalls, and later returns an impossible value.
     First,
-    /// The firmware has reset itself. The tank runs empty, the modem has no signal, and then the power fails.
+    /// The firmware has reset itself. The tank runs dry, the modem has no signal, and then the power fails.
     AfterReset,
-    /// QEMU has been started again, and everything works.
+    /// QEMU has been restarted, and everything works.
     AfterPowerCut,
 }
 
@@ -43,7 +43,7 @@ pub struct Board {
     pub i2c: I2c,
     pub modem: Modem,
     pub flash: Flash,
-    /// Whether this boot follows a reset and not a power loss.
+    /// Whether this boot follows a reset rather than a power loss.
     pub was_reset: bool,
 }
 
@@ -76,7 +76,7 @@ pub fn init() -> Board {
     Board { i2c: I2c, modem: Modem, flash, was_reset }
 }
 
-/// Imitates a reset-cause register with a word of RAM, which is zero when QEMU starts.
+/// Emulates a reset-cause register using a word of RAM, which is zero when QEMU starts.
 fn take_reset_flag() -> bool {
     #[unsafe(link_section = ".uninit.board")]
     static mut RUNNING: MaybeUninit<u32> = MaybeUninit::uninit();
@@ -124,7 +124,7 @@ impl embedded_hal_async::i2c::I2c for I2c {
     }
 }
 
-/// A link to the host. Its bytes share the UART with defmt.
+/// A link to the host. It shares the UART with defmt.
 pub struct Modem;
 
 impl embedded_io::ErrorType for Modem {
@@ -166,7 +166,7 @@ impl embassy_time_driver::Driver for Clock {
     }
 }
 
-/// Handles the timer, which is the only peripheral interrupt that is enabled.
+/// Handles the timer interrupt, which is the only peripheral interrupt enabled.
 #[cortex_m_rt::exception]
 unsafe fn DefaultHandler(_irq: i16) {
     // SAFETY: this is the timer's INTCLEAR register.
@@ -177,7 +177,7 @@ unsafe fn DefaultHandler(_irq: i16) {
         CLOCK.timers.borrow_ref_mut(cs).next_expiration(millis.get());
     });
     if state().1 >= 2500 {
-        semihosting::process::exit(0); // the power cut: QEMU exits without warning, and RAM is lost
+        semihosting::process::exit(0); // simulates a power cut: QEMU exits without warning and RAM is lost
     }
 }
 
@@ -189,8 +189,8 @@ static mut RESTORE: RestoreState = RestoreState::invalid();
 
 defmt::timestamp!("{=u32:ms}", Instant::now().as_millis() as u32);
 
-// SAFETY: a critical section lasts from `acquire` to `release`, so nothing else accesses the statics, and no `Format`
-// implementation in this program logs.
+// SAFETY: a critical section lasts from `acquire` to `release`, so nothing else accesses the statics. No `Format`
+// implementation in this program logs anything.
 unsafe impl defmt::Logger for UartLogger {
     fn acquire() {
         unsafe {
@@ -223,7 +223,7 @@ fn transmit(bytes: &[u8]) {
     }
 }
 
-/// Two sectors of NOR flash in a file.
+/// Two sectors of NOR flash, backed by a file.
 pub struct Flash(File);
 
 impl Flash {
@@ -275,7 +275,7 @@ impl nor_flash::NorFlash for Flash {
         (from..to).step_by(64).try_for_each(|_| file.write_all(&[0xff; 64])).map_err(failed)
     }
 
-    /// Like real NOR flash, a write can only clear bits.
+    /// As with real NOR flash, a write can only clear bits.
     async fn write(&mut self, offset: u32, bytes: &[u8]) -> Result<(), Self::Error> {
         for (offset, byte) in (offset..).zip(bytes) {
             let mut old = [0];

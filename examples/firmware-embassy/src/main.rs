@@ -1,11 +1,11 @@
-//! A pump controller that logs its errors, keeps them in flash, and uploads them when it can.
+//! A pump controller that logs its errors, stores them in flash, and uploads them when possible.
 
 #![no_std]
 #![no_main]
 #![deny(unsafe_code)]
 
 #[allow(unsafe_code)]
-mod board; // takes the place of your HAL
+mod board; // stands in for your HAL
 
 use derrno::log::{LogErr, ResetReason, Store};
 use derrno::retry::{DelayClock, Retry};

@@ -1,5 +1,7 @@
 #!/usr/bin/env python3
-"""The function code(line) for a ClickHouse server. Install it as an executable in user_scripts. Requires derrno and pyarrow."""
+"""Implements the function code(line) for a ClickHouse server. Install this script as an executable in user_scripts.
+Requires derrno and pyarrow.
+"""
 
 import sys
 
