@@ -23,7 +23,8 @@ static amqp_connection_state_t login(const char *host, const char *password, str
     return rabbit;
 }
 
-// Returns whether the server accepts logins. It only does so a short time after it starts listening.
+// Returns whether the server accepts logins. There is a short delay between when it starts listening and when it
+// accepts them.
 static int answers(void) {
     struct derrno_code code;
     amqp_destroy_connection(login("/", "guest", &code));

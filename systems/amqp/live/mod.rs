@@ -28,7 +28,7 @@ fn scenario(mut client: Command) {
     // Otherwise the server would start epmd itself and leave it running.
     let _names = Server::start(&mut at("usr/bin/epmd"), &home.join("names"), || is_listening(names));
     let mut server = at("usr/lib/rabbitmq/bin/rabbitmq-server");
-    server.env("RUNNING_UNDER_SYSTEMD", "1"); // makes the script exec the server, keeping its PID
+    server.env("RUNNING_UNDER_SYSTEMD", "1"); // makes the script exec the server, so the PID stays the same
     server.env("RABBITMQ_NODENAME", format!("derrno-{port}@localhost"));
     server.env("RABBITMQ_NODE_IP_ADDRESS", "127.0.0.1").env("RABBITMQ_NODE_PORT", port.to_string());
     server.env("RABBITMQ_DIST_PORT", peers.to_string()).env("RABBITMQ_LOGS", "-");

@@ -22,7 +22,7 @@ static void begin(int method) {
     last_option = 0;
 }
 
-// Appends an option. Options must be in ascending order, because numbers are delta-encoded.
+// Appends an option. Options must be in ascending order, because option numbers are delta-encoded.
 static void option(unsigned number, const char *value) {
     unsigned delta = number - last_option, size = (unsigned)strlen(value);
     message[length++] = (unsigned char)((delta < 13 ? delta : delta < 269 ? 13 : 14) << 4 | size);
@@ -97,7 +97,7 @@ int main(int count, char **arguments) {
     begin(GET);
     option(UNKNOWN, "x");
     show("an option that the server does not know", answer());
-    // The server allows one dynamic resource.
+    // The server allows only one dynamic resource.
     show("a new resource", put("lamp"));
     struct derrno_code code = put("fan");
     show("one resource too many", code);

@@ -1,4 +1,4 @@
-// Tests derrno/curl.h against the two listeners of header.py. Arguments: their URLs.
+// Tests derrno/curl.h against the two listeners that header.py starts. Arguments: the listeners' URLs.
 #include <derrno/client/curl.h>
 #include <stdlib.h>
 

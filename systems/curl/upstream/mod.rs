@@ -15,7 +15,7 @@ fn matches_upstream() {
     check("curl", &compared, &texts);
 }
 
-/// Compares the enum in curl.h, without the legacy aliases.
+/// Compares the enum in curl.h, excluding the legacy aliases.
 fn curl() -> Compared {
     let text = header(&format!("{}-linux-gnu/curl/curl.h", std::env::consts::ARCH), "libcurl4-openssl-dev");
     let codes = members(&text, "CURLE_OK").into_iter().filter(|(name, _)| name.starts_with("CURLE_"));

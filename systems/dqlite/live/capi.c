@@ -1,4 +1,4 @@
-// Provokes errors from the C API of libdqlite. Usage: capi DIRECTORY ADDRESS
+// Provokes errors from libdqlite's C API. Usage: capi DIRECTORY ADDRESS
 //
 // The calls that crash dqlite 1.11.1 are omitted: stopping before starting, stopping twice, and starting without an
 // address.
@@ -35,7 +35,7 @@ static void create(const char *what, const char *directory) {
 #if DQLITE_VERSION_NUMBER < 11800
     assert(node == NULL);
 #else
-    dqlite_node_destroy(node); // newer releases return a node even on failure, to carry the error message
+    dqlite_node_destroy(node); // newer releases return a node even on failure, to hold the error message
 #endif
 }
 

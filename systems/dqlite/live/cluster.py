@@ -1,4 +1,4 @@
-"""Provokes wire protocol errors in a three-node dqlite cluster. See nodes.py for the arguments.
+"""Provokes wire protocol errors in a three-node dqlite cluster. See nodes.py for the command-line arguments.
 
 Each failed write is read back from the next leader to see whether it was applied.
 """
@@ -22,7 +22,8 @@ effects = set()  # (code, context, applied)
 def note(what, failure, native, applied):
     """Prints a failure once and records whether its write was applied.
 
-    Returns False to request a retry if an election changed the error code, or if a maybe_applied write was not applied.
+    Returns False to ask the caller to retry if an election changed the error code, or if a maybe_applied write was not
+    applied.
     """
     code = failure.code
     assert not (applied and code.effect == "not_applied"), f"{what}: {code}, but applied"
@@ -87,7 +88,7 @@ def leadership_moves_away_and_back():
 def with_frozen_followers(what, request, applied):
     """Sends a request that the leader cannot commit in time, but that is applied later.
 
-    The `applied` callback checks for it on the next leader.
+    The `applied` callback checks for the request's effect on the next leader.
     """
     port, link = connect_to_leader()
     n = next(numbers)
@@ -96,7 +97,7 @@ def with_frozen_followers(what, request, applied):
         again = link.fail(EXEC_SQL, word(0), text(f"INSERT INTO log VALUES ({n})"))
     link = latest()
     if (failure.code.native, again.code.native) != (LEADERSHIP_LOST, NOT_LEADER):
-        return None  # the leader stepped down before the request
+        return None  # the leader stepped down before the request arrived
     return note(what, failure, LEADERSHIP_LOST, applied(link)) and note("the same connection afterwards", again, NOT_LEADER, rows(link, n) > 0)
 
 
@@ -149,7 +150,7 @@ until("leadership moves away and back", leadership_moves_away_and_back)
 for _ in range(3):
     until("leadership is lost under INSERT", insert)
 until("leadership is lost under ADD", add)
-if not OLD:  # releases since 1.18.3 interrupt the statement
+if not OLD:  # 1.18.3 and later interrupt the statement
     until("a statement is interrupted", interrupted)
 for (native, context, applied) in sorted(effects):
     scenario.effect_seen(derrno.Code("dqlite", native, context), applied)

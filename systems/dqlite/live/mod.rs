@@ -1,7 +1,7 @@
 //! libdqlite (one and three nodes), using the C API and the wire protocol.
 //!
-//! Each node runs in its own process. Failed writes are read back to see whether they were applied. pkg-config
-//! finds the library, so `PKG_CONFIG_PATH` selects another installation.
+//! Each node runs in its own process. Failed writes are read back to see whether they were applied. The library is
+//! located with pkg-config, so set `PKG_CONFIG_PATH` to select a different installation.
 
 mod sqlite;
 
@@ -17,7 +17,7 @@ fn pkg_config(options: &[&str]) -> String {
     stdout(Command::new("pkg-config").args(options).arg("dqlite")).trim().to_owned()
 }
 
-/// Calls `build` with the compiler flags that select libdqlite, at link time and at run time.
+/// Calls `build` with the compiler flags that select libdqlite at both link time and run time.
 fn with_libdqlite<T>(build: impl FnOnce(&[&str]) -> T) -> T {
     let flags =
         format!("{} -Wl,-rpath,{}", pkg_config(&["--cflags", "--libs"]), pkg_config(&["--variable=libdir"]));
@@ -33,7 +33,7 @@ fn assert_output(command: &mut Command, expected: &str) {
     assert_output_for(&pkg_config(&["--modversion"]), command, expected);
 }
 
-/// Starts a single node and returns it with its port.
+/// Starts a single node and returns the node and its port.
 fn node(name: &str) -> (Server, u16) {
     let (directory, port) = (scratch(name), free_port());
     let mut command = Command::new(node_program());
@@ -79,5 +79,5 @@ fn dqlite_on_three_nodes_inserts_once() {
     let ports = [(); 3].map(|()| free_port().to_string());
     let mut scenario = script("dqlite/once.py");
     scenario.arg(node_program()).arg(scratch("live-once-dqlite")).args(ports);
-    once(&mut scenario, &program("dqlite/once.c", &[]), &["Rust", "C"]); // dqlitepy ships no library
+    once(&mut scenario, &program("dqlite/once.c", &[]), &["Rust", "C"]); // dqlitepy does not ship its native library
 }

@@ -76,7 +76,7 @@ def transfer(link, port):
 
 
 def start(program, directory, *ports, settings=()):
-    """Starts the nodes and joins them. `settings` are the optional arguments of node.c."""
+    """Starts the nodes and joins them into a cluster. `settings` holds the optional arguments for node.c."""
     PORTS[:] = map(int, ports)
     NODES.clear()
     NODES.update({port: node(program, directory, id, port, settings) for id, port in enumerate(PORTS, 1)})

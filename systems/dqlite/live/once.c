@@ -30,8 +30,8 @@ static struct derrno_code disconnect(struct derrno_code code) {
     return code;
 }
 
-// Sends a request and decodes the response. A timeout closes the connection, because a late response would be mistaken for the
-// next one.
+// Sends a request and decodes the response. A timeout closes the connection, because a late response would be mistaken
+// for the response to the next request.
 static struct derrno_code ask(uint8_t type, const char *text) {
     uint8_t message[1024] = {0};
     size_t body = type == LEADER ? 8 : (strlen(text) / 8 + 1) * 8 + (type == OPEN ? 16 : 8);

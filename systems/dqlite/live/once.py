@@ -1,4 +1,6 @@
-"""Inserts keyed rows into a dqlite cluster while its leader is frozen and killed. See nodes.py for the arguments."""
+"""Inserts rows with a primary key into a dqlite cluster while its leader is frozen and killed. See nodes.py for the
+arguments.
+"""
 
 import collections
 import sys
@@ -19,7 +21,7 @@ class NoLeader(Exception):
 def documented_loop():
     """Returns a client that uses the NoLeaderError loop from dqlitepy's documentation.
 
-    It speaks the wire protocol, because the PyPI package lacks its native library.
+    The client speaks the wire protocol directly, because the PyPI package does not include its native library.
     """
     link = None
 

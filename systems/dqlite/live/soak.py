@@ -1,6 +1,6 @@
 """The soak driver for dqlite.
 
-No client library can be downloaded, so the driver uses the wire protocol and derrno's decoder.
+No client library is available for download, so the driver uses the wire protocol and derrno's decoder.
 """
 
 import contextlib
@@ -13,8 +13,8 @@ from driver import Driver, Failed, Writer
 from process import ROOT, NotYet, free_port, until
 from wire import EXEC, EXEC_SQL, PREPARE, TRANSFER, VERSION, Link, leader, pkg_config, text, word
 
-# A database has at most one write in progress. No database name is a prefix of another, because dqlite 1.11 confuses
-# such databases.
+# A database has at most one write in progress. No database name is a prefix of another, because dqlite 1.11 would mix
+# up the two databases.
 DATABASES = [f"db{number:02}" for number in range(32)]
 
 

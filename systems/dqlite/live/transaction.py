@@ -1,6 +1,6 @@
 """Compares retrying one statement with retrying the whole transaction after leadership is lost.
 
-The transaction is a transfer that consists of a debit and a credit. See nodes.py for the arguments.
+The transaction is a transfer consisting of a debit and a credit. See nodes.py for the arguments.
 """
 
 import itertools
@@ -59,7 +59,7 @@ def moved_and_back():
 
 
 def lost():
-    """The followers are frozen, and the leader steps down while the credit waits for an earlier log entry."""
+    """The followers are frozen, and the leader steps down while the credit waits on an earlier log entry."""
     port, link, n = begin_transfer()
     _, other = connect_to_leader()
     away = pids(followers(port))
@@ -85,7 +85,9 @@ def lost_at_commit():
 
 
 def lost_at_commit_and_discarded():
-    """Like lost_at_commit, but the followers are killed before they read the entry and elect a leader without it."""
+    """Like lost_at_commit, but the followers are killed before they read the log entry, and then elect a leader that
+    does not have it.
+    """
     port, link, n = begin_transfer()
     link.sql(entry("credit", n))
     away = followers(port)
@@ -136,7 +138,7 @@ def halves(provoke, native):
 
 
 def commit_applied():
-    """Retrying a transaction after an in-doubt COMMIT, without verifying it, applies it twice."""
+    """Retrying a transaction after an in-doubt COMMIT without checking the outcome first applies the transaction twice."""
     failure, n = refused(lost_at_commit, LEADERSHIP_LOST)
     stored_rows = ledger(n)
     assert stored_rows in {(0, 0), (1, 1)}, "the transaction is atomic"

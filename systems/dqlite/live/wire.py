@@ -16,7 +16,7 @@ def pkg_config(*options):
 
 
 (VERSION,) = pkg_config("--modversion")
-OLD = VERSION.startswith("1.11.")  # Debian's release; all other releases are expected to behave like 1.18.6
+OLD = VERSION.startswith("1.11.")  # the release in Debian; all others are expected to behave like 1.18.6
 
 
 def word(value):

@@ -12,7 +12,7 @@ def dqlitepy():
     for cls in sorted(tree("dqlitepy", "dqlitepy"), key=path):
         if issubclass(cls, DqliteError):
             print_fact("dqlitepy", path(cls), "severity", cls.severity.value)
-            if not cls.recoverable:  # being recoverable does not imply that a retry is safe
+            if not cls.recoverable:  # a recoverable error is not necessarily safe to retry
                 print_fact("dqlitepy", path(cls), "repeats", "no")
 
 
@@ -36,8 +36,8 @@ def raft():
 
 
 def source(directory):
-    """Extracts codes from the dqlite source: public codes, internal codes that a FAILURE response can carry, and raft
-    codes.
+    """Extracts codes from the dqlite source: public codes, internal codes that can appear in a FAILURE response, and
+    raft codes.
     """
     public = read_source(directory, "include/dqlite.h")
     codes = [*c_enum(public, "DQLITE_OK"), *re.findall(r"#define (DQLITE_\w+) (10\d\d)\b", read_source(directory, "src/**/*.h"))]

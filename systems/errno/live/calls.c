@@ -51,7 +51,7 @@ static void expect_error(const char *what, struct derrno_context context, int nu
     show(what, derrno_with_context(derrno_from_errno(number), context));
 }
 
-// Like expect_error, but also checks that the code's effect is consistent with whether the write was applied.
+// Like expect_error, but also checks that the code's effect is consistent with the actual outcome of the write.
 static void read_back(const char *what, struct derrno_context context, int number, int expected, bool applied) {
     expect_error(what, context, number, expected);
     derrno_verdict v = derrno_classify(derrno_with_context(derrno_from_errno(number), context));
@@ -137,7 +137,7 @@ static void files(void) {
     READ_BACK("write to a sealed file", FILE_, EPERM, pwrite(sealed, "new", 3, 0), pread(sealed, content, 3, 0) == 3 && content[0] == 'n');
 }
 
-// Runs in a child process, because it lowers resource limits.
+// Runs in a child process, because this function lowers resource limits.
 static void limits(void) {
     signal(SIGXFSZ, SIG_IGN);
     must("a limit", setrlimit(RLIMIT_FSIZE, &(struct rlimit){10, 10}) == 0);
@@ -267,7 +267,7 @@ static int listening(int *port, int backlog) {
     return s;
 }
 
-// The server resets the connection, either after or before reading the request.
+// The server resets the connection, either before or after reading the request.
 static void reset(bool taken) {
     int port, server = listening(&port, 5), client = socket(AF_INET, SOCK_STREAM, 0);
     must("connect", to(client, port) == 0);
@@ -315,13 +315,13 @@ static void sockets(void) {
     must("its peer is itself", connect(deaf, (void *)&of_deaf, sizeof of_deaf) == 0);
     must("a datagram's peer", connect(datagrams, (void *)&of_deaf, sizeof of_deaf) == 0);
     FAILS("a datagram of 70000 bytes", IO_, EMSGSIZE, send(datagrams, large, sizeof large, 0));
-    // The first send succeeds, and its error is reported by the second.
+    // The first send succeeds, and its error is reported by the second send.
     must("a datagram goes out", send(datagrams, "one", 3, 0) == 3);
     struct pollfd refused = {datagrams, POLLIN, 0};
     must("the refusal arrives", poll(&refused, 1, 60000) == 1);
     FAILS("a datagram after one that was refused", IO_, ECONNREFUSED, send(datagrams, "two", 3, 0));
 
-    // One pending connection fills the backlog, so later ones get no response.
+    // One pending connection fills the backlog, so later connection attempts get no response.
     int waiting = socket(AF_INET, SOCK_STREAM, 0), late = socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK, 0);
     must("connect", to(waiting, port) == 0);
     struct pollfd queued = {server, POLLIN, 0};

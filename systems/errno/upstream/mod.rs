@@ -1,5 +1,5 @@
-//! Compares the errno and getaddrinfo tables with the headers of every platform for which a package exists, and with
-//! the error messages of glibc and musl.
+//! Compares the errno and getaddrinfo tables with the headers of every platform whose headers are available as a
+//! package, and with the error messages of glibc and musl.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::process::Command;
@@ -149,7 +149,7 @@ fn compare() -> Vec<Compared> {
     for (platform, upstream, (text, version)) in all {
         let winsock = platform.id() == Platform::WINSOCK.id();
         let mut theirs = symbols(&text, if winsock { &["WSA"] } else { &["E"] });
-        // Winsock also has unrelated constants with small values. Only six small values are errors.
+        // Winsock also has unrelated constants with small values. Only six of the small values are error codes.
         theirs.retain(|_, number| !winsock || *number > 10_000 || [6, 8, 87, 995, 996, 997].contains(number));
         // Exclude range markers and other constants whose names only look like error codes.
         let other = ["EXIT_", "EAI_", "ELAST", "EXPR_", "EXTATTR_", "WSABASEERR"];
@@ -185,7 +185,7 @@ fn compare() -> Vec<Compared> {
         let mut theirs = symbols(&text, &["EAI_"]);
         theirs.retain(|_, number| *number != 0);
         let code = |number| derrno::gai::code(platform, number);
-        // The rows follow glibc. Other platforms define only some of them.
+        // The rows are based on glibc. Other platforms define only some of these codes.
         let rows = table(Domain::GAI).rows().map(|row| row.native());
         let ours = rows.filter(|native| platform.id() == Platform::LINUX.id() && *native < 0);
         comparisons.push(compared(Domain::GAI, upstream, &version, &theirs, code, ours));

@@ -1,4 +1,4 @@
-//! Compares the table with the ESP-IDF error codes that Espressif's Wi-Fi crate defines.
+//! Compares the table with the ESP-IDF error codes defined in Espressif's Wi-Fi crate.
 
 use derrno::Domain;
 
@@ -12,7 +12,7 @@ fn matches_upstream() {
     check("esp", &compared, &[]);
 }
 
-/// The name and version of the crate with ESP-IDF 5.x's Wi-Fi constants.
+/// The name and version of the crate that contains ESP-IDF 5.x's Wi-Fi constants.
 const ESP: [&str; 2] = ["esp-wifi-sys-esp32", "0.3.0"];
 
 /// Compares the crate's constants from `esp_err.h`, `esp_wifi.h` and `esp_now.h`. The crate covers only part of

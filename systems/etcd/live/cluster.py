@@ -67,7 +67,7 @@ def metric(leader, name):
 def without_a_quorum():
     """The leader appends a write to its log without a quorum.
 
-    It is then re-elected, because the other member lacks that entry.
+    The same member is then re-elected, because the other member lacks that entry.
     """
     answers = {}
 
@@ -94,7 +94,7 @@ def without_a_quorum():
 
 
 def during_a_transfer():
-    """A leader drops every write while it waits for the target of a leadership transfer to take over."""
+    """A leader drops all writes while it waits for the target of a leadership transfer to take over."""
     leader = process.until("a member leads", lambda: next(filter(leads, MEMBERS), None))
     (other,) = set(MEMBERS) - {leader}
     target = post(other, "maintenance/status")[1]["header"]["member_id"]
@@ -112,7 +112,7 @@ def during_a_transfer():
     thread.join()
     code = derrno.from_error(answer["message"])
     if code.name != "ErrProposalDropped":
-        return False  # the write came before or after the transfer
+        return False  # the write arrived before or after the transfer
     scenario.show("a put during a leadership transfer", code)
     process.until("a later write succeeds", lambda: post(leader, "kv/put", key="a", value="v")[0])
     scenario.effect_seen(code, key_exists(key))

@@ -10,7 +10,7 @@ from process import free_port, until
 
 
 def field(number, data):
-    """Encodes a protobuf field of up to 127 bytes."""
+    """Encodes a protobuf field that is up to 127 bytes long."""
     return bytes([number << 3 | 2, len(data)]) + data
 
 

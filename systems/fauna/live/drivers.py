@@ -2,8 +2,8 @@
 
 No Fauna server is available from the package registries, so this test cannot show whether a real server applies a write.
 
-Each label is the class that the JavaScript driver throws, followed by the Python class if it differs. The differences are
-explained in ../upstream/allowed.csv.
+Each label is the class that the JavaScript driver throws, followed by the Python driver's class if that is different.
+The differences are explained in ../upstream/allowed.csv.
 """
 
 import csv
@@ -77,7 +77,9 @@ def provoke(status, body, ports=None):
 
 
 def show(before, js, py, code):
-    """Prints the result. An exception class may be classified as not_applied only if the error code is too."""
+    """Prints the result. An exception class may be classified as not_applied only if the error code is also classified
+    that way.
+    """
     for name in (js, py):
         seen = derrno.Code("fauna_driver", name).effect
         assert seen != "not_applied" or code.effect == seen, (name, str(code))
@@ -88,7 +90,7 @@ def code(name, status):
     body = answer(name, status)
     js, error = provoke(status, body)
     assert isinstance(error, FaunaError) and error.code == name, (name, error)
-    assert error.status_code == (status if status != 200 else 400), (name, error)  # events have no status
+    assert error.status_code == (status if status != 200 else 400), (name, error)  # events have no status code
     failure = scenario.decode("fauna", 0 if status == 200 else status, body.encode())
     assert failure.status == "failed" and failure.message == b"m", name
     assert failure.code.raised_as.name == js, (name, status, js)

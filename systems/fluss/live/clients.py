@@ -1,10 +1,10 @@
 """A common interface to pyfluss, the Java client and the Rust client.
 
-`start(connection, operation, *arguments)` returns a future of a `Result`. The operation "connect" creates the named connection.
-The Java and Rust programs read one request per line (`id connection operation arguments...`), and write `id code text`
-when the request completes.
-The fields are separated by tabs, and form feeds replace newlines in the error text. The code is empty on success. It is
-"?" for an exception without a code, which derrno then classifies by its text.
+`start(connection, operation, *arguments)` returns a future of a `Result`. The operation "connect" creates the named
+connection. The Java and Rust programs read one request per line (`id connection operation arguments...`) and write
+`id code text` when the request completes. The fields are separated by tabs, and form feeds replace newlines in the
+error text. The code is empty on success. For an exception that has no code, it is "?", and derrno classifies the
+exception by its message.
 """
 
 import asyncio
@@ -23,11 +23,11 @@ from process import TIMEOUT, NotYet, child, until
 
 Result = collections.namedtuple("Result", "code text")  # the code is None on success
 UNLIMITED = 2**31 - 1  # the default number of retries
-SINGLE_ATTEMPT_ACKS_LEADER, SINGLE_ATTEMPT = 2, 3  # contexts
+SINGLE_ATTEMPT_ACKS_LEADER, SINGLE_ATTEMPT = 2, 3  # context numbers
 
 
 def in_context(code, context):
-    """Adds a context to a code, if that changes its effect."""
+    """Adds a context to a code if the context changes the code's effect."""
     specific = derrno.Code("fluss", code.native, code.context or context) if code.domain == "fluss" else code
     return specific if specific.effect != code.effect else code
 
@@ -85,7 +85,7 @@ def path(table):
 
 
 def as_row(fields):
-    """Returns a row from either a sequence of field values or a single dictionary."""
+    """Builds a row from either a sequence of field values or a single dictionary."""
     return fields[0] if isinstance(fields[0], dict) else list(fields)
 
 
@@ -154,7 +154,7 @@ class Connection:
         await self.admin.get_latest_lake_snapshot(path(table))
 
     async def scan(self, table, offset, last=None, column="v"):
-        """Returns the values from an offset up to the value `last`."""
+        """Returns the values starting at the given offset, up to the value `last`."""
         scanner, values = await (await self.table(table)).new_scan().create_log_scanner(), []
         scanner.subscribe(0, offset)
         while last not in values:
@@ -185,7 +185,7 @@ class Python(Client):
         return asyncio.run_coroutine_threadsafe(run(), self.loop)
 
     def read(self, connection, table):
-        """Returns all values of a log table. It first appends a negative value, which marks the end of the log."""
+        """Returns all values in a log table. A negative value is appended first to mark the end of the log."""
         barrier = next(self.barriers)
         self.do(connection, "append", table, barrier)
         return [value for value in self.do(connection, "scan", table, fluss.EARLIEST_OFFSET, barrier) if value >= 0]

@@ -40,7 +40,9 @@ def is_listening(port):
 
 
 def is_serving(port):
-    """Returns whether ZooKeeper has started. ZooKeeper accepts connections before that, but may never respond on them."""
+    """Returns whether ZooKeeper has finished starting. It accepts connections earlier, but may never respond on those
+    connections.
+    """
     with socket.create_connection(("127.0.0.1", port), timeout=2) as link:
         link.sendall(b"srvr")
         return b"Mode:" in link.makefile("rb").read()
@@ -69,7 +71,7 @@ class Node(Server):
             self.cluster.zookeeper.delete(self.registration)
 
     def restart(self, *settings):
-        """Crashes the node if it is running, and starts it with additional settings, each written as `key=value`."""
+        """Crashes the node if it is running, then starts it with additional settings in `key=value` form."""
         self.crash()
         self.command += [f"-D{setting}" for setting in settings]
         self.start()
@@ -115,7 +117,7 @@ class Fluss:
         return json.loads(self.zookeeper.get(path)[0])
 
     def state(self):
-        """Returns the version of each ZooKeeper node that an administrative request can write."""
+        """Returns the version of each ZooKeeper node that an administrative request can modify."""
 
         def walk(path):
             with contextlib.suppress(NoNodeError):
@@ -132,12 +134,16 @@ class Fluss:
         return self.read("/metadata/databases/{}/tables/{}".format(*table.split(".")))["table_id"]
 
     def bucket(self, table):
-        """Returns the leader, the in-sync set and the epochs of a table's first bucket, or None before its first election."""
+        """Returns the leader, the in-sync set and the epochs of a table's first bucket, or None if no leader has been
+        elected yet.
+        """
         with contextlib.suppress(NoNodeError):
             return self.read(f"/tabletservers/tables/{self.table_id(table)}/buckets/0/leader_isr")
 
     def replicas(self, table):
-        """Waits until all three replicas are in sync. Returns the leader and then the followers in election order."""
+        """Waits until all three replicas are in sync. Returns the leader, followed by the other replicas in election
+        order.
+        """
 
         def in_sync():  # a race in Replica.maybeShrinkIsr can drop a new leader from the in-sync set
             return (bucket := self.bucket(table)) and len({bucket["leader"], *bucket["isr"]} - {-1}) == 3 and bucket

@@ -1,4 +1,6 @@
-"""Runs all scenarios on one cluster. The arguments are an empty directory and the program core/clients/examples/fluss.rs."""
+"""Runs all scenarios on one cluster. The arguments are an empty directory and the program built from
+core/clients/examples/fluss.rs.
+"""
 
 import pathlib
 import re
@@ -45,7 +47,8 @@ LOG_FRAGMENTS = [
 
 
 def error_texts(stage):
-    """Checks that the text of each error, as an application would log it, has the same effect as the error's code.
+    """Checks that the text of each error, as an application would log it, is classified with the same effect as the
+    error's code.
 
     The kind may be unknown, because some texts contain several codes.
     """

@@ -18,7 +18,7 @@ def log_size(stage, node, table):
 
 
 def append_until_replicated(stage, connection, table, node):
-    """Like `Stage.append`, but returns only when each write is in the log of `node`."""
+    """Like `Stage.append`, but returns only after each write has reached the log of `node`."""
     writes = {}
     for client in stage.clients:
         size, value = log_size(stage, node, table), next(stage.values)
@@ -82,7 +82,7 @@ def killed_leader(stage):
 
 
 def example(stage):
-    """Kills the leader when one of the example's writes has reached the successor but is not acknowledged."""
+    """Kills the leader when one of the example's writes has reached the successor but has not been acknowledged yet."""
     table, orders = "fluss.orders", range(1, 7)
     program = child([sys.executable, ROOT / "examples/fluss_orders.py", stage.fluss.bootstrap], stdin=PIPE, stdout=PIPE, text=True)
     print(*orders[:2], sep="\n", file=program.stdin, flush=True)
@@ -97,7 +97,7 @@ def example(stage):
     program.stdin.close()
     output = program.stdout.read()
     stage.python.connect("main", stage.fluss.bootstrap)
-    # pyfluss's threads occasionally abort the interpreter while it shuts down.
+    # pyfluss's threads occasionally abort the interpreter during shutdown.
     assert program.wait(TIMEOUT) in (0, -signal.SIGABRT) and "order 3: fluss:1 NETWORK_EXCEPTION (maybe_applied)" in output, output
     changes = stage.python.do("main", "scan", table, 0, orders[-1], "id")
     assert changes == list(orders), changes

@@ -1,4 +1,4 @@
-"""Encodes and decodes Fluss's RPC frames and protobuf messages, for requests that no client sends."""
+"""Encodes and decodes Fluss's RPC frames and protobuf messages, in order to build requests that no client would send."""
 
 import collections
 import socket
@@ -32,7 +32,7 @@ def message(*values):
 
 
 def fields(data):
-    """Decodes a message of integers and bytes. An absent field is None."""
+    """Decodes a message with integer and bytes fields. Missing fields are returned as None."""
     found, rest = collections.defaultdict(lambda: None), iter(data)
 
     def integer(byte):

@@ -7,11 +7,11 @@ import scenario
 from clients import SINGLE_ATTEMPT, in_context
 from protocol import body, checksummed, fields, message, request
 
-ALL = -1  # acks
+ALL = -1  # the acks setting
 
 
 def failure(what, part, data, context=0):
-    """Decodes a frame or an item that must have failed."""
+    """Decodes a frame or an item that is expected to contain an error."""
     decoded = scenario.decode("fluss", part, data)
     assert decoded.status == "failed" and decoded.length == len(data) and not decoded.closes, (what, data)
     code = in_context(decoded.code, context)
@@ -20,7 +20,7 @@ def failure(what, part, data, context=0):
 
 
 def first_item(what, frame, context=SINGLE_ATTEMPT):
-    """Decodes the error of a write, which is either in the frame or in its only bucket."""
+    """Decodes a write's error, which is reported either for the whole frame or for its only bucket."""
     return failure(what, "item_3", body(frame)[1], context) if frame[4] == protocol.OK else failure(what, "frame", frame, context)
 
 
@@ -72,7 +72,7 @@ def log_table(stage):
 
 
 def delete_key_1(stage, table, schema=1, columns=None):
-    record = struct.pack("<i", 2) + b"\x01\x01"  # key length and key; a missing row means delete
+    record = struct.pack("<i", 2) + b"\x01\x01"  # the key length and the key; omitting the row means a delete
     batch = b"\0" + checksummed(struct.pack("<hbqii", schema, 0, -1, -1, 1) + record)
     bucket = message(None, 0, struct.pack("<i", len(batch)) + batch)
     leader, *_ = stage.fluss.replicas(table)
@@ -108,7 +108,7 @@ def in_sync_set(stage):
 
 
 def lake(stage):
-    """Provokes lake storage errors. Enabling the lake changes the key encoding of all tables that are created later."""
+    """Provokes lake storage errors. Enabling the lake changes the key encoding of all tables created afterwards."""
     for client in stage.clients:
         client.connect("main", stage.fluss.bootstrap)
     stage.java.do("main", "configure", "datalake.format", "paimon")

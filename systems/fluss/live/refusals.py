@@ -46,7 +46,7 @@ def partitions(stage):
 
 
 def administration(stage):
-    """Provokes administration errors. Only the Java client supports all of these operations."""
+    """Provokes errors in administrative operations. Only the Java client supports all of these operations."""
     java, only = stage.java, {"by": [stage.java]}
     stage.refused("tag a missing server", "add_tag", "TEMPORARY_OFFLINE", 0, 9, **only)
     java.do("main", "add_tag", "TEMPORARY_OFFLINE", 1, 2)
@@ -132,7 +132,7 @@ def corrupt_log(stage):
 def broken_servers(stage):
     """Crashes one tablet server and restarts it as the only server with a rack setting.
 
-    Then restarts the coordinator without an authorizer.
+    The coordinator is then restarted without an authorizer.
     """
     stage.python.do("main", "create_table", table := "fluss.unreplicated", 1, "table.replication.factor", "1")
     node = stage.fluss.tablets[until(f"{table} has a leader", lambda: stage.fluss.bucket(table))["leader"]]

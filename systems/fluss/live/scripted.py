@@ -27,7 +27,7 @@ REASONS = {
 
 
 class Responder(socketserver.StreamRequestHandler):
-    sent = b""  # the last frame
+    sent = b""  # the last frame sent
 
     def handle(self):
         while header := self.rfile.read(12):

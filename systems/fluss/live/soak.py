@@ -41,7 +41,7 @@ def connect(**settings):
             raise Failed(derrno.no_response(), "the write did not end") from None
         if code is None:
             return
-        if code.name == "TABLE_NOT_EXIST":  # pyfluss drops its table metadata when no tablet server is reachable
+        if code.name == "TABLE_NOT_EXIST":  # pyfluss discards its table metadata when no tablet server is reachable
             client.call("shared", "open", TABLE)
         raise Failed(clients.in_context(code, 0 if settings["retries"] else clients.SINGLE_ATTEMPT), text)
 
@@ -50,7 +50,7 @@ def connect(**settings):
 
 class Cluster(Driver):
     name = "Fluss"
-    faults = ("kill", "restart", "fill_disk", *["outage"] * 2, *["stall"] * 5, *["freeze"] * 27, *["drop_replies"] * 12, *["delay_replies"] * 5)  # a JVM starts slowly
+    faults = ("kill", "restart", "fill_disk", *["outage"] * 2, *["stall"] * 5, *["freeze"] * 27, *["drop_replies"] * 12, *["delay_replies"] * 5)  # the JVM is slow to start
     faults_per_round = len(faults)
     duration = (0.5, 5)
 
@@ -87,16 +87,14 @@ class Cluster(Driver):
 
     @contextlib.contextmanager
     def stall(self, aim, seconds=10):
-        """Freezes both followers for longer than the other faults last, so that the followers drop out of the in-sync
-        set.
-        """
+        """Freezes both followers for longer than any other fault, so that they drop out of the in-sync set."""
         leader = self.leader()
         with frozen_by(aim, self.pids(node for node in self.nodes if node is not leader)):
             time.sleep(seconds)
             yield
 
     def outage(self, aim):
-        """Stalls the followers until the writes in flight have timed out, after which the leader refuses new ones."""
+        """Stalls the followers until the writes in flight have timed out, after which the leader rejects new writes."""
         return self.stall(aim, seconds=42)
 
     def revive(self):

@@ -1,4 +1,4 @@
-"""The cluster and the clients that all scenarios share, and the checks that are applied to each error."""
+"""The cluster and the clients shared by all scenarios, and the checks applied to each error."""
 
 import collections
 import itertools
@@ -10,7 +10,7 @@ import scenario
 from clients import SINGLE_ATTEMPT, in_context
 
 SETTINGS = {
-    "zookeeper.client.session-timeout": "300s",  # a frozen server stays registered
+    "zookeeper.client.session-timeout": "300s",  # keeps a frozen server registered
     "log.replica.max-lag-time": "15s",
     "max.partition.num": 1,
     "max.bucket.num": 4,
@@ -45,12 +45,12 @@ class Stage:
         return collections.Counter(self.python.read("reader", table))
 
     def segments(self, node, table):
-        """Returns the files of a replica's log."""
+        """Returns a replica's log segment files."""
         directory = self.fluss.directory / f"data-{self.fluss.tablets.index(node)}"
         return list(directory.glob("{}/{}-*/log-0/*.log".format(*table.split("."))))
 
     def show(self, what, results, context=0):
-        """Prints the error of each client, with one line per distinct code. Returns the codes by client."""
+        """Prints each client's error, with one line per distinct code. Returns the codes by client."""
         codes, names = {}, collections.defaultdict(list)
         for client, (code, text) in results.items():
             assert code is not None, f"{what}: {client.name} reports no error"
@@ -62,7 +62,7 @@ class Stage:
         return codes
 
     def fails(self, what, *request, by=None, connection="main", context=0):
-        """Runs a request that must fail with each client in `by`. Returns the distinct codes."""
+        """Runs a request with each client in `by`, expecting it to fail. Returns the distinct error codes."""
         results = {client: client.call(connection, *request) for client in by or self.clients}
         return list(dict.fromkeys(self.show(what, results, context).values()))
 
@@ -79,7 +79,7 @@ class Stage:
             scenario.effect_seen(codes[client], value in stored)
 
     def append(self, connection, table):
-        """Starts one write of a new value with each client. Returns a function that waits for the results."""
+        """Starts writing a new value with each client. Returns a function that waits for the results."""
         values = {client: next(self.values) for client in self.clients}
         futures = {client: client.start(connection, "append", table, value) for client, value in values.items()}
         return lambda: {client: (values[client], future.result(clients.TIMEOUT)) for client, future in futures.items()}

@@ -27,7 +27,7 @@ def source(directory):
 
 def check_patterns():
     """Checks that the literal parts of each message in patterns.toml occur in a class file of the client or the server."""
-    elsewhere = {"no alive tablet server in cluster", "java.io.FileNotFoundException"}  # in Fluss 0.5 to 0.8, and in the JDK
+    elsewhere = {"no alive tablet server in cluster", "java.io.FileNotFoundException"}  # these come from Fluss 0.5 to 0.8 and from the JDK
     classes = b""
     for name in "fluss-client", "fluss-server":
         with zipfile.ZipFile(next(jvm.jars(name).glob(f"{name}-*.jar"))) as jar:

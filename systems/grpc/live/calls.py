@@ -1,7 +1,7 @@
 """Provokes errors between a grpcio client and server, and checks whether each write was applied.
 
-The server stores a version per key. A handler can be paused before or after its write, so that the connection breaks, the
-deadline passes or the call is cancelled at that point.
+The server stores a version number for each key. A handler can be paused before or after its write, so that the
+connection breaks, the deadline expires or the call is cancelled at that point.
 """
 
 import itertools
@@ -37,12 +37,12 @@ class Hold:
         self.arrived, self.on, self.gone, self.done = (threading.Event() for _ in range(4))
 
     def at(self, where):
-        if self.where == where and not self.arrived.is_set():  # only the first attempt
+        if self.where == where and not self.arrived.is_set():  # pause only the first attempt
             self.arrived.set()
             wait("the handler is resumed", self.on)
 
     def resume(self, known=True):
-        """Resumes the handler. If `known` is set, first waits until the server has noticed that the caller is gone."""
+        """Resumes the handler. If `known` is set, first waits until the server has noticed that the client has gone away."""
         if known:
             wait("the server knows that its caller is gone", self.gone)
         self.on.set()
@@ -193,7 +193,7 @@ def read_back(code, key, version=1):
 
 
 def plain():
-    """Provokes the errors that need no paused handler."""
+    """Provokes the errors that do not require pausing a handler."""
     call = start("throws_before", "a")
     read_back(end("handler that throws before its write", call), "a")
     call = start("throws_after", "b")
@@ -241,7 +241,7 @@ def held(method, key, where, over=None):
 
 
 def held_in_time(method, key, where):
-    """Like `held`, but with a deadline. Retries if the deadline passes before the handler is paused."""
+    """Like `held`, but with a deadline. Retries if the deadline expires before the handler is paused."""
 
     def attempt():
         name = f"{key}-{next(numbers)}"
@@ -254,7 +254,7 @@ def held_in_time(method, key, where):
 
 
 def abandoned():
-    """A deadline or cancellation stops the client from waiting, but the handler may still write."""
+    """A deadline or cancellation stops the client from waiting, but the handler may still perform the write."""
     for method, where in (("stubborn", "before"), ("create", "after"), ("create", "before")):
         key = f"deadline {method} {where}".replace(" ", "-")
         call, hold, name = held_in_time(method, key, where)
@@ -271,7 +271,7 @@ def abandoned():
 
 def cut():
     for where in ("before", "after"):
-        # Use a new channel each time, because a call fails if it starts before the channel notices the break.
+        # Use a new channel each time, because a call fails if it starts before the channel detects the broken connection.
         proxy = Proxy(PORT)
         over = channel(proxy.port)
         key = f"cut-{where}"
@@ -288,7 +288,9 @@ def cut():
 
 
 def retried():
-    """The library retries an applied call, as the service config allows, and the retry conflicts with the first attempt."""
+    """The library retries a call that was already applied, as the service config allows, so the retry conflicts with
+    the first attempt.
+    """
     for method, before, after in (("create", 0, 1), ("delete", 1, 0), ("first_version", 0, 1), ("open", 1, 2)):
         proxy = Proxy(PORT)
         over = channel(proxy.port, **{"grpc.service_config": RETRY_CONFIG})

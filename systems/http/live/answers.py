@@ -124,7 +124,7 @@ class Server(http.server.BaseHTTPRequestHandler):
         self.send_header("Content-Length", "0")
         try:
             self.end_headers()
-        except OSError:  # the client is gone
+        except OSError:  # the client has disconnected
             pass
 
 
@@ -186,7 +186,7 @@ def send(method, path, port=PORT, headers="", body="", version="HTTP/1.1"):
 
 
 def receive(link):
-    """Returns the decoded response head, or None if the server closed the connection without one."""
+    """Returns the decoded response head, or None if the server closed the connection without sending one."""
     data = b""
     while True:
         try:
@@ -253,7 +253,9 @@ def proxied():
 
 
 def retried():
-    """By default, nginx retries a PUT or DELETE on the second server if the first one fails, even after the write."""
+    """By default, nginx retries a PUT or DELETE on the second server if the first one fails, even if the write was
+    already applied.
+    """
     versions.update({"r": 1, "s": 1})
     ask("DELETE, done by the first server and sent to the second", 404, "DELETE", "/both/do-break/r", "r")
     versions["r"] = 1
@@ -263,7 +265,7 @@ def retried():
 
 
 def direct():
-    """Provokes the same statuses directly from the origin, without retries."""
+    """Provokes the same status codes directly from the origin, without retries."""
     of = {"port": FIRST, "context": FROM_ORIGIN}
     ask("DELETE of a missing key", 404, "DELETE", "/do/u", "u", **of)
     versions["v"] = 2
@@ -279,7 +281,7 @@ def direct():
 
 
 def logged():
-    """Provokes the statuses that appear only in the nginx log."""
+    """Provokes the status codes that appear only in the nginx log."""
     log = HOME / "access.log"
     holds["left"] = threading.Event(), Hold()
     link = send("POST", "/once/hold/left")

@@ -1,4 +1,4 @@
-"""Classifies exceptions from httpx, requests, aiohttp, redis-py and boto3, using only the exception.
+"""Classifies exceptions from httpx, requests, aiohttp, redis-py and boto3, using only the exception object.
 
 A local Python server simulates AWS. For Redis, only connection failures are covered.
 """
@@ -80,7 +80,7 @@ def by_aiohttp(url, timeout=None):
 
 
 def taken_once():
-    """Returns the port of a server that reads one request, closes without responding, and stops listening."""
+    """Returns the port of a server that reads one request, closes the connection without responding, and stops listening."""
     listener = socket.create_server(("127.0.0.1", 0))
 
     def serve():
@@ -104,7 +104,7 @@ ended = threading.Event()
 server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Answers)
 threading.Thread(target=server.serve_forever, daemon=True).start()
 here = f"http://127.0.0.1:{server.server_port}"
-full = socket.create_server(("127.0.0.1", 0), backlog=0)  # never accepts, so one connection fills the backlog
+full = socket.create_server(("127.0.0.1", 0), backlog=0)  # never calls accept(), so one connection fills the backlog
 waiting = socket.create_connection(full.getsockname())
 nowhere = f"http://127.0.0.1:{full.getsockname()[1]}"
 
@@ -140,7 +140,7 @@ raised("server gone after the first attempt", redis.Redis(port=taken_once(), pro
 raised("server gone after the first attempt", bucket(f"http://127.0.0.1:{taken_once()}", 2).put_object, Bucket="b", Key="k")
 raised("throttled after a first attempt", bucket(here, 2).put_object, Bucket="slow", Key="k")
 
-# The error belongs to the request that follows the redirect.
+# The error applies to the redirected request, not the original one.
 raised("throttled after a redirect", lambda: requests.post(f"{here}/?/429").raise_for_status())
 with refusing() as port:
     raised("refused after a redirect", requests.post, f"{here}/?http://127.0.0.1:{port}")

@@ -1,4 +1,4 @@
-//! A Python server, directly and behind nginx, using raw requests.
+//! A Python server, both directly and behind nginx, using raw requests.
 
 use derrno_tests::workspace::scratch;
 

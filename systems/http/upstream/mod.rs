@@ -39,8 +39,8 @@ fn in_macro(source: &str) -> Vec<Fact> {
     entries.collect()
 }
 
-/// Parses `number phrase` lines. The lines need not cover every status, but each phrase must be a name or alias of its
-/// row.
+/// Parses `number phrase` lines. The lines need not cover every status, but each phrase must be the name or an alias
+/// of the corresponding row.
 fn lines<'a>(lines: impl Iterator<Item = &'a str>) -> Vec<Fact> {
     let facts = lines.filter_map(|line| {
         let (number, phrase) = line.split_once(' ')?;

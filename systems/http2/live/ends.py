@@ -1,4 +1,4 @@
-"""Makes nginx end HTTP/2 streams and connections, and checks whether the writes on them were applied.
+"""Makes nginx end HTTP/2 streams and connections, and checks whether the affected writes were applied.
 
 This program builds its own frames, so it can violate the protocol. An origin server behind nginx stores the keys, and can be
 paused so that the error arrives during a request. Arguments: a directory and a port for nginx.
@@ -57,7 +57,7 @@ def wait(what, event):
 class Hold:
     """The events that control a paused handler.
 
-    `arrived` is set when it pauses, `on` resumes it, and `done` is set when it finishes.
+    `arrived` is set when the handler pauses, setting `on` resumes it, and `done` is set when it finishes.
     """
 
     def __init__(self):
@@ -65,7 +65,7 @@ class Hold:
 
 
 class Origin(socketserver.StreamRequestHandler):
-    """Handles `/how/key`. `write` stores the key and `leave` does not. `break` truncates the response."""
+    """Handles `/how/key`. The `write` mode stores the key, `leave` does not, and `break` truncates the response."""
 
     def handle(self):
         path = self.rfile.readline().split()[1].decode()
@@ -81,7 +81,7 @@ class Origin(socketserver.StreamRequestHandler):
         length = 9 if "break" in how else 4
         try:
             self.wfile.write(b"HTTP/1.1 200 OK\r\nContent-Length: %d\r\n\r\ndone" % length)
-        except OSError:  # the client is gone
+        except OSError:  # the client has disconnected
             pass
         if hold:
             hold.done.set()
@@ -139,7 +139,7 @@ class Link:
         self.socket.sendall(b"".join(frame if isinstance(frame, bytes) else frame.serialize() for frame in frames))
 
     def request(self, path, body=None, **headers):
-        """Returns the HEADERS frame of a request and its stream ID. If `body` is set, the stream stays open."""
+        """Returns a request's HEADERS frame and stream ID. If `body` is set, the stream is left open."""
         stream, self.next = self.next, self.next + 2
         named = [(":method", "POST"), (":scheme", "http"), (":authority", "test"), (":path", path), *headers.items()]
         if body is not None:
@@ -153,7 +153,7 @@ class Link:
         return stream
 
     def frame(self):
-        """Returns the next raw frame, or None if the connection closed."""
+        """Returns the next raw frame, or None if the connection was closed."""
         while (answer := wire.http2(0, self.data)).status == "incomplete":
             try:
                 more = self.socket.recv(65536)
@@ -169,7 +169,7 @@ class Link:
         return frame
 
     def end(self, stream):
-        """Returns a stream's decoded failure, "answered" after a complete response, or None if the connection closed."""
+        """Returns a stream's decoded failure, "answered" after a complete response, or None if the connection was closed."""
         while (frame := self.frame()) is not None:
             answer = scenario.decode("http2", stream, frame)
             if answer.status == "failed":
@@ -300,7 +300,7 @@ def goaways():
 
 
 def full():
-    """nginx allows two requests per connection, so its GOAWAY names the second stream as the last."""
+    """nginx allows two requests per connection, so its GOAWAY reports the second stream as the last stream ID."""
     nginx = Nginx(requests=2)
     link = Link()
     assert link.end(link.ask("/write/first")) == "answered"
@@ -320,7 +320,7 @@ def full():
     scenario.lost(code, "link", "the server closes the connection, and a new one carries the next request")
     link = Link()
     assert link.end(link.ask("/write/third")) == "answered" and "third" in keys
-    # The last stream continues and gets its response, unless the connection dies first.
+    # The last stream continues and receives its response, unless the connection is lost first.
     for how in ("write", "leave"):
         link = Link()
         assert link.end(link.ask("/write/first")) == "answered"

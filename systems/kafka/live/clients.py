@@ -16,7 +16,7 @@ import jvm
 from cluster import LOGGING, PLAIN_LOGIN
 from process import TIMEOUT, child
 
-SINGLE_ATTEMPT_ACKS_LEADER, SINGLE_ATTEMPT = 2, 6  # contexts
+SINGLE_ATTEMPT_ACKS_LEADER, SINGLE_ATTEMPT = 2, 6  # context numbers
 NO_RETRIES = {"retries": 0, "enable.idempotence": False}
 
 Failure = collections.namedtuple("Failure", "code text")
@@ -26,7 +26,7 @@ _load, _loading = functools.cache(lambda: jvm.load("kafka", LOGGING)), threading
 
 
 def in_context(code, context):
-    """Adds a context to a Kafka code that has none."""
+    """Adds a context to a Kafka code that does not already have one."""
     return derrno.Code("kafka", code.native, context) if code.domain == "kafka" and not code.context else code
 
 
@@ -45,7 +45,7 @@ def java(name):
 
 
 def properties(settings):
-    """Converts settings for the Java client, which expects credentials in a different format from librdkafka."""
+    """Converts settings for the Java client, which expects credentials in a different format than librdkafka does."""
     settings = as_texts(settings)
     if user := settings.pop("sasl.username", None):
         settings["sasl.jaas.config"] = f'{PLAIN_LOGIN} username="{user}" password="{settings.pop("sasl.password")}";'
@@ -112,7 +112,7 @@ def error_of(response):
 
 
 def prefer(kafka, topic, replicas):
-    """Reorders the replicas of a topic, so that the first one is the preferred leader."""
+    """Reorders the replicas of a topic, so that the first replica becomes the preferred leader."""
     replicas = list(map(java("java.lang.Integer"), replicas))
     data = message("AlterPartitionReassignmentsRequestData$ReassignablePartition", replicas=replicas)
     data = message("AlterPartitionReassignmentsRequestData$ReassignableTopic", name=topic, partitions=[data])

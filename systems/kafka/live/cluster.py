@@ -15,7 +15,7 @@ from process import TIMEOUT, NotYet, Server, free_port, until, within
 from relay import Relay
 
 LOGGING = f"-Dlog4j2.configurationFile={pathlib.Path(__file__).with_name('log4j2.properties')}"
-START_TIMEOUT = 300  # seconds; four JVMs start slowly on a busy machine
+START_TIMEOUT = 300  # in seconds; four JVMs are slow to start on a busy machine
 CLUSTER_ID = "MkU3OEVBNTcwNTJENDM2Qg"
 PLAIN_LOGIN = "org.apache.kafka.common.security.plain.PlainLoginModule required"
 
@@ -48,7 +48,8 @@ SETTINGS = {
 class Node(Server):
     """A cluster node. Node 0 is the controller, and the other nodes are brokers.
 
-    A broker has three listeners: DIRECT at `port`, RELAYED behind `relay`, and SASL, where the user `guest` needs ACLs.
+    A broker has three listeners: DIRECT on `port`, RELAYED behind `relay`, and SASL, on which the user `guest` is
+    subject to ACLs.
     """
 
     def __init__(self, directory, number, port, settings):
@@ -76,7 +77,7 @@ class Node(Server):
         return True
 
     def has_appended(self, topic, value):
-        """Returns whether a value is in this broker's log file, even if it is not committed."""
+        """Returns whether a value is in this broker's log file, even if it has not been committed."""
         return any(value.encode() in segment.read_bytes() for segment in self.data.glob(f"{topic}-0/*.log"))
 
 
@@ -124,7 +125,7 @@ class Kafka:
         until(f"all replicas of {topic} are in sync", lambda: len(self.partition(topic).isrs) == 3)
 
     def unique(self, prefix):
-        """Returns a name that was not used before."""
+        """Returns a name that has not been used before."""
         return f"{prefix}-{next(self.numbers)}"
 
     def create(self, config=(), name=None):
@@ -137,7 +138,7 @@ class Kafka:
         return name
 
     def stored(self, topic):
-        """Counts the committed values of a topic. It first appends a record, so every earlier append is visible."""
+        """Counts the committed values in a topic. A record is appended first, so that all earlier appends are visible."""
         reports = []
         producer = Producer({**self.client, "acks": "all", "linger.ms": 0, "message.timeout.ms": TIMEOUT * 1000})
         producer.produce(topic, b"0", key=b"0", on_delivery=lambda error, message: reports.append((error, message.offset())))

@@ -12,7 +12,7 @@ from scenario import effect_seen, show
 
 
 def check(what, failure):
-    """Prints the code of a call that must fail, and returns it."""
+    """Runs a call that must fail, then prints and returns its error code."""
     assert failure and failure.code.domain == "kafka", f"{what}: {failure}"
     show(what, failure.code)
     return failure.code
@@ -54,7 +54,7 @@ def transactions(kafka):
         failed += results("a record from a fenced producer", send(kafka, [first.client], topic))
         read_back(kafka, topic, absent=failed)
 
-    # The commit reaches the coordinator, but its response is late.
+    # The commit reaches the coordinator, but its response arrives late.
     succeeds(second.begin())
     [sent] = send(kafka, [second.client], topic)
     succeeds(sent.wait())
@@ -138,7 +138,7 @@ def topics(kafka):
         codes.append(check(f"creating a topic with {what} (Java)", java_failure(admin.createTopics([new]).all().get)))
         future = kafka.admin.create_topics([NewTopic(name, partitions, replicas, config=config)])[name]
         assert confluent_failure(future.result).code == codes[-1], what
-    existing = kafka.create()  # once the brokers see this topic, they have seen all earlier changes
+    existing = kafka.create()  # once the brokers see this topic, they have also seen all earlier changes
     applied = any(name in kafka.metadata().topics for name, *_ in requests.values())
     for code in codes:
         effect_seen(code, applied)

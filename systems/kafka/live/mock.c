@@ -1,6 +1,6 @@
 // Runs librdkafka against its mock cluster, to cover the errors that the scenarios with real brokers cannot provoke.
 //
-// This shows how librdkafka and the adapter report a code. The mock does not show whether a real broker stores the
+// This shows how librdkafka and the adapter report a code. The mock cannot show whether a real broker stores the
 // record, so this program prints no `effect` lines.
 #include <derrno/client/rdkafka.h>
 #include <librdkafka/rdkafka_mock.h>
@@ -49,7 +49,7 @@ static void delivered(rd_kafka_t *rk, const rd_kafka_message_t *message, void *o
     // The adapter must derive the same code from the message.
     struct derrno_code read = derrno_from_rdkafka(message), reported = derrno_kafka_code_(report->err, report->status);
     must("the header", read.domain == reported.domain && read.native == reported.native && read.context.number == reported.context.number);
-#ifndef DERRNO_VENDORED // vendored source has no derrno_find()
+#ifndef DERRNO_VENDORED // the vendored source does not include derrno_find()
     // If this librdkafka version has a name for the code, derrno must resolve that name to the same code.
     const char *name = rd_kafka_err2name(message->err);
     struct derrno_code code;
@@ -134,7 +134,7 @@ static void expect_call_error(const char *what, int err, int expected) {
     show(what, derrno_from_native(DERRNO_DOMAIN_KAFKA, (rd_kafka_resp_err_t)err));
 }
 
-// Each injected code reaches the application unchanged.
+// Checks that each injected code reaches the application unchanged.
 static void refusals(void) {
     static const int codes[] = {-1, 13, 20, 31, 35, 42, 43, 44, 46, 48, 49, 51, 52, 54, 56, 59, 74, 75, 76, 89, 100, 103};
     rd_kafka_t *rk = PRODUCER("retries", "0", "acks", "all");

@@ -1,6 +1,7 @@
 // A librdkafka producer that reports its results through derrno's adapter. The arguments are setting names and values.
 //
-// Each input line is `TOPIC PARTITION TIMESTAMP VALUE`. The program produces that record and prints the resulting code.
+// Each input line has the form `TOPIC PARTITION TIMESTAMP VALUE`. The program produces that record and prints the
+// resulting code.
 #include <derrno/client/rdkafka.h>
 #include <stdio.h>
 #include <stdlib.h>

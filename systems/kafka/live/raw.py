@@ -10,7 +10,7 @@ from scenario import effect_seen, show
 
 def produce_requests(kafka):
     topic, [leader, follower, _] = kafka.create(ANY_REPLICA), kafka.brokers
-    kafka.stored(topic)  # waits for the leader
+    kafka.stored(topic)  # waits for the leader to be ready
     batches, none = java(".common.record.internal.MemoryRecords"), java(".common.compress.Compression").NONE
 
     def batch(value, *producer, build=batches.withIdempotentRecords):
@@ -20,16 +20,17 @@ def produce_requests(kafka):
     def produce(records, broker=leader, partition=0, **fields):
         data = message("ProduceRequestData$PartitionProduceData", index=partition, records=records)
         data = message("ProduceRequestData$TopicProduceData", name=topic, partition_data=[data])
-        # Use request version 11, because from version 12 the broker adds the partition to the transaction automatically.
+        # Use request version 11, because starting with version 12, the broker adds the partition to the transaction
+        # automatically.
         return error_of(call(broker, 11, message("ProduceRequestData", acks=1, timeout_ms=1000, topic_data=[data], **fields)))
 
     name = kafka.unique("producer")
-    assert not Transactional(Confluent, kafka).init()  # waits for the coordinator
+    assert not Transactional(Confluent, kafka).init()  # waits for the coordinator to be ready
     coordinator = kafka.brokers[kafka.partition("__transaction_state").leader - 1]
     producer = call(coordinator, 2, message("InitProducerIdRequestData", transactional_id=name, transaction_timeout_ms=60_000)).data()
     outside = batch("outside", producer.producerId(), producer.producerEpoch(), 0, build=batches.withTransactionalRecords)
     corrupt = batch("corrupt")
-    corrupt.buffer().putInt(17, 0)  # the checksum
+    corrupt.buffer().putInt(17, 0)  # overwrite the checksum
     assert produce(batch("first", 1_000_000, 1, 0)) == 0  # the producer's ID, epoch and sequence number
     until("the follower replicates", lambda: follower.has_appended(topic, "first"))
     failed = []
@@ -48,7 +49,7 @@ def produce_requests(kafka):
 
 def commit_requests(kafka):
     topic, classic, modern = kafka.create(ANY_REPLICA), kafka.unique("group"), kafka.unique("group")
-    assert not committed(kafka, classic, topic)  # waits for the coordinator
+    assert not committed(kafka, classic, topic)  # waits for the coordinator to be ready
     coordinator = kafka.brokers[kafka.partition("__consumer_offsets").leader - 1]
 
     def commit(what, group, member, generation):

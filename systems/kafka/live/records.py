@@ -11,7 +11,7 @@ from process import frozen, refusing, until
 from scenario import effect_seen, show
 
 PROGRAMS = sys.argv[1:]  # producer.c, built against each provider
-ANY_REPLICA = {"min.insync.replicas": 1}  # a follower that lags on a busy machine must not cause another error
+ANY_REPLICA = {"min.insync.replicas": 1}  # prevents a lagging follower on a busy machine from causing another error
 
 Sent = collections.namedtuple("Sent", "client value wait")
 
@@ -24,8 +24,8 @@ def guest(kafka, password="guest"):
 
 @contextlib.contextmanager
 def producers(kafka, settings=(), *, java=({}, NO_RETRIES), rdkafka=({},)):
-    """Yields a Java producer for each settings variant in `java`, and every librdkafka producer for each variant in
-    `rdkafka`.
+    """Yields a Java producer for each set of settings in `java`, and one of each kind of librdkafka producer for each
+    set in `rdkafka`.
     """
     settings = {"bootstrap.servers": f"127.0.0.1:{kafka.brokers[0].relay.port}", "acks": "all", **dict(settings)}
     kinds = [Confluent, *(functools.partial(C, program) for program in PROGRAMS)]
@@ -68,7 +68,7 @@ def results(what, sent):
 
 def read_back(kafka, topic, *, stored=(), absent=()):
     """Checks that the values in `stored` are in the topic, that the values in `absent` are not, and that each error
-    code's effect is consistent with that.
+    code's effect is consistent with the outcome.
     """
     values = kafka.stored(topic)
     for expected, failed in (True, stored), (False, absent):
@@ -131,7 +131,7 @@ def permissions(kafka):
 
 
 def lost_messages(kafka):
-    """The connection breaks, or a response is late.
+    """The connection breaks, or a response arrives late.
 
     The client reports the same code whether or not the record was stored.
     """
@@ -158,7 +158,9 @@ def lost_messages(kafka):
 
 
 def refused_after_a_stored_attempt(kafka):
-    """The leader appends a record but has no followers to replicate it. It rejects the client's retry with error 19."""
+    """The leader appends a record but has no followers to replicate it to. It then rejects the client's retry with
+    error 19.
+    """
     topic, [leader, *followers] = kafka.create(), kafka.brokers
     plain, idempotent = ({"retries": 4, "enable.idempotence": choice} for choice in (False, True))
     with producers(kafka, {"request.timeout.ms": 4000}, java=[NO_RETRIES, plain, idempotent], rdkafka=[plain, idempotent]) as clients:
@@ -167,7 +169,7 @@ def refused_after_a_stored_attempt(kafka):
         with frozen(*(follower.pid for follower in followers)):
             await_appended(leader, topic, sent := send(kafka, clients, topic))
             stored = results("the followers stall during a write", sent)
-            # After its timeout, the first client may wait for metadata from a frozen broker.
+            # After timing out, the first client may wait for metadata from a frozen broker.
             until("the first client reconnects", lambda: clients[0].send(topic, "probe")().code.native == 19)
             absent = results("the followers stalled before a write", send(kafka, clients[:2], topic))
         read_back(kafka, topic, stored=stored, absent=absent)

@@ -43,7 +43,7 @@ _producers, _creating, _lanes = [], threading.Lock(), itertools.count()
 
 @contextlib.contextmanager
 def connect(client, configurations):
-    """The lanes of a writer share one producer per configuration, so that batches hold several records."""
+    """The lanes of a writer share one producer per configuration, so that batches contain several records."""
     with _creating:
         _producers[:] = _producers or map(CLIENTS[client], configurations)
     producer = _producers[next(_lanes) % len(_producers)]
@@ -120,7 +120,7 @@ class Cluster(Driver):
 
     @contextlib.contextmanager
     def transfer(self, aim):
-        """Makes another replica the preferred leader, and elects it."""
+        """Makes another replica the preferred leader, and triggers an election."""
         leader = self.leader()
         order = sorted(self.nodes, key=lambda node: (node is leader, self.random.random()))
         prefer(self.kafka, TOPIC, [node.number for node in order])

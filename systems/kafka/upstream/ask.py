@@ -8,7 +8,7 @@ from upstream import library_texts, main, path, print_fact, writer
 
 
 def kafka_python():
-    """Prints which errors are retriable. The names of numbered classes are compared by kafka_texts()."""
+    """Prints which errors are retriable. kafka_texts() compares the names of the classes that have an error number."""
     import kafka.errors
 
     for name, cls in vars(kafka.errors).items():
@@ -28,7 +28,7 @@ def confluent_kafka():
 
 
 def java_errors():
-    """Returns the constants of the Java client's `Errors`."""
+    """Returns the constants of the Java client's `Errors` enum."""
     jvm.load("kafka")
     from org.apache.kafka.common.protocol import Errors
 
@@ -50,7 +50,7 @@ def java_version():
 
 
 def kafka_texts():
-    """Prints the class names and error messages of the Java and Python clients, except for 0 (success)."""
+    """Prints the class names and error messages of the Java and Python clients, except for code 0 (success)."""
     import confluent_kafka
     import kafka.errors
 

@@ -37,15 +37,15 @@ fn matches_upstream() {
     check("kafka", &compared, &texts);
 }
 
-/// Compares the broker's codes with the Java client's. Client-side codes are ignored, because they exist only in
-/// librdkafka.
+/// Compares the broker's codes with those of the Java client. Client-side codes are ignored, because they exist only
+/// in librdkafka.
 fn java_comparison(version: &str, facts: &[Fact]) -> Compared {
     let mut compared = Compared::new(Domain::KAFKA, "kafka-clients", version, facts);
     compared.differences.retain(|[name, how]| !(name.starts_with('_') && how == "derrno only"));
     compared
 }
 
-/// Returns librdkafka's codes without their prefix, including the legacy names that are `#define`s.
+/// Returns librdkafka's codes without their prefix, including the legacy names that are defined as macros.
 fn kafka(header: &str) -> Codes {
     let header = header.replace("\\\n", " ").replace("RD_KAFKA_RESP_ERR_", "");
     let (older, plain): (Vec<_>, Vec<_>) =

@@ -1,4 +1,4 @@
-"""The LittleFS C library on a RAM-backed flash, using littlefs-python.
+"""The LittleFS C library on a RAM-backed flash device, using littlefs-python.
 
 Faults are injected into the block driver, and the file is read back after each error.
 """

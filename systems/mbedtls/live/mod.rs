@@ -1,4 +1,4 @@
-//! OpenSSL, using an mbedTLS client.
+//! An OpenSSL server, using an mbedTLS client.
 
 use derrno_tests::workspace::scratch;
 

@@ -1,4 +1,4 @@
-//! Compares the table with Debian's mbedTLS 2 and with the mbedTLS 3 that a crate bundles.
+//! Compares the table with Debian's mbedTLS 2 and with the copy of mbedTLS 3 that is bundled in a Rust crate.
 
 use std::path::Path;
 
@@ -25,7 +25,7 @@ fn matches_upstream() {
 /// The name and version of the crate that bundles mbedTLS 3.5.1.
 pub(crate) const MBEDTLS_3: [&str; 2] = ["psa-crypto-sys", "0.13.0"];
 
-/// Concatenates the headers in a directory, without their comments.
+/// Concatenates the headers in a directory and strips their comments.
 fn headers(directory: &Path, package: &str) -> String {
     let entries = std::fs::read_dir(directory)
         .unwrap_or_else(|error| panic!("{}: {error}; run `make setup-verify`", directory.display()));

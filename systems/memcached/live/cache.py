@@ -1,7 +1,7 @@
 """memcached, using libmemcached and the wire protocols.
 
-The server runs out of memory, is frozen, and is killed during a write. Values are read back afterwards, except from the
-killed server, which loses all its data.
+The scenarios make the server run out of memory, freeze it, and kill it during a write. Values are read back afterwards,
+except from the killed server, which loses all its data.
 """
 
 import contextlib

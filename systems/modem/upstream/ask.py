@@ -8,8 +8,8 @@ from upstream import SERVERS, main, writer
 def modem_texts():
     """Extracts error messages from the binaries.
 
-    ModemManager stores them in arrays of relocated pointers, indexed by code. Gammu stores records that consist of a
-    code and a 60-byte string.
+    ModemManager stores them in arrays of relocated pointers, indexed by code. Gammu stores records consisting of a code
+    and a 60-byte string.
     """
     program = (SERVERS / "usr/sbin/ModemManager").read_bytes()
     texts = {}

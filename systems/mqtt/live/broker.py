@@ -58,7 +58,7 @@ class Link:
         self.socket.sendall(data)
 
     def answer(self):
-        """Returns the next packet, or None if the connection closed."""
+        """Returns the next packet, or None if the connection was closed."""
         while True:
             answer = wire.mqtt(self.version, self.data)
             if answer.status != "incomplete":
@@ -148,7 +148,7 @@ def messages():
 
 
 def without_a_connection():
-    """libmosquitto reports that it is not connected, but queues a QoS 1 message for the next connection."""
+    """libmosquitto reports that it is not connected, but queues a QoS 1 message to send on the next connection."""
     library = ctypes.CDLL("libmosquitto.so.1")
     library.mosquitto_new.restype = ctypes.c_void_p
     library.mosquitto_lib_init()

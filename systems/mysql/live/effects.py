@@ -1,4 +1,4 @@
-"""Checks which writes are stored after a statement, transaction or session fails, and the result of retrying.
+"""Checks which writes are stored after a statement, transaction or session fails, and what happens on retry.
 
 Arguments: two free ports. The first server has the default settings. The second has a low connection limit and enables
 innodb_rollback_on_timeout.
@@ -19,7 +19,7 @@ root.do("CREATE TABLE account (id INT PRIMARY KEY, amount INT) ENGINE=InnoDB", "
 root.do("CREATE USER app IDENTIFIED BY 'right'", "GRANT ALL ON test.* TO app")
 
 
-# --- A deadlock rolls back the whole transaction. The victim is the transaction with fewer changes.
+# --- A deadlock rolls back the whole transaction. The victim is the transaction that has made fewer changes.
 
 victim, n = server.begin_write()
 other = Link(server.port)

@@ -27,7 +27,7 @@ link.do(
     "SELECT SETVAL(counter, 2)",
 )
 
-# The multi-row INSERTs have a valid row before the invalid row.
+# In the multi-row INSERTs, a valid row precedes the invalid one.
 WRITES = [
     ("a duplicate key", "INSERT INTO t VALUES (8, 1, 'a', NULL, 'a'), (1, 1, 'a', NULL, 'a')"),
     ("NULL where a value belongs", "INSERT INTO t VALUES (8, 1, 'a', NULL, 'a'), (9, NULL, 'a', NULL, 'a')"),

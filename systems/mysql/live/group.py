@@ -33,7 +33,7 @@ def member(number):
         plugin_load_add="group_replication.so",
         **options,
     )
-    # Each member created its tables independently, so discard that history.
+    # Each member created its tables independently, so discard the resulting transaction history.
     recovery = "CHANGE REPLICATION SOURCE TO SOURCE_USER = 'root' FOR CHANNEL 'group_replication_recovery'"
     Link(server.port).do("RESET BINARY LOGS AND GTIDS", recovery, "START GROUP_REPLICATION")
     until("the member is online", lambda: state(server) == "ONLINE")
@@ -47,7 +47,7 @@ def state(server):
 one, two = member(0), member(1)
 root = Link(one.port)
 
-# --- Both members update the same row. The code depends on whether the remote update has already been applied.
+# --- Both members update the same row. The error code depends on whether the remote update has already been applied.
 
 root.do("CREATE TABLE held (n INT PRIMARY KEY)")
 until("both have the table", lambda: Link(two.port).do("SHOW TABLES LIKE 'held'"))

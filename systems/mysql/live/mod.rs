@@ -7,7 +7,7 @@ use derrno_tests::workspace::mysql;
 
 use crate::harness::{assert_output, free_port, programs, script};
 
-/// Runs a scenario with the MySQL directory, if given, and `ports` free ports.
+/// Runs a scenario, passing it the MySQL directory (if given) and `ports` free ports.
 fn scenario(name: &str, mysql: Option<&Path>, ports: usize) {
     let ports = (0..ports).map(|_| free_port().to_string());
     assert_output(script(&format!("mysql/{name}.py")).args(mysql).args(ports), &format!("mysql/{name}.txt"));

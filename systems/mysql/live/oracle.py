@@ -1,6 +1,6 @@
-"""Provokes the MySQL errors whose code or rollback behaviour differs from MariaDB's.
+"""Provokes the MySQL errors whose code or rollback behaviour differs from that of MariaDB.
 
-Each error occurs in a transaction that has already made a write.
+Each error occurs in a transaction that has already performed a write.
 
 Arguments: the MySQL directory and a free port.
 """
@@ -111,7 +111,7 @@ for option, user in ("read_only", "app"), ("super_read_only", "root"):
     assert server.is_stored(n)
     scenario.lost(code, "transaction", "retrying the transaction on a writable server stores it once")
 
-# --- A server that shuts down while a statement waits
+# --- A server that shuts down while a statement is waiting
 
 root.do("BEGIN", "UPDATE account SET amount = 5 WHERE id = 1")
 link, n = server.begin_write()

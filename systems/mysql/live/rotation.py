@@ -1,4 +1,4 @@
-"""Makes binary log rotation fail in MySQL, which happens after the commit.
+"""Makes MySQL's binary log rotation fail. The rotation happens after the commit.
 
 Arguments: the MySQL directory and a free port.
 """

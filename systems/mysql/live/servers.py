@@ -1,4 +1,4 @@
-"""Runs MariaDB and MySQL on loopback, and connects to them with PyMySQL."""
+"""Runs MariaDB and MySQL on the loopback interface, and connects to them with PyMySQL."""
 
 import atexit
 import itertools
@@ -43,7 +43,7 @@ class Link:
         return rows[0][0] if rows else None
 
     def fails(self, *statements):
-        """Runs statements and returns the code of the last one, which must fail."""
+        """Runs statements and returns the error code of the last one, which must fail."""
         self.do(*statements[:-1])
         return failure(self.do, statements[-1])
 
@@ -100,11 +100,11 @@ class MariaDB(Server):
         self.up().do("CREATE DATABASE test", "CREATE TABLE test.log (n INT PRIMARY KEY) ENGINE=InnoDB", "INSERT INTO test.log VALUES (0)")
 
     def installed(self, data):
-        """Initialises the data directory and returns the server command."""
+        """Initialises the data directory and returns the command that starts the server."""
         # MariaDB refuses to run as root without --user=root.
         options = ["--no-defaults", f"--basedir={SERVERS / 'usr'}", *(["--user=root"] if os.getuid() == 0 else [])]
         install = [*options, f"--datadir={data}", "--auth-root-authentication-method=normal", "--skip-test-db"]
-        # A starting server deletes all temporary tables in TMPDIR, so each server needs a separate TMPDIR.
+        # On startup, a server deletes all temporary tables in TMPDIR, so each server needs a separate TMPDIR.
         environment = os.environ | {"TMPDIR": self.home}
         subprocess.run(server("usr/bin/mariadb-install-db") + install, check=True, stdout=subprocess.DEVNULL, env=environment)
         return [*server("usr/sbin/mariadbd"), *options, "--skip-name-resolve"]

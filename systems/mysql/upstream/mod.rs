@@ -20,7 +20,7 @@ fn matches_upstream() {
     check("mysql", &compared, &[]);
 }
 
-/// Reads a file from Connector/Python.
+/// Reads a source file from Connector/Python.
 fn connector(path: &str) -> String {
     let packages = python().ancestors().nth(2).expect("the environment").join("lib");
     let versions = std::fs::read_dir(&packages).expect("its packages");
@@ -62,7 +62,7 @@ fn messages() -> Vec<(i64, String, String)> {
     all
 }
 
-/// MariaDB 11 and later and TiDB are not available as packages, so their codes were taken from the source.
+/// Neither TiDB nor MariaDB 11 and later is available as a package, so their codes were taken from the source code.
 const IN_SOURCE: &[&str] = &["MariaDB/server:sql/", "pingcap/tidb:"];
 
 /// Returns the numbers of the rows whose `reference` column points to one of `sources`.
@@ -144,7 +144,7 @@ fn in_backticks(format: &str) -> String {
     })
 }
 
-/// Returns whether `text` contains the pattern's literal parts in order and starts with the first part.
+/// Returns whether `text` contains the pattern's literal parts in order, with the first part at the very beginning.
 fn fits(pattern: &str, text: &str) -> bool {
     let mut parts = pattern.split('{');
     let Some(mut rest) = text.strip_prefix(parts.next().unwrap_or_default()) else { return false };

@@ -27,7 +27,7 @@ async def connect(login=STORE, port=FULL, **options):
 
 
 def raised(what, error, code=None):
-    """Prints the exception's class. `code` is the server's code if the exception does not retain it."""
+    """Prints the exception's class. `code` is the server's code for exceptions that do not preserve it."""
     path = f"{type(error).__module__}.{type(error).__qualname__}"
     names = {name: row for row in derrno.rows("nats_py") for name in (row.name, *row.aliases)}
     known = names.get(path) or names[type(error).__name__]
@@ -69,7 +69,7 @@ async def writes(what, awaitable, code=None):
 
 
 async def expect_error(what, kind):
-    """Waits for the error callback to report an error of class `kind`, ignoring others."""
+    """Waits for the error callback to report an error of class `kind`, ignoring any other errors."""
     while True:
         error = await asyncio.wait_for(heard.get(), TIMEOUT)
         if type(error) is kind:
@@ -122,7 +122,7 @@ async def basics():
 
 
 async def links():
-    """Provokes errors with connections that break or go silent."""
+    """Provokes errors with connections that break or stop responding."""
     async with Proxy(FULL) as proxy:
         nc = await connect(port=proxy.port, reconnect_time_wait=0.2, pending_size=100, max_reconnect_attempts=-1)
         proxy.down = False
@@ -183,7 +183,7 @@ async def jetstream():
     async def only_heartbeats():
         try:
             await pull.fetch(timeout=1, heartbeat=0.2)
-        except nats.errors.TimeoutError as error:  # a late heartbeat raises the base class
+        except nats.errors.TimeoutError as error:  # if a heartbeat is late, the base class is raised
             return error if type(error) is not nats.errors.TimeoutError else None
 
     raised("fetch with only heartbeats", await until("heartbeats come, and no message", only_heartbeats))
@@ -217,7 +217,7 @@ async def stores():
 
 
 async def services():
-    """Reads a service's error headers from the wire."""
+    """Reads a service's error headers directly from the wire."""
     nc = await connect()
     service = await nats.micro.add_service(nc, name="service", version="1.0.0")
 

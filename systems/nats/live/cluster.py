@@ -49,7 +49,9 @@ async def link_lost():
     sub = await nc.subscribe("news")
 
     async def ends():
-        """Kills the server and returns the EOF error, if any. A server that dies with unread data sends a reset instead."""
+        """Kills the server and returns the EOF error, if any. A server that dies with unread data sends a TCP reset
+        instead.
+        """
         reconnects, home = nc.stats["reconnects"], SERVERS[port_of(nc)]
         home.end()
         await until("the client reconnects", lambda: nc.is_connected and nc.stats["reconnects"] > reconnects)
@@ -110,13 +112,13 @@ def make_consumer():
 
 
 def stored(link, body):
-    """Publishes until the server knows about the stream and stores the message."""
+    """Publishes until the server has learned about the stream and stores the message."""
     process.until("the stream accepts a message", lambda: link.ask("pulled", body).status == "not_an_error")
     return True
 
 
 def served(port):
-    """Returns whether a pull through this server reaches the consumer and gets a reply."""
+    """Returns whether a pull request sent through this server reaches the consumer and gets a reply."""
     return api(Link(port, {}, timeout=2), "CONSUMER.MSG.NEXT.pulled.c", {"batch": 1, "expires": 10**9}).status == "not_an_error"
 
 
@@ -129,11 +131,11 @@ def answered(link, since):
 
 
 def consumer_deleted(port):
-    """After a consumer is deleted, pulls get no reply on any connection until it is recreated."""
+    """After a consumer is deleted, pull requests get no reply on any connection until the consumer is recreated."""
     link, other = Link(port, {}), Link(port, {})
     ask("STREAM.CREATE.pulled", {"name": "pulled", "subjects": ["pulled"], "storage": "memory"})
     make_consumer()
-    # The consumer may be on another server, so the pull can take a moment to arrive.
+    # The consumer may be on another server, so the pull request can take a moment to arrive.
     process.until("a pull waits", lambda: pull(link, "c") and ask("CONSUMER.INFO.pulled.c").get("num_waiting"))
 
     def deleted():
@@ -157,9 +159,9 @@ def consumer_deleted(port):
 
 
 async def publish_fails(to, *frozen_ones):
-    """Publishes to the servers in `to` while others are frozen.
+    """Publishes to the servers in `to` while the other servers are frozen.
 
-    Returns the subject and the code. The code is None if the publish did not time out because the leader changed.
+    Returns the subject and the code. The code is None if a leader change prevented the publish from timing out.
     """
     nc = await connect(servers=[f"nats://127.0.0.1:{port}" for port in to])
     subject = f"kept.{next(numbers)}"
@@ -176,7 +178,7 @@ async def publish_fails(to, *frozen_ones):
 
 
 async def killed_under():
-    """The stream leader is frozen and then killed before it reads the publish."""
+    """The stream leader is frozen and then killed before it reads the published message."""
     port = await asyncio.to_thread(leader, "kept")
     subject, code = await publish_fails([other for other in PORTS if other != port], SERVERS[port].pid)
     SERVERS[port].end()
@@ -218,7 +220,7 @@ def no_meta_leader(port):
             link = link or Link(port, {}, timeout=2)
             response = api(link, f"STREAM.CREATE.{name}", {"name": name, "subjects": [name]})
         except (OSError, EOFError):
-            link = None  # in doubt
+            link = None  # the outcome is in doubt
             return None
         return response if response.status == "failed" and refused(response).name == "JSClusterNotAvailErr" else None
 
@@ -257,7 +259,7 @@ def until_full(port, name):
     process.until("the server is the leader", lambda: leader(name) == port or ask(f"STREAM.LEADER.STEPDOWN.{name}") and leader(name) == port)
     link, others = Link(port, {}), [other for other in PORTS if other != port]
     size, sids = 50_000, {}
-    with frozen(*(SERVERS[other].pid for other in others)):  # all messages then commit at once, but only some of them fit
+    with frozen(*(SERVERS[other].pid for other in others)):  # all messages are then committed at once, but only some of them fit
         for number in range(100):
             inbox = link.listen()
             sids[link.sid] = subject = f"{name}.{number}"
@@ -271,7 +273,7 @@ def until_full(port, name):
     subject = sids[int(link.words[2])]
 
     def kept():
-        """Returns whether the other servers report the message."""
+        """Returns whether the other servers report having the message."""
         links = (Link(other, {}, timeout=2) for other in others)
         states = (json.loads(api(each, f"STREAM.INFO.{name}", {"subjects_filter": ">"}).data)["state"] for each in links)
         return any(subject in (state.get("subjects") or {}) for state in states)

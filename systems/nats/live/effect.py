@@ -1,7 +1,7 @@
 """Checks the effect of each code by provoking it with a publish and then reading the stream.
 
-Each code is provoked several times. A not_applied message must never be stored. A maybe_applied code is provoked both with
-and without the message arriving.
+Each code is provoked several times. A not_applied message must never be stored. A maybe_applied code is provoked both
+when the message reaches the server and when it does not.
 
 Arguments: a server's port, process ID and configuration file, and the port of a server with a short ping interval.
 """
@@ -108,7 +108,7 @@ async def provoked(port, stream, applied, provoke, *arguments):
 
 
 async def reply_lost(subject, way):
-    """Drops one direction of the connection, losing either the publish or its reply."""
+    """Drops traffic in one direction, so that either the publish or its reply is lost."""
     async with Proxy(PORT) as proxy:
         nc = await connect(port=proxy.port)
         setattr(proxy, way, False)
@@ -128,7 +128,7 @@ async def flush_lost(subject, way):
 
 
 async def link_cut(subject, way):
-    """Closes the connection after the publish or its acknowledgement has been dropped."""
+    """Closes the connection after the published message or its acknowledgement has been dropped."""
     async with Proxy(PORT) as proxy:
         heard = asyncio.Queue()
         nc = await connect(port=proxy.port, error_cb=heard.put, allow_reconnect=False)
@@ -240,7 +240,7 @@ def line_too_long(subject):
 
 
 def refused_login(subject, options):
-    """Publishes before the server has rejected the CONNECT."""
+    """Publishes before the server has rejected the CONNECT message."""
     link = Link(PORT, STORE | options)
     return closing_error(link, f"PUB {subject} 0", b"")
 

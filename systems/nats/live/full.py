@@ -1,4 +1,5 @@
-"""Fills a server's disk, and checks that the server keeps the acknowledged messages and does not store the failed one.
+"""Fills a server's disk, and checks that the server keeps the acknowledged messages and does not store the message that
+failed.
 
 Arguments: a directory and a port.
 """
@@ -29,12 +30,12 @@ def start():
 
 
 async def publish_until_full():
-    """Returns the numbers of the acknowledged publishes, and the exception from the publish that does not fit."""
+    """Returns the numbers of the acknowledged messages, and the exception raised for the message that does not fit."""
     nc = await nats.connect(f"nats://127.0.0.1:{PORT}", connect_timeout=TIMEOUT)
     js, stored = nc.jetstream(timeout=TIMEOUT), []
     await js.add_stream(name="full", subjects=["full.*"])
     for number in range(FIT):
-        with contextlib.suppress(nats.errors.TimeoutError):  # a reply may be late
+        with contextlib.suppress(nats.errors.TimeoutError):  # a reply may arrive late
             await js.publish(f"full.{number}", bytes(SIZE), timeout=10)
             stored.append(number)
     try:

@@ -60,7 +60,7 @@ int main(int count, char **arguments) {
 
     publish("a first message", "guarded", &(jsPubOptions){.ExpectStream = "GUARDED"});
     publish("unexpected last sequence", "guarded", &(jsPubOptions){.ExpectLastSeq = 9});
-    // This call sets no error text, so the text of the previous call is still present.
+    // This call sets no error text, so the text from the previous call is still present.
     publish("a publish to no stream", "nowhere", NULL);
     advise("no responders", derrno_from_nats(natsConnection_RequestString(&message, nc, "nobody", "", 60000), NULL));
     jsCtx_Destroy(js);

@@ -16,7 +16,7 @@ static char address[64];
 static int port;
 static pid_t server;
 static const char *config;
-static char password[20] = "store"; // for the user "store"; other passwords equal the user name
+static char password[20] = "store"; // the password of the user "store"; other users' passwords are their names
 static natsConnection *volatile listened; // the connection whose asynchronous errors are recorded
 static volatile natsStatus heard;          // the most recent asynchronous error on that connection
 
@@ -215,7 +215,8 @@ static void api(void) {
 // --- Effects ---------------------------------------------------------------------------------
 
 // The kernel buffers data sent to a frozen server, and the server reads the data when it resumes. Connections that
-// expect a reply are destroyed before that, because libnats 3.4.1 can crash if the reply arrives during destruction.
+// expect a reply are destroyed before the server resumes, because libnats 3.4.1 can crash if the reply arrives during
+// destruction.
 struct attempt {
     jsCtx *js;
     char subject[20];
@@ -376,7 +377,7 @@ static natsStatus provoked(jsCtx *reader, natsStatus (*provoke)(struct attempt *
     return s;
 }
 
-// Provokes an error at least TIMES times. A maybe_applied error is provoked until the message is stored.
+// Provokes an error at least TIMES times. A maybe_applied error is provoked repeatedly until the message is stored.
 static void effect(jsCtx *reader, natsStatus (*provoke)(struct attempt *)) {
     int applied = 0, times = 0, seen;
     natsStatus first = provoked(reader, provoke, &applied), s = first;

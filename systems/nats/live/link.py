@@ -76,7 +76,7 @@ class Link:
             assert response.status in ("not_an_error", "failed") and response.length == int(words[-2]) <= total
             return operation, response
         if operation == "PING" and not self.mute:
-            with contextlib.suppress(OSError):  # a closing server may still have an error to deliver
+            with contextlib.suppress(OSError):  # a server that is closing the connection may still have an error to deliver
                 self.send("PONG")
         return operation, response
 
@@ -123,7 +123,7 @@ def must_succeed(link, subject, body=None):
 
 
 def refused(response):
-    """Returns the code of a reply that must be an error."""
+    """Returns the error code from a reply, which must be an error."""
     assert response.status == "failed", f"no error ({response.status}): {response.data}"
     return response.code
 
@@ -172,7 +172,7 @@ class Proxy:
         sink.close() if way == "up" else sink.write_eof()
 
     def cut(self):
-        """Closes the connections so that the client sees EOF rather than a reset, even if data is unread."""
+        """Closes the connections so that the client sees EOF rather than a reset, even if there is unread data."""
         while self.far:
             self.far.pop().transport.abort()
         for each in self.near:

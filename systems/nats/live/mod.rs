@@ -59,7 +59,7 @@ fn assert_output(command: &mut Command, expected: &str) {
     assert_output_for(version.trim().trim_start_matches("nats-server: v"), command, expected);
 }
 
-/// Starts nats-server, and returns it with its port and the path of its configuration file.
+/// Starts nats-server, and returns the server, its port and the path of its configuration file.
 fn start(test: &str, name: &str, config: &str) -> (Server, u16, String) {
     start_with(test, name, config, &[])
 }
@@ -259,14 +259,14 @@ fn the_nats_example_retries_only_when_it_is_safe() {
         let output = publisher.end();
         output.contains(": failed after 1 attempt: ") && output.contains("JSStreamMessageExceedsMaximumErr")
     });
-    // With no responders, the publish was not applied, so it is retried even without an ID.
+    // With no responders, the publish was not applied, so it is retried even without a message ID.
     scenario("a publish is retried until the stream exists", &mut |publisher, name| {
         publisher.send(&format!("{name}.x one"));
         let output = publisher.line();
         stream(port, name);
         publisher.end().contains(": done after ") && output == "attempt failed: NATS_NO_RESPONDERS\n"
     });
-    // If the subscriber never replies, the publish is in doubt, so it is retried only if it has an ID.
+    // If the subscriber never replies, the publish is in doubt, so it is retried only if it has a message ID.
     scenario("a publish gets no reply", &mut |publisher, name| {
         let silent = exchange(port, &format!("SUB {name}.* 1\r\n"), "PONG");
         publisher.send(&format!("{name}.x one"));
@@ -283,7 +283,7 @@ fn the_nats_example_retries_only_when_it_is_safe() {
     });
 }
 
-/// Publishes 30 messages with IDs while the server is frozen for 2.5 seconds and later down for 3 seconds.
+/// Publishes 30 messages with IDs while the server is frozen for 2.5 seconds and later stopped for 3 seconds.
 #[test]
 fn a_single_publisher_gets_every_message_acknowledged() {
     let (mut server, port, config) = start("lone", "store", FULL);

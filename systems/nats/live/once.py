@@ -1,6 +1,7 @@
-"""Checks that each JetStream publish is stored once under faults. See servers.py for the arguments.
+"""Checks that each JetStream publish is stored exactly once despite faults. See servers.py for the arguments.
 
-A single server is frozen, killed, and killed while frozen. In a cluster, the stream leader is killed.
+With a single server, the faults are freezing it, killing it, and killing it while it is frozen. In a cluster, the
+stream leader is killed.
 """
 
 import asyncio

@@ -59,7 +59,9 @@ def not_in_time():
 
 
 def line(what, link, *lines):
-    """Sends lines that provoke an -ERR, and checks that the connection closes only if the code's row has `closes` set."""
+    """Sends lines that provoke an -ERR response, and checks that the connection closes only if the code's row has
+    `closes` set.
+    """
     for each in lines:
         link.send(*each) if isinstance(each, tuple) else link.send(each)
     return expect_error(what, link, *link.until("-ERR"))
@@ -133,7 +135,7 @@ def refusals(link):
     must_succeed(link, "STREAM.CREATE.GUARDED", {"name": "GUARDED", "subjects": ["g"], "deny_delete": True, "deny_purge": True, "storage": "memory"})
     must_succeed(link, "STREAM.CREATE.QUEUE", {"name": "QUEUE", "subjects": ["q.>"], "retention": "workqueue", "storage": "memory"})
     must_succeed(link, "STREAM.CREATE.MIRROR", {"name": "MIRROR", "mirror": {"name": "S"}, "storage": "memory"})
-    # The listed state keeps changing until the mirror has caught up.
+    # The reported stream state keeps changing until the mirror has caught up.
     assert link.ask("s.first").status == "not_an_error"
     until("the mirror has the message of its origin", lambda: json.loads(api(link, "STREAM.INFO.MIRROR").data)["state"]["messages"] == 1)
     must_succeed(link, "CONSUMER.DURABLE.CREATE.S.pull", {"stream_name": "S", "config": pull})
@@ -255,7 +257,7 @@ def publishes(link):
 
 
 def statuses(link):
-    """Provokes status headers: no responders, failed pulls and direct gets."""
+    """Provokes status headers: no responders, failed pull requests and failed direct gets."""
     shown("no responders", link.ask("nobody.home"))
     must_succeed(link, "STREAM.CREATE.DIRECT", {"name": "DIRECT", "subjects": ["d.>"], "allow_direct": True, "storage": "memory"})
     for what, body in {

@@ -79,7 +79,7 @@ def make(stream, **config):
 
 
 def current(stream):
-    """Waits until every replica of the stream has caught up, which rarely happens during writes.
+    """Waits until every replica of the stream has caught up, which rarely happens while writes are in progress.
 
     After a freeze, a 2.9.10 server may stay behind until it is restarted.
     """
@@ -97,7 +97,7 @@ def current(stream):
 
 
 def stored_subjects(stream):
-    """Returns the message count of each subject. The reply is paged at 100,000 subjects."""
+    """Returns the message count for each subject. The reply is paginated, with 100,000 subjects per page."""
     subjects = collections.Counter()
     while True:
         state = ask(f"STREAM.INFO.{stream}", {"subjects_filter": ">", "offset": len(subjects)})["state"]

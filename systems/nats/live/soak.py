@@ -33,8 +33,8 @@ class Cluster(Driver):
     def __init__(self, directory, random):
         super().__init__(directory, random)
         self.version = subprocess.check_output([*nats_server(), "-v"], text=True).split("v")[-1].strip()
-        # Compression stays off. With compression enabled, a 2.15.3 server twice took more than a minute to restore the
-        # stream.
+        # Compression is left disabled. With it enabled, a 2.15.3 server on two occasions took more than a minute to
+        # restore the stream.
         self.settings = {"duplicate_window": random.choice([120, 5]) * 10**9, "allow_direct": random.choice([False, True])}
         servers.start(directory, *(free_port() for _ in range(6)), jetstream="sync_interval: always")
         self.nodes = list(servers.SERVERS.values())

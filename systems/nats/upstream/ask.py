@@ -23,7 +23,7 @@ def source(directory):
         print_fact("jetstream", number, "name", error["constant"])
         if number in rows("jetstream", "native"):
             print_fact("jetstream", number, "status", error["code"])
-            # A description that is only a placeholder identifies nothing, so its row has no text.
+            # A placeholder description does not identify the error, so the corresponding row has no text.
             print_fact("jetstream", number, "sends", re.sub(r"^{\w+}$", "", error["description"]))
     code = read_source(directory, "server/*.go")
 
@@ -132,7 +132,7 @@ def nats_rs_texts(directory):
 
 
 def library(last):
-    """Prints libnats's messages up to the status `last`, above which natsStatus_GetText reads out of bounds."""
+    """Prints libnats's messages up to the status `last`. For higher values, natsStatus_GetText reads out of bounds."""
     text, valid = texts("libnats.so", "natsStatus_GetText"), range(int(last) + 1)
     library_texts("nats", lambda number: number in valid and text(number), valid)
 

@@ -1,8 +1,8 @@
-"""Makes aioquic end QUIC and HTTP/3 streams and connections, and checks whether the requests on them were applied.
+"""Makes aioquic end QUIC and HTTP/3 streams and connections, and checks whether the affected requests were applied.
 
 Both peers run in this process and exchange datagrams directly, so there is no delay or loss. The client deliberately
-violates the protocol, and the unmodified aioquic server reacts to that. Every error frame is decoded from its bytes.
-Argument: a directory for keys.
+violates the protocol, and the unmodified aioquic server reacts to each violation. Every error frame is decoded from its
+raw bytes. Argument: a directory for keys.
 """
 
 import logging
@@ -220,7 +220,7 @@ def settings():
 
 
 def decided():
-    """The server application resets streams and closes connections with chosen codes."""
+    """The server application resets streams and closes connections with error codes of its choice."""
     pair = Pair()
     stream = pair.ask("leave", "rejected")
     pair.server.reset_stream(stream, 0x10B)

@@ -44,7 +44,7 @@ fn from_defines(domain: Domain, upstream: &'static str, library: &str, prefix: &
     Compared::new(domain, upstream, &version(&package), &codes.collect::<Vec<_>>())
 }
 
-/// Returns whether a name ends like one of RFC 9000's error codes.
+/// Returns whether a name has the same suffix as one of the error code names in RFC 9000.
 fn has_error_suffix(name: &str) -> bool {
     let ends = ["ERROR", "REFUSED", "VIOLATION", "TOKEN", "EXCEEDED", "REACHED", "PATH"];
     ends.iter().any(|end| name.ends_with(&format!("_{end}")))

@@ -1,5 +1,5 @@
-// Tests derrno/hiredis.h against redis-server, and checks whether each failed write was applied. Arguments: the port and
-// process ID of each of three servers (a primary, its future replica and a cluster node).
+// Tests derrno/hiredis.h against redis-server, and checks whether each failed write was applied. Arguments: the port
+// and process ID of each of three servers (a primary, a server that later becomes its replica, and a cluster node).
 #include <derrno/client/hiredis.h>
 #include <stdarg.h>
 
@@ -17,7 +17,7 @@ static redisContext *to(int server) {
     return redis;
 }
 
-// Runs a command and returns its code. If `single` is set, adds the single-command context where one exists.
+// Runs a command and returns its code. If `single` is set, adds the single-command context if the code has one.
 static struct derrno_code ask(redisContext *redis, int single, const char *format, ...) {
     va_list arguments;
     va_start(arguments, format);
@@ -71,7 +71,7 @@ static void effect(struct derrno_code code, int applied) {
     }
 }
 
-// Sets a key, which must fail, and checks whether it was stored.
+// Runs a SET command that must fail, and checks whether the key was stored.
 static struct derrno_code refused(const char *what, redisContext *redis, int server, const char *key) {
     struct derrno_code code = ask(redis, 1, "SET %s 1", key);
     show(what, code);
@@ -188,7 +188,7 @@ static void a_link_that_ends(redisContext *redis) {
     must(other, "PING");
     must(redis, "CLIENT KILL TYPE normal SKIPME yes");
     struct derrno_code code = ask(other, 1, "SET nine 1");
-    // Either the write or the read may detect the closed connection.
+    // Either the write or the read may be the first to detect the closed connection.
     code.native = code.native == 1 ? 3 : code.native;
     show("the server closes the connection", code);
     effect(code, key_exists(0, "nine"));

@@ -1,7 +1,7 @@
 """The soak driver for Redis, using redis-py.
 
 Replication is asynchronous, so the primary is changed only with FAILOVER, which waits for the replica to catch up. A
-node keeps its role when it restarts.
+node keeps its role across restarts.
 """
 
 import contextlib
@@ -51,7 +51,7 @@ class Cluster(Driver):
             "appendfsync": "always",
             "min-replicas-to-write": random.choice([0, 1]),
             "min-replicas-max-lag": 1,
-            "key-load-delay": random.choice([0, 50]),  # microseconds; a restart then spends longer in LOADING
+            "key-load-delay": random.choice([0, 50]),  # in microseconds; keeps a restarting server in LOADING for longer
             "busy-reply-threshold": 50,
             "repl-diskless-sync-delay": 0,
             "shutdown-timeout": 1,

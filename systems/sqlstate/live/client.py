@@ -17,7 +17,9 @@ def connect(**options):
 
 
 def raised(what, call, *arguments):
-    """Prints the code of a call's exception, and checks that the class alone maps to the same SQLSTATE."""
+    """Prints the code of the exception that a call raises, and checks that the exception class alone maps to the same
+    SQLSTATE.
+    """
     try:
         call(*arguments)
     except psycopg.Error as error:

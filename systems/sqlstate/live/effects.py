@@ -1,6 +1,6 @@
-"""Checks which writes are stored after a session, a COMMIT or the server fails, and the result of retrying.
+"""Checks which writes are stored after a session, a COMMIT or the server fails, and what happens on retry.
 
-Arguments: two free ports. The first server gets killed, and the second has a low connection limit.
+Arguments: two free ports. The first server is killed, and the second has a low connection limit.
 """
 
 import contextlib
@@ -33,7 +33,7 @@ def begin_write():
 def idle(link):
     """Waits until a backend is idle, and returns another connection.
 
-    A backend that is signalled while still sending exits without a final error message.
+    A backend that receives a signal while it is still sending data exits without sending a final error message.
     """
     waits, other = server.waits(link, "ClientRead")
     assert waits
@@ -41,7 +41,7 @@ def idle(link):
 
 
 def ended(response):
-    """Returns the code with which the server closed the connection."""
+    """Returns the error code that the server sent when it closed the connection."""
     (failure,) = response.failures
     assert failure.closes and not response.state, (failure.code, response.state)
     return failure.code
@@ -95,11 +95,11 @@ def set_standby(name):
 
 
 def held(ask):
-    """Calls `ask` until its commit is stored locally and waits for a standby.
+    """Calls `ask` until its commit is stored locally and is waiting for a standby.
 
     Returns the waiting connection, a second connection and the row's key.
 
-    Retries are needed because the process that enables the wait may reload the setting after the others.
+    Retries are needed because the process that enables the wait may reload the setting later than the other processes.
     """
 
     def tried():
@@ -174,7 +174,7 @@ with no_standby():
     assert not response.failures and not response.state
     check_stored("killed while COMMIT waits for a standby", n, LOST, True)
 
-    # --- A COMMIT that is stored locally and waits for a standby
+    # --- A COMMIT that is stored locally and is waiting for a standby
 
     link, other, n = held(committing)
     other.do(f"SELECT pg_cancel_backend({link.pid})")

@@ -34,7 +34,7 @@ static void fails(const char *what, PGconn *conn, const char *sql) {
     PQclear(result);
 }
 
-// Returns a connection whose session was terminated without the client noticing yet.
+// Returns a connection whose session has been terminated, although the client has not noticed yet.
 static PGconn *ended(const char *first) {
     char sql[100];
     PGconn *conn = connect_as("derrno", "postgres", NULL);

@@ -27,7 +27,7 @@ class Response:
 
     @property
     def code(self):
-        """The code of the only failure."""
+        """The code of the response's only error."""
         (failure,) = self.failures
         return failure.code
 
@@ -53,7 +53,7 @@ class Link:
         return data
 
     def until_ready(self, password=""):
-        """Reads messages up to ReadyForQuery. The result's `state` is empty if the connection closed first."""
+        """Reads messages up to ReadyForQuery. The result's `state` is empty if the connection was closed first."""
         response = Response()
         with contextlib.suppress(EOFError, ConnectionResetError, BrokenPipeError):
             while not response.state:
@@ -100,8 +100,8 @@ class Link:
 def programs(home):
     """Returns the commands for initdb and postgres.
 
-    Both programs refuse to run as root, so root runs them as `nobody`. They are first copied to `home`, because that
-    user may have no access to the source tree.
+    Both programs refuse to run as root, so they are run as `nobody` if the current user is root. They are first copied
+    to `home`, because that user may have no access to the source tree.
     """
     if os.getuid() != 0:
         return server(BIN + "initdb"), server(BIN + "postgres")
@@ -159,7 +159,7 @@ class Postgres(Server):
         return until(f"the server answers ({self.log})", self.serves)
 
     def waits(self, link, event):
-        """Polls until a backend waits for `event` or responds.
+        """Polls until a backend is waiting for `event` or has responded.
 
         Returns whether the backend is waiting, and a second connection.
         """

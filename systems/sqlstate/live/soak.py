@@ -27,7 +27,8 @@ def connect(port, style, options=""):
             elif style == "extended":
                 connection.execute("INSERT INTO log VALUES (%s)", (value,))
             else:
-                # Avoid connection.transaction(). Once its BEGIN has been cancelled, every later call fails an assertion.
+                # Avoid connection.transaction(). Once the BEGIN that it sends has been cancelled, every later call
+                # fails an assertion.
                 try:
                     connection.execute("INSERT INTO log VALUES (%s)", (value,))
                     if style == "contended":
@@ -104,7 +105,7 @@ class Cluster(Driver):
         return list(map(int, self.sql("SELECT pid FROM pg_stat_activity WHERE application_name = 'writer'")))
 
     def close(self):
-        self.server.end(signal.SIGQUIT)  # unlike SIGKILL, this ends the backends and frees the shared memory
+        self.server.end(signal.SIGQUIT)  # unlike SIGKILL, this terminates the backends and frees the shared memory
         super().close()
         shutil.copy(self.server.log, self.directory)
         shutil.rmtree(self.server.home)

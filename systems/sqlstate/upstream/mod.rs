@@ -24,8 +24,8 @@ fn make_sqlstate(characters: &str) -> i64 {
     characters.bytes().rev().fold(0, |number, byte| number << 6 | i64::from(byte - b'0'))
 }
 
-/// Parses errcodes.txt. Each line has the SQLSTATE, a category (E, W or S), the macro name, and usually a condition
-/// name.
+/// Parses errcodes.txt. Each line contains the SQLSTATE, a category (E, W or S), the macro name, and usually a
+/// condition name.
 fn errcodes() -> Vec<Fact> {
     let path = "usr/share/postgresql/15/errcodes.txt";
     let text = std::fs::read_to_string(unpacked(path)).expect("a readable file");
@@ -37,7 +37,7 @@ fn errcodes() -> Vec<Fact> {
         let number = make_sqlstate(characters);
         facts.extend(names.iter().chain([characters]).map(|name| Fact::name(Domain::SQLSTATE, number, name)));
     }
-    // This code was added in a minor release, so the installed version may lack it.
+    // This code was added in a minor release, so the installed version may not have it.
     let late = "22P07";
     if !facts.iter().any(|fact| fact.value == late) {
         facts.push(Fact::name(Domain::SQLSTATE, make_sqlstate(late), late));

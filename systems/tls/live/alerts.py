@@ -1,7 +1,8 @@
 """Provokes OpenSSL alerts and certificate errors, and checks whether the preceding request was applied.
 
 The server uses Python's ssl module, and treats each line as a request that it applies and answers. Plaintext alerts are
-decoded from their bytes, and encrypted ones are recognised from OpenSSL's error text. Argument: a directory for keys.
+decoded from their raw bytes, and encrypted alerts are recognised from OpenSSL's error text. Argument: a directory for
+keys.
 """
 
 import contextlib
@@ -77,7 +78,7 @@ class Server:
             except OSError:
                 pass
             # Drain the socket, because closing it with unread data would send a reset and discard the alert.
-            with contextlib.suppress(ConnectionResetError):  # a client that rejects the certificate disconnects at once
+            with contextlib.suppress(ConnectionResetError):  # a client that rejects the certificate disconnects immediately
                 while socket.socket.recv(secure, 4096):
                     pass
             secure.close()
@@ -91,7 +92,7 @@ class Server:
             if not self.answers:
                 try:
                     secure.unwrap()  # close_notify
-                except OSError:  # the peer does not send its close_notify
+                except OSError:  # the peer does not send a close_notify in return
                     pass
                 return
             secure.sendall(b"done\n")
@@ -171,7 +172,7 @@ def handshakes():
     mine = client(maximum_version=ssl.TLSVersion.TLSv1_2)
     mine.set_ciphers("ECDHE-RSA-AES128-GCM-SHA256")
     in_the_clear("no common cipher", Server(ssl_context), mine, 40)
-    # The SNI callback can reject a name with any alert.
+    # The SNI callback can reject a server name with any alert.
     by_name = context(ssl.PROTOCOL_TLS_SERVER, "server")
     by_name.sni_callback = lambda link, name, ssl_context: int(name.partition(".")[0].removeprefix("alert"))
     server = Server(by_name)
@@ -204,7 +205,7 @@ def closed():
 def tampered():
     """Flips a bit in transit.
 
-    The corrupt record is not applied but the previous record is, and the client sees the same alert in both cases.
+    The corrupt record is not applied but the previous record is. The client sees the same alert in both cases.
     """
     for what, whole in (("the request itself", 0), ("the request after it", 1)):
         server = Server(context(ssl.PROTOCOL_TLS_SERVER, "server"))

@@ -30,7 +30,7 @@ def openssl_verify_texts(directory):
 def mbedtls_verify_texts(directory):
     """Prints the messages of mbedtls_x509_crt_verify_info.
 
-    They have no codes, because mbedTLS reports them as bit flags.
+    These messages have no codes, because mbedTLS reports them as bit flags.
     """
     source = pathlib.Path(directory, "vendor/include/mbedtls/x509_crt.h").read_text()
     body = re.search(r"define MBEDTLS_X509_CRT_ERROR_INFO_LIST(.*?)\n\n", source, re.S)[1]

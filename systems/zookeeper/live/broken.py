@@ -1,4 +1,4 @@
-"""Checks whether kazoo creates are applied when the connection breaks or the disk is full.
+"""Checks whether kazoo create requests are applied when the connection breaks or the disk is full.
 
 Arguments: the port of a running server, a directory, and a port for a second server.
 """
@@ -20,7 +20,7 @@ from process import Server, until
 
 
 class Cut:
-    """A TCP proxy that drops all traffic in the direction named by `cut`."""
+    """A TCP proxy that drops all traffic in the direction specified by `cut`."""
 
     def __init__(self, port):
         self.port, self.lost = port, {"up": b"", "down": b""}
@@ -79,7 +79,7 @@ def fails(result):
 
 
 def cut(way, applied):
-    """Drops either the request or the response of a create."""
+    """Drops either the request or the response of a create operation."""
     between = Cut(PORT)
     client = kazoo(between.listener.getsockname()[1])
     path = f"/cut-{way}"
@@ -95,7 +95,7 @@ def cut(way, applied):
 
 
 def full_disk():
-    """A server exits when its log is full. After a restart, the unacknowledged node does not exist."""
+    """A server exits when it runs out of space for its log. After a restart, the unacknowledged node does not exist."""
     home = os.path.join(DIRECTORY, "full")
     os.makedirs(home)
     config = os.path.join(home, "zoo.cfg")

@@ -1,5 +1,5 @@
-// Checks what libzookeeper_mt returns when the server freezes during a create, and whether the create is applied after the
-// server resumes.
+// Checks what libzookeeper_mt returns when the server freezes during a create request, and whether the request is
+// applied after the server resumes.
 #include <derrno/zookeeper.h>
 #include <zookeeper/zookeeper.h>
 
@@ -31,8 +31,8 @@ static void created(int result, const char *value, const void *data) {
     completed = result;
 }
 
-// Sends a create to a frozen server, and either waits for the result or closes the handle. The error code is different
-// if the handle had already disconnected.
+// Sends a create request to a frozen server, and either waits for the result or closes the handle. The error code is
+// different if the handle had already disconnected.
 static int freeze_under(const char *path, int closing) {
     zhandle_t *zh = handle(3000);
     int result;
@@ -53,7 +53,8 @@ static int freeze_under(const char *path, int closing) {
     return result;
 }
 
-// Returns whether a create fails with `expected` and is still applied. A resumed server may expire the session first.
+// Returns whether a create request fails with `expected` but is applied anyway. A resumed server may expire the session
+// first.
 static int applied_after(const char *name, int closing, int expected) {
     static int number;
     char path[40];
@@ -63,7 +64,7 @@ static int applied_after(const char *name, int closing, int expected) {
         return 0;
     }
     zhandle_t *zh = handle(60000);
-    for (int wait = 0; wait < 20 && !seen; wait++) { // the server may not have applied the create yet
+    for (int wait = 0; wait < 20 && !seen; wait++) { // the server may not have applied the request yet
         seen = zoo_exists(zh, path, 0, NULL) == ZOK;
         usleep(seen ? 0 : 100000);
     }

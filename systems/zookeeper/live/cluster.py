@@ -1,6 +1,6 @@
 """Checks which client state each error invalidates, and whether the write was applied, in a three-server ensemble.
 
-Arguments: the handle.c program, a directory, then the client, peer and election ports of each server.
+Arguments: the program built from handle.c, a directory, then the client, peer and election ports of each server.
 """
 
 import itertools
@@ -43,12 +43,12 @@ class Handle:
         assert result == 0, (word, path, result)
 
     def server(self):
-        """Returns the server that the handle is connected to, and its port."""
+        """Returns the server that the handle is connected to, together with its port."""
         port = self.ask("server")
         return ensemble.servers[port], port
 
     def sent(self, word, path):
-        """Sends a request to the frozen server, and waits until it is in the server's socket buffer."""
+        """Sends a request to the frozen server, and waits until the request is in the server's socket buffer."""
         server, port = self.server()
         if states(server.pid).keys() != {"T"}:
             raise NotYet("the handle has gone to another server")
@@ -86,7 +86,7 @@ def contender_gets(path):
 
 
 def session_survives(native, provoke):
-    """Checks that the same handle keeps its lock, and that closing and reopening the handle loses it."""
+    """Checks that the lock is kept if the same handle is reused, but lost if the handle is closed and reopened."""
     for rebuilt in False, True:
         until(f"a session survives a connection lost with {native}", lambda: survives(native, provoke, rebuilt))
     scenario.lost(zookeeper(native), "link", "the same handle keeps its lock, a new one has lost it")
@@ -94,7 +94,7 @@ def session_survives(native, provoke):
 
 
 def survives(native, provoke, rebuilt):
-    """Returns False if a slow machine lost the connection early, or lost the session too."""
+    """Returns False if, on a slow machine, the connection was lost too early or the session was lost as well."""
     lock, path, late = (f"/{what}{native}-{next(numbers)}" for what in ("lock", LONG, "late"))
     handle = Handle(12000)
     handle.must("ephemeral", lock)
@@ -123,7 +123,7 @@ def restart(server):
 
 
 def killed_under(handle, path):
-    """The server is killed before it reads a create."""
+    """The server is killed before it reads a create request."""
     server, _ = handle.server()
     freeze(server.pid)
     try:
@@ -135,7 +135,7 @@ def killed_under(handle, path):
 
 
 def silent_under(handle, path):
-    """The server is unresponsive past the read timeout, and is then killed."""
+    """The server stays unresponsive for longer than the read timeout, and is then killed."""
     server, _ = handle.server()
     freeze(server.pid)
     try:
@@ -145,9 +145,10 @@ def silent_under(handle, path):
 
 
 def session_expires():
-    """A client is frozen past its session timeout, so another client takes its lock and its handle becomes invalid.
+    """A client is frozen for longer than its session timeout, so its handle becomes invalid and another client takes
+    its lock.
 
-    The servers are frozen while the client reconnects, so that a create is pending when the expiry is reported.
+    The servers are frozen while the client reconnects, so that a create request is pending when the expiry is reported.
     """
     handle, number = Handle(4000), next(numbers)
     lock, path, after_it = f"/lock-112-{number}", f"/write-112-{number}", f"/after-112-{number}"
@@ -176,7 +177,7 @@ def session_expires():
 
 
 def closed_under():
-    """The handle is closed while a create is pending, and the server is killed before reading it."""
+    """The handle is closed while a create request is pending, and the server is killed before it reads the request."""
     handle, path = Handle(12000), f"/{LONG}-{next(numbers)}"
     server, _ = handle.server()
     freeze(server.pid)
@@ -215,14 +216,14 @@ def holds(lock):
 
 
 def lock_of_kazoo():
-    """Checks that a kazoo Lock survives a lost connection, but not closing and recreating the client."""
+    """Checks that a kazoo Lock survives a lost connection, but is lost if the client is closed and recreated."""
     for rebuilt in False, True:
         code = until("a kazoo session survives a lost connection", lambda: lock_survives(rebuilt))
     scenario.lost(code, "link", "the same client keeps its kazoo Lock, but a recreated client loses it")
 
 
 def lock_survives(rebuilt):
-    """Returns the code for the lost connection, or None if a slow machine lost the session too."""
+    """Returns the code for the lost connection, or None if the session was also lost because the machine is slow."""
     number = next(numbers)
     lost, over = threading.Event(), threading.Event()
     holder = KazooClient(ensemble.names, timeout=12)
@@ -278,7 +279,7 @@ def server_of(client):
         raise NotYet("the client is not connected") from None
 
 
-LONG = "write" + 60 * "-"  # longer than background traffic, so the request is detectable in the socket buffer
+LONG = "write" + 60 * "-"  # longer than any background traffic, so the request can be detected in the socket buffer
 NULL = struct.pack(">i", -1)
 AGAIN = [native_of(name) for name in ("CONNECTIONLOSS", "OPERATIONTIMEOUT", "SESSIONEXPIRED")]
 LINK_OR_SESSION = [*AGAIN, native_of("INVALIDSTATE")]

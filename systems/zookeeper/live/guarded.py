@@ -42,7 +42,7 @@ scenario.effect_seen(reply.code, exists("/ttl"))
 
 
 def burst():
-    """Sends a burst of creates and verifies each reply. How many are throttled depends on the machine."""
+    """Sends a burst of create requests and verifies each reply. The number of throttled requests depends on the machine."""
     names = [f"/burst-{next(numbers)}" for _ in range(400)]
     for name in names:
         link.send(CREATE, create(name))

@@ -1,6 +1,6 @@
 // A libzookeeper_mt handle controlled through standard input. Usage: handle SERVERS SESSION_MS
 //
-// Each input line holds a command and a path. Each output line is the command's result.
+// Each input line contains a command and a path. Each output line is the command's result.
 #include <arpa/inet.h>
 #include <zookeeper/zookeeper.h>
 
@@ -72,7 +72,7 @@ static int run_command(const char *word, const char *path) {
     } else if (strcmp(word, "close") == 0) {
         zookeeper_close(zh);
         return completed;
-    } else if (strcmp(word, "login") == 0) { // uses an unknown scheme
+    } else if (strcmp(word, "login") == 0) { // uses an unknown authentication scheme
         int result = zoo_add_auth(zh, "nope", "x", 1, NULL, NULL);
         UNTIL("the login fails", zoo_state(zh) == ZOO_AUTH_FAILED_STATE);
         return result;

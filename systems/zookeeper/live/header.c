@@ -36,7 +36,7 @@ int main(int count, char **arguments) {
     advise("a connection that was lost before", derrno_from_zookeeper(zh, ZCONNECTIONLOSS));
     zookeeper_close(zh);
 
-    // A handle without a connection would queue the request, which would leave the outcome unknown.
+    // A handle without a connection would queue the request, leaving the outcome unknown.
     zh = open_handle("127.0.0.1:1", NULL);
     advise("a handle without a connection", delete(zh));
     advise("a request on that handle anyway", derrno_from_zookeeper(zh, zoo_delete(zh, "/none", -1)));

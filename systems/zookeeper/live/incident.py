@@ -1,4 +1,5 @@
-"""Generates the logs in examples/frozen-leader: a shop saves orders in a three-server ensemble whose leader is frozen.
+"""Generates the logs in examples/frozen-leader: an online shop stores orders in a three-server ensemble whose leader is
+frozen.
 
 Arguments: an output directory, then the client, peer and election ports of each server. This is not a test. The logs are
 committed because the leader and the timestamps differ on every run.
@@ -54,14 +55,14 @@ for at, name in enumerate(["till", "web", "stock", "mail"]):
 
 
 def now():
-    """Returns the current time in the logs' format."""
+    """Returns the current time in the format used by the logs."""
     return time.strftime("%Y-%m-%d %H:%M:%S")
 
 
 begins = now()
 for thread in threads:
     thread.start()
-time.sleep(6)  # fixed delays set the timeline of the incident
+time.sleep(6)  # the fixed delays define the timeline of the incident
 freeze(ensemble.servers[leader].pid)
 time.sleep(14)
 thaw(ensemble.servers[leader].pid)

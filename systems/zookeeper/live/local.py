@@ -1,4 +1,5 @@
-"""Checks that writes rejected for a local session, or by a read-only server without a quorum, are not applied.
+"""Checks that writes are not applied when they are rejected because the session is local or because the server is
+read-only and has no quorum.
 
 Arguments: a directory, then the client, peer and election ports of each server.
 """

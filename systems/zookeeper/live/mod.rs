@@ -11,7 +11,7 @@ use derrno_tests::workspace::{python, root, scratch, stdout};
 use crate::harness::{Server, assert_output, assert_text, free_port, program, programs, script, until};
 use crate::once::once;
 
-/// Starts a server with `configuration` appended to its settings, and returns it with its port.
+/// Starts a server with `configuration` appended to its settings, and returns the server and its port.
 fn server(name: &str, configuration: &str) -> (Server, String) {
     let home = scratch(&format!("zookeeper-{name}"));
     let port = free_port();
@@ -105,7 +105,7 @@ fn kazoo_exceptions_match_their_codes() {
     assert_output(kazoo.arg(&port).arg(server.pid().to_string()), "zookeeper/raised.txt");
 }
 
-/// Runs the first example of the Python guide. `DERRNO_GENERATE=write` updates its output in the guide.
+/// Runs the first example in the Python guide. Set `DERRNO_GENERATE=write` to update the output shown in the guide.
 #[test]
 fn the_counter_example_matches_the_python_guide() {
     let (_server, port) = server("counter", "");
@@ -114,7 +114,7 @@ fn the_counter_example_matches_the_python_guide() {
     block::check("docs/PYTHON.md", "counter", &output, |shown, now| shown == now);
 }
 
-/// The example creates a node, stops on permanent errors, and verifies a create sent to a frozen server.
+/// The example creates a node, stops on permanent errors, and verifies a create request sent to a frozen server.
 #[test]
 fn the_example_verifies_a_create_on_a_frozen_server() {
     let (server, port) = server("example", "");
@@ -126,7 +126,7 @@ fn the_example_verifies_a_create_on_a_frozen_server() {
     let mut from = BufReader::new(example.stdout.take().expect("its output")).lines();
     let mut line = || from.next().expect("the example is still running").expect("UTF-8");
 
-    // Skips the failed attempts of a create and returns its outcome.
+    // Skips the failed attempts of a create operation and returns its outcome.
     let end = |line: &mut dyn FnMut() -> String| loop {
         let output = line();
         if !output.starts_with("attempt failed: ") {
@@ -134,7 +134,7 @@ fn the_example_verifies_a_create_on_a_frozen_server() {
         }
     };
 
-    // Repeat if a slow machine loses the connection or times out a create.
+    // Repeat the scenario if the connection is lost or a create request times out on a slow machine.
     let (mut number, mut output) = (0, String::new());
     until("each request completes in one attempt", || {
         number += 1;

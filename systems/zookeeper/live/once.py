@@ -1,6 +1,7 @@
-"""Checks that each ZooKeeper create is applied once under faults. See ensemble.py for the arguments.
+"""Checks that each ZooKeeper create request is applied exactly once despite faults. See ensemble.py for the arguments.
 
-A single server is frozen, killed, and killed while frozen. In an ensemble, the leader is frozen.
+With a single server, the faults are freezing it, killing it, and killing it while it is frozen. In an ensemble, the
+leader is frozen.
 """
 
 import collections
@@ -17,7 +18,7 @@ from process import freeze, thaw
 
 
 def documented_loop(line):
-    """Returns a client that uses the retry from the "Exception Handling" page of the kazoo documentation."""
+    """Returns a client that uses the retry helper from the "Exception Handling" page of the kazoo documentation."""
     zk = KazooClient(ensemble.names, timeout=4)
     zk.start(60)
 

@@ -1,4 +1,4 @@
-"""Checks that for each error from a real server, kazoo raises the class that derrno maps to its code."""
+"""Checks that, for each error from a real server, kazoo raises the exception class that derrno maps to that error's code."""
 
 import itertools
 import sys
@@ -12,7 +12,7 @@ import derrno
 import scenario
 from process import frozen, unread, until
 
-IN_MULTI = 1  # the context of a result in a failed multi
+IN_MULTI = 1  # the context for results of a failed multi request
 port, server = int(sys.argv[1]), int(sys.argv[2])
 
 
@@ -23,7 +23,7 @@ def connect(timeout):
 
 
 def check_class(what, error, context=0):
-    """Asserts that an exception's class matches its code. Results of a failed multi need a context."""
+    """Asserts that an exception's class matches its code. Results of a failed multi request need a context."""
     code = derrno.Code("zookeeper", error.code, context)
     name = type(error).__name__
     assert derrno.from_error(error) == code.raised_as, f"{what}: {derrno.from_error(error)}, not {code.raised_as}"
@@ -92,9 +92,10 @@ stranger.stop()
 
 
 def frozen_under():
-    """Returns the error of a create that a frozen server applies after resuming.
+    """Returns the error from a create request that a frozen server applies after resuming.
 
-    Returns None if the connection was lost before the create was sent, or the session expired before it was read.
+    Returns None if the connection was lost before the request was sent, or if the session expired before the server
+    read it.
     """
     path = f"/{'frozen' + 60 * '-'}-{next(numbers)}"
     client = connect(4)
@@ -108,7 +109,7 @@ def frozen_under():
             raise AssertionError(f"a frozen server returned {result.get(timeout=60)}")
         except exceptions.ConnectionLoss as error:
             lost = error
-    for _ in range(100):  # the server may not have applied the create yet
+    for _ in range(100):  # the server may not have applied the request yet
         if existing := zk.exists(path):
             break
         time.sleep(0.02)

@@ -33,7 +33,7 @@ def session(hosts, read_only=False):
 
 @functools.cache
 def shared_session(hosts):
-    """Returns the client that all lanes of a writer share.
+    """Returns the client shared by all of a writer's lanes.
 
     The client automatically reconnects and replaces an expired session.
     """

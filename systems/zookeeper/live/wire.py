@@ -97,9 +97,9 @@ scenario.effect_seen(failed.code, True)
 
 
 def expires_in_flight():
-    """Drops the connection after sending a create, and lets the session expire.
+    """Drops the connection after sending a create request, and lets the session expire.
 
-    The create is applied unless the session expired before the server read it.
+    The request is applied unless the session expired before the server read it.
     """
     of_session, in_flight = (f"/wire/{what}-{next(numbers)}" for what in ("of-the-session", "in-flight"))
     lost = Link(port, 1000)

@@ -17,7 +17,7 @@ def kazoo():
         if cls:
             print_fact("zookeeper", number, "repeats", is_retried(retry, cls()))
     for cls in sorted(tree("kazoo", "kazoo"), key=path):
-        if "code" not in vars(cls):  # classes with a code are covered by the loop above
+        if "code" not in vars(cls):  # classes that have a code are covered by the loop above
             print_fact("kazoo", path(cls), "repeats", is_retried(retry, cls()))
 
 
@@ -34,10 +34,10 @@ def java():
 
 
 def keeper_exception_texts():
-    """Prints the Java client's message for each code, and its exception classes."""
+    """Prints the Java client's message for each code, along with the client's exception classes."""
     exception = keeper_exception()
     message = exception.class_.getDeclaredMethod("getCodeMessage", exception.Code)
-    message.setAccessible(True)  # `create` rejects the codes that have no class
+    message.setAccessible(True)  # `create` rejects codes that have no exception class
     for code in exception.Code.values():
         text = str(message.invoke(None, code))
         if not text.startswith("Unknown error"):

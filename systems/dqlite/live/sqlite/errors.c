@@ -1,4 +1,4 @@
-// Checks how each SQLite error affects an open transaction, and whether the failed write is stored. Usage: errors FILE
+// Checks how each SQLite error affects an open transaction, and whether the failed write was stored. Usage: errors FILE
 //
 // Each scenario runs in a child process that either exits cleanly or simulates a crash. The parent then reads the database.
 #include <derrno/dqlite.h>
@@ -13,7 +13,7 @@
 struct scenario {
     const char *what, *setup, *statement;
     int code;
-    const char *operation, *ending; // the file operation to fail, and the file name suffix
+    const char *operation, *ending; // the file operation that should fail, and the file name suffix
     int nth;
     bool done;
     const char *other, *release; // SQL that a second connection runs before and after the statement
@@ -153,8 +153,8 @@ static void child(const struct scenario *scenario, int transaction, int dies, in
     sqlite3_progress_handler(db, 0, NULL, NULL);
     int released = scenario->release == NULL ? SQLITE_OK : run(other, scenario->release);
     if (!outcome.autocommit) {
-        // Check whether the transaction can still write. It cannot if its snapshot is stale, or if it is deadlocked with the
-        // other connection.
+        // Check whether the transaction can still write. It cannot write if its snapshot is stale, or if it is
+        // deadlocked with the other connection.
         int again = run(db, "INSERT INTO t(v) VALUES('probe')");
         outcome.can_continue = again != SQLITE_BUSY_SNAPSHOT && again != SQLITE_BUSY;
         if (outcome.can_continue != (released == SQLITE_OK) && again != SQLITE_BUSY_SNAPSHOT) {
@@ -249,7 +249,7 @@ static void run_scenario(const struct scenario *scenario) {
         }
         struct outcome outcome = run_child(scenario, transaction, dies);
         int this = count_rows("this"), before = count_rows("before");
-        if (outcome.code != scenario->code) { // some errors occur only inside, or only outside, a transaction
+        if (outcome.code != scenario->code) { // some errors occur only inside a transaction, and others only outside one
             continue;
         }
         met = 1;

@@ -4,7 +4,7 @@
 #include <stddef.h>
 #include <string.h>
 
-// The next fault: the `nth` call of `operation` on a file whose name ends in `ending` fails once.
+// The next fault to inject: the `nth` call to `operation` on a file whose name ends in `ending` fails once.
 static struct {
     const char *operation, *ending;
     int nth, code;
