@@ -44,21 +44,6 @@ impl Family {
             Family::Fault => "fault",
         }
     }
-
-    /// Returns the name with a NUL terminator, for C.
-    #[must_use]
-    pub const fn name_with_nul(self) -> &'static str {
-        match self {
-            Family::None => "none\0",
-            Family::Request => "request\0",
-            Family::Access => "access\0",
-            Family::State => "state\0",
-            Family::Cluster => "cluster\0",
-            Family::Link => "link\0",
-            Family::Capacity => "capacity\0",
-            Family::Fault => "fault\0",
-        }
-    }
 }
 
 /// What happened, in terms that are the same for every system.

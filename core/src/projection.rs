@@ -37,15 +37,6 @@ macro_rules! names {
                 }
             }
 
-            /// Returns the symbolic name with a NUL terminator, for C.
-            #[must_use]
-            pub const fn name_with_nul(self) -> &'static str {
-                match self.0 {
-                    $($number => concat!(stringify!($ident), "\0"),)*
-                    _ => concat!($unknown, "\0"),
-                }
-            }
-
             /// Returns the value with this number, even if it is unknown to this build.
             #[must_use]
             pub const fn from_number(number: u8) -> $type {

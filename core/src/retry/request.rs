@@ -335,19 +335,6 @@ impl Request {
         }
     }
 
-    /// Returns the state in its in-memory layout, for comparison with the C implementation.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn to_bytes(&self) -> [u8; 36] {
-        let times = [self.created_at, self.timeout_ms, self.ready_at, self.started_at];
-        let words = times.into_iter().chain([self.first_doubt_at, self.last_doubt_at, self.attempts]);
-        let mut bytes = words
-            .flat_map(u32::to_ne_bytes)
-            .chain([self.phase, self.flags, self.situation.bits(), self.stop_reason])
-            .chain([self.lost.number(), self.epoch, self.verifications, self.continuations]);
-        core::array::from_fn(|_| bytes.next().unwrap_or(0))
-    }
-
     /// Returns whether any of `flags` is set.
     const fn has(&self, flags: u8) -> bool {
         self.flags & flags != 0

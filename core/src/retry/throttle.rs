@@ -317,23 +317,6 @@ impl ThrottleState {
         }
         self.updated_at = now;
     }
-
-    /// Returns the state in its in-memory layout, for comparison with the C implementation.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn to_bytes(&self) -> [u8; 36] {
-        let words = [
-            self.paused_until,
-            self.updated_at,
-            self.last_success_at,
-            self.last_failure_at,
-            self.last_progress_at,
-        ];
-        let halves = self.in_flight.into_iter().chain([self.window, self.interval_ms, self.sequence]);
-        let bytes = words.into_iter().flat_map(u32::to_ne_bytes).chain(halves.flat_map(u16::to_ne_bytes));
-        let mut bytes = bytes.chain([self.level, self.epoch, self.responding, self.reserved]);
-        core::array::from_fn(|_| bytes.next().unwrap_or(0))
-    }
 }
 
 impl Incident {

@@ -64,12 +64,6 @@ impl Table {
         strings::without_nul(self.0.source)
     }
 
-    /// Returns the source with a NUL terminator, for C.
-    #[must_use]
-    pub const fn source_with_nul(&self) -> &'static str {
-        self.0.source
-    }
-
     /// Returns the table of exception classes raised by this domain's client, if there is one.
     #[must_use]
     pub const fn classes(&self) -> Option<&'static Table> {

@@ -23,13 +23,6 @@ impl Row {
         }
     }
 
-    /// Like `string`, but with a NUL terminator for C. Returns `"\0"` for a custom table, whose strings are not
-    /// NUL-terminated.
-    #[inline(always)]
-    fn string_with_nul(&self, column: Column) -> &'static str {
-        self.table.strings(column).with_nul(self.id as usize)
-    }
-
     /// Returns the table that contains the row.
     #[must_use]
     pub const fn table(&self) -> &'static Table {
@@ -80,27 +73,11 @@ impl Row {
         self.string(Column::Message)
     }
 
-    /// Returns the name with a NUL terminator, for C.
-    #[inline]
-    #[must_use]
-    #[doc(hidden)]
-    pub fn name_with_nul(&self) -> &'static str {
-        self.string_with_nul(Column::Name)
-    }
-
-    /// Returns the message with a NUL terminator, for C.
-    #[inline]
-    #[must_use]
-    #[doc(hidden)]
-    pub fn message_with_nul(&self) -> &'static str {
-        self.string_with_nul(Column::Message)
-    }
-
-    /// Returns the text with a NUL terminator, for C.
+    /// Returns the text with a NUL terminator, for C. It is `"\0"` for a custom table, whose strings are not terminated.
     #[must_use]
     #[doc(hidden)]
     pub fn text_with_nul(&self) -> &'static str {
-        self.string_with_nul(Column::Text)
+        self.table.strings(Column::Text).with_nul(self.id as usize)
     }
 
     /// Returns the upstream system's error text for the code, or `""` if there is none. Variable parts appear as
