@@ -10,7 +10,7 @@
 use std::collections::BTreeSet;
 use std::fmt::Debug;
 
-use derrno::{Code, Effect, Situation, ToCode, embedded};
+use derrno::{Code, Effect, Kind, Situation, ToCode, embedded};
 use embassy_net::{dns, tcp, udp};
 use embedded_hal::i2c::NoAcknowledgeSource;
 use embedded_hal::{digital, i2c, pwm, spi};
@@ -89,4 +89,21 @@ fn a_failed_bus_transfer_may_have_been_applied() {
     }
     assert!(!ErrorKind::TimedOut.verdict().may_retry(Situation::PLAIN));
     assert!(tcp::ConnectError::TimedOut.verdict().may_retry(Situation::PLAIN));
+}
+
+#[test]
+fn a_kind_converts_to_the_closest_io_error_kind() {
+    for (kind, expected) in [
+        (Kind::OUT_OF_RANGE, ErrorKind::InvalidInput),
+        (Kind::UNSUPPORTED, ErrorKind::Unsupported),
+        (Kind::UNAUTHENTICATED, ErrorKind::PermissionDenied),
+        (Kind::NOT_FOUND, ErrorKind::NotFound),
+        (Kind::ALREADY_EXISTS, ErrorKind::AlreadyExists),
+        (Kind::SESSION_EXPIRED, ErrorKind::NotConnected),
+        (Kind::CONNECTION_LOST, ErrorKind::ConnectionReset),
+        (Kind::EXHAUSTED, ErrorKind::OutOfMemory),
+        (Kind::PROTOCOL, ErrorKind::InvalidData),
+    ] {
+        assert_eq!(ErrorKind::from(kind), expected, "{kind}");
+    }
 }

@@ -11,6 +11,7 @@
 #include <derrno/mqtt.h>
 #include <derrno/nats.h>
 #include <derrno/quic.h>
+#include <derrno/retry_state.h>
 #include <derrno/sqlstate.h>
 #include <derrno/tls.h>
 #include <derrno/zookeeper.h>
@@ -85,6 +86,8 @@ static void format_truncates_and_terminates(void) {
     const size_t length = sizeof whole - 1;
     CHECK(derrno_format(NULL, 0, CODE(ZOOKEEPER, -101)) == length);
     CHECK(derrno_format(NULL, 100, CODE(ZOOKEEPER, -101)) == length);
+    char untouched[] = "x"; // a negative size that was converted to size_t
+    CHECK(derrno_format(untouched, (size_t)-1, CODE(ZOOKEEPER, -101)) == length && untouched[0] == 'x');
     for (size_t len = 0; len <= length + 2; len++) {
         char *buf = (char *)malloc(len ? len : 1); // so that valgrind and the sanitizers detect an overrun
         CHECK(derrno_format(buf, len, CODE(ZOOKEEPER, -101)) == length);
@@ -124,6 +127,7 @@ static void text_refines_a_code(void) {
     CHECK_CODE(refined(busy, "database is locked"), "dqlite:5@16 SQLITE_BUSY");
     CHECK(IN(derrno_with_text(busy, "database is locked", 3), DERRNO_DQLITE_CONTEXT_WIRE));
     CHECK(IN(derrno_with_text(busy, NULL, 10), DERRNO_DQLITE_CONTEXT_WIRE));
+    CHECK(IN(derrno_with_text(busy, "database is locked", (size_t)-1), DERRNO_DQLITE_CONTEXT_WIRE));
     CHECK_CODE(refined(derrno_from_native(999, 5), "database is locked"), "0x03e7:5");
     CHECK(refined(CODE(JETSTREAM, 10077), "maximum messages exceeded").context.number == 1);
     CHECK(refined(CODE(JETSTREAM, 10077), "(js.c:535): maximum messages exceeded").context.number == 1); // nats_GetLastError()
@@ -280,6 +284,11 @@ static void received_bytes_are_decoded(void) {
     CHECK(derrno_decode_http((const uint8_t *)head, strlen(head), &d, sizeof d) == DERRNO_DECODED_FAILED && d.code.native == 503);
     CHECK(derrno_decode_grpc(DERRNO_GRPC_PART_TRAILERS, (const uint8_t *)trailers, strlen(trailers), &d, sizeof d) == DERRNO_DECODED_FAILED);
     CHECK(d.code.native == DERRNO_GRPC_UNAVAILABLE);
+    const char web[] = "\x80\0\0\0\x10grpc-status: 5\r\n";
+    CHECK(derrno_decode_grpc(DERRNO_GRPC_PART_WEB, (const uint8_t *)web, sizeof web - 1, &d, sizeof d) == DERRNO_DECODED_FAILED);
+    CHECK(d.code.native == DERRNO_GRPC_NOT_FOUND);
+    const char limited[] = "{\"stats\":{\"rate_limits_hit\":[\"read\"]}}";
+    CHECK(derrno_retry_after_fauna(limited, strlen(limited)) == 1000 && derrno_retry_after_fauna(NULL, 3) == 0);
     const uint8_t record[] = {21, 3, 3, 0, 2, 2, 40};
     CHECK(derrno_decode_tls(record, sizeof record, &d, sizeof d) == DERRNO_DECODED_FAILED && d.code.native == 40);
     CHECK(decode_nats(3, "", &d) == DERRNO_DECODED_MALFORMED);

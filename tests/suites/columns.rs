@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use derrno::{Code, Domain, Row, classify, status};
+use derrno::{Code, Domain, Row, Table, classify, status};
 
 fn rows() -> impl Iterator<Item = Row> {
     Domain::ALL.iter().flat_map(|domain| domain.table().expect("every system is enabled").rows())
@@ -44,6 +44,7 @@ fn every_column_agrees_with_the_rows_in_every_context() {
                 "{code}"
             );
             assert_eq!(code.errno(), row.map_or(verdict.kind().errno(), |row| row.errno()), "{code}");
+            assert_eq!(code.parent(), row.and_then(|row| row.parent()).map(|row| row.code()), "{code}");
             assert_eq!(code.closes(), row.is_some_and(|row| row.closes()), "{code}");
         }
     }
@@ -65,4 +66,13 @@ fn a_domain_finds_the_same_code_by_name_and_by_text_as_its_table() {
             );
         }
     }
+}
+
+#[test]
+fn a_table_has_its_source_and_a_row_has_its_status() {
+    for definition in derrno_codes::definitions() {
+        let table = Table::for_domain(Domain::new(definition.number)).expect("every system is enabled");
+        assert_eq!(table.source(), definition.source);
+    }
+    assert_eq!(Code::new(Domain::JETSTREAM, 10037).row().map(|row| row.status()), Some(404));
 }

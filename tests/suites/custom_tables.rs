@@ -1,7 +1,10 @@
 //! Tests custom domains declared with `#[derive(ToCode)]`. The macro's error messages are tested in its own crate.
 #![forbid(unsafe_code)]
 
-use derrno::{Advice, Code, Domain, Effect, Kind, Lost, Origin, Severity, Table, ToCode, Verdict};
+use derrno::table::declare;
+use derrno::{
+    Advice, Code, Domain, Effect, Errno, Kind, Lost, Origin, RegisterError, Severity, Table, ToCode, Verdict,
+};
 use derrno_codes::{csv, custom};
 
 #[derive(ToCode)]
@@ -80,4 +83,46 @@ fn the_host_reads_the_tables_from_a_section_that_is_not_loaded() {
     for len in [4, 20, 64, 4096] {
         assert!(custom::read("truncated", &elf[..len]).is_err(), "{len} bytes");
     }
+}
+
+/// Declares a table in which the codes 1 and 2 have the same text.
+fn declared(number: u16, name: &'static str) -> &'static Table {
+    let row = |native, name| {
+        declare::row(native, name, Verdict::from_kind(Kind::TIMEOUT), "it is late").text("a beat late")
+    };
+    let rows = Vec::leak(vec![row(1, "FIRST"), row(2, "SECOND")]);
+    Box::leak(Box::new(declare::table(Domain::new(number), name, "\0", rows)))
+}
+
+#[test]
+fn a_declared_row_has_the_errno_of_its_kind_and_is_found_by_number_and_text() {
+    let row = declared(0x8000, "timer").by_pattern(Some(2), b"a beat late").expect("the text matches");
+    assert_eq!((row.name(), row.errno()), ("SECOND", Errno::ETIMEDOUT));
+}
+
+#[test]
+fn only_the_exact_name_of_a_domain_is_built_in() {
+    assert!(Domain::ALL.iter().all(|domain| declare::is_builtin(domain.name())));
+    for name in ["", "mqt", "mqtts", "mqtx"] {
+        assert!(!declare::is_builtin(name), "{name}");
+    }
+}
+
+#[test]
+fn a_table_is_registered_only_with_a_free_number_and_a_valid_name() {
+    let table = declared(0x8000, "timer_2");
+    assert_eq!((table.register(), table.register()), (Ok(()), Ok(())));
+    assert_eq!(Code::new(table.domain(), 2).name(), Some("SECOND"));
+    for (number, name, error) in [
+        (0x7fff, "metronome", RegisterError::Reserved),
+        (0xfd00, "2timer", RegisterError::BadName),
+        (0xfd00, "ti-mer", RegisterError::BadName),
+        (0xfd00, "mqtt", RegisterError::BadName),
+        (0xfd00, "timer_2", RegisterError::Taken("timer_2")),
+        (0x8000, "metronome", RegisterError::Taken("timer_2")),
+    ] {
+        assert_eq!(declared(number, name).register(), Err(error), "{number:#x} {name}");
+    }
+    assert_eq!(declared(0xfd00, "metronome").register(), Ok(()));
+    assert!(RegisterError::Taken("timer_2").to_string().contains("timer_2"));
 }

@@ -229,6 +229,16 @@ fn dropped_events_are_reported_when_no_record_is_left() {
     assert_eq!(drain(journal), [Record { count: 0, dropped: 3, boot: 1, last_boot: 1, ..report }]);
 }
 
+#[test]
+fn a_lost_event_counter_is_rebuilt_from_the_records() {
+    let memory = Memory::<2>::new();
+    let journal = booted(&memory);
+    (1..=2).for_each(|native| journal.log(code(native), Severity::ERROR, 0, 0, &[]));
+    words(&memory)[8..11].iter().for_each(|copy| copy.store(0, Relaxed)); // all three copies of `logged`
+    journal.recover();
+    assert_eq!(summary(&drain(journal)), [(1, 1, 0), (2, 1, 0)]);
+}
+
 /// The snapshot represents journals on devices in the field. If this test fails, fix the code, not the snapshot.
 #[test]
 fn a_journal_written_by_the_first_release_is_still_read() {
@@ -283,6 +293,23 @@ fn journals_are_found_anywhere_in_a_dump() {
     assert_eq!(dump::find(&bytes(&corrupt))[0].corrupt, 1);
 }
 
+#[test]
+fn a_dump_has_no_journal_if_two_of_its_first_words_are_wrong_or_its_size_is_impossible() {
+    // The first five words are the two magic numbers and three copies of the number of slots.
+    let changes: [&[(usize, u32)]; 5] = [
+        &[(0, 7), (1, 7)],
+        &[(0, 7), (4, 7)],
+        &[(2, 7), (3, 8)],
+        &[(2, 0), (3, 0), (4, 0)],
+        &[(2, 256), (3, 256), (4, 256)],
+    ];
+    for change in changes {
+        let mut corrupt = image(&busy());
+        change.iter().for_each(|(at, value)| corrupt[*at] = *value);
+        assert_eq!(dump::find(&bytes(&corrupt)), [], "{change:?}");
+    }
+}
+
 #[forbid(unsafe_code)]
 #[test]
 fn the_macros_log_to_the_declared_journal() {
@@ -306,4 +333,12 @@ fn the_macros_log_to_the_declared_journal() {
         "a custom code is fatal"
     );
     assert_eq!((records[3].code, records[3].time, &*records[3].args), (code(104), 42, &[1, u32::MAX][..]));
+
+    // Log only one fault: a second would turn off the clock for every journal in this process.
+    derrno::log::log_fault(0x100, 1, 2, 3);
+    derrno::log::log_watchdog(4);
+    for (native, site, args) in [(boot::FAULT, 0x100, &[1, 2, 3][..]), (boot::WATCHDOG, 0, &[4])] {
+        let record = JOURNAL.peek().inspect(|record| JOURNAL.confirm(record)).expect("it was logged");
+        assert_eq!((record.code, record.site, &*record.args), (Code::new(Domain::BOOT, native), site, args));
+    }
 }

@@ -86,7 +86,7 @@ fn bit_flip_or_truncation_never_yields_another_record() {
 
 #[test]
 fn a_malformed_record_is_rejected_even_with_a_correct_checksum() {
-    let cases: [(&[u8], FrameError); 9] = [
+    let cases: [(&[u8], FrameError); 10] = [
         (&[], FrameError::Corrupt),
         (&[0, 9, 1], FrameError::Corrupt),                   // no timestamp
         (&[5, 9, 1, 1, 1, 2, 3, 4, 5], FrameError::Corrupt), // five arguments
@@ -94,6 +94,7 @@ fn a_malformed_record_is_rejected_even_with_a_correct_checksum() {
         (&[0, 9, 1, 0xff, 0xff, 0xff, 0xff, 0x10], FrameError::Corrupt), // a 33-bit timestamp
         (&[0, 9, 1, 0x80, 0x80, 0x80, 0x80, 0x80, 0], FrameError::Corrupt),
         (&[0x40, 9, 1, 1, 1, 2, 3], FrameError::Corrupt), // a merged record with a count of 1
+        (&[0xff, 1, 9, 1, 1], FrameError::Corrupt),       // the highest shape of this version
         (&[0x80, 2, 9, 1, 1], FrameError::NewerVersion),
         (&[0xff; 100], FrameError::Corrupt),
     ];
@@ -104,6 +105,12 @@ fn a_malformed_record_is_rejected_even_with_a_correct_checksum() {
     assert_eq!(Record::from_frame(&framed(&[0, 9, 1, 1, 1])), Err(FrameError::Corrupt), "a trailing byte");
     let long_and_newer = [&[0x80, 2][..], &[1; 128]].concat();
     assert_eq!(Record::from_frame(&framed(&long_and_newer)), Err(FrameError::NewerVersion));
+}
+
+#[test]
+fn errors_and_arguments_can_be_printed() {
+    assert_ne!(FrameError::Foreign.to_string(), FrameError::Corrupt.to_string());
+    assert_eq!(format!("{:?}", Record::new(Code::new(Domain::ERRNO, 5), 0, [1, 2]).args), "[1, 2]");
 }
 
 #[test]
@@ -129,6 +136,8 @@ fn the_tracker_reports_gaps_duplicates_and_restarts() {
         (record(0, 0, 1), Arrival::Restart { missing: 0 }),
         (record(1, 0, 99), Arrival::InOrder),
         (record(2, 0, 1), Arrival::Restart { missing: 2 }),
+        (record(u32::MAX - 9, 0, 1), Arrival::Restart { missing: u32::MAX - 9 }),
+        (record(0, 0, 1), Arrival::Restart { missing: 0 }), // not a gap of 9
     ] {
         assert_eq!(tracker.track(&record), arrival, "{record:?}");
     }

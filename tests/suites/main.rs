@@ -16,4 +16,5 @@ mod store;
 mod tables;
 mod text;
 mod vendor;
+mod verdict;
 mod wire;

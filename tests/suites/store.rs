@@ -208,7 +208,28 @@ fn a_bad_range_or_foreign_data_is_an_error() {
         (block_on(store.save()), block_on(store.peek())),
         (Err(StoreError::Corrupt), Err(StoreError::Corrupt))
     );
+    assert_ne!(Error::Corrupt.to_string(), Error::InvalidRange.to_string());
+    assert!(format!("{store:?}").contains("0..512"), "{store:?}");
     assert_eq!((block_on(store.erase()), block_on(store.save())), (Ok(()), Ok(1)));
+}
+
+#[test]
+fn one_save_moves_every_slot_and_the_record_that_is_being_sent() {
+    let (mut flash, memory) = (Flash::<128>::new(4), Memory::<1>::new());
+    let journal = Journal::new(&memory, || 0);
+    log(&journal, 1, Severity::ERROR, 0);
+    assert!(journal.peek().is_some());
+    log(&journal, 2, Severity::ERROR, 0);
+    assert_eq!(block_on(open(&mut flash, &journal).unwrap().save()), Ok(2));
+}
+
+#[test]
+fn a_record_that_is_larger_than_a_page_is_an_error_and_stays_in_the_journal() {
+    let (mut flash, memory) = (Flash::<32>::new(4), Memory::<1>::new());
+    let journal = Journal::new(&memory, || 0);
+    log(&journal, 5, Severity::FATAL, u32::MAX);
+    assert_eq!(block_on(open(&mut flash, &journal).unwrap().save()), Err(StoreError::InvalidRange));
+    assert!(journal.peek().is_some());
 }
 
 #[test]

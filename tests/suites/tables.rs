@@ -198,6 +198,9 @@ fn invalid_text_gives_a_specific_parse_error() {
         ("zookeeper:", E::UnknownName),
         ("zookeeper:NONODES", E::UnknownName),
         ("zookeeper:1.5", E::UnknownName),
+        ("zookeeper:0x", E::UnknownName),
+        ("zookeeper:0xZZ", E::UnknownName),
+        ("zookeeper:40P01", E::UnknownName), // a SQLSTATE
         ("zookeeper:99999999999", E::NumberTooLarge),
         ("fauna:time_out@", E::BadContext),
         ("fauna:time_out@65536", E::BadContext),
@@ -485,6 +488,7 @@ fn platform_errno_numbers_round_trip() {
         assert_eq!(platform.number(Code::new(Domain::ZOOKEEPER, 2)), None);
         assert_eq!(platform.number(Code::new(Domain::ERRNO, 4711)), None);
     }
+    assert_eq!(Platform::NEWLIB.name(), "newlib");
     assert_eq!(Platform::from_id(0).map(|one| one.id()), None);
     assert_eq!(
         Platform::CURRENT.code(110).map(|code| code.to_string()).as_deref(),

@@ -101,6 +101,7 @@ fn invalid_http_response_is_malformed_at_its_first_bad_byte() {
         ("HTTP/1.1 50 x\r\n\r\n", 8),
         ("HTTP/1.1 5030 x\r\n\r\n", 8),
         ("HTTP/1.1 050 x\r\n\r\n", 8),
+        ("HTTP/1.1 50x x\r\n\r\n", 8),
     ] {
         assert_eq!(http::response(bytes.as_bytes()), Decoded::Malformed(at), "{bytes}");
     }
@@ -262,4 +263,131 @@ fn postgresql_message_with_a_wrong_length_or_terminator_is_malformed() {
     assert_eq!(field(b"VERROR\0C40001\0\0", b'C'), Some(&b"40001"[..]));
     assert_eq!(field(b"VERROR\0C40001\0\0", b'D'), None);
     assert_eq!(field(b"Dx\0Dy\0\0", b'D'), Some(&b"x"[..]), "the first of two");
+}
+
+#[test]
+fn the_longest_tls_record_and_a_long_http2_frame_are_read_to_their_end() {
+    use derrno::wire::{http2, tls};
+    assert_eq!(tls::record(&hex("17 0303 4800")), Decoded::Incomplete(0x4800));
+    assert_eq!(tls::record(&hex("17 0303 4801")), Decoded::Malformed(3));
+    assert_eq!(http2::frame(&hex("010203 00 00 00000001"), 1), Decoded::Incomplete(0x01_0203));
+}
+
+#[test]
+fn invalid_fluss_frame_is_malformed_at_its_first_bad_byte() {
+    for (bytes, at) in [
+        ("00000000", 0),                            // no room for a type
+        ("00000001 01", 0),                         // no room for a request ID
+        ("00000005 03 00000001", 4),                // an unknown type
+        ("00000001 02", 5),                         // no code
+        ("00000007 01 00000001 0800", 9),           // the code 0
+        ("00000008 01 00000001 080c 0b", 11),       // an unknown wire type
+        ("0000000c 02 08 ffffffffffffffffff02", 6), // a varint of 65 bits
+    ] {
+        assert_eq!(fluss::frame(&hex(bytes)), Decoded::Malformed(at), "{bytes}");
+    }
+}
+
+#[test]
+fn unknown_fluss_fields_and_mqtt_properties_are_skipped() {
+    let code_and_message = |decoded| match decoded {
+        Decoded::Failed(derrno::wire::Failure { code, message, .. }) => (code.native(), message),
+        other => panic!("{other:?}"),
+    };
+    // Fields of 64 and 32 bits, the varint 128, and then the code and the text.
+    let item = hex("29 0102030405060708 35 01020304 38 8001 080c 1202 6e6f");
+    assert_eq!(code_and_message(fluss::item(&item, fluss::CodeField::First)), (12, &b"no"[..]));
+    // A DISCONNECT with a byte, a 32-bit integer, a varint and a string before the reason.
+    let packet = hex("e0 15 8b 13 2401 1100000005 0b8001 1c000161 1f00026e6f");
+    assert_eq!(code_and_message(derrno::wire::mqtt::packet(&packet, 5)), (0x8b, &b"no"[..]));
+}
+
+#[test]
+fn mqtt_packet_must_have_a_valid_type_flags_and_length() {
+    for (bytes, expected) in [
+        ("62 02 0001", Decoded::NotAnError(4)),              // PUBREL
+        ("3b 00", Decoded::NotAnError(2)),                   // PUBLISH with flags
+        ("30 ffffff7f", Decoded::Incomplete((1 << 28) - 1)), // the longest packet
+        ("60 02 0001", Decoded::Malformed(0)),               // PUBREL without its flag
+        ("10 00", Decoded::Malformed(0)),                    // CONNECT
+        ("30 8080808000", Decoded::Malformed(1)),            // a length of five bytes
+    ] {
+        assert_eq!(derrno::wire::mqtt::packet(&hex(bytes), 5), expected, "{bytes}");
+    }
+}
+
+#[test]
+fn invalid_dqlite_grpc_or_zookeeper_message_is_malformed_at_its_first_bad_byte() {
+    use derrno::wire::grpc;
+    let too_large = failure(&[1, 2, 3], 1 << 40, "no");
+    assert_eq!(wire(&too_large), Decoded::Malformed(32));
+    assert_eq!(grpc::web(&hex("02 00000000")), Decoded::Malformed(0));
+    assert_eq!(grpc::web(b"\x80\0\0\0\x03a:b"), Decoded::Malformed(8));
+    let connected = hex("00000017 00000000 00007530 0000000000000001 00000000 00 ffff");
+    assert_eq!(zookeeper::connect(&connected), Decoded::Malformed(25));
+    let unknown_operation = multi_reply("00000002 00 00000000  00000063 00 00000000");
+    assert_eq!(zookeeper::multi(&unknown_operation), Decoded::Malformed(29));
+}
+
+/// Returns ZooKeeper's reply to a multi with these results.
+fn multi_reply(results: &str) -> Vec<u8> {
+    let body = hex(&format!("00000001 0000000000000001 00000000 {results} ffffffff 01 ffffffff"));
+    [&(body.len() as u32).to_be_bytes()[..], &body].concat()
+}
+
+#[test]
+fn a_multi_is_read_past_every_kind_of_successful_result() {
+    let (path, stat) = ("00000002 2f61", "00".repeat(68));
+    // create, setData, getData and create2
+    let reply = multi_reply(&format!(
+        "00000001 00 00000000 {path}  00000005 00 00000000 {stat}
+         00000004 00 00000000 {path} {stat}  0000000f 00 00000000 {path} {stat}"
+    ));
+    assert_eq!(zookeeper::multi(&reply), Decoded::NotAnError(reply.len()));
+}
+
+#[test]
+fn a_multi_reports_the_first_operation_that_failed_by_itself() {
+    for (errors, expected) in [([-2, -101, -110], -101), ([0, -2, -2], 0)] {
+        let reply =
+            multi_reply(&errors.map(|error: i32| format!("ffffffff 00 {error:08x} {error:08x}")).concat());
+        let Decoded::Failed(failure) = zookeeper::multi(&reply) else { panic!("{errors:?}") };
+        assert_eq!(failure.code.native(), expected, "{errors:?}");
+    }
+}
+
+#[test]
+fn a_fauna_body_that_is_not_an_object_leaves_only_the_status() {
+    use derrno::wire::fauna;
+    for (body, message) in [("[1]", "[1]"), (" ", "")] {
+        let Decoded::Failed(failure) = fauna::response(503, body.as_bytes()) else { panic!("{body}") };
+        assert_eq!((failure.code.context(), failure.message), (503, message.as_bytes()));
+    }
+    assert_eq!(fauna::response(200, b"[1]"), Decoded::NotAnError(3));
+    assert_eq!(fauna::event(b"[1]\n"), Decoded::Malformed(0));
+    assert_eq!(fauna::event(b"{x"), Decoded::Malformed(1));
+}
+
+/// `make verify` runs the complete JSONTestSuite.
+#[test]
+fn json_is_validated_strictly() {
+    let is_valid =
+        |value| matches!(nats::jetstream(format!("{{\"a\":{value}}}").as_bytes()), Decoded::NotAnError(_));
+    for value in ["true", "false", "-1.5e+3", r#""\u00e9""#] {
+        assert!(is_valid(value), "{value}");
+    }
+    for value in ["[1}", "1.", r#""\u00g9""#, "\"\t\"", "1} {"] {
+        assert!(!is_valid(value), "{value}");
+    }
+}
+
+#[test]
+fn any_error_in_reply_to_zookeeper_authentication_closes_the_connection() {
+    for (xid, closes) in [("fffffffc", true), ("00000004", false)] {
+        let reply = hex(&format!("00000010 {xid} 0000000000000001 fffffff8"));
+        assert!(
+            matches!(zookeeper::reply(&reply), Decoded::Failed(found) if found.closes == closes),
+            "{xid}"
+        );
+    }
 }

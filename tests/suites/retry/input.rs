@@ -34,6 +34,12 @@ fn a_long_timeout_is_clamped() {
         [0, 5_000, 1 << 31, u32::MAX - 1, NO_TIMEOUT].map(remaining),
         [0, 5_000, 0x7fff_0000, 0x7fff_0000, NO_TIMEOUT]
     );
+    let longest = Request::new(0xffff, u32::MAX - 1, Situation::PLAIN);
+    assert_eq!(
+        longest.remaining_ms(0),
+        0x7fff_ffff,
+        "it does not expire if the clock steps back by a minute"
+    );
 }
 
 #[test]

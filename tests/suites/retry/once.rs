@@ -76,6 +76,16 @@ fn a_slow_verification_counts_from_its_start() {
     assert_eq!(caller.poll(), Step::Verify);
 }
 
+#[test]
+fn an_id_expires_three_seconds_before_the_server_forgets_it() {
+    for (elapsed, next) in [(116_999, Step::Send), (117_000, IN_DOUBT)] {
+        let mut caller = Caller::new(Situation::DEDUP);
+        caller.poll();
+        caller.now += elapsed;
+        assert_eq!(caller.report(Verdict::from_kind(Kind::TIMEOUT), 0), next, "after {elapsed} ms");
+    }
+}
+
 // nats-server#7302
 #[test]
 fn an_id_is_trusted_for_two_minutes_from_its_first_attempt() {

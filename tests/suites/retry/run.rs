@@ -1,6 +1,7 @@
 //! Tests the blocking and async retry loops against a real socket and on a virtual clock.
 
 use std::cell::Cell;
+use std::collections::BTreeSet;
 use std::io::{self, BufRead, BufReader, Read, Write};
 use std::net::{Ipv4Addr, SocketAddr, TcpListener, TcpStream};
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -216,6 +217,7 @@ fn the_error_says_why_the_loop_stopped() {
     let result = poll_once(options.run_async(&clock, async || Err::<(), _>(refused())));
     let error = result.expect("it does not yield").expect_err("the server is down");
     assert_eq!((error.outcome, error.reason), (Outcome::Failed, Some(StopReason::Deadline)));
+    assert!(!error.in_doubt());
     assert_eq!(std::error::Error::source(&error).map(ToString::to_string), Some(refused().to_string()));
     assert!(error.attempts > 2 && seen.into_inner().expect("no thread panicked").starts_with(&[1, 2]));
 
@@ -261,4 +263,42 @@ fn a_classifier_can_override_the_verdict_and_the_wait() {
         Some(Ok(7))
     );
     assert!(clock.now.get() >= 5_000);
+}
+
+#[test]
+fn on_retry_is_not_called_if_no_retry_follows() {
+    let on_retry = |attempt: &Attempt| panic!("{attempt:?}");
+    assert!(Retry::new(MINUTE, Situation::PLAIN).on_retry(&on_retry).run(|| Err::<(), _>(LOST)).is_err());
+}
+
+#[test]
+fn only_the_maximum_duration_means_no_deadline() {
+    let wait_49_days = Failure::new(&LOST).retry_after(u32::MAX - 1);
+    for (timeout, expected) in [(Duration::MAX, Ok(())), (Duration::MAX / 2, Err(Some(StopReason::Deadline)))]
+    {
+        let (clock, mut results) = (Virtual::default(), [Err(wait_49_days), Ok(())].into_iter());
+        let retry = Retry::new(timeout, Situation::IDEMPOTENT);
+        let result = poll_once(retry.run_async_mut(&clock, async || results.next().expect("two attempts")));
+        assert_eq!(result.expect("it does not yield").map_err(|error| error.reason), expected);
+    }
+}
+
+#[test]
+fn a_sleep_function_provides_jitter() {
+    let mut clock = tokio::time::sleep;
+    assert!((0..100).map(|_| clock.random()).collect::<BTreeSet<_>>().len() > 90);
+}
+
+/// The state machine needs 15 random low bits.
+#[test]
+fn devices_that_fail_together_draw_different_jitter_whichever_bits_of_their_seeds_differ() {
+    let time = Virtual::default();
+    for shift in [0, 16] {
+        let draws: Vec<_> =
+            (0..1_000).map(|serial| DelayClock::new(&time, || 5_000, serial << shift).random()).collect();
+        for bit in 0..15 {
+            let ones = draws.iter().filter(|draw| *draw >> bit & 1 == 1).count();
+            assert!((400..600).contains(&ones), "seeds << {shift}: bit {bit} is set in {ones} of 1000 draws");
+        }
+    }
 }

@@ -83,6 +83,23 @@ fn repeated_not_leader_responses_are_probed_often_without_any_history() {
 }
 
 #[test]
+fn frequent_probing_ends_after_exactly_ten_seconds() {
+    let mut was_busy = busy(10);
+    let last_success = was_busy.now - 10;
+    let mut in_election = Caller::new(Situation::PLAIN);
+    let created = in_election.now;
+    (0..6).for_each(|_| _ = in_election.fail(Kind::NOT_LEADER));
+    for (elapsed, expected) in [(9_999, [100, 400]), (10_000, [1_600, 800])] {
+        (was_busy.now, in_election.now) = (last_success + elapsed, created + elapsed);
+        let pauses = [
+            longest_pauses(&was_busy, Kind::NO_LEADER, 1),
+            longest_pauses(&in_election, Kind::NOT_LEADER, 1),
+        ];
+        assert_eq!(pauses.concat(), expected, "after {elapsed} ms");
+    }
+}
+
+#[test]
 fn a_bus_timeout_gets_several_attempts_in_two_seconds() {
     for (timeout, attempt_ms, least) in
         [(2_000, 1, 6), (2_000, 25, 6), (2_000, 250, 4), (100, 5, 4), (5_000, 25, 4)]

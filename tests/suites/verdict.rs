@@ -1,0 +1,85 @@
+//! Building verdicts and situations, formatting them, and converting kinds to other error types.
+
+use std::io::ErrorKind;
+
+use derrno::{Code, Domain, Kind, Origin, Situation, Verdict, status, zookeeper};
+
+#[test]
+fn a_default_origin_applies_only_to_an_error_without_one() {
+    let busy = Verdict::from_kind(Kind::BUSY);
+    let from_client = busy.with_origin(Origin::CLIENT);
+    assert_eq!(busy.with_default_origin(Origin::HOST), busy.with_origin(Origin::HOST));
+    assert_eq!(from_client.with_default_origin(Origin::HOST), from_client);
+    assert_eq!(Verdict::OK.with_default_origin(Origin::HOST), Verdict::OK);
+}
+
+#[test]
+fn setting_a_flag_twice_keeps_it() {
+    let situation = Situation::IN_TRANSACTION | Situation::DEDUP;
+    assert_eq!(situation | Situation::IN_TRANSACTION, situation);
+}
+
+#[test]
+fn a_kind_from_a_newer_release_behaves_like_unknown() {
+    let columns = |kind: Kind| (kind.name(), kind.family(), kind.grpc(), kind.http(), kind.errno());
+    for kind in (Kind::COUNT..=u8::MAX).map(Kind::from_number) {
+        assert_eq!(columns(kind), columns(Kind::UNKNOWN), "{kind:?}");
+    }
+}
+
+#[test]
+fn formatted_values_contain_their_names() {
+    let code = Code::new(Domain::ZOOKEEPER, zookeeper::CONNECTIONLOSS);
+    let (verdict, row) = (code.verdict(), code.row().expect("a listed code"));
+    for (text, name) in [
+        (format!("{verdict}"), "connection_lost, reconnect, maybe_applied"),
+        (format!("{}", verdict.unlisted()), "unlisted"),
+        (format!("{verdict:?}"), "connection_lost"),
+        (format!("{:?}", verdict.kind()), "connection_lost"),
+        (format!("{:?}", Situation::DEDUP), "DEDUP"),
+        (format!("{code:?}"), "CONNECTIONLOSS"),
+        (format!("{row:?}"), "CONNECTIONLOSS"),
+        (format!("{:?}", code.domain()), "zookeeper"),
+        (format!("{:?}", row.table()), "zookeeper"),
+    ] {
+        assert!(text.contains(name), "`{text}` does not contain `{name}`");
+    }
+}
+
+#[test]
+fn a_kind_converts_to_the_closest_io_error_kind() {
+    for (kind, expected) in [
+        (Kind::OUT_OF_RANGE, ErrorKind::InvalidInput),
+        (Kind::TOO_LARGE, ErrorKind::FileTooLarge),
+        (Kind::UNSUPPORTED, ErrorKind::Unsupported),
+        (Kind::UNAUTHENTICATED, ErrorKind::PermissionDenied),
+        (Kind::ALREADY_EXISTS, ErrorKind::AlreadyExists),
+        (Kind::READ_ONLY, ErrorKind::ReadOnlyFilesystem),
+        (Kind::BUSY, ErrorKind::ResourceBusy),
+        (Kind::SESSION_EXPIRED, ErrorKind::NotConnected),
+        (Kind::CONNECTION_LOST, ErrorKind::ConnectionReset),
+        (Kind::NO_QUORUM, ErrorKind::HostUnreachable),
+        (Kind::TIMEOUT, ErrorKind::TimedOut),
+        (Kind::QUOTA_EXCEEDED, ErrorKind::QuotaExceeded),
+        (Kind::PROTOCOL, ErrorKind::InvalidData),
+    ] {
+        assert_eq!(ErrorKind::from(kind), expected, "{kind}");
+    }
+}
+
+#[test]
+fn an_unlisted_code_gets_the_kind_of_its_status_but_is_never_retried() {
+    for (number, kind) in [
+        (400, Kind::INVALID_ARGUMENT),
+        (401, Kind::UNAUTHENTICATED),
+        (403, Kind::PERMISSION_DENIED),
+        (408, Kind::TIMEOUT),
+        (412, Kind::FAILED_PRECONDITION),
+        (413, Kind::TOO_LARGE),
+        (501, Kind::UNSUPPORTED),
+        (599, Kind::INTERNAL),
+    ] {
+        let verdict = status::fallback(number);
+        assert_eq!((verdict.kind(), verdict.may_retry(Situation::IDEMPOTENT)), (kind, false), "{number}");
+    }
+}
