@@ -19,7 +19,7 @@ fn report(rc: i32) {
 
 fn drain_through_defmt() {
     while let Some(record) = JOURNAL.peek() {
-        defmt::println!("{}", record); // for people
+        defmt::println!("{}", record); // human-readable
         defmt::println!("{=[u8]}", record.to_frame().as_slice()); // for `derrno decode`
         JOURNAL.confirm(&record);
     }
