@@ -1,4 +1,4 @@
-//! Checks the size of the C API. Also checks that its types reject common mistakes at compile time.
+//! Checks that the C API stays within its limit on public functions, and that its types reject common mistakes at compile time.
 
 use std::process::Command;
 

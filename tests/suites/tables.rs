@@ -398,7 +398,8 @@ fn handshake_alert_is_not_applied() {
 /// retry.
 #[test]
 fn http2_http3_and_quic_guarantee_only_what_their_standards_do() {
-    // RFC 9113, 8.7; RFC 9114, 4.1.1; and responses to the first packet of a connection.
+    // These codes guarantee that the request was not processed; see RFC 9113 section 8.7 and RFC 9114 section 4.1.1. The QUIC
+    // codes are responses to the first packet of a connection.
     let guarantees = [(Domain::HTTP2, 7), (Domain::HTTP3, 0x10b), (Domain::QUIC, 2), (Domain::QUIC, 11)];
     for (domain, ends_link) in [(Domain::HTTP2, 3), (Domain::HTTP3, 3), (Domain::QUIC, 0)] {
         for row in domain.table().expect("every system is enabled").rows() {

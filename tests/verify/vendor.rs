@@ -111,7 +111,7 @@ fn sizes(size: &str, file: &Path) -> [usize; 3] {
     [(); 3].map(|()| numbers.next().and_then(|number| number.parse().ok()).expect("a number"))
 }
 
-/// Returns the flash size of a Cortex-M0 program that contains only one function of a vendored copy.
+/// Returns the flash size of a Cortex-M0 program that links only `function` from the vendored source.
 fn flash(copy: &Path, function: &str) -> usize {
     let mut gcc = compiler("arm-none-eabi-gcc", copy);
     gcc.args(CORTEX_M0).args(DISCARD_UNUSED).args([

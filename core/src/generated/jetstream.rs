@@ -155,9 +155,9 @@ pub const STREAM_TEMPLATE_DELETE_ERR_F: i32 = 10067;
 pub const STREAM_TEMPLATE_NOT_FOUND_ERR: i32 = 10068;
 /// `JSStreamUpdateErrF`: the stream could not be updated; see the error message for details, and check its configuration before retrying.
 pub const STREAM_UPDATE_ERR_F: i32 = 10069;
-/// `JSStreamWrongLastMsgIDErrF`: the last message ID is not the expected one; check whether your message was stored, then reread the stream and retry.
+/// `JSStreamWrongLastMsgIDErrF`: the last message ID does not match the expected value; check whether your message was stored, then reread the stream and retry.
 pub const STREAM_WRONG_LAST_MSG_ID_ERR_F: i32 = 10070;
-/// `JSStreamWrongLastSequenceErrF`: the last sequence is not the expected one; check whether your message was stored, then reread the stream and retry.
+/// `JSStreamWrongLastSequenceErrF`: the last sequence number does not match the expected value; check whether your message was stored, then reread the stream and retry.
 pub const STREAM_WRONG_LAST_SEQUENCE_ERR_F: i32 = 10071;
 /// `JSTempStorageFailedErr`: there is no temporary storage for the restore; free space, and check whether the stream exists before retrying. No current release sends it.
 pub const TEMP_STORAGE_FAILED_ERR: i32 = 10072;
@@ -1644,10 +1644,10 @@ the stream template could not be deleted; check whether it still exists\0\
 there is no such stream template; check the template name\0\
 the stream could not be updated; see the error message for details, and check its configuration before retrying\0\
 the new limits are lower than the settings of some consumers; first update the consumers listed in the error message\0\
-the last message ID is not the expected one; check whether your message was stored, then reread the stream and retry\0\
-the last message ID is not the expected one; reread the stream and retry\0\
-the last sequence is not the expected one; check whether your message was stored, then reread the stream and retry\0\
-the last sequence is not the expected one because another write came first; reread the stream and retry\0\
+the last message ID does not match the expected value; check whether your message was stored, then reread the stream and retry\0\
+the last message ID does not match the expected value; reread the stream and retry\0\
+the last sequence number does not match the expected value; check whether your message was stored, then reread the stream and retry\0\
+the last sequence number does not match the expected value because another write came first; reread the stream and retry\0\
 there is no temporary storage for the restore; free space, and check whether the stream exists before retrying\0\
 the subject and body have different template names; use the same template name in both\0\
 a standalone server supports only one replica; request a single replica, or use a cluster\0\
@@ -1823,18 +1823,18 @@ static MESSAGES_AT: [u32; 263] = [
     1958, 2034, 2119, 2177, 2269, 2350, 2416, 2494, 2614, 2675, 2753, 2833, 2909, 2987, 3085, 3163, 3227, 3295, 3346,
     3397, 3488, 3578, 3657, 3712, 3781, 3837, 3939, 4063, 4193, 4257, 4324, 4403, 4499, 4563, 4625, 4721, 4813, 4889,
     4995, 5159, 5265, 5357, 5445, 5546, 5631, 5711, 5799, 5904, 5993, 6065, 6148, 6240, 6311, 6393, 6468, 6521, 6627,
-    6738, 6831, 6906, 7004, 7135, 7203, 7269, 7335, 7407, 7465, 7577, 7694, 7811, 7884, 7999, 8103, 8214, 8301, 8391,
-    8504, 8653, 8783, 8954, 9126, 9243, 9305, 9417, 9508, 9577, 9638, 9710, 9769, 9817, 9904, 9962, 10021, 10069,
-    10134, 10194, 10260, 10321, 10399, 10502, 10590, 10650, 10756, 10809, 10877, 10969, 11088, 11171, 11221, 11284,
-    11378, 11486, 11630, 11679, 11734, 11792, 11871, 11934, 12040, 12109, 12178, 12240, 12305, 12361, 12441, 12507,
-    12584, 12665, 12736, 12796, 12866, 12935, 12990, 13061, 13132, 13197, 13260, 13331, 13500, 13573, 13652, 13704,
-    13812, 13866, 13932, 14034, 14087, 14126, 14180, 14232, 14286, 14343, 14406, 14468, 14528, 14577, 14658, 14719,
-    14784, 14848, 14899, 14962, 15024, 15088, 15150, 15235, 15325, 15395, 15457, 15502, 15590, 15694, 15809, 15880,
-    15936, 16013, 16098, 16182, 16262, 16325, 16397, 16471, 16536, 16588, 16666, 16779, 16884, 16964, 17036, 17101,
-    17178, 17242, 17294, 17352, 17397, 17446, 17531, 17592, 17666, 17747, 17797, 17872, 17945, 18021, 18116, 18260,
-    18408, 18464, 18527, 18588, 18675, 18784, 18880, 18992, 19059, 19176, 19301, 19400, 19448, 19555, 19611, 19710,
-    19797, 19888, 19973, 20020, 20087, 20161, 20226, 20289, 20363, 20440, 20513, 20581, 20655, 20732, 20802, 20903,
-    21014, 21132, 21197, 21323,
+    6738, 6831, 6906, 7004, 7135, 7203, 7269, 7335, 7407, 7465, 7577, 7694, 7821, 7904, 8036, 8157, 8268, 8355, 8445,
+    8558, 8707, 8837, 9008, 9180, 9297, 9359, 9471, 9562, 9631, 9692, 9764, 9823, 9871, 9958, 10016, 10075, 10123,
+    10188, 10248, 10314, 10375, 10453, 10556, 10644, 10704, 10810, 10863, 10931, 11023, 11142, 11225, 11275, 11338,
+    11432, 11540, 11684, 11733, 11788, 11846, 11925, 11988, 12094, 12163, 12232, 12294, 12359, 12415, 12495, 12561,
+    12638, 12719, 12790, 12850, 12920, 12989, 13044, 13115, 13186, 13251, 13314, 13385, 13554, 13627, 13706, 13758,
+    13866, 13920, 13986, 14088, 14141, 14180, 14234, 14286, 14340, 14397, 14460, 14522, 14582, 14631, 14712, 14773,
+    14838, 14902, 14953, 15016, 15078, 15142, 15204, 15289, 15379, 15449, 15511, 15556, 15644, 15748, 15863, 15934,
+    15990, 16067, 16152, 16236, 16316, 16379, 16451, 16525, 16590, 16642, 16720, 16833, 16938, 17018, 17090, 17155,
+    17232, 17296, 17348, 17406, 17451, 17500, 17585, 17646, 17720, 17801, 17851, 17926, 17999, 18075, 18170, 18314,
+    18462, 18518, 18581, 18642, 18729, 18838, 18934, 19046, 19113, 19230, 19355, 19454, 19502, 19609, 19665, 19764,
+    19851, 19942, 20027, 20074, 20141, 20215, 20280, 20343, 20417, 20494, 20567, 20635, 20709, 20786, 20856, 20957,
+    21068, 21186, 21251, 21377,
 ];
 static NAME_SLOTS: [Slot; 318] = [
     Slot::new(7068, 30, 251), Slot::new(9463, 39, 187), Slot::new(2256, 29, 91), Slot::new(1915, 19, 77),

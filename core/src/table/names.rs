@@ -6,7 +6,7 @@ use super::strings::Strings;
 
 /// A perfect hash table of a domain's names and aliases.
 pub struct NameIndex {
-    /// How densely long names are sampled; see [`sum`].
+    /// The sampling density for long names; see [`sum`].
     pub halvings: u32,
     /// Maps the [`sum`] of a name to its slot.
     pub perfect: Perfect,

@@ -8,7 +8,7 @@ use crate::derived::Texts;
 use crate::finding::{Confidence, Evidence, Layer};
 use crate::notice::Notice;
 
-/// The patterns for a system, or for a separately named component.
+/// The patterns for a system, or for a component that appears in logs under its own name.
 pub(crate) struct Group {
     /// The domains of the system's codes.
     pub(crate) domains: &'static [Domain],

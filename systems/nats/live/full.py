@@ -30,7 +30,7 @@ def start():
 
 
 async def publish_until_full():
-    """Returns the numbers of the acknowledged messages, and the exception raised for the message that does not fit."""
+    """Returns the indices of the acknowledged messages, and the exception raised for the message that does not fit."""
     nc = await nats.connect(f"nats://127.0.0.1:{PORT}", connect_timeout=TIMEOUT)
     js, stored = nc.jetstream(timeout=TIMEOUT), []
     await js.add_stream(name="full", subjects=["full.*"])

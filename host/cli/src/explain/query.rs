@@ -85,7 +85,7 @@ impl<'a> Query<'a> {
         let mut found: Vec<_> = found.into_iter().map(|(key, fit)| (fit, key)).collect();
         found.sort();
         let mut codes: Vec<_> = found.into_iter().map(|(_, (_, _, _, code))| code).collect();
-        // If the query has no domain and some domains define the context, the other domains are excluded.
+        // If the query specifies a context but no domain, keep only the domains that define that context, if there are any.
         let has_context = |code: &Code| code.row().map(|row| row.context()) == self.context;
         if self.domain.is_none() && codes.iter().any(has_context) {
             codes.retain(|code| self.context.is_none() || has_context(code));
