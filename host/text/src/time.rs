@@ -196,6 +196,14 @@ fn date_and_time(text: &[u8], now: i64) -> Option<(Time, usize)> {
             [before @ .., _] => (before, number(text, colon - 1, 1)?),
             [] => return None,
         };
+        // A collector may prefix each line with the name of a rotated file: `api.log.2026-11-26_00:05:35`.
+        let is_in_file_name = || {
+            let name = before.rsplit(|byte| matches!(byte, b' ' | b':')).next().unwrap_or(before);
+            name.windows(".log.".len()).any(|part| part == b".log.")
+        };
+        if before.ends_with(b"_") && is_in_file_name() {
+            return None;
+        }
         let (ms, mut end) = fraction(text, colon + 6);
         if let [b' ', half @ (b'A' | b'P'), b'M', after @ ..] = rest(end)
             && hour <= 12
@@ -397,6 +405,7 @@ mod tests {
             ("1795651535.123 x", 123, Some(0)),
             ("level=error ts=2026-11-26T00:05:35.123Z x", 123, Some(0)),
             ("web_1  | 2026-11-26 00:05:35 x", 0, None),
+            ("api.log.1.2026-11-27_13:55:31 2026-11-26 00:05:35.008 x", 8, None),
         ] {
             assert_eq!(time(line.as_bytes(), NOW), Some(Time { ms: want + part, zone }), "{line}");
         }
