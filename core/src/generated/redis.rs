@@ -29,7 +29,7 @@ pub const NOAUTH: i32 = 3;
 pub const WRONGPASS: i32 = 4;
 /// `NOPERM`: the user has no permission for this command or key, but any earlier writes by a script remain; grant access with `ACL SETUSER`.
 pub const NOPERM: i32 = 5;
-/// `NOSCRIPT`: the script is not cached, such as after a restart, so nothing ran; send the script with EVAL.
+/// `NOSCRIPT`: the script is not cached, for example after a restart, so nothing ran; send the script with EVAL.
 pub const NOSCRIPT: i32 = 6;
 /// `LOADING`: the server is loading its dataset; wait, then retry.
 pub const LOADING: i32 = 7;
@@ -43,7 +43,7 @@ pub const NOTBUSY: i32 = 10;
 pub const MASTERDOWN: i32 = 11;
 /// `MISCONF`: the server cannot save to disk and is rejecting writes; check its log, disk space and directory permissions, and verify any write before retrying.
 pub const MISCONF: i32 = 12;
-/// `READONLY`: the server is a replica, such as after a failover, and refused the write; find the primary, and verify earlier writes.
+/// `READONLY`: the server is a replica, for example after a failover, and refused the write; find the primary, and verify earlier writes.
 pub const READONLY: i32 = 13;
 /// `OOM`: the server reached `maxmemory` and cannot evict keys; delete keys, raise `maxmemory`, or set `maxmemory-policy`.
 pub const OOM: i32 = 14;
@@ -438,7 +438,7 @@ the database index is out of range; use a lower index, or raise `databases`\0\
 the value would be too large; split the value, or raise `proto-max-bulk-len`\0\
 the expiry time is zero, negative or too large; specify a positive expiry time within range\0\
 a transaction is already open; send EXEC first\0\
-no transaction is open, such as after a reconnect, so the commands before EXEC ran individually; read back the data before retrying them\0\
+no transaction is open, for example after a reconnect, so the commands before EXEC ran individually; read back the data before retrying them\0\
 there is no transaction to discard; no action is needed\0\
 WATCH is not allowed inside MULTI; send WATCH before MULTI\0\
 a background save is in progress; wait for the save to finish\0\
@@ -458,7 +458,7 @@ the server requires authentication; set the password in the client\0\
 the user name or password is wrong, or the user is disabled; check the credentials\0\
 the user has no permission for this command or key, but any earlier writes by a script remain; grant access with `ACL SETUSER`\0\
 the user has no permission for this command or key, so the command did not run; grant access with `ACL SETUSER`\0\
-the script is not cached, such as after a restart, so nothing ran; send the script with EVAL\0\
+the script is not cached, for example after a restart, so nothing ran; send the script with EVAL\0\
 the server is loading its dataset; wait, then retry\0\
 a long-running script is blocking the server; wait, or stop the script with `SCRIPT KILL`\0\
 the script has already written data and cannot be killed; wait for it to finish, or, if you can afford to lose unsaved data, run `SHUTDOWN NOSAVE`\0\
@@ -466,7 +466,7 @@ no script is running; no action is needed\0\
 the replica lost its connection to the primary and refused the command to avoid serving stale data; query the primary, or wait\0\
 the server cannot save to disk and is rejecting writes; check its log, disk space and directory permissions, and verify any write before retrying\0\
 the server cannot save to disk and refused the write; free up disk space or fix the directory permissions\0\
-the server is a replica, such as after a failover, and refused the write; find the primary, and verify earlier writes\0\
+the server is a replica, for example after a failover, and refused the write; find the primary, and verify earlier writes\0\
 the server reached `maxmemory` and cannot evict keys; delete keys, raise `maxmemory`, or set `maxmemory-policy`\0\
 the server reached `maxmemory` and refused the write; delete keys, raise `maxmemory`, or set `maxmemory-policy`\0\
 a command was rejected while being queued, so no command in the transaction ran; fix that command, then retry the transaction\0\
@@ -494,10 +494,10 @@ Valkey redirected the command to the primary; retry on the primary\0\
 this Valkey command requires a subscription; subscribe first\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 72] = [
-    0, 111, 180, 284, 414, 495, 577, 641, 710, 808, 904, 975, 1053, 1109, 1185, 1262, 1354, 1401, 1538, 1594, 1653,
-    1715, 1787, 1890, 1969, 2043, 2102, 2236, 2340, 2451, 2518, 2598, 2735, 2849, 2916, 2999, 3126, 3238, 3331, 3383,
-    3473, 3620, 3662, 3789, 3935, 4041, 4159, 4271, 4383, 4509, 4633, 4731, 4789, 4918, 5004, 5110, 5180, 5285, 5408,
-    5523, 5622, 5710, 5802, 5883, 5985, 6098, 6168, 6244, 6300, 6379, 6446, 6507,
+    0, 111, 180, 284, 414, 495, 577, 641, 710, 808, 904, 975, 1053, 1109, 1185, 1262, 1354, 1401, 1542, 1598, 1657,
+    1719, 1791, 1894, 1973, 2047, 2106, 2240, 2344, 2455, 2522, 2602, 2739, 2853, 2920, 3003, 3130, 3242, 3339, 3391,
+    3481, 3628, 3670, 3797, 3943, 4049, 4171, 4283, 4395, 4521, 4645, 4743, 4801, 4930, 5016, 5122, 5192, 5297, 5420,
+    5535, 5634, 5722, 5814, 5895, 5997, 6110, 6180, 6256, 6312, 6391, 6458, 6519,
 ];
 static NAME_SLOTS: [Slot; 51] = [
     Slot::new(333, 6, 56), Slot::new(175, 8, 37), Slot::new(459, 5, 70), Slot::new(390, 9, 63),
