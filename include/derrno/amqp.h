@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The error codes of amqp. Generated from its table; do not edit.
+// Error codes for amqp. Generated from its table; do not edit.
 #ifndef DERRNO_SYSTEM_AMQP_H
 #define DERRNO_SYSTEM_AMQP_H
 
@@ -12,7 +12,7 @@
 
 #define DERRNO_DOMAIN_AMQP 40
 
-// Contexts of amqp, for derrno_with_context().
+// Contexts in the amqp domain, for use with derrno_with_context().
 #define DERRNO_AMQP_CONTEXT_COMMAND DERRNO_CONTEXT(1) // in reply to the command itself
 #define DERRNO_AMQP_CONTEXT_LOGIN DERRNO_CONTEXT(2) // while connecting
 #define DERRNO_AMQP_CONTEXT_CONSUME DERRNO_CONTEXT(3) // while waiting for messages
@@ -70,7 +70,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the amqp domain, with no context, using an inline lookup.
+// Returns the verdict for a native number in the amqp domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_amqp_classify(int32_t native) {
     static const derrno_verdict dense[2] = {
         0x00019707u, 0x8000a801u,

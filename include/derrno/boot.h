@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The error codes of boot. Generated from its table; do not edit.
+// Error codes for boot. Generated from its table; do not edit.
 #ifndef DERRNO_SYSTEM_BOOT_H
 #define DERRNO_SYSTEM_BOOT_H
 
@@ -28,7 +28,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the boot domain, with no context, using an inline lookup.
+// Returns the verdict for a native number in the boot domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_boot_classify(int32_t native) {
     static const derrno_verdict dense[20] = {
         0x00000000u, 0x00000000u, 0x00000000u, 0x00000000u, 0x00000000u, 0x0007a822u, 0x0007a825u, 0x0007a825u,

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The error codes of coap. Generated from its table; do not edit.
+// Error codes for coap. Generated from its table; do not edit.
 #ifndef DERRNO_SYSTEM_COAP_H
 #define DERRNO_SYSTEM_COAP_H
 
@@ -11,7 +11,7 @@
 
 #define DERRNO_DOMAIN_COAP 36
 
-// Contexts of coap, for derrno_with_context().
+// Contexts in the coap domain, for use with derrno_with_context().
 #define DERRNO_COAP_CONTEXT_ONCE DERRNO_CONTEXT(1) // for a request sent once
 
 // Codes of coap: RFC 7252, 7959, 8132, 8323, 8768, 9177; coap3/pdu.h 4.3.1.
@@ -51,7 +51,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the coap domain, with no context, using an inline lookup.
+// Returns the verdict for a native number in the coap domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_coap_classify(int32_t native) {
     static const derrno_verdict dense[63] = {
         0x80000000u, 0x80000000u, 0x80000000u, 0x80000000u, 0x80000000u, 0x80000000u, 0x80000000u, 0x80000000u,

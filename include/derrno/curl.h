@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The error codes of curl. Generated from its table; do not edit.
+// Error codes for curl. Generated from its table; do not edit.
 #ifndef DERRNO_SYSTEM_CURL_H
 #define DERRNO_SYSTEM_CURL_H
 
@@ -13,7 +13,7 @@
 
 #define DERRNO_DOMAIN_CURL 35
 
-// Contexts of curl, for derrno_with_context().
+// Contexts in the curl domain, for use with derrno_with_context().
 #define DERRNO_CURL_CONTEXT_NOT_SENT DERRNO_CONTEXT(1) // before the request was sent
 
 // Codes of curl: curl/curl.h 7.88.1, and of 8.22-rc.
@@ -123,7 +123,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the curl domain, with no context, using an inline lookup.
+// Returns the verdict for a native number in the curl domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_curl_classify(int32_t native) {
     static const derrno_verdict dense[103] = {
         0x00000000u, 0x0001a707u, 0x0001a221u, 0x00019602u, 0x00019707u, 0x0002621au, 0x0002621au, 0x0002621au,

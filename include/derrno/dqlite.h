@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The error codes of dqlite. Generated from its table; do not edit.
+// Error codes for dqlite. Generated from its table; do not edit.
 #ifndef DERRNO_SYSTEM_DQLITE_H
 #define DERRNO_SYSTEM_DQLITE_H
 
@@ -15,13 +15,13 @@
 #define DERRNO_DOMAIN_RAFT 4
 #define DERRNO_DOMAIN_DQLITEPY 11
 
-// Contexts of dqlite, for derrno_with_context().
+// Contexts in the dqlite domain, for use with derrno_with_context().
 #define DERRNO_DQLITE_CONTEXT_WIRE DERRNO_CONTEXT(1) // in a FAILURE on the wire
 #define DERRNO_DQLITE_CONTEXT_LEGACY DERRNO_CONTEXT(2) // in a FAILURE from a server older than 1.6
 #define DERRNO_DQLITE_CONTEXT_OTHER_TEXT DERRNO_CONTEXT(3)
 #define DERRNO_DQLITE_CONTEXT_RAFT DERRNO_CONTEXT(256)
 
-// Contexts of sqlite, for derrno_with_context().
+// Contexts in the sqlite domain, for use with derrno_with_context().
 #define DERRNO_SQLITE_CONTEXT_AT_COMMIT DERRNO_CONTEXT(1) // in response to COMMIT
 #define DERRNO_SQLITE_CONTEXT_ROWS_KEPT DERRNO_CONTEXT(2) // after the statement changed rows
 #define DERRNO_SQLITE_CONTEXT_UNCOMMITTED DERRNO_CONTEXT(3) // while a write statement is unfinished
@@ -188,7 +188,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the dqlite domain, with no context, using an inline lookup.
+// Returns the verdict for a native number in the dqlite domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_dqlite_classify(int32_t native) {
     static const derrno_verdict dense[25] = {
         0x00000000u, 0x00539801u, 0x00019805u, 0x00579221u, 0x8000a801u, 0x8000a801u, 0x0064d823u, 0x8000a801u,
@@ -206,7 +206,7 @@ static inline derrno_verdict derrno_dqlite_classify(int32_t native) {
     return derrno_sparse_(&table, native);
 }
 
-// Returns the verdict of a native number in the sqlite domain, with no context, using an inline lookup.
+// Returns the verdict for a native number in the sqlite domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_sqlite_classify(int32_t native) {
     static const derrno_verdict dense[103] = {
         0x00000000u, 0x00039602u, 0x0003a825u, 0x00039709u, 0x00236511u, 0x00235210u, 0x00235210u, 0x0027a221u,
@@ -255,7 +255,7 @@ static inline derrno_verdict derrno_sqlite_classify(int32_t native) {
     return derrno_sparse_(&table, native);
 }
 
-// Returns the verdict of a native number in the raft domain, with no context, using an inline lookup.
+// Returns the verdict for a native number in the raft domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_raft_classify(int32_t native) {
     static const derrno_verdict dense[26] = {
         0x00000000u, 0x0007a221u, 0x00059602u, 0x0005560cu, 0x0005560cu, 0x00059602u, 0x0065d823u, 0x00055316u,
@@ -267,7 +267,7 @@ static inline derrno_verdict derrno_raft_classify(int32_t native) {
     return derrno_dense_(&table, native);
 }
 
-// Returns the verdict of a native number in the dqlitepy domain, with no context, using an inline lookup.
+// Returns the verdict for a native number in the dqlitepy domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_dqlitepy_classify(int32_t native) {
     static const derrno_verdict dense[22] = {
         0x0003a801u, 0x0007d707u, 0x0043a801u, 0x0053960du, 0x00035801u, 0x0001560cu, 0x0001161cu, 0x00035801u,
@@ -314,7 +314,7 @@ int derrno_decode_dqlite(struct derrno_context context,
 }  // extern "C"
 #endif  // __cplusplus
 
-// C evaluates arguments in any order. This macro ensures that a call passed as the first argument finishes before the
+// C evaluates arguments in an unspecified order. This macro ensures that a call passed as the first argument finishes before the
 // client's error code and message are read. It also rejects a 64-bit `rv`, which usually means that the arguments were swapped.
 #ifdef __GNUC__
 #define derrno_from_dqlite_client(rv, failure_code, message)              \

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The error codes of embedded. Generated from its table; do not edit.
+// Error codes for embedded. Generated from its table; do not edit.
 #ifndef DERRNO_SYSTEM_EMBEDDED_H
 #define DERRNO_SYSTEM_EMBEDDED_H
 
@@ -11,13 +11,13 @@
 
 #define DERRNO_DOMAIN_EMBEDDED 46
 
-// Contexts of embedded, for derrno_with_context().
+// Contexts in the embedded domain, for use with derrno_with_context().
 #define DERRNO_EMBEDDED_CONTEXT_SINGLE_OPERATION DERRNO_CONTEXT(1) // in a single read or write
 
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the embedded domain, with no context, using an inline lookup.
+// Returns the verdict for a native number in the embedded domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_embedded_classify(int32_t native) {
     static const derrno_verdict dense[58] = {
         0x00026222u, 0x00026210u, 0x0002621au, 0x00036210u, 0x0002621au, 0x00076222u, 0x0002a201u, 0x00076222u,

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The error codes of errno. Generated from its table; do not edit.
+// Error codes for errno. Generated from its table; do not edit.
 #ifndef DERRNO_SYSTEM_ERRNO_H
 #define DERRNO_SYSTEM_ERRNO_H
 
@@ -12,7 +12,7 @@
 #define DERRNO_DOMAIN_ERRNO 17
 #define DERRNO_DOMAIN_GAI 18
 
-// Contexts of errno, for derrno_with_context().
+// Contexts in the errno domain, for use with derrno_with_context().
 #define DERRNO_ERRNO_CONTEXT_CONNECT DERRNO_CONTEXT(1) // from connect
 #define DERRNO_ERRNO_CONTEXT_CLOSE DERRNO_CONTEXT(2) // from close
 #define DERRNO_ERRNO_CONTEXT_FSYNC DERRNO_CONTEXT(3) // from fsync
@@ -283,7 +283,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the errno domain, with no context, using an inline lookup.
+// Returns the verdict for a native number in the errno domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_errno_lookup_(int32_t native) {
     static const derrno_verdict dense[109] = {
         0x00000000u, 0x00079709u, 0x0007660bu, 0x0007560bu, 0x0007211eu, 0x0007a822u, 0x0007560bu, 0x00079604u,
@@ -359,7 +359,7 @@ static inline derrno_verdict derrno_errno_lookup_(int32_t native) {
     return derrno_sparse_(&table, native);
 }
 
-// Returns the verdict of a native number in the gai domain, with no context, using an inline lookup.
+// Returns the verdict for a native number in the gai domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_gai_classify(int32_t native) {
     static const derrno_verdict dense[11] = {
         0x00019604u, 0x00079801u, 0x00079221u, 0x0003560bu, 0x0001560bu, 0x00019707u, 0x00019707u, 0x0003560bu,
@@ -1000,15 +1000,15 @@ static inline int32_t derrno_errno_native_(int32_t error) {
 //
 //     struct derrno_code code = fsync(fd) == 0 ? derrno_ok() : derrno_from_errno(errno);
 //
-// The result is never a success: 0 maps to derrno_no_response(). -1 maps to an unlisted code rather than EPERM, because it
-// is usually the call's return value passed by mistake. The code describes only the call that failed, not the whole
-// request. Once a request has been sent, report a failure to receive its response as derrno_no_response().
+// The result is never a success: 0 maps to derrno_no_response(). The value -1 maps to an unlisted code rather than EPERM, because
+// it is usually the call's return value passed by mistake. The code describes only the call that failed, not the whole request.
+// Once a request has been sent, report a failure to receive its response as derrno_no_response().
 static inline struct derrno_code derrno_from_errno(int error) {
     const bool keep = error == 0 || error == -1 || error == INT32_MIN;
     return derrno_from_native(DERRNO_DOMAIN_ERRNO, keep ? error : derrno_errno_native_(error < 0 ? -error : error));
 }
 
-// Returns the verdict of derrno_from_errno(error), using an inline lookup.
+// Returns the verdict for derrno_from_errno(error), using an inline lookup.
 static inline derrno_verdict derrno_errno_classify(int error) { return derrno_errno_lookup_(derrno_from_errno(error).native); }
 
 #endif

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The error codes of esp. Generated from its table; do not edit.
+// Error codes for esp. Generated from its table; do not edit.
 #ifndef DERRNO_SYSTEM_ESP_H
 #define DERRNO_SYSTEM_ESP_H
 
@@ -11,7 +11,7 @@
 
 #define DERRNO_DOMAIN_ESP 33
 
-// Contexts of esp, for derrno_with_context().
+// Contexts in the esp domain, for use with derrno_with_context().
 #define DERRNO_ESP_CONTEXT_SAME_CLIENT DERRNO_CONTEXT(1) // on a reused client
 #define DERRNO_ESP_CONTEXT_SINGLE_ATTEMPT DERRNO_CONTEXT(2) // without redirects
 
@@ -248,7 +248,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the esp domain, with no context, using an inline lookup.
+// Returns the verdict for a native number in the esp domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_esp_classify(int32_t native) {
     static const derrno_verdict dense[2] = {
         0x0001a801u, 0x8000a801u,

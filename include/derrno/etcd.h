@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The error codes of etcd. Generated from its table; do not edit.
+// Error codes for etcd. Generated from its table; do not edit.
 #ifndef DERRNO_SYSTEM_ETCD_H
 #define DERRNO_SYSTEM_ETCD_H
 
@@ -14,7 +14,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the etcd domain, with no context, using an inline lookup.
+// Returns the verdict for a native number in the etcd domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_etcd_classify(int32_t native) {
     static const derrno_verdict dense[75] = {
         0x00039602u, 0x0003560bu, 0x00039602u, 0x00039602u, 0x00039604u, 0x00039602u, 0x00139603u, 0x00039603u,

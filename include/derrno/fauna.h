@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The error codes of fauna. Generated from its table; do not edit.
+// Error codes for fauna. Generated from its table; do not edit.
 #ifndef DERRNO_SYSTEM_FAUNA_H
 #define DERRNO_SYSTEM_FAUNA_H
 
@@ -15,7 +15,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the fauna domain, with no context, using an inline lookup.
+// Returns the verdict for a native number in the fauna domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_fauna_classify(int32_t native) {
     static const derrno_verdict dense[70] = {
         0x00065811u, 0x0002621au, 0x0003550fu, 0x00035606u, 0x00035606u, 0x0003650fu, 0x00039707u, 0x00039602u,
@@ -32,7 +32,7 @@ static inline derrno_verdict derrno_fauna_classify(int32_t native) {
     return derrno_dense_(&table, native);
 }
 
-// Returns the verdict of a native number in the fauna_driver domain, with no context, using an inline lookup.
+// Returns the verdict for a native number in the fauna_driver domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_fauna_driver_classify(int32_t native) {
     static const derrno_verdict dense[26] = {
         0x0001a801u, 0x0003a801u, 0x00065811u, 0x00039708u, 0x00039709u, 0x00035606u, 0x0003650fu, 0x00039602u,

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The error codes of fluss. Generated from its table; do not edit.
+// Error codes for fluss. Generated from its table; do not edit.
 #ifndef DERRNO_SYSTEM_FLUSS_H
 #define DERRNO_SYSTEM_FLUSS_H
 
@@ -12,7 +12,7 @@
 #define DERRNO_DOMAIN_FLUSS 1
 #define DERRNO_DOMAIN_FLUSS_JAVA 16
 
-// Contexts of fluss, for derrno_with_context().
+// Contexts in the fluss domain, for use with derrno_with_context().
 #define DERRNO_FLUSS_CONTEXT_ACKS_ALL DERRNO_CONTEXT(1) // write with acks=all
 #define DERRNO_FLUSS_CONTEXT_SINGLE_ATTEMPT_ACKS_LEADER DERRNO_CONTEXT(2) // single attempt with acks 0 or 1
 #define DERRNO_FLUSS_CONTEXT_SINGLE_ATTEMPT DERRNO_CONTEXT(3) // single attempt
@@ -98,7 +98,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the fluss domain, with no context, using an inline lookup.
+// Returns the verdict for a native number in the fluss domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_fluss_classify(int32_t native) {
     static const derrno_verdict dense[77] = {
         0x0001a801u, 0x0003a825u, 0x00000000u, 0x0032631bu, 0x0003a707u, 0x0003a223u, 0x0003560bu, 0x0003960du,
@@ -116,7 +116,7 @@ static inline derrno_verdict derrno_fluss_classify(int32_t native) {
     return derrno_dense_(&table, native);
 }
 
-// Returns the verdict of a native number in the fluss_java domain, with no context, using an inline lookup.
+// Returns the verdict for a native number in the fluss_java domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_fluss_java_classify(int32_t native) {
     static const derrno_verdict dense[105] = {
         0x0003a801u, 0x00019221u, 0x00059812u, 0x00045823u, 0x0004d823u, 0x0032631bu, 0x0003570bu, 0x0001a801u,

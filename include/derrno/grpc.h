@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The error codes of grpc. Generated from its table; do not edit.
+// Error codes for grpc. Generated from its table; do not edit.
 #ifndef DERRNO_SYSTEM_GRPC_H
 #define DERRNO_SYSTEM_GRPC_H
 
@@ -11,7 +11,7 @@
 
 #define DERRNO_DOMAIN_GRPC 19
 
-// Contexts of grpc, for derrno_with_context().
+// Contexts in the grpc domain, for use with derrno_with_context().
 #define DERRNO_GRPC_CONTEXT_NOT_SENT DERRNO_CONTEXT(1) // for a call that was not sent
 #define DERRNO_GRPC_CONTEXT_FROM_ORIGIN DERRNO_CONTEXT(2) // from the handler, for a call sent once
 
@@ -37,7 +37,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the grpc domain, with no context, using an inline lookup.
+// Returns the verdict for a native number in the grpc domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_grpc_classify(int32_t native) {
     static const derrno_verdict dense[18] = {
         0x00000000u, 0x0003281eu, 0x0003a801u, 0x00039602u, 0x0003621du, 0x0003660bu, 0x0003660cu, 0x00039709u,

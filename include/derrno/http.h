@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The error codes of http. Generated from its table; do not edit.
+// Error codes for http. Generated from its table; do not edit.
 #ifndef DERRNO_SYSTEM_HTTP_H
 #define DERRNO_SYSTEM_HTTP_H
 
@@ -11,7 +11,7 @@
 
 #define DERRNO_DOMAIN_HTTP 20
 
-// Contexts of http, for derrno_with_context().
+// Contexts in the http domain, for use with derrno_with_context().
 #define DERRNO_HTTP_CONTEXT_FROM_ORIGIN DERRNO_CONTEXT(2) // from the origin server, for a request sent once
 
 // Codes of http: IANA http-status-codes 2025-09-15; RFC 9110; http 1.5.0, CPython 3.11, nginx 1.22.1; AWS, Cloudflare, IIS.
@@ -100,7 +100,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the http domain, with no context, using an inline lookup.
+// Returns the verdict for a native number in the http domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_http_classify(int32_t native) {
     static const derrno_verdict dense[501] = {
         0x00000000u, 0x00000000u, 0x00000000u, 0x00000000u, 0x00000000u, 0x80000000u, 0x80000000u, 0x80000000u,

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The error codes of http2. Generated from its table; do not edit.
+// Error codes for http2. Generated from its table; do not edit.
 #ifndef DERRNO_SYSTEM_HTTP2_H
 #define DERRNO_SYSTEM_HTTP2_H
 
@@ -11,7 +11,7 @@
 
 #define DERRNO_DOMAIN_HTTP2 24
 
-// Contexts of http2, for derrno_with_context().
+// Contexts in the http2 domain, for use with derrno_with_context().
 #define DERRNO_HTTP2_CONTEXT_NOT_SENT DERRNO_CONTEXT(1) // not sent, or above the last stream of a GOAWAY
 #define DERRNO_HTTP2_CONTEXT_RESET DERRNO_CONTEXT(2) // in RST_STREAM
 #define DERRNO_HTTP2_CONTEXT_GOAWAY DERRNO_CONTEXT(3) // in GOAWAY
@@ -35,7 +35,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the http2 domain, with no context, using an inline lookup.
+// Returns the verdict for a native number in the http2 domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_http2_classify(int32_t native) {
     static const derrno_verdict dense[15] = {
         0x0032241bu, 0x0032a824u, 0x0032a825u, 0x0032a824u, 0x0032641du, 0x0032a824u, 0x0032a824u, 0x0002521au,

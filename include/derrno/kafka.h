@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The error codes of kafka. Generated from its table; do not edit.
+// Error codes for kafka. Generated from its table; do not edit.
 #ifndef DERRNO_SYSTEM_KAFKA_H
 #define DERRNO_SYSTEM_KAFKA_H
 
@@ -11,7 +11,7 @@
 
 #define DERRNO_DOMAIN_KAFKA 22
 
-// Contexts of kafka, for derrno_with_context().
+// Contexts in the kafka domain, for use with derrno_with_context().
 #define DERRNO_KAFKA_CONTEXT_ACKS_ALL DERRNO_CONTEXT(1) // after a write with acks=all
 #define DERRNO_KAFKA_CONTEXT_SINGLE_ATTEMPT_ACKS_LEADER DERRNO_CONTEXT(2) // single attempt with acks 0 or 1
 #define DERRNO_KAFKA_CONTEXT_NOT_PERSISTED DERRNO_CONTEXT(3) // for a message reported as not persisted
@@ -225,7 +225,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the kafka domain, with no context, using an inline lookup.
+// Returns the verdict for a native number in the kafka domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_kafka_classify(int32_t native) {
     static const derrno_verdict dense[337] = {
         0x0001a824u, 0x00019823u, 0x0051641cu, 0x0001a801u, 0x0032641bu, 0x00079221u, 0x0001621au, 0x0001621du,

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The error codes of littlefs. Generated from its table; do not edit.
+// Error codes for littlefs. Generated from its table; do not edit.
 #ifndef DERRNO_SYSTEM_LITTLEFS_H
 #define DERRNO_SYSTEM_LITTLEFS_H
 
@@ -31,7 +31,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the littlefs domain, with no context, using an inline lookup.
+// Returns the verdict for a native number in the littlefs domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_littlefs_classify(int32_t native) {
     static const derrno_verdict dense[2] = {
         0x0004e823u, 0x8000a801u,

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The error codes of lwip. Generated from its table; do not edit.
+// Error codes for lwip. Generated from its table; do not edit.
 #ifndef DERRNO_SYSTEM_LWIP_H
 #define DERRNO_SYSTEM_LWIP_H
 
@@ -11,7 +11,7 @@
 
 #define DERRNO_DOMAIN_LWIP 32
 
-// Contexts of lwip, for derrno_with_context().
+// Contexts in the lwip domain, for use with derrno_with_context().
 #define DERRNO_LWIP_CONTEXT_LWIP_1 DERRNO_CONTEXT(1) // from lwIP 1
 #define DERRNO_LWIP_CONTEXT_CONNECT DERRNO_CONTEXT(2) // while connecting
 #define DERRNO_LWIP_CONTEXT_WRITE DERRNO_CONTEXT(3) // from a TCP write
@@ -38,7 +38,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the lwip domain, with no context, using an inline lookup.
+// Returns the verdict for a native number in the lwip domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_lwip_classify(int32_t native) {
     static const derrno_verdict dense[18] = {
         0x00019805u, 0x0032641bu, 0x0032641bu, 0x0032641bu, 0x0007a222u, 0x0031641cu, 0x0001560cu, 0x00012810u,

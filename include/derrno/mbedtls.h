@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The error codes of mbedtls. Generated from its table; do not edit.
+// Error codes for mbedtls. Generated from its table; do not edit.
 #ifndef DERRNO_SYSTEM_MBEDTLS_H
 #define DERRNO_SYSTEM_MBEDTLS_H
 
@@ -11,7 +11,7 @@
 
 #define DERRNO_DOMAIN_MBEDTLS 27
 
-// Contexts of mbedtls, for derrno_with_context().
+// Contexts in the mbedtls domain, for use with derrno_with_context().
 #define DERRNO_MBEDTLS_CONTEXT_NOT_SENT DERRNO_CONTEXT(1) // before anything was sent
 #define DERRNO_MBEDTLS_CONTEXT_VERSION_2 DERRNO_CONTEXT(2) // from mbedTLS 2
 
@@ -313,7 +313,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the mbedtls domain, with no context, using an inline lookup.
+// Returns the verdict for a native number in the mbedtls domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_mbedtls_classify(int32_t native) {
     static const derrno_verdict dense[224] = {
         0x0032a825u, 0x0032a421u, 0x0001100bu, 0x00329824u, 0x0032970au, 0x00329824u, 0x0001960du, 0x0002291fu,

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The error codes of memcached. Generated from its table; do not edit.
+// Error codes for memcached. Generated from its table; do not edit.
 #ifndef DERRNO_SYSTEM_MEMCACHED_H
 #define DERRNO_SYSTEM_MEMCACHED_H
 
@@ -11,7 +11,7 @@
 
 #define DERRNO_DOMAIN_MEMCACHED 44
 
-// Contexts of memcached, for derrno_with_context().
+// Contexts in the memcached domain, for use with derrno_with_context().
 #define DERRNO_MEMCACHED_CONTEXT_BINARY DERRNO_CONTEXT(1) // as a status of the binary protocol
 #define DERRNO_MEMCACHED_CONTEXT_CONNECT DERRNO_CONTEXT(2) // while connecting
 
@@ -69,7 +69,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the memcached domain, with no context, using an inline lookup.
+// Returns the verdict for a native number in the memcached domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_memcached_classify(int32_t native) {
     static const derrno_verdict dense[50] = {
         0x00000000u, 0x0001a801u, 0x0001521au, 0x0032641bu, 0x0001521au, 0x0032641bu, 0x0032641bu, 0x0032a824u,

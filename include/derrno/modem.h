@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The error codes of modem. Generated from its table; do not edit.
+// Error codes for modem. Generated from its table; do not edit.
 #ifndef DERRNO_SYSTEM_MODEM_H
 #define DERRNO_SYSTEM_MODEM_H
 
@@ -11,7 +11,7 @@
 
 #define DERRNO_DOMAIN_MODEM 42
 
-// Contexts of modem, for derrno_with_context().
+// Contexts in the modem domain, for use with derrno_with_context().
 #define DERRNO_MODEM_CONTEXT_SMS DERRNO_CONTEXT(1) // after +CMS ERROR
 
 // Codes of modem: 3GPP TS 27.007 9.2, 27.005 3.2.5, 24.011 E.2, 23.040 9.2.3.22, by ModemManager 1.20.4 and Gammu 1.42.0.
@@ -205,7 +205,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the modem domain, with no context, using an inline lookup.
+// Returns the verdict for a native number in the modem domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_modem_classify(int32_t native) {
     static const derrno_verdict dense[334] = {
         0x0007a201u, 0x0007621au, 0x00075210u, 0x0007a20du, 0x00079707u, 0x00079708u, 0x00079708u, 0x00079708u,

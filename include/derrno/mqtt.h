@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The error codes of mqtt. Generated from its table; do not edit.
+// Error codes for mqtt. Generated from its table; do not edit.
 #ifndef DERRNO_SYSTEM_MQTT_H
 #define DERRNO_SYSTEM_MQTT_H
 
@@ -13,15 +13,15 @@
 #define DERRNO_DOMAIN_MOSQUITTO 30
 #define DERRNO_DOMAIN_PAHO 31
 
-// Contexts of mqtt, for derrno_with_context().
+// Contexts in the mqtt domain, for use with derrno_with_context().
 #define DERRNO_MQTT_CONTEXT_CONNACK DERRNO_CONTEXT(1) // in response to CONNECT
 #define DERRNO_MQTT_CONTEXT_ACK DERRNO_CONTEXT(2) // in response to PUBLISH or SUBSCRIBE
 #define DERRNO_MQTT_CONTEXT_LEFT DERRNO_CONTEXT(3) // in a client's DISCONNECT
 
-// Contexts of mosquitto, for derrno_with_context().
+// Contexts in the mosquitto domain, for use with derrno_with_context().
 #define DERRNO_MOSQUITTO_CONTEXT_PYTHON DERRNO_CONTEXT(1) // from the Paho Python client
 
-// Contexts of paho, for derrno_with_context().
+// Contexts in the paho domain, for use with derrno_with_context().
 #define DERRNO_PAHO_CONTEXT_ASYNC DERRNO_CONTEXT(1) // from MQTTAsync
 
 // Codes of mqtt: MQTT 5.0, 2.4; MQTT 3.1.1, 3.2.2.3; mosquitto 2.0.11, Paho C 1.3.12, PubSubClient 2.8, lwIP 2.1.3.
@@ -144,7 +144,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the mqtt domain, with no context, using an inline lookup.
+// Returns the verdict for a native number in the mqtt domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_mqtt_classify(int32_t native) {
     static const derrno_verdict dense[31] = {
         0x0033a801u, 0x0033a824u, 0x0033a824u, 0x0033a801u, 0x00339707u, 0x00339602u, 0x00339708u, 0x0033a709u,
@@ -165,7 +165,7 @@ static inline derrno_verdict derrno_mqtt_classify(int32_t native) {
     return derrno_sparse_(&table, native);
 }
 
-// Returns the verdict of a native number in the mosquitto domain, with no context, using an inline lookup.
+// Returns the verdict for a native number in the mosquitto domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_mosquitto_classify(int32_t native) {
     static const derrno_verdict dense[33] = {
         0x00019720u, 0x00011010u, 0x00000000u, 0x00000000u, 0x00000000u, 0x00012910u, 0x00000000u, 0x0001a221u,
@@ -193,7 +193,7 @@ static inline derrno_verdict derrno_mosquitto_classify(int32_t native) {
     return derrno_sparse_(&table, native);
 }
 
-// Returns the verdict of a native number in the paho domain, with no context, using an inline lookup.
+// Returns the verdict for a native number in the paho domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_paho_classify(int32_t native) {
     static const derrno_verdict dense[21] = {
         0x00019805u, 0x00015210u, 0x00019805u, 0x00019805u, 0x00019805u, 0x00019805u, 0x00019707u, 0x00019221u,

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The error codes of mysql. Generated from its table; do not edit.
+// Error codes for mysql. Generated from its table; do not edit.
 #ifndef DERRNO_SYSTEM_MYSQL_H
 #define DERRNO_SYSTEM_MYSQL_H
 
@@ -11,7 +11,7 @@
 
 #define DERRNO_DOMAIN_MYSQL 41
 
-// Contexts of mysql, for derrno_with_context().
+// Contexts in the mysql domain, for use with derrno_with_context().
 #define DERRNO_MYSQL_CONTEXT_IN_BLOCK DERRNO_CONTEXT(1) // inside a transaction, before COMMIT
 #define DERRNO_MYSQL_CONTEXT_CONNECTING DERRNO_CONTEXT(2) // while connecting
 #define DERRNO_MYSQL_CONTEXT_STATEMENT DERRNO_CONTEXT(3) // from a statement, not the login
@@ -2243,7 +2243,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the mysql domain, with no context, using an inline lookup.
+// Returns the verdict for a native number in the mysql domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_mysql_classify(int32_t native) {
     static const derrno_verdict dense[5137] = {
         0x00039822u, 0x0003960du, 0x00039822u, 0x0003560cu, 0x0003100bu, 0x0003a822u, 0x0003a822u, 0x0003a822u,

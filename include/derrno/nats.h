@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The error codes of nats. Generated from its table; do not edit.
+// Error codes for nats. Generated from its table; do not edit.
 #ifndef DERRNO_SYSTEM_NATS_H
 #define DERRNO_SYSTEM_NATS_H
 
@@ -16,10 +16,10 @@
 #define DERRNO_DOMAIN_NATS_PY 12
 #define DERRNO_DOMAIN_NATS_MICRO 14
 
-// Contexts of jetstream, for derrno_with_context().
+// Contexts in the jetstream domain, for use with derrno_with_context().
 #define DERRNO_JETSTREAM_CONTEXT_SINGLE_REPLICA DERRNO_CONTEXT(99) // from a stream with one replica
 
-// Contexts of nats_py, for derrno_with_context().
+// Contexts in the nats_py domain, for use with derrno_with_context().
 #define DERRNO_NATS_PY_CONTEXT_NOT_SENT DERRNO_CONTEXT(1) // raised before sending
 
 // Codes of nats: nats.c status.h 3.13.0.
@@ -311,7 +311,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the nats domain, with no context, using an inline lookup.
+// Returns the verdict for a native number in the nats domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_nats_classify(int32_t native) {
     static const derrno_verdict dense[42] = {
         0x00000000u, 0x0001a801u, 0x0031a424u, 0x0032641bu, 0x00019704u, 0x0051641cu, 0x0052521au, 0x0032641bu,
@@ -325,7 +325,7 @@ static inline derrno_verdict derrno_nats_classify(int32_t native) {
     return derrno_dense_(&table, native);
 }
 
-// Returns the verdict of a native number in the jetstream domain, with no context, using an inline lookup.
+// Returns the verdict for a native number in the jetstream domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_jetstream_classify(int32_t native) {
     static const derrno_verdict dense[228] = {
         0x0003a720u, 0x00039602u, 0x0005521au, 0x00059721u, 0x00039707u, 0x00056315u, 0x00056317u, 0x00056316u,
@@ -362,7 +362,7 @@ static inline derrno_verdict derrno_jetstream_classify(int32_t native) {
     return derrno_dense_(&table, native);
 }
 
-// Returns the verdict of a native number in the nats_status domain, with no context, using an inline lookup.
+// Returns the verdict for a native number in the nats_status domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_nats_status_classify(int32_t native) {
     static const derrno_verdict dense[64] = {
         0x80000000u, 0x80000000u, 0x80000000u, 0x80000000u, 0x80000000u, 0x80000000u, 0x80000000u, 0x80000000u,
@@ -387,7 +387,7 @@ static inline derrno_verdict derrno_nats_status_classify(int32_t native) {
     return derrno_sparse_(&table, native);
 }
 
-// Returns the verdict of a native number in the nats_err domain, with no context, using an inline lookup.
+// Returns the verdict for a native number in the nats_err domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_nats_err_classify(int32_t native) {
     static const derrno_verdict dense[54] = {
         0x0033a708u, 0x00339408u, 0x0033a408u, 0x0033a708u, 0x0033a708u, 0x0033621fu, 0x0033621fu, 0x0033521fu,
@@ -402,7 +402,7 @@ static inline derrno_verdict derrno_nats_err_classify(int32_t native) {
     return derrno_dense_(&table, native);
 }
 
-// Returns the verdict of a native number in the nats_py domain, with no context, using an inline lookup.
+// Returns the verdict for a native number in the nats_py domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_nats_py_classify(int32_t native) {
     static const derrno_verdict dense[101] = {
         0x0001a801u, 0x0001621du, 0x0003521au, 0x0032641bu, 0x00019221u, 0x0032641bu, 0x0001621du, 0x0051641cu,
@@ -423,7 +423,7 @@ static inline derrno_verdict derrno_nats_py_classify(int32_t native) {
     return derrno_dense_(&table, native);
 }
 
-// Returns the verdict of a native number in the nats_micro domain, with no context, using an inline lookup.
+// Returns the verdict for a native number in the nats_micro domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_nats_micro_classify(int32_t native) {
     static const derrno_verdict dense[76] = {
         0x0006a602u, 0x00019602u, 0x8006a801u, 0x8006a801u, 0x8006a801u, 0x8006a801u, 0x8006a801u, 0x8006a801u,

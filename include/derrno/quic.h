@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The error codes of quic. Generated from its table; do not edit.
+// Error codes for quic. Generated from its table; do not edit.
 #ifndef DERRNO_SYSTEM_QUIC_H
 #define DERRNO_SYSTEM_QUIC_H
 
@@ -13,12 +13,12 @@
 #define DERRNO_DOMAIN_HTTP3 25
 #define DERRNO_DOMAIN_QUIC 26
 
-// Contexts of http3, for derrno_with_context().
+// Contexts in the http3 domain, for use with derrno_with_context().
 #define DERRNO_HTTP3_CONTEXT_NOT_SENT DERRNO_CONTEXT(1) // not sent, or not below the identifier of a GOAWAY
 #define DERRNO_HTTP3_CONTEXT_RESET DERRNO_CONTEXT(2) // in RESET_STREAM or STOP_SENDING
 #define DERRNO_HTTP3_CONTEXT_CLOSE DERRNO_CONTEXT(3) // in CONNECTION_CLOSE
 
-// Contexts of quic, for derrno_with_context().
+// Contexts in the quic domain, for use with derrno_with_context().
 #define DERRNO_QUIC_CONTEXT_NOT_SENT DERRNO_CONTEXT(1) // before anything was sent
 
 // Codes of http3: RFC 9114, 8.1; RFC 9204, 6; RFC 9297, 5.2; nghttp3.h 0.8.0, aioquic 1.7.2.
@@ -68,7 +68,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the http3 domain, with no context, using an inline lookup.
+// Returns the verdict for a native number in the http3 domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_http3_classify(int32_t native) {
     static const derrno_verdict dense[18] = {
         0x0032241bu, 0x0032a824u, 0x0032a825u, 0x0032a824u, 0x0032a824u, 0x0032a824u, 0x0032a824u, 0x0032621fu,
@@ -82,7 +82,7 @@ static inline derrno_verdict derrno_http3_classify(int32_t native) {
     return derrno_sparse_(&table, native);
 }
 
-// Returns the verdict of a native number in the quic domain, with no context, using an inline lookup.
+// Returns the verdict for a native number in the quic domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_quic_classify(int32_t native) {
     static const derrno_verdict dense[19] = {
         0x0032241bu, 0x0032a825u, 0x0032521au, 0x0032a824u, 0x0032a824u, 0x0032a824u, 0x0032a824u, 0x0032a824u,

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The error codes of redis. Generated from its table; do not edit.
+// Error codes for redis. Generated from its table; do not edit.
 #ifndef DERRNO_SYSTEM_REDIS_H
 #define DERRNO_SYSTEM_REDIS_H
 
@@ -13,10 +13,10 @@
 #define DERRNO_DOMAIN_REDIS 37
 #define DERRNO_DOMAIN_HIREDIS 38
 
-// Contexts of redis, for derrno_with_context().
+// Contexts in the redis domain, for use with derrno_with_context().
 #define DERRNO_REDIS_CONTEXT_COMMAND DERRNO_CONTEXT(1) // for a single command
 
-// Contexts of hiredis, for derrno_with_context().
+// Contexts in the hiredis domain, for use with derrno_with_context().
 #define DERRNO_HIREDIS_CONTEXT_CONNECT DERRNO_CONTEXT(1) // from redisConnect
 
 // Codes of hiredis: hiredis/read.h 0.14.1, and of 1.4.
@@ -32,7 +32,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the redis domain, with no context, using an inline lookup.
+// Returns the verdict for a native number in the redis domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_redis_classify(int32_t native) {
     static const derrno_verdict dense[36] = {
         0x0003a602u, 0x0003a602u, 0x00039708u, 0x00039708u, 0x0003a709u, 0x0003560bu, 0x0003521au, 0x00035210u,
@@ -45,7 +45,7 @@ static inline derrno_verdict derrno_redis_classify(int32_t native) {
     return derrno_dense_(&table, native);
 }
 
-// Returns the verdict of a native number in the hiredis domain, with no context, using an inline lookup.
+// Returns the verdict for a native number in the hiredis domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_hiredis_classify(int32_t native) {
     static const derrno_verdict dense[9] = {
         0x0051a801u, 0x00000000u, 0x0052641bu, 0x00519201u, 0x0052641bu, 0x0052a824u, 0x0051a421u, 0x0052641du,

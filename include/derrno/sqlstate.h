@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The error codes of sqlstate. Generated from its table; do not edit.
+// Error codes for sqlstate. Generated from its table; do not edit.
 #ifndef DERRNO_SYSTEM_SQLSTATE_H
 #define DERRNO_SYSTEM_SQLSTATE_H
 
@@ -11,7 +11,7 @@
 
 #define DERRNO_DOMAIN_SQLSTATE 23
 
-// Contexts of sqlstate, for derrno_with_context().
+// Contexts in the sqlstate domain, for use with derrno_with_context().
 #define DERRNO_SQLSTATE_CONTEXT_AS_WARNING DERRNO_CONTEXT(1) // as a WARNING
 #define DERRNO_SQLSTATE_CONTEXT_AS_ERROR DERRNO_CONTEXT(2) // as an ERROR
 #define DERRNO_SQLSTATE_CONTEXT_AS_FATAL DERRNO_CONTEXT(3) // as FATAL or PANIC
@@ -302,7 +302,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the sqlstate domain, with no context, using an inline lookup.
+// Returns the verdict for a native number in the sqlstate domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_sqlstate_classify(int32_t native) {
     static const derrno_verdict dense[2] = {
         0x00000000u, 0x8000a801u,

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The error codes of tls. Generated from its table; do not edit.
+// Error codes for tls. Generated from its table; do not edit.
 #ifndef DERRNO_SYSTEM_TLS_H
 #define DERRNO_SYSTEM_TLS_H
 
@@ -12,7 +12,7 @@
 #define DERRNO_DOMAIN_TLS_ALERT 21
 #define DERRNO_DOMAIN_X509 28
 
-// Contexts of tls_alert, for derrno_with_context().
+// Contexts in the tls_alert domain, for use with derrno_with_context().
 #define DERRNO_TLS_ALERT_CONTEXT_NOT_SENT DERRNO_CONTEXT(1) // before anything was sent
 
 // Codes of tls_alert: IANA TLS Alerts; OpenSSL 3.0 ssl3.h tls1.h; rustls 0.23.46; Go crypto/tls/alert.go 09678f415.
@@ -163,7 +163,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the tls_alert domain, with no context, using an inline lookup.
+// Returns the verdict for a native number in the tls_alert domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_tls_alert_classify(int32_t native) {
     static const derrno_verdict dense[32] = {
         0x0032a423u, 0x0032a423u, 0x0032a824u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
@@ -184,7 +184,7 @@ static inline derrno_verdict derrno_tls_alert_classify(int32_t native) {
     return derrno_sparse_(&table, native);
 }
 
-// Returns the verdict of a native number in the x509 domain, with no context, using an inline lookup.
+// Returns the verdict for a native number in the x509 domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_x509_classify(int32_t native) {
     static const derrno_verdict dense[106] = {
         0x00000000u, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,

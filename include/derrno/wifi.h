@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The error codes of wifi. Generated from its table; do not edit.
+// Error codes for wifi. Generated from its table; do not edit.
 #ifndef DERRNO_SYSTEM_WIFI_H
 #define DERRNO_SYSTEM_WIFI_H
 
@@ -92,7 +92,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the wifi domain, with no context, using an inline lookup.
+// Returns the verdict for a native number in the wifi domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_wifi_classify(int32_t native) {
     static const derrno_verdict dense[61] = {
         0x0032641bu, 0x0032641bu, 0x0032641bu, 0x0032641bu, 0x0002a220u, 0x0032641bu, 0x0032641bu, 0x0032641bu,

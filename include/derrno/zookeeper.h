@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The error codes of zookeeper. Generated from its table; do not edit.
+// Error codes for zookeeper. Generated from its table; do not edit.
 #ifndef DERRNO_SYSTEM_ZOOKEEPER_H
 #define DERRNO_SYSTEM_ZOOKEEPER_H
 
@@ -13,7 +13,7 @@
 #define DERRNO_DOMAIN_ZOOKEEPER 9
 #define DERRNO_DOMAIN_KAZOO 13
 
-// Contexts of zookeeper, for derrno_with_context().
+// Contexts in the zookeeper domain, for use with derrno_with_context().
 #define DERRNO_ZOOKEEPER_CONTEXT_IN_MULTI DERRNO_CONTEXT(1) // result of one operation in a failed multi
 
 // Codes of zookeeper: apache/zookeeper zookeeper.h and KeeperException.java 3.9.5; kazoo 2.11.0.
@@ -57,7 +57,7 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict of a native number in the zookeeper domain, with no context, using an inline lookup.
+// Returns the verdict for a native number in the zookeeper domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_zookeeper_classify(int32_t native) {
     static const derrno_verdict dense[129] = {
         0x0003521fu, 0x8000a801u, 0x00039720u, 0x00439708u, 0x00039707u, 0x0031641du, 0x0003560bu, 0x0003960du,
@@ -82,7 +82,7 @@ static inline derrno_verdict derrno_zookeeper_classify(int32_t native) {
     return derrno_dense_(&table, native);
 }
 
-// Returns the verdict of a native number in the kazoo domain, with no context, using an inline lookup.
+// Returns the verdict for a native number in the kazoo domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_kazoo_classify(int32_t native) {
     static const derrno_verdict dense[50] = {
         0x0001a801u, 0x0001a801u, 0x0006281eu, 0x00019602u, 0x0041541cu, 0x0032641bu, 0x0001621du, 0x00016210u,
