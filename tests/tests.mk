@@ -143,9 +143,8 @@ FUZZ_SECONDS ?= 20
 FUZZ_STEPS ?= 100000000
 fuzz: $(TOOLS)/bin/cargo-fuzz ## fuzz the decoders, scan and the retry engine (not in CI)
 	$(CARGO) run -q -p derrno-tests --bin seeds $(FUZZ)/corpus
-	mkdir -p $(FUZZ)/corpus/retry $(FUZZ)/corpus/retry_c
 	for target in $$(cd tests/fuzz/fuzz_targets && ls | sed 's/\.rs//'); do \
-		limit=-max_total_time=$(FUZZ_SECONDS); \
+		mkdir -p $(FUZZ)/corpus/$$target; limit=-max_total_time=$(FUZZ_SECONDS); \
 		[ $$target != retry ] || limit=-runs=$$(($(FUZZ_STEPS) / 1000)); \
 		PATH="$(abspath $(TOOLS))/bin:$$PATH" RUSTC_BOOTSTRAP=1 CARGO_TARGET_DIR=$(abspath $(FUZZ)) \
 		$(CARGO) fuzz run --fuzz-dir tests/fuzz $$target $(FUZZ)/corpus/$$target -- \
