@@ -125,7 +125,7 @@ pub const INTERNAL_ERROR: i32 = 541;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::AMQP;
 
-/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
+/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -161,7 +161,7 @@ static SPARSE: [u64; 128] = [
     0xfffffbfe0001970a, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffe60042641d,
     0xffffffffffffffff, 0xffffffffffffffff,
 ];
-// A constant, because the compiler cannot see the contents of a static from another crate.
+// This is a constant because the compiler cannot see the contents of a static from another crate.
 const INDEX: Index = Index {
     dense: &DENSE, low: -517, block: 0, mask: -1, primary: -1, sparse: &SPARSE,
     hash: Hash::Multiply(0xb1adb4b5, 25),

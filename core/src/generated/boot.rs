@@ -34,7 +34,7 @@ pub const DROPPED: i32 = 19;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::BOOT;
 
-/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
+/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -46,7 +46,7 @@ static DENSE: [u32; 20] = [
     0x8000a801, 0x8000a801, 0x7e825, 0x7e825, 0x7e825, 0x75221, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
-// A constant, because the compiler cannot see the contents of a static from another crate.
+// This is a constant because the compiler cannot see the contents of a static from another crate.
 const INDEX: Index = Index {
     dense: &DENSE, low: 1, block: 0, mask: -1, primary: -1, sparse: &SPARSE,
     hash: Hash::None,

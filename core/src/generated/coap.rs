@@ -84,7 +84,7 @@ pub const SIGNALING_CODE_ABORT: i32 = 705;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::COAP;
 
-/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
+/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -112,7 +112,7 @@ static SPARSE: [u64; 64] = [
     0xffffffffffffffff, 0x4ac8000a825, 0x32600039709, 0x3f200039707, 0xffffffffffffffff, 0xffffffffffffffff,
     0x3380003650f, 0x4a88000a825, 0x32200039708, 0xffffffffffffffff, 0x3ee0003621a, 0xffffffffffffffff,
 ];
-// A constant, because the compiler cannot see the contents of a static from another crate.
+// This is a constant because the compiler cannot see the contents of a static from another crate.
 const INDEX: Index = Index {
     dense: &DENSE, low: 100, block: 3, mask: -1, primary: -1, sparse: &SPARSE,
     hash: Hash::Multiply(0x738411ed, 26),

@@ -223,7 +223,7 @@ pub const CURLE_ECH_REQUIRED: i32 = 101;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::CURL;
 
-/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
+/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -242,7 +242,7 @@ static DENSE: [u32; 103] = [
     0x2621a, 0x29708, 0x37a425, 0x1a604, 0x2970a, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
-// A constant, because the compiler cannot see the contents of a static from another crate.
+// This is a constant because the compiler cannot see the contents of a static from another crate.
 const INDEX: Index = Index {
     dense: &DENSE, low: 0, block: 0, mask: -1, primary: -1, sparse: &SPARSE,
     hash: Hash::None,

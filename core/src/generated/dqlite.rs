@@ -68,7 +68,7 @@ pub const SQLITE_IOERR_LEADERSHIP_LOST: i32 = 10506;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::DQLITE;
 
-/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
+/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -85,7 +85,7 @@ static SPARSE: [u64; 16] = [
     0xffffffffffffffff, 0x7d40003560b, 0x40a8000a801, 0x501400455316, 0x7d20003d823, 0x328000a801, 0x52140045a318,
     0x6148000a801, 0xc88000a801, 0x7da00039607,
 ];
-// A constant, because the compiler cannot see the contents of a static from another crate.
+// This is a constant because the compiler cannot see the contents of a static from another crate.
 const INDEX: Index = Index {
     dense: &DENSE, low: 0, block: 0, mask: -1, primary: -1, sparse: &SPARSE,
     hash: Hash::Multiply(0xd42ee4cd, 28),

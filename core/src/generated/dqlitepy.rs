@@ -52,7 +52,7 @@ pub const SEGMENTATION_FAULT: i32 = 21;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::DQLITEPY;
 
-/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
+/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -64,7 +64,7 @@ static DENSE: [u32; 22] = [
     0x56317, 0x5a801, 0x5a60d, 0x39702, 0x45e219, 0x7a221, 0x15605, 0x7a221, 0x63e825, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
-// A constant, because the compiler cannot see the contents of a static from another crate.
+// This is a constant because the compiler cannot see the contents of a static from another crate.
 const INDEX: Index = Index {
     dense: &DENSE, low: 1, block: 0, mask: -1, primary: -1, sparse: &SPARSE,
     hash: Hash::None,

@@ -142,7 +142,7 @@ pub const DNS_FAILED: i32 = 57;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::EMBEDDED;
 
-/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
+/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -157,7 +157,7 @@ static DENSE: [u32; 58] = [
     0x19805, 0x19602, 0x7521a, 0x19805, 0x19604, 0x1a604, 0x19602, 0x19604, 0x2521a, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
-// A constant, because the compiler cannot see the contents of a static from another crate.
+// This is a constant because the compiler cannot see the contents of a static from another crate.
 const INDEX: Index = Index {
     dense: &DENSE, low: 1, block: 0, mask: -1, primary: -1, sparse: &SPARSE,
     hash: Hash::None,

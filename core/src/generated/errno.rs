@@ -511,7 +511,7 @@ pub const WSA_QOS_RESERVED_PETYPE: i32 = 11031;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::ERRNO;
 
-/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
+/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -575,7 +575,7 @@ static SPARSE: [u64; 256] = [
     0xffffffffffffffff, 0x80800079607, 0x561a00079602, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
     0x41200075815, 0xffffffffffffffff, 0xffffffffffffffff,
 ];
-// A constant, because the compiler cannot see the contents of a static from another crate.
+// This is a constant because the compiler cannot see the contents of a static from another crate.
 const INDEX: Index = Index {
     dense: &DENSE, low: 0, block: 0, mask: -1, primary: -1, sparse: &SPARSE,
     hash: Hash::Multiply(0x37070613, 24),

@@ -476,7 +476,7 @@ pub const ERR_NVS_SEC_HMAC_XTS_KEYS_DERIV_FAILED: i32 = 61444;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::ESP;
 
-/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
+/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -535,7 +535,7 @@ static DISPLACEMENTS: [u16; 256] = [
     58, 0, 86, 195, 72, 161, 0, 145, 73, 0, 0, 107, 123, 139, 186, 155, 217, 175, 0, 65532, 8, 195, 0, 0, 180, 0, 0,
     143, 77, 26, 124, 0, 0, 200, 216, 0, 0, 76, 48, 148,
 ];
-// A constant, because the compiler cannot see the contents of a static from another crate.
+// This is a constant because the compiler cannot see the contents of a static from another crate.
 const INDEX: Index = Index {
     dense: &DENSE, low: -1, block: 0, mask: -1, primary: -1, sparse: &SPARSE,
     hash: Hash::Perfect(Perfect { factor: 0x9e3779b97f4a7c15, shift: 56, homes: 127, displacements: &DISPLACEMENTS }),

@@ -168,7 +168,7 @@ pub const ERR_MUTUALLY_EXCLUSIVE_CFG: i32 = 74;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::ETCD;
 
-/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
+/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -185,7 +185,7 @@ static DENSE: [u32; 75] = [
     0x35317, 0x19702, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
-// A constant, because the compiler cannot see the contents of a static from another crate.
+// This is a constant because the compiler cannot see the contents of a static from another crate.
 const INDEX: Index = Index {
     dense: &DENSE, low: 1, block: 0, mask: -1, primary: -1, sparse: &SPARSE,
     hash: Hash::None,

@@ -157,7 +157,7 @@ pub const PRECONDITION_FAILED: i32 = 69;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::FAUNA;
 
-/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
+/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -173,7 +173,7 @@ static DENSE: [u32; 70] = [
     0x39602, 0x3960d, 0x39602, 0x3621f, 0x3a602, 0x3621d, 0x3960d, 0x3621d, 0x3650f, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
-// A constant, because the compiler cannot see the contents of a static from another crate.
+// This is a constant because the compiler cannot see the contents of a static from another crate.
 const INDEX: Index = Index {
     dense: &DENSE, low: 1, block: 0, mask: -1, primary: -1, sparse: &SPARSE,
     hash: Hash::None,

@@ -178,7 +178,7 @@ pub const HISTORICAL_PARTITION_THROTTLED: i32 = 73;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::FLUSS;
 
-/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
+/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -195,7 +195,7 @@ static DENSE: [u32; 77] = [
     0x59721, 0x4221f, 0x3521f, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
-// A constant, because the compiler cannot see the contents of a static from another crate.
+// This is a constant because the compiler cannot see the contents of a static from another crate.
 const INDEX: Index = Index {
     dense: &DENSE, low: -2, block: 0, mask: -1, primary: -1, sparse: &SPARSE,
     hash: Hash::None,

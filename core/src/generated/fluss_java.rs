@@ -219,7 +219,7 @@ pub const HISTORICAL_PARTITION_THROTTLED_EXCEPTION: i32 = 104;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::FLUSS_JAVA;
 
-/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
+/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -238,7 +238,7 @@ static DENSE: [u32; 105] = [
     0x139514, 0x139514, 0x39602, 0x3521f, 0x4a221, 0x59721, 0x4221f, 0x3521f, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
-// A constant, because the compiler cannot see the contents of a static from another crate.
+// This is a constant because the compiler cannot see the contents of a static from another crate.
 const INDEX: Index = Index {
     dense: &DENSE, low: 1, block: 0, mask: -1, primary: -1, sparse: &SPARSE,
     hash: Hash::None,

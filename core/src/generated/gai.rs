@@ -59,7 +59,7 @@ pub const EAI_PROTOCOL: i32 = 1002;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::GAI;
 
-/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
+/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -74,7 +74,7 @@ static SPARSE: [u64; 16] = [
     0x7d400019707, 0xffffffffffffffff, 0xffffff360001181e, 0xffffffffffffffff, 0xffffff300001111e, 0xfffffffc0003560b,
     0x7d200019602, 0xffffffffffffffff, 0xffffff3400015810, 0xffffff2e00019602,
 ];
-// A constant, because the compiler cannot see the contents of a static from another crate.
+// This is a constant because the compiler cannot see the contents of a static from another crate.
 const INDEX: Index = Index {
     dense: &DENSE, low: -12, block: 0, mask: -1, primary: -1, sparse: &SPARSE,
     hash: Hash::Multiply(0xa35d2623, 28),

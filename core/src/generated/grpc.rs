@@ -79,7 +79,7 @@ pub const UNAUTHENTICATED: i32 = 16;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::GRPC;
 
-/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
+/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -91,7 +91,7 @@ static DENSE: [u32; 18] = [
     0x3a825, 0x32621a, 0x3e823, 0x39708, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
-// A constant, because the compiler cannot see the contents of a static from another crate.
+// This is a constant because the compiler cannot see the contents of a static from another crate.
 const INDEX: Index = Index {
     dense: &DENSE, low: 0, block: 0, mask: -1, primary: -1, sparse: &SPARSE,
     hash: Hash::None,

@@ -29,7 +29,7 @@ pub const REDIS_ERR_TIMEOUT: i32 = 6;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::HIREDIS;
 
-/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
+/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -40,7 +40,7 @@ static DENSE: [u32; 9] = [
     0x51a801, 0x0, 0x52641b, 0x519201, 0x52641b, 0x52a824, 0x51a421, 0x52641d, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
-// A constant, because the compiler cannot see the contents of a static from another crate.
+// This is a constant because the compiler cannot see the contents of a static from another crate.
 const INDEX: Index = Index {
     dense: &DENSE, low: -1, block: 0, mask: -1, primary: -1, sparse: &SPARSE,
     hash: Hash::None,

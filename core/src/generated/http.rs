@@ -202,7 +202,7 @@ pub const ORIGIN_ERROR: i32 = 530;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::HTTP;
 
-/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
+/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -265,7 +265,7 @@ static DENSE: [u32; 501] = [
     0x8000a825, 0x8000a825, 0x8000a825, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
-// A constant, because the compiler cannot see the contents of a static from another crate.
+// This is a constant because the compiler cannot see the contents of a static from another crate.
 const INDEX: Index = Index {
     dense: &DENSE, low: 100, block: 0, mask: -1, primary: -1, sparse: &SPARSE,
     hash: Hash::None,

@@ -66,7 +66,7 @@ pub const HTTP_1_1_REQUIRED: i32 = 13;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::HTTP2;
 
-/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
+/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -78,7 +78,7 @@ static DENSE: [u32; 15] = [
     0x32621f, 0x32a70a, 0x32a707, 0x8032a825,
 ];
 static SPARSE: [u64; 0] = [];
-// A constant, because the compiler cannot see the contents of a static from another crate.
+// This is a constant because the compiler cannot see the contents of a static from another crate.
 const INDEX: Index = Index {
     dense: &DENSE, low: 0, block: 0, mask: -1, primary: -1, sparse: &SPARSE,
     hash: Hash::None,

@@ -74,7 +74,7 @@ pub const QPACK_DECODER_STREAM_ERROR: i32 = 514;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::HTTP3;
 
-/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
+/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -88,7 +88,7 @@ static DENSE: [u32; 18] = [
 static SPARSE: [u64; 4] = [
     0x4040032a824, 0x4020032a824, 0x4000032a824, 0x660032a824,
 ];
-// A constant, because the compiler cannot see the contents of a static from another crate.
+// This is a constant because the compiler cannot see the contents of a static from another crate.
 const INDEX: Index = Index {
     dense: &DENSE, low: 256, block: 0, mask: -1, primary: -1, sparse: &SPARSE,
     hash: Hash::Multiply(0xbe465733, 30),

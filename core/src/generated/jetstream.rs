@@ -477,7 +477,7 @@ pub const SOURCE_CONSUMER_FLOW_CONTROL_STALLED_ERR: i32 = 10228;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::JETSTREAM;
 
-/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
+/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -506,7 +506,7 @@ static DENSE: [u32; 228] = [
     0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x5960d, 0x136415, 0x56210, 0x39602, 0x3b825, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
-// A constant, because the compiler cannot see the contents of a static from another crate.
+// This is a constant because the compiler cannot see the contents of a static from another crate.
 const INDEX: Index = Index {
     dense: &DENSE, low: 10002, block: 0, mask: -1, primary: -1, sparse: &SPARSE,
     hash: Hash::None,

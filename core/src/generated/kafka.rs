@@ -444,7 +444,7 @@ pub const CONTROLLER_ID_NOT_REGISTERED: i32 = 136;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::KAFKA;
 
-/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
+/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -486,7 +486,7 @@ static DENSE: [u32; 337] = [
     0x39602, 0x3960d, 0x39812, 0x3521f, 0x3960d, 0x3a825, 0x5660b, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
-// A constant, because the compiler cannot see the contents of a static from another crate.
+// This is a constant because the compiler cannot see the contents of a static from another crate.
 const INDEX: Index = Index {
     dense: &DENSE, low: -199, block: 0, mask: -1, primary: -1, sparse: &SPARSE,
     hash: Hash::None,

@@ -49,7 +49,7 @@ pub const LFS_ERR_OK: i32 = 0;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::LITTLEFS;
 
-/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
+/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -64,7 +64,7 @@ static SPARSE: [u64; 16] = [
     0xfffffff60027a522, 0xffffffb800049604, 0xffffff860004560b, 0xffffffc800249621, 0xffffffd400049602,
     0xffffffd800049602, 0xffffffffffffffff, 0xffffffe800049621, 0xffffffb20004960d, 0xfffffffc0004560b,
 ];
-// A constant, because the compiler cannot see the contents of a static from another crate.
+// This is a constant because the compiler cannot see the contents of a static from another crate.
 const INDEX: Index = Index {
     dense: &DENSE, low: -84, block: 0, mask: -1, primary: -1, sparse: &SPARSE,
     hash: Hash::Multiply(0x83f699bf, 28),

@@ -59,7 +59,7 @@ pub const ERR_OK: i32 = 0;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::LWIP;
 
-/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
+/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -71,7 +71,7 @@ static DENSE: [u32; 18] = [
     0x2621a, 0x1621d, 0x1a221, 0x1621f, 0x0, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
-// A constant, because the compiler cannot see the contents of a static from another crate.
+// This is a constant because the compiler cannot see the contents of a static from another crate.
 const INDEX: Index = Index {
     dense: &DENSE, low: -16, block: 0, mask: -1, primary: -1, sparse: &SPARSE,
     hash: Hash::None,

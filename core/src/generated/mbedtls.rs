@@ -614,7 +614,7 @@ pub const PSA_SUCCESS: i32 = 0;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::MBEDTLS;
 
-/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
+/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -680,7 +680,7 @@ static DISPLACEMENTS: [u16; 128] = [
     0, 20, 0, 65528, 91, 63, 65501, 65526, 65513, 0, 5, 65513, 2, 102, 74, 0, 45, 17, 65524, 88, 59, 32, 65476, 65526,
     26, 75, 46, 18, 0, 0, 0, 44, 0, 114, 85, 57, 0,
 ];
-// A constant, because the compiler cannot see the contents of a static from another crate.
+// This is a constant because the compiler cannot see the contents of a static from another crate.
 const INDEX: Index = Index {
     dense: &DENSE, low: -32767, block: 7, mask: -128, primary: -128, sparse: &SPARSE,
     hash: Hash::Perfect(Perfect { factor: 0x604a5ce3addef82d, shift: 57, homes: 127, displacements: &DISPLACEMENTS }),

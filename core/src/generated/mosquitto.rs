@@ -93,7 +93,7 @@ pub const MOSQ_ERR_HTTP_BAD_ORIGIN: i32 = 33;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::MOSQUITTO;
 
-/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
+/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -117,7 +117,7 @@ static SPARSE: [u64; 64] = [
     0x1048033a824, 0xffffffffffffffff, 0xffffffffffffffff, 0x1328033a602, 0x11a8033641b, 0xffffffffffffffff,
     0x1028033a824, 0xffffffffffffffff, 0x1308033681b,
 ];
-// A constant, because the compiler cannot see the contents of a static from another crate.
+// This is a constant because the compiler cannot see the contents of a static from another crate.
 const INDEX: Index = Index {
     dense: &DENSE, low: -6, block: 0, mask: -1, primary: -1, sparse: &SPARSE,
     hash: Hash::Multiply(0xea177267, 26),

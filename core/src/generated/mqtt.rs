@@ -133,7 +133,7 @@ pub const CONNECT_TIMEOUT: i32 = 257;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::MQTT;
 
-/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
+/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -153,7 +153,7 @@ static SPARSE: [u64; 32] = [
     0x200339707, 0xffffffffffffffff, 0xfffffff80033641d, 0xffffffffffffffff, 0xa00339709, 0x1420033a707,
     0xffffffffffffffff,
 ];
-// A constant, because the compiler cannot see the contents of a static from another crate.
+// This is a constant because the compiler cannot see the contents of a static from another crate.
 const INDEX: Index = Index {
     dense: &DENSE, low: 128, block: 0, mask: -1, primary: -1, sparse: &SPARSE,
     hash: Hash::Multiply(0xc8479e1f, 27),

@@ -4494,7 +4494,7 @@ pub const ERR_TIFLASH_SERVER_BUSY: i32 = 9013;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::MYSQL;
 
-/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
+/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -5028,7 +5028,7 @@ static SPARSE: [u64; 128] = [
     0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
     0xffffffffffffffff, 0xffffffffffffffff, 0x3f8400039707,
 ];
-// A constant, because the compiler cannot see the contents of a static from another crate.
+// This is a constant because the compiler cannot see the contents of a static from another crate.
 const INDEX: Index = Index {
     dense: &DENSE, low: 1004, block: 0, mask: -1, primary: -1, sparse: &SPARSE,
     hash: Hash::Multiply(0x3f224d3d, 25),

@@ -100,7 +100,7 @@ pub const MAX_STATUS_VALUE: i32 = 40;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::NATS;
 
-/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
+/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -114,7 +114,7 @@ static DENSE: [u32; 42] = [
     0x3960d, 0x39612, 0x19602, 0x1a801, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
-// A constant, because the compiler cannot see the contents of a static from another crate.
+// This is a constant because the compiler cannot see the contents of a static from another crate.
 const INDEX: Index = Index {
     dense: &DENSE, low: 0, block: 0, mask: -1, primary: -1, sparse: &SPARSE,
     hash: Hash::None,

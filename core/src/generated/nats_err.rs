@@ -125,7 +125,7 @@ pub const REJECTING_CONNECTION_CLUSTER_NAME_NAME_IS_RESERVED: i32 = 53;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::NATS_ERR;
 
-/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
+/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -140,7 +140,7 @@ static DENSE: [u32; 54] = [
     0x339705, 0x339705, 0x339702, 0x33641b, 0x339602, 0x339408, 0x33a421, 0x339702, 0x339702, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
-// A constant, because the compiler cannot see the contents of a static from another crate.
+// This is a constant because the compiler cannot see the contents of a static from another crate.
 const INDEX: Index = Index {
     dense: &DENSE, low: 1, block: 0, mask: -1, primary: -1, sparse: &SPARSE,
     hash: Hash::None,

@@ -84,7 +84,7 @@ pub const CODE_507: i32 = 507;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::NATS_MICRO;
 
-/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
+/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -115,7 +115,7 @@ static SPARSE: [u64; 64] = [
     0xffffffffffffffff, 0x3280006680b, 0xffffffffffffffff, 0x1200019702, 0x3e80006a825, 0xffffffffffffffff,
     0xffffffffffffffff,
 ];
-// A constant, because the compiler cannot see the contents of a static from another crate.
+// This is a constant because the compiler cannot see the contents of a static from another crate.
 const INDEX: Index = Index {
     dense: &DENSE, low: 0, block: 3, mask: -1, primary: -1, sparse: &SPARSE,
     hash: Hash::Multiply(0x701b2cad, 26),

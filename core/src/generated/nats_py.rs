@@ -220,7 +220,7 @@ pub const HISTORY_TOO_LARGE_ERROR: i32 = 100;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::NATS_PY;
 
-/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
+/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -239,7 +239,7 @@ static DENSE: [u32; 101] = [
     0x1a801, 0x3650f, 0x3560c, 0x19602, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
-// A constant, because the compiler cannot see the contents of a static from another crate.
+// This is a constant because the compiler cannot see the contents of a static from another crate.
 const INDEX: Index = Index {
     dense: &DENSE, low: 1, block: 0, mask: -1, primary: -1, sparse: &SPARSE,
     hash: Hash::None,

@@ -40,7 +40,7 @@ pub const NO_RESPONDERS: i32 = 503;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::NATS_STATUS;
 
-/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
+/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -64,7 +64,7 @@ static SPARSE: [u64; 32] = [
     0x33a00039604, 0xffffffffffffffff, 0xffffffffffffffff, 0x34e00039612, 0x3f08000681d, 0x4ac8000a825, 0x3ea8000a807,
     0x3280003560b, 0xc800000000, 0x3228000a808, 0xffffffffffffffff, 0x3708000681d,
 ];
-// A constant, because the compiler cannot see the contents of a static from another crate.
+// This is a constant because the compiler cannot see the contents of a static from another crate.
 const INDEX: Index = Index {
     dense: &DENSE, low: 100, block: 3, mask: -1, primary: -1, sparse: &SPARSE,
     hash: Hash::Multiply(0x4f1ce213, 27),

@@ -52,7 +52,7 @@ pub const MQTTCLIENT_SUCCESS: i32 = 0;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::PAHO;
 
-/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
+/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -64,7 +64,7 @@ static DENSE: [u32; 21] = [
     0x19805, 0x19602, 0x1521f, 0x32641c, 0x1a822, 0x32a801, 0x0, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
-// A constant, because the compiler cannot see the contents of a static from another crate.
+// This is a constant because the compiler cannot see the contents of a static from another crate.
 const INDEX: Index = Index {
     dense: &DENSE, low: -19, block: 0, mask: -1, primary: -1, sparse: &SPARSE,
     hash: Hash::None,

@@ -67,7 +67,7 @@ pub const CRYPTO_ERROR: i32 = 256;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::QUIC;
 
-/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
+/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -81,7 +81,7 @@ static DENSE: [u32; 19] = [
 static SPARSE: [u64; 2] = [
     0x2000032a70a, 0xffffffffffffffff,
 ];
-// A constant, because the compiler cannot see the contents of a static from another crate.
+// This is a constant because the compiler cannot see the contents of a static from another crate.
 const INDEX: Index = Index {
     dense: &DENSE, low: 0, block: 0, mask: -1, primary: -1, sparse: &SPARSE,
     hash: Hash::Multiply(0xa35d2623, 31),

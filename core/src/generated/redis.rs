@@ -93,7 +93,7 @@ pub const NOSUB: i32 = 35;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::REDIS;
 
-/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
+/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -106,7 +106,7 @@ static DENSE: [u32; 36] = [
     0x39219, 0x35315, 0x35115, 0x35210, 0x39602, 0x3e823, 0x55210, 0x5521a, 0x59219, 0x35316, 0x3960d, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
-// A constant, because the compiler cannot see the contents of a static from another crate.
+// This is a constant because the compiler cannot see the contents of a static from another crate.
 const INDEX: Index = Index {
     dense: &DENSE, low: 1, block: 0, mask: -1, primary: -1, sparse: &SPARSE,
     hash: Hash::None,

@@ -260,7 +260,7 @@ pub const IOERR_LEADERSHIP_LOST: i32 = 10506;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::SQLITE;
 
-/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
+/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -303,7 +303,7 @@ static SPARSE: [u64; 128] = [
     0x80200039602, 0x3a1400249822, 0x23800000000, 0x48140024a822, 0xffffffffffffffff, 0xffffffffffffffff,
     0xffffffffffffffff, 0xffffffffffffffff,
 ];
-// A constant, because the compiler cannot see the contents of a static from another crate.
+// This is a constant because the compiler cannot see the contents of a static from another crate.
 const INDEX: Index = Index {
     dense: &DENSE, low: 0, block: 0, mask: 255, primary: 255, sparse: &SPARSE,
     hash: Hash::Multiply(0x80dbf60b, 25),

@@ -614,7 +614,7 @@ pub const INVALID_ROW_COUNT_IN_RESULT_OFFSET_CLAUSE: i32 = 671350914;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::SQLSTATE;
 
-/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
+/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -689,7 +689,7 @@ static DISPLACEMENTS: [u16; 256] = [
     65503, 0, 0, 153, 176, 253, 65472, 0, 217, 39, 65511, 135, 65498, 102, 22, 0, 0, 143, 65502, 0, 162, 264, 40, 203,
     0, 65516, 0, 244, 0, 90, 0, 30, 65500, 68, 0, 65484,
 ];
-// A constant, because the compiler cannot see the contents of a static from another crate.
+// This is a constant because the compiler cannot see the contents of a static from another crate.
 const INDEX: Index = Index {
     dense: &DENSE, low: 0, block: 0, mask: -1, primary: 4095, sparse: &SPARSE,
     hash: Hash::Perfect(Perfect { factor: 0xd94363fc538227b1, shift: 56, homes: 255, displacements: &DISPLACEMENTS }),

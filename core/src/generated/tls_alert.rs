@@ -105,7 +105,7 @@ pub const ECH_REQUIRED: i32 = 121;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::TLS_ALERT;
 
-/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
+/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -125,7 +125,7 @@ static SPARSE: [u64; 32] = [
     0xffffffffffffffff, 0x8c00329707, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xe40032970a,
     0xc800026707, 0xde0032970a, 0xac0032970a, 0xffffffffffffffff, 0xffffffffffffffff,
 ];
-// A constant, because the compiler cannot see the contents of a static from another crate.
+// This is a constant because the compiler cannot see the contents of a static from another crate.
 const INDEX: Index = Index {
     dense: &DENSE, low: 20, block: 0, mask: -1, primary: -1, sparse: &SPARSE,
     hash: Hash::Multiply(0xa38446e9, 27),

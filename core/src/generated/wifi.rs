@@ -171,7 +171,7 @@ pub const REASON_NO_AP_FOUND_IN_RSSI_THRESHOLD: i32 = 212;
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::WIFI;
 
-/// Returns the verdict of a native number in constant time. An unlisted number gets the domain's fallback.
+/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
 #[inline]
 #[must_use]
 pub const fn classify(native: i32) -> Verdict {
@@ -193,7 +193,7 @@ static SPARSE: [u64; 32] = [
     0x7a0002620b, 0x1a000025210, 0x1960002521a, 0xffffffffffffffff, 0x860002621a, 0xffffffffffffffff, 0x7c0002620b,
     0x1a20032641b, 0x1980002621d, 0xffffffffffffffff, 0x8800026210, 0xffffffffffffffff,
 ];
-// A constant, because the compiler cannot see the contents of a static from another crate.
+// This is a constant because the compiler cannot see the contents of a static from another crate.
 const INDEX: Index = Index {
     dense: &DENSE, low: 1, block: 0, mask: -1, primary: -1, sparse: &SPARSE,
     hash: Hash::Multiply(0x30d1beab, 27),
