@@ -24,7 +24,7 @@ pub(crate) struct Literals {
 
 /// A hash table of n-grams.
 struct Grams {
-    /// A Bloom filter that rules out most positions. Each n-gram sets a few bits in its bucket's word.
+    /// A Bloom filter that rules out most positions. Each n-gram clears a few bits in its bucket's word.
     filter: Box<[u64; BUCKETS]>,
     /// For each bucket, one plus the index of its first entry in `entries`, or 0 if the bucket is empty.
     first: Vec<u32>,
@@ -86,7 +86,7 @@ impl Literals {
             };
             for phase in 0..step {
                 let grams = bytes.windows(len).zip(0..).skip(phase).step_by(step);
-                let rarest = grams.min_by_key(|(gram, _)| count(&gram[..4]).min(count(&gram[len - 4..])));
+                let rarest = grams.min_by_key(|(gram, _)| gram.windows(4).map(count).min());
                 entries.extend(rarest.map(|(_, at)| Entry::new(bytes, literal, at..at + len)));
             }
         }
@@ -189,7 +189,7 @@ impl Grams {
     fn new(mut entries: Vec<Entry>) -> Grams {
         entries.sort_unstable_by_key(|entry| entry.hash);
         let mut grams =
-            Grams { filter: Box::new([0; BUCKETS]), first: vec![0; BUCKETS], entries: Vec::new() };
+            Grams { filter: Box::new([u64::MAX; BUCKETS]), first: vec![0; BUCKETS], entries: Vec::new() };
         for (index, entry) in entries.iter().enumerate().rev() {
             grams.add_to_filter(entry.hash);
             grams.first[bucket(entry.hash)] = index as u32 + 1;
@@ -199,12 +199,12 @@ impl Grams {
 
     /// Adds a hash to the filter.
     fn add_to_filter(&mut self, hash: u64) {
-        self.filter[bucket(hash)] |= bits(hash);
+        self.filter[bucket(hash)] &= !bits(hash);
     }
 
     #[inline(always)]
     fn may_contain(&self, hash: u64) -> bool {
-        !self.filter[bucket(hash)] & bits(hash) == 0
+        self.filter[bucket(hash)] & bits(hash) == 0
     }
 
     /// Returns the entries with this hash.
