@@ -1,4 +1,4 @@
-//! Writes the fuzzer's seed corpus to the given directory: the decoder samples, plus every code in three forms (text, log line and
+//! Writes the fuzzer's seed corpus to the given directory: the decoder samples, plus a selection of codes in three forms (text, log line and
 //! frame).
 
 use std::path::Path;
@@ -18,7 +18,9 @@ fn main() -> std::io::Result<()> {
             write(system, &format!("sample-{i}"), &sample.bytes)?;
         }
     }
-    for row in Domain::ALL.iter().filter_map(|domain| domain.table()).flat_map(|table| table.rows()) {
+    // With a seed for every row, a short run would end before the fuzzer has mutated anything.
+    let tables = Domain::ALL.iter().filter_map(|domain| domain.table());
+    for row in tables.flat_map(|table| table.rows().step_by(32)) {
         let code = row.code();
         let name = format!("{}-{}-{}", code.domain(), code.native(), code.context());
         write("text", &name, code.to_string().as_bytes())?;
