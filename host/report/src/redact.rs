@@ -36,7 +36,7 @@ const KEY_KINDS: &[&str] = &[
     "fauna",
     "faunadb",
 ];
-/// HTTP authentication schemes, which precede the credential.
+/// HTTP authentication schemes, which precede the credential. The first two also occur outside the `Authorization` header.
 const SCHEMES: &[&str] = &["bearer ", "basic ", "token ", "negotiate ", "ntlm ", "apikey "];
 /// Values that are not secret. MySQL logs `(using password: YES)`, and Hadoop logs `(auth:SIMPLE)`.
 const HARMLESS: &[&str] = &[
@@ -59,6 +59,8 @@ const PASSWORD_OPTIONS: &[(&str, &str)] = &[
     ("mysql", "-p"), ("mysqldump", "-p"), ("mysqladmin", "-p"), ("mariadb", "-p"), ("sshpass", "-p"), ("login", "-p"),
     ("redis-cli", "-a"), ("valkey-cli", "-a"), ("mosquitto_pub", "-P"), ("mosquitto_sub", "-P"),
 ];
+/// The characters between two arguments, in a command line or in a list such as `["-a", "x"]`.
+const ARGUMENT_SEPARATORS: &[char] = &[' ', ',', '"', '\'', '\\'];
 /// Strings that can separate a field name from its value. Kubernetes and Hadoop put the name and the value in separate
 /// fields.
 const SEPARATORS: &[&str] =
@@ -181,14 +183,16 @@ fn find_credentials(line: &str) -> Vec<Range<usize>> {
         let start = at + skipped;
         at = start + prefix_len(&line[start..], is_word);
         let (before, word, rest) = (&line[..start], &line[start..at], &line[at..]);
-        let program = PASSWORD_OPTIONS.iter().find(|(program, _)| *program == word && rest.starts_with(' '));
+        let program = PASSWORD_OPTIONS
+            .iter()
+            .find(|(program, _)| *program == word && rest.starts_with(ARGUMENT_SEPARATORS));
         password_option = program.map(|(_, option)| *option).or(password_option);
         let secret = if is_token(word) {
             Some(start..at)
         } else if before.ends_with('\\') && word.strip_prefix(['n', 'r', 't']).is_some_and(is_token) {
             Some(start + 1..at) // after an escaped newline or tab
         } else if let Some(option) = password_option.take_if(|option| word.starts_with(*option)) {
-            Some(value_in(line, line[start + option.len()..].trim_start_matches(' ')))
+            Some(value_in(line, argument(&line[start + option.len()..])))
         } else if is_jaas && word.starts_with("user_") && (rest.starts_with("=\"") || rest.starts_with("=\\"))
         {
             Some(value_in(line, &rest[1..]))
@@ -207,6 +211,12 @@ fn find_credentials(line: &str) -> Vec<Range<usize>> {
         }
     }
     found
+}
+
+/// Returns the suffix of `rest` that starts with the value of a short option. `rest` is the text after the option.
+fn argument(rest: &str) -> &str {
+    let in_list = rest.trim_start_matches(['\\', '"', '\'']).strip_prefix(',');
+    in_list.unwrap_or(rest).trim_start_matches(' ')
 }
 
 fn is_one_of(word: &str, words: &[&str]) -> bool {
@@ -303,17 +313,19 @@ fn userinfo_end(scheme: &str, url: &str) -> Option<usize> {
 
 /// Finds the password in `rest` if `word` introduces `user:password`, as in `curl -u` and ZooKeeper's digest scheme.
 fn user_password(word: &str, rest: &str) -> Option<Range<usize>> {
-    if !matches!(word, "-u" | "--user" | "--proxy-user") && strip_suffix(word, "digest").is_none() {
-        return None;
-    }
     let rest = &rest[..rest.floor_char_boundary(512)];
-    let pair = rest.trim_start_matches([' ', ':', '=', ',', '"', '\'', '\\']);
-    let (user, text) = pair.split_at(prefix_len(pair, |c| is_word(c) || c == '@'));
+    let (user, text) =
+        if matches!(word, "-u" | "--user" | "--proxy-user") || strip_suffix(word, "digest").is_some() {
+            let pair = rest.trim_start_matches([' ', ':', '=', ',', '"', '\'', '\\']);
+            pair.split_at(prefix_len(pair, |c| is_word(c) || c == '@'))
+        } else {
+            (word.strip_prefix("-u")?, rest) // `-uapp:password`
+        };
     let text = text.strip_prefix(':')?;
     // Neither `digest: sha256:...` nor Docker's `-u 1000:1000` contains a password.
     if starts_with(user, "sha") && user[3..].parse::<u16>().is_ok()
         || user == "md5"
-        || user.parse::<u32>().is_ok()
+        || user.parse::<u32>().is_ok() && text[..prefix_len(text, is_word)].parse::<u32>().is_ok()
     {
         return None;
     }
@@ -362,12 +374,24 @@ fn named_value(before: &str, name: &str, rest: &str) -> Option<Range<usize>> {
         let start = rest.len() - text.len();
         return (!is_prose(&text[value(text)])).then(|| start..start + prefix_len(text, |c| c != '"'));
     }
-    let scheme =
-        SCHEMES.iter().find(|scheme| starts_with(text, scheme) && ends_with_any(name, &["authorization"]));
-    let text = &text[scheme.map_or(0, |scheme| scheme.len())..];
-    let is_message =
-        rest.starts_with(": ") && !is_password && scheme.is_none() && is_prose(&text[..value(text).end]);
-    (!is_message).then(|| value_in(rest, text))
+    let is_header = ends_with_any(name, &["authorization"]);
+    let schemes = if is_header { SCHEMES } else { &SCHEMES[..2] };
+    let scheme = schemes.iter().find(|scheme| starts_with(text, scheme) && !is_password);
+    let text = scheme.map_or(text, |scheme| text[scheme.len()..].trim_start_matches(' '));
+    let found = value_in(rest, text);
+    let first = &text[..value(text).end];
+    if rest.starts_with(": ") && !is_password && !(is_header && scheme.is_some()) && is_prose(first) {
+        return None;
+    }
+    // The first word may be an unknown scheme, in which case the credential follows it.
+    let may_be_scheme = is_header
+        && scheme.is_none()
+        && !first.is_empty()
+        && first.bytes().all(|byte| byte.is_ascii_alphabetic());
+    match text[first.len()..].strip_prefix(' ').filter(|_| may_be_scheme && !is_one_of(first, HARMLESS)) {
+        Some(next) => Some(found.start..value_in(rest, next.trim_start_matches(' ')).end),
+        None => Some(found),
+    }
 }
 
 /// Returns the suffix of `rest` that starts with the value, if a value follows `name` without a separator such as `=`.
@@ -447,9 +471,12 @@ fn value(text: &str) -> Range<usize> {
         }
         return quote.len()..quote.len() + end.unwrap_or(body.len());
     }
-    // ODBC and SQL Server's JDBC driver use braces for quoting.
+    // ODBC and SQL Server's JDBC driver use braces for quoting. In Spring's `{noop}x`, they are part of the value.
+    let is_last =
+        |after: &str| after.is_empty() || after.starts_with([';', ',', '&', ' ', '"', '\'', '\\', ')']);
     if let Some(body) = text.strip_prefix('{').filter(|body| !body.starts_with(['"', '\'', '\\', ' ', '{']))
-        && let Some(len) = body.bytes().take(128).position(|byte| byte == b'}')
+        && let Some(len) =
+            body.bytes().take(128).enumerate().position(|(at, byte)| byte == b'}' && is_last(&body[at + 1..]))
     {
         return 1..1 + len;
     }
