@@ -35,7 +35,7 @@ pub const CONNECTION_THROTTLING_IS_ACTIVE_PLEASE_TRY_AGAIN_LATER: i32 = 8;
 pub const FAILED_ACCOUNT_REGISTRATION: i32 = 9;
 /// `Secure Connection - TLS Required`: the server requires TLS and closes the connection, often before the client receives this error; enable TLS.
 pub const SECURE_CONNECTION_TLS_REQUIRED: i32 = 10;
-/// `Stale Connection`: the client failed to answer too many pings; reconnect, and verify the outcome of any in-flight requests.
+/// `Stale Connection`: the client left too many pings unanswered; reconnect, and verify the outcome of any in-flight requests.
 pub const STALE_CONNECTION: i32 = 11;
 /// `maximum subscriptions exceeded`: the connection has reached its subscription limit; unsubscribe from other subjects or raise the limit.
 pub const MAXIMUM_SUBSCRIPTIONS_EXCEEDED: i32 = 12;
@@ -334,7 +334,7 @@ the account has reached its connection limit; retry later or raise the limit, an
 too many TLS handshakes are in progress; try connecting again later\0\
 the server could not bind the client to its account; have an operator check the account\0\
 the server requires TLS and closes the connection, often before the client receives this error; enable TLS\0\
-the client failed to answer too many pings; reconnect, and verify the outcome of any in-flight requests\0\
+the client left too many pings unanswered; reconnect, and verify the outcome of any in-flight requests\0\
 the connection has reached its subscription limit; unsubscribe from other subjects or raise the limit\0\
 the message exceeds `max_payload` and was not delivered; split the message or reduce its size\0\
 the protocol line is too long and was rejected; use shorter subjects\0\
@@ -379,9 +379,9 @@ a leaf node's cluster name is reserved for internal use; rename the cluster\0\
 the other server's cluster name is reserved for internal use; rename its cluster\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 54] = [
-    0, 122, 202, 347, 460, 570, 703, 830, 898, 986, 1093, 1197, 1299, 1393, 1462, 1558, 1656, 1719, 1780, 1871, 1967,
-    2067, 2135, 2213, 2304, 2409, 2520, 2582, 2646, 2726, 2811, 2875, 2967, 3100, 3185, 3267, 3331, 3391, 3457, 3547,
-    3614, 3699, 3783, 3868, 3939, 4009, 4067, 4138, 4211, 4312, 4420, 4574, 4650, 4731,
+    0, 122, 202, 347, 460, 570, 703, 830, 898, 986, 1093, 1196, 1298, 1392, 1461, 1557, 1655, 1718, 1779, 1870, 1966,
+    2066, 2134, 2212, 2303, 2408, 2519, 2581, 2645, 2725, 2810, 2874, 2966, 3099, 3184, 3266, 3330, 3390, 3456, 3546,
+    3613, 3698, 3782, 3867, 3938, 4008, 4066, 4137, 4210, 4311, 4419, 4573, 4649, 4730,
 ];
 static NAME_SLOTS: [Slot; 79] = [
     Slot::new(2203, 55, 52), Slot::new(2432, 16, 10), Slot::new(1619, 43, 38), Slot::new(1192, 37, 31),
