@@ -217,7 +217,7 @@ pub const CURLE_SSL_CLIENTCERT: i32 = 98;
 pub const CURLE_UNRECOVERABLE_POLL: i32 = 99;
 /// `CURLE_TOO_LARGE`: a value exceeds a libcurl limit, possibly in the response; shorten the value, and verify any write before retrying.
 pub const CURLE_TOO_LARGE: i32 = 100;
-/// `CURLE_ECH_REQUIRED`: Encrypted Client Hello is required, but the server does not offer it; make ECH optional.
+/// `CURLE_ECH_REQUIRED`: the server did not accept Encrypted Client Hello; use the server's current ECH configuration, or disable ECH, which exposes the host name.
 pub const CURLE_ECH_REQUIRED: i32 = 101;
 
 /// The domain of these codes.
@@ -703,7 +703,7 @@ the SOCKS proxy could not establish the connection; check `CURLINFO_PROXY_ERROR`
 the server requires a client certificate; pass `--cert` and `--key`\0\
 `poll()` failed, and the request is in doubt; check errno, and verify any write before retrying\0\
 a value exceeds a libcurl limit, possibly in the response; shorten the value, and verify any write before retrying\0\
-Encrypted Client Hello is required, but the server does not offer it; make ECH optional\0\
+the server did not accept Encrypted Client Hello; use the server's current ECH configuration, or disable ECH, which exposes the host name\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 111] = [
     0, 74, 208, 328, 395, 478, 634, 714, 852, 914, 1073, 1156, 1249, 1310, 1409, 1488, 1593, 1657, 1711, 1795, 1876,
@@ -711,7 +711,7 @@ static MESSAGES_AT: [u32; 111] = [
     3533, 3650, 3718, 3784, 3839, 3896, 3958, 4029, 4136, 4212, 4274, 4342, 4404, 4491, 4581, 4637, 4699, 4815, 4920,
     4992, 5065, 5147, 5232, 5360, 5422, 5517, 5574, 5724, 5799, 5858, 5920, 6029, 6147, 6223, 6287, 6363, 6442, 6554,
     6620, 6693, 6794, 6848, 6910, 6972, 7057, 7101, 7188, 7268, 7367, 7431, 7546, 7594, 7644, 7700, 7773, 7870, 7950,
-    8046, 8139, 8241, 8324, 8404, 8466, 8623, 8704, 8861, 8942, 9010, 9106, 9221, 9309,
+    8046, 8139, 8241, 8324, 8404, 8466, 8623, 8704, 8861, 8942, 9010, 9106, 9221, 9359,
 ];
 static NAME_SLOTS: [Slot; 147] = [
     Slot::new(3062, 26, 54), Slot::new(2368, 18, 109), Slot::new(2602, 28, 21), Slot::new(2220, 11, 101),

@@ -28,7 +28,7 @@ pub const NOT_SENT: u16 = 1;
 pub const RESET: u16 = 2;
 /// Context: CONNECTION_CLOSE, for a request that is not covered by a GOAWAY. The connection ends.
 pub const CLOSE: u16 = 3;
-/// `H3_DATAGRAM_ERROR`: a datagram is malformed; check that both endpoints support datagrams, and verify any write before retrying.
+/// `H3_DATAGRAM_ERROR`: a datagram is malformed; check how the client and server libraries handle datagrams, and verify any write before retrying.
 pub const H3_DATAGRAM_ERROR: i32 = 51;
 /// `H3_NO_ERROR`: the connection closed normally; reconnect, and verify any write that received no response.
 pub const H3_NO_ERROR: i32 = 256;
@@ -275,7 +275,7 @@ static ALIASES_AT: [u32; 2] = [
     0, 22,
 ];
 pub(crate) static MESSAGES: Strings = Strings::new("\
-a datagram is malformed; check that both endpoints support datagrams, and verify any write before retrying\0\
+a datagram is malformed; check how the client and server libraries handle datagrams, and verify any write before retrying\0\
 a datagram error closed the connection before this request was processed; retry on a new connection\0\
 the connection closed normally; reconnect, and verify any write that received no response\0\
 the connection closed normally without accepting this request; retry on a new connection\0\
@@ -330,9 +330,9 @@ the QPACK decoder stream is invalid; check QPACK support in the client and serve
 a QPACK decoder error closed the connection before this request was processed; retry on a new connection\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 54] = [
-    0, 107, 207, 297, 386, 511, 630, 764, 853, 961, 1052, 1174, 1286, 1387, 1490, 1606, 1696, 1815, 1918, 2039, 2140,
-    2280, 2384, 2476, 2605, 2717, 2823, 2957, 3067, 3201, 3272, 3372, 3496, 3609, 3696, 3802, 3898, 3974, 4067, 4237,
-    4374, 4493, 4608, 4686, 4780, 4874, 4956, 5069, 5197, 5293, 5423, 5528, 5658, 5763,
+    0, 122, 222, 312, 401, 526, 645, 779, 868, 976, 1067, 1189, 1301, 1402, 1505, 1621, 1711, 1830, 1933, 2054, 2155,
+    2295, 2399, 2491, 2620, 2732, 2838, 2972, 3082, 3216, 3287, 3387, 3511, 3624, 3711, 3817, 3913, 3989, 4082, 4252,
+    4389, 4508, 4623, 4701, 4795, 4889, 4971, 5084, 5212, 5308, 5438, 5543, 5673, 5778,
 ];
 static NAME_SLOTS: [Slot; 24] = [
     Slot::new(279, 25, 14), Slot::new(744, 16, 38), Slot::new(795, 16, 41), Slot::new(401, 17, 20),

@@ -181,7 +181,7 @@ pub const V_ERR_PATHLEN_WITHOUT_KU_KEY_CERT_SIGN: i32 = 81;
 pub const V_ERR_KU_KEY_CERT_SIGN_INVALID_FOR_NON_CA: i32 = 82;
 /// `X509_V_ERR_ISSUER_NAME_EMPTY`: the issuer name is empty; reissue the certificate with an issuer name.
 pub const V_ERR_ISSUER_NAME_EMPTY: i32 = 83;
-/// `X509_V_ERR_SUBJECT_NAME_EMPTY`: a CA's subject name is empty; reissue its certificate with a subject name.
+/// `X509_V_ERR_SUBJECT_NAME_EMPTY`: a certificate in the chain has an empty subject name; reissue that certificate with a subject name.
 pub const V_ERR_SUBJECT_NAME_EMPTY: i32 = 84;
 /// `X509_V_ERR_MISSING_AUTHORITY_KEY_IDENTIFIER`: the authority key identifier is missing; reissue the certificate with that extension.
 pub const V_ERR_MISSING_AUTHORITY_KEY_IDENTIFIER: i32 = 85;
@@ -644,7 +644,7 @@ a non-CA certificate has a path length constraint; reissue the certificate witho
 a CA with a path length constraint lacks keyCertSign; reissue the CA certificate with that key usage\0\
 a non-CA certificate has keyCertSign; reissue the certificate without that key usage\0\
 the issuer name is empty; reissue the certificate with an issuer name\0\
-a CA's subject name is empty; reissue its certificate with a subject name\0\
+a certificate in the chain has an empty subject name; reissue that certificate with a subject name\0\
 the authority key identifier is missing; reissue the certificate with that extension\0\
 the CA has no subject key identifier; reissue its certificate with that extension\0\
 the subject alternative name extension is empty; reissue the certificate with at least one alternative name\0\
@@ -671,8 +671,8 @@ static MESSAGES_AT: [u32; 106] = [
     1764, 1862, 1936, 2006, 2075, 2167, 2290, 2365, 2448, 2548, 2645, 2740, 2829, 2899, 3020, 3109, 3184, 3266, 3373,
     3485, 3579, 3655, 3732, 3859, 3945, 4055, 4162, 4269, 4327, 4440, 4532, 4620, 4688, 4779, 4848, 4939, 5018, 5082,
     5136, 5211, 5308, 5386, 5526, 5604, 5730, 5830, 5937, 6030, 6121, 6199, 6282, 6380, 6466, 6545, 6617, 6687, 6802,
-    6899, 6981, 7084, 7182, 7283, 7368, 7438, 7512, 7597, 7679, 7787, 7888, 7999, 8100, 8199, 8345, 8430, 8504, 8600,
-    8667, 8735, 8795, 8862, 8944, 9016, 9101, 9217, 9306,
+    6899, 6981, 7084, 7182, 7283, 7368, 7438, 7537, 7622, 7704, 7812, 7913, 8024, 8125, 8224, 8370, 8455, 8529, 8625,
+    8692, 8760, 8820, 8887, 8969, 9041, 9126, 9242, 9331,
 ];
 static NAME_SLOTS: [Slot; 139] = [
     Slot::new(2563, 39, 77), Slot::new(3736, 21, 8), Slot::new(33, 36, 2), Slot::new(912, 25, 27),
