@@ -186,7 +186,7 @@ pub const REQUEST_TIMED_OUT: i32 = 7;
 pub const BROKER_NOT_AVAILABLE: i32 = 8;
 /// `REPLICA_NOT_AVAILABLE`: the broker has no replica of the partition at the moment; refresh metadata.
 pub const REPLICA_NOT_AVAILABLE: i32 = 9;
-/// `MESSAGE_TOO_LARGE`: a record or batch exceeds the client's, broker's or topic's size limit; send less data, or raise that limit.
+/// `MESSAGE_TOO_LARGE`: a record or batch exceeds a size limit; send less data, or raise `message.max.bytes` on the client or broker, or `max.message.bytes` on the topic.
 pub const MESSAGE_TOO_LARGE: i32 = 10;
 /// `STALE_CONTROLLER_EPOCH`: another controller has taken over; stop acting as controller.
 pub const STALE_CONTROLLER_EPOCH: i32 = 11;
@@ -408,7 +408,7 @@ pub const TELEMETRY_TOO_LARGE: i32 = 118;
 pub const INVALID_REGISTRATION: i32 = 119;
 /// `TRANSACTION_ABORTABLE`: the transaction can no longer be committed; abort the transaction, then retry it with the same producer.
 pub const TRANSACTION_ABORTABLE: i32 = 120;
-/// `INVALID_RECORD_STATE`: the record's lock expired, or the record was already acknowledged; be prepared for the record to be redelivered.
+/// `INVALID_RECORD_STATE`: the record cannot be acknowledged because its lock expired or it was already acknowledged; be prepared for the record to be redelivered.
 pub const INVALID_RECORD_STATE: i32 = 121;
 /// `SHARE_SESSION_NOT_FOUND`: the broker dropped the share session and released its records; start a new session, and expect redeliveries.
 pub const SHARE_SESSION_NOT_FOUND: i32 = 122;
@@ -1219,7 +1219,7 @@ the broker is not the partition leader and refused the write; refresh metadata, 
 the request timed out, but a record that was already sent may have been stored; verify any write before retrying\0\
 the broker is not available; refresh metadata\0\
 the broker has no replica of the partition at the moment; refresh metadata\0\
-a record or batch exceeds the client's, broker's or topic's size limit; send less data, or raise that limit\0\
+a record or batch exceeds a size limit; send less data, or raise `message.max.bytes` on the client or broker, or `max.message.bytes` on the topic\0\
 a record or batch exceeds the size limit and was not stored; send less data, or raise `max.message.bytes`\0\
 another controller has taken over; stop acting as controller\0\
 the metadata of a committed offset is too long; shorten the metadata\0\
@@ -1350,7 +1350,7 @@ the client metrics exceed the broker's size limit; push fewer metrics\0\
 the controller rejected the broker's registration; check the broker's listeners and supported features\0\
 the transaction can no longer be committed; abort the transaction, then retry it with the same producer\0\
 the last attempt failed with TRANSACTION_ABORTABLE, but an earlier one may have been stored; verify any write before retrying\0\
-the record's lock expired, or the record was already acknowledged; be prepared for the record to be redelivered\0\
+the record cannot be acknowledged because its lock expired or it was already acknowledged; be prepared for the record to be redelivered\0\
 the broker dropped the share session and released its records; start a new session, and expect redeliveries\0\
 the share session epoch is invalid, perhaps because an earlier attempt was applied; start a new session, and expect redeliveries\0\
 the share group state has a newer epoch; stop using the old epoch\0\
@@ -1372,16 +1372,16 @@ static MESSAGES_AT: [u32; 234] = [
     2308, 2418, 2507, 2550, 2660, 2762, 2829, 2880, 2975, 3097, 3160, 3209, 3285, 3336, 3451, 3548, 3621, 3711, 3784,
     3884, 3992, 4079, 4130, 4182, 4266, 4354, 4439, 4526, 4596, 4643, 4688, 4799, 4852, 4978, 5115, 5235, 5366, 5478,
     5582, 5703, 5764, 5852, 6026, 6170, 6308, 6361, 6449, 6615, 6748, 6874, 7020, 7063, 7139, 7321, 7436, 7597, 7769,
-    7910, 7967, 8039, 8157, 8300, 8404, 8517, 8563, 8638, 8746, 8852, 8913, 8982, 9090, 9165, 9248, 9385, 9527, 9597,
-    9725, 9786, 9866, 10041, 10157, 10303, 10347, 10473, 10567, 10684, 10777, 10834, 10959, 11104, 11190, 11295,
-    11428, 11536, 11619, 11731, 11814, 11911, 12005, 12132, 12237, 12386, 12492, 12612, 12769, 12881, 12943, 12990,
-    13148, 13230, 13350, 13433, 13568, 13640, 13761, 13893, 13965, 14121, 14288, 14458, 14529, 14628, 14756, 14847,
-    14927, 15049, 15141, 15275, 15405, 15458, 15547, 15677, 15762, 15821, 15909, 15999, 16096, 16191, 16241, 16287,
-    16341, 16464, 16544, 16622, 16716, 16770, 16841, 16928, 17029, 17162, 17243, 17312, 17370, 17446, 17531, 17667,
-    17735, 17800, 17925, 18028, 18125, 18216, 18275, 18357, 18515, 18621, 18678, 18755, 18826, 18953, 19062, 19200,
-    19256, 19328, 19444, 19508, 19572, 19654, 19737, 19802, 19889, 19979, 20085, 20151, 20259, 20367, 20442, 20585,
-    20756, 20878, 20940, 20989, 21086, 21156, 21259, 21363, 21489, 21601, 21709, 21838, 21904, 21969, 22072, 22193,
-    22243, 22315, 22378, 22457, 22509, 22602, 22688, 22805, 22933,
+    7910, 7967, 8039, 8157, 8300, 8404, 8517, 8563, 8638, 8784, 8890, 8951, 9020, 9128, 9203, 9286, 9423, 9565, 9635,
+    9763, 9824, 9904, 10079, 10195, 10341, 10385, 10511, 10605, 10722, 10815, 10872, 10997, 11142, 11228, 11333,
+    11466, 11574, 11657, 11769, 11852, 11949, 12043, 12170, 12275, 12424, 12530, 12650, 12807, 12919, 12981, 13028,
+    13186, 13268, 13388, 13471, 13606, 13678, 13799, 13931, 14003, 14159, 14326, 14496, 14567, 14666, 14794, 14885,
+    14965, 15087, 15179, 15313, 15443, 15496, 15585, 15715, 15800, 15859, 15947, 16037, 16134, 16229, 16279, 16325,
+    16379, 16502, 16582, 16660, 16754, 16808, 16879, 16966, 17067, 17200, 17281, 17350, 17408, 17484, 17569, 17705,
+    17773, 17838, 17963, 18066, 18163, 18254, 18313, 18395, 18553, 18659, 18716, 18793, 18864, 18991, 19100, 19238,
+    19294, 19366, 19482, 19546, 19610, 19692, 19775, 19840, 19927, 20017, 20123, 20189, 20297, 20405, 20480, 20623,
+    20794, 20916, 20978, 21027, 21124, 21194, 21297, 21401, 21527, 21663, 21771, 21900, 21966, 22031, 22134, 22255,
+    22305, 22377, 22440, 22519, 22571, 22664, 22750, 22867, 22995,
 ];
 static NAME_SLOTS: [Slot; 242] = [
     Slot::new(2519, 27, 140), Slot::new(4254, 19, 213), Slot::new(1717, 18, 104), Slot::new(3059, 18, 161),
