@@ -24,13 +24,13 @@ pub const SUCCESS: i32 = 0;
 pub const FAILURE: i32 = 1;
 /// `MEMCACHED_HOST_LOOKUP_FAILURE`: the server name could not be resolved; check the name and DNS, then retry.
 pub const HOST_LOOKUP_FAILURE: i32 = 2;
-/// `MEMCACHED_CONNECTION_FAILURE`: the server closed the connection or is down; check whether it restarted, and verify any increment or append before retrying.
+/// `MEMCACHED_CONNECTION_FAILURE`: the server closed the connection or is down; check for a server restart, and verify any non-idempotent write (such as `incr` or `append`) before retrying.
 pub const CONNECTION_FAILURE: i32 = 3;
 /// `MEMCACHED_CONNECTION_BIND_FAILURE`: the local address could not be bound; check that the address belongs to this machine. No current release sends it.
 pub const CONNECTION_BIND_FAILURE: i32 = 4;
-/// `MEMCACHED_WRITE_FAILURE`: the request was not sent completely; verify any increment or append before retrying.
+/// `MEMCACHED_WRITE_FAILURE`: the request was not sent completely; verify any non-idempotent write (such as `incr` or `append`) before retrying.
 pub const WRITE_FAILURE: i32 = 5;
-/// `MEMCACHED_READ_FAILURE`: the response could not be read; verify any increment or append before retrying.
+/// `MEMCACHED_READ_FAILURE`: the response could not be read; verify any non-idempotent write (such as `incr` or `append`) before retrying.
 pub const READ_FAILURE: i32 = 6;
 /// `MEMCACHED_UNKNOWN_READ_FAILURE`: the response is unrecognized; check the key and value, make sure that the port belongs to memcached, and verify any write before retrying.
 pub const UNKNOWN_READ_FAILURE: i32 = 7;
@@ -70,7 +70,7 @@ pub const VALUE: i32 = 23;
 pub const STAT: i32 = 24;
 /// `MEMCACHED_ITEM`: an item follows; read the item.
 pub const ITEM: i32 = 25;
-/// `MEMCACHED_ERRNO`: a system call failed, usually because the server restarted; check errno, and verify any increment or append before retrying.
+/// `MEMCACHED_ERRNO`: a system call failed, usually because the server restarted; check errno, and verify any non-idempotent write (such as `incr` or `append`) before retrying.
 pub const ERRNO: i32 = 26;
 /// `MEMCACHED_FAIL_UNIX_SOCKET`: the socket path is too long; use a shorter path.
 pub const FAIL_UNIX_SOCKET: i32 = 27;
@@ -80,7 +80,7 @@ pub const NOT_SUPPORTED: i32 = 28;
 pub const NO_KEY_PROVIDED: i32 = 29;
 /// `MEMCACHED_FETCH_NOTFINISHED`: an earlier request has unfetched values; fetch all remaining values first.
 pub const FETCH_NOTFINISHED: i32 = 30;
-/// `MEMCACHED_TIMEOUT`: the request timed out and may still be applied; verify any increment or append before retrying.
+/// `MEMCACHED_TIMEOUT`: the request timed out and may still be applied; verify any non-idempotent write (such as `incr` or `append`) before retrying.
 pub const TIMEOUT: i32 = 31;
 /// `MEMCACHED_BUFFERED`: the request is buffered in the client and may still fail; call `memcached\_flush\_buffers()` to send it.
 pub const BUFFERED: i32 = 32;
@@ -421,14 +421,14 @@ the call failed; check `memcached_last_error_message()`, and verify any write be
 the key does not exist; store the value again\0\
 the server name could not be resolved; check the name and DNS, then retry\0\
 the key exists, or has changed since it was read; read the key again before retrying\0\
-the server closed the connection or is down; check whether it restarted, and verify any increment or append before retrying\0\
+the server closed the connection or is down; check for a server restart, and verify any non-idempotent write (such as `incr` or `append`) before retrying\0\
 the value is too large, and the old value was deleted; store a smaller value, or raise the server's item size limit (`-I`)\0\
 the server is not listening; start the server, or fix its address\0\
 the local address could not be bound; check that the address belongs to this machine\0\
 the request is malformed, and the server may close the connection; fix the key, lengths and extras\0\
-the request was not sent completely; verify any increment or append before retrying\0\
+the request was not sent completely; verify any non-idempotent write (such as `incr` or `append`) before retrying\0\
 append or prepend found no value; store a value with `add` first\0\
-the response could not be read; verify any increment or append before retrying\0\
+the response could not be read; verify any non-idempotent write (such as `incr` or `append`) before retrying\0\
 the value is not numeric; store the value as digits, without a serializer\0\
 the response is unrecognized; check the key and value, make sure that the port belongs to memcached, and verify any write before retrying\0\
 the response violates the protocol; check that both sides use the same protocol (text or binary), and verify any write before retrying\0\
@@ -453,12 +453,12 @@ the value was deleted; no action is needed\0\
 a value follows; read the value\0\
 a server statistic follows; read the statistic\0\
 an item follows; read the item\0\
-a system call failed, usually because the server restarted; check errno, and verify any increment or append before retrying\0\
+a system call failed, usually because the server restarted; check errno, and verify any non-idempotent write (such as `incr` or `append`) before retrying\0\
 the socket path is too long; use a shorter path\0\
 the client's settings, such as UDP or encryption, do not support this call; change the settings\0\
 the key is empty; specify a key\0\
 an earlier request has unfetched values; fetch all remaining values first\0\
-the request timed out and may still be applied; verify any increment or append before retrying\0\
+the request timed out and may still be applied; verify any non-idempotent write (such as `incr` or `append`) before retrying\0\
 the request is buffered in the client and may still fail; call `memcached_flush_buffers()` to send it\0\
 authentication failed; check the user name, password and mechanism\0\
 the key is empty, is longer than 250 bytes, or contains a space or control character; hash the key\0\
@@ -482,10 +482,10 @@ the server does not recognize the command or lacks SASL support; check the serve
 the server could not allocate memory for the item, and the old value was deleted; retry later, or raise the server's memory limit (`-m`)\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 66] = [
-    0, 40, 83, 177, 223, 297, 382, 506, 629, 695, 780, 879, 963, 1028, 1107, 1181, 1319, 1454, 1634, 1728, 1842, 1934,
-    2025, 2143, 2240, 2342, 2390, 2559, 2601, 2661, 2775, 2817, 2919, 2984, 3030, 3073, 3105, 3152, 3183, 3307, 3355,
-    3451, 3483, 3557, 3652, 3754, 3821, 3920, 3980, 4046, 4150, 4191, 4335, 4402, 4521, 4654, 4712, 4798, 4875, 4956,
-    5042, 5094, 5231, 5346, 5475, 5612,
+    0, 40, 83, 177, 223, 297, 382, 536, 659, 725, 810, 909, 1023, 1088, 1197, 1271, 1409, 1544, 1724, 1818, 1932,
+    2024, 2115, 2233, 2330, 2432, 2480, 2649, 2691, 2751, 2865, 2907, 3009, 3074, 3120, 3163, 3195, 3242, 3273, 3427,
+    3475, 3571, 3603, 3677, 3802, 3904, 3971, 4070, 4130, 4196, 4300, 4341, 4485, 4552, 4671, 4804, 4862, 4948, 5025,
+    5106, 5192, 5244, 5381, 5496, 5625, 5762,
 ];
 static NAME_SLOTS: [Slot; 64] = [
     Slot::new(0, 17, 0), Slot::new(1596, 40, 63), Slot::new(955, 26, 39), Slot::new(1078, 18, 44),
