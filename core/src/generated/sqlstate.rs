@@ -96,7 +96,7 @@ pub const INVALID_CURSOR_NAME: i32 = 259;
 pub const WITH_CHECK_OPTION_VIOLATION: i32 = 260;
 /// `program_limit_exceeded`: a built-in limit, such as the index row size, was exceeded; reduce the size of the value or statement.
 pub const PROGRAM_LIMIT_EXCEEDED: i32 = 261;
-/// `invalid_transaction_state`: the operation is not allowed in the current transaction state; start a new transaction.
+/// `invalid_transaction_state`: the operation is not allowed in the current transaction state; end the transaction, then start a new one.
 pub const INVALID_TRANSACTION_STATE: i32 = 322;
 /// `object_not_in_prerequisite_state`: the object is not in the required state; bring the object into that state first.
 pub const OBJECT_NOT_IN_PREREQUISITE_STATE: i32 = 325;
@@ -302,7 +302,7 @@ pub const IN_FAILED_SQL_TRANSACTION: i32 = 33685826;
 pub const CANT_CHANGE_RUNTIME_PARAM: i32 = 33685829;
 /// `crash_shutdown`: the server is restarting after a backend crash, and a commit may have succeeded despite the error text; verify any write before retrying.
 pub const CRASH_SHUTDOWN: i32 = 33685957;
-/// `duplicate_file`: a file that the server needs to create already exists; check the server log before removing the file.
+/// `duplicate_file`: a file that the server needs to create already exists; check the server log, and do not remove the file until you know what it contains.
 pub const DUPLICATE_FILE: i32 = 33686021;
 /// `srf_protocol_violated`: a set-returning function violated its protocol; check how the function returns its rows.
 pub const SRF_PROTOCOL_VIOLATED: i32 = 33686083;
@@ -372,7 +372,7 @@ pub const INVALID_SQL_JSON_SUBSCRIPT: i32 = 51118210;
 pub const UNDEFINED_FUNCTION: i32 = 52461700;
 /// `assert_failure`: an ASSERT failed in a function; report the bug to the function's authors.
 pub const ASSERT_FAILURE: i32 = 67108896;
-/// `warning_string_data_right_truncation`: a string was truncated and stored; use a shorter string if that was unintended.
+/// `warning_string_data_right_truncation`: a string was truncated, usually while being read; use a larger buffer or a shorter string if that was unintended.
 pub const WARNING_STRING_DATA_RIGHT_TRUNCATION: i32 = 67108928;
 /// `null_value_not_allowed`: a null value is not allowed here; supply a value.
 pub const NULL_VALUE_NOT_ALLOWED: i32 = 67108994;
@@ -2567,7 +2567,7 @@ the cursor state is invalid for this operation; open the cursor or fetch first\0
 the cursor does not exist, perhaps because its transaction ended; reopen the cursor\0\
 the row would not be visible in the view; write only rows that satisfy the view's condition\0\
 a built-in limit, such as the index row size, was exceeded; reduce the size of the value or statement\0\
-the operation is not allowed in the current transaction state; start a new transaction\0\
+the operation is not allowed in the current transaction state; end the transaction, then start a new one\0\
 the object is not in the required state; bring the object into that state first\0\
 the prepared statement does not exist, perhaps because a pooler switched sessions; prepare the statement again\0\
 a trigger fired by the same statement modified the row; use an AFTER trigger\0\
@@ -2688,7 +2688,7 @@ COMMIT of a failed transaction returned ROLLBACK, so nothing was stored; handle 
 the setting cannot be changed at run time; edit the configuration file and restart the server\0\
 the server is restarting after a backend crash, and a commit may have succeeded despite the error text; verify any write before retrying\0\
 another backend crashed before COMMIT was sent; wait, reconnect and retry the transaction\0\
-a file that the server needs to create already exists; check the server log before removing the file\0\
+a file that the server needs to create already exists; check the server log, and do not remove the file until you know what it contains\0\
 a set-returning function violated its protocol; check how the function returns its rows\0\
 a division by zero was attempted; check the divisor\0\
 an alias is used twice; use distinct aliases\0\
@@ -2726,7 +2726,7 @@ a function with these argument types already exists; use CREATE OR REPLACE\0\
 a JSON path subscript is out of bounds; fix the subscript or use lax mode\0\
 no function or operator matches these argument types; cast the arguments or create the function\0\
 an ASSERT failed in a function; report the bug to the function's authors\0\
-a string was truncated and stored; use a shorter string if that was unintended\0\
+a string was truncated, usually while being read; use a larger buffer or a shorter string if that was unintended\0\
 a null value is not allowed here; supply a value\0\
 the isolation level is invalid for a branch transaction; use the root transaction's isolation level\0\
 the server rejected the connection; check the user name, database name and connection limits, or wait and reconnect\0\
@@ -2853,24 +2853,24 @@ LIMIT is negative; specify a value of zero or more\0\
 OFFSET is negative; specify a value of zero or more\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 304] = [
-    0, 110, 167, 240, 318, 380, 456, 566, 663, 736, 797, 900, 967, 1028, 1099, 1209, 1288, 1372, 1464, 1566, 1653,
-    1733, 1844, 1921, 2017, 2133, 2221, 2321, 2442, 2545, 2618, 2707, 2831, 2930, 3067, 3141, 3200, 3294, 3359, 3440,
-    3496, 3548, 3614, 3685, 3733, 3879, 3997, 4103, 4158, 4301, 4400, 4533, 4639, 4748, 4862, 4951, 5062, 5130, 5227,
-    5308, 5399, 5468, 5524, 5640, 5708, 5826, 5929, 6040, 6132, 6248, 6359, 6437, 6481, 6537, 6608, 6694, 6776, 6911,
-    7034, 7135, 7220, 7321, 7394, 7439, 7520, 7605, 7692, 7806, 7877, 7944, 8040, 8121, 8233, 8326, 8446, 8537, 8591,
-    8677, 8792, 8853, 8976, 9119, 9228, 9351, 9481, 9546, 9597, 9659, 9752, 9860, 9979, 10043, 10098, 10166, 10231,
-    10312, 10404, 10450, 10513, 10606, 10728, 10804, 10861, 10923, 11023, 11107, 11195, 11306, 11392, 11448, 11508,
-    11575, 11635, 11703, 11800, 11858, 11970, 12066, 12160, 12297, 12387, 12488, 12576, 12628, 12673, 12746, 12830,
-    12881, 12938, 12987, 13071, 13182, 13250, 13325, 13400, 13497, 13556, 13626, 13686, 13788, 13890, 13982, 14066,
-    14149, 14259, 14394, 14490, 14581, 14671, 14720, 14823, 14900, 14969, 15039, 15102, 15177, 15251, 15347, 15420,
-    15499, 15548, 15648, 15764, 15859, 15946, 16028, 16120, 16215, 16255, 16341, 16423, 16546, 16658, 16750, 16852,
-    16920, 17065, 17158, 17264, 17374, 17495, 17573, 17635, 17689, 17788, 17867, 17952, 18010, 18066, 18133, 18250,
-    18327, 18444, 18510, 18568, 18636, 18709, 18760, 18842, 18904, 18996, 19097, 19223, 19367, 19449, 19530, 19610,
-    19682, 19754, 19812, 19894, 19979, 20043, 20114, 20173, 20242, 20344, 20419, 20517, 20612, 20685, 20761, 20817,
-    20892, 20954, 21026, 21113, 21180, 21224, 21316, 21368, 21441, 21502, 21592, 21679, 21724, 21784, 21856, 21924,
-    21982, 22045, 22125, 22195, 22279, 22372, 22422, 22481, 22544, 22625, 22711, 22781, 22846, 22929, 22981, 23052,
-    23119, 23172, 23235, 23312, 23391, 23478, 23535, 23618, 23676, 23752, 23854, 23913, 23979, 24073, 24134, 24223,
-    24281, 24424, 24497, 24605, 24670, 24729, 24795, 24861, 24968, 25036, 25153, 25204, 25256,
+    0, 110, 167, 240, 318, 380, 456, 566, 663, 736, 797, 900, 967, 1028, 1099, 1209, 1288, 1372, 1464, 1566, 1671,
+    1751, 1862, 1939, 2035, 2151, 2239, 2339, 2460, 2563, 2636, 2725, 2849, 2948, 3085, 3159, 3218, 3312, 3377, 3458,
+    3514, 3566, 3632, 3703, 3751, 3897, 4015, 4121, 4176, 4319, 4418, 4551, 4657, 4766, 4880, 4969, 5080, 5148, 5245,
+    5326, 5417, 5486, 5542, 5658, 5726, 5844, 5947, 6058, 6150, 6266, 6377, 6455, 6499, 6555, 6626, 6712, 6794, 6929,
+    7052, 7153, 7238, 7339, 7412, 7457, 7538, 7623, 7710, 7824, 7895, 7962, 8058, 8139, 8251, 8344, 8464, 8555, 8609,
+    8695, 8810, 8871, 8994, 9137, 9246, 9369, 9499, 9564, 9615, 9677, 9770, 9878, 9997, 10061, 10116, 10184, 10249,
+    10330, 10422, 10468, 10531, 10624, 10746, 10822, 10879, 10941, 11041, 11125, 11213, 11324, 11410, 11466, 11526,
+    11593, 11653, 11721, 11818, 11876, 11988, 12084, 12178, 12315, 12405, 12541, 12629, 12681, 12726, 12799, 12883,
+    12934, 12991, 13040, 13124, 13235, 13303, 13378, 13453, 13550, 13609, 13679, 13739, 13841, 13943, 14035, 14119,
+    14202, 14312, 14447, 14543, 14634, 14724, 14773, 14876, 14953, 15022, 15092, 15155, 15230, 15304, 15400, 15473,
+    15586, 15635, 15735, 15851, 15946, 16033, 16115, 16207, 16302, 16342, 16428, 16510, 16633, 16745, 16837, 16939,
+    17007, 17152, 17245, 17351, 17461, 17582, 17660, 17722, 17776, 17875, 17954, 18039, 18097, 18153, 18220, 18337,
+    18414, 18531, 18597, 18655, 18723, 18796, 18847, 18929, 18991, 19083, 19184, 19310, 19454, 19536, 19617, 19697,
+    19769, 19841, 19899, 19981, 20066, 20130, 20201, 20260, 20329, 20431, 20506, 20604, 20699, 20772, 20848, 20904,
+    20979, 21041, 21113, 21200, 21267, 21311, 21403, 21455, 21528, 21589, 21679, 21766, 21811, 21871, 21943, 22011,
+    22069, 22132, 22212, 22282, 22366, 22459, 22509, 22568, 22631, 22712, 22798, 22868, 22933, 23016, 23068, 23139,
+    23206, 23259, 23322, 23399, 23478, 23565, 23622, 23705, 23763, 23839, 23941, 24000, 24066, 24160, 24221, 24310,
+    24368, 24511, 24584, 24692, 24757, 24816, 24882, 24948, 25055, 25123, 25240, 25291, 25343,
 ];
 static NAME_SLOTS: [Slot; 1109] = [
     Slot::new(10918, 5, 70), Slot::new(8423, 5, 19), Slot::new(18460, 28, 212), Slot::new(16197, 31, 172),
