@@ -60,7 +60,7 @@ pub const CORRUPT_RECORD_EXCEPTION: i32 = 14;
 pub const INVALID_TABLE_EXCEPTION: i32 = 15;
 /// `INVALID_DATABASE_EXCEPTION`: the database name is invalid; choose another name.
 pub const INVALID_DATABASE_EXCEPTION: i32 = 16;
-/// `INVALID_REPLICATION_FACTOR`: the replication factor is zero or exceeds the number of live tablet servers; lower the replication factor or add servers.
+/// `INVALID_REPLICATION_FACTOR`: the replication factor is zero or exceeds the number of live tablet servers; use a factor between 1 and that number, or add servers.
 pub const INVALID_REPLICATION_FACTOR: i32 = 17;
 /// `INVALID_REQUIRED_ACKS`: the `acks` value is invalid; set a supported value.
 pub const INVALID_REQUIRED_ACKS: i32 = 18;
@@ -637,7 +637,7 @@ a batch was corrupt on arrival, and an earlier attempt may have been stored; ver
 a batch was corrupt on arrival and was not appended; retry, and check the network if the error persists\0\
 the table's name, descriptor or type is invalid for this call; check the table name and definition\0\
 the database name is invalid; choose another name\0\
-the replication factor is zero or exceeds the number of live tablet servers; lower the replication factor or add servers\0\
+the replication factor is zero or exceeds the number of live tablet servers; use a factor between 1 and that number, or add servers\0\
 the `acks` value is invalid; set a supported value\0\
 the offset is outside the retained log; choose a new start offset\0\
 a key-value call was made on a log table; use a table with a primary key\0\
@@ -709,10 +709,10 @@ too many lookups in historical partitions are in flight; retry after at least 10
 static MESSAGES_AT: [u32; 108] = [
     0, 145, 217, 329, 418, 502, 582, 690, 825, 910, 1020, 1110, 1192, 1263, 1349, 1426, 1547, 1590, 1698, 1798, 1926,
     2070, 2127, 2179, 2291, 2345, 2435, 2507, 2648, 2744, 2830, 2931, 3048, 3156, 3245, 3314, 3469, 3573, 3672, 3722,
-    3843, 3894, 3960, 4033, 4178, 4347, 4481, 4650, 4735, 4794, 4912, 5008, 5131, 5221, 5300, 5434, 5570, 5661, 5775,
-    5911, 5991, 6090, 6181, 6273, 6387, 6452, 6527, 6612, 6683, 6767, 6858, 6961, 7066, 7165, 7270, 7386, 7476, 7555,
-    7635, 7726, 7804, 7888, 7942, 8036, 8100, 8247, 8350, 8422, 8513, 8618, 8669, 8731, 8795, 8945, 9006, 9076, 9164,
-    9226, 9302, 9400, 9473, 9556, 9708, 9823, 9930, 10075, 10175, 10260,
+    3854, 3905, 3971, 4044, 4189, 4358, 4492, 4661, 4746, 4805, 4923, 5019, 5142, 5232, 5311, 5445, 5581, 5672, 5786,
+    5922, 6002, 6101, 6192, 6284, 6398, 6463, 6538, 6623, 6694, 6778, 6869, 6972, 7077, 7176, 7281, 7397, 7487, 7566,
+    7646, 7737, 7815, 7899, 7953, 8047, 8111, 8258, 8361, 8433, 8524, 8629, 8680, 8742, 8806, 8956, 9017, 9087, 9175,
+    9237, 9313, 9411, 9484, 9567, 9719, 9834, 9941, 10086, 10186, 10271,
 ];
 static NAME_SLOTS: [Slot; 82] = [
     Slot::new(1443, 24, 66), Slot::new(239, 19, 18), Slot::new(1362, 20, 63), Slot::new(485, 22, 31),

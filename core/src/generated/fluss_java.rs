@@ -101,7 +101,7 @@ pub const CORRUPT_RECORD_EXCEPTION: i32 = 45;
 pub const INVALID_TABLE_EXCEPTION: i32 = 46;
 /// `InvalidDatabaseException`: the database name is invalid; choose another name.
 pub const INVALID_DATABASE_EXCEPTION: i32 = 47;
-/// `InvalidReplicationFactorException`: the replication factor is zero or exceeds the number of live tablet servers; lower the replication factor or add servers.
+/// `InvalidReplicationFactorException`: the replication factor is zero or exceeds the number of live tablet servers; use a factor between 1 and that number, or add servers.
 pub const INVALID_REPLICATION_FACTOR_EXCEPTION: i32 = 48;
 /// `InvalidRequiredAcksException`: the `acks` value is invalid; set a supported value.
 pub const INVALID_REQUIRED_ACKS_EXCEPTION: i32 = 49;
@@ -598,7 +598,7 @@ a record exceeds the size limit; split the record or reduce its size\0\
 a batch was corrupt on arrival, and an earlier attempt may have been stored; verify the write before retrying, and check the network if the error persists\0\
 the table's name, descriptor or type is invalid for this call; check the table name and definition\0\
 the database name is invalid; choose another name\0\
-the replication factor is zero or exceeds the number of live tablet servers; lower the replication factor or add servers\0\
+the replication factor is zero or exceeds the number of live tablet servers; use a factor between 1 and that number, or add servers\0\
 the `acks` value is invalid; set a supported value\0\
 the offset is outside the retained log; choose a new start offset\0\
 a key-value call was made on a log table; use a table with a primary key\0\
@@ -659,10 +659,10 @@ too many lookups in historical partitions are in flight; retry after at least 10
 static MESSAGES_AT: [u32; 105] = [
     0, 105, 206, 283, 436, 500, 592, 666, 755, 855, 910, 1013, 1068, 1159, 1218, 1305, 1377, 1426, 1500, 1573, 1642,
     1717, 1785, 1876, 1962, 2035, 2091, 2166, 2235, 2290, 2369, 2490, 2598, 2698, 2842, 2899, 2951, 3063, 3117, 3189,
-    3330, 3416, 3517, 3634, 3703, 3858, 3957, 4007, 4128, 4179, 4245, 4318, 4463, 4632, 4717, 4776, 4894, 4990, 5069,
-    5203, 5339, 5453, 5589, 5669, 5768, 5859, 5951, 6065, 6130, 6205, 6290, 6361, 6445, 6536, 6639, 6744, 6849, 6965,
-    7044, 7124, 7202, 7286, 7340, 7434, 7498, 7645, 7748, 7820, 7911, 7962, 8024, 8088, 8238, 8299, 8369, 8457, 8519,
-    8595, 8693, 8766, 8849, 9001, 9108, 9253, 9338,
+    3330, 3416, 3517, 3634, 3703, 3858, 3957, 4007, 4139, 4190, 4256, 4329, 4474, 4643, 4728, 4787, 4905, 5001, 5080,
+    5214, 5350, 5464, 5600, 5680, 5779, 5870, 5962, 6076, 6141, 6216, 6301, 6372, 6456, 6547, 6650, 6755, 6860, 6976,
+    7055, 7135, 7213, 7297, 7351, 7445, 7509, 7656, 7759, 7831, 7922, 7973, 8035, 8099, 8249, 8310, 8380, 8468, 8530,
+    8606, 8704, 8777, 8860, 9012, 9119, 9264, 9349,
 ];
 static NAME_SLOTS: [Slot; 109] = [
     Slot::new(843, 25, 35), Slot::new(117, 19, 5), Slot::new(993, 18, 41), Slot::new(269, 28, 12),

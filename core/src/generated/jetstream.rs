@@ -199,7 +199,7 @@ pub const CONSUMER_FC_REQUIRES_PUSH_ERR: i32 = 10089;
 pub const CONSUMER_DIRECT_REQUIRES_PUSH_ERR: i32 = 10090;
 /// `JSConsumerDirectRequiresEphemeralErr`: a direct consumer must be ephemeral; remove the durable name.
 pub const CONSUMER_DIRECT_REQUIRES_EPHEMERAL_ERR: i32 = 10091;
-/// `JSConsumerOnMappedErr`: a direct consumer was requested on a mapped subject; use the original subject. No current release sends it.
+/// `JSConsumerOnMappedErr`: a direct consumer cannot be assigned by the cluster; remove the `direct` setting. No current release sends it.
 pub const CONSUMER_ON_MAPPED_ERR: i32 = 10092;
 /// `JSConsumerFilterNotSubsetErr`: the filter subject is not covered by the stream's subjects; use a filter that matches a subset of them. No current release sends it.
 pub const CONSUMER_FILTER_NOT_SUBSET_ERR: i32 = 10093;
@@ -339,7 +339,7 @@ pub const CONSUMER_PRIORITY_POLICY_WITHOUT_GROUP: i32 = 10159;
 pub const CONSUMER_INVALID_PRIORITY_GROUP_ERR: i32 = 10160;
 /// `JSConsumerEmptyGroupName`: the priority group name is empty; set a name.
 pub const CONSUMER_EMPTY_GROUP_NAME: i32 = 10161;
-/// `JSConsumerInvalidGroupNameErr`: the priority group name is invalid; use only the characters listed in the error message.
+/// `JSConsumerInvalidGroupNameErr`: the priority group name is invalid; use at most 16 letters, digits, `-`, `\_`, `/` or `=`.
 pub const CONSUMER_INVALID_GROUP_NAME_ERR: i32 = 10162;
 /// `JSStreamExpectedLastSeqPerSubjectNotReady`: the subject's last sequence cannot be checked yet; check whether the message was stored before retrying. No current release sends it.
 pub const STREAM_EXPECTED_LAST_SEQ_PER_SUBJECT_NOT_READY: i32 = 10163;
@@ -417,7 +417,7 @@ pub const MIRROR_WITH_ATOMIC_PUBLISH_ERR: i32 = 10198;
 pub const ATOMIC_PUBLISH_TOO_LARGE_BATCH_ERR_F: i32 = 10199;
 /// `JSAtomicPublishInvalidBatchCommitErr`: the atomic batch has an invalid commit header and none of it was stored; fix the header and resend the batch.
 pub const ATOMIC_PUBLISH_INVALID_BATCH_COMMIT_ERR: i32 = 10200;
-/// `JSAtomicPublishContainsDuplicateMessageErr`: the atomic batch contains a duplicate message ID and none of it was stored; remove that message.
+/// `JSAtomicPublishContainsDuplicateMessageErr`: the atomic batch repeats a message ID from the stream or the batch, so none of it was stored; remove that message.
 pub const ATOMIC_PUBLISH_CONTAINS_DUPLICATE_MESSAGE_ERR: i32 = 10201;
 /// `JSClusterServerMemberChangeInflightErr`: another membership change is in progress; wait for it to finish, then check whether your change is still needed.
 pub const CLUSTER_SERVER_MEMBER_CHANGE_INFLIGHT_ERR: i32 = 10202;
@@ -457,7 +457,7 @@ pub const CONSUMER_ACK_FC_REQUIRES_PUSH_ERR: i32 = 10218;
 pub const CONSUMER_ACK_FC_REQUIRES_FC_ERR: i32 = 10219;
 /// `JSConsumerAckFCRequiresMaxAckPendingErr`: the flow-control ack policy requires `max\_ack\_pending`; set a limit.
 pub const CONSUMER_ACK_FC_REQUIRES_MAX_ACK_PENDING_ERR: i32 = 10220;
-/// `JSConsumerAckFCRequiresNoAckWaitErr`: the flow-control ack policy does not allow `ack\_wait`; remove the setting.
+/// `JSConsumerAckFCRequiresNoAckWaitErr`: the flow-control ack policy does not allow `ack\_wait` or `backoff`; remove both settings.
 pub const CONSUMER_ACK_FC_REQUIRES_NO_ACK_WAIT_ERR: i32 = 10221;
 /// `JSConsumerAckFCRequiresNoMaxDeliverErr`: the flow-control ack policy does not allow `max\_deliver`; remove the setting.
 pub const CONSUMER_ACK_FC_REQUIRES_NO_MAX_DELIVER_ERR: i32 = 10222;
@@ -1673,7 +1673,7 @@ an idle heartbeat requires a push consumer; remove the heartbeat\0\
 flow control requires a push consumer; disable flow control\0\
 a direct consumer must be a push consumer; set a delivery subject\0\
 a direct consumer must be ephemeral; remove the durable name\0\
-a direct consumer was requested on a mapped subject; use the original subject\0\
+a direct consumer cannot be assigned by the cluster; remove the `direct` setting\0\
 the filter subject is not covered by the stream's subjects; use a filter that matches a subset of them\0\
 the delivery policy conflicts with the start options; see the error message for details\0\
 the ack sampling frequency is invalid; specify a percentage\0\
@@ -1745,7 +1745,7 @@ a message with this ID is still being stored; retry with the same ID to learn th
 the priority policy requires a priority group; add at least one group\0\
 the consumer has no such priority group; check the group name\0\
 the priority group name is empty; set a name\0\
-the priority group name is invalid; use only the characters listed in the error message\0\
+the priority group name is invalid; use at most 16 letters, digits, `-`, `_`, `/` or `=`\0\
 the subject's last sequence cannot be checked yet; check whether the message was stored before retrying\0\
 another write to the subject is in flight; check whether your message was stored, then reread the stream and retry\0\
 another write to the subject is in flight; reread the stream and retry\0\
@@ -1787,7 +1787,7 @@ a pin TTL requires the pinned priority policy; set that policy\0\
 a mirror cannot enable atomic publishing; remove the setting\0\
 the atomic batch is too large and none of it was stored; split it into smaller batches\0\
 the atomic batch has an invalid commit header and none of it was stored; fix the header and resend the batch\0\
-the atomic batch contains a duplicate message ID and none of it was stored; remove that message\0\
+the atomic batch repeats a message ID from the stream or the batch, so none of it was stored; remove that message\0\
 another membership change is in progress; wait for it to finish, then check whether your change is still needed\0\
 the schedule's source is invalid; correct the corresponding header\0\
 the delivery policy does not allow this reset, or the consumer closed after the reset; check the consumer's position\0\
@@ -1809,7 +1809,7 @@ a source's consumer requires the flow-control ack policy; set that policy\0\
 the flow-control ack policy requires a push consumer; set a delivery subject\0\
 the flow-control ack policy requires flow control; enable `flow_control`\0\
 the flow-control ack policy requires `max_ack_pending`; set a limit\0\
-the flow-control ack policy does not allow `ack_wait`; remove the setting\0\
+the flow-control ack policy does not allow `ack_wait` or `backoff`; remove both settings\0\
 the flow-control ack policy does not allow `max_deliver`; remove the setting\0\
 the schedule's time zone is invalid; correct the corresponding header\0\
 the cluster rescue was not applied; see the error message for details, and check the cluster's state\0\
@@ -1825,16 +1825,16 @@ static MESSAGES_AT: [u32; 263] = [
     4995, 5159, 5265, 5357, 5445, 5546, 5631, 5711, 5799, 5904, 5993, 6065, 6148, 6240, 6311, 6393, 6468, 6521, 6627,
     6738, 6831, 6906, 7004, 7135, 7203, 7269, 7335, 7407, 7465, 7577, 7694, 7821, 7904, 8036, 8157, 8268, 8355, 8445,
     8558, 8707, 8837, 9008, 9180, 9297, 9359, 9471, 9562, 9631, 9692, 9764, 9823, 9871, 9958, 10016, 10075, 10123,
-    10188, 10248, 10314, 10375, 10453, 10556, 10644, 10704, 10810, 10863, 10931, 11023, 11142, 11225, 11275, 11338,
-    11432, 11540, 11684, 11733, 11788, 11846, 11925, 11988, 12094, 12163, 12232, 12294, 12359, 12415, 12495, 12561,
-    12638, 12719, 12790, 12850, 12920, 12989, 13044, 13115, 13186, 13251, 13314, 13385, 13554, 13627, 13706, 13758,
-    13866, 13920, 13986, 14088, 14141, 14180, 14234, 14286, 14340, 14397, 14460, 14522, 14582, 14631, 14712, 14773,
-    14838, 14902, 14953, 15016, 15078, 15142, 15204, 15289, 15379, 15449, 15511, 15556, 15644, 15748, 15863, 15934,
-    15990, 16067, 16152, 16236, 16316, 16379, 16451, 16525, 16590, 16642, 16720, 16833, 16938, 17018, 17090, 17155,
-    17232, 17296, 17348, 17406, 17451, 17500, 17585, 17646, 17720, 17801, 17851, 17926, 17999, 18075, 18170, 18314,
-    18462, 18518, 18581, 18642, 18729, 18838, 18934, 19046, 19113, 19230, 19355, 19454, 19502, 19609, 19665, 19764,
-    19851, 19942, 20027, 20074, 20141, 20215, 20280, 20343, 20417, 20494, 20567, 20635, 20709, 20786, 20856, 20957,
-    21068, 21186, 21251, 21377,
+    10188, 10248, 10314, 10375, 10456, 10559, 10647, 10707, 10813, 10866, 10934, 11026, 11145, 11228, 11278, 11341,
+    11435, 11543, 11687, 11736, 11791, 11849, 11928, 11991, 12097, 12166, 12235, 12297, 12362, 12418, 12498, 12564,
+    12641, 12722, 12793, 12853, 12923, 12992, 13047, 13118, 13189, 13254, 13317, 13388, 13557, 13630, 13709, 13761,
+    13869, 13923, 13989, 14091, 14144, 14183, 14237, 14289, 14343, 14400, 14463, 14525, 14585, 14634, 14715, 14776,
+    14841, 14905, 14956, 15019, 15081, 15145, 15207, 15292, 15382, 15452, 15514, 15559, 15648, 15752, 15867, 15938,
+    15994, 16071, 16156, 16240, 16320, 16383, 16455, 16529, 16594, 16646, 16724, 16837, 16942, 17022, 17094, 17159,
+    17236, 17300, 17352, 17410, 17455, 17504, 17589, 17650, 17724, 17805, 17855, 17930, 18003, 18079, 18174, 18318,
+    18466, 18522, 18585, 18646, 18733, 18842, 18956, 19068, 19135, 19252, 19377, 19476, 19524, 19631, 19687, 19786,
+    19873, 19964, 20049, 20096, 20163, 20237, 20302, 20365, 20439, 20516, 20589, 20657, 20746, 20823, 20893, 20994,
+    21105, 21223, 21288, 21414,
 ];
 static NAME_SLOTS: [Slot; 318] = [
     Slot::new(7068, 30, 251), Slot::new(9463, 39, 187), Slot::new(2256, 29, 91), Slot::new(1915, 19, 77),

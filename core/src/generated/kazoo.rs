@@ -10,7 +10,7 @@ use crate::table::generated::*;
 pub const KAZOO_EXCEPTION: i32 = 1;
 /// `ZookeeperError`: a ZooKeeper call failed; check the exception's subclass or error code, and verify any write before retrying.
 pub const ZOOKEEPER_ERROR: i32 = 2;
-/// `CancelledError`: the wait for a lock or semaphore was cancelled, but its contender node may remain; try to acquire it again using the same object, or delete the node.
+/// `CancelledError`: the wait was cancelled and the lock or semaphore is not held, but its contender node may remain; try to acquire it again using the same object, or delete the node.
 pub const CANCELLED_ERROR: i32 = 3;
 /// `ConfigurationError`: a client option is invalid, or the chroot was changed while the client was running; check the client's options.
 pub const CONFIGURATION_ERROR: i32 = 4;
@@ -314,7 +314,7 @@ static ALIASES_AT: [u32; 20] = [
 pub(crate) static MESSAGES: Strings = Strings::new("\
 a kazoo operation failed; check the exception's subclass, and verify any write before retrying\0\
 a ZooKeeper call failed; check the exception's subclass or error code, and verify any write before retrying\0\
-the wait for a lock or semaphore was cancelled, but its contender node may remain; try to acquire it again using the same object, or delete the node\0\
+the wait was cancelled and the lock or semaphore is not held, but its contender node may remain; try to acquire it again using the same object, or delete the node\0\
 a client option is invalid, or the chroot was changed while the client was running; check the client's options\0\
 the client is stopped (unused in current releases); start it again\0\
 the socket loop lost its connection, and callers see ConnectionLoss; verify any pending writes\0\
@@ -363,9 +363,9 @@ a hard quota on bytes or node count has been reached; raise the quota or delete 
 the server is overloaded and dropped the operation without running it; slow down and retry\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 50] = [
-    0, 95, 203, 352, 463, 530, 625, 752, 900, 1006, 1151, 1214, 1375, 1533, 1659, 1762, 1906, 1987, 2106, 2216, 2368,
-    2458, 2571, 2711, 2810, 2954, 3028, 3093, 3196, 3259, 3338, 3510, 3581, 3707, 3785, 3959, 4006, 4124, 4214, 4329,
-    4454, 4547, 4609, 4704, 4777, 4907, 4981, 5103, 5198, 5289,
+    0, 95, 203, 366, 477, 544, 639, 766, 914, 1020, 1165, 1228, 1389, 1547, 1673, 1776, 1920, 2001, 2120, 2230, 2382,
+    2472, 2585, 2725, 2824, 2968, 3042, 3107, 3210, 3273, 3352, 3524, 3595, 3721, 3799, 3973, 4020, 4138, 4228, 4343,
+    4468, 4561, 4623, 4718, 4791, 4921, 4995, 5117, 5212, 5303,
 ];
 static NAME_SLOTS: [Slot; 72] = [
     Slot::new(645, 13, 35), Slot::new(104, 11, 6), Slot::new(1051, 22, 23), Slot::new(700, 15, 38),

@@ -29,7 +29,7 @@ pub const USER_AUTHENTICATION_REVOKED: i32 = 5;
 pub const MAXIMUM_CONNECTIONS_EXCEEDED: i32 = 6;
 /// `maximum account active connections exceeded`: the account has reached its connection limit; retry later or raise the limit, and verify the outcome of any in-flight requests.
 pub const MAXIMUM_ACCOUNT_ACTIVE_CONNECTIONS_EXCEEDED: i32 = 7;
-/// `Connection throttling is active. Please try again later.`: too many TLS handshakes are in progress; try connecting again later.
+/// `Connection throttling is active. Please try again later.`: new TLS connections exceed the server's `connection\_rate\_limit`; try connecting again later.
 pub const CONNECTION_THROTTLING_IS_ACTIVE_PLEASE_TRY_AGAIN_LATER: i32 = 8;
 /// `Failed Account Registration`: the server could not bind the client to its account; have an operator check the account.
 pub const FAILED_ACCOUNT_REGISTRATION: i32 = 9;
@@ -331,7 +331,7 @@ the account's credentials expired; have an operator renew them, and verify the o
 the user's credentials were revoked; obtain new credentials, and verify the outcome of any in-flight requests\0\
 the server has reached `max_connections`; retry later or connect to another server, and verify the outcome of any in-flight requests\0\
 the account has reached its connection limit; retry later or raise the limit, and verify the outcome of any in-flight requests\0\
-too many TLS handshakes are in progress; try connecting again later\0\
+new TLS connections exceed the server's `connection_rate_limit`; try connecting again later\0\
 the server could not bind the client to its account; have an operator check the account\0\
 the server requires TLS and closes the connection, often before the client receives this error; enable TLS\0\
 the client left too many pings unanswered; reconnect, and verify the outcome of any in-flight requests\0\
@@ -379,9 +379,9 @@ a leaf node's cluster name is reserved for internal use; rename the cluster\0\
 the other server's cluster name is reserved for internal use; rename its cluster\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 54] = [
-    0, 122, 202, 347, 460, 570, 703, 830, 898, 986, 1093, 1196, 1298, 1392, 1461, 1557, 1655, 1718, 1779, 1870, 1966,
-    2066, 2134, 2212, 2303, 2408, 2519, 2581, 2645, 2725, 2810, 2874, 2966, 3099, 3184, 3266, 3330, 3390, 3456, 3546,
-    3613, 3698, 3782, 3867, 3938, 4008, 4066, 4137, 4210, 4311, 4419, 4573, 4649, 4730,
+    0, 122, 202, 347, 460, 570, 703, 830, 922, 1010, 1117, 1220, 1322, 1416, 1485, 1581, 1679, 1742, 1803, 1894, 1990,
+    2090, 2158, 2236, 2327, 2432, 2543, 2605, 2669, 2749, 2834, 2898, 2990, 3123, 3208, 3290, 3354, 3414, 3480, 3570,
+    3637, 3722, 3806, 3891, 3962, 4032, 4090, 4161, 4234, 4335, 4443, 4597, 4673, 4754,
 ];
 static NAME_SLOTS: [Slot; 79] = [
     Slot::new(2203, 55, 52), Slot::new(2432, 16, 10), Slot::new(1619, 43, 38), Slot::new(1192, 37, 31),

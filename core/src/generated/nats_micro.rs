@@ -38,47 +38,47 @@ pub const ERR_SERVICE_NAME_REQUIRED: i32 = 11;
 pub const MICRO_ERROR_OUT_OF_MEMORY: i32 = 12;
 /// `micro_ErrorInvalidArg`: an argument to the service library is invalid; check the arguments.
 pub const MICRO_ERROR_INVALID_ARG: i32 = 13;
-/// `400`: the service returned 400 (HTTP Bad Request); see the service's documentation, and verify any write before retrying.
+/// `400`: the service returned its own code 400 (Bad Request in HTTP); see the service's documentation, and verify any write before retrying.
 pub const CODE_400: i32 = 400;
-/// `401`: the service returned 401 (HTTP Unauthorized); see the service's documentation, and verify any write before retrying.
+/// `401`: the service returned its own code 401 (Unauthorized in HTTP); see the service's documentation, and verify any write before retrying.
 pub const CODE_401: i32 = 401;
-/// `403`: the service returned 403 (HTTP Forbidden); see the service's documentation, and verify any write before retrying.
+/// `403`: the service returned its own code 403 (Forbidden in HTTP); see the service's documentation, and verify any write before retrying.
 pub const CODE_403: i32 = 403;
-/// `404`: the service returned 404 (HTTP Not Found); see the service's documentation, and verify any write before retrying.
+/// `404`: the service returned its own code 404 (Not Found in HTTP); see the service's documentation, and verify any write before retrying.
 pub const CODE_404: i32 = 404;
-/// `405`: the service returned 405 (HTTP Method Not Allowed); see the service's documentation, and verify any write before retrying.
+/// `405`: the service returned its own code 405 (Method Not Allowed in HTTP); see the service's documentation, and verify any write before retrying.
 pub const CODE_405: i32 = 405;
-/// `406`: the service returned 406 (HTTP Not Acceptable); see the service's documentation, and verify any write before retrying.
+/// `406`: the service returned its own code 406 (Not Acceptable in HTTP); see the service's documentation, and verify any write before retrying.
 pub const CODE_406: i32 = 406;
-/// `408`: the service returned 408 (HTTP Request Timeout); see the error message for details, and verify any write before retrying.
+/// `408`: the service returned its own code 408 (Request Timeout in HTTP); see the error message for details, and verify any write before retrying.
 pub const CODE_408: i32 = 408;
-/// `409`: the service returned 409 (HTTP Conflict); see the error message for details, and check the current state.
+/// `409`: the service returned its own code 409 (Conflict in HTTP); see the error message for details, and check the current state.
 pub const CODE_409: i32 = 409;
-/// `410`: the service returned 410 (HTTP Gone); see the service's documentation, and verify any write before retrying.
+/// `410`: the service returned its own code 410 (Gone in HTTP); see the service's documentation, and verify any write before retrying.
 pub const CODE_410: i32 = 410;
-/// `412`: the service returned 412 (HTTP Precondition Failed); see the error message for details, and check the current state.
+/// `412`: the service returned its own code 412 (Precondition Failed in HTTP); see the error message for details, and check the current state.
 pub const CODE_412: i32 = 412;
-/// `413`: the service returned 413 (HTTP Content Too Large); see the service's documentation, and verify any write before retrying.
+/// `413`: the service returned its own code 413 (Content Too Large in HTTP); see the service's documentation, and verify any write before retrying.
 pub const CODE_413: i32 = 413;
-/// `415`: the service returned 415 (HTTP Unsupported Media Type); see the service's documentation, and verify any write before retrying.
+/// `415`: the service returned its own code 415 (Unsupported Media Type in HTTP); see the service's documentation, and verify any write before retrying.
 pub const CODE_415: i32 = 415;
-/// `422`: the service returned 422 (HTTP Unprocessable Content); see the service's documentation, and verify any write before retrying.
+/// `422`: the service returned its own code 422 (Unprocessable Content in HTTP); see the service's documentation, and verify any write before retrying.
 pub const CODE_422: i32 = 422;
-/// `423`: the service returned 423 (HTTP Locked); see the error message for details, and verify any write before retrying.
+/// `423`: the service returned its own code 423 (Locked in HTTP); see the error message for details, and verify any write before retrying.
 pub const CODE_423: i32 = 423;
-/// `429`: the service returned 429 (HTTP Too Many Requests); slow down, and verify any write before retrying.
+/// `429`: the service returned its own code 429 (Too Many Requests in HTTP); slow down, and verify any write before retrying.
 pub const CODE_429: i32 = 429;
 /// `500`: the handler threw an exception and may have had side effects; verify any write before retrying.
 pub const CODE_500: i32 = 500;
-/// `501`: the service returned 501 (HTTP Not Implemented); see the service's documentation, and verify any write before retrying.
+/// `501`: the service returned its own code 501 (Not Implemented in HTTP); see the service's documentation, and verify any write before retrying.
 pub const CODE_501: i32 = 501;
-/// `502`: the service returned 502 (HTTP Bad Gateway); wait, and verify any write before retrying.
+/// `502`: the service returned its own code 502 (Bad Gateway in HTTP); wait, and verify any write before retrying.
 pub const CODE_502: i32 = 502;
-/// `503`: the service returned 503 (HTTP Service Unavailable); wait, and verify any write before retrying.
+/// `503`: the service returned its own code 503 (Service Unavailable in HTTP); wait, and verify any write before retrying.
 pub const CODE_503: i32 = 503;
-/// `504`: the service returned 504 (HTTP Gateway Timeout); wait, and verify any write before retrying.
+/// `504`: the service returned its own code 504 (Gateway Timeout in HTTP); wait, and verify any write before retrying.
 pub const CODE_504: i32 = 504;
-/// `507`: the service returned 507 (HTTP Insufficient Storage); see the error message for details, and verify any write before retrying.
+/// `507`: the service returned its own code 507 (Insufficient Storage in HTTP); see the error message for details, and verify any write before retrying.
 pub const CODE_507: i32 = 507;
 
 /// The domain of these codes.
@@ -243,31 +243,31 @@ the control verb is unknown; use PING, INFO or STATS\0\
 a service ID was specified without a name; add the name\0\
 the service library ran out of memory; free memory, and check what the handler did\0\
 an argument to the service library is invalid; check the arguments\0\
-the service returned 400 (HTTP Bad Request); see the service's documentation, and verify any write before retrying\0\
-the service returned 401 (HTTP Unauthorized); see the service's documentation, and verify any write before retrying\0\
-the service returned 403 (HTTP Forbidden); see the service's documentation, and verify any write before retrying\0\
-the service returned 404 (HTTP Not Found); see the service's documentation, and verify any write before retrying\0\
-the service returned 405 (HTTP Method Not Allowed); see the service's documentation, and verify any write before retrying\0\
-the service returned 406 (HTTP Not Acceptable); see the service's documentation, and verify any write before retrying\0\
-the service returned 408 (HTTP Request Timeout); see the error message for details, and verify any write before retrying\0\
-the service returned 409 (HTTP Conflict); see the error message for details, and check the current state\0\
-the service returned 410 (HTTP Gone); see the service's documentation, and verify any write before retrying\0\
-the service returned 412 (HTTP Precondition Failed); see the error message for details, and check the current state\0\
-the service returned 413 (HTTP Content Too Large); see the service's documentation, and verify any write before retrying\0\
-the service returned 415 (HTTP Unsupported Media Type); see the service's documentation, and verify any write before retrying\0\
-the service returned 422 (HTTP Unprocessable Content); see the service's documentation, and verify any write before retrying\0\
-the service returned 423 (HTTP Locked); see the error message for details, and verify any write before retrying\0\
-the service returned 429 (HTTP Too Many Requests); slow down, and verify any write before retrying\0\
+the service returned its own code 400 (Bad Request in HTTP); see the service's documentation, and verify any write before retrying\0\
+the service returned its own code 401 (Unauthorized in HTTP); see the service's documentation, and verify any write before retrying\0\
+the service returned its own code 403 (Forbidden in HTTP); see the service's documentation, and verify any write before retrying\0\
+the service returned its own code 404 (Not Found in HTTP); see the service's documentation, and verify any write before retrying\0\
+the service returned its own code 405 (Method Not Allowed in HTTP); see the service's documentation, and verify any write before retrying\0\
+the service returned its own code 406 (Not Acceptable in HTTP); see the service's documentation, and verify any write before retrying\0\
+the service returned its own code 408 (Request Timeout in HTTP); see the error message for details, and verify any write before retrying\0\
+the service returned its own code 409 (Conflict in HTTP); see the error message for details, and check the current state\0\
+the service returned its own code 410 (Gone in HTTP); see the service's documentation, and verify any write before retrying\0\
+the service returned its own code 412 (Precondition Failed in HTTP); see the error message for details, and check the current state\0\
+the service returned its own code 413 (Content Too Large in HTTP); see the service's documentation, and verify any write before retrying\0\
+the service returned its own code 415 (Unsupported Media Type in HTTP); see the service's documentation, and verify any write before retrying\0\
+the service returned its own code 422 (Unprocessable Content in HTTP); see the service's documentation, and verify any write before retrying\0\
+the service returned its own code 423 (Locked in HTTP); see the error message for details, and verify any write before retrying\0\
+the service returned its own code 429 (Too Many Requests in HTTP); slow down, and verify any write before retrying\0\
 the handler threw an exception and may have had side effects; verify any write before retrying\0\
-the service returned 501 (HTTP Not Implemented); see the service's documentation, and verify any write before retrying\0\
-the service returned 502 (HTTP Bad Gateway); wait, and verify any write before retrying\0\
-the service returned 503 (HTTP Service Unavailable); wait, and verify any write before retrying\0\
-the service returned 504 (HTTP Gateway Timeout); wait, and verify any write before retrying\0\
-the service returned 507 (HTTP Insufficient Storage); see the error message for details, and verify any write before retrying\0\
+the service returned its own code 501 (Not Implemented in HTTP); see the service's documentation, and verify any write before retrying\0\
+the service returned its own code 502 (Bad Gateway in HTTP); wait, and verify any write before retrying\0\
+the service returned its own code 503 (Service Unavailable in HTTP); wait, and verify any write before retrying\0\
+the service returned its own code 504 (Gateway Timeout in HTTP); wait, and verify any write before retrying\0\
+the service returned its own code 507 (Insufficient Storage in HTTP); see the error message for details, and verify any write before retrying\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 35] = [
-    0, 66, 120, 207, 290, 423, 527, 648, 736, 840, 893, 949, 1032, 1099, 1214, 1330, 1443, 1556, 1678, 1796, 1917,
-    2022, 2130, 2246, 2367, 2493, 2618, 2730, 2829, 2924, 3043, 3131, 3227, 3319, 3445,
+    0, 66, 120, 207, 290, 423, 527, 648, 736, 840, 893, 949, 1032, 1099, 1230, 1362, 1491, 1620, 1758, 1892, 2029,
+    2150, 2274, 2406, 2543, 2685, 2826, 2954, 3069, 3164, 3299, 3403, 3515, 3623, 3765,
 ];
 static NAME_SLOTS: [Slot; 37] = [
     Slot::new(296, 3, 29), Slot::new(0, 16, 0), Slot::new(288, 3, 27), Slot::new(260, 3, 20), Slot::new(79, 10, 5),

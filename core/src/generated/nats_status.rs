@@ -12,7 +12,7 @@
 
 use crate::table::generated::*;
 
-/// `Control Message`: this is a control message from a live consumer; no action is needed.
+/// `Control Message`: this is a control message from a live consumer, not an error; respond if it is a flow control request.
 pub const CONTROL_MESSAGE: i32 = 100;
 /// `No Content`: the snapshot is complete; no action is needed.
 pub const NO_CONTENT: i32 = 204;
@@ -304,7 +304,7 @@ static NAMES_AT: [u32; 54] = [
 ];
 static ALIASES: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
-this is a control message from a live consumer; no action is needed\0\
+this is a control message from a live consumer, not an error; respond if it is a flow control request\0\
 the server sent an idle heartbeat; check the sequence headers for gaps\0\
 the server sent a flow control request; respond on the reply subject\0\
 the snapshot is complete; no action is needed\0\
@@ -359,9 +359,9 @@ the subject has no subscribers, so the request was not handled; wait for the ser
 the JetStream API is overloaded and did not run the request; retry later\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 54] = [
-    0, 68, 139, 208, 254, 329, 375, 447, 529, 638, 722, 794, 863, 924, 977, 1085, 1151, 1254, 1291, 1370, 1452, 1519,
-    1578, 1651, 1720, 1832, 1880, 1953, 2044, 2122, 2205, 2291, 2374, 2455, 2570, 2658, 2721, 2801, 2886, 2935, 3015,
-    3125, 3210, 3267, 3335, 3413, 3484, 3571, 3646, 3749, 3852, 3948, 4065, 4138,
+    0, 102, 173, 242, 288, 363, 409, 481, 563, 672, 756, 828, 897, 958, 1011, 1119, 1185, 1288, 1325, 1404, 1486,
+    1553, 1612, 1685, 1754, 1866, 1914, 1987, 2078, 2156, 2239, 2325, 2408, 2489, 2604, 2692, 2755, 2835, 2920, 2969,
+    3049, 3159, 3244, 3301, 3369, 3447, 3518, 3605, 3680, 3783, 3886, 3982, 4099, 4172,
 ];
 static NAME_SLOTS: [Slot; 14] = [
     Slot::new(0, 15, 0), Slot::new(194, 15, 16), Slot::new(48, 10, 3), Slot::new(584, 17, 47), Slot::new(664, 13, 51),

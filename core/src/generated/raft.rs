@@ -37,7 +37,7 @@ pub const SHUTDOWN: i32 = 9;
 pub const CANTBOOTSTRAP: i32 = 10;
 /// `RAFT_CANTCHANGE`: another membership change is in progress; retry when it finishes.
 pub const CANTCHANGE: i32 = 11;
-/// `RAFT_CORRUPT`: a log or snapshot on disk is corrupt; back up the directory, then restore it from another server, or from a backup if this is the only server.
+/// `RAFT_CORRUPT`: a log or snapshot on disk is corrupt; back up the directory, then restore this server from another one, or from a backup if this is the only server.
 pub const CORRUPT: i32 = 12;
 /// `RAFT_CANCELED`: the request was canceled, but a submitted entry may still commit; verify the write before retrying.
 pub const CANCELED: i32 = 13;
@@ -214,7 +214,7 @@ leadership was lost after the entry was accepted; verify the write on the new le
 raft is shutting down, and an accepted request may still commit; verify the write on another server\0\
 the data directory already contains a cluster; start without bootstrapping\0\
 another membership change is in progress; retry when it finishes\0\
-a log or snapshot on disk is corrupt; back up the directory, then restore it from another server, or from a backup if this is the only server\0\
+a log or snapshot on disk is corrupt; back up the directory, then restore this server from another one, or from a backup if this is the only server\0\
 the request was canceled, but a submitted entry may still commit; verify the write before retrying\0\
 the data directory path is too long; use a shorter path\0\
 the data exceeds a raft limit and was not logged; send less data per request\0\
@@ -229,8 +229,8 @@ a limit such as the number of AIO contexts was reached, possibly during replicat
 dqlite or raft failed without a specific code; check the log and the SQLite connection's error, and verify any write before retrying\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 26] = [
-    0, 40, 152, 240, 393, 544, 617, 697, 802, 903, 1003, 1078, 1143, 1285, 1384, 1440, 1517, 1609, 1697, 1791, 1868,
-    1965, 2038, 2131, 2270, 2403,
+    0, 40, 152, 240, 393, 544, 617, 697, 802, 903, 1003, 1078, 1143, 1291, 1390, 1446, 1523, 1615, 1703, 1797, 1874,
+    1971, 2044, 2137, 2276, 2409,
 ];
 static NAME_SLOTS: [Slot; 27] = [
     Slot::new(19, 10, 2), Slot::new(237, 17, 16), Slot::new(0, 7, 0), Slot::new(255, 9, 17), Slot::new(276, 13, 19),
