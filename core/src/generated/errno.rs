@@ -1483,7 +1483,7 @@ the file or directory does not exist; check the path or create it\0\
 the process or thread does not exist, possibly because you already signalled it; treat it as terminated\0\
 a signal interrupted the call; retry the call unless it was `close`, and use `poll` to wait for an interrupted `connect`\0\
 a signal interrupted `connect`, which continues in the background; poll for writability, then read `SO_ERROR`\0\
-`close` failed with EINTR, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`close` failed with EINTR and released the descriptor, but earlier writes may have been lost; do not close it again, and verify the written data\0\
 `fsync` failed with EINTR, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
 a signal interrupted the call before it had any effect; retry it\0\
 a signal interrupted the call before any data was transferred; retry the call, but verify the outcome of any request already sent before resending it\0\
@@ -1497,17 +1497,17 @@ the descriptor is closed or not open for this operation; check for a double clos
 there is no child process to wait for, possibly because it was already reaped; continue without it\0\
 the call would block, timed out, or could not obtain a resource; retry the call later, but verify the outcome of any request already sent before resending it\0\
 no connection is available right now and nothing was sent; reconnect later\0\
-`close` failed with EAGAIN, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`close` failed with EAGAIN and released the descriptor, but earlier writes may have been lost; do not close it again, and verify the written data\0\
 `fsync` failed with EAGAIN, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
 memory is exhausted or a mapping limit was reached; free memory and retry the call, but verify the outcome of any request already sent before resending it\0\
-`close` failed with ENOMEM, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`close` failed with ENOMEM and released the descriptor, but earlier writes may have been lost; do not close it again, and verify the written data\0\
 `fsync` failed with ENOMEM, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
 permission was denied; check which user the process runs as and who owns the file, then grant access\0\
 the port is privileged (for example, below 1024); use another port or grant `CAP_NET_BIND_SERVICE`\0\
 a pointer argument refers to unmapped memory; fix the bug in the caller\0\
 the file is not a block device; specify a block device\0\
 the device, mount or file is in use; retry when it is free\0\
-`close` failed with EBUSY, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`close` failed with EBUSY and released the descriptor, but earlier writes may have been lost; do not close it again, and verify the written data\0\
 `fsync` failed with EBUSY, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
 the file already exists, possibly because an earlier attempt created it (as on NFS); check its contents or choose another name\0\
 the file already exists; use the existing file or choose another name\0\
@@ -1517,15 +1517,15 @@ a path component is not a directory; check the path\0\
 the path is a directory; specify a file\0\
 an argument or a combination of arguments is invalid; check the arguments against the call's documentation\0\
 the system has run out of file descriptors; wait for some to be closed, or raise the limit\0\
-`close` failed with ENFILE, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`close` failed with ENFILE and released the descriptor, but earlier writes may have been lost; do not close it again, and verify the written data\0\
 `fsync` failed with ENFILE, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
 the process has run out of file descriptors; close some or raise the limit, then retry\0\
-`close` failed with EMFILE, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`close` failed with EMFILE and released the descriptor, but earlier writes may have been lost; do not close it again, and verify the written data\0\
 `fsync` failed with EMFILE, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
 the inotify instance limit was reached; raise `fs.inotify.max_user_instances` or stop a file watcher\0\
 the device does not support this ioctl; check the device type and the ioctl request code\0\
 the executable is running or being written to; retry when it is no longer in use\0\
-`close` failed with ETXTBSY, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`close` failed with ETXTBSY and released the descriptor, but earlier writes may have been lost; do not close it again, and verify the written data\0\
 `fsync` failed with ETXTBSY, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
 the file would exceed the maximum size or offset; raise the file size limit or split the file\0\
 the device is full, and an earlier write may have failed; free up space, then verify the written data\0\
@@ -1537,14 +1537,14 @@ a pipe, socket or terminal is not seekable; access it sequentially\0\
 the file system is read-only, possibly because the kernel detected corruption; check the kernel log, or remount it read-write\0\
 the file already has the maximum number of links; use another file or directory\0\
 the peer closed its end and may not have read earlier data; reconnect, and check what the peer received before retrying\0\
-`close` failed with EPIPE, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`close` failed with EPIPE and released the descriptor, but earlier writes may have been lost; do not close it again, and verify the written data\0\
 `fsync` failed with EPIPE, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
 the argument is outside the function's domain; check its value\0\
 the result is out of range or the buffer is too small; use a larger type or buffer\0\
 acquiring the lock would deadlock; release all held locks, then start over\0\
 the name or path is too long; shorten it\0\
 no locks are available, or the lock service is down; retry later\0\
-`close` failed with ENOLCK, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`close` failed with ENOLCK and released the descriptor, but earlier writes may have been lost; do not close it again, and verify the written data\0\
 `fsync` failed with ENOLCK, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
 the system call is not implemented or is blocked by a filter; use a different system call, or upgrade the kernel\0\
 the directory is not empty; remove its entries first\0\
@@ -1570,7 +1570,7 @@ the device is not a stream; use a different call\0\
 no data is available, or the extended attribute does not exist; treat it as absent\0\
 a timer expired, but the request may still complete; check its outcome\0\
 STREAMS resources are exhausted; wait, and verify any write before retrying\0\
-`close` failed with ENOSR, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`close` failed with ENOSR and released the descriptor, but earlier writes may have been lost; do not close it again, and verify the written data\0\
 `fsync` failed with ENOSR, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
 the machine is not on a network; connect it to one\0\
 a required package is not installed; install the missing package\0\
@@ -1595,7 +1595,7 @@ the executable requires too many shared libraries; link against fewer libraries\
 a shared library cannot be executed directly; run an executable instead\0\
 the byte sequence is invalid in this encoding; check the text's encoding and the locale settings\0\
 the call was interrupted and should be restarted; retry the call, but verify the outcome of any request already sent before resending it\0\
-`close` failed with ERESTART, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`close` failed with ERESTART and released the descriptor, but earlier writes may have been lost; do not close it again, and verify the written data\0\
 `fsync` failed with ERESTART, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
 the stream pipe failed, for example because a sound device was suspended; resume or reopen the device, and check what was played\0\
 there are too many users, or a similar quota is exhausted; remove some users or raise the limit\0\
@@ -1611,64 +1611,64 @@ the protocol family is not supported; use another family\0\
 the address family is not supported, for example because IPv6 is disabled; use another family\0\
 the address or port is in use; wait until it is free, or use another port\0\
 no local port is available for this address, and nothing was sent; reuse connections, or reconnect later\0\
-`close` failed with EADDRINUSE, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`close` failed with EADDRINUSE and released the descriptor, but earlier writes may have been lost; do not close it again, and verify the written data\0\
 `fsync` failed with EADDRINUSE, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
 the port is in use, possibly by a previous instance; stop that process or use another port\0\
 the address is not available on this machine; when listening, bind to 0.0.0.0; when connecting, check for port exhaustion or `localhost` resolving to ::1 without IPv6\0\
 the local address or port is not available, and nothing was sent; close some connections, then reconnect\0\
 the interface is down, but data already sent may have arrived; wait for the network, then verify any write before retrying\0\
 the interface is down and nothing was sent; reconnect later\0\
-`close` failed with ENETDOWN, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`close` failed with ENETDOWN and released the descriptor, but earlier writes may have been lost; do not close it again, and verify the written data\0\
 `fsync` failed with ENETDOWN, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
 the network is unreachable, but data sent earlier may have arrived; wait for a route, then verify any write before retrying\0\
 the network is unreachable and nothing was sent; reconnect later, or check the address\0\
-`close` failed with ENETUNREACH, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`close` failed with ENETUNREACH and released the descriptor, but earlier writes may have been lost; do not close it again, and verify the written data\0\
 `fsync` failed with ENETUNREACH, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
 the network dropped the connection, but data already sent may have arrived; reconnect, and verify any write before retrying\0\
 the network dropped the connection attempt and nothing was sent; reconnect later\0\
-`close` failed with ENETRESET, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`close` failed with ENETRESET and released the descriptor, but earlier writes may have been lost; do not close it again, and verify the written data\0\
 `fsync` failed with ENETRESET, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
 the connection was aborted locally, or the peer disconnected before `accept`; reconnect or accept again, and verify any write before retrying\0\
 the connection attempt was aborted and nothing was sent; reconnect later\0\
-`close` failed with ECONNABORTED, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`close` failed with ECONNABORTED and released the descriptor, but earlier writes may have been lost; do not close it again, and verify the written data\0\
 `fsync` failed with ECONNABORTED, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
 the peer reset the connection, but data already sent may have arrived; reconnect, and verify any write before retrying\0\
 the peer reset the connection attempt and nothing was sent; reconnect later\0\
-`close` failed with ECONNRESET, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`close` failed with ECONNRESET and released the descriptor, but earlier writes may have been lost; do not close it again, and verify the written data\0\
 `fsync` failed with ECONNRESET, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
 no buffer space is available; retry the call later, but verify the outcome of any request already sent before resending it\0\
-`close` failed with ENOBUFS, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`close` failed with ENOBUFS and released the descriptor, but earlier writes may have been lost; do not close it again, and verify the written data\0\
 `fsync` failed with ENOBUFS, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
 the socket is already connected and nothing was sent; omit the address or use another socket\0\
 an earlier `connect` on this socket succeeded; continue with the existing connection\0\
 the socket is not connected; reconnect, and verify the outcome of any request already sent before resending it\0\
 there is no connection yet and nothing was sent; connect, then retry\0\
-`close` failed with ENOTCONN, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`close` failed with ENOTCONN and released the descriptor, but earlier writes may have been lost; do not close it again, and verify the written data\0\
 `fsync` failed with ENOTCONN, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
 the socket or device was shut down; reconnect, and verify the outcome of any request already sent before resending it\0\
-`close` failed with ESHUTDOWN, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`close` failed with ESHUTDOWN and released the descriptor, but earlier writes may have been lost; do not close it again, and verify the written data\0\
 `fsync` failed with ESHUTDOWN, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
 too many descriptors are in flight over sockets; receive some of them before sending more\0\
 the operation timed out, but data already sent may have arrived; reconnect, and verify any write before retrying\0\
 the connection attempt timed out and nothing was sent; reconnect later\0\
-`close` failed with ETIMEDOUT, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`close` failed with ETIMEDOUT and released the descriptor, but earlier writes may have been lost; do not close it again, and verify the written data\0\
 `fsync` failed with ETIMEDOUT, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
 the connection was refused, so nothing was processed; start the server, or check the address and port\0\
-`close` failed with ECONNREFUSED, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`close` failed with ECONNREFUSED and released the descriptor, but earlier writes may have been lost; do not close it again, and verify the written data\0\
 `fsync` failed with ECONNREFUSED, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
 a packet was refused, possibly an earlier one; check that the server is running, and verify any write before retrying\0\
 the host is down, but data sent earlier may have arrived; wait for the host, then verify any write before retrying\0\
 the host is down and nothing was sent; reconnect later\0\
-`close` failed with EHOSTDOWN, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`close` failed with EHOSTDOWN and released the descriptor, but earlier writes may have been lost; do not close it again, and verify the written data\0\
 `fsync` failed with EHOSTDOWN, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
 the host is unreachable, but data sent earlier may have arrived; wait for a route, then verify any write before retrying\0\
 the host is unreachable and nothing was sent; reconnect later, or check the address\0\
-`close` failed with EHOSTUNREACH, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`close` failed with EHOSTUNREACH and released the descriptor, but earlier writes may have been lost; do not close it again, and verify the written data\0\
 `fsync` failed with EHOSTUNREACH, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
 an earlier operation is still in progress; wait for its result\0\
 the operation is still in progress and has not failed; poll for writability, then read `SO_ERROR`\0\
 the file handle is stale, and an earlier write may have been stored; reopen the file, then verify any write before retrying\0\
-`close` failed with ESTALE, and earlier writes may have been lost; verify the written data, and do not close the descriptor again\0\
+`close` failed with ESTALE and released the descriptor, but earlier writes may have been lost; do not close it again, and verify the written data\0\
 `fsync` failed with ESTALE, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
 the file system is corrupt; unmount and repair it\0\
 the file is not a XENIX named type file; specify another file\0\
@@ -1793,25 +1793,25 @@ the shaping rate object is invalid; check its fields\0\
 the policy element has a reserved type; use another type\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 316] = [
-    0, 40, 123, 270, 336, 440, 561, 671, 800, 926, 991, 1141, 1255, 1378, 1514, 1638, 1693, 1763, 1845, 1944, 2102,
-    2177, 2307, 2434, 2589, 2719, 2846, 2947, 3046, 3118, 3173, 3232, 3361, 3487, 3614, 3684, 3768, 3872, 3924, 3964,
-    4071, 4162, 4292, 4419, 4506, 4636, 4763, 4864, 4953, 5034, 5165, 5293, 5387, 5489, 5617, 5745, 5819, 5915, 5982,
-    6108, 6188, 6308, 6437, 6563, 6626, 6709, 6784, 6825, 6890, 7020, 7147, 7260, 7313, 7402, 7459, 7548, 7611, 7664,
-    7708, 7751, 7808, 7855, 7903, 7947, 8009, 8087, 8137, 8178, 8247, 8290, 8329, 8378, 8461, 8532, 8608, 8737, 8863,
-    8914, 8979, 9040, 9156, 9222, 9293, 9393, 9546, 9639, 9733, 9786, 9877, 9959, 10013, 10091, 10217, 10289, 10331,
-    10395, 10475, 10547, 10644, 10781, 10913, 11042, 11171, 11267, 11325, 11417, 11506, 11597, 11662, 11738, 11789,
-    11868, 11925, 12019, 12093, 12198, 12332, 12463, 12554, 12721, 12826, 12949, 13009, 13141, 13270, 13394, 13481,
-    13616, 13748, 13872, 13953, 14086, 14216, 14358, 14431, 14567, 14700, 14819, 14895, 15029, 15160, 15283, 15414,
-    15542, 15635, 15720, 15831, 15900, 16032, 16161, 16279, 16412, 16542, 16632, 16745, 16816, 16949, 17079, 17181,
-    17317, 17450, 17568, 17683, 17738, 17871, 18001, 18122, 18206, 18342, 18475, 18538, 18636, 18760, 18890, 19017,
-    19067, 19129, 19194, 19252, 19347, 19457, 19593, 19729, 19811, 19855, 19912, 20018, 20069, 20099, 20134, 20196,
-    20308, 20421, 20454, 20541, 20651, 20754, 20855, 20956, 21054, 21143, 21226, 21271, 21327, 21426, 21477, 21569,
-    21626, 21731, 21798, 21892, 21945, 22057, 22164, 22305, 22391, 22474, 22519, 22606, 22657, 22711, 22808, 22896,
-    22970, 23119, 23186, 23246, 23317, 23381, 23443, 23509, 23558, 23613, 23671, 23713, 23762, 23837, 23917, 24017,
-    24102, 24183, 24244, 24282, 24363, 24430, 24545, 24611, 24680, 24752, 24875, 24962, 25021, 25089, 25216, 25285,
-    25340, 25414, 25471, 25537, 25635, 25696, 25759, 25820, 25883, 25934, 25978, 26023, 26105, 26181, 26239, 26295,
-    26336, 26381, 26431, 26510, 26565, 26632, 26698, 26736, 26797, 26855, 26907, 26967, 27018, 27067, 27138, 27200,
-    27267, 27316, 27363, 27418, 27488, 27546, 27599, 27652, 27709,
+    0, 40, 123, 270, 336, 440, 561, 671, 816, 942, 1007, 1157, 1271, 1394, 1530, 1654, 1709, 1779, 1861, 1960, 2118,
+    2193, 2339, 2466, 2621, 2767, 2894, 2995, 3094, 3166, 3221, 3280, 3425, 3551, 3678, 3748, 3832, 3936, 3988, 4028,
+    4135, 4226, 4372, 4499, 4586, 4732, 4859, 4960, 5049, 5130, 5277, 5405, 5499, 5601, 5729, 5857, 5931, 6027, 6094,
+    6220, 6300, 6420, 6565, 6691, 6754, 6837, 6912, 6953, 7018, 7164, 7291, 7404, 7457, 7546, 7603, 7692, 7755, 7808,
+    7852, 7895, 7952, 7999, 8047, 8091, 8153, 8231, 8281, 8322, 8391, 8434, 8473, 8522, 8605, 8676, 8752, 8897, 9023,
+    9074, 9139, 9200, 9316, 9382, 9453, 9553, 9706, 9799, 9893, 9946, 10037, 10119, 10173, 10251, 10377, 10449, 10491,
+    10555, 10635, 10707, 10804, 10941, 11089, 11218, 11347, 11443, 11501, 11593, 11682, 11773, 11838, 11914, 11965,
+    12044, 12101, 12195, 12269, 12374, 12524, 12655, 12746, 12913, 13018, 13141, 13201, 13349, 13478, 13602, 13689,
+    13840, 13972, 14096, 14177, 14326, 14456, 14598, 14671, 14823, 14956, 15075, 15151, 15301, 15432, 15555, 15702,
+    15830, 15923, 16008, 16119, 16188, 16336, 16465, 16583, 16732, 16862, 16952, 17065, 17136, 17285, 17415, 17517,
+    17669, 17802, 17920, 18035, 18090, 18239, 18369, 18490, 18574, 18726, 18859, 18922, 19020, 19144, 19290, 19417,
+    19467, 19529, 19594, 19652, 19747, 19857, 19993, 20129, 20211, 20255, 20312, 20418, 20469, 20499, 20534, 20596,
+    20708, 20821, 20854, 20941, 21051, 21154, 21255, 21356, 21454, 21543, 21626, 21671, 21727, 21826, 21877, 21969,
+    22026, 22131, 22198, 22292, 22345, 22457, 22564, 22705, 22791, 22874, 22919, 23006, 23057, 23111, 23208, 23296,
+    23370, 23519, 23586, 23646, 23717, 23781, 23843, 23909, 23958, 24013, 24071, 24113, 24162, 24237, 24317, 24417,
+    24502, 24583, 24644, 24682, 24763, 24830, 24945, 25011, 25080, 25152, 25275, 25362, 25421, 25489, 25616, 25685,
+    25740, 25814, 25871, 25937, 26035, 26096, 26159, 26220, 26283, 26334, 26378, 26423, 26505, 26581, 26639, 26695,
+    26736, 26781, 26831, 26910, 26965, 27032, 27098, 27136, 27197, 27255, 27307, 27367, 27418, 27467, 27538, 27600,
+    27667, 27716, 27763, 27818, 27888, 27946, 27999, 28052, 28109,
 ];
 static NAME_SLOTS: [Slot; 297] = [
     Slot::new(3509, 11, 123), Slot::new(3238, 21, 313), Slot::new(23, 5, 4), Slot::new(2271, 11, 256),
