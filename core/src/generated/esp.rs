@@ -122,7 +122,7 @@ pub const ERR_OTA_ROLLBACK_INVALID_STATE: i32 = 5382;
 pub const ERR_OTA_ALREADY_IN_PROGRESS: i32 = 5383;
 /// `ESP_ERR_OTA_SPI_MODE_MISMATCH`: the new firmware uses a different SPI flash mode; rebuild it for the current mode.
 pub const ERR_OTA_SPI_MODE_MISMATCH: i32 = 5384;
-/// `ESP_OK_EFUSE_CNT`: the eFuse counter already has the requested number of bits set; no action is needed.
+/// `ESP_OK_EFUSE_CNT`: the requested number of eFuse counter bits has been set; no action is needed.
 pub const OK_EFUSE_CNT: i32 = 5633;
 /// `ESP_ERR_EFUSE_CNT_IS_FULL`: all bits of this eFuse field have been burned; do not write to this field again.
 pub const ERR_EFUSE_CNT_IS_FULL: i32 = 5634;
@@ -192,7 +192,7 @@ pub const ERR_WIFI_TWT_SETUP_REJECT: i32 = 12314;
 pub const ERR_WIFI_DISCARD: i32 = 12315;
 /// `ESP_ERR_WIFI_ROC_IN_PROGRESS`: a remain-on-channel operation is in progress; wait for its completion event.
 pub const ERR_WIFI_ROC_IN_PROGRESS: i32 = 12316;
-/// `ESP_ERR_WIFI_REGISTRAR`: the access point does not support WPS; enter the password manually.
+/// `ESP_ERR_WIFI_REGISTRAR`: the WPS registrar role is not supported; enter the password manually.
 pub const ERR_WIFI_REGISTRAR: i32 = 12339;
 /// `ESP_ERR_WIFI_WPS_TYPE`: the WPS type is invalid; use the push-button or PIN method.
 pub const ERR_WIFI_WPS_TYPE: i32 = 12340;
@@ -292,7 +292,7 @@ pub const ERR_ESP_NETIF_DHCP_ALREADY_STARTED: i32 = 20484;
 pub const ERR_ESP_NETIF_DHCP_ALREADY_STOPPED: i32 = 20485;
 /// `ESP_ERR_ESP_NETIF_NO_MEM`: a network interface could not be allocated; free up memory.
 pub const ERR_ESP_NETIF_NO_MEM: i32 = 20486;
-/// `ESP_ERR_ESP_NETIF_DHCP_NOT_STOPPED`: an address cannot be set while DHCP is running; call `esp\_netif\_dhcpc\_stop()` first.
+/// `ESP_ERR_ESP_NETIF_DHCP_NOT_STOPPED`: an address cannot be set while DHCP is running; call `esp\_netif\_dhcpc\_stop()` first, or `esp\_netif\_dhcps\_stop()` for a DHCP server.
 pub const ERR_ESP_NETIF_DHCP_NOT_STOPPED: i32 = 20487;
 /// `ESP_ERR_ESP_NETIF_DRIVER_ATTACH_FAILED`: the driver could not be attached to this interface; attach a matching driver.
 pub const ERR_ESP_NETIF_DRIVER_ATTACH_FAILED: i32 = 20488;
@@ -424,7 +424,7 @@ pub const ERR_HTTPD_HANDLER_EXISTS: i32 = 45058;
 pub const ERR_HTTPD_INVALID_REQ: i32 = 45059;
 /// `ESP_ERR_HTTPD_RESULT_TRUNC`: the value was truncated to fit the buffer; query its length first.
 pub const ERR_HTTPD_RESULT_TRUNC: i32 = 45060;
-/// `ESP_ERR_HTTPD_RESP_HDR`: the response headers are too long; send fewer headers, or raise `CONFIG\_HTTPD\_MAX\_REQ\_HDR\_LEN`.
+/// `ESP_ERR_HTTPD_RESP_HDR`: the response headers are too many or too long; send fewer headers, or raise `max\_resp\_headers` or `CONFIG\_HTTPD\_MAX\_REQ\_HDR\_LEN`.
 pub const ERR_HTTPD_RESP_HDR: i32 = 45061;
 /// `ESP_ERR_HTTPD_RESP_SEND`: the response was not sent completely, for example because the browser disconnected; no action is needed.
 pub const ERR_HTTPD_RESP_SEND: i32 = 45062;
@@ -1189,7 +1189,7 @@ there is no firmware to roll back to; keep the current firmware, or flash a diff
 the running firmware has not been confirmed yet; call `esp_ota_mark_app_valid_cancel_rollback()` first\0\
 another update is writing to this partition; wait for it to finish\0\
 the new firmware uses a different SPI flash mode; rebuild it for the current mode\0\
-the eFuse counter already has the requested number of bits set; no action is needed\0\
+the requested number of eFuse counter bits has been set; no action is needed\0\
 all bits of this eFuse field have been burned; do not write to this field again\0\
 these eFuse bits are already burned; burn only bits that are 0\0\
 the value does not fit the eFuse block's coding scheme; write the whole block at once\0\
@@ -1224,7 +1224,7 @@ the transmission of a TWT setup frame failed; request the agreement again\0\
 the access point rejected the TWT setup; request different wake times, or do not use TWT\0\
 the Wi-Fi driver discarded the frame; retry if a duplicate is harmless\0\
 a remain-on-channel operation is in progress; wait for its completion event\0\
-the access point does not support WPS; enter the password manually\0\
+the WPS registrar role is not supported; enter the password manually\0\
 the WPS type is invalid; use the push-button or PIN method\0\
 WPS is not enabled; call `esp_wifi_wps_enable()` first\0\
 ESP-NOW is not initialized; call `esp_now_init()` after starting Wi-Fi\0\
@@ -1274,7 +1274,7 @@ the DHCP client failed to start; restart the interface\0\
 DHCP is already running; no action is needed\0\
 DHCP is already stopped; no action is needed\0\
 a network interface could not be allocated; free up memory\0\
-an address cannot be set while DHCP is running; call `esp_netif_dhcpc_stop()` first\0\
+an address cannot be set while DHCP is running; call `esp_netif_dhcpc_stop()` first, or `esp_netif_dhcps_stop()` for a DHCP server\0\
 the driver could not be attached to this interface; attach a matching driver\0\
 esp_netif failed to initialize; check the preceding log lines, and make sure that enough memory is free\0\
 no DNS server is configured; use DHCP, or call `esp_netif_set_dns_info()`\0\
@@ -1342,7 +1342,7 @@ the web server's handler table is full; raise `max_uri_handlers`\0\
 a handler for this method and path already exists; unregister it first\0\
 the request has ended or is being used outside its handler; use `httpd_req_async_handler_begin()`\0\
 the value was truncated to fit the buffer; query its length first\0\
-the response headers are too long; send fewer headers, or raise `CONFIG_HTTPD_MAX_REQ_HDR_LEN`\0\
+the response headers are too many or too long; send fewer headers, or raise `max_resp_headers` or `CONFIG_HTTPD_MAX_REQ_HDR_LEN`\0\
 the response was not sent completely, for example because the browser disconnected; no action is needed\0\
 the web server ran out of memory; free up memory, or allow fewer sockets\0\
 the web server task failed to start; free up memory, or reduce its stack size\0\
@@ -1370,17 +1370,17 @@ the NVS encryption keys could not be derived from the HMAC key; check the key's 
 static MESSAGES_AT: [u32; 231] = [
     0, 99, 139, 222, 296, 382, 426, 489, 599, 691, 789, 876, 941, 993, 1049, 1136, 1190, 1250, 1331, 1385, 1479, 1533,
     1629, 1733, 1782, 1865, 1989, 2051, 2225, 2288, 2362, 2496, 2576, 2646, 2713, 2789, 2861, 2922, 3029, 3111, 3209,
-    3277, 3351, 3415, 3477, 3547, 3669, 3735, 3858, 3967, 4059, 4162, 4229, 4311, 4395, 4475, 4538, 4624, 4683, 4734,
-    4854, 4945, 4999, 5054, 5106, 5159, 5241, 5319, 5416, 5549, 5655, 5775, 5814, 5868, 5940, 6011, 6080, 6171, 6217,
-    6287, 6347, 6413, 6464, 6542, 6603, 6677, 6766, 6837, 6913, 6980, 7039, 7094, 7165, 7266, 7341, 7397, 7461, 7546,
-    7643, 7723, 7844, 7927, 8025, 8099, 8155, 8233, 8288, 8331, 8389, 8452, 8507, 8574, 8689, 8755, 8843, 8883, 8963,
-    9065, 9157, 9198, 9276, 9343, 9416, 9461, 9522, 9628, 9687, 9751, 9832, 9918, 9984, 10068, 10158, 10248, 10327,
-    10382, 10427, 10472, 10531, 10615, 10692, 10796, 10870, 10951, 11049, 11128, 11186, 11267, 11347, 11412, 11479,
-    11559, 11646, 11729, 11884, 12015, 12100, 12211, 12287, 12382, 12524, 12616, 12731, 12788, 12869, 12958, 13020,
-    13083, 13136, 13220, 13301, 13355, 13444, 13525, 13616, 13692, 13798, 13884, 13975, 14053, 14120, 14181, 14243,
-    14346, 14416, 14592, 14672, 14748, 14863, 14958, 15027, 15096, 15143, 15200, 15266, 15333, 15406, 15450, 15506,
-    15590, 15660, 15718, 15769, 15834, 15905, 16003, 16069, 16164, 16268, 16341, 16419, 16499, 16573, 16677, 16761,
-    16820, 16891, 16987, 17046, 17100, 17154, 17214, 17262, 17331, 17424, 17510, 17558, 17646, 17723, 17800, 17888,
+    3277, 3351, 3415, 3477, 3547, 3669, 3735, 3858, 3967, 4059, 4162, 4229, 4311, 4388, 4468, 4531, 4617, 4676, 4727,
+    4847, 4938, 4992, 5047, 5099, 5152, 5234, 5312, 5409, 5542, 5648, 5768, 5807, 5861, 5933, 6004, 6073, 6164, 6210,
+    6280, 6340, 6406, 6457, 6535, 6596, 6670, 6759, 6830, 6906, 6975, 7034, 7089, 7160, 7261, 7336, 7392, 7456, 7541,
+    7638, 7718, 7839, 7922, 8020, 8094, 8150, 8228, 8283, 8326, 8384, 8447, 8502, 8569, 8684, 8750, 8838, 8878, 8958,
+    9060, 9152, 9193, 9271, 9338, 9411, 9456, 9517, 9623, 9682, 9746, 9827, 9913, 9979, 10063, 10153, 10243, 10322,
+    10377, 10422, 10467, 10526, 10657, 10734, 10838, 10912, 10993, 11091, 11170, 11228, 11309, 11389, 11454, 11521,
+    11601, 11688, 11771, 11926, 12057, 12142, 12253, 12329, 12424, 12566, 12658, 12773, 12830, 12911, 13000, 13062,
+    13125, 13178, 13262, 13343, 13397, 13486, 13567, 13658, 13734, 13840, 13926, 14017, 14095, 14162, 14223, 14285,
+    14388, 14458, 14634, 14714, 14790, 14905, 15000, 15069, 15138, 15185, 15242, 15308, 15375, 15448, 15492, 15548,
+    15632, 15702, 15760, 15811, 15876, 15947, 16045, 16111, 16240, 16344, 16417, 16495, 16575, 16649, 16753, 16837,
+    16896, 16967, 17063, 17122, 17176, 17230, 17290, 17338, 17407, 17500, 17586, 17634, 17722, 17799, 17876, 17964,
 ];
 static NAME_SLOTS: [Slot; 237] = [
     Slot::new(1360, 25, 54), Slot::new(1982, 21, 82), Slot::new(2423, 22, 101), Slot::new(1604, 24, 64),
