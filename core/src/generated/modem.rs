@@ -160,7 +160,7 @@ pub const CME_MSC_TEMPORARILY_NOT_REACHABLE: i32 = 116;
 pub const CME_NETWORK_FAILURE_ATTACH: i32 = 117;
 /// `CME_CS_DOMAIN_UNAVAILABLE`: this network has no circuit-switched service; use VoLTE or data only.
 pub const CME_CS_DOMAIN_UNAVAILABLE: i32 = 118;
-/// `CME_ESM_FAILURE`: the attach failed because its data connection was rejected; check the APN, user name and PDP type with `AT+CGDCONT`.
+/// `CME_ESM_FAILURE`: the attach failed because its data connection was rejected; check the APN and PDP type with `AT+CGDCONT`, and check the user name.
 pub const CME_ESM_FAILURE: i32 = 119;
 /// `CME_CONGESTION`: the network is congested; wait a few minutes before retrying, and add random jitter on each device.
 pub const CME_CONGESTION: i32 = 122;
@@ -208,7 +208,7 @@ pub const CME_UNKNOWN_PDP_CONTEXT: i32 = 143;
 pub const CME_SEMANTIC_ERRORS_IN_PACKET_FILTER: i32 = 144;
 /// `CME_SYNTACTICAL_ERROR_IN_PACKET_FILTER`: a packet filter has a syntax error; check `AT+CGTFT`.
 pub const CME_SYNTACTICAL_ERROR_IN_PACKET_FILTER: i32 = 145;
-/// `CME_PDP_CONTEXT_WITHOUT_TFT_ALREADY_ACTIVATED`: a connection without a traffic filter is already active; use the existing connection, or set a filter.
+/// `CME_PDP_CONTEXT_WITHOUT_TFT_ALREADY_ACTIVATED`: only one connection without a traffic filter may be active; use the existing connection, or set a filter.
 pub const CME_PDP_CONTEXT_WITHOUT_TFT_ALREADY_ACTIVATED: i32 = 146;
 /// `CME_MULTICAST_GROUP_MEMBERSHIP_TIMEOUT`: the multicast group membership timed out; rejoin the group.
 pub const CME_MULTICAST_GROUP_MEMBERSHIP_TIMEOUT: i32 = 147;
@@ -244,7 +244,7 @@ pub const CME_REQUEST_REJECTED_BCM_VIOLATION: i32 = 180;
 pub const CME_UNSUPPORTED_QCI_OR_5QI_VALUE: i32 = 181;
 /// `CME_USER_DATA_VIA_CONTROL_PLANE_CONGESTED`: the control plane is congested with user data; retry later if a duplicate is harmless.
 pub const CME_USER_DATA_VIA_CONTROL_PLANE_CONGESTED: i32 = 182;
-/// `CME_SMS_PROVIDED_VIA_GPRS_IN_ROUTING_AREA`: SMS is provided over the packet network on this network; select packet-domain SMS with `AT+CGSMS`.
+/// `CME_SMS_PROVIDED_VIA_GPRS_IN_ROUTING_AREA`: SMS is provided over the packet network in this routing area; select packet-domain SMS with `AT+CGSMS`.
 pub const CME_SMS_PROVIDED_VIA_GPRS_IN_ROUTING_AREA: i32 = 183;
 /// `CME_INVALID_PTI_VALUE`: the procedure transaction identity is invalid; retry if the command is idempotent.
 pub const CME_INVALID_PTI_VALUE: i32 = 184;
@@ -278,7 +278,7 @@ pub const CME_NON_IP_ONLY_ALLOWED: i32 = 197;
 pub const CME_BEARER_HANDLING_UNSUPPORTED: i32 = 198;
 /// `CME_APN_RESTRICTION_INCOMPATIBLE`: this APN cannot be used together with an APN that is already active; deactivate the other APN first.
 pub const CME_APN_RESTRICTION_INCOMPATIBLE: i32 = 199;
-/// `CME_MULTIPLE_ACCESS_TO_PDN_CONNECTION_NOT_ALLOWED`: the data connection is already open over another access network; close the connection on that network first.
+/// `CME_MULTIPLE_ACCESS_TO_PDN_CONNECTION_NOT_ALLOWED`: the data connection may be open over only one access network; close the connection on the other network first.
 pub const CME_MULTIPLE_ACCESS_TO_PDN_CONNECTION_NOT_ALLOWED: i32 = 200;
 /// `CME_ESM_INFORMATION_NOT_RECEIVED`: the modem did not send the APN and credentials in time; reattach.
 pub const CME_ESM_INFORMATION_NOT_RECEIVED: i32 = 201;
@@ -1151,7 +1151,7 @@ there is no suitable cell in this area; wait while the modem searches\0\
 the mobile switching centre is unreachable; register again later\0\
 the network failed during the attach; reattach later\0\
 this network has no circuit-switched service; use VoLTE or data only\0\
-the attach failed because its data connection was rejected; check the APN, user name and PDP type with `AT+CGDCONT`\0\
+the attach failed because its data connection was rejected; check the APN and PDP type with `AT+CGDCONT`, and check the user name\0\
 the network is congested; wait a few minutes before retrying, and add random jitter on each device\0\
 the bearer is insufficient for this broadcast service; request a more capable bearer\0\
 the cell is for a closed subscriber group; select another cell, or join the group\0\
@@ -1182,7 +1182,7 @@ a packet filter has a semantic error; check `AT+CGTFT`\0\
 the service centre does not support this alphabet; use GSM 7-bit or UCS-2\0\
 a packet filter has a syntax error; check `AT+CGTFT`\0\
 the service centre does not support this message class; omit the class\0\
-a connection without a traffic filter is already active; use the existing connection, or set a filter\0\
+only one connection without a traffic filter may be active; use the existing connection, or set a filter\0\
 the multicast group membership timed out; rejoin the group\0\
 an unspecified data connection error occurred; verify the state with `AT+CGACT?`, then reactivate the connection\0\
 PDP authentication failed; check the user name, password and method (PAP or CHAP)\0\
@@ -1205,7 +1205,7 @@ this network and radio technology do not support the APN; change the APN or the 
 only the network may add bearers; use the existing connection\0\
 the network does not support this QoS class; omit it\0\
 the control plane is congested with user data; retry later if a duplicate is harmless\0\
-SMS is provided over the packet network on this network; select packet-domain SMS with `AT+CGSMS`\0\
+SMS is provided over the packet network in this routing area; select packet-domain SMS with `AT+CGSMS`\0\
 the procedure transaction identity is invalid; retry if the command is idempotent\0\
 the modem has no active data connection; activate one\0\
 the message is incompatible with the protocol state; wait, then retry if the command is idempotent\0\
@@ -1230,7 +1230,7 @@ the network does not support this bearer operation; create a new connection\0\
 the service centre does not support this validity period format; use the relative format\0\
 this APN cannot be used together with an APN that is already active; deactivate the other APN first\0\
 the service centre does not support validity periods; omit the period\0\
-the data connection is already open over another access network; close the connection on that network first\0\
+the data connection may be open over only one access network; close the connection on the other network first\0\
 the modem did not send the APN and credentials in time; reattach\0\
 the data connection no longer exists; reactivate it\0\
 only one connection to this APN is allowed; use the existing connection\0\
@@ -1300,16 +1300,16 @@ static MESSAGES_AT: [u32; 235] = [
     1707, 1758, 1892, 1941, 2029, 2081, 2192, 2238, 2295, 2393, 2489, 2555, 2650, 2734, 2797, 2901, 3007, 3097, 3187,
     3288, 3389, 3454, 3515, 3608, 3687, 3776, 3847, 3932, 4010, 4080, 4152, 4235, 4304, 4419, 4501, 4571, 4640, 4731,
     4818, 4909, 4967, 5098, 5156, 5229, 5329, 5396, 5469, 5548, 5653, 5733, 5854, 5934, 6025, 6113, 6203, 6265, 6356,
-    6449, 6534, 6625, 6689, 6762, 6862, 6928, 7013, 7101, 7211, 7281, 7346, 7399, 7468, 7584, 7683, 7768, 7850, 7926,
-    8009, 8116, 8199, 8294, 8354, 8437, 8545, 8619, 8711, 8808, 8898, 8962, 9073, 9143, 9200, 9288, 9374, 9456, 9531,
-    9604, 9666, 9724, 9779, 9853, 9906, 9977, 10079, 10138, 10251, 10333, 10399, 10491, 10559, 10654, 10751, 10829,
-    10960, 11090, 11222, 11353, 11445, 11565, 11626, 11729, 11812, 11903, 11965, 12018, 12104, 12202, 12284, 12338,
-    12437, 12498, 12617, 12717, 12782, 12859, 12923, 12990, 13056, 13166, 13261, 13362, 13461, 13543, 13629, 13704,
-    13799, 13861, 13937, 14026, 14126, 14196, 14304, 14369, 14421, 14493, 14603, 14684, 14770, 14845, 14949, 15016,
-    15153, 15220, 15277, 15346, 15441, 15512, 15595, 15663, 15736, 15799, 15885, 15965, 16051, 16126, 16225, 16306,
-    16411, 16495, 16577, 16637, 16695, 16769, 16853, 16929, 17016, 17091, 17165, 17246, 17311, 17377, 17483, 17577,
-    17653, 17793, 17857, 17953, 18053, 18137, 18187, 18272, 18369, 18455, 18518, 18608, 18659, 18748, 18832, 18892,
-    18988, 19069, 19148, 19246, 19293, 19443,
+    6449, 6534, 6625, 6689, 6762, 6862, 6928, 7013, 7101, 7211, 7281, 7346, 7399, 7468, 7598, 7697, 7782, 7864, 7940,
+    8023, 8130, 8213, 8308, 8368, 8451, 8559, 8633, 8725, 8822, 8912, 8976, 9087, 9157, 9214, 9302, 9388, 9470, 9545,
+    9618, 9680, 9738, 9793, 9867, 9920, 9991, 10096, 10155, 10268, 10350, 10416, 10508, 10576, 10671, 10768, 10846,
+    10977, 11107, 11239, 11370, 11462, 11582, 11643, 11746, 11829, 11920, 11982, 12035, 12121, 12224, 12306, 12360,
+    12459, 12520, 12639, 12739, 12804, 12881, 12945, 13012, 13078, 13188, 13283, 13384, 13483, 13565, 13651, 13726,
+    13821, 13883, 13959, 14048, 14148, 14218, 14328, 14393, 14445, 14517, 14627, 14708, 14794, 14869, 14973, 15040,
+    15177, 15244, 15301, 15370, 15465, 15536, 15619, 15687, 15760, 15823, 15909, 15989, 16075, 16150, 16249, 16330,
+    16435, 16519, 16601, 16661, 16719, 16793, 16877, 16953, 17040, 17115, 17189, 17270, 17335, 17401, 17507, 17601,
+    17677, 17817, 17881, 17977, 18077, 18161, 18211, 18296, 18393, 18479, 18542, 18632, 18683, 18772, 18856, 18916,
+    19012, 19093, 19172, 19270, 19317, 19467,
 ];
 static NAME_SLOTS: [Slot; 209] = [
     Slot::new(5078, 25, 191), Slot::new(226, 11, 12), Slot::new(1044, 19, 53), Slot::new(1406, 30, 66),
