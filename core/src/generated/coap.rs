@@ -34,7 +34,7 @@ pub const RESPONSE_CODE_BAD_REQUEST: i32 = 400;
 pub const RESPONSE_CODE_UNAUTHORIZED: i32 = 401;
 /// `COAP_RESPONSE_CODE_BAD_OPTION`: the server does not recognize a critical option; remove that option.
 pub const RESPONSE_CODE_BAD_OPTION: i32 = 402;
-/// `COAP_RESPONSE_CODE_FORBIDDEN`: the server forbids the request for all clients; change its access rules.
+/// `COAP_RESPONSE_CODE_FORBIDDEN`: the server forbids the request; check the client's permissions and the server's access rules.
 pub const RESPONSE_CODE_FORBIDDEN: i32 = 403;
 /// `COAP_RESPONSE_CODE_NOT_FOUND`: the resource does not exist, possibly because an earlier attempt deleted it; check `/.well-known/core`.
 pub const RESPONSE_CODE_NOT_FOUND: i32 = 404;
@@ -255,7 +255,7 @@ the block was accepted; send the next block\0\
 the request is invalid; check its options and format, and check whether a gateway requires a new identity\0\
 the client is not authenticated; supply a key and identity, or a new OSCORE context\0\
 the server does not recognize a critical option; remove that option\0\
-the server forbids the request for all clients; change its access rules\0\
+the server forbids the request; check the client's permissions and the server's access rules\0\
 the resource does not exist, possibly because an earlier attempt deleted it; check `/.well-known/core`\0\
 the resource does not exist; list the resources at `/.well-known/core`\0\
 the resource does not allow this method; use another method\0\
@@ -285,8 +285,8 @@ the peer will close the connection after responding; send new requests on a new 
 the peer aborted the connection, leaving pending requests in doubt; reconnect, and verify any write before retrying\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 38] = [
-    0, 46, 109, 177, 223, 293, 337, 443, 527, 595, 667, 770, 841, 901, 980, 1107, 1226, 1316, 1431, 1513, 1591, 1659,
-    1730, 1877, 1952, 2035, 2097, 2222, 2358, 2422, 2539, 2626, 2717, 2778, 2829, 2883, 2974, 3090,
+    0, 46, 109, 177, 223, 293, 337, 443, 527, 595, 688, 791, 862, 922, 1001, 1128, 1247, 1337, 1452, 1534, 1612, 1680,
+    1751, 1898, 1973, 2056, 2118, 2243, 2379, 2443, 2560, 2647, 2738, 2799, 2850, 2904, 2995, 3111,
 ];
 static NAME_SLOTS: [Slot; 35] = [
     Slot::new(436, 27, 15), Slot::new(1015, 36, 31), Slot::new(492, 38, 17), Slot::new(161, 30, 6),
