@@ -24,23 +24,23 @@ use crate::table::generated::*;
 
 /// Context: the I2C transfer was a single `read` or `write`, which sends the address only once, before any data.
 pub const SINGLE_OPERATION: u16 = 1;
-/// `I2cBus`: a misplaced START or STOP condition appeared on the I2C bus; retry, and if it persists check the wiring and the pull-up resistors.
+/// `I2cBus`: a misplaced START or STOP condition appeared on the I2C bus; retry if the transfer is idempotent, and check the wiring and pull-up resistors if the error persists.
 pub const I2C_BUS: i32 = 1;
-/// `I2cArbitrationLoss`: I2C bus arbitration was lost to another controller or to noise; retry when the bus is free.
+/// `I2cArbitrationLoss`: I2C bus arbitration was lost to another controller or to noise; wait for a free bus, then retry if the transfer is idempotent.
 pub const I2C_ARBITRATION_LOSS: i32 = 2;
-/// `I2cNoAcknowledgeAddress`: no I2C device acknowledged the address; retry if the device is busy, otherwise check the address and the power.
+/// `I2cNoAcknowledgeAddress`: no I2C device acknowledged the address; retry an idempotent transfer if the device is busy, otherwise check the address and the power.
 pub const I2C_NO_ACKNOWLEDGE_ADDRESS: i32 = 3;
-/// `I2cNoAcknowledgeData`: the I2C device did not acknowledge a data byte; retry when the device is ready, and check the command if the error persists.
+/// `I2cNoAcknowledgeData`: the I2C device did not acknowledge a data byte; retry an idempotent transfer when the device is ready, and check the command if the error persists.
 pub const I2C_NO_ACKNOWLEDGE_DATA: i32 = 4;
-/// `I2cNoAcknowledgeUnknown`: the I2C device did not acknowledge its address or a data byte; retry if it is busy, otherwise check the address and the power.
+/// `I2cNoAcknowledgeUnknown`: the I2C device did not acknowledge its address or a data byte; retry an idempotent transfer if the device is busy, otherwise check the address and the power.
 pub const I2C_NO_ACKNOWLEDGE_UNKNOWN: i32 = 5;
-/// `I2cOverrun`: the I2C receive buffer overflowed and data was lost; retry, and lower the clock rate or use DMA if the error persists.
+/// `I2cOverrun`: the I2C receive buffer overflowed and data was lost; retry if the transfer is idempotent, and lower the clock rate or use DMA if the error persists.
 pub const I2C_OVERRUN: i32 = 6;
 /// `I2cOther`: the I2C transfer failed, possibly with a timeout; see the HAL's error value for the cause.
 pub const I2C_OTHER: i32 = 7;
-/// `SpiOverrun`: the SPI receive buffer overflowed and data was lost; retry, and lower the clock rate or use DMA if the error persists.
+/// `SpiOverrun`: the SPI receive buffer overflowed and data was lost; retry if the transfer is idempotent, and lower the clock rate or use DMA if the error persists.
 pub const SPI_OVERRUN: i32 = 8;
-/// `SpiModeFault`: another controller drove the SPI select line; retry when the bus is free, and check the pin configuration.
+/// `SpiModeFault`: another controller drove the SPI select line; check the pin configuration, and retry an idempotent transfer when the bus is free.
 pub const SPI_MODE_FAULT: i32 = 9;
 /// `SpiFrameFormat`: the received SPI data does not match the configuration; check the mode and the frame format.
 pub const SPI_FRAME_FORMAT: i32 = 10;
@@ -78,13 +78,13 @@ pub const IO_ALREADY_EXISTS: i32 = 25;
 pub const IO_INVALID_INPUT: i32 = 26;
 /// `IoInvalidData`: the operation encountered malformed data; check the sender and the line settings.
 pub const IO_INVALID_DATA: i32 = 27;
-/// `IoTimedOut`: the I/O operation timed out and was cancelled; retry, and increase the timeout if the error persists.
+/// `IoTimedOut`: the I/O operation timed out and was cancelled; retry if it is idempotent, and increase the timeout if the error persists.
 pub const IO_TIMED_OUT: i32 = 28;
-/// `IoInterrupted`: the I/O operation was interrupted; retry it.
+/// `IoInterrupted`: the I/O operation was interrupted; retry if it is idempotent.
 pub const IO_INTERRUPTED: i32 = 29;
 /// `IoUnsupported`: the platform does not support this operation; use a different operation.
 pub const IO_UNSUPPORTED: i32 = 30;
-/// `IoOutOfMemory`: the operation could not allocate enough memory; free up memory and retry.
+/// `IoOutOfMemory`: the operation could not allocate enough memory; free up memory, then retry if the operation is idempotent.
 pub const IO_OUT_OF_MEMORY: i32 = 31;
 /// `IoWriteZero`: the destination cannot accept any more data; free up space or use a larger buffer.
 pub const IO_WRITE_ZERO: i32 = 32;
@@ -337,16 +337,16 @@ static NAMES_AT: [u32; 59] = [
 ];
 static ALIASES: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
-a misplaced START or STOP condition appeared on the I2C bus; retry, and if it persists check the wiring and the pull-up resistors\0\
-I2C bus arbitration was lost to another controller or to noise; retry when the bus is free\0\
-no I2C device acknowledged the address; retry if the device is busy, otherwise check the address and the power\0\
+a misplaced START or STOP condition appeared on the I2C bus; retry if the transfer is idempotent, and check the wiring and pull-up resistors if the error persists\0\
+I2C bus arbitration was lost to another controller or to noise; wait for a free bus, then retry if the transfer is idempotent\0\
+no I2C device acknowledged the address; retry an idempotent transfer if the device is busy, otherwise check the address and the power\0\
 no I2C device acknowledged the address, so no data was transferred; retry if the device is busy, otherwise check the address and the power\0\
-the I2C device did not acknowledge a data byte; retry when the device is ready, and check the command if the error persists\0\
-the I2C device did not acknowledge its address or a data byte; retry if it is busy, otherwise check the address and the power\0\
-the I2C receive buffer overflowed and data was lost; retry, and lower the clock rate or use DMA if the error persists\0\
+the I2C device did not acknowledge a data byte; retry an idempotent transfer when the device is ready, and check the command if the error persists\0\
+the I2C device did not acknowledge its address or a data byte; retry an idempotent transfer if the device is busy, otherwise check the address and the power\0\
+the I2C receive buffer overflowed and data was lost; retry if the transfer is idempotent, and lower the clock rate or use DMA if the error persists\0\
 the I2C transfer failed, possibly with a timeout; see the HAL's error value for the cause\0\
-the SPI receive buffer overflowed and data was lost; retry, and lower the clock rate or use DMA if the error persists\0\
-another controller drove the SPI select line; retry when the bus is free, and check the pin configuration\0\
+the SPI receive buffer overflowed and data was lost; retry if the transfer is idempotent, and lower the clock rate or use DMA if the error persists\0\
+another controller drove the SPI select line; check the pin configuration, and retry an idempotent transfer when the bus is free\0\
 the received SPI data does not match the configuration; check the mode and the frame format\0\
 the SPI chip select pin could not be asserted or deasserted; check the pin or its port expander\0\
 the SPI transfer failed, possibly with a timeout; see the HAL's error value for the cause\0\
@@ -365,10 +365,10 @@ the other end closed the pipe; reconnect\0\
 the file or other entity already exists; use the existing entity or choose another name\0\
 an argument is invalid; check the arguments against the driver's documentation\0\
 the operation encountered malformed data; check the sender and the line settings\0\
-the I/O operation timed out and was cancelled; retry, and increase the timeout if the error persists\0\
-the I/O operation was interrupted; retry it\0\
+the I/O operation timed out and was cancelled; retry if it is idempotent, and increase the timeout if the error persists\0\
+the I/O operation was interrupted; retry if it is idempotent\0\
 the platform does not support this operation; use a different operation\0\
-the operation could not allocate enough memory; free up memory and retry\0\
+the operation could not allocate enough memory; free up memory, then retry if the operation is idempotent\0\
 the destination cannot accept any more data; free up space or use a larger buffer\0\
 the input ended before all requested bytes were read; reconnect, or check the length of the file\0\
 a formatting trait returned an error during a write; fix the trait implementation\0\
@@ -397,9 +397,10 @@ the host name is too long; use a shorter name\0\
 the name lookup failed; retry later, and check the name and the DNS servers if the error persists\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 59] = [
-    0, 130, 221, 332, 471, 595, 721, 839, 929, 1047, 1153, 1245, 1341, 1431, 1511, 1588, 1656, 1724, 1791, 1880, 1923,
-    1968, 2014, 2083, 2183, 2224, 2312, 2391, 2472, 2573, 2617, 2689, 2762, 2844, 2941, 3023, 3116, 3201, 3320, 3374,
-    3448, 3526, 3579, 3658, 3753, 3869, 3980, 4058, 4116, 4190, 4255, 4335, 4444, 4496, 4591, 4674, 4738, 4784, 4882,
+    0, 163, 289, 423, 562, 709, 866, 1014, 1104, 1252, 1381, 1473, 1569, 1659, 1739, 1816, 1884, 1952, 2019, 2108,
+    2151, 2196, 2242, 2311, 2411, 2452, 2540, 2619, 2700, 2821, 2882, 2954, 3060, 3142, 3239, 3321, 3414, 3499, 3618,
+    3672, 3746, 3824, 3877, 3956, 4051, 4167, 4278, 4356, 4414, 4488, 4553, 4633, 4742, 4794, 4889, 4972, 5036, 5082,
+    5180,
 ];
 static NAME_SLOTS: [Slot; 60] = [
     Slot::new(0, 6, 0), Slot::new(351, 18, 23), Slot::new(428, 10, 28), Slot::new(737, 20, 47),
