@@ -2586,7 +2586,7 @@ pub const ER_TOO_LONG_SET_ENUM_VALUE: i32 = 3505;
 pub const ER_INVALID_DD_OBJECT: i32 = 3506;
 /// `ER_UPDATING_DD_TABLE`: a data dictionary object could not be updated; check the server log and verify the change.
 pub const ER_UPDATING_DD_TABLE: i32 = 3507;
-/// `ER_INVALID_DD_OBJECT_ID`: a data dictionary object ID is invalid; check the server log.
+/// `ER_INVALID_DD_OBJECT_ID`: the data dictionary has no object with this ID; check the server log.
 pub const ER_INVALID_DD_OBJECT_ID: i32 = 3508;
 /// `ER_INVALID_DD_OBJECT_NAME`: a data dictionary object name is invalid; fix the name.
 pub const ER_INVALID_DD_OBJECT_NAME: i32 = 3509;
@@ -2808,7 +2808,7 @@ pub const ER_NOT_IMPLEMENTED_FOR_GEOGRAPHIC_SRS: i32 = 3618;
 pub const ER_ILLEGAL_PRIVILEGE_LEVEL: i32 = 3619;
 /// `ER_NO_SYSTEM_VIEW_ACCESS`: the view is for internal use only; use another view.
 pub const ER_NO_SYSTEM_VIEW_ACCESS: i32 = 3620;
-/// `ER_COMPONENT_FILTER_FLABBERGASTED`: an error log filter cannot be parsed; fix `log\_error\_filter\_rules`.
+/// `ER_COMPONENT_FILTER_FLABBERGASTED`: an error log filter cannot be parsed; fix `dragnet.log\_error\_filter\_rules`.
 pub const ER_COMPONENT_FILTER_FLABBERGASTED: i32 = 3621;
 /// `ER_PART_EXPR_TOO_LONG`: the partitioning expression is too long; shorten it.
 pub const ER_PART_EXPR_TOO_LONG: i32 = 3622;
@@ -2916,7 +2916,7 @@ pub const ER_INVALID_GEOJSON_CRS_NOT_TOP_LEVEL: i32 = 3672;
 pub const ER_BAD_NULL_ERROR_NOT_IGNORED: i32 = 3673;
 /// `WARN_USELESS_SPATIAL_INDEX`: the spatial index is unused because its column has no SRID; alter the column to give it an SRID, such as 4326 or 0.
 pub const WARN_USELESS_SPATIAL_INDEX: i32 = 3674;
-/// `ER_DISK_FULL_NOWAIT`: the server's disk is full, so the file was not extended; free some space.
+/// `ER_DISK_FULL_NOWAIT`: the table or tablespace cannot be created because the server's disk is full; free some space.
 pub const ER_DISK_FULL_NOWAIT: i32 = 3675;
 /// `ER_PARSE_ERROR_IN_DIGEST_FN`: the STATEMENT\_DIGEST argument cannot be parsed; fix its SQL.
 pub const ER_PARSE_ERROR_IN_DIGEST_FN: i32 = 3676;
@@ -3012,7 +3012,7 @@ pub const ER_DEPRECATED_NATIONAL: i32 = 3720;
 pub const ER_INVALID_DEFAULT_UTF8MB4_COLLATION: i32 = 3721;
 /// `ER_UNABLE_TO_COLLECT_LOG_STATUS`: a column of the log status could not be collected; see the error message for details.
 pub const ER_UNABLE_TO_COLLECT_LOG_STATUS: i32 = 3722;
-/// `ER_RESERVED_TABLESPACE_NAME`: the tablespace name is reserved; choose another name.
+/// `ER_RESERVED_TABLESPACE_NAME`: the table cannot be created in a reserved tablespace; choose another tablespace.
 pub const ER_RESERVED_TABLESPACE_NAME: i32 = 3723;
 /// `ER_UNABLE_TO_SET_OPTION`: the option cannot be set now; see the error message for when it can be set.
 pub const ER_UNABLE_TO_SET_OPTION: i32 = 3724;
@@ -3522,7 +3522,7 @@ pub const ER_DA_GRP_RPL_RECOVERY_ENDPOINT_INVALID: i32 = 3975;
 pub const ER_WRONG_VALUE_FOR_VAR_PLUS_ACTIONABLE_PART: i32 = 3976;
 /// `ER_STATEMENT_NOT_ALLOWED_AFTER_START_TRANSACTION`: only row events may follow CREATE TABLE ... START TRANSACTION; commit or roll back first.
 pub const ER_STATEMENT_NOT_ALLOWED_AFTER_START_TRANSACTION: i32 = 3977;
-/// `ER_FOREIGN_KEY_WITH_ATOMIC_CREATE_SELECT`: a table created with START TRANSACTION cannot have a foreign key; add the key afterwards.
+/// `ER_FOREIGN_KEY_WITH_ATOMIC_CREATE_SELECT`: CREATE TABLE with SELECT or START TRANSACTION cannot define a foreign key here; add the key afterwards.
 pub const ER_FOREIGN_KEY_WITH_ATOMIC_CREATE_SELECT: i32 = 3978;
 /// `ER_NOT_ALLOWED_WITH_START_TRANSACTION`: START TRANSACTION is not allowed with this CREATE TABLE; remove it.
 pub const ER_NOT_ALLOWED_WITH_START_TRANSACTION: i32 = 3979;
@@ -3752,7 +3752,7 @@ pub const ER_NOT_SEQUENCE2: i32 = 4090;
 pub const ER_UNKNOWN_SEQUENCES: i32 = 4091;
 /// `ER_UNKNOWN_VIEW`: in MariaDB, the view does not exist; create it or fix the name.
 pub const ER_UNKNOWN_VIEW: i32 = 4092;
-/// `ER_WRONG_INSERT_INTO_SEQUENCE`: an INSERT into a sequence must supply exactly one complete row; use ALTER SEQUENCE or SETVAL.
+/// `ER_WRONG_INSERT_INTO_SEQUENCE`: a sequence accepts only a single-table INSERT; use ALTER SEQUENCE or SETVAL.
 pub const ER_WRONG_INSERT_INTO_SEQUENCE: i32 = 4093;
 /// `ER_OPERATION_NOT_ALLOWED_WHILE_PRIMARY_CHANGE_IS_RUNNING`: no transaction can start while the group is changing its primary; run the whole transaction on the new primary.
 pub const ER_OPERATION_NOT_ALLOWED_WHILE_PRIMARY_CHANGE_IS_RUNNING: i32 = 4094;
@@ -3806,7 +3806,7 @@ pub const ER_CLIENT_FILE_PRIVILEGE_FOR_REPLICATION_CHECKS: i32 = 4117;
 pub const WARN_VERS_PART_NON_HISTORICAL: i32 = 4118;
 /// `ER_VERS_ALTER_NOT_ALLOWED`: in MariaDB, a system-versioned table cannot be altered; set `system\_versioning\_alter\_history = KEEP`.
 pub const ER_VERS_ALTER_NOT_ALLOWED: i32 = 4119;
-/// `ER_VERS_ALTER_ENGINE_PROHIBITED`: in MariaDB, the engine of a system-versioned table cannot be changed this way; drop system versioning first.
+/// `ER_VERS_ALTER_ENGINE_PROHIBITED`: in MariaDB, the engine of a system-versioned table cannot be changed this way; if you can afford to lose its history, drop system versioning first.
 pub const ER_VERS_ALTER_ENGINE_PROHIBITED: i32 = 4120;
 /// `ER_VERS_RANGE_PROHIBITED`: in MariaDB, FOR SYSTEM\_TIME is not allowed here; remove it.
 pub const ER_VERS_RANGE_PROHIBITED: i32 = 4121;
@@ -3826,13 +3826,13 @@ pub const ER_PART_WRONG_VALUE: i32 = 4127;
 pub const ER_VERS_WRONG_PARTS: i32 = 4128;
 /// `ER_VERS_NO_TRX_ID`: in MariaDB, the transaction ID is not in the registry; query by timestamp.
 pub const ER_VERS_NO_TRX_ID: i32 = 4129;
-/// `ER_VERS_ALTER_SYSTEM_FIELD`: in MariaDB, the versioning columns cannot be changed; drop system versioning first.
+/// `ER_VERS_ALTER_SYSTEM_FIELD`: in MariaDB, the versioning columns cannot be changed; if you can afford to lose the table's history, drop system versioning first.
 pub const ER_VERS_ALTER_SYSTEM_FIELD: i32 = 4130;
 /// `ER_DROP_VERSIONING_SYSTEM_TIME_PARTITION`: in MariaDB, versioning cannot be dropped from a table partitioned by SYSTEM\_TIME; remove the partitioning first.
 pub const ER_DROP_VERSIONING_SYSTEM_TIME_PARTITION: i32 = 4131;
 /// `ER_VERS_DB_NOT_SUPPORTED`: in MariaDB, this database does not support system-versioned tables; use another database.
 pub const ER_VERS_DB_NOT_SUPPORTED: i32 = 4132;
-/// `ER_VERS_TRT_IS_DISABLED`: in MariaDB, the transaction registry is disabled; set `system\_versioning\_transaction\_registry`.
+/// `ER_VERS_TRT_IS_DISABLED`: in MariaDB, the transaction registry is disabled; check the server log.
 pub const ER_VERS_TRT_IS_DISABLED: i32 = 4133;
 /// `ER_VERS_DUPLICATE_ROW_START_END`: in MariaDB, there is a duplicate ROW START or ROW END column; remove it.
 pub const ER_VERS_DUPLICATE_ROW_START_END: i32 = 4134;
@@ -4048,7 +4048,7 @@ pub const ER_X_BAD_SCHEMA: i32 = 5112;
 pub const ER_X_BAD_TABLE: i32 = 5113;
 /// `ER_X_BAD_PROJECTION`: the projection is invalid; fix the list of fields to return.
 pub const ER_X_BAD_PROJECTION: i32 = 5114;
-/// `ER_X_DOC_ID_MISSING`: the document has no `\_id` and the server did not generate one; add an `\_id`.
+/// `ER_X_DOC_ID_MISSING`: the document lacks a required field, such as `\_id`; add the field.
 pub const ER_X_DOC_ID_MISSING: i32 = 5115;
 /// `ER_X_DUPLICATE_ENTRY`: a document with this value already exists, possibly from your earlier attempt; use the existing document or choose another value.
 pub const ER_X_DUPLICATE_ENTRY: i32 = 5116;
@@ -4178,9 +4178,9 @@ pub const ER_BULK_SORTING_LOADER_WRITE: i32 = 6023;
 pub const ER_BULK_SORTING_LOADER_WAIT: i32 = 6024;
 /// `ER_BULK_READER_OPEN_FILE_FAILED`: the bulk load file cannot be opened; check its path and permissions.
 pub const ER_BULK_READER_OPEN_FILE_FAILED: i32 = 6025;
-/// `ER_BULK_LOAD_TABLE_HAS_INSTANT_COLS`: the table has columns that were added with the INSTANT algorithm; if you can afford to lose its rows, truncate it before the bulk load.
+/// `ER_BULK_LOAD_TABLE_HAS_INSTANT_COLS`: the table has columns that were added or dropped with the INSTANT algorithm; if you can afford to lose its rows, truncate it before the bulk load.
 pub const ER_BULK_LOAD_TABLE_HAS_INSTANT_COLS: i32 = 6026;
-/// `ER_BULK_LOAD_RESOURCE`: the bulk load exceeded its memory limit; raise `bulk\_loader.data\_memory\_size` or lower CONCURRENCY.
+/// `ER_BULK_LOAD_RESOURCE`: the bulk load exceeded its memory limit; raise `bulk\_loader.data\_memory\_size` or lower `bulk\_loader.concurrency`.
 pub const ER_BULK_LOAD_RESOURCE: i32 = 6027;
 /// `ER_BULK_LOAD_SECONDARY_ENGINE`: the table has a secondary engine; load it without `ALGORITHM=BULK`.
 pub const ER_BULK_LOAD_SECONDARY_ENGINE: i32 = 6028;
@@ -4288,7 +4288,7 @@ pub const ER_LH_AVRO_INVALID_UNION: i32 = 6078;
 pub const ER_LH_AVRO_INVALID_BLOCK_SIZE: i32 = 6079;
 /// `ER_LH_AVRO_INVALID_BLOCK_RECORD_COUNT`: an Avro block has an invalid record count; regenerate the file.
 pub const ER_LH_AVRO_INVALID_BLOCK_RECORD_COUNT: i32 = 6080;
-/// `ER_LH_FORMAT_HEADER_NO_MAGIC_BYTES`: the file is not in the specified format; fix FORMAT.
+/// `ER_LH_FORMAT_HEADER_NO_MAGIC_BYTES`: the file is corrupt or not in the specified format; check the file and FORMAT.
 pub const ER_LH_FORMAT_HEADER_NO_MAGIC_BYTES: i32 = 6081;
 /// `ER_LH_AVRO_HEADER_METADATA_ERR`: the Avro header is corrupt; regenerate the file.
 pub const ER_LH_AVRO_HEADER_METADATA_ERR: i32 = 6082;
@@ -4364,7 +4364,7 @@ pub const ER_LANGUAGE_COMPONENT_SET_SYSTEM_VARIABLE: i32 = 6116;
 pub const ER_LANGUAGE_COMPONENT_UNSUPPORTED_TYPE: i32 = 6117;
 /// `ER_LANGUAGE_COMPONENT_CONVERSION`: a value cannot be converted for the stored program; check its type.
 pub const ER_LANGUAGE_COMPONENT_CONVERSION: i32 = 6118;
-/// `ER_WARN_SP_STATEMENT_PARTIALLY_EXECUTED`: a stored program ended before reading its last row; check for missing rows.
+/// `ER_WARN_SP_STATEMENT_PARTIALLY_EXECUTED`: a statement in a stored program completed only partially; check the result set for missing rows.
 pub const ER_WARN_SP_STATEMENT_PARTIALLY_EXECUTED: i32 = 6119;
 /// `ER_STMT_EXECUTION_NOT_ALLOWED_WITHIN_SP_OR_TRG_OR_UDF`: a function or trigger cannot execute SQL this way; use a procedure.
 pub const ER_STMT_EXECUTION_NOT_ALLOWED_WITHIN_SP_OR_TRG_OR_UDF: i32 = 6120;
@@ -4444,13 +4444,13 @@ pub const ERR_GET_START_TS: i32 = 8120;
 pub const ERR_MULTI_STATEMENT_DISABLED: i32 = 8130;
 /// `ErrAssertionFailed`: in TiDB, an assertion failed at COMMIT and nothing was committed; run `ADMIN CHECK TABLE` before writing to the table again.
 pub const ERR_ASSERTION_FAILED: i32 = 8141;
-/// `ErrNonTransactionalJobFailure`: in TiDB, a BATCH statement failed after committing its first batches; resume after the reported range.
+/// `ErrNonTransactionalJobFailure`: in TiDB, a BATCH statement failed after committing its first batches; check the reported range, which is the batch that failed, and resume from its start.
 pub const ERR_NON_TRANSACTIONAL_JOB_FAILURE: i32 = 8143;
 /// `ErrLazyUniquenessCheckFailure`: in TiDB, the transaction was rolled back because a deferred uniqueness check failed; handle the reported error.
 pub const ERR_LAZY_UNIQUENESS_CHECK_FAILURE: i32 = 8147;
 /// `ErrMemoryExceedForQuery`: in TiDB, the statement exceeded `tidb\_mem\_quota\_query` and was canceled; simplify it or raise the limit.
 pub const ERR_MEMORY_EXCEED_FOR_QUERY: i32 = 8175;
-/// `ErrMemoryExceedForInstance`: in TiDB, the server ran out of memory and canceled this statement because it was using the most; run the statement later or simplify it.
+/// `ErrMemoryExceedForInstance`: in TiDB, the server ran out of memory and canceled this statement because it was using the most; wait or simplify the statement, and check the result before retrying.
 pub const ERR_MEMORY_EXCEED_FOR_INSTANCE: i32 = 8176;
 /// `ErrUnsupportedDDLOperation`: in TiDB, this DDL operation is unsupported; make the change in several steps, or migrate the data to a new table.
 pub const ERR_UNSUPPORTED_DDL_OPERATION: i32 = 8200;
@@ -14315,7 +14315,7 @@ an ENUM has too many members; use a lookup table instead\0\
 an ENUM or SET member exceeds 255 characters; shorten it\0\
 a data dictionary object is invalid; check the server log\0\
 a data dictionary object could not be updated; check the server log and verify the change\0\
-a data dictionary object ID is invalid; check the server log\0\
+the data dictionary has no object with this ID; check the server log\0\
 a data dictionary object name is invalid; fix the name\0\
 the tablespace does not exist; create it or fix the name\0\
 the routine comment is too long; shorten it\0\
@@ -14426,7 +14426,7 @@ a latitude is out of range; check whether the axes are swapped (SRID 4326 puts l
 the function does not support geographic SRIDs; use SRID 0 or another function\0\
 the privilege cannot be granted on a table; grant it on `*.*`\0\
 the view is for internal use only; use another view\0\
-an error log filter cannot be parsed; fix `log_error_filter_rules`\0\
+an error log filter cannot be parsed; fix `dragnet.log_error_filter_rules`\0\
 the partitioning expression is too long; shorten it\0\
 the function belongs to a component; uninstall the component instead\0\
 the column statistics could not be stored; run `ANALYZE TABLE` again later\0\
@@ -14480,7 +14480,7 @@ the authentication method does not support password expiration; omit PASSWORD EX
 `crs` is only allowed at the top level of GeoJSON; move it there\0\
 a NOT NULL column cannot be set to NULL, even with IGNORE; supply a value\0\
 the spatial index is unused because its column has no SRID; alter the column to give it an SRID, such as 4326 or 0\0\
-the server's disk is full, so the file was not extended; free some space\0\
+the table or tablespace cannot be created because the server's disk is full; free some space\0\
 the STATEMENT_DIGEST argument cannot be parsed; fix its SQL\0\
 the STATEMENT_DIGEST argument cannot be parsed, and the details are withheld; fix its SQL\0\
 a directory with this database's name already exists in `datadir`; check its contents, then move it elsewhere\0\
@@ -14528,7 +14528,7 @@ utf8 is an alias for utf8mb3 but will become utf8mb4; specify utf8mb4\0\
 NCHAR currently implies utf8mb3; use CHARACTER SET utf8mb4\0\
 the default collation for utf8mb4 is invalid; use `utf8mb4_0900_ai_ci` or `utf8mb4_general_ci`\0\
 a column of the log status could not be collected; see the error message for details\0\
-the tablespace name is reserved; choose another name\0\
+the table cannot be created in a reserved tablespace; choose another tablespace\0\
 the option cannot be set now; see the error message for when it can be set\0\
 a DDL statement may have had different results on the source and replica; compare their tables\0\
 the function requires geographic geometries; use SRID 4326\0\
@@ -14783,7 +14783,7 @@ the recovery endpoints are malformed; use a comma-separated list of `IP:port`\0\
 the server is not listening on the recovery endpoint; check `bind_address` and `port`\0\
 the value is invalid for the variable; follow the advice in the error message\0\
 only row events may follow CREATE TABLE ... START TRANSACTION; commit or roll back first\0\
-a table created with START TRANSACTION cannot have a foreign key; add the key afterwards\0\
+CREATE TABLE with SELECT or START TRANSACTION cannot define a foreign key here; add the key afterwards\0\
 START TRANSACTION is not allowed with this CREATE TABLE; remove it\0\
 the attribute is not valid JSON; fix it at the reported position\0\
 the storage engine does not support ENGINE_ATTRIBUTE; remove it\0\
@@ -14816,7 +14816,7 @@ the server cannot open its new error log; check the path and permissions\0\
 in MariaDB, a recursive CTE has no anchor; add a non-recursive SELECT\0\
 the user is the definer of views, routines or events; review those objects before dropping the user\0\
 in MariaDB, CTEs have unsupported mutual recursion; rewrite them\0\
-the user cannot be changed because it is the definer of views, routines or events; assign those objects a different DEFINER first\0\
+the operation failed because the account is the definer of views, routines or events; assign those objects a different DEFINER first\0\
 in MariaDB, a recursive CTE is used in a materialized subquery; move the reference out of the subquery\0\
 a number in the regular expression is too large; use a smaller number\0\
 in MariaDB, a recursive CTE violates the SQL standard; rewrite it or set `standard_compliant_cte = OFF`\0\
@@ -14861,7 +14861,7 @@ the grant would create a cycle of roles; remove one of the grants in the cycle\0
 in MariaDB, a column default could not be evaluated; supply a value\0\
 a table needs at least one visible column; make one of the columns VISIBLE\0\
 in MariaDB, an expression references an uninitialized column; reorder the columns\0\
-the data could not be compressed; look up the reported error number\0\
+the data could not be compressed; see the error message for details\0\
 in MariaDB, a table can have only one DEFAULT partition; remove the extra one\0\
 the network namespace is not used yet; set it with CHANGE REPLICATION SOURCE\0\
 MySQL closed the idle connection and rolled back any open transaction; reconnect and retry the transaction\0\
@@ -14875,7 +14875,7 @@ the aggregated geometries have different SRIDs; convert them to the same SRID\0\
 in MariaDB, the JSON document contains a malformed character; fix the document\0\
 the keyring could not be reloaded, so the old one remains in use; check the error log\0\
 in MariaDB, the JSON document contains a disallowed character; fix the document\0\
-the tablespace for the SDI request does not exist; fix its ID\0\
+the tablespace is invalid for SDI operations; check the tablespace name\0\
 in MariaDB, the JSON document ends unexpectedly; check whether it was truncated to fit its column\0\
 the channel's compression algorithm list is too long; list at most three\0\
 the JSON document has a syntax error; fix it at the reported position\0\
@@ -14987,7 +14987,7 @@ in MariaDB, the sequence does not exist; create it or fix the name\0\
 temporary tables are not allowed in XA transactions here; set `xa_detach_on_prepare = OFF`\0\
 in MariaDB, the view does not exist; create it or fix the name\0\
 the table has reached its limit of instant changes; use `ALGORITHM=INPLACE` or COPY, or run `OPTIMIZE TABLE` first\0\
-an INSERT into a sequence must supply exactly one complete row; use ALTER SEQUENCE or SETVAL\0\
+a sequence accepts only a single-table INSERT; use ALTER SEQUENCE or SETVAL\0\
 no transaction can start while the group is changing its primary; run the whole transaction on the new primary\0\
 in MariaDB, the package body lacks a routine that is declared in the package specification; define the routine\0\
 a date uses a deprecated delimiter; use the format `2026-01-31 10:00:00`\0\
@@ -15033,12 +15033,12 @@ in MariaDB, a partition being dropped contains current rows; check whether you s
 `group_replication_force_members` could not be set; check the reported reason and `replication_group_members` before retrying\0\
 in MariaDB, a system-versioned table cannot be altered; set `system_versioning_alter_history = KEEP`\0\
 the name will become a reserved word; quote it with backticks\0\
-in MariaDB, the engine of a system-versioned table cannot be changed this way; drop system versioning first\0\
+in MariaDB, the engine of a system-versioned table cannot be changed this way; if you can afford to lose its history, drop system versioning first\0\
 INTERSECT ALL found too many duplicate rows; omit ALL\0\
 in MariaDB, FOR SYSTEM_TIME is not allowed here; remove it\0\
 the thread pool's number of query threads per group exceeds its transaction limit; lower the thread count\0\
 in MariaDB, a recursive CTE has conflicting FOR SYSTEM_TIME clauses; keep only one\0\
-the audit log timestamp is malformed; use the format `2026-01-31 10:00:00`\0\
+a timestamp passed to a loadable function is malformed; check the function's documentation for the format\0\
 in MariaDB, a system-versioned table needs at least one versioned column; remove WITHOUT SYSTEM VERSIONING from one of the columns\0\
 the shape prediction function failed; see the error message for details\0\
 in MariaDB, the table is not system-versioned; add SYSTEM VERSIONING or omit FOR SYSTEM_TIME\0\
@@ -15053,13 +15053,13 @@ in MariaDB, SYSTEM_TIME partitioning needs a HISTORY partition and a final CURRE
 the client uses the deprecated CLIENT_NO_SCHEMA flag; upgrade the client\0\
 in MariaDB, the transaction ID is not in the registry; query by timestamp\0\
 a bulk load requires an empty table; load the data into a new table\0\
-in MariaDB, the versioning columns cannot be changed; drop system versioning first\0\
+in MariaDB, the versioning columns cannot be changed; if you can afford to lose the table's history, drop system versioning first\0\
 a bulk load requires the table to have a primary key; add one first\0\
 in MariaDB, versioning cannot be dropped from a table partitioned by SYSTEM_TIME; remove the partitioning first\0\
 a bulk load requires a file-per-table tablespace; run `ALTER TABLE name TABLESPACE innodb_file_per_table`\0\
 in MariaDB, this database does not support system-versioned tables; use another database\0\
 bulk loading does not support secondary indexes; add them after the load\0\
-in MariaDB, the transaction registry is disabled; set `system_versioning_transaction_registry`\0\
+in MariaDB, the transaction registry is disabled; check the server log\0\
 the rows are not sorted by primary key; sort them or omit IN PRIMARY KEY ORDER\0\
 in MariaDB, there is a duplicate ROW START or ROW END column; remove it\0\
 the bulk load failed, and no data was stored; see the error message for details\0\
@@ -15069,7 +15069,7 @@ the bulk load cannot fetch its file; see the error message for details, and chec
 in MariaDB, system-versioned tables do not support the reported feature; do not use that feature on this table\0\
 the remote server rejected the bulk load request; check the reported status and the access permissions for the URL\0\
 in MariaDB, transaction-precise versioning does not support this partitioning; use timestamp versioning\0\
-the bulk load lost contact with the remote server; check the error log, then run the load again\0\
+the bulk load lost contact with the remote server; check the error log and the table's contents before loading again\0\
 in MariaDB, the index file is full; convert the table to InnoDB\0\
 the storage engine aborted the bulk load, and no data was stored; check the error log\0\
 in MariaDB, an UPDATE sets a column twice; remove one assignment\0\
@@ -15221,7 +15221,7 @@ the cursor is no longer open; run the query again\0\
 the schema name is invalid or empty; fix the name\0\
 the collection name is invalid or empty; fix the name\0\
 the projection is invalid; fix the list of fields to return\0\
-the document has no `_id` and the server did not generate one; add an `_id`\0\
+the document lacks a required field, such as `_id`; add the field\0\
 a document with this value already exists, possibly from your earlier attempt; use the existing document or choose another value\0\
 the table is not a document collection; use `getTable`, or specify another name\0\
 a projected field has no name; give it an alias\0\
@@ -15286,8 +15286,8 @@ the export cannot upload its file; see the error message for details, and verify
 the bulk load cannot write its temporary file; free up space in `tmpdir`\0\
 the bulk load was interrupted while waiting, and no data was stored; run the load again\0\
 the bulk load file cannot be opened; check its path and permissions\0\
-the table has columns that were added with the INSTANT algorithm; if you can afford to lose its rows, truncate it before the bulk load\0\
-the bulk load exceeded its memory limit; raise `bulk_loader.data_memory_size` or lower CONCURRENCY\0\
+the table has columns that were added or dropped with the INSTANT algorithm; if you can afford to lose its rows, truncate it before the bulk load\0\
+the bulk load exceeded its memory limit; raise `bulk_loader.data_memory_size` or lower `bulk_loader.concurrency`\0\
 the table has a secondary engine; load it without `ALGORITHM=BULK`\0\
 the bulk load could not read its files, and no data was stored; see the error message for details\0\
 the bulk load file does not exist; fix the path\0\
@@ -15341,7 +15341,7 @@ the Avro file is corrupt; copy it again\0\
 the Avro file has a union that does not consist of a single type and null; remove the union\0\
 an Avro block has an invalid size; regenerate the file\0\
 an Avro block has an invalid record count; regenerate the file\0\
-the file is not in the specified format; fix FORMAT\0\
+the file is corrupt or not in the specified format; check the file and FORMAT\0\
 the Avro header is corrupt; regenerate the file\0\
 the Avro file has no schema; regenerate the file with a schema\0\
 the Avro header does not specify a codec; regenerate the file with a codec\0\
@@ -15379,7 +15379,7 @@ an identifier in the stored program is a reserved word; rename it\0\
 the variable cannot be changed while the language component is active; set the variable before the component is used\0\
 a stored program argument has an unsupported type; convert the argument to a supported type\0\
 a value cannot be converted for the stored program; check its type\0\
-a stored program ended before reading its last row; check for missing rows\0\
+a statement in a stored program completed only partially; check the result set for missing rows\0\
 a function or trigger cannot execute SQL this way; use a procedure\0\
 the JSON in the file cannot be parsed; fix the reported column\0\
 this engine cannot be the default; use InnoDB\0\
@@ -15419,10 +15419,10 @@ in TiDB, only some of the rows were inserted; check which rows were inserted, th
 in TiDB, no transaction can start because PD is not responding; wait and check that PD is running\0\
 in TiDB, the client has not enabled multi-statement queries; enable them or send statements one at a time\0\
 in TiDB, an assertion failed at COMMIT and nothing was committed; run `ADMIN CHECK TABLE` before writing to the table again\0\
-in TiDB, a BATCH statement failed after committing its first batches; resume after the reported range\0\
+in TiDB, a BATCH statement failed after committing its first batches; check the reported range, which is the batch that failed, and resume from its start\0\
 in TiDB, the transaction was rolled back because a deferred uniqueness check failed; handle the reported error\0\
 in TiDB, the statement exceeded `tidb_mem_quota_query` and was canceled; simplify it or raise the limit\0\
-in TiDB, the server ran out of memory and canceled this statement because it was using the most; run the statement later or simplify it\0\
+in TiDB, the server ran out of memory and canceled this statement because it was using the most; wait or simplify the statement, and check the result before retrying\0\
 in TiDB, this DDL operation is unsupported; make the change in several steps, or migrate the data to a new table\0\
 in TiDB, the DDL job was canceled and rolled back; check `ADMIN SHOW DDL JOBS`\0\
 in TiDB, a row and its index are inconsistent; run `ADMIN CHECK TABLE`, and take a backup before repairing\0\
@@ -15522,88 +15522,88 @@ static MESSAGES_AT: [u32; 2406] = [
     95371, 95467, 95537, 95641, 95709, 95778, 95839, 95903, 95988, 96096, 96188, 96280, 96344, 96417, 96507, 96584,
     96638, 96717, 96812, 96877, 96972, 97038, 97123, 97206, 97272, 97365, 97465, 97525, 97578, 97638, 97690, 97741,
     97796, 97843, 97905, 97963, 98021, 98065, 98142, 98212, 98294, 98389, 98504, 98573, 98639, 98710, 98783, 98865,
-    98969, 99017, 99081, 99197, 99288, 99342, 99399, 99456, 99514, 99604, 99665, 99720, 99777, 99821, 99863, 99930,
-    100027, 100066, 100156, 100252, 100327, 100407, 100504, 100595, 100658, 100701, 100763, 100842, 100918, 100980,
-    101040, 101124, 101195, 101246, 101290, 101351, 101427, 101507, 101564, 101614, 101675, 101739, 101823, 101906,
-    101977, 102059, 102135, 102185, 102301, 102369, 102439, 102576, 102641, 102715, 102775, 102841, 102921, 102995,
-    103060, 103138, 103195, 103287, 103327, 103387, 103445, 103502, 103557, 103662, 103738, 103817, 103893, 103946,
-    104023, 104099, 104150, 104192, 104283, 104383, 104465, 104552, 104648, 104704, 104789, 104891, 104992, 105077,
-    105136, 105193, 105271, 105376, 105464, 105534, 105584, 105651, 105718, 105806, 105894, 105977, 106021, 106089,
-    106170, 106246, 106307, 106354, 106420, 106518, 106578, 106695, 106786, 106847, 106909, 106986, 107064, 107135,
-    107190, 107252, 107330, 107425, 107504, 107566, 107618, 107685, 107737, 107806, 107881, 107962, 108026, 108086,
-    108148, 108214, 108326, 108396, 108455, 108544, 108607, 108725, 108840, 108893, 108945, 109046, 109140, 109221,
-    109275, 109387, 109462, 109515, 109577, 109664, 109755, 109831, 109912, 109957, 110007, 110060, 110146, 110210,
-    110304, 110352, 110448, 110508, 110569, 110653, 110702, 110797, 110872, 110924, 111007, 111062, 111123, 111190,
-    111274, 111359, 111424, 111498, 111613, 111686, 111746, 111836, 111946, 112006, 112105, 112210, 112292, 112376,
-    112448, 112519, 112582, 112645, 112759, 112839, 112902, 112974, 113049, 113117, 113176, 113240, 113303, 113366,
-    113432, 113507, 113563, 113654, 113737, 113813, 113874, 113940, 113985, 114107, 114192, 114269, 114362, 114476,
-    114585, 114650, 114694, 114774, 114842, 114926, 114987, 115057, 115116, 115211, 115296, 115349, 115424, 115519,
-    115578, 115669, 115715, 115767, 115857, 115932, 116010, 116076, 116145, 116243, 116359, 116416, 116490, 116544,
-    116617, 116704, 116771, 116843, 116915, 117005, 117127, 117227, 117343, 117460, 117557, 117634, 117716, 117806,
-    117888, 117974, 118051, 118131, 118204, 118297, 118380, 118440, 118508, 118604, 118681, 118731, 118806, 118889,
-    118968, 119062, 119178, 119253, 119301, 119388, 119467, 119595, 119674, 119750, 119809, 119866, 119991, 120113,
-    120206, 120336, 120391, 120493, 120559, 120642, 120730, 120807, 120881, 120956, 121033, 121137, 121226, 121302,
-    121401, 121522, 121649, 121732, 121797, 121863, 121944, 122002, 122097, 122190, 122264, 122373, 122476, 122583,
-    122684, 122790, 122856, 122942, 123011, 123093, 123152, 123229, 123312, 123370, 123442, 123494, 123574, 123682,
-    123782, 123886, 123991, 124100, 124218, 124341, 124462, 124520, 124616, 124677, 124737, 124791, 124924, 125027,
-    125094, 125160, 125267, 125347, 125413, 125507, 125564, 125649, 125730, 125791, 125843, 125892, 125953, 126023,
-    126084, 126146, 126253, 126333, 126393, 126520, 126578, 126670, 126722, 126774, 126932, 127005, 127089, 127165,
-    127236, 127329, 127437, 127516, 127588, 127650, 127705, 127786, 127846, 127908, 127974, 128048, 128118, 128203,
-    128300, 128380, 128438, 128507, 128609, 128672, 128763, 128828, 128945, 129056, 129145, 129203, 129267, 129334,
-    129439, 129527, 129622, 129714, 129785, 129895, 129953, 130048, 130123, 130184, 130243, 130305, 130369, 130470,
-    130537, 130634, 130705, 130806, 130907, 130983, 131058, 131113, 131202, 131294, 131386, 131451, 131530, 131609,
-    131695, 131764, 131836, 131900, 131990, 132049, 132128, 132238, 132312, 132357, 132412, 132455, 132547, 132632,
-    132689, 132738, 132817, 132900, 132946, 133012, 133065, 133153, 133250, 133292, 133393, 133502, 133596, 133694,
-    133742, 133816, 133889, 133940, 133995, 134102, 134144, 134230, 134297, 134365, 134409, 134460, 134531, 134611,
-    134681, 134724, 134789, 134856, 134905, 134985, 135041, 135106, 135175, 135262, 135340, 135426, 135504, 135593,
-    135682, 135749, 135814, 135878, 135958, 136041, 136118, 136200, 136283, 136377, 136480, 136548, 136607, 136681,
-    136783, 136896, 136947, 137047, 137138, 137199, 137264, 137368, 137441, 137555, 137659, 137780, 137843, 137929,
-    137989, 138062, 138132, 138232, 138297, 138427, 138530, 138600, 138704, 138768, 138836, 138901, 138964, 139068,
-    139165, 139276, 139363, 139428, 139486, 139615, 139680, 139781, 139862, 139958, 140033, 140149, 140222, 140325,
-    140373, 140447, 140512, 140578, 140676, 140741, 140821, 140886, 141008, 141079, 141128, 141193, 141299, 141369,
-    141428, 141502, 141568, 141661, 141740, 141808, 141883, 141965, 142033, 142111, 142188, 142295, 142365, 142447,
-    142512, 142620, 142679, 142755, 142833, 142912, 142998, 143078, 143140, 143238, 143311, 143381, 143456, 143550,
-    143604, 143728, 143785, 143867, 143941, 144012, 144062, 144153, 144245, 144334, 144413, 144465, 144521, 144618,
-    144743, 144820, 144873, 144943, 145010, 145083, 145170, 145265, 145342, 145423, 145507, 145590, 145667, 145738,
-    145797, 145882, 145962, 146054, 146132, 146218, 146315, 146379, 146469, 146576, 146683, 146737, 146847, 146944,
-    147057, 147129, 147223, 147295, 147381, 147442, 147543, 147628, 147719, 147829, 147885, 147972, 148039, 148128,
-    148221, 148309, 148359, 148458, 148530, 148601, 148667, 148770, 148853, 148941, 149016, 149079, 149153, 149220,
-    149316, 149383, 149436, 149517, 149594, 149664, 149741, 149839, 149910, 149979, 150073, 150161, 150316, 150363,
-    150529, 150578, 150675, 150749, 150823, 150945, 151006, 151107, 151177, 151273, 151335, 151402, 151487, 151551,
-    151629, 151696, 151753, 151839, 151906, 151997, 152060, 152175, 152268, 152379, 152490, 152563, 152632, 152695,
-    152773, 152877, 152935, 153042, 153135, 153183, 153242, 153306, 153381, 153459, 153531, 153591, 153645, 153712,
-    153797, 153872, 153969, 154047, 154102, 154202, 154268, 154355, 154464, 154542, 154640, 154738, 154826, 154941,
-    154995, 155058, 155116, 155200, 155271, 155367, 155455, 155559, 155660, 155786, 155887, 155949, 156057, 156111,
-    156170, 156276, 156359, 156434, 156565, 156637, 156730, 156779, 156843, 156898, 156995, 157050, 157118, 157187,
-    157290, 157363, 157437, 157505, 157588, 157656, 157768, 157874, 157963, 158036, 158131, 158210, 158282, 158362,
-    158433, 158517, 158623, 158734, 158849, 158953, 159049, 159113, 159199, 159264, 159343, 159392, 159456, 159546,
-    159630, 159700, 159762, 159844, 159909, 159990, 160069, 160134, 160204, 160287, 160356, 160422, 160521, 160611,
-    160682, 160816, 160881, 160953, 161026, 161100, 161198, 161286, 161355, 161436, 161505, 161582, 161654, 161709,
-    161812, 161906, 161991, 162055, 162127, 162209, 162304, 162361, 162423, 162500, 162580, 162640, 162705, 162757,
-    162836, 162919, 163013, 163091, 163188, 163243, 163350, 163406, 163487, 163544, 163628, 163693, 163776, 163827,
-    163905, 163981, 164030, 164119, 164190, 164237, 164290, 164354, 164412, 164488, 164577, 164656, 164730, 164828,
-    164889, 164965, 165036, 165116, 165175, 165223, 165271, 165343, 165441, 165545, 165602, 165673, 165726, 165867,
-    165944, 166035, 166092, 166176, 166280, 166358, 166467, 166557, 166642, 166738, 166799, 166853, 166906, 166968,
-    167020, 167087, 167140, 167202, 167284, 167389, 167445, 167542, 167612, 167699, 167749, 167816, 167876, 167947,
-    168004, 168143, 168200, 168307, 168391, 168541, 168633, 168731, 168792, 168869, 168936, 169019, 169078, 169163,
-    169222, 169308, 169352, 169432, 169502, 169547, 169626, 169666, 169745, 169826, 169920, 169969, 170030, 170189,
-    170239, 170289, 170343, 170403, 170479, 170608, 170688, 170736, 170804, 170858, 170896, 170968, 171037, 171127,
-    171184, 171250, 171296, 171381, 171433, 171490, 171579, 171640, 171735, 171783, 171845, 171901, 171971, 172020,
-    172071, 172141, 172222, 172283, 172384, 172446, 172515, 172619, 172697, 172746, 172789, 172856, 172956, 173000,
-    173065, 173132, 173204, 173270, 173369, 173439, 173490, 173550, 173611, 173691, 173749, 173816, 173871, 173932,
-    174055, 174127, 174177, 174237, 174332, 174413, 174494, 174579, 174660, 174759, 174832, 174920, 174988, 175123,
-    175222, 175289, 175387, 175435, 175525, 175610, 175681, 175741, 175820, 175884, 175960, 176008, 176086, 176167,
-    176226, 176319, 176365, 176445, 176504, 176559, 176639, 176718, 176781, 176851, 176921, 176997, 177073, 177114,
-    177177, 177248, 177300, 177364, 177441, 177490, 177561, 177666, 177713, 177780, 177859, 177925, 178004, 178055,
-    178100, 178161, 178210, 178270, 178348, 178449, 178521, 178574, 178614, 178706, 178761, 178824, 178876, 178924,
-    178987, 179062, 179136, 179197, 179269, 179332, 179391, 179450, 179513, 179579, 179638, 179716, 179794, 179872,
-    179925, 179976, 180037, 180099, 180154, 180205, 180259, 180328, 180396, 180462, 180532, 180596, 180682, 180736,
-    180848, 180919, 181007, 181082, 181148, 181265, 181357, 181424, 181499, 181566, 181629, 181675, 181745, 181845,
-    181948, 182036, 182088, 182178, 182228, 182293, 182339, 182438, 182500, 182562, 182642, 182701, 182789, 182852,
-    182915, 183031, 183158, 183292, 183378, 183485, 183575, 183665, 183759, 183845, 183913, 184045, 184145, 184228,
-    184343, 184422, 184521, 184619, 184725, 184849, 184951, 185062, 185166, 185302, 185415, 185494, 185601, 185716,
-    185801, 185911, 186012, 186108, 186206, 186308, 186419, 186546, 186646, 186764, 186886, 186998, 187100, 187204,
-    187258,
+    98969, 99017, 99081, 99197, 99288, 99342, 99399, 99456, 99514, 99604, 99673, 99728, 99785, 99829, 99871, 99938,
+    100035, 100074, 100164, 100260, 100335, 100415, 100512, 100603, 100666, 100709, 100771, 100850, 100926, 100988,
+    101048, 101132, 101203, 101254, 101298, 101359, 101435, 101515, 101572, 101622, 101683, 101747, 101831, 101914,
+    101985, 102067, 102143, 102193, 102309, 102377, 102447, 102584, 102649, 102723, 102783, 102849, 102929, 103003,
+    103068, 103146, 103203, 103295, 103335, 103395, 103453, 103510, 103565, 103670, 103746, 103825, 103901, 103954,
+    104031, 104107, 104158, 104200, 104291, 104391, 104473, 104560, 104656, 104712, 104797, 104899, 105000, 105085,
+    105144, 105201, 105279, 105384, 105472, 105542, 105592, 105659, 105726, 105814, 105902, 105985, 106029, 106097,
+    106178, 106254, 106315, 106362, 106428, 106526, 106586, 106703, 106794, 106855, 106917, 106994, 107072, 107143,
+    107198, 107260, 107338, 107433, 107512, 107574, 107626, 107701, 107753, 107822, 107897, 107978, 108042, 108102,
+    108164, 108230, 108342, 108412, 108471, 108560, 108623, 108741, 108856, 108909, 108961, 109062, 109156, 109237,
+    109291, 109403, 109478, 109531, 109593, 109680, 109771, 109847, 109928, 109973, 110023, 110076, 110162, 110226,
+    110320, 110368, 110464, 110524, 110585, 110669, 110718, 110813, 110888, 110940, 111023, 111078, 111139, 111206,
+    111290, 111375, 111440, 111514, 111629, 111722, 111782, 111872, 111982, 112042, 112141, 112246, 112328, 112412,
+    112484, 112555, 112618, 112681, 112795, 112875, 112938, 113010, 113085, 113153, 113212, 113276, 113339, 113402,
+    113468, 113543, 113599, 113690, 113773, 113849, 113910, 113976, 114021, 114143, 114228, 114305, 114398, 114512,
+    114621, 114686, 114730, 114810, 114878, 114962, 115023, 115093, 115152, 115247, 115332, 115412, 115487, 115582,
+    115641, 115732, 115778, 115830, 115920, 115995, 116073, 116139, 116208, 116306, 116422, 116479, 116553, 116607,
+    116680, 116767, 116834, 116906, 116978, 117068, 117190, 117290, 117406, 117523, 117620, 117697, 117779, 117869,
+    117951, 118037, 118114, 118194, 118267, 118360, 118443, 118503, 118571, 118667, 118744, 118794, 118869, 118952,
+    119031, 119125, 119241, 119316, 119364, 119451, 119530, 119658, 119737, 119813, 119872, 119929, 120054, 120176,
+    120269, 120399, 120454, 120556, 120622, 120705, 120793, 120870, 120944, 121019, 121096, 121200, 121289, 121365,
+    121464, 121585, 121712, 121795, 121860, 121926, 122007, 122065, 122160, 122253, 122327, 122436, 122539, 122646,
+    122747, 122853, 122919, 123005, 123074, 123156, 123215, 123292, 123375, 123433, 123505, 123557, 123637, 123745,
+    123845, 123949, 124054, 124163, 124281, 124404, 124525, 124583, 124679, 124740, 124800, 124854, 124987, 125090,
+    125157, 125223, 125330, 125410, 125476, 125570, 125627, 125712, 125793, 125854, 125906, 125955, 126016, 126086,
+    126147, 126209, 126316, 126396, 126456, 126583, 126641, 126733, 126785, 126837, 126995, 127068, 127152, 127228,
+    127299, 127392, 127500, 127579, 127651, 127713, 127768, 127849, 127909, 127971, 128037, 128111, 128181, 128266,
+    128363, 128443, 128501, 128570, 128672, 128735, 128826, 128891, 129008, 129119, 129208, 129266, 129330, 129397,
+    129502, 129590, 129685, 129777, 129848, 129958, 130016, 130111, 130186, 130247, 130306, 130368, 130432, 130533,
+    130600, 130697, 130768, 130869, 130970, 131046, 131121, 131176, 131265, 131357, 131449, 131514, 131593, 131672,
+    131758, 131827, 131899, 131963, 132053, 132112, 132191, 132301, 132375, 132420, 132475, 132518, 132610, 132695,
+    132752, 132801, 132880, 132963, 133009, 133075, 133128, 133216, 133313, 133355, 133456, 133565, 133659, 133757,
+    133805, 133879, 133952, 134003, 134058, 134165, 134207, 134293, 134360, 134428, 134472, 134523, 134594, 134674,
+    134744, 134787, 134852, 134919, 134968, 135048, 135104, 135169, 135238, 135325, 135403, 135489, 135567, 135656,
+    135759, 135826, 135891, 135955, 136035, 136118, 136195, 136277, 136360, 136454, 136557, 136625, 136684, 136758,
+    136860, 136973, 137024, 137124, 137215, 137276, 137341, 137445, 137518, 137632, 137736, 137857, 137920, 138006,
+    138066, 138139, 138209, 138309, 138374, 138507, 138610, 138680, 138784, 138848, 138916, 138981, 139044, 139148,
+    139245, 139356, 139443, 139508, 139566, 139695, 139760, 139861, 139942, 140038, 140113, 140229, 140302, 140405,
+    140453, 140527, 140592, 140658, 140756, 140821, 140901, 140966, 141088, 141159, 141208, 141273, 141379, 141449,
+    141508, 141582, 141648, 141741, 141820, 141888, 141963, 142045, 142113, 142191, 142268, 142375, 142445, 142527,
+    142592, 142700, 142759, 142835, 142913, 142992, 143078, 143158, 143230, 143328, 143401, 143471, 143546, 143640,
+    143694, 143818, 143875, 143957, 144031, 144102, 144152, 144243, 144335, 144424, 144503, 144555, 144611, 144708,
+    144833, 144910, 144963, 145033, 145100, 145173, 145260, 145355, 145432, 145513, 145597, 145680, 145757, 145828,
+    145887, 145972, 146052, 146144, 146222, 146308, 146405, 146469, 146559, 146666, 146773, 146827, 146937, 147034,
+    147147, 147219, 147313, 147385, 147471, 147532, 147633, 147718, 147809, 147919, 147975, 148062, 148129, 148218,
+    148311, 148399, 148449, 148548, 148620, 148691, 148757, 148860, 148943, 149031, 149106, 149169, 149243, 149310,
+    149406, 149473, 149526, 149607, 149684, 149754, 149831, 149929, 150000, 150069, 150163, 150251, 150406, 150453,
+    150619, 150668, 150765, 150839, 150913, 151035, 151096, 151197, 151267, 151363, 151425, 151492, 151577, 151641,
+    151719, 151786, 151843, 151929, 151996, 152087, 152150, 152265, 152341, 152452, 152563, 152636, 152705, 152768,
+    152846, 152950, 153008, 153115, 153208, 153256, 153315, 153379, 153454, 153532, 153604, 153664, 153718, 153785,
+    153870, 153945, 154042, 154120, 154175, 154275, 154341, 154428, 154537, 154615, 154713, 154811, 154899, 155014,
+    155068, 155131, 155189, 155273, 155344, 155440, 155528, 155632, 155733, 155859, 155960, 156022, 156169, 156223,
+    156282, 156388, 156471, 156577, 156708, 156780, 156873, 156922, 156986, 157041, 157138, 157193, 157261, 157330,
+    157433, 157506, 157580, 157648, 157778, 157846, 157958, 158064, 158153, 158226, 158297, 158376, 158448, 158528,
+    158599, 158683, 158789, 158900, 159015, 159119, 159236, 159300, 159386, 159451, 159530, 159579, 159643, 159733,
+    159817, 159887, 159949, 160031, 160096, 160177, 160256, 160321, 160391, 160474, 160543, 160609, 160708, 160798,
+    160869, 161003, 161068, 161140, 161213, 161287, 161385, 161473, 161542, 161623, 161692, 161769, 161841, 161896,
+    161999, 162093, 162178, 162242, 162314, 162396, 162491, 162548, 162610, 162687, 162767, 162827, 162892, 162944,
+    163023, 163106, 163200, 163278, 163375, 163430, 163537, 163593, 163674, 163731, 163815, 163880, 163963, 164014,
+    164092, 164168, 164217, 164306, 164377, 164424, 164477, 164541, 164599, 164675, 164764, 164843, 164917, 165015,
+    165076, 165152, 165223, 165303, 165362, 165410, 165458, 165530, 165628, 165732, 165789, 165860, 165913, 166054,
+    166131, 166222, 166279, 166363, 166467, 166545, 166654, 166744, 166829, 166925, 166986, 167040, 167093, 167155,
+    167207, 167274, 167327, 167389, 167471, 167576, 167632, 167729, 167799, 167886, 167936, 168003, 168063, 168134,
+    168191, 168330, 168387, 168494, 168578, 168728, 168820, 168918, 168979, 169056, 169123, 169206, 169265, 169350,
+    169409, 169495, 169539, 169619, 169689, 169734, 169813, 169853, 169932, 170013, 170107, 170156, 170217, 170376,
+    170426, 170476, 170530, 170590, 170656, 170785, 170865, 170913, 170981, 171035, 171073, 171145, 171214, 171304,
+    171361, 171427, 171473, 171558, 171610, 171667, 171756, 171817, 171912, 171960, 172022, 172078, 172148, 172197,
+    172248, 172318, 172399, 172460, 172561, 172623, 172692, 172796, 172874, 172923, 172966, 173033, 173133, 173177,
+    173242, 173309, 173381, 173447, 173546, 173616, 173667, 173727, 173788, 173868, 173926, 173993, 174048, 174109,
+    174232, 174304, 174354, 174414, 174509, 174590, 174671, 174756, 174837, 174936, 175009, 175097, 175165, 175311,
+    175424, 175491, 175589, 175637, 175727, 175812, 175883, 175943, 176022, 176086, 176162, 176210, 176288, 176369,
+    176428, 176521, 176567, 176647, 176706, 176761, 176841, 176920, 176983, 177053, 177123, 177199, 177275, 177316,
+    177379, 177450, 177502, 177566, 177643, 177692, 177763, 177868, 177915, 177982, 178061, 178127, 178206, 178257,
+    178302, 178363, 178412, 178472, 178550, 178651, 178723, 178776, 178816, 178908, 178963, 179026, 179104, 179152,
+    179215, 179290, 179364, 179425, 179497, 179560, 179619, 179678, 179741, 179807, 179866, 179944, 180022, 180100,
+    180153, 180204, 180265, 180327, 180382, 180433, 180487, 180556, 180624, 180690, 180760, 180824, 180910, 180964,
+    181076, 181147, 181235, 181310, 181376, 181493, 181585, 181652, 181748, 181815, 181878, 181924, 181994, 182094,
+    182197, 182285, 182337, 182427, 182477, 182542, 182588, 182687, 182749, 182811, 182891, 182950, 183038, 183101,
+    183164, 183280, 183407, 183541, 183627, 183734, 183824, 183914, 184008, 184094, 184162, 184294, 184394, 184477,
+    184592, 184671, 184770, 184868, 184974, 185098, 185252, 185363, 185467, 185633, 185746, 185825, 185932, 186047,
+    186132, 186242, 186343, 186439, 186537, 186639, 186750, 186877, 186977, 187095, 187217, 187329, 187431, 187535,
+    187589,
 ];
 static NAME_SLOTS: [Slot; 2321] = [
     Slot::new(49455, 17, 1722), Slot::new(64754, 16, 2211), Slot::new(4499, 16, 213), Slot::new(22007, 50, 845),
