@@ -78,7 +78,7 @@ pub const ER_DB_CREATE_EXISTS: i32 = 1007;
 pub const ER_DB_DROP_EXISTS: i32 = 1008;
 /// `ER_DB_DROP_DELETE`: the database directory was only partly deleted; check which tables remain, then delete them.
 pub const ER_DB_DROP_DELETE: i32 = 1009;
-/// `ER_DB_DROP_RMDIR`: the tables were dropped, but the database directory is not empty; remove the remaining files from the directory.
+/// `ER_DB_DROP_RMDIR`: the tables were dropped, but the database directory is not empty; move or delete the files in it that the server did not create.
 pub const ER_DB_DROP_RMDIR: i32 = 1010;
 /// `ER_CANT_DELETE_FILE`: a file could not be deleted; check the errno, then check whether the table still exists.
 pub const ER_CANT_DELETE_FILE: i32 = 1011;
@@ -160,7 +160,7 @@ pub const ER_BAD_NULL_ERROR: i32 = 1048;
 pub const ER_BAD_DB_ERROR: i32 = 1049;
 /// `ER_TABLE_EXISTS_ERROR`: the table already exists; use the existing table, or add IF NOT EXISTS.
 pub const ER_TABLE_EXISTS_ERROR: i32 = 1050;
-/// `ER_BAD_TABLE_ERROR`: one of the tables to be dropped does not exist, but the others were dropped; use IF EXISTS.
+/// `ER_BAD_TABLE_ERROR`: one of the tables to be dropped does not exist, but the others may have been dropped; use IF EXISTS.
 pub const ER_BAD_TABLE_ERROR: i32 = 1051;
 /// `ER_NON_UNIQ_ERROR`: a column name is ambiguous; qualify it with the table name.
 pub const ER_NON_UNIQ_ERROR: i32 = 1052;
@@ -220,7 +220,7 @@ pub const ER_GOT_SIGNAL: i32 = 1078;
 pub const ER_SHUTDOWN_COMPLETE: i32 = 1079;
 /// `ER_FORCING_CLOSE`: the server closed the connection during shutdown; reconnect, and verify any write before retrying.
 pub const ER_FORCING_CLOSE: i32 = 1080;
-/// `ER_IPSOCK_ERROR`: the server cannot listen on its port; check which process is using the port.
+/// `ER_IPSOCK_ERROR`: the server cannot create an IP socket; check the server log.
 pub const ER_IPSOCK_ERROR: i32 = 1081;
 /// `ER_NO_SUCH_INDEX`: the table has no such index; recreate the table.
 pub const ER_NO_SUCH_INDEX: i32 = 1082;
@@ -228,7 +228,7 @@ pub const ER_NO_SUCH_INDEX: i32 = 1082;
 pub const ER_WRONG_FIELD_TERMINATORS: i32 = 1083;
 /// `ER_BLOBS_AND_NO_TERMINATED`: fixed-length rows cannot hold a BLOB; use FIELDS TERMINATED BY.
 pub const ER_BLOBS_AND_NO_TERMINATED: i32 = 1084;
-/// `ER_TEXTFILE_NOT_READABLE`: the server is not allowed to read the file; move the file to the `secure\_file\_priv` directory, or use LOAD DATA LOCAL.
+/// `ER_TEXTFILE_NOT_READABLE`: the server cannot load the file; check that it is a regular file that the server can read, or use LOAD DATA LOCAL.
 pub const ER_TEXTFILE_NOT_READABLE: i32 = 1085;
 /// `ER_FILE_EXISTS_ERROR`: the output file already exists and was not overwritten; choose a different file name.
 pub const ER_FILE_EXISTS_ERROR: i32 = 1086;
@@ -490,7 +490,7 @@ pub const ER_ROW_IS_REFERENCED: i32 = 1217;
 pub const ER_CONNECT_TO_MASTER: i32 = 1218;
 /// `ER_QUERY_ON_MASTER`: a query from the replica failed on the primary; see the error message for details.
 pub const ER_QUERY_ON_MASTER: i32 = 1219;
-/// `ER_ERROR_WHEN_EXECUTING_COMMAND`: a command failed on the other server; see the error message for details.
+/// `ER_ERROR_WHEN_EXECUTING_COMMAND`: a command such as SHOW BINLOG EVENTS failed; see the error message for details.
 pub const ER_ERROR_WHEN_EXECUTING_COMMAND: i32 = 1220;
 /// `ER_WRONG_USAGE`: two clauses are incompatible; remove one of them.
 pub const ER_WRONG_USAGE: i32 = 1221;
@@ -526,7 +526,7 @@ pub const ER_NOT_SUPPORTED_YET: i32 = 1235;
 pub const ER_MASTER_FATAL_ERROR_READING_BINLOG: i32 = 1236;
 /// `ER_SLAVE_IGNORED_TABLE`: a query was skipped because of the replica's filter rules; no action is needed.
 pub const ER_SLAVE_IGNORED_TABLE: i32 = 1237;
-/// `ER_INCORRECT_GLOBAL_LOCAL_VAR`: the variable cannot be changed this way; set it in the configuration file and restart.
+/// `ER_INCORRECT_GLOBAL_LOCAL_VAR`: the variable is read-only or was used with the wrong scope; use the reported scope, or set a read-only variable in the configuration file and restart.
 pub const ER_INCORRECT_GLOBAL_LOCAL_VAR: i32 = 1238;
 /// `ER_WRONG_FK_DEF`: the foreign key columns do not match the parent's; fix the key definition.
 pub const ER_WRONG_FK_DEF: i32 = 1239;
@@ -790,7 +790,7 @@ pub const ER_ILLEGAL_VALUE_FOR_TYPE: i32 = 1367;
 pub const ER_VIEW_NONUPD_CHECK: i32 = 1368;
 /// `ER_VIEW_CHECK_FAILED`: the row violates the view's CHECK OPTION; fix the row.
 pub const ER_VIEW_CHECK_FAILED: i32 = 1369;
-/// `ER_PROCACCESS_DENIED_ERROR`: the user is not allowed to run or alter the routine; grant the EXECUTE privilege.
+/// `ER_PROCACCESS_DENIED_ERROR`: the user is not allowed to run or alter the routine; grant the EXECUTE or ALTER ROUTINE privilege.
 pub const ER_PROCACCESS_DENIED_ERROR: i32 = 1370;
 /// `ER_RELAY_LOG_FAIL`: old relay logs could not be deleted; check the replica's log.
 pub const ER_RELAY_LOG_FAIL: i32 = 1371;
@@ -814,7 +814,7 @@ pub const ER_LOG_PURGE_UNKNOWN_ERR: i32 = 1379;
 pub const ER_RELAY_LOG_INIT: i32 = 1380;
 /// `ER_NO_BINARY_LOGGING`: binary logging is disabled; set `log\_bin` and restart.
 pub const ER_NO_BINARY_LOGGING: i32 = 1381;
-/// `ER_RESERVED_SYNTAX`: the name is reserved for the server; choose another name.
+/// `ER_RESERVED_SYNTAX`: the syntax is reserved for the server's internal use; rewrite the statement without it.
 pub const ER_RESERVED_SYNTAX: i32 = 1382;
 /// `ER_WSAS_FAILED`: Windows Sockets failed to start; restart the machine.
 pub const ER_WSAS_FAILED: i32 = 1383;
@@ -842,7 +842,7 @@ pub const ER_VIEW_MULTIUPDATE: i32 = 1393;
 pub const ER_VIEW_NO_INSERT_FIELD_LIST: i32 = 1394;
 /// `ER_VIEW_DELETE_MERGE_VIEW`: rows cannot be deleted from a join view; delete from its base table.
 pub const ER_VIEW_DELETE_MERGE_VIEW: i32 = 1395;
-/// `ER_CANNOT_USER`: the user already exists or does not exist, but the other listed users were processed; use IF EXISTS or IF NOT EXISTS.
+/// `ER_CANNOT_USER`: the user already exists or does not exist, but the other listed users may have been processed; use IF EXISTS or IF NOT EXISTS.
 pub const ER_CANNOT_USER: i32 = 1396;
 /// `ER_XAER_NOTA`: the XID is unknown because the branch was committed, was rolled back or is still held by its session; run `XA RECOVER`, and verify the write.
 pub const ER_XAER_NOTA: i32 = 1397;
@@ -1062,7 +1062,7 @@ pub const ER_FEATURE_NOT_SUPPORTED_WITH_PARTITIONING: i32 = 1506;
 pub const ER_PARTITION_DOES_NOT_EXIST: i32 = 1507;
 /// `ER_DROP_LAST_PARTITION`: the last partition cannot be dropped; drop the table instead.
 pub const ER_DROP_LAST_PARTITION: i32 = 1508;
-/// `ER_COALESCE_ONLY_ON_HASH_PARTITION`: COALESCE PARTITION requires HASH or KEY partitions; use DROP PARTITION.
+/// `ER_COALESCE_ONLY_ON_HASH_PARTITION`: COALESCE PARTITION requires HASH or KEY partitions; merge the partitions with REORGANIZE PARTITION, or use DROP PARTITION if you can afford to lose their rows.
 pub const ER_COALESCE_ONLY_ON_HASH_PARTITION: i32 = 1509;
 /// `ER_REORG_HASH_ONLY_ON_SAME_NO`: REORGANIZE cannot change the number of partitions of this type; use ADD PARTITION or COALESCE PARTITION.
 pub const ER_REORG_HASH_ONLY_ON_SAME_NO: i32 = 1510;
@@ -1286,7 +1286,7 @@ pub const ER_PLUGIN_DELETE_BUILTIN: i32 = 1619;
 pub const WARN_PLUGIN_BUSY: i32 = 1620;
 /// `ER_VARIABLE_IS_READONLY`: the variable is read-only in this scope; set it as described in the error message.
 pub const ER_VARIABLE_IS_READONLY: i32 = 1621;
-/// `ER_WARN_ENGINE_TRANSACTION_ROLLBACK`: the storage engine cannot roll back this statement, and the transaction has ended; verify the write before retrying.
+/// `ER_WARN_ENGINE_TRANSACTION_ROLLBACK`: the storage engine cannot roll back this statement, and the transaction has ended; verify the write before retrying the whole transaction.
 pub const ER_WARN_ENGINE_TRANSACTION_ROLLBACK: i32 = 1622;
 /// `ER_SLAVE_HEARTBEAT_FAILURE`: the primary's heartbeat is invalid; reconnect the replica.
 pub const ER_SLAVE_HEARTBEAT_FAILURE: i32 = 1623;
@@ -1326,7 +1326,7 @@ pub const WARN_COND_ITEM_TRUNCATED: i32 = 1647;
 pub const ER_COND_ITEM_TOO_LONG: i32 = 1648;
 /// `ER_UNKNOWN_LOCALE`: the locale is unknown; use a name such as `en\_US`.
 pub const ER_UNKNOWN_LOCALE: i32 = 1649;
-/// `ER_SLAVE_IGNORE_SERVER_IDS`: two servers would have the same `server\_id`; make each ID unique.
+/// `ER_SLAVE_IGNORE_SERVER_IDS`: IGNORE\_SERVER\_IDS contains this server's ID, which conflicts with `--replicate-same-server-id`; remove the ID from the list, or disable that option.
 pub const ER_SLAVE_IGNORE_SERVER_IDS: i32 = 1650;
 /// `ER_QUERY_CACHE_DISABLED`: the query cache is disabled; set `query\_cache\_type` if you need it.
 pub const ER_QUERY_CACHE_DISABLED: i32 = 1651;
@@ -1650,7 +1650,7 @@ pub const ER_IO_READ_ERROR: i32 = 1810;
 pub const ER_IO_WRITE_ERROR: i32 = 1811;
 /// `ER_TABLESPACE_MISSING`: the table's tablespace is missing; restore or import it.
 pub const ER_TABLESPACE_MISSING: i32 = 1812;
-/// `ER_TABLESPACE_EXISTS`: the table's tablespace already exists; discard or move it first.
+/// `ER_TABLESPACE_EXISTS`: the table's tablespace already exists; move its file elsewhere, or discard the tablespace if you can afford to lose its data.
 pub const ER_TABLESPACE_EXISTS: i32 = 1813;
 /// `ER_TABLESPACE_DISCARDED`: the table's tablespace was discarded; import a tablespace.
 pub const ER_TABLESPACE_DISCARDED: i32 = 1814;
@@ -1722,7 +1722,7 @@ pub const ER_ALTER_OPERATION_NOT_SUPPORTED_REASON: i32 = 1846;
 pub const ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_COPY: i32 = 1847;
 /// `ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_PARTITION`: partition operations do not support ALGORITHM or LOCK; omit them.
 pub const ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_PARTITION: i32 = 1848;
-/// `ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_FK_RENAME`: renaming a foreign key column requires a table copy; use `ALGORITHM=COPY`.
+/// `ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_FK_RENAME`: a foreign key column cannot be renamed while the table is being copied; rename it in a separate statement with `ALGORITHM=INPLACE`.
 pub const ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_FK_RENAME: i32 = 1849;
 /// `ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_COLUMN_TYPE`: changing a column type requires a table copy; use `ALGORITHM=COPY`.
 pub const ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_COLUMN_TYPE: i32 = 1850;
@@ -1750,7 +1750,7 @@ pub const ER_IDENT_CAUSES_TOO_LONG_PATH: i32 = 1860;
 pub const ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_NOT_NULL: i32 = 1861;
 /// `ER_MUST_CHANGE_PASSWORD_LOGIN`: the password has expired and this client cannot change it; change the password with the `mariadb` client.
 pub const ER_MUST_CHANGE_PASSWORD_LOGIN: i32 = 1862;
-/// `ER_ROW_IN_WRONG_PARTITION`: a row is in the wrong partition; run `ALTER TABLE name REBUILD PARTITION`.
+/// `ER_ROW_IN_WRONG_PARTITION`: a row is in the wrong partition; run `REPAIR TABLE`.
 pub const ER_ROW_IN_WRONG_PARTITION: i32 = 1863;
 /// `ER_MTS_EVENT_BIGGER_PENDING_JOBS_SIZE_MAX`: an event is larger than `slave\_pending\_jobs\_size\_max`; raise the limit on the replica.
 pub const ER_MTS_EVENT_BIGGER_PENDING_JOBS_SIZE_MAX: i32 = 1864;
@@ -1796,7 +1796,7 @@ pub const ER_PLUGIN_CANNOT_BE_UNINSTALLED: i32 = 1883;
 pub const ER_GTID_UNSAFE_BINLOG_SPLITTABLE_STATEMENT_AND_ASSIGNED_GTID: i32 = 1884;
 /// `ER_SLAVE_HAS_MORE_GTIDS_THAN_MASTER`: the replica has transactions that its primary does not; compare the two servers, then rebuild the replica.
 pub const ER_SLAVE_HAS_MORE_GTIDS_THAN_MASTER: i32 = 1885;
-/// `ER_MISSING_KEY`: the decryption key is missing; install it in the keyring.
+/// `ER_MISSING_KEY`: the table lacks a required index; check the table definition and create the index.
 pub const ER_MISSING_KEY: i32 = 1886;
 /// `WARN_NAMED_PIPE_ACCESS_EVERYONE`: everyone has access to the named pipe; choose a more restricted Windows group.
 pub const WARN_NAMED_PIPE_ACCESS_EVERYONE: i32 = 1887;
@@ -1852,7 +1852,7 @@ pub const ER_QUERY_RESULT_INCOMPLETE: i32 = 1931;
 pub const ER_NO_SUCH_TABLE_IN_ENGINE: i32 = 1932;
 /// `ER_TARGET_NOT_EXPLAINABLE`: the target connection is not running a statement that can be explained; choose a connection that is running a SELECT.
 pub const ER_TARGET_NOT_EXPLAINABLE: i32 = 1933;
-/// `ER_CONNECTION_ALREADY_EXISTS`: the replication connection name is already in use; choose another name.
+/// `ER_CONNECTION_ALREADY_EXISTS`: another replication connection already uses this host and port; use that connection, or specify a different primary.
 pub const ER_CONNECTION_ALREADY_EXISTS: i32 = 1934;
 /// `ER_CANT_START_STOP_SLAVE`: a replication connection cannot be started or stopped; check `SHOW WARNINGS`.
 pub const ER_CANT_START_STOP_SLAVE: i32 = 1936;
@@ -1876,7 +1876,7 @@ pub const ER_GTID_OPEN_TABLE_FAILED: i32 = 1944;
 pub const ER_GTID_POSITION_NOT_FOUND_IN_BINLOG: i32 = 1945;
 /// `ER_CANNOT_LOAD_SLAVE_GTID_STATE`: the replica's position cannot be loaded; check `mysql.gtid\_slave\_pos`.
 pub const ER_CANNOT_LOAD_SLAVE_GTID_STATE: i32 = 1946;
-/// `ER_MASTER_GTID_POS_CONFLICTS_WITH_BINLOG`: the binary log has a later GTID than the one specified; set `gtid\_slave\_pos` as described in the error message.
+/// `ER_MASTER_GTID_POS_CONFLICTS_WITH_BINLOG`: the binary log has a later GTID than the one specified; check the new `gtid\_slave\_pos`, which the binary log position overrides if CURRENT\_POS is used.
 pub const ER_MASTER_GTID_POS_CONFLICTS_WITH_BINLOG: i32 = 1947;
 /// `ER_MASTER_GTID_POS_MISSING_DOMAIN`: the binary log contains a domain that is missing from `gtid\_slave\_pos`; add the domain to `gtid\_slave\_pos`.
 pub const ER_MASTER_GTID_POS_MISSING_DOMAIN: i32 = 1948;
@@ -2136,7 +2136,7 @@ pub const ER_INNODB_UNDO_LOG_FULL: i32 = 3019;
 pub const ER_INVALID_ARGUMENT_FOR_LOGARITHM: i32 = 3020;
 /// `ER_SLAVE_CHANNEL_IO_THREAD_MUST_STOP`: the replica's I/O thread is running; run `STOP SLAVE IO\_THREAD` first.
 pub const ER_SLAVE_CHANNEL_IO_THREAD_MUST_STOP: i32 = 3021;
-/// `ER_WARN_OPEN_TEMP_TABLES_MUST_BE_ZERO`: the replica has open temporary tables that may be lost; wait until the tables have been dropped.
+/// `ER_WARN_OPEN_TEMP_TABLES_MUST_BE_ZERO`: the operation may be unsafe because the replica has open temporary tables; wait until the tables have been dropped.
 pub const ER_WARN_OPEN_TEMP_TABLES_MUST_BE_ZERO: i32 = 3022;
 /// `ER_WARN_ONLY_MASTER_LOG_FILE_NO_POS`: a log file was specified without a position; specify both.
 pub const ER_WARN_ONLY_MASTER_LOG_FILE_NO_POS: i32 = 3023;
@@ -2206,7 +2206,7 @@ pub const ER_STD_UNKNOWN_EXCEPTION: i32 = 3054;
 pub const ER_GIS_DATA_WRONG_ENDIANESS: i32 = 3055;
 /// `ER_CHANGE_MASTER_PASSWORD_LENGTH`: the replication password exceeds 32 characters; use a shorter one.
 pub const ER_CHANGE_MASTER_PASSWORD_LENGTH: i32 = 3056;
-/// `ER_USER_LOCK_WRONG_NAME`: the GET\_LOCK name is invalid; use at most 64 characters.
+/// `ER_USER_LOCK_WRONG_NAME`: the GET\_LOCK name is invalid; use a non-empty name of at most 64 characters.
 pub const ER_USER_LOCK_WRONG_NAME: i32 = 3057;
 /// `ER_USER_LOCK_DEADLOCK`: a deadlock occurred between GET\_LOCK locks; release your locks, then reacquire them in a consistent order.
 pub const ER_USER_LOCK_DEADLOCK: i32 = 3058;
@@ -13044,7 +13044,7 @@ the database directory cannot be created; check `datadir` permissions and disk s
 the database already exists; use the existing database, or add IF NOT EXISTS\0\
 the database to drop does not exist; no action is needed\0\
 the database directory was only partly deleted; check which tables remain, then delete them\0\
-the tables were dropped, but the database directory is not empty; remove the remaining files from the directory\0\
+the tables were dropped, but the database directory is not empty; move or delete the files in it that the server did not create\0\
 a file could not be deleted; check the errno, then check whether the table still exists\0\
 a system table row cannot be read; run `mariadb-upgrade` or restore the table\0\
 the server cannot stat a file; fix the `datadir` permissions\0\
@@ -13088,7 +13088,7 @@ a NOT NULL column was set to NULL; supply a non-NULL value\0\
 the database does not exist; create it or fix the name\0\
 the database does not exist, but the session stays open; create it or fix the name\0\
 the table already exists; use the existing table, or add IF NOT EXISTS\0\
-one of the tables to be dropped does not exist, but the others were dropped; use IF EXISTS\0\
+one of the tables to be dropped does not exist, but the others may have been dropped; use IF EXISTS\0\
 a column name is ambiguous; qualify it with the table name\0\
 the server is shutting down, but a commit in progress may have succeeded; reconnect, and verify any write before retrying\0\
 the server shut down before COMMIT was sent; reconnect and retry the transaction\0\
@@ -13119,11 +13119,11 @@ the server shut down normally; no action is needed\0\
 the server received a signal and is exiting; find out what sent the signal\0\
 shutdown is complete; no action is needed\0\
 the server closed the connection during shutdown; reconnect, and verify any write before retrying\0\
-the server cannot listen on its port; check which process is using the port\0\
+the server cannot create an IP socket; check the server log\0\
 the table has no such index; recreate the table\0\
 the field separators are invalid; fix FIELDS TERMINATED BY\0\
 fixed-length rows cannot hold a BLOB; use FIELDS TERMINATED BY\0\
-the server is not allowed to read the file; move the file to the `secure_file_priv` directory, or use LOAD DATA LOCAL\0\
+the server cannot load the file; check that it is a regular file that the server can read, or use LOAD DATA LOCAL\0\
 the output file already exists and was not overwritten; choose a different file name\0\
 the index prefix is longer than the column, or the storage engine does not support it; shorten or remove the prefix\0\
 a table needs at least one column; use DROP TABLE instead\0\
@@ -13257,7 +13257,7 @@ the referenced parent row does not exist; insert it first\0\
 other rows reference this row; delete them first\0\
 the replica cannot reach its primary; wait for the replica to retry automatically\0\
 a query from the replica failed on the primary; see the error message for details\0\
-a command failed on the other server; see the error message for details\0\
+a command such as SHOW BINLOG EVENTS failed; see the error message for details\0\
 two clauses are incompatible; remove one of them\0\
 the SELECT statements in a UNION have different numbers of columns; select the same number of columns in each\0\
 the session holds a conflicting read lock; run `UNLOCK TABLES` first\0\
@@ -13276,7 +13276,7 @@ an option is not allowed here; move or remove it\0\
 this version does not support the feature; avoid it or upgrade the server\0\
 the replica cannot resume, often because the primary has purged the binary log it needs; rebuild the replica from a backup\0\
 a query was skipped because of the replica's filter rules; no action is needed\0\
-the variable cannot be changed this way; set it in the configuration file and restart\0\
+the variable is read-only or was used with the wrong scope; use the reported scope, or set a read-only variable in the configuration file and restart\0\
 the foreign key columns do not match the parent's; fix the key definition\0\
 the foreign key and the referenced key have different numbers of columns; list the same number of columns in both\0\
 an operand has the wrong number of columns; check the parentheses\0\
@@ -13409,7 +13409,7 @@ a value is invalid for its column, such as an emoji in utf8mb3 or '' for a numbe
 a number in the statement cannot be parsed; fix the literal\0\
 CHECK OPTION requires an updatable view; remove the option\0\
 the row violates the view's CHECK OPTION; fix the row\0\
-the user is not allowed to run or alter the routine; grant the EXECUTE privilege\0\
+the user is not allowed to run or alter the routine; grant the EXECUTE or ALTER ROUTINE privilege\0\
 old relay logs could not be deleted; check the replica's log\0\
 the password hash is invalid; use a 41-character hash or the password itself\0\
 the binary log does not exist; check `SHOW BINARY LOGS`\0\
@@ -13421,7 +13421,7 @@ a replica is still reading the binary log to be purged; wait until the replica h
 purging the binary logs failed; check the server log\0\
 the relay log position cannot be found; set up the replica again\0\
 binary logging is disabled; set `log_bin` and restart\0\
-the name is reserved for the server; choose another name\0\
+the syntax is reserved for the server's internal use; rewrite the statement without it\0\
 Windows Sockets failed to start; restart the machine\0\
 procedures with different groups are unsupported; remove PROCEDURE\0\
 the SELECT needs a group for its PROCEDURE; add GROUP BY\0\
@@ -13435,7 +13435,7 @@ the view's text does not match its checksum; recreate the view\0\
 an update through a join view would modify more than one table; use a separate statement for each table\0\
 an INSERT into a join view needs a column list; add one\0\
 rows cannot be deleted from a join view; delete from its base table\0\
-the user already exists or does not exist, but the other listed users were processed; use IF EXISTS or IF NOT EXISTS\0\
+the user already exists or does not exist, but the other listed users may have been processed; use IF EXISTS or IF NOT EXISTS\0\
 the XID is unknown because the branch was committed, was rolled back or is still held by its session; run `XA RECOVER`, and verify the write\0\
 the XA statement has invalid arguments; check the XID and the options\0\
 the XA branch is in the wrong state for this command; run the XA statements in the correct order\0\
@@ -13545,7 +13545,7 @@ the table is not partitioned; remove the partition clause\0\
 partitioned tables do not support this feature (for example, foreign keys); remove the feature or the partitioning\0\
 the partition does not exist; check `information_schema.PARTITIONS`\0\
 the last partition cannot be dropped; drop the table instead\0\
-COALESCE PARTITION requires HASH or KEY partitions; use DROP PARTITION\0\
+COALESCE PARTITION requires HASH or KEY partitions; merge the partitions with REORGANIZE PARTITION, or use DROP PARTITION if you can afford to lose their rows\0\
 REORGANIZE cannot change the number of partitions of this type; use ADD PARTITION or COALESCE PARTITION\0\
 REORGANIZE PARTITION requires partition names here; add them\0\
 the operation requires RANGE or LIST partitions; use COALESCE PARTITION\0\
@@ -13657,7 +13657,7 @@ an option was ignored; remove it\0\
 a built-in plugin cannot be uninstalled; disable it in the configuration\0\
 the plugin is busy and will be uninstalled at shutdown; no action is needed\0\
 the variable is read-only in this scope; set it as described in the error message\0\
-the storage engine cannot roll back this statement, and the transaction has ended; verify the write before retrying\0\
+the storage engine cannot roll back this statement, and the transaction has ended; verify the write before retrying the whole transaction\0\
 the primary's heartbeat is invalid; reconnect the replica\0\
 the heartbeat period is too long; reduce it\0\
 `mysql.ndb_replication` has the wrong schema; create the table as described in the manual\0\
@@ -13677,7 +13677,7 @@ SIGNAL requires a condition that is defined with a SQLSTATE; declare the conditi
 a SIGNAL item was truncated; shorten it\0\
 a SIGNAL item is too long; shorten it\0\
 the locale is unknown; use a name such as `en_US`\0\
-two servers would have the same `server_id`; make each ID unique\0\
+IGNORE_SERVER_IDS contains this server's ID, which conflicts with `--replicate-same-server-id`; remove the ID from the list, or disable that option\0\
 the query cache is disabled; set `query_cache_type` if you need it\0\
 a partitioning column is listed twice; remove the duplicate\0\
 the number of partition values does not match the number of partitioning columns; supply one value per column\0\
@@ -13839,7 +13839,7 @@ the table is in the system tablespace; enable `innodb_file_per_table` and run `A
 the tablespace could not be read; check the server log and disk\0\
 the tablespace could not be written; check the server log and disk\0\
 the table's tablespace is missing; restore or import it\0\
-the table's tablespace already exists; discard or move it first\0\
+the table's tablespace already exists; move its file elsewhere, or discard the tablespace if you can afford to lose its data\0\
 the table's tablespace was discarded; import a tablespace\0\
 the server encountered an internal error; check the server log, and verify any write before retrying\0\
 the tablespace could not be imported; see the error message for details\0\
@@ -13875,7 +13875,7 @@ this ALTER operation requires a table copy or a lock; use the option suggested i
 the requested ALTER method is not supported for the reason given in the error message; use the suggested option\0\
 copying the table requires a lock; omit `LOCK=NONE`\0\
 partition operations do not support ALGORITHM or LOCK; omit them\0\
-renaming a foreign key column requires a table copy; use `ALGORITHM=COPY`\0\
+a foreign key column cannot be renamed while the table is being copied; rename it in a separate statement with `ALGORITHM=INPLACE`\0\
 changing a column type requires a table copy; use `ALGORITHM=COPY`\0\
 a foreign key can be added in place only without validation; set `foreign_key_checks = OFF` for the statement\0\
 creating a unique index that removes duplicate rows requires a table copy; use `ALGORITHM=COPY`\0\
@@ -13889,7 +13889,7 @@ the index cannot be built because of a duplicate value; remove the duplicate row
 the database and table names make the path too long; shorten one of the names\0\
 converting NULL to a non-constant default requires a table copy; use `ALGORITHM=COPY`\0\
 the password has expired and this client cannot change it; change the password with the `mariadb` client\0\
-a row is in the wrong partition; run `ALTER TABLE name REBUILD PARTITION`\0\
+a row is in the wrong partition; run `REPAIR TABLE`\0\
 an event is larger than `slave_pending_jobs_size_max`; raise the limit on the replica\0\
 InnoDB does not support FULLTEXT parsers; omit WITH PARSER\0\
 the binary log is logically corrupt; rebuild the replica from a backup\0\
@@ -13912,7 +13912,7 @@ the AES initialization vector is too short; supply 16 bytes\0\
 the plugin is in use and cannot be uninstalled; stop using it first\0\
 the statement would be logged as several statements, which cannot share a GTID; set `GTID_NEXT = AUTOMATIC`\0\
 the replica has transactions that its primary does not; compare the two servers, then rebuild the replica\0\
-the decryption key is missing; install it in the keyring\0\
+the table lacks a required index; check the table definition and create the index\0\
 everyone has access to the named pipe; choose a more restricted Windows group\0\
 a generated column, default value or CHECK constraint uses a function that is not allowed; replace the function\0\
 a generated column cannot be the primary key; use a regular column\0\
@@ -13941,7 +13941,7 @@ a function or trigger cannot change `skip_replication`; set it in the caller\0\
 the query reached its row limit, so the result may be incomplete; raise LIMIT ROWS EXAMINED\0\
 the table does not exist in the storage engine; restore the table's files, or drop and reload the table\0\
 the target connection is not running a statement that can be explained; choose a connection that is running a SELECT\0\
-the replication connection name is already in use; choose another name\0\
+another replication connection already uses this host and port; use that connection, or specify a different primary\0\
 a replication connection cannot be started or stopped; check `SHOW WARNINGS`\0\
 a replication connection was started; no action is needed\0\
 a replication connection was stopped; no action is needed\0\
@@ -13953,7 +13953,7 @@ two GTIDs in the list have the same domain; remove one of them\0\
 the replica's position table cannot be opened; run `mariadb-upgrade`\0\
 the replica's GTID position is not in the primary's binary log; compare the two servers, or rebuild the replica from a backup\0\
 the replica's position cannot be loaded; check `mysql.gtid_slave_pos`\0\
-the binary log has a later GTID than the one specified; set `gtid_slave_pos` as described in the error message\0\
+the binary log has a later GTID than the one specified; check the new `gtid_slave_pos`, which the binary log position overrides if CURRENT_POS is used\0\
 the binary log contains a domain that is missing from `gtid_slave_pos`; add the domain to `gtid_slave_pos`\0\
 UNTIL with a GTID position requires GTID-based replication; set MASTER_USE_GTID first\0\
 a GTID is out of order, which `gtid_strict_mode` does not allow; find out what is writing to the replica\0\
@@ -14089,7 +14089,7 @@ a materialized subquery cannot have a FULLTEXT index; rewrite the query\0\
 the undo log is full, often because of a long transaction; end that transaction, then check the result before retrying\0\
 a logarithm requires a positive number; check the argument\0\
 the replica's I/O thread is running; run `STOP SLAVE IO_THREAD` first\0\
-the replica has open temporary tables that may be lost; wait until the tables have been dropped\0\
+the operation may be unsafe because the replica has open temporary tables; wait until the tables have been dropped\0\
 a log file was specified without a position; specify both\0\
 the SELECT exceeded `max_execution_time`; optimize the query or raise the limit\0\
 the time limit is disabled because the SELECT is not read-only; no action is needed\0\
@@ -14124,7 +14124,7 @@ a runtime error occurred in a spatial function; check the geometry\0\
 a spatial function threw an unknown C++ exception; check the geometry\0\
 a geometry has the wrong byte order; use little-endian byte order\0\
 the replication password exceeds 32 characters; use a shorter one\0\
-the GET_LOCK name is invalid; use at most 64 characters\0\
+the GET_LOCK name is invalid; use a non-empty name of at most 64 characters\0\
 a deadlock occurred between GET_LOCK locks; release your locks, then reacquire them in a consistent order\0\
 REPLACE would delete rows that are not visible through the view; use the base table\0\
 altering a table with a SPATIAL index requires a lock; use `LOCK=SHARED`\0\
@@ -15444,166 +15444,166 @@ in TiDB, a TiFlash query timed out; retry later, or set `tidb_isolation_read_eng
 in TiDB, TiFlash is overloaded; retry the query later\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 2406] = [
-    0, 40, 127, 207, 292, 369, 426, 518, 630, 718, 796, 857, 948, 1049, 1196, 1266, 1314, 1386, 1512, 1608, 1699,
-    1785, 1845, 1958, 2018, 2102, 2164, 2224, 2306, 2385, 2456, 2558, 2607, 2656, 2754, 2845, 2928, 3000, 3087, 3190,
-    3325, 3429, 3503, 3605, 3696, 3793, 3947, 4036, 4095, 4150, 4233, 4304, 4395, 4454, 4576, 4657, 4726, 4829, 4899,
-    4962, 5049, 5104, 5198, 5290, 5408, 5499, 5612, 5650, 5724, 5829, 5881, 5933, 5983, 6073, 6127, 6200, 6249, 6358,
-    6476, 6527, 6602, 6644, 6742, 6818, 6866, 6925, 6988, 7106, 7191, 7307, 7365, 7473, 7582, 7646, 7747, 7805, 7877,
-    8028, 8114, 8211, 8289, 8339, 8386, 8473, 8556, 8688, 8755, 8848, 8936, 9019, 9069, 9165, 9255, 9301, 9400, 9464,
-    9527, 9588, 9651, 9712, 9776, 9849, 9918, 10006, 10079, 10134, 10240, 10330, 10385, 10492, 10589, 10653, 10734,
-    10813, 10886, 10982, 11085, 11135, 11185, 11255, 11310, 11380, 11451, 11516, 11562, 11641, 11702, 11812, 11859,
-    11962, 12026, 12140, 12268, 12355, 12445, 12593, 12697, 12794, 12893, 13003, 13148, 13232, 13312, 13383, 13449,
-    13497, 13570, 13688, 13775, 13871, 13925, 13997, 14045, 14106, 14204, 14262, 14331, 14442, 14504, 14601, 14710,
-    14787, 14848, 14899, 15030, 15088, 15148, 15198, 15278, 15371, 15463, 15559, 15660, 15750, 15801, 15893, 16014,
-    16100, 16147, 16199, 16285, 16401, 16514, 16604, 16672, 16763, 16882, 16983, 17068, 17161, 17256, 17338, 17409,
-    17509, 17618, 17683, 17792, 17850, 17899, 17981, 18063, 18135, 18184, 18294, 18363, 18446, 18497, 18613, 18714,
-    18793, 18841, 18880, 18925, 19032, 19104, 19178, 19227, 19301, 19424, 19503, 19589, 19663, 19777, 19843, 19904,
-    20057, 20114, 20168, 20246, 20320, 20377, 20432, 20522, 20654, 20710, 20831, 20883, 20935, 21022, 21061, 21127,
-    21184, 21248, 21318, 21389, 21478, 21553, 21646, 21761, 21874, 21964, 22039, 22124, 22211, 22282, 22412, 22515,
-    22580, 22647, 22719, 22793, 22876, 22923, 22962, 23036, 23099, 23148, 23243, 23307, 23386, 23452, 23519, 23609,
-    23735, 23784, 23876, 23960, 24037, 24102, 24163, 24274, 24376, 24469, 24558, 24649, 24695, 24757, 24836, 24903,
-    24958, 25013, 25067, 25117, 25205, 25258, 25362, 25410, 25480, 25527, 25612, 25751, 25858, 25897, 25943, 26017,
-    26065, 26150, 26186, 26229, 26267, 26330, 26436, 26483, 26543, 26601, 26661, 26715, 26770, 26840, 26949, 27039,
-    27113, 27156, 27219, 27292, 27374, 27450, 27543, 27632, 27710, 27794, 27844, 27942, 28017, 28074, 28133, 28227,
-    28305, 28392, 28500, 28581, 28635, 28677, 28720, 28795, 28859, 28924, 29012, 29059, 29192, 29252, 29311, 29365,
-    29446, 29507, 29584, 29640, 29698, 29772, 29813, 29875, 29967, 30020, 30085, 30139, 30196, 30249, 30316, 30373,
-    30443, 30525, 30566, 30632, 30707, 30763, 30826, 30930, 30986, 31054, 31171, 31312, 31382, 31479, 31558, 31631,
-    31690, 31753, 31841, 31914, 31988, 32048, 32121, 32178, 32280, 32364, 32412, 32489, 32589, 32648, 32757, 32897,
-    33028, 33097, 33168, 33255, 33351, 33414, 33455, 33500, 33567, 33647, 33767, 33849, 33929, 34024, 34100, 34185,
-    34274, 34350, 34411, 34472, 34521, 34589, 34659, 34787, 34863, 34928, 34994, 35045, 35117, 35236, 35354, 35444,
-    35561, 35643, 35707, 35795, 35854, 35919, 36003, 36052, 36128, 36196, 36289, 36336, 36413, 36477, 36552, 36613,
-    36686, 36741, 36796, 36917, 36966, 37018, 37104, 37174, 37229, 37345, 37402, 37471, 37533, 37583, 37665, 37751,
-    37843, 37936, 37983, 38034, 38102, 38168, 38238, 38310, 38390, 38512, 38574, 38639, 38724, 38827, 38872, 38953,
-    39004, 39071, 39158, 39233, 39291, 39406, 39474, 39535, 39606, 39710, 39771, 39843, 39951, 40015, 40075, 40168,
-    40222, 40288, 40361, 40455, 40532, 40581, 40652, 40803, 40852, 40927, 40988, 41043, 41098, 41163, 41250, 41299,
-    41354, 41492, 41591, 41682, 41731, 41781, 41822, 41873, 41924, 41993, 42058, 42138, 42202, 42255, 42323, 42395,
-    42465, 42515, 42582, 42627, 42727, 42812, 42862, 42906, 42996, 43102, 43176, 43240, 43305, 43388, 43451, 43506,
-    43555, 43606, 43686, 43772, 43821, 43892, 43952, 44006, 44076, 44127, 44186, 44246, 44301, 44355, 44435, 44573,
-    44673, 44761, 44865, 44963, 45069, 45193, 45291, 45385, 45512, 45599, 45681, 45755, 45840, 45898, 45976, 46060,
-    46246, 46304, 46359, 46420, 46471, 46538, 46600, 46657, 46712, 46765, 46814, 46900, 46969, 47038, 47097, 47170,
-    47236, 47336, 47398, 47472, 47505, 47578, 47654, 47736, 47852, 47910, 47954, 48044, 48099, 48173, 48215, 48258,
-    48389, 48453, 48520, 48575, 48653, 48736, 48810, 48860, 48965, 49005, 49043, 49093, 49158, 49225, 49285, 49395,
-    49462, 49513, 49571, 49659, 49736, 49815, 49895, 50002, 50111, 50239, 50313, 50416, 50510, 50619, 50717, 50793,
-    50878, 50980, 51062, 51133, 51221, 51353, 51468, 51558, 51634, 51667, 51730, 51834, 51898, 51987, 52089, 52189,
-    52256, 52298, 52393, 52506, 52575, 52686, 52799, 52873, 52945, 52998, 53062, 53203, 53319, 53401, 53507, 53586,
-    53656, 53724, 53862, 53940, 54005, 54087, 54179, 54253, 54342, 54405, 54489, 54561, 54645, 54714, 54786, 54862,
-    54927, 55009, 55092, 55177, 55271, 55378, 55456, 55577, 55690, 55764, 55809, 55878, 55982, 56051, 56113, 56165,
-    56258, 56341, 56410, 56512, 56641, 56701, 56746, 56778, 56898, 56988, 57100, 57181, 57239, 57341, 57397, 57471,
-    57543, 57607, 57682, 57799, 57888, 57999, 58088, 58194, 58251, 58332, 58424, 58518, 58582, 58645, 58714, 58783,
-    58832, 58895, 58975, 59049, 59129, 59171, 59219, 59269, 59345, 59431, 59498, 59589, 59667, 59740, 59833, 59906,
-    59972, 60030, 60150, 60238, 60371, 60463, 60549, 60634, 60693, 60767, 60813, 60901, 60991, 61068, 61143, 61236,
-    61383, 61441, 61509, 61617, 61686, 61757, 61827, 61902, 61998, 62105, 62208, 62272, 62339, 62395, 62459, 62517,
-    62618, 62690, 62740, 62789, 62892, 62986, 63033, 63099, 63177, 63230, 63353, 63412, 63510, 63574, 63662, 63763,
-    63813, 63944, 64093, 64144, 64220, 64345, 64419, 64478, 64578, 64705, 64788, 64833, 64880, 64972, 65072, 65184,
-    65236, 65301, 65375, 65442, 65552, 65648, 65749, 65816, 65888, 65970, 66031, 66152, 66234, 66312, 66398, 66503,
-    66577, 66663, 66722, 66793, 66867, 66931, 67014, 67087, 67167, 67240, 67332, 67463, 67551, 67642, 67722, 67787,
-    67858, 67928, 68034, 68094, 68162, 68270, 68376, 68433, 68511, 68623, 68690, 68768, 68841, 68904, 68976, 69042,
-    69091, 69139, 69189, 69257, 69312, 69375, 69436, 69509, 69575, 69683, 69736, 69808, 69861, 69980, 70066, 70145,
-    70222, 70314, 70418, 70535, 70606, 70683, 70741, 70799, 70886, 70940, 70997, 71066, 71129, 71198, 71324, 71394,
-    71505, 71612, 71698, 71803, 71892, 71983, 72078, 72171, 72288, 72389, 72448, 72511, 72620, 72670, 72734, 72798,
-    72876, 72966, 73012, 73142, 73188, 73241, 73354, 73445, 73508, 73558, 73612, 73659, 73713, 73781, 73844, 73931,
-    73997, 74065, 74110, 74189, 74262, 74408, 74528, 74587, 74701, 74821, 74907, 75018, 75145, 75224, 75279, 75324,
-    75423, 75574, 75658, 75739, 75861, 75915, 75956, 76024, 76095, 76204, 76346, 76406, 76483, 76560, 76626, 76694,
-    76853, 76962, 77122, 77235, 77307, 77393, 77457, 77505, 77590, 77648, 77715, 77798, 77856, 77911, 77982, 78058,
-    78121, 78189, 78252, 78320, 78381, 78449, 78511, 78565, 78609, 78705, 78818, 78882, 78947, 78998, 79083, 79208,
-    79307, 79466, 79602, 79665, 79806, 79870, 79996, 80059, 80101, 80195, 80297, 80383, 80425, 80525, 80574, 80627,
-    80682, 80769, 80820, 80962, 81070, 81131, 81202, 81250, 81333, 81403, 81466, 81535, 81579, 81631, 81744, 81786,
-    81848, 81909, 81968, 82039, 82111, 82230, 82289, 82359, 82455, 82513, 82593, 82677, 82719, 82781, 82866, 82952,
-    83051, 83139, 83229, 83296, 83363, 83431, 83497, 83560, 83608, 83654, 83736, 83827, 83886, 83956, 84017, 84086,
-    84122, 84191, 84241, 84288, 84349, 84397, 84462, 84529, 84599, 84665, 84731, 84787, 84893, 84977, 85050, 85110,
-    85180, 85259, 85310, 85401, 85499, 85560, 85648, 85705, 85766, 85825, 85871, 85942, 86046, 86115, 86200, 86322,
-    86386, 86485, 86545, 86606, 86657, 86709, 86761, 86846, 86950, 87074, 87188, 87270, 87323, 87437, 87549, 87607,
-    87674, 87776, 87887, 88009, 88104, 88177, 88338, 88467, 88584, 88701, 88797, 88867, 88951, 89046, 89131, 89212,
-    89310, 89459, 89513, 89616, 89723, 89834, 89902, 89998, 90058, 90110, 90166, 90228, 90309, 90364, 90435, 90507,
-    90549, 90599, 90652, 90746, 90804, 90872, 90956, 91026, 91109, 91198, 91299, 91399, 91483, 91585, 91647, 91718,
-    91780, 91883, 91958, 92030, 92089, 92138, 92196, 92266, 92353, 92396, 92491, 92556, 92600, 92662, 92732, 92798,
-    92836, 92885, 92979, 93022, 93066, 93129, 93217, 93294, 93399, 93477, 93533, 93649, 93732, 93804, 93892, 93979,
-    94054, 94176, 94265, 94339, 94421, 94525, 94608, 94681, 94781, 94861, 94930, 94978, 95043, 95121, 95181, 95286,
-    95371, 95467, 95537, 95641, 95709, 95778, 95839, 95903, 95988, 96096, 96188, 96280, 96344, 96417, 96507, 96584,
-    96638, 96717, 96812, 96877, 96972, 97038, 97123, 97206, 97272, 97365, 97465, 97525, 97578, 97638, 97690, 97741,
-    97796, 97843, 97905, 97963, 98021, 98065, 98142, 98212, 98294, 98389, 98504, 98573, 98639, 98710, 98783, 98865,
-    98969, 99017, 99081, 99197, 99288, 99342, 99399, 99456, 99514, 99604, 99673, 99728, 99785, 99829, 99871, 99938,
-    100035, 100074, 100164, 100260, 100335, 100415, 100512, 100603, 100666, 100709, 100771, 100850, 100926, 100988,
-    101048, 101132, 101203, 101254, 101298, 101359, 101435, 101515, 101572, 101622, 101683, 101747, 101831, 101914,
-    101985, 102067, 102143, 102193, 102309, 102377, 102447, 102584, 102649, 102723, 102783, 102849, 102929, 103003,
-    103068, 103146, 103203, 103295, 103335, 103395, 103453, 103510, 103565, 103670, 103746, 103825, 103901, 103954,
-    104031, 104107, 104158, 104200, 104291, 104391, 104473, 104560, 104656, 104712, 104797, 104899, 105000, 105085,
-    105144, 105201, 105279, 105384, 105472, 105542, 105592, 105659, 105726, 105814, 105902, 105985, 106029, 106097,
-    106178, 106254, 106315, 106362, 106428, 106526, 106586, 106703, 106794, 106855, 106917, 106994, 107072, 107143,
-    107198, 107260, 107338, 107433, 107512, 107574, 107626, 107701, 107753, 107822, 107897, 107978, 108042, 108102,
-    108164, 108230, 108342, 108412, 108471, 108560, 108623, 108741, 108856, 108909, 108961, 109062, 109156, 109237,
-    109291, 109403, 109478, 109531, 109593, 109680, 109771, 109847, 109928, 109973, 110023, 110076, 110162, 110226,
-    110320, 110368, 110464, 110524, 110585, 110669, 110718, 110813, 110888, 110940, 111023, 111078, 111139, 111206,
-    111290, 111375, 111440, 111514, 111629, 111722, 111782, 111872, 111982, 112042, 112141, 112246, 112328, 112412,
-    112484, 112555, 112618, 112681, 112795, 112875, 112938, 113010, 113085, 113153, 113212, 113276, 113339, 113402,
-    113468, 113543, 113599, 113690, 113773, 113849, 113910, 113976, 114021, 114143, 114228, 114305, 114398, 114512,
-    114621, 114686, 114730, 114810, 114878, 114962, 115023, 115093, 115152, 115247, 115332, 115412, 115487, 115582,
-    115641, 115732, 115778, 115830, 115920, 115995, 116073, 116139, 116208, 116306, 116422, 116479, 116553, 116607,
-    116680, 116767, 116834, 116906, 116978, 117068, 117190, 117290, 117406, 117523, 117620, 117697, 117779, 117869,
-    117951, 118037, 118114, 118194, 118267, 118360, 118443, 118503, 118571, 118667, 118744, 118794, 118869, 118952,
-    119031, 119125, 119241, 119316, 119364, 119451, 119530, 119658, 119737, 119813, 119872, 119929, 120054, 120176,
-    120269, 120399, 120454, 120556, 120622, 120705, 120793, 120870, 120944, 121019, 121096, 121200, 121289, 121365,
-    121464, 121585, 121712, 121795, 121860, 121926, 122007, 122065, 122160, 122253, 122327, 122436, 122539, 122646,
-    122747, 122853, 122919, 123005, 123074, 123156, 123215, 123292, 123375, 123433, 123505, 123557, 123637, 123745,
-    123845, 123949, 124054, 124163, 124281, 124404, 124525, 124583, 124679, 124740, 124800, 124854, 124987, 125090,
-    125157, 125223, 125330, 125410, 125476, 125570, 125627, 125712, 125793, 125854, 125906, 125955, 126016, 126086,
-    126147, 126209, 126316, 126396, 126456, 126583, 126641, 126733, 126785, 126837, 126995, 127068, 127152, 127228,
-    127299, 127392, 127500, 127579, 127651, 127713, 127768, 127849, 127909, 127971, 128037, 128111, 128181, 128266,
-    128363, 128443, 128501, 128570, 128672, 128735, 128826, 128891, 129008, 129119, 129208, 129266, 129330, 129397,
-    129502, 129590, 129685, 129777, 129848, 129958, 130016, 130111, 130186, 130247, 130306, 130368, 130432, 130533,
-    130600, 130697, 130768, 130869, 130970, 131046, 131121, 131176, 131265, 131357, 131449, 131514, 131593, 131672,
-    131758, 131827, 131899, 131963, 132053, 132112, 132191, 132301, 132375, 132420, 132475, 132518, 132610, 132695,
-    132752, 132801, 132880, 132963, 133009, 133075, 133128, 133216, 133313, 133355, 133456, 133565, 133659, 133757,
-    133805, 133879, 133952, 134003, 134058, 134165, 134207, 134293, 134360, 134428, 134472, 134523, 134594, 134674,
-    134744, 134787, 134852, 134919, 134968, 135048, 135104, 135169, 135238, 135325, 135403, 135489, 135567, 135656,
-    135759, 135826, 135891, 135955, 136035, 136118, 136195, 136277, 136360, 136454, 136557, 136625, 136684, 136758,
-    136860, 136973, 137024, 137124, 137215, 137276, 137341, 137445, 137518, 137632, 137736, 137857, 137920, 138006,
-    138066, 138139, 138209, 138309, 138374, 138507, 138610, 138680, 138784, 138848, 138916, 138981, 139044, 139148,
-    139245, 139356, 139443, 139508, 139566, 139695, 139760, 139861, 139942, 140038, 140113, 140229, 140302, 140405,
-    140453, 140527, 140592, 140658, 140756, 140821, 140901, 140966, 141088, 141159, 141208, 141273, 141379, 141449,
-    141508, 141582, 141648, 141741, 141820, 141888, 141963, 142045, 142113, 142191, 142268, 142375, 142445, 142527,
-    142592, 142700, 142759, 142835, 142913, 142992, 143078, 143158, 143230, 143328, 143401, 143471, 143546, 143640,
-    143694, 143818, 143875, 143957, 144031, 144102, 144152, 144243, 144335, 144424, 144503, 144555, 144611, 144708,
-    144833, 144910, 144963, 145033, 145100, 145173, 145260, 145355, 145432, 145513, 145597, 145680, 145757, 145828,
-    145887, 145972, 146052, 146144, 146222, 146308, 146405, 146469, 146559, 146666, 146773, 146827, 146937, 147034,
-    147147, 147219, 147313, 147385, 147471, 147532, 147633, 147718, 147809, 147919, 147975, 148062, 148129, 148218,
-    148311, 148399, 148449, 148548, 148620, 148691, 148757, 148860, 148943, 149031, 149106, 149169, 149243, 149310,
-    149406, 149473, 149526, 149607, 149684, 149754, 149831, 149929, 150000, 150069, 150163, 150251, 150406, 150453,
-    150619, 150668, 150765, 150839, 150913, 151035, 151096, 151197, 151267, 151363, 151425, 151492, 151577, 151641,
-    151719, 151786, 151843, 151929, 151996, 152087, 152150, 152265, 152341, 152452, 152563, 152636, 152705, 152768,
-    152846, 152950, 153008, 153115, 153208, 153256, 153315, 153379, 153454, 153532, 153604, 153664, 153718, 153785,
-    153870, 153945, 154042, 154120, 154175, 154275, 154341, 154428, 154537, 154615, 154713, 154811, 154899, 155014,
-    155068, 155131, 155189, 155273, 155344, 155440, 155528, 155632, 155733, 155859, 155960, 156022, 156169, 156223,
-    156282, 156388, 156471, 156577, 156708, 156780, 156873, 156922, 156986, 157041, 157138, 157193, 157261, 157330,
-    157433, 157506, 157580, 157648, 157778, 157846, 157958, 158064, 158153, 158226, 158297, 158376, 158448, 158528,
-    158599, 158683, 158789, 158900, 159015, 159119, 159236, 159300, 159386, 159451, 159530, 159579, 159643, 159733,
-    159817, 159887, 159949, 160031, 160096, 160177, 160256, 160321, 160391, 160474, 160543, 160609, 160708, 160798,
-    160869, 161003, 161068, 161140, 161213, 161287, 161385, 161473, 161542, 161623, 161692, 161769, 161841, 161896,
-    161999, 162093, 162178, 162242, 162314, 162396, 162491, 162548, 162610, 162687, 162767, 162827, 162892, 162944,
-    163023, 163106, 163200, 163278, 163375, 163430, 163537, 163593, 163674, 163731, 163815, 163880, 163963, 164014,
-    164092, 164168, 164217, 164306, 164377, 164424, 164477, 164541, 164599, 164675, 164764, 164843, 164917, 165015,
-    165076, 165152, 165223, 165303, 165362, 165410, 165458, 165530, 165628, 165732, 165789, 165860, 165913, 166054,
-    166131, 166222, 166279, 166363, 166467, 166545, 166654, 166744, 166829, 166925, 166986, 167040, 167093, 167155,
-    167207, 167274, 167327, 167389, 167471, 167576, 167632, 167729, 167799, 167886, 167936, 168003, 168063, 168134,
-    168191, 168330, 168387, 168494, 168578, 168728, 168820, 168918, 168979, 169056, 169123, 169206, 169265, 169350,
-    169409, 169495, 169539, 169619, 169689, 169734, 169813, 169853, 169932, 170013, 170107, 170156, 170217, 170376,
-    170426, 170476, 170530, 170590, 170656, 170785, 170865, 170913, 170981, 171035, 171073, 171145, 171214, 171304,
-    171361, 171427, 171473, 171558, 171610, 171667, 171756, 171817, 171912, 171960, 172022, 172078, 172148, 172197,
-    172248, 172318, 172399, 172460, 172561, 172623, 172692, 172796, 172874, 172923, 172966, 173033, 173133, 173177,
-    173242, 173309, 173381, 173447, 173546, 173616, 173667, 173727, 173788, 173868, 173926, 173993, 174048, 174109,
-    174232, 174304, 174354, 174414, 174509, 174590, 174671, 174756, 174837, 174936, 175009, 175097, 175165, 175311,
-    175424, 175491, 175589, 175637, 175727, 175812, 175883, 175943, 176022, 176086, 176162, 176210, 176288, 176369,
-    176428, 176521, 176567, 176647, 176706, 176761, 176841, 176920, 176983, 177053, 177123, 177199, 177275, 177316,
-    177379, 177450, 177502, 177566, 177643, 177692, 177763, 177868, 177915, 177982, 178061, 178127, 178206, 178257,
-    178302, 178363, 178412, 178472, 178550, 178651, 178723, 178776, 178816, 178908, 178963, 179026, 179104, 179152,
-    179215, 179290, 179364, 179425, 179497, 179560, 179619, 179678, 179741, 179807, 179866, 179944, 180022, 180100,
-    180153, 180204, 180265, 180327, 180382, 180433, 180487, 180556, 180624, 180690, 180760, 180824, 180910, 180964,
-    181076, 181147, 181235, 181310, 181376, 181493, 181585, 181652, 181748, 181815, 181878, 181924, 181994, 182094,
-    182197, 182285, 182337, 182427, 182477, 182542, 182588, 182687, 182749, 182811, 182891, 182950, 183038, 183101,
-    183164, 183280, 183407, 183541, 183627, 183734, 183824, 183914, 184008, 184094, 184162, 184294, 184394, 184477,
-    184592, 184671, 184770, 184868, 184974, 185098, 185252, 185363, 185467, 185633, 185746, 185825, 185932, 186047,
-    186132, 186242, 186343, 186439, 186537, 186639, 186750, 186877, 186977, 187095, 187217, 187329, 187431, 187535,
-    187589,
+    0, 40, 127, 207, 292, 369, 426, 518, 646, 734, 812, 873, 964, 1065, 1212, 1282, 1330, 1402, 1528, 1624, 1715,
+    1801, 1861, 1974, 2034, 2118, 2180, 2240, 2322, 2401, 2472, 2574, 2623, 2672, 2770, 2861, 2944, 3016, 3103, 3206,
+    3341, 3445, 3519, 3621, 3712, 3809, 3963, 4052, 4111, 4166, 4249, 4320, 4420, 4479, 4601, 4682, 4751, 4854, 4924,
+    4987, 5074, 5129, 5223, 5315, 5433, 5524, 5637, 5675, 5749, 5854, 5906, 5958, 6008, 6098, 6152, 6225, 6274, 6383,
+    6501, 6552, 6627, 6669, 6767, 6827, 6875, 6934, 6997, 7111, 7196, 7312, 7370, 7478, 7587, 7651, 7752, 7810, 7882,
+    8033, 8119, 8216, 8294, 8344, 8391, 8478, 8561, 8693, 8760, 8853, 8941, 9024, 9074, 9170, 9260, 9306, 9405, 9469,
+    9532, 9593, 9656, 9717, 9781, 9854, 9923, 10011, 10084, 10139, 10245, 10335, 10390, 10497, 10594, 10658, 10739,
+    10818, 10891, 10987, 11090, 11140, 11190, 11260, 11315, 11385, 11456, 11521, 11567, 11646, 11707, 11817, 11864,
+    11967, 12031, 12145, 12273, 12360, 12450, 12598, 12702, 12799, 12898, 13008, 13153, 13237, 13317, 13388, 13454,
+    13502, 13575, 13693, 13780, 13876, 13930, 14002, 14050, 14111, 14209, 14267, 14336, 14447, 14509, 14606, 14715,
+    14792, 14853, 14904, 15035, 15093, 15153, 15203, 15283, 15376, 15468, 15564, 15665, 15755, 15806, 15898, 16019,
+    16105, 16152, 16204, 16290, 16406, 16519, 16609, 16677, 16768, 16887, 16988, 17073, 17166, 17261, 17343, 17414,
+    17514, 17623, 17688, 17797, 17855, 17904, 17986, 18068, 18147, 18196, 18306, 18375, 18458, 18509, 18625, 18726,
+    18805, 18853, 18892, 18937, 19044, 19116, 19190, 19239, 19313, 19436, 19515, 19665, 19739, 19853, 19919, 19980,
+    20133, 20190, 20244, 20322, 20396, 20453, 20508, 20598, 20730, 20786, 20907, 20959, 21011, 21098, 21137, 21203,
+    21260, 21324, 21394, 21465, 21554, 21629, 21722, 21837, 21950, 22040, 22115, 22200, 22287, 22358, 22488, 22591,
+    22656, 22723, 22795, 22869, 22952, 22999, 23038, 23112, 23175, 23224, 23319, 23383, 23462, 23528, 23595, 23685,
+    23811, 23860, 23952, 24036, 24113, 24178, 24239, 24350, 24452, 24545, 24634, 24725, 24771, 24833, 24912, 24979,
+    25034, 25089, 25143, 25193, 25281, 25334, 25438, 25486, 25556, 25603, 25688, 25827, 25934, 25973, 26019, 26093,
+    26141, 26226, 26262, 26305, 26343, 26406, 26512, 26559, 26619, 26677, 26737, 26791, 26846, 26916, 27025, 27115,
+    27189, 27232, 27295, 27368, 27450, 27526, 27619, 27708, 27786, 27870, 27920, 28018, 28093, 28150, 28209, 28303,
+    28381, 28468, 28576, 28657, 28711, 28753, 28796, 28871, 28935, 29000, 29088, 29135, 29268, 29328, 29387, 29441,
+    29539, 29600, 29677, 29733, 29791, 29865, 29906, 29968, 30060, 30113, 30178, 30232, 30319, 30372, 30439, 30496,
+    30566, 30648, 30689, 30755, 30830, 30886, 30949, 31053, 31109, 31177, 31303, 31444, 31514, 31611, 31690, 31763,
+    31822, 31885, 31973, 32046, 32120, 32180, 32253, 32310, 32412, 32496, 32544, 32621, 32721, 32780, 32889, 33029,
+    33160, 33229, 33300, 33387, 33483, 33546, 33587, 33632, 33699, 33779, 33899, 33981, 34061, 34156, 34232, 34317,
+    34406, 34482, 34543, 34604, 34653, 34721, 34791, 34919, 34995, 35060, 35126, 35177, 35249, 35368, 35486, 35576,
+    35693, 35775, 35839, 35927, 35986, 36051, 36135, 36184, 36260, 36328, 36421, 36468, 36545, 36609, 36684, 36745,
+    36818, 36873, 36928, 37049, 37098, 37150, 37236, 37306, 37361, 37477, 37534, 37603, 37665, 37715, 37797, 37883,
+    37975, 38068, 38115, 38166, 38234, 38300, 38370, 38442, 38522, 38644, 38706, 38771, 38856, 38959, 39004, 39085,
+    39136, 39203, 39290, 39365, 39423, 39538, 39606, 39667, 39826, 39930, 39991, 40063, 40171, 40235, 40295, 40388,
+    40442, 40508, 40581, 40675, 40752, 40801, 40872, 41023, 41072, 41147, 41208, 41263, 41318, 41383, 41470, 41519,
+    41574, 41712, 41811, 41902, 41951, 42001, 42042, 42093, 42144, 42213, 42278, 42358, 42422, 42475, 42543, 42615,
+    42685, 42735, 42802, 42847, 42947, 43032, 43082, 43126, 43216, 43322, 43396, 43460, 43525, 43608, 43671, 43726,
+    43775, 43826, 43906, 43992, 44041, 44112, 44172, 44226, 44296, 44347, 44406, 44466, 44521, 44575, 44655, 44793,
+    44893, 44981, 45085, 45183, 45289, 45413, 45511, 45605, 45732, 45819, 45901, 45975, 46060, 46118, 46196, 46280,
+    46466, 46524, 46579, 46640, 46691, 46758, 46820, 46877, 46932, 46985, 47034, 47120, 47189, 47258, 47317, 47390,
+    47456, 47556, 47618, 47692, 47725, 47798, 47874, 47956, 48094, 48152, 48196, 48286, 48341, 48415, 48457, 48500,
+    48631, 48695, 48762, 48817, 48895, 48978, 49052, 49102, 49207, 49247, 49285, 49335, 49483, 49550, 49610, 49720,
+    49787, 49838, 49896, 49984, 50061, 50140, 50220, 50327, 50436, 50564, 50638, 50741, 50835, 50944, 51042, 51118,
+    51203, 51305, 51387, 51458, 51546, 51678, 51793, 51883, 51959, 51992, 52055, 52159, 52223, 52312, 52414, 52514,
+    52581, 52623, 52718, 52831, 52900, 53011, 53124, 53198, 53270, 53323, 53387, 53528, 53644, 53726, 53832, 53911,
+    53981, 54049, 54187, 54265, 54330, 54412, 54504, 54578, 54667, 54730, 54814, 54886, 54970, 55039, 55111, 55187,
+    55252, 55334, 55417, 55502, 55596, 55703, 55781, 55902, 56015, 56089, 56134, 56203, 56307, 56376, 56438, 56490,
+    56583, 56666, 56735, 56837, 56966, 57026, 57071, 57103, 57223, 57313, 57425, 57506, 57564, 57666, 57722, 57796,
+    57868, 57932, 58007, 58124, 58213, 58324, 58413, 58519, 58576, 58657, 58749, 58843, 58907, 58970, 59039, 59108,
+    59157, 59220, 59300, 59374, 59454, 59496, 59544, 59594, 59670, 59756, 59823, 59914, 59992, 60065, 60158, 60231,
+    60297, 60355, 60475, 60563, 60696, 60788, 60874, 60959, 61018, 61092, 61138, 61226, 61316, 61393, 61468, 61561,
+    61708, 61766, 61834, 61942, 62011, 62082, 62152, 62227, 62323, 62430, 62533, 62597, 62664, 62720, 62845, 62903,
+    63004, 63076, 63126, 63175, 63278, 63372, 63419, 63485, 63563, 63616, 63739, 63798, 63896, 63960, 64048, 64149,
+    64199, 64330, 64479, 64530, 64606, 64731, 64805, 64864, 64964, 65091, 65174, 65219, 65266, 65358, 65458, 65570,
+    65622, 65687, 65818, 65885, 65995, 66091, 66192, 66259, 66331, 66413, 66474, 66595, 66677, 66755, 66841, 66946,
+    66998, 67084, 67143, 67214, 67288, 67352, 67435, 67508, 67588, 67661, 67753, 67884, 67972, 68063, 68143, 68208,
+    68279, 68349, 68455, 68515, 68583, 68691, 68797, 68879, 68957, 69069, 69136, 69214, 69287, 69350, 69422, 69488,
+    69537, 69585, 69635, 69703, 69758, 69821, 69882, 69955, 70021, 70129, 70182, 70254, 70307, 70426, 70512, 70591,
+    70668, 70760, 70864, 70981, 71097, 71174, 71232, 71290, 71377, 71431, 71488, 71557, 71620, 71689, 71815, 71885,
+    72036, 72143, 72229, 72334, 72423, 72514, 72609, 72702, 72819, 72920, 72979, 73042, 73151, 73201, 73265, 73329,
+    73407, 73497, 73543, 73673, 73719, 73772, 73885, 73976, 74039, 74089, 74143, 74190, 74244, 74312, 74375, 74462,
+    74528, 74596, 74641, 74720, 74793, 74939, 75059, 75118, 75232, 75352, 75438, 75549, 75676, 75755, 75810, 75855,
+    75954, 76105, 76189, 76270, 76392, 76446, 76487, 76555, 76626, 76735, 76877, 76937, 77014, 77091, 77157, 77225,
+    77384, 77493, 77653, 77766, 77838, 77924, 77988, 78036, 78121, 78179, 78246, 78329, 78387, 78442, 78513, 78589,
+    78652, 78720, 78783, 78851, 78912, 78980, 79042, 79096, 79140, 79236, 79349, 79413, 79478, 79529, 79614, 79739,
+    79838, 79997, 80133, 80196, 80337, 80401, 80527, 80590, 80632, 80726, 80828, 80914, 80956, 81056, 81105, 81158,
+    81213, 81300, 81351, 81493, 81601, 81662, 81733, 81781, 81864, 81934, 81997, 82066, 82110, 82162, 82275, 82317,
+    82379, 82440, 82499, 82570, 82642, 82761, 82820, 82890, 83005, 83063, 83143, 83227, 83269, 83331, 83416, 83502,
+    83601, 83689, 83779, 83846, 83913, 83981, 84047, 84110, 84158, 84204, 84286, 84377, 84436, 84506, 84567, 84636,
+    84672, 84741, 84791, 84838, 84899, 84947, 85012, 85079, 85149, 85215, 85281, 85357, 85463, 85547, 85620, 85680,
+    85750, 85829, 85880, 85971, 86069, 86130, 86218, 86275, 86336, 86395, 86441, 86512, 86616, 86685, 86770, 86892,
+    86956, 87055, 87115, 87176, 87227, 87279, 87331, 87416, 87520, 87644, 87758, 87840, 87893, 88007, 88119, 88177,
+    88244, 88346, 88457, 88579, 88674, 88747, 88908, 89037, 89154, 89271, 89367, 89437, 89521, 89616, 89701, 89782,
+    89880, 90029, 90083, 90186, 90293, 90404, 90472, 90568, 90628, 90680, 90736, 90798, 90879, 90934, 91005, 91077,
+    91119, 91169, 91222, 91316, 91374, 91442, 91526, 91596, 91679, 91768, 91869, 91969, 92053, 92155, 92217, 92288,
+    92350, 92453, 92528, 92600, 92659, 92708, 92766, 92836, 92923, 92966, 93061, 93126, 93170, 93232, 93302, 93368,
+    93406, 93455, 93549, 93592, 93636, 93699, 93787, 93864, 93969, 94047, 94103, 94219, 94302, 94374, 94462, 94549,
+    94624, 94746, 94835, 94909, 94991, 95095, 95178, 95251, 95351, 95431, 95500, 95548, 95613, 95691, 95751, 95856,
+    95941, 96037, 96107, 96211, 96279, 96348, 96409, 96473, 96558, 96666, 96758, 96850, 96914, 96987, 97077, 97154,
+    97208, 97287, 97382, 97447, 97542, 97608, 97693, 97776, 97842, 97935, 98035, 98095, 98148, 98208, 98260, 98311,
+    98366, 98413, 98475, 98533, 98591, 98635, 98712, 98782, 98864, 98959, 99074, 99143, 99209, 99280, 99353, 99435,
+    99539, 99587, 99651, 99767, 99858, 99912, 99969, 100026, 100084, 100174, 100243, 100298, 100355, 100399, 100441,
+    100508, 100605, 100644, 100734, 100830, 100905, 100985, 101082, 101173, 101236, 101279, 101341, 101420, 101496,
+    101558, 101618, 101702, 101773, 101824, 101868, 101929, 102005, 102085, 102142, 102192, 102253, 102317, 102401,
+    102484, 102555, 102637, 102713, 102763, 102879, 102947, 103017, 103154, 103219, 103293, 103353, 103419, 103499,
+    103573, 103638, 103716, 103773, 103865, 103905, 103965, 104023, 104080, 104135, 104240, 104316, 104395, 104471,
+    104524, 104601, 104677, 104728, 104770, 104861, 104961, 105043, 105130, 105226, 105282, 105367, 105469, 105570,
+    105655, 105714, 105771, 105849, 105954, 106042, 106112, 106162, 106229, 106296, 106384, 106472, 106555, 106599,
+    106667, 106748, 106824, 106885, 106932, 106998, 107096, 107156, 107273, 107364, 107425, 107487, 107564, 107642,
+    107713, 107768, 107830, 107908, 108003, 108082, 108144, 108196, 108271, 108323, 108392, 108467, 108548, 108612,
+    108672, 108734, 108800, 108912, 108982, 109041, 109130, 109193, 109311, 109426, 109479, 109531, 109632, 109726,
+    109807, 109861, 109973, 110048, 110101, 110163, 110250, 110341, 110417, 110498, 110543, 110593, 110646, 110732,
+    110796, 110890, 110938, 111034, 111094, 111155, 111239, 111288, 111383, 111458, 111510, 111593, 111648, 111709,
+    111776, 111860, 111945, 112010, 112084, 112199, 112292, 112352, 112442, 112552, 112612, 112711, 112816, 112898,
+    112982, 113054, 113125, 113188, 113251, 113365, 113445, 113508, 113580, 113655, 113723, 113782, 113846, 113909,
+    113972, 114038, 114113, 114169, 114260, 114343, 114419, 114480, 114546, 114591, 114713, 114798, 114875, 114968,
+    115082, 115191, 115256, 115300, 115380, 115448, 115532, 115593, 115663, 115722, 115817, 115902, 115982, 116057,
+    116152, 116211, 116302, 116348, 116400, 116490, 116565, 116643, 116709, 116778, 116876, 116992, 117049, 117123,
+    117177, 117250, 117337, 117404, 117476, 117548, 117638, 117760, 117860, 117976, 118093, 118190, 118267, 118349,
+    118439, 118521, 118607, 118684, 118764, 118837, 118930, 119013, 119073, 119141, 119237, 119314, 119364, 119439,
+    119522, 119601, 119695, 119811, 119886, 119934, 120021, 120100, 120228, 120307, 120383, 120442, 120499, 120624,
+    120746, 120839, 120969, 121024, 121126, 121192, 121275, 121363, 121440, 121514, 121589, 121666, 121770, 121859,
+    121935, 122034, 122155, 122282, 122365, 122430, 122496, 122577, 122635, 122730, 122823, 122897, 123006, 123109,
+    123216, 123317, 123423, 123489, 123575, 123644, 123726, 123785, 123862, 123945, 124003, 124075, 124127, 124207,
+    124315, 124415, 124519, 124624, 124733, 124851, 124974, 125095, 125153, 125249, 125310, 125370, 125424, 125557,
+    125660, 125727, 125793, 125900, 125980, 126046, 126140, 126197, 126282, 126363, 126424, 126476, 126525, 126586,
+    126656, 126717, 126779, 126886, 126966, 127026, 127153, 127211, 127303, 127355, 127407, 127565, 127638, 127722,
+    127798, 127869, 127962, 128070, 128149, 128221, 128283, 128338, 128419, 128479, 128541, 128607, 128681, 128751,
+    128836, 128933, 129013, 129071, 129140, 129242, 129305, 129396, 129461, 129578, 129689, 129778, 129836, 129900,
+    129967, 130072, 130160, 130255, 130347, 130418, 130528, 130586, 130681, 130756, 130817, 130876, 130938, 131002,
+    131103, 131170, 131267, 131338, 131439, 131540, 131616, 131691, 131746, 131835, 131927, 132019, 132084, 132163,
+    132242, 132328, 132397, 132469, 132533, 132623, 132682, 132761, 132871, 132945, 132990, 133045, 133088, 133180,
+    133265, 133322, 133371, 133450, 133533, 133579, 133645, 133698, 133786, 133883, 133925, 134026, 134135, 134229,
+    134327, 134375, 134449, 134522, 134573, 134628, 134735, 134777, 134863, 134930, 134998, 135042, 135093, 135164,
+    135244, 135314, 135357, 135422, 135489, 135538, 135618, 135674, 135739, 135808, 135895, 135973, 136059, 136137,
+    136226, 136329, 136396, 136461, 136525, 136605, 136688, 136765, 136847, 136930, 137024, 137127, 137195, 137254,
+    137328, 137430, 137543, 137594, 137694, 137785, 137846, 137911, 138015, 138088, 138202, 138306, 138427, 138490,
+    138576, 138636, 138709, 138779, 138879, 138944, 139077, 139180, 139250, 139354, 139418, 139486, 139551, 139614,
+    139718, 139815, 139926, 140013, 140078, 140136, 140265, 140330, 140431, 140512, 140608, 140683, 140799, 140872,
+    140975, 141023, 141097, 141162, 141228, 141326, 141391, 141471, 141536, 141658, 141729, 141778, 141843, 141949,
+    142019, 142078, 142152, 142218, 142311, 142390, 142458, 142533, 142615, 142683, 142761, 142838, 142945, 143015,
+    143097, 143162, 143270, 143329, 143405, 143483, 143562, 143648, 143728, 143800, 143898, 143971, 144041, 144116,
+    144210, 144264, 144388, 144445, 144527, 144601, 144672, 144722, 144813, 144905, 144994, 145073, 145125, 145181,
+    145278, 145403, 145480, 145533, 145603, 145670, 145743, 145830, 145925, 146002, 146083, 146167, 146250, 146327,
+    146398, 146457, 146542, 146622, 146714, 146792, 146878, 146975, 147039, 147129, 147236, 147343, 147397, 147507,
+    147604, 147717, 147789, 147883, 147955, 148041, 148102, 148203, 148288, 148379, 148489, 148545, 148632, 148699,
+    148788, 148881, 148969, 149019, 149118, 149190, 149261, 149327, 149430, 149513, 149601, 149676, 149739, 149813,
+    149880, 149976, 150043, 150096, 150177, 150254, 150324, 150401, 150499, 150570, 150639, 150733, 150821, 150976,
+    151023, 151189, 151238, 151335, 151409, 151483, 151605, 151666, 151767, 151837, 151933, 151995, 152062, 152147,
+    152211, 152289, 152356, 152413, 152499, 152566, 152657, 152720, 152835, 152911, 153022, 153133, 153206, 153275,
+    153338, 153416, 153520, 153578, 153685, 153778, 153826, 153885, 153949, 154024, 154102, 154174, 154234, 154288,
+    154355, 154440, 154515, 154612, 154690, 154745, 154845, 154911, 154998, 155107, 155185, 155283, 155381, 155469,
+    155584, 155638, 155701, 155759, 155843, 155914, 156010, 156098, 156202, 156303, 156429, 156530, 156592, 156739,
+    156793, 156852, 156958, 157041, 157147, 157278, 157350, 157443, 157492, 157556, 157611, 157708, 157763, 157831,
+    157900, 158003, 158076, 158150, 158218, 158348, 158416, 158528, 158634, 158723, 158796, 158867, 158946, 159018,
+    159098, 159169, 159253, 159359, 159470, 159585, 159689, 159806, 159870, 159956, 160021, 160100, 160149, 160213,
+    160303, 160387, 160457, 160519, 160601, 160666, 160747, 160826, 160891, 160961, 161044, 161113, 161179, 161278,
+    161368, 161439, 161573, 161638, 161710, 161783, 161857, 161955, 162043, 162112, 162193, 162262, 162339, 162411,
+    162466, 162569, 162663, 162748, 162812, 162884, 162966, 163061, 163118, 163180, 163257, 163337, 163397, 163462,
+    163514, 163593, 163676, 163770, 163848, 163945, 164000, 164107, 164163, 164244, 164301, 164385, 164450, 164533,
+    164584, 164662, 164738, 164787, 164876, 164947, 164994, 165047, 165111, 165169, 165245, 165334, 165413, 165487,
+    165585, 165646, 165722, 165793, 165873, 165932, 165980, 166028, 166100, 166198, 166302, 166359, 166430, 166483,
+    166624, 166701, 166792, 166849, 166933, 167037, 167115, 167224, 167314, 167399, 167495, 167556, 167610, 167663,
+    167725, 167777, 167844, 167897, 167959, 168041, 168146, 168202, 168299, 168369, 168456, 168506, 168573, 168633,
+    168704, 168761, 168900, 168957, 169064, 169148, 169298, 169390, 169488, 169549, 169626, 169693, 169776, 169835,
+    169920, 169979, 170065, 170109, 170189, 170259, 170304, 170383, 170423, 170502, 170583, 170677, 170726, 170787,
+    170946, 170996, 171046, 171100, 171160, 171226, 171355, 171435, 171483, 171551, 171605, 171643, 171715, 171784,
+    171874, 171931, 171997, 172043, 172128, 172180, 172237, 172326, 172387, 172482, 172530, 172592, 172648, 172718,
+    172767, 172818, 172888, 172969, 173030, 173131, 173193, 173262, 173366, 173444, 173493, 173536, 173603, 173703,
+    173747, 173812, 173879, 173951, 174017, 174116, 174186, 174237, 174297, 174358, 174438, 174496, 174563, 174618,
+    174679, 174802, 174874, 174924, 174984, 175079, 175160, 175241, 175326, 175407, 175506, 175579, 175667, 175735,
+    175881, 175994, 176061, 176159, 176207, 176297, 176382, 176453, 176513, 176592, 176656, 176732, 176780, 176858,
+    176939, 176998, 177091, 177137, 177217, 177276, 177331, 177411, 177490, 177553, 177623, 177693, 177769, 177845,
+    177886, 177949, 178020, 178072, 178136, 178213, 178262, 178333, 178438, 178485, 178552, 178631, 178697, 178776,
+    178827, 178872, 178933, 178982, 179042, 179120, 179221, 179293, 179346, 179386, 179478, 179533, 179596, 179674,
+    179722, 179785, 179860, 179934, 179995, 180067, 180130, 180189, 180248, 180311, 180377, 180436, 180514, 180592,
+    180670, 180723, 180774, 180835, 180897, 180952, 181003, 181057, 181126, 181194, 181260, 181330, 181394, 181480,
+    181534, 181646, 181717, 181805, 181880, 181946, 182063, 182155, 182222, 182318, 182385, 182448, 182494, 182564,
+    182664, 182767, 182855, 182907, 182997, 183047, 183112, 183158, 183257, 183319, 183381, 183461, 183520, 183608,
+    183671, 183734, 183850, 183977, 184111, 184197, 184304, 184394, 184484, 184578, 184664, 184732, 184864, 184964,
+    185047, 185162, 185241, 185340, 185438, 185544, 185668, 185822, 185933, 186037, 186203, 186316, 186395, 186502,
+    186617, 186702, 186812, 186913, 187009, 187107, 187209, 187320, 187447, 187547, 187665, 187787, 187899, 188001,
+    188105, 188159,
 ];
 static NAME_SLOTS: [Slot; 2321] = [
     Slot::new(49455, 17, 1722), Slot::new(64754, 16, 2211), Slot::new(4499, 16, 213), Slot::new(22007, 50, 845),
