@@ -4,8 +4,8 @@ use std::ops::Range;
 
 use derrno_text::Time;
 
-use crate::redact::{MARGIN, redact_excerpt};
-use crate::{Options, redact};
+use crate::Options;
+use crate::redact::{MARGIN, redact_excerpt, redact_line};
 
 /// The maximum length of an example line, in characters.
 const MAX_CHARS: usize = 300;
@@ -51,13 +51,13 @@ impl Location<'_> {
         let line = line_at(buffer, self.words.start);
         let words = self.words.start..self.words.end.min(line.end).min(self.words.start + MAX_CHARS / 2);
         let window = line.start.max(words.start.saturating_sub(MARGIN))..line.end.min(words.end + MARGIN);
-        let (text, mut masked) = redact(&buffer[window], options.keep_credentials);
+        let (text, mut masked) = redact_line(buffer, window, options.keep_credentials);
         let words = redact_excerpt(buffer, words, options.keep_credentials);
         let words = if text.contains(&words) { words } else { String::new() };
 
         let mut copy = |line: Range<usize>| {
             let (text, count) =
-                redact(&buffer[line.start..line.end.min(line.start + MARGIN)], options.keep_credentials);
+                redact_line(buffer, line.start..line.end.min(line.start + MARGIN), options.keep_credentials);
             masked += count;
             shorten(text.trim_end(), "", MAX_CHARS)
         };

@@ -13,6 +13,8 @@ use crate::example::line_at;
 const MASK: &str = "***";
 /// The number of bytes on each side of an excerpt that are searched for credentials.
 pub(crate) const MARGIN: usize = 4096;
+/// Line endings that announce a value on the next line, in a shell command or a YAML block scalar.
+const CONTINUATION_MARKS: &[&str] = &[" \\", " |", " |-", " >", " >-"];
 
 /// Prepares one line for output: removes colours, masks credentials unless `keep_credentials` is set, and applies
 /// [`printable`]. Returns the text and the number of masked credentials.
@@ -28,6 +30,27 @@ pub fn redact(line: &[u8], keep_credentials: bool) -> (String, u64) {
     let text = plain(line);
     let (text, masked) = if keep_credentials { (text, 0) } else { mask_credentials(&text) };
     (printable(text.trim_end()), masked)
+}
+
+/// Like [`redact`], for the line at `range` in `buffer`. If the line is indented, a credential is also masked when its
+/// name is at the end of the previous line, as in YAML, XML and wrapped command lines.
+pub(crate) fn redact_line(buffer: &[u8], range: Range<usize>, keep_credentials: bool) -> (String, u64) {
+    let (text, masked) = redact(&buffer[range.clone()], keep_credentials);
+    let value = text.trim_start();
+    let is_continuation = value.len() < text.len() && buffer[..range.start].ends_with(b"\n");
+    if keep_credentials || !is_continuation {
+        return (text, masked);
+    }
+    let before = &buffer[range.start.saturating_sub(MARGIN)..range.start - 1];
+    let previous = plain(&before[line_at(before, before.len())]);
+    let previous = previous.trim_end();
+    let name = CONTINUATION_MARKS.iter().find_map(|mark| previous.strip_suffix(mark)).unwrap_or(previous);
+    let joined = format!("{name} {value}");
+    let value_start = joined.len() - value.len();
+    let mut found = find_credentials(&joined);
+    found.retain(|secret| secret.start >= value_start);
+    let indentation = &text[..text.len() - value.len()];
+    (indentation.to_owned() + &mask(&joined, value_start..joined.len(), &found), masked + found.len() as u64)
 }
 
 /// Like [`redact`], but returns only `range`, which must lie within one line of `buffer`. The rest of the line is searched

@@ -54,7 +54,7 @@ const ARGUMENT_SEPARATORS: &[char] = &[' ', ',', '"', '\'', '\\'];
 /// Strings that can separate a field name from its value. Kubernetes and Hadoop put the name and the value in separate
 /// fields.
 const SEPARATORS: &[&str] =
-    &["=>", "->", ":=", "=", ":", "%3D", "u003d", ",\"value\":", ", \"value\":", ",Value:"];
+    &["=>", "->", ":=", "=", ":", "%3D", "u003d", ",\"value\":", ", \"value\":", ",Value:", "value:"];
 /// The prefix and the minimum length of tokens that are recognizable without a field name.
 const TOKEN_FORMATS: &[(&str, usize)] = &[
     ("eyJ", 30), // JSON Web Token
@@ -256,9 +256,9 @@ fn named_value(before: &str, name: &str, rest: &str) -> Option<Range<usize>> {
     if !is_password && !is_secret_name(before, name) {
         return None;
     }
-    if let Some(text) =
-        rest.strip_prefix("</name><value>").or(rest.strip_prefix('>').filter(|_| before.ends_with('<')))
-    {
+    let property = rest.strip_prefix("</name>").and_then(|text| text.trim_start().strip_prefix("<value>"));
+    if let Some(text) = property.or(rest.strip_prefix('>').filter(|_| before.ends_with('<'))) {
+        let text = text.trim_start();
         let start = rest.len() - text.len();
         return Some(start..start + text.find('<').unwrap_or(text.len()));
     }

@@ -89,6 +89,37 @@ fn credentials_are_masked_and_nothing_else_is() {
 }
 
 #[test]
+fn a_credential_is_masked_when_its_name_is_on_the_previous_line() {
+    for (previous, line) in [
+        ("  password:", "    «hunter»"),
+        ("  api_token: >-\r", "    «abc»"),
+        (r#"  "password":"#, "\t\"«a b»\","),
+        ("- name: DB_PASSWORD", "  value: «hunter»"),
+        (r#"  "name": "DB_PASSWORD","#, r#"  "value": "«hunter»""#),
+        ("  <name>javax.jdo.option.ConnectionPassword</name>", "  <value>«hunter»</value>"),
+        ("<password>", "  «hunter»"),
+        (r"psql --password \", "  «hunter» --token «abc»"),
+        // No credentials
+        ("Enter password:", "2026-11-26 00:05:35 ERROR timed out"),
+        ("  password: hunter", "  user: app"),
+        ("  secret:", "    secretName: db"),
+        ("- name: DB_PASSWORD", "  valueFrom:"),
+        ("java.io.IOException: invalid token", "\tat org.example.Client2.connect(Client2.java:7)"),
+    ] {
+        let parts = line.split(['«', '»']).enumerate();
+        let expected: String = parts.map(|(i, part)| if i % 2 == 1 { MASK } else { part }).collect();
+        let buffer = format!("first\n{previous}\n{}", line.replace(['«', '»'], ""));
+        let range = line_at(buffer.as_bytes(), buffer.len());
+        let masked = line.matches('«').count() as u64;
+        assert_eq!(
+            redact_line(buffer.as_bytes(), range.clone(), false),
+            (expected.replace('\t', " "), masked)
+        );
+        assert_eq!(redact_line(buffer.as_bytes(), range, true).1, 0);
+    }
+}
+
+#[test]
 fn colours_do_not_hide_a_credential() {
     assert_eq!(redact(b"\x1b[36mpassword\x1b[0m=x", false), ("password=***".to_owned(), 1));
 }
