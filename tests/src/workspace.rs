@@ -181,7 +181,8 @@ pub fn run(command: &mut Command) -> Output {
     let [stdout, stderr] = [&output.stdout, &output.stderr].map(|bytes| String::from_utf8_lossy(bytes));
     let lacks_module = stderr.contains("ModuleNotFoundError");
     let hint = if lacks_module { SETUP_HINT } else { "" };
-    assert!(output.status.success(), "{command:?}: {}\n{stdout}{stderr}{hint}", output.status);
+    // Standard error comes first, so that the cause survives when a CI service truncates the message.
+    assert!(output.status.success(), "{command:?}: {}\n{stderr}{stdout}{hint}", output.status);
     output
 }
 
