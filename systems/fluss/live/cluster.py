@@ -129,6 +129,24 @@ class Fluss:
         roots = "/metadata/databases", "/tabletservers/server_tags", "/cluster", "/config", "/producers", "/fluss-acls"
         return dict(node for root in roots for node in walk(root))
 
+    def prepare_table(self, table):
+        """Creates a table's empty ZooKeeper node and waits until the coordinator has read it. Call this before creating
+        a table.
+
+        Fluss creates the node and then fills it. In 0.9.1, TableChangeWatcher misses the table if it first reads the
+        node after the second step, and the table then never gets a leader.
+        """
+        database, name = table.split(".")
+        path = f"/metadata/databases/{database}/tables/{name}"
+
+        def events():
+            return self.coordinator.log.read_bytes().count(f"Received NODE_CREATED event (path: {path})".encode())
+
+        until(f"the database {database} exists", lambda: self.zookeeper.exists(f"/metadata/databases/{database}"))
+        before = events()
+        self.zookeeper.create(path, makepath=True)
+        until(f"the coordinator has read {path}", lambda: events() > before)
+
     def table_id(self, table):
         """Returns the ID of a table, given a qualified name such as "fluss.orders"."""
         return self.read("/metadata/databases/{}/tables/{}".format(*table.split(".")))["table_id"]

@@ -84,6 +84,7 @@ def killed_leader(stage):
 def example(stage):
     """Kills the leader when one of the example's writes has reached the successor but has not been acknowledged yet."""
     table, orders = "fluss.orders", range(1, 7)
+    stage.fluss.prepare_table(table)
     program = child([sys.executable, ROOT / "examples/fluss_orders.py", stage.fluss.bootstrap], stdin=PIPE, stdout=PIPE, text=True)
     print(*orders[:2], sep="\n", file=program.stdin, flush=True)
     assert "order 2: stored\n" in program.stdout

@@ -40,7 +40,7 @@ def new_batch(stage):
     The batch is obtained by writing the value to a scratch table with pyfluss and fetching it.
     """
     value = next(stage.values)
-    stage.python.do("main", "create_table", table := f"fluss.batch{value}", 1, "table.replication.factor", "2")
+    stage.register(table := f"fluss.batch{value}", 1, "table.replication.factor", "2")
     stage.python.do("main", "append", table, value)
     leader = stage.fluss.tablets[stage.fluss.bucket(table)["leader"]]
     batch = fields(fetch(leader.port, stage.fluss.table_id(table), 0))[8]

@@ -36,7 +36,7 @@ def databases_and_tables(stage):
 
 
 def partitions(stage):
-    stage.python.do("main", "create_table", "shop.regions", 1, *REPLICATED, None, {"partition_keys": ["t"]})
+    stage.register("shop.regions", 1, *REPLICATED, None, {"partition_keys": ["t"]})
     stage.python.do("main", "create_partition", "shop.regions", "t", "north")
     stage.refused("drop a missing partition", "drop_partition", "shop.regions", "t", "south")
     stage.refused("create an existing partition", "create_partition", "shop.regions", "t", "north")
@@ -134,7 +134,7 @@ def broken_servers(stage):
 
     The coordinator is then restarted without an authorizer.
     """
-    stage.python.do("main", "create_table", table := "fluss.unreplicated", 1, "table.replication.factor", "1")
+    stage.register(table := "fluss.unreplicated", 1, "table.replication.factor", "1")
     node = stage.fluss.tablets[until(f"{table} has a leader", lambda: stage.fluss.bucket(table))["leader"]]
     node.crash()
     until(f"{table} has no leader", lambda: stage.fluss.bucket(table)["leader"] == -1)

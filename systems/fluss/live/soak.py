@@ -65,6 +65,7 @@ class Cluster(Driver):
         self.nodes, self.client = self.fluss.tablets, clients.Python()
         clients.compile_java(directory)
         self.client.connect("admin", self.fluss.bootstrap)
+        self.fluss.prepare_table(TABLE)
         self.client.do("admin", "create_table", TABLE)
         self.client.do("admin", "append", TABLE, 0)
 

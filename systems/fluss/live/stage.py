@@ -35,9 +35,14 @@ class Stage:
         for client in self.clients:
             client.connect("main", self.fluss.bootstrap)
 
-    def create(self, table, *definition):
-        """Creates a table, and returns its replicas with the leader first."""
+    def register(self, table, *definition):
+        """Creates a table without waiting for its replicas."""
+        self.fluss.prepare_table(table)
         self.python.do("main", "create_table", table, *definition)
+
+    def create(self, table, *definition):
+        """Creates a table, and returns its three replicas with the leader first."""
+        self.register(table, *definition)
         return self.fluss.replicas(table)
 
     def read(self, table):
