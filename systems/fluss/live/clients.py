@@ -12,6 +12,7 @@ import collections
 import concurrent.futures
 import itertools
 import subprocess
+import sys
 import threading
 
 import derrno
@@ -22,6 +23,7 @@ from cluster import HERE, JAVA_OPTIONS
 from process import TIMEOUT, NotYet, child, until
 
 Result = collections.namedtuple("Result", "code text")  # the code is None on success
+STALL_TIMEOUT = 15  # seconds
 UNLIMITED = 2**31 - 1  # the default number of retries
 SINGLE_ATTEMPT_ACKS_LEADER, SINGLE_ATTEMPT = 2, 3  # context numbers
 
@@ -33,14 +35,26 @@ def in_context(code, context):
 
 
 class Client:
+    def __init__(self, name):
+        self.name, self.settings = name, {}
+
     def call(self, connection, operation, *arguments):
         return self.start(connection, operation, *arguments).result(TIMEOUT)
 
     def do(self, connection, operation, *arguments):
-        """Retries an operation until it succeeds, and returns its output."""
+        """Retries an operation until it succeeds, and returns its output. A write may be applied more than once.
+
+        In pyfluss 1.0.0, a write that is sent during a leader change can stall permanently. A stalled write is therefore
+        retried on a new connection.
+        """
 
         def attempt():
-            code, text = self.call(connection, operation, *arguments)
+            future = self.start(connection, operation, *arguments)
+            if operation in ("append", "upsert") and not concurrent.futures.wait([future], STALL_TIMEOUT).done:
+                print(f"{self.name} stalled during {operation} {arguments}; reconnecting", file=sys.stderr)
+                self.do(connection, "connect", *self.settings[connection])
+                raise NotYet("the write stalled")
+            code, text = future.result(TIMEOUT)
             if code is not None:
                 raise NotYet(text)
             return [text]
@@ -48,12 +62,14 @@ class Client:
         return until(f"{self.name} can {operation} {arguments}", attempt)[0]
 
     def connect(self, connection, bootstrap, retries=UNLIMITED, idempotent=True, acks="all", password=""):
-        self.do(connection, "connect", bootstrap, retries, str(idempotent).lower(), acks, password)
+        self.settings[connection] = bootstrap, retries, str(idempotent).lower(), acks, password
+        self.do(connection, "connect", *self.settings[connection])
 
 
 class Program(Client):
     def __init__(self, name, command, log=None):
-        self.name, self.ids, self.pending, self.lock = name, itertools.count(), {}, threading.Lock()
+        super().__init__(name)
+        self.ids, self.pending, self.lock = itertools.count(), {}, threading.Lock()
         self.process = child(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=log, text=True)
         threading.Thread(target=self._receive, daemon=True).start()
 
@@ -163,9 +179,8 @@ class Connection:
 
 
 class Python(Client):
-    name = "pyfluss"
-
     def __init__(self):
+        super().__init__("pyfluss")
         self.loop, self.connections = asyncio.new_event_loop(), collections.defaultdict(Connection)
         self.barriers = itertools.count(-1, -1)
         threading.Thread(target=self.loop.run_forever, daemon=True).start()
