@@ -17,13 +17,21 @@ def log_size(stage, node, table):
     return sum(path.stat().st_size for path in stage.segments(node, table))
 
 
-def append_until_replicated(stage, connection, table, node):
-    """Like `Stage.append`, but returns only after each write has reached the log of `node`."""
+def until_replicated(stage, table, leader, successor, size):
+    """Waits until the leader's log has grown beyond `size` and the successor has all of it.
+
+    Growth of the successor's log alone is not enough, because it may still be fetching an earlier write.
+    """
+    until(f"a write to {table} is replicated", lambda: size < log_size(stage, successor, table) == log_size(stage, leader, table))
+
+
+def append_until_replicated(stage, connection, table, leader, successor):
+    """Like `Stage.append`, but returns only after each write has reached the successor's log."""
     writes = {}
     for client in stage.clients:
-        size, value = log_size(stage, node, table), next(stage.values)
+        size, value = log_size(stage, leader, table), next(stage.values)
         writes[client] = value, client.start(connection, "append", table, value)
-        until(f"the write of {client.name} is appended", lambda: log_size(stage, node, table) > size)
+        until_replicated(stage, table, leader, successor, size)
     return lambda: {client: (value, future.result(TIMEOUT)) for client, (value, future) in writes.items()}
 
 
@@ -59,7 +67,7 @@ def demoted_leader(stage):
     stage.writer("acks=1", table, acks="1", **ONCE)
     stage.fluss.replicas(table)
     with frozen(straggler.pid):
-        wait = append_until_replicated(stage, "once", table, successor)
+        wait = append_until_replicated(stage, "once", table, leader, successor)
         registration, _ = stage.fluss.zookeeper.get(leader.registration)
         stage.fluss.zookeeper.delete(leader.registration)
         until("the successor is elected", lambda: stage.fluss.bucket(table)["leader"] == stage.fluss.tablets.index(successor))
@@ -75,7 +83,7 @@ def killed_leader(stage):
     stage.writer("once", table, **ONCE)
     stage.fluss.replicas(table)
     with frozen(straggler.pid):
-        wait = append_until_replicated(stage, "once", table, successor)
+        wait = append_until_replicated(stage, "once", table, leader, successor)
         leader.crash()
     stage.written("the leader dies during a write, once", table, wait(), SINGLE_ATTEMPT)
     leader.restart()
@@ -89,11 +97,11 @@ def example(stage):
     print(*orders[:2], sep="\n", file=program.stdin, flush=True)
     assert "order 2: stored\n" in program.stdout
     leader, successor, straggler = stage.fluss.replicas(table)
-    until("the successor has all writes", lambda: log_size(stage, successor, table) == log_size(stage, leader, table))
+    until_replicated(stage, table, leader, successor, 0)
     with frozen(straggler.pid):
-        size = log_size(stage, successor, table)
+        size = log_size(stage, leader, table)
         print(*orders[2:], sep="\n", file=program.stdin, flush=True)
-        until("order 3 is replicated", lambda: log_size(stage, successor, table) > size)
+        until_replicated(stage, table, leader, successor, size)
         leader.crash()
     program.stdin.close()
     output = program.stdout.read()
