@@ -52,7 +52,7 @@ pub const NOTSTORED: i32 = 14;
 pub const STORED: i32 = 15;
 /// `MEMCACHED_NOTFOUND`: the key is not in the cache; compute the value and store it.
 pub const NOTFOUND: i32 = 16;
-/// `MEMCACHED_MEMORY_ALLOCATION_FAILURE`: the client ran out of memory, or the server did if the binary protocol is in use; free up memory, and retry later.
+/// `MEMCACHED_MEMORY_ALLOCATION_FAILURE`: the client ran out of memory, or the server did if the binary protocol is in use; free up memory, and retry later if a duplicate is harmless.
 pub const MEMORY_ALLOCATION_FAILURE: i32 = 17;
 /// `MEMCACHED_PARTIAL_READ`: the response is truncated; retry the read.
 pub const PARTIAL_READ: i32 = 18;
@@ -444,7 +444,7 @@ the value does not exist; store the value first\0\
 `add` found a value, or `replace`, `append` or `prepend` found none; treat this as a normal result, which for a lock based on `add` means that the lock was not acquired\0\
 the value was stored; no action is needed\0\
 the key is not in the cache; compute the value and store it\0\
-the client ran out of memory, or the server did if the binary protocol is in use; free up memory, and retry later\0\
+the client ran out of memory, or the server did if the binary protocol is in use; free up memory, and retry later if a duplicate is harmless\0\
 the response is truncated; retry the read\0\
 some keys or servers failed; treat missing keys as cache misses, and verify any write before retrying\0\
 the client has no servers; add a server before the first request\0\
@@ -483,9 +483,9 @@ the server could not allocate memory for the item, and the old value was deleted
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 66] = [
     0, 40, 83, 177, 223, 297, 382, 536, 659, 725, 810, 909, 1023, 1088, 1197, 1271, 1409, 1544, 1724, 1818, 1932,
-    2024, 2115, 2233, 2330, 2432, 2480, 2649, 2691, 2751, 2865, 2907, 3009, 3074, 3120, 3163, 3195, 3242, 3273, 3427,
-    3475, 3571, 3603, 3677, 3802, 3904, 3971, 4070, 4130, 4196, 4300, 4341, 4485, 4552, 4671, 4804, 4862, 4948, 5025,
-    5106, 5192, 5244, 5381, 5496, 5625, 5762,
+    2024, 2115, 2233, 2330, 2432, 2480, 2649, 2691, 2751, 2892, 2934, 3036, 3101, 3147, 3190, 3222, 3269, 3300, 3454,
+    3502, 3598, 3630, 3704, 3829, 3931, 3998, 4097, 4157, 4223, 4327, 4368, 4512, 4579, 4698, 4831, 4889, 4975, 5052,
+    5133, 5219, 5271, 5408, 5523, 5652, 5789,
 ];
 static NAME_SLOTS: [Slot; 64] = [
     Slot::new(0, 17, 0), Slot::new(1596, 40, 63), Slot::new(955, 26, 39), Slot::new(1078, 18, 44),
