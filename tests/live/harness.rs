@@ -25,14 +25,14 @@ pub(crate) struct Server {
 
 impl Server {
     /// Starts a server and waits until `ready` returns `true`. Panics with the server's log if the server exits or is not
-    /// ready within 60 seconds.
+    /// ready within five minutes. RabbitMQ can take more than a minute on a busy machine.
     pub(crate) fn start(command: &mut Command, log: &Path, ready: impl Fn() -> bool) -> Server {
         let output = std::fs::File::create(log).expect("the log can be created");
         let errors = output.try_clone().expect("the log can be shared");
         let process = command.stdin(Stdio::null()).stdout(output).stderr(errors).spawn();
         let process = process.unwrap_or_else(|error| missing(command, &error));
         let mut server = Server { process };
-        let end = Instant::now() + Duration::from_secs(60);
+        let end = Instant::now() + Duration::from_secs(300);
         while !ready() {
             let gone = server.process.try_wait().expect("the state of a child");
             assert!(

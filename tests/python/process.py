@@ -51,12 +51,12 @@ def exit_now(status=0):
     os._exit(status)
 
 
-def until(what, found):
+def until(what, found, seconds=TIMEOUT):
     """Polls `found` until it returns a true value, and returns that value. Ignores connection errors and exits on timeout."""
     errors = []
-    if result := within(TIMEOUT, found, errors):
+    if result := within(seconds, found, errors):
         return result
-    print(f"timed out after {TIMEOUT} s waiting until {what} ({errors[-1:]})", file=sys.stderr)
+    print(f"timed out after {seconds} s waiting until {what} ({errors[-1:]})", file=sys.stderr)
     sys.exit(1)
 
 
@@ -175,8 +175,8 @@ class Server:
         self.pid = self.process.pid
 
     def up(self):
-        """Waits until the server is ready."""
-        return until(f"the server is ready ({self.log})", self.ready)
+        """Waits until the server is ready. The timeout is longer than usual, because several servers may start at once."""
+        return until(f"the server is ready ({self.log})", self.ready, 5 * TIMEOUT)
 
     def end(self, how=signal.SIGKILL):
         """Sends a signal and waits for the server to exit."""

@@ -9,7 +9,7 @@ import socket
 import jvm
 from kazoo.client import KazooClient
 from kazoo.exceptions import NoNodeError
-from process import TIMEOUT, Server, free_port, until, within
+from process import TIMEOUT, Server, free_port, until
 
 HERE = pathlib.Path(__file__).parent
 JAVA_OPTIONS = ["--add-opens=java.base/java.nio=ALL-UNNAMED", f"-Dlog4j.configurationFile={HERE}/log4j2.properties"]
@@ -59,10 +59,6 @@ class Node(Server):
         command = jvm.java("fluss-server", *JAVA_OPTIONS, f"org.apache.fluss.server.{main}", "--configDir", cluster.directory, classes=cluster.plugins)
         command += [f"-D{key}={value}" for key, value in settings.items()]
         super().__init__(command, cluster.directory / f"{name}.log", lambda: cluster.zookeeper.exists(registration) and is_listening(self.port))
-
-    def up(self):
-        """Waits for startup with a longer timeout than usual, because several JVMs start at once."""
-        return within(4 * TIMEOUT, self.ready) or super().up()
 
     def crash(self):
         """Kills the node and removes its registration, to avoid waiting for its ZooKeeper session to expire."""
