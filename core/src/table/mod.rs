@@ -109,9 +109,14 @@ impl Table {
         let name = name.as_ref();
         let id = match &self.0.indexes {
             Some(indexes) => indexes.names.find(name)?.0,
-            None => self.0.declared.iter().position(|row| row.is_named(name))? as u16,
+            None => self.find_declared(name)?,
         };
         Some(self.row_at(id))
+    }
+
+    #[cold]
+    fn find_declared(&self, name: &[u8]) -> Option<u16> {
+        self.0.declared.iter().position(|row| row.is_named(name)).map(|id| id as u16)
     }
 
     /// Returns all base rows and variants, sorted by number and then by context.

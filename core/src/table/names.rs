@@ -50,18 +50,13 @@ impl NameIndex {
             return None;
         }
         let meta = self.meta.get(usize::from(slot.row))?;
-        let start = slot.start as usize;
-        let found = match self.names.bytes().get(start..start.wrapping_add(name.len())) {
-            Some(candidate) => candidate == name,
-            None => self.is_alias(start, name),
-        };
-        found.then_some((slot.row, meta))
-    }
-
-    #[cold]
-    fn is_alias(&self, start: usize, name: &[u8]) -> bool {
-        let rest = self.aliases.bytes().get(start.wrapping_sub(self.names.bytes().len())..);
-        rest.is_some_and(|rest| rest.starts_with(name))
+        // Indexing selects the column without a branch, which would be mispredicted for aliases.
+        let (start, names) = (slot.start as usize, self.names.bytes());
+        let column = usize::from(start >= names.len());
+        let start = start.wrapping_sub(names.len().wrapping_mul(column));
+        let candidate =
+            [&self.names, &self.aliases][column].bytes().get(start..start.wrapping_add(name.len()))?;
+        (candidate == name).then_some((slot.row, meta))
     }
 }
 

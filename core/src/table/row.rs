@@ -9,6 +9,7 @@ use crate::projection::Errno;
 use crate::verdict::Verdict;
 
 impl Row {
+    #[inline]
     fn meta(&self) -> &'static Meta {
         // A `Row` always has a valid index. The fallback avoids a panic path.
         self.table.meta(self.id).unwrap_or(&Meta::EMPTY)
@@ -42,6 +43,7 @@ impl Row {
     }
 
     /// Returns the native number.
+    #[inline]
     #[must_use]
     pub fn native(&self) -> i32 {
         self.meta().native
